@@ -134,17 +134,21 @@ func TestDemo(t *testing.T) {
 	want(t, "whether the failure is shown", tb.exists("#demo .harm"), true)
 	axe(t, tb)
 
-	eval[bool](tb, `(window.setInterval = (f) => (window.tick = f, 1), window.clearInterval = () => (window.tick = null), true)`)
+	eval[bool](tb, holdSteps)
 	tb.click("#demo-play")
-	eval[bool](tb, `(tick(), tick(), true)`)
+	want(t, "whether it plays with reduced motion", eval[bool](tb, "nextStep()"), false)
+	tb.motion(true)
+	tb.click("#demo-play")
+	tb.nextStep()
+	tb.press("x") // the reader uses the page meanwhile
+	tb.nextStep()
 	says(t, tb, "#demo .happens", "Step 10 of 15", "om1 evicts the delete marker")
 	tb.click("#demo-play")
-	want(t, "whether it is paused", eval[bool](tb, `tick === null`), true)
+	want(t, "whether a step is due in a pause", eval[bool](tb, "nextStep()"), false)
 	tb.click("#demo-play")
-	eval[bool](tb, `(() => { while (tick) tick(); return true; })()`)
+	tb.awaits("the end", func() bool { return !eval[bool](tb, "nextStep()") })
 	says(t, tb, "#demo", "Step 15 of 15", "CONTAINS_SNAPSHOT", "Replay")
 
-	tb.motion(true)
 	tb.open(base + "/")
 	tb.awaits("it plays by itself", func() bool { return tb.text("#demo-play") == "Pause" })
 }

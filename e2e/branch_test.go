@@ -87,13 +87,10 @@ func TestAutoplay(t *testing.T) {
 	tb.wait("#play[aria-pressed=true]")
 	want(t, "the button says", tb.text("#play"), "Pause")
 	t.Run("background_tab", func(t *testing.T) { // a browser slows its clocks down
-		hide := func(hidden string) {
-			eval[bool](tb, `(Object.defineProperty(document, "hidden", {value: `+hidden+`, configurable: true}), document.dispatchEvent(new Event("visibilitychange")))`)
-		}
-		hide("true")
+		setHidden(tb, "true")
 		want(t, "the button", tb.attr("#play", "aria-pressed"), "false")
 		want(t, "what is said", tb.text("#status"), "Playing has paused while the page was not in view.")
-		hide("false")
+		setHidden(tb, "false")
 		tb.click("#play")
 		want(t, "what is said when it plays again", tb.text("#status"), "")
 	})

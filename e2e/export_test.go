@@ -205,7 +205,7 @@ func savedStep(tb *tab) int {
 // TestSavedPagePlaysThePatch goes from the failure to the end of the patched run, and switches back.
 func TestSavedPagePlaysThePatch(t *testing.T) {
 	t.Parallel()
-	name, tb := filepath.Join(t.TempDir(), "run.html"), newTab(t, scriptOn)
+	name, tb := filepath.Join(t.TempDir(), "run.html"), newViewer(t, timersAtOnce("next"))
 	if err := os.WriteFile(name, []byte(saved(t, common(t), "hdds-16810", "html", "")), 0o600); err != nil {
 		t.Fatal(err)
 	}

@@ -107,7 +107,7 @@ func wantFailures(t *testing.T, test func(testing.TB), texts ...string) {
 	}
 }
 
-func want[T comparable](t *testing.T, what string, got, want T) {
+func want[T comparable](t testing.TB, what string, got, want T) {
 	t.Helper()
 	if got != want {
 		t.Errorf("%s is %v, want %v", what, got, want)

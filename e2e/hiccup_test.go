@@ -104,7 +104,7 @@ func TestPlayOutlastsAPageLoad(t *testing.T) {
 	t.Run("run", func(t *testing.T) {
 		tb := upgradeDuring(t, "/s/hdds-17458?k=9&p=report#watch", func(tb *tab) {
 			tb.wait(`#view[data-step="0"]`)
-			eval[string](tb, `document.getElementById("pace").value = "250"`)
+			tb.selectOption("pace", "250")
 		})
 		want(t, "the speed", eval[string](tb, `document.getElementById("pace").value`), "250")
 		releaseSteps(tb)
@@ -165,12 +165,12 @@ func (tb *tab) doubleClick(selector string) {
 	})
 }
 
-func TestDoubleClickPlays(t *testing.T) {
+func TestDoubleClickPlaysThePatch(t *testing.T) {
 	t.Parallel()
-	tb := newViewer(t, holdSteps)
-	for button, path := range map[string]string{"#with-patch": "?k=15&p=report", "#play": "?k=0&p=report", "#replay": "/walk/summary?k=0"} {
-		openLive(tb, common(t)+"/s/hdds-17458"+path)
-		tb.doubleClick(button)
-		want(t, "whether a step is due after "+button, eval[bool](tb, "nextStep()"), true)
+	base, tb := common(t), newViewer(t, holdSteps)
+	for _, address := range []string{at(base, "k=15&p=report"), fileURL(t, saved(t, base, "hdds-17458", "html", "")) + "#15"} {
+		openAnew(tb, address)
+		tb.doubleClick("#with-patch")
+		want(t, "whether a step is due at "+address, eval[bool](tb, "nextStep()"), true)
 	}
 }

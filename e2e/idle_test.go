@@ -48,8 +48,8 @@ const heldTimers = `(() => {
 	window.clearTimeout = (id) => due.delete(id) || clear(id);
 })()`
 
-// holdSteps is a script that makes each step of a playing run or chapter wait for nextStep.
-const holdSteps = `(timers.held.add("advance").add("next"), window.nextStep = () => timers.fire("advance", "next"), true)`
+// holdSteps is a script that makes each step of the player wait for nextStep.
+const holdSteps = `(timers.held.add("next"), window.nextStep = () => timers.fire("next"), true)`
 
 // nextStep lets a page with holdSteps take the step that is due.
 func (tb *tab) nextStep() {

@@ -21,7 +21,7 @@ func startLesson(t *testing.T) string {
 }
 
 // TestPlay checks that the steps to a chapter play under its text, in one entry of the history,
-// and that a reader can pause and replay them.
+// and that a reader can replay them.
 func TestPlay(t *testing.T) {
 	t.Parallel()
 	walk, tb := startLesson(t), newTab(t, scriptOn)
@@ -29,28 +29,24 @@ func TestPlay(t *testing.T) {
 	openLive(tb, walk+"deletes")
 	eval[bool](tb, holdSteps)
 	tb.press(kb.ArrowRight)
-	tb.wait(`[data-playing] #view[data-step="12"]`)
+	tb.wait(`[data-plays] #view[data-step="12"]`)
 	says(t, tb, ".tale", "still has the delete marker")
 	want(t, "the first step has an address", tb.location(), walk+"decides?k=12")
 	want(t, "whether the question is asked on the way", tb.exists("#ask, .due"), false)
 
-	want(t, "the player", tb.text("#replay"), "Pause")
-	tb.click("#replay")
-	want(t, "whether a step is due in a pause", eval[bool](tb, "nextStep()"), false)
-	want(t, "the player in a pause", tb.text("#replay"), "Play")
-	tb.press("k")
-	tb.wait(`[data-playing] #view[data-step="13"]`)
+	tb.nextStep()
+	tb.wait(`[data-plays] #view[data-step="13"]`)
 	tb.nextStep()
 	tb.wait(`#view[data-step="14"] #ask`)
 	tb.awaitsAddress(walk + "decides")
 
 	tb.click("#replay")
-	tb.wait(`[data-playing] #view[data-step="11"]`)
+	tb.wait(`[data-plays] #view[data-step="11"]`)
 	tb.press("n")
-	tb.wait(`html:not([data-playing]) #view[data-step="14"] #ask`)
+	tb.wait(`html:not([data-plays]) #view[data-step="14"] #ask`)
 
 	tb.click("#replay")
-	tb.wait(`[data-playing] #view[data-step="11"]`)
+	tb.wait(`[data-plays] #view[data-step="11"]`)
 	tb.click("[popovertarget=share]")
 	want(t, "whether a step is due while a menu is open", eval[bool](tb, "nextStep()"), false)
 

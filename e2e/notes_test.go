@@ -135,10 +135,10 @@ func TestNotes(t *testing.T) {
 	eval[bool](reader, holdSteps)
 	reader.click("#turn-next")
 	for step := 11; step < 14; step++ {
-		reader.wait(fmt.Sprintf(`html[data-playing] #view[data-chapter="note-2"][data-step="%d"]`, step))
+		reader.wait(fmt.Sprintf(`html[data-plays] #view[data-chapter="note-2"][data-step="%d"]`, step))
 		reader.nextStep()
 	}
-	reader.wait(`html:not([data-playing]) #view[data-step="14"]`)
+	reader.wait(`html:not([data-plays]) #view[data-step="14"]`)
 	reader.click("#about-note summary")
 	reader.click("#edit-copy")
 	reader.wait("#my-notes:not([hidden]) #note-list li:nth-child(2) a[aria-current]")
@@ -297,7 +297,7 @@ func TestNoteHoldsStillOnAPhone(t *testing.T) {
 	tb.click("#turn-next")
 	var tops []int
 	for step := 20; step < 24; step++ {
-		tb.wait(fmt.Sprintf(`html[data-playing] #view[data-step="%d"]`, step))
+		tb.wait(fmt.Sprintf(`html[data-plays] #view[data-step="%d"]`, step))
 		tops = append(tops, eval[int](tb, `Math.round(document.querySelector(".stage").getBoundingClientRect().top + scrollY)`))
 		tb.nextStep()
 	}

@@ -56,7 +56,7 @@ const recordPlay = `(() => {
 	const set = setTimeout, text = (selector) => document.querySelector(selector).textContent;
 	window.played = [];
 	window.setTimeout = (f, ms, ...args) => {
-		if (f.name !== "next") return set(f, ms, ...args);
+		if (f.name !== "next" || !document.getElementById("view")) return set(f, ms, ...args);
 		return set(() => {
 			const step = +document.getElementById("view").dataset.step, passes = "passing" in document.documentElement.dataset;
 			played.push({step, passes, ms: ms > 15 ? ms : 0, caption: text(".verdict h1")});

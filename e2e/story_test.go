@@ -46,8 +46,8 @@ func TestStory(t *testing.T) {
 		tb.open(at(base, "k=3&p=report#watch"))
 		awaitStop(tb, "3")
 		const msPerWord = 200
-		if first, words := eval[playedWait](tb, "played[0]"), len(strings.Fields(tb.text(".purpose"))); first.Step != 0 || int(first.MS) < words*msPerWord {
-			t.Errorf("Play begins with %+v, and the premise has %d words", first, words)
+		if first, words := eval[playedWait](tb, "played[0]"), len(strings.Fields(tb.text(".purpose > b"))); first.Step != 0 || int(first.MS) < words*msPerWord {
+			t.Errorf("Play begins with %+v, and the rule of the premise has %d words", first, words)
 		}
 	})
 	t.Run("play", func(t *testing.T) {

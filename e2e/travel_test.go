@@ -27,7 +27,7 @@ func download(t *testing.T, address string) string {
 	return string(content)
 }
 
-func fileURL(t *testing.T, content string) string {
+func fileURL(t testing.TB, content string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "page.html")
 	if err := os.WriteFile(file, []byte(content), 0o600); err != nil {

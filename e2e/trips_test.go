@@ -100,30 +100,34 @@ func TestOpeningPointsAtWhatItNames(t *testing.T) {
 		const word = document.querySelector(".prologue .is-named"), part = document.querySelector(".stage .is-named");
 		const entry = word && word.textContent + "=" + (part.closest("[data-place]")?.dataset.place ?? part.dataset.node);
 		if (entry && !named.includes(entry)) named.push(entry);
-		if (word) self.isRepeated ||= document.querySelector(".purpose").checkVisibility({visibilityProperty: true});
 	}).observe(document.body, {subtree: true, attributeFilter: ["class"]}), true)`
-	tb := newTab(t, scriptOn)
-	tb.size(1440, 780)
-	tb.motion(true)
-	openLive(tb, at(common(t), "k=0&p=report"))
-	eval[bool](tb, record)
-	tb.click("#play")
-	tb.wait(`#view:not([data-step="0"])`)
-	want(t, "what the opening points at", eval[string](tb, "named.join(' ')"), "OM=om1 log=raft-log cache=table-cache RocksDB=rocksdb bucket=table-cache snapshot=table-cache")
-	want(t, "whether the panel repeats it", eval[bool](tb, "isRepeated"), false)
-	want(t, "whether something stays marked", tb.exists(".is-named"), false)
+	for name, c := range map[string]struct {
+		width, height int
+		named         string
+	}{
+		"the rule beside the panel": {1440, 780, "OMs=om1"},
+		"the whole premise":         {1099, 500, "OM=om1 log=raft-log cache=table-cache RocksDB=rocksdb bucket=table-cache snapshot=table-cache"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			tb := newViewer(t, holdSteps)
+			tb.size(c.width, c.height)
+			openLive(tb, at(common(t), "k=0&p=report"))
+			eval[bool](tb, record)
+			tb.click("#play")
+			tb.awaits("the last cue", func() bool { return eval[int](tb, "named.length") >= len(strings.Fields(c.named)) })
+			tb.nextStep()
+			tb.wait(`#view:not([data-step="0"])`)
+			want(t, "what the opening points at", eval[string](tb, "named.join(' ')"), c.named)
+			want(t, "whether something stays marked", tb.exists(".is-named"), false)
+		})
+	}
 }
 
-func TestKeysPlayAndPatch(t *testing.T) {
+func TestKeySwitchesThePatch(t *testing.T) {
 	t.Parallel()
 	tb := newViewer(t, holdSteps)
 	openLive(tb, at(common(t), "k=3&p=report"))
-	for _, key := range []string{" ", "k"} {
-		tb.press(key)
-		tb.wait("html[data-plays]")
-		tb.press(key)
-		tb.wait("html:not([data-plays])")
-	}
 	tb.press("p")
 	tb.wait("#ending-second[aria-current]")
 	tb.press("p")

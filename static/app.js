@@ -6,10 +6,11 @@ import "./doubleclick.js";
 import "./controls.js";
 import { keyboard } from "./keys.js";
 import { offerWayBack } from "./showme.js";
-import { played, resumeChapter, stop } from "./chapter.js";
+import { played, resumeChapter } from "./chapter.js";
 import { unfold } from "./details.js";
 import { syncFile } from "./file.js";
-import { arrived, endPlay, isPassing, player } from "./player.js";
+import { isPassing } from "./player.js";
+import { arrived, endPlay, resumeRun } from "./playrun.js";
 import { list } from "./left.js";
 import { logged } from "./matched.js";
 import { result } from "./results.js";
@@ -99,14 +100,8 @@ addEventListener("toggle", ({ target: part }) => {
 addEventListener("change", (e) => e.target.matches(".side-open,.side-wide") && follow());
 
 root.dataset.scripted = "1";
-startNavigation({
-  settle,
-  endPlayback() {
-    stop();
-    endPlay();
-  },
-});
-player();
+startNavigation({ settle, endPlayback: endPlay });
+resumeRun();
 room();
 keyboard();
 presenting();

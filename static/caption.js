@@ -1,5 +1,6 @@
 // How long the words of a page stay while a run plays. They change at key events. Between two of
-// those, the headline only says that steps pass. The saved page has this file too.
+// those, the headline only says that steps pass.
+import { hasRoutine, isKeyEvent, restAt } from "./timeline.js";
 
 const reading = { shortest: 1500, perCharacter: 46 }; // milliseconds; subtitles take about as long
 const heldParts = ".verdict, .endings, #why-panel, #upcoming";
@@ -37,16 +38,38 @@ const readingTime = (selector) => (document.querySelector(selector)?.textContent
 /** Returns for how many milliseconds Play shows the headline of a key event, at the normal speed. */
 export const headlineTime = () => Math.max(reading.shortest, readingTime(".verdict h1") + readingTime(".is-opening .lead > strong"));
 
+/**
+ * Returns for how many milliseconds Play shows a step at least, whatever its headline is.
+ * @param {number} step
+ * @param {number} goal the step that somebody is waiting for, or 0
+ */
+export const shortestStay = (step, goal) => (isKeyEvent(step) && hasRoutine() ? reading.shortest : restAt(step, goal));
+
 let hasToldPremise = false;
 
 /** Reports whether the step has a premise that Play has not yet shown on this page. */
 export const hasNewPremise = () => !hasToldPremise && document.querySelector(".prologue") !== null;
 
-/** Puts a new premise in the place of the headline. It returns the milliseconds that this takes to read, or 0. */
+/** Reports whether the panel's copy of the premise can be read from its first line to its last. */
+function isPremiseInSight() {
+  const copy = document.querySelector(".purpose");
+  if (!copy) return false;
+  const { left, top, width, bottom } = copy.getBoundingClientRect(), inset = 4; // pixels
+  return [top + inset, bottom - inset].every((y) => copy.contains(document.elementFromPoint(left + width / 2, y)));
+}
+
+/** Returns the part of the premise that stands in the place of the headline, as a selector. */
+export const shownPremise = () => (document.documentElement.dataset.premise === "rule" ? ".prologue > b" : ".prologue");
+
+/**
+ * Puts a new premise in the place of the headline: only its rule, if the panel shows all of it. It returns the
+ * milliseconds that this takes to read, or 0.
+ */
 export function showPremise() {
-  const isNew = document.documentElement.toggleAttribute("data-premise", hasNewPremise());
-  hasToldPremise ||= isNew;
-  return isNew ? readingTime(".prologue") : 0;
+  if (!hasNewPremise()) return 0;
+  hasToldPremise = true;
+  document.documentElement.dataset.premise = isPremiseInSight() ? "rule" : "whole";
+  return readingTime(shownPremise());
 }
 
 /**

@@ -1,35 +1,44 @@
-// Plays the steps of a chapter on the stage while its text stays. Each step is an address of its
+// The steps that the player plays in a chapter, while its text stays. Each step is an address of its
 // own, so a class sees it too, and a pause is just the page of that step.
 import { showTried } from "./experiment.js";
 import { carryOver, takeFragment } from "./history.js";
-import { navigate } from "./navigation.js";
-import { remember } from "./page.js";
+import { navigate, withdraw } from "./navigation.js";
+import { remember, root } from "./page.js";
+import { allowsMotion, attach, chapterPace, prepareStep, start, stop, toggle, wait } from "./player.js";
 import { awaitsEngine, isPlaceholder } from "./prerendered.js";
-
-const longest = 10000; // milliseconds for all steps of a way
-const slowest = 900; // for one step
-const fastest = 300;
-
-const root = document.documentElement;
 
 /** @type {{ step: number, last: number, end: string, pace: number } | null} */
 let way = null;
-/** @type {ReturnType<typeof setTimeout> | undefined} */
-let timer;
 let takesBack = false; // the press may remove the control that has the keyboard
 
+const button = () => document.getElementById("replay");
+
+/** @type {import("./player.js").Steps} */
+const chapter = {
+  button,
+  isAtEnd: () => !button()?.matches(".on-way"),
+  play: () => playWay(button()?.dataset ?? {}, "replace"),
+  jump() {
+    const { nextKeyEvent, last, end = "" } = button()?.dataset ?? {};
+    navigate({ url: addressOf({ step: Number(nextKeyEvent), last: Number(last), end }), kind: "page", history: "replace" });
+  },
+  advance,
+  press() {}, // the button is a link, which controls.js queues like any other
+  withdraw: () => withdraw(button()),
+  stopped() {
+    way = null;
+  },
+};
+attach(chapter);
+
 /**
- * Handles a press on a control of a chapter, and reports whether it has. Any press stops the way.
+ * Handles a press on a control of a chapter, and reports whether it has.
  * Steps play by themselves only if the system allows motion, and on a static site only with the engine.
  * @param {HTMLElement} control
  * @param {string} url where the control leads without a script
  */
 export function play(control, url) {
-  const wasPlaying = way !== null;
-  const isPlayer = control.id === "replay";
-  stop();
   takesBack = !!control.closest(".undo");
-  if (isPlayer && wasPlaying) return true;
   // A class votes on a cell of a large grid before its teacher tries it, also if "Show me" leads there.
   const untried = [...document.querySelectorAll(".trial.untried:not([aria-current])")];
   const vote = untried.find((cell) => cell.getAttribute("href") === control.getAttribute("href"))?.getAttribute("data-vote");
@@ -42,20 +51,28 @@ export function play(control, url) {
     navigate({ url: url.replace("?guess=", "?answer="), kind: "page", history: "push" });
     return true;
   }
-  const { first, last, end } = control.dataset;
-  if (!first || !last || !end) {
-    if (isPlayer) navigate({ url, kind: "page", history: "replace" });
-    return isPlayer;
+  const hasWay = "first" in control.dataset;
+  if (control === button()) {
+    if (hasWay) toggle(chapter);
+    else navigate({ url, kind: "page", history: "replace" }); // only one step is left
+    return true;
   }
-  const jumps = awaitsEngine() || matchMedia("(prefers-reduced-motion: reduce)").matches;
-  if (jumps && !isPlayer) return false;
-  const pace = Math.max(fastest, Math.min(slowest, longest / (+last - +first)));
-  const begun = { step: +first, last: +last, end, pace };
-  navigate({ url: addressOf(begun), kind: "page", history: isPlayer ? "replace" : "push" }); // that ends any playback
-  if (begun.step === begun.last) return true;
-  way = begun;
-  root.toggleAttribute("data-playing", true);
+  if (!hasWay || awaitsEngine() || !allowsMotion()) return false;
+  playWay(control.dataset, "push");
   return true;
+}
+
+/**
+ * Shows the first step of a way, and plays the others.
+ * @param {DOMStringMap} data of the control that has the way
+ * @param {"push" | "replace"} history
+ */
+function playWay({ first, last, end = "" }, history) {
+  const begun = { step: Number(first), last: Number(last), end, pace: chapterPace(Number(last) - Number(first)) };
+  navigate({ url: addressOf(begun), kind: "page", history }); // that ends any playback
+  start(chapter);
+  prepareStep(begun.pace);
+  way = begun;
 }
 
 /** @param {{step: number, last: number, end: string}} way */
@@ -92,21 +109,11 @@ export function played() {
   takesBack = false;
   if (!way || document.getElementById("view")?.dataset.step !== `${way.step}`) return;
   way.step++;
-  timer = setTimeout(advance, way.pace);
-}
-
-/** Leaves the way where it is. */
-export function stop() {
-  clearTimeout(timer);
-  way = null;
-  root.removeAttribute("data-playing");
+  wait(way.pace);
 }
 
 /** Goes on with a way that a page load has interrupted. */
 export function resumeChapter() {
   carryOver(() => (way ? "#resume" : ""));
-  if (!isPlaceholder() && takeFragment("resume")) document.getElementById("replay")?.click();
+  if (!isPlaceholder() && takeFragment("resume")) button()?.click();
 }
-
-// The chapter does not play on behind a menu.
-addEventListener("click", (e) => e.target instanceof Element && e.target.closest("[popovertarget]") && stop());

@@ -1,5 +1,6 @@
 // Plays the run on the start page once, up to its failure. The server has drawn each key event into a
 // template. With reduced motion, the failure stays until the reader presses Play.
+import { allowsMotion, attach, isPlaying, prepareStep, showState, start, stop, wait } from "./player.js";
 import { afterPress } from "./press.js";
 import { slide } from "./stage.js";
 import { showTrips } from "./trips.js";
@@ -11,8 +12,21 @@ const button = /** @type {HTMLElement} */ (document.getElementById("demo-play"))
 const last = frames.length - 1;
 
 let shown = last;
-/** @type {ReturnType<typeof setInterval> | undefined} */
-let timer;
+let hasBegun = false;
+
+/** @type {import("./player.js").Steps} */
+const demo = {
+  button: () => button,
+  isAtEnd: () => hasBegun && shown === last,
+  play() {
+    start(demo);
+    if (shown === last) playStep(0);
+    else wait(pace);
+  },
+  jump: () => show(shown === last ? 0 : shown + 1),
+  advance: () => afterPress(() => isPlaying(demo) && playStep(shown + 1)),
+  isAside: true,
+};
 
 /** @param {number} step */
 function show(step) {
@@ -21,28 +35,25 @@ function show(step) {
   shown = step;
   slide(() => document.getElementById("demo-frame")?.replaceChildren(frame.content.cloneNode(true)));
   showTrips(true);
-  if (step === last) pause();
+  hasBegun = true;
+  showState();
 }
 
-function play() {
-  timer = setInterval(() => document.hidden || afterPress(() => timer && show(shown + 1)), pace);
-  button.textContent = "Pause";
-  if (shown === last) show(0);
+/** @param {number} step */
+function playStep(step) {
+  prepareStep(step < last ? pace : 0);
+  show(step);
+  if (step < last) wait(pace);
+  else stop();
 }
 
-function pause() {
-  clearInterval(timer);
-  timer = undefined;
-  button.textContent = shown === last ? "Replay" : "Play";
-}
-
+attach(demo);
 button.hidden = false;
-button.addEventListener("click", () => (timer ? pause() : play()));
 
 // On a phone the stage is below the first screen, so it waits until it is seen.
 const sight = new IntersectionObserver((entries) => {
   if (!entries.some((entry) => entry.isIntersecting)) return;
   sight.disconnect();
-  if (!timer && shown === last) play();
+  if (!hasBegun) demo.play();
 }, { threshold: 0.5 });
-if (!matchMedia("(prefers-reduced-motion: reduce)").matches) sight.observe(/** @type {Element} */ (document.getElementById("demo-frame")));
+if (allowsMotion()) sight.observe(/** @type {Element} */ (document.getElementById("demo-frame")));

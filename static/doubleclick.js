@@ -4,14 +4,13 @@ import { locate, places } from "./locate.js";
 import { asksAudience } from "./remote.js";
 
 const controls = `${places}, #view a[href], #view button:not([type=button]), #play, #room button`;
-const oneOffs = "#replay, #hint, #room button, [data-plays-to]";
+const oneOffs = "#hint, #room button"; // player.js guards the buttons that play
 
 /** @type {(target: Element) => boolean} */
 let mayClickAgain = () => true;
 
 /** @param {Element} control */
 function isOneOff(control) {
-  if (control.id === "play") return !matchMedia("(prefers-reduced-motion: reduce)").matches; // then it is a step
   if (control.matches(".turns > .forth")) return asksAudience(); // then it shows the answer
   return control.matches(oneOffs);
 }

@@ -23,3 +23,14 @@ export function isForControl(event) {
 export function ignoreStraySpace(event) {
   if (event.key === " " && !isForControl(event) && isWithin(event, pressables)) event.preventDefault();
 }
+
+/**
+ * Returns the name of a pressed key. A letter has no case, and one of another script stands for the Latin letter
+ * at its place.
+ * @param {KeyboardEvent} event
+ */
+export function shortcutOf({ key, code }) {
+  if (!/^\p{L}$/u.test(key)) return key;
+  const isOtherScript = !/\p{Script=Latin}/u.test(key) && code.startsWith("Key");
+  return (isOtherScript ? code.slice(-1) : key).toLowerCase();
+}

@@ -1,7 +1,7 @@
 // The keyboard: moves along the run, events by their numbers, and controls with a key of their
 // own. A reader may switch it off.
 import { pressInSight } from "./details.js";
-import { ignoreStraySpace, isForControl } from "./focus.js";
+import { ignoreStraySpace, isForControl, shortcutOf } from "./focus.js";
 import { enqueue, isBehind } from "./navigation.js";
 import { popped, recall, remember, root, view } from "./page.js";
 import { skipsEngine } from "./prerendered.js";
@@ -12,14 +12,6 @@ import { hasStrips, isMovingEvent, moveByKey } from "./strips.js";
 const keysOn = document.getElementById("keys-on") ?? document.createElement("input");
 keysOn.checked = recall("viz.keys") !== "off";
 keysOn.addEventListener("change", () => remember("viz.keys", keysOn.checked ? "on" : "off"));
-
-// shortcutOf returns the name of a pressed key. A letter has no case, and one of another script
-// stands for the Latin letter at its place.
-export function shortcutOf({ key, code }) {
-  if (!/^\p{L}$/u.test(key)) return key;
-  const isOtherScript = !/\p{Script=Latin}/u.test(key) && code.startsWith("Key");
-  return (isOtherScript ? code.slice(-1) : key).toLowerCase();
-}
 
 // These keys lead to no other page, so they need not wait.
 const localKeys = ["?", "f", "j", "r"];

@@ -292,7 +292,7 @@ function followHistory() {
   drop();
   const url = currentAddress();
   const isPlaceInPage = url === shown.url && !wanted;
-  if (isPlaceInPage && !root.matches("[data-plays], [data-playing]")) forgetInputs();
+  if (isPlaceInPage && !root.hasAttribute("data-plays")) forgetInputs();
   else navigate({ url, kind: "page", history: "keep" });
 }
 

@@ -1,5 +1,6 @@
 // While Play shows the premise, each word that names a part of the diagram lights up with that part, at about
 // the time that it is read.
+import { shownPremise } from "./caption.js";
 
 /** @type {ReturnType<typeof setTimeout>[]} */
 const cues = [];
@@ -81,7 +82,7 @@ function findCues(text) {
  * @param {number} time the milliseconds for which it stays
  */
 export function pointAtPremise(time) {
-  const premise = document.querySelector("[data-premise] .prologue");
+  const premise = document.querySelector(`[data-premise] ${shownPremise()}`);
   if (!premise) return;
   const length = premise.textContent?.length ?? 1, found = findCues(premise);
   const shortest = time / Math.max(8, found.length + 1); // neighbouring words would only flash

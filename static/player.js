@@ -1,307 +1,186 @@
-// Play: the run goes on by itself. It rests at each key event for as long as its caption takes to
-// read, and hurries through the routine steps in between. If the system asks for less motion, the
-// next key event is shown at once.
+// The one player: of Run, chapters, saved pages, saved notes and the start page. It has the clock, the button's
+// label, and all that pauses. A page attaches its steps, draws them, and says how long each one stays.
 //
-// All state of Play is in this file. It asks for one step at a time and waits for it however long that
-// takes, so it knows nothing of connections. It keeps its goal until the reader goes somewhere else.
-import { hasNewPremise, headlineTime, showOpening, showPassing, showPremise } from "./caption.js";
-import { isForControl } from "./focus.js";
-import { carryOver, takeFragment } from "./history.js";
-import { shortcutOf } from "./keys.js";
-import { enqueue, navigate, newestPosition, pendingRequest, redraw, withdraw } from "./navigation.js";
+// The root tells style sheets and the motion what goes on: data-plays, data-narrates (key events have captions),
+// data-passing (the step is a routine one), and data-step-time (the milliseconds for which the step stays at least).
+import { isForControl, shortcutOf } from "./focus.js";
 import { root, say, unsay } from "./page.js";
-import { awaitsEngine, waitsForEngine } from "./prerendered.js";
-import { at } from "./stepaddress.js";
-import { hasRoutine, isKeyEvent, passingTime, restAt, skips, stepPast, stopPast } from "./timeline.js";
+import { scaled } from "./speed.js";
 
-const shortestFrame = 150; // milliseconds
+/**
+ * @typedef {object} Steps What a page can play.
+ * @property {() => HTMLElement | null} button
+ * @property {() => boolean} isAtEnd reports whether the button would play from the start
+ * @property {() => void} play calls `start`, and shows the first step or waits for it
+ * @property {() => void} jump shows the next key event and stays there. With reduced motion, it replaces play.
+ * @property {() => void} advance is called when the time of a `wait` is over
+ * @property {() => void} [press] takes a press on Play that may have to wait. At its turn, it calls `toggle`.
+ * @property {() => void} [withdraw] takes such a press back
+ * @property {() => void} [stopped] is called whenever playing ends
+ * @property {(wasPassing: boolean) => void} [paused] is called after that, unless another page is about to be shown
+ * @property {() => boolean} [narrates] reports whether only key events have captions
+ * @property {boolean} [isAside] the reader uses the page meanwhile, so only the button and Escape pause
+ */
+
 const hiddenSentence = "Playing has paused while the page was not in view.";
 
-let isPlaying = false;
-let passes = false; // the step that is shown, or about to be, is a routine one
-let goal = 0; // the step to which a link plays, such as "Watch it fail"; 0 if Play stops at a failure
-let skipsKnown = false; // the reader has just seen the run unpatched
-/** @type {ReturnType<typeof setTimeout> | undefined} */
-let timer;
-/** @type {(() => void) | null} What follows when the step that was asked for has arrived. */
-let onArrival = null;
-/** @type {typeof import("./opening.js") | undefined} */
-let opening;
-let askedAt = 0; // when the last step was asked for
-let lag = 0; // how many milliseconds it took to arrive
+/** @type {Steps[]} */
+const attached = [];
+/** @type {Steps | null} */
+let playing = null;
+let timer = 0;
+let ignoresSecondClick = false;
 
-const button = () => document.getElementById("play");
-const reduced = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
+export const allowsMotion = () => !matchMedia("(prefers-reduced-motion: reduce)").matches;
 
-/** @param {string} id */
-const select = (id) => /** @type {HTMLSelectElement | null} */ (document.getElementById(id));
-
-/** @param {string} id */
-const choice = (id) => select(id)?.value ?? "";
-
-/** @param {Event} event @param {string} selector */
-const isWithin = ({ target }, selector) => target instanceof Element && target.closest(selector) !== null;
+/** @param {Steps} steps */
+export const isPlaying = (steps) => playing === steps;
 
 /** Reports whether the step that is shown, or about to be, passes without a word. */
-export const isPassing = () => passes;
+export const isPassing = () => root.hasAttribute("data-passing");
 
-/** Listens for what starts and pauses Play, and starts it if the fragment of the address says so. */
-export function player() {
-  addEventListener("click", (e) => isWithin(e, "#play") && pressButton());
-  addEventListener("keydown", pauseByKey, true);
-  addEventListener("mousedown", (e) => e.detail < 2 && !isWithin(e, "#play,#pace") && pause(), true);
-  document.addEventListener("visibilitychange", () => {
-    if (!isPlaying || !document.hidden) return;
-    pause();
-    say(hiddenSentence);
-  });
-  carryOver(() => (isPlaying ? encodeState() : ""));
-  if (button() && !reduced()) startFromFragment();
-  if (!isPlaying) delete root.dataset.watch;
+/** Returns for how many milliseconds each step of a chapter or a note stays. @param {number} count of its steps */
+export function chapterPace(count) {
+  const total = 10000, slowest = 900, fastest = 300;
+  return Math.max(fastest, Math.min(slowest, total / count));
 }
 
-/** Returns the fragment with which Play goes on after a page load. */
-function encodeState() {
-  const state = new URLSearchParams({ play: `${goal}`, skipsKnown: `${skipsKnown}`, pace: choice("pace") });
-  return `#${state}`;
+/** Lets the button of some steps play them. @param {Steps} steps */
+export function attach(steps) {
+  attached.push(steps);
 }
 
-function startFromFragment() {
-  if (takeFragment("watch")) {
-    goal = newestPosition().step;
-    resume();
-  }
-  const state = takeFragment("play");
-  if (!state) return;
-  const pace = [...(select("pace")?.options ?? [])].find(({ value }) => value === state.get("pace"));
-  if (pace) pace.selected = true;
-  goal = Math.max(0, Math.trunc(Number(state.get("play"))) || 0);
-  skipsKnown = state.get("skipsKnown") === "true";
-  setPlaying(true);
-  rest();
+/** Does what a press on the button does. @param {Steps} steps */
+export function toggle(steps) {
+  if (isPlaying(steps)) pause();
+  else if (allowsMotion()) steps.play();
+  else steps.jump();
+}
+
+/** Begins to play, and drops whatever was due. @param {Steps} steps */
+export function start(steps) {
+  stop();
+  playing = steps;
+  showState();
 }
 
 /**
- * Any key pauses, except those that move to a control and use it. It then has its usual effect, unless that is to play.
- * @param {KeyboardEvent} e
+ * Says how the next step is played, before it is drawn.
+ * @param {number} time the milliseconds for which it stays at least, at the normal speed; 0 if playing ends there
+ * @param {boolean} [passes] it is a routine one
  */
-function pauseByKey(e) {
-  if (e.key === "Escape") withdraw(button());
-  if (!isPlaying || e.repeat || /^(Tab|Shift|Control|Alt|Meta)$/.test(e.key)) return;
-  if (isForControl(e) && isWithin(e, "#pace, button, summary")) return;
-  if (e.key === "Enter" && isWithin(e, "a, button, summary")) return;
-  const isPlayKey = e.key === " " || shortcutOf(e) === "k";
-  if (isPlayKey && !e.ctrlKey && !e.metaKey) e.preventDefault();
-  pause();
+export function prepareStep(time, passes = false) {
+  root.toggleAttribute("data-passing", passes);
+  if (time) root.dataset.stepTime = `${Math.round(scaled(time))}`;
+  else delete root.dataset.stepTime;
 }
 
-/** Pause never waits for other inputs. */
-function pressButton() {
-  if (isPlaying) pause();
-  else enqueue({ act: toggle, find: button, overtakes: waitsForEngine });
-}
-
-function toggle() {
-  if (isPlaying || !button()) pause();
-  else if (goal) resume();
-  else begin();
-}
-
-/**
- * @param {number} step
- * @param {"playback" | "page"} kind
- * @param {boolean} isFirst only the first step adds to the history
- */
-function goTo(step, kind, isFirst) {
-  const position = at(newestPosition(), step, true);
-  navigate({ url: position.url, kind, history: isFirst ? "push" : "replace", position });
-}
-
-/** Plays on to the goal, or from the start. */
-function resume() {
-  setPlaying(true);
-  if (newestPosition().step < goal) return next();
-  skipsKnown = false;
-  show(0, false);
-}
-
-/**
- * Plays on to a step, once the page that was asked for is there.
- * @param {number} step
- * @param {string} [opening] says why that page is shown. Play then passes what the reader has seen unpatched.
- */
-export function playTo(step, opening) {
-  goal = step;
-  skipsKnown = !!opening;
-  setPlaying(true);
-  onArrival = () => {
-    if (opening) showOpening(opening);
-    wait(opening ? headlineTime() : restAt(0, goal) / 2);
-  };
-}
-
-function begin() {
-  const { step, length } = newestPosition();
-  setPlaying(!reduced());
-  if (!reduced()) show(step >= length || (step === 0 && hasNewPremise()) ? 0 : stepPast(step, 1, skips()), true);
-  else goTo(Math.min(stopPast(step >= length ? 0 : step, 1, length), lastStep()), "page", true);
-}
-
-/** Returns the step at which Play is going to stop, as far as the page tells. */
-function lastStep() {
-  const failure = Number(button()?.dataset.breaks);
-  return Math.min(goal || failure || Infinity, newestPosition().length);
-}
-
-/** @param {number} step */
-const isRest = (step) => step === 0 || step >= lastStep() || (isKeyEvent(step) && !(skipsKnown && lists("known", step)));
-
-/** Reports whether a key event that the reader knows is among the steps that pass now. */
-function skipsKeyEvent() {
-  const { step, length } = newestPosition();
-  return [stopPast(step + 1, -1, length), stopPast(step - 1, 1, length)].some((stop) => lists("known", stop));
-}
-
-/**
- * Reports whether a data attribute of the button lists a value.
- * @param {string} name
- * @param {number | string} value
- */
-const lists = (name, value) => button()?.dataset[name]?.split(" ").includes(`${value}`) ?? false;
-
-/**
- * Returns for how many milliseconds a routine step must be shown to be worth drawing. Shorter ones share
- * a frame, so that a slow machine does not fall behind.
- */
-function frameTime() {
-  if (awaitsEngine()) return Infinity; // only the rests are prerendered
-  return Math.max(shortestFrame, hasRoutine() ? lag : 0);
-}
-
-/**
- * Goes to a step or to the end of its frame, and on from there when its time is over.
- * @param {number} first
- * @param {boolean} isFirst
- */
-function show(first, isFirst) {
-  const each = passingTime(hasRoutine() ? lastStep() : goal);
-  let step = first, time = each;
-  while (!isRest(step) && scaled(time) < frameTime()) {
-    step = Math.min(stepPast(step, 1, skips()), lastStep());
-    time += each;
-  }
-  passes = !isRest(step) && hasRoutine();
-  if (isRest(step)) onArrival = rest; // so a slow network takes nothing of it
-  else wait(time);
-  askedAt = performance.now();
-  goTo(step, "playback", isFirst);
-  mark();
-}
-
-function rest() {
-  const { step } = newestPosition();
-  if (isFinished()) finish();
-  else if (isKeyEvent(step) && hasRoutine()) wait(headlineTime());
-  else {
-    const time = Math.max(restAt(step, goal), showPremise());
-    if ("premise" in root.dataset) pointAtPremise(scaled(time));
-    wait(time);
-  }
-}
-
-/** Loads the script that only the premise needs, and has it point. @param {number} time milliseconds */
-async function pointAtPremise(time) {
-  opening = await import("./opening.js").catch(() => undefined);
-  opening?.pointAtPremise(time);
-}
-
-function endPremise() {
-  opening?.endPremise();
-  root.removeAttribute("data-premise");
-}
-
-/** @param {number} time milliseconds at the normal speed */
-const scaled = (time) => (time * (+choice("pace") || 1000)) / 1000;
-
-/** @param {number} time milliseconds at the normal speed */
-function wait(time) {
+/** Lets the step stay for a time, and then advances. @param {number} time milliseconds at the normal speed */
+export function wait(time) {
+  clearTimeout(timer);
   timer = setTimeout(next, scaled(time));
 }
 
 function next() {
-  const { step } = newestPosition();
-  endPremise();
-  if (!button()) endPlay(); // it is another page
-  else if (pendingRequest()) onArrival = () => wait(0);
-  else if (isFinished()) finish();
-  else show(Math.min(stepPast(step, 1, skips()), lastStep()), false);
+  playing?.advance();
 }
 
-/** Reports whether the step that is shown is the one at which Play was to stop. */
-function isFinished() {
-  const { step, length } = newestPosition();
-  if (step >= Math.min(goal || length, length)) return true;
-  if (goal || step === 0) return false;
-  return !!document.querySelector("#view .lines .at-violation");
+/** Stops at the step that is shown. It never waits for other inputs. */
+export function pause() {
+  const steps = playing, wasPassing = isPassing();
+  if (!steps) return;
+  stop();
+  steps.paused?.(wasPassing);
 }
 
-/** Stops, and gives the keyboard to the button that goes on with the story. */
-function finish() {
+/** Stops, because the caller shows something else. */
+export function stop() {
+  const steps = playing;
+  clearTimeout(timer);
+  playing = null;
+  prepareStep(0);
+  steps?.stopped?.();
+  unsay(hiddenSentence);
+  showState();
+}
+
+/** Shows whether the page plays. A page calls it after it has drawn a step, which may have replaced the button. */
+export function showState() {
+  root.toggleAttribute("data-plays", playing !== null);
+  root.toggleAttribute("data-narrates", playing?.narrates?.() ?? false);
+  for (const steps of attached) {
+    const button = steps.button();
+    if (!button) continue;
+    const offer = steps.isAtEnd() ? "Replay" : "Play", label = isPlaying(steps) ? "Pause" : offer;
+    if (button.textContent !== label) button.textContent = label; // the button may be held down
+    if (button.hasAttribute("aria-pressed")) button.setAttribute("aria-pressed", `${isPlaying(steps)}`);
+  }
+}
+
+/** @param {Event} event @param {string} selector */
+const isWithin = ({ target }, selector) => target instanceof Element && target.closest(selector) !== null;
+
+/** Returns the steps whose button an event is on. @param {Event} event */
+const pressedSteps = ({ target }) => attached.find((steps) => target instanceof Node && steps.button()?.contains(target));
+
+/** Reports whether a key plays and pauses. Shift with Space scrolls back. @param {KeyboardEvent} event */
+export function isPlayKey(event) {
+  if (event.ctrlKey || event.metaKey || event.altKey) return false;
+  return event.key === " " ? !event.shiftKey : shortcutOf(event) === "k";
+}
+
+/** Reports whether a key only moves to a control, or uses it. @param {KeyboardEvent} event */
+function usesControl(event) {
+  if (/^(Tab|Shift|Control|Alt|Meta)$/.test(event.key)) return true;
+  if (event.key === "Enter" && isWithin(event, "a, button, summary")) return true;
+  return isForControl(event) && isWithin(event, "#pace, button, summary");
+}
+
+/** Any other key pauses. It then has its usual effect, unless that is to play. @param {KeyboardEvent} event */
+function pauseByKey(event) {
+  if (event.key === "Escape") for (const steps of attached) steps.withdraw?.();
+  if (!playing || event.repeat || usesControl(event)) return;
+  if (playing.isAside && event.key !== "Escape") return;
+  if (isPlayKey(event)) event.preventDefault();
   pause();
-  const sequel = document.querySelector(".sequel"), focus = document.activeElement;
-  if (sequel instanceof HTMLElement && (focus === document.body || focus?.closest("#schedule"))) sequel.focus({ preventScroll: true });
 }
 
-/** Is called when a page has been morphed in. */
-export function arrived() {
-  mark();
-  if (passes) showPassing(skipsKnown && skipsKeyEvent());
-  if (pendingRequest()) return;
-  delete root.dataset.watch; // theme.js has hidden the end of the run
-  if (askedAt) lag = performance.now() - askedAt;
-  askedAt = 0;
-  const due = onArrival;
-  onArrival = null;
-  due?.();
-}
-
-/** Stops where it is, and keeps the goal. */
-function pause() {
-  if (!isPlaying) return;
-  if (passes && !pendingRequest()) redraw();
-  setPlaying(false);
-}
-
-/** Stops and forgets the goal. The caller is about to show another page. */
-export function endPlay() {
-  goal = 0;
-  skipsKnown = false;
-  setPlaying(false);
+/** @param {MouseEvent} event */
+function pauseByMouse(event) {
+  if (event.detail > 1 || playing?.isAside) return;
+  if (!pressedSteps(event) && !isWithin(event, "#pace")) pause();
 }
 
 /**
- * Starts or stops, and drops whatever was due.
- * @param {boolean} plays
+ * Drops the second click of a double click, which would pause what the first one has started. With reduced motion,
+ * the button takes a step, so each click counts.
+ * @param {MouseEvent} event
  */
-function setPlaying(plays) {
-  clearTimeout(timer);
-  endPremise();
-  onArrival = null;
-  passes = false;
-  isPlaying = plays;
-  unsay(hiddenSentence);
-  mark();
+function dropSecondClick(event) {
+  if (event.detail === 1) ignoresSecondClick = pressedSteps(event) ? allowsMotion() : isWithin(event, "[data-plays-to]");
+  if (event.detail < 2 || !ignoresSecondClick) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
 }
 
-/** Shows the state of Play, of which the page that comes in says nothing. */
-function mark() {
-  const play = button(), { step, length } = newestPosition();
-  root.toggleAttribute("data-plays", isPlaying);
-  root.toggleAttribute("data-narrates", isPlaying && hasRoutine());
-  root.toggleAttribute("data-passing", passes);
-  if (!play) return;
-  const offer = step && step >= (goal || length) ? "Replay" : "Play";
-  const label = isPlaying ? "Pause" : offer;
-  if (play.textContent !== label) play.textContent = label; // the button may be held down
-  play.setAttribute("aria-pressed", `${isPlaying}`);
+/** @param {MouseEvent} event */
+function handleClick(event) {
+  const steps = pressedSteps(event);
+  if (isWithin(event, "[popovertarget]") && !playing?.isAside) pause(); // nothing plays on behind a menu
+  if (!steps || event.defaultPrevented) return;
+  if (isPlaying(steps)) {
+    event.preventDefault(); // the button of a chapter is a link
+    pause();
+  } else if (steps.press) steps.press();
+  else toggle(steps);
 }
+
+addEventListener("keydown", pauseByKey, true);
+addEventListener("mousedown", pauseByMouse, true);
+addEventListener("click", dropSecondClick, true);
+document.addEventListener("click", handleClick); // before the listeners of the window, which follow links
+document.addEventListener("visibilitychange", () => {
+  if (!playing || !document.hidden) return; // a browser slows the clocks of a hidden page down
+  pause();
+  say(hiddenSentence);
+});

@@ -2,8 +2,7 @@
 // A second window of this browser has the whole page, and follows.
 import { showPanel } from "./details.js";
 import { fit } from "./fit.js";
-import { isForControl } from "./focus.js";
-import { shortcutOf } from "./keys.js";
+import { isForControl, shortcutOf } from "./focus.js";
 import { enqueue, navigate, shownPage } from "./navigation.js";
 import { popped, recall, remember, root, view } from "./page.js";
 import { skipsEngine } from "./prerendered.js";

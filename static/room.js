@@ -3,7 +3,7 @@
 // while the teacher has opened one. In a challenge everybody plays alone, and the vote says that
 // somebody is done. The address of such a page is that of the class, so a reload leads back to it.
 import { changed, describeSplit, draw, judge, mark, offered, orders, sum, votedWords } from "./votes.js";
-import { stop } from "./chapter.js";
+import { pause } from "./player.js";
 import { connect, send } from "./connection.js";
 import { markLesson, needsLoading, offerLesson, stayInClass } from "./course.js";
 import { openTab, openTabID } from "./details.js";
@@ -79,7 +79,7 @@ function voteInput(reveals) {
 
 // rejoin has a reader who has looked around follow the class again.
 function rejoin() {
-  stop();
+  pause();
   free = false;
   if (here() === shows) gone();
   else go(shows);

@@ -2,7 +2,8 @@
 // that way, one press takes it back.
 import { showOpening } from "./caption.js";
 import { navigate, shownPage } from "./navigation.js";
-import { playTo } from "./player.js";
+import { allowsMotion } from "./player.js";
+import { playTo } from "./playrun.js";
 import { withStep } from "./stepaddress.js";
 
 /** @type {{ back: string, way: string, start: string, opening?: string } | null} The address before the way, and the way without a step. */
@@ -23,7 +24,7 @@ export function showWay(link, harm) {
   const { playsFrom, playsTo, opening } = link.dataset;
   if (!playsFrom || !playsTo) return false;
   const way = withoutStep(harm);
-  const plays = +playsTo > +playsFrom && !matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const plays = +playsTo > +playsFrom && allowsMotion();
   const url = plays ? withStep(harm, +playsFrom) + (harm.match(droppedNote) ?? "") : harm;
   navigate({ url, kind: "page", history: "push" });
   detour = { back: shownPage().run, way, start: harm, opening };

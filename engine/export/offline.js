@@ -1,12 +1,14 @@
 // Steps through a saved run.
-import { headlineTime, showOpening, showPassing, showPremise } from "../../static/caption.js";
+import { hasNewPremise, headlineTime, shortestStay, showOpening, showPassing, showPremise } from "../../static/caption.js";
 import { endPremise, pointAtPremise } from "../../static/opening.js";
+import { allowsMotion, attach, isPlaying, pause, prepareStep, showState, start, stop, wait } from "../../static/player.js";
+import { afterPress } from "../../static/press.js";
 import { slide } from "../../static/stage.js";
 import { showTrips } from "../../static/trips.js";
 import { hasRoutine, isKeyEvent, positionOf, restAt, skips, stepPast, stepsIn, stopPast } from "../../static/timeline.js";
-import { $, bare, each, markup, runs, texts } from "./shell.js";
+import { $, bare, each, listenForKeys, markup, runs, texts } from "./shell.js";
 
-const none = new Set(bare), root = document.documentElement;
+const none = new Set(bare);
 const saved = document.querySelector(".page");
 const versions = [saved, ...each("body > template").map((template) => template.content.firstElementChild)];
 const words = { "+": "add", "→": "chg", "−": "del" };
@@ -33,10 +35,10 @@ function value(td, now, was) {
 }
 
 const savedStep = document.body.dataset.at;
-let version = saved, at = -1, timer = 0;
+let version = saved, at = -1, goal = 0;
 const last = () => +$("slider").max;
 const violations = () => stepsIn(version.dataset.violations);
-const nextViolation = () => violations().find((n) => n > at);
+const nextViolation = (from) => violations().find((n) => n > from);
 /** Returns the runs on the screen. One of two may have ended before the step. */
 const lanes = () => each(".lane").map((lane) => ({ lane, run: +lane.dataset.run, step: Math.min(at, runs[lane.dataset.run].steps.length - 1) }));
 
@@ -103,7 +105,6 @@ function show(n, { key = version.dataset.version, keepsWords = false } = {}) {
   n = Math.max(0, Math.min(+next.querySelector("#slider").max, n));
   if (n !== at || next !== version) {
     const isLater = n > at && at >= 0;
-    root.toggleAttribute("data-passing", keepsWords);
     slide(() => {
       if (next !== version) swap(next);
       [version, at, document.body.dataset.at] = [next, n, n];
@@ -116,61 +117,69 @@ function show(n, { key = version.dataset.version, keepsWords = false } = {}) {
   else lanes().forEach(drawWords);
   lanes().forEach(drawValues);
   drawControls();
+  showState();
 }
 
 // No element has such a name, so nothing scrolls.
 const remember = () => history.replaceState(null, "", version === saved ? `#${at}` : `#${at}-${version.dataset.version}`);
 
 function go(n, key) {
-  pause();
+  stop();
   show(n, { key });
   remember();
 }
 
-function markPlaying(plays) {
-  root.toggleAttribute("data-plays", plays);
-  root.toggleAttribute("data-narrates", plays && hasRoutine());
-  $("play").textContent = plays ? "Pause" : "Play";
-}
+/** Returns the step at which Play stops by itself. */
+const nextStop = (from) => Math.min(last(), nextViolation(from) ?? last());
 
-function pause() {
-  if (!timer) return;
-  clearTimeout(timer);
-  timer = 0;
+const steps = {
+  button: () => $("play"),
+  isAtEnd: () => at > 0 && at === last(),
+  play() {
+    const restarts = at === last();
+    if (restarts) go(0);
+    goal = nextStop(at);
+    start(steps);
+    if (!restarts && !(at === 0 && hasNewPremise())) return advance();
+    const time = Math.max(restAt(0, 0), showPremise());
+    pointAtPremise(time);
+    wait(time);
+  },
+  jump() {
+    const from = at === last() ? 0 : at;
+    go(Math.min(stopPast(from, 1, last()), nextStop(from)));
+  },
+  advance,
+  stopped: endPremise,
+  paused(wasPassing) {
+    remember();
+    if (wasPassing) afterPress(() => isPlaying(steps) || show(at)); // a routine step lacks its words
+  },
+  narrates: hasRoutine,
+};
+
+function advance() {
   endPremise();
-  markPlaying(false);
-  go(at);
-}
-
-/** Plays up to a step, after a rest in milliseconds. */
-function play(goal, rest) {
-  markPlaying(true);
-  pointAtPremise(rest);
-  timer = setTimeout(() => {
-    endPremise();
-    const n = Math.min(goal, moves.forward()), isRoutine = hasRoutine() && !isKeyEvent(n);
-    show(n, { keepsWords: isRoutine });
-    if (at >= goal) pause();
-    else play(goal, hasRoutine() && !isRoutine ? headlineTime() : restAt(at, 0));
-  }, rest);
-}
-
-function playToViolation() {
-  const restarts = at === last();
-  if (restarts) go(0);
-  play(Math.min(last(), nextViolation() ?? last()), showPremise() || (restarts ? headlineTime() : 0));
+  const n = Math.min(goal, moves.forward()), isRoutine = hasRoutine() && !isKeyEvent(n) && n < goal;
+  prepareStep(n < goal ? shortestStay(n, 0) : 0, isRoutine);
+  show(n, { keepsWords: isRoutine });
+  if (n === goal) pause();
+  else wait(hasRoutine() && !isRoutine ? headlineTime() : restAt(n, 0));
 }
 
 function playPatched({ playsFrom, playsTo, opening }) {
   go(+playsFrom, "patched");
   showOpening(opening);
   $("play").focus();
-  play(+playsTo, headlineTime());
+  if (!allowsMotion()) return;
+  goal = +playsTo;
+  start(steps);
+  wait(headlineTime());
 }
 
 function showFragment() {
   const [, step = savedStep, key = saved.dataset.version] = /^#s?(\d+)(?:-(\w+))?$/.exec(location.hash) ?? [];
-  if (timer) go(+step, key);
+  if (isPlaying(steps)) go(+step, key);
   else show(+step, { key });
 }
 
@@ -179,33 +188,27 @@ const moves = {
   back: () => stepPast(at, -1, skips()),
   forward: () => stepPast(at, 1, skips()),
   end: last,
-  next: () => nextViolation() ?? at,
+  next: () => nextViolation(at) ?? at,
 };
 const keys = { ArrowLeft: "back", ArrowRight: "forward", Home: "start", End: "end", v: "next" };
 addEventListener("click", (e) => {
   const control = e.target.closest('button, a[href^="#s"], a[href="#findings"]');
   if (control?.hash) e.preventDefault();
-  if (control?.id === "play" && !timer) playToViolation();
-  else if (control?.id === "with-patch") playPatched(control.dataset);
+  if (control?.id === "with-patch") playPatched(control.dataset);
   else if (control?.hash === "#story") ($("story").querySelector("[data-topic]") ?? $("story")).scrollIntoView();
   else if (control?.hash === "#findings") $("findings").focus();
   else if (control?.hash) go(+control.hash.slice(2));
   else if (control?.dataset.move) go(moves[control.dataset.move]());
   else if (control?.matches(".ending > *")) go(at, control.value);
-  else pause();
 });
-addEventListener("keydown", (e) => {
-  if (e.ctrlKey || e.metaKey || e.altKey || e.target.id === "slider") return;
-  const isPlayKey = e.key === "k" || (e.key === " " && !e.target.closest("button, summary"));
-  const control = isPlayKey ? $("play") : e.key === "p" && each(".ending:not(.selected) > button").at(-1);
-  if (control) {
-    e.preventDefault();
-    control.click();
-  }
-  if (!keys[e.key]) return;
-  e.preventDefault();
-  go(e.shiftKey && e.key.startsWith("Arrow") ? stopPast(at, e.key === "ArrowLeft" ? -1 : 1, last()) : moves[keys[e.key]]());
+listenForKeys((name, { shiftKey }) => {
+  const otherVersion = each(".ending:not(.selected) > button").at(-1);
+  if (name === "p" && otherVersion) return () => otherVersion.click();
+  if (!keys[name]) return undefined;
+  if (shiftKey && name.startsWith("Arrow")) return () => go(stopPast(at, name === "ArrowLeft" ? -1 : 1, last()));
+  return () => go(moves[keys[name]]());
 });
+attach(steps);
 addEventListener("hashchange", showFragment);
 addEventListener("input", (e) => e.target.id === "slider" && go(+e.target.value));
 // Without a script, #s23 leads to a row of the list. With one, it shows that step's diagram.

@@ -1,4 +1,7 @@
 // What the scripts of a saved run and of saved notes share. Neither asks anybody for anything.
+import { ignoreStraySpace, isForControl, shortcutOf } from "../../static/focus.js";
+import { isPlayKey } from "../../static/player.js";
+
 const data = JSON.parse(document.getElementById("data").textContent);
 export const texts = data.texts;
 export const bare = data.bare;
@@ -15,6 +18,22 @@ export function markup(run, step, part) {
   const pieces = [];
   for (const edits of runs[run].steps.slice(0, step + 1)) for (const edit of edits[part] ?? []) pieces.splice(...edit);
   return pieces.map((piece) => texts[piece]).join("");
+}
+
+/**
+ * Listens for the keys that play, and for the page's own.
+ * @param {(name: string, event: KeyboardEvent) => (() => void) | undefined} actionOf returns what a key does
+ */
+export function listenForKeys(actionOf) {
+  addEventListener("keydown", (e) => {
+    const hasModifier = e.ctrlKey || e.metaKey || e.altKey;
+    if (hasModifier || e.defaultPrevented || isForControl(e)) return;
+    const action = isPlayKey(e) ? () => e.repeat || $("play").click() : actionOf(shortcutOf(e), e);
+    if (!action) return;
+    e.preventDefault();
+    action();
+  });
+  addEventListener("keyup", ignoreStraySpace); // Firefox presses a button then
 }
 
 $("cannot-play")?.remove();

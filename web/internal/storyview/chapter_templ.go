@@ -1153,13 +1153,13 @@ func (l lessonChapter) playbackButtons() templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 82, "<span class=\"plays\">Play</span><span class=\"pauses\">Pause</span>")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 82, "Play")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = l.linkOrButton(next, "replay", "btn on-way", "k", l.playbackAttrs(l.at.Step+1)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var47), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = l.linkOrButton(next, "replay", "btn on-way", "Space k", l.playButtonAttrs(l.at.Step+1)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var47), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1204,7 +1204,7 @@ func (l lessonChapter) playbackButtons() templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = l.linkOrButton(l.addressAtPlaybackStep(w.from), "replay", "btn", "k", l.playbackAttrs(w.from)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var49), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = l.linkOrButton(l.addressAtPlaybackStep(w.from), "replay", "btn", "Space k", l.playButtonAttrs(w.from)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var49), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -71,6 +71,24 @@ func (l lessonChapter) playbackAttrs(first int) templ.Attributes {
 	return templ.Attributes{"data-first": first, "data-last": w.to, "data-end": l.addressURL(l.addressAfterPlayback())}
 }
 
+// playButtonAttrs returns the playback attributes of Play and Replay. They also name the next key event, or else the
+// last step, at which the script stops if the reader asks for less motion.
+func (l lessonChapter) playButtonAttrs(first int) templ.Attributes {
+	attrs := l.playbackAttrs(first)
+	if attrs == nil {
+		return nil
+	}
+	w, run := l.playbackRange(), l.shownPart().Trace()
+	attrs["data-next-key-event"] = w.to
+	for step := max(first, w.from+1); step < min(w.to, run.Len()); step++ {
+		if run.KeyEvent(step).Name != "" {
+			attrs["data-next-key-event"] = step
+			break
+		}
+	}
+	return attrs
+}
+
 // playbackAttrsFor returns the attributes with which a control plays the steps that lead to another
 // address of the walkthrough, or nil if none should play.
 func (l lessonChapter) playbackAttrsFor(at address.Chapter) templ.Attributes {

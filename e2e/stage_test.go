@@ -73,7 +73,7 @@ func TestEntryFillsWithoutAHole(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	tb.motion(true)
 	openLive(tb, at(common(t), "k=0&p=report"))
-	eval[int](tb, `(window.animated = [], Element.prototype.animate = function (frames) { if (this.closest(".entries")) animated.push(...Object.keys(frames)); }, 0)`)
+	eval[int](tb, `(window.animated = [], Element.prototype.animate = function (frames) { if (this.closest(".entries")) animated.push(...Object.keys(frames)); return new Animation(); }, 0)`)
 	tb.press(kb.ArrowRight)
 	tb.wait("#view[data-step='1']")
 	want(t, "what is animated in the log", eval[string](tb, `animated.join()`), "boxShadow")
@@ -122,24 +122,6 @@ func TestEventsOnNodes(t *testing.T) {
 			want(t, "the node that has the keyboard", eval[string](tb, `document.activeElement.closest(".node")?.dataset.node ?? ""`), "om1")
 		}
 	})
-}
-
-// TestSlide checks that an entry slides from the log into the buffer, unless less motion is wanted.
-func TestSlide(t *testing.T) {
-	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
-	const watch = `(window.slid = [], Element.prototype.animate = function (frames) { if (frames.translate) slid.push(this.closest(".column").querySelector(".caption>*").textContent); }, 0)`
-	for moves, places := range map[bool]string{true: "Double buffer", false: ""} {
-		tb.motion(moves)
-		openLive(tb, at(base, "k=0&p=report"))
-		eval[bool](tb, `document.getElementById("unfold").checked = true`)
-		eval[int](tb, watch)
-		tb.press(kb.ArrowRight)
-		tb.wait("#view[data-step='1']")
-		if got := eval[string](tb, `slid.join()`); !strings.Contains(got, places) || (got != "") != moves {
-			t.Errorf("with motion %v, things slid into %q", moves, got)
-		}
-	}
 }
 
 // TestTermExplainsItself checks that a term shows its definition when it is tapped.

@@ -1,9 +1,8 @@
 // Plays the run on the start page once, up to its failure. The server has drawn each key event into a
 // template. With reduced motion, the failure stays until the reader presses Play.
+import { finishMotion, showStep } from "./motion.js";
 import { allowsMotion, attach, isPlaying, prepareStep, showState, start, stop, wait } from "./player.js";
 import { afterPress } from "./press.js";
-import { slide } from "./stage.js";
-import { showTrips } from "./trips.js";
 
 const pace = 2500; // milliseconds for an event, with its caption
 
@@ -32,9 +31,8 @@ const demo = {
 function show(step) {
   const frame = frames[step];
   if (!frame) return;
+  showStep(() => document.getElementById("demo-frame")?.replaceChildren(frame.content.cloneNode(true)), step - shown);
   shown = step;
-  slide(() => document.getElementById("demo-frame")?.replaceChildren(frame.content.cloneNode(true)));
-  showTrips(true);
   hasBegun = true;
   showState();
 }
@@ -49,6 +47,7 @@ function playStep(step) {
 
 attach(demo);
 button.hidden = false;
+button.addEventListener("click", finishMotion, { capture: true }); // before the click starts a step
 
 // On a phone the stage is below the first screen, so it waits until it is seen.
 const sight = new IntersectionObserver((entries) => {

@@ -4,10 +4,11 @@ import { holdWords } from "./caption.js";
 import { showNextActor } from "./dock.js";
 import { keepsOpen } from "./file.js";
 import { Idiomorph } from "./idiomorph.js";
+import { redrawStep, showStep } from "./motion.js";
 import { popped, root, view } from "./page.js";
 import { keepsStale } from "./parts.js";
 import { pointToChanges } from "./offscreen.js";
-import { slide } from "./stage.js";
+import { skips, stepPast } from "./timeline.js";
 
 /** @typedef {{createHTML: (html: string) => string}} Policy */
 
@@ -66,7 +67,14 @@ const find = (selector) => /** @type {HTMLElement | null} */ (shown().querySelec
 const focused = () => /** @type {HTMLElement} */ (document.activeElement ?? document.body);
 
 /**
- * Shows another step. If it only fills the parts of the same one, nothing slides.
+ * Returns by how many steps the reader goes on. The step to which Next leads is one ahead, even if Next passes over some.
+ * @param {number} from
+ * @param {number} to
+ */
+const stepsAhead = (from, to) => (to === stepPast(from, 1, skips()) ? 1 : to - from);
+
+/**
+ * Shows another step. If it only fills the parts of the same one, its motion goes on.
  * @param {string} html a fragment or a whole page
  * @param {boolean} [fills]
  */
@@ -90,9 +98,8 @@ export function morph(html, fills) {
     if (shown().dataset.step !== step) showNextActor();
     pointToChanges();
   };
-  if (fills) change();
-  else slide(change);
-  showTrips(!fills && Number(shown().dataset.step) > Number(step));
+  if (fills) redrawStep(change);
+  else showStep(change, stepsAhead(Number(step), Number(incoming.getAttribute("data-step"))));
   const answer = find("#outcome");
   if (shown().dataset.chapter && shown().dataset.chapter !== chapter) {
     // A new chapter is read from its beginning.
@@ -131,12 +138,3 @@ function refocus(was, node) {
   const near = was.classList.contains("event") ? ".stage .event-slot>.event" : "#go-forward";
   (own ?? find(near) ?? find("#go-forward"))?.focus({ preventScroll: true });
 }
-
-/**
- * Shows what travels at a key event. Its script is loaded with the first one. Without it the diagram is still whole.
- * @param {boolean} isNewStep
- */
-function showTrips(isNewStep) {
-  if (find(".trip-from, .trip-to, .trip-arrow")) import("./trips.js").then((trips) => trips.showTrips(isNewStep), () => {});
-}
-showTrips(false);

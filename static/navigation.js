@@ -9,6 +9,7 @@ import { setBusy } from "./busy.js";
 import { ask } from "./connection.js";
 import { alone, drop, leaving, load, press, write } from "./history.js";
 import { morph } from "./morph.js";
+import { finishMotion } from "./motion.js";
 import { inRoom, popped, root, say, unsay, view } from "./page.js";
 import { closedParts } from "./parts.js";
 import { awaitsEngine } from "./prerendered.js";
@@ -108,6 +109,7 @@ export const isBehind = () => !acting && (queue.length > 0 || awaitsAnswer());
  */
 export function enqueue(input) {
   if (acting) return input.act(false); // a key clicks its control, which is still the same input
+  finishMotion();
   const turn = { ...input, group: input.isGrouped ? press(input.isRepeat) : alone(), hasWaited: false };
   if (input.isRepeat && (queue.length > 0 || !isReady(turn))) return;
   if (input.series && queue.at(-1)?.series === input.series) queue.pop();

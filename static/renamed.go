@@ -17,5 +17,5 @@ var successors = map[string]string{
 	"present.css": "teaching.css", "room.css": "teaching.css", "storyline.css": "teaching.css", "task.css": "teaching.css",
 	"walk.css": "teaching.css",
 
-	"play.js": "chapter.js", "relay.js": "connection.js",
+	"play.js": "chapter.js", "relay.js": "connection.js", "stage.js": "motion.js", "trips.js": "motion.js",
 }

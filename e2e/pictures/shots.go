@@ -89,6 +89,9 @@ func momentsOfStep(t tab) []int {
 	if t.evalString("!!"+querySelectorJS("#view .trip-from")) != "true" {
 		return []int{25, 70}
 	}
+	if t.evalString("!!"+querySelectorJS("#view .decides")) == "true" { // a question goes and returns
+		return []int{110, 220, 330, 440, 560, 660, 770, 880, 990}
+	}
 	return []int{70, 170, 260, 340, 420, 500, 580, 670, 780}
 }
 

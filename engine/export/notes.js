@@ -1,6 +1,6 @@
 // Shows saved notes one at a time, and plays the steps that lead to each.
+import { showStep } from "../../static/motion.js";
 import { allowsMotion, attach, chapterPace, prepareStep, showState, start, stop, wait } from "../../static/player.js";
-import { slide } from "../../static/stage.js";
 import { $, each, listenForKeys, markup, runs } from "./shell.js";
 
 const notes = each(".note");
@@ -35,9 +35,10 @@ function playStep(step) {
 /** Draws a step on the way to the note that is shown. The last one is the note's own. @param {number} step */
 function draw(step) {
   const part = (name) => (step < wayLength() ? markup(at, step, name) : own[at][name]);
+  const ahead = step - shownStep;
   shownStep = step;
   notes[at].querySelector(".banner").innerHTML = part("h");
-  slide(() => { notes[at].querySelector(".drawing").innerHTML = part("p"); });
+  showStep(() => { notes[at].querySelector(".drawing").innerHTML = part("p"); }, ahead);
   showState();
 }
 

@@ -1,10 +1,9 @@
 // Steps through a saved run.
 import { hasNewPremise, headlineTime, shortestStay, showOpening, showPassing, showPremise } from "../../static/caption.js";
+import { finishMotion, showStep } from "../../static/motion.js";
 import { endPremise, pointAtPremise } from "../../static/opening.js";
 import { allowsMotion, attach, isPlaying, pause, prepareStep, showState, start, stop, wait } from "../../static/player.js";
 import { afterPress } from "../../static/press.js";
-import { slide } from "../../static/stage.js";
-import { showTrips } from "../../static/trips.js";
 import { hasRoutine, isKeyEvent, positionOf, restAt, skips, stepPast, stepsIn, stopPast } from "../../static/timeline.js";
 import { $, bare, each, listenForKeys, markup, runs, texts } from "./shell.js";
 
@@ -104,14 +103,14 @@ function show(n, { key = version.dataset.version, keepsWords = false } = {}) {
   const next = versions.find((v) => v.dataset.version === key) ?? saved, unfolded = each(".unfold:checked").map((box) => box.id);
   n = Math.max(0, Math.min(+next.querySelector("#slider").max, n));
   if (n !== at || next !== version) {
-    const isLater = n > at && at >= 0;
-    slide(() => {
+    const isSameRun = at >= 0 && next === version;
+    const ahead = n === stepPast(at, 1, skips()) ? 1 : n - at;
+    showStep(() => {
       if (next !== version) swap(next);
       [version, at, document.body.dataset.at] = [next, n, n];
       for (const { lane, run, step } of lanes()) lane.querySelector(".drawing").innerHTML = markup(run, step, "p");
       for (const box of each(".unfold")) box.checked ||= unfolded.includes(box.id);
-    });
-    showTrips(isLater);
+    }, isSameRun ? ahead : 0);
   }
   if (keepsWords) showPassing(false);
   else lanes().forEach(drawWords);
@@ -124,6 +123,7 @@ function show(n, { key = version.dataset.version, keepsWords = false } = {}) {
 const remember = () => history.replaceState(null, "", version === saved ? `#${at}` : `#${at}-${version.dataset.version}`);
 
 function go(n, key) {
+  finishMotion();
   stop();
   show(n, { key });
   remember();

@@ -1,0 +1,186 @@
+//go:build browser
+
+package e2e_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// freezeMotion pauses every animation as it begins, and gives the page functions that look at chosen times.
+const freezeMotion = `(() => {
+	const animate = Element.prototype.animate;
+	Element.prototype.animate = function (...args) { const a = animate.apply(this, args); a.pause(); return a; };
+	const all = (selector) => [...document.querySelectorAll(selector)];
+	const isSeen = (e) => e.checkVisibility({opacityProperty: true, visibilityProperty: true});
+	const touch = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+	self.frozen = () => document.getAnimations().filter((a) => a.playState === "paused");
+	self.seek = (ms) => (self.film ??= frozen()).forEach((a) => (a.currentTime = ms));
+	self.landing = () => Math.max(0, ...frozen().filter((a) => a.effect.target.matches(".trip-token")).map((a) => a.effect.getComputedTiming().endTime));
+	const moments = () => (self.times ??= Array.from({length: Math.ceil(landing() / 25) + 2}, (_, i) => 25 * i));
+
+	// story lists what comes into sight, in its order. What comes at the same time is joined by "+".
+	self.story = (signs) => {
+		const seen = new Set(), told = [];
+		for (const ms of moments()) {
+			seek(ms);
+			const fresh = signs.filter(([name, selector, text]) => !seen.has(name) && all(selector).some((e) => isSeen(e) && e.textContent.includes(text)));
+			for (const [name] of fresh) seen.add(name);
+			if (fresh.length) told.push(fresh.map(([name]) => name).join("+"));
+		}
+		return told.join(", ");
+	};
+	// trespass returns the first part that a token or a message's words ever cover.
+	self.trespass = (selector) => {
+		for (const ms of moments()) {
+			seek(ms);
+			const boxes = all(".trip-token, .message").filter(isSeen).map((e) => e.getBoundingClientRect());
+			const covered = all(selector).find((e) => isSeen(e) && boxes.some((box) => touch(box, e.getBoundingClientRect())));
+			if (covered) return covered.textContent;
+		}
+		return "";
+	};
+	return true;
+})()`
+
+// frozenStep opens a step, takes the next one, and returns the tab with its motion frozen. prepare runs before the click.
+func frozenStep(t *testing.T, address, prepare string) *tab {
+	tb := newTab(t, scriptOn)
+	tb.size(1440, 780)
+	tb.motion(true)
+	openLive(tb, common(t)+address)
+	eval[bool](tb, freezeMotion)
+	eval[bool](tb, "(() => {"+prepare+"; return true})()")
+	step := tb.attr("#view", "data-step")
+	eval[bool](tb, `(document.getElementById("go-forward").click(), true)`)
+	tb.wait(fmt.Sprintf(`#view:not([data-step="%s"])`, step))
+	return tb
+}
+
+const (
+	beforePurge   = "/s/hdds-17458?k=2&p=report"
+	beforeRefusal = "/s/hdds-17458?k=14&p=report"
+)
+
+func TestCauseComesBeforeEffect(t *testing.T) {
+	t.Parallel()
+	type sign struct{ name, selector, text string }
+	for _, c := range []struct {
+		name, address string
+		signs         []sign
+		story         string
+		offLimits     string // nothing may travel over these
+	}{
+		{
+			name: "a delivery", address: beforePurge,
+			signs:     []sign{{"old", ".past .thing", "awaits purge"}, {"token", ".trip-token", "delete marker"}, {"new", ".trip-to", "delete marker"}},
+			story:     "old+token, new",
+			offLimits: "[data-node=om2] .thing, .event-slot",
+		},
+		{
+			name: "a question", address: beforeRefusal,
+			signs: []sign{
+				{"question", ".trip-token", "?"}, {"cause", ".decides", ""}, {"answer", ".trip-token", "delete marker"},
+				{"refusal", ".trip-from", "CONTAINS"}, {"diverged", ".sign", "diverged"},
+			},
+			story:     "question, cause+answer, refusal+diverged",
+			offLimits: "[data-node=om1] .thing, .event-slot",
+		},
+		{
+			name: "a request and its reply", address: "/s/hdds-17579?k=12&p=lesson",
+			signs: []sign{
+				{"request", ".message", "read w1"}, {"question", ".trip-token", "?"}, {"answer", ".trip-token", "no"},
+				{"reply", ".message", "KEY_NOT_FOUND"}, {"result", ".trip-from", "KEY_NOT_FOUND"},
+			},
+			story:     "request, question, answer, reply, result",
+			offLimits: "[data-node=om1] .thing, .node[data-node=om1], .event-slot",
+		},
+		{
+			name: "a message", address: "/s/hdds-16810?k=3&p=report",
+			signs:     []sign{{"message", ".message", "chunk 3"}, {"copy", "[data-node=d2] .trip-to", ""}, {"token", ".trip-token", ""}},
+			story:     "token, message, copy",
+			offLimits: "[data-node=d3] .thing, .event-slot",
+		},
+		{
+			name: "an eviction", address: "/s/hdds-17458?k=9&p=report",
+			signs:     []sign{{"cross", ".trip-token", "✕"}, {"arrow", ".trip-arrow", ""}, {"gone", ".vanishes", ""}},
+			story:     "cross, gone",
+			offLimits: "[data-node=om2] .thing, .vanishes > b",
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			var signs []string
+			for _, s := range c.signs {
+				signs = append(signs, fmt.Sprintf("[%s, %s, %s]", quote(s.name), quote(s.selector), quote(s.text)))
+			}
+			tb := frozenStep(t, c.address, "")
+			want(t, "the order", eval[string](tb, "story(["+strings.Join(signs, ",")+"])"), c.story)
+			want(t, "what is covered on the way", eval[string](tb, "trespass("+quote(c.offLimits)+")"), "")
+		})
+	}
+}
+
+// TestInputFinishesMotion goes back while the server does not answer, so only the input itself can have ended the motion.
+func TestInputFinishesMotion(t *testing.T) {
+	t.Parallel()
+	tb := frozenStep(t, beforeRefusal, "")
+	want(t, "whether old values are held, unknown to screen readers", tb.exists(".motion[inert][aria-hidden=true] > .past"), true)
+	want(t, "whether the markup is final", tb.exists(".stage:not(.past) .harm.trip-from"), true)
+	const leftOver = `(document.getElementById("go-back").click(), frozen().length + document.querySelectorAll(".motion").length)`
+	want(t, "the animations and layers right after the click", eval[int](tb, leftOver), 0)
+}
+
+func TestMotionFollowsThePace(t *testing.T) {
+	t.Parallel()
+	const chooseSlowest = `const pace = document.getElementById("pace"); pace.value = Math.max(...[...pace.options].map((o) => o.value))`
+	const setStay = `addEventListener("click", () => (document.documentElement.dataset.stepTime = 300))`
+	for _, c := range []struct {
+		name, prepare string
+		lands         int
+		holds         bool
+	}{
+		{name: "normal speed", lands: 700, holds: true},
+		{name: "half speed", prepare: chooseSlowest, lands: 1400, holds: true},
+		{name: "a short step", prepare: setStay, lands: 300},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			tb := frozenStep(t, beforePurge, c.prepare)
+			want(t, "when the token lands", eval[int](tb, "landing()"), c.lands)
+			want(t, "whether old values are held", tb.exists(".past"), c.holds)
+		})
+	}
+}
+
+func TestThingsSlideOnlyInsideTheirNode(t *testing.T) {
+	t.Parallel()
+	const slides = `frozen().some(({effect}) => effect.target.matches(".thing.changed") && effect.getKeyframes()[0].translate)`
+	tb := frozenStep(t, "/s/hdds-16804?k=12&p=report", "")
+	want(t, "whether a command slides to the next queue of its datanode", eval[bool](tb, slides), true)
+	tb = frozenStep(t, "/s/hdds-17458?k=0&p=report", `document.getElementById("unfold").checked = true`)
+	want(t, "whether an entry slides over om2 to om1's buffer in the fold", eval[bool](tb, slides), false)
+}
+
+func TestStillArrowWithReducedMotion(t *testing.T) {
+	t.Parallel()
+	const ends = `[".tail", ".tip"].map((end) => {
+		const {left, top, width, height} = document.querySelector(".trip-arrow > " + end).getBoundingClientRect();
+		const row = document.elementFromPoint(left + width / 2 - 1, top + height / 2 - 1).closest("[data-place], [data-node]");
+		return row.dataset.place ?? row.dataset.node;
+	}).join(" to ")`
+	tb := newTab(t, scriptOn)
+	tb.size(1440, 780)
+	tb.motion(false)
+	for address, way := range map[string]string{
+		"/s/hdds-17458?k=7&p=report":  "table-cache to rocksdb",
+		"/s/hdds-17458?k=15&p=report": "deletebucket-returns to table-cache",
+		"/s/hdds-17579?k=13&p=lesson": "om2 to has-writes",
+	} {
+		openLive(tb, common(t)+address)
+		tb.wait(".trip-arrow > .tip")
+		want(t, "the arrow at "+address, eval[string](tb, ends), way)
+		want(t, "whether a token travels or a value is held", tb.exists(".trip-token, .past"), false)
+	}
+}

@@ -1,0 +1,65 @@
+// Lets parts of a stage look as they did before a step, although their markup is final. The part is transparent for a
+// while, and the same part of a copy of the earlier stage shows in its place, with its hatching, its signs and its labels.
+import { boxOf, displayedIn, isDocked } from "./survey.js";
+
+const holdable = ".place, .sentences, .column-head, .head, .standing";
+const marksOfStep = ["changed", "subject", "trip-from", "trip-to", "decides", "vanishes", "soon", "planned"];
+const handles = ["id", "name", "for", "href", "data-stage", "data-id", "data-cell", "data-value", "data-ask", "data-event", "data-node", "data-place"];
+
+/** Returns the name of a part, which is the same in every step. @param {Element} part */
+function nameOf(part) {
+  const owners = ["data-node", "data-column", "data-place"].map((key) => part.closest(`[${key}]`)?.getAttribute(key));
+  return [...owners, holdable.split(", ").find((kind) => part.matches(kind))].join("/");
+}
+
+/** Returns what a part shows. The head of a node also has controls, and those never wait. @param {Element} part */
+function contentOf(part) {
+  if (!part.matches(".head")) return part.outerHTML;
+  return [...part.querySelectorAll(".role, .condition")].map((word) => word.textContent).join();
+}
+
+/**
+ * Returns the parts of a stage that a step has changed, each with its counterpart in the copy, if it has one.
+ * @param {Element} stage
+ * @param {Element} past a copy of the stage from before the step
+ * @returns {Map<Element, Element | undefined>}
+ */
+export function findChanges(stage, past) {
+  const earlier = new Map([...past.querySelectorAll(holdable)].map((part) => [nameOf(part), part]));
+  const changes = new Map();
+  for (const part of displayedIn(stage, holdable)) {
+    const old = earlier.get(nameOf(part));
+    if (!isDocked(part) && (!old || contentOf(old) !== contentOf(part))) changes.set(part, old);
+  }
+  return changes;
+}
+
+/** Takes from a copy what would make a script, a label or the reader mistake it for the step. @param {Element} past */
+function disarm(past) {
+  for (const menu of past.querySelectorAll(".menu")) menu.remove();
+  for (const part of [past, ...past.querySelectorAll("*")]) {
+    for (const name of handles) part.removeAttribute(name);
+    if (part.hasAttribute("class")) part.classList.remove(...marksOfStep);
+  }
+  past.classList.add("past");
+}
+
+/**
+ * Holds parts of a stage, and returns the animations that do so. The copy leaves the page with the last of them.
+ * @param {Element} layer
+ * @param {Element} past
+ * @param {{part: Element, old?: Element, until: number}[]} holds until is in milliseconds
+ */
+export function hold(layer, past, holds) {
+  if (holds.length === 0) return [];
+  disarm(past);
+  layer.prepend(past);
+  // A row above may have grown in this step.
+  const shifts = holds.map(({ part, old = part }) => `${boxOf(part).left - boxOf(old).left}px ${boxOf(part).top - boxOf(old).top}px`);
+  const stay = past.animate(null, Math.max(...holds.map(({ until }) => until)));
+  stay.onfinish = () => past.remove();
+  return holds.flatMap(({ part, old, until }, i) => {
+    const hidden = part.animate({ opacity: [0, 0] }, until);
+    return old ? [hidden, old.animate({ visibility: ["visible", "visible"], translate: [shifts[i], shifts[i]] }, until)] : [hidden];
+  }).concat(stay);
+}

@@ -1,0 +1,162 @@
+// Puts what travels in a step into its order. The server has drawn the wires of the messages, and has marked
+// the two ends of a key event's trip. A trip between nodes goes to the sender's door, along the wire, and from the
+// receiver's door to its cell. A question then comes back the same way.
+import { boxOf, doorOf, findBarriers, findInSight, findNode, findPlaces, findWires, findWords, partyOf, strip } from "./survey.js";
+import { around, crosses, findWay, grown } from "./ways.js";
+
+/**
+ * @typedef {import("./ways.js").Point} Point
+ * @typedef {import("./ways.js").Box} Box
+ *
+ * @typedef {object} Leg What travels at one time. The next leg leaves when this one has landed.
+ * @property {Point[][]} ways a broadcast has several
+ * @property {string[]} reaches the parties at which it lands
+ * @property {import("./survey.js").Wire[]} [wires] those that it follows, all of one sender
+ * @property {"delivery" | "question"} [arrow] the arrow that it needs, since it has no wire
+ * @property {string} [cargo] the words on its token
+ * @property {Box} [room] where those words must stay
+ * @property {Box[]} [barriers] what they must not cover
+ * @property {boolean} [endsAtTarget] it lands on the cell that the trip leads to
+ *
+ * @typedef {object} Itinerary
+ * @property {Leg[]} legs
+ * @property {Element} [from] the end at which the trip begins, if it is in sight
+ * @property {Element} [to] its other end
+ * @property {Box[]} words those of the stage, if the trip needs them
+ *
+ * @typedef {{stage: Element, from: Element, to: Element, words: Box[]}} Trip
+ */
+
+const margin = 6; // pixels around the places of a node that are still inside its frame
+const gutterLane = 12; // pixels to the left of the boxes
+
+/** @param {Element} end */
+const wordsOn = (end) => (end.matches(".thing") && !end.closest(".entries") ? (end.querySelector("b")?.textContent?.trim() ?? "") : "");
+
+/** Returns the words of what travels. A log's entry has none of its own. @param {Trip} trip */
+function cargoOf({ from, to }) {
+  if (to.matches(".decides")) return "?";
+  if (to.matches(".node")) return to.querySelector(".leads") ? "leader" : "";
+  return wordsOn(from.matches(".absent") ? to : from) || wordsOn(to);
+}
+
+/**
+ * Returns a leg of a trip that has no wire, or none if there is no way to go.
+ * @param {Trip} trip
+ * @param {Box} start
+ * @param {Box} end
+ * @param {string[]} parties the one that it leaves and the one that it reaches, or the only one
+ * @returns {Leg[]}
+ */
+function legBetween(trip, start, end, parties) {
+  const { stage, words } = trip;
+  const room = grown(new Set(parties).size === 1 ? findPlaces(stage, parties[0]) : boxOf(stage), margin);
+  const frame = around([room, grown(start, 1), grown(end, 1)]), barriers = findBarriers(stage, parties);
+  const way = findWay(start, end, { frame, barriers, words });
+  if (way.length === 0) return [];
+  return [{ ways: [way], reaches: parties.slice(-1), arrow: arrowOf(trip), cargo: cargoOf(trip), room: grown(room, -margin / 2), barriers }];
+}
+
+/**
+ * Returns the leg between an end of a trip and the door of its node. The strip is too low for one.
+ * @param {Trip} trip
+ * @param {Element} end
+ */
+function legAtDoor(trip, end) {
+  const party = partyOf(end), node = findNode(trip.stage, party);
+  if (!node || node === end || party === strip) return [];
+  return end === trip.from ? legBetween(trip, boxOf(end), doorOf(node), [party]) : legBetween(trip, doorOf(node), boxOf(end), [party]);
+}
+
+/** @param {Trip} trip @returns {Leg["arrow"]} */
+const arrowOf = ({ to }) => (to.matches(".decides") ? "question" : "delivery");
+
+/**
+ * Returns the leg from one node to another. Between the boxes of a table, it runs through the gutter, like a wire.
+ * @param {Trip} trip
+ * @param {Element} sender
+ * @param {Element} receiver
+ * @returns {Leg[]}
+ */
+function legBetweenNodes(trip, sender, receiver) {
+  const start = boxOf(sender), end = boxOf(receiver), parties = [sender, receiver].map(partyOf);
+  if (!sender.closest(".boxes") || !receiver.closest(".boxes")) return legBetween(trip, start, end, parties);
+  const lane = start.left - gutterLane, y1 = (start.top + start.bottom) / 2, y2 = (end.top + end.bottom) / 2;
+  const way = [{ x: start.left - 2, y: y1 }, { x: lane, y: y1 }, { x: lane, y: y2 }, { x: end.left - 2, y: y2 }];
+  return [{ ways: [way], reaches: [parties[1]], arrow: arrowOf(trip) }];
+}
+
+/** Returns the legs of a trip that no wire serves. If a third node is in the way, they go around it. @param {Trip} trip */
+function legsWithoutWire(trip) {
+  const parties = [trip.from, trip.to].map(partyOf);
+  const direct = legBetween(trip, boxOf(trip.from), boxOf(trip.to), parties);
+  const [sender, receiver] = parties.map((party) => findNode(trip.stage, party));
+  if (!sender || !receiver || sender === receiver) return direct;
+  const isBlocked = direct.some(({ ways, barriers = [] }) => crosses(ways[0], barriers.map((barrier) => grown(barrier, margin))));
+  const linksNodes = sender === trip.from && receiver === trip.to;
+  if (!isBlocked && !linksNodes) return direct;
+  return [...legAtDoor(trip, trip.from), ...legBetweenNodes(trip, sender, receiver), ...legAtDoor(trip, trip.to)];
+}
+
+/**
+ * Returns the legs on which the answer to a question comes back.
+ * @param {Trip} trip
+ * @param {Leg[]} legs those of the question
+ * @returns {Leg[]}
+ */
+function legsBack({ to }, legs) {
+  if (!to.matches(".decides")) return [];
+  return legs.map(({ ways, room, barriers }) => ({ ways: ways.map((way) => [...way].reverse()), reaches: [], cargo: wordsOn(to), room, barriers })).reverse();
+}
+
+/** Marks the last of the legs as the one that lands on the target. @param {Leg[]} legs */
+const landing = (legs) => legs.map((leg) => (leg === legs.at(-1) ? { ...leg, endsAtTarget: true } : leg));
+
+/**
+ * Returns the legs of the messages, with those of a trip among them.
+ * @param {Leg[]} messages
+ * @param {Trip} trip
+ */
+function weave(messages, trip) {
+  const [origin, target] = [trip.from, trip.to].map(partyOf);
+  /** @type {(leg: Leg, sender: string, receiver: string) => boolean} */
+  const links = (leg, sender, receiver) => leg.wires?.[0].sender === sender && leg.reaches.includes(receiver);
+  const request = messages.findIndex((leg) => links(leg, origin, target));
+  const reply = trip.to.matches(".decides") ? messages.findIndex((leg, i) => i > request && links(leg, target, origin)) : -1;
+  if (origin === target || Math.max(request, reply) < 0) {
+    // The trip begins when its node has got its message.
+    const at = messages.findIndex((leg) => leg.reaches.includes(origin)) + 1, there = legsWithoutWire(trip);
+    return [...messages.slice(0, at), ...landing(there), ...legsBack(trip, there), ...messages.slice(at)];
+  }
+  // If only the reply has a wire, the question goes up that wire.
+  const crossing = messages[request] ?? { ways: [[...messages[reply].ways[messages[reply].reaches.indexOf(origin)]].reverse()], reaches: [target] };
+  const [earlier, later] = request < 0 ? [messages.slice(0, reply), messages.slice(reply)] : [messages.slice(0, request), messages.slice(request + 1)];
+  const leaving = legAtDoor(trip, trip.from), entering = legAtDoor(trip, trip.to);
+  return [
+    ...earlier,
+    ...landing([...leaving, crossing, ...entering]),
+    ...legsBack(trip, reply < 0 ? [crossing, ...entering] : entering),
+    ...later,
+    ...legsBack(trip, leaving),
+  ];
+}
+
+/** Returns a leg for each sender of messages. @param {Element} stage @returns {Leg[]} */
+function messageLegs(stage) {
+  const all = findWires(stage);
+  return [...new Set(all.map((wire) => wire.sender))].map((sender) => {
+    const wires = all.filter((wire) => wire.sender === sender);
+    return { ways: wires.map((wire) => wire.way), reaches: wires.map((wire) => wire.receiver), wires };
+  });
+}
+
+/**
+ * Returns what travels in the step that a stage shows.
+ * @param {Element} stage
+ * @returns {Itinerary}
+ */
+export function planItinerary(stage) {
+  const from = findInSight(stage, ".trip-from"), to = findInSight(stage, ".trip-to");
+  const messages = messageLegs(stage), words = from ? findWords(stage) : [];
+  return { from, to, words, legs: from && to ? weave(messages, { stage, from, to, words }) : messages };
+}

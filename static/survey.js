@@ -1,0 +1,145 @@
+// Reads a stage as the browser has laid it out: whose parts are where, where the words stand, and how the wires run.
+import { around, boxAt, grown, lengthOf, nearestIn } from "./ways.js";
+
+/**
+ * @typedef {import("./ways.js").Point} Point
+ * @typedef {import("./ways.js").Box} Box
+ *
+ * @typedef {object} Wire The arrow that the server has drawn for a message.
+ * @property {string} sender a party
+ * @property {string} receiver a party
+ * @property {Point[]} way
+ * @property {Element} start its first part, which has its colour
+ * @property {Element[]} parts all that shows it, with its words
+ */
+
+/** The nodes above a table share the end of their wires, so they are one party. No node has this key. */
+export const strip = " strip";
+
+/** @type {(part: Element) => Box} */
+export const boxOf = (part) => around([part.getBoundingClientRect()]);
+
+/** @type {(part: Element) => boolean} */
+export const isDisplayed = (part) => part.getClientRects().length > 0;
+
+/** @type {(parent: Element, selector: string) => Element[]} */
+export const displayedIn = (parent, selector) => [...parent.querySelectorAll(selector)].filter(isDisplayed);
+
+/** Returns the party that a part belongs to: the key of its node, or the strip. It is "" for a part such as a column's head. @param {Element} part */
+export function partyOf(part) {
+  if (part.closest(".strip")) return strip;
+  return part.closest("[data-node]")?.getAttribute("data-node") ?? "";
+}
+
+/** Reports whether a part floats over the diagram, as the boxes of the nodes do on a phone. @param {Element} part */
+export function isDocked(part) {
+  const dock = part.closest(".dock");
+  return !!dock && getComputedStyle(dock).position === "sticky";
+}
+
+/**
+ * Returns the first part of a stage that matches a selector and is in sight.
+ * @param {Element} stage
+ * @param {string} selector
+ */
+export function findInSight(stage, selector) {
+  return displayedIn(stage, selector).find((part) => {
+    const { left, right, bottom } = boxOf(stage.closest(".mid") ?? stage);
+    const box = boxOf(part); // a phone has many parts beside or below the screen
+    const isInSight = box.left >= left - 1 && box.right <= right + 1 && box.top < bottom;
+    return isInSight && !isDocked(part);
+  });
+}
+
+/** Returns the boxes of the words on a stage. @param {Element} stage */
+export function findWords(stage) {
+  const walker = document.createTreeWalker(stage, NodeFilter.SHOW_ELEMENT | NodeFilter.SHOW_TEXT, (node) => {
+    if (!(node instanceof Element)) return node.nodeValue?.trim() ? NodeFilter.FILTER_ACCEPT : NodeFilter.FILTER_SKIP;
+    return node.matches(".sr, .sent, .menu, .motion") ? NodeFilter.FILTER_REJECT : NodeFilter.FILTER_SKIP;
+  });
+  const range = document.createRange();
+  const boxes = displayedIn(stage, ".cause-tag, .harm.badged > b").map(boxOf); // the style sheet writes their signs
+  while (walker.nextNode()) {
+    range.selectNodeContents(walker.currentNode);
+    for (const line of range.getClientRects()) boxes.push(grown(line, 0, -1));
+  }
+  return boxes;
+}
+
+/**
+ * Returns what a way among some parties must not cross: all buttons, and the parts of the others.
+ * @param {Element} stage
+ * @param {string[]} parties
+ */
+export function findBarriers(stage, parties) {
+  const others = displayedIn(stage, ".thing, .node").filter((part) => !parties.includes(partyOf(part)));
+  return [...others, ...displayedIn(stage, ".event-slot")].filter((part) => !isDocked(part)).map(boxOf);
+}
+
+/**
+ * Returns the box around the places of a party.
+ * @param {Element} stage
+ * @param {string} party
+ */
+export const findPlaces = (stage, party) => around(displayedIn(stage, ".place").filter((place) => partyOf(place) === party).map(boxOf));
+
+/**
+ * Returns the box or the card of a party, where its wires end.
+ * @param {Element} stage
+ * @param {string} party
+ */
+export const findNode = (stage, party) => displayedIn(stage, ".node").filter((node) => partyOf(node) === party && !isDocked(node)).at(-1);
+
+/** Returns where a message passes between a node's wires and its places: the head of a card, or the inner edge of a box. @param {Element} node */
+export function doorOf(node) {
+  const box = boxOf(node);
+  return node.closest(".boxes") ? { ...box, left: box.right } : boxOf(node.querySelector(".head") ?? node);
+}
+
+/** Returns the wires beside a table. Each row draws its own piece of one. @param {Element} stage @returns {Wire[]} */
+function findGutterWires(stage) {
+  const nodeAt = (/** @type {Element} */ piece) => piece.parentElement?.querySelector(".node");
+  const partyAt = (/** @type {Element} */ piece) => nodeAt(piece)?.getAttribute("data-node") ?? strip;
+  const messages = displayedIn(stage, ".message");
+  const senderOf = (/** @type {Element} */ message) => {
+    const node = stage.querySelector(`.node[data-node="${CSS.escape(message.getAttribute("data-sender") ?? "")}"]`);
+    return node ? partyOf(node) : "";
+  };
+  // The first sender has the first lane.
+  return [".lane0.downward", ".lane0.upward", ".lane1.downward", ".lane1.upward"].flatMap((kind) => {
+    const pieces = displayedIn(stage, `.wire${kind}`);
+    const start = pieces.find((piece) => piece.matches(".leaves"));
+    if (!start) return [];
+    const sender = partyAt(start), parts = [...pieces, ...messages.filter((message) => senderOf(message) === sender)];
+    return pieces.filter((piece) => piece.matches(".arrives")).map((end) => {
+      const first = boxOf(start), last = boxOf(end);
+      const [y1, y2] = start.matches(".downward") ? [first.top, last.bottom] : [first.bottom, last.top];
+      const way = [{ x: first.right, y: y1 }, { x: first.left, y: y1 }, { x: first.left, y: y2 }, { x: last.right, y: y2 }];
+      return { sender, receiver: partyAt(end), way, start, parts };
+    });
+  });
+}
+
+/** Returns the wires between cards. @param {Element} stage @returns {Wire[]} */
+function findCardWires(stage) {
+  const nodes = displayedIn(stage, ".node");
+  const partyAt = (/** @type {Point} */ point) => {
+    const distances = nodes.map((node) => lengthOf([point, nearestIn(point, boxOf(node))]));
+    return partyOf(nodes[distances.indexOf(Math.min(...distances))]);
+  };
+  return displayedIn(stage, ".wires").flatMap((picture) => [...picture.children].map((arrow) => {
+    const { left, top } = boxOf(picture), lines = [...arrow.querySelectorAll("line")];
+    const pointAt = (/** @type {SVGAnimatedLength} */ x, /** @type {SVGAnimatedLength} */ y) => ({ x: left + x.baseVal.value, y: top + y.baseVal.value });
+    const way = [pointAt(lines[0].x1, lines[0].y1), ...lines.map((line) => pointAt(line.x2, line.y2))];
+    return { sender: partyAt(way[0]), receiver: partyAt(way[way.length - 1]), way, start: arrow, parts: [arrow] };
+  }));
+}
+
+/** Returns the wires of a stage, in the order in which their messages were sent. @param {Element} stage */
+export const findWires = (stage) => [...findGutterWires(stage), ...findCardWires(stage)];
+
+/** Returns the corners of a part, each as the box of a small sign. @param {Element} part */
+export function cornersOf(part) {
+  const { left, top, right, bottom } = grown(boxOf(part), -8);
+  return [{ x: right, y: top }, { x: left, y: top }, { x: right, y: bottom }, { x: left, y: bottom }].map((point) => grown(boxAt(point), 8));
+}

@@ -1,0 +1,103 @@
+// Draws the arrows and the tokens of a step on a layer over its stage. motion.js says when they show.
+import { boxOf, cornersOf } from "./survey.js";
+import { boxAt, crosses, grown, lengthOf, nearestIn, overlap, piecesBetweenWords } from "./ways.js";
+
+/**
+ * @typedef {import("./ways.js").Point} Point
+ * @typedef {import("./ways.js").Box} Box
+ * @typedef {import("./itinerary.js").Leg} Leg
+ */
+
+const dotSize = 10; // pixels, as in trips.css
+
+/** Adds a layer to a stage. Screen readers, the keyboard and the pointer pass it by. @param {Element} stage */
+export function addLayer(stage) {
+  const layer = Object.assign(document.createElement("div"), { className: "motion", inert: true });
+  layer.setAttribute("aria-hidden", "true");
+  stage.append(layer);
+  return layer;
+}
+
+/**
+ * Adds a part at a point of the window.
+ * @param {Element} parent it covers the stage
+ * @param {Box} origin the box of the stage
+ * @param {string} className
+ * @param {Point} at
+ */
+function addPart(parent, origin, className, at) {
+  const part = Object.assign(document.createElement("i"), { className });
+  Object.assign(part.style, { left: `${at.x - origin.left}px`, top: `${at.y - origin.top}px` });
+  parent.append(part);
+  return part;
+}
+
+/**
+ * Draws the arrow of a leg. Like a message, it begins with a dot and ends in a head.
+ * @param {Element} layer
+ * @param {Leg} leg
+ * @param {Box[]} words it leaves them free
+ */
+export function drawArrow(layer, { ways: [way], arrow: kind }, words) {
+  const origin = boxOf(layer), arrow = addPart(layer, origin, `trip-arrow ${kind}`, { x: origin.left, y: origin.top });
+  for (const { left, top, right, bottom } of piecesBetweenWords(way, words)) {
+    const line = addPart(arrow, origin, top === bottom ? "level" : "upright", { x: left, y: top });
+    Object.assign(line.style, { width: `${right - left}px`, height: `${bottom - top}px` });
+  }
+  const [before, end] = way.slice(-2);
+  addPart(arrow, origin, "tail", way[0]);
+  addPart(arrow, origin, "tip", end).style.rotate = `${Math.atan2(end.y - before.y, end.x - before.x)}rad`;
+  return arrow;
+}
+
+/**
+ * Writes the cargo on a token, and returns the way that it then takes. It stays a dot if its words
+ * would cover a button or another node.
+ * @param {HTMLElement} token
+ * @param {Leg} leg
+ * @param {Point[]} way
+ */
+function load(token, { cargo, room, barriers = [] }, way) {
+  if (!cargo || !room) return way;
+  token.textContent = cargo;
+  const x = token.offsetWidth / 2, y = token.offsetHeight / 2;
+  const inside = way.map((point) => nearestIn(point, grown(room, -x, -y)));
+  if (!crosses(inside, barriers.map((box) => grown(box, x, y)))) return inside;
+  token.textContent = "";
+  return way;
+}
+
+/**
+ * Draws the token for one way of a leg, and returns it with its keyframes. Outside them it is invisible. A token with
+ * words grows out of its source and shrinks into its destination, so that it hides the words of neither.
+ * @param {Element} layer
+ * @param {Leg} leg
+ * @param {number} index of the way
+ * @returns {[Element, Keyframe[]]}
+ */
+export function drawToken(layer, leg, index) {
+  const way = leg.ways[index], wire = leg.wires?.[index];
+  const token = addPart(layer, boxOf(layer), "trip-token", way[0]);
+  if (wire) token.style.background = getComputedStyle(wire.start).color;
+  const loaded = load(token, leg, way);
+  const points = [way[0], ...loaded, way[way.length - 1]], length = lengthOf(points) || 1;
+  const moves = points.map(({ x, y }, i) => ({ translate: `${x - way[0].x}px ${y - way[0].y}px`, offset: lengthOf(points.slice(0, i + 1)) / length }));
+  const small = Math.min(1, dotSize / token.offsetWidth);
+  const sizes = [{ scale: small, offset: 0 }, { scale: 1, offset: 0.25 }, { scale: 1, offset: 0.6 }, { scale: small, offset: 0.9 }, { scale: small, offset: 1 }];
+  return [token, [...moves, ...sizes].sort((a, b) => a.offset - b.offset).map((frame) => ({ ...frame, opacity: 1 }))];
+}
+
+/**
+ * Draws the cross on what leaves its place and goes nowhere. It gets no arrow, which would point at a neighbour, such
+ * as the same place of the next replica.
+ * @param {Element} layer
+ * @param {Element} cell
+ * @param {Box[]} words
+ */
+export function drawCross(layer, cell, words) {
+  const corners = cornersOf(cell);
+  const { left, top, right, bottom } = corners.find((corner) => !words.some((word) => overlap(word, corner))) ?? boxAt({ x: boxOf(cell).right, y: boxOf(cell).top });
+  const cross = addPart(layer, boxOf(layer), "trip-token cross", { x: (left + right) / 2, y: (top + bottom) / 2 });
+  cross.textContent = "✕";
+  return cross;
+}

@@ -27,7 +27,7 @@ func (h *AboutHandler) AboutPage() http.HandlerFunc {
 			Places: h.Places, Scenario: sc, Answer: h.Answers.Of(sc, h.Snapshot(sc)), Rows: rows, More: more,
 			failure: drawFailure(h.Places, h.Failures, sc),
 		}
-		v.Share = v.Answer.Share(h.Env, r, h.About(sc))
+		v.Share = v.Answer.Share(h.Env, r, sc, h.About(sc))
 		v.Here = h.PrintedURL(r, h.About(sc))
 		return v
 	}

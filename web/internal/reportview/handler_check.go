@@ -74,7 +74,7 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	if hasPatch := len(table.Sets) > 0; hasPatch {
 		v.containFailure(func() { report.upgradeAdvice = v.patchAdvice().String() })
 	}
-	v.Share = report.Share(h.Env, r, h.Check(setup))
+	v.Share = report.Share(h.Env, r, sc, h.Check(setup))
 	v.containFailure(func() { v.TicketRuns = h.ticketRuns(r.Context(), sc, table) })
 	v.Back = page.ReturnFrom(r.Context())
 	v.Here = h.PrintedURL(r, h.Check(setup))

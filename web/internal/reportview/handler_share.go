@@ -3,14 +3,15 @@ package reportview
 import (
 	"net/http"
 
+	"interleave/engine"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
 )
 
-// Share returns the Share menu of the page at href, with the answer as text. The text has links only
+// Share returns the Share menu of the page of s at href, with the answer as text if s has one. The text has links only
 // if others can open them.
-func (a reportAnswer) Share(e *httpx.Env, r *http.Request, href string) page.ReportShare {
-	share := page.ReportShare{Reach: e.LinkReach(r, a.Scenario), Link: e.FullURL(r, href)}
+func (a reportAnswer) Share(e *httpx.Env, r *http.Request, s *engine.Scenario, href string) page.ReportShare {
+	share := page.ReportShare{Reach: e.LinkReach(r, s), Link: e.FullURL(r, href)}
 	if a.Lines == nil {
 		return share
 	}

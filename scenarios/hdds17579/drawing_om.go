@@ -224,7 +224,7 @@ func (d omDrawing) drawQueues() []scene.Place {
 		}
 	}
 	if isBlocked { // the column of the lock is folded away, so the write that it holds up shows it
-		apply.Items[0].Sub, apply.Hint = "lock", lockedBucketList(o.lockedBuckets)+" locked"
+		apply.Items[0].Sub, apply.Hint = "lock", apply.Items[0].Text+" stuck"
 	}
 	if o.flushPaused {
 		buffer.Hint = "paused"

@@ -18,7 +18,7 @@ func Shortcuts() []Key {
 		{[]string{"f"}, false, "start a full-screen presentation; use Page Down and Page Up to step, and b to blank the screen"},
 		{[]string{"g"}, false, "list all steps; for an opened file, show the space-time diagram"},
 		{[]string{"d"}, false, "go to the step at which two runs first differ"},
-		{[]string{"Space", "k"}, false, "play or pause; any other key pauses, and then does what it always does"},
+		{[]string{"Space", "k"}, false, "play or pause; any other key pauses too"},
 		{[]string{"p"}, false, "switch the patch on or off"},
 		{[]string{"n", "p"}, false, "in a walkthrough, go to the next or previous chapter; → and ← do the same"},
 		{[]string{"m"}, false, "in a walkthrough, perform the action that the chapter asks for"},

@@ -28,6 +28,9 @@ func (p *Page) setModelHeadline() {
 	case told.IsOutcome && r.addr.Step == r.forecast.Trace.Len() && failingOrderButton(r, "").link.IsSet():
 		sequel = failingOrderButton(r, "failing-sequel")
 	case told.IsFinale && sequel.link.IsSet(): // the sequel's own ending has the other ways on
+		if !preset.IsReport() {
+			v.Next = nextTaskButton(r) // that ending no longer has the events with which the reader won a task
+		}
 	case told.IsFinale:
 		sequel, v.Next = tryItButton(r), nextBugButton(r)
 	case preset.IsReport() && endsPatchedRun(r):

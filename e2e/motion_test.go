@@ -97,6 +97,18 @@ func TestCauseComesBeforeEffect(t *testing.T) {
 			offLimits: "[data-node=om1] .thing, .node[data-node=om1], .event-slot",
 		},
 		{
+			name: "an effect beside the cell that is asked", address: "/s/hdds-17458?k=10&p=report",
+			signs:     []sign{{"answer", ".trip-token", "no row"}, {"effect", ".changed", "until"}, {"result", ".trip-from", "OK"}},
+			story:     "answer, effect+result",
+			offLimits: "[data-node=om2] .thing, .event-slot",
+		},
+		{
+			name: "a reply to a write", address: "/s/hdds-17579?k=6&p=report",
+			signs:     []sign{{"written", "[data-node=om1] .changed", "disk"}, {"reply", ".message", "w1 OK"}, {"result", ".trip-to", "OK"}},
+			story:     "written, reply, result",
+			offLimits: "[data-node=om2] .thing, .event-slot",
+		},
+		{
 			name: "a message", address: "/s/hdds-16810?k=3&p=report",
 			signs:     []sign{{"message", ".message", "chunk 3"}, {"copy", "[data-node=d2] .trip-to", ""}, {"token", ".trip-token", ""}},
 			story:     "token, message, copy",

@@ -73,12 +73,15 @@ function turnOf(part, { legs, from, to }, count) {
   const party = partyOf(part), landing = legs.findIndex((leg) => leg.endsAtTarget) + 1;
   const isQuestion = landing > 0 && to?.matches(".decides");
   const holdsSource = from !== undefined && part.contains(from), holdsTarget = to !== undefined && part.contains(to);
-  if (isQuestion && holdsSource) return count;
+  const showsEffect = part.querySelector(".changed:not(.trip-to)") !== null; // beside the cell that is asked, too
+  if (isQuestion && (holdsSource || (holdsTarget && showsEffect))) return count;
   if (holdsTarget && landing > 0) return landing;
   if (isQuestion && from && party === partyOf(from)) return count; // the one who asked changes last
   const arrivals = legs.map((leg) => leg.reaches.includes(party));
-  // The source changes when its token leaves, which may have to wait for a message.
-  if (holdsSource && landing > 0) return legs.slice(0, landing - 1).map((leg, i) => !!leg.wires && arrivals[i]).lastIndexOf(true) + 1;
+  const sendsAway = from !== undefined && party === partyOf(from) && !arrivals.slice(landing - 1).includes(true);
+  // The source changes when its token leaves, which may have to wait for a message. If the token leaves the node for
+  // good, so do the node's other places.
+  if ((holdsSource || sendsAway) && landing > 0) return legs.slice(0, landing - 1).map((leg, i) => !!leg.wires && arrivals[i]).lastIndexOf(true) + 1;
   const arrival = arrivals.lastIndexOf(true) + 1;
   const isSender = legs.some((leg) => leg.wires?.[0].sender === party);
   return arrival > 0 || isSender ? arrival : count;

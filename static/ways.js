@@ -13,7 +13,7 @@
 
 const clearance = 4; // pixels between a box and a way that passes it
 const headSize = 4; // pixels by which the dot and the head of an arrow reach beyond its ends
-const costs = { barrier: 100000, outside: 10000, word: 1000, graze: 500, bend: 60 }; // as pixels of length
+const costs = { barrier: 100000, outside: 10000, word: 1000, graze: 500, nearWord: 30, bend: 60 }; // as pixels of length
 
 /** @type {(a: Box, b: Box) => boolean} */
 export const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
@@ -91,7 +91,8 @@ function costOf(way, { frame, barriers, words }) {
   const ends = [way[0], way[way.length - 1]].map((end) => grown(boxAt(end), headSize));
   const ink = [...piecesOf(way).map((piece) => grown(piece, 1)), ...ends];
   const covered = words.filter((word) => ink.some((part) => overlap(part, word)));
-  let cost = covered.length * costs.word;
+  const near = words.filter((word) => ink.some((part) => overlap(grown(part, clearance / 2), word))); // it would look underlined
+  let cost = covered.length * costs.word + near.length * costs.nearWord;
   if (crosses(way, barriers)) cost += costs.barrier;
   else if (barriers.some((barrier) => ink.some((part) => overlap(grown(part, headSize), barrier)))) cost += costs.graze;
   if (way.some((point) => !overlap(boxAt(point), frame))) cost += costs.outside;

@@ -87,12 +87,14 @@ func (k keystroke) send(tb *tab, kind input.DispatchKeyEventType, isRepeat bool)
 type slideTo int
 
 // findStep is a function that returns a point of the timeline at a step, or why there is none.
-const findStep = `async (step) => {
+const findStep = `(step) => {
 	const slider = document.getElementById("slider"), lines = slider?.closest(".lines");
 	if (!lines || step > slider.max) return {why: "the timeline has no such step"};
-	const {positionOf} = await import(performance.getEntries().find(({name}) => /\/timeline\.\w+\.js$/.test(name)).name);
+	const knots = slider.closest(".timeline").dataset.axis.split(" ").map((knot) => knot.split(":").map(Number));
+	const after = Math.max(1, knots.findIndex(([at]) => at >= step)), [from, to] = knots.slice(after - 1);
+	const position = from[1] + (to[1] - from[1]) * (step - from[0]) / (to[0] - from[0] || 1);
 	const axis = slider.parentElement.getBoundingClientRect(), {top, bottom} = lines.getBoundingClientRect();
-	const x = axis.left + Math.max(1, Math.min(axis.width - 1, axis.width * positionOf(step)));
+	const x = axis.left + Math.max(1, Math.min(axis.width - 1, axis.width * position));
 	for (let y = top + 2; y < bottom; y += 2) {
 		const hit = document.elementFromPoint(x, y);
 		if (lines.contains(hit) && !hit.closest("a, button")) return {x, y};

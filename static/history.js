@@ -12,7 +12,8 @@ let written = 0, wrote = -Infinity; // the run that has the newest entry, and wh
 let wanted = null, since = 0, timer; // what the address is to be, and since when
 
 // leaving is set while another page is on its way. What is pressed then must be loaded, too.
-export let leaving = false;
+let leaving = false;
+export const isLeaving = () => leaving;
 
 const carriers = [];
 

@@ -7,7 +7,7 @@
 import { another } from "./build.js";
 import { setBusy } from "./busy.js";
 import { ask } from "./connection.js";
-import { alone, drop, leaving, load, press, write } from "./history.js";
+import { alone, drop, isLeaving, load, press, write } from "./history.js";
 import { morph } from "./morph.js";
 import { finishMotion } from "./motion.js";
 import { inRoom, popped, root, say, unsay, view } from "./page.js";
@@ -98,7 +98,7 @@ export const isStepPage = () => view()?.hasAttribute("data-step") ?? false;
 const isReaders = (request) => request !== null && request.kind !== "playback" && request.kind !== "redraw";
 
 /** While another document is loading, no answer will come. */
-const awaitsAnswer = () => isReaders(wanted) && !leaving;
+const awaitsAnswer = () => isReaders(wanted) && !isLeaving();
 
 /** Reports whether the page lags behind the reader's inputs. For the input whose turn it is, it does not. */
 export const isBehind = () => !acting && (queue.length > 0 || awaitsAnswer());
@@ -193,7 +193,7 @@ export function navigate(request) {
   if (!joins || awaitsEngine()) abortRequest(); // a prerendered step does not wait for one that needs the engine
   const group = acting?.group ?? (request.history === "push" ? alone() : 0);
   wanted = { ...request, group, input: acting };
-  if (leaving) load(newestAddress());
+  if (isLeaving()) load(newestAddress());
   else if (!acting) send();
 }
 
@@ -231,7 +231,7 @@ function unneededParts() {
 /** Sends the newest request, unless another one is under way. */
 async function send() {
   showWaiting();
-  if (!wanted || underWay || leaving) return;
+  if (!wanted || underWay || isLeaving()) return;
   underWay = new AbortController();
   const { signal } = underWay, request = wanted, closed = unneededParts();
   const answer = await ask({ url: request.url, closed }, signal);

@@ -6,6 +6,7 @@
 import { hasNewPremise, headlineTime, shortestStay, showOpening, showPassing, showPremise } from "./caption.js";
 import { carryOver, takeFragment } from "./history.js";
 import { enqueue, navigate, newestPosition, pendingRequest, redraw, withdraw } from "./navigation.js";
+import { endPremise, pointAtPremise } from "./opening.js";
 import { root } from "./page.js";
 import { allowsMotion, attach, isPassing, isPlaying, pause, prepareStep, showState, start, stop, toggle, wait } from "./player.js";
 import { awaitsEngine, waitsForEngine } from "./prerendered.js";
@@ -19,8 +20,6 @@ let goal = 0; // the step to which a link plays, such as "Watch it fail"; 0 if P
 let skipsKnown = false; // the reader has just seen the run unpatched
 /** @type {(() => void) | null} What follows when the step that was asked for has arrived. */
 let onArrival = null;
-/** @type {typeof import("./opening.js") | undefined} */
-let opening;
 let askedAt = 0; // when the last step was asked for
 let lag = 0; // how many milliseconds it took to arrive
 
@@ -182,17 +181,6 @@ function rest() {
     if ("premise" in root.dataset) pointAtPremise(scaled(time));
     wait(time);
   }
-}
-
-/** Loads the script that only the premise needs, and has it point. @param {number} time milliseconds */
-async function pointAtPremise(time) {
-  opening = await import("./opening.js").catch(() => undefined);
-  opening?.pointAtPremise(time);
-}
-
-function endPremise() {
-  opening?.endPremise();
-  root.removeAttribute("data-premise");
 }
 
 function advance() {

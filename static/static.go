@@ -40,6 +40,10 @@ var kinds = map[string]string{
 // typeface is the file of the font that all pages use.
 const typeface = "inter.woff2"
 
+// stepScript is served with its modules in one file, which is about half as large as they are apart. A module that it
+// loads later with import() gets its own copies of what it imports, so the two must not share any state.
+const stepScript = "app.js"
+
 // Load returns the embedded files. Only the first call bundles and hashes them.
 func Load() Assets { return embedded() }
 
@@ -104,6 +108,9 @@ func (a Assets) addFile(place fs.FS, name string) error {
 				content = bytes.ReplaceAll(content, match[0], []byte(`"./`+path.Base(address)+`"`))
 			}
 		}
+	}
+	if name == stepScript {
+		content = []byte(Bundle(string(content), func(module string) string { return string(a.files[path.Base(a.Path(module))].content) }))
 	}
 	sum := sha256.Sum256(content)
 	hashed := strings.TrimSuffix(name, ext) + "." + hex.EncodeToString(sum[:4]) + ext

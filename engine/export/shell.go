@@ -36,7 +36,7 @@ func newShell(s *engine.Scenario, title, script string) shell {
 	if s.FromFile() {
 		style += static.Content("tree.css")
 	}
-	script = bundle(script, readModule)
+	script = static.Bundle(script, readModule)
 	return shell{title: title, credit: findings.CreditOf(s), findings: findings.Of(s), style: asciiCSS(compactStyle(style)), script: asciiScript(script)}
 }
 

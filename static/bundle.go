@@ -1,36 +1,31 @@
-package export
+package static
 
 import (
-	_ "embed"
 	"fmt"
 	"path"
 	"regexp"
 	"strings"
-
-	"interleave/static"
 )
-
-//go:embed shell.js
-var shellScript string
 
 var (
 	importStatement = regexp.MustCompile(`(?m)^import (?:(\{[^}]*\}) from )?"([^"]+)";`)
 	exportStatement = regexp.MustCompile(`(?m)^export ((?:const|class|function|async function) ([\w$]+))`)
-	scriptFiller    = regexp.MustCompile(`(?m)^ *(//.*|/\*\*([^*]|\*[^/])*\*/)?\n|^ +`)
+	exportAlias     = regexp.MustCompile(`export\{(\w+) as (\w+)\};`)
+	moduleFiller    = regexp.MustCompile(`(?m)^ *(//.*|/\*\*([^*]|\*[^/])*\*/)?\n|^ +`)
 )
 
-// bundle joins a page's script and all that it imports into one script, because a saved page is one file. Each
-// module keeps its own scope, and runs once, after those that it imports.
+// Bundle joins a script and all that it imports into one script. read returns an imported module by its file name.
+// Each module keeps its own scope, and runs once, after those that it imports.
 //
 // It knows only these forms, each at the beginning of a line: import "x.js", import { a, b as c } from "x.js", and
-// export before a function, a class or one constant.
-func bundle(script string, read func(name string) string) string {
+// export before a function, a class or one constant. It also knows the export{a as b}; of a minified library.
+func Bundle(script string, read func(name string) string) string {
 	var out strings.Builder
 	isAdded := map[string]bool{}
 	var add func(name, source string)
 	add = func(name, source string) {
 		isAdded[name] = true
-		source = importStatement.ReplaceAllStringFunc(scriptFiller.ReplaceAllString(source, ""), func(statement string) string {
+		source = importStatement.ReplaceAllStringFunc(moduleFiller.ReplaceAllString(source, ""), func(statement string) string {
 			m := importStatement.FindStringSubmatch(statement)
 			imported, _, _ := strings.Cut(path.Base(m[2]), ".") // a served script has a hash before its extension
 			if !isAdded[imported] {
@@ -45,17 +40,12 @@ func bundle(script string, read func(name string) string) string {
 		for _, m := range exportStatement.FindAllStringSubmatch(source, -1) {
 			exported = append(exported, m[2])
 		}
-		body := exportStatement.ReplaceAllString(source, "$1")
+		for _, m := range exportAlias.FindAllStringSubmatch(source, -1) {
+			exported = append(exported, m[2]+":"+m[1])
+		}
+		body := exportAlias.ReplaceAllString(exportStatement.ReplaceAllString(source, "$1"), "")
 		fmt.Fprintf(&out, "$modules[%q] = (() => {\n%sreturn {%s};\n})();\n", name, body, strings.Join(exported, ","))
 	}
 	add("", script)
 	return "const $modules = {};\n" + out.String()
-}
-
-// readModule returns a script that the script of a saved page may import.
-func readModule(name string) string {
-	if name == "shell.js" {
-		return shellScript
-	}
-	return static.Content(name)
 }

@@ -1,0 +1,50 @@
+package static
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestBundle(t *testing.T) {
+	modules := map[string]string{
+		"a.js": "// About a.\nimport { n as m } from \"./b.3fa9c2d1.js\";\nconst own = 1;\nexport function f() {\n  return m;\n}\n",
+		"b.js": "/**\n * A number.\n */\nconst own = 2;\nexport const n = own;\n",
+	}
+	const script = "import { f } from \"../../static/a.js\";\nimport \"./b.js\";\nf();\n"
+	const want = `const $modules = {};
+$modules["b"] = (() => {
+const own = 2;
+const n = own;
+return {n};
+})();
+$modules["a"] = (() => {
+const { n: m } = $modules["b"];
+const own = 1;
+function f() {
+return m;
+}
+return {f};
+})();
+$modules[""] = (() => {
+const { f } = $modules["a"];
+
+f();
+return {};
+})();
+`
+	if got := Bundle(script, func(name string) string { return modules[name] }); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+// TestStepScriptIsWhole fails for an import or an export that Bundle does not know, such as that of a variable.
+func TestStepScriptIsWhole(t *testing.T) {
+	script := Content(stepScript)
+	for _, statement := range regexp.MustCompile(`(?m)^(import|export)\b.{0,60}`).FindAllString(script, -1) {
+		t.Errorf("%s cannot run %s", stepScript, statement)
+	}
+	if !strings.Contains(script, "function enqueue(") {
+		t.Errorf("%s lacks the modules that it imports", stepScript)
+	}
+}

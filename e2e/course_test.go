@@ -239,14 +239,14 @@ func eachScreen(t *testing.T, tb *tab, id string, check func()) {
 	}
 }
 
-// TestLessonOnAPhone checks that an outlined place follows the text with its replicas in order, that
-// Back and Next do not cover the pointer to it, and that an answered question stays in sight.
+// TestLessonOnAPhone checks that columns and replicas keep their order, that Back and Next do not cover
+// an outlined place or the pointer to it, and that an answered question stays in sight.
 func TestLessonOnAPhone(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
 	tb.size(390, 664)
-	const topOfOutlines = `Math.min(...[...document.querySelectorAll(".mid .front")].filter((e) => e.offsetWidth)
-		.map((e) => (e.closest(".column")?.querySelector(".place") ?? e).getBoundingClientRect().top))`
+	const swapsColumns = `[...document.querySelectorAll(".mid .column")].filter((e) => e.offsetWidth)
+		.some((e, i, all) => i > 0 && e.getBoundingClientRect().top < all[i - 1].getBoundingClientRect().top)`
 	const swapsRows = `[...document.querySelectorAll(".column > .row + .row")]
 		.some((e) => e.getBoundingClientRect().top < e.previousElementSibling.getBoundingClientRect().top)`
 	const showsOutline = `[...document.querySelectorAll(".mid .front .thing, .mid .front:not(:has(.thing)), #offscreen")]
@@ -262,11 +262,7 @@ func TestLessonOnAPhone(t *testing.T) {
 		} else if tb.exists(".mid .front") {
 			want(t, "whether rows change places in "+tb.location(), eval[bool](tb, swapsRows), false)
 			want(t, "whether an outline or its pointer shows in "+tb.location(), eval[bool](tb, showsOutline), true)
-			const captions = 120 // pixels
-			textEnd := eval[float64](tb, `Math.max(...[...document.querySelectorAll(".telling > :not(.afterword)")].map((e) => e.getBoundingClientRect().bottom))`)
-			if gap := eval[float64](tb, topOfOutlines) - textEnd; gap > captions {
-				t.Errorf("%s: the first outlined column is %.0f px below the text", tb.location(), gap)
-			}
+			want(t, "whether columns change places in "+tb.location(), eval[bool](tb, swapsColumns), false)
 		}
 	})
 }

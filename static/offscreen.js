@@ -28,8 +28,9 @@ function isFolded(value) {
  * @param {Element} board
  */
 function changedValues(board) {
-  const pointedAt = board.querySelectorAll(".place.front:not([data-way] *) .thing");
-  if (pointedAt.length) return [...pointedAt];
+  const outlined = [...board.querySelectorAll(".place.front:not([data-way] *)")];
+  const pointedAt = outlined.flatMap((place) => [...place.querySelectorAll(".thing")]);
+  if (outlined.length) return pointedAt.length ? pointedAt : outlined; // a text may be about an empty queue
   const isAboutEvent = !document.querySelector("[data-passing], .verdict.is-outcome");
   for (const selector of [".harm.badged.changed", ".subject", ...(isAboutEvent ? [".changed"] : [])]) {
     const values = [...board.querySelectorAll(`.place :is(.thing, .index)${selector}`)];
@@ -43,7 +44,7 @@ function changedValues(board) {
 function describe(value) {
   const node = value.closest("[data-node]")?.getAttribute("aria-label");
   const place = value.closest(".place")?.querySelector("ul")?.getAttribute("aria-label");
-  const text = value.querySelector("b, dfn, span:not(.sr)")?.textContent ?? "";
+  const text = value.matches(".place") ? "" : (value.querySelector("b, dfn, span:not(.sr)")?.textContent ?? "");
   const isWorthQuoting = /\p{L}/u.test(text); // a dash or a bare number says nothing here
   return `“${place}” on ${node}${isWorthQuoting ? `: ${text}` : ""}`;
 }

@@ -11,7 +11,7 @@ var (
 	importStatement = regexp.MustCompile(`(?m)^import (?:(\{[^}]*\}) from )?"([^"]+)";`)
 	exportStatement = regexp.MustCompile(`(?m)^export ((?:const|class|function|async function) ([\w$]+))`)
 	exportAlias     = regexp.MustCompile(`export\{(\w+) as (\w+)\};`)
-	moduleFiller    = regexp.MustCompile(`(?m)^ *(//.*|/\*\*([^*]|\*[^/])*\*/)?\n|^ +`)
+	moduleFiller    = regexp.MustCompile(`(?m)^ *(//.*|/\*\*([^*]|\*[^/])*\*/)?\n|^ +|/\*\* @type \{[^\n]*?\} \*/ `)
 )
 
 // Bundle joins a script and all that it imports into one script. read returns an imported module by its file name.

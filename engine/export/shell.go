@@ -67,7 +67,7 @@ var (
 // compactStyle returns style sheets without comments and indentation, and with one rule a line.
 func compactStyle(sheets string) string {
 	sheets = declaration.ReplaceAllString(styleFiller.ReplaceAllString(sheets, ""), "$1:")
-	return strings.NewReplacer(" {\n", "{", ";\n", ";", ",\n", ",").Replace(sheets)
+	return strings.NewReplacer(" {\n", "{", ";\n}", "}", ";\n", ";", ",\n", ",", " > ", ">").Replace(sheets)
 }
 
 // contentHash returns the hash by which a Content-Security-Policy allows a style or a script.

@@ -112,11 +112,13 @@ func withDetail(text, detail string, isNeeded bool) string {
 }
 
 // queueText returns the texts of a queue's items, separated by spaces. It returns "" if the place is no queue. It
-// also does so if an item has two lines, because the cell's own text has both on one line.
+// also does so if an item has two lines, because the cell's own text has both on one line. The second line of a held
+// item only says what holds it up.
 func queueText(p *scene.Place) string {
 	var texts []string
 	for _, item := range p.Items {
-		if p.Shape != scene.Queue || item.Sub != "" {
+		hasTwoLines := item.Sub != "" && item.Look != scene.Held
+		if p.Shape != scene.Queue || hasTwoLines {
 			return ""
 		}
 		texts = append(texts, item.Text)

@@ -56,7 +56,7 @@ func testExportOfPresets(t *testing.T, cases []*engine.Scenario) {
 			}
 		}
 		page := read(t, "/s/"+s.ID+"/export?format=html&p="+longest.Name)
-		if len(page) > 550_000 || !strings.Contains(page, `class="stage `) {
+		if len(page) > 500_000 || !strings.Contains(page, `class="stage `) {
 			t.Errorf("%s, %s: the page has %d bytes, or no stage", s.ID, longest.Name, len(page))
 		}
 	}

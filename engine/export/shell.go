@@ -49,9 +49,39 @@ func (s shell) policy() string {
 // dataElement returns the data of the script, with its tags.
 func (s shell) dataElement() string {
 	data, _ := json.Marshal(s.data) // it has only texts and numbers
-	// Only "<" could end the element. The first pair keeps an escaped backslash from beginning an escape.
-	short := strings.NewReplacer(`\\`, `\\`, `\u003e`, ">", `\u0026`, "&").Replace(string(data))
-	return `<script id="data" type="application/json">` + asciiScript(short) + "</script>"
+	return `<script id="data" type="application/json">` + asciiScript(withFewerEscapes(string(data))) + "</script>"
+}
+
+// frequentTags begin the names of most elements of a diagram. None of them begins "script".
+var frequentTags = []string{"a", "b", "d", "h1", "i", "li", "p", "small", "span", "ul"}
+
+// withFewerEscapes removes the escapes from JSON that a script element does not need. Only "</script" and "<!--" could
+// disturb that element, so "<" stays escaped unless it begins a frequent tag.
+func withFewerEscapes(data string) string {
+	pairs := []string{`\\`, `\\`, `\u003e`, ">", `\u0026`, "&"} // the first keeps an escaped backslash from beginning an escape
+	for _, tag := range frequentTags {
+		pairs = append(pairs, `\u003c`+tag, "<"+tag, `\u003c/`+tag, "</"+tag)
+	}
+	return strings.NewReplacer(pairs...).Replace(data)
+}
+
+var (
+	numberRule      = regexp.MustCompile(`\[data-(\w+)="(\d+)"\]\{--\w+:\d+\}`)
+	numberAttribute = regexp.MustCompile(` data-(\w+)=\\?"(\d+)`) // in the data, its quotation marks are escaped
+)
+
+// withoutUnusedNumbers removes the rules such as [data-width="17"]{--width:17} that no element of markup needs.
+func withoutUnusedNumbers(style, markup string) string {
+	isUsed := map[[2]string]bool{}
+	for _, m := range numberAttribute.FindAllStringSubmatch(markup, -1) {
+		isUsed[[2]string(m[1:])] = true
+	}
+	return numberRule.ReplaceAllStringFunc(style, func(rule string) string {
+		if isUsed[[2]string(numberRule.FindStringSubmatch(rule)[1:])] {
+			return rule
+		}
+		return ""
+	})
 }
 
 // renderPage returns a whole saved page.

@@ -8,11 +8,19 @@ import (
 )
 
 func TestDataKeepsItsTexts(t *testing.T) {
-	texts := []string{`a \u003e b`, `\>`, "</script><!--", "✕ 😀 &"}
+	texts := []string{`a \u003e b`, `\>`, "</script><!--", "<SCRIPT></Script ", `\u003cb`, "✕ 😀 &"}
 	data, isClosed := strings.CutSuffix(shell{data: scriptData{Texts: texts}}.dataElement(), "</script>")
 	_, data, _ = strings.Cut(data, ">")
 	var got scriptData
 	if err := json.Unmarshal([]byte(data), &got); err != nil || !isClosed || strings.Contains(data, "<") || !slices.Equal(got.Texts, texts) {
 		t.Errorf("%s has the texts %q: %v", data, got.Texts, err)
+	}
+}
+
+func TestUnusedNumberRulesGo(t *testing.T) {
+	const shown, later, unused = `[data-width="7"]{--width:7}`, `[data-count="2"]{--count:2}`, `[data-width="2"]{--width:2}`
+	markup := `<div data-width="7">` + shell{data: scriptData{Texts: []string{`<li data-count="2">`}}}.dataElement()
+	if got := withoutUnusedNumbers("a{top:0}"+shown+unused+later, markup); got != "a{top:0}"+shown+later {
+		t.Errorf("the style is %s", got)
 	}
 }

@@ -10,7 +10,6 @@ package live
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"encoding/json"
 	"log/slog"
@@ -20,7 +19,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/klauspost/compress/flate"
 	"golang.org/x/time/rate"
 	"nhooyr.io/websocket"
 )
@@ -357,27 +355,4 @@ func EncodeMessage(head any, html []byte) []byte {
 		panic(err) // encoding numbers and strings cannot fail
 	}
 	return append(append(first, '\n'), html...)
-}
-
-// Deflater deflates fragments for pages in a room. A socket would compress a message for each
-// page that gets it; this is done once for all of them. The zero value is ready.
-type Deflater struct {
-	writers sync.Pool // a new one takes ten times as long as a fragment
-}
-
-// Deflate compresses a fragment. It returns nil for an empty one.
-func (p *Deflater) Deflate(html []byte) []byte {
-	if len(html) == 0 {
-		return nil
-	}
-	w, _ := p.writers.Get().(*flate.Writer)
-	if w == nil {
-		w, _ = flate.NewWriter(nil, flate.DefaultCompression) // the compression level is valid
-	}
-	defer p.writers.Put(w)
-	var b bytes.Buffer
-	w.Reset(&b)
-	_, _ = w.Write(html) // writing to a Buffer cannot fail
-	_ = w.Close()
-	return b.Bytes()
 }

@@ -4,7 +4,6 @@ package roomview
 import (
 	"bytes"
 	"context"
-	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"net/http"
@@ -12,7 +11,6 @@ import (
 	"strings"
 
 	"github.com/go-chi/chi/v5"
-	qr "github.com/piglig/go-qr"
 
 	"interleave/engine/address"
 	"interleave/engine/walk"
@@ -237,16 +235,3 @@ func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (pre
 }
 
 func (h *Handler) roomPath(code string) string { return h.Path("/room/" + code) }
-
-// qrCodeDataURL returns a text as a QR code, in a data URL.
-func qrCodeDataURL(text string) string {
-	var png []byte
-	code, err := qr.EncodeText(text, qr.Medium)
-	if err == nil {
-		png, err = code.ToPNGBytes(qr.NewQrCodeImgConfig(8, 4))
-	}
-	if err != nil {
-		panic(err) // an address with a host is far below the limit of 2,331 bytes
-	}
-	return "data:image/png;base64," + base64.StdEncoding.EncodeToString(png)
-}

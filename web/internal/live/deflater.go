@@ -1,0 +1,33 @@
+//go:build !js
+
+package live
+
+import (
+	"bytes"
+	"sync"
+
+	"github.com/klauspost/compress/flate"
+)
+
+// Deflater deflates fragments for pages in a room. A socket would compress a message for each
+// page that gets it; this is done once for all of them. The zero value is ready.
+type Deflater struct {
+	writers sync.Pool // a new one takes ten times as long as a fragment
+}
+
+// Deflate compresses a fragment. It returns nil for an empty one.
+func (p *Deflater) Deflate(html []byte) []byte {
+	if len(html) == 0 {
+		return nil
+	}
+	w, _ := p.writers.Get().(*flate.Writer)
+	if w == nil {
+		w, _ = flate.NewWriter(nil, flate.DefaultCompression) // the compression level is valid
+	}
+	defer p.writers.Put(w)
+	var b bytes.Buffer
+	w.Reset(&b)
+	_, _ = w.Write(html) // writing to a Buffer cannot fail
+	_ = w.Close()
+	return b.Bytes()
+}

@@ -36,11 +36,11 @@ function addPart(parent, origin, className, at) {
  * Draws the arrow of a leg. Like a message, it begins with a dot and ends in a head.
  * @param {Element} layer
  * @param {Leg} leg
- * @param {Box[]} words it leaves them free
+ * @param {Box[]} words it leaves them free, like the barriers of its leg
  */
-export function drawArrow(layer, { ways: [way], arrow: kind }, words) {
+export function drawArrow(layer, { ways: [way], arrow: kind, barriers = [] }, words) {
   const origin = boxOf(layer), arrow = addPart(layer, origin, `trip-arrow ${kind}`, { x: origin.left, y: origin.top });
-  for (const { left, top, right, bottom } of piecesBetweenWords(way, words)) {
+  for (const { left, top, right, bottom } of piecesBetweenWords(way, [...words, ...barriers])) {
     const line = addPart(arrow, origin, top === bottom ? "level" : "upright", { x: left, y: top });
     Object.assign(line.style, { width: `${right - left}px`, height: `${bottom - top}px` });
   }

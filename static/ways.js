@@ -72,7 +72,10 @@ function straightWays(from, to) {
  */
 function bentWays(from, to, frame) {
   const lines = [from, to].flatMap((box) => [box.bottom + clearance, box.top - clearance]).concat(frame.top + 1, frame.bottom - 1);
-  const ports = (/** @type {Box} */ box) => [middleOf(box), Math.max(box.left, box.right - 2 * clearance), Math.min(box.right, box.left + 2 * clearance)];
+  const ports = (/** @type {Box} */ box) => {
+    const inset = Math.min(2 * clearance, (box.right - box.left) / 8); // the words of a low cell, as on a phone, come near its edges
+    return [middleOf(box), box.right - inset, box.left + inset];
+  };
   const isBeside = (/** @type {number} */ y) => [from, to].every((box) => y < box.top || y > box.bottom);
   return lines.filter(isBeside).flatMap((y) =>
     ports(from).flatMap((x1) => ports(to).map((x2) => [nearestIn({ x: x1, y }, from), { x: x1, y }, { x: x2, y }, nearestIn({ x: x2, y }, to)])),

@@ -115,6 +115,27 @@ func TestCauseComesBeforeEffect(t *testing.T) {
 			offLimits: "[data-node=d3] .thing, .event-slot",
 		},
 		{
+			name: "a lookup before a download", address: "/s/hdds-16832?k=51&p=patched",
+			signs: []sign{
+				{"question", ".trip-token", "?"}, {"answer", ".trip-token", "om2"},
+				{"checkpoint", ".message", "checkpoint"}, {"result", ".trip-from", ""},
+			},
+			story:     "question, answer, checkpoint, result",
+			offLimits: "[data-node=c] .thing, .event-slot",
+		},
+		{
+			name: "a node that reconnects and asks", address: "/s/hdds-16832?k=49&p=patched",
+			signs:     []sign{{"reconnected", "[data-node=a] .head", "FOLLOWER"}, {"question", ".trip-token", ""}},
+			story:     "reconnected+question",
+			offLimits: "[data-node=c] .thing",
+		},
+		{
+			name: "a new leader", address: "/s/hdds-17579?k=17&p=report",
+			signs:     []sign{{"token", ".trip-token", ""}, {"leader", "[data-node=om2] .leads", ""}, {"gap", "[data-node=om1] .place", "missing"}},
+			story:     "token, leader+gap",
+			offLimits: ".thing",
+		},
+		{
 			name: "an eviction", address: "/s/hdds-17458?k=9&p=report",
 			signs:     []sign{{"cross", ".trip-token", "✕"}, {"arrow", ".trip-arrow", ""}, {"gone", ".vanishes", ""}},
 			story:     "cross, gone",
@@ -195,4 +216,37 @@ func TestStillArrowWithReducedMotion(t *testing.T) {
 		want(t, "the arrow at "+address, eval[string](tb, ends), way)
 		want(t, "whether a token travels or a value is held", tb.exists(".trip-token, .past"), false)
 	}
+}
+
+func TestStillArrowOnAPhone(t *testing.T) {
+	t.Parallel()
+	// A box of an arrow is shrunk by a pixel, since it may end on the edge of a cell.
+	const covered = `(() => {
+		const ink = [...document.querySelectorAll(".trip-arrow > i")].map((part) => part.getBoundingClientRect());
+		const isInked = (box) => ink.some((part) => part.left + 1 < box.right && box.left < part.right - 1 && part.top + 1 < box.bottom && box.top < part.bottom - 1);
+		const linesOf = (word) => { const range = new Range(); range.selectNodeContents(word); return [...range.getClientRects()]; };
+		const words = [...document.querySelectorAll(".stage :is(.thing > b, .column-head)")].filter((word) => linesOf(word.firstChild ?? word).some(isInked));
+		const cells = [...document.querySelectorAll(%s)].filter((cell) => isInked(cell.getBoundingClientRect()));
+		return [...words, ...cells].map((part) => part.textContent).join();
+	})()`
+	tb := newTab(t, scriptOn)
+	tb.size(390, 844)
+	tb.motion(false)
+	for address, others := range map[string]string{
+		"/s/hdds-17458?k=3&p=report":  "[data-node=om2] .thing",
+		"/s/hdds-17458?k=15&p=report": "[data-node=om1] .thing",
+		"/s/hdds-16810?k=5&p=report":  "[data-node=d1] .thing, [data-node=d3] .thing",
+	} {
+		openLive(tb, common(t)+address)
+		tb.wait(".trip-arrow > .tip")
+		want(t, "whether the arrow shows at "+address, eval[bool](tb, `document.querySelector(".trip-arrow > .tip").checkVisibility()`), true)
+		want(t, "what the arrow covers at "+address, eval[string](tb, fmt.Sprintf(covered, quote(others))), "")
+	}
+}
+
+func TestCauseLinkHidesOnlyWhileItIsNew(t *testing.T) {
+	t.Parallel()
+	const isHidden = `frozen().some(({effect}) => effect.target.matches(".item-link"))`
+	want(t, "whether a new link waits", eval[bool](frozenStep(t, "/s/hdds-16810?k=11&p=report", ""), isHidden), true)
+	want(t, "whether an earlier link waits", eval[bool](frozenStep(t, "/s/hdds-16810?k=13&p=report", ""), isHidden), false)
 }

@@ -3,7 +3,7 @@
 import { boxOf, displayedIn, isDocked } from "./survey.js";
 
 const holdable = ".place, .sentences, .column-head, .head, .standing";
-const marksOfStep = ["changed", "subject", "trip-from", "trip-to", "decides", "vanishes", "soon", "planned"];
+const marksOfStep = ["changed", "subject", "trip-from", "trip-to", "decides", "begins", "vanishes", "soon", "planned"];
 const handles = ["id", "name", "for", "href", "data-stage", "data-id", "data-cell", "data-value", "data-ask", "data-event", "data-node", "data-place"];
 
 /** Returns the name of a part, which is the same in every step. @param {Element} part */
@@ -32,6 +32,19 @@ export function findChanges(stage, past) {
     if (!isDocked(part) && (!old || contentOf(old) !== contentOf(part))) changes.set(part, old);
   }
   return changes;
+}
+
+/** Returns what tells the link from a cause to its harm apart from another such link. @param {Element} stage */
+const causeLinkOf = (stage) => [...stage.querySelectorAll(".item-link")].map((piece) => nameOf(piece) + piece.className).join();
+
+/**
+ * Returns the parts that sum a step up, and so would give its end away. A link that was there before is none of them.
+ * @param {Element} stage
+ * @param {Element} past
+ */
+export function findSummaries(stage, past) {
+  const newLink = causeLinkOf(stage) === causeLinkOf(past) ? [] : stage.querySelectorAll(".item-link");
+  return [...stage.querySelectorAll(".folded-change, .sent"), ...newLink];
 }
 
 /** Takes from a copy what would make a script, a label or the reader mistake it for the step. @param {Element} past */

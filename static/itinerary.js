@@ -124,8 +124,9 @@ function weave(messages, trip) {
   const request = messages.findIndex((leg) => links(leg, origin, target));
   const reply = trip.to.matches(".decides") ? messages.findIndex((leg, i) => i > request && links(leg, target, origin)) : -1;
   if (origin === target || Math.max(request, reply) < 0) {
-    // The trip begins when its node has got its message.
-    const at = messages.findIndex((leg) => leg.reaches.includes(origin)) + 1, there = legsWithoutWire(trip);
+    // The trip begins when its node has got its message, unless it is what makes that message come.
+    const arrival = messages.findIndex((leg) => leg.reaches.includes(origin)) + 1;
+    const at = trip.from.matches(".begins") ? 0 : arrival, there = legsWithoutWire(trip);
     return [...messages.slice(0, at), ...landing(there), ...legsBack(trip, there), ...messages.slice(at)];
   }
   // If only the reply has a wire, the question goes up that wire.

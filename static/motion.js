@@ -4,7 +4,7 @@
 // tokens travel one leg after the other, and a place keeps its old look until the leg that changes it has landed.
 // All of that is Web Animations which begin together, so there are no timers, and finishMotion can end it at any time.
 // With reduced motion, there are only the arrows of the legs, and they stay.
-import { findChanges, hold } from "./holds.js";
+import { findChanges, findSummaries, hold } from "./holds.js";
 import { planItinerary } from "./itinerary.js";
 import { findShifts, notePositions } from "./shifts.js";
 import { scaled } from "./speed.js";
@@ -76,12 +76,16 @@ function turnOf(part, { legs, from, to }, count) {
   const showsEffect = part.querySelector(".changed:not(.trip-to)") !== null; // beside the cell that is asked, too
   if (isQuestion && (holdsSource || (holdsTarget && showsEffect))) return count;
   if (holdsTarget && landing > 0) return landing;
-  if (isQuestion && from && party === partyOf(from)) return count; // the one who asked changes last
   const arrivals = legs.map((leg) => leg.reaches.includes(party));
-  const sendsAway = from !== undefined && party === partyOf(from) && !arrivals.slice(landing - 1).includes(true);
-  // The source changes when its token leaves, which may have to wait for a message. If the token leaves the node for
-  // good, so do the node's other places.
-  if ((holdsSource || sendsAway) && landing > 0) return legs.slice(0, landing - 1).map((leg, i) => !!leg.wires && arrivals[i]).lastIndexOf(true) + 1;
+  if (from && landing > 0 && party === partyOf(from)) {
+    // The token may have to wait for a message.
+    const departure = legs.slice(0, landing - 1).map((leg, i) => !!leg.wires && arrivals[i]).lastIndexOf(true) + 1;
+    // If a whole node sends or asks, its head shows why: it has stepped down or reconnected. Its places show what follows.
+    if (from.matches(".node")) return part.matches(".head") ? departure : count;
+    if (isQuestion) return count; // the one who asked changes last
+    // The source changes when its token leaves. If the token leaves the node for good, so do the node's other places.
+    if (holdsSource || !arrivals.slice(landing - 1).includes(true)) return departure;
+  }
   const arrival = arrivals.lastIndexOf(true) + 1;
   const isSender = legs.some((leg) => leg.wires?.[0].sender === party);
   return arrival > 0 || isSender ? arrival : count;
@@ -178,8 +182,7 @@ function playStep(stage, memory) {
     const layer = addPassingLayer(stage, legs, count * leg);
     travel(layer, itinerary, leg);
     if (vanishing) animate(drawCross(layer, vanishing, words), { opacity: [1, 1] }, { duration: count * leg });
-    // These sum the step up, so they would give its end away.
-    if (past) for (const part of stage.querySelectorAll(".item-link, .folded-change, .sent")) animate(part, { opacity: [0, 0] }, { duration: count * leg });
+    if (past) for (const part of findSummaries(stage, past)) animate(part, { opacity: [0, 0] }, { duration: count * leg });
     shiftThings(stage, memory, startOf, isCarried ? to : undefined);
     if (past) running.push(...hold(layer, past, held));
   } else shiftThings(stage, memory, startOf);

@@ -120,7 +120,7 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 			_ = engine.Contain(func() { // the scenario's lint reports a panic
 				key := t.KeyEvent(step)
 				st.subject = st.findSubject(key)
-				st.trip = st.findTrip(key)
+				st.trip = st.findTrip(key, t.Passages(step))
 			})
 		}
 	}

@@ -12,18 +12,19 @@ import (
 type trip struct {
 	from, to spot // either may be the zero spot
 	isCheck  bool
+	isFirst  bool // it comes before the messages of its step
 }
 
 // wholePlace is the index of a spot that stands for its place.
 const wholePlace = -1
 
 // findTrip returns the trip of a key event whose subject is known.
-func (s *Stage) findTrip(key engine.KeyEvent) trip {
+func (s *Stage) findTrip(key engine.KeyEvent, passages []engine.Passage) trip {
 	switch {
 	case s.subject == spot{} || hasTrees(s.Scene):
 		return trip{}
 	case key.DecidedBy != "":
-		return trip{from: s.subject, to: findNamed(s.Scene, key.DecidedBy), isCheck: true}
+		return trip{from: s.subject, to: findNamed(s.Scene, key.DecidedBy), isCheck: true, isFirst: s.checksUnprompted(passages)}
 	case key.From != "":
 		return trip{from: findNamed(s.Scene, key.From), to: s.subject}
 	case s.subject.place == "":
@@ -40,6 +41,14 @@ func (s *Stage) findTrip(key engine.KeyEvent) trip {
 		return trip{from: s.subject}
 	}
 	return trip{to: s.subject}
+}
+
+// checksUnprompted reports whether the subject's node makes its check on its own initiative: it takes the step, and
+// receives nothing that was sent earlier. A message that reaches it within the step is then a result of the check,
+// as when a node looks up an address and downloads from there.
+func (s *Stage) checksUnprompted(passages []engine.Passage) bool {
+	isPrompt := func(p engine.Passage) bool { return p.Phase == engine.Received && p.Named().To == s.actor }
+	return s.subject.node == s.actor && !slices.ContainsFunc(passages, isPrompt)
 }
 
 // findNamed returns the spot that name refers to, or the zero spot. It tries the keys of nodes, then the first cell
@@ -121,7 +130,7 @@ func (r *renderer) tripClass(at spot) string {
 	case r.Focus != nil || r.Hide != nil:
 		return ""
 	case at == r.trip.from:
-		return "trip-from" + textIf(r.trip.to == spot{} && !r.trip.isCheck, " vanishes")
+		return "trip-from" + textIf(r.trip.to == spot{} && !r.trip.isCheck, " vanishes") + textIf(r.trip.isFirst, " begins")
 	case at == r.trip.to:
 		return "trip-to" + textIf(r.trip.isCheck, " decides")
 	}

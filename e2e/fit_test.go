@@ -186,3 +186,14 @@ func TestNoticeMovesNothing(t *testing.T) {
 	want(t, "the top of the stage under a notice", eval[int](tb, top), without)
 	want(t, "whether the notice is in sight", eval[bool](tb, isInSight), true)
 }
+
+// TestTriedCellKeepsItsArrow checks that a cell of an experiment rests with its last message in sight.
+func TestTriedCellKeepsItsArrow(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	tb.size(1280, 720)
+	tb.open(base + "/s/hdds-16832/walk/stranded?answer=oldsecond")
+	tb.wait(".trial[aria-current]")
+	const isShown = `[".wire", ".received"].every((part) => document.querySelector(".stage " + part).checkVisibility({visibilityProperty: true}))`
+	want(t, "whether the failed download has its arrow and its label", eval[bool](tb, isShown), true)
+}

@@ -46,6 +46,27 @@ func TestWorksheetStandsAlone(t *testing.T) {
 	}
 }
 
+func TestWorksheetGivesNoAnswerAway(t *testing.T) {
+	for _, s := range listed() {
+		sheet, _, _ := strings.Cut(read(t, "/s/"+s.ID+"/walk"), `<details id="solutions"`)
+		if got := text(htmlBetween(sheet, "<h1", "</h1>")); !strings.HasSuffix(got, s.Title) {
+			t.Errorf("the worksheet of %s has the title %q, want the report's, which names no cause", s.ID, got)
+		}
+		if strings.Contains(sheet, "grid-task") && strings.Contains(text(htmlBetween(sheet, "grid-task", `id="words"`)), "diagram") {
+			t.Errorf("a grid of %s refers to a diagram, which is not printed", s.ID)
+		}
+	}
+
+	const failingCase = "om1 cut off, om2 leads"
+	sheet, key, _ := strings.Cut(read(t, "/s/hdds-16832/walk"), `<details id="solutions"`)
+	if got := strings.Count(sheet, failingCase); got != 1 {
+		t.Errorf("%d grids name the failing case, want only the grid that asks for it", got)
+	}
+	if got := strings.Count(key, `<th scope="col">`+failingCase); got != 2 {
+		t.Errorf("%d grids of the key name the failing case, want both", got)
+	}
+}
+
 func TestListOfWalkthroughsHasTopicsAndMinutes(t *testing.T) {
 	list := text(htmlBetween(read(t, "/lessons"), `id="lessons"`, "</form>"))
 	minutes := firstCapture(text(read(t, "/s/hdds-17579/notes")), `about (\d+ minutes)`)

@@ -29,6 +29,15 @@ func (h Handout) issueLabel() string {
 	return h.Scenario.Issue
 }
 
+// worksheetTitle returns the title of the report, which names only the failure. The title of a walkthrough may
+// name the cause, which the worksheet asks for.
+func (h Handout) worksheetTitle() string {
+	if h.Whole.IsPrimer {
+		return h.Whole.Title
+	}
+	return h.Scenario.Title
+}
+
 // worksheetAndNotesLinks returns the links to the worksheet and to the speaker's notes.
 func (h Handout) worksheetAndNotesLinks() (worksheet, notes page.NavLink) {
 	worksheet.Href, notes.Href = h.handoutURLs(address.Chapter{Scenario: h.Scenario}, h.Whole)
@@ -76,6 +85,19 @@ func (h Handout) gridChapters() []lessonChapter {
 		return nil
 	}
 	return grids
+}
+
+// withoutGiveaway returns the chapter as a worksheet prints its grid. A grid that tries fixes only on the one case
+// that failed in an earlier grid must not name that case, because a student sees both grids at once.
+func (l lessonChapter) withoutGiveaway() lessonChapter {
+	hasEarlierResult := slices.ContainsFunc(l.Experiment.Trials, func(t walk.Trial) bool { return t.IsKnown })
+	if len(l.Experiment.Columns) > 1 || !hasEarlierResult {
+		return l
+	}
+	grid := *l.Experiment // other requests share the walkthrough
+	grid.Columns = []string{"the case that failed without a fix"}
+	l.Experiment = &grid
+	return l
 }
 
 // questionChapters returns the chapters that the answer key covers.

@@ -25,7 +25,7 @@ func firstTask() engine.Challenge {
 // lessonChallenges returns the challenges with which the lesson ends.
 func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{
-		Goal:     "Make a read return KEY_NOT_FOUND for an acknowledged write.",
+		Goal:     "Make a default read return KEY_NOT_FOUND for an acknowledged write.",
 		Allows:   "om2 has only queued w1, and om1 has yet to commit w2. A new leader sends, commits and reaches its startup entry, and is then ready.",
 		Setup:    "after=0 stall=on",
 		Start:    "st2-2.w1.r1-2.r1-3.c1.h1.a1.l2.h2.w1.r1-2.r1-3",
@@ -39,7 +39,7 @@ func lessonChallenges() []engine.Challenge {
 		},
 	}
 	return kit.Tasks(bug, "patched after=0 stall=on", [3]string{
-		"Take the same order as before, and watch the leader status of om2.",
+		"Elect om2, get it to its startup entry, and watch its leader status.",
 		"om2 is ready only when its last applied index is in term 2.",
 		"om2 is ready only after it has flushed both writes, and then a read finds them.",
 	})

@@ -46,8 +46,8 @@ func repeatStory(t *testing.T, link string, story address.Address) (page, last s
 }
 
 func TestRepeatingTheStoryWins(t *testing.T) {
-	// Where the walkthrough's task is the same story, the harder one is that with the patch.
-	harder := map[string]string{"hdds-17579": "lesson", "hdds-16832": "lesson", "hdds-16810": "lesson"}
+	// Where the walkthrough's task has the goal that was just reached, the harder task is the one with the patch.
+	harder := map[string]string{"hdds-16832": "lesson", "hdds-16810": "lesson"}
 	for _, story := range watchedRuns(t) {
 		s := story.Scenario
 		t.Run(s.ID, func(t *testing.T) {

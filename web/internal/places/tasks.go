@@ -35,15 +35,21 @@ func FirstTask(p *Places, s *engine.Scenario) (c engine.Posed, ok bool) {
 }
 
 // NextTask returns the harder task to offer after the task won. After the first task, that is the
-// walkthrough's task, unless repeating the start page's run would win it too. In all other cases it is the
-// task with the patch.
+// walkthrough's task, if it asks for something new. In all other cases it is the task with the patch.
 func NextTask(p *Places, won engine.Posed) (next engine.Posed, ok bool) {
 	s := won.Setup.Scenario()
-	if task, isSameStory := walkthroughTask(p, s); isFirstTask(won) && task.IsTask() && !isSameStory {
-		return task, true
+	if !isFirstTask(won) {
+		return PatchChallenge(s)
 	}
-	return PatchChallenge(s)
+	task, isSameStory := walkthroughTask(p, s)
+	if !task.IsTask() || isSameStory || hasSameGoal(task, won) {
+		return PatchChallenge(s)
+	}
+	return task, true
 }
+
+// hasSameGoal reports whether two tasks ask for the same failure, even if they start in different states.
+func hasSameGoal(a, b engine.Posed) bool { return a.Property == b.Property && a.While == b.While }
 
 // walkthroughTask returns the task that ends the walkthrough, or the zero value. isSameStory reports whether the
 // run that the start page plays wins it.

@@ -74,7 +74,7 @@ func TestClassStaysTogether(t *testing.T) {
 		want(t, "whether a count or a result is shown", teacher.exists(".votes, .trial:not(.untried)"), false)
 		teacher.click("#try-oldflushed")
 		everybody("#try-oldflushed.bad")
-		c.awaitVotes(".predict", "0 of 2, 1 of 2, 1 of 2")
+		c.awaitVotes(".predict", "0 of 2, 1 of 2, 1 of 2, 0 of 2")
 		follower.wait("#mark-oldflushed[data-marked]")
 		teacher.click("#try-oldevicted")
 		everybody("#try-oldevicted.ok")

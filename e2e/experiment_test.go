@@ -3,13 +3,17 @@
 package e2e_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
 )
 
-// TestExperiment tries two cells. Only a script keeps the result of the first.
+// judgements returns what a grid says of the prediction for each cell.
+func judgements(tb *tab) string {
+	return eval[string](tb, `[...document.querySelectorAll(".trial-cell > .predict")].map((mark) => mark.matches("[data-tried]") ? mark.innerText : "").join(" | ")`)
+}
+
+// TestExperiment marks a cell and tries two. The second is the last point, which fills the grid in.
 func TestExperiment(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
@@ -21,14 +25,40 @@ func TestExperiment(t *testing.T) {
 		tb.wait("#mark-oldevicted[data-marked]")
 		tb.click("#try-oldevicted")
 		tb.wait("#try-oldevicted.ok")
-		want(t, "what is said of the prediction", eval[string](tb, `getComputedStyle(document.getElementById("mark-oldevicted"), "::after").content`), `"wrong guess"`)
+		want(t, "what is said of the prediction", judgements(tb), " |  | You expected it to fail")
 		want(t, "whether the harmless cell marks a failure", tb.exists(".stage .harm"), false)
 		tb.click("#try-oldflushed")
 		tb.wait("#try-oldflushed.bad")
 		wantInSight(t, tb, ".happened", ".stage .harm", ".stage .cause", ".trial", ".says")
-		want(t, "whether the first result is kept", tb.exists("#try-oldevicted.ok"), s == scriptOn)
-		tb.wait("#try-oldearly.untried")
+		want(t, "what is said of all predictions", judgements(tb), "You expected it to pass | You expected it to pass | You expected it to fail")
 	})
+}
+
+func TestMarksSurviveNextAndBack(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-16804/walk/timing")
+	for _, control := range []string{"#mark-oldrunning", "#try-olddropped"} {
+		tb.click(control)
+	}
+	tb.wait("#try-olddropped.ok")
+	tb.click("#turn-next")
+	tb.wait("#try-oldwaiting.bad")
+	tb.click("#turn-next")
+	tb.wait(`#view:not([data-chapter="timing"])`)
+	tb.click("#turn-previous")
+	tb.wait(`#view[data-chapter="timing"]`)
+	tb.reload()
+	want(t, "what is said of the predictions", judgements(tb), "You expected it to fail | You expected it to pass | As you expected")
+}
+
+// TestResultsOfAnOlderTab has the storage of a tab of release 0.13.
+func TestResultsOfAnOlderTab(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.before(`sessionStorage.setItem("viz.tried.hdds-17458/timing", '{"try-oldearly":{"tone":"bad","mark":"✕","words":"keeps the bucket"}}')`)
+	tb.open(common(t) + "/s/hdds-17458/walk/timing")
+	tb.wait("#try-oldearly.bad")
 }
 
 // TestExperimentOnAPhone checks that a cell, its headline and its failure are in sight together, and that the cell
@@ -43,32 +73,6 @@ func TestExperimentOnAPhone(t *testing.T) {
 	wantInSight(t, tb, ".trial", ".happened", ".stage .harm")
 	tb.press(kb.Tab)
 	tb.wait("#mark-oldapplied:focus")
-}
-
-// TestClassMarksTheCells checks that only the speaker's notes have the votes before the first answer, and that the
-// teacher then sees the split of each cell.
-func TestClassMarksTheCells(t *testing.T) {
-	t.Parallel()
-	const split = `body[data-split*="before the flush fails: 1"][data-split*="after the flush fails: 0"][data-split*="after the eviction fails: 1"]`
-	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/timing")
-	student := newTab(t, scriptOn)
-	openLive(student, room)
-	eval[bool](teacher, `!!(new BroadcastChannel("viz-notes").onmessage = ({data}) => document.body.dataset.split = data.split ?? "")`)
-	student.click("#mark-oldearly")
-	student.click("#mark-oldevicted")
-	teacher.wait(split)
-	want(t, "whether the class sees a count", teacher.exists(".votes"), false)
-	want(t, "the word \"fails\" without a count", eval[string](teacher, `getComputedStyle(document.querySelector(".predict")).visibility`), "hidden")
-
-	// Notes that open late ask for the split.
-	eval[bool](teacher, `delete document.body.dataset.split, !new BroadcastChannel("viz-notes").postMessage({isNew: true})`)
-	teacher.wait(split)
-
-	teacher.click("#try-oldevicted")
-	teacher.wait("#try-oldevicted.ok")
-	teacher.wait("#mark-oldearly .votes")
-	want(t, "the split", strings.Join(teacher.texts(".predict .votes"), ", "), "1 of 1, 0 of 1, 1 of 1")
-	student.wait("#mark-oldevicted[data-marked] + .ok")
 }
 
 // TestRemotePlaysBothOutcomes presses Page Down on the projector, and then as the speaker's notes pass it on.

@@ -1,6 +1,6 @@
 // The steps that the player plays in a chapter, while its text stays. Each step is an address of its
 // own, so a class sees it too, and a pause is just the page of that step.
-import { showTried } from "./experiment.js";
+import { rememberProgress, resumedAddress } from "./experiment.js";
 import { carryOver, takeFragment } from "./history.js";
 import { navigate, withdraw } from "./navigation.js";
 import { remember, root } from "./page.js";
@@ -39,6 +39,11 @@ attach(chapter);
  */
 export function play(control, url) {
   takesBack = !!control.closest(".undo");
+  const resumed = resumedAddress(url);
+  if (resumed) {
+    navigate({ url: resumed, kind: "page", history: "push" });
+    return true;
+  }
   // A class votes on a cell of a large grid before its teacher tries it, also if "Show me" leads there.
   const untried = [...document.querySelectorAll(".trial.untried:not([aria-current])")];
   const vote = untried.find((cell) => cell.getAttribute("href") === control.getAttribute("href"))?.getAttribute("data-vote");
@@ -47,7 +52,7 @@ export function play(control, url) {
     return true;
   }
   // A teacher's guess would end the vote of the class, so it shows the answer at once.
-  if ("presents" in root.dataset && url.includes("?guess=")) {
+  if ("presents" in root.dataset && url.includes("?guess=") && !document.getElementById("experiment")) {
     navigate({ url: url.replace("?guess=", "?answer="), kind: "page", history: "push" });
     return true;
   }
@@ -90,7 +95,7 @@ function loadMentions() {
   if (document.querySelector(".mention")) import("./mentions.js").catch(() => {});
 }
 loadMentions();
-showTried();
+rememberProgress();
 rememberChapter();
 
 /** Keeps the reader's chapter for the list of walkthroughs. */
@@ -102,7 +107,7 @@ function rememberChapter() {
 /** Is called when a page has arrived. The next step waits for it, so a slow network loses none. */
 export function played() {
   loadMentions();
-  showTried();
+  rememberProgress();
   rememberChapter();
   const due = document.querySelector(".due");
   if (takesBack && due instanceof HTMLElement) due.focus();

@@ -1,45 +1,41 @@
-// The grid of an experiment keeps the results that the reader has seen. A page has only that of its own cell.
-import { recall, remember } from "./page.js";
+// The address of an experiment lists its marks and the cells that were tried. A link from another chapter has neither,
+// so this tab remembers where its reader has left each experiment. Each class has a memory of its own.
+import { navigate, shownPage } from "./navigation.js";
+import { inRoom, recall, remember } from "./page.js";
 
-/** @typedef {{tone: string, mark: string, words: string}} Result */
+const grid = () => document.getElementById("experiment");
 
-/** @param {Element} cell @returns {Result} */
-function resultOf(cell) {
-  const mark = cell.querySelector("b")?.textContent ?? "";
-  const tone = ["ok", "bad"].find((name) => cell.classList.contains(name)) ?? "";
-  return { tone, mark, words: (cell.firstElementChild?.textContent ?? "").replace(mark, "").trim() };
+/** @param {string} url */
+const pathOf = (url) => url.split("?")[0];
+
+/** @param {string} url an address of a chapter */
+const keyOf = (url) => `viz.experiment.${inRoom ? location.pathname : ""}${pathOf(url)}`;
+
+/** Remembers how far the reader is in the experiment that the page shows. Call it for each page. */
+export function rememberProgress() {
+  const { resume, start } = grid()?.dataset ?? {};
+  if (resume) remember(keyOf(resume), resume === start ? null : resume, "sessionStorage");
 }
 
-/** @param {Element} cell @param {Result} result */
-function fill(cell, { tone, mark, words }) {
-  cell.classList.remove("untried");
-  if (tone) cell.classList.add(tone);
-  const sign = Object.assign(document.createElement("b"), { textContent: mark });
-  sign.setAttribute("aria-hidden", "true");
-  cell.firstElementChild?.replaceChildren(sign, ` ${words}`);
+/**
+ * Returns the address at which the reader has left the experiment that a link leads to, or "".
+ * @param {string} url
+ * @returns {string}
+ */
+export function resumedAddress(url) {
+  if (pathOf(url) === pathOf(shownPage().url)) return "";
+  return recall(keyOf(url), "sessionStorage") ?? "";
 }
 
-/** Has the main button leave the chapter, since its points need no showing. @param {string} onward */
-function leadOnward(onward) {
-  const next = document.getElementById("turn-next");
-  if (!next || !onward || document.querySelector("#view[data-way], #ask")) return;
-  if (next.getAttribute("href") === onward) return;
-  next.textContent = "Next";
-  next.setAttribute("href", onward);
-  for (const name of ["first", "last", "end"]) delete next.dataset[name];
-}
+/** Returns the address of the experiment that the page shows with an empty grid, or "". */
+export const startAddress = () => grid()?.dataset.start ?? "";
 
-/** Remembers the result that the page has, and fills in the earlier ones. Call it for each page. */
-export function showTried() {
-  const grid = document.getElementById("experiment");
-  if (!grid) return;
-  const key = `viz.tried.${grid.dataset.name}`;
-  /** @type {Record<string, Result>} */
-  const tried = recall(key, "sessionStorage") ?? {};
-  for (const cell of grid.querySelectorAll(".trial")) {
-    if (!cell.classList.contains("untried")) tried[cell.id] = resultOf(cell);
-    else if (tried[cell.id] && !cell.hasAttribute("aria-current")) fill(cell, tried[cell.id]);
-  }
-  remember(key, tried, "sessionStorage");
-  if (!grid.querySelector("[data-point].untried")) leadOnward(grid.dataset.onward ?? "");
+/** Moves the results that a tab of release 0.13 has kept into the address. It kept each under the ID of its cell. */
+export function adoptStoredResults() {
+  const { name, resume } = grid()?.dataset ?? {}, key = `viz.tried.${name}`;
+  const results = resume && !inRoom ? recall(key, "sessionStorage") : null;
+  if (!results) return;
+  remember(key, null, "sessionStorage");
+  const cells = Object.keys(results).map((id) => id.replace("try-", "")).join(".");
+  navigate({ url: `${resume}${resume?.includes("?") ? "&" : "?"}seen=${cells}`, kind: "page", history: "replace" });
 }

@@ -1,43 +1,56 @@
 // The vote of a class on an experiment: which of its cells fail? A vote has one bit for each cell.
 import { view } from "./page.js";
 
-/** Returns the marks of the cells, or none if the page has no experiment on which a class votes at once. */
+/** The vote "None of them". Its bit follows those of the six cells that a vote can have, since 0 means "has not voted". */
+const noFailure = 1 << 6;
+
+/** Returns the marks of the cells, and last "None of them". There are none unless a class votes on all cells at once. */
 export const markable = () => [...(view()?.querySelectorAll("[data-votes-marks] .predict") ?? [])];
 
 /** Reports whether the class can still mark cells: the teacher has tried none. */
 export const isMarking = () => markable().length > 0 && !!document.getElementById("marking");
 
-const nameOf = (/** @type {Element} */ mark) => mark.getAttribute("data-name") ?? "";
+/** @param {Element} mark */
+const bitOf = (mark) => (mark.matches(".no-failure") ? noFailure : 1 << markable().indexOf(mark));
 
 /**
- * Returns a vote after a press on a mark.
+ * Returns a vote after a press on a mark. "None of them" and the cells exclude each other.
  * @param {number} vote
  * @param {Element} mark
  */
-export const toggled = (vote, mark) => vote ^ (1 << markable().indexOf(mark));
+export function toggled(vote, mark) {
+  const bit = bitOf(mark), kept = bit === noFailure ? vote & noFailure : vote & ~noFailure;
+  return kept ^ bit;
+}
 
-/** Shows a follower their own marks. @param {number} vote */
+/** Shows a follower their own marks. One who has not voted is not judged. @param {number} vote */
 export function showMarks(vote) {
-  for (const [bit, mark] of markable().entries()) mark.toggleAttribute("data-marked", !!(vote & (1 << bit)));
+  for (const mark of markable()) {
+    mark.toggleAttribute("data-marked", !!(vote & bitOf(mark)));
+    mark.toggleAttribute("data-judged", vote > 0);
+  }
 }
 
 /** Returns the marked cells in words. */
-export const markedWords = () => markable().filter((mark) => mark.hasAttribute("data-marked")).map(nameOf).join("; ");
+export function markedWords() {
+  const marked = markable().filter((mark) => mark.hasAttribute("data-marked"));
+  return marked.map((mark) => mark.getAttribute("data-name")).join("; ");
+}
 
 /**
- * Returns for each cell how many expect it to fail.
+ * Returns words such as "2 of 3" for the ID of each mark. There are none if nobody has voted.
  * @param {number[]} votes how many have given each vote, from vote 1
+ * @returns {Record<string, string>}
  */
-const countMarks = (votes) => markable().map((_, bit) => votes.reduce((sum, n, i) => sum + ((i + 1) & (1 << bit) ? n : 0), 0));
-
-/** Returns those counts in words, for the speaker's notes. @param {number[]} votes */
-export const describeMarks = (votes) => countMarks(votes).map((n, i) => `${nameOf(markable()[i])} fails: ${n}`).join(" | ");
+export function countMarks(votes) {
+  const all = votes.reduce((a, b) => a + b, 0);
+  const countOf = (/** @type {number} */ bit) => votes.reduce((sum, n, i) => sum + ((i + 1) & bit ? n : 0), 0);
+  return all ? Object.fromEntries(markable().map((mark) => [mark.id, `${countOf(bitOf(mark))} of ${all}`])) : {};
+}
 
 /** Shows the teacher those counts beside the cells. @param {number[]} votes */
 export function drawMarks(votes) {
-  const all = votes.reduce((a, b) => a + b, 0);
-  if (!all) return;
-  for (const [i, n] of countMarks(votes).entries()) {
-    markable()[i].append(Object.assign(document.createElement("span"), { className: "votes", textContent: `${n} of ${all}` }));
+  for (const [id, count] of Object.entries(countMarks(votes))) {
+    document.getElementById(id)?.append(Object.assign(document.createElement("span"), { className: "votes", textContent: count }));
   }
 }

@@ -2,8 +2,7 @@
 const channel = new BroadcastChannel("viz-notes");
 channel.addEventListener("message", ({ data }) => {
   if (data.isNew || data.key) return; // from another window with notes
-  const split = document.getElementById("split");
-  if (typeof data !== "string") return Object.assign(split, { textContent: `Votes so far. ${data.split}`, hidden: !data.split });
+  if (typeof data !== "string") return showVotes(data);
   const title = document.getElementById(data);
   if (!title) return;
   for (const now of document.querySelectorAll(".chap[aria-current]")) now.removeAttribute("aria-current");
@@ -11,6 +10,15 @@ channel.addEventListener("message", ({ data }) => {
   title.parentElement.scrollIntoView({ block: "center" });
 });
 channel.postMessage({ isNew: true });
+
+// showVotes shows the votes on a question above the notes, and those on an experiment in its grid.
+function showVotes({ split, chapter, marks = {} }) {
+  Object.assign(document.getElementById("split"), { textContent: `Votes so far. ${split}`, hidden: !split });
+  for (const count of document.getElementById(chapter)?.parentElement.querySelectorAll(".mark-count") ?? []) {
+    const { mark, says } = count.dataset;
+    count.textContent = marks[mark] ? `${marks[mark]} ${says}` : "";
+  }
+}
 
 // A remote control sends its keys to this window while the speaker reads it.
 addEventListener("keydown", (e) => {

@@ -7,9 +7,10 @@ import { pause } from "./player.js";
 import { connect, send } from "./connection.js";
 import { markLesson, needsLoading, offerLesson, stayInClass } from "./course.js";
 import { openTab, openTabID } from "./details.js";
+import { startAddress } from "./experiment.js";
 import { fit } from "./fit.js";
 import { lost, watch } from "./lost.js";
-import { describeMarks, drawMarks, isMarking, markable, markedWords, showMarks, toggled } from "./marks.js";
+import { countMarks, drawMarks, isMarking, markable, markedWords, showMarks, toggled } from "./marks.js";
 import { enqueue, navigate, pendingRequest, shownPage, take } from "./navigation.js";
 import { inRoom, recall, remember, root, view } from "./page.js";
 
@@ -20,6 +21,7 @@ let shows = root.dataset.at, revision = +root.dataset.revision; // of the room
 let free = false; // the reader looks around
 let lastPath; // of what a follower's page showed last
 let sent = null; // where the presenter has gone, while the room has not answered
+let roundToBegin = null; // the address whose votes the presenter has cleared, until the room has been told
 let away = false; // nobody sees where the presenter has gone: the store that servers share cannot be asked
 let tally = {}; // who is there, and what they have chosen
 let chosen = null; // the reader's vote
@@ -63,7 +65,7 @@ export function room() {
   addEventListener("click", (e) => {
     const id = e.target.closest?.("#room button")?.id;
     if (id === "vote") return enqueue(voteInput(isVote(here())));
-    if (id === "clear-votes" && !sent && tellRoom({ seen: revision, step: shows })) sent = shows;
+    if (id === "clear-votes") clearVotes();
     if (id === "return") rejoin();
     if (id !== "leave") return;
     free = true;
@@ -75,6 +77,13 @@ export function room() {
 function voteInput(reveals) {
   const act = () => isStep() && isVote(here()) === reveals && go(reveals ? revealed(here()) : voteOn(here()));
   return { act, find: () => document.getElementById("vote") };
+}
+
+// clearVotes begins a new round, which a step to the same address tells the room. An experiment gets an empty grid.
+function clearVotes() {
+  roundToBegin = startAddress() || here();
+  if (roundToBegin !== here() || pendingRequest()) go(roundToBegin);
+  else tell();
 }
 
 // rejoin has a reader who has looked around follow the class again.
@@ -130,8 +139,8 @@ function followTab() {
   followed = now;
 }
 
-// cellOf returns the cell of an experiment that an address names, if each has its own vote.
-const cellOf = (/** @type {string} */ url) => (document.querySelector("#experiment:not([data-votes-marks])") ? url.match(/\?(?:guess|answer)=(\w+)/)?.[1] : "");
+// cellOf returns the one cell of an experiment on which the class votes at an address, if there is one.
+const cellOf = (/** @type {string} */ url) => (document.getElementById("experiment") ? url.match(/\?guess=(\w+)/)?.[1] : "");
 
 // mine is the reader's vote on what the class sees.
 const mine = () => (chosen?.seen === revision ? chosen.vote : 0);
@@ -164,8 +173,13 @@ export function joined() {
 
 // tell has the room show where the presenter is: one step at a time, and the newest next.
 function tell() {
-  if (sent || here() === shows || playing()) return;
-  if (tellRoom({ seen: revision, step: here() })) sent = here();
+  if (sent || playing()) return;
+  if (here() !== shows) {
+    if (tellRoom({ seen: revision, step: here() })) sent = here();
+  } else if (roundToBegin === shows && tellRoom({ seen: revision, step: shows })) {
+    sent = shows;
+    roundToBegin = null;
+  }
 }
 
 // heard takes a message of the room.
@@ -198,7 +212,7 @@ export function heard({ room, url }, html) {
   }
   if (playing()) remember(attemptKey(), here(), "sessionStorage");
   const to = room.own ? (sent ?? shows) : url, last = mine() || was;
-  const showsResult = isVote(shows) ? to === revealed(shows) : path(to) === path(shows) && to.includes("?answer=");
+  const showsResult = isVote(shows) ? to === revealed(shows) : path(to) === path(shows) && /[?&]answer=/.test(to);
   was = showsResult && cellOf(to) === cellOf(shows) ? last : 0;
   revision = room.revision;
   restoreVotes();
@@ -257,6 +271,7 @@ function count() {
   const now = tally.revision === revision && (here() === shows || playing()), all = now ? sum(votes) : 0;
   const isOpen = isVote(here()), button = document.getElementById("vote");
   const isAsking = followers > 0 && (view().querySelector("#ask, #orders") || isMarking());
+  const hasTriedCells = startAddress() !== "" && startAddress() !== here();
   const of = Math.max(followers, all); // who has voted may be gone
   write("present-now",
     lost() ? "Not connected. The class sees your next step when the server is back."
@@ -264,16 +279,17 @@ function count() {
     : playing() ? `Everybody is working on their own. ${all} of ${of} ${of === 1 ? "is" : "are"} done.`
     : all || isOpen || isAsking ? `${all} of ${of} ${of === 1 ? "has" : "have"} voted`
     : `${followers} ${followers === 1 ? "student" : "students"}`);
-  Object.assign(document.getElementById("clear-votes"), { hidden: !view().dataset.chapter, disabled: !isAsking });
+  Object.assign(document.getElementById("clear-votes"), { hidden: !view().dataset.chapter, disabled: !isAsking && !hasTriedCells });
   button.hidden = !isStep();
   button.disabled = !isOpen && !offered().length;
   document.querySelector("#room .d").hidden = playing();
   write("vote", isOpen ? "Reveal" : "Open a vote");
   write("came-in", `${followers} ${followers === 1 ? "has" : "have"} joined`);
-  const describe = isMarking() ? describeMarks : describeSplit, ended = now ? before : [];
-  speaker.postMessage({ split: isAsking && all ? describe(votes) : "" });
+  const ended = now ? before : [], marked = all ? votes : ended;
+  const split = isAsking && all && !isMarking() ? describeSplit(votes) : "";
+  speaker.postMessage({ split, chapter: view().dataset.chapter, marks: countMarks(marked) });
   draw(markable().length ? [] : ended, isStep());
-  drawMarks(ended);
+  if (!isMarking()) drawMarks(marked);
   if (document.getElementById("tally")) fit();
 }
 

@@ -7,7 +7,7 @@ import (
 )
 
 func markedCells(page string) []string {
-	return captures(page, `id="mark-(\w+)" class="predict" data-marked`)
+	return captures(page, `id="mark-(\w+)" class="predict[^>]* data-marked`)
 }
 
 func TestMarksStayBesideTheirOutcomes(t *testing.T) {
@@ -23,6 +23,43 @@ func TestMarksStayBesideTheirOutcomes(t *testing.T) {
 	}
 	if to := get(reading(), "/s/hdds-17458/walk/timing?marks=gone.oldearly").Header.Get("Location"); !strings.HasSuffix(to, "timing?marks=oldearly") {
 		t.Errorf("a link with an unknown mark leads to %q", to)
+	}
+}
+
+func TestOnlyPredictionsAreJudged(t *testing.T) {
+	for _, c := range []struct {
+		name           string
+		clicks         string
+		marked, judged []string
+	}{
+		{name: "no guess", clicks: "turn-next turn-next"},
+		{
+			name: "a cell that is not played", clicks: "mark-oldearly turn-next turn-next",
+			marked: []string{"oldearly"}, judged: []string{"oldearly", "oldflushed", "oldevicted"},
+		},
+		{
+			name: "none of them", clicks: "mark-oldearly mark-none try-oldearly",
+			marked: []string{"none"}, judged: []string{"oldearly"},
+		},
+		{name: "a cell after none", clicks: "mark-none mark-oldearly", marked: []string{"oldearly"}},
+		{
+			name: "a guess after the first try", clicks: "try-oldearly mark-oldflushed turn-next",
+			marked: []string{"oldflushed"}, judged: []string{"oldflushed"},
+		},
+		{name: "a guess taken back", clicks: "mark-oldflushed try-oldearly mark-oldflushed turn-next", judged: []string{"oldearly"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			page := read(t, "/s/hdds-17458/walk/timing")
+			for click := range strings.FieldsSeq(c.clicks) {
+				page = read(t, attributeOf(page, click, "href"))
+			}
+			if got := markedCells(page); !slices.Equal(got, c.marked) {
+				t.Errorf("the marked cells are %q, want %q", got, c.marked)
+			}
+			if got := captures(page, `id="mark-(\w+)" class="predict" data-judged`); !slices.Equal(got, c.judged) {
+				t.Errorf("the judged cells are %q, want %q", got, c.judged)
+			}
+		})
 	}
 }
 

@@ -91,8 +91,11 @@ func (w linkWriter) isSharedOrAnswer(link string, hasOrigin bool) bool {
 		return hasOrigin
 	}
 	chapter, err := address.ParseChapter(w.Scenarios, path, query)
-	if err != nil || chapter.Way || chapter.Marks != "" { // each set of marks would repeat all pages of an experiment
+	if err != nil || chapter.Way {
 		return false
+	}
+	if chapter.Marks+chapter.Tried+chapter.Seen != "" {
+		return false // each set of cells would repeat all pages of an experiment
 	}
 	return chapter.Answer != "" || chapter.Guess != ""
 }
@@ -131,8 +134,12 @@ func (w linkWriter) add(ctx context.Context, link string) {
 		w.files.Linked[link] = page.MarkLinked(answer.Body.Bytes())
 		w.addAll(ctx, w.linksOf(answer.Body.Bytes(), w.isSharedOrAnswer))
 		w.addAll(ctx, w.moveLinks(answer.Body.Bytes()))
+		w.addAll(ctx, w.linksOf(nextPointButton.Find(answer.Body.Bytes()), func(string, bool) bool { return true }))
 	}
 }
+
+// nextPointButton matches the main button of an experiment, once a cell has been tried.
+var nextPointButton = regexp.MustCompile(`<a id="turn-next"[^>]*seen=[^>]*>`)
 
 // mainRuns returns the report's run and the run for a first look, each unpatched and patched.
 func (w linkWriter) mainRuns(sc *engine.Scenario) (runs []address.Address) {

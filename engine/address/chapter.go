@@ -21,7 +21,7 @@ const ShortVersion = "short"
 // Chapter is the address of one chapter of a walkthrough, with the reader's progress in that chapter. Its link has
 // one of these forms:
 //
-//	/s/ID/walk/NAME [?] answer= k= | guess= [marks=] [d=]
+//	/s/ID/walk/NAME [?] answer= k= | guess= [marks=] [tried=] [seen=] [d=]
 //	/s/ID/walk/short/NAME …
 //	/s/ID/walk/N …
 //
@@ -33,8 +33,10 @@ const ShortVersion = "short"
 //
 //   - answer is the key of the choice that the reader picked, or "shown" if they asked for the right answer. Without
 //     it, the question is still open and the chapter's move is not made.
-//   - guess is the key of a choice that the reader picked before the move.
-//   - marks lists the cells of an experiment that the reader expects to fail.
+//   - guess is the key of a choice that the reader picked before the move. In an experiment, it is the one cell on
+//     which a class votes.
+//   - marks lists the cells of an experiment that the reader expects to fail, or is "none".
+//   - tried and seen list the cells whose results the reader knows: those tried with a prediction, and those without.
 //   - k is a step, counted from 0, on the way to the state that the chapter shows.
 //   - d is the digest of the state that a shared link was made for.
 type Chapter struct {
@@ -45,6 +47,8 @@ type Chapter struct {
 	Answer   string
 	Guess    string
 	Marks    string // the keys of the cells of an experiment that the reader expects to fail, joined by "."
+	Tried    string // in the same form, the cells that the reader has tried after making a prediction
+	Seen     string // the cells that the reader has tried without one
 	Way      bool   // it is on the way, at Step
 	Step     int
 	Text     string // the packed notes of a walkthrough that is in the link; see [SharedNotes]
@@ -133,7 +137,7 @@ func (c *Chapter) readNameOrNumber(id string) bool {
 }
 
 func (c *Chapter) readQuery(query string) error {
-	query, _, _ = Strip(query, "answer", "guess", "marks")
+	query, _, _ = Strip(query, "answer", "guess", "marks", "tried", "seen")
 	if query == "" {
 		return nil
 	}
@@ -192,9 +196,14 @@ func (c *Chapter) readGuess(guess string) error {
 	return c.checkChoice("guess", guess)
 }
 
-func (c *Chapter) readMarks(marks string) error {
-	c.Marks = marks
-	return c.checkChoice("marks", strings.ReplaceAll(marks, ".", ""))
+func (c *Chapter) readMarks(cells string) error { return c.readCells(&c.Marks, "marks", cells) }
+func (c *Chapter) readTried(cells string) error { return c.readCells(&c.Tried, "tried", cells) }
+func (c *Chapter) readSeen(cells string) error  { return c.readCells(&c.Seen, "seen", cells) }
+
+// readCells sets a field that lists cells of an experiment.
+func (c *Chapter) readCells(field *string, key, cells string) error {
+	*field = cells
+	return c.checkChoice(key, strings.ReplaceAll(cells, ".", ""))
 }
 
 // checkChoice returns an error if a value cannot be the key of a choice.

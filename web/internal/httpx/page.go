@@ -57,7 +57,7 @@ func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
 		if p.LeadsBack {
 			r, query = e.extractReturnStep(r, query)
 		}
-		ours, others, notes := address.Strip(query, "answer", "guess", "marks", "note", "text")
+		ours, others, notes := address.Strip(query, "answer", "guess", "marks", "tried", "seen", "note", "text")
 		if ours != "" {
 			path += "?" + ours
 		}

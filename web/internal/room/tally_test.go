@@ -179,9 +179,18 @@ func TestEachCellHasItsVotes(t *testing.T) {
 			t.Errorf("the second cell begins with the votes %v", got)
 		}
 		student.Vote(3, 2)
-		c.presenter.Step(3, chapter+"?answer=early")
+		c.presenter.Step(3, chapter+"?guess=early&answer=early&seen=late")
 		if got := c.tally().Room.Before; !slices.Equal(got, []int{1}) {
 			t.Errorf("the first cell had the votes %v, want [1]", got)
+		}
+		c.presenter.Step(4, chapter+"?answer=early")
+		if got := c.tally().Room.Before; len(got) > 0 {
+			t.Errorf("the votes %v on one cell count as marks", got)
+		}
+		c.presenter.Step(5, chapter+"?answer=early")
+		c.presenter.Step(6, chapter+"?guess=late")
+		if got := c.tally().Room.Votes; len(got) > 0 {
+			t.Errorf("a new round begins with the votes %v", got)
 		}
 	})
 }

@@ -64,9 +64,24 @@ func (b ballot) histogram() []int {
 }
 
 // showsAnswer reports whether an address shows the answer to a question.
-func showsAnswer(address string) bool {
+func showsAnswer(address string) bool { return queryValue(address, "answer") != "" }
+
+// queryValue returns the value of a key in a canonical address, or "".
+func queryValue(address, key string) string {
 	_, query, _ := strings.Cut(address, "?")
-	return strings.HasPrefix(query, "answer=")
+	_, rest, _ := strings.Cut("&"+query, "&"+key+"=")
+	value, _, _ := strings.Cut(rest, "&")
+	return value
+}
+
+// ballotKey returns the key of the votes on a chapter. If its address has a guess, the class votes on that one cell
+// of an experiment, and each cell has its own votes.
+func ballotKey(address string) string {
+	path, _, _ := strings.Cut(address, "?")
+	if cell := queryValue(address, "guess"); cell != "" {
+		return path + "?guess=" + cell
+	}
+	return path
 }
 
 // voteSuffix ends the path of a step while a vote on its next event is open.
@@ -100,33 +115,29 @@ func mayFollowVote(address string) bool {
 // has finished it. Votes on the next event are kept only if the new address reveals their result. A step to the same
 // address begins a new round.
 func (r *room) selectBallots(before string) {
-	path, query, _ := strings.Cut(r.current.Address, "?")
+	now := r.current.Address
+	path, _, _ := strings.Cut(now, "?")
 	last := r.votes
-	if before == r.current.Address {
-		clear(last)
+	if before == now {
+		r.forgetBallots(path)
 	}
 	r.votes, r.previousVotes = ballot{}, ballot{}
 	switch step, wasVote := CutVote(before); {
-	case wasVote && step == r.current.Address:
+	case wasVote && step == now:
 		r.previousVotes = last
-	case showsAnswer(r.current.Address):
-		r.previousVotes = r.openBallot(r.ballotOfAnswer(path, query))
-	case strings.HasPrefix(query, "guess="): // each cell of an experiment has its own vote
-		r.votes = r.openBallot(path + "?" + query)
+	case showsAnswer(now):
+		r.previousVotes = r.openBallot(ballotKey(now))
 	case strings.Contains(path, "/challenge/"),
-		strings.Contains(path, "/walk/") && !strings.Contains("&"+query, "&k="): // the steps on the way ask nothing
-		r.votes = r.openBallot(path)
+		strings.Contains(path, "/walk/") && queryValue(now, "k") == "": // the steps on the way ask nothing
+		r.votes = r.openBallot(ballotKey(now))
 	}
 }
 
-// ballotOfAnswer returns the key of the ballot that an answer reveals. That is the ballot of the experiment's cell
-// if the room has such a ballot, and otherwise the ballot of the chapter's question.
-func (r *room) ballotOfAnswer(path, query string) string {
-	answer, _, _ := strings.Cut(strings.TrimPrefix(query, "answer="), "&")
-	if cell := path + "?guess=" + answer; slices.ContainsFunc(r.ballots, func(b chapterBallot) bool { return b.path == cell }) {
-		return cell
-	}
-	return path
+// forgetBallots drops the votes on the chapter or the challenge at a path, with those on single cells.
+func (r *room) forgetBallots(path string) {
+	r.ballots = slices.DeleteFunc(r.ballots, func(b chapterBallot) bool {
+		return b.path == path || strings.HasPrefix(b.path, path+"?")
+	})
 }
 
 // chapterBallot holds the votes on the question of the chapter at a path.

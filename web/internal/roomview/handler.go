@@ -52,6 +52,7 @@ func (h *Handler) HandleCreate(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	target.Chapter = withEmptyGrid(target.Chapter)
 	code, secret, err := h.Rooms.Create(target.Path())
 	if err != nil {
 		return h.StoreError(w, "The class was not started", err, back)
@@ -59,6 +60,17 @@ func (h *Handler) HandleCreate(w http.ResponseWriter, r *http.Request) error {
 	h.setCookie(w, r, code, presenterCookie, secret)
 	http.Redirect(w, r, h.roomPath(code), http.StatusSeeOther)
 	return nil
+}
+
+// withEmptyGrid returns the address at which a class begins an experiment, whatever its teacher has rehearsed.
+func withEmptyGrid(c address.Chapter) address.Chapter {
+	c.Marks, c.Tried, c.Seen = "", "", ""
+	if !walk.IsTrialKey(c.Answer) {
+		return c
+	}
+	start := c.Plain()
+	start.Guess = c.Guess
+	return start
 }
 
 // HandleRoom responds with the step that a room shows, to its presenter or to a follower.

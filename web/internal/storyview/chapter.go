@@ -44,9 +44,8 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	state := l.shownState()
 	state.Left = l.returnAddress()
 	run := stepview.Replay(v.Places, v.Replays, state)
-	shared := at
-	shared.Marks = ""      // the next reader makes their own predictions
-	if !l.isReaderNote() { // each note has a digest of its own
+	shared := withoutProgress(at) // the next reader makes their own predictions
+	if !l.isReaderNote() {        // each note has a digest of its own
 		shared.Digest = l.digest()
 	}
 	p := Page{Chapter: run.Chapter(link(l.addressURL(shared)), short), lesson: l, stage: l.newStage()}

@@ -22,8 +22,16 @@ var trialTones = map[string]fix.Tone{"✕": fix.Bad, "✓": fix.Good}
 // shownTrial returns the cell of the experiment whose run the page shows, or nil.
 func (l lessonChapter) shownTrial() *walk.Trial { return l.Experiment.Trial(l.at.Answer) }
 
-// votedTrial returns the cell on which a class is voting, or nil.
-func (l lessonChapter) votedTrial() *walk.Trial { return l.Experiment.Trial(l.at.Guess) }
+// votedTrial returns the cell on which a class is voting, or nil. The address keeps its guess while that cell is shown,
+// which tells a class whose votes the page reveals.
+func (l lessonChapter) votedTrial() *walk.Trial {
+	if l.at.Answer != "" {
+		return nil
+	}
+	return l.Experiment.Trial(l.at.Guess)
+}
+
+func fails(t *walk.Trial) bool { return t.Mark == "✕" }
 
 // restingTrial is like shownTrial, but returns nil while the run plays.
 func (l lessonChapter) restingTrial() *walk.Trial {
@@ -31,20 +39,6 @@ func (l lessonChapter) restingTrial() *walk.Trial {
 		return nil
 	}
 	return l.shownTrial()
-}
-
-// nextPoint returns the cell to which "Show me" leads. It goes through the cells that have IsPoint set: it returns
-// the next such cell after the cell shown, or the first if no such cell is shown. It returns nil after the last.
-func (l lessonChapter) nextPoint() *walk.Trial {
-	shown := l.shownTrial()
-	if shown == nil || !shown.IsPoint {
-		return l.Experiment.Trial(address.Revealed)
-	}
-	later := l.Experiment.Trials[1+slices.IndexFunc(l.Experiment.Trials, func(t walk.Trial) bool { return t.Key == shown.Key }):]
-	if i := slices.IndexFunc(later, func(t walk.Trial) bool { return t.IsPoint }); i >= 0 {
-		return &later[i]
-	}
-	return nil
 }
 
 // trialAt returns the cell in a row and a column, or nil.
@@ -62,9 +56,24 @@ func (l lessonChapter) isNewRow(row int) bool {
 }
 
 func (l lessonChapter) trialAddress(t *walk.Trial) address.Chapter {
-	at := l.at.Plain()
+	at := l.withProgress().Plain()
 	at.Answer = t.Key
+	if !l.offersMarks() {
+		at.Guess = t.Key
+	}
 	return at
+}
+
+// experimentAttrs returns the attributes of the grid that static/experiment.js and static/marks.js need.
+func (l lessonChapter) experimentAttrs() templ.Attributes {
+	start := withoutProgress(l.at.Plain())
+	start.Guess = l.at.Guess
+	return templ.Attributes{
+		"data-name":        l.at.Scenario.ID + "/" + l.Name,
+		"data-start":       l.addressURL(start),
+		"data-resume":      l.addressURL(l.addressAfterPlayback()),
+		"data-votes-marks": !l.votesOnEachCell(),
+	}
 }
 
 // trialName returns the row and the column of a cell: "Unpatched · after the flush".
@@ -82,21 +91,17 @@ func (l lessonChapter) trialFixName() string {
 	return ""
 }
 
-// showsResultOf reports whether the rendered page shows how a cell ends. The page's script remembers the other cells
-// that the reader has tried.
-func (l lessonChapter) showsResultOf(t *walk.Trial) bool { return t.IsKnown || t == l.restingTrial() }
-
 func trialResult(t *walk.Trial) page.Result {
 	return page.Result{Mark: t.Mark, Tone: trialTones[t.Mark], Says: t.Result}
 }
 
 // trialAttrs returns the attributes of a cell's link.
 func (l lessonChapter) trialAttrs(t *walk.Trial) templ.Attributes {
-	a := templ.Attributes{"id": "try-" + t.Key, "data-point": t.IsPoint}
+	a := templ.Attributes{"id": "try-" + t.Key}
 	maps.Copy(a, l.playbackAttrsFor(l.trialAddress(t)))
 	if !t.IsKnown && l.votesOnEachCell() {
-		vote := l.at.Plain()
-		vote.Guess = t.Key
+		vote := l.withProgress().Plain()
+		vote.Guess, vote.Marks = t.Key, ""
 		a["data-vote"] = l.addressURL(vote)
 	}
 	if t == cmp.Or(l.shownTrial(), l.votedTrial()) {
@@ -128,7 +133,7 @@ func (l lessonChapter) trialCaption() string {
 var predictions = [2]string{"It fails", "It does not fail"}
 
 func rightPrediction(t *walk.Trial) int {
-	if t.Mark == "✕" {
+	if fails(t) {
 		return 0
 	}
 	return 1

@@ -9,7 +9,6 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/scene"
 	"interleave/engine/walk"
 )
@@ -75,19 +74,53 @@ func TestVoteShowsTheStartOfItsCell(t *testing.T) {
 	})
 }
 
-// TestForwardKeyPlaysBothOutcomes follows the main button through each experiment.
-func TestForwardKeyPlaysBothOutcomes(t *testing.T) {
+// followMainButton returns the pages of a chapter, from the page l until the main button leaves that chapter.
+func followMainButton(t *testing.T, l lessonChapter) (pages []lessonChapter) {
+	t.Helper()
+	for at := l.at; at.Name == l.Name; at, _, _ = pages[len(pages)-1].nextButtonTarget() {
+		pages = append(pages, l.newLessonChapter(l.whole, at))
+		if len(pages) > 1+len(l.Experiment.Trials) {
+			t.Fatalf("from %s, the main button comes to no end", l.at)
+		}
+	}
+	return pages
+}
+
+// TestMainButtonShowsEveryPoint starts each experiment at each of its cells, and at none.
+func TestMainButtonShowsEveryPoint(t *testing.T) {
 	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {
+		for _, start := range chaptersOf(t, s, whole) {
+			if start.Experiment == nil {
+				continue
+			}
+			pages, shown := followMainButton(t, start), map[string]int{}
+			for _, l := range pages {
+				shown[l.at.Answer]++
+			}
+			for _, trial := range start.Experiment.Trials {
+				if trial.IsPoint && shown[trial.Key] != 1 {
+					t.Errorf("from %s, the point %s is shown %d times", start.at, trial.Key, shown[trial.Key])
+				}
+			}
+			if last := pages[len(pages)-1]; strings.Contains(rendered(t, last.experimentPanel()), "untried") {
+				t.Errorf("from %s, the last page still has a cell without its result", start.at)
+			}
+		}
+	})
+}
+
+// TestPointsHaveBothOutcomes checks that the main button plays a cell that passes, and one that fails if there is any.
+func TestPointsHaveBothOutcomes(t *testing.T) {
+	eachArc(t, func(t *testing.T, _ *engine.Scenario, whole *walk.Walk) {
 		for _, c := range whole.Chapters {
 			if c.Experiment == nil {
 				continue
 			}
-			canFail := slices.ContainsFunc(c.Experiment.Trials, func(t walk.Trial) bool { return t.Mark == "✕" && !t.IsKnown })
-			played := map[bool]bool{}
-			for at := (address.Chapter{Scenario: s, Name: c.Name}); at.Name == c.Name; at, _, _ = (View{}).newLessonChapter(whole, at).nextButtonTarget() {
-				if trial := c.Experiment.Trial(at.Answer); trial != nil {
-					played[trial.Mark == "✕"] = true
-				}
+			canFail, played := false, map[bool]bool{}
+			for _, trial := range c.Experiment.Trials {
+				isFailure := trial.Mark == "✕"
+				canFail = canFail || isFailure && !trial.IsKnown
+				played[isFailure] = played[isFailure] || trial.IsPoint
 			}
 			if !played[false] || played[true] != canFail {
 				t.Errorf("%s plays a cell that passes: %v, and one that fails: %v", c.Name, played[false], played[true])
@@ -108,22 +141,5 @@ func TestKnownCauseStays(t *testing.T) {
 		if isMarked, ok := want[l.Name]; ok && l.at.Answer == "" && l.newStage().Scene.HasFlag(scene.Cause) != isMarked {
 			t.Errorf("%s marks the cause: %v", l.at, !isMarked)
 		}
-	}
-}
-
-// TestShowMeReachesThePatch follows the main button through an experiment whose first point is a fix that fails.
-func TestShowMeReachesThePatch(t *testing.T) {
-	s := engine.Find(reports, "hdds-17458")
-	whole, err := readLesson(s)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var way []string
-	for at := (address.Chapter{Scenario: s, Name: "fixes"}); at.Name == "fixes" && len(way) < 9; {
-		at, _, _ = View{}.newLessonChapter(whole, at).nextButtonTarget()
-		way = append(way, at.Answer)
-	}
-	if want := []string{"trustearly", "waitearly", ""}; !slices.Equal(way, want) {
-		t.Errorf("the main button leads through %q, want %q", way, want)
 	}
 }

@@ -61,7 +61,6 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	}
 	at.N, at.Name, at.Short = 0, version.Chapters[i].Name, at.Short && version != whole
 	l := lessonChapter{Chapter: version.Chapters[i], whole: whole, version: version, index: i, at: at}
-	l.at.Marks = l.marksWhere(l.isMarked)
 	if l.asksOnlyOrder() { // an older link may answer a question that stood beside the orders
 		if l.at.Guess != ownOrderGuess || l.at.Answer == "" {
 			l.at.Guess = ""
@@ -69,7 +68,7 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 		if l.at.Answer != "" && !walk.IsDetourKey(l.at.Answer) {
 			l.at.Answer = address.Revealed
 		}
-	} else if l.isTurnDone() {
+	} else if l.isTurnDone() && !l.revealsVote() {
 		l.at.Guess = "" // the chapter's form always submits the guess
 	}
 	if !l.hasValidAddress() {
@@ -78,6 +77,7 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	if !l.hasValidAddress() {
 		l.at = l.at.Plain()
 	}
+	l.at = l.withKnownCells()
 	if note == "" && (isFormer || digest != "" && digest != l.digest()) {
 		note = "The walkthrough has changed since this link was made."
 	}
@@ -113,6 +113,8 @@ func (l lessonChapter) hasValidAddress() bool {
 	switch at, w := l.at, l.playbackRange(); {
 	case at.Way && (at.Step < w.from || at.Step >= w.to):
 		return false
+	case l.revealsVote():
+		return true
 	case l.Experiment != nil:
 		return (at.Answer == "" || l.shownTrial() != nil) && (at.Guess == "" || l.votedTrial() != nil && !at.Way)
 	case at.Guess == ownOrderGuess:
@@ -127,6 +129,9 @@ func (l lessonChapter) hasValidAddress() bool {
 		return at.Answer == "" || isOffered(at.Answer)
 	}
 }
+
+// revealsVote reports whether the page shows the one cell of an experiment on which a class has voted.
+func (l lessonChapter) revealsVote() bool { return l.shownTrial() != nil && l.at.Guess == l.at.Answer }
 
 // isTurnDone reports whether the reader has answered the chapter's question and made its move.
 func (l lessonChapter) isTurnDone() bool {
@@ -237,7 +242,7 @@ func (l lessonChapter) addressAfterChoice(key string) address.Chapter {
 // previous chapter's answer. ok is false if Page Up does the same as Back.
 func (l lessonChapter) previousSlide() (at address.Chapter, ok bool) {
 	if l.at.Answer != "" {
-		return l.at.Plain(), true
+		return l.withProgress().Plain(), true
 	}
 	if l.index == 0 {
 		return at, false
@@ -256,26 +261,18 @@ func (l lessonChapter) nextButtonTarget() (at address.Chapter, label string, ok 
 		return l.addressAfterPlayback(), "Next", true
 	case l.votedTrial() != nil:
 		return l.trialAddress(l.votedTrial()), "Try it", true
-	case l.nextPoint() != nil && l.shownTrial() != nil:
+	case l.nextPoint() != nil && !l.isUntouched():
 		return l.trialAddress(l.nextPoint()), "Try another", true
 	case l.nextPoint() != nil:
 		return l.trialAddress(l.nextPoint()), "Show me", true
 	case l.showsHarmlessOrder():
 		return l.addressAfterMove(), "Try the other", true
-	case l.isTurnPending(), l.chosenDetour() != nil:
+	case l.isTurnPending() && l.Experiment == nil, l.chosenDetour() != nil:
 		return l.addressAfterMove(), "Show me", true
 	case l.isFinalChapter():
 		return at, "", false
 	}
 	return l.chapterAddress(l.version.Chapters[l.index+1]), "Next", true
-}
-
-// onwardURL returns the URL of the next chapter, or "".
-func (l lessonChapter) onwardURL() string {
-	if l.isFinalChapter() {
-		return ""
-	}
-	return l.chapterURL(l.version.Chapters[l.index+1])
 }
 
 // otherVersionLink returns the link between the long and the short walkthrough, to the same chapter
@@ -333,4 +330,9 @@ func (l lessonChapter) menuLinks() []page.NavLink {
 // hasOpenQuestion reports whether the chapter asks something that the page has not answered yet.
 func (l lessonChapter) hasOpenQuestion() bool {
 	return l.Asks() && (l.isTurnPending() || l.isPlayingChoice()) || l.Ask != nil && !l.isTurnDone()
+}
+
+// isNextButtonPrimary reports whether the main button is what the reader should press, rather than take their turn.
+func (l lessonChapter) isNextButtonPrimary() bool {
+	return !l.waitsForReader() || l.votedTrial() != nil || !l.isUntouched()
 }

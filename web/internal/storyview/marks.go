@@ -1,9 +1,6 @@
 package storyview
 
 import (
-	"slices"
-	"strings"
-
 	"github.com/a-h/templ"
 
 	"interleave/engine/walk"
@@ -16,35 +13,61 @@ import (
 // has more open cells, a class votes on each cell separately.
 const maxMarkedInClass = 6
 
-// openTrials returns the keys of the cells that are new in the chapter's experiment.
-func (l lessonChapter) openTrials() (keys []string) {
-	for i := 0; l.Experiment != nil && i < len(l.Experiment.Trials); i++ {
-		if t := l.Experiment.Trials[i]; !t.IsKnown {
-			keys = append(keys, t.Key)
-		}
+// noFailure is the value of marks with which a reader expects no cell to fail. It is too short for the key of a cell.
+const noFailure = "none"
+
+// offersMarks reports whether the grid has marks. A link with a guess asks about its one cell instead.
+func (l lessonChapter) offersMarks() bool { return l.at.Guess == "" }
+
+func (l lessonChapter) votesOnEachCell() bool {
+	return !l.offersMarks() || len(l.openTrials()) > maxMarkedInClass
+}
+
+func (l lessonChapter) isMarked(key string) bool { return lists(l.at.Marks, key) }
+
+// isJudged reports whether the reader had made a prediction when they learned the result of a cell.
+func (l lessonChapter) isJudged(t *walk.Trial) bool {
+	if !l.showsResultOf(t) || lists(l.at.Seen, t.Key) {
+		return false
 	}
-	return keys
+	return l.at.Marks != "" || lists(l.at.Tried, t.Key)
 }
 
-func (l lessonChapter) votesOnEachCell() bool { return len(l.openTrials()) > maxMarkedInClass }
-
-func (l lessonChapter) isMarked(key string) bool {
-	return slices.Contains(strings.Split(l.at.Marks, "."), key)
+// judgement returns what the grid says of a prediction, beside the result of its cell.
+func judgement(t *walk.Trial, isMarked bool) (words string, isRight bool) {
+	switch {
+	case isMarked == fails(t):
+		return "As you expected", true
+	case isMarked:
+		return "You expected it to fail", false
+	}
+	return "You expected it to pass", false
 }
 
-// marksWhere returns the value of [address.Chapter.Marks] for the open cells that isMarked selects.
-func (l lessonChapter) marksWhere(isMarked func(key string) bool) string {
-	return strings.Join(slices.DeleteFunc(l.openTrials(), func(key string) bool { return !isMarked(key) }), ".")
-}
-
-// markAttrs returns the attributes of the link that sets or clears the mark of a cell. It leads nowhere while the
-// page shows that cell.
+// markAttrs returns the attributes of the link that sets or clears the mark of a cell. It leads nowhere once the
+// cell is being tried.
 func (l lessonChapter) markAttrs(t *walk.Trial) templ.Attributes {
-	a := templ.Attributes{"data-marked": l.isMarked(t.Key), "data-name": l.trialName(t)}
-	if t != l.shownTrial() {
-		at := l.addressAfterPlayback()
-		at.Marks = l.marksWhere(func(key string) bool { return l.isMarked(key) != (key == t.Key) })
-		a["href"] = l.addressURL(at)
+	a := templ.Attributes{"data-marked": l.isMarked(t.Key), "data-name": l.trialName(t), "data-tried": l.showsResultOf(t), "data-judged": l.isJudged(t)}
+	if l.showsResultOf(t) || t == l.shownTrial() {
+		return a
 	}
+	l.at = l.addressAfterPlayback()
+	at := l.withProgress() // the new mark comes too late for the cell that is shown
+	at.Marks = l.listCells(func(key string) bool { return l.isMarked(key) != (key == t.Key) })
+	a["href"] = l.addressURL(at)
+	return a
+}
+
+// noFailureAttrs returns the attributes of the link "None of them", which can be chosen until a cell is tried.
+func (l lessonChapter) noFailureAttrs() templ.Attributes {
+	a := templ.Attributes{"data-marked": l.at.Marks == noFailure, "data-name": "None of them"}
+	if !l.isUntouched() {
+		return a
+	}
+	at := l.addressAfterPlayback()
+	if at.Marks = noFailure; l.at.Marks == noFailure {
+		at.Marks = ""
+	}
+	a["href"] = l.addressURL(at)
 	return a
 }

@@ -124,7 +124,7 @@ func (l lessonChapter) addressAtPlaybackStep(step int) address.Chapter {
 	at := l.addressAfterPlayback()
 	if step < l.playbackRange().to {
 		at.Way, at.Step = true, step
-		if l.chosenDetour() == nil && at.Guess != ownOrderGuess {
+		if l.chosenDetour() == nil && at.Guess != ownOrderGuess && !l.revealsVote() {
 			at.Guess = ""
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"interleave/engine/stage"
 )
 
-// maxLanes is the number of lanes that a run can have. More components share a single lane.
+// maxLanes is the number of nodes that can have a lane each. More nodes share a single lane.
 const maxLanes = 5
 
 // Drawing is the timeline of one run, or of two on one axis.

@@ -17,10 +17,22 @@ func (d Drawing) lanesOf(r *Run) []string {
 	if d.omitsRoutine(r) {
 		lanes = lanesWithEvents(lanes, r.Events)
 	}
-	if len(lanes) > maxLanes || len(lanes) == 0 {
+	if r.hasTooMany(lanes) || len(lanes) == 0 {
 		return []string{""}
 	}
 	return lanes
+}
+
+// sharedLane is the component of an opened file that takes the steps of no process.
+const sharedLane = "shared"
+
+// hasTooMany reports whether more than maxLanes nodes need a lane. The shared variables of a file are no node.
+func (r *Run) hasTooMany(lanes []string) bool {
+	nodes := len(lanes)
+	if r.scenario.FromFile() && slices.Contains(lanes, sharedLane) {
+		nodes--
+	}
+	return nodes > maxLanes
 }
 
 func lanesWithEvents(lanes []string, events []Event) []string {
@@ -36,7 +48,7 @@ func (l *layout) addLanes(r *Run, isSecond bool) {
 	if isSecond {
 		from = departure(l.Tracks[0].Run, r)
 		events = slices.DeleteFunc(events, func(e Event) bool { return e.Step < from || e.look == converged && e.isStandIn }) // the band shows that
-		if lanes = lanesWithEvents(r.lanes, events); len(lanes) > maxLanes {
+		if lanes = lanesWithEvents(r.lanes, events); r.hasTooMany(lanes) {
 			lanes = []string{""}
 		}
 	}

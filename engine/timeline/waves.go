@@ -28,8 +28,8 @@ func (l *layout) addWaves(t Track, isSecond bool) {
 // scrolls reports whether the lanes of a history need to scroll. A history replaces the lanes of events, and may
 // have more lanes than fit into their space.
 func (l *layout) scrolls() bool {
-	lanes := len(l.Tracks[0].Run.lanes)
-	return l.history != nil && len(l.history.waves) > maxVisibleWaves && (lanes > maxLanes || len(l.history.waves) > lanes)
+	r := l.Tracks[0].Run
+	return l.history != nil && len(l.history.waves) > maxVisibleWaves && (r.hasTooMany(r.lanes) || len(l.history.waves) > len(r.lanes))
 }
 
 // slot returns the room for a value, which stands to the right of the step that sets it.

@@ -139,7 +139,7 @@ func formatOpenedFileTestPlan(r *replayedRun) string {
 	line("")
 	width := len(fmt.Sprint(end))
 	for n := 1; n <= end; n++ {
-		line("%*d  %s", width, n, stepSentence(r.Trace, n))
+		line("%*d  %s", width, n, recordedSentence(r.Trace, n))
 		for _, change := range r.at.Scenario.Details(r.Trace, n) {
 			line("%*sobserve %s", width+2, "", change)
 		}
@@ -154,4 +154,13 @@ func formatOpenedFileTestPlan(r *replayedRun) string {
 		line("assert: write your own assertion, since no rule has checked this order")
 	}
 	return b.String()
+}
+
+// recordedSentence is like stepSentence, but without the sentence that pages make up for a step that has no name.
+// Such a step has the same brief name on pages and in its file.
+func recordedSentence(t engine.Trace, n int) string {
+	if inFile := t.Words(n); t.Steps[n].Happened() && inFile.Brief == t.PageWords(n).Brief {
+		return sentences.Escape(inFile.Sentence)
+	}
+	return stepSentence(t, n)
 }

@@ -54,12 +54,12 @@ func (f *form) estimateLines() int {
 // comparisonTable returns a table that compares values across processes. It has the variables that the violated
 // property reads if they are known, and otherwise the values that the step changes. It returns nil if the nodes
 // themselves can be seen at a glance.
-func (d *drawing) comparisonTable(changes []change) *scene.Comparison {
+func (d *drawing) comparisonTable(outline []scene.Node) *scene.Comparison {
 	if len(d.names) == 0 || !d.mayOverflowWindow() {
 		return nil
 	}
-	columns := d.comparedProcesses(changes)
-	table := &scene.Comparison{Grows: d.isLast, IsOfProperty: slices.ContainsFunc(d.after, func(v Var) bool { return d.isRead(v.Name) && d.isDrawn(v) })}
+	columns, omitted := d.comparedProcesses(outline)
+	table := &scene.Comparison{Omitted: omitted, Grows: d.isLast, IsOfProperty: slices.ContainsFunc(d.after, func(v Var) bool { return d.isRead(v.Name) && d.isDrawn(v) })}
 	for _, at := range columns {
 		table.Processes = append(table.Processes, d.names[at])
 	}
@@ -107,17 +107,15 @@ func (d *drawing) belongsInComparison(variable string) bool {
 	return d.channels[variable] == nil && variable != d.stepNameVariable
 }
 
-// comparedProcesses returns the positions of the processes that get a column. Every process with values does, up to
-// maxCompared. If there are more, the processes that change are preferred, and then the first in order.
-func (d *drawing) comparedProcesses(changes []change) []int {
-	var columns []int
-	for _, name := range slices.Concat(d.changedProcesses(d.withoutChannelChanges(changes)), d.names) {
-		if len(columns) < maxCompared && !d.isSilentProcess(name) && !slices.Contains(columns, d.positions[name]) {
-			columns = append(columns, d.positions[name])
-		}
+// comparedProcesses returns the positions of the processes that get a column, and counts the other processes that
+// have values.
+func (d *drawing) comparedProcesses(outline []scene.Node) (columns []int, omitted int) {
+	candidates := slices.DeleteFunc(slices.Clone(outline[:len(d.names)]), func(n scene.Node) bool { return d.isSilentProcess(n.Title) })
+	shown, rest := scene.ChooseNodes(candidates, d.actor, d.reads, maxCompared)
+	for _, n := range shown {
+		columns = append(columns, d.positions[n.Title])
 	}
-	slices.Sort(columns)
-	return columns
+	return columns, len(rest)
 }
 
 // appendComparedRows appends a row for each path inside the parts at which one of them changes.
@@ -200,10 +198,10 @@ func tellRowApart(row scene.ComparedRow, parts []memberPair) {
 func describeSetDifference(m memberPair) string {
 	var parts []string
 	if came := value.Subtract(m.after.Items, m.before.Items); len(came) > 0 {
-		parts = append(parts, "+ "+summarizeMembers(value.List(value.Set, came...), maxComparedText))
+		parts = append(parts, summarizeMembers(value.List(value.Set, came...), maxComparedText)+" added")
 	}
 	if went := value.Subtract(m.before.Items, m.after.Items); len(went) > 0 {
-		parts = append(parts, "− "+summarizeMembers(value.List(value.Set, went...), maxComparedText))
+		parts = append(parts, summarizeMembers(value.List(value.Set, went...), maxComparedText)+" removed")
 	}
-	return strings.Join(parts, " ")
+	return strings.Join(parts, "; ")
 }

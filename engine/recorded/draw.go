@@ -23,6 +23,7 @@ type drawing struct {
 	reads            []string // the variables that the violated property reads
 	before, after    []Var    // unpacked
 	step             int
+	actor            string // the key of the process that takes the step, if it is known
 	log              changeLog
 	state            int    // of a trace or a log
 	isLast           bool   // the run ends there
@@ -65,7 +66,8 @@ func (d *drawing) drawScene() scene.Scene {
 	if len(d.sharedNode.Places) > 0 || len(d.nodes) == 0 || d.sharedNode.Role != "" {
 		d.nodes = append(d.nodes, d.sharedNode)
 	}
-	return scene.Scene{Nodes: d.nodes, Edits: d.listEdits(changes), Comparison: d.comparisonTable(changes), Aligned: d.alignColumns()}
+	outline := d.outlineNodes()
+	return scene.Scene{Nodes: d.nodes, Edits: d.listEdits(changes), Comparison: d.comparisonTable(outline), Aligned: d.alignColumns(), Outline: outline}
 }
 
 // expandIntervals returns the variables with a set in the place of each interval.
@@ -313,10 +315,14 @@ func withoutRepeatedEntries(came, went []channelMessage) (added, removed []chann
 
 // describe returns the text of a message with its copies and its ends, on one line.
 func (l channelMessage) describe(text string) string {
-	if l.copies > 1 {
-		text = fmt.Sprintf("%d × %s", l.copies, text)
+	return describeMessage(l.routeText(), l.copies, text)
+}
+
+func describeMessage(route string, copies int, text string) string {
+	if copies > 1 {
+		text = fmt.Sprintf("%d × %s", copies, text)
 	}
-	if route := l.routeText(); route != "" {
+	if route != "" {
 		return route + ": " + text
 	}
 	return text

@@ -44,6 +44,7 @@ func (a *graphSet) newMachine(in *version, chosen layoutChoice, hidden map[strin
 
 func (s *graphMachine) actions() []engine.Action[position] {
 	all, texts := make([]engine.Action[position], len(s.events)), map[string]string{}
+	lacksNames := !s.hasOwnStepNames() && !s.shownVersion.Graph.Unlabelled // edges without labels are already named by their changes
 	for i := range s.events {
 		h := &s.events[i]
 		if _, known := texts[h.action.Name]; !known {
@@ -61,6 +62,9 @@ func (s *graphMachine) actions() []engine.Action[position] {
 			},
 			Do:   func(p *position, _ engine.At, r *engine.Recorder) { s.applyEvent(p, h, r) },
 			Says: func(p *position, _ engine.At) engine.Words { return s.describeEvent(p, h) },
+		}
+		if lacksNames {
+			all[i].PageSays = func(p *position, _ engine.At) engine.Words { return s.pageWords(p, h) }
 		}
 	}
 	return all

@@ -140,7 +140,7 @@ func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 			at[n], _ = r.interpretStep(i)
 		}
 	}
-	all := make([]engine.Action[position], len(r.actions))
+	all, hasOwnNames := make([]engine.Action[position], len(r.actions)), r.trace.hasOwnStepNames()
 	for n := range r.actions {
 		all[n] = engine.Action[position]{
 			Name: "step", Key: "s", Group: engine.GroupLog, Fair: true, Label: "{0}", Component: r.layout.processKey(at[n]),
@@ -154,8 +154,8 @@ func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 			Do:   r.applyEvent,
 			Says: r.wordsNamedBy(r.source),
 		}
-		if r.onPages != nil {
-			all[n].PageSays = r.wordsNamedBy(r.onPages)
+		if !r.trace.Log {
+			all[n].PageSays = func(p *position, at engine.At) engine.Words { return r.pageWords(p, at, hasOwnNames) }
 		}
 	}
 	return all
@@ -193,6 +193,10 @@ func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 	t, from := r.layout.trace, previousStateIndex(s, c)
 	d := drawing{processLayout: r.layout, hidden: r.hidden, reads: r.reads, before: t.varsAt(from), after: t.varsAt(int(s.At)), step: c.Step, log: r.log()}
 	d.state, d.isLast = int(s.At), int(s.At) == len(t.States)-1
+	if from != d.state {
+		actor, _ := r.interpretStep(from)
+		d.actor = r.layout.processKey(actor)
+	}
 	d.columns, d.losses = r.columns()
 	d.lossStep = d.state
 	if t.Ends == Looping { // it may have been round the loop

@@ -241,12 +241,19 @@ func (r *traceMachine) actionNamedBy(source *nameSource, from int) (a calledActi
 // findNameSources returns the variables that could name the steps, or nil if the edges have names
 // of their own.
 func (a *graphSet) findNameSources() nameSources {
-	for _, v := range a.versions {
-		if !v.Graph.Unlabelled && slices.ContainsFunc(v.Graph.Labels, func(label string) bool { return !genericAction.MatchString(parseActionCall(label).Name) }) {
-			return nil
-		}
+	if a.hasOwnStepNames() {
+		return nil
 	}
 	return a.layoutFor(layoutChoice{}).findNameSources()
+}
+
+func (a *graphSet) hasOwnStepNames() bool {
+	for _, v := range a.versions {
+		if !v.Graph.Unlabelled && slices.ContainsFunc(v.Graph.Labels, func(label string) bool { return !genericAction.MatchString(parseActionCall(label).Name) }) {
+			return true
+		}
+	}
+	return false
 }
 
 // namedAction returns the action of an event that leads to a state, with the name that the setup

@@ -32,6 +32,9 @@ type Scene struct {
 	Comparison *Comparison
 	// Aligned has the columns in which the processes of an opened trace stand in rows, above their trees.
 	Aligned []AlignedColumn
+	// Outline has the nodes of an opened file for a summary, including processes for which Nodes has no room.
+	// Each of its trees has no members, and has its whole value as a text on one line.
+	Outline []Node
 }
 
 // Arrow leads from one node to another, by their keys. It is drawn dashed, unless a message of the

@@ -18,3 +18,15 @@ func TestPropertyTableStandsInForRows(t *testing.T) {
 		}
 	}
 }
+
+func TestTableCountsTheNodesThatItOmits(t *testing.T) {
+	for omitted, want := range map[int][]string{0: {"in all processes"}, 3: {"in 2 of 5 processes", "3 nodes not shown"}} {
+		drawing := scene.Scene{Nodes: []scene.Node{{Key: "a"}}, Comparison: &scene.Comparison{Processes: []string{"a", "b"}, Omitted: omitted}}
+		markup := render(t, stage.Sample(drawing, drawing, "").Render(stage.Options{OmitsEdits: true}))
+		for _, words := range want {
+			if !strings.Contains(markup, words) {
+				t.Errorf("a table that omits %d nodes lacks %q", omitted, words)
+			}
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -131,6 +132,14 @@ func comparisonTitle(c *scene.Comparison) string {
 		return "read by the property"
 	}
 	return "changed in this step"
+}
+
+// comparisonLabel returns the name of the table for a screen reader.
+func comparisonLabel(c *scene.Comparison) string {
+	if c.Omitted == 0 {
+		return comparisonTitle(c) + ", in all processes"
+	}
+	return fmt.Sprintf("%s, in %d of %d processes", comparisonTitle(c), len(c.Processes), len(c.Processes)+c.Omitted)
 }
 
 func changedValuesNote(c *scene.Comparison) string {

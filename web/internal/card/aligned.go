@@ -101,17 +101,21 @@ func (p *pen) drawEdits(y int, edits []scene.Edit) int {
 		p.drawLine(margin, y, nameWidth-gap, style{bold, 18, ink}, "Changes")
 	}
 	for _, e := range edits[:min(len(edits), most)] {
-		text := e.Path + ": " + e.Before + " → " + e.After
-		switch e.Change {
-		case scene.Added:
-			text = e.Path + ": + " + e.After
-		case scene.Removed:
-			text = e.Path + ": – " + e.Before
-		}
-		y = p.drawParagraph(placesLeft, y+1, placesRoom, 2, valueStyle, text)
+		y = p.drawParagraph(placesLeft, y+1, placesRoom, 2, valueStyle, describeEdit(e))
 	}
 	if len(edits) > most {
 		y = p.drawNote(y, "And "+sentences.Count(len(edits)-most, "more change", "more changes")+".")
 	}
 	return y
+}
+
+// describeEdit returns a change in words. A sign would make the removal of a 3 look like a negative number.
+func describeEdit(e scene.Edit) string {
+	switch e.Change {
+	case scene.Added:
+		return e.Path + ": " + e.After + " added"
+	case scene.Removed:
+		return e.Path + ": " + e.Before + " removed"
+	}
+	return e.Path + ": " + e.Before + " → " + e.After
 }

@@ -9,6 +9,7 @@ import (
 	"image"
 	"image/color"
 	"image/png"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -66,7 +67,7 @@ type subject struct {
 	versions     string
 	step         int
 	actor        string   // the key of the node that takes the step
-	notices      []string // that the link is cut or outdated
+	notices      []string // that a part of the file is missing, or that the link is cut or outdated
 	headline     export.NarrativeBanner
 	stage        *stage.Stage
 	timeline     []timelineLane
@@ -77,11 +78,13 @@ type subject struct {
 	nodeVersions map[string]nodeVersion   // by key
 	premise      string                   // what the system is, and what must hold
 	credit       string
+	differing    map[string]bool // the variables in which the drawn nodes of a file differ
 }
 
 func newSubject(page *stepview.Page) subject {
 	setup, told := page.Run.Setup(), page.Telling()
 	s := subject{scenario: setup.Scenario(), title: page.Heading, headline: told.Banner, stage: page.Run.Stage(), step: told.Step, actor: told.Actor, credit: told.Credit}
+	s.notices = s.scenario.Warnings
 	if s.scenario.Issue != s.title {
 		s.title = s.scenario.Issue + " · " + s.title
 	}
@@ -118,10 +121,10 @@ func describeOutcome(story *export.Narrative) export.NarrativeRemark {
 	return export.NarrativeRemark{Title: strings.TrimSpace(string(own.Sign) + " " + title), Text: strings.TrimSuffix(own.Sentence, "…") + ".", Tone: own.Tone}
 }
 
-// Draw renders the state of a step page as a PNG, below the notices about its link.
+// Draw renders the state of a step page as a PNG, below the warnings of its file and the notices about its link.
 func Draw(page *stepview.Page, notices ...string) ([]byte, error) {
 	s, p := newSubject(page), newPen()
-	s.notices = notices
+	s.notices = slices.Concat(s.notices, notices)
 	needed := p.drawSubject(s, 0)
 	height := max(leastHeight, needed)
 	p.img = image.NewRGBA(box{0, 0, width, height}.pixels())
@@ -136,7 +139,9 @@ func Draw(page *stepview.Page, notices ...string) ([]byte, error) {
 func (p *pen) drawSubject(s subject, spare int) int {
 	const room = width - 2*margin
 	y := p.drawTitleLine(24, s)
-	y = p.drawParagraph(margin, y, room, 3, style{bold, smallest, amber}, strings.Join(s.notices, " "))
+	for _, notice := range s.notices {
+		y = p.drawParagraph(margin, y, room, 3, style{bold, smallest, amber}, notice)
+	}
 	y = p.drawHeadline(y+6, s.headline) + gap/2
 	y = p.drawParagraph(margin, y, room, 3, style{regular, smallest, dim}, s.premise) + 2*gap + spare/4
 	y = p.drawPlaces(y, s) + gap + spare/4

@@ -10,63 +10,20 @@ import (
 	"interleave/engine/sentences"
 )
 
-// A picture has usualNodes nodes, and up to maxNodes if more act or differ.
-const (
-	usualNodes = 4
-	maxNodes   = 6
-)
+// usualNodes is how many nodes a picture has, unless more act or differ.
+const usualNodes = 4
 
-// chooseNodes splits the nodes into shown and omitted nodes, and keeps their order. It always shows the nodes that
-// are flagged with the failure or its cause. While there is room, it adds the acting node, one node with the most
-// common content, the nodes that differ from that content, and then any others.
-func chooseNodes(all []scene.Node, actor string) (shown, omitted []scene.Node) {
-	contents, alike := make([]string, len(all)), map[string]int{}
-	for i, n := range all {
-		contents[i] = contentOf(n)
-		alike[contents[i]]++
-	}
-	majority := 0
-	for i, content := range contents {
-		if alike[content] > alike[contents[majority]] {
-			majority = i
-		}
-	}
-	isChosen := map[int]bool{}
-	take := func(most int, matters func(i int) bool) {
-		for i := range all {
-			if len(isChosen) < most && matters(i) {
-				isChosen[i] = true
-			}
-		}
-	}
-	take(len(all), func(i int) bool { return hasFlaggedPlace(all[i]) })
-	take(maxNodes, func(i int) bool { return all[i].Key == actor })
-	take(maxNodes, func(i int) bool { return i == majority })
-	take(maxNodes, func(i int) bool { return contents[i] != contents[majority] })
-	take(usualNodes, func(int) bool { return true })
-	for i, n := range all {
-		if isChosen[i] {
-			shown = append(shown, n)
-		} else {
-			omitted = append(omitted, n)
-		}
-	}
-	return shown, omitted
+// chooseNodes splits nodes into shown and omitted nodes, by the rule of the page's table.
+func (s subject) chooseNodes(all []scene.Node) (shown, omitted []scene.Node) {
+	return scene.ChooseNodes(all, s.actor, s.readVariables(), usualNodes)
 }
 
-// contentOf returns a text that is equal for two nodes if they look the same.
-func contentOf(n scene.Node) string {
-	var b strings.Builder
-	fmt.Fprintln(&b, n.Role, n.Condition)
-	for _, place := range n.Places {
-		if place.Tree != nil {
-			fmt.Fprintln(&b, treeText(*place.Tree))
-		}
-		for _, item := range place.Items {
-			fmt.Fprintln(&b, item.Text, item.Sub, item.Look)
-		}
+// readVariables returns the variables that the violated property of a file reads, if they are known.
+func (s subject) readVariables() []string {
+	if property := s.scenario.Definition; property != nil {
+		return property.Variables
 	}
-	return b.String()
+	return nil
 }
 
 func (s subject) nameOf(n scene.Node) string { return cmp.Or(n.Title, s.scenario.TitleOf(n.Key)) }

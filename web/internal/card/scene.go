@@ -54,8 +54,6 @@ func flagColour(flag scene.Flag) color.RGBA {
 
 func isFlagged(p scene.Place) bool { return p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause) }
 
-func hasFlaggedPlace(n scene.Node) bool { return slices.ContainsFunc(n.Places, isFlagged) }
-
 // withoutCause clears the flags that mark the cause of the bug.
 func withoutCause(drawing scene.Scene) scene.Scene {
 	drawing.Nodes = slices.Clone(drawing.Nodes)
@@ -103,7 +101,7 @@ func (p *pen) drawPlaces(y int, s subject) int {
 	if columns != nil {
 		y = p.drawTable(y, s, replicas, columns)
 	}
-	others, omitted := chooseNodes(others, s.actor)
+	others, omitted := s.chooseNodes(others)
 	for _, n := range others {
 		most := 6
 		if isMinor(n) {

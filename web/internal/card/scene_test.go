@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"image"
-	"os"
 	"strings"
 	"testing"
 
@@ -71,12 +70,9 @@ func nodeKeys(nodes []scene.Node) string {
 }
 
 func TestReplicaThatDivergesIsDrawn(t *testing.T) {
-	trace, err := os.ReadFile("../../../engine/recorded/testdata/misread/fifth-replica.out")
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := lastStepOf(t, trace)
-	shown, omitted := chooseNodes(s.stage.Scene.Nodes, "")
+	s := lastStepOf(t, readTrace(t, "fifth-replica.out"))
+	s.actor = ""
+	shown, omitted := s.chooseNodes(processesOf(s))
 	if nodeKeys(shown) != "r1 r2 r3 r5" || !strings.Contains(s.describeOmitted(omitted), "r4") {
 		t.Errorf("the picture has %s, and says %q", nodeKeys(shown), s.describeOmitted(omitted))
 	}
@@ -90,7 +86,8 @@ func TestActingNodeIsDrawn(t *testing.T) {
 	for i := range 9 {
 		nodes = append(nodes, scene.Node{Key: fmt.Sprint("n", i+1)})
 	}
-	if shown, omitted := chooseNodes(nodes, "n8"); nodeKeys(shown) != "n1 n2 n3 n8" || len(omitted) != 5 {
+	s := subject{scenario: &engine.Scenario{}, actor: "n8"}
+	if shown, omitted := s.chooseNodes(nodes); nodeKeys(shown) != "n1 n2 n3 n8" || len(omitted) != 5 {
 		t.Errorf("the picture has %s, and counts %d others", nodeKeys(shown), len(omitted))
 	}
 }

@@ -143,7 +143,7 @@ func withoutUnusedEntries(log stage.Column) stage.Column {
 
 // drawTable draws replicas as rows, and returns the y below them.
 func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage.Column) int {
-	_, omitted := chooseNodes(replicas, s.actor)
+	_, omitted := s.chooseNodes(replicas)
 	for i, c := range columns {
 		columns[i] = p.fitColumn(c)
 	}

@@ -1,9 +1,7 @@
 package card
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 
 	"interleave/engine/scene"
 	"interleave/engine/sentences"
@@ -12,7 +10,8 @@ import (
 const (
 	rowHeight        = 34
 	maxValueLines    = 3
-	maxCardVariables = 6 // unless the step changes more, or the property reads more
+	maxCardVariables = 6 // unless more are changed, are read by the property, or differ between the nodes
+	nodesInFullRow   = 3 // if there are more than usualNodes
 )
 
 func hasVariables(n scene.Node) bool { return len(n.Places) > 0 && n.Places[0].Tree != nil }
@@ -21,18 +20,19 @@ func hasVariables(n scene.Node) bool { return len(n.Places) > 0 && n.Places[0].T
 // the shared ones, and what the step changes. It returns the y below them.
 func (p *pen) drawFile(y int, s subject) int {
 	var processes, shared []scene.Node
-	for _, n := range s.stage.Scene.Nodes {
+	for _, n := range s.stage.Scene.Outline {
 		if n.Size == scene.Wide {
 			shared = append(shared, n)
-		} else if n.Size != scene.Outside {
+		} else if len(n.Places) > 0 {
 			processes = append(processes, n)
 		}
 	}
-	processes, omitted := chooseNodes(processes, s.actor)
+	processes, omitted := s.chooseNodes(processes)
+	s.differing = differingVariables(processes)
 	y, aligned := p.drawAligned(y, s, slices.Concat(processes, shared))
 	inRow := usualNodes
 	if len(processes) > usualNodes {
-		inRow = maxNodes / 2
+		inRow = nodesInFullRow
 	}
 	for row := range slices.Chunk(withoutAligned(processes, aligned), inRow) {
 		y = p.drawVariableCards(y, s, row)
@@ -79,7 +79,8 @@ func (p *pen) drawVariableCards(top int, s subject, nodes []scene.Node) int {
 func (p *pen) drawVariables(x, y, width int, s subject, n scene.Node) int {
 	p.drawLine(x, y+gap, width, style{bold, 22, ink}, s.nameOf(n))
 	y += rowHeight + gap
-	shown := keepFlagged(n.Places, maxCardVariables, s.isDeciding)
+	shown := keepFlagged(n.Places, maxCardVariables, func(place scene.Place) bool { return s.isDeciding(place) || s.differing[place.Title] })
+	shown = keepFlagged(shown, 2*maxCardVariables, s.isDeciding)
 	shown = shown[:min(len(shown), 2*maxCardVariables)]
 	for _, place := range shown {
 		y = p.drawVariable(x, y, width, place)
@@ -92,14 +93,27 @@ func (p *pen) drawVariables(x, y, width int, s subject, n scene.Node) int {
 
 // isDeciding reports whether the step changes a variable, or the violated property reads it.
 func (s subject) isDeciding(place scene.Place) bool {
-	property := s.scenario.Definition
-	return place.Tree.Change != scene.Unchanged || property != nil && slices.Contains(property.Variables, place.Tree.Key)
+	return place.Tree.Change != scene.Unchanged || slices.Contains(s.readVariables(), place.Tree.Key)
+}
+
+// differingVariables returns the set of the variables that do not have the same value in all nodes.
+func differingVariables(nodes []scene.Node) map[string]bool {
+	differs, seen := map[string]bool{}, map[string]string{}
+	for _, n := range nodes {
+		for _, place := range n.Places {
+			if text, ok := seen[place.Title]; ok && text != place.Tree.Text {
+				differs[place.Title] = true
+			}
+			seen[place.Title] = place.Tree.Text
+		}
+	}
+	return differs
 }
 
 // drawVariable draws a name and its value, and returns the y below them. A long value begins under its name.
 func (p *pen) drawVariable(x, y, width int, place scene.Place) int {
 	small, large := style{regular, smallest, dim}, style{bold, 18, ink}
-	value, indent, top := treeText(*place.Tree), p.measure(small, place.Title)+gap, y+4
+	value, indent, top := place.Tree.Text, p.measure(small, place.Title)+gap, y+4
 	if indent+p.measure(large, value) > width {
 		indent, top = 0, top+small.lineHeight()
 	}
@@ -111,35 +125,4 @@ func (p *pen) drawVariable(x, y, width int, place scene.Place) int {
 	p.drawLine(x, y+5, width, small, place.Title)
 	p.drawParagraph(x+indent, top, width-indent, maxValueLines, large, value)
 	return bottom
-}
-
-// treeText returns a value in one line, without the members that the step has removed.
-func treeText(t scene.Tree) string {
-	if len(t.Members) == 0 {
-		return cmp.Or(t.Text, "empty")
-	}
-	var members []string
-	for _, m := range t.Members {
-		if m.Change == scene.Removed {
-			continue
-		}
-		if m.Skipped > 0 {
-			members = append(members, "…")
-		}
-		if t.Layout == scene.Fields || t.Layout == scene.Pairs {
-			members = append(members, m.Key+": "+treeText(m))
-		} else {
-			members = append(members, treeText(m))
-		}
-	}
-	if t.More > 0 {
-		members = append(members, "…")
-	}
-	if len(members) == 0 {
-		return "empty"
-	}
-	if t.Layout == scene.Group {
-		return "{" + strings.Join(members, ", ") + "}"
-	}
-	return "[" + strings.Join(members, ", ") + "]"
 }

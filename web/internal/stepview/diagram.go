@@ -53,6 +53,9 @@ type runPart struct {
 func newDiagram(r *Run) *diagram {
 	from, to := diagramStepRange(r)
 	layout, d := spacetime.Of(r.addr.Scenario.Components, r.trace, r.addr.Step, from, to, branchCountsByStep(r)), &diagram{}
+	for i, s := range layout.Steps {
+		layout.Steps[i].Brief = briefStepName(r.addr.Scenario, r.trace, s.N)
+	}
 	if len(layout.Steps) > 0 {
 		picture := layout.Draw()
 		d.names, d.steps = picture.Names, picture.Steps

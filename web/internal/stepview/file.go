@@ -46,7 +46,7 @@ func findSteps(r *Run) (found foundSteps) {
 	const most = 6
 	words := strings.Fields(strings.ToLower(r.addr.Look.Filter))
 	for n := 1; n <= r.trace.Len() && len(words) > 0; n++ {
-		switch name := r.trace.PageWords(n).Brief; {
+		switch name := briefStepName(r.addr.Scenario, r.trace, n); {
 		case !containsAny(name, words):
 		case len(found.steps) == most:
 			found.more++
@@ -56,6 +56,19 @@ func findSteps(r *Run) (found foundSteps) {
 		}
 	}
 	return found
+}
+
+// briefStepName returns the short name of step n. If a file has no name for the step, that is the sentence which
+// pages have made up for it.
+func briefStepName(s *engine.Scenario, t engine.Trace, n int) string {
+	onPage := t.PageWords(n)
+	if !s.FromFile() {
+		return onPage.Brief
+	}
+	if inFile := t.Words(n); onPage.Brief == inFile.Brief && onPage.Sentence != inFile.Sentence {
+		return onPage.Sentence
+	}
+	return onPage.Brief
 }
 
 // The list of steps shows a window of listedSteps steps, which advances by listedStride.

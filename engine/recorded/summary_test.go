@@ -1,0 +1,96 @@
+package recorded_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/export"
+)
+
+// perReplica returns a function from the replicas r1 to rN, as TLC prints it.
+func perReplica(n int, valueOf func(replica int) any) string {
+	return "(" + repeat(n, " @@ ", func(i int) string { return fmt.Sprintf("r%d :> %v", i+1, valueOf(i+1)) }) + ")"
+}
+
+// lastReplicaDown returns a trace whose only step changes the clock of every replica. No two clocks are equal.
+func lastReplicaDown(n int) string {
+	state := func(time int) string {
+		return "clock = " + perReplica(n, func(r int) any { return 100*time + r }) + "; up = " + perReplica(n, func(r int) any { return min(1, n-r) }) +
+			repeat(8, "", func(i int) string { return fmt.Sprintf("; v%d = %s", i, perReplica(n, func(int) any { return 0 })) })
+	}
+	return tlcTrace(": "+state(0), "Tick: "+state(1))
+}
+
+func TestTableKeepsTheReplicaThatDiffers(t *testing.T) {
+	for _, c := range []struct {
+		name, input, want string
+		omitted           int
+	}{
+		{name: "the seventh", input: "misread/seventh-replica.out", want: "dn7", omitted: 1},
+		{name: "all change and all differ", input: lastReplicaDown(9), want: "r9", omitted: 3},
+		{name: "it has no node", input: lastReplicaDown(30), want: "r30", omitted: 24},
+	} {
+		run := replayed(openInput(t, c.input))
+		table := sceneAt(t, run, run.Len()).Comparison
+		if !slices.Contains(table.Processes, c.want) || table.Omitted != c.omitted {
+			t.Errorf("%s: the table has %v and omits %d, want %s and %d", c.name, table.Processes, table.Omitted, c.want, c.omitted)
+		}
+	}
+}
+
+func TestPagesNameNamelessSteps(t *testing.T) {
+	const roles = `role = (a :> "up" @@ b :> "up"); `
+	for _, c := range []struct{ name, input, want string }{
+		{
+			name: "by a change", input: "misread/nameless-steps.out",
+			want: "s2: role → voted | s3: role → voted | s4: role → voted | s1: role → leader | clock → 1 | s5: role → leader",
+		},
+		{
+			name:  "by a message",
+			input: tlcTrace(": "+roles+"msgs = {}", "Next: "+roles+`msgs = {[type |-> "Vote", from |-> a, to |-> b]}`, `Next: role = (a :> "up" @@ b :> "voted"); msgs = {}`),
+			want:  "a sends Vote to b | b receives Vote from a",
+		},
+		{
+			name:  "not by a counter of steps",
+			input: tlcTrace(": n = 0; s = {}", "Next: n = 1; s = {3}", "Next: n = 2; s = {}", "Next: n = 3; s = {}"),
+			want:  "3 added to s | 3 removed from s | n → 3",
+		},
+		{name: "without a change", input: tlcTrace(": x = 0", "Next: x = 0"), want: "nothing changes"},
+		{name: "with its arguments", input: tlcTrace(": x = 0", "Next(7): x = 1"), want: "x → 1 · Next(7)"},
+		{name: "in a sequence", input: tlcTrace(": q = <<>>", "Next: q = <<3>>", "Next: q = <<>>"), want: "q[1] → 3 | q[1] removed"},
+		{name: "among named steps", input: tlcTrace(": x = 0", "Step: x = 1", "Reset: x = 0", "Next: x = 2"), want: "Step | Reset | x → 2"},
+	} {
+		run := replayed(openInput(t, c.input))
+		if got := repeat(run.Len(), " | ", func(i int) string { return run.PageWords(i + 1).Sentence }); got != c.want {
+			t.Errorf("%s: got %s, want %s", c.name, got, c.want)
+		}
+	}
+}
+
+func TestNamelessStepsKeepTheirLabelsInExports(t *testing.T) {
+	s := opened(t, "misread/nameless-steps.out")
+	for _, f := range export.Formats() {
+		content := f.Write(export.Source{At: address.Of(s, s.Default(), s.Run)}).Content
+		if got, isPage := strings.Contains(content, "s2: role"), f.Name == "html"; got != isPage {
+			t.Errorf("%s has the name that pages make up: %t", f.Name, got)
+		}
+	}
+}
+
+func TestPagesNameNamelessEdges(t *testing.T) {
+	run := engine.Replay(openText(t, `strict digraph DiskGraph {
+1 [label="/\\ x = 0",style = filled]
+1 -> 2 [label="Next"];
+2 [label="/\\ x = 1"];
+1 -> 3 [label="Next"];
+3 [label="/\\ x = 2"];
+}`).Default().Machine(), nil)
+	next, _ := run.PageNext(0)
+	if got := repeat(len(next), " | ", func(i int) string { return next[i].Words.Sentence }); got != "x → 1 | x → 2" {
+		t.Errorf("the events are %s", got)
+	}
+}

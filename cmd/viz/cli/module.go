@@ -130,6 +130,9 @@ func createModule(dir, source string, d draftNames) (string, error) {
 			return "", fmt.Errorf("cannot write a module into %s: %w", dir, unwrapOSError(err))
 		}
 	}
+	if _, err := os.Lstat(filepath.Join(dir, ".gitignore")); errors.Is(err, fs.ErrNotExist) { // the author's own file stays
+		files = append(files, newFile{".gitignore", "# Air builds into this folder.\n/tmp/\n"})
+	}
 	if err := writeNewFiles(dir, files); err != nil {
 		return "", err
 	}

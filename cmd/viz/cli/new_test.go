@@ -54,6 +54,22 @@ func TestNewOneFile(t *testing.T) {
 	}
 }
 
+func TestNewModuleIgnoresBuilds(t *testing.T) {
+	t.Chdir(copyModuleFiles(t))
+	mustRun(t, exitOK, "new", "--one-file", "--module", "fresh", "a")
+	if text, _ := os.ReadFile("fresh/.gitignore"); !strings.Contains(string(text), "/tmp/\n") {
+		t.Errorf("a new .gitignore has %q", text)
+	}
+	if err := os.Mkdir("used", 0o755); err != nil {
+		t.Fatal(err)
+	}
+	writeFiles(t, "used", map[string]string{".gitignore": "mine"})
+	mustRun(t, exitOK, "new", "--one-file", "--module", "used", "a")
+	if text, _ := os.ReadFile("used/.gitignore"); string(text) != "mine" {
+		t.Errorf("the author's .gitignore has %q", text)
+	}
+}
+
 func TestNewModuleRefuses(t *testing.T) {
 	clone := copyModuleFiles(t)
 	t.Chdir(clone)

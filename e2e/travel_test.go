@@ -97,7 +97,8 @@ func TestLongNotesOpenInTheEditor(t *testing.T) {
 	want(t, "whether the address keeps the notes", strings.Contains(tb.location(), "#"), false)
 }
 
-// TestPictureIsCopied replaces the clipboard, which a test may not read. The server is busy at first.
+// TestPictureIsCopied replaces the clipboard, which a test may not read. The server is busy at first,
+// and a proxy gives a date for the next attempt. The test notes the delay, and skips it.
 func TestPictureIsCopied(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
@@ -108,10 +109,16 @@ func TestPictureIsCopied(t *testing.T) {
 	eval[bool](tb, `((real) => !!(self.fetch = (url, ...rest) => {
 		if (!String(url).includes("picture.png")) return real(url, ...rest);
 		self.fetch = real;
-		return Promise.resolve(new Response("", {status: 503, headers: {"Retry-After": "0"}}));
+		const later = setTimeout;
+		self.setTimeout = (run, delay) => {
+			if (!new Error().stack.includes("fetchPicture")) return later(run, delay);
+			document.body.dataset.delay = delay;
+			return later(run, 0);
+		};
+		return Promise.resolve(new Response("", {status: 503, headers: {"Retry-After": "Fri, 01 Jan 2100 00:00:00 GMT"}}));
 	}))(fetch)`)
 	tb.click("[popovertarget=share]")
 	tb.click("#picture")
-	tb.wait(`body[data-copied="2400"]`)
+	tb.wait(`body[data-copied="2400"][data-delay="2000"]`)
 	awaitText(tb, "#picture-says", "Copied.")
 }

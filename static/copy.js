@@ -27,7 +27,9 @@ async function fetchPicture(url, retries = 5) {
   const answer = await fetch(url);
   if (answer.ok) return answer.blob();
   if (answer.status !== 503 || retries === 0) throw new Error("no picture");
-  await new Promise((resume) => setTimeout(resume, 1000 * Number(answer.headers.get("Retry-After") ?? 1)));
+  const asked = answer.headers.get("Retry-After") ?? "";
+  const seconds = /^\d+$/.test(asked) ? Number(asked) : 2; // a proxy may send a date, or nothing
+  await new Promise((resume) => setTimeout(resume, 1000 * seconds));
   return fetchPicture(url, retries - 1);
 }
 

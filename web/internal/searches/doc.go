@@ -4,5 +4,6 @@
 // itself searches declared setups and tests the claims of reports.
 //
 // [Queue] runs the searches that a page or an export waits for, and shares the processor between
-// visitors. Equal searches run once, and stop when the last caller has left.
+// visitors. Equal searches run once, and stop when the last caller has left. A second queue does the same for
+// the exports and pictures themselves.
 package searches

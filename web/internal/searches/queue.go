@@ -13,7 +13,7 @@ import (
 	"interleave/engine"
 )
 
-// Limits of a queue. A search takes up to a second and some dozen megabytes.
+// Limits of the queue for searches. A search takes up to a second and some dozen megabytes.
 const (
 	maxRunning        = 2 // of which each visitor has at most one
 	maxWaiting        = 256
@@ -21,12 +21,16 @@ const (
 	maxWait           = 20 * time.Second
 )
 
+// Limits says how much work a queue takes on, in all and for one visitor.
+type Limits struct {
+	Running, VisitorRunning int
+	Waiting, VisitorWaiting int
+	Wait                    time.Duration // for a turn
+}
+
 // ErrBusy means that a search could not begin: the queue is full, the wait was too long, or the
 // caller did not want to wait.
 var ErrBusy = errors.New("too many searches")
-
-// errPanicked is returned to the callers of a search whose panic another caller has received.
-var errPanicked = errors.New("the search failed")
 
 // Mode says what a caller does if its search cannot begin at once.
 type Mode int
@@ -49,8 +53,10 @@ func WithVisitor(ctx context.Context, host netip.Prefix) context.Context {
 	return context.WithValue(ctx, visitorKey{}, host)
 }
 
-// Queue decides which searches run. It is safe for concurrent use.
+// Queue decides which searches run. Other costly work, such as an export, counts as a search in a queue of its
+// own. It is safe for concurrent use.
 type Queue struct {
+	limits Limits
 	ctx    context.Context
 	cancel context.CancelFunc
 	closed <-chan struct{} // ctx.Done, made at once: a synctest bubble would own it if it asked first
@@ -59,7 +65,7 @@ type Queue struct {
 	slotFreed sync.Cond
 	jobs      map[any]*queuedJob // those that somebody still wants
 	waiting   []*queuedJob       // in the order of their turns
-	running   map[netip.Prefix]bool
+	running   []netip.Prefix     // the visitor of each slot that is taken
 	finished  int
 }
 
@@ -73,12 +79,17 @@ type queuedJob struct {
 
 	value any
 	err   error
-	panic chan any // has the cause of a panic, for one caller
+	panic any // the cause, if the search has panicked
 }
 
-// NewQueue returns an empty queue. Call [Queue.Close] to end its searches.
+// NewQueue returns an empty queue with the limits for searches. Call [Queue.Close] to end its searches.
 func NewQueue() *Queue {
-	q := &Queue{jobs: map[any]*queuedJob{}, running: map[netip.Prefix]bool{}}
+	return NewLimitedQueue(Limits{Running: maxRunning, VisitorRunning: 1, Waiting: maxWaiting, VisitorWaiting: maxVisitorWaiting, Wait: maxWait})
+}
+
+// NewLimitedQueue is like [NewQueue], with other limits.
+func NewLimitedQueue(limits Limits) *Queue {
+	q := &Queue{limits: limits, jobs: map[any]*queuedJob{}}
 	q.ctx, q.cancel = context.WithCancel(context.Background())
 	q.closed, q.slotFreed.L = q.ctx.Done(), &q.mu
 	return q
@@ -103,7 +114,7 @@ func (q *Queue) Stats() (waiting, running, ended int) {
 
 // Do returns the result of search, which it runs once for all concurrent callers with an equal key. The context of
 // search ends when the contexts of all its callers have ended. If search calls Do with that context, the inner
-// search runs in the outer search's slot. If search panics, one of the callers panics too. The error comes from
+// search runs in the outer search's slot. If search panics, each caller panics too. The error comes from
 // search or ctx, or is [ErrBusy].
 func Do[K comparable, V any](ctx context.Context, q *Queue, mode Mode, key K, search func(context.Context) (V, error)) (V, error) {
 	if ctx.Value(slotKey{}) == q {
@@ -124,7 +135,7 @@ func (q *Queue) joinAndWait(ctx context.Context, mode Mode, key any, search func
 		return nil, ErrBusy
 	}
 	defer q.leaveJob(j, visitor)
-	timeout := time.NewTimer(maxWait)
+	timeout := time.NewTimer(q.limits.Wait)
 	defer timeout.Stop()
 	for {
 		select {
@@ -153,7 +164,7 @@ func (q *Queue) joinJob(visitor netip.Prefix, mode Mode, key any, search func(co
 		return nil
 	}
 	if j == nil {
-		j = &queuedJob{key: key, search: search, callers: map[netip.Prefix]int{}, done: make(chan struct{}), panic: make(chan any, 1)}
+		j = &queuedJob{key: key, search: search, callers: map[netip.Prefix]int{}, done: make(chan struct{})}
 		q.jobs[key], q.waiting = j, append(q.waiting, j)
 	}
 	j.callers[visitor]++
@@ -193,7 +204,13 @@ func (q *Queue) hasBegun(j *queuedJob) bool {
 }
 
 func (q *Queue) hasSlot(visitor netip.Prefix) bool {
-	return len(q.running) < maxRunning && !q.running[visitor] && q.ctx.Err() == nil
+	own := 0
+	for _, v := range q.running {
+		if v == visitor {
+			own++
+		}
+	}
+	return len(q.running) < q.limits.Running && own < q.limits.VisitorRunning && q.ctx.Err() == nil
 }
 
 func (q *Queue) isFull(visitor netip.Prefix) bool {
@@ -201,7 +218,7 @@ func (q *Queue) isFull(visitor netip.Prefix) bool {
 	for _, j := range q.waiting {
 		own += min(1, j.callers[visitor])
 	}
-	return len(q.waiting) >= maxWaiting || own >= maxVisitorWaiting
+	return len(q.waiting) >= q.limits.Waiting || own >= q.limits.VisitorWaiting
 }
 
 // startWaitingJobs starts each waiting job that has a caller with a free slot.
@@ -217,10 +234,10 @@ func (q *Queue) startWaitingJobs() {
 	})
 }
 
-// startJob runs a job in the slot of a visitor.
+// startJob runs a job in a slot of a visitor. What the job asks of another queue counts for that visitor too.
 func (q *Queue) startJob(j *queuedJob, visitor netip.Prefix) {
-	ctx, stop := context.WithCancel(context.WithValue(q.ctx, slotKey{}, q))
-	j.stop, q.running[visitor] = stop, true
+	ctx, stop := context.WithCancel(context.WithValue(WithVisitor(q.ctx, visitor), slotKey{}, q))
+	j.stop, q.running = stop, append(q.running, visitor)
 	go func() {
 		j.run(ctx)
 		stop()
@@ -233,7 +250,8 @@ func (q *Queue) finishJob(j *queuedJob, visitor netip.Prefix) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	q.unlistJob(j)
-	delete(q.running, visitor)
+	slot := slices.Index(q.running, visitor)
+	q.running = slices.Delete(q.running, slot, slot+1)
 	q.finished++
 	q.slotFreed.Broadcast()
 	close(j.done)
@@ -259,17 +277,18 @@ func (j *queuedJob) run(ctx context.Context) {
 		if _, isOfModel := cause.(*engine.Failure); !isOfModel {
 			cause = fmt.Sprintf("%v\n%s", cause, debug.Stack())
 		}
-		j.err = errPanicked
-		j.panic <- cause
+		j.panic = cause
 	}()
 	j.value, j.err = j.search(ctx)
 }
 
 func (j *queuedJob) resultOrPanic() (any, error) {
-	select {
-	case cause := <-j.panic:
-		panic(cause)
-	default:
-		return j.value, j.err
+	if failure, ok := j.panic.(*engine.Failure); ok {
+		own := *failure // whoever recovers it adds the scenario
+		panic(&own)
 	}
+	if j.panic != nil {
+		panic(j.panic)
+	}
+	return j.value, j.err
 }

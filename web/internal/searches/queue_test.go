@@ -11,6 +11,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"interleave/engine"
 )
 
 // bench has a cache whose searches run until the test ends them.
@@ -235,5 +237,30 @@ func TestPanicReachesCaller(t *testing.T) {
 			b.wantStats([3]int{0, 0, 1})
 		}()
 		_, _ = b.cache.Get(b.Context(), Wait, "a", func(context.Context) (string, error) { panic("broken") })
+	})
+}
+
+func TestPanicReachesEveryCaller(t *testing.T) {
+	withBench(t, func(b *bench) {
+		fail, causes := make(chan struct{}), make(chan any)
+		for range 3 {
+			go func() {
+				defer func() { causes <- recover() }()
+				_, _ = Do(b.Context(), b.queue, Wait, "a", func(context.Context) (string, error) {
+					<-fail
+					panic(&engine.Failure{What: "the view"})
+				})
+			}()
+		}
+		synctest.Wait()
+		close(fail)
+		seen := map[*engine.Failure]bool{}
+		for range 3 {
+			f, ok := (<-causes).(*engine.Failure)
+			if !ok || f.What != "the view" || seen[f] {
+				b.Errorf("a caller panics with %v, want its own copy of the failure", f)
+			}
+			seen[f] = true
+		}
 	})
 }

@@ -38,6 +38,13 @@ type Source struct {
 	Notices []string
 }
 
+// isAbandoned reports whether nobody waits for a file any longer, so that it may stay incomplete. Only the source
+// of a server can tell.
+func isAbandoned(searches analysis.Source) bool {
+	source, ok := searches.(interface{ IsAbandoned() bool })
+	return ok && source.IsAbandoned()
+}
+
 // Format is a file format to which a run can be exported.
 type Format struct {
 	Name  string // as --format and an address have it

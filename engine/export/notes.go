@@ -113,6 +113,9 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 	var before judgedNote
 	runs := 0
 	for i, stop := range w.stops {
+		if i > 0 && isAbandoned(w.source.Searches) {
+			return
+		}
 		at := stop.State
 		if i == 0 || at.Setup != before.State.Setup || !slices.Equal(at.Schedule, before.State.Schedule) {
 			source := w.source.Searches

@@ -91,7 +91,7 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 		}
 		return p.tryTo(func() {
 			account := analysis.NewPageAccount(r.searches, own.WithoutTail().Under(setup))
-			p.Versions = append(p.Versions, version{Key: key, Lanes: []lane{newStoryLane(texts, account, laneOptions{shown: -1, offersPatch: offersPatch})}})
+			p.Versions = append(p.Versions, version{Key: key, Lanes: []lane{newStoryLane(texts, account, laneOptions{shown: -1, offersPatch: offersPatch, searches: r.searches})}})
 		})
 	}
 	if own.Second == nil && hasPatch && patched != unpatched {
@@ -99,7 +99,7 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 		addOther(unpatchedKey, unpatched)
 	}
 	for i, account := range comparedAccounts(own) {
-		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, laneOptions{isCompared: own.Second != nil, index: i, shown: p.At, offersPatch: offersPatch}))
+		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, laneOptions{isCompared: own.Second != nil, index: i, shown: p.At, offersPatch: offersPatch, searches: r.searches}))
 	}
 	p.Versions, p.At = append(p.Versions, saved), min(p.At, saved.lastStep())
 	if own.Second == nil {
@@ -122,7 +122,7 @@ func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
 	p.data, p.At = scriptData{}, r.at.Step
 	texts, saved := textTable{&p.data, map[shownText]int{}}, version{Key: otherKey, IsSaved: true}
 	for i, account := range comparedAccounts(r.account) {
-		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, laneOptions{index: i, shown: p.At}))
+		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, laneOptions{index: i, shown: p.At, searches: r.searches}))
 	}
 	saved.Lanes[0].Steps, p.Versions = steps, []version{saved}
 }

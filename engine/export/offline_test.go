@@ -80,3 +80,16 @@ func BenchmarkSaveLongestRun(b *testing.B) {
 		})
 	}
 }
+
+// abandonedSource is the source of a request whose visitors have left.
+type abandonedSource struct{ analysis.Source }
+
+func (abandonedSource) IsAbandoned() bool { return true }
+
+func TestAbandonedPageIsNotDrawn(t *testing.T) {
+	format, _ := export.Find("html")
+	file := format.Write(export.Source{At: at(t, "hdds-17458", "e=a1"), Searches: abandonedSource{analysis.Replaying()}})
+	if strings.Contains(file.Content, `<div class="node`) {
+		t.Error("the page has a diagram")
+	}
+}

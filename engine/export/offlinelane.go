@@ -43,6 +43,7 @@ type laneOptions struct {
 	index       int  // 1 for the second of two compared runs
 	shown       int  // the step that is in the markup, or -1
 	offersPatch bool // the page has the patched run
+	searches    analysis.Source
 }
 
 func (o laneOptions) stageID() string    { return fmt.Sprint("run", o.index, "-") }
@@ -53,7 +54,7 @@ func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 	told, story, f := narrative.NewSaved(account), "", account.Forecast
 	l := lane{Setup: f.Setup.Words(), Last: max(f.Own, min(f.Trace.Len(), address.MaxEvents)), Outcome: told.Outcome(), Timeline: told.Timeline, setup: f.Setup, isOwn: told.IsOwn}
 	frames := frameDrawer{told, f.Trace, stage.NewAnnotator(account)}
-	l.encodeSteps(t, account.At.Scenario, f.Trace, o.shown, func(n int) laneStep {
+	l.encodeSteps(t, account.At.Scenario, f.Trace, o, func(n int) laneStep {
 		told.Step = n
 		drawn := frames.drawFrame(o.stageID(), n)
 		if 0 <= f.Marks.Harm && f.Marks.Harm <= n && !o.isCompared {
@@ -85,7 +86,7 @@ func newPlainLane(t textTable, account *analysis.Account, o laneOptions) lane {
 	r, s, told := account.Run(), account.At.Scenario, narrative.NewPlain(account)
 	l := lane{Setup: r.Setup.Words(), Last: r.Trace.Len(), Timeline: told.Timeline}
 	frames := frameDrawer{told, r.Trace, stage.NewAnnotator(account)}
-	l.encodeSteps(t, s, r.Trace, o.shown, func(n int) laneStep {
+	l.encodeSteps(t, s, r.Trace, o, func(n int) laneStep {
 		drawn := frames.drawFrame(o.stageID(), n)
 		return laneStep{Headline: drawn.renderBanner(o.bannerName()), Stage: renderString(drawn.Stage), Wrong: violationLines(r, n), signs: drawn.signs}
 	})
@@ -97,12 +98,15 @@ func newPlainLane(t textTable, account *analysis.Account, o laneOptions) lane {
 
 // encodeSteps adds each step to the script's data, and keeps the shown one. A model's view has the same
 // cells at every step.
-func (l *lane) encodeSteps(t textTable, s *engine.Scenario, trace engine.Trace, shown int, draw func(step int) laneStep) {
+func (l *lane) encodeSteps(t textTable, s *engine.Scenario, trace engine.Trace, o laneOptions, draw func(step int) laneStep) {
 	var run encodedRun
 	var cells []int
-	shown, signs := min(shown, l.Last), l.Timeline.Band(l.Last).Signs()
+	shown, signs := min(o.shown, l.Last), l.Timeline.Band(l.Last).Signs()
 	spliceHeadline, spliceStage, spliceStory := t.newSplicer(), t.newSplicer(), t.newSplicer()
 	for n := range l.Last + 1 {
+		if isAbandoned(o.searches) {
+			break
+		}
 		drawn := draw(n)
 		if signs |= drawn.signs; n == shown {
 			l.Shown = drawn

@@ -30,6 +30,9 @@ func (r *Cache) Searching(ctx context.Context, mode searches.Mode) *Source {
 // Err returns the first error of a search, which is one of [searches.Do]. No search follows it.
 func (s *Source) Err() error { return s.err }
 
+// IsAbandoned reports whether the context of the source has ended. An export then stops drawing.
+func (s *Source) IsAbandoned() bool { return s.ctx != nil && s.ctx.Err() != nil }
+
 func (s *Source) maySearch() bool { return s.ctx != nil && s.err == nil }
 
 // Replay implements [analysis.Source].

@@ -12,6 +12,7 @@ import (
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/engine/timeline"
+	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
 
@@ -78,7 +79,7 @@ func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
 		return nil
 	}
 	st := stage.New(sc, trace, at.Step, at.Step).Cut(failureExcerpt(sc, trace, at.Step, maxCardPlaces).cut).Cut(shortenLogs)
-	return prerender(st.Render(stage.Options{ID: sc.ID, Label: "the system when it fails", Compact: true, Room: cardRoom, OnlyPreset: at.Preset}))
+	return page.Prerender(st.Render(stage.Options{ID: sc.ID, Label: "the system when it fails", Compact: true, Room: cardRoom, OnlyPreset: at.Preset}))
 }
 
 // failureExcerpt chooses the part of the stage that explains the failure at a step.
@@ -122,7 +123,7 @@ func (h *Handler) drawDemoFrames(sc *engine.Scenario) []frame {
 			drawn = append(drawn, st.Cut(band.cut).Render(stage.Options{ID: fmt.Sprint("demo", i), Compact: true, Room: demoRoom, OnlyPreset: at.Preset}))
 		}
 		f := frame{
-			drawing:  prerender(templ.Join(drawn...)),
+			drawing:  page.Prerender(templ.Join(drawn...)),
 			position: fmt.Sprintf("Step %d of %d", n, at.Step),
 		}
 		told.Step = n

@@ -3,11 +3,8 @@
 package homeview
 
 import (
-	"context"
 	"net/http"
 	"sync"
-
-	"github.com/a-h/templ"
 
 	"interleave/engine/walk"
 	"interleave/web/internal/httpx"
@@ -38,10 +35,4 @@ func (h *Handler) HandleHome(w http.ResponseWriter, r *http.Request) {
 // HandleLessons responds with the list of walkthroughs. A teacher also starts a class from this page.
 func (h *Handler) HandleLessons(w http.ResponseWriter, r *http.Request) {
 	h.Render(w, r, http.StatusOK, h.lessonsPage(h.Frame("Walkthroughs · Interleave", "pages.css")))
-}
-
-// prerender renders a component once, for all requests.
-func prerender(c templ.Component) templ.Component {
-	html, err := templ.ToGoHTML(context.Background(), c)
-	return templ.Raw(html, err)
 }

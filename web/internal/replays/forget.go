@@ -19,7 +19,7 @@ func (r *Cache) Forget(sc *engine.Scenario) {
 	r.slots.forget(func(l slotLayout) bool { return isOf(l.setup) })
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.summaries = slices.DeleteFunc(r.summaries, func(s summary) bool { return isOf(s.Setup) })
+	r.summaries = slices.DeleteFunc(r.summaries, func(s *summary) bool { return isOf(s.Setup) })
 	maps.DeleteFunc(r.machines, func(setup engine.Setup, _ engine.Machine) bool { return isOf(setup) })
 }
 

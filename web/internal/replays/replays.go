@@ -33,8 +33,8 @@ type Cache struct {
 
 	mu            sync.Mutex
 	machines      map[engine.Setup]engine.Machine
-	faultSettings sync.Map  // a func() []engine.Switch for each report
-	summaries     []summary // the newest last
+	faultSettings sync.Map   // a func() []engine.Switch for each report
+	summaries     []*summary // the newest last
 }
 
 // New returns an empty cache.

@@ -2,6 +2,7 @@ package replays
 
 import (
 	"slices"
+	"sync"
 
 	"interleave/engine"
 	"interleave/engine/analysis"
@@ -19,6 +20,9 @@ type Subject struct {
 
 type summary struct {
 	Subject
+	kind any // a nil pointer to the type of value
+
+	mu    sync.Mutex // is held while value is computed, so that the first visitors wait for one result
 	value any
 }
 
@@ -30,17 +34,26 @@ func Summary[T any](r *Cache, about Subject, schedule engine.Schedule, compute f
 	if about.Forecast == nil && (len(run) == 0 || len(run) != len(schedule) || &run[0] != &schedule[0]) {
 		return compute()
 	}
-	r.mu.Lock()
-	for _, s := range r.summaries {
-		if value, ok := s.value.(T); ok && s.Subject == about {
-			r.mu.Unlock()
-			return value
-		}
+	s := r.summaryOf(about, (*T)(nil))
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.value == nil {
+		s.value = compute()
 	}
-	r.mu.Unlock()
-	value := compute()
+	value, _ := s.value.(T)
+	return value
+}
+
+// summaryOf returns the entry for a summary, and adds an empty one if there is none.
+func (r *Cache) summaryOf(about Subject, kind any) *summary {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.summaries = append(slices.Delete(r.summaries, 0, max(0, len(r.summaries)+1-maxSummaries)), summary{about, value})
-	return value
+	for _, s := range r.summaries {
+		if s.Subject == about && s.kind == kind {
+			return s
+		}
+	}
+	s := &summary{Subject: about, kind: kind}
+	r.summaries = append(slices.Delete(r.summaries, 0, max(0, len(r.summaries)+1-maxSummaries)), s)
+	return s
 }

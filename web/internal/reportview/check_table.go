@@ -34,8 +34,9 @@ type tableRow struct {
 // A ticketRun is the report's run with the versions of a row.
 type ticketRun struct {
 	outcome   page.Result
-	at        address.Address
-	isPending bool // the server was too busy for the search that its ending needs
+	start     address.Address // the report's run with these versions
+	at        address.Address // its failure, or else its end
+	isPending bool            // the server was too busy for the search that its ending needs
 }
 
 // ticketRuns has the report's run with the versions of each row.
@@ -61,7 +62,8 @@ func (runs ticketRuns) isPending() bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(runs.bySetup)), func(r ticketRun) bool { return r.isPending })
 }
 
-func replayTicket(p *places.Places, source analysis.Source, sc *engine.Scenario, table *fix.Table) ticketRuns {
+// replayTicket does not search, so some of its runs may be pending.
+func replayTicket(p *places.Places, sc *engine.Scenario, table *fix.Table) ticketRuns {
 	report, hasReport := p.ReportRun(sc)
 	if !hasReport {
 		return ticketRuns{}
@@ -75,11 +77,18 @@ func replayTicket(p *places.Places, source analysis.Source, sc *engine.Scenario,
 		if at.Setup, ok = row.In(runs.unpatched); !ok {
 			continue
 		}
-		run := newTicketRun(analysis.Replaying(), at)
+		runs.bySetup[at.Setup] = newTicketRun(analysis.Replaying(), at)
+	}
+	return runs
+}
+
+// decidedBy returns a copy of runs in which source has decided the pending ones, as far as it can.
+func (runs ticketRuns) decidedBy(source analysis.Source) ticketRuns {
+	runs.bySetup = maps.Clone(runs.bySetup)
+	for setup, run := range runs.bySetup {
 		if run.isPending {
-			run = newTicketRun(source, at)
+			runs.bySetup[setup] = newTicketRun(source, run.start)
 		}
-		runs.bySetup[at.Setup] = run
 	}
 	return runs
 }
@@ -89,7 +98,7 @@ func newTicketRun(source analysis.Source, at address.Address) ticketRun {
 	account := analysis.NewPageAccount(source, at)
 	guide, ending := account.Judge(true), account.RunEnding()
 	o := export.Narrative{Account: account, Guide: guide}.Outcome()
-	run := ticketRun{page.Result{Mark: string(o.Sign), Tone: o.Tone, Says: o.Label}, continueToEnd(at), ending.IsPending}
+	run := ticketRun{page.Result{Mark: string(o.Sign), Tone: o.Tone, Says: o.Label}, at, continueToEnd(at), ending.IsPending}
 	if ending.Conclusion.Caveat == analysis.VersionRejected { // the row says that, and it is no result
 		run.outcome = page.Result{Mark: "✓", Tone: fix.Good, Says: "no failure"}
 	}

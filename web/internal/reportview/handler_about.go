@@ -16,6 +16,8 @@ type AboutHandler struct {
 	Pool     *searches.Pool
 	Snapshot func(*engine.Scenario) *searches.Snapshot // is called once for each page
 	Answers  *Answers
+
+	pictures searches.ReportCache[failurePicture]
 }
 
 // AboutPage returns the handler of the page. It shows the claims with their results so far.
@@ -25,7 +27,7 @@ func (h *AboutHandler) AboutPage() http.HandlerFunc {
 		v := aboutView{
 			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"),
 			Places: h.Places, Scenario: sc, Answer: h.Answers.Of(sc, h.Snapshot(sc)), Rows: rows, More: more,
-			failure: drawFailure(h.Places, h.Failures, sc),
+			failure: h.pictures.Get(sc, func(sc *engine.Scenario) failurePicture { return drawFailure(h.Places, h.Failures, sc) }),
 		}
 		v.Share = v.Answer.Share(h.Env, r, sc, h.About(sc))
 		v.Here = h.PrintedURL(r, h.About(sc))

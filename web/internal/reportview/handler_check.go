@@ -28,8 +28,9 @@ type CheckHandler struct {
 	Answers  *Answers
 	Replays  *replays.Cache
 
-	columns searches.ReportCache[[]string]
-	tickets sync.Map // from a scenario to its ticket runs, once none is pending
+	columns         searches.ReportCache[[]string]
+	replayedTickets searches.ReportCache[ticketRuns]
+	searchedTickets sync.Map // from a scenario to its ticket runs, once none is pending
 }
 
 // CheckPage returns the handler of the page that shows what is known of a setup's search.
@@ -81,15 +82,31 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	return v
 }
 
+// ticketSearch is the key of the searches that the ticket runs of a report need.
+type ticketSearch struct{ scenario *engine.Scenario }
+
+// ticketRuns returns the report's run with the versions of each row. Its first visitors wait for one result. If the
+// server is too busy to search, some runs stay pending.
 func (h *CheckHandler) ticketRuns(ctx context.Context, sc *engine.Scenario, table *fix.Table) ticketRuns {
-	if known, ok := h.tickets.Load(sc); ok {
+	replayed := h.replayedTickets.Get(sc, func(sc *engine.Scenario) ticketRuns { return replayTicket(h.Places, sc, table) })
+	if !replayed.isPending() {
+		return replayed
+	}
+	if known, ok := h.searchedTickets.Load(sc); ok {
 		return known.(ticketRuns)
 	}
-	runs := replayTicket(h.Places, h.Replays.Searching(ctx, searches.Now), sc, table)
-	if runs.exist() && !runs.isPending() {
-		h.tickets.Store(sc, runs)
+	searched, err := searches.Do(ctx, h.Replays.Queue, searches.Now, ticketSearch{sc}, func(ctx context.Context) (ticketRuns, error) {
+		runs := replayed.decidedBy(h.Replays.Searching(ctx, searches.Now))
+		if runs.isPending() {
+			return runs, nil
+		}
+		first, _ := h.searchedTickets.LoadOrStore(sc, runs)
+		return first.(ticketRuns), nil
+	})
+	if err != nil {
+		return replayed.decidedBy(h.Replays.Known())
 	}
-	return runs
+	return searched
 }
 
 // mayStall reports whether the first step page of a setup tells of a stall. If the model declares

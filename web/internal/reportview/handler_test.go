@@ -1,15 +1,18 @@
 package reportview
 
 import (
+	"fmt"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
 
 	"interleave/engine"
 	"interleave/scenarios/hdds13086"
+	"interleave/scenarios/hdds17458"
 	"interleave/web/internal/failures"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/places"
@@ -88,5 +91,26 @@ func TestPagesBesideSearches(t *testing.T) {
 		if page != pages[0] {
 			t.Errorf("after the searches, reader %d has another page than the first", i)
 		}
+	}
+}
+
+// TestFirstVisitorsShareTheTicketRuns counts tables by their maps.
+func TestFirstVisitorsShareTheTicketRuns(t *testing.T) {
+	s := hdds17458.Scenario()
+	h := newCheckHandler(t, s)
+	table, tables := h.Snapshot(s).Table(), make([]string, 8)
+	var visitors sync.WaitGroup
+	for i := range tables {
+		visitors.Go(func() {
+			runs := h.ticketRuns(t.Context(), s, table)
+			if !runs.exist() || runs.isPending() {
+				t.Error("a visitor gets no complete table")
+			}
+			tables[i] = fmt.Sprintf("%p", runs.bySetup)
+		})
+	}
+	visitors.Wait()
+	if len(slices.Compact(tables)) != 1 {
+		t.Error("the visitors have built several tables")
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"interleave/engine"
@@ -33,14 +34,12 @@ type pictureKey struct {
 // picture returns the chapter's picture. It is kept, since finding it draws the whole lesson.
 func (l lessonChapter) picture() picture {
 	key := pictureKey{l.whole, l.Name, l.at.Short}
-	pic, isKnown := l.pictures.Load(key)
-	if !isKnown {
+	find, _ := l.pictures.LoadOrStore(key, sync.OnceValue(func() picture {
 		found := l.findPicture()
 		found.isCauseKnown = l.index > 1 && slices.ContainsFunc(l.version.Chapters[1:l.index], l.marksCause)
-		pic = found
-		l.pictures.Store(key, pic)
-	}
-	return pic.(picture)
+		return found
+	}))
+	return find.(func() picture)()
 }
 
 // marksCause reports whether the last state of a chapter has the cause of the bug.

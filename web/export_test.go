@@ -42,15 +42,23 @@ func (s *Site) EvictUploads(t *testing.T) {
 	}
 }
 
-// HoldSearchSlot runs a search for a host until the test ends.
-func (s *Site) HoldSearchSlot(t *testing.T, host string) {
+// CountBuilds returns how many exports and pictures wait for their turn, and how many are being built.
+func (s *Site) CountBuilds() (waiting, running int) {
+	waiting, running, _ = s.env.Builds.Stats()
+	return waiting, running
+}
+
+// HoldSearchSlot runs a search for a host until release is called or the test ends.
+func (s *Site) HoldSearchSlot(t *testing.T, host string) (release func()) {
+	ctx, release := context.WithCancel(t.Context())
 	begun := make(chan struct{})
 	go func() {
-		_, _ = searches.Do(searches.WithVisitor(t.Context(), netip.MustParsePrefix(host+"/32")), s.queue, searches.Wait, host, func(ctx context.Context) (any, error) {
+		_, _ = searches.Do(searches.WithVisitor(ctx, netip.MustParsePrefix(host+"/32")), s.queue, searches.Wait, host, func(ctx context.Context) (any, error) {
 			close(begun)
 			<-ctx.Done()
 			return nil, nil
 		})
 	}()
 	<-begun
+	return release
 }

@@ -166,6 +166,7 @@ func newSite(c Config, hosting page.Hosting) *Site {
 		Writes: httpx.NewRateLimiter(writeBurst, writeInterval), Guesses: httpx.NewRateLimiter(guessBurst, guessInterval),
 		Base: c.Base, PublicSite: c.PublicSite, Reach: c.Reach, Store: c.Store, StoreOff: c.StoreOff, TakesFiles: c.TakesFiles, LocalFiles: c.LocalFiles, Patience: c.Patience,
 	}
+	s.env.Builds = s.env.NewBuildQueue()
 	s.sockets = live.New(s.env.AnswerSocket, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)
 	s.handlers = s.newHandlers()
 	s.env.Router = s.newRouter()

@@ -1,10 +1,7 @@
 package card
 
 import (
-	"context"
-	"errors"
 	"net/http"
-	"time"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -12,55 +9,49 @@ import (
 	"interleave/web/internal/stepview"
 )
 
+var errNoPicture = httpx.NewError(http.StatusInternalServerError, "There is no picture", "This state cannot be drawn. Its page still opens.")
+
 // Handler serves the picture of a step.
 type Handler struct {
 	*httpx.Env
 	steps *stepview.Handler
-	queue *queue
 }
 
-// NewHandler returns a handler that draws only a few pictures at a time.
+// NewHandler returns a handler that draws the pages of steps.
 func NewHandler(env *httpx.Env, steps *stepview.Handler) *Handler {
-	return &Handler{Env: env, steps: steps, queue: newQueue(maxDrawing, maxAdmitted, env.ScaleTimeout(maxWait))}
+	return &Handler{Env: env, steps: steps}
 }
 
 // HandlePicture responds with the step as a PNG.
-func (h *Handler) HandlePicture(w http.ResponseWriter, r *http.Request) {
-	shown, err := h.steps.ParseShown(r)
+func (h *Handler) HandlePicture(w http.ResponseWriter, r *http.Request) error {
+	asked, err := h.steps.ParseFormAddress(r)
 	if err != nil {
-		h.Fail(w, r, err)
-		return
+		return err
 	}
-	drawn, err := h.queue.share(r.Context(), r.URL.RequestURI(), func() (picture, error) { return h.draw(r, shown) })
-	switch {
-	case errors.Is(err, errBusy), errors.Is(err, context.Canceled):
-		delay := httpx.RetryAfter(w, 2*time.Second)
-		h.RenderProblem(w, r, http.StatusServiceUnavailable, "The server is busy", "It is drawing many pictures. Try again in "+delay+".")
-		return
-	case err != nil:
-		h.Log.Error("a state cannot be drawn", "at", httpx.LogTarget(r), "err", err)
-		h.RenderProblem(w, r, http.StatusInternalServerError, "There is no picture", "This state cannot be drawn. Its page still opens.")
-		return
-	}
-	w.Header().Set("Cache-Control", "public, max-age=86400")
-	if drawn.isPending {
-		w.Header().Set("Cache-Control", "no-store")
-	}
-	h.Send(w, r, http.StatusOK, "image/png", drawn.png)
+	logTarget := httpx.LogTarget(r)
+	return h.SendBuilt(w, r, asked.Scenario, func(r *http.Request) (*httpx.File, error) {
+		picture, err := h.draw(r, h.steps.Shown(asked))
+		if err != nil && r.Context().Err() == nil {
+			h.Log.Error("a state cannot be drawn", "at", logTarget, "err", err)
+			return nil, errNoPicture
+		}
+		return picture, err
+	})
 }
 
-// draw waits for the searches of the step, and then for its turn to draw.
-func (h *Handler) draw(r *http.Request, shown address.Address) (drawn picture, err error) {
+// draw waits for the searches of the step, and draws it unless its visitors have left meanwhile.
+func (h *Handler) draw(r *http.Request, shown address.Address) (picture *httpx.File, err error) {
 	page, isPending := h.steps.QueuedPage(r, shown.Alone(shown.Look.Run == "b").Looking(shown.Look))
 	notices := h.steps.LinkNotices(shown)
-	done, err := h.queue.awaitTurn(r.Context())
-	if err != nil {
-		return drawn, err
+	if err := r.Context().Err(); err != nil {
+		return nil, err
 	}
-	defer done()
-	drawn.isPending = isPending
-	if failure := engine.Contain(func() { drawn.png, err = Draw(page, notices...) }); failure != nil {
-		return drawn, failure
+	picture = &httpx.File{Type: "image/png", CacheControl: "public, max-age=86400"}
+	if isPending { // a later picture may say more
+		picture.CacheControl = "no-store"
 	}
-	return drawn, err
+	if failure := engine.Contain(func() { picture.Content, err = Draw(page, notices...) }); failure != nil {
+		return nil, failure
+	}
+	return picture, err
 }

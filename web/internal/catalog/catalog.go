@@ -57,17 +57,21 @@ type Config struct {
 type Catalog struct {
 	Reports []*engine.Scenario
 
-	config    Config
-	uploads   *cache
-	aliases   aliases
-	fetchTurn chan struct{} // is held by the one upload whose bytes are in memory without a reservation
-	pageTurn  chan struct{} // is held by the one page of a large upload that is being built
+	config      Config
+	uploads     *cache
+	aliases     aliases
+	fetchTurn   chan struct{} // is held by the one upload whose bytes are in memory without a reservation
+	pageTurn    chan struct{} // is held by the one page of a large upload that is being built
+	mediumTurns chan struct{} // the same for a few pages of medium uploads or long runs
 }
 
 // New returns a catalog. The caller must close it.
 func New(reports []*engine.Scenario, c Config) *Catalog {
 	c.Budget = cmp.Or(c.Budget, DefaultBudget)
-	return &Catalog{Reports: reports, config: c, uploads: newCache(c), fetchTurn: make(chan struct{}, 1), pageTurn: make(chan struct{}, 1)}
+	return &Catalog{
+		Reports: reports, config: c, uploads: newCache(c),
+		fetchTurn: make(chan struct{}, 1), pageTurn: make(chan struct{}, 1), mediumTurns: make(chan struct{}, maxMediumPages),
+	}
 }
 
 // OnEvict sets the function that makes other caches forget an upload, so that its memory is really
@@ -119,21 +123,39 @@ func (c *Catalog) Hold(ctx context.Context, link string) (release func(), err er
 	return func() {}, nil
 }
 
-// largeUploadBytes is the size in memory from which a scenario's pages are built one at a time.
-const largeUploadBytes = 16 << 20
+// The size of an upload in memory decides how many of its pages are built at a time.
+const (
+	largeUploadBytes  = 16 << 20 // from here on, one
+	mediumUploadBytes = 1 << 20  // from here on, maxMediumPages
+	maxMediumPages    = 4
+)
 
 // AwaitPageTurn waits until a page may be built for the upload that a link names. Building a page of a large upload
-// can take as much memory as reading the upload, and cannot be stopped. So such pages are built one at a time, and a
-// visitor who leaves while waiting costs nothing. leave may be called more than once.
+// can take as much memory as reading the upload, and cannot be stopped. So such pages are built one at a time, or a
+// few for medium uploads, and a visitor who leaves while waiting costs nothing.
+// leave may be called more than once.
 func (c *Catalog) AwaitPageTurn(ctx context.Context, link string) (leave func(), err error) {
-	if e := c.uploads.peek(fileID.FindString(link)); e == nil || e.bytes < largeUploadBytes {
+	e := c.uploads.peek(fileID.FindString(link))
+	if e == nil || e.bytes < mediumUploadBytes {
 		return func() {}, nil
 	}
+	if e.bytes < largeUploadBytes {
+		return c.AwaitMediumTurn(ctx)
+	}
+	return awaitTurn(ctx, c.pageTurn)
+}
+
+// AwaitMediumTurn is like [Catalog.AwaitPageTurn], for a page that takes a few megabytes to build.
+func (c *Catalog) AwaitMediumTurn(ctx context.Context) (leave func(), err error) {
+	return awaitTurn(ctx, c.mediumTurns)
+}
+
+func awaitTurn(ctx context.Context, turns chan struct{}) (leave func(), err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, MaxWait, ErrBusy)
 	defer cancel()
 	select {
-	case c.pageTurn <- struct{}{}:
-		return sync.OnceFunc(func() { <-c.pageTurn }), nil
+	case turns <- struct{}{}:
+		return sync.OnceFunc(func() { <-turns }), nil
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}

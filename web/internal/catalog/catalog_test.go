@@ -171,6 +171,19 @@ func TestTwoLargestGraphsFit(t *testing.T) {
 	}
 }
 
+func TestFewPagesOfMediumFilesAreBuiltAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := New(nil, Config{})
+		medium := mustUpload(t, c, 1)
+		c.uploads.entries[medium].bytes = mediumUploadBytes
+		for i := range maxMediumPages + 1 {
+			if _, err := c.AwaitPageTurn(t.Context(), medium); errors.Is(err, ErrBusy) != (i == maxMediumPages) {
+				t.Errorf("page %d: %v", i+1, err)
+			}
+		}
+	})
+}
+
 func TestPagesOfLargeFilesTakeTurns(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := New(nil, Config{})

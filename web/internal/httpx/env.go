@@ -13,6 +13,7 @@ import (
 	"interleave/web/internal/failures"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
+	"interleave/web/internal/searches"
 )
 
 // Env is the configuration and the state that the handlers of one server share.
@@ -25,6 +26,9 @@ type Env struct {
 
 	Writes  *RateLimiter // counts what a host has stored
 	Guesses *RateLimiter // counts the unknown codes that a host has tried
+
+	Builds    *searches.Queue // see [Build]
+	downloads downloadList
 
 	// These have the meaning that they have in web.Config.
 	Base       *url.URL

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/go-chi/chi/v5"
@@ -44,8 +45,8 @@ func (e *Env) NotOffered(sc *engine.Scenario, what string) error {
 // ErrHandled is returned by a handler that has written its response already.
 var ErrHandled = errors.New("answered")
 
-// errBusy answers a request whose search got no turn, or whose visitor has left.
-var errBusy = NewError(http.StatusServiceUnavailable, "The server is busy", "Too many searches wait for their turn. Try again in a minute.")
+// errBusy answers a request whose search or build got no turn, or whose visitor has left.
+var errBusy = NewError(http.StatusServiceUnavailable, "The server is busy", "Too many requests wait for their turn. Try again in a minute.")
 
 // addressErrors has the status and the heading for each kind of malformed address.
 var addressErrors = map[address.Kind]Error{
@@ -108,7 +109,7 @@ func (e *Env) restartLinks(sc *engine.Scenario) []page.NavLink {
 func (e *Env) RenderProblem(w http.ResponseWriter, r *http.Request, status int, heading, sentence string, ways ...page.NavLink) {
 	p := page.Problem{
 		Frame: e.Frame(heading+" · Interleave", "pages.css"), Heading: heading, Sentence: sentence,
-		Ways: append(ways, page.NavLink{Label: "All reports", Href: e.Path("/")}),
+		Ways: append(slices.Clip(ways), page.NavLink{Label: "All reports", Href: e.Path("/")}), // requests may share ways
 	}
 	if status == http.StatusOK {
 		p.Here = e.PrintedURL(r, e.Path(r.URL.RequestURI()))

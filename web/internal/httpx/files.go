@@ -76,7 +76,7 @@ func (e *Env) HoldRouteUpload(next http.Handler) http.Handler {
 		}
 		defer release()
 		// An opened file has no outlook, so that answer costs nothing.
-		if !strings.HasSuffix(r.URL.Path, "/danger") {
+		if !strings.HasSuffix(r.URL.Path, "/danger") && !isBuilt(r) {
 			leave, err := e.Catalog.AwaitPageTurn(r.Context(), r.URL.Path)
 			if err != nil {
 				refuse(err)
@@ -90,7 +90,7 @@ func (e *Env) HoldRouteUpload(next http.Handler) http.Handler {
 	})
 }
 
-// turnWriter releases a large upload's page turn (see catalog.AwaitPageTurn) when the response
+// turnWriter releases a page turn (see catalog.AwaitPageTurn) when the response
 // begins, so that a slow reader delays nobody.
 type turnWriter struct {
 	http.ResponseWriter

@@ -3,6 +3,7 @@
 package notesview
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -88,18 +89,18 @@ func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return Refusal(err)
 	}
+	return h.SendBuilt(w, r, run.Scenario, func(r *http.Request) (*httpx.File, error) { return h.writeExport(r, run, draft) })
+}
+
+// writeExport builds a walkthrough in the format that the field "format" names.
+func (h *Handler) writeExport(r *http.Request, run address.Address, draft notes.Draft) (*httpx.File, error) {
 	searching := h.Replays.Searching(r.Context(), searches.Wait)
 	source := export.Source{At: run, Searches: searching, Base: h.BaseForOthers(r, run.Scenario), Made: time.Now().Format(time.RFC3339)}
 	format, file, err := export.WriteNotes(r.Form.Get("format"), draft, source)
 	if err != nil {
-		return Refusal(err)
+		return nil, Refusal(err)
 	}
-	if err := searching.Err(); err != nil {
-		return err
-	}
-	w.Header().Set("Content-Disposition", `attachment; filename="`+file.Name+`"`)
-	h.Send(w, r, http.StatusOK, format.Type, []byte(file.Content))
-	return nil
+	return &httpx.File{Name: file.Name, Type: format.Type, Content: []byte(file.Content)}, cmp.Or(searching.Err(), r.Context().Err())
 }
 
 // parseForm reads a draft as JSON from the field "draft", or else packed from "text".

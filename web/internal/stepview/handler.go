@@ -86,14 +86,8 @@ func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Add
 
 func (h *Handler) resolve(a address.Address) resolve.Run { return resolve.Address(h.Replays, a) }
 
-// ParseShown returns the ordinary address of the run that the step page would show for a request.
-func (h *Handler) ParseShown(r *http.Request) (address.Address, error) {
-	a, err := h.parseFormAddress(r)
-	if err != nil {
-		return a, err
-	}
-	return h.resolve(a).Shown, nil
-}
+// Shown returns the ordinary address of the run that the step page would show for an address.
+func (h *Handler) Shown(a address.Address) address.Address { return h.resolve(a).Shown }
 
 // pageWithLink builds the page of a run, whose menu "Share" hands out the given address.
 func (h *Handler) pageWithLink(r *http.Request, run *Run, shared address.Address) *Page {

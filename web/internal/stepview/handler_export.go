@@ -12,6 +12,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/sentences"
+	"interleave/web/internal/httpx"
 	"interleave/web/internal/resolve"
 	"interleave/web/internal/searches"
 )
@@ -19,16 +20,16 @@ import (
 // HandleExport responds with the requested run as a download. The parameter "format" chooses the
 // kind of file, and defaults to "text".
 func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
-	f, file, err := h.buildExportFile(r, cmp.Or(r.URL.Query().Get("format"), "text"), func(a address.Address) address.Address {
+	a, format, err := h.parseExport(r, cmp.Or(r.URL.Query().Get("format"), "text"))
+	if err != nil {
+		return err
+	}
+	return h.SendBuilt(w, r, a.Scenario, func(r *http.Request) (*httpx.File, error) {
 		listed := resolve.Unmoved(a)
 		listed.Tail = a.Tail // only the saved page has the tail
-		return listed
+		file, err := h.writeExport(r, format, a, listed)
+		return &httpx.File{Name: file.Name, Type: format.Type, Content: []byte(file.Content)}, err
 	})
-	if err == nil {
-		w.Header().Set("Content-Disposition", `attachment; filename="`+file.Name+`"`)
-		h.Send(w, r, http.StatusOK, f.Type, []byte(file.Content))
-	}
-	return err
 }
 
 // embedPolicy lets any page frame the embedded run, also a local file, which "frame-ancestors *" would refuse.
@@ -41,33 +42,41 @@ const embedPolicy = "sandbox allow-scripts allow-popups allow-popups-to-escape-s
 // because no other page can be framed.
 func (h *Handler) HandleEmbed(w http.ResponseWriter, r *http.Request) error {
 	w.Header().Set("Content-Security-Policy", embedPolicy)
-	f, file, err := h.buildExportFile(r, "html", func(a address.Address) address.Address { return h.resolve(a).Shown })
-	if err == nil {
-		h.Send(w, r, http.StatusOK, f.Type, []byte(strings.ReplaceAll(file.Content, `<a href="http`, `<a target="_blank" href="http`)))
+	a, format, err := h.parseExport(r, "html")
+	if err != nil {
+		return err
 	}
-	return err
+	return h.SendBuilt(w, r, a.Scenario, func(r *http.Request) (*httpx.File, error) {
+		file, err := h.writeExport(r, format, a, h.Shown(a))
+		content := strings.ReplaceAll(file.Content, `<a href="http`, `<a target="_blank" href="http`)
+		return &httpx.File{Type: format.Type, Content: []byte(content)}, err
+	})
 }
 
-// buildExportFile builds, in memory, the export of the run that r addresses. format is the name of
-// an export format, such as "text" or "html", and f is that format.
-func (h *Handler) buildExportFile(r *http.Request, format string, chooseRun func(address.Address) address.Address) (f export.Format, file export.File, err error) {
-	a, err := h.parseFormAddress(r)
+// parseExport returns the run that r addresses, and the export format with a name such as "text" or "html".
+func (h *Handler) parseExport(r *http.Request, format string) (a address.Address, f export.Format, err error) {
+	a, err = h.ParseFormAddress(r)
 	if err == nil && a.Unknown != nil {
 		err = &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: fmt.Sprintf("%s has no event %s, so this run cannot be saved.", a.Scenario.Issue, engine.Quote(a.Unknown[0]))}
 	}
 	if err != nil {
-		return f, file, err
+		return a, f, err
 	}
 	if f, err = export.Find(format); err != nil {
-		return f, file, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentences.Sentence(err.Error())}
+		return a, f, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentences.Sentence(err.Error())}
 	}
-	base := h.BaseForOthers(r, a.Scenario)
+	return a, f, nil
+}
+
+// writeExport builds the export of a run in memory. asked is the address that has led to that run.
+func (h *Handler) writeExport(r *http.Request, f export.Format, asked, run address.Address) (export.File, error) {
+	base := h.BaseForOthers(r, run.Scenario)
 	if f.Type == "application/json" {
 		base = h.FullURL(r, h.Path("")) // a program may ask the link for JSON, which a static host cannot answer
 	}
 	searching := h.Replays.Searching(r.Context(), searches.Wait)
-	file = f.Write(export.Source{At: chooseRun(a), Base: base, Made: time.Now().Format(time.RFC3339), Searches: searching, Notices: h.LinkNotices(a)})
-	return f, file, searching.Err()
+	file := f.Write(export.Source{At: run, Base: base, Made: time.Now().Format(time.RFC3339), Searches: searching, Notices: h.LinkNotices(asked)})
+	return file, cmp.Or(searching.Err(), r.Context().Err())
 }
 
 // LinkNotices returns what the step page says if a link is cut, or was made for another model or state.

@@ -21,16 +21,9 @@ type violation struct {
 	property string
 }
 
-// parseViolation parses the address of a step that breaks a rule. The parameter "of" names the
-// rule, and defaults to the one in the step's headline.
-func (h *Handler) parseViolation(r *http.Request) (violation, error) {
-	query := r.URL.Query()
-	property := query.Get("of")
-	query.Del("of")
-	a, err := h.ParseAddress(r, query.Encode())
-	if err != nil {
-		return violation{}, err
-	}
+// findViolation returns the step of an address, which must break a rule. property names the rule, and defaults to
+// the one in the step's headline.
+func (h *Handler) findViolation(a address.Address, property string) (violation, error) {
 	if a = h.resolve(a).Shown; !a.Scenario.Origin.HasRules() {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: "This file has no properties, so other interleavings cannot be checked."}
@@ -54,14 +47,29 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 }
 
 // HandleShorten redirects to the requested run without the events that are not needed to break its
-// rule. If all are needed, it shows a page that says whether another run is shorter.
-func (h *Handler) HandleShorten(w http.ResponseWriter, r *http.Request) {
-	v, err := h.parseViolation(r)
+// rule, which the parameter "of" may name. If all are needed, it shows a page that says whether another run is shorter.
+func (h *Handler) HandleShorten(w http.ResponseWriter, r *http.Request) error {
+	query := r.URL.Query()
+	property := query.Get("of")
+	query.Del("of")
+	a, err := h.ParseAddress(r, query.Encode())
 	if err != nil {
-		h.Fail(w, r, err)
-		return
+		return err
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(shortenTimeout))
+	href, err := httpx.Build(h.Env, w, r, a.Scenario, func(r *http.Request) (string, error) { return h.shorten(r.Context(), a, property) })
+	if err == nil {
+		httpx.Redirect(w, r, href)
+	}
+	return err
+}
+
+// shorten returns the link to the shortened run.
+func (h *Handler) shorten(ctx context.Context, a address.Address, property string) (href string, err error) {
+	v, err := h.findViolation(a, property)
+	if err != nil {
+		return "", err
+	}
+	ctx, cancel := context.WithTimeout(ctx, h.ScaleTimeout(shortenTimeout))
 	defer cancel()
 	limits := explore.Options{MaxStates: 200_000, Timeout: h.ScaleTimeout(2 * time.Second), MaxMemory: 128 << 20}
 	short, err := explore.Shorten(ctx, v.at.Shown().Machine(), v.at.Schedule[:v.at.Step], v.property, limits)
@@ -69,10 +77,9 @@ func (h *Handler) HandleShorten(w http.ResponseWriter, r *http.Request) {
 		err = h.alreadyMinimalError(v.at, short)
 	}
 	if err != nil {
-		h.Fail(w, r, err)
-		return
+		return "", err
 	}
-	httpx.Redirect(w, r, h.Href(v.at.Onto(short.Schedule, len(short.Schedule))))
+	return h.Href(v.at.Onto(short.Schedule, len(short.Schedule))), nil
 }
 
 // alreadyMinimalError returns the page for a run from which no event can be left out, as an error

@@ -22,7 +22,13 @@ func (h *Handler) VotePage() http.HandlerFunc {
 		return p
 	}
 	return httpx.PageHandler(h.Env, httpx.Page[address.Address]{
-		Parse:     h.ParseShown,
+		Parse: func(r *http.Request) (address.Address, error) {
+			a, err := h.ParseFormAddress(r)
+			if err != nil {
+				return a, err
+			}
+			return h.Shown(a), nil
+		},
 		Canonical: func(address.Address) string { return "" },
 		Document:  func(r *http.Request, a address.Address) templ.Component { return Document(build(r, a)) },
 		Fragment:  func(r *http.Request, a address.Address) templ.Component { return View(build(r, a)) },

@@ -1,0 +1,94 @@
+package httpx
+
+import (
+	"context"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"interleave/engine"
+	"interleave/web/internal/catalog"
+	"interleave/web/internal/searches"
+)
+
+// Limits of the costly answers that are built outside a page: embeds, exports, pictures and shortened runs.
+const (
+	maxBuilding        = 3
+	maxVisitorBuilding = 2 // so that a script leaves room for others
+	maxWaitingBuilds   = 512
+	maxVisitorBuilds   = 256 // that wait; a class may share one address
+)
+
+// NewBuildQueue returns the queue for Env.Builds. It needs no closing, since each build ends with its last request.
+func (e *Env) NewBuildQueue() *searches.Queue {
+	return searches.NewLimitedQueue(searches.Limits{
+		Running: maxBuilding, VisitorRunning: maxVisitorBuilding,
+		Waiting: maxWaitingBuilds, VisitorWaiting: maxVisitorBuilds,
+		Wait: e.ScaleTimeout(responseTimeout),
+	})
+}
+
+// retryBuildAfter is when a client should ask again for a build that got no turn.
+const retryBuildAfter = 2 * time.Second
+
+// buildKey has all that a build may depend on, besides the configuration of the server.
+type buildKey struct {
+	scenario *engine.Scenario // an opened file that is read again is another one
+	url      string           // with the scheme and the host that links begin with
+	form     string           // of a POST
+}
+
+// Build calls build when it is the turn of r, and only once for all equal requests that are under way. They share
+// the result, so callers must not modify it. A panic of build reaches each of them.
+//
+// build may outlive r, and must use only the request that it is given. That request has no headers and no route.
+// Its context ends when the last visitor has left.
+func Build[V any](e *Env, w http.ResponseWriter, r *http.Request, sc *engine.Scenario, build func(*http.Request) (V, error)) (V, error) {
+	setWriteTimeout(w, e.ScaleTimeout(3*responseTimeout)) // to wait, to build and to send
+	key := buildKey{sc, e.FullURL(r, r.URL.RequestURI()), r.PostForm.Encode()}
+	shared := &http.Request{URL: r.URL, Host: r.Host, TLS: r.TLS, Form: r.Form}
+	built, err := searches.Do(r.Context(), e.Builds, searches.Wait, key, func(ctx context.Context) (built V, err error) {
+		leave, err := e.Catalog.AwaitPageTurn(ctx, shared.URL.Path)
+		if err != nil {
+			return built, FileError(err)
+		}
+		defer leave()
+		return build(shared.WithContext(ctx))
+	})
+	setWriteTimeout(w, responseTimeout)
+	if err != nil && e.toHTTPError(err).status == http.StatusServiceUnavailable {
+		RetryAfter(w, retryBuildAfter)
+	}
+	return built, err
+}
+
+// isBuilt reports whether the route of a request uses [Build]. Such a request must not take a page turn of its
+// own, or equal ones would never be under way together.
+func isBuilt(r *http.Request) bool {
+	return slices.Contains([]string{"embed", "export", "picture.png", "shorten"}, path.Base(r.URL.Path))
+}
+
+// longQuery is the length of a query with about 300 events. A page of 2,000 events takes about 5 MiB to build.
+const longQuery = 1000
+
+// QueueLongRuns builds only a few pages of long runs at a time. [Env.HoldRouteUpload] does so for opened files.
+func (e *Env) QueueLongRuns(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		isOfReport := strings.HasPrefix(r.URL.Path, "/s/") && !catalog.NamesUpload(r.URL.Path)
+		if len(r.URL.RawQuery) < longQuery || !isOfReport || isBuilt(r) {
+			next.ServeHTTP(w, r)
+			return
+		}
+		leave, err := e.Catalog.AwaitMediumTurn(r.Context())
+		if err != nil {
+			RetryAfter(w, retryBuildAfter)
+			e.Fail(w, r, errBusy)
+			return
+		}
+		defer leave()
+		setWriteTimeout(w, responseTimeout)
+		next.ServeHTTP(&turnWriter{ResponseWriter: w, leave: leave}, r)
+	})
+}

@@ -17,7 +17,8 @@ type View struct {
 	// Picture is an SVG drawing of the state, from its specification. It may be empty.
 	Picture string
 	// Aliases has the whole value of each variable of an opened file that Panels splits into
-	// several cells. Aliases are not shown, but JSON, questions and links may refer to their keys.
+	// several cells, and the cells of processes that an earlier release guessed. Aliases are not
+	// shown, but JSON, questions and links may refer to their keys.
 	Aliases []Panel
 }
 

@@ -81,8 +81,25 @@ func (s storeRecord) checkUpload(t *testing.T, site *web.Site) {
 	if s.Refused {
 		return
 	}
+	if slices.Equal(s.Names, []string{stateOfConstants}) {
+		s.checkLinkOnOtherServer(t, again)
+		return
+	}
 	if path, err := site.Open(again); err != nil || !strings.HasPrefix(path, "/s/file-"+s.Upload) {
 		t.Errorf("upload %s now opens at %q, %v", s.Upload, path, err)
+	}
+}
+
+// stateOfConstants has had one step less and another ID since the release after 0.13.
+const stateOfConstants = "constants.tla"
+
+// checkLinkOnOtherServer checks that a server that gets the files as a new upload shows their old link too.
+func (s storeRecord) checkLinkOnOtherServer(t *testing.T, files []recorded.File) {
+	other := newSite(t, openStore(t, t.TempDir()))
+	_, err := other.Open(files)
+	must(t, err)
+	if status, _, _ := fetch(t, other, "/s/file-"+s.Upload, "text/html"); status != http.StatusOK {
+		t.Errorf("on another server, upload %s answers %d", s.Upload, status)
 	}
 }
 

@@ -15,6 +15,9 @@ func Bind(q Question, v engine.View) (*Bound, error) {
 	for _, c := range q {
 		t, err := bindCondition(c, v)
 		if err != nil {
+			t = bindToAliases(c, v)
+		}
+		if t == nil {
 			return nil, err
 		}
 		b.terms, b.Question = append(b.terms, t), append(b.Question, t.Condition)
@@ -72,10 +75,22 @@ func bindCondition(c Condition, v engine.View) (*boundCondition, error) {
 	return t, nil
 }
 
-// findAlias returns the position of the cell in v.Aliases whose full key or row equals key.
+// bindToAliases binds a condition to the processes of an earlier reading of a file, or returns nil.
+func bindToAliases(c Condition, v engine.View) *boundCondition {
+	t, err := bindCondition(c, engine.View{Panels: v.Aliases})
+	if err != nil {
+		return nil
+	}
+	for i := range t.cells {
+		t.cells[i].Panel += len(v.Panels)
+	}
+	return t
+}
+
+// findAlias returns the position of the whole variable in v.Aliases whose full key or row equals key.
 func findAlias(key string, v engine.View) (engine.CellPlace, bool) {
 	for _, f := range listViewCells(engine.View{Panels: v.Aliases}) {
-		if f.Key == key || f.row == key {
+		if f.kind == "shared" && (f.Key == key || f.row == key) {
 			f.Panel += len(v.Panels)
 			return f.CellPlace, true
 		}

@@ -14,8 +14,6 @@ type processLayout struct {
 	wrappers        wrappers
 	ends            endFieldNames
 	legacyProcesses processSet              // the processes of the cells in revisions 1 and 2
-	formerGuess     processSet              // the guess up to revision 6, if it had other processes
-	isReadAnew      bool                    // it had
 	svgFrame        func() string           // see measureSVGFrame
 	parts           map[trackedValue]bool   // the variables that each process has; empty for a log with processes
 	owners          map[string]bool         // the processes that have any
@@ -25,6 +23,12 @@ type processLayout struct {
 	candidates      map[string]bool         // the variables that have the shape of a channel
 	reordered       map[string]bool         // see findReorderedVariables
 	forms           func() map[string]*form // by variable; computed when the first state is drawn
+
+	// These describe the guess, and are not set if the reader has chosen the processes.
+	mayHaveNoProcesses bool            // the evidence for any process is weak
+	mayJoin            map[string]bool // the variables whose changing keys could be nodes that join or leave
+	formerGuesses      []processSet    // those of earlier revisions that had other processes
+	guessRevision      int             // the revision that last changed the guess, or 0 if none has since revision 6
 }
 
 // newProcessLayout finds the processes and the messages of a trace.
@@ -38,7 +42,7 @@ func newProcessLayout(t *Trace, choice layoutChoice) *processLayout {
 			c.addSilentProcesses(t.journal.silent)
 		}
 	case chosen != "":
-		c.processSet = c.trace.assignVariablesToProcesses(stableProcessSet(c.trace, chosen).names, chosen)
+		c.chooseKeysOf(chosen)
 	default:
 		c.guessProcesses()
 	}

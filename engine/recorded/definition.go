@@ -63,7 +63,17 @@ func (t *Trace) formulaAsDefinition() *engine.Definition {
 	if len(t.formula) <= maxInHeadline {
 		return nil
 	}
-	return &engine.Definition{Text: shortenText(strings.TrimSpace(t.formula), maxShown)}
+	return &engine.Definition{Text: shortenText(strings.TrimSpace(t.formula), maxShown), Variables: t.formulaVariables()}
+}
+
+// formulaVariables returns the variables in the formula that violates the invariant, in their order.
+func (t *Trace) formulaVariables() []string {
+	isVariable := map[string]bool{}
+	for _, v := range t.States[0].Vars {
+		isVariable[v.Name] = true
+	}
+	formula := operator{code: "== " + blankComments(t.formula, `\*`, "(*", "*)")}
+	return slices.DeleteFunc(formula.freeNames(), func(name string) bool { return !isVariable[name] })
 }
 
 // isAliasOf reports whether a definition only gives another one a second name.

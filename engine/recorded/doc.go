@@ -9,13 +9,20 @@
 // # Traces
 //
 // Two traces open together only if they are the same run, such as TLC's output and its JSON.
-// Apalache's loops are recognized, and its internal variables are hidden by default. A picture that
+// Apalache's loops are recognized, and its internal variables are hidden by default. A first state
+// that has only its constants is no part of the run. A picture that
 // the specification draws in SVG appears above the nodes.
 //
 // Each process is a node. So are other participants, such as clients, if a variable has one record
-// for each. The keys of a store, as in Read(s1, x), are none, and neither
-// are the fields of records. A sequence of fixed length whose records have their own logs holds
-// numbered processes.
+// for each. These cases need more evidence, and [OtherProcesses] offers the other reading:
+//
+//   - Keys that never act, as in Read(s1, x), belong to a store if they have names such as k1, or if their
+//     records have only fields such as value and version.
+//   - The fields that several records share are no processes if one has a name such as term.
+//   - A sequence of fixed length holds numbered processes if its records have their own logs, and two
+//     of those begin with the same entry.
+//   - Keys that come or go are processes if the trace has no others, and if several of them exist from the
+//     start, have several variables, and act.
 //
 // If all steps are unlabelled or called step or Next, their names come from a variable such
 // as action, step_name, recorder.pc or the last entry of trace. In a state graph, that variable must
@@ -50,7 +57,8 @@
 // # Rows
 //
 // Processes stand in rows with their sequences and numbered slots, also those inside a record. One
-// of a fixed length is a tuple, unless it has only records, or placeholders such as Nil. Positions
+// of a fixed length is a tuple, unless it has only records, or placeholders such as Nil. Among
+// members of different types, those count only if every position has one at some time. Positions
 // are no longer compared once a sequence has lost its front: its last entries have moved forward, or
 // it has shrunk while a value such as snapshotIndex advanced, or it has shrunk and now begins with an
 // entry that another process has further back.

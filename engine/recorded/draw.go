@@ -230,8 +230,11 @@ func (d *drawing) formerPlaces(s trackedValue) (was []string) {
 	if ch := d.channels[s.variable]; s.process != "" && (ch == nil || !ch.holders[""]) {
 		was = append(was, shared+key)
 	}
-	if s.process == "" && d.formerGuess.isPerProcess[s.variable] {
-		for _, name := range d.formerGuess.names {
+	for _, former := range d.formerGuesses {
+		if s.process != "" || !former.isPerProcess[s.variable] {
+			continue
+		}
+		for _, name := range former.names {
 			was = append(was, d.processKey(name)+key)
 		}
 	}

@@ -96,9 +96,9 @@ func (t *Trace) keySets() (sets []string, sharing map[string]int) {
 }
 
 // findStableKeys sets t.keys to the keys of each variable, or to nil for a variable whose keys
-// change during the run.
+// change during the run. It sets t.changingKeys for those.
 func (t *Trace) findStableKeys() {
-	t.keys = make([][]string, len(t.States[0].Vars))
+	t.keys, t.changingKeys = make([][]string, len(t.States[0].Vars)), make([][]string, len(t.States[0].Vars))
 	for i, first := range t.States[0].Vars {
 		if t.keys[i] = first.Value.Parts(); t.namesProcesses() {
 			continue
@@ -108,6 +108,9 @@ func (t *Trace) findStableKeys() {
 				t.keys[i] = nil
 			}
 		})
+		if t.keys[i] == nil && mayHaveProcessKeys(first.Value) {
+			t.changingKeys[i] = t.collectKeys(i)
+		}
 	}
 }
 

@@ -69,7 +69,7 @@ func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine,
 		return nil, err
 	}
 	best, first, err := r.fields.findLayouts(all)
-	if err == nil && r.edition == currentEdition && hasThreads(all, best) {
+	if err == nil && r.edition.readsThreads() && hasThreads(all, best) {
 		if best.Process == "" {
 			fields := r.fields
 			fields.Process, r.trace.reading = threadField, "threads, "

@@ -26,7 +26,11 @@ func newNaming(t *Trace, guess *processLayout) *naming {
 	for _, name := range slices.Concat(cells.names, guess.names) { // of equal keys, links mean the first cell
 		processes.uniqueName(name)
 	}
-	for _, names := range append([][]string{guess.names, cells.names}, t.keys...) {
+	groups := append([][]string{guess.names, cells.names}, t.keys...)
+	for _, v := range guess.keyedVariables(t) {
+		groups = append(groups, v.keys)
+	}
+	for _, names := range groups {
 		for _, name := range names {
 			if listed[name] {
 				continue

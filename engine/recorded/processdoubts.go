@@ -3,7 +3,6 @@ package recorded
 import (
 	"regexp"
 	"slices"
-	"strings"
 
 	"interleave/engine/value"
 )
@@ -20,17 +19,38 @@ var (
 	usualFields = []string{"epoch", "term", "round", "view", "ballot", "index", "offset", "height", "slot", "checkpoint", "version", "key", "value", "type", "status", "id"}
 )
 
-// hasParticipantName reports whether c is named like clients or disks, and not like the keys of a store.
-func (c *processCandidate) hasParticipantName() bool {
-	if participantName.MatchString(c.variables[0].Name) || participantName.MatchString(c.names[0]) {
-		return true
-	}
-	return differOnlyInNumber(c.names) && !numberedKey.MatchString(c.names[0])
+// guessRules decide the cases that the shape of a variable leaves open.
+type guessRules struct {
+	areFields    func(*processCandidate) bool // its keys are the fields of records
+	areStoreKeys func(*processCandidate) bool // its keys are the x of Read(s1, x), not the c1 of Reply(s1, c1)
+	areReplicas  func(variable int) bool      // the records in this sequence are processes
 }
 
-func hasUsualField(names []string) bool {
-	return slices.ContainsFunc(names, func(name string) bool { return containsFold(usualFields, name) })
+// currentRules returns today's rules. Each needs evidence in its favor. Without it, the plainer reading stays, and
+// the reader is offered the other one.
+func (t *Trace) currentRules(e nameEvidence) guessRules {
+	return guessRules{
+		areFields:    func(c *processCandidate) bool { return c.mayBeFields(e) && slices.ContainsFunc(c.names, isUsualField) },
+		areStoreKeys: func(c *processCandidate) bool { return c.mayBeStoreKeys(e) && c.looksLikeStore() },
+		areReplicas:  func(variable int) bool { return t.hasGrowingField(variable) && t.hasCopiedEntry(variable) },
+	}
 }
+
+// mayBeStoreKeys reports whether the keys of c never act, and are not named like clients or disks.
+func (c *processCandidate) mayBeStoreKeys(e nameEvidence) bool {
+	if c.hasNameIn(e.actors) || participantName.MatchString(c.variables[0].Name) || participantName.MatchString(c.names[0]) {
+		return false
+	}
+	return !differOnlyInNumber(c.names) || numberedKey.MatchString(c.names[0])
+}
+
+// looksLikeStore reports whether c has keys such as k1, or records with nothing but fields such as value and version.
+func (c *processCandidate) looksLikeStore() bool {
+	fields := c.variables[0].Value.Items[0].Parts()
+	return numberedKey.MatchString(c.names[0]) || !slices.ContainsFunc(fields, func(name string) bool { return !isUsualField(name) })
+}
+
+func isUsualField(name string) bool { return containsFold(usualFields, name) }
 
 // mayBeFields reports whether the only evidence for c is that several records have its names as fields.
 func (c *processCandidate) mayBeFields(e nameEvidence) bool {
@@ -39,34 +59,15 @@ func (c *processCandidate) mayBeFields(e nameEvidence) bool {
 	return !slices.ContainsFunc(c.variables, isNoRecord) && !isNamed && !differOnlyInNumber(c.names)
 }
 
-// withoutRecordFields drops the candidates whose keys are probably the fields of a record. A candidate that may be
-// fields is dropped if it has a usual field name, such as term, or if there are better candidates. Otherwise it
-// stays, because a trace without arguments has no better evidence for processes such as alice and bob.
-func withoutRecordFields(all []*processCandidate, e nameEvidence) []*processCandidate {
-	better := map[string]bool{}
-	for _, c := range all {
-		if c.mayBeFields(e) || isNumber(c.names[0]) {
-			continue
-		}
-		for _, name := range c.names {
-			better[name] = true
-		}
-	}
-	return slices.DeleteFunc(slices.Clone(all), func(c *processCandidate) bool {
-		isOutranked := len(better) > 0 && !c.hasNameIn(better)
-		return c.mayBeFields(e) && (hasUsualField(c.names) || isOutranked)
-	})
-}
-
 // findNumberedReplicas returns the position of a sequence of fixed length whose members are records with a log
 // of their own, or -1.
-func (t *Trace) findNumberedReplicas() int {
+func (t *Trace) findNumberedReplicas(rules guessRules) int {
 	for i, v := range t.States[0].Vars {
 		count := len(t.keys[i])
 		if v.Value.Kind != value.Sequence || count < 2 || count > maxRowProcesses {
 			continue
 		}
-		if members := (processCandidate{variables: []Var{v}}); members.hasRecords() && t.hasGrowingField(i) {
+		if members := (processCandidate{variables: []Var{v}}); members.hasRecords() && rules.areReplicas(i) {
 			return i
 		}
 	}
@@ -88,23 +89,19 @@ func (t *Trace) hasGrowingField(variable int) (grows bool) {
 	return grows
 }
 
-// describeAlternative returns the keys of a variable, such as "x, y", if they might be the processes instead of
-// those that were guessed. Otherwise it returns "".
-func (c *processLayout) describeAlternative(v Var, keys []string) string {
-	const mostNamed = 4
-	if len(keys) > maxRowProcesses || hasUsualField(keys) || slices.ContainsFunc(keys, c.has) {
-		return ""
-	}
-	if isNumber(keys[0]) && len(c.names) > 0 { // beside named processes, numbers count slots or rounds
-		return ""
-	}
-	members := processCandidate{variables: []Var{v}}
-	isFunctionOfRecords := v.Value.Kind != value.Record && members.hasRecords()
-	if !isFunctionOfRecords && !c.formerGuess.isPerProcess[v.Name] {
-		return ""
-	}
-	if len(keys) > mostNamed {
-		keys = append(slices.Clip(keys[:mostNamed-1]), "…")
-	}
-	return strings.Join(keys, ", ")
+// hasCopiedEntry reports whether two members of a variable ever have sequences that begin with the same entry.
+// The logs of replicas do, but the segments of one log do not.
+func (t *Trace) hasCopiedEntry(variable int) (isCopied bool) {
+	t.eachValue(variable, func(now value.Value) {
+		firstEntries := map[string][]value.Value{} // by field
+		for _, member := range now.Items {
+			for i, key := range member.Keys {
+				if log := member.Items[i]; log.Kind == value.Sequence && len(log.Items) > 0 {
+					isCopied = isCopied || slices.ContainsFunc(firstEntries[key.Text], log.Items[0].Equal)
+					firstEntries[key.Text] = append(firstEntries[key.Text], log.Items[0])
+				}
+			}
+		}
+	})
+	return isCopied
 }

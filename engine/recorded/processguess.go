@@ -51,32 +51,43 @@ func (t *Trace) collectNameEvidence() nameEvidence {
 func (c *processLayout) guessProcesses() {
 	t, e := c.trace, c.trace.collectNameEvidence()
 	candidates := t.processCandidates(e)
-	c.indexes, c.promoted = map[string]bool{}, map[string]bool{}
-	names, pick := chooseProcesses(withoutRecordFields(candidates, e), e, c.indexes, c.promoted)
-	if i := t.findNumberedReplicas(); pick == "" && i >= 0 {
-		names, pick = slices.Concat(t.keys[i], names), t.States[0].Vars[i].Name
-	}
-	c.processSet = t.assignVariablesToProcesses(names, pick)
+	guess := t.guessByRules(candidates, e, t.currentRules(e))
+	c.processSet, c.indexes, c.promoted = guess.processSet, guess.indexes, guess.promoted
+	c.mayHaveNoProcesses = guess.isWeak
+	c.considerChangingKeys(e)
+	c.compareWithFormerGuesses(t, candidates, e)
+}
 
-	// Up to revision 6, any argument counted as an actor, and the fields of records as processes.
-	e.actors = e.arguments
-	formerNames, formerPick := chooseProcesses(candidates, e, map[string]bool{}, map[string]bool{})
-	if c.isReadAnew = !slices.Equal(formerNames, names); c.isReadAnew {
-		c.formerGuess = t.assignVariablesToProcesses(formerNames, formerPick)
+// processGuess is what one set of rules makes of a trace.
+type processGuess struct {
+	processSet
+	indexes, promoted map[string]bool // see chooseProcesses
+	isWeak            bool            // the trace may as well have no processes
+}
+
+func (t *Trace) guessByRules(candidates []*processCandidate, e nameEvidence, rules guessRules) processGuess {
+	g := processGuess{indexes: map[string]bool{}, promoted: map[string]bool{}}
+	candidates = slices.DeleteFunc(slices.Clone(candidates), rules.areFields)
+	names, pick := g.chooseProcesses(candidates, e, rules)
+	g.isWeak = slices.ContainsFunc(candidates, func(c *processCandidate) bool { return c.variables[0].Name == pick && c.mayBeFields(e) })
+	if i := t.findNumberedReplicas(rules); pick == "" && i >= 0 {
+		names, pick, g.isWeak = slices.Concat(t.keys[i], names), t.States[0].Vars[i].Name, true
 	}
+	g.processSet = t.assignVariablesToProcesses(names, pick)
+	return g
 }
 
 // chooseProcesses returns the names of the processes, and the variable that shows them most clearly. It also fills
-// two maps. indexes gets the variables whose keys are slots or rounds, not processes. promoted gets the processes
+// two maps. g.indexes gets the variables whose keys are slots or rounds, not processes. g.promoted gets the processes
 // of a further kind, such as clients, that have one record each.
-func chooseProcesses(candidates []*processCandidate, e nameEvidence, indexes, promoted map[string]bool) (names []string, pick string) {
+func (g *processGuess) chooseProcesses(candidates []*processCandidate, e nameEvidence, rules guessRules) (names []string, pick string) {
 	known := map[string]bool{}
 	var first *processCandidate
 	var others []*processCandidate
 	for _, c := range candidates[:min(len(candidates), maxCandidates)] {
 		if c.isNumericIndex(candidates, e) {
 			for _, v := range c.variables {
-				indexes[v.Name] = true
+				g.indexes[v.Name] = true
 			}
 			continue
 		}
@@ -93,29 +104,34 @@ func chooseProcesses(candidates []*processCandidate, e nameEvidence, indexes, pr
 		}
 	}
 	for _, c := range others {
-		if c.isFurtherKind(first, e) && !c.hasNameIn(known) {
+		if c.isFurtherKind(first, e, rules) && !c.hasNameIn(known) {
 			for _, name := range c.names {
-				known[name], promoted[name], names = true, true, append(names, name)
+				known[name], g.promoted[name], names = true, true, append(names, name)
 			}
 		}
 	}
-	silent := slices.DeleteFunc(slices.Sorted(maps.Keys(e.ends)), func(name string) bool { return known[name] || isNumber(name) || isPlaceholderName(name) })
-	if len(silent) <= maxSilentProcesses {
-		names = append(names, silent...)
+	return appendSilentProcesses(names, e), pick
+}
+
+// appendSilentProcesses appends the senders and receivers that have no variables, if they are few.
+func appendSilentProcesses(names []string, e nameEvidence) []string {
+	known := newProcessSet(names, "")
+	silent := slices.DeleteFunc(slices.Sorted(maps.Keys(e.ends)), func(name string) bool { return known.has(name) || isNumber(name) || isPlaceholderName(name) })
+	if len(silent) > maxSilentProcesses {
+		return names
 	}
-	return names, pick
+	return append(slices.Clip(names), silent...)
 }
 
 // isFurtherKind reports whether c has participants with one record each, such as clients, beside the processes of first.
-func (c *processCandidate) isFurtherKind(first *processCandidate, e nameEvidence) bool {
+func (c *processCandidate) isFurtherKind(first *processCandidate, e nameEvidence, rules guessRules) bool {
 	if !c.hasRecords() || isNumber(c.names[0]) || len(c.names) > maxGuessedProcesses {
 		return false
 	}
 	if len(e.arguments) == 0 { // only the shape is left: the first kind has one record each too
 		return len(first.variables) == 1 && first.hasRecords()
 	}
-	// The x of Read(s1, x) is the key of a store, but the c1 of Reply(s1, c1) is a client.
-	return c.hasNameIn(e.actors) || c.hasNameIn(e.arguments) && c.hasParticipantName()
+	return c.hasNameIn(e.arguments) && !rules.areStoreKeys(c)
 }
 
 // hasRecords reports whether the candidate's first variable has a record of several fields for each key. That is as

@@ -17,7 +17,8 @@ type edition int8
 
 // The editions, the newest first.
 const (
-	currentEdition    edition = iota // tid and start are the process and the time of a log
+	currentEdition    edition = iota // a first state of Apalache that has only constants is no part of the run
+	threadedEdition                  // tid and start are the process and the time of a log
 	unthreadedEdition                // logs are merged and put in order, and traces must agree in their values
 	unsortedEdition                  // the name of a file may decide its status, and no single line the fields of a log
 	firstEdition                     // only the bytes of the files count
@@ -25,6 +26,9 @@ const (
 
 // sortsLogs reports whether an edition merges logs and puts their lines in order.
 func (e edition) sortsLogs() bool { return e <= unthreadedEdition }
+
+// readsThreads reports whether an edition takes tid and start for the process and the time of a log.
+func (e edition) readsThreads() bool { return e <= threadedEdition }
 
 // filesToHash returns the files whose hash is the ID. These are the given files, plus a marker file if more than
 // their bytes decided how they were read.

@@ -27,14 +27,19 @@ func (c *processLayout) wasSharedInRevision3(v Var) bool {
 	return len(c.promoted) > 0 && c.isPerProcess[v.Name] && slices.ContainsFunc(v.Value.Parts(), func(name string) bool { return c.promoted[name] })
 }
 
+// wasSharedField reports whether a field of a wrapper was a single shared cell in an earlier revision, but is not now.
+func (c *processLayout) wasSharedField(field Var) bool {
+	return c.wasSharedInRevision3(field) || c.wasShared(field.Name)
+}
+
 // cellRevision returns the revision of the cells of a trace.
 func (c *processLayout) cellRevision(t *Trace) int {
 	hasMoved := func(v Var) bool {
 		return c.needsLegacyCellAlias(v) || c.legacyProcesses.isPerProcess[v.Name] && !c.isPerProcess[v.Name]
 	}
 	switch {
-	case c.isReadAnew:
-		return 7
+	case c.guessRevision > 0:
+		return c.guessRevision
 	case len(c.reordered) > 0:
 		return 6
 	case t.isCorrected:

@@ -16,15 +16,16 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	last, events := t.States[len(t.States)-1], newTraceEvents(t, texts)
 	layoutFor := newProcessLayoutFinder(t)
 	guess, definition := layoutFor(layoutChoice{}), texts.definitionOfProperty(t)
+	reads := t.formulaVariables()
+	if definition != nil {
+		reads = definition.Variables
+	}
 	sources, namingField := guess.findNameSources(), guess.findNamingField()
 	build := cacheMachines(func(u engine.Setup) engine.Machine {
 		chosen, hidden := t.displayChoices(u)
-		r := &traceMachine{traceEvents: events, trace: t, hidden: hidden, layout: layoutFor(chosen), source: sources.chosenSource(u)}
+		r := &traceMachine{traceEvents: events, trace: t, hidden: hidden, reads: reads, layout: layoutFor(chosen), source: sources.chosenSource(u)}
 		if hasDeclined := len(sources) > 0 && u.Is(NamesSetting, "none"); r.source == nil && !hasDeclined {
 			r.onPages = namingField
-		}
-		if definition != nil {
-			r.reads = definition.Variables
 		}
 		return r.compile()
 	})
@@ -89,7 +90,7 @@ func cacheMachines(build func(engine.Setup) engine.Machine) func(engine.Setup) e
 // displayChoices returns what a setup chooses: the processes, the messages, and the variables that
 // are hidden.
 func (t *Trace) displayChoices(u engine.Setup) (choice layoutChoice, hidden map[string]bool) {
-	choice.messages, hidden = chosenMessages(u), map[string]bool{}
+	choice, hidden = layoutChoice{processes: chosenProcesses(u), messages: chosenMessages(u)}, map[string]bool{}
 	choices := map[string]string{}
 	for _, a := range u.All() {
 		choices[a.Key] = a.Choice
@@ -98,40 +99,21 @@ func (t *Trace) displayChoices(u engine.Setup) (choice layoutChoice, hidden map[
 		if choices[hideSettingKey(i, v.Name)] == "on" {
 			hidden[v.Name] = true
 		}
-		if choices["lanes"] == processChoiceKey(i, v.Name) {
-			choice.processes = v.Name
-		}
-	}
-	if choices["lanes"] == "none" {
-		choice.processes = "none"
 	}
 	return choice, hidden
 }
 
-// displaySettings returns the settings with which a reader chooses the processes and hides variables. If the keys
-// of a variable could plausibly be the processes, the note of that choice lists them.
-func (t *Trace) displaySettings(auto *processLayout) []engine.Switch {
-	note := "the file names no process"
-	if auto.keyVariable != "" {
-		note = "the keys of " + auto.keyVariable
-	} else if len(auto.names) > 0 {
-		note = "the senders and receivers of messages"
-	}
-	columns := engine.Switch{Key: "lanes", Title: "processes", Choices: []engine.Option{
-		{Key: "auto", Title: "found in the file", Note: note}, {Key: "none", Title: "no processes"},
-	}}
-	var all []engine.Switch
+// displaySettings returns the settings with which a reader chooses the processes and hides variables.
+func (t *Trace) displaySettings(guess *processLayout) []engine.Switch {
+	all := []engine.Switch{guess.processSetting(t)}
 	for i, v := range t.States[0].Vars {
-		if len(t.keys[i]) > 1 && len(columns.Choices) < maxChoices {
-			columns.Choices = append(columns.Choices, engine.Option{Key: processChoiceKey(i, v.Name), Title: "the keys of " + v.Name, Note: auto.describeAlternative(v, t.keys[i])})
-		}
 		choices := []engine.Option{{Key: "off", Title: "off"}, {Key: "on", Title: "on"}}
 		if t.helpers[v.Name] {
 			slices.Reverse(choices) // the first choice is the default
 		}
 		all = append(all, engine.Switch{Key: hideSettingKey(i, v.Name), Title: "hide " + v.Name, Hides: v.Name, Choices: choices})
 	}
-	return append([]engine.Switch{columns}, all...)
+	return all
 }
 
 // Variable is a variable of an opened file.
@@ -151,9 +133,6 @@ func Variables(s *engine.Scenario) []Variable {
 	return all
 }
 
-func processChoiceKey(i int, name string) string {
-	return fmt.Sprintf("by%d%s", i+1, keySuffixFromName(name))
-}
 func hideSettingKey(i int, name string) string {
 	return fmt.Sprintf("hide%d%s", i+1, keySuffixFromName(name))
 }

@@ -21,7 +21,7 @@ func OpenStored(ctx context.Context, hash string, files []File) (*engine.Scenari
 // openStored opens stored files in the edition that gives them their stored ID. An earlier release may have
 // accepted files that are refused today. So it also tries without the size limits, and in every format that fits.
 func openStored(ctx context.Context, files []File, o Options) (*engine.Scenario, error) {
-	editions := []edition{currentEdition, unthreadedEdition, unsortedEdition}
+	editions := []edition{currentEdition, threadedEdition, unthreadedEdition, unsortedEdition}
 	if o.StoredAs == Hash(files) {
 		editions = []edition{firstEdition}
 	}

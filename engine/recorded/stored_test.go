@@ -3,6 +3,8 @@ package recorded_test
 import (
 	"fmt"
 	"os"
+	"slices"
+	"strings"
 	"testing"
 
 	"interleave/engine/recorded"
@@ -37,5 +39,29 @@ func TestStoredFileMustHaveItsHash(t *testing.T) {
 	files := []recorded.File{{Content: []byte(`{"vars": ["x"], "states": [{"x": 0}]}`)}}
 	if _, err := recorded.OpenStored(t.Context(), "0123456789abcdef0123", files); err == nil {
 		t.Error("a file opens under the hash of another")
+	}
+}
+
+func TestStateOfConstantsIsAStepOnlyUnderItsOldID(t *testing.T) {
+	files := []recorded.File{file(t, "misread/state-of-constants.tla")}
+	var earlier []string
+	s, err := recorded.OpenWith(t.Context(), files, recorded.Options{NoteEarlierHash: func(hash string) { earlier = append(earlier, hash) }})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if nodes := outline(sceneAt(t, replayed(s), 1)); nodes != "a(choice round) b(choice round) shared(Limit)" || s.Warnings != nil {
+		t.Errorf("a new file has the nodes %s and the warnings %q", nodes, s.Warnings)
+	}
+	if !slices.Equal(earlier, []string{recorded.Hash(files)}) {
+		t.Errorf("its earlier hashes are %q", earlier)
+	}
+	for hash, steps := range map[string]int{strings.TrimPrefix(s.ID, recorded.Prefix): 2, recorded.Hash(files): 3} {
+		stored, err := recorded.OpenStored(t.Context(), hash, files)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(stored.Run) != steps {
+			t.Errorf("%s has %d steps, want %d", hash, len(stored.Run), steps)
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -149,7 +150,13 @@ func readTraceModule(ctx context.Context, in source) ([]*Trace, error) {
 		return nil, errSpecAlone
 	}
 	for _, t := range traces {
-		t.warnOfMissingStates(first)
+		if in.edition == currentEdition && t.beginsWithConstants() {
+			t.skipConstants()
+			traces[0].reading = "a run without its state of constants"
+			t.warnOfMissingStates(t.States[0].Number)
+		} else {
+			t.warnOfMissingStates(first)
+		}
 		t.warnOfMissingVariables()
 		t.warn(s.strays.leftOutWarning("values outside of any state")...)
 		t.findApalacheLoop()
@@ -159,6 +166,38 @@ func readTraceModule(ctx context.Context, in source) ([]*Trace, error) {
 		traces[len(traces)-1].markCut("the module has no closing line")
 	}
 	return traces, nil
+}
+
+// beginsWithConstants reports whether the first state only gives values to the constants, as older versions of
+// Apalache write it. The next state then has further names, and no later state changes a constant.
+func (t *Trace) beginsWithConstants() bool {
+	if t.Tool != "Apalache" || len(t.States) < 2 {
+		return false
+	}
+	first, next := t.States[0], t.States[1]
+	if first.Number > 1 || next.Number != first.Number+1 || len(next.Vars) <= len(first.Vars) {
+		return false
+	}
+	constants := map[string]value.Value{}
+	for _, v := range first.Vars {
+		constants[v.Name] = v.Value
+	}
+	return !slices.ContainsFunc(t.States[1:], func(s State) bool {
+		kept := 0
+		for _, v := range s.Vars {
+			if constant, ok := constants[v.Name]; ok && constant.Equal(v.Value) {
+				kept++
+			}
+		}
+		return kept < len(constants)
+	})
+}
+
+// skipConstants removes the first state. No value is lost, because the others repeat the constants.
+func (t *Trace) skipConstants() {
+	t.Note = fmt.Sprintf("State %d has only constants, so the run begins with state %d.", t.States[0].Number, t.States[1].Number)
+	t.States, t.skipsConstants = t.States[1:], true
+	t.States[0].Action = Action{}
 }
 
 // addDefinition adds a state or a finding to the last trace, or begins another trace.

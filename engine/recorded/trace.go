@@ -40,7 +40,9 @@ type Trace struct {
 	hasThreads  bool          // it is a log that is read otherwise than in unthreadedEdition
 	ends        endFieldNames // of its messages, as the user has named them
 
-	unsortedReading string // the reading of a log in unsortedEdition
+	changingKeys    [][]string // of each variable that lacks keys: all that it ever has, if they could be processes
+	skipsConstants  bool       // the file has a state of constants before the first state
+	unsortedReading string     // the reading of a log in unsortedEdition
 
 	fullNames map[string]string // of variables whose file has modules in front of them
 	toolVars  [][]Var           // by state: those of Quint that have become its action

@@ -65,27 +65,35 @@ func assignPanelKinds(panels []engine.Panel) {
 	}
 }
 
-// aliasPanels returns a panel with one cell for each variable that was a shared cell in an earlier
-// revision, or nil if there is none.
-func (c *processLayout) aliasPanels(vars []Var, hidden map[string]bool) []engine.Panel {
-	p := c.newPanel(noProcess)
-	for _, v := range vars {
-		if !hidden[v.Name] && c.needsLegacyCellAlias(v) {
-			c.addCell(p, v.Name, v.Value)
+// aliasPanels returns the cells that an earlier revision had and this one lacks, or nil if there are none. These are
+// whole variables that are split now, and the parts of variables that are shared now.
+func (c *processLayout) aliasPanels(vars []Var, hidden map[string]bool) (panels []engine.Panel) {
+	add := func(process, variable string, v value.Value) {
+		i := slices.IndexFunc(panels, func(p engine.Panel) bool { return p.Key == c.processKey(process) })
+		if i < 0 {
+			i, panels = len(panels), append(panels, c.newPanel(process))
 		}
-		if len(c.promoted) == 0 || hidden[v.Name] || c.wrappers[v.Name] == nil {
+		c.addCell(panels[i], variable, v)
+	}
+	for _, v := range vars {
+		if hidden[v.Name] {
 			continue
 		}
+		if c.needsLegacyCellAlias(v) || c.wasShared(v.Name) {
+			add(noProcess, v.Name, v.Value)
+		}
 		for _, field := range c.wrappers.unpack([]Var{v}) {
-			if c.wasSharedInRevision3(field) {
-				c.addCell(p, field.Name, field.Value)
+			if isField := field.Name != v.Name; isField && c.wasSharedField(field) {
+				add(noProcess, field.Name, field.Value)
+			}
+			if c.wasSplit(field.Name) {
+				for i, process := range field.Value.Parts() {
+					add(process, field.Name, field.Value.Items[i])
+				}
 			}
 		}
 	}
-	if len(p.Tables[0].Cells) == 0 {
-		return nil
-	}
-	return []engine.Panel{p}
+	return panels
 }
 
 // changedViews returns the views before and after a step, with only the cells that the changes affect. The wrappers

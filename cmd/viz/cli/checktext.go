@@ -28,7 +28,7 @@ func (c checkResult) text() string {
 		name += fmt.Sprintf(" · from step %d", n)
 	}
 	out.writeEscaped(name)
-	writeFileWarnings(&out, s)
+	writeFileWarnings(&out, c.at.Setup)
 	switch {
 	case c.question != nil:
 		c.writeAskAnswer(&out)

@@ -122,6 +122,26 @@ func TestSetTakesTheNameOfAVariable(t *testing.T) {
 	}
 }
 
+func TestQuestionsTakeTheKeysOfEachGuess(t *testing.T) {
+	for _, question := range []string{"primary/up=FALSE", "up differs", "k1/acked=TRUE", "acked differs"} {
+		if r := runViz("check", "../../../engine/recorded/testdata/misread/primary-backup.out", "--ask", question); r.code != 0 {
+			t.Errorf("%s: %s%s", question, r.stdout, r.stderr)
+		}
+	}
+}
+
+func TestTerminalOffersOtherProcesses(t *testing.T) {
+	const path, offer = "../../../engine/recorded/testdata/misread/unusual-fields.out", "--set lanes=none"
+	for _, command := range []string{"step", "check"} {
+		if r := runViz(command, path); !strings.Contains(r.stdout, offer) {
+			t.Errorf("%s offers nothing: %s%s", command, r.stdout, r.stderr)
+		}
+		if r := runViz(command, path, "--set", "lanes=none"); strings.Contains(r.stdout, "a guess") {
+			t.Errorf("%s calls the reader's choice a guess: %s", command, r.stdout)
+		}
+	}
+}
+
 func TestOpenSavedFiles(t *testing.T) {
 	addr := startServer(t, "serve", "--addr", "127.0.0.1:0").host
 	t.Chdir(t.TempDir())

@@ -16,7 +16,7 @@ func (r stepResult) text() string {
 	switch {
 	case s.FromFile():
 		out.writeEscaped(s.Issue, " · ", s.Title)
-		writeFileWarnings(&out, s)
+		writeFileWarnings(&out, r.at.Setup)
 	case r.at.Setup.Name() != "":
 		out.writeLine(s.ID, " · setup ", r.at.Setup.Name())
 	default:

@@ -174,11 +174,18 @@ func readContentOrGraph(ctx context.Context, path string) (content []byte, graph
 	return content, graph, nil
 }
 
-// writeFileWarnings writes the warnings from reading a file, and lists its traces for --trace.
-func writeFileWarnings(out *textBuilder, s *engine.Scenario) {
+// writeFileWarnings writes the warnings from reading a file, offers its other readings, and lists its traces for --trace.
+func writeFileWarnings(out *textBuilder, u engine.Setup) {
 	const maxListed = 20
+	s := u.Scenario()
 	for _, w := range s.Warnings {
 		out.writeEscaped("warning: ", w)
+	}
+	if offers := recorded.OtherProcesses(u); offers != nil {
+		out.writeLine("The processes are a guess. Other choices:")
+		for _, offer := range offers {
+			out.writeEscaped(fmt.Sprintf("  --set %s=%s  %s", recorded.ProcessSetting, offer.Key, offer.Title))
+		}
 	}
 	for i, t := range s.Traces[:min(len(s.Traces), maxListed)] {
 		out.writeEscaped(fmt.Sprintf("  --trace %d  %s", i+1, t.Title))

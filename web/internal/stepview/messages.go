@@ -19,7 +19,7 @@ type messageChoice struct {
 }
 
 func newMessageMenu(r *Run) (m messageMenu) {
-	processes := r.setup.Get(processSetting)
+	processes := r.setup.Get(recorded.ProcessSetting)
 	if processes == "none" { // then nobody sends
 		return nil
 	}

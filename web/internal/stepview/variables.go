@@ -16,10 +16,6 @@ import (
 	"interleave/web/internal/page"
 )
 
-// processSetting is the key of the setting that chooses which values of an opened file are its
-// processes.
-const processSetting = "lanes"
-
 // variable is a variable of an opened file, with the reader's choices.
 type variable struct {
 	recorded.Variable
@@ -54,24 +50,11 @@ type variableBar struct {
 
 func newVariableBar(r *Run) variableBar {
 	choices, current := processChoices(r)
-	b := variableBar{form: r.addressForm(), look: r.addr.Look, processes: settingItems(processSetting, choices, current), messages: newMessageMenu(r), variables: fileVariables(r)}
-	if current == choices[0].Key {
-		b.otherProcesses = plausibleProcesses(choices[1:])
+	b := variableBar{form: r.addressForm(), look: r.addr.Look, processes: settingItems(recorded.ProcessSetting, choices, current), messages: newMessageMenu(r), variables: fileVariables(r)}
+	for _, offer := range recorded.OtherProcesses(r.setup) {
+		b.otherProcesses = append(b.otherProcesses, button{label: offer.Title, link: page.Link{Go: "v." + recorded.ProcessSetting + "." + offer.Key}})
 	}
 	return b
-}
-
-// plausibleProcesses returns a button for the first few choices whose note names their processes.
-func plausibleProcesses(choices []engine.Option) (all []button) {
-	const most = 2
-	for i, o := range choices {
-		isRepeated := slices.ContainsFunc(choices[:i], func(earlier engine.Option) bool { return earlier.Note == o.Note })
-		if o.Note != "" && !isRepeated && len(all) < most {
-			label := fmt.Sprintf("Take %s (%s) instead", o.Title, o.Note)
-			all = append(all, button{label: label, link: page.Link{Go: "v." + processSetting + "." + o.Key}})
-		}
-	}
-	return all
 }
 
 // settingItems returns a menu item for each of choices, which sets the setting named key to it.
@@ -117,8 +100,8 @@ func variablesLabel(all []variable) string {
 // processChoices returns the options of the menu "Which values are the processes?" of an opened
 // file, and the key of the one in use.
 func processChoices(r *Run) (all []engine.Option, current string) {
-	i := slices.IndexFunc(r.addr.Scenario.Settings, func(s engine.Switch) bool { return s.Key == processSetting })
-	return r.addr.Scenario.Settings[i].Choices, r.setup.Get(processSetting)
+	i := slices.IndexFunc(r.addr.Scenario.Settings, func(s engine.Switch) bool { return s.Key == recorded.ProcessSetting })
+	return r.addr.Scenario.Settings[i].Choices, r.setup.Get(recorded.ProcessSetting)
 }
 
 // stepNameChoices returns the options of the menu "Which variable names the steps?" of an opened

@@ -1,0 +1,141 @@
+package recorded
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/value"
+)
+
+// ProcessSetting is the key of the setting with which a reader chooses the processes of an opened file.
+const ProcessSetting = "lanes"
+
+const keysTitlePrefix = "the keys of "
+
+// keyedVariable is a variable whose keys a reader can choose as the processes.
+type keyedVariable struct {
+	Var
+	choice string // the key of that choice
+	keys   []string
+}
+
+// keyedVariables returns the variables of a trace that have several keys, and then such fields of its wrappers.
+// Those with stable keys come first, so that the limit on choices never drops one that a link may name.
+func (c *processLayout) keyedVariables(t *Trace) (all []keyedVariable) {
+	listed := map[string]bool{}
+	add := func(from *Trace, firstNumber int) {
+		for i, v := range from.States[0].Vars {
+			if len(from.keys[i]) > 1 && !listed[v.Name] {
+				listed[v.Name] = true
+				all = append(all, keyedVariable{v, fmt.Sprintf("by%d%s", firstNumber+i, keySuffixFromName(v.Name)), from.keys[i]})
+			}
+		}
+	}
+	add(t, 1)
+	add(t.withChangingKeys(), 1)
+	if len(c.wrappers) > 0 {
+		add(c.trace.withChangingKeys(), 1+len(t.keys))
+	}
+	return all
+}
+
+// processSetting returns the setting that chooses the processes, where c is the guess. A choice other than the
+// first has a note if it is plausible.
+func (c *processLayout) processSetting(t *Trace) engine.Switch {
+	guess := engine.Option{Key: "auto", Title: "found in the file", Note: "the file names no process"}
+	if c.keyVariable != "" {
+		guess.Note = keysTitlePrefix + c.keyVariable
+	} else if len(c.names) > 0 {
+		guess.Note = "the senders and receivers of messages"
+	}
+	none := engine.Option{Key: "none", Title: "no processes"}
+	if c.mayHaveNoProcesses {
+		none.Note = "if " + listFirstKeys(c.names) + " are only data"
+	}
+	choices, variables := []engine.Option{guess, none}, c.keyedVariables(t)
+	for _, v := range variables[:min(len(variables), maxChoices-len(choices))] {
+		choice := engine.Option{Key: v.choice, Title: keysTitlePrefix + v.Name}
+		if c.isPlausible(v) {
+			choice.Note = listFirstKeys(v.keys)
+		}
+		choices = append(choices, choice)
+	}
+	return engine.Switch{Key: ProcessSetting, Title: "processes", Choices: choices}
+}
+
+// isPlausible reports whether the keys of a variable might be the processes instead of those that were guessed.
+func (c *processLayout) isPlausible(v keyedVariable) bool {
+	if len(v.keys) > maxRowProcesses {
+		return false
+	}
+	if slices.ContainsFunc(v.keys, c.has) { // they may be the only processes, as the servers without their clients
+		return len(v.keys) < len(c.names) && slices.ContainsFunc(c.formerGuesses, func(former processSet) bool {
+			return former.keyVariable == v.Name && len(former.names) < len(c.names)
+		})
+	}
+	if isNumber(v.keys[0]) && len(c.names) > 0 { // beside named processes, numbers count slots or rounds
+		return false
+	}
+	return c.mayJoin[v.Name] || c.wasSplit(v.Name) || v.isFunctionOfRecords()
+}
+
+// isFunctionOfRecords reports whether a variable has a record for each of its keys from the start.
+func (v keyedVariable) isFunctionOfRecords() bool {
+	members := processCandidate{variables: []Var{v.Var}}
+	return v.Value.Kind != value.Record && len(v.Value.Items) == len(v.keys) && members.hasRecords()
+}
+
+// listFirstKeys returns a text such as "x, y" or "a, b, c, …".
+func listFirstKeys(keys []string) string {
+	const mostNamed = 4
+	if len(keys) > mostNamed {
+		keys = append(slices.Clip(keys[:mostNamed-1]), "…")
+	}
+	return strings.Join(keys, ", ")
+}
+
+// processChoices returns the choices of [ProcessSetting], or nil if the scenario is not that of a file.
+func processChoices(s *engine.Scenario) []engine.Option {
+	i := slices.IndexFunc(s.Settings, func(setting engine.Switch) bool { return setting.Key == ProcessSetting })
+	if i < 0 || !s.FromFile() {
+		return nil
+	}
+	return s.Settings[i].Choices
+}
+
+// chosenProcesses returns the variable whose keys a setup takes for the processes, or "none", or "" for the guess.
+func chosenProcesses(u engine.Setup) string {
+	key := u.Get(ProcessSetting)
+	for _, choice := range processChoices(u.Scenario()) {
+		if variable, ok := strings.CutPrefix(choice.Title, keysTitlePrefix); ok && choice.Key == key {
+			return variable
+		}
+	}
+	if key == "none" {
+		return key
+	}
+	return ""
+}
+
+// OtherProcesses returns the first few choices of [ProcessSetting] that are as plausible as the guess. The title of
+// each is an offer, such as "Show no processes". The result is nil once the reader has chosen.
+func OtherProcesses(u engine.Setup) (offers []engine.Option) {
+	const most = 3
+	choices := processChoices(u.Scenario())
+	if choices == nil || u.Get(ProcessSetting) != choices[0].Key {
+		return nil
+	}
+	for _, choice := range choices[1:] {
+		isRepeated := slices.ContainsFunc(offers, func(earlier engine.Option) bool { return earlier.Note == choice.Note })
+		if choice.Note == "" || isRepeated || len(offers) == most {
+			continue
+		}
+		if choice.Title = "Show " + choice.Title; choice.Key != "none" {
+			choice.Title += " (" + choice.Note + ") as processes"
+		}
+		offers = append(offers, choice)
+	}
+	return offers
+}

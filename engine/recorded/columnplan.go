@@ -172,8 +172,8 @@ func (c *processLayout) planSequences(p columnPlan, f *form) (all []*columnPlan)
 // fixed length counts as a tuple instead, unless it has vacant slots, begins before position 1, or consists of
 // several records.
 func (c *processLayout) planSequence(p columnPlan) *columnPlan {
-	fits, hasVacancy, hasOnlyRecords := true, false, true
-	lengths := map[int]bool{}
+	fits, hasOnlyRecords := true, true
+	lengths, vacancies := map[int]bool{}, map[int]bool{}
 	var sample valueSample
 	var last value.Value
 	c.trace.eachValue(p.index, func(variable value.Value) {
@@ -186,9 +186,9 @@ func (c *processLayout) planSequence(p columnPlan) *columnPlan {
 			if v.HasMembers() {
 				lengths[len(v.Items)] = true
 			}
-			for _, entry := range v.Items {
+			for i, entry := range v.Items {
 				if isVacant(entry) {
-					hasVacancy = true
+					vacancies[i] = true
 					continue
 				}
 				hasOnlyRecords = hasOnlyRecords && entry.Kind == value.Record
@@ -196,6 +196,8 @@ func (c *processLayout) planSequence(p columnPlan) *columnPlan {
 			}
 		}
 	})
+	// The "None" of <<"None", 0, 0>> is no vacant slot: the other members have another type, and are never vacant.
+	hasVacancy := len(vacancies) > 0 && (len(vacancies) == len(p.positions) || hasMembersOfOneType(value.Value{Items: sample}))
 	hasSlots := (hasVacancy || len(p.positions) > 1 && (p.positions[0] < 1 || hasOnlyRecords)) && !p.hasSlotPerProcess()
 	if !fits || len(sample) == 0 || len(lengths) == 1 && !hasSlots {
 		return nil

@@ -39,3 +39,26 @@ func TestLongFormulaIsTheViolatedProperty(t *testing.T) {
 		t.Errorf("a short formula has left the headline: %+v", d)
 	}
 }
+
+func TestTupleWithNoneIsNoLog(t *testing.T) {
+	if columns := sceneAt(t, replayed(opened(t, "misread/tuple-with-none.out")), 2).Aligned; len(columns) > 0 {
+		t.Errorf("the rows show %s as a sequence", columns[0].Path)
+	}
+}
+
+func TestRowsShowWhatTheFormulaReads(t *testing.T) {
+	s := opened(t, "misread/state-of-constants.tla")
+	if columns := sceneAt(t, replayed(s), 2).Aligned; len(columns) != 1 || columns[0].Path != "choice" {
+		t.Errorf("the rows show %+v, want choice", columns)
+	}
+	if reads := opened(t, "misread/long-formula.tla").Definition.Variables; len(reads) != 1 || reads[0] != "weights" {
+		t.Errorf("the long formula reads %q, want weights", reads)
+	}
+}
+
+func TestLogsOfAJoinedNodeAreCompared(t *testing.T) {
+	columns := sceneAt(t, replayed(opened(t, "misread/joining-node.out")), 3).Aligned
+	if len(columns) != 1 || len(columns[0].FirstDifferences) != 1 || columns[0].FirstDifferences[0].Text != "1" {
+		t.Errorf("the rows show %+v, want logs that differ at entry 1", columns)
+	}
+}

@@ -31,22 +31,22 @@ func (r *renderer) newAlignedTable() *shownTable {
 		}
 		c := r.newAlignedColumn(aligned)
 		rows, i := t.rowsIn([]*column{c.column}), 0
-		for i < len(t.bands) && (widths[i]+c.width > laterBandRoom || !slices.Equal(t.bands[i].rows, rows)) {
+		for i < len(t.sections) && (widths[i]+c.width > laterSectionRoom || !slices.Equal(t.sections[i].rows, rows)) {
 			i++
 		}
-		if i == len(t.bands) {
+		if i == len(t.sections) {
 			class := joinClasses("rows", textIf(len(rows) > 1, "headed"))
-			t.bands, widths = append(t.bands, shownBand{class: class, rows: rows}), append(widths, 0)
+			t.sections, widths = append(t.sections, shownSection{class: class, rows: rows}), append(widths, 0)
 		}
-		t.bands[i].columns, widths[i] = append(t.bands[i].columns, c), widths[i]+c.width
+		t.sections[i].columns, widths[i] = append(t.sections[i].columns, c), widths[i]+c.width
 		need = max(need, widths[i])
 	}
-	if t.bands == nil {
+	if t.sections == nil {
 		return nil
 	}
 	need = max(need, alignedRoom*2/3)
 	for i, width := range widths {
-		t.bands[i].spare = max(0, need-1.5*width)
+		t.sections[i].spare = max(0, need-1.5*width)
 	}
 	hasLongName := slices.ContainsFunc(t.replicas, func(n scene.Node) bool {
 		hasRow := slices.ContainsFunc(r.Scene.Aligned, func(a scene.AlignedColumn) bool { return a.Rows[n.Key] != nil })

@@ -21,7 +21,7 @@ func (item shownItem) causeTags(shape scene.Shape) []causeTag {
 	case shape == scene.Queue:
 		return []causeTag{{"cause-tag", (causeTagWidth + text + restWidth).From()}}
 	case shape == scene.BigValue:
-		return []causeTag{{"cause-tag", (causeTagWidth + shortText + wrappedWidth(laterBandLines, item.Sub) + 2*cellPadding).From()}}
+		return []causeTag{{"cause-tag", (causeTagWidth + shortText + wrappedWidth(laterSectionLines, item.Sub) + 2*cellPadding).From()}}
 	case item.Sub == "" && item.hasRoomAbove:
 		return []causeTag{{"cause-tag above", ""}, {"cause-tag in-low-cell", causeTagWidth.From()}}
 	case item.Sub == "": // the text may take the second line

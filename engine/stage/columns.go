@@ -13,7 +13,7 @@ type Column struct {
 	Heads      []string // the names of its slots, if they have any
 	Width      Em       // the least that it needs
 	IsLog      bool     // neighbours with the same look and text form one stretch of a bar
-	IsFirst    bool     // it stands in the first band, which is the row of each node
+	IsFirst    bool     // it stands in the first section, which is the row of each node
 
 	// Changes says what the step has changed here, in a sentence for each replica. It is empty if another
 	// column shows the same cells.
@@ -34,8 +34,8 @@ func (s *Stage) Table() (replicas []scene.Node, columns []Column) {
 	if t == nil {
 		return nil, nil
 	}
-	for i, band := range t.bands {
-		for _, c := range band.columns {
+	for i, section := range t.sections {
+		for _, c := range section.columns {
 			out := Column{Key: c.ID(), Title: c.Title, Sign: c.sign.text, Width: c.width, IsLog: c.isLog, IsFirst: i == 0}
 			for _, h := range c.heads {
 				out.Heads = append(out.Heads, h.String())

@@ -126,7 +126,7 @@ func (r *renderer) rowHeight(t *shownTable, row int) Em {
 	return height
 }
 
-// wrappedHeight returns the height of the later band on a laptop, where its columns wrap into lines.
+// wrappedHeight returns the height of the later section on a laptop, where its columns wrap into lines.
 func (t *table) wrappedHeight(columns []*column) (sum Em) {
 	head := captionHeight
 	if slices.ContainsFunc(columns, (*column).hasSecondHeadLine) {
@@ -134,7 +134,7 @@ func (t *table) wrappedHeight(columns []*column) (sum Em) {
 	}
 	for len(columns) > 0 {
 		count := 1
-		for count < len(columns) && widthOf(columns[:count+1]) <= laterBandRoom {
+		for count < len(columns) && widthOf(columns[:count+1]) <= laterSectionRoom {
 			count++
 		}
 		sum += head + laterRowHeight*Em(len(t.rowsIn(columns[:count])))

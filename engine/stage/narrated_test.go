@@ -28,7 +28,7 @@ func TestNarratedLog(t *testing.T) {
 		o := Options{Discussed: func(scene.Place) bool { return true }, BlankMark: func(scene.Mark) bool { return !isIntroduced }}
 		table := newRenderer(Sample(drawing, drawing, ""), o).newShownTable()
 		var got []string
-		for _, entry := range table.bands[0].columns[0].cells[0].place.rows[0] {
+		for _, entry := range table.sections[0].columns[0].cells[0].place.rows[0] {
 			got = append(got, entry.word.text)
 		}
 		if !slices.Equal(got, want) {

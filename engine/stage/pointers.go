@@ -21,7 +21,7 @@ const gaugedMarks = 3
 
 // hasGauges reports whether the pointers of a column are lines from the first slot.
 func (r *renderer) hasGauges(c *column) bool {
-	if r.layout.lines < firstBandLines || c.hasSentences {
+	if r.layout.lines < firstSectionLines || c.hasSentences {
 		return false
 	}
 	return c.isLog && len(c.labelledMarks()) == gaugedMarks

@@ -47,7 +47,7 @@ func (r *renderer) chooseRow(t *table, columns []*column) {
 	if r.layout.isDetailed {
 		widenValues(t.first, room-widthOf(t.first))
 	}
-	planWidths(t.later, laterBandLines)
+	planWidths(t.later, laterSectionLines)
 }
 
 // widenValues gives the room that a row has left to its single values, so that a long word needs no break.

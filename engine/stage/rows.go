@@ -14,21 +14,21 @@ import (
 // A shownTable is a table that is ready to be rendered.
 type shownTable struct {
 	*table
-	class string
-	bands []shownBand
-	fold  fold
+	class    string
+	sections []shownSection
+	fold     fold
 
-	width        Em // of the widest band, which decides the size of the type
+	width        Em // of the widest section, which decides the size of the type
 	queriedWidth Em // decides in which windows the columns are squeezed or stacked
 }
 
-type shownBand struct {
+type shownSection struct {
 	class    string
 	hasBoxes bool
 	wraps    bool
-	rows     []int // a later band has only the replicas with a place in it
+	rows     []int // a later section has only the replicas with a place in it
 	columns  []shownColumn
-	spare    Em // the width that stays blank, since a few narrow columns should not fill a band
+	spare    Em // the width that stays blank, since a few narrow columns should not fill a section
 }
 
 type shownColumn struct {
@@ -67,11 +67,11 @@ func (r *renderer) newShownTable() *shownTable {
 	rowWidth = max(rowWidth, min(widthOf(t.first), r.layout.room))
 	line := Em(0) // the width of one line of the fold
 	if t.fold.showsColumns() {
-		line = min(widthOf(t.later), laterBandRoom)
+		line = min(widthOf(t.later), laterSectionRoom)
 	}
-	t.bands = []shownBand{r.newShownBand(t, t.first, true)}
+	t.sections = []shownSection{r.newShownSection(t, t.first, true)}
 	if t.later != nil {
-		t.bands = append(t.bands, r.newShownBand(t, t.later, false))
+		t.sections = append(t.sections, r.newShownSection(t, t.later, false))
 	}
 	need := r.layout.boxWidth + rowWidth
 	if !r.Compact {
@@ -102,11 +102,11 @@ func (r *renderer) stageClass(t *shownTable) string {
 		textIf(r.heightWithFold(t) > lowWindowHeight, "is-tall"), textIf(t != nil && r.mayListButtons(t), "may-list"))
 }
 
-func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) shownBand {
-	band := shownBand{hasBoxes: isFirst && !r.Compact, wraps: !isFirst}
+func (r *renderer) newShownSection(t *shownTable, columns []*column, isFirst bool) shownSection {
+	section := shownSection{hasBoxes: isFirst && !r.Compact, wraps: !isFirst}
 	for row := range t.replicas {
 		if isFirst || slices.Contains(t.rowsIn(columns), row) {
-			band.rows = append(band.rows, row)
+			section.rows = append(section.rows, row)
 		}
 	}
 	var left *column
@@ -114,11 +114,11 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 	for _, c := range columns {
 		shown := r.newShownColumn(t.table, left, c)
 		shown.class = joinClasses(shown.class, textIf(r.isFolded(t.table, c), "folded"), r.phoneOrderClass(t.table, c))
-		band.columns, left, labelLines = append(band.columns, shown), c, max(labelLines, c.labelLines())
+		section.columns, left, labelLines = append(section.columns, shown), c, max(labelLines, c.labelLines())
 	}
-	band.class = joinClasses("rows", textIf(band.hasBoxes, "boxed"), textIf(band.wraps, "later"),
+	section.class = joinClasses("rows", textIf(section.hasBoxes, "boxed"), textIf(section.wraps, "later"),
 		textIf(slices.ContainsFunc(columns, (*column).hasSecondHeadLine), "headed"), []string{"", "marked", "marked twice"}[labelLines])
-	return band
+	return section
 }
 
 // phoneOrderClass returns the CSS class that moves a column up on a phone. The column with this run's failure comes
@@ -164,9 +164,9 @@ func (r *renderer) stripTrails(t *shownTable, strip []scene.Node) bool {
 	})
 }
 
-// rowsOf returns the rows that a column of the band draws. In a band that wraps, it leaves out the trailing rows
+// rowsOf returns the rows that a column of the section draws. In a section that wraps, it leaves out the trailing rows
 // whose replicas lack the place.
-func (b shownBand) rowsOf(c shownColumn) []int {
+func (b shownSection) rowsOf(c shownColumn) []int {
 	rows := b.rows
 	for b.wraps && c.places[rows[len(rows)-1]] == nil {
 		rows = rows[:len(rows)-1]
@@ -174,7 +174,7 @@ func (b shownBand) rowsOf(c shownColumn) []int {
 	return rows
 }
 
-// newShownColumn prepares a column. left is its neighbour in the band, or nil.
+// newShownColumn prepares a column. left is its neighbour in the section, or nil.
 func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 	shown := shownColumn{column: c, heads: c.heads(r.hidesItem)}
 	var places []scene.Place
@@ -200,7 +200,7 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 	shown.class = joinClasses("column", shown.sign.class, textIf(c.isLog, "entries"), textIf(!c.hasHeads(), "headless"),
 		textIf(left != nil && left.Flows, "fed"), textIf(isBlank, "unseen"), r.columnNarrationClass(t, c),
 		textIf(c.isCompared, "compared"), textIf(c.isLengthy(), "lengthy"),
-		textIf(isInRow(c.Place) && c.lines == firstBandLines, "in-row"), textIf(c.hasSignLine, "sign-line"),
+		textIf(isInRow(c.Place) && c.lines == firstSectionLines, "in-row"), textIf(c.hasSignLine, "sign-line"),
 		textIf(c.hasWrappedHeads(), "wrapped"), textIf(c.hasTallHeads(), "tall-heads"), textIf(c.hasOnlyNumbers(), "numbered"), textIf(c.hasTiles, "tiled"),
 		[]string{"", "labelled", "labelled twice"}[c.labelLines()], textIf(r.hasGauges(c), "gauged"))
 	return shown
@@ -237,13 +237,13 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 		for i, item := range items {
 			items[i].Item, items[i].slotName = withoutHead(item.Item, c.heads[i].name), c.heads[i].name
 			if i == findHintedSlot(p) && !item.isHidden {
-				items[i].Sub, cell.hint = textIf(c.lines == firstBandLines, cell.hint), ""
+				items[i].Sub, cell.hint = textIf(c.lines == firstSectionLines, cell.hint), ""
 			}
 		}
 	}
 	for i, item := range shown.rows[0] {
 		shown.rows[0][i].noteClass = c.noteClass(item)
-		shown.rows[0][i].hasRoomAbove = isInRow(c.Place) && c.lines == firstBandLines && len(strings.Fields(item.Text)) < firstBandLines
+		shown.rows[0][i].hasRoomAbove = isInRow(c.Place) && c.lines == firstSectionLines && len(strings.Fields(item.Text)) < firstSectionLines
 	}
 	r.placeMarks(cell, c.column, shown)
 }
@@ -278,7 +278,7 @@ func (c *column) noteClass(item shownItem) string {
 	switch {
 	case item.shippedNote == "":
 		return ""
-	case c.isLog, c.Shape == scene.Queue, c.Shape == scene.BigValue, item.Sub != "" && c.lines < firstBandLines:
+	case c.isLog, c.Shape == scene.Queue, c.Shape == scene.BigValue, item.Sub != "" && c.lines < firstSectionLines:
 		return "sr"
 	}
 	return (0.95 * wrappedWidth(c.lines, item.Text, item.Sub, item.shippedNote)).From()

@@ -16,7 +16,7 @@ const (
 	signPatch
 	signAgrees
 
-	// The signs of a band:
+	// The signs of a section:
 	signInSync
 	signConverged
 	signDiffer

@@ -87,7 +87,7 @@ type Options struct {
 	// Apart selects the cells that have a different value in the run that is compared.
 	Apart func(key string) bool
 	// Twin is the scene of that run. For the places that it has, comparing with it overrides Apart.
-	// With either, a table of replicas has only its first band.
+	// With either, a table of replicas has only its first section.
 	Twin scene.Scene
 
 	// Head and Foot return the controls at the top and the bottom of a node. They may return nil.

@@ -16,8 +16,8 @@ type table struct {
 	replicas []scene.Node
 	feet     []templ.Component // the buttons of each replica, or nil
 	failing  string            // the key of the place that fails in the presets
-	first    []*column         // the row: the band beside the boxes of the nodes
-	later    []*column         // the fold: the band below, which the browser wraps
+	first    []*column         // the row: the section beside the boxes of the nodes
+	later    []*column         // the fold: the section below, which the browser wraps
 
 	isDeclared bool // the model has chosen the places of the row
 	overflows  bool // some places of the row have found no room there
@@ -37,7 +37,7 @@ type column struct {
 	hasSentences bool     // some marks have a line of their own
 	extent       extent
 
-	// The plan, which depends on the band:
+	// The plan, which depends on the section:
 	hasSignBelow  bool // the title, in the line that other columns have for heads
 	hasHintBelow  bool // likewise, if it does not fit beside the title
 	hasSignLine   bool // the sign has a line of its own, between the title and the heads
@@ -137,7 +137,7 @@ func (r *renderer) newTable() *table {
 		r.chooseRow(t, columns)
 	case r.layout.isLow:
 		planWidths(columns, r.layout.lines)
-		t.first = r.choosePairedBand(columns, t.failing, r.layout.room)
+		t.first = r.choosePairedSection(columns, t.failing, r.layout.room)
 	default:
 		r.chooseDefaultRow(t, columns)
 	}
@@ -183,13 +183,13 @@ func (r *renderer) measure(c *column) {
 
 // chooseDefaultRow divides the columns of a model that declares no row.
 func (r *renderer) chooseDefaultRow(t *table, columns []*column) {
-	planWidths(columns, firstBandLines)
+	planWidths(columns, firstSectionLines)
 	if r.layout.isDetailed {
 		wrapHeadsOfLog(columns, r.layout.room)
 	}
-	t.first, t.later = chooseFirstBand(groupPipelines(columns), t.failing, r.layout.room)
-	planWidths(t.later, laterBandLines)
-	if r.layout.lines < firstBandLines {
+	t.first, t.later = chooseFirstSection(groupPipelines(columns), t.failing, r.layout.room)
+	planWidths(t.later, laterSectionLines)
+	if r.layout.lines < firstSectionLines {
 		planWidths(t.first, r.layout.lines)
 	}
 }
@@ -201,16 +201,18 @@ func wrapHeadsOfLog(columns []*column, room Em) {
 	if !hasLog || widthOf(compared) <= room {
 		return
 	}
-	planDensely(columns, firstBandLines, wrapped)
+	planDensely(columns, firstSectionLines, wrapped)
 	if widthOf(compared) > room {
-		planWidths(columns, firstBandLines)
+		planWidths(columns, firstSectionLines)
 	}
 }
 
-// endBrokenFlows removes each arrow whose target, the next column, is not in the same band.
+// endBrokenFlows removes each arrow whose target, the next column, is not in the same section.
 func endBrokenFlows(columns []*column, t *table) {
 	for i, c := range columns {
-		isBeside := func(band []*column) bool { return slices.Contains(band, c) && slices.Contains(band, columns[i+1]) }
+		isBeside := func(section []*column) bool {
+			return slices.Contains(section, c) && slices.Contains(section, columns[i+1])
+		}
 		c.Flows = c.Flows && i+1 < len(columns) && (isBeside(t.first) || isBeside(t.later))
 	}
 }
@@ -226,10 +228,10 @@ func groupPipelines(columns []*column) (groups [][]*column) {
 	return groups
 }
 
-// chooseFirstBand divides the groups of columns between the row and the fold. If all fit the room, all go into the
+// chooseFirstSection divides the groups of columns between the row and the fold. If all fit the room, all go into the
 // row. Otherwise the row gets the first group, and the group with the failing place even if that is a little too
 // wide. While there is room, it then gets groups with a compared place, and then groups with an essential place.
-func chooseFirstBand(groups [][]*column, failing string, room Em) (first, later []*column) {
+func chooseFirstSection(groups [][]*column, failing string, room Em) (first, later []*column) {
 	all := slices.Concat(groups...)
 	if widthOf(all) <= room {
 		return all, nil
@@ -258,10 +260,10 @@ func chooseFirstBand(groups [][]*column, failing string, room Em) (first, later 
 	return first, later
 }
 
-// choosePairedBand returns the columns of a compared run, which has no fold. The first column, the failure and its
+// choosePairedSection returns the columns of a compared run, which has no fold. The first column, the failure and its
 // cause are always included. While there is room, it adds the other places that failures flag, then the compared
 // places, and then the essential places.
-func (r *renderer) choosePairedBand(columns []*column, failing string, room Em) []*column {
+func (r *renderer) choosePairedSection(columns []*column, failing string, room Em) []*column {
 	needed := []string{failing}
 	if r.pairedPlaces != nil {
 		needed = append(needed, r.pairedPlaces()...)

@@ -11,9 +11,9 @@ import (
 
 // The widths with which every layout plans a table.
 const (
-	maxColumnWidth Em = 48
-	laterBandRoom  Em = 71
-	foldLineRoom   Em = 50 // for the titles of the fold and its changes
+	maxColumnWidth   Em = 48
+	laterSectionRoom Em = 71
+	foldLineRoom     Em = 50 // for the titles of the fold and its changes
 
 	tablePadding    Em = 3
 	namesWidth      Em = 3.5
@@ -31,15 +31,15 @@ const maxRoomyEntries = 6
 
 // The lines of text that a cell has room for.
 const (
-	firstBandLines = 3
-	laterBandLines = 2
+	firstSectionLines = 3
+	laterSectionLines = 2
 )
 
 // An extent is the room that the contents of a column need.
 type extent struct {
-	slot    [firstBandLines + 1]Em // the width of one slot, or of a whole queue, by the lines that it has
-	head    [numbered + 1]Em       // the width of the head of one slot, by the density
-	ownHint Em                     // the longest hint that stands under the slots of one replica
+	slot    [firstSectionLines + 1]Em // the width of one slot, or of a whole queue, by the lines that it has
+	head    [numbered + 1]Em          // the width of the head of one slot, by the density
+	ownHint Em                        // the longest hint that stands under the slots of one replica
 
 	longestName Em // of an entry of a log
 }
@@ -56,7 +56,7 @@ func (e extent) holding(c *column, places []scene.Place) extent {
 				e.head[d] = max(e.head[d], c.headWidth(p, i, density(d)))
 			}
 		}
-		for _, lines := range []int{1, laterBandLines, firstBandLines} {
+		for _, lines := range []int{1, laterSectionLines, firstSectionLines} {
 			if c.Shape == scene.Queue {
 				e.slot[lines] = max(e.slot[lines], c.hintedQueueWidth(p, places, lines))
 				continue
@@ -100,7 +100,7 @@ func (c *column) slotWidth(p scene.Place, i, lines int) Em {
 	switch {
 	case c.isLog:
 		return 0 // see leastEntryWidth
-	case i == findHintedSlot(p) && lines == firstBandLines && isInRow(p):
+	case i == findHintedSlot(p) && lines == firstSectionLines && isInRow(p):
 		item.Text, item.Sub = "▲ cause: "+item.Text, p.Hint
 	case i < len(c.slotNames):
 		item = withoutHead(item, c.slotNames[i])
@@ -120,7 +120,7 @@ func (c *column) leastEntryWidth() Em {
 	switch {
 	case c.isLengthy() && c.density > roomy:
 		return forNumber
-	case c.isLengthy() || !isInRow(c.Place) || c.lines < firstBandLines:
+	case c.isLengthy() || !isInRow(c.Place) || c.lines < firstSectionLines:
 		return forName
 	case c.density == numbered:
 		return forApplied
@@ -144,7 +144,7 @@ func (c *column) isLengthy() bool { return len(c.Items) > maxRoomyEntries }
 // otherwise at its end.
 func (c *column) hintedQueueWidth(p scene.Place, places []scene.Place, lines int) Em {
 	hint := TextWidth(textIf(p.Hint != commonHint(places) || p.Hint != c.fixedHint(), p.Hint))
-	if isInRow(p) && lines == firstBandLines {
+	if isInRow(p) && lines == firstSectionLines {
 		return max(queueWidth(p), hint)
 	}
 	return queueWidth(p) + hint
@@ -177,11 +177,11 @@ func stripWidth(p scene.Place) Em {
 func planWidths(columns []*column, lines int) { planDensely(columns, lines, roomy) }
 
 func planDensely(columns []*column, lines int, d density) {
-	hasTwoLines := lines == firstBandLines || slices.ContainsFunc(columns, (*column).hasHeads)
+	hasTwoLines := lines == firstSectionLines || slices.ContainsFunc(columns, (*column).hasHeads)
 	for _, c := range columns {
 		c.lines, c.density, c.hasSignLine = lines, d, false
 		c.hasSignBelow = hasTwoLines && c.isCompared && !c.hasHeads()
-		c.hasHintBelow = hasTwoLines && lines == laterBandLines && c.Shape == scene.Queue
+		c.hasHintBelow = hasTwoLines && lines == laterSectionLines && c.Shape == scene.Queue
 	}
 	hasSignLine := d > roomy && slices.ContainsFunc(columns, (*column).lacksRoomForSign)
 	for _, c := range columns {

@@ -82,7 +82,7 @@ func (c Chapter) String() string {
 		}
 	}
 	var q queryPairs
-	for _, p := range slices.Backward(partTable) { // a class knows an answer by the start of the query
+	for _, p := range slices.Backward(partTable) { // the scripts of a class expect the guess first
 		if p.writeWalk != nil {
 			q.addUnlessEmpty(p.Key.Key, p.writeWalk(c))
 		}
@@ -137,7 +137,7 @@ func (c *Chapter) readNameOrNumber(id string) bool {
 }
 
 func (c *Chapter) readQuery(query string) error {
-	query, _, _ = Strip(query, "answer", "guess", "marks", "tried", "seen")
+	query, _, _ = Strip(query, chapterKeys()...)
 	if query == "" {
 		return nil
 	}

@@ -111,6 +111,16 @@ func isStateKey(key string) bool {
 	return ok && p.read != nil
 }
 
+// chapterKeys returns the keys that the address of a chapter can have.
+func chapterKeys() (keys []string) {
+	for _, p := range partTable {
+		if p.readWalk != nil {
+			keys = append(keys, p.Key.Key)
+		}
+	}
+	return keys
+}
+
 // isRevisionOrDigestKey reports whether a key describes the state for which a link was made.
 func isRevisionOrDigestKey(key string) bool {
 	p, _ := findQueryPart(key)

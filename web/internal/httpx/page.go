@@ -26,6 +26,7 @@ type Page[A any] struct {
 // PageHandler returns a handler that parses the URL, redirects to its canonical form and renders
 // the page.
 func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
+	ownKeys := pageKeys()
 	return func(w http.ResponseWriter, r *http.Request) {
 		a, err := p.Parse(r)
 		status := http.StatusOK
@@ -57,7 +58,7 @@ func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
 		if p.LeadsBack {
 			r, query = e.extractReturnStep(r, query)
 		}
-		ours, others, notes := address.Strip(query, "answer", "guess", "marks", "tried", "seen", "note", "text")
+		ours, others, notes := address.Strip(query, ownKeys...)
 		if ours != "" {
 			path += "?" + ours
 		}
@@ -84,4 +85,13 @@ func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
 		}
 		e.Render(w, r, status, view(r, a))
 	}
+}
+
+// pageKeys returns the keys that a canonical URL can have: those of a state, a chapter, and notes in a link.
+func pageKeys() []string {
+	keys := []string{"note", "text"}
+	for _, k := range address.Keys() {
+		keys = append(keys, k.Key)
+	}
+	return keys
 }

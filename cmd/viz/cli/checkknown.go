@@ -18,32 +18,23 @@ import (
 // versions violate a property. A row has the flag that selects the setup, the property, and the settings that differ.
 func earlierFailures(setup engine.Setup) (rows [][]string) {
 	stored := verdicts.Read(setup.Scenario())
-	listed := []engine.Setup{setup}
-	for _, f := range fix.FailuresElsewhere(setup, func(other engine.Setup) (explore.Result, bool) {
+	declared := fix.FailuresElsewhere(setup, func(other engine.Setup) (explore.Result, bool) {
 		r, ok := stored[other]
 		return r, ok
-	}) {
-		rows, listed = append(rows, []string{"  " + setupFlag(f.Setup), f.Answer.Name, f.Settings}), append(listed, f.Setup)
+	})
+	for _, f := range declared {
+		rows = append(rows, []string{"  " + setupFlag(f.Setup), f.Answer.Name, f.Settings})
 	}
-	for _, f := range failuresInTable(setup) {
-		if other := f.Run.Setup; f.Run.Scenario != nil && !slices.Contains(listed, other) {
-			rows = append(rows, []string{"  " + setupFlag(other), f.Rule, fix.Settings(other, setup)})
-		}
-	}
-	return rows
-}
-
-// failuresInTable returns the failures that Check's table has for the versions of a setup. The table also searches
-// setups that the report does not declare.
-func failuresInTable(setup engine.Setup) (failures []fix.TableFinding) {
-	// A panic in another setup must not change the exit status of this one. Checking that setup reports it.
+	// Check's table also searches setups that the report does not declare. A panic in one of them must not change the
+	// exit status of this check. Checking that setup reports it.
 	_ = engine.Contain(func() {
-		table := fix.NewTable(setup.Scenario())
-		if row, ok := table.RowOf(setup); ok {
-			failures = table.Judge(row, verdicts.FindInTable).Failures
+		for _, f := range fix.NewTable(setup.Scenario()).OtherFailures(setup, verdicts.FindInTable) {
+			if other := f.Run.Setup; !slices.ContainsFunc(declared, func(d fix.Failure) bool { return d.Setup == other }) {
+				rows = append(rows, []string{"  " + setupFlag(other), f.Rule, fix.Settings(other, setup)})
+			}
 		}
 	})
-	return failures
+	return rows
 }
 
 // setupFlag returns the flag that selects a setup, such as "--setup patched" or "--set om2=wait,oms=3".

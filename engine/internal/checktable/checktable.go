@@ -73,6 +73,16 @@ func (t *Table) Judge(row rollout.Row, found Found) (cell Cell) {
 	return cell
 }
 
+// OtherFailures returns the failures that the row of a setup has in other settings, each with its run. It returns nil
+// if the table has no row for those versions.
+func (t *Table) OtherFailures(setup engine.Setup, found Found) []Finding {
+	row, ok := t.RowOf(setup)
+	if !ok {
+		return nil
+	}
+	return slices.DeleteFunc(t.Judge(row, found).Failures, func(f Finding) bool { return f.Run.Scenario == nil || f.Run.Setup == setup })
+}
+
 // mostSerious returns the first finding that is a failure, or the first finding if there is no failure.
 func mostSerious(findings []Finding) Finding {
 	return findings[max(0, slices.IndexFunc(findings, Finding.IsFailure))]

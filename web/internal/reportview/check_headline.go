@@ -49,16 +49,14 @@ func (v checkView) headlineAndReason() (answer fix.Sign, because string) {
 // whose counterexample only waits or reaches a bound come last.
 func (v checkView) failuresElsewhere() []fix.Failure {
 	all := fix.FailuresElsewhere(v.Setup, v.searchResultOf)
-	if row, ok := v.Table.RowOf(v.Setup); ok {
-		v.containFailure(func() {
-			for _, f := range v.Table.Judge(row, v.searchResultOf).Failures {
-				if u := f.Run.Setup; f.Run.Scenario != nil && u != v.Setup && !slices.ContainsFunc(all, func(known fix.Failure) bool { return known.Setup == u }) {
-					a, _ := v.Search(u).Result.Answer(f.Rule)
-					all = append(all, fix.Failure{Setup: u, Answer: a, Shipped: withoutPatch(u), AlsoShipped: v.failsUnpatched(u, f.Rule)})
-				}
+	v.containFailure(func() {
+		for _, f := range v.Table.OtherFailures(v.Setup, v.searchResultOf) {
+			if u := f.Run.Setup; !slices.ContainsFunc(all, func(known fix.Failure) bool { return known.Setup == u }) {
+				a, _ := v.Search(u).Result.Answer(f.Rule)
+				all = append(all, fix.Failure{Setup: u, Answer: a, Shipped: withoutPatch(u), AlsoShipped: v.failsUnpatched(u, f.Rule)})
 			}
-		})
-	}
+		}
+	})
 	isExcused := func(f fix.Failure) bool { return !v.excuseOf(f.Setup, f.Answer).IsFailure() }
 	unexcused := slices.DeleteFunc(slices.Clone(all), isExcused)
 	return append(unexcused, slices.DeleteFunc(all, func(f fix.Failure) bool { return !isExcused(f) })...)

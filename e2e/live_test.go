@@ -127,7 +127,7 @@ func TestWhatSurvives(t *testing.T) {
 	eval[int](tb, `(document.getElementById("still").open = true, document.getElementById("still-panel").scrollTop = 90,
 		document.querySelector("[name='set.log']").value = "two",
 		document.querySelector("[name='set.log']").dispatchEvent(new Event("change", {bubbles: true})),
-		document.querySelector("[data-move=forward]").focus(), 0)`)
+		document.getElementById("go-forward").focus(), 0)`)
 	for n := 1; n <= 20; n++ {
 		tb.press(kb.ArrowRight)
 		tb.wait(fmt.Sprintf(`#view[data-step="%d"]`, n))
@@ -136,7 +136,7 @@ func TestWhatSurvives(t *testing.T) {
 		"the opened rows are open":       `document.getElementById("still").open`,
 		"the table has kept its place":   `document.getElementById("still-panel").scrollTop > 40`,
 		"the chosen log is still chosen": `document.querySelector("[name='set.log']").value === "two"`,
-		"the focus is still on forward":  `document.activeElement.dataset.move === "forward"`,
+		"the focus is still on forward":  `document.activeElement.id === "go-forward"`,
 		"the slider has followed":        `document.getElementById("slider").value === "20"`,
 		"the title has followed":         `document.title.includes("step 20 of 27")`,
 		"the step was announced":         `document.getElementById("say").textContent.startsWith("Step 20 of 27.")`,

@@ -56,7 +56,7 @@ func stepsTab(s Steps) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = s.start.render("btn small", "to the start", "start", "go-start").Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = s.start.render("btn small", "to the start", "go-start").Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -78,7 +78,7 @@ func stepsTab(s Steps) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = s.end.render("btn small", "to the end", "end", "go-end").Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = s.end.render("btn small", "to the end", "go-end").Render(templ.WithChildren(ctx, templ_7745c5c3_Var3), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -98,7 +98,7 @@ func timelineBar(t Timeline) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = t.back.render("btn large", "back one step", "back", "go-back").Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = t.back.render("btn large", "back one step", "go-back").Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -120,7 +120,7 @@ func timelineBar(t Timeline) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = t.next.render(t.nextClass(), "next step", "forward", "go-forward").Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = t.next.render(t.nextClass(), "next step", "go-forward").Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -407,7 +407,7 @@ func timelineTools(t Timeline) templ.Component {
 }
 
 //go:noinline
-func (c stepControl) render(class, label, move, id string) templ.Component {
+func (c stepControl) render(class, label, id string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -594,7 +594,7 @@ func (c stepControl) render(class, label, move, id string) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.Control(c.link, class, templ.Attributes{"id": id, "aria-label": label, "data-move": move}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var27), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Control(c.link, class, templ.Attributes{"id": id, "aria-label": label}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var27), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -5,11 +5,9 @@ import (
 	"net/http"
 	"path"
 	"slices"
-	"strings"
 	"time"
 
 	"interleave/engine"
-	"interleave/web/internal/catalog"
 	"interleave/web/internal/searches"
 )
 
@@ -64,31 +62,8 @@ func Build[V any](e *Env, w http.ResponseWriter, r *http.Request, sc *engine.Sce
 	return built, err
 }
 
-// isBuilt reports whether the route of a request uses [Build]. Such a request must not take a page turn of its
+// usesBuild reports whether the route of a request uses [Build]. Such a request must not take a page turn of its
 // own, or equal ones would never be under way together.
-func isBuilt(r *http.Request) bool {
+func usesBuild(r *http.Request) bool {
 	return slices.Contains([]string{"embed", "export", "picture.png", "shorten"}, path.Base(r.URL.Path))
-}
-
-// longQuery is the length of a query with about 300 events. A page of 2,000 events takes about 5 MiB to build.
-const longQuery = 1000
-
-// QueueLongRuns builds only a few pages of long runs at a time. [Env.HoldRouteUpload] does so for opened files.
-func (e *Env) QueueLongRuns(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		isOfReport := strings.HasPrefix(r.URL.Path, "/s/") && !catalog.NamesUpload(r.URL.Path)
-		if len(r.URL.RawQuery) < longQuery || !isOfReport || isBuilt(r) {
-			next.ServeHTTP(w, r)
-			return
-		}
-		leave, err := e.Catalog.AwaitMediumTurn(r.Context())
-		if err != nil {
-			RetryAfter(w, retryBuildAfter)
-			e.Fail(w, r, errBusy)
-			return
-		}
-		defer leave()
-		setWriteTimeout(w, responseTimeout)
-		next.ServeHTTP(&turnWriter{ResponseWriter: w, leave: leave}, r)
-	})
 }

@@ -76,7 +76,7 @@ func (e *Env) HoldRouteUpload(next http.Handler) http.Handler {
 		}
 		defer release()
 		// An opened file has no outlook, so that answer costs nothing.
-		if !strings.HasSuffix(r.URL.Path, "/danger") && !isBuilt(r) {
+		if !strings.HasSuffix(r.URL.Path, "/danger") && !usesBuild(r) {
 			leave, err := e.Catalog.AwaitPageTurn(r.Context(), r.URL.Path)
 			if err != nil {
 				refuse(err)

@@ -27,18 +27,18 @@ const (
 
 // A Finding is a failure or a cost that remains with the patch, or comes with it.
 type Finding struct {
-	Kind  fix.Kind // "" if the author has not decided
-	Label string   // as on Check, such as "New gap" or "Cost"
+	Label string // as on Check, such as "New gap" or "Cost"
 	// Headline is the clause that Check has after the label. It may omit a condition, or continue the previous headline.
 	Headline string
 	// Sentence is the whole statement, with its condition.
 	Sentence string
 	// Build names the real build that has shown it too, such as "Ozone 2.2.0". It is "" if none has.
 	Build string
-	IsNew bool // the ticket lacks it
-	// IsUrgent marks a gap or a regression. The other findings are limits and costs that the ticket states, or other bugs.
-	IsUrgent bool
 
+	kind  fix.Kind // "" if the author has not decided
+	isNew bool     // the ticket lacks it
+	// isUrgent marks a gap or a regression. The other findings are limits and costs that the ticket states, or other bugs.
+	isUrgent       bool
 	isRegression   bool
 	brief          string // the shortest clause that has the condition
 	statedEvidence string // the author's words on a failure that lies outside the model's bounds
@@ -60,20 +60,20 @@ func Of(s *engine.Scenario) (all []Finding) {
 func newFinding(statement fix.Statement, comparison compared.Comparison) (f Finding, ok bool) {
 	value := answertext.Statement(statement).Value
 	short := value("short")
-	f = Finding{Kind: statement.Kind(), IsNew: statement.IsNew(), Label: labelOf(statement)}
+	f = Finding{Label: labelOf(statement), kind: statement.Kind(), isNew: statement.IsNew()}
 	if f.Label == "" || short == "-" {
 		return f, false
 	}
-	f.isRegression = statement.Topic == "worsens" && f.Kind != fix.StatedCost && f.Kind != fix.OtherBug
-	f.IsUrgent = f.isRegression || f.Kind == fix.Gap || f.Kind == ""
+	f.isRegression = statement.Topic == "worsens" && f.kind != fix.StatedCost && f.kind != fix.OtherBug
+	f.isUrgent = f.isRegression || f.kind == fix.Gap || f.kind == ""
 	f.Headline = cmp.Or(value("headline"), short, statement.Says)
 	f.Sentence, f.brief = sentences.Sentence(statement.Says), statement.Says
 	// The short form is the author's wording for a ticket. That of a new finding stands alone there. Any other is
 	// part of a list, and may be a fragment, unless it says more than the statement.
-	if short != "" && (f.IsNew || len(short) > len(statement.Says)) {
+	if short != "" && (f.isNew || len(short) > len(statement.Says)) {
 		f.Sentence = sentences.Sentence(short)
 	}
-	if f.IsNew {
+	if f.isNew {
 		f.brief = f.Headline
 	}
 	f.Build, f.statedEvidence = realBuild(answertext.Statement(statement), comparison), value("evidence")
@@ -123,11 +123,11 @@ func realBuild(s answertext.Statement, c compared.Comparison) string {
 
 func (f Finding) rank() int {
 	switch {
-	case f.IsUrgent && f.IsNew:
+	case f.isUrgent && f.isNew:
 		return 0
-	case f.IsUrgent:
+	case f.isUrgent:
 		return 1
-	case f.Kind != fix.OtherBug:
+	case f.kind != fix.OtherBug:
 		return 2
 	}
 	return 3
@@ -148,7 +148,7 @@ func (f Finding) Evidence() string {
 // Title returns the label, for a reader who does not know what Check means by "new" and "known".
 func (f Finding) Title() string {
 	switch {
-	case f.Kind == fix.StatedLimit || f.Kind == fix.StatedCost:
+	case f.kind == fix.StatedLimit || f.kind == fix.StatedCost:
 		return f.Label + ", stated in the ticket"
 	case f.Label == newGapLabel:
 		return f.Label + notInTicket
@@ -178,7 +178,7 @@ func DescribeFirst(s *engine.Scenario) string {
 // if the patch has neither.
 func Warning(s *engine.Scenario) string {
 	all := Of(s)
-	if len(all) == 0 || !all[0].IsUrgent {
+	if len(all) == 0 || !all[0].isUrgent {
 		return ""
 	}
 	flaw := "gap"

@@ -55,25 +55,16 @@ func testAxisKeepsOrderAndHoldsStill(t *testing.T, runs int) {
 	})
 }
 
-func TestTriggersFitALaptop(t *testing.T) {
-	for _, s := range reports() {
-		r := runAt(t, s.ID+"?p=report")
-		for _, n := range namesOf(drawingOf(r.forecast.Marks.Harm, r).layOut()) {
-			if n.Step <= r.forecast.Marks.Harm && n.text != "" && !hasLabel(n, designWidth) {
-				t.Errorf("%s has no room for %q", s.ID, n.text)
-			}
-		}
-	}
-}
-
-func TestMainRunsNameEveryKeyEventBesideThePanel(t *testing.T) {
-	const lanesWidth = 64 // in a window of 1280 pixels
+func TestMainRunsNameEveryKeyEvent(t *testing.T) {
+	const besidePanel = 64 // the width of the lanes in a window of 1280 pixels
 	for _, s := range reports() {
 		for _, preset := range []string{"report", "patched"} {
 			r := runAt(t, s.ID+"?p="+preset)
 			for _, n := range namesOf(drawingOf(max(r.forecast.Marks.Harm, r.forecast.Marks.Acts), r).layOut()) {
-				if n.text != "" && !hasLabel(n, lanesWidth) {
-					t.Errorf("%s, %s: %q has no text", s.ID, preset, n.text)
+				for _, width := range []stage.Em{besidePanel, designWidth} {
+					if n.text != "" && !hasLabel(n, width) {
+						t.Errorf("%s, %s: %q has no text in lanes of %v em", s.ID, preset, n.text, width)
+					}
 				}
 			}
 		}

@@ -81,7 +81,7 @@ func TestPageSaysThatAnElectionRaisedABound(t *testing.T) {
 }
 
 func TestReleasedLinkKeepsItsNoteOnAReplay(t *testing.T) {
-	page := read(t, "/s/hdds-17458?v=om2.wait&k=15&p=report&"+address.ReplayedNote(15))
+	page := read(t, "/s/hdds-17458?v=om2.wait&k=15&p=report&replayed=15")
 	if notice := captures(page, `<div class="passing">(.*?)</div>`); len(notice) != 1 || !strings.Contains(notice[0], "from step 15 on") {
 		t.Errorf("the link has the notice %q", notice)
 	}

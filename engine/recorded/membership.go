@@ -36,7 +36,10 @@ func (t *Trace) collectKeys(variable int) (keys []string) {
 			}
 		}
 	})
-	if isQueue := isEverEmpty && !hasNames; !fits || isQueue || len(keys) > maxGuessedProcesses {
+	if !fits || len(keys) > maxGuessedProcesses {
+		return nil
+	}
+	if isEverEmpty && !hasNames { // the positions of a queue
 		return nil
 	}
 	return keys

@@ -57,7 +57,9 @@ func (a *Annotator) labelVersions(s *Stage, step int) {
 	}
 	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
 	s.mayUpgrade = declaredUpgrades(setup) != nil
-	if s.hasOtherVersions = s.mayUpgrade || setup != unpatched && a.shipped == nil; !s.hasOtherVersions {
+	startsWithOtherFix := setup != unpatched && a.shipped == nil
+	s.hasOtherVersions = s.mayUpgrade || startsWithOtherFix
+	if !s.hasOtherVersions {
 		return
 	}
 	s.versions = map[string]nodeVersion{}

@@ -28,8 +28,11 @@ func (l *layout) addWaves(t Track, isSecond bool) {
 // scrolls reports whether the lanes of a history need to scroll. A history replaces the lanes of events, and may
 // have more lanes than fit into their space.
 func (l *layout) scrolls() bool {
+	if l.history == nil || len(l.history.waves) <= maxVisibleWaves {
+		return false
+	}
 	r := l.Tracks[0].Run
-	return l.history != nil && len(l.history.waves) > maxVisibleWaves && (r.hasTooMany(r.lanes) || len(l.history.waves) > len(r.lanes))
+	return r.hasTooMany(r.lanes) || len(l.history.waves) > len(r.lanes)
 }
 
 // slot returns the room for a value, which stands to the right of the step that sets it.

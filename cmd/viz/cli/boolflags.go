@@ -15,8 +15,8 @@ func hideBoolValues(root *cobra.Command) {
 	})
 }
 
-// hideBoolValue takes the method IsBoolFlag from a flag's value, because pflag adds the suffix to a value that has
-// it. Removing the suffix from the finished text would leave the columns ragged.
+// hideBoolValue wraps a flag's value so that it lacks the method IsBoolFlag, for which pflag adds the suffix.
+// Removing the suffix from the finished text would leave the columns ragged.
 func hideBoolValue(f *pflag.Flag) {
 	if f.Value.Type() == "bool" {
 		f.Value = struct{ pflag.Value }{f.Value}

@@ -85,8 +85,9 @@ func findRealRun(at address.Address, comparison compared.Comparison) (build stri
 	}
 	patched, _ := compare.WithRole(setup, engine.SetupPatched)
 	for _, run := range comparison.Of(at.Preset) {
-		hasSameVersions := run.Reproduced && at.Setup == setup || run.Fixed && at.Setup == patched
-		if hasSameVersions && run.Change == "" {
+		ranAsPreset := run.Reproduced && at.Setup == setup
+		ranPatched := run.Fixed && at.Setup == patched
+		if (ranAsPreset || ranPatched) && run.Change == "" {
 			return run.Build, steps
 		}
 	}

@@ -70,7 +70,10 @@ func (l lessonChapter) nextPoint() *walk.Trial {
 // showsResultOf reports whether the grid shows how a cell ends. After the last point, it shows that for all cells,
 // except for one on which a class is still voting.
 func (l lessonChapter) showsResultOf(t *walk.Trial) bool {
-	return t.IsKnown || l.isTried(t) || l.nextPoint() == nil && t != l.votedTrial()
+	if t.IsKnown || l.isTried(t) {
+		return true
+	}
+	return l.nextPoint() == nil && t != l.votedTrial()
 }
 
 // withProgress returns the chapter's address, with the cell whose result it shows among those that were tried.

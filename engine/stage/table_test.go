@@ -68,7 +68,7 @@ func eachRandomRun(t *testing.T, runs int, check func(t *testing.T, account *ana
 // classes that only colour them.
 var (
 	frameElement = regexp.MustCompile(`<div class="((?:replicas|rows|column|row|spare|node|place|tier)\b[^"]*)"( data-\w+="[^"]*")?`)
-	movingClass  = regexp.MustCompile(` (same|again|differs|lags|is-damaged|subject|trip-from|trip-to|decides|harmless|diverged|down|cut-off|acting|acts|agrees)\b`)
+	movingClass  = regexp.MustCompile(` (same|again|differs|lags|is-damaged|subject|trip-from|trip-to|decides|begins|harmless|diverged|down|cut-off|acting|acts|agrees)\b`)
 )
 
 func shapeOf(markup string) string {

@@ -26,6 +26,13 @@ func TestMarksStayBesideTheirOutcomes(t *testing.T) {
 	}
 }
 
+func TestMarkSkipsNoStepOfACell(t *testing.T) {
+	page := read(t, "/s/hdds-17458/walk/timing?answer=oldflushed&k=18")
+	if page = read(t, attributeOf(page, "mark-oldearly", "href")); attributeOf(page, "view", "data-step") != "18" {
+		t.Errorf("a mark leads from step 18 to %s", attributeOf(page, "view", "data-step"))
+	}
+}
+
 func TestOnlyPredictionsAreJudged(t *testing.T) {
 	for _, c := range []struct {
 		name           string

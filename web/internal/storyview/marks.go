@@ -51,8 +51,10 @@ func (l lessonChapter) markAttrs(t *walk.Trial) templ.Attributes {
 	if l.showsResultOf(t) || t == l.shownTrial() {
 		return a
 	}
-	l.at = l.addressAfterPlayback()
-	at := l.withProgress() // the new mark comes too late for the cell that is shown
+	if l.shownTrial() == nil {
+		l.at = l.addressAfterPlayback() // the steps that lead up to the experiment can be skipped, but not those of a cell
+	}
+	at := l.withProgress() // the new mark comes too late for a cell whose result is shown
 	at.Marks = l.listCells(func(key string) bool { return l.isMarked(key) != (key == t.Key) })
 	a["href"] = l.addressURL(at)
 	return a

@@ -39,7 +39,7 @@ func TestNewcomer(t *testing.T) {
 		tb.press(tb.attr(`.ev[data-event="`+code+`"]`, "data-number"))
 		tb.awaits("the event "+code, func() bool { return tb.attr("#view", "data-length") != length })
 	}
-	const solved = "Solved in 8 events and 1 hint. No counterexample is shorter. With 2 for hints and wrong answers this counts as 10."
+	const solved = "Solved in 8 events and 1 hint. No run is shorter. With a penalty of 2, your score is 10."
 	says(t, tb, ".verdict", solved)
 	axe(t, tb)
 	tb.dark(true)

@@ -79,7 +79,7 @@ func TestChallengeJudges(t *testing.T) {
 		{answers + "?h=2", "The purge leaves a delete marker in the cache."},
 		{answers + "?e=" + solution, "Solved in 15 events. No run is shorter. All were checked."},
 		{answers + "?e=a1." + solution[3:] + "&h=1", "Solved in 15 events and 1 hint."},
-		{answers + "?e=s1." + solution + "&h=1n", "Solved in 16 events and 1 hint. The shortest has 15 events. With 4 for hints and wrong answers this counts as 20."},
+		{answers + "?e=s1." + solution + "&h=1n", "Solved in 16 events and 1 hint. The shortest has 15 events. With a penalty of 4, your score is 20."},
 		{answers + "?h=n", "A counterexample exists. 0 events so far."},
 		{waits + "?h=n", "Right: nobody can. All interleavings were checked, and none reaches the goal."},
 		{"/s/hdds-17458/challenge/fewest?v=om1.wait", "1 component is changed: “The replicas agree” breaks"},

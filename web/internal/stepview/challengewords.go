@@ -54,7 +54,7 @@ func (c *Challenge) solvedMessage() string {
 func (c *Challenge) bestScoreMessage() string {
 	extra := ""
 	if c.Cost > 0 {
-		extra = fmt.Sprintf(" With %d for hints and wrong answers this counts as %d.", c.Cost, c.Total())
+		extra = fmt.Sprintf(" With a penalty of %d, your score is %d.", c.Cost, c.Total())
 	}
 	switch {
 	case places.IsUnscored(c.Posed):
@@ -62,7 +62,7 @@ func (c *Challenge) bestScoreMessage() string {
 	case places.IsPatchTask(c.Posed):
 		return "All interleavings were checked. " + c.Hints[len(c.Hints)-1]
 	case c.isBugTask() && c.Used == c.Best:
-		return "No counterexample is shorter." + extra
+		return "No run is shorter." + extra
 	case c.Solution == "":
 		return "All interleavings were checked, and none reaches the goal."
 	case c.Mends() && c.Used == c.Best:

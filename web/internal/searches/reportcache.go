@@ -14,6 +14,21 @@ func (c *ReportCache[V]) Get(sc *engine.Scenario, compute func(*engine.Scenario)
 	if sc.FromFile() {
 		return compute(sc) // caching would keep an evicted upload alive
 	}
-	once, _ := c.values.LoadOrStore(sc, sync.OnceValue(func() V { return compute(sc) }))
+	once, _ := c.values.LoadOrStore(sc, sync.OnceValue(func() V {
+		defer nameFailure(sc)
+		return compute(sc)
+	}))
 	return once.(func() V)()
+}
+
+// nameFailure writes the scenario's ID into the failure of a model that panics. All callers get that one failure, and
+// would otherwise write to it at the same time.
+func nameFailure(sc *engine.Scenario) {
+	reason := recover()
+	if failure, ok := reason.(*engine.Failure); ok {
+		failure.In(sc.ID)
+	}
+	if reason != nil {
+		panic(reason)
+	}
 }

@@ -39,6 +39,11 @@ func Scenario() *engine.Scenario {
 			"One OM has flushed the purge and evicted its delete marker. Another OM has not.",
 			"Both apply a client's DeleteBucket.",
 		},
+		Effects: []string{
+			"The databases stay apart for good: one OM has no bucket, the other has it and a usedNamespace that is one higher. Only a checkpoint install ends that, unless the leader was the one that refused and the client tries again.",
+			"When the OM that kept the bucket becomes the leader, clients see the bucket that they were told is deleted.",
+			"Later requests about the bucket's name or its volume succeed on one OM and fail on the other.",
+		},
 		Components: []engine.Component{
 			{Key: "log", Title: "log"},
 			{Key: "om1", Title: "om1"},

@@ -40,6 +40,12 @@ func Scenario() *engine.Scenario {
 			"Ratis reaches the startup entry, and the OM reports that it is ready.",
 			"A client reads or writes before the backlog is applied.",
 		},
+		Effects: []string{
+			"A client gets KEY_NOT_FOUND or an empty listing for an acknowledged write. Nothing retries or corrects that answer.",
+			"Linearizable reads through Ratis can miss the write too.",
+			"A write is prepared from stale state. It can fail with BUCKET_NOT_FOUND, or be built for the wrong bucket layout (argued from code).",
+			"Background services can run against state that lacks committed entries.",
+		},
 		Components: []engine.Component{
 			{Key: "om1", Title: "om1"},
 			{Key: "om2", Title: "om2"},

@@ -792,7 +792,7 @@ func (v aboutView) modelSections() templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		sc := v.Scenario
-		if len(sc.Effects) > 0 {
+		if v.listsEffects() {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 57, "<details id=\"effects\"><summary>What follows from the bug</summary><ul>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

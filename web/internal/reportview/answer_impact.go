@@ -119,3 +119,6 @@ func firstStepShowing(run address.Address, conditions string) (address.Address, 
 		return run.At(step), nil
 	}
 }
+
+// listsEffects reports whether the Report lists what follows from the bug. Impacts that link to their runs say the same.
+func (v aboutView) listsEffects() bool { return len(v.Scenario.Effects) > 0 && !v.severity().hasRun() }

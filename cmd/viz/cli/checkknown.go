@@ -59,7 +59,7 @@ func describeFindings(s *engine.Scenario) string {
 		return ""
 	}
 	var out textBuilder
-	out.writeLine("\nknown findings on the patch, from other runs and searches:")
+	out.writeLine("\nknown findings on the patch, as the model's authors report them:")
 	for _, f := range findings {
 		out.writeEscaped("  ", f.Label, " (", f.Evidence(), "): ", f.Sentence)
 	}

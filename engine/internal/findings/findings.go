@@ -6,6 +6,7 @@ package findings
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/compared"
@@ -14,8 +15,9 @@ import (
 	"interleave/engine/sentences"
 )
 
-// Heading stands above findings in an output that shows one run, which need not have any of them.
-const Heading = "Findings on the patch as we modelled it, from all our runs"
+// Heading stands above findings in an output that shows one run, which need not have any of them. It says whose word
+// they are, because that output has checked none.
+const Heading = "What the model's authors report on the patch as modelled"
 
 // moreFindings follows a finding that is not the only one.
 const moreFindings = " There are more findings."
@@ -134,13 +136,15 @@ func (f Finding) rank() int {
 }
 
 // Evidence says where the finding has shown: "model only", "model and real Ozone 2.2.0", or the author's words if
-// the model's bounds exclude it.
+// the model's bounds exclude it. A real build is evidence only in part if the sentence exempts one of its clauses.
 func (f Finding) Evidence() string {
 	switch {
 	case f.statedEvidence != "":
 		return f.statedEvidence
 	case f.Build == "":
 		return "model only"
+	case strings.Contains(f.Sentence, "model only"), strings.Contains(f.Sentence, "only in the model"):
+		return "model, and in part real " + f.Build
 	}
 	return "model and real " + f.Build
 }

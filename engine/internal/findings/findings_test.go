@@ -57,7 +57,8 @@ func TestWarningNamesAFinding(t *testing.T) {
 func TestOnlyARecordingIsRealEvidence(t *testing.T) {
 	const comparison = "Compared.\nRecording: run a=1\tOzone 2.2.0\tpatched\ta1\t1\nReplayed on Ozone 2.2.0, patched: limit.\n"
 	for line, want := range map[string]string{
-		"recorded run a=1":              "model and real Ozone 2.2.0",
+		"recorded run a=1": "model and real Ozone 2.2.0",
+		"recorded run a=1\n  short it waits. Others do too (model only)": "model, and in part real Ozone 2.2.0",
 		"recorded other a=1":            "model only",
 		"preset limit":                  "model only",
 		"evidence read from the source": "read from the source",

@@ -1,16 +1,21 @@
 package page
 
 import (
+	"slices"
 	"strings"
 
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 )
 
-// PatchVerdict returns [fix.Judgement.Patch] in the wording of pages.
-func PatchVerdict(j fix.Judgement) fix.Sign {
+// PatchVerdict returns [fix.Judgement.Patch] in the wording of pages. statements are those of the report's answer.
+func PatchVerdict(j fix.Judgement, statements []fix.Statement) fix.Sign {
 	answer, _ := j.Patch()
-	answer.Says = strings.Replace(answer.Says, ". No gap found", ". No new gap found", 1) // Check calls a stated limit a known gap
+	noGap := ". No new gap found" // Check calls a stated limit a known gap
+	if slices.ContainsFunc(statements, func(s fix.Statement) bool { return s.Kind() == fix.OtherBug }) {
+		noGap = "" // to a reader, a failure that remains is a gap, whichever bug causes it
+	}
+	answer.Says = strings.Replace(answer.Says, ". No gap found", noGap, 1)
 	if doubt := describeDoubtfulFix(j); doubt != "" {
 		answer.Says = sentences.Sentence(doubt)
 	}

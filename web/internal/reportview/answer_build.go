@@ -76,7 +76,7 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 		if isPending { // a regression may still turn up
 			whole.Unsure++
 		}
-		a.Verdict = page.PatchVerdict(whole)
+		a.Verdict = page.PatchVerdict(whole, fix.ParseAnswer(j.scenario.Answer))
 		j.addReportSetupResult(&a)
 	}
 	for _, topic := range lineOrder {

@@ -180,3 +180,10 @@ func TestVersionsOf17458PromiseNoTerminationRightly(t *testing.T) {
 		t.Error("no version makes that promise")
 	}
 }
+
+// The patched OM can still throw the ticket's exception, for another reason.
+func TestVerdictDeniesNoGapBesideAnotherBug(t *testing.T) {
+	if verdict := checkOf(t, "hdds-16832").Answer.Verdict.Says; strings.Contains(verdict, "gap") {
+		t.Errorf("the text for Jira says %q", verdict)
+	}
+}

@@ -41,6 +41,6 @@ func lessonChallenges() []engine.Challenge {
 	return kit.Tasks(bug, "patched containers=2 sends=3", [3]string{
 		"Take the same order as before. What becomes of the duplicate?",
 		"d1 keeps the last duplicate of a task.",
-		"If d1 drops the old task for its term, it queues the duplicate that it has kept.",
+		"If d1 drops the old task for its term, it queues a kept duplicate of a newer term.",
 	})
 }

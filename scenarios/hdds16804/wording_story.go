@@ -60,7 +60,7 @@ func (n narrator) lossSynopsis(at engine.Moment) engine.Synopsis {
 			fate += " or its deadline"
 		}
 		words.Why = fmt.Sprintf("d%d assumes that the earlier task will do the duplicate’s work. But that task %s.", e.node, fate)
-		words.Patch = "keep the duplicate, and queue it if the old task is dropped."
+		words.Patch = "keep the duplicate, and queue it if it is of a newer term and the old task is dropped."
 	}
 	return words
 }

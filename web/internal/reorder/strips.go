@@ -26,7 +26,7 @@ type Moment struct {
 	Step     int             // of the event in Schedule
 
 	Outcome analysis.Outcome // never Open: a tail that fails is part of Schedule
-	Sign    analysis.Sign    // of the run's box
+	Sign    analysis.Sign    // of the run's box, but never ✓ for a partial upgrade or another fix
 	Name    string           // what the event does there, if the model names that
 	Failure string           // in the words of that box, or ""
 }
@@ -115,10 +115,15 @@ func judge(account *analysis.Account) Moment {
 	if !f.Trace.Steps[step].Happened() {
 		return Moment{}
 	}
-	box := export.Narrative{Account: account, Guide: account.Judge(true)}.Outcome()
+	guide := account.Judge(true)
+	box := export.Narrative{Account: account, Guide: guide}.Outcome()
 	m := Moment{Schedule: account.At.Schedule, Step: step, Outcome: f.End, Sign: box.Sign, Name: f.Trace.KeyEvent(step).Name}
 	if box.Sign == analysis.Bad {
 		m.Failure = box.Label
+	}
+	// A partial upgrade or another fix has a third box. It may pass this order by luck, and only a search could tell.
+	if len(guide.Boxes) > 2 && box.Sign == analysis.Good {
+		m.Sign = analysis.NoSign
 	}
 	return m
 }

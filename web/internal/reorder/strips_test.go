@@ -94,3 +94,15 @@ func TestFailingTailJoinsTheRun(t *testing.T) {
 		t.Errorf("the moments are %+v and %+v", unpatched, patched)
 	}
 }
+
+// With only om2 patched, these orders pass, but others fail.
+func TestPartialUpgradeGetsNoTick(t *testing.T) {
+	_, strips := stripsOf(t, "hdds-17458?v=om2.wait&k=15&p=report")
+	hasTick := func(m reorder.Moment) bool { return m.Sign == analysis.Good }
+	if partial := strips[0]; !partial.Helps() || slices.ContainsFunc(partial.Moments, hasTick) {
+		t.Errorf("the partial upgrade has the strip %s, and should pass without a ✓", letters(partial))
+	}
+	if !slices.ContainsFunc(strips[1].Moments, hasTick) {
+		t.Error("the patch has no ✓")
+	}
+}

@@ -31,6 +31,11 @@ type tableRow struct {
 	searched   []page.Result // what all orders do
 }
 
+// passesSearch reports whether the row's searches are done, and have found no failure beyond the patch's own exceptions.
+func (r tableRow) passesSearch() bool {
+	return len(r.searched) > 0 && (r.searched[0].Tone == fix.Good || r.searched[0].Tone == fix.Warning)
+}
+
 // A ticketRun is the report's run with the versions of a row.
 type ticketRun struct {
 	outcome   page.Result
@@ -137,6 +142,9 @@ func (v checkView) newRows(rows []fix.TableRow, nodes []string) (all []tableRow)
 			r.noteURL = v.Places.Href(at)
 		}
 		v.containFailure(func() { r.searched = v.searchedResults(row) })
+		if r.ticket.Tone == fix.Good && !r.passesSearch() { // a ✓ for one order would pass for a cure
+			r.ticket.Mark, r.ticket.Tone = "", ""
+		}
 		all = append(all, r)
 	}
 	return all

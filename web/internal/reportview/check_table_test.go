@@ -25,9 +25,14 @@ func rowsOf(v checkView) []tableRow {
 	return slices.Concat(sets, versions, aside)
 }
 
-// marksOf returns the marks of a row's two cells. That of a failure in other than the default settings has a star.
+// marksOf returns the marks of a row's two cells, with "-" for none. That of a failure in other than the default
+// settings has a star.
 func marksOf(v checkView, row tableRow) string {
-	marks := row.ticket.Mark + row.searched[0].Mark
+	marks := row.ticket.Mark
+	if marks == "" {
+		marks = "-"
+	}
+	marks += row.searched[0].Mark
 	if failures := v.Table.Judge(row.TableRow, v.searchResultOf).Failures; failures != nil && failures[0].Settings != "" {
 		marks += "*"
 	}
@@ -39,18 +44,18 @@ func TestTableShowsWhichNodesNeedThePatch(t *testing.T) {
 		needed string
 		rows   map[string]string
 	}{
-		"hdds-17458": {"om1 om2", map[string]string{"none": "✕✕", "only om1": "✕✕", "only om2": "✓✕", "both": "✓✓", "Trust the marker, IDs from RocksDB": "✓✓"}},
-		"hdds-17579": {"om1 om2", map[string]string{"only om1": "✕✕", "only om2": "✓✕*", "both": "✓✓", "Ratis waits": "✓✓"}},
+		"hdds-17458": {"om1 om2", map[string]string{"none": "✕✕", "only om1": "✕✕", "only om2": "-✕", "both": "✓✓", "Trust the marker, IDs from RocksDB": "✓✓"}},
+		"hdds-17579": {"om1 om2", map[string]string{"only om1": "✕✕", "only om2": "-✕*", "both": "✓✓", "Ratis waits": "✓✓"}},
 		"hdds-16832": {"om1", map[string]string{"only om1": "✓✓", "only om2 and om3": "✕✕", "all": "✓✓", "Null check": "✕✕"}},
-		"hdds-16804": {"d1", map[string]string{"unpatched": "✕✕", "patched": "✓✓", "Term in task equality": "✓✕*"}},
+		"hdds-16804": {"d1", map[string]string{"unpatched": "✕✕", "patched": "✓✓", "Term in task equality": "-✕*"}},
 		"hdds-16810": {"d1 d2 d3", map[string]string{
 			"none": "✕✕", "only d1": "✕✕", "only d2": "✕✕", "only d3": "✕✕", "only d1 and d2": "✕✕", "only d1 and d3": "✕✕",
-			"only d2 and d3": "✓✕*", "all": "✓▲", "Keep the BCSID if the peer sends none": "✓▲", "Cap, adopt if equal": "✓✕*", "Cap, adopt if equal and healthy": "✓✕*",
+			"only d2 and d3": "-✕*", "all": "✓▲", "Keep the BCSID if the peer sends none": "✓▲", "Cap, adopt if equal": "-✕*", "Cap, adopt if equal and healthy": "-✕*",
 		}},
 		"hdds-13086":    {"", map[string]string{"unpatched": "✕✕", "patched": "✕✕", "Take turns": "✓✓"}},
-		"hdds-16092":    {"om1 om2 om3", map[string]string{"only om1": "✓✕*", "only om1 and om2": "✓✕*", "all": "✓✓"}},
-		"etcd-13766":    {"m1 m2", map[string]string{"only m2": "✓✕", "both": "✓✓", "3.5.6": "✓✓"}},
-		"kafka-kip-101": {"b1 b2", map[string]string{"only b1": "✕✕", "only b2": "✓✕*", "both": "✓✓"}},
+		"hdds-16092":    {"om1 om2 om3", map[string]string{"only om1": "-✕*", "only om1 and om2": "-✕*", "all": "✓✓"}},
+		"etcd-13766":    {"m1 m2", map[string]string{"only m2": "-✕", "both": "✓✓", "3.5.6": "✓✓"}},
+		"kafka-kip-101": {"b1 b2", map[string]string{"only b1": "✕✕", "only b2": "-✕*", "both": "✓✓"}},
 	} {
 		v := checkViewOf(t, engine.Find(reports(), id), "")
 		got := map[string]string{}

@@ -38,19 +38,29 @@ func (p Part) OmitsNode(n scene.Node) bool {
 }
 
 // Drawn returns the places of a node that the stage does not omit, in the order of a line {{draws …}}. An arrow
-// remains only if it still leads to the same place.
+// remains only if it still leads to the same place, directly or through a queue that the line has put between the two.
 func (p Part) Drawn(n scene.Node) []scene.Place {
 	places := slices.DeleteFunc(slices.Clone(n.Places), p.Omits)
 	position := func(place scene.Place) int { return slices.Index(p.drawn, placePrefix+place.ID()) }
 	slices.SortStableFunc(places, func(a, b scene.Place) int { return position(a) - position(b) })
+	declared := slices.Clone(places)
+	leadsTo := func(from, to int) bool {
+		return from >= 0 && to < len(declared) && declared[from].Flows && followsIn(n, declared[from], declared[to])
+	}
+	isPassed := func(i int) bool { return leadsTo(i-1, i+1) && declared[i].Flows }
 	for i, place := range places {
-		next := 1 + slices.IndexFunc(n.Places, func(q scene.Place) bool { return q.ID() == place.ID() })
-		if next < len(n.Places) && (i+1 == len(places) || places[i+1].ID() != n.Places[next].ID()) {
-			places[i].Flows = false
+		if isLast := place.ID() == n.Places[len(n.Places)-1].ID(); !isLast {
+			places[i].Flows = leadsTo(i, i+1) || isPassed(i) || isPassed(i+1)
 		}
 		places[i].Descends = place.Descends && (!p.IsArranged() || len(places) == len(n.Places))
 	}
 	return places
+}
+
+// followsIn reports whether a node has next right after place.
+func followsIn(n scene.Node, place, next scene.Place) bool {
+	i := 1 + slices.IndexFunc(n.Places, func(p scene.Place) bool { return p.ID() == place.ID() })
+	return i < len(n.Places) && n.Places[i].ID() == next.ID()
 }
 
 // IsArranged reports whether a line {{draws …}} has chosen what the stage omits.

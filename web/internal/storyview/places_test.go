@@ -172,3 +172,20 @@ func TestChapterDrawsOnlyUsedLogSlots(t *testing.T) {
 		t.Errorf("the logs have %v slots, want %v", got, want)
 	}
 }
+
+func TestChangesFlowThroughTheDoubleBuffer(t *testing.T) {
+	s := engine.Find(reports, "hdds-17458")
+	whole, err := readLesson(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	chapters := chaptersOf(t, s, whole)
+	flushes := chapters[slices.IndexFunc(chapters, func(l lessonChapter) bool { return l.Name == "om1-flushes" })]
+	var got string
+	for _, p := range flushes.newStage().Scene.Node("om1").Places {
+		got += p.Title + map[bool]string{true: " → ", false: ". "}[p.Flows]
+	}
+	if want := "Table cache → Double buffer → RocksDB. DeleteBucket returns. "; got != want {
+		t.Errorf("the chapter draws %q, want %q", got, want)
+	}
+}

@@ -28,7 +28,7 @@ func (d *drawing) alignColumns() (all []scene.AlignedColumn) {
 		p := *planned
 		before, after := d.before[p.index].Value, d.after[p.index].Value
 		column := scene.AlignedColumn{Variable: p.variable, Path: p.path(), IsSequence: p.isSequence(), Width: p.format.width, Lines: p.format.lines}
-		b := columnBuilder{AlignedColumn: &column, plan: &p, nodes: d.rowKeys(&p)}
+		b := columnBuilder{AlignedColumn: &column, plan: &p, nodes: d.rowKeys(&p), compared: d.comparedRows(&p)}
 		switch {
 		case !p.isSequence():
 			b.alignValues(p.valuesIn(before), p.valuesIn(after))
@@ -96,12 +96,36 @@ func (d *drawing) rowKeys(p *columnPlan) (keys []string) {
 	return keys
 }
 
+// comparedRows returns the rows of the processes that exist in the step. A node that has yet to join, or has left,
+// does not lag. If fewer than two exist, it returns all rows, because a single one would be called the same.
+func (d *drawing) comparedRows(p *columnPlan) (rows []int) {
+	var all []int
+	for row := range max(1, len(p.processes)) {
+		all = append(all, row)
+		if p.processes != nil && d.hasValuesOf(p.processes[row]) {
+			rows = append(rows, row)
+		}
+	}
+	if len(rows) < 2 {
+		return all
+	}
+	return rows
+}
+
+func (d *drawing) hasValuesOf(process string) bool {
+	return slices.ContainsFunc(d.after, func(v Var) bool {
+		_, ok := v.Value.Part(process)
+		return ok && d.isPerProcess[v.Name]
+	})
+}
+
 // A columnBuilder fills one column for one step.
 type columnBuilder struct {
 	*scene.AlignedColumn
-	plan   *columnPlan
-	nodes  []string    // the key of each row
-	values []slotValue // that still need their texts
+	plan     *columnPlan
+	nodes    []string    // the key of each row
+	compared []int       // the rows that count for the relations
+	values   []slotValue // that still need their texts
 }
 
 func (b *columnBuilder) makeSlots(n int) {
@@ -112,12 +136,16 @@ func (b *columnBuilder) makeSlots(n int) {
 }
 
 func (b *columnBuilder) alignValues(before, after []value.Value) {
-	if !areAllEqual(after) {
+	var compared []value.Value
+	for _, row := range b.compared {
+		compared = append(compared, after[row])
+	}
+	if !areAllEqual(compared) {
 		b.Relation = scene.Differs
 	}
 	b.makeSlots(1)
 	b.Slots[0] = scene.AlignedSlot{Relation: b.Relation, Essential: true}
-	differs := differingFields(after)
+	differs := differingFields(compared)
 	for row, node := range b.nodes {
 		b.Rows[node][0] = scene.AlignedValue{Changed: !before[row].Equal(after[row])}
 		b.values = append(b.values, slotValue{value: after[row], differs: differs, shown: &b.Rows[node][0]})
@@ -164,13 +192,15 @@ func (b *columnBuilder) compareSequences(grid sequenceGrid, mayMisalign bool) []
 		b.Relation = scene.Unaligned
 		return slices.Repeat([]scene.Relation{scene.Unaligned}, len(b.plan.positions))
 	}
-	b.Relation = grid.relation()
-	for row, node := range b.nodes {
+	var compared sequenceGrid
+	for _, row := range b.compared {
+		compared = append(compared, grid[row])
 		if grid.isShorter(grid[row]) {
-			b.Shorter = append(b.Shorter, node)
+			b.Shorter = append(b.Shorter, b.nodes[row])
 		}
 	}
-	return grid.relations()
+	b.Relation = compared.relation()
+	return compared.relations()
 }
 
 func (b *columnBuilder) nameDifferences(firsts firstDifferences) {

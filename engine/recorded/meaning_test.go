@@ -62,3 +62,12 @@ func TestLogsOfAJoinedNodeAreCompared(t *testing.T) {
 		t.Errorf("the rows show %+v, want logs that differ at entry 1", columns)
 	}
 }
+
+func TestNodeIsNotComparedBeforeItJoins(t *testing.T) {
+	run := replayed(opened(t, "misread/joining-node.out"))
+	for step, want := range []string{"log= 1= 2=", "log< 1< 2= [om3]"} {
+		if got := outlineColumns(sceneAt(t, run, step).Aligned); got != want {
+			t.Errorf("step %d has %q, want %q", step, got, want)
+		}
+	}
+}

@@ -196,6 +196,14 @@ func TestThingsSlideOnlyInsideTheirNode(t *testing.T) {
 	want(t, "whether an entry slides over om2 to om1's buffer in the fold", eval[bool](tb, slides), false)
 }
 
+func TestButtonsStayWhileTheirNodeHops(t *testing.T) {
+	t.Parallel()
+	const hopping = `frozen().filter(({effect}) => effect.composite === "add").map(({effect}) => effect.target)`
+	tb := frozenStep(t, "/s/hdds-16804?k=32&p=report", "")
+	want(t, "whether something hops", eval[bool](tb, hopping+`.length > 0`), true)
+	want(t, "whether a button hops", eval[bool](tb, hopping+`.some((part) => part.querySelector(".events"))`), false)
+}
+
 func TestStillArrowWithReducedMotion(t *testing.T) {
 	t.Parallel()
 	const ends = `[".tail", ".tip"].map((end) => {

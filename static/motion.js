@@ -161,6 +161,12 @@ function shiftThings(stage, { positions }, startOf, delivered) {
   }
 }
 
+/** Returns what hops for an end of a trip. Of a node that is only its name and role, so that its buttons stay. @param {Element} [end] */
+function hoppingParts(end) {
+  if (!end) return [];
+  return end.matches(".node") ? displayedIn(end, ".head > :is(.name, .condition, .role)") : [end];
+}
+
 /**
  * Plays the step that follows the one which a stage has shown.
  * @param {Element} stage
@@ -186,7 +192,7 @@ function playStep(stage, memory) {
     shiftThings(stage, memory, startOf, isCarried ? to : undefined);
     if (past) running.push(...hold(layer, past, held));
   } else shiftThings(stage, memory, startOf);
-  if (hopping) animate(hopping, hop, { delay: startOf(hopping), duration: leg, composite: "add" });
+  for (const part of hoppingParts(hopping)) animate(part, hop, { delay: startOf(part), duration: leg, composite: "add" });
 }
 
 /** Shows the arrows of a step that the reader has jumped to. Its values are there already, so nothing travels. @param {Element} stage */

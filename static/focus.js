@@ -9,8 +9,11 @@ let isFromPointer = false;
 addEventListener("pointerdown", () => { isFromPointer = true; }, true);
 addEventListener("keydown", ({ key }) => { isFromPointer &&= key !== "Tab"; }, true);
 
-/** @param {Event} event @param {string} selector */
-const isWithin = ({ target }, selector) => target instanceof Element && target.closest(selector) !== null;
+/** Reports whether an event's target is in an element of a selector. @param {Event} event @param {string} selector */
+export const isWithin = ({ target }, selector) => target instanceof Element && target.closest(selector) !== null;
+
+/** Reports whether a key may be one of the browser's own shortcuts. @param {KeyboardEvent} event */
+export const isForBrowser = ({ ctrlKey, metaKey, altKey }) => ctrlKey || metaKey || altKey;
 
 /** Reports whether a key is for the control that has the focus. @param {KeyboardEvent} event */
 export function isForControl(event) {

@@ -58,7 +58,7 @@ function legBetween(trip, start, end, parties) {
 }
 
 /**
- * Returns the leg between an end of a trip and the door of its node. The strip is too low for one.
+ * Returns the leg between an end of a trip and the door of its node. The strip above a table is too low for such a leg.
  * @param {Trip} trip
  * @param {Element} end
  */

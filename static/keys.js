@@ -1,7 +1,7 @@
 // The keyboard: moves along the run, events by their numbers, and controls with a key of their
 // own. A reader may switch it off.
 import { pressInSight } from "./details.js";
-import { ignoreStraySpace, isForControl, shortcutOf } from "./focus.js";
+import { ignoreStraySpace, isForBrowser, isForControl, shortcutOf } from "./focus.js";
 import { enqueue, isBehind } from "./navigation.js";
 import { popped, recall, remember, root, view } from "./page.js";
 import { skipsEngine } from "./prerendered.js";
@@ -59,7 +59,8 @@ function keyInput(name, move, isRepeat) {
 }
 
 function press(e) {
-  if (!keysOn.checked || e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey || isForControl(e)) return;
+  if (!keysOn.checked || e.defaultPrevented) return;
+  if (isForBrowser(e) || isForControl(e)) return;
   if (e.key !== "?" && document.querySelector(popped)) return;
   ignoreStraySpace(e);
   const name = e.key === " " ? "Space" : shortcutOf(e), move = moveOf(name, e.shiftKey), action = actionOf(name, move);

@@ -8,7 +8,7 @@ import { redrawStep, showStep } from "./motion.js";
 import { popped, root, view } from "./page.js";
 import { keepsStale } from "./parts.js";
 import { pointToChanges } from "./offscreen.js";
-import { skips, stepPast } from "./timeline.js";
+import { stepsAhead } from "./timeline.js";
 
 /** @typedef {{createHTML: (html: string) => string}} Policy */
 
@@ -65,13 +65,6 @@ const shown = () => /** @type {HTMLElement} */ (view());
 const find = (selector) => /** @type {HTMLElement | null} */ (shown().querySelector(selector));
 
 const focused = () => /** @type {HTMLElement} */ (document.activeElement ?? document.body);
-
-/**
- * Returns by how many steps the reader goes on. The step to which Next leads is one ahead, even if Next passes over some.
- * @param {number} from
- * @param {number} to
- */
-const stepsAhead = (from, to) => (to === stepPast(from, 1, skips()) ? 1 : to - from);
 
 /**
  * Shows another step. If it only fills the parts of the same one, its motion goes on.

@@ -6,6 +6,7 @@
 // With reduced motion, there are only the arrows of the legs, and they stay.
 import { findChanges, findSummaries, hold } from "./holds.js";
 import { planItinerary } from "./itinerary.js";
+import { allowsMotion } from "./player.js";
 import { findShifts, notePositions } from "./shifts.js";
 import { scaled } from "./speed.js";
 import { boxOf, displayedIn, partyOf } from "./survey.js";
@@ -30,7 +31,6 @@ const layers = [];
 const stillLayers = [];
 let stillRequest = 0;
 
-const wantsStill = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 const allStages = () => displayedIn(document.body, ".stage");
 
 /** Returns where the stages stand. If that changes, as side by side, their things have not moved by themselves. */
@@ -219,7 +219,7 @@ function removeStillArrows() {
 /** Draws the still arrows anew, if they are wanted. That waits until the step is painted, so that it delays no step. */
 function renewStillArrows() {
   removeStillArrows();
-  if (!wantsStill() || !document.querySelector(".trip-from")) return;
+  if (allowsMotion() || !document.querySelector(".trip-from")) return;
   stillRequest = requestAnimationFrame(() => {
     stillRequest = requestAnimationFrame(drawStillArrows);
   });
@@ -233,7 +233,7 @@ function renewStillArrows() {
 export function showStep(change, ahead) {
   finishMotion();
   removeStillArrows();
-  if (wantsStill() || document.hidden) {
+  if (!allowsMotion() || document.hidden) {
     change();
     return renewStillArrows();
   }

@@ -3,7 +3,7 @@
 //
 // The root tells style sheets and the motion what goes on: data-plays, data-narrates (key events have captions),
 // data-passing (the step is a routine one), and data-step-time (the milliseconds for which the step stays at least).
-import { isForControl, shortcutOf } from "./focus.js";
+import { isForBrowser, isForControl, isWithin, shortcutOf } from "./focus.js";
 import { root, say, unsay } from "./page.js";
 import { scaled } from "./speed.js";
 
@@ -117,15 +117,12 @@ export function showState() {
   }
 }
 
-/** @param {Event} event @param {string} selector */
-const isWithin = ({ target }, selector) => target instanceof Element && target.closest(selector) !== null;
-
 /** Returns the steps whose button an event is on. @param {Event} event */
 const pressedSteps = ({ target }) => attached.find((steps) => target instanceof Node && steps.button()?.contains(target));
 
 /** Reports whether a key plays and pauses. Shift with Space scrolls back. @param {KeyboardEvent} event */
 export function isPlayKey(event) {
-  if (event.ctrlKey || event.metaKey || event.altKey) return false;
+  if (isForBrowser(event)) return false;
   return event.key === " " ? !event.shiftKey : shortcutOf(event) === "k";
 }
 

@@ -2,7 +2,7 @@
 // A second window of this browser has the whole page, and follows.
 import { showPanel } from "./details.js";
 import { fit } from "./fit.js";
-import { isForControl, shortcutOf } from "./focus.js";
+import { isForBrowser, isForControl, shortcutOf } from "./focus.js";
 import { enqueue, navigate, shownPage } from "./navigation.js";
 import { popped, recall, remember, root, view } from "./page.js";
 import { skipsEngine } from "./prerendered.js";
@@ -26,7 +26,8 @@ export function presenting() {
   });
   addEventListener("click", uncover, true);
   addEventListener("keydown", (e) => {
-    if (!presents() || e.ctrlKey || e.metaKey || e.altKey || uncover(e) || isForControl(e)) return;
+    if (!presents() || isForBrowser(e)) return;
+    if (uncover(e) || isForControl(e)) return;
     if (e.key === "PageDown" || e.key === "PageUp") enqueue(pageInput(e));
     else if (shortcutOf(e) === "b" || e.key === ".") root.toggleAttribute("data-blank");
     else return;

@@ -1,5 +1,5 @@
 // The speed that the reader has chosen for Play and for all motion. The browser remembers it. A page without
-// that choice, such as a chapter or a saved page, has the normal speed: its reader could not change another one.
+// that choice, such as a chapter or a saved page, has the normal speed: its reader would have no way to change it.
 import { recall, remember } from "./page.js";
 
 const storageKey = "viz.speed";

@@ -14,8 +14,8 @@ export const hasSteps = () => isStepPage() && !view()?.dataset.chapter;
 const firstStep = () => Number(view()?.dataset.firstStep ?? 0);
 
 /**
- * Reports whether the address of a step follows from the page that is shown. Beyond the reader's own events it
- * does not: there each page says what comes next.
+ * Reports whether the address of a step follows from the page that is shown. That is not so beyond the
+ * reader's own events, where each page says what comes next.
  * @param {number} step
  */
 function isFixed(step) {
@@ -26,7 +26,7 @@ function isFixed(step) {
 /** @param {number} step */
 const joinsStep = (step) => pendingRequest()?.kind === "step" && isFixed(newestPosition().step) && isFixed(step);
 
-/** A step goes on from the one that the reader has asked for, but not from one that Play has. */
+/** Returns where a move begins: at the step that the reader has asked for. A request of Play does not count. */
 const origin = () => (pendingRequest()?.kind === "step" ? newestPosition() : shownPage());
 
 /**

@@ -20,7 +20,7 @@ export const strip = " strip";
 export const boxOf = (part) => around([part.getBoundingClientRect()]);
 
 /** @type {(part: Element) => boolean} */
-export const isDisplayed = (part) => part.getClientRects().length > 0;
+const isDisplayed = (part) => part.getClientRects().length > 0;
 
 /** @type {(parent: Element, selector: string) => Element[]} */
 export const displayedIn = (parent, selector) => [...parent.querySelectorAll(selector)].filter(isDisplayed);

@@ -30,6 +30,13 @@ export function stepPast(step, direction, skipped = []) {
 }
 
 /**
+ * Returns by how many steps the reader goes on. The step to which Next leads is one ahead, even if Next passes over some.
+ * @param {number} from
+ * @param {number} to
+ */
+export const stepsAhead = (from, to) => (to === stepPast(from, 1, skips()) ? 1 : to - from);
+
+/**
  * Returns the key event after or before a step, or else that end of the run.
  * @param {number} step
  * @param {1 | -1} direction

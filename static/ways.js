@@ -33,7 +33,7 @@ export const around = (boxes) => ({
 });
 
 /** Returns the straight pieces of a way, as boxes without thickness. @type {(way: Point[]) => Box[]} */
-export const piecesOf = (way) => way.slice(1).map((point, i) => around([boxAt(way[i]), boxAt(point)]));
+const piecesOf = (way) => way.slice(1).map((point, i) => around([boxAt(way[i]), boxAt(point)]));
 
 /** @type {(way: Point[]) => number} */
 export const lengthOf = (way) => piecesOf(way).reduce((sum, piece) => sum + piece.right - piece.left + piece.bottom - piece.top, 0);

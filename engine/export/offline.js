@@ -4,7 +4,7 @@ import { finishMotion, showStep } from "../../static/motion.js";
 import { endPremise, pointAtPremise } from "../../static/opening.js";
 import { allowsMotion, attach, isPlaying, pause, prepareStep, showState, start, stop, wait } from "../../static/player.js";
 import { afterPress } from "../../static/press.js";
-import { hasRoutine, isKeyEvent, positionOf, restAt, skips, stepPast, stepsIn, stopPast } from "../../static/timeline.js";
+import { hasRoutine, isKeyEvent, positionOf, restAt, skips, stepPast, stepsAhead, stepsIn, stopPast } from "../../static/timeline.js";
 import { $, bare, each, listenForKeys, markup, runs, texts } from "./shell.js";
 
 const none = new Set(bare);
@@ -104,13 +104,13 @@ function show(n, { key = version.dataset.version, keepsWords = false } = {}) {
   n = Math.max(0, Math.min(+next.querySelector("#slider").max, n));
   if (n !== at || next !== version) {
     const isSameRun = at >= 0 && next === version;
-    const ahead = n === stepPast(at, 1, skips()) ? 1 : n - at;
+    const ahead = isSameRun ? stepsAhead(at, n) : 0;
     showStep(() => {
       if (next !== version) swap(next);
       [version, at, document.body.dataset.at] = [next, n, n];
       for (const { lane, run, step } of lanes()) lane.querySelector(".drawing").innerHTML = markup(run, step, "p");
       for (const box of each(".unfold")) box.checked ||= unfolded.includes(box.id);
-    }, isSameRun ? ahead : 0);
+    }, ahead);
   }
   if (keepsWords) showPassing(false);
   else lanes().forEach(drawWords);

@@ -1,5 +1,5 @@
-// What the scripts of a saved run and of saved notes share. Neither asks anybody for anything.
-import { ignoreStraySpace, isForControl, shortcutOf } from "../../static/focus.js";
+// What the scripts of a saved run and of saved notes share. Neither of them uses the network.
+import { ignoreStraySpace, isForBrowser, isForControl, shortcutOf } from "../../static/focus.js";
 import { isPlayKey } from "../../static/player.js";
 
 const data = JSON.parse(document.getElementById("data").textContent);
@@ -26,8 +26,7 @@ export function markup(run, step, part) {
  */
 export function listenForKeys(actionOf) {
   addEventListener("keydown", (e) => {
-    const hasModifier = e.ctrlKey || e.metaKey || e.altKey;
-    if (hasModifier || e.defaultPrevented || isForControl(e)) return;
+    if (e.defaultPrevented || isForBrowser(e) || isForControl(e)) return;
     const action = isPlayKey(e) ? () => e.repeat || $("play").click() : actionOf(shortcutOf(e), e);
     if (!action) return;
     e.preventDefault();

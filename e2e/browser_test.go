@@ -3,7 +3,7 @@
 // Package e2e_test drives the built program with a real browser, with and
 // without scripts.
 //
-// A test takes a server from startViz and then a tab from newTab, in this order,
+// A test takes a server from common or startViz and then a tab from newTab, in this order,
 // so that the tab closes first, and reads as what a person does: open, click,
 // text. Each of them waits until the page is idle. Each step has its own deadline, and
 // its failure names the step, the selector and the page. At its end the tab fails a test for anything
@@ -76,8 +76,7 @@ func tests(m *testing.M) bool {
 		}
 	}()
 	m.Run()
-	plain, guarded := plainHouse.end(), guardedHouse.end()
-	return plain && guarded
+	return plainHouse.end()
 }
 
 // scripting tells whether a browser runs the scripts of pages.

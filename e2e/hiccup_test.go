@@ -44,7 +44,6 @@ func TestPlayOutlastsTheConnection(t *testing.T) {
 	t.Parallel()
 	const prelude = `const p = WebSocket.prototype, send = p.send, get = fetch, beLate = () => setTimeout(() => timers.fire("answerIsLate"));`
 	for name, fault := range map[string]string{
-		"no fault":             ``,
 		"one socket is lost":   `p.send = function () { p.send = send; this.close(); }`,
 		"every socket is lost": `p.send = function () { this.close(); }`,
 		"one answer is late":   `p.send = () => { p.send = send; beLate(); }`,

@@ -25,7 +25,7 @@ func TestSectionsKeepTheRun(t *testing.T) {
 }
 
 // TestReconnecting clicks a link, Next and two switches while the server is away. The page stays, and all
-// but the link act when the server is back.
+// but the link act when the server is back. The page then steps on a new socket.
 func TestReconnecting(t *testing.T) {
 	t.Parallel()
 	base, stop, again := mortal(t)
@@ -35,7 +35,7 @@ func TestReconnecting(t *testing.T) {
 	openLive(tb, at(base, "k=14&p=report"))
 	eval[int](tb, `(window.mine = 1, 0)`)
 	stop()
-	tb.wait("html[data-lost]")
+	tb.wait("html[data-lost]:not([data-live])")
 	says(t, tb, "#status", "Reconnecting")
 	want(t, "whether Play is there", visible(tb, "#play"), true)
 	tb.click(".sections a[href*='/about']")
@@ -43,6 +43,9 @@ func TestReconnecting(t *testing.T) {
 	again()
 	tb.wait(`html:not([data-lost]) #view[data-step="15"]`)
 	tb.awaitsAddress(at(base, "v=om1.wait.om2.wait&k=15&p=report"))
+	tb.wait("html[data-live]")
+	keyLeft.perform(tb)
+	tb.shows("14")
 	want(t, "whether the page is the same", eval[int](tb, `window.mine`), 1)
 }
 

@@ -158,7 +158,7 @@ func TestWhatSurvives(t *testing.T) {
 // TestPreview: focus on an event shows in place what it would change.
 func TestPreview(t *testing.T) {
 	t.Parallel()
-	base, tb := guarded(t), newTab(t, scriptOn)
+	base, tb := common(t), newTab(t, scriptOn)
 	openLive(tb, at(base, "k=14&p=report"))
 	tb.unfold("still")
 	eval[int](tb, `(document.getElementById("on-a2").focus(), 0)`)
@@ -174,7 +174,7 @@ func TestPreview(t *testing.T) {
 // TestHistory: back, forward, reload, and a second tab show the same.
 func TestHistory(t *testing.T) {
 	t.Parallel()
-	base, tb := guarded(t), newWindow(t, scriptOn)
+	base, tb := common(t), newWindow(t, scriptOn)
 	openLive(tb, base+"/s/hdds-17458")
 	for n := 1; n <= 3; n++ {
 		tb.later()
@@ -244,25 +244,6 @@ func mortalWith(t *testing.T, storage ...string) (base string, stop, again func(
 	return base, func() { kill(running) }, func() { serve(strings.TrimPrefix(base, "http://")) }
 }
 
-// TestServerReturns: a page whose server is killed and started again goes on
-// where it was, without being loaded again.
-func TestServerReturns(t *testing.T) {
-	t.Parallel()
-	base, stop, again := mortal(t)
-	tb := newTab(t, scriptOn)
-	tb.allowConsole("WebSocket")
-	tb.allowConsole("net::ERR_") // a killed server leaves requests without an answer
-	openLive(tb, at(base, "k=14&p=report"))
-	eval[int](tb, `(window.mine = 1, 0)`)
-	stop()
-	tb.wait("html:not([data-live])")
-	again()
-	tb.wait("html[data-live]")
-	tb.press(kb.ArrowRight)
-	tb.wait(`#view[data-step="15"]`)
-	want(t, "whether the page is the same", eval[int](tb, `window.mine`), 1)
-}
-
 // startKilled starts a viz that its test kills.
 func startKilled(t *testing.T, cmd *exec.Cmd) (base string) {
 	t.Helper()
@@ -293,7 +274,7 @@ func kill(cmd *exec.Cmd) {
 // TestScriptBlocked: with the module blocked, the page still steps.
 func TestScriptBlocked(t *testing.T) {
 	t.Parallel()
-	base, tb := guarded(t), newTab(t, scriptOn)
+	base, tb := common(t), newTab(t, scriptOn)
 	tb.allowConsole("ERR_BLOCKED_BY_CLIENT")
 	tb.allowConsole("/static/app.")
 	tb.allowConsole("/static/theme.")
@@ -316,7 +297,7 @@ func TestScriptBlocked(t *testing.T) {
 // the same.
 func TestLongRunLive(t *testing.T) {
 	t.Parallel()
-	base, tb := guarded(t), newTab(t, scriptOn)
+	base, tb := common(t), newTab(t, scriptOn)
 	events := strings.TrimSuffix(strings.Repeat("p1.u1.", 500), ".")
 	openLive(tb, at(base, "v=pause.on&e="+events+"&k=998"))
 	tb.press(kb.ArrowRight)

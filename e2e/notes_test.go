@@ -122,7 +122,7 @@ func TestNotes(t *testing.T) {
 	writer.click("#note-undo")
 	want(t, "the link after a reload and two Undo", notesLink(writer), link)
 
-	elsewhere := startViz(t) + strings.TrimPrefix(link, base) // its store is empty
+	elsewhere := startSearching(t) + strings.TrimPrefix(link, base) // its store is empty
 	phone := newTab(t, scriptOff)
 	phone.size(390, 844)
 	phone.open(elsewhere)

@@ -74,7 +74,7 @@ func TestOpenYourOwn(t *testing.T) {
 // state. What is no trace is explained, and stays in the form.
 func TestOpenPasted(t *testing.T) {
 	t.Parallel()
-	base, tb := guarded(t), newTab(t, scriptOff)
+	base, tb := common(t), newTab(t, scriptOff)
 	text, err := os.ReadFile(traces + "token-picture.out")
 	if err != nil {
 		t.Fatal(err)

@@ -76,7 +76,7 @@ func TestShortLinkSurvives(t *testing.T) {
 // and does not claim to have copied. Without scripts there is no such button.
 func TestCopy(t *testing.T) {
 	t.Parallel()
-	base, tb := guarded(t), newWindow(t, scriptOn)
+	base, tb := common(t), newWindow(t, scriptOn)
 	for address, said := range map[string]string{
 		base: "Copied.",
 		strings.Replace(base, "127.0.0.1", plainHost, 1): "Not copied: the field is selected, press Ctrl+C or ⌘C.",
@@ -104,7 +104,7 @@ func TestCopy(t *testing.T) {
 // and the link is that of the state then.
 func TestTypedStays(t *testing.T) {
 	t.Parallel()
-	base, tb := guarded(t), newTab(t, scriptOn)
+	base, tb := common(t), newTab(t, scriptOn)
 	tb.open(base + "/s/hdds-17458?k=14&p=report")
 	settled(tb, scriptOn)
 	tb.click("[popovertarget=share]")
@@ -122,7 +122,7 @@ func TestTypedStays(t *testing.T) {
 // are sound to axe in each size, light and dark, and do not scroll sideways.
 func TestShortLinkPages(t *testing.T) {
 	t.Parallel()
-	base, tb := guarded(t), newTab(t, scriptOn)
+	base, tb := common(t), newTab(t, scriptOn)
 	told, _ := makeShort(tb, base+"/s/hdds-17458?k=15&p=report", strings.Repeat("wide", 25), strings.Repeat("n", 1000))
 	for name, path := range map[string]string{"short": told, "short-made": told + "/made", "share": "/s/hdds-17458?k=15&p=report"} {
 		tb.open(base + path)

@@ -41,32 +41,26 @@ func startViz(t testing.TB, args ...string) (base string) {
 	return start(t, vizBinary, args)
 }
 
-// startSearching is startViz without the race detector, for tests that make the
-// server search or draw so much that with it they would take minutes. What they
-// need of it runs with the detector in the tests of the packages.
+// startSearching is startViz without the race detector, which slows searches and pages down.
+// The detector is for tests in which several readers share a class or a server restarts. What
+// other tests need of the server runs with it in the tests of the packages.
 func startSearching(t testing.TB, args ...string) (base string) {
 	t.Helper()
 	return start(t, plainBinary, args)
 }
 
-// common is one startSearching for all tests that only look, and guarded one startViz: a
-// server makes each setup's machine when it is first asked for, and executes all claims when
-// its start page is opened. That once is enough.
-func common(t testing.TB) (base string)  { return plainHouse.open(t) }
-func guarded(t testing.TB) (base string) { return guardedHouse.open(t) }
+// common is one startSearching for all tests that need no server of their own. A server makes each
+// setup's machine when it is first asked for, and executes all claims when its start page is opened.
+// That once is enough.
+func common(t testing.TB) (base string) { return plainHouse.open(t) }
 
-var (
-	plainHouse   = housekeeper{name: "common", start: startSearching}
-	guardedHouse = housekeeper{name: "guarded", start: startViz}
-)
+var plainHouse housekeeper
 
-// housekeeper stands for the test that a common server belongs to, which is all of them.
+// housekeeper stands for the test that the common server belongs to, which is all of them.
 type housekeeper struct {
 	recorder
-	name  string
-	start func(testing.TB, ...string) string
-	once  sync.Once
-	base  string
+	once sync.Once
+	base string
 }
 
 // open starts the server if it does not run and returns its address.
@@ -76,7 +70,7 @@ func (h *housekeeper) open(t testing.TB) (base string) {
 		started := make(chan struct{})
 		go func() { // Fatal ends its goroutine
 			defer close(started)
-			h.base = h.start(h)
+			h.base = startSearching(h)
 		}()
 		<-started
 	})
@@ -90,12 +84,12 @@ func (h *housekeeper) open(t testing.TB) (base string) {
 func (h *housekeeper) end() bool {
 	h.clean()
 	for _, f := range h.failures {
-		fmt.Fprintf(os.Stderr, "the %s server: %s\n", h.name, f)
+		fmt.Fprintf(os.Stderr, "the common server: %s\n", f)
 	}
 	return !h.Failed()
 }
 
-func (h *housekeeper) TempDir() string { return filepath.Join(scratch, h.name) }
+func (h *housekeeper) TempDir() string { return filepath.Join(scratch, "common") }
 
 // Logf has what a server wrote before it was found broken.
 func (h *housekeeper) Logf(format string, a ...any) { fmt.Fprintf(os.Stderr, format+"\n", a...) }
@@ -192,7 +186,8 @@ func stopServer(t testing.TB, cmd *exec.Cmd, exited <-chan error, stderr *bytes.
 
 // TestClosedPipe: who reads the first line alone, as head does, hears of nothing else.
 func TestClosedPipe(t *testing.T) {
-	bin, err := vizBinary()
+	t.Parallel()
+	bin, err := plainBinary()
 	if err != nil {
 		t.Fatal(err)
 	}

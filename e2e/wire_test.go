@@ -248,7 +248,7 @@ func TestAnotherBuild(t *testing.T) {
 // and Back leads to where they began; what comes later is an entry of its own.
 func TestRunOfPresses(t *testing.T) {
 	t.Parallel()
-	base, tb := guarded(t), newTab(t, scriptOn)
+	base, tb := common(t), newTab(t, scriptOn)
 	openLive(tb, at(base, "k=2&p=report"))
 	entries := eval[int](tb, `history.length`)
 	eval[int](tb, `(performance.now = ((at) => () => at)(performance.now()), 0)`) // at once, however slow the machine is
@@ -271,12 +271,13 @@ func TestRunOfPresses(t *testing.T) {
 // TestHistoryRefused: where the browser takes no more entries, by throwing or without a
 // word, page and address agree again within a second, and nothing is lost on a reload.
 func TestHistoryRefused(t *testing.T) {
+	t.Parallel()
 	for name, refuse := range map[string]string{
 		"throws":  `const no = () => { throw new DOMException("too many", "SecurityError") }`,
 		"ignores": `const no = () => {}`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			base, tb := guarded(t), newTab(t, scriptOn)
+			base, tb := common(t), newTab(t, scriptOn)
 			tb.before(refuse + `; history.pushState = history.replaceState = no`)
 			openLive(tb, at(base, "k=0&p=report"))
 			tb.presses(12)
@@ -295,7 +296,7 @@ func TestHistoryRefused(t *testing.T) {
 // TestEndsOfARun: at its ends the keyboard stays on the control, which does nothing there.
 func TestEndsOfARun(t *testing.T) {
 	t.Parallel()
-	base := guarded(t)
+	base := common(t)
 	for query, c := range map[string]struct{ control, end string }{"e=a1.a2&k=2": {"go-back", "0"}, "k=25&p=report": {"go-forward", "27"}} {
 		tb := newTab(t, scriptOn)
 		openLive(tb, at(base, query))

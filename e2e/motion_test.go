@@ -45,11 +45,11 @@ const freezeMotion = `(() => {
 })()`
 
 // frozenStep opens a step, takes the next one, and returns the tab with its motion frozen. prepare runs before the click.
-func frozenStep(t *testing.T, address, prepare string) *tab {
-	tb := newTab(t, scriptOn)
+func frozenStep(tb *tab, address, prepare string) *tab {
+	tb.t.Helper()
 	tb.size(1440, 780)
 	tb.motion(true)
-	openLive(tb, common(t)+address)
+	openLive(tb, common(tb.t)+address)
 	eval[bool](tb, freezeMotion)
 	eval[bool](tb, "(() => {"+prepare+"; return true})()")
 	step := tb.attr("#view", "data-step")
@@ -65,6 +65,7 @@ const (
 
 func TestCauseComesBeforeEffect(t *testing.T) {
 	t.Parallel()
+	viewer := newTab(t, scriptOn)
 	type sign struct{ name, selector, text string }
 	for _, c := range []struct {
 		name, address string
@@ -143,12 +144,11 @@ func TestCauseComesBeforeEffect(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			t.Parallel()
 			var signs []string
 			for _, s := range c.signs {
 				signs = append(signs, fmt.Sprintf("[%s, %s, %s]", quote(s.name), quote(s.selector), quote(s.text)))
 			}
-			tb := frozenStep(t, c.address, "")
+			tb := frozenStep(viewer.of(t), c.address, "")
 			want(t, "the order", eval[string](tb, "story(["+strings.Join(signs, ",")+"])"), c.story)
 			want(t, "what is covered on the way", eval[string](tb, "trespass("+quote(c.offLimits)+")"), "")
 		})
@@ -158,7 +158,7 @@ func TestCauseComesBeforeEffect(t *testing.T) {
 // TestInputFinishesMotion goes back while the server does not answer, so only the input itself can have ended the motion.
 func TestInputFinishesMotion(t *testing.T) {
 	t.Parallel()
-	tb := frozenStep(t, beforeRefusal, "")
+	tb := frozenStep(newTab(t, scriptOn), beforeRefusal, "")
 	want(t, "whether old values are held, unknown to screen readers", tb.exists(".motion[inert][aria-hidden=true] > .past"), true)
 	want(t, "whether the markup is final", tb.exists(".stage:not(.past) .harm.trip-from"), true)
 	const leftOver = `(document.getElementById("go-back").click(), frozen().length + document.querySelectorAll(".motion").length)`
@@ -169,6 +169,7 @@ func TestMotionFollowsThePace(t *testing.T) {
 	t.Parallel()
 	const chooseSlowest = `const pace = document.getElementById("pace"); pace.value = Math.max(...[...pace.options].map((o) => o.value))`
 	const setStay = `addEventListener("click", () => (document.documentElement.dataset.stepTime = 300))`
+	viewer := newTab(t, scriptOn)
 	for _, c := range []struct {
 		name, prepare string
 		lands         int
@@ -179,8 +180,7 @@ func TestMotionFollowsThePace(t *testing.T) {
 		{name: "a short step", prepare: setStay, lands: 300},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			t.Parallel()
-			tb := frozenStep(t, beforePurge, c.prepare)
+			tb := frozenStep(viewer.of(t), beforePurge, c.prepare)
 			want(t, "when the token lands", eval[int](tb, "landing()"), c.lands)
 			want(t, "whether old values are held", tb.exists(".past"), c.holds)
 		})
@@ -190,9 +190,9 @@ func TestMotionFollowsThePace(t *testing.T) {
 func TestThingsSlideOnlyInsideTheirNode(t *testing.T) {
 	t.Parallel()
 	const slides = `frozen().some(({effect}) => effect.target.matches(".thing.changed") && effect.getKeyframes()[0].translate)`
-	tb := frozenStep(t, "/s/hdds-16804?k=12&p=report", "")
+	tb := frozenStep(newTab(t, scriptOn), "/s/hdds-16804?k=12&p=report", "")
 	want(t, "whether a command slides to the next queue of its datanode", eval[bool](tb, slides), true)
-	tb = frozenStep(t, "/s/hdds-17458?k=0&p=report", `document.getElementById("unfold").checked = true`)
+	frozenStep(tb, "/s/hdds-17458?k=0&p=report", `document.getElementById("unfold").checked = true`)
 	want(t, "whether an entry slides over om2 to om1's buffer in the fold", eval[bool](tb, slides), false)
 }
 
@@ -255,6 +255,7 @@ func TestStillArrowOnAPhone(t *testing.T) {
 func TestCauseLinkHidesOnlyWhileItIsNew(t *testing.T) {
 	t.Parallel()
 	const isHidden = `frozen().some(({effect}) => effect.target.matches(".item-link"))`
-	want(t, "whether a new link waits", eval[bool](frozenStep(t, "/s/hdds-16810?k=11&p=report", ""), isHidden), true)
-	want(t, "whether an earlier link waits", eval[bool](frozenStep(t, "/s/hdds-16810?k=13&p=report", ""), isHidden), false)
+	tb := newTab(t, scriptOn)
+	want(t, "whether a new link waits", eval[bool](frozenStep(tb, "/s/hdds-16810?k=11&p=report", ""), isHidden), true)
+	want(t, "whether an earlier link waits", eval[bool](frozenStep(tb, "/s/hdds-16810?k=13&p=report", ""), isHidden), false)
 }

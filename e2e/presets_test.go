@@ -37,14 +37,17 @@ func TestEveryPresetFits(t *testing.T) {
 	const leastFitting = 140
 	tickets := []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"}
 	base, tb := common(t), newTab(t, scriptOff)
+	sizes := [][2]int{{1366, 650}, {1280, 720}}
 	fits := func(path string) bool {
-		tb.size(1366, 650)
 		tb.open(base + path)
-		want(t, "the faults of "+path+" at 1366", eval[string](tb, stageFaults), "")
-		overflow := scrolled(tb, ".mid")
-		tb.size(1280, 720)
-		want(t, "the faults of "+path+" at 1280", eval[string](tb, stageFaults), "")
-		return overflow+scrolled(tb, ".mid") == ""
+		overflow := ""
+		for _, size := range sizes {
+			tb.size(size[0], size[1])
+			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, stageFaults), "")
+			overflow += scrolled(tb, ".mid")
+		}
+		slices.Reverse(sizes) // the next page begins with the size that the window has, which saves a layout
+		return overflow == ""
 	}
 	fitting := 0
 	for _, s := range scenarios.All() {
@@ -71,23 +74,22 @@ func TestEveryPresetFits(t *testing.T) {
 func TestTasksAndEmbedNeedNoScrolling(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
-	check := func(path string) {
+	check := func(path string, sizes ...[2]int) {
 		tb.open(base + path)
-		want(t, "the faults of "+path, eval[string](tb, stageFaults), "")
-		wantInSight(t, tb, ".stage")
+		for _, size := range sizes {
+			tb.size(size[0], size[1])
+			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, stageFaults), "")
+			wantInSight(t, tb, ".stage")
+		}
 	}
-	for _, size := range [][2]int{{1366, 650}, {1280, 720}} {
-		tb.size(size[0], size[1])
-		for _, s := range scenarios.All() {
-			for _, c := range s.Challenges {
-				if c.IsTask() {
-					check("/s/" + s.ID + "/challenge/" + c.Name)
-				}
+	for _, s := range scenarios.All() {
+		for _, c := range s.Challenges {
+			if c.IsTask() {
+				check("/s/"+s.ID+"/challenge/"+c.Name, [2]int{1280, 720}, [2]int{1366, 650})
 			}
 		}
 	}
-	tb.size(1000, 600)
-	check("/s/hdds-17458/embed?k=15&p=report")
+	check("/s/hdds-17458/embed?k=15&p=report", [2]int{1000, 600})
 }
 
 // TestChaptersFit visits the main chapters of all lessons, before and after the reader's turn.

@@ -57,6 +57,7 @@ func positionOf(tb *tab) position {
 // A slowRun is a reader who waits for an idle page after each gesture.
 type slowRun struct {
 	tb        *tab
+	fresh     *holdingProxy // the server of the quick run
 	start     string
 	gestures  []gesture
 	positions []position // before the first gesture, and after each
@@ -64,9 +65,10 @@ type slowRun struct {
 
 func startSlowRun(t *testing.T, base, start string) *slowRun {
 	t.Helper()
+	fresh := newHoldingProxy(t, startFresh(t)) // before the tab, so that the tab closes first
 	tb := newPromptTab(t)
 	openLive(tb, base+start)
-	return &slowRun{tb: tb, start: start, positions: []position{positionOf(tb)}}
+	return &slowRun{tb: tb, fresh: fresh, start: start, positions: []position{positionOf(tb)}}
 }
 
 func (r *slowRun) add(g gesture) {
@@ -93,7 +95,7 @@ func (r *slowRun) String() string {
 // Searches stay behind for as long as the page can go on without them.
 func wantSameEndQuickly(t *testing.T, slow *slowRun) {
 	t.Helper()
-	front, tb := newHoldingProxy(t, startFresh(t)), newPromptTab(t)
+	front, tb := slow.fresh, slow.tb // another origin shares no storage, and a new tab is costly
 	openLive(tb, front.base+slow.start)
 	front.answers.hold()
 	front.searches.hold()

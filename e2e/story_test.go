@@ -17,17 +17,16 @@ func TestStory(t *testing.T) {
 	base := common(t)
 	t.Run("failures", func(t *testing.T) {
 		tb := newTab(t, scriptOn)
-		tb.size(1366, 650)
-		for _, s := range scenarios.All() {
+		for i, s := range scenarios.All() {
+			tb.size(1366, 650)
 			tb.open(base + presetState(s, "report"))
 			tb.screenshot("story-" + s.ID)
 			wantInSight(t, tb, ".beat[aria-current]", "[data-topic=cause]", "[data-topic=patch]")
 			want(t, "the words that "+s.ID+" cuts", scrolled(tb, ".ending :is(b, small), .beat, .verdict>div"), "")
-		}
-		tb.size(1440, 780)
-		for _, s := range scenarios.All()[:5] {
-			tb.open(base + presetState(s, "report"))
-			wantInSight(t, tb, ".narrative .pseudocode li")
+			if i < 5 {
+				tb.size(1440, 780)
+				wantInSight(t, tb, ".narrative .pseudocode li")
+			}
 		}
 	})
 	t.Run("premise", func(t *testing.T) {

@@ -42,6 +42,7 @@ func TestOpeningPointsAtWhatItNames(t *testing.T) {
 			tb := newViewer(t, holdSteps)
 			tb.size(c.width, c.height)
 			openLive(tb, at(common(t), "k=0&p=report"))
+			tb.selectOption("pace", "250") // the cues come in real time
 			eval[bool](tb, record)
 			tb.click("#play")
 			tb.awaits("the last cue", func() bool { return eval[int](tb, "named.length") >= len(strings.Fields(c.named)) })

@@ -278,3 +278,53 @@ func TestRemoteInAHurry(t *testing.T) {
 		wantShown(stop)
 	}
 }
+
+// TestShareWaitsForEarlierInputs replaces the clipboard, which a test may not read, and notes what forms would send.
+func TestShareWaitsForEarlierInputs(t *testing.T) {
+	t.Parallel()
+	front, tb := openHeld(t, common(t), "k=5&p=report")
+	eval[bool](tb, `(() => {
+		const notes = document.body.dataset, real = fetch;
+		navigator.clipboard.writeText = async (text) => { notes.link = text; };
+		navigator.clipboard.write = async ([item]) => {
+			const blob = await item.getType(item.types[0]);
+			if (blob.type === "text/plain") notes.link = await blob.text();
+		};
+		self.fetch = async (url, ...rest) => {
+			if (!String(url).includes("picture.png")) return real(url, ...rest);
+			notes.picture = url;
+			return new Response(new Blob([], {type: "image/png"}));
+		};
+		addEventListener("submit", (event) => {
+			if (!event.defaultPrevented) notes.sent = [...new FormData(event.target)].map((pair) => pair.join("=")).join("&");
+			event.preventDefault();
+		});
+		return true;
+	})()`)
+	const share, copyLink = "[popovertarget=share]", "#share .first [data-copy]"
+	for _, c := range []struct {
+		clicks     []string
+		note, step string
+	}{
+		{clicks: []string{share, "#save-page"}, note: "data-sent", step: "k=7"},
+		{clicks: []string{share, "#short summary", "#shortlink button"}, note: "data-sent", step: "k=9"},
+		{clicks: []string{share, copyLink}, note: "data-link", step: "k=11"},
+		{clicks: []string{share, "#picture"}, note: "data-picture", step: "k=13"},
+	} {
+		front.during(tb, func() {
+			for _, control := range append([]string{"#go-forward", "#go-forward"}, c.clicks...) {
+				tb.click(control)
+			}
+		})
+		tb.wait("body[" + c.note + "]")
+		if got := tb.attr("body", c.note); !strings.Contains(got, c.step) {
+			t.Errorf("%v has shared %q, want %s", c.clicks, got, c.step)
+		}
+	}
+	tb.click(copyLink)
+	awaitText(tb, "#share .first small", "Copied.")
+	want(t, "whether the picture still claims the clipboard", strings.Contains(tb.text("#picture-says"), "Copied."), false)
+	tb.click("#picture")
+	awaitText(tb, "#picture-says", "Copied.")
+	want(t, "whether the link still claims the clipboard", tb.exists("#share .first small:not(:empty)"), false)
+}

@@ -28,9 +28,9 @@ import { awaitsEngine } from "./prerendered.js";
 import { announce } from "./announce.js";
 import { setBusy } from "./busy.js";
 import { followDrag } from "./drag.js";
-import "./copy.js";
 import "./pointing.js";
 import "./selecting.js";
+import "./share.js";
 import "./tips.js";
 
 let isFromClass = false; // the class has sent what is shown, and sends it again when its searches end

@@ -1,21 +1,81 @@
 // Copying: a button beside each field. Where pages may not write to the
 // clipboard, as over plain http, the field is selected, and nothing claims to
 // be copied.
+import { locate } from "./locate.js";
+
+/**
+ * Calls act when it is the turn of the button that find returns, or abandon if that turn will never come.
+ * @typedef {(find: () => Element | null, act: () => void, abandon?: () => void) => void} Schedule
+ */
+
 document.documentElement.dataset.copies = "1";
 
-addEventListener("click", async (e) => {
-  const button = e.target.closest?.("button[data-copy]");
-  if (!button) return;
-  const line = button.parentElement, field = line.querySelector("input,textarea"), says = line.querySelector("[role=status]");
-  for (const earlier of document.querySelectorAll(".copyline > [role=status]")) earlier.textContent = "";
+/** @type {Schedule} A page without steps has nothing to wait for. */
+let schedule = (_find, act) => act();
+
+/** Makes the buttons wait for their turn. @param {Schedule} takeTurn */
+export function copyInTurn(takeTurn) {
+  schedule = takeTurn;
+}
+
+/**
+ * Calls read with a button of the page that is shown at the button's turn. It fails if the click is dropped.
+ * @param {() => Element | null} find
+ * @param {(button: HTMLButtonElement) => string} read
+ * @returns {Promise<string>}
+ */
+function readInTurn(find, read) {
+  return new Promise((resolve, reject) => {
+    const abandon = () => reject(new Error("the page has changed"));
+    const act = () => {
+      const button = find();
+      if (button instanceof HTMLButtonElement) resolve(read(button));
+      else abandon();
+    };
+    schedule(find, act, abandon);
+  });
+}
+
+/** Takes back what was said about earlier copies, since the clipboard holds only the last one. */
+export function forgetCopies() {
+  for (const status of document.querySelectorAll("[role=status]")) {
+    if (status.matches(".copyline > *") || status.textContent?.startsWith("Copied.")) status.textContent = "";
+  }
+}
+
+/** Selects the field beside a button, and returns its text. @param {HTMLButtonElement} button */
+function selectField(button) {
+  const field = /** @type {HTMLInputElement} */ (button.parentElement?.querySelector("input,textarea"));
   field.focus();
   field.select();
+  return field.value;
+}
+
+/** @param {Promise<string>} text */
+async function writeClipboard(text) {
   try {
-    await navigator.clipboard.writeText(field.value);
-    says.textContent = "Copied.";
+    // Safari allows this only during the click, so the item gets a promise.
+    const type = "text/plain";
+    await navigator.clipboard.write([new ClipboardItem({ [type]: text.then((ready) => new Blob([ready], { type })) })]);
   } catch {
-    says.textContent = "Not copied: the field is selected, press Ctrl+C or ⌘C.";
+    const ready = await text; // an older browser takes no promise
+    await navigator.clipboard.writeText(ready);
   }
+}
+
+addEventListener("click", async ({ target }) => {
+  const button = target instanceof Element && target.closest("button[data-copy]");
+  if (!button) return;
+  forgetCopies();
+  const find = locate(button), text = readInTurn(find, selectField);
+  let outcome = "Copied.";
+  try {
+    await writeClipboard(text);
+  } catch {
+    outcome = await text.then(() => "Not copied: the field is selected, press Ctrl+C or ⌘C.", () => "Not copied. Try again.");
+  }
+  forgetCopies();
+  (find() ?? button).parentElement?.querySelector("[role=status]")?.replaceChildren(outcome);
 });
 
 /**
@@ -36,21 +96,32 @@ async function fetchPicture(url, retries = 5) {
 // The button of the picture copies it, or else saves it. Without a script it shows it.
 document.documentElement.toggleAttribute("data-copies-pictures", "ClipboardItem" in window && !!navigator.clipboard?.write);
 
+/** @param {HTMLButtonElement} button */
+function pictureAddress(button) {
+  const fields = [...new FormData(button.form ?? undefined)];
+  return `${button.formAction}?${new URLSearchParams(fields.map(([name, value]) => [name, `${value}`]))}`;
+}
+
+/** @param {string} sentence */
+const sayOfPicture = (sentence) => document.getElementById("picture-says")?.replaceChildren(sentence);
+
 addEventListener("click", async (e) => {
   const button = e.target instanceof Element && e.target.closest("#picture");
   if (!(button instanceof HTMLButtonElement) || !button.form) return;
   e.preventDefault();
-  const says = /** @type {HTMLElement} */ (document.getElementById("picture-says"));
-  says.textContent = "Drawing it…";
-  const query = new URLSearchParams([...new FormData(button.form)].map(([name, value]) => [name, `${value}`]));
-  const picture = fetchPicture(`${button.formAction}?${query}`);
+  sayOfPicture("Drawing it…");
+  const picture = readInTurn(locate(button), pictureAddress).then((url) => {
+    sayOfPicture("Drawing it…"); // a new step has brought its own words
+    return fetchPicture(url);
+  });
   try {
     // Safari allows this only during the click, so the item gets a promise.
     await navigator.clipboard.write([new ClipboardItem({ "image/png": picture })]);
-    says.textContent = "Copied. Paste it into Jira or a chat.";
+    forgetCopies();
+    sayOfPicture("Copied. Paste it into Jira or a chat.");
   } catch {
     const blob = await picture.catch(() => null);
-    says.textContent = blob ? "Saved as a file, since this browser cannot copy it." : "There is no picture now. Try again.";
+    sayOfPicture(blob ? "Saved as a file, since this browser cannot copy it." : "There is no picture now. Try again.");
     if (blob) Object.assign(document.createElement("a"), { href: URL.createObjectURL(blob), download: button.dataset.name }).click();
   }
 }, true);

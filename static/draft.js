@@ -1,6 +1,7 @@
 // The editor of a walkthrough: it edits the note on the step that is shown, and lists all notes of
 // the draft. Each key is saved at once, so leaving a step loses nothing.
 import { setBusy } from "./busy.js";
+import { forgetCopies } from "./copy.js";
 import { change, countOf, discard, element, home, isSaved, load, part, replace, review, runForm, takeBack } from "./drafts.js";
 import { recall, remember, root } from "./page.js";
 import { afterPress } from "./press.js";
@@ -279,6 +280,7 @@ async function copyLink(place) {
   [field.value, field.hidden] = [answer.link, false];
   field.select();
   const isCopied = await navigator.clipboard?.writeText(answer.link).then(() => true, () => false);
+  if (isCopied) forgetCopies();
   status.textContent = isCopied ? "Copied." : "The link is selected: press Ctrl+C or ⌘C.";
 }
 

@@ -33,6 +33,8 @@ import { skips } from "./timeline.js";
  * @property {boolean} [isNext] it takes the event that comes next, which a search may have to decide
  * @property {boolean} [isGrouped] it shares an entry of the history with such inputs right before it
  * @property {boolean} [isRepeat] a held key has made it, so it acts at once or never
+ * @property {boolean} [keepsMenus] its menu stays open while it waits
+ * @property {() => void} [abandon] is called if its turn will never come
  * @property {string} [series] of consecutive inputs with this name, only the last one waits
  *
  * @typedef {Input & {group: number, hasWaited: boolean}} Turn An input in the queue.
@@ -113,12 +115,15 @@ export function enqueue(input) {
   const turn = { ...input, group: input.isGrouped ? press(input.isRepeat) : alone(), hasWaited: false };
   if (input.isRepeat && (queue.length > 0 || !isReady(turn))) return;
   if (input.series && queue.at(-1)?.series === input.series) queue.pop();
-  if (queue.length >= maxWaiting && !input.overtakes?.()) return say(fullSentence);
+  if (queue.length >= maxWaiting && !input.overtakes?.()) {
+    input.abandon?.();
+    return say(fullSentence);
+  }
   if (!isBehind()) for (const sentence of [fullSentence, failedSentence]) unsay(sentence);
   queue.push(turn);
   takeTurns();
   turn.hasWaited = true;
-  if (isBehind()) closeMenus();
+  if (isBehind() && !input.keepsMenus) closeMenus();
 }
 
 /**
@@ -135,7 +140,7 @@ function takeTurns() {
   if (acting) return;
   const overtaking = queue.findIndex((turn) => turn.overtakes?.());
   if (overtaking >= 0) {
-    queue.splice(0, overtaking);
+    dropFirst(overtaking);
     abortRequest();
   }
   while (queue.length > 0 && isReady(queue[0])) {
@@ -210,8 +215,13 @@ function abortRequest() {
   wanted = null;
 }
 
+/** @param {number} count of waiting inputs */
+function dropFirst(count) {
+  for (const turn of queue.splice(0, count)) turn.abandon?.();
+}
+
 function dropInputs() {
-  queue.length = 0;
+  dropFirst(queue.length);
   stopSearchTimer();
   closeMenus();
 }

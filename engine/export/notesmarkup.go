@@ -107,7 +107,7 @@ func (w walkthrough) formatWiki(m markup, words noteMarkup) string {
 			b.WriteString("\n" + words.quote(blocks) + "\n")
 		}
 	}
-	if list := m.formatFindings(s); list != "" {
+	if list := m.formatFindings(findings.Of(s)); list != "" {
 		b.WriteString("\n" + strings.TrimSuffix(list, "\n"))
 	}
 	if w.link == "" { // a link has the same data, and a comment has no room to repeat it

@@ -12,6 +12,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/internal/findings"
 	"interleave/engine/internal/narrative"
 	"interleave/engine/timeline"
 )
@@ -48,6 +49,7 @@ func formatHTML(r *replayedRun) string { return renderPage(offlinePage(newOfflin
 func newOfflinePageData(r *replayedRun) offlinePageData {
 	s := r.buildSheet()
 	p := offlinePageData{shell: newShell(r.at.Scenario, s.title, offlineScript), At: r.at.Step + r.tail}
+	p.findings = findings.OfRun(r.at)
 	if p.notices = r.notices; r.at.Scenario.FromFile() {
 		p.Property = r.at.Scenario.Definition
 	}

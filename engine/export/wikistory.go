@@ -21,7 +21,7 @@ func (m markup) formatStory(r *replayedRun) string {
 			story += m.formatOutline(outline, r.orderWarning())
 		}
 	}
-	return story + m.formatFindings(r.at.Scenario)
+	return story + m.formatFindings(findings.OfRun(r.at))
 }
 
 func (m markup) formatOutline(o narrative.Outline, orderWarning string) string {
@@ -45,9 +45,9 @@ func (m markup) formatCredit(c findings.Credit) string {
 	return m.escapeLine(c.Before) + m.namedLink(m.escapeLine(c.Subject), c.URL) + m.escapeLine(c.After) + "\n\n"
 }
 
-func (m markup) formatFindings(s *engine.Scenario) string {
+func (m markup) formatFindings(all []findings.Finding) string {
 	var items []string
-	for _, f := range findings.Of(s) {
+	for _, f := range all {
 		items = append(items, f.String())
 	}
 	return m.formatList(findings.Heading, items)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/compared"
 	"interleave/engine/fix"
 	"interleave/engine/internal/answertext"
@@ -44,6 +45,8 @@ type Finding struct {
 	isRegression   bool
 	brief          string // the shortest clause that has the condition
 	statedEvidence string // the author's words on a failure that lies outside the model's bounds
+	preset         string // the run that shows it, or ""
+	searched       string // the setup in which a search shows it, or ""
 }
 
 // Of returns the findings on a report's patch: first the new gaps, then the other urgent findings, then the rest.
@@ -57,6 +60,29 @@ func Of(s *engine.Scenario) (all []Finding) {
 	}
 	slices.SortStableFunc(all, func(a, b Finding) int { return a.rank() - b.rank() })
 	return all
+}
+
+// OfRun is like [Of], but the finding that a run shows comes first. Another one might describe the opposite failure.
+func OfRun(at address.Address) []Finding {
+	all := Of(at.Scenario)
+	i := slices.IndexFunc(all, func(f Finding) bool { return f.isShownBy(at) })
+	if i < 0 {
+		return all
+	}
+	own := all[i]
+	return slices.Insert(slices.Delete(all, i, i+1), 0, own)
+}
+
+// isShownBy reports whether a run is the finding's preset. A run without a preset counts if it has the searched setup.
+func (f Finding) isShownBy(at address.Address) bool {
+	if at.Preset != "" {
+		return f.preset == at.Preset
+	}
+	if f.searched == "" {
+		return false
+	}
+	setup, err := at.Scenario.Setup(f.searched)
+	return err == nil && setup == at.Setup
 }
 
 func newFinding(statement fix.Statement, comparison compared.Comparison) (f Finding, ok bool) {
@@ -79,6 +105,7 @@ func newFinding(statement fix.Statement, comparison compared.Comparison) (f Find
 		f.brief = f.Headline
 	}
 	f.Build, f.statedEvidence = realBuild(answertext.Statement(statement), comparison), value("evidence")
+	f.preset, f.searched = value("preset"), value("search")
 	return f, true
 }
 
@@ -166,9 +193,9 @@ func (f Finding) Text() string { return f.Sentence + " Evidence: " + f.Evidence(
 // String returns the title and the text.
 func (f Finding) String() string { return f.Title() + ": " + f.Text() }
 
-// DescribeFirst returns a report's first finding in full, and says if there are more. It returns "" if there is none.
-func DescribeFirst(s *engine.Scenario) string {
-	switch all := Of(s); len(all) {
+// DescribeFirst returns the first finding of [OfRun] in full, and says if there are more. It returns "" if there is none.
+func DescribeFirst(at address.Address) string {
+	switch all := OfRun(at); len(all) {
 	case 0:
 		return ""
 	case 1:

@@ -65,5 +65,5 @@ func (n Narrative) Warnings() []Remark {
 	if setup == unpatched && n.explain() == nil {
 		return all
 	}
-	return n.appendRemark(all, "▲ "+findings.Heading, findings.DescribeFirst(n.scenario()), fix.Warning)
+	return n.appendRemark(all, "▲ "+findings.Heading, findings.DescribeFirst(n.Account.At), fix.Warning)
 }

@@ -23,6 +23,9 @@ type Column struct {
 	// texts that the heads do not say, and its marks are those that need a label. Among slots, only the
 	// one failure and its cause have a flag.
 	Places []scene.Place
+	// Involved has, for each of Places, the indexes of the items that are part of the failure but lack its badge.
+	// Places has no flags on those.
+	Involved [][]int
 }
 
 // Table returns the replicas that the stage draws as rows, and their columns. It returns nothing if
@@ -42,6 +45,7 @@ func (s *Stage) Table() (replicas []scene.Node, columns []Column) {
 			}
 			for row, n := range t.replicas {
 				out.Places = append(out.Places, c.wordedPlace(row))
+				out.Involved = append(out.Involved, c.involvedItems(row))
 				if p := c.places[row]; p != nil && c.Placement != scene.Summarized && r.hasChanged(n, *p) {
 					out.Changes = append(out.Changes, r.describeChange(n, *p))
 				}
@@ -50,6 +54,19 @@ func (s *Stage) Table() (replicas []scene.Node, columns []Column) {
 		}
 	}
 	return t.replicas, columns
+}
+
+func (c shownColumn) involvedItems(row int) (indexes []int) {
+	place := c.cells[row].place
+	if place == nil || place.Shape == scene.Queue { // a queue keeps all its flags
+		return nil
+	}
+	for i, shown := range slices.Concat(place.rows...) {
+		if shown.Flag == scene.Harm && !shown.isBadge {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
 }
 
 func (c shownColumn) wordedPlace(row int) (p scene.Place) {

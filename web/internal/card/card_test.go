@@ -159,3 +159,32 @@ func drawnPlaces(s subject) []byte {
 	p.drawPlaces(0, s)
 	return p.img.Pix
 }
+
+func TestPictureLeadsWithTheFindingOfItsRun(t *testing.T) {
+	for query, want := range map[string]string{"k=20&p=limit-order": "Regression", "k=5&p=missing": "New gap"} {
+		warnings := subjectIn(t, hdds16810.Scenario(), query).warnings
+		if got := warnings[len(warnings)-1].Text; !strings.HasPrefix(got, want) {
+			t.Errorf("%s has the finding %q, want a %s", query, got, want)
+		}
+	}
+}
+
+func TestEveryValueOfTheFailureIsMarked(t *testing.T) {
+	for query, want := range map[string]string{"k=20&p=limit-order": "d3: 2", "k=5&p=missing": "d3: missing"} {
+		replicas, columns := subjectIn(t, hdds16810.Scenario(), query).stage.Table()
+		var outlined []string
+		for _, c := range columns {
+			markInvolved(c)
+			for row, place := range c.Places {
+				for _, item := range place.Items {
+					if _, letters := itemColours(item); letters == red {
+						outlined = append(outlined, replicas[row].Key+": "+item.Text)
+					}
+				}
+			}
+		}
+		if !slices.Contains(outlined, want) {
+			t.Errorf("%s outlines %q, want %q", query, outlined, want)
+		}
+	}
+}

@@ -21,6 +21,12 @@ const (
 	radius      = 7
 )
 
+// involved is the picture's own flag for a further value of the failure. As on the page, it is outlined in red, and
+// only one value is solid red.
+const involved = scene.Cause + 1
+
+func hasBadge(item scene.Item) bool { return item.Flag == scene.Harm || item.Flag == scene.Cause }
+
 // itemColours returns the inside and the letters of an item.
 func itemColours(item scene.Item) (inside, letters color.RGBA) {
 	switch {
@@ -28,6 +34,8 @@ func itemColours(item scene.Item) (inside, letters color.RGBA) {
 		return red, white
 	case item.Flag == scene.Cause:
 		return amberFill, amber
+	case item.Flag == involved:
+		return white, red
 	}
 	switch item.Look {
 	case scene.Memory, scene.Applied:
@@ -220,9 +228,12 @@ func (p *pen) drawItem(b box, item scene.Item) {
 		text = "▲ " + text
 		p.fill(b, radius, amberLine)
 		p.fill(b.inset(1), radius-1, inside)
+	case involved:
+		p.fill(b, radius, red)
+		p.fill(b.inset(1), radius-1, inside)
 	}
 	main, small, room := style{regular, 20, letters}, style{regular, smallest, letters}, b.width-gap
-	if item.Flag != scene.NoFlag {
+	if hasBadge(item) {
 		main.typeface = bold
 	}
 	for main.size > smallest && p.measure(main, text) > room {

@@ -88,7 +88,7 @@ func (p *pen) fitColumn(c stage.Column) stage.Column {
 // divide the width of their text between them.
 func (p *pen) slotWidth(c stage.Column, items []scene.Item, i int) int {
 	text, letters := items[i].Text, style{regular, smallest, ink}
-	if items[i].Flag != scene.NoFlag {
+	if hasBadge(items[i]) {
 		text, letters.typeface = "▲ "+text, bold
 	}
 	need := p.twoLineWidth(letters, text) + 3*gap/2
@@ -141,10 +141,20 @@ func withoutUnusedEntries(log stage.Column) stage.Column {
 	return log
 }
 
+// markInvolved flags the items of a column that are part of the failure, but lack its badge.
+func markInvolved(c stage.Column) {
+	for row, indexes := range c.Involved {
+		for _, i := range indexes {
+			c.Places[row].Items[i].Flag = involved
+		}
+	}
+}
+
 // drawTable draws replicas as rows, and returns the y below them.
 func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage.Column) int {
 	_, omitted := s.chooseNodes(replicas)
 	for i, c := range columns {
+		markInvolved(c)
 		columns[i] = p.fitColumn(c)
 	}
 	bands := chooseBands(columns, bandRoom)

@@ -44,17 +44,13 @@ func (c *processLayout) keyedVariables(t *Trace) (all []keyedVariable) {
 // processSetting returns the setting that chooses the processes, where c is the guess. A choice other than the
 // first has a note if it is plausible.
 func (c *processLayout) processSetting(t *Trace) engine.Switch {
-	guess := engine.Option{Key: "auto", Title: "found in the file", Note: "the file names no process"}
-	if c.keyVariable != "" {
-		guess.Note = keysTitlePrefix + c.keyVariable
-	} else if len(c.names) > 0 {
-		guess.Note = "the senders and receivers of messages"
-	}
+	variables := c.keyedVariables(t)
+	guess := engine.Option{Key: "auto", Title: "found in the file", Note: c.describeGuess(variables)}
 	none := engine.Option{Key: "none", Title: "no processes"}
 	if c.mayHaveNoProcesses {
 		none.Note = "if " + listFirstKeys(c.names) + " are only data"
 	}
-	choices, variables := []engine.Option{guess, none}, c.keyedVariables(t)
+	choices := []engine.Option{guess, none}
 	for _, v := range variables[:min(len(variables), maxChoices-len(choices))] {
 		choice := engine.Option{Key: v.choice, Title: keysTitlePrefix + v.Name}
 		if c.isPlausible(v) {
@@ -63,6 +59,27 @@ func (c *processLayout) processSetting(t *Trace) engine.Switch {
 		choices = append(choices, choice)
 	}
 	return engine.Switch{Key: ProcessSetting, Title: "processes", Choices: choices}
+}
+
+// describeGuess says where the guessed processes come from. It names those that are not keys of their variable,
+// because the choice of that variable lacks them.
+func (c *processLayout) describeGuess(variables []keyedVariable) string {
+	switch {
+	case c.keyVariable == "" && len(c.names) == 0:
+		return "the file names no process"
+	case c.keyVariable == "":
+		return "the senders and receivers of messages"
+	}
+	source := keysTitlePrefix + c.keyVariable
+	i := slices.IndexFunc(variables, func(v keyedVariable) bool { return v.Name == c.keyVariable })
+	if i < 0 {
+		return source
+	}
+	others := slices.DeleteFunc(slices.Clone(c.names), func(name string) bool { return slices.Contains(variables[i].keys, name) })
+	if len(others) == 0 {
+		return source
+	}
+	return source + ", and also " + listFirstKeys(others)
 }
 
 // isPlausible reports whether the keys of a variable might be the processes instead of those that were guessed.

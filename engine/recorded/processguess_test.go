@@ -171,3 +171,15 @@ func TestCellsOfEarlierGuessesKeepTheirKeys(t *testing.T) {
 		}
 	}
 }
+
+func TestGuessSaysWhichProcessesItAdds(t *testing.T) {
+	for input, want := range map[string]string{
+		"misread/named-clients.out":     "the keys of role, and also alice, bob",
+		"misread/keys-as-processes.out": "the keys of role",
+		"misread/joining-node.out":      "the keys of role",
+	} {
+		if got := openInput(t, input).Settings[0].Choices[0].Note; got != want {
+			t.Errorf("%s: the guess is described as %q, want %q", input, got, want)
+		}
+	}
+}

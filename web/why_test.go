@@ -143,7 +143,7 @@ func TestPageDoesNotContradictItself(t *testing.T) {
 		{"16832?v=cut.on.crash.on&e=st1.bs2.r1-2.r1-2.l2.c1.cf2.l2.cf2.cf1.w1.cx2.ct1.hl1.ct1.cx1.hl1.rs1.cx1.rs2.rs1", "restart of om1 at step 18 repairs", "That can cause a failure"},
 		{"17579?v=before.1.after.0.crash.on&e=w1.r1-2.r1-3.c1.h1.a1.el2.cx2.rd1-d.rd1-d", "you start the elections", "forever"},
 		{"16832?v=crash.on&e=st1.bs2.r1-2.r1-2.l2.c1.cf2.l2.cf2.cf1.cx1.rs1&x=ending", "you start the elections", "Nothing more happens by itself"},
-		{"17579?p=limit-single", ">known limitation<", ">not in the ticket<"},
+		{"17579?p=limit-single", ">known limitation<", "not in the ticket<"},
 		{"16832?p=limit", "needs the patch too", "too, from the start"},
 		{"17458?v=om1.wait.om2.wait.oms.3.crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.a2.a2.a2.a2.cx1.cx2.cx3", "the run waits for om1 to restart", `data-topic="cause"`},
 	} {

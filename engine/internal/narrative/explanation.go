@@ -100,15 +100,15 @@ func (n Narrative) hasOtherVersion() bool {
 	return slices.ContainsFunc(setup.Against(unpatched), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) })
 }
 
-// limitLabel labels a preset that fails with the patch: "not in the ticket" if the run is ours and the failure is not
-// a stated limitation, and otherwise "known limitation". It returns "" if preset is empty.
+// limitLabel labels a preset that fails with the patch. It is a known limitation, unless the run is ours and the
+// ticket does not state its failure. The label stands below the patch, so it names its subject. It is "" if preset is empty.
 func limitLabel(s *engine.Scenario, preset string) string {
 	if preset == "" {
 		return ""
 	}
 	isOurs := slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == preset && p.Ours })
 	if kind := fix.KindOfPreset(s.Answer, preset); isOurs && kind != fix.StatedLimit {
-		return "not in the ticket"
+		return "this failure is not in the ticket"
 	}
 	return "known limitation"
 }

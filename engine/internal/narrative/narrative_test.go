@@ -45,11 +45,11 @@ func TestExplanationBelongsToItsFailure(t *testing.T) {
 		limit              string
 	}{
 		{"hdds-17458?k=15&p=report", "", "", true, ""},
-		{"hdds-16832?p=limit-waiting", "other-problem", "Not this bug", false, "not in the ticket"},
+		{"hdds-16832?p=limit-waiting", "other-problem", "Not this bug", false, "this failure is not in the ticket"},
 		{"hdds-16810?p=limit", "only-patched", "", true, "known limitation"},
 		{"hdds-16804?p=limit", "both-versions", "", false, "known limitation"},
-		{"hdds-13086?p=report", "only-patched", "", true, "not in the ticket"},
-		{"hdds-13086?p=patched", "only-patched", "", true, "not in the ticket"},
+		{"hdds-13086?p=report", "only-patched", "", true, "this failure is not in the ticket"},
+		{"hdds-13086?p=patched", "only-patched", "", true, "this failure is not in the ticket"},
 		{"hdds-17579?p=stuck", "only-patched", "", true, ""},
 		{"hdds-16810?p=mixed", "lacks-patch", "d2", true, ""},
 		{"hdds-17458?v=om1.wait&k=15&p=report", "lacks-patch", "om2", true, ""},

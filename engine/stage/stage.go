@@ -46,7 +46,7 @@ type Stage struct {
 	hasConverged     bool
 	hasOtherVersions bool                   // than the patch, so that a node needs a line to name its own
 	mayUpgrade       bool                   // an event can change the version of a node
-	versions         map[string]nodeVersion // of the nodes that have versions; nil unless hasOtherVersions
+	versions         map[string]nodeVersion // of the nodes that have versions; nil if all are unpatched or all patched
 
 	presetHasOtherVersions bool // the preset that the address names has them, whatever version is shown
 	initialFocus

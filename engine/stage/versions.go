@@ -59,7 +59,9 @@ func (a *Annotator) labelVersions(s *Stage, step int) {
 	s.mayUpgrade = declaredUpgrades(setup) != nil
 	startsWithOtherFix := setup != unpatched && a.shipped == nil
 	s.hasOtherVersions = s.mayUpgrade || startsWithOtherFix
-	if !s.hasOtherVersions {
+	patched, _ := compare.WithRole(setup, engine.SetupPatched)
+	isPartlyPatched := a.shipped != nil && setup != patched // a saved page has no switches that say on which nodes
+	if !s.hasOtherVersions && !isPartlyPatched {
 		return
 	}
 	s.versions = map[string]nodeVersion{}

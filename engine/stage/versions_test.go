@@ -43,7 +43,8 @@ func TestStageWithoutControlsNamesVersions(t *testing.T) {
 		step       int
 		labels     []string
 	}{
-		{name: "only the patch", link: "hdds-17458?v=om1.wait&p=report"},
+		{name: "the patch on all nodes", link: "hdds-17458?v=om1.wait.om2.wait&p=report"},
+		{name: "the patch on one node", link: "hdds-17458?v=om1.wait&p=report", labels: []string{"patched"}},
 		{name: "another fix beside the patch", link: "hdds-17579?v=om1.term-check.om2.in-order&p=report", labels: []string{"patched", "reads wait in order"}},
 		{name: "room for an upgrade", link: "hdds-16810?p=over-claim", labels: []string{"", "", "", ""}},
 		{name: "an upgrade", link: "hdds-16810?p=over-claim", step: 16, labels: []string{"upgraded at step 16", "", "", ""}},

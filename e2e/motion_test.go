@@ -199,7 +199,7 @@ func TestThingsSlideOnlyInsideTheirNode(t *testing.T) {
 func TestButtonsStayWhileTheirNodeHops(t *testing.T) {
 	t.Parallel()
 	const hopping = `frozen().filter(({effect}) => effect.composite === "add").map(({effect}) => effect.target)`
-	tb := frozenStep(t, "/s/hdds-16804?k=32&p=report", "")
+	tb := frozenStep(newTab(t, scriptOn), "/s/hdds-16804?k=32&p=report", "")
 	want(t, "whether something hops", eval[bool](tb, hopping+`.length > 0`), true)
 	want(t, "whether a button hops", eval[bool](tb, hopping+`.some((part) => part.querySelector(".events"))`), false)
 }

@@ -2,8 +2,8 @@
 //
 // A run has two accounts: the released account, which JSON has, and the account of pages. The released account counts
 // a run that only waits for the end of a fault as a failure or a fix, and it ignores stalls. Scripts may read its
-// sentences, so this package keeps each sentence unless the account of pages reaches a different conclusion, or the
-// report has corrected the sentence. Then it uses the page's sentence.
+// sentences, so this package keeps each sentence unless the account of pages reaches a different conclusion. In that
+// case it uses the page's sentence.
 package printed
 
 import (
@@ -12,7 +12,6 @@ import (
 
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/internal/answertext"
 )
 
 // Account is the account of one run for people. It is not safe for concurrent use.
@@ -80,21 +79,11 @@ func (a *Account) Endings() []analysis.NamedEnding {
 		return nil
 	}
 	for i, e := range a.page().Endings() {
-		old := &all[i]
-		agrees := old.Sign == e.Sign && old.Step == e.Step && factsOf(old.Conclusion) == factsOf(e.Conclusion)
-		if !agrees || a.isCorrected(old.Conclusion) {
+		if old := &all[i]; old.Sign != e.Sign || old.Step != e.Step || factsOf(old.Conclusion) != factsOf(e.Conclusion) {
 			old.Ending, old.Text = e.Ending, e.Conclusion.String()
 		}
 	}
 	return all
-}
-
-// isCorrected reports whether the report's answer.txt replaces the words of a released conclusion.
-func (a *Account) isCorrected(c analysis.Conclusion) bool {
-	isReplaced := func(clause string) bool {
-		return answertext.RewordWhole(a.Released.At.Scenario.Answer, clause) != clause
-	}
-	return isReplaced(c.Detail) || isReplaced(c.Achieved)
 }
 
 // factsOf returns a conclusion for comparison. It clears the texts, and the fields that only refine a page's wording.

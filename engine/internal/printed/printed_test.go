@@ -79,10 +79,3 @@ func TestFailingOrder(t *testing.T) {
 		}
 	}
 }
-
-func TestCorrectedEndingIsPrinted(t *testing.T) {
-	a := account(t, "hdds-16810?p=report")
-	if released, got := a.Released.Endings()[1].Text, a.Endings()[1].Text; !strings.HasSuffix(released, "lost chunk") || !strings.HasSuffix(got, "damaged chunk") {
-		t.Errorf("the patched run ends with %q, and was released with %q", got, released)
-	}
-}

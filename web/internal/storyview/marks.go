@@ -1,6 +1,8 @@
 package storyview
 
 import (
+	"maps"
+
 	"github.com/a-h/templ"
 
 	"interleave/engine/walk"
@@ -57,6 +59,9 @@ func (l lessonChapter) markAttrs(t *walk.Trial) templ.Attributes {
 	at := l.withProgress() // the new mark comes too late for a cell whose result is shown
 	at.Marks = l.listCells(func(key string) bool { return l.isMarked(key) != (key == t.Key) })
 	a["href"] = l.addressURL(at)
+	if l.at = at; at.Way {
+		maps.Copy(a, l.playbackAttrs(at.Step)) // the cell plays on
+	}
 	return a
 }
 

@@ -67,6 +67,17 @@ func (s *staticSite) testLinksWithoutEngine(t *testing.T) {
 	wantServerPage(t, tb)
 	want(t, "the answer before the reload", answer, eval[string](tb, shownState))
 
+	tb.open(s.base + "/s/hdds-16804/walk/timing")
+	tb.wait("html[data-scripted]")
+	tb.click("#try-olddropped")
+	tb.wait("#try-olddropped.ok")
+	tb.click("#turn-next")
+	tb.wait("#try-oldrunning.ok")
+	tb.click("#turn-next")
+	tb.wait(`html[data-scripted] #view[data-chapter="unnoticed"]`)
+	tb.click("#turn-previous")
+	tb.wait("#try-oldrunning.ok")
+
 	tb.hurries = true // a press that waits for the engine keeps the page busy
 	otherDigest := regexp.MustCompile(`d=\w+`).ReplaceAllString(shared, "d=0000")
 	for _, link := range []string{otherDigest, at(s.base, "e=a1.a2.a1"), chapter + "?k=1"} {

@@ -1,5 +1,6 @@
 // Turns the links and forms of a step page into inputs. Without this script, they load their pages.
 import { play } from "./chapter.js";
+import { resumedAddress } from "./experiment.js";
 import { leave } from "./left.js";
 import { click, locate, places } from "./locate.js";
 import { enqueue, isBehind, isStepPage, navigate, shownPage } from "./navigation.js";
@@ -24,7 +25,7 @@ function addressOf(link) {
   const [url, fragment] = (link.getAttribute("href") ?? "").split("#");
   if (fragment === "watch" || !stepAddress.test(url)) return "";
   const isOnStaticHost = awaitsEngine() && !/\?(?!back=)/.test(url);
-  return isOnStaticHost ? "" : url;
+  return isOnStaticHost && !resumedAddress(url) ? "" : url;
 }
 
 /**

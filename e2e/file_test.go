@@ -112,7 +112,7 @@ func TestCorrectTheNamesOfSteps(t *testing.T) {
 		tb.click(".naming")
 		tb.click("#step-names li:nth-child(2)>*")
 		tb.wait(`#step-names li:nth-child(2) [aria-current]`)
-		want(t, "the name of the last step", eval[string](tb, `document.querySelector(".steplist .cur b+span").textContent`), "step")
+		want(t, "the name of the last step", eval[string](tb, `document.querySelector(".steplist .cur b+span").textContent`), "t2: level → 9")
 	})
 }
 

@@ -31,7 +31,7 @@ func TestWalkAnswers(t *testing.T) {
 		status int
 		says   string // in the page, or the Location of a redirect
 	}{
-		{w, 200, "A lesson for tests"},
+		{w, 200, "HDDS-17458A deleted bucket comes back"},
 		{w + "/", 302, w},
 		{w + "/harm", 200, "Chapter 1 of 6"},
 		{w + "/Harm/", 302, w + "/harm"},

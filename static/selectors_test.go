@@ -8,8 +8,9 @@ import (
 	"testing"
 )
 
-// TestHasSelectorsNameTheirTarget checks that a selector that goes on after :has() ends in a tag, class,
-// ID or attribute. Otherwise Chromium restyles all descendants of every element that any :has() watches.
+// TestHasSelectorsNameTheirTarget checks that a selector that goes on after :has() ends in a rare tag, a class,
+// an ID or an attribute. After each change of the page, Chromium restyles whatever matches that end, below every element
+// that any :has() watches. To reach a common element, let :has() set a variable that the element reads.
 func TestHasSelectorsNameTheirTarget(t *testing.T) {
 	eachSelector(t, func(sheet, selector string) {
 		if restylesEverything(selector) {
@@ -64,6 +65,7 @@ func eachSelector(t *testing.T, check func(sheet, selector string)) {
 func TestRestylesEverything(t *testing.T) {
 	for selector, want := range map[string]bool{
 		".a:has(.b) > div + div":                true,
+		".a:has(.b) > span::before":             true,
 		".a:has(.b) > *":                        true,
 		".a:has(.b) :first-child::before":       true,
 		".a:has(.b) > :not(.c, :is(.d))":        true,
@@ -81,19 +83,22 @@ func TestRestylesEverything(t *testing.T) {
 
 func restylesEverything(selector string) bool {
 	compounds := splitOutsideBrackets(strings.TrimSpace(selector), combinators)
-	return strings.Contains(strings.Join(compounds[:len(compounds)-1], " "), ":has(") && hasUnnamedTarget(selector)
+	return strings.Contains(strings.Join(compounds[:len(compounds)-1], " "), ":has(") && hasCommonTarget(selector)
 }
 
 const combinators = " \n>+~"
 
 var alternatives = regexp.MustCompile(`(?s)^(?:is|where)\((.*)\)`)
 
-// hasUnnamedTarget reports whether a selector can match an element of any tag, class, ID and attributes. Any div is as bad.
-func hasUnnamedTarget(selector string) bool {
+// commonTargets each match dozens of elements of a diagram.
+var commonTargets = []string{"", "*", "div", "span", "ul", "li", "a", "b", "small", ".place", ".thing", ".event-slot"}
+
+// hasCommonTarget reports whether a selector ends in one of commonTargets.
+func hasCommonTarget(selector string) bool {
 	compounds := splitOutsideBrackets(strings.TrimSpace(selector), combinators)
 	parts := splitOutsideBrackets(compounds[len(compounds)-1], ":")
-	return slices.Contains([]string{"", "*", "div"}, parts[0]) && !slices.ContainsFunc(parts[1:], func(pseudoClass string) bool {
+	return slices.Contains(commonTargets, parts[0]) && !slices.ContainsFunc(parts[1:], func(pseudoClass string) bool {
 		m := alternatives.FindStringSubmatch(pseudoClass)
-		return m != nil && !slices.ContainsFunc(selectors(m[1]), hasUnnamedTarget)
+		return m != nil && !slices.ContainsFunc(selectors(m[1]), hasCommonTarget)
 	})
 }

@@ -159,7 +159,7 @@ func (v aboutView) claimItem(c engine.Claim, r ledger.Row) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			var templ_7745c5c3_Var7 = []any{string(c.Label)}
+			var templ_7745c5c3_Var7 = []any{"ledger-item", string(c.Label)}
 			templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var7...)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

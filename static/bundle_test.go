@@ -38,13 +38,15 @@ return {};
 	}
 }
 
-// TestStepScriptIsWhole fails for an import or an export that Bundle does not know, such as that of a variable.
-func TestStepScriptIsWhole(t *testing.T) {
-	script := Content(stepScript)
-	for _, statement := range regexp.MustCompile(`(?m)^(import|export)\b.{0,60}`).FindAllString(script, -1) {
-		t.Errorf("%s cannot run %s", stepScript, statement)
-	}
-	if !strings.Contains(script, "function enqueue(") {
-		t.Errorf("%s lacks the modules that it imports", stepScript)
+// TestBundlesAreWhole fails for an import or an export that Bundle does not know, such as that of a variable.
+func TestBundlesAreWhole(t *testing.T) {
+	for name, imported := range map[string]string{stepScript: "function enqueue(", workerScript: "function handle("} {
+		script := Content(name)
+		for _, statement := range regexp.MustCompile(`(?m)^(import|export)\b.{0,60}`).FindAllString(script, -1) {
+			t.Errorf("%s cannot run %s", name, statement)
+		}
+		if !strings.Contains(script, imported) {
+			t.Errorf("%s lacks the modules that it imports", name)
+		}
 	}
 }

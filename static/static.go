@@ -40,9 +40,14 @@ var kinds = map[string]string{
 // typeface is the file of the font that all pages use.
 const typeface = "inter.woff2"
 
-// stepScript is served with its modules in one file, which is about half as large as they are apart. A module that it
-// loads later with import() gets its own copies of what it imports, so the two must not share any state.
-const stepScript = "app.js"
+// These scripts are served with their modules in one file.
+const (
+	// stepScript is then about half as large as its modules are apart. A module that it loads later with import()
+	// gets its own copies of what it imports, so the two must not share any state.
+	stepScript = "app.js"
+	// workerScript is a service worker, which not every browser can load as a module.
+	workerScript = "worker.js"
+)
 
 // Load returns the embedded files. Only the first call bundles and hashes them.
 func Load() Assets { return embedded() }
@@ -109,7 +114,7 @@ func (a Assets) addFile(place fs.FS, name string) error {
 			}
 		}
 	}
-	if name == stepScript {
+	if name == stepScript || name == workerScript {
 		content = []byte(Bundle(string(content), func(module string) string { return string(a.files[path.Base(a.Path(module))].content) }))
 	}
 	sum := sha256.Sum256(content)

@@ -31,7 +31,7 @@ func serve(ctx context.Context, site http.Handler) {
 	<-ctx.Done()
 }
 
-// serveExchange answers one Exchange of worker.js.
+// serveExchange answers one Exchange of static/workerscope.js.
 func serveExchange(ctx context.Context, site http.Handler, exchange js.Value) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

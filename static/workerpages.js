@@ -1,0 +1,70 @@
+// The pages that the service worker can give without the engine, because viz site has written them.
+import { download, maxDownloadTime, readAsset, version } from "./workercache.js";
+import { fileID, uploads } from "./workerfiles.js";
+import { home, pathOf, site } from "./workerscope.js";
+
+/** @param {string} url */
+const linkOf = (url) => url.slice(home.length - 1).split("#")[0];
+
+/**
+ * Reports whether the page of an address needs no engine, although its query counts.
+ * @param {string} url
+ */
+export const isLinked = (url) => url.startsWith(home) && (site.redirects[linkOf(url)] ?? linkOf(url)) in site.linked;
+
+/**
+ * Returns a new response, because a navigation refuses a redirected one.
+ * @param {Blob} file
+ * @param {Record<string, string>} [headers]
+ */
+const asPage = (file, headers) => new Response(file, { headers: { "Content-Type": "text/html; charset=utf-8", ...headers } });
+
+/**
+ * Returns the host's page for a path, on which site.js downloads what is missing.
+ * @param {string} path
+ */
+export async function waitingPage(path) {
+  const id = path.match(fileID)?.[0], isPrivate = id && (await caches.match(home + id, { cacheName: uploads })); // the host must not learn of it
+  const file = isPrivate ? undefined : await download(path && `${path}/`).catch(() => undefined);
+  return asPage(file ?? (await (await caches.match(`${home}404.html`, { cacheName: version }))?.blob()) ?? (await download("404.html")));
+}
+
+/**
+ * Returns the written page of a link, a redirect to it, or undefined. Like the engine's page, it cannot be framed.
+ * @param {string} url
+ */
+export async function linkedPage(url) {
+  if (!isLinked(url)) return undefined;
+  const link = linkOf(url), canonical = site.redirects[link];
+  if (canonical) return Response.redirect(home + canonical.slice(1));
+  const address = `${home}static/page.${site.linked[link]}.bin`;
+  try {
+    const file = await readAsset(address, () => fetch(address, { signal: AbortSignal.timeout(maxDownloadTime) }));
+    return asPage(await new Response(file.body?.pipeThrough(new DecompressionStream("gzip"))).blob(), { "Content-Security-Policy": "frame-ancestors 'none'" });
+  } catch { // the host has another version or is away, or the checksum is wrong
+    await (await caches.open(version)).delete(address);
+    return undefined;
+  }
+}
+
+/**
+ * Returns the written page of an address without a query, or undefined.
+ * @param {string} url
+ */
+export async function writtenPage(url) {
+  const path = pathOf(url);
+  if (new URL(url).search || !site.pages.includes(path)) return undefined;
+  return download(path && `${path}/`).then(asPage, () => undefined); // offline, the engine renders it
+}
+
+/**
+ * Answers prerendered.js with the page of an address and its canonical spelling, or with no content.
+ * @param {string} url
+ */
+export async function prerenderedPage(url) {
+  const link = linkOf(url), canonical = home + (site.redirects[link] ?? link).slice(1);
+  const page = (await writtenPage(canonical)) ?? (await linkedPage(canonical));
+  if (!page) return new Response(null, { status: 204 });
+  const headers = { "Content-Type": "text/plain; charset=utf-8", "Content-Location": canonical.slice(location.origin.length), "X-Build": site.build };
+  return new Response(page.body, { headers });
+}

@@ -121,7 +121,7 @@ func (p *pen) wrap(room, mostLines int, s style, text string) (lines []string) {
 func (p *pen) twoLineWidth(s style, text string) int {
 	words, least := strings.Fields(firstLetters(text)), p.measure(s, text)
 	for i := 1; i < len(words); i++ {
-		if words[i-1] != "▲" { // a sign stays with its word
+		if !strings.Contains("▲✕✓↺+", words[i-1]) { // a sign stays with its word
 			least = min(least, max(p.measure(s, strings.Join(words[:i], " ")), p.measure(s, strings.Join(words[i:], " "))))
 		}
 	}

@@ -12,8 +12,9 @@ import (
 
 // The measures of the timeline.
 const (
-	laneHeight = 60
+	laneHeight = 60 // with names of one line
 	dotSize    = 30
+	maxEvents  = 24
 )
 
 // A timelineLane has the key events of a node.
@@ -28,10 +29,15 @@ type timelineEvent struct {
 	text, look string
 }
 
+// futileEffect is the look of an event at which a version takes effect, in a run that fails all the same. As on the
+// page, it is not green.
+const futileEffect = "futile"
+
 // newTimeline returns the lanes of a run up to the step shown. If explains is set, the lanes go on to the failure if
 // that comes later, and they mark the causes and the race window.
 func newTimeline(story export.Narrative, explains bool) (lanes []timelineLane, window string) {
 	s, trace, last := story.Account.At.Scenario, story.Account.Forecast.Trace, story.Step
+	fails := story.Account.Forecast.Marks.Harm >= 0
 	if explains {
 		last = max(last, story.FailureStep())
 	}
@@ -39,7 +45,7 @@ func newTimeline(story export.Narrative, explains bool) (lanes []timelineLane, w
 		lane := timelineLane{title: s.TitleOf(c.Key), inWindow: make([]bool, last+1)}
 		for _, e := range story.Timeline.Events {
 			if e.Step <= last && e.Step > 0 && (e.Node == c.Key || e.Node == "" && c.Key == s.Components[0].Key) {
-				lane.events = append(lane.events, newTimelineEvent(e, explains))
+				lane.events = append(lane.events, newTimelineEvent(e, explains, fails))
 			}
 		}
 		if lane.events == nil {
@@ -55,10 +61,12 @@ func newTimeline(story export.Narrative, explains bool) (lanes []timelineLane, w
 	return lanes, window
 }
 
-func newTimelineEvent(e timeline.Event, explains bool) timelineEvent {
+func newTimelineEvent(e timeline.Event, explains, fails bool) timelineEvent {
 	switch look := e.Look(); {
 	case look == "" || look == "cause" && !explains:
 		return timelineEvent{e.Step, e.Name, ""} // its count may include later steps
+	case look == "effect" && fails:
+		return timelineEvent{e.Step, e.Text(), futileEffect}
 	default:
 		return timelineEvent{e.Step, e.Text(), look}
 	}
@@ -68,56 +76,96 @@ func newTimelineEvent(e timeline.Event, explains bool) timelineEvent {
 type placedEvent struct {
 	timelineEvent
 	lane, x int
+	lines   []string // of its name
 }
 
 var nameStyle = style{regular, smallest, ink}
 
-// placeEvents gives the events x positions from 0 to room, in the order of their steps. If they do not fit, it drops
-// ordinary events first, beginning with the earliest. Only then does it drop marked events, such as a cause.
+// placeEvents gives the events x positions from 0 to room, in the order of their steps. If they do not fit, it breaks
+// their names into two lines, because the cause may refer to any event. Only if that is not enough does it drop some.
 func (p *pen) placeEvents(lanes []timelineLane, room int) []placedEvent {
-	const most = 24
 	var all []placedEvent
 	for i, lane := range lanes {
 		for _, e := range lane.events {
-			all = append(all, placedEvent{e, i, 0})
+			all = append(all, placedEvent{timelineEvent: e, lane: i, lines: []string{e.text}})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b placedEvent) int { return a.step - b.step })
-	for {
-		if len(all) <= most {
-			if used := p.pack(all); used <= room {
-				for i := range all {
-					all[i].x += (room - used) * (2*i + 1) / (2 * len(all))
-				}
-				return all
-			}
-		}
-		i := slices.IndexFunc(all, func(e placedEvent) bool { return e.look == "" })
-		if i < 0 {
-			i = len(all) / 2 // the cause comes early, and the failure late
-		}
-		all = slices.Delete(all, i, i+1)
+	for len(all) > maxEvents {
+		all = dropEvent(all)
 	}
+	if p.pack(all) > room {
+		for i, e := range all {
+			all[i].lines = p.wrap(p.twoLineWidth(nameStyle, e.text), 2, nameStyle, e.text)
+		}
+	}
+	for p.pack(all) > room {
+		all = dropEvent(all)
+	}
+	spare := room - p.pack(all)
+	for i := range all {
+		all[i].x += spare * (2*i + 1) / (2 * len(all))
+	}
+	return all
+}
+
+// dropEvent removes the event that matters least. That is an ordinary event after the last failure, which cannot have
+// caused it, or else the earliest ordinary event. Marked events, such as a cause, go last.
+func dropEvent(all []placedEvent) []placedEvent {
+	isOrdinary := func(e placedEvent) bool { return e.look == "" }
+	lastFailure := 0
+	for i, e := range all {
+		if e.look == "failure" {
+			lastFailure = i
+		}
+	}
+	if i := slices.IndexFunc(all[lastFailure:], isOrdinary); i >= 0 {
+		return slices.Delete(all, lastFailure+i, lastFailure+i+1)
+	}
+	i := slices.IndexFunc(all, isOrdinary)
+	if i < 0 {
+		i = len(all) / 2 // the cause comes early, and the failure late
+	}
+	return slices.Delete(all, i, i+1)
 }
 
 // pack moves the events as far to the left as their names allow, and returns the width that they take.
 func (p *pen) pack(all []placedEvent) (used int) {
 	ends, x := map[int]int{}, -dotSize
 	for i, e := range all {
-		half := max(p.measure(nameStyle, e.text), dotSize)/2 + gap
+		half := max(p.widestLine(e.lines), dotSize)/2 + gap
 		x = max(x+dotSize+gap/2, ends[e.lane]+half)
 		all[i].x, ends[e.lane], used = x, x+half, max(used, x+half)
 	}
 	return used
 }
 
+func (p *pen) widestLine(lines []string) (widest int) {
+	for _, line := range lines {
+		widest = max(widest, p.measure(nameStyle, line))
+	}
+	return widest
+}
+
+// countNameLines returns the number of lines that the names on a lane need. It is 0 if the lane has no event.
+func countNameLines(all []placedEvent, lane int) (count int) {
+	for _, e := range all {
+		if e.lane == lane {
+			count = max(count, len(e.lines), 1)
+		}
+	}
+	return count
+}
+
 // drawTimeline draws the lanes that have an event, and returns the y below them.
 func (p *pen) drawTimeline(y int, lanes []timelineLane, window string) int {
 	all, hasWindow := p.placeEvents(lanes, placesRoom), false
 	for i, lane := range lanes {
-		if !slices.ContainsFunc(all, func(e placedEvent) bool { return e.lane == i }) {
+		nameLines := countNameLines(all, i)
+		if nameLines == 0 {
 			continue
 		}
+		y += (nameLines - 1) * nameStyle.lineHeight()
 		middle := y + laneHeight - dotSize/2 - 4
 		p.drawLine(margin, middle-12, nameWidth-gap, style{regular, 18, ink}, lane.title)
 		for j, e := range all {
@@ -134,7 +182,7 @@ func (p *pen) drawTimeline(y int, lanes []timelineLane, window string) int {
 		p.fill(box{placesLeft, middle - 1, placesRoom, 2}, 0, rail)
 		for _, e := range all {
 			if e.lane == i {
-				p.drawEvent(placesLeft+e.x, middle, e.timelineEvent)
+				p.drawEvent(placesLeft+e.x, middle, e)
 			}
 		}
 		y += laneHeight
@@ -158,14 +206,14 @@ func describeOmittedEvents(lanes []timelineLane, placed []placedEvent) string {
 	if omitted == 0 {
 		return ""
 	}
-	return "Not shown: " + sentences.Count(omitted, "earlier event", "earlier events") + "."
+	return "Not shown: " + sentences.Count(omitted, "other event", "other events") + "."
 }
 
 // drawEvent draws a numbered dot with its centre at x, y, and the name above it.
-func (p *pen) drawEvent(x, y int, e timelineEvent) {
+func (p *pen) drawEvent(x, y int, e placedEvent) {
 	name, dot, number := nameStyle, dim, style{bold, 16, white}
 	switch e.look {
-	case "":
+	case "", futileEffect:
 	case "failure":
 		name.colour, dot = red, red
 	case "cause":
@@ -177,5 +225,8 @@ func (p *pen) drawEvent(x, y int, e timelineEvent) {
 	across := max(dotSize, p.measure(number, text)+gap)
 	p.fill(box{x - across/2, y - dotSize/2, across, dotSize}, dotSize, dot)
 	p.drawCentred(x-across/2, y-10, across, number, text)
-	p.drawLine(x-p.measure(name, e.text)/2, y-dotSize/2-name.lineHeight()-3, width, name, e.text)
+	top := y - dotSize/2 - len(e.lines)*name.lineHeight() - 3
+	for i, line := range e.lines {
+		p.drawLine(x-p.measure(name, line)/2, top+i*name.lineHeight(), width, name, line)
+	}
 }

@@ -181,9 +181,7 @@ func (n narrator) isOnHold(s *state) bool {
 // lastBlockRound returns the round in which a replica has pulled the last block. isClean is true if
 // the unpatched code would have raised the container BCSID in it.
 func (n narrator) lastBlockRound(at engine.Moment, node int8) (r peerRound, isClean, ok bool) {
-	pull := kit.Onset(at.Harm, func(step int) bool {
-		return slices.Max(stateAt(at, step).nodes[node].replica.Blocks[:]) == n.layout.Last()
-	})
+	pull := n.lastBlockPull(at, node, at.Harm)
 	if r, ok = n.roundAt(at, pull, node); !ok || n.grain == grainRound {
 		return r, ok, ok
 	}
@@ -200,6 +198,14 @@ func (n narrator) lastBlockRound(at engine.Moment, node int8) (r peerRound, isCl
 		}
 	}
 	return r, isClean, true
+}
+
+// lastBlockPull returns the latest step up to last at which a replica got the last block. It is 0 if the replica had
+// that block from the start, and -1 if it never had it.
+func (n narrator) lastBlockPull(at engine.Moment, node int8, last int) int {
+	return kit.Onset(last, func(step int) bool {
+		return slices.Max(stateAt(at, step).nodes[node].replica.Blocks[:]) == n.layout.Last()
+	})
 }
 
 // isCapped reports whether a replica has got the last block in a clean round, from a peer that sent a

@@ -117,13 +117,25 @@ func (n narrator) stallSynopsis(at engine.Moment) engine.Synopsis {
 		words.Why = onlyPulls + "This version skips that raise if the peer sends no BCSID, and later nothing is left to pull."
 		words.Patch = "raise the BCSID as before if the peer sends none."
 	case capped >= 0:
-		round, _, _ := n.lastBlockRound(at, stuck[capped])
-		words.Why = onlyPulls + fmt.Sprintf("%s claimed only BCSID %d when %s pulled block %d from it. So %[3]s was capped, and it does not pull that block again.",
-			nodeName(round.peer), round.bcsid, nodeName(stuck[capped]), n.layout.Blocks-1)
+		words.Why = onlyPulls + n.explainCap(at, stuck[capped])
 	default:
 		words.Why = onlyPulls + fmt.Sprintf("%s already has block %d, without that raise, and does not pull it again.", nodeName(stuck[0]), n.layout.Blocks-1)
 	}
 	return words
+}
+
+// explainCap names the peer whose low BCSID has capped a replica, and says why it was low if a missed chunk is the reason.
+func (n narrator) explainCap(at engine.Moment, node int8) (text string) {
+	round, _, _ := n.lastBlockRound(at, node)
+	name, peer, block := nodeName(node), nodeName(round.peer), n.layout.Blocks-1
+	if peerPull := n.lastBlockPull(at, round.peer, n.lastBlockPull(at, node, at.Harm)); peerPull > 0 {
+		d := &stateAt(at, peerPull).nodes[round.peer]
+		if d.task.Phase >= datanode.ReconcileRepairs && !d.task.RequireCleanRound().Well() {
+			text = fmt.Sprintf("%s failed to get a chunk, and so skipped that raise for block %d. ", peer, block)
+		}
+	}
+	text += fmt.Sprintf("%s pulled block %d from %s, which had reported only BCSID %d. ", name, block, peer, round.bcsid)
+	return text + "So " + name + " was capped, and it does not pull that block again."
 }
 
 func (n narrator) goodSynopsis(at engine.Moment) engine.Synopsis {

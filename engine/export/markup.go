@@ -27,7 +27,11 @@ type markup struct {
 // formatRun writes the story, then the facts as a paragraph, and the steps as a table. Each remark has a row of
 // its own, since no line break inside a cell works everywhere.
 func (m markup) formatRun(r *replayedRun) string {
-	s := r.buildSheet()
+	nameRow := nameInWords
+	if r.at.Scenario.FromFile() { // its author knows the variables by their names
+		nameRow = nameByKey
+	}
+	s := r.buildSheet(nameRow)
 	var b strings.Builder
 	b.WriteString(m.heading(m.escape(s.title)) + "\n\n" + m.formatStory(r))
 	var facts []string

@@ -2,6 +2,7 @@ package export
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -51,7 +52,8 @@ const (
 	keyWarning = "warning"
 )
 
-func (r *replayedRun) buildSheet() sheet {
+// buildSheet words the run. nameRow names the values in which the replicas differ.
+func (r *replayedRun) buildSheet(nameRow rowNamer) sheet {
 	s := sheet{title: r.title(), facts: []fact{
 		{keyScenario, r.at.Scenario.ID},
 		{keyRevision, fmt.Sprint(r.at.Scenario.Revision)},
@@ -72,7 +74,7 @@ func (r *replayedRun) buildSheet() sheet {
 	for n := 1; n <= r.Trace.Len(); n++ {
 		s.steps = append(s.steps, sheetStep{n, r.Trace.Event(n).Code, r.Trace.Words(n).Sentence + r.changesInBrief(n), stepRemarks(r.Trace, n)})
 	}
-	s.state, s.differ = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len()), differenceTable(r.Trace.View(r.at.Step))
+	s.state, s.differ = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len()), differenceTable(r.Trace.View(r.at.Step), nameRow)
 	s.escapeTexts()
 	return s
 }
@@ -156,9 +158,31 @@ func (r *replayedRun) describeFirstDifference() string {
 	return fmt.Sprintf("step %d. %s", d.Step, d.Says(r.at.Scenario, "In the second run"))
 }
 
+// A rowNamer returns the name of one of all the rows of a kind of replica.
+type rowNamer func(row engine.Row, all []engine.Row) string
+
+// nameByKey returns the key that JSON and questions use, such as "tree/b1c0".
+func nameByKey(row engine.Row, _ []engine.Row) string { return row.Key }
+
+// nameInWords returns the label of a row. If other rows have that label too, it adds the title of the row's table, as
+// in "Merkle tree: chunk 3". If that does not tell them apart either, it adds the key.
+func nameInWords(row engine.Row, all []engine.Row) string {
+	hasSameLabel := func(other engine.Row) bool { return other.Key != row.Key && other.Label() == row.Label() }
+	isTwin := func(other engine.Row) bool { return hasSameLabel(other) && other.Table == row.Table }
+	switch {
+	case row.Label() == "":
+		return row.Key
+	case slices.ContainsFunc(all, isTwin):
+		return row.Label() + " (" + row.Key + ")"
+	case row.Table != "" && slices.ContainsFunc(all, hasSameLabel):
+		return row.Table + ": " + row.Label()
+	}
+	return row.Label()
+}
+
 // differenceTable returns a column for each replica and a row for each value in which they differ,
 // or nil if they agree. Explanations and counters do not count.
-func differenceTable(v engine.View) [][]string {
+func differenceTable(v engine.View, nameRow rowNamer) [][]string {
 	for _, kind := range v.Kinds() {
 		panels, rows := v.Aligned(kind)
 		table := [][]string{{"replica"}}
@@ -169,7 +193,7 @@ func differenceTable(v engine.View) [][]string {
 			if first := row.Cells[0]; !row.Differs || first.Derived || first.Tally {
 				continue
 			}
-			cells := []string{row.Key}
+			cells := []string{nameRow(row, rows)}
 			for _, c := range row.Cells {
 				cells = append(cells, c.Said())
 			}

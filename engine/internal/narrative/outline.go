@@ -2,6 +2,7 @@ package narrative
 
 import (
 	"fmt"
+	"strings"
 
 	"interleave/engine/analysis"
 )
@@ -27,7 +28,8 @@ func NewOutline(account *analysis.Account) Outline {
 	o := Outline{Premise: n.scenario().Premise, Versions: n.Outcome().Title, Origin: n.origin(), Outcomes: n.Outcomes()}
 	for _, r := range n.rows() {
 		text := fmt.Sprintf("Step %d: %s", r.step, r)
-		if tag := n.tag(r); tag != "" {
+		// Jira markup must escape a plus sign, and not all of its readers hide the backslash.
+		if tag := strings.TrimPrefix(n.tag(r), "+ "); tag != "" {
 			text += " (" + tag + ")"
 		}
 		if r.step <= f.Own {

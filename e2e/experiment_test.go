@@ -116,3 +116,38 @@ func TestQuickMarksAllCount(t *testing.T) {
 	tb.wait("#try-oldevicted.ok")
 	want(t, "the number of marks", len(tb.texts(".predict[data-marked]")), 2)
 }
+
+// TestBackInAnExperiment leaves a cell and sets a mark while cells play, and then uses the browser's Back.
+func TestBackInAnExperiment(t *testing.T) {
+	t.Parallel()
+	tb := newViewer(t, holdSteps)
+	openLive(tb, common(t)+"/s/hdds-17458/walk/timing")
+	for _, cell := range []string{"#try-oldevicted", "#try-oldflushed"} {
+		tb.click(cell)
+		tb.wait("#view[data-way] " + cell + "[aria-current]")
+	}
+	tb.click("#mark-oldearly")
+	tb.wait("#mark-oldearly[data-marked]")
+	for _, current := range []string{"try-oldevicted", ""} {
+		tb.back()
+		settled(tb, scriptOn)
+		want(t, "the cell after Back", eval[string](tb, `document.querySelector(".trial[aria-current]")?.id ?? ""`), current)
+		want(t, "whether it is half played", tb.exists("#view[data-way]"), false)
+		want(t, "whether the mark has stayed", tb.exists("#mark-oldearly[data-marked]"), true)
+	}
+}
+
+// TestBackJudgesNoLateMark returns to a result that the reader saw before making any prediction.
+func TestBackJudgesNoLateMark(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-17458/walk/timing?answer=oldevicted")
+	tb.click("#try-oldearly")
+	tb.wait("#try-oldearly.bad")
+	tb.click("#mark-oldflushed")
+	tb.wait("#mark-oldflushed[data-marked]")
+	tb.back()
+	tb.wait("#try-oldevicted[aria-current]")
+	want(t, "whether the mark has stayed", tb.exists("#mark-oldflushed[data-marked]"), true)
+	want(t, "whether a cell is judged", tb.exists("[data-judged]"), false)
+}

@@ -8,7 +8,7 @@ import { keyboard } from "./keys.js";
 import { offerWayBack } from "./showme.js";
 import { played, resumeChapter } from "./chapter.js";
 import { unfold } from "./details.js";
-import { adoptStoredResults } from "./experiment.js";
+import { adoptStoredResults, revisitedAddress } from "./experiment.js";
 import { syncFile } from "./file.js";
 import { isPassing } from "./player.js";
 import { arrived, endPlay, resumeRun } from "./playrun.js";
@@ -102,7 +102,7 @@ addEventListener("toggle", ({ target: part }) => {
 addEventListener("change", (e) => e.target.matches(".side-open,.side-wide") && follow());
 
 root.dataset.scripted = "1";
-startNavigation({ settle, endPlayback: endPlay });
+startNavigation({ settle, endPlayback: endPlay, revisit: revisitedAddress });
 resumeRun();
 room();
 keyboard();

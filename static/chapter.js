@@ -62,9 +62,11 @@ export function play(control, url) {
     else navigate({ url, kind: "page", history: "replace" }); // only one step is left
     return true;
   }
-  if (!hasWay || awaitsEngine() || !allowsMotion()) return false;
-  playWay(control.dataset, "push");
-  return true;
+  const plays = hasWay && !awaitsEngine() && allowsMotion();
+  const isMark = control.matches(".predict"); // it outlasts the browser's Back, so it needs no entry in the history
+  if (plays) playWay(control.dataset, isMark ? "replace" : "push");
+  else if (isMark) navigate({ url, kind: "page", history: "replace" });
+  return plays || isMark;
 }
 
 /**

@@ -8,6 +8,9 @@ const grid = () => document.getElementById("experiment");
 /** @param {string} url */
 const pathOf = (url) => url.split("?")[0];
 
+/** @param {string} url */
+const queryOf = (url) => new URLSearchParams(url.split("?")[1]);
+
 /** @param {string} url an address of a chapter */
 const keyOf = (url) => `viz.experiment.${inRoom ? location.pathname : ""}${pathOf(url)}`;
 
@@ -25,6 +28,22 @@ export function rememberProgress() {
 export function resumedAddress(url) {
   if (pathOf(url) === pathOf(shownPage().url)) return "";
   return recall(keyOf(url), "sessionStorage") ?? "";
+}
+
+/**
+ * Returns what to show for an entry of the browser's history. In an experiment, that has the reader's newest marks,
+ * and the result of a cell that was left while it played.
+ * @param {string} url the address of the entry
+ */
+export function revisitedAddress(url) {
+  const newest = resumedAddress(url) || (grid()?.dataset.resume ?? "");
+  if (pathOf(newest) !== pathOf(url)) return url;
+  const query = queryOf(url), marks = queryOf(newest).get("marks"), cell = query.get("answer");
+  const wasUnpredicted = cell && !query.has("k") && !query.has("marks");
+  if (marks && wasUnpredicted) query.set("seen", `${query.get("seen") ?? ""}.${cell}`); // later marks must not judge it
+  if (marks) query.set("marks", marks);
+  if (cell) query.delete("k");
+  return marks || cell ? `${pathOf(url)}?${query}` : url;
 }
 
 /** Returns the address of the experiment that the page shows with an empty grid, or "". */

@@ -44,6 +44,7 @@ import { skips } from "./timeline.js";
  *
  * @typedef {object} Page What navigation needs from the features that import it.
  * @property {() => void} endPlayback is called before the reader or the class goes elsewhere
+ * @property {(url: string) => string} revisit returns the address to show for an entry of the browser's history
  * @property {(isUnasked: boolean) => void} settle is called after each new page
  */
 
@@ -304,8 +305,9 @@ function followHistory() {
   drop();
   const url = currentAddress();
   const isPlaceInPage = url === shown.url && !wanted;
-  if (isPlaceInPage && !root.hasAttribute("data-plays")) forgetInputs();
-  else navigate({ url, kind: "page", history: "keep" });
+  if (isPlaceInPage && !root.hasAttribute("data-plays")) return forgetInputs();
+  const revisited = page.revisit(url);
+  navigate({ url: revisited, kind: "page", history: revisited === url ? "keep" : "replace" });
 }
 
 function forgetInputs() {

@@ -97,6 +97,23 @@ func TestTasksInSight(t *testing.T) {
 	wantInSight(t, tb, ".posed h1")
 }
 
+// TestTaskControlsStay checks that a task's buttons are in sight, and keep their places when others come and go.
+func TestTaskControlsStay(t *testing.T) {
+	t.Parallel()
+	const place = `JSON.stringify(document.getElementById("start-again").getBoundingClientRect())`
+	tb := newTab(t, scriptOff)
+	for _, size := range [][2]int{{390, 844}, {1280, 720}} {
+		tb.size(size[0], size[1])
+		tb.open(common(t) + "/s/hdds-17579/challenge/with-the-patch")
+		wantInSight(t, tb, "#hint", "#nobody", "#start-again")
+		before := eval[string](tb, place)
+		tb.open(common(t) + "/s/hdds-17579/challenge/with-the-patch?h=3")
+		eval[bool](tb, `(document.querySelector(".panes").scrollTop = 400, true)`)
+		wantInSight(t, tb, "#look-ahead", "#start-again")
+		want(t, "the place of Start again", eval[string](tb, place), before)
+	}
+}
+
 // TestPresent shows reports to a class: with the keys of a remote control, large, nothing out
 // of sight, and a second window that follows.
 func TestPresent(t *testing.T) {

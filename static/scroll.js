@@ -28,7 +28,7 @@ export function showNewHint() {
   hintCount = hints.length;
 }
 
-// On a phone these buttons can be pressed far below the diagram, and the page that follows begins at its top.
+// On a phone these buttons stay in sight while the diagram scrolls, and the page that follows begins at its top.
 addEventListener("click", ({ target }) => {
   if (target instanceof Element && target.matches("#start-again, #look-ahead")) document.querySelector(".panes")?.scrollTo(0, 0);
 });

@@ -266,6 +266,17 @@ func TestStillArrowOnAPhone(t *testing.T) {
 	}
 }
 
+// TestNewLeaderOnAPhone checks that no arrow stands beside "Checkpoint install", which an election does not change.
+func TestNewLeaderOnAPhone(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(390, 844)
+	openLive(tb, common(t)+"/s/hdds-16832?k=23&p=report")
+	tb.wait(".stage > .motion")
+	want(t, "whether there is an arrow", tb.exists(".trip-arrow"), false)
+	want(t, "who leads", tb.text(".standing"), "om2 leads in place of om1")
+}
+
 func TestCauseLinkHidesOnlyWhileItIsNew(t *testing.T) {
 	t.Parallel()
 	const isHidden = `frozen().some(({effect}) => effect.target.matches(".item-link"))`

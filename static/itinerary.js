@@ -90,6 +90,8 @@ function legBetweenNodes(trip, sender, receiver) {
 
 /** Returns the legs of a trip that no wire serves. If a third node is in the way, they go around it. @param {Trip} trip */
 function legsWithoutWire(trip) {
+  // Beside the rows of a column, a change of the leader would look like a delivery in that column. A phone says it in words.
+  if (isAway(trip.to) && cargoOf(trip) === "leader") return [];
   if (isAway(trip.from) || isAway(trip.to)) {
     const [start, end] = findStandIns(trip.stage, [trip.from, trip.to]);
     return start && end ? legBetweenNodes(trip, start, end) : [];

@@ -86,7 +86,17 @@ func conditionClass(n scene.Node) string {
 // standingOf returns a note that a node leads, is not running normally or has been upgraded, for a phone that hides
 // the node's box. It returns "" for other nodes.
 func (r *renderer) standingOf(n scene.Node) string {
-	return joinNotes(textIf(n.Leads, "leads"), textIf(n.Condition != scene.Running, string(n.Condition)), textIf(r.versions[n.Key].isUpgraded, "upgraded"))
+	return joinNotes(r.leadershipOf(n), textIf(n.Condition != scene.Running, string(n.Condition)), textIf(r.versions[n.Key].isUpgraded, "upgraded"))
+}
+
+// leadershipOf returns a note that a node leads, or "". In the key event that elects it, the note names the former
+// leader, since a phone has no boxes between which to draw that trip.
+func (r *renderer) leadershipOf(n scene.Node) string {
+	former := r.findFormerLeader()
+	if n.Key == r.subject.node && r.trip.from == former && former.node != "" {
+		return "leads in place of " + r.nodeTitle(former.node)
+	}
+	return textIf(n.Leads, "leads")
 }
 
 // cards returns the nodes that have no row in the table of the replicas.

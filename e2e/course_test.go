@@ -79,6 +79,38 @@ func TestStudentReturnsToClass(t *testing.T) {
 	want(t, "whether a class that is gone is offered", student.exists("#rejoin"), false)
 }
 
+// TestTeacherEndsTheClass ends a class during a vote, resumes it, and ends it again.
+func TestTeacherEndsTheClass(t *testing.T) {
+	t.Parallel()
+	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/timing")
+	student := newTab(t, scriptOn)
+	openLive(student, room)
+	student.click("#mark-oldearly")
+	awaitText(teacher, "#present-now", "1 of 1")
+	endClass := func() {
+		teacher.click("[popovertarget=invite]")
+		teacher.doubleClick("#end-class")
+		awaitText(student, "#along", "has ended")
+	}
+	endClass()
+	teacher.click("#resume-class")
+	awaitText(student, "#along", "This is your vote")
+	awaitText(teacher, "#present-now", "1 of 1")
+
+	endClass()
+	student.click("#try-oldevicted")
+	student.wait("#try-oldevicted.ok")
+	student.reload()
+	student.wait("#try-oldevicted.ok")
+	says(t, student, "#along", "has ended")
+	student.open(common(t) + "/")
+	const script = `performance.getEntriesByType("resource").find(({name}) => /rejoin[^/]*\.js/.test(name))?.name`
+	student.awaits("the script of the offer", func() bool { return eval[bool](student, "!!"+script) })
+	eval[bool](student, `!!import(`+script+`).then((module) => module.offerClass()).then(() => (document.body.dataset.offered = !!self.rejoin))`)
+	student.wait("body[data-offered]")
+	want(t, "whether the class is offered", student.attr("body", "data-offered"), "false")
+}
+
 // TestClassStaysTogether takes a class with one code through a lesson, a challenge and the next
 // lesson.
 func TestClassStaysTogether(t *testing.T) {

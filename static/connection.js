@@ -2,7 +2,7 @@
 // site the service worker answers. The attribute data-live says that the socket or the engine is there.
 import { setBusy } from "./busy.js";
 import { found, lost, outlast, seek, wait } from "./lost.js";
-import { inRoom, root, say, unsay } from "./page.js";
+import { inRoom, isDismissed, root, say, unsay } from "./page.js";
 import { askBeforeEngine, engineReady } from "./prerendered.js";
 import { afterPress } from "./press.js";
 
@@ -170,6 +170,7 @@ export function connect() {
   closeSocket();
   const url = new URL(root.dataset.socket ?? "", location.href);
   url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
+  if (isDismissed()) url.searchParams.set("dismissed", "1"); // the class may have been resumed meanwhile
   const own = new WebSocket(url);
   let unpacked = Promise.resolve(); // keeps deflated messages in their order
   socket = own;

@@ -3,6 +3,9 @@ export const root = document.documentElement;
 export const view = () => document.getElementById("view");
 export const inRoom = "at" in root.dataset;
 
+// isDismissed reports whether the teacher has ended the page's class.
+export const isDismissed = () => "dismissed" in root.dataset;
+
 // popped is a menu that is open. :is() lets browsers without popovers read it.
 export const popped = ":is(:popover-open,.popped)";
 

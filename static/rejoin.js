@@ -6,13 +6,13 @@ const key = "viz.joined";
 const forget = () => remember(key, "", "sessionStorage");
 
 /**
- * Reports whether a class is still open. One that has ended is forgotten.
+ * Reports whether a class is still open. One that is gone is forgotten, but not one that its teacher can resume.
  * @param {string} path
  */
 async function isOpen(path) {
   const answer = await fetch(path, { method: "HEAD", cache: "no-store" }).catch(() => null);
   if (answer?.status === 404 || answer?.status === 410) forget();
-  return answer?.ok ?? false;
+  return !!answer?.ok && !answer.headers.has("Class-Dismissed");
 }
 
 const styled = new Promise((resolve) => {

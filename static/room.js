@@ -12,13 +12,14 @@ import { fit } from "./fit.js";
 import { lost, watch } from "./lost.js";
 import { countMarks, drawMarks, isMarking, markable, markedWords, showMarks, toggled } from "./marks.js";
 import { enqueue, navigate, pendingRequest, shownPage, take } from "./navigation.js";
-import { inRoom, recall, remember, root, view } from "./page.js";
+import { inRoom, isDismissed, recall, remember, root, say as sayStatus, view } from "./page.js";
 
 const speaker = new BroadcastChannel("viz-notes"); // the notes show the votes that the class must not see yet
 const presents = "presents" in root.dataset;
+const unchangedSentence = "The class is unchanged, because the server or its store did not answer. Try again.";
 
 let shows = root.dataset.at, revision = +root.dataset.revision; // of the room
-let free = false; // the reader looks around
+let free = "free" in root.dataset; // the reader looks around, or the class has ended
 let lastPath; // of what a follower's page showed last
 let sent = null; // where the presenter has gone, while the room has not answered
 let roundToBegin = null; // the address whose votes the presenter has cleared, until the room has been told
@@ -68,6 +69,7 @@ export function room() {
     if (id === "vote") return enqueue(voteInput(isVote(here())));
     if (id === "clear-votes") clearVotes();
     if (id === "return") rejoin();
+    if (id === "end-class" || id === "resume-class") dismiss(id === "end-class");
     if (id !== "leave") return;
     free = true;
     gone();
@@ -101,13 +103,28 @@ function rejoin() {
   else go(shows);
 }
 
+// dismiss asks the room to end the class, or to resume it. The page changes only with the room's answer.
+function dismiss(dismissed) {
+  sayStatus(tellRoom({ dismissed }) ? "" : unchangedSentence);
+}
+
+// heardDismissal lets the students go on by themselves. When the class resumes, those who have stayed follow again.
+function heardDismissal({ dismissed, away: hasFailed }) {
+  root.toggleAttribute("data-dismissed", dismissed);
+  if (hasFailed) sayStatus(unchangedSentence);
+  if (presents) return gone();
+  if (!dismissed && here() === revealed(shows)) return rejoin();
+  free = dismissed || !playing();
+  gone();
+}
+
 // keepPlace has a reload keep what the room does not know: a step that waits for the server,
-// and how far somebody is in a challenge.
+// and how far somebody is in a challenge or after the class has ended.
 function keepPlace() {
   const key = `viz.place.${location.pathname}`, kept = recall(key, "sessionStorage");
   if (kept?.revision === revision) go(kept.url);
   addEventListener("pagehide", () => {
-    const url = pendingRequest()?.url ?? here(), own = url !== shows && (presents || playing());
+    const url = pendingRequest()?.url ?? here(), own = url !== shows && (presents || playing() || isDismissed());
     remember(key, own ? { revision, url } : null, "sessionStorage");
   });
 }
@@ -122,6 +139,7 @@ export function gone() {
     tell();
     return count();
   }
+  if (isDismissed()) return isVote(here()) ? go(revealed(here())) : say(); // nobody else would reveal the vote
   const hasArrived = lastPath !== path(here());
   lastPath = path(here());
   if (free && hasArrived && view().dataset.chapter && lastPath === path(shows)) return rejoin();
@@ -180,7 +198,7 @@ export function joined() {
 
 // tell has the room show where the presenter is: one step at a time, and the newest next.
 function tell() {
-  if (sent || playing()) return;
+  if (sent || playing() || isDismissed()) return;
   if (here() !== shows) {
     if (tellRoom({ seen: revision, step: here() })) sent = here();
   } else if (roundToBegin === shows && tellRoom({ seen: revision, step: shows })) {
@@ -193,6 +211,7 @@ function tell() {
 export function heard({ room, url }, html) {
   if (!Object.keys(room).length) return; // the server is there
   if (room.ended || room.taken) return location.reload(); // the page says which
+  if (room.dismissed !== undefined) return heardDismissal(room);
   if (room.tab) {
     tab = room.tab;
     return followTab();
@@ -228,7 +247,7 @@ export function heard({ room, url }, html) {
   root.dataset.socket = root.dataset.socket.replace(/\d*$/, revision);
   if (room.own) gone(); // who presses quickly is further on already
   else if (presents || along()) take(url, html);
-  else say("The class has moved on. You are exploring on your own.");
+  else if (!isDismissed()) say("The class has moved on. You are exploring on your own.");
   const attempt = recall(attemptKey(), "sessionStorage");
   if (along() && attempt) go(attempt);
 }
@@ -282,6 +301,7 @@ function count() {
   const of = Math.max(followers, all); // who has voted may be gone
   write("present-now",
     lost() ? "Not connected. The class sees your next step when the server is back."
+    : isDismissed() ? "The class has ended."
     : away ? "The class does not see this step yet: the store of this server cannot be reached. Retrying."
     : playing() ? `Everybody is working on their own. ${all} of ${of} ${of === 1 ? "is" : "are"} done.`
     : all || isOpen || isAsking ? `${all} of ${of} ${of === 1 ? "has" : "have"} voted`
@@ -307,6 +327,7 @@ function say(text) {
   if (!free) showMarks(mine() || was);
   write("along", text
     ?? (lost() ? "Not connected. This page resumes when the server is back."
+    : isDismissed() ? "The class has ended. You can go on by yourself."
     : free ? "You are exploring on your own."
     : playing() ? (mine() ? "You are done. Wait for the others." : "Everybody is working on their own.")
     : can && mine() ? "This is your vote. Choose again to change it."
@@ -317,7 +338,7 @@ function say(text) {
   document.getElementById("my-vote").hidden = !words;
   root.toggleAttribute("data-free", free || playing()); // who plays has all controls
   document.getElementById("leave").hidden = free || playing() || isVote(shows);
-  document.getElementById("return").hidden = !free;
+  document.getElementById("return").hidden = !free || isDismissed();
 }
 
 function write(id, text) {

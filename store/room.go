@@ -26,6 +26,8 @@ type Room struct {
 	Offer     string    `json:"offer,omitzero"` // hash of the one-time token for a takeover
 	OfferEnds time.Time `json:"offerEnds,omitzero"`
 
+	Dismissed bool `json:"dismissed,omitzero"` // the presenter has ended the class, and can resume it until Ends
+
 	version uint64 // of the record that it was read from; 0: it is new
 }
 

@@ -104,8 +104,8 @@ func (s *Sockets) Shutdown(ctx context.Context) error {
 // Subscription connects a socket to a room. The socket sends the messages in the mailboxes, and
 // passes what the page sends to the room to OnMessage. The zero value is no room.
 type Subscription struct {
-	Steps, Tallies, Tabs Mailbox
-	OnMessage            func(said json.RawMessage)
+	Steps, Tallies, Tabs, Dismissals Mailbox
+	OnMessage                        func(said json.RawMessage)
 }
 
 // Conn is the socket of a page, for a program that visits a room. It writes Text.
@@ -309,6 +309,7 @@ func (s *Sockets) writeLoop(ctx context.Context, p *socket) {
 		case b = <-p.subscription.Steps:
 		case b = <-p.subscription.Tallies:
 		case b = <-p.subscription.Tabs:
+		case b = <-p.subscription.Dismissals:
 		case <-ping.C:
 			late.Reset(s.limits.pong)
 			if p.ws.Ping(ctx) != nil {

@@ -15,6 +15,8 @@ type Room struct {
 	At       string // address of what is shown
 	Presents bool   // the page is the presenter's
 
+	IsDismissed bool // the presenter has ended the class
+
 	// What follows is for the presenter.
 	Link   string        // whole address of the room, as others reach it
 	QR     string        // the same as a picture, a data URL; empty: nobody else can open it
@@ -63,6 +65,9 @@ func roomAttrs(ctx context.Context) templ.Attributes {
 	a := templ.Attributes{"data-at": r.At, "data-revision": fmt.Sprint(r.Revision)}
 	if r.Presents {
 		a["data-presents"] = true
+	}
+	if r.IsDismissed {
+		a["data-dismissed"], a["data-free"] = true, !r.Presents
 	}
 	return a
 }

@@ -120,6 +120,8 @@ type roomHeader struct {
 	Was       int   `json:"was,omitzero"`     // the place that the follower chose for the question whose answer is shown
 
 	Tab string `json:"tab,omitzero"` // the ID of the presenter's open tab
+
+	Dismissed *bool `json:"dismissed,omitempty"` // whether the presenter has ended the class
 }
 
 // encodeRoomMessage returns a message in the form that the page's script reads.

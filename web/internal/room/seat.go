@@ -13,6 +13,8 @@ type Visitor struct {
 	Voter  string // identifies a follower; empty: the visitor cannot vote
 	Seen   int    // revision that the page shows
 
+	SeenDismissed bool // the page says that the presenter has ended the class
+
 	RemoteAddr string // as in its request
 }
 
@@ -23,6 +25,8 @@ type Seat struct {
 	Tallies live.Mailbox // for the presenter, who is there and what was chosen
 	Tabs    live.Mailbox // for a follower, the presenter's tab
 
+	Dismissals live.Mailbox // whether the presenter has ended the class
+
 	room    *room
 	visitor Visitor
 	name    string // of the follower, among those of all servers
@@ -31,13 +35,17 @@ type Seat struct {
 // Join takes a seat until Leave. If the page shows another revision, it gets the current step at
 // once. The errors are those of Lookup.
 func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
-	s := &Seat{Steps: live.NewMailbox(), Tallies: live.NewMailbox(), Tabs: live.NewMailbox(), visitor: who, name: voterName(who.Voter)}
+	s := &Seat{Steps: live.NewMailbox(), Tallies: live.NewMailbox(), Tabs: live.NewMailbox(), Dismissals: live.NewMailbox(),
+		visitor: who, name: voterName(who.Voter)}
 	err := rs.withRoom(text, func(r *room) error {
 		s.room = r
 		r.seats[s] = secretMatches(r.current.Secret, who.Secret)
 		rs.seats.Add(1)
 		if who.Seen != r.current.Revision {
 			s.Steps.Put(r.stepMessage(r.seats[s]))
+		}
+		if who.SeenDismissed != r.current.Dismissed {
+			s.Dismissals.Put(r.dismissalMessage(false))
 		}
 		if r.tab != "" {
 			r.sendTab(s)

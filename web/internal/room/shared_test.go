@@ -155,6 +155,19 @@ func TestStoreAway(t *testing.T) {
 	await(t, "the class has the step", follower.Steps, shows("/s/1"))
 }
 
+func TestDismissalReachesOtherServers(t *testing.T) {
+	s := inTwoServers(t)
+	follower := s.two.join(room.Visitor{Voter: "f", Seen: 1})
+	await(t, "one follows elsewhere", s.presenter.Tallies, func(h heard) bool { return h.Room.Followers == 1 })
+	s.presenter.Dismiss(true)
+	await(t, "the class has ended", follower.Dismissals, func(h heard) bool { return h.dismissal() == "true" })
+	if now, err := s.two.rooms.Lookup(s.two.code); err != nil || !now.Dismissed {
+		t.Errorf("a reload gives %+v, %v", now, err)
+	}
+	s.presenter.Dismiss(false)
+	await(t, "the class goes on", follower.Dismissals, func(h heard) bool { return h.dismissal() == "false" })
+}
+
 func TestTabReachesOtherServers(t *testing.T) {
 	s := inTwoServers(t)
 	far := s.two.join(room.Visitor{Voter: "a", Seen: 1})

@@ -295,6 +295,9 @@ func (r *room) applyRemote(now store.Room) {
 	if now.Secret != before.Secret {
 		r.demotePresenters()
 	}
+	if now.Dismissed != before.Dismissed {
+		r.broadcastDismissal()
+	}
 	if now.Revision != before.Revision {
 		if now.Revision > before.Revision+1 && now.Address == before.Address {
 			before.Address = "" // This server has missed a detour.

@@ -77,6 +77,9 @@ func withEmptyGrid(c address.Chapter) address.Chapter {
 func (h *Handler) HandleRoom(w http.ResponseWriter, r *http.Request, code string, now store.Room) error {
 	own, at := h.presenterAndFollowerAddresses(r, now.Address)
 	in := &page.Room{Code: code, Revision: now.Revision, Self: h.roomPath(code), Presents: room.IsPresenter(now, readCookie(r, presenterCookie))}
+	if in.IsDismissed = now.Dismissed; in.IsDismissed {
+		w.Header().Set("Class-Dismissed", "true") // static/rejoin.js asks only for the headers
+	}
 	if in.Presents {
 		at, in.Course = own, h.course
 		host, _ := h.PublicHost(r)
@@ -155,18 +158,21 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 	}
 	seen, _ := strconv.Atoi(r.URL.Query().Get("seen")) // 0 is a revision that nobody has seen
 	host, _ := h.PublicHost(r)
-	seat, err := h.Rooms.Join(code, room.Visitor{Host: host, Secret: readCookie(r, presenterCookie), Voter: readCookie(r, followerCookie), Seen: seen, RemoteAddr: r.RemoteAddr})
+	seat, err := h.Rooms.Join(code, room.Visitor{Host: host, Secret: readCookie(r, presenterCookie), Voter: readCookie(r, followerCookie),
+		Seen: seen, SeenDismissed: r.URL.Query().Has("dismissed"), RemoteAddr: r.RemoteAddr})
 	if err != nil {
 		return h.StoreError(w, "Nobody can enter this room now", err)
 	}
 	defer seat.Leave()
-	h.sockets.Serve(w, r, live.Subscription{Steps: seat.Steps, Tallies: seat.Tallies, Tabs: seat.Tabs, OnMessage: func(said json.RawMessage) {
+	h.sockets.Serve(w, r, live.Subscription{Steps: seat.Steps, Tallies: seat.Tallies, Tabs: seat.Tabs, Dismissals: seat.Dismissals, OnMessage: func(said json.RawMessage) {
 		var q struct {
 			Seen int    // revision that the page shows
 			Step string // address that it has gone to; empty: it votes
 			Tab  string // ID of the tab that a presenter has opened
 			Vote int    // place of what is chosen, from 1; 0: nothing
 			Was  int    // place of what was chosen for the question whose answer is shown
+
+			Dismissed *bool // whether a presenter ends the class, or resumes it
 		}
 		switch {
 		case json.Unmarshal(said, &q) != nil:
@@ -174,6 +180,8 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 			seat.Step(q.Seen, strings.TrimPrefix(q.Step, h.Path("")))
 		case q.Tab != "":
 			seat.OpenTab(q.Tab)
+		case q.Dismissed != nil:
+			seat.Dismiss(*q.Dismissed)
 		case q.Was > 0:
 			seat.Recall(q.Seen, q.Was)
 		default:

@@ -267,8 +267,9 @@ func (p Part) Unseen() []string {
 	isDrawn := map[string]bool{}
 	for _, n := range drawing.Nodes {
 		for _, place := range n.Places {
+			isHidden := p.IsBlank(n, place) || p.Omits(place) || p.OmitsNode(n)
 			for _, key := range place.AllCells() {
-				isDrawn[key] = isDrawn[key] || !p.IsBlank(n, place) && !p.Omits(place) && !p.OmitsNode(n)
+				isDrawn[key] = isDrawn[key] || !isHidden
 			}
 		}
 	}

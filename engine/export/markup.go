@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"interleave/engine/sentences"
 	"interleave/engine/wiki"
 )
 
@@ -27,11 +28,7 @@ type markup struct {
 // formatRun writes the story, then the facts as a paragraph, and the steps as a table. Each remark has a row of
 // its own, since no line break inside a cell works everywhere.
 func (m markup) formatRun(r *replayedRun) string {
-	nameRow := nameInWords
-	if r.at.Scenario.FromFile() { // its author knows the variables by their names
-		nameRow = nameByKey
-	}
-	s := r.buildSheet(nameRow)
+	s := r.buildSheet()
 	var b strings.Builder
 	b.WriteString(m.heading(m.escape(s.title)) + "\n\n" + m.formatStory(r))
 	var facts []string
@@ -57,9 +54,24 @@ func (m markup) formatRun(r *replayedRun) string {
 		ends[i] = b.Len()
 	}
 	if r.at.Step > 0 { // before the first event, only the roles differ, and the story has told a later step
+		if !r.at.Scenario.FromFile() { // its author knows the variables by their names
+			m.writeLabels(&b, s.labels)
+		}
 		m.writeDifferences(&b, s)
 	}
 	return b.String()[:before] + m.lengthWarning(b.String(), ends) + b.String()[before:]
+}
+
+// writeLabels explains the keys in the table of differences. That table keeps them, because scripts match its rows.
+func (m markup) writeLabels(b *strings.Builder, labels []keyLabel) {
+	if len(labels) == 0 {
+		return
+	}
+	clauses := make([]string, len(labels))
+	for i, l := range labels {
+		clauses[i] = m.code(l.key) + " is “" + m.escape(l.label) + "”"
+	}
+	b.WriteString("\nIn the table below, " + sentences.JoinWithAnd(clauses) + ".\n")
 }
 
 // writeDifferences writes the table of the values in which the replicas differ, if there are any.

@@ -47,7 +47,7 @@ var offlineScript string
 func formatHTML(r *replayedRun) string { return renderPage(offlinePage(newOfflinePageData(r))) }
 
 func newOfflinePageData(r *replayedRun) offlinePageData {
-	s := r.buildSheet(nameByKey)
+	s := r.buildSheet()
 	p := offlinePageData{shell: newShell(r.at.Scenario, s.title, offlineScript), At: r.at.Step + r.tail}
 	p.findings = findings.OfRun(r.at)
 	if p.notices = r.notices; r.at.Scenario.FromFile() {

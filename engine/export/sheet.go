@@ -17,7 +17,11 @@ type sheet struct {
 	steps  []sheetStep
 	state  string     // what differ is about
 	differ [][]string // what replicas differ in at the step that is shown, the heads first; nil: nothing
+	labels []keyLabel // of the rows of differ
 }
+
+// A keyLabel is what the page calls the value with a key, such as "tree/b1c0".
+type keyLabel struct{ key, label string }
 
 // fact is one line of the head of a run. A reader of the text finds it by its key.
 type fact struct{ key, value string }
@@ -52,8 +56,7 @@ const (
 	keyWarning = "warning"
 )
 
-// buildSheet words the run. nameRow names the values in which the replicas differ.
-func (r *replayedRun) buildSheet(nameRow rowNamer) sheet {
+func (r *replayedRun) buildSheet() sheet {
 	s := sheet{title: r.title(), facts: []fact{
 		{keyScenario, r.at.Scenario.ID},
 		{keyRevision, fmt.Sprint(r.at.Scenario.Revision)},
@@ -74,7 +77,8 @@ func (r *replayedRun) buildSheet(nameRow rowNamer) sheet {
 	for n := 1; n <= r.Trace.Len(); n++ {
 		s.steps = append(s.steps, sheetStep{n, r.Trace.Event(n).Code, r.Trace.Words(n).Sentence + r.changesInBrief(n), stepRemarks(r.Trace, n)})
 	}
-	s.state, s.differ = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len()), differenceTable(r.Trace.View(r.at.Step), nameRow)
+	s.state = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len())
+	s.differ, s.labels = differenceTable(r.Trace.View(r.at.Step))
 	s.escapeTexts()
 	return s
 }
@@ -128,6 +132,9 @@ func (s *sheet) escapeTexts() {
 	for _, row := range s.differ {
 		escapeAll(row)
 	}
+	for i, l := range s.labels {
+		s.labels[i] = keyLabel{sentences.Escape(l.key), sentences.Escape(l.label)}
+	}
 }
 
 // didNotHappen begins the remark on an event that could not happen when its turn came.
@@ -158,34 +165,13 @@ func (r *replayedRun) describeFirstDifference() string {
 	return fmt.Sprintf("step %d. %s", d.Step, d.Says(r.at.Scenario, "In the second run"))
 }
 
-// A rowNamer returns the name of one of all the rows of a kind of replica.
-type rowNamer func(row engine.Row, all []engine.Row) string
-
-// nameByKey returns the key that JSON and questions use, such as "tree/b1c0".
-func nameByKey(row engine.Row, _ []engine.Row) string { return row.Key }
-
-// nameInWords returns the label of a row. If other rows have that label too, it adds the title of the row's table, as
-// in "Merkle tree: chunk 3". If that does not tell them apart either, it adds the key.
-func nameInWords(row engine.Row, all []engine.Row) string {
-	hasSameLabel := func(other engine.Row) bool { return other.Key != row.Key && other.Label() == row.Label() }
-	isTwin := func(other engine.Row) bool { return hasSameLabel(other) && other.Table == row.Table }
-	switch {
-	case row.Label() == "":
-		return row.Key
-	case slices.ContainsFunc(all, isTwin):
-		return row.Label() + " (" + row.Key + ")"
-	case row.Table != "" && slices.ContainsFunc(all, hasSameLabel):
-		return row.Table + ": " + row.Label()
-	}
-	return row.Label()
-}
-
 // differenceTable returns a column for each replica and a row for each value in which they differ,
-// or nil if they agree. Explanations and counters do not count.
-func differenceTable(v engine.View, nameRow rowNamer) [][]string {
+// or nil if they agree. Explanations and counters do not count. It also returns the labels that say more than their keys.
+func differenceTable(v engine.View) ([][]string, []keyLabel) {
 	for _, kind := range v.Kinds() {
 		panels, rows := v.Aligned(kind)
 		table := [][]string{{"replica"}}
+		var labels []keyLabel
 		for _, p := range panels {
 			table[0] = append(table[0], p.Title)
 		}
@@ -193,15 +179,28 @@ func differenceTable(v engine.View, nameRow rowNamer) [][]string {
 			if first := row.Cells[0]; !row.Differs || first.Derived || first.Tally {
 				continue
 			}
-			cells := []string{nameRow(row, rows)}
+			cells := []string{row.Key}
 			for _, c := range row.Cells {
 				cells = append(cells, c.Said())
 			}
 			table = append(table, cells)
+			if label := labelAmong(row, rows); label != "" && !strings.EqualFold(label, row.Key) {
+				labels = append(labels, keyLabel{row.Key, label})
+			}
 		}
 		if len(table) > 1 {
-			return table
+			return table, labels
 		}
 	}
-	return nil
+	return nil, nil
+}
+
+// labelAmong returns the label of a row. If another table has that label too, it adds the title of the row's own, as in
+// "Merkle tree: chunk 3".
+func labelAmong(row engine.Row, all []engine.Row) string {
+	isNamesake := func(other engine.Row) bool { return other.Table != row.Table && other.Label() == row.Label() }
+	if row.Table != "" && slices.ContainsFunc(all, isNamesake) {
+		return row.Table + ": " + row.Label()
+	}
+	return row.Label()
 }

@@ -133,17 +133,16 @@ func TestTextsWarnOfAnotherOrder(t *testing.T) {
 	}
 }
 
-func TestWikiTablesNameValuesInWords(t *testing.T) {
+func TestWikiTextsExplainTheirKeys(t *testing.T) {
 	run := at(t, "hdds-16810", "p=missing")
-	for format, rows := range map[string][]string{
-		"jira":     {"| Merkle tree: chunk 3 |", "| BCSID of block 0 |"},
-		"markdown": {"| Merkle tree: chunk 3 |", "| BCSID of block 0 |"},
-		"text":     {"  tree/b1c0 ", "  block/b0 "}, // for scripts
+	for format, wanted := range map[string][]string{
+		"jira":     {"{{tree/b1c0}} is “Merkle tree: chunk 3”", "\n| tree/b1c0 | listed | not listed | listed |\n"},
+		"markdown": {"`block/b0` is “BCSID of block 0”", "\n| block/b0 | 2 | no block | 1 |\n"},
 	} {
 		content := file(t, format, run).Content
-		for _, row := range rows {
-			if !strings.Contains(content, row) {
-				t.Errorf("%s lacks the row %q:\n%s", format, row, content)
+		for _, text := range wanted {
+			if !strings.Contains(content, text) {
+				t.Errorf("%s lacks %q:\n%s", format, text, content)
 			}
 		}
 	}
@@ -154,12 +153,5 @@ func TestJiraStoryNeedsNoBackslash(t *testing.T) {
 	content := file(t, "jira", at(t, "hdds-17458", "p=patched")).Content
 	if strings.Contains(content, `\`) || !strings.Contains(content, "(patch)") {
 		t.Errorf("the text has a backslash, or does not mark the patch's effect:\n%s", content)
-	}
-}
-
-// The log of this run has two startup entries.
-func TestRowsWithOneLabelHaveTheirKeys(t *testing.T) {
-	if content := file(t, "jira", at(t, "hdds-17579", "p=report")).Content; !strings.Contains(content, "| startup entry (state/4) |") {
-		t.Errorf("the table does not say which startup entry differs:\n%s", content)
 	}
 }

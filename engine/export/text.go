@@ -17,7 +17,7 @@ import (
 //	15  a2  om2 applies entry 4, DeleteBucket b
 //	        ✕ agreement: entry 4: om1 answered OK, om2 answered CONTAINS_SNAPSHOT
 func formatText(r *replayedRun) string {
-	s := r.buildSheet(nameByKey)
+	s := r.buildSheet()
 	var b strings.Builder
 	b.WriteString(s.title + "\n\n")
 	for _, f := range s.facts {

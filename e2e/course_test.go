@@ -69,6 +69,8 @@ func TestStudentReturnsToClass(t *testing.T) {
 	eval[bool](student, `(addEventListener("click", () => (self.clicks = (self.clicks ?? 0) + 1)), true)`)
 	student.doubleClick("#rejoin button")
 	want(t, "the clicks that the page gets of a double click", eval[int](student, "clicks"), 1)
+	student.wait("html:not([data-busy~=step])")
+	want(t, "the step after a double click above the timeline", student.attr("#view", "data-step"), "15")
 	want(t, "whether the offer stays after Leave", student.exists("#rejoin"), false)
 	want(t, "the class after Leave", eval[string](student, joined), "")
 

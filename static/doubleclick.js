@@ -25,6 +25,12 @@ function rememberClick(control) {
   }
 }
 
+// A second press would otherwise select a word, or take the focus.
+addEventListener("mousedown", (event) => {
+  const { target, detail } = event;
+  if (detail > 1 && target instanceof Element && !mayClickAgain(target)) event.preventDefault();
+}, true);
+
 addEventListener("click", (event) => {
   const { target, detail } = event;
   if (!(target instanceof Element)) return;

@@ -20,23 +20,31 @@ const styled = new Promise((resolve) => {
   document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href, onload: resolve, onerror: resolve }));
 });
 
-/** Keeps a double click on the offer from hitting what lay under it. @param {MouseEvent} event */
-function dropSecondClick(event) {
-  if (event.detail < 2) return;
-  event.preventDefault();
-  event.stopImmediatePropagation();
+const doubleClickTime = 500; // milliseconds
+
+/**
+ * Removes the offer. An invisible cover takes its place for a moment, so that a double click does not press what lay
+ * under it. The timeline, for one, does not wait for a click.
+ * @param {HTMLElement} offer
+ */
+function dismissOffer(offer) {
+  const { left, top, width, height } = offer.getBoundingClientRect(), cover = document.createElement("div");
+  cover.id = "rejoin-cover";
+  Object.assign(cover.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
+  cover.addEventListener("click", (event) => event.stopPropagation());
+  offer.replaceWith(cover);
+  cover.animate([], doubleClickTime).onfinish = () => cover.remove();
 }
 
 /** @param {string} path */
 function createOffer(path) {
   const offer = Object.assign(document.createElement("section"), { id: "rejoin" });
-  const says = Object.assign(document.createElement("p"), { textContent: "Your class is still open." });
+  const says = Object.assign(document.createElement("p"), { textContent: "You have joined a class." });
   const back = Object.assign(document.createElement("a"), { className: "btn primary", href: path, textContent: "Return to your class" });
   const leave = Object.assign(document.createElement("button"), { className: "btn", type: "button", textContent: "Leave the class" });
   leave.addEventListener("click", () => {
     forget();
-    offer.remove();
-    addEventListener("click", dropSecondClick, { capture: true, once: true });
+    dismissOffer(offer);
   });
   offer.setAttribute("aria-label", "your class");
   offer.append(says, back, leave);

@@ -307,7 +307,7 @@ function count() {
     : all || isOpen || isAsking ? `${all} of ${of} ${of === 1 ? "has" : "have"} voted`
     : `${followers} ${followers === 1 ? "student" : "students"}`);
   Object.assign(document.getElementById("clear-votes"), { hidden: !view().dataset.chapter, disabled: !isAsking && !hasTriedCells });
-  button.hidden = !isStep();
+  button.hidden = !isStep() || isDismissed();
   button.disabled = !isOpen && !offered().length;
   document.querySelector("#room .d").hidden = playing();
   write("vote", isOpen ? "Reveal" : "Open a vote");

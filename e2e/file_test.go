@@ -60,6 +60,19 @@ func TestValuesOpenAlongTheChange(t *testing.T) {
 	want(t, "the open entries, with the reader's own", eval[string](tb, open), "2,4")
 }
 
+// TestPinMovesNoMenu has a bar that is nearly full, so that a longer label would wrap it.
+func TestPinMovesNoMenu(t *testing.T) {
+	t.Parallel()
+	tb := openFile(t, scriptOn, "commit-shipped.out")
+	tb.size(1280, 720)
+	const top = `document.querySelector("[popovertarget=variables]").getBoundingClientRect().top`
+	before := eval[float64](tb, top)
+	tb.click("[popovertarget=variables]")
+	tb.click(`#variables [aria-label="pin coord"]`)
+	tb.wait(`#variables [aria-label="pin coord"][aria-pressed=true]`)
+	want(t, "the top of the menu's button", eval[float64](tb, top), before)
+}
+
 func TestChooseVariables(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {

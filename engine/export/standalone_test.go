@@ -148,6 +148,14 @@ func TestWikiTextsExplainTheirKeys(t *testing.T) {
 	}
 }
 
+func TestWikiTextsNameTheirSettings(t *testing.T) {
+	for query, want := range map[string]bool{"p=limit-order": true, "p=report": false} {
+		if got := strings.Contains(file(t, "jira", at(t, "hdds-16810", query)).Content, "\n*Settings"); got != want {
+			t.Errorf("%s names settings: %v, want %v", query, got, want)
+		}
+	}
+}
+
 // Pandoc's reader of Jira markup shows the backslash of an escaped plus sign.
 func TestJiraStoryNeedsNoBackslash(t *testing.T) {
 	content := file(t, "jira", at(t, "hdds-17458", "p=patched")).Content

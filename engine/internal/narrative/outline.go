@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/engine/analysis"
+	"interleave/engine/fix"
 )
 
 // An Outline is the whole story of a run as plain paragraphs, for a text that a wiki formats.
@@ -12,6 +13,7 @@ type Outline struct {
 	Premise  string
 	Versions string   // of the run, such as "Unpatched"
 	Origin   string   // what the run's preset shows, or ""
+	Settings string   // those that differ from the default, as --set takes them, or ""
 	Events   []string // the key events among the run's own steps
 	Tail     []string // the key events after those, when the system is left alone
 	Remarks  []Remark // on the cause and the patch
@@ -26,6 +28,7 @@ func NewOutline(account *analysis.Account) Outline {
 		n.Step = max(f.Marks.Harm, account.At.Step)
 	}
 	o := Outline{Premise: n.scenario().Premise, Versions: n.Outcome().Title, Origin: n.origin(), Outcomes: n.Outcomes()}
+	o.Settings = fix.Settings(f.Setup, n.scenario().Default())
 	for _, r := range n.rows() {
 		text := fmt.Sprintf("Step %d: %s", r.step, r)
 		// Jira markup must escape a plus sign, and not all of its readers hide the backslash.

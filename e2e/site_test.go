@@ -152,6 +152,7 @@ func TestStaticSite(t *testing.T) {
 	t.Run("first clicks", s.testFirstClicks)
 	t.Run("engine joins Play", s.testEngineJoinsPlay)
 	t.Run("dropped inputs", s.testDroppedInputs)
+	t.Run("marks before the engine", s.testEarlyMarks)
 	t.Run("Play with a broken engine", s.testPlayWithBrokenEngine)
 	t.Run("frames", s.testFrames)
 	t.Run("second visit", s.testSecondVisit)

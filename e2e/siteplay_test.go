@@ -115,6 +115,22 @@ func (s *staticSite) testDroppedInputs(t *testing.T) {
 	})
 }
 
+// testEarlyMarks checks that a prediction which waits for the engine is not dropped by the next mark or by Try.
+func (s *staticSite) testEarlyMarks(t *testing.T) {
+	release := s.withholdEngine(t)
+	tb := newTab(t, scriptOn)
+	tb.open(s.base + "/s/hdds-17458/walk/timing")
+	tb.wait("html[data-scripted][data-worker]")
+	tb.hurries = true
+	tb.click("#mark-oldearly")
+	tb.wait(`html[data-waiting="press"]`)
+	tb.click("#mark-oldflushed")
+	tb.click("#try-oldearly")
+	release()
+	tb.wait("#try-oldearly[aria-current]")
+	tb.awaits("both marks in the address", func() bool { return strings.Contains(tb.location(), "marks=oldearly.oldflushed") })
+}
+
 // testPlayWithBrokenEngine checks that a failed download empties the queue and says so, and that
 // the steps which are prerendered still play.
 func (s *staticSite) testPlayWithBrokenEngine(t *testing.T) {

@@ -17,10 +17,19 @@ export const awaitsEngine = () => Boolean(dataset.site) && dataset.site !== "eng
 export const waitsForEngine = () => dataset.waiting === "press";
 
 /**
+ * A link that stays in an experiment, such as a mark or Try, builds on the marks before it.
+ * @param {Element | null | undefined} control
+ */
+function leadsToPrerenderedChapter(control) {
+  if (!(control instanceof HTMLAnchorElement) || !control.pathname.includes("/walk/")) return false;
+  return control.pathname !== location.pathname || !document.getElementById("experiment");
+}
+
+/**
  * Reports whether a control would end that wait, because it leads to a prerendered page.
  * @param {Element | null | undefined} control
  */
-export const skipsEngine = (control) => waitsForEngine() && !!control?.matches("#play, a[href*='/walk/']");
+export const skipsEngine = (control) => waitsForEngine() && (control?.id === "play" || leadsToPrerenderedChapter(control));
 
 /** Reports whether this page only stands in for that of its address, which site.js is going to load. */
 export const isPlaceholder = () => dataset.waiting === "page";

@@ -95,10 +95,11 @@ function resume() {
  * Plays on to a step, once the page that was asked for is there.
  * @param {number} step
  * @param {string} [opening] says why that page is shown. Play then passes what the reader has seen unpatched.
+ * @param {boolean} [isUnseen] the reader has seen nothing of the run, so Play passes no key event
  */
-export function playTo(step, opening) {
+export function playTo(step, opening, isUnseen = false) {
   goal = step;
-  skipsKnown = !!opening;
+  skipsKnown = !!opening && !isUnseen;
   start(run);
   onArrival = () => {
     if (opening) showOpening(opening);

@@ -30,5 +30,5 @@ export function showNewHint() {
 
 // On a phone these buttons stay in sight while the diagram scrolls, and the page that follows begins at its top.
 addEventListener("click", ({ target }) => {
-  if (target instanceof Element && target.matches("#start-again, #look-ahead")) document.querySelector(".panes")?.scrollTo(0, 0);
+  if (target instanceof Element && target.matches("#start-again, a#look-ahead")) document.querySelector(".panes")?.scrollTo(0, 0);
 });

@@ -28,7 +28,7 @@ export function showWay(link, harm) {
   const url = plays ? withStep(harm, +playsFrom) + (harm.match(droppedNote) ?? "") : harm;
   navigate({ url, kind: "page", history: "push" });
   detour = { back: shownPage().run, way, start: harm, opening };
-  if (plays) playTo(+playsTo, opening);
+  if (plays) playTo(+playsTo, opening, "unseen" in link.dataset);
   return true;
 }
 

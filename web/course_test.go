@@ -241,21 +241,3 @@ func TestChallengeDeadEnd(t *testing.T) {
 		}
 	}
 }
-
-// TestOutlookFollowsTheHints checks that a challenge leads to the outlook of its step only after the last hint.
-func TestOutlookFollowsTheHints(t *testing.T) {
-	const link = `id="look-ahead" href="/s/hdds-17458?e=a1"`
-	for hints, want := range map[string]bool{"2": false, "3": true} {
-		if page := read(t, "/s/hdds-17458/challenge/two-answers?e=a1&h="+hints); strings.Contains(page, link) != want {
-			t.Errorf("after %s hints it leads there: %v", hints, !want)
-		}
-	}
-}
-
-func TestGivingUpAtTheStartPlaysASolution(t *testing.T) {
-	link := attributeOf(read(t, "/s/hdds-17458/challenge/two-answers?h=3"), "look-ahead", "href")
-	solution, plays := strings.CutSuffix(link, "#watch")
-	if !plays || !strings.Contains(read(t, solution), "The replicas have diverged") {
-		t.Errorf("Give up leads to %s", link)
-	}
-}

@@ -7,6 +7,8 @@ import (
 	"interleave/web/internal/places"
 )
 
+const noSolutionMessage = "All interleavings were checked, and none reaches the goal."
+
 // progressMessage returns the status line of an unsolved challenge, such as "3 events so far, 1 hint."
 func (c *Challenge) progressMessage() string {
 	hints := ""
@@ -33,9 +35,25 @@ func (c *Challenge) progressMessage() string {
 	return fmt.Sprintf("%s so far%s.", events, hints)
 }
 
+// wrongAnswerMessage returns what the page says after a wrong "Nobody can", or else "".
+func (c *Challenge) wrongAnswerMessage() string {
+	if !c.taken.None || c.Solved {
+		return ""
+	}
+	return "“Nobody can” is wrong."
+}
+
+// startMessage says where a task starts. Two tasks of a report may differ in nothing else.
+func (t listedTask) startMessage() string {
+	if len(t.Events) == 0 {
+		return "You start at the beginning."
+	}
+	return fmt.Sprintf("You start at step %d.", len(t.Events))
+}
+
 // solvedMessage returns the message for a solved challenge, such as "Solved in 7 events and 1 hint."
 func (c *Challenge) solvedMessage() string {
-	text := "Right: nobody can"
+	text, beforeHints := "", " and "
 	switch {
 	case places.IsUnscored(c.Posed):
 		text = "This run reproduces " + c.issue
@@ -43,9 +61,11 @@ func (c *Challenge) solvedMessage() string {
 		text = fmt.Sprintf("Solved with %s changed", sentences.Count(c.Used, "component", "components"))
 	case c.Solution != "":
 		text = fmt.Sprintf("Solved in %s", sentences.Count(c.Used, "event", "events"))
+	default:
+		text, beforeHints = "Right: nobody can", ". You took "
 	}
 	if hints := c.taken.Hints; hints > 0 {
-		text += fmt.Sprintf(" and %s", sentences.Count(hints, "hint", "hints"))
+		text += beforeHints + sentences.Count(hints, "hint", "hints")
 	}
 	return text + "."
 }
@@ -64,7 +84,7 @@ func (c *Challenge) bestScoreMessage() string {
 	case c.isBugTask() && c.Used == c.Best:
 		return "No run is shorter." + extra
 	case c.Solution == "":
-		return "All interleavings were checked, and none reaches the goal."
+		return noSolutionMessage
 	case c.Mends() && c.Used == c.Best:
 		return "Fewer are not enough. Every version was tried on every component." + extra
 	case c.Mends():

@@ -26,6 +26,10 @@ type Challenge struct {
 	happened  string // the step shown, in words
 	patchActs string // in the task with the patch: what it has done so far
 
+	// When no hint is left, the player may see the answer: a solution, or that there is none.
+	playSolution button
+	tellsNobody  bool
+
 	// A win offers the same events with the patch, and then a harder task.
 	withPatch button
 	nextTask  page.NavLink // labelled with its goal
@@ -44,7 +48,6 @@ type challengeURLs struct {
 	wayBack          string // the last step before a dead end
 	start            string // of a task, if the step shown lies before it
 	hint, nobody     string
-	giveUp           string // offered when no hint is left
 	nextLesson       string // after the last task
 }
 
@@ -71,10 +74,15 @@ func newChallenge(r *Run, posed engine.Posed) *Challenge {
 	if since, ok := findDeadEnd(r); ok {
 		c.urls.wayBack = href(r.addr.At(max(0, since-1)))
 	}
-	if taken.Hints < challenge.Hints && !places.IsUnscored(posed) {
+	switch {
+	case places.IsUnscored(posed):
+		c.playSolution = c.playSolutionButton(r)
+	case taken.Hints < challenge.Hints:
 		c.urls.hint = href(r.addr.Having(taken.Hints+1, taken.None))
-	} else if !c.Mends() {
-		c.urls.giveUp = c.giveUpURL(r)
+	case c.Solution == "":
+		c.tellsNobody = true
+	case !c.Mends():
+		c.playSolution = c.playSolutionButton(r)
 	}
 	if c.offersNobody() {
 		c.urls.nobody = href(r.addr.Having(taken.Hints, true))
@@ -168,7 +176,7 @@ func (p *Page) buildChallenge() {
 		v = newVerdict(fix.Good, c.solvedMessage())
 		v.More = c.bestScoreMessage()
 	}
-	p.Headline.Verdict, p.Announcement = v, page.Announcement(v.Key, joinNonEmpty(" ", c.happened, c.patchActs, v.More))
+	p.Headline.Verdict, p.Announcement = v, page.Announcement(v.Key, joinNonEmpty(" ", c.wrongAnswerMessage(), c.happened, c.patchActs, v.More))
 
 	drawn, o := stageCopyAndOptions(r)
 	if !c.Mends() {
@@ -200,13 +208,39 @@ func fillUndoWarning(r *Run, e *Event, _ address.Address) {
 // isSpoiler reports whether a cell would give away the result of an event in a challenge.
 func (r *Run) isSpoiler(c engine.Cell) bool { return !r.offers(withFuture) && c.Ahead }
 
-// giveUpURL returns the step page of the player's run, whose outlook tells how it can go on. A player who has not
-// begun would find an empty run there, and watches a solution instead.
-func (c *Challenge) giveUpURL(r *Run) string {
-	if solution := c.solutionURL(r); solution != "" && c.events <= 0 {
-		return solution + places.WatchFragment
+// answerLabel is the same with and without a solution, so that the button does not give the answer away.
+const answerLabel = "Show answer"
+
+// playSolutionButton returns the button that plays a solution from the start of the challenge, whatever the player
+// has tried. It is the zero button if no solution is known.
+func (c *Challenge) playSolutionButton(r *Run) button {
+	end, ok := c.solutionRun(r)
+	if !ok {
+		return button{}
 	}
-	return c.urls.stepPage
+	start := len(c.Events)
+	b := playButton(r, "look-ahead", answerLabel, end.At(start), start)
+	b.attributes["data-plays-to"] = fmt.Sprint(end.Step)
+	b.attributes["data-opening"] = "A solution\nHere is one way to reach the goal."
+	b.attributes["data-unseen"] = true
+	return b
+}
+
+// solutionRun returns the final state of a run that reaches the goal. ok is false if there is none.
+func (c *Challenge) solutionRun(r *Run) (end address.Address, ok bool) {
+	s := r.addr.Scenario
+	if places.IsUnscored(c.Posed) { // it asks to repeat the story
+		story, hasStory := places.PictureRun(r.places, s)
+		if !hasStory {
+			return end, false
+		}
+		return story.At(len(story.Schedule)), true
+	}
+	events, unknown := s.Schedule(c.Solution)
+	if c.Solution == "" || unknown != nil {
+		return end, false
+	}
+	return address.Of(s, c.Setup, slices.Concat(c.Events, events)), true
 }
 
 // solutionURL returns the URL of the final state of a best solution, or "" if there is none.
@@ -219,9 +253,9 @@ func (c *Challenge) solutionURL(r *Run) string {
 		}
 		return r.places.Href(address.Of(s, setup, c.Events))
 	}
-	events, unknown := s.Schedule(c.Solution)
-	if c.Solution == "" || unknown != nil {
+	end, ok := c.solutionRun(r)
+	if !ok || places.IsUnscored(c.Posed) { // the story need not be the shortest
 		return ""
 	}
-	return r.places.Href(address.Of(s, c.Setup, slices.Concat(c.Events, events)))
+	return r.places.Href(end)
 }

@@ -31,7 +31,10 @@ const overlappingTargets = `(() => {
 		const top = Math.max(a.box.top, b.box.top), bottom = Math.min(a.box.bottom, b.box.bottom);
 		if (right - left < 1 || bottom - top < 1) return false;
 		// The boxes do not tell whether a pane has clipped one of them.
-		const hit = document.elementsFromPoint((left + right) / 2, (top + bottom) / 2);
+		const stack = document.elementsFromPoint((left + right) / 2, (top + bottom) / 2);
+		// A phone's diagram scrolls under the opaque dock, which takes every press there.
+		const dock = stack.findIndex((e) => e.matches(".dock") && getComputedStyle(e).position === "sticky");
+		const hit = dock < 0 ? stack : stack.slice(0, dock);
 		return [a, b].every(({control}) => hit.some((e) => control.contains(e)));
 	};
 	const name = ({control}) => control.id || control.className + " " + control.textContent.trim();

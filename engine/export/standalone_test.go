@@ -150,7 +150,7 @@ func TestWikiTextsExplainTheirKeys(t *testing.T) {
 
 func TestWikiTextsNameTheirSettings(t *testing.T) {
 	for query, want := range map[string]bool{"p=limit-order": true, "p=report": false} {
-		if got := strings.Contains(file(t, "jira", at(t, "hdds-16810", query)).Content, "\n*Settings"); got != want {
+		if got := strings.Contains(file(t, "jira", at(t, "hdds-16810", query)).Content, "settings that differ"); got != want {
 			t.Errorf("%s names settings: %v, want %v", query, got, want)
 		}
 	}

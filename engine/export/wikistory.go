@@ -26,7 +26,7 @@ func (m markup) formatStory(r *replayedRun) string {
 
 func (m markup) formatOutline(o narrative.Outline, orderWarning string) string {
 	text := m.formatParagraph("", o.Premise) + m.formatParagraph("This run", o.Origin)
-	text += m.formatParagraph("Settings that differ from the default", o.Settings)
+	text += m.formatParagraph("The settings that differ from the default", o.Settings)
 	text += m.formatList("What happens ("+sentences.Uncapitalize(o.Versions)+")", o.Events)
 	text += m.formatList("If the system is then left alone", o.Tail)
 	for _, remark := range o.Remarks {

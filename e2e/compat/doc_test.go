@@ -15,6 +15,7 @@
 //	site/              the published files of a static site; site.jsonl lists their steps
 //	module.zip         a report that "viz new" wrote, with a story of each command
 //	links.jsonl        links, and what each one showed
+//	forms.jsonl        commands of the route /go, and the link to which each one led
 //	chapters.jsonl     links into the lessons, and the digest of the state that each one showed
 //	runs/              saved runs; runs.jsonl lists their setups and events
 //	saved.zip          saved pages and notes; saved.jsonl lists what each one reopened as
@@ -27,8 +28,8 @@
 //
 // The tests of cmd/viz/cli read the last two. Early releases lack some of the files.
 // The code of the release produced all results. A link that an earlier record has is not repeated.
-// A link into a file whose processes the release guessed wrongly has only its step on record, unless
-// the link chooses the processes itself.
+// Before 0.14, a link into a file whose processes the release guessed wrongly has only its step on
+// record, unless the link chooses the processes itself.
 // A class expires, so its end was moved far ahead with the store package of the release.
 //
 // A release is never recorded anew: a corrected result goes into accepted.txt. (Some records of
@@ -36,5 +37,5 @@
 // They take the absolute paths of a clean checkout of the release, and of its program:
 //
 //	go test -tags long ./e2e/compat -run '^TestAPI$' -record CHECKOUT
-//	go test ./e2e/compat -run '^TestAnswers$' -program 0.13=PROGRAM
+//	go test ./e2e/compat -run '^TestAnswers$' -program 0.14=PROGRAM
 package compat

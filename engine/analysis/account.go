@@ -27,6 +27,7 @@ type Account struct {
 	*accountCache
 	run     *Run
 	outlook *Outlook
+	origin  *origin // see Preset
 }
 
 // An accountCache is shared by the accounts of one run under different versions.
@@ -164,16 +165,16 @@ func (a *Account) UnderRole(role engine.SetupRole) *Account {
 // address is returned unchanged.
 func (a *Account) WithoutTail() address.Address {
 	at := a.At
-	if at.Preset == "" || a.Forecast == nil {
+	preset, own := a.Preset()
+	if preset == "" || a.Forecast == nil || own >= len(at.Schedule) {
 		return at
 	}
-	_, start, err := at.Scenario.Preset(at.Preset)
-	if own := len(start); err == nil && own < len(at.Schedule) && slices.Equal(start, at.Schedule[:own]) {
-		if whole := a.predictPreset(at.Setup, start).Schedule; isPrefix(at.Schedule, whole) {
-			return at.At(own).Dropped().At(min(own, at.Step))
-		}
+	if whole := a.predictPreset(at.Setup, at.Schedule[:own:own]).Schedule; !isPrefix(at.Schedule, whole) {
+		return at
 	}
-	return at
+	cut := at.At(own).Dropped().At(min(own, at.Step))
+	cut.Look.Ending = cut.Preset == "" // it stays a carried preset
+	return cut
 }
 
 func isPrefix(start, whole engine.Schedule) bool {

@@ -1,0 +1,70 @@
+package analysis
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/compare"
+	"interleave/engine/internal/carry"
+)
+
+// An origin is the preset with which a run begins. The zero value means that there is none.
+type origin struct {
+	preset string
+	length int // the number of the run's steps up to the preset's last event
+
+	// These are set only if a switch has inserted events into the preset.
+	steps []int        // the run's number for each step of the preset
+	setup engine.Setup // the preset's versions, with the run's settings
+}
+
+// Preset returns the name of the preset with which the run begins, or "", and the step of that preset's last event.
+// An address no longer names a preset into which [Account.Switched] has inserted events, but the account of a page
+// still recognizes it.
+func (a *Account) Preset() (name string, lastStep int) {
+	if a.origin == nil {
+		a.origin = new(a.findOrigin(a.At))
+	}
+	return a.origin.preset, a.origin.length
+}
+
+// findOrigin returns the preset that an address names, or from which it was carried. Only a run that a page has
+// arranged can be a carried preset: a reader who repeats a preset by hand has made their own run.
+func (c *accountCache) findOrigin(at address.Address) (best origin) {
+	if _, events, err := at.Scenario.Preset(at.Preset); err == nil && isPrefix(events, at.Schedule) {
+		return origin{preset: at.Preset, length: len(events)}
+	}
+	if !at.Look.Ending || c.audience != pages {
+		return origin{}
+	}
+	var bestRank []int
+	for _, p := range at.Scenario.Presets {
+		own, events, _ := at.Scenario.Preset(p.Name)
+		steps := carry.Steps(events, at.Schedule)
+		if steps == nil || steps[len(events)] == len(events) {
+			continue
+		}
+		setup, err := at.Setup.With(compare.Versions(own, at.Setup)...)
+		// Presets may share events. Prefer the closest settings, then the longest preset, then the closest versions.
+		rank := []int{-len(setup.Against(own)), len(events), -len(setup.Against(at.Setup))}
+		o := origin{preset: p.Name, length: steps[len(events)], steps: steps, setup: setup}
+		if err == nil && slices.Compare(rank, bestRank) > 0 && c.skipsInserted(o, at.Schedule) {
+			best, bestRank = o, rank
+		}
+	}
+	return best
+}
+
+// skipsInserted reports whether the preset's own versions skip all events that a schedule has between the preset's.
+func (c *accountCache) skipsInserted(o origin, schedule engine.Schedule) bool {
+	return resultOrZero(func() bool {
+		trace := c.source.Replay(o.setup, schedule[:o.length])
+		for step := 1; step <= o.length; step++ {
+			if !slices.Contains(o.steps, step) && trace.Steps[step].Happened() {
+				return false
+			}
+		}
+		return true
+	})
+}

@@ -1,0 +1,149 @@
+package analysis
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/internal/carry"
+)
+
+// Switched returns the address to which a page leads when its reader changes versions. to has the setup that the
+// reader has chosen, or two setups to compare.
+//
+// The result is an ordinary address with the events of the old and the new versions: see the internal package carry.
+// It shows the same event as a. If a shows the end of its tail, the result shows the end of the new tail. A carried
+// preset that is back at its own versions becomes that preset again.
+//
+// In a challenge, where each event counts, and for an opened file, Switched returns to unchanged.
+func (a *Account) Switched(to address.Address) address.Address {
+	if a.Forecast == nil || to.Play.Name != "" {
+		return to
+	}
+	at := a.WithoutTail()
+	intoTail := a.At.Step + a.At.Tail - at.Step
+	at.Setup, at.Second, at.Look.Run, at.Tail = to.Setup, to.Second, to.Look.Run, 0
+	if restored, ok := a.restorePreset(at); ok {
+		at = restored
+	} else {
+		at = a.carryOver(at)
+	}
+	switch {
+	case a.showsEnd():
+		return a.enterTail(a.withoutOldTail(at), address.MaxEvents)
+	case intoTail > 0:
+		return a.enterTail(at, intoTail)
+	}
+	return at.At(at.Step)
+}
+
+// showsEnd reports whether nothing follows the step shown, in either of two compared runs. The start is no end.
+func (a *Account) showsEnd() bool {
+	step := a.At.Step + a.At.Tail
+	if a.Second != nil && step < a.Second.Forecast.Trace.Len() {
+		return false
+	}
+	return step > 0 && step >= a.Forecast.Trace.Len()
+}
+
+// carryOver inserts the events that the setups of at need and a's run lacks.
+func (a *Account) carryOver(at address.Address) address.Address {
+	_, preset, _ := at.Scenario.Preset(at.Preset)
+	if at.Preset == engine.ReportPresetName && len(at.Schedule) == len(preset) {
+		return at // Check, the walkthrough and the prerendered pages cite the step numbers of the ticket's run
+	}
+	events, old := at.Schedule, []engine.Machine{a.Forecast.Trace.Machine}
+	if a.Second != nil {
+		old = append(old, a.Second.Forecast.Trace.Machine)
+	}
+	for _, setup := range setupsOf(at) {
+		if isShown := setup == a.At.Setup || a.Second != nil && setup == a.Second.At.Setup; !isShown {
+			events = carry.Events(events, old, a.source.Replay(setup, nil).Machine)
+		}
+	}
+	if len(events) == len(at.Schedule) || len(events) > address.MaxEvents {
+		return at
+	}
+	steps := carry.Steps(at.Schedule, events)
+	carried := withEvents(at, events, func(step int) int { return steps[step] })
+	if carried.Preset != at.Preset {
+		carried.Look.Ending = true // see findOrigin
+	}
+	return carried
+}
+
+func setupsOf(at address.Address) []engine.Setup {
+	if at.Compares() {
+		return []engine.Setup{at.Setup, at.Second}
+	}
+	return []engine.Setup{at.Setup}
+}
+
+// restorePreset removes the inserted events from a carried preset. ok is false unless at has that preset's versions.
+func (a *Account) restorePreset(at address.Address) (restored address.Address, ok bool) {
+	o := a.findOrigin(at)
+	if o.steps == nil || o.setup != at.Setup || at.Compares() {
+		return at, false
+	}
+	_, events, _ := at.Scenario.Preset(o.preset)
+	old := a.Forecast.Trace
+	again := carry.Events(events, []engine.Machine{a.source.Replay(o.setup, nil).Machine}, old.Machine)
+	if a.source.Replay(a.At.Setup, again).Steps[len(again)].State != old.Steps[o.length].State {
+		return at, false // switching back would lose events, such as those that an author has inserted
+	}
+	at.Preset, at.Look.Ending = o.preset, false
+	return withEvents(at, slices.Concat(events, at.Schedule[o.length:]), func(step int) int {
+		if step > o.length {
+			return len(events) + step - o.length
+		}
+		original, _ := slices.BinarySearch(o.steps, step) // an inserted event gives way to the event that it unblocked
+		return original
+	}), true
+}
+
+// withEvents gives an address another schedule, and renumbers each step that the address mentions.
+func withEvents(at address.Address, events engine.Schedule, renumber func(step int) int) address.Address {
+	at.Schedule, at.AskFrom, at.Branches = events, renumber(at.AskFrom), slices.Clone(at.Branches)
+	for i, branch := range at.Branches {
+		at.Branches[i].Step = renumber(branch.Step)
+	}
+	return at.Onto(events, renumber(at.Step))
+}
+
+// withoutOldTail removes the last events of at if they are only the tail of a's version, and the new version has
+// ended before them. A switch from end to end has appended them, and the next such switch appends them again.
+func (a *Account) withoutOldTail(at address.Address) address.Address {
+	if at.Compares() || a.Second != nil {
+		return at
+	}
+	first := max(1, a.findOrigin(at).length)
+	for _, branch := range at.Branches {
+		first = max(first, branch.Step+1)
+	}
+	old, switched := a.source.Replay(a.At.Setup, at.Schedule), a.source.Replay(at.Setup, at.Schedule)
+	end := len(at.Schedule)
+	for step := end - 1; step >= first && slices.Equal(tailAfter(old, step), at.Schedule[step:]); step-- {
+		if tailAfter(switched, step) == nil {
+			end = step
+		}
+	}
+	at.Schedule = at.Schedule[:end:end]
+	return at.At(end)
+}
+
+// tailAfter returns the tail that a run would have if it ended at a step.
+func tailAfter(t engine.Trace, step int) engine.Schedule {
+	w := newWalker(t.Machine)
+	tail, _, _ := w.extendFairly(w.trailingFairMoves(t.Steps[:step+1]))
+	return w.toSchedule(tail)
+}
+
+// enterTail returns the address of a step of the tail of at, or of the tail's end if that comes first.
+func (c *accountCache) enterTail(at address.Address, steps int) address.Address {
+	own, first := len(at.Schedule), c.predict(at.Setup, at.Schedule)
+	if !at.Compares() {
+		return first.StepInto(at, own+steps)
+	}
+	last := max(first.Trace.Len(), c.predict(at.Second, at.Schedule).Trace.Len())
+	return at.InTail(min(own+steps, last, address.MaxEvents) - own) // each run has its own tail
+}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"encoding/json"
 	"fmt"
 	"log/slog"
 	"net/http/httptest"
@@ -108,7 +109,12 @@ func TestChoicesOverride(t *testing.T) {
 		{"--setup shipped", ""},
 	} {
 		args := append([]string{"/s/hdds-17458?v=om1.wait.reader.on&e=a1.a2"}, strings.Fields(c.args)...)
-		s := runStepJSON(t, exitOK, args...)
+		var s struct{ Link, Digest string }
+		r := runViz(append([]string{"step", "--json"}, args...)...)
+		resetsReader := !strings.Contains(c.v, "reader.on")
+		if err := json.Unmarshal([]byte(r.stdout), &s); err != nil || r.code != exitOK || (r.stderr != "") != resetsReader {
+			t.Fatalf("%s: got %+v, %v", c.args, r, err)
+		}
 		if want := stampLink("/s/hdds-17458?"+c.v+"e=a1.a2", s.Digest); s.Link != want {
 			t.Errorf("%s: the link is %s, not %s", c.args, s.Link, want)
 		}

@@ -40,7 +40,7 @@ func (p *program) addSetupFlags(cmd *cobra.Command, o *setupOptions) {
 }
 
 // applyTo returns the setup that --setup names, or else at.Setup, with the choices of --set applied.
-// It warns of each node that joins a patched setup without the patch.
+// It warns of settings that --setup resets, and of each node that joins a patched setup without the patch.
 func (o setupOptions) applyTo(cmd *cobra.Command, at address.Address) (setup engine.Setup, err error) {
 	s, base := at.Scenario, at.Setup
 	if o.setup != "" {
@@ -62,6 +62,9 @@ func (o setupOptions) applyTo(cmd *cobra.Command, at address.Address) (setup eng
 		return setup, err
 	}
 	named, inSetup := o.namedSetup(base)
+	if reset := unchosen(resetSettings(at.Setup, setup), slices.Concat(inSetup, pairs)); len(reset) > 0 {
+		cmd.PrintErrf("viz: --setup has reset settings of this run. To keep them, %s\n", describeKeeping(setup, reset))
+	}
 	unpatched := slices.Concat(unchosen(compare.Joining(named, base), inSetup), compare.Joining(base, setup))
 	for _, a := range unchosen(unpatched, pairs) {
 		if patched, err := setup.With(a); err == nil && patched != setup { // --set may have removed the node again
@@ -69,6 +72,29 @@ func (o setupOptions) applyTo(cmd *cobra.Command, at address.Address) (setup eng
 		}
 	}
 	return setup, nil
+}
+
+// resetSettings returns the choices of the setup from that are back at their default in the setup to. Versions do
+// not count, since changing them is what --setup is for.
+func resetSettings(from, to engine.Setup) (reset []engine.Assignment) {
+	for _, sw := range from.Scenario().Choosable() {
+		if choice := from.Get(sw.Key); !sw.Version && choice != to.Get(sw.Key) && to.Is(sw.Key, sw.Choices[0].Key) {
+			reset = append(reset, engine.Assignment{Key: sw.Key, Choice: choice})
+		}
+	}
+	return reset
+}
+
+// describeKeeping returns the advice that brings settings back. If they add nodes to a patched setup, it patches those.
+func describeKeeping(setup engine.Setup, settings []engine.Assignment) string {
+	if kept, err := setup.With(settings...); err == nil {
+		settings = append(settings, compare.Joining(setup, kept)...)
+	}
+	var pairs []string
+	for _, a := range settings {
+		pairs = append(pairs, a.Key+"="+a.Choice)
+	}
+	return "add --set " + strings.Join(pairs, ",")
 }
 
 // namedSetup splits the value of --setup into the declared setup that it names and its KEY=CHOICE pairs. If

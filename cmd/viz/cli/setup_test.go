@@ -37,3 +37,20 @@ func testAddedNodeIsNamed(t *testing.T, p portion) {
 		}
 	}
 }
+
+func TestSetupWarnsOfResetSettings(t *testing.T) {
+	for _, run := range []string{"hdds-16804 -p report", "hdds-16810 -p missing", "/s/hdds-17579?p=report"} {
+		args := strings.Fields("step " + run + " --setup patched --brief")
+		reset := runViz(args...)
+		_, advice, _ := strings.Cut(reset.stderr, " add ")
+		if advice == "" || !strings.Contains(reset.stdout, "infeasible") || !strings.Contains(reset.stdout, "Patched: Step ") {
+			t.Errorf("%s warns %q, and prints:\n%s", run, reset.stderr, reset.stdout)
+		}
+		if kept := runViz(append(args, strings.Fields(advice)...)...); kept.stderr != "" || strings.Contains(kept.stdout, "infeasible") {
+			t.Errorf("%s %s warns %q, and prints:\n%s", run, advice, kept.stderr, kept.stdout)
+		}
+	}
+	if r := runViz("step", "hdds-17458", "--setup", "patched", "--brief", "-p", "report"); r.stderr != "" || strings.Contains(r.stdout, "infeasible") {
+		t.Errorf("a run with the default settings warns %q, and prints:\n%s", r.stderr, r.stdout)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"interleave/engine/analysis"
 	"interleave/engine/sentences"
 )
 
@@ -35,7 +36,13 @@ func (n Narrative) Text() string {
 	}
 	writeParagraph(&b, otherOrderText+". ", n.describeFailingOrder())
 	writeParagraph(&b, "", n.origin())
-	for _, o := range n.Outcomes() {
+	if f := n.forecast(); f.Marks.Unfit >= 0 {
+		writeParagraph(&b, "", fmt.Sprintf("This run is infeasible at step %d: %s.", f.Marks.Unfit, f.Trace.Steps[f.Marks.Unfit].Reason))
+	}
+	for i, o := range n.Outcomes() {
+		if box := n.Guide.Boxes[i]; box.Outcome == analysis.Unfit { // a page shows the skipped steps beside its box
+			o.Sentence = box.Of.RunEnding().Conclusion.String()
+		}
 		writeParagraph(&b, o.Title+": ", string(o.Sign)+" "+o.Sentence+".")
 	}
 	return strings.ReplaceAll(b.String(), "\n\n\n", "\n\n")

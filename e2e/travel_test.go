@@ -122,3 +122,28 @@ func TestPictureIsCopied(t *testing.T) {
 	tb.wait(`body[data-copied="2400"][data-delay="2000"]`)
 	awaitText(tb, "#picture-says", "Copied.")
 }
+
+// TestSavedPageCarriesTheRun switches a run whose unpatched version needs one more event, as step 10.
+func TestSavedPageCarriesTheRun(t *testing.T) {
+	t.Parallel()
+	embed := common(t) + "/s/hdds-16810/embed?p=converges"
+	tb := newTab(t, scriptOn)
+	tb.open(embed + "#s15")
+	awaitText(tb, "#n", "Step 15 of 26")
+	tb.press("p")
+	awaitText(tb, "#n", "Step 16 of")
+	tb.reload()
+	awaitText(tb, "#n", "Step 16 of")
+	tb.press("p")
+	awaitText(tb, "#n", "Step 15 of 26")
+
+	tb.open(common(t) + "/help")
+	tb.open(embed + "#15-unpatched") // as 0.14 wrote it
+	awaitText(tb, "#n", "Step 16 of")
+
+	tb.open(common(t) + "/s/hdds-17458/embed?p=report#s27")
+	for _, end := range []string{"Step 32 of 32", "Step 27 of 27", "Step 32 of 32"} {
+		tb.press("p")
+		awaitText(tb, "#n", end)
+	}
+}

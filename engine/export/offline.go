@@ -3,7 +3,6 @@ package export
 import (
 	"cmp"
 	_ "embed"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -32,6 +31,7 @@ type version struct {
 	Key     string // names it in the fragment of the page's address
 	IsSaved bool
 	Lanes   []lane // one run, or two that are compared
+	Numbers stepNumbers
 }
 
 // The keys of versions.
@@ -85,23 +85,26 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 	own := analysis.NewPageAccount(r.searches, r.at.InTail(0))
 	unpatched, _ := compare.WithRole(r.at.Setup, engine.SetupShipped)
 	patched, hasPatch := compare.WithRole(r.at.Setup, engine.SetupPatched)
-	saved, offersPatch := version{Key: otherKey, IsSaved: true}, false
-	addOther := func(key string, setup engine.Setup) (ok bool) {
+	saved := version{Key: otherKey, IsSaved: true}
+	var withPatch *analysis.Forecast
+	addOther := func(key string, setup engine.Setup) (added *analysis.Forecast) {
 		if setup == r.at.Setup {
 			saved.Key = key
-			return false
+			return own.Forecast
 		}
-		return p.tryTo(func() {
-			account := analysis.NewPageAccount(r.searches, own.WithoutTail().Under(setup))
-			p.Versions = append(p.Versions, version{Key: key, Lanes: []lane{newStoryLane(texts, account, laneOptions{shown: -1, offersPatch: offersPatch, searches: r.searches})}})
+		p.tryTo(func() {
+			account, numbers := carryOver(r.searches, own, setup)
+			l := newStoryLane(texts, account, laneOptions{shown: -1, patched: withPatch, searches: r.searches})
+			p.Versions, added = append(p.Versions, version{Key: key, Lanes: []lane{l}, Numbers: numbers}), account.Forecast
 		})
+		return added
 	}
 	if own.Second == nil && hasPatch && patched != unpatched {
-		offersPatch = addOther(patchedKey, patched) || patched == r.at.Setup
+		withPatch = addOther(patchedKey, patched)
 		addOther(unpatchedKey, unpatched)
 	}
 	for i, account := range comparedAccounts(own) {
-		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, laneOptions{isCompared: own.Second != nil, index: i, shown: p.At, offersPatch: offersPatch, searches: r.searches}))
+		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, laneOptions{isCompared: own.Second != nil, index: i, shown: p.At, patched: withPatch, searches: r.searches}))
 	}
 	p.Versions, p.At = append(p.Versions, saved), min(p.At, saved.lastStep())
 	if own.Second == nil {
@@ -115,7 +118,9 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 func (p *offlinePageData) stateOutcomes(own *analysis.Account) {
 	outcomes := narrative.SavedOutcomes(own)
 	for _, v := range p.Versions {
-		v.Lanes[0].Outcome = cmp.Or(outcomes[v.Lanes[0].setup], v.Lanes[0].Outcome)
+		if v.Numbers.Inserted == nil { // or else the box has judged the run without those events
+			v.Lanes[0].Outcome = cmp.Or(outcomes[v.Lanes[0].setup], v.Lanes[0].Outcome)
+		}
 	}
 }
 
@@ -155,7 +160,7 @@ func (v version) violations() string {
 		steps = append(steps, l.Timeline.Violations...)
 	}
 	slices.Sort(steps)
-	return strings.Trim(fmt.Sprint(steps), "[]")
+	return joinSteps(steps)
 }
 
 // timeline returns the timeline at a step. The script moves its cursor.

@@ -39,11 +39,11 @@ type laneStep struct {
 }
 
 type laneOptions struct {
-	isCompared  bool
-	index       int  // 1 for the second of two compared runs
-	shown       int  // the step that is in the markup, or -1
-	offersPatch bool // the page has the patched run
-	searches    analysis.Source
+	isCompared bool
+	index      int                // 1 for the second of two compared runs
+	shown      int                // the step that is in the markup, or -1
+	patched    *analysis.Forecast // the page's patched run, or nil
+	searches   analysis.Source
 }
 
 func (o laneOptions) stageID() string    { return fmt.Sprint("run", o.index, "-") }
@@ -63,7 +63,8 @@ func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 		if drawn.banner.NamesFinding {
 			drawn.banner.Links = findingsLink()
 		}
-		if first, last, ok := told.PatchedSteps(); ok && o.offersPatch {
+		if _, _, ok := told.PatchedSteps(); ok && o.patched != nil {
+			first, last := narrative.StepsOfPatch(o.patched)
 			drawn.banner.Sequel = withPatchButton(first, last, told.PatchOpening(first))
 		}
 		if !told.KeepsStory() {

@@ -5,6 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 )
 
 // PatchedSteps returns the range of steps that "Now with the patch" plays in the patched run. first is the step
@@ -18,12 +19,17 @@ func (n Narrative) PatchedSteps() (first, last int, ok bool) {
 	if patched == nil || patched == n.Account {
 		return 0, 0, false
 	}
-	f := patched.Forecast
+	first, last = StepsOfPatch(patched.Forecast)
+	return first, last, 0 <= first && first < min(n.Step, last)
+}
+
+// StepsOfPatch returns the range of [Narrative.PatchedSteps] for any patched run.
+func StepsOfPatch(f *analysis.Forecast) (first, last int) {
 	last = min(f.Trace.Len(), address.MaxEvents)
 	if f.Marks.Harm >= 0 {
 		last = min(last, f.Marks.Harm)
 	}
-	return f.Marks.Acts - 1, last, 0 < f.Marks.Acts && f.Marks.Acts <= min(n.Step, last)
+	return f.Marks.Acts - 1, last
 }
 
 // PatchOpening returns the two lines with which "Now with the patch" begins at a step, separated by a line

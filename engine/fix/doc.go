@@ -58,6 +58,10 @@
 // The link opens the first step at which the conditions of "shows" hold; package [interleave/engine/ask] has their
 // syntax. Without that line, it opens the step at which the preset violates its Headline.
 //
+// A reader will switch the patch on there, and two optional lines let that show what the patch does. "set" changes
+// settings, such as one that allows an unrelated failure. "insert EVENTS after STEP" adds events that only the patch
+// has and that no later event needs, so that the switch would not insert them.
+//
 // A statement that begins with "follow-up" replays a preset that fails with the patch, with a further change that
 // prevents that failure. "preset" names the run, "set" the versions, and the optional "then" appends events. The Report
 // lists it under "Other fixes", and the preset's failure offers it. Check does not search it.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/engine"
@@ -71,8 +72,8 @@ func impactRun(p *places.Places, s *engine.Scenario, lines []string) (run addres
 	values := map[string]string{}
 	for _, line := range lines {
 		key, value, _ := strings.Cut(line, " ")
-		if key != "preset" && key != "shows" {
-			return run, fmt.Errorf("%q is neither preset nor shows with its value", line)
+		if !slices.Contains([]string{"preset", "set", "insert", "shows"}, key) {
+			return run, fmt.Errorf("%q is none of preset, set, insert and shows with its value", line)
 		}
 		values[key] = value
 	}
@@ -82,10 +83,30 @@ func impactRun(p *places.Places, s *engine.Scenario, lines []string) (run addres
 	}
 	preset := s.Presets[i]
 	run, _ = p.Preset(s, preset.Name)
+	if run.Setup, err = s.Setup(preset.Setup + " " + values["set"]); err != nil {
+		return run, err
+	}
+	if values["insert"] != "" {
+		if run, err = insertEvents(run, values["insert"]); err != nil {
+			return run, err
+		}
+	}
 	if values["shows"] != "" {
 		return firstStepShowing(run, values["shows"])
 	}
 	return firstStepViolating(run, preset.Headline)
+}
+
+// insertEvents applies the value of a line such as "insert a1.f1 after 8" to the run of a preset.
+func insertEvents(run address.Address, value string) (address.Address, error) {
+	codes, after, _ := strings.Cut(value, " after ")
+	events, unknown := run.Scenario.Schedule(codes)
+	step, err := strconv.Atoi(after)
+	if err != nil || unknown != nil || step < 0 || step > len(run.Schedule) {
+		return run, fmt.Errorf("insert needs events and a step of the preset, as in a1.f1 after 8, not %q", value)
+	}
+	run.Schedule, run.Look.Ending = slices.Concat(run.Schedule[:step], events, run.Schedule[step:]), true
+	return run, nil
 }
 
 // firstStepViolating returns the first step of a run at which a property is violated.

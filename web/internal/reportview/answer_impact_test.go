@@ -139,6 +139,8 @@ func TestUnsupportedImpactHasNoLink(t *testing.T) {
 		"impact: diverge; preset report; shows om2/colour=red":          "om2/colour",
 		"impact: diverge; preset nothing":                               "no preset",
 		"impact: diverge; preset report; step 3":                        "step 3",
+		"impact: diverge; preset report; insert i2 after 99":            "a step of the preset",
+		"impact: diverge; preset report; set colour=red":                "colour",
 		"impact: melts; preset report":                                  "lacks these words",
 		"impact: diverge; preset report\nimpact: verge; preset reverse": "overlap",
 	} {

@@ -65,7 +65,7 @@ func TestWaysThroughEndings(t *testing.T) {
 	const patched = "17458?v=om1.wait.om2.wait&"
 	for _, c := range []struct{ at, id, want string }{
 		{"17458?k=3&p=report", "ending-second", patched + "k=3&p=report"},
-		{"17458?p=report", "ending-second", patched + "p=report"},
+		{"17458?p=report", "ending-second", patched + "e=i2.r2.s2.f2.e2&p=report"},
 		{"17458?k=3&p=report", "ending-first", "17458?k=3&p=report"},
 		{patched + "e=i2.r2&p=report", "ending-first", "17458?p=report"},
 		{"17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2", "go-forward", "17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2"},

@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"interleave/engine/address"
 )
 
 func TestSandboxLinks(t *testing.T) {
@@ -55,9 +53,7 @@ func TestOwnTimelineEndsAtTheLastEvent(t *testing.T) {
 
 func TestPageSaysWhatAClickHasChanged(t *testing.T) {
 	for query, want := range map[string]string{
-		"k=27&p=report&to=switch.om2.wait":        "from step 15 on",
-		"e=a1.a1.a1.a1.a2&to=switch.om1.wait":     "", // step 4 changes, but nothing is skipped
-		"e=a1.a1.a1.a1.a2&to=switch.om2.wait":     "",
+		"k=27&p=report&to=carry.switch.om2.wait":  "",
 		"e=a1.a1.a1&k=2&b=0.a2.1.a2.1.s1&to=e.a2": "was dropped",
 		"e=a1.a1.a2&k=2&b=0.a2.1.s1.2.s1&to=mute": "was dropped",
 		"e=a1.a1.a1&k=2&b=0.a2.1.a2&to=e.a2":      "",
@@ -84,13 +80,6 @@ func TestReleasedLinkKeepsItsNoteOnAReplay(t *testing.T) {
 	page := read(t, "/s/hdds-17458?v=om2.wait&k=15&p=report&replayed=15")
 	if notice := captures(page, `<div class="passing">(.*?)</div>`); len(notice) != 1 || !strings.Contains(notice[0], "from step 15 on") {
 		t.Errorf("the link has the notice %q", notice)
-	}
-}
-
-func TestNoticeCountsAStatusThatOnlyTheVersionChanges(t *testing.T) {
-	to := get(reading(), "/s/hdds-17579/go?v=before.1&e=w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.w2&to=switch.om2.term-check").Header.Get("Location")
-	if !strings.HasSuffix(to, address.ReplayedNote(10)) {
-		t.Errorf("%s does not name the step at which om2 is no longer ready", to)
 	}
 }
 

@@ -152,7 +152,13 @@ func (w linkWriter) mainRuns(sc *engine.Scenario) (runs []address.Address) {
 	add(places.PictureRun(w.Places, sc))
 	for _, run := range slices.Clone(runs) {
 		other := compare.Counterpart(run.Setup)
-		add(run.Under(other.Setup), other.Exists())
+		if !other.Exists() {
+			continue
+		}
+		add(run.Under(other.Setup), true)
+		_ = engine.Contain(func() { // the page of the run reports a model that panics
+			add(analysis.NewPageAccount(analysis.Replaying(), run.At(0)).Switched(run.Under(other.Setup)), true)
+		})
 	}
 	add(w.Preset(sc, "patched"))
 	return runs

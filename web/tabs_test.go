@@ -58,7 +58,7 @@ func TestRunsMenu(t *testing.T) {
 func TestVersionsAreChosenInOnePlace(t *testing.T) {
 	for _, query := range []string{"", "?k=15&p=report"} {
 		page := read(t, "/s/hdds-17458"+query)
-		for _, want := range []string{"v=om1.wait-one.om2.wait-one", `value="switch.om1.wait-one"`, `value="switch.om2.skip-marker"`} {
+		for _, want := range []string{"v=om1.wait-one.om2.wait-one", `value="carry.switch.om1.wait-one"`, `value="carry.switch.om2.skip-marker"`} {
 			if !strings.Contains(panelOf(page, "code"), want) || strings.Contains(page, `class="node-versions"`) {
 				t.Errorf("%q: the tab Code lacks %s, or a node has versions too", query, want)
 			}

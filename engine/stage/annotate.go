@@ -35,7 +35,7 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 	if a.forecast == nil {
 		return a
 	}
-	a.preset = findPreset(account.At)
+	a.preset = findPreset(account)
 	if differsOnlyByPatch(a.forecast.Setup) {
 		if shipped := account.UnderRole(engine.SetupShipped); shipped != nil {
 			a.shipped = shipped.Forecast

@@ -59,8 +59,10 @@ func (run *presetRun) isOriginOf(at address.Address) bool {
 	return begins(at.Schedule) || slices.ContainsFunc(at.Branches, func(b address.Branch) bool { return begins(at.Path(b)) })
 }
 
-// findPreset returns the preset that an address follows or has left, or nil.
-func findPreset(at address.Address) *presetRun {
+// findPreset returns the preset that a run follows or has left, or nil.
+func findPreset(account *analysis.Account) *presetRun {
+	at := account.At
+	at.Preset, _ = account.Preset()
 	for _, run := range loadPresetRuns(at.Scenario) {
 		if run.isOriginOf(at) {
 			return run

@@ -51,7 +51,7 @@ func findNodeVersion(setup engine.Setup, t engine.Trace, step int, component str
 // labelVersions gives the nodes of a stage a line for their versions, if a patch switch cannot show those at every step.
 func (a *Annotator) labelVersions(s *Stage, step int) {
 	setup, trace := a.forecast.Setup, a.forecast.Trace
-	if name := a.account.At.Preset; name != "" {
+	if name, _ := a.account.Preset(); name != "" {
 		ofPreset, _, err := setup.Scenario().Preset(name)
 		s.presetHasOtherVersions = err == nil && runsOtherFix(ofPreset)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/internal/carry"
 	"interleave/engine/stage"
 )
 
@@ -52,8 +53,11 @@ func extendSpans(spans []span, n int) []span {
 func OfForecast(f *analysis.Forecast) *Run {
 	r := &Run{scenario: f.Setup.Scenario(), trace: f.Trace, forecast: f}
 	r.scanSteps()
-	for n := 1; n < f.Trace.Len() && f.Marks.Acts >= 0 && n != f.Marks.Unfit; n++ {
-		if !f.Trace.Steps[n].Happened() && n != f.Marks.Acts {
+	for n := 1; n < f.Trace.Len() && n != f.Marks.Unfit; n++ {
+		if f.Trace.Steps[n].Happened() || n == f.Marks.Acts {
+			continue
+		}
+		if f.Marks.Acts >= 0 || carry.IsAutomatic(f.Trace.Event(n)) { // an unpatched run skips what only the patch needs
 			r.Skips = append(r.Skips, n)
 		}
 	}

@@ -121,7 +121,8 @@ func limitLabel(s *engine.Scenario, preset string) string {
 // false.
 func (n Narrative) origin() (text string) {
 	s, f := n.scenario(), n.forecast()
-	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == n.Account.At.Preset })
+	name, _ := n.Account.Preset()
+	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == name })
 	if i < 0 || n.IsOwn {
 		return ""
 	}

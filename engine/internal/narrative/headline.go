@@ -138,8 +138,8 @@ func (n Narrative) isAtEnd() bool {
 
 // presetEnd returns the last step of the run's preset, or that of the tail if it has none.
 func (n Narrative) presetEnd() int {
-	if _, events, err := n.scenario().Preset(n.Account.At.Preset); err == nil {
-		return len(events)
+	if preset, lastStep := n.Account.Preset(); preset != "" {
+		return lastStep
 	}
 	return n.forecast().Trace.Len()
 }

@@ -89,16 +89,16 @@ func (n Narrative) capitalize(clause string) string {
 
 var tones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
 
-// isPrepared reports whether the run was prepared for the reader. Either a page has arranged it, or its address names
+// isPrepared reports whether the run was prepared for the reader. Either a page has arranged it, or it begins with
 // a preset and only fair events follow the preset's events. Having the same events as a preset is not enough: a
 // reader who repeats a story by hand has made their own run.
 func (n Narrative) isPrepared() bool {
 	at := n.Account.At
-	if at.Look.Ending {
+	preset, lastStep := n.Account.Preset()
+	if isCarried := preset != at.Preset; at.Look.Ending && !isCarried {
 		return true
 	}
-	_, events, err := at.Scenario.Preset(at.Preset)
-	return err == nil && n.lastUnfairStep() <= len(events)
+	return preset != "" && n.lastUnfairStep() <= lastStep
 }
 
 // lastUnfairStep returns the last of the run's own steps whose event is not fair, or 0.

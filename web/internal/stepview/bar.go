@@ -59,13 +59,13 @@ func newBar(runs []*Run, report page.Report, settings []engine.Switch) Bar {
 	return b
 }
 
-// countOwnSettings returns how many settings the reader has changed, at the least. If the address names a preset, it
+// countOwnSettings returns how many settings the reader has changed, at the least. If r begins with a preset, it
 // counts against that preset. Otherwise it takes the smallest count over the possible starting points: the defaults,
 // the run on the start page, the ticket's run, and any preset that r follows or has left.
 func countOwnSettings(r *Run) int {
 	s := r.addr.Scenario
-	if r.addr.Preset != "" {
-		start, _, _ := s.Preset(r.addr.Preset)
+	if preset := r.presetName(); preset != "" {
+		start, _, _ := s.Preset(preset)
 		return len(setupwords.Settings(r.setup, start))
 	}
 	count := len(setupwords.Settings(r.setup, s.Default()))

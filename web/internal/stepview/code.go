@@ -23,8 +23,9 @@ func newCodeTab(r *Run, shown position) *codeTab {
 	e := r.narrative().Guide.Explain("")
 	tab := &codeTab{patch: e.Patch, defect: describeDefect(r, e), versions: versionEndings(r)}
 	if e.Patched != nil && !r.hasLongAddress() {
-		f := e.Patched.Forecast
-		to := page.Link{Href: r.places.Href(f.StepInto(e.Patched.At, f.Marks.Acts))}
+		patched := r.patchedAccount(e.Patched.At)
+		f := patched.Forecast
+		to := page.Link{Href: r.places.Href(f.StepInto(patched.At, max(0, f.Marks.Acts)))}
 		tab.ways = append(tab.ways, button{id: "see-it-act", label: fmt.Sprint("See the patch take effect at step ", f.Marks.Acts), link: to})
 	}
 	tab.ways = append(tab.ways, noReturnButton(r, shown))

@@ -97,7 +97,7 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 		if err != nil {
 			continue
 		}
-		item := menuItem{Label: setupwords.ChoiceTitle(r.addr.Scenario, o.Title), Note: setupwords.Ticket(o.Note), Current: setup == r.setup, Link: page.Link{Go: r.formCommandPrefix() + "switch." + sw.Key + "." + o.Key}}
+		item := menuItem{Label: setupwords.ChoiceTitle(r.addr.Scenario, o.Title), Note: setupwords.Ticket(o.Note), Current: setup == r.setup, Link: page.Link{Go: r.switchCommand(sw.Key, o.Key)}}
 		if sw.Version && r.offers(withPatch) {
 			item.OnAll, item.Rejected = applyToAllLink(r, versions, o.Key, setup), o.Rejected
 		}
@@ -112,7 +112,7 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 func applyToAllLink(r *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
 	for _, v := range versions {
 		if all, err := r.setup.With(v.Set...); v.Key == version && err == nil && all != alone {
-			return page.Link{Go: r.formCommandPrefix() + "all." + version}
+			return page.Link{Go: carryPrefix + r.formCommandPrefix() + "all." + version}
 		}
 	}
 	return page.Link{}

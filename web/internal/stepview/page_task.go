@@ -77,7 +77,7 @@ func patchedAttemptButton(r *Run) (b button) {
 	onStepPage.kind = modelRun
 	r.tryModelCall(func() { b = withPatchButton(onStepPage.shownRun(at)) })
 	if !b.link.IsSet() { // the patch does not act, so there is nothing to play
-		b = button{id: "with-patch", label: "Now with the patch", link: page.Link{Href: r.places.Href(at.Under(patched))}}
+		b = button{id: "with-patch", label: "Now with the patch", link: page.Link{Href: r.places.Href(switchVersions(r.replays, at, at.Under(patched)))}}
 	}
 	return b
 }

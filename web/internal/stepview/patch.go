@@ -19,7 +19,7 @@ func newPatchSwitch(r *Run, component string) (patchSwitch, bool) {
 		if p.IsOn {
 			to = p.Switch.Choices[0].Key
 		}
-		return patchSwitch{p.IsOn, r.formCommandPrefix() + "switch." + p.Switch.Key + "." + to}, true
+		return patchSwitch{p.IsOn, r.switchCommand(p.Switch.Key, to)}, true
 	}
 	return patchSwitch{}, false
 }

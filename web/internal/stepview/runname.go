@@ -45,14 +45,23 @@ var commonLabels = map[string]string{
 	"minimal": "A minimal run", "control": "The control run", "patched": "The patched run", "limit": "A limitation",
 }
 
-// matchingPreset returns the preset that r's address names. A run that a reader has built does not count as a
+// matchingPreset returns the preset with which r begins. A run that a reader has built does not count as a
 // preset, even if it has the same events.
 func matchingPreset(r *Run) (engine.Preset, bool) {
 	presets := r.addr.Scenario.Presets
-	if i := slices.IndexFunc(presets, func(p engine.Preset) bool { return p.Name == r.addr.Preset }); i >= 0 {
+	if i := slices.IndexFunc(presets, func(p engine.Preset) bool { return p.Name == r.presetName() }); i >= 0 {
 		return presets[i], true
 	}
 	return engine.Preset{}, false
+}
+
+// presetName returns the name of r's preset, even if a switch has inserted events into it, or "".
+func (r *Run) presetName() string {
+	if r.account == nil {
+		return r.addr.Preset
+	}
+	name, _ := r.account.Preset()
+	return name
 }
 
 // maxUnfoldedRuns is the number of presets up to which the menu folds none.

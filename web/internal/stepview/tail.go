@@ -77,6 +77,6 @@ func (r *Run) skipsTailForWayToHarm() bool {
 	if !r.offers(withGuide) || r.guide.GivesEndings {
 		return false
 	}
-	isInsideOwnRun := r.addr.Preset == "" && r.addr.Step < r.forecast.Own
+	isInsideOwnRun := r.presetName() == "" && r.addr.Step < r.forecast.Own
 	return isInsideOwnRun && r.forecast.End == analysis.Open
 }

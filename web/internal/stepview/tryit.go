@@ -51,11 +51,12 @@ func taskOfRun(r *Run) (engine.Posed, bool) {
 			return task, true
 		}
 	}
-	if r.addr.Preset == convergingPreset { // it is the sequel of the ticket's patched run
+	preset := r.presetName()
+	if preset == convergingPreset { // it is the sequel of the ticket's patched run
 		return first, hasFirst
 	}
 	story, _ := places.PictureRun(r.places, s)
-	isTicketsFailure := r.addr.Preset == engine.ReportPresetName || r.addr.Preset != "" && r.addr.Preset == story.Preset
+	isTicketsFailure := preset == engine.ReportPresetName || preset != "" && preset == story.Preset
 	return first, hasFirst && isTicketsFailure // the task may have a smaller setup than the ticket
 }
 
@@ -75,6 +76,6 @@ func repeatingWins(r *Run, task engine.Posed) bool {
 // know that r wins the task.
 func isSolutionOf(r *Run, task engine.Posed) bool {
 	unpatched, _ := compare.WithRole(r.setup, engine.SetupShipped)
-	hasLeftPreset := r.addr.Preset != "" || len(r.addr.Branches) > 0
+	hasLeftPreset := r.presetName() != "" || len(r.addr.Branches) > 0
 	return r.isOwn && !hasLeftPreset && unpatched == task.Setup
 }

@@ -29,8 +29,8 @@ type Version struct {
 func newVersion(r *Run, version whatif.Version, says string) Version {
 	version.Title = setupwords.ChoiceTitle(r.addr.Scenario, version.Title)
 	return Version{Version: version, Says: says,
-		alone:  r.link(r.addr.With(r.isSecond, version.Setup), r.formCommandPrefix()+"all."+version.Key),
-		beside: r.link(r.addr.Alone(r.isSecond).Beside(version.Setup), "pair."+version.Key)}
+		alone:  r.switchLink(r.addr.With(r.isSecond, version.Setup), r.formCommandPrefix()+"all."+version.Key),
+		beside: r.switchLink(r.addr.Alone(r.isSecond).Beside(version.Setup), "pair."+version.Key)}
 }
 
 // nodeButtons returns buttons that each switch one component to the given version, for the components that do not
@@ -45,7 +45,7 @@ func nodeButtons(r *Run, version whatif.Version) (all []button) {
 	for _, a := range version.Set {
 		sw := s.Switches[slices.IndexFunc(s.Switches, func(sw engine.Switch) bool { return sw.Key == a.Key })]
 		if _, err := r.setup.With(a); err == nil && !r.setup.Is(a.Key, a.Choice) {
-			all = append(all, button{label: s.TitleOf(sw.Component), link: page.Link{Go: r.formCommandPrefix() + "switch." + a.Key + "." + a.Choice}})
+			all = append(all, button{label: s.TitleOf(sw.Component), link: page.Link{Go: r.switchCommand(a.Key, a.Choice)}})
 		}
 	}
 	return all

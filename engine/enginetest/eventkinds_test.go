@@ -23,3 +23,14 @@ func TestEventKindFaults(t *testing.T) {
 		}
 	}
 }
+
+func TestRacingActionsGetAWarning(t *testing.T) {
+	for actions, wantsWarning := range map[string]bool{"flush crash": true, "flush": false} {
+		s := sliptest.Scenario("")
+		s.EventKinds = []engine.EventKind{{Actions: strings.Fields(actions)}}
+		ready := kit.Ready(s)
+		if warnings, faults := eventKindWarnings(ready), eventKindFaults(ready); (warnings != nil) != wantsWarning || faults != nil {
+			t.Errorf("%s: got the warnings %q and the faults %q", actions, warnings, faults)
+		}
+	}
+}

@@ -11,7 +11,7 @@ import (
 // lintWarnings describes what has no effect in a report and its folder.
 func lintWarnings(folder fs.FS, s *engine.Scenario) []string {
 	var warnings []string
-	_ = engine.Contain(func() { warnings = append(s.Oversights(), untriedActionWarnings(s)...) }) // the other checks report a panic
+	_ = engine.Contain(func() { warnings = slices.Concat(s.Oversights(), untriedActionWarnings(s), eventKindWarnings(s)) }) // the other checks report a panic
 	for _, name := range unembeddedFiles(folder, s) {
 		warnings = append(warnings, "The program does not have "+name+": name it after //go:embed, and pass those files to kit.Report.")
 	}

@@ -89,3 +89,25 @@ func TestLabelMovesNothing(t *testing.T) {
 	eval[int](tb, `(document.querySelectorAll(".event-label").forEach((e) => e.remove()), 0)`)
 	want(t, "the boxes without labels", eval[string](tb, slotBoxes+"+"+commands), labelled)
 }
+
+// crampedCommands gives each button of a grid both signs, and lists the commands that then come near a border.
+const crampedCommands = `[...document.querySelectorAll(".boxes .grid .command")].filter((command) => {
+	command.parentElement.classList.add("planned");
+	if (!command.firstElementChild) command.prepend(Object.assign(document.createElement("i"), {className: "event-sign"}));
+	command.firstElementChild.dataset.sign = "▲";
+	const text = command.getBoundingClientRect(), button = command.parentElement.getBoundingClientRect();
+	return text.width > button.width - 6 || text.height > button.height - 4;
+}).map((command) => command.textContent).join()`
+
+func TestGridHasRoomForItsCommands(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	for _, run := range []string{"16832?k=24&p=report", "16832?k=48&p=report", "16832?k=51&p=report", "17579?k=11&p=lesson", "17579?k=22&p=report"} {
+		tb.open(base + "/s/hdds-" + run)
+		tb.wait(".boxes .grid .command")
+		for _, size := range [][2]int{{1366, 650}, {820, 1180}, {1280, 720}} {
+			tb.size(size[0], size[1])
+			want(t, fmt.Sprint("the cramped commands of ", run, size), eval[string](tb, crampedCommands), "")
+		}
+	}
+}

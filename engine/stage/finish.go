@@ -45,6 +45,9 @@ func (r *renderer) mayListButtons(t *shownTable) bool {
 	if !r.layout.is(slimLayout) || len(t.replicas) != 2 || len(r.cards()) > 0 {
 		return false
 	}
+	if r.layout.variant == gridLayout.variant {
+		return false
+	}
 	hasSentences := slices.ContainsFunc(t.first, func(c *column) bool { return c.hasSentences })
 	return !t.fold.startsOpen && !r.hasOtherVersions && !hasSentences
 }

@@ -11,10 +11,11 @@ import (
 // TestSheetsHaveThePlannedSizes compares the two.
 type layout struct {
 	class     string
-	boxWidth  Em  // of the box with a replica's name and buttons
-	room      Em  // for the columns beside that box
-	rowHeight Em  // an estimate for one replica, with the gap above it; --row-height in layouts.css sets the real one
-	lines     int // of text in a cell of the row
+	variant   string // a second class, which changes some sizes
+	boxWidth  Em     // of the box with a replica's name and buttons
+	room      Em     // for the columns beside that box
+	rowHeight Em     // an estimate for one replica, with the gap above it; --row-height in layouts.css sets the real one
+	lines     int    // of text in a cell of the row
 
 	isFramed   bool // a node is one frame, from its name to its last cell
 	isDetailed bool // a row has room for sentences under its log, and for heads and values that are wider than needed
@@ -26,6 +27,8 @@ type layout struct {
 var (
 	// Run and tasks, if the model has declared its row. A box has three lines, which leaves more room for columns.
 	slimLayout = layout{class: "slim", boxWidth: 15.5, room: 55, rowHeight: 9, lines: 3, isFramed: true, isDetailed: true}
+	// Like slim, if a node has more buttons than fit one line. Its switch then shares the line of its name.
+	gridLayout = layout{class: "slim", variant: "gridded", boxWidth: 17.5, room: 55, rowHeight: 9.2, lines: 3, isFramed: true, isDetailed: true}
 	// Run and tasks of other models, and of more replicas than a laptop has height for. A box has two lines.
 	broadLayout = layout{class: "broad", boxWidth: 23, room: 48, rowHeight: 6.7, lines: 3, isFramed: true, isDetailed: true}
 	// A stage without buttons, as on a saved page. It has the same columns as Run.
@@ -71,14 +74,21 @@ func (r *renderer) chooseLayout(t *table) layout {
 // chooseSingleLayout returns the layout of a stage that has its page to itself.
 func (r *renderer) chooseSingleLayout(t *table) layout {
 	hasButtons := slices.ContainsFunc(t.feet, func(foot templ.Component) bool { return foot != nil })
+	hasGrid := slices.ContainsFunc(t.feet, isGrid)
 	suitsSlim := t.isDeclared && len(r.replicas) <= maxSlimReplicas
 	switch {
 	case r.isNarrated():
 		return narratedLayout
 	case len(t.replicas) == 0:
 		return tieredLayout
+	case hasGrid && suitsSlim:
+		return gridLayout
 	case hasButtons && suitsSlim:
 		return slimLayout
+	case hasGrid:
+		tall := broadLayout
+		tall.rowHeight = gridLayout.rowHeight
+		return tall
 	case hasButtons:
 		return broadLayout
 	case suitsSlim:
@@ -87,10 +97,16 @@ func (r *renderer) chooseSingleLayout(t *table) layout {
 	return bareLayout.withRoom(broadLayout.room)
 }
 
+// isGrid reports whether a page has marked the foot of a node as several lines of buttons.
+func isGrid(foot templ.Component) bool {
+	_, ok := foot.(interface{ IsGrid() })
+	return ok
+}
+
 func (l layout) withRoom(room Em) layout {
 	l.room = room
 	return l
 }
 
-// is reports whether l is the other layout, with any room.
+// is reports whether l is the other layout, with any room and in any variant.
 func (l layout) is(other layout) bool { return l.class == other.class }

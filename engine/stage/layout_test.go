@@ -49,6 +49,9 @@ func TestSheetsHaveThePlannedSizes(t *testing.T) {
 		compare("a row of "+block, c.layout.rowHeight-c.spare, sheetSize(t, block, "--gap-above-row")+sheetSize(t, block, "--row-height"))
 	}
 	const slim, fold = ".stage.slim .bands", ".stage .bands"
+	const grid = ".stage.slim.gridded .bands"
+	compare("the box of a grid", gridLayout.boxWidth, sheetSize(t, grid, "--box-width"))
+	compare("the row of a grid", gridLayout.rowHeight, sheetSize(t, slim, "--gap-above-row")+sheetSize(t, grid, "--row-height"))
 	compare("a low row", lowRowHeight-0.1, sheetSize(t, slim, "--gap-above-row")+sheetSize(t, slim, "--low-row-height"))
 	compare("a row of the fold", laterRowHeight, sheetSize(t, fold, "--unboxed-gap")+sheetSize(t, fold, "--unboxed-height"))
 	for _, c := range []struct {

@@ -98,7 +98,7 @@ func (r *renderer) isLowRow(t *table, row int) bool {
 
 // stageClass returns the CSS classes of the stage. t may be nil.
 func (r *renderer) stageClass(t *shownTable) string {
-	return joinClasses("stage", r.layout.class, textIf(r.layout.isFramed, "framed"), textIf(r.isShort(t), "is-short"),
+	return joinClasses("stage", r.layout.class, r.layout.variant, textIf(r.layout.isFramed, "framed"), textIf(r.isShort(t), "is-short"),
 		textIf(r.heightWithFold(t) > lowWindowHeight, "is-tall"), textIf(t != nil && r.mayListButtons(t), "may-list"))
 }
 

@@ -119,8 +119,6 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"force-close", "close-mismatched"}, Idle: "force close", Widest: "force close"},
 	{Actions: []string{"place", "copy", "delete-stale"}, Idle: "replicate", Widest: "delete replica"},
 	{Actions: []string{"upgrade"}, Idle: "upgrade"},
-	{Actions: []string{"fail-rpc"}, Idle: "fail call", Widest: "fail call to d2"},
-	{Actions: []string{"damage"}, Idle: "damage", Widest: "damage chunk 2"},
 }
 
 // describeBounds returns the size of a setup in words.

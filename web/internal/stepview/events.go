@@ -78,7 +78,8 @@ func (e Event) slotAttributes(prefix string) templ.Attributes {
 	if 1 <= e.Number && e.Number <= 9 {
 		key = fmt.Sprint("Shortcut: ", e.Number)
 	}
-	a["data-tip"] = joinNonEmpty("\n", e.Words.Sentence, e.Hint, breaks, e.Leaves, key)
+	label := labelStyles[e.label]
+	a["data-tip"] = joinNonEmpty("\n", e.Words.Sentence, joinNonEmpty(" ", label.sign, label.text), e.Hint, breaks, e.Leaves, key)
 	return a
 }
 

@@ -37,10 +37,16 @@ type blockedEvents struct {
 }
 
 // newMenuSections returns the faults of a node, whether or not their setting is on, and then its other events.
-func newMenuSections(r *Run, node string, enabled []Event) []menuSection {
+// If the event that Next takes has no button, it comes first.
+func newMenuSections(r *Run, n *nodeEvents) []menuSection {
+	node, enabled, next := n.key, slices.Clone(n.enabled), menuSection{title: "Next"}
+	if n.menuHasNext {
+		i := slices.IndexFunc(enabled, Event.comesNextInRun)
+		next.kinds = []eventKind{{events: []Event{enabled[i]}}}
+		enabled = slices.Delete(enabled, i, i+1)
+	}
 	_, cannot := r.trace.PageNext(r.addr.Step)
 	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node || !r.offersEvent(c.Event) })
-	enabled = slices.Clone(enabled)
 	for _, f := range r.injections() {
 		if f.Event.Component != node {
 			continue
@@ -55,12 +61,13 @@ func newMenuSections(r *Run, node string, enabled []Event) []menuSection {
 	ofFaults, others := newMenuSection(r, true, enabled, cannot), newMenuSection(r, false, enabled, cannot)
 	ofFaults.title, others.title = "Inject a fault", "Other events"
 	switch {
+	case !next.isEmpty():
 	case len(enabled) == 0:
 		others.title, others.showsReasons = "No event can happen now", true
 	case ofFaults.isEmpty():
 		others.title = "Events"
 	}
-	return slices.DeleteFunc([]menuSection{ofFaults, others}, menuSection.isEmpty)
+	return slices.DeleteFunc([]menuSection{next, ofFaults, others}, menuSection.isEmpty)
 }
 
 func (s menuSection) isEmpty() bool { return s.kinds == nil && s.blocked == nil }

@@ -121,9 +121,8 @@ func (r *Run) offersEvent(e engine.EventInfo) bool {
 	return !r.challenge.IsTask() || r.challenge.Button(e.Code) >= 0
 }
 
-// planTaskSlots plans the buttons of a node in a task. The task assigns each event to a button, and the events of
-// the node that share a button share a slot.
-func planTaskSlots(task engine.Posed, kinds []engine.EventKind, events []engine.EventInfo) (plan slotPlan) {
+// groupByButton is [groupByKind] for a task, which assigns each of its events to a button.
+func groupByButton(task engine.Posed, kinds []engine.EventKind, events []engine.EventInfo) (groups slotPlan) {
 	slices.SortStableFunc(events, func(a, b engine.EventInfo) int { return task.Button(a.Code) - task.Button(b.Code) })
 	for _, own := range groupBy(events, func(e engine.EventInfo) string { return strconv.Itoa(task.Button(e.Code)) }) {
 		var kind engine.EventKind
@@ -132,7 +131,7 @@ func planTaskSlots(task engine.Posed, kinds []engine.EventKind, events []engine.
 		}
 		kind.OneAtATime = true
 		kind.Idle = cmp.Or(kind.IdleByAction[own[0].Action], kind.Idle)
-		plan.slots = append(plan.slots, newPlannedSlot(kind, own))
+		groups = append(groups, newPlannedSlot(kind, own))
 	}
-	return plan
+	return groups
 }

@@ -2,7 +2,6 @@ package stepview
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -24,78 +23,34 @@ func eventInfos(codes string) (all []engine.EventInfo) {
 }
 
 func TestPlanSlots(t *testing.T) {
-	flush := engine.EventKind{Actions: []string{"f", "s"}, OneAtATime: true}
 	for _, c := range []struct {
-		name, events, want string
-		kinds              []engine.EventKind
-		size               int
+		name, kinds, events, want string
+		limit                     int // 0: runSlots
 	}{
-		{"declared kinds come first", "a s f", "f s | a", []engine.EventKind{{Actions: []string{"other"}}, flush}, 2},
-		{"by actions", "a1 a2 a3 b1 b2", "a1 a2 a3 | b1 b2", nil, 3},
-		{"few events stand apart", "a1 a2 b", "a1 | a2 | b", nil, 3},
-		{"faults fold", "a x1 x2", "a", nil, 2},
-		{"a declared fault has a slot", "a x", "x | a", []engine.EventKind{{Actions: []string{"x"}}}, 2},
-		{"the last slot takes the rest", "a b c d e f g h i j k l m", "a | b | c | d | e | f | g | h | i | j | k | l m", nil, maxSlots + 1},
+		{name: "declared kinds come first", kinds: "other | f s", events: "a s f", want: "f s | a"},
+		{name: "few choices stand apart", events: "a1 a2 b", want: "a1 | a2 | b"},
+		{name: "many choices share a slot", events: "a1 a2 a3 a4 b", want: "a1 a2 a3 a4 | b"},
+		{name: "choices displace no kind", events: "a1 a2 a3 b1 b2 c d", want: "a1 | a2 | a3 | b1 b2 | c | d"},
+		{name: "another action joins the first choice", kinds: "a b", events: "a1 a2 b", want: "a1 b | a2"},
+		{name: "an undeclared fault is in the menu", events: "a x1 x2", want: "a"},
+		{name: "a fault fits one line", kinds: "x r", events: "a b r x", want: "x r | a | b"},
+		{name: "a grid has only its remedy", kinds: "x r", events: "a b c r x", want: "a | b | c | r"},
+		{name: "a challenge has the fault too", kinds: "x r", events: "a b c r x", limit: maxSlots, want: "x r | a | b | c"},
+		{name: "the last slot takes the rest", events: "a b c d e f g h", want: "a | b | c | d | e | f g h"},
 	} {
-		plan := planSlots(c.kinds, eventInfos(c.events))
+		var kinds []engine.EventKind
+		for actions := range strings.SplitSeq(c.kinds, "|") {
+			kinds = append(kinds, engine.EventKind{Actions: strings.Fields(actions)})
+		}
 		var slots []string
-		for _, slot := range plan.slots {
+		for _, slot := range planSlots(groupByKind(kinds, eventInfos(c.events)), cmp.Or(c.limit, runSlots)) {
 			var codes []string
 			for _, e := range slot.events {
 				codes = append(codes, e.Code)
 			}
 			slots = append(slots, strings.Join(codes, " "))
 		}
-		if got := strings.Join(slots, " | "); got != c.want || plan.size() != c.size {
-			t.Errorf("%s: got %q in %d slots, want %q in %d", c.name, got, plan.size(), c.want, c.size)
-		}
-	}
-}
-
-func TestLimitedSlots(t *testing.T) {
-	long := []engine.EventKind{{Actions: []string{"a"}, Widest: "receive an empty response"}}
-	for _, c := range []struct {
-		kinds   []engine.EventKind
-		isInBox bool
-		want    int
-	}{{nil, true, 3}, {long, false, 3}, {long, true, 2}} {
-		if got := planSlots(c.kinds, eventInfos("a b c d e x")).limited(c.isInBox).size(); got != c.want {
-			t.Errorf("%+v has %d slots", c, got)
-		}
-	}
-}
-
-func TestPlacements(t *testing.T) {
-	events := eventInfos("a1 a2 a3 b1 b2 c d o p r x")
-	for i, e := range events {
-		events[i].Fair = !strings.Contains("o p r x", e.Action)
-	}
-	plan := planSlots([]engine.EventKind{{Actions: []string{"a"}}, {Actions: []string{"b", "c"}}}, events).indexed().limited(false)
-	// The slots are for a, for b and c, and for d. o and p are optional, r is a restart, and x is a fault.
-	for _, c := range []struct{ name, before, possible, want string }{
-		{"a kind has its place", "", "b2", "- b2 -"},
-		{"further choices and faults stay in the menu", "", "a1 a2 a3 x", "a1 - -"},
-		{"two choices are both buttons", "", "a2 a3", "a2 - a3"},
-		{"another action borrows a slot", "", "b1 b2 c", "b2 b1 c"},
-		{"an event keeps a borrowed slot", "- b1 c", "c", "- - c"},
-		{"even from its owner", "- b1 c", "b1 c d", "d b1 c"},
-		{"a successor gets the same slot", "- - c", "b1", "- - b1"},
-		{"a slot that was just in use is lent last", "- b1 d", "b1 c", "c b1 -"},
-		{"a fourth action waits", "a1 b1 d", "a1 b1 c d", "a1 b1 d"},
-		{"only one optional event borrows", "", "o p", "- - o"},
-		{"a restart prefers an idle slot", "- b1 o", "b1 o r", "r b1 o"},
-		{"or displaces an optional event", "o b1 d", "b1 d o r", "r b1 d"},
-	} {
-		var before placement
-		for code := range strings.FieldsSeq(c.before) {
-			before = append(before, strings.Trim(code, "-"))
-		}
-		isImpossible := func(e engine.EventInfo) bool { return !slices.Contains(strings.Fields(c.possible), e.Code) }
-		var got []string
-		for _, code := range plan.nextPlacement(before, situation{possible: slices.DeleteFunc(slices.Clone(plan.events), isImpossible), revives: hasCode("r")}) {
-			got = append(got, cmp.Or(code, "-"))
-		}
-		if strings.Join(got, " ") != c.want {
+		if got := strings.Join(slots, " | "); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}
@@ -104,14 +59,28 @@ func TestPlacements(t *testing.T) {
 func TestMenuMarksWhatHasNoButton(t *testing.T) {
 	for want, mark := range map[string]func(*Event){
 		"":  func(*Event) {},
-		"!": func(e *Event) { e.label = analysis.DoesHarm },
+		"✕": func(e *Event) { e.label = analysis.DoesHarm },
 		"▶": func(e *Event) { e.startsTail = true },
 	} {
 		a := parseLink(t, "hdds-17458?v=crash.on")
 		om1 := newSlotReader(t, a.Scenario).nodesAt(a, mark)[0]
-		if got, _ := om1.menuMark(); got != want {
+		if got := om1.menuMark().sign; got != want {
 			t.Errorf("the menu has the sign %q, want %q", got, want)
 		}
+	}
+}
+
+func TestNextComesFirstInTheMenu(t *testing.T) {
+	a := parseLink(t, "hdds-16804?v=containers.11")
+	sr := newSlotReader(t, a.Scenario)
+	scm := sr.nodesAt(a, noSearch)[0]
+	if got := scm.menuMark().sign; got != "+10" {
+		t.Errorf("the menu has the sign %q, want one for ten more containers", got)
+	}
+	next := scm.enabled[5].Event.Code
+	scm = sr.nodesAt(a, func(e *Event) { e.startsTail = e.Event.Code == next })[0]
+	if got := scm.sections()[0].kinds[0].events[0].Event.Code; got != next {
+		t.Errorf("the menu begins with %s, want %s", got, next)
 	}
 }
 

@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -80,19 +81,20 @@ func testSlotRules(t *testing.T, isChosen func(preset string) bool) {
 				}
 			}
 			for seed, start := range starts {
-				sr.checkRun(withRandomEvents(start, uint64(seed)), start.Step, false)
+				sr.checkRun(withRandomEvents(start, uint64(seed), true), start.Step, false)
 			}
 		})
 	}
 }
 
-func withRandomEvents(a address.Address, seed uint64) address.Address {
-	const length = 20
+func withRandomEvents(a address.Address, seed uint64, withFaults bool) address.Address {
+	const length = 25
 	posed, _ := a.Plays()
 	random, run := rand.New(rand.NewPCG(seed, 0)), engine.Replay(a.Setup.Machine(), a.Schedule)
 	for range length {
 		can, _ := run.Next(run.Len())
 		can = slices.DeleteFunc(can, func(c engine.Choice) bool { return posed.IsTask() && posed.Button(c.Event.Code) < 0 })
+		can = slices.DeleteFunc(can, func(c engine.Choice) bool { return isFault(c.Event) && !withFaults })
 		if len(can) == 0 {
 			break
 		}
@@ -104,7 +106,8 @@ func withRandomEvents(a address.Address, seed uint64) address.Address {
 
 // checkRun steps through a run. Unless the run is prepared, each page ends at its step, as if a reader had clicked.
 func (sr slotReader) checkRun(run address.Address, from int, isPrepared bool) {
-	var before []*nodeEvents
+	slotOf := map[string]string{}
+	posed, _ := run.Plays()
 	random := rand.New(rand.NewPCG(1, 0))
 	search := func(e *Event) {
 		e.label, e.startsTail = labelsByUrgency[random.IntN(len(labelsByUrgency))], random.IntN(2) == 0
@@ -119,40 +122,32 @@ func (sr slotReader) checkRun(run address.Address, from int, isPrepared bool) {
 			sr.t.Errorf("%s: a search changes %s into %s", a, pending, searched)
 			return
 		}
-		for i, n := range nodes {
-			fault := findSlotFault(n)
-			if before != nil && fault == "" {
-				fault = findMovedEvent(before[i], n)
-			}
+		for _, n := range nodes {
+			fault := cmp.Or(findSlotFault(n, posed.IsTask()), findMovedEvent(slotOf, n))
 			if fault != "" {
 				sr.t.Errorf("%s, %s: %s", a, n.key, fault)
 				return
 			}
 		}
-		before = nodes
 	}
 	if last := sr.nodesAt(run, noSearch); allSlotCodes(last) != allSlotCodes(newSlotReader(sr.t, run.Scenario).nodesAt(run, noSearch)) {
 		sr.t.Errorf("%s: the slots depend on the pages that were seen before", run)
 	}
 }
 
-func isRevival(e Event) bool { return e.Event.Action == "restart" || e.Event.Action == "heal" }
-
 // findSlotFault returns what is wrong with the buttons of one page, or "".
-func findSlotFault(n *nodeEvents) string {
-	idle := map[string]bool{}
+func findSlotFault(n *nodeEvents, isTask bool) string {
+	texts := map[string]bool{}
 	for _, slot := range n.slots {
-		if !slot.isBlank() || slot.idleReason == "" {
-			continue
+		text := fmt.Sprint(slot.command, ", idle: ", slot.isBlank())
+		if slot.command != "" && texts[text] {
+			return "two buttons say " + text
 		}
-		if idle[slot.command] {
-			return "two idle buttons say " + slot.command
-		}
-		idle[slot.command] = true
+		texts[text] = true
 	}
 	for _, e := range n.enabled {
 		isDown := slices.ContainsFunc(n.enabled, func(other Event) bool { return other.Event.Action == "restart" })
-		needsButton := e.Ahead || n.plan.showsAll || e.Event.Action == "restart" || e.Event.Action == "heal" && !isDown
+		needsButton := e.Ahead || isTask || e.Event.Action == "restart" || e.Event.Action == "heal" && !isDown
 		if needsButton && !slices.Contains(slotCodes(n), e.Event.Code) {
 			return e.Event.Code + " has no button"
 		}
@@ -160,23 +155,13 @@ func findSlotFault(n *nodeEvents) string {
 	return ""
 }
 
-// findMovedEvent names an event that has lost its slot between two consecutive pages against the rule, or returns "".
-func findMovedEvent(before, after *nodeEvents) string {
-	was, is := slotCodes(before), slotCodes(after)
-	for i, slot := range before.slots {
-		isPossible := slices.ContainsFunc(after.enabled, func(e Event) bool { return e.Event.Code == was[i] })
-		if !isPossible || i < len(is) && is[i] == was[i] {
-			continue
+// findMovedEvent names an event that has another slot than earlier in the run, or returns "". It adds to slotOf.
+func findMovedEvent(slotOf map[string]string, n *nodeEvents) string {
+	for i, code := range slotCodes(n) {
+		if was, ok := slotOf[code]; ok && code != "-" && was != n.slotID(i) {
+			return fmt.Sprintf("%s has moved from %s to %s", code, was, n.slotID(i))
 		}
-		if slot.isGuest {
-			continue
-		}
-		if i < len(is) && !slices.Contains(is, "-") && !slices.Contains(is, was[i]) {
-			if other := after.slots[i].event; other.Ahead || isRevival(*other) {
-				continue
-			}
-		}
-		return fmt.Sprintf("%s has lost its slot: %v, then %v", was[i], was, is)
+		slotOf[code] = n.slotID(i)
 	}
 	return ""
 }
@@ -246,6 +231,62 @@ func TestElectionIsAButtonWithoutALeader(t *testing.T) {
 		}
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("%s: the election leads to %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+// ownRuns has, for the presets that readers meet first, events that cause the failure after "Start your own run".
+var ownRuns = map[string]string{
+	"hdds-17458?p=report": "a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2",
+	"hdds-17579?p=report": "w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.rd2-d",
+	"hdds-17579?p=lesson": "w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.rd2-d",
+	"hdds-16832?p=report": "el2.r2-3.c2.cf2.sn2.n2-1.in1",
+	"hdds-16804?p=lesson": "s1-2-r.dp1.p1.s1-1-r.dp1.fo2.s1-1-r.dp1.f1-2-r-1.p1.cl1-1-r-1",
+	"hdds-16810?p=report": "st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.st3-2-1.f3-2.rp3-2-0.rp3-2-1.ra3",
+}
+
+// startOwnRun returns where "Start your own run" leads from a link.
+func startOwnRun(t *testing.T, link string) (slotReader, address.Address) {
+	a := parseLink(t, link)
+	sr := newSlotReader(t, a.Scenario)
+	return sr, parseLink(t, strings.TrimPrefix(ownRunButton(Replay(sr.places, sr.replays, a)).link.Href, "/s/"))
+}
+
+func TestButtonsReachEachFailure(t *testing.T) {
+	for link, codes := range ownRuns {
+		sr, a := startOwnRun(t, link)
+		for code := range strings.SplitSeq(codes, ".") {
+			if !slices.ContainsFunc(sr.nodesAt(a, noSearch), func(n *nodeEvents) bool { return slices.Contains(slotCodes(n), code) }) {
+				t.Errorf("%s has no button for %s", a, code)
+			}
+			event, _ := a.Scenario.Schedule(code)
+			a = a.Then(event[0])
+		}
+		end := analysis.NewPageAccount(analysis.Replaying(), a)
+		if end.Forecast.At(a.Step) != analysis.Harm || end.RunEnding().Conclusion.IsOtherProblem {
+			t.Errorf("%s lacks the ticket's failure", a)
+		}
+	}
+}
+
+// TestMostEventsHaveAButton takes random events other than faults, including those that are only in a menu.
+func TestMostEventsHaveAButton(t *testing.T) {
+	const runs = 10
+	for link := range ownRuns {
+		sr, start := startOwnRun(t, link)
+		possible, hidden := 0, 0
+		for seed := range uint64(runs) {
+			run := withRandomEvents(start, seed, false)
+			for step := start.Step; step <= run.Step; step++ {
+				for _, n := range sr.nodesAt(run.At(step).Dropped(), noSearch) {
+					events := slices.DeleteFunc(slices.Clone(n.enabled), Event.isFault)
+					possible += len(events)
+					hidden += len(slices.DeleteFunc(events, n.hasButton))
+				}
+			}
+		}
+		if 100*hidden > 5*possible {
+			t.Errorf("%s: %d of %d possible events have no button", start, hidden, possible)
 		}
 	}
 }

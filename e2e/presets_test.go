@@ -182,11 +182,11 @@ func TestPhoneKeepsASwitchInSight(t *testing.T) {
 	want(t, "whether the switch is in the window", eval[bool](tb, `document.querySelector("[data-node=om2] .switch").getBoundingClientRect().right <= innerWidth`), true)
 }
 
-func TestFoldedChangeGetsALineAndNoPointer(t *testing.T) {
+func TestFoldedChangeGetsAMarkAndNoPointer(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
 	tb.size(1440, 780)
 	openLive(tb, common(t)+"/s/hdds-16810?p=patched")
-	awaitText(tb, ".folded-change", "Scan")
+	awaitText(tb, ".more-places mark", "Scan")
 	want(t, "whether a button points to it", tb.exists("#offscreen"), false)
 }

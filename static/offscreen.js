@@ -1,6 +1,7 @@
 // Points to what a step has changed, if none of that is in sight.
 
 const pointer = Object.assign(document.createElement("button"), { type: "button", id: "offscreen", className: "btn" });
+const foldSummary = ".folded-change, .more-places mark"; // says that a fold has all the changes of the step
 
 /**
  * Returns the vertical range of the window in which the diagram can be seen.
@@ -34,7 +35,7 @@ function changedValues(board) {
   const isAboutEvent = !document.querySelector("[data-passing], .verdict.is-outcome");
   for (const selector of [".harm.badged.changed", ".subject", ...(isAboutEvent ? [".changed"] : [])]) {
     const values = [...board.querySelectorAll(`.place :is(.thing, .index)${selector}`)];
-    const foldSaysIt = board.querySelector(".folded-change");
+    const foldSaysIt = board.querySelector(foldSummary);
     if (values.length) return selector.startsWith(".harm") || foldSaysIt ? values : values.filter((value) => !isFolded(value));
   }
   return [];
@@ -65,7 +66,7 @@ export function pointToChanges() {
   const { top, bottom } = visibleRange(board);
   const values = changedValues(board);
   const boxes = values.map((value) => value.getBoundingClientRect());
-  const summaries = [...board.querySelectorAll(".folded-change")].map((line) => line.getBoundingClientRect());
+  const summaries = [...board.querySelectorAll(foldSummary)].map((line) => line.getBoundingClientRect());
   const isInSight = [...boxes, ...summaries].some((box) => box.height && box.top >= top - 2 && box.bottom <= bottom + 2);
   const hasLeftDiagram = board.getBoundingClientRect().bottom < (top + bottom) / 2 || bottom < top + 100;
   if (!values.length || isInSight || hasLeftDiagram) return pointer.remove();

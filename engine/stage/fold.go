@@ -9,34 +9,49 @@ import (
 
 // A fold has the columns that are not in the row. They open below it, so the row stays where it is.
 type fold struct {
-	titles string // of its columns; empty: there is no link
-	change string // what the step has changed in it, if that is all that the step has changed
+	titles []string // of its columns; nil: there is no link
+
+	// If a step changes nothing but folded places, the fold either marks their titles or has a chip that tells the change.
+	hasChips bool
+	chip     string
+	marked   []string
 
 	startsOpen  bool // at every step of the run, until the reader closes it
 	isForced    bool // it has the failure, the cause or a note of this step, so it cannot be closed
 	isPhoneOnly bool // it has what a chapter does not discuss, which a larger screen draws in any case
 }
 
+// captionedReports are the IDs of the built-in reports whose captions tell every change, so that they need no chips.
+var captionedReports = []string{
+	"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810", "hdds-13086", "hdds-16092", "etcd-13766", "kafka-kip-101",
+}
+
 // newFold returns the fold of a table. closedHeight is the height of the stage without it.
 func (r *renderer) newFold(t *table, closedHeight Em) (f fold) {
-	var titles []string
 	for _, c := range slices.Concat(t.first, t.later) {
-		if r.isFolded(t, c) && !slices.Contains(titles, c.Title) {
-			titles = append(titles, c.Title)
+		if r.isFolded(t, c) && !slices.Contains(f.titles, c.Title) {
+			f.titles = append(f.titles, c.Title)
 		}
 	}
-	if titles == nil {
+	if f.titles == nil {
 		return f
 	}
-	if f.titles = strings.Join(titles, ", "); r.isNarrated() {
+	if r.isNarrated() {
 		f.isPhoneOnly = true
 		return f
 	}
 	f.startsOpen = r.startsOpen(t, closedHeight)
 	f.isForced = slices.ContainsFunc(t.later, func(c *column) bool { return r.hasBadgeIn(t, c) || r.isOutlined(t, c) || r.isOnlyFocus(t, c) })
-	f.change = joinFitting(r.foldedChanges(t), foldLineRoom-TextWidth(f.titles))
+	titles, changes := r.foldedChanges(t)
+	if r.scenario != nil && slices.Contains(captionedReports, r.scenario.ID) {
+		f.marked = titles
+	} else {
+		f.hasChips, f.chip = true, joinFitting(changes, foldLineRoom-TextWidth(f.joinTitles()))
+	}
 	return f
 }
+
+func (f fold) joinTitles() string { return strings.Join(f.titles, ", ") }
 
 // isFolded reports whether a column is shown only on request.
 func (r *renderer) isFolded(t *table, c *column) bool {
@@ -97,25 +112,25 @@ func (c *column) allCells() (keys []string) {
 	return keys
 }
 
-// foldedChanges says what the step has changed in the fold, in a sentence for each place. It returns nothing
+// foldedChanges returns the title and a sentence for each folded place that the step has changed. It returns nothing
 // if the step has also changed something in sight.
-func (r *renderer) foldedChanges(t *table) (changes []string) {
+func (r *renderer) foldedChanges(t *table) (titles, changes []string) {
 	for _, n := range r.Scene.Nodes {
 		if was := r.before.Node(n.Key); was.Role != n.Role || was.Condition != n.Condition {
-			return nil
+			return nil, nil
 		}
 		for _, p := range n.Places {
 			isFolded := t.rowOf(n.Key) >= 0 && slices.ContainsFunc(t.later, func(c *column) bool { return c.ID() == p.ID() })
 			switch {
 			case !r.hasChanged(n, p) || p.Placement == scene.Summarized || selectsAny(r.Hide, p.AllCells()):
 			case !isFolded:
-				return nil
+				return nil, nil
 			default:
-				changes = append(changes, r.describeChange(n, p))
+				titles, changes = append(titles, p.Title), append(changes, r.describeChange(n, p))
 			}
 		}
 	}
-	return changes
+	return titles, changes
 }
 
 // joinFitting joins as many texts as fit a room, and at least one.
@@ -139,4 +154,4 @@ func (f fold) checkboxID(stageID string) string {
 }
 
 // showsColumns reports whether a laptop shows the columns that are not in the row, before the reader does anything.
-func (f fold) showsColumns() bool { return f.startsOpen || f.titles == "" || f.isPhoneOnly }
+func (f fold) showsColumns() bool { return f.startsOpen || f.titles == nil || f.isPhoneOnly }

@@ -63,7 +63,7 @@ func (r *renderer) heightWithFold(t *shownTable) Em {
 	if t == nil {
 		return sum
 	}
-	if t.fold.titles != "" && !t.fold.isPhoneOnly {
+	if t.fold.titles != nil && !t.fold.isPhoneOnly {
 		sum += foldLineHeight
 	}
 	if t.fold.showsColumns() {

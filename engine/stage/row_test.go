@@ -21,10 +21,12 @@ type drawnTable struct {
 	row, folded          []string // titles
 	startsOpen, isForced bool
 	foldedChange         string
+	marked               []string // titles in the link of the fold
 }
 
 var (
 	columnPattern = regexp.MustCompile(`class="column ([^"]*)"[^>]*aria-label="([^"]*)"`)
+	markPattern   = regexp.MustCompile(`<mark>([^<]*)`)
 	changePattern = regexp.MustCompile(`class="folded-change">([^<]*)`)
 )
 
@@ -65,6 +67,9 @@ func readTable(markup string) (table drawnTable) {
 	table.startsOpen, table.isForced = strings.Contains(markup, `unfold-open" checked`), strings.Contains(markup, "is-forced")
 	if m := changePattern.FindStringSubmatch(markup); m != nil {
 		table.foldedChange = m[1]
+	}
+	for _, m := range markPattern.FindAllStringSubmatch(markup, -1) {
+		table.marked = append(table.marked, m[1])
 	}
 	return table
 }
@@ -142,7 +147,19 @@ func TestFoldOpensForWhatMatters(t *testing.T) {
 	}
 }
 
-func TestFoldSaysWhatOnlyItShows(t *testing.T) {
+func TestFoldMarksWhatOnlyItShows(t *testing.T) {
+	for link, want := range map[string][]string{
+		"hdds-17458?k=4&p=report": {"Double buffer", "Flushing"},
+		"hdds-16810?k=7&p=report": {"Scan"},
+		"hdds-17458?k=3&p=report": nil, // the log and the cache change too
+	} {
+		if got := drawTable(t, parseRunLink(t, link), stage.Options{}); !slices.Equal(got.marked, want) || got.foldedChange != "" {
+			t.Errorf("%s has %+v, want marks on %q and no chip", link, got, want)
+		}
+	}
+}
+
+func TestFoldOfAnotherModuleHasChips(t *testing.T) {
 	for link, want := range map[string]string{
 		"hdds-17458?k=4&p=report": "“Double buffer” on om1 is now empty",
 		"hdds-17458?k=9&p=report": "“To evict” on om1 no longer has entry 2",
@@ -151,8 +168,13 @@ func TestFoldSaysWhatOnlyItShows(t *testing.T) {
 		"hdds-16810?k=7&p=report": "“Scan” on d2 is no longer “due”",
 		"hdds-17458?k=3&p=report": "", // the log and the cache change too
 	} {
-		if got := drawTable(t, parseRunLink(t, link), stage.Options{}).foldedChange; got != want {
-			t.Errorf("%s says %q, want %q", link, got, want)
+		at := parseRunLink(t, link)
+		foreign := *at.Scenario
+		foreign.ID, foreign.Presets = "other-1", nil
+		drawn := stage.New(&foreign, engine.Replay(at.Setup.Machine(), at.Schedule), at.Step, at.Step-1)
+		markup := render(t, drawn.Render(stage.Options{}))
+		if got := readTable(markup); got.foldedChange != want || got.marked != nil || !strings.Contains(markup, "has-chips") {
+			t.Errorf("%s has %+v, want the chip %q and no mark", link, got, want)
 		}
 	}
 }

@@ -62,15 +62,24 @@ func (r *renderer) isFolded(t *table, c *column) bool {
 }
 
 // startsOpen reports whether the fold is open at first. A reader who builds a run by hand must see what each click
-// does, so the fold opens if there is room. If the model declares no row, the folded places may matter as much as
-// the others, so the fold also opens if it has a compared column or a column that a failure flags.
+// does, so the fold opens if there is room, unless its columns play no part before the failure. If the model declares
+// no row, the folded places may matter as much as the others, so the fold opens if there is room, or if it has a
+// compared column or a column that a failure flags.
 func (r *renderer) startsOpen(t *table, closedHeight Em) bool {
 	hasRoom := closedHeight+foldLineHeight+t.wrappedHeight(t.later) <= usualHeight
 	if t.isDeclared {
-		return t.overflows || r.preset == nil && hasRoom
+		helpsOwnRun := r.preset == nil && r.mayLeadToFailure(t.later)
+		return t.overflows || helpsOwnRun && hasRoom
 	}
 	decides := func(c *column) bool { return c.isCompared || slices.Contains(r.survey.flagged[r.shape], c.ID()) }
 	return hasRoom || slices.ContainsFunc(t.later, decides)
+}
+
+// mayLeadToFailure reports whether a preset with the same row changes one of the columns on its way to a failure.
+// If no such preset fails, any column may matter.
+func (r *renderer) mayLeadToFailure(columns []*column) bool {
+	changed, hasFailure := r.survey.changedUntilFailure[rowShapeKey(r.initial)]
+	return !hasFailure || slices.ContainsFunc(columns, func(c *column) bool { return changed[c.ID()] })
 }
 
 // hasBadgeIn reports whether a column shows the failure of the step, or its cause.
@@ -144,7 +153,11 @@ func joinFitting(texts []string, room Em) string {
 // hasChanged reports whether the step has changed what a place of n shows.
 func (r *renderer) hasChanged(n scene.Node, p scene.Place) bool {
 	old, ok := placeAt(r.before, placeKeyOf(n, p))
-	return ok && (old.Hint != p.Hint || !slices.EqualFunc(old.Items, p.Items, looksSame) || !slices.EqualFunc(old.Marks, p.Marks, readsSame))
+	return ok && !showsSame(old, p)
+}
+
+func showsSame(a, b scene.Place) bool {
+	return a.Hint == b.Hint && slices.EqualFunc(a.Items, b.Items, looksSame) && slices.EqualFunc(a.Marks, b.Marks, readsSame)
 }
 
 // checkboxID returns the ID of the fold's checkbox. A page remembers the reader's choice by ID, so a fold that

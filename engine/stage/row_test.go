@@ -94,6 +94,10 @@ func TestRowReadsFromLogToAnswer(t *testing.T) {
 		{link: "hdds-17579?p=service", row: "Raft log, Has writes, Leader status, Background service", startsOpen: true},
 		// A reader who builds a run sees all that it changes.
 		{link: "hdds-17458", row: "Raft log, Table cache, RocksDB, DeleteBucket returns", startsOpen: true},
+		// No failure of this setup needs the folded columns. They stay closed even when a step changes them.
+		{link: "hdds-17579?v=before.1.after.0", row: "Raft log, Apply queue, Has writes, Leader status"},
+		{link: "hdds-17579?v=before.1.after.0&e=w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.a2", row: "Raft log, Apply queue, Has writes, Leader status"},
+		{link: "hdds-17579?v=before.1.after.0.stall.on&e=st2-1", row: "Raft log, Apply queue, Has writes, Leader status"},
 		// This model declares no row.
 		{link: "kafka-kip-101?p=report", row: "Log, On its way here", startsOpen: true},
 	} {

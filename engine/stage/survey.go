@@ -23,6 +23,8 @@ type survey struct {
 	flagged map[string][]string // the places of the failures and their causes, by shapeKey
 	harmed  map[string][]string // the places that show the failure at any step, by shapeKey
 
+	changedUntilFailure map[string]map[string]bool // the places that change up to a first failure, by rowShapeKey
+
 	usedSlots     map[string]int // the most slots of a log that hold an entry, by column.logKey
 	failurePlaces []string       // see failurePlacesOf; only for the survey of one preset
 }
@@ -60,6 +62,7 @@ func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 	v := &survey{
 		extents: map[string]extent{}, strips: map[placeKey]Em{}, failing: map[string]string{},
 		flagged: map[string][]string{}, harmed: map[string][]string{}, usedSlots: map[string]int{},
+		changedUntilFailure: map[string]map[string]bool{},
 	}
 	for _, preset := range s.Presets {
 		if onlyPreset != "" && preset.Name != onlyPreset {
@@ -83,12 +86,15 @@ func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 func (v *survey) addRun(f *analysis.Forecast) {
 	start := Sample(sceneAt(f.Trace, 0), scene.Scene{}, "")
 	columns := start.newColumns(start.replicasOf(start.initial))
-	shape := shapeKey(start.initial)
+	shape, rowShape := shapeKey(start.initial), rowShapeKey(start.initial)
 	for step := range f.Trace.Steps {
 		drawing := flaggedSceneAt(f.Trace, step)
 		for _, c := range columns {
 			places := start.placesIn(drawing, c.Place)
 			v.extents[c.surveyKey()] = v.extents[c.surveyKey()].holding(c, places)
+			if step <= f.Marks.Harm && !slices.EqualFunc(c.initial, places, showsSame) {
+				v.addChange(rowShape, c)
+			}
 			if c.isLog {
 				v.usedSlots[c.logKey()] = max(v.usedSlots[c.logKey()], countUsedSlots(places))
 			}
@@ -101,6 +107,13 @@ func (v *survey) addRun(f *analysis.Forecast) {
 	if f.Marks.Harm >= 0 {
 		v.addFailure(f, start)
 	}
+}
+
+func (v *survey) addChange(shape string, c *column) {
+	if v.changedUntilFailure[shape] == nil {
+		v.changedUntilFailure[shape] = map[string]bool{}
+	}
+	v.changedUntilFailure[shape][c.ID()] = true
 }
 
 func (v *survey) addStrips(drawing scene.Scene) {
@@ -146,6 +159,17 @@ func shapeKey(initial scene.Scene) string {
 		}
 	}
 	return b.String()
+}
+
+// rowShapeKey is like shapeKey, but only for the places that the model puts in the row. So it stays the same if a
+// reader's fault switches on a setting that adds a folded place.
+func rowShapeKey(initial scene.Scene) string {
+	var rows scene.Scene
+	for _, n := range initial.Nodes {
+		n.Places = slices.DeleteFunc(slices.Clone(n.Places), func(p scene.Place) bool { return !isInRow(p) })
+		rows.Nodes = append(rows.Nodes, n)
+	}
+	return shapeKey(rows)
 }
 
 // surveyKey returns the key of the column in survey.extents. Logs with different entries get different keys, since

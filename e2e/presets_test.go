@@ -190,3 +190,20 @@ func TestFoldedChangeGetsAMarkAndNoPointer(t *testing.T) {
 	awaitText(tb, ".more-places mark", "Scan")
 	want(t, "whether a button points to it", tb.exists("#offscreen"), false)
 }
+
+func TestSentenceOfAMarkHasRoom(t *testing.T) {
+	t.Parallel()
+	const misplaced = `[...document.querySelectorAll(".sentences .index")].filter((label) => {
+		const box = label.getBoundingClientRect();
+		return box.left < label.closest(".sentences").getBoundingClientRect().left || box.right > document.body.clientWidth;
+	}).map((label) => label.textContent).join()`
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-17579?k=11&p=lesson")
+	tb.wait(".sentences .index")
+	for _, width := range []int{1280, 390} {
+		tb.size(width, 720)
+		if got := eval[string](tb, misplaced); got != "" {
+			t.Errorf("at %d px, %q begins before its log or ends outside the window", width, got)
+		}
+	}
+}

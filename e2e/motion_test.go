@@ -96,6 +96,12 @@ func TestCauseComesBeforeEffect(t *testing.T) {
 			offLimits: "[data-node=om1] .thing, .event-slot",
 		},
 		{
+			name: "a question about a count that the step has raised", address: "/s/hdds-17579?k=11&p=lesson",
+			signs:     []sign{{"count", ".decides", "counts 3"}, {"question", ".trip-token", "?"}, {"result", ".trip-from", "READY"}},
+			story:     "count+question, result",
+			offLimits: "[data-node=om1] .thing, .event-slot",
+		},
+		{
 			name: "a request and its reply", address: "/s/hdds-17579?k=12&p=lesson",
 			signs: []sign{
 				{"request", ".message", "read w1"}, {"question", ".trip-token", "?"}, {"answer", ".trip-token", "no"},

@@ -74,6 +74,8 @@ function turnOf(part, { legs, from, to }, count) {
   const isQuestion = landing > 0 && to?.matches(".decides");
   const holdsSource = from !== undefined && part.contains(from), holdsTarget = to !== undefined && part.contains(to);
   const showsEffect = part.querySelector(".changed:not(.trip-to)") !== null; // beside the cell that is asked, too
+  // A count that moves in this step is the reason for the question, so it moves first, together with its log.
+  if (isQuestion && to?.matches(".index.changed") && to.closest(".row")?.contains(part)) return 0;
   if (isQuestion && (holdsSource || (holdsTarget && showsEffect))) return count;
   if (holdsTarget && landing > 0) return landing;
   const arrivals = legs.map((leg) => leg.reaches.includes(party));

@@ -66,8 +66,19 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "evict" && passesPurge(was.Evicted, is.Evicted):
 		key.Name, key.Caption = "Evicts marker", kit.Only(hasMarker(was) && !hasMarker(is), name+" evicts the delete marker")
 		key.Subject = name + "/snapshot-info-cache/s1"
+	case t.Action == "evict" && keepsMarker(was):
+		entries := engine.Entries(int(was.Evicted)+1, int(is.Evicted))
+		key.Caption = name + " runs the eviction for " + entries + ", but its delete marker stays"
 	}
 	return key
+}
+
+// keepsMarker reports whether the batch that an OM evicts next has left a delete marker in a full cache, from which
+// eviction removes nothing.
+func keepsMarker(o *om.OM) bool {
+	from, to := o.Oldest()
+	isMarkerOfBatch := func(c om.Cached) bool { return c.Marker() && from <= c.Epoch && c.Epoch <= to }
+	return slices.ContainsFunc(o.Bucket.Cache[:], isMarkerOfBatch) || slices.ContainsFunc(o.Volume.Cache[:], isMarkerOfBatch)
 }
 
 // appliedKeyEvent names the entry that an OM has just applied, unless it creates or deletes a snapshot.

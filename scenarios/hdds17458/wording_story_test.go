@@ -11,6 +11,7 @@ func TestStoryClauses(t *testing.T) {
 	s := hdds17458.Scenario()
 	storytest.CheckClause(t, s, "last snapshot", "report", "control-two")
 	storytest.CheckClause(t, s, "mistakes", "report", "half-step")
+	storytest.CheckClause(t, s, "delete marker stays", "report", "control")
 	storytest.CheckClause(t, s, "as live", "report", "half-step")
 	storytest.CheckClause(t, s, "unpurged", "control", "report")
 	storytest.CheckClause(t, s, "vanishes", "reverse", "report")

@@ -126,7 +126,8 @@ func TestStripsSayWhatTheyKnow(t *testing.T) {
 		link, says string
 		hasStrips  bool
 	}{
-		{"etcd-13766?p=report&i=13", "cannot move by itself", true},
+		{"hdds-16832?k=1&p=report&i=1", "cannot move by itself", true},
+		{"hdds-17458?k=26&p=report&i=26", "What if this event came", true}, // it can swap with step 15
 		{"hdds-16810?k=12&p=report&i=12", "the patch removes this event", true},
 		{"kafka-kip-101?k=8&p=report&i=11", "At step 11, unpatched: no failure", true},
 		{"hdds-17579?k=18&p=report&i=1", "Moved from step 18 to 1", true},

@@ -137,6 +137,11 @@ func (m *movedEvent) drawing() timeline.Drawing {
 
 func (m *movedEvent) hasMoved() bool { return m.Moment.To != m.original.addr.Step }
 
+// canSwap reports whether the strip shown accepts a drop by delaying another event.
+func (m *movedEvent) canSwap() bool {
+	return slices.ContainsFunc(m.blocks()[m.ShownStrip], func(b reorder.Block) bool { return b.Remedy == reorder.DelayOther })
+}
+
 // caption says what the move has done, or else how to make one.
 func (m *movedEvent) caption() (result, caveat string) {
 	r, moments := m.original, m.Strips[0].Moments
@@ -145,7 +150,7 @@ func (m *movedEvent) caption() (result, caveat string) {
 		if len(moments) < lastTailStep(r.forecast) {
 			caveat = fmt.Sprintf("Only steps %d to %d were tried.", moments[0].To, moments[len(moments)-1].To)
 		}
-		if m.IsFixed {
+		if m.IsFixed && !m.canSwap() {
 			return "This event cannot move by itself.", caveat
 		}
 		return "What if this event came earlier or later?", caveat

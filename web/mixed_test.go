@@ -12,7 +12,7 @@ const (
 	cannotFail   = "✓ cannot fail from here"
 	upToBound    = "no failure up to a bound"
 	failsAlone   = "▲ fails if left alone"
-	anotherOrder = "▲ another order fails"
+	anotherOrder = "▲ another run fails"
 	waitsForOm2  = "waits for om2 to resume"
 )
 

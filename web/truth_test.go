@@ -30,7 +30,7 @@ func TestBoxesAnswerOneQuestion(t *testing.T) {
 		"17458":                               {"▲ can fail from here", "✓ cannot fail from here"},
 		"17458?k=15&p=report&i=26":            {noFailure, noFailure},
 		"17458?p=patched&v=crash.on&e=cx2":    {diverge, deletes},
-		"17458?v=om2.wait&k=15&p=report":      {diverge, deletes, "▲ another order fails"},
+		"17458?v=om2.wait&k=15&p=report":      {diverge, deletes, "▲ another run fails"},
 		"17458?p=control-together&k=0":        {noFailure, noFailure},
 		"17458?p=control-together&k=17":       {noFailure, noFailure},
 		"17458?p=control-together&k=20":       {noFailure, noFailure},
@@ -65,7 +65,7 @@ func TestStoryAddsOnlyWhatTheBoxesLack(t *testing.T) {
 		{link: "16810?p=limit", scope: "only-patched", says: "SCM never closes the container"},
 		{link: "13086?p=report", scope: "only-patched", says: "d4"},
 		{link: "17458?v=om1.wait&e=" + splitsUpgrade, scope: "lacks-patch", says: "om2 needs the patch"},
-		{link: "17458?v=om2.wait&k=15&p=report", scope: "other-order", says: "This order passes, but another one fails"},
+		{link: "17458?v=om2.wait&k=15&p=report", scope: "other-order", says: "This run passes, but another one fails"},
 		{link: "16810?p=limit-order"}, // unpatched, another node violates the same property
 		{link: "16804?p=limit"},
 		{link: "17579?p=linearizable"},

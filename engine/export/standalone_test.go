@@ -131,6 +131,9 @@ func TestTextsWarnOfAnotherOrder(t *testing.T) {
 			t.Errorf("%s warns although all nodes are patched", format)
 		}
 	}
+	if !strings.Contains(file(t, "jira", lucky).Content, "but another order fails") {
+		t.Error("the ending lacks its released words")
+	}
 }
 
 func TestWikiTextsExplainTheirKeys(t *testing.T) {

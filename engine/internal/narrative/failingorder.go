@@ -11,6 +11,15 @@ import (
 // A partial upgrade, or a fix other than the patch, may pass one run by luck. If a reader could mistake that for a
 // cure, the story warns that another order fails.
 
+// Pages say "run", since the counterexample may have other settings. The terminal and the text exports say "order",
+// which scripts may read.
+const (
+	otherRunText    = "This run passes, but another one fails"
+	otherRunLabel   = "another run fails"
+	otherOrderText  = "This order passes, but another one fails"
+	otherOrderLabel = "another order fails"
+)
+
 // failingOrder describes a counterexample that has the same versions as a run that passes.
 type failingOrder struct {
 	at        address.Address
@@ -99,7 +108,7 @@ func (n Narrative) FailingOrder() (failure address.Address, ok bool) {
 	return n.failingOrder.at, n.failingOrder.at.Scenario != nil
 }
 
-// OrderWarning returns the sentences with which a page warns that the run's versions fail in another order, or "".
+// OrderWarning returns the sentences with which a text warns that the run's versions fail in another order, or "".
 func (n Narrative) OrderWarning() string {
 	if failure := n.describeFailingOrder(); failure != "" {
 		return otherOrderText + ". " + failure

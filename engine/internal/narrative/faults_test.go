@@ -40,6 +40,14 @@ func TestFaultLeavesTheVerdict(t *testing.T) {
 	}
 }
 
+func TestRecoveryHasNoCross(t *testing.T) {
+	for link, want := range map[string]string{"hdds-17579?k=26&p=report": "✕", "hdds-17579?p=report": "↺"} {
+		if got := tell(nil, parse(t, link)).Headline(scene.Scene{}); got.Mark != want {
+			t.Errorf("%s: got %+v, want the mark %s", link, got, want)
+		}
+	}
+}
+
 func TestRunSaysWhatItWaitsFor(t *testing.T) {
 	for link, want := range map[string]string{
 		pausedWhileWaiting:                      "om2 to resume",

@@ -13,8 +13,7 @@ import (
 )
 
 const (
-	convergedText  = "The replicas have converged"
-	otherOrderText = "This order passes, but another one fails"
+	convergedText = "The replicas have converged"
 	// noViolationText is what [stage.Band.Agreement] says if nothing is compared. A model's page has its boxes instead.
 	noViolationText = "No property is violated at this step."
 )
@@ -50,7 +49,7 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 	switch box := n.ownBox(); {
 	case step == f.Trace.Len() && n.describeFailingOrder() != "":
 		h.Tone, h.Mark = fix.Warning, string(analysis.Warning)
-		leadWith(otherOrderText, n.describeFailingOrder())
+		leadWith(otherRunText, n.describeFailingOrder())
 	case step == f.Trace.Len() && n.showsFix() && n.failingOrder == nil:
 		h.Tone, h.Mark, h.IsFinale = tones[box.Sign], string(box.Sign), true
 		if warning := findings.Warning(n.scenario()); warning != "" && !n.hasOtherVersion() {
@@ -178,6 +177,8 @@ func (n Narrative) describeState(outlook string) Headline {
 		h.Tone, h.Mark = "", ""
 	case now == analysis.Decided && f.Marks.Harm < 0: // an event from outside averts it, so the line has only a defect
 		h.Tone, h.Mark = fix.Warning, string(analysis.Warning)
+	case now == analysis.Healed: // a ✕ would seem to deny the line, which tells of the recovery
+		h.Tone, h.Mark = fix.Warning, "↺"
 	case sign == analysis.Bad && now != analysis.Harm: // red is for a failure that lasts
 		h.Tone = fix.Warning
 	}

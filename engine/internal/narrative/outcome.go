@@ -30,6 +30,15 @@ type Outcome struct {
 // Outcomes returns an outcome for each box of the guide.
 func (n Narrative) Outcomes() []Outcome { return n.outcomesFrom("here") }
 
+// printedOutcomes is like Outcomes, with the sentences of the terminal and the text exports.
+func (n Narrative) printedOutcomes() []Outcome {
+	all := n.Outcomes()
+	for i, o := range all {
+		all[i].Sentence = strings.Replace(o.Sentence, otherRunLabel, otherOrderLabel, 1)
+	}
+	return all
+}
+
 // Outcome returns the outcome in the run's own versions.
 func (n Narrative) Outcome() Outcome { return n.outcomeOf(n.ownBox(), "here") }
 
@@ -67,8 +76,8 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 	case other.isPending:
 		o.Sign, o.Tone, o.Label = analysis.NoSign, "", pendingLabel
 	default: // a ✓ for this one order would pass for a cure
-		o.Sign, o.Tone, o.Label = analysis.Warning, fix.Warning, "another order fails"
-		o.Sentence += ", but another order fails"
+		o.Sign, o.Tone, o.Label = analysis.Warning, fix.Warning, otherRunLabel
+		o.Sentence += ", but " + otherRunLabel
 	}
 	if c.Kind == analysis.CannotFail { // a fault that they leave out may still cause a failure
 		o.Sentence = "In these settings, " + sentences.Uncapitalize(o.Sentence)
@@ -127,7 +136,7 @@ var caveatLabels = map[analysis.Caveat]string{
 	analysis.VersionRejected: "passes, but is rejected",
 	analysis.HaltedNow:       "inconclusive",
 	analysis.HaltsInTheEnd:   "inconclusive",
-	analysis.Stalls:          "may stall (another bug)",
+	analysis.Stalls:          "a different bug remains",
 }
 
 func failureLabel(box analysis.Box) string {

@@ -59,7 +59,7 @@ func (n Narrative) appendRemark(all []Remark, title, text string, tone fix.Tone)
 // Warnings returns what a picture of this one run would hide: that its versions fail in another order, and the
 // first finding on the patch. It omits the finding while neither the run nor its [Narrative.Remarks] have a patch.
 func (n Narrative) Warnings() []Remark {
-	all := n.appendRemark(nil, "▲ "+otherOrderText, n.describeFailingOrder(), fix.Warning)
+	all := n.appendRemark(nil, "▲ "+otherRunText, n.describeFailingOrder(), fix.Warning)
 	setup := n.forecast().Setup
 	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
 	if setup == unpatched && n.explain() == nil {

@@ -39,7 +39,7 @@ func (n Narrative) Text() string {
 	if f := n.forecast(); f.Marks.Unfit >= 0 {
 		writeParagraph(&b, "", fmt.Sprintf("This run is infeasible at step %d: %s.", f.Marks.Unfit, f.Trace.Steps[f.Marks.Unfit].Reason))
 	}
-	for i, o := range n.Outcomes() {
+	for i, o := range n.printedOutcomes() {
 		if box := n.Guide.Boxes[i]; box.Outcome == analysis.Unfit { // a page shows the skipped steps beside its box
 			o.Sentence = box.Of.RunEnding().Conclusion.String()
 		}

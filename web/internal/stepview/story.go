@@ -105,5 +105,5 @@ func failingOrderButton(r *Run, id string) button {
 	if !ok {
 		return button{}
 	}
-	return playButton(r, id, "Show that order", failure, 0)
+	return playButton(r, id, "Show that run", failure, 0)
 }

@@ -21,11 +21,6 @@ type fold struct {
 	isPhoneOnly bool // it has what a chapter does not discuss, which a larger screen draws in any case
 }
 
-// captionedReports are the IDs of the built-in reports whose captions tell every change, so that they need no chips.
-var captionedReports = []string{
-	"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810", "hdds-13086", "hdds-16092", "etcd-13766", "kafka-kip-101",
-}
-
 // newFold returns the fold of a table. closedHeight is the height of the stage without it.
 func (r *renderer) newFold(t *table, closedHeight Em) (f fold) {
 	for _, c := range slices.Concat(t.first, t.later) {
@@ -43,7 +38,7 @@ func (r *renderer) newFold(t *table, closedHeight Em) (f fold) {
 	f.startsOpen = r.startsOpen(t, closedHeight)
 	f.isForced = slices.ContainsFunc(t.later, func(c *column) bool { return r.hasBadgeIn(t, c) || r.isOutlined(t, c) || r.isOnlyFocus(t, c) })
 	titles, changes := r.foldedChanges(t)
-	if r.scenario != nil && slices.Contains(captionedReports, r.scenario.ID) {
+	if r.scenario != nil && r.scenario.CaptionsTellChanges {
 		f.marked = titles
 	} else {
 		f.hasChips, f.chip = true, joinFitting(changes, foldLineRoom-TextWidth(f.joinTitles()))

@@ -174,7 +174,7 @@ func TestFoldOfAnotherModuleHasChips(t *testing.T) {
 	} {
 		at := parseRunLink(t, link)
 		foreign := *at.Scenario
-		foreign.ID, foreign.Presets = "other-1", nil
+		foreign.CaptionsTellChanges, foreign.Presets = false, nil
 		drawn := stage.New(&foreign, engine.Replay(at.Setup.Machine(), at.Schedule), at.Step, at.Step-1)
 		markup := render(t, drawn.Render(stage.Options{}))
 		if got := readTable(markup); got.foldedChange != want || got.marked != nil || !strings.Contains(markup, "has-chips") {

@@ -57,8 +57,11 @@ func Scenario() *engine.Scenario {
 		Setups: setups, Presets: presets, Questions: questions, Challenges: slices.Concat(challenges, lessonChallenges()),
 		Build: buildMachine, Ending: newEnding,
 		EventKinds: eventKinds,
-		Diffs:      diffs,
-		Race:       findRace,
+
+		CaptionsTellChanges: true,
+
+		Diffs: diffs,
+		Race:  findRace,
 		Bounds: func(setup engine.Setup) string {
 			return fmt.Sprintf("%s, %s, %s%s", sentences.Count(kit.NumberOf(setup, "members"), "member", "members"), sentences.Count(kit.NumberOf(setup, "entries"), "entry", "entries"),
 				sentences.Count(kit.NumberOf(setup, "crashes"), "crash", "crashes"), kit.Only(setup.Is("defrag", "off"), ", no defragmentation"))

@@ -52,11 +52,14 @@ func Scenario() *engine.Scenario {
 		Build:      buildMachine,
 		Ending:     ending,
 		EventKinds: eventKinds,
-		Diffs:      diffs,
-		Race:       findRace,
-		Bounds:     func(engine.Setup) string { return "one container, two threads, three commands, one move" },
-		Anchors:    []string{datanode.Anchors()},
-		Symptoms:   symptoms(),
+
+		CaptionsTellChanges: true,
+
+		Diffs:    diffs,
+		Race:     findRace,
+		Bounds:   func(engine.Setup) string { return "one container, two threads, three commands, one move" },
+		Anchors:  []string{datanode.Anchors()},
+		Symptoms: symptoms(),
 		LeavesOut: []string{
 			"What two reconciliations do to one replica when both write to it. That they run at once is the bug here.",
 			"The reconciliation itself: d1 asks each peer that its command lists. One without a replica answers with an error, and each other one answers.",

@@ -64,12 +64,15 @@ func Scenario() *engine.Scenario {
 		Build:      buildMachine,
 		Ending:     newEnding,
 		EventKinds: eventKinds,
-		Diffs:      diffs,
-		Race:       findRace,
-		Bounds:     boundsText,
-		Anchors:    []string{om.Anchors()},
-		Symptoms:   symptoms(),
-		LeavesOut:  leftOut,
+
+		CaptionsTellChanges: true,
+
+		Diffs:     diffs,
+		Race:      findRace,
+		Bounds:    boundsText,
+		Anchors:   []string{om.Anchors()},
+		Symptoms:  symptoms(),
+		LeavesOut: leftOut,
 	})
 }
 

@@ -60,11 +60,14 @@ func Scenario() *engine.Scenario {
 		Build:      buildMachine,
 		Ending:     ending,
 		EventKinds: eventKinds,
-		Diffs:      diffs,
-		Race:       findRace,
-		Bounds:     describeBounds,
-		Anchors:    []string{datanode.Anchors()},
-		Symptoms:   symptoms(),
+
+		CaptionsTellChanges: true,
+
+		Diffs:    diffs,
+		Race:     findRace,
+		Bounds:   describeBounds,
+		Anchors:  []string{datanode.Anchors()},
+		Symptoms: symptoms(),
 		LeavesOut: []string{
 			"Proof of what SCM does. The report read from the code how SCM closes, copies and deletes replicas, and nobody ran it.",
 			"The report does not speak of these cases, which only this model tries: missing bytes, a missing block file, BCSIDs that are too high before the upgrade, and writing the Merkle tree first.",

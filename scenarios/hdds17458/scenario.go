@@ -65,11 +65,14 @@ func Scenario() *engine.Scenario {
 		Build:      buildMachine,
 		Ending:     newEnding,
 		EventKinds: eventKinds,
-		Diffs:      diffs,
-		Race:       findRace,
-		Bounds:     boundsText,
-		Anchors:    []string{om.Anchors()},
-		Symptoms:   symptoms(),
+
+		CaptionsTellChanges: true,
+
+		Diffs:    diffs,
+		Race:     findRace,
+		Bounds:   boundsText,
+		Anchors:  []string{om.Anchors()},
+		Symptoms: symptoms(),
 		LeavesOut: []string{
 			"The Raft protocol: the log is fixed and every OM has all of it (with guard=on all of it that the leader has submitted).",
 			"The background task that removes delete markers from the FULL caches of buckets and volumes; no lookup tells a marker there from an absent key.",

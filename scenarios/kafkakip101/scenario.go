@@ -55,8 +55,11 @@ func Scenario() *engine.Scenario {
 		Setups: setups, Presets: presets, Questions: questions, Challenges: slices.Concat(challenges, lessonChallenges()),
 		Build: buildMachine, Bounds: boundsText, Ending: newEnding,
 		EventKinds: eventKinds,
-		Diffs:      diffs,
-		Race:       findRace,
+
+		CaptionsTellChanges: true,
+
+		Diffs: diffs,
+		Race:  findRace,
 		LeavesOut: []string{
 			"The delays of the controller. All running brokers learn of an election at once, and only the leader's crash causes one. So there is no stale leader, which KIP-320 is about.",
 			"The controller's reaction to a follower's crash. A follower that restarts quickly stays in the ISR, as in the KIP's scenario. The preset no-restart does not need that.",

@@ -31,8 +31,12 @@ func TestEndingsAndPlay(t *testing.T) {
 		tb.motion(false)
 		playTo(".verdict.bad")
 		harm := tb.attr("#view", "data-step")
+		isEnd := harm == tb.attr("#view", "data-drawn")
 		tb.click("#ending-second")
 		tb.wait("#ending-second[aria-current]")
+		if isEnd {
+			harm = tb.attr("#view", "data-drawn")
+		}
 		want(t, "the step of "+s.ID+" with the patch", tb.attr("#view", "data-step"), harm)
 		acts, ending := tb.attr("#mark-effect", "data-step"), tb.attr("#ending-second", "data-outcome")
 		switch {

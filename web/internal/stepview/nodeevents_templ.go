@@ -43,7 +43,7 @@ func nodeEventsView(n nodeEvents) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			var templ_7745c5c3_Var2 = []any{"events", templ.KV("fixed", n.isFixed), templ.KV("grid", n.isGrid()), templ.KV("watched", n.isWatched)}
+			var templ_7745c5c3_Var2 = []any{"events", templ.KV("fixed", n.isFixed), templ.KV("grid", n.isGrid()), templ.KV("three-lines", n.plan.needsThreeLines()), templ.KV("watched", n.isWatched)}
 			templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var2...)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

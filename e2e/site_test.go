@@ -136,6 +136,7 @@ func TestStaticSite(t *testing.T) {
 		tb := newReader(t, at(s.base, "e=a1.a2&k=1"))
 		tb.wait("#view:not([data-pending])") // the first page gets its endings without a step
 		s.testStepping(t, tb)
+		s.testWrittenPageBesideEngine(tb)
 		s.testSearches(t, tb)
 		moveTheRead(t, tb, s.base)
 		s.testFiles(t, tb)
@@ -147,6 +148,7 @@ func TestStaticSite(t *testing.T) {
 		s.testOffline(t, tb)
 	})
 	t.Run("links without the engine", s.testLinksWithoutEngine)
+	t.Run("links from Share", s.testSharedLinks)
 	t.Run("files before the engine", s.testEarlyFiles)
 	t.Run("failed assets", s.testFailedAssets)
 	t.Run("first clicks", s.testFirstClicks)

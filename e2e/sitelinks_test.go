@@ -83,7 +83,7 @@ func (s *staticSite) testLinksWithoutEngine(t *testing.T) {
 
 	tb.hurries = true // a press that waits for the engine keeps the page busy
 	otherDigest := regexp.MustCompile(`d=\w+`).ReplaceAllString(shared, "d=0000")
-	for _, link := range []string{otherDigest, at(s.base, "e=a1.a2.a1"), chapter + "?k=1"} {
+	for _, link := range []string{otherDigest, at(s.base, "e=a1.a2.a1"), chapter + "?k=1", chapter + "?d=0000"} {
 		tb.open(link)
 		tb.wait(`html[data-waiting="page"] #loading progress[value]`)
 		want(t, "whether "+link+" shows a state", eval[bool](tb, `[...document.querySelectorAll(".stage")].some((stage) => stage.checkVisibility())`), false)
@@ -102,6 +102,38 @@ func (s *staticSite) testLinksWithoutEngine(t *testing.T) {
 	tb.awaitsAddress(at(s.base, "v=om1.wait.om2.wait&k=18&p=report"))
 	want(t, "whether the engine has taken over in the same page", eval[bool](tb, "self.isSamePage === true"), true)
 	s.wantServerState(t, tb)
+}
+
+// testSharedLinks copies the link from each kind of written page, and opens it as a first visitor.
+func (s *staticSite) testSharedLinks(t *testing.T) {
+	s.withholdEngine(t)
+	const state = `[document.querySelector("#view")?.dataset.digest, document.querySelector("h1").textContent, document.querySelector(".tab[open]")?.id].join()`
+	sender := newTab(t, scriptOn)
+	for name, path := range map[string]string{
+		"chapter":    "/walk/is-back",
+		"answer":     "/walk/is-back?answer=shown",
+		"experiment": "/walk/fixes",
+		"step":       "?k=15&p=report#tab=code",
+		"ending":     "?v=om1.wait.om2.wait&e=i2.r2.s2.f2.e2&p=report",
+		"Report":     "/about",
+		"Check":      "/check",
+	} {
+		t.Run(name, func(t *testing.T) {
+			from, visitor := sender.of(t), newTab(t, scriptOn)
+			from.open(s.base + "/s/hdds-17458" + path)
+			from.wait("html[data-copies]:not([data-waiting])")
+			visitor.open(eval[string](from, `document.querySelector("#share input.copy[value]").value`))
+			visitor.wait("html[data-copies]:not([data-waiting])")
+			want(t, "the visitor's state", eval[string](visitor, state), eval[string](from, state))
+		})
+	}
+}
+
+// testWrittenPageBesideEngine loads a written page while the engine runs, and then takes a step that needs the engine.
+func (s *staticSite) testWrittenPageBesideEngine(tb *tab) {
+	openLive(tb, at(s.base, "k=15&p=report"))
+	tb.click("#patch-om1")
+	tb.wait(`html[data-site="linked"] #patch-om1[aria-checked=true]`)
 }
 
 // testEarlyFiles saves and copies a run while the engine does not arrive, and then goes to another step.

@@ -20,9 +20,10 @@ import { afterPress } from "./press.js";
  */
 
 // Milliseconds, since a stalled connection reports no error.
-const maxWait = { socket: 2000, firstFetch: 10000, engine: 15000, handshake: 10000, silence: 45000 };
+const maxWait = { socket: 2000, firstFetch: 10000, engine: 15000, unnoticed: 1000, handshake: 10000, silence: 45000 };
 const pauses = { firstReconnect: 250, longestReconnect: 15000, retry: 1000 };
 const maxFailures = 3; // of one question, although the server is there
+const engineSentence = "Waiting for the engine, which computes this step in your browser.";
 const slowSentence = "The server is slow to answer. This page waits.";
 
 /** @type {Listener} */
@@ -55,11 +56,20 @@ export async function ask(question, signal) {
 
 /** @param {Question} question @param {AbortSignal} signal */
 async function askSite(question, signal) {
+  const started = performance.now();
   const prerendered = await askBeforeEngine(question.url, signal);
   if (prerendered || signal.aborted) return prerendered;
   const control = new AbortController();
   const timer = setTimeout(function answerIsLate() { control.abort(); }, maxWait.engine);
-  return askHTTP(question, control.signal).finally(() => clearTimeout(timer));
+  const untilNotice = maxWait.unnoticed - (performance.now() - started); // the wait for the download counts too
+  const notice = setTimeout(function engineIsSlow() { say(engineSentence); }, untilNotice);
+  try {
+    return await askHTTP(question, control.signal);
+  } finally {
+    clearTimeout(timer);
+    clearTimeout(notice);
+    unsay(engineSentence);
+  }
 }
 
 /** @param {Question} question @param {AbortSignal} signal */

@@ -11,6 +11,9 @@ import { home, isOwnRoute, pathOf, scope, site } from "./workerscope.js";
 /** The latest request of each page for the searches behind its endings. @type {Map<string, AbortController>} */
 const unfinished = new Map();
 
+/** The paths to which a form was posted, as when the reader starts a search on Check. Their written pages lack its result. */
+const searched = new Set();
+
 /**
  * Returns the EngineStatus of site.js for an address. If nothing is missing, the engine then runs.
  * @param {string} url
@@ -51,10 +54,11 @@ async function render({ request, clientId }, path) {
  */
 async function navigate(event, path) {
   const { url } = event.request;
-  const written = await writtenPage(url);
+  const mayHaveNewResults = isEngineReady() && searched.has(path);
+  const written = mayHaveNewResults ? undefined : ((await writtenPage(url)) ?? (await linkedPage(url)));
   if (written) return written;
   if (!isEngineReady() && !path.endsWith("/export")) {
-    const early = (await linkedPage(url)) ?? (await waitingPage(path).catch(() => undefined));
+    const early = await waitingPage(path).catch(() => undefined);
     if (early) return early;
   }
   const answer = await render(event, path).catch(() => undefined); // the waiting page learns the reason
@@ -76,6 +80,7 @@ async function route(event, path) {
   }
   if (path === "ws") return prerenderedPage(searchParams.get("page") ?? "");
   if (path.endsWith("/")) return Response.redirect(home + path.slice(0, -1) + search);
+  if (request.method === "POST") searched.add(path);
   if (request.method === "POST") return path === "import" ? upload(request) : handle(request);
   return request.mode === "navigate" ? navigate(event, path) : render(event, path);
 }

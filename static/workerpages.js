@@ -10,7 +10,12 @@ const linkOf = (url) => url.slice(home.length - 1).split("#")[0];
  * Reports whether the page of an address needs no engine, although its query counts.
  * @param {string} url
  */
-export const isLinked = (url) => url.startsWith(home) && (site.redirects[linkOf(url)] ?? linkOf(url)) in site.linked;
+export function isLinked(url) {
+  if (!url.startsWith(home)) return false;
+  const link = linkOf(url), canonical = site.redirects[link];
+  if (!canonical) return link in site.linked;
+  return canonical in site.linked || site.pages.includes(canonical.slice(1)); // such as a chapter with its own digest
+}
 
 /**
  * Returns a new response, because a navigation refuses a redirected one.

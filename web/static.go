@@ -39,8 +39,8 @@ type StaticFiles struct {
 	Redirects map[string]string
 }
 
-// RenderStatic renders the files of a static site. It tests the claims of each report, and calls
-// progress before it does. The engine of the site is a Site with the same Config and InBrowser.
+// RenderStatic renders the files of a static site. For each report, it calls progress, tests the claims
+// and renders the pages. The engine of the site is a Site with the same Config and InBrowser.
 func RenderStatic(ctx context.Context, c Config, progress func(*engine.Scenario)) (StaticFiles, error) {
 	return RenderStaticTraces(ctx, c, nil, progress)
 }
@@ -50,6 +50,7 @@ func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario
 	s := newSite(c, page.Written)
 	defer s.Shutdown(ctx) // it has no sockets that could be late
 	files := StaticFiles{Pages: map[string][]byte{}, Pictures: map[string][]byte{}, Subjects: map[string][]byte{}, Assets: s.Assets().All(), Entries: []string{"/open", "/import"}}
+	links := s.newLinkWriter(&files)
 	for _, sc := range c.Scenarios {
 		progress(sc)
 		s.results.AwaitClaims(ctx, sc)
@@ -63,16 +64,20 @@ func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario
 		if err := s.addPages(page.WithReportTitle(ctx, sc.Issue+": "+sc.Title), &files, pages...); err != nil {
 			return files, err
 		}
+		links.addLinksOf(ctx, pages)
+		links.addMainRuns(ctx, sc)
 	}
 	for _, sc := range opened {
 		if err := s.addTraceEntries(ctx, &files, sc); err != nil {
 			return files, err
 		}
 	}
-	if err := s.addPages(ctx, &files, "/", places.LessonsPath, "/help", homeview.ReferencePath); err != nil {
+	common := []string{"/", places.LessonsPath, "/help", homeview.ReferencePath}
+	if err := s.addPages(ctx, &files, common...); err != nil {
 		return files, err
 	}
-	if err := s.addLinkedPages(ctx, &files); err != nil {
+	links.addLinksOf(ctx, common)
+	if err := ctx.Err(); err != nil {
 		return files, err
 	}
 	var entry bytes.Buffer

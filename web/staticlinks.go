@@ -2,7 +2,6 @@ package web
 
 import (
 	"context"
-	"maps"
 	"net/http"
 	"regexp"
 	"slices"
@@ -34,14 +33,19 @@ type linkWriter struct {
 // others are forms and files, or search on request.
 var linkedRoute = regexp.MustCompile(`^/s/[^/]+(/walk/.+|/check|/challenge(/[^/]+)?)?$`)
 
-// addLinkedPages fills files.Linked and files.Redirects. It reads the links of files.Pages.
-func (s *site) addLinkedPages(ctx context.Context, files *StaticFiles) error {
+// newLinkWriter returns a writer that fills files.Linked and files.Redirects.
+func (s *site) newLinkWriter(files *StaticFiles) linkWriter {
 	w := linkWriter{site: s, files: files, origin: s.env.FullURL(new(http.Request), ""), isSeen: map[string]bool{}}
 	w.isPlayed = map[playedRun]bool{}
 	w.link = regexp.MustCompile(regexp.QuoteMeta(s.prefix) + `(/s/[\w/-]+(?:\?[\w.=&%+-]*\w)?)`)
 	files.Linked, files.Redirects = map[string][]byte{}, map[string]string{}
-	for _, route := range slices.Sorted(maps.Keys(files.Pages)) {
-		if document := files.Pages[route]; route == "/" || strings.HasSuffix(route, "/about") {
+	return w
+}
+
+// addLinksOf adds the links of some routes of files.Pages.
+func (w linkWriter) addLinksOf(ctx context.Context, routes []string) {
+	for _, route := range routes {
+		if document := w.files.Pages[route]; route == "/" || strings.HasSuffix(route, "/about") {
 			w.addAll(ctx, w.linksOf(document, func(string, bool) bool { return true }))
 			w.addWatchedRuns(ctx, document)
 		} else {
@@ -49,20 +53,21 @@ func (s *site) addLinkedPages(ctx context.Context, files *StaticFiles) error {
 			w.addAll(ctx, w.moveLinks(document))
 		}
 	}
-	for _, sc := range s.Scenarios {
-		if i := slices.IndexFunc(sc.Presets, func(p engine.Preset) bool { return p.Name == "patched" }); i >= 0 {
-			w.add(ctx, places.OfferedRun(w.Places, sc, sc.Presets[i]).String())
-		}
-		for _, run := range w.mainRuns(sc) {
-			w.addAll(ctx, keyEventLinks(run))
-			w.addRests(ctx, run.At(0).String(), unknownLength)
-			for _, format := range export.Formats() {
-				file, _ := s.env.Fetch(ctx, new(http.Request), address.With(s.Beside(run, "export"), "format="+format.Name), http.Header{})
-				w.addAll(ctx, w.linksOf(file.Body.Bytes(), w.isSharedOrAnswer))
-			}
+}
+
+// addMainRuns adds the key events of a report's main runs, and the links in their exports.
+func (w linkWriter) addMainRuns(ctx context.Context, sc *engine.Scenario) {
+	if i := slices.IndexFunc(sc.Presets, func(p engine.Preset) bool { return p.Name == "patched" }); i >= 0 {
+		w.add(ctx, places.OfferedRun(w.Places, sc, sc.Presets[i]).String())
+	}
+	for _, run := range w.mainRuns(sc) {
+		w.addAll(ctx, keyEventLinks(run))
+		w.addRests(ctx, run.At(0).String(), unknownLength)
+		for _, format := range export.Formats() {
+			file, _ := w.env.Fetch(ctx, new(http.Request), address.With(w.Beside(run, "export"), "format="+format.Name), http.Header{})
+			w.addAll(ctx, w.linksOf(file.Body.Bytes(), w.isSharedOrAnswer))
 		}
 	}
-	return ctx.Err()
 }
 
 // linksOf returns the wanted links of a page or an export.

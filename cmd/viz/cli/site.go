@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"maps"
 	"net/netip"
@@ -109,9 +110,7 @@ func (p *program) buildAndWriteSite(cmd *cobra.Command, src sourceModule, dir st
 	if err := p.searchForSite(cmd.Context(), cmd.ErrOrStderr()); err != nil {
 		return err
 	}
-	files, err := p.renderSite(cmd.Context(), wasm, loader, traces, newLogger(cmd, slog.LevelWarn), func(sc *engine.Scenario) {
-		cmd.PrintErrln("Testing the claims of " + sc.ID)
-	})
+	files, err := p.renderSite(cmd.Context(), wasm, loader, traces, newLogger(cmd, slog.LevelWarn), cmd.ErrOrStderr())
 	if err != nil {
 		return err
 	}
@@ -174,9 +173,9 @@ type workerSettings struct {
 }
 
 // renderSite returns all files of a static site that also publishes the given traces. wasm is the
-// gzipped WebAssembly program, and loader is Go's wasm_exec.js. It calls progress for each scenario
-// whose claims it tests.
-func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []siteTrace, log *slog.Logger, progress func(*engine.Scenario)) (siteFiles, error) {
+// gzipped WebAssembly program, and loader is Go's wasm_exec.js. It writes a line to progress before
+// each long stage.
+func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []siteTrace, log *slog.Logger, progress io.Writer) (siteFiles, error) {
 	w := workerSettings{Searched: p.searched, Base: p.base.String(), Traces: map[string]sitePart{}, TraceType: "multipart/form-data; boundary=" + traceBoundary}
 	files := siteFiles{}
 	for part := range slices.Chunk(wasm, enginePartSize) {
@@ -197,10 +196,13 @@ func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []
 	w.Build = sha256Hex(fmt.Append(nil, w))[:12]
 	c := browser.Config(p.scenarios, p.base.url, w.Build, log)
 	c.Manual = p.buildWebManual()
-	site, err := web.RenderStaticTraces(ctx, c, opened, progress)
+	site, err := web.RenderStaticTraces(ctx, c, opened, func(sc *engine.Scenario) {
+		fmt.Fprintf(progress, "Testing the claims of %s, and rendering its pages (%d of %d)\n", sc.ID, slices.Index(c.Scenarios, sc)+1, len(c.Scenarios))
+	})
 	if err != nil {
 		return nil, fmt.Errorf("cannot render the site: %w", err)
 	}
+	fmt.Fprintf(progress, "Compressing and writing %d pages\n", len(site.Pages)+len(site.Linked))
 	files["404.html"] = site.Entry
 	for _, route := range site.Entries {
 		entry, ok := site.Subjects[route]

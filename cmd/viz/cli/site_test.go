@@ -94,7 +94,7 @@ func TestSiteBuild(t *testing.T) {
 		t.Fatal(err)
 	}
 	render := func(wasm string, traces []siteTrace) siteFiles {
-		files, err := new(program).renderSite(t.Context(), []byte(wasm), nil, traces, slog.New(slog.DiscardHandler), nil)
+		files, err := new(program).renderSite(t.Context(), []byte(wasm), nil, traces, slog.New(slog.DiscardHandler), io.Discard)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -19,7 +19,7 @@ func TestSiteSearchesWhatItLacks(t *testing.T) {
 	if err := p.searchForSite(t.Context(), io.Discard); err != nil {
 		t.Fatal(err)
 	}
-	files, err := p.renderSite(t.Context(), []byte("engine"), nil, nil, slog.New(slog.DiscardHandler), func(*engine.Scenario) {})
+	files, err := p.renderSite(t.Context(), []byte("engine"), nil, nil, slog.New(slog.DiscardHandler), io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}

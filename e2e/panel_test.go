@@ -88,3 +88,27 @@ func TestEndingsDoNotScrollInFirefox(t *testing.T) {
 		want(t, "whether a box scrolls", f.evaluate(`String([...document.querySelectorAll(".endings, .ending")].some((box) => box.scrollTopMax + box.scrollLeftMax > 0))`), "false")
 	}
 }
+
+func TestLinkKeepsWhatIsOpen(t *testing.T) {
+	t.Parallel()
+	const fragment, opened = "#tab=code&columns=more", "#view:has(#code[open]):has(.more-places :checked)"
+	base, tb := common(t), newTab(t, scriptOn)
+	openLive(tb, at(base, "k=14&p=report"))
+	entries := eval[int](tb, "history.length")
+	tb.click("#code>summary")
+	tb.click(".more-places label")
+	tb.awaitsAddress(at(base, "k=14&p=report") + fragment)
+	want(t, "the entries of the history", eval[int](tb, "history.length"), entries)
+	tb.click("#go-forward")
+	tb.awaitsAddress(at(base, "k=15&p=report") + fragment)
+	tb.click("[popovertarget=share]")
+	receiver := newTab(t, scriptOn)
+	openLive(receiver, eval[string](tb, `document.querySelector("#share .first input").value`))
+	receiver.wait(opened + `[data-step="15"]`)
+
+	tb.reload()
+	tb.wait(opened)
+	tb.click("#why>summary")
+	tb.click(".more-places label")
+	tb.awaitsAddress(at(base, "k=15&p=report"))
+}

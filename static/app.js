@@ -8,6 +8,7 @@ import { keyboard } from "./keys.js";
 import { offerWayBack } from "./showme.js";
 import { played, resumeChapter } from "./chapter.js";
 import { unfold } from "./details.js";
+import { recordOpened, restoreOpened } from "./opened.js";
 import { adoptStoredResults, revisitedAddress } from "./experiment.js";
 import { syncFile } from "./file.js";
 import { isPassing } from "./player.js";
@@ -59,6 +60,7 @@ addEventListener("toggle", (e) => e.target.matches?.("#asks,#still") && showPick
 function refresh() {
   const shown = shownPage();
   unfold();
+  recordOpened();
   syncFile();
   showDraft();
   showPicks();
@@ -103,6 +105,7 @@ addEventListener("change", (e) => e.target.matches(".side-open,.side-wide") && f
 
 root.dataset.scripted = "1";
 startNavigation({ settle, endPlayback: endPlay, revisit: revisitedAddress });
+restoreOpened();
 resumeRun();
 room();
 keyboard();

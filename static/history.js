@@ -20,9 +20,19 @@ const carriers = [];
 // carryOver registers a function that returns a fragment for the page that load brings, or "".
 export const carryOver = (fragment) => carriers.push(fragment);
 
+// kept returns the fragment that stays through steps and loads, or "". keepFragment sets it.
+let kept = () => "";
+export function keepFragment(fragment) {
+  kept = fragment;
+}
+
+// rewriteFragment gives the current entry that fragment, in place of any other.
+export const rewriteFragment = () => replace(address() + kept());
+
 // load has the browser load an address.
 export function load(url) {
-  const fragment = carriers.map((carrier) => carrier()).find(Boolean) ?? "";
+  const carried = carriers.map((carrier) => carrier()).find(Boolean) ?? "";
+  const fragment = carried ? carried + kept().replace("#", "&") : kept();
   leaving = true;
   if (!fragment || url !== address()) return location.assign(url + fragment);
   drop();
@@ -35,7 +45,7 @@ export function load(url) {
 export function takeFragment(key) {
   const parameters = new URLSearchParams(location.hash.slice(1));
   if (!parameters.has(key)) return null;
-  replace(address());
+  rewriteFragment();
   return parameters;
 }
 
@@ -86,8 +96,8 @@ const address = () => location.pathname + location.search;
 function attempt() {
   const { url, push } = wanted;
   try {
-    if (push) history.pushState(null, "", url);
-    else history.replaceState(null, "", url);
+    if (push) history.pushState(null, "", url + kept());
+    else history.replaceState(null, "", url + kept());
   } catch {
     // refused; the address is still the old one
   }
@@ -105,5 +115,5 @@ function attempt() {
 // A page that is left takes its newest address along.
 addEventListener("pagehide", () => {
   leaving = false; // a browser may show this page again
-  if (wanted) replace(wanted.url);
+  if (wanted) replace(wanted.url + kept());
 });

@@ -36,6 +36,8 @@ func malformedLinkError(s *engine.Scenario, format string, args ...any) *Fault {
 // Parse reads a path and a query, with any spelling of them: long names of
 // events, percent-encoding, another order. The error is a *Fault. An unknown
 // event is no error: it ends the schedule and stands in Unknown.
+//
+// An older link to an opened file gets the choice of processes that gives its digest, if one is found.
 func Parse(all []*engine.Scenario, path, query string) (Address, error) {
 	if len(path)+1+len(query) > MaxLength {
 		return Address{}, &Fault{TooLong, fmt.Sprintf("This link has %d characters. The limit is %d. Start a shorter run.", len(path)+1+len(query), MaxLength), nil}
@@ -51,7 +53,10 @@ func Parse(all []*engine.Scenario, path, query string) (Address, error) {
 	}
 	a, err := addressFromQueryValues(s, play, q.values)
 	a.Foreign, a.Newer = q.foreign, q.newer
-	return a.checkForMissingEnd(q, err)
+	if a, err = a.checkForMissingEnd(q, err); err != nil {
+		return a, err
+	}
+	return a.withLinkedProcesses(), nil
 }
 
 // addressFromQueryValues builds an address from the values of its query. play names the challenge,

@@ -1,6 +1,7 @@
 package recorded_test
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -33,5 +34,20 @@ func TestStartOfRun(t *testing.T) {
 	path, query, _ := strings.Cut(start.String(), "?")
 	if a, err := address.Parse([]*engine.Scenario{s}, path, query); err != nil || a.Step != 0 {
 		t.Errorf("%s shows step %d, %v", start, a.Step, err)
+	}
+}
+
+func TestOnlyAnOlderGuessIsReplaced(t *testing.T) {
+	s := opened(t, "../../../e2e/compat/testdata/eba80997/inputs/store.out")
+	for _, c := range []struct{ name, query, want string }{
+		{name: "older guess", query: "m=7.0&d=84b7", want: "m=7.16&d=84b7&v=lanes.by1-role"},
+		{name: "current revision", query: "m=8.0&d=84b7"},
+		{name: "sender's own choice", query: "m=7.12&d=84b7&v=lanes.none"},
+		{name: "another step", query: "m=7.3&d=84b7&k=0"},
+	} {
+		a, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, c.query)
+		if want := cmp.Or(c.want, c.query); err != nil || a.Query() != want || a.Lost != "" {
+			t.Errorf("%s: got %s, %q, %v, want %s", c.name, a.Query(), a.Lost, err, want)
+		}
 	}
 }

@@ -35,20 +35,24 @@ var (
 )
 
 // definitionOfProperty returns the definition of the property that a trace violates, or nil if the
-// specifications lack it.
+// specifications lack it. If the trace violates several, it has the text of each.
 func (s specSources) definitionOfProperty(t *Trace) *engine.Definition {
 	if t == nil || t.Finding.Rule == "" || !t.hasViolation() {
 		return nil
 	}
-	variables, used := s.followProperty(t)
-	if len(used) == 0 {
+	properties, used, variables := s.followProperties(t)
+	if len(properties) == 0 {
 		return nil
 	}
-	first, used := used[0], used[1:]
-	d := &engine.Definition{Name: first.name, Text: first.text, Variables: variables}
-	for last := first; len(used) > 0 && last.isAliasOf(used[0]); last, used = used[0], used[1:] {
-		d.Text += "\n" + used[0].text
+	var names, texts []string
+	for _, o := range properties {
+		names, texts = append(names, o.name), append(texts, o.text)
+		for i := slices.IndexFunc(used, o.isAliasOf); i >= 0; i = slices.IndexFunc(used, o.isAliasOf) {
+			o = used[i]
+			texts, used = append(texts, o.text), slices.Delete(used, i, i+1)
+		}
 	}
+	d := &engine.Definition{Name: strings.Join(names, ", "), Text: strings.Join(texts, "\n"), Variables: variables}
 	for _, o := range used {
 		d.Operators = append(d.Operators, o.text)
 	}

@@ -138,3 +138,17 @@ func TestDeadlockMarksNoProcess(t *testing.T) {
 		t.Errorf("a deadlock marks a process: %t; a last write does: %t", deadlock, write)
 	}
 }
+
+func TestDefinitionsOfSeveralProperties(t *testing.T) {
+	const spec = "Low == y\nA == <>(x = 2)\nLive == <>(Low = 3)\nB == Live\nC == A"
+	for names, want := range map[string]string{
+		"A and B":       "A == <>(x = 2)\nB == Live\nLive == <>(Low = 3)",
+		"B, C, and A":   "B == Live\nLive == <>(Low = 3)\nC == A\nA == <>(x = 2)",
+		"Unknown and B": "B == Live\nLive == <>(Low = 3)",
+	} {
+		trace := strings.Replace(tlcTrace(": x = 0; y = 0", "Go: x = 1"), "Invariant Safe is", "Temporal properties "+names+" were", 1)
+		if d := withSpecs(t, trace, "M", spec).Definition; d == nil || d.Text != want || !slices.Equal(d.Operators, []string{"Low == y"}) {
+			t.Errorf("%s: got %+v", names, d)
+		}
+	}
+}

@@ -12,6 +12,8 @@ var (
 	// qualifierEnd matches the text between an instance's name and its operator's name, such as the "!" of
 	// "T!Range".
 	qualifierEnd = regexp.MustCompile(`\A(\s*(?:\((?:[^()]|\([^()]*\))*\))?\s*!\s*)[\pL\pN_]`)
+	// propertySeparator stands between the names in TLC's "Temporal properties A, B, and C were violated".
+	propertySeparator = regexp.MustCompile(`,? and |, `)
 )
 
 // A scope says what names mean in the checked module, or in an instance of a module.
@@ -39,18 +41,21 @@ type scopedOperator struct {
 	scope *scope
 }
 
-// followProperty returns the variables that the violated property of a trace reads. It also returns the definitions
-// that it followed to find them, beginning with the property's own. Both are empty if no module defines the
-// property.
-func (s specSources) followProperty(t *Trace) (variables []string, used []operator) {
+// followProperties returns the definitions of the properties that a trace violates, the other definitions that
+// those use, and the variables that they read. All are empty if no module defines any of the properties.
+func (s specSources) followProperties(t *Trace) (properties, used []operator, variables []string) {
 	w := nameWalk{sources: s, state: t.States[0].Vars, operators: map[string]map[string]operator{}}
-	w.follow(w.newScope(t.Module, nil), t.Finding.Rule)
+	module := w.newScope(t.Module, nil)
+	for _, name := range propertySeparator.Split(t.Finding.Rule, maxOperators) {
+		w.follow(module, name)
+	}
+	defined := len(w.used)
 	for i := 0; i < min(len(w.queue), maxOperators); i++ {
 		for _, name := range w.queue[i].freeNames() {
 			w.follow(w.queue[i].scope, name)
 		}
 	}
-	return w.variables, w.used
+	return w.used[:defined], w.used[defined:], w.variables
 }
 
 func (w *nameWalk) newScope(module string, outer *scope) *scope {

@@ -35,6 +35,9 @@ func (f Found) Start() address.Address {
 //
 // The error names the line and what is wrong in it, and then there is no run at all. It is no error
 // if an event no longer happens as the text says.
+//
+// If the run is of an opened file that all lacks, the error has a method SavedLink() string. It returns the path
+// and query at which a server with that file shows the run.
 func Read(all []*engine.Scenario, in *engine.Scenario, text string) (Found, error) {
 	if len(text) > MaxRead {
 		return Found{}, fmt.Errorf("this has %d bytes, and the limit is %d: leave out steps", len(text), MaxRead)
@@ -43,7 +46,15 @@ func Read(all []*engine.Scenario, in *engine.Scenario, text string) (Found, erro
 	if err != nil {
 		return Found{}, err
 	}
-	text = removeFences(strings.TrimPrefix(text, "\ufeff"))
+	found, err := readRun(all, in, removeFences(strings.TrimPrefix(text, "\ufeff")))
+	if err != nil {
+		return found, withFileLink(err, all, text)
+	}
+	return found, nil
+}
+
+// readRun is [Read] for a text that is decoded, and has no fences.
+func readRun(all []*engine.Scenario, in *engine.Scenario, text string) (_ Found, err error) {
 	var c importedRun
 	switch first := strings.TrimSpace(text); {
 	case first == "":

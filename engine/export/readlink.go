@@ -30,7 +30,27 @@ func findRunLink(all []*engine.Scenario, text string) (a address.Address, found 
 var (
 	htmlStart     = regexp.MustCompile(`(?i)^<!doctype html`)
 	savedPageLink = regexp.MustCompile(">" + keyLink + `: +(?:<a href=")?([^"<]+)`)
+	// savedFileLink captures the link in the saved run of an opened file, in any format, and the file's ID.
+	savedFileLink = regexp.MustCompile(`\b` + keyLink + `[":\s]+(?:<a [^>]*?href=")?\S*?(/s/(file-[0-9a-f]{20}(?:-\d+)?)\?[\w.=&-]+)`)
 )
+
+// missingFileError is the error about the saved run of an opened file that is not at hand.
+type missingFileError struct {
+	error
+	link string
+}
+
+func (e missingFileError) Unwrap() error     { return e.error }
+func (e missingFileError) SavedLink() string { return e.link }
+
+// withFileLink returns err as a missingFileError if the text links to an opened file that all lacks.
+func withFileLink(err error, all []*engine.Scenario, text string) error {
+	m := savedFileLink.FindStringSubmatch(strings.NewReplacer("&amp;", "&", `\u0026`, "&").Replace(text))
+	if m == nil || engine.Find(all, m[2]) != nil {
+		return err
+	}
+	return missingFileError{err, m[1]}
+}
 
 // readSavedPage returns the run that a saved page links to.
 func readSavedPage(all []*engine.Scenario, page string) (Found, error) {

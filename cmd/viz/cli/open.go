@@ -118,15 +118,22 @@ func (p *program) readSavedFile(cmd *cobra.Command, paths []string) (string, err
 		return "", nil
 	}
 	found, err := export.Read(p.scenarios, nil, string(content))
+	if ofFile, ok := err.(savedFileRun); ok {
+		return ofFile.SavedLink(), nil
+	}
 	if err != nil {
 		return "", err
 	}
 	return address.With(found.Start().String(), found.Otherwise.Part()), nil
 }
 
+// savedFileRun is the error of [export.Read] for the saved run of an opened file, which only a server can show.
+type savedFileRun interface{ SavedLink() string }
+
 func (p *program) isOwnExport(file recorded.File) bool {
 	_, err := export.Read(p.scenarios, nil, string(file.Content))
-	return err == nil || bytes.Contains(file.Content, []byte("/walk/"+address.SharedNotes+"?"))
+	_, isOfFile := err.(savedFileRun)
+	return err == nil || isOfFile || bytes.Contains(file.Content, []byte("/walk/"+address.SharedNotes+"?"))
 }
 
 // printImportNotes prints to standard error how the files were read: what was guessed or skipped, and

@@ -143,6 +143,7 @@ func TestTerminalOffersOtherProcesses(t *testing.T) {
 }
 
 func TestOpenSavedFiles(t *testing.T) {
+	pageOfTrace := runViz("export", "--format", "html", "../../../engine/recorded/testdata/commit-shipped.out").stdout
 	addr := startServer(t, "serve", "--addr", "127.0.0.1:0").host
 	t.Chdir(t.TempDir())
 	text, err := notes.Draft{Notes: []notes.Note{{Title: "Look here", Text: "Twice.", At: "e=a1"}}}.Pack()
@@ -166,6 +167,12 @@ func TestOpenSavedFiles(t *testing.T) {
 		if r.code != 0 || !strings.HasPrefix(r.stdout, "http://"+addr+"/s/hdds-17458") || !strings.Contains(r.stdout, c.opens) || (r.stderr != "") != (c.edit != "") {
 			t.Errorf("%+v ends with %d, prints %q and says %q", c, r.code, r.stdout, r.stderr)
 		}
+	}
+	if err := os.WriteFile("saved", []byte(pageOfTrace), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if r := runViz("open", "--no-browser", "--addr", addr, "saved"); !strings.HasPrefix(r.stdout, "http://"+addr+"/s/file-") {
+		t.Errorf("the page of a trace prints %q and says %q", r.stdout, r.stderr)
 	}
 	save("markdown", "?e=a1", "", "")
 	wantUsageErrors(t, map[string]string{"open --addr 127.0.0.1:0 saved": "Open a file"})

@@ -15,6 +15,7 @@ import (
 	"interleave/engine/export"
 	"interleave/engine/recorded"
 	"interleave/engine/sentences"
+	"interleave/web/internal/catalog"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/room"
 )
@@ -36,6 +37,11 @@ func (h *Handler) HandleOpenLink(w http.ResponseWriter, r *http.Request) error {
 		return nil
 	}
 	link, err := h.Links.ParseLink(r, text)
+	if fault, ok := errors.AsType[*address.Fault](err); ok && fault.Kind == address.Missing {
+		if p, _ := address.Paste(nil, text); catalog.NamesUpload(p.Path) && len(p.Taken) == 0 {
+			link, err = LinkTarget{other: address.With(p.Path, p.Query)}, nil // that page asks for the file
+		}
+	}
 	if err == nil {
 		httpx.Redirect(w, r, h.Path(address.With(link.Path(), address.Told(link.Taken))))
 	}
@@ -80,11 +86,15 @@ func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if link := findLink(text); link != "" {
-		http.Redirect(w, r, h.Path("/open?"+url.Values{"link": {link}}.Encode()), http.StatusSeeOther)
+		h.redirectViaOpen(w, r, link)
 		return
 	}
 	in := r.FormValue("scenario")
 	found, err := export.Read(h.Catalog.Reports, engine.Find(h.Catalog.Reports, in), text)
+	if ofFile, ok := err.(interface{ SavedLink() string }); ok {
+		h.redirectToSaved(w, r, ofFile.SavedLink())
+		return
+	}
 	if err != nil {
 		h.renderForm(w, r, http.StatusBadRequest, importForm{text: text, scenario: in, problem: sentences.Sentence(err.Error())})
 		return
@@ -102,8 +112,24 @@ func (h *Handler) openNotes(w http.ResponseWriter, r *http.Request, saved export
 		frame.Script = h.Path(h.Assets().Path("copy.js")) // app.js needs a run
 		h.Render(w, r, http.StatusOK, savedNotesPage(frame, saved, h.Path(saved.Link)))
 	default:
-		http.Redirect(w, r, h.Path(saved.Link), http.StatusSeeOther)
+		h.redirectToSaved(w, r, saved.Link)
 	}
+}
+
+// redirectToSaved leads to the link of a saved run or of saved notes.
+func (h *Handler) redirectToSaved(w http.ResponseWriter, r *http.Request, link string) {
+	if h.IsStatic() && catalog.NamesUpload(link) {
+		h.redirectViaOpen(w, r, link)
+		return
+	}
+	http.Redirect(w, r, h.Path(link), http.StatusSeeOther)
+}
+
+// redirectViaOpen hands a link to [Handler.HandleOpenLink]. It escapes the ID of an opened file. If a static site's
+// worker saw the ID, it would take the posted form for that file, and store it in the file's place.
+func (h *Handler) redirectViaOpen(w http.ResponseWriter, r *http.Request, link string) {
+	escaped := strings.ReplaceAll(url.QueryEscape(link), recorded.Prefix, "file%2D")
+	http.Redirect(w, r, h.Path("/open?link="+escaped), http.StatusSeeOther)
 }
 
 // savedNotesLink matches the link with which a file of notes ends, also if its beginning is gone.
@@ -147,10 +173,14 @@ func (h *Handler) saveAndRedirectToTrace(w http.ResponseWriter, r *http.Request,
 	http.Redirect(w, r, path, http.StatusSeeOther)
 }
 
+// afterFileID matches what may follow a file's ID in a path: the number of a further trace, and the page of notes.
+var afterFileID = regexp.MustCompile(`(-\d{1,9})?(/walk/` + address.SharedNotes + `)?$`)
+
 // linkOpensRun reports whether a link of this server opens the files of a run, under any ID that a
 // release has given them.
 func (h *Handler) linkOpensRun(r *http.Request, link string, run *engine.Scenario) bool {
 	page, _, _ := strings.Cut(link, "?")
+	page = afterFileID.ReplaceAllString(page, "")
 	if page == h.Path("/s/"+run.ID) {
 		return true
 	}

@@ -10,7 +10,9 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/engine/export"
 	"interleave/engine/notes"
+	"interleave/scenarios"
 )
 
 func download(t *testing.T, address string) string {
@@ -52,7 +54,11 @@ func TestSavedPageSurvivesItsJourney(t *testing.T) {
 
 	tb.click(`.ending > [value=patched]`)
 	tb.wait(`.page[data-version=patched]`)
-	tb.open(fileURL(t, eval[string](tb, `"<!DOCTYPE html>" + document.documentElement.outerHTML`)))
+	savedAgain := eval[string](tb, `"<!DOCTYPE html>" + document.documentElement.outerHTML`)
+	if found, err := export.Read(scenarios.All(), nil, savedAgain); err != nil || found.At.Query() != "p=report" {
+		t.Errorf("the copy does not reopen the saved run: %v", err)
+	}
+	tb.open(fileURL(t, savedAgain))
 	tb.wait(`.page[data-version=patched]`)
 	tb.click(`.ending > [value=unpatched]`)
 	tb.wait(`.page[data-version=unpatched] .stage .thing`)
@@ -146,4 +152,31 @@ func TestSavedPageCarriesTheRun(t *testing.T) {
 		tb.press("p")
 		awaitText(tb, "#n", end)
 	}
+}
+
+func TestEmbedLinksToTheStepShown(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	for _, c := range []struct{ name, embed, step, query string }{
+		{name: "in the tail", embed: "hdds-17458/embed?k=8&p=report#30-patched", step: "30", query: "v=om1.wait"},
+		{name: "side by side", embed: "hdds-17458/embed?k=8&w=patched&p=report#15", step: "15", query: "w=patched"},
+		{name: "after an inserted event", embed: "hdds-16810/embed?p=converges#15-unpatched", step: "16", query: "&e="},
+	} {
+		tb.open(common(t) + "/s/" + c.embed)
+		awaitText(tb, "#n", "Step "+c.step)
+		link := tb.attr(`a[href*="/s/"]:not([hidden])`, "href")
+		page := download(t, link)
+		_, view, _ := strings.Cut(page, `<div id="view"`)
+		if view, _, _ = strings.Cut(view, ">"); !strings.Contains(view, `data-step="`+c.step+`"`) || !strings.Contains(link, c.query) {
+			t.Errorf("%s: %s shows %s", c.name, link, view)
+		}
+	}
+}
+
+func TestSavedPagePlaysIfItsAddressCannotChange(t *testing.T) {
+	t.Parallel()
+	tb := newViewer(t, timersAtOnce("next")+`;history.replaceState = () => { throw new DOMException("refused", "SecurityError"); };`)
+	tb.open(common(t) + "/s/hdds-16810/embed?k=12&p=report")
+	tb.click("#with-patch")
+	tb.wait("html:not([data-plays]) [data-version=patched] .is-outcome.ok")
 }

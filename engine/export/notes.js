@@ -1,7 +1,7 @@
 // Shows saved notes one at a time, and plays the steps that lead to each.
 import { showStep } from "../../static/motion.js";
 import { allowsMotion, attach, chapterPace, prepareStep, showState, start, stop, wait } from "../../static/player.js";
-import { $, each, listenForKeys, markup, runs } from "./shell.js";
+import { $, each, listenForKeys, markup, runs, setFragment } from "./shell.js";
 
 const notes = each(".note");
 const own = notes.map((note) => ({ h: note.querySelector(".banner").innerHTML, p: note.querySelector(".drawing").innerHTML }));
@@ -58,7 +58,7 @@ function show(i, plays = false) {
 function turn(by) {
   if (!notes[at + by]) return;
   show(at + by, by > 0);
-  history.replaceState(null, "", `#${at + 1}`); // no element has that name, so nothing scrolls
+  setFragment(`#${at + 1}`); // no element has that name, so nothing scrolls
   notes[at].querySelector(".words h2").focus({ preventScroll: true });
 }
 

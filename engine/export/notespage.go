@@ -50,7 +50,7 @@ func (w walkthrough) formatHTML() string {
 // also returns the signs that the steps use.
 func drawStepsBeforeNote(t textTable, n judgedNote, from int) (way encodedRun, signs stage.Signs) {
 	way = encodedRun{Steps: []encodedStep{}}
-	spliceHeadline, spliceStage := t.newSplicer(), t.newSplicer()
+	spliceHeadline, spliceStage := t.newSplicer(markupPieces), t.newSplicer(markupPieces)
 	for step := from; step < n.State.Step; step++ {
 		f := n.drawFrame(n.id, step)
 		way.Steps = append(way.Steps, encodedStep{Headline: spliceHeadline(f.renderBanner(n.id + "verdict")), Stage: spliceStage(renderString(f.Stage))})

@@ -9,6 +9,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/internal/findings"
@@ -104,7 +105,7 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 		addOther(unpatchedKey, unpatched)
 	}
 	for i, account := range comparedAccounts(own) {
-		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, laneOptions{isCompared: own.Second != nil, index: i, shown: p.At, patched: withPatch, searches: r.searches}))
+		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, laneOptions{pair: r.pair(), index: i, shown: p.At, patched: withPatch, searches: r.searches}))
 	}
 	p.Versions, p.At = append(p.Versions, saved), min(p.At, saved.lastStep())
 	if own.Second == nil {
@@ -129,9 +130,17 @@ func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
 	p.data, p.At = scriptData{}, r.at.Step
 	texts, saved := textTable{&p.data, map[shownText]int{}}, version{Key: otherKey, IsSaved: true}
 	for i, account := range comparedAccounts(r.account) {
-		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, laneOptions{index: i, shown: p.At, searches: r.searches}))
+		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, laneOptions{pair: r.pair(), index: i, shown: p.At, searches: r.searches}))
 	}
 	saved.Lanes[0].Steps, p.Versions = steps, []version{saved}
+}
+
+// pair returns the address of two compared runs, or nil if there is only one.
+func (r *replayedRun) pair() *address.Address {
+	if r.Second == nil {
+		return nil
+	}
+	return &r.at
 }
 
 func comparedAccounts(first *analysis.Account) []*analysis.Account {

@@ -2,6 +2,7 @@ package export
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/a-h/templ"
 
@@ -39,25 +40,39 @@ type laneStep struct {
 }
 
 type laneOptions struct {
-	isCompared bool
-	index      int                // 1 for the second of two compared runs
-	shown      int                // the step that is in the markup, or -1
-	patched    *analysis.Forecast // the page's patched run, or nil
-	searches   analysis.Source
+	pair     *address.Address   // of both runs, if two are compared
+	index    int                // 1 for the second of two compared runs
+	shown    int                // the step that is in the markup, or -1
+	patched  *analysis.Forecast // the page's patched run, or nil
+	searches analysis.Source
 }
 
 func (o laneOptions) stageID() string    { return fmt.Sprint("run", o.index, "-") }
 func (o laneOptions) bannerName() string { return []string{"verdict", "second-verdict"}[o.index] }
+
+// stepLink returns the address of step n of a lane, whose state has the given view. That of two compared runs has
+// no digest, which would take a replay for each step.
+func (o laneOptions) stepLink(account *analysis.Account, n int, view engine.View) address.Address {
+	switch own := len(account.At.Schedule); {
+	case o.pair != nil && n > own:
+		return o.pair.InTail(n - own)
+	case o.pair != nil:
+		return o.pair.InTail(0).At(n)
+	case n > own:
+		return account.Forecast.StepInto(account.At, n).Stamped(view.Digest())
+	}
+	return account.At.InTail(0).At(n).Stamped(view.Digest())
+}
 
 // newStoryLane returns the run of a model with its tail.
 func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 	told, story, f := narrative.NewSaved(account), "", account.Forecast
 	l := lane{Setup: f.Setup.Words(), Last: max(f.Own, min(f.Trace.Len(), address.MaxEvents)), Outcome: told.Outcome(), Timeline: told.Timeline, setup: f.Setup, isOwn: told.IsOwn}
 	frames := frameDrawer{told, f.Trace, stage.NewAnnotator(account)}
-	l.encodeSteps(t, account.At.Scenario, f.Trace, o, func(n int) laneStep {
+	l.encodeSteps(t, account, f.Trace, o, func(n int) laneStep {
 		told.Step = n
 		drawn := frames.drawFrame(o.stageID(), n)
-		if 0 <= f.Marks.Harm && f.Marks.Harm <= n && !o.isCompared {
+		if 0 <= f.Marks.Harm && f.Marks.Harm <= n && o.pair == nil {
 			drawn.banner.Links = whyLink()
 		}
 		if drawn.banner.NamesFinding {
@@ -87,7 +102,7 @@ func newPlainLane(t textTable, account *analysis.Account, o laneOptions) lane {
 	r, s, told := account.Run(), account.At.Scenario, narrative.NewPlain(account)
 	l := lane{Setup: r.Setup.Words(), Last: r.Trace.Len(), Timeline: told.Timeline}
 	frames := frameDrawer{told, r.Trace, stage.NewAnnotator(account)}
-	l.encodeSteps(t, s, r.Trace, o, func(n int) laneStep {
+	l.encodeSteps(t, account, r.Trace, o, func(n int) laneStep {
 		drawn := frames.drawFrame(o.stageID(), n)
 		return laneStep{Headline: drawn.renderBanner(o.bannerName()), Stage: renderString(drawn.Stage), Wrong: violationLines(r, n), signs: drawn.signs}
 	})
@@ -99,11 +114,12 @@ func newPlainLane(t textTable, account *analysis.Account, o laneOptions) lane {
 
 // encodeSteps adds each step to the script's data, and keeps the shown one. A model's view has the same
 // cells at every step.
-func (l *lane) encodeSteps(t textTable, s *engine.Scenario, trace engine.Trace, o laneOptions, draw func(step int) laneStep) {
+func (l *lane) encodeSteps(t textTable, account *analysis.Account, trace engine.Trace, o laneOptions, draw func(step int) laneStep) {
 	var run encodedRun
 	var cells []int
 	shown, signs := min(o.shown, l.Last), l.Timeline.Band(l.Last).Signs()
-	spliceHeadline, spliceStage, spliceStory := t.newSplicer(), t.newSplicer(), t.newSplicer()
+	spliceHeadline, spliceStage, spliceStory := t.newSplicer(markupPieces), t.newSplicer(markupPieces), t.newSplicer(markupPieces)
+	spliceQuery := t.newSplicer(func(query string) []string { return strings.SplitAfter(query, "&") })
 	for n := range l.Last + 1 {
 		if isAbandoned(o.searches) {
 			break
@@ -113,8 +129,10 @@ func (l *lane) encodeSteps(t textTable, s *engine.Scenario, trace engine.Trace, 
 			l.Shown = drawn
 		}
 		step := encodedStep{Headline: spliceHeadline(drawn.Headline), Stage: spliceStage(drawn.Stage), Story: spliceStory(drawn.Story),
-			Wrong: t.internAll(drawn.Wrong), Log: t.internAll(messageAndLogLines(s, trace, n))}
-		for i, w := range cellTexts(trace.View(n)) {
+			Wrong: t.internAll(drawn.Wrong), Log: t.internAll(messageAndLogLines(account.At.Scenario, trace, n))}
+		view := trace.View(n)
+		step.Query = spliceQuery(o.stepLink(account, n, view).Query())
+		for i, w := range cellTexts(view) {
 			switch text := t.intern(w); {
 			case n == 0:
 				cells, run.Start = append(cells, text), append(run.Start, text)

@@ -29,6 +29,7 @@ type encodedStep struct {
 	Headline [][]int `json:"h,omitempty"`
 	Stage    [][]int `json:"p,omitempty"`
 	Story    [][]int `json:"n,omitempty"`
+	Query    [][]int `json:"q,omitempty"` // of the step's link
 }
 
 // textTable gives each text one number.
@@ -57,8 +58,8 @@ func (t textTable) internAll(lines []string) []int {
 	return all
 }
 
-// newSplicer returns a function that encodes each markup as edits of the one before.
-func (t textTable) newSplicer() func(markup string) [][]int {
+// newSplicer returns a function that encodes each markup as edits of the one before. split cuts it into pieces.
+func (t textTable) newSplicer(split func(string) []string) func(markup string) [][]int {
 	var before string
 	var pieces []int
 	return func(markup string) [][]int {
@@ -66,7 +67,7 @@ func (t textTable) newSplicer() func(markup string) [][]int {
 			return nil
 		}
 		from := pieces
-		before, pieces = markup, t.internAll(markupPieces(markup))
+		before, pieces = markup, t.internAll(split(markup))
 		return computeSplices(from, pieces)
 	}
 }

@@ -13,11 +13,21 @@ export const $ = (id) => document.getElementById(id);
 /** @param {string} selector */
 export const each = (selector) => [...document.querySelectorAll(selector)];
 
-/** Returns a part of a step as HTML: its headline (h), its drawing (p) or its story (n). @type {(run: number, step: number, part: string) => string} */
+/** Returns a part of a step as HTML: its headline (h), its drawing (p) or its story (n). The part q is the query of its link. @type {(run: number, step: number, part: string) => string} */
 export function markup(run, step, part) {
   const pieces = [];
   for (const edits of runs[run].steps.slice(0, step + 1)) for (const edit of edits[part] ?? []) pieces.splice(...edit);
   return pieces.map((piece) => texts[piece]).join("");
+}
+
+/** Puts a fragment into the page's address, if the browser allows it. @param {string} fragment */
+export function setFragment(fragment) {
+  if (location.hash === fragment) return;
+  try {
+    history.replaceState(null, "", fragment);
+  } catch {
+    // WebKit refuses after 100 changes in ten seconds, and Chromium always does in a frame with srcdoc.
+  }
 }
 
 /**

@@ -52,6 +52,12 @@ func TestOlderLinkKeepsItsProcesses(t *testing.T) {
 				t.Errorf("%s: the %s does not show %s without a notice", c.file, output, c.choice)
 			}
 		}
+		review := body(t, post(h, path+"/draft", url.Values{"text": {packed}}, "Sec-Fetch-Site", "same-origin"))
+		for _, output := range []string{review, follow(t, h, path+"/draft/export?format=markdown&text="+packed)} {
+			if !strings.Contains(output, c.choice) || strings.Contains(output, "patched") {
+				t.Errorf("%s: the note lacks its processes, or speaks of a patch: %s", c.file, output)
+			}
+		}
 		if follow(t, h, path+"/picture.png?"+query) != follow(t, h, path+"/picture.png?v=lanes."+c.choice) {
 			t.Errorf("%s: the picture does not show %s", c.file, c.choice)
 		}

@@ -156,7 +156,8 @@ func (w walkthrough) title() string {
 // describeVersion names the setup of a note in words and as the terminal does, or returns "" for the default.
 func describeVersion(stop notes.Stop) string {
 	written, words := stop.Version(), sentences.SetupVersions(stop.State.Setup)
-	if written == "" || written == words {
+	isSingleFile := stop.State.Scenario.FromFile() && len(stop.State.Scenario.Switches) == 0 // it has no patch
+	if written == "" || written == words || isSingleFile {
 		return written
 	}
 	return words + " (" + written + ")"

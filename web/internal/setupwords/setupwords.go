@@ -71,7 +71,12 @@ func ChoiceTitle(sc *engine.Scenario, declared string) string {
 
 // Whole names the versions of a setup, and the settings that differ from the default.
 func Whole(setup engine.Setup) string {
-	return Line(slices.Insert(Settings(setup, setup.Scenario().Default()), 0, sentences.SetupVersions(setup)))
+	sc := setup.Scenario()
+	settings := Settings(setup, sc.Default())
+	if isSingleFile := sc.FromFile() && len(sc.Switches) == 0; isSingleFile && len(settings) > 0 { // it has no patch
+		return Line(settings)
+	}
+	return Line(slices.Insert(settings, 0, sentences.SetupVersions(setup)))
 }
 
 // Chosen returns the choice of a switch in a setup.

@@ -171,3 +171,10 @@ func TestChoicesInWords(t *testing.T) {
 		}
 	}
 }
+
+func TestPastedLinkKeepsItsTab(t *testing.T) {
+	const link = "/s/hdds-17458?k=15&p=report#tab=code&columns=more"
+	if to := get(reading(), "/open?link="+url.QueryEscape(link)).Header.Get("Location"); to != link {
+		t.Errorf("%s opens as %s", link, to)
+	}
+}

@@ -43,7 +43,7 @@ func (h *Handler) HandleOpenLink(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	if err == nil {
-		httpx.Redirect(w, r, h.Path(address.With(link.Path(), address.Told(link.Taken))))
+		httpx.Redirect(w, r, h.Path(address.With(link.Path(), address.Told(link.Taken)))+link.fragment)
 	}
 	return err
 }

@@ -16,6 +16,8 @@ type LinkTarget struct {
 	Taken   []address.Taken // what was trimmed from around the link
 
 	other string // the path of any other page, or of a step whose address needs a warning
+
+	fragment string // with its "#", or ""; it may name the open tab
 }
 
 // Path returns the canonical path and query.
@@ -68,8 +70,8 @@ func (h *LinkHandler) ParseLink(r *http.Request, text string) (to LinkTarget, er
 	case a.Unknown != nil || a.Lost != "" || a.Notes != nil || a.LeftOut() != nil:
 		to.other = address.With(a.Page(), p.Query)
 	}
-	if to.other != "" && p.Fragment != "" {
-		to.other += "#" + p.Fragment
+	if p.Fragment != "" {
+		to.fragment = "#" + p.Fragment
 	}
 	return to, err
 }

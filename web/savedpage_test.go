@@ -65,11 +65,12 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 		t.Fatalf("%s?%s has %d bytes and the versions %v, want %v", path, query, len(file), got, versions)
 	}
 	base := analysis.NewPageAccount(analysis.Replaying(), shown).WithoutTail()
+	patched, _ := compare.WithRole(base.Setup, engine.SetupPatched)
 	for _, version := range versions {
 		at := base
 		if role, ok := map[string]engine.SetupRole{"unpatched": engine.SetupShipped, "patched": engine.SetupPatched}[version]; ok {
 			setup, _ := compare.WithRole(at.Setup, role)
-			at = at.Under(setup)
+			at = analysis.NewPageAccount(analysis.Replaying(), at.At(0)).Switched(at.Under(setup))
 		}
 		f, steps := analysis.NewPageAccount(analysis.Replaying(), at).Forecast, savedSteps(t, file, version)
 		if len(steps) != len(f.Trace.Steps) {
@@ -90,7 +91,11 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 				}
 			}
 			for _, end := range []string{"data-plays-from", "data-plays-to"} {
-				if got, want := attributeOf(saved, "with-patch", end), attributeOf(page, "with-patch", end); got != want {
+				got, want := attributeOf(saved, "with-patch", end), attributeOf(page, "with-patch", end)
+				if end == "data-plays-to" && want != "" && base.Setup == patched {
+					want = strconv.Itoa(len(savedSteps(t, file, "patched")) - 1) // the saved run itself gets no further events
+				}
+				if got != want {
 					t.Errorf("%s: %s is %q, on the server %q", link, end, got, want)
 				}
 			}

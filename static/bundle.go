@@ -4,14 +4,17 @@ import (
 	"fmt"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 )
 
+// A statement's pattern begins with the line break before it, which package regexp finds much faster than ^.
 var (
-	importStatement = regexp.MustCompile(`(?m)^import (?:(\{[^}]*\}) from )?"([^"]+)";`)
-	exportStatement = regexp.MustCompile(`(?m)^export ((?:const|class|function|async function) ([\w$]+))`)
+	importStatement = regexp.MustCompile(`\nimport (?:(\{[^}]*\}) from )?"([^"]+)";`)
+	exportStatement = regexp.MustCompile(`\nexport ((?:const|class|function|async function) ([\w$]+))`)
 	exportAlias     = regexp.MustCompile(`export\{(\w+) as (\w+)\};`)
-	moduleFiller    = regexp.MustCompile(`(?m)^ *(//.*|/\*\*([^*]|\*[^/])*\*/)?\n|^ +|/\*\* @type \{[^\n]*?\} \*/ `)
+
+	hashAndExtension = regexp.MustCompile(`(\.[0-9a-f]{8})?\.\w+$`)
 )
 
 // Bundle joins a script and all that it imports into one script. read returns an imported module by its file name.
@@ -19,22 +22,23 @@ var (
 //
 // It knows only these forms, each at the beginning of a line: import "x.js", import { a, b as c } from "x.js", and
 // export before a function, a class or one constant. It also knows the export{a as b}; of a minified library.
+// It checks nothing, and takes a missing module for an empty one. [From] reports broken imports.
 func Bundle(script string, read func(name string) string) string {
 	var out strings.Builder
 	isAdded := map[string]bool{}
 	var add func(name, source string)
 	add = func(name, source string) {
 		isAdded[name] = true
-		source = importStatement.ReplaceAllStringFunc(moduleFiller.ReplaceAllString(source, ""), func(statement string) string {
+		source = importStatement.ReplaceAllStringFunc("\n"+stripModule(source), func(statement string) string {
 			m := importStatement.FindStringSubmatch(statement)
-			imported, _, _ := strings.Cut(path.Base(m[2]), ".") // a served script has a hash before its extension
-			if !isAdded[imported] {
+			imported := moduleName(m[2])
+			if !isAdded[imported] && read != nil {
 				add(imported, read(imported+".js"))
 			}
 			if m[1] == "" {
-				return ""
+				return "\n"
 			}
-			return fmt.Sprintf("const %s = $modules[%q];", strings.ReplaceAll(m[1], " as ", ": "), imported)
+			return fmt.Sprintf("\nconst %s = $modules[%q];", strings.ReplaceAll(m[1], " as ", ": "), imported)
 		})
 		var exported []string
 		for _, m := range exportStatement.FindAllStringSubmatch(source, -1) {
@@ -43,9 +47,41 @@ func Bundle(script string, read func(name string) string) string {
 		for _, m := range exportAlias.FindAllStringSubmatch(source, -1) {
 			exported = append(exported, m[2]+":"+m[1])
 		}
-		body := exportAlias.ReplaceAllString(exportStatement.ReplaceAllString(source, "$1"), "")
-		fmt.Fprintf(&out, "$modules[%q] = (() => {\n%sreturn {%s};\n})();\n", name, body, strings.Join(exported, ","))
+		body := exportAlias.ReplaceAllString(exportStatement.ReplaceAllString(source, "\n$1"), "")
+		fmt.Fprintf(&out, "$modules[%q] = (() => {%sreturn {%s};\n})();\n", name, body, strings.Join(exported, ","))
 	}
 	add("", script)
 	return "const $modules = {};\n" + out.String()
+}
+
+// moduleName returns "page" for a path such as "../static/page.js" or "./page.3fa9c2d1.js".
+func moduleName(file string) string { return hashAndExtension.ReplaceAllString(path.Base(file), "") }
+
+// exportedNames returns the names that a stripped script exports in the forms that [Bundle] knows.
+func exportedNames(script string) (names []string) {
+	for _, pattern := range []*regexp.Regexp{exportStatement, exportAlias} {
+		for _, m := range pattern.FindAllStringSubmatch("\n"+script, -1) {
+			names = append(names, m[2])
+		}
+	}
+	return names
+}
+
+// checkImports returns an error if a stripped script imports a file or a name that a lacks. The script must already
+// refer to files by their hashed names.
+func (a Assets) checkImports(script string) error {
+	for _, m := range importStatement.FindAllStringSubmatch("\n"+script, -1) {
+		list, file := strings.Trim(m[1], "{}"), m[2]
+		module, ok := a.files[path.Base(file)]
+		if !ok {
+			return fmt.Errorf("it imports %q, which is not a script of this folder", file)
+		}
+		for item := range strings.SplitSeq(list, ",") {
+			words := strings.Fields(item) // "a", or "a as b"
+			if len(words) > 0 && !slices.Contains(module.exports, words[0]) {
+				return fmt.Errorf("it imports %s, which %s.js must export as a function, a class or a single constant", words[0], moduleName(file))
+			}
+		}
+	}
+	return nil
 }

@@ -50,3 +50,24 @@ func TestBundlesAreWhole(t *testing.T) {
 		}
 	}
 }
+
+func TestBundleKeepsCode(t *testing.T) {
+	for name, c := range map[string]struct{ script, code string }{
+		"comment ends in two stars": {script: "/** A. **/\nf();\n/** B. */\n", code: "f();"},
+		"empty comment":             {script: "/**/\nf();\n/** B. */\n", code: "f();"},
+		"keywords inside a line":    {script: `f('import "a.js"; export const a');`, code: `f('import "a.js"; export const a');`},
+	} {
+		if got := Bundle(c.script, nil); !strings.Contains(got, c.code) {
+			t.Errorf("%s: the bundle lacks %s:\n%s", name, c.code, got)
+		}
+	}
+}
+
+// TestBundleNeverPanics cuts a script off at each byte. Its modules are missing, or import themselves.
+func TestBundleNeverPanics(t *testing.T) {
+	const script = "/**\n */\n  import { , a as } from \"./a.js\";\nimport \".\"; // c\nexport const b = /** @type {B} */ (a);export{b as c};"
+	for end := range len(script) + 1 {
+		Bundle(script[:end], nil)
+		Bundle(script, func(string) string { return script[:end] })
+	}
+}

@@ -8,14 +8,15 @@ var numberAttributes = []struct {
 	largest int
 }{{"width", 127}, {"height", 127}, {"count", 127}, {"percent", 100}}
 
-// appendNumberRules appends a rule such as [data-width="17"]{--width:17} for each value of each attribute. The content
+// numberRules returns a rule such as [data-width="17"]{--width:17} for each value of each attribute. The content
 // security policy allows no inline style, and the oldest supported browsers cannot read a number with attr().
-func appendNumberRules(sheet []byte) []byte {
+func numberRules() string {
+	var sheet []byte
 	for _, attribute := range numberAttributes {
 		for n := range attribute.largest + 1 {
 			sheet = fmt.Appendf(sheet, `[data-%[1]s="%[2]d"]{--%[1]s:%[2]d}`, attribute.name, n)
 		}
 		sheet = append(sheet, '\n')
 	}
-	return sheet
+	return string(sheet)
 }

@@ -31,6 +31,7 @@ type Assets struct {
 type asset struct {
 	kind    string
 	content []byte
+	exports []string // of a script
 }
 
 var kinds = map[string]string{
@@ -60,7 +61,9 @@ var embedded = sync.OnceValue(func() Assets {
 	return a
 })
 
-// From is like Load, but reads the files from place, such as the folder of a clone that is being edited.
+// From is like Load, but reads the files from place, such as the folder of a clone that is being edited. That
+// includes new files that others import. It returns an error for a missing file, for an imported name that is not
+// exported, and for a cycle of imports.
 func From(place fs.FS) (Assets, error) {
 	a := Assets{map[string]string{}, map[string]asset{}}
 	entries, _ := files.ReadDir(".") // The root of an embed.FS always exists.
@@ -76,53 +79,84 @@ func From(place fs.FS) (Assets, error) {
 }
 
 // reference matches the name of another file in a script or a style sheet, as in an import.
-var reference = regexp.MustCompile(`"\./([^"/]+)"`)
+var reference = regexp.MustCompile(`"\./([^"/]+\.(?:css|svg|js|woff2))"`)
 
-// addFile reads a file and gives it its hashed name. It first adds the files that this file refers to,
-// because their hashed names become part of its content. An import that closes a cycle, or names no embedded
-// file, is left unchanged.
+// addFile reads a file and gives it its hashed name, unless it has one. An error begins with the chain of files that
+// leads to the fault.
 func (a Assets) addFile(place fs.FS, name string) error {
-	_, visited := a.paths[name]
-	if _, err := fs.Stat(files, name); visited || err != nil {
+	const underWay = ""
+	if address, isKnown := a.paths[name]; isKnown {
+		if address == underWay {
+			return fmt.Errorf("its import of %s closes a cycle", name)
+		}
 		return nil
 	}
-	a.paths[name] = ""
-	content, err := fs.ReadFile(place, name)
+	a.paths[name] = underWay
+	source, err := fs.ReadFile(place, name)
 	if err != nil {
 		return err
 	}
-	ext := path.Ext(name)
-	if ext == ".css" {
-		if content, err = inlineImports(place, content); err != nil {
-			return err
-		}
-		content = addCSSFallbacks(content)
+	ext, content := path.Ext(name), string(source)
+	file := asset{kind: kinds[ext]}
+	switch ext {
+	case ".css":
+		content, err = a.prepareSheet(place, name, content)
+	case ".js":
+		content, err = a.prepareScript(place, name, content)
+		file.exports = exportedNames(content)
 	}
-	if name == "stage.css" {
-		content = appendNumberRules(content)
+	if err != nil {
+		return fmt.Errorf("%s: %w", name, err)
 	}
-	if ext == ".js" {
-		content = stripScript(content)
-	}
-	if ext == ".css" || ext == ".js" {
-		for _, match := range reference.FindAllSubmatch(content, -1) {
-			if err := a.addFile(place, string(match[1])); err != nil {
-				return err
-			}
-			if address := a.Path(string(match[1])); address != "" {
-				content = bytes.ReplaceAll(content, match[0], []byte(`"./`+path.Base(address)+`"`))
-			}
-		}
-	}
-	if name == stepScript || name == workerScript {
-		content = []byte(Bundle(string(content), func(module string) string { return string(a.files[path.Base(a.Path(module))].content) }))
-	}
-	sum := sha256.Sum256(content)
+	file.content = []byte(content)
+	sum := sha256.Sum256(file.content)
 	hashed := strings.TrimSuffix(name, ext) + "." + hex.EncodeToString(sum[:4]) + ext
 	a.paths[name] = "/static/" + hashed
-	a.files[hashed] = asset{kinds[ext], content}
+	a.files[hashed] = file
 	return nil
 }
+
+// prepareSheet returns a style sheet as it is served.
+func (a Assets) prepareSheet(place fs.FS, name, source string) (string, error) {
+	sheet, err := inlineImports(place, source)
+	if err != nil {
+		return "", err
+	}
+	sheet = addCSSFallbacks(sheet)
+	if name == "stage.css" {
+		sheet += numberRules()
+	}
+	return a.linkReferences(place, sheet)
+}
+
+// prepareScript returns a script as it is served.
+func (a Assets) prepareScript(place fs.FS, name, source string) (string, error) {
+	script, err := a.linkReferences(place, stripScript(source))
+	if err != nil {
+		return "", err
+	}
+	if err := a.checkImports(script); err != nil {
+		return "", err
+	}
+	if name == stepScript || name == workerScript {
+		return Bundle(script, a.content), nil
+	}
+	return script, nil
+}
+
+// linkReferences adds the files that a text refers to, and returns the text with their hashed names.
+func (a Assets) linkReferences(place fs.FS, text string) (string, error) {
+	for _, match := range reference.FindAllStringSubmatch(text, -1) {
+		if err := a.addFile(place, match[1]); err != nil {
+			return "", err
+		}
+		text = strings.ReplaceAll(text, match[0], `"./`+path.Base(a.Path(match[1]))+`"`)
+	}
+	return text, nil
+}
+
+// content returns a file as it is served, by its name without the hash.
+func (a Assets) content(name string) string { return string(a.files[path.Base(a.Path(name))].content) }
 
 // Tokens returns the style sheet of tokens, for a page that is saved and has no server.
 func Tokens() string { return Content("tokens.css") }
@@ -132,35 +166,21 @@ func Tokens() string { return Content("tokens.css") }
 func Content(name string) string {
 	a := Load()
 	font := path.Base(a.Path(typeface))
-	content := string(a.files[path.Base(a.Path(name))].content)
-	return strings.ReplaceAll(content, "./"+font, "data:font/woff2;base64,"+base64.StdEncoding.EncodeToString(a.files[font].content))
+	return strings.ReplaceAll(a.content(name), "./"+font, "data:font/woff2;base64,"+base64.StdEncoding.EncodeToString(a.files[font].content))
 }
 
-var (
-	cssImport = regexp.MustCompile(`@import "\./([^"]+)";`)
-	filler    = regexp.MustCompile(`(?ms)^ */\*.*?\*/\n?|^ +|^\n`)
-)
+var cssImport = regexp.MustCompile(`@import "\./([^"]+)";`)
 
 // inlineImports replaces each @import of a style sheet with that file, without its indentation and
 // comments. So a page needs one request, and a saved page has all rules.
-func inlineImports(place fs.FS, sheet []byte) ([]byte, error) {
+func inlineImports(place fs.FS, sheet string) (string, error) {
 	var err error
-	sheet = cssImport.ReplaceAllFunc(sheet, func(rule []byte) []byte {
-		imported, readErr := fs.ReadFile(place, string(cssImport.FindSubmatch(rule)[1]))
+	sheet = cssImport.ReplaceAllStringFunc(sheet, func(rule string) string {
+		imported, readErr := fs.ReadFile(place, cssImport.FindStringSubmatch(rule)[1])
 		err = errors.Join(err, readErr)
-		return filler.ReplaceAll(imported, nil)
+		return stripSheet(string(imported))
 	})
 	return sheet, err
-}
-
-var scriptFiller = regexp.MustCompile(`(?m)^ *(//.*|/\*\*([^*]|\*[^/])*\*/)$|^ +| // [^"\x60\n]*$`)
-
-// stripScript removes a script's indentation, its whole-line comments and its end-of-line comments. An
-// end-of-line comment stays if it contains a double quote or a backquote, because its slashes may be inside a
-// string. Line breaks are kept, so that an error has the same line number as in the source.
-func stripScript(script []byte) []byte {
-	newline := []byte("\n")
-	return scriptFiller.ReplaceAllFunc(script, func(filler []byte) []byte { return bytes.Repeat(newline, bytes.Count(filler, newline)) })
 }
 
 var (
@@ -171,9 +191,9 @@ var (
 // addCSSFallbacks rewrites a style sheet so that it also works in Chrome 110, Safari 16 and Firefox ESR 115.
 // These browsers lack light-dark(), and the syntax content: "x" / "" that hides a symbol from screen readers.
 // The replacement for light-dark() uses --light and --dark, which tokens.css sets.
-func addCSSFallbacks(sheet []byte) []byte {
-	sheet = sign.ReplaceAll(sheet, []byte(`content:$1;content:$1 / ""`))
-	return colours.ReplaceAll(sheet, []byte(`var(--light,$1) var(--dark,$2)`))
+func addCSSFallbacks(sheet string) string {
+	sheet = sign.ReplaceAllString(sheet, `content:$1;content:$1 / ""`)
+	return colours.ReplaceAllString(sheet, `var(--light,$1) var(--dark,$2)`)
 }
 
 // Path returns the address of a file, with the hash in its name. A name from an earlier release

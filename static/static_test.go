@@ -2,11 +2,10 @@ package static
 
 import (
 	"io/fs"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 // TestImportsAreServed fails for an import that a browser could not load.
@@ -22,19 +21,36 @@ func TestImportsAreServed(t *testing.T) {
 	}
 }
 
-// TestFrom checks that an edit renames the scripts that import the edited one, even if it
-// makes a cycle, and that a missing file is an error.
+// editedFolder returns a copy of the embedded files, with a text put before each named file. A file may be new.
+func editedFolder(t *testing.T, additions map[string]string) fstest.MapFS {
+	t.Helper()
+	folder := fstest.MapFS{}
+	err := fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			folder[name] = &fstest.MapFile{}
+			folder[name].Data, err = files.ReadFile(name)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, text := range additions {
+		old, _ := files.ReadFile(name)
+		folder[name] = &fstest.MapFile{Data: append([]byte(text+"\n"), old...)}
+	}
+	return folder
+}
+
+// TestFrom checks that an edit renames the scripts that import the edited one, that a new file is served and
+// bundled, and that a missing file is an error.
 func TestFrom(t *testing.T) {
-	folder := t.TempDir()
-	if err := os.CopyFS(folder, files); err != nil {
-		t.Fatal(err)
-	}
-	edited := filepath.Join(folder, "votes.js")
-	if err := os.WriteFile(edited, []byte(`import "./app.js"; import "./unknown.js";`), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	folder := editedFolder(t, map[string]string{
+		"votes.js":      "import {\n  added as other,\n} from \"./page.extra.js\";\nconst route = \"./help\";",
+		"page.extra.js": "export const added = 1;",
+	})
 	before := Load()
-	after, err := From(os.DirFS(folder))
+	after, err := From(folder)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,11 +59,32 @@ func TestFrom(t *testing.T) {
 			t.Errorf("%s has a new name: %v, want %v", name, got, want)
 		}
 	}
-	if err := os.Remove(edited); err != nil {
-		t.Fatal(err)
+	for _, name := range []string{"page.extra.js", "app.js"} {
+		if !strings.Contains(string(after.All()[after.Path(name)]), "const added = 1;") {
+			t.Errorf("%s lacks the code of the new file", name)
+		}
 	}
-	if _, err := From(os.DirFS(folder)); err == nil {
+	delete(folder, "votes.js")
+	if _, err := From(folder); err == nil {
 		t.Error("a folder without votes.js is accepted")
+	}
+}
+
+func TestFromReportsBrokenImports(t *testing.T) {
+	for _, c := range []struct{ name, file, line, culprit string }{
+		{name: "missing module", file: "votes.js", line: `import "./unknown.js";`, culprit: "unknown.js"},
+		{name: "missing lazy module", file: "theme.js", line: `import("./unknown.js");`, culprit: "unknown.js"},
+		{name: "module outside the folder", file: "votes.js", line: `import "../other/unknown.js";`, culprit: "unknown.js"},
+		{name: "missing name in a bundle", file: "app.js", line: `import { unknown as root } from "./page.js";`, culprit: "unknown"},
+		{name: "missing name elsewhere", file: "demo.js", line: `import { root, unknown } from "./page.js";`, culprit: "unknown"},
+		{name: "second constant", file: "votes.js", line: `import { narrow, wide } from "./widths.js";`, culprit: "wide"},
+		{name: "cycle", file: "votes.js", line: `import "./app.js";`, culprit: "cycle"},
+		{name: "missing picture", file: "site.css", line: `a { background: url("./unknown.svg") }`, culprit: "unknown.svg"},
+	} {
+		_, err := From(editedFolder(t, map[string]string{c.file: c.line, "widths.js": "export const narrow = 700, wide = 1100;"}))
+		if err == nil || !strings.Contains(err.Error(), c.file) || !strings.Contains(err.Error(), c.culprit) {
+			t.Errorf("%s: got %v, want an error that names %s and %s", c.name, err, c.file, c.culprit)
+		}
 	}
 }
 
@@ -56,7 +93,7 @@ func TestAddCSSFallbacks(t *testing.T) {
 		`a::after{content:"✕" / ""}`:     `a::after{content:"✕";content:"✕" / ""}`,
 		`a{color:light-dark(#fff,#000)}`: `a{color:var(--light,#fff) var(--dark,#000)}`,
 	} {
-		if got := string(addCSSFallbacks([]byte(sheet))); got != want {
+		if got := addCSSFallbacks(sheet); got != want {
 			t.Errorf("%s is\n%s, not\n%s", sheet, got, want)
 		}
 	}
@@ -172,7 +209,7 @@ func TestAssetsAreLoadedOnce(t *testing.T) {
 func TestStripScript(t *testing.T) {
 	const script = "// About.\n/**\n * @param {string} a\n */\nfunction f(a) {\n  /** @type {URL} */ (a).href = \"//host\"; // goes\n  a += \" // stays\";\n  a += ` // stays`;\n}\n"
 	const want = "\n\n\n\nfunction f(a) {\n/** @type {URL} */ (a).href = \"//host\";\na += \" // stays\";\na += ` // stays`;\n}\n"
-	if got := string(stripScript([]byte(script))); got != want {
+	if got := stripScript(script); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -28,9 +28,11 @@ var uncheckedScripts = []string{
 var uncheckedSheets = []string{"css/stage/widths.css"}
 
 // TestScripts runs the linter and the type checker on the scripts of static, and the linter and the
-// formatter on its style sheets. It also looks for features that old browsers lack. It needs no browser.
+// formatter on its style sheets. It also looks for features that old browsers lack, and for code that stripping or
+// bundling would change. It needs no browser.
 func TestScripts(t *testing.T) {
 	t.Run("features", checkFeatures)
+	t.Run("bundling", checkBundling)
 	if err := checkScripts(t, copyScripts(t)); err != nil {
 		t.Error(err)
 	}
@@ -84,13 +86,23 @@ export function hasTitle(title) {
 	}
 }
 
+// copyTools returns a temporary folder with a copy of npm, in which scripts can import the pinned packages.
+func copyTools(t *testing.T) string {
+	t.Helper()
+	folder := t.TempDir()
+	if err := errors.Join(os.CopyFS(folder, os.DirFS("npm")), os.Symlink(npmPath(t, "."), filepath.Join(folder, "node_modules"))); err != nil {
+		t.Fatal(err)
+	}
+	return folder
+}
+
 // copyScripts returns a temporary folder with the tools' settings and a copy of static.
 // tsc checks every file that is imported, so the copies of unchecked scripts opt out.
 func copyScripts(t *testing.T) string {
 	t.Helper()
-	folder := t.TempDir()
+	folder := copyTools(t)
 	static := filepath.Join(folder, "static")
-	if err := errors.Join(os.CopyFS(folder, os.DirFS("npm")), os.CopyFS(static, os.DirFS("../static"))); err != nil {
+	if err := os.CopyFS(static, os.DirFS("../static")); err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range uncheckedScripts {
@@ -124,7 +136,7 @@ func checkScripts(t *testing.T, folder string) error {
 	}
 	var faults []error
 	for _, args := range [][]string{
-		slices.Concat([]string{npmPath(t, biomeScript), "lint", "--error-on-warnings", "--colors=off"}, scripts, sheets),
+		slices.Concat([]string{npmPath(t, biomeScript), "lint", "--error-on-warnings", "--colors=off", "bundling.mjs"}, scripts, sheets),
 		append([]string{npmPath(t, biomeScript), "format", "--colors=off"}, sheets...),
 		{npmPath(t, tscScript), "--project", "."},
 	} {

@@ -2,8 +2,8 @@ package cli
 
 import (
 	"cmp"
-	"crypto/sha256"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"os"
 	"runtime"
@@ -53,7 +53,8 @@ func (b buildInfo) String() string {
 	return text
 }
 
-// buildFingerprint returns a short hash of the executable, or the version if it cannot be read.
+// buildFingerprint returns a short hash of the executable, or the version if it cannot be read. It only has
+// to tell builds apart, and a cryptographic hash of 50 MB would take longer than the rest of the start.
 var buildFingerprint = sync.OnceValue(func() string {
 	const digits = 12
 	name, _ := os.Executable() // "", which is no file, if the system does not say
@@ -62,11 +63,11 @@ var buildFingerprint = sync.OnceValue(func() string {
 		return readBuildInfo().String()
 	}
 	defer file.Close()
-	h := sha256.New()
-	if _, err := io.Copy(h, file); err != nil {
+	first, second := crc32.NewIEEE(), crc32.New(crc32.MakeTable(crc32.Castagnoli)) // one has too few digits
+	if _, err := io.Copy(io.MultiWriter(first, second), file); err != nil {
 		return readBuildInfo().String()
 	}
-	return fmt.Sprintf("%x", h.Sum(nil))[:digits]
+	return fmt.Sprintf("%08x%08x", first.Sum32(), second.Sum32())[:digits]
 })
 
 func (p *program) versionCommand() *cobra.Command {

@@ -2,6 +2,7 @@ package analysis
 
 import (
 	"context"
+	"sync"
 
 	"interleave/engine"
 )
@@ -24,7 +25,8 @@ type Source interface {
 func Searching(ctx context.Context) Source { return searchingSource{ctx: ctx} }
 
 // Replaying returns a source that never searches. Its accounts stay pending where they need a search.
-func Replaying() Source { return replayingSource{} }
+// It reuses the machines that it has built, so use one source for several runs of a scenario.
+func Replaying() Source { return &reusingSource{machines: map[engine.Setup]engine.Machine{}} }
 
 type replayingSource struct{}
 
@@ -36,6 +38,36 @@ func (replayingSource) Predict(setup engine.Setup, schedule engine.Schedule) *Fo
 }
 func (replayingSource) Decide(f *Forecast) *Forecast { return f }
 func (replayingSource) LookAhead(Lookout) *Sighting  { return nil }
+
+// maxReusedMachines is more than the presets of a report need.
+const maxReusedMachines = 64
+
+// A reusingSource is a replayingSource that keeps its machines. Building one costs more than most replays.
+type reusingSource struct {
+	replayingSource
+	mu       sync.Mutex
+	machines map[engine.Setup]engine.Machine
+}
+
+func (s *reusingSource) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {
+	return engine.Replay(s.machineOf(setup), schedule)
+}
+
+func (s *reusingSource) Predict(setup engine.Setup, schedule engine.Schedule) *Forecast {
+	return Predict(s.Replay, setup, schedule)
+}
+
+func (s *reusingSource) machineOf(setup engine.Setup) engine.Machine {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.machines[setup] == nil {
+		if len(s.machines) >= maxReusedMachines {
+			clear(s.machines)
+		}
+		s.machines[setup] = setup.Machine()
+	}
+	return s.machines[setup]
+}
 
 type searchingSource struct {
 	replayingSource

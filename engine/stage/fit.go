@@ -38,18 +38,26 @@ func cssNumber[N int | Em](number N) string {
 func TextWidth(text string) Em {
 	var width Em
 	for _, r := range text {
-		switch {
-		case strings.ContainsRune(" ijlftrI.,:;'·()", r):
-			width += 0.33
-		case strings.ContainsRune("mwMW", r) || r > unicode.MaxLatin1:
-			width += 0.9
-		case unicode.IsUpper(r):
-			width += 0.72
-		default:
-			width += 0.6
-		}
+		width += runeWidth(r)
 	}
 	return width
+}
+
+func runeWidth(r rune) Em {
+	const narrow, usual, capital, wide Em = 0.33, 0.6, 0.72, 0.9
+	switch r {
+	case ' ', 'i', 'j', 'l', 'f', 't', 'r', 'I', '.', ',', ':', ';', '\'', '·', '(', ')':
+		return narrow
+	case 'm', 'w', 'M', 'W':
+		return wide
+	}
+	if r > unicode.MaxLatin1 {
+		return wide
+	}
+	if unicode.IsUpper(r) {
+		return capital
+	}
+	return usual
 }
 
 // roundUpToBreakpoint rounds w up to a width for which stage.css has a container query. The result is at most

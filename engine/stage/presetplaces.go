@@ -75,10 +75,11 @@ func findPreset(account *analysis.Account) *presetRun {
 // with its own versions, unpatched and patched.
 func (run *presetRun) failurePlaces(s *engine.Scenario) []string {
 	run.once.Do(func() {
+		source := analysis.Replaying()
 		for _, name := range run.names {
 			setup, schedule, _ := s.Preset(name)
 			_ = engine.Contain(func() { // the page reports a panic of the model
-				run.places = append(run.places, failurePlacesInVersions(analysis.NewAccount(analysis.Replaying(), address.Of(s, setup, schedule)))...)
+				run.places = append(run.places, failurePlacesInVersions(analysis.NewAccount(source, address.Of(s, setup, schedule)))...)
 			})
 		}
 	})

@@ -64,6 +64,7 @@ func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 		flagged: map[string][]string{}, harmed: map[string][]string{}, usedSlots: map[string]int{},
 		changedUntilFailure: map[string]map[string]bool{},
 	}
+	source := analysis.Replaying()
 	for _, preset := range s.Presets {
 		if onlyPreset != "" && preset.Name != onlyPreset {
 			continue
@@ -73,7 +74,7 @@ func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 			continue
 		}
 		_ = engine.Contain(func() { // the page of that preset reports a panic
-			f := analysis.NewAccount(analysis.Replaying(), address.Of(s, setup, schedule)).Forecast
+			f := analysis.NewAccount(source, address.Of(s, setup, schedule)).Forecast
 			v.addRun(f)
 			if onlyPreset != "" {
 				v.failurePlaces = failurePlacesOf(f)
@@ -87,9 +88,18 @@ func (v *survey) addRun(f *analysis.Forecast) {
 	start := Sample(sceneAt(f.Trace, 0), scene.Scene{}, "")
 	columns := start.newColumns(start.replicasOf(start.initial))
 	shape, rowShape := shapeKey(start.initial), rowShapeKey(start.initial)
+	for _, c := range columns {
+		c.Key = c.ID() // derived once
+	}
+	var before scene.Scene
 	for step := range f.Trace.Steps {
 		drawing := flaggedSceneAt(f.Trace, step)
+		changed := append(placesUnlike(drawing, before), placesUnlike(before, drawing)...)
+		before = drawing
 		for _, c := range columns {
+			if !slices.Contains(changed, c.ID()) {
+				continue // a step leaves most columns as they were
+			}
 			places := start.placesIn(drawing, c.Place)
 			v.extents[c.surveyKey()] = v.extents[c.surveyKey()].holding(c, places)
 			if step <= f.Marks.Harm && !slices.EqualFunc(c.initial, places, showsSame) {
@@ -107,6 +117,31 @@ func (v *survey) addRun(f *analysis.Forecast) {
 	if f.Marks.Harm >= 0 {
 		v.addFailure(f, start)
 	}
+}
+
+// placesUnlike returns the IDs of the places of a scene that another scene lacks, or has in another form or position.
+func placesUnlike(drawing, other scene.Scene) (ids []string) {
+	for _, n := range drawing.Nodes {
+		others := other.Node(n.Key).Places
+		for i := range n.Places {
+			if i >= len(others) || !measuresSame(&n.Places[i], &others[i]) {
+				ids = append(ids, n.Places[i].ID())
+			}
+		}
+	}
+	return ids
+}
+
+// measuresSame reports whether two places agree in everything that a survey reads of a column.
+func measuresSame(a, b *scene.Place) bool {
+	if a.Key != b.Key || a.Title != b.Title || a.Shape != b.Shape {
+		return false
+	}
+	if a.Placement != b.Placement || !slices.Equal(a.Heads, b.Heads) {
+		return false
+	}
+	hasSameSigns := func(x, y scene.Item) bool { return x.Flag == y.Flag && x.Sender == y.Sender }
+	return showsSame(*a, *b) && slices.EqualFunc(a.Items, b.Items, hasSameSigns)
 }
 
 func (v *survey) addChange(shape string, c *column) {

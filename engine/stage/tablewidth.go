@@ -45,6 +45,7 @@ type extent struct {
 }
 
 // holding returns e, enlarged so that the given places fit. They are the places of column c in one state.
+// [measuresSame] must compare each field that it reads.
 func (e extent) holding(c *column, places []scene.Place) extent {
 	for _, p := range places {
 		if p.Hint != c.fixedHint() && c.Shape == scene.Slots && !c.isSingleValue() && findHintedSlot(p) < 0 {

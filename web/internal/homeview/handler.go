@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine/walk"
 	"interleave/web/internal/httpx"
+	"interleave/web/internal/places"
 )
 
 // Handler serves the start page and the list of walkthroughs.
@@ -19,7 +20,7 @@ type Handler struct {
 
 // NewHandler returns a Handler that draws the reports when the start page is first requested.
 func NewHandler(env *httpx.Env) *Handler {
-	h := &Handler{Env: env, course: walk.Course(env.Catalog.Reports)}
+	h := &Handler{Env: env, course: places.Course(env.Places)}
 	h.drawings = sync.OnceValue(h.drawStartPage)
 	return h
 }

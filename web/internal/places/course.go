@@ -68,6 +68,9 @@ var pinnedParts = map[string]string{
 	"hdds-16810": page.Datanodes,
 }
 
+// Course returns the [walk.Course] of the reports. Callers must not modify it.
+func Course(p *Places) []walk.Lesson { return p.course }
+
 // MapPins returns the lessons of the course that are on the map of Ozone, in their order.
 func MapPins(p *Places) (pins []page.MapPin) {
 	for _, l := range p.course {

@@ -16,7 +16,7 @@ import (
 // A presetIndex replays each preset of a scenario at its first use. The start page needs one preset of each report,
 // and only a report's own pages need the menu, which replays them all.
 type presetIndex struct {
-	open map[string]func() openedPreset // by name
+	open map[string]func(analysis.Source) openedPreset // by name; only the first call uses its source
 	menu func() []page.MenuGroup
 }
 
@@ -30,9 +30,14 @@ type openedPreset struct {
 }
 
 func (p *Places) newPresetIndex(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
-	index := presetIndex{open: map[string]func() openedPreset{}}
+	index := presetIndex{open: map[string]func(analysis.Source) openedPreset{}}
 	for _, preset := range s.Presets {
-		index.open[preset.Name] = sync.OnceValue(func() openedPreset { return replayPreset(s, preset, note) })
+		var once sync.Once
+		var opened openedPreset
+		index.open[preset.Name] = func(source analysis.Source) openedPreset {
+			once.Do(func() { opened = replayPreset(source, s, preset, note) })
+			return opened
+		}
 	}
 	index.menu = sync.OnceValue(func() []page.MenuGroup { return p.newMenu(s) })
 	return index
@@ -44,7 +49,7 @@ func (p *Places) openPreset(s *engine.Scenario, name string) (openedPreset, bool
 	if !ok {
 		return openedPreset{}, false
 	}
-	return open(), true
+	return open(analysis.Replaying()), true
 }
 
 // Preset returns the address at which a preset opens, if the scenario has it.
@@ -92,7 +97,7 @@ func (p *Places) Runs(s *engine.Scenario) []page.MenuGroup {
 
 // replayPreset finds the step at which a preset opens. That is the step that brokenStep returns, with the remaining
 // events still ahead, or else the preset's end. If the model fails, the preset opens at its start.
-func replayPreset(s *engine.Scenario, preset engine.Preset, note func(*engine.Failure)) (opened openedPreset) {
+func replayPreset(source analysis.Source, s *engine.Scenario, preset engine.Preset, note func(*engine.Failure)) (opened openedPreset) {
 	setup, events, err := s.Preset(preset.Name)
 	if err != nil {
 		panic(err) // a scenario that is ready has read it
@@ -100,7 +105,7 @@ func replayPreset(s *engine.Scenario, preset engine.Preset, note func(*engine.Fa
 	opened.at = address.Of(s, setup, events)
 	opened.at.Preset = preset.Name
 	failure := engine.Contain(func() {
-		run := analysis.NewAccount(analysis.Replaying(), opened.at)
+		run := analysis.NewAccount(source, opened.at)
 		if f := run.Forecast; f != nil {
 			opened.logs = slices.ContainsFunc(f.Trace.Steps, func(step engine.Step) bool { return step.Effects.Log != nil })
 			if at, fails := f.Failure(); fails && preset.IsLimit() {
@@ -113,7 +118,7 @@ func replayPreset(s *engine.Scenario, preset engine.Preset, note func(*engine.Fa
 		}
 		if step, ok := brokenStep(run, preset); ok {
 			opened.at, opened.fails = opened.at.At(step), true
-		} else if fix.Breaks(engine.Replay(setup.Machine(), events), preset.Headline) == fix.Yes {
+		} else if fix.Breaks(source.Replay(setup, events), preset.Headline) == fix.Yes {
 			opened.fails = true // it breaks when the run goes on, or nobody promises the rule
 		}
 	})
@@ -147,8 +152,9 @@ func (p *Places) newMenu(s *engine.Scenario) []page.MenuGroup {
 		{Title: "Limits of the patch"},
 		{Title: "Partial upgrades and other versions"},
 	}
+	source := analysis.Replaying()
 	for _, preset := range s.Presets {
-		opened, _ := p.openPreset(s, preset.Name)
+		opened := p.presets[s.ID].open[preset.Name](source)
 		group := &all[groupOfRun(preset, opened.at.Setup, opened.fails)]
 		item := page.MenuItem{Label: preset.Name, Note: setupwords.Ticket(preset.Title), Tag: preset.Tag(), Href: p.Href(OfferedRun(p, s, preset))}
 		group.Items = append(group.Items, item)

@@ -4,16 +4,16 @@ import (
 	"fmt"
 
 	"interleave/engine/address"
-	"interleave/engine/walk"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // courseEntries lists where a teacher can take a class: each lesson, and the challenges of its
 // report.
 func courseEntries(env *httpx.Env) []page.CourseEntry {
 	var all []page.CourseEntry
-	for _, l := range walk.Course(env.Catalog.Reports) {
+	for _, l := range places.Course(env.Places) {
 		sc := l.First.Scenario
 		entry := page.CourseEntry{Lesson: page.NavLink{Label: "Primer: " + l.Title, Href: env.Path(l.First.String())}}
 		if !l.IsPrimer {

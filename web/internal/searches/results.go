@@ -1,6 +1,9 @@
 package searches
 
 import (
+	"slices"
+	"sync"
+
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
@@ -14,7 +17,7 @@ import (
 type Results struct {
 	*Pool
 	log    *failures.Log
-	stored ReportCache[map[engine.Setup]explore.Result]
+	stored ReportCache[storedIndex]
 	cases  ReportCache[*fix.Case]
 	tables ReportCache[*fix.Table]
 
@@ -49,21 +52,34 @@ func (rs *Results) storedResult(setup engine.Setup) (explore.Result, bool) {
 	if setup.Scenario().Verdicts == "" {
 		return explore.Result{}, false
 	}
-	r, ok := rs.stored.Get(setup.Scenario(), readStored)[setup]
-	return r, ok
+	if read, ok := rs.stored.Get(setup.Scenario(), newStoredIndex)[setup]; ok {
+		return read()
+	}
+	return explore.Result{}, false
 }
 
-// readStored returns all results of searches that are stored with a report.
-func readStored(sc *engine.Scenario) map[engine.Setup]explore.Result {
-	all := verdicts.Read(sc)
-	for _, setup := range fix.NewTable(sc).Setups() {
-		if _, isKnown := all[setup]; !isKnown {
-			if r, ok := verdicts.FindInTable(setup); ok && r.Complete {
-				all[setup] = r
-			}
-		}
+// A storedIndex reads the stored search of a setup at its first use. Reading builds the setup's machine and replays
+// its counterexamples, and a step page needs only a few of a report's results.
+type storedIndex map[engine.Setup]func() (explore.Result, bool)
+
+func newStoredIndex(sc *engine.Scenario) storedIndex {
+	setups := slices.Concat(verdicts.ReportSetups(sc), fix.NewTable(sc).Setups())
+	for _, declared := range sc.Setups {
+		setup, _ := sc.Named(declared.Name)
+		setups = append(setups, setup)
 	}
-	return all
+	readAll := sync.OnceValue(func() map[engine.Setup]explore.Result { return verdicts.Read(sc) })
+	index := storedIndex{}
+	for _, setup := range setups {
+		index[setup] = sync.OnceValues(func() (explore.Result, bool) {
+			if r, ok := verdicts.FindInTable(setup); ok {
+				return r, r.Complete
+			}
+			r, ok := readAll()[setup] // only Read knows the headings of older files
+			return r, ok
+		})
+	}
+	return index
 }
 
 // confirmedResult returns the stored result of a setup, if its search need not be repeated.

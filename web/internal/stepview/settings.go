@@ -72,11 +72,11 @@ func splitSettings(r *Run, all []engine.Switch) (main, others []engine.Switch) {
 	s := r.addr.Scenario
 	weights := map[string]int{}
 	for _, preset := range s.Presets {
-		at, ok := r.places.Preset(s, preset.Name)
-		if !ok || preset.Ours {
+		setup, _, err := s.Preset(preset.Name)
+		if err != nil || preset.Ours {
 			continue
 		}
-		for _, a := range at.Setup.Against(s.Default()) {
+		for _, a := range setup.Against(s.Default()) {
 			weights[a.Key]++
 			if preset.IsReport() {
 				weights[a.Key] += len(s.Presets)

@@ -15,6 +15,7 @@ import (
 	"interleave/engine/walk"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
 )
 
@@ -28,7 +29,7 @@ type Handler struct {
 
 // NewHandler returns a Handler that parses each walkthrough when it is first requested.
 func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
-	h := &Handler{Env: env, view: View{Places: env.Places, Replays: cache, Course: walk.Course(env.Catalog.Reports), OnFailure: env.Failures.Record, pictures: &sync.Map{}}}
+	h := &Handler{Env: env, view: View{Places: env.Places, Replays: cache, Course: places.Course(env.Places), OnFailure: env.Failures.Record, pictures: &sync.Map{}}}
 	h.walks, h.primers = map[string]func() (*walk.Walk, error){}, map[string]func() (*walk.Walk, error){}
 	for _, sc := range env.Catalog.Reports {
 		if walk.Has(sc) {

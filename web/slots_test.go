@@ -13,7 +13,7 @@ var (
 	// slotButton matches the link in a slot: its classes, its target and its content.
 	slotButton = regexp.MustCompile(`(?s)class="event-slot[^>]*><a class="([^"]*)" href="([^"]*)"(.*?)</a>`)
 	// markedMenu matches the menu of a node whose button has a sign, and menuEvent matches an event in it like slotButton.
-	markedMenu = regexp.MustCompile(`(?s)class="node-menu"[^>]*><b class="event-label.*?</section>`)
+	markedMenu = regexp.MustCompile(`(?s)class="node-menu[^>]*><b class="(?:event-label|menu-mark">▶).*?</section>`)
 	menuEvent  = regexp.MustCompile(`(?s)<a class="(event[^"]*)" href="([^"]*)"(.*?)</a>`)
 )
 

@@ -53,7 +53,7 @@ func (s shell) dataElement() string {
 }
 
 // frequentTags begin the names of most elements of a diagram. None of them begins "script".
-var frequentTags = []string{"a", "b", "d", "h1", "i", "li", "p", "small", "span", "ul"}
+var frequentTags = []string{"a", "b", "d", "h", "i", "li", "p", "section", "small", "span", "strong", "svg", "ul"}
 
 // withFewerEscapes removes the escapes from JSON that a script element does not need. Only "</script" and "<!--" could
 // disturb that element, so "<" stays escaped unless it begins a frequent tag.
@@ -92,11 +92,13 @@ func renderPage(page templ.Component) string {
 var (
 	styleFiller = regexp.MustCompile(`(?ms)^ */\*.*?\*/\n|^ +`)
 	declaration = regexp.MustCompile(`(?m)^([\w-]+): `)
+	spacedComma = regexp.MustCompile(`("[^"\n]*")|(,) `) // a text in quotes keeps its spaces
 )
 
 // compactStyle returns style sheets without comments and indentation, and with one rule a line.
 func compactStyle(sheets string) string {
 	sheets = declaration.ReplaceAllString(styleFiller.ReplaceAllString(sheets, ""), "$1:")
+	sheets = spacedComma.ReplaceAllString(sheets, "$1$2")
 	return strings.NewReplacer(" {\n", "{", ";\n}", "}", ";\n", ";", ",\n", ",", " > ", ">").Replace(sheets)
 }
 

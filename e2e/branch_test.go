@@ -133,7 +133,11 @@ func TestRunMenu(t *testing.T) {
 			}
 		}
 		tb.click(".following .quietlink")
-		tb.awaitsAddress(base + "/s/hdds-17458?k=5&p=report")
+		unfiltered := base + "/s/hdds-17458?k=5&p=report"
+		if s == scriptOn {
+			unfiltered += "#tab=still"
+		}
+		tb.awaitsAddress(unfiltered)
 		tb.menu("random")
 		tb.fill("#seed", "17")
 		tb.fill("#events", "3")

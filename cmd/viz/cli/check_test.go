@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"interleave/engine"
 	"interleave/scenarios"
 )
 
@@ -268,4 +269,15 @@ func TestCheckOutcome(t *testing.T) {
 			t.Errorf("viz %v says more than a search can know", args)
 		}
 	})
+}
+
+// TestCheckSaysWhatPropertiesMean has a property that holds only because its condition is never met.
+func TestCheckSaysWhatPropertiesMean(t *testing.T) {
+	out := newSharedSearches(t).runViz(t, scenarios.All, "check", "hdds-16810", "--setup", "patched").stdout
+	machine := engine.Find(scenarios.All(), "hdds-16810").Default().Machine()
+	for _, p := range machine.Check(machine.Start()) {
+		if !strings.Contains(out, p.Title) {
+			t.Errorf("the output lacks the title %q", p.Title)
+		}
+	}
 }

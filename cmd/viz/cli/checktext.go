@@ -52,6 +52,7 @@ func (c checkResult) text() string {
 		rows = append(rows, []string{sign + a.Name, word, r.Sentence(a)})
 	}
 	out.writeTable(rows)
+	c.writeMeanings(&out)
 	for _, group := range groupByRun(r.Answers) {
 		c.writeExampleRun(&out, group)
 	}
@@ -64,6 +65,20 @@ func (c checkResult) text() string {
 	}
 	out.writeLine("\n", formatSearchConclusion(r))
 	return out.String()
+}
+
+// writeMeanings writes the title of each property. Unlike its name, that has the property's condition.
+func (c checkResult) writeMeanings(out *textBuilder) {
+	var rows [][]string
+	for _, a := range c.result.Answers {
+		if a.Title != "" {
+			rows = append(rows, []string{"  " + a.Name, a.Title})
+		}
+	}
+	if rows != nil {
+		out.writeLine("\nwhat the properties mean:")
+		out.writeTable(rows)
+	}
 }
 
 // groupByRun groups the answers that have an example run. Broken rules with the same counterexample

@@ -154,3 +154,25 @@ func TestStoryNamesSettingsThatFail(t *testing.T) {
 		}
 	}
 }
+
+func TestSafeOutlookNamesItsStart(t *testing.T) {
+	for _, link := range []string{"17579?e=el2", "17458?v=om1.wait.om2.wait"} {
+		claims := captures(strings.ToLower(readSettled(t, "/s/hdds-"+link)), `([^"<>]*no interleaving fails [wf][^"<>]*)`)
+		lacksScope := func(claim string) bool {
+			return !strings.Contains(claim, "from here") || !strings.Contains(claim, "these settings")
+		}
+		if claims == nil || slices.ContainsFunc(claims, lacksScope) {
+			t.Errorf("%s says %q", link, claims)
+		}
+	}
+}
+
+// TestCheckKeepsTheScopeOfItsSearch uses a patch that fails in 18 of 30 initial states, of which the table has one.
+func TestCheckKeepsTheScopeOfItsSearch(t *testing.T) {
+	page := text(read(t, "/s/hdds-16810/check"))
+	for _, scope := range []string{"With the default settings", "such as two commits on d3", "Regression, stated in the ticket"} {
+		if !strings.Contains(page, scope) {
+			t.Errorf("Check lacks %q", scope)
+		}
+	}
+}

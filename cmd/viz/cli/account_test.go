@@ -101,7 +101,8 @@ func checkBoxes(t *testing.T, link string, account *analysis.Account, page, save
 	var want []string
 	for i, o := range frame.Outcomes() {
 		sentence := strings.TrimSpace(string(o.Sign) + " " + o.Sentence)
-		if want = append(want, sentence); !strings.Contains(strings.Join(strings.Fields(brief), " "), o.Title+": "+sentence) {
+		printed := strings.Replace(sentence, "another run fails", "another order fails", 1) // the terminal keeps its released words
+		if want = append(want, sentence); !strings.Contains(strings.Join(strings.Fields(brief), " "), o.Title+": "+printed) {
 			t.Errorf("--brief of %s lacks %q:\n%s", link, sentence, brief)
 		}
 		box := frame.Guide.Boxes[i]
@@ -109,7 +110,7 @@ func checkBoxes(t *testing.T, link string, account *analysis.Account, page, save
 			t.Errorf("%s has the box %v, and the ending %v", link, o, box.Of.RunEnding())
 		}
 	}
-	saved = strings.ReplaceAll(saved, fmt.Sprint("from step ", frame.Step), "from here")
+	saved = strings.ReplaceAll(saved, fmt.Sprint("rom step ", frame.Step), "rom here") // with a capital or without
 	for output, text := range map[string]string{"page": page, "saved page": saved} {
 		if got := endingsIn(text, boxOnPage); !slices.Equal(got, want) {
 			t.Errorf("the %s of %s has\n%q, want\n%q", output, link, got, want)

@@ -80,7 +80,11 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 		o.Sentence += ", but " + otherRunLabel
 	}
 	if c.Kind == analysis.CannotFail { // a fault that they leave out may still cause a failure
-		o.Sentence = "In these settings, " + sentences.Uncapitalize(o.Sentence)
+		scope := "In these settings, "
+		if !strings.Contains(o.Sentence, "from here") { // a caveat has taken the place of these words
+			scope = "From " + from + ", in these settings, "
+		}
+		o.Sentence = scope + sentences.Uncapitalize(o.Sentence)
 	}
 	o.Sentence = strings.ReplaceAll(o.Sentence, "from here", "from "+from)
 	return o

@@ -40,16 +40,16 @@ func (v checkView) passingAnswer() fix.Sign {
 	if nodes == nil || !v.isEnough(v.Table.Patch(), nodes) {
 		nodes = v.Table.Nodes
 	}
-	answer := fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Within the model’s bounds, " + v.passingWords() + " with the patch on " + sentences.JoinWithAnd(nodes) + "."}
-	if v.failsBeyondBounds() {
-		answer.Mark, answer.Tone, answer.Says = "▲", fix.Warning, answer.Says+" Beyond them, some do."
+	answer := fix.Sign{Mark: "✓", Tone: fix.Good, Says: "With the default settings, " + v.passingWords() + " if the patch is on " + sentences.JoinWithAnd(nodes) + "."}
+	if v.failsInOtherSettings() {
+		answer.Mark, answer.Tone, answer.Says = "▲", fix.Warning, answer.Says+" With other settings, some do."
 	}
 	return answer
 }
 
-// failsBeyondBounds reports whether some run fails although all nodes have the patch. Failures that another bug
+// failsInOtherSettings reports whether some run fails although all nodes have the patch. Failures that another bug
 // causes do not count.
-func (v checkView) failsBeyondBounds() bool {
+func (v checkView) failsInOtherSettings() bool {
 	isFailure := func(p answerPoint) bool {
 		countsAgainst := p.reservationLabel() != "" && p.Kind != fix.StatedCost && p.Kind != fix.OtherBug
 		return countsAgainst && p.HasRun() && p.Run.Setup == withPatch(p.Run.Setup)
@@ -110,6 +110,9 @@ func (a reportAnswer) reservations(p *places.Places, isShown func(answerPoint) b
 		label := point.reservationLabel()
 		if label == "" || !isShown(point) {
 			continue
+		}
+		if point.Topic == topicWorsens && point.Kind == fix.StatedLimit && !point.IsNew {
+			label += ", stated in the ticket"
 		}
 		clause := reservationClause{says: sentences.Sentence(point.Brief)}
 		if point.HasRun() {

@@ -85,7 +85,7 @@ func (v checkView) describeNeededNodes(u fix.TableUpgrade, name string) string {
 
 // isEnough reports whether the page knows of no failure, in any settings, once some nodes have a fix.
 func (v checkView) isEnough(u fix.TableUpgrade, nodes []string) bool {
-	if u.Complete().Has(PatchedSetup(v.Setup.Scenario())) && v.failsBeyondBounds() {
+	if u.Complete().Has(PatchedSetup(v.Setup.Scenario())) && v.failsInOtherSettings() {
 		return false
 	}
 	others := v.declaredSetups()

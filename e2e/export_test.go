@@ -135,7 +135,7 @@ func TestCopyFormat(t *testing.T) {
 		tb.click("#copy-format")
 	})
 	awaitText(tb, "#file [role=status]", "Copied.")
-	wantCopied(t, tb, saved(t, front.base, "hdds-17458", "jira", "&k=15"))
+	want(t, "the copy", tb.attr("body", "data-copied"), saved(t, front.base, "hdds-17458", "jira", "&k=15&comment=1"))
 
 	tb.open(at(strings.Replace(common(t), "127.0.0.1", plainHost, 1), "k=15&p=report"))
 	tb.click("[popovertarget=share]")
@@ -154,14 +154,6 @@ func (tb *tab) chooseFormat(name string) {
 	tb.t.Helper()
 	tb.unfold("file")
 	eval[string](tb, `document.querySelector("#file select").value = `+quote(name))
-}
-
-// wantCopied compares what replaceClipboard has got with a Jira text, up to the time at which they were made.
-func wantCopied(t *testing.T, tb *tab, text string) {
-	t.Helper()
-	copied, _, _ := strings.Cut(tb.attr("body", "data-copied"), " · made ")
-	text, _, _ = strings.Cut(text, " · made ")
-	want(t, "the copy", copied, text)
 }
 
 // replaceClipboard has a copied text end up in the attribute data-copied of the body. A test may not read the clipboard.

@@ -26,8 +26,8 @@ export async function saveLater(url) {
   }
 }
 
-/** Returns the address of the file that Save would bring. */
-const chosenAddress = () => submittedAddress(/** @type {HTMLButtonElement} */ (document.getElementById("save")));
+/** Returns the address of the text to copy. That is the file of Save, but for Jira and Markdown only a comment. */
+const chosenAddress = () => `${submittedAddress(/** @type {HTMLButtonElement} */ (document.getElementById("save")))}&comment=1`;
 
 /** @param {string} url */
 async function fetchText(url) {

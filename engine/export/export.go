@@ -36,6 +36,8 @@ type Source struct {
 	Searches analysis.Source
 	// Notices say how the run differs from its link. A saved page begins with them.
 	Notices []string
+	// IsComment shortens Jira markup and Markdown to the story and the link, if the run has a story.
+	IsComment bool
 }
 
 // isAbandoned reports whether nobody waits for a file any longer, so that it may stay incomplete. Only the source
@@ -123,6 +125,8 @@ type replayedRun struct {
 	searches analysis.Source
 	notices  []string
 
+	isComment bool
+
 	account  *analysis.Account
 	forecast *analysis.Forecast // that of the account
 	told     *printed.Account   // for sentences about the run's end
@@ -133,7 +137,7 @@ func replaySource(s Source) *replayedRun {
 	if alone := at.Look.Run; alone == "a" || alone == "b" {
 		at = at.Alone(alone == "b")
 	}
-	r := &replayedRun{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made, tail: s.At.Tail, searches: s.Searches, notices: s.Notices}
+	r := &replayedRun{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made, tail: s.At.Tail, searches: s.Searches, notices: s.Notices, isComment: s.IsComment}
 	r.told = printed.NewAccount(s.Searches, at.InTail(0).At(at.Step))
 	r.account, r.forecast = r.told.Released, r.told.Released.Forecast
 	r.digest = r.Trace.View(r.Trace.Len()).Digest()

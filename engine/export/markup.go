@@ -26,21 +26,22 @@ type markup struct {
 }
 
 // formatRun writes the story, then the facts as a paragraph, and the steps as a table. Each remark has a row of
-// its own, since no line break inside a cell works everywhere.
+// its own, since no line break inside a cell works everywhere. A comment ends after its story.
 func (m markup) formatRun(r *replayedRun) string {
 	s := r.buildSheet()
 	var b strings.Builder
-	b.WriteString(m.heading(m.escape(s.title)) + "\n\n" + m.formatStory(r))
+	story, hasEvents := m.formatStory(r)
+	b.WriteString(m.heading(m.escape(s.title)) + "\n\n" + story)
+	if r.isComment && hasEvents {
+		comment := b.String() + m.formatCommentEnd(r)
+		if n := utf8.RuneCountInString(comment); n > m.maxCommentLength {
+			return m.describeExcess(n) + " Attach it as a file.\n\n" + comment
+		}
+		return comment
+	}
 	var facts []string
 	for _, f := range s.facts {
-		value := m.escape(f.value)
-		switch {
-		case f.isFollowableLink():
-			value = m.link(f.value)
-		case f.key == keyLink:
-			value = m.code(f.value)
-		}
-		facts = append(facts, m.escape(f.key)+" "+value)
+		facts = append(facts, m.formatFact(f))
 	}
 	b.WriteString(strings.Join(facts, " · ") + "\n\n")
 	before := b.Len()
@@ -60,6 +61,17 @@ func (m markup) formatRun(r *replayedRun) string {
 		m.writeDifferences(&b, s)
 	}
 	return b.String()[:before] + m.lengthWarning(b.String(), ends) + b.String()[before:]
+}
+
+func (m markup) formatFact(f fact) string {
+	value := m.escape(f.value)
+	switch {
+	case f.isFollowableLink():
+		value = m.link(f.value)
+	case f.key == keyLink:
+		value = m.code(f.value)
+	}
+	return m.escape(f.key) + " " + value
 }
 
 // writeLabels explains the keys in the table of differences. That table keeps them, because scripts match its rows.

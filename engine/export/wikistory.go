@@ -1,6 +1,7 @@
 package export
 
 import (
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -10,23 +11,46 @@ import (
 )
 
 // formatStory writes what a reader needs before the run's metadata and its steps: what this is, what happens, and
-// what is known against the patch. Each paragraph ends with an empty line.
-func (m markup) formatStory(r *replayedRun) string {
-	story := m.formatCredit(findings.CreditOfRun(r.at))
+// what is known against the patch. Each paragraph ends with an empty line. hasEvents is false if it tells none of the
+// run's steps, as for an opened file.
+func (m markup) formatStory(r *replayedRun) (story string, hasEvents bool) {
+	story = m.formatCredit(findings.CreditOfRun(r.at))
 	if r.forecast != nil {
 		var outline narrative.Outline
 		if failure := engine.Contain(func() { outline = r.told.Outline() }); failure != nil {
 			story += m.formatParagraph("", "The model fails, so this text lacks the run's story.")
 		} else {
-			story += m.formatOutline(outline, r.orderWarning())
+			story, hasEvents = story+m.formatOutline(outline, r), outline.Events != nil
 		}
 	}
-	return story + m.formatFindings(findings.OfRun(r.at))
+	return story + m.formatFindings(findings.OfRun(r.at)), hasEvents
 }
 
-func (m markup) formatOutline(o narrative.Outline, orderWarning string) string {
+// formatCommentEnd writes what follows the story in a comment: the warnings, and the link that [Read] looks for.
+func (m markup) formatCommentEnd(r *replayedRun) (text string) {
+	if r.Second != nil {
+		text += m.formatParagraph("The link also shows this run", r.at.Second.Words())
+	}
+	for _, warning := range slices.Concat(r.at.Scenario.Warnings, r.notices) {
+		text += m.formatParagraph("Warning", warning)
+	}
+	return text + "Step through this run in Interleave with the " + m.formatFact(fact{keyLink, r.link}) + "\n"
+}
+
+// settingsLabel introduces the settings of a run. Those of the ticket may be the real system's defaults.
+func settingsLabel(setup engine.Setup) string {
+	s := setup.Scenario()
+	ticket, _, err := s.Preset(engine.ReportPresetName)
+	isTickets := func(a engine.Assignment) bool { return ticket.Is(a.Key, a.Choice) }
+	if err == nil && slices.ContainsFunc(setup.Against(s.Default()), isTickets) {
+		return "This run's settings"
+	}
+	return "The settings that differ from the default"
+}
+
+func (m markup) formatOutline(o narrative.Outline, r *replayedRun) string {
 	text := m.formatParagraph("", o.Premise) + m.formatParagraph("This run", o.Origin)
-	text += m.formatParagraph("The settings that differ from the default", o.Settings)
+	text += m.formatParagraph(settingsLabel(r.at.Setup), o.Settings)
 	text += m.formatList("What happens ("+sentences.Uncapitalize(o.Versions)+")", o.Events)
 	text += m.formatList("If the system is then left alone", o.Tail)
 	for _, remark := range o.Remarks {
@@ -36,7 +60,7 @@ func (m markup) formatOutline(o narrative.Outline, orderWarning string) string {
 	for _, outcome := range o.Outcomes {
 		endings = append(endings, outcome.Title+": "+strings.TrimSpace(string(outcome.Sign)+" "+strings.TrimSuffix(outcome.Sentence, "…"))+".")
 	}
-	return text + m.formatList("How this run ends", endings) + m.formatParagraph("Warning", orderWarning)
+	return text + m.formatList("How this run ends", endings) + m.formatParagraph("Warning", r.orderWarning())
 }
 
 func (m markup) formatCredit(c findings.Credit) string {

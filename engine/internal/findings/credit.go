@@ -32,7 +32,7 @@ func CreditOf(s *engine.Scenario) Credit {
 	if compared.Parse(s.Compared).Summary == "" {
 		return modelCredit(s, "This is a model of ", describeUncompared(s))
 	}
-	return modelCredit(s, "This is a model of ", ", which we compared with real "+systems.Of(s).Name+".")
+	return modelCredit(s, "This is a model of ", ", which its authors compared with real "+systems.Of(s).Name+".")
 }
 
 // CreditOfRun returns the credit of an output that shows one run. It says whether a real build has made that run too.
@@ -46,14 +46,19 @@ func CreditOfRun(at address.Address) Credit {
 	if comparison.Summary == "" {
 		return modelCredit(s, before, describeUncompared(s))
 	}
-	mocks := ""
-	if comparison.NoteText("Mocked") != "" {
-		mocks = " (partly mocked)"
-	}
 	if build, steps := findRealRun(at, comparison); build != "" {
-		return modelCredit(s, before, fmt.Sprintf(". We also ran steps 1 to %d on real %s%s, with the same result.", steps, build, mocks))
+		return modelCredit(s, before, fmt.Sprintf(". Its authors also ran steps 1 to %d on real %s.%s", steps, build, describeMocks(comparison)))
 	}
-	return modelCredit(s, before, ". In other runs, we compared the model with real "+systems.Of(s).Name+mocks+".")
+	return modelCredit(s, before, ". In other runs, its authors compared it with real "+systems.Of(s).Name+"."+describeMocks(comparison))
+}
+
+// describeMocks returns the first sentence of the note on what the real runs have mocked, after a space, or "".
+func describeMocks(comparison compared.Comparison) string {
+	mocks, _, _ := strings.Cut(comparison.NoteText("Mocked"), ". ")
+	if mocks == "" {
+		return ""
+	}
+	return " They mocked " + strings.TrimSuffix(mocks, ".") + "."
 }
 
 // describeUncompared ends the sentence on a model that was never compared with its system.

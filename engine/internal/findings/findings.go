@@ -73,6 +73,11 @@ func OfRun(at address.Address) []Finding {
 	return slices.Insert(slices.Delete(all, i, i+1), 0, own)
 }
 
+// IsShownBy reports whether a run shows one of the findings.
+func IsShownBy(at address.Address) bool {
+	return slices.ContainsFunc(Of(at.Scenario), func(f Finding) bool { return f.isShownBy(at) })
+}
+
 // isShownBy reports whether a run is the finding's preset. A run without a preset counts if it has the searched setup.
 func (f Finding) isShownBy(at address.Address) bool {
 	if at.Preset != "" {

@@ -119,7 +119,10 @@ func limitLabel(s *engine.Scenario, preset string) string {
 // origin says where the run comes from. It gives the title of the run's preset, and says if the preset is not in the
 // ticket. It omits the title for the report's own run, and in any setup but the preset's own, where the title may be
 // false.
-func (n Narrative) origin() (text string) {
+func (n Narrative) origin() string { return n.originBy("ours") }
+
+// originBy is origin with other words for whose run it is. A shared text must not speak in the name of its sender.
+func (n Narrative) originBy(whose string) (text string) {
 	s, f := n.scenario(), n.forecast()
 	name, _ := n.Account.Preset()
 	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == name })
@@ -131,7 +134,7 @@ func (n Narrative) origin() (text string) {
 		text = n.capitalize(preset.Title) + ". "
 	}
 	if preset.Ours {
-		text += "This run is ours, and not a schedule of the ticket."
+		text += "This run is " + whose + ", and not a schedule of the ticket."
 	}
 	return strings.TrimSpace(text)
 }

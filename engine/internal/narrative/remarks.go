@@ -58,11 +58,16 @@ func (n Narrative) appendRemark(all []Remark, title, text string, tone fix.Tone)
 
 // Warnings returns what a picture of this one run would hide: that its versions fail in another order, and the
 // first finding on the patch. It omits the finding while neither the run nor its [Narrative.Remarks] have a patch.
+// It also omits it if the patched run fails for another reason, which would seem to have the finding's evidence.
 func (n Narrative) Warnings() []Remark {
 	all := n.appendRemark(nil, "▲ "+otherRunText, n.describeFailingOrder(), fix.Warning)
 	setup := n.forecast().Setup
 	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
 	if setup == unpatched && n.explain() == nil {
+		return all
+	}
+	patched := n.Account.UnderRole(engine.SetupPatched)
+	if patched != nil && patched.Forecast.Marks.Harm >= 0 && !findings.IsShownBy(n.Account.At) {
 		return all
 	}
 	return n.appendRemark(all, "▲ "+findings.Heading, findings.DescribeFirst(n.Account.At), fix.Warning)

@@ -94,7 +94,7 @@ func newSubject(page *stepview.Page) subject {
 	}
 	s.title, s.versions, s.nodeVersions = "Model of "+s.title, describeVersions(told.Story), findNodeVersions(told.Story)
 	if told.Settings != "" {
-		s.credit += " This run's settings differ from the default (" + told.Settings + ")."
+		s.credit += " This run has its own settings (" + told.Settings + ")."
 	}
 	s.credit += " Drawn by Interleave."
 	if told.MayExplain {

@@ -14,7 +14,9 @@ import (
 	"interleave/engine/export"
 	"interleave/engine/fix"
 	"interleave/engine/scene"
+	"interleave/scenarios/hdds16804"
 	"interleave/scenarios/hdds16810"
+	"interleave/scenarios/hdds16832"
 	"interleave/scenarios/hdds17458"
 	"interleave/scenarios/hdds17579"
 	"interleave/web/internal/page"
@@ -91,10 +93,6 @@ func TestPictureBeforeTheFailureHasItsOutcome(t *testing.T) {
 }
 
 func TestPictureSaysWhatItLeavesOut(t *testing.T) {
-	_, columns := subjectOf(t, "k=4&p=report").stage.Table() // om1 starts a flush
-	if got := describeUndrawnChanges(columns, slices.Concat(chooseBands(columns, bandRoom)...)); !strings.Contains(got, "“Flushing” on om1 now has entries 1, 2, 3") {
-		t.Errorf("the picture says %q of the folded columns", got)
-	}
 	lanes := subjectOf(t, "k=15&p=report").timeline
 	for room, isCut := range map[int]bool{placesRoom: false, placesRoom / 3: true} {
 		if got := describeOmittedEvents(lanes, newPen().placeEvents(lanes, room)); (got != "") != isCut {
@@ -210,5 +208,19 @@ func TestNodeOutsideTheClusterHasItsStrip(t *testing.T) {
 	})
 	if without := newPen().drawPlaces(0, s); withStrip <= without {
 		t.Errorf("the places are %d units high with SCM, and %d without it", withStrip, without)
+	}
+}
+
+func TestPictureLendsNoEvidenceToAnotherFailure(t *testing.T) {
+	if got := subjectIn(t, hdds16832.Scenario(), "p=limit-already").warnings; got != nil {
+		t.Errorf("a stall that only the model has stands above %q", got)
+	}
+}
+
+func TestPictureNamesOnlySettingsThatTheTicketLacks(t *testing.T) {
+	for query, want := range map[string]bool{"p=report": false, "p=resent": true} {
+		if credit := subjectIn(t, hdds16804.Scenario(), query).credit; strings.Contains(credit, "settings") != want {
+			t.Errorf("%s has the credit %q", query, credit)
+		}
 	}
 }

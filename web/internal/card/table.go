@@ -182,22 +182,7 @@ func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage
 		}
 		y += gap
 	}
-	return p.drawNote(y, strings.TrimSpace(describeUndrawnChanges(columns, slices.Concat(bands...))+" "+s.describeOmitted(omitted)))
-}
-
-// describeUndrawnChanges says what the step has changed in the columns that are not drawn, or returns "".
-func describeUndrawnChanges(all, drawn []stage.Column) string {
-	var changes []string
-	for _, c := range all {
-		isDrawn := slices.ContainsFunc(drawn, func(other stage.Column) bool { return other.Key == c.Key })
-		if !isDrawn && !c.IsLog { // the list of a log's entries would not show the change
-			changes = append(changes, c.Changes...)
-		}
-	}
-	if changes == nil {
-		return ""
-	}
-	return "Not drawn: " + strings.Join(changes, "; ") + "."
+	return p.drawNote(y, s.describeOmitted(omitted))
 }
 
 // drawCaptions draws the titles, signs and heads of a band's columns, which begin at edges. It returns the y below them.

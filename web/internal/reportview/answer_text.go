@@ -60,7 +60,11 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 			known.WriteString(m.bullet + m.formatLabel(label) + " " + m.escape(strings.Join(clauses[line], "; ")) + ".\n" + commands[line])
 		}
 	}
-	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+a.Verdict.Says) + "\n"}
+	verdict := a.Verdict.Says
+	if rest, isOurs := strings.CutPrefix(verdict, "Our "); isOurs { // whoever posts this has not written the model
+		verdict = "The model authors' " + rest
+	}
+	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+verdict) + "\n"}
 	if a.Verdict.Tone == fix.Good && a.bounds != "" {
 		parts = append(parts, m.formatLabel("Bounds of the main search")+" "+m.escape(a.bounds+"."+a.describeExclusions())+"\n")
 	}
@@ -86,7 +90,7 @@ func (a reportAnswer) describeMethod(build string) string {
 		return "All of this comes from an executable model. " + a.Caveat
 	}
 	ran := strings.TrimSuffix(". Real: "+a.ran, ". Real: ")
-	return "Unless marked, each result is from our executable model and from a run on " + build + ran + ". " + a.Caveat
+	return "Unless marked, each result is from an executable model and a run on " + build + ran + ". " + a.Caveat
 }
 
 func (m ticketMarkup) formatLabel(label string) string { return m.strong + label + ":" + m.strong }

@@ -18,7 +18,7 @@ import (
 )
 
 // HandleExport responds with the requested run as a download. The parameter "format" chooses the
-// kind of file, and defaults to "text".
+// kind of file, and defaults to "text". With "comment=1", Jira markup and Markdown have no tables.
 func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
 	a, format, err := h.parseExport(r, cmp.Or(r.URL.Query().Get("format"), "text"))
 	if err != nil {
@@ -75,7 +75,8 @@ func (h *Handler) writeExport(r *http.Request, f export.Format, asked, run addre
 		base = h.FullURL(r, h.Path("")) // a program may ask the link for JSON, which a static host cannot answer
 	}
 	searching := h.Replays.Searching(r.Context(), searches.Wait)
-	file := f.Write(export.Source{At: run, Base: base, Made: time.Now().Format(time.RFC3339), Searches: searching, Notices: h.LinkNotices(asked)})
+	file := f.Write(export.Source{At: run, Base: base, Made: time.Now().Format(time.RFC3339), Searches: searching,
+		Notices: h.LinkNotices(asked), IsComment: r.URL.Query().Get("comment") == "1"})
 	return file, cmp.Or(searching.Err(), r.Context().Err())
 }
 

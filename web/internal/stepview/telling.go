@@ -1,7 +1,9 @@
 package stepview
 
 import (
+	"interleave/engine"
 	"interleave/engine/export"
+	"interleave/engine/fix"
 	"interleave/web/internal/setupwords"
 )
 
@@ -12,7 +14,7 @@ type Telling struct {
 	Story    *export.Narrative // nil for an opened file
 	Actor    string            // the key of the node that takes the step, or ""
 	Credit   string            // what the run is: a model or a recording, of what, and with whose patch
-	Settings string            // those that differ from the default
+	Settings string            // those that differ from the model's default, unless they are the ticket's
 
 	MayExplain bool // no chapter asks the reader for the cause
 }
@@ -28,6 +30,9 @@ func (p *Page) Telling() Telling {
 	if r.forecast != nil {
 		story := r.narrative()
 		t.Story, t.Settings = &story, setupwords.Line(setupwords.Settings(r.setup, r.addr.Scenario.Default()))
+	}
+	if ticket, _, err := r.addr.Scenario.Preset(engine.ReportPresetName); err == nil && fix.Settings(r.setup, ticket) == "" {
+		t.Settings = ""
 	}
 	return t
 }

@@ -1,10 +1,12 @@
 package store_test
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -69,6 +71,7 @@ func (h *contest) turns(s *store.Store, client, more int, happened <-chan struct
 		call := h.now()
 		_, err = s.PutRoom("abcdefgh", r)
 		op := porcupine.Operation{ClientId: client, Input: t, Call: call, Output: stored, Return: h.now()}
+		op.Metadata = fmt.Sprintf("%v to %v, client %d, %q to %q, error: %v", time.Duration(op.Call), time.Duration(op.Return), client, t.from, t.to, err)
 		switch {
 		case errors.Is(err, store.ErrChanged):
 			op.Output = refused
@@ -100,6 +103,23 @@ func (h *contest) withoutBlocked() []porcupine.Operation {
 	})
 }
 
+// describe lists all turns in the order of their calls, each with its place in the longest legal order.
+func (h *contest) describe(info porcupine.LinearizationInfo) string {
+	var longest []porcupine.Operation
+	for _, order := range slices.Concat(info.PartialLinearizationsOperations()...) {
+		if len(order) > len(longest) {
+			longest = order
+		}
+	}
+	byCall := func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) }
+	lines := []string{"Each turn has its place in the longest legal order, or -1 if it has none:"}
+	for _, op := range slices.SortedFunc(slices.Values(h.all), byCall) {
+		place := slices.IndexFunc(longest, func(placed porcupine.Operation) bool { return placed.Input == op.Input })
+		lines = append(lines, fmt.Sprintf("%4d  %s", place, op.Metadata))
+	}
+	return strings.Join(lines, "\n")
+}
+
 // race has servers change a room side by side, while something happens, and checks what
 // came of it.
 func race(t *testing.T, stores []*store.Store, more int, meanwhile func()) *contest {
@@ -118,8 +138,8 @@ func race(t *testing.T, stores []*store.Store, more int, meanwhile func()) *cont
 		meanwhile()
 	}()
 	all.Wait()
-	if result := porcupine.CheckOperationsTimeout(register, h.withoutBlocked(), time.Minute); result != porcupine.Ok {
-		t.Errorf("%d turns are not as if they had come one after the other: %s", len(h.all), result)
+	if result, info := porcupine.CheckOperationsVerbose(register, h.withoutBlocked(), time.Minute); result != porcupine.Ok {
+		t.Errorf("%d turns are not as if they had come one after the other: %s\n%s", len(h.all), result, h.describe(info))
 	}
 	if h.ended[stored] == 0 || h.ended[refused] == 0 {
 		t.Errorf("%d turns were stored and %d refused: nothing is compared", h.ended[stored], h.ended[refused])

@@ -5,6 +5,7 @@ package store
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"strings"
 	"sync"
@@ -62,13 +63,15 @@ func (b *natsRecords) decodeEntry(key string, entry jetstream.KeyValueEntry) (en
 }
 
 func (b *natsRecords) put(key string, e envelope) (version uint64, err error) {
-	ctx, cancel := context.WithTimeout(context.Background(), b.timeout)
-	defer cancel()
-	if value := []byte(e.encode(key)); e.version == 0 {
-		version, err = b.keys.Create(ctx, natsKey(key), value)
-	} else {
-		version, err = b.keys.Update(ctx, natsKey(key), value, e.version)
-	}
+	value := []byte(e.encode(key))
+	err = b.writeWhenIdle(func(ctx context.Context) (err error) {
+		if e.version == 0 {
+			version, err = b.keys.Create(ctx, natsKey(key), value)
+		} else {
+			version, err = b.keys.Update(ctx, natsKey(key), value, e.version)
+		}
+		return err
+	})
 	var refused *jetstream.APIError
 	switch {
 	case err == nil:
@@ -82,9 +85,9 @@ func (b *natsRecords) put(key string, e envelope) (version uint64, err error) {
 }
 
 func (b *natsRecords) drop(key string, e envelope) error {
-	ctx, cancel := context.WithTimeout(context.Background(), b.timeout)
-	defer cancel()
-	err := b.keys.Purge(ctx, natsKey(key), jetstream.LastRevision(e.version))
+	err := b.writeWhenIdle(func(ctx context.Context) error {
+		return b.keys.Purge(ctx, natsKey(key), jetstream.LastRevision(e.version))
+	})
 	if errors.Is(err, jetstream.ErrKeyRevisionMismatch) {
 		return ErrChanged
 	}
@@ -92,6 +95,28 @@ func (b *natsRecords) drop(key string, e envelope) error {
 		return b.callFailed(err)
 	}
 	return nil
+}
+
+// writeWhenIdle sends a conditional write until NATS no longer answers that the key is busy, or the call times out.
+//
+// A cluster rejects a write, without comparing versions, while an earlier write of the key is in flight. nats.go
+// reports that as a conflict, but there may be none. A new leader may drop the earlier write. The key also stays
+// busy for a moment after the earlier write is acknowledged, so even a single writer can be rejected.
+func (b *natsRecords) writeWhenIdle(write func(context.Context) error) error {
+	const keyBusy = jetstream.JSErrCodeStreamWrongLastSequenceConstant
+	ctx, cancel := context.WithTimeout(context.Background(), b.timeout)
+	defer cancel()
+	for pause := time.Millisecond; ; pause *= 2 {
+		err := write(ctx)
+		if refused, ok := errors.AsType[*jetstream.APIError](err); !ok || refused.ErrorCode != keyBusy {
+			return err
+		}
+		select {
+		case <-time.After(pause):
+		case <-ctx.Done():
+			return fmt.Errorf("an earlier write of the key is still in flight: %w", ctx.Err())
+		}
+	}
 }
 
 func (b *natsRecords) recordsWithPrefix(prefix string) (map[string]envelope, error) {

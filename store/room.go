@@ -55,7 +55,7 @@ func (s *Store) Room(code string) (Room, error) {
 
 // PutRoom stores a new room, or replaces the stored version from which r was read. It returns the room with
 // its new version. If there is no error, the room is stored durably. ErrChanged means that another server has
-// stored another version, or is trying to.
+// stored another version.
 func (s *Store) PutRoom(code string, r Room) (Room, error) {
 	body, err := json.Marshal(r)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 
 // Any call of a store may return these errors.
 var (
-	// ErrChanged means that another server has replaced the record, or is trying to. Read it again.
+	// ErrChanged means that another server has replaced the record. Read it again.
 	ErrChanged = errors.New("somebody else has changed it")
 	// ErrAway means that the store cannot be reached now. A write may have succeeded all the same.
 	ErrAway = errors.New("the shared store cannot be reached")

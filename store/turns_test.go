@@ -93,16 +93,6 @@ func (h *contest) turns(s *store.Store, client, more int, happened <-chan struct
 	return nil
 }
 
-// withoutBlocked returns all turns but those that a rival with an unknown end may have blocked.
-// NATS refuses a turn while a rival is on its way, and a new leader may then drop the rival.
-func (h *contest) withoutBlocked() []porcupine.Operation {
-	return slices.DeleteFunc(slices.Clone(h.all), func(op porcupine.Operation) bool {
-		return op.Output == refused && slices.ContainsFunc(h.all, func(rival porcupine.Operation) bool {
-			return rival.Output == unknown && rival.Call <= op.Return && rival.Input.(turn).from == op.Input.(turn).from
-		})
-	})
-}
-
 // describe lists all turns in the order of their calls, each with its place in the longest legal order.
 func (h *contest) describe(info porcupine.LinearizationInfo) string {
 	var longest []porcupine.Operation
@@ -138,7 +128,7 @@ func race(t *testing.T, stores []*store.Store, more int, meanwhile func()) *cont
 		meanwhile()
 	}()
 	all.Wait()
-	if result, info := porcupine.CheckOperationsVerbose(register, h.withoutBlocked(), time.Minute); result != porcupine.Ok {
+	if result, info := porcupine.CheckOperationsVerbose(register, h.all, time.Minute); result != porcupine.Ok {
 		t.Errorf("%d turns are not as if they had come one after the other: %s\n%s", len(h.all), result, h.describe(info))
 	}
 	if h.ended[stored] == 0 || h.ended[refused] == 0 {

@@ -86,9 +86,9 @@ func didYouMean(input string, known []string, hint string) string {
 }
 
 // similarNames returns the known names that begin with input or are within two edits of it, ignoring
-// case.
+// case. At most half of input may change, or "run" would resemble "man".
 func similarNames(input string, known []string) []string {
-	const maxEdits = 2
+	maxEdits := min(2, len(input)/2)
 	input = strings.ToLower(input)
 	return slices.DeleteFunc(slices.Clone(known), func(name string) bool {
 		name = strings.ToLower(name)

@@ -109,6 +109,7 @@ func splitArguments(line string) []string {
 func TestErrors(t *testing.T) {
 	wantUsageErrors(t, map[string]string{
 		"lst":                         `viz has no command "lst": did you mean list?`,
+		"run":                         `viz has no command "run": viz --help lists them`,
 		"nonsense":                    `viz has no command "nonsense": viz --help lists them`,
 		"claims nope":                 `there is no report "nope": viz list prints them`,
 		"claims hdds-17458 b":         `leave out "b"`,

@@ -36,6 +36,9 @@ func TestJSON(t *testing.T) {
 		{"/s/hdds-17458?k=15&p=report", "text/html, application/json;q=0.9", 200, false, `data-step="15"`},
 		{"/s/hdds-17458?k=15&p=report", "application/json;q=0", 200, false, `data-step="15"`},
 		{"/s/hdds-17458?k=99", "application/json", 400, true, `{"error":"k is the number of a step, from 0 to 0, not \"99\"."}`},
+		{"/s/hdds-17458/export?format=json&p=reprot", "application/json", 400, true, `reprot`},
+		{"/s/hdds-17458/export?format=json&p=reprot", "text/html", 400, false, `reprot`},
+		{"/s/hdds-1/export?format=json", "application/json", 404, true, `{"error":"There is no report`},
 		{"/s/hdds-1", "application/json", 404, true, `{"error":"There is no report \"hdds-1\"`},
 		{"/s/hdds-17458?e=a1.q9", "application/json", 400, true, `{"error":"The run has an unknown event`},
 	} {

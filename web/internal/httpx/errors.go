@@ -64,17 +64,22 @@ func (e *Env) Handle(handle func(http.ResponseWriter, *http.Request) error) http
 	}
 }
 
-// Fail responds with the page of an error. If the URL is a valid link with extra characters, it
-// redirects to that link instead.
+// Fail responds with the page of an error, or with JSON if the request prefers that. If the URL is a
+// valid link with extra characters, it redirects to that link instead.
 func (e *Env) Fail(w http.ResponseWriter, r *http.Request, err error) {
+	if err == ErrHandled {
+		return
+	}
+	w.Header().Add("Vary", "Accept")
 	p := e.toHTTPError(err)
 	f, _ := errors.AsType[*address.Fault](err)
 	missing := f != nil && f.Kind == address.Missing
 	switch {
-	case err == ErrHandled:
-	case missing && catalog.NamesUpload(r.URL.Path):
+	case missing && catalog.NamesUpload(r.URL.Path) && !wantsJSON(r):
 		e.renderMissingUpload(w, r)
 	case (missing || p.status == http.StatusBadRequest) && r.URL.Path != "/open" && e.redirectToLink(w, r):
+	case wantsJSON(r):
+		e.SendJSON(w, r, p.status, nil, err)
 	default:
 		e.RenderProblem(w, r, p.status, p.heading, p.sentence, p.ways...)
 	}

@@ -37,7 +37,7 @@ type KeyEvent struct {
 	// "om1 evicts the delete marker". By default that is the event's sentence.
 	Caption string
 	// IsCause marks an event that introduces a defect. It is not needed if the event violates a property that
-	// has [RuleEnding.IsCause].
+	// has [RuleEnding.IsCause]. It is ignored if the run fails by violating a [Safeguard].
 	IsCause bool
 	// NamesFailure means that Name alone says what is wrong, if the event turns out to be a failure.
 	// Otherwise the timeline adds [RuleEnding.Label].

@@ -139,12 +139,16 @@ func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
 	lastsUntilFailure := func(property string) bool {
 		return f.IsCause(property) && slices.ContainsFunc(r.trace.Broken(f.Marks.Harm-1), func(v engine.Verdict) bool { return v.Property == property })
 	}
+	// A declared cause is that of the report's bug, while a safeguard fails because of an alternative fix.
+	_, breaksSafeguard := r.newViolationWhere(f.Marks.Harm, func(property string) bool {
+		return slices.ContainsFunc(f.Setup.Scenario().Safeguards, func(s engine.Safeguard) bool { return s.Rule == property })
+	})
 	first := -1
 	seen := map[string]bool{} // only the latest violation of a property lasts
 	for n := f.Marks.Harm - 1; n > 0; n-- {
 		if v, ok := r.newViolationWhere(n, lastsUntilFailure); ok && !seen[v.Property] {
 			first, seen[v.Property] = n, true
-		} else if declared[n].IsCause && first < 0 {
+		} else if declared[n].IsCause && first < 0 && !breaksSafeguard {
 			return n
 		}
 	}

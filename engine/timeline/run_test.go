@@ -55,6 +55,9 @@ func TestKeyEventsOfReports(t *testing.T) {
 		"hdds-16810?v=lockstep.on&p=report":  "d2:2 d2:3 d2:4 d2:5 d3:9 d3:11 d3:12failure",
 		"hdds-16804?v=d1.requeue&p=shortest": "scm:2 d1:3 scm:4 d1:5effect d1:6 d1:7 d1:8",
 		"kafka-kip-101?p=report":             "b1:1 b2:4 b1:6 b2:7 b2:8cause b1:9 b2:10failure",
+
+		// The old task would also start if no duplicate had been dropped.
+		"hdds-16804?v=d1.no-term-check&p=shortest": "scm:2 d1:3 scm:4 d1:5 d1:6failure",
 	} {
 		var got []string
 		for _, e := range runAt(t, link).Events {

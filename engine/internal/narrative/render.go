@@ -94,6 +94,15 @@ func (n Narrative) Code(c Controls) templ.Component {
 	return nil
 }
 
+// diff returns the pseudocode that follows the explanation, or nil.
+func (s story) diff() *pseudocode.Code {
+	e := s.explanation
+	if e == nil || !e.hasDiff {
+		return nil
+	}
+	return s.code(s.controls, e.failure).Brief(e.patch != "")
+}
+
 func (n Narrative) code(c Controls, failure int) *pseudocode.Code {
 	return pseudocode.Explaining(n.forecast(), n.Step, failure, func(step int) templ.Component { return c.Step(step, "quietlink", nil) })
 }

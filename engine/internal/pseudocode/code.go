@@ -70,9 +70,9 @@ func OtherFixes(s *engine.Scenario) (all []*Code) {
 }
 
 // Brief returns the same diff without the marks and the values of the lines that ran, and with short heads.
-// isLabelled says that the caller has called it pseudocode.
+// isLabelled says that the caller has called it pseudocode. Brief returns nil for a version without a diff.
 func (c *Code) Brief(isLabelled bool) *Code {
-	if c == nil {
+	if c == nil || c.listing.Hunks == nil {
 		return nil
 	}
 	brief := *c

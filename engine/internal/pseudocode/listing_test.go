@@ -237,3 +237,21 @@ func TestNoCallOfBystander(t *testing.T) {
 		t.Errorf("the code is that of %s at step %d", hunk.Call.Component, hunk.Step)
 	}
 }
+
+// TestBriefDescribesNoVersion checks the form that stands under a cause, which may lie in another version.
+func TestBriefDescribesNoVersion(t *testing.T) {
+	setup, err := engine.Find(reports, "hdds-16804").Setup("d1=no-term-check")
+	if err != nil {
+		t.Fatal(err)
+	}
+	full := At(setup, engine.Replay(setup.Machine(), nil), 0)
+	for code, want := range map[*Code]bool{full: true, full.Brief(false): false} {
+		var html strings.Builder
+		if err := code.Render().Render(t.Context(), &html); err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Contains(html.String(), "Version “"); got != want {
+			t.Errorf("describes a version: %t, want %t: %s", got, want, &html)
+		}
+	}
+}

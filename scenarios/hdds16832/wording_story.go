@@ -1,6 +1,8 @@
 package hdds16832
 
 import (
+	"slices"
+
 	"interleave/engine"
 	"interleave/engine/ozone/ha"
 	"interleave/scenarios/kit"
@@ -32,6 +34,9 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 	switch at.Rule {
 	case "no-unhandled-error":
 		words.Outcome, words.Failure = "install fails", at.Trace.KeyEvent(at.Harm).Caption
+		if endsWithoutCommits(at.Trace) { // or only the versions that handle the error would seem to halt
+			words.Outcome = "nothing commits"
+		}
 		if lacksLeader(s, x) && s.oms[x].install.From == s.leader() {
 			words.Impact = "Every retry fails too. " + name + " stays behind until it restarts, or another OM leads."
 		}
@@ -47,6 +52,11 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 		words.Why = "The leader has purged " + name + "’s last entry, so it offers only a checkpoint. " + name + " is that far already, and the leader offers it again."
 	}
 	return words
+}
+
+// endsWithoutCommits reports whether the two OMs that are up never commit their next entry.
+func endsWithoutCommits(t engine.Trace) bool {
+	return slices.ContainsFunc(t.Broken(t.Len()), func(v engine.Verdict) bool { return v.Property == "one-failure-tolerated" })
 }
 
 func summarizeGoodEnd(at engine.Moment) (words engine.Synopsis) {

@@ -3,6 +3,8 @@ package hdds16832_test
 import (
 	"testing"
 
+	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/scenarios/hdds16832"
 	"interleave/scenarios/internal/storytest"
 )
@@ -17,4 +19,17 @@ func TestStoryClauses(t *testing.T) {
 	storytest.CheckClause(t, s, "needs no checkpoint", "control-not-behind", "report")
 	storytest.CheckClause(t, s, "error is handled", "null-check", "report")
 	storytest.CheckClause(t, s, "not the cause here", "limit-waiting", "report")
+}
+
+// TestOutcomeNamesHalt checks that a failed install does not hide a halt, which the null check's box names too.
+func TestOutcomeNamesHalt(t *testing.T) {
+	s := hdds16832.Scenario()
+	for preset, want := range map[string]string{"pending-write": "nothing commits", "all-up": "install fails"} {
+		setup, schedule, _ := s.Preset(preset)
+		f := analysis.Predict(nil, setup, schedule)
+		at := engine.Moment{Trace: f.Trace, Step: f.Marks.Harm, Harm: f.Marks.Harm, Rule: "no-unhandled-error", Acts: -1}
+		if got := s.Ending(setup).Synopsis(at).Outcome; got != want {
+			t.Errorf("%s: %q, want %q", preset, got, want)
+		}
+	}
 }

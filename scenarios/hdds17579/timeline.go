@@ -108,6 +108,7 @@ func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 	}
 	server := key.Node + kit.Only(s.ring[r.om].Role != raft.Leader, ", a follower,")
 	missed, found := m.answeredWrites(s, r, r.foundThrough, s.client.acked.last()), m.answeredWrites(s, r, 0, r.foundThrough)
+	visible, _, locked := m.lookupKeys(s, r)
 	result, answers := "answered", server+" answers "+read
 	switch key.Caption = server + " answers " + request; {
 	case r.isOpen():
@@ -124,6 +125,8 @@ func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 		result, key.Caption, key.NamesFailure = fmt.Sprint(missed.len(), " writes missing"), answers+": "+listWrites(missed)+" do not exist", true
 	case found.len() > 0 && r.foundThrough >= s.client.acked.last():
 		result, key.Caption = "found", answers+", and finds "+listWrites(found)
+	case visible == nil && locked != nil:
+		result, key.Caption = "blocked", "A lock on "+key.Node+" blocks "+request+" of "+writeList(locked)
 	}
 	key.Name, key.DecidedBy = label+": "+result, key.Node+"/status"
 	if deciding := cmp.Or(missed, found); deciding.len() > 0 && r.phase != rejected && !r.isOpen() {

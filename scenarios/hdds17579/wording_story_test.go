@@ -3,6 +3,7 @@ package hdds17579_test
 import (
 	"testing"
 
+	"interleave/engine"
 	"interleave/scenarios/hdds17579"
 	"interleave/scenarios/internal/storytest"
 )
@@ -21,4 +22,18 @@ func TestStoryClauses(t *testing.T) {
 	storytest.CheckClause(t, s, "gives up on", "limit-single", "limit")
 	storytest.CheckClause(t, s, "has flushed everything", "stuck", "patched")
 	storytest.CheckClause(t, s, "after applying", "admission-no-backlog", "admission")
+}
+
+func TestCaptionOfBlockedRead(t *testing.T) {
+	s := hdds17579.Scenario()
+	setup, _ := s.Setup("stall=on")
+	for events, want := range map[string]string{
+		"st1-2.w1.rd1-d": "A lock on om1 blocks the client’s read of w1",
+		"w1.rd1-d":       "om1 answers the client’s read",
+	} {
+		schedule, _ := s.Schedule(events)
+		if got := engine.Replay(setup.Machine(), schedule).KeyEvent(len(schedule)).Caption; got != want {
+			t.Errorf("%s: %q, want %q", events, got, want)
+		}
+	}
 }

@@ -176,3 +176,10 @@ func TestCheckKeepsTheScopeOfItsSearch(t *testing.T) {
 		}
 	}
 }
+
+func TestBoundDoesNotDenyADefect(t *testing.T) {
+	const link = "/s/hdds-16832?v=ratis.master&e=st1.w1.bs2.l2.r1-2.l2.cf2.r1-2.c1.a1.r1-2.c1.l2.cf1.a2.cf2.w1.w1.w1.sn1.r1-2.c1.l2.r1-2"
+	if page := readSettled(t, link); !strings.Contains(page, "no failure within") || strings.Contains(page, "cannot happen within") {
+		t.Errorf("the provider of om1 lacks om2, but the page says %q", text(htmlBetween(page, `class="endings"`, "</nav>")))
+	}
+}

@@ -163,6 +163,9 @@ func (c Conclusion) describeNoFailure() string {
 	case InfeasibleStep:
 		return fmt.Sprintf(sayUnfit, c.Steps)
 	case BoundReached, SetupTooSmall:
+		if isOutlook && c.MayStall { // its defect may be there already
+			claim = "This bug causes no failure"
+		}
 		if isOutlook {
 			return claim + " within the model's bound on " + c.Detail
 		}

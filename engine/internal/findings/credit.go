@@ -32,7 +32,7 @@ func CreditOf(s *engine.Scenario) Credit {
 	if compared.Parse(s.Compared).Summary == "" {
 		return modelCredit(s, "This is a model of ", describeUncompared(s))
 	}
-	return modelCredit(s, "This is a model of ", ", which its authors compared with real "+systems.Of(s).Name+".")
+	return modelCredit(s, "This is a model of ", ", which was compared with real "+systems.Of(s).Name+".")
 }
 
 // CreditOfRun returns the credit of an output that shows one run. It says whether a real build has made that run too.
@@ -47,9 +47,9 @@ func CreditOfRun(at address.Address) Credit {
 		return modelCredit(s, before, describeUncompared(s))
 	}
 	if build, steps := findRealRun(at, comparison); build != "" {
-		return modelCredit(s, before, fmt.Sprintf(". Its authors also ran steps 1 to %d on real %s.%s", steps, build, describeMocks(comparison)))
+		return modelCredit(s, before, fmt.Sprintf(". The model's authors also ran steps 1 to %d on real %s.%s", steps, build, describeMocks(comparison)))
 	}
-	return modelCredit(s, before, ". In other runs, its authors compared it with real "+systems.Of(s).Name+"."+describeMocks(comparison))
+	return modelCredit(s, before, ". In other runs, the model's authors compared it with real "+systems.Of(s).Name+"."+describeMocks(comparison))
 }
 
 // describeMocks returns the first sentence of the note on what the real runs have mocked, after a space, or "".

@@ -324,7 +324,9 @@ func TestLessonOnAPhone(t *testing.T) {
 			wantInSight(t, tb, "#answered-question")
 		}
 		wasAsked = tb.exists("#ask, #orders")
-		if tb.exists("#experiment") { // its grid comes first
+		if tb.exists(".trial[aria-current]") {
+			wantInSight(t, tb, ".happened", ".says", "#turn-next")
+		} else if tb.exists("#experiment") { // its grid comes first
 			wantInSight(t, tb, ".trial")
 		} else if tb.exists(".mid .front") {
 			want(t, "whether rows change places in "+tb.location(), eval[bool](tb, swapsRows), false)

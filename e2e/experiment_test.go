@@ -3,6 +3,8 @@
 package e2e_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -61,8 +63,8 @@ func TestResultsOfAnOlderTab(t *testing.T) {
 	tb.wait("#try-oldearly.bad")
 }
 
-// TestExperimentOnAPhone checks that a cell, its headline and its failure are in sight together, and that the cell
-// keeps the keyboard.
+// TestExperimentOnAPhone checks that a headline, its failure and the way on are in sight together, and that the
+// cell keeps the keyboard.
 func TestExperimentOnAPhone(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
@@ -70,7 +72,7 @@ func TestExperimentOnAPhone(t *testing.T) {
 	openLive(tb, common(t)+"/s/hdds-17579/walk/timing")
 	tb.click("#try-oldreached")
 	tb.wait("#try-oldreached.bad")
-	wantInSight(t, tb, ".trial", ".happened", ".stage .harm")
+	wantInSight(t, tb, "#turn-next", ".happened", ".says", ".stage .harm")
 	tb.press(kb.Tab)
 	tb.wait("#mark-oldapplied:focus")
 }
@@ -84,15 +86,6 @@ func TestRemotePlaysBothOutcomes(t *testing.T) {
 	teacher.wait("#try-oldflushed.bad")
 	eval[bool](teacher, `!new BroadcastChannel("viz-notes").postMessage({key: "PageDown"})`)
 	teacher.wait("#try-oldevicted.ok")
-}
-
-func TestListRemembersTheChapter(t *testing.T) {
-	t.Parallel()
-	tb := newTab(t, scriptOn)
-	openLive(tb, common(t)+"/s/hdds-17579/walk/timing")
-	tb.open(common(t) + "/lessons")
-	tb.click(`.resume[href*="hdds-17579"]`)
-	tb.wait(`#view[data-chapter="timing"]`)
 }
 
 func TestGridStaysUnderTheFinger(t *testing.T) {
@@ -150,4 +143,29 @@ func TestBackJudgesNoLateMark(t *testing.T) {
 	tb.wait("#try-oldevicted[aria-current]")
 	want(t, "whether the mark has stayed", tb.exists("#mark-oldflushed[data-marked]"), true)
 	want(t, "whether a cell is judged", tb.exists("[data-judged]"), false)
+}
+
+// TestCellCanBeReadOnAPhone plays cells step by step. Only key events have words, and their changes are in sight.
+func TestCellCanBeReadOnAPhone(t *testing.T) {
+	t.Parallel()
+	tb := newViewer(t, holdSteps)
+	tb.size(390, 664)
+	for chapter, cell := range map[string]string{"16804/walk/fixes": "#try-termsrunning", "17458/walk/fixes": "#try-waitearly"} {
+		openLive(tb, common(t)+"/s/hdds-"+chapter)
+		tb.click(cell)
+		tb.wait("#view[data-way]")
+		for rests := strings.Fields(tb.attr("#experiment", "data-rests")); ; {
+			previous := tb.attr("#view", "data-step")
+			tb.nextStep()
+			tb.wait(`#view:not([data-step="` + previous + `"])`)
+			if !tb.exists("#view[data-way]") {
+				break
+			}
+			isRest := slices.Contains(rests, tb.attr("#view", "data-step"))
+			want(t, "whether the step has words", !strings.HasSuffix(tb.texts("#trial-caption")[0], "…"), isRest)
+			if isRest {
+				wantInSight(t, tb, ".happened", ".stage .thing.changed", "#turn-next")
+			}
+		}
+	}
 }

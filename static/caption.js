@@ -36,7 +36,7 @@ export function holdWords(part, now) {
 const readingTime = (selector) => (document.querySelector(selector)?.textContent?.length ?? 0) * reading.perCharacter;
 
 /** Returns for how many milliseconds Play shows the headline of a key event, at the normal speed. */
-export const headlineTime = () => Math.max(reading.shortest, readingTime(".verdict h1") + readingTime(".is-opening .lead > strong"));
+export const headlineTime = () => Math.max(reading.shortest, readingTime(".verdict h1, #trial-caption") + readingTime(".is-opening .lead > strong"));
 
 /**
  * Returns for how many milliseconds Play shows a step at least, whatever its headline is.
@@ -80,9 +80,13 @@ export const showOpening = (text) => replaceHeadline("is-opening", text);
 
 /**
  * Says in the place of the headline that steps pass, since the last caption no longer describes the diagram.
- * @param {boolean} areKnown the reader has seen them in the unpatched run
+ * @param {boolean} areKnown the reader has seen them in the unpatched run, or in another cell of an experiment
  */
-export const showPassing = (areKnown) => replaceHeadline("is-passing", areKnown ? "The same steps as before…" : "Routine steps…");
+export function showPassing(areKnown) {
+  const text = areKnown ? "The same steps as before…" : "Routine steps…";
+  replaceHeadline("is-passing", text);
+  document.getElementById("trial-caption")?.replaceChildren(text);
+}
 
 /**
  * @param {string} kind the class of the headline

@@ -1,17 +1,26 @@
 // The steps that the player plays in a chapter, while its text stays. Each step is an address of its
 // own, so a class sees it too, and a pause is just the page of that step.
+import { updateBookmark } from "./bookmark.js";
+import { headlineTime, showPassing } from "./caption.js";
 import { rememberProgress, resumedAddress } from "./experiment.js";
 import { carryOver, takeFragment } from "./history.js";
-import { navigate, withdraw } from "./navigation.js";
-import { remember, root } from "./page.js";
-import { allowsMotion, attach, chapterPace, prepareStep, start, stop, toggle, wait } from "./player.js";
+import { navigate, redraw, withdraw } from "./navigation.js";
+import { root } from "./page.js";
+import { allowsMotion, attach, chapterPace, isPassing, prepareStep, start, stop, toggle, wait } from "./player.js";
 import { awaitsEngine, isPlaceholder } from "./prerendered.js";
+import { rests, stepsIn } from "./timeline.js";
 
 /** @type {{ step: number, last: number, end: string, pace: number } | null} */
 let way = null;
 let takesBack = false; // the press may remove the control that has the keyboard
 
 const button = () => document.getElementById("replay");
+
+/** Returns the data of the experiment while one of its cells plays. Such a cell is timed like a run on Run. */
+const playingCell = () => /** @type {HTMLElement | null} */ (document.querySelector("#experiment[data-rests]"))?.dataset;
+
+/** @param {number} step of that cell */
+const isRest = (step) => stepsIn(playingCell()?.rests).includes(step);
 
 /** @type {import("./player.js").Steps} */
 const chapter = {
@@ -28,6 +37,7 @@ const chapter = {
   stopped() {
     way = null;
   },
+  paused: (wasPassing) => wasPassing && redraw(), // a routine step lacks its words
 };
 attach(chapter);
 
@@ -39,7 +49,7 @@ attach(chapter);
  */
 export function play(control, url) {
   takesBack = !!control.closest(".undo");
-  const resumed = resumedAddress(url);
+  const resumed = control.dataset.plainLink ? "" : resumedAddress(url); // a bookmark has its grid already
   if (resumed) {
     navigate({ url: resumed, kind: "page", history: "push" });
     return true;
@@ -88,6 +98,7 @@ const addressOf = ({ step, last, end }) => (step < last ? `${end}${end.includes(
 /** Asks for the step that is due. */
 function advance() {
   if (!way) return;
+  if (playingCell()) prepareStep(isRest(way.step) ? rests.key : rests.routine, !isRest(way.step));
   navigate({ url: addressOf(way), kind: "playback", history: "replace" });
   if (way.step === way.last) stop();
 }
@@ -98,25 +109,26 @@ function loadMentions() {
 }
 loadMentions();
 rememberProgress();
-rememberChapter();
-
-/** Keeps the reader's chapter for the list of walkthroughs. */
-function rememberChapter() {
-  const { lesson, chapterLink, chapterNumber } = document.getElementById("view")?.dataset ?? {};
-  if (lesson) remember(`viz.lesson.${lesson}`, { link: chapterLink, number: Number(chapterNumber) });
-}
+updateBookmark();
 
 /** Is called when a page has arrived. The next step waits for it, so a slow network loses none. */
 export function played() {
   loadMentions();
   rememberProgress();
-  rememberChapter();
+  updateBookmark();
   const due = document.querySelector(".due");
   if (takesBack && due instanceof HTMLElement) due.focus();
   takesBack = false;
   if (!way || document.getElementById("view")?.dataset.step !== `${way.step}`) return;
+  if (isPassing()) showPassing(way.step <= Number(playingCell()?.known));
+  wait(stayOf(way));
   way.step++;
-  wait(way.pace);
+}
+
+/** Returns for how many milliseconds the step that has arrived stays. @param {{step: number, pace: number}} way */
+function stayOf({ step, pace }) {
+  if (isPassing()) return rests.routine;
+  return isRest(step) ? headlineTime() : pace;
 }
 
 /** Goes on with a way that a page load has interrupted. */

@@ -1,23 +1,15 @@
 // The address of an experiment lists its marks and the cells that were tried. A link from another chapter has neither,
 // so this tab remembers where its reader has left each experiment. Each class has a memory of its own.
+import { gridKey, pathOf, queryOf } from "./bookmark.js";
 import { navigate, shownPage } from "./navigation.js";
 import { inRoom, recall, remember } from "./page.js";
 
 const grid = () => document.getElementById("experiment");
 
-/** @param {string} url */
-const pathOf = (url) => url.split("?")[0];
-
-/** @param {string} url */
-const queryOf = (url) => new URLSearchParams(url.split("?")[1]);
-
-/** @param {string} url an address of a chapter */
-const keyOf = (url) => `viz.experiment.${inRoom ? location.pathname : ""}${pathOf(url)}`;
-
 /** Remembers how far the reader is in the experiment that the page shows. Call it for each page. */
 export function rememberProgress() {
   const { resume, start } = grid()?.dataset ?? {};
-  if (resume) remember(keyOf(resume), resume === start ? null : resume, "sessionStorage");
+  if (resume) remember(gridKey(resume), resume === start ? null : resume, "sessionStorage");
 }
 
 /**
@@ -27,7 +19,7 @@ export function rememberProgress() {
  */
 export function resumedAddress(url) {
   if (pathOf(url) === pathOf(shownPage().url)) return "";
-  return recall(keyOf(url), "sessionStorage") ?? "";
+  return recall(gridKey(url), "sessionStorage") ?? "";
 }
 
 /**
@@ -58,3 +50,9 @@ export function adoptStoredResults() {
   const cells = Object.keys(results).map((id) => id.replace("try-", "")).join(".");
   navigate({ url: `${resume}${resume?.includes("?") ? "&" : "?"}seen=${cells}`, kind: "page", history: "replace" });
 }
+
+// Whoever starts a walkthrough again gets empty grids.
+addEventListener("click", ({ target }) => {
+  if (!(target instanceof Element && target.matches("#walk-again"))) return;
+  for (const chapter of document.querySelectorAll("#chapters a")) remember(gridKey(chapter.getAttribute("href") ?? ""), null, "sessionStorage");
+});

@@ -9,6 +9,7 @@ import { popped, root, view } from "./page.js";
 import { keepsStale } from "./parts.js";
 import { pointToChanges } from "./offscreen.js";
 import { stepsAhead } from "./timeline.js";
+import { showTrial } from "./trialscroll.js";
 
 /** @typedef {{createHTML: (html: string) => string}} Policy */
 
@@ -99,8 +100,7 @@ export function morph(html, fills) {
     for (const box of [...shown().querySelectorAll(".panes,.telling,.mid"), window]) box.scrollTo(0, 0);
     find("#chapter")?.focus({ preventScroll: true });
   } else if (find(".trial[aria-current]")) {
-    // Where the diagram is below the grid, both come into sight. The cell keeps the keyboard.
-    if (find(".trial[aria-current]")?.id !== trial && matchMedia("(max-width: 1099px)").matches) (find("#ask") ?? find("#experiment"))?.scrollIntoView();
+    if (!passes && !fills) showTrial(find(".trial[aria-current]")?.id !== trial, shown().dataset.step !== step);
   } else if (answer && (!wasAnswered || focus === wasAnswered)) showAnswer(answer, focus);
   else if (answer && answer.dataset.order !== order) showAnswer(answer, focus);
   else if (focus.matches("a.choice") && find(".due")) find(find("#move-here")?.offsetWidth ? "#move-here" : ".due")?.focus(); // after a guess

@@ -1,7 +1,7 @@
 // What the timeline of a page says about its run, and dragging along it.
 
 /** Milliseconds for which Play rests at a step, at the normal speed. */
-const rests = { plain: 1000, key: 1700, routine: 220, shortest: 40 };
+export const rests = { plain: 1000, key: 1700, routine: 220, shortest: 40 };
 /** Milliseconds that Play may spend on all steps of a kind on the way to a goal. */
 const totals = { plain: 16000, routine: 3200 };
 

@@ -106,7 +106,7 @@ func (l lessonChapter) screenReaderText() string {
 func (p Page) scriptAttributes() templ.Attributes {
 	l := p.lesson
 	a := templ.Attributes{"data-run": p.Stepping, "data-chapter": l.Name, "data-way": l.at.Way}
-	if i := l.courseIndex(); i >= 0 && !l.Maintainers { // the list of walkthroughs remembers it
+	if i := l.courseIndex(); i >= 0 && !l.Maintainers { // for the bookmark
 		n, _ := l.chapterNumber()
 		a["data-lesson"], a["data-chapter-link"], a["data-chapter-number"] = l.addressURL(l.Course[i].First), l.chapterURL(l.Chapter), n
 	}

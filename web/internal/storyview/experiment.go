@@ -2,6 +2,7 @@ package storyview
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -64,16 +65,20 @@ func (l lessonChapter) trialAddress(t *walk.Trial) address.Chapter {
 	return at
 }
 
-// experimentAttrs returns the attributes of the grid that static/experiment.js and static/marks.js need.
+// experimentAttrs returns the attributes of the grid that its scripts need.
 func (l lessonChapter) experimentAttrs() templ.Attributes {
 	start := withoutProgress(l.at.Plain())
 	start.Guess = l.at.Guess
-	return templ.Attributes{
+	a := templ.Attributes{
 		"data-name":        l.at.Scenario.ID + "/" + l.Name,
 		"data-start":       l.addressURL(start),
 		"data-resume":      l.addressURL(l.addressAfterPlayback()),
 		"data-votes-marks": !l.votesOnEachCell(),
 	}
+	if t := l.shownTrial(); t != nil && l.at.Way {
+		a["data-rests"], a["data-known"] = strings.Trim(fmt.Sprint(l.trialRests(t)), "[]"), l.lastKnownStep(t)
+	}
+	return a
 }
 
 // trialName returns the row and the column of a cell: "Unpatched · after the flush".

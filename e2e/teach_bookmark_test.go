@@ -1,0 +1,89 @@
+//go:build browser
+
+package e2e_test
+
+import "testing"
+
+const (
+	bookmarkedChapter = "/s/hdds-17458/walk/timing"
+	walkthroughLink   = `.sections [href*="/walk/"]`
+	continueLink      = `.resume[href*="hdds-17458"]`
+	begunGrid         = "#experiment:has(#try-oldearly.bad):has(#mark-oldflushed[data-marked])"
+)
+
+// beginGrid returns a tab whose reader has marked one cell, and tried another.
+func beginGrid(t *testing.T) *tab {
+	t.Helper()
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+bookmarkedChapter)
+	tb.click("#mark-oldflushed")
+	tb.click("#try-oldearly")
+	tb.wait(begunGrid)
+	return tb
+}
+
+func TestBookmarkSurvivesTheTopBar(t *testing.T) {
+	t.Parallel()
+	tb := beginGrid(t)
+	for _, section := range []string{":first-child", `[href*="/check"]`, `[href*="/about"]`, `[href*="/walk/"]`} {
+		tb.click(".sections > " + section)
+		tb.wait("html[data-scripted] .sections > " + section + "[aria-current]")
+		tb.click(walkthroughLink)
+		tb.wait("html[data-scripted] " + begunGrid)
+	}
+	tb.click(".brand")
+	tb.wait("#primer.large")
+	eval[bool](tb, "!sessionStorage.clear()") // as in a new tab
+	tb.open(common(t) + "/lessons")
+	tb.click(continueLink)
+	tb.wait(begunGrid)
+}
+
+func TestLinkToAChapterWinsOverTheBookmark(t *testing.T) {
+	t.Parallel()
+	tb := beginGrid(t)
+	openLive(tb, common(t)+"/s/hdds-17458?p=report&t=is-back")
+	tb.click(walkthroughLink)
+	tb.wait(`#view[data-chapter="is-back"]`)
+}
+
+func TestBookmarkKeepsTheWayBackToARun(t *testing.T) {
+	t.Parallel()
+	tb := beginGrid(t)
+	openLive(tb, common(t)+"/s/hdds-17458?e=a1.a2")
+	tb.click(walkthroughLink)
+	tb.wait(begunGrid)
+	tb.wait(`.sections [href$="e=a1.a2"]`)
+}
+
+// TestBookmarkOfAnOlderTab has the storage of release 0.14, whose bookmark lacks the grid.
+func TestBookmarkOfAnOlderTab(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.before(`localStorage.setItem("viz.lesson./s/hdds-17458/walk/is-back", '{"link":"` + bookmarkedChapter + `","number":5}');
+		sessionStorage.setItem("viz.experiment.` + bookmarkedChapter + `", "` + bookmarkedChapter + `?answer=oldearly&marks=oldflushed")`)
+	tb.open(common(t) + "/lessons")
+	tb.click(continueLink)
+	tb.wait(begunGrid)
+}
+
+func TestStartAgainEmptiesTheGrids(t *testing.T) {
+	t.Parallel()
+	tb := beginGrid(t)
+	openLive(tb, common(t)+"/s/hdds-17458/walk/summary")
+	tb.click("#walk-again")
+	tb.wait(`#view[data-chapter="is-back"]`)
+	tb.click("#schedule")
+	tb.click(`#chapters [href$="/timing"]`)
+	tb.wait("#try-oldearly.untried")
+}
+
+func TestClassLeavesTheBookmarkAlone(t *testing.T) {
+	t.Parallel()
+	const bookmark = `localStorage.getItem("viz.lesson./s/hdds-17458/walk/is-back")`
+	teacher, _ := startClass(t, common(t)+bookmarkedChapter)
+	before := eval[string](teacher, bookmark)
+	teacher.click(walkthroughLink)
+	teacher.wait(`#view[data-chapter="is-back"]`)
+	want(t, "the bookmark", eval[string](teacher, bookmark), before)
+}

@@ -1,0 +1,17 @@
+// Keeps the run of an experiment's cell in sight, in a window so narrow that the diagram is below the grid.
+// The style sheet keeps its caption at the top of the window, and Next at the foot.
+
+/**
+ * Scrolls to a cell that has begun to play, rests at a key event, or has ended. The cell keeps the keyboard.
+ * @param {boolean} isNewCell
+ * @param {boolean} isNewStep
+ */
+export function showTrial(isNewCell, isNewStep) {
+  const panes = document.querySelector(".panes"), grid = document.getElementById("experiment"), vote = document.getElementById("ask");
+  if (!panes || !grid || !(isNewCell || isNewStep) || !matchMedia("(max-width: 1099px)").matches) return;
+  if (vote) return vote.scrollIntoView();
+  const hasEnded = !grid.hasAttribute("data-rests");
+  if (isNewCell || hasEnded) panes.scrollBy(0, grid.getBoundingClientRect().bottom - panes.getBoundingClientRect().top);
+  if (hasEnded) return; // its explanation comes first
+  for (const value of panes.querySelectorAll(".stage .thing.changed")) value.scrollIntoView({ block: "nearest" });
+}

@@ -63,15 +63,15 @@ var embedded = sync.OnceValue(func() Assets {
 
 // From is like Load, but reads the files from place, such as the folder of a clone that is being edited. That
 // includes new files that others import. It returns an error for a missing file, for an imported name that is not
-// exported, and for a cycle of imports.
+// exported, and for a cycle of imports. The scripts may lie below js, or all at the top.
 func From(place fs.FS) (Assets, error) {
 	a := Assets{map[string]string{}, map[string]asset{}}
-	entries, _ := files.ReadDir(".") // The root of an embed.FS always exists.
-	for _, entry := range entries {
-		if entry.IsDir() {
-			continue // other sheets import its files
-		}
-		if err := a.addFile(place, entry.Name()); err != nil {
+	folder, err := newScriptFolder(place)
+	if err != nil {
+		return Assets{}, err
+	}
+	for _, file := range findFiles(files, "*.*", "js/*.js", "js/*/*.js") { // other sheets import those in css
+		if err := a.addFile(folder, path.Base(file)); err != nil {
 			return Assets{}, fmt.Errorf("the files that pages load: %w", err)
 		}
 	}
@@ -79,7 +79,7 @@ func From(place fs.FS) (Assets, error) {
 }
 
 // reference matches the name of another file in a script or a style sheet, as in an import.
-var reference = regexp.MustCompile(`"\./([^"/]+\.(?:css|svg|js|woff2))"`)
+var reference = regexp.MustCompile(`"\.\.?/(?:[\w.]+/)*([^"/]+\.(?:css|svg|js|woff2))"`)
 
 // addFile reads a file and gives it its hashed name, unless it has one. An error begins with the chain of files that
 // leads to the fault.

@@ -104,7 +104,7 @@ func TestBundlingFaults(t *testing.T) {
 		{file: "static/blank.js", source: "f(`a\n\nb`);", want: bundling},
 		{file: "static/cast.js", source: `f("/** @type {A} */ a");`, want: bundling},
 		{file: "static/unended.js", source: `f(); // "a"`, want: bundling},
-		{file: "static/worker.js", source: "f(`a\n  b`);", want: bundling},
+		{file: "static/js/site/worker.js", source: "f(`a\n  b`);", want: bundling},
 		{file: "engine/export/indented.js", source: "f(`a\n  b`);", want: bundling},
 		{file: "engine/export/name.js", source: `import { unknown } from "../../static/faultless.js";`, want: "missing name"},
 	}
@@ -123,7 +123,7 @@ func TestBundlingFaults(t *testing.T) {
 			imports += `import("./` + name + `");`
 		}
 	}
-	write("static/theme.js", imports)
+	write("static/js/theme.js", imports)
 	scripts := slices.DeleteFunc(readBundledScripts(t, clone), func(s bundledScript) bool { return !isWritten[s.File] })
 	found := map[string]string{}
 	for line := range strings.Lines(findBundlingFaults(t, scripts)) {

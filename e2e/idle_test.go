@@ -4,7 +4,7 @@ package e2e_test
 
 import "context"
 
-// busyReason is a script for what the page still waits for; see static/busy.js. A page that has lost
+// busyReason is a script for what the page still waits for; see static/js/base/busy.js. A page that has lost
 // its server stays as it is. Without scripts, a page with pending searches loads itself again.
 const busyReason = `(() => {
 	const {busy = "", lost} = document.documentElement?.dataset ?? {};

@@ -15,20 +15,25 @@ import (
 	"testing"
 )
 
-// uncheckedScripts are the scripts of static that are older than the linter and the type
+// uncheckedScripts are the scripts that are older than the linter and the type
 // checker. This list only shrinks.
 var uncheckedScripts = []string{
-	"app.js", "ask.js", "beside.js", "build.js", "copy.js", "history.js", "idiomorph.js",
-	"keys.js", "left.js", "lost.js", "matched.js", "notes.js", "older.js", "page.js",
-	"present.js", "results.js", "room.js", "scroll.js", "theme.js", "votes.js",
+	"engine/export/offline.js", "engine/export/notes.js", "engine/export/shell.js",
+	"static/js/app.js", "static/js/base/page.js", "static/js/base/scroll.js",
+	"static/js/input/keys.js", "static/js/input/present.js", "static/js/navigation/beside.js",
+	"static/js/navigation/build.js", "static/js/navigation/history.js", "static/js/navigation/idiomorph.js",
+	"static/js/navigation/lost.js", "static/js/older.js", "static/js/run/ask.js",
+	"static/js/run/copy.js", "static/js/run/left.js", "static/js/run/matched.js",
+	"static/js/teach/notes.js", "static/js/teach/results.js", "static/js/teach/room.js",
+	"static/js/teach/votes.js", "static/js/theme.js",
 }
 
 // uncheckedSheets are the style sheets of static that are older than the linter and the formatter.
 // This list only shrinks.
-var uncheckedSheets = []string{"css/stage/widths.css"}
+var uncheckedSheets = []string{"static/css/stage/widths.css"}
 
-// TestScripts runs the linter and the type checker on the scripts of static, and the linter and the
-// formatter on its style sheets. It also looks for features that old browsers lack, and for code that stripping or
+// TestScripts runs the linter and the type checker on all scripts, and the linter and the formatter on the
+// style sheets of static. It also looks for features that old browsers lack, and for code that stripping or
 // bundling would change. It needs no browser.
 func TestScripts(t *testing.T) {
 	t.Run("features", checkFeatures)
@@ -42,8 +47,8 @@ func TestScripts(t *testing.T) {
 // unchecked scripts that it imports.
 func TestScriptFaults(t *testing.T) {
 	t.Parallel()
-	const good = `import "./app.js";
-import { root } from "./page.js";
+	const good = `import "./js/app.js";
+import { root } from "./js/base/page.js";
 
 /** @param {string} title */
 export function hasTitle(title) {
@@ -80,7 +85,7 @@ export function hasTitle(title) {
 		}
 	}
 	for _, name := range uncheckedScripts {
-		if strings.Contains(found, filepath.Join("static", name)) {
+		if strings.Contains(found, filepath.FromSlash(name)) {
 			t.Errorf("%s was checked:\n%s", name, found)
 		}
 	}
@@ -96,17 +101,18 @@ func copyTools(t *testing.T) string {
 	return folder
 }
 
-// copyScripts returns a temporary folder with the tools' settings and a copy of static.
+// copyScripts returns a temporary folder with the tools' settings and copies of the folders that have scripts.
 // tsc checks every file that is imported, so the copies of unchecked scripts opt out.
 func copyScripts(t *testing.T) string {
 	t.Helper()
 	folder := copyTools(t)
-	static := filepath.Join(folder, "static")
-	if err := os.CopyFS(static, os.DirFS("../static")); err != nil {
-		t.Fatal(err)
+	for _, name := range []string{"static", "engine/export"} {
+		if err := os.CopyFS(filepath.Join(folder, name), os.DirFS("../"+name)); err != nil {
+			t.Fatal(err)
+		}
 	}
 	for _, name := range uncheckedScripts {
-		path := filepath.Join(static, name)
+		path := filepath.Join(folder, name)
 		source, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatalf("%v: take %s off uncheckedScripts", err, name)
@@ -122,12 +128,12 @@ func copyScripts(t *testing.T) string {
 func checkScripts(t *testing.T, folder string) error {
 	t.Helper()
 	var scripts, sheets []string
-	err := fs.WalkDir(os.DirFS(filepath.Join(folder, "static")), ".", func(name string, _ fs.DirEntry, err error) error {
+	err := fs.WalkDir(os.DirFS(folder), ".", func(name string, _ fs.DirEntry, err error) error {
 		switch {
 		case filepath.Ext(name) == ".js" && !slices.Contains(uncheckedScripts, name):
-			scripts = append(scripts, filepath.Join("static", name))
-		case filepath.Ext(name) == ".css" && !slices.Contains(uncheckedSheets, name):
-			sheets = append(sheets, filepath.Join("static", name))
+			scripts = append(scripts, name)
+		case filepath.Ext(name) == ".css" && strings.HasPrefix(name, "static/") && !slices.Contains(uncheckedSheets, name):
+			sheets = append(sheets, name)
 		}
 		return err
 	})

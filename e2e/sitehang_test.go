@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// siteAttempts is how often static/site.js tries a download or a reload before it asks the reader.
+// siteAttempts is how often static/js/site/site.js tries a download or a reload before it asks the reader.
 const siteAttempts = 3
 
 // timersAtOnce returns a script that makes the timers with a function of that name fire without delay.

@@ -54,7 +54,7 @@ func Bundle(script string, read func(name string) string) string {
 	return "const $modules = {};\n" + out.String()
 }
 
-// moduleName returns "page" for a path such as "../static/page.js" or "./page.3fa9c2d1.js".
+// moduleName returns "page" for a path such as "../static/js/base/page.js" or "./page.3fa9c2d1.js".
 func moduleName(file string) string { return hashAndExtension.ReplaceAllString(path.Base(file), "") }
 
 // exportedNames returns the names that a stripped script exports in the forms that [Bundle] knows.

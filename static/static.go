@@ -19,7 +19,7 @@ import (
 	"sync"
 )
 
-//go:embed *.css *.svg *.js *.woff2 css
+//go:embed *.css *.svg *.woff2 css js
 var files embed.FS
 
 // Assets are the files by their hashed names.

@@ -1,6 +1,7 @@
 package static
 
 import (
+	"cmp"
 	"io/fs"
 	"regexp"
 	"strings"
@@ -35,7 +36,9 @@ func editedFolder(t *testing.T, additions map[string]string) fstest.MapFS {
 	if err != nil {
 		t.Fatal(err)
 	}
+	scripts, _ := newScriptFolder(files)
 	for name, text := range additions {
+		name = cmp.Or(scripts.paths[name], name)
 		old, _ := files.ReadFile(name)
 		folder[name] = &fstest.MapFile{Data: append([]byte(text+"\n"), old...)}
 	}
@@ -64,7 +67,7 @@ func TestFrom(t *testing.T) {
 			t.Errorf("%s lacks the code of the new file", name)
 		}
 	}
-	delete(folder, "votes.js")
+	delete(folder, "js/teach/votes.js")
 	if _, err := From(folder); err == nil {
 		t.Error("a folder without votes.js is accepted")
 	}

@@ -116,7 +116,7 @@ func (w linkWriter) addRests(ctx context.Context, link string, goal int) {
 const unknownLength = address.MaxEvents + 1
 
 // stepLink returns link, changed to show another step. length is the number of events in the run. The result is
-// spelled the same way as withStep in static/stepaddress.js spells it.
+// spelled the same way as withStep in static/js/navigation/stepaddress.js spells it.
 func stepLink(link string, step, length int) string {
 	path, query, _ := strings.Cut(link, "?")
 	values := map[string]string{}

@@ -1,6 +1,6 @@
 // Shows saved notes one at a time, and plays the steps that lead to each.
-import { showStep } from "../../static/motion.js";
-import { allowsMotion, attach, chapterPace, prepareStep, showState, start, stop, wait } from "../../static/player.js";
+import { showStep } from "../../static/js/motion/motion.js";
+import { allowsMotion, attach, chapterPace, prepareStep, showState, start, stop, wait } from "../../static/js/play/player.js";
 import { $, each, listenForKeys, markup, runs, setFragment } from "./shell.js";
 
 const notes = each(".note");

@@ -69,7 +69,7 @@ func ReadNotes(content []byte) (SavedNotes, error) {
 	report := "/s/" + data[1] + data[2]
 	saved := SavedNotes{Link: report + "/walk/" + address.SharedNotes + "?text=" + packed, IsEdited: isEdited(text, start[2], draft)}
 	if saved.IsLong = len(saved.Link) >= notes.MaxLink; saved.IsLong {
-		saved.Link = report + "#notes=" + packed // no server gets this part, and static/walks.js reads it
+		saved.Link = report + "#notes=" + packed // no server gets this part, and static/js/teach/walks.js reads it
 	}
 	return saved, nil
 }

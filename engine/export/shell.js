@@ -1,6 +1,6 @@
 // What the scripts of a saved run and of saved notes share. Neither of them uses the network.
-import { ignoreStraySpace, isForBrowser, isForControl, shortcutOf } from "../../static/focus.js";
-import { isPlayKey } from "../../static/player.js";
+import { ignoreStraySpace, isForBrowser, isForControl, shortcutOf } from "../../static/js/base/focus.js";
+import { isPlayKey } from "../../static/js/play/player.js";
 
 const data = JSON.parse(document.getElementById("data").textContent);
 export const texts = data.texts;

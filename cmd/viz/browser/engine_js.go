@@ -22,7 +22,7 @@ func searchedResults() (all map[string]stored.Results) {
 	return all
 }
 
-// serve answers the requests of static/worker.js until ctx ends.
+// serve answers the requests of static/js/site/worker.js until ctx ends.
 func serve(ctx context.Context, site http.Handler) {
 	js.Global().Call("engineStarted", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go serveExchange(ctx, site, args[0]) // a callback must not block
@@ -31,7 +31,7 @@ func serve(ctx context.Context, site http.Handler) {
 	<-ctx.Done()
 }
 
-// serveExchange answers one Exchange of static/workerscope.js.
+// serveExchange answers one Exchange of static/js/site/workerscope.js.
 func serveExchange(ctx context.Context, site http.Handler, exchange js.Value) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

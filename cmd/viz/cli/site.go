@@ -131,7 +131,7 @@ func (p *program) buildAndWriteSite(cmd *cobra.Command, src sourceModule, dir st
 // download loses at most one part.
 const enginePartSize = 512 << 10
 
-// sitePart mirrors the type Part in static/workerscope.js.
+// sitePart mirrors the type Part in static/js/site/workerscope.js.
 type sitePart struct {
 	Path  string `json:"path"`
 	Hash  string `json:"hash"`
@@ -158,7 +158,7 @@ func (files siteFiles) addLinkedPages(pages map[string][]byte) map[string]string
 	return ids
 }
 
-// workerSettings mirrors the type Settings in static/workerscope.js.
+// workerSettings mirrors the type Settings in static/js/site/workerscope.js.
 type workerSettings struct {
 	Build     string                    `json:"build"`
 	Base      string                    `json:"base"`

@@ -27,7 +27,7 @@ func NoteQuery(at address.Address) string {
 }
 
 // Editor renders the panel beside the stage in which a reader writes notes. It is the same for
-// every step, and static/draft.js fills it in.
+// every step, and static/js/teach/draft.js fills it in.
 //
 //go:noinline
 func Editor(s *engine.Scenario) templ.Component {

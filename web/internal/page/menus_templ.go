@@ -713,7 +713,7 @@ func savedPageReach() templ.Component {
 }
 
 // shareDraftSection renders the part of Share that offers the reader's own walkthrough.
-// static/draft.js shows it if this browser has one.
+// static/js/teach/draft.js shows it if this browser has one.
 func shareDraftSection(noteAt string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

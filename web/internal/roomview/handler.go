@@ -78,7 +78,7 @@ func (h *Handler) HandleRoom(w http.ResponseWriter, r *http.Request, code string
 	own, at := h.presenterAndFollowerAddresses(r, now.Address)
 	in := &page.Room{Code: code, Revision: now.Revision, Self: h.roomPath(code), Presents: room.IsPresenter(now, readCookie(r, presenterCookie))}
 	if in.IsDismissed = now.Dismissed; in.IsDismissed {
-		w.Header().Set("Class-Dismissed", "true") // static/rejoin.js asks only for the headers
+		w.Header().Set("Class-Dismissed", "true") // static/js/teach/rejoin.js asks only for the headers
 	}
 	if in.Presents {
 		at, in.Course = own, h.course

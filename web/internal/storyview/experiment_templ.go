@@ -543,7 +543,7 @@ func emptyTrial(*walk.Trial) templ.Component {
 
 func solvedTrial(t *walk.Trial) templ.Component { return trialResult(t).Render() }
 
-// countedTrial renders a cell of the speaker's notes. static/notes.js writes the votes of a class into it.
+// countedTrial renders a cell of the speaker's notes. static/js/teach/notes.js writes the votes of a class into it.
 func countedTrial(t *walk.Trial) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -718,7 +718,7 @@ func (l lessonChapter) trialHeadline(t *walk.Trial) templ.Component {
 }
 
 // experimentTurn renders what the reader is to do, a class's vote, or its result. The last two have the markup of
-// a question, which static/votes.js reads. Their choices show no letters, since those name the fixes.
+// a question, which static/js/teach/votes.js reads. Their choices show no letters, since those name the fixes.
 //
 //go:noinline
 func (l lessonChapter) experimentTurn() templ.Component {

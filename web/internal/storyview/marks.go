@@ -9,7 +9,7 @@ import (
 )
 
 // Before trying the cells of an experiment, a reader may mark those that they expect to fail. The marks are part of
-// the address. In a class they are the reader's vote instead: see static/marks.js.
+// the address. In a class they are the reader's vote instead: see static/js/teach/marks.js.
 
 // maxMarkedInClass is the number of cells whose marks fit into one vote, which has a bit for each cell. If a grid
 // has more open cells, a class votes on each cell separately.

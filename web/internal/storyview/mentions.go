@@ -70,7 +70,7 @@ func (l lessonChapter) shortName(title string) string {
 	return ""
 }
 
-// markMentions wraps each name in a narration's HTML in an element for static/mentions.js. It leaves
+// markMentions wraps each name in a narration's HTML in an element for static/js/teach/mentions.js. It leaves
 // links and code alone. Only the first mention of a referent is a tab stop.
 func (names diagramNames) markMentions(narration string) string {
 	if len(names) == 0 {

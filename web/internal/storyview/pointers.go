@@ -30,7 +30,7 @@ func (l lessonChapter) renderPointer(m walk.Mark) string {
 
 var pointerTag = regexp.MustCompile(`<span data-names-[^>]*`)
 
-// activatePointers hands the pointers of a narration to static/mentions.js. Only the first one with
+// activatePointers hands the pointers of a narration to static/js/teach/mentions.js. Only the first one with
 // each target is a tab stop.
 func activatePointers(narration string) string {
 	tabIndex := map[string]int{}

@@ -100,7 +100,7 @@ func (p notePage) stageLegend() templ.Component {
 }
 
 // returnAddress returns the chapter to which a step page leads back. It is empty for a reader's
-// note: links have no room for notes, so static/walks.js remembers that address.
+// note: links have no room for notes, so static/js/teach/walks.js remembers that address.
 func (l lessonChapter) returnAddress() address.Chapter {
 	if l.isReaderNote() {
 		return address.Chapter{}

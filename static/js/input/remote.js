@@ -1,0 +1,19 @@
+// The keys of a presentation remote. A speaker who sees no reaction presses again, and that press must not
+// end a vote, or turn away from its result.
+import { shownPage } from "../navigation/navigation.js";
+
+/** @import { Input } from "../navigation/navigation.js" */
+
+/** Reports whether the page has an open question or an open vote. */
+export const asksAudience = () => document.querySelector("#ask, #orders, #marking") !== null || /\/vote(\?|$)/.test(shownPage().url);
+
+/**
+ * Returns an input that does nothing if it has had to wait at a vote, or for one.
+ * @param {Input} input
+ * @returns {Input}
+ */
+export function remoteInput(input) {
+  const wasAsking = asksAudience();
+  const isPastVote = () => wasAsking || asksAudience();
+  return { ...input, act: (hasWaited) => (hasWaited && isPastVote()) || input.act(hasWaited) };
+}

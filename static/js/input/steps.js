@@ -1,0 +1,69 @@
+// The inputs that move along the run that is shown: Back, Next, their keys and the slider.
+import { enqueue, isStepPage, navigate, newestPosition, pendingRequest, shownPage } from "../navigation/navigation.js";
+import { view } from "../base/page.js";
+import { waitsForEngine } from "../navigation/prerendered.js";
+import { keepsVote } from "../teach/room.js";
+import { at, moves } from "../navigation/stepaddress.js";
+
+/** @import { Input, Request } from "../navigation/navigation.js" */
+
+/** Reports whether the page has Back and Next for its steps. A chapter has them for chapters. */
+export const hasSteps = () => isStepPage() && !view()?.dataset.chapter;
+
+/** The events that set a task up cannot be taken back. */
+const firstStep = () => Number(view()?.dataset.firstStep ?? 0);
+
+/**
+ * Reports whether the address of a step follows from the page that is shown. That is not so beyond the
+ * reader's own events, where each page says what comes next.
+ * @param {number} step
+ */
+function isFixed(step) {
+  const { way, own } = shownPage();
+  return firstStep() <= step && step <= (way ? own : Number(view()?.dataset.drawn));
+}
+
+/** @param {number} step */
+const joinsStep = (step) => pendingRequest()?.kind === "step" && isFixed(newestPosition().step) && isFixed(step);
+
+/** Returns where a move begins: at the step that the reader has asked for. A request of Play does not count. */
+const origin = () => (pendingRequest()?.kind === "step" ? newestPosition() : shownPage());
+
+/**
+ * @param {number} step
+ * @param {Request["history"]} history
+ */
+export function goToStep(step, history) {
+  const { url, run } = shownPage(), position = at(origin(), step);
+  navigate({ url: position.url, kind: url === run ? "step" : "page", history, position }); // a step closes the strips
+}
+
+/** @param {string} move */
+function takeMove(move) {
+  if (!hasSteps() || keepsVote(document.getElementById(`go-${move}`))) return;
+  const { step, length } = origin(), target = Math.max(firstStep(), moves[move](origin()));
+  if (target !== step && target <= length) goToStep(target, "push");
+}
+
+/**
+ * @param {string} move a key of moves
+ * @returns {Input}
+ */
+export const stepInput = (move) => ({
+  act: () => takeMove(move),
+  find: () => document.getElementById(`go-${move}`),
+  joins: () => joinsStep(moves[move](newestPosition())),
+  overtakes: () => move === "back" && waitsForEngine() && origin().step >= shownPage().step,
+  isNext: move === "forward",
+  isGrouped: true,
+});
+
+addEventListener("input", ({ target }) => {
+  if (!(target instanceof HTMLInputElement) || target.id !== "slider") return;
+  const step = Number(target.value);
+  enqueue({
+    act: () => hasSteps() && !keepsVote() && goToStep(step, "replace"),
+    joins: () => joinsStep(step),
+    series: "slider",
+  });
+});

@@ -1,0 +1,12 @@
+// Offers each walkthrough of the list at the chapter where this browser has left it.
+import { findBookmark } from "./teach/bookmark.js";
+
+// The browser's Back may restore the page without running its scripts again.
+addEventListener("pageshow", () => {
+  for (const old of document.querySelectorAll(".resume")) old.remove();
+  for (const lesson of document.querySelectorAll("#lessons .item")) {
+    const left = findBookmark(lesson.getAttribute("href") ?? "");
+    if (!(left && left.number > 1)) continue;
+    lesson.after(Object.assign(document.createElement("a"), { className: "btn resume", href: left.link, textContent: `Continue at chapter ${left.number}` }));
+  }
+});

@@ -1,0 +1,278 @@
+// Directs the motion of a step, so that the cause comes before the effect.
+//
+// The markup of a step is final at once, so screen readers and inputs never wait. The motion is only laid over it:
+// tokens travel one leg after the other, and a place keeps its old look until the leg that changes it has landed.
+// All of that is Web Animations which begin together, so there are no timers, and finishMotion can end it at any time.
+// With reduced motion, there are only the arrows of the legs, and they stay.
+import { findChanges, findSummaries, hold } from "./holds.js";
+import { planItinerary } from "./itinerary.js";
+import { allowsMotion } from "../play/player.js";
+import { findShifts, notePositions } from "./shifts.js";
+import { scaled } from "../play/speed.js";
+import { boxOf, displayedIn, partyOf } from "./survey.js";
+import { addLayer, drawArrow, drawCross, drawToken } from "./tokens.js";
+
+/**
+ * @typedef {import("./itinerary.js").Itinerary} Itinerary
+ * @typedef {{positions: import("./shifts.js").Positions, past: Element | null}} Memory A stage before a step.
+ */
+
+// Milliseconds at the normal speed. A trip with few legs takes its time, and one with many hurries.
+const times = { shift: 380, longestLeg: 700, shortestLeg: 300, trip: 1200, message: 400, arrowRests: 1500, arrowFades: 400 };
+const shiftEasing = "cubic-bezier(.2,.7,.3,1)";
+const hop = { translate: ["0 0", "0 -6px", "0 0", "0 -3px", "0 0"] };
+const stagesWithArrows = ":is(#view, #demo, .lane) .stage";
+
+/** The animations of the last step. Asking each thing for its own would cost a fifth of a step. @type {Animation[]} */
+const running = [];
+/** The layers of the last step. @type {Element[]} */
+const layers = [];
+/** The layers with still arrows. @type {Element[]} */
+const stillLayers = [];
+let stillRequest = 0;
+
+const allStages = () => displayedIn(document.body, ".stage");
+
+/** Returns where the stages stand. If that changes, as side by side, their things have not moved by themselves. */
+const arrangement = () => `${scrollY} ${allStages().map((stage) => [boxOf(stage).left, boxOf(stage).right])}`;
+
+/** @type {(part: Element, frames: Keyframe[] | PropertyIndexedKeyframes, timing: KeyframeAnimationOptions) => Animation} */
+function animate(part, frames, timing) {
+  const animation = part.animate(frames, timing);
+  running.push(animation);
+  return animation;
+}
+
+/** Ends all motion, so that the diagram shows its step. */
+export function finishMotion() {
+  for (const animation of running.splice(0)) animation.cancel();
+  for (const layer of layers.splice(0)) layer.remove();
+}
+
+/**
+ * Returns the milliseconds of each leg, and whether the step stays long enough to hold old values meanwhile.
+ * @param {Itinerary} itinerary
+ * @param {number} count of the legs
+ */
+function paceOf({ from, to }, count) {
+  const ofTrip = Math.max(times.shortestLeg, Math.min(times.longestLeg, times.trip / count));
+  const leg = scaled(from || to ? ofTrip : times.message);
+  const { passing, stepTime } = document.documentElement.dataset;
+  const stay = Number(stepTime) || Infinity;
+  if (passing === undefined && stay > count * leg) return { leg, holds: true };
+  return { leg: Math.min(stay, scaled(times.shift)) / count, holds: false };
+}
+
+/**
+ * Returns after how many legs a part of a node changes.
+ * @param {Element} part
+ * @param {Itinerary} itinerary
+ * @param {number} count of the legs
+ */
+function turnOf(part, { legs, from, to }, count) {
+  const party = partyOf(part), landing = legs.findIndex((leg) => leg.endsAtTarget) + 1;
+  const isQuestion = landing > 0 && to?.matches(".decides");
+  const holdsSource = from !== undefined && part.contains(from), holdsTarget = to !== undefined && part.contains(to);
+  const showsEffect = part.querySelector(".changed:not(.trip-to)") !== null; // beside the cell that is asked, too
+  // A count that moves in this step is the reason for the question, so it moves first, together with its log.
+  if (isQuestion && to?.matches(".index.changed") && to.closest(".row")?.contains(part)) return 0;
+  if (isQuestion && (holdsSource || (holdsTarget && showsEffect))) return count;
+  if (holdsTarget && landing > 0) return landing;
+  const arrivals = legs.map((leg) => leg.reaches.includes(party));
+  if (from && landing > 0 && party === partyOf(from)) {
+    // The token may have to wait for a message.
+    const departure = legs.slice(0, landing - 1).map((leg, i) => !!leg.wires && arrivals[i]).lastIndexOf(true) + 1;
+    // If a whole node sends or asks, its head shows why: it has stepped down or reconnected. Its places show what follows.
+    if (from.matches(".node")) return part.matches(".head") ? departure : count;
+    if (isQuestion) return count; // the one who asked changes last
+    // The source changes when its token leaves. If the token leaves the node for good, so do the node's other places.
+    if (holdsSource || !arrivals.slice(landing - 1).includes(true)) return departure;
+  }
+  const arrival = arrivals.lastIndexOf(true) + 1;
+  const isSender = legs.some((leg) => leg.wires?.[0].sender === party);
+  return arrival > 0 || isSender ? arrival : count;
+}
+
+/**
+ * Returns after how many legs each changed part shows its new look. A sign above a column comes with the last
+ * value in that column. What a question finds out, or what no value of the column explains, comes at the end.
+ * @param {Element[]} parts
+ * @param {Itinerary} itinerary
+ * @param {number} count of the legs
+ */
+function turnsOf(parts, itinerary, count) {
+  const values = parts.filter((part) => partyOf(part) !== "");
+  return parts.map((part) => {
+    if (values.includes(part)) return turnOf(part, itinerary, count);
+    const causes = values.filter((value) => part.closest(".column")?.contains(value));
+    if (causes.length === 0 || itinerary.to?.matches(".decides")) return count;
+    return Math.max(...causes.map((cause) => turnOf(cause, itinerary, count)));
+  });
+}
+
+/**
+ * Shows an arrow from a time on, and lets it fade a while after the step's last leg.
+ * @param {Element} arrow
+ * @param {number} start
+ * @param {number} end
+ */
+function showArrow(arrow, start, end) {
+  animate(arrow, { opacity: [0, 0] }, { duration: start });
+  animate(arrow, { opacity: [1, 0] }, { delay: end + scaled(times.arrowRests), duration: scaled(times.arrowFades), fill: "forwards" });
+}
+
+/**
+ * Sends the tokens of a step, one leg after the other. A wire and its words appear when their message leaves.
+ * @param {Element} layer
+ * @param {Itinerary} itinerary
+ * @param {number} duration of a leg
+ */
+function travel(layer, { legs, words }, duration) {
+  for (const [i, leg] of legs.entries()) {
+    const delay = i * duration;
+    if (leg.arrow) showArrow(drawArrow(layer, leg, words), delay, legs.length * duration);
+    for (const part of new Set(leg.wires?.flatMap((wire) => wire.parts))) animate(part, { opacity: [0, 0] }, { duration: delay });
+    for (const way of leg.ways.keys()) animate(...drawToken(layer, leg, way), { delay, duration, easing: "ease-in-out" });
+  }
+}
+
+/**
+ * Adds a layer that leaves by itself when the last leg has landed and its arrows have faded.
+ * @param {Element} stage
+ * @param {Itinerary["legs"]} legs
+ * @param {number} end of the last leg
+ */
+function addPassingLayer(stage, legs, end) {
+  const layer = addLayer(stage), afterwards = legs.some((leg) => leg.arrow) ? scaled(times.arrowRests + times.arrowFades) : 0;
+  layers.push(layer);
+  animate(layer, [], { duration: end + afterwards }).onfinish = () => layer.remove();
+  return layer;
+}
+
+/**
+ * Lets the things of a stage slide or appear.
+ * @param {Element} stage
+ * @param {Memory} memory
+ * @param {(thing: Element) => number} startOf
+ * @param {Element} [delivered] a token brings it
+ */
+function shiftThings(stage, { positions }, startOf, delivered) {
+  const isDelivered = (/** @type {Element} */ thing) => thing === delivered || startOf(thing) > 0;
+  for (const [thing, frames] of findShifts(stage, positions, isDelivered)) {
+    animate(thing, frames, { delay: startOf(thing), duration: scaled(times.shift), easing: shiftEasing });
+  }
+}
+
+/** Returns what hops for an end of a trip. Of a node that is only its name and role, so that its buttons stay. @param {Element} [end] */
+function hoppingParts(end) {
+  if (!end) return [];
+  return end.matches(".node") ? displayedIn(end, ".head > :is(.name, .condition, .role)") : [end];
+}
+
+/**
+ * Plays the step that follows the one which a stage has shown.
+ * @param {Element} stage
+ * @param {Memory} memory
+ */
+function playStep(stage, memory) {
+  const itinerary = planItinerary(stage), { legs, from, to, words } = itinerary;
+  const vanishing = from?.matches(".vanishes") ? from : undefined;
+  const count = Math.max(legs.length, vanishing ? 1 : 0), { leg, holds } = paceOf(itinerary, Math.max(1, count));
+  const past = holds && count > 0 ? memory.past : null;
+  const changes = past ? [...findChanges(stage, past)] : [];
+  const turns = turnsOf(changes.map(([part]) => part), itinerary, count);
+  const held = changes.map(([part, old], i) => ({ part, old, until: turns[i] * leg })).filter(({ until }) => until > 0);
+  const startOf = (/** @type {Element} */ thing) => held.find(({ part }) => part.contains(thing))?.until ?? 0;
+  const isCarried = legs.some(({ endsAtTarget }) => endsAtTarget);
+  const hopping = isCarried || vanishing ? undefined : (to ?? from); // it changes where it is
+
+  if (count > 0) {
+    const layer = addPassingLayer(stage, legs, count * leg);
+    travel(layer, itinerary, leg);
+    if (vanishing) animate(drawCross(layer, vanishing, words), { opacity: [1, 1] }, { duration: count * leg });
+    if (past) for (const part of findSummaries(stage, past)) animate(part, { opacity: [0, 0] }, { duration: count * leg });
+    shiftThings(stage, memory, startOf, isCarried ? to : undefined);
+    if (past) running.push(...hold(layer, past, held));
+  } else shiftThings(stage, memory, startOf);
+  for (const part of hoppingParts(hopping)) animate(part, hop, { delay: startOf(part), duration: leg, composite: "add" });
+}
+
+/** Shows the arrows of a step that the reader has jumped to. Its values are there already, so nothing travels. @param {Element} stage */
+function pointAtTrip(stage) {
+  if (!stage.querySelector(".trip-from")) return;
+  const { legs, words } = planItinerary(stage), layer = addPassingLayer(stage, legs, 0);
+  for (const leg of legs) if (leg.arrow) showArrow(drawArrow(layer, leg, words), 0, 0);
+}
+
+function drawStillArrows() {
+  for (const stage of document.querySelectorAll(stagesWithArrows)) {
+    if (!stage.querySelector(".trip-from")) continue;
+    const { legs, words } = planItinerary(stage), layer = addLayer(stage);
+    stillLayers.push(layer);
+    for (const leg of legs) if (leg.arrow) drawArrow(layer, leg, words);
+  }
+}
+
+function removeStillArrows() {
+  cancelAnimationFrame(stillRequest);
+  for (const layer of stillLayers.splice(0)) layer.remove();
+}
+
+/** Draws the still arrows anew, if they are wanted. That waits until the step is painted, so that it delays no step. */
+function renewStillArrows() {
+  removeStillArrows();
+  if (allowsMotion() || !document.querySelector(".trip-from")) return;
+  stillRequest = requestAnimationFrame(() => {
+    stillRequest = requestAnimationFrame(drawStillArrows);
+  });
+}
+
+/**
+ * Calls change, which replaces the page's stages by those of another step, and shows what has happened.
+ * @param {() => void} change
+ * @param {number} ahead by how many steps the reader goes on. Only the next step is played. In others, things just slide.
+ */
+export function showStep(change, ahead) {
+  finishMotion();
+  removeStillArrows();
+  if (!allowsMotion() || document.hidden) {
+    change();
+    return renewStillArrows();
+  }
+  const mayHold = ahead === 1 && !document.documentElement.hasAttribute("data-passing");
+  /** @type {Memory[]} */
+  const memories = allStages().map((stage) => ({ positions: notePositions(stage), past: mayHold ? /** @type {Element} */ (stage.cloneNode(true)) : null }));
+  const before = arrangement();
+  change();
+  if (arrangement() !== before) return;
+  for (const [i, stage] of allStages().entries()) {
+    if (ahead === 1) {
+      playStep(stage, memories[i]);
+      continue;
+    }
+    if (ahead > 1) pointAtTrip(stage);
+    shiftThings(stage, memories[i], () => 0);
+  }
+}
+
+/**
+ * Calls change, which draws the same step once more. The motion goes on.
+ * @param {() => void} change
+ */
+export function redrawStep(change) {
+  const shown = [...layers, ...stillLayers].map((layer) => ({ layer, stage: layer.parentElement }));
+  for (const { layer } of shown) layer.remove(); // the server's markup does not have them
+  change();
+  for (const { layer, stage } of shown) stage?.append(layer);
+  if (shown.some(({ stage }) => stage && !stage.isConnected)) finishMotion();
+  if (!stillLayers.some((layer) => layer.isConnected)) renewStillArrows();
+}
+
+// The ways were measured, so they do not survive another width or an opened fold.
+for (const type of ["resize", "change"]) {
+  addEventListener(type, () => {
+    finishMotion();
+    renewStillArrows();
+  });
+}
+document.fonts.ready.then(renewStillArrows);

@@ -1,0 +1,239 @@
+// Gets the steps of a page: on a WebSocket while one works, and otherwise over plain HTTP. On a static
+// site the service worker answers. The attribute data-live says that the socket or the engine is there.
+import { setBusy } from "../base/busy.js";
+import { found, lost, outlast, seek, wait } from "./lost.js";
+import { inRoom, isDismissed, root, say, unsay } from "../base/page.js";
+import { askBeforeEngine, engineReady } from "./prerendered.js";
+import { afterPress } from "../base/press.js";
+
+/**
+ * @typedef {object} Question
+ * @property {string} url
+ * @property {string[]} closed the IDs of the parts that the answer may leave out
+ *
+ * @typedef {import("./prerendered.js").Answer} Answer
+ *
+ * @typedef {object} Listener
+ * @property {() => void} connected is called for each new socket, and when the server or the engine has appeared
+ * @property {(build: string) => void} greeted is called with the build of the server behind a new socket
+ * @property {(head: {room: object, url: string}, html: string) => void} heard is called with each message of the class
+ */
+
+// Milliseconds, since a stalled connection reports no error.
+const maxWait = { socket: 2000, firstFetch: 10000, engine: 15000, unnoticed: 1000, handshake: 10000, silence: 45000 };
+const pauses = { firstReconnect: 250, longestReconnect: 15000, retry: 1000 };
+const maxFailures = 3; // of one question, although the server is there
+const engineSentence = "Waiting for the engine, which computes this step in your browser.";
+const slowSentence = "The server is slow to answer. This page waits.";
+
+/** @type {Listener} */
+let listener;
+/** @type {WebSocket | null} */
+let socket = null;
+/** @type {{id: number, resolve: (answer: Answer | null) => void} | null} The question that is on the socket. */
+let pending = null;
+let lastID = 0;
+let silenceTimer = 0;
+let reconnectPause = pauses.firstReconnect;
+
+/**
+ * Reports whether a status may pass if the request is repeated.
+ * @param {number} status
+ */
+export const isTransient = (status) => [429, 502, 503, 504].includes(status);
+
+/**
+ * Returns the answer to a question, and waits for as long as the server is away. It never rejects.
+ * A caller asks one question at a time, and ignores the result of one that it has aborted.
+ * @param {Question} question
+ * @param {AbortSignal} signal
+ * @returns {Promise<Answer>}
+ */
+export async function ask(question, signal) {
+  const answer = await (root.dataset.site ? askSite(question, signal) : askServer(question, signal));
+  return answer ?? { url: question.url, html: "", build: null };
+}
+
+/** @param {Question} question @param {AbortSignal} signal */
+async function askSite(question, signal) {
+  const started = performance.now();
+  const prerendered = await askBeforeEngine(question.url, signal);
+  if (prerendered || signal.aborted) return prerendered;
+  const control = new AbortController();
+  const timer = setTimeout(function answerIsLate() { control.abort(); }, maxWait.engine);
+  const untilNotice = maxWait.unnoticed - (performance.now() - started); // the wait for the download counts too
+  const notice = setTimeout(function engineIsSlow() { say(engineSentence); }, untilNotice);
+  try {
+    return await askHTTP(question, control.signal);
+  } finally {
+    clearTimeout(timer);
+    clearTimeout(notice);
+    unsay(engineSentence);
+  }
+}
+
+/** @param {Question} question @param {AbortSignal} signal */
+async function askServer(question, signal) {
+  for (let failures = 0; failures < maxFailures && !signal.aborted; ) {
+    const timer = setTimeout(answerIsLate, maxWait.socket);
+    let answer = await askSocket(question);
+    if (!answer && !signal.aborted) answer = await askHTTP(question, AbortSignal.timeout(maxWait.firstFetch * 2 ** failures));
+    clearTimeout(timer);
+    unsay(slowSentence);
+    if (answer || signal.aborted) return answer;
+    if (!inRoom) { // a page in a class never gives up, because loading the address would leave the class
+      const wasAway = await outlast();
+      if (wasAway) continue;
+      failures++;
+    }
+    await wait(pauses.retry);
+  }
+  return null;
+}
+
+function answerIsLate() {
+  if (!lost()) say(slowSentence);
+  if (pending) replaceSocket();
+}
+
+/**
+ * Resolves to null if asking again may help.
+ * @param {Question} question
+ * @param {AbortSignal} signal
+ * @returns {Promise<Answer | null>}
+ */
+async function askHTTP({ url, closed }, signal) {
+  try {
+    const response = await fetch(url, { signal, cache: "no-store", headers: { "X-Fragment": "1", "X-Closed": closed.join(" ") } });
+    if (isTransient(response.status)) return null;
+    const { pathname, search } = new URL(response.url);
+    const html = response.headers.has("X-Fragment") ? await response.text() : "";
+    return { url: pathname + search, html, build: response.headers.get("X-Build") };
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Resolves to null if no socket is open, or it is lost before the answer.
+ * @param {Question} question
+ * @returns {Promise<Answer | null>}
+ */
+function askSocket(question) {
+  resolvePending(null);
+  return new Promise((resolve) => {
+    pending = { id: ++lastID, resolve };
+    if (!send({ id: pending.id, ...question })) resolvePending(null);
+  });
+}
+
+/** @param {Answer | null} answer */
+function resolvePending(answer) {
+  pending?.resolve(answer);
+  pending = null;
+}
+
+/**
+ * Sends a message, and reports whether a socket was open for it.
+ * @param {object} message
+ */
+export function send(message) {
+  if (socket?.readyState !== WebSocket.OPEN) return false;
+  socket.send(JSON.stringify(message));
+  return true;
+}
+
+/** Replaces the socket of a class if nothing more comes on it. The server is heard every 20 seconds. */
+function alive() {
+  clearTimeout(silenceTimer);
+  if (inRoom) silenceTimer = setTimeout(connect, maxWait.silence);
+}
+
+/**
+ * Returns a binary message as text. What follows its head is deflated.
+ * @param {ArrayBuffer} data
+ */
+async function unpack(data) {
+  const cut = new Uint8Array(data).indexOf(10) + 1, head = new TextDecoder().decode(data.slice(0, cut));
+  if (cut === data.byteLength) return head;
+  if (!("DecompressionStream" in window)) location.reload(); // Safari 16.0 reads the step as a page
+  const deflated = new Response(data.slice(cut)).body; // Safari aborts the reading of a Blob when a link is followed
+  return head + (await new Response(deflated?.pipeThrough(new DecompressionStream("deflate-raw"))).text());
+}
+
+/** @param {string} message a line of JSON, and then HTML */
+function receive(message) {
+  alive();
+  const cut = message.indexOf("\n");
+  const head = JSON.parse(message.slice(0, cut));
+  const html = message.slice(cut + 1);
+  if (head.room) afterPress(() => listener.heard(head, html));
+  else if (!head.id) afterPress(() => listener.greeted(head.build));
+  else if (head.id === pending?.id) {
+    reconnectPause = pauses.firstReconnect; // a socket that only opens has not shown that it works
+    resolvePending({ url: head.url, html, build: head.build });
+  }
+}
+
+/** Opens a socket in the place of the current one. */
+export function connect() {
+  closeSocket();
+  const url = new URL(root.dataset.socket ?? "", location.href);
+  url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
+  if (isDismissed()) url.searchParams.set("dismissed", "1"); // the class may have been resumed meanwhile
+  const own = new WebSocket(url);
+  let unpacked = Promise.resolve(); // keeps deflated messages in their order
+  socket = own;
+  alive();
+  setBusy("socket", true);
+  if (inRoom) setTimeout(() => own.readyState === WebSocket.CONNECTING && own.close(), maxWait.handshake);
+  own.binaryType = "arraybuffer";
+  own.onopen = () => afterPress(() => own === socket && own.readyState === WebSocket.OPEN && goLive());
+  own.onclose = () => afterPress(() => own === socket && replaceSocket());
+  own.onmessage = ({ data }) => {
+    if (typeof data === "string") receive(data);
+    else unpacked = unpacked.then(() => unpack(data)).then(receive).catch(reportError);
+  };
+}
+
+function goLive() {
+  setBusy("socket", false);
+  found();
+  root.dataset.live = "1";
+  listener.connected();
+}
+
+function closeSocket() {
+  socket?.close();
+  socket = null;
+  resolvePending(null);
+}
+
+/** Gives the socket up, and opens another one when the server answers. */
+async function replaceSocket() {
+  closeSocket();
+  setBusy("socket", false);
+  delete root.dataset.live;
+  if (inRoom) return seek(connect);
+  const wasAway = await outlast();
+  if (wasAway) afterPress(listener.connected);
+  else await wait(reconnectPause);
+  reconnectPause = Math.min(2 * reconnectPause, pauses.longestReconnect);
+  if (!socket) connect();
+}
+
+/**
+ * Keeps one connection for as long as the page is shown.
+ * @param {Listener} page
+ */
+export function stayConnected(page) {
+  listener = page;
+  if (root.dataset.site) {
+    engineReady().then(() => afterPress(goLive));
+    return;
+  }
+  if (!inRoom && !("DecompressionStream" in self)) return; // Safari before 16.4 could not read its socket
+  addEventListener("pagehide", closeSocket);
+  addEventListener("pageshow", (event) => event.persisted && connect());
+  connect();
+}

@@ -1,0 +1,89 @@
+// A step never waits for the searches behind its endings and its outlook. The page asks for them
+// afterwards, and then for the same step again.
+import { setBusy, whileBusy } from "../base/busy.js";
+import { isTransient } from "./connection.js";
+import { lost } from "./lost.js";
+import { giveUpSearch, redraw, shownPage } from "./navigation.js";
+import { say, unsay, view } from "../base/page.js";
+
+const firstPause = 1000; // milliseconds until a busy server is asked again
+const longestPause = 8000;
+const busySentence = "The server is busy. This page asks again.";
+
+/** The run whose searches are awaited. Its other steps need some of them too, so a step does not stop them. */
+let awaited = "";
+/** The address that was last asked for again. A server that has dropped the result is not asked for ever. */
+let repeated = "";
+/** The address that was last searched ahead of time. */
+let prepared = "";
+let asking = new AbortController();
+
+/** Reports whether the step that is shown lacks the result of a search. */
+export const isPending = () => view()?.hasAttribute("data-pending") ?? false;
+
+function abortSearch() {
+  asking.abort();
+  asking = new AbortController();
+  return asking.signal;
+}
+
+/**
+ * Asks the server to run the searches behind a step. Resolves to false if asking again may help.
+ * @param {string} address
+ * @param {AbortSignal} signal
+ */
+async function search(address, signal) {
+  const [path, query = ""] = address.split("?");
+  const answer = await fetch(`${path}/ending?${query}`, { signal, redirect: "manual", headers: { Prefer: "return=minimal" } }).catch(() => null);
+  return answer !== null && !isTransient(answer.status);
+}
+
+/**
+ * Repeats search until the server has answered, and reports whether it has. A page without a
+ * connection gives up, since it starts over with the next one.
+ * @param {string} address
+ * @param {AbortSignal} signal
+ */
+async function searchUntilAnswered(address, signal) {
+  const isWanted = () => !signal.aborted && isPending() && !lost();
+  for (let pause = firstPause; isWanted(); pause = Math.min(2 * pause, longestPause)) {
+    if (await search(address, signal)) return true;
+    if (!signal.aborted) giveUpSearch();
+    if (isWanted() && pause > firstPause) say(busySentence);
+    if (isWanted()) await new Promise((resume) => setTimeout(resume, pause * (0.5 + Math.random() / 2)));
+  }
+  return false;
+}
+
+/** Searches for the next step of the run ahead of time, so that its outlook comes with it. */
+function prepareNext() {
+  const next = view()?.querySelector(".endings>*") && document.getElementById("go-forward")?.getAttribute("href");
+  if (!next || next === prepared || awaited) return;
+  prepared = next;
+  whileBusy(search(next, abortSearch())); // if it fails, that step asks for itself
+}
+
+/** Returns the address whose searches the page needs. Strips stay open when their results come. */
+const searchedAddress = () => (view()?.querySelector(".moments") ? shownPage().url : shownPage().run);
+
+/** Waits for the searches that the page owes, if any, and then asks for the step that is shown by then. */
+export async function awaitEnding() {
+  const address = searchedAddress();
+  const run = address.replace(/([?&])[ka]=\d+&?/, "$1");
+  if (!isPending()) {
+    repeated = "";
+    unsay(busySentence);
+    prepareNext();
+  } else if (address === repeated) {
+    giveUpSearch();
+  } else if (run !== awaited) {
+    const signal = abortSearch();
+    awaited = run;
+    setBusy("search", true);
+    const isAnswered = await searchUntilAnswered(address, signal);
+    if (signal.aborted) return;
+    awaited = "";
+    if (isAnswered && isPending() && redraw(searchedAddress())) repeated = address;
+    setBusy("search", false);
+  }
+}

@@ -1,0 +1,41 @@
+// The page of an opened file: the filter applies while it is typed, and a value that the reader has
+// unfolded stays open.
+import { setBusy } from "../base/busy.js";
+
+const typingPause = 200; // milliseconds
+
+/** @type {WeakSet<Element>} */
+const unfolded = new WeakSet();
+let timer = 0;
+
+/**
+ * Reports whether an element keeps its attribute "open" against a new page. A branch of a value
+ * follows the server, which opens the path to a change, unless the reader has opened it.
+ * @param {Element} details
+ * @param {string} change "update" or "remove"
+ */
+export const keepsOpen = (details, change) => !details.matches(".branch") || (change === "remove" && unfolded.has(details));
+
+/** Brings the filter box in line with the page. */
+export function syncFile() {
+  const input = document.getElementById("filter");
+  if (input instanceof HTMLInputElement && input !== document.activeElement && !timer) input.value = input.form?.dataset.filter ?? "";
+}
+
+addEventListener("click", ({ target }) => {
+  const branch = target instanceof Element ? target.closest(".branch>summary")?.parentElement : null;
+  if (!(branch instanceof HTMLDetailsElement)) return;
+  if (branch.open) unfolded.delete(branch);
+  else unfolded.add(branch);
+});
+
+addEventListener("input", ({ target }) => {
+  if (!(target instanceof HTMLInputElement) || target.id !== "filter") return;
+  clearTimeout(timer);
+  setBusy("filter", true);
+  timer = setTimeout(() => {
+    timer = 0;
+    setBusy("filter", false);
+    target.form?.requestSubmit(target.form.querySelector("button"));
+  }, typingPause);
+});

@@ -1,0 +1,343 @@
+// Navigation: the one place that asks for another step, and the one queue of the reader's inputs.
+//
+// The invariant: each input acts on the page that the previous input has produced. So the same inputs
+// give the same run, however late the answers come. An input waits while the answer to an earlier one
+// is missing, and finds its control again when its turn has come. Only the steps of one run need not
+// wait for each other, because their addresses can be computed.
+import { another } from "./build.js";
+import { setBusy } from "../base/busy.js";
+import { ask } from "./connection.js";
+import { alone, drop, isLeaving, load, press, write } from "./history.js";
+import { morph } from "./morph.js";
+import { finishMotion } from "../motion/motion.js";
+import { inRoom, popped, root, say, unsay, view } from "../base/page.js";
+import { closedParts } from "./parts.js";
+import { awaitsEngine } from "./prerendered.js";
+import { afterPress } from "../base/press.js";
+import { skips } from "../base/timeline.js";
+
+/**
+ * @typedef {object} Request An address to show. One is under way at a time, so no answer is older than the page.
+ * @property {string} url
+ * @property {"page" | "step" | "moment" | "playback" | "redraw"} kind The reader asks for any page, for a step of the
+ *   run that is shown, or for a moment of its strips. Later inputs wait for those three. They abort the other two:
+ *   a step that plays by itself, and the same step once more.
+ * @property {"push" | "replace" | "keep"} history what happens to the browser's history
+ * @property {Position} [position] where the address is in its run, if that is known before the answer
+ *
+ * @typedef {object} Input A click or a key.
+ * @property {(hasWaited: boolean) => void} act carries it out on the page that is shown at its turn
+ * @property {() => Element | null} [find] returns its control on the page that is shown
+ * @property {() => boolean} [joins] reports whether it can go on from the request under way, without its answer
+ * @property {() => boolean} [overtakes] reports whether it drops the inputs before it
+ * @property {boolean} [isNext] it takes the event that comes next, which a search may have to decide
+ * @property {boolean} [isGrouped] it shares an entry of the history with such inputs right before it
+ * @property {boolean} [isRepeat] a held key has made it, so it acts at once or never
+ * @property {boolean} [keepsMenus] its menu stays open while it waits
+ * @property {() => void} [abandon] is called if its turn will never come
+ * @property {string} [series] of consecutive inputs with this name, only the last one waits
+ *
+ * @typedef {Input & {group: number, hasWaited: boolean}} Turn An input in the queue.
+ * @typedef {Request & {group: number, input: Turn | null}} Wanted A request, with the input that has made it.
+ * @typedef {import("./stepaddress.js").Run & {step: number}} Position
+ * @typedef {Position & {run: string}} Shown
+ *
+ * @typedef {object} Page What navigation needs from the features that import it.
+ * @property {() => void} endPlayback is called before the reader or the class goes elsewhere
+ * @property {(url: string) => string} revisit returns the address to show for an entry of the browser's history
+ * @property {(isUnasked: boolean) => void} settle is called after each new page
+ */
+
+const maxWaiting = 16; // inputs; more would go on acting long after the reader has stopped
+const maxSearchWait = 3000; // milliseconds
+const fullSentence = "Too many clicks and keys are waiting for the server, so the last ones were left out.";
+const failedSentence = "The engine has not loaded, so the clicks and keys that waited for it were left out.";
+
+/** @type {Page} */
+let page;
+let shown = readPage(currentAddress());
+/** @type {Wanted | null} The newest request, until its answer is shown. */
+let wanted = null;
+/** @type {AbortController | null} Aborts the request under way. A step that has joined it is sent after it. */
+let underWay = null;
+/** @type {Turn[]} */
+const queue = [];
+/** @type {Turn | null} The input that is being carried out. */
+let acting = null;
+/** Next no longer waits for the search of the page that is shown. */
+let isSearchGivenUp = false;
+let searchTimer = 0;
+
+/** In a class, the browser has the address of the class. */
+function currentAddress() {
+  return root.dataset.at ?? location.pathname + location.search;
+}
+
+/**
+ * @param {string} url the address of the page. A chapter or a moved event has another one than the step that it shows.
+ * @returns {Shown}
+ */
+function readPage(url) {
+  const { run = url, step, length, tail = 0, wayAhead, waySteps } = view()?.dataset ?? {};
+  const way = wayAhead ? { url: wayAhead, own: Number(waySteps) } : undefined;
+  return { url, run, step: Number(step), own: Number(length), length: Number(length) + Number(tail), skips: skips(), way };
+}
+
+export const shownPage = () => shown;
+
+/** Returns the request whose answer is not shown yet, if there is one. @returns {Request | null} */
+export const pendingRequest = () => wanted;
+
+/** Returns the position that was asked for last, as far as it is known. */
+export const newestPosition = () => wanted?.position ?? shown;
+
+/** Returns the address with which the browser can load what was asked for last. */
+export const newestAddress = () => (inRoom ? location.pathname + location.search : (wanted ?? shown).url);
+
+/** Reports whether the page has steps. One that only waits for a search has none. */
+export const isStepPage = () => view()?.hasAttribute("data-step") ?? false;
+
+/** @param {Request | null} request */
+const isReaders = (request) => request !== null && request.kind !== "playback" && request.kind !== "redraw";
+
+/** While another document is loading, no answer will come. */
+const awaitsAnswer = () => isReaders(wanted) && !isLeaving();
+
+/** Reports whether the page lags behind the reader's inputs. For the input whose turn it is, it does not. */
+export const isBehind = () => !acting && (queue.length > 0 || awaitsAnswer());
+
+/**
+ * Carries an input out, at once or after the inputs before it.
+ * @param {Input} input
+ */
+export function enqueue(input) {
+  if (acting) return input.act(false); // a key clicks its control, which is still the same input
+  finishMotion();
+  const turn = { ...input, group: input.isGrouped ? press(input.isRepeat) : alone(), hasWaited: false };
+  if (input.isRepeat && (queue.length > 0 || !isReady(turn))) return;
+  if (input.series && queue.at(-1)?.series === input.series) queue.pop();
+  if (queue.length >= maxWaiting && !input.overtakes?.()) {
+    input.abandon?.();
+    return say(fullSentence);
+  }
+  if (!isBehind()) for (const sentence of [fullSentence, failedSentence]) unsay(sentence);
+  queue.push(turn);
+  takeTurns();
+  turn.hasWaited = true;
+  if (isBehind() && !input.keepsMenus) closeMenus();
+}
+
+/**
+ * Takes the waiting inputs of a control back.
+ * @param {Element | null} control
+ */
+export function withdraw(control) {
+  queue.splice(0, queue.length, ...queue.filter((turn) => !control || turn.find?.() !== control));
+  takeTurns();
+}
+
+/** Carries out the inputs that need not wait, and sends the request at which they have arrived. */
+function takeTurns() {
+  if (acting) return;
+  const overtaking = queue.findIndex((turn) => turn.overtakes?.());
+  if (overtaking >= 0) {
+    dropFirst(overtaking);
+    abortRequest();
+  }
+  while (queue.length > 0 && isReady(queue[0])) {
+    stopSearchTimer();
+    acting = queue.shift() ?? null;
+    try {
+      acting?.act(acting.hasWaited);
+    } finally {
+      acting = null;
+    }
+  }
+  if (queue.length > 0 && !awaitsAnswer()) prepareTurn(queue[0]);
+  send();
+}
+
+/** @param {Turn} turn */
+const awaitsSearch = (turn) => !!turn.isNext && !isSearchGivenUp && !!view()?.hasAttribute("data-next-pending");
+
+/** A closed menu keeps the controls of an earlier step. @param {Turn} turn */
+const isStale = (turn) => !!turn.find?.()?.closest("[data-stale]");
+
+/** @param {Turn} turn */
+function isReady(turn) {
+  if (awaitsAnswer()) return turn.joins?.() ?? false;
+  return !awaitsSearch(turn) && !isStale(turn);
+}
+
+/** Sees to it that the first input of the queue becomes ready. @param {Turn} turn */
+function prepareTurn(turn) {
+  if (isStale(turn)) redraw();
+  else searchTimer ||= setTimeout(function searchIsLate() { giveUpSearch(); }, maxSearchWait);
+}
+
+function stopSearchTimer() {
+  clearTimeout(searchTimer);
+  searchTimer = 0;
+}
+
+/** Lets Next go on without the search of the page that is shown. */
+export function giveUpSearch() {
+  stopSearchTimer();
+  isSearchGivenUp = true;
+  afterPress(takeTurns);
+}
+
+/**
+ * Asks for an address. If the reader goes there by other means than the queue, such as the browser's Back, the
+ * waiting inputs are dropped: they were meant for another page.
+ * @param {Request} request
+ */
+export function navigate(request) {
+  const joins = acting !== null && awaitsAnswer();
+  if (isReaders(request)) page.endPlayback();
+  if (isReaders(request) && !acting) dropInputs();
+  if (!joins || awaitsEngine()) abortRequest(); // a prerendered step does not wait for one that needs the engine
+  const group = acting?.group ?? (request.history === "push" ? alone() : 0);
+  wanted = { ...request, group, input: acting };
+  if (isLeaving()) load(newestAddress());
+  else if (!acting) send();
+}
+
+/** Asks for the step that is shown once more, and reports whether it does. Any other request comes first. */
+export function redraw(url = shown.url) {
+  if (wanted) return false;
+  navigate({ url, kind: "redraw", history: "keep" });
+  return true;
+}
+
+function abortRequest() {
+  underWay?.abort();
+  underWay = null;
+  wanted = null;
+}
+
+/** @param {number} count of waiting inputs */
+function dropFirst(count) {
+  for (const turn of queue.splice(0, count)) turn.abandon?.();
+}
+
+function dropInputs() {
+  dropFirst(queue.length);
+  stopSearchTimer();
+  closeMenus();
+}
+
+/** An input closes the menus when it is made. One that the reader opens afterwards stays open when the answer comes. */
+function closeMenus() {
+  for (const menu of document.querySelectorAll(`${popped}:not([data-stays])`)) /** @type {HTMLElement} */ (menu).hidePopover();
+}
+
+/** Returns the IDs of the parts that an answer may leave out. A waiting input needs the part with its control. */
+function unneededParts() {
+  const controls = queue.map((turn) => turn.find?.() ?? null);
+  const isNeeded = (/** @type {string} */ id) => controls.some((control) => document.getElementById(id)?.contains(control));
+  return inRoom ? [] : closedParts().filter((id) => !isNeeded(id));
+}
+
+/** Sends the newest request, unless another one is under way. */
+async function send() {
+  showWaiting();
+  if (!wanted || underWay || isLeaving()) return;
+  underWay = new AbortController();
+  const { signal } = underWay, request = wanted, closed = unneededParts();
+  const answer = await ask({ url: request.url, closed }, signal);
+  afterPress(() => signal.aborted || receive(request, closed, answer));
+}
+
+/** Marks the controls whose inputs have not taken effect yet. */
+function showWaiting() {
+  const pressed = [wanted?.input, ...queue].map((turn) => turn?.find?.());
+  for (const control of document.querySelectorAll("[data-pressed]")) control.toggleAttribute("data-pressed", pressed.includes(control));
+  for (const control of pressed) control?.toggleAttribute("data-pressed", true);
+  setBusy("step", wanted !== null || queue.length > 0);
+}
+
+/**
+ * @param {Wanted} request
+ * @param {string[]} closed the parts that the answer has left out
+ * @param {import("./prerendered.js").Answer} answer
+ */
+function receive(request, closed, { url, html, build }) {
+  underWay = null;
+  if (another(build, newestAddress())) return;
+  if (!html) return load(request.url); // it is no step page, but a problem that has a page of its own
+  const isRedraw = request.kind === "redraw";
+  // The answer lacks a part that the reader has opened since, and would blank it under their hands.
+  if (isRedraw && closed.some((id) => !closedParts().includes(id))) return send();
+  if (wanted?.url === request.url) wanted = null;
+  morph(html, isRedraw);
+  if (request.history === "push" && url !== shown.url) write(url, "push", request.group);
+  else if (request.history !== "keep" || url !== request.url) write(url, "replace");
+  shown = readPage(url);
+  const { way, length = 0 } = request.position ?? {};
+  if (way && view()?.hasAttribute("data-pending")) shown = { ...shown, way, length }; // it serves until the search has ended
+  isSearchGivenUp &&= isRedraw;
+  page.settle(false);
+  takeTurns();
+}
+
+/**
+ * Shows a page that has come without a request, such as the step of a class. Another step drops the waiting inputs.
+ * @param {string} url
+ * @param {string} html
+ * @param {boolean} [isRedraw] it is the step that is shown, with more parts or with the results of its searches
+ */
+export function take(url, html, isRedraw) {
+  if (!isRedraw) {
+    page.endPlayback();
+    dropInputs();
+    abortRequest();
+    isSearchGivenUp = false;
+  }
+  morph(html, isRedraw);
+  write(url, "replace");
+  shown = readPage(url);
+  page.settle(true);
+  takeTurns();
+}
+
+function followHistory() {
+  drop();
+  const url = currentAddress();
+  const isPlaceInPage = url === shown.url && !wanted;
+  if (isPlaceInPage && !root.hasAttribute("data-plays")) return forgetInputs();
+  const revisited = page.revisit(url);
+  navigate({ url: revisited, kind: "page", history: revisited === url ? "keep" : "replace" });
+}
+
+function forgetInputs() {
+  dropInputs();
+  abortRequest();
+  showWaiting();
+}
+
+/** Is called when a static site has failed to download its engine. */
+function abandonEngine() {
+  if (!isBehind()) return;
+  page.endPlayback();
+  forgetInputs();
+  say(failedSentence);
+}
+
+/**
+ * Begins to listen to the browser, and to site.js.
+ * @param {Page} features
+ */
+export function startNavigation(features) {
+  page = features;
+  addEventListener("popstate", followHistory);
+  addEventListener("pagehide", () => underWay?.abort());
+  addEventListener("pageshow", (event) => event.persisted && forgetInputs());
+  addEventListener("early-press", () => afterPress(takeTurns)); // a waiting input may now overtake
+  addEventListener("engine-failed", abandonEngine);
+  addEventListener("outdated", (event) => {
+    if (!isStepPage()) return;
+    event.preventDefault();
+    load(newestAddress());
+  });
+}

@@ -1,0 +1,36 @@
+// Asking for the step that is shown once more: for a part that it has left out, or while it waits for an answer.
+import { redraw, shownPage, take } from "./navigation.js";
+import { view } from "../base/page.js";
+import { showsStale } from "./parts.js";
+
+let timer = 0;
+
+function fillOpenParts() {
+  if (showsStale()) redraw();
+}
+
+/** Asks again if the page needs that, now or after the delay that it names. Call it for each page. */
+export function redrawIfNeeded() {
+  clearTimeout(timer);
+  const { again, asksAt } = view()?.dataset ?? {};
+  if (again) timer = setTimeout(() => redraw(asksAt), Number(again));
+  fillOpenParts();
+}
+
+/** Paper shows all tabs. */
+function fillForPrinting() {
+  if (!document.querySelector(".tab>[data-stale]")) return;
+  const { url } = shownPage(), request = new XMLHttpRequest();
+  request.open("GET", url, false); // printing does not wait for a promise
+  request.setRequestHeader("X-Fragment", "1");
+  try {
+    request.send();
+    if (request.getResponseHeader("X-Fragment")) take(url, request.responseText, true);
+  } catch {
+    // The stale tabs stay blank on paper.
+  }
+}
+
+addEventListener("toggle", fillOpenParts, true);
+if (!("popover" in HTMLElement.prototype)) addEventListener("click", () => setTimeout(fillOpenParts)); // older.js sends no toggle
+addEventListener("beforeprint", fillForPrinting);

@@ -1,0 +1,62 @@
+// The address of another step of a run, as the server would write it.
+import { stepPast, stopPast } from "../base/timeline.js";
+
+/**
+ * @typedef {object} Run
+ * @property {string} url
+ * @property {string} [run] the address of its step, if the page has another one
+ * @property {number} own the number of its own steps
+ * @property {number} length includes the tail, which follows those
+ * @property {number[]} [skips] the steps that Next and Back pass over
+ * @property {{url: string, own: number}} [way] the run with the events along which Next leads, if the timeline does not draw them
+ */
+
+/**
+ * Returns the same run at another step.
+ * @param {Run} run
+ * @param {number} wanted
+ * @param {boolean} [drawsWay] whether a step into the way adds all of its events, and not only those up to the step
+ * @returns {Run & {step: number}}
+ */
+export function at(run, wanted, drawsWay) {
+  const step = Math.max(0, Math.min(run.length, wanted));
+  const { way, length, skips } = run;
+  if (way && step >= (drawsWay ? run.own + 1 : way.own)) return at({ ...way, length, skips }, step);
+  if (way && step > run.own) return { url: withoutLastEvents(way.url, way.own - step), step, own: step, length, skips, way };
+  const url = withStep(run.run ?? run.url, step, run.own);
+  return { url, step, own: run.own, length, skips, way };
+}
+
+/**
+ * @param {string} address
+ * @param {number} count
+ */
+const withoutLastEvents = (address, count) => address.replace(/[?&]e=[^&]*/, (events) => events.split(".").slice(0, -count).join("."));
+
+/**
+ * Returns the address of a step. The server says which parts of an address belong to a run, and in
+ * which order it writes them. web/staticplay.go prerenders these spellings.
+ * @param {string} address
+ * @param {number} step
+ * @param {number} [own] the number of the run's own steps, if that is known
+ */
+export function withStep(address, step, own = Infinity) {
+  const [path, query = ""] = address.split("?");
+  const parts = new Map(query.split("&").filter(Boolean).map((p) => /** @type {[string, string]} */ (p.split(/=(.*)/s))));
+  parts.set("k", `${step}`).set("a", `${step - own}`);
+  if (step >= own) parts.delete("k");
+  if (step <= own) parts.delete("a");
+  const keys = document.documentElement.dataset.keys?.split(" ") ?? [];
+  const text = keys.filter((p) => parts.has(p)).map((p) => `${p}=${parts.get(p)}`).join("&");
+  return text ? `${path}?${text}` : path;
+}
+
+/** @type {Record<string, (run: Run & {step: number}) => number>} The step to which each move leads. */
+export const moves = {
+  start: () => 0,
+  back: (run) => stepPast(run.step, -1, run.skips),
+  forward: (run) => stepPast(run.step, 1, run.skips),
+  "key-back": (run) => stopPast(run.step, -1, run.length),
+  "key-forward": (run) => stopPast(run.step, 1, moves.end(run)),
+  end: (run) => (run.way ? run.own : run.length),
+};

@@ -1,0 +1,183 @@
+// The one player: of Run, chapters, saved pages, saved notes and the start page. It has the clock, the button's
+// label, and all that pauses. A page attaches its steps, draws them, and says how long each one stays.
+//
+// The root tells style sheets and the motion what goes on: data-plays, data-narrates (key events have captions),
+// data-passing (the step is a routine one), and data-step-time (the milliseconds for which the step stays at least).
+import { isForBrowser, isForControl, isWithin, shortcutOf } from "../base/focus.js";
+import { root, say, unsay } from "../base/page.js";
+import { scaled } from "./speed.js";
+
+/**
+ * @typedef {object} Steps What a page can play.
+ * @property {() => HTMLElement | null} button
+ * @property {() => boolean} isAtEnd reports whether the button would play from the start
+ * @property {() => void} play calls `start`, and shows the first step or waits for it
+ * @property {() => void} jump shows the next key event and stays there. With reduced motion, it replaces play.
+ * @property {() => void} advance is called when the time of a `wait` is over
+ * @property {() => void} [press] takes a press on Play that may have to wait. At its turn, it calls `toggle`.
+ * @property {() => void} [withdraw] takes such a press back
+ * @property {() => void} [stopped] is called whenever playing ends
+ * @property {(wasPassing: boolean) => void} [paused] is called after that, unless another page is about to be shown
+ * @property {() => boolean} [narrates] reports whether only key events have captions
+ * @property {boolean} [isAside] the reader uses the page meanwhile, so only the button and Escape pause
+ */
+
+const hiddenSentence = "Playing has paused while the page was not in view.";
+
+/** @type {Steps[]} */
+const attached = [];
+/** @type {Steps | null} */
+let playing = null;
+let timer = 0;
+let ignoresSecondClick = false;
+
+export const allowsMotion = () => !matchMedia("(prefers-reduced-motion: reduce)").matches;
+
+/** @param {Steps} steps */
+export const isPlaying = (steps) => playing === steps;
+
+/** Reports whether the step that is shown, or about to be, passes without a word. */
+export const isPassing = () => root.hasAttribute("data-passing");
+
+/** Returns for how many milliseconds each step of a chapter or a note stays. @param {number} count of its steps */
+export function chapterPace(count) {
+  const total = 10000, slowest = 900, fastest = 300;
+  return Math.max(fastest, Math.min(slowest, total / count));
+}
+
+/** Lets the button of some steps play them. @param {Steps} steps */
+export function attach(steps) {
+  attached.push(steps);
+}
+
+/** Does what a press on the button does. @param {Steps} steps */
+export function toggle(steps) {
+  if (isPlaying(steps)) pause();
+  else if (allowsMotion()) steps.play();
+  else steps.jump();
+}
+
+/** Begins to play, and drops whatever was due. @param {Steps} steps */
+export function start(steps) {
+  stop();
+  playing = steps;
+  showState();
+}
+
+/**
+ * Says how the next step is played, before it is drawn.
+ * @param {number} time the milliseconds for which it stays at least, at the normal speed; 0 if playing ends there
+ * @param {boolean} [passes] it is a routine one
+ */
+export function prepareStep(time, passes = false) {
+  root.toggleAttribute("data-passing", passes);
+  if (time) root.dataset.stepTime = `${Math.round(scaled(time))}`;
+  else delete root.dataset.stepTime;
+}
+
+/** Lets the step stay for a time, and then advances. @param {number} time milliseconds at the normal speed */
+export function wait(time) {
+  clearTimeout(timer);
+  timer = setTimeout(next, scaled(time));
+}
+
+function next() {
+  playing?.advance();
+}
+
+/** Stops at the step that is shown. It never waits for other inputs. */
+export function pause() {
+  const steps = playing, wasPassing = isPassing();
+  if (!steps) return;
+  stop();
+  steps.paused?.(wasPassing);
+}
+
+/** Stops, because the caller shows something else. */
+export function stop() {
+  const steps = playing;
+  clearTimeout(timer);
+  playing = null;
+  prepareStep(0);
+  steps?.stopped?.();
+  unsay(hiddenSentence);
+  showState();
+}
+
+/** Shows whether the page plays. A page calls it after it has drawn a step, which may have replaced the button. */
+export function showState() {
+  root.toggleAttribute("data-plays", playing !== null);
+  root.toggleAttribute("data-narrates", playing?.narrates?.() ?? false);
+  for (const steps of attached) {
+    const button = steps.button();
+    if (!button) continue;
+    const offer = steps.isAtEnd() ? "Replay" : "Play", label = isPlaying(steps) ? "Pause" : offer;
+    if (button.textContent !== label) button.textContent = label; // the button may be held down
+    if (button.hasAttribute("aria-pressed")) button.setAttribute("aria-pressed", `${isPlaying(steps)}`);
+  }
+}
+
+/** Returns the steps whose button an event is on. @param {Event} event */
+const pressedSteps = ({ target }) => attached.find((steps) => target instanceof Node && steps.button()?.contains(target));
+
+/** Reports whether a key plays and pauses. Shift with Space scrolls back. @param {KeyboardEvent} event */
+export function isPlayKey(event) {
+  if (isForBrowser(event)) return false;
+  return event.key === " " ? !event.shiftKey : shortcutOf(event) === "k";
+}
+
+/** Reports whether a key only moves to a control, or uses it. @param {KeyboardEvent} event */
+function usesControl(event) {
+  if (/^(Tab|Shift|Control|Alt|Meta)$/.test(event.key)) return true;
+  if (event.key === "Enter" && isWithin(event, "a, button, summary")) return true;
+  return isForControl(event) && isWithin(event, "#pace, button, summary");
+}
+
+/** Any other key pauses. It then has its usual effect, unless that is to play. @param {KeyboardEvent} event */
+function pauseByKey(event) {
+  if (event.key === "Escape") for (const steps of attached) steps.withdraw?.();
+  if (!playing || event.repeat || usesControl(event)) return;
+  if (playing.isAside && event.key !== "Escape") return;
+  if (isPlayKey(event) && !isForControl(event)) event.preventDefault(); // in a text field, it is a letter
+  pause();
+}
+
+/** @param {MouseEvent} event */
+function pauseByMouse(event) {
+  if (event.detail > 1 || playing?.isAside) return;
+  if (!pressedSteps(event) && !isWithin(event, "#pace")) pause();
+}
+
+/**
+ * Drops the second click of a double click, which would pause what the first one has started. With reduced motion,
+ * the button takes a step, so each click counts.
+ * @param {MouseEvent} event
+ */
+function dropSecondClick(event) {
+  if (event.detail === 1) ignoresSecondClick = pressedSteps(event) ? allowsMotion() : isWithin(event, "[data-plays-to]");
+  if (event.detail < 2 || !ignoresSecondClick) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+}
+
+/** @param {MouseEvent} event */
+function handleClick(event) {
+  const steps = pressedSteps(event);
+  if (isWithin(event, "[popovertarget]") && !playing?.isAside) pause(); // nothing plays on behind a menu
+  if (!steps || event.defaultPrevented) return;
+  if (isPlaying(steps)) {
+    event.preventDefault(); // the button of a chapter is a link
+    pause();
+  } else if (steps.press) steps.press();
+  else toggle(steps);
+}
+
+addEventListener("keydown", pauseByKey, true);
+addEventListener("mousedown", pauseByMouse, true);
+addEventListener("click", dropSecondClick, true);
+document.addEventListener("click", handleClick); // before the listeners of the window, which follow links
+document.addEventListener("visibilitychange", () => {
+  if (!playing || !document.hidden) return; // a browser slows the clocks of a hidden page down
+  pause();
+  say(hiddenSentence);
+});

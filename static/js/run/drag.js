@@ -1,0 +1,127 @@
+// Dragging a key event by its dot or its name. That opens its strips, and then chooses the moment under the pointer.
+// Where the event cannot happen, it stays in its place, and dropping it follows the strip's link there.
+import { click, locate } from "../base/locate.js";
+import { enqueue, isBehind } from "../navigation/navigation.js";
+import { release } from "../base/press.js";
+import { blockAt, choose, isMovingEvent, momentAt } from "./strips.js";
+
+const slack = 6; // pixels that the pointer may move within a click
+
+/**
+ * @typedef {object} Drag
+ * @property {HTMLElement} label
+ * @property {number} from where the pointer went down
+ * @property {number} x where it is
+ * @property {"pressed" | "opening" | "moving"} phase
+ * @property {boolean} isReleased
+ */
+
+/** @type {Drag | null} */
+let drag = null;
+let endedAt = -Infinity;
+
+const movedLabel = () => document.getElementById("moved-event");
+
+/**
+ * Asks for the strips of a label. Beside other strips, its link leads there already.
+ * @param {Element | null} label
+ */
+function openStrips(label) {
+  if (!(label instanceof HTMLElement)) return;
+  const bar = label.closest("#schedule"), link = document.createElement("a");
+  const strip = bar?.getAttribute("data-drags") === "patched" ? ".patched" : "";
+  link.setAttribute("href", label.getAttribute("href") + (movedLabel() ? "" : `&i=${label.dataset.step}${strip}`));
+  bar?.append(link);
+  link.click();
+  link.remove();
+}
+
+/**
+ * Draws a label with its middle at a position in the window, as far as its lane goes.
+ * @param {HTMLElement} label
+ * @param {number} x
+ */
+function drawAt(label, x) {
+  label.style.translate = "";
+  const own = label.getBoundingClientRect(), lane = label.closest(".lines")?.getBoundingClientRect() ?? own;
+  label.style.translate = `${Math.max(lane.left, Math.min(x, lane.right)) - own.left - own.width / 2}px`;
+}
+
+/**
+ * Marks the link that a drop would follow. The captured pointer hovers over nothing.
+ * @param {Element} [block]
+ */
+function aimAt(block) {
+  for (const link of document.querySelectorAll("[data-blocked]")) link.toggleAttribute("data-aimed", link === block);
+}
+
+function end() {
+  aimAt();
+  for (const label of [drag?.label, movedLabel()]) label?.removeAttribute("style");
+  drag = null;
+}
+
+/** Lets the event follow the pointer. Call it when the pointer has moved, and when a page has been morphed in. */
+export function followDrag() {
+  if (!drag || drag.phase === "pressed") return;
+  if (drag.phase === "opening" && isBehind()) return drawAt(drag.label, drag.x);
+  const label = movedLabel();
+  if (!label) return end(); // the page says why it cannot move
+  drag.phase = "moving";
+  drawAt(label, drag.x);
+  if (!drag.isReleased) moveTo(drag.x, false);
+}
+
+/**
+ * Chooses the moment at a position in the window.
+ * @param {number} x
+ * @param {boolean} isDropped
+ */
+function moveTo(x, isDropped) {
+  const strip = document.querySelector("[data-moment][aria-current]")?.closest(".moments"), block = blockAt(strip, x);
+  aimAt(block);
+  if (!block) choose(momentAt(strip, x));
+  else if (isDropped) click(block);
+  else choose(strip?.querySelector("[data-own]") ?? undefined);
+}
+
+/** The drop is an input of its own, so it also counts if the strips have not arrived yet. @param {Drag} dropped */
+function drop(dropped) {
+  function act() {
+    moveTo(dropped.x, true);
+    if (drag === dropped || !drag) end();
+  }
+  enqueue({ act, joins: isMovingEvent });
+}
+
+addEventListener("pointerdown", ({ target, button, clientX }) => {
+  end();
+  const label = target instanceof Element && target.closest(".key-event");
+  if (!button && label instanceof HTMLElement && label.matches(":is([data-drags], .has-strips) a.key-event, #moved-event")) {
+    drag = { label, from: clientX, x: clientX, phase: "pressed", isReleased: false };
+  }
+});
+
+addEventListener("pointermove", ({ clientX, pointerId, buttons }) => {
+  if (!drag || drag.isReleased || !buttons) return;
+  drag.x = clientX;
+  if (drag.phase === "pressed" && Math.abs(clientX - drag.from) > slack) {
+    document.getElementById("schedule")?.setPointerCapture(pointerId); // the label itself is about to be replaced
+    drag.phase = drag.label === movedLabel() ? "moving" : "opening";
+    const find = locate(drag.label);
+    if (drag.phase === "opening") enqueue({ act: () => openStrips(find()) });
+    release();
+  }
+  followDrag();
+});
+
+addEventListener("pointerup", ({ timeStamp }) => {
+  if (!drag || drag.phase === "pressed") return end();
+  drag.isReleased = true;
+  endedAt = timeStamp;
+  drop(drag);
+});
+
+addEventListener("pointercancel", end);
+addEventListener("dragstart", (event) => drag && event.preventDefault());
+addEventListener("click", (event) => event.isTrusted && event.timeStamp === endedAt && event.preventDefault(), true);

@@ -1,0 +1,45 @@
+// Links that play a way, such as "Show me" and "Now with the patch". For as long as the page stays on
+// that way, one press takes it back.
+import { showOpening } from "../play/caption.js";
+import { navigate, shownPage } from "../navigation/navigation.js";
+import { allowsMotion } from "../play/player.js";
+import { playTo } from "./playrun.js";
+import { withStep } from "../navigation/stepaddress.js";
+
+/** @type {{ back: string, way: string, start: string, opening?: string } | null} The address before the way, and the way without a step. */
+let detour = null;
+
+const droppedNote = /&dropped=\d+/; // only the first step of a way has it
+
+/** @param {string} address */
+const withoutStep = (address) => address.replace(droppedNote, "").replace(/([?&])k=\d+&?/, "$1").replace(/[?&]$/, "");
+
+/**
+ * Plays the way of a pressed link, if it has one.
+ * @param {HTMLElement} link
+ * @param {string} harm the address to which it leads
+ * @returns {boolean} whether it has dealt with the press
+ */
+export function showWay(link, harm) {
+  const { playsFrom, playsTo, opening } = link.dataset;
+  if (!playsFrom || !playsTo) return false;
+  const way = withoutStep(harm);
+  const plays = +playsTo > +playsFrom && allowsMotion();
+  const url = plays ? withStep(harm, +playsFrom) + (harm.match(droppedNote) ?? "") : harm;
+  navigate({ url, kind: "page", history: "push" });
+  detour = { back: shownPage().run, way, start: harm, opening };
+  if (plays) playTo(+playsTo, opening, "unseen" in link.dataset);
+  return true;
+}
+
+/**
+ * Offers the way back while the page is on the way that was played.
+ * @param {string} here the address that is shown
+ */
+export function offerWayBack(here) {
+  if (detour?.opening && here === detour.start) showOpening(detour.opening); // also with reduced motion
+  const link = document.getElementById("take-back");
+  if (!(link instanceof HTMLAnchorElement)) return;
+  link.hidden = !detour || here === detour.back || withoutStep(here) !== detour.way;
+  if (detour && !link.hidden) link.setAttribute("href", detour.back);
+}

@@ -1,0 +1,45 @@
+// Where this browser has left each walkthrough: the chapter, and the grid of its experiment. Walkthrough in the top
+// bar and Continue in the list of walkthroughs lead there. A class neither reads nor writes a bookmark.
+import { inRoom, recall, remember, root, view } from "../base/page.js";
+
+/** @param {string} url */
+export const pathOf = (url) => url.split("?")[0];
+
+/** @param {string} url */
+export const queryOf = (url) => new URLSearchParams(url.split("?")[1]);
+
+/** Returns the key under which this tab keeps the grid of a chapter. Each class has its own. @param {string} url */
+export const gridKey = (url) => `viz.experiment.${inRoom ? location.pathname : ""}${pathOf(url)}`;
+
+/**
+ * Returns the bookmark of a walkthrough. Up to release 0.14 it had no grid, so that of this tab stands in.
+ * @param {string} first the address of its first chapter
+ * @returns {{link: string, number: number} | null}
+ */
+export function findBookmark(first) {
+  const { link, number } = recall(`viz.lesson.${pathOf(first)}`) ?? {};
+  if (typeof link !== "string") return null;
+  return { link: link.includes("?") ? link : (recall(gridKey(link), "sessionStorage") ?? link), number };
+}
+
+/** Moves the bookmark to the chapter shown, if any, and makes the top bar lead to it. Call it for each page. */
+export function updateBookmark() {
+  if (inRoom || root.dataset.waiting === "page") return; // a static site's placeholder has an empty grid
+  const { lesson, chapterLink, chapterNumber } = view()?.dataset ?? {};
+  const link = document.getElementById("experiment")?.dataset.resume ?? chapterLink;
+  if (lesson) remember(`viz.lesson.${lesson}`, { link, number: Number(chapterNumber) });
+  if (queryOf(location.search).has("t")) return; // the address names the chapter to return to
+  for (const section of document.querySelectorAll(".sections > a, a.section")) leadToBookmark(section);
+}
+
+/** Changes a link to the first chapter of a walkthrough. It keeps its way back to a run. @param {Element} section */
+function leadToBookmark(section) {
+  const plain = section.getAttribute("data-plain-link") ?? section.getAttribute("href") ?? "", link = findBookmark(plain)?.link;
+  if (!link) return;
+  const query = [link, plain].flatMap((url) => url.split("?").slice(1)).join("&");
+  section.setAttribute("data-plain-link", plain);
+  section.setAttribute("href", query ? `${pathOf(link)}?${query}` : link);
+}
+
+// The browser's Back may restore a page without running its scripts again.
+addEventListener("pageshow", ({ persisted }) => persisted && updateBookmark());

@@ -1,0 +1,138 @@
+// The steps that the player plays in a chapter, while its text stays. Each step is an address of its
+// own, so a class sees it too, and a pause is just the page of that step.
+import { updateBookmark } from "./bookmark.js";
+import { headlineTime, showPassing } from "../play/caption.js";
+import { rememberProgress, resumedAddress } from "./experiment.js";
+import { carryOver, takeFragment } from "../navigation/history.js";
+import { navigate, redraw, withdraw } from "../navigation/navigation.js";
+import { root } from "../base/page.js";
+import { allowsMotion, attach, chapterPace, isPassing, prepareStep, start, stop, toggle, wait } from "../play/player.js";
+import { awaitsEngine, isPlaceholder } from "../navigation/prerendered.js";
+import { rests, stepsIn } from "../base/timeline.js";
+
+/** @type {{ step: number, last: number, end: string, pace: number } | null} */
+let way = null;
+let takesBack = false; // the press may remove the control that has the keyboard
+
+const button = () => document.getElementById("replay");
+
+/** Returns the data of the experiment while one of its cells plays. Such a cell is timed like a run on Run. */
+const playingCell = () => /** @type {HTMLElement | null} */ (document.querySelector("#experiment[data-rests]"))?.dataset;
+
+/** @param {number} step of that cell */
+const isRest = (step) => stepsIn(playingCell()?.rests).includes(step);
+
+/** @type {import("../play/player.js").Steps} */
+const chapter = {
+  button,
+  isAtEnd: () => !button()?.matches(".on-way"),
+  play: () => playWay(button()?.dataset ?? {}, "replace"),
+  jump() {
+    const { nextKeyEvent, last, end = "" } = button()?.dataset ?? {};
+    navigate({ url: addressOf({ step: Number(nextKeyEvent), last: Number(last), end }), kind: "page", history: "replace" });
+  },
+  advance,
+  press() {}, // the button is a link, which controls.js queues like any other
+  withdraw: () => withdraw(button()),
+  stopped() {
+    way = null;
+  },
+  paused: (wasPassing) => wasPassing && redraw(), // a routine step lacks its words
+};
+attach(chapter);
+
+/**
+ * Handles a press on a control of a chapter, and reports whether it has.
+ * Steps play by themselves only if the system allows motion, and on a static site only with the engine.
+ * @param {HTMLElement} control
+ * @param {string} url where the control leads without a script
+ */
+export function play(control, url) {
+  takesBack = !!control.closest(".undo");
+  const resumed = control.dataset.plainLink ? "" : resumedAddress(url); // a bookmark has its grid already
+  if (resumed) {
+    navigate({ url: resumed, kind: "page", history: "push" });
+    return true;
+  }
+  // A class votes on a cell of a large grid before its teacher tries it, also if "Show me" leads there.
+  const untried = [...document.querySelectorAll(".trial.untried:not([aria-current])")];
+  const vote = untried.find((cell) => cell.getAttribute("href") === control.getAttribute("href"))?.getAttribute("data-vote");
+  if ("presents" in root.dataset && vote) {
+    navigate({ url: vote, kind: "page", history: "push" });
+    return true;
+  }
+  // A teacher's guess would end the vote of the class, so it shows the answer at once.
+  if ("presents" in root.dataset && url.includes("?guess=") && !document.getElementById("experiment")) {
+    navigate({ url: url.replace("?guess=", "?answer="), kind: "page", history: "push" });
+    return true;
+  }
+  const hasWay = "first" in control.dataset;
+  if (control === button()) {
+    if (hasWay) toggle(chapter);
+    else navigate({ url, kind: "page", history: "replace" }); // only one step is left
+    return true;
+  }
+  const plays = hasWay && !awaitsEngine() && allowsMotion();
+  const isMark = control.matches(".predict"); // it outlasts the browser's Back, so it needs no entry in the history
+  if (plays) playWay(control.dataset, isMark ? "replace" : "push");
+  else if (isMark) navigate({ url, kind: "page", history: "replace" });
+  return plays || isMark;
+}
+
+/**
+ * Shows the first step of a way, and plays the others.
+ * @param {DOMStringMap} data of the control that has the way
+ * @param {"push" | "replace"} history
+ */
+function playWay({ first, last, end = "" }, history) {
+  const begun = { step: Number(first), last: Number(last), end, pace: chapterPace(Number(last) - Number(first)) };
+  navigate({ url: addressOf(begun), kind: "page", history }); // that ends any playback
+  start(chapter);
+  prepareStep(begun.pace);
+  way = begun;
+}
+
+/** @param {{step: number, last: number, end: string}} way */
+const addressOf = ({ step, last, end }) => (step < last ? `${end}${end.includes("?") ? "&" : "?"}k=${step}` : end);
+
+/** Asks for the step that is due. */
+function advance() {
+  if (!way) return;
+  if (playingCell()) prepareStep(isRest(way.step) ? rests.key : rests.routine, !isRest(way.step));
+  navigate({ url: addressOf(way), kind: "playback", history: "replace" });
+  if (way.step === way.last) stop();
+}
+
+/** Loads the script that only a chapter's text needs. Without it the text is still whole. */
+function loadMentions() {
+  if (document.querySelector(".mention")) import("./mentions.js").catch(() => {});
+}
+loadMentions();
+rememberProgress();
+updateBookmark();
+
+/** Is called when a page has arrived. The next step waits for it, so a slow network loses none. */
+export function played() {
+  loadMentions();
+  rememberProgress();
+  updateBookmark();
+  const due = document.querySelector(".due");
+  if (takesBack && due instanceof HTMLElement) due.focus();
+  takesBack = false;
+  if (!way || document.getElementById("view")?.dataset.step !== `${way.step}`) return;
+  if (isPassing()) showPassing(way.step <= Number(playingCell()?.known));
+  wait(stayOf(way));
+  way.step++;
+}
+
+/** Returns for how many milliseconds the step that has arrived stays. @param {{step: number, pace: number}} way */
+function stayOf({ step, pace }) {
+  if (isPassing()) return rests.routine;
+  return isRest(step) ? headlineTime() : pace;
+}
+
+/** Goes on with a way that a page load has interrupted. */
+export function resumeChapter() {
+  carryOver(() => (way ? "#resume" : ""));
+  if (!isPlaceholder() && takeFragment("resume")) button()?.click();
+}

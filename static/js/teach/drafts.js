@@ -1,0 +1,132 @@
+// The draft of a walkthrough: this browser keeps it, and the server packs it into a link.
+import { whileBusy } from "../base/busy.js";
+
+/**
+ * @typedef {{node: string, title: string, key?: string}} Place
+ * @typedef {{title: string, text: string, at: string, places?: Place[]}} Note
+ * @typedef {{step: number, version: string, href: string, isOnRun: boolean}} Stop
+ * @typedef {{notes: Note[], stops: Stop[], text: string, path: string, link: string, room: number, percent: number}} Review
+ * @typedef {{notes: Note[], undo: Note[][], shelf: Note[][]}} Draft the shelf has the drafts that it has replaced
+ */
+
+const maxUndo = 30;
+const prefix = "viz.draft.";
+
+/** @param {string} id */
+export const part = (id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
+
+/**
+ * @param {string} tag
+ * @param {Record<string, string>} attributes
+ * @param {(Node | string)[]} children
+ */
+export function element(tag, attributes, ...children) {
+  const made = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
+  made.append(...children);
+  return made;
+}
+
+/** @param {Note[]} notes */
+export const countOf = (notes) => `${notes.length} ${notes.length === 1 ? "note" : "notes"}`;
+
+/** Returns the form that has the address of the page's step. */
+export const runForm = () => /** @type {HTMLFormElement | null} */ (document.querySelector("form#run"));
+
+/** Returns the path of the page's report or file. */
+export const home = () => runForm()?.getAttribute("action")?.match(/^.*\/s\/[^/]+/)?.[0] ?? "";
+const key = (at = home()) => prefix + at;
+
+/** The drafts that the browser's storage has refused. @type {Map<string, Draft>} */
+const unsaved = new Map();
+
+export const isSaved = () => !unsaved.has(key());
+
+/**
+ * Reads the draft anew each time, since another window may have changed it.
+ * @param {string} at the path of its report
+ * @returns {Draft}
+ */
+export function load(at = home()) {
+  try {
+    const { notes, undo, shelf = [] } = unsaved.get(key(at)) ?? JSON.parse(localStorage.getItem(key(at)) ?? "");
+    if (Array.isArray(notes) && Array.isArray(undo)) return { notes, undo, shelf };
+  } catch {
+    // There is no draft yet.
+  }
+  return { notes: [], undo: [], shelf: [] };
+}
+
+/** Returns the paths of the reports and files on which this browser has a draft. */
+export function draftHomes() {
+  const keys = new Set(unsaved.keys());
+  try {
+    for (const name of Object.keys(localStorage)) keys.add(name);
+  } catch {
+    // This browser stores nothing.
+  }
+  const reports = key(home().replace(/[^/]+$/, ""));
+  return [...keys].filter((name) => name.startsWith(reports)).map((name) => name.slice(prefix.length)).filter((at) => load(at).notes.length).sort();
+}
+
+/** @param {Draft} draft */
+function store(draft) {
+  for (const undo of [draft.undo, draft.undo.slice(-1), []]) { // the notes matter more than their past
+    try {
+      localStorage.setItem(key(), JSON.stringify({ ...draft, undo }));
+      return void unsaved.delete(key());
+    } catch {
+      unsaved.set(key(), draft);
+    }
+  }
+}
+
+/**
+ * Changes the notes.
+ * @param {(notes: Note[]) => void} edit
+ * @param {boolean} isNewStep false if Undo takes it back together with the change before
+ */
+export function change(edit, isNewStep = true) {
+  const { notes, undo, shelf } = load();
+  if (isNewStep) undo.push(structuredClone(notes));
+  edit(notes);
+  store({ notes, undo: undo.slice(-maxUndo), shelf });
+}
+
+export function takeBack() {
+  const { notes, undo, shelf } = load();
+  store({ notes: undo.pop() ?? notes, undo, shelf });
+}
+
+/**
+ * Makes other notes the draft, and puts that on the shelf. Undo does not reach back beyond this,
+ * since it would then drop notes that are on no shelf.
+ * @param {Note[]} others
+ */
+export function replace(others) {
+  const { notes, shelf } = load(), text = JSON.stringify(others);
+  if (JSON.stringify(notes) === text) return;
+  store({ notes: others, undo: [], shelf: [notes, ...shelf].filter((kept) => kept.length && JSON.stringify(kept) !== text) });
+}
+
+/**
+ * Deletes a draft from the shelf.
+ * @param {number} i
+ */
+export function discard(i) {
+  const draft = load();
+  store({ ...draft, shelf: draft.shelf.filter((_, n) => n !== i) });
+}
+
+/**
+ * Asks the server about a draft. The error has a sentence for the reader.
+ * @param {Record<string, string>} fields
+ * @param {string} at the path of its report
+ * @returns {Promise<Review>}
+ */
+export async function review(fields, at = home()) {
+  const answer = await whileBusy(fetch(`${at}/draft`, { method: "POST", body: new URLSearchParams(fields) })).catch(() => null);
+  const value = answer && (await whileBusy(answer.json()).catch(() => null));
+  if (answer?.ok && value) return value;
+  throw new Error(value?.error ?? "The server does not answer, so there is no link for now.");
+}

@@ -1,0 +1,58 @@
+// The address of an experiment lists its marks and the cells that were tried. A link from another chapter has neither,
+// so this tab remembers where its reader has left each experiment. Each class has a memory of its own.
+import { gridKey, pathOf, queryOf } from "./bookmark.js";
+import { navigate, shownPage } from "../navigation/navigation.js";
+import { inRoom, recall, remember } from "../base/page.js";
+
+const grid = () => document.getElementById("experiment");
+
+/** Remembers how far the reader is in the experiment that the page shows. Call it for each page. */
+export function rememberProgress() {
+  const { resume, start } = grid()?.dataset ?? {};
+  if (resume) remember(gridKey(resume), resume === start ? null : resume, "sessionStorage");
+}
+
+/**
+ * Returns the address at which the reader has left the experiment that a link leads to, or "".
+ * @param {string} url
+ * @returns {string}
+ */
+export function resumedAddress(url) {
+  if (pathOf(url) === pathOf(shownPage().url)) return "";
+  return recall(gridKey(url), "sessionStorage") ?? "";
+}
+
+/**
+ * Returns what to show for an entry of the browser's history. In an experiment, that has the reader's newest marks,
+ * and the result of a cell that was left while it played.
+ * @param {string} url the address of the entry
+ */
+export function revisitedAddress(url) {
+  const newest = resumedAddress(url) || (grid()?.dataset.resume ?? "");
+  if (pathOf(newest) !== pathOf(url)) return url;
+  const query = queryOf(url), marks = queryOf(newest).get("marks"), cell = query.get("answer");
+  const wasUnpredicted = cell && !query.has("k") && !query.has("marks");
+  if (marks && wasUnpredicted) query.set("seen", `${query.get("seen") ?? ""}.${cell}`); // later marks must not judge it
+  if (marks) query.set("marks", marks);
+  if (cell) query.delete("k");
+  return marks || cell ? `${pathOf(url)}?${query}` : url;
+}
+
+/** Returns the address of the experiment that the page shows with an empty grid, or "". */
+export const startAddress = () => grid()?.dataset.start ?? "";
+
+/** Moves the results that a tab of release 0.13 has kept into the address. It kept each under the ID of its cell. */
+export function adoptStoredResults() {
+  const { name, resume } = grid()?.dataset ?? {}, key = `viz.tried.${name}`;
+  const results = resume && !inRoom ? recall(key, "sessionStorage") : null;
+  if (!results) return;
+  remember(key, null, "sessionStorage");
+  const cells = Object.keys(results).map((id) => id.replace("try-", "")).join(".");
+  navigate({ url: `${resume}${resume?.includes("?") ? "&" : "?"}seen=${cells}`, kind: "page", history: "replace" });
+}
+
+// Whoever starts a walkthrough again gets empty grids.
+addEventListener("click", ({ target }) => {
+  if (!(target instanceof Element && target.matches("#walk-again"))) return;
+  for (const chapter of document.querySelectorAll("#chapters a")) remember(gridKey(chapter.getAttribute("href") ?? ""), null, "sessionStorage");
+});

@@ -1,0 +1,64 @@
+// The sizes of Present: the largest type with which a step's diagram, or a chapter's text, stays in its box.
+import { root } from "../base/page.js";
+
+const smallestType = 12; // pixels
+const textLines = 32.5; // the height of the window, in em of the largest text
+const stageWidths = { step: 66, stepCards: 78 }; // em; in less, long values are cut
+const smallPrint = 0.93; // of the widest type; larger headings would touch
+const namesWidth = 7; // em, left of a column in a later band
+
+/** @param {Element} box @param {string} selector */
+const all = (box, selector) => [...box.querySelectorAll(selector)];
+
+/** @param {Element} part a table or a column, whose width in em engine/stage has planned */
+function plannedWidth(part) {
+  return Number(part.getAttribute("data-width"));
+}
+
+/**
+ * Returns the width in em of a table.
+ * @param {Element} table
+ */
+const tableWidth = (table) => Math.max(plannedWidth(table), ...all(table, ".later > .column").map((column) => namesWidth + plannedWidth(column)));
+
+/**
+ * Gives a CSS variable the largest size at which a box does not scroll, or else the smallest type.
+ * @param {string} variable
+ * @param {number} most pixels
+ * @param {Element} box
+ */
+function enlarge(variable, most, box) {
+  /** @param {number} size */
+  function fitsAt(size) {
+    root.style.setProperty(variable, `${Math.max(size, smallestType)}px`);
+    const bottom = Math.max(...[...box.children].map((part) => part.getBoundingClientRect().bottom));
+    return bottom + box.scrollTop + parseFloat(getComputedStyle(box).paddingBottom) <= box.getBoundingClientRect().bottom + 0.5;
+  }
+  if (fitsAt(most)) return;
+  let least = smallestType;
+  while (most - least > 0.2) {
+    const middle = (least + most) / 2;
+    if (fitsAt(middle)) least = middle;
+    else most = middle;
+  }
+  fitsAt(least);
+}
+
+/**
+ * Sizes the diagram of a step. That of a lesson has one size, from present.css.
+ * @param {Element} box
+ */
+function fitDiagram(box) {
+  const width = box.querySelector(".stage")?.clientWidth ?? 0;
+  const table = Math.max(0, ...all(box, ".replicas").map(tableWidth));
+  root.style.setProperty("--small-fit", `${(smallPrint * width) / (table || stageWidths.stepCards)}px`);
+  enlarge("--fit", box.clientWidth / stageWidths.step, box);
+}
+
+/** Sizes the page, if it is presented. Call it whenever its content or its window has changed. */
+export function fit() {
+  const text = document.querySelector("#view .telling"), diagram = document.querySelector("#view .mid");
+  if (!("present" in root.dataset) || !diagram) return;
+  if (text) enlarge("--text-fit", Math.min(innerHeight, (innerWidth * 9) / 16) / textLines, text);
+  else fitDiagram(diagram);
+}

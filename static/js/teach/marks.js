@@ -1,0 +1,56 @@
+// The vote of a class on an experiment: which of its cells fail? A vote has one bit for each cell.
+import { view } from "../base/page.js";
+
+/** The vote "None of them". Its bit follows those of the six cells that a vote can have, since 0 means "has not voted". */
+const noFailure = 1 << 6;
+
+/** Returns the marks of the cells, and last "None of them". There are none unless a class votes on all cells at once. */
+export const markable = () => [...(view()?.querySelectorAll("[data-votes-marks] .predict") ?? [])];
+
+/** Reports whether the class can still mark cells: the teacher has tried none. */
+export const isMarking = () => markable().length > 0 && !!document.getElementById("marking");
+
+/** @param {Element} mark */
+const bitOf = (mark) => (mark.matches(".no-failure") ? noFailure : 1 << markable().indexOf(mark));
+
+/**
+ * Returns a vote after a press on a mark. "None of them" and the cells exclude each other.
+ * @param {number} vote
+ * @param {Element} mark
+ */
+export function toggled(vote, mark) {
+  const bit = bitOf(mark), kept = bit === noFailure ? vote & noFailure : vote & ~noFailure;
+  return kept ^ bit;
+}
+
+/** Shows a follower their own marks. One who has not voted is not judged. @param {number} vote */
+export function showMarks(vote) {
+  for (const mark of markable()) {
+    mark.toggleAttribute("data-marked", !!(vote & bitOf(mark)));
+    mark.toggleAttribute("data-judged", vote > 0);
+  }
+}
+
+/** Returns the marked cells in words. */
+export function markedWords() {
+  const marked = markable().filter((mark) => mark.hasAttribute("data-marked"));
+  return marked.map((mark) => mark.getAttribute("data-name")).join("; ");
+}
+
+/**
+ * Returns words such as "2 of 3" for the ID of each mark. There are none if nobody has voted.
+ * @param {number[]} votes how many have given each vote, from vote 1
+ * @returns {Record<string, string>}
+ */
+export function countMarks(votes) {
+  const all = votes.reduce((a, b) => a + b, 0);
+  const countOf = (/** @type {number} */ bit) => votes.reduce((sum, n, i) => sum + ((i + 1) & bit ? n : 0), 0);
+  return all ? Object.fromEntries(markable().map((mark) => [mark.id, `${countOf(bitOf(mark))} of ${all}`])) : {};
+}
+
+/** Shows the teacher those counts beside the cells. @param {number[]} votes */
+export function drawMarks(votes) {
+  for (const [id, count] of Object.entries(countMarks(votes))) {
+    document.getElementById(id)?.append(Object.assign(document.createElement("span"), { className: "votes", textContent: count }));
+  }
+}

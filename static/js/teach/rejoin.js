@@ -1,0 +1,63 @@
+// Offers a student the way back to the class of this tab, on whichever page the browser's Back has led to.
+// room.js remembers the class, and theme.js loads this script only if there is one.
+import { recall, remember } from "../base/page.js";
+
+const key = "viz.joined";
+const forget = () => remember(key, "", "sessionStorage");
+
+/**
+ * Reports whether a class is still open. One that is gone is forgotten, but not one that its teacher can resume.
+ * @param {string} path
+ */
+async function isOpen(path) {
+  const answer = await fetch(path, { method: "HEAD", cache: "no-store" }).catch(() => null);
+  if (answer?.status === 404 || answer?.status === 410) forget();
+  return !!answer?.ok && !answer.headers.has("Class-Dismissed");
+}
+
+const styled = new Promise((resolve) => {
+  const href = new URL("../../rejoin.css", import.meta.url).href;
+  document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href, onload: resolve, onerror: resolve }));
+});
+
+const doubleClickTime = 500; // milliseconds
+
+/**
+ * Removes the offer. An invisible cover takes its place for a moment, so that a double click does not press what lay
+ * under it. The timeline, for one, does not wait for a click.
+ * @param {HTMLElement} offer
+ */
+function dismissOffer(offer) {
+  const { left, top, width, height } = offer.getBoundingClientRect(), cover = document.createElement("div");
+  cover.id = "rejoin-cover";
+  Object.assign(cover.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
+  cover.addEventListener("click", (event) => event.stopPropagation());
+  offer.replaceWith(cover);
+  cover.animate([], doubleClickTime).onfinish = () => cover.remove();
+}
+
+/** @param {string} path */
+function createOffer(path) {
+  const offer = Object.assign(document.createElement("section"), { id: "rejoin" });
+  const says = Object.assign(document.createElement("p"), { textContent: "You have joined a class." });
+  const back = Object.assign(document.createElement("a"), { className: "btn primary", href: path, textContent: "Return to your class" });
+  const leave = Object.assign(document.createElement("button"), { className: "btn", type: "button", textContent: "Leave the class" });
+  leave.addEventListener("click", () => {
+    forget();
+    dismissOffer(offer);
+  });
+  offer.setAttribute("aria-label", "your class");
+  offer.append(says, back, leave);
+  return offer;
+}
+
+/** Brings the offer up to date. Call it whenever the page is shown. */
+export async function offerClass() {
+  const withdraw = () => document.getElementById("rejoin")?.remove();
+  withdraw();
+  const path = recall(key, "sessionStorage");
+  if (!path || !(await isOpen(path))) return;
+  await styled;
+  withdraw(); // the page may have been left and shown again meanwhile
+  document.body.prepend(createOffer(path));
+}

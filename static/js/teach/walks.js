@@ -1,0 +1,123 @@
+// Ways between a walkthrough in a link and the other pages: back to the note that the reader has
+// left, into a copy of the notes, and with a class to any walkthrough.
+import { change, countOf, draftHomes, element, home, load, part, replace, review } from "./drafts.js";
+import { navigate } from "../navigation/navigation.js";
+import { recall, remember, say } from "../base/page.js";
+
+const notesFragment = "#notes=";
+const leftKey = "viz.note.left";
+
+/** @type {(note: number) => void} */
+let editNote;
+
+/** Shows an address, and takes a class along. @param {string} url */
+export const visit = (url) => navigate({ url, kind: "page", history: "push" });
+
+const packedNotes = () => /** @type {HTMLInputElement | null} */ (document.querySelector("#turn [name=text]"))?.value;
+
+/** Returns the number of the note that is shown. */
+const shownNote = () => Number(part("view").dataset.chapter?.replace("note-", ""));
+
+/** Keeps the note that is shown, and offers the way back to it on the steps and the Report of its bug. */
+export function offerWayBack() {
+  const text = packedNotes();
+  if (part("view").dataset.chapter) {
+    const url = `${part("turn").getAttribute("action")}?note=${shownNote()}&text=${text}`;
+    return remember(leftKey, text ? { home: home(), note: shownNote(), url } : null, "sessionStorage");
+  }
+  const left = recall(leftKey, "sessionStorage");
+  if (!left || part("to-note")) return;
+  const link = element("a", { id: "to-note", class: "away", href: left.url, "aria-keyshortcuts": "w" }, `↩ Back to note ${left.note}`);
+  if (left.home === home()) part("verdict")?.before(link);
+  else if (location.pathname === `${left.home}/about`) document.querySelector(".opening > div")?.append(link);
+}
+
+/**
+ * Makes the notes of the link the draft, or adds them to it.
+ * @param {boolean} adds
+ */
+async function copyNotes(adds, text = packedNotes() ?? "", shown = shownNote() - 1) {
+  try {
+    const before = adds ? load().notes.length : 0, answer = await review({ text });
+    if (adds) change((notes) => notes.push(...answer.notes));
+    else replace(answer.notes);
+    remember(leftKey, null, "sessionStorage");
+    editNote(before + shown);
+    visit(answer.stops[shown].href);
+  } catch (error) {
+    say(`No copy was made. ${/** @type {Error} */ (error).message}`);
+  }
+}
+
+/** Asks before it touches a draft, unless these notes are that draft. */
+async function editCopy() {
+  const { notes } = load();
+  const own = notes.length ? await review({ draft: JSON.stringify({ notes }) }).catch(() => null) : null;
+  if (!notes.length || own?.text === packedNotes()) return copyNotes(false);
+  part("copy-count").textContent = countOf(notes);
+  /** @type {HTMLDialogElement | null} */ (document.querySelector("#copy-question"))?.showModal();
+}
+
+function listDrafts() {
+  part("course-drafts")?.replaceChildren(...draftHomes().map((at) => {
+    const { notes } = load(at);
+    return element("button", { type: "button", class: "btn", "data-home": at }, `${notes[0].title || at.split("/").pop()} (${countOf(notes)})`);
+  }));
+}
+
+/**
+ * Returns the path of a draft's walkthrough.
+ * @param {string} at the path of its report
+ */
+async function draftPath(at) {
+  const answer = await review({ draft: JSON.stringify({ notes: load(at).notes }) }, at);
+  if (answer.room < 0) throw new Error("This walkthrough is too long for a link.");
+  return answer.path;
+}
+
+/**
+ * Returns the path on this server to which a pasted link leads.
+ * @param {HTMLFormElement} form
+ */
+async function pastedPath(form) {
+  const link = form.querySelector("input")?.value ?? "";
+  const answer = await fetch(`${home().replace(/\/s\/[^/]+$/, "")}/open?${new URLSearchParams({ link })}`);
+  const { pathname, search } = new URL(answer.url);
+  // A short link with a title has a page of its own, which leads on.
+  const path = pathname.includes("/l/") ? (await answer.text()).match(/href="([^"]*\/s\/[^"]*)"/)?.[1].replaceAll("&amp;", "&") : pathname + search;
+  if (!answer.ok || !path || !/\/s\/[^/?]+(\/(walk|challenge)\/[^?]+)?(\?|$)/.test(path)) throw new Error("This is no whole link of a walkthrough or a step.");
+  return path;
+}
+
+/** @param {Promise<string>} path */
+async function takeClass(path) {
+  part("course-says").textContent = "";
+  try {
+    visit(await path);
+  } catch (error) {
+    part("course-says").textContent = /** @type {Error} */ (error).message;
+  }
+}
+
+/** @param {(note: number) => void} edit opens the editor at a note */
+export function watchWalks(edit) {
+  editNote = edit;
+  // Saved notes that are too long for a link come behind a #. An earlier draft goes on the shelf.
+  if (location.hash.startsWith(notesFragment) && part("my-notes")) {
+    const text = location.hash.slice(notesFragment.length);
+    history.replaceState(history.state, "", location.pathname + location.search);
+    copyNotes(false, text, 0);
+  }
+  addEventListener("click", ({ target }) => {
+    const button = target instanceof Element ? target.closest("button") : null;
+    if (button?.id === "edit-copy") editCopy();
+    else if (button?.id === "copy-add" || button?.id === "copy-replace") copyNotes(button.id === "copy-add");
+    else if (button?.dataset.home) takeClass(draftPath(button.dataset.home));
+    else if (button?.getAttribute("popovertarget") === "course") listDrafts();
+  });
+  addEventListener("submit", (e) => {
+    if (!(e.target instanceof HTMLFormElement) || e.target.id !== "course-link") return;
+    e.preventDefault();
+    takeClass(pastedPath(e.target));
+  });
+}

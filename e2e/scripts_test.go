@@ -18,7 +18,7 @@ import (
 // uncheckedScripts are the scripts that are older than the linter and the type
 // checker. This list only shrinks.
 var uncheckedScripts = []string{
-	"engine/export/offline.js", "engine/export/notes.js", "engine/export/shell.js",
+	"engine/export/offline.js",
 	"static/js/app.js", "static/js/base/page.js", "static/js/base/scroll.js",
 	"static/js/input/keys.js", "static/js/input/present.js", "static/js/navigation/beside.js",
 	"static/js/navigation/build.js", "static/js/navigation/history.js", "static/js/navigation/idiomorph.js",

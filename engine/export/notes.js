@@ -1,10 +1,14 @@
 // Shows saved notes one at a time, and plays the steps that lead to each.
+import { isWithin } from "../../static/js/base/focus.js";
 import { showStep } from "../../static/js/motion/motion.js";
 import { allowsMotion, attach, chapterPace, prepareStep, showState, start, stop, wait } from "../../static/js/play/player.js";
 import { $, each, listenForKeys, markup, runs, setFragment } from "./shell.js";
 
+/** @type {(note: Element, selector: string) => HTMLElement} */
+const partOf = (note, selector) => /** @type {HTMLElement} */ (note.querySelector(selector));
+
 const notes = each(".note");
-const own = notes.map((note) => ({ h: note.querySelector(".banner").innerHTML, p: note.querySelector(".drawing").innerHTML }));
+const own = notes.map((note) => ({ h: partOf(note, ".banner").innerHTML, p: partOf(note, ".drawing").innerHTML }));
 let at = 0, shownStep = 0;
 
 /** Returns the number of steps that lead to the note that is shown. */
@@ -34,11 +38,12 @@ function playStep(step) {
 
 /** Draws a step on the way to the note that is shown. The last one is the note's own. @param {number} step */
 function draw(step) {
+  /** @param {"h" | "p"} name */
   const part = (name) => (step < wayLength() ? markup(at, step, name) : own[at][name]);
   const ahead = step - shownStep;
   shownStep = step;
-  notes[at].querySelector(".banner").innerHTML = part("h");
-  showStep(() => { notes[at].querySelector(".drawing").innerHTML = part("p"); }, ahead);
+  partOf(notes[at], ".banner").innerHTML = part("h");
+  showStep(() => { partOf(notes[at], ".drawing").innerHTML = part("p"); }, ahead);
   showState();
 }
 
@@ -50,7 +55,9 @@ function show(i, plays = false) {
   shownStep = wayLength();
   for (const note of notes) note.hidden = note !== notes[at];
   $("n").textContent = `Note ${at + 1} of ${notes.length}`;
-  [$("go-back").disabled, $("go-forward").disabled, $("play").disabled] = [at === 0, at === notes.length - 1, !wayLength()];
+  $("go-back").toggleAttribute("disabled", at === 0);
+  $("go-forward").toggleAttribute("disabled", at === notes.length - 1);
+  $("play").toggleAttribute("disabled", !wayLength());
   if (plays && allowsMotion()) steps.play();
 }
 
@@ -59,14 +66,14 @@ function turn(by) {
   if (!notes[at + by]) return;
   show(at + by, by > 0);
   setFragment(`#${at + 1}`); // no element has that name, so nothing scrolls
-  notes[at].querySelector(".words h2").focus({ preventScroll: true });
+  partOf(notes[at], ".words h2").focus({ preventScroll: true });
 }
 
 $("go-back").addEventListener("click", () => turn(-1));
 $("go-forward").addEventListener("click", () => turn(1));
-listenForKeys((name, { target }) => {
+listenForKeys((name, event) => {
   const by = { ArrowLeft: -1, ArrowRight: 1 }[name];
-  return by && !target.closest("pre") ? () => turn(by) : undefined;
+  return by && !isWithin(event, "pre") ? () => turn(by) : undefined;
 });
 attach(steps);
 const named = () => show((Number.parseInt(location.hash.slice(1), 10) || 1) - 1);

@@ -2,19 +2,23 @@
 import { ignoreStraySpace, isForBrowser, isForControl, shortcutOf } from "../../static/js/base/focus.js";
 import { isPlayKey } from "../../static/js/play/player.js";
 
-const data = JSON.parse(document.getElementById("data").textContent);
+/** @param {string} id of an element that the page has */
+export const $ = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+/** @typedef {[number, number, ...number[]]} Edit The arguments of splice, for a list of indexes into texts. */
+
+/** @type {{texts: string[], bare: unknown, runs: {steps: Record<string, Edit[]>[]}[]}} */
+const data = JSON.parse($("data").textContent ?? "");
 export const texts = data.texts;
 export const bare = data.bare;
 export const runs = data.runs;
 
-/** @param {string} id */
-export const $ = (id) => document.getElementById(id);
-
 /** @param {string} selector */
-export const each = (selector) => [...document.querySelectorAll(selector)];
+export const each = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
 
 /** Returns a part of a step as HTML: its headline (h), its drawing (p) or its story (n). The part q is the query of its link. @type {(run: number, step: number, part: string) => string} */
 export function markup(run, step, part) {
+  /** @type {number[]} */
   const pieces = [];
   for (const edits of runs[run].steps.slice(0, step + 1)) for (const edit of edits[part] ?? []) pieces.splice(...edit);
   return pieces.map((piece) => texts[piece]).join("");

@@ -6,6 +6,16 @@
 // drawing alike, so that all outputs agree. Only a log has its messages found earlier, because they
 // decide the order of its lines. Machines make a trace or a graph steppable.
 //
+// The name of a file begins with its part:
+//
+//   - read_: the readers, such as read_tlctext.go, read_itf.go and read_log.go
+//   - process_: which keys of a trace are processes
+//   - message_: which values are messages, and what becomes of each
+//   - draw_: the diagram
+//   - graph_: stepping through a state graph
+//
+// The other files make a scenario of a trace, and name its steps. Begin with open.go.
+//
 // # Traces
 //
 // Two traces open together only if they are the same run, such as TLC's output and its JSON.

@@ -1,4 +1,4 @@
-// Finds the scripts that package static would change when it strips or bundles them. See e2e/bundling_test.go.
+// Finds the scripts that package static would change when it strips or bundles them. See e2e/lint_bundling_test.go.
 import ts from "typescript";
 
 /**

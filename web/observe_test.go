@@ -115,3 +115,11 @@ func TestReaderLeaves(t *testing.T) {
 		t.Errorf("the log has %s", log.String())
 	}
 }
+
+func TestConfigNeedsNoLogger(t *testing.T) {
+	site := web.New(web.Config{Scenarios: listed()[:1]})
+	defer site.Shutdown(t.Context())
+	if status := get(site, "/help").StatusCode; status != http.StatusOK {
+		t.Errorf("got the status %d", status)
+	}
+}

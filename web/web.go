@@ -41,8 +41,8 @@ type Config struct {
 	Base       *url.URL       // address at which visitors reach the server; nil: the one that it listens on
 	Proxies    []netip.Prefix // proxies whose X-Forwarded-For counts
 	Version    string
-	Build      string // identifies this build, so that open pages reload after an update; empty: they never do
-	Log        *slog.Logger
+	Build      string         // identifies this build, so that open pages reload after an update; empty: they never do
+	Log        *slog.Logger   // nil: the default logger
 	Store      *store.Store   // short links and classes; nil: there are none
 	StoreOff   error          // why there is no store; nil if none was configured
 	Reach      string         // host and port at which others reach the server without a Base; empty or loopback: nobody does
@@ -135,6 +135,7 @@ func New(c Config) *Site {
 }
 
 func newSite(c Config, hosting page.Hosting) *Site {
+	c.Log = cmp.Or(c.Log, slog.Default())
 	failureLog := failures.New(c.Log)
 	s := &site{Config: c, Files: c.Files, results: searches.NewResults(failureLog), metrics: newMetricSet()}
 	s.memory = idlememory.New()

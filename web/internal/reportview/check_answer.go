@@ -112,7 +112,7 @@ func (a reportAnswer) reservations(p *places.Places, isShown func(answerPoint) b
 			continue
 		}
 		if point.Topic == topicWorsens && point.Kind == fix.StatedLimit && !point.IsNew {
-			label += ", stated in the ticket"
+			label += ", in the ticket"
 		}
 		clause := reservationClause{says: sentences.Sentence(point.Brief)}
 		if point.HasRun() {

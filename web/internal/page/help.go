@@ -7,7 +7,8 @@ type Key struct {
 	Says string
 }
 
-// Shortcuts lists the keys that the page's script handles.
+// Shortcuts lists the keys that the page's script handles. A key belongs in three places: here, in the
+// aria-keyshortcuts of its control, and in pageKeys or localKeys of static/js/input/keys.js.
 func Shortcuts() []Key {
 	return []Key{
 		{[]string{"1", "9"}, true, "choose an event by its number; in a walkthrough, choose which event goes first"},

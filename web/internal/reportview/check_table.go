@@ -205,7 +205,7 @@ func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	}
 	says := v.passingWords()
 	if cell.Shared != nil {
-		says += ", except in some settings, such as " + strings.Join(cell.Shared, " or ")
+		says += ", except in cases like " + strings.Join(cell.Shared, " or ")
 	} else if cell.Spared != nil {
 		says += ", even with " + strings.Join(cell.Spared, " or ")
 	}

@@ -112,6 +112,6 @@ func (c checkResult) answerEndAddress(a explore.Answer) address.Address {
 // for a link.
 func (c checkResult) answerLink(a explore.Answer) (link string, ok bool) {
 	at := c.answerEndAddress(a)
-	r := newStepResult(at, "")
-	return c.base + r.link, (len(at.Schedule) <= address.MaxEvents || slices.Equal(at.Schedule, at.Scenario.Run)) && len(r.link) <= address.MaxLength
+	link = stampedLink(at)
+	return c.base + link, (len(at.Schedule) <= address.MaxEvents || slices.Equal(at.Schedule, at.Scenario.Run)) && len(link) <= address.MaxLength
 }

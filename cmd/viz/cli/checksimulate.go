@@ -73,7 +73,7 @@ func (c checkResult) simulateCommandLine() string {
 	source := s.ID
 	switch {
 	case len(c.at.Schedule) > 0:
-		source = `"` + newStepResult(c.at, "").link + `" --from`
+		source = `"` + stampedLink(c.at) + `" --from`
 	case setup == s.Default():
 	case setup.Name() != "":
 		source += " --setup " + setup.Name()

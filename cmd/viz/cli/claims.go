@@ -82,7 +82,7 @@ func (r claimResult) json() any {
 	if r.Seen.Is() {
 		link := r.base + r.Seen.At.Check()
 		if !r.Seen.Every {
-			link = newStepResult(r.Seen.At, r.base).link
+			link = r.base + stampedLink(r.Seen.At)
 		}
 		j.Link = &link
 	}

@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/notes"
 	"interleave/engine/sentences"
 	"interleave/engine/walk"
@@ -166,6 +167,11 @@ func resolveShortLink(code string) (string, error) {
 		return "", fmt.Errorf("the short link %.40q: %w: open it in a browser and take the long link", code, err)
 	}
 	return l.Address, nil
+}
+
+// stampedLink returns the path and query of an address, with the digest of the state that it shows.
+func stampedLink(at address.Address) string {
+	return at.Stamped(at.DigestOf(analysis.Replay(at).Trace.View(at.Step))).String()
 }
 
 // linkError rewords an [address.Fault], which is written for a page, as a command-line error. It

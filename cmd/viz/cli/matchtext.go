@@ -140,5 +140,5 @@ func (m matchResult) link(schedule engine.Schedule) string {
 	if len(schedule) > address.MaxEvents || len(at.Stamped("0000").String()) > address.MaxLength {
 		return "this run is too long for a link"
 	}
-	return newStepResult(at, m.base).link
+	return m.base + stampedLink(at)
 }

@@ -34,7 +34,7 @@ func (p *program) linkCommand() *cobra.Command {
 				return err
 			}
 			start.printWarnings(cmd)
-			l.Address = newStepResult(start.at.At(start.at.Step), "").link
+			l.Address = stampedLink(start.at.At(start.at.Step))
 			if start.notes != nil {
 				l.Address = start.notes.link
 			}

@@ -63,7 +63,7 @@ func (p *program) stepCommand() *cobra.Command {
 			if source == nil {
 				source = analysis.Rechecking(cmd.Context(), search)
 			}
-			r := newStepResultFrom(source, at, p.base.String())
+			r := newStepResult(source, at, p.base.String())
 			if !p.json && !isBrief {
 				r.liveness = findLivenessResult(at.Setup, search)
 			}
@@ -113,12 +113,8 @@ type stepResult struct {
 	liveness livenessResult // only the text shows it
 }
 
-func newStepResult(at address.Address, base string) stepResult {
-	return newStepResultFrom(nil, at, base)
-}
-
-// newStepResultFrom is like newStepResult, but gets search results from source, as [analysis.NewAccount] does.
-func newStepResultFrom(source analysis.Source, at address.Address, base string) stepResult {
+// newStepResult replays a run. It gets search results from source, as [analysis.NewAccount] does.
+func newStepResult(source analysis.Source, at address.Address, base string) stepResult {
 	r := stepResult{at: at, base: base, told: export.NewPrintedAccount(source, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
 	r.account, r.view = r.told.Released, r.run.Trace.View(at.Step)
 	r.link = base + at.Stamped(at.DigestOf(r.view)).String()

@@ -12,11 +12,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/engine"
+	"interleave/web"
 )
 
 // rootCommand returns the viz command with all its subcommands. Run without one, it acts as serve.
 func (p *program) rootCommand() *cobra.Command {
-	root := p.serveCommand()
+	manual := func() web.Manual { return p.buildWebManual() } // it describes all commands, so none of them can build it
+	root := p.serveCommand(manual)
 	root.SetOut(&p.out) // cobra's built-in commands capture the writer when they are created
 	root.Use = "viz"
 	root.Long = "viz replays bug reports step by step. Without a command it starts the web server."
@@ -27,11 +29,11 @@ func (p *program) rootCommand() *cobra.Command {
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 	root.PersistentFlags().BoolVar(&p.json, "json", false, "print JSON, one object per line")
 	root.PersistentFlags().Var(&p.base, "base", "public URL of this server, used in links. Set it behind a proxy,\nwhether or not the proxy strips the path")
-	addGroup(root, "To look at a bug:", p.serveCommand(), p.listCommand(), p.stepCommand(), p.checkCommand())
-	addGroup(root, "To read your own traces and logs:", p.openCommand(), p.matchCommand())
-	addGroup(root, "To share a run:", p.exportCommand(), p.siteCommand(), p.linkCommand())
+	addGroup(root, "To look at a bug:", p.serveCommand(manual), p.listCommand(), p.stepCommand(), p.checkCommand())
+	addGroup(root, "To read your own traces and logs:", p.openCommand(manual), p.matchCommand())
+	addGroup(root, "To share a run:", p.exportCommand(), p.siteCommand(manual), p.linkCommand())
 	addGroup(root, "For authors of models:", p.createReportCommand(), p.claimsCommand(), p.mutantsCommand(), p.anchorsCommand(), p.diffModelCommand())
-	addGroup(root, "For operators of a server:", p.storeCommand(), p.loadTestCommand())
+	addGroup(root, "For operators of a server:", p.storeCommand(), p.loadTestCommand(manual))
 	root.AddCommand(p.manCommand(), p.versionCommand())
 	makeBuiltinCommandsStrict(root)
 	hideBoolValues(root)

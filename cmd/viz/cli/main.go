@@ -66,7 +66,6 @@ type program struct {
 	json      bool
 	base      baseURL
 	out       outputWriter
-	searched  map[string]stored.Results // by scenario: what viz site has found itself
 
 	lostProofs []string // a warning about each ignored proof that no search replaces
 

@@ -53,8 +53,8 @@ const openExample = `  java -cp tla2tools.jar tlc2.TLC MC.tla > MC.out;  viz ope
   viz open run.ndjson --process event.nid --event event.name
   viz open node1.ndjson node2.ndjson --sender snd --receiver rcv`
 
-func (p *program) openCommand() *cobra.Command {
-	o := serveOptions{sockets: web.UsualSockets}
+func (p *program) openCommand(manual func() web.Manual) *cobra.Command {
+	o := serveOptions{sockets: web.UsualSockets, manual: manual}
 	var files fileOptions
 	var noBrowser bool
 	cmd := &cobra.Command{

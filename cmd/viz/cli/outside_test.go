@@ -25,7 +25,7 @@ var ofOzone = regexp.MustCompile(`(?i).{0,40}(ozone|hdds|ratis\b|issues\.apache)
 // TestNothingOfOzone reads the pages, the exports and the help of a program with other systems.
 func TestNothingOfOzone(t *testing.T) {
 	p := &program{name: "go run .", scenarios: []*engine.Scenario{etcd13766.Scenario(), skeleton.Scenario()}}
-	site := web.New(p.withCommonServerConfig(web.Config{Log: slog.New(slog.DiscardHandler), Patience: 20}))
+	site := web.New(p.withCommonServerConfig(web.Config{Log: slog.New(slog.DiscardHandler), Manual: p.buildWebManual(), Patience: 20}))
 	t.Cleanup(func() { _ = site.Shutdown(t.Context()) })
 	pages := map[string][]string{
 		"/":        {"bugs of etcd", "Bugs of Some system"},

@@ -33,6 +33,8 @@ type serveOptions struct {
 	metrics   string
 	verbose   bool
 	dev       bool
+
+	manual func() web.Manual // builds the reference of all commands
 }
 
 // maxSockets is the largest value of --sockets.
@@ -44,8 +46,8 @@ const (
 	maxFileMiB = 1 << 20
 )
 
-func (p *program) serveCommand() *cobra.Command {
-	var o serveOptions
+func (p *program) serveCommand(manual func() web.Manual) *cobra.Command {
+	o := serveOptions{manual: manual}
 	cmd := &cobra.Command{
 		Use:   "serve",
 		Short: "Start the web server",
@@ -140,7 +142,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 			s.VerdictsAreCurrent = false // an author may also edit what no fingerprint covers
 		}
 	}
-	config := p.withCommonServerConfig(web.Config{Log: log, PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: addrForOtherMachines(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
+	config := p.withCommonServerConfig(web.Config{Log: log, Manual: o.manual(), PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: addrForOtherMachines(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
 	config.TakesFiles, config.LocalFiles = o.uploadPolicy(listener.Addr(), p.base)
 	first := web.New(config)
 	path := p.base.Path() + cmp.Or(o.firstPath, "/")
@@ -175,10 +177,10 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 	return serveUntilCancelled(ctx, listener, site, log)
 }
 
-// withCommonServerConfig returns c with this program's scenarios, version, manual, base URL and other
+// withCommonServerConfig returns c with this program's scenarios, version, base URL and other
 // settings that all its servers share.
 func (p *program) withCommonServerConfig(c web.Config) web.Config {
-	c.Build, c.Version, c.Manual = buildFingerprint(), readBuildInfo().String(), p.buildWebManual()
+	c.Build, c.Version = buildFingerprint(), readBuildInfo().String()
 	c.Scenarios, c.Base, c.Program = p.scenarios, p.base.url, p.name
 	return c
 }

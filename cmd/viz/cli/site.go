@@ -37,7 +37,7 @@ const siteExample = `  viz site public --base https://example.org/bugs/
   viz site public --base https://example.org/bugs/ --remove file-6bc27c124e1b447fe550
   viz serve --site https://example.org/bugs/`
 
-func (p *program) siteCommand() *cobra.Command {
+func (p *program) siteCommand(manual func() web.Manual) *cobra.Command {
 	var source string
 	var remove []string
 	var isFresh bool
@@ -69,7 +69,8 @@ func (p *program) siteCommand() *cobra.Command {
 				return err
 			}
 			if isFresh {
-				return p.buildAndWriteSite(cmd, src, args[0], traces)
+				site := publisher{program: p, manual: manual}
+				return site.buildAndWriteSite(cmd, src, args[0], traces)
 			}
 			// Pages and engine must come from the same source, and this program may be older.
 			flags := []string{"site", "--fresh", "--source", src.root, "--base", p.base.String(), fmt.Sprint("--json=", p.json)}
@@ -100,9 +101,16 @@ func checkSiteBase(base baseURL) error {
 	return nil
 }
 
+// publisher builds the static site of a program.
+type publisher struct {
+	*program
+	manual   func() web.Manual         // builds the reference of all commands
+	searched map[string]stored.Results // by scenario: what viz site has found itself
+}
+
 // buildAndWriteSite compiles src to WebAssembly, writes the static site with it and the given traces
 // into dir, and prints a summary.
-func (p *program) buildAndWriteSite(cmd *cobra.Command, src sourceModule, dir string, traces []siteTrace) error {
+func (p *publisher) buildAndWriteSite(cmd *cobra.Command, src sourceModule, dir string, traces []siteTrace) error {
 	wasm, loader, err := src.buildWasmEngine(cmd.Context(), p.scenarios)
 	if err != nil {
 		return err
@@ -175,7 +183,7 @@ type workerSettings struct {
 // renderSite returns all files of a static site that also publishes the given traces. wasm is the
 // gzipped WebAssembly program, and loader is Go's wasm_exec.js. It writes a line to progress before
 // each long stage.
-func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []siteTrace, log *slog.Logger, progress io.Writer) (siteFiles, error) {
+func (p *publisher) renderSite(ctx context.Context, wasm, loader []byte, traces []siteTrace, log *slog.Logger, progress io.Writer) (siteFiles, error) {
 	w := workerSettings{Searched: p.searched, Base: p.base.String(), Traces: map[string]sitePart{}, TraceType: "multipart/form-data; boundary=" + traceBoundary}
 	files := siteFiles{}
 	for part := range slices.Chunk(wasm, enginePartSize) {
@@ -195,7 +203,7 @@ func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []
 	}
 	w.Build = sha256Hex(fmt.Append(nil, w))[:12]
 	c := browser.Config(p.scenarios, p.base.url, w.Build, log)
-	c.Manual = p.buildWebManual()
+	c.Manual = p.manual()
 	site, err := web.RenderStaticTraces(ctx, c, opened, func(sc *engine.Scenario) {
 		fmt.Fprintf(progress, "Testing the claims of %s, and rendering its pages (%d of %d)\n", sc.ID, slices.Index(c.Scenarios, sc)+1, len(c.Scenarios))
 	})

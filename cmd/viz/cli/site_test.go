@@ -9,6 +9,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"interleave/engine"
+	"interleave/web"
 )
 
 const siteBase = " --base https://example.org/bugs/"
@@ -40,6 +43,11 @@ func TestSiteFindsProgram(t *testing.T) {
 	if err != nil || s.program != "interleave/cmd/viz" {
 		t.Errorf("found %+v, %v", s, err)
 	}
+}
+
+// newPublisher returns a publisher with an empty manual.
+func newPublisher(scenarios ...*engine.Scenario) *publisher {
+	return &publisher{program: &program{scenarios: scenarios}, manual: func() web.Manual { return web.Manual{} }}
 }
 
 func putFiles(t *testing.T, dir string, files map[string]string) {
@@ -94,7 +102,7 @@ func TestSiteBuild(t *testing.T) {
 		t.Fatal(err)
 	}
 	render := func(wasm string, traces []siteTrace) siteFiles {
-		files, err := new(program).renderSite(t.Context(), []byte(wasm), nil, traces, slog.New(slog.DiscardHandler), io.Discard)
+		files, err := newPublisher().renderSite(t.Context(), []byte(wasm), nil, traces, slog.New(slog.DiscardHandler), io.Discard)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -12,7 +12,7 @@ import (
 
 // searchForSite repeats the searches of each scenario that has no current results, so that a site
 // publishes only what its own model gives. It writes its progress and its warnings to w.
-func (p *program) searchForSite(ctx context.Context, w io.Writer) error {
+func (p *publisher) searchForSite(ctx context.Context, w io.Writer) error {
 	p.warnOfLostProofs(w)
 	p.searched = map[string]stored.Results{}
 	for _, s := range p.scenarios {

@@ -6,13 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine"
 	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/skeleton"
 )
 
 func TestSiteSearchesWhatItLacks(t *testing.T) {
-	p := &program{scenarios: []*engine.Scenario{skeleton.Scenario()}}
+	p := newPublisher(skeleton.Scenario())
 	if err := p.base.Set("https://example.org/bugs/"); err != nil {
 		t.Fatal(err)
 	}

@@ -25,7 +25,7 @@ func publishTraces(t *testing.T, dir string, args []string, remove ...string) (s
 	if traces, err = mergePublishedTraces(t.Context(), dir, traces, remove); err != nil {
 		return siteReport{}, err
 	}
-	files, err := new(program).renderSite(t.Context(), []byte("engine"), nil, traces, slog.New(slog.DiscardHandler), io.Discard)
+	files, err := newPublisher().renderSite(t.Context(), []byte("engine"), nil, traces, slog.New(slog.DiscardHandler), io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}

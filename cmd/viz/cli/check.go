@@ -113,14 +113,6 @@ func (o checkOptions) validate(hasQuestion bool) error {
 	return validateThreads(o.threads)
 }
 
-func validateThreads(n int) error {
-	const limit = 1024
-	if n < 0 || n > limit {
-		return fmt.Errorf("--threads is a number from 0 to %d, not %d", limit, n)
-	}
-	return nil
-}
-
 func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) error {
 	if len(args) == 0 {
 		return errors.New("check needs a report or a link: viz list prints the reports")

@@ -1,17 +1,12 @@
 package cli
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"os"
-	"os/signal"
-	"strings"
-	"syscall"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
-	"interleave/engine"
 	"interleave/web"
 )
 
@@ -71,78 +66,19 @@ func makeBuiltinCommandsStrict(root *cobra.Command) {
 	}
 }
 
-// rejectUnknownCommand returns an error with suggestions if any argument is left after cobra has
-// looked for a subcommand.
-func rejectUnknownCommand(cmd *cobra.Command, args []string) error {
-	if len(args) == 0 {
-		return nil
-	}
-	var names []string
-	for _, c := range cmd.Commands() {
-		names = append(names, c.Name())
-	}
-	hint := cmd.CommandPath() + " --help lists them"
-	return fmt.Errorf("%s has no command %.40q: %s", cmd.CommandPath(), args[0], didYouMean(args[0], names, hint))
-}
+// flagTypeHints describes the values of each pflag type. Custom flag types return their own
+// errors.
+var flagTypeHints = map[string]string{"int": "a whole number", "float64": "a number", "duration": "a time like 30s or 24h", "bool": "true, false or nothing"}
 
-// noArgumentsValidator returns a validator that rejects any argument, with advice on what to do
-// instead.
-func noArgumentsValidator(advice string) cobra.PositionalArgs {
-	return func(cmd *cobra.Command, args []string) error {
-		if len(args) == 0 {
-			return nil
-		}
-		return fmt.Errorf("%s takes no %.40q: %s", strings.TrimPrefix(cmd.CommandPath(), "viz "), args[0], advice)
+// flagError rewrites a parse error of pflag to say what the flag accepts.
+func flagError(cmd *cobra.Command, err error) error {
+	invalid, ok := errors.AsType[*pflag.InvalidValueError](err)
+	if !ok {
+		return fmt.Errorf("%w: %s --help lists the flags", err, cmd.CommandPath())
 	}
-}
-
-// oneArgumentValidator returns a validator that fails with the given message unless there is exactly
-// one argument.
-func oneArgumentValidator(message string) cobra.PositionalArgs {
-	return func(_ *cobra.Command, args []string) error {
-		if len(args) != 1 {
-			return errors.New(message)
-		}
-		return nil
+	flag, value := invalid.GetFlag(), invalid.GetValue()
+	if takes := flagTypeHints[flag.Value.Type()]; takes != "" {
+		return fmt.Errorf("--%s takes %s, not %.40q", flag.Name, takes, value)
 	}
-}
-
-// cancelOnInterrupt wraps the function run so that an interrupt cancels the command's context. A
-// second interrupt ends the program at once.
-func cancelOnInterrupt(run func(*cobra.Command, []string) error) func(*cobra.Command, []string) error {
-	return func(cmd *cobra.Command, args []string) error {
-		ctx, stop := signal.NotifyContext(cmd.Context(), os.Interrupt, syscall.SIGTERM)
-		defer stop()
-		context.AfterFunc(ctx, stop)
-		cmd.SetContext(ctx)
-		return run(cmd, args)
-	}
-}
-
-// findScenario returns the scenario that id names, in full ("hdds-17458") or by number ("17458"). An
-// unknown id is an error. A scenario that failed to load is returned together with its error.
-func (p *program) findScenario(id string) (*engine.Scenario, error) {
-	if s := engine.Find(p.scenarios, strings.ToLower(id)); s != nil {
-		return s, scenarioLoadError(s)
-	}
-	var ids []string
-	for _, s := range p.scenarios {
-		if _, number, _ := strings.Cut(s.ID, "-"); number == id {
-			return s, scenarioLoadError(s)
-		}
-		ids = append(ids, s.ID)
-	}
-	return nil, fmt.Errorf("there is no report %.40q: %s", id, didYouMean(id, ids, "viz list prints them"))
-}
-
-// selectScenarios returns the scenario that args names, or all working ones if args is empty.
-func (p *program) selectScenarios(cmd *cobra.Command, args []string) ([]*engine.Scenario, error) {
-	switch len(args) {
-	case 0:
-		return p.workingScenarios(cmd), nil
-	case 1:
-		s, err := p.findScenario(args[0])
-		return []*engine.Scenario{s}, err
-	}
-	return nil, fmt.Errorf("%s takes one report: leave out %.40q", cmd.Name(), args[1])
+	return fmt.Errorf("--%s %.80q: %w", flag.Name, value, errors.Unwrap(err))
 }

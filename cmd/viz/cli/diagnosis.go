@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"interleave/engine"
 	"interleave/engine/explore"
 )
@@ -127,41 +125,4 @@ func (w *setupWarnings) text(s *engine.Scenario) string {
 		out.writeEscaped("warning in ", joinWithAnd(setups), ": ", text)
 	}
 	return out.String()
-}
-
-// scenarioLoadError returns the reason why [engine.Scenario.Ready] refused s, or nil. It avoids
-// putting a nil pointer into an error.
-func scenarioLoadError(s *engine.Scenario) error {
-	if s.Mistakes == nil {
-		return nil
-	}
-	return s.Mistakes
-}
-
-// workingScenarios returns the scenarios that loaded without errors, and prints a warning for each of
-// the others.
-func (p *program) workingScenarios(cmd *cobra.Command) []*engine.Scenario {
-	return slices.DeleteFunc(slices.Clone(p.scenarios), func(s *engine.Scenario) bool {
-		if s.Mistakes != nil {
-			cmd.PrintErrln("viz: warning: " + describeModelFailure(s.Mistakes))
-		}
-		return s.Mistakes != nil
-	})
-}
-
-// describeModelFailure formats the failure of a model with its source position, if known. Each mistake
-// in it gets one line.
-func describeModelFailure(f *engine.Failure) string {
-	lines := strings.Split(strings.TrimSpace(f.Error()), "\n")
-	for i := range lines {
-		lines[i] = escapeToOneLine(lines[i])
-	}
-	text := strings.Join(lines, "\n     ")
-	switch where := f.Where(); {
-	case where != "":
-		return text + " (" + where + "; VIZ_STACK=1 prints the stack)"
-	case f.Stack != nil:
-		return text + " (VIZ_STACK=1 prints the stack)"
-	}
-	return text
 }

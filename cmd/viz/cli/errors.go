@@ -3,49 +3,14 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
-
-	"interleave/engine"
 	"interleave/engine/spelling"
 )
-
-// flagTypeHints describes the values of each pflag type. Custom flag types return their own
-// errors.
-var flagTypeHints = map[string]string{"int": "a whole number", "float64": "a number", "duration": "a time like 30s or 24h", "bool": "true, false or nothing"}
-
-// flagError rewrites a parse error of pflag to say what the flag accepts.
-func flagError(cmd *cobra.Command, err error) error {
-	invalid, ok := errors.AsType[*pflag.InvalidValueError](err)
-	if !ok {
-		return fmt.Errorf("%w: %s --help lists the flags", err, cmd.CommandPath())
-	}
-	flag, value := invalid.GetFlag(), invalid.GetValue()
-	if takes := flagTypeHints[flag.Value.Type()]; takes != "" {
-		return fmt.Errorf("--%s takes %s, not %.40q", flag.Name, takes, value)
-	}
-	return fmt.Errorf("--%s %.80q: %w", flag.Name, value, errors.Unwrap(err))
-}
-
-// readFile reads at most limit bytes of a file that the user named.
-func readFile(path string, limit int64) ([]byte, error) {
-	file, err := openFile(path)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	content, err := io.ReadAll(io.LimitReader(file, limit))
-	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", path, unwrapOSError(err))
-	}
-	return content, nil
-}
 
 // openFile opens a file that the user named. Its errors are ready to be shown to the user.
 func openFile(path string) (*os.File, error) {
@@ -96,48 +61,6 @@ func similarNames(input string, known []string) []string {
 	})
 }
 
-// withSuggestions returns a "did you mean" error if input resembles a known name, and otherwise err.
-// kind says what s was searched for: "setup" or "preset".
-func withSuggestions(err error, s *engine.Scenario, kind, input string, known []string) error {
-	if len(similarNames(input, known)) == 0 {
-		return err
-	}
-	return fmt.Errorf("%s has no %s %s: %s", s.ID, kind, engine.Quote(input), didYouMean(input, known, ""))
-}
-
-// unknownEventError returns the error for an event that s lacks, with a suggestion. Event codes are
-// so short that all are similar, so it suggests only codes of the same action.
-func unknownEventError(s *engine.Scenario, input string) error {
-	if slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == input }) {
-		return fmt.Errorf("%s has no event %q: did you mean -p %s?", s.ID, input, input)
-	}
-	if flag := flagForStrayArgument(s, input); flag != "" {
-		return fmt.Errorf("%s has no event %.40q: did you mean %s?", s.ID, input, flag)
-	}
-	action := func(code string) string { return strings.TrimRight(strings.ToLower(code), "0123456789-") }
-	var codes, names []string
-	for _, e := range s.Events() {
-		names = append(names, string(e.Event))
-		if action(e.Code) == action(input) {
-			codes = append(codes, e.Code)
-		}
-	}
-	return fmt.Errorf("%s has no event %.40q: %s", s.ID, input, didYouMean(input, append(codes, names...), "viz list "+s.ID+" prints them"))
-}
-
-// hideSecrets masks in the message the user name and password, or token, of each URL in args. It also
-// finds them where an error has quoted only the beginning of the URL.
-func hideSecrets(message string, args []string) string {
-	for _, arg := range args {
-		_, rest, _ := strings.Cut(arg, "://")
-		at := strings.LastIndex(rest, "@")
-		if at <= 0 {
-			continue
-		}
-		message = strings.ReplaceAll(message, "://"+rest[:at+1], "://xxxxx@")
-		for n := at; n > 0; n-- {
-			message = strings.ReplaceAll(message, "://"+rest[:n]+`"`, `://xxxxx"`)
-		}
-	}
-	return message
+func hasWildcard(path string) bool {
+	return strings.ContainsAny(strings.TrimPrefix(path, filepath.VolumeName(path)), "*?")
 }

@@ -25,52 +25,10 @@ import (
 	"interleave/cmd/viz/browser"
 	"interleave/cmd/viz/internal/stored"
 	"interleave/engine"
-	"interleave/engine/analysis"
-	"interleave/engine/sentences"
 )
-
-// Main returns one of these exit codes.
-const (
-	exitOK      = 0
-	exitBroken  = 1 // the command found a problem, such as a broken rule or a damaged store
-	exitUsage   = 2 // wrong use, an unknown name, or any other error
-	exitUnknown = 3 // check or match ended without an answer, and found no problem
-	exitPanic   = 4 // a model panicked, or failed to load
-)
-
-// exitError carries the exit code of a command that has already printed its result. Main prints no
-// message for it.
-type exitError int
-
-func (e exitError) Error() string { return fmt.Sprintf("exit code %d", int(e)) }
-
-// exitErrorFor returns the error for exit code 1 if failed, else for exit code 3 if unknown, else nil.
-func exitErrorFor(failed, unknown bool) error {
-	switch {
-	case failed:
-		return exitError(exitBroken)
-	case unknown:
-		return exitError(exitUnknown)
-	}
-	return nil
-}
 
 func init() {
 	cobra.MousetrapHelpText = "" // on Windows a double click starts the server
-}
-
-// program holds the state of one invocation: the scenarios, the global flags and the output.
-type program struct {
-	scenarios []*engine.Scenario
-	name      string // result of programName; empty for viz itself
-	json      bool
-	base      baseURL
-	out       outputWriter
-
-	lostProofs []string // a warning about each ignored proof that no search replaces
-
-	// searches serves step and export in place of their own, if it is set. Tests share it between commands.
-	searches analysis.Source
 }
 
 // keepsStoredResults lists the commands that keep a scenario's stored results even if they are not known to
@@ -131,15 +89,19 @@ func (p *program) run(ctx context.Context, scenarios func() []*engine.Scenario, 
 	return exitUsage
 }
 
-// warnOfLostProofs writes a warning for each stored proof that the command ignores. Unlike a search, such a
-// proof cannot be repeated by the command.
-func (p *program) warnOfLostProofs(w io.Writer) {
-	for _, warning := range p.lostProofs {
-		fmt.Fprintln(w, "warning: "+warning)
+// hideSecrets masks in the message the user name and password, or token, of each URL in args. It also
+// finds them where an error has quoted only the beginning of the URL.
+func hideSecrets(message string, args []string) string {
+	for _, arg := range args {
+		_, rest, _ := strings.Cut(arg, "://")
+		at := strings.LastIndex(rest, "@")
+		if at <= 0 {
+			continue
+		}
+		message = strings.ReplaceAll(message, "://"+rest[:at+1], "://xxxxx@")
+		for n := at; n > 0; n-- {
+			message = strings.ReplaceAll(message, "://"+rest[:n]+`"`, `://xxxxx"`)
+		}
 	}
-}
-
-// escapeToOneLine joins the lines of a text, and escapes its control characters.
-func escapeToOneLine(text string) string {
-	return sentences.Escape(strings.Join(strings.Fields(text), " "))
+	return message
 }

@@ -117,3 +117,32 @@ func flagForStrayArgument(s *engine.Scenario, word string) string {
 	}
 	return ""
 }
+
+// withSuggestions returns a "did you mean" error if input resembles a known name, and otherwise err.
+// kind says what s was searched for: "setup" or "preset".
+func withSuggestions(err error, s *engine.Scenario, kind, input string, known []string) error {
+	if len(similarNames(input, known)) == 0 {
+		return err
+	}
+	return fmt.Errorf("%s has no %s %s: %s", s.ID, kind, engine.Quote(input), didYouMean(input, known, ""))
+}
+
+// unknownEventError returns the error for an event that s lacks, with a suggestion. Event codes are
+// so short that all are similar, so it suggests only codes of the same action.
+func unknownEventError(s *engine.Scenario, input string) error {
+	if slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == input }) {
+		return fmt.Errorf("%s has no event %q: did you mean -p %s?", s.ID, input, input)
+	}
+	if flag := flagForStrayArgument(s, input); flag != "" {
+		return fmt.Errorf("%s has no event %.40q: did you mean %s?", s.ID, input, flag)
+	}
+	action := func(code string) string { return strings.TrimRight(strings.ToLower(code), "0123456789-") }
+	var codes, names []string
+	for _, e := range s.Events() {
+		names = append(names, string(e.Event))
+		if action(e.Code) == action(input) {
+			codes = append(codes, e.Code)
+		}
+	}
+	return fmt.Errorf("%s has no event %.40q: %s", s.ID, input, didYouMean(input, append(codes, names...), "viz list "+s.ID+" prints them"))
+}

@@ -246,17 +246,6 @@ func uploadFiles(ctx context.Context, addr string, files []recorded.File) (strin
 	return "", fmt.Errorf("the server at %s took no file: %w", addr, unwrapOSError(err))
 }
 
-// writeUploadForm writes files into a multipart form and closes it. It ignores errors, so form must
-// write to memory.
-func writeUploadForm(form *multipart.Writer, files []recorded.File) {
-	for _, f := range files {
-		if part, err := form.CreateFormFile("file", f.Name); err == nil {
-			_, _ = part.Write(f.Content) // writing to a Buffer cannot fail
-		}
-	}
-	_ = form.Close()
-}
-
 // callFilesEndpoint sends a request to /files at addr, decodes the JSON response into reply, and
 // returns the HTTP status, such as "200 OK", or "" if there was no response. It follows no redirects,
 // because an unknown program on that port could redirect anywhere.

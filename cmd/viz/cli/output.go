@@ -3,10 +3,14 @@ package cli
 import (
 	"context"
 	"io"
+	"log/slog"
 	"os"
 	"strings"
 	"text/tabwriter"
 
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
 	"interleave/engine/runjson"
 	"interleave/engine/sentences"
 )
@@ -101,4 +105,47 @@ func (t *textBuilder) writeTable(rows [][]string) {
 	for row := range strings.Lines(b.String()) {
 		t.writeLine(strings.TrimRight(row, " \n"))
 	}
+}
+
+// escapeToOneLine joins the lines of a text, and escapes its control characters.
+func escapeToOneLine(text string) string {
+	return sentences.Escape(strings.Join(strings.Fields(text), " "))
+}
+
+// newLogger returns a logger that writes to the command's standard error.
+func newLogger(cmd *cobra.Command, level slog.Level) *slog.Logger {
+	return slog.New(slog.NewTextHandler(cmd.ErrOrStderr(), &slog.HandlerOptions{Level: level}))
+}
+
+// verdictSignAndWord returns a symbol with a trailing space and a word for a property's result o, such as "✓
+// " and "holds". A violated property that the setup does not require (unpromised) gives "○ " and "not
+// promised".
+func verdictSignAndWord(o engine.Outcome, unpromised bool) (sign, word string) {
+	switch {
+	case o == engine.Broken && unpromised:
+		return "○ ", "not promised"
+	case o == engine.Broken:
+		return "✕ ", string(o)
+	case o == engine.Holds, o == engine.Reached:
+		return "✓ ", string(o)
+	}
+	return "? ", string(o)
+}
+
+// signIfApplicable returns sign, or a dash if there is a reason why the property does not apply.
+func signIfApplicable(sign, inapplicable string) string {
+	if inapplicable != "" {
+		return "– "
+	}
+	return sign
+}
+
+// prefixWithEventCode returns text preceded by e's code, such as "a1". If s is a trace or a log, it
+// returns text alone: there the user cannot choose events, and a code like s2 could be mistaken for a
+// process.
+func prefixWithEventCode(s *engine.Scenario, e engine.EventInfo, text string) string {
+	if !s.Origin.CanBranch() {
+		return text
+	}
+	return e.Code + "  " + text
 }

@@ -8,7 +8,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
-	"interleave/engine/walk"
 )
 
 // draftOversights returns the mistakes in what a draft declares for its pages. It checks the draft's presets
@@ -59,23 +58,6 @@ func endingPanics(s *engine.Scenario) (all []string) {
 			if text := strings.TrimSuffix(fmt.Sprintf("%v (%s)", f, f.Where()), " ()"); !slices.Contains(all, text) {
 				all = append(all, text)
 			}
-		}
-	}
-	return all
-}
-
-// draftWalkthroughErrors returns what keeps the walkthrough of a draft from opening.
-func draftWalkthroughErrors(s *engine.Scenario) (all []string) {
-	if !s.Draft || !walk.Has(s) {
-		return nil
-	}
-	var err error
-	if f := engine.Contain(func() { _, err = walk.Read(s) }); f != nil {
-		err = f
-	}
-	if err != nil {
-		for line := range strings.SplitSeq(err.Error(), "\n") {
-			all = append(all, "The walkthrough does not open: "+line)
 		}
 	}
 	return all

@@ -35,10 +35,6 @@ func expandPatterns(args []string) []string {
 	return expanded
 }
 
-func hasWildcard(path string) bool {
-	return strings.ContainsAny(strings.TrimPrefix(path, filepath.VolumeName(path)), "*?")
-}
-
 // windowsGlob converts a Windows file pattern into an equivalent pattern for [filepath.Glob]. On Windows a
 // bracket is an ordinary character and case is ignored, so "a*" becomes "[aA]*".
 func windowsGlob(pattern string) string {

@@ -101,11 +101,6 @@ func (o *serveOptions) addProxies(text string) error {
 	return nil
 }
 
-// newLogger returns a logger that writes to the command's standard error.
-func newLogger(cmd *cobra.Command, level slog.Level) *slog.Logger {
-	return slog.New(slog.NewTextHandler(cmd.ErrOrStderr(), &slog.HandlerOptions{Level: level}))
-}
-
 // printServerURL prints the URL of the running server.
 func (p *program) printServerURL(address string) {
 	p.print(map[string]string{"address": address}, "Interleave is at "+address+"\n")

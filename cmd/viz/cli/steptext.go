@@ -57,16 +57,6 @@ func (r stepResult) text() string {
 	return out.String()
 }
 
-// prefixWithEventCode returns text preceded by e's code, such as "a1". If s is a trace or a log, it
-// returns text alone: there the user cannot choose events, and a code like s2 could be mistaken for a
-// process.
-func prefixWithEventCode(s *engine.Scenario, e engine.EventInfo, text string) string {
-	if !s.Origin.CanBranch() {
-		return text
-	}
-	return e.Code + "  " + text
-}
-
 // writeChangedRules lists the rules whose results step n has changed.
 func (r stepResult) writeChangedRules(out *textBuilder, indent string, n int) {
 	for _, rule := range r.run.Trace.Turned(n) {
@@ -130,29 +120,6 @@ func (r stepResult) writeState(out *textBuilder) {
 		}
 		out.writeTable(table)
 	}
-}
-
-// verdictSignAndWord returns a symbol with a trailing space and a word for a property's result o, such as "✓
-// " and "holds". A violated property that the setup does not require (unpromised) gives "○ " and "not
-// promised".
-func verdictSignAndWord(o engine.Outcome, unpromised bool) (sign, word string) {
-	switch {
-	case o == engine.Broken && unpromised:
-		return "○ ", "not promised"
-	case o == engine.Broken:
-		return "✕ ", string(o)
-	case o == engine.Holds, o == engine.Reached:
-		return "✓ ", string(o)
-	}
-	return "? ", string(o)
-}
-
-// signIfApplicable returns sign, or a dash if there is a reason why the property does not apply.
-func signIfApplicable(sign, inapplicable string) string {
-	if inapplicable != "" {
-		return "– "
-	}
-	return sign
 }
 
 func (r stepResult) writeProperties(out *textBuilder) {

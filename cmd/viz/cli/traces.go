@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"mime/multipart"
 	"os"
 	"path/filepath"
 	"slices"
@@ -222,4 +223,15 @@ func availableMemory() int64 {
 		free = min(free, max(0, limit-used))
 	}
 	return free
+}
+
+// writeUploadForm writes files into a multipart form and closes it. It ignores errors, so form must
+// write to memory.
+func writeUploadForm(form *multipart.Writer, files []recorded.File) {
+	for _, f := range files {
+		if part, err := form.CreateFormFile("file", f.Name); err == nil {
+			_, _ = part.Write(f.Content) // writing to a Buffer cannot fail
+		}
+	}
+	_ = form.Close()
 }

@@ -9,8 +9,6 @@ import (
 	"runtime"
 	"runtime/debug"
 	"sync"
-
-	"github.com/spf13/cobra"
 )
 
 // buildInfo describes the source and the Go version that the program was built from.
@@ -69,16 +67,3 @@ var buildFingerprint = sync.OnceValue(func() string {
 	}
 	return fmt.Sprintf("%08x%08x", first.Sum32(), second.Sum32())[:digits]
 })
-
-func (p *program) versionCommand() *cobra.Command {
-	return &cobra.Command{
-		Use:   "version",
-		Short: "Print the version of this program",
-		Args:  noArgumentsValidator("leave it out"),
-		RunE: func(*cobra.Command, []string) error {
-			b := readBuildInfo()
-			p.print(b, fmt.Sprintf("viz %s, %s\n", b, b.Go))
-			return nil
-		},
-	}
-}

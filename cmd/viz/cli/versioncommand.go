@@ -43,3 +43,16 @@ func withoutWordAfterVersion(root *cobra.Command, args []string) []string {
 	}
 	return slices.Delete(slices.Clone(args), i+1, i+2)
 }
+
+func (p *program) versionCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "version",
+		Short: "Print the version of this program",
+		Args:  noArgumentsValidator("leave it out"),
+		RunE: func(*cobra.Command, []string) error {
+			b := readBuildInfo()
+			p.print(b, fmt.Sprintf("viz %s, %s\n", b, b.Go))
+			return nil
+		},
+	}
+}

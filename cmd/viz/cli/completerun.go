@@ -1,0 +1,47 @@
+package cli
+
+import (
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"interleave/engine"
+)
+
+// completeEvents returns the shell completion for step and export: first a report, and then the
+// events that are possible after those already typed.
+func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
+		if len(args) == 0 {
+			return p.completeReport(cmd, args, prefix)
+		}
+		const noFiles = cobra.ShellCompDirectiveNoFileComp
+		if o.file == "-" {
+			return nil, noFiles // completion must not consume standard input
+		}
+		before := prefix[:strings.LastIndexAny(prefix, ".,")+1]
+		at, err := p.parseRunArgs(cmd, *o, append(args[:len(args):len(args)], before))
+		if err != nil {
+			return nil, noFiles
+		}
+		var all []cobra.Completion
+		can, _ := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).Next(at.Step)
+		for _, c := range can {
+			all = append(all, cobra.CompletionWithDesc(before+c.Event.Code, c.Words.Sentence))
+		}
+		return filterByPrefix(all, prefix), noFiles
+	}
+}
+
+// registerFlagCompletion sets up shell completion for a flag. The candidates come from the function
+// list, which is called with the scenario that the first argument names.
+func (p *program) registerFlagCompletion(cmd *cobra.Command, flag string, list func(s *engine.Scenario, prefix string) []cobra.Completion) {
+	mustRegisterCompletion(cmd, flag, func(_ *cobra.Command, args []string, prefix string) (all []cobra.Completion, _ cobra.ShellCompDirective) {
+		if len(args) > 0 {
+			if from, err := p.parseReportOrLink(args[0], ""); err == nil {
+				all = filterByPrefix(list(from.at.Scenario, prefix), prefix)
+			}
+		}
+		return all, cobra.ShellCompDirectiveNoFileComp
+	})
+}

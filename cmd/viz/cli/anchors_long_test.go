@@ -36,11 +36,11 @@ func TestAnchorsCheckout(t *testing.T) {
 		t.Fatal("git is missing, and the check needs it: ", err)
 	}
 	for _, args := range [][]string{{"init", "-q"}, {"add", "."}, {"-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-qm", "a"}} {
-		if _, err := runGit(t.Context(), dir, args...); err != nil {
-			t.Fatal(err)
+		if out, err := exec.CommandContext(t.Context(), "git", append([]string{"-C", dir}, args...)...).CombinedOutput(); err != nil {
+			t.Fatalf("git %q: %v: %s", args, err, out)
 		}
 	}
-	revision, err := runGit(t.Context(), dir, "rev-parse", "--short=12", "HEAD")
+	revision, err := exec.CommandContext(t.Context(), "git", "-C", dir, "rev-parse", "--short=12", "HEAD").Output()
 	if err != nil {
 		t.Fatal(err)
 	}

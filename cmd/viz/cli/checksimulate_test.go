@@ -4,7 +4,6 @@ import (
 	"context"
 	"strings"
 	"testing"
-	"time"
 
 	"interleave/engine/explore"
 )
@@ -104,13 +103,6 @@ func TestStoppedSearchSuggestsSimulation(t *testing.T) {
 	}
 	if out := mustRun(t, exitBroken, "check", "hdds-13086"); strings.Contains(out, "--simulate") {
 		t.Errorf("a complete search prints\n%s", out)
-	}
-}
-
-func TestSimulateProgress(t *testing.T) {
-	got := formatProgress(explore.Progress{Runs: 5000, RunsLeft: 15000, Steps: 300_000, Elapsed: 2 * time.Second})
-	if want := "5,000 of 20,000 random runs · about 6s to go · 150,000 steps/s"; got != want {
-		t.Errorf("%q, want %q", got, want)
 	}
 }
 

@@ -8,14 +8,16 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/cmd/viz/cli/internal/clitest"
 )
 
 // TestLargeReleasedCommands checks that a command line of an earlier release ends as it did, and
 // its JSON has the keys that it had.
 func TestLargeReleasedCommands(t *testing.T) {
 	ran := map[string]commandResult{} // releases share many lines
-	eachRelease(t, func(t *testing.T) {
-		for _, line := range readLines(t, "commands.jsonl") {
+	clitest.EachRelease(t, func(t *testing.T) {
+		for _, line := range clitest.ReadLines(t, "commands.jsonl") {
 			var was struct {
 				Args, Keys string
 				Exit       int

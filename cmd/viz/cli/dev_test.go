@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/scenarios"
 	"interleave/web"
 )
 
@@ -39,7 +40,7 @@ func TestDevServerReloads(t *testing.T) {
 		}
 	}
 	var log bytes.Buffer
-	c := web.Config{Build: "b", Scenarios: []*engine.Scenario{engine.Find(testScenarios(), "hdds-13086")}, Log: slog.New(slog.NewTextHandler(&log, nil))}
+	c := web.Config{Build: "b", Scenarios: []*engine.Scenario{engine.Find(scenarios.Verified(), "hdds-13086")}, Log: slog.New(slog.NewTextHandler(&log, nil))}
 	w := newDevServer(root, c, web.New(c))
 	defer func() {
 		if err := w.Shutdown(t.Context()); err != nil || w.reload() {

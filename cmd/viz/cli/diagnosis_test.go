@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/explore"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/sliptest"
 )
@@ -77,15 +76,6 @@ func TestStalePresetStopsAFinishedReport(t *testing.T) {
 	s.Draft = false
 	if code, out := checkSlip(t, s, ""); code != exitPanic || !strings.Contains(out, `preset report: no event is called "x1"`) {
 		t.Errorf("exit code %d: %s", code, out)
-	}
-}
-
-func TestProgressNamesTheWidestField(t *testing.T) {
-	var out strings.Builder
-	p := &progressPrinter{out: &out, terminal: true}
-	p.print(explore.Progress{Left: -1, Widest: engine.Spread{Field: "nodes[].requests", Values: 1500}})
-	if want := "most values: nodes[].requests, 1,500"; !strings.Contains(out.String(), want) {
-		t.Errorf("the terminal shows %q, want %q", &out, want)
 	}
 }
 

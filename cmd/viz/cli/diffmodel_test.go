@@ -57,9 +57,9 @@ func TestDiffModel(t *testing.T) {
 		t.Errorf("as JSON:\n%s", out)
 	}
 	wantUsageErrors(t, map[string]string{
-		"diff-model " + old:             "diff-model takes two files that --write has written",
-		"diff-model " + old + " go.mod": "there is no file go.mod",
-		"diff-model " + old + " new.go": "new.go is no file that diff-model --write has written",
-		"diff-model --write x nope":     `there is no report "nope"`,
+		"diff-model " + old:              "diff-model takes two files that --write has written",
+		"diff-model " + old + " go.mod":  "there is no file go.mod",
+		"diff-model " + old + " main.go": "main.go is no file that diff-model --write has written",
+		"diff-model --write x nope":      `there is no report "nope"`,
 	})
 }

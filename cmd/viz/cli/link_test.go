@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/clitest"
 	"interleave/scenarios"
 	"interleave/web"
 )
@@ -220,7 +221,7 @@ func TestPastedLinks(t *testing.T) {
 // TestShortLinkOnTheCommandLine checks that a short link of this user's store is understood
 // wherever a link is, also in another spelling.
 func TestShortLinkOnTheCommandLine(t *testing.T) {
-	useEmptyHome(t)
+	clitest.UseEmptyHome(t)
 	made := mustRun(t, exitOK, "link", "/s/hdds-17458?k=12&p=report")
 	code := made[strings.LastIndex(made, "/l/")+len("/l/"):]
 	want := mustRun(t, exitOK, "step", "--json", "/s/hdds-17458?k=12&p=report")

@@ -103,7 +103,9 @@ func TestMatchUnknownLines(t *testing.T) {
 // TestMatchProperties checks that JSON has a row for each rule that must always hold, also for an unbroken one.
 func TestMatchProperties(t *testing.T) {
 	r := runViz("match", "hdds-17458", "--json", "--setup", "shipped", writeLogFile(t, "om1.log", snapshotCreatedLog))
-	var got struct{ Properties []matchVerdictJSON }
+	var got struct {
+		Properties []struct{ Name, Broken string }
+	}
 	if err := json.Unmarshal([]byte(r.stdout), &got); err != nil {
 		t.Fatal(err, r.stderr)
 	}

@@ -18,7 +18,7 @@ const logForms = "../../../engine/match/testdata/forms/"
 // matched is a part of the JSON of viz match.
 type matched struct {
 	Answer, Verdict string
-	Evidence        []matchQuoteJSON
+	Evidence        []struct{ Component string }
 	Nodes           []match.Node
 	LeftOut         []match.LeftOut
 	Values          []match.Value

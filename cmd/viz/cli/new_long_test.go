@@ -10,12 +10,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"interleave/cmd/viz/cli/internal/clitest"
 )
 
 // TestNew checks that a new report compiles and is on the list of all scenarios.
 // An overlay shows the new files to the go command as part of this module.
 func TestNew(t *testing.T) {
-	dependOnSources(t)
+	clitest.DependOnSources(t)
 	module, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)

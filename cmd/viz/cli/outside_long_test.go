@@ -8,13 +8,15 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"interleave/cmd/viz/cli/internal/clitest"
 )
 
 // TestLargeOutsideModule checks that the module of "viz new --module" builds and passes its tests
 // without a network, has the commands, and does not link the reports.
 func TestLargeOutsideModule(t *testing.T) {
-	dependOnSources(t)
-	clone, err := findClone("")
+	clitest.DependOnSources(t)
+	clone, err := findModule()
 	if err != nil {
 		t.Fatal(err)
 	}

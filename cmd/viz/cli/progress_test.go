@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"interleave/engine"
 	"interleave/engine/explore"
 )
 
@@ -23,5 +24,21 @@ func TestProgressNamesBrokenRules(t *testing.T) {
 	const rest = " is broken. The search goes on, and Ctrl-C prints what it has found.\n"
 	if want := "shipped: ✕ agreement" + rest + "shipped: ✕ no-crash" + rest; out.String() != want {
 		t.Errorf("a pipe gets %q, want %q", &out, want)
+	}
+}
+
+func TestSimulateProgress(t *testing.T) {
+	got := formatProgress(explore.Progress{Runs: 5000, RunsLeft: 15000, Steps: 300_000, Elapsed: 2 * time.Second})
+	if want := "5,000 of 20,000 random runs · about 6s to go · 150,000 steps/s"; got != want {
+		t.Errorf("%q, want %q", got, want)
+	}
+}
+
+func TestProgressNamesTheWidestField(t *testing.T) {
+	var out strings.Builder
+	p := &progressPrinter{out: &out, terminal: true}
+	p.print(explore.Progress{Left: -1, Widest: engine.Spread{Field: "nodes[].requests", Values: 1500}})
+	if want := "most values: nodes[].requests, 1,500"; !strings.Contains(out.String(), want) {
+		t.Errorf("the terminal shows %q, want %q", &out, want)
 	}
 }

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"interleave/cmd/viz/cli/internal/clitest"
 )
 
 // doWithoutRedirects sends r and returns the status and the Location header.
@@ -90,7 +92,7 @@ func TestShortLinkStale(t *testing.T) {
 // TestServeWithoutStore checks that a server whose default store is locked logs that once and
 // serves the pages.
 func TestServeWithoutStore(t *testing.T) {
-	useEmptyHome(t)
+	clitest.UseEmptyHome(t)
 	dir, err := dataDir("")
 	if err != nil {
 		t.Fatal(err)

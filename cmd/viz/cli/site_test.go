@@ -14,30 +14,6 @@ import (
 	"interleave/web"
 )
 
-const siteBase = " --base https://example.org/bugs/"
-
-func TestSiteErrors(t *testing.T) {
-	out, taken, other := filepath.Join(t.TempDir(), "out"), t.TempDir(), t.TempDir()
-	putFiles(t, taken, map[string]string{"index.html": "mine"})
-	putFiles(t, other, map[string]string{"go.mod": "module other\n", "main.go": "package main\n"})
-	wantUsageErrors(t, map[string]string{
-		"site":        "site needs the folder",
-		"site " + out: "site needs its public address",
-		"site " + out + " --base http://example.org/":         "only over https",
-		"site " + out + " nowhere.out" + siteBase:             "nowhere.out",
-		"site " + taken + siteBase:                            "index.html is not as viz site wrote it",
-		"site " + taken + "/index.html" + siteBase:            "cannot write a site into",
-		"site " + out + siteBase + " --source " + taken:       "site needs the source",
-		"site " + out + siteBase + " --source " + other:       "site needs the source",
-		"site " + out + siteBase + " --source " + out + "/no": "site needs the source",
-	})
-	t.Setenv("PATH", "")
-	wantUsageErrors(t, map[string]string{"site " + out + siteBase: "site needs Go"})
-	if _, err := os.Stat(out); err == nil {
-		t.Error("a command that failed has made its folder")
-	}
-}
-
 func TestSiteFindsProgram(t *testing.T) {
 	s, err := findSourceModule(t.Context(), "", io.Discard)
 	if err != nil || s.program != "interleave/cmd/viz" {

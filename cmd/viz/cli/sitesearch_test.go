@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/skeleton"
 )
 
@@ -27,23 +26,5 @@ func TestSiteSearchesWhatItLacks(t *testing.T) {
 	}
 	if !strings.Contains(string(files[workerName]), `"searched":{"draft-0":`) {
 		t.Error("the engine does not get the results")
-	}
-}
-
-func TestOnlyTheTerminalKeepsUntrustedResults(t *testing.T) {
-	for _, c := range []struct {
-		command         string
-		isCurrent, want bool
-	}{
-		{"step hdds-13086 --setup turns", false, true},
-		{"export hdds-13086 -p report", false, false},
-		{"export hdds-13086 -p report", true, true},
-	} {
-		s := asOutsideModel(hdds13086.Scenario())
-		s.VerdictsAreCurrent = c.isCurrent
-		runProgram(t, s, c.command)
-		if got := s.Verdicts != ""; got != c.want {
-			t.Errorf("%+v: the stored results are kept: %t", c, got)
-		}
 	}
 }

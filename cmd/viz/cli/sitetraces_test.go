@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/clitest"
 	"interleave/scenarios"
 )
 
@@ -96,7 +97,7 @@ func TestEngineImportsNoCommands(t *testing.T) {
 }
 
 func TestEngineImportsNothingOfAServer(t *testing.T) {
-	dependOnSources(t)
+	clitest.DependOnSources(t)
 	list := exec.CommandContext(t.Context(), "go", "list", "-deps", browserPackage, "interleave/scenarios")
 	list.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	imports, err := list.CombinedOutput()
@@ -112,7 +113,7 @@ func TestEngineImportsNothingOfAServer(t *testing.T) {
 
 // TestLinkerFlagNamesAVariable is needed because the linker silently ignores -X with an unknown name.
 func TestLinkerFlagNamesAVariable(t *testing.T) {
-	dependOnSources(t)
+	clitest.DependOnSources(t)
 	reports := scenarios.Verified()[:3]
 	reports[1].VerdictsAreCurrent = false
 	_, assignment, _ := strings.Cut(linkerFlag(reports), " -X ")

@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"interleave/scenarios"
 	"interleave/web"
 )
 
@@ -35,6 +36,7 @@ func (w pipeListener) dial() net.Conn {
 
 // TestSlowClientsTimeOut checks that a stalled connection is closed in time and delays no other.
 func TestSlowClientsTimeOut(t *testing.T) {
+	reports := scenarios.Verified()[:1]
 	for _, c := range []struct {
 		name, sends string
 		drips       string // what comes each second after that
@@ -49,7 +51,7 @@ func TestSlowClientsTimeOut(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				p := &program{scenarios: testScenarios()[:1]}
+				p := &program{scenarios: reports}
 				log := slog.New(slog.DiscardHandler)
 				server := newServer(web.New(p.withCommonServerConfig(web.Config{Log: log})), log)
 				listener := make(pipeListener)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -240,5 +241,23 @@ func TestStepKeyOrder(t *testing.T) {
 	}
 	if strings.Contains(out, `\u0026`) || !strings.Contains(out, "&d=") {
 		t.Errorf("the link is escaped in\n%s", out)
+	}
+}
+
+func TestRuleSaysWhereItDoesNotApply(t *testing.T) {
+	says := regexp.MustCompile(`– one-failure-tolerated .*does not apply`)
+	for setup, want := range map[string]bool{"patched": true, "add-always-crash": false} {
+		out := runViz("step", "hdds-16832", "--setup", setup).stdout
+		if !strings.Contains(out, "one-failure-tolerated") || says.MatchString(out) != want {
+			t.Errorf("%s:\n%s", setup, out)
+		}
+	}
+}
+
+func TestPresetIsIgnoredWithFile(t *testing.T) {
+	const file = "../../../engine/recorded/testdata/drawn/bag.out"
+	r := runViz("step", file, "-p", "nonsense")
+	if r.code != exitBroken || r.stdout != runViz("step", file).stdout || !strings.Contains(r.stderr, "-p is ignored") {
+		t.Errorf("exit %d: %s", r.code, r.stderr)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/runjson"
 	"interleave/scenarios"
+	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/hdds16804"
 	"interleave/scenarios/kit"
 )
@@ -99,6 +100,24 @@ func TestDroppedProofIsNamed(t *testing.T) {
 		r := runProgram(t, s, "export hdds-16804 -p lesson --format text")
 		if (s.AbstractVerdicts == "") != want || strings.Contains(r.stderr, "abstraction") != want {
 			t.Errorf("the proof should be dropped: %v; it has %d bytes, and the warning is %q", want, len(s.AbstractVerdicts), r.stderr)
+		}
+	}
+}
+
+func TestOnlyTheTerminalKeepsUntrustedResults(t *testing.T) {
+	for _, c := range []struct {
+		command         string
+		isCurrent, want bool
+	}{
+		{"step hdds-13086 --setup turns", false, true},
+		{"export hdds-13086 -p report", false, false},
+		{"export hdds-13086 -p report", true, true},
+	} {
+		s := asOutsideModel(hdds13086.Scenario())
+		s.VerdictsAreCurrent = c.isCurrent
+		runProgram(t, s, c.command)
+		if got := s.Verdicts != ""; got != c.want {
+			t.Errorf("%+v: the stored results are kept: %t", c, got)
 		}
 	}
 }

@@ -27,7 +27,7 @@ Given a checkout (a clone or a bare repository), the command reports whether eac
 is unchanged, moved, changed or gone. It ignores comments, white space and annotations.
 Exit status 1 means that a place is gone.`
 
-func (p *program) anchorsCommand() *cobra.Command {
+func anchorsCommand(p *program) *cobra.Command {
 	dirs := map[string]*string{}
 	cmd := &cobra.Command{
 		Use:               "anchors [REPORT]",
@@ -52,7 +52,7 @@ func (p *program) anchorsCommand() *cobra.Command {
 			}
 			gone := 0
 			for _, s := range selected {
-				n, err := p.checkAndPrintAnchors(s, trees)
+				n, err := checkAndPrintAnchors(p, s, trees)
 				if err != nil {
 					return err
 				}
@@ -89,7 +89,7 @@ var anchorMarks = map[anchor.State]string{"": "·", anchor.There: "✓", anchor.
 
 // checkAndPrintAnchors looks up each use of the anchors of s in the given checkouts. It prints the
 // results, and how many are there, changed, moved or gone. It returns the number that are gone.
-func (p *program) checkAndPrintAnchors(s *engine.Scenario, trees checkouts) (gone int, err error) {
+func checkAndPrintAnchors(p *program, s *engine.Scenario, trees checkouts) (gone int, err error) {
 	title := strings.TrimPrefix(s.ID+" · "+s.Title, " · ")
 	all, err := anchor.Of(s.Anchors)
 	if err != nil {

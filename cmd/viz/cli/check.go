@@ -66,7 +66,7 @@ The exit status is 0 if such a state is reachable, 1 if it is not, and 3 if that
 Instead of a report, you can give any files that viz open accepts. For a state graph, 1 means
 "not in this file", and 3 that the graph is also known to be partial.`
 
-func (p *program) checkCommand() *cobra.Command {
+func checkCommand(p *program) *cobra.Command {
 	var o checkOptions
 	cmd := &cobra.Command{
 		Use:               "check REPORT|LINK|FILE…",
@@ -74,9 +74,9 @@ func (p *program) checkCommand() *cobra.Command {
 		Long:              checkLong,
 		Example:           checkExample,
 		ValidArgsFunction: p.completeReport,
-		RunE:              cancelOnInterrupt(func(cmd *cobra.Command, args []string) error { return p.runCheck(cmd, o, args) }),
+		RunE:              cancelOnInterrupt(func(cmd *cobra.Command, args []string) error { return runCheck(p, cmd, o, args) }),
 	}
-	p.addSetupFlags(cmd, &o.setupOptions)
+	addSetupFlags(p, cmd, &o.setupOptions)
 	addFileFlags(cmd, &o.fileOptions)
 	flags := cmd.Flags()
 	flags.StringVar(&o.all, "all", "", "check all declared setups. --all=full checks every combination")
@@ -113,7 +113,7 @@ func (o checkOptions) validate(hasQuestion bool) error {
 	return validateThreads(o.threads)
 }
 
-func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) error {
+func runCheck(p *program, cmd *cobra.Command, o checkOptions, args []string) error {
 	if len(args) == 0 {
 		return errors.New("check needs a report or a link: viz list prints the reports")
 	}
@@ -121,7 +121,7 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 	if err := cmp.Or(o.validate(hasQuestion), o.validateSimulation(cmd)); err != nil {
 		return err
 	}
-	start, rest, err := p.parseStartArgs(cmd.Context(), args, "", o.fileOptions)
+	start, rest, err := parseStartArgs(cmd.Context(), p, args, "", o.fileOptions)
 	if err != nil {
 		return err
 	}
@@ -137,7 +137,7 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 		return errors.New("a file declares no setups: leave out --all")
 	}
 	if o.all != "" {
-		return p.checkAll(cmd, o, start.at.Scenario)
+		return checkAll(p, cmd, o, start.at.Scenario)
 	}
 	at := start.at.Under(setup)
 	var c checkResult
@@ -145,14 +145,14 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 	case o.runs > 0 && at.Scenario.FromFile():
 		return errors.New("--simulate needs a model with rules, and a file has none: leave it out")
 	case hasQuestion:
-		if c, err = p.answerQuestion(cmd, o, at); err != nil {
+		if c, err = answerQuestion(p, cmd, o, at); err != nil {
 			return err
 		}
 	case at.Scenario.Origin == engine.OriginLog: // one run without rules, so there is nothing to search
 		steps := len(at.Scenario.Run)
 		c = checkResult{at: at.At(0).Dropped(), result: explore.Result{States: steps + 1, Transitions: steps, Depth: steps, Ended: explore.Exhausted, Complete: true}}
 	default:
-		c = p.searchSetup(cmd, o, at, nil)
+		c = searchSetup(p, cmd, o, at, nil)
 	}
 	failure := c.result.Failure
 	if failure == nil || p.json {
@@ -222,7 +222,7 @@ type checkResult struct {
 // searchSetup checks all rules of a setup, or answers the question if one is given. It begins at the
 // initial state, or with --from at the step that the address shows. With --simulate it tries random
 // runs instead of searching. It prints its progress to standard error.
-func (p *program) searchSetup(cmd *cobra.Command, o checkOptions, at address.Address, question *ask.Bound) checkResult {
+func searchSetup(p *program, cmd *cobra.Command, o checkOptions, at address.Address, question *ask.Bound) checkResult {
 	if !o.from {
 		at = at.At(0)
 	}
@@ -251,7 +251,7 @@ func (p *program) searchSetup(cmd *cobra.Command, o checkOptions, at address.Add
 
 // answerQuestion looks for a state in which the conditions of --ask are true. In a trace or a log it
 // looks only at the recorded run.
-func (p *program) answerQuestion(cmd *cobra.Command, o checkOptions, at address.Address) (c checkResult, err error) {
+func answerQuestion(p *program, cmd *cobra.Command, o checkOptions, at address.Address) (c checkResult, err error) {
 	q, err := ask.Parse(o.ask)
 	if err != nil {
 		return c, err
@@ -262,7 +262,7 @@ func (p *program) answerQuestion(cmd *cobra.Command, o checkOptions, at address.
 		return c, err
 	}
 	if at.Scenario.Origin.CanBranch() {
-		return p.searchSetup(cmd, o, at, question), nil
+		return searchSetup(p, cmd, o, at, question), nil
 	}
 	// The file has a single recorded run, so other orders of its events cannot be tried.
 	run := at.Scenario.Run

@@ -15,7 +15,7 @@ import (
 
 // checkAll searches each setup that --all selects, and prints its row of the result table as soon as
 // the search ends.
-func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenario) error {
+func checkAll(p *program, cmd *cobra.Command, o checkOptions, s *engine.Scenario) error {
 	var rules []string
 	for _, v := range s.Rules() {
 		rules = append(rules, v.Property)
@@ -30,7 +30,7 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 	var done []finishedSearch
 	var warnings setupWarnings
 	for name, setup := range selectedSetups(s, o.all) {
-		c := p.searchOrReuse(cmd, o, address.Of(s, setup, nil), &done)
+		c := searchOrReuse(p, cmd, o, address.Of(s, setup, nil), &done)
 		if p.json {
 			p.print(c.json(), "")
 		}
@@ -79,14 +79,14 @@ const maxCachedSearches = 256
 
 // searchOrReuse returns the result of an equivalent search in done, or else searches the setup. It adds the
 // new search to done if the search was exhaustive.
-func (p *program) searchOrReuse(cmd *cobra.Command, o checkOptions, at address.Address, done *[]finishedSearch) checkResult {
+func searchOrReuse(p *program, cmd *cobra.Command, o checkOptions, at address.Address, done *[]finishedSearch) checkResult {
 	m := at.Setup.Machine()
 	for _, earlier := range *done {
 		if engine.SameSearch(earlier.machine, m) {
 			return checkResult{at: at.At(0).Dropped(), base: p.base.String(), result: earlier.result}
 		}
 	}
-	c := p.searchSetup(cmd, o, at, nil)
+	c := searchSetup(p, cmd, o, at, nil)
 	if c.result.Ended == explore.Exhausted {
 		*done = append((*done)[max(0, len(*done)+1-maxCachedSearches):], finishedSearch{m, c.result})
 	}

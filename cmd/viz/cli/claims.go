@@ -18,7 +18,7 @@ finding that is in no report. Claims labelled "context" are printed but not test
 
 Exit status 1 means that a claim is not confirmed.`
 
-func (p *program) claimsCommand() *cobra.Command {
+func claimsCommand(p *program) *cobra.Command {
 	return &cobra.Command{
 		Use:               "claims [REPORT]",
 		Short:             "Test the claims of a report against the model",

@@ -11,9 +11,9 @@ import (
 )
 
 // rootCommand returns the viz command with all its subcommands. Run without one, it acts as serve.
-func (p *program) rootCommand() *cobra.Command {
-	manual := func() web.Manual { return p.buildWebManual() } // it describes all commands, so none of them can build it
-	root := p.serveCommand(manual)
+func rootCommand(p *program) *cobra.Command {
+	manual := func() web.Manual { return buildWebManual(p) } // it describes all commands, so none of them can build it
+	root := serveCommand(p, manual)
 	root.SetOut(&p.out) // cobra's built-in commands capture the writer when they are created
 	root.Use = "viz"
 	root.Long = "viz replays bug reports step by step. Without a command it starts the web server."
@@ -24,15 +24,15 @@ func (p *program) rootCommand() *cobra.Command {
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 	root.PersistentFlags().BoolVar(&p.json, "json", false, "print JSON, one object per line")
 	root.PersistentFlags().Var(&p.base, "base", "public URL of this server, used in links. Set it behind a proxy,\nwhether or not the proxy strips the path")
-	addGroup(root, "To look at a bug:", p.serveCommand(manual), p.listCommand(), p.stepCommand(), p.checkCommand())
-	addGroup(root, "To read your own traces and logs:", p.openCommand(manual), p.matchCommand())
-	addGroup(root, "To share a run:", p.exportCommand(), p.siteCommand(manual), p.linkCommand())
-	addGroup(root, "For authors of models:", p.createReportCommand(), p.claimsCommand(), p.mutantsCommand(), p.anchorsCommand(), p.diffModelCommand())
-	addGroup(root, "For operators of a server:", p.storeCommand(), p.loadTestCommand(manual))
-	root.AddCommand(p.manCommand(), p.versionCommand())
+	addGroup(root, "To look at a bug:", serveCommand(p, manual), listCommand(p), stepCommand(p), checkCommand(p))
+	addGroup(root, "To read your own traces and logs:", openCommand(p, manual), matchCommand(p))
+	addGroup(root, "To share a run:", exportCommand(p), siteCommand(p, manual), linkCommand(p))
+	addGroup(root, "For authors of models:", createReportCommand(p), claimsCommand(p), mutantsCommand(p), anchorsCommand(p), diffModelCommand(p))
+	addGroup(root, "For operators of a server:", storeCommand(p), loadTestCommand(p, manual))
+	root.AddCommand(manCommand(p), versionCommand(p))
 	makeBuiltinCommandsStrict(root)
 	hideBoolValues(root)
-	p.adaptHelpToProgram(root)
+	adaptHelpToProgram(p, root)
 	return root
 }
 

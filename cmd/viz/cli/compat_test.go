@@ -14,7 +14,7 @@ import (
 // flag takes a value if it took one.
 func TestReleasedFlags(t *testing.T) {
 	clitest.EachRelease(t, func(t *testing.T) {
-		root := new(program).rootCommand()
+		root := rootCommand(new(program))
 		for _, line := range clitest.ReadLines(t, "flags.txt") {
 			path, flag, _ := strings.Cut(line, " --")
 			names := strings.Fields(path)

@@ -10,7 +10,7 @@ import (
 
 // completeEvents returns the shell completion for step and export: first a report, and then the
 // events that are possible after those already typed.
-func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
+func completeEvents(p *program, o *stepOptions) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
 		if len(args) == 0 {
 			return p.completeReport(cmd, args, prefix)
@@ -20,7 +20,7 @@ func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
 			return nil, noFiles // completion must not consume standard input
 		}
 		before := prefix[:strings.LastIndexAny(prefix, ".,")+1]
-		at, err := p.parseRunArgs(cmd, *o, append(args[:len(args):len(args)], before))
+		at, err := parseRunArgs(p, cmd, *o, append(args[:len(args):len(args)], before))
 		if err != nil {
 			return nil, noFiles
 		}
@@ -35,10 +35,10 @@ func (p *program) completeEvents(o *stepOptions) cobra.CompletionFunc {
 
 // registerFlagCompletion sets up shell completion for a flag. The candidates come from the function
 // list, which is called with the scenario that the first argument names.
-func (p *program) registerFlagCompletion(cmd *cobra.Command, flag string, list func(s *engine.Scenario, prefix string) []cobra.Completion) {
+func registerFlagCompletion(p *program, cmd *cobra.Command, flag string, list func(s *engine.Scenario, prefix string) []cobra.Completion) {
 	mustRegisterCompletion(cmd, flag, func(_ *cobra.Command, args []string, prefix string) (all []cobra.Completion, _ cobra.ShellCompDirective) {
 		if len(args) > 0 {
-			if from, err := p.parseReportOrLink(args[0], ""); err == nil {
+			if from, err := parseReportOrLink(p, args[0], ""); err == nil {
 				all = filterByPrefix(list(from.at.Scenario, prefix), prefix)
 			}
 		}

@@ -23,7 +23,7 @@ const diffModelLong = `Compare the models in two builds of this program: verdict
 First run each build with --write FILE. This searches every declared setup, and can take
 minutes. Then compare the two files. Exit status 1 means that they differ.`
 
-func (p *program) diffModelCommand() *cobra.Command {
+func diffModelCommand(p *program) *cobra.Command {
 	var file string
 	cmd := &cobra.Command{
 		Use:               "diff-model OLD NEW | --write FILE [REPORT…]",
@@ -34,11 +34,11 @@ func (p *program) diffModelCommand() *cobra.Command {
 		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error {
 			switch {
 			case file != "":
-				return p.writeModelFacts(cmd, file, args)
+				return writeModelFacts(p, cmd, file, args)
 			case len(args) != 2:
 				return errors.New("diff-model takes two files that --write has written")
 			}
-			return p.diffModelFactFiles(args[0], args[1])
+			return diffModelFactFiles(p, args[0], args[1])
 		}),
 	}
 	cmd.Flags().StringVar(&file, "write", "", "write this build's results to `FILE`")
@@ -61,7 +61,7 @@ type modelFact struct {
 
 // writeModelFacts writes to the file what diff-model compares (state counts, verdicts, links and
 // hashes of views), one JSON object a line. It covers the scenarios in ids, or all if ids is empty.
-func (p *program) writeModelFacts(cmd *cobra.Command, file string, ids []string) error {
+func writeModelFacts(p *program, cmd *cobra.Command, file string, ids []string) error {
 	selected := p.scenarios
 	if len(ids) > 0 {
 		selected = nil
@@ -75,7 +75,7 @@ func (p *program) writeModelFacts(cmd *cobra.Command, file string, ids []string)
 	}
 	var text strings.Builder
 	for _, s := range selected {
-		err := p.collectModelFacts(cmd, s, func(kind, subject, value string) {
+		err := collectModelFacts(p, cmd, s, func(kind, subject, value string) {
 			line, _ := runjson.Line(modelFact{factKey{s.ID, kind, subject}, value}) // encoding strings cannot fail
 			text.WriteString(line)
 		})
@@ -92,10 +92,10 @@ func (p *program) writeModelFacts(cmd *cobra.Command, file string, ids []string)
 // collectModelFacts searches each declared setup of s, replays each preset, and calls add with each
 // result. kind is "count", "verdict", "link" or "digest" (a hash of each step's view). subject names
 // the setup, the setup and a rule, or the preset.
-func (p *program) collectModelFacts(cmd *cobra.Command, s *engine.Scenario, add func(kind, subject, value string)) error {
+func collectModelFacts(p *program, cmd *cobra.Command, s *engine.Scenario, add func(kind, subject, value string)) error {
 	for _, n := range s.Setups {
 		setup, _ := s.Named(n.Name)
-		r := p.searchSetup(cmd, checkOptions{maxMemory: explore.DefaultMaxMemory >> 30}, address.Of(s, setup, nil), nil).result
+		r := searchSetup(p, cmd, checkOptions{maxMemory: explore.DefaultMaxMemory >> 30}, address.Of(s, setup, nil), nil).result
 		switch {
 		case r.Failure != nil:
 			return r.Failure
@@ -138,7 +138,7 @@ type changeJSON struct {
 // diffModelFactFiles compares two files that writeModelFacts wrote, and prints the entries that differ. They
 // come in the order of the second file, followed by the entries that only the first file has. If anything
 // differs, it returns the error for exit code 1.
-func (p *program) diffModelFactFiles(before, after string) error {
+func diffModelFactFiles(p *program, before, after string) error {
 	old, err := readModelFacts(before)
 	if err != nil {
 		return err

@@ -31,7 +31,7 @@ func TestDeploymentNames(t *testing.T) {
 			collect(c)
 		}
 	}
-	collect(new(program).rootCommand())
+	collect(rootCommand(new(program)))
 	for _, m := range regexp.MustCompile(`--([a-z][a-z-]*)`).FindAllStringSubmatch(text+readManual(t), -1) {
 		if !flags[m[1]] {
 			t.Errorf("a manual names --%s, which no command takes", m[1])

@@ -115,7 +115,7 @@ func TestDocumentCommands(t *testing.T) {
 	documents["pages.yml"] = "```yaml\n" + strings.ReplaceAll(string(workflow), "$ADDRESS", "https://example.org/fork") + "```"
 	for file, text := range documents {
 		for _, args := range commandLines(text) {
-			root := (&program{scenarios: testScenarios()}).rootCommand()
+			root := rootCommand(&program{scenarios: testScenarios()})
 			root.InitDefaultHelpCmd()
 			root.InitDefaultCompletionCmd()
 			cmd, rest, err := root.Find(args)

@@ -17,7 +17,7 @@ const exportExample = `  viz export hdds-17458 -p report --format markdown
   viz export "/s/hdds-17458?w=patched&p=report" --format html > run.html
   viz export "/s/hdds-17458?k=15&p=report" --format png > step.png`
 
-func (p *program) exportCommand() *cobra.Command {
+func exportCommand(p *program) *cobra.Command {
 	var o stepOptions
 	var format string
 	var names []string
@@ -41,14 +41,14 @@ func (p *program) exportCommand() *cobra.Command {
 			}
 			p.warnOfLostProofs(cmd.ErrOrStderr())
 			if format == pictureFormat {
-				return p.exportPicture(cmd, o, args)
+				return exportPicture(p, cmd, o, args)
 			}
 			f, _ := export.Find(format) // it is one of the names
-			at, err := p.parseRunArgs(cmd, o, args)
+			at, err := parseRunArgs(p, cmd, o, args)
 			if err != nil {
 				return err
 			}
-			file, err := p.exportRun(f, args, export.Source{At: at, Base: p.base.String(), Made: time.Now().Format(time.RFC3339), Searches: p.searches})
+			file, err := exportRun(p, f, args, export.Source{At: at, Base: p.base.String(), Made: time.Now().Format(time.RFC3339), Searches: p.searches})
 			if err != nil {
 				return err
 			}
@@ -56,7 +56,7 @@ func (p *program) exportCommand() *cobra.Command {
 			return nil
 		},
 	}
-	p.addRunFlags(cmd, &o)
+	addRunFlags(p, cmd, &o)
 	cmd.Flags().StringVar(&format, "format", "text", "`FORMAT` of the file: "+strings.Join(names, ", "))
 	mustRegisterCompletion(cmd, "format", cobra.FixedCompletions(names, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
@@ -65,10 +65,10 @@ func (p *program) exportCommand() *cobra.Command {
 // exportRun renders the source's run in format f. If args is a single link with a reader's notes on that same
 // run, the file includes the notes, provided that f supports notes. A saved page without notes also says
 // whether the link is outdated.
-func (p *program) exportRun(f export.Format, args []string, source export.Source) (export.File, error) {
+func exportRun(p *program, f export.Format, args []string, source export.Source) (export.File, error) {
 	hasRoom := slices.ContainsFunc(export.NoteFormats(source.At.Scenario), func(other export.Format) bool { return other.Name == f.Name })
 	if hasRoom && len(args) == 1 {
-		if start, err := p.parseLink(args[0]); err == nil && start.at.Setup == source.At.Setup && slices.Equal(start.at.Schedule, source.At.Schedule) {
+		if start, err := parseLink(p, args[0]); err == nil && start.at.Setup == source.At.Setup && slices.Equal(start.at.Schedule, source.At.Schedule) {
 			if start.notes != nil {
 				_, file, err := export.WriteNotes(f.Name, start.notes.draft, source)
 				return file, err

@@ -21,8 +21,8 @@ import (
 const pictureFormat = "png"
 
 // exportPicture writes the picture of the step that the flags and arguments of export describe.
-func (p *program) exportPicture(cmd *cobra.Command, o stepOptions, args []string) error {
-	start, at, err := p.parseRun(cmd, o, args)
+func exportPicture(p *program, cmd *cobra.Command, o stepOptions, args []string) error {
+	start, at, err := parseRun(p, cmd, o, args)
 	if err != nil {
 		return err
 	}

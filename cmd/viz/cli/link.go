@@ -23,7 +23,7 @@ var filePath = regexp.MustCompile(`^(?:[A-Za-z]:)?[^:?=]*(?:[/\\][^:?=]*|\.[A-Za
 
 // isMistypedPath reports whether an argument was probably meant as the path of a file, rather than as a link
 // or a report. It does not check whether the file exists.
-func (p *program) isMistypedPath(arg string) bool {
+func isMistypedPath(p *program, arg string) bool {
 	const maxPath = 4096
 	if len(arg) > maxPath || !filePath.MatchString(arg) || strings.Contains(arg, "/s/") || engine.Find(p.scenarios, arg) != nil {
 		return false
@@ -34,7 +34,7 @@ func (p *program) isMistypedPath(arg string) bool {
 
 // parseLink parses a link to any page that shows a state. The text may be quoted, wrapped,
 // escaped, a short link or a viz command line.
-func (p *program) parseLink(text string) (startState, error) {
+func parseLink(p *program, text string) (startState, error) {
 	if len(text) > address.MaxPasted {
 		return startState{}, fmt.Errorf("this has %d characters, and a link has at most %d: give a shorter one", len(text), address.MaxLength)
 	}
@@ -61,9 +61,9 @@ func (p *program) parseLink(text string) (startState, error) {
 	var err error
 	switch {
 	case strings.TrimSuffix(page, "/") == "walk/"+address.SharedNotes:
-		at, shared, err = p.parseNotesLink(l)
+		at, shared, err = parseNotesLink(p, l)
 	case strings.HasPrefix(page, "walk/"):
-		at, err = p.parseChapterLink(l)
+		at, err = parseChapterLink(p, l)
 	default:
 		at, err = l.State(p.scenarios)
 	}
@@ -98,7 +98,7 @@ type sharedNotes struct {
 
 // parseNotesLink decodes a link that carries a reader's own notes on a run. It returns all the notes, and the
 // address of the state that the link shows. It fails if the selected note is not in the link.
-func (p *program) parseNotesLink(l address.Pasted) (at address.Address, shared *sharedNotes, err error) {
+func parseNotesLink(p *program, l address.Pasted) (at address.Address, shared *sharedNotes, err error) {
 	c, err := address.ParseChapter(p.scenarios, l.Path, l.Query)
 	if err != nil {
 		return at, nil, err
@@ -124,7 +124,7 @@ func (p *program) parseNotesLink(l address.Pasted) (at address.Address, shared *
 }
 
 // parseChapterLink returns the address of the first state in the walkthrough chapter that l names.
-func (p *program) parseChapterLink(l address.Pasted) (at address.Address, err error) {
+func parseChapterLink(p *program, l address.Pasted) (at address.Address, err error) {
 	c, err := address.ParseChapter(p.scenarios, l.Path, l.Query)
 	if err != nil {
 		return at, err

@@ -15,7 +15,7 @@ import (
 	"interleave/engine/walk"
 )
 
-func (p *program) listCommand() *cobra.Command {
+func listCommand(p *program) *cobra.Command {
 	return &cobra.Command{
 		Use:               "list [REPORT]",
 		Short:             "List the reports, or the versions and events of one",

@@ -26,7 +26,7 @@ processor time. For accurate numbers, start the server yourself:
   viz serve --addr 127.0.0.1:8090 --data /tmp/load --sockets 8000
   viz load --server http://127.0.0.1:8090 --rooms 200 --followers 30`
 
-func (p *program) loadTestCommand(manual func() web.Manual) *cobra.Command {
+func loadTestCommand(p *program, manual func() web.Manual) *cobra.Command {
 	var plan crowd.Plan
 	cmd := &cobra.Command{
 		Use:   "load",
@@ -39,7 +39,7 @@ func (p *program) loadTestCommand(manual func() web.Manual) *cobra.Command {
 			if err := validateLoadPlan(plan); err != nil {
 				return err
 			}
-			return p.runLoadTest(cmd, plan, manual)
+			return runLoadTest(p, cmd, plan, manual)
 		}),
 	}
 	cmd.Flags().StringVar(&plan.Server, "server", "", "`URL` of a server on this machine. By default the command starts its own")
@@ -67,12 +67,12 @@ func validateLoadPlan(p crowd.Plan) error {
 
 // runLoadTest measures a server under the load of simulated classes of students, and prints the
 // result. It starts a temporary server if plan names none.
-func (p *program) runLoadTest(cmd *cobra.Command, plan crowd.Plan, manual func() web.Manual) error {
+func runLoadTest(p *program, cmd *cobra.Command, plan crowd.Plan, manual func() web.Manual) error {
 	if len(p.scenarios) == 0 {
 		return errors.New("load steps through a report, and this program has none")
 	}
 	if plan.Server == "" {
-		address, stop, err := p.startTempServer(cmd, manual)
+		address, stop, err := startTempServer(p, cmd, manual)
 		if err != nil {
 			return err
 		}
@@ -106,7 +106,7 @@ func (p *program) runLoadTest(cmd *cobra.Command, plan crowd.Plan, manual func()
 
 // startTempServer starts a server with a temporary store. stop shuts it down and deletes the
 // store.
-func (p *program) startTempServer(cmd *cobra.Command, manual func() web.Manual) (address string, stop func(), err error) {
+func startTempServer(p *program, cmd *cobra.Command, manual func() web.Manual) (address string, stop func(), err error) {
 	dir, err := os.MkdirTemp("", "viz-load-")
 	if err != nil {
 		return "", nil, fmt.Errorf("there is no place for the rooms: %w", err)
@@ -115,7 +115,7 @@ func (p *program) startTempServer(cmd *cobra.Command, manual func() web.Manual) 
 	ready, ended := make(chan string, 1), make(chan error, 1)
 	o := serveOptions{addr: "127.0.0.1:0", storage: storageOptions{data: dir, temporary: true}, uploads: "off", sockets: maxSockets, manual: manual}
 	go func() {
-		ended <- errors.Join(p.serve(ctx, o, newLogger(cmd, slog.LevelWarn), func(address string) { ready <- address }), os.RemoveAll(dir))
+		ended <- errors.Join(serve(ctx, p, o, newLogger(cmd, slog.LevelWarn), func(address string) { ready <- address }), os.RemoveAll(dir))
 	}()
 	select {
 	case address = <-ready:

@@ -47,10 +47,10 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	if runtime.GOOS == "js" { // the build overlay of viz site could not swap this package for browser
 		return browser.Main(ctx, scenarios, args, stdin, stdout, stderr)
 	}
-	return new(program).run(ctx, scenarios, args, stdin, stdout, stderr)
+	return run(ctx, new(program), scenarios, args, stdin, stdout, stderr)
 }
 
-func (p *program) run(ctx context.Context, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
+func run(ctx context.Context, p *program, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	p.name, p.out = programName(), outputWriter{Writer: stdout, stop: stop}
@@ -58,7 +58,7 @@ func (p *program) run(ctx context.Context, scenarios func() []*engine.Scenario, 
 	failure := engine.Contain(func() {
 		p.scenarios = scenarios()
 		stored.TrustBuiltIn(p.scenarios)
-		root := p.rootCommand()
+		root := rootCommand(p)
 		if runtime.GOOS == "windows" {
 			expandPatternsIn(root)
 		}
@@ -85,7 +85,7 @@ func (p *program) run(ctx context.Context, scenarios func() []*engine.Scenario, 
 	case errors.As(err, &exit):
 		return int(exit)
 	}
-	fmt.Fprintln(stderr, "viz: "+p.withProgramName(escapeToOneLine(hideSecrets(err.Error(), args))))
+	fmt.Fprintln(stderr, "viz: "+withProgramName(p, escapeToOneLine(hideSecrets(err.Error(), args))))
 	return exitUsage
 }
 

@@ -211,7 +211,7 @@ func TestHelpShowsNoValueForASwitch(t *testing.T) {
 			visit(sub)
 		}
 	}
-	visit(new(program).rootCommand())
+	visit(rootCommand(new(program)))
 }
 
 func TestFlagsAnywhere(t *testing.T) {
@@ -278,7 +278,7 @@ func TestVersion(t *testing.T) {
 func TestEveryFlagCompletes(t *testing.T) {
 	files := map[string]bool{"data": true, "file": true, "ozone": true, "ratis": true, "backup": true, "man": true, "write": true, "diff-model": true, "as": true, "match": true, "open": true,
 		"module": true, "source": true, "site": true}
-	root := new(program).rootCommand()
+	root := rootCommand(new(program))
 	var walk func(*cobra.Command)
 	walk = func(cmd *cobra.Command) {
 		path := strings.Fields(cmd.CommandPath())[1:]

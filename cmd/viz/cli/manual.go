@@ -18,7 +18,7 @@ import (
 
 // manCommand returns the command that writes manual pages. They are dated SOURCE_DATE_EPOCH if it
 // is set, so that releases are reproducible.
-func (p *program) manCommand() *cobra.Command {
+func manCommand(p *program) *cobra.Command {
 	return &cobra.Command{
 		Use:               "man FOLDER",
 		Short:             "Write the manual pages into an existing folder",
@@ -36,8 +36,8 @@ func (p *program) manCommand() *cobra.Command {
 }
 
 // buildWebManual returns the command-line reference, which the server shows.
-func (p *program) buildWebManual() web.Manual {
-	root := (&program{scenarios: p.scenarios, name: p.name}).rootCommand() // p.rootCommand would reset the flags of p
+func buildWebManual(p *program) web.Manual {
+	root := rootCommand(&program{scenarios: p.scenarios, name: p.name}) // rootCommand(p) would reset the flags of p
 	m := web.Manual{JSON: jsonKeysByCommand()}
 	for _, c := range append([]*cobra.Command{root}, root.Commands()...) {
 		if c.Hidden {

@@ -22,7 +22,7 @@ func TestJSONKeys(t *testing.T) {
 // TestManual checks that the reference has every command of the program with its flags.
 func TestManual(t *testing.T) {
 	var lines []string
-	for _, c := range new(program).buildWebManual().Commands {
+	for _, c := range buildWebManual(new(program)).Commands {
 		line := c.Use + ": " + c.Says
 		for _, f := range c.Flags {
 			line += "; " + f.Name + " " + f.Says

@@ -48,7 +48,7 @@ type matchOptions struct {
 	timeout time.Duration
 }
 
-func (p *program) matchCommand() *cobra.Command {
+func matchCommand(p *program) *cobra.Command {
 	var o matchOptions
 	cmd := &cobra.Command{
 		Use:     "match REPORT FOLDER|FILE…",
@@ -61,9 +61,9 @@ func (p *program) matchCommand() *cobra.Command {
 			}
 			return p.completeReport(cmd, args, prefix)
 		},
-		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error { return p.runMatch(cmd, o, args) }),
+		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error { return runMatch(p, cmd, o, args) }),
 	}
-	p.addSetupFlags(cmd, &o.setupOptions)
+	addSetupFlags(p, cmd, &o.setupOptions)
 	cmd.Flags().StringSliceVar(&o.as, "as", nil, "assign a log, or a folder of logs, to a component: `COMPONENT=FILE,…`")
 	cmd.Flags().StringSliceVar(&o.about, "about", nil, "read only lines about a bucket, container, snapshot or key: `NAME,…`")
 	cmd.Flags().DurationVar(&o.skew, "skew", time.Second, "maximum clock skew between two components, as a `DURATION`")
@@ -73,7 +73,7 @@ func (p *program) matchCommand() *cobra.Command {
 }
 
 // runMatch reads the logs, searches for a run that fits them, and prints the result.
-func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) error {
+func runMatch(p *program, cmd *cobra.Command, o matchOptions, args []string) error {
 	if len(args) == 0 || len(args) == 1 && o.as == nil {
 		return errors.New("match needs a report and the logs of its components: viz list prints the reports")
 	}

@@ -21,7 +21,7 @@ gives a different result.
 This takes minutes. Exit status 1 means that a mutant goes undetected without an explanation
 in mutants.txt, or that a property never fails.`
 
-func (p *program) mutantsCommand() *cobra.Command {
+func mutantsCommand(p *program) *cobra.Command {
 	threads := 0
 	cmd := &cobra.Command{
 		Use:               "mutants [REPORT]",
@@ -36,7 +36,7 @@ func (p *program) mutantsCommand() *cobra.Command {
 			}
 			unexplained := 0
 			for _, s := range selected {
-				n, err := p.runMutants(cmd.Context(), s, threads)
+				n, err := runMutants(cmd.Context(), p, s, threads)
 				if cmd.Context().Err() != nil {
 					return errors.New("interrupted: the mutants above are tried, the others are not")
 				}
@@ -65,7 +65,7 @@ type mutantJSON struct {
 // runMutants tries each mutant of s, a deliberately changed copy of its model, and prints whether the
 // change is detected. unexplained counts the undetected mutants, and the rules and claims that never
 // fail, for which s gives no reason. threads is per search; 0 means one per processor.
-func (p *program) runMutants(ctx context.Context, s *engine.Scenario, threads int) (unexplained int, err error) {
+func runMutants(ctx context.Context, p *program, s *engine.Scenario, threads int) (unexplained int, err error) {
 	lab, err := mutants.New(s)
 	if err != nil {
 		return 0, err

@@ -35,7 +35,7 @@ Without --module, the report is added to the clone or the module that you are in
 
 See docs/adding-a-scenario.md for the next steps.`
 
-func (p *program) createReportCommand() *cobra.Command {
+func createReportCommand(p *program) *cobra.Command {
 	var dir, source string
 	var isOneFile bool
 	cmd := &cobra.Command{

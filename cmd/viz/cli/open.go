@@ -53,7 +53,7 @@ const openExample = `  java -cp tla2tools.jar tlc2.TLC MC.tla > MC.out;  viz ope
   viz open run.ndjson --process event.nid --event event.name
   viz open node1.ndjson node2.ndjson --sender snd --receiver rcv`
 
-func (p *program) openCommand(manual func() web.Manual) *cobra.Command {
+func openCommand(p *program, manual func() web.Manual) *cobra.Command {
 	o := serveOptions{sockets: web.UsualSockets, manual: manual}
 	var files fileOptions
 	var noBrowser bool
@@ -68,13 +68,13 @@ func (p *program) openCommand(manual func() web.Manual) *cobra.Command {
 				return errors.New("open needs the file of a trace: viz open --help shows how to get one from TLC, Apalache and Quint")
 			}
 			o.open = !noBrowser
-			if link, err := p.readSavedFile(cmd, args); err != nil {
+			if link, err := readSavedFile(p, cmd, args); err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
 			} else if o.firstPath = link; link != "" {
-				return p.runOpen(cmd, o)
+				return runOpen(p, cmd, o)
 			}
 			t, err := readFilesAsScenario(cmd.Context(), args, files.fields)
-			if errors.Is(err, recorded.ErrOther) && slices.ContainsFunc(t.files, p.isOwnExport) {
+			if errors.Is(err, recorded.ErrOther) && slices.ContainsFunc(t.files, func(f recorded.File) bool { return isOwnExport(p, f) }) {
 				return errors.New("this is a saved run or its notes: start viz, and drop the file on “Open a file”")
 			}
 			if err != nil {
@@ -87,7 +87,7 @@ func (p *program) openCommand(manual func() web.Manual) *cobra.Command {
 			t.linkSuffix = strings.TrimPrefix(chosen.ID, t.scenario.ID)
 			printImportNotes(cmd, chosen, t.specPaths)
 			o.traces = &t
-			return p.runOpen(cmd, o)
+			return runOpen(p, cmd, o)
 		}),
 	}
 	cmd.Flags().StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port of the server to upload to, or to start if none is running")
@@ -99,7 +99,7 @@ func (p *program) openCommand(manual func() web.Manual) *cobra.Command {
 
 // readSavedFile returns the link (path and query) to the run in a saved page or in saved notes. It returns ""
 // for any other file, and if paths names several files.
-func (p *program) readSavedFile(cmd *cobra.Command, paths []string) (string, error) {
+func readSavedFile(p *program, cmd *cobra.Command, paths []string) (string, error) {
 	info, err := os.Stat(paths[0])
 	if len(paths) > 1 || err != nil || !info.Mode().IsRegular() || info.Size() > export.MaxRead { // a pipe can be read only once
 		return "", nil
@@ -130,7 +130,7 @@ func (p *program) readSavedFile(cmd *cobra.Command, paths []string) (string, err
 // savedFileRun is the error of [export.Read] for the saved run of an opened file, which only a server can show.
 type savedFileRun interface{ SavedLink() string }
 
-func (p *program) isOwnExport(file recorded.File) bool {
+func isOwnExport(p *program, file recorded.File) bool {
 	_, err := export.Read(p.scenarios, nil, string(file.Content))
 	_, isOfFile := err.(savedFileRun)
 	return err == nil || isOfFile || bytes.Contains(file.Content, []byte("/walk/"+address.SharedNotes+"?"))
@@ -153,7 +153,7 @@ func printImportNotes(cmd *cobra.Command, s *engine.Scenario, specPaths []string
 // runOpen uploads the files to the server at --addr, or becomes that server if the port is free.
 // If another program has the port, or the files are too large to upload, it serves them on a free
 // port.
-func (p *program) runOpen(cmd *cobra.Command, o serveOptions) error {
+func runOpen(p *program, cmd *cobra.Command, o serveOptions) error {
 	ctx, log := cmd.Context(), newLogger(cmd, slog.LevelInfo)
 	status, err := probePort(ctx, o.addr)
 	if err != nil {
@@ -182,7 +182,7 @@ func (p *program) runOpen(cmd *cobra.Command, o serveOptions) error {
 		host, _, _ := net.SplitHostPort(o.addr)
 		o.addr = net.JoinHostPort(host, "0")
 	}
-	return p.serve(ctx, o, log, p.printServerURL)
+	return serve(ctx, p, o, log, func(address string) { printServerURL(p, address) })
 }
 
 // portStatus tells what listens at an address.

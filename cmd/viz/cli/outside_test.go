@@ -25,7 +25,7 @@ var ofOzone = regexp.MustCompile(`(?i).{0,40}(ozone|hdds|ratis\b|issues\.apache)
 // TestNothingOfOzone reads the pages, the exports and the help of a program with other systems.
 func TestNothingOfOzone(t *testing.T) {
 	p := &program{name: "go run .", scenarios: []*engine.Scenario{etcd13766.Scenario(), skeleton.Scenario()}}
-	site := web.New(p.withCommonServerConfig(web.Config{Log: slog.New(slog.DiscardHandler), Manual: p.buildWebManual(), Patience: 20}))
+	site := web.New(withCommonServerConfig(p, web.Config{Log: slog.New(slog.DiscardHandler), Manual: buildWebManual(p), Patience: 20}))
 	t.Cleanup(func() { _ = site.Shutdown(t.Context()) })
 	pages := map[string][]string{
 		"/":        {"bugs of etcd", "Bugs of Some system"},
@@ -57,7 +57,7 @@ func TestNothingOfOzone(t *testing.T) {
 			}
 		}
 	}
-	for _, c := range p.rootCommand().Commands() {
+	for _, c := range rootCommand(p).Commands() {
 		if found := ofOzone.FindString(c.Long + c.Short + c.UsageString()); found != "" && !c.Hidden {
 			t.Errorf("the help of %s says %q", c.Name(), found)
 		}

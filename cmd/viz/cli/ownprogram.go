@@ -39,7 +39,7 @@ var reportCommandPattern = regexp.MustCompile(`\bviz (list|step|check|claims|exp
 
 // withProgramName returns text with the name of this program in place of "viz" in the commands that
 // it suggests.
-func (p *program) withProgramName(text string) string {
+func withProgramName(p *program, text string) string {
 	if p.name == "" {
 		return text
 	}
@@ -51,7 +51,7 @@ var genericExampleArgs = map[string]string{"step": " -p report", "check": " --al
 
 // adaptHelpToProgram adjusts the help for a program of another module. If it has no Ozone report, the
 // commands anchors and match are hidden, and the examples use its first report.
-func (p *program) adaptHelpToProgram(root *cobra.Command) {
+func adaptHelpToProgram(p *program, root *cobra.Command) {
 	if p.name != "" {
 		root.Long += fmt.Sprintf("\nTo run this program, write %q in place of \"viz\".", p.name)
 	}
@@ -61,7 +61,7 @@ func (p *program) adaptHelpToProgram(root *cobra.Command) {
 	for _, c := range root.Commands() {
 		c.Hidden = c.Hidden || c.Name() == "anchors" || c.Name() == "match"
 		if args, ok := genericExampleArgs[c.Name()]; ok {
-			c.Example = p.withProgramName("  viz " + c.Name() + " " + p.scenarios[0].ID + args)
+			c.Example = withProgramName(p, "  viz "+c.Name()+" "+p.scenarios[0].ID+args)
 		} else if strings.Contains(c.Example, "hdds-") {
 			c.Example = ""
 		}

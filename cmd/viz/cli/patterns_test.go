@@ -34,7 +34,7 @@ func TestExpandPatterns(t *testing.T) {
 	}
 
 	var expanding []string
-	root := new(program).rootCommand()
+	root := rootCommand(new(program))
 	for _, cmd := range root.Commands() {
 		cmd.RunE = func(cmd *cobra.Command, args []string) error {
 			if len(args) > 1 {
@@ -55,7 +55,7 @@ func TestExpandPatterns(t *testing.T) {
 // TestExamplesSuitWindows looks for single quotes, which cmd takes for a part of the argument.
 func TestExamplesSuitWindows(t *testing.T) {
 	singleQuoted := regexp.MustCompile(`(?m)^.*viz [^#\n]* '.*`)
-	for _, cmd := range new(program).rootCommand().Commands() {
+	for _, cmd := range rootCommand(new(program)).Commands() {
 		for _, line := range singleQuoted.FindAllString(cmd.Example, -1) {
 			t.Errorf("use double quotes in %s", line)
 		}

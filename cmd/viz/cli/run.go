@@ -23,14 +23,14 @@ type stepOptions struct {
 }
 
 // addRunFlags adds the flags and the arguments that choose a run.
-func (p *program) addRunFlags(cmd *cobra.Command, o *stepOptions) {
-	p.addSetupFlags(cmd, &o.setupOptions)
+func addRunFlags(p *program, cmd *cobra.Command, o *stepOptions) {
+	addSetupFlags(p, cmd, &o.setupOptions)
 	addFileFlags(cmd, &o.fileOptions)
 	cmd.Flags().StringVarP(&o.preset, "preset", "p", "", "start with one of the report's named runs, such as report or patched")
 	cmd.Flags().StringVarP(&o.file, "file", "f", "", "read a saved run or a list of events from a file. - means standard input")
-	cmd.ValidArgsFunction = p.completeEvents(o)
+	cmd.ValidArgsFunction = completeEvents(p, o)
 	mustRegisterCompletion(cmd, "file", completeFiles)
-	p.registerFlagCompletion(cmd, "preset", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
+	registerFlagCompletion(p, cmd, "preset", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
 		for _, preset := range s.Presets {
 			all = append(all, cobra.CompletionWithDesc(preset.Name, preset.Title))
 		}
@@ -55,8 +55,8 @@ func (start startState) printWarnings(cmd *cobra.Command) {
 
 // parseRunArgs returns the address of the run that the flags and arguments of step or export
 // describe. It prints any warnings to standard error.
-func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string) (address.Address, error) {
-	start, at, err := p.parseRun(cmd, o, args)
+func parseRunArgs(p *program, cmd *cobra.Command, o stepOptions, args []string) (address.Address, error) {
+	start, at, err := parseRun(p, cmd, o, args)
 	if err == nil {
 		start.printWarnings(cmd)
 	}
@@ -64,12 +64,12 @@ func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string)
 }
 
 // parseRun is like parseRunArgs, but prints nothing. start is the state before the flags and the further events apply.
-func (p *program) parseRun(cmd *cobra.Command, o stepOptions, args []string) (start startState, at address.Address, err error) {
+func parseRun(p *program, cmd *cobra.Command, o stepOptions, args []string) (start startState, at address.Address, err error) {
 	if len(args) == 0 && o.file == "" {
 		return start, at, fmt.Errorf("%s needs a report or a link: viz list prints the reports", cmd.Name())
 	}
 	if len(args) > 0 {
-		if start, args, err = p.parseStartArgs(cmd.Context(), args, o.preset, o.fileOptions); err != nil {
+		if start, args, err = parseStartArgs(cmd.Context(), p, args, o.preset, o.fileOptions); err != nil {
 			return start, at, err
 		}
 	}
@@ -135,8 +135,8 @@ func readFile(path string, limit int64) ([]byte, error) {
 
 // parseReportOrLink returns the state that arg names. For a link that is the state it shows. For a
 // report it is the end of the preset, or the initial state if none is given.
-func (p *program) parseReportOrLink(arg, preset string) (startState, error) {
-	if p.isMistypedPath(arg) {
+func parseReportOrLink(p *program, arg, preset string) (startState, error) {
+	if isMistypedPath(p, arg) {
 		file, err := openFile(arg)
 		if err != nil {
 			return startState{}, err
@@ -147,7 +147,7 @@ func (p *program) parseReportOrLink(arg, preset string) (startState, error) {
 		if preset != "" {
 			return startState{}, errors.New("-p does not go with a link, which has its own events: leave one of them out")
 		}
-		return p.parseLink(arg)
+		return parseLink(p, arg)
 	}
 	s, err := p.findScenario(arg)
 	switch {

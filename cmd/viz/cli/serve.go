@@ -46,7 +46,7 @@ const (
 	maxFileMiB = 1 << 20
 )
 
-func (p *program) serveCommand(manual func() web.Manual) *cobra.Command {
+func serveCommand(p *program, manual func() web.Manual) *cobra.Command {
 	o := serveOptions{manual: manual}
 	cmd := &cobra.Command{
 		Use:   "serve",
@@ -66,7 +66,7 @@ func (p *program) serveCommand(manual func() web.Manual) *cobra.Command {
 			if o.verbose {
 				level = slog.LevelDebug
 			}
-			return p.serve(cmd.Context(), o, newLogger(cmd, level), p.printServerURL)
+			return serve(cmd.Context(), p, o, newLogger(cmd, level), func(address string) { printServerURL(p, address) })
 		}),
 	}
 	flags := cmd.Flags()
@@ -102,12 +102,12 @@ func (o *serveOptions) addProxies(text string) error {
 }
 
 // printServerURL prints the URL of the running server.
-func (p *program) printServerURL(address string) {
+func printServerURL(p *program, address string) {
 	p.print(map[string]string{"address": address}, "Interleave is at "+address+"\n")
 }
 
 // serve runs a server until ctx ends. It calls the function ready with the address of the pages.
-func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, ready func(address string)) error {
+func serve(ctx context.Context, p *program, o serveOptions, log *slog.Logger, ready func(address string)) error {
 	devRoot, err := o.devRoot()
 	if err != nil {
 		return err
@@ -137,7 +137,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 			s.VerdictsAreCurrent = false // an author may also edit what no fingerprint covers
 		}
 	}
-	config := p.withCommonServerConfig(web.Config{Log: log, Manual: o.manual(), PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: addrForOtherMachines(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
+	config := withCommonServerConfig(p, web.Config{Log: log, Manual: o.manual(), PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: addrForOtherMachines(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
 	config.TakesFiles, config.LocalFiles = o.uploadPolicy(listener.Addr(), p.base)
 	first := web.New(config)
 	path := p.base.Path() + cmp.Or(o.firstPath, "/")
@@ -174,7 +174,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 
 // withCommonServerConfig returns c with this program's scenarios, version, base URL and other
 // settings that all its servers share.
-func (p *program) withCommonServerConfig(c web.Config) web.Config {
+func withCommonServerConfig(p *program, c web.Config) web.Config {
 	c.Build, c.Version = buildFingerprint(), readBuildInfo().String()
 	c.Scenarios, c.Base, c.Program = p.scenarios, p.base.url, p.name
 	return c

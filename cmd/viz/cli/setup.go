@@ -18,17 +18,17 @@ type setupOptions struct {
 	set   []string // key=choice, several joined by commas
 }
 
-func (p *program) addSetupFlags(cmd *cobra.Command, o *setupOptions) {
+func addSetupFlags(p *program, cmd *cobra.Command, o *setupOptions) {
 	flags := cmd.Flags()
 	flags.StringVar(&o.setup, "setup", "", "versions and settings: a setup's `NAME`, or choices such as \"wait reader=on\"")
 	flags.StringArrayVar(&o.set, "set", nil, "change versions or settings: `KEY=CHOICE,…`, such as om2=patched. om* means every OM")
-	p.registerFlagCompletion(cmd, "setup", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
+	registerFlagCompletion(p, cmd, "setup", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
 		for _, n := range s.Setups {
 			all = append(all, cobra.CompletionWithDesc(n.Name, n.Set))
 		}
 		return all
 	})
-	p.registerFlagCompletion(cmd, "set", func(s *engine.Scenario, prefix string) (all []cobra.Completion) {
+	registerFlagCompletion(p, cmd, "set", func(s *engine.Scenario, prefix string) (all []cobra.Completion) {
 		before := prefix[:strings.LastIndex(prefix, ",")+1]
 		for _, sw := range s.Choosable() {
 			for _, o := range sw.Choices {

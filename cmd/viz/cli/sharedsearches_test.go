@@ -42,7 +42,7 @@ func (s *sharedSearches) LookAhead(l analysis.Lookout) *analysis.Sighting {
 // runViz runs a command with these searches.
 func (s *sharedSearches) runViz(t *testing.T, scenarios func() []*engine.Scenario, args ...string) commandResult {
 	var stdout, stderr strings.Builder
-	p := program{searches: s}
-	code := p.run(t.Context(), scenarios, args, strings.NewReader(""), &stdout, &stderr)
+	p := &program{searches: s}
+	code := run(t.Context(), p, scenarios, args, strings.NewReader(""), &stdout, &stderr)
 	return commandResult{code, stdout.String(), stderr.String()}
 }

@@ -18,7 +18,7 @@ type shortLinkJSON struct {
 	Address string `json:"address" says:"long link to the same state"`
 }
 
-func (p *program) linkCommand() *cobra.Command {
+func linkCommand(p *program) *cobra.Command {
 	var l store.Link
 	var expires time.Duration
 	var storage storageOptions
@@ -29,7 +29,7 @@ func (p *program) linkCommand() *cobra.Command {
 		Args:              oneArgumentValidator("link needs one link, in quotes: the pages have it in their Share menu"),
 		ValidArgsFunction: p.completeReport,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			start, err := p.parseReportOrLink(args[0], "")
+			start, err := parseReportOrLink(p, args[0], "")
 			if err != nil {
 				return err
 			}

@@ -37,7 +37,7 @@ const siteExample = `  viz site public --base https://example.org/bugs/
   viz site public --base https://example.org/bugs/ --remove file-6bc27c124e1b447fe550
   viz serve --site https://example.org/bugs/`
 
-func (p *program) siteCommand(manual func() web.Manual) *cobra.Command {
+func siteCommand(p *program, manual func() web.Manual) *cobra.Command {
 	var source string
 	var remove []string
 	var isFresh bool

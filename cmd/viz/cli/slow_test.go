@@ -53,7 +53,7 @@ func TestSlowClientsTimeOut(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				p := &program{scenarios: reports}
 				log := slog.New(slog.DiscardHandler)
-				server := newServer(web.New(p.withCommonServerConfig(web.Config{Log: log})), log)
+				server := newServer(web.New(withCommonServerConfig(p, web.Config{Log: log})), log)
 				listener := make(pipeListener)
 				go func() { _ = server.Serve(listener) }()
 				defer server.Close()

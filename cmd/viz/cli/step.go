@@ -27,7 +27,7 @@ const stepExample = `  viz step hdds-17458 -p report --brief
   viz step -f run.json
   viz step MC.out MC.dot --trace 2`
 
-func (p *program) stepCommand() *cobra.Command {
+func stepCommand(p *program) *cobra.Command {
 	var o stepOptions
 	var isBrief bool
 	cmd := &cobra.Command{
@@ -36,7 +36,7 @@ func (p *program) stepCommand() *cobra.Command {
 		Long:    stepLong,
 		Example: stepExample,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			at, err := p.parseRunArgs(cmd, o, args)
+			at, err := parseRunArgs(p, cmd, o, args)
 			if err == nil && isBrief && at.Scenario.FromFile() {
 				err = errors.New("--brief tells the story of a report's run, and an opened file has none: leave it out")
 			}
@@ -67,7 +67,7 @@ func (p *program) stepCommand() *cobra.Command {
 			return exitErrorFor(violated, false)
 		},
 	}
-	p.addRunFlags(cmd, &o)
+	addRunFlags(p, cmd, &o)
 	cmd.Flags().BoolVar(&isBrief, "brief", false, "print only the story: the key events, the cause, the patch and both outcomes.\nIt does not change --json")
 	return cmd
 }

@@ -14,7 +14,7 @@ import (
 	"interleave/store"
 )
 
-func (p *program) storeCommand() *cobra.Command {
+func storeCommand(p *program) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "store",
 		Short: "Check or back up the server's data, even while it runs",
@@ -25,7 +25,7 @@ func (p *program) storeCommand() *cobra.Command {
 			return rejectUnknownCommand(cmd, args)
 		},
 	}
-	cmd.AddCommand(p.storeCheckCommand(), p.storeBackupCommand(), p.storeFilesCommand())
+	cmd.AddCommand(storeCheckCommand(p), storeBackupCommand(p), storeFilesCommand(p))
 	return cmd
 }
 
@@ -39,7 +39,7 @@ type storeReport struct {
 	UnreadableFiles []unreadableFile `json:"unreadableFiles,omitzero" says:"the files that damagedFiles counts; absent if there are none"`
 }
 
-func (p *program) storeCheckCommand() *cobra.Command {
+func storeCheckCommand(p *program) *cobra.Command {
 	var storage storageOptions
 	cmd := &cobra.Command{
 		Use:   "check",
@@ -47,7 +47,7 @@ func (p *program) storeCheckCommand() *cobra.Command {
 		Args:  noArgumentsValidator("name the folder with --data"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if storage.natsURL == "" && (storage.data != "" || storage.sharedURL() == "") {
-				return p.checkOrBackUpStore(cmd.Context(), storage.data, "", store.Check)
+				return checkOrBackUpStore(cmd.Context(), p, storage.data, "", store.Check)
 			}
 			log := newLogger(cmd, slog.LevelInfo)
 			shared, err := storage.open(log)
@@ -69,7 +69,7 @@ func (p *program) storeCheckCommand() *cobra.Command {
 			if err := r.addUnreadableFiles(cmd.Context(), all, shared.FilesContext); err != nil {
 				return err
 			}
-			return p.printStoreReport(r)
+			return printStoreReport(p, r)
 		},
 	}
 	addStorageFlags(cmd, &storage)
@@ -79,7 +79,7 @@ func (p *program) storeCheckCommand() *cobra.Command {
 const backupLong = `Back up links and classes to a new FILE, which can replace FOLDER/interleave.db.
 Opened files are copied to FILE.files, which can replace FOLDER/files.`
 
-func (p *program) storeBackupCommand() *cobra.Command {
+func storeBackupCommand(p *program) *cobra.Command {
 	var storage storageOptions
 	cmd := &cobra.Command{
 		Use:               "backup FILE",
@@ -91,7 +91,7 @@ func (p *program) storeBackupCommand() *cobra.Command {
 			if storage.data == "" && storage.sharedURL() != "" {
 				return errors.New("VIZ_STORE names a store in NATS, and this command copies only folders: use `nats account backup`, or name a folder with --data")
 			}
-			return p.checkOrBackUpStore(cmd.Context(), storage.data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
+			return checkOrBackUpStore(cmd.Context(), p, storage.data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
 		},
 	}
 	addDataFlag(cmd, &storage.data)
@@ -101,7 +101,7 @@ func (p *program) storeBackupCommand() *cobra.Command {
 // checkOrBackUpStore calls read, which checks or backs up the store in the data folder. It adds the missing
 // and unreadable files to the result, and prints the result. backup is the path of the backup file, or "" for
 // a check. It fails if anything is damaged or missing.
-func (p *program) checkOrBackUpStore(ctx context.Context, data, backup string, read func(dir string) (store.Report, error)) (err error) {
+func checkOrBackUpStore(ctx context.Context, p *program, data, backup string, read func(dir string) (store.Report, error)) (err error) {
 	r := storeReport{File: backup}
 	if r.Folder, err = dataDir(data); err != nil {
 		return err
@@ -120,11 +120,11 @@ func (p *program) checkOrBackUpStore(ctx context.Context, data, backup string, r
 	if err := r.addUnreadableFiles(ctx, all, load); err != nil {
 		return err
 	}
-	return p.printStoreReport(r)
+	return printStoreReport(p, r)
 }
 
 // printStoreReport prints a report, and fails if anything is damaged or missing.
-func (p *program) printStoreReport(r storeReport) error {
+func printStoreReport(p *program, r storeReport) error {
 	p.print(r, r.text())
 	return exitErrorFor(r.Damaged+r.DamagedFiles+len(r.MissingFiles) > 0 || r.Lost, false)
 }
@@ -170,7 +170,7 @@ func (r storeReport) text() string {
 }
 
 // storeFilesCommand returns the command that lists and removes opened files.
-func (p *program) storeFilesCommand() *cobra.Command {
+func storeFilesCommand(p *program) *cobra.Command {
 	var storage storageOptions
 	var remove []string
 	cmd := &cobra.Command{

@@ -46,7 +46,7 @@ type traceFiles struct {
 
 // countFileArgs returns how many of the leading arguments name existing files. A first argument that
 // is the ID of a report does not count, even if such a file exists.
-func (p *program) countFileArgs(args []string) int {
+func countFileArgs(p *program, args []string) int {
 	for n, arg := range args {
 		if info, err := os.Stat(arg); err != nil || info.IsDir() || n == 0 && engine.Find(p.scenarios, strings.ToLower(arg)) != nil {
 			return n
@@ -58,10 +58,10 @@ func (p *program) countFileArgs(args []string) int {
 // parseStartArgs returns the state that the leading arguments name (files, a link or a report), and
 // the remaining arguments. For a report that is the end of the preset, if given. Files are read with
 // the options o, and their scenario is added to p.scenarios.
-func (p *program) parseStartArgs(ctx context.Context, args []string, preset string, o fileOptions) (start startState, rest []string, err error) {
-	n := p.countFileArgs(args)
+func parseStartArgs(ctx context.Context, p *program, args []string, preset string, o fileOptions) (start startState, rest []string, err error) {
+	n := countFileArgs(p, args)
 	if n == 0 {
-		start, err = p.parseReportOrLink(args[0], preset)
+		start, err = parseReportOrLink(p, args[0], preset)
 		if err == nil && o != (fileOptions{}) {
 			err = fmt.Errorf("--process, --event, --time, --sender, --receiver and --trace are for files, and %.40q is none: leave them out", args[0])
 		}

@@ -44,7 +44,7 @@ func withoutWordAfterVersion(root *cobra.Command, args []string) []string {
 	return slices.Delete(slices.Clone(args), i+1, i+2)
 }
 
-func (p *program) versionCommand() *cobra.Command {
+func versionCommand(p *program) *cobra.Command {
 	return &cobra.Command{
 		Use:   "version",
 		Short: "Print the version of this program",

@@ -26,7 +26,7 @@
 //	flags.txt          commands and flags
 //	commands.jsonl     more command lines, with exit codes and JSON keys
 //
-// The tests of cmd/viz/cli read the last two. Early releases lack some of the files.
+// The tests of cmd/viz/cli/... read the last two. Early releases lack some of the files.
 // The code of the release produced all results. A link that an earlier record has is not repeated.
 // Before 0.14, a link into a file whose processes the release guessed wrongly has only its step on
 // record, unless the link chooses the processes itself.

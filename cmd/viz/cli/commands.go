@@ -7,28 +7,35 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"interleave/cmd/viz/cli/internal/app"
+	"interleave/cmd/viz/cli/internal/authorcmd"
+	"interleave/cmd/viz/cli/internal/checkcmd"
+	"interleave/cmd/viz/cli/internal/matchcmd"
+	"interleave/cmd/viz/cli/internal/servecmd"
+	"interleave/cmd/viz/cli/internal/sitecmd"
+	"interleave/cmd/viz/cli/internal/stepcmd"
 	"interleave/web"
 )
 
 // rootCommand returns the viz command with all its subcommands. Run without one, it acts as serve.
-func rootCommand(p *program) *cobra.Command {
+func rootCommand(p *app.Program) *cobra.Command {
 	manual := func() web.Manual { return buildWebManual(p) } // it describes all commands, so none of them can build it
-	root := serveCommand(p, manual)
-	root.SetOut(&p.out) // cobra's built-in commands capture the writer when they are created
+	root := servecmd.Serve(p, manual)
+	root.SetOut(&p.Out) // cobra's built-in commands capture the writer when they are created
 	root.Use = "viz"
 	root.Long = "viz replays bug reports step by step. Without a command it starts the web server."
-	root.Args = rejectUnknownCommand
+	root.Args = app.RejectUnknownCommand
 	addVersionFlag(root)
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.SetFlagErrorFunc(flagError)
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
-	root.PersistentFlags().BoolVar(&p.json, "json", false, "print JSON, one object per line")
-	root.PersistentFlags().Var(&p.base, "base", "public URL of this server, used in links. Set it behind a proxy,\nwhether or not the proxy strips the path")
-	addGroup(root, "To look at a bug:", serveCommand(p, manual), listCommand(p), stepCommand(p), checkCommand(p))
-	addGroup(root, "To read your own traces and logs:", openCommand(p, manual), matchCommand(p))
-	addGroup(root, "To share a run:", exportCommand(p), siteCommand(p, manual), linkCommand(p))
-	addGroup(root, "For authors of models:", createReportCommand(p), claimsCommand(p), mutantsCommand(p), anchorsCommand(p), diffModelCommand(p))
-	addGroup(root, "For operators of a server:", storeCommand(p), loadTestCommand(p, manual))
+	root.PersistentFlags().BoolVar(&p.JSON, "json", false, "print JSON, one object per line")
+	root.PersistentFlags().Var(&p.Base, "base", "public URL of this server, used in links. Set it behind a proxy,\nwhether or not the proxy strips the path")
+	addGroup(root, "To look at a bug:", servecmd.Serve(p, manual), listCommand(p), stepcmd.Step(p), checkcmd.Check(p))
+	addGroup(root, "To read your own traces and logs:", servecmd.Open(p, manual), matchcmd.Match(p))
+	addGroup(root, "To share a run:", stepcmd.Export(p), sitecmd.Site(p, manual), stepcmd.Link(p))
+	addGroup(root, "For authors of models:", authorcmd.New(p), authorcmd.Claims(p), authorcmd.Mutants(p), authorcmd.Anchors(p), checkcmd.DiffModel(p))
+	addGroup(root, "For operators of a server:", servecmd.Store(p), servecmd.Load(p, manual))
 	root.AddCommand(manCommand(p), versionCommand(p))
 	makeBuiltinCommandsStrict(root)
 	hideBoolValues(root)
@@ -54,15 +61,15 @@ func makeBuiltinCommandsStrict(root *cobra.Command) {
 	help.Args = func(_ *cobra.Command, args []string) error {
 		cmd, rest, err := root.Find(args)
 		if err == nil {
-			err = rejectUnknownCommand(cmd, rest)
+			err = app.RejectUnknownCommand(cmd, rest)
 		}
 		return err
 	}
 	completion, _, _ := root.Find([]string{"completion"})
-	completion.Args = rejectUnknownCommand
+	completion.Args = app.RejectUnknownCommand
 	completion.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 	for _, shell := range completion.Commands() {
-		shell.Args = noArgumentsValidator("leave it out")
+		shell.Args = app.NoArgumentsValidator("leave it out")
 	}
 }
 

@@ -4,17 +4,18 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/cmd/viz/cli/internal/clitest"
-
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"interleave/cmd/viz/cli/internal/app"
+	"interleave/cmd/viz/cli/internal/clitest"
 )
 
 // TestReleasedFlags checks that the commands and flags of earlier releases are still there, and a
 // flag takes a value if it took one.
 func TestReleasedFlags(t *testing.T) {
 	clitest.EachRelease(t, func(t *testing.T) {
-		root := rootCommand(new(program))
+		root := rootCommand(new(app.Program))
 		for _, line := range clitest.ReadLines(t, "flags.txt") {
 			path, flag, _ := strings.Cut(line, " --")
 			names := strings.Fields(path)

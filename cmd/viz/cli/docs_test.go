@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"interleave/cmd/viz/cli/internal/app"
 	"interleave/web"
 )
 
@@ -31,7 +32,7 @@ func TestDeploymentNames(t *testing.T) {
 			collect(c)
 		}
 	}
-	collect(rootCommand(new(program)))
+	collect(rootCommand(new(app.Program)))
 	for _, m := range regexp.MustCompile(`--([a-z][a-z-]*)`).FindAllStringSubmatch(text+readManual(t), -1) {
 		if !flags[m[1]] {
 			t.Errorf("a manual names --%s, which no command takes", m[1])

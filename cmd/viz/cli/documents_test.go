@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/cmd/viz/cli/internal/app"
 )
 
 // readDocuments returns the text of each document of this repository, by its file.
@@ -115,7 +117,7 @@ func TestDocumentCommands(t *testing.T) {
 	documents["pages.yml"] = "```yaml\n" + strings.ReplaceAll(string(workflow), "$ADDRESS", "https://example.org/fork") + "```"
 	for file, text := range documents {
 		for _, args := range commandLines(text) {
-			root := rootCommand(&program{scenarios: testScenarios()})
+			root := rootCommand(&app.Program{Scenarios: testScenarios()})
 			root.InitDefaultHelpCmd()
 			root.InitDefaultCompletionCmd()
 			cmd, rest, err := root.Find(args)

@@ -17,7 +17,7 @@ import (
 func TestExportedPictureIsThatOfThePage(t *testing.T) {
 	site := web.New(web.Config{Scenarios: testScenarios(), Log: slog.New(slog.DiscardHandler), Patience: 40})
 	defer site.Shutdown(context.Background())
-	content, err := os.ReadFile(traceFolder + "token-picture.out")
+	content, err := os.ReadFile(tracesDir + "token-picture.out")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine/export"
 	"interleave/engine/recorded"
 )
@@ -167,8 +168,8 @@ func TestModulesComeOnlyFromTheSameFolder(t *testing.T) {
 		t.Fatal(err)
 	}
 	for path, files := range want {
-		if got, err := readFilesAsScenario(t.Context(), []string{path}, recorded.Fields{}); err != nil || len(got.files) != files {
-			t.Errorf("%s: %d files, want %d: %v", path, len(got.files), files, err)
+		if got, err := runarg.ReadFilesAsScenario(t.Context(), []string{path}, recorded.Fields{}); err != nil || len(got.Files) != files {
+			t.Errorf("%s: %d files, want %d: %v", path, len(got.Files), files, err)
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"interleave/cmd/viz/cli/internal/clitest"
+	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/scenarios"
 	"interleave/web"
 )
@@ -189,7 +190,7 @@ func TestPastedLinks(t *testing.T) {
 		strings.Replace(link, "&", "&amp;", 1):               "viz: Removed from the link: the encoding of & and ?.\n",
 		"https://f.example.org/?u=" + url.QueryEscape(link):  "viz: Removed from the link: another link around it.\n",
 		"viz step hdds-17458 --set om1=wait a1.s1.f1":        "",
-		link + "&i=2":                                            "viz: " + moveIgnored + "\n",
+		link + "&i=2":                                            "viz: " + runarg.MoveIgnored + "\n",
 		link + "&fbclid=x":                                       "viz: Ignored, because other programs add this to links: \"fbclid\".\n",
 		"/s/HDDS-17458?v=om1.wait&e=a1.s1.f1":                    "",
 		"/s/hdds-17458/check?v=om1.wait&e=a1.s1.f1":              "",

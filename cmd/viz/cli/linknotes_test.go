@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/stepcmd"
 	"interleave/engine/notes"
 )
 
@@ -21,7 +22,7 @@ func TestLinkWithNotes(t *testing.T) {
 	if file := mustRun(t, exitOK, "export", link, "--format", "markdown"); !strings.Contains(file, "1. Evicted") || !strings.Contains(file, "2. Behind") {
 		t.Errorf("the export lacks a note:\n%s", file)
 	}
-	var short shortLinkJSON
+	var short stepcmd.ShortLinkJSON
 	decodeJSONLine(t, mustRun(t, exitOK, "link", link, "--data", t.TempDir(), "--json"), &short)
 	if short.Address != link {
 		t.Errorf("the short link leads to %s, want %s", short.Address, link)

@@ -7,6 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/cmd/viz/cli/internal/app"
+	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/runjson"
@@ -15,13 +17,13 @@ import (
 	"interleave/engine/walk"
 )
 
-func listCommand(p *program) *cobra.Command {
+func listCommand(p *app.Program) *cobra.Command {
 	return &cobra.Command{
 		Use:               "list [REPORT]",
 		Short:             "List the reports, or the versions and events of one",
-		ValidArgsFunction: p.completeReport,
+		ValidArgsFunction: p.CompleteReport,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			selected, err := p.selectScenarios(cmd, args)
+			selected, err := p.SelectScenarios(cmd, args)
 			if err != nil {
 				return err
 			}
@@ -31,11 +33,11 @@ func listCommand(p *program) *cobra.Command {
 					return err
 				}
 				if i > 0 {
-					p.printText("\n")
+					p.PrintText("\n")
 				}
-				p.printResult(scenarioListing{s, w, p.base.String(), len(args) == 1})
-				for _, text := range draftWalkthroughErrors(s) {
-					cmd.PrintErrln("viz: warning: " + s.ID + ": " + escapeToOneLine(text))
+				p.PrintResult(scenarioListing{s, w, p.Base.String(), len(args) == 1})
+				for _, text := range app.DraftWalkthroughErrors(s) {
+					cmd.PrintErrln("viz: warning: " + s.ID + ": " + app.EscapeToOneLine(text))
 				}
 			}
 			return nil
@@ -112,7 +114,7 @@ func walkthroughJSON(s *engine.Scenario) (*walkJSON, error) {
 	return j, nil
 }
 
-func (l scenarioListing) json() any {
+func (l scenarioListing) JSON() any {
 	j := scenarioJSON{
 		Scenario: l.ID, Issue: l.Issue, System: systems.Of(l.Scenario).Name, Title: l.Title, Impact: l.Impact, Standing: systems.Standing(l.Scenario), Revision: l.Revision,
 		Switches: runjson.Some(l.Switches), Settings: runjson.Some(l.Settings), Setups: []setupJSON{}, Presets: []presetJSON{},
@@ -123,7 +125,7 @@ func (l scenarioListing) json() any {
 		j.Setups = append(j.Setups, setupJSON{n.Name, setup.All()})
 	}
 	for _, preset := range l.Presets {
-		at, _ := presetAddress(l.Scenario, preset.Name) // the report has it
+		at, _ := runarg.PresetAddress(l.Scenario, preset.Name) // the report has it
 		j.Presets = append(j.Presets, presetJSON{
 			preset.Name, preset.Title, at.Setup.All(), runjson.NameOf(at.Setup), runjson.Codes(at, 0), l.base + at.String(), preset.Ours,
 		})
@@ -131,18 +133,18 @@ func (l scenarioListing) json() any {
 	return j
 }
 
-func (l scenarioListing) text() string {
-	var out textBuilder
-	out.writeLine(l.ID, "  ", l.Title)
+func (l scenarioListing) Text() string {
+	var out app.TextBuilder
+	out.WriteLine(l.ID, "  ", l.Title)
 	if l.Impact != "" {
-		out.writeLine("  ", l.Impact)
+		out.WriteLine("  ", l.Impact)
 	}
-	out.writeLine("  ", systems.Standing(l.Scenario))
+	out.WriteLine("  ", systems.Standing(l.Scenario))
 	if l.walk != nil {
 		if extra := l.walk.ForMaintainers; extra > 0 { // pages do not count them
-			out.writeLine(fmt.Sprintf("  chapters: %d main, and %d for maintainers", len(l.walk.Chapters)-extra, extra))
+			out.WriteLine(fmt.Sprintf("  chapters: %d main, and %d for maintainers", len(l.walk.Chapters)-extra, extra))
 		}
-		out.writeLine("  walkthrough: ", sentences.Count(len(l.walk.Chapters), "chapter", "chapters"), ", ",
+		out.WriteLine("  walkthrough: ", sentences.Count(len(l.walk.Chapters), "chapter", "chapters"), ", ",
 			sentences.Count(l.walk.Questions, "question", "questions"), "  ", l.base, l.walk.Link)
 	}
 	if !l.detailed {
@@ -150,48 +152,48 @@ func (l scenarioListing) text() string {
 	}
 	if l.walk != nil {
 		for i, title := range l.walk.Chapters {
-			out.writeLine(fmt.Sprintf("    %2d  %s", i+1, title))
+			out.WriteLine(fmt.Sprintf("    %2d  %s", i+1, title))
 		}
 	}
 	l.writeSwitches(&out, "switches", l.Switches)
 	l.writeSwitches(&out, "settings", l.Settings)
-	out.writeLine("\nsetups")
+	out.WriteLine("\nsetups")
 	var setups [][]string
 	for _, n := range l.Setups {
 		setups = append(setups, []string{"  " + n.Name, cmp.Or(n.Set, "every default")})
 	}
-	out.writeTable(setups)
-	out.writeLine("\npresets")
+	out.WriteTable(setups)
+	out.WriteLine("\npresets")
 	for _, preset := range l.Presets {
-		out.writeLine("  ", preset.Name, ": ", preset.Title)
+		out.WriteLine("  ", preset.Name, ": ", preset.Title)
 		if preset.Ours {
-			out.writeLine("      ", engine.OursWords, ", not the report's")
+			out.WriteLine("      ", engine.OursWords, ", not the report's")
 		}
-		out.writeLine("      setup   ", preset.Setup)
-		out.writeLine("      events  ", preset.Events)
+		out.WriteLine("      setup   ", preset.Setup)
+		out.WriteLine("      events  ", preset.Events)
 	}
-	out.writeLine("\nevents")
+	out.WriteLine("\nevents")
 	events := [][]string{{"  code", "event", "", "group"}}
 	for _, e := range l.Default().Machine().Events() {
 		events = append(events, []string{"  " + e.Code, string(e.Event), e.Label, string(e.Group)})
 	}
-	out.writeTable(events)
-	out.writeLine("\nthe model leaves out")
+	out.WriteTable(events)
+	out.WriteLine("\nthe model leaves out")
 	for _, sentence := range l.LeavesOut {
-		out.writeLine("  ", sentence)
+		out.WriteLine("  ", sentence)
 	}
 	return out.String()
 }
 
 // writeSwitches writes each switch with its choices, and marks the first choice as the default.
-func (l scenarioListing) writeSwitches(out *textBuilder, title string, switches []engine.Switch) {
-	out.writeLine("\n", title)
+func (l scenarioListing) writeSwitches(out *app.TextBuilder, title string, switches []engine.Switch) {
+	out.WriteLine("\n", title)
 	for _, sw := range switches {
 		name := sw.Title
 		if sw.Component != "" {
 			name = l.TitleOf(sw.Component) + ", " + sw.Title
 		}
-		out.writeLine("  ", sw.Key, ": ", name)
+		out.WriteLine("  ", sw.Key, ": ", name)
 		var choices [][]string
 		for i, o := range sw.Choices {
 			message := strings.TrimSuffix(o.Title+": "+o.Note, ": ")
@@ -200,6 +202,6 @@ func (l scenarioListing) writeSwitches(out *textBuilder, title string, switches 
 			}
 			choices = append(choices, []string{"      " + o.Key, message})
 		}
-		out.writeTable(choices)
+		out.WriteTable(choices)
 	}
 }

@@ -6,11 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/servecmd"
 	"interleave/store/storetest"
 )
 
 func TestShortestLoadTakesAStep(t *testing.T) {
-	var j loadJSON
+	var j servecmd.LoadJSON
 	err := json.Unmarshal([]byte(mustRun(t, exitOK, "load", "--rooms", "1", "--followers", "1", "--for", "1ns", "--json")), &j)
 	if err != nil || j.Steps != 1 {
 		t.Errorf("load --json prints %+v: %v", j, err)
@@ -18,7 +19,7 @@ func TestShortestLoadTakesAStep(t *testing.T) {
 }
 
 func TestLoad(t *testing.T) {
-	var j loadJSON
+	var j servecmd.LoadJSON
 	if err := json.Unmarshal([]byte(mustRun(t, exitOK, "load", "--rooms", "2", "--followers", "3", "--for", "100ms", "--json")), &j); err != nil {
 		t.Fatal(err)
 	}
@@ -26,7 +27,7 @@ func TestLoad(t *testing.T) {
 	if j.Rooms != 2 || j.Followers != 3 || j.Steps < 2 || j.Deliveries != 3*j.Steps || j.PerSecond == 0 || !isTimed || j.P50 > j.P99 || j.P99 > j.Max {
 		t.Errorf("load --json prints %+v", j)
 	}
-	if text := j.text(); !strings.Contains(text, "followers   3 in each\n") || !strings.Contains(text, "from the presenter's step until a follower has it\n") {
+	if text := j.Text(); !strings.Contains(text, "followers   3 in each\n") || !strings.Contains(text, "from the presenter's step until a follower has it\n") {
 		t.Errorf("load prints\n%s", text)
 	}
 	at := storetest.Refusing(t)

@@ -7,7 +7,8 @@
 //	}
 //
 // To read the package, begin with Main and then rootCommand in commands.go, which lists the commands.
-// Most have a file of their name, and files such as checktext.go and checkjson.go for their output.
+// Each group of commands is a package in the folder internal, such as checkcmd. The groups share the packages
+// app and runarg, and none imports another. The tests that run whole command lines are here.
 package cli
 
 import (
@@ -23,6 +24,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/viz/browser"
+	"interleave/cmd/viz/cli/internal/app"
 	"interleave/cmd/viz/internal/stored"
 	"interleave/engine"
 )
@@ -47,46 +49,46 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	if runtime.GOOS == "js" { // the build overlay of viz site could not swap this package for browser
 		return browser.Main(ctx, scenarios, args, stdin, stdout, stderr)
 	}
-	return run(ctx, new(program), scenarios, args, stdin, stdout, stderr)
+	return run(ctx, new(app.Program), scenarios, args, stdin, stdout, stderr)
 }
 
-func run(ctx context.Context, p *program, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
+func run(ctx context.Context, p *app.Program, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	p.name, p.out = programName(), outputWriter{Writer: stdout, stop: stop}
+	p.Name, p.Out = programName(), app.OutputWriter{Writer: stdout, Stop: stop}
 	var err error
 	failure := engine.Contain(func() {
-		p.scenarios = scenarios()
-		stored.TrustBuiltIn(p.scenarios)
+		p.Scenarios = scenarios()
+		stored.TrustBuiltIn(p.Scenarios)
 		root := rootCommand(p)
 		if runtime.GOOS == "windows" {
 			expandPatternsIn(root)
 		}
 		if cmd, _, _ := root.Find(args); !slices.Contains(keepsStoredResults, cmd.Name()) {
-			p.lostProofs = stored.DropUntrusted(p.scenarios)
+			p.LostProofs = stored.DropUntrusted(p.Scenarios)
 		}
 		root.SetArgs(withoutWordAfterVersion(root, append([]string{}, args...))) // cobra takes nil for os.Args
 		root.SetIn(stdin)
 		root.SetErr(stderr)
 		err = root.ExecuteContext(ctx)
 	})
-	var exit exitError
+	var exit app.ExitError
 	switch {
 	case failure != nil || errors.As(err, &failure):
-		fmt.Fprintln(stderr, "viz: "+describeModelFailure(failure))
+		fmt.Fprintln(stderr, "viz: "+app.DescribeModelFailure(failure))
 		if os.Getenv("VIZ_STACK") != "" {
 			_, _ = stderr.Write(failure.Stack)
 		}
-		return exitPanic
-	case p.out.err != nil:
-		err = fmt.Errorf("cannot write the output: %w", p.out.err)
+		return app.ExitPanic
+	case p.Out.Err != nil:
+		err = fmt.Errorf("cannot write the output: %w", p.Out.Err)
 	case err == nil:
-		return exitOK
+		return app.ExitOK
 	case errors.As(err, &exit):
 		return int(exit)
 	}
-	fmt.Fprintln(stderr, "viz: "+withProgramName(p, escapeToOneLine(hideSecrets(err.Error(), args))))
-	return exitUsage
+	fmt.Fprintln(stderr, "viz: "+withProgramName(p, app.EscapeToOneLine(hideSecrets(err.Error(), args))))
+	return app.ExitUsage
 }
 
 // hideSecrets masks in the message the user name and password, or token, of each URL in args. It also

@@ -14,17 +14,27 @@ import (
 	"testing"
 	"time"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"interleave/cmd/viz/cli/internal/app"
 	"interleave/engine"
 	"interleave/engine/enginetest"
 	"interleave/engine/export"
 	"interleave/scenarios"
-
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 )
 
 // testTimeout is how long a test waits for what must happen at once.
 const testTimeout = 2 * time.Minute
+
+// The exit codes are released, so the tests have their own copy.
+const (
+	exitOK      = 0
+	exitBroken  = 1
+	exitUsage   = 2
+	exitUnknown = 3
+	exitPanic   = 4
+)
 
 // commandResult is what one command line did.
 type commandResult struct {
@@ -211,7 +221,7 @@ func TestHelpShowsNoValueForASwitch(t *testing.T) {
 			visit(sub)
 		}
 	}
-	visit(rootCommand(new(program)))
+	visit(rootCommand(new(app.Program)))
 }
 
 func TestFlagsAnywhere(t *testing.T) {
@@ -262,11 +272,11 @@ func TestVersion(t *testing.T) {
 		t.Errorf("version is %+v", v)
 	}
 	for _, c := range []struct {
-		build buildInfo
+		build app.BuildInfo
 		want  string
 	}{
-		{buildInfo{Version: "v1.2.0"}, "v1.2.0"},
-		{buildInfo{Version: "(devel)", Revision: "0123abc", Dirty: true}, "(devel), revision 0123abc, dirty"},
+		{app.BuildInfo{Version: "v1.2.0"}, "v1.2.0"},
+		{app.BuildInfo{Version: "(devel)", Revision: "0123abc", Dirty: true}, "(devel), revision 0123abc, dirty"},
 	} {
 		if got := fmt.Sprint(c.build); got != c.want {
 			t.Errorf("a build is called %q, not %q", got, c.want)
@@ -278,7 +288,7 @@ func TestVersion(t *testing.T) {
 func TestEveryFlagCompletes(t *testing.T) {
 	files := map[string]bool{"data": true, "file": true, "ozone": true, "ratis": true, "backup": true, "man": true, "write": true, "diff-model": true, "as": true, "match": true, "open": true,
 		"module": true, "source": true, "site": true}
-	root := rootCommand(new(program))
+	root := rootCommand(new(app.Program))
 	var walk func(*cobra.Command)
 	walk = func(cmd *cobra.Command) {
 		path := strings.Fields(cmd.CommandPath())[1:]

@@ -11,6 +11,12 @@ import (
 	"github.com/spf13/cobra/doc"
 	"github.com/spf13/pflag"
 
+	"interleave/cmd/viz/cli/internal/app"
+	"interleave/cmd/viz/cli/internal/authorcmd"
+	"interleave/cmd/viz/cli/internal/checkcmd"
+	"interleave/cmd/viz/cli/internal/matchcmd"
+	"interleave/cmd/viz/cli/internal/servecmd"
+	"interleave/cmd/viz/cli/internal/stepcmd"
 	"interleave/engine/export"
 	"interleave/engine/runjson"
 	"interleave/web"
@@ -18,17 +24,17 @@ import (
 
 // manCommand returns the command that writes manual pages. They are dated SOURCE_DATE_EPOCH if it
 // is set, so that releases are reproducible.
-func manCommand(p *program) *cobra.Command {
+func manCommand(p *app.Program) *cobra.Command {
 	return &cobra.Command{
 		Use:               "man FOLDER",
 		Short:             "Write the manual pages into an existing folder",
-		Args:              oneArgumentValidator("man needs one FOLDER, such as ~/.local/share/man/man1"),
+		Args:              app.OneArgumentValidator("man needs one FOLDER, such as ~/.local/share/man/man1"),
 		ValidArgsFunction: cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			root := cmd.Root()
 			root.DisableAutoGenTag = true
 			if err := doc.GenManTree(root, &doc.GenManHeader{Section: "1", Source: "Interleave"}, args[0]); err != nil {
-				return fmt.Errorf("the manual pages are not all written: %w: name a folder that takes them", unwrapOSError(err))
+				return fmt.Errorf("the manual pages are not all written: %w: name a folder that takes them", app.UnwrapOSError(err))
 			}
 			return nil
 		},
@@ -36,8 +42,8 @@ func manCommand(p *program) *cobra.Command {
 }
 
 // buildWebManual returns the command-line reference, which the server shows.
-func buildWebManual(p *program) web.Manual {
-	root := rootCommand(&program{scenarios: p.scenarios, name: p.name}) // rootCommand(p) would reset the flags of p
+func buildWebManual(p *app.Program) web.Manual {
+	root := rootCommand(&app.Program{Scenarios: p.Scenarios, Name: p.Name}) // rootCommand(p) would reset the flags of p
 	m := web.Manual{JSON: jsonKeysByCommand()}
 	for _, c := range append([]*cobra.Command{root}, root.Commands()...) {
 		if c.Hidden {
@@ -82,17 +88,17 @@ func jsonKeysByCommand() []web.Answered {
 	return []web.Answered{
 		{Command: "viz step", Keys: describeJSONKeys(reflect.TypeFor[runjson.Run](), "")},
 		{Command: "viz export", Keys: describeJSONKeys(reflect.TypeFor[export.Document](), "")},
-		{Command: "viz check", Keys: describeJSONKeys(reflect.TypeFor[checkJSON](), "")},
-		{Command: "viz claims", Keys: describeJSONKeys(reflect.TypeFor[claimJSON](), "")},
-		{Command: "viz match", Keys: describeJSONKeys(reflect.TypeFor[matchJSON](), "")},
-		{Command: "viz anchors", Keys: describeJSONKeys(reflect.TypeFor[anchorJSON](), "")},
-		{Command: "viz mutants", Keys: describeJSONKeys(reflect.TypeFor[mutantJSON](), "")},
+		{Command: "viz check", Keys: describeJSONKeys(reflect.TypeFor[checkcmd.CheckJSON](), "")},
+		{Command: "viz claims", Keys: describeJSONKeys(reflect.TypeFor[authorcmd.ClaimJSON](), "")},
+		{Command: "viz match", Keys: describeJSONKeys(reflect.TypeFor[matchcmd.MatchJSON](), "")},
+		{Command: "viz anchors", Keys: describeJSONKeys(reflect.TypeFor[authorcmd.AnchorJSON](), "")},
+		{Command: "viz mutants", Keys: describeJSONKeys(reflect.TypeFor[authorcmd.MutantJSON](), "")},
 		{Command: "viz list", Keys: describeJSONKeys(reflect.TypeFor[scenarioJSON](), "")},
-		{Command: "viz link", Keys: describeJSONKeys(reflect.TypeFor[shortLinkJSON](), "")},
-		{Command: "viz load", Keys: describeJSONKeys(reflect.TypeFor[loadJSON](), "")},
-		{Command: "viz store", Keys: describeJSONKeys(reflect.TypeFor[storeReport](), "")},
-		{Command: "viz diff-model", Keys: describeJSONKeys(reflect.TypeFor[changeJSON](), "")},
-		{Command: "viz version", Keys: describeJSONKeys(reflect.TypeFor[buildInfo](), "")},
+		{Command: "viz link", Keys: describeJSONKeys(reflect.TypeFor[stepcmd.ShortLinkJSON](), "")},
+		{Command: "viz load", Keys: describeJSONKeys(reflect.TypeFor[servecmd.LoadJSON](), "")},
+		{Command: "viz store", Keys: describeJSONKeys(reflect.TypeFor[servecmd.StoreReport](), "")},
+		{Command: "viz diff-model", Keys: describeJSONKeys(reflect.TypeFor[checkcmd.ChangeJSON](), "")},
+		{Command: "viz version", Keys: describeJSONKeys(reflect.TypeFor[app.BuildInfo](), "")},
 	}
 }
 

@@ -3,6 +3,8 @@ package cli
 import (
 	"strings"
 	"testing"
+
+	"interleave/cmd/viz/cli/internal/app"
 )
 
 // TestJSONKeys checks that the reference describes each key that a command prints.
@@ -22,7 +24,7 @@ func TestJSONKeys(t *testing.T) {
 // TestManual checks that the reference has every command of the program with its flags.
 func TestManual(t *testing.T) {
 	var lines []string
-	for _, c := range buildWebManual(new(program)).Commands {
+	for _, c := range buildWebManual(new(app.Program)).Commands {
 		line := c.Use + ": " + c.Says
 		for _, f := range c.Flags {
 			line += "; " + f.Name + " " + f.Says

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/app"
 	"interleave/cmd/viz/cli/internal/clitest"
 )
 
@@ -16,12 +17,12 @@ import (
 // without a network, has the commands, and does not link the reports.
 func TestLargeOutsideModule(t *testing.T) {
 	clitest.DependOnSources(t)
-	clone, err := findModule()
+	clone, err := app.FindModule()
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Chdir(t.TempDir())
-	wantLines(t, mustRun(t, exitOK, "new", "--module", ".", "--source", clone.root, "two-phase-commit"), "go run . check two-phase-commit")
+	wantLines(t, mustRun(t, exitOK, "new", "--module", ".", "--source", clone.Root, "two-phase-commit"), "go run . check two-phase-commit")
 	workspace := "off"
 	run := func(wantCode int, name string, args ...string) string {
 		t.Helper()
@@ -46,7 +47,7 @@ func TestLargeOutsideModule(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	run(0, "go", "work", "init", module, clone.root)
+	run(0, "go", "work", "init", module, clone.Root)
 	run(0, "go", "test", "-vet=off", "-ldflags=-s -w", "./...")
 	binary := filepath.Join(t.TempDir(), "mine.exe")
 	run(0, "go", "build", "-ldflags=-s -w", "-o", binary)

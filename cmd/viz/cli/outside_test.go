@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/app"
+	"interleave/cmd/viz/cli/internal/servecmd"
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/export"
@@ -24,8 +26,8 @@ var ofOzone = regexp.MustCompile(`(?i).{0,40}(ozone|hdds|ratis\b|issues\.apache)
 
 // TestNothingOfOzone reads the pages, the exports and the help of a program with other systems.
 func TestNothingOfOzone(t *testing.T) {
-	p := &program{name: "go run .", scenarios: []*engine.Scenario{etcd13766.Scenario(), skeleton.Scenario()}}
-	site := web.New(withCommonServerConfig(p, web.Config{Log: slog.New(slog.DiscardHandler), Manual: buildWebManual(p), Patience: 20}))
+	p := &app.Program{Name: "go run .", Scenarios: []*engine.Scenario{etcd13766.Scenario(), skeleton.Scenario()}}
+	site := web.New(servecmd.WithCommonServerConfig(p, web.Config{Log: slog.New(slog.DiscardHandler), Manual: buildWebManual(p), Patience: 20}))
 	t.Cleanup(func() { _ = site.Shutdown(t.Context()) })
 	pages := map[string][]string{
 		"/":        {"bugs of etcd", "Bugs of Some system"},

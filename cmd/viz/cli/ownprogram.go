@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/cmd/viz/cli/internal/app"
 	"interleave/engine/systems"
 )
 
@@ -21,7 +22,7 @@ var goRunFolder = regexp.MustCompile(`/(go-build[0-9]+/b[0-9]+/exe|[0-9a-f]{64}-
 // built it. It returns "" for viz itself.
 func programName() string {
 	info, ok := debug.ReadBuildInfo()
-	if !ok || info.Main.Path == "" || info.Main.Path == ownModulePath {
+	if !ok || info.Main.Path == "" || info.Main.Path == app.OwnModulePath {
 		return ""
 	}
 	if goRunFolder.MatchString(filepath.ToSlash(os.Args[0])) {
@@ -39,11 +40,11 @@ var reportCommandPattern = regexp.MustCompile(`\bviz (list|step|check|claims|exp
 
 // withProgramName returns text with the name of this program in place of "viz" in the commands that
 // it suggests.
-func withProgramName(p *program, text string) string {
-	if p.name == "" {
+func withProgramName(p *app.Program, text string) string {
+	if p.Name == "" {
 		return text
 	}
-	return reportCommandPattern.ReplaceAllStringFunc(text, func(call string) string { return p.name + strings.TrimPrefix(call, "viz") })
+	return reportCommandPattern.ReplaceAllStringFunc(text, func(call string) string { return p.Name + strings.TrimPrefix(call, "viz") })
 }
 
 // genericExampleArgs maps a command to example arguments that work for any report.
@@ -51,17 +52,17 @@ var genericExampleArgs = map[string]string{"step": " -p report", "check": " --al
 
 // adaptHelpToProgram adjusts the help for a program of another module. If it has no Ozone report, the
 // commands anchors and match are hidden, and the examples use its first report.
-func adaptHelpToProgram(p *program, root *cobra.Command) {
-	if p.name != "" {
-		root.Long += fmt.Sprintf("\nTo run this program, write %q in place of \"viz\".", p.name)
+func adaptHelpToProgram(p *app.Program, root *cobra.Command) {
+	if p.Name != "" {
+		root.Long += fmt.Sprintf("\nTo run this program, write %q in place of \"viz\".", p.Name)
 	}
-	if len(p.scenarios) == 0 || slices.ContainsFunc(p.scenarios, systems.IsOzone) {
+	if len(p.Scenarios) == 0 || slices.ContainsFunc(p.Scenarios, systems.IsOzone) {
 		return
 	}
 	for _, c := range root.Commands() {
 		c.Hidden = c.Hidden || c.Name() == "anchors" || c.Name() == "match"
 		if args, ok := genericExampleArgs[c.Name()]; ok {
-			c.Example = withProgramName(p, "  viz "+c.Name()+" "+p.scenarios[0].ID+args)
+			c.Example = withProgramName(p, "  viz "+c.Name()+" "+p.Scenarios[0].ID+args)
 		} else if strings.Contains(c.Example, "hdds-") {
 			c.Example = ""
 		}

@@ -6,6 +6,8 @@ import (
 	"unicode"
 
 	"github.com/spf13/cobra"
+
+	"interleave/cmd/viz/cli/internal/app"
 )
 
 // expandPatternsIn makes each command that reads files expand * and ? in its arguments. The shells of
@@ -24,7 +26,7 @@ func expandPatterns(args []string) []string {
 	var expanded []string
 	for _, arg := range args {
 		var paths []string
-		if hasWildcard(arg) {
+		if app.HasWildcard(arg) {
 			paths, _ = filepath.Glob(windowsGlob(arg)) // a malformed pattern matches nothing
 		}
 		if paths == nil {

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
+
+	"interleave/cmd/viz/cli/internal/app"
 )
 
 func TestExpandPatterns(t *testing.T) {
@@ -34,7 +36,7 @@ func TestExpandPatterns(t *testing.T) {
 	}
 
 	var expanding []string
-	root := rootCommand(new(program))
+	root := rootCommand(new(app.Program))
 	for _, cmd := range root.Commands() {
 		cmd.RunE = func(cmd *cobra.Command, args []string) error {
 			if len(args) > 1 {
@@ -55,7 +57,7 @@ func TestExpandPatterns(t *testing.T) {
 // TestExamplesSuitWindows looks for single quotes, which cmd takes for a part of the argument.
 func TestExamplesSuitWindows(t *testing.T) {
 	singleQuoted := regexp.MustCompile(`(?m)^.*viz [^#\n]* '.*`)
-	for _, cmd := range rootCommand(new(program)).Commands() {
+	for _, cmd := range rootCommand(new(app.Program)).Commands() {
 		for _, line := range singleQuoted.FindAllString(cmd.Example, -1) {
 			t.Errorf("use double quotes in %s", line)
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/app"
 	"interleave/engine"
 	"interleave/engine/analysis"
 )
@@ -42,7 +43,7 @@ func (s *sharedSearches) LookAhead(l analysis.Lookout) *analysis.Sighting {
 // runViz runs a command with these searches.
 func (s *sharedSearches) runViz(t *testing.T, scenarios func() []*engine.Scenario, args ...string) commandResult {
 	var stdout, stderr strings.Builder
-	p := &program{searches: s}
+	p := &app.Program{Searches: s}
 	code := run(t.Context(), p, scenarios, args, strings.NewReader(""), &stdout, &stderr)
 	return commandResult{code, stdout.String(), stderr.String()}
 }

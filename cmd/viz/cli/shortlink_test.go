@@ -11,7 +11,9 @@ import (
 	"syscall"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/app"
 	"interleave/cmd/viz/cli/internal/clitest"
+	"interleave/cmd/viz/cli/internal/stepcmd"
 )
 
 // doWithoutRedirects sends r and returns the status and the Location header.
@@ -35,7 +37,7 @@ func TestShortLinkAndServer(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	const state = "/s/hdds-17458?k=15&p=report"
 	short := strings.TrimSuffix(mustRun(t, exitOK, "link", state, "--data", dir), "\n")
-	var told shortLinkJSON
+	var told stepcmd.ShortLinkJSON
 	decodeJSONLine(t, mustRun(t, exitOK, "link", state, "--data", dir, "--title", "a b", "--base", "https://example.org/class/", "--json"), &told)
 	if !regexp.MustCompile(`^/l/[a-z0-9]{7}$`).MatchString(short) || told.Link != "https://example.org/class/l/"+told.Code || "/l/"+told.Code == short {
 		t.Fatalf("the short links are %q and %+v", short, told)
@@ -93,7 +95,7 @@ func TestShortLinkStale(t *testing.T) {
 // serves the pages.
 func TestServeWithoutStore(t *testing.T) {
 	clitest.UseEmptyHome(t)
-	dir, err := dataDir("")
+	dir, err := app.DataDir("")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
@@ -53,11 +54,11 @@ func presetCases(t *testing.T) (cases []statusCase) {
 // sampleCases returns every sample file, and each counterexample again with its graph.
 func sampleCases(t *testing.T) (cases []statusCase) {
 	add := func(want analysis.Status, paths ...string) {
-		files, err := readFilesAsScenario(t.Context(), paths, recorded.Fields{})
+		files, err := runarg.ReadFilesAsScenario(t.Context(), paths, recorded.Fields{})
 		if err != nil {
 			t.Fatalf("%v: %v", paths, err)
 		}
-		s, name := files.scenario, filepath.Base(paths[0])
+		s, name := files.Scenario, filepath.Base(paths[0])
 		if len(paths) > 1 {
 			name += " with its graph"
 		}

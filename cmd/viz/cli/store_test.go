@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/app"
 	"interleave/store/storetest"
 )
 
@@ -23,7 +24,7 @@ func TestUserDataDir(t *testing.T) {
 		`C:\Users\x\AppData\Local`:             {"windows", "/x", map[string]string{"LocalAppData": `C:\Users\x\AppData\Local`}},
 		"":                                     {"linux", "", nil},
 	} {
-		got := userDataDir(c.goos, func(name string) string { return c.env[name] }, c.home)
+		got := app.UserDataDir(c.goos, func(name string) string { return c.env[name] }, c.home)
 		if got != filepath.FromSlash(want) {
 			t.Errorf("on %s with %v the data are in %q, not %q", c.goos, c.env, got, want)
 		}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/cmd/viz/cli/internal/servecmd"
 	"interleave/engine/recorded"
 	"interleave/store"
 	"interleave/web"
@@ -43,7 +44,7 @@ func TestUnreadableStoredFile(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		var r storeReport
+		var r servecmd.StoreReport
 		err = json.Unmarshal([]byte(mustRun(t, exitBroken, "store", "check", "--json", "--data", dir)), &r)
 		if all := r.UnreadableFiles; err != nil || r.Files != 0 || r.DamagedFiles != 1 || len(all) != 1 || all[0].ID != c.hash || !strings.Contains(all[0].Reason, reason) {
 			t.Errorf("%s: the report is %+v, %v", reason, r, err)

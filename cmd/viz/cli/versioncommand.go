@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"interleave/cmd/viz/cli/internal/app"
 )
 
 // addVersionFlag gives the root command the flag --version, which wins over any argument.
@@ -26,7 +28,7 @@ func addVersionFlag(root *cobra.Command) {
 		if !*wantsVersion {
 			return serve(cmd, args)
 		}
-		_, err := fmt.Fprintf(cmd.OutOrStdout(), "viz %s, %s\n", readBuildInfo(), runtime.Version())
+		_, err := fmt.Fprintf(cmd.OutOrStdout(), "viz %s, %s\n", app.ReadBuildInfo(), runtime.Version())
 		return err
 	}
 }
@@ -44,14 +46,14 @@ func withoutWordAfterVersion(root *cobra.Command, args []string) []string {
 	return slices.Delete(slices.Clone(args), i+1, i+2)
 }
 
-func versionCommand(p *program) *cobra.Command {
+func versionCommand(p *app.Program) *cobra.Command {
 	return &cobra.Command{
 		Use:   "version",
 		Short: "Print the version of this program",
-		Args:  noArgumentsValidator("leave it out"),
+		Args:  app.NoArgumentsValidator("leave it out"),
 		RunE: func(*cobra.Command, []string) error {
-			b := readBuildInfo()
-			p.print(b, fmt.Sprintf("viz %s, %s\n", b, b.Go))
+			b := app.ReadBuildInfo()
+			p.Print(b, fmt.Sprintf("viz %s, %s\n", b, b.Go))
 			return nil
 		},
 	}

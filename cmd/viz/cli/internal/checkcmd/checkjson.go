@@ -1,0 +1,118 @@
+package checkcmd
+
+import (
+	"slices"
+
+	"interleave/cmd/viz/cli/internal/runarg"
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/explore"
+	"interleave/engine/runjson"
+)
+
+// CheckJSON is the JSON output of viz check for one setup.
+type CheckJSON struct {
+	Scenario    string          `json:"scenario" says:"ID of the report"`
+	Setup       runjson.Picks   `json:"setup" says:"object with the value of every version switch and setting"`
+	Name        *string         `json:"name" says:"name of the setup; null when it has none"`
+	States      int             `json:"states" says:"number of states found; 0 with --simulate, which does not count them"`
+	Transitions int             `json:"transitions" says:"number of transitions between those states"`
+	Depth       int             `json:"depth" says:"depth of the search, or length of the longest random run, in events"`
+	Ended       explore.Ending  `json:"ended" says:"exhausted, bound, cancelled or failed"`
+	Bound       *explore.Bound  `json:"bound" says:"the limit that was reached: states, depth, time, memory or runs; null for none"`
+	Failure     string          `json:"failure,omitempty" says:"the error in the model, and the events that led to it; absent if there was none"`
+	Warnings    []string        `json:"warnings,omitempty" says:"one sentence for each skipped or missing part of a file, or each problem in a draft"`
+	Properties  []answerJSON    `json:"properties"`
+	Ask         string          `json:"ask,omitempty" says:"the conditions of --ask, as written in a link; absent without --ask"`
+	Answer      string          `json:"answer,omitempty" says:"the answer to --ask, as a sentence"`
+	Simulation  *simulationJSON `json:"simulation,omitempty" says:"the random runs of --simulate; absent without it"`
+}
+
+type simulationJSON struct {
+	Runs  int    `json:"runs" says:"number of random runs made"`
+	Steps int    `json:"steps" says:"total number of steps, including the fair events that end each run"`
+	Seed  uint64 `json:"seed" says:"seed that reproduces these runs"`
+}
+
+type answerJSON struct {
+	Name     string         `json:"name" says:"name of the property"`
+	Kind     engine.Kind    `json:"kind" says:"always, eventually or reachable"`
+	Verdict  engine.Outcome `json:"verdict" says:"holds, broken, reached, not-reached or unknown"`
+	Reason   string         `json:"reason" says:"why the property is not satisfied; otherwise empty"`
+	Schedule []string       `json:"schedule" says:"event codes of the counterexample or example, from the initial state"`
+	Loop     *int           `json:"loop" says:"the step to which the last one loops back; null if there is no loop"`
+	Link     *string        `json:"link" says:"path and query of the page; null when there is none"`
+	Promised bool           `json:"promised" says:"false if the property is not required in this setup, so that violating it is not a failure"`
+	Runs     *int           `json:"runs,omitempty" says:"number of random runs that violate or reach it; absent without --simulate"`
+}
+
+func (c checkResult) JSON() any {
+	r := c.result
+	j := CheckJSON{
+		Scenario: c.at.Scenario.ID, Setup: c.at.Setup.All(), Name: runjson.NameOf(c.at.Setup),
+		States: r.States, Transitions: r.Transitions, Depth: r.Depth, Ended: r.Ended, Properties: []answerJSON{}, Warnings: c.warnings(),
+	}
+	if r.Bound != explore.NoBound {
+		j.Bound = &r.Bound
+	}
+	if r.Failure != nil {
+		j.Failure = r.Failure.Error()
+	}
+	if s := r.Simulation; s != nil {
+		j.Simulation = &simulationJSON{s.Runs, s.Steps, s.Seed}
+	}
+	for _, a := range r.Answers {
+		j.Properties = append(j.Properties, c.answerJSON(a))
+	}
+	if c.question != nil {
+		j.Ask, j.Answer = c.question.Question.String(), c.askAnswerSentence()
+	}
+	return j
+}
+
+func (c checkResult) answerJSON(a explore.Answer) answerJSON {
+	j := answerJSON{Name: a.Name, Kind: a.Kind, Verdict: a.Verdict, Promised: !a.Unpromised, Reason: a.Reason, Schedule: []string{}}
+	if a.Verdict == engine.Unknown || a.Verdict == engine.NotReached || a.Finish != explore.NoFinish || a.Inapplicable != "" {
+		j.Reason = c.result.Sentence(a)
+	}
+	if a.Verdict == engine.NotReached && c.at.Scenario.Origin == engine.OriginGraph {
+		j.Reason = "not in this file"
+		if c.at.Setup.Coverage() == engine.CoveragePartial {
+			j.Verdict = engine.Unknown
+		}
+	}
+	if c.result.Simulation != nil {
+		j.Runs = &a.Runs
+	}
+	if !a.Found() {
+		return j
+	}
+	j.Schedule = runjson.Codes(c.answerEndAddress(a), 0)
+	if a.Loop >= 0 {
+		loop := len(c.at.Schedule) + a.Loop
+		j.Loop = &loop
+	}
+	if link, ok := c.answerLink(a); ok {
+		j.Link = &link
+	}
+	return j
+}
+
+// answerEndAddress returns the address of the last step of the answer's example or counterexample. The
+// address includes the events that led to the state where the search began.
+func (c checkResult) answerEndAddress(a explore.Answer) address.Address {
+	schedule := append(c.at.Schedule[:len(c.at.Schedule):len(c.at.Schedule)], a.Schedule...)
+	at := address.Of(c.at.Scenario, c.at.Setup, schedule)
+	if c.question != nil {
+		return at.Asking(c.question.Question.String(), c.result.Step)
+	}
+	return at
+}
+
+// answerLink returns the link to the run that the answer has found. ok is false if the run is too long
+// for a link.
+func (c checkResult) answerLink(a explore.Answer) (link string, ok bool) {
+	at := c.answerEndAddress(a)
+	link = runarg.StampedLink(at)
+	return c.base + link, (len(at.Schedule) <= address.MaxEvents || slices.Equal(at.Schedule, at.Scenario.Run)) && len(link) <= address.MaxLength
+}

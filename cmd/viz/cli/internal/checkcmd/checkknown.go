@@ -1,0 +1,68 @@
+package checkcmd
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/cmd/viz/cli/internal/app"
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/explore"
+	"interleave/engine/export"
+	"interleave/engine/fix"
+	"interleave/engine/verdicts"
+)
+
+// One search covers one setup. This file adds what the Check page knows beyond it.
+
+// earlierFailures returns a row for each setup with other settings in which a stored search shows that the same
+// versions violate a property. A row has the flag that selects the setup, the property, and the settings that differ.
+func earlierFailures(setup engine.Setup) (rows [][]string) {
+	stored := verdicts.Read(setup.Scenario())
+	declared := fix.FailuresElsewhere(setup, func(other engine.Setup) (explore.Result, bool) {
+		r, ok := stored[other]
+		return r, ok
+	})
+	for _, f := range declared {
+		rows = append(rows, []string{"  " + setupFlag(f.Setup), f.Answer.Name, f.Settings})
+	}
+	// Check's table also searches setups that the report does not declare. A panic in one of them must not change the
+	// exit status of this check. Checking that setup reports it.
+	_ = engine.Contain(func() {
+		for _, f := range fix.NewTable(setup.Scenario()).OtherFailures(setup, verdicts.FindInTable) {
+			if other := f.Run.Setup; !slices.ContainsFunc(declared, func(d fix.Failure) bool { return d.Setup == other }) {
+				rows = append(rows, []string{"  " + setupFlag(other), f.Rule, fix.Settings(other, setup)})
+			}
+		}
+	})
+	return rows
+}
+
+// setupFlag returns the flag that selects a setup, such as "--setup patched" or "--set om2=wait,oms=3".
+func setupFlag(setup engine.Setup) string {
+	if name := setup.Name(); name != "" {
+		return "--setup " + name
+	}
+	return "--set " + strings.ReplaceAll(setup.Words(), " ", ",")
+}
+
+// hasPatchedNode reports whether some component of a setup runs the patch.
+func hasPatchedNode(setup engine.Setup) bool {
+	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	patched, hasPatch := compare.WithRole(setup, engine.SetupPatched)
+	return hasPatch && slices.ContainsFunc(patched.Against(unpatched), func(a engine.Assignment) bool { return setup.Is(a.Key, a.Choice) })
+}
+
+// describeFindings returns a paragraph with the known findings on a report's patch, or "" if there are none.
+func describeFindings(s *engine.Scenario) string {
+	findings := export.PatchFindings(s)
+	if len(findings) == 0 {
+		return ""
+	}
+	var out app.TextBuilder
+	out.WriteLine("\nknown findings on the patch, as the model's authors report them:")
+	for _, f := range findings {
+		out.WriteEscaped("  ", f.Label, " (", f.Evidence(), "): ", f.Sentence)
+	}
+	return out.String()
+}

@@ -1,0 +1,307 @@
+package checkcmd
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/cmd/viz/cli/internal/app"
+	"interleave/cmd/viz/cli/internal/runarg"
+	"interleave/engine"
+	"interleave/engine/abstraction"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/ask"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+)
+
+// Text formats the result for a terminal: the verdict of each rule, the counterexamples and a
+// conclusion. For --ask and for opened files it returns a shorter summary.
+func (c checkResult) Text() string {
+	var out app.TextBuilder
+	s, r := c.at.Scenario, c.result
+	name := s.ID + " · setup " + c.at.Setup.Words()
+	if s.FromFile() {
+		name = s.Issue
+	}
+	if n := len(c.at.Schedule); n > 0 {
+		name += fmt.Sprintf(" · from step %d", n)
+	}
+	out.WriteEscaped(name)
+	runarg.WriteFileWarnings(&out, c.at.Setup)
+	switch {
+	case c.question != nil:
+		c.writeAskAnswer(&out)
+		return out.String()
+	case !s.Origin.CanBranch(): // one run, of which only the file's own verdict is known
+		out.WriteEscaped(s.Title)
+		out.WriteEscaped("status: ", analysis.Replay(address.Of(s, c.at.Setup, s.Run)).Summary())
+		return out.String()
+	case s.Origin == engine.OriginGraph:
+		c.writeGraphSummary(&out)
+		return out.String()
+	}
+	out.WriteLine(r.Summary(), "\n")
+	var rows [][]string
+	for _, a := range r.Answers {
+		sign, word := app.VerdictSignAndWord(a.Verdict, a.Unpromised)
+		if r.Simulation != nil && a.Verdict == engine.Reached {
+			sign = "· " // a tick would make random runs look like a proof
+		}
+		sign = app.SignIfApplicable(sign, a.Inapplicable)
+		rows = append(rows, []string{sign + a.Name, word, r.Sentence(a)})
+	}
+	out.WriteTable(rows)
+	c.writeMeanings(&out)
+	for _, group := range groupByRun(r.Answers) {
+		c.writeExampleRun(&out, group)
+	}
+	c.writeSearchScope(&out)
+	c.writeModelWarnings(&out)
+	c.writeSimulationNote(&out)
+	c.writeAbstractProof(&out)
+	if hasPatchedNode(c.at.Setup) {
+		out.WriteString(describeFindings(s))
+	}
+	out.WriteLine("\n", formatSearchConclusion(r))
+	return out.String()
+}
+
+// writeMeanings writes the title of each property. Unlike its name, that has the property's condition.
+func (c checkResult) writeMeanings(out *app.TextBuilder) {
+	var rows [][]string
+	for _, a := range c.result.Answers {
+		if a.Title != "" {
+			rows = append(rows, []string{"  " + a.Name, a.Title})
+		}
+	}
+	if rows != nil {
+		out.WriteLine("\nwhat the properties mean:")
+		out.WriteTable(rows)
+	}
+}
+
+// groupByRun groups the answers that have an example run. Broken rules with the same counterexample
+// share a group, and every other answer is a group of its own.
+func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
+	for _, a := range answers {
+		if !a.Found() {
+			continue
+		}
+		i := slices.IndexFunc(groups, func(g []explore.Answer) bool {
+			return a.Verdict == engine.Broken && g[0].Verdict == engine.Broken &&
+				a.Finish == g[0].Finish && a.Loop == g[0].Loop && slices.Equal(a.Schedule, g[0].Schedule)
+		})
+		if i < 0 {
+			i, groups = len(groups), append(groups, nil)
+		}
+		groups[i] = append(groups[i], a)
+	}
+	return groups
+}
+
+// writeSearchScope writes which cases the search has covered. It then lists the setups with other settings in
+// which stored results show that the same version violates a property. It writes nothing after a simulation,
+// if a required property fails, or if an answer is unknown.
+func (c checkResult) writeSearchScope(out *app.TextBuilder) {
+	if c.result.Simulation != nil || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, failsPromisedRule) {
+		return
+	}
+	scope, rows := fix.Scope(c.at.Setup), earlierFailures(c.at.Setup)
+	if scope != "" {
+		out.WriteLine("\nscope: ", scope)
+	} else if rows != nil {
+		out.WriteLine()
+	}
+	if rows != nil {
+		out.WriteLine("earlier searches found that this version breaks a rule with other settings:")
+		out.WriteTable(rows)
+	}
+}
+
+// writeAbstractProof names the properties that this check leaves unknown and an abstraction proves.
+// It writes nothing if the check has found a violation.
+func (c checkResult) writeAbstractProof(out *app.TextBuilder) {
+	proof, _ := abstraction.Find(c.at.Setup)
+	var proved []string
+	for _, a := range c.result.Answers {
+		if a.Verdict == engine.Broken {
+			return
+		}
+		if a.Verdict == engine.Unknown && a.Inapplicable == "" && proof.Proves(a.Name) {
+			proved = append(proved, a.Name)
+		}
+	}
+	if proved != nil {
+		out.WriteLine("\nApart from this check, ", proof.Evidence(), " proves:\n", strings.Join(proved, ", "))
+	}
+}
+
+// verdictPhrase returns the words that follow a rule's name above its example, such as "is broken".
+func (c checkResult) verdictPhrase(a explore.Answer) string {
+	switch {
+	case a.Verdict == engine.Reached:
+		return "is reached " + c.result.Sentence(a)
+	case a.Again:
+		return "is never met again"
+	case a.Kind == engine.KindEventually:
+		return "is never met"
+	case a.Unpromised:
+		return "does not hold, and nobody promises it in this setup"
+	}
+	return "is broken"
+}
+
+// writeExampleRun writes the verdict of each answer in the group, and the steps and link of the run
+// that they share. It omits the steps if the run only shows that something is possible.
+func (c checkResult) writeExampleRun(out *app.TextBuilder, group []explore.Answer) {
+	out.WriteLine()
+	for _, a := range group {
+		out.WriteLine(a.Name, " ", c.verdictPhrase(a))
+	}
+	a := group[0]
+	if a.Verdict != engine.Reached {
+		c.writeSteps(out, a, group...)
+	}
+	link, ok := c.answerLink(a)
+	if !ok {
+		link = "this run is too long for a link"
+	}
+	out.WriteLine(link) // without an indent: a terminal may wrap it, and it can still be copied
+}
+
+// writeSteps writes the events of the answer's run and how the run ends, and marks the events of a loop.
+// decided holds the answers that share this run. Their reasons are written after the events, without
+// duplicates.
+func (c checkResult) writeSteps(out *app.TextBuilder, a explore.Answer, decided ...explore.Answer) {
+	at := c.answerEndAddress(a)
+	trace := engine.Replay(at.Setup.Machine(), at.Schedule)
+	first, width := len(c.at.Schedule)+1, len(fmt.Sprint(trace.Len()))
+	for n := first; n <= trace.Len(); n++ {
+		mark := "  "
+		if a.Loop >= 0 && n >= first+a.Loop {
+			mark = "↻ "
+		}
+		words := trace.Words(n)
+		if trace.Event(n).Label == "" {
+			words = trace.PageWords(n) // it makes up a label
+		}
+		out.WriteEscaped(fmt.Sprintf("%s%*d  %s", mark, width, n, app.PrefixWithEventCode(at.Scenario, trace.Event(n), words.Sentence)))
+	}
+	indent := strings.Repeat(" ", width+4)
+	switch a.Finish {
+	case explore.Loop:
+		out.WriteLine(indent, fmt.Sprintf("and back to step %d, for ever", first-1+a.Loop))
+	case explore.DeadEnd:
+		out.WriteLine(indent, "nothing more can happen")
+	case explore.Standstill:
+		var codes []string
+		can, _ := trace.Next(trace.Len())
+		for _, c := range can {
+			codes = append(codes, c.Event.Code)
+		}
+		out.WriteLine(indent, "nothing more has to happen: nobody owes ", strings.Join(codes, ", "))
+	}
+	for i, rule := range decided {
+		if rule.Reason != "" && !slices.ContainsFunc(decided[:i], func(o explore.Answer) bool { return o.Reason == rule.Reason }) {
+			sign, _ := app.VerdictSignAndWord(rule.Verdict, rule.Unpromised)
+			out.WriteLine(indent, sign, rule.Reason)
+		}
+	}
+	if usedUp := explore.UsedUp(at.Setup); usedUp != nil && a.Kind == engine.KindEventually {
+		if budget := usedUp(trace.Steps[trace.Len()].State); budget != "" {
+			out.WriteLine(indent, "this run blames no version, because it only uses up a budget of the model: ", budget)
+		}
+	}
+}
+
+// formatSearchConclusion summarises a search in one line, such as "nothing is broken: 120 states, all
+// of them", or "failed: " and the names of the promised rules that fail.
+func formatSearchConclusion(r explore.Result) string {
+	var failed, unknown []string
+	for _, a := range r.Answers {
+		switch {
+		case failsPromisedRule(a):
+			failed = append(failed, a.Name)
+		case a.Verdict == engine.Unknown:
+			unknown = append(unknown, a.Name)
+		}
+	}
+	switch {
+	case failed != nil:
+		return "failed: " + strings.Join(failed, ", ")
+	case unknown != nil:
+		return "unknown: " + strings.Join(unknown, ", ")
+	}
+	if r.Simulation != nil {
+		return "no promised rule broke in " + explore.RandomRuns(r.Simulation.Runs)
+	}
+	return "nothing is broken: " + explore.Number(r.States) + " states, all of them"
+}
+
+// writeGraphSummary writes the size of a state graph and the shortest paths to its terminal
+// states. A graph has no rules.
+func (c checkResult) writeGraphSummary(out *app.TextBuilder) {
+	r := c.result
+	size := r.Summary()
+	if r.Complete {
+		size = fmt.Sprintf("%s and %s events between them. The farthest state is %s away.", explore.States(r.States), explore.Number(r.Transitions), explore.Steps(r.Depth))
+		if r.Ends == 0 {
+			size += " Every state has a successor."
+		}
+	}
+	out.WriteLine(size)
+	out.WriteLine(sentences.Coverage(c.at.Setup.Coverage()))
+	for _, a := range r.Answers {
+		if a.Verdict != engine.Reached {
+			continue
+		}
+		title := sentences.Escape(a.Title)
+		if a.States > 1 {
+			title += ": " + explore.States(a.States) + ". The nearest is"
+		} else if a.Name == "dead-end" {
+			title += ": 1 state,"
+		}
+		if len(a.Schedule) == 0 {
+			out.WriteLine("\n", title, " at the start")
+			continue
+		}
+		out.WriteLine("\n", title, " after ", explore.Steps(len(a.Schedule)), ":")
+		c.writeSteps(out, a, a)
+	}
+	if status, ok := c.graphViolationStatus(); ok {
+		out.WriteLine("\nstatus: ", sentences.Escape(status))
+	}
+}
+
+// writeAskAnswer writes the question of --ask, its answer, and the example run if there is one.
+func (c checkResult) writeAskAnswer(out *app.TextBuilder) {
+	a := c.result.Answers[0]
+	at := c.answerEndAddress(a) // the question is worded with the labels of this state
+	out.WriteLine(sentences.Escape(c.question.Words(engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step))), "?\n")
+	out.WriteEscaped(c.askAnswerSentence())
+	if !a.Found() {
+		return
+	}
+	if len(a.Schedule) > 0 {
+		out.WriteLine()
+		c.writeSteps(out, a)
+	}
+	if link, ok := c.answerLink(a); ok && !c.at.Scenario.FromFile() {
+		out.WriteLine(link)
+	}
+}
+
+// askAnswerSentence returns the answer to the question of --ask.
+func (c checkResult) askAnswerSentence() string {
+	if c.at.Scenario.Origin.CanBranch() {
+		return ask.SaysIn(c.at.Setup, c.result)
+	}
+	step := -1
+	if a := c.result.Answers[0]; a.Found() {
+		step = len(a.Schedule)
+	}
+	return c.question.AnswerRun(engine.Replay(c.at.Setup.Machine(), c.at.Scenario.Run), step)
+}

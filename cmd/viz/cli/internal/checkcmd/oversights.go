@@ -1,0 +1,88 @@
+package checkcmd
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/cmd/viz/cli/internal/app"
+	"interleave/cmd/viz/cli/internal/runarg"
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/explore"
+)
+
+// draftOversights returns the mistakes in what a draft declares for its pages. It checks the draft's presets
+// and the additional runs in more. It returns nil if s is not a draft.
+func draftOversights(s *engine.Scenario, more []engine.Preset) (all []string) {
+	if !s.Draft {
+		return nil
+	}
+	extended := *s
+	extended.Presets = slices.Concat(s.Presets, more)
+	if ready, err := extended.Ready(); err == nil {
+		_ = engine.Contain(func() { // a search reports a panic of the rules
+			all = ready.Oversights()
+			all = append(all, endingPanics(ready)...)
+		})
+	}
+	return append(all, app.DraftWalkthroughErrors(s)...)
+}
+
+// counterexamples returns the failing runs of a search as presets.
+func (c checkResult) counterexamples() (all []engine.Preset) {
+	for _, a := range c.result.Answers {
+		if a.Verdict == engine.Broken && a.Found() {
+			at := c.answerEndAddress(a)
+			all = append(all, engine.Preset{Name: "counterexample of " + a.Name, Setup: at.Setup.Words(), Events: at.Scenario.Codes(at.Schedule), Headline: a.Name})
+		}
+	}
+	return all
+}
+
+// endingPanics generates the outcome texts of each preset, in its own setup and with the patch. It returns a
+// message for each distinct panic that the model raises meanwhile.
+func endingPanics(s *engine.Scenario) (all []string) {
+	if s.Ending == nil {
+		return nil
+	}
+	for _, p := range s.Presets {
+		at, _ := runarg.PresetAddress(s, p.Name) // the report has it
+		account := analysis.NewAccount(nil, at)
+		account.Endings()
+		for _, a := range []*analysis.Account{account, account.UnderRole(engine.SetupPatched)} {
+			for n := 1; a != nil && n <= a.Forecast.Trace.Len(); n++ {
+				a.Forecast.Line(n)
+				a.Forecast.Headline(n)
+			}
+		}
+		if f := account.Failure(); f != nil {
+			if text := strings.TrimSuffix(fmt.Sprintf("%v (%s)", f, f.Where()), " ()"); !slices.Contains(all, text) {
+				all = append(all, text)
+			}
+		}
+	}
+	return all
+}
+
+// missingFairWarnings warns of the actions of a draft that may need to be marked Fair. Such an action is not
+// a fault, and is still possible at the end of a counterexample to a liveness property. The counterexample
+// stops or loops without taking the action.
+func (c checkResult) missingFairWarnings() (all []string) {
+	for _, a := range c.result.Answers {
+		if !c.at.Scenario.Draft || !failsPromisedRule(a) || a.Finish != explore.Standstill && a.Finish != explore.Loop {
+			continue
+		}
+		at := c.answerEndAddress(a)
+		possible, _ := engine.Replay(at.Setup.Machine(), at.Schedule).Next(len(at.Schedule))
+		for _, choice := range possible {
+			e := choice.Event
+			isInLoop := a.Finish == explore.Loop && slices.Contains(a.Schedule[a.Loop:], e.Event)
+			text := fmt.Sprintf("The action %s is not Fair, so the run that violates %s puts it off forever. If the real system always gets to it, set Fair: true.", e.Action, a.Name)
+			if !e.Fair && e.Sign != engine.Fault && !isInLoop && !slices.Contains(all, text) {
+				all = append(all, text)
+			}
+		}
+	}
+	return all
+}

@@ -1,0 +1,77 @@
+package checkcmd
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"time"
+
+	"interleave/cmd/viz/cli/internal/app"
+	"interleave/engine/explore"
+)
+
+// announceBrokenAfter is how long a search must run before a broken rule is announced on a line of
+// its own. A shorter search prints its result soon enough.
+const announceBrokenAfter = 3 * time.Second
+
+// These are terminal escape sequences. Wrapping is turned off because a wrapped line cannot be erased.
+const (
+	eraseLine = "\r\x1b[K"
+	wrapOff   = "\x1b[?7l"
+	wrapOn    = "\x1b[?7h"
+)
+
+// progressPrinter shows the progress of a search. On a terminal it rewrites one line. Files and pipes
+// get only the announcements of broken rules, and other writers get nothing.
+type progressPrinter struct {
+	out       io.Writer
+	terminal  bool
+	setup     string
+	announced map[string]bool // broken rules that were already announced
+}
+
+func newProgressPrinter(out io.Writer, setup string) *progressPrinter {
+	p := &progressPrinter{out: io.Discard, setup: setup, announced: map[string]bool{}}
+	if _, ok := out.(*os.File); ok {
+		p.out, p.terminal = out, app.IsTerminal(out)
+	}
+	return p
+}
+
+func (p *progressPrinter) print(progress explore.Progress) {
+	p.erase()
+	work := "search"
+	if progress.Runs > 0 {
+		work = "simulation"
+	}
+	var unannounced []string
+	for rule := range strings.SplitSeq(progress.Broken, ", ") {
+		switch {
+		case rule == "" || p.announced[rule]:
+		case progress.Elapsed < announceBrokenAfter:
+			unannounced = append(unannounced, "✕ "+rule+" · ")
+		default:
+			p.announced[rule] = true
+			fmt.Fprintf(p.out, "%s: ✕ %s is broken. The %s goes on, and Ctrl-C prints what it has found.\n", p.setup, rule, work)
+		}
+	}
+	if p.terminal {
+		fmt.Fprint(p.out, wrapOff, p.setup, ": ", strings.Join(unannounced, ""), formatProgress(progress), wrapOn)
+	}
+}
+
+func formatProgress(progress explore.Progress) string {
+	if progress.Runs > 0 {
+		return fmt.Sprintf("%s of %s · %s · %s steps/s", explore.Number(progress.Runs), explore.RandomRuns(progress.Runs+progress.RunsLeft), progress.Outlook(), explore.Number(int(progress.Rate())))
+	}
+	return fmt.Sprintf("depth %d · %s · %d MiB%s · %s · %s states/s", progress.Depth, explore.States(progress.States), progress.Bytes>>20, mostVariedFieldSuffix(progress.Widest),
+		progress.Outlook(), explore.Number(int(progress.Rate())))
+}
+
+// erase clears the current progress line. It does nothing unless the output is a terminal.
+func (p *progressPrinter) erase() {
+	if p.terminal {
+		fmt.Fprint(p.out, eraseLine)
+	}
+}

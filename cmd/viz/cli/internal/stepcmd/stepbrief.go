@@ -1,0 +1,25 @@
+package stepcmd
+
+import (
+	"fmt"
+
+	"interleave/engine/analysis"
+	"interleave/engine/export"
+	"interleave/engine/sentences"
+	"interleave/engine/timeline"
+)
+
+// story returns the run as its page tells it, and the link to that page.
+func (r stepResult) story(source analysis.Source) string {
+	account := analysis.NewPageAccount(source, r.at.Alone(false))
+	f, s := account.Forecast, r.at.Scenario
+	told := export.Narrative{Account: account, Timeline: timeline.OfForecast(f)}.Judged(false)
+	if !told.IsOwn && told.Step == f.Own && f.Marks.Harm < 0 {
+		told.Step = f.Trace.Len() // a terminal has no Next, and a fix shows only in the tail
+	}
+	text := told.Text()
+	if first, violated := r.run.FirstViolation(); violated && first.Step <= r.at.Step && told.FailureStep() < 0 {
+		text += fmt.Sprintf("The exit status is 1 because step %d violates the property %q.\n", first.Step, first.Title)
+	}
+	return fmt.Sprintf("%s: %s (%s)\n%s\n%s\n", s.Issue, s.Title, sentences.PageVersions(f.Setup), text, r.link)
+}

@@ -62,32 +62,6 @@ func (s StorageOptions) Open(log *slog.Logger) (*store.Store, error) {
 	return store.Open(dir, log)
 }
 
-// OpenOptional opens the store of a server. If the default store is unavailable, storeErr says why
-// and the server runs without one. If a store that the user named is unavailable, it returns err.
-func (s StorageOptions) OpenOptional(log *slog.Logger) (db *store.Store, storeErr, err error) {
-	db, storeErr = s.Open(log)
-	switch {
-	case storeErr == nil:
-	case s.SharedURL() != "":
-		return nil, nil, storeErr
-	case s.Data != "":
-		return nil, nil, fmt.Errorf("--data %s cannot be used: %w: name another folder, or leave --data out", s.Data, storeErr)
-	default:
-		log.Warn("short links are off", "err", storeErr)
-	}
-	return db, storeErr, nil
-}
-
-// CloseStore closes a store, if there is one.
-func CloseStore(s *store.Store, log *slog.Logger) {
-	if s == nil {
-		return
-	}
-	if err := s.Close(); err != nil {
-		log.Error("the store was not closed in order", "err", err)
-	}
-}
-
 // DataDir returns the store's folder: data, the value of --data, or if that is empty the folder
 // "interleave" in the user's data folder. It fails if data is a URL.
 func DataDir(data string) (string, error) {

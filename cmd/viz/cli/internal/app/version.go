@@ -2,13 +2,8 @@ package app
 
 import (
 	"cmp"
-	"fmt"
-	"hash/crc32"
-	"io"
-	"os"
 	"runtime"
 	"runtime/debug"
-	"sync"
 )
 
 // BuildInfo describes the source and the Go version that the program was built from.
@@ -50,20 +45,3 @@ func (b BuildInfo) String() string {
 	}
 	return text
 }
-
-// BuildFingerprint returns a short hash of the executable, or the version if it cannot be read. It only has
-// to tell builds apart, and a cryptographic hash of 50 MB would take longer than the rest of the start.
-var BuildFingerprint = sync.OnceValue(func() string {
-	const digits = 12
-	name, _ := os.Executable() // "", which is no file, if the system does not say
-	file, err := os.Open(name)
-	if err != nil {
-		return ReadBuildInfo().String()
-	}
-	defer file.Close()
-	first, second := crc32.NewIEEE(), crc32.New(crc32.MakeTable(crc32.Castagnoli)) // one has too few digits
-	if _, err := io.Copy(io.MultiWriter(first, second), file); err != nil {
-		return ReadBuildInfo().String()
-	}
-	return fmt.Sprintf("%08x%08x", first.Sum32(), second.Sum32())[:digits]
-})

@@ -5,9 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"hash/crc32"
+	"io"
 	"log/slog"
 	"net"
 	"net/netip"
+	"os"
 	"os/exec"
 	"runtime"
 	"strings"
@@ -17,6 +20,7 @@ import (
 
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/cmd/viz/cli/internal/runarg"
+	"interleave/store"
 	"interleave/web"
 )
 
@@ -127,11 +131,11 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 		}
 		defer metrics.Close()
 	}
-	db, storeErr, err := o.storage.OpenOptional(log)
+	db, storeErr, err := openOptionalStore(o.storage, log)
 	if err != nil {
 		return err
 	}
-	defer app.CloseStore(db, log) // runs after the server and its goroutines have ended
+	defer closeStore(db, log) // runs after the server and its goroutines have ended
 	for _, warning := range p.LostProofs {
 		log.Warn(warning)
 	}
@@ -178,10 +182,53 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 // WithCommonServerConfig returns c with this program's scenarios, version, base URL and other
 // settings that all its servers share.
 func WithCommonServerConfig(p *app.Program, c web.Config) web.Config {
-	c.Build, c.Version = app.BuildFingerprint(), app.ReadBuildInfo().String()
+	c.Build, c.Version = buildFingerprint(), app.ReadBuildInfo().String()
 	c.Scenarios, c.Base, c.Program = p.Scenarios, p.Base.URL, p.Name
 	return c
 }
+
+// openOptionalStore opens the store of a server. If the default store is unavailable, storeErr says why
+// and the server runs without one. If a store that the user named is unavailable, it returns err.
+func openOptionalStore(s app.StorageOptions, log *slog.Logger) (db *store.Store, storeErr, err error) {
+	db, storeErr = s.Open(log)
+	switch {
+	case storeErr == nil:
+	case s.SharedURL() != "":
+		return nil, nil, storeErr
+	case s.Data != "":
+		return nil, nil, fmt.Errorf("--data %s cannot be used: %w: name another folder, or leave --data out", s.Data, storeErr)
+	default:
+		log.Warn("short links are off", "err", storeErr)
+	}
+	return db, storeErr, nil
+}
+
+// closeStore closes a store, if there is one.
+func closeStore(s *store.Store, log *slog.Logger) {
+	if s == nil {
+		return
+	}
+	if err := s.Close(); err != nil {
+		log.Error("the store was not closed in order", "err", err)
+	}
+}
+
+// buildFingerprint returns a short hash of the executable, or the version if it cannot be read. It only has
+// to tell builds apart, and a cryptographic hash of 50 MB would take longer than the rest of the start.
+var buildFingerprint = sync.OnceValue(func() string {
+	const digits = 12
+	name, _ := os.Executable() // "", which is no file, if the system does not say
+	file, err := os.Open(name)
+	if err != nil {
+		return app.ReadBuildInfo().String()
+	}
+	defer file.Close()
+	first, second := crc32.NewIEEE(), crc32.New(crc32.MakeTable(crc32.Castagnoli)) // one has too few digits
+	if _, err := io.Copy(io.MultiWriter(first, second), file); err != nil {
+		return app.ReadBuildInfo().String()
+	}
+	return fmt.Sprintf("%08x%08x", first.Sum32(), second.Sum32())[:digits]
+})
 
 // uploadPolicy reports whether the server accepts uploads (takesFiles), and whether it accepts them only in
 // requests whose Host is a loopback name (localFiles). Both are true for a private server: it listens on

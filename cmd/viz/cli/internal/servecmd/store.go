@@ -56,7 +56,7 @@ func storeCheckCommand(p *app.Program) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			defer app.CloseStore(shared, log)
+			defer closeStore(shared, log)
 			var r StoreReport
 			if r.Report, err = shared.CheckShared(); err != nil {
 				return err
@@ -190,7 +190,7 @@ func storeFilesCommand(p *app.Program) *cobra.Command {
 				log := app.NewLogger(cmd, slog.LevelInfo)
 				var shared *store.Store
 				shared, err = storage.Open(log)
-				defer app.CloseStore(shared, log)
+				defer closeStore(shared, log)
 				list, drop = shared.KeptFiles, shared.RemoveFiles
 			}
 			if err != nil {

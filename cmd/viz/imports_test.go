@@ -14,12 +14,20 @@ import (
 	"testing"
 )
 
+const (
+	cliPackages  = "cmd/viz/cli/internal"
+	oneFileDraft = cliPackages + "/authorcmd/internal/onefile" // a model, which viz new copies
+)
+
 // barred says what the packages of a folder must not import: packages of other folders.
 var barred = []struct {
 	folder string
 	from   []string
 	why    string
 }{
+	{"cmd", []string{cliPackages + "/clitest"}, "it is only for tests"},
+	{cliPackages + "/app", []string{"web"}, "not every command needs pages"},
+	{cliPackages + "/runarg", []string{"web"}, "not every command needs pages"},
 	{"engine", []string{"cmd", "scenarios", "store", "web"}, "models and searches know no page, store or report"},
 	{"engine/analysis", []string{"engine/export", "engine/recorded", "engine/runjson"}, "an account is the same, whatever the format of its input or output"},
 	{"engine/ozone", []string{"engine/explore", "engine/export", "engine/match", "static"}, "rules of Ozone only use the words of a model"},
@@ -30,7 +38,7 @@ var barred = []struct {
 	{"web/internal/page", []string{"engine/address", "engine/explore", "store"}, "a template gets what it shows, and looks nothing up"},
 }
 
-// TestImports checks the rules in barred, and that no report imports another one.
+// TestImports checks the rules in barred, and that no report or group of commands imports another one.
 func TestImports(t *testing.T) {
 	packages := map[string]bool{}
 	check := func(file, folder string, source *ast.File) {
@@ -70,6 +78,10 @@ func TestMustNotImport(t *testing.T) {
 		{"web/internal/searches", "web/internal/stepview", true},
 		{"web/internal/storyview", "web/internal/stepview", false},
 		{"cmd/viz/cli", "scenarios", true},
+		{cliPackages + "/stepcmd", "scenarios", true},
+		{cliPackages + "/stepcmd", cliPackages + "/checkcmd", true},
+		{cliPackages + "/stepcmd", cliPackages + "/runarg", false},
+		{"cmd/viz/cli", cliPackages + "/stepcmd", false},
 		{"scenarios/hdds13086", "scenarios/hdds16092", true},
 		{"scenarios/hdds13086", "scenarios/kit", false},
 		{"scenarios", "scenarios/hdds16092", false},
@@ -90,8 +102,11 @@ func mustNotImport(folder, name string) string {
 	if path.Dir(folder) == "web/internal" && !isPage(folder) && isPage(name) {
 		return "what pages share must not depend on one of them"
 	}
-	if folder == "cmd/viz/cli" && within(name, "scenarios") && name != "scenarios/skeleton" {
+	if within(folder, "cmd/viz/cli") && folder != oneFileDraft && within(name, "scenarios") && name != "scenarios/skeleton" {
 		return "the commands work on the scenarios that they are given"
+	}
+	if within(folder, cliPackages) && within(name, cliPackages) && name != cliPackages+"/app" && name != cliPackages+"/runarg" {
+		return "groups of commands share only app and runarg"
 	}
 	if path.Dir(folder) == "scenarios" && path.Dir(name) == "scenarios" && name != "scenarios/kit" {
 		return "reports share rules in engine/ozone and helpers in scenarios/kit"

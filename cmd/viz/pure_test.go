@@ -37,6 +37,17 @@ var mayHave = map[string][]string{
 
 	"scenarios/kit":                      {"context"},            // for the search of a draft's run
 	"scenarios/internal/abstractiontest": {"math/rand/v2", "os"}, // helps tests
+
+	cliPackages + "/app":       {"context", "log/slog", "os", "runtime", "syscall"}, // files, signals and the store
+	cliPackages + "/runarg":    {"context", "os"},                                   // to read files
+	cliPackages + "/stepcmd":   {"context", "log/slog", "net/http", "time"},         // for dates, and to ask a handler for a picture
+	cliPackages + "/checkcmd":  {"context", "os", "time"},                           // progress, and the files of diff-model
+	cliPackages + "/matchcmd":  {"context", "os", "syscall", "time", goroutines},    // to read logs, and to stop reading
+	cliPackages + "/sitecmd":   {"context", "log/slog", "os", "os/exec", "runtime"}, // to run go, and to write a site
+	cliPackages + "/authorcmd": {"context", "os", "os/exec"},                        // to run git, and to write drafts
+	cliPackages + "/clitest":   {"log", "os", "os/exec"},                            // helps tests
+
+	cliPackages + "/servecmd": {"context", "log/slog", "net", "net/http", "os", "os/exec", "runtime", "syscall", "time", goroutines}, // runs the server
 }
 
 const goroutines = "goroutines"
@@ -46,9 +57,9 @@ var services = []string{"catalog", "failures", "httpx", "idlememory", "live", "r
 
 // TestPure checks that nothing below web has a clock, randomness, input, output or a
 // goroutine. Packages that build pages have them only in files named handler*.go. mayHave has the
-// exceptions.
+// exceptions, and what each package of the commands may use.
 func TestPure(t *testing.T) {
-	for _, root := range []string{"engine", "scenarios", "web/internal"} {
+	for _, root := range []string{"engine", "scenarios", "web/internal", cliPackages} {
 		eachSource(t, root, parser.SkipObjectResolution, func(file, folder string, source *ast.File) {
 			if root == "web/internal" && (slices.Contains(services, path.Base(folder)) || strings.HasPrefix(path.Base(file), "handler")) {
 				return

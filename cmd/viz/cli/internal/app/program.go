@@ -1,3 +1,6 @@
+// Package app holds what all commands share during one invocation: the scenarios, the global flags, the output
+// and the exit codes. It may read files and the environment, catch signals and open the store. It imports no
+// command, and starts no server or other program.
 package app
 
 import (

@@ -1,3 +1,5 @@
+// Package authorcmd has the commands for authors of models: new, claims, mutants and anchors. It may read
+// checkouts, run git, and write drafts into a module. It starts no server.
 package authorcmd
 
 import (

@@ -1,3 +1,6 @@
+// Package checkcmd has the commands that search a model: check and diff-model. It may use the clock, show
+// progress on the terminal, and read and write the files that the user names. It starts no server or other
+// program.
 package checkcmd
 
 import (

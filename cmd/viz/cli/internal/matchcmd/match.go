@@ -1,3 +1,5 @@
+// Package matchcmd has the command match, which compares logs with a model. It may read standard input, and the
+// files and folders that the user names. It starts no server or other program.
 package matchcmd
 
 import (

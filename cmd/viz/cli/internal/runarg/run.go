@@ -1,3 +1,5 @@
+// Package runarg turns flags and arguments into a run. They may name a report, a link or files of other tools.
+// It may read files, standard input and short links in the store, and print warnings. It imports no command.
 package runarg
 
 import (

@@ -1,3 +1,5 @@
+// Package servecmd has the commands that run or maintain a server: serve, open, load and store. It may listen
+// on ports, call other servers, read and write files and the store, and start a browser.
 package servecmd
 
 import (

@@ -1,3 +1,6 @@
+// Package sitecmd has the command site, which writes a static site. It may read the source, run the go command
+// and the program that it builds, and write into the site's folder and temporary folders. It listens on no
+// port.
 package sitecmd
 
 import (

@@ -1,3 +1,5 @@
+// Package stepcmd has the commands that print a run: step, export and link. It reads files only through runarg,
+// and link writes to the store. export may call the handler of a page, but listens on no port.
 package stepcmd
 
 import (

@@ -117,6 +117,9 @@ func TestChoicesOverride(t *testing.T) {
 		if err := json.Unmarshal([]byte(r.stdout), &s); err != nil || r.code != exitOK || (r.stderr != "") != resetsReader {
 			t.Fatalf("%s: got %+v, %v", c.args, r, err)
 		}
+		if resetsReader && !strings.Contains(r.stderr, "--set reader=on") {
+			t.Errorf("%s: the warning is %q", c.args, r.stderr)
+		}
 		if want := stampLink("/s/hdds-17458?"+c.v+"e=a1.a2", s.Digest); s.Link != want {
 			t.Errorf("%s: the link is %s, not %s", c.args, s.Link, want)
 		}

@@ -118,6 +118,7 @@ func splitArguments(line string) []string {
 
 func TestErrors(t *testing.T) {
 	wantUsageErrors(t, map[string]string{
+		"ls":                          `viz has no command "ls": did you mean list?`,
 		"lst":                         `viz has no command "lst": did you mean list?`,
 		"run":                         `viz has no command "run": viz --help lists them`,
 		"nonsense":                    `viz has no command "nonsense": viz --help lists them`,

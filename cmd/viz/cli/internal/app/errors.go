@@ -51,12 +51,12 @@ func DidYouMean(input string, known []string, hint string) string {
 }
 
 // SimilarNames returns the known names that begin with input or are within two edits of it, ignoring
-// case. At most half of input may change, or "run" would resemble "man".
+// case. At most half of the longer word may change, or "run" would resemble "man".
 func SimilarNames(input string, known []string) []string {
-	maxEdits := min(2, len(input)/2)
 	input = strings.ToLower(input)
 	return slices.DeleteFunc(slices.Clone(known), func(name string) bool {
 		name = strings.ToLower(name)
+		maxEdits := min(2, max(len(input), len(name))/2)
 		return !strings.HasPrefix(name, input) && spelling.Distance(input, name) > maxEdits
 	})
 }

@@ -40,7 +40,7 @@ func (v checkView) passingAnswer() fix.Sign {
 	if nodes == nil || !v.isEnough(v.Table.Patch(), nodes) {
 		nodes = v.Table.Nodes
 	}
-	answer := fix.Sign{Mark: "✓", Tone: fix.Good, Says: "With the default settings, " + v.passingWords() + " if the patch is on " + sentences.JoinWithAnd(nodes) + "."}
+	answer := fix.Sign{Mark: "✓", Tone: fix.Good, Says: "With the model’s default settings, " + v.passingWords() + " if the patch is on " + sentences.JoinWithAnd(nodes) + "."}
 	if v.failsInOtherSettings() {
 		answer.Mark, answer.Tone, answer.Says = "▲", fix.Warning, answer.Says+" With other settings, some do."
 	}

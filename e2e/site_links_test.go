@@ -166,7 +166,7 @@ func (s *staticSite) testEarlyFiles(t *testing.T) {
 	text := fileText(t, named("*.jira.txt")[0])
 	want(t, "whether the file has the step of the click", strings.Contains(text, "k=15"), true)
 	story, link, _ := strings.Cut(tb.attr("body", "data-copied"), "Step through this run")
-	want(t, "whether the copy has the file's story and step", strings.HasPrefix(text, story) && strings.Contains(link, "k=15"), true)
+	want(t, "whether the copy has the file's story and step", story != "" && strings.HasPrefix(text, story) && strings.Contains(link, "k=15"), true)
 }
 
 // neverStarts goes before worker.js. The engine of a worker that is started with the cache "slow" never answers.

@@ -3,10 +3,8 @@ package compat
 import (
 	"net/http"
 	"net/http/httptest"
-	"strings"
+	"regexp"
 	"testing"
-
-	"interleave/engine/address"
 )
 
 // formRecord is a request to the route /go, and the link to which its release redirected.
@@ -24,17 +22,13 @@ func TestFormCommands(t *testing.T) {
 			link := w.Header().Get("Location")
 			if link == "" {
 				t.Errorf("%s answers %d, and led to %s", f.Form, w.Code, f.Link)
-			} else if was, now := withoutNotes(f.Link), withoutNotes(link); was != now {
-				found = append(found, difference{r.name, "form " + f.Form, "link", was, now})
+			} else if was := replayedNote.ReplaceAllString(f.Link, ""); was != link {
+				found = append(found, difference{r.name, "form " + f.Form, "link", was, link})
 			}
 		}
 	}
 	checkAccepted(t, found, "form")
 }
 
-// withoutNotes returns a link without the parts that only add a notice to its page, such as "replayed".
-func withoutNotes(link string) string {
-	path, query, _ := strings.Cut(link, "?")
-	query, _, _ = address.Strip(query)
-	return path + "?" + query
-}
+// replayedNote matches the part of a link that only says "Replayed from the start…", which pages do not add.
+var replayedNote = regexp.MustCompile(`&replayed=\d+`)

@@ -32,10 +32,6 @@ func describeDroppedBranch(value string) string {
 	return ""
 }
 
-// ReplayedNote returns the part of a query that makes the page say that another version has changed the run
-// from a step on.
-func ReplayedNote(step int) string { return replayedKey + "=" + strconv.Itoa(step) }
-
 func describeReplay(value string) string {
 	if step, _ := strconv.Atoi(value); step > 0 {
 		return fmt.Sprintf("Replayed from the start with this version. The run has changed from step %d on.", step)

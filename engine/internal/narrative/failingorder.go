@@ -9,7 +9,7 @@ import (
 )
 
 // A partial upgrade, or a fix other than the patch, may pass one run by luck. If a reader could mistake that for a
-// cure, the story warns that another order fails.
+// cure, the story warns that another run fails.
 
 // Pages say "run", since the counterexample may have other settings. The terminal and the text exports say "order",
 // which scripts may read.

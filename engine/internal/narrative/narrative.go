@@ -1,7 +1,7 @@
 // Package narrative tells the story of a model's run at one step: the headline, the outcome in each version,
 // the key events, and at a failure its cause and the patch. The step page, the saved page and the terminal
 // print it. Package analysis has judged the run, and this package chooses the words. It adds two judgements of its own.
-// If mixed versions pass a run only by luck, their box warns that another order fails: see failingorder.go. And a
+// If mixed versions pass a run only by luck, their box warns that another run fails: see failingorder.go. And a
 // partial upgrade gets no ✓ that Check would not give it: see partial.go.
 package narrative
 

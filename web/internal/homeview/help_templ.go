@@ -51,7 +51,7 @@ func helpPage(f page.Frame, referenceURL string, glossaries []systems.Group) tem
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<main id=\"main\" class=\"help\"><h1>Help</h1><p class=\"lead\">Choose what happens next, and see what it changes. Patch a node, and the same events are replayed with the patch. Every step has a link that you can share.</p><nav aria-label=\"on this page\"><a href=\"#stage\">The diagram</a> <a href=\"#around\">Controls</a> <a href=\"#keys-list\">Shortcuts</a> <a href=\"#words\">Glossary</a> <a href=\"#reference\">More</a></nav>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<main id=\"main\" class=\"help\"><h1>Help</h1><p class=\"lead\">Choose what happens next, and see what it changes. Patch a node, and the run is replayed with the patch. Every step has a link that you can share.</p><nav aria-label=\"on this page\"><a href=\"#stage\">The diagram</a> <a href=\"#around\">Controls</a> <a href=\"#keys-list\">Shortcuts</a> <a href=\"#words\">Glossary</a> <a href=\"#reference\">More</a></nav>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

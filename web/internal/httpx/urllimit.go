@@ -21,13 +21,7 @@ func (e *Env) LimitURL(next http.Handler) http.Handler {
 			return
 		}
 		sentence := fmt.Sprintf("This link has %d characters. The limit is %d. Start a shorter run.", len(r.URL.RequestURI()), address.MaxLength)
-		err := &address.Fault{Kind: address.TooLong, Sentence: sentence}
-		w.Header().Add("Vary", "Accept")
-		if wantsJSON(r) {
-			e.SendJSON(w, r, 0, nil, err)
-			return
-		}
-		e.Fail(w, r, err)
+		e.Fail(w, r, &address.Fault{Kind: address.TooLong, Sentence: sentence})
 	})
 }
 

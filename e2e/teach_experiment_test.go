@@ -169,3 +169,21 @@ func TestCellCanBeReadOnAPhone(t *testing.T) {
 		}
 	}
 }
+
+// TestPhoneJudgesThePrediction marks a cell with Space, as one ticks a checkbox. Its run scrolls the grid away.
+func TestPhoneJudgesThePrediction(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(390, 844)
+	openLive(tb, common(t)+"/s/hdds-17458/walk/timing")
+	eval[bool](tb, `!document.getElementById("mark-oldearly").focus()`)
+	keystroke{key: " "}.perform(tb) // press would scroll, even though the page has taken the key
+	tb.wait("#mark-oldearly[data-marked]")
+	tb.click("#try-oldflushed")
+	tb.wait("#try-oldflushed.bad")
+	says(t, tb, "#to-grid", "You expected it to pass")
+	wantInSight(t, tb, "#to-grid")
+	tb.click("#to-grid a")
+	settled(tb, scriptOn)
+	wantInSight(t, tb, ".trial")
+}

@@ -56,3 +56,11 @@ addEventListener("click", ({ target }) => {
   if (!(target instanceof Element && target.matches("#walk-again"))) return;
   for (const chapter of document.querySelectorAll("#chapters a")) remember(gridKey(chapter.getAttribute("href") ?? ""), null, "sessionStorage");
 });
+
+// A mark is a link, but it looks like a checkbox.
+document.addEventListener("keydown", (event) => {
+  const { key, target, repeat } = event;
+  if (key !== " " || !(target instanceof HTMLElement && target.matches(".predict[href]:focus-visible"))) return;
+  event.preventDefault();
+  if (!repeat) target.click();
+});

@@ -142,11 +142,12 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 func noInlineFlags() (flags []string) {
 	const libraries = `github.com/yuin/... github.com/tidwall/... github.com/piglig/... github.com/go-chi/... github.com/a-h/...
 		golang.org/x/... nhooyr.io/... net/... archive/... image/... mime/... log/... text/... html/... crypto/tls crypto/x509
-		encoding/json encoding/csv errors fmt os regexp/syntax strings time`
+		encoding/json encoding/csv errors fmt os regexp/syntax strings time
+		vendor/... compress/bzip2 crypto/internal/fips140/nistec/... encoding/asn1 math/big`
 	const inEngine = `address analysis anchor challenge compare compared export fix internal/answertext internal/checktable
 		internal/findings internal/narrative internal/printed internal/pseudocode internal/replicas internal/rollout ledger logs
 		match notes recorded runjson scene sentences shorthand spacetime stage stategraph symptom systems timeline value verdicts
-		walk whatif wiki`
+		walk whatif wiki internal/carry internal/input`
 	patterns := append(strings.Fields(libraries), app.OwnModulePath+"/web/...", app.OwnModulePath+"/store", app.OwnModulePath+"/static")
 	for name := range strings.FieldsSeq(inEngine) {
 		patterns = append(patterns, app.OwnModulePath+"/engine/"+name)

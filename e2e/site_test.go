@@ -18,8 +18,9 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// maxEngineBytes is what a reader may have to download.
-const maxEngineBytes = 9_000_000
+// maxEngineBytes is an alarm against sudden growth of the engine that a reader downloads. It is about 5% above the
+// size in release 0.15. If the engine has grown slowly, raise it.
+const maxEngineBytes = 9_420_000
 
 // maxLinkedBytes is what the pages of links may add to a site.
 const maxLinkedBytes = 30_000_000

@@ -44,6 +44,10 @@ func TestPartialPatch(t *testing.T) {
 	}
 }
 
+// maxSavedPageBytes is an alarm against sudden growth of saved pages. It is about 5% above the largest page in
+// release 0.15. If the pages have grown slowly, raise it.
+const maxSavedPageBytes = 525_000
+
 // TestExportOfPresets checks that the saved page of each preset can be attached to a mail.
 func TestExportOfPresets(t *testing.T) { testExportOfPresets(t, listed()[:1]) }
 
@@ -61,8 +65,11 @@ func testExportOfPresets(t *testing.T, cases []*engine.Scenario) {
 		}
 		for _, name := range names {
 			page := read(t, "/s/"+s.ID+"/export?format=html&p="+name)
-			if len(page) > 500_000 || !strings.Contains(page, `class="stage `) {
-				t.Errorf("%s, %s: the page has %d bytes, or no stage", s.ID, name, len(page))
+			if len(page) > maxSavedPageBytes {
+				t.Errorf("the saved page of %s, %s has %d bytes, want at most %d", s.ID, name, len(page), maxSavedPageBytes)
+			}
+			if !strings.Contains(page, `class="stage `) {
+				t.Errorf("the saved page of %s, %s has no stage", s.ID, name)
 			}
 		}
 	}

@@ -38,28 +38,32 @@ func (m *model) drawClient(s *state, c scene.Context) scene.Node {
 
 // drawWrites shows the acknowledged writes. If the client's last write is not acknowledged, it shows that write
 // instead, and lists the acknowledged writes in the hint.
+//
+// The item stands only for the writes that were sent, so that "w1 OK" is never taken for an answer to w2.
 func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
-	item := scene.Item{Text: "none", Cells: []string{"client/acked"}, Flag: scene.Harm.If(c.IsBroken("write-admission"))}
+	place := scene.Place{Title: "Writes", Shape: scene.Value, Essential: true, Recalls: true}
+	item := scene.Item{Text: "none", Cells: []string{"client/acked"}, Flag: m.writesFlag(c)}
 	acknowledged, last := "", ""
 	if writes := m.acknowledgedWrites(s); writes != nil {
 		acknowledged = writeList(writes) + " OK"
 		item.Text = acknowledged
 	}
 	for w := int8(1); w <= m.maxWrites(); w++ {
-		item.Cells = append(item.Cells, "client/write/"+strconv.Itoa(int(w)))
+		cell := "client/write/" + strconv.Itoa(int(w))
 		result := m.writeResult(s, w)
 		if result == notSent && m.wasInSomeLog(c, w) {
 			result = noAnswer
 		}
-		switch result {
-		case notSent:
-		case "OK":
-			last = ""
-		default:
+		if result == notSent {
+			place.Cells = append(place.Cells, cell)
+			continue
+		}
+		item.Cells = append(item.Cells, cell)
+		last = ""
+		if result != "OK" {
 			last = writeName(w) + " " + result
 		}
 	}
-	place := scene.Place{Title: "Writes", Shape: scene.Value, Essential: true, Recalls: true}
 	if last != "" {
 		item.Text, place.Hint = last, acknowledged
 	}
@@ -71,6 +75,16 @@ func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 	}
 	place.Items = []scene.Item{item}
 	return place
+}
+
+// writesFlag marks a write that was admitted too early. A plain key is written correctly all the same, so its mark
+// gives way to a real failure.
+func (m *model) writesFlag(c scene.Context) scene.Flag {
+	hasOtherFailure := isStaleRead(c) || c.IsBroken("service-gate", "service-run", "becomes-ready", "read-answered")
+	if hasOtherFailure && !m.writesNeedBucket {
+		return scene.NoFlag
+	}
+	return scene.Harm.If(c.IsBroken("write-admission"))
 }
 
 // wasInSomeLog reports whether a log had a write at an earlier step. A state forgets a write that a new leader has
@@ -94,8 +108,52 @@ func (m *model) drawRead(s *state, c scene.Context) scene.Place {
 	}
 	place := scene.Place{Title: "Read", Shape: scene.Value, Essential: true}
 	item.Text, place.Hint = m.readResult(s)
+	if w := m.writeAckedAfterRead(s); w > 0 {
+		item.Text = "sent before " + writeName(w) + "’s OK"
+		place.Hint = "on " + omNames[s.client.read.om]
+	}
 	place.Items, place.Ticked = []scene.Item{item}, item.Text == keysFound
 	return place
+}
+
+// writeAckedAfterRead returns the first write that the read has missed, if the state proves that the read was sent
+// before that write was acknowledged. Otherwise it returns 0.
+//
+// The state does not say when a read was sent. But a read that misses an earlier write is stale, unless it is exempt.
+func (m *model) writeAckedAfterRead(s *state) int8 {
+	r := &s.client.read
+	if r.phase != answered || r.isStale() {
+		return 0
+	}
+	if r.lockedBuckets != 0 || m.mayHaveBeenExempt(s, r) {
+		return 0
+	}
+	_, missed, _ := m.lookupKeys(s, r)
+	if missed == nil {
+		return 0
+	}
+	return missed[0]
+}
+
+// mayHaveBeenExempt reports whether a follower or a deposed leader may have answered a read from its own state: see
+// indexOwedOnArrival. The OM's role may have changed since.
+func (m *model) mayHaveBeenExempt(s *state, r *read) bool {
+	answersLocally := func(status om.Status) bool {
+		return m.readOptions.Route(&m.versions[r.om], r.mode, status) == om.Local
+	}
+	if !slices.ContainsFunc([]om.Status{om.NotLeader, om.LeaderNotReady, om.LeaderReady}, answersLocally) {
+		return false
+	}
+	if r.om != s.leader() {
+		return true
+	}
+	switch s.ring[r.om].Term {
+	case 1: // it has always led
+		return false
+	case 2: // it may have been a follower, but no other leader can have deposed it
+		return answersLocally(om.NotLeader)
+	}
+	return true
 }
 
 const keysFound = "found"

@@ -58,7 +58,14 @@ func TestBCSIDsConverge(t *testing.T) {
 		}
 		page = read(t, hrefOf(page, "go-forward"))
 	}
+	const notice = "another container"
+	if opening := attributeOf(page, "converging-run", "data-opening"); !strings.Contains(opening, notice) {
+		t.Errorf("Play opens the other run with %q, want a mention of %q", opening, notice)
+	}
 	page = read(t, hrefOf(page, "converging-run"))
+	if !strings.Contains(text(page), notice) {
+		t.Errorf("the first step of the other run does not mention %q", notice)
+	}
 	if ends := strings.Join(captures(page, `data-outcome="(\w+)"`), " "); ends != "healed well" || attributeOf(page, "mark-converged", "data-step") != "19" {
 		t.Errorf("the run ends %q, and converges at step %q", ends, attributeOf(page, "mark-converged", "data-step"))
 	}

@@ -22,8 +22,15 @@ func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	for i := range int8(m.nodeCount) {
 		nodes = append(nodes, m.datanodeNode(s, i, b.replicas[i]))
 	}
-	return scene.Scene{Nodes: nodes, Arrows: b.arrows, Outlook: m.outlookSentence(s)}
+	drawing := scene.Scene{Nodes: nodes, Arrows: b.arrows, Outlook: m.outlookSentence(s)}
+	if c.Step == 0 && m.isSuiteLayout {
+		drawing.Outlook = otherContainer
+	}
+	return drawing
 }
+
+// otherContainer warns a reader who has learned from the ticket's run that BCSID 4 covers four chunks.
+const otherContainer = "This is another container than the ticket’s. Its commits are numbered differently: one for each block, 0 to 2."
 
 // drawLockstepScene draws this setup, with the container BCSIDs of the shipped code beside its own.
 func (m *model) drawLockstepScene(p *statePair, c scene.Context) scene.Scene {

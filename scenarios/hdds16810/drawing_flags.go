@@ -154,7 +154,7 @@ func (b *blame) traceWhoCappedBCSID(i int8) {
 	}
 	if step, ok := b.stepSinceWhichHolds(i, func(r *datanode.Replica) bool { return r.Blocks[last] == bcsid }); ok {
 		if round, ok := b.roundAt(i, step); ok && round.isCapped && round.served.BCSID == n.replica.BCSID {
-			b.replicas[i].origin = "capped by " + nodeName(round.peer) + ", so it hides no gap"
+			b.replicas[i].origin = "capped by " + nodeName(round.peer)
 		}
 	}
 }

@@ -175,7 +175,7 @@ func TestSceneSaysWhatThePatchAchieves(t *testing.T) {
 	if want := "d2 and d3 lack chunk 2, and their container BCSIDs do not claim it."; drawing.Outlook != want {
 		t.Errorf("the outlook is %q, want %q", drawing.Outlook, want)
 	}
-	if d2, d3 := drawing.Node("d2").Place("Container BCSID").Hint, drawing.Node("d3").Place("Container BCSID").Hint; strings.Contains(d2, "capped") || d3 != "capped by d2, so it hides no gap" {
+	if d2, d3 := drawing.Node("d2").Place("Container BCSID").Hint, drawing.Node("d3").Place("Container BCSID").Hint; strings.Contains(d2, "capped") || d3 != "capped by d2" {
 		t.Errorf("the BCSID of d2 has the hint %q, and that of d3 %q", d2, d3)
 	}
 	asked, _ := run.Scene(9)
@@ -213,3 +213,22 @@ func TestHarmfulCloseIsMarked(t *testing.T) {
 
 // all is the whole environment.
 const all = "commands=2 failures=2 scm=on spare=on damage=on scanner=on "
+
+// "See a run that converges" leads from the ticket's container to one in which a BCSID means something else.
+func TestOtherContainerIsIntroduced(t *testing.T) {
+	for _, test := range []struct {
+		preset string
+		step   int
+		want   bool
+	}{
+		{preset: "converges", step: 0, want: true},
+		{preset: "converges", step: 1, want: false},
+		{preset: "patched", step: 0, want: false},
+	} {
+		setup, events, _ := hdds16810.Scenario().Preset(test.preset)
+		drawing, _ := engine.Replay(setup.Machine(), events).Scene(test.step)
+		if got := strings.Contains(drawing.Outlook, "another container"); got != test.want {
+			t.Errorf("%s at step %d says %q; names another container: %v, want %v", test.preset, test.step, drawing.Outlook, got, test.want)
+		}
+	}
+}

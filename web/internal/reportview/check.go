@@ -255,13 +255,19 @@ func (v checkView) watchURL(setup engine.Setup, run engine.Schedule) string {
 	return v.Places.Href(address.Of(setup.Scenario(), setup, run)) + places.WatchFragment
 }
 
-// counterexample returns the answer for the first required property that the page's setup violates. It skips a
-// violation whose counterexample only waits.
+// counterexample returns the answer for a required property that the page's setup violates. It prefers the property by
+// which the patch is judged, because the page names that one first. It skips a violation whose counterexample only
+// waits.
 func (v checkView) counterexample() (a explore.Answer, ok bool) {
-	for _, a := range v.ownSearch().Result.Answers {
-		if a.Verdict == engine.Broken && !a.Unpromised && v.excuseOf(v.Setup, a).Awaited == "" {
-			return a, true
-		}
+	isFailure := func(a explore.Answer) bool {
+		return a.Verdict == engine.Broken && !a.Unpromised && v.excuseOf(v.Setup, a).Awaited == ""
 	}
-	return a, false
+	result := v.ownSearch().Result
+	if judged, ok := result.Answer(v.Judgement.Rule); ok && isFailure(judged) {
+		return judged, true
+	}
+	if i := slices.IndexFunc(result.Answers, isFailure); i >= 0 {
+		return result.Answers[i], true
+	}
+	return explore.Answer{}, false
 }

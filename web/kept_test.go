@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
 	"interleave/scenarios/hdds13086"
@@ -127,9 +128,38 @@ func TestPresetsByWhatComesOfThem(t *testing.T) {
 		page := read(t, "/s/"+s.ID)
 		said := text(page)
 		for _, preset := range s.Presets {
-			if !strings.Contains(said, setupwords.Ticket(preset.Title)[1:]) || !strings.Contains(page, "p="+preset.Name+`"`) {
-				t.Errorf("%s: the menu lacks the sentence or the link of %s", s.ID, preset.Name)
+			if !strings.Contains(said, setupwords.Ticket(preset.Title)[1:]) {
+				t.Errorf("%s: the menu lacks the sentence of %s", s.ID, preset.Name)
 			}
+			link := p.Href(places.OfferedRun(p, s, preset))
+			if !strings.Contains(page, `href="`+link+`"`) {
+				t.Errorf("%s: the menu lacks the link %s of %s", s.ID, link, preset.Name)
+			}
+			at, err := address.Parse(listed(), "/s/"+s.ID, strings.TrimPrefix(link, "/s/"+s.ID+"?"))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got, _ := analysis.NewPageAccount(analysis.Replaying(), at).Preset(); got != preset.Name {
+				t.Errorf("%s leads to the preset %q, want %q", link, got, preset.Name)
+			}
+		}
+	}
+}
+
+// The menu offers this preset with another setting. The reader has changed nothing, so the run keeps its name.
+func TestOfferedRunKeepsItsName(t *testing.T) {
+	const changed = `Like “Leader-only read”`
+	for link, want := range map[string]bool{
+		"/s/hdds-17579?v=reads.leader-only&p=linearizable": false,
+		"/s/hdds-17579?v=reads.any&p=linearizable":         true,
+	} {
+		page := read(t, link)
+		if got := strings.Contains(text(page), changed); got != want {
+			t.Errorf("%s is called %s: %v, want %v", link, changed, got, want)
+		}
+		settings := htmlBetween(page, `popovertarget="setup"`, "</button>")
+		if got := strings.Contains(settings, `<b aria-hidden="true">1</b>`); got != want {
+			t.Errorf("%s counts a changed setting: %v, want %v", link, got, want)
 		}
 	}
 }

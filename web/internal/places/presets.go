@@ -22,11 +22,12 @@ type presetIndex struct {
 
 // An openedPreset has what a replay tells about a preset.
 type openedPreset struct {
-	at      address.Address // where it opens
-	failure address.Address // of a known limitation, with as much of the tail as leads there; else the zero value
-	ending  address.Address // of a run that passes thanks to its version, at the end of its tail; else the zero value
-	fails   bool
-	logs    bool // some step, in the tail too, writes a log line
+	at       address.Address // where it opens
+	failure  address.Address // of a known limitation, with as much of the tail as leads there; else the zero value
+	ending   address.Address // of a run that passes thanks to its version, at the end of its tail; else the zero value
+	adjusted address.Address // the failure in the run to which an impact adjusts the preset; else the zero value
+	fails    bool
+	logs     bool // some step, in the tail too, writes a log line
 }
 
 func (p *Places) newPresetIndex(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
@@ -70,11 +71,16 @@ func LimitRun(p *Places, s *engine.Scenario, preset string) (a address.Address, 
 }
 
 // OfferedRun returns the address to which the menu of runs leads for a preset. A run that shows the patch at work opens
-// at the end of its tail, where the headline has the verdict and any warning. Other runs open where the preset does.
+// at the end of its tail, where the headline has the verdict and any warning. A run of the bug opens as an impact has
+// adjusted it, if one has. Other runs open where the preset does.
 func OfferedRun(p *Places, s *engine.Scenario, preset engine.Preset) address.Address {
 	opened, _ := p.openPreset(s, preset.Name)
-	if opened.ending.Scenario != nil && groupOfRun(preset, opened.at.Setup, opened.fails) == patchAtWorkGroup {
+	group := groupOfRun(preset, opened.at.Setup, opened.fails)
+	if group == patchAtWorkGroup && opened.ending.Scenario != nil {
 		return opened.ending
+	}
+	if group == bugGroup && opened.adjusted.Scenario != nil {
+		return opened.adjusted
 	}
 	return opened.at
 }
@@ -121,6 +127,7 @@ func replayPreset(source analysis.Source, s *engine.Scenario, preset engine.Pres
 		} else if fix.Breaks(source.Replay(setup, events), preset.Headline) == fix.Yes {
 			opened.fails = true // it breaks when the run goes on, or nobody promises the rule
 		}
+		opened.adjusted = adjustedFailure(source, s, preset)
 	})
 	if failure != nil {
 		note(failure.In(s.ID))

@@ -46,7 +46,7 @@ func parseEntries(text string) (all []entry, caveat, setupName string) {
 			caveat = s.Says
 		case "setup":
 			setupName = s.Says
-		case "table", impactTopic, places.FollowUpTopic: // fix.NewTable, newSeverity and places.FollowUps read these
+		case "table", places.ImpactTopic, places.FollowUpTopic: // fix.NewTable, places.Impacts and places.FollowUps read these
 		default:
 			all = append(all, newEntry(s))
 		}

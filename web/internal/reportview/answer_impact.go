@@ -4,18 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/ask"
-	"interleave/engine/fix"
 	"interleave/web/internal/places"
 )
-
-// impactTopic begins the statements of answer.txt that link words of "How bad is it?" to a run.
-const impactTopic = "impact"
 
 // severity is the answer to "How bad is it?", cut into the words that link to a run and those between them.
 type severity struct {
@@ -38,18 +33,15 @@ func plainSeverity(s *engine.Scenario) severity {
 }
 
 // newSeverity replays the runs of a report's impacts. It panics if the model does.
-func newSeverity(p *places.Places, s *engine.Scenario) severity {
+func newSeverity(s *engine.Scenario) severity {
 	sv := plainSeverity(s)
-	for _, statement := range fix.ParseAnswer(s.Answer) {
-		if statement.Topic != impactTopic {
-			continue
-		}
-		run, err := impactRun(p, s, statement.Lines)
+	for _, impact := range places.Impacts(s) {
+		run, err := impactStep(impact)
 		if err == nil {
-			err = sv.link(statement.Says, run)
+			err = sv.link(impact.Says, run)
 		}
 		if err != nil {
-			sv.mistakes = append(sv.mistakes, fmt.Sprintf("Not confirmed: “%s”: %s.", statement.Says, strings.TrimSuffix(err.Error(), ".")))
+			sv.mistakes = append(sv.mistakes, fmt.Sprintf("Not confirmed: “%s”: %s.", impact.Says, strings.TrimSuffix(err.Error(), ".")))
 		}
 	}
 	return sv
@@ -67,46 +59,15 @@ func (sv *severity) link(words string, run address.Address) error {
 	return errors.New("the text lacks these words, or they overlap those of another impact")
 }
 
-// impactRun returns the step that shows an impact, given the indented lines of its statement.
-func impactRun(p *places.Places, s *engine.Scenario, lines []string) (run address.Address, err error) {
-	values := map[string]string{}
-	for _, line := range lines {
-		key, value, _ := strings.Cut(line, " ")
-		if !slices.Contains([]string{"preset", "set", "insert", "shows"}, key) {
-			return run, fmt.Errorf("%q is none of preset, set, insert and shows with its value", line)
-		}
-		values[key] = value
+// impactStep returns the step that shows an impact.
+func impactStep(impact places.Impact) (address.Address, error) {
+	if impact.Mistake != nil {
+		return address.Address{}, impact.Mistake
 	}
-	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == values["preset"] })
-	if i < 0 {
-		return run, fmt.Errorf("there is no preset %q", values["preset"])
+	if impact.Shows != "" {
+		return firstStepShowing(impact.Run, impact.Shows)
 	}
-	preset := s.Presets[i]
-	run, _ = p.Preset(s, preset.Name)
-	if run.Setup, err = s.Setup(preset.Setup + " " + values["set"]); err != nil {
-		return run, err
-	}
-	if values["insert"] != "" {
-		if run, err = insertEvents(run, values["insert"]); err != nil {
-			return run, err
-		}
-	}
-	if values["shows"] != "" {
-		return firstStepShowing(run, values["shows"])
-	}
-	return firstStepViolating(run, preset.Headline)
-}
-
-// insertEvents applies the value of a line such as "insert a1.f1 after 8" to the run of a preset.
-func insertEvents(run address.Address, value string) (address.Address, error) {
-	codes, after, _ := strings.Cut(value, " after ")
-	events, unknown := run.Scenario.Schedule(codes)
-	step, err := strconv.Atoi(after)
-	if err != nil || unknown != nil || step < 0 || step > len(run.Schedule) {
-		return run, fmt.Errorf("insert needs events and a step of the preset, as in a1.f1 after 8, not %q", value)
-	}
-	run.Schedule, run.Look.Ending = slices.Concat(run.Schedule[:step], events, run.Schedule[step:]), true
-	return run, nil
+	return firstStepViolating(impact.Run, impact.Preset.Headline)
 }
 
 // firstStepViolating returns the first step of a run at which a property is violated.

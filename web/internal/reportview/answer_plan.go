@@ -49,7 +49,7 @@ type replayedEntry struct {
 // newPlan replays the presets of the entries. It panics if the model does.
 func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *fix.Table) *plan {
 	pl := &plan{scenario: s, table: table, compared: compared.Parse(s.Compared), reportSetups: verdicts.ReportSetups(s), limits: map[string]address.Address{}}
-	pl.severity, pl.followUps = newSeverity(p, s), places.FollowUps(s)
+	pl.severity, pl.followUps = newSeverity(s), places.FollowUps(s)
 	var entries []entry
 	if entries, pl.caveat, pl.setupName = parseEntries(s.Answer); entries == nil {
 		entries = defaultEntries(s, j)

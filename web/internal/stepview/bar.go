@@ -63,6 +63,9 @@ func newBar(runs []*Run, report page.Report, settings []engine.Switch) Bar {
 // counts against that preset. Otherwise it takes the smallest count over the possible starting points: the defaults,
 // the run on the start page, the ticket's run, and any preset that r follows or has left.
 func countOwnSettings(r *Run) int {
+	if hasOfferedSetup(r) {
+		return 0
+	}
 	s := r.addr.Scenario
 	if preset := r.presetName(); preset != "" {
 		start, _, _ := s.Preset(preset)

@@ -9,6 +9,7 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 	"interleave/web/internal/setupwords"
 )
 
@@ -18,6 +19,9 @@ func runName(r *Run) string {
 	preset, ok := matchingPreset(r)
 	if !ok {
 		return "Your run"
+	}
+	if hasOfferedSetup(r) {
+		return presetLabel(preset)
 	}
 	at, _ := r.places.Preset(r.addr.Scenario, preset.Name)
 	report, _ := r.places.Preset(r.addr.Scenario, engine.ReportPresetName)
@@ -29,6 +33,12 @@ func runName(r *Run) string {
 	default:
 		return "Like “" + label + "”"
 	}
+}
+
+// hasOfferedSetup reports whether r is a preset in the setup in which the menu of runs offers it.
+func hasOfferedSetup(r *Run) bool {
+	preset, ok := matchingPreset(r)
+	return ok && places.OfferedRun(r.places, r.addr.Scenario, preset).Setup == r.setup
 }
 
 // isFirstLook reports whether a preset is a short run that the start page may play in place of the ticket's.

@@ -1,0 +1,101 @@
+package places
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/fix"
+)
+
+// ImpactTopic begins the statements of answer.txt that link words of "How bad is it?" to a run.
+const ImpactTopic = "impact"
+
+// An Impact is a consequence of the bug, with the run that shows it.
+type Impact struct {
+	Says    string // the words that link to the run
+	Preset  engine.Preset
+	Run     address.Address // the preset, with the settings and events that the statement adds
+	Shows   string          // the conditions that hold where the run shows it; if empty, that is at the violation
+	Mistake error           // why the statement gives no run, or nil
+
+	adjustsPreset bool
+}
+
+// Impacts returns the impacts that a report's answer.txt declares. It replays nothing.
+func Impacts(s *engine.Scenario) (all []Impact) {
+	for _, statement := range fix.ParseAnswer(s.Answer) {
+		if statement.Topic != ImpactTopic {
+			continue
+		}
+		impact := Impact{Says: statement.Says}
+		impact.Mistake = impact.parse(s, statement.Lines)
+		all = append(all, impact)
+	}
+	return all
+}
+
+// parse fills in an impact from the indented lines of its statement.
+func (m *Impact) parse(s *engine.Scenario, lines []string) error {
+	values := map[string]string{}
+	for _, line := range lines {
+		key, value, _ := strings.Cut(line, " ")
+		if !slices.Contains([]string{"preset", "set", "insert", "shows"}, key) {
+			return fmt.Errorf("%q is none of preset, set, insert and shows with its value", line)
+		}
+		values[key] = value
+	}
+	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == values["preset"] })
+	if i < 0 {
+		return fmt.Errorf("there is no preset %q", values["preset"])
+	}
+	m.Preset = s.Presets[i]
+	m.Shows = values["shows"]
+	m.adjustsPreset = values["set"] != "" || values["insert"] != ""
+
+	setup, err := s.Setup(m.Preset.Setup + " " + values["set"])
+	if err != nil {
+		return err
+	}
+	_, events, _ := s.Preset(m.Preset.Name)
+	m.Run = address.Of(s, setup, events)
+	m.Run.Preset = m.Preset.Name
+	if values["insert"] != "" {
+		m.Run, err = insertEvents(m.Run, values["insert"])
+	}
+	return err
+}
+
+// insertEvents applies the value of a line such as "insert a1.f1 after 8" to the run of a preset.
+func insertEvents(run address.Address, value string) (address.Address, error) {
+	codes, after, _ := strings.Cut(value, " after ")
+	events, unknown := run.Scenario.Schedule(codes)
+	step, err := strconv.Atoi(after)
+	if err != nil || unknown != nil || step < 0 || step > len(run.Schedule) {
+		return run, fmt.Errorf("insert needs events and a step of the preset, as in a1.f1 after 8, not %q", value)
+	}
+	run.Schedule = slices.Concat(run.Schedule[:step], events, run.Schedule[step:])
+	run.Look.Ending = true
+	return run.At(len(run.Schedule)), nil
+}
+
+// adjustedFailure returns the failure of a preset in the run to which an impact has adjusted it, or the zero address.
+// It panics if the model does.
+//
+// A preset cannot change, because links name it. So where it misleads, as by failing with the patch for an unrelated
+// reason, an impact adds settings or events to it, and the lists of runs offer that run too.
+func adjustedFailure(source analysis.Source, s *engine.Scenario, preset engine.Preset) address.Address {
+	for _, impact := range Impacts(s) {
+		if impact.Mistake != nil || !impact.adjustsPreset || impact.Preset.Name != preset.Name {
+			continue
+		}
+		if step, ok := brokenStep(analysis.NewAccount(source, impact.Run), preset); ok {
+			return impact.Run.At(step)
+		}
+	}
+	return address.Address{}
+}

@@ -5,12 +5,14 @@
 // data-passing (the step is a routine one), and data-step-time (the milliseconds for which the step stays at least).
 import { isForBrowser, isForControl, isWithin, shortcutOf } from "../base/focus.js";
 import { root, say, unsay } from "../base/page.js";
+import { endReplayOffer, offersReplay } from "./replay.js";
 import { scaled } from "./speed.js";
 
 /**
  * @typedef {object} Steps What a page can play.
  * @property {() => HTMLElement | null} button
- * @property {() => boolean} isAtEnd reports whether the button would play from the start
+ * @property {() => boolean} isAtEnd reports whether nothing is left to play, so that the button plays from the start
+ * @property {() => boolean} [isAtFirstFailure] reports whether the step shown is the run's first failure
  * @property {() => void} play calls `start`, and shows the first step or waits for it
  * @property {() => void} jump shows the next key event and stays there. With reduced motion, it replaces play.
  * @property {() => void} advance is called when the time of a `wait` is over
@@ -59,6 +61,7 @@ export function toggle(steps) {
 
 /** Begins to play, and drops whatever was due. @param {Steps} steps */
 export function start(steps) {
+  endReplayOffer();
   stop();
   playing = steps;
   showState();
@@ -111,7 +114,8 @@ export function showState() {
   for (const steps of attached) {
     const button = steps.button();
     if (!button) continue;
-    const offer = steps.isAtEnd() ? "Replay" : "Play", label = isPlaying(steps) ? "Pause" : offer;
+    const offer = steps.isAtEnd() || offersReplay(steps) ? "Replay" : "Play";
+    const label = isPlaying(steps) ? "Pause" : offer;
     if (button.textContent !== label) button.textContent = label; // the button may be held down
     if (button.hasAttribute("aria-pressed")) button.setAttribute("aria-pressed", `${isPlaying(steps)}`);
   }

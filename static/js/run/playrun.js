@@ -5,11 +5,12 @@
 // It keeps its goal until the reader goes somewhere else.
 import { hasNewPremise, headlineTime, shortestStay, showOpening, showPassing, showPremise } from "../play/caption.js";
 import { carryOver, takeFragment } from "../navigation/history.js";
-import { enqueue, navigate, newestPosition, pendingRequest, redraw, withdraw } from "../navigation/navigation.js";
+import { enqueue, isStepPage, navigate, newestPosition, pendingRequest, redraw, withdraw } from "../navigation/navigation.js";
 import { endPremise, pointAtPremise } from "../play/opening.js";
-import { root } from "../base/page.js";
+import { root, view } from "../base/page.js";
 import { allowsMotion, attach, isPassing, isPlaying, pause, prepareStep, showState, start, stop, toggle, wait } from "../play/player.js";
 import { awaitsEngine, waitsForEngine } from "../navigation/prerendered.js";
+import { notePlace, offersReplay } from "../play/replay.js";
 import { restoreSpeed, scaled } from "../play/speed.js";
 import { at } from "../navigation/stepaddress.js";
 import { hasRoutine, isKeyEvent, passingTime, restAt, skips, stepPast, stopPast } from "../base/timeline.js";
@@ -32,6 +33,7 @@ const run = {
     const { step, length } = newestPosition();
     return step > 0 && step >= (goal || length);
   },
+  isAtFirstFailure: () => button()?.hasAttribute("data-at-first-failure") ?? false,
   play: () => (goal ? resume() : begin()),
   jump,
   advance,
@@ -48,10 +50,16 @@ const run = {
 /** Attaches the run to the player, and plays it if the fragment of the address says so. */
 export function resumeRun() {
   attach(run);
+  noteReadersPlace();
   carryOver(() => (isPlaying(run) ? encodeState() : ""));
   if (button() && allowsMotion()) startFromFragment();
   if (!isPlaying(run)) delete root.dataset.watch;
   showState();
+}
+
+/** A step that was only asked for counts too, since quick inputs may return from it before it is drawn. */
+function noteReadersPlace() {
+  if (isStepPage()) notePlace(`${newestPosition().step} ${view()?.dataset.digest}`);
 }
 
 /** Returns the fragment with which Play goes on after a page load. */
@@ -109,11 +117,13 @@ export function playTo(step, opening, isUnseen = false) {
 
 function begin() {
   const { step, length } = newestPosition();
+  const restarts = step >= length || offersReplay(run);
   start(run);
-  show(step >= length || (step === 0 && hasNewPremise()) ? 0 : stepPast(step, 1, skips()), true);
+  show(restarts || (step === 0 && hasNewPremise()) ? 0 : stepPast(step, 1, skips()), true);
 }
 
 function jump() {
+  if (offersReplay(run)) return goTo(0, "page", true);
   const { step, length } = newestPosition();
   goTo(Math.min(stopPast(step >= length ? 0 : step, 1, length), lastStep()), "page", true);
 }
@@ -211,6 +221,7 @@ function finish() {
 /** Is called when a page has been morphed in. */
 export function arrived() {
   restoreSpeed();
+  noteReadersPlace();
   showState();
   if (isPassing()) showPassing(skipsKnown && skipsKeyEvent());
   if (pendingRequest()) return;
@@ -226,5 +237,6 @@ export function arrived() {
 export function endPlay() {
   goal = 0;
   skipsKnown = false;
+  noteReadersPlace();
   stop();
 }

@@ -35,6 +35,18 @@ func (s *staticSite) testFirstClicks(t *testing.T) {
 		awaitStop(tb, "12")
 		playSequel(tb, "#with-patch")
 	})
+	t.Run("Replay", func(t *testing.T) {
+		tb := newViewer(t, recordPlay)
+		for _, link := range []string{"hdds-17458?k=15&p=report", "hdds-16810?k=15&p=b", "hdds-16092?p=limit"} {
+			tb.open(s.base + "/s/" + link)
+			tb.wait(`html[data-site="linked"][data-scripted] #view`)
+			want(t, "the button of "+link, tb.text("#play"), "Replay")
+			failure := tb.attr("#view", "data-step")
+			tb.click("#play")
+			awaitReplay(tb, failure)
+			want(t, "whether a notice is shown", visible(tb, "#loading"), false)
+		}
+	})
 	t.Run("shared notes", func(t *testing.T) {
 		tb := newViewer(t, "")
 		tb.hurries = true
@@ -52,6 +64,13 @@ func (s *staticSite) testFirstClicks(t *testing.T) {
 		tb.wait("#move")
 		want(t, "the state after going back", eval[string](tb, shownState), before)
 	})
+}
+
+// awaitReplay waits until a page with recordPlay has played from the start to a step.
+func awaitReplay(tb *tab, step string) {
+	tb.t.Helper()
+	tb.awaits("a rest at the start", func() bool { return eval[bool](tb, "played[0]?.step === 0") })
+	awaitStop(tb, step)
 }
 
 // testEngineJoinsPlay lets the engine arrive in the middle of "Watch it fail".
@@ -90,20 +109,25 @@ const hasEmptyQueue = `html:not([data-busy~=step], :has([data-pressed]))`
 // testDroppedInputs checks that what needs no engine does not wait behind inputs that do.
 func (s *staticSite) testDroppedInputs(t *testing.T) {
 	s.withholdEngine(t)
-	viewer := newViewer(t, timersAtOnce("next"))
-	for name, c := range map[string]struct{ control, step, query string }{
-		"Play": {control: "#play", step: "27", query: "p=report"},
-		"Back": {control: "#go-back", step: "14", query: "k=14&p=report"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			tb := viewer.of(t)
-			s.queueForEngine(tb)
-			tb.click(c.control)
-			awaitStop(tb, c.step)
-			tb.wait(hasEmptyQueue + ":not([data-waiting])")
-			tb.awaitsAddress(at(s.base, c.query))
-		})
-	}
+	viewer := newViewer(t, recordPlay)
+	t.Run("Play", func(t *testing.T) {
+		tb := viewer.of(t)
+		s.queueForEngine(tb)
+		tb.click("#play")
+		awaitReplay(tb, "15")
+		tb.wait(hasEmptyQueue + ":not([data-waiting])")
+		tb.click("#play")
+		awaitStop(tb, "27")
+		tb.awaitsAddress(at(s.base, "p=report"))
+	})
+	t.Run("Back", func(t *testing.T) {
+		tb := viewer.of(t)
+		s.queueForEngine(tb)
+		tb.click("#go-back")
+		awaitStop(tb, "14")
+		tb.wait(hasEmptyQueue + ":not([data-waiting])")
+		tb.awaitsAddress(at(s.base, "k=14&p=report"))
+	})
 	t.Run("link to a chapter", func(t *testing.T) {
 		tb := viewer.of(t)
 		tb.open(s.base + "/s/hdds-17458/walk/healthy")
@@ -144,7 +168,7 @@ func (s *staticSite) testPlayWithBrokenEngine(t *testing.T) {
 		download.pass()
 		return true // with an empty file
 	})
-	tb := newViewer(t, timersAtOnce("attemptIsDue")+timersAtOnce("next")+"setInterval = () => 0;") // no later attempt drops the inputs
+	tb := newViewer(t, timersAtOnce("attemptIsDue")+recordPlay+";setInterval = () => 0;") // no later attempt drops the inputs
 	s.queueForEngine(tb)
 	download.release()
 	tb.wait(hasEmptyQueue + ` #view[data-step="15"]`)
@@ -154,6 +178,8 @@ func (s *staticSite) testPlayWithBrokenEngine(t *testing.T) {
 	tb.click("#slot-om2-2") // nothing waits for an engine that is not on its way
 	tb.wait(hasEmptyQueue + ` #view[data-step="15"]`)
 	want(t, "whether it still offers to try again", visible(tb, "#loading.failed button"), true)
+	tb.click("#play")
+	awaitReplay(tb, "15")
 	tb.click("#play")
 	awaitStop(tb, "27")
 }

@@ -22,8 +22,8 @@ import (
 // size in release 0.15. If the engine has grown slowly, raise it.
 const maxEngineBytes = 9_420_000
 
-// maxLinkedBytes is what the pages of links may add to a site.
-const maxLinkedBytes = 30_000_000
+// maxLinkedBytes is what the pages of links may add to a site. A reader downloads only the pages that are shown.
+const maxLinkedBytes = 45_000_000
 
 // staticSite is the folder of viz site behind a plain file server, below a path.
 type staticSite struct {

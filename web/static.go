@@ -77,6 +77,7 @@ func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario
 		return files, err
 	}
 	links.addLinksOf(ctx, common)
+	links.addReplays(ctx)
 	if err := ctx.Err(); err != nil {
 		return files, err
 	}

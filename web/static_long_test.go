@@ -40,6 +40,7 @@ func TestStaticLinks(t *testing.T) {
 		t.Error("the entry of a report shows a state, which need not be that of the link")
 	}
 	t.Run("linked pages", func(t *testing.T) { testLinkedPages(t, c, files) })
+	t.Run("replays", func(t *testing.T) { testReplaysAreLinked(t, files) })
 	if share := shareMenu(string(files.Pages["/s/hdds-17458/about"])); !strings.Contains(share, "|https://example.org/bugs/s/hdds-17458/about]") {
 		t.Errorf("the written Report has no answer for Jira with the site's links: %s", share)
 	}
@@ -57,6 +58,30 @@ func TestStaticLinks(t *testing.T) {
 		}
 		if text := string(page); strings.Contains(text, "data-again") || strings.Contains(text, "not checked yet") {
 			t.Errorf("%s waits for a search", route)
+		}
+	}
+}
+
+// testReplaysAreLinked checks that each linked page which offers Replay has a page for the start of its run.
+func testReplaysAreLinked(t *testing.T, files web.StaticFiles) {
+	stepParts := regexp.MustCompile(`\b[kadr]=\w+&?`)
+	runOf := func(link string) string { return strings.TrimRight(stepParts.ReplaceAllString(link, ""), "&?") }
+	hasStart := map[string]bool{}
+	var failures []string
+	for link, document := range files.Linked {
+		if slices.Equal(captures(string(document), `id="view"[^>]* data-step="(\d+)"`), []string{"0"}) {
+			hasStart[runOf(link)] = true
+		}
+		if bytes.Contains(document, []byte(" data-at-first-failure")) {
+			failures = append(failures, link)
+		}
+	}
+	if len(failures) == 0 {
+		t.Fatal("no linked page offers Replay")
+	}
+	for _, link := range failures {
+		if !hasStart[runOf(link)] {
+			t.Errorf("%s offers Replay, but step 0 of its run has no page", link)
 		}
 	}
 }

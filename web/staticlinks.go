@@ -62,7 +62,7 @@ func (w linkWriter) addMainRuns(ctx context.Context, sc *engine.Scenario) {
 	}
 	for _, run := range w.mainRuns(sc) {
 		w.addAll(ctx, keyEventLinks(run))
-		w.addRests(ctx, run.At(0).String(), unknownLength)
+		w.addRests(ctx, playedRun{link: run.At(0).String(), goal: unknownLength, withSequels: true})
 		for _, format := range export.Formats() {
 			file, _ := w.env.Fetch(ctx, new(http.Request), address.With(w.Beside(run, "export"), "format="+format.Name), http.Header{})
 			w.addAll(ctx, w.linksOf(file.Body.Bytes(), w.isSharedOrAnswer))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"html"
+	"maps"
 	"net/url"
 	"regexp"
 	"slices"
@@ -73,41 +74,65 @@ func (w linkWriter) addWatchedRuns(ctx context.Context, document []byte) {
 		link, _ := w.Trimmed(strings.TrimSuffix(a["href"], places.WatchFragment))
 		link, failure := w.linkedPage(ctx, link)
 		goal := firstElementWith(failure, ` id="view"`).number("data-step")
-		w.addRests(ctx, stepLink(link, 0, unknownLength), goal)
+		w.addRests(ctx, playedRun{link: stepLink(link, 0, unknownLength), goal: goal, withSequels: true})
 	}
 }
 
-// playedRun identifies a call of addRests.
-type playedRun struct {
-	link string
-	goal int
+// addReplays finds the pages so far that offer Replay, because they show their run's first failure. For each page, it
+// adds the steps at which Play can pause on the way there. A site has over a hundred such runs, so their sequels are
+// left to the engine.
+func (w linkWriter) addReplays(ctx context.Context) {
+	for _, link := range slices.Sorted(maps.Keys(w.files.Linked)) {
+		document := w.files.Linked[link]
+		if firstElementWith(document, " data-at-first-failure") == nil {
+			continue
+		}
+		view := firstElementWith(document, ` id="view"`)
+		start := stepLink(link, 0, view.number("data-length"))
+		w.addRests(ctx, playedRun{link: start, goal: view.number("data-step")})
+	}
 }
 
-// addRests adds the page of each step at which Play can pause between a link and the step goal. It stops at the end
-// of the tail if that comes first. It does the same for the buttons that continue from those steps, such as "Now
-// with the patch".
-func (w linkWriter) addRests(ctx context.Context, link string, goal int) {
-	link, document := w.linkedPage(ctx, link)
-	if document == nil || w.isPlayed[playedRun{link, goal}] {
+// A playedRun is what Play shows between a link and the step goal.
+type playedRun struct {
+	link        string
+	goal        int
+	withSequels bool // the buttons that continue from its steps, such as "Now with the patch", are played too
+}
+
+// addRests adds the page of each step of a run at which Play can pause. It stops at the end of the tail if that comes
+// before the goal.
+func (w linkWriter) addRests(ctx context.Context, run playedRun) {
+	var document []byte
+	run.link, document = w.linkedPage(ctx, run.link)
+	if document == nil || w.isPlayed[run] {
 		return
 	}
-	w.isPlayed[playedRun{link, goal}] = true
+	w.isPlayed[run] = true
 	view := firstElementWith(document, ` id="view"`)
 	shown, length := view.number("data-step"), view.number("data-length")
-	last := min(goal, length+view.number("data-tail"))
+	last := min(run.goal, length+view.number("data-tail"))
 	stops := firstElementWith(document, ` data-stops="`).numbers("data-stops")
 	failure := firstElementWith(document, ` id="play"`).number("data-breaks")
 	// Play may skip a key event, and a step of the tail has another spelling from each earlier one.
 	for _, step := range append(stops, failure, last) {
 		if shown < step && step <= last {
-			w.addRests(ctx, stepLink(link, step, length), last)
+			w.addRests(ctx, playedRun{link: stepLink(run.link, step, length), goal: last, withSequels: run.withSequels})
 		}
 	}
+	if run.withSequels {
+		w.addSequels(ctx, document)
+	}
+}
+
+// addSequels adds what the buttons play that continue from a page, such as "Now with the patch".
+func (w linkWriter) addSequels(ctx context.Context, document []byte) {
 	for _, button := range elementsWith(document, ` data-plays-to="`) {
 		if slices.Contains(strings.Fields(button["class"]), "sequel") {
-			run, _ := w.Trimmed(button["href"])
-			w.add(ctx, run) // with reduced motion it is a plain link
-			w.addRests(ctx, stepLink(run, button.number("data-plays-from"), unknownLength), button.number("data-plays-to"))
+			link, _ := w.Trimmed(button["href"])
+			w.add(ctx, link) // with reduced motion it is a plain link
+			start := stepLink(link, button.number("data-plays-from"), unknownLength)
+			w.addRests(ctx, playedRun{link: start, goal: button.number("data-plays-to"), withSequels: true})
 		}
 	}
 }

@@ -1,11 +1,14 @@
 package web_test
 
 import (
+	"html"
 	"net/url"
 	"slices"
 	"strings"
 	"testing"
 
+	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/scenarios"
 )
 
@@ -46,7 +49,17 @@ func TestRunsMenu(t *testing.T) {
 		if shown := captures(first, `p=([\w-]+)"`); len(shown) > 5 || shown[0] != "report" {
 			t.Errorf("%s shows the runs %q", s.ID, shown)
 		}
-		all := captures(menu, `p=([\w-]+)"`)
+		var all []string
+		for _, query := range captures(menu, `href="/s/`+s.ID+`\?([^"]*)"`) {
+			at, err := address.Parse(scenarios.All(), "/s/"+s.ID, html.UnescapeString(query))
+			if err != nil {
+				t.Fatal(err)
+			}
+			// A link may spell out the events of its preset, if it has inserted some.
+			if preset, _ := analysis.NewPageAccount(analysis.Replaying(), at).Preset(); preset != "" {
+				all = append(all, preset)
+			}
+		}
 		if slices.Sort(all); len(all) != len(s.Presets) || len(slices.Compact(all)) != len(s.Presets) {
 			t.Errorf("%s offers %q of its %d presets", s.ID, all, len(s.Presets))
 		}

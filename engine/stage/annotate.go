@@ -2,6 +2,7 @@ package stage
 
 import (
 	"slices"
+	"sync"
 
 	"interleave/engine"
 	"interleave/engine/analysis"
@@ -17,6 +18,7 @@ type Annotator struct {
 	forecast *analysis.Forecast
 	shipped  *analysis.Forecast // the same schedule as shipped; nil unless the run has the patch
 	focus    initialFocus
+	cure     func() cure // lazy, since it draws many steps
 
 	preset *presetRun // the one that the run follows or has left, or nil
 }
@@ -36,6 +38,7 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 		return a
 	}
 	a.preset = findPreset(account)
+	a.cure = sync.OnceValue(a.findCure)
 	if differsOnlyByPatch(a.forecast.Setup) {
 		if shipped := account.UnderRole(engine.SetupShipped); shipped != nil {
 			a.shipped = shipped.Forecast
@@ -50,6 +53,7 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 // Annotate adds to s, the stage of the given step, everything that depends on the whole run. It calls [Stage.Judge],
 // gives a preset its columns, and makes a small screen show the failure first. If the run ends well, it also
 // highlights the values that the patch has kept correct and the values on which the replicas have converged.
+// The item that is red without the patch becomes green: see [Stage.Cure].
 func (a *Annotator) Annotate(s *Stage, step int) {
 	if a.forecast == nil {
 		return
@@ -60,6 +64,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	}
 	s.preset, s.pairedPlaces = a.preset, a.findPairedPlaces
 	s.initialFocus = a.focus
+	s.cureNow = func() cure { return a.cureAt(step) }
 	a.labelVersions(s, step)
 	if run := a.forecast.Replicas(); run.HasData() {
 		s.comparison = func() *replicas.Step { return run.At(step) }

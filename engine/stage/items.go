@@ -14,7 +14,9 @@ type highlight struct {
 	note        string // the highlight in words, for a screen reader
 	signs       Signs
 	shippedNote string // what the value would be without the patch: "unpatched: 4"
+	quote       string // the red text of the unpatched run, if the cure is drawn with it
 	isBadge     bool
+	isCured     bool
 }
 
 // A shownItem is an item that is ready to be rendered.
@@ -40,19 +42,39 @@ type shownMark struct {
 // item or mark at the given spot. flag says whether it is harm or a cause, isNew that it has just
 // changed, and isApart that it differs in the run that is compared with this one.
 func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) highlight {
-	m := highlight{isBadge: r.hasBadge(at)}
-	if flag == scene.NoFlag {
-		m.shippedNote = r.shippedNoteAt(at)
+	m := highlight{isBadge: r.hasBadge(at), isCured: r.cure.isAt(at)}
+	patchNote := ""
+	if m.isCured {
+		m.shippedNote = withoutPatch + r.cure.failure
+		m.quote = r.cure.failure
+		patchNote = curedWords + ", " + m.shippedNote
+	} else if note := r.shippedNoteAt(at); note != "" && flag == scene.NoFlag && !r.repeatsCure(at) {
+		m.shippedNote = note
+		patchNote = "saved by the patch, " + note
 	}
-	isSaved := m.shippedNote != ""
-	m.class = joinClasses(flagClasses[flag], textIf(isSaved, "patch"), textIf(m.isBadge, "badged"), textIf(isNew, "changed"), textIf(isApart, "apart"),
-		textIf(r.isSubject(at), "subject"), r.tripClass(at))
-	m.note = joinNotes(flagNames[flag], textIf(isSaved, "saved by the patch, "+m.shippedNote), textIf(isNew, "just changed"), textIf(isApart, "differs in the other run"))
-	if r.isCompared() {
-		m.shippedNote = "" // its twin shows it
+	isSaved := patchNote != ""
+	if r.isCompared() { // its twin shows that value
+		m.shippedNote = ""
+		m.quote = ""
 	}
-	m.signs = SignHarm.onlyIf(m.isBadge && flag == scene.Harm) | SignCause.onlyIf(m.isBadge && flag == scene.Cause) |
-		signInvolved.onlyIf(!m.isBadge && flag != scene.NoFlag) | signPatch.onlyIf(isSaved) | signChanged.onlyIf(isNew) | SignApart.onlyIf(isApart)
+	m.class = joinClasses(
+		flagClasses[flag],
+		textIf(m.isCured, "cured"),
+		textIf(isSaved, "patch"),
+		textIf(m.isBadge, "badged"),
+		textIf(isNew, "changed"),
+		textIf(isApart, "apart"),
+		textIf(r.isSubject(at), "subject"),
+		r.tripClass(at),
+	)
+	m.note = joinNotes(flagNames[flag], patchNote, textIf(isNew, "just changed"), textIf(isApart, "differs in the other run"))
+	m.signs = SignHarm.onlyIf(m.isBadge && flag == scene.Harm) |
+		SignCause.onlyIf(m.isBadge && flag == scene.Cause) |
+		signInvolved.onlyIf(!m.isBadge && flag != scene.NoFlag) |
+		signCure.onlyIf(m.isCured) |
+		signPatch.onlyIf(isSaved && !m.isCured) |
+		signChanged.onlyIf(isNew) |
+		SignApart.onlyIf(isApart)
 	return m
 }
 
@@ -94,6 +116,9 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 		m.class = joinClasses("thing", looks[item.Look].class, m.class, textIf(item.Sender > 0, "sender"+strconv.Itoa(int(item.Sender))))
 		m.note = joinNotes(looks[item.Look].words, m.note)
 		m.signs |= itemLegendSign(p, item)
+		if p.Shape == scene.Queue {
+			m.quote = "" // it would widen the item, and move its neighbours
+		}
 		shown[i] = shownItem{Item: item, highlight: r.addShapeClasses(m, p, i)}
 	}
 	return shown

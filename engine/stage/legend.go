@@ -34,6 +34,7 @@ var legend = []legendEntry{
 	{SignHarm, "harm badged", "failure", "this value violates a property"},
 	{SignCause, "cause badged", "its cause", "it led to the failure"},
 	{signInvolved, "harm", "also involved", "another value that is wrong or led to the failure"},
+	{signCure, "cured", curedWords, "without the patch, the same run fails here, with the value in red"},
 	{signPatch, "patch", "saved by the patch", "without the patch, the failure or its cause would be here"},
 	{signAgrees, "agrees", "ends well", "this value shows that the run ends well"},
 }

@@ -92,6 +92,7 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 		}
 		states[i].word = withCommitted(states[i].word, i < committed)
 		entries[i].Text, entries[i].Sub, entries[i].Term = "", "", ""
+		entries[i].quote = "" // a bar has no room for it
 		entries[i].note = joinNotes(textIf(states[i].word != looks[e.Look].words && !e.isHidden, states[i].word), e.note)
 	}
 	for first := 0; first < len(entries); {
@@ -178,7 +179,7 @@ func (p *shownPlace) levelLog() {
 	isPurged := slices.ContainsFunc(p.Items, func(e scene.Item) bool { return e.Look == scene.Deleted })
 	p.Hint, p.Cover = cmp.Or(p.Cover.Label, textIf(isPurged, "log purged"), p.Hint), scene.Mark{}
 	for i := range p.rows[0] {
-		if e := &p.rows[0][i]; !isAbsent(e.Item) {
+		if e := &p.rows[0][i]; !isAbsent(e.Item) && !e.isCured {
 			e.Look, e.highlight = scene.Applied, highlight{class: "thing " + looks[scene.Applied].class}
 		}
 	}

@@ -45,7 +45,7 @@ func annotated(t *testing.T, link string, role engine.SetupRole, step int) (*sta
 
 var (
 	element = regexp.MustCompile(`<(?:div|li|span) class="([^"]*)"(?: data-(node|place)="([^"]*)")?`)
-	instead = regexp.MustCompile(`saved by the patch, (.*?)(?:, just changed)?</span>`)
+	instead = regexp.MustCompile(`(?:saved by the patch|failure prevented), (.*?)(?:, just changed)?</span>`)
 )
 
 // marked returns "node/place" for each node, place, item and mark that has all of some classes.
@@ -98,17 +98,17 @@ func TestPatchMark(t *testing.T) {
 		badge, instead string
 	}{
 		{"hdds-17458?p=report", 15, "om2/deletebucket-returns", "unpatched: CONTAINS_SNAPSHOT"},
-		{"hdds-17458?p=report", end, "om2/rocksdb", "unpatched: exists"},
+		{"hdds-17458?p=report", end, "om2/deletebucket-returns", "without the patch: CONTAINS_SNAPSHOT"},
 		{"hdds-17579?p=report", 23, "client/read", "unpatched: KEY_NOT_FOUND"},
 		{"hdds-16832?p=report", 7, "a/snapshot-provider", "unpatched: no om2"},
 		{"hdds-16832?p=report", 52, "a/snapshot-provider", "unpatched: no om2"},
 		{"hdds-16804?p=report", 55, "d1/duplicates", "unpatched: dropped"},
 		{"hdds-16804?p=report", 67, "d1/supervisor-queue", "unpatched: dropped"},
-		{"hdds-16804?p=shortest", end, "d1/containers", "unpatched: not done"},
-		{"hdds-16810?p=report", 12, "d3/container-bcsid", "unpatched: 4"},
+		{"hdds-16804?p=shortest", end, "d1/containers", "without the patch: not done"},
+		{"hdds-16810?p=report", 12, "d3/container-bcsid", "without the patch: 4"},
 		{"hdds-16810?p=patched", 12, "d3/container-bcsid", "unpatched: 4"},
 		{"etcd-13766?p=report", 13, "m2/backend-on-disk", "unpatched: 2"},
-		{"kafka-kip-101?p=report", 10, "b2/log", "unpatched: empty"},
+		{"kafka-kip-101?p=report", 10, "b2/log", "without the patch: empty"},
 	} {
 		drawn, _ := annotated(t, c.link, engine.SetupPatched, c.step)
 		markup := render(t, drawn.Render(stage.Options{}))

@@ -42,13 +42,15 @@ type renderer struct {
 	layout    layout          // set by newTable
 	explained map[string]bool // the terms that already have a tab stop
 	badges    []spot          // where the badges go: one harm, one cause and one patch effect
-	link      itemArrow       // only a table draws it
+	cure      cure
+	link      itemArrow // only a table draws it
 
 	isListing bool // it serves [Stage.Table], which has every column, and marks by their labels
 }
 
 func newRenderer(s *Stage, o Options) *renderer {
 	r := &renderer{Stage: s, Options: o, survey: surveyOf(s.scenario, o.OnlyPreset), explained: map[string]bool{}}
+	r.cure = r.chooseCure()
 	r.chooseBadges()
 	r.link = r.findItemArrow()
 	return r
@@ -141,6 +143,7 @@ type shownPlace struct {
 	marks []shownMark
 	signs Signs // of the place as a whole
 
+	quote       string  // follows the value: see [highlight]
 	coverWidth  float64 // in percent of the slots
 	hasHintLast bool    // the hint follows the value, so that it cannot move it
 }
@@ -150,7 +153,9 @@ func (r *renderer) shownPlaces(n scene.Node) []shownPlace {
 	var all []shownPlace
 	for _, p := range n.Places {
 		if !r.Compact || isEssential(n, p) {
-			all = append(all, r.newShownPlace(n, p, true))
+			shown := r.newShownPlace(n, p, true)
+			shown.moveQuoteBehind()
+			all = append(all, shown)
 		}
 	}
 	return all

@@ -67,9 +67,12 @@ func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 // chooseBadges stores in r.badges up to three positions that get a small label: the most important
 // visible harm, cause, and value that the patch has kept correct.
 func (r *renderer) chooseBadges() {
-	patched := make([]spot, len(r.patchEffects))
-	for i, v := range r.patchEffects {
-		patched[i] = v.spot
+	var patched []spot
+	if r.cure.failure != "" {
+		patched = append(patched, r.cure.spot)
+	}
+	for _, v := range r.patchEffects {
+		patched = append(patched, v.spot)
 	}
 	for _, spots := range [][]spot{flaggedSpots(r.Scene, scene.Harm), flaggedSpots(r.Scene, scene.Cause), patched} {
 		if i := slices.IndexFunc(spots, r.isVisible); i >= 0 {

@@ -40,6 +40,7 @@ type Stage struct {
 
 	// Set by an Annotator:
 	patchEffects     []patchEffect   // the most important first
+	cureNow          func() cure     // lazy, so that it sees the page's searches; the zero value until the cure shows
 	ticked           []placeKey      // the places that show that the run ends well
 	preset           *presetRun      // the one that the run follows or has left, or nil
 	pairedPlaces     func() []string // lazy, since only a comparison needs them

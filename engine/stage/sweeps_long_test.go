@@ -8,4 +8,8 @@ import "testing"
 
 func TestLargeSignsFollowTheCells(t *testing.T) { testSignsFollowTheCells(t, 10) }
 
+func TestLargeCureStandsOnThePreventedFailure(t *testing.T) {
+	testCureStandsOnThePreventedFailure(t, 40)
+}
+
 func TestLargeLaneFollowsTheRun(t *testing.T) { testLaneFollowsTheRun(t, 10) }

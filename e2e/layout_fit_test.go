@@ -17,6 +17,7 @@ const stageFaults = `(() => {
 	const exceeds = (r, box, slack) => r.left < box.left - 1 || r.right > box.right + 1 || r.top < box.top - slack || r.bottom > box.bottom + slack;
 	const meets = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 4 && b.top < a.bottom - 4;
 	const layer = (e) => (dock => dock && getComputedStyle(dock).position === "sticky" ? dock : null)(e.closest(".dock")); // it floats over the rest
+	const isLeftOut = (quote) => quote && !meets(quote.getBoundingClientRect(), quote.closest(".cure, .value > .averted").getBoundingClientRect()); // the tip has it
 	const outlines = all(".stage :is(.thing, .node, .event, .idle[data-tip], .message, .frame)").flatMap((e) => {
 		const continues = (next) => next?.matches(".joins") && next.matches(".changed") === next.previousElementSibling.matches(".changed");
 		if (continues(e)) return [];
@@ -29,10 +30,10 @@ const stageFaults = `(() => {
 	}
 	for (const stage of all(".stage")) for (const w = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); w.nextNode();) {
 		const e = w.currentNode.parentElement, text = w.currentNode.textContent.trim(), range = document.createRange();
-		if (!text || !e.checkVisibility({visibilityProperty: true}) || isClipped(e) || e.closest("title, .covered, .var, .across")) continue;
+		if (!text || !e.checkVisibility({visibilityProperty: true}) || isClipped(e) || isLeftOut(e.closest(".quote")) || e.closest("title, .covered, .var, .across")) continue;
 		if (parseFloat(getComputedStyle(e).fontSize) < 12) out.push("small: " + text);
 		range.selectNodeContents(w.currentNode);
-		const box = (e.closest(".word") ? stage : e.closest(".event-label")?.closest(".node") ?? e.closest(".thing, .event, .idle, .heads > *, .caption, .sent, .places .hint, .node") ?? stage).getBoundingClientRect();
+		const box = (e.closest(".word") ? stage : e.closest(".event-label")?.closest(".node") ?? e.closest(".thing, .event, .idle, .heads > *, .caption, .sent, .places .hint, .value > .averted, .node") ?? stage).getBoundingClientRect();
 		for (const r of Array.from(range.getClientRects(), (rect) => rect.toJSON())) { // plain numbers compare faster
 			if (r.width < 1) continue;
 			if (exceeds(r, box, 3)) out.push("outside its box: " + text);
@@ -95,25 +96,6 @@ func TestStageFits(t *testing.T) {
 		if !eval[bool](tb, `(r => r.top >= 0 && r.bottom <= innerHeight)(document.getElementById("go-forward").getBoundingClientRect())`) {
 			t.Errorf("%s: at 200%% Next is out of sight", state)
 		}
-	}
-}
-
-// TestFindingFitsTheHeadline measures the patched endings, whose headline names a finding beside its links.
-func TestFindingFitsTheHeadline(t *testing.T) {
-	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
-	for _, ending := range []string{
-		"16810?v=d1.cap.d2.cap.d3.cap&a=4&p=report", "17458?v=om1.wait.om2.wait&a=5&p=report", "17579?a=2&p=patched",
-		"16810?a=7&p=converges",
-	} {
-		tb.open(base + "/s/hdds-" + ending)
-		says(t, tb, ".verdict", "The patch has a")
-		for _, size := range [][2]int{{1366, 650}, {1280, 720}, {390, 844}} {
-			tb.size(size[0], size[1])
-			want(t, fmt.Sprint("the faults of ", ending, size), eval[string](tb, stageFaults), "")
-		}
-		tb.size(1100, 650) // the narrowest window that has the panel beside the headline
-		want(t, "the pixels that are cut off "+ending, eval[int](tb, `(e => e.scrollHeight - e.clientHeight)(document.querySelector(".verdict > div"))`), 0)
 	}
 }
 

@@ -28,6 +28,8 @@ type frame struct {
 	Stage  templ.Component
 	banner narrative.Banner
 	signs  stage.Signs
+
+	evidence templ.Component // ends the banner's note on other runs; nil if the page has no list of findings in sight
 }
 
 // frameDrawer draws the steps of one run.
@@ -70,7 +72,7 @@ func (f frame) verdict() string {
 // renderBanner returns the frame's headline as HTML.
 func (f frame) renderBanner(name string) string {
 	f.banner.Name = name
-	return renderString(f.banner.Render())
+	return renderString(bannerWithEvidence(f.banner, f.evidence))
 }
 
 // markupPieces cuts markup so that the parts can be shared.

@@ -72,11 +72,9 @@ func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 	l.encodeSteps(t, account, f.Trace, o, func(n int) laneStep {
 		told.Step = n
 		drawn := frames.drawFrame(o.stageID(), n)
+		drawn.evidence = findingsLink()
 		if 0 <= f.Marks.Harm && f.Marks.Harm <= n && o.pair == nil {
 			drawn.banner.Links = whyLink()
-		}
-		if drawn.banner.NamesFinding {
-			drawn.banner.Links = findingsLink()
 		}
 		if _, _, ok := told.PatchedSteps(); ok && o.patched != nil {
 			first, last := narrative.StepsOfPatch(o.patched)

@@ -104,5 +104,6 @@ func lengthClass(characters int) string {
 }
 
 func (b Banner) lineClass() string {
-	return lengthClass((len(b.Skipped) + len(b.Line) + len(b.Remark) + b.LinksLength) / 2)
+	result, _ := b.splitLine()
+	return lengthClass((len(b.Skipped) + len(result) + len(b.Remark) + b.LinksLength) / 2)
 }

@@ -14,6 +14,9 @@ import (
 
 const (
 	convergedText = "The replicas have converged"
+	inOtherRuns   = "In other runs"
+	// limitOpening begins the part of a headline's line that a page draws as an amber note.
+	limitOpening = string(analysis.Warning) + " " + inOtherRuns + ","
 	// noViolationText is what [stage.Band.Agreement] says if nothing is compared. A model's page has its boxes instead.
 	noViolationText = "No property is violated at this step."
 )
@@ -33,7 +36,17 @@ type Headline struct {
 	IsWin     bool // a reader has caused the ticket's failure. The step page ignores it: only a task has a goal
 	IsFinale  bool // the run ends here, and a patch has prevented its failure
 
-	NamesFinding bool // Line warns of a gap or a regression that other runs show
+	NamesFinding bool // Line ends with a warning of a gap or a regression that other runs show
+}
+
+// splitLine divides Line into the result of this run, and the patch's limit in other runs. The limit is what follows
+// limitOpening, or "".
+func (h Headline) splitLine() (result, limit string) {
+	if !h.NamesFinding {
+		return h.Line, ""
+	}
+	result, limit, _ = strings.Cut(h.Line, limitOpening)
+	return strings.TrimSpace(result), strings.TrimSpace(limit)
 }
 
 // Headline returns the headline of the step. drawn is its scene, which may say what lies ahead.
@@ -52,10 +65,12 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		leadWith(otherRunText, n.describeFailingOrder())
 	case step == f.Trace.Len() && n.showsFix() && n.failingOrder == nil:
 		h.Tone, h.Mark, h.IsFinale = tones[box.Sign], string(box.Sign), true
-		if warning := findings.Warning(n.scenario()); warning != "" && !n.hasOtherVersion() {
-			h.Line, h.NamesFinding = string(analysis.Warning)+" "+warning, true // it leaves no room for the state
-		} else if f.HasConverged(step) {
+		if f.HasConverged(step) {
 			h.Line = convergedText + "."
+		}
+		if warning := findings.Warning(n.scenario()); warning != "" && !n.hasOtherVersion() {
+			h.Line = strings.TrimSpace(h.Line + " " + limitOpening + " " + sentences.Uncapitalize(warning))
+			h.NamesFinding = true
 		}
 		leadWith(n.describeAchievement(), h.Line)
 	case n.failsAt(step):

@@ -7,6 +7,7 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/fix"
 	"interleave/engine/internal/findings"
+	"interleave/engine/sentences"
 )
 
 // A Remark is a paragraph of a story that stands alone, with a title that begins with its sign.
@@ -57,7 +58,8 @@ func (n Narrative) appendRemark(all []Remark, title, text string, tone fix.Tone)
 }
 
 // Warnings returns what a picture of this one run would hide: that its versions fail in another order, and the
-// first finding on the patch. It omits the finding while neither the run nor its [Narrative.Remarks] have a patch.
+// first finding on the patch, whose title says if only other runs show it.
+// It omits the finding while neither the run nor its [Narrative.Remarks] have a patch.
 // It also omits it if the patched run fails for another reason, which would seem to have the finding's evidence.
 func (n Narrative) Warnings() []Remark {
 	all := n.appendRemark(nil, "▲ "+otherRunText, n.describeFailingOrder(), fix.Warning)
@@ -70,5 +72,9 @@ func (n Narrative) Warnings() []Remark {
 	if patched != nil && patched.Forecast.Marks.Harm >= 0 && !findings.IsShownBy(n.Account.At) {
 		return all
 	}
-	return n.appendRemark(all, "▲ "+findings.Heading, findings.DescribeFirst(n.Account.At), fix.Warning)
+	title := findings.Heading
+	if !findings.IsShownBy(n.Account.At) {
+		title = inOtherRuns + ": " + sentences.Uncapitalize(title)
+	}
+	return n.appendRemark(all, "▲ "+title, findings.DescribeFirst(n.Account.At), fix.Warning)
 }

@@ -1,4 +1,5 @@
 // Points to what a step has changed, if none of that is in sight.
+import { findDock } from "./dock.js";
 
 const pointer = Object.assign(document.createElement("button"), { type: "button", id: "offscreen", className: "btn" });
 const foldSummary = ".folded-change, .more-places mark"; // says that a fold has all the changes of the step
@@ -10,10 +11,11 @@ const foldSummary = ".folded-change, .more-places mark"; // says that a fold has
 function visibleRange(board) {
   const around = board.closest(".panes");
   const panes = (around?.clientHeight ? around : board).getBoundingClientRect(); // in a wide window, it has no box
-  const dock = [...board.querySelectorAll(".dock, .turns")].find((bar) => bar.clientHeight && getComputedStyle(bar).position === "sticky");
+  const limit = around?.clientHeight ? document.querySelector(".patch-limit > p") : null;
+  const cover = limit && getComputedStyle(limit).position === "absolute" ? limit : findDock();
   return {
     top: document.querySelector(".verdict")?.getBoundingClientRect().bottom ?? panes.top,
-    bottom: Math.min(innerHeight, dock ? dock.getBoundingClientRect().top : panes.bottom),
+    bottom: Math.min(innerHeight, cover ? cover.getBoundingClientRect().top : panes.bottom),
   };
 }
 
@@ -23,7 +25,7 @@ function isFolded(value) {
 }
 
 /**
- * Returns the values of which one should be in sight: what a text points at, a new failure, or else all
+ * Returns the values of which one should be in sight: what a text points at, a new failure, the cure, or else all
  * that have changed. Those are beside the point while routine steps pass, below an outcome, and in a closed fold,
  * unless that has all the changes.
  * @param {Element} board
@@ -33,7 +35,8 @@ function changedValues(board) {
   const pointedAt = outlined.flatMap((place) => [...place.querySelectorAll(".thing")]);
   if (outlined.length) return pointedAt.length ? pointedAt : outlined; // a text may be about an empty queue
   const isAboutEvent = !document.querySelector("[data-passing], .verdict.is-outcome");
-  for (const selector of [".harm.badged.changed", ".subject", ...(isAboutEvent ? [".changed"] : [])]) {
+  const cure = document.querySelector(".verdict.is-outcome") ? [".cured"] : [];
+  for (const selector of [".harm.badged.changed", ...cure, ".subject", ...(isAboutEvent ? [".changed"] : [])]) {
     const values = [...board.querySelectorAll(`.place :is(.thing, .index)${selector}`)];
     const foldSaysIt = board.querySelector(foldSummary);
     if (values.length) return selector.startsWith(".harm") || foldSaysIt ? values : values.filter((value) => !isFolded(value));

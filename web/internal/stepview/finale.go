@@ -48,22 +48,21 @@ func (p *Page) setModelHeadline() {
 	}
 	p.setHeadline(told.Text, v)
 	p.Headline.isOutcome, p.Headline.isDense, p.Headline.sequel, p.Headline.sideStep = told.IsOutcome, told.IsDense, sequel, sideStep
-	p.Headline.question = questionButton(r, told.IsFinale, told.NamesFinding)
+	switch {
+	case told.NamesFinding: // its note answers whether the patch holds in every order
+		p.Headline.evidence = checkButton(r, "See the evidence")
+	case told.IsFinale:
+		p.Headline.question = checkButton(r, "Does it hold in every order?")
+	default:
+		p.Headline.question = consequenceButton(r)
+	}
 	if r.addr.Step == 0 {
 		p.Headline.premise = r.addr.Scenario.Premise
 	}
 }
 
-// questionButton returns the link that follows up on the headline, or the zero button. At the end of a patched run,
-// it leads to Check. At the ticket's failure, it plays on to the symptom that a user sees.
-func questionButton(r *Run, isFinale, namesFinding bool) button {
-	if !isFinale {
-		return consequenceButton(r)
-	}
-	label := "Does it hold in every order?"
-	if namesFinding { // the headline has answered that
-		label = "See the evidence"
-	}
+// checkButton returns the link from the end of a patched run to Check.
+func checkButton(r *Run, label string) button {
 	return button{id: "every-order", label: label, link: page.Link{Href: r.places.Check(r.addr.Scenario.Default())}}
 }
 

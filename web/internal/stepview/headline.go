@@ -25,6 +25,7 @@ type Headline struct {
 
 	sequel      button       // plays what follows the failure or the end of the run
 	question    button       // a link that follows from the line
+	evidence    button       // for the line's warning about other runs; the zero value if it has none
 	sideStep    button       // a second way on, as a link
 	isOutcome   bool         // Text says what has come of the run, and has the tone and the mark of the verdict
 	isDense     bool         // it has the smaller type
@@ -85,6 +86,7 @@ func (h Headline) banner() export.NarrativeBanner {
 	v := h.Verdict
 	b := export.NarrativeBanner{Name: "verdict", Stage: h.stage, Premise: h.premise, Skipped: h.SkipReason, Remark: v.More, RemarkStep: v.Step}
 	b.Text, b.Line, b.IsOutcome, b.IsDense, b.Tone, b.Mark = h.Text, v.Key, h.isOutcome, h.isDense, v.Tone, v.Mark
+	b.NamesFinding = h.evidence.link.IsSet()
 	return b
 }
 
@@ -101,7 +103,7 @@ func headline(h Headline) templ.Component {
 	if h.sequel.link.IsSet() {
 		b.Sequel = h.sequel.render("btn primary sequel")
 	}
-	return b.Render()
+	return bannerWithEvidence(b, h.evidence)
 }
 
 // textLengthClass returns the CSS class that fits a text into the box of a headline.

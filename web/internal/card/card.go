@@ -36,6 +36,7 @@ var (
 	dim        = color.RGBA{84, 93, 107, 255}
 	rail       = color.RGBA{180, 188, 200, 255}
 	red        = color.RGBA{179, 41, 30, 255}
+	redFill    = color.RGBA{253, 238, 236, 255}
 	green      = color.RGBA{10, 100, 64, 255}
 	violet     = color.RGBA{100, 50, 173, 255}
 	amber      = color.RGBA{133, 80, 0, 255}
@@ -70,6 +71,7 @@ type subject struct {
 	notices      []string // that a part of the file is missing, or that the link is cut or outdated
 	headline     export.NarrativeBanner
 	stage        *stage.Stage
+	cure         cure
 	timeline     []timelineLane
 	window       string // what holds in the race window
 	remarks      []export.NarrativeRemark
@@ -99,6 +101,7 @@ func newSubject(page *stepview.Page) subject {
 	s.credit += " Drawn by Interleave."
 	if told.MayExplain {
 		s.remarks, s.warnings = told.Story.Remarks(), told.Story.Warnings()
+		s.cure = findCure(s.stage)
 	}
 	if told.MayExplain && s.remarks == nil && told.Story.Guide != nil {
 		s.outcome = describeOutcome(told.Story)

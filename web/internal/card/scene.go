@@ -26,9 +26,12 @@ const (
 const (
 	alsoHarm = scene.Cause + 1 + iota
 	alsoCause
+	cured // the item of a [cure], which is filled too
 )
 
-func hasBadge(item scene.Item) bool { return item.Flag == scene.Harm || item.Flag == scene.Cause }
+func hasBadge(item scene.Item) bool {
+	return item.Flag == scene.Harm || item.Flag == scene.Cause || item.Flag == cured
+}
 
 // itemColours returns the inside and the letters of an item.
 func itemColours(item scene.Item) (inside, letters color.RGBA) {
@@ -37,6 +40,8 @@ func itemColours(item scene.Item) (inside, letters color.RGBA) {
 		return red, white
 	case item.Flag == scene.Cause:
 		return amberFill, amber
+	case item.Flag == cured:
+		return green, white
 	case item.Flag == alsoHarm:
 		return white, red
 	case item.Flag == alsoCause:
@@ -65,7 +70,9 @@ func flagColour(flag scene.Flag) color.RGBA {
 	return dim
 }
 
-func isFlagged(p scene.Place) bool { return p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause) }
+func isFlagged(p scene.Place) bool {
+	return p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause) || p.HasFlag(cured)
+}
 
 // withoutCause clears the flags that mark the cause of the bug.
 func withoutCause(drawing scene.Scene) scene.Scene {
@@ -106,10 +113,14 @@ func (p *pen) drawPlaces(y int, s subject) int {
 	if columns == nil && slices.ContainsFunc(others, hasVariables) {
 		return p.drawFile(y, s)
 	}
+	s.cure.markNodes(others)
+	s.cure.markColumns(replicas, columns)
 	isMinor := func(n scene.Node) bool { return columns != nil || n.Size == scene.Outside || n.Size == scene.Narrow }
 	hasHarm := func(place scene.Place) bool { return place.HasFlag(scene.Harm) }
 	isHarmDrawn := slices.ContainsFunc(columns, func(c stage.Column) bool { return slices.ContainsFunc(c.Places, hasHarm) })
-	needsBadge := func(place scene.Place) bool { return place.HasFlag(scene.Cause) || hasHarm(place) && !isHarmDrawn }
+	needsBadge := func(place scene.Place) bool {
+		return place.HasFlag(scene.Cause) || place.HasFlag(cured) || hasHarm(place) && !isHarmDrawn
+	}
 	hasNoCard := func(n scene.Node) bool { return isMinor(n) && !slices.ContainsFunc(n.Places, needsBadge) }
 	for _, n := range others {
 		if n.Size == scene.Outside && hasNoCard(n) {
@@ -230,7 +241,9 @@ func (p *pen) drawRow(x, y, room int, isLog bool, place scene.Place) int {
 	}
 	y += itemHeight
 	for _, mark := range place.Marks {
-		if mark.Flag != scene.NoFlag || !isLog {
+		if mark.Flag == cured {
+			y = p.drawQuote(x, y, room, (edge(mark.Through-1)+edge(mark.Through))/2, mark.Label)
+		} else if mark.Flag != scene.NoFlag || !isLog {
 			colour := flagColour(mark.Flag)
 			p.fill(box{x, y + 3, edge(mark.Through) - x - gap/2, 2}, 0, colour)
 			p.drawLine(x, y+5, room, style{regular, smallest, colour}, mark.Label)
@@ -246,6 +259,8 @@ func (p *pen) drawItem(b box, item scene.Item) {
 	switch p.fill(b, radius, inside); item.Flag {
 	case scene.Harm:
 		text = "✕ " + text
+	case cured:
+		text = "✓ " + text
 	case scene.Cause:
 		text = "▲ " + text
 		p.fill(b, radius, amberLine)

@@ -80,6 +80,10 @@ func (p *pen) fitColumn(c stage.Column) stage.Column {
 			slot = max(slot, p.slotWidth(c, place.Items, i))
 		}
 		c.Width = max(c.Width, min(bandRoom, stage.Em(len(place.Items)*slot+2*gap)/smallest))
+		if quote := quoteOf(place); quote != "" {
+			need := p.twoLineWidth(style{regular, smallest, red}, quote) + 7*gap
+			c.Width = max(c.Width, min(bandRoom, stage.Em(need)/smallest))
+		}
 	}
 	return c
 }

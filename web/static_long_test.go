@@ -64,7 +64,7 @@ func TestStaticLinks(t *testing.T) {
 
 // testReplaysAreLinked checks that each linked page which offers Replay has a page for the start of its run.
 func testReplaysAreLinked(t *testing.T, files web.StaticFiles) {
-	stepParts := regexp.MustCompile(`\b[kadr]=\w+&?`)
+	stepParts := regexp.MustCompile(`\b[kamd]=[\w.]+&?`)
 	runOf := func(link string) string { return strings.TrimRight(stepParts.ReplaceAllString(link, ""), "&?") }
 	hasStart := map[string]bool{}
 	var failures []string

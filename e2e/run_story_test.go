@@ -66,6 +66,18 @@ func TestStory(t *testing.T) {
 		tb.press("x")
 		want(t, "the last row after Play", eval[int](tb, lastRow), last)
 	})
+	t.Run("nothing_floats_below_hidden_rows", func(t *testing.T) {
+		const shownBelow = `[...document.querySelectorAll(".gist > .beats ~ *, .gist ~ *")]
+			.filter((part) => part.checkVisibility({visibilityProperty: true})).map((part) => part.textContent).join(" ")`
+		tb := newViewer(t, holdSteps)
+		for _, id := range []string{"hdds-17579", "hdds-16804"} {
+			openLive(tb, base+"/s/"+id+"?k=1&p=lesson")
+			want(t, "whether "+id+" has text below its rows before Play", eval[string](tb, shownBelow) != "", true)
+			tb.click("#play")
+			tb.wait("html[data-plays]")
+			want(t, "the text below the rows of "+id+" during Play", eval[string](tb, shownBelow), "")
+		}
+	})
 	eachScripting(t, func(t *testing.T, s scripting) {
 		tb := newTab(t, s)
 		tb.open(at(base, "k=15&p=report"))

@@ -11,7 +11,9 @@ import (
 // concealOutlook removes from a page everything that tells where the next events lead. The tail, the guide and the
 // effects of each event are already left out when the page is built: see hiddenByVote.
 func (p *Page) concealOutlook() {
-	p.setHeadline(p.Headline.Text, newVerdict(fix.Question, "The vote is open: which event do you choose?"))
+	prompt := newVerdict(fix.Question, "The vote is open: which event do you choose?")
+	prompt.Mark = "" // "?" stands for an unknown result
+	p.setHeadline(p.Headline.Text, prompt)
 	p.Headline.walkthrough = ""
 	p.Query, p.Preview = nil, nil
 	p.Timeline.fork, p.Timeline.runLength = button{}, p.Timeline.last // no part is dashed

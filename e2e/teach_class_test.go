@@ -102,7 +102,7 @@ func TestClass(t *testing.T) {
 		want(t, "the votes before they are shown", len(presenter.texts(".votes")), 0)
 		presenter.click("#vote")
 		presenter.awaits("the votes", func() bool {
-			return strings.Join(presenter.texts(".event-slot > .event .votes"), ", ") == "0 of 2, 2 of 2"
+			return strings.Join(presenter.texts(".event-slot > .event .votes"), ", ") == "2 of 2"
 		})
 		phone.reload()
 		phone.wait("[data-node=om2] .event-slot > .voted")

@@ -51,6 +51,7 @@ export function countMarks(votes) {
 /** Shows the teacher those counts beside the cells. @param {number[]} votes */
 export function drawMarks(votes) {
   for (const [id, count] of Object.entries(countMarks(votes))) {
-    document.getElementById(id)?.append(Object.assign(document.createElement("span"), { className: "votes", textContent: count }));
+    const className = count.startsWith("0 ") ? "votes no-votes" : "votes";
+    document.getElementById(id)?.append(Object.assign(document.createElement("span"), { className, textContent: count }));
   }
 }

@@ -27,7 +27,7 @@ let away = false; // nobody sees where the presenter has gone: the store that se
 let tally = {}; // who is there, and what they have chosen
 let chosen = null; // the reader's vote
 let was = 0; // the reader's vote on the question whose answer is shown
-let ownVotes; // the reader's votes as the room has them; they may arrive before their step
+let ownVotes; // the reader's votes as the room has them, and a revealed result; they may arrive before their step
 let tab; // the ID of the presenter's open tab, as far as the room knows
 let followed; // the element of that tab, once this page has opened it
 
@@ -216,14 +216,14 @@ export function heard({ room, url }, html) {
     tab = room.tab;
     return followTab();
   }
-  if (room.mine || room.was) { // the reader's votes, after a reload or a step
-    ownVotes = room;
-    if (restoreVotes() && along()) gone();
-    return;
-  }
   if (room.followers !== undefined) {
     tally = room;
     return count();
+  }
+  if (room.mine || room.was || room.revealed) { // the reader's votes and the result, after a reload or a step
+    ownVotes = room;
+    if (restoreVotes() && along()) gone();
+    return;
   }
   away = !!room.away;
   if (away) {
@@ -315,9 +315,18 @@ function count() {
   const ended = now ? before : [], marked = all ? votes : ended;
   const split = isAsking && all && !isMarking() ? describeSplit(votes) : "";
   speaker.postMessage({ split, chapter: view().dataset.chapter, marks: countMarks(marked) });
-  draw(markable().length ? [] : ended, isStep());
+  drawResult(now && tally.revealed ? before : null);
   if (!isMarking()) drawMarks(marked);
   if (document.getElementById("tally")) fit();
+}
+
+// drawResult shows the result of a vote, or none for null. The marks of an experiment have no winner.
+const drawResult = (votes) => draw(markable().length ? null : votes, isStep());
+
+// heardResult returns the revealed votes on what a follower's page shows, or null.
+function heardResult() {
+  const isCurrent = along() && here() === shows && ownVotes?.revision === revision;
+  return isCurrent && ownVotes.revealed ? (ownVotes.before ?? []) : null;
 }
 
 // say tells a follower where the page is, and marks the vote.
@@ -325,6 +334,7 @@ function say(text) {
   const can = !free && (isStep() ? isVote(shows) : offered().length + orders().length > 0 || isMarking());
   if (!free && !playing()) mark(mine() || (isStep() ? was : 0));
   if (!free) showMarks(mine() || was);
+  drawResult(heardResult());
   write("along", text
     ?? (lost() ? "Not connected. This page resumes when the server is back."
     : isDismissed() ? "The class has ended. You can go on by yourself."

@@ -1,5 +1,6 @@
 // What a class votes on, and the votes beside it.
-import { view } from "../base/page.js";
+import { root, view } from "../base/page.js";
+import { clearResult, countElement, showChapterResult, showEventResult } from "./voteresult.js";
 
 // offered is what there is to vote on: the answers to a question, or else what can happen next.
 export const offered = () => [...view().querySelectorAll(view().querySelector("#ask") ? "#ask .choice" : "#numbered .ev")];
@@ -54,8 +55,10 @@ export function mark(vote) {
 
 // votedWords is the vote that mark has marked, in words. Its button may be in a closed menu.
 export function votedWords() {
-  const event = view().querySelector(".menu .voted"), chosen = event ? [event] : [...view().querySelectorAll(".voted:is(.choice,.order)")];
-  return chosen.map((o) => (o.querySelector("span") ? [...said(o)].map((part) => part.textContent).join("") : o.textContent).trim()).join("; ");
+  const event = view().querySelector("#numbered .voted");
+  if (event) return event.dataset.words;
+  const chosen = [...view().querySelectorAll(".voted:is(.choice,.order)")];
+  return chosen.map((o) => (o.querySelector("span") ? saidText(o) : o.textContent).trim()).join("; ");
 }
 
 // judge says whether a follower's own vote was right. The page of the class says only what the
@@ -98,49 +101,49 @@ function said(choice) {
   return words.childNodes;
 }
 
-// draw shows the presenter what the class has chosen in the vote that has just ended. It was on
-// events, or else on the answers and the orders of a chapter.
+const saidText = (choice) => [...said(choice)].map((part) => part.textContent).join("");
+
+/**
+ * Shows what the class has chosen in the vote that has just ended. It was on events, or else on the answers and the
+ * orders of a chapter. Only the teacher gets a chapter's list of all counts.
+ * @param {number[] | null} votes null if the page reveals no vote
+ * @param {boolean} isOnEvents
+ */
 export function draw(votes, isOnEvents) {
-  for (const v of view().querySelectorAll(".votes")) v.remove();
-  document.getElementById("tally")?.remove();
-  if (isOnEvents) return beside(offered(), votes);
-  const outcome = document.getElementById("outcome"), all = document.createElement("ul");
-  const byOrder = split(votes, orderOf), played = +outcome?.dataset.order;
-  if (played) {
-    const names = outcome.dataset.orders.split("\n");
-    all.append(...tallyRows(names.map((name) => [name]), byOrder));
-    all.children["harms" in outcome.dataset ? played - 1 : 2 - played]?.classList.add("right");
-  }
-  const rows = tallyRows(answers().map((choice) => [choice.querySelector("kbd")?.textContent.concat(". ") ?? "", ...said(choice)]), split(votes, answerOf));
-  for (const [i, row] of rows.entries()) row.classList.toggle("right", answers()[i].classList.contains("right"));
-  all.append(...rows);
+  clearResult();
+  if (!votes) return;
+  if (isOnEvents) return showEventResult(offered(), votes);
+  const outcome = document.getElementById("outcome");
+  if (!outcome) return;
+  const names = outcome.dataset.order ? outcome.dataset.orders.split("\n") : [];
+  const byOrder = split(votes, orderOf);
+  const byAnswer = split(votes, answerOf);
+  showChapterResult(outcome,
+    names.map((words, i) => ({ words, votes: byOrder[i] })),
+    answers().map((choice, i) => ({ words: saidText(choice), votes: byAnswer[i] })));
+  if (!("presents" in root.dataset)) return;
+
+  const orderRows = tallyRows(names.map((name) => [name]), byOrder);
+  const played = +outcome.dataset.order;
+  orderRows["harms" in outcome.dataset ? played - 1 : 2 - played]?.classList.add("right");
+  const lettered = (choice) => [choice.querySelector("kbd")?.textContent.concat(". ") ?? "", ...said(choice)];
+  const answerRows = tallyRows(answers().map(lettered), byAnswer);
+  for (const [i, row] of answerRows.entries()) row.classList.toggle("right", answers()[i].classList.contains("right"));
+  const all = document.createElement("ul");
   all.id = "tally";
-  if (all.children.length) outcome?.after(all);
+  all.append(...orderRows, ...answerRows);
+  if (all.children.length) outcome.after(all);
 }
 
 // tallyRows has each choice in its words, with its votes. Without any vote there are no rows.
 function tallyRows(choices, votes) {
   if (!sum(votes)) return [];
-  const rows = choices.map((parts) => {
+  return choices.map((parts, i) => {
     const li = document.createElement("li"), words = document.createElement("span");
     words.append(...parts);
-    li.append(words);
+    li.append(words, countElement(votes[i], sum(votes)));
     return li;
   });
-  beside(rows, votes);
-  return rows;
 }
 
 export const sum = (votes) => votes.reduce((a, b) => a + b, 0);
-
-function beside(choices, votes) {
-  const all = sum(votes);
-  if (!all) return;
-  for (const [i, choice] of choices.entries()) {
-    const v = document.createElement("span");
-    v.className = "votes";
-    v.append(`${votes[i] ?? 0}`, Object.assign(document.createElement("span"), { textContent: ` of ${all}` }));
-    choice.append(v);
-    if (choice.dataset.event) for (const twin of view().querySelectorAll(`.stage [data-event="${CSS.escape(choice.dataset.event)}"]`)) twin.append(v.cloneNode(true));
-  }
-}

@@ -31,6 +31,8 @@ type room struct {
 	seats         map[*Seat]bool   // whether it presents
 	votes         ballot           // votes on the step shown
 	previousVotes ballot           // votes on the question whose answer is shown
+	revealsVote   bool             // the step shown has ended a vote on its next event
+	result        voteResult       // as the followers have heard it
 	ballots       []chapterBallot  // the one shown last comes first
 	localCount    serverCount      // as it was last counted
 	countTimer    <-chan time.Time // says when to count again; nil: the count is up to date
@@ -119,6 +121,8 @@ type roomHeader struct {
 	Mine      int   `json:"mine,omitzero"`    // the place that the follower has chosen
 	Was       int   `json:"was,omitzero"`     // the place that the follower chose for the question whose answer is shown
 
+	Revealed bool `json:"revealed,omitzero"` // Before is the result of a vote, even if it is empty
+
 	Tab string `json:"tab,omitzero"` // the ID of the presenter's open tab
 
 	Dismissed *bool `json:"dismissed,omitempty"` // whether the presenter has ended the class
@@ -173,7 +177,7 @@ func (r *room) broadcastStep(before string, by *Seat) {
 	for s, presents := range r.seats {
 		if s != by {
 			s.Steps.Put(r.stepMessage(presents))
-			r.sendOwnVotes(s)
+			r.sendVotes(s)
 		}
 	}
 	r.scheduleCount()

@@ -83,6 +83,7 @@ type heard struct {
 		Revision, Followers, Mine, Was int
 		Votes, Before                  []int
 		Own, Away, Ended, Taken        bool
+		Revealed                       bool
 		Dismissed                      *bool
 	}
 	html string

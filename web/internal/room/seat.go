@@ -22,7 +22,7 @@ type Visitor struct {
 // page.
 type Seat struct {
 	Steps   live.Mailbox // what is shown
-	Tallies live.Mailbox // for the presenter, who is there and what was chosen
+	Tallies live.Mailbox // for the presenter, who is there and what was chosen; for a follower, see sendVotes
 	Tabs    live.Mailbox // for a follower, the presenter's tab
 
 	Dismissals live.Mailbox // whether the presenter has ended the class
@@ -50,7 +50,7 @@ func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
 		if r.tab != "" {
 			r.sendTab(s)
 		}
-		r.sendOwnVotes(s)
+		r.sendVotes(s)
 		r.scheduleCount()
 		return nil
 	})

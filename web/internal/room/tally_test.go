@@ -194,3 +194,40 @@ func TestEachCellHasItsVotes(t *testing.T) {
 		}
 	})
 }
+
+// Every follower hears the result of a vote once it is revealed, even one who has not voted or who joins later.
+func TestFollowersHearTheResult(t *testing.T) {
+	const step = "/s/x?k=1"
+	inClass(t, func(t *testing.T, c *class) {
+		wantResult := func(who string, s *room.Seat, isRevealed bool, votes ...int) {
+			t.Helper()
+			c.tally()
+			got := hear(t, s.Tallies).Room
+			if got.Revealed != isRevealed {
+				t.Errorf("%s hears revealed = %t, want %t", who, got.Revealed, isRevealed)
+			}
+			if !slices.Equal(got.Before, votes) {
+				t.Errorf("%s hears the result %v, want %v", who, got.Before, votes)
+			}
+		}
+		voter := c.join(room.Visitor{Voter: "a", Seen: 1})
+		silent := c.join(room.Visitor{Voter: "b", Seen: 1})
+		c.presenter.Step(1, room.VoteOn(step))
+		voter.Vote(2, 2)
+		wantResult("a follower in an open vote", silent, false)
+
+		c.presenter.Step(2, step)
+		wantResult("the voter", voter, true, 0, 1)
+		wantResult("a follower without a vote", silent, true, 0, 1)
+		late := c.join(room.Visitor{Voter: "c", Seen: 3})
+		wantResult("a late follower", late, true, 0, 1)
+		wantResult("a follower who knows the result", silent, false)
+
+		c.presenter.Step(3, room.VoteOn(step))
+		wantResult("a follower in the next vote", silent, false)
+		c.presenter.Step(4, step)
+		wantResult("a follower after a vote without votes", silent, true)
+		c.presenter.Step(5, "/s/x?k=2")
+		wantResult("a follower at the next step", silent, false)
+	})
+}

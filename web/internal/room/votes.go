@@ -122,8 +122,11 @@ func (r *room) selectBallots(before string) {
 		r.forgetBallots(path)
 	}
 	r.votes, r.previousVotes = ballot{}, ballot{}
-	switch step, wasVote := CutVote(before); {
-	case wasVote && step == now:
+	r.result = voteResult{}
+	step, wasVote := CutVote(before)
+	r.revealsVote = wasVote && step == now
+	switch {
+	case r.revealsVote:
 		r.previousVotes = last
 	case showsAnswer(now):
 		r.previousVotes = r.openBallot(ballotKey(now))
@@ -159,13 +162,6 @@ func (r *room) openBallot(path string) ballot {
 	}
 	r.ballots = slices.Insert(kept, 0, opened)
 	return opened.votes
-}
-
-// sendOwnVotes reminds a follower of their own votes on what the room shows, if they have voted.
-func (r *room) sendOwnVotes(s *Seat) {
-	if mine, was := r.votesOf(s); !r.seats[s] && mine+was > 0 {
-		s.Tallies.Put(encodeRoomMessage(roomHeader{Revision: r.current.Revision, Mine: mine, Was: was}, Page{}))
-	}
 }
 
 // votesOf returns the votes of a follower, also those at another server.
@@ -206,9 +202,15 @@ func (r *room) recount() {
 	r.sendTally()
 }
 
-// sendTally tells the presenter what all servers have counted.
+// sendTally tells the presenter what all servers have counted. The followers hear only a revealed result.
 func (r *room) sendTally() {
-	b := encodeRoomMessage(r.peers.mergeTallies(r.localCount), Page{})
+	tally := r.peers.mergeTallies(r.localCount)
+	if tally.Revision == r.current.Revision {
+		// A server that has restarted knows of a revealed vote only from the votes that followers send again.
+		tally.Revealed = r.revealsVote || len(tally.Before) > 0
+		r.updateResult(tally)
+	}
+	b := encodeRoomMessage(tally, Page{})
 	for s, presents := range r.seats {
 		if presents {
 			s.Tallies.Put(b)

@@ -56,6 +56,7 @@ func (e Event) attributes(prefix string) templ.Attributes {
 func (e Event) digitKeyAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	a["data-number"] = fmt.Sprint(e.Number)
+	a["data-words"] = e.Words.Sentence // names the event in a vote
 	return a
 }
 

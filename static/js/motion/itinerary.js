@@ -1,8 +1,9 @@
 // Puts what travels in a step into its order. The server has drawn the wires of the messages, and has marked
 // the two ends of a key event's trip. A trip between nodes goes to the sender's door, along the wire, and from the
 // receiver's door to its cell. A question then comes back the same way.
-import { boxOf, doorOf, findBarriers, findInSight, findNode, findPlaces, findStandIns, findWires, findWords, isAway, partyOf, strip } from "./survey.js";
-import { around, crosses, findWay, grown } from "./ways.js";
+import { boxOf, doorOf, findBarriers, findCauseLink, findCells, findInSight, findNode, findPlaces } from "./survey.js";
+import { findStandIns, findWires, findWords, isAway, partyOf, strip } from "./survey.js";
+import { around, crosses, findWay, grown, overlap } from "./ways.js";
 
 /**
  * @typedef {import("./ways.js").Point} Point
@@ -24,7 +25,12 @@ import { around, crosses, findWay, grown } from "./ways.js";
  * @property {Element} [to] its other end
  * @property {Box[]} words those of the stage, if the trip needs them
  *
- * @typedef {{stage: Element, from: Element, to: Element, words: Box[]}} Trip
+ * @typedef {object} Trip
+ * @property {Element} stage
+ * @property {Element} from
+ * @property {Element} to
+ * @property {Box[]} words
+ * @property {Point[]} [link] the way of the arrow from a cause to its harm, if the server has drawn that between the same ends
  */
 
 const margin = 6; // pixels around the places of a node that are still inside its frame
@@ -53,7 +59,9 @@ function legBetween(trip, start, end, parties) {
   const { stage, words } = trip;
   const room = grown(new Set(parties).size === 1 ? findPlaces(stage, parties[0]) : boxOf(stage), margin);
   const frame = around([room, grown(start, 1), grown(end, 1)]), barriers = findBarriers(stage, parties);
-  const way = findWay(start, end, { frame, barriers, words });
+  const cells = findCells(stage, parties, [start, end]);
+  const inReach = (/** @type {Box[]} */ boxes) => boxes.filter((box) => overlap(box, grown(frame, 2 * margin)));
+  const way = findWay(start, end, { frame, barriers: inReach(barriers), cells: inReach(cells), words: inReach(words) });
   if (way.length === 0) return [];
   return [{ ways: [way], reaches: parties.slice(-1), arrow: arrowOf(trip), cargo: cargoOf(trip), room: grown(room, -margin / 2), barriers }];
 }
@@ -69,8 +77,11 @@ function legAtDoor(trip, end) {
   return end === trip.from ? legBetween(trip, boxOf(end), doorOf(node), [party]) : legBetween(trip, doorOf(node), boxOf(end), [party]);
 }
 
-/** @param {Trip} trip @returns {Leg["arrow"]} */
-const arrowOf = ({ to }) => (to.matches(".decides") ? "question" : "delivery");
+/** Returns the arrow of a trip. Ends that are linked already get no second one. @param {Trip} trip @returns {Leg["arrow"]} */
+function arrowOf({ to, link }) {
+  if (link) return undefined;
+  return to.matches(".decides") ? "question" : "delivery";
+}
 
 /**
  * Returns the leg from one node to another. Between the boxes of a table, or the names of its rows, it runs along
@@ -97,6 +108,7 @@ function legsWithoutWire(trip) {
     return start && end ? legBetweenNodes(trip, start, end) : [];
   }
   const parties = [trip.from, trip.to].map(partyOf);
+  if (trip.link) return [{ ways: [trip.link], reaches: [parties[1]], cargo: cargoOf(trip), room: boxOf(trip.stage) }];
   const direct = legBetween(trip, boxOf(trip.from), boxOf(trip.to), parties);
   const [sender, receiver] = parties.map((party) => findNode(trip.stage, party));
   if (!sender || !receiver || sender === receiver) return direct;
@@ -170,5 +182,7 @@ const findEnd = (stage, selector) => findInSight(stage, selector) ?? [...stage.q
 export function planItinerary(stage) {
   const from = findEnd(stage, ".trip-from"), to = findEnd(stage, ".trip-to");
   const messages = messageLegs(stage), words = from ? findWords(stage) : [];
-  return { from, to, words, legs: from && to ? weave(messages, { stage, from, to, words }) : messages };
+  if (!from || !to) return { from, to, words, legs: messages };
+  const link = findCauseLink(stage, from, to);
+  return { from, to, words, legs: weave(messages, { stage, from, to, words, link }) };
 }

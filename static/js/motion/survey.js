@@ -1,5 +1,5 @@
 // Reads a stage as the browser has laid it out: whose parts are where, where the words stand, and how the wires run.
-import { around, boxAt, grown, lengthOf, nearestIn } from "./ways.js";
+import { around, boxAt, grown, lengthOf, nearestIn, overlap } from "./ways.js";
 
 /**
  * @typedef {import("./ways.js").Point} Point
@@ -17,6 +17,9 @@ import { around, boxAt, grown, lengthOf, nearestIn } from "./ways.js";
 export const strip = " strip";
 
 const rowNames = ".column [data-node] > .of";
+
+// These count as words with their whole boxes, since the style sheet draws their signs.
+const signs = ".cause-tag, .harm.badged > b, .cured b, .quote, .head :is(a, button)";
 
 /** @type {(part: Element) => Box} */
 export const boxOf = (part) => around([part.getBoundingClientRect()]);
@@ -75,7 +78,7 @@ export function findWords(stage) {
     return node.matches(".sr, .sent, .menu, .motion") ? NodeFilter.FILTER_REJECT : NodeFilter.FILTER_SKIP;
   });
   const range = document.createRange();
-  const boxes = displayedIn(stage, ".cause-tag, .harm.badged > b").map(boxOf); // the style sheet writes their signs
+  const boxes = displayedIn(stage, signs).filter((sign) => !isDocked(sign)).map(boxOf);
   while (walker.nextNode()) {
     range.selectNodeContents(walker.currentNode);
     for (const line of range.getClientRects()) boxes.push(grown(line, 0, -1));
@@ -91,6 +94,39 @@ export function findWords(stage) {
 export function findBarriers(stage, parties) {
   const others = displayedIn(stage, `.thing, .node, ${rowNames}`).filter((part) => !parties.includes(partyOf(part)));
   return [...others, ...displayedIn(stage, ".event-slot")].filter((part) => !isDocked(part)).map(boxOf);
+}
+
+/**
+ * Returns what a way goes around inside its own nodes: their cells and heads, and the link from a cause to its harm.
+ * @param {Element} stage
+ * @param {string[]} parties
+ * @param {Box[]} ends those of the way. What lies there is left out.
+ */
+export function findCells(stage, parties, ends) {
+  const own = displayedIn(stage, `.thing, .head, ${rowNames}`).filter((part) => parties.includes(partyOf(part)) && !isDocked(part));
+  const cells = own.map(boxOf).filter((box) => !ends.some((end) => overlap(grown(box, -1), end)));
+  return [...cells, ...displayedIn(stage, ".item-link").map(boxOf)];
+}
+
+/**
+ * Returns the way of the link that the server has drawn from a cause to its harm, if it joins two parts.
+ * @param {Element} stage
+ * @param {Element} from
+ * @param {Element} to
+ * @returns {Point[] | undefined}
+ */
+export function findCauseLink(stage, from, to) {
+  const [tail] = displayedIn(stage, ".item-link.leaves");
+  const [head] = displayedIn(stage, ".item-link.arrives");
+  if (!tail || !head) return undefined;
+  const joins = (/** @type {Element} */ cause, /** @type {Element} */ harm) => cause.matches(".cause") && head.parentElement?.contains(harm);
+  const first = boxOf(tail);
+  const last = boxOf(head);
+  const y1 = tail.matches(".downward") ? first.top : first.bottom;
+  const y2 = head.matches(".upward") ? last.top : last.bottom;
+  const way = [{ x: first.left, y: y1 }, { x: first.right, y: y1 }, { x: first.right, y: y2 }, { x: last.right, y: y2 }];
+  if (joins(from, to)) return way;
+  return joins(to, from) ? way.reverse() : undefined;
 }
 
 /**

@@ -1,5 +1,5 @@
 // Finds the way between two boxes of a diagram. A way has only horizontal and vertical pieces, and goes
-// around words, buttons and other nodes where it can. All coordinates are those of the window.
+// around words, cells, buttons and other nodes where it can. All coordinates are those of the window.
 
 /**
  * @typedef {{x: number, y: number}} Point
@@ -8,12 +8,20 @@
  * @typedef {object} Terrain What a way has to respect.
  * @property {Box} frame it should stay inside this
  * @property {Box[]} barriers buttons, and the cells of other nodes
+ * @property {Box[]} cells those of its own nodes, except for its two ends
  * @property {Box[]} words
+ *
+ * @typedef {object} Exit A short line by which a way leaves a box, or enters it.
+ * @property {Point} port on the edge of the box
+ * @property {Point} lane in the gap beside the box
  */
 
 const clearance = 4; // pixels between a box and a way that passes it
 const headSize = 4; // pixels by which the dot and the head of an arrow reach beyond its ends
-const costs = { barrier: 100000, outside: 10000, word: 1000, graze: 500, nearWord: 30, bend: 60 }; // as pixels of length
+const depth = 3; // pixels by which a way reaches into its ends, so that its dot and its head lie on them
+
+// What a way pays for each fault, as pixels of length.
+const costs = { barrier: 100000, outside: 10000, word: 3000, cell: 2000, graze: 500, corner: 60, bend: 60, nearWord: 30 };
 
 /** @type {(a: Box, b: Box) => boolean} */
 export const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
@@ -32,8 +40,16 @@ export const around = (boxes) => ({
   bottom: Math.max(...boxes.map((box) => box.bottom)),
 });
 
+/** Returns the box that has two points as opposite corners. @type {(a: Point, b: Point) => Box} */
+const boxBetween = (a, b) => ({
+  left: Math.min(a.x, b.x),
+  top: Math.min(a.y, b.y),
+  right: Math.max(a.x, b.x),
+  bottom: Math.max(a.y, b.y),
+});
+
 /** Returns the straight pieces of a way, as boxes without thickness. @type {(way: Point[]) => Box[]} */
-const piecesOf = (way) => way.slice(1).map((point, i) => around([boxAt(way[i]), boxAt(point)]));
+const piecesOf = (way) => way.slice(1).map((point, i) => boxBetween(way[i], point));
 
 /** @type {(way: Point[]) => number} */
 export const lengthOf = (way) => piecesOf(way).reduce((sum, piece) => sum + piece.right - piece.left + piece.bottom - piece.top, 0);
@@ -44,11 +60,14 @@ export const nearestIn = ({ x, y }, box) => ({ x: Math.max(box.left, Math.min(x,
 /** Swaps the axes, so that one function serves for rows and for columns. @type {(box: Box) => Box} */
 const mirrored = (box) => ({ left: box.top, top: box.left, right: box.bottom, bottom: box.right });
 
+/** @type {(point: Point) => Point} */
+const swapped = ({ x, y }) => ({ x: y, y: x });
+
 /** @type {(box: Box) => number} */
 const middleOf = (box) => (box.left + box.right) / 2;
 
 /**
- * Returns the horizontal lines between two boxes that stand side by side. They run near the edges, where cells have no text.
+ * Returns the horizontal lines between two neighbours. They run near the edges, where cells have no text.
  * @param {Box} from
  * @param {Box} to
  * @returns {Point[][]}
@@ -64,22 +83,90 @@ function straightWays(from, to) {
 }
 
 /**
- * Returns the ways that leave a box upwards or downwards, run along a horizontal line, and enter the other box.
+ * Returns the exits at the top and at the bottom of a box. Where a neighbour is near, the lane is the middle of the gap.
+ * @param {Box} box
+ * @param {Box[]} obstacles
+ * @returns {Exit[]}
+ */
+function uprightExits(box, obstacles) {
+  const inset = Math.min(2 * clearance, (box.right - box.left) / 8); // the words of a low cell come near its edges
+  const neighbours = obstacles.filter((other) => other.left < box.right && box.left < other.right);
+  const halfOf = (/** @type {number[]} */ gaps) => Math.min(clearance, ...gaps.filter((gap) => gap >= 0).map((gap) => gap / 2));
+  const above = box.top - halfOf(neighbours.map((other) => box.top - other.bottom));
+  const below = box.bottom + halfOf(neighbours.map((other) => other.top - box.bottom));
+  return [middleOf(box), box.right - inset, box.left + inset].flatMap((x) => [
+    { port: { x, y: box.top }, lane: { x, y: above } },
+    { port: { x, y: box.bottom }, lane: { x, y: below } },
+  ]);
+}
+
+/** Returns the exits on all sides of a box. @type {(box: Box, obstacles: Box[]) => Exit[]} */
+function exitsOf(box, obstacles) {
+  const sideways = uprightExits(mirrored(box), obstacles.map(mirrored));
+  return [...uprightExits(box, obstacles), ...sideways.map(({ port, lane }) => ({ port: swapped(port), lane: swapped(lane) }))];
+}
+
+/** @type {(a: Point, b: Point, c: Point) => boolean} */
+const isInLine = (a, b, c) => (a.x === b.x && b.x === c.x) || (a.y === b.y && b.y === c.y);
+
+/** Returns a way without the points at which it does not turn. @type {(way: Point[]) => Point[]} */
+function straightened(way) {
+  /** @type {Point[]} */
+  const corners = [];
+  for (const point of way) {
+    if (corners.length >= 2 && isInLine(corners[corners.length - 2], corners[corners.length - 1], point)) corners.pop();
+    corners.push(point);
+  }
+  return corners;
+}
+
+/**
+ * Returns the ways that leave one box, run through the gaps or along the frame, and enter the other box.
  * @param {Box} from
  * @param {Box} to
- * @param {Box} frame
+ * @param {Terrain} terrain
  * @returns {Point[][]}
  */
-function bentWays(from, to, frame) {
-  const lines = [from, to].flatMap((box) => [box.bottom + clearance, box.top - clearance]).concat(frame.top + 1, frame.bottom - 1);
-  const ports = (/** @type {Box} */ box) => {
-    const inset = Math.min(2 * clearance, (box.right - box.left) / 8); // the words of a low cell, as on a phone, come near its edges
-    return [middleOf(box), box.right - inset, box.left + inset];
+function bentWays(from, to, { frame, barriers, cells, words }) {
+  const obstacles = [from, to, ...barriers, ...cells, ...words];
+  const starts = exitsOf(from, obstacles);
+  const ends = exitsOf(to, obstacles);
+  const between = starts.flatMap((start) => ends.flatMap((end) => {
+    const levels = [start.lane.y, end.lane.y, frame.top + 1, frame.bottom - 1];
+    const sides = [frame.left + 1, frame.right - 1];
+    const middles = [
+      ...levels.map((y) => [{ x: start.lane.x, y }, { x: end.lane.x, y }]),
+      ...sides.map((x) => [{ x, y: start.lane.y }, { x, y: end.lane.y }]),
+    ];
+    return middles.map((middle) => [start.port, start.lane, ...middle, end.lane, end.port]);
+  }));
+  // A long edge, such as that of a node's box, meets the lane of the other end wherever that lane is.
+  const facing = (/** @type {Exit[]} */ exits, /** @type {Box} */ box) => exits
+    .map(({ port, lane }) => [port, lane, nearestIn(lane, box)])
+    .filter(([, lane, edge]) => lane.x === edge.x || lane.y === edge.y);
+  return [...between, ...facing(starts, to), ...facing(ends, from).map((way) => way.reverse())].map(straightened);
+}
+
+/**
+ * Returns where the dot or the head goes at the last point of a way: a little inside the box at which the way ends.
+ * If words or buttons are there, it goes on the edge, or else just before it.
+ * @param {Point[]} way
+ * @param {Box} box
+ * @param {Terrain} terrain
+ */
+function placeEnd(way, box, { barriers, words }) {
+  const [before, end] = way.slice(-2);
+  const movedOn = (/** @type {number} */ distance) => ({
+    x: end.x + distance * Math.sign(end.x - before.x),
+    y: end.y + distance * Math.sign(end.y - before.y),
+  });
+  const choices = [nearestIn(movedOn(depth), box), end];
+  if (lengthOf([before, end]) > depth) choices.push(movedOn(-depth));
+  const isFree = (/** @type {Point} */ point) => {
+    const knob = grown(boxAt(point), headSize);
+    return ![barriers, words].some((boxes) => boxes.some((other) => overlap(other, knob)));
   };
-  const isBeside = (/** @type {number} */ y) => [from, to].every((box) => y < box.top || y > box.bottom);
-  return lines.filter(isBeside).flatMap((y) =>
-    ports(from).flatMap((x1) => ports(to).map((x2) => [nearestIn({ x: x1, y }, from), { x: x1, y }, { x: x2, y }, nearestIn({ x: x2, y }, to)])),
-  );
+  return choices.find(isFree) ?? end;
 }
 
 /**
@@ -89,18 +176,31 @@ function bentWays(from, to, frame) {
  */
 export const crosses = (way, boxes) => piecesOf(way).some((piece) => boxes.some((box) => overlap(piece, box)));
 
-/** @type {(way: Point[], terrain: Terrain) => number} */
-function costOf(way, { frame, barriers, words }) {
+/** Returns what a way costs for all that it touches. @type {(way: Point[], terrain: Terrain) => number} */
+function faultsOf(way, { frame, barriers, cells, words }) {
   const ends = [way[0], way[way.length - 1]].map((end) => grown(boxAt(end), headSize));
-  const ink = [...piecesOf(way).map((piece) => grown(piece, 1)), ...ends];
-  const covered = words.filter((word) => ink.some((part) => overlap(part, word)));
-  const near = words.filter((word) => ink.some((part) => overlap(grown(part, clearance / 2), word))); // it would look underlined
-  let cost = covered.length * costs.word + near.length * costs.nearWord;
+  const ink = [...piecesOf(way).map((piece) => grown(piece, 0.5)), ...ends];
+  const countWithin = (/** @type {Box[]} */ boxes, /** @type {number} */ distance) => {
+    const parts = ink.map((part) => grown(part, distance));
+    return boxes.filter((box) => parts.some((part) => overlap(part, box))).length;
+  };
+  let cost = countWithin(words, 0.5) * costs.word;
+  cost += countWithin(words, clearance / 2) * costs.nearWord; // it would look underlined
+  cost += (countWithin(cells, 0) + countWithin(barriers, 0)) * costs.cell;
   if (crosses(way, barriers)) cost += costs.barrier;
-  else if (barriers.some((barrier) => ink.some((part) => overlap(grown(part, headSize), barrier)))) cost += costs.graze;
+  else if (countWithin(barriers, clearance / 2) > 0) cost += costs.graze;
   if (way.some((point) => !overlap(boxAt(point), frame))) cost += costs.outside;
-  // Straight lines are equally good, so the first free one wins.
-  return way.length > 2 ? cost + 2 * costs.bend + lengthOf(way) : cost;
+  return cost;
+}
+
+/** Returns what a bent way costs if nothing is in it. @type {(way: Point[], from: Box, to: Box) => number} */
+function effortOf(way, from, to) {
+  // Near a corner, an end could be taken for that of the next cell.
+  const isCentred = (/** @type {Point} */ end, /** @type {Box} */ box) => end.x === middleOf(box) || end.y === middleOf(mirrored(box));
+  let effort = lengthOf(way) + (way.length - 2) * costs.bend;
+  if (!isCentred(way[0], from)) effort += costs.corner;
+  if (!isCentred(way[way.length - 1], to)) effort += costs.corner;
+  return effort;
 }
 
 /**
@@ -110,19 +210,27 @@ function costOf(way, { frame, barriers, words }) {
  * @param {Terrain} terrain
  */
 export function findWay(from, to, terrain) {
-  const mirror = (/** @type {Point[]} */ way) => way.map(({ x, y }) => ({ x: y, y: x }));
-  const candidates = [
-    ...straightWays(from, to),
-    ...straightWays(mirrored(from), mirrored(to)).map(mirror),
-    ...bentWays(from, to, terrain.frame),
-    ...bentWays(mirrored(from), mirrored(to), mirrored(terrain.frame)).map(mirror),
-  ];
+  if (overlap(grown(from, -1), grown(to, -1))) return [];
   let best = { way: /** @type {Point[]} */ ([]), cost: Infinity };
-  if (overlap(grown(from, -1), grown(to, -1))) return best.way;
-  for (const way of candidates) {
-    const cost = costOf(way, terrain);
+  const consider = (/** @type {Point[]} */ way, /** @type {number} */ effort) => {
+    const cost = effort + faultsOf(way, terrain);
     if (cost < best.cost) best = { way, cost };
-    if (cost === 0) break;
+  };
+  // Straight lines are equally good, so the first free one wins.
+  for (const way of straightWays(from, to)) consider(way, 0);
+  for (const way of straightWays(mirrored(from), mirrored(to))) consider(way.map(swapped), 0);
+  if (best.cost === 0) return best.way;
+
+  // There are hundreds of bent ways, and faults are slow to count. So the short ones come first.
+  const bent = bentWays(from, to, terrain).map((way) => ({ way, effort: effortOf(way, from, to) }));
+  const insides = [grown(from, -0.5), grown(to, -0.5)];
+  const solids = [...terrain.cells, ...terrain.barriers, ...terrain.words];
+  for (const { way, effort } of bent.sort((a, b) => a.effort - b.effort)) {
+    if (effort >= best.cost) break;
+    if (way.length < 2 || crosses(way, insides)) continue;
+    if (effort + costs.cell >= best.cost && crosses(way, solids)) continue;
+    const start = placeEnd([way[1], way[0]], from, terrain);
+    consider([start, ...way.slice(1, -1), placeEnd(way, to, terrain)], effort);
   }
   return best.way;
 }

@@ -84,7 +84,7 @@ func TestChallengeJudges(t *testing.T) {
 		{answers + "?e=a1.a1.a1.a1.a2.a2.a2.a2&h=n", "“Nobody can” is wrong. The goal is out of reach"},
 		{waits + "?h=3n", "Right: nobody can. You took 3 hints. All interleavings"},
 		{waits + "?h=n", "Right: nobody can. All interleavings were checked, and none reaches the goal."},
-		{"/s/hdds-17458/challenge/fewest?v=om1.wait", "1 component is changed: “The replicas agree” breaks"},
+		{"/s/hdds-17458/challenge/fewest?v=om1.wait", "1 component is changed: the replicas have diverged"},
 		{"/s/hdds-17458/challenge/fewest?v=om2.wait", "Solved with 1 component changed. Fewer are not enough. Every version was tried on every component."},
 		{"/s/hdds-17458/challenge/fewest?v=om1.wait.om2.wait", "Solved with 2 components changed. 1 component is enough."},
 	} {

@@ -2,7 +2,9 @@ package narrative
 
 import (
 	"fmt"
+	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -101,6 +103,21 @@ func (h Headline) LengthClass() string { return lengthClass(len(h.Text)) }
 // lengthClass returns "" up to 60 characters, then "long", "longer" and "longest".
 func lengthClass(characters int) string {
 	return []string{"", "long", "longer", "longest"}[min(3, max(0, characters-31)/30)]
+}
+
+// textWidth estimates the width of the headline in em, with its sign. The style sheet chooses the size of the type
+// by it.
+func (h Headline) textWidth() string {
+	const (
+		tightSetting = 0.96 // a headline has less space between its letters than the diagram
+		widest       = 127  // the largest value of data-width that has a CSS rule
+	)
+	text := h.Text
+	if h.IsOutcome {
+		text = h.Mark + " " + text
+	}
+	width := math.Ceil(tightSetting * float64(stage.TextWidth(text)))
+	return strconv.Itoa(min(int(width), widest))
 }
 
 func (b Banner) lineClass() string {

@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"fmt"
+	"strings"
 
 	"interleave/engine/sentences"
 	"interleave/web/internal/places"
@@ -18,9 +19,9 @@ func (c *Challenge) progressMessage() string {
 	events := sentences.Count(c.events, "event", "events")
 	switch {
 	case c.Mends() && c.Used == 0:
-		return fmt.Sprintf("At the start%s: %s.", hints, c.Why)
+		return fmt.Sprintf("At the start%s: %s.", hints, c.briefWhy())
 	case c.Mends():
-		return fmt.Sprintf("%s changed%s: %s.", sentences.Count(c.Used, "component is", "components are"), hints, c.Why)
+		return fmt.Sprintf("%s changed%s: %s.", sentences.Count(c.Used, "component is", "components are"), hints, c.briefWhy())
 	case c.urls.start != "":
 		return "This step comes before the task."
 	case places.IsTask(c.Posed) && c.events == 0:
@@ -33,6 +34,16 @@ func (c *Challenge) progressMessage() string {
 		return fmt.Sprintf("A counterexample exists. %s so far%s.", events, hints)
 	}
 	return fmt.Sprintf("%s so far%s.", events, hints)
+}
+
+// briefWhy returns why the run still fails, without the title of the violated property. Under a goal of two lines,
+// the headline has room for only one more.
+func (c *Challenge) briefWhy() string {
+	_, reason, _ := strings.Cut(c.Why, "” breaks: ")
+	if reason == "" {
+		return c.Why
+	}
+	return sentences.Uncapitalize(reason)
 }
 
 // wrongAnswerMessage returns what the page says after a wrong "Nobody can", or else "".

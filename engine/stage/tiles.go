@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 )
 
@@ -41,10 +42,7 @@ func (r *renderer) chooseTiles(row []*column) {
 		if !c.isLog || c.isLengthy() || r.hasGauges(c) {
 			continue
 		}
-		lines := 3
-		if c.extent.longestName+cellPadding > c.tilePitch() {
-			lines++
-		}
+		lines := 2 + c.tileNameLines() // with the number and the state
 		width := max(c.width, Em(math.Ceil(float64(c.tilePitch()*c.spanOf(len(c.Items))+columnGap))))
 		if lines+labelLines <= maxTileLines && widthOf(row)-c.width+width <= room {
 			c.hasTiles, c.width = true, width
@@ -55,10 +53,22 @@ func (r *renderer) chooseTiles(row []*column) {
 // tilePitch returns the width that a tile needs. It may leave out "committed" if a pointer under the log says that.
 func (c *column) tilePitch() Em {
 	state := tileForCommitted
-	if slices.ContainsFunc(c.labelledMarks(), func(m scene.Mark) bool { return strings.Contains(m.Label, "commit") }) {
+	if c.hasCommitPointer() {
 		state = tileForState
 	}
 	return max(state, c.extent.head[wrapped]+cellPadding)
+}
+
+func (c *column) hasCommitPointer() bool {
+	return slices.ContainsFunc(c.labelledMarks(), func(m scene.Mark) bool { return strings.Contains(m.Label, "commit") })
+}
+
+// tileNameLines returns the number of lines that the longest name of an entry takes in a tile.
+func (c *column) tileNameLines() int {
+	if c.extent.longestName+cellPadding > c.tilePitch() {
+		return 2
+	}
+	return 1
 }
 
 // newTiles returns the tile of each entry of a log. An entry under a cover has none.
@@ -81,15 +91,23 @@ func (c shownColumn) newTile(i int, entry scene.Item, isCommitted bool) tile {
 		own = c.heads[i]
 	}
 	t := tile{number: own.number, class: joinClasses("tile", c.headClass(i))}
+	// Each tile has the same lines, even if they are blank, so that the numbers of a log line up.
+	t.name = make([]string, c.tileNameLines())
 	if c.isSpare(i) {
 		return t
 	}
-	t.name = []string{own.name}
+	t.name[0] = own.name
 	if tightSetting*TextWidth(own.name)+cellPadding > c.tilePitch() {
 		t.name = own.nameInTwoLines()
 	}
+	for len(t.name) < c.tileNameLines() {
+		t.name = append(t.name, "")
+	}
 	t.state = withCommitted(c.entryWord(i, entry, own), isCommitted)
-	if TextWidth(t.state) >= tileForState {
+	switch {
+	case t.state == replicas.CommittedWord && c.hasCommitPointer():
+		t.stateClass = tileForCommitted.From() // the pointer says it too, so the word shows only with all its padding
+	case TextWidth(t.state) >= tileForState:
 		t.stateClass = (tileForCommitted - cellPadding).From()
 	}
 	return t

@@ -31,7 +31,8 @@ type Assets struct {
 type asset struct {
 	kind    string
 	content []byte
-	exports []string // of a script
+	exports []string      // of a script
+	gzipped func() []byte // of a script or a sheet; otherwise nil
 }
 
 var kinds = map[string]string{
@@ -109,6 +110,9 @@ func (a Assets) addFile(place fs.FS, name string) error {
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	file.content = []byte(content)
+	if ext == ".css" || ext == ".js" {
+		file.gzipped = lazyGzip(file.content)
+	}
 	sum := sha256.Sum256(file.content)
 	hashed := strings.TrimSuffix(name, ext) + "." + hex.EncodeToString(sum[:4]) + ext
 	a.paths[name] = "/static/" + hashed
@@ -218,5 +222,11 @@ func (a Assets) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Type", f.kind)
 	w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
-	_, _ = w.Write(f.content) // a reader that is gone needs no answer
+	content := f.content
+	if f.gzipped != nil && acceptsGzip(r) {
+		w.Header().Set("Content-Encoding", "gzip")
+		w.Header().Set("Vary", "Accept-Encoding")
+		content = f.gzipped()
+	}
+	_, _ = w.Write(content) // a reader that is gone needs no answer
 }

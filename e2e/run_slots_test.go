@@ -11,10 +11,14 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// slotBoxes lists where each slot stands in its node.
-const slotBoxes = `[...document.querySelectorAll(".stage :is(.event-slot, .event-slot>*)")].map((e) => {
-	const box = e.getBoundingClientRect(), foot = e.closest(".events").getBoundingClientRect(), node = e.closest(".node").getBoundingClientRect();
-	return [box.left - node.left, box.top - foot.top, box.width, box.height].map(Math.round).join(" ");
+// slotBoxes lists where each slot and its button stand in their node. The halves of a split button count as one.
+const slotBoxes = `[...document.querySelectorAll(".stage .event-slot")].flatMap((slot) => {
+	const foot = slot.closest(".events").getBoundingClientRect();
+	const node = slot.closest(".node").getBoundingClientRect();
+	return [[slot, slot], [slot.firstElementChild, slot.lastElementChild]].map((ends) => {
+		const [first, last] = ends.map((e) => e.getBoundingClientRect());
+		return [first.left - node.left, first.top - foot.top, last.right - first.left, last.height].map(Math.round).join(" ");
+	});
 }).join("; ")`
 
 // TestSlotsHoldStill checks that the slots have the same boxes all along the run of each report.
@@ -90,12 +94,13 @@ func TestLabelMovesNothing(t *testing.T) {
 	want(t, "the boxes without labels", eval[string](tb, slotBoxes+"+"+commands), labelled)
 }
 
-// crampedCommands gives each button of a grid both signs, and lists the commands that then come near a border.
-const crampedCommands = `[...document.querySelectorAll(".boxes .grid .command")].filter((command) => {
+// crampedCommands gives each whole button of a grid the sign of Next, and lists the commands that then come near a border.
+const crampedCommands = `[...document.querySelectorAll(".boxes .grid > :not(.split) .command")].filter((command) => {
 	command.parentElement.classList.add("planned");
-	if (!command.firstElementChild) command.prepend(Object.assign(document.createElement("i"), {className: "event-sign"}));
-	command.firstElementChild.dataset.sign = "▲";
-	const text = command.getBoundingClientRect(), button = command.parentElement.getBoundingClientRect();
+	const range = document.createRange();
+	range.selectNodeContents(command);
+	const text = command.matches(".has-short") ? range.getBoundingClientRect() : command.getBoundingClientRect();
+	const button = command.parentElement.getBoundingClientRect();
 	return text.width > button.width - 6 || text.height > button.height - 4;
 }).map((command) => command.textContent).join()`
 

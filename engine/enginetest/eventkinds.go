@@ -35,6 +35,9 @@ func eventKindFaults(s *engine.Scenario) (faults []string) {
 // eventKindWarnings names the actions that hide each other, because they share a slot and can race.
 func eventKindWarnings(s *engine.Scenario) (warnings []string) {
 	for _, c := range findClashes(s) {
+		if c.kind.Splits {
+			continue // its button shows both
+		}
 		if c.isChoice() || c.first.Sign == engine.Fault || c.second.Sign == engine.Fault {
 			continue // further choices and faults have their own slots, or belong in the menu
 		}

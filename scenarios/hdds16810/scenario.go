@@ -115,7 +115,12 @@ func questions() []engine.Question {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"start", "round", "fetch", "repair", "read-chunk", "put-block", "raise", "write-tree", "scan"}, Idle: "reconcile", Widest: "repair from d2"},
+	{
+		Actions:      []string{"start", "round", "fetch", "repair", "read-chunk", "put-block", "raise", "write-tree", "scan"},
+		Idle:         "reconcile",
+		Widest:       "repair from d2",
+		IdleByAction: map[string]string{"start": "ask {1} first"},
+	},
 	{Actions: []string{"serve"}, Idle: "answer", Widest: "answer d2"},
 	{Actions: []string{"report"}, Idle: "report"},
 	{Actions: []string{"close"}, Idle: "close"},

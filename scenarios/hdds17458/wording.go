@@ -35,15 +35,26 @@ func (m *model) withWording(actions []action) []action {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"apply", "resume"}, Idle: "apply", Widest: "finish 4", OneAtATime: true},
-	{Actions: []string{"swap", "flush", "idle"}, Idle: "flush", Widest: "start flush", OneAtATime: true},
-	{Actions: []string{"evict"}, Idle: "evict", Widest: "evict 1–3"},
-	{Actions: []string{"pause", "unpause"}, Idle: "pause", Widest: "resume flush", OneAtATime: true},
-	{Actions: []string{"open-reader", "close-reader"}, Idle: "reader", Widest: "close reader", OneAtATime: true},
-	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
+	{Actions: []string{"apply", "resume", "restart"}, Idle: "apply", Widest: "finish 4", OneAtATime: true},
+	{
+		Actions:       []string{"swap", "flush", "idle", "unpause"},
+		Idle:          "flush",
+		Widest:        "start flush",
+		ShortByAction: map[string]string{"swap": "flush", "flush": "finish", "idle": "end", "unpause": "resume"},
+	},
+	{Actions: []string{"evict"}, Idle: "evict", Widest: "evict 1–3", ShortByAction: map[string]string{"evict": "evict"}},
+	{
+		Actions:       []string{"open-reader", "close-reader"},
+		Idle:          "reader",
+		Widest:        "close reader",
+		OneAtATime:    true,
+		ShortByAction: map[string]string{"open-reader": "open", "close-reader": "close"},
+	},
 	{Actions: []string{"elect"}, Idle: "elect"},
-	{Actions: []string{"install"}, Idle: "install", Widest: "copy to om2"},
-	{Actions: []string{"read"}, Idle: "read", Widest: "read bucket"},
+	{Actions: []string{"install"}, Idle: "install", Widest: "copy to om2", ShortByAction: map[string]string{"install": "copy"}},
+	{Actions: []string{"read"}, Idle: "read", Widest: "read bucket", ShortByAction: map[string]string{"read": "read"}},
+	{Actions: []string{"pause"}, Idle: "pause", Widest: "pause flush", ShortByAction: map[string]string{"pause": "pause"}},
+	{Actions: []string{"crash"}, Idle: "crash"},
 }
 
 func (m *model) describeApply(s *state, at engine.At) engine.Words {

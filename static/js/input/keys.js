@@ -41,7 +41,8 @@ function actionOf(name, move) {
 function pressedBy(name) {
   const control = controlOf(name);
   if (!control?.dataset.event) return control?.closest("[data-stale]") ? null : control;
-  return view().querySelector(`.event-slot > [data-event="${CSS.escape(control.dataset.event)}"]`)?.parentElement;
+  const button = view().querySelector(`.event-slot > [data-event="${CSS.escape(control.dataset.event)}"]`);
+  return button?.matches(".split > *") ? button : button?.parentElement;
 }
 
 function keyInput(name, move, isRepeat) {

@@ -1,22 +1,23 @@
-// On a phone, the boxes of the nodes stand in a row that scrolls sideways.
+// On a phone, the boxes of the nodes stand under each other at the foot of the diagram. Very many of them scroll.
 
-/** Scrolls that row to the node whose event comes next in the run. */
+/** Scrolls those boxes to the event that comes next in the run. */
 export function showNextActor() {
-  const box = document.querySelector(".dock .planned")?.closest(".row");
-  const dock = box?.parentElement;
-  if (!box || !dock || dock.scrollWidth <= dock.clientWidth) return;
-  const inner = box.getBoundingClientRect();
+  const button = document.querySelector(".dock .planned");
+  const dock = button?.closest(".dock");
+  if (!button || !dock || dock.scrollHeight <= dock.clientHeight) return;
+  if (dock.matches(":hover, :focus-within")) return; // the reader's next tap may be on its way
+  const inner = button.getBoundingClientRect();
   const outer = dock.getBoundingClientRect();
-  if (inner.left < outer.left || inner.right > outer.right) dock.scrollLeft += (inner.left + inner.right - outer.left - outer.right) / 2;
+  dock.scrollTop += Math.max(0, inner.bottom - outer.bottom) - Math.max(0, outer.top - inner.top);
 }
 
-/** Returns the row of buttons that stays at the foot of the diagram, if there is one. */
+/** Returns the box of buttons that stays at the foot of the diagram, if there is one. */
 export function findDock() {
   const bars = [...document.querySelectorAll("#board :is(.dock, .turns)")];
   return bars.find((bar) => bar.clientHeight && getComputedStyle(bar).position === "sticky");
 }
 
-/** Lifts the note on the patch's limit above that row, so that it covers no button. */
+/** Lifts the note on the patch's limit above that box, so that it covers no button. */
 export function liftLimit() {
   const limit = document.getElementById("verdict-limit");
   limit?.style.setProperty("--dock-height", `${findDock()?.clientHeight ?? 0}px`);

@@ -13,3 +13,8 @@ addEventListener("pointermove", ({ x, y }) => {
   const distance = Math.hypot(x - pressedAt.x, y - pressedAt.y);
   if (distance > tremor) root.removeAttribute("data-pointer-rests");
 }, true);
+
+// A click on an idle button asks why it is idle. The second click of a double click does not.
+addEventListener("click", ({ target, detail }) => {
+  if (detail === 1 && target instanceof Element && target.closest(".idle")) root.removeAttribute("data-pointer-rests");
+}, true);

@@ -68,20 +68,18 @@ func (e Event) buttonAttributes(prefix string) templ.Attributes {
 	return a
 }
 
-// slotAttributes returns e.buttonAttributes(prefix) plus the tip that appears on hover and focus:
-// the event's sentence and its effect.
-func (e Event) slotAttributes(prefix string) templ.Attributes {
-	a := e.buttonAttributes(prefix)
-	breaks, key := e.Breaks, ""
+// tip returns what appears on hover and focus of the event's button: its sentence and its effect.
+func (e Event) tip() string {
+	breaks := e.Breaks
 	if e.Breaking != "" {
 		breaks += ": " + e.Breaking
 	}
+	key := ""
 	if 1 <= e.Number && e.Number <= 9 {
 		key = fmt.Sprint("Shortcut: ", e.Number)
 	}
 	label := labelStyles[e.label]
-	a["data-tip"] = joinNonEmpty("\n", e.Words.Sentence, joinNonEmpty(" ", label.sign, label.text), e.Hint, breaks, e.Leaves, key)
-	return a
+	return joinNonEmpty("\n", e.Words.Sentence, joinNonEmpty(" ", label.sign, label.text), e.Hint, breaks, e.Leaves, key)
 }
 
 // ariaLabel returns the name of an event's button for a screen reader.

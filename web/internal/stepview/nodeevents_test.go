@@ -3,6 +3,7 @@ package stepview
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -39,21 +40,32 @@ func (sr slotReader) nodesAt(a address.Address, search func(*Event)) []*nodeEven
 
 func noSearch(*Event) {}
 
-// slotCodes returns the code of the event in each slot, or "-".
-func slotCodes(n *nodeEvents) (codes []string) {
-	for _, slot := range n.slots {
-		code := "-"
-		if slot.event != nil {
-			code = slot.event.Event.Code
+// liveParts yields each button or half of a button that has an event, with the ID of its slot.
+func liveParts(n *nodeEvents) iter.Seq2[string, slotPart] {
+	return func(yield func(string, slotPart) bool) {
+		for i, slot := range n.slots {
+			for _, part := range slot.parts {
+				if part.event != nil && !yield(n.slotID(i), part) {
+					return
+				}
+			}
 		}
-		codes = append(codes, code)
+	}
+}
+
+// slotCodes returns the codes of the events that have a button.
+func slotCodes(n *nodeEvents) (codes []string) {
+	for _, part := range liveParts(n) {
+		codes = append(codes, part.info.Code)
 	}
 	return codes
 }
 
 func allSlotCodes(nodes []*nodeEvents) (text string) {
 	for _, n := range nodes {
-		text += fmt.Sprint(n.key, slotCodes(n), " ")
+		for id, part := range liveParts(n) {
+			text += id + "=" + part.info.Code + " "
+		}
 	}
 	return text
 }
@@ -139,15 +151,19 @@ func (sr slotReader) checkRun(run address.Address, from int, isPrepared bool) {
 func findSlotFault(n *nodeEvents, isTask bool) string {
 	texts := map[string]bool{}
 	for _, slot := range n.slots {
-		text := fmt.Sprint(slot.command, ", idle: ", slot.isBlank())
-		if slot.command != "" && texts[text] {
-			return "two buttons say " + text
+		for _, part := range slot.parts {
+			if part.text == "" {
+				return "a button has no text"
+			}
+			text := fmt.Sprint(part.text, ", idle: ", part.event == nil)
+			if texts[text] {
+				return "two buttons say " + text
+			}
+			texts[text] = true
 		}
-		texts[text] = true
 	}
 	for _, e := range n.enabled {
-		isDown := slices.ContainsFunc(n.enabled, func(other Event) bool { return other.Event.Action == "restart" })
-		needsButton := e.Ahead || isTask || e.Event.Action == "restart" || e.Event.Action == "heal" && !isDown
+		needsButton := e.Ahead || isTask || e.Event.Action == "restart" || e.Event.Action == "heal"
 		if needsButton && !slices.Contains(slotCodes(n), e.Event.Code) {
 			return e.Event.Code + " has no button"
 		}
@@ -157,11 +173,12 @@ func findSlotFault(n *nodeEvents, isTask bool) string {
 
 // findMovedEvent names an event that has another slot than earlier in the run, or returns "". It adds to slotOf.
 func findMovedEvent(slotOf map[string]string, n *nodeEvents) string {
-	for i, code := range slotCodes(n) {
-		if was, ok := slotOf[code]; ok && code != "-" && was != n.slotID(i) {
-			return fmt.Sprintf("%s has moved from %s to %s", code, was, n.slotID(i))
+	for id, part := range liveParts(n) {
+		code := part.info.Code
+		if was, ok := slotOf[code]; ok && was != id {
+			return fmt.Sprintf("%s has moved from %s to %s", code, was, id)
 		}
-		slotOf[code] = n.slotID(i)
+		slotOf[code] = id
 	}
 	return ""
 }
@@ -181,14 +198,15 @@ func TestRacingEventsKeepApart(t *testing.T) {
 	sr, holder := newSlotReader(t, lesson.Scenario), map[string]string{}
 	for step := 10; step <= lesson.Step; step++ {
 		for _, n := range sr.nodesAt(lesson.At(step), noSearch) {
-			for i, code := range slotCodes(n) {
+			for id, part := range liveParts(n) {
+				code := part.info.Code
 				if code != "a2" && code != "cf2" {
 					continue
 				}
-				if other := holder[n.slotID(i)]; other != "" && other != code {
+				if other := holder[id]; other != "" && other != code {
 					t.Errorf("at step %d, %s has the slot of %s", step, code, other)
 				}
-				holder[n.slotID(i)] = code
+				holder[id] = code
 			}
 		}
 	}
@@ -223,9 +241,9 @@ func TestElectionIsAButtonWithoutALeader(t *testing.T) {
 	} {
 		a, got := parseLink(t, c.link), ""
 		for _, n := range newSlotReader(t, a.Scenario).nodesAt(a, noSearch) {
-			for _, slot := range n.slots {
-				if n.key == c.node && !slot.isBlank() && slot.event.Event.Sign == engine.Election {
-					got = slot.event.Link.Href
+			for _, part := range liveParts(n) {
+				if n.key == c.node && part.info.Sign == engine.Election {
+					got = part.event.Link.Href
 				}
 			}
 		}

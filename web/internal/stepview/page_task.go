@@ -1,7 +1,6 @@
 package stepview
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -121,17 +120,35 @@ func (r *Run) offersEvent(e engine.EventInfo) bool {
 	return !r.challenge.IsTask() || r.challenge.Button(e.Code) >= 0
 }
 
-// groupByButton is [groupByKind] for a task, which assigns each of its events to a button.
+// groupByButton is [groupByKind] for a task, which assigns each of its events to a button. The buttons stand in the
+// order of their kinds, as on Run, and those of a kind that splits are one.
 func groupByButton(task engine.Posed, kinds []engine.EventKind, events []engine.EventInfo) (groups slotPlan) {
 	slices.SortStableFunc(events, func(a, b engine.EventInfo) int { return task.Button(a.Code) - task.Button(b.Code) })
-	for _, own := range groupBy(events, func(e engine.EventInfo) string { return strconv.Itoa(task.Button(e.Code)) }) {
+	buttons := groupBy(events, func(e engine.EventInfo) string { return strconv.Itoa(task.Button(e.Code)) })
+	kindNumber := func(own []engine.EventInfo) int {
+		for i, kind := range kinds {
+			if slices.Contains(kind.Actions, own[0].Action) {
+				return i
+			}
+		}
+		return len(kinds)
+	}
+	slices.SortStableFunc(buttons, func(a, b []engine.EventInfo) int { return kindNumber(a) - kindNumber(b) })
+	for i, own := range buttons {
 		var kind engine.EventKind
-		if i := slices.IndexFunc(kinds, func(k engine.EventKind) bool { return slices.Contains(k.Actions, own[0].Action) }); i >= 0 {
-			kind = kinds[i]
+		if number := kindNumber(own); number < len(kinds) {
+			kind = kinds[number]
 		}
 		kind.OneAtATime = true
-		kind.Idle = cmp.Or(kind.IdleByAction[own[0].Action], kind.Idle)
-		groups = append(groups, newPlannedSlot(kind, own))
+		slot := newPlannedSlot(kind, own)
+		if kind.Splits && i > 0 && kindNumber(buttons[i-1]) == kindNumber(own) {
+			groups[len(groups)-1].takeIn(slot)
+			continue
+		}
+		if kind.IdleByAction[own[0].Action] != "" {
+			slot.idle = slot.idleTextFor(own[0])
+		}
+		groups = append(groups, slot)
 	}
 	return groups
 }

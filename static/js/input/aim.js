@@ -1,0 +1,44 @@
+// Which part of an event's button a click takes. A button may be split into two choices, and unrelated actions may
+// share its place. A click that has to wait takes the part that is under the pointer by then. A double click repeats
+// the action of its first click, or does nothing.
+import { locate } from "../base/locate.js";
+
+/** The clicks in quick succession. aim is the data-aim of the part that the first one took. @type {{aim?: string}} */
+let series = {};
+
+/** @param {Element} element */
+function middleOf(element) {
+  const { left, right } = element.getBoundingClientRect();
+  return (left + right) / 2;
+}
+
+/**
+ * Returns a function that finds the part that a click takes at its turn, or null if it must do nothing.
+ * @param {Element} slot
+ * @param {MouseEvent} click
+ * @returns {(hasWaited: boolean) => Element | null}
+ */
+export function aimAt(slot, { target, detail, clientX }) {
+  const clicked = [...slot.children].find((part) => target instanceof Node && part.contains(target)) ?? slot;
+  const isByPointer = detail > 0;
+  const offset = (isByPointer ? clientX : middleOf(clicked)) - slot.getBoundingClientRect().left;
+  const findSlot = locate(slot);
+  if (detail === 1) series = {};
+  const own = isByPointer ? series : {};
+  return (hasWaited) => {
+    const part = hasWaited ? partAt(findSlot(), offset) : clicked;
+    const aim = part?.getAttribute("data-aim") ?? "";
+    own.aim ??= aim;
+    return aim === own.aim ? part : null;
+  };
+}
+
+/**
+ * @param {Element | null} slot
+ * @param {number} offset in pixels from the slot's left edge
+ */
+function partAt(slot, offset) {
+  if (!slot) return null;
+  const x = slot.getBoundingClientRect().left + offset;
+  return [...slot.children].find((part) => x < part.getBoundingClientRect().right) ?? slot.lastElementChild;
+}

@@ -1,0 +1,106 @@
+package stepview
+
+import (
+	"slices"
+
+	"interleave/engine/scene"
+)
+
+// A slotLine describes the line of a grid in which a slot stands. The zero value means that there is no grid.
+type slotLine struct {
+	slots   int  // how many share it
+	isLower bool // it is the second of two lines, which is hidden while it is idle
+	isIdle  bool // none of its events can happen
+}
+
+// chooseGrids decides which nodes have their buttons in a grid: those whose slots need more than one line in the box
+// of a replica. The other replicas then get one too, so that all look alike.
+func chooseGrids(r *Run, nodes []*nodeEvents) {
+	if r.offers(withVariables) {
+		return // the commands of an opened file have any length, so they flow like text
+	}
+	needsGrid := func(n *nodeEvents) bool {
+		hasWideSlot := n.plan.beginsWide() && n.node.Size != scene.Outside && !r.offers(withSecondRun)
+		return len(n.plan) > slotsPerLine || len(n.plan) == slotsPerLine && hasWideSlot
+	}
+	isGridReplica := func(n *nodeEvents) bool { return isReplica(r, n.node) && needsGrid(n) }
+	replicasHaveGrids := slices.ContainsFunc(nodes, isGridReplica)
+	for _, n := range nodes {
+		n.isGrid = needsGrid(n) || replicasHaveGrids && isReplica(r, n.node)
+	}
+}
+
+// lineLengths divides the slots into full lines of two or three, with the wider slots above. One slot has a line to
+// itself only if it has no neighbour.
+func (p slotPlan) lineLengths() (lengths []int) {
+	if len(p) == runSlots && p.beginsWide() {
+		return []int{2, 4} // only a challenge has so many, and a third line would make it scroll
+	}
+	for left := len(p); left > 0; left -= lengths[len(lengths)-1] {
+		needsWideSlots := lengths == nil && p.beginsWide()
+		if left%slotsPerLine == 0 && !needsWideSlots {
+			lengths = append(lengths, slotsPerLine)
+		} else {
+			lengths = append(lengths, min(left, 2))
+		}
+	}
+	return lengths
+}
+
+// arrangeLines tells each slot of a grid about its line.
+func (n *nodeEvents) arrangeLines() {
+	if !n.isGrid {
+		return
+	}
+	rest := n.slots
+	lengths := n.plan.lineLengths()
+	for number, length := range lengths {
+		isLive := func(s eventSlot) bool { return !s.isBlank() }
+		line := slotLine{
+			slots:   length,
+			isLower: number == 1 && len(lengths) == 2,
+			isIdle:  !slices.ContainsFunc(rest[:length], isLive),
+		}
+		for i := range length {
+			rest[i].line = line
+		}
+		rest = rest[length:]
+	}
+}
+
+var lineClasses = [...]string{2: "one-of-two", 3: "one-of-three", 4: "one-of-four"}
+
+func (s eventSlot) class() string {
+	class := joinNonEmpty(" ", "event-slot", lineClasses[s.line.slots])
+	if s.line.isLower {
+		class += " lower"
+	}
+	if s.line.isLower && s.line.isIdle {
+		class += " quiet"
+	}
+	if len(s.parts) > 1 {
+		class += " split"
+	}
+	return class
+}
+
+func (n nodeEvents) class() string {
+	const widestInTwoLines = 10 // of a third of a line
+	class := "events"
+	if !n.isFromFile {
+		class += " fixed"
+	}
+	if !n.hasLabels {
+		class += " unlabelled"
+	}
+	if n.isGrid {
+		class += " grid"
+	}
+	isThird := func(i int) bool { return n.slots[i].line.slots == slotsPerLine }
+	for i := range n.plan {
+		if isThird(i) && n.plan[i:i+1].isWiderThan(widestInTwoLines) {
+			return class + " wordy"
+		}
+	}
+	return class
+}

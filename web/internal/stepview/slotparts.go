@@ -1,0 +1,240 @@
+package stepview
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+	"interleave/engine/stage"
+)
+
+// eventSlot is a fixed position for a button, so that buttons do not move between steps.
+type eventSlot struct {
+	parts  []slotPart // one, or several while the button is split
+	widest string     // the slot keeps room for this text
+	line   slotLine   // in a grid
+}
+
+// A slotPart is the button in a slot, or one half of it while it is split.
+type slotPart struct {
+	event *Event // nil if the part is idle
+	info  engine.EventInfo
+	words engine.Words
+
+	command    string // in full, such as "Send to om3"
+	text       string // what the part says, such as "om3"
+	short      string // replaces text if the button is too narrow for that; "" if there is no such form
+	idleReason string // why an idle part cannot be used
+	aim        string // the second click of a double click counts only if it hits a part with the same aim
+}
+
+// isBlank reports whether none of the slot's events can happen.
+func (s eventSlot) isBlank() bool {
+	return !slices.ContainsFunc(s.parts, func(p slotPart) bool { return p.event != nil })
+}
+
+// mostParts returns how many events slot i can show at once.
+func (n *nodeEvents) mostParts(i int) int {
+	switch {
+	case !n.plan[i].kind.Splits:
+		return 1
+	case n.node.Size == scene.Outside: // a strip has more width
+		return 3
+	}
+	return 2
+}
+
+// fillSlots gives each slot the first of its events that can happen.
+func (n *nodeEvents) fillSlots() {
+	n.slots = make([]eventSlot, len(n.plan))
+	for i, planned := range n.plan {
+		slot := &n.slots[i]
+		for _, info := range planned.events {
+			at := slices.IndexFunc(n.enabled, func(e Event) bool { return e.Event.Code == info.Code })
+			if at >= 0 && len(slot.parts) < n.mostParts(i) {
+				slot.parts = append(slot.parts, planned.livePart(&n.enabled[at]))
+			}
+		}
+	}
+}
+
+// showGuest shows the next event of a prepared run, or an election that needs another setting. If e has no slot of
+// its own, it covers the last one. e may be nil.
+func (n *nodeEvents) showGuest(e *Event) {
+	if e == nil || n.hasButton(*e) || len(n.slots) == 0 {
+		return
+	}
+	i := n.plan.slotOf(e.Event)
+	if i < 0 {
+		i = len(n.slots) - 1
+	}
+	slot := &n.slots[i]
+	kept := min(len(slot.parts), n.mostParts(i)-1)
+	slot.parts = append(slot.parts[:kept], n.plan[i].livePart(e))
+}
+
+func (s plannedSlot) livePart(e *Event) slotPart {
+	return slotPart{event: e, info: e.Event, words: e.Words, aim: s.aimOf(e.Event)}
+}
+
+// aimOf returns what a double click on an event may repeat, or "" for any event of the slot. The fair events of one
+// kind are stages of the same work, such as starting a flush and finishing it. Other events have little in common
+// with their neighbours: a double click on Restart must not apply an entry too.
+func (s plannedSlot) aimOf(e engine.EventInfo) string {
+	if s.kind.Splits {
+		return e.Code
+	}
+	if s.isMixed || !e.Fair {
+		return e.Action
+	}
+	return ""
+}
+
+func (n *nodeEvents) hasButton(e Event) bool {
+	isOwnPart := func(p slotPart) bool { return p.event != nil && p.info.Code == e.Event.Code }
+	return slices.ContainsFunc(n.slots, func(s eventSlot) bool { return slices.ContainsFunc(s.parts, isOwnPart) })
+}
+
+func (n *nodeEvents) command(e Event) string {
+	if !n.isFromFile {
+		return eventCommand(e.Choice)
+	}
+	if e.Words.Brief != "" && e.Words.Brief != e.Event.Action { // A variable names the step.
+		e.Event.Label = e.Words.Sentence
+		e.Event.Brief = ""
+	}
+	return stateIndependentCommand(withLabelAsCommand(e.Event))
+}
+
+// setButtonTexts sets the text of each part that has an event. If a text equals the text of an earlier button, the
+// event's arguments are added to it.
+func (n *nodeEvents) setButtonTexts() {
+	taken := map[string]bool{}
+	for _, slot := range n.slots {
+		for i := range slot.parts {
+			part := &slot.parts[i]
+			part.command = n.command(*part.event)
+			if taken[part.command] {
+				part.command = commandWithArguments(part.command, part.info)
+			}
+			taken[part.command] = true
+			part.text = part.command
+			if short := shortCommand(n.kinds, part.info); short != part.command {
+				part.short = short
+			}
+		}
+	}
+}
+
+// shortCommand returns the short form that the model declares for an event's command, or "".
+func shortCommand(kinds []engine.EventKind, e engine.EventInfo) string {
+	for _, kind := range kinds {
+		if short := kind.ShortByAction[e.Action]; short != "" {
+			return capitalizeAndTruncate(short)
+		}
+	}
+	return ""
+}
+
+// keepTakenPart keeps the half of slot i that the last step has taken, as an idle part beside the other choice.
+// Otherwise that choice would grow, and slide under the pointer.
+func (n *nodeEvents) keepTakenPart(r *Run, i int) {
+	step := r.addr.Step
+	slot := &n.slots[i]
+	if step == 0 || len(slot.parts) >= n.mostParts(i) || !r.trace.Steps[step].Happened() {
+		return
+	}
+	taken := r.trace.Event(step)
+	position := n.plan[i].position(taken)
+	isChoice := func(p slotPart) bool { return p.info.Action == taken.Action }
+	isTaken := func(p slotPart) bool { return p.info.Code == taken.Code }
+	if position < 0 || !slices.ContainsFunc(slot.parts, isChoice) || slices.ContainsFunc(slot.parts, isTaken) {
+		return
+	}
+	part := slotPart{
+		info:       taken,
+		words:      r.trace.PageWords(step),
+		command:    StepCommand(r.trace, step),
+		short:      shortCommand(n.kinds, taken),
+		idleReason: whyImpossible(r, taken),
+		aim:        n.plan[i].aimOf(taken),
+	}
+	slot.parts = append(slot.parts, part)
+	slices.SortStableFunc(slot.parts, func(a, b slotPart) int { return n.plan[i].position(a.info) - n.plan[i].position(b.info) })
+}
+
+// position returns the index of an event among those of the slot, or -1.
+func (s plannedSlot) position(event engine.EventInfo) int {
+	return slices.IndexFunc(s.events, func(e engine.EventInfo) bool { return e.Code == event.Code })
+}
+
+// labelParts shortens the texts of a split button. Choices of one action name their verb once, and then each its
+// peer, as in "Elect: om1 | om3". Different actions have their short commands, as in "Connect | Install".
+func (s *eventSlot) labelParts(scenario *engine.Scenario) {
+	if len(s.parts) < 2 {
+		return
+	}
+	isChoiceOfPeer := true
+	for _, part := range s.parts {
+		if part.info.Action != s.parts[0].info.Action || part.peer(scenario) == "" {
+			isChoiceOfPeer = false
+		}
+	}
+	for i := range s.parts {
+		part := &s.parts[i]
+		part.text = cmp.Or(part.short, part.command)
+		part.short = ""
+		if isChoiceOfPeer {
+			part.text = part.peer(scenario)
+		}
+	}
+	if isChoiceOfPeer {
+		verb, _, _ := strings.Cut(s.parts[0].command, " ")
+		s.parts[0].text = verb + ":\u00a0" + s.parts[0].text
+	}
+}
+
+// peer returns the title of the other node that the part's event concerns, or "". That is an argument of the event, or
+// else the first other node that its sentence names, as in "om2 becomes the leader, in place of om1".
+func (p slotPart) peer(s *engine.Scenario) string {
+	for _, word := range strings.Fields(eventArguments(p.info) + " " + p.words.Sentence) {
+		word = strings.TrimRight(word, ",:;")
+		for _, c := range s.Components {
+			if c.Key != p.info.Component && (word == c.Key || word == s.TitleOf(c.Key)) {
+				return s.TitleOf(c.Key)
+			}
+		}
+	}
+	return ""
+}
+
+// neededWidth returns the room that the part's text needs, with the sign of Next before it.
+func (p slotPart) neededWidth() stage.Em {
+	const sign = 0.3 // the estimate of the text has the rest to spare
+	return stage.TextWidth(p.text) + sign
+}
+
+func (p slotPart) aimAttributes() templ.Attributes {
+	if p.aim == "" {
+		return nil
+	}
+	return templ.Attributes{"data-aim": p.aim}
+}
+
+// liveAttributes returns the attributes of a part that has an event. If the part may say less than the event's
+// command, its tip begins with that command.
+func (p slotPart) liveAttributes(prefix string) templ.Attributes {
+	a := p.event.buttonAttributes(prefix)
+	a["data-tip"] = p.event.tip()
+	if p.short != "" || p.text != p.command {
+		a["data-tip"] = p.command + "\n" + p.event.tip()
+	}
+	if p.aim != "" {
+		a["data-aim"] = p.aim
+	}
+	return a
+}

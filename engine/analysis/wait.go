@@ -22,7 +22,8 @@ const (
 // an action happens by itself, so it is not a remedy.
 var remedyVerbs = map[string]string{"unpause": toResume, "restart": "restart", "heal": "reconnect"}
 
-func isRemedy(e engine.EventInfo) bool {
+// IsRemedy reports whether an event ends a fault, as a restart does, and happens only if the reader chooses it.
+func IsRemedy(e engine.EventInfo) bool {
 	return !e.Fair && e.Absent == "" && remedyVerbs[e.Action] != ""
 }
 
@@ -32,7 +33,7 @@ func isElection(e engine.EventInfo) bool { return !e.Fair && e.Sign == engine.El
 func (w *walker) findRemedies(s engine.State) []move {
 	var events []int
 	for i := range w.events {
-		if isRemedy(w.events[i]) {
+		if IsRemedy(w.events[i]) {
 			events = append(events, i)
 		}
 	}
@@ -91,7 +92,7 @@ func (s *search) describeExcuse(state engine.State) string {
 }
 
 // hasRemedies reports whether the setup has faults that only the reader ends.
-func (f *Forecast) hasRemedies() bool { return slices.ContainsFunc(f.Trace.Machine.Events(), isRemedy) }
+func (f *Forecast) hasRemedies() bool { return slices.ContainsFunc(f.Trace.Machine.Events(), IsRemedy) }
 
 // excuseWaits adjusts r, a new [Run] of f's own steps. Afterwards r violates no liveness property at a step that only
 // waits for a fault to end, or that has just ended a fault.
@@ -103,7 +104,7 @@ func (f *Forecast) excuseWaits(r *Run) {
 	d.excusesWaits = true
 	r.goesOn = func(s engine.Step) bool {
 		w := newWalker(f.Trace.Machine)
-		return d.onlyWaits(w, s.State) || isRemedy(w.events[s.Event]) && len(w.successors(s.State, w.order.After(-1))) > 0
+		return d.onlyWaits(w, s.State) || IsRemedy(w.events[s.Event]) && len(w.successors(s.State, w.order.After(-1))) > 0
 	}
 }
 
@@ -144,10 +145,17 @@ func (f *Forecast) findAwaited(replay Replayer) string {
 	if i := slices.IndexFunc(remedies, helps); i >= 0 {
 		return f.nameRemedy(remedies[i])
 	}
-	if halt.holds && slices.ContainsFunc(w.events, isElection) && len(remedies) > 0 {
+	if halt.holds && len(remedies) > 0 && w.canElectAfter(remedies) {
 		return anElection
 	}
 	return ""
+}
+
+// canElectAfter reports whether an election is possible once the given remedies have ended all faults.
+func (w *walker) canElectAfter(remedies []move) bool {
+	path, _ := w.endFaults(remedies)
+	next := w.successors(path[len(path)-1].state, w.allEvents())
+	return slices.ContainsFunc(next, func(m move) bool { return isElection(w.events[m.event]) })
 }
 
 // chooseRemedy returns the first remedy that is needed to meet the properties in the bit mask rules. A remedy is

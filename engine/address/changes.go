@@ -12,6 +12,7 @@ import (
 const (
 	allowedKey  = "allowed"
 	droppedKey  = "dropped"
+	insertedKey = "inserted"
 	replayedKey = "replayed"
 )
 
@@ -42,6 +43,26 @@ func describeReplay(value string) string {
 // AllowedNote returns the part of a query that makes the page say that a setting was changed to allow an election.
 func AllowedNote(change engine.Assignment) string {
 	return allowedKey + "=" + change.Key + "." + change.Choice
+}
+
+// InsertedNote returns the part of a query that makes the page say that another setting has added earlier steps.
+// It returns "" for 0 steps.
+func InsertedNote(steps int) string {
+	if steps == 0 {
+		return ""
+	}
+	return insertedKey + "=" + strconv.Itoa(steps)
+}
+
+func describeInsertedSteps(value string) string {
+	const reason = "With the new setting, the same past takes more steps: "
+	switch steps, _ := strconv.Atoi(value); {
+	case steps == 1:
+		return reason + "one was inserted."
+	case steps > 1:
+		return fmt.Sprintf("%s%d were inserted.", reason, steps)
+	}
+	return ""
 }
 
 var settingAndChoice = regexp.MustCompile(`^([\w-]{1,24})\.([\w-]{1,24})$`)

@@ -90,6 +90,7 @@ var partTable = []queryPart{
 	{Key: Key{Key: drawnKey}, note: describeRandomEvents},
 	{Key: Key{Key: allowedKey}, note: describeAllowedElection},
 	{Key: Key{Key: droppedKey}, note: describeDroppedBranch},
+	{Key: Key{Key: insertedKey}, note: describeInsertedSteps},
 	{Key: Key{Key: replayedKey}, note: describeReplay},
 	{Key: Key{Key: fileMismatchKey}, note: func(value string) string { return parseOtherwise(value).String() }},
 }

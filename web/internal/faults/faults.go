@@ -16,8 +16,8 @@ import (
 // Injection is a fault that the setup of a run does not allow now.
 type Injection struct {
 	engine.Choice // with a Reason if no change of one setting helps
-	// Change gives one setting its smallest sufficient value. The run then has the same start, and the
-	// same events happen in it.
+	// Change gives one setting its smallest sufficient value. The run, once [Carry] has taken it there,
+	// passes through the same values.
 	Change engine.Assignment
 	Setup  engine.Setup // with that change
 }
@@ -71,9 +71,15 @@ func changesOf(setup engine.Setup, sw engine.Switch) (all []engine.Assignment) {
 	return all
 }
 
+// Machines provides what [Find] needs of other setups. Both functions may return cached results.
+type Machines struct {
+	Of           func(engine.Setup) engine.Machine
+	Counterparts Replayer
+}
+
 // Find returns each fault that cannot happen next after run, in the order of the model's events. run is a trace of
-// setup, and settings is the result of [Settings]. machineOf may return cached machines.
-func Find(setup engine.Setup, run engine.Trace, settings []engine.Switch, machineOf func(engine.Setup) engine.Machine) (all []Injection) {
+// setup, and settings is the result of [Settings].
+func Find(setup engine.Setup, run engine.Trace, settings []engine.Switch, machines Machines) (all []Injection) {
 	for event, e := range run.Machine.Events() {
 		if !isFault(e) && e.Sign != engine.Election {
 			continue
@@ -89,8 +95,11 @@ func Find(setup engine.Setup, run engine.Trace, settings []engine.Switch, machin
 			if err != nil {
 				continue
 			}
-			t := replayOn(machineOf(other), run)
-			t.setting, t.change, t.setup = sw.Title, change, other
+			t := newTrial(run, machines.Of(other))
+			t.setting = sw
+			t.change = change
+			t.setup = other
+			t.counterparts = sync.OnceValue(func() []Counterpart { return machines.Counterparts(setup, other, run) })
 			for i := range all {
 				t.try(&all[i])
 			}
@@ -101,25 +110,22 @@ func Find(setup engine.Setup, run engine.Trace, settings []engine.Switch, machin
 
 // A trial is the run with one setting changed.
 type trial struct {
-	setting string // its title
+	setting engine.Switch
 	change  engine.Assignment
 	setup   engine.Setup
 
-	machine     engine.Machine
-	startsAlike func() bool  // draws both initial states, once for all faults
-	state       engine.State // after the run
-	changedStep int          // the first whose event happens in only one of the two, or 0
+	machine      engine.Machine
+	state        engine.State         // after the run's own events
+	startsAlike  func() bool          // draws both initial states, once for all faults
+	counterparts func() []Counterpart // compares all values, so only a fault that would be offered calls it
 }
 
-func replayOn(m engine.Machine, run engine.Trace) trial {
-	t, quiet := trial{machine: m, state: m.Start()}, engine.NewQuiet(m)
+func newTrial(run engine.Trace, m engine.Machine) trial {
+	t := trial{machine: m, state: m.Start()}
 	t.startsAlike = sync.OnceValue(func() bool { return startAlike(run.Machine, m) })
-	for n := 1; n <= run.Len(); n++ {
-		var happens bool
-		t.state, happens = quiet.Next(t.state, run.Steps[n].Event)
-		if happens != run.Steps[n].Happened() && t.changedStep == 0 {
-			t.changedStep = n
-		}
+	quiet := engine.NewQuiet(m)
+	for _, step := range run.Steps[1:] {
+		t.state, _ = quiet.Next(t.state, step.Event)
 	}
 	return t
 }
@@ -139,13 +145,23 @@ func (t trial) try(f *Injection) {
 	if !t.startsAlike() {
 		return
 	}
-	f.Event.Absent = ""
-	if t.changedStep > 0 {
-		f.Reason = fmt.Sprintf("it needs the setting “%s”, which would change step %d", t.setting, t.changedStep)
-		return
+	state := t.state
+	if happens {
+		past := t.counterparts()
+		if past[0].Differs && !isNumeric(t.setting) {
+			return // it would be another run from the start. Only a bound may differ there, in its counters.
+		}
+		if i := slices.IndexFunc(past[1:], func(c Counterpart) bool { return c.Differs }); i >= 0 {
+			f.Event.Absent = ""
+			f.Reason = fmt.Sprintf("it needs the setting “%s”, which would change step %d", t.setting.Title, i+1)
+			return
+		}
+		state = past[len(past)-1].State
 	}
-	_, _, f.Reason = t.machine.Step(t.state, event)
-	f.Change, f.Setup = t.change, t.setup
+	f.Event.Absent = ""
+	_, _, f.Reason = t.machine.Step(state, event)
+	f.Change = t.change
+	f.Setup = t.setup
 }
 
 // startAlike reports whether two machines begin with the same nodes, and the same slots filled. It compares their

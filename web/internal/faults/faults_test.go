@@ -1,8 +1,6 @@
 package faults_test
 
 import (
-	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 
@@ -15,8 +13,17 @@ import (
 
 var reports = enginetest.ReuseMachines(scenarios.All())
 
+func replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {
+	return engine.Replay(setup.Machine(), schedule)
+}
+
+func counterparts(_, to engine.Setup, run engine.Trace) []faults.Counterpart {
+	return faults.Extend(nil, run, to.Machine())
+}
+
 func find(at address.Address) []faults.Injection {
-	return faults.Find(at.Setup, engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]), faults.Settings(at.Scenario), engine.Setup.Machine)
+	machines := faults.Machines{Of: engine.Setup.Machine, Counterparts: counterparts}
+	return faults.Find(at.Setup, replay(at.Setup, at.Schedule[:at.Step]), faults.Settings(at.Scenario), machines)
 }
 
 func TestSmallestSufficientSetting(t *testing.T) {
@@ -31,8 +38,9 @@ func TestSmallestSufficientSetting(t *testing.T) {
 		{"etcd-13766?", "x3", ""},  // a third member would make it another run
 		{"etcd-13766?v=crashes.0", "x1", "crashes=1"},
 		{"etcd-13766?v=crashes.1&e=x2", "x1", "crashes=2"},
-		{"etcd-13766?v=crashes.1&e=x2", "x2", ""}, // it is down
-		{"hdds-17458?e=cx1.a1", "cx2", ""},        // the skipped crash would happen
+		{"etcd-13766?v=crashes.1&e=x2", "x2", ""},             // it is down
+		{"hdds-17458?e=cx1.a1", "cx2", ""},                    // the skipped crash would happen
+		{"hdds-16810?v=damage.on&e=dm1-10-x", "dm1-20-x", ""}, // a third block would make it another container
 	} {
 		id, query, _ := strings.Cut(c.link, "?")
 		at, err := address.Parse(reports, "/s/"+id, query)
@@ -48,31 +56,5 @@ func TestSmallestSufficientSetting(t *testing.T) {
 		if got != c.want {
 			t.Errorf("%s: %s needs %q, want %q", c.link, c.fault, got, c.want)
 		}
-	}
-}
-
-func TestInjectionKeepsTheRun(t *testing.T) {
-	random, offered := rand.New(rand.NewPCG(8, 6)), 0
-	for _, s := range reports {
-		for range 12 {
-			at := enginetest.RandomRun(s, random)
-			before := engine.Replay(at.Setup.Machine(), at.Schedule)
-			for _, f := range find(at) {
-				if f.Reason != "" {
-					continue
-				}
-				offered++
-				after := engine.Replay(f.Setup.Machine(), at.Then(f.Event.Event).Schedule)
-				isKept := slices.EqualFunc(before.Steps, after.Steps[:after.Len()], func(a, b engine.Step) bool {
-					return a.Happened() == b.Happened() && a.HasDefect() == b.HasDefect()
-				})
-				if !isKept || !after.Steps[after.Len()].Happened() {
-					t.Errorf("%s: %v changes the run, or does not allow %s", at, f.Change, f.Event.Code)
-				}
-			}
-		}
-	}
-	if offered == 0 {
-		t.Error("no fault was offered")
 	}
 }

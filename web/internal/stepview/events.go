@@ -35,6 +35,12 @@ type Event struct {
 	Second     *Event // what it does in the second of two runs, if it can happen in both
 }
 
+// modelFails is the Breaks of an event in which the model panics.
+const modelFails = "fails"
+
+// needsSetting reports whether the event is a fault or an election that also changes a setting.
+func (e Event) needsSetting() bool { return e.Number == 0 }
+
 // attributes returns the HTML attributes of a control that triggers the event. Its ID is prefix
 // plus the event's code, not its position, so the keyboard focus stays on it from step to step.
 func (e Event) attributes(prefix string) templ.Attributes {
@@ -158,7 +164,7 @@ func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Even
 	e.Ahead = r.addr.Step < r.trace.Len() && r.addr.Schedule[r.addr.Step] == c.Event.Event
 	if f := engine.Contain(func() { describe(r, &e, to) }); f != nil {
 		r.onFailure(f.In(r.addr.Scenario.ID))
-		e.Hint, e.Preview, e.Breaking, e.Breaks = "this model fails here", "[]", f.Error(), "fails"
+		e.Hint, e.Preview, e.Breaking, e.Breaks = "this model fails here", "[]", f.Error(), modelFails
 	}
 	return e
 }

@@ -46,6 +46,10 @@ func (p *Page) setModelHeadline() {
 	default:
 		v.More = describeStop(r, p.position)
 	}
+	if wayOn := describeWayOn(r, p.position); wayOn != "" {
+		v.More = wayOn
+		v.Step = -1
+	}
 	p.setHeadline(told.Text, v)
 	p.Headline.isOutcome, p.Headline.isDense, p.Headline.sequel, p.Headline.sideStep = told.IsOutcome, told.IsDense, sequel, sideStep
 	switch {

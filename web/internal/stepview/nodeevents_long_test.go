@@ -5,3 +5,5 @@ package stepview
 import "testing"
 
 func TestSlotRulesInAllPresets(t *testing.T) { testSlotRules(t, func(string) bool { return true }) }
+
+func TestLargeNextEndsOnlyWhereNothingCanEndTheHalt(t *testing.T) { testNextAfterFaults(t, 8) }

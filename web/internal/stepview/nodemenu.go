@@ -74,6 +74,7 @@ func (s menuSection) isEmpty() bool { return s.kinds == nil && s.blocked == nil 
 
 func newMenuSection(r *Run, ofFaults bool, enabled []Event, cannot []engine.Choice) (s menuSection) {
 	enabled = slices.DeleteFunc(slices.Clone(enabled), func(e Event) bool { return e.isFault() != ofFaults })
+	enabled = moveToEnd(enabled, func(e Event) bool { return e.Event.Action != "crash" }) // most readers look for it first
 	for _, same := range groupBy(enabled, func(e Event) string { return e.Event.Action }) {
 		kind := eventKind{events: same}
 		if ofFaults && len(same) > maxUnfoldedFaults {
@@ -110,17 +111,30 @@ func (r *Run) injections() []faults.Injection {
 
 // injectedEvent returns the control that changes a setting, and takes the fault or the election.
 func injectedEvent(r *Run, f faults.Injection) Event {
-	to := r.addr.Under(f.Setup).Then(f.Event.Event)
-	e := Event{Choice: f.Choice, Preview: "[]", Link: r.linkAway(to, "inject."+f.Change.Key+"."+f.Change.Choice+"."+f.Event.Code)}
-	if e.Link.Href != "" && isElection(f.Event) {
-		e.Link.Href = address.With(e.Link.Href, address.AllowedNote(f.Change))
+	from := r.replays.Carry(r.addr, f.Setup)
+	to := from.Then(f.Event.Event)
+	command := "inject." + f.Change.Key + "." + f.Change.Choice + "." + f.Event.Code
+	e := Event{Choice: f.Choice, Preview: "[]", Link: r.link(to, command)}
+	if e.Link.Href != "" {
+		e.Link.Href = address.With(e.Link.Href, injectionNote(from, to, from.Step-r.addr.Step, f))
 	}
+	e.startsTail = r.wayOn != nil && r.wayOn.Event.Code == f.Event.Code
 	e.Words.Sentence = f.Event.Label
 	for _, sw := range r.addr.Scenario.Settings {
 		if sw.Key == f.Change.Key {
 			e.Hint = "sets “" + sentences.Capitalize(sw.Title) + "” to " + setupwords.Chosen(f.Setup, sw).Title
 		}
 	}
-	_, e.Lost = describeDisplacedSteps(r, to)
+	e.Lost = len(from.Loses(to)) > 0
 	return e
+}
+
+// injectionNote returns the notes for the page to which the injection f leads. from is the run in the new setup, into
+// which the given number of steps were inserted, and to is that run followed by f.
+func injectionNote(from, to address.Address, inserted int, f faults.Injection) string {
+	allowed := ""
+	if isElection(f.Event) {
+		allowed = address.AllowedNote(f.Change)
+	}
+	return joinNonEmpty("&", from.DroppedNote(to), allowed, address.InsertedNote(inserted))
 }

@@ -135,7 +135,7 @@ func (r *Run) addressForm() page.AddressForm {
 // scriptAttributes returns the data attributes for the page's script. They always have the last step drawn. Where
 // they apply, they also have the URL to poll for the answer to a question, a flag for a pending search and another
 // one if Next depends on it, the first step of a task, the length of the tail, the address of the steps that Play
-// adds, and p.StepURL.
+// adds, where Next leads after the last step, and p.StepURL.
 func (p *Page) scriptAttributes() templ.Attributes {
 	a := templ.Attributes{"data-drawn": fmt.Sprint(p.position.lastDrawn())}
 	if p.Query != nil && p.Query.Again != "" {
@@ -155,6 +155,9 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	}
 	if way, ok := p.Run.wayAhead(p.position.last); ok {
 		a["data-way-ahead"], a["data-way-steps"] = p.Run.places.Href(way), fmt.Sprint(way.Step)
+	}
+	if p.Run.wayOn != nil {
+		a["data-way-on"] = p.Run.wayOnURL()
 	}
 	if p.StepURL != "" {
 		a["data-run"] = p.StepURL

@@ -10,6 +10,8 @@ func (p *Page) buildModel() {
 	r := p.Run
 	p.position = newPosition(r)
 	p.buildModelBar()
+	p.Next = newNextEvents(r, fillEventEffects)
+	r.wayOn = chooseWayOn(r, p.position, p.Next)
 	if !r.offers(withGuide) { // concealOutlook words the rest
 		p.Headline = Headline{Text: r.bareNarrative().Event()}
 	} else {
@@ -17,7 +19,7 @@ func (p *Page) buildModel() {
 		p.setWhatIfHeadline()
 		p.Headline.Endings = singleRunEndings(r, p.position)
 	}
-	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
+	p.Query = newQuery(r)
 	p.linkEventsToVotes()
 
 	drawn, o := stageCopyAndOptions(r)

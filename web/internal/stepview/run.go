@@ -69,6 +69,8 @@ type Run struct {
 	cachedInjections        []faults.Injection // see injections
 	cachedTimeline          *timeline.Run      // see timeline
 	cachedNarrative         export.Narrative   // see narrative
+
+	wayOn *Event // see chooseWayOn; set with the page's events
 }
 
 // NewRun replays and judges the run that an address shows, or the first of two that it shows side by side.
@@ -98,6 +100,9 @@ func (c pageContext) newRun(a address.Address, isSecond bool) *Run {
 		r.guide, r.isMadeByReader = r.cachedNarrative.Guide, r.cachedNarrative.IsOwn
 		r.isOwn = r.isMadeByReader && r.offers(withOutlooks)
 		r.guide.Way = cmp.Or(r.shortcutToDecidedHarm(), r.guide.Way)
+	}
+	if r.offersWayOn() {
+		r.nameAwaitedElections()
 	}
 	return r
 }

@@ -20,8 +20,10 @@ func chooseGrids(r *Run, nodes []*nodeEvents) {
 		return // the commands of an opened file have any length, so they flow like text
 	}
 	needsGrid := func(n *nodeEvents) bool {
-		hasWideSlot := n.plan.beginsWide() && n.node.Size != scene.Outside && !r.offers(withSecondRun)
-		return len(n.plan) > slotsPerLine || len(n.plan) == slotsPerLine && hasWideSlot
+		if n.node.Size == scene.Outside || r.offers(withSecondRun) { // their lines are wider
+			return len(n.plan) > slotsPerLine
+		}
+		return !n.plan.fitsOneLine()
 	}
 	isGridReplica := func(n *nodeEvents) bool { return isReplica(r, n.node) && needsGrid(n) }
 	replicasHaveGrids := slices.ContainsFunc(nodes, isGridReplica)
@@ -29,6 +31,9 @@ func chooseGrids(r *Run, nodes []*nodeEvents) {
 		n.isGrid = needsGrid(n) || replicasHaveGrids && isReplica(r, n.node)
 	}
 }
+
+// fitsOneLine reports whether the slots fit one line of a replica's box.
+func (p slotPlan) fitsOneLine() bool { return len(p.lineLengths()) <= 1 }
 
 // lineLengths divides the slots into full lines of two or three, with the wider slots above. One slot has a line to
 // itself only if it has no neighbour.
@@ -49,7 +54,7 @@ func (p slotPlan) lineLengths() (lengths []int) {
 
 // arrangeLines tells each slot of a grid about its line.
 func (n *nodeEvents) arrangeLines() {
-	if !n.isGrid {
+	if !n.isGrid || !n.hasButtons {
 		return
 	}
 	rest := n.slots

@@ -60,6 +60,10 @@ func newTimeline(at position, runs []*Run) Timeline {
 	if first.offers(withGuide) && at.step < at.last {
 		t.nextEvent = sentences.Spell(first.addr.Scenario, nextEventText(first.ahead(), next))
 	}
+	if first.wayOn != nil {
+		t.next.link = first.wayOn.Link
+		t.nextEvent = first.wayOnText()
+	}
 	if first.offers(withFuture) {
 		t.player, t.histories = newPlayer(runs), newHistoryMenu(at, t.drawing.Tracks[0].History)
 		t.drawing.Control = at.stepControl

@@ -103,6 +103,9 @@ func (c pageContext) newRun(a address.Address, isSecond bool) *Run {
 	}
 	if r.offersWayOn() {
 		r.nameAwaitedElections()
+		if r.wayRepeatsFault() {
+			r.guide.Way = nil
+		}
 	}
 	return r
 }

@@ -59,6 +59,23 @@ func chooseWayOn(r *Run, at position, next []Event) *Event {
 	return choose(func(e Event) bool { return analysis.IsRemedy(e.Event) })
 }
 
+// wayRepeatsFault reports whether the announced counterexample injects a fault, and thereby returns to a state that
+// the run has been in. Next must not follow it, or it would crash a node and restart it in turns, forever.
+func (r *Run) wayRepeatsFault() bool {
+	if r.guide.Way == nil {
+		return false
+	}
+	way := r.guide.Way.Forecast
+	past := r.trace.Steps[:r.addr.Step+1]
+	for n := r.addr.Step + 1; n <= way.Own; n++ {
+		isSame := func(s engine.Step) bool { return s.State == way.Trace.Steps[n].State }
+		if isFault(way.Trace.Event(n)) && slices.ContainsFunc(past, isSame) {
+			return true
+		}
+	}
+	return false
+}
+
 // describeWayOn says how Next gets the run going again, or that a bound has halted it for good. Otherwise it
 // returns "".
 func describeWayOn(r *Run, at position) (line string) {

@@ -112,6 +112,29 @@ func TestNextSaysHowItGoesOn(t *testing.T) {
 	}
 }
 
+// Here a counterexample crashes om2, after which Next restarts it. That must not go on forever.
+func TestNextDoesNotCrashAndRestartInTurns(t *testing.T) {
+	const mostPresses = 12
+	const stalled = "st1.bs2.r1-2.r1-2.c1.l2.cf1.cf2.cf2.bs3.r1-2.r1-3.r1-3.r1-3.c1.l2.l3.cf1.cf2.cf3.cf3.cf3" +
+		".cx1.el2.r2-3.c2.l3.cf2.cf3.sn2.cx3.rs1.n2-1.in1.cx2.rs3.el3.rs2"
+	a := parseLink(t, "hdds-16832?v=cut.on.crash.on&e="+stalled)
+	sr := newSlotReader(t, a.Scenario)
+	context := pageContext{places: sr.places, replays: sr.replays, kind: modelRun}
+	context.source = sr.replays.Searching(t.Context(), searches.Wait)
+	for range mostPresses {
+		p := context.shownRun(a).Page("", page.ShortForm{})
+		next := p.Timeline.next.link
+		if p.position.step < p.position.last {
+			next = p.position.link(p.position.last)
+		}
+		if !next.IsSet() {
+			return
+		}
+		a = parseLink(t, strings.TrimPrefix(next.Href, "/s/"))
+	}
+	t.Errorf("Next still goes on at %s", a)
+}
+
 func TestBoxWaitsOnlyForAnElectionThatIsOffered(t *testing.T) {
 	for link, want := range map[string]bool{
 		"hdds-17579?v=om1.term-check.om2.term-check.crash.on&e=el2.cx2&x=ending":               true,

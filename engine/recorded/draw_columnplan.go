@@ -126,6 +126,9 @@ func (c *processLayout) planColumns(reads []string, hidden map[string]bool) []*c
 		if isTooLarge || hidden[c.wrappers.originalVariable(v.Name)] || isPicture(v.Value) {
 			continue
 		}
+		if c.isCallStack(base) {
+			continue
+		}
 		var sequences []*columnPlan
 		if len(base.processes) > 1 && c.channels[v.Name] == nil {
 			sequences = c.planSequences(base, f)
@@ -147,6 +150,25 @@ func (c *processLayout) planColumns(reads []string, hidden map[string]bool) []*c
 	slices.SortStableFunc(values, func(a, b *columnPlan) int { return readAt(a.variable) - readAt(b.variable) })
 	all := slices.Concat(read, values, unread[:min(len(unread), maxUnreadSequences)])
 	return all[:min(len(all), maxColumns)]
+}
+
+// isCallStack reports whether the variable of p is the stack that PlusCal adds for procedures. Each process makes its
+// own calls, so a difference between two stacks means nothing.
+func (c *processLayout) isCallStack(p columnPlan) (isStack bool) {
+	if c.wrappers.originalVariable(p.variable) != "stack" {
+		return false
+	}
+	isFrame := func(entry value.Value) bool {
+		_, hasLabel := entry.Part("pc")
+		_, hasProcedure := entry.Part("procedure")
+		return hasLabel && hasProcedure
+	}
+	c.trace.eachValue(p.index, func(variable value.Value) {
+		for _, frames := range p.valuesIn(variable) {
+			isStack = isStack || slices.ContainsFunc(frames.Items, isFrame)
+		}
+	})
+	return isStack
 }
 
 // planSequences returns a column for the value of p if that is a sequence, or else for those in its fields.

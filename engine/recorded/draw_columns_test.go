@@ -150,3 +150,17 @@ func TestFirstDifferenceIsNeverHidden(t *testing.T) {
 		}
 	})
 }
+
+// Each process of a PlusCal algorithm has its own calls, so their stacks are not expected to agree.
+func TestCallStackIsNoReplicatedLog(t *testing.T) {
+	const frames = `(a :> <<[pc |-> "Flush", %[1]s |-> "reserve"]>> @@ b :> <<[pc |-> "Scan", %[1]s |-> "reserve"]>>)`
+	for field, wantsRows := range map[string]bool{"procedure": false, "owner": true} {
+		trace := "State 1: <Initial predicate>\n/\\ pc = (a :> \"Begin\" @@ b :> \"Begin\")\n/\\ stack = (a :> <<>> @@ b :> <<>>)\n\n" +
+			"State 2: <Begin(a) line 6, col 1 to line 6, col 40 of module Slots>\n/\\ pc = (a :> \"Wait\" @@ b :> \"Wait\")\n" +
+			"/\\ stack = " + fmt.Sprintf(frames, field) + "\n"
+		columns := lastColumns(t, openInput(t, trace))
+		if got := len(columns) > 0; got != wantsRows {
+			t.Errorf("a stack whose entries have pc and %s gets the rows %q, want rows: %t", field, outlineColumns(columns), wantsRows)
+		}
+	}
+}

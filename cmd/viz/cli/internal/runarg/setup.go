@@ -64,7 +64,7 @@ func (o SetupOptions) ApplyTo(cmd *cobra.Command, at address.Address) (setup eng
 	}
 	named, inSetup := o.namedSetup(base)
 	if reset := unchosen(resetSettings(at.Setup, setup), slices.Concat(inSetup, pairs)); len(reset) > 0 {
-		cmd.PrintErrf("viz: --setup has reset settings of this run. To keep them, %s\n", describeKeeping(setup, reset))
+		cmd.PrintErrf("viz: --setup has reset settings of this run.%s\n", describeKeeping(at.Setup, setup, reset))
 	}
 	unpatched := slices.Concat(unchosen(compare.Joining(named, base), inSetup), compare.Joining(base, setup))
 	for _, a := range unchosen(unpatched, pairs) {
@@ -86,16 +86,34 @@ func resetSettings(from, to engine.Setup) (reset []engine.Assignment) {
 	return reset
 }
 
-// describeKeeping returns the advice that brings settings back. If they add nodes to a patched setup, it patches those.
-func describeKeeping(setup engine.Setup, settings []engine.Assignment) string {
-	if kept, err := setup.With(settings...); err == nil {
-		settings = append(settings, compare.Joining(setup, kept)...)
+// describeKeeping returns the advice that brings the given settings of the setup from back into the setup to. If they
+// add nodes to a patched setup, it patches those. If they remove nodes, it takes the patch off those, since only a node
+// that exists can have one. It returns "" if no such choices are accepted.
+func describeKeeping(from, to engine.Setup, settings []engine.Assignment) string {
+	kept, err := to.With(settings...)
+	if err != nil {
+		settings = append(settings, unpatchAbsent(from, to)...)
+		kept, err = to.With(settings...)
+	}
+	if err != nil {
+		return ""
 	}
 	var pairs []string
-	for _, a := range settings {
+	for _, a := range append(settings, compare.Joining(to, kept)...) {
 		pairs = append(pairs, a.Key+"="+a.Choice)
 	}
-	return "add --set " + strings.Join(pairs, ",")
+	return " To keep them, add --set " + strings.Join(pairs, ",")
+}
+
+// unpatchAbsent returns the default version for each node that the setup from lacks, if the setup to gives it another.
+func unpatchAbsent(from, to engine.Setup) (all []engine.Assignment) {
+	for _, sw := range from.Scenario().Switches {
+		isAbsent := sw.Absent != nil && sw.Absent(from) != ""
+		if sw.Version && isAbsent && !to.Is(sw.Key, sw.Choices[0].Key) {
+			all = append(all, engine.Assignment{Key: sw.Key, Choice: sw.Choices[0].Key})
+		}
+	}
+	return all
 }
 
 // namedSetup splits the value of --setup into the declared setup that it names and its KEY=CHOICE pairs. If

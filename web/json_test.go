@@ -89,3 +89,20 @@ func TestDigestOfTwoRuns(t *testing.T) {
 		}
 	}
 }
+
+// An ordinary answer has a heading and links, so it stays a page. Only an error becomes JSON.
+func TestShortenAnswersWithItsPage(t *testing.T) {
+	site := serve(t, "")
+	for link, want := range map[string]string{
+		"/s/hdds-17458/shorten?p=reverse-again": "Show the shorter run",
+		"/s/hdds-17458/shorten?p=report":        "There is no shorter counterexample",
+	} {
+		answer := accepting(site, link, "application/json")
+		if answer.StatusCode != http.StatusOK {
+			t.Errorf("%s has the status %d, want %d", link, answer.StatusCode, http.StatusOK)
+		}
+		if got := body(t, answer); !strings.Contains(got, want) {
+			t.Errorf("%s answers %.200s, want a page that says %q", link, got, want)
+		}
+	}
+}

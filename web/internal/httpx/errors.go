@@ -78,7 +78,7 @@ func (e *Env) Fail(w http.ResponseWriter, r *http.Request, err error) {
 	case missing && catalog.NamesUpload(r.URL.Path) && !wantsJSON(r):
 		e.renderMissingUpload(w, r)
 	case (missing || p.status == http.StatusBadRequest) && r.URL.Path != "/open" && e.redirectToLink(w, r):
-	case wantsJSON(r):
+	case wantsJSON(r) && p.status >= http.StatusBadRequest: // a lower status is an ordinary answer, with links
 		e.SendJSON(w, r, p.status, nil, err)
 	default:
 		e.RenderProblem(w, r, p.status, p.heading, p.sentence, p.ways...)

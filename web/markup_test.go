@@ -100,3 +100,19 @@ func TestFramed(t *testing.T) {
 		t.Error("the page for a frame does not show the run, or leads on inside of it")
 	}
 }
+
+// Dark Reader leaves a page with this tag alone. It would otherwise remove the colours that tell a failure from its cause.
+func TestPagesKeepTheirColours(t *testing.T) {
+	for _, link := range []string{
+		"/",
+		"/s/hdds-17458",
+		"/s/hdds-17458/about",
+		"/s/hdds-17458/embed?k=15&p=report",
+		"/s/hdds-17458/export?p=report&format=html",
+	} {
+		head, _, _ := strings.Cut(read(t, link), "</head>")
+		if !strings.Contains(head, `<meta name="darkreader-lock"`) {
+			t.Errorf("the head of %s lacks the tag darkreader-lock", link)
+		}
+	}
+}

@@ -63,6 +63,8 @@ func readRun(all []*engine.Scenario, in *engine.Scenario, text string) (_ Found,
 		c, err = readJSON(text)
 	case htmlStart.MatchString(first):
 		return readSavedPage(all, text)
+	case reportSummary.MatchString(text):
+		return Found{}, errors.New("this is the summary of a report, which holds no single run: open one of its links instead")
 	case isNumberedText(text):
 		c, err = readText(text)
 	default:

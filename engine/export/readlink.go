@@ -28,7 +28,9 @@ func findRunLink(all []*engine.Scenario, text string) (a address.Address, found 
 }
 
 var (
-	htmlStart     = regexp.MustCompile(`(?i)^<!doctype html`)
+	htmlStart = regexp.MustCompile(`(?i)^<!doctype html`)
+	// reportSummary matches the text that Share copies on Report and Check, in Jira markup or in Markdown.
+	reportSummary = regexp.MustCompile(`(?ms)^(?:h3\.|###) .*^\*\*?Checked:\*`)
 	savedPageLink = regexp.MustCompile(">" + keyLink + `: +(?:<a href=")?([^"<]+)`)
 	// savedFileLink captures the link in the saved run of an opened file, in any format, and the file's ID.
 	savedFileLink = regexp.MustCompile(`\b` + keyLink + `[":\s]+(?:<a [^>]*?href=")?\S*?(/s/(file-[0-9a-f]{20}(?:-\d+)?)\?[\w.=&-]+)`)

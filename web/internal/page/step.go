@@ -79,6 +79,8 @@ type Share struct {
 	Fields  []Field  // of the run to save, if the page's own address does not name it
 	OfNotes bool     // the link and the files have a reader's notes
 
+	Summary string // the URL of the Report that has a summary for the ticket; empty unless this is the ticket's run
+
 	Picture      string // where the form of the address goes for a PNG; empty: there is none
 	PictureName  string // of that file
 	PictureShows string // a sentence

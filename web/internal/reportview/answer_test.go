@@ -80,7 +80,7 @@ func TestAnswersAreSupported(t *testing.T) {
 				t.Errorf("%s, %s: names a real run: %v, but compared.txt has %d bytes", s.ID, topic, isReal, len(s.Compared))
 			}
 		}
-		if words := len(strings.Fields(a.Text(jiraMarkup(), ""))); words > 300 {
+		if words := len(strings.Fields(a.Text(jiraMarkup(), ""))); words > 325 {
 			t.Errorf("%s: the text for the ticket has %d words", s.ID, words)
 		}
 		for _, p := range a.Points() {
@@ -350,6 +350,22 @@ func TestTextMarksOtherEvidence(t *testing.T) {
 	} {
 		if got := p.ticketClause("Ozone 9"); got != want {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+// A summary says what was searched: the bounds of the main search, or else the search of the ticket's setup.
+func TestSummaryNamesItsSearch(t *testing.T) {
+	for _, s := range reports() {
+		if s.Draft {
+			continue
+		}
+		a := answerOf(t, s)
+		summary := a.Text(markdownMarkup(), "")
+		namesBounds := strings.Contains(summary, "Bounds of the main search")
+		namesOwnSetup := strings.Contains(summary, markdownMarkup().escape(a.OwnSetup))
+		if namesBounds == namesOwnSetup {
+			t.Errorf("the summary of %s names the bounds: %t, and the ticket's setup: %t, want exactly one", s.ID, namesBounds, namesOwnSetup)
 		}
 	}
 }

@@ -67,6 +67,8 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+verdict) + "\n"}
 	if a.Verdict.Tone == fix.Good && a.bounds != "" {
 		parts = append(parts, m.formatLabel("Bounds of the main search")+" "+m.escape(a.bounds+"."+a.describeExclusions())+"\n")
+	} else if a.OwnSetup != "" {
+		parts = append(parts, m.escape("In "+a.SetupName+", "+a.OwnSetup+".")+"\n")
 	}
 	if a.upgradeAdvice != "" {
 		parts = append(parts, m.formatLabel("Rolling upgrade")+" "+m.escape(a.upgradeAdvice)+"\n")

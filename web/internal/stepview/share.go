@@ -28,6 +28,9 @@ func (r *Run) Share(link string, short page.ShortForm) page.Share {
 	} else if r.votedRun == nil {
 		r.addPicture(&s)
 	}
+	if preset, _ := matchingPreset(r); preset.IsReport() && r.votedRun == nil && r.addr.Scenario.Answer != "" {
+		s.Summary = r.places.About(r.addr.Scenario) + "#evidence"
+	}
 	if !s.OfFile {
 		s.Command = terminalCommand(r)
 	}

@@ -41,6 +41,23 @@ func TestWebKitUnpacksWhileLeaving(t *testing.T) {
 	r.wait(`[data-stopped] #view[data-step="3"]`)
 }
 
+// WebKit lets a page copy only during the click, but the link of a note that was just edited comes later.
+func TestWebKitCopiesEditedWalkthrough(t *testing.T) {
+	t.Parallel()
+	r := startWebKit(t, "")
+	r.open(common(t) + journeyStart)
+	r.click("[popovertarget=share]")
+	r.click("#share-write")
+	r.evaluate(`(window.edit = () => {
+		const title = document.getElementById("note-title");
+		title.value += "a";
+		title.dispatchEvent(new Event("input", {bubbles: true}));
+	}, edit(), addEventListener("click", edit, true), "")`)
+	r.click("#note-copy")
+	r.wait("#note-says:not(:empty)")
+	want(t, "what the editor says", r.evaluate(`document.getElementById("note-says").textContent`), "Copied.")
+}
+
 // TestFirefox takes the journey in Firefox, and then follows a class.
 func TestFirefox(t *testing.T) {
 	t.Parallel()

@@ -51,8 +51,11 @@ function selectField(button) {
   return field.value;
 }
 
-/** @param {Promise<string>} text */
-async function writeClipboard(text) {
+/**
+ * Copies a text that may come later. Call it during the click.
+ * @param {Promise<string>} text
+ */
+export async function writeClipboard(text) {
   try {
     // Safari allows this only during the click, so the item gets a promise.
     const type = "text/plain";

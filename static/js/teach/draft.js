@@ -1,7 +1,7 @@
 // The editor of a walkthrough: it edits the note on the step that is shown, and lists all notes of
 // the draft. Each key is saved at once, so leaving a step loses nothing.
 import { setBusy } from "../base/busy.js";
-import { forgetCopies } from "../run/copy.js";
+import { forgetCopies, writeClipboard } from "../run/copy.js";
 import { change, countOf, discard, element, home, isSaved, load, part, replace, review, runForm, takeBack } from "./drafts.js";
 import { recall, remember, root } from "../base/page.js";
 import { afterPress } from "../base/press.js";
@@ -273,15 +273,31 @@ const togglePlace = (json) => editHere((note) => {
   note.places = others.length < all.length ? others : [...all, place];
 });
 
+/**
+ * Shows the draft's link in a field, and selects it. It fails if there is no link.
+ * @param {string} id of the field
+ */
+async function selectLink(id) {
+  const answer = await refresh();
+  if (!answer || answer.room < 0) throw new Error("the draft has no link");
+  const field = part(id);
+  field.value = answer.link;
+  field.hidden = false;
+  field.select();
+  return answer.link;
+}
+
 /** @param {string} place the beginning of the IDs of the link's field and its status */
 async function copyLink(place) {
-  const answer = await refresh(), field = part(`${place}-link`), status = part(`${place}-says`);
-  if (!answer || answer.room < 0) return status.replaceChildren(roomSentence());
-  [field.value, field.hidden] = [answer.link, false];
-  field.select();
-  const isCopied = await navigator.clipboard?.writeText(answer.link).then(() => true, () => false);
-  if (isCopied) forgetCopies();
-  status.textContent = isCopied ? "Copied." : "The link is selected: press Ctrl+C or ⌘C.";
+  const link = selectLink(`${place}-link`);
+  let outcome = "Copied.";
+  try {
+    await writeClipboard(link);
+    forgetCopies();
+  } catch {
+    outcome = await link.then(() => "The link is selected: press Ctrl+C or ⌘C.", roomSentence);
+  }
+  part(`${place}-says`).textContent = outcome;
 }
 
 /** @type {Record<string, (note: string) => unknown>} */

@@ -57,8 +57,7 @@ func (h *Handler) HandleCreate(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return h.StoreError(w, "The class was not started", err, back)
 	}
-	h.setCookie(w, r, code, presenterCookie, secret)
-	http.Redirect(w, r, h.roomPath(code), http.StatusSeeOther)
+	h.admitPresenter(w, r, code, secret)
 	return nil
 }
 
@@ -75,6 +74,9 @@ func withEmptyGrid(c address.Chapter) address.Chapter {
 
 // HandleRoom responds with the step that a room shows, to its presenter or to a follower.
 func (h *Handler) HandleRoom(w http.ResponseWriter, r *http.Request, code string, now store.Room) error {
+	if r.URL.Query().Has(cookieCheck) {
+		return h.checkPresenterCookie(w, r, code)
+	}
 	own, at := h.presenterAndFollowerAddresses(r, now.Address)
 	in := &page.Room{Code: code, Revision: now.Revision, Self: h.roomPath(code), Presents: room.IsPresenter(now, readCookie(r, presenterCookie))}
 	if in.IsDismissed = now.Dismissed; in.IsDismissed {

@@ -4,6 +4,9 @@ import (
 	"net/http"
 	"strings"
 	"time"
+
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/page"
 )
 
 // A room's cookies are sent only to its own pages, and last longer than the room.
@@ -12,6 +15,32 @@ const (
 	followerCookie  = "follower"  // identifies a voter
 	cookieTTL       = 7 * 24 * time.Hour
 )
+
+// cookieCheck is the query of a room's address that follows the presenter's cookie. Without it, a
+// presenter whose browser drops the cookie would look like any follower.
+const cookieCheck = "check-cookie"
+
+// admitPresenter gives the visitor the secret of a room, and redirects there. A program reads the
+// room's address from the redirect, so only a browser is led through the check of its cookie.
+func (h *Handler) admitPresenter(w http.ResponseWriter, r *http.Request, code, secret string) {
+	h.setCookie(w, r, code, presenterCookie, secret)
+	target := h.roomPath(code)
+	if strings.Contains(r.Header.Get("Accept"), "text/html") {
+		target += "?" + cookieCheck
+	}
+	http.Redirect(w, r, target, http.StatusSeeOther)
+}
+
+// checkPresenterCookie redirects to a room if the browser has returned the cookie of admitPresenter.
+func (h *Handler) checkPresenterCookie(w http.ResponseWriter, r *http.Request, code string) error {
+	if readCookie(r, presenterCookie) == "" {
+		return httpx.NewError(http.StatusForbidden, "Teaching needs a cookie",
+			"A cookie tells the server who the teacher is, but none came from this browser. Allow cookies for this site, and then start a new class.",
+			page.NavLink{Label: "Walkthroughs", Href: h.Path("/lessons")})
+	}
+	http.Redirect(w, r, h.roomPath(code), http.StatusSeeOther)
+	return nil
+}
 
 // setCookie sets a cookie that is sent only to the pages of one room.
 func (h *Handler) setCookie(w http.ResponseWriter, r *http.Request, code, name, value string) {

@@ -54,8 +54,7 @@ func (h *Handler) HandleTake(w http.ResponseWriter, r *http.Request, code string
 	if err != nil {
 		return h.handoverError(w, code, err, "The address works once, for two minutes. Ask the presenter for a new one.")
 	}
-	h.setCookie(w, r, code, presenterCookie, secret)
-	http.Redirect(w, r, h.roomPath(code), http.StatusSeeOther)
+	h.admitPresenter(w, r, code, secret)
 	return nil
 }
 

@@ -22,7 +22,7 @@ var uncheckedScripts = []string{
 	"static/js/app.js", "static/js/base/page.js", "static/js/base/scroll.js",
 	"static/js/input/keys.js", "static/js/input/present.js", "static/js/navigation/beside.js",
 	"static/js/navigation/build.js", "static/js/navigation/history.js", "static/js/navigation/idiomorph.js",
-	"static/js/navigation/lost.js", "static/js/older.js", "static/js/run/ask.js",
+	"static/js/older.js", "static/js/run/ask.js",
 	"static/js/run/copy.js", "static/js/run/left.js", "static/js/run/matched.js",
 	"static/js/teach/notes.js", "static/js/teach/results.js", "static/js/teach/room.js",
 	"static/js/teach/votes.js", "static/js/theme.js",

@@ -1,7 +1,7 @@
 // Gets the steps of a page: on a WebSocket while one works, and otherwise over plain HTTP. On a static
 // site the service worker answers. The attribute data-live says that the socket or the engine is there.
 import { setBusy } from "../base/busy.js";
-import { found, lost, outlast, seek, wait } from "./lost.js";
+import { detectSignIn, found, lost, outlast, seek, wait } from "./lost.js";
 import { inRoom, isDismissed, root, say, unsay } from "../base/page.js";
 import { askBeforeEngine, engineReady } from "./prerendered.js";
 import { afterPress } from "../base/press.js";
@@ -80,7 +80,10 @@ async function askServer(question, signal) {
     if (!answer && !signal.aborted) answer = await askHTTP(question, AbortSignal.timeout(maxWait.firstFetch * 2 ** failures));
     clearTimeout(timer);
     unsay(slowSentence);
-    if (answer || signal.aborted) return answer;
+    if (answer?.html || signal.aborted) return answer;
+    if (answer && !inRoom) return answer;
+    const needsSignIn = await detectSignIn();
+    if (answer || needsSignIn) return answer;
     if (!inRoom) { // a page in a class never gives up, because loading the address would leave the class
       const wasAway = await outlast();
       if (wasAway) continue;

@@ -1,91 +1,143 @@
-// The connection of a page. While the server is away the page stays, says so, and
-// asks for the server each second. What is pressed meanwhile is sent when it is back.
+// What keeps a page from its server. During an outage the page stays, says so, and asks for the server
+// each second. What is pressed meanwhile is sent when it is back. Waiting does not remove a lasting
+// obstacle, so the page then says what helps, and lets links lead away.
 import { root, say } from "../base/page.js";
 import { afterPress } from "../base/press.js";
 
-let away = false; // the server cannot be reached
-let failed = 0; // sockets in a row, though the server answers
-let refused = false; // the server answers, and takes no more sockets
+/**
+ * @typedef {"" | "unknown" | "outage" | "sign-in" | "refusal"} Obstacle It is unknown when the socket of a class
+ *   has just closed. The last two are lasting: a proxy wants a login, or the server answers but no socket opens.
+ */
+
+const maxFailedSockets = 3; // a few may fail while a server starts
+const pauses = { firstAttempt: 300, outage: 1000, lasting: 10000 }; // milliseconds
+const signInStatuses = [401, 403, 511];
+
+const outageSentence = "Reconnecting. This page resumes when the server is back.";
+export const signInSentence = "The network asks you to sign in. Reload this page.";
+
+/** @type {Obstacle} */
+let obstacle = "";
+let failedSockets = 0; // in a row, though the server answers
 let round = 0; // of attempts; only the newest goes on
 let changed = () => {};
 
-export const lost = () => away;
+export const currentObstacle = () => obstacle;
 
-// watch tells a page in a room of each change.
+/** Reports whether ordinary requests may fail too. */
+export const lost = () => obstacle !== "" && obstacle !== "refusal";
+
+const isObstacleLasting = () => obstacle === "sign-in" || obstacle === "refusal";
+
+/**
+ * Tells a page in a class of each change.
+ * @param {() => void} tell
+ * @param {() => void} connect
+ */
 export function watch(tell, connect) {
   changed = tell;
-  addEventListener("offline", () => set(true));
+  addEventListener("offline", () => set("outage"));
   addEventListener("online", connect);
 }
 
-// guard keeps presses from the browser's error page. It is called after the page's own listeners
-// are there.
+/** Keeps presses from the browser's error page. It is called after the page's own listeners are there. */
 export function guard() {
-  for (const type of ["click", "submit"]) {
-    addEventListener(type, (e) => {
-      const leads = type === "submit" || e.target.closest?.("a[href]:not([href^='#'])");
-      if (!away || refused || !leads || e.defaultPrevented) return;
-      e.preventDefault();
-      say("Reconnecting. The server cannot be reached, so try again when this page is connected.");
-    });
-  }
+  addEventListener("click", (event) => {
+    const link = event.target instanceof Element && event.target.closest("a[href]:not([href^='#'])");
+    if (link) holdDuringOutage(event);
+  });
+  addEventListener("submit", (event) => {
+    holdDuringOutage(event);
+    if (obstacle !== "sign-in" || event.defaultPrevented) return;
+    event.preventDefault(); // the content security policy would stop the form's redirect to another origin
+    location.reload();
+  });
 }
 
-// found is called when a socket is open.
+/** @param {Event} event */
+function holdDuringOutage(event) {
+  if (!obstacle || isObstacleLasting() || event.defaultPrevented) return;
+  event.preventDefault();
+  say("Reconnecting. The server cannot be reached, so try again when this page is connected.");
+}
+
+/** Is called when a socket is open. */
 export function found() {
   round++;
-  failed = 0;
-  refused = false;
-  set(false);
+  failedSockets = 0;
+  set("");
 }
 
-// seek is called when a socket has closed. It connects as soon as the server answers. A
-// browser delays sockets after some have failed, so an ordinary request asks.
+/**
+ * Is called when the socket of a class has closed. It connects as soon as there is an answer. A
+ * browser delays sockets after some have failed, so an ordinary request asks.
+ * @param {() => void} connect
+ */
 export async function seek(connect) {
   const mine = ++round;
-  refused = failed > 2; // one may fail while a server starts
-  set(true);
-  await wait(refused ? 10000 : 300);
-  while (mine === round && !(await there())) {
-    refused = false;
-    failed = 0;
-    await wait(1000);
+  set(obstacle || "unknown");
+  await wait(isObstacleLasting() ? pauses.lasting : pauses.firstAttempt);
+  while (mine === round) {
+    const met = await probe();
+    if (mine !== round) return;
+    failedSockets = met ? 0 : failedSockets + 1;
+    set(met || (failedSockets > maxFailedSockets ? "refusal" : "unknown"));
+    if (met !== "outage") return connect();
+    await wait(pauses.outage);
   }
-  if (mine !== round) return;
-  failed++;
-  connect();
 }
 
-// outlast is seek for a page outside of a room, which works without a socket. It resolves
-// when the server answers, and reports whether it was away.
+/**
+ * Is seek for a page outside of a class, which works without a socket. It resolves when there is an
+ * answer, and reports whether there was an outage.
+ */
 export async function outlast() {
   let wasAway = false;
-  while (!(await there())) {
-    set(true);
-    if (!wasAway) say("Reconnecting. This page resumes when the server is back.");
+  for (;;) {
+    const met = await probe();
+    const isNews = met !== obstacle;
+    set(met);
+    if (isNews && met) say(met === "outage" ? outageSentence : signInSentence);
+    if (met !== "outage") return wasAway;
     wasAway = true;
-    await wait(1000);
+    await wait(pauses.outage);
   }
-  set(false);
-  return wasAway;
 }
 
-function set(is) {
-  if (away === is) return;
-  away = is;
-  say("");
-  root.toggleAttribute("data-lost", is);
+/** Finds out whether a proxy wants a login. */
+export async function detectSignIn() {
+  const isWanted = (await probe()) === "sign-in";
+  if (isWanted) set("sign-in");
+  return isWanted;
+}
+
+/** @param {Obstacle} met */
+function set(met) {
+  if (obstacle === met) return;
+  const isStillWaiting = obstacle === "unknown" && met === "outage";
+  obstacle = met;
+  if (!isStillWaiting) say("");
+  root.toggleAttribute("data-lost", met !== "");
   afterPress(changed);
 }
 
-// wait resolves after about so many milliseconds, so that pages do not all ask at once.
+/**
+ * Resolves after about so many milliseconds, so that pages do not all ask at once.
+ * @param {number} ms
+ */
 export const wait = (ms) => new Promise((done) => setTimeout(done, ms * (0.7 + 0.6 * Math.random())));
 
-async function there() {
+/**
+ * Asks for this script, which the server itself neither redirects nor refuses.
+ * @returns {Promise<Obstacle>}
+ */
+async function probe() {
   try {
-    const answer = await fetch(import.meta.url, { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout(3000) });
-    return answer.status < 500; // a proxy answers 502 for a server that is away
+    const signal = AbortSignal.timeout(3000);
+    const answer = await fetch(import.meta.url, { method: "HEAD", cache: "no-store", redirect: "manual", signal });
+    if (answer.type === "opaqueredirect" || signInStatuses.includes(answer.status)) return "sign-in";
+    return answer.status < 500 ? "" : "outage"; // a proxy answers 502 for a server that is away
   } catch {
-    return false;
+    return "outage";
   }
 }

@@ -8,6 +8,7 @@ import { another } from "./build.js";
 import { setBusy } from "../base/busy.js";
 import { ask } from "./connection.js";
 import { alone, drop, isLeaving, load, press, write } from "./history.js";
+import { currentObstacle } from "./lost.js";
 import { morph } from "./morph.js";
 import { finishMotion } from "../motion/motion.js";
 import { inRoom, popped, root, say, unsay, view } from "../base/page.js";
@@ -265,6 +266,7 @@ function showWaiting() {
 function receive(request, closed, { url, html, build }) {
   underWay = null;
   if (another(build, newestAddress())) return;
+  if (!html && currentObstacle() === "sign-in") return load(newestAddress()); // the sign-in page leads back to a class
   if (!html) return load(request.url); // it is no step page, but a problem that has a page of its own
   const isRedraw = request.kind === "redraw";
   // The answer lacks a part that the reader has opened since, and would blank it under their hands.

@@ -9,9 +9,10 @@ import { markLesson, needsLoading, offerLesson, stayInClass } from "./course.js"
 import { openTab, openTabID } from "../run/details.js";
 import { startAddress } from "./experiment.js";
 import { fit } from "./fit.js";
-import { lost, watch } from "../navigation/lost.js";
+import { currentObstacle, watch } from "../navigation/lost.js";
 import { countMarks, drawMarks, isMarking, markable, markedWords, showMarks, toggled } from "./marks.js";
 import { enqueue, navigate, pendingRequest, shownPage, take } from "../navigation/navigation.js";
+import { describeObstacle, offerReload } from "./obstacles.js";
 import { inRoom, isDismissed, recall, remember, root, say as sayStatus, view } from "../base/page.js";
 
 const speaker = new BroadcastChannel("viz-notes"); // the notes show the votes that the class must not see yet
@@ -133,6 +134,7 @@ function keepPlace() {
 export function gone() {
   if (needsLoading(here()) && (!inRoom || here() === shows)) return location.reload();
   if (!inRoom) return;
+  offerReload(presents);
   if (presents) {
     offerLesson(here());
     markLesson(here());
@@ -300,7 +302,7 @@ function count() {
   const hasTriedCells = startAddress() !== "" && startAddress() !== here();
   const of = Math.max(followers, all); // who has voted may be gone
   write("present-now",
-    lost() ? "Not connected. The class sees your next step when the server is back."
+    currentObstacle() ? describeObstacle(presents)
     : isDismissed() ? "The class has ended."
     : away ? "The class does not see this step yet: the store of this server cannot be reached. Retrying."
     : playing() ? `Everybody is working on their own. ${all} of ${of} ${of === 1 ? "is" : "are"} done.`
@@ -309,7 +311,7 @@ function count() {
   Object.assign(document.getElementById("clear-votes"), { hidden: !view().dataset.chapter, disabled: !isAsking && !hasTriedCells });
   button.hidden = !isStep() || isDismissed();
   button.disabled = !isOpen && !offered().length;
-  document.querySelector("#room .d").hidden = playing();
+  document.querySelector("#room .d").hidden = playing() || currentObstacle() !== "";
   write("vote", isOpen ? "Reveal" : "Open a vote");
   write("came-in", `${followers} ${followers === 1 ? "has" : "have"} joined`);
   const ended = now ? before : [], marked = all ? votes : ended;
@@ -336,7 +338,7 @@ function say(text) {
   if (!free) showMarks(mine() || was);
   drawResult(heardResult());
   write("along", text
-    ?? (lost() ? "Not connected. This page resumes when the server is back."
+    ?? (currentObstacle() ? describeObstacle(presents)
     : isDismissed() ? "The class has ended. You can go on by yourself."
     : free ? "You are exploring on your own."
     : playing() ? (mine() ? "You are done. Wait for the others." : "Everybody is working on their own.")

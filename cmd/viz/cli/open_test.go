@@ -49,6 +49,24 @@ func TestOpenServes(t *testing.T) {
 	}
 }
 
+// A server that viz open starts with --base names the public link on standard error, and only there.
+func TestOpenNamesThePublicLink(t *testing.T) {
+	s := startServer(t, "open", "--no-browser", "--addr", "127.0.0.1:0", "--base", "https://example.org/lab/",
+		tracesDir+"commit-shipped.out")
+	s.cancel()
+	<-s.done
+	path, ok := strings.CutPrefix(s.line+s.rest, "Interleave is at http://"+s.host)
+	if !ok {
+		t.Fatalf("standard output is %q, want the server's own address", s.line+s.rest)
+	}
+	if !strings.HasPrefix(path, "/lab/s/file-") {
+		t.Errorf("standard output has the path %q, want a file under /lab/", path)
+	}
+	if want := "https://example.org" + path; !strings.Contains(s.stderr.String(), want) {
+		t.Errorf("standard error is %q, want %q in it", s.stderr.String(), want)
+	}
+}
+
 // TestTraceInTerminal checks that step and export take a trace in place of a scenario.
 func TestTraceInTerminal(t *testing.T) {
 	for _, c := range []struct {

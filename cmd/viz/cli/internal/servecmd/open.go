@@ -185,7 +185,18 @@ func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
 		host, _, _ := net.SplitHostPort(o.addr)
 		o.addr = net.JoinHostPort(host, "0")
 	}
-	return serve(ctx, p, o, log, func(address string) { printServerURL(p, address) })
+	return serve(ctx, p, o, log, func(address string) {
+		printServerURL(p, address)
+		if p.Base.URL != nil {
+			cmd.PrintErrln("viz: The public link is " + publicLink(p.Base, address))
+		}
+	})
+}
+
+// publicLink returns the link under base for an address that serve has announced, which has the base's path already.
+func publicLink(base app.BaseURL, address string) string {
+	_, path, _ := strings.Cut(strings.TrimPrefix(address, "http://"), "/")
+	return base.URL.Scheme + "://" + base.URL.Host + "/" + path
 }
 
 // portStatus tells what listens at an address.

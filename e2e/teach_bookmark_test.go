@@ -83,7 +83,35 @@ func TestClassLeavesTheBookmarkAlone(t *testing.T) {
 	const bookmark = `localStorage.getItem("viz.lesson./s/hdds-17458/walk/is-back")`
 	teacher, _ := startClass(t, common(t)+bookmarkedChapter)
 	before := eval[string](teacher, bookmark)
-	teacher.click(walkthroughLink)
+	teacher.click("#schedule")
+	teacher.click(`#chapters [href$="/is-back"]`)
 	teacher.wait(`#view[data-chapter="is-back"]`)
 	want(t, "the bookmark", eval[string](teacher, bookmark), before)
+	teacher.click(".sections > :first-child")
+	teacher.wait("#view:not([data-chapter])")
+	teacher.click(walkthroughLink)
+	teacher.wait(`#view[data-chapter="is-back"]`)
+	want(t, "the bookmark after a visit to Run", eval[string](teacher, bookmark), before)
+}
+
+func TestClassKeepsItsChapter(t *testing.T) {
+	t.Parallel()
+	teacher, room := startClass(t, common(t)+bookmarkedChapter)
+	student := newTab(t, scriptOn)
+	openLive(student, room)
+	teacher.click("#try-oldearly")
+	teacher.wait("#try-oldearly.bad")
+	teacher.click(walkthroughLink)
+	if got := teacher.attr("#view", "data-chapter"); got != "timing" {
+		t.Fatalf("Walkthrough leads to the chapter %q, want the class's chapter timing", got)
+	}
+
+	teacher.click("[popovertarget=course]")
+	teacher.click(`#course [href*="/hdds-17458/challenge/"]`)
+	student.wait("#view:not([data-chapter])")
+	teacher.reload()
+	teacher.wait("html[data-live]")
+	teacher.click(walkthroughLink)
+	teacher.wait(`#view[data-chapter="timing"] #try-oldearly.bad`)
+	student.wait(`#view[data-chapter="timing"]`)
 }

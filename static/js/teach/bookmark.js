@@ -1,5 +1,6 @@
 // Where this browser has left each walkthrough: the chapter, and the grid of its experiment. Walkthrough in the top
-// bar and Continue in the list of walkthroughs lead there. A class neither reads nor writes a bookmark.
+// bar and Continue in the list of walkthroughs lead there. A class has bookmarks of its own, in this
+// tab, and neither reads nor writes the reader's.
 import { inRoom, recall, remember, root, view } from "../base/page.js";
 
 /** @param {string} url */
@@ -11,23 +12,31 @@ export const queryOf = (url) => new URLSearchParams(url.split("?")[1]);
 /** Returns the key under which this tab keeps the grid of a chapter. Each class has its own. @param {string} url */
 export const gridKey = (url) => `viz.experiment.${inRoom ? location.pathname : ""}${pathOf(url)}`;
 
+const bookmarkStore = inRoom ? "sessionStorage" : "localStorage";
+
+/** @param {string} first the address of a walkthrough's first chapter */
+const bookmarkKey = (first) => `viz.lesson.${inRoom ? location.pathname : ""}${pathOf(first)}`;
+
 /**
  * Returns the bookmark of a walkthrough. Up to release 0.14 it had no grid, so that of this tab stands in.
  * @param {string} first the address of its first chapter
  * @returns {{link: string, number: number} | null}
  */
 export function findBookmark(first) {
-  const { link, number } = recall(`viz.lesson.${pathOf(first)}`) ?? {};
+  const { link, number } = recall(bookmarkKey(first), bookmarkStore) ?? {};
   if (typeof link !== "string") return null;
   return { link: link.includes("?") ? link : (recall(gridKey(link), "sessionStorage") ?? link), number };
 }
 
-/** Moves the bookmark to the chapter shown, if any, and makes the top bar lead to it. Call it for each page. */
-export function updateBookmark() {
-  if (inRoom || root.dataset.waiting === "page") return; // a static site's placeholder has an empty grid
+/**
+ * Moves the bookmark to the chapter shown, if any, and makes the top bar lead to it. Call it for each page.
+ * @param {boolean} moves false leaves the bookmark where it is; in a class, only room.js knows whether to move it
+ */
+export function updateBookmark(moves = !inRoom) {
+  if (root.dataset.waiting === "page") return; // a static site's placeholder has an empty grid
   const { lesson, chapterLink, chapterNumber } = view()?.dataset ?? {};
   const link = document.getElementById("experiment")?.dataset.resume ?? chapterLink;
-  if (lesson) remember(`viz.lesson.${lesson}`, { link, number: Number(chapterNumber) });
+  if (lesson && moves) remember(bookmarkKey(lesson), { link, number: Number(chapterNumber) }, bookmarkStore);
   if (queryOf(location.search).has("t")) return; // the address names the chapter to return to
   for (const section of document.querySelectorAll(".sections > a, a.section")) leadToBookmark(section);
 }

@@ -61,8 +61,10 @@ export function play(control, url) {
     navigate({ url: vote, kind: "page", history: "push" });
     return true;
   }
-  // A teacher's guess would end the vote of the class, so it shows the answer at once.
-  if ("presents" in root.dataset && url.includes("?guess=") && !document.getElementById("experiment")) {
+  // A teacher's guess would end the vote of the class, so it shows the answer at once. In an experiment and in
+  // its bookmark, a guess is the cell on which the class votes.
+  const isGuess = url.includes("?guess=") && !document.getElementById("experiment") && !control.dataset.plainLink;
+  if ("presents" in root.dataset && isGuess) {
     navigate({ url: url.replace("?guess=", "?answer="), kind: "page", history: "push" });
     return true;
   }

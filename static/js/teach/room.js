@@ -2,6 +2,7 @@
 // follow until their reader looks around. What a follower chooses is a vote, in a chapter or
 // while the teacher has opened one. In a challenge everybody plays alone, and the vote says that
 // somebody is done. The address of such a page is that of the class, so a reload leads back to it.
+import { updateBookmark } from "./bookmark.js";
 import { changed, describeSplit, draw, judge, mark, offered, orders, sum, votedWords } from "./votes.js";
 import { pause } from "../play/player.js";
 import { connect, send } from "../navigation/connection.js";
@@ -135,6 +136,7 @@ export function gone() {
   if (needsLoading(here()) && (!inRoom || here() === shows)) return location.reload();
   if (!inRoom) return;
   offerReload(presents);
+  updateBookmark(presents || here() === shows);
   if (presents) {
     offerLesson(here());
     markLesson(here());

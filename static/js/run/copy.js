@@ -2,6 +2,7 @@
 // clipboard, as over plain http, the field is selected, and nothing claims to
 // be copied.
 import { locate } from "../base/locate.js";
+import "../base/origin.js";
 
 /**
  * Calls act when it is the turn of the button that find returns, or abandon if that turn will never come.

@@ -1,5 +1,6 @@
 // The draft of a walkthrough: this browser keeps it, and the server packs it into a link.
 import { whileBusy } from "../base/busy.js";
+import { withBrowserOrigin } from "../base/origin.js";
 
 /**
  * @typedef {{node: string, title: string, key?: string}} Place
@@ -127,6 +128,6 @@ export function discard(i) {
 export async function review(fields, at = home()) {
   const answer = await whileBusy(fetch(`${at}/draft`, { method: "POST", body: new URLSearchParams(fields) })).catch(() => null);
   const value = answer && (await whileBusy(answer.json()).catch(() => null));
-  if (answer?.ok && value) return value;
+  if (answer?.ok && value) return { ...value, link: withBrowserOrigin(value.link) };
   throw new Error(value?.error ?? "The server does not answer, so there is no link for now.");
 }

@@ -24,6 +24,9 @@ func (e *Env) Render(w http.ResponseWriter, r *http.Request, status int, c templ
 	if e.PublicSite != nil {
 		ctx = page.WithPublicLinks(ctx, func(link string) string { return e.publicLink(r, link) })
 	}
+	if e.guessesOrigin() {
+		ctx = page.WithGuessedOrigins(ctx, e.guessedOrigins(r))
+	}
 	switch err := c.Render(ctx, &b); {
 	case err != nil && ctx.Err() != nil: // a write fails only if the client has left
 		w.WriteHeader(http.StatusServiceUnavailable)

@@ -29,6 +29,18 @@ func (e *Env) URLWithHost(r *http.Request, host, path string) string {
 	return scheme + "://" + host + path
 }
 
+// guessesOrigin reports whether the server takes the origin of its links from each request.
+func (e *Env) guessesOrigin() bool {
+	hasBase := e.Base != nil && e.Base.Host != ""
+	return !hasBase && e.PublicSite == nil && !e.IsStatic()
+}
+
+// guessedOrigins returns the origins of the links in the response to r.
+func (e *Env) guessedOrigins(r *http.Request) page.GuessedOrigins {
+	host, _ := e.PublicHost(r)
+	return page.GuessedOrigins{Request: e.FullURL(r, ""), Network: e.URLWithHost(r, host, "")}
+}
+
 // publicLink returns the link of the public site for a link of this server. It returns "" for an
 // opened file, which that site may lack.
 func (e *Env) publicLink(r *http.Request, link string) string {

@@ -30,6 +30,7 @@ func (h *Handler) HandleOffer(w http.ResponseWriter, r *http.Request, code strin
 	}
 	host, alone := h.PublicHost(r)
 	p := h.newHandover(code, "Back to the class")
+	p.Script = h.Path(h.Assets().Path("origin.js"))
 	p.Link = h.URLWithHost(r, host, h.roomPath(code)+"/take?"+url.Values{"key": {key}}.Encode())
 	if !alone { // else no phone can open it
 		p.QR = qrCodeDataURL(p.Link)

@@ -106,8 +106,9 @@ func TestClassKeepsItsChapter(t *testing.T) {
 		t.Fatalf("Walkthrough leads to the chapter %q, want the class's chapter timing", got)
 	}
 
-	teacher.click("[popovertarget=course]")
-	teacher.click(`#course [href*="/hdds-17458/challenge/"]`)
+	student.wait(`.sections [href*="/walk/timing"]`)
+
+	teacher.click(".sections > :first-child")
 	student.wait("#view:not([data-chapter])")
 	teacher.reload()
 	teacher.wait("html[data-live]")

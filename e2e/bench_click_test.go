@@ -90,7 +90,8 @@ func (w *browserWork) add(events []traceEvent) {
 			}
 		}
 	}
-	first, last := main.Start, main.Start
+	first := main.Start
+	last := main.Start
 	for _, e := range events {
 		if e.PID == main.PID && e.TID == main.TID && e.Start > 0 {
 			first, last = min(first, e.Start), max(last, e.Start+e.Duration)

@@ -46,7 +46,8 @@ func slowHost(b *testing.B, dir string, megabits float64) (base string, sent *at
 		b.Fatal(err)
 	}
 	prefix := strings.TrimSuffix(string(regexp.MustCompile(`"base":"\w+://[^/"]+([^"]*)"`).FindSubmatch(worker)[1]), "/")
-	files, limit := gzhttp.GzipHandler(http.StripPrefix(prefix, http.FileServer(http.Dir(dir)))), rate.NewLimiter(rate.Limit(megabits*1e6/8), 16<<10)
+	files := gzhttp.GzipHandler(http.StripPrefix(prefix, http.FileServer(http.Dir(dir))))
+	limit := rate.NewLimiter(rate.Limit(megabits*1e6/8), 16<<10)
 	sent = new(atomic.Int64)
 	host := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		time.Sleep(40 * time.Millisecond)

@@ -29,7 +29,8 @@ func TestSavedStory(t *testing.T) {
 	}
 	serve := exec.Command(bin, "serve", "--dev", "--addr", "127.0.0.1:0")
 	serve.Dir = clone
-	base, tb := startServer(t, serve), newTab(t, scriptOn)
+	base := startServer(t, serve)
+	tb := newTab(t, scriptOn)
 	tb.allowConsole("WebSocket")
 	openLive(tb, base+"/s/hdds-17458/walk/purge")
 	file := filepath.Join(clone, "scenarios/hdds17458/stories/walk.txt")

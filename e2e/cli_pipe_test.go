@@ -197,7 +197,8 @@ func TestClosedPipe(t *testing.T) {
 		t.Fatal(err)
 	}
 	var stderr bytes.Buffer
-	cmd.Stdout, cmd.Stderr = write, &stderr
+	cmd.Stdout = write
+	cmd.Stderr = &stderr
 	read.Close()
 	err = cmd.Run()
 	write.Close()

@@ -37,7 +37,8 @@ func (tb *tab) choose(selector string, names ...string) {
 func TestOpenYourOwn(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/")
 		tb.click(`.bar a[href$="/import"]`)
 		tb.choose("[type=file]", "commit-shipped.out", "Commit.tla")
@@ -74,7 +75,8 @@ func TestOpenYourOwn(t *testing.T) {
 // state. What is no trace is explained, and stays in the form.
 func TestOpenPasted(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	text, err := os.ReadFile(traces + "token-picture.out")
 	if err != nil {
 		t.Fatal(err)

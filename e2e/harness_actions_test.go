@@ -168,7 +168,8 @@ func (tb *tab) screenshot(name string) {
 		if err != nil {
 			return err
 		}
-		beyond, size := true, layout.CSSContentSize
+		beyond := true
+		size := layout.CSSContentSize
 		picture, err := chromedp.Call(ctx, page.CaptureScreenshot, page.CaptureScreenshotParams{
 			CaptureBeyondViewport: &beyond,
 			Clip:                  &page.Viewport{Width: size.Width, Height: size.Height, Scale: 1},

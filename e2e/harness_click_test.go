@@ -113,7 +113,8 @@ func (at target) release(ctx context.Context, s scripting) error {
 func (at target) send(ctx context.Context, kind input.DispatchMouseEventType) error {
 	e := input.DispatchMouseEventParams{Type: kind, X: at.X, Y: at.Y}
 	if kind != chromedp.MouseMoved {
-		e.Button, e.ClickCount = input.MouseButtonLeft, 1
+		e.Button = input.MouseButtonLeft
+		e.ClickCount = 1
 	}
 	_, err := chromedp.Call(ctx, input.DispatchMouseEvent, e)
 	return err

@@ -76,7 +76,8 @@ func (w *watcher) goes(event any) {
 		}
 	case *page.EventFrameNavigated:
 		if e.Frame.ParentID == "" {
-			w.nav.url, w.nav.loader = e.Frame.URL+e.Frame.URLFragment, e.Frame.LoaderID
+			w.nav.url = e.Frame.URL + e.Frame.URLFragment
+			w.nav.loader = e.Frame.LoaderID
 			// A page from the back/forward cache comes whole.
 			w.nav.loaded = e.Type == page.NavigationTypeBackForwardCacheRestore
 			w.nav.moves++

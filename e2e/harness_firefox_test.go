@@ -98,8 +98,10 @@ func launchFirefox(t *testing.T) (address string) {
 	defer log.Close()
 
 	cmd := exec.CommandContext(t.Context(), path, "--headless", "--no-remote", "--profile", profile, "--remote-debugging-port", "0", "about:blank")
-	cmd.Env, cmd.Stderr = append(cmd.Environ(), "HOME="+profile, "MOZ_CRASHREPORTER_DISABLE=1"), log
-	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(syscall.SIGTERM) }, stopTimeout
+	cmd.Env = append(cmd.Environ(), "HOME="+profile, "MOZ_CRASHREPORTER_DISABLE=1")
+	cmd.Stderr = log
+	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
+	cmd.WaitDelay = stopTimeout
 	must(cmd.Start())
 	running, exited := context.WithCancelCause(context.Background())
 	go func() { exited(cmd.Wait()) }()

@@ -30,7 +30,8 @@ func proxy(t testing.TB, target, prefix string, strips bool) string {
 	prefix = "/" + strings.Trim(prefix, "/")
 	forward := &httputil.ReverseProxy{
 		Rewrite: func(r *httputil.ProxyRequest) {
-			r.Out.URL.Scheme, r.Out.URL.Host = to.Scheme, to.Host
+			r.Out.URL.Scheme = to.Scheme
+			r.Out.URL.Host = to.Host
 			r.Out.Host = r.In.Host
 			if strips {
 				r.Out.URL.Path = "/" + strings.TrimPrefix(strings.TrimPrefix(r.In.URL.Path, prefix), "/")

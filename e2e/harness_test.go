@@ -117,7 +117,8 @@ func want[T comparable](t testing.TB, what string, got, want T) {
 func TestHarnessWalk(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := pages(t), newWindow(t, s)
+		base := pages(t)
+		tb := newWindow(t, s)
 		tb.open(base + "/start")
 		want(t, "text", tb.text("h1"), "/start")
 		want(t, "whether scripts ran", tb.exists("h1[data-script=ran]"), bool(s))
@@ -186,7 +187,8 @@ func TestHarnessClick(t *testing.T) {
 // TestHarnessBack: who comes back to a page of a window finds it as it was left.
 func TestHarnessBack(t *testing.T) {
 	t.Parallel()
-	base, tb := pages(t), newWindow(t, scriptOn)
+	base := pages(t)
+	tb := newWindow(t, scriptOn)
 	tb.open(base + "/left")
 	eval[int](tb, "window.mine = 1")
 	tb.open(base + "/next")
@@ -214,7 +216,9 @@ func TestHarnessSight(t *testing.T) {
 
 func TestHarnessAlone(t *testing.T) {
 	t.Parallel()
-	base, a, b := pages(t), newTab(t, scriptOn), newTab(t, scriptOn)
+	base := pages(t)
+	a := newTab(t, scriptOn)
+	b := newTab(t, scriptOn)
 	a.open(base)
 	b.open(base)
 	eval[string](a, `document.cookie = "a=b"`)

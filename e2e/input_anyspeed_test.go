@@ -101,7 +101,8 @@ func (r *slowRun) String() string {
 // Searches stay behind for as long as the page can go on without them.
 func wantSameEndQuickly(t *testing.T, slow *slowRun) {
 	t.Helper()
-	front, tb := slow.fresh, slow.tb // another origin shares no storage, and a new tab is costly
+	front := slow.fresh
+	tb := slow.tb // another origin shares no storage, and a new tab is costly
 	openLive(tb, front.base+slow.start)
 	front.answers.hold()
 	front.searches.hold()
@@ -125,7 +126,10 @@ func times(n int, g gesture) []gesture { return slices.Repeat([]gesture{g}, n) }
 func TestKnownInputsAtAnySpeed(t *testing.T) {
 	t.Parallel()
 	const task = "/challenge/try-it-yourself"
-	apply1, flush1, evict1, apply2 := slot("om1-1"), slot("om1-2"), slot("om1-3"), slot("om2-1")
+	apply1 := slot("om1-1")
+	flush1 := slot("om1-2")
+	evict1 := slot("om1-3")
+	apply2 := slot("om2-1")
 	for _, c := range []struct {
 		name, start, end string // the addresses follow /s/hdds-17458
 		gestures         []gesture

@@ -16,7 +16,8 @@ import (
 // TestFieldsNeedNoZoom looks for text below 16 px in fields, into which an iPhone would zoom.
 func TestFieldsNeedNoZoom(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.touch()
 	tb.size(390, 664)
 	for _, page := range []string{"/", "/import", journeyStart} {
@@ -31,7 +32,8 @@ func TestFieldsNeedNoZoom(t *testing.T) {
 // TestShortcutsOnOtherKeyboards presses v with Caps Lock, in Cyrillic, and where Dvorak has it.
 func TestShortcutsOnOtherKeyboards(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	for key, code := range map[string]string{"V": "KeyV", "м": "KeyV", "v": "Period"} {
 		openLive(tb, base+journeyStart)
 		tb.step("press "+key, func(ctx context.Context) error {

@@ -14,7 +14,8 @@ import (
 // openHeld opens a page of HDDS-17458 behind a proxy that can hold the answers of a server back.
 func openHeld(t *testing.T, server, query string) (*holdingProxy, *tab) {
 	t.Helper()
-	front, tb := newHoldingProxy(t, server), newPromptTab(t)
+	front := newHoldingProxy(t, server)
+	tb := newPromptTab(t)
 	openLive(tb, at(front.base, query))
 	return front, tb
 }
@@ -173,7 +174,8 @@ func TestNextAndItsSearch(t *testing.T) {
 
 func TestInputsDuringPlay(t *testing.T) {
 	t.Parallel()
-	front, tb := newHoldingProxy(t, common(t)), newViewer(t, holdSteps)
+	front := newHoldingProxy(t, common(t))
+	tb := newViewer(t, holdSteps)
 	isPlaying := func(tb *tab) bool { return tb.attr("#play", "aria-pressed") == "true" }
 	// playTo14 has Play rest at the key event before the failure.
 	playTo14 := func(t *testing.T) *tab {
@@ -211,7 +213,8 @@ func TestInputsDuringPlay(t *testing.T) {
 		})
 	}
 	t.Run("Next finishes the playback of a chapter", func(t *testing.T) {
-		tb, chapter := tb.of(t), front.base+"/s/hdds-17458/walk/healthy"
+		tb := tb.of(t)
+		chapter := front.base + "/s/hdds-17458/walk/healthy"
 		openLive(tb, chapter)
 		tb.click("#replay")
 		front.during(tb, func() {

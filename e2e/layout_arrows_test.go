@@ -14,7 +14,8 @@ import (
 // that was copied from it, downwards and upwards.
 func TestArrowBetweenItems(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	tb.size(1280, 720)
 	const miss = `(() => {
 		const [start, end, tail, head] = [".thing.cause.badged", ".thing.harm.badged", ".item-link.leaves", ".item-link.arrives"].map((s) => document.querySelector(s).getBoundingClientRect());

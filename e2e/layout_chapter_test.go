@@ -9,7 +9,8 @@ import "testing"
 // TestOnePicture of package storyview compares the markup of all chapters.
 func TestPictureStays(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	tb.size(1366, 650)
 	for ticket, chapters := range map[string][]string{
 		"17458": {"fixes", "fixes?answer=trustearly", "fixes?answer=waitevicted"},

@@ -70,7 +70,8 @@ func TestStageFaultsSeesABorder(t *testing.T) {
 // TestStageFits measures states that have many nodes, long values and full queues in each window.
 func TestStageFits(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	for _, state := range []string{
 		"17458?p=delete-volume", "17458?v=om1.cache-over-db-ids&k=15&p=report", "17458?k=15&w=patched&p=report",
 		"17579?k=23&p=report", "17579?p=follower-read", "16832?k=52&p=report", "16804?k=55&p=report",
@@ -102,7 +103,8 @@ func TestStageFits(t *testing.T) {
 // TestEqualPlacesLineUp checks that each slot stands under the same slot of the other replicas, in every window.
 func TestEqualPlacesLineUp(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	const askew = `[...document.querySelectorAll(".column")].filter((column) => {
 		const middles = [...column.querySelectorAll(".place:not(.queue)")].map((place) => [...place.querySelectorAll(".thing")].map((e) => e.getBoundingClientRect()).map((r) => r.left + r.width / 2));
 		return middles.some((row) => row.some((x, i) => Math.abs(x - middles[0][i]) > 4));
@@ -120,7 +122,8 @@ func TestEqualPlacesLineUp(t *testing.T) {
 // TestLabelStaysAtItsPointer checks that a narrow window does not move a label to another entry of its log.
 func TestLabelStaysAtItsPointer(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	const astray = `[...document.querySelectorAll(".labelled .place")].flatMap((place) => [...place.querySelectorAll(".pin")].filter((pin, i, pins) => {
 		const x = pin.getBoundingClientRect().right, label = place.querySelectorAll(".label > p")[i];
 		return pins.length === 1 && (label.firstElementChild.getBoundingClientRect().left > x + 12 || label.lastElementChild.getBoundingClientRect().right < x - 12);
@@ -138,12 +141,14 @@ func TestLabelStaysAtItsPointer(t *testing.T) {
 // TestLongQueue checks that a queue shows its ends, and counts exactly what it leaves out.
 func TestLongQueue(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	tb.open(base + "/s/hdds-16804?k=55&p=report")
 	const queue = `[...document.querySelector("[data-place=dropped-as-a-duplicate]").querySelectorAll("li>b")].filter((e) => e.checkVisibility()).map((e) => e.textContent)`
 	for _, width := range []int{1920, 1024, 820, 390} {
 		tb.size(width, 900)
-		shown, total := eval[[]string](tb, queue), 0
+		shown := eval[[]string](tb, queue)
+		total := 0
 		for _, text := range shown {
 			rest := 1
 			_, _ = fmt.Sscanf(text, "%d", &rest) // an item counts as one
@@ -158,7 +163,8 @@ func TestLongQueue(t *testing.T) {
 // TestNoticeMovesNothing checks that a notice about one request is in sight, and leaves the stage in its place.
 func TestNoticeMovesNothing(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	const top = `Math.round(document.querySelector(".stage").getBoundingClientRect().top)`
 	const isInSight = `(r => r.height > 0 && r.top >= 0 && r.bottom <= board.getBoundingClientRect().bottom + 1)(document.querySelector(".notices").getBoundingClientRect())`
 	tb.size(1280, 720)
@@ -172,7 +178,8 @@ func TestNoticeMovesNothing(t *testing.T) {
 // TestTriedCellKeepsItsArrow checks that a cell of an experiment rests with its last message in sight.
 func TestTriedCellKeepsItsArrow(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.size(1280, 720)
 	tb.open(base + "/s/hdds-16832/walk/stranded?answer=oldsecond")
 	tb.wait(".trial[aria-current]")

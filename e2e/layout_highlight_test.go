@@ -24,7 +24,8 @@ const (
 // page that points at nothing.
 func TestHighlightStandsOut(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.motion(false)
 	openOtherNote := func() { tb.open(base + noteOnNothing) }
 	removeHighlights := func() {

@@ -56,7 +56,8 @@ func TestNothingJumps(t *testing.T) {
 // stepThrough presses Next to the end of the run. No box may move, and no text may be cut.
 func stepThrough(t *testing.T, tb *tab) {
 	t.Helper()
-	first, length := eval[[]string](tb, boxes), eval[int](tb, `+document.getElementById("view").dataset.length`)
+	first := eval[[]string](tb, boxes)
+	length := eval[int](tb, `+document.getElementById("view").dataset.length`)
 	if len(first) < 5 || length == 0 {
 		t.Fatalf("%s has no stage, or no run", tb.location())
 	}

@@ -136,7 +136,8 @@ func TestLongValues(t *testing.T) {
 	all := scenarios.All()[:1]
 	build := all[0].Build
 	all[0].Build = func(u engine.Setup) engine.Machine { return wordy{build(u)} }
-	base, tb := startScenarios(t, all), newTab(t, scriptOn)
+	base := startScenarios(t, all)
+	tb := newTab(t, scriptOn)
 	path := "/s/hdds-17458?e=a1"
 	tb.size(1440, 900)
 	tb.open(base + path)

@@ -36,7 +36,8 @@ func TestEveryPresetFits(t *testing.T) {
 	t.Parallel()
 	const leastFitting = 140
 	tickets := []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"}
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	sizes := [][2]int{{1366, 650}, {1280, 720}}
 	fits := func(path string) bool {
 		tb.open(base + path)
@@ -73,7 +74,8 @@ func TestEveryPresetFits(t *testing.T) {
 
 func TestTasksAndEmbedNeedNoScrolling(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	check := func(path string, sizes ...[2]int) {
 		tb.open(base + path)
 		for _, size := range sizes {
@@ -97,7 +99,8 @@ func TestChaptersFit(t *testing.T) {
 	t.Parallel()
 	const isStacked = `[...document.querySelectorAll(".stage .bands")].some((e) => getComputedStyle(e).display === "flex")`
 	const moved = `[...document.querySelectorAll(".narrated .column:not(.folded)")].filter((e) => getComputedStyle(e).order !== "0").map((e) => e.dataset.column).join()`
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	check := func(path string) {
 		tb.size(1280, 720)
 		tb.open(base + path)
@@ -126,7 +129,8 @@ func TestChaptersFit(t *testing.T) {
 
 func TestSavedPagesFit(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.size(1366, 650)
 	for _, s := range scenarios.All() {
 		name := filepath.Join(t.TempDir(), "run.html")
@@ -141,7 +145,8 @@ func TestSavedPagesFit(t *testing.T) {
 // TestRandomStatesFit draws seeded states with faults and mixed versions.
 func TestRandomStatesFit(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	for _, s := range scenarios.All() {
 		random := rand.New(rand.NewPCG(8, 5))
 		for range 6 {

@@ -44,7 +44,8 @@ const overlappingTargets = `(() => {
 
 func TestTargetsDoNotOverlap(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	for _, page := range []string{
 		"17458?k=15&p=report", "17579?k=13&p=lesson", "17579?k=23&p=report", "16832?k=52&p=report", "16804?k=55&p=report",
 		"16810?k=12&p=report", "17458/challenge/try-it-yourself",

@@ -50,7 +50,8 @@ func openFailure(tb *tab, base, id string) {
 // their buttons, the timeline, both outcomes and the why, without scrolling and without a script.
 func TestWindowHoldsTheFailure(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	for _, s := range scenarios.All() {
 		openFailure(tb, base, s.ID)
 		for _, size := range [][2]int{{1366, 650}, {1280, 720}, {1440, 780}} {
@@ -67,7 +68,8 @@ func TestWindowHoldsTheFailure(t *testing.T) {
 // TestWindowHoldsBothVersions checks that two runs fit a laptop's window, with the panel closed.
 func TestWindowHoldsBothVersions(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	for _, s := range scenarios.All() {
 		tb.size(1440, 780)
 		openFailure(tb, base, s.ID)
@@ -143,7 +145,8 @@ const showsCurrentRow = `(() => {
 // TestCurrentStepInSight goes to both ends of two lists that are too long for the panel.
 func TestCurrentStepInSight(t *testing.T) {
 	t.Parallel()
-	model, file := newTab(t, scriptOn), openFile(t, scriptOn, "commit-shipped.out")
+	model := newTab(t, scriptOn)
+	file := openFile(t, scriptOn, "commit-shipped.out")
 	openLive(model, common(t)+"/s/hdds-16832?p=report")
 	model.showAllSteps()
 	for _, tb := range []*tab{model, file} {

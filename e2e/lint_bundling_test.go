@@ -108,7 +108,8 @@ func TestBundlingFaults(t *testing.T) {
 		{file: "engine/export/indented.js", source: "f(`a\n  b`);", want: bundling},
 		{file: "engine/export/name.js", source: `import { unknown } from "../../static/faultless.js";`, want: "missing name"},
 	}
-	clone, isWritten := copyScripts(t), map[string]bool{}
+	clone := copyScripts(t)
+	isWritten := map[string]bool{}
 	write := func(file, text string) {
 		isWritten[file] = true
 		file = filepath.Join(clone, file)

@@ -12,7 +12,8 @@ import (
 func TestSectionsKeepTheRun(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		own := at(base, "v=om2.wait.crash.on&e=a1.a2.a2&k=2")
 		tb.open(own)
 		settled(tb, s)
@@ -53,7 +54,8 @@ func TestReconnecting(t *testing.T) {
 // the step once it is opened, pressed by a key or printed.
 func TestClosedPartsFollow(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	openLive(tb, at(base, "k=14&p=report"))
 	tb.press(kb.ArrowRight)
 	tb.wait("#view[data-step='15'] #still-panel[data-stale]")

@@ -83,7 +83,8 @@ func openLive(tb *tab, address string) {
 // alone, looks at the keys, and switches them off.
 func TestKeyboard(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.open(base + "/")
 	for range 20 { // Tab until the first scenario's button has the focus
 		tb.press(kb.Tab)
@@ -158,7 +159,8 @@ func TestWhatSurvives(t *testing.T) {
 // TestPreview: focus on an event shows in place what it would change.
 func TestPreview(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	openLive(tb, at(base, "k=14&p=report"))
 	tb.unfold("still")
 	eval[int](tb, `(document.getElementById("on-a2").focus(), 0)`)
@@ -174,7 +176,8 @@ func TestPreview(t *testing.T) {
 // TestHistory: back, forward, reload, and a second tab show the same.
 func TestHistory(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newWindow(t, scriptOn)
+	base := common(t)
+	tb := newWindow(t, scriptOn)
 	openLive(tb, base+"/s/hdds-17458")
 	for n := 1; n <= 3; n++ {
 		tb.later()
@@ -274,7 +277,8 @@ func kill(cmd *exec.Cmd) {
 // TestScriptBlocked: with the module blocked, the page still steps.
 func TestScriptBlocked(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.allowConsole("ERR_BLOCKED_BY_CLIENT")
 	tb.allowConsole("/static/app.")
 	tb.allowConsole("/static/theme.")
@@ -297,7 +301,8 @@ func TestScriptBlocked(t *testing.T) {
 // the same.
 func TestLongRunLive(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	events := strings.TrimSuffix(strings.Repeat("p1.u1.", 500), ".")
 	openLive(tb, at(base, "v=pause.on&e="+events+"&k=998"))
 	tb.press(kb.ArrowRight)
@@ -317,7 +322,8 @@ func TestLongRunLive(t *testing.T) {
 		return window.shown;
 	})()`)
 	tb.wait(`#view[data-step="1000"]`)
-	if shown += eval[int](tb, "window.shown"); shown > 10 {
+	shown += eval[int](tb, "window.shown")
+	if shown > 10 {
 		t.Errorf("%d steps were asked for on the way: the slider is to leave out what is passed", shown)
 	}
 }

@@ -146,7 +146,8 @@ func TestExpiredLogin(t *testing.T) {
 func TestExpiredLoginInClass(t *testing.T) {
 	t.Parallel()
 	g := newGateway(t, common(t))
-	teacher, student := newHinderedTab(t), newHinderedTab(t)
+	teacher := newHinderedTab(t)
+	student := newHinderedTab(t)
 	room := beginClass(teacher, g.base)
 	openLive(student, g.base+room)
 
@@ -171,7 +172,8 @@ func TestExpiredLoginInClass(t *testing.T) {
 func TestBadGatewayWaits(t *testing.T) {
 	t.Parallel()
 	g := newGateway(t, common(t))
-	reader, teacher := newHinderedTab(t), newHinderedTab(t)
+	reader := newHinderedTab(t)
+	teacher := newHinderedTab(t)
 	openLive(reader, g.base+journeyStart)
 	beginClass(teacher, g.base)
 	g.put(badGateway)
@@ -195,7 +197,8 @@ func TestClassWithoutSockets(t *testing.T) {
 	g.put(refuseSockets)
 
 	t.Run("a student catches up with a reload", func(t *testing.T) {
-		teacher, student := newTab(t, scriptOn), newHinderedTab(t)
+		teacher := newTab(t, scriptOn)
+		student := newHinderedTab(t)
 		room := beginClass(teacher, common(t))
 		witness := newTab(t, scriptOn)
 		openLive(witness, common(t)+room)

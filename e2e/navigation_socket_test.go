@@ -116,7 +116,8 @@ func TestPressesBeforeTheSocket(t *testing.T) {
 // Presenting works without a socket.
 func TestMenuBeforeTheSocket(t *testing.T) {
 	t.Parallel()
-	g, tb := startGated(t), newTab(t, scriptOn)
+	g := startGated(t)
+	tb := newTab(t, scriptOn)
 	tb.allowConsole("WebSocket")
 	tb.allowConsole("503")
 	g.open.Store(false)
@@ -248,7 +249,8 @@ func TestAnotherBuild(t *testing.T) {
 // and Back leads to where they began; what comes later is an entry of its own.
 func TestRunOfPresses(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	openLive(tb, at(base, "k=2&p=report"))
 	entries := eval[int](tb, `history.length`)
 	eval[int](tb, `(performance.now = ((at) => () => at)(performance.now()), 0)`) // at once, however slow the machine is
@@ -277,7 +279,8 @@ func TestHistoryRefused(t *testing.T) {
 		"ignores": `const no = () => {}`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			base, tb := common(t), newTab(t, scriptOn)
+			base := common(t)
+			tb := newTab(t, scriptOn)
 			tb.before(refuse + `; history.pushState = history.replaceState = no`)
 			openLive(tb, at(base, "k=0&p=report"))
 			tb.presses(12)

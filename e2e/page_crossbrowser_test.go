@@ -17,7 +17,8 @@ func TestWebKit(t *testing.T) {
 		{"without anchors and popovers", "-CSSAnchorPositioning,-PopoverAttribute", "false false"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			base, r := common(t), startWebKit(t, c.features)
+			base := common(t)
+			r := startWebKit(t, c.features)
 			want(t, "its support of anchors and popovers", r.evaluate(hasAnchors+` + " " + ("popover" in HTMLElement.prototype)`), c.has)
 			takeJourney(t, r, base)
 		})
@@ -61,7 +62,9 @@ func TestWebKitCopiesEditedWalkthrough(t *testing.T) {
 // TestFirefox takes the journey in Firefox, and then follows a class.
 func TestFirefox(t *testing.T) {
 	t.Parallel()
-	base, teacher, student := common(t), newTab(t, scriptOn), startFirefox(t, 768)
+	base := common(t)
+	teacher := newTab(t, scriptOn)
+	student := startFirefox(t, 768)
 	takeJourney(t, student, base)
 
 	teacher.open(base + journeyStart)
@@ -139,7 +142,8 @@ const whyNotBeside = `(box, control) => {
 // wantMenuBesideButton opens a menu, expects it to stay open while it is filled, and closes it.
 func wantMenuBesideButton(r remote, id string) {
 	r.t.Helper()
-	button, open := "[popovertarget="+id+"]", "#"+id+":is(:popover-open,.popped)"
+	button := "[popovertarget=" + id + "]"
+	open := "#" + id + ":is(:popover-open,.popped)"
 	r.click(button)
 	r.wait(open + ">[data-part]:not([data-stale])")
 	r.await("the menu "+id, fmt.Sprintf(`(%s)(document.querySelector(%s).getBoundingClientRect(), aimed)`, whyNotBeside, quote(open)))

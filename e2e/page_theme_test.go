@@ -12,7 +12,8 @@ import (
 // before anything is painted, and holds against the system's setting.
 func TestTheme(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.before(`addEventListener("DOMContentLoaded", () => { window.firstTheme = document.documentElement.dataset.theme ?? "none" })`)
 	const scheme = `getComputedStyle(document.documentElement).colorScheme`
 	tb.allowConsole("404")
@@ -46,7 +47,8 @@ func TestTheme(t *testing.T) {
 // TestSkipLinks: the first stops of the keyboard lead past what every page begins with.
 func TestSkipLinks(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	openLive(tb, at(base, "k=14&p=report"))
 	for _, to := range []string{"board", "next", "schedule"} {
 		tb.press(kb.Tab)

@@ -16,7 +16,8 @@ import (
 // not pause it, any other key does. Where nothing may move it stands there at once.
 func TestWatch(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.motion(true)
 	tb.before(holdSteps)
 	tb.open(base + "/s/hdds-13086?p=report#watch")
@@ -92,7 +93,8 @@ func awaitPlay(tb *tab, last string) (rests []int) {
 		case w.Passes && !slices.Contains(rests, w.Step) && !slices.Contains(passingHeadlines, w.Caption):
 			tb.t.Errorf("%s: step %d passes under the headline %q", tb.location(), w.Step, w.Caption)
 		case !w.Passes:
-			if rests = append(rests, w.Step); w.Step > 0 && w.MS < 40*float64(len([]rune(w.Caption))) {
+			rests = append(rests, w.Step)
+			if w.Step > 0 && w.MS < 40*float64(len([]rune(w.Caption))) {
 				tb.t.Errorf("%s: %q is shown for %.0f ms", tb.location(), w.Caption, w.MS)
 			}
 		}
@@ -111,7 +113,8 @@ func TestPlayTellsTheStory(t *testing.T) {
 		"hdds-17579": {{0, 1, 7, 15, 18, 22}, {21, 22, 23, 24, 26, 31}},
 		"hdds-16832": {{0, 1, 7, 18, 23, 32, 49, 50}, {6, 7, 50, 52, 57}},
 	}
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.motion(true)
 	tb.before(recordPlay)
 	for _, s := range scenarios.All() {
@@ -146,7 +149,8 @@ func TestRoutineStepsAreSilent(t *testing.T) {
 	student.wait("#view[data-step='14'] #ending-second[aria-current]")
 	teacher.nextStep()
 	student.shows("15")
-	caption, panel := teacher.text(".verdict h1"), teacher.text("#why-panel")
+	caption := teacher.text(".verdict h1")
+	panel := teacher.text("#why-panel")
 	want(t, "the caption, beside that of the class", caption, student.text(".verdict h1"))
 
 	eval[bool](teacher, `(document.getElementById("pace").value = "2000", true)`) // so that a slow machine still draws one

@@ -29,7 +29,8 @@ func awaitStop(tb *tab, step string) {
 // playSequel clicks a button such as "Now with the patch", and waits until it has played to its end.
 func playSequel(tb *tab, button string) {
 	tb.t.Helper()
-	end, before := tb.attr(button, "data-plays-to"), tb.attr("#view", "data-digest")
+	end := tb.attr(button, "data-plays-to")
+	before := tb.attr("#view", "data-digest")
 	tb.click(button)
 	tb.wait(`#view:not([data-digest="` + before + `"])`)
 	awaitStop(tb, end)
@@ -71,7 +72,8 @@ func TestPlayOutlastsTheConnection(t *testing.T) {
 // TestPlayWithoutSockets makes a visitor's first two clicks behind a proxy that refuses sockets.
 func TestPlayWithoutSockets(t *testing.T) {
 	t.Parallel()
-	g, tb := startGated(t), newViewer(t, recordPlay)
+	g := startGated(t)
+	tb := newViewer(t, recordPlay)
 	g.open.Store(false)
 	tb.allowConsole("WebSocket")
 	tb.open(g.base + "/")
@@ -87,7 +89,8 @@ func TestPlayWithoutSockets(t *testing.T) {
 func TestPlayOutlastsAPageLoad(t *testing.T) {
 	t.Parallel()
 	upgradeDuring := func(t *testing.T, path string, start func(*tab)) *tab {
-		b, tb := startBuilds(t), newViewer(t, holdSteps)
+		b := startBuilds(t)
+		tb := newViewer(t, holdSteps)
 		tb.allowConsole("WebSocket")
 		openLive(tb, b.base+path)
 		start(tb)
@@ -166,7 +169,8 @@ func (tb *tab) doubleClick(selector string) {
 
 func TestDoubleClickPlaysThePatch(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newViewer(t, holdSteps)
+	base := common(t)
+	tb := newViewer(t, holdSteps)
 	for _, address := range []string{at(base, "k=15&p=report"), fileURL(t, saved(t, base, "hdds-17458", "html", "")) + "#15"} {
 		openAnew(tb, address)
 		tb.doubleClick("#with-patch")

@@ -60,7 +60,8 @@ func setHidden(tb *tab, hidden string) {
 func TestOnePlayer(t *testing.T) {
 	t.Parallel()
 	base := common(t)
-	file, chapter := fileURL(t, saved(t, base, "hdds-17458", "html", "")), base+"/s/hdds-17458/walk/summary"
+	file := fileURL(t, saved(t, base, "hdds-17458", "html", ""))
+	chapter := base + "/s/hdds-17458/walk/summary"
 	pages := []playedPage{
 		{name: "Run", button: "#play", start: at(base, "k=1&p=report"), end: at(base, "k=27&p=report"), key: kb.ArrowRight, keyShows: `#view[data-step="4"]`, text: "#code > summary"},
 		{name: "walkthrough", button: "#replay", start: chapter + "?k=1", end: chapter, key: kb.ArrowLeft, keyShows: `#view[data-chapter="fixes"]`, text: "#chapter"},
@@ -153,7 +154,8 @@ func TestPlayBeginsSooner(t *testing.T) {
 	t.Parallel()
 	const recordWait = `{ const set = setTimeout; setTimeout = (f, ms, ...args) => (f.name === "next" && (self.waited = ms), set(f, ms, ...args)); }`
 	const msPerCharacter = 46
-	base, tb := common(t), newViewer(t, holdSteps+";"+recordWait)
+	base := common(t)
+	tb := newViewer(t, holdSteps+";"+recordWait)
 	for _, address := range []string{at(base, "k=0&p=report"), fileURL(t, saved(t, base, "hdds-17458", "html", "")) + "#0"} {
 		for _, c := range []struct {
 			width, height int

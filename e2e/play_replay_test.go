@@ -129,7 +129,8 @@ func TestEachFailureOffersReplay(t *testing.T) {
 // Only a move ends the offer of Replay on Run, however late the server answers it.
 func TestWhatEndsTheOfferOfReplay(t *testing.T) {
 	t.Parallel()
-	front, viewer := newHoldingProxy(t, common(t)), newViewer(t, holdSteps)
+	front := newHoldingProxy(t, common(t))
+	viewer := newViewer(t, holdSteps)
 	failure := at(front.base, "k=15&p=report")
 	for _, c := range []struct {
 		name  string

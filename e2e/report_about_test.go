@@ -11,7 +11,8 @@ import (
 func TestAbout(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/")
 		tb.click("#hdds-17458 a")
 		tb.click(".sections a[href*='/about']")

@@ -18,7 +18,8 @@ import (
 func TestAnswerInThreeClicks(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/")
 		tb.click("#hdds-17458 a")
 		tb.click(".sections a[href*='/about']")
@@ -35,7 +36,8 @@ func TestAnswerInThreeClicks(t *testing.T) {
 // on Check the answer and the first row.
 func TestAnswerOnFirstScreen(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.size(1280, 720)
 	for _, s := range scenarios.All() {
 		tb.open(base + "/s/" + s.ID + "/about")
@@ -48,7 +50,8 @@ func TestAnswerOnFirstScreen(t *testing.T) {
 
 func TestCopyAnswer(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newWindow(t, scriptOn)
+	base := common(t)
+	tb := newWindow(t, scriptOn)
 	tb.open(base + "/s/hdds-17458/about")
 	tb.click("#evidence [popovertarget=share]")
 	tb.click("#jira [data-copy]")
@@ -87,7 +90,8 @@ func TestShareStaysOpenWhileClaimsAreTested(t *testing.T) {
 // TestStartControls checks that the start page has one main button, and that all of a card is one link.
 func TestStartControls(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	tb.size(390, 844)
 	tb.open(base + "/")
 	want(t, "the main buttons", strings.ReplaceAll(strings.Join(tb.texts(".primary"), ","), "\n", ""), "Watch it fail: A deleted bucket comes back")
@@ -104,7 +108,8 @@ func TestStartControls(t *testing.T) {
 // of a card is cut, and that nothing moves while the demonstration plays.
 func TestStartPageFits(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	for _, size := range [][2]int{{1440, 780}, {1366, 650}, {820, 1180}, {390, 844}} {
 		tb.size(size[0], size[1])
 		tb.open(base + "/")
@@ -126,7 +131,8 @@ func TestStartPageFits(t *testing.T) {
 // TestDemo checks that the start page plays the story of a run to its failure, and pauses.
 func TestDemo(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.motion(false)
 	tb.open(base + "/")
 	tb.wait("#demo-play:not([hidden])")

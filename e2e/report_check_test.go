@@ -21,7 +21,8 @@ import (
 func TestCheck(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/s/hdds-17458?k=15&p=report")
 		tb.click(`.sections a[href*="/check?back="]`)
 		tb.wait("#rollout")
@@ -124,7 +125,8 @@ func (m slowMachine) Space(s engine.State, l engine.Limits) engine.Space {
 // TestShorten shortens a run without a script, or learns that none is shorter.
 func TestShorten(t *testing.T) {
 	t.Parallel()
-	base, off := startSearching(t), newTab(t, scriptOff)
+	base := startSearching(t)
+	off := newTab(t, scriptOff)
 	off.open(base + "/s/hdds-17458?k=15&p=report")
 	off.unfold("code")
 	off.click("#code a[href*=shorten]")

@@ -24,7 +24,8 @@ const refused = `2026-03-01 12:00:01,000 INFO om.OMSnapshotCreateRequest: Create
 func TestMatched(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/s/hdds-17458/match")
 		tb.click(".import form summary")
 		tb.fill("[name=text-om2]", refused)

@@ -14,7 +14,8 @@ import (
 func TestAllSteps(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/s/hdds-17579?k=23&p=report&x=diagram")
 		settled(tb, s)
 		says(t, tb, "#column-23[aria-current]", "client → om2: read w2 (w1 locked)", "om2 → client: KEY_NOT_FOUND")
@@ -96,7 +97,8 @@ func TestDiagramsOfFiles(t *testing.T) {
 // TestAllStepsFit checks that no report's list of steps scrolls sideways, and that one fits every window.
 func TestAllStepsFit(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	for _, s := range scenarios.All() {
 		path := "/s/" + s.ID + "?p=report&x=diagram"
 		tb.size(1440, 900)

@@ -36,7 +36,8 @@ func TestAsk(t *testing.T) {
 			if name == "no script" {
 				s = scriptOff
 			}
-			base, tb := common(t), newTab(t, s)
+			base := common(t)
+			tb := newTab(t, s)
 			tb.open(base + "/s/hdds-17458?k=15&p=report")
 			settled(tb, s)
 			if tb.exists("#asks[open]") || tb.exists(".pick") {

@@ -14,7 +14,8 @@ import (
 func TestBranches(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=2")
 		settled(tb, s)
 		tb.click("#on-a2")
@@ -52,7 +53,8 @@ func TestBranches(t *testing.T) {
 // TestKept: a future that is too long for a link is kept by the page, and shown.
 func TestKept(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	long := base + "/s/hdds-17458?e=" + strings.Repeat("a1.s1.f1.e1.", 12) + "a1&k=2"
 	openLive(tb, long)
 	says(t, tb, "#on-a2", "The link has no room for your next 47 steps.")
@@ -71,7 +73,8 @@ func TestKept(t *testing.T) {
 // where less motion is wanted it is shown at once.
 func TestAutoplay(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.motion(true)
 	openLive(tb, base+"/s/hdds-17458?k=12&p=report")
 	tb.selectOption("pace", "250")
@@ -122,7 +125,8 @@ func (tb *tab) selectOption(id, text string) {
 func TestRunMenu(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/s/hdds-17458?k=5&p=report&x=key.s1") // older links have this filter
 		settled(tb, s)
 		says(t, tb, ".following", "Filtered by s1:")

@@ -16,7 +16,8 @@ import (
 func TestCompare(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/s/hdds-17458?k=15&p=report")
 		settled(tb, s)
 		tb.click("#side-by-side")
@@ -46,7 +47,8 @@ func TestCompare(t *testing.T) {
 // TestCompareKeys steps two runs with the keyboard alone: d leads to their difference.
 func TestCompareKeys(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	openLive(tb, base+"/s/hdds-16810?k=3&w=patched&p=report")
 	tb.press("d")
 	tb.awaitsAddress(base + "/s/hdds-16810?k=12&w=patched&p=report")
@@ -62,7 +64,8 @@ func TestCompareKeys(t *testing.T) {
 // TestCompareReports: the report of each scenario beside its patch fits every window.
 func TestCompareReports(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	for _, s := range scenarios.All() {
 		tb.size(1440, 900)
 		tb.open(base + "/s/" + s.ID + "?p=report")

@@ -122,7 +122,8 @@ const closeAll = `for (const e of document.querySelectorAll(":popover-open")) e.
 func TestControls(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.size(1440, 900)
 		all := controls
 		if s == scriptOn {

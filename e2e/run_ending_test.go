@@ -14,7 +14,8 @@ import (
 // one key event to the next: to the harm, and with the patch to the end of that run.
 func TestEndingsAndPlay(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	playTo := func(selector string) {
 		for range 16 {
 			if tb.exists(selector) {
@@ -38,7 +39,8 @@ func TestEndingsAndPlay(t *testing.T) {
 			harm = tb.attr("#view", "data-drawn")
 		}
 		want(t, "the step of "+s.ID+" with the patch", tb.attr("#view", "data-step"), harm)
-		acts, ending := tb.attr("#mark-effect", "data-step"), tb.attr("#ending-second", "data-outcome")
+		acts := tb.attr("#mark-effect", "data-step")
+		ending := tb.attr("#ending-second", "data-outcome")
 		switch {
 		case ending != "well": // "Code" links only to a cure
 			tb.click("#mark-effect")
@@ -55,7 +57,8 @@ func TestEndingsAndPlay(t *testing.T) {
 // TestTail steps into the tail and back by key, alone and side by side.
 func TestTail(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	for _, c := range []struct{ from, forward, back string }{
 		{"v=om1.wait.om2.wait&p=report", "v=om1.wait.om2.wait&e=i2.r2&p=report", "v=om1.wait.om2.wait&e=i2.r2&k=28&p=report"},
 		{"w=patched&p=report", "a=2&w=patched&p=report", "a=1&w=patched&p=report"},
@@ -71,7 +74,8 @@ func TestTail(t *testing.T) {
 // TestDecidedFollows checks that the result of the search reaches a step that came without it.
 func TestDecidedFollows(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	openLive(tb, base+"/s/hdds-16804?v=containers.1.sends.2&e=s1-1-r.dp1.fo2.s1-1-r")
 	tb.click("#on-dp1")
 	tb.wait("#view[data-step='5']:not([data-pending]) .verdict.warn")
@@ -80,7 +84,8 @@ func TestDecidedFollows(t *testing.T) {
 // TestShowMe plays the way to the harm from a reader's own run, and takes it back.
 func TestShowMe(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	own := at(base, "e=a2.a2.a2.a2.a1.a1.a1.s1.f1.f1.f1.e1.e1")
 	openLive(tb, own)
 	tb.motion(true)
@@ -96,7 +101,8 @@ func TestShowMe(t *testing.T) {
 func TestNextFollowsTheWay(t *testing.T) {
 	t.Parallel()
 	const own = "e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2"
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	openLive(tb, at(base, own))
 	tb.wait("#view[data-way-ahead]:not([data-pending]) #on-e2.planned")
 	tb.press(kb.ArrowRight + kb.ArrowRight)

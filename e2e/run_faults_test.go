@@ -11,7 +11,8 @@ import (
 func TestSandbox(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		report, tb := common(t)+"/s/hdds-17579", newTab(t, s)
+		report := common(t) + "/s/hdds-17579"
+		tb := newTab(t, s)
 		clickTo := func(selector, query string) {
 			settled(tb, s)
 			tb.click(selector)

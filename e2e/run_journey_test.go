@@ -14,7 +14,8 @@ import (
 func TestToTheViolation(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/")
 		tb.click("#hdds-17458 a")
 		settled(tb, s)
@@ -80,7 +81,8 @@ func says(t *testing.T, tb *tab, selector string, parts ...string) {
 // what is ahead, and opens what the page gives to share.
 func TestOwnSchedule(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	tb.open(base + "/s/hdds-17458")
 	for range 3 {
 		tb.click(".stage .event-slot>.event")
@@ -102,7 +104,8 @@ func TestOwnSchedule(t *testing.T) {
 	want(t, "an unchanged setup", tb.location(), base+"/s/hdds-17458?e=a1.a1")
 
 	tb.click("[popovertarget=share]")
-	link, digest := tb.attr("#share .copy[value]", "value"), tb.attr("#view", "data-digest")
+	link := tb.attr("#share .copy[value]", "value")
+	digest := tb.attr("#view", "data-digest")
 	want(t, "the link to share", link, base+"/s/hdds-17458?m=3.7&d="+digest+"&e=a1.a1")
 	other := newTab(t, scriptOff)
 	other.allowConsole("400")

@@ -87,7 +87,8 @@ func BenchmarkLongRun(b *testing.B) {
 		b.Run(fmt.Sprint(length), func(b *testing.B) {
 			s := openLong(b, base, length)
 			s.swing()
-			s.there, s.back = nil, nil
+			s.there = nil
+			s.back = nil
 			for b.Loop() {
 				s.swing()
 			}

@@ -40,7 +40,8 @@ func TestMoveAnEvent(t *testing.T) {
 
 func TestMoveByKeysAndDragging(t *testing.T) {
 	t.Parallel()
-	strips, tb := common(t)+staleRead+"&i=", newTab(t, scriptOn)
+	strips := common(t) + staleRead + "&i="
+	tb := newTab(t, scriptOn)
 	tb.open(strips + "23")
 	for _, c := range [][2]string{{kb.ArrowRight, "24"}, {kb.ArrowDown, "24.patched"}, {kb.ArrowLeft, "23.patched"}, {kb.ArrowUp, "23"}} {
 		tb.press(c[0])
@@ -70,7 +71,9 @@ func useMouse(ctx context.Context, phase int, x, y float64) error {
 	event := []input.DispatchMouseEventParams{
 		{Type: chromedp.MousePressed, Buttons: 1, ClickCount: 1}, {Type: chromedp.MouseMoved, Buttons: 1}, {Type: chromedp.MouseReleased, ClickCount: 1},
 	}[phase]
-	event.X, event.Y, event.Button = x, y, input.MouseButtonLeft
+	event.X = x
+	event.Y = y
+	event.Button = input.MouseButtonLeft
 	_, err := chromedp.Call(ctx, input.DispatchMouseEvent, event)
 	return err
 }
@@ -93,7 +96,8 @@ func TestDragTheLabel(t *testing.T) {
 	t.Parallel()
 	for name, use := range map[string]pointer{"mouse": useMouse, "touch": useFinger} {
 		t.Run(name, func(t *testing.T) {
-			run, tb := common(t)+staleRead, newTab(t, scriptOn)
+			run := common(t) + staleRead
+			tb := newTab(t, scriptOn)
 			if name == "touch" {
 				tb.touch()
 			}
@@ -142,7 +146,8 @@ func TestDragOvertakes(t *testing.T) {
 	t.Parallel()
 	for name, use := range map[string]pointer{"mouse": useMouse, "touch": useFinger} {
 		t.Run(name, func(t *testing.T) {
-			base, tb := common(t), newTab(t, scriptOn)
+			base := common(t)
+			tb := newTab(t, scriptOn)
 			if name == "touch" {
 				tb.touch()
 			}
@@ -163,13 +168,15 @@ func TestOvertakeWithoutDragging(t *testing.T) {
 	t.Parallel()
 	const strips = "/s/hdds-17458?k=26&p=report&i=26"
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + strips)
 		tb.click(`[data-blocked="15 15"][href$="i=26"]`)
 		tb.awaitsAddress(base + divergence + "&i=26")
 	})
 	t.Run("keys", func(t *testing.T) {
-		base, tb := common(t), newTab(t, scriptOn)
+		base := common(t)
+		tb := newTab(t, scriptOn)
 		tb.open(base + strips)
 		for _, key := range []string{kb.ArrowLeft, kb.ArrowLeft, kb.ArrowLeft, kb.Enter} { // past the two that it needs
 			tb.press(key)

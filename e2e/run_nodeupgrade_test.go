@@ -12,7 +12,8 @@ func TestUpgradeMovesNothing(t *testing.T) {
 	t.Parallel()
 	const boxes = `[...document.querySelectorAll(".stage :is(.node, .name, .switch, .ver, .column)")].map((e) => JSON.stringify(e.getBoundingClientRect())).join()`
 	const labels = `[...document.querySelectorAll(".stage .ver")].map((e) => e.textContent).join()`
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	sizes := [][2]int{{1366, 650}, {820, 1180}, {390, 844}}
 	measure := func(step int, wantLabels string) (all []string) {
 		tb.open(fmt.Sprintf("%s/s/hdds-16810?k=%d&p=over-claim", base, step))
@@ -23,7 +24,8 @@ func TestUpgradeMovesNothing(t *testing.T) {
 		}
 		return all
 	}
-	before, after := measure(15, ",,,"), measure(18, "upgraded at step 16,upgraded at step 17,upgraded at step 18,")
+	before := measure(15, ",,,")
+	after := measure(18, "upgraded at step 16,upgraded at step 17,upgraded at step 18,")
 	for i, size := range sizes {
 		want(t, fmt.Sprint("the boxes at ", size), after[i], before[i])
 	}

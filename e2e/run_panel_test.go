@@ -24,7 +24,8 @@ func codeLinesWhere(tb *tab, condition string) string {
 // TestPanelShowsTheDecidingLine reads the code at each report's failure, without a script.
 func TestPanelShowsTheDecidingLine(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	for _, s := range scenarios.All() {
 		openFailure(tb, base, s.ID)
 		tb.unfold("code")
@@ -45,7 +46,8 @@ func TestPanelShowsTheDecidingLine(t *testing.T) {
 // TestBarIsNotCut opens the longest titles and names of runs.
 func TestBarIsNotCut(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	for _, run := range []string{
 		"kafka-kip-101?p=limit", "hdds-13086?p=turns", "hdds-16804?p=before-13086", "hdds-17579?p=linearizable-laf",
 		"hdds-17458?v=om2.wait&p=control-together",
@@ -81,7 +83,8 @@ func TestTipWaitsForThePointer(t *testing.T) {
 // TestEndingsDoNotScrollInFirefox opens boxes whose text fills their width or their height.
 func TestEndingsDoNotScrollInFirefox(t *testing.T) {
 	t.Parallel()
-	base, f := common(t), startFirefox(t, 650)
+	base := common(t)
+	f := startFirefox(t, 650)
 	for _, run := range []string{"hdds-17458?k=15&p=report", "hdds-17579?p=limit", "kafka-kip-101?p=kip-279"} {
 		f.open(base + "/s/" + run)
 		f.wait(".endings")
@@ -92,7 +95,8 @@ func TestEndingsDoNotScrollInFirefox(t *testing.T) {
 func TestLinkKeepsWhatIsOpen(t *testing.T) {
 	t.Parallel()
 	const fragment, opened = "#tab=code&columns=more", "#view:has(#code[open]):has(.more-places :checked)"
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	openLive(tb, at(base, "k=14&p=report"))
 	entries := eval[int](tb, "history.length")
 	tb.click("#code>summary")

@@ -24,7 +24,8 @@ const slotBoxes = `[...document.querySelectorAll(".stage .event-slot")].flatMap(
 // TestSlotsHoldStill checks that the slots have the same boxes all along the run of each report.
 func TestSlotsHoldStill(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	for _, s := range scenarios.All() {
 		_, schedule, _ := s.Preset("report")
 		first := map[[2]int]string{}
@@ -50,7 +51,8 @@ func TestSlotsHoldStill(t *testing.T) {
 func TestSlotKeepsItsKind(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/s/hdds-17458")
 		settled(tb, s)
 		for n := 1; n <= 4; n++ {
@@ -75,7 +77,8 @@ func TestSlotKeepsItsKind(t *testing.T) {
 // TestElectionTakesAnIdleSlot crashes the leader of the last term that the bound allows, and elects another.
 func TestElectionTakesAnIdleSlot(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	openLive(tb, base+"/s/hdds-17579?v=crash.on&e=el2.cx2")
 	tb.click(".event-slot>#on-el1-3")
 	tb.wait(`#view[data-step="3"]`)
@@ -85,7 +88,8 @@ func TestElectionTakesAnIdleSlot(t *testing.T) {
 // TestLabelMovesNothing checks that a label, which comes after its step, leaves all commands where they are.
 func TestLabelMovesNothing(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	openLive(tb, at(base, "k=14&p=report"))
 	tb.wait("#on-a2 .event-label.harms")
 	const commands = `JSON.stringify([...document.querySelectorAll(".command")].map((e) => e.getBoundingClientRect()))`
@@ -106,7 +110,8 @@ const crampedCommands = `[...document.querySelectorAll(".boxes .grid > :not(.spl
 
 func TestGridHasRoomForItsCommands(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	for _, run := range []string{"16832?k=24&p=report", "16832?k=48&p=report", "16832?k=51&p=report", "17579?k=11&p=lesson", "17579?k=22&p=report"} {
 		tb.open(base + "/s/hdds-" + run)
 		tb.wait(".boxes .grid .command")

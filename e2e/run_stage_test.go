@@ -23,7 +23,8 @@ func onScreen(tb *tab, selector string) bool {
 // TestHarmOnAPhone checks that verdict, harm and a way to go on share the screen at each failure.
 func TestHarmOnAPhone(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	tb.size(390, 844)
 	for _, s := range scenarios.All() {
 		openFailure(tb, base, s.ID)
@@ -38,7 +39,8 @@ func TestHarmOnAPhone(t *testing.T) {
 // TestCauseOnAPhone checks that the first screen has the cause of the five main failures, with its word, and who leads.
 func TestCauseOnAPhone(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	tb.size(390, 844)
 	for id, leader := range map[string]string{"17458": "om1", "17579": "om2", "16832": "om2", "16804": "", "16810": ""} {
 		openFailure(tb, base, "hdds-"+id)
@@ -83,7 +85,8 @@ func TestEntryFillsWithoutAHole(t *testing.T) {
 func TestPatchSwitch(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.size(1280, 720)
 		tb.open(at(base, "k=15&p=report"))
 		settled(tb, s)
@@ -110,7 +113,8 @@ func TestPatchSwitch(t *testing.T) {
 func TestEventsOnNodes(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(at(base, "v=crash.on"))
 		settled(tb, s)
 		tb.click("[data-node=om2] .event-slot>.event")
@@ -127,7 +131,8 @@ func TestEventsOnNodes(t *testing.T) {
 // TestTermExplainsItself checks that a term shows its definition when it is tapped.
 func TestTermExplainsItself(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	tb.open(at(base, "k=15&p=report"))
 	const term = "[data-node=om2] .cause dfn"
 	shown := func() string {

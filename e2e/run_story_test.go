@@ -56,7 +56,9 @@ func TestStory(t *testing.T) {
 			return eval[string](tb, `(e => (e.getAnimations().forEach((a) => a.finish()), getComputedStyle(e).color))(document.getElementById(`+quote(id)+`))`)
 		}
 		openLive(tb, at(base, "k=9&p=report"))
-		primary, plain, last := colourOf("go-forward"), colourOf("play"), eval[int](tb, lastRow)
+		primary := colourOf("go-forward")
+		plain := colourOf("play")
+		last := eval[int](tb, lastRow)
 		want(t, "whether Next is primary, with rows ahead", primary != plain && last > 10, true)
 		tb.click("#play")
 		tb.wait("#view[data-step='10']")
@@ -95,7 +97,8 @@ func TestStory(t *testing.T) {
 // TestHeadlineKeepsItsSize compares a short, a long and a very long headline of one run.
 func TestHeadlineKeepsItsSize(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	for _, size := range [][2]int{{1366, 650}, {1440, 780}, {820, 1180}, {390, 844}, {2560, 1440}} {
 		tb.size(size[0], size[1])
 		sizes := map[string]bool{}

@@ -11,7 +11,8 @@ import (
 // change of versions, and no ending after a step.
 func TestSwitchIsAnnounced(t *testing.T) {
 	t.Parallel()
-	base, tb := startSearching(t), newTab(t, scriptOn) // a new server has to search after the change
+	base := startSearching(t)
+	tb := newTab(t, scriptOn) // a new server has to search after the change
 	openLive(tb, at(base, "v=om1.wait&k=15&p=report"))
 	tb.click("#patch-om2")
 	tb.wait("#view:not([data-pending]) #ending-second[aria-current]")
@@ -26,7 +27,8 @@ func TestSwitchIsAnnounced(t *testing.T) {
 // TestOtherOrder flips a node's switch and back, opens the other order from the failure, and undoes that.
 func TestOtherOrder(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.size(1440, 900)
 	openLive(tb, at(base, "k=15&p=report"))
 	tb.motion(false)

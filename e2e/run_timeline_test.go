@@ -20,7 +20,8 @@ const misplacedNames = `(() => {
 
 func TestTimelineOfEachReport(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	for _, s := range scenarios.All() {
 		openLive(tb, base+"/s/"+s.ID+"?k=5&p=report")
 		for _, size := range [][2]int{{390, 844}, {820, 1180}, {1280, 720}, {1440, 900}} {
@@ -50,7 +51,8 @@ func TestKeyEventsAndSkips(t *testing.T) {
 func TestValueHistory(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		run, tb := common(t)+"/s/hdds-16810?k=12&p=report", newTab(t, s)
+		run := common(t) + "/s/hdds-16810?k=12&p=report"
+		tb := newTab(t, s)
 		tb.open(run)
 		settled(tb, s)
 		if s == scriptOn {

@@ -43,7 +43,8 @@ func wantSamePlaces(t *testing.T, tb *tab, before map[string]float64) {
 // TestDragHitsItsAim aims at a place that was measured before the drag, and holds the pointer until the strips are open.
 func TestDragHitsItsAim(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	for _, drag := range []struct {
 		name, run   string
 		event, near int     // the steps of the dragged dot, and of the dot at which the reader aims
@@ -80,7 +81,8 @@ func TestTimelineStandsStill(t *testing.T) {
 	const ownRun = "17458?e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2"
 	withDots := [][2]int{{1920, 1080}, {1440, 780}, {1280, 720}, {1366, 650}, {820, 1180}, {390, 844}}
 	bandOnly := [][2]int{{1280, 600}, {900, 650}}
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	for _, c := range []struct {
 		pages []string
 		sizes [][2]int

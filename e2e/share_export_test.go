@@ -75,7 +75,8 @@ func titled(scenario, component string) string {
 // TestMermaid: Mermaid reads each diagram, and finds in it the messages of the run.
 func TestMermaid(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	source := npmSource(t, mermaidScript)
 	tb.step("load Mermaid", func(ctx context.Context) error {
 		_, err := script[chromedp.Void](ctx, source+"\n;undefined")
@@ -104,7 +105,8 @@ func TestMermaid(t *testing.T) {
 // the page stays.
 func TestSave(t *testing.T) {
 	t.Parallel()
-	base, folder := common(t), t.TempDir()
+	base := common(t)
+	folder := t.TempDir()
 	eachScripting(t, func(t *testing.T, s scripting) {
 		tb := newTab(t, s)
 		state := base + "/s/hdds-17458?k=15&p=report"
@@ -179,7 +181,8 @@ func (tb *tab) downloads(folder string) {
 func TestImport(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		run := saved(t, base, "hdds-16810", "text", "")
 		tb.allowConsole("400 (Bad Request)")
 		tb.open(base + "/")
@@ -247,7 +250,8 @@ func savedStep(tb *tab) int {
 // TestSavedPagePlaysThePatch goes from the failure to the end of the patched run, and switches back.
 func TestSavedPagePlaysThePatch(t *testing.T) {
 	t.Parallel()
-	name, tb := filepath.Join(t.TempDir(), "run.html"), newViewer(t, timersAtOnce("next"))
+	name := filepath.Join(t.TempDir(), "run.html")
+	tb := newViewer(t, timersAtOnce("next"))
 	if err := os.WriteFile(name, []byte(saved(t, common(t), "hdds-16810", "html", "")), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -268,7 +272,8 @@ func TestSavedPagePlaysThePatch(t *testing.T) {
 // TestEmbedsFit opens each main run at the size that Share offers, and at that of earlier releases.
 func TestEmbedsFit(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	for _, s := range scenarios.All() {
 		openFailure(tb, base, s.ID)
 		tb.open(strings.Replace(tb.location(), "?", "/embed?", 1))

@@ -10,7 +10,8 @@ import (
 // TestPlaceOfALink: what a link speaks of is in sight and marked when all of its page is there.
 func TestPlaceOfALink(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	for path, marked := range map[string]string{
 		"/s/hdds-16832?k=50&p=report":  ".lines .cursor",
 		"/s/hdds-17458/about#17458-50": ":target",

@@ -13,7 +13,8 @@ import (
 func TestPastedLink(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/")
 		tb.click(".given summary")
 		tb.fill(`input[name=link]`, "<"+base+"/s/hdds-17458?k=14&amp;p=report>.")

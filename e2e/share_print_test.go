@@ -13,7 +13,8 @@ import (
 // colours on the screen or light ones.
 func TestPrint(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	tb.allowConsole("400")
 	tb.allowConsole("404")
 	told, _ := makeShort(tb, base+"/s/hdds-17458?k=15&p=report&e="+strings.TrimSuffix(strings.Repeat("a1.s1.f1.e1.", 20), "."), strings.Repeat("wide", 25), strings.Repeat("n", 900))

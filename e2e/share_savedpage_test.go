@@ -167,7 +167,8 @@ func TestEmbedLinksToTheStepShown(t *testing.T) {
 		link := tb.attr(`a[href*="/s/"]:not([hidden])`, "href")
 		page := download(t, link)
 		_, view, _ := strings.Cut(page, `<div id="view"`)
-		if view, _, _ = strings.Cut(view, ">"); !strings.Contains(view, `data-step="`+c.step+`"`) || !strings.Contains(link, c.query) {
+		view, _, _ = strings.Cut(view, ">")
+		if !strings.Contains(view, `data-step="`+c.step+`"`) || !strings.Contains(link, c.query) {
 			t.Errorf("%s: %s shows %s", c.name, link, view)
 		}
 	}

@@ -40,7 +40,8 @@ func TestShortLinkSurvives(t *testing.T) {
 		const title, note = `Here <b>om1</b> and om2 part`, "</textarea><script>alert(1)</script>"
 		var told, bare, digest string
 		t.Run("make", func(t *testing.T) {
-			base, tb := startSearching(t, "--data", data), newWindow(t, s)
+			base := startSearching(t, "--data", data)
+			tb := newWindow(t, s)
 			state := base + "/s/hdds-17458?k=15&p=report"
 			told, digest = makeShort(tb, state, title, note)
 			long := tb.attr(".copyline:last-of-type .copy", "value")
@@ -52,7 +53,8 @@ func TestShortLinkSurvives(t *testing.T) {
 			want(t, "the link made again", again, bare)
 		})
 		t.Run("open", func(t *testing.T) {
-			base, tb := startSearching(t, "--data", data), newWindow(t, s)
+			base := startSearching(t, "--data", data)
+			tb := newWindow(t, s)
 			tb.open(base + told)
 			want(t, "the heading", tb.text("h1"), title)
 			says(t, tb, ".said", note)
@@ -76,7 +78,8 @@ func TestShortLinkSurvives(t *testing.T) {
 // and does not claim to have copied. Without scripts there is no such button.
 func TestCopy(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newWindow(t, scriptOn)
+	base := common(t)
+	tb := newWindow(t, scriptOn)
 	for address, said := range map[string]string{
 		base: "Copied.",
 		strings.Replace(base, "127.0.0.1", plainHost, 1): "Not copied: the field is selected, press Ctrl+C or ⌘C.",
@@ -104,7 +107,8 @@ func TestCopy(t *testing.T) {
 // and the link is that of the state then.
 func TestTypedStays(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.open(base + "/s/hdds-17458?k=14&p=report")
 	settled(tb, scriptOn)
 	tb.click("[popovertarget=share]")
@@ -122,7 +126,8 @@ func TestTypedStays(t *testing.T) {
 // are sound to axe in each size, light and dark, and do not scroll sideways.
 func TestShortLinkPages(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	told, _ := makeShort(tb, base+"/s/hdds-17458?k=15&p=report", strings.Repeat("wide", 25), strings.Repeat("n", 1000))
 	for name, path := range map[string]string{"short": told, "short-made": told + "/made", "share": "/s/hdds-17458?k=15&p=report"} {
 		tb.open(base + path)

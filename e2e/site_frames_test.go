@@ -52,7 +52,9 @@ func (s *staticSite) testFrames(t *testing.T) {
 		fmt.Fprintf(w, `<!doctype html><title>Wiki</title><link rel="icon" href="data:,"><iframe width="1200" height="800" src="%s"></iframe>`, html.EscapeString(r.FormValue("src")))
 	}))
 	t.Cleanup(other.Close)
-	chapter, linked, unlinked := s.base+"/s/hdds-17458/walk/is-back", at(s.base, "k=15&p=report"), at(s.base, "e=a1.a2")
+	chapter := s.base + "/s/hdds-17458/walk/is-back"
+	linked := at(s.base, "k=15&p=report")
+	unlinked := at(s.base, "e=a1.a2")
 	embed := s.base + "/s/hdds-17458/embed?k=15&p=report"
 	newVisitor := func() *tab {
 		tb := newTab(t, scriptOn)
@@ -74,7 +76,8 @@ func (s *staticSite) testFrames(t *testing.T) {
 		tb.awaits("the refusal of "+link, func() bool { return hasRefusedFrame(tb) })
 	}
 
-	tb, before := newVisitor(), s.downloads.Load()
+	tb := newVisitor()
+	before := s.downloads.Load()
 	wantShown(tb, chapter, "read-only")
 	wantShown(tb, linked, "notice")
 	want(t, "downloads of the engine for framed pages", s.downloads.Load()-before, 0)

@@ -48,7 +48,8 @@ func (s *staticSite) testLinksWithoutEngine(t *testing.T) {
 	exported := s.base + regexp.MustCompile(`/s/hdds-17458\?[\w.=&-]*\w`).FindString(get(t, common(t)+"/s/hdds-17458/export?k=15&p=report&format=markdown"))
 	for name, link := range map[string]string{"export": exported, "patched": at(s.base, "v=om1.wait.om2.wait&k=15&p=report"), "tail": at(s.base, "a=5&p=patched")} {
 		t.Run(name, func(t *testing.T) {
-			before, tb := s.downloads.Load(), newTab(t, scriptOn)
+			before := s.downloads.Load()
+			tb := newTab(t, scriptOn)
 			tb.open(link)
 			wantServerPage(t, tb)
 			tb.awaits("a request for the engine", func() bool { return s.downloads.Load() > before })
@@ -119,7 +120,8 @@ func (s *staticSite) testSharedLinks(t *testing.T) {
 		"Check":      "/check",
 	} {
 		t.Run(name, func(t *testing.T) {
-			from, visitor := sender.of(t), newTab(t, scriptOn)
+			from := sender.of(t)
+			visitor := newTab(t, scriptOn)
 			from.open(s.base + "/s/hdds-17458" + path)
 			from.wait("html[data-copies]:not([data-waiting])")
 			visitor.open(eval[string](from, `document.querySelector("#share input.copy[value]").value`))
@@ -138,7 +140,8 @@ func (s *staticSite) testWrittenPageBesideEngine(tb *tab) {
 
 // testEarlyFiles saves and copies a run while the engine does not arrive, and then goes to another step.
 func (s *staticSite) testEarlyFiles(t *testing.T) {
-	release, folder := s.withholdEngine(t), t.TempDir()
+	release := s.withholdEngine(t)
+	folder := t.TempDir()
 	tb := newTab(t, scriptOn)
 	tb.open(at(s.base, "k=15&p=report"))
 	tb.wait(`html[data-site="linked"][data-scripted][data-worker] #view`)

@@ -75,7 +75,8 @@ func awaitReplay(tb *tab, step string) {
 
 // testEngineJoinsPlay lets the engine arrive in the middle of "Watch it fail".
 func (s *staticSite) testEngineJoinsPlay(t *testing.T) {
-	release, tb := s.withholdEngine(t), newViewer(t, holdSteps)
+	release := s.withholdEngine(t)
+	tb := newViewer(t, holdSteps)
 	tb.open(s.base + "/")
 	tb.click("#hdds-17458 a[href$='#watch']")
 	tb.wait(`#view[data-step="0"]`)

@@ -40,7 +40,8 @@ type staticSite struct {
 func buildSite(t *testing.T) *staticSite {
 	t.Helper()
 	root := t.TempDir()
-	s, files := &staticSite{dir: filepath.Join(root, "course", "bugs")}, http.FileServer(http.Dir(root))
+	s := &staticSite{dir: filepath.Join(root, "course", "bugs")}
+	files := http.FileServer(http.Dir(root))
 	host := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if strings.Contains(r.URL.Path, "/engine.") {
 			s.downloads.Add(1)
@@ -175,7 +176,8 @@ func (s *staticSite) testSizes(t *testing.T) {
 		for _, name := range names {
 			size += len(fileText(t, name))
 		}
-		if t.Logf("%d files %s have %d bytes", len(names), pattern, size); size == 0 || size > limit {
+		t.Logf("%d files %s have %d bytes", len(names), pattern, size)
+		if size == 0 || size > limit {
 			t.Error("that is none, or too many")
 		}
 	}

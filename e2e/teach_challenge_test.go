@@ -16,7 +16,8 @@ import (
 // walkthrough to a challenge, which he solves, and whose result somebody else opens.
 func TestNewcomer(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	s := engine.Find(scenarios.All(), "hdds-16810")
 	tb.open(base + "/")
 	tb.click("#to-lessons")
@@ -59,7 +60,8 @@ func TestNewcomer(t *testing.T) {
 // in sight, and the hint too.
 func TestTasksInSight(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.size(1280, 720)
 	for _, s := range scenarios.All() {
 		task, ok := s.Challenge("lesson")
@@ -118,7 +120,8 @@ func TestTaskControlsStay(t *testing.T) {
 // of sight, and a second window that follows.
 func TestPresent(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.size(1280, 720)
 	for _, s := range scenarios.All() {
 		openLive(tb, base+"/s/"+s.ID+"?p=report")

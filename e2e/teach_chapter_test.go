@@ -24,7 +24,8 @@ func startLesson(t *testing.T) string {
 // and that a reader can replay them.
 func TestPlay(t *testing.T) {
 	t.Parallel()
-	walk, tb := startLesson(t), newTab(t, scriptOn)
+	walk := startLesson(t)
+	tb := newTab(t, scriptOn)
 	tb.motion(true)
 	openLive(tb, walk+"deletes")
 	eval[bool](tb, holdSteps)
@@ -63,7 +64,8 @@ func TestPlay(t *testing.T) {
 func TestMoves(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		walk, tb := startLesson(t), newTab(t, s)
+		walk := startLesson(t)
+		tb := newTab(t, s)
 		tb.open(walk + "decides?k=13")
 		settled(tb, s)
 		tb.click("#way-next")
@@ -91,7 +93,8 @@ func TestMoves(t *testing.T) {
 // TestTakeOver leaves a chapter for the step page, and comes back with one key.
 func TestTakeOver(t *testing.T) {
 	t.Parallel()
-	walk, tb := startLesson(t), newTab(t, scriptOn)
+	walk := startLesson(t)
+	tb := newTab(t, scriptOn)
 	openLive(tb, walk+"deletes")
 	want(t, "what is shared", tb.attr("#share input", "value"), walk+"deletes?d=af6d")
 	tb.click("#look")
@@ -110,7 +113,8 @@ func TestTakeOver(t *testing.T) {
 // TestChaptersInSight checks on two laptops that the fullest chapters show what they point at.
 func TestChaptersInSight(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	for _, chapter := range []string{
 		"16810/walk/scm-believes?answer=shown", "16810/walk/hole-copied", "16810/walk/asks-first?answer=oldgap",
 		"16810/walk/patch", "17458/walk/fixes?answer=trustearly", "16832/walk/om3-crashes", "16804/walk/fixes?answer=termsrunning",

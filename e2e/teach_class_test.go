@@ -72,7 +72,9 @@ func TestClass(t *testing.T) {
 	t.Parallel()
 	base, stop, again := mortal(t)
 	c := &class{t: t, presenter: newTab(t, scriptOn), follower: newTab(t, scriptOn), phone: newTab(t, scriptOn), line: newLine(t, base)}
-	presenter, follower, phone := c.presenter, c.follower, c.phone
+	presenter := c.presenter
+	follower := c.follower
+	phone := c.phone
 	for _, tb := range []*tab{presenter, follower, phone} {
 		tb.allowConsole("WebSocket")
 		tb.allowConsole("net::ERR_") // a killed server leaves requests without an answer

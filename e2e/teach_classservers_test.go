@@ -19,7 +19,9 @@ func TestServersOfAClass(t *testing.T) {
 	one, stop, _ := mortalWith(t, "--store", url)
 	two, _, _ := mortalWith(t, "--store", url)
 	front := newLine(t, one) // as a proxy that knows which servers there are
-	presenter, near, far := newTab(t, scriptOn), newTab(t, scriptOn), newTab(t, scriptOn)
+	presenter := newTab(t, scriptOn)
+	near := newTab(t, scriptOn)
+	far := newTab(t, scriptOn)
 	for _, tb := range []*tab{presenter, near, far} {
 		tb.allowConsole("WebSocket")
 		tb.allowConsole("net::ERR_") // a killed server leaves requests without an answer

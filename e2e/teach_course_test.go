@@ -19,7 +19,8 @@ import (
 func TestOrders(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
-		base, tb := common(t), newTab(t, s)
+		base := common(t)
+		tb := newTab(t, s)
 		tb.open(base + "/s/etcd-13766/walk/crash")
 		settled(tb, s)
 		tb.click("#rival")
@@ -49,7 +50,9 @@ func TestOrders(t *testing.T) {
 // TestStudentReturnsToClass leaves a class by the browser's Back, first by accident and then on purpose.
 func TestStudentReturnsToClass(t *testing.T) {
 	t.Parallel()
-	base, teacher, student := startViz(t), newTab(t, scriptOn), newTab(t, scriptOn)
+	base := startViz(t)
+	teacher := newTab(t, scriptOn)
+	student := newTab(t, scriptOn)
 	teacher.open(base + "/teach")
 	teacher.click("#lessons p:nth-child(2) button")
 	room := teacher.location()
@@ -119,8 +122,11 @@ func TestClassStaysTogether(t *testing.T) {
 	t.Parallel()
 	base := startViz(t)
 	c := &class{t: t, presenter: newTab(t, scriptOn), follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
-	teacher, follower, phone := c.presenter, c.follower, c.phone
-	everybody, goTo := c.everybody, c.goToChapter
+	teacher := c.presenter
+	follower := c.follower
+	phone := c.phone
+	everybody := c.everybody
+	goTo := c.goToChapter
 	teacher.open(base + "/teach")
 	teacher.click("#lessons p:nth-child(2) button")
 	room := teacher.location()
@@ -212,7 +218,11 @@ func TestClassVotesOnOrder(t *testing.T) {
 	t.Parallel()
 	teacher, room := startClass(t, common(t)+"/s/etcd-13766/walk/log")
 	c := &class{t: t, presenter: teacher, follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
-	follower, phone, everybody, goTo, votes := c.follower, c.phone, c.everybody, c.goToChapter, c.awaitVotes
+	follower := c.follower
+	phone := c.phone
+	everybody := c.everybody
+	goTo := c.goToChapter
+	votes := c.awaitVotes
 	phone.size(390, 844)
 	openLive(follower, room)
 	openLive(phone, room)
@@ -265,7 +275,10 @@ func (c *class) goToChapter(name string) {
 
 // goOnToOwnNotes takes a class from a chapter to notes that the teacher writes, and to those of a link.
 func (c *class) goOnToOwnNotes(base string) {
-	teacher, follower, phone, everybody := c.presenter, c.follower, c.phone, c.everybody
+	teacher := c.presenter
+	follower := c.follower
+	phone := c.phone
+	everybody := c.everybody
 	c.part("the_teacher_s_own_notes", func(t *testing.T) {
 		teacher.click("#look")
 		everybody(`#view[data-step="7"]:not([data-chapter])`)

@@ -19,7 +19,8 @@ func joinClass(t *testing.T, room string) *tab {
 func TestClassAfterARehearsal(t *testing.T) {
 	t.Parallel()
 	const emptyGrid = "#experiment:not(:has(.trial:not(.untried), [data-marked], .votes))"
-	teacher, ahead := newTab(t, scriptOn), newTab(t, scriptOn)
+	teacher := newTab(t, scriptOn)
+	ahead := newTab(t, scriptOn)
 	for _, tb := range []*tab{teacher, ahead} {
 		openLive(tb, common(t)+"/s/hdds-17458/walk/timing?marks=oldevicted")
 		tb.click("#try-oldflushed")
@@ -86,7 +87,8 @@ func TestNotesCountTheMarks(t *testing.T) {
 func TestVoteOnOneCell(t *testing.T) {
 	t.Parallel()
 	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/fixes?guess=waitearly")
-	wrong, right := joinClass(t, room), joinClass(t, room)
+	wrong := joinClass(t, room)
+	right := joinClass(t, room)
 	want(t, "whether the page has marks too", wrong.exists(".predict"), false)
 	wrong.click("#choice-a")
 	right.click("#choice-b")

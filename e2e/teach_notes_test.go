@@ -107,7 +107,8 @@ func readFourNotes(t *testing.T, tb *tab) {
 
 func TestNotes(t *testing.T) {
 	t.Parallel()
-	base, writer := common(t), newTab(t, scriptOn)
+	base := common(t)
+	writer := newTab(t, scriptOn)
 	openLive(writer, at(base, "k=10&p=report"))
 	link := writeFourNotes(t, writer)
 	axe(t, writer)
@@ -193,7 +194,8 @@ func TestNoteOnOwnRun(t *testing.T) {
 // TestNoDraftIsLost writes a draft, edits a copy of somebody else's walkthrough, and still has both.
 func TestNoDraftIsLost(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOn)
+	base := common(t)
+	tb := newTab(t, scriptOn)
 	tb.size(1280, 720)
 	openLive(tb, at(base, "k=3&p=report"))
 	openEditor(tb)

@@ -105,7 +105,8 @@ func TestPresentedSummary(t *testing.T) {
 // TestPageUpRetracesTheSlides goes back over a chapter that has code before and after its move.
 func TestPageUpRetracesTheSlides(t *testing.T) {
 	t.Parallel()
-	tb, lesson := newTab(t, scriptOn), common(t)+"/s/etcd-13766/walk/"
+	tb := newTab(t, scriptOn)
+	lesson := common(t) + "/s/etcd-13766/walk/"
 	openLive(tb, lesson+"summary")
 	tb.press("f")
 	for _, chapter := range []string{"locked?answer=shown", "locked"} {

@@ -28,7 +28,8 @@ func turnPage(tb *tab, w *walk.Walk, c walk.Chapter) {
 // TestNewHere follows "Start with one bug" through its walkthrough without a script.
 func TestNewHere(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base := common(t)
+	tb := newTab(t, scriptOff)
 	s := engine.Find(scenarios.All(), "hdds-17458")
 	w, err := walk.Read(s)
 	if err != nil {

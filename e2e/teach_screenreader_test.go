@@ -62,7 +62,8 @@ func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scena
 			tb.wait("#orders")
 		}
 		if c.Waits() {
-			if takeTurn(t, tb, c); c.Experiment == nil {
+			takeTurn(t, tb, c)
+			if c.Experiment == nil {
 				announced(t, tb)
 			} else if says, headline := tb.heard().status, c.Experiment.Trial(strings.TrimPrefix(tb.attr(".trial[aria-current]", "id"), "try-")).Headline; !strings.HasPrefix(says, headline) {
 				t.Errorf("%s announces %q, want %q first", c.Name, says, headline)

@@ -118,7 +118,8 @@ func TestClassFollowsAMovedEvent(t *testing.T) {
 	teacher.click("#move-event")
 	teacher.click(`[data-moment][href$="i=22"]`)
 	teacher.wait(`html[data-at$="i=22"]`)
-	run, step := teacher.attr("#view", "data-run"), teacher.attr("#view", "data-step")
+	run := teacher.attr("#view", "data-run")
+	step := teacher.attr("#view", "data-step")
 	student.awaits("the resulting run", func() bool { return student.attr("#view", "data-run") == run })
 	student.wait(`[data-moment][aria-current][href$="i=22"]`)
 

@@ -105,7 +105,8 @@ func (a *auditor[S]) checkState(seen []observation) *Failure {
 // repeatEvent runs the event that o recorded again, in a.state. It returns "" if the result is the
 // same, or else a clause such as "it could happen at first, and now it cannot".
 func (a *auditor[S]) repeatEvent(o observation) string {
-	step, times := &a.space.steps[o.step], 1
+	step := &a.space.steps[o.step]
+	times := 1
 	if o.isFirst {
 		times = auditRetries
 	}
@@ -114,7 +115,8 @@ func (a *auditor[S]) repeatEvent(o observation) string {
 			return "it could happen at first, and now it cannot"
 		}
 		a.next = a.state
-		if step.do(&a.next, step.at, nil); a.space.hash.hashState(&a.next) != o.result {
+		step.do(&a.next, step.at, nil)
+		if a.space.hash.hashState(&a.next) != o.result {
 			return a.describeUnstableField(step)
 		}
 	}
@@ -247,7 +249,8 @@ func (s *space[S]) audit() *Failure {
 	if f != nil {
 		lasting := *f
 		if f.Number >= 0 && *s.found.states.at(0) == s.machine.model.Init {
-			lasting.Codes, lasting.Known = s.eventCodesTo(f.Number), true
+			lasting.Codes = s.eventCodesTo(f.Number)
+			lasting.Known = true
 		}
 		cache.Store(&Failure{What: lasting.describeFunctionAndEvents(), Number: -1, Cause: f.Cause})
 	}

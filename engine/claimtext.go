@@ -67,7 +67,8 @@ func (p *claimParser) errorAt(line int, format string, args ...any) error {
 }
 
 func (p *claimParser) parseLine(line string) error {
-	mark, rest := line, ""
+	mark := line
+	rest := ""
 	if i := strings.IndexFunc(line, unicode.IsSpace); i >= 0 {
 		mark, rest = line[:i], strings.TrimSpace(line[i:])
 	}
@@ -202,7 +203,8 @@ func (p *claimParser) endClaim() error {
 		return err
 	}
 	p.inClaim = false
-	c, r := &p.claims[len(p.claims)-1], p.commands
+	c := &p.claims[len(p.claims)-1]
+	r := p.commands
 	c.Run, c.Ask = strings.Join(r.run, "; "), strings.Join(r.ask, "; ")
 	c.Expected, c.Counter = strings.Join(r.expected, "; "), strings.Join(r.counter, "; ")
 	whole := r.run != nil && r.ask != nil && r.expected != nil && r.counter != nil

@@ -37,7 +37,8 @@ func (w *worker[S]) addSuccessor(state *S, info *successorInfo, at int) {
 	s := w.space
 	n, known := s.found.find(state, info.hash, at)
 	if !known {
-		if n, known = s.addState(state, info.hash, info.parent, n); !known {
+		n, known = s.addState(state, info.hash, info.parent, n)
+		if !known {
 			w.fitEnd = int(info.parent)
 			return
 		}
@@ -61,7 +62,8 @@ func (w *worker[S]) recountTotals() {
 // commitEdges stores the edges of the states from w.first to end-1. It returns end, or the first
 // state whose edges did not fit.
 func (w *worker[S]) commitEdges(end int) int {
-	s, targets := w.space, w.targets
+	s := w.space
+	targets := w.targets
 	for n := w.first; n < end; n++ {
 		summary := w.summaries[n-w.first]
 		s.edges.reserveContiguous(summary.eventCount() + 1)

@@ -65,7 +65,8 @@ func differOnlyInIntervals(a, b *value.Value) bool {
 
 // diffMembers is like [Diff], but returns one change for each changed member of a structured value.
 func diffMembers(before, after View) []Change {
-	old, now := map[string]Cell{}, map[string]Cell{}
+	old := map[string]Cell{}
+	now := map[string]Cell{}
 	for c := range before.Cells() {
 		old[c.Full()] = *c.Cell
 	}
@@ -74,7 +75,8 @@ func diffMembers(before, after View) []Change {
 	}
 	var all []Change
 	for _, c := range Diff(before, after) {
-		was, is := old[c.Key].Data, now[c.Key].Data
+		was := old[c.Key].Data
+		is := now[c.Key].Data
 		if was == nil || is == nil {
 			all = append(all, c)
 			continue

@@ -62,7 +62,8 @@ func (t Trace) Ended() Trace {
 			continue // it has happened once
 		}
 		if finish == NoFinish {
-			if finish, first, last = t.findFinishReason(); finish == NoFinish {
+			finish, first, last = t.findFinishReason()
+			if finish == NoFinish {
 				return t
 			}
 		}
@@ -95,7 +96,8 @@ func (t Trace) propertyFailingSince(property int) int {
 // findFinishReason returns why the run is over, or NoFinish. With Loop, the steps from first to last
 // repeat.
 func (t Trace) findFinishReason() (f Finish, first, last int) {
-	events, state := t.Machine.Events(), t.Steps[t.Len()].State
+	events := t.Machine.Events()
+	state := t.Steps[t.Len()].State
 	defer repanicWithEvents(t.lazyEventCodes(t.Len()))
 	fair := Fair(events)
 	if slices.ContainsFunc(fair, func(e int) bool { return t.isEnabled(state, e) }) {
@@ -128,7 +130,8 @@ func (t Trace) findFairLoop(fair []int) (f Finish, first, last int) {
 		return NoFinish, 0, 0
 	}
 	for n := last; n > earliest; n-- {
-		step, before := t.Steps[n], t.Steps[n-1].State
+		step := t.Steps[n]
+		before := t.Steps[n-1].State
 		fair = slices.DeleteFunc(fair, func(e int) bool {
 			return step.Happened() && step.Event == e || !t.isEnabled(before, e)
 		})

@@ -39,7 +39,8 @@ func TestDigest(t *testing.T) {
 }
 
 func TestReasonMapNumber(t *testing.T) {
-	why, negate := engine.Because("{0} {1} {4} {5}", 1, 2, 0, 0, 5, 6), func(n int) int { return -n }
+	why := engine.Because("{0} {1} {4} {5}", 1, 2, 0, 0, 5, 6)
+	negate := func(n int) int { return -n }
 	if got := why.MapNumber(1, negate).MapNumber(4, negate).Say(nil); got != "1 -2 -5 6" {
 		t.Errorf("the numbers are %s", got)
 	}

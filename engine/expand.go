@@ -81,7 +81,8 @@ func (w *worker[S]) checkProperties(n int, s *S) (summary stateSummary) {
 			continue
 		}
 		c := &w.totals.Properties[check.property]
-		if c.States++; c.First < 0 {
+		c.States++
+		if c.First < 0 {
 			c.First = n
 		}
 	}
@@ -89,7 +90,10 @@ func (w *worker[S]) checkProperties(n int, s *S) (summary stateSummary) {
 }
 
 func (w *worker[S]) Expand(first, end int) {
-	w.first, w.rangeEnd, w.fitEnd, w.hasTurn = first, end, end, false
+	w.first = first
+	w.rangeEnd = end
+	w.fitEnd = end
+	w.hasTurn = false
 	w.summaries, w.targets, w.deferred, w.deferredInfos, w.waiting = w.summaries[:0], w.targets[:0], w.deferred[:0], w.deferredInfos[:0], 0
 	w.resetTotals()
 	w.refreshSnapshot()
@@ -106,7 +110,9 @@ func (w *worker[S]) Expand(first, end int) {
 // It calls all guards for one state at a time. Calling one guard for 64 states was no faster, and
 // guards read too many different values for a cache of their results to help.
 func (w *worker[S]) expandState(n int) {
-	parent, stored, sampled := &w.parent, w.snapshot.states.at(n), isInAuditSample(n)
+	parent := &w.parent
+	stored := w.snapshot.states.at(n)
+	sampled := isInAuditSample(n)
 	*parent = *stored
 	summary := w.checkProperties(n, parent)
 	for _, i := range w.space.candidateEvents(parent, w.candidates) {
@@ -124,7 +130,8 @@ func (w *worker[S]) expandState(n int) {
 		w.infos[w.waiting] = successorInfo{parent: uint32(n), edge: uint32(w.totals.Transitions)}
 		w.totals.Transitions++
 		summary = (summary + 2) | step.fair
-		if w.waiting++; w.waiting == batchSize {
+		w.waiting++
+		if w.waiting == batchSize {
 			w.flushBatch()
 		}
 	}
@@ -247,7 +254,8 @@ func (w *worker[S]) repanicAsFailure() {
 		panic(w.space.stateWriteFailure(w.current))
 	}
 	f := Failed(cause)
-	f.What, f.Number = w.findPanickingFunc(), w.current
+	f.What = w.findPanickingFunc()
+	f.Number = w.current
 	panic(f)
 }
 

@@ -123,7 +123,8 @@ func repanicWithEvents(codes func() []string) {
 	}
 	f := Failed(cause)
 	if f.What != "" && !f.Known {
-		f.Codes, f.Known = codes(), true
+		f.Codes = codes()
+		f.Known = true
 	}
 	panic(f)
 }

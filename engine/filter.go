@@ -27,7 +27,8 @@ func (s *space[S]) candidateEvents(state *S, buffer []uint16) []uint16 {
 	if facts == nil {
 		return s.allSteps
 	}
-	missing, n := ^facts(state), 0
+	missing := ^facts(state)
+	n := 0
 	for i, needs := range s.needs { // branch-free, to avoid mispredictions
 		buffer[n] = uint16(i)
 		passes := 0
@@ -52,7 +53,8 @@ func (c *compiled[S]) sameSearch(m Machine) bool {
 	if !ok {
 		return false
 	}
-	x, y := &c.model, &other.model
+	x := &c.model
+	y := &other.model
 	sameEvent := func(a, b EventInfo) bool {
 		return a.Event == b.Event && a.Fair == b.Fair && (a.Absent == "") == (b.Absent == "")
 	}

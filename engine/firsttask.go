@@ -41,7 +41,8 @@ func (s *Scenario) taskOfGoal() Challenge {
 			continue
 		}
 		c.Setup = s.Presets[i].Setup
-		story, report := s.ready.presets[name].schedule, s.ready.presets[ReportPresetName].schedule
+		story := s.ready.presets[name].schedule
+		report := s.ready.presets[ReportPresetName].schedule
 		if n := s.Prelude; 0 < n && n <= min(len(story), len(report)) && slices.Equal(story[:n], report[:n]) {
 			c.Start = s.Codes(story[:n])
 		}

@@ -42,7 +42,8 @@ func (x *index) loadSlot(i int) uint64 { return atomic.LoadUint64(&x.slots[i]) }
 // processor's cache. sum has no meaning: the caller stores it to keep the reads from being optimized
 // away.
 func (x *index) prefetch(infos []successorInfo) (sum byte) {
-	slots, shift := x.slots, x.shift&63 // in registers
+	slots := x.slots
+	shift := x.shift & 63 // in registers
 	for i := range infos {
 		sum += byte(atomic.LoadUint64(&slots[infos[i].hash>>shift]))
 	}

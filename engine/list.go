@@ -28,7 +28,8 @@ func (l *blockList[T]) at(i int) *T { return &l.blocks[i>>blockBits][i&(blockSiz
 // plus one; zeros and positions past the end are skipped. sum has no meaning: the caller stores it
 // to keep the reads from being optimized away.
 func (l *blockList[T]) prefetch(numbers []uint32) (sum byte) {
-	blocks, end := l.blocks, uint(l.n)
+	blocks := l.blocks
+	end := uint(l.n)
 	for _, number := range numbers {
 		if n := uint(number) - 1; n < end {
 			sum += *(*byte)(unsafe.Pointer(&blocks[n>>blockBits][n&(blockSize-1)]))
@@ -66,7 +67,8 @@ func (l *blockList[T]) slice(i, count int) []T {
 // sizeToAllocate returns the size, in elements, of the allocation that adding count elements needs.
 // It returns 0 if they fit.
 func (l *blockList[T]) sizeToAllocate(count int) int {
-	last, end := l.n>>blockBits, l.n&(blockSize-1)+count
+	last := l.n >> blockBits
+	end := l.n&(blockSize-1) + count
 	switch {
 	case count > blockSize: // several blocks in one allocation
 		return (count + blockSize - 1) &^ (blockSize - 1)

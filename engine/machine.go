@@ -265,7 +265,8 @@ func (c *compiled[S]) Choices(state State) []Choice {
 	var i int
 	defer repanicWithName(func() string { return c.wordsFuncName(i) })
 	for n, e := range c.events {
-		if i = n; e.Absent == "" {
+		i = n
+		if e.Absent == "" {
 			choices = append(choices, Choice{Event: e, Words: c.eventWords(&s, i), Reason: c.blockedReason(&s, i)})
 		}
 	}

@@ -101,7 +101,8 @@ func (c *compiled[S]) sortMutations(seen map[Mutation]bool) []Mutation {
 
 func (c *compiled[S]) mutate(m Mutation, panics *atomic.Bool) Machine {
 	model := c.model
-	model.Filter, model.Parameters = Filter[S]{}, nil // neither is valid for the mutated model
+	model.Filter = Filter[S]{}
+	model.Parameters = nil // neither is valid for the mutated model
 	model.Actions, model.Properties = slices.Clone(model.Actions), slices.Clone(model.Properties)
 	leaves := appendLeafFields(reflect.TypeFor[S](), "", 0, isCollection, nil)
 	for i := range model.Actions {
@@ -141,7 +142,8 @@ func (c *compiled[S]) mutate(m Mutation, panics *atomic.Bool) Machine {
 // applyMutation replaces the action's guard or effect with one that has the fault m. The slice
 // leaves lists the fields of the state, for a fault that keeps one of them from changing.
 func (a *Action[S]) applyMutation(m Mutation, leaves []leafField) {
-	unless, do := a.Unless, a.Do
+	unless := a.Unless
+	do := a.Do
 	switch m.Kind {
 	case Unguarded:
 		a.Unless = func(s *S, at At) Reason {
@@ -170,7 +172,9 @@ func (a *Action[S]) applyMutation(m Mutation, leaves []leafField) {
 // recoverPanics wraps the functions of the action, so that a panic sets the flag panics and leaves
 // the state unchanged.
 func (a *Action[S]) recoverPanics(panics *atomic.Bool) {
-	unless, do, says := a.Unless, a.Do, a.Says
+	unless := a.Unless
+	do := a.Do
+	says := a.Says
 	a.Unless = func(s *S, at At) (why Reason) {
 		defer func() {
 			if recover() != nil {

@@ -40,7 +40,8 @@ func (r Race) oversights(run Trace) (all []string) {
 			all = append(all, fmt.Sprintf("The Race names the event %q, and there is none: write one such as %s.", name, run.Event(r.Step).Event))
 		}
 	}
-	canBegin, hasRival := false, r.Rival == ""
+	canBegin := false
+	hasRival := r.Rival == ""
 	for i, e := range events {
 		if slices.ContainsFunc(r.First, e.isCalled) {
 			_, _, refusal := run.Machine.Step(run.Steps[r.Step-1].State, i)

@@ -62,12 +62,16 @@ func (s *Scenario) propertyNames() (names []string) {
 // variedSchedule returns a run that always takes the possible event that it has taken least often.
 func variedSchedule(m Machine) (schedule Schedule) {
 	const maxEvents = 60
-	quiet, state, taken := NewQuiet(m), m.Start(), make([]int, len(m.Events()))
+	quiet := NewQuiet(m)
+	state := m.Start()
+	taken := make([]int, len(m.Events()))
 	for range maxEvents {
-		from, rarest := state, -1
+		from := state
+		rarest := -1
 		for e := range taken {
 			if next, ok := quiet.Next(from, e); ok && (rarest < 0 || taken[e] < taken[rarest]) {
-				state, rarest = next, e
+				state = next
+				rarest = e
 			}
 		}
 		if rarest < 0 {

@@ -11,7 +11,8 @@ import (
 // label from the event's name, as in "s2: elect s1".
 func (t Trace) PageWords(n int) Words {
 	defer repanicWithEvents(t.lazyEventCodes(n - 1))
-	state, event := t.Steps[n-1].State, t.Steps[n].Event
+	state := t.Steps[n-1].State
+	event := t.Steps[n].Event
 	return wordsForPage(t.Machine, state, event, t.Machine.Words(state, event))
 }
 

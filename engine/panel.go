@@ -103,7 +103,8 @@ func (c *compiled[S]) cellReader(places []CellPlace) func(State) []Cell {
 		p.Panel = 0
 		all[n].places, all[n].at = append(all[n].places, p), append(all[n].at, i)
 	}
-	cells, s := make([]Cell, len(places)), *new(S)
+	cells := make([]Cell, len(places))
+	s := *new(S)
 	return func(state State) []Cell {
 		s = state.(S)
 		defer repanicWithName(func() string { return "the view" })

@@ -24,7 +24,8 @@ func TestPanels(t *testing.T) {
 					continue // the others build the same panels
 				}
 				m := setup.Machine()
-				whole, random := engine.Whole(m), rand.New(rand.NewPCG(2, uint64(i)))
+				whole := engine.Whole(m)
+				random := rand.New(rand.NewPCG(2, uint64(i)))
 				for at, steps := m.Start(), 0; steps < 40; steps++ {
 					if want, got := whole.View(at, nil), m.View(at, nil); !reflect.DeepEqual(want, got) {
 						t.Fatalf("%s, after %d steps (- all of the state, + what the panels read):\n%s", setup.Words(), steps, cmp.Diff(want, got))
@@ -50,7 +51,8 @@ func TestCellReader(t *testing.T) {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			m := s.Default().Machine()
-			whole, places := engine.Whole(m), placesOf(m.View(m.Start(), nil))
+			whole := engine.Whole(m)
+			places := placesOf(m.View(m.Start(), nil))
 			read := engine.CellReader(m, places)
 			r := explore.Find(t.Context(), m, explore.Options{Threads: 1, MaxStates: most}, func(state engine.State) bool {
 				v := whole.View(state, nil)

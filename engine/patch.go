@@ -43,7 +43,8 @@ func (c *Call) Ran(key, format string, args ...any) { c.Values[key] = fmt.Sprint
 
 // Tested records that the condition of a line was evaluated, and returns its result.
 func (c *Call) Tested(key string, result bool) bool {
-	if c.Values[key] = "no"; result {
+	c.Values[key] = "no"
+	if result {
 		c.Values[key] = "yes"
 	}
 	return result

@@ -20,7 +20,8 @@ type prober interface {
 }
 
 func (c *compiled[S]) probes(state State) (all []Probe, next []State) {
-	s, scratch := state.(S), new(S)
+	s := state.(S)
+	scratch := new(S)
 	for i := range c.model.Properties {
 		fails := c.model.Properties[i].Fails
 		all = append(all, Probe{c.propertyName(i), func() { fails(&s) }})
@@ -29,7 +30,9 @@ func (c *compiled[S]) probes(state State) (all []Probe, next []State) {
 		if c.events[i].Absent != "" {
 			continue
 		}
-		unless, do, at := step.action.Unless, step.action.Do, step.at
+		unless := step.action.Unless
+		do := step.action.Do
+		at := step.at
 		all = append(all, Probe{c.guardName(i), func() { unless(&s, at) }})
 		if !unless(&s, at).Well() {
 			continue

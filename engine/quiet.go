@@ -34,7 +34,8 @@ func (c *compiled[S]) newQuiet() Quiet { return &compiledQuiet[S]{machine: c} }
 func (q *compiledQuiet[S]) Next(s State, event int) (next State, ok bool) {
 	next = s
 	q.Successors(s, []int{event}, func(_ int, to State) bool {
-		next, ok = to, true
+		next = to
+		ok = true
 		return false
 	})
 	return next, ok
@@ -48,7 +49,8 @@ func (q *compiledQuiet[S]) Successors(s State, events []int, yield func(int, Sta
 			continue
 		}
 		q.to = q.from
-		if step.action.Do(&q.to, step.at, nil); !yield(e, q.to) {
+		step.action.Do(&q.to, step.at, nil)
+		if !yield(e, q.to) {
 			return
 		}
 	}

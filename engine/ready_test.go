@@ -49,7 +49,10 @@ func TestReadyRefuses(t *testing.T) {
 		want    string // part of the error; empty: it is ready
 	}{
 		{"nothing", func(*engine.Scenario, *engine.Model[counters]) {}, ""},
-		{"setups and components", func(s *engine.Scenario, _ *engine.Model[counters]) { s.Setups, s.Components = nil, nil }, ""},
+		{"setups and components", func(s *engine.Scenario, _ *engine.Model[counters]) {
+			s.Setups = nil
+			s.Components = nil
+		}, ""},
 		{"properties", func(_ *engine.Scenario, m *engine.Model[counters]) { m.Properties = nil }, ""},
 		{"title", func(s *engine.Scenario, _ *engine.Model[counters]) { s.Title = "" }, "hdds-1: Title is empty"},
 		{"machine", func(s *engine.Scenario, _ *engine.Model[counters]) { s.Build = nil }, "hdds-1: Build is nil"},

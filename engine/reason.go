@@ -47,7 +47,8 @@ func (r Reason) Well() bool { return r.Text == "" }
 
 // MapNumber returns r with its number i replaced by what f makes of it. r must have that number.
 func (r Reason) MapNumber(i int, f func(int) int) Reason {
-	word, at := &r.first, 16*uint(i%4)
+	word := &r.first
+	at := 16 * uint(i%4)
 	if i >= 4 {
 		word = &r.more
 	}

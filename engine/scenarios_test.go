@@ -24,7 +24,8 @@ func TestLargeWeakHash(t *testing.T) {
 	for _, s := range reports {
 		m := s.Default().Machine()
 		o := explore.Options{MaxStates: 2_000}
-		want, got := explore.Search(t.Context(), m, o), explore.Search(t.Context(), engine.Weak(m), o)
+		want := explore.Search(t.Context(), m, o)
+		got := explore.Search(t.Context(), engine.Weak(m), o)
 		if diff := cmp.Diff(want, got); diff != "" || got.States < 1_000 && got.Ended != explore.Exhausted {
 			t.Errorf("%s, %d states (- 64 bits, + 8 bits):\n%s", s.ID, got.States, diff)
 		}
@@ -132,7 +133,8 @@ func expandAll(s engine.Space) (transitions int) {
 		end := min(first+256, s.Len())
 		w.Expand(first, end)
 		totals, fits := w.Commit()
-		if transitions += totals.Transitions; !fits {
+		transitions += totals.Transitions
+		if !fits {
 			break
 		}
 		first = end

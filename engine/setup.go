@@ -57,7 +57,8 @@ func (s Setup) Is(key, choice string) bool {
 	if s.Get(key) == choice {
 		return true
 	}
-	i, switches := s.scenario.switchIndex(key), s.scenario.Switches
+	i := s.scenario.switchIndex(key)
+	switches := s.scenario.Switches
 	offers := func(sw Switch) bool {
 		_, ok := sw.choiceIndex(choice)
 		return ok

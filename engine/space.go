@@ -252,7 +252,8 @@ func (s *space[S]) Parent(n int) (parent, event int) {
 // false if no event does, which means that the model is impure.
 func (s *space[S]) findParent(n int) (parent, event int, ok bool) {
 	parent = int(*s.parents.at(n))
-	from, to := s.found.states.at(parent), s.found.states.at(n)
+	from := s.found.states.at(parent)
+	to := s.found.states.at(n)
 	buffers := s.scratch.Get().(*scratch[S])
 	defer s.scratch.Put(buffers)
 	next := &buffers.state
@@ -261,7 +262,8 @@ func (s *space[S]) findParent(n int) (parent, event int, ok bool) {
 		if !step.unless(next, step.at).Well() {
 			continue
 		}
-		if step.do(next, step.at, nil); *next == *to {
+		step.do(next, step.at, nil)
+		if *next == *to {
 			return parent, step.event, true
 		}
 	}
@@ -299,7 +301,8 @@ func (s *space[S]) repanicInState(n int, what func() string) {
 		return
 	}
 	f := Failed(cause)
-	f.What, f.Number = what(), n
+	f.What = what()
+	f.Number = n
 	panic(f)
 }
 

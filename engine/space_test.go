@@ -32,7 +32,9 @@ func TestHashFollowsEquality(t *testing.T) {
 		copy(memory, rapid.SliceOfN(rapid.Byte(), len(memory), len(memory)).Draw(t, "memory"))
 		x.f = rapid.Bool().Draw(t, "f") // not every byte is a bool
 		var clean gappy
-		clean.a, clean.b, clean.f = x.a, x.b, x.f
+		clean.a = x.a
+		clean.b = x.b
+		clean.f = x.f
 		for i, c := range x.c {
 			clean.c[i].d, clean.c[i].e = c.d, c.e
 		}
@@ -62,13 +64,15 @@ func TestHashFollowsEquality(t *testing.T) {
 // TestHashOfUnusualStates: what memory does not decide is hashed as == sees it.
 func TestHashOfUnusualStates(t *testing.T) {
 	words := newHasher[[2]string]()
-	long, short := [2]string{"ab", "c"}, [2]string{"a", "bc"}
+	long := [2]string{"ab", "c"}
+	short := [2]string{"a", "bc"}
 	same := [2]string{string([]byte("ab")), string([]byte("c"))}
 	if words.hashState(&long) == words.hashState(&short) || words.hashState(&long) != words.hashState(&same) {
 		t.Error("strings are not hashed by their texts, apart from each other")
 	}
 	floats := newHasher[float64]()
-	zero, negative := 0.0, math.Copysign(0, -1)
+	zero := 0.0
+	negative := math.Copysign(0, -1)
 	if floats.hashState(&zero) != floats.hashState(&negative) {
 		t.Error("0 and -0 are equal and have different hashes")
 	}
@@ -198,7 +202,8 @@ func counter(most uint8) Machine {
 func TestSpace(t *testing.T) {
 	m := counter(3)
 	s := m.Space(m.Start(), Limits{Edges: true})
-	a, b := s.Worker(), s.Worker()
+	a := s.Worker()
+	b := s.Worker()
 	for _, level := range [][3]int{{0, 1, 1}, {1, 2, 3}, {3, 4, 6}, {6, 8, 10}, {10, 12, 13}, {13, 14, 15}, {15, 16, 16}} {
 		b.Expand(level[1], level[2])
 		a.Expand(level[0], level[1])
@@ -235,7 +240,9 @@ func TestSpaceIsFull(t *testing.T) {
 	for limit := 1; limit < 600; limit += 1 + limit/16 {
 		s := m.Space(m.Start(), Limits{States: limit})
 		w := s.Worker()
-		transitions, first, fits := 0, 0, true
+		transitions := 0
+		first := 0
+		fits := true
 		for fits {
 			var totals Totals
 			end := s.Len()

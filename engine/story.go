@@ -148,7 +148,9 @@ func (p *storyParser) parseCommand(line string) error {
 	p.block.Text = strings.TrimSuffix(strings.Join(p.text, "\n"), "\n")
 	p.block.Command, p.block.Args, p.block.Line = words[0], strings.Join(words[1:], " "), p.line
 	p.story.Blocks = append(p.story.Blocks, p.block)
-	p.block, p.text, p.inOutput = Block{}, nil, true
+	p.block = Block{}
+	p.text = nil
+	p.inOutput = true
 	return nil
 }
 

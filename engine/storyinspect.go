@@ -133,7 +133,8 @@ func (r *storyRunner) printCanHappen(args []string) ([]string, error) {
 	case events == nil:
 		return nil, fmt.Errorf("an event is missing")
 	}
-	m, state := r.trace.Machine, r.trace.Steps[r.trace.Len()].State
+	m := r.trace.Machine
+	state := r.trace.Steps[r.trace.Len()].State
 	var lines []string
 	for _, e := range events {
 		n, _ := m.Find(string(e))

@@ -66,7 +66,9 @@ func (t Trace) Turned(n int) []Turned {
 		case v.Outcome == was, v.Outcome == Unknown, n == 0 && v.Outcome != Broken:
 			continue
 		case v.Outcome == Broken:
-			r.Sign, r.Says, r.Unpromised = "✕", ": "+v.Reason, v.Unpromised
+			r.Sign = "✕"
+			r.Says = ": " + v.Reason
+			r.Unpromised = v.Unpromised
 			if v.Unpromised {
 				r.Sign = "○"
 			}
@@ -144,7 +146,8 @@ func (t Trace) findWhereRunsDiverge(before Trace) int {
 // at step n between t and the trace before, the same schedule in another setup. It skips derived
 // cells, which may differ although nothing else does.
 func (t Trace) linesComparingRunCells(n int, before Trace) []string {
-	was, is := before.View(n), t.View(n)
+	was := before.View(n)
+	is := t.View(n)
 	var lines []string
 	for _, c := range Diff(was, is) {
 		old, _ := was.Cell(c.Key)

@@ -66,7 +66,8 @@ type timelineSource interface {
 }
 
 func (c *compiled[S]) keyEvent(event int, before, after State) (key KeyEvent) {
-	declared, step := &c.model.Timeline, c.steps[event]
+	declared := &c.model.Timeline
+	step := c.steps[event]
 	if declared.KeyEvent != nil {
 		defer repanicWithName(func() string { return "the key event" })
 		key = declared.KeyEvent(Transition[S]{step.action.Name, step.at, new(before.(S)), new(after.(S))})

@@ -155,7 +155,8 @@ func (c *compiled[S]) viewsOfChangedCells(before, after State) (was, is View, ok
 	if c.model.Changed == nil {
 		return View{}, View{}, false
 	}
-	from, to := before.(S), after.(S)
+	from := before.(S)
+	to := after.(S)
 	defer repanicWithName(func() string { return "the view" })
 	was, is = c.model.Changed(&from, &to)
 	return was, is, true

@@ -54,7 +54,8 @@ func (t Trace) Passages(n int) []Passage {
 		addMessages(int(transit.position))
 		if int(transit.copy.step) == n && transit.Phase != Sent && transit.Phase != Duplicated {
 			if i := slices.IndexFunc(all, func(p Passage) bool { return p.Phase == Sent && p.copy == transit.copy }); i >= 0 {
-				if all[i].Phase, all[i].To = transit.Phase, transit.To; transit.Phase == Received {
+				all[i].Phase, all[i].To = transit.Phase, transit.To
+				if transit.Phase == Received {
 					all[i].Phase = Delivered
 				}
 				continue

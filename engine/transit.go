@@ -96,7 +96,8 @@ func (t Trace) initialTransits() []Transit {
 	}
 	first := 0
 	if Before(t.Machine) {
-		if first = slices.IndexFunc(t.Steps, func(s Step) bool { return s.Event >= 0 && s.Happened() }); first < 0 {
+		first = slices.IndexFunc(t.Steps, func(s Step) bool { return s.Event >= 0 && s.Happened() })
+		if first < 0 {
 			return nil
 		}
 	}
@@ -151,12 +152,14 @@ func (net network) applyTransit(t Transit, at copyID) Transit {
 	switch {
 	case t.Phase == Sent:
 		s = sentCopy{at, at.step, t.From}
-		c.waiting, c.last = append(c.waiting, s), s
+		c.waiting = append(c.waiting, s)
+		c.last = s
 	case t.Phase == Duplicated:
 		s.copy = at
 		c.waiting = append(c.waiting, s)
 	case len(c.waiting) > 0:
-		s, c.waiting = c.waiting[0], c.waiting[1:]
+		s = c.waiting[0]
+		c.waiting = c.waiting[1:]
 	}
 	t.copy, t.start, t.From = s.copy, s.start, cmp.Or(t.From, s.from)
 	return t

@@ -26,7 +26,8 @@ type View struct {
 // with the whole value of a variable that is shown as several cells.
 func (v View) WithAliases() View {
 	if v.Aliases != nil {
-		v.Panels, v.Aliases = slices.Concat(v.Panels, v.Aliases), nil
+		v.Panels = slices.Concat(v.Panels, v.Aliases)
+		v.Aliases = nil
 	}
 	return v
 }
@@ -147,9 +148,11 @@ func (v View) Cell(key string) (Cell, bool) {
 			continue
 		}
 		rest = rest[1:]
-		table, last := "", rest
+		table := ""
+		last := rest
 		if slash := strings.LastIndexByte(rest, '/'); slash >= 0 {
-			table, last = rest[:slash], rest[slash+1:]
+			table = rest[:slash]
+			last = rest[slash+1:]
 		}
 		for _, t := range p.Tables {
 			if t.Key != table {

@@ -14,7 +14,8 @@ func (s *Scenario) findWriters() map[string]bool {
 			kindOf[panel.Key] = panel.Kind
 		}
 	}
-	writers, kinds := map[string]bool{}, map[string]bool{}
+	writers := map[string]bool{}
+	kinds := map[string]bool{}
 	for _, run := range s.ready.presets {
 		for _, step := range Replay(run.setup.Machine(), run.schedule).Steps {
 			for _, line := range step.Effects.Log {

@@ -76,7 +76,8 @@ func BenchmarkTransition(b *testing.B) {
 		b.Run(s.ID, func(b *testing.B) {
 			m := s.Default().Machine()
 			var probes []engine.Probe
-			states, known := []engine.State{m.Start()}, map[engine.State]bool{m.Start(): true}
+			states := []engine.State{m.Start()}
+			known := map[engine.State]bool{m.Start(): true}
 			transitions := 0
 			for n := 0; n < len(states) && n < 1000; n++ {
 				here, next := engine.Probes(m, states[n])

@@ -155,7 +155,8 @@ func (r *reader) call(c *ast.CallExpr) {
 		return
 	}
 	level, _ := c.Args[1].(*ast.SelectorExpr)
-	class, words := literal(c.Args[2]), literal(c.Args[3])
+	class := literal(c.Args[2])
+	words := literal(c.Args[3])
 	if level == nil || class == "" || words == "" || words == "%s" {
 		return
 	}

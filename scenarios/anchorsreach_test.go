@@ -137,7 +137,8 @@ func (p *program) reach(path string) map[types.Object]bool {
 
 // uses lists the uses of shared packages that some declarations are, or that they log.
 func (p *program) uses(seen map[types.Object]bool, shared []anchor.Anchor) []string {
-	names, texts := map[string]bool{}, []string{}
+	names := map[string]bool{}
+	texts := []string{}
 	for o := range seen {
 		for _, name := range p.names[o] {
 			names[name] = true

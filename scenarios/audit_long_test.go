@@ -81,7 +81,8 @@ func TestLargeAudit(t *testing.T) {
 		seen := map[string]bool{}
 		for _, b := range patchedBreaches(t, s, audit.faults) {
 			kind := b.explain()
-			if seen[kind] = true; !slices.Contains(audit.rules[b.at.Rule], kind) {
+			seen[kind] = true
+			if !slices.Contains(audit.rules[b.at.Rule], kind) {
 				t.Errorf("%s, %s: %s breaks after %s: %s", s.ID, b.setup.Words(), b.at.Rule, s.Codes(b.events), kind)
 			}
 		}

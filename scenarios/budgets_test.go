@@ -45,7 +45,8 @@ var (
 func TestSpentFollowsTheGuards(t *testing.T) {
 	const runs = 150
 	for _, s := range listed() {
-		random, named := rand.New(rand.NewPCG(91, 1)), map[string]bool{}
+		random := rand.New(rand.NewPCG(91, 1))
+		named := map[string]bool{}
 		for n := 0; n < runs && !s.Draft; n++ {
 			run := enginetest.RandomRun(s, random)
 			trace := engine.Replay(run.Setup.Machine(), run.Schedule)
@@ -89,7 +90,8 @@ func spentFault(guards []budgetGuard, reasons, spent []string) string {
 			if !strings.Contains(reason, g.reason) {
 				continue
 			}
-			if isKnown, refuses[g.budget] = true, true; !g.isAskedFirst && !slices.Contains(spent, g.budget) {
+			isKnown, refuses[g.budget] = true, true
+			if !g.isAskedFirst && !slices.Contains(spent, g.budget) {
 				return "“" + reason + "”, but the " + g.budget + " are not spent"
 			}
 		}

@@ -89,7 +89,8 @@ func TestPresetsExplainThemselves(t *testing.T) {
 
 func TestLockstepFollowsAnAnswerInTwoSteps(t *testing.T) {
 	const run = ".d1-start.gone-b0.grain.fine-2&e=st2-1-3.st1-2-3.st3-1-2"
-	alone, paired := forecastOf(t, listed(), patched16810+run), forecastOf(t, listed(), patched16810+".lockstep.on"+run)
+	alone := forecastOf(t, listed(), patched16810+run)
+	paired := forecastOf(t, listed(), patched16810+".lockstep.on"+run)
 	if alone.End != analysis.Harm || paired.End != alone.End {
 		t.Errorf("the run ends %s, but %s beside its twin", alone.End, paired.End)
 	}

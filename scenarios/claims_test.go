@@ -42,7 +42,8 @@ func claims(t *testing.T, in func(ledger.Shown) bool) {
 
 // storedOrSearched returns a searcher that repeats none of the searches that TestLargeMatrix confirms.
 func storedOrSearched(s *engine.Scenario) ledger.Searcher {
-	stored, search := verdicts.Read(s), ledger.Once()
+	stored := verdicts.Read(s)
+	search := ledger.Once()
 	return func(ctx context.Context, setup engine.Setup) (explore.Result, error) {
 		if r, ok := stored[setup]; ok && r.Ended == explore.Exhausted {
 			return r, nil

@@ -57,7 +57,8 @@ func TestHintsNameTheReason(t *testing.T) {
 
 func TestDeletedBucketDoesNotJustExist(t *testing.T) {
 	drawing := drawStep(t, "hdds-17458?p=report", 15)
-	deleted, kept := drawing.Node("om1").Place("RocksDB"), drawing.Node("om2").Place("RocksDB")
+	deleted := drawing.Node("om1").Place("RocksDB")
+	kept := drawing.Node("om2").Place("RocksDB")
 	if deleted.Items[1].Sub == kept.Items[1].Sub || !slices.Equal(deleted.Data.Content, kept.Data.Content) {
 		t.Errorf("om1 has %+v and om2 %+v, want other words for equal data", deleted.Items[1], kept.Items[1])
 	}

@@ -32,7 +32,8 @@ func TestFingerprintsOfPresets(t *testing.T) {
 			continue
 		}
 		for _, p := range s.Presets {
-			key, digests := s.ID+" "+p.Name, fmt.Sprintf("%d %s", s.Revision, digestsOf(t, s, p.Name))
+			key := s.ID + " " + p.Name
+			digests := fmt.Sprintf("%d %s", s.Revision, digestsOf(t, s, p.Name))
 			fmt.Fprintln(&now, key, digests)
 			old, known := before[key]
 			revision, _, _ := strings.Cut(old, " ")
@@ -60,7 +61,8 @@ func TestFingerprintsOfPresets(t *testing.T) {
 // firstDifference is the first step whose digest is another one: "from step 3 on,
 // a1=91be before and a1=77c0 now".
 func firstDifference(before, now string) string {
-	was, is := strings.Fields(before), strings.Fields(now)
+	was := strings.Fields(before)
+	is := strings.Fields(now)
 	for n := 1; n < min(len(was), len(is)); n++ { // the first field is the revision
 		if was[n] != is[n] {
 			return fmt.Sprintf("from step %d on, %s before and %s now", n-1, was[n], is[n])

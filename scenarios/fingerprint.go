@@ -45,7 +45,9 @@ func verifyStored(matches func(*engine.Scenario) bool, reports []*engine.Scenari
 	for _, s := range reports {
 		s.VerdictsAreCurrent = matches(s)
 		if !s.VerdictsAreCurrent {
-			s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts = "", "", ""
+			s.Verdicts = ""
+			s.ReportVerdicts = ""
+			s.AbstractVerdicts = ""
 		}
 	}
 	return reports

@@ -61,7 +61,9 @@ func TestFingerprints(t *testing.T) {
 		if s.Draft && s.Verdicts == "" {
 			continue
 		}
-		folder, fingerprint, sample := folderOf(s), tree.fingerprint(s), sampleResults(t, s)
+		folder := folderOf(s)
+		fingerprint := tree.fingerprint(s)
+		sample := sampleResults(t, s)
 		text += fmt.Sprintln(folder, fingerprint, sample)
 		oldFingerprint, oldSample := tree.recorded(s)
 		missing := setupWithoutResult(s)
@@ -87,7 +89,8 @@ func TestFingerprints(t *testing.T) {
 // setupWithoutResult names a setup of a finished report for which a page would say "not searched", or
 // returns "".
 func setupWithoutResult(s *engine.Scenario) string {
-	searched, simulated := verdicts.Read(s), verdicts.ReadSimulations(s)
+	searched := verdicts.Read(s)
+	simulated := verdicts.ReadSimulations(s)
 	for _, setup := range storedSetups(s) {
 		_, isSearched := searched[setup]
 		_, isSimulated := simulated[setup]
@@ -123,7 +126,8 @@ func refreshResults(t *testing.T, folder string) {
 }
 
 func TestAllSourceIsEmbedded(t *testing.T) {
-	embedded, onDisk := newSourceTree(modelSource{}), newSourceTree(os.DirFS(".."))
+	embedded := newSourceTree(modelSource{})
+	onDisk := newSourceTree(os.DirFS(".."))
 	for _, s := range reportsWithResults(t) {
 		if embedded.fingerprint(s) != onDisk.fingerprint(s) {
 			t.Errorf("modelSource lacks a file of %s or of its imports: add a pattern", folderOf(s))
@@ -152,7 +156,10 @@ func TestOnlyEditedRulesLoseStoredResults(t *testing.T) {
 	const words, rule = "package edited", "package edited; var a = action{Do: flush}"
 	report := func(id string) *engine.Scenario {
 		s := hdds13086.Scenario()
-		s.ID, s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts = id, "x", "y", "z"
+		s.ID = id
+		s.Verdicts = "x"
+		s.ReportVerdicts = "y"
+		s.AbstractVerdicts = "z"
 		return s
 	}
 	for _, c := range []struct {
@@ -184,7 +191,8 @@ func TestOnlyEditedRulesLoseStoredResults(t *testing.T) {
 		for id := range strings.FieldsSeq("a-1 b-2 unlisted-3") {
 			s := report(id)
 			verifyStored(newSourceTree(files).matches, []*engine.Scenario{s})
-			isCurrent, kept := slices.Contains(c.current, id), s.Verdicts+s.ReportVerdicts+s.AbstractVerdicts
+			isCurrent := slices.Contains(c.current, id)
+			kept := s.Verdicts + s.ReportVerdicts + s.AbstractVerdicts
 			if s.VerdictsAreCurrent != isCurrent || isCurrent && kept != "xyz" || !isCurrent && kept != "" {
 				t.Errorf("after an edit of %s, %s is current: %v, and keeps %q", c.file, id, s.VerdictsAreCurrent, kept)
 			}
@@ -193,7 +201,8 @@ func TestOnlyEditedRulesLoseStoredResults(t *testing.T) {
 }
 
 func TestFingerprintCoversSetups(t *testing.T) {
-	tree, s := newSourceTree(modelSource{}), hdds13086.Scenario()
+	tree := newSourceTree(modelSource{})
+	s := hdds13086.Scenario()
 	edited := *s
 	edited.Setups = slices.Clone(s.Setups)
 	edited.Setups[len(s.Setups)-1].Set = s.Setups[0].Set

@@ -21,7 +21,8 @@ func drawSchedule(t *rapid.T, reports []*engine.Scenario) (engine.Machine, engin
 	var schedule engine.Schedule
 	state := m.Start()
 	for range rapid.IntRange(0, 50).Draw(t, "length") {
-		n, possible := rapid.IntRange(0, len(events)-1).Draw(t, "event"), rapid.IntRange(0, 9).Draw(t, "possible") > 0
+		n := rapid.IntRange(0, len(events)-1).Draw(t, "event")
+		possible := rapid.IntRange(0, 9).Draw(t, "possible") > 0
 		for range events {
 			next, _, reason := m.Step(state, n)
 			if reason == "" || !possible {
@@ -86,7 +87,8 @@ func changedCells(before, now engine.View) []engine.Change {
 // checkChoices checks that an event can happen at the end of a run exactly when it has no reason not
 // to, and that a reason is always in words.
 func checkChoices(t *rapid.T, run engine.Trace) {
-	m, state := run.Machine, run.Steps[run.Len()].State
+	m := run.Machine
+	state := run.Steps[run.Len()].State
 	for _, c := range m.Choices(state) {
 		i, _ := m.Find(c.Event.Code)
 		if _, _, reason := m.Step(state, i); reason != c.Reason || strings.ContainsAny(reason, "{}|") {

@@ -13,7 +13,8 @@ import (
 
 // synopsesOf returns the words for each property that a run or its tail violates, at the first step that does.
 func synopsesOf(at address.Address) (engine.Trace, map[string]engine.Synopsis) {
-	f, ending := analysis.Predict(nil, at.Setup, at.Schedule), at.Scenario.Ending(at.Setup)
+	f := analysis.Predict(nil, at.Setup, at.Schedule)
+	ending := at.Scenario.Ending(at.Setup)
 	all := map[string]engine.Synopsis{}
 	for n, step := range f.Trace.Steps {
 		for _, v := range step.Verdicts {
@@ -69,7 +70,8 @@ func TestEachViolationHasShortWords(t *testing.T) {
 // a BCSID stays low in both versions.
 func TestOpenContainerIsItsOwnFailure(t *testing.T) {
 	_, synopses := synopsesOf(presetAddress(t, engine.Find(listed(), "hdds-16810"), "limit"))
-	open, low := synopses["closable"], synopses["bcsid-converges"]
+	open := synopses["closable"]
+	low := synopses["bcsid-converges"]
 	if open.Failure == "" || low.Failure == "" || open.Failure == low.Failure || open.Outcome == low.Outcome {
 		t.Errorf("closable has %+v, and bcsid-converges %+v: want different words", open, low)
 	}

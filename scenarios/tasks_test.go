@@ -73,7 +73,8 @@ func TestFirstTasks(t *testing.T) {
 // checkBugTask compares a task with the run that the summary of its lesson shows.
 func checkBugTask(t *testing.T, task engine.Posed, told address.Address) {
 	t.Helper()
-	s, run := task.Setup.Scenario(), told.Schedule[:told.Step]
+	s := task.Setup.Scenario()
+	run := told.Schedule[:told.Step]
 	if task.Setup != told.Setup || !slices.Equal(task.Events, run[:min(len(run), len(task.Events))]) {
 		t.Errorf("the task does not begin inside the lesson's run: %s", told)
 	}
@@ -114,7 +115,8 @@ func startOf(t *testing.T, task engine.Posed) engine.State {
 func checkSharedButtons(t *testing.T, task engine.Posed) {
 	t.Helper()
 	const mostOfFirstTask = 10_000
-	m, start := task.Setup.Machine(), startOf(t, task)
+	m := task.Setup.Machine()
+	start := startOf(t, task)
 	seen := map[engine.State]bool{start: true}
 	for queue := []engine.State{start}; len(queue) > 0; queue = queue[1:] {
 		if task.Name == engine.FirstTaskName && len(seen) > mostOfFirstTask {
@@ -133,7 +135,8 @@ func checkSharedButtons(t *testing.T, task engine.Posed) {
 			if other, ok := taken[button]; ok {
 				t.Fatalf("%s: %s and %s share a button, and can be possible together", task.Name, other, e.Code)
 			}
-			if taken[button] = e.Code; !seen[next] {
+			taken[button] = e.Code
+			if !seen[next] {
 				seen[next], queue = true, append(queue, next)
 			}
 		}

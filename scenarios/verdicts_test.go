@@ -14,7 +14,8 @@ import (
 func TestSharedSearchesAgree(t *testing.T) {
 	shared := 0
 	for _, s := range listed() {
-		known, machines := verdicts.Read(s), map[engine.Setup]engine.Machine{}
+		known := verdicts.Read(s)
+		machines := map[engine.Setup]engine.Machine{}
 		for setup, result := range known {
 			m := setup.Machine()
 			for other, earlier := range machines {

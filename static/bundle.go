@@ -71,7 +71,8 @@ func exportedNames(script string) (names []string) {
 // refer to files by their hashed names.
 func (a Assets) checkImports(script string) error {
 	for _, m := range importStatement.FindAllStringSubmatch("\n"+script, -1) {
-		list, file := strings.Trim(m[1], "{}"), m[2]
+		list := strings.Trim(m[1], "{}")
+		file := m[2]
 		module, ok := a.files[path.Base(file)]
 		if !ok {
 			return fmt.Errorf("it imports %q, which is not a script of this folder", file)

@@ -50,7 +50,8 @@ func eachSelector(t *testing.T, check func(sheet, selector string)) {
 	if err != nil || len(names) == 0 {
 		t.Fatalf("%d sheets, %v", len(names), err)
 	}
-	comment, head := regexp.MustCompile(`(?s)/\*.*?\*/`), regexp.MustCompile(`([^{};]*)\{`)
+	comment := regexp.MustCompile(`(?s)/\*.*?\*/`)
+	head := regexp.MustCompile(`([^{};]*)\{`)
 	for _, name := range names {
 		for _, m := range head.FindAllStringSubmatch(comment.ReplaceAllString(Content(name), ""), -1) {
 			for _, selector := range selectors(strings.TrimSpace(m[1])) {

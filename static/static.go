@@ -97,7 +97,8 @@ func (a Assets) addFile(place fs.FS, name string) error {
 	if err != nil {
 		return err
 	}
-	ext, content := path.Ext(name), string(source)
+	ext := path.Ext(name)
+	content := string(source)
 	file := asset{kind: kinds[ext]}
 	switch ext {
 	case ".css":

@@ -185,7 +185,8 @@ func faults(sheet string) (all []string) {
 func selectors(list string) []string { return splitOutsideBrackets(list, ",") }
 
 func splitOutsideBrackets(list, separators string) (all []string) {
-	depth, from := 0, 0
+	depth := 0
+	from := 0
 	for i, c := range list + separators[:1] {
 		switch {
 		case c == '(' || c == '[':
@@ -193,7 +194,8 @@ func splitOutsideBrackets(list, separators string) (all []string) {
 		case c == ')' || c == ']':
 			depth--
 		case strings.ContainsRune(separators, c) && depth == 0:
-			all, from = append(all, list[from:i]), i+1
+			all = append(all, list[from:i])
+			from = i + 1
 		}
 	}
 	return all

@@ -13,7 +13,8 @@ import (
 // TestCheckBesideServer: both readings work while the store is open, and change
 // nothing.
 func TestCheckBesideServer(t *testing.T) {
-	dir, backup := t.TempDir(), filepath.Join(t.TempDir(), "backup.db")
+	dir := t.TempDir()
+	backup := filepath.Join(t.TempDir(), "backup.db")
 	s := open(t, dir)
 	now := time.Now()
 	s.SetNow(func() time.Time { return now.Add(-48 * time.Hour) })
@@ -50,7 +51,8 @@ func TestCheckBesideServer(t *testing.T) {
 func TestCheckDamage(t *testing.T) {
 	data, after := history(t)
 	data[after[3].size-10] ^= 1
-	dir, backup := folder(t, data[:len(data)-5]), filepath.Join(t.TempDir(), "backup.db")
+	dir := folder(t, data[:len(data)-5])
+	backup := filepath.Join(t.TempDir(), "backup.db")
 	want := store.Report{Whole: 3, Damaged: 1, Unfinished: int64(len(data) - 5 - after[6].size)}
 	if r, err := store.Check(dir); err != nil || r != want {
 		t.Errorf("there is %+v, %v; want %+v", r, err, want)

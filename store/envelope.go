@@ -56,7 +56,8 @@ func decodeEnvelope(key, value string) (envelope, error) {
 	if len(value) < headLen || declaredValueLength(value, key) != len(value) || !strings.HasPrefix(value, envelopeVersion+" ") {
 		return envelope{}, errDamaged
 	}
-	head, tail := value[:sumAt], value[sumAt+16:]
+	head := value[:sumAt]
+	tail := value[sumAt+16:]
 	if value[sumAt:sumAt+16] != recordChecksum(head, tail) || !strings.HasPrefix(tail, " "+key+" ") {
 		return envelope{}, errDamaged
 	}

@@ -195,6 +195,7 @@ func (s *fileRecords) closeDatabase() error {
 	if s.data != nil {
 		err = errors.Join(err, s.data.Close())
 	}
-	s.db, s.data = nil, nil
+	s.db = nil
+	s.data = nil
 	return err
 }

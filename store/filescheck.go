@@ -52,7 +52,8 @@ func countFiles(from archiveStore) (whole, damaged int, err error) {
 // copyFiles copies the undamaged archives of the store in dir to the folder to. It also copies the marker
 // files of the archives that were removed on purpose.
 func copyFiles(dir, to string) (copied, damaged int, err error) {
-	from, into := newFolderArchives(dir), &folderArchives{dir: to}
+	from := newFolderArchives(dir)
+	into := &folderArchives{dir: to}
 	copied, damaged, err = verifyFiles(from, func(id string, packed []byte) error {
 		if err := into.writeFile(into.archivePath(id), packed); err != nil {
 			return err

@@ -70,7 +70,8 @@ func testMissingFiles(t *testing.T, open func() *store.Store) {
 }
 
 func TestBackupLeavesOutDamagedFiles(t *testing.T) {
-	dir, restored := t.TempDir(), t.TempDir()
+	dir := t.TempDir()
+	restored := t.TempDir()
 	s := open(t, dir)
 	for _, id := range []string{"aaaaaaaa", "bbbbbbbb", "cccccccc"} {
 		wantSaved(t, s, id, someFiles)

@@ -33,7 +33,8 @@ func (m *machine) open(t *rapid.T) {
 	}
 	s.SetNow(func() time.Time { return m.now })
 	s.CompactFrom(rapid.SampledFrom([]int64{0, 2000, 1 << 20}).Draw(t, "compact from"))
-	m.store, m.after = s, 0
+	m.store = s
+	m.after = 0
 }
 
 func (m *machine) close(t *rapid.T) {
@@ -65,7 +66,8 @@ func (m *machine) put(t *rapid.T) {
 		t.Fatal(err)
 	}
 	m.links[code], m.seen[code] = l, true
-	if m.after = m.size(t); m.after <= m.before { // nothing to write, or compacted
+	m.after = m.size(t)
+	if m.after <= m.before { // nothing to write, or compacted
 		m.after = 0
 	}
 }

@@ -53,12 +53,14 @@ func testStartTogether(t *testing.T, url string, replicas int) {
 // connectTogether opens three stores concurrently, each a lag after the one before.
 func connectTogether(t *testing.T, address string, lag time.Duration) []*store.Store {
 	t.Helper()
-	servers, errs := make([]*store.Store, 3), make([]error, 3)
+	servers := make([]*store.Store, 3)
+	errs := make([]error, 3)
 	var started sync.WaitGroup
 	for i := range servers {
 		started.Go(func() {
 			<-time.After(time.Duration(i) * lag)
-			if servers[i], errs[i] = store.Connect(address, slog.New(slog.DiscardHandler)); errs[i] == nil {
+			servers[i], errs[i] = store.Connect(address, slog.New(slog.DiscardHandler))
+			if errs[i] == nil {
 				t.Cleanup(func() { _ = servers[i].Close() })
 			}
 		})
@@ -86,7 +88,8 @@ func TestBucketIsAsTheClientMakesIt(t *testing.T) {
 	}
 
 	// Running servers may rely on the direct reads of a bucket that exists.
-	s, link := connect(t, url), store.Link{Address: "/s/1"}
+	s := connect(t, url)
+	link := store.Link{Address: "/s/1"}
 	wantLink(t, s, put(t, s, link), link, nil)
 	if !streamConfig(t, js, "interleave").AllowDirect {
 		t.Error("a server has changed a bucket that it has not made")

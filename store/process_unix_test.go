@@ -159,7 +159,8 @@ func TestKill(t *testing.T) {
 	s := open(t, dir)
 	for n, code := range codes {
 		got, err := s.Link(code)
-		if got.Expires = numbered(n).Expires; err != nil || !cmp.Equal(got, numbered(n)) {
+		got.Expires = numbered(n).Expires
+		if err != nil || !cmp.Equal(got, numbered(n)) {
 			t.Errorf("the acknowledged link %d, %s, leads to %+v, %v", n, code, got, err)
 		}
 	}

@@ -132,7 +132,8 @@ func (e envelope) decodeRoom(found bool, now time.Time) (r Room, err error) {
 	if err := json.Unmarshal([]byte(e.body), &r); err != nil {
 		return r, fmt.Errorf("decode a room: %w", err)
 	}
-	r.Ends, r.version = time.Unix(e.expires, 0), e.version
+	r.Ends = time.Unix(e.expires, 0)
+	r.version = e.version
 	return r, nil
 }
 

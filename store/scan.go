@@ -119,7 +119,8 @@ func parseRecord(data []byte) (key string, e envelope, n int, err error) {
 	if err != nil {
 		return "", e, 0, err
 	}
-	key, rest = string(name), rest[used:]
+	key = string(name)
+	rest = rest[used:]
 	value, end, err := parseBulkString(rest, maxValue)
 	if errors.Is(err, errTorn) && len(value) >= headLen && declaredValueLength(string(value[:headLen]), key) != declaredBulkLength(rest) {
 		err = errDamaged // its length is wrong, so where the data ends says nothing

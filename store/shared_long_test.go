@@ -27,10 +27,12 @@ func connect(t testing.TB, url string) *store.Store {
 // TestServersShare: what one server stores or says of a room, another one has.
 func TestServersShare(t *testing.T) {
 	url := storetest.Start(t).URL
-	here, there := connect(t, url), connect(t, url)
+	here := connect(t, url)
+	there := connect(t, url)
 	wantLink(t, there, put(t, here, store.Link{Address: "/s/1"}), store.Link{Address: "/s/1"}, nil)
 
-	changed, told := make(chan store.Room, 10), make(chan string, 10)
+	changed := make(chan store.Room, 10)
+	told := make(chan string, 10)
 	r, err := here.PutRoom("abcdefgh", store.Room{Revision: 1, Address: "/s/1", Ends: time.Now().Add(time.Hour).Truncate(time.Second)})
 	if err != nil {
 		t.Fatal(err)
@@ -40,7 +42,8 @@ func TestServersShare(t *testing.T) {
 	if diff := cmp.Diff(r.Address, (<-changed).Address); diff != "" {
 		t.Errorf("the room that there is: %s", diff)
 	}
-	r.Revision, r.Address = 2, "/s/2"
+	r.Revision = 2
+	r.Address = "/s/2"
 	if r, err = here.PutRoom("abcdefgh", r); err != nil {
 		t.Fatal(err)
 	}

@@ -22,7 +22,8 @@ func inFolder(t *testing.T) func() *store.Store {
 func TestKeepsLinks(t *testing.T) { testKeepsLinks(t, inFolder(t)) }
 
 func testKeepsLinks(t *testing.T, open func() *store.Store) {
-	s, now := open(), time.Now().Truncate(time.Second)
+	s := open()
+	now := time.Now().Truncate(time.Second)
 	l := store.Link{Address: "/s/hdds-17458?e=a1", Title: "One", Note: "two\nlines"}
 	code := put(t, s, l)
 	wantLink(t, s, code, l, nil)
@@ -50,7 +51,8 @@ func TestKeepsRooms(t *testing.T) { testKeepsRooms(t, inFolder(t)) }
 
 func testKeepsRooms(t *testing.T, open func() *store.Store) {
 	const code = "abcdefgh"
-	s, now := open(), time.Now().Truncate(time.Second)
+	s := open()
+	now := time.Now().Truncate(time.Second)
 	putRoom := func(r store.Room, want error) store.Room {
 		t.Helper()
 		r, err := s.PutRoom(code, r)
@@ -62,7 +64,8 @@ func testKeepsRooms(t *testing.T, open func() *store.Store) {
 	first := putRoom(store.Room{Revision: 1, Address: "/s/1", Ends: now.Add(time.Hour)}, nil)
 	putRoom(store.Room{Revision: 1, Address: "/s/other"}, store.ErrChanged)
 	second := first
-	second.Revision, second.Address = 2, "/s/2"
+	second.Revision = 2
+	second.Address = "/s/2"
 	second = putRoom(second, nil)
 	putRoom(first, store.ErrChanged)
 	shut(t, s)

@@ -49,7 +49,8 @@ type writeResult struct {
 func (w *writeResult) record(err error) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.at, w.err = time.Now(), err
+	w.at = time.Now()
+	w.err = err
 	return err
 }
 

@@ -31,7 +31,8 @@ func TestReplaced(t *testing.T) {
 		dir := memory(t)
 		s := open(t, dir)
 		code := put(t, s, store.Link{Address: "/s/a"})
-		file, backup := filepath.Join(dir, store.FileName), filepath.Join(dir, "backup")
+		file := filepath.Join(dir, store.FileName)
+		backup := filepath.Join(dir, "backup")
 		if _, err := store.Backup(dir, backup); err != nil {
 			t.Fatal(err)
 		}

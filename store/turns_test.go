@@ -76,7 +76,8 @@ func (h *contest) turns(s *store.Store, client, more int, happened <-chan struct
 		case errors.Is(err, store.ErrChanged):
 			op.Output = refused
 		case errors.Is(err, store.ErrAway):
-			op.Output, op.Return = unknown, math.MaxInt64
+			op.Output = unknown
+			op.Return = math.MaxInt64
 		case err != nil:
 			return err
 		}
@@ -114,7 +115,8 @@ func (h *contest) describe(info porcupine.LinearizationInfo) string {
 // came of it.
 func race(t *testing.T, stores []*store.Store, more int, meanwhile func()) *contest {
 	t.Helper()
-	h, happened := &contest{began: time.Now()}, make(chan struct{})
+	h := &contest{began: time.Now()}
+	happened := make(chan struct{})
 	var all sync.WaitGroup
 	for client, s := range stores {
 		all.Go(func() {

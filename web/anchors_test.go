@@ -27,7 +27,8 @@ func TestAnchorsShown(t *testing.T) {
 		if n := strings.Count(table, "<dt>"); n != len(all) {
 			t.Errorf("%s: %d rows for %d anchors", s.ID, n, len(all))
 		}
-		said, source := text(table), html.UnescapeString(table)
+		said := text(table)
+		source := html.UnescapeString(table)
 		for _, a := range all {
 			if !strings.Contains(table, `href="`+a.Link()+`"`) || !strings.Contains(said, a.Name) {
 				t.Errorf("%s: no row has %s with %s", s.ID, a.Name, a.Link())

@@ -28,7 +28,8 @@ func TestAnswerLinks(t *testing.T) {
 	}
 	for line := range strings.Lines(string(recorded)) {
 		fields := strings.Fields(line)
-		link, want := fields[0], fields[1]
+		link := fields[0]
+		want := fields[1]
 		if chapter, _, _ := strings.Cut(link, "?"); changed[chapter] {
 			want = "changed"
 		}

@@ -34,7 +34,8 @@ func longest(t testing.TB) address.Address {
 
 // BenchmarkStepOfReport steps through the longest run of a report.
 func BenchmarkStepOfReport(b *testing.B) {
-	h, from := serve(b, ""), httptest.NewRequest(http.MethodGet, "/ws", nil)
+	h := serve(b, "")
+	from := httptest.NewRequest(http.MethodGet, "/ws", nil)
 	step := 0
 	for b.Loop() {
 		step = (step + 1) % 67
@@ -57,7 +58,8 @@ func BenchmarkStep(b *testing.B) {
 			b.Run(fmt.Sprintf("%d/%s", length, way.name), func(b *testing.B) {
 				h := serve(b, "")
 				h.Answer(from, a.At(way.begin).String())
-				step, bytes := way.begin, 0
+				step := way.begin
+				bytes := 0
 				for b.Loop() {
 					step = (step + way.by + length + 1) % (length + 1)
 					bytes = max(bytes, len(h.Answer(from, a.At(step).String()).HTML))

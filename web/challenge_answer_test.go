@@ -37,7 +37,8 @@ func TestAnswerPlaysASolution(t *testing.T) {
 		if to := attributeOf(page, "look-ahead", "data-plays-to"); run.Step != len(task.Events) || to != strconv.Itoa(last) {
 			t.Errorf("%s plays %s to step %s", target, run, to)
 		}
-		run.Play.Name, run.Preset = task.Name, "" // a challenge refuses a preset
+		run.Play.Name = task.Name
+		run.Preset = "" // a challenge refuses a preset
 		if !strings.Contains(read(t, run.At(last).String()), "data-result=") {
 			t.Errorf("%s plays %s, which does not solve it", target, run)
 		}

@@ -54,7 +54,8 @@ func testChallengeKeepsItsAnswer(t *testing.T, p portion) {
 // TestChallengeForetellsNothing: the result of an event comes after the choice.
 func TestChallengeForetellsNothing(t *testing.T) {
 	const state = "/s/hdds-17458%s?e=a1.a1.a1"
-	usual, challenge := read(t, fmt.Sprintf(state, "")), read(t, fmt.Sprintf(state, "/challenge/two-answers"))
+	usual := read(t, fmt.Sprintf(state, ""))
+	challenge := read(t, fmt.Sprintf(state, "/challenge/two-answers"))
 	for _, tells := range []string{`data-preview="[[`, "response if applied now"} {
 		if !strings.Contains(usual, tells) {
 			t.Errorf("a step page has no %q any more", tells)

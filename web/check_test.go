@@ -99,7 +99,8 @@ func TestCheckTakesOtherSettings(t *testing.T) {
 // TestTableFillsAsSearchesEnd uses a report without stored results, as those of other modules are.
 func TestTableFillsAsSearchesEnd(t *testing.T) {
 	s := etcd13766.Scenario()
-	s.Verdicts, s.ReportVerdicts = "", ""
+	s.Verdicts = ""
+	s.ReportVerdicts = ""
 	page := await(t, searching(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/etcd-13766/check", "even with a defragmentation")
 	if !strings.Contains(page, `class="outcome-cell bad"`) {
 		t.Errorf("no row fails: %s", section(page, "patch"))

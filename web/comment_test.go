@@ -17,7 +17,8 @@ func TestCommentCanBePosted(t *testing.T) {
 	for _, link := range []string{"hdds-17458?k=15&p=report", "hdds-16804?p=report", "hdds-16832?p=limit-waiting", "hdds-16810?p=missing"} {
 		for _, format := range []string{"jira", "markdown"} {
 			target := "/s/" + strings.Replace(link, "?", "/export?format="+format+"&", 1)
-			file, comment := read(t, target), read(t, target+"&comment=1")
+			file := read(t, target)
+			comment := read(t, target+"&comment=1")
 			if !tableRow.MatchString(file) || tableRow.MatchString(comment) {
 				t.Errorf("%s: only the file should have tables, and the comment is:\n%s", target, comment)
 			}

@@ -118,7 +118,8 @@ var (
 // TestCoursePages checks that each summary leads through its tasks to the next lesson, that the page for teachers has
 // the same order, and that no lesson begins with its cause.
 func TestCoursePages(t *testing.T) {
-	h, course := reading(), walk.Course(listed())
+	h := reading()
+	course := walk.Course(listed())
 	_, kept, _ := keeping(t, "")
 	teach := body(t, get(start(t, web.Config{Scenarios: listed(), Store: kept}), "/teach"))
 	for i, l := range course {
@@ -126,7 +127,8 @@ func TestCoursePages(t *testing.T) {
 			t.Errorf("%s marks the cause", l.First)
 		}
 		var found bool
-		if _, teach, found = strings.Cut(teach, `value="`+l.First.String()+`"`); !found {
+		_, teach, found = strings.Cut(teach, `value="`+l.First.String()+`"`)
+		if !found {
 			t.Errorf("the page for teachers lacks %s at its place", l.First)
 		}
 		summary := l.First
@@ -170,12 +172,14 @@ func solveTasks(t *testing.T, s *engine.Scenario, page string) string {
 func TestMapOfTheCourse(t *testing.T) {
 	var pinned []string
 	for i, l := range walk.Course(listed())[1:] {
-		sc, back := l.First.Scenario, "/lessons"
+		sc := l.First.Scenario
+		back := "/lessons"
 		if sc.ID != listed()[i].ID {
 			t.Errorf("lesson %d is %s, want %s", l.Number, sc.ID, listed()[i].ID)
 		}
 		if l.Number <= 5 {
-			pinned, back = append(pinned, sc.ID+" "+l.First.String()), back+"#"+sc.ID
+			pinned = append(pinned, sc.ID+" "+l.First.String())
+			back = back + "#" + sc.ID
 		}
 		if !strings.Contains(read(t, l.First.String()), `id="to-lessons" href="`+back+`"`) {
 			t.Errorf("%s does not lead to %s", l.First, back)
@@ -232,7 +236,8 @@ func TestChallengeDeadEnd(t *testing.T) {
 		"lesson?e=a1.a2.a2.a2.a2":               "11",
 		"lesson?e=a1.a2.a2.a2":                  "",
 	} {
-		r, got := get(reading(), at+target), ""
+		r := get(reading(), at+target)
+		got := ""
 		if m := wayBack.FindStringSubmatch(body(t, r)); m != nil {
 			got = m[1]
 		}

@@ -47,7 +47,8 @@ func countBuilds(t *testing.T, visits []*visit) int {
 	t.Helper()
 	builds := map[*byte]bool{}
 	for i, v := range visits {
-		if <-v.done; v.Code != http.StatusOK {
+		<-v.done
+		if v.Code != http.StatusOK {
 			t.Fatalf("visit %d gets %d", i, v.Code)
 		}
 		builds[v.built] = true
@@ -135,7 +136,8 @@ func TestFewPagesOfLongRunsAreBuiltAtOnce(t *testing.T) {
 		for range 4 {
 			beginVisit(t, h, "/s/hdds-17458/ending?e=a2.a2.a1&utm_id="+strings.Repeat("1", 1000)) // waits for its search
 		}
-		long, short := beginVisit(t, h, "/s/hdds-17458"+events), beginVisit(t, h, "/s/hdds-17458?e=a1")
+		long := beginVisit(t, h, "/s/hdds-17458"+events)
+		short := beginVisit(t, h, "/s/hdds-17458?e=a1")
 		if long.built != nil || short.built == nil {
 			t.Error("only the page of the long run should wait")
 		}

@@ -77,7 +77,8 @@ func TestModelFails(t *testing.T) {
 		}
 		get(h, c.target)
 		logged := captures(log.String(), `failure="([^"]*)" stack=`)
-		if slices.Sort(logged); len(slices.Compact(slices.Clone(logged))) != len(logged) {
+		slices.Sort(logged)
+		if len(slices.Compact(slices.Clone(logged))) != len(logged) {
 			t.Errorf("%q, %s: the log has a failure twice: %q", c.fault, c.target, logged)
 		}
 		if others[c.fault] {

@@ -36,7 +36,8 @@ func TestOlderLinkKeepsItsProcesses(t *testing.T) {
 		{file: "store.out", digest: "84b7", choice: "by1-role"},
 		{file: "records.out", digest: "4073", choice: "by1-stored"},
 	} {
-		path, query := importFile(t, h, releasedTrace(t, c.file)), "m=7.0&d="+c.digest
+		path := importFile(t, h, releasedTrace(t, c.file))
+		query := "m=7.0&d=" + c.digest
 		packed, err := notes.Draft{Notes: []notes.Note{{Title: "Look", At: query}}}.Pack()
 		if err != nil {
 			t.Fatal(err)
@@ -81,10 +82,12 @@ func TestSavedRunOfATraceReopens(t *testing.T) {
 }
 
 func TestSavedRunAsksForItsTrace(t *testing.T) {
-	sender, twoTraces := taking(t, nil), trace(t, "forms/continue.out")
+	sender := taking(t, nil)
+	twoTraces := trace(t, "forms/continue.out")
 	second := importFile(t, sender, twoTraces) + "-2"
 	link := strings.TrimPrefix(shared(t, sender, second+"?k=1"), "http://example.com")
-	h, form := taking(t, nil), "/import?then="+url.QueryEscape(link)
+	h := taking(t, nil)
+	form := "/import?then=" + url.QueryEscape(link)
 	if to := get(h, "/open?link="+url.QueryEscape(link)).Header.Get("Location"); to != link {
 		t.Errorf("the pasted link leads to %q, want %s", to, link)
 	}

@@ -38,7 +38,8 @@ func FuzzVisitor(f *testing.F) {
 		ctx, hangUp := context.WithTimeout(t.Context(), patience)
 		defer hangUp()
 		r := httptest.NewRequestWithContext(ctx, http.MethodGet, "/", nil)
-		r.URL, r.RequestURI = u, target
+		r.URL = u
+		r.RequestURI = target
 		r.Header = http.Header{"Cookie": {cookies}, "X-Forwarded-For": {forwarded}, "Accept": {accept}}
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, r)
@@ -53,7 +54,8 @@ func FuzzMessage(f *testing.F) {
 	server := httptest.NewServer(h)
 	f.Cleanup(server.Close)
 	made := post(h, "/room", url.Values{"link": {shownFirst}})
-	room, presenter := server.URL+made.Header.Get("Location")+"/ws", http.Header{"Cookie": {made.Cookies()[0].String()}}
+	room := server.URL + made.Header.Get("Location") + "/ws"
+	presenter := http.Header{"Cookie": {made.Cookies()[0].String()}}
 	for _, seed := range []string{
 		`{"id":1,"url":"/s/hdds-17458"}`, `{"room":{"seen":1,"step":"` + shownNext + `"}}`, `{"room":{"seen":1,"vote":2}}`, `{"room":[]}`, `{"room":{"step":"//x"}}`,
 		`{"id":1e9,"url":"/ws","room":null}`, `{"room":{"seen":-1,"vote":-9223372036854775808}}`, "[", "",

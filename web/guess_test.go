@@ -38,7 +38,8 @@ func TestGuesses(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	synctest.Test(t, func(t *testing.T) {
 		made := post(h, "/room", url.Values{"link": {shownFirst}})
-		room, presenter := made.Header.Get("Location"), made.Cookies()[0]
+		room := made.Header.Get("Location")
+		presenter := made.Cookies()[0]
 		link := post(h, "/l", url.Values{"link": {shownFirst}}).Header.Get("Location")
 		const network = "192.0.2.7"
 		follower := from(h, network, room).Cookies()[0]

@@ -23,7 +23,8 @@ func (s *site) handleReady(w http.ResponseWriter, r *http.Request) {
 		s.sendPlainTextLine(w, r, http.StatusOK, "degraded: short links and rooms are off; the log says why")
 		return
 	}
-	line, err := "ready", s.Store.Trouble()
+	line := "ready"
+	err := s.Store.Trouble()
 	switch {
 	case err == nil:
 	case errors.Is(err, store.ErrDiskFull):

@@ -98,7 +98,8 @@ func TestCardsWithoutScene(t *testing.T) {
 	plain := *engine.Find(listed(), "hdds-17458")
 	build := plain.Build
 	plain.Build = func(u engine.Setup) engine.Machine { return undrawn{build(u)} }
-	named, boxed := plain, plain
+	named := plain
+	boxed := plain
 	named.Essence = engine.Essence{Run: "preset report at 12", Lines: []engine.EssenceLine{{Title: "leader", Cells: []string{"om1/answer/4"}}}}
 	boxed.Picture = []engine.Holding{{Who: "follower", Cell: "om2/answer/4", Rule: "agreement"}}
 	for shows, model := range map[string]engine.Scenario{

@@ -22,7 +22,8 @@ func TestStartPageCardsAndList(t *testing.T) {
 		{[]*engine.Scenario{etcd13766.Scenario(), skeleton.Scenario()}, "etcd-13766 draft-0", ""},
 	} {
 		page := body(t, get(start(t, web.Config{Scenarios: c.reports}), "/"))
-		cards, list := strings.Join(captures(page, `<article [^>]*id="([^"]+)"`), " "), strings.Join(captures(page, `<li id="([^"]+)"><a `), " ")
+		cards := strings.Join(captures(page, `<article [^>]*id="([^"]+)"`), " ")
+		list := strings.Join(captures(page, `<li id="([^"]+)"><a `), " ")
 		if cards != c.cards || list != c.list {
 			t.Errorf("the cards are %q and the list %q, want %q and %q", cards, list, c.cards, c.list)
 		}

@@ -49,7 +49,8 @@ func TestGuardRemoved(t *testing.T) {
 	const check = "/s/hdds-13086/check?v=d1.turns"
 	s := hdds13086.Scenario()
 	guard := engine.Mutation{Kind: engine.Unguarded, Action: "pick", What: "the next task waits until c1 is reconciled"}
-	build, panics := s.Build, &atomic.Bool{}
+	build := s.Build
+	panics := &atomic.Bool{}
 	s.Build = func(u engine.Setup) engine.Machine { return engine.Mutate(build(u), guard, panics) }
 	c := web.Config{Scenarios: []*engine.Scenario{s}}
 	if page := text(body(t, get(start(t, c), check))); !strings.Contains(page, "Every property holds in this case.All 119 states were checked.") {

@@ -43,7 +43,8 @@ func TestKeptLinks(t *testing.T) {
 		if found == nil {
 			t.Fatalf("the page of %s has no link to share", link)
 		}
-		revision, digest := found[1], found[2]
+		revision := found[1]
+		digest := found[2]
 		if *remake && len(f) == 1 {
 			line = link + " " + revision + " " + digest
 			f = strings.Fields(line)

@@ -28,11 +28,13 @@ func TestMarksStayBesideTheirOutcomes(t *testing.T) {
 
 func TestMarkSkipsNoStepOfACell(t *testing.T) {
 	page := read(t, "/s/hdds-17458/walk/timing?answer=oldflushed&k=18")
-	first, end := attributeOf(page, "mark-oldearly", "data-first"), attributeOf(page, "mark-oldearly", "data-end")
+	first := attributeOf(page, "mark-oldearly", "data-first")
+	end := attributeOf(page, "mark-oldearly", "data-end")
 	if first != "18" || !strings.Contains(end, "marks=oldearly") {
 		t.Errorf("after a mark, the cell plays from step %q to %q", first, end)
 	}
-	if page = read(t, attributeOf(page, "mark-oldearly", "href")); attributeOf(page, "view", "data-step") != "18" {
+	page = read(t, attributeOf(page, "mark-oldearly", "href"))
+	if attributeOf(page, "view", "data-step") != "18" {
 		t.Errorf("a mark leads from step 18 to %s", attributeOf(page, "view", "data-step"))
 	}
 }

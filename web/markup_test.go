@@ -43,7 +43,9 @@ func textOnly(t *testing.T, what string, r *http.Response) {
 func TestNoMarkup(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	room := post(h, "/room", url.Values{"link": {shownFirst}}).Header.Get("Location")
-	text, in, seg := markup, url.QueryEscape(markup), url.PathEscape(markup)
+	text := markup
+	in := url.QueryEscape(markup)
+	seg := url.PathEscape(markup)
 	targets := []string{"/" + seg, "/s/" + seg, "/s/hdds-17458/" + seg, "/s/hdds-17458/walk/" + seg, "/s/hdds-17458/challenge/" + seg, "/l/" + seg, "/room/" + seg, "/static/" + seg, "//" + seg, room + "/take?key=" + in}
 	for _, key := range []string{in, "v", "e", "k", "w", "p", "b", "t", "x", "m", "d", "answer", "taken", "file", "to", "fbclid"} {
 		targets = append(targets, "/s/hdds-17458?"+key+"="+in)
@@ -90,7 +92,8 @@ func TestFramed(t *testing.T) {
 		"/s/hdds-17458/embed?p=report": "any", "/s/hdds-17458/embed?e=q9": "any",
 	} {
 		r := get(h, target)
-		policy, page := r.Header.Get("Content-Security-Policy"), body(t, r)
+		policy := r.Header.Get("Content-Security-Policy")
+		page := body(t, r)
 		if cmp.Or(firstCapture(policy, `frame-ancestors ([^;]*)`), "any") != want || want == "any" && (!strings.Contains(policy, "sandbox allow-scripts allow-popups ") || strings.Contains(page, "<form")) {
 			t.Errorf("%s may be framed by %q, want %s", target, policy, want)
 		}

@@ -48,9 +48,15 @@ func TestMatchTurns(t *testing.T) { testMatchTurns(t, firstCase) }
 
 func testMatchTurns(t *testing.T, p portion) {
 	h := reading()
-	report, field, line, answer := "hdds-17579", "text", "a.RaftServer$Division: om2@group-1: change Leader from null to om2 at term 2 for becomeLeader", "maybe"
+	report := "hdds-17579"
+	field := "text"
+	line := "a.RaftServer$Division: om2@group-1: change Leader from null to om2 at term 2 for becomeLeader"
+	answer := "maybe"
 	if p == firstCase { // Under the race detector even this small search needs several turns.
-		report, field, line, answer = "hdds-17458", "text-om1", "om.OMSnapshotCreateRequest: Created snapshot 's' (snapshotId='5f') under path 'sales/orders'", "no-sign"
+		report = "hdds-17458"
+		field = "text-om1"
+		line = "om.OMSnapshotCreateRequest: Created snapshot 's' (snapshotId='5f') under path 'sales/orders'"
+		answer = "no-sign"
 	}
 	gone, leave := context.WithCancel(t.Context())
 	leave()

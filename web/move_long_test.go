@@ -57,7 +57,8 @@ func TestMomentsEndAsTheirPages(t *testing.T) {
 			}
 		}
 	}
-	if t.Log(tones); len(tones) != 3 {
+	t.Log(tones)
+	if len(tones) != 3 {
 		t.Errorf("the runs have only the tones %v", tones)
 	}
 }

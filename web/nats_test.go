@@ -70,7 +70,8 @@ func TestFileWhileTheStoreIsAway(t *testing.T) {
 // that, and of its end, without a visitor. Visitors add nothing to the log.
 func TestUnreadableStore(t *testing.T) {
 	t.Parallel()
-	server, log := storetest.Start(t), new(lockedBuffer)
+	server := storetest.Start(t)
+	log := new(lockedBuffer)
 	shared, err := store.Connect(server.URL, slog.New(slog.NewTextHandler(log, nil)))
 	if err != nil {
 		t.Fatal(err)

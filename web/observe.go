@@ -61,9 +61,11 @@ func (s *site) logAndTimeRequests(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 			return
 		}
-		start, seen := time.Now(), middleware.NewWrapResponseWriter(w, r.ProtoMajor)
+		start := time.Now()
+		seen := middleware.NewWrapResponseWriter(w, r.ProtoMajor)
 		next.ServeHTTP(seen, r)
-		took, status := time.Since(start), max(seen.Status(), http.StatusOK)
+		took := time.Since(start)
+		status := max(seen.Status(), http.StatusOK)
 		name := fmt.Sprintf("viz_request_duration_seconds{route=%q,status=\"%d\"}", httpx.RoutePattern(r), status)
 		s.metrics.GetOrCreatePrometheusHistogramExt(name, durationBuckets).Update(took.Seconds())
 		s.Log.Debug("answered", "method", r.Method, "route", httpx.RoutePattern(r), "status", status, "took", took, "from", r.RemoteAddr)

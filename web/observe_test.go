@@ -69,7 +69,8 @@ func TestLogKeepsSecrets(t *testing.T) {
 	h := start(t, web.Config{Scenarios: []*engine.Scenario{enginetest.Failing(enginetest.ViewFails), listed()[0]}, Store: kept,
 		Log: slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelDebug}))})
 	made := post(h, "/room", url.Values{"link": {shownFirst}})
-	room, presenter := made.Header.Get("Location"), made.Cookies()[0]
+	room := made.Header.Get("Location")
+	presenter := made.Cookies()[0]
 	follower := from(h, "192.0.2.1", room).Cookies()[0]
 	offer := httptest.NewRequest(http.MethodPost, room+"/offer", nil)
 	offer.AddCookie(presenter)

@@ -25,7 +25,8 @@ func releaseInput(t *testing.T, name string) string {
 }
 
 func TestHistoryCountsOmittedLanes(t *testing.T) {
-	h, log := taking(t, nil), releaseInput(t, "nodes65.ndjson")
+	h := taking(t, nil)
+	log := releaseInput(t, "nodes65.ndjson")
 	for text, want := range map[string]string{log: "[1]", strings.ReplaceAll(log, "n64", "n63"): "[]"} {
 		link, _, _ := strings.Cut(give(t, h, "/import", "", "", text).Header.Get("Location"), "?")
 		page := body(t, get(h, link+"?g=term"))
@@ -38,7 +39,8 @@ func TestHistoryCountsOmittedLanes(t *testing.T) {
 func TestMarkdownKeepsEmojiAndIssueCodes(t *testing.T) {
 	h := taking(t, nil)
 	link, _, _ := strings.Cut(give(t, h, "/import", "", "", releaseInput(t, "smile.ndjson")).Header.Get("Location"), "?")
-	markdown, outside := body(t, get(h, link+"/export?format=markdown")), ""
+	markdown := body(t, get(h, link+"/export?format=markdown"))
+	outside := ""
 	for i, part := range strings.Split(markdown, "`") {
 		if i%2 == 0 {
 			outside += part
@@ -53,7 +55,8 @@ func TestMarkdownKeepsEmojiAndIssueCodes(t *testing.T) {
 
 // TestJoiningNodeIsPatched changes each setting of each patched setup with the form of Settings.
 func TestJoiningNodeIsPatched(t *testing.T) {
-	h, joined := reading(), 0
+	h := reading()
+	joined := 0
 	submit := func(from engine.Setup, fields string) (to engine.Setup, ok bool) {
 		s := from.Scenario()
 		_, query, _ := strings.Cut(address.Of(s, from, nil).String(), "?")
@@ -94,7 +97,8 @@ func TestJoiningNodeIsPatched(t *testing.T) {
 // TestReadyAfterFailedUpload puts a folder in the place of an upload's temporary file.
 func TestReadyAfterFailedUpload(t *testing.T) {
 	_, kept, file := keeping(t, "")
-	h, folder := start(t, web.Config{Store: kept}), filepath.Join(filepath.Dir(file), "files")
+	h := start(t, web.Config{Store: kept})
+	folder := filepath.Join(filepath.Dir(file), "files")
 	if err := os.MkdirAll(filepath.Join(folder, "0123456789abcdef0123.zip.new"), 0o700); err != nil {
 		t.Fatal(err)
 	}

@@ -23,7 +23,8 @@ func placesWith(page, class string) (marks []string) {
 	var node, place string
 	for _, tag := range captures(page, `<(?:div|li|span) (class="[^>]*)>`) {
 		if _, rest, ok := strings.Cut(tag, ` data-node="`); ok {
-			node, place = rest[:strings.IndexByte(rest, '"')], ""
+			node = rest[:strings.IndexByte(rest, '"')]
+			place = ""
 		}
 		if _, rest, ok := strings.Cut(tag, ` data-place="`); ok {
 			place = rest[:strings.IndexByte(rest, '"')]
@@ -37,7 +38,8 @@ func placesWith(page, class string) (marks []string) {
 
 // describeTrip returns what moves in a page's diagram, such as " om1/raft-log → om1/table-cache", or "".
 func describeTrip(page string) string {
-	from, to := strings.Join(placesWith(page, "trip-from"), ","), strings.Join(placesWith(page, "trip-to"), ",")
+	from := strings.Join(placesWith(page, "trip-from"), ",")
+	to := strings.Join(placesWith(page, "trip-to"), ",")
 	switch {
 	case from == "":
 		return ""
@@ -49,10 +51,12 @@ func describeTrip(page string) string {
 
 // nextKeyEvent returns the link to the next name on the timeline, or else that of Next.
 func nextKeyEvent(page string) string {
-	link, nearest := hrefOf(page, "go-forward"), math.MaxInt
+	link := hrefOf(page, "go-forward")
+	nearest := math.MaxInt
 	for _, tag := range captures(page, `<a ([^>]*key-event[^>]*is-ahead[^>]*)>`) {
 		if step, _ := strconv.Atoi(captures(tag, `data-step="(\d+)"`)[0]); step < nearest {
-			link, nearest = html.UnescapeString(captures(tag, `href="([^"]*)"`)[0]), step
+			link = html.UnescapeString(captures(tag, `href="([^"]*)"`)[0])
+			nearest = step
 		}
 	}
 	return link
@@ -123,7 +127,8 @@ func TestWhatPlaySays(t *testing.T) {
 func TestPatchedPlayStopsAtAFailureThatRemains(t *testing.T) {
 	failed := read(t, "/s/kafka-kip-101?v=b1.watermark.b2.watermark.b3.watermark&p=limit-fallback")
 	patched := read(t, hrefOf(failed, "with-patch"))
-	goal, failure := attributeOf(failed, "with-patch", "data-plays-to"), attributeOf(patched, "mark-failure", "data-step")
+	goal := attributeOf(failed, "with-patch", "data-plays-to")
+	failure := attributeOf(patched, "mark-failure", "data-step")
 	if end := attributeOf(patched, "slider", "max"); goal != failure || goal == end {
 		t.Errorf("Play goes to step %s of %s, and the failure is at %s", goal, end, failure)
 	}
@@ -154,7 +159,9 @@ func TestOneClickShowsTheBucketComingBack(t *testing.T) {
 
 func TestLimitOffersItsFollowUp(t *testing.T) {
 	failed := read(t, "/s/hdds-17579?p=limit")
-	href, from, to := hrefOf(failed, "follow-up"), attributeOf(failed, "follow-up", "data-plays-from"), attributeOf(failed, "follow-up", "data-plays-to")
+	href := hrefOf(failed, "follow-up")
+	from := attributeOf(failed, "follow-up", "data-plays-from")
+	to := attributeOf(failed, "follow-up", "data-plays-to")
 	if !strings.Contains(href, "om2.term-check-laf-reject") || from != "10" || to != "19" {
 		t.Errorf("the button plays %q from step %s to %s", href, from, to)
 	}

@@ -96,7 +96,8 @@ func TestBehindTLS(t *testing.T) {
 			if read, err := qr.Decode(picture); err != nil || read != v.base+room {
 				t.Errorf("the QR code says %q, %v; want %s", read, err, v.base+room)
 			}
-			socket, other := v.enters(room), v.enters(room)
+			socket := v.enters(room)
+			other := v.enters(room)
 			says(t, socket, `{"seen":1,"step":"/class/viz`+shownNext+`"}`)
 			if revision, at, _ := hears(t, other); revision != 2 || at != "/class/viz"+shownNext {
 				t.Errorf("the room shows revision %d, %s", revision, at)

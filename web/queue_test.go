@@ -21,7 +21,8 @@ func TestOneSlotForEachVisitor(t *testing.T) {
 		h := start(t, web.Config{Scenarios: []*engine.Scenario{hdds17458.Scenario()}, Proxies: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}})
 		h.HoldSearchSlot(t, busy)
 		ask := func(visitor, path, accept string) *httptest.ResponseRecorder {
-			r, w := httptest.NewRequest(http.MethodGet, "/s/hdds-17458"+path+query, nil), httptest.NewRecorder()
+			r := httptest.NewRequest(http.MethodGet, "/s/hdds-17458"+path+query, nil)
+			w := httptest.NewRecorder()
 			r.RemoteAddr = "10.0.0.2:4711"
 			r.Header.Set("X-Forwarded-For", visitor)
 			r.Header.Set("Accept", accept)
@@ -63,7 +64,8 @@ func TestPendingPictureIsNotCached(t *testing.T) {
 		h := start(t, web.Config{Scenarios: []*engine.Scenario{hdds17458.Scenario()}})
 		h.HoldSearchSlot(t, busy)
 		for _, c := range []struct{ visitor, want string }{{busy, "no-store"}, {other, "public, max-age=86400"}} {
-			r, w := httptest.NewRequest(http.MethodGet, "/s/hdds-17458/picture.png?e=a2.a2.a1", nil), httptest.NewRecorder()
+			r := httptest.NewRequest(http.MethodGet, "/s/hdds-17458/picture.png?e=a2.a2.a1", nil)
+			w := httptest.NewRecorder()
 			r.RemoteAddr = c.visitor + ":4711"
 			h.ServeHTTP(w, r)
 			if got := w.Header().Get("Cache-Control"); w.Code != http.StatusOK || got != c.want {
@@ -74,7 +76,8 @@ func TestPendingPictureIsNotCached(t *testing.T) {
 }
 
 func TestScriptIsNotRedirectedFromEnding(t *testing.T) {
-	r, w := httptest.NewRequest(http.MethodGet, "/s/hdds-17458/ending?e=a1", nil), httptest.NewRecorder()
+	r := httptest.NewRequest(http.MethodGet, "/s/hdds-17458/ending?e=a1", nil)
+	w := httptest.NewRecorder()
 	r.Header.Set("Prefer", "return=minimal")
 	reading().ServeHTTP(w, r)
 	if w.Code != http.StatusOK || w.Body.Len() > 0 {

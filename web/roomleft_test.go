@@ -79,7 +79,8 @@ func TestRoomLeft(t *testing.T) {
 			}
 			r.URL.Path = "/room/" + string(code)
 			w := httptest.NewRecorder()
-			if h.ServeHTTP(w, r); w.Code != http.StatusNotFound {
+			h.ServeHTTP(w, r)
+			if w.Code != http.StatusNotFound {
 				t.Errorf("/room/%s answers %d", code, w.Code)
 			}
 		}},
@@ -87,7 +88,8 @@ func TestRoomLeft(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			repeat(100, c.do) // what is made once is made now
 			http.DefaultClient.CloseIdleConnections()
-			before, written := holds(), size(t, file)
+			before := holds()
+			written := size(t, file)
 			repeat(c.times, c.do)
 			const memory = 256 << 10 // bytes; what a room has of somebody who is in it is some 500
 			for deadline := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {

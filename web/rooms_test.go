@@ -149,7 +149,9 @@ func opened(t *testing.T) (presenter *visitor, room string) {
 func TestRoomShows(t *testing.T) {
 	presenter, room := opened(t)
 	follower := newVisitor(t, presenter.base)
-	p, other, f := presenter.enters(room), presenter.enters(room), follower.enters(room)
+	p := presenter.enters(room)
+	other := presenter.enters(room)
+	f := follower.enters(room)
 	says(t, f, `{"seen":1,"step":"/class`+shownNext+`"}`)
 	if revision, at, _ := hears(t, f); revision != 1 || at != "/class"+shownFirst {
 		t.Errorf("a follower who steps is brought to revision %d, %s", revision, at)
@@ -319,7 +321,8 @@ func TestRoomHandover(t *testing.T) {
 // TestFollowersSeeTheCellOfAnExperiment includes a cell that is not its chapter's point, and a question's answer.
 func TestFollowersSeeTheCellOfAnExperiment(t *testing.T) {
 	presenter, room := opened(t)
-	p, f := presenter.enters(room), newVisitor(t, presenter.base).enters(room)
+	p := presenter.enters(room)
+	f := newVisitor(t, presenter.base).enters(room)
 	const walk = "/class/s/hdds-17458/walk/"
 	for i, c := range [][2]string{
 		{"timing?guess=oldevicted", "timing?guess=oldevicted"},

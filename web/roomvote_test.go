@@ -32,7 +32,8 @@ func TestRoomOffersAlike(t *testing.T) {
 	}
 	whole := address.Of(s, setup, schedule)
 	for step := 0; step < len(schedule); step += 4 {
-		presenter, follower := offered(whole.At(step)), offered(whole.At(step).Dropped())
+		presenter := offered(whole.At(step))
+		follower := offered(whole.At(step).Dropped())
 		if len(presenter) == 0 || !slices.Equal(presenter, follower) {
 			t.Errorf("at step %d the presenter has %v, and followers %v", step, presenter, follower)
 		}

@@ -47,7 +47,8 @@ type handlers struct {
 }
 
 func (s *site) newHandlers() handlers {
-	env, cache := s.env, replays.New()
+	env := s.env
+	cache := replays.New()
 	s.queue = cache.Queue
 	env.Catalog.OnEvict(func(sc *engine.Scenario) {
 		cache.Forget(sc)

@@ -39,7 +39,8 @@ func reopen(t *testing.T, file string) (status int, link, page string) {
 	if _, err := part.Write([]byte(file)); err != nil || form.Close() != nil {
 		t.Fatal(err)
 	}
-	r, w := httptest.NewRequest(http.MethodPost, "/import", &sent), httptest.NewRecorder()
+	r := httptest.NewRequest(http.MethodPost, "/import", &sent)
+	w := httptest.NewRecorder()
 	r.Header.Set("Content-Type", form.FormDataContentType())
 	reading().ServeHTTP(w, r)
 	link = w.Header().Get("Location")

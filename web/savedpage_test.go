@@ -60,7 +60,8 @@ var toldParts = map[string]*regexp.Regexp{
 // compareSavedPage checks each step of each version of a link's embed against the server.
 func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 	t.Helper()
-	file, shown := read(t, path+"/embed?"+query), parseLink(t, path+formQuery(read(t, path+"?"+query)))
+	file := read(t, path+"/embed?"+query)
+	shown := parseLink(t, path+formQuery(read(t, path+"?"+query)))
 	if got := captures(file, `data-version="(\w+)"`); !slices.Equal(got, versions) || len(file) >= 1_000_000 {
 		t.Fatalf("%s?%s has %d bytes and the versions %v, want %v", path, query, len(file), got, versions)
 	}
@@ -72,7 +73,8 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 			setup, _ := compare.WithRole(at.Setup, role)
 			at = analysis.NewPageAccount(analysis.Replaying(), at.At(0)).Switched(at.Under(setup))
 		}
-		f, steps := analysis.NewPageAccount(analysis.Replaying(), at).Forecast, savedSteps(t, file, version)
+		f := analysis.NewPageAccount(analysis.Replaying(), at).Forecast
+		steps := savedSteps(t, file, version)
 		if len(steps) != len(f.Trace.Steps) {
 			t.Fatalf("%s: the file has %d states of %d", at, len(steps), len(f.Trace.Steps))
 		}
@@ -80,9 +82,11 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 		box, _, _ = strings.Cut(box, "</button>")
 		for n, step := range steps {
 			link := f.StepInto(at, n).String()
-			page, saved := html.UnescapeString(read(t, link)), html.UnescapeString(step.headline+step.story+`<div class="ending selected">`+box)
+			page := html.UnescapeString(read(t, link))
+			saved := html.UnescapeString(step.headline + step.story + `<div class="ending selected">` + box)
 			for name, part := range toldParts {
-				got, want := part.FindStringSubmatch(saved), part.FindStringSubmatch(page)
+				got := part.FindStringSubmatch(saved)
+				want := part.FindStringSubmatch(page)
 				if name == "patch" && got == nil && want == nil {
 					continue
 				}
@@ -91,7 +95,8 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 				}
 			}
 			for _, end := range []string{"data-plays-from", "data-plays-to"} {
-				got, want := attributeOf(saved, "with-patch", end), attributeOf(page, "with-patch", end)
+				got := attributeOf(saved, "with-patch", end)
+				want := attributeOf(page, "with-patch", end)
 				if end == "data-plays-to" && want != "" && base.Setup == patched {
 					want = strconv.Itoa(len(savedSteps(t, file, "patched")) - 1) // the saved run itself gets no further events
 				}
@@ -121,7 +126,9 @@ func TestSavedPageOpensWhereItWasSaved(t *testing.T) {
 		for _, route := range []string{"/embed?", "/export?format=html&"} {
 			file := read(t, "/s/hdds-17458"+route+c.query)
 			shown := regexp.MustCompile(`(?s)<template>.*?</template>`).ReplaceAllString(file, "")
-			step, version, runs := firstCapture(shown, `data-at="(\d+)"`), firstCapture(shown, `data-version="(\w+)"`), strings.Count(file, ` data-run="`)
+			step := firstCapture(shown, `data-at="(\d+)"`)
+			version := firstCapture(shown, `data-version="(\w+)"`)
+			runs := strings.Count(file, ` data-run="`)
 			if step != c.step || version != c.version || runs != c.runs {
 				t.Errorf("%s opens %s at step %s and has %d runs, want %+v", route, version, step, runs, c)
 			}

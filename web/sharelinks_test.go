@@ -68,9 +68,11 @@ func TestSavedFilesLinkToPublicSite(t *testing.T) {
 func reachOf(page string) string { return strings.Join(captures(page, `data-reach="([^"]*)"`), " ") }
 
 func TestShareSaysWhoCanOpenTheLink(t *testing.T) {
-	unchanged, draft := hdds17458.Scenario(), hdds17458.Scenario()
+	unchanged := hdds17458.Scenario()
+	draft := hdds17458.Scenario()
 	unchanged.VerdictsAreCurrent = true
-	draft.VerdictsAreCurrent, draft.Draft = true, true
+	draft.VerdictsAreCurrent = true
+	draft.Draft = true
 	builtIn := []*engine.Scenario{unchanged}
 	for _, c := range []struct {
 		name   string

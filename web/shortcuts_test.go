@@ -40,11 +40,13 @@ func isKeyInHelp(key string) bool {
 }
 
 func TestShortcutsAreInAllThreePlaces(t *testing.T) {
-	controls, script := keysOfControls(t), static.Content("keys.js")
+	controls := keysOfControls(t)
+	script := static.Content("keys.js")
 	pageKeys := regexp.MustCompile(firstCapture(script, `const pageKeys = /(.*)/;`))
 	localKeys := firstCapture(script, `const localKeys = (.*);`)
 	for character := '!'; character <= '~'; character++ {
-		key, quoted := string(character), `"`+string(character)+`"`
+		key := string(character)
+		quoted := `"` + string(character) + `"`
 		needsNoControl := strings.Contains("123456789v?", key) // keys.js itself knows what these do
 		var missing []string
 		if !needsNoControl && !slices.Contains(controls, key) {

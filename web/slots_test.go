@@ -40,10 +40,12 @@ func testLabelsLeadToHarm(t *testing.T, cases []*engine.Scenario) {
 	const maxPresses = 100
 	for _, s := range cases {
 		setup, _, _ := s.Preset("report")
-		at, presses := address.Of(s, setup, nil).String(), 0
+		at := address.Of(s, setup, nil).String()
+		presses := 0
 		for page := read(t, at); !strings.Contains(page, `class="verdict bad`); page = read(t, at) {
 			next := advisedPress(page)
-			if presses++; next == "" || presses > maxPresses {
+			presses++
+			if next == "" || presses > maxPresses {
 				t.Errorf("%s: no sign leads to the harm after %d presses", at, presses)
 				break
 			}

@@ -46,12 +46,14 @@ func testSearchTakesNoVerdictFromOthers(t *testing.T, p portion) {
 	}) {
 		t.Run(c.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				s, gate := c.scenario(), make(chan struct{})
+				s := c.scenario()
+				gate := make(chan struct{})
 				defer close(gate)
 				build := s.Build
 				s.Build = func(u engine.Setup) engine.Machine { return heldSearch{build(u), gate} }
 				s.VerdictsAreCurrent = true
-				h, at := start(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/"+s.ID+"/check"
+				h := start(t, web.Config{Scenarios: []*engine.Scenario{s}})
+				at := "/s/" + s.ID + "/check"
 				before := verdictParts.FindAllString(body(t, get(h, at+"?v="+c.setup)), -1)
 				report := func() string {
 					page := body(t, get(h, "/s/"+s.ID+"/about"))

@@ -32,7 +32,8 @@ func TestNoCheckMarkBesideAStall(t *testing.T) {
 			t.Fatal(err)
 		}
 		events, _ := s.Schedule(c.events)
-		at, source := address.Of(s, setup, events), analysis.Searching(t.Context())
+		at := address.Of(s, setup, events)
+		source := analysis.Searching(t.Context())
 		o := analysis.NewPageAccount(source, at).Outlook()
 		if o.Harm != analysis.HarmImpossible || o.Sign == analysis.Good || o.Conclusion.Caveat != analysis.Stalls || (o.Conclusion.Detail != "") != c.isStalled {
 			t.Errorf("%s has the outlook %s %+v", at, o.Sign, o.Conclusion)
@@ -48,7 +49,8 @@ func TestInapplicablePropertyHasNoCheckMark(t *testing.T) {
 	found := 0
 	for _, item := range regexp.MustCompile(`(?s)<li\b.*?</li>`).FindAllString(page, -1) {
 		if strings.Contains(item, "Two of three OMs can commit a write") {
-			if found++; strings.Contains(item, "✓") {
+			found++
+			if strings.Contains(item, "✓") {
 				t.Errorf("the list has %s", item)
 			}
 		}

@@ -27,7 +27,8 @@ func TestShareOffersPublicSite(t *testing.T) {
 	for _, target := range []string{"/s/hdds-17458?e=a1", "/s/hdds-17458/about", "/s/hdds-17458/check"} {
 		route, _, _ := strings.Cut(target, "?")
 		page := body(t, get(h, "/own"+target))
-		public, own := strings.Index(page, `value="https://example.org/bugs`+route), strings.Index(page, `value="http://localhost:8080/own`+route)
+		public := strings.Index(page, `value="https://example.org/bugs`+route)
+		own := strings.Index(page, `value="http://localhost:8080/own`+route)
 		if public < 0 || own < public {
 			t.Errorf("%s does not offer the public link, and then its own", target)
 		}

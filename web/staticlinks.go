@@ -38,7 +38,8 @@ func (s *site) newLinkWriter(files *StaticFiles) linkWriter {
 	w := linkWriter{site: s, files: files, origin: s.env.FullURL(new(http.Request), ""), isSeen: map[string]bool{}}
 	w.isPlayed = map[playedRun]bool{}
 	w.link = regexp.MustCompile(regexp.QuoteMeta(s.prefix) + `(/s/[\w/-]+(?:\?[\w.=&%+-]*\w)?)`)
-	files.Linked, files.Redirects = map[string][]byte{}, map[string]string{}
+	files.Linked = map[string][]byte{}
+	files.Redirects = map[string]string{}
 	return w
 }
 

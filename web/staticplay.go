@@ -110,7 +110,8 @@ func (w linkWriter) addRests(ctx context.Context, run playedRun) {
 	}
 	w.isPlayed[run] = true
 	view := firstElementWith(document, ` id="view"`)
-	shown, length := view.number("data-step"), view.number("data-length")
+	shown := view.number("data-step")
+	length := view.number("data-length")
 	last := min(run.goal, length+view.number("data-tail"))
 	stops := firstElementWith(document, ` data-stops="`).numbers("data-stops")
 	failure := firstElementWith(document, ` id="play"`).number("data-breaks")

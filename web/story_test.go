@@ -55,7 +55,8 @@ func TestStoryTellsAFailureBeyondItsLastRow(t *testing.T) {
 func TestOnlyOpenedFilesKeepTheirPanel(t *testing.T) {
 	h := taking(t, nil)
 	at := give(t, h, "/import", "", "", trace(t, "token-picture.out")).Header.Get("Location")
-	file, report := body(t, get(h, at+"?k=3")), read(t, "/s/hdds-17458?k=3&p=report")+read(t, "/s/hdds-17458?k=3&p=report&x=diagram")
+	file := body(t, get(h, at+"?k=3"))
+	report := read(t, "/s/hdds-17458?k=3&p=report") + read(t, "/s/hdds-17458?k=3&p=report&x=diagram")
 	for part, isOfFile := range map[string]bool{
 		`aria-label="space-time diagram"`: true, `id="side-wide"`: true,
 		`class="narrative"`: false, `aria-label="all steps"`: false,
@@ -80,7 +81,8 @@ func TestChallengesAndVotesHaveNoStory(t *testing.T) {
 		"challenge/two-answers": 0, "challenge/two-answers?e=a1.a1.a1": 3, "challenge/two-answers?e=a1.a1.a1&x=diagram": 3,
 	} {
 		page := read(t, "/s/hdds-17458/"+link)
-		told, headline := captures(page, "("+strings.Join(telling, "|")+")"), headlineOf(page)
+		told := captures(page, "("+strings.Join(telling, "|")+")")
+		headline := headlineOf(page)
 		if told != nil || headline == "" || strings.ContainsAny(headline, "✓✕") {
 			t.Errorf("%s is headed %q, and has %q", link, headline, told)
 		}

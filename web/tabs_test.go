@@ -60,7 +60,8 @@ func TestRunsMenu(t *testing.T) {
 				all = append(all, preset)
 			}
 		}
-		if slices.Sort(all); len(all) != len(s.Presets) || len(slices.Compact(all)) != len(s.Presets) {
+		slices.Sort(all)
+		if len(all) != len(s.Presets) || len(slices.Compact(all)) != len(s.Presets) {
 			t.Errorf("%s offers %q of its %d presets", s.ID, all, len(s.Presets))
 		}
 	}
@@ -138,7 +139,8 @@ func TestPairHeadline(t *testing.T) {
 		{"17458?w=patched-om1&p=report", "✕ ✕", ""},
 	} {
 		page := read(t, "/s/hdds-"+c.at)
-		headline, labels := headlineOf(page), captures(htmlBetween(page, `class="endings"`, "</nav>"), `aria-hidden="true">([^<]+)`)
+		headline := headlineOf(page)
+		labels := captures(htmlBetween(page, `class="endings"`, "</nav>"), `aria-hidden="true">([^<]+)`)
 		if signs := strings.Join(captures(headline, `([✓✕])`), " "); signs != c.signs || !slices.Equal(captures(headline, `[✓✕] ([^.]+)`), labels) {
 			t.Errorf("%s is headed %q, want the signs %s and the outcomes %q", c.at, headline, c.signs, labels)
 		}

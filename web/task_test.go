@@ -40,7 +40,8 @@ func repeatStory(t *testing.T, link string, story address.Address) (page, last s
 		if next == "" {
 			t.Fatalf("%s has no button for %s", link, code)
 		}
-		page, link = read(t, next), next
+		page = read(t, next)
+		link = next
 	}
 	return page, link
 }
@@ -63,7 +64,8 @@ func TestRepeatingTheStoryWins(t *testing.T) {
 				t.Errorf("the story of %s has the rows %q", link, rows)
 			}
 
-			won, patched := parseLink(t, link), parseLink(t, attributeOf(page, "with-patch", "href"))
+			won := parseLink(t, link)
+			patched := parseLink(t, attributeOf(page, "with-patch", "href"))
 			if !slices.Equal(patched.Schedule, won.Schedule) || patched.Setup == won.Setup || patched.Play.Name != "" {
 				t.Errorf("%s offers the patch on %s", link, patched)
 			}

@@ -149,7 +149,8 @@ func TestStoryNamesSettingsThatFail(t *testing.T) {
 			r = get(reading(), to)
 		}
 		_, told, _ := strings.Cut(body(t, r), `<p data-scope="other-order">`)
-		if told, _, _ = strings.Cut(told, "</p>"); !strings.Contains(told, want) || (told == "") != (want == "") {
+		told, _, _ = strings.Cut(told, "</p>")
+		if !strings.Contains(told, want) || (told == "") != (want == "") {
 			t.Errorf("%s says %q, want a link with %q", target, told, want)
 		}
 	}

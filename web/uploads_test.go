@@ -62,10 +62,12 @@ func TestUploadBeyondTheBudget(t *testing.T) {
 			t.Errorf("%s answers %d", path, r.StatusCode)
 		}
 	}
-	r, w := httptest.NewRequest(http.MethodPost, "/files", nil), httptest.NewRecorder()
+	r := httptest.NewRequest(http.MethodPost, "/files", nil)
+	w := httptest.NewRecorder()
 	r.Header.Set("Content-Type", "multipart/form-data; boundary=b")
 	r.ContentLength = 200 << 20
-	if h.ServeHTTP(w, r); w.Code != http.StatusRequestEntityTooLarge {
+	h.ServeHTTP(w, r)
+	if w.Code != http.StatusRequestEntityTooLarge {
 		t.Errorf("a form of 200 MiB is answered with %d", w.Code)
 	}
 }
@@ -85,7 +87,8 @@ func TestEvictedUploadIsCollected(t *testing.T) {
 		}
 		h.EvictUploads(t)
 		for tries := 0; isAlive(); tries++ { // a cancelled search may still be ending
-			if runtime.GC(); tries == 100 {
+			runtime.GC()
+			if tries == 100 {
 				t.Fatalf("%s is still in memory after its eviction", name)
 			}
 		}

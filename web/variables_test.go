@@ -78,7 +78,8 @@ func BenchmarkStepOfFile(b *testing.B) {
 			b.Fatal(err)
 		}
 		b.Run(fmt.Sprint(states), func(b *testing.B) {
-			h, from := start(b, web.Config{Scenarios: []*engine.Scenario{s}}), httptest.NewRequest(http.MethodGet, "/ws", nil)
+			h := start(b, web.Config{Scenarios: []*engine.Scenario{s}})
+			from := httptest.NewRequest(http.MethodGet, "/ws", nil)
 			h.Answer(from, "/s/"+s.ID)
 			for step := 0; b.Loop(); step += 7 {
 				if len(h.Answer(from, fmt.Sprintf("/s/%s?k=%d", s.ID, step%(states-1))).HTML) == 0 {

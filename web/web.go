@@ -156,7 +156,8 @@ func newSite(c Config, hosting page.Hosting) *Site {
 		origins = append(origins, strings.ReplaceAll(c.Base.Host, "[", "[[]")) // an origin is a glob, and IPv6 hosts have brackets
 	}
 	s.Places = places.New(s.prefix, c.Scenarios, failureLog.Record)
-	s.Places.Build, s.Places.Hosting = c.Build, hosting
+	s.Places.Build = c.Build
+	s.Places.Hosting = hosting
 	s.Places.Executable = cmp.Or(c.Program, s.Places.Executable)
 	if c.Files != nil {
 		s.Places.Files = *c.Files

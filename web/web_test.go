@@ -211,7 +211,8 @@ func text(page string) string {
 		var before, rest string
 		before, rest, _ = strings.Cut(page, "<")
 		out.WriteString(before)
-		if _, page, tag = strings.Cut(rest, ">"); !tag && rest != "" {
+		_, page, tag = strings.Cut(rest, ">")
+		if !tag && rest != "" {
 			out.WriteString("<" + rest)
 		}
 	}

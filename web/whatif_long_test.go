@@ -20,8 +20,10 @@ func TestEachWhatIfIsAnsweredTruly(t *testing.T) {
 				continue
 			}
 			answered++
-			at, page := parseLink(t, link), read(t, link)
-			answer, f := headlineOf(page), analysis.Predict(nil, at.Setup, at.Schedule)
+			at := parseLink(t, link)
+			page := read(t, link)
+			answer := headlineOf(page)
+			f := analysis.Predict(nil, at.Setup, at.Schedule)
 			if !strings.Contains(answer, "If ") || strings.Contains(answer, "can fail") != (f.Marks.Harm >= 0) {
 				t.Errorf("%s %s: the answer is %q, and the other order fails at step %d", s.ID, preset.Name, answer, f.Marks.Harm)
 			}

@@ -39,7 +39,8 @@ func TestWhatIfAnswersItsQuestion(t *testing.T) {
 	} {
 		asking := read(t, "/s/"+c.run)
 		link := hrefOf(asking, "other-order")
-		from, to := attributeOf(asking, "other-order", "data-plays-from"), attributeOf(asking, "other-order", "data-plays-to")
+		from := attributeOf(asking, "other-order", "data-plays-from")
+		to := attributeOf(asking, "other-order", "data-plays-to")
 		if from != strconv.Itoa(c.departs) || to != strconv.Itoa(parseLink(t, link).Step) {
 			t.Errorf("%s: %s plays from step %q to %q, want from %d to its own step", c.run, link, from, to, c.departs)
 		}
@@ -60,7 +61,9 @@ func TestWhatIfAnswersItsQuestion(t *testing.T) {
 func TestOnlyTheOtherOrderHasItsAnswer(t *testing.T) {
 	answer := parseLink(t, hrefOf(read(t, "/s/hdds-17458?k=15&p=report"), "other-order"))
 	patched, _ := answer.Scenario.Patched()
-	longer, left, shorter := answer, answer, answer
+	longer := answer
+	left := answer
+	shorter := answer
 	left.Schedule = append(slices.Clip(answer.Schedule), "read:om2")
 	longer.Schedule = append(slices.Clip(answer.Schedule), "swap:om1")
 	shorter.Schedule = answer.Schedule[:answer.Step-1]
@@ -96,8 +99,14 @@ func TestAnswerOfOtherModels(t *testing.T) {
 		change   func(*engine.Race)
 		headline string
 	}{
-		"only a label":     {change: func(r *engine.Race) { r.Question, r.Answer = "", nil }, headline: "In the other order, " + genericAnswer},
-		"another question": {change: func(r *engine.Race) { r.Question, r.Answer = "Does the order matter?", nil }, headline: "In the other order, " + genericAnswer},
+		"only a label": {change: func(r *engine.Race) {
+			r.Question = ""
+			r.Answer = nil
+		}, headline: "In the other order, " + genericAnswer},
+		"another question": {change: func(r *engine.Race) {
+			r.Question = "Does the order matter?"
+			r.Answer = nil
+		}, headline: "In the other order, " + genericAnswer},
 		"no words for this run": {
 			change:   func(r *engine.Race) { r.Answer = func(engine.Moment) string { return "" } },
 			headline: "If om2 evicts first, " + genericAnswer,

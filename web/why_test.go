@@ -83,7 +83,8 @@ func testNoCauseWithoutFailure(t *testing.T, reports []*engine.Scenario, least i
 	t.Parallel()
 	const runsPerReport = 6
 	h := serve(t, "") // On the shared one, a page would find the queue busy with another test.
-	random, pages := rand.New(rand.NewPCG(3, 4)), map[bool]int{}
+	random := rand.New(rand.NewPCG(3, 4))
+	pages := map[bool]int{}
 	// Any new event changes the random runs, and then none of them may fail. The ticket's run always does.
 	setup, events, _ := reports[0].Preset(engine.ReportPresetName)
 	runs := []address.Address{address.Of(reports[0], setup, events)}
@@ -114,10 +115,12 @@ func randomAddress(s *engine.Scenario, random *rand.Rand) address.Address {
 	}
 	schedule = slices.Clone(schedule[:len(schedule)-random.IntN(len(schedule)/2+1)])
 	m := setup.Machine()
-	quiet, state := engine.NewQuiet(m), engine.Replay(m, schedule).Steps[len(schedule)].State
+	quiet := engine.NewQuiet(m)
+	state := engine.Replay(m, schedule).Steps[len(schedule)].State
 	for range 1 + random.IntN(8) {
 		quiet.Successors(state, random.Perm(len(m.Events())), func(event int, next engine.State) bool {
-			schedule, state = append(schedule, m.Events()[event].Event), next
+			schedule = append(schedule, m.Events()[event].Event)
+			state = next
 			return false
 		})
 	}
@@ -171,7 +174,9 @@ func TestOrderAndCode(t *testing.T) {
 		{"hdds-17458/challenge/lesson", false, 0, 0},
 	} {
 		page := read(t, "/s/"+c.path)
-		orders, inStory, all := captures(page, ` id="(other-order|escape)"`), strings.Count(panelOf(page, "why"), diff), strings.Count(page, diff)
+		orders := captures(page, ` id="(other-order|escape)"`)
+		inStory := strings.Count(panelOf(page, "why"), diff)
+		all := strings.Count(page, diff)
 		if slices.Equal(orders, []string{"other-order"}) != c.hasOrder || inStory != c.inStory || all-inStory != c.elsewhere {
 			t.Errorf("%+v: got the orders %q and %d diffs, %d of them in the story", c, orders, all, inStory)
 		}
@@ -180,7 +185,8 @@ func TestOrderAndCode(t *testing.T) {
 
 func TestExplanationHasNoFold(t *testing.T) {
 	page := read(t, "/s/hdds-16810?k=12&p=report")
-	story, code := panelOf(page, "why"), panelOf(page, "code")
+	story := panelOf(page, "why")
+	code := panelOf(page, "code")
 	if folds := strings.Count(story+code, "<details"); folds != 0 || hrefOf(code, "no-return") == "" {
 		t.Errorf("there are %d folds, or the tab Code lacks the point of no return", folds)
 	}

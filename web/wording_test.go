@@ -15,7 +15,8 @@ import (
 func TestPagesAndProgramsKeepTheirWording(t *testing.T) {
 	s := skeleton.Scenario()
 	s.Ending = nil
-	site, base := start(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/"+s.ID
+	site := start(t, web.Config{Scenarios: []*engine.Scenario{s}})
+	base := "/s/" + s.ID
 	releasedWord := regexp.MustCompile(`(?i).{0,30}\b(harm|rules?|as shipped)\b.{0,30}`)
 	for _, query := range []string{"", "?p=report", "?p=patched", "?w=patched&p=report"} {
 		get(site, base+"/ending"+query) // waits for the searches

@@ -32,7 +32,8 @@ func TestOutputsOnlyPrintTheAccount(t *testing.T) {
 		}
 		ast.Inspect(source, func(n ast.Node) bool {
 			if name := calledName(n); slices.Contains(judging, name) {
-				if used[file+" "+name] = true; mayJudge[file+" "+name] == "" {
+				used[file+" "+name] = true
+				if mayJudge[file+" "+name] == "" {
 					t.Errorf("%s calls %s: print an analysis.Account instead", file, name)
 				}
 			}

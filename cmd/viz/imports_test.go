@@ -167,7 +167,8 @@ func TestDeprecatedNamesStandApart(t *testing.T) {
 				if !strings.Contains(doc.Text(), "Deprecated:") {
 					continue
 				}
-				if found++; path.Base(file) != "deprecated.go" {
+				found++
+				if path.Base(file) != "deprecated.go" {
 					t.Errorf("%s has a deprecated name: move it to %s/deprecated.go\n%s", file, folder, doc.Text())
 				}
 			}

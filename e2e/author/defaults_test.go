@@ -71,7 +71,10 @@ func TestSigns(t *testing.T) {
 		"a surviving disk": {finishedModel(), "patched", ".x2", "stored-usedbytes", "om1 lags"},
 		"a restart":        {finishedModel(), "patched", ".x2.r2", "cached-usedbytes", "om2 lags"},
 		"the bug":          {finishedModel(), "shipped", ".x2.r2.a2", "cached-usedbytes", "✕ diverged"},
-		"no Differs":       {finishedModel(func(s *spec) { s.Differs, s.ComparesPlaces = nil, true }), "shipped", ".x2.r2.a2", "cached-usedbytes", "✕ diverged"},
+		"no Differs": {finishedModel(func(s *spec) {
+			s.Differs = nil
+			s.ComparesPlaces = true
+		}), "shipped", ".x2.r2.a2", "cached-usedbytes", "✕ diverged"},
 		"own counts": {only(func(n *node, c *cluster.Card) {
 			c.Value("x", "X", n.flushed).Holds(scene.Data{Kind: scene.Counters, Counts: []int{int(2 - n.flushed)}})
 		}), "shipped", "", "x", "om2 lags"},
@@ -94,7 +97,10 @@ func TestSigns(t *testing.T) {
 }
 
 func TestPatchedRunConverges(t *testing.T) {
-	for _, edit := range []func(*spec){func(*spec) {}, func(s *spec) { s.Differs, s.ComparesPlaces = nil, true }} {
+	for _, edit := range []func(*spec){func(*spec) {}, func(s *spec) {
+		s.Differs = nil
+		s.ComparesPlaces = true
+	}} {
 		f := replay(t, finishedModel(edit), "patched", wrongFlush+".x2.r2.a2").Forecast
 		for n := range f.Trace.Steps {
 			for _, c := range f.Replicas().At(n).Columns {

@@ -124,8 +124,11 @@ func TestCheckWarnsOfAllAtOnce(t *testing.T) {
 
 func TestIncompleteRace(t *testing.T) {
 	for want, edit := range map[string]func(*engine.Race){
-		"Race.Step":  func(r *engine.Race) { *r = engine.Race{} },
-		"Race.First": func(r *engine.Race) { r.First, r.Rival = []string{"restart"}, "" },
+		"Race.Step": func(r *engine.Race) { *r = engine.Race{} },
+		"Race.First": func(r *engine.Race) {
+			r.First = []string{"restart"}
+			r.Rival = ""
+		},
 		"Race.Rival": func(r *engine.Race) { r.Rival = "swap:om2" },
 		`"flush:n2"`: func(r *engine.Race) { r.Then = []string{"flush:n2"} },
 		"Label":      func(r *engine.Race) { r.Label = "" },

@@ -75,7 +75,10 @@ func firstModel(edits ...func(*spec)) engine.Scenario {
 func newSpec(setup engine.Setup) spec {
 	return spec{
 		Nodes: nodes,
-		Init:  func(t turn) { t.Me.cache, t.Me.db = right[0], right[0] },
+		Init: func(t turn) {
+			t.Me.cache = right[0]
+			t.Me.db = right[0]
+		},
 		Steps: []step{{
 			Name: "append", Key: "c", Label: "{0} appends the next entry", Fair: true,
 			Unless: func(t turn) string {

@@ -21,7 +21,10 @@ func editedWalkthrough(pairs ...string) fstest.MapFS {
 
 // finishedModel is firstModel with signs, a race, endings and a walkthrough.
 func finishedModel(edits ...func(*spec)) engine.Scenario {
-	s := firstModel(append([]func(*spec){func(s *spec) { s.Show, s.Timeline = show, timeline }}, edits...)...)
+	s := firstModel(append([]func(*spec){func(s *spec) {
+		s.Show = show
+		s.Timeline = timeline
+	}}, edits...)...)
 	s.Race, s.Ending, s.Stories = race, ending, editedWalkthrough()
 	return s
 }

@@ -170,7 +170,8 @@ func listDifferences(all []difference) string {
 	var b strings.Builder
 	shown := map[string]int{}
 	for _, d := range all {
-		if shown[d.key()]++; shown[d.key()] <= perKey || testing.Verbose() {
+		shown[d.key()]++
+		if shown[d.key()] <= perKey || testing.Verbose() {
 			fmt.Fprintf(&b, "  %s\n", d)
 		}
 	}
@@ -179,10 +180,13 @@ func listDifferences(all []difference) string {
 
 // suggestAcceptance returns a line that accepts just the given differences.
 func suggestAcceptance(calls string, all []difference) string {
-	first, keys := all[0], map[string]bool{}
-	release, change := first.release, fmt.Sprintf("%q => %q", first.was, first.now)
+	first := all[0]
+	keys := map[string]bool{}
+	release := first.release
+	change := fmt.Sprintf("%q => %q", first.was, first.now)
 	for _, d := range all {
-		if keys[d.key()] = true; d.release != first.release {
+		keys[d.key()] = true
+		if d.release != first.release {
 			release = "0.*"
 		}
 	}

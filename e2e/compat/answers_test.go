@@ -38,7 +38,8 @@ func TestAnswers(t *testing.T) {
 		recordAnswers(t, *recordProgram)
 		return
 	}
-	all, site := releases(t), newSite(t, nil)
+	all := releases(t)
+	site := newSite(t, nil)
 	recorded := make([]map[string]answer, len(all))
 	for i, r := range all {
 		recorded[i] = readAnswers(t, r.dir)
@@ -54,7 +55,8 @@ func TestAnswers(t *testing.T) {
 			}
 			was := a.values(t, c)
 			isRestored := func(d difference) bool { return valueAt(today, d.path) == d.was }
-			found, next = append(found, slices.DeleteFunc(compareValues(all[i].name, c.text, was, next), isRestored)...), was
+			found = append(found, slices.DeleteFunc(compareValues(all[i].name, c.text, was, next), isRestored)...)
+			next = was
 		}
 	}
 	checkAccepted(t, found, "viz", "GET")

@@ -31,7 +31,9 @@ var assetKinds = map[string]struct {
 // TestAssetNames checks that static.Content and Assets.Path still know each name of a release. Both
 // answer an unknown name with "", so no compiler would tell another module that one is gone.
 func TestAssetNames(t *testing.T) {
-	site, assets, checked := newSite(t, nil), static.Load(), map[string]bool{}
+	site := newSite(t, nil)
+	assets := static.Load()
+	checked := map[string]bool{}
 	for _, r := range releases(t)[releaseIndex(t, "0.8"):] {
 		names, err := os.ReadFile(filepath.Join(r.dir, "assets.txt"))
 		must(t, err)
@@ -40,7 +42,8 @@ func TestAssetNames(t *testing.T) {
 				continue
 			}
 			checked[name] = true
-			address, kind := assets.Path(name), assetKinds[path.Ext(name)]
+			address := assets.Path(name)
+			kind := assetKinds[path.Ext(name)]
 			code := blockComment.ReplaceAllString(static.Content(name), "")
 			if address == "" || !kind.content.MatchString(code) {
 				t.Errorf("%s of release %s is gone or empty: keep the name for the file that replaces it", name, r.name)

@@ -50,7 +50,8 @@ func recordBaseline(t *testing.T, checkout string) {
 	if i < 0 {
 		t.Fatalf("the changelog lists no release with the commit %s", commit)
 	}
-	dir, public := all[i].dir, loadAPI(t, checkout)
+	dir := all[i].dir
+	public := loadAPI(t, checkout)
 	if only, ok := partialPromises[filepath.Base(dir)]; ok {
 		maps.DeleteFunc(public, func(path string, _ *types.Package) bool {
 			return !slices.Contains(only, strings.TrimPrefix(path, "interleave/"))
@@ -82,7 +83,8 @@ func readBaseline(t *testing.T, dir string) api {
 	must(t, err)
 	var b baseline
 	must(t, json.Unmarshal(data, &b))
-	old, importer := api{}, declImporter{b.Declarations, api{"unsafe": types.Unsafe}}
+	old := api{}
+	importer := declImporter{b.Declarations, api{"unsafe": types.Unsafe}}
 	for _, path := range b.Packages {
 		old[path], err = importer.Import(path)
 		must(t, err)

@@ -79,7 +79,8 @@ func changedChapters(t *testing.T, most int) []difference {
 		digest    string
 		hasNotice bool
 	}
-	site, pages := newSite(t, nil), map[string]shown{}
+	site := newSite(t, nil)
+	pages := map[string]shown{}
 	open := func(link string) shown {
 		if _, isKnown := pages[link]; !isKnown {
 			_, _, page := fetch(t, site, link, "text/html")

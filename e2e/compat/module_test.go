@@ -16,7 +16,8 @@ import (
 // that for 0.2, and 0.1 could write none.
 func TestModules(t *testing.T) {
 	dependOnSources(t)
-	old, binaries := t.TempDir(), t.TempDir()
+	old := t.TempDir()
+	binaries := t.TempDir()
 	for _, r := range releases(t)[releaseIndex(t, "0.3"):] {
 		unpack(t, filepath.Join(r.dir, "module.zip"), old)
 	}

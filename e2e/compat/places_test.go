@@ -53,7 +53,8 @@ func hasElement(page string, places []notes.Place) bool {
 func TestNotePlaces(t *testing.T) { testNotePlaces(t, 1) }
 
 func testNotePlaces(t *testing.T, most int) {
-	site, rendered := newSite(t, nil), map[[3]string]bool{}
+	site := newSite(t, nil)
+	rendered := map[[3]string]bool{}
 	for _, r := range releases(t)[releaseIndex(t, "0.8"):] {
 		records := slices.DeleteFunc(readRecords[placesRecord](t, r.dir, "places.jsonl"), placesRecord.isOfFile)
 		for _, was := range records[:min(most, len(records))] {
@@ -130,7 +131,8 @@ func openStoredFile(t *testing.T, db *store.Store, id string) *engine.Scenario {
 func notePage(t *testing.T, site *web.Site, s *engine.Scenario, note notes.Note) string {
 	t.Helper()
 	page, packed := fetchNote(t, site, s, note)
-	first, last := strings.Index(page, "data-node="), strings.LastIndex(page, "data-place=")
+	first := strings.Index(page, "data-node=")
+	last := strings.LastIndex(page, "data-place=")
 	if first < 0 || last < first {
 		t.Fatalf("a note on %s?%s has no places", s.ID, note.At)
 	}

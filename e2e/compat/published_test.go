@@ -33,7 +33,8 @@ func readSites(t *testing.T) (all []siteRecord) {
 		for _, s := range readRecords[siteRecord](t, r.dir, "site.jsonl") {
 			form, err := os.ReadFile(filepath.Join(r.dir, "site", "static", s.ID+".bin"))
 			must(t, err)
-			s.release, s.form = r.name, form
+			s.release = r.name
+			s.form = form
 			all = append(all, s)
 		}
 	}

@@ -24,7 +24,8 @@ func recordAnswers(t *testing.T, flagValue string) {
 	name, program, _ := strings.Cut(flagValue, "=")
 	index := releaseIndex(t, name)
 	dir := releases(t)[index].dir
-	answers, server := readAnswers(t, dir), startProgram(t, program)
+	answers := readAnswers(t, dir)
+	server := startProgram(t, program)
 	for _, c := range readCalls(t) {
 		if _, isRecorded := answers[c.text]; !isRecorded && c.since <= index {
 			answers[c.text] = askProgram(t, program, server, c.text)

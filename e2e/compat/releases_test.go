@@ -107,7 +107,8 @@ func newSite(t *testing.T, db *store.Store) *web.Site {
 
 func startSite(t *testing.T, c web.Config) *web.Site {
 	t.Helper()
-	c.Log, c.TrustVerdicts = discardLogger, true
+	c.Log = discardLogger
+	c.TrustVerdicts = true
 	site := web.New(c)
 	t.Cleanup(func() {
 		if err := site.Shutdown(t.Context()); err != nil && t.Context().Err() == nil {

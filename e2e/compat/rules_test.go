@@ -23,7 +23,8 @@ func TestRules(t *testing.T) {
 				continue
 			}
 			var names []string
-			m, want := setup.Machine(), strings.Fields(was.Rules)
+			m := setup.Machine()
+			want := strings.Fields(was.Rules)
 			for _, v := range m.Check(m.Start()) {
 				names = append(names, v.Property)
 			}

@@ -31,7 +31,8 @@ func TestSavedFiles(t *testing.T) {
 			t.Run(r.name+"/"+s.File, func(t *testing.T) {
 				content, err := fs.ReadFile(archive, s.File)
 				must(t, err)
-				s.Link, s.Type = importFile(t, site, s.File, content), "text/html"
+				s.Link = importFile(t, site, s.File, content)
+				s.Type = "text/html"
 				s.checkPage(t, site)
 				if s.Ahead == "" {
 					return // notes have no JSON

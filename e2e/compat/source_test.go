@@ -30,7 +30,8 @@ func TestOldSourceCompiles(t *testing.T) {
 	runCommand(t, module, "go", append([]string{"list", "-export", "-test", "-f", "{{.Name}}", "-overlay", overlay}, packages...)...)
 
 	binDir := t.TempDir()
-	tests, mine := filepath.Join(binDir, "draft.test"), filepath.Join(binDir, "mine")
+	tests := filepath.Join(binDir, "draft.test")
+	mine := filepath.Join(binDir, "mine")
 	runCommand(t, module, "go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", tests, "./scenarios/hdds15000")
 	runCommand(t, filepath.Join(old, "scenarios", "hdds15000"), tests)
 	runCommand(t, module, "go", "build", "-overlay", overlay, "-o", mine, "./mine")

@@ -42,7 +42,8 @@ func (all citableRuns) resolve(citation string) (compared.Recording, error) {
 	case !seen.isTimed() && strings.Contains(rest, "=pending"):
 		return found, fmt.Errorf("answer.txt cites a pending write of the run %s, in which the driver did not wait: cite a timed run", name)
 	}
-	events, hadValues := 0, false
+	events := 0
+	hadValues := false
 	for _, s := range seen.steps {
 		if !s.isRefused {
 			events += len(s.codes)

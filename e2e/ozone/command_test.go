@@ -39,7 +39,8 @@ func TestOptions(t *testing.T) {
 
 func TestFindJars(t *testing.T) {
 	folder := t.TempDir()
-	a, b := filepath.Join(folder, "a.jar"), filepath.Join(folder, "b.jar")
+	a := filepath.Join(folder, "a.jar")
+	b := filepath.Join(folder, "b.jar")
 	for _, file := range []string{a, b} {
 		if err := os.WriteFile(file, nil, 0o644); err != nil {
 			t.Fatal(err)

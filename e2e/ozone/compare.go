@@ -70,7 +70,9 @@ func (r *report) compareRecording(rec recording, build func(engine.Setup) (engin
 // compareRun compares one recorded run with the model, and adds the findings to total. It stops
 // where the two diverge.
 func (r *report) compareRun(seen run, model *walker, total *comparison) {
-	met, valuesBefore, before := map[string]bool{}, total.values, model.driverCells()
+	met := map[string]bool{}
+	valuesBefore := total.values
+	before := model.driverCells()
 	for i := range seen.steps {
 		haveParted := false
 		var differences []difference
@@ -109,10 +111,12 @@ func (r *report) compareStep(seen run, model *walker, before cells, total *compa
 	}
 	var all []difference
 	for _, key := range slices.Sorted(maps.Keys(s.cells)) {
-		if d.key, d.ozone, d.model = key, s.cells[key], d.cells[key]; d.model == unknownValue {
+		d.key, d.ozone, d.model = key, s.cells[key], d.cells[key]
+		if d.model == unknownValue {
 			continue
 		}
-		if total.values++; d.ozone != d.model {
+		total.values++
+		if d.ozone != d.model {
 			all = append(all, d)
 		} else if d.model != before[key] && before[key] != unknownValue {
 			total.changes, total.changed[key] = total.changes+1, true

@@ -156,7 +156,8 @@ func (d *driver) executeRun(s *suite, planned run) (run, error) {
 		if err == nil && (i == 0 || i == len(planned.steps)-1 || s.startsServers) {
 			err = checkLoopback(d.process.Process.Pid)
 		}
-		if seen.steps = append(seen.steps, next); err != nil {
+		seen.steps = append(seen.steps, next)
+		if err != nil {
 			return seen, err
 		}
 	}
@@ -175,7 +176,9 @@ func (d *driver) executeStep(model *walker, s step) (step, error) {
 		return s, err
 	}
 	look, err := d.sendRequest(driverRequest{})
-	s.isRefused, s.cells, d.unfiredHooks = !outcome.Happened, look.Cells, look.Idle
+	s.isRefused = !outcome.Happened
+	s.cells = look.Cells
+	d.unfiredHooks = look.Idle
 	return s, err
 }
 

@@ -14,7 +14,8 @@ func formatRuns(runs []compared.Run) []string {
 	var labels []string
 	presets := map[string][]string{}
 	for _, r := range runs {
-		label, entry := runLabel(r), r.Preset
+		label := runLabel(r)
+		entry := r.Preset
 		if r.Change != "" {
 			entry += " (" + r.Change + ")"
 		}
@@ -30,7 +31,8 @@ func formatRuns(runs []compared.Run) []string {
 }
 
 func runLabel(r compared.Run) string {
-	outcome, code := "Not reproduced", "unpatched"
+	outcome := "Not reproduced"
+	code := "unpatched"
 	switch {
 	case r.Reproduced && r.Patched:
 		outcome = "Replayed"

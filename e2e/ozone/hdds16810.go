@@ -127,7 +127,9 @@ func repairBeganBeforePeerStored(d difference) bool {
 		return false
 	}
 	args := strings.Split(strings.TrimPrefix(d.run.steps[began].codes[0], "pb"), "-")
-	node, peer, block := args[0], args[1], args[2]
+	node := args[0]
+	peer := args[1]
+	block := args[2]
 	for i, s := range slices.Backward(d.run.steps[:began]) {
 		if s.isRefused || strings.TrimLeft(s.codes[0], "abcdefghijklmnopqrstuvwxyz")[:1] != node {
 			continue

@@ -90,14 +90,16 @@ func planRandomInstallRuns(s *suite, dice *rand.Rand, n int, versions string) []
 	var all []run
 	for i := range n {
 		oms := dice.Perm(3)
-		leader, lagging := strconv.Itoa(oms[0]+1), strconv.Itoa(oms[1]+1)
+		leader := strconv.Itoa(oms[0] + 1)
+		lagging := strconv.Itoa(oms[1] + 1)
 		w := newWalker(s.report, s.mustParseSetup("cut=on crash=on "+drawRandomSetup(dice, versions)))
 		for code := range strings.SplitSeq(startRingEvents+"el"+leader+"."+fallBehindEvents(leader, lagging, 2+dice.IntN(3)), ".") {
 			w.planStepIfPossible(code)
 		}
 		for range 12 {
 			// A reload is a notification to Ozone, so those two are not tried out of turn.
-			notify, install := "n"+leader+"-"+lagging, "in"+lagging
+			notify := "n" + leader + "-" + lagging
+			install := "in" + lagging
 			if code := pickRandom(dice, "w"+leader, notify, notify, install, install, "rl"+lagging); code == install {
 				w.planStep(code)
 			} else {

@@ -105,7 +105,8 @@ func normalizeFlushCells(c cells) {
 		}
 		c[om+"check/cache"], c[om+"check/db"] = fmt.Sprint(c[om+"check/cache"] != "-"), fmt.Sprint(c[om+"check/db"] != "-")
 		answer, ok := map[string]string{"OK": "false", "CONTAINS_SNAPSHOT": "true"}[c[om+"check/answer"]]
-		if c[om+"check/answer"] = answer; !ok { // Without the bucket, DeleteBucket does not look.
+		c[om+"check/answer"] = answer
+		if !ok { // Without the bucket, DeleteBucket does not look.
 			c[om+"check/answer"] = unknownValue
 		}
 	}

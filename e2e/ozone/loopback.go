@@ -43,7 +43,9 @@ func listeningAddresses(pid int) (addresses []string, err error) {
 		}
 		for line := range strings.Lines(string(table)) {
 			f := strings.Fields(line)
-			address, state, inode := f[1], f[3], f[9]
+			address := f[1]
+			state := f[3]
+			inode := f[9]
 			isOpen := state == listening || strings.HasPrefix(protocol, "udp") && strings.HasSuffix(f[2], ":0000")
 			if isOpen && own["socket:["+inode+"]"] {
 				addresses = append(addresses, address)

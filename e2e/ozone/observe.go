@@ -73,7 +73,8 @@ func compareLive(ctx context.Context, r *report, o options) error {
 		res, err := r.compareRecording(rec, unchangedMachine)
 		fmt.Printf("%s: %s beside Ozone %s, with %s; %s\n", s.name(), sentences.Count(len(rec.runs), "run", "runs"), rec.version,
 			sentences.Count(res.changes, "changed value", "changed values"), sentences.Count(len(res.unknown), "unknown difference", "unknown differences"))
-		if failures = append(failures, err, res.checkUnknownDifferences()); o.runs == nil {
+		failures = append(failures, err, res.checkUnknownDifferences())
+		if o.runs == nil {
 			failures = append(failures, r.checkRequiredCellsChanged(res))
 		}
 	}

@@ -72,7 +72,8 @@ func TestModelsAgree(t *testing.T) {
 // TestNamesExist checks the presets and runs that a report refers to, and that live takes a patched run.
 func TestNamesExist(t *testing.T) {
 	eachReport(t, func(t *testing.T, r *report) {
-		presets, runs := slices.Collect(maps.Keys(r.skippedPresets)), slices.Clone(r.defaultLiveRuns)
+		presets := slices.Collect(maps.Keys(r.skippedPresets))
+		runs := slices.Clone(r.defaultLiveRuns)
 		for _, other := range r.standIns {
 			presets, runs = append(presets, other.preset), append(runs, other.run)
 		}
@@ -102,7 +103,8 @@ func TestEveryTransitionOfOneOM(t *testing.T) {
 		states, transitions int
 	}{{"shipped", om1Events, 74, 128}, {"patched", patchedOM1Events, 86, 153}} {
 		s := r.suites[i]
-		states, taken := map[engine.State]bool{}, map[attempt]bool{}
+		states := map[engine.State]bool{}
+		taken := map[attempt]bool{}
 		for _, seen := range mustLoad(t, s).runs {
 			w := newWalker(r, s.mustParseSetup(want.setup))
 			for _, next := range seen.steps {

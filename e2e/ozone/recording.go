@@ -101,7 +101,8 @@ func parseRecording(text string) (rec recording, err error) {
 		case f[0] == "ozone" && len(f) == 2:
 			rec.version = f[1]
 		case f[0] == "run" && len(f) == 3:
-			rec.runs, now = append(rec.runs, run{name: f[1], setup: f[2]}), cells{}
+			rec.runs = append(rec.runs, run{name: f[1], setup: f[2]})
+			now = cells{}
 		case len(rec.runs) == 0:
 			return rec, fmt.Errorf("line %d is a step without a run", n+1)
 		default:
@@ -111,7 +112,8 @@ func parseRecording(text string) (rec recording, err error) {
 				if !ok {
 					return rec, fmt.Errorf("line %d: %q is not key=value", n+1, change)
 				}
-				if now[key] = value; value == "" {
+				now[key] = value
+				if value == "" {
 					delete(now, key)
 				}
 			}

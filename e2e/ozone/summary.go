@@ -70,7 +70,8 @@ func (t *recordingTotals) add(s *suite, rec recording, res comparison) {
 		t.builds = append(t.builds, rec.version)
 	}
 	t.runs[rec.version] += len(rec.runs)
-	if t.changes += res.changes; s.isPatched {
+	t.changes += res.changes
+	if s.isPatched {
 		t.patched += len(rec.runs)
 	}
 	for reason, runs := range res.known {
@@ -145,7 +146,8 @@ func (r *report) breaksRule(u engine.Setup, events []string, rule string) bool {
 	for _, code := range events {
 		w.applyEvent(code)
 		verdicts := w.machine.Check(w.state)
-		if last = verdicts[slices.IndexFunc(verdicts, func(v engine.Verdict) bool { return v.Property == rule })]; last.Outcome == engine.Broken {
+		last = verdicts[slices.IndexFunc(verdicts, func(v engine.Verdict) bool { return v.Property == rule })]
+		if last.Outcome == engine.Broken {
 			return true
 		}
 	}

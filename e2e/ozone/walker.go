@@ -79,7 +79,8 @@ func (w *walker) planStep(code string) {
 	for happened := w.applyEvent(code); happened; {
 		choices := w.machine.Choices(w.state)
 		i := slices.IndexFunc(choices, func(c engine.Choice) bool { return c.Reason == "" && w.report.isAutomatic(w, c.Event) })
-		if happened = i >= 0; happened {
+		happened = i >= 0
+		if happened {
 			s.codes = append(s.codes, choices[i].Event.Code)
 			w.applyEvent(choices[i].Event.Code)
 		}
@@ -147,10 +148,12 @@ func (s *suite) planRandomRun(name, words string, n int, dice *rand.Rand, weight
 				events[c.Event.Action] = append(events[c.Event.Action], c.Event.Code)
 			}
 		}
-		best, action := 0.0, ""
+		best := 0.0
+		action := ""
 		for _, a := range slices.Sorted(maps.Keys(events)) {
 			if score := weights[a] / dice.ExpFloat64(); score > best {
-				best, action = score, a
+				best = score
+				action = a
 			}
 		}
 		if action != "" {
@@ -222,7 +225,8 @@ func pathToNearestUntried(from engine.State, codes []string, next, left map[atte
 	for queue := []engine.State{from}; len(queue) > 0; queue = queue[1:] {
 		var found []string
 		for _, code := range codes {
-			a, path := attempt{queue[0], code}, append(slices.Clip(paths[queue[0]]), code)
+			a := attempt{queue[0], code}
+			path := append(slices.Clip(paths[queue[0]]), code)
 			if left[a] != nil && (found == nil || left[a] == a.state) { // A refused event keeps the state, so it comes first.
 				found = path
 			}

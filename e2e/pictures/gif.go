@@ -61,7 +61,8 @@ func buildGIF(movie []frame) *gif.GIF {
 	for _, f := range movie {
 		pictures = append(pictures, f.picture)
 	}
-	p, size := newPalette(pictures), pictures[0].Bounds().Size()
+	p := newPalette(pictures)
+	size := pictures[0].Bounds().Size()
 	animation := &gif.GIF{Config: image.Config{ColorModel: p.colours, Width: size.X, Height: size.Y}}
 	var shown []uint8
 	for _, f := range movie {

@@ -85,7 +85,8 @@ func startServer(ctx context.Context) (base string, stop func(), err error) {
 	}
 	line, _ := bufio.NewReader(output).ReadString('\n')
 	output.Close()
-	if base = regexp.MustCompile(`http://[^/\s]+`).FindString(line); base == "" {
+	base = regexp.MustCompile(`http://[^/\s]+`).FindString(line)
+	if base == "" {
 		stop()
 		return "", nil, fmt.Errorf("viz serve printed %q, and no address", line)
 	}

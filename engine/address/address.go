@@ -123,7 +123,8 @@ func combinedDigest(first, second engine.View) string {
 
 // Stamped returns the address with the current revision of the model, a digest and its own length.
 func (a Address) Stamped(digest string) Address {
-	a.Revision, a.Digest = a.Scenario.Revision, digest
+	a.Revision = a.Scenario.Revision
+	a.Digest = digest
 	a.Sized, a.Length = true, len(a.queryWithoutDigest())
 	return a
 }
@@ -132,8 +133,16 @@ func (a Address) Stamped(digest string) Address {
 // revision, the digest and the notes of the original link, and a preset, a tail or a question's
 // step that no longer fits the run.
 func (a Address) withoutStaleParts() Address {
-	a.Revision, a.Digest, a.Unknown, a.Move = 0, "", nil, Move{}
-	a.Sized, a.Length, a.Lost, a.Foreign, a.Newer, a.Notes = false, 0, "", nil, nil, nil
+	a.Revision = 0
+	a.Digest = ""
+	a.Unknown = nil
+	a.Move = Move{}
+	a.Sized = false
+	a.Length = 0
+	a.Lost = ""
+	a.Foreign = nil
+	a.Newer = nil
+	a.Notes = nil
 	if a.AskFrom > len(a.Schedule) {
 		a.AskFrom = 0
 	}
@@ -183,7 +192,8 @@ func withQuestionMark(q string) string {
 // Query returns the canonical query, without the question mark. The stamp comes first if it has a
 // revision, and last otherwise.
 func (a Address) Query() string {
-	stamp, rest := a.formatQueryParts(true), a.queryWithoutDigest()
+	stamp := a.formatQueryParts(true)
+	rest := a.queryWithoutDigest()
 	if a.Revision == 0 {
 		stamp, rest = rest, stamp
 	}

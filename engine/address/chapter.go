@@ -57,13 +57,21 @@ type Chapter struct {
 
 // On returns the address of a step on the way to the chapter.
 func (c Chapter) On(step int) Chapter {
-	c.Answer, c.Guess, c.Way, c.Step, c.Digest = "", "", true, step, ""
+	c.Answer = ""
+	c.Guess = ""
+	c.Way = true
+	c.Step = step
+	c.Digest = ""
 	return c
 }
 
 // Plain returns the chapter without an answer, and at its own step.
 func (c Chapter) Plain() Chapter {
-	c.Answer, c.Guess, c.Way, c.Step, c.Digest = "", "", false, 0, ""
+	c.Answer = ""
+	c.Guess = ""
+	c.Way = false
+	c.Step = 0
+	c.Digest = ""
 	return c
 }
 
@@ -164,7 +172,8 @@ func (c *Chapter) readStep(k string) error {
 	if err != nil || n < 0 || n > MaxEvents {
 		return malformedLinkError(c.Scenario, "k is the number of a step, not %s.", engine.Quote(k))
 	}
-	c.Way, c.Step = true, n
+	c.Way = true
+	c.Step = n
 	return nil
 }
 

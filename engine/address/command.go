@@ -24,7 +24,8 @@ func parseCommandLine(all []*engine.Scenario, text string) (p Pasted, ok bool) {
 		switch {
 		case slices.Contains([]string{"-p", "--preset", "--setup", "--set"}, flag):
 			if !given && len(words) > 1 {
-				value, words = words[1], words[1:]
+				value = words[1]
+				words = words[1:]
 			}
 			if flag == "-p" || flag == "--preset" {
 				preset = value
@@ -52,7 +53,9 @@ func parseCommandLine(all []*engine.Scenario, text string) (p Pasted, ok bool) {
 	if preset != "" {
 		p.Query = "p=" + preset
 	}
-	p.Events, p.Set, p.Command = events, set, true
+	p.Events = events
+	p.Set = set
+	p.Command = true
 	return p, true
 }
 
@@ -60,7 +63,8 @@ func parseCommandLine(all []*engine.Scenario, text string) (p Pasted, ok bool) {
 func splitShellWords(line string) []string {
 	var all []string
 	var b strings.Builder
-	quote, open := rune(0), false
+	quote := rune(0)
+	open := false
 	for _, r := range line {
 		switch {
 		case quote != 0 && r == quote:
@@ -68,7 +72,8 @@ func splitShellWords(line string) []string {
 		case quote != 0:
 			b.WriteRune(r)
 		case r == '\'' || r == '"':
-			quote, open = r, true
+			quote = r
+			open = true
 		case isInvisible(r):
 			if open || b.Len() > 0 {
 				all = append(all, b.String())

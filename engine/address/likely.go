@@ -112,7 +112,8 @@ func linkLikePieces(text string) []string {
 				continue // the value of its last part was something else
 			}
 			if containsPagePath(piece) || isIssueKey(piece) {
-				if all = append(all, piece); len(all) == most {
+				all = append(all, piece)
+				if len(all) == most {
 					return all
 				}
 			}

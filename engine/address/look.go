@@ -40,16 +40,20 @@ func (a *Address) readLook(x string) error {
 	}
 	words := strings.Split(x, ".")
 	if slices.Contains(Looks, words[0]) {
-		a.Look.Run, words = words[0], words[1:]
+		a.Look.Run = words[0]
+		words = words[1:]
 	}
 	if len(words) > 0 && words[0] == diagramWord {
-		a.Look.Diagram, words = true, words[1:]
+		a.Look.Diagram = true
+		words = words[1:]
 	}
 	if len(words) > 0 && words[0] == endingWord {
-		a.Look.Ending, words = true, words[1:]
+		a.Look.Ending = true
+		words = words[1:]
 	}
 	if len(words) == 2 && words[0] == "key" && isCellName(words[1]) {
-		a.Look.Key, words = words[1], nil
+		a.Look.Key = words[1]
+		words = nil
 	}
 	if len(words) > 0 {
 		return malformedLinkError(a.Scenario, "x is %s, diagram, or a name as in key.s1, not %s.", strings.Join(Looks, ", "), engine.Quote(x))
@@ -138,7 +142,8 @@ func (a Address) Looking(l Look) Address {
 // Alone returns the first or the second run of the address without the other.
 func (a Address) Alone(second bool) Address {
 	a.Setup = a.Given(second)
-	a.Second, a.Look.Run = engine.Setup{}, ""
+	a.Second = engine.Setup{}
+	a.Look.Run = ""
 	return a.withoutStaleParts()
 }
 

@@ -60,7 +60,8 @@ func (a Address) Meant(first engine.View) bool {
 // Made returns the address with the revision and the digest that a link or a file gives for its
 // state.
 func (a Address) Made(revision int, digest string) Address {
-	a.Revision, a.Digest = revision, digest
+	a.Revision = revision
+	a.Digest = digest
 	return a
 }
 

@@ -52,7 +52,8 @@ func Parse(all []*engine.Scenario, path, query string) (Address, error) {
 		return Address{}, err
 	}
 	a, err := addressFromQueryValues(s, play, q.values)
-	a.Foreign, a.Newer = q.foreign, q.newer
+	a.Foreign = q.foreign
+	a.Newer = q.newer
 	if a, err = a.checkForMissingEnd(q, err); err != nil {
 		return a, err
 	}
@@ -90,7 +91,9 @@ func (a *Address) readPreset(p string) error {
 	if err != nil {
 		return malformedLinkError(a.Scenario, "This report has no run called %s.", engine.Quote(p))
 	}
-	a.Preset, a.Setup, a.Schedule = p, setup, events
+	a.Preset = p
+	a.Setup = setup
+	a.Schedule = events
 	return nil
 }
 
@@ -98,7 +101,8 @@ func (a *Address) readPreset(p string) error {
 // address shows the scenario's own run.
 func (a *Address) readEvents(e string) error {
 	after, unknown := a.Scenario.Schedule(e)
-	a.Schedule, a.Unknown = append(slices.Clip(a.Schedule), after...), unknown
+	a.Schedule = append(slices.Clip(a.Schedule), after...)
+	a.Unknown = unknown
 	if n := len(a.Schedule) + len(unknown); n == 0 {
 		a.Schedule = a.Scenario.Run
 	} else if n > MaxEvents {

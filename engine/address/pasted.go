@@ -201,7 +201,9 @@ func parseLinkWord(all []*engine.Scenario, text string, depth int) (Pasted, bool
 		}
 	}
 	if p, ok := findPageInPath(all, path); ok {
-		p.Query, p.Fragment, p.Taken = query, fragment, taken
+		p.Query = query
+		p.Fragment = fragment
+		p.Taken = taken
 		return p, true
 	}
 	for pair := range strings.SplitSeq(query, "&") { // the link of a mail filter has ours in a part of its own
@@ -271,7 +273,8 @@ func findPageInPath(all []*engine.Scenario, path string) (p Pasted, ok bool) {
 		}
 		id, page, _ := strings.Cut(path[at+len("/s/"):], "/")
 		here := "/s/" + strings.ToLower(id)
-		if page = strings.TrimSuffix(page, "/"); page != "" {
+		page = strings.TrimSuffix(page, "/")
+		if page != "" {
 			here += "/" + page
 		}
 		if last == "" {

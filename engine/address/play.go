@@ -36,7 +36,8 @@ func (a Address) Plays() (engine.Posed, bool) {
 // Having returns the same run with another number of hints, and with or without the answer that no
 // schedule does it.
 func (a Address) Having(hints int, none bool) Address {
-	a.Play.Hints, a.Play.None = hints, none
+	a.Play.Hints = hints
+	a.Play.None = none
 	return a.withoutStaleParts()
 }
 
@@ -53,7 +54,8 @@ func (a *Address) beginChallenge(values map[string]string) error {
 	if !ok {
 		return &Fault{Missing, a.Scenario.Issue + " has no challenge " + engine.Quote(a.Play.Name) + ". Its page of challenges lists all.", a.Scenario}
 	}
-	a.Setup, a.Schedule = c.Setup, c.Events
+	a.Setup = c.Setup
+	a.Schedule = c.Events
 	for _, p := range partTable {
 		if key := p.Key.Key; p.runs && values[key] != "" {
 			return malformedLinkError(a.Scenario, "A challenge begins at its own start. Leave out %s.", key)

@@ -24,7 +24,8 @@ func (a Address) withLinkedProcesses() Address {
 	if i < 0 {
 		return a
 	}
-	guess, others := s.Settings[i].Choices[0], s.Settings[i].Choices[1:]
+	guess := s.Settings[i].Choices[0]
+	others := s.Settings[i].Choices[1:]
 	replaceGuess := func(setup engine.Setup, choice engine.Option) engine.Setup {
 		if setup.Is(processSetting, guess.Key) {
 			setup, _ = setup.With(engine.Assignment{Key: processSetting, Choice: choice.Key}) // it is the setting's own

@@ -14,7 +14,8 @@ const MaxQuestion = 400
 // Asking returns the same state with a question that is asked from a step of the run on. An empty
 // question removes it.
 func (a Address) Asking(question string, from int) Address {
-	a.Question, a.AskFrom = question, from
+	a.Question = question
+	a.AskFrom = from
 	return a.withoutStaleParts()
 }
 

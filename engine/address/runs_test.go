@@ -13,13 +13,15 @@ import (
 func TestLongestRun(t *testing.T) {
 	for _, s := range all {
 		m := s.Build(s.Default())
-		now, schedule := m.Start(), engine.Schedule{}
+		now := m.Start()
+		schedule := engine.Schedule{}
 		for len(schedule) < 200 {
 			longest := m.Events()[0].Event // where nothing can happen, a step all the same
 			var code string
 			for _, c := range m.Choices(now) {
 				if c.Reason == "" && len(c.Event.Code) > len(code) {
-					longest, code = c.Event.Event, c.Event.Code
+					longest = c.Event.Event
+					code = c.Event.Code
 				}
 			}
 			event, _ := m.Find(string(longest))

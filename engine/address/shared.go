@@ -43,7 +43,8 @@ func (c *Chapter) readSharedNotesQuery(query string) error {
 		return &Fault{TooLong, "This link is too long for a walkthrough. Ask its sender for a shorter one, or for a file.", c.Scenario}
 	}
 	values, _ := url.ParseQuery(query) // what other programs have added may be anything
-	if c.Text = values.Get("text"); c.Text == "" {
+	c.Text = values.Get("text")
+	if c.Text == "" {
 		return malformedLinkError(c.Scenario, "The end of this link is missing: it has no notes. Ask its sender for the whole link.")
 	}
 	note, step, _ := strings.Cut(cmp.Or(values.Get("note"), "1"), ".")

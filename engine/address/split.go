@@ -46,7 +46,8 @@ func parseQuery(s *engine.Scenario, query string) (parsedQuery, error) {
 		if !utf8.ValidString(q.values[key]) {
 			return q, malformedLinkError(s, "The part %s of the link is not valid UTF-8.", key)
 		}
-		if q.has[key] = true; !isRevisionOrDigestKey(key) {
+		q.has[key] = true
+		if !isRevisionOrDigestKey(key) {
 			q.countPairLength(pair)
 		}
 	}

@@ -8,7 +8,8 @@ import (
 
 // InTail returns the address of step n of the tail, which follows the last step of the run.
 func (a Address) InTail(n int) Address {
-	a.Step, a.Tail = len(a.Schedule), n
+	a.Step = len(a.Schedule)
+	a.Tail = n
 	return a.withoutStaleParts()
 }
 

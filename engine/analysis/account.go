@@ -196,7 +196,8 @@ func (a *Account) RunEnding() Ending {
 		e.MissesBug = a.Forecast.isTailComplete()
 	}
 	if e.IsPending {
-		e.Text, e.Conclusion = sayLookingAhead, Conclusion{Kind: SearchPending}
+		e.Text = sayLookingAhead
+		e.Conclusion = Conclusion{Kind: SearchPending}
 	}
 	return e
 }
@@ -241,7 +242,8 @@ func (a *Account) Endings() []NamedEnding {
 	if a.Forecast == nil {
 		return nil
 	}
-	all, seen := []NamedEnding{{a.RunEnding(), versionName(a.At.Setup)}}, []engine.Setup{a.At.Setup}
+	all := []NamedEnding{{a.RunEnding(), versionName(a.At.Setup)}}
+	seen := []engine.Setup{a.At.Setup}
 	for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {
 		if other := a.UnderRole(role); other != nil && !slices.Contains(seen, other.At.Setup) {
 			all, seen = append(all, NamedEnding{other.RunEnding(), versionName(other.At.Setup)}), append(seen, other.At.Setup)
@@ -254,7 +256,8 @@ func (a *Account) Endings() []NamedEnding {
 // minimal: no single component can be left out. It returns nil unless the run or its tail fails, some components have
 // the patch already, and patching the others helps.
 func (a *Account) MissingPatches() (components []string) {
-	shipped, patched := a.UnderRole(engine.SetupShipped), a.UnderRole(engine.SetupPatched)
+	shipped := a.UnderRole(engine.SetupShipped)
+	patched := a.UnderRole(engine.SetupPatched)
 	doesHarm := a.Forecast != nil && a.Forecast.Marks.Harm >= 0
 	patchHelps := doesHarm && patched != nil && patched.Forecast.isHarmless()
 	if !patchHelps || shipped == nil {

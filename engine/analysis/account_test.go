@@ -57,7 +57,8 @@ func doesHarm(setup engine.Setup, schedule engine.Schedule) bool {
 func checkEnding(t *testing.T, a *analysis.Account, counts map[any]int) {
 	t.Helper()
 	e := a.RunEnding()
-	if counts[e.Sign]++; e.Sign != analysis.Good {
+	counts[e.Sign]++
+	if e.Sign != analysis.Good {
 		return
 	}
 	if doesHarm(a.At.Setup, a.At.Schedule) || a.At.Setup.Rejected() != "" || endsHalted(a.Forecast) {
@@ -76,7 +77,8 @@ func checkMissingPatches(t *testing.T, a *analysis.Account, counts map[any]int) 
 		return
 	}
 	counts["missing patch"]++
-	setup, patched := a.At.Setup, a.UnderRole(engine.SetupPatched)
+	setup := a.At.Setup
+	patched := a.UnderRole(engine.SetupPatched)
 	for _, sw := range a.At.Scenario.Switches {
 		if sw.Version && slices.Contains(missing, sw.Component) {
 			setup, _ = setup.With(engine.Assignment{Key: sw.Key, Choice: patched.At.Setup.Get(sw.Key)})
@@ -108,10 +110,12 @@ func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) 
 	o.only = e.Rule
 	var at point
 	for n, step := range f.Trace.Steps[:e.HarmStep] {
-		if at = o.arrive(at, step.State); n < e.Deciding-1 || n > e.Deciding || n < e.Deciding && e.MayBeEarlier || !o.expand(at) {
+		at = o.arrive(at, step.State)
+		if n < e.Deciding-1 || n > e.Deciding || n < e.Deciding && e.MayBeEarlier || !o.expand(at) {
 			continue
 		}
-		if counts["decision"]++; o.isDecided() != (n == e.Deciding) {
+		counts["decision"]++
+		if o.isDecided() != (n == e.Deciding) {
 			t.Errorf("%s: step %d is said to decide %s, but at step %d that is %v", e.Of.At, e.Deciding, e.Rule, n, o.isDecided())
 		}
 	}
@@ -151,12 +155,14 @@ func TestMissingPatchMustHelp(t *testing.T) {
 
 func TestDecisionKeepsToItsRule(t *testing.T) {
 	e := account(t, "hdds-16804?v=d1.no-term-check.terms.3.kinds.replication.time.on&e=s1-1-p2.dp1.fo2.hb1.p1.f1-1-p2-1.tk0.s1-2-p2.tk0.tk0.tk0.s1-2-p2.dp1.dp1.p1.cl1-2-p2-2").Explain("")
-	if checkExplanation(t, e, map[any]int{}); e.Deciding <= 8 {
+	checkExplanation(t, e, map[any]int{})
+	if e.Deciding <= 8 {
 		t.Errorf("step %d decides %s, before its command is sent", e.Deciding, e.Rule)
 	}
 	for _, link := range []string{"hdds-16810?v=d1-start.gone-b0.failures.2&e=st2-1-3.f2-1.rp2-1-1.ra2", "hdds-16810?p=limit-order"} {
 		e := account(t, link).Explain("")
-		if checkExplanation(t, e, map[any]int{}); e.Deciding == 0 && !strings.Contains(e.Held, "left alone") {
+		checkExplanation(t, e, map[any]int{})
+		if e.Deciding == 0 && !strings.Contains(e.Held, "left alone") {
 			t.Errorf("%s: %q", link, e.Held)
 		}
 	}
@@ -200,7 +206,8 @@ func TestWhyOfASecondRule(t *testing.T) {
 		}
 		return -1
 	}, engine.Always("safe", "Safe", failsIn(3)), engine.Eventually("done", "Done", failsIn(0, 1)))
-	s.Mechanic, s.Presets = "b comes first.", []engine.Preset{{Name: engine.ReportPresetName, Title: "Report", Events: "b1", Headline: "safe"}}
+	s.Mechanic = "b comes first."
+	s.Presets = []engine.Preset{{Name: engine.ReportPresetName, Title: "Report", Events: "b1", Headline: "safe"}}
 	ready, err := s.Ready()
 	if err != nil {
 		t.Fatal(err)

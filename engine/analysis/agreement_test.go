@@ -59,8 +59,10 @@ func TestWhyTellsWhatThePatchLeaves(t *testing.T) {
 		"etcd-13766?v=m1.index-last.m2.index-last.defrag.on&e=t2.w2.c2.k2.t2.w2.d2.x2.r2.s2.t2.w2.k2.t2.w2.c2": true,
 	} {
 		a := account(t, link)
-		e, patched := a.Explain(""), a.UnderRole(engine.SetupPatched)
-		cause, got := patched.Explain("").Cause, e.Lines[2].Text
+		e := a.Explain("")
+		patched := a.UnderRole(engine.SetupPatched)
+		cause := patched.Explain("").Cause
+		got := e.Lines[2].Text
 		if strings.Contains(got, patched.Forecast.Ending(nil).Text) != hasOtherCause || strings.Contains(got, cause) != hasOtherCause {
 			t.Errorf("%s ends %q with the patch, because %q, but the explanation says %q", link, patched.RunEnding().Text, cause, got)
 		}
@@ -116,7 +118,8 @@ func TestEventsAreLabelledOnlyForANamedOrImmediateHarm(t *testing.T) {
 		"hdds-13086?e=rq1.dp1.mv4.rq1.dp1":    false, // the run ends well, and no event does harm at once
 		"hdds-16832?p=limit-waiting":          false, // the ring is stuck, whatever comes last
 	} {
-		a, labelled := account(t, link), 0
+		a := account(t, link)
+		labelled := 0
 		g := a.Judge(false)
 		for event := range a.Outlook().Labels {
 			if g.Label(event) != 0 {
@@ -237,7 +240,8 @@ func TestHaltingRulesNothingOut(t *testing.T) {
 // before the false claim begins.
 func TestHealedFlagBelongsToTheHarmOfTheEnding(t *testing.T) {
 	a := account(t, "hdds-16810?v=d1.release.d2.release.d3.release.d1-start.4.d3-start.1.failures.1.lockstep.on&e=st2-1-3.st1-2-3.fr2-1-i.f1-2")
-	f, named := a.Forecast, a.RunEnding().Step
+	f := a.Forecast
+	named := a.RunEnding().Step
 	if healed := flagOf(f, analysis.FlagHealed).Step; f.RuleAt(named) != "bcsid-held" || f.Marks.Healed > named || healed <= named {
 		t.Errorf("the ending names %s at step %d, and the flag is at %d", f.RuleAt(named), named, healed)
 	}
@@ -276,7 +280,8 @@ func TestNoFlagRepairsDataThatWasRight(t *testing.T) {
 func TestOnlyWithThePatchNeedsAnotherKindOfHarm(t *testing.T) {
 	a := account(t, "hdds-17579?v=om1.term-check.om2.term-check.om3.term-check.third.full.option.linearizable.lease.on.reads.any.before.1"+
 		"&e=w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.w2.r2-1.c2.rd2-d.rd2-l.ix2.h2.l3.rd2-s")
-	f, shipped := a.Forecast, a.UnderRole(engine.SetupShipped).Forecast
+	f := a.Forecast
+	shipped := a.UnderRole(engine.SetupShipped).Forecast
 	if e := a.RunEnding(); f.RuleAt(e.Step) == shipped.RuleAt(shipped.Trace.Len()) || e.Sign != analysis.Bad || e.Text != f.Ending(nil).Text {
 		t.Errorf("it ends %s, and as shipped %s", e, shipped.Ending(nil))
 	}

@@ -125,7 +125,8 @@ func TestStoppingEarlyDoesNotFixLiveness(t *testing.T) {
 	breaksLiveness := func(r *analysis.Run) bool {
 		return slices.ContainsFunc(r.Violations(r.Trace.Len()), func(v engine.Verdict) bool { return v.Kind == engine.KindEventually })
 	}
-	run, prefix := analysis.Replay(at), events[:len(events)-3]
+	run := analysis.Replay(at)
+	prefix := events[:len(events)-3]
 	if !breaksLiveness(run) || breaksLiveness(analysis.Replay(address.Of(s, setup, prefix))) {
 		t.Fatal("the whole run must break a liveness rule, and its prefix must not")
 	}

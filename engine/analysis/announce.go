@@ -21,8 +21,10 @@ func (a *Account) preferReportsHarm() *Outlook {
 	if !(ranking{}).outranks(a.rankOutlook(o)) {
 		return o
 	}
-	f, step := a.Forecast, a.shownStep()
-	query, nearest := f.outlookQueryAt(step, false), a.predictWay(o.Way)
+	f := a.Forecast
+	step := a.shownStep()
+	query := f.outlookQueryAt(step, false)
+	nearest := a.predictWay(o.Way)
 	query.ignored = f.ruleMasks().progress
 	for i := range f.roles {
 		if nearest.isBroken(nearest.Own, i) {
@@ -58,13 +60,15 @@ func (a *Account) tryWay(o *Outlook, events engine.Schedule) *Outlook {
 	if len(events) == 0 || o.seen == nil {
 		return o
 	}
-	f, step := a.Forecast, a.shownStep()
+	f := a.Forecast
+	step := a.shownStep()
 	path := a.predictWay(events).ownPathToHarm(step)
 	if len(path.events) == 0 {
 		return o
 	}
 	other := f.harmPossibleOutlook(step, path, o.seen)
-	known, found := a.rankOutlook(o), a.rankOutlook(other)
+	known := a.rankOutlook(o)
+	found := a.rankOutlook(other)
 	if f.isSameRisk(other.Rule, o.Rule) && !o.IsStuck { // only then does a reader compare their lengths
 		known.distance, found.distance = len(o.Way), len(other.Way)
 	}
@@ -87,7 +91,8 @@ func (g *Guide) exchangeWays() {
 
 // outlookAsEnding converts the outlook o to an [Ending], which is the form in which a [Box] holds its answer.
 func (a *Account) outlookAsEnding(o *Outlook) Ending {
-	f, c := a.Forecast, o.Conclusion
+	f := a.Forecast
+	c := o.Conclusion
 	restIsHarmlessTail := a.shownStep() >= f.Own && f.End == Well
 	foundNoFailure := c.Kind == CannotFail || c.Kind == SearchIncomplete
 	if restIsHarmlessTail && foundNoFailure && o.Failure == nil {
@@ -105,7 +110,8 @@ func (b Box) announcedWay() *Account {
 	if b.Outlook == nil || len(b.Outlook.Way) == 0 {
 		return nil
 	}
-	a, step := b.Of, b.Of.shownStep()
+	a := b.Of
+	step := b.Of.shownStep()
 	return resultOrZero(func() *Account {
 		return a.getOrCreate(a.At.Onto(slices.Concat(a.Forecast.Schedule[:step], b.Outlook.Way), step)).ensureDecidedSteps()
 	})

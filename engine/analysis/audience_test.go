@@ -26,7 +26,8 @@ func TestOnlyPagesTellOfAStall(t *testing.T) {
 
 func TestEachAudienceHasItsWording(t *testing.T) {
 	const failed = "hdds-17458?p=report"
-	released, onPage := account(t, failed).Forecast, pageAccount(t, failed).Forecast
+	released := account(t, failed).Forecast
+	onPage := pageAccount(t, failed).Forecast
 	if a, b := flagOf(released, analysis.FlagHarm), flagOf(onPage, analysis.FlagHarm); a.Step != b.Step {
 		t.Errorf("the run fails at step %d for programs, and at step %d on pages", a.Step, b.Step)
 	}

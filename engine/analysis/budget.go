@@ -73,7 +73,9 @@ func (d *declarations) boundsSpentAhead(w *walker, from engine.State, wantsWides
 	if d.declared.Spent == nil {
 		return condition{}
 	}
-	queue, seen, events := []engine.State{from}, map[engine.State]bool{from: true}, w.allEvents()
+	queue := []engine.State{from}
+	seen := map[engine.State]bool{from: true}
+	events := w.allEvents()
 	for i := 0; i < min(len(queue), maxBudgetStates); i++ {
 		spent = widerBounds(spent, d.spentBounds(queue[i]))
 		if spent.holds && !wantsWidest {

@@ -37,7 +37,8 @@ func (f *Forecast) failures() (all []failure) {
 // property.
 func (f *Forecast) failureOf(rule string) (failure, bool) {
 	i := f.ruleIndex(rule)
-	found, isNamed := failure{Rule: rule, Step: f.firstViolationStep(i)}, map[string]bool{}
+	found := failure{Rule: rule, Step: f.firstViolationStep(i)}
+	isNamed := map[string]bool{}
 	for n := found.Step; 0 <= n && n <= f.Trace.Len(); n++ {
 		if f.isBroken(n, i) {
 			for _, cell := range f.Trace.Steps[n].Verdicts[i].Cells {
@@ -88,7 +89,8 @@ func (a *Account) Contrast() (c contrast) {
 	if unpatched == nil || unpatched == a {
 		return c
 	}
-	own, base := a.ensureDecidedSteps().Forecast, unpatched.Forecast
+	own := a.ensureDecidedSteps().Forecast
+	base := unpatched.Forecast
 	var partial *wordedFailure
 	for _, x := range own.failures() {
 		theirs, isShared := base.failureOf(x.Rule)
@@ -107,7 +109,8 @@ func (a *Account) Contrast() (c contrast) {
 			c.Added = cmp.Or(c.Added, own.wordFailure(x))
 		} else if partial == nil {
 			partial = own.wordFailure(x)
-			partial.Nodes, partial.IsPartial = x.nodesBeyond(theirs), true
+			partial.Nodes = x.nodesBeyond(theirs)
+			partial.IsPartial = true
 		}
 	}
 	c.Added = cmp.Or(c.Added, partial)

@@ -39,7 +39,8 @@ func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 // searchSteps is Search without the twin. Its result is incomplete if ctx has ended.
 func (f *Forecast) searchSteps(ctx context.Context) *Forecast {
 	searched := *f
-	searched.steps, searched.IsPending = slices.Clone(f.steps), false
+	searched.steps = slices.Clone(f.steps)
+	searched.IsPending = false
 	if len(f.roles) <= maxRules {
 		_ = engine.Contain(func() { // if the model panics, keep what is known so far
 			s := newSearch(ctx, f, maxRunStates)
@@ -60,7 +61,8 @@ func (f *Forecast) markDecidedSteps(s *search) {
 	for n := f.Trace.Len(); n >= 0; n-- {
 		step := &f.steps[n]
 		if step.fate == unknown && n < f.Trace.Len() {
-			step.fate, step.mustBreak = f.fateFromNextStep(n), f.steps[n+1].mustBreak
+			step.fate = f.fateFromNextStep(n)
+			step.mustBreak = f.steps[n+1].mustBreak
 		}
 		if !step.isOutcomeFinal() {
 			from := node{f.Trace.Steps[n].State, met[n]}
@@ -97,12 +99,14 @@ func (f *Forecast) findRuleDecidingSteps(ctx context.Context) {
 // findRuleDecidingStep walks back from step, which breaks rule i, for as long as every order of
 // fair events would still break that rule, and returns the earliest such step.
 func (f *Forecast) findRuleDecidingStep(ctx context.Context, i, step int) decision {
-	s, rule := newSearch(ctx, f, maxRuleStates), uint64(1)<<i
+	s := newSearch(ctx, f, maxRuleStates)
+	rule := uint64(1) << i
 	isOnlyRule := s.harmful|s.progress == rule
 	s.harmful, s.progress, s.once = s.harmful&rule, s.progress&rule, s.once&rule
 	met := s.metRulesPerStep(f.Trace.Steps)
 	for ; step > 0; step-- {
-		before, fate := &f.Trace.Steps[step-1], f.steps[step-1].fate
+		before := &f.Trace.Steps[step-1]
+		fate := f.steps[step-1].fate
 		// The search of all rules together answers for this rule, except in two cases.
 		isDoomedByOtherRule := fate == doomed && f.steps[step-1].mustBreak&rule == 0
 		mayBeKnownAlone := fate == unknown && !isOnlyRule
@@ -182,7 +186,8 @@ func (d *declarations) ruleMasks() (s ruleMasks) {
 // metRulesPerStep returns a bit mask for each step: the eventually-rules that need to be met only
 // once, and have been met at or before that step.
 func (s ruleMasks) metRulesPerStep(steps []engine.Step) []uint64 {
-	all, met := make([]uint64, len(steps)), uint64(0)
+	all := make([]uint64, len(steps))
+	met := uint64(0)
 	for n := range steps {
 		for i := range steps[n].Verdicts {
 			if steps[n].Verdicts[i].Reason == "" {
@@ -237,7 +242,8 @@ func (s *search) exploreNode(n node, failing uint64, entry int) fate {
 	}
 	s.statesLeft--
 	s.statesVisited++
-	liveIndex, moves := len(s.live), s.successors(n.state, s.order.After(entry))
+	liveIndex := len(s.live)
+	moves := s.successors(n.state, s.order.After(entry))
 	c := component{first: liveIndex, entry: entry, unmet: failing & s.progress &^ n.met, mustBreak: math.MaxUint64}
 	c.waiting = make([]int, len(moves))
 	for i, m := range moves {
@@ -270,7 +276,8 @@ func (s *search) popDoomedComponent() {
 	for _, l := range s.live[c.first:] {
 		s.visits[l] = visit{fate: doomed, mustBreak: c.mustBreak}
 	}
-	if s.live, s.components = s.live[:c.first], s.components[:len(s.components)-1]; len(s.components) > 0 {
+	s.live, s.components = s.live[:c.first], s.components[:len(s.components)-1]
+	if len(s.components) > 0 {
 		s.topComponent().mustBreak &= c.mustBreak
 	}
 }
@@ -301,7 +308,8 @@ func (s *search) exploreSuccessor(from node, failed uint64, m move) fate {
 func (s *search) mergeCycle(liveIndex, event int) *component {
 	top := len(s.components) - 1
 	for ; s.components[top].first > liveIndex; top-- {
-		inner, outer := &s.components[top], &s.components[top-1]
+		inner := &s.components[top]
+		outer := &s.components[top-1]
 		outer.unmet &= inner.unmet
 		outer.mustBreak &= inner.mustBreak
 		outer.waiting = slices.DeleteFunc(outer.waiting, func(e int) bool { return e == inner.entry || !slices.Contains(inner.waiting, e) })

@@ -63,17 +63,21 @@ func (o *oracle) arrive(from point, state engine.State) point {
 // expand builds the graph, and returns false if it is too large.
 func (o *oracle) expand(start point) bool {
 	const maxPoints = 400
-	o.points, o.enabled = []point{start}, nil
+	o.points = []point{start}
+	o.enabled = nil
 	for i := 0; i < len(o.points) && i < maxPoints; i++ {
-		from, edges := o.points[i], map[int]int{}
+		from := o.points[i]
+		edges := map[int]int{}
 		for _, e := range engine.Fair(o.machine.Events()) {
 			next, _, reason := o.machine.Step(from.state, e)
 			if reason != "" {
 				continue
 			}
-			if edges[e] = -1; !o.doesHarm(from.state, next) {
+			edges[e] = -1
+			if !o.doesHarm(from.state, next) {
 				to := o.arrive(from, next)
-				if edges[e] = slices.Index(o.points, to); edges[e] < 0 {
+				edges[e] = slices.Index(o.points, to)
+				if edges[e] < 0 {
 					edges[e], o.points = len(o.points), append(o.points, to)
 				}
 			}
@@ -84,7 +88,8 @@ func (o *oracle) expand(start point) bool {
 }
 
 func (o *oracle) reach(from int) []bool {
-	reached, queue := make([]bool, len(o.points)), []int{from}
+	reached := make([]bool, len(o.points))
+	queue := []int{from}
 	for reached[from] = true; len(queue) > 0; queue = queue[1:] {
 		for _, to := range o.enabled[queue[0]] {
 			if to >= 0 && !reached[to] {
@@ -148,11 +153,13 @@ func compareWithOracle(t *testing.T, setup engine.Setup, schedule engine.Schedul
 	o := newOracle(setup, f.Trace.Machine)
 	var at point
 	for n, step := range f.Trace.Steps[:f.Own+1] {
-		if at = o.arrive(at, step.State); f.At(n) == analysis.Harm || !o.expand(at) {
+		at = o.arrive(at, step.State)
+		if f.At(n) == analysis.Harm || !o.expand(at) {
 			continue
 		}
 		want := o.isDecided()
-		if counts[want]++; (f.At(n) == analysis.Decided) != want || !f.IsKnown(n) {
+		counts[want]++
+		if (f.At(n) == analysis.Decided) != want || !f.IsKnown(n) {
 			t.Fatalf("%s, %s, step %d of %s is %s, but decided is %v", setup.Scenario().ID, setup.Words(), n, setup.Scenario().Codes(schedule), f.At(n), want)
 		}
 	}
@@ -214,7 +221,8 @@ func failsIn(states ...int) func(*int) engine.Reason {
 // TestDecidedInRandomGraphs has what the reports have little of: loops within loops, and unfair ones.
 func TestDecidedInRandomGraphs(t *testing.T) {
 	const states, events = 8, 4
-	random, counts := rand.New(rand.NewPCG(45, 2)), map[bool]int{}
+	random := rand.New(rand.NewPCG(45, 2))
+	counts := map[bool]int{}
 	for range 1500 {
 		var edges [states][events]int
 		for s := range edges {
@@ -258,7 +266,8 @@ func TestWithoutDeclarationsEachRuleIsHarm(t *testing.T) {
 	f := counter(3, engine.Always("never-two", "Never two", failsIn(2))).Searched()
 	var got []analysis.Outcome
 	for n := range f.Trace.Steps {
-		if got = append(got, f.At(n)); f.Line(n) == "" {
+		got = append(got, f.At(n))
+		if f.Line(n) == "" {
 			t.Errorf("step %d has no words", n)
 		}
 	}

@@ -70,7 +70,11 @@ func (a *Account) Ending() Ending {
 		return e
 	}
 	if o := a.Outlook(); o != nil && o.Harm != HarmDone {
-		e.Sign, e.Text, e.IsPending, e.Outlook, e.Conclusion = o.Sign, o.Text, o.IsPending, o, o.Conclusion
+		e.Sign = o.Sign
+		e.Text = o.Text
+		e.IsPending = o.IsPending
+		e.Outlook = o
+		e.Conclusion = o.Conclusion
 	}
 	return e
 }

@@ -45,7 +45,8 @@ func (f *Forecast) endingAs(end Outcome, other *Forecast) Ending {
 		}
 	case Open:
 		e.Step, e.Conclusion = max(0, f.endingStep()), f.concludeFailure(nil)
-		if e.IsPending = f.isEndPending(); !e.IsPending {
+		e.IsPending = f.isEndPending()
+		if !e.IsPending {
 			e.Sign = Warning
 		}
 	case Dormant:
@@ -54,7 +55,8 @@ func (f *Forecast) endingAs(end Outcome, other *Forecast) Ending {
 		e.Conclusion = Conclusion{Kind: RunPasses, Caveat: InfeasibleStep, Steps: f.Marks.Unfit}
 		e.Fitting = presetWithClosestSettings(f.Setup, func(engine.Preset) bool { return true })
 	default:
-		if e.Conclusion, e.Sign = f.concludeWithoutFailure(other); other != nil && f.isTailComplete() {
+		e.Conclusion, e.Sign = f.concludeWithoutFailure(other)
+		if other != nil && f.isTailComplete() {
 			e.IsPending, e.MissesBug = other.isEndPending(), !other.mayEndBadly()
 		}
 	}
@@ -143,7 +145,9 @@ func (f *Forecast) endingStep() int {
 	if f.Marks.Harm < 0 {
 		return -1
 	}
-	first, last, focus := f.worstHarmStep(f.Marks.Harm, f.Trace.Len()), f.lastHarmStep(), 0
+	first := f.worstHarmStep(f.Marks.Harm, f.Trace.Len())
+	last := f.lastHarmStep()
+	focus := 0
 	if f.At(f.Trace.Len()) == Harm {
 		focus = last
 	}
@@ -157,7 +161,8 @@ func (f *Forecast) endingStep() int {
 // worstHarmStep returns the step with the most severe violation of the failure that starts at step begin. A failure
 // can violate further properties while it lasts. Steps after last are ignored.
 func (f *Forecast) worstHarmStep(begin, last int) int {
-	worst, rank := begin, func(n int) ranking { return ranking{severity: f.severityAt(n)} }
+	worst := begin
+	rank := func(n int) ranking { return ranking{severity: f.severityAt(n)} }
 	for n := begin + 1; n <= last && f.steps[n].harm == begin; n++ {
 		if f.doesHarm(n) && f.severityAt(n) >= 0 && rank(n).outranks(rank(worst)) {
 			worst = n

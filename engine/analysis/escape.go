@@ -104,7 +104,8 @@ func (w *walker) eventsWithoutFaults() []int {
 // function accepts. If the list last is not nil, it holds one event that must end the sequence. It
 // returns the added moves, or false if it finds none within maxDetours tries or ctx ends.
 func (s *search) findDetour(start detour, events, last []int, accepts func(detour) bool) ([]move, bool) {
-	queue, seen := []detour{start}, map[node]bool{start.node: true}
+	queue := []detour{start}
+	seen := map[node]bool{start.node: true}
 	for i := 0; i < len(queue) && i < maxDetours && !yield.Stopped(s.ctx); i++ {
 		ends := queue[i : i+1]
 		if last != nil {
@@ -133,7 +134,8 @@ func (s *search) findDetourByPostponing(d detour, action string, accepts func(de
 			break
 		}
 		isOther := func(n detour) bool { return s.events[n.moves[len(n.moves)-1].event].Action != action }
-		if d = next[max(0, slices.IndexFunc(next, isOther))]; accepts(d) {
+		d = next[max(0, slices.IndexFunc(next, isOther))]
+		if accepts(d) {
 			return d.moves[1:], true
 		}
 	}
@@ -159,7 +161,8 @@ func (s *search) tailOutcome(d detour) Outcome {
 	unmet := d.failing
 	for i, m := range tail {
 		var isHarmless bool
-		if d.node, d.failing, isHarmless = s.applyMove(d.node, d.failing, m); !isHarmless {
+		d.node, d.failing, isHarmless = s.applyMove(d.node, d.failing, m)
+		if !isHarmless {
 			return Harm
 		}
 		if i < len(tail)-loop {

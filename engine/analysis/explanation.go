@@ -83,7 +83,8 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 		e.tellsRemainingHarm = of == patched
 		if own == f.Own && of != patched { // with the patch, a way to harm is not the way of that version
 			left, goesWrong := patched.Forecast.describeWhatPatchLeaves(e)
-			text, e.tellsRemainingHarm = strings.TrimSpace(text+" "+left), goesWrong
+			text = strings.TrimSpace(text + " " + left)
+			e.tellsRemainingHarm = goesWrong
 		}
 		e.Lines = append(e.Lines, Point{OfPatch, "", -1, text})
 		if patched.Forecast.Marks.Acts >= 0 {
@@ -223,7 +224,8 @@ func (e Explanation) isOfOtherProblem() bool {
 // defect. It adds the cause if e gives a different cause. text is empty if f goes well, or if it goes wrong exactly
 // as e has already explained.
 func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWrong bool) {
-	at, explained := f.momentAt(f.endingStep(), f.endingStep()), e.Of.Forecast
+	at := f.momentAt(f.endingStep(), f.endingStep())
+	explained := e.Of.Forecast
 	switch {
 	case at.Rule == "" && f.Marks.Dormant >= 0:
 		at = f.ruleMoment(f.mainBrokenRule())
@@ -232,11 +234,13 @@ func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWron
 	case at.Rule == e.Rule && f.isOtherProblem(at.Harm) && e.isOfOtherProblem():
 		return "", false // e has already said that the patch is not about this problem
 	}
-	why, clause := f.Why(at.Rule), f.describeViolation(at)
+	why := f.Why(at.Rule)
+	clause := f.describeViolation(at)
 	if f.Marks.Harm >= 0 && f.isOtherProblem(at.Harm) && explained.breaks(at.Rule) {
 		return fmt.Sprintf(sayOtherRemains, clause) + unsaidSentences(why.Cause, e.Cause), true
 	}
-	if text = e.describeHarmWithPatch(clause, why); text != "" && f.Marks.Harm < 0 && f.defectPasses(at.Rule) {
+	text = e.describeHarmWithPatch(clause, why)
+	if text != "" && f.Marks.Harm < 0 && f.defectPasses(at.Rule) {
 		text += " " + sayPasses
 	}
 	return text, true
@@ -265,7 +269,8 @@ func unsaidSentences(text, said string) (added string) {
 		case strings.HasPrefix(sentence, "So "):
 			added += premise
 		}
-		added, premise = added+" "+sentence, ""
+		added = added + " " + sentence
+		premise = ""
 	}
 	return added
 }

@@ -25,13 +25,15 @@ func traceWithCheckerFinding(setup engine.Setup, trace engine.Trace) engine.Trac
 // unknown elsewhere, because a graph cannot evaluate the rule. Without a finding, the step is
 // unchanged.
 func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engine.Step {
-	step, finding := trace.Steps[n], setup.Scenario().Finding
+	step := trace.Steps[n]
+	finding := setup.Scenario().Finding
 	if finding == nil {
 		return step
 	}
 	rule := engine.Verdict{Property: cmp.Or(finding.Property, "finding"), Title: finding.Rule, Kind: engine.KindAlways, Outcome: engine.Unknown}
 	if isCheckerFindingAt(setup, trace, n) {
-		rule.Outcome, rule.Reason = engine.Broken, finding.Reason
+		rule.Outcome = engine.Broken
+		rule.Reason = finding.Reason
 	}
 	isFinding := func(v engine.Verdict) bool { return v.Property == finding.Property }
 	step.Verdicts = append(slices.DeleteFunc(slices.Clone(step.Verdicts), isFinding), rule)

@@ -37,9 +37,11 @@ func (f *Forecast) Flags() []Flag {
 		if at.Rule != f.brokenHarmRule(f.Marks.Harm) { // left alone, another harm comes first
 			at = f.momentAt(step, f.Marks.Harm)
 		}
-		label, note := f.wording.flagDecided, f.describeThreat(at, true)
+		label := f.wording.flagDecided
+		note := f.describeThreat(at, true)
 		if f.decisions[f.ruleIndex(at.Rule)].mayBeEarlier {
-			label, note = label+" by now", note+" "+sayMayBeEarlier
+			label = label + " by now"
+			note = note + " " + sayMayBeEarlier
 		}
 		all = append(all, Flag{FlagDecided, step, label, note})
 	}
@@ -102,7 +104,8 @@ func (f *Forecast) firstHarmDecision() int {
 	if !ok || f.At(d.step) != Decided {
 		return -1
 	}
-	done, alone := f.momentAt(f.Marks.Harm, f.Marks.Harm), f.comingHarmMoment(d.step)
+	done := f.momentAt(f.Marks.Harm, f.Marks.Harm)
+	alone := f.comingHarmMoment(d.step)
 	if alone.Rule != done.Rule && f.roles[f.ruleIndex(done.Rule)] == harmful { // left alone, another harm comes first
 		if later := f.forecastLeftAloneFrom(d.step); later.breaks(done.Rule) {
 			alone = later.ruleMoment(done.Rule)

@@ -57,10 +57,13 @@ func (a *Account) Judge(asksEnding bool) *Guide {
 // ownOutlook returns the outlook of a box, without the caveats that are not caused by the box's version. For example,
 // a run waits for a crashed node in every version, so the box does not mention that wait.
 func (b Box) ownOutlook() Ending {
-	a, o, f := b.Of, b.Outlook, b.Of.Forecast
+	a := b.Of
+	o := b.Outlook
+	f := b.Of.Forecast
 	isOwnWait := o.Conclusion.Kind == CannotFail && a.isOwnWait()
 	if o.proof != nil && o.Failure == nil {
-		proof, halted := *o.proof, halts{now: f.haltedAt(a.shownStep()), end: f.haltedAt(f.Trace.Len())}
+		proof := *o.proof
+		halted := halts{now: f.haltedAt(a.shownStep()), end: f.haltedAt(f.Trace.Len())}
 		if f.finalWait().holds && !isOwnWait { // the search has also tried the events that end the wait
 			halted = halts{}
 		}
@@ -99,7 +102,8 @@ func (a *Account) newGuide(setups []engine.Setup, givesEndings bool) (g *Guide, 
 	g = &Guide{of: a, GivesEndings: givesEndings}
 	consider := func(of *Account) *Account {
 		isSettled, isPending := of.isSettled()
-		g.GivesEndings, isOpen = g.GivesEndings || isSettled, isOpen || isPending
+		g.GivesEndings = g.GivesEndings || isSettled
+		isOpen = isOpen || isPending
 		return of
 	}
 	for _, setup := range setups {
@@ -169,7 +173,8 @@ func (a *Account) isSettled() (isSettled, isPending bool) {
 		return a.Forecast.isEndPending() || a.Forecast.IsPending && !a.Forecast.IsKnown(a.shownStep())
 	}
 	settled := func() bool {
-		f, now := a.Forecast, a.Forecast.At(a.shownStep())
+		f := a.Forecast
+		now := a.Forecast.At(a.shownStep())
 		fails := f.End == Harm || f.End == Healed || now == Decided
 		isInfeasible := f.End == Unfit || now == Unfit
 		return fails || isInfeasible
@@ -185,7 +190,8 @@ func (a *Account) isSettled() (isSettled, isPending bool) {
 // then.
 func (g *Guide) endingInBox(a *Account) Ending {
 	e := g.endingBesideOther(a)
-	if e.Conclusion.IsRegression = false; e.Conclusion.Achieved != "" && !e.IsPending && a.Failure() == nil {
+	e.Conclusion.IsRegression = false
+	if e.Conclusion.Achieved != "" && !e.IsPending && a.Failure() == nil {
 		e.Sign = Good
 	}
 	e.Text = e.Conclusion.text()
@@ -219,8 +225,10 @@ func (g *Guide) endingBesideOther(a *Account) Ending {
 // Patched is set only if the patch prevents the failure that is explained.
 func (g *Guide) Explain(rule string) Explanation {
 	a := g.of
-	e, ok := Explanation{}, false
-	f, step := a.Forecast, a.shownStep()
+	e := Explanation{}
+	ok := false
+	f := a.Forecast
+	step := a.shownStep()
 	isAhead := f.steps[step].harm < 0 || step < f.endingStep()
 	showsTheBugNow := f.doesHarm(step) && !f.isOtherProblem(step)
 	followsBoxes := f.Own > 0 && isAhead && !showsTheBugNow
@@ -247,7 +255,8 @@ func (b Box) describeRiskBeside(e Explanation) string {
 	if b.Outlook == nil || b.Outlook.Harm != HarmPossible {
 		return ""
 	}
-	why, risk := Why{}, b.Of.Forecast.describeRisk(b.Outlook.Rule)
+	why := Why{}
+	risk := b.Of.Forecast.describeRisk(b.Outlook.Rule)
 	if way := b.announcedWay(); way != nil {
 		why = way.Forecast.Why(b.Outlook.Rule)
 	}
@@ -276,7 +285,8 @@ func (g *Guide) explainBoxes() (Explanation, bool) {
 			if way == nil {
 				continue
 			}
-			if e = way.explainRun("", b.Of.shownStep()); way != g.Way {
+			e = way.explainRun("", b.Of.shownStep())
+			if way != g.Way {
 				e.Patched = nil // its step would not be one of the timeline
 			}
 			f := b.Of.Forecast
@@ -288,7 +298,8 @@ func (g *Guide) explainBoxes() (Explanation, bool) {
 			}
 		}
 		if b.Of != g.of {
-			if e.Version = versionName(b.Setup); e.Patched == b.Of { // the version shown is the cure, and not the patch
+			e.Version = versionName(b.Setup)
+			if e.Patched == b.Of { // the version shown is the cure, and not the patch
 				e.Patched = nil
 			}
 		}
@@ -313,7 +324,9 @@ func (b Box) harmRule() string {
 // The outlook has a label for each event that does, decides or prevents its harm. A page can show those labels
 // only if the reader knows which harm is meant, so the box of the run's own versions must name the same harm.
 func (g *Guide) Label(e engine.Event) Label {
-	f, step, box := g.of.Forecast, g.of.shownStep(), g.ownBox()
+	f := g.of.Forecast
+	step := g.of.shownStep()
+	box := g.ownBox()
 	o := cmp.Or(box.Outlook, g.of.Outlook())
 	if o == nil {
 		return 0
@@ -321,7 +334,8 @@ func (g *Guide) Label(e engine.Event) Label {
 	if o.IsStuck && f.At(step) == Decided {
 		return 0 // the run gets stuck in any order, so the event that happens to come last is not to blame
 	}
-	label, named := o.Labels[e], box.harmRule()
+	label := o.Labels[e]
+	named := box.harmRule()
 	doesOtherHarm := label == DoesHarm && f.isOtherProblemAfter(step, e)
 	if named == "" {
 		// The box says that the run ends well. An event that would show the bug at once still needs its warning.

@@ -12,7 +12,8 @@ import (
 // checkGuide checks that both boxes answer one question, and that Next begins the announced way.
 func checkGuide(t *testing.T, a *analysis.Account, counts map[any]int) {
 	t.Helper()
-	g, isHarmed := a.Guide(), false
+	g := a.Guide()
+	isHarmed := false
 	for _, box := range g.Boxes {
 		if (box.Outlook == nil) != g.GivesEndings || box.IsPending || box.Text == "" {
 			t.Errorf("%s gives endings: %v, but has the box %+v", a.At, g.GivesEndings, box.Ending)
@@ -20,20 +21,23 @@ func checkGuide(t *testing.T, a *analysis.Account, counts map[any]int) {
 		isHarmed = isHarmed || box.Of.Forecast.End == analysis.Harm || box.Of.Forecast.End == analysis.Healed
 	}
 	if g.GivesEndings {
-		if counts["endings"]++; g.Way != nil {
+		counts["endings"]++
+		if g.Way != nil {
 			t.Errorf("%s gives endings, and follows a way", a.At)
 		}
 		return
 	}
 	o := g.Boxes[slices.IndexFunc(g.Boxes, func(b analysis.Box) bool { return b.Of == a })].Outlook
-	if counts["outlooks"]++; isHarmed || (g.Way != nil) != (o.Harm == analysis.HarmPossible) {
+	counts["outlooks"]++
+	if isHarmed || (g.Way != nil) != (o.Harm == analysis.HarmPossible) {
 		t.Fatalf("%s has the outlook %s; its own steps do harm: %v; it follows a way: %v", a.At, o.Harm, isHarmed, g.Way != nil)
 	}
 	if g.Way == nil {
 		return
 	}
 	counts["way"]++
-	f, own := g.Way.Forecast, len(a.At.Schedule)
+	f := g.Way.Forecast
+	own := len(a.At.Schedule)
 	if !slices.Equal(f.Schedule[:f.Own], slices.Concat(a.At.Schedule, o.Way)) || f.Marks.Harm != own+len(o.Way) || f.RuleAt(f.Marks.Harm) != o.Rule {
 		t.Errorf("%s announces %s after %v, but Next leads to %s at step %d", a.At, o.Rule, o.Way, f.RuleAt(f.Trace.Len()), f.Marks.Harm)
 	}
@@ -54,7 +58,8 @@ func checkOneDecidingStep(t *testing.T, f *analysis.Forecast, counts map[any]int
 	if flagged < 0 {
 		return
 	}
-	if counts["flag"]++; flagged != f.Why(f.RuleAt(f.Marks.Harm)).Deciding {
+	counts["flag"]++
+	if flagged != f.Why(f.RuleAt(f.Marks.Harm)).Deciding {
 		t.Errorf("%v: the flag is at step %d, which does not decide the first harm", f.Schedule, flagged)
 	}
 }
@@ -95,7 +100,8 @@ func TestQuestionOfTheBoxesAndWayOfNext(t *testing.T) {
 		{"hdds-16804?v=kinds.ec&p=report", true, ""},
 	} {
 		a := account(t, c.link)
-		g, way := a.Guide(), ""
+		g := a.Guide()
+		way := ""
 		if g.Way != nil {
 			way = a.At.Scenario.Codes(g.Way.At.Schedule[a.At.Step:])
 		}
@@ -159,7 +165,8 @@ func TestFlagDecidesTheHarmThatIsExplained(t *testing.T) {
 
 func TestWhyNamesTheHarmThatThePatchLeaves(t *testing.T) {
 	a := account(t, "hdds-13086?e=rq1.dp1.mv4.rq1.dp1.p1.p1")
-	e, patched := a.Explain(""), a.UnderRole(engine.SetupPatched).RunEnding()
+	e := a.Explain("")
+	patched := a.UnderRole(engine.SetupPatched).RunEnding()
 	_, harm, _ := strings.Cut(patched.Text, ": ")
 	if last := e.Lines[2]; patched.Sign != analysis.Bad || harm == "" || last.Topic != analysis.OfPatch || !strings.Contains(last.Text, harm) {
 		t.Errorf("with the patch it ends %s, but the explanation is %+v", patched, e.Lines)
@@ -172,7 +179,8 @@ func TestWrongAnswerDoesNotHeal(t *testing.T) {
 		"hdds-16804?p=asked-again": true,
 	} {
 		a := account(t, link)
-		e, flag := a.RunEnding(), flagOf(a.Forecast, analysis.FlagHealed)
+		e := a.RunEnding()
+		flag := flagOf(a.Forecast, analysis.FlagHealed)
 		if e.Outcome != analysis.Healed || flag.Step < 0 || strings.Contains(e.Text, "healed") != heals || (flag.Label == "healed") != heals {
 			t.Errorf("%s ends %s (%s), with the flag %+v", link, e, e.Outcome, flag)
 		}

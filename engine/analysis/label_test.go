@@ -45,7 +45,8 @@ func TestLabelsThatAPageShows(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			ofOutlook, onPage := a.Outlook().Labels[events[0]], a.Judge(false).Label(events[0])
+			ofOutlook := a.Outlook().Labels[events[0]]
+			onPage := a.Judge(false).Label(events[0])
 			if ofOutlook == 0 || (onPage == ofOutlook) != c.isShown {
 				t.Errorf("the outlook has the label %q, and the page %q", ofOutlook, onPage)
 			}

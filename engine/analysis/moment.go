@@ -89,7 +89,8 @@ func (f *Forecast) HarmLabel() string {
 // HarmLabels returns a label of a few words for each step that has a failure, and "" for the other steps. The label
 // changes only when a new failure happens and the previous failure is over.
 func (f *Forecast) HarmLabels() []string {
-	labels, named := make([]string, len(f.steps)), -1
+	labels := make([]string, len(f.steps))
+	named := -1
 	for n, step := range f.steps {
 		if step.outcome != Harm {
 			continue

@@ -50,7 +50,8 @@ func (c *accountCache) findOrigin(at address.Address) (best origin) {
 		rank := []int{-len(setup.Against(own)), len(events), -len(setup.Against(at.Setup))}
 		o := origin{preset: p.Name, length: steps[len(events)], steps: steps, setup: setup}
 		if err == nil && slices.Compare(rank, bestRank) > 0 && c.skipsInserted(o, at.Schedule) {
-			best, bestRank = o, rank
+			best = o
+			bestRank = rank
 		}
 	}
 	return best

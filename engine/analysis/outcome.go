@@ -226,7 +226,8 @@ func (f *Forecast) judgeSteps() {
 		hasCause, hasHarm, doesHarm := f.brokenKindsAt(n)
 		switch {
 		case doesHarm && now.outcome != Harm:
-			now.outcome, now.harm = Harm, n
+			now.outcome = Harm
+			now.harm = n
 			setIfUnset(&f.Marks.Harm, n)
 		case now.outcome == Harm && !doesHarm && f.isDataRestored(n, now.harm, hasHarm):
 			now.outcome = Healed
@@ -268,7 +269,8 @@ func (f *Forecast) isDataRestored(step, harm int, hasHarm bool) bool {
 // the next event cannot happen, both steps have the same answer. If it is fair, does no harm and
 // leads to a safe step, the answer is safe. Otherwise it is unknown.
 func (f *Forecast) fateFromNextStep(step int) fate {
-	next, fate := &f.Trace.Steps[step+1], f.steps[step+1].fate
+	next := &f.Trace.Steps[step+1]
+	fate := f.steps[step+1].fate
 	switch {
 	case !next.Happened():
 		return fate
@@ -281,7 +283,8 @@ func (f *Forecast) fateFromNextStep(step int) fate {
 // setEndOutcome sets f.End. Harm that occurs only in the tail gives [Open], because the tail is
 // just one of the possible orders.
 func (f *Forecast) setEndOutcome() {
-	own, last := f.steps[f.Own], f.steps[f.Trace.Len()]
+	own := f.steps[f.Own]
+	last := f.steps[f.Trace.Len()]
 	switch isHarmed := own.harm >= 0 || own.outcome == Decided; {
 	case isHarmed && last.outcome == Healed && !f.loopDoesHarm():
 		f.End = Healed
@@ -339,7 +342,8 @@ func (f *Forecast) isHarmless() bool { return f.Marks.Harm < 0 && f.End != Unfit
 // [address.MaxEvents].
 func (f *Forecast) StepInto(at address.Address, step int) address.Address {
 	at.Tail = 0
-	if step = min(step, f.Trace.Len(), address.MaxEvents); step > len(at.Schedule) {
+	step = min(step, f.Trace.Len(), address.MaxEvents)
+	if step > len(at.Schedule) {
 		return at.Onto(f.Schedule[:step:step], step)
 	}
 	return at.At(step)

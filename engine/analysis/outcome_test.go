@@ -87,7 +87,8 @@ func TestOutcomes(t *testing.T) {
 		{"etcd-13766?p=report&k=10", analysis.Decided, analysis.Harm},
 	} {
 		f, step := predict(t, c.link)
-		if f = f.Searched(); f.At(step) != c.now || f.End != c.end {
+		f = f.Searched()
+		if f.At(step) != c.now || f.End != c.end {
 			t.Errorf("%s is %s and ends %s, want %s and %s", c.link, f.At(step), f.End, c.now, c.end)
 		}
 		if f.Sign(step) == analysis.Good && c.now != analysis.Well {
@@ -124,7 +125,8 @@ func TestEndingsOfTheReports(t *testing.T) {
 		if why.Cause == "" || why.Held == "" || why.Harm == "" || why.Patch == "" || why.HarmStep != c.harm || why.Deciding != shipped.Escape.From+1 {
 			t.Errorf("%s: incomplete or wrong: %+v, with an escape from step %d", c.id, why, shipped.Escape.From)
 		}
-		from, escape := shipped.Escape.From, shipped.Escape.Schedule
+		from := shipped.Escape.From
+		escape := shipped.Escape.Schedule
 		if well := analysis.Predict(nil, shipped.Setup, escape); escape == nil || well.Marks.Harm >= 0 || well.Marks.Unfit >= 0 || !slices.Equal(escape[:from], shipped.Schedule[:from]) {
 			t.Errorf("%s: %v from step %d is no order that ends well", c.id, escape, from)
 		}
@@ -157,7 +159,8 @@ func TestSignOfAnEnding(t *testing.T) {
 		{"hdds-16810?p=gone", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "gone"}},
 	} {
 		got := account(t, c.link).RunEnding()
-		if got.Text, got.Step, got.Conclusion = "", 0, (analysis.Conclusion{}); got != c.want {
+		got.Text, got.Step, got.Conclusion = "", 0, (analysis.Conclusion{})
+		if got != c.want {
 			t.Errorf("%s ends %#v, want %#v", c.link, got, c.want)
 		}
 	}
@@ -195,7 +198,8 @@ func TestUsedUpBudgetBlamesNobody(t *testing.T) {
 	if f.Stop != analysis.OutOfBudget || f.Marks.Harm >= 0 || f.Sign(last) != analysis.NoSign || f.Line(last) == "" {
 		t.Errorf("it stops by %s, with harm at %d and %q %q", f.Stop, f.Marks.Harm, f.Sign(last), f.Line(last))
 	}
-	if f = searched(t, "hdds-16810?v=commands.2&p=patched-b"); f.Stop != analysis.AtRest || f.End != analysis.Harm {
+	f = searched(t, "hdds-16810?v=commands.2&p=patched-b")
+	if f.Stop != analysis.AtRest || f.End != analysis.Harm {
 		t.Errorf("with a second command the low BCSID remains, but it stops by %s and ends %s", f.Stop, f.End)
 	}
 }
@@ -235,9 +239,11 @@ func TestSteppingIntoTheTail(t *testing.T) {
 			return engine.Replay(machines[u], schedule)
 		}
 		for _, pair := range [][2]engine.Setup{{shipped, patched}, {patched, shipped}} {
-			first, other := analysis.Predict(replay, pair[0], report).Searched(), analysis.Predict(replay, pair[1], report).Searched()
+			first := analysis.Predict(replay, pair[0], report).Searched()
+			other := analysis.Predict(replay, pair[1], report).Searched()
 			for k := first.Own + 1; k <= first.Trace.Len(); k++ {
-				f, switched := analysis.Predict(replay, pair[0], first.Schedule[:k]).Searched(), analysis.Predict(replay, pair[1], first.Schedule[:k]).Searched()
+				f := analysis.Predict(replay, pair[0], first.Schedule[:k]).Searched()
+				switched := analysis.Predict(replay, pair[1], first.Schedule[:k]).Searched()
 				if !slices.Equal(f.Schedule, first.Schedule) || f.Marks != first.Marks || f.Ending(switched) != first.Ending(other) || switched.Ending(f) != other.Ending(first) {
 					t.Errorf("%s, %s, at step %d: %s and %s after %s", s.ID, pair[0].Words(), k, f.Ending(switched), switched.Ending(f), s.Codes(f.Schedule[first.Own:]))
 				}

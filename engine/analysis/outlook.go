@@ -93,7 +93,8 @@ func (a *Account) withModelFailure(o *Outlook) *Outlook {
 	if o.Harm == HarmImpossible {
 		o = Outlook{Harm: HarmUnknown}.worded(Conclusion{Kind: SearchIncomplete, Detail: sayModelHasError})
 	}
-	o.Failure, o.Labels = failure, nil
+	o.Failure = failure
+	o.Labels = nil
 	return o
 }
 
@@ -228,7 +229,8 @@ type halts struct{ now, end condition }
 // safeOutlook returns the [HarmImpossible] outlook of the step shown. It has ✓ only if the run ends
 // well, and is not safe merely because a budget runs out.
 func (a *Account) safeOutlook(seen *Sighting, halted halts) *Outlook {
-	f, step := a.Forecast, a.shownStep()
+	f := a.Forecast
+	step := a.shownStep()
 	spent := widerBounds(resultOrZero(func() condition {
 		spent, _ := f.limitsAfter(newWalker(f.Trace.Machine), move{f.Trace.Steps[step].Event, f.Trace.Steps[step].State})
 		return spent
@@ -239,24 +241,31 @@ func (a *Account) safeOutlook(seen *Sighting, halted halts) *Outlook {
 		isPending = isPending || start == nil
 		return start != nil && start.isSafe && !start.isUnrepeated
 	}
-	o, c := Outlook{Harm: HarmImpossible, proof: seen}, Conclusion{Kind: CannotFail, IsAbstract: seen.isAbstract}
+	o := Outlook{Harm: HarmImpossible, proof: seen}
+	c := Conclusion{Kind: CannotFail, IsAbstract: seen.isAbstract}
 	c.MayStall = f.criteria.reportsStalls && f.declared.Stalled != nil
 	mayRestOnBound := spent.holds && !seen.isSetupSafe
 	switch now, end, shipped := halted.now, halted.end, a.UnderRole(engine.SetupShipped); {
 	case mayRestOnBound && !isSetupSafe(a):
-		c.Caveat, c.Detail, o.Spent = BoundReached, spent.words, spent.words
+		c.Caveat = BoundReached
+		c.Detail = spent.words
+		o.Spent = spent.words
 	case step >= f.Own && f.finalStall().holds:
 		c.Caveat, c.Detail = Stalls, f.finalStall().words
 	case now.holds && end.holds && spent.holds: // as in a version that is not safe, which has halted just the same
-		c.Caveat, c.Detail = BoundReached, spent.words
+		c.Caveat = BoundReached
+		c.Detail = spent.words
 	case now.holds && end.holds:
-		c.Caveat, c.Detail = HaltedNow, now.words
+		c.Caveat = HaltedNow
+		c.Detail = now.words
 	case step >= f.Own && end.holds:
-		c.Caveat, c.Detail = HaltsInTheEnd, end.words
+		c.Caveat = HaltsInTheEnd
+		c.Detail = end.words
 	case f.Setup.Rejected() != "":
 		c.Caveat, c.Detail = VersionRejected, rejectedTitle(f.Setup)
 	case mayRestOnBound && shipped != nil && isSetupSafe(shipped):
-		c.Caveat, c.Detail = SetupTooSmall, spent.words
+		c.Caveat = SetupTooSmall
+		c.Detail = spent.words
 	case c.MayStall && (seen.canStall || f.finalStall().holds):
 		c.Caveat = Stalls
 	case f.End == Well && f.isTailComplete() && !end.holds:
@@ -276,7 +285,8 @@ func (f *Forecast) harmPossibleOutlook(step int, path harmPath, seen *Sighting) 
 	if path.rule >= 0 {
 		rule = f.Trace.Steps[step].Verdicts[path.rule]
 	}
-	o.Rule, o.IsStuck = rule.Property, rule.Kind != engine.KindAlways
+	o.Rule = rule.Property
+	o.IsStuck = rule.Kind != engine.KindAlways
 	c := Conclusion{Kind: CanFail, Detail: f.describeRisk(o.Rule), Steps: len(path.events), IsOtherProblem: path.isOtherProblem}
 	if o.IsStuck {
 		c.Steps = -1
@@ -291,7 +301,8 @@ func (f *Forecast) harmPossibleOutlook(step int, path harmPath, seen *Sighting) 
 // if it is the only event, and otherwise [BeginsWay] unless the event has a label already. way must not be empty.
 func labelFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[engine.Event]Label {
 	all := map[engine.Event]Label{}
-	if maps.Copy(all, labels); len(way) == 1 {
+	maps.Copy(all, labels)
+	if len(way) == 1 {
 		all[way[0]] = DoesHarm // also if it closes a loop, which the state alone does not show
 	} else if all[way[0]] == 0 {
 		all[way[0]] = BeginsWay

@@ -11,7 +11,8 @@ import (
 
 // TestLargeOutlookIsKnown takes each step of the report's runs, and random states in their setups.
 func TestLargeOutlookIsKnown(t *testing.T) {
-	known, all := 0, 0
+	known := 0
+	all := 0
 	for _, s := range reports() {
 		for i, at := range outlookSample(s, engine.SetupShipped, 20) {
 			a := analysis.NewAccount(nil, at)

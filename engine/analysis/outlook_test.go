@@ -33,13 +33,16 @@ func newHarmGraph(setup engine.Setup, trace engine.Trace, step int) *harmGraph {
 		if i == maxPoints {
 			return nil
 		}
-		from, all, fair := g.points[i], map[int]int{}, map[int]int{}
+		from := g.points[i]
+		all := map[int]int{}
+		fair := map[int]int{}
 		for e, info := range g.machine.Events() {
 			next, _, reason := g.machine.Step(from.state, e)
 			if reason != "" {
 				continue
 			}
-			if all[e] = -1; !g.doesHarm(from.state, next) {
+			all[e] = -1
+			if !g.doesHarm(from.state, next) {
 				to := g.arrive(from, next)
 				if _, ok := numbers[to]; !ok {
 					numbers[to], g.points = len(g.points), append(g.points, to)
@@ -105,7 +108,9 @@ func checkWay(t *testing.T, a *analysis.Account) {
 func checkOutlook(t *testing.T, a *analysis.Account, counts map[any]int) {
 	t.Helper()
 	checkWay(t, a)
-	o, f, step := a.Outlook(), a.Forecast, a.At.Step
+	o := a.Outlook()
+	f := a.Forecast
+	step := a.At.Step
 	if o == nil {
 		return
 	}
@@ -130,7 +135,8 @@ func checkOutlook(t *testing.T, a *analysis.Account, counts map[any]int) {
 		counts["stuck"]++
 	}
 	for e, to := range g.edges[0] {
-		event, want := g.machine.Events()[e].Event, analysis.HarmImpossible
+		event := g.machine.Events()[e].Event
+		want := analysis.HarmImpossible
 		if to < 0 || g.canHarm[to] {
 			want = analysis.HarmPossible
 		}
@@ -147,7 +153,8 @@ func checkOutlook(t *testing.T, a *analysis.Account, counts map[any]int) {
 func checkLabel(t *testing.T, a *analysis.Account, event engine.Event, isSafe bool, counts map[any]int) {
 	t.Helper()
 	next := accountOf(a.At.Setup, slices.Concat(a.At.Schedule[:a.At.Step], engine.Schedule{event}))
-	want, now := analysis.Label(0), next.Forecast.At(next.At.Step)
+	want := analysis.Label(0)
+	now := next.Forecast.At(next.At.Step)
 	switch {
 	case now == analysis.Harm && next.Forecast.Stop == analysis.InLoop && a.Outlook().Labels[event] != analysis.DoesHarm:
 		return // whether it closes a loop depends on the steps before
@@ -165,14 +172,16 @@ func checkLabel(t *testing.T, a *analysis.Account, event engine.Event, isSafe bo
 	if got == analysis.BeginsWay {
 		got = 0
 	}
-	if counts[want]++; got != want && next.Outlook() != nil {
+	counts[want]++
+	if got != want && next.Outlook() != nil {
 		t.Errorf("after %s, %s has the label %d, want %d", a.At, event, got, want)
 	}
 }
 
 func TestOutlookInRandomGraphs(t *testing.T) {
 	const states, events = 9, 4
-	random, counts := rand.New(rand.NewPCG(54, 1)), map[any]int{}
+	random := rand.New(rand.NewPCG(54, 1))
+	counts := map[any]int{}
 	for range 1500 {
 		var edges [states][events]int
 		for s := range edges {
@@ -226,7 +235,8 @@ func signedEvent(t *testing.T, a *analysis.Account) engine.Event {
 func outlookSample(s *engine.Scenario, role engine.SetupRole, randomStates int) (all []address.Address) {
 	setup, report, _ := s.Preset(engine.ReportPresetName)
 	setup, _ = compare.WithRole(setup, role)
-	random, m := rand.New(rand.NewPCG(54, 2)), setup.Machine()
+	random := rand.New(rand.NewPCG(54, 2))
+	m := setup.Machine()
 	for range randomStates {
 		all = append(all, address.Of(s, setup, randomRun(random, m, nil, 1+random.IntN(len(report)))))
 	}

@@ -17,7 +17,8 @@ func TestLargePatchedOutlookIsKnown(t *testing.T) {
 		"hdds-17458": false, "hdds-17579": false, "hdds-16810": false, "hdds-16804": true, "hdds-16832": true,
 	} {
 		setups := verdicts.ReportSetups(engine.Find(reports(), id))
-		random, isAbstract := rand.New(rand.NewPCG(1, 2)), false
+		random := rand.New(rand.NewPCG(1, 2))
+		isAbstract := false
 		for range 40 {
 			run := randomRun(random, setups[0].Machine(), nil, 1+random.IntN(40))
 			o := accountOf(setups[1], run).Outlook()

@@ -148,7 +148,8 @@ func (c Conclusion) String() string {
 
 // describeNoFailure words [CannotFail] or [RunPasses] with its caveat.
 func (c Conclusion) describeNoFailure() string {
-	claim, isOutlook := "No failure", c.Kind == CannotFail
+	claim := "No failure"
+	isOutlook := c.Kind == CannotFail
 	if isOutlook {
 		claim = "No interleaving fails"
 	}

@@ -50,11 +50,14 @@ func (f *Forecast) areUnpatched(cells []string, unpatched engine.Setup) bool {
 
 // exempt judges the steps of a new forecast again, and ignores the exempted violations.
 func (f *Forecast) exempt(exemptions []exemption) {
-	if f.exemptions = exemptions; len(exemptions) == 0 {
+	f.exemptions = exemptions
+	if len(exemptions) == 0 {
 		return
 	}
 	f.Trace = withExemptions(f.Trace, exemptions)
-	f.Marks.Dormant, f.Marks.Harm, f.Marks.Healed = -1, -1, -1
+	f.Marks.Dormant = -1
+	f.Marks.Harm = -1
+	f.Marks.Healed = -1
 	f.judgeSteps()
 }
 

@@ -28,7 +28,8 @@ func (f *Forecast) canStall(w *walker, from engine.State) bool {
 		return false
 	}
 	isStalled := func(s engine.State) bool { return callDeclared(f.declared.Stalled, s) != "" }
-	queue, seen := []engine.State{from}, map[engine.State]bool{from: true}
+	queue := []engine.State{from}
+	seen := map[engine.State]bool{from: true}
 	for _, run := range limitRuns(f.Setup.Scenario(), w) {
 		for start := range run {
 			if s, ok := w.followUntil(from, run[start:], isStalled); ok && !seen[s] {
@@ -42,7 +43,8 @@ func (f *Forecast) canStall(w *walker, from engine.State) bool {
 			if seen[m.state] {
 				continue
 			}
-			if queue, seen[m.state] = append(queue, m.state), true; isStalled(m.state) {
+			queue, seen[m.state] = append(queue, m.state), true
+			if isStalled(m.state) {
 				if tail, _, _ := w.extendFairly([]move{m}); len(tail) == 0 || isStalled(tail[len(tail)-1].state) {
 					return true
 				}
@@ -57,7 +59,8 @@ func (f *Forecast) canStall(w *walker, from engine.State) bool {
 func (w *walker) followUntil(state engine.State, events []int, passes func(engine.State) bool) (engine.State, bool) {
 	for i := range events {
 		if next := w.successors(state, events[i:i+1]); len(next) > 0 {
-			if state = next[0].state; passes(state) {
+			state = next[0].state
+			if passes(state) {
 				return state, true
 			}
 		}

@@ -59,7 +59,8 @@ func (r *Run) Summary() string {
 		}
 		return fmt.Sprintf("%s at step %d: %s", Violated, v.Step, v.Title)
 	}
-	status, reason := r.Status(), "this setup has no rule that a run could break"
+	status := r.Status()
+	reason := "this setup has no rule that a run could break"
 	switch origin := r.Setup.Scenario().Origin; {
 	case status == Clean:
 		reason = "this run breaks no promised rule"

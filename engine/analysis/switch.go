@@ -22,7 +22,10 @@ func (a *Account) Switched(to address.Address) address.Address {
 	}
 	at := a.WithoutTail()
 	intoTail := a.At.Step + a.At.Tail - at.Step
-	at.Setup, at.Second, at.Look.Run, at.Tail = to.Setup, to.Second, to.Look.Run, 0
+	at.Setup = to.Setup
+	at.Second = to.Second
+	at.Look.Run = to.Look.Run
+	at.Tail = 0
 	if restored, ok := a.restorePreset(at); ok {
 		at = restored
 	} else {
@@ -52,7 +55,8 @@ func (a *Account) carryOver(at address.Address) address.Address {
 	if at.Preset == engine.ReportPresetName && len(at.Schedule) == len(preset) {
 		return at // Check, the walkthrough and the prerendered pages cite the step numbers of the ticket's run
 	}
-	events, old := at.Schedule, []engine.Machine{a.Forecast.Trace.Machine}
+	events := at.Schedule
+	old := []engine.Machine{a.Forecast.Trace.Machine}
 	if a.Second != nil {
 		old = append(old, a.Second.Forecast.Trace.Machine)
 	}
@@ -91,7 +95,8 @@ func (a *Account) restorePreset(at address.Address) (restored address.Address, o
 	if a.source.Replay(a.At.Setup, again).Steps[len(again)].State != old.Steps[o.length].State {
 		return at, false // switching back would lose events, such as those that an author has inserted
 	}
-	at.Preset, at.Look.Ending = o.preset, false
+	at.Preset = o.preset
+	at.Look.Ending = false
 	return withEvents(at, slices.Concat(events, at.Schedule[o.length:]), func(step int) int {
 		if step > o.length {
 			return len(events) + step - o.length
@@ -120,7 +125,8 @@ func (a *Account) withoutOldTail(at address.Address) address.Address {
 	for _, branch := range at.Branches {
 		first = max(first, branch.Step+1)
 	}
-	old, switched := a.source.Replay(a.At.Setup, at.Schedule), a.source.Replay(at.Setup, at.Schedule)
+	old := a.source.Replay(a.At.Setup, at.Schedule)
+	switched := a.source.Replay(at.Setup, at.Schedule)
 	end := len(at.Schedule)
 	for step := end - 1; step >= first && slices.Equal(tailAfter(old, step), at.Schedule[step:]); step-- {
 		if tailAfter(switched, step) == nil {
@@ -140,7 +146,8 @@ func tailAfter(t engine.Trace, step int) engine.Schedule {
 
 // enterTail returns the address of a step of the tail of at, or of the tail's end if that comes first.
 func (c *accountCache) enterTail(at address.Address, steps int) address.Address {
-	own, first := len(at.Schedule), c.predict(at.Setup, at.Schedule)
+	own := len(at.Schedule)
+	first := c.predict(at.Setup, at.Schedule)
 	if !at.Compares() {
 		return first.StepInto(at, own+steps)
 	}

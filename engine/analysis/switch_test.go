@@ -83,7 +83,8 @@ func checkSwitches(t *testing.T, all []*engine.Scenario, perPreset int) {
 // checkInserted checks the events that a switch has added to a run, and returns their number.
 func checkInserted(t *testing.T, from, to address.Address) int {
 	t.Helper()
-	steps, both := carry.Steps(from.Schedule, to.Schedule), to.Under(from.Setup)
+	steps := carry.Steps(from.Schedule, to.Schedule)
+	both := to.Under(from.Setup)
 	if steps == nil || !slices.Equal(statesOf(from, len(from.Schedule)), statesOf(both, len(both.Schedule))) {
 		t.Errorf("%s passes through other states than %s", both, from)
 		return 0

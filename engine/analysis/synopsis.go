@@ -39,7 +39,8 @@ func (a *Account) Summarize(step int) summary {
 	rule := f.ruleDeclaration(at.Rule)
 	s := summary{Synopsis: callDeclared(f.declared.Synopsis, at), Rule: at.Rule, Step: step, IsOtherProblem: f.isOtherProblem(step)}
 	s.Outcome = cmp.Or(s.Outcome, f.labelOfHarm(step))
-	s.TellsEvent, s.ChecksRecovery = s.Failure != "", f.declared.IsRestored != nil
+	s.TellsEvent = s.Failure != ""
+	s.ChecksRecovery = f.declared.IsRestored != nil
 	s.Failure = cmp.Or(s.Failure, f.describeViolation(at))
 	s.Why = cmp.Or(s.Why, callDeclared(rule.Cause, at))
 	s.Impact = cmp.Or(s.Impact, callDeclared(rule.Effect, at))
@@ -56,7 +57,8 @@ func (a *Account) Summarize(step int) summary {
 	}
 	if !s.IsOtherProblem {
 		report := a.reportPresetForecast()
-		if s.IsReported = report != nil && report.breaks(s.Rule); report == nil || report.hasHarmLike(s.Rule) { // the same words fit the same risk
+		s.IsReported = report != nil && report.breaks(s.Rule)
+		if report == nil || report.hasHarmLike(s.Rule) { // the same words fit the same risk
 			a.fillFromReport(&s, rule)
 		}
 	}

@@ -44,7 +44,8 @@ func newWalker(m engine.Machine) *walker {
 func Continue(trace engine.Trace) (continued engine.Trace, settled int) {
 	w := newWalker(trace.Machine)
 	tail, stop, loop := w.extendFairly(w.trailingFairMoves(trace.Steps))
-	if continued = trace.Further(w.toSchedule(tail)); stop == AtBound {
+	continued = trace.Further(w.toSchedule(tail))
+	if stop == AtBound {
 		return continued, -1
 	}
 	return continued, loopStart(continued, loop) - 1
@@ -55,7 +56,8 @@ func Continue(trace engine.Trace) (continued engine.Trace, settled int) {
 func loopStart(t engine.Trace, events int) int {
 	n := t.Len() + 1
 	for events > 0 {
-		if n--; t.Steps[n].Happened() {
+		n--
+		if t.Steps[n].Happened() {
 			events--
 		}
 	}
@@ -89,7 +91,8 @@ func (w *walker) trailingFairMoves(steps []engine.Step) []move {
 	var path []move
 	for n := len(steps) - 1; n >= 0; n-- {
 		if s := &steps[n]; s.Happened() {
-			if path = append(path, move{s.Event, s.State}); n == 0 || !w.events[s.Event].Fair {
+			path = append(path, move{s.Event, s.State})
+			if n == 0 || !w.events[s.Event].Fair {
 				break
 			}
 		}
@@ -107,7 +110,8 @@ func (w *walker) extendFairly(path []move) (tail []move, stop Stop, loop int) {
 		if len(next) == 0 {
 			return path[own:], AtRest, 0
 		}
-		if loop = w.loopLength(path, next); loop > 0 {
+		loop = w.loopLength(path, next)
+		if loop > 0 {
 			return path[own:], InLoop, loop
 		}
 		if len(path)-own == maxFairEvents {
@@ -155,11 +159,13 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 	w := newWalker(own.Machine)
 	tail, stop, loop := w.extendFairly(w.trailingFairMoves(own.Steps))
 	whole := own
-	if f.Schedule, f.Stop = slices.Clip(schedule), stop; len(tail) > 0 {
+	f.Schedule, f.Stop = slices.Clip(schedule), stop
+	if len(tail) > 0 {
 		f.Schedule = slices.Clip(append(f.Schedule, w.toSchedule(tail)...))
 		whole = own.Further(f.Schedule[f.Own:])
 	}
-	if f.Trace = whole; stop != AtBound {
+	f.Trace = whole
+	if stop != AtBound {
 		f.Trace = whole.Ended()
 	}
 	if loop > 0 {
@@ -168,7 +174,10 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 	if !f.violatesLiveness() {
 		f.cutAtRestingPlace()
 	} else if bound := f.blockingBound(whole.Steps[whole.Len()].State); bound.holds {
-		f.Trace, f.Stop, f.loopStart, f.usedUp = whole, OutOfBudget, 0, bound.words
+		f.Trace = whole
+		f.Stop = OutOfBudget
+		f.loopStart = 0
+		f.usedUp = bound.words
 	} else if f.onlyWaits(w, whole.Steps[whole.Len()].State) {
 		f.Trace = whole
 	}

@@ -87,13 +87,16 @@ func (f *Forecast) markImpossibleInEveryVersion(replay Replayer) {
 // stepsImpossibleOn replays the run on m, and returns those of the given steps that m cannot take
 // either. steps must be in ascending order.
 func (f *Forecast) stepsImpossibleOn(m engine.Machine, steps []int) (skipped []int) {
-	quiet, state := engine.NewQuiet(m), m.Start()
+	quiet := engine.NewQuiet(m)
+	state := m.Start()
 	for n := 1; len(steps) > 0; n++ {
 		var happens bool
-		if state, happens = quiet.Next(state, f.Trace.Steps[n].Event); n != steps[0] {
+		state, happens = quiet.Next(state, f.Trace.Steps[n].Event)
+		if n != steps[0] {
 			continue
 		}
-		if steps = steps[1:]; !happens {
+		steps = steps[1:]
+		if !happens {
 			skipped = append(skipped, n)
 		}
 	}
@@ -110,7 +113,8 @@ func (f *Forecast) markDifferenceFromShipped(replay Replayer) {
 	_ = engine.Contain(func() { // the ending of the shipped version reports its failure
 		shipped := replay(setup, f.Schedule)
 		for n := 1; n <= f.Trace.Len() && f.actsLine == ""; n++ {
-			if f.actsLine = f.describeDifferenceFromShipped(n, shipped); f.actsLine != "" {
+			f.actsLine = f.describeDifferenceFromShipped(n, shipped)
+			if f.actsLine != "" {
 				f.Marks.Acts, f.actingVersion = n, f.nameActingVersion(replay, n, setup, shipped)
 			}
 		}
@@ -171,7 +175,8 @@ func (f *Forecast) describeDifferenceFromShipped(step int, shipped engine.Trace)
 	if f.declared.Acts != nil {
 		return f.declared.Acts(f.momentAt(step, -1), shipped)
 	}
-	here, there := &f.Trace.Steps[step], &shipped.Steps[step]
+	here := &f.Trace.Steps[step]
+	there := &shipped.Steps[step]
 	switch {
 	case here.Happened() == there.Happened() && here.State == there.State:
 		return ""
@@ -203,7 +208,8 @@ func (f *Forecast) markReplicasAgreeAgain() {
 // setup's, among those that the given function accepts. It returns "" if there is none.
 func presetWithClosestSettings(setup engine.Setup, accepts func(engine.Preset) bool) string {
 	s := setup.Scenario()
-	nearest, least := "", 0
+	nearest := ""
+	least := 0
 	for _, p := range s.Presets {
 		other, _, err := s.Preset(p.Name)
 		if err != nil || !accepts(p) {
@@ -220,7 +226,8 @@ func presetWithClosestSettings(setup engine.Setup, accepts func(engine.Preset) b
 			}
 		}
 		if nearest == "" || distance < least {
-			nearest, least = p.Name, distance
+			nearest = p.Name
+			least = distance
 		}
 	}
 	return nearest

@@ -123,8 +123,10 @@ func (f *Forecast) findAwaited(replay Replayer) string {
 	if f.Marks.Harm >= 0 || !f.isTailComplete() || !f.hasRemedies() {
 		return ""
 	}
-	w, end := newWalker(f.Trace.Machine), f.Trace.Steps[f.Trace.Len()].State
-	remedies, halt := w.findRemedies(end), f.halt(end)
+	w := newWalker(f.Trace.Machine)
+	end := f.Trace.Steps[f.Trace.Len()].State
+	remedies := w.findRemedies(end)
+	halt := f.halt(end)
 	var helps func(move) bool
 	switch {
 	case halt.holds && f.awaitsElection(): // a cluster gets over that fault by itself
@@ -185,7 +187,8 @@ func (f *Forecast) findUnpatchedFailure(replay Replayer) int {
 		run := newForecast(setup, replay(setup, schedule), schedule, true)
 		return run.Trace.Steps[max(0, run.Marks.Harm)].Event
 	}
-	event, s := -1, f.Setup.Scenario()
+	event := -1
+	s := f.Setup.Scenario()
 	if setup, ok := compare.WithRole(f.Setup, engine.SetupShipped); ok && setup != f.Setup {
 		event = find(setup, f.Schedule)
 	}
@@ -206,7 +209,8 @@ func (f *Forecast) nameRemedy(m move) string {
 // and the run must wait for a paused thread that the unpatched run does not wait for. A wait for a crashed or
 // partitioned node never counts, because that node is missing in every version.
 func (a *Account) isOwnWait() bool {
-	f, unpatched := a.Forecast, a.UnderRole(engine.SetupShipped)
+	f := a.Forecast
+	unpatched := a.UnderRole(engine.SetupShipped)
 	if f.Marks.Acts < 0 || !strings.HasSuffix(f.finalWait().words, " to "+toResume) {
 		return false
 	}

@@ -48,7 +48,8 @@ func (f *Forecast) RuleAt(step int) string {
 // Why returns the cause, the deciding step, the harm and the patch for the named rule. If the rule
 // is not promised, or the run and its tail keep it, the texts are empty and the steps are -1.
 func (f *Forecast) Why(rule string) Why {
-	why, i := Why{Deciding: -1, HarmStep: -1}, f.ruleIndex(rule)
+	why := Why{Deciding: -1, HarmStep: -1}
+	i := f.ruleIndex(rule)
 	step := f.firstViolationStep(i)
 	if step < 0 || f.roles[i] == ignored {
 		return why
@@ -66,7 +67,8 @@ func (f *Forecast) Why(rule string) Why {
 			why.Harm = sentences.Headline(v.Reason, v.Title) + resultOrZero(func() string { return f.describeUnblockingEvent(i) })
 		}
 		if d, ok := f.decisions[i]; ok {
-			why.Deciding, why.MayBeEarlier = d.step, d.mayBeEarlier
+			why.Deciding = d.step
+			why.MayBeEarlier = d.mayBeEarlier
 		}
 	}
 	switch at.Step = why.Deciding; {
@@ -87,7 +89,8 @@ func (f *Forecast) describeUnblockingEvent(i int) string {
 	if f.roles[i] != progress || i >= maxRules {
 		return ""
 	}
-	w, end := newWalker(f.Trace.Machine), f.Trace.Steps[f.Trace.Len()].State
+	w := newWalker(f.Trace.Machine)
+	end := f.Trace.Steps[f.Trace.Len()].State
 	meets := func(m move) bool { return w.quiet.Failing(m.state)&(1<<i) == 0 }
 	for _, m := range w.successors(end, w.eventsWithoutFaults()) {
 		if tail, _, _ := w.extendFairly([]move{m}); !w.events[m.event].Fair && (meets(m) || slices.ContainsFunc(tail, meets)) {

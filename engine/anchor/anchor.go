@@ -97,7 +97,8 @@ func (u Use) Logs(class, level, text string) bool {
 // place of each {} and …. A text that ends with … may leave out the rest of
 // the words.
 func matchesLogPattern(words, text string) bool {
-	a, b := []rune(strings.ReplaceAll(words, "{}", "…")), []rune(text)
+	a := []rune(strings.ReplaceAll(words, "{}", "…"))
+	b := []rune(text)
 	cut := len(b) > 0 && b[len(b)-1] == '…'
 	row := make([]bool, len(b)+1) // row[j]: a from i on has b from j on
 	for i := len(a); i >= 0; i-- {
@@ -203,7 +204,9 @@ var (
 // reports whether the line is valid.
 func (a *Anchor) parseDetailLine(line string) bool {
 	if m := readLine.FindStringSubmatch(line); m != nil {
-		a.Revision, a.Hash, a.Field = m[1], m[2], m[3] != ""
+		a.Revision = m[1]
+		a.Hash = m[2]
+		a.Field = m[3] != ""
 	} else if m := fileLine.FindStringSubmatch(line); m != nil {
 		a.File = m[1]
 	} else if m := useLine.FindStringSubmatch(line); m != nil && (m[1] == string(Event) || m[1] == string(Term)) == (m[3] == "") {
@@ -212,7 +215,8 @@ func (a *Anchor) parseDetailLine(line string) bool {
 		a.Uses = append(a.Uses, Use{Kind: Log, Level: m[1], Name: m[2], Words: m[3]})
 	} else if m := formLine.FindStringSubmatch(line); m != nil && len(a.Uses) > 0 {
 		u := &a.Uses[len(a.Uses)-1]
-		if u.Forms += m[1] + "\n"; u.Kind != Log || !matchesLogPattern(u.Words, m[1]) {
+		u.Forms += m[1] + "\n"
+		if u.Kind != Log || !matchesLogPattern(u.Words, m[1]) {
 			return false
 		}
 	} else if len(a.Uses) == 0 || a.Uses[len(a.Uses)-1].Kind != Log {

@@ -140,7 +140,8 @@ func (a Anchor) matchesText(u overloadSet) bool {
 func (a Anchor) splitSignature() (name string, types []string, one bool) {
 	name, list, one := strings.Cut(a.Name, "(")
 	types = []string{}
-	if list = strings.TrimSuffix(list, ")"); list != "" {
+	list = strings.TrimSuffix(list, ")")
+	if list != "" {
 		types = strings.Split(strings.ReplaceAll(list, " ", ""), ",")
 	}
 	return name, types, one

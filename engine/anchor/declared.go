@@ -227,7 +227,8 @@ func (d *javaParser) parameterTypes(i, end int) []string {
 			i = d.skipTypeParameters(i)
 			continue
 		case t.is(","):
-			types, words = append(types, parameterType(words)), nil
+			types = append(types, parameterType(words))
+			words = nil
 		case !t.is("final"):
 			words = append(words, t.text)
 		}
@@ -257,7 +258,8 @@ func (d *javaParser) skipTypeParameters(i int) int {
 		case t.is("<"):
 			depth++
 		case t.is(">"):
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1
 			}
 		case t.is(";"), t.is("{"):
@@ -301,7 +303,8 @@ func (d *javaParser) skipPastSemicolon(i int) int {
 }
 
 func (d *javaParser) addMember(m member, from, name, end int) int {
-	m.tokens, m.at = d.all[from:end], name-from
+	m.tokens = d.all[from:end]
+	m.at = name - from
 	d.members = append(d.members, m)
 	return end
 }

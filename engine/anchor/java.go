@@ -123,7 +123,8 @@ func skipBrackets(all []token, open int) int {
 		case all[i].is("("), all[i].is("{"), all[i].is("["):
 			depth++
 		case all[i].is(")"), all[i].is("}"), all[i].is("]"):
-			if depth--; depth == 0 {
+			depth--
+			if depth == 0 {
 				return i + 1
 			}
 		}

@@ -32,8 +32,10 @@ func (t *Tree) Read(a Anchor, revision string) (Anchor, error) {
 // findByName finds the declaration that a new anchor names. It prefers a whole
 // name to the end of one, and a method or a type to a field.
 func (t *Tree) findByName(a Anchor) (overloadSet, error) {
-	method, field := a, a
-	method.Field, field.Field = false, true
+	method := a
+	field := a
+	method.Field = false
+	field.Field = true
 	ways := []func(overloadSet) bool{
 		method.matchesName, field.matchesName,
 		func(u overloadSet) bool { return a.matchesNameSuffix(u) && !u.field },

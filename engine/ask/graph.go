@@ -14,7 +14,8 @@ func SaysIn(setup engine.Setup, r explore.Result) string {
 	if setup.Scenario().Origin != engine.OriginGraph || r.Failure != nil {
 		return Says(r)
 	}
-	a, answer := r.Answers[0], describeSearchResult(r)
+	a := r.Answers[0]
+	answer := describeSearchResult(r)
 	if a.Verdict == engine.NotReached {
 		from := ""
 		if r.Step > 0 {

@@ -39,11 +39,13 @@ func Parse(text string) (Question, error) {
 			c.Is = IsNot
 		}
 		if c.Is != Differs {
-			if c.Value, rest = cutValue(rest); c.Value == "" {
+			c.Value, rest = cutValue(rest)
+			if c.Value == "" {
 				return nil, newFault(nil, "%s has no value. %s", engine.Quote(c.Key), example)
 			}
 		}
-		if q = append(q, c); len(q) > MaxConditions {
+		q = append(q, c)
+		if len(q) > MaxConditions {
 			return nil, newFault(nil, "The question has more than %d conditions. Leave some out.", MaxConditions)
 		}
 	}

@@ -21,7 +21,8 @@ func Says(r explore.Result) string {
 
 // describeSearchResult words the answer of a search that did not fail.
 func describeSearchResult(r explore.Result) string {
-	a, never := r.Answers[0], "Never"
+	a := r.Answers[0]
+	never := "Never"
 	if r.Step > 0 {
 		never = fmt.Sprintf("Never from step %d on", r.Step)
 	}

@@ -41,10 +41,12 @@ func (s Score) Total() int { return s.Used + s.Cost }
 // Judge scores an attempt at a challenge. t is the trace of the events that were played in the
 // given setup.
 func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Score {
-	s, t := Score{Cost: Price * taken.Hints, Best: Best(c)}, t.Ended()
+	s := Score{Cost: Price * taken.Hints, Best: Best(c)}
+	t = t.Ended()
 	if c.Mends() {
 		s.Used = len(Changed(c, setup))
-		if s.Why = describeHarm(c, t); s.Why == "" {
+		s.Why = describeHarm(c, t)
+		if s.Why == "" {
 			s.Why = describeUnavoidableHarm(setup, t)
 		}
 		s.Solved = s.Why == ""
@@ -126,7 +128,8 @@ func describeUnavoidableHarm(setup engine.Setup, t engine.Trace) string {
 	if f == nil || f.IsKnown(f.Own) {
 		return ""
 	}
-	if f = analysis.NewAccount(nil, at).Forecast; f.At(f.Own) != analysis.Decided {
+	f = analysis.NewAccount(nil, at).Forecast
+	if f.At(f.Own) != analysis.Decided {
 		return ""
 	}
 	return sentences.Uncapitalize(strings.TrimSuffix(f.Line(f.Own), "."))

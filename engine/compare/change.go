@@ -73,7 +73,8 @@ func Moves(t engine.Trace, property string, more func() bool) (best []Move, whol
 				if Breaks(now, property) >= 0 {
 					continue
 				}
-				if m.Lost, m.Breaks = len(Lost(t, now)), Breaks(now, ""); m.Breaks < 0 {
+				m.Lost, m.Breaks = len(Lost(t, now)), Breaks(now, "")
+				if m.Breaks < 0 {
 					nothing = keepSmallestMoves(nothing, m)
 				} else {
 					other = keepSmallestMoves(other, m)

@@ -115,7 +115,8 @@ func TestSwaps(t *testing.T) {
 	s := scenarios.All()[0]
 	_, trace, property := report(t, s)
 	still, all, whole := compare.Swaps(trace, property, always)
-	wantStill, wantAll := 0, 0
+	wantStill := 0
+	wantAll := 0
 	for n := 1; n < trace.Len(); n++ {
 		if trace.Event(n).Event == trace.Event(n+1).Event {
 			continue

@@ -64,12 +64,16 @@ func (p Pair) At(n int, asked ...string) Difference {
 	d := Difference{Step: n}
 	switch a, b := p.A.Steps[n], p.B.Steps[n]; {
 	case a.Happened() && !b.Happened():
-		d.Missed, d.Reason = "b", b.Reason
+		d.Missed = "b"
+		d.Reason = b.Reason
 	case b.Happened() && !a.Happened():
-		d.Missed, d.Reason = "a", a.Reason
+		d.Missed = "a"
+		d.Reason = a.Reason
 	}
-	a, b := p.A.View(n), p.B.View(n)
-	if d.Key = mainDifferingCellKey(a, b, asked); d.Key != "" {
+	a := p.A.View(n)
+	b := p.B.View(n)
+	d.Key = mainDifferingCellKey(a, b, asked)
+	if d.Key != "" {
 		d.A, _ = a.Cell(d.Key)
 		d.B, _ = b.Cell(d.Key)
 	}
@@ -90,7 +94,8 @@ func Cells(a, b engine.View) []string {
 // It prefers a cell in asked, and then a pinned one. It skips other cells that are derived or
 // counters.
 func mainDifferingCellKey(a, b engine.View, asked []string) string {
-	first, pinned := "", ""
+	first := ""
+	pinned := ""
 	for _, key := range Cells(a, b) {
 		c, ok := a.Cell(key)
 		if !ok {

@@ -82,7 +82,8 @@ func TestFirst(t *testing.T) {
 func byHand(p compare.Pair) (first int, keys map[string]bool) {
 	for n := range p.A.Steps {
 		keys = map[string]bool{}
-		a, b := p.A.View(n), p.B.View(n)
+		a := p.A.View(n)
+		b := p.B.View(n)
 		there := map[string]string{}
 		for _, v := range b.Values() {
 			there[v.Key] = v.Value

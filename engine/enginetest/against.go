@@ -93,7 +93,8 @@ func compareRareRuns(t *testing.T, s *engine.Scenario, c Comparison, words strin
 		for code := range strings.SplitSeq(c.Rare[words], ".") {
 			n, ok := machine.Find(code)
 			taken := len(p.playedEvents)
-			if p.compareStates(); ok && p.differences == nil {
+			p.compareStates()
+			if ok && p.differences == nil {
 				p.stepBoth(n)
 			}
 			if len(p.playedEvents) == taken {
@@ -173,7 +174,8 @@ func (p *pairedRun) referenceEventName(e engine.EventInfo) string {
 func pickRandomEvent(random *rand.Rand, possible [][]engine.EventInfo) engine.EventInfo {
 	var of []engine.EventInfo
 	for range 3 {
-		if of = possible[random.IntN(len(possible))]; of[0].Sign == "" {
+		of = possible[random.IntN(len(possible))]
+		if of[0].Sign == "" {
 			break
 		}
 	}

@@ -13,7 +13,8 @@ import (
 // of the model into file, which is the scenario's claims.txt.
 func Claims(t *testing.T, s *engine.Scenario, file string) {
 	t.Helper()
-	claims, search := slices.Clone(s.Claims), ledger.Once()
+	claims := slices.Clone(s.Claims)
+	search := ledger.Once()
 	for i, c := range claims {
 		if !*update {
 			t.Run(c.ID, func(t *testing.T) { Claim(t, s, c, search) })

@@ -112,7 +112,8 @@ func endingThatReportsPanics(declare func(engine.Setup) engine.Ending, u engine.
 // reportPanicsOfFuncFields makes each function in a struct call note before it passes a panic on.
 func reportPanicsOfFuncFields(of reflect.Value, prefix string, u engine.Setup, note func(string)) {
 	for i := range of.NumField() {
-		field, name := of.Field(i), prefix+of.Type().Field(i).Name
+		field := of.Field(i)
+		name := prefix + of.Type().Field(i).Name
 		if field.Kind() != reflect.Func || field.IsNil() {
 			continue
 		}
@@ -139,7 +140,8 @@ func exerciseEndingTexts(setup engine.Setup, schedule engine.Schedule) {
 		account.Explain("")
 		f := account.Forecast
 		for n := range f.Trace.Steps {
-			if f.Line(n); n > 0 {
+			f.Line(n)
+			if n > 0 {
 				f.Headline(n)
 			}
 		}

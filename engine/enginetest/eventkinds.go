@@ -58,7 +58,8 @@ type clash struct {
 
 // isChoice reports whether the events are choices of one action, or concern different peers, as in send:a:b and notify:a:c.
 func (c clash) isChoice() bool {
-	first, second := strings.Split(string(c.first.Event), ":"), strings.Split(string(c.second.Event), ":")
+	first := strings.Split(string(c.first.Event), ":")
+	second := strings.Split(string(c.second.Event), ":")
 	return first[0] == second[0] || len(first) == len(second) && !slices.Equal(first[1:], second[1:])
 }
 

@@ -97,7 +97,8 @@ func emptyReasonFaults(u engine.Setup) []string {
 			worker.Expand(n, n+1)
 			worker.Commit()
 		}
-		state, can := space.State(n), space.Enabled(n, nil)
+		state := space.State(n)
+		can := space.Enabled(n, nil)
 		for _, c := range m.Choices(state) {
 			if i, _ := m.Find(c.Event.Code); strings.TrimSpace(c.Reason) == "" && !slices.Contains(can, i) {
 				say(c.Event.Action, n, "%s cannot happen and does not say why: give the guard of %s a reason with words", c.Event.Code, c.Event.Action)
@@ -137,7 +138,8 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 	if report.Headline == "" {
 		return []string{"the preset report has no Headline, so no property judges the patch: set it"}
 	}
-	found, broken := declaredSetupResults(s), report.Headline
+	found := declaredSetupResults(s)
+	broken := report.Headline
 	has := func(verdict engine.Outcome) bool {
 		return slices.ContainsFunc(found, func(r explore.Result) bool {
 			a, ok := r.Answer(broken)

@@ -100,7 +100,8 @@ func withRecoveredPanics[S comparable](model engine.Model[S], panics *bool) engi
 	model.Actions, model.Properties = slices.Clone(model.Actions), slices.Clone(model.Properties)
 	for i := range model.Actions {
 		a := &model.Actions[i]
-		unless, do := a.Unless, a.Do
+		unless := a.Unless
+		do := a.Do
 		a.Unless = func(s *S, at engine.At) (why engine.Reason) {
 			why = engine.Because("it panics")
 			defer rescue()

@@ -13,7 +13,8 @@ import (
 // version and up to two other choices, and goes on with random events, faults among them.
 func RandomRun(s *engine.Scenario, random *rand.Rand) address.Address {
 	const meanSteps = 8
-	setup, schedule := s.Default(), engine.Schedule(nil)
+	setup := s.Default()
+	schedule := engine.Schedule(nil)
 	if len(s.Presets) > 0 {
 		setup, schedule, _ = s.Preset(s.Presets[random.IntN(len(s.Presets))].Name)
 	}

@@ -38,7 +38,8 @@ func sceneFaults(s *engine.Scenario, agree func(engine.Setup, engine.View, scene
 	if _, draws := engine.Replay(s.Default().Machine(), nil).Scene(0); s.Draft && !draws {
 		return nil
 	}
-	checkers, named := map[engine.Setup]*sceneChecker{}, map[string]bool{}
+	checkers := map[engine.Setup]*sceneChecker{}
+	named := map[string]bool{}
 	check := func(name string, setup engine.Setup, schedule engine.Schedule) {
 		if checkers[setup] == nil {
 			checkers[setup] = &sceneChecker{setup: setup, agree: agree, drawn: map[string]string{}}
@@ -74,7 +75,8 @@ func sceneFaults(s *engine.Scenario, agree func(engine.Setup, engine.View, scene
 
 func randomSchedule(m engine.Machine, random *rand.Rand) engine.Schedule {
 	var schedule engine.Schedule
-	state, events := m.Start(), m.Events()
+	state := m.Start()
+	events := m.Events()
 	for range sceneRunLength {
 		for _, n := range random.Perm(len(events)) {
 			if next, _, reason := m.Step(state, n); reason == "" {
@@ -258,7 +260,8 @@ func (c *sceneChecker) checkPlace(node scene.Node, place scene.Place, view engin
 	case len(place.AllCells()) == 0:
 		return fmt.Errorf("it names no cell")
 	}
-	values, contents := []string{node.Key, place.Title}, ""
+	values := []string{node.Key, place.Title}
+	contents := ""
 	for _, key := range place.AllCells() {
 		cell, ok := view.Cell(key)
 		if !ok {

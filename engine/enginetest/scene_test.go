@@ -11,7 +11,9 @@ func TestLayoutChangeNamesItsPlace(t *testing.T) {
 	layout := func(places ...scene.Place) []layoutPart {
 		return layoutOf(scene.Scene{Nodes: []scene.Node{{Key: "n1", Places: places}}})
 	}
-	term, log, longer := scene.Place{Title: "Term"}, scene.Place{Title: "Log"}, scene.Place{Title: "Log", Items: make([]scene.Item, 2)}
+	term := scene.Place{Title: "Term"}
+	log := scene.Place{Title: "Log"}
+	longer := scene.Place{Title: "Log", Items: make([]scene.Item, 2)}
 	for want, after := range map[string][]layoutPart{
 		`"Log" of n1 has gone`:      layout(term),
 		`"Vote" of n1 has appeared`: layout(term, scene.Place{Title: "Vote"}, log),

@@ -46,7 +46,8 @@ func lintFilterAndParameters(t *testing.T, s *engine.Scenario) {
 // would share the search. It returns "" if there is none.
 func findFilterOrParameterFault(m, twin engine.Machine, random *rand.Rand) string {
 	for range shortcutRuns {
-		state, run := m.Start(), []string{}
+		state := m.Start()
+		run := []string{}
 		for range shortcutSteps {
 			events, next := successors(m, state)
 			if searched := m.Space(state, engine.Limits{}).Enabled(0, nil); !slices.Equal(searched, events) {

@@ -49,7 +49,8 @@ func Stories(t *testing.T, s *engine.Scenario, dir string) {
 			if err != nil {
 				t.Fatal(filepath.Join(dir, err.Error()))
 			}
-			all, played = append(all, scenes...), played+1
+			all = append(all, scenes...)
+			played = played + 1
 			if !slices.ContainsFunc(scenes, func(c engine.Scene) bool { return c.Step > 0 }) {
 				t.Errorf("%s runs nothing: give it a preset or run command", file)
 			}

@@ -16,7 +16,8 @@ func matchesOlderReleaseOutput(s *engine.Scenario, b engine.Block, scene engine.
 		return false
 	}
 	today := engine.Replay(scene.Setup.Machine(), scene.Schedule[:scene.Step])
-	unpaired, sendsOnly := today, today // as in releases 0.5 and 0.4
+	unpaired := today
+	sendsOnly := today // as in releases 0.5 and 0.4
 	unpaired.Steps, sendsOnly.Steps = slices.Clone(today.Steps), slices.Clone(today.Steps)
 	for n := 1; n <= today.Len(); n++ {
 		// Only a replay knows in which step a message was sent.
@@ -35,7 +36,8 @@ func replaceStepDetails(s *engine.Scenario, output string, run, other engine.Tra
 		}
 		return text
 	}
-	rest, done := "\n"+output, ""
+	rest := "\n" + output
+	done := ""
 	for n := run.Len(); n > 0; n-- {
 		before, ok := strings.CutSuffix(rest, details(run, n))
 		start := strings.LastIndex(before, fmt.Sprintf("\n%d ", n))

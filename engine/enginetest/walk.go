@@ -111,7 +111,8 @@ func (l *linter) addFault(words, format string, args ...any) {
 // checkCompleteness reports a walkthrough with too few chapters or questions, with claims in only
 // some chapters, or with most right answers at one position.
 func (l *linter) checkCompleteness(w *walk.Walk) {
-	asks, claims := 0, 0
+	asks := 0
+	claims := 0
 	positions := map[int]int{} // of right answers
 	for _, c := range w.Chapters {
 		if len(c.Claims) > 0 {
@@ -168,11 +169,13 @@ func (l *linter) checkChapter(c walk.Chapter) {
 		l.checkPart(c.Shown, resultVocabulary(c), "write below the title what happens here")
 		return
 	}
-	turn, before := "question", newStageVocabulary(c.Before)
+	turn := "question"
+	before := newStageVocabulary(c.Before)
 	if c.Experiment != nil {
 		l.checkPart(c.Before, before, "write below the title what there is to find out")
 		for _, t := range c.Experiment.Trials {
-			if t.Text = t.Headline + ". " + t.Text; !t.IsKnown {
+			t.Text = t.Headline + ". " + t.Text
+			if !t.IsKnown {
 				l.checkPart(t.Part, before.mergedWith(newStageVocabulary(t.Part)), "")
 			}
 		}
@@ -190,7 +193,8 @@ func (l *linter) checkChapter(c walk.Chapter) {
 		}
 	}
 	if c.Ask != nil {
-		turn, prompt.Text = "question", c.Ask.Text
+		turn = "question"
+		prompt.Text = c.Ask.Text
 		l.checkNarration(prompt, before)
 	}
 	l.checkPart(c.Before, before, "") // the question or the move may say it all

@@ -78,7 +78,8 @@ func TestWalkFaults(t *testing.T) {
 
 // TestWalkSize checks what a whole walkthrough needs, and that a draft may be short.
 func TestWalkSize(t *testing.T) {
-	wrong, right := "- OK | It would after {{event}}.\n", "- CONTAINS_SNAPSHOT\n"
+	wrong := "- OK | It would after {{event}}.\n"
+	right := "- CONTAINS_SNAPSHOT\n"
 	other := strings.Replace(sound, wrong+right, right+wrong, 1) // the right answer comes first
 	plain := "## Another title\n\nom1 has done nothing.\n{{claims 17458-10}}\n\n> preset report at 0\n\n> show om1/applied\n\n"
 	rename := func(chapter, title string) string {

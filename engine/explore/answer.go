@@ -31,7 +31,8 @@ func (s *search) answerAll(ctx context.Context, r *Result) []Answer {
 func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Result, property int)) {
 	room := (s.options.MaxMemory - s.space.Bytes()) / (livenessBytesPerState * int64(max(1, r.States)))
 	threads := max(1, min(s.threads, len(properties), int(room)))
-	results, failures := make([]Result, len(properties)), make([]*engine.Failure, len(properties))
+	results := make([]Result, len(properties))
+	failures := make([]*engine.Failure, len(properties))
 	var next atomic.Int64
 	inParallel(threads, func(int, int) {
 		for i := int(next.Add(1)) - 1; i < len(properties); i = int(next.Add(1)) - 1 {
@@ -45,7 +46,8 @@ func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Re
 			panic(f)
 		}
 		if r.Ended == before {
-			r.Ended, r.Bound = results[i].Ended, results[i].Bound
+			r.Ended = results[i].Ended
+			r.Bound = results[i].Bound
 		}
 	}
 }
@@ -55,9 +57,11 @@ func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Re
 func (s *search) answerStateProperty(r *Result, property int, a *Answer) {
 	count := s.total.Properties[property]
 	a.States = count.States
-	found, none := engine.Broken, engine.Holds
+	found := engine.Broken
+	none := engine.Holds
 	if a.Kind == engine.KindReachable {
-		found, none = engine.Reached, engine.NotReached
+		found = engine.Reached
+		none = engine.NotReached
 	}
 	switch {
 	case count.First >= 0:

@@ -49,7 +49,9 @@ func newBreadthFirst(space engine.Space, threads, properties int, progress func(
 // expandLevel computes the successors of the states numbered first to end-1. It returns false if
 // ctx ends, or the limit on states or memory is reached, before it is done.
 func (b *breadthFirst) expandLevel(ctx context.Context, first, end int) bool {
-	b.previousSize, b.levelSize, b.levelEnd = b.levelSize, end-first, end
+	b.previousSize = b.levelSize
+	b.levelSize = end - first
+	b.levelEnd = end
 	l := level{search: b, next: first, end: end}
 	l.expand(ctx, b.threads)
 	return b.space.Expanded() == end
@@ -90,7 +92,8 @@ func (b *breadthFirst) reportProgress() {
 		return
 	}
 	b.reported = now
-	found, expanded := b.total.Found, b.total.Expanded
+	found := b.total.Found
+	expanded := b.total.Expanded
 	left := estimateRemaining(b.previousSize, b.levelSize)
 	if left >= 0 {
 		left = b.levelEnd - expanded + max(left, found-b.levelEnd)

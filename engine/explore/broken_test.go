@@ -40,7 +40,8 @@ func TestProgressHasBrokenRules(t *testing.T) {
 		defer cancel()
 		var last explore.Progress
 		r := explore.Search(ctx, m, explore.Options{Threads: 1, Progress: func(now explore.Progress) {
-			if last = now; now.Broken != "" {
+			last = now
+			if now.Broken != "" {
 				cancel()
 			}
 		}})

@@ -56,7 +56,8 @@ func (b *brute) first(property int, broken bool) (depth, states int) {
 		if b.broken[n][property] != broken {
 			continue
 		}
-		if states++; depth < 0 {
+		states++
+		if depth < 0 {
 			depth = b.depth[n]
 		}
 	}
@@ -123,7 +124,8 @@ func (b *brute) fair(part map[int]bool) bool {
 		if !b.machine.Events()[e].Fair || len(part) == 0 {
 			continue
 		}
-		always, stays := true, false
+		always := true
+		stays := false
 		for n := range part {
 			i := slices.IndexFunc(b.edges[n], func(s edge) bool { return s.event == e })
 			always = always && i >= 0
@@ -145,7 +147,8 @@ type reporter interface {
 // compare holds a complete search against the brute force.
 func (b *brute) compare(t reporter, name string, s *search, r Result) {
 	t.Helper()
-	transitions, ends := 0, 0
+	transitions := 0
+	ends := 0
 	for n := range b.states {
 		transitions += len(b.edges[n])
 		if len(b.edges[n]) == 0 {
@@ -158,7 +161,8 @@ func (b *brute) compare(t reporter, name string, s *search, r Result) {
 	}
 	want := Result{States: len(b.states), Transitions: transitions, Depth: slices.Max(b.depth), Within: slices.Max(b.depth), Ends: ends, Ended: Exhausted, Complete: true}
 	got := r
-	got.Answers, got.Distances = nil, nil
+	got.Answers = nil
+	got.Distances = nil
 	if !sameCounts(got, want) {
 		t.Errorf("%s: the search found %+v, brute force %+v", name, got, want)
 	}
@@ -176,7 +180,8 @@ func sameCounts(a, b Result) bool {
 func (b *brute) judge(t reporter, name string, property int, a Answer) {
 	t.Helper()
 	var verdict engine.Outcome
-	length, states := -1, 0
+	length := -1
+	states := 0
 	switch a.Kind {
 	case engine.KindAlways:
 		length, states = b.first(property, true)
@@ -208,7 +213,8 @@ func witness(m engine.Machine, s engine.State, property int, a Answer) string {
 		if reason != "" {
 			return "an event does not happen: " + reason
 		}
-		states, s = append(states, next), next
+		states = append(states, next)
+		s = next
 	}
 	last := m.Check(s)[property]
 	switch {

@@ -54,7 +54,8 @@ func (g *subgraph) findFairComponent(ctx context.Context, before uint32) (*compo
 	ok := g.forEachCycle(ctx, &before, func(c component, members []uint32) {
 		if first := slices.Min(members); first < before && c.isFair(members) {
 			found := c // a copy, so that c escapes to the heap only if it is the best so far
-			before, best = first, &found
+			before = first
+			best = &found
 		}
 	})
 	if best != nil {

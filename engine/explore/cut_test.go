@@ -17,7 +17,8 @@ type ending struct {
 }
 
 func (e *ending) Err() error {
-	if e.after--; e.after < 0 {
+	e.after--
+	if e.after < 0 {
 		return context.Canceled
 	}
 	return nil
@@ -36,7 +37,8 @@ func TestEndsAnywhere(t *testing.T) {
 					t.Fatalf("asked %d times, it says %+v, and in the end %+v", after, now, whole)
 				}
 			}
-			if hold(LookAhead(ctx, m, Options{Threads: 1}, hold)); ctx.after >= 0 {
+			hold(LookAhead(ctx, m, Options{Threads: 1}, hold))
+			if ctx.after >= 0 {
 				return
 			}
 		}

@@ -46,7 +46,8 @@ func LookAhead(ctx context.Context, m engine.Machine, o Options, report func(Ahe
 	l.search = newSearch(m, o)
 	l.selectProperties()
 	now = Ahead{Nearest: -1, After: map[int]int{}}
-	first, end := 0, 1
+	first := 0
+	end := 1
 	for {
 		if !l.expandLevel(ctx, first, end) {
 			return l.withStopReason(ctx, now)
@@ -59,13 +60,15 @@ func LookAhead(ctx context.Context, m engine.Machine, o Options, report func(Ahe
 		if !ok {
 			return l.withStopReason(ctx, now)
 		}
-		if now = next; now.Complete || l.hasAllDistances(now) {
+		now = next
+		if now.Complete || l.hasAllDistances(now) {
 			now.Ended = Exhausted
 			return now
 		}
 		report(now)
 		if o.MaxDepth > 0 && l.depth == o.MaxDepth {
-			now.Ended, now.Bound = Bounded, BoundDepth
+			now.Ended = Bounded
+			now.Bound = BoundDepth
 			return now
 		}
 		l.depth++
@@ -130,11 +133,15 @@ func PointOfNoReturn(ctx context.Context, t engine.Trace, broken int, property s
 			turn.Failure = r.Failure
 			return turn
 		case ok:
-			turn.Step, turn.Schedule, turn.Round = n, way, round
+			turn.Step = n
+			turn.Schedule = way
+			turn.Round = round
 			return turn
 		case !r.Complete:
-			turn.Undecided, turn.Bound = append(turn.Undecided, n), r.Bound
-			if turn.Cancelled = ctx.Err() != nil; turn.Cancelled {
+			turn.Undecided = append(turn.Undecided, n)
+			turn.Bound = r.Bound
+			turn.Cancelled = ctx.Err() != nil
+			if turn.Cancelled {
 				return turn
 			}
 		}

@@ -88,6 +88,7 @@ func (l *lookAhead) hasAllDistances(now Ahead) bool {
 func (l *lookAhead) withStopReason(ctx context.Context, now Ahead) Ahead {
 	var r Result
 	l.recordStopReason(ctx, &r)
-	now.Ended, now.Bound = r.Ended, r.Bound
+	now.Ended = r.Ended
+	now.Bound = r.Bound
 	return now
 }

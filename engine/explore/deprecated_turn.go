@@ -12,7 +12,8 @@ import (
 // reachable-properties not yet met, and ends at rest or, if round is true, at the start of a fair
 // loop. ok is false if none was found. r says how much was searched.
 func findSafeContinuation(ctx context.Context, t engine.Trace, n int, property string, o Options) (way engine.Schedule, round, ok bool, r Result) {
-	o.From, o.Distances = t.Steps[n].State, true // Distances makes the search store edges
+	o.From = t.Steps[n].State
+	o.Distances = true // Distances makes the search store edges
 	var s *search
 	defer func() {
 		if f := engine.Failed(recover()); f != nil {
@@ -58,7 +59,8 @@ func (s *continuationSearch) findContinuation(ctx context.Context) (way engine.S
 		return way, false, true
 	}
 	g := subgraphOfUnmetProperty(s.search, s.invariant)
-	g.recurring, g.whileHolds = false, true
+	g.recurring = false
+	g.whileHolds = true
 	if _, ok = g.collectStates(ctx); !ok {
 		return nil, false, false
 	}

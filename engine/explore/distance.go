@@ -12,7 +12,8 @@ import (
 func (s *search) computeDistances(ctx context.Context, r *Result) *Distances {
 	const perState = 4 * 3 // bytes: distance, queue, where the edges begin
 	if s.space.Bytes()+perState*int64(r.States)+4*int64(r.Transitions) > s.options.MaxMemory {
-		r.Ended, r.Bound = Bounded, BoundMemory
+		r.Ended = Bounded
+		r.Bound = BoundMemory
 		return nil
 	}
 	back, ok := s.reverseEdges(ctx)

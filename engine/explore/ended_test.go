@@ -39,11 +39,13 @@ func brokenAtTheEnd(m engine.Machine, run engine.Schedule, property int) bool {
 
 // happening leaves out the events that cannot happen in their turn.
 func happening(m engine.Machine, events []engine.EventInfo) engine.Schedule {
-	run, state := engine.Schedule{}, m.Start()
+	run := engine.Schedule{}
+	state := m.Start()
 	for _, e := range events {
 		n, _ := m.Find(string(e.Event))
 		if next, _, reason := m.Step(state, n); reason == "" {
-			run, state = append(run, e.Event), next
+			run = append(run, e.Event)
+			state = next
 		}
 	}
 	return run
@@ -56,7 +58,9 @@ func isCounterexample(m engine.Machine, run engine.Schedule, property int) bool 
 		ways = append(ways, Answer{Finish: Loop, Loop: n})
 	}
 	return slices.ContainsFunc(ways, func(a Answer) bool {
-		a.Kind, a.Schedule, a.Reason = engine.KindEventually, run, "asked for by witness"
+		a.Kind = engine.KindEventually
+		a.Schedule = run
+		a.Reason = "asked for by witness"
 		return witness(m, m.Start(), property, a) == ""
 	})
 }

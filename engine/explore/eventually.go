@@ -25,7 +25,8 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 	}
 	g := subgraphOfUnmetProperty(s, property)
 	if s.space.Bytes()+livenessBytesPerState*int64(r.States) > s.options.MaxMemory {
-		r.Ended, r.Bound = Bounded, BoundMemory
+		r.Ended = Bounded
+		r.Bound = BoundMemory
 		return
 	}
 	stop, ok := g.collectStates(ctx)
@@ -50,7 +51,8 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 	case cycle == nil:
 		s.setStopCounterexample(g, stop, a)
 	default:
-		way, loop := g.pathTo(int(cycle.entry)), cycle.fairCycle()
+		way := g.pathTo(int(cycle.entry))
+		loop := cycle.fairCycle()
 		if stop >= 0 && len(g.pathTo(stop)) <= len(way)+len(loop) {
 			s.setStopCounterexample(g, stop, a)
 			return

@@ -14,7 +14,8 @@ const shorteningSteps = 400_000
 // the shortest schedule that it can make from the ones kept. If there are none, a stays unknown.
 func (s *simulation) answerFromShortestRun(rule int, a *Answer) {
 	found := s.total.rules[rule]
-	if a.Runs = found.runs; a.Runs == 0 {
+	a.Runs = found.runs
+	if a.Runs == 0 {
 		return
 	}
 	var best []int
@@ -30,7 +31,8 @@ func (s *simulation) answerFromShortestRun(rule int, a *Answer) {
 			panic(s.locateFailureByReplay(f, w.events))
 		}
 		if i == 0 || len(w.events) < len(best) {
-			best, tail = slices.Clone(w.events), w.tailStart
+			best = slices.Clone(w.events)
+			tail = w.tailStart
 		}
 	}
 	s.replayAndAudit(best, map[int]bool{})
@@ -65,7 +67,8 @@ func (w *walker) replayUntilDecided(events []int, rule int) {
 			w.applyEvent(event)
 		}
 	}
-	if w.tailStart = len(w.events); w.rules[rule].Kind == engine.KindEventually {
+	w.tailStart = len(w.events)
+	if w.rules[rule].Kind == engine.KindEventually {
 		w.runTail()
 	}
 }
@@ -86,7 +89,9 @@ func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, rule int, a
 		}
 		run := engine.Trace{Machine: s.machine, Steps: trace.Steps[:n+1]}
 		if outcome := run.Ended().Steps[n].Verdicts[rule].Outcome; outcome == engine.Broken || outcome == engine.Reached {
-			a.Verdict, a.Schedule, a.Reason = outcome, schedule[:n], step.Verdicts[rule].Reason
+			a.Verdict = outcome
+			a.Schedule = schedule[:n]
+			a.Reason = step.Verdicts[rule].Reason
 			if a.Kind == engine.KindEventually {
 				a.Finish, a.Loop = run.Finish()
 			}

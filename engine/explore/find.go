@@ -40,7 +40,8 @@ func FindEach(ctx context.Context, m engine.Machine, o Options, newMatch func() 
 			f.space.Free()
 		}
 	}()
-	if f.search = newSearchWithoutEdges(m, o); engine.Before(m) && f.options.From == m.Start() {
+	f.search = newSearchWithoutEdges(m, o)
+	if engine.Before(m) && f.options.From == m.Start() {
 		f.firstState = 1
 	}
 	r = f.searchLevels(ctx)
@@ -132,7 +133,8 @@ func (f *stateFinder) boundedResult(ctx context.Context, within int) Result {
 // firstMatch returns the lowest state number from first to end-1 that the match function accepts,
 // or -1. If ctx ends first, it may miss a match, or return one that is not the lowest.
 func (f *stateFinder) firstMatch(ctx context.Context, first, end int) int {
-	if first = max(first, f.firstState); first >= end {
+	first = max(first, f.firstState)
+	if first >= end {
 		return -1
 	}
 	var next, nearest atomic.Int64
@@ -201,7 +203,8 @@ func (f *stateFinder) addProgress(states int) {
 		return
 	}
 	f.reported = now
-	found, left := f.space.Len(), estimateRemaining(f.levelSize, f.space.Len()-f.levelEnd)
+	found := f.space.Len()
+	left := estimateRemaining(f.levelSize, f.space.Len()-f.levelEnd)
 	if left >= 0 {
 		left += found - f.tested
 	}

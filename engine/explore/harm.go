@@ -90,7 +90,8 @@ func (h *harmSearch) searchUpTo(ctx context.Context, m engine.Machine, maxStates
 	*h = harmSearch{query: h.query, lowerBound: math.MaxInt}
 	// Distances makes the search store edges.
 	h.search = newSearch(m, Options{From: h.query.From, MaxStates: maxStates, Threads: 1, Distances: true})
-	if h.result = h.findStates(ctx); ctx.Err() != nil {
+	h.result = h.findStates(ctx)
+	if ctx.Err() != nil {
 		return r
 	}
 	for _, rule := range h.query.Rules {
@@ -98,7 +99,8 @@ func (h *harmSearch) searchUpTo(ctx context.Context, m engine.Machine, maxStates
 			h.addBrokenStates(rule)
 			continue
 		}
-		if h.addStuckStates(ctx, rule); !h.result.Complete {
+		h.addStuckStates(ctx, rule)
+		if !h.result.Complete {
 			h.lowerBound = min(h.lowerBound, h.result.Within) // it is not known which of the last states rest
 		}
 	}
@@ -127,7 +129,8 @@ func (h *harmSearch) close() {
 // keepIfShorter records a path to harm and the rule that it breaks, if it is the shortest so far.
 func (h *harmSearch) keepIfShorter(way []int, rule int) {
 	if h.shortestPath == nil || len(way) < len(h.shortestPath) {
-		h.shortestPath, h.rule = way, rule
+		h.shortestPath = way
+		h.rule = rule
 	}
 }
 
@@ -161,18 +164,21 @@ func (h *harmSearch) addStuckStates(ctx context.Context, rule int) {
 	var stuck []uint32
 	for at, n := range g.order {
 		if g.isExpanded(int(n)) && h.space.Idle(int(n)) && isBlamed(uint32(at)) {
-			if stuck = append(stuck, n); len(stuck) == 1 {
+			stuck = append(stuck, n)
+			if len(stuck) == 1 {
 				h.keepIfShorter(g.pathTo(int(n)), rule)
 			}
 		}
 	}
-	fairOnly, before := *g, noPosition
+	fairOnly := *g
+	before := noPosition
 	fairOnly.space = newFairSpace(h.space, h.machine)
 	var nearest *component
 	fairOnly.forEachCycle(ctx, &before, func(c component, members []uint32) {
 		if first := slices.Min(members); c.isFair(members) && isBlamed(first) {
 			c.entry = g.order[first]
-			if stuck = append(stuck, c.entry); nearest == nil || first < g.position[nearest.entry] {
+			stuck = append(stuck, c.entry)
+			if nearest == nil || first < g.position[nearest.entry] {
 				nearest = &c
 			}
 		}
@@ -200,7 +206,8 @@ func (h *harmSearch) harmReachableByEvent(ctx context.Context, more ...harmfulSt
 	first := h.space.Targets(0)
 	follows := make([]bool, len(first))
 	for _, target := range slices.Concat(h.targets, more) {
-		reaches, queue := make([]bool, h.space.Len()), slices.Clone(target.states)
+		reaches := make([]bool, h.space.Len())
+		queue := slices.Clone(target.states)
 		for _, n := range queue {
 			reaches[n] = true
 		}

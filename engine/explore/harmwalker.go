@@ -31,7 +31,9 @@ type harmfulRun struct {
 
 func newHarmWalker(m engine.Machine, q HarmQuery) *harmWalker {
 	w := newWalker(m, m.Check(q.From))
-	w.start, w.watched, w.usedUp = q.From, q.Rules, q.UsedUp
+	w.start = q.From
+	w.watched = q.Rules
+	w.usedUp = q.UsedUp
 	return &harmWalker{w, m, q}
 }
 
@@ -48,7 +50,8 @@ func (w *harmWalker) findPathToHarm(ctx context.Context, r *HarmResult) {
 	slices.SortStableFunc(found, func(a, b harmfulRun) int { return len(a.events) - len(b.events) })
 	for _, run := range found[:min(len(found), harmSamples)] {
 		if way := w.shortenRun(run); r.Way == nil || len(way) < len(r.Way) {
-			r.Way, r.Rule = way, run.rule
+			r.Way = way
+			r.Rule = run.rule
 		}
 	}
 }
@@ -77,7 +80,8 @@ func (w *harmWalker) tryKnownHarmfulRuns(ctx context.Context) (found []harmfulRu
 			}
 		}
 		for i := 0; i < len(events) && !yield.Stopped(ctx); i++ {
-			if w.reset(); w.cursor.Allows(events[i]) {
+			w.reset()
+			if w.cursor.Allows(events[i]) {
 				try(events[i:])
 			}
 		}
@@ -103,7 +107,8 @@ func (w *harmWalker) prefixToFirstHarm() (run harmfulRun, ok bool) {
 		if step == undecided || first != undecided && step >= first {
 			continue
 		}
-		if first = step; w.rules[rule].Kind == engine.KindEventually {
+		first = step
+		if w.rules[rule].Kind == engine.KindEventually {
 			step = w.tailStart
 		}
 		run = harmfulRun{slices.Clone(w.events[:step]), rule}
@@ -116,14 +121,16 @@ func (w *harmWalker) prefixToFirstHarm() (run harmfulRun, ok bool) {
 func (w *harmWalker) shortenRun(run harmfulRun) engine.Schedule {
 	t := trimmer{budget: harmTrimBudget}
 	t.try = func(events []int) ([]int, bool) {
-		if w.replayEnabled(events); w.rules[run.rule].Kind == engine.KindEventually {
+		w.replayEnabled(events)
+		if w.rules[run.rule].Kind == engine.KindEventually {
 			w.runTail()
 			t.budget -= len(w.events) - w.tailStart
 		}
 		shorter, ok := w.prefixToFirstHarm()
 		return shorter.events, ok && shorter.rule == run.rule
 	}
-	if w.replayEnabled(t.removePairs(t.minimize(run.events))); w.rules[run.rule].Kind == engine.KindEventually {
+	w.replayEnabled(t.removePairs(t.minimize(run.events)))
+	if w.rules[run.rule].Kind == engine.KindEventually {
 		w.runTail()
 	}
 	way := engine.Schedule{}

@@ -40,7 +40,8 @@ const sparePartsPerThread = 1
 func (l *level) expand(ctx context.Context, threads int) {
 	l.freed.L = &l.mu
 	parts := (l.end - l.next + chunkSize - 1) / chunkSize
-	if threads = min(threads, parts); threads <= 1 {
+	threads = min(threads, parts)
+	if threads <= 1 {
 		l.free = l.search.getWorkers(1)
 		l.expandParts(ctx)
 	} else {

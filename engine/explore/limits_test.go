@@ -104,7 +104,8 @@ func counters(ask func(string)) engine.Machine {
 	return engine.Compile(engine.Model[state]{
 		Actions: []engine.Action[state]{{Name: "up", Key: "u", Each: engine.Each(args), Label: "{0} goes up",
 			Unless: func(s *state, at engine.At) engine.Reason {
-				if ask("a guard"); s[at[0]] == 11 {
+				ask("a guard")
+				if s[at[0]] == 11 {
 					return engine.Because("it is at the top")
 				}
 				return engine.Reason{}

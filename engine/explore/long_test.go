@@ -22,7 +22,8 @@ func TestLargeCancel(t *testing.T) {
 		if p.Elapsed-last.Elapsed < explore.ProgressEvery || p.States < last.States || p.Depth < last.Depth || p.Frontier < 0 || p.Rate() <= 0 {
 			t.Errorf("progress %+v after %+v", p, last)
 		}
-		if last = p; p.Elapsed > 3*explore.ProgressEvery {
+		last = p
+		if p.Elapsed > 3*explore.ProgressEvery {
 			cancel()
 		}
 	}})

@@ -16,7 +16,8 @@ func (c *component) fairCycle() []int {
 		for _, s := range c.shortestPathTo(at, func(e int, to uint32) bool { return waiting[e] || c.hasDisabledEvent(to, waiting) }) {
 			delete(waiting, s.event)
 			c.removeDisabledEvents(s.to, waiting)
-			events, at = append(events, s.event), s.to
+			events = append(events, s.event)
+			at = s.to
 		}
 	}
 	if at == c.entry && len(events) > 0 {

@@ -55,7 +55,8 @@ func (s *simulation) replayAndAudit(events []int, seen map[int]bool) engine.Stat
 // checkRunsRepeatable repeats the first few random runs, and panics unless replaying each run's
 // events ends in the same state.
 func (s *simulation) checkRunsRepeatable() {
-	w, seen := s.newWalker(), map[int]bool{}
+	w := s.newWalker()
+	seen := map[int]bool{}
 	for run, steps := 0, 0; run < min(s.total.runs, auditedRuns) && steps < auditedSteps; run++ {
 		w.randomRun(s.options.Seed, run, s.options.MaxDepth)
 		if s.replayAndAudit(w.events, seen) != w.cursor.State() {

@@ -98,7 +98,8 @@ func (s *search) failedResult(f *engine.Failure, m engine.Machine, o Options) Re
 		f.Known = f.What != ""
 		return r
 	}
-	r.States, r.Depth = s.space.Len(), s.depth
+	r.States = s.space.Len()
+	r.Depth = s.depth
 	for _, v := range s.properties {
 		r.Answers = append(r.Answers, unknownAnswer(v))
 	}
@@ -118,7 +119,8 @@ func newSearch(m engine.Machine, o Options) *search {
 	limits := o.spaceLimits()
 	limits.Edges = o.Distances || slices.ContainsFunc(properties, func(v engine.Verdict) bool { return v.Kind == engine.KindEventually })
 	s := &search{m, o, properties, newBreadthFirst(m.Space(o.From, limits), o.Threads, len(properties), o.Progress)}
-	s.rules, s.surveys = properties, o.Survey
+	s.rules = properties
+	s.surveys = o.Survey
 	return s
 }
 
@@ -143,7 +145,8 @@ func (o Options) spaceLimits() engine.Limits {
 // findStates explores breadth first until no new state is found, a limit is reached or ctx ends. It
 // returns the counts and how the search ended, without answers.
 func (s *search) findStates(ctx context.Context) Result {
-	first, end := 0, 1
+	first := 0
+	end := 1
 	for first < end && !(s.options.MaxDepth > 0 && s.depth == s.options.MaxDepth) {
 		if !s.expandLevel(ctx, first, end) {
 			break
@@ -157,7 +160,9 @@ func (s *search) findStates(ctx context.Context) Result {
 	if !r.Complete {
 		s.finishIncomplete(ctx, &r)
 	}
-	r.States, r.Transitions, r.Ends = s.space.Len(), s.total.Transitions, s.total.Ends
+	r.States = s.space.Len()
+	r.Transitions = s.total.Transitions
+	r.Ends = s.total.Ends
 	r.Depth = s.depth
 	if s.space.Len() > end { // found while the level at depth was cut
 		r.Depth++
@@ -187,11 +192,14 @@ func (s *search) recordStopReason(ctx context.Context, r *Result) {
 	switch {
 	case s.checkInterrupted(ctx, r):
 	case s.space.Full() == engine.FullOfStates:
-		r.Ended, r.Bound = Bounded, BoundStates
+		r.Ended = Bounded
+		r.Bound = BoundStates
 	case s.space.Full() == engine.FullOfMemory:
-		r.Ended, r.Bound = Bounded, BoundMemory
+		r.Ended = Bounded
+		r.Bound = BoundMemory
 	default:
-		r.Ended, r.Bound = Bounded, BoundDepth
+		r.Ended = Bounded
+		r.Bound = BoundDepth
 	}
 }
 
@@ -201,9 +209,11 @@ func (s *search) checkInterrupted(ctx context.Context, r *Result) bool {
 	case ctx.Err() == nil:
 		return false
 	case errors.Is(context.Cause(ctx), errTimeout):
-		r.Ended, r.Bound = Bounded, BoundTime
+		r.Ended = Bounded
+		r.Bound = BoundTime
 	default:
-		r.Ended, r.Bound = Cancelled, NoBound
+		r.Ended = Cancelled
+		r.Bound = NoBound
 	}
 	return true
 }
@@ -221,7 +231,8 @@ func (s *search) checkDeterminism() {
 // milliseconds, so that is first done after a second, and again whenever states has grown by half.
 func (b *breadthFirst) mostVariedField(states int) engine.Spread {
 	if b.surveys && 2*states > 3*b.surveyed && time.Since(b.began) > time.Second {
-		b.widest, b.surveyed = engine.Widest(b.space), states
+		b.widest = engine.Widest(b.space)
+		b.surveyed = states
 	}
 	return b.widest
 }

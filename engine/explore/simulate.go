@@ -124,9 +124,11 @@ func (s *simulation) run(ctx context.Context) Result {
 	}
 	r := s.baseResult(Bounded, BoundRuns)
 	if s.total.runs < s.options.Runs {
-		r.Ended, r.Bound = Cancelled, NoBound
+		r.Ended = Cancelled
+		r.Bound = NoBound
 		if errors.Is(context.Cause(ctx), errTimeout) {
-			r.Ended, r.Bound = Bounded, BoundTime
+			r.Ended = Bounded
+			r.Bound = BoundTime
 		}
 	}
 	s.checkRunsRepeatable()
@@ -205,7 +207,10 @@ func (s *simulation) mergeBatch(batch *tally) {
 func (s *simulation) baseResult(ended Ending, bound Bound) Result {
 	r := Result{Step: s.options.Step, Within: -1, Ended: ended, Bound: bound, Simulation: &Simulation{Seed: s.options.Seed, MaxDepth: s.options.MaxDepth}}
 	if ended != Failed { // how far other threads came before a failure is chance
-		r.Depth, r.Simulation.Runs, r.Simulation.Steps, r.Simulation.Unsettled = s.total.longest, s.total.runs, s.total.steps, s.total.unsettled
+		r.Depth = s.total.longest
+		r.Simulation.Runs = s.total.runs
+		r.Simulation.Steps = s.total.steps
+		r.Simulation.Unsettled = s.total.unsettled
 		r.Simulation.OutOfBudget = s.total.outOfBudget
 	}
 	for _, v := range s.rules {

@@ -62,13 +62,15 @@ func TestSimulateCancelled(t *testing.T) {
 	defer cancel()
 	var steps atomic.Int64
 	m := counter(10, func(n *int) {
-		if *n++; steps.Add(1) == 5000 {
+		*n++
+		if steps.Add(1) == 5000 {
 			cancel()
 		}
 	})
 	got := explore.Simulate(ctx, m, explore.SimulationOptions{Runs: math.MaxInt, Threads: 3})
 	want := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: got.Simulation.Runs})
-	want.Ended, want.Bound = explore.Cancelled, explore.NoBound
+	want.Ended = explore.Cancelled
+	want.Bound = explore.NoBound
 	if diff := cmp.Diff(want, got); diff != "" || !got.Failed() {
 		t.Errorf("%s (- shorter, + cancelled):\n%s", got.Summary(), diff)
 	}
@@ -92,12 +94,14 @@ func TestSimulateFailure(t *testing.T) {
 	var outside atomic.Int64
 	for want, do := range map[string]func(*int){
 		"the effect of c1 after the events … (2940 before)": func(n *int) {
-			if *n++; *n > 3000 {
+			*n++
+			if *n > 3000 {
 				panic("boom")
 			}
 		},
 		"this model failed": func(n *int) {
-			if *n++; *n > 3000 && outside.Add(1)%1000 == 0 {
+			*n++
+			if *n > 3000 && outside.Add(1)%1000 == 0 {
 				*n = 10_000 + int(outside.Load())
 			}
 		},

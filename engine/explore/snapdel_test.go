@@ -61,16 +61,20 @@ func (p snapdel) apply(r *replica) {
 	r.applied++
 	switch i := r.applied; i {
 	case 1:
-		r.snapCache, r.snapEpoch = active, i
+		r.snapCache = active
+		r.snapEpoch = i
 	case 2:
-		r.snapCache, r.snapEpoch = deleted, i
+		r.snapCache = deleted
+		r.snapEpoch = i
 	case p.purge:
-		r.snapCache, r.snapEpoch = tombstone, i
+		r.snapCache = tombstone
+		r.snapEpoch = i
 	case p.remove:
 		if r.snapCache != nothing || r.snapDB != nothing {
 			r.answer = containsSnapshot
 		} else {
-			r.answer, r.bucketCache = accepted, 1
+			r.answer = accepted
+			r.bucketCache = 1
 		}
 	}
 }
@@ -106,7 +110,8 @@ func (p snapdel) blocksEvict(r *replica) engine.Reason {
 
 func (p snapdel) evict(r *replica) {
 	if r.snapCache != nothing && r.snapEpoch <= r.flushed {
-		r.snapCache, r.snapEpoch = nothing, 0
+		r.snapCache = nothing
+		r.snapEpoch = 0
 	}
 	if r.bucketCache == 1 && p.remove <= r.flushed {
 		r.bucketCache = 0
@@ -199,7 +204,8 @@ func (p snapdel) step(r *replica, event int) bool {
 
 // want are the closed formulas: replicas do not meet.
 func (p snapdel) want() counts {
-	o, n := p.alone(), int(p.replicas)
+	o := p.alone()
+	n := int(p.replicas)
 	noOther := power(o.answers[0]+o.answers[1], n) + power(o.answers[0]+o.answers[2], n) - power(o.answers[0], n)
 	return counts{
 		states: power(o.states, n), transitions: n * o.transitions * power(o.states, n-1),

@@ -18,7 +18,8 @@ func leaveAlone(trace engine.Trace) (whole engine.Trace, repeats int) {
 		state engine.State
 		turn  int
 	}
-	fair, seen := engine.Fair(trace.Machine.Events()), map[position]int{}
+	fair := engine.Fair(trace.Machine.Events())
+	seen := map[position]int{}
 	for turn := slices.Index(fair, trace.Steps[trace.Len()].Event) + 1; len(fair) > 0; turn++ {
 		at := position{trace.Steps[trace.Len()].State, turn % len(fair)}
 		if step, ok := seen[at]; ok {

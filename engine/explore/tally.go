@@ -72,7 +72,8 @@ func (t *tally) merge(other *tally) {
 		}
 	}
 	if other.failure != nil && (t.failure == nil || other.failedRun < t.failedRun) {
-		t.failure, t.failedRun = other.failure, other.failedRun
+		t.failure = other.failure
+		t.failedRun = other.failedRun
 	}
 }
 

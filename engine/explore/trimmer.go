@@ -41,7 +41,8 @@ func (t *trimmer) minimize(events []int) []int {
 // or meet the property. If it finds none within t.budget, it returns events and false.
 func (t *trimmer) removePiece(events []int, size int) (shorter []int, cut bool) {
 	for from := 0; from < len(events) && t.budget > 0; from += size {
-		if shorter, cut = t.replayParts(events[:from], events[min(from+size, len(events)):]); cut {
+		shorter, cut = t.replayParts(events[:from], events[min(from+size, len(events)):])
+		if cut {
 			return shorter, true
 		}
 	}
@@ -55,7 +56,8 @@ func (t *trimmer) removePairs(events []int) []int {
 	for i := 0; i < len(events); i++ {
 		for j := i + 1; j < min(len(events), i+maxDistance) && t.budget > 0; j++ {
 			if shorter, ok := t.replayParts(events[:i], events[i+1:j], events[j+1:]); ok {
-				events, i = t.minimize(shorter), -1
+				events = t.minimize(shorter)
+				i = -1
 				break
 			}
 		}

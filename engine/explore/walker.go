@@ -101,7 +101,9 @@ func (w *walker) checkUndecidedRules() {
 // maxTail is exceeded. The rounds in between are a fair loop, or empty if the system is at rest. It
 // keeps only one state to compare with, as in Brent's cycle detection.
 func (w *walker) runTail() {
-	w.tailStart, w.settled, w.isExcused = len(w.events), false, false
+	w.tailStart = len(w.events)
+	w.settled = false
+	w.isExcused = false
 	fair := w.order.After(-1)
 	if w.tailStart > 0 {
 		fair = w.order.After(w.events[w.tailStart-1])
@@ -154,7 +156,8 @@ func (w *walker) markLoopStart() {
 func (w *walker) judgeLivenessAtEnd() {
 	w.settled = true
 	isMissed := len(w.unmetInLoop) > 0 || slices.ContainsFunc(w.open, func(i int) bool { return w.rules[i].Kind == engine.KindEventually })
-	if w.isExcused = isMissed && w.usedUp != nil && w.usedUp(w.cursor.State()) != ""; w.isExcused {
+	w.isExcused = isMissed && w.usedUp != nil && w.usedUp(w.cursor.State()) != ""
+	if w.isExcused {
 		return
 	}
 	for _, i := range w.open {

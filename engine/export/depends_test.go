@@ -10,7 +10,8 @@ import (
 // they break a rule about both.
 func TestDependences(t *testing.T) {
 	log := file(t, "shiviz", at(t, "hdds-17458", "p=report")).Content
-	knows, steps := "", []string{}
+	knows := ""
+	steps := []string{}
 	for _, line := range regexp.MustCompile(`(?m)^om2 \{("om1":\d+)?.*\} step (\d+)`).FindAllStringSubmatch(log, -1) {
 		if line[1] != knows {
 			knows, steps = line[1], append(steps, line[2])

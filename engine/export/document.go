@@ -59,13 +59,16 @@ func marshalByLines(value any) string {
 		panic(err) // structs, maps, strings and numbers alone
 	}
 	var b strings.Builder
-	depth, quoted, skip := 0, false, false
+	depth := 0
+	quoted := false
+	skip := false
 	for i, c := range strings.TrimSpace(text) {
 		switch {
 		case skip:
 			skip = false
 		case quoted:
-			quoted, skip = c != '"', c == '\\'
+			quoted = c != '"'
+			skip = c == '\\'
 		case c == '"':
 			quoted = true
 		case c == '{' || c == '[':

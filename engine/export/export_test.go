@@ -248,7 +248,8 @@ func TestPicture(t *testing.T) {
 func TestSaysWhatItIs(t *testing.T) {
 	a := at(t, "hdds-17458", "p=report&k=15")
 	trace := engine.Replay(a.Setup.Machine(), a.Schedule)
-	f, last := file(t, "text", a), trace.View(trace.Len()).Digest()
+	f := file(t, "text", a)
+	last := trace.View(trace.Len()).Digest()
 	link := "https://viz.example.org/class" + a.Stamped(trace.View(15).Digest()).String()
 	for _, line := range []string{
 		"HDDS-17458: A deleted bucket comes back", "scenario: hdds-17458", "setup: shipped", "link: " + link, "digest: " + last, "made: " + made,
@@ -294,7 +295,8 @@ func testOfflineIsSmall(t *testing.T, cases []*engine.Scenario) {
 		m := a.Setup.Machine()
 		trace := engine.Replay(m, a.Schedule)
 		for now := trace.Steps[trace.Len()].State; len(a.Schedule) < 200; {
-			n, can := len(a.Schedule), []int{}
+			n := len(a.Schedule)
+			can := []int{}
 			for _, c := range m.Choices(now) {
 				if event, _ := m.Find(c.Event.Code); c.Reason == "" {
 					can = append(can, event)

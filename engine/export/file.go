@@ -15,7 +15,8 @@ import (
 // has.
 func formatOpenedFileITF(r *replayedRun) string {
 	s := r.at.Scenario
-	vars, states := []string{}, []any{}
+	vars := []string{}
+	states := []any{}
 	for n, step := range r.Trace.Steps {
 		record := s.Variables(r.at.Setup, step.State)
 		if n == 0 && s.Origin == engine.OriginGraph && r.Trace.Len() > 0 && !slices.ContainsFunc(record.Items, hasValue) {
@@ -84,7 +85,8 @@ func itfValue(v value.Value) any {
 	items := []any{}
 	if v.Kind != value.Record {
 		for i, item := range v.Items {
-			if items = append(items, itfValue(item)); v.Kind == value.Map {
+			items = append(items, itfValue(item))
+			if v.Kind == value.Map {
 				items[i] = []any{itfValue(v.Keys[i]), items[i]}
 			}
 		}

@@ -63,7 +63,8 @@ func (fr frameDrawer) drawFrame(id string, step int, pointedAt ...notes.Place) f
 // verdict returns the frame's headline without its event, which a note has in a line of its own.
 func (f frame) verdict() string {
 	b := f.banner
-	if b.Skipped = ""; !b.IsOutcome {
+	b.Skipped = ""
+	if !b.IsOutcome {
 		b.Text = ""
 	}
 	return b.String()
@@ -81,7 +82,8 @@ func markupPieces(markup string) []string {
 	start := 0
 	for i := range len(markup) {
 		if markup[i] == '<' && slices.ContainsFunc(pieceStarts, func(tag string) bool { return strings.HasPrefix(markup[i:], tag) }) {
-			all, start = append(all, markup[start:i]), i
+			all = append(all, markup[start:i])
+			start = i
 		}
 	}
 	return append(all, markup[start:])
@@ -100,15 +102,18 @@ func renderString(c templ.Component) string {
 func computeSplices(from, to []int) [][]int {
 	const lookahead = 24
 	var all [][]int
-	i, j := 0, 0
+	i := 0
+	j := 0
 	for i < len(from) || j < len(to) {
 		if i < len(from) && j < len(to) && from[i] == to[j] {
-			i, j = i+1, j+1
+			i = i + 1
+			j = j + 1
 			continue
 		}
 		deleted, inserted := distanceToNextMatch(from[i:], to[j:], lookahead)
 		all = append(all, append([]int{j, deleted}, to[j:j+inserted]...))
-		i, j = i+deleted, j+inserted
+		i = i + deleted
+		j = j + inserted
 	}
 	return all
 }

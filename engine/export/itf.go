@@ -12,7 +12,8 @@ func formatITF(r *replayedRun) string {
 	if r.at.Scenario.Variables != nil {
 		return formatOpenedFileITF(r)
 	}
-	vars, types := []string{}, map[string]string{}
+	vars := []string{}
+	types := map[string]string{}
 	states := make([]map[string]any, r.Trace.Len()+1)
 	for n := range states {
 		meta := map[string]any{"index": n}

@@ -63,7 +63,8 @@ func formatMermaid(r *replayedRun) string {
 // mermaidPassage returns the line for a message. Mermaid's arrows take no time, so an arrow stands at
 // the step in which the message arrives or vanishes, and a note at the one that sends it.
 func (r *replayedRun) mermaidPassage(p engine.Passage) string {
-	label, ends := escapeMermaid(p.Label), p.Named()
+	label := escapeMermaid(p.Label)
+	ends := p.Named()
 	title := func(component string) string { return escapeMermaid(r.at.Scenario.TitleOf(component)) }
 	switch from, to := mermaidParticipant(p.From), mermaidParticipant(p.To); {
 	case p.Phase == engine.Sent && p.From != "":

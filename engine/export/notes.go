@@ -119,10 +119,12 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 		at := stop.State
 		if i == 0 || at.Setup != before.State.Setup || !slices.Equal(at.Schedule, before.State.Schedule) {
 			source := w.source.Searches
-			if runs++; runs > maxSearchedRuns {
+			runs++
+			if runs > maxSearchedRuns {
 				source = analysis.Replaying()
 			}
-			account, tell := analysis.NewPageAccount(source, at), narrative.NewSaved
+			account := analysis.NewPageAccount(source, at)
+			tell := narrative.NewSaved
 			if account.Forecast == nil {
 				tell = narrative.NewPlain
 			}
@@ -134,7 +136,8 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 		}
 		n := judgedNote{Stop: stop, Where: where, frameDrawer: frames, id: fmt.Sprintf("note%d-", i)}
 		n.Frame = n.drawFrame(n.id, at.Step, stop.Places...)
-		if n.Verdict = n.Frame.verdict(); i == len(w.stops)-1 {
+		n.Verdict = n.Frame.verdict()
+		if i == len(w.stops)-1 {
 			later := n.narrativeAt(at.Step).DescribeLaterFailure()
 			n.Verdict, n.Frame.banner.Line = strings.TrimSpace(n.Verdict+" "+later), strings.TrimSpace(n.Frame.banner.Line+" "+later)
 		}
@@ -155,7 +158,8 @@ func (w walkthrough) title() string {
 
 // describeVersion names the setup of a note in words and as the terminal does, or returns "" for the default.
 func describeVersion(stop notes.Stop) string {
-	written, words := stop.Version(), sentences.SetupVersions(stop.State.Setup)
+	written := stop.Version()
+	words := sentences.SetupVersions(stop.State.Setup)
 	isSingleFile := stop.State.Scenario.FromFile() && len(stop.State.Scenario.Switches) == 0 // it has no patch
 	if written == "" || written == words || isSingleFile {
 		return written

@@ -55,7 +55,8 @@ func TestNotesStandAtTheirSteps(t *testing.T) {
 		rest := writeNotes(t, format, d)
 		for _, part := range inOrder {
 			var found bool
-			if _, rest, found = strings.Cut(rest, part); !found {
+			_, rest, found = strings.Cut(rest, part)
+			if !found {
 				t.Errorf("%s: %q is missing, or out of order", format, part)
 				break
 			}
@@ -104,7 +105,8 @@ func TestNotesStayText(t *testing.T) {
 	want := map[bool][]string{false: structure(plain, false), true: structure(plain, true)}
 	random := rand.New(rand.NewPCG(1, 2))
 	for i := range 150 {
-		d, withPage := notestest.Random(random, "e=a1"), i%10 == 0
+		d := notestest.Random(random, "e=a1")
+		withPage := i%10 == 0
 		d.Notes[0].Text += "\nx"
 		if got := structure(d, withPage); !slices.Equal(got, want[withPage]) {
 			t.Fatalf("%+v has the markup %q:\n%s\n%s", d, got, writeNotes(t, "markdown", d), writeNotes(t, "jira", d))
@@ -136,7 +138,8 @@ func TestLegendOfNotesHasOnlyWhatTheyUse(t *testing.T) {
 		legend, _, _ = strings.Cut(legend, "</ul>")
 		return legend
 	}
-	start, harm := legendAt("k=0&p=report"), legendAt(noteSteps[1])
+	start := legendAt("k=0&p=report")
+	harm := legendAt(noteSteps[1])
 	if strings.Contains(start, "harm") || !strings.Contains(harm, "harm") || strings.Contains(harm, "corrupt") {
 		t.Errorf("the legend of the start is %s, and that of the harm %s", start, harm)
 	}

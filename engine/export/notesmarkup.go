@@ -74,7 +74,8 @@ func jiraNoteMarkup() noteMarkup {
 			}
 			lines := block.Lines(plain, code)
 			for i, line := range lines {
-				if lines[i] = jiraStart.ReplaceAllString(line, "$1&#46;"); strings.HasPrefix(line, "-") { // a list
+				lines[i] = jiraStart.ReplaceAllString(line, "$1&#46;")
+				if strings.HasPrefix(line, "-") { // a list
 					lines[i] = `\` + line
 				}
 			}

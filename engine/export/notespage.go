@@ -29,7 +29,8 @@ type notesPage struct {
 func (w walkthrough) formatHTML() string {
 	s := w.source.At.Scenario
 	p := notesPage{shell: newShell(s, w.title(), notesScript), identity: w.identity, link: w.link}
-	texts, left := textTable{&p.data, map[shownText]int{}}, maxPageSteps
+	texts := textTable{&p.data, map[shownText]int{}}
+	left := maxPageSteps
 	var signs stage.Signs
 	for i, n := range w.judgedNotes {
 		from := n.State.Step
@@ -37,10 +38,12 @@ func (w walkthrough) formatHTML() string {
 			from = max(n.from, from-min(left, maxWaySteps))
 		}
 		way, waySigns := drawStepsBeforeNote(texts, n, from)
-		left, signs = left-len(way.Steps), signs|waySigns|n.Frame.signs
+		left = left - len(way.Steps)
+		signs = signs | waySigns | n.Frame.signs
 		p.notes, p.data.Runs = append(p.notes, n), append(p.data.Runs, way)
 	}
-	if p.legend = signs.Legend(); s.FromFile() {
+	p.legend = signs.Legend()
+	if s.FromFile() {
 		p.legend = stage.TreeLegend(false)
 	}
 	return renderPage(notesDocument(p))
@@ -50,7 +53,8 @@ func (w walkthrough) formatHTML() string {
 // also returns the signs that the steps use.
 func drawStepsBeforeNote(t textTable, n judgedNote, from int) (way encodedRun, signs stage.Signs) {
 	way = encodedRun{Steps: []encodedStep{}}
-	spliceHeadline, spliceStage := t.newSplicer(markupPieces), t.newSplicer(markupPieces)
+	spliceHeadline := t.newSplicer(markupPieces)
+	spliceStage := t.newSplicer(markupPieces)
 	for step := from; step < n.State.Step; step++ {
 		f := n.drawFrame(n.id, step)
 		way.Steps = append(way.Steps, encodedStep{Headline: spliceHeadline(f.renderBanner(n.id + "verdict")), Stage: spliceStage(renderString(f.Stage))})

@@ -51,7 +51,8 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 	s := r.buildSheet()
 	p := offlinePageData{shell: newShell(r.at.Scenario, s.title, offlineScript), At: r.at.Step + r.tail}
 	p.findings = findings.OfRun(r.at)
-	if p.notices = r.notices; r.at.Scenario.FromFile() {
+	p.notices = r.notices
+	if r.at.Scenario.FromFile() {
 		p.Property = r.at.Scenario.Definition
 	}
 	if r.forecast == nil || !p.tryTo(func() { p.addStories(r) }) {
@@ -96,7 +97,8 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 		p.tryTo(func() {
 			account, numbers := carryOver(r.searches, own, setup)
 			l := newStoryLane(texts, account, laneOptions{shown: -1, patched: withPatch, searches: r.searches})
-			p.Versions, added = append(p.Versions, version{Key: key, Lanes: []lane{l}, Numbers: numbers}), account.Forecast
+			p.Versions = append(p.Versions, version{Key: key, Lanes: []lane{l}, Numbers: numbers})
+			added = account.Forecast
 		})
 		return added
 	}
@@ -127,8 +129,10 @@ func (p *offlinePageData) stateOutcomes(own *analysis.Account) {
 
 // addPlainRuns makes the saved steps the page's only content.
 func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
-	p.data, p.At = scriptData{}, r.at.Step
-	texts, saved := textTable{&p.data, map[shownText]int{}}, version{Key: otherKey, IsSaved: true}
+	p.data = scriptData{}
+	p.At = r.at.Step
+	texts := textTable{&p.data, map[shownText]int{}}
+	saved := version{Key: otherKey, IsSaved: true}
 	for i, account := range comparedAccounts(r.account) {
 		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, laneOptions{pair: r.pair(), index: i, shown: p.At, searches: r.searches}))
 	}

@@ -45,7 +45,8 @@ func TestUnknownEndingIsNotSavedAsGood(t *testing.T) {
 		a = address.Of(a.Scenario, a.Setup, a.Schedule[:len(a.Schedule)-1])
 	}
 	_, box, ok := strings.Cut(format.Write(export.Source{At: a, Searches: analysis.Replaying()}).Content, `value="unpatched"`)
-	if box, _, _ = strings.Cut(box, "</button>"); !ok || strings.Contains(box, string(analysis.Good)) {
+	box, _, _ = strings.Cut(box, "</button>")
+	if !ok || strings.Contains(box, string(analysis.Good)) {
 		t.Errorf("the outcome is %s", box)
 	}
 }

@@ -55,7 +55,8 @@ func carryOver(source analysis.Source, saved *analysis.Account, setup engine.Set
 // of that node's third flush there. It returns the other trace's end if there is none.
 func sameOccurrence(t engine.Trace, step int, other engine.Trace) int {
 	event := t.Steps[step].Event
-	i, there := slices.Index(occurrences(t, event), step), occurrences(other, event)
+	i := slices.Index(occurrences(t, event), step)
+	there := occurrences(other, event)
 	if i < 0 || i >= len(there) {
 		return other.Len()
 	}

@@ -66,7 +66,9 @@ func (o laneOptions) stepLink(account *analysis.Account, n int, view engine.View
 
 // newStoryLane returns the run of a model with its tail.
 func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
-	told, story, f := narrative.NewSaved(account), "", account.Forecast
+	told := narrative.NewSaved(account)
+	story := ""
+	f := account.Forecast
 	l := lane{Setup: f.Setup.Words(), Last: max(f.Own, min(f.Trace.Len(), address.MaxEvents)), Outcome: told.Outcome(), Timeline: told.Timeline, setup: f.Setup, isOwn: told.IsOwn}
 	frames := frameDrawer{told, f.Trace, stage.NewAnnotator(account)}
 	l.encodeSteps(t, account, f.Trace, o, func(n int) laneStep {
@@ -97,7 +99,9 @@ func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 
 // newPlainLane returns a run without a story or a tail, such as that of an opened file.
 func newPlainLane(t textTable, account *analysis.Account, o laneOptions) lane {
-	r, s, told := account.Run(), account.At.Scenario, narrative.NewPlain(account)
+	r := account.Run()
+	s := account.At.Scenario
+	told := narrative.NewPlain(account)
 	l := lane{Setup: r.Setup.Words(), Last: r.Trace.Len(), Timeline: told.Timeline}
 	frames := frameDrawer{told, r.Trace, stage.NewAnnotator(account)}
 	l.encodeSteps(t, account, r.Trace, o, func(n int) laneStep {
@@ -115,15 +119,19 @@ func newPlainLane(t textTable, account *analysis.Account, o laneOptions) lane {
 func (l *lane) encodeSteps(t textTable, account *analysis.Account, trace engine.Trace, o laneOptions, draw func(step int) laneStep) {
 	var run encodedRun
 	var cells []int
-	shown, signs := min(o.shown, l.Last), l.Timeline.Band(l.Last).Signs()
-	spliceHeadline, spliceStage, spliceStory := t.newSplicer(markupPieces), t.newSplicer(markupPieces), t.newSplicer(markupPieces)
+	shown := min(o.shown, l.Last)
+	signs := l.Timeline.Band(l.Last).Signs()
+	spliceHeadline := t.newSplicer(markupPieces)
+	spliceStage := t.newSplicer(markupPieces)
+	spliceStory := t.newSplicer(markupPieces)
 	spliceQuery := t.newSplicer(func(query string) []string { return strings.SplitAfter(query, "&") })
 	for n := range l.Last + 1 {
 		if isAbandoned(o.searches) {
 			break
 		}
 		drawn := draw(n)
-		if signs |= drawn.signs; n == shown {
+		signs |= drawn.signs
+		if n == shown {
 			l.Shown = drawn
 		}
 		step := encodedStep{Headline: spliceHeadline(drawn.Headline), Stage: spliceStage(drawn.Stage), Story: spliceStory(drawn.Story),

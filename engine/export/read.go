@@ -93,7 +93,8 @@ type importedRun struct {
 // addEvent counts an event, and keeps it with its place, such as "line 3, step 1". A text may have
 // millions, so it keeps only as many as an address can have.
 func (c *importedRun) addEvent(name string, told, missed bool, place string, at ...any) {
-	if c.eventCount++; c.eventCount <= address.MaxEvents {
+	c.eventCount++
+	if c.eventCount <= address.MaxEvents {
 		c.events = append(c.events, importedEvent{locatedValue{name, fmt.Sprintf(place, at...)}, told, missed})
 	}
 }
@@ -121,7 +122,8 @@ func (c importedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f 
 	s := in
 	if c.scenario.value != "" {
 		f.Whole = true
-		if s = engine.Find(all, strings.ToLower(c.scenario.value)); s == nil {
+		s = engine.Find(all, strings.ToLower(c.scenario.value))
+		if s == nil {
 			return f, c.scenario.errorf("there is no report %s", engine.Quote(c.scenario.value))
 		}
 	}
@@ -150,7 +152,8 @@ func (c importedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f 
 			if f.Otherwise.Revision == 0 || f.Otherwise.Revision == s.Revision {
 				return f, e.errorf("%s has no event %s", s.ID, engine.Quote(e.value))
 			}
-			f.Otherwise.Step, f.Otherwise.What = i+1, "unknown"
+			f.Otherwise.Step = i + 1
+			f.Otherwise.What = "unknown"
 			break
 		}
 		a.Schedule = append(a.Schedule, known[0])
@@ -196,7 +199,8 @@ func (c importedRun) rewindToFirstMismatch(f *Found) {
 			what = map[bool]string{true: "start", false: "state"}[n == 0]
 		}
 		if what != "" {
-			f.Otherwise.Step, f.Otherwise.What = max(n, 1), what
+			f.Otherwise.Step = max(n, 1)
+			f.Otherwise.What = what
 			f.At = f.At.At(max(n-1, 0))
 			return
 		}

@@ -70,7 +70,8 @@ func readLink(a address.Address) Found {
 	f := Found{Whole: true, At: a.At(len(a.Schedule)), Otherwise: address.Otherwise{Revision: a.Revision}}
 	c := importedRun{digests: map[int]string{a.Step: a.Digest}, events: make([]importedEvent, len(a.Schedule))}
 	if a.Unknown != nil {
-		f.Otherwise.Step, f.Otherwise.What = len(a.Schedule)+1, "unknown"
+		f.Otherwise.Step = len(a.Schedule) + 1
+		f.Otherwise.What = "unknown"
 	}
 	c.rewindToFirstMismatch(&f)
 	return f

@@ -58,7 +58,8 @@ func ReadNotes(content []byte) (SavedNotes, error) {
 	if all == nil {
 		return SavedNotes{}, errors.New("these notes were saved without the data that reopens them: save them again from their link or their editor")
 	}
-	data, isPage := all[len(all)-1], start[2][0] == '<' // the notes may quote others, but not in the first tag of a page
+	data := all[len(all)-1]
+	isPage := start[2][0] == '<' // the notes may quote others, but not in the first tag of a page
 	if isPage && strings.Contains(all[0][0], "data-notes") {
 		data = all[0]
 	}
@@ -68,7 +69,8 @@ func ReadNotes(content []byte) (SavedNotes, error) {
 	}
 	report := "/s/" + data[1] + data[2]
 	saved := SavedNotes{Link: report + "/walk/" + address.SharedNotes + "?text=" + packed, IsEdited: isEdited(text, start[2], draft)}
-	if saved.IsLong = len(saved.Link) >= notes.MaxLink; saved.IsLong {
+	saved.IsLong = len(saved.Link) >= notes.MaxLink
+	if saved.IsLong {
 		saved.Link = report + "#notes=" + packed // no server gets this part, and static/js/teach/walks.js reads it
 	}
 	return saved, nil
@@ -86,12 +88,15 @@ func isEdited(text, start string, draft notes.Draft) bool {
 		}
 		return words(text) != words(want.String())
 	}
-	m, pattern := markdownNoteMarkup(), wordsInMarkdown
+	m := markdownNoteMarkup()
+	pattern := wordsInMarkdown
 	if start == "h3. " {
-		m, pattern = jiraNoteMarkup(), wordsInJira
+		m = jiraNoteMarkup()
+		pattern = wordsInJira
 	}
 	for _, n := range draft.Tidied() {
-		if want.WriteString(m.heading + "1. " + m.title(n.Title) + "\n"); len(notes.Blocks(n.Text)) > 0 {
+		want.WriteString(m.heading + "1. " + m.title(n.Title) + "\n")
+		if len(notes.Blocks(n.Text)) > 0 {
 			want.WriteString(m.quote(notes.Blocks(n.Text)) + "\n")
 		}
 	}

@@ -25,7 +25,8 @@ func formatTestPlan(r *replayedRun) string {
 	if err != nil {
 		panic(fmt.Errorf("anchors of %s: %w", r.at.Scenario.ID, err)) // a lint reads them
 	}
-	h, end := testHooks{systems.Of(r.at.Scenario), named}, r.assertionStep()
+	h := testHooks{systems.Of(r.at.Scenario), named}
+	end := r.assertionStep()
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\nA test on %s, setup %s: %d events, one after the other.\n", r.title(), h.system.TestBed, r.at.Setup.Words(), end)
 	if end < r.Trace.Len() {

@@ -96,7 +96,9 @@ func (r *replayedRun) changesInBrief(n int) string {
 		}
 		return value
 	}
-	changes, text, separator := r.Trace.Details(n), "", ": "
+	changes := r.Trace.Details(n)
+	text := ""
+	separator := ": "
 	for _, c := range changes[:min(len(changes), maxChanges)] {
 		switch text += separator + c.Key; c.Mark() {
 		case engine.Added:

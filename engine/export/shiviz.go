@@ -41,12 +41,15 @@ func formatShiViz(r *replayedRun) string {
 // writeExecution writes the events of one run. The format has no comments, so the last event
 // carries the status.
 func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
-	s, t := r.Setup.Scenario(), r.Trace
+	s := r.Setup.Scenario()
+	t := r.Trace
 	status := " [" + sentences.Escape(strings.Join(statusLines, "] [")) + "]"
 	if t.Len() == 0 {
 		b.WriteString(`start {"start":1} step 0 the start` + status + "\n")
 	}
-	c, needs, sent := hostClocks{}, make([][]int, t.Len()+1), sendingClocks{}
+	c := hostClocks{}
+	needs := make([][]int, t.Len()+1)
+	sent := sendingClocks{}
 	if s.Origin != engine.OriginLog && !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
 		needs = findDependencies(t) // with a network, the loss of a message would need its sending
 	}
@@ -132,7 +135,8 @@ type sending struct {
 // eventsOfStep returns the ShiViz lines of step n. The event's own line sends the event's messages, and receives
 // the messages that arrive before it sends any. Every other send or receive gets a line of its own.
 func (c hostClocks) eventsOfStep(s *engine.Scenario, t engine.Trace, n int, sent sendingClocks) []shivizEvent {
-	at, passages := shivizHost(s, t.Event(n).Component), t.Passages(n)
+	at := shivizHost(s, t.Event(n).Component)
+	passages := t.Passages(n)
 	lines, clauses := c.followTransits(s, at, passages, sent)
 	told := false
 	tell := func() {
@@ -142,14 +146,16 @@ func (c hostClocks) eventsOfStep(s *engine.Scenario, t engine.Trace, n int, sent
 				says += " (" + strings.Join(said, "; ") + ")"
 			}
 			event := c.tick(at, strings.Join(append([]string{says}, clauses...), "; "))
-			lines, told = append(lines, event), true
+			lines = append(lines, event)
+			told = true
 			if len(clauses) > 0 {
 				sent[sending{n, at}] = event.clock
 			}
 		}
 	}
 	for _, m := range joinDeliveredMessages(passages) {
-		from, to := shivizHost(s, m.From), shivizHost(s, m.To)
+		from := shivizHost(s, m.From)
+		to := shivizHost(s, m.To)
 		if from == at {
 			tell()
 		} else {
@@ -168,7 +174,8 @@ func (c hostClocks) eventsOfStep(s *engine.Scenario, t engine.Trace, n int, sent
 // of other hosts, and what the line of the acting host has to say of them.
 func (c hostClocks) followTransits(s *engine.Scenario, at string, passages []engine.Passage, sent sendingClocks) (lines []shivizEvent, clauses []string) {
 	for _, p := range passages {
-		from, to := shivizHost(s, p.Named().From), shivizHost(s, p.Named().To)
+		from := shivizHost(s, p.Named().From)
+		to := shivizHost(s, p.Named().To)
 		switch {
 		case p.Phase == engine.Delivered:
 		case p.Phase == engine.Received:

@@ -115,7 +115,8 @@ func (x *execution) add(e logEvent) error {
 	var causes []logEvent
 	for host, time := range e.clock {
 		if host == e.host {
-			if time--; time == 0 {
+			time--
+			if time == 0 {
 				continue
 			}
 		}
@@ -151,7 +152,8 @@ func TestShiViz(t *testing.T) {
 			t.Fatalf("got %d executions and %v, want one:\n%s", len(runs), err, log)
 		}
 		host := func(component string) string { return strings.ReplaceAll(a.Scenario.TitleOf(component), " ", "-") }
-		sent, drawn := map[logEdge]bool{}, map[logEdge]bool{}
+		sent := map[logEdge]bool{}
+		drawn := map[logEdge]bool{}
 		for n := 1; n <= trace.Len(); n++ {
 			actor := host(trace.Event(n).Component)
 			if !slices.ContainsFunc(runs[0].events[actor], func(e logEvent) bool { return e.step == n }) {

@@ -105,7 +105,8 @@ func TestStoryFollowsTheHeading(t *testing.T) {
 		rest := file(t, format, at(t, "hdds-17458", "k=3&p=report")).Content
 		for _, part := range []string{"A deleted bucket comes back", "Step 15: ✕", "The cause", "Patched: ✓", "scenario hdds-17458 · revision", " what happens "} {
 			var found bool
-			if _, rest, found = strings.Cut(rest, part); !found {
+			_, rest, found = strings.Cut(rest, part)
+			if !found {
 				t.Fatalf("%s lacks %q, or has it too early", format, part)
 			}
 		}
@@ -121,7 +122,8 @@ func TestStoryDoesNotEndWithItsStart(t *testing.T) {
 }
 
 func TestTextsWarnOfAnotherOrder(t *testing.T) {
-	lucky, patched := at(t, "hdds-17458", "v=om2.wait&p=report"), at(t, "hdds-17458", "p=patched")
+	lucky := at(t, "hdds-17458", "v=om2.wait&p=report")
+	patched := at(t, "hdds-17458", "p=patched")
 	for _, format := range []string{"text", "jira", "markdown", "mermaid", "shiviz", "svg", "repro"} {
 		const warning = "This order passes, but another one fails"
 		if !strings.Contains(file(t, format, lucky).Content, warning) {

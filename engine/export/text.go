@@ -27,7 +27,8 @@ func formatText(r *replayedRun) string {
 		b.WriteString(f.key + ": " + f.value + "\n")
 	}
 	b.WriteString("\n")
-	number, code := len(fmt.Sprint(len(s.steps))), 0
+	number := len(fmt.Sprint(len(s.steps)))
+	code := 0
 	for _, t := range s.steps {
 		code = max(code, len(t.code))
 	}

@@ -37,7 +37,8 @@ func newNetRun(seed uint64) netRun {
 	var r netRun
 	random := rand.New(rand.NewPCG(seed, 0))
 	for n := 1; n <= 25; n++ {
-		roll, from := random.IntN(10), random.IntN(3)
+		roll := random.IntN(10)
+		from := random.IntN(3)
 		h := happening{n, n, "sent", netNodes[from], netNodes[(from+1+random.IntN(2))%3], fmt.Sprint("m", n)}
 		i := random.IntN(max(1, len(r.left)))
 		switch {
@@ -48,7 +49,8 @@ func newNetRun(seed uint64) netRun {
 			h.phase = "duplicated"
 		default:
 			h = r.left[i]
-			if h.phase, r.left = "received", slices.Delete(r.left, i, i+1); roll < 7 {
+			h.phase, r.left = "received", slices.Delete(r.left, i, i+1)
+			if roll < 7 {
 				h.phase = "lost"
 			}
 		}
@@ -105,12 +107,14 @@ func (r netRun) asModel(t *testing.T) *engine.Scenario {
 
 // asFile returns the run as TLC prints it, with a bag of messages.
 func (r netRun) asFile(t *testing.T) *engine.Scenario {
-	text, bag := "State 1: <Initial predicate>\n/\\ up = (a :> 1 @@ b :> 1 @@ c :> 1)\n/\\ msgs = <<>>\n", []string{}
+	text := "State 1: <Initial predicate>\n/\\ up = (a :> 1 @@ b :> 1 @@ c :> 1)\n/\\ msgs = <<>>\n"
+	bag := []string{}
 	counts := map[string]int{}
 	for _, h := range r.steps {
 		m := fmt.Sprintf(`[type |-> "%s", from |-> %s, to |-> %s]`, h.name, h.from, h.to)
 		action := map[string]string{"sent": "Send(" + h.from + ")", "received": "Receive(" + h.to + ")", "lost": "Drop", "duplicated": "Duplicate"}[h.phase]
-		if counts[m] += map[string]int{"sent": 1, "duplicated": 1, "received": -1, "lost": -1}[h.phase]; h.phase == "sent" {
+		counts[m] += map[string]int{"sent": 1, "duplicated": 1, "received": -1, "lost": -1}[h.phase]
+		if h.phase == "sent" {
 			bag = append(bag, m)
 		}
 		var entries []string
@@ -132,7 +136,8 @@ func TestOutputsAgreeOnMessages(t *testing.T) {
 		r := newNetRun(seed)
 		for kind, s := range map[string]*engine.Scenario{"model": r.asModel(t), "file": r.asFile(t)} {
 			t.Run(fmt.Sprint(kind, seed), func(t *testing.T) {
-				a, trace := address.Of(s, s.Default(), s.Run), engine.Replay(s.Default().Machine(), s.Run)
+				a := address.Of(s, s.Default(), s.Run)
+				trace := engine.Replay(s.Default().Machine(), s.Run)
 				r.checkPages(t, s, trace)
 				r.checkJSON(t, file(t, "json", a).Content)
 				r.checkSVG(t, file(t, "svg", a).Content)
@@ -149,7 +154,8 @@ func (r netRun) checkPages(t *testing.T, s *engine.Scenario, trace engine.Trace)
 		if err := stage.New(s, trace, h.step, h.step-1).Render(stage.Options{}).Render(t.Context(), &html); err != nil {
 			t.Fatal(err)
 		}
-		want, fate := fmt.Sprintf("%s → %s: %s %s", h.from, h.to, h.name, h.phase), h.phase
+		want := fmt.Sprintf("%s → %s: %s %s", h.from, h.to, h.name, h.phase)
+		fate := h.phase
 		if h.phase != "sent" {
 			fate += fmt.Sprint(", sent in step ", h.start)
 		}
@@ -206,14 +212,16 @@ func (r netRun) expect(t *testing.T, text, pattern string, line func(happening) 
 	}
 	got := regexp.MustCompile(pattern).FindAllString(text, -1)
 	slices.Sort(want)
-	if slices.Sort(got); !slices.Equal(got, want) {
+	slices.Sort(got)
+	if !slices.Equal(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 }
 
 func (r netRun) checkSVG(t *testing.T, text string) {
 	r.expect(t, text, `<g><title>[^<]*</title><path class="[^"]*"`, func(h happening) string {
-		end, class := fmt.Sprint(h.phase, " in step ", h.step), "arrow pending"
+		end := fmt.Sprint(h.phase, " in step ", h.step)
+		class := "arrow pending"
 		switch h.phase {
 		case "sent":
 			end = "still in flight"
@@ -226,9 +234,11 @@ func (r netRun) checkSVG(t *testing.T, text string) {
 
 func (r netRun) checkMermaid(t *testing.T, text string) {
 	var arrows []string // each behind the number of its step
-	step, note := "", regexp.MustCompile(`^Note over \w+: (\d+) `)
+	step := ""
+	note := regexp.MustCompile(`^Note over \w+: (\d+) `)
 	for line := range strings.Lines(text) {
-		if line = strings.TrimSpace(line); note.MatchString(line) {
+		line = strings.TrimSpace(line)
+		if note.MatchString(line) {
 			step = note.FindStringSubmatch(line)[1]
 		} else if strings.Contains(line, "--)") {
 			step = "end"
@@ -253,7 +263,8 @@ func (r netRun) checkShiViz(t *testing.T, text string) {
 	}
 	type knowledge [3]int
 	var now [3]knowledge
-	after, events := map[int]knowledge{}, runs[0].events
+	after := map[int]knowledge{}
+	events := runs[0].events
 	for _, h := range r.steps {
 		if h.phase != "sent" && h.phase != "received" {
 			continue

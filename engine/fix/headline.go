@@ -73,7 +73,8 @@ func (j Judgement) fixedSign() Sign {
 	case unsorted != "" || st.hasGap:
 		tone = Warning
 	case j.Unsure > 0:
-		tone, says = Neutral, says+"; other cases are not checked yet"
+		tone = Neutral
+		says = says + "; other cases are not checked yet"
 	}
 	parts := []string{says}
 	if st.newGaps != nil {
@@ -93,7 +94,8 @@ func (j Judgement) fixedSign() Sign {
 
 // describeUnsortedFailures returns a clause on the failures and costs that have no kind, or "".
 func (j Judgement) describeUnsortedFailures() string {
-	leaves, worsens := j.stated.leaves, j.stated.worsens
+	leaves := j.stated.leaves
+	worsens := j.stated.worsens
 	for _, o := range j.Open {
 		if o.Kind == "" {
 			leaves, worsens = leaves || !o.Origin.IsAdded(), worsens || o.Origin.IsAdded()

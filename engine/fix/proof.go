@@ -39,12 +39,14 @@ func (c *Case) newProofs(s *engine.Scenario) []Proof {
 // evaluateProofs returns the proofs with their results, and whether the patch keeps all their
 // rules.
 func (c *Case) evaluateProofs(found Found) (proofs []Proof, fixed Answer) {
-	proofs, fixed = slices.Clone(c.proofs), Yes
+	proofs = slices.Clone(c.proofs)
+	fixed = Yes
 	for i := range proofs {
 		p := &proofs[i]
 		r, searched := found(p.Setup)
 		if a, ok := r.Answer(p.Rule); searched && ok {
-			p.Kept, p.States = negateAnswer(isBroken(a)), r.States
+			p.Kept = negateAnswer(isBroken(a))
+			p.States = r.States
 		}
 		if p.Kept != Yes && fixed != No {
 			fixed = p.Kept

@@ -19,7 +19,8 @@ func findViolation(t engine.Trace, rule string) (Answer, []string) {
 	for _, v := range t.Steps[0].Verdicts {
 		if v.Property == rule && v.Kind == engine.KindEventually {
 			if continued, settled := analysis.Continue(t); settled >= 0 {
-				t, answer = continued.Ended(), No
+				t = continued.Ended()
+				answer = No
 			}
 		}
 	}

@@ -67,7 +67,8 @@ func firstFailure(r explore.Result) (explore.Answer, bool) {
 func runsSameCode(a, b engine.Setup) bool {
 	var shared, extra []string
 	for _, sw := range a.Scenario().Switches {
-		inA, inB := sw.Absent == nil || sw.Absent(a) == "", sw.Absent == nil || sw.Absent(b) == ""
+		inA := sw.Absent == nil || sw.Absent(a) == ""
+		inB := sw.Absent == nil || sw.Absent(b) == ""
 		switch {
 		case inA && inB && a.Get(sw.Key) != b.Get(sw.Key):
 			return false

@@ -30,7 +30,8 @@ func answerBySearches(ctx context.Context, s *engine.Scenario, run, ask string, 
 		if err != nil {
 			return Sight{}, err
 		}
-		if lines = append(lines, one.Got); !all.Is() || all.Every && !one.Every {
+		lines = append(lines, one.Got)
+		if !all.Is() || all.Every && !one.Every {
 			all = one
 		}
 	}
@@ -67,7 +68,8 @@ func searchProperties(ctx context.Context, u engine.Setup, properties []string, 
 		}
 		lines = append(lines, formatAnswer(a))
 		if a.Found() && a.Failed() && seen.Every {
-			seen.At, seen.Every = address.Of(u.Scenario(), u, a.Schedule).At(0), false
+			seen.At = address.Of(u.Scenario(), u, a.Schedule).At(0)
+			seen.Every = false
 		}
 	}
 	lines = append(lines, explore.Number(r.States)+" states, all of them")

@@ -93,7 +93,8 @@ func (f *fileReader) ownerOfLine(line string) (name string, ok bool) {
 		if !strings.Contains(` :-,;|"`, line[i:i+1]) {
 			continue
 		}
-		if name = f.nameInPrefix(line[:i+1]); name != "" {
+		name = f.nameInPrefix(line[:i+1])
+		if name != "" {
 			if _, ok := f.open[name]; ok {
 				return name, true
 			}
@@ -115,12 +116,14 @@ func (f *fileReader) continueEntry(name, lines string) (changed bool) {
 		line = cleanLine(strings.TrimSpace(line))
 		for _, m := range quotedField.FindAllStringSubmatch(line, -1) {
 			if m[1] == open.field && len(e.Text) < maxLineBytes {
-				e.Text, changed = e.Text+" "+m[1]+`: "`+m[2]+`"`, true
+				e.Text = e.Text + " " + m[1] + `: "` + m[2] + `"`
+				changed = true
 			}
 		}
 		if open.needsCause && namesException.MatchString(line) {
 			e.Cause = strings.ToValidUTF8(line[:min(len(line), maxCauseBytes)], "")
-			open.needsCause, changed = false, true
+			open.needsCause = false
+			changed = true
 		}
 	}
 	f.setOpen(name, open)

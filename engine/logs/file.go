@@ -86,8 +86,10 @@ func (f *fileReader) readText(text string) {
 		if f.currentLog != nil {
 			odd = &f.currentLog.Odd
 		}
-		if odd.Unread++; odd.Unread == 1 {
-			odd.UnreadAt, odd.Lacks = f.lineCount, h.lacks
+		odd.Unread++
+		if odd.Unread == 1 {
+			odd.UnreadAt = f.lineCount
+			odd.Lacks = h.lacks
 		}
 		f.torn = tornLine{text: text, line: f.lineCount}
 		return
@@ -107,15 +109,18 @@ func (f *fileReader) parseEntry(text string) (h parsedLine, found, dated bool) {
 	if found {
 		return object, true, true
 	}
-	if h, dated = parseTextLine(text); h.lacks != "" {
-		h.front, h.more = object.front, object.more
+	h, dated = parseTextLine(text)
+	if h.lacks != "" {
+		h.front = object.front
+		h.more = object.more
 	}
 	return h, h.lacks == "", dated
 }
 
 // addEntry counts the entry of a line for the log that it belongs to.
 func (f *fileReader) addEntry(h parsedLine, text string, line int) {
-	h.Line, f.caption = line, ""
+	h.Line = line
+	f.caption = ""
 	from := Origin{Heading: f.heading, Name: f.nameInPrefix(h.front + f.table.front)}
 	if from.Name == "" || f.Part != nil {
 		from.Writer, from.InThread = f.writerOfEntry(from.Name, h)
@@ -128,11 +133,14 @@ func (f *fileReader) addEntry(h parsedLine, text string, line int) {
 		f.parts[name] = &growingLog{Log: Log{Odd: f.odd}}
 		f.odd = Odd{}
 	}
-	f.currentLog, f.dates = f.parts[name], h.dates
+	f.currentLog = f.parts[name]
+	f.dates = h.dates
 	keep := f.Keep == nil || f.Keep(h.Entry)
 	f.currentLog.addEntry(h, keep)
-	f.torn, f.lastName = tornLine{}, from.Name
-	if f.setOpen(from.Name, openEntry{}); keep {
+	f.torn = tornLine{}
+	f.lastName = from.Name
+	f.setOpen(from.Name, openEntry{})
+	if keep {
 		f.kept++
 		f.openLastEntry(h, text)
 		return
@@ -163,14 +171,16 @@ func (f *fileReader) joinTornLine(text string) bool {
 				f.currentLog.Audit--
 			}
 		} else if odd.Unread--; odd.Unread == 0 {
-			odd.UnreadAt, odd.Lacks = 0, ""
+			odd.UnreadAt = 0
+			odd.Lacks = ""
 		}
 		f.addEntry(h, "", was.line)
 		f.currentLog.Odd.Joined++
 		return true
 	}
 	t.text += text
-	if t.pieces++; t.pieces == maxPieces || len(t.text) > maxTornBytes {
+	t.pieces++
+	if t.pieces == maxPieces || len(t.text) > maxTornBytes {
 		f.torn = tornLine{}
 	}
 	return false
@@ -182,12 +192,14 @@ func (f *fileReader) writerOfEntry(front string, h parsedLine) (name string, inT
 	if f.Writer == nil {
 		return "", false
 	}
-	if name = f.Writer(h.thread); name != "" {
+	name = f.Writer(h.thread)
+	if name != "" {
 		return name, true
 	}
 	thread := namedThread{front, h.thread}
 	word, _, _ := strings.Cut(h.Text, " ")
-	if name = f.Writer(word); name == "" {
+	name = f.Writer(word)
+	if name == "" {
 		return f.threads[thread], false
 	}
 	if h.thread != "" && f.threads[thread] != name {

@@ -32,7 +32,8 @@ func parseTextLine(line string) (h parsedLine, dated bool) {
 			return first, h.dates > 0
 		}
 		at, whole, rest := parseTimestamp(line[begin:], line[end:])
-		if from = end; at == 0 {
+		from = end
+		if at == 0 {
 			continue
 		}
 		thread, level, class, text, lacks := parseAfterDate(rest)
@@ -64,7 +65,8 @@ func findDateTime(line string, from int) (begin, end int) {
 			continue
 		}
 		for _, shape := range []string{"0000-00-00", "00/00/00", "0000/00/00"} {
-			if begin = i - 3 - len(shape); begin >= 0 && matchesDigitPattern(line[begin:i-3], shape) && (begin == 0 || !isDigit(line[begin-1])) {
+			begin = i - 3 - len(shape)
+			if begin >= 0 && matchesDigitPattern(line[begin:i-3], shape) && (begin == 0 || !isDigit(line[begin-1])) {
 				return begin, i + 6
 			}
 		}
@@ -95,11 +97,15 @@ func parseTimestamp(date, after string) (at int64, whole bool, rest string) {
 		}
 		return n
 	}
-	year, next := 2000+number(0, 2), 3
+	year := 2000 + number(0, 2)
+	next := 3
 	if date[2] != '/' {
-		year, next = number(0, 4), 5
+		year = number(0, 4)
+		next = 5
 	}
-	month, day, hour := number(next, next+2), number(next+3, next+5), next+6
+	month := number(next, next+2)
+	day := number(next+3, next+5)
+	hour := next + 6
 	t := time.Date(year, time.Month(month), day, number(hour, hour+2), number(hour+3, hour+5), number(hour+6, hour+8), 0, time.UTC)
 	if int(t.Month()) != month || t.Day() != day && number(hour, hour+2) < 24 {
 		return 0, false, after
@@ -207,7 +213,8 @@ func cutLogger(text string) (class, rest string) {
 	for n < len(text) && (text[n] == '.' || text[n] == '$' || text[n] == '_' || isDigit(text[n]) || text[n]|0x20 >= 'a' && text[n]|0x20 <= 'z') {
 		n++
 	}
-	class, rest = text[:n], text[n:]
+	class = text[:n]
+	rest = text[n:]
 	if n == 0 {
 		return "", text
 	}

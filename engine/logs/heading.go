@@ -29,11 +29,13 @@ const maxHeadingBytes = 500
 
 // readHeading notes a line that names the file or the node of the lines below it, and reports whether it is one.
 func (f *fileReader) readHeading(text string) bool {
-	if text = strings.TrimSpace(text); f.Part == nil || text == "" {
+	text = strings.TrimSpace(text)
+	if f.Part == nil || text == "" {
 		return false
 	}
 	before := f.caption
-	if f.caption = ""; len(text) > maxHeadingBytes || strings.HasPrefix(text, "at ") {
+	f.caption = ""
+	if len(text) > maxHeadingBytes || strings.HasPrefix(text, "at ") {
 		return false
 	}
 	name := ""
@@ -82,7 +84,8 @@ func (f *fileReader) cutBlockMarks(text string) string {
 	}
 	caption := f.caption
 	if _, isEntry, _ := f.parseEntry(text[:at[0]]); f.inBlock || isEntry {
-		f.inBlock, f.caption = false, ""
+		f.inBlock = false
+		f.caption = ""
 		return text[:at[0]]
 	}
 	for _, title := range []string{text[:at[1]], caption} {
@@ -92,7 +95,8 @@ func (f *fileReader) cutBlockMarks(text string) string {
 		}
 	}
 	text = text[at[1]:]
-	f.inBlock, f.caption = !blockMark.MatchString(text), ""
+	f.inBlock = !blockMark.MatchString(text)
+	f.caption = ""
 	return blockMark.ReplaceAllString(text, "")
 }
 
@@ -108,7 +112,8 @@ func (f *fileReader) logInCaption(text string) string {
 
 // beginSection gives the following lines a heading, and ends the entries above it.
 func (f *fileReader) beginSection(heading string) {
-	f.heading, f.torn = heading, tornLine{}
+	f.heading = heading
+	f.torn = tornLine{}
 	f.closeEntries()
 	clear(f.threads)
 }

@@ -18,7 +18,8 @@ func Rank(level string) int {
 func (p *growingLog) normalizeOrder() {
 	if p.back > 10*p.forth {
 		slices.Reverse(p.Entries)
-		p.Odd.Reversed, p.Odd.Back = true, 0
+		p.Odd.Reversed = true
+		p.Odd.Back = 0
 	}
 	if n := len(p.Entries); n > 1 && n%2 == 0 && isEachEntryDoubled(p.Entries) {
 		for i := range n / 2 {
@@ -27,15 +28,18 @@ func (p *growingLog) normalizeOrder() {
 		if p.AuditOnly() {
 			p.Audit -= n / 2
 		}
-		p.Entries, p.Odd.Doubled = p.Entries[:n/2], true
+		p.Entries = p.Entries[:n/2]
+		p.Odd.Doubled = true
 	}
 }
 
 // isEachEntryDoubled reports whether each entry is there twice, as two appenders write it.
 func isEachEntryDoubled(all []Entry) bool {
 	for i := 0; i < len(all); i += 2 {
-		a, b := all[i], all[i+1]
-		if a.Line, b.Line = 0, 0; a != b {
+		a := all[i]
+		b := all[i+1]
+		a.Line, b.Line = 0, 0
+		if a != b {
 			return false
 		}
 	}
@@ -84,10 +88,12 @@ func (l *Log) concat(next *Log) *Log {
 // combinedWith returns the oddities of two files together.
 func (o Odd) combinedWith(next Odd) Odd {
 	if o.Unread == 0 {
-		o.UnreadAt, o.Lacks = next.UnreadAt, next.Lacks
+		o.UnreadAt = next.UnreadAt
+		o.Lacks = next.Lacks
 	}
 	if o.Back == 0 {
-		o.Back, o.BackBy = next.Back, next.BackBy
+		o.Back = next.Back
+		o.BackBy = next.BackBy
 	}
 	o.Unread, o.Joined, o.Unowned = o.Unread+next.Unread, o.Joined+next.Joined, o.Unowned+next.Unowned
 	o.Hole, o.Bundle = cmp.Or(o.Hole, next.Hole), cmp.Or(o.Bundle, next.Bundle)

@@ -116,7 +116,8 @@ func (r Reader) readLogs(ctx context.Context, in io.Reader) (map[string]*Log, er
 	f := fileReader{Reader: r, parts: map[string]*growingLog{}, names: map[string]string{}, threads: map[namedThread]string{}, open: map[string]openEntry{}}
 	all := newLineScanner(text)
 	for all.Scan() {
-		if f.readRow(string(all.Bytes())); f.kept > maxKeptEntries {
+		f.readRow(string(all.Bytes()))
+		if f.kept > maxKeptEntries {
 			return nil, fmt.Errorf("it has more than %d lines that the model knows: %w", maxKeptEntries, ErrTooLong)
 		}
 	}
@@ -162,7 +163,8 @@ func (p *growingLog) addEntry(h parsedLine, keep bool) {
 	case p.last == 0:
 		p.First, p.Last, p.Least = math.MaxInt64, math.MinInt64, Rank("ERROR")
 	case e.At < p.last:
-		if p.back++; p.Odd.Back == 0 && p.last-e.At > 1000 {
+		p.back++
+		if p.Odd.Back == 0 && p.last-e.At > 1000 {
 			p.Odd.Back, p.Odd.BackBy = e.Line, p.last-e.At
 		}
 	case e.At > p.last:

@@ -257,7 +257,8 @@ func TestReadLong(t *testing.T) {
 
 // TestJoin: the files of a component are put in their order.
 func TestJoin(t *testing.T) {
-	old, now := read(t, "2026-03-01 12:00:01,123 INFO A: a"), read(t, "2026-03-02 12:00:01,123 INFO A: b")
+	old := read(t, "2026-03-01 12:00:01,123 INFO A: a")
+	now := read(t, "2026-03-02 12:00:01,123 INFO A: b")
 	l := Join([]*Log{&now, &old}, []string{"om1.log", "om1.log.1"})
 	if len(l.Entries) != 2 || l.Entries[0].Text != "a" || l.Entries[1].File != "om1.log" || l.First != old.First || l.Last != now.Last {
 		t.Errorf("joined as %+v", l)

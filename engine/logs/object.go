@@ -35,7 +35,8 @@ func parseJSONLine(line string) (parsedLine, bool) {
 	if json.Unmarshal([]byte(strings.TrimRight(line[begin:], ", ")), &fields) != nil {
 		return parsedLine{}, false
 	}
-	found, front := flattenFields(fields), line[:begin]
+	found := flattenFields(fields)
+	front := line[:begin]
 	if host := firstField(found, hostFields); host != "" {
 		front += hostPrefix + strings.TrimSpace(host)
 	}
@@ -47,7 +48,8 @@ func parseJSONLine(line string) (parsedLine, bool) {
 		}
 		first, more, _ := strings.Cut(text, "\n")
 		if h, _ := parseTextLine(cleanLine(first)); h.lacks == "" && entry == nil {
-			entry, h.more = &h, more
+			entry = &h
+			h.more = more
 		} else if !strings.Contains(text, " ") && !slices.Contains(threadFields, name) && !slices.Contains(messageFields, name) {
 			front += " " + text // such as the name of a container
 		}

@@ -25,7 +25,8 @@ const (
 func (f *fileReader) readRow(line string) {
 	t := &f.table
 	if t.comma == 0 {
-		if f.readLine(line); f.currentLog == nil && f.lineCount <= maxTitleLines {
+		f.readLine(line)
+		if f.currentLog == nil && f.lineCount <= maxTitleLines {
 			t.readColumnNames(strings.TrimPrefix(line, "\ufeff"))
 		}
 		return
@@ -49,7 +50,9 @@ func (f *fileReader) flushRow() {
 	for _, line := range t.row {
 		f.readLine(line)
 	}
-	t.row, t.quotes, t.front = t.row[:0], 0, ""
+	t.row = t.row[:0]
+	t.quotes = 0
+	t.front = ""
 }
 
 // readColumnNames begins a table if a line has the names of columns, and one is for the host.
@@ -67,7 +70,8 @@ func (t *table) readColumnNames(line string) {
 
 func splitRow(row string, comma rune) []string {
 	r := csv.NewReader(strings.NewReader(row))
-	r.Comma, r.LazyQuotes = comma, true
+	r.Comma = comma
+	r.LazyQuotes = true
 	cells, _ := r.Read() // A line that is no row has no host.
 	return cells
 }

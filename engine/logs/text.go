@@ -44,7 +44,8 @@ func (s *holeShortener) Read(p []byte) (kept int, err error) {
 			return n, err
 		}
 		for _, c := range p[:n] {
-			if s.zeros++; c != 0 {
+			s.zeros++
+			if c != 0 {
 				s.zeros = 0
 			}
 			if s.zeros <= len(hole) {
@@ -73,15 +74,18 @@ func newLineScanner(in io.Reader) *bufio.Scanner {
 		if len(data) == 0 || open && !last && len(data) < maxLineBytes {
 			return 0, nil, nil
 		}
-		line, next := data, len(data)
+		line := data
+		next := len(data)
 		if n >= 0 {
-			line, next = data[:n], n+1
+			line = data[:n]
+			next = n + 1
 			if next < len(data) && string(data[n:next+1]) == "\r\n" {
 				next++
 			}
 		}
 		rest := cut
-		if cut = n < 0 && !last; rest {
+		cut = n < 0 && !last
+		if rest {
 			return next, nil, nil
 		}
 		return next, line[:min(len(line), maxLineBytes)], nil

@@ -47,7 +47,8 @@ func (s *stream) peersOf(id string) (peers []string) {
 
 // findAbsentNodes returns for each role the nodes that the files name, and that have no log.
 func (c *Collection) findAbsentNodes(nodes []*node) map[string][]string {
-	byRole, absent := map[string][]*node{}, map[string][]string{}
+	byRole := map[string][]*node{}
+	absent := map[string][]string{}
 	for _, n := range nodes {
 		byRole[n.role] = append(byRole[n.role], n)
 	}
@@ -64,7 +65,8 @@ func (c *Collection) findAbsentNodes(nodes []*node) map[string][]string {
 
 // absentPeers returns the members of the nodes' Raft group that are not among the given nodes.
 func absentPeers(given []*node) []string {
-	peers, nameless := map[string]bool{}, 0
+	peers := map[string]bool{}
+	nameless := 0
 	for _, n := range given {
 		for _, s := range n.sources {
 			for _, id := range s.peers {

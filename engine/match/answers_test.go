@@ -18,7 +18,8 @@ func TestAnswersOfRuns(t *testing.T) {
 		{"17458", "shipped", "agreement"}, {"16832", "shipped", "no-unhandled-error"}, {"16804", "shipped", "no-lost-command"},
 		{"17579", "shipped", "fresh-default"}, {"16810", "release", "bcsid-held"},
 	} {
-		s, harmful := reportOf(c.report), 0
+		s := reportOf(c.report)
+		harmful := 0
 		random := rand.New(rand.NewPCG(3, 4))
 		for _, p := range s.Presets {
 			setup, schedule, _ := s.Preset(p.Name)
@@ -27,12 +28,14 @@ func TestAnswersOfRuns(t *testing.T) {
 				continue
 			}
 			for i := range *seeds {
-				run, cluster := schedule, &cluster{Rand: random, debug: i%2 == 0}
+				run := schedule
+				cluster := &cluster{Rand: random, debug: i%2 == 0}
 				if i > 1 {
 					run = wander(random, setup.Machine(), 40)
 				}
 				trace := engine.Replay(setup.Machine(), run)
-				d, broken := diagnosisOf(t, s, cluster, trace), breaks(setup.Machine(), run, c.rule)
+				d := diagnosisOf(t, s, cluster, trace)
+				broken := breaks(setup.Machine(), run, c.rule)
 				if d.Answer == symptom.Bug && !broken || d.Answer == symptom.NoSign && broken {
 					t.Errorf("%s %s %s, DEBUG %v: harmful is %v, and the diagnosis is %+v", s.ID, setup.Words(), s.Codes(run), cluster.debug, broken, d)
 				}

@@ -71,14 +71,16 @@ func (c *bestSchedules) judgeProperties(way []int32) []Judged {
 		}
 		breaks := func(n int32) bool { return broken[c.visits[n].state][i] }
 		j := Judged{Name: v.Property, Title: v.Title, Broken: None}
-		with, without := c.pathThrough(breaks), c.pathAvoiding(breaks)
+		with := c.pathThrough(breaks)
+		without := c.pathAvoiding(breaks)
 		switch {
 		case with == nil:
 		case without == nil:
 			j.Broken = All
 		default:
 			shown := c.scheduleOfPath(way)
-			if j.Broken = Some; slices.ContainsFunc(way, breaks) {
+			j.Broken = Some
+			if slices.ContainsFunc(way, breaks) {
 				j.Other = c.scheduleOfPath(without)
 				j.Tell = findDistinguishingLine(machine, j.Name, shown, j.Other)
 			} else {

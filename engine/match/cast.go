@@ -13,7 +13,8 @@ import (
 // the model, it prefers the nodes that the answer rests on, and then the nodes with the most lines about the
 // subject.
 func (l *Lines) mapNodesToComponents() map[string]string {
-	plays, isCast := map[string]string{}, map[string]bool{}
+	plays := map[string]string{}
+	isCast := map[string]bool{}
 	var further []component // chosen nodes that the model does not have
 	for _, node := range l.mostRelevantNodes() {
 		if slices.Contains(l.model, node) || node.role == "" {
@@ -97,7 +98,8 @@ func (l *Lines) countUnseenNodes(u engine.Setup) (n int) {
 		}
 	}
 	for _, c := range l.componentsWithoutLog(u) {
-		if spare[c.role]--; spare[c.role] < 0 {
+		spare[c.role]--
+		if spare[c.role] < 0 {
 			n++
 		}
 	}

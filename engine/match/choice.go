@@ -150,7 +150,8 @@ var linkedKinds = []string{"snapshot", "snapshot-id", "key", "bucket"}
 // judged by its other values, such as a key that another line ties to a bucket. It reports whether any subject is
 // chosen. If none is, it keeps all lines.
 func (l *Lines) narrowToSubjects(kind string, chosen func(subject string) bool) bool {
-	all, found := l.rankedSubjects(kind), false
+	all := l.rankedSubjects(kind)
+	found := false
 	for i := range all {
 		all[i].Chosen = chosen(all[i].Name)
 		found = found || all[i].Chosen

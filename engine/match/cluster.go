@@ -77,9 +77,12 @@ func (c *Collection) findCluster() (cluster, error) {
 	separateDownloads(sources)
 	nodes, ambiguous := c.model.groupIntoNodes(slices.DeleteFunc(slices.Clone(sources), func(s source) bool { return !c.model.hasRole(s.role) }))
 	found.absent, found.notes = c.findAbsentNodes(nodes), slices.Concat(found.notes, noteDownloadPairs(nodes), noteTwoClusters(nodes))
-	unowned, used, known := maps.Clone(c.unowned), map[string]bool{}, 0
+	unowned := maps.Clone(c.unowned)
+	used := map[string]bool{}
+	known := 0
 	for _, n := range nodes {
-		log, one := n.joinedLog(), Node{Component: n.name.key, Role: n.role, Name: n.namesInLogs()}
+		log := n.joinedLog()
+		one := Node{Component: n.name.key, Role: n.role, Name: n.namesInLogs()}
 		for _, s := range n.sources {
 			found.logFiles[n.name.key] = append(found.logFiles[n.name.key], s.log)
 			log.Odd.Unowned += unowned[s.file]
@@ -87,7 +90,8 @@ func (c *Collection) findCluster() (cluster, error) {
 			if s.log.Odd.Hole > 0 || s.log.Odd.Bundle > 0 {
 				found.unread = append(found.unread, s.title())
 			}
-			if used[s.file] = true; !slices.Contains(one.Files, s.title()) {
+			used[s.file] = true
+			if !slices.Contains(one.Files, s.title()) {
 				one.Files = append(one.Files, s.title())
 			}
 		}
@@ -95,7 +99,8 @@ func (c *Collection) findCluster() (cluster, error) {
 	}
 	for _, s := range sources {
 		if reason := noKnownLine; !used[s.file] {
-			if used[s.file] = true; s.role != "" && !c.model.hasRole(s.role) {
+			used[s.file] = true
+			if s.role != "" && !c.model.hasRole(s.role) {
 				reason = "the report needs no " + roleTitle(s.role) + " log"
 			}
 			found.leftOut = append(found.leftOut, LeftOut{source{file: s.file}.title(), reason})
@@ -115,7 +120,8 @@ func (c *Collection) findCluster() (cluster, error) {
 // sourcesWithOwners returns the sources, with the owners from [Collection.Assign] applied. It returns an error if a
 // source with known lines still has no role.
 func (c *Collection) sourcesWithOwners() ([]source, error) {
-	sources, unused := slices.Clone(c.sources), maps.Clone(c.owners)
+	sources := slices.Clone(c.sources)
+	unused := maps.Clone(c.owners)
 	var advice AdviceError
 	var titles []string
 	var advised []component
@@ -152,10 +158,12 @@ func (n *node) joinedLog() logs.Log {
 	var names []string
 	most := map[line]int{}
 	for i, s := range n.sources {
-		log, times := *s.log, map[line]int{}
+		log := *s.log
+		times := map[line]int{}
 		log.Entries = slices.DeleteFunc(slices.Clone(log.Entries), func(e logs.Entry) bool {
 			l := line{e.At, e.Level, e.Class, e.Text}
-			if times[l]++; times[l] > most[l] {
+			times[l]++
+			if times[l] > most[l] {
 				most[l] = times[l]
 				return false
 			}

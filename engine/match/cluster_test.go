@@ -57,7 +57,8 @@ func (c *cluster) text(l engine.LogLine) string {
 // logs are what each component has written.
 func (c *cluster) logs(t *testing.T, trace engine.Trace) (logs []match.Written, all []entry) {
 	t.Helper()
-	texts, ahead := map[string]*strings.Builder{}, map[string]time.Duration{}
+	texts := map[string]*strings.Builder{}
+	ahead := map[string]time.Duration{}
 	lines := map[string]int{}
 	var order []string
 	now := time.Date(2026, 3, 1, 23, 59, 58, 0, time.UTC)

@@ -115,7 +115,8 @@ func (c *Collection) addFileOrArchive(ctx context.Context, name, owner string, t
 	said, _ := c.model.findByName(owner)
 	return input.EachFile(ctx, name, text, c.most, func(f input.File) error {
 		var found []*stream
-		err, isExact := f.Err, required == requireLog && f.Path == name
+		err := f.Err
+		isExact := required == requireLog && f.Path == name
 		if err == nil {
 			found, err = c.readStreams(ctx, f.Content)
 		} else if errors.Is(err, input.ErrTooLarge) {
@@ -188,7 +189,8 @@ func (c *Collection) addSources(file givenFile, streams []*stream) error {
 	} else if len(found) == 0 {
 		c.leftOut = append(c.leftOut, LeftOut{title, noKnownLine})
 	}
-	c.sources, c.hasOther = append(c.sources, found...), true
+	c.sources = append(c.sources, found...)
+	c.hasOther = true
 	return nil
 }
 

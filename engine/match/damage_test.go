@@ -20,7 +20,8 @@ var logsOfBugs = []string{"17458-report/*", "17458-report/om?.log", "17579-repor
 // node lies beside them, so that there is an answer.
 func TestDamageNeverGivesNoSign(t *testing.T) {
 	for i, pattern := range logsOfBugs {
-		random, files := rand.New(rand.NewPCG(7, uint64(i))), realLogs(t, pattern)
+		random := rand.New(rand.NewPCG(7, uint64(i)))
+		files := realLogs(t, pattern)
 		names := slices.Sorted(maps.Keys(files))
 		archives := map[string]string{"all.tar.gz": gzipped(tarred(files)), "all.zip": zipped(files)}
 		for round := range 6 * *seeds {
@@ -32,7 +33,8 @@ func TestDamageNeverGivesNoSign(t *testing.T) {
 				delete(given, name)
 				name, content = strings.TrimSuffix(name, ".gz")+".gz", gzipped(files[name])
 			}
-			if given[name] = content[:random.IntN(len(content))]; round%2 == 0 {
+			given[name] = content[:random.IntN(len(content))]
+			if round%2 == 0 {
 				given[name] = flipBit(content, random.IntN(8*len(content)))
 			}
 			given[strings.TrimRight(names[0][:2], "1")+"4.log"] = "2026-12-26 06:04:40,000 INFO a.B: idle\n"
@@ -56,8 +58,10 @@ func TestInterleavingKeepsTheAnswer(t *testing.T) {
 		return text
 	}
 	for i, pattern := range append(slices.Clone(logsOfBugs), "17458-two-snapshots/*") {
-		random, files := rand.New(rand.NewPCG(8, uint64(i))), realLogs(t, pattern)
-		want, texts := summarize(linesOf(t, reportOf(pattern), files)), map[string]string{"s3g": strings.Repeat(noise, 40)}
+		random := rand.New(rand.NewPCG(8, uint64(i)))
+		files := realLogs(t, pattern)
+		want := summarize(linesOf(t, reportOf(pattern), files))
+		texts := map[string]string{"s3g": strings.Repeat(noise, 40)}
 		for _, name := range slices.Sorted(maps.Keys(files)) {
 			texts[name[:strings.IndexAny(name, "-.")]] += files[name]
 		}
@@ -82,7 +86,8 @@ func interleave(random *rand.Rand, form string, texts map[string]string) string 
 	rest := maps.Clone(texts)
 	for _, node := range turns {
 		var line string
-		if line, rest[node], _ = strings.Cut(rest[node], "\n"); form[0] == '{' {
+		line, rest[node], _ = strings.Cut(rest[node], "\n")
+		if form[0] == '{' {
 			line = quoteJSON(line)
 		}
 		fmt.Fprintf(&b, form+"\n", node, line)
@@ -100,7 +105,8 @@ func TestCutLogsNeverGiveNoSign(t *testing.T) {
 		}
 		return all
 	}
-	two, three := realLogs(t, "17458-report/*"), healthyOMs(t, "om3")
+	two := realLogs(t, "17458-report/*")
+	three := healthyOMs(t, "om3")
 	maps.Copy(three, two)
 	for _, files := range []map[string]string{two, three} {
 		for _, om := range []string{"om1", "om2"} {

@@ -14,10 +14,12 @@ import (
 // the deciding requests. Otherwise the answer becomes maybe.
 func (l *Lines) diagnose() (subject string, d symptom.Diagnosis) {
 	all := l.evidenceBySubject()
-	if subject, d = l.gravestDiagnosis(all); d.Answer != symptom.NoSign {
+	subject, d = l.gravestDiagnosis(all)
+	if d.Answer != symptom.NoSign {
 		return subject, d
 	}
-	if l.lacksLogs = l.unread != nil; l.lacksLogs {
+	l.lacksLogs = l.unread != nil
+	if l.lacksLogs {
 		var files []string
 		for _, file := range l.unread {
 			files = append(files, sentences.Escape(shortenPath(file)))
@@ -67,10 +69,12 @@ func (l *Lines) logSpans(w Written, at int64) bool {
 	if !hasFiles {
 		files = []*logs.Log{&w.Log}
 	}
-	beginsBefore, endsAfter := false, false
+	beginsBefore := false
+	endsAfter := false
 	for _, log := range files {
 		if !log.AuditOnly() && len(log.Entries)+log.Others > 0 {
-			beginsBefore, endsAfter = beginsBefore || log.First <= at, endsAfter || log.Last-at > l.skew
+			beginsBefore = beginsBefore || log.First <= at
+			endsAfter = endsAfter || log.Last-at > l.skew
 		}
 	}
 	return beginsBefore && endsAfter
@@ -93,7 +97,8 @@ func (l *Lines) gravestDiagnosis(all []symptom.Evidence) (subject string, worst 
 	}
 	for i, e := range all {
 		if d := guide.Diagnose(e); i == 0 || compareGravity(d, worst) > 0 {
-			subject, worst = e.Subject, d
+			subject = e.Subject
+			worst = d
 		}
 	}
 	return subject, worst

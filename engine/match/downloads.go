@@ -17,7 +17,8 @@ var downloadNumber = regexp.MustCompile(` ?\(\d+\)`)
 // their own, one for each number.
 func separateDownloads(sources []source) {
 	first := map[string]source{} // by path without numbers
-	inFolders, inFiles := false, map[string]bool{}
+	inFolders := false
+	inFiles := map[string]bool{}
 	for _, s := range sources {
 		plain := downloadNumber.ReplaceAllString(s.path(), "")
 		switch other, ok := first[plain]; {
@@ -35,7 +36,8 @@ func separateDownloads(sources []source) {
 		if inFolders {
 			s.clues[byFolder] += strings.Join(downloadNumber.FindAllString(path.Dir(s.path()), -1), "")
 		}
-		if s.isDownload = inFiles[path.Dir(s.path())] && !s.clues.namesNode(); s.isDownload {
+		s.isDownload = inFiles[path.Dir(s.path())] && !s.clues.namesNode()
+		if s.isDownload {
 			number := strings.TrimSpace(downloadNumber.FindString(path.Base(s.path())))
 			s.clues[byFolder] += "/" + cmp.Or(number, "(0)")
 		}

@@ -51,7 +51,8 @@ func (r *reference) write(h history, log []engine.LogLine, cost int) {
 		r.add(h, cost)
 		return
 	}
-	l, i := log[0], slices.Index(r.writers[:], log[0].Component)
+	l := log[0]
+	i := slices.Index(r.writers[:], log[0].Component)
 	if l.Level == engine.Note || l.Level == engine.Debug && !r.debug {
 		r.write(h, log[1:], cost)
 		return
@@ -79,7 +80,9 @@ func (r *reference) shares() (shares map[string]match.Share, least int) {
 			r.seen[h] = true
 			total := cost + 2*(len(r.lines[0])+len(r.lines[1])-h.at[0]-h.at[1])
 			if h.explains && total < least {
-				least, with, without = total, map[string]bool{}, map[string]bool{}
+				least = total
+				with = map[string]bool{}
+				without = map[string]bool{}
 			}
 			if h.explains && total == least {
 				for i, v := range r.Check(r.Start()) {
@@ -135,7 +138,8 @@ func TestEvery(t *testing.T) {
 // every holds what is said of a schedule's log to what comes out by hand.
 func every(t *testing.T, setup engine.Setup, writers [2]string, c *cluster, schedule engine.Schedule, seen map[match.Share]int) {
 	t.Helper()
-	m, s := setup.Machine(), setup.Scenario()
+	m := setup.Machine()
+	s := setup.Scenario()
 	trace := engine.Replay(m, schedule)
 	logs, all := c.logs(t, trace)
 	if len(logs) < 2 {

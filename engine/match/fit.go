@@ -165,7 +165,8 @@ func (s *search) assignLinesToSteps(way []int32) (written, aside []Placed) {
 			if read[j] != missingLine {
 				one, explained[[2]int{l.track, read[j]}] = s.lineWithoutStep(t, t.lines[read[j]]), true
 			}
-			one.Step, one.Words = i, l.text
+			one.Step = i
+			one.Words = l.text
 			written = append(written, one)
 		}
 	}

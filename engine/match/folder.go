@@ -28,8 +28,10 @@ func (c *Collection) AddFolder(ctx context.Context, name, owner string, folder f
 			return fs.SkipDir
 		case input.IsHidden(path.Base(inner)), entry.IsDir():
 		case entry.Type()&fs.ModeSymlink != 0:
-			if reason = input.ErrLink; isTargetRead(folder, inner) {
-				c.leftOut, reason = append(c.leftOut, LeftOut{filepath.Join(name, inner), reason.Error()}), nil
+			reason = input.ErrLink
+			if isTargetRead(folder, inner) {
+				c.leftOut = append(c.leftOut, LeftOut{filepath.Join(name, inner), reason.Error()})
+				reason = nil
 			}
 		case !entry.Type().IsRegular():
 			reason = input.ErrIrregular

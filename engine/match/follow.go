@@ -49,9 +49,11 @@ type future struct {
 // Follow searches what can come after the schedules that fit. It ends soon after ctx.
 func (f *Fit) Follow(ctx context.Context) Ahead {
 	m := f.search.states.machine
-	kept, found := f.unbrokenProperties(m), map[int]Danger{}
+	kept := f.unbrokenProperties(m)
+	found := map[int]Danger{}
 	a := Ahead{Every: f.Every, Within: -1}
-	covered, left := make([]bool, len(f.ends)), maxStatesOfAllEnds
+	covered := make([]bool, len(f.ends))
+	left := maxStatesOfAllEnds
 	for i, e := range f.ends {
 		switch {
 		case covered[i]:
@@ -122,7 +124,8 @@ func exploreFuture(ctx context.Context, m engine.Machine, from engine.State, mos
 		parent, _ := f.Parent(n)
 		f.depth = append(f.depth, f.depth[parent]+1)
 	}
-	if f.complete = f.Expanded() == f.Len(); !f.complete {
+	f.complete = f.Expanded() == f.Len()
+	if !f.complete {
 		f.within = f.depth[f.Expanded()]
 	}
 	return f

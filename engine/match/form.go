@@ -71,7 +71,8 @@ func compileForm(loggers []string, level string, wordings []anchor.Wording) line
 		}
 		pattern, kinds, constant := compileWording(w.Text)
 		if i == 0 {
-			f.kinds, f.constant = kinds, constant
+			f.kinds = kinds
+			f.constant = constant
 		}
 		f.wordings = append(f.wordings, wording{pattern, longestFixedPart(w.Text), positionsOfKinds(kinds, f.kinds), in})
 	}
@@ -111,7 +112,8 @@ var quoteRemover = strings.NewReplacer("'", "", `"`, "", "`", "")
 
 // compileWording returns the pattern of a text, in any case of letters, and what its groups mean.
 func compileWording(text string) (pattern *regexp.Regexp, kinds []valueKind, constant int) {
-	all, at := "(?i)^", 0
+	all := "(?i)^"
+	at := 0
 	text, open := strings.CutSuffix(text, " {}") // what is left out at the end may be empty
 	fixed := func(part string) {
 		all += regexp.QuoteMeta(quoteRemover.Replace(part))
@@ -158,7 +160,9 @@ type parsedLine struct {
 // parseLogLine matches a line that a cluster wrote with the form that has the most fixed text. It
 // returns false if no form fits.
 func (k knownForms) parseLogLine(class, level, text string) (parsedLine, bool) {
-	best, bare, lower := parsedLine{form: noForm}, "", ""
+	best := parsedLine{form: noForm}
+	bare := ""
+	lower := ""
 	for i, f := range k {
 		if !f.hasLogger(class) || f.level != normalizeLevel(level) || best.form >= 0 && f.constant <= k[best.form].constant {
 			continue

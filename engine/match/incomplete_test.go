@@ -49,7 +49,8 @@ func mustReadFolder(t *testing.T, report string, files map[string]string) *match
 func TestNoSignNeedsEvidence(t *testing.T) {
 	const cut, peers = "\x1f\x8b\x08", "2026-12-26 06:04:47,000 [om1-impl] INFO server.RaftServer$Division: om1@group-D6: set configuration conf: {index: 0, cur=peers:[om1|a:1, om2|b:1, om3|c:1]|listeners:[], old=null}\n"
 	const object = `{"log": "2026-12-26 06:04:47,000 [main] INFO om.OzoneManager: Stopping"}`
-	two, three := healthyOMs(t, "om1", "om2"), healthyOMs(t, "om1", "om2", "om3")
+	two := healthyOMs(t, "om1", "om2")
+	three := healthyOMs(t, "om1", "om2", "om3")
 	beforePurge, _, _ := strings.Cut(two["om2.log"], "2026-12-26 06:04:42")
 	beforeShutdown, _, _ := strings.Cut(two["om2.log"], "2026-12-26 06:04:46")
 	const later = "2026-12-26 07:00:00,000 [om2-OMDoubleBufferFlushThread] INFO org.apache.hadoop.ozone.om.ratis.OzoneManagerDoubleBuffer: Stopping OMDoubleBuffer flush thread\n"
@@ -115,7 +116,8 @@ func flipBit(text string, bit int) string {
 
 func TestArchivesAreReadToTheirEnd(t *testing.T) {
 	files := realLogs(t, "17458-report/*")
-	plain, zipFile := tarred(files), zipped(with(files, "a.bin", "abc\x00"+strings.Repeat("x", 1<<18)))
+	plain := tarred(files)
+	zipFile := zipped(with(files, "a.bin", "abc\x00"+strings.Repeat("x", 1<<18)))
 	packed := gzipped(plain)
 	for name, content := range map[string]string{
 		"checksum.tgz": flipBit(packed, 8*(len(packed)-6)), "trailer.tgz": packed[:len(packed)-4], "magic.tgz": flipBit(packed, 0),
@@ -176,9 +178,11 @@ func TestMembersAreLeftOutWithTheirReason(t *testing.T) {
 // TestRefusalIsNeverMissed cuts the log of the OM that refused after each of its lines. Without its
 // audit log, no part of it may pass for a log that goes on without a refusal.
 func TestRefusalIsNeverMissed(t *testing.T) {
-	files, cut := with(realLogs(t, "17458-report/*"), "om2-audit.log", ""), ""
+	files := with(realLogs(t, "17458-report/*"), "om2-audit.log", "")
+	cut := ""
 	for line := range strings.Lines(files["om2.log"]) {
-		if cut += line; !strings.Contains(line, "Request") && !strings.Contains(line, "06:04:4") {
+		cut += line
+		if !strings.Contains(line, "Request") && !strings.Contains(line, "06:04:4") {
 			continue
 		}
 		if d := match.Diagnosis(mustReadFolder(t, "17458", with(files, "om2.log", cut))); d.Answer == symptom.NoSign {

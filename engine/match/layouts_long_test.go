@@ -20,7 +20,8 @@ func TestLayouts(t *testing.T) {
 	} {
 		t.Run(pattern, func(t *testing.T) {
 			t.Parallel()
-			s, files := reportOf(pattern), realLogs(t, pattern)
+			s := reportOf(pattern)
+			files := realLogs(t, pattern)
 			want := grounds(match.Diagnosis(linesOf(t, s, files)))
 			for i, layout := range slices.Sorted(maps.Keys(layouts)) {
 				for seed := range map[bool]int{true: 1, false: *seeds}[testing.Short()] {

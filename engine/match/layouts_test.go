@@ -38,7 +38,8 @@ var layouts = map[string]func(p process) map[string]string{
 	"rotated": func(p process) map[string]string {
 		all := p.files("ozone-ops-"+p.role+"-"+p.host+".log", "audit/"+p.auditName()+"-"+p.host+"-2026-12-26-1.log.gz")
 		if at := entryStart.FindAllStringIndex(p.log, -1); len(at) > 1 {
-			name, cut := "ozone-ops-"+p.role+"-"+p.host+".log", at[len(at)/2][0]
+			name := "ozone-ops-" + p.role + "-" + p.host + ".log"
+			cut := at[len(at)/2][0]
 			all[name+".1.gz"], all[name] = p.log[:cut], p.log[cut:]
 		}
 		return all
@@ -170,7 +171,8 @@ func processesOf(random *rand.Rand, files map[string]string) []process {
 		}
 		random.Shuffle(len(some), func(i, j int) { some[i], some[j] = some[j], some[i] })
 		for i, p := range some {
-			p.number, p.host = i+1, hosts[i] // a host runs several roles
+			p.number = i + 1
+			p.host = hosts[i] // a host runs several roles
 			all = append(all, p)
 		}
 	}
@@ -210,7 +212,8 @@ func grounds(d symptom.Diagnosis) string {
 func BenchmarkFolders(b *testing.B) {
 	for _, pattern := range []string{"17458-report/*", "17458-two-snapshots/*", "17579-report/om*", "16832-report/om*", "16804-report/*", "16810-a/*"} {
 		b.Run(pattern, func(b *testing.B) {
-			s, random := reportOf(pattern), rand.New(rand.NewPCG(1, 2))
+			s := reportOf(pattern)
+			random := rand.New(rand.NewPCG(1, 2))
 			files := arrange(random, "rotated", processesOf(random, realLogs(b, pattern)))
 			for b.Loop() {
 				lines, err := readFolder(b, s, files)

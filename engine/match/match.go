@@ -66,11 +66,13 @@ var errNoLog = errors.New("every log is empty")
 
 // prepareForSearch finds the known lines of the logs, judges them, and prepares them for a search.
 func (l *Lines) prepareForSearch(words *vocabulary, about []string) error {
-	l.forms, l.numbers = words.forms, map[string]int32{}
+	l.forms = words.forms
+	l.numbers = map[string]int32{}
 	for _, w := range l.written {
 		for i, e := range w.Log.Entries {
 			for _, r := range words.parseRecords(e) {
-				r.component, r.ordinal = w.Component, i
+				r.component = w.Component
+				r.ordinal = i
 				l.records = append(l.records, r)
 			}
 		}
@@ -81,7 +83,8 @@ func (l *Lines) prepareForSearch(words *vocabulary, about []string) error {
 		return err
 	}
 	l.plays = l.mapNodesToComponents()
-	if l.buildTracks(words); len(l.tracks) > MostLogs {
+	l.buildTracks(words)
+	if len(l.tracks) > MostLogs {
 		return fmt.Errorf("these are %d logs: give at most %d", len(l.tracks), MostLogs)
 	}
 	return nil

@@ -68,7 +68,8 @@ func fitting(t *testing.T, setup engine.Setup, c *cluster, schedule engine.Sched
 	if r.Fit == nil || r.Fit.Missing+len(r.Fit.SetAside) > 0 {
 		t.Fatalf("%s %s: the log of %s has fit %+v, stops %+v, bound %q", setup.Scenario().ID, setup.Words(), codes, r.Fit, r.Stops, r.Bound)
 	}
-	was, is := c.told(schedule, setup), c.told(r.Fit.Schedule, r.Setup)
+	was := c.told(schedule, setup)
+	is := c.told(r.Fit.Schedule, r.Setup)
 	for component, lines := range was {
 		if !slices.Equal(lines, is[component]) {
 			t.Errorf("%s %s: %s logs\n%s\n%s, found for it, logs\n%s", setup.Scenario().ID, component, codes, strings.Join(lines, "\n"), setup.Scenario().Codes(r.Fit.Schedule), strings.Join(is[component], "\n"))

@@ -36,7 +36,8 @@ func noteTwoClusters(nodes []*node) []string {
 
 // areInUnrelatedFolders reports whether neither source lies in or below the folder of the other.
 func areInUnrelatedFolders(a, b source) bool {
-	x, y := a.clues[byFolder]+"/", b.clues[byFolder]+"/"
+	x := a.clues[byFolder] + "/"
+	y := b.clues[byFolder] + "/"
 	return path.Dir(a.path()) != path.Dir(b.path()) && x != "/" && y != "/" && !strings.HasPrefix(x, y) && !strings.HasPrefix(y, x)
 }
 
@@ -44,7 +45,8 @@ func areInUnrelatedFolders(a, b source) bool {
 // each one once. It prefers a transaction with different answers.
 func (l *Lines) noteMixedHosts() (notes []string) {
 	type transaction struct{ component, number string }
-	answers, found := map[transaction]string{}, map[string]string{}
+	answers := map[transaction]string{}
+	found := map[string]string{}
 	for _, r := range l.records {
 		t := transaction{r.component, r.firstValueOfKind("transaction")}
 		switch before, ok := answers[t]; {

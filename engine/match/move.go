@@ -36,7 +36,8 @@ func (s *search) matchEventLines(m partialMatch, event step, found func(partialM
 		if next.cost > s.ceiling {
 			continue
 		}
-		if next.values = s.maps.extendedMapID(pairing{m.values, l.id, o.id}, l.parsedLine, o.parsedLine); next.values != clash {
+		next.values = s.maps.extendedMapID(pairing{m.values, l.id, o.id}, l.parsedLine, o.parsedLine)
+		if next.values != clash {
 			s.matchEventLines(next, event, found)
 		}
 	}
@@ -48,7 +49,8 @@ func (s *search) matchEventLines(m partialMatch, event step, found func(partialM
 func (s *search) explainLine(m partialMatch, track, position int) partialMatch {
 	own := &s.tracks[track]
 	for i := range s.tracks {
-		t, to := &s.tracks[i], int(m.at[i])
+		t := &s.tracks[i]
+		to := int(m.at[i])
 		if i == track {
 			to = position
 		} else if own.apart&(1<<i) == 0 {

@@ -161,7 +161,8 @@ func (all components) nodeNamesInPath(file, role string) clues {
 		}
 	}
 	// Kubernetes numbers the files of a container: 0.log
-	if found[byFolder] = strings.Join(folders, "/"); folders != nil && cmp.Or(found[byNumber], found[byPod]) == "" && isDigits(found[byStem]) {
+	found[byFolder] = strings.Join(folders, "/")
+	if folders != nil && cmp.Or(found[byNumber], found[byPod]) == "" && isDigits(found[byStem]) {
 		if inFolder, _ := all.findNumberedName(lowerCaseWords(folders[len(folders)-1]), role); inFolder != (clues{}) {
 			found[byNumber], found[byPod], found[byStem] = inFolder[byNumber], inFolder[byPod], ""
 		}
@@ -183,7 +184,8 @@ func (all components) nodeNamesInHost(name, role string) clues {
 
 // splitHost cuts the domain off the name of a host, unless that is an IP address.
 func splitHost(name string) (host, domain string) {
-	if host, domain, _ = strings.Cut(name, "."); isDigits(host) {
+	host, domain, _ = strings.Cut(name, ".")
+	if isDigits(host) {
 		return name, ""
 	}
 	return host, domain
@@ -228,7 +230,8 @@ func (all components) nameInPrefix(text string) string {
 	if m := hostFront.FindStringSubmatch(text); m != nil {
 		host = hostMark + m[1] + m[2] + m[3] + m[4]
 	}
-	pod, only := "", ""
+	pod := ""
+	only := ""
 	for i, w := range some {
 		n, isNumbered := parseNumberedName(w)
 		c, isOwn := all.findByName(w)

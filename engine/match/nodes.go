@@ -60,7 +60,8 @@ func mergeNodesByKey(nodes []*node, key func(*node) string, areOthers func(a, b 
 		}
 	}
 	for _, group := range groups {
-		one, fits := *group[0], true
+		one := *group[0]
+		fits := true
 		one.sources = slices.Clone(one.sources)
 		for _, n := range group[1:] {
 			fits = fits && (areOthers == nil || !areOthers(&one, n))
@@ -160,7 +161,8 @@ func areOnSameHost(a, b *node) bool {
 func newNearestFolderTest(nodes []*node) func(audit, owner *node) bool {
 	nodes = slices.DeleteFunc(slices.Clone(nodes), (*node).hasOnlyAuditLogs)
 	depth := func(a, b *node) (n int) {
-		x, y := strings.Split(a.clues[byFolder], "/"), strings.Split(b.clues[byFolder], "/")
+		x := strings.Split(a.clues[byFolder], "/")
+		y := strings.Split(b.clues[byFolder], "/")
 		for n < min(len(x), len(y)) && x[n] == y[n] {
 			n++
 		}
@@ -181,7 +183,8 @@ func (n *node) mayOwnAuditLog(audit *node) bool {
 // attachAuditLogs gives each audit log to its node, if they fit each other and neither fits
 // another.
 func attachAuditLogs(nodes []*node, fit func(audit, owner *node) bool) []*node {
-	owners, claims := map[*node][]*node{}, map[*node]int{}
+	owners := map[*node][]*node{}
+	claims := map[*node]int{}
 	for _, audit := range slices.DeleteFunc(slices.Clone(nodes), func(n *node) bool { return !n.hasOnlyAuditLogs() }) {
 		for _, n := range nodes {
 			if n.mayOwnAuditLog(audit) && fit(audit, n) {
@@ -248,9 +251,11 @@ func checkAuditOwners(nodes []*node) error {
 			continue
 		}
 		titles = append(titles, audit.sources[0].title())
-		pair, name := []*node{audit}, audit.name
+		pair := []*node{audit}
+		name := audit.name
 		if i := slices.IndexFunc(nodes, func(n *node) bool { return mayOwn(n) && !used[n] }); i >= 0 {
-			if used[nodes[i]], pair = true, append(pair, nodes[i]); audit.clues[byNumber] == "" {
+			used[nodes[i]], pair = true, append(pair, nodes[i])
+			if audit.clues[byNumber] == "" {
 				name = nodes[i].name
 			}
 		}

@@ -19,7 +19,9 @@ func TestNodes(t *testing.T) {
 	line := func(second int, thread, logger string) string {
 		return fmt.Sprintf("2026-03-01 12:00:%02d,000 [%s] INFO %s: hello\n", second, thread, logger)
 	}
-	om, dn, scm := line(1, "main", "om.OzoneManager"), line(1, "main", "a.HddsDatanodeService"), line(1, "main", "a.StorageContainerManager")
+	om := line(1, "main", "om.OzoneManager")
+	dn := line(1, "main", "a.HddsDatanodeService")
+	scm := line(1, "main", "a.StorageContainerManager")
 	const audit = "2026-03-01 12:00:01,000 | INFO  | OMAudit | user=a | op=DELETE_BUCKET {\"volume\":\"v\",\"bucket\":\"b\",\"Transaction\":\"7\"} | ret=SUCCESS |\n"
 	const uuid = "a1a1a1a1-0000-4000-8000-00000000000a-"
 	for _, c := range []struct {
@@ -78,7 +80,8 @@ func TestCopies(t *testing.T) {
 
 // TestArchiveLimits checks that the members of an archive share one limit.
 func TestArchiveLimits(t *testing.T) {
-	large, many := map[string]string{}, map[string]string{}
+	large := map[string]string{}
+	many := map[string]string{}
 	for i := range 5001 {
 		many[fmt.Sprint(i)] = ""
 		large[fmt.Sprint(i%8, ".gz")] = ""

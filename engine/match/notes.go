@@ -15,7 +15,8 @@ func (l *Lines) Choices() []Choice { return l.choices }
 
 // Notes returns sentences about what is unusual in the logs. They are known before a search.
 func (l *Lines) Notes() []string {
-	all, title := slices.Concat(l.notes, leftOutSentences(l.leftOut)), l.scenario.TitleOf
+	all := slices.Concat(l.notes, leftOutSentences(l.leftOut))
+	title := l.scenario.TitleOf
 	var playing []Written
 	for _, w := range l.written {
 		all = append(all, w.Log.Notes(title(w.Component))...)
@@ -29,7 +30,8 @@ func (l *Lines) Notes() []string {
 			}
 		}
 		isSpare := len(l.plays) < len(l.written) && !slices.ContainsFunc(l.records, func(r record) bool { return r.component == w.Component })
-		if playing = append(playing, w); part != w.Component && !isSpare {
+		playing = append(playing, w)
+		if part != w.Component && !isSpare {
 			all = append(all, fmt.Sprintf("The %s of these logs is called %s in the run.", title(w.Component), title(part)))
 		}
 	}

@@ -128,7 +128,8 @@ func testRealLogs(t *testing.T, from, to int) {
 func BenchmarkRealLogs(b *testing.B) {
 	for _, c := range realCases {
 		b.Run(c.files, func(b *testing.B) {
-			s, files := reportOf(c.files), realLogs(b, c.files)
+			s := reportOf(c.files)
+			files := realLogs(b, c.files)
 			for b.Loop() {
 				linesOf(b, s, files).Best(b.Context(), match.Setups(s), match.DefaultLimits).Fit.Follow(b.Context())
 			}
@@ -164,7 +165,8 @@ func TestOtherNodes(t *testing.T) {
 		{"17458-report/*", strings.NewReplacer("om1", "om2", "om2", "om1")},
 		{"17458-report/*", strings.NewReplacer("om2", "om3")},
 	} {
-		s, files := reportOf(c.files), map[string]string{}
+		s := reportOf(c.files)
+		files := map[string]string{}
 		for name, text := range realLogs(t, c.files) {
 			files[c.names.Replace(name)] = text
 		}
@@ -177,7 +179,8 @@ func TestOtherNodes(t *testing.T) {
 // TestNoFalseBug checks that a log without the failure does not get the answer "bug" in any order of
 // its lines, and neither does the log of another report.
 func TestNoFalseBug(t *testing.T) {
-	random, all := rand.New(rand.NewPCG(1, 2)), logging(t)
+	random := rand.New(rand.NewPCG(1, 2))
+	all := logging(t)
 	for _, c := range realCases {
 		files := realLogs(t, c.files)
 		for i := 0; i < 3 && c.answer != symptom.Bug; i++ {
@@ -195,7 +198,8 @@ func TestNoFalseBug(t *testing.T) {
 			continue
 		}
 		for _, other := range all {
-			writers, renamed := match.Writers(other), map[string]string{}
+			writers := match.Writers(other)
+			renamed := map[string]string{}
 			for i, name := range slices.Sorted(maps.Keys(files)) {
 				renamed[writers[i%len(writers)]+".log."+strings.Repeat("x", i+2)] = files[name]
 			}

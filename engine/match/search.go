@@ -83,7 +83,8 @@ const (
 func (s *search) runBeamSearch(ctx context.Context, effort int, limits Limits) {
 	s.recordEndIfCheapest(s.recordPathToPlace(place{}, -1, 0, 0))
 	for n := range s.layers {
-		width, guided := (effort-s.expanded)/(len(s.layers)-n), maxGuidedPerLayer
+		width := (effort - s.expanded) / (len(s.layers) - n)
+		guided := maxGuidedPerLayer
 		for q := &s.layers[n]; q.Len() > 0; {
 			next := heap.Pop(q).(queuedPlace)
 			v := &s.visits[next.place]
@@ -100,7 +101,8 @@ func (s *search) runBeamSearch(ctx context.Context, effort int, limits Limits) {
 				s.expandPlace(next.place, s.states.stepsFrom(v.state))
 				continue
 			}
-			s.cheapestUnexpanded, s.bound = min(s.cheapestUnexpanded, v.cost), BoundPlaces
+			s.cheapestUnexpanded = min(s.cheapestUnexpanded, v.cost)
+			s.bound = BoundPlaces
 			if steps := s.states.guided[v.state]; steps != nil && guided > 0 {
 				guided--
 				s.expandPlace(next.place, steps)
@@ -167,7 +169,9 @@ func (s *search) recordPathToPlace(to place, parent, cost, events int32) int32 {
 	} else if v := &s.visits[id]; v.done || v.cost < cost || v.cost == cost && v.events <= events {
 		return id
 	} else {
-		v.cost, v.events, v.parent = cost, events, parent
+		v.cost = cost
+		v.events = events
+		v.parent = parent
 	}
 	layer := 0
 	for _, at := range to.at {
@@ -202,7 +206,8 @@ type queuedPlace struct{ cost, events, place int32 }
 func (q placeQueue) Len() int      { return len(q) }
 func (q placeQueue) Swap(i, j int) { q[i], q[j] = q[j], q[i] }
 func (q placeQueue) Less(i, j int) bool {
-	a, b := q[i], q[j]
+	a := q[i]
+	b := q[j]
 	if a.cost != b.cost {
 		return a.cost < b.cost
 	}

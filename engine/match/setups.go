@@ -124,7 +124,8 @@ func (f Found) unexplainedCost() (cost int32) {
 // findBestSetup returns the best run of some setups.
 func (l *Lines) findBestSetup(ctx context.Context, setups []engine.Setup, limits Limits) Found {
 	c := &setupContest{Lines: l, limits: limits, entries: l.newContestants(setups)}
-	field, effort := c.entries, firstEffort
+	field := c.entries
+	effort := firstEffort
 	for range rounds {
 		for _, e := range field {
 			if c.best == nil || ctx.Err() == nil && c.canImprove(e) {
@@ -134,7 +135,8 @@ func (l *Lines) findBestSetup(ctx context.Context, setups []engine.Setup, limits
 		most := (len(field) + growth - 1) / growth
 		field = slices.DeleteFunc(slices.Clone(c.entries), func(e *contestant) bool { return !c.canImprove(e) })
 		slices.SortStableFunc(field, func(a, b *contestant) int { return cmp.Compare(a.cost, b.cost) })
-		field, effort = field[:min(most, len(field))], effort*growth
+		field = field[:min(most, len(field))]
+		effort = effort * growth
 	}
 	open := 0
 	if c.best.cost >= failureCost {
@@ -187,16 +189,20 @@ func (c *setupContest) searchSetup(ctx context.Context, e *contestant, effort in
 		s.states.addGuideSchedule(schedule)
 	}
 	s.runBeamSearch(ctx, effort, c.limits)
-	e.cost, e.cut, e.searched = s.cost, s.cheapestUnexpanded, true
+	e.cost = s.cost
+	e.cut = s.cheapestUnexpanded
+	e.searched = true
 	if c.best == nil || c.wouldBeBestRun(e, s.cost) {
-		c.leader, c.best = e, s
+		c.leader = e
+		c.best = s
 	}
 }
 
 // findRunWithFailureLines looks for any run that writes the lines of the failure, and aligns the
 // logs along it. Without such a run it returns how many setups may still have one.
 func (c *setupContest) findRunWithFailureLines(ctx context.Context) (open int) {
-	lines, left := c.onlyFailureLines(), c.limits.States
+	lines := c.onlyFailureLines()
+	left := c.limits.States
 	field := slices.DeleteFunc(slices.Clone(c.entries), func(e *contestant) bool { return e.cut >= failureCost })
 	for effort := firstEffort; len(field) > 0; effort *= growth {
 		for _, e := range slices.Clone(field) {
@@ -239,7 +245,8 @@ func (c *setupContest) buildResult(ctx context.Context, open int) Found {
 	if ctx.Err() != nil && (f.Open > 0 || f.Bound != NoBound) {
 		f.Bound = BoundTime
 	}
-	fit, unexplained := s.bestFit(), s.cost >= failureCost
+	fit := s.bestFit()
+	unexplained := s.cost >= failureCost
 	switch {
 	case unexplained && open == 0:
 		f.Open, f.Bound, f.Stops = 0, NoBound, s.unexplainedFailureLines(fit, "no run with these settings writes such a line")
@@ -247,7 +254,8 @@ func (c *setupContest) buildResult(ctx context.Context, open int) Found {
 		f.Open, f.Bound, f.Stops = max(f.Open, 1), cmp.Or(f.Bound, BoundPlaces), s.unexplainedFailureLines(fit, "the search was stopped before it found a run that writes it")
 		f.Diagnosis = symptom.Diagnosis{}
 	default:
-		if f.Fit = fit; fit.Fewest {
+		f.Fit = fit
+		if fit.Fewest {
 			f.Least = fit.Missing
 		}
 	}

@@ -133,7 +133,8 @@ func (all components) addNamesOfFile(file givenFile, s *source, inFile []source)
 	if s.clues[byFolder] != "" {
 		outer[byFolder] = path.Join(outer[byFolder], outer[byStem], s.clues[byFolder])
 	}
-	if s.clues[byFolder] = outer[byFolder]; isShared {
+	s.clues[byFolder] = outer[byFolder]
+	if isShared {
 		if s.inner == "" {
 			s.clues[byStem] = s.clues[byID] // files that lie beside it are not this node's
 		}

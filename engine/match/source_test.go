@@ -129,7 +129,8 @@ func TestSaved(t *testing.T) {
 						if err != nil || len(got.Notes()) > 0 {
 							continue
 						}
-						was, is := want.described(), got.described()
+						was := want.described()
+						is := got.described()
 						if end == "double" { // the numbers of the lines differ
 							was, is = fmt.Sprint(want.Counts()), fmt.Sprint(got.Counts())
 						}

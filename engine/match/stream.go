@@ -64,7 +64,9 @@ func memoize(known map[string]string, key string, f func(string) string) string 
 func (all *streamSplitter) assignToStream(from logs.Origin, e logs.Entry) string {
 	name := from.Heading + "\n" + from.Name
 	if all.byName[name] == nil && len(all.order) >= maxStreams {
-		from.Heading, from.Name, name = "", "", "\n"
+		from.Heading = ""
+		from.Name = ""
+		name = "\n"
 	}
 	s := all.byName[name]
 	if s == nil {
@@ -73,7 +75,8 @@ func (all *streamSplitter) assignToStream(from logs.Origin, e logs.Entry) string
 		all.byName[name], all.order = s, append(all.order, s)
 	}
 	if s.writers[from.Writer] == nil && len(s.writers) >= maxWriters {
-		from.Writer, from.InThread = "", false
+		from.Writer = ""
+		from.InThread = false
 	}
 	w := s.writers[from.Writer]
 	if w == nil {
@@ -82,12 +85,14 @@ func (all *streamSplitter) assignToStream(from logs.Origin, e logs.Entry) string
 	}
 	w.add(e)
 	if role := memoize(all.roles, e.Class, roleOfLogger); role != "" {
-		if s.votes[role]++; from.InThread {
+		s.votes[role]++
+		if from.InThread {
 			w.votes[role]++
 		}
 	}
 	w.hasThread = w.hasThread || from.InThread
-	all.last, all.writer = s, from.Writer
+	all.last = s
+	all.writer = from.Writer
 	return name
 }
 
@@ -170,12 +175,14 @@ func (s *stream) splitByNode(named []string, isNamed bool) (all []nodeLines, nam
 	}
 	only := nodeLines{log: s.log}
 	if len(all) == 1 {
-		only.role, only.id = all[0].role, all[0].id
+		only.role = all[0].role
+		only.id = all[0].id
 	}
 	role := s.guessRole(only.id, named)
 	isMixed := !isNamed && s.votes[roleDatanode] > 0 && s.votes[roleOM]+s.votes[roleSCM] > 0 || only.role != "" && only.role != role && s.votes[role] > 0 ||
 		slices.ContainsFunc(s.log.Entries, func(e logs.Entry) bool { return role != roleRecon && cmp.Or(s.roles[e.Class], role) != role })
-	if only.role = role; len(all) < 2 && !isMixed {
+	only.role = role
+	if len(all) < 2 && !isMixed {
 		return []nodeLines{only}, nil
 	}
 	nameless = map[string][]logs.Entry{}

@@ -94,7 +94,8 @@ func (l *Lines) buildTracks(words *vocabulary) {
 // the first line whose symptom is marked as part of the failure.
 func (l *Lines) unexplainedLineCosts() []int32 {
 	bug := l.diagnosis.Answer == symptom.Bug
-	costs, found := make([]int32, len(l.records)), bug
+	costs := make([]int32, len(l.records))
+	found := bug
 	for i, r := range l.records {
 		switch {
 		case bug && l.isQuotedByDiagnosis(r):
@@ -124,7 +125,8 @@ func releasesMatchingWording(lines []observedLine) releases {
 // withoutRepeats returns the track with only the first few of many equal lines. A cluster retries
 // for hours, and what it does so often changes nothing in a small model.
 func (t track) withoutRepeats() track {
-	total, copies := map[int32]int{}, map[int32][]int{}
+	total := map[int32]int{}
+	copies := map[int32][]int{}
 	for _, o := range t.lines {
 		total[o.id]++
 	}
@@ -160,7 +162,8 @@ func (l *Lines) trimDistantLines() {
 	}
 	distance := func(o observedLine) int64 { return max(o.first-center.first, center.first-o.first) }
 	slices.SortStableFunc(all, func(p, q position) int {
-		a, b := l.tracks[p.track].lines[p.line], l.tracks[q.track].lines[q.line]
+		a := l.tracks[p.track].lines[p.line]
+		b := l.tracks[q.track].lines[q.line]
 		return cmp.Or(cmp.Compare(b.cost, a.cost), cmp.Compare(distance(a), distance(b)))
 	})
 	for i, t := range l.tracks {
@@ -205,7 +208,8 @@ func (l *Lines) areApartInTime(a, b track) bool {
 // onlyFailureLines returns the lines of the failure alone, in any order between the logs.
 func (l *Lines) onlyFailureLines() *Lines {
 	only := *l
-	only.tracks, only.skew = slices.Clone(l.tracks), math.MaxInt64/4
+	only.tracks = slices.Clone(l.tracks)
+	only.skew = math.MaxInt64 / 4
 	for i, t := range only.tracks {
 		only.tracks[i].lines = slices.DeleteFunc(slices.Clone(t.lines), func(o observedLine) bool { return o.cost < failureCost })
 	}

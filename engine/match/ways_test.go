@@ -126,7 +126,8 @@ func TestFewest(t *testing.T) {
 
 // TestOnly: a schedule is not the only one when another container would do.
 func TestOnly(t *testing.T) {
-	one, other := way{"take:c1", 0, 1, "took 1"}, way{"take:c2", 0, 2, "took 2"}
+	one := way{"take:c1", 0, 1, "took 1"}
+	other := way{"take:c2", 0, 2, "took 2"}
 	if f := fits(t, ways(t, 9, one), "took 7"); !f.Only {
 		t.Errorf("there is one container, and others fit: %+v", f)
 	}

@@ -156,7 +156,8 @@ func (l *Lab) Notes() Notes { return l.notes }
 // firstStates returns about the given number of a machine's states, breadth
 // first.
 func firstStates(m engine.Machine, most int) []engine.State {
-	states, known := []engine.State{m.Start()}, map[engine.State]bool{m.Start(): true}
+	states := []engine.State{m.Start()}
+	known := map[engine.State]bool{m.Start(): true}
 	for n := 0; n < len(states) && len(states) < most; n++ {
 		for i, e := range m.Events() {
 			if e.Absent != "" {
@@ -204,7 +205,8 @@ func (l *Lab) Try(ctx context.Context, mutation engine.Mutation) (Notice, error)
 		}
 		by, what := compareResults(before, after)
 		if panics.Load() {
-			by, what = ByPanic, ""
+			by = ByPanic
+			what = ""
 		}
 		if by != ByNothing && (n.By == ByNothing || by != ByLength) {
 			n.By, n.What = by, strings.TrimSpace(u.Words()+" "+what)
@@ -214,12 +216,14 @@ func (l *Lab) Try(ctx context.Context, mutation engine.Mutation) (Notice, error)
 		}
 	}
 	if name := l.firstChangedStory(mutant); n.By == ByNothing && name != "" {
-		n.By, n.What = ByStory, name
+		n.By = ByStory
+		n.What = name
 	}
 	if n.By == ByNothing {
 		n.What = cmp.Or(differs, "as many states and transitions")
 		if differs == "" && mutation.Kind == engine.Doubled && l.isEquivalent(mutation) {
-			n.By, n.What = Equivalent, ""
+			n.By = Equivalent
+			n.What = ""
 		}
 	}
 	return n, nil
@@ -348,7 +352,8 @@ func (l *Lab) baselineResult(ctx context.Context, i int) explore.Result {
 // compareResults returns the first verdict in which two searches differ, or else the first schedule whose length
 // differs. It ignores a property that the second search has not decided.
 func compareResults(before, after explore.Result) (By, string) {
-	by, what := ByNothing, ""
+	by := ByNothing
+	what := ""
 	for _, a := range before.Answers {
 		b, ok := after.Answer(a.Name)
 		switch {

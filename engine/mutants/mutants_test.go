@@ -25,7 +25,9 @@ func TestAlreadyFailing(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := *hdds13086.Scenario()
-			s.Stories, s.Claims, s.Mutants = c.stories, c.claims, "" // without notes nothing is searched
+			s.Stories = c.stories
+			s.Claims = c.claims
+			s.Mutants = "" // without notes nothing is searched
 			by := tryAll(t, &s)
 			if by[harmless] != mutants.Equivalent || by[visible] != c.visible {
 				t.Errorf("%s: %s, want equivalent; %s: %s, want %s", harmless, by[harmless], visible, by[visible], c.visible)

@@ -32,7 +32,8 @@ func mustPack(t testing.TB, d notes.Draft) string {
 
 func TestRoundTrip(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
-	s, form := hdds17458.Scenario(), regexp.MustCompile(`^1\.\d+\.[0-9a-zA-Z]+$`)
+	s := hdds17458.Scenario()
+	form := regexp.MustCompile(`^1\.\d+\.[0-9a-zA-Z]+$`)
 	for range 200 {
 		want := notestest.Random(random, "k=14&p=report", "v=om1.wait&e=a1")
 		link := address.Chapter{Scenario: s, Name: address.NoteName(2), Text: mustPack(t, want)}.String()

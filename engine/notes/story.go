@@ -35,7 +35,8 @@ func Story(s *engine.Scenario, stops []Stop) (string, error) {
 
 // commandsToReach returns the commands that lead from the last of the earlier stops to a stop.
 func commandsToReach(stop Stop, earlier []Stop) []engine.Block {
-	state, from := stop.State, 0
+	state := stop.State
+	from := 0
 	var blocks []engine.Block
 	if last := len(earlier) - 1; last >= 0 && earlier[last].IsOn(state) && earlier[last].State.Step < state.Step {
 		from = earlier[last].State.Step

@@ -75,7 +75,8 @@ func Lines(text string, plain, code func(string) string) []string {
 	var all []string
 	for line := range strings.SplitSeq(text, "\n") {
 		var b strings.Builder
-		from, spans := 0, codeSpan.FindAllStringIndex(line, -1)
+		from := 0
+		spans := codeSpan.FindAllStringIndex(line, -1)
 		for i := 0; i < len(spans); i++ {
 			start := spans[i][0]
 			for i+1 < len(spans) && spans[i+1][0] == spans[i][1] {

@@ -10,6 +10,7 @@ const huge = 2 << 20
 // belongs to the Go heap as well, and is not harmed. The system may ignore the advice, which
 // changes no result.
 func adviseHugePages(start, size uintptr) {
-	from, to := start&^(huge-1), (start+size+huge-1)&^(huge-1)
+	from := start &^ (huge - 1)
+	to := (start + size + huge - 1) &^ (huge - 1)
 	_, _, _ = syscall.Syscall(syscall.SYS_MADVISE, from, to-from, syscall.MADV_HUGEPAGE)
 }

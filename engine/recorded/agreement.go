@@ -14,10 +14,12 @@ import (
 // names the violation is kept.
 func (c *fileCollection) addTraces(ctx context.Context, name string, traces []*Trace) error {
 	if c.traces == nil {
-		c.traces, c.name = traces, name
+		c.traces = traces
+		c.name = name
 		return nil
 	}
-	first, second := cmp.Or(c.name, "the first file"), cmp.Or(name, "the next file")
+	first := cmp.Or(c.name, "the first file")
+	second := cmp.Or(name, "the next file")
 	shape := c.traces[0].describeShapeDifference(traces[0])
 	difference := shape
 	if shape == "" {
@@ -66,7 +68,8 @@ func (t *Trace) describeValueDifference(ctx context.Context, other *Trace) strin
 		position[v.Name] = i
 	}
 	for n := 0; n < len(t.States) && ctx.Err() == nil; n++ {
-		ours, theirs := t.varsChangedByLine(n), other.varsChangedByLine(n)
+		ours := t.varsChangedByLine(n)
+		theirs := other.varsChangedByLine(n)
 		if t.Log && other.Log && !slices.EqualFunc(ours, theirs, func(a, b Var) bool { return a.Name == b.Name && a.Value.Equal(b.Value) }) {
 			return fmt.Sprintf("they differ in line %d", t.States[n].Number)
 		}

@@ -47,7 +47,8 @@ func (m memberPair) summarizeBothSides(limit int) (before, after string) {
 		return m.before.String(), m.after.String()
 	}
 	if before == after && m.before.Text != m.after.Text {
-		was, is := []rune(m.before.Text), []rune(m.after.Text)
+		was := []rune(m.before.Text)
+		is := []rune(m.after.Text)
 		at := commonPrefixLength(was, is)
 		return cutAround(was, at, max(limit, maxSummary)), cutAround(is, at, max(limit, maxSummary))
 	}
@@ -73,8 +74,10 @@ func pairMembers(before, after value.Value) []memberPair {
 	if before.Kind == value.Sequence && after.Kind == value.Sequence {
 		return pairSequenceMembers(before.Items, after.Items)
 	}
-	was, is := memberKeys(before), memberKeys(after)
-	index, isKept := value.NewIndex(was), make([]bool, len(was))
+	was := memberKeys(before)
+	is := memberKeys(after)
+	index := value.NewIndex(was)
+	isKept := make([]bool, len(was))
 	all := make([]memberPair, len(is))
 	for i, k := range is {
 		all[i] = memberPair{key: k, after: after.Items[i]}

@@ -11,7 +11,8 @@ import (
 // written differently. An example is a record with its fields in another order. Outputs compare the texts of cells,
 // so these variables are shown in canonical form. All other variables stay as the file has them.
 func (c *processLayout) findReorderedVariables() map[string]bool {
-	reordered, current := map[string]bool{}, map[string][]value.Value{}
+	reordered := map[string]bool{}
+	current := map[string][]value.Value{}
 	for state := range c.trace.States {
 		vars := c.trace.States[state].Vars
 		if c.trace.journal != nil && state > 0 {

@@ -91,7 +91,8 @@ func (o operator) isAliasOf(other operator) bool {
 func (o operator) freeNames() (names []string) {
 	head, body, _ := strings.Cut(strings.Replace(o.code, "≜", "==", 1), "=")
 	if params, domain, isFunction := strings.Cut(head, `\in`); isFunction {
-		head, body = params, domain+" "+body
+		head = params
+		body = domain + " " + body
 	}
 	isBound := map[string]bool{}
 	for _, m := range nameInCode.FindAllStringSubmatch(head, -1) {
@@ -99,13 +100,15 @@ func (o operator) freeNames() (names []string) {
 	}
 	qualifiers := map[int]string{} // by the offset of the name that follows
 	for _, m := range nameInCode.FindAllStringSubmatchIndex(body, -1) {
-		start, end := m[4], m[5]
+		start := m[4]
+		end := m[5]
 		name := qualifiers[start] + body[start:end]
 		if gap := qualifierEnd.FindStringSubmatch(body[end:min(len(body), end+maxHead)]); gap != nil && len(name) < maxHead {
 			qualifiers[end+len(gap[1])] = name + "!"
 			continue
 		}
-		before, after := strings.TrimSpace(body[m[0]:start]), strings.TrimSpace(body[end:m[1]])
+		before := strings.TrimSpace(body[m[0]:start])
+		after := strings.TrimSpace(body[end:m[1]])
 		isField := before == "." || after == "|->" || strings.HasPrefix(after, ":") && (before == "[" || before == ",")
 		if !isField && before != `\` && after != "<-" && !isBound[name] {
 			isBound[name], names = true, append(names, name)
@@ -122,7 +125,8 @@ func (s specSources) findOperators(module string) map[string]operator {
 		text := strings.Join(s.modules[name], "\n")
 		split := splitQuint
 		if start := moduleHead.FindStringIndex(text); start != nil {
-			text, split = text[start[0]:], splitTLA
+			text = text[start[0]:]
+			split = splitTLA
 		}
 		for _, o := range split(text) {
 			if _, known := all[o.name]; !known {
@@ -136,7 +140,8 @@ func (s specSources) findOperators(module string) map[string]operator {
 // splitTLA returns the definitions of a module in TLA+. One that stands between LET and IN is a part
 // of the definition around it.
 func splitTLA(text string) []operator {
-	code, depth := blankComments(text, `\*`, "(*", "*)"), 0
+	code := blankComments(text, `\*`, "(*", "*)")
+	depth := 0
 	return splitDefinitions(text, code, func(line, rest string) (name string, begins bool) {
 		if depth == 0 {
 			if m := tlaHead.FindStringSubmatch(rest); m != nil && !tlaOtherUnit.MatchString(line) {
@@ -159,7 +164,8 @@ func splitQuint(text string) []operator {
 		if indent >= 0 && (width > indent || width == indent && strings.Trim(line, " \t\n)}],") == "") {
 			return "", false
 		}
-		if indent = width; quintHead.MatchString(line) {
+		indent = width
+		if quintHead.MatchString(line) {
 			indent = -1
 		} else if m := quintUnit.FindStringSubmatch(line); m != nil {
 			name = m[1]
@@ -182,7 +188,8 @@ func splitDefinitions(text, code string, classify func(line, rest string) (name 
 		if strings.TrimSpace(line) != "" {
 			if next, begins := classify(line, code[offset:min(len(code), offset+maxHead)]); begins {
 				finish()
-				name, start = next, offset
+				name = next
+				start = offset
 			}
 			end = offset + len(line)
 		}
@@ -200,14 +207,18 @@ func removeIndent(text string) string {
 
 // blankComments replaces comments and the content of strings by spaces, so that offsets stay.
 func blankComments(text, toLineEnd, open, shut string) string {
-	code, depth := []byte(text), 0
+	code := []byte(text)
+	depth := 0
 	for i := 0; i < len(text); {
-		n, isBlanked := 1, true
+		n := 1
+		isBlanked := true
 		switch rest := text[i:]; {
 		case strings.HasPrefix(rest, open):
-			n, depth = len(open), depth+1
+			n = len(open)
+			depth = depth + 1
 		case depth > 0 && strings.HasPrefix(rest, shut):
-			n, depth = len(shut), depth-1
+			n = len(shut)
+			depth = depth - 1
 		case depth > 0:
 		case strings.HasPrefix(rest, toLineEnd):
 			line, _, _ := strings.Cut(rest, "\n")
@@ -222,7 +233,8 @@ func blankComments(text, toLineEnd, open, shut string) string {
 			for at := i + 1; at < min(i+n, len(text)); at++ {
 				code[at] = ' '
 			}
-			n, isBlanked = n+1, false
+			n = n + 1
+			isBlanked = false
 		default:
 			isBlanked = false
 		}
@@ -247,7 +259,8 @@ func (s specSources) missingModules() (names []string) {
 	for _, lines := range s.modules {
 		for _, m := range importedModules.FindAllStringSubmatch(blankComments(strings.Join(lines, "\n"), `\*`, "(*", "*)"), -1) {
 			for name := range strings.SplitSeq(m[1], ",") {
-				if name = strings.TrimSpace(name); s.modules[name] == nil && !libraryModule.MatchString(name) {
+				name = strings.TrimSpace(name)
+				if s.modules[name] == nil && !libraryModule.MatchString(name) {
 					names = append(names, name)
 				}
 			}

@@ -90,7 +90,8 @@ func TestPropertyLeadsStageAndTimeline(t *testing.T) {
 	many := repeat(20, "; ", func(i int) string { return each(fmt.Sprint("extra", i), "0", "0") })
 	trace := tlcTrace(": "+each("state", "0", "0")+"; "+each("lease", "0", "0")+"; "+each("imported", "FALSE", "FALSE")+"; term = 0; "+many,
 		"Lease(a): "+each("lease", "1", "0"), "Lease(b): "+each("lease", "1", "1")+"; term = 1", "Other(a): "+each("extra0", "1", "0"), "Commit(a): "+each("state", "1", "0"))
-	plain, s := withSpecs(t, trace), withSpecs(t, trace, "M", "Safe == imported /\\ lease /\\ term /\\ state")
+	plain := withSpecs(t, trace)
+	s := withSpecs(t, trace, "M", "Safe == imported /\\ lease /\\ term /\\ state")
 	run := replayed(s)
 	drawn := sceneAt(t, run, 3)
 	if got := outline(drawn); !strings.HasPrefix(got, "a(imported lease state extra0 ") {

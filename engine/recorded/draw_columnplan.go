@@ -118,7 +118,8 @@ func (c *processLayout) planColumns(reads []string, hidden map[string]bool) []*c
 	var read, values, unread []*columnPlan
 	readAt := func(variable string) int { return slices.Index(reads, c.wrappers.originalVariable(variable)) }
 	for i, v := range c.trace.States[0].Vars {
-		base, f := columnPlan{variable: v.Name, index: i}, c.forms()[v.Name]
+		base := columnPlan{variable: v.Name, index: i}
+		f := c.forms()[v.Name]
 		if c.isPerProcess[v.Name] {
 			base.processes = c.trace.keys[i]
 		}
@@ -194,8 +195,10 @@ func (c *processLayout) planSequences(p columnPlan, f *form) (all []*columnPlan)
 // fixed length counts as a tuple instead, unless it has vacant slots, begins before position 1, or consists of
 // several records.
 func (c *processLayout) planSequence(p columnPlan) *columnPlan {
-	fits, hasOnlyRecords := true, true
-	lengths, vacancies := map[int]bool{}, map[int]bool{}
+	fits := true
+	hasOnlyRecords := true
+	lengths := map[int]bool{}
+	vacancies := map[int]bool{}
 	var sample valueSample
 	var last value.Value
 	c.trace.eachValue(p.index, func(variable value.Value) {

@@ -26,7 +26,8 @@ const (
 func (d *drawing) alignColumns() (all []scene.AlignedColumn) {
 	for i, planned := range d.columns {
 		p := *planned
-		before, after := d.before[p.index].Value, d.after[p.index].Value
+		before := d.before[p.index].Value
+		after := d.after[p.index].Value
 		column := scene.AlignedColumn{Variable: p.variable, Path: p.path(), IsSequence: p.isSequence(), Width: p.format.width, Lines: p.format.lines}
 		b := columnBuilder{AlignedColumn: &column, plan: &p, nodes: d.rowKeys(&p), compared: d.comparedRows(&p)}
 		switch {
@@ -129,7 +130,8 @@ type columnBuilder struct {
 }
 
 func (b *columnBuilder) makeSlots(n int) {
-	b.Slots, b.Rows = make([]scene.AlignedSlot, n), map[string][]scene.AlignedValue{}
+	b.Slots = make([]scene.AlignedSlot, n)
+	b.Rows = map[string][]scene.AlignedValue{}
 	for _, node := range b.nodes {
 		b.Rows[node] = slices.Repeat([]scene.AlignedValue{{IsAbsent: true}}, n)
 	}
@@ -164,7 +166,8 @@ func (b *columnBuilder) alignSequences(before, after sequenceGrid, mayMisalign b
 	phoneSlots := min(max(len(needed), leastPhoneSlots), mostPhoneSlots)
 	room := min(max(lettersInRow/(b.Width+slotPadding), leastSlots, neededSlots), mostSlots, len(relations))
 	if room < len(relations) && len(relations) <= neverFolded {
-		room, b.Lines = len(relations), b.Lines+1 // its fields may wrap
+		room = len(relations)
+		b.Lines = b.Lines + 1 // its fields may wrap
 	}
 	wanted := b.plan.rankPositions(needed, relations, slices.Concat(before, after), room)
 	b.makeSlots(room)
@@ -235,14 +238,16 @@ func (b *columnBuilder) fillFold(slot int, s positionSpan, grid sequenceGrid, re
 	}
 	texts := shortenApart(entries, maxEditText)
 	for row, node := range b.nodes {
-		shown, count := &b.Rows[node][slot], 0
+		shown := &b.Rows[node][slot]
+		count := 0
 		for i, entry := range grid[row][s.from:s.to] {
 			if isVacant(entry) {
 				continue
 			}
 			count++
 			if i < listed {
-				name, differs := strconv.Itoa(b.plan.positions[s.from+i]), relations[s.from+i] == scene.Differs
+				name := strconv.Itoa(b.plan.positions[s.from+i])
+				differs := relations[s.from+i] == scene.Differs
 				shown.Fields = append(shown.Fields, scene.AlignedField{Name: name, Text: texts[row*listed+i], Differs: differs})
 			}
 		}
@@ -271,7 +276,8 @@ func (p *columnPlan) rankPositions(needed []int, relations []scene.Relation, gri
 			}
 		}
 	}
-	differing, lacking := slices.Index(relations, scene.Differs), slices.Index(relations, scene.Shorter)
+	differing := slices.Index(relations, scene.Differs)
+	lacking := slices.Index(relations, scene.Shorter)
 	add(needed...)
 	add(lacking, differing-1, used-1, lacking-1)
 	for i := range used {

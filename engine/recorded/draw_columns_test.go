@@ -51,7 +51,8 @@ func TestRowsMarkTheEntryThatDiffers(t *testing.T) {
 	if got, want := outlineColumns(columns), "log≠ 1= 2= 3= 4= 5= 6≠ [c]; sealed≠"; got != want {
 		t.Fatalf("got %q, want %q", got, want)
 	}
-	epoch, key := scene.AlignedField{Name: "epoch", Text: "2", Differs: true}, scene.AlignedField{Name: "key", Text: "kiwi", Differs: true}
+	epoch := scene.AlignedField{Name: "epoch", Text: "2", Differs: true}
+	key := scene.AlignedField{Name: "key", Text: "kiwi", Differs: true}
 	want := scene.AlignedValue{Summary: []scene.AlignedField{epoch, key}, Fields: []scene.AlignedField{epoch, {Name: "kind", Text: "PutKey"}, key}}
 	if got := columns[0].Rows["b"][5]; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
@@ -121,7 +122,8 @@ func TestFirstDifferenceIsNeverHidden(t *testing.T) {
 	}
 	rapid.Check(t, func(r *rapid.T) {
 		some := rapid.SliceOfN(rapid.SampledFrom(entries), 0, 40)
-		common, pair := some.Draw(r, "common"), rapid.SliceOfNDistinct(rapid.SampledFrom(entries), 2, 2, rapid.ID).Draw(r, "pair")
+		common := some.Draw(r, "common")
+		pair := rapid.SliceOfNDistinct(rapid.SampledFrom(entries), 2, 2, rapid.ID).Draw(r, "pair")
 		logs := map[string][]string{"a": slices.Concat(common, pair[:1], some.Draw(r, "a")), "b": slices.Concat(common, pair[1:], some.Draw(r, "b"))}
 		text := func(node string) string { return "<<" + strings.Join(logs[node], ", ") + ">>" }
 		columns := lastColumns(t, openText(t, logsOf(text("a"), "<<>>", text("b"))))

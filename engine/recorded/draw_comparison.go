@@ -21,7 +21,8 @@ const (
 
 // mayOverflowWindow reports whether the nodes may be higher than a window in some step.
 func (c *processLayout) mayOverflowWindow() bool {
-	own, shared := 0, 0
+	own := 0
+	shared := 0
 	for name, f := range c.forms() {
 		switch {
 		case c.channels[name] != nil: // a message may take two lines
@@ -65,13 +66,16 @@ func (d *drawing) comparisonTable(outline []scene.Node) *scene.Comparison {
 	}
 	var shared []scene.ComparedRow
 	for _, i := range d.variableOrder() {
-		name, before, after := d.after[i].Name, d.before[i].Value, d.after[i].Value
+		name := d.after[i].Name
+		before := d.before[i].Value
+		after := d.after[i].Value
 		if table.IsOfProperty != d.isRead(name) || !table.IsOfProperty && (before.Equal(after) || !d.belongsInComparison(name)) {
 			continue
 		}
 		parts := []memberPair{{before: before, after: after}}
 		if d.isPerProcess[name] {
-			was, is := d.splitByProcess(before), d.splitByProcess(after)
+			was := d.splitByProcess(before)
+			is := d.splitByProcess(after)
 			parts = nil
 			for _, at := range columns {
 				parts = append(parts, memberPair{before: was[at], after: is[at]})
@@ -85,7 +89,8 @@ func (d *drawing) comparisonTable(outline []scene.Node) *scene.Comparison {
 		}
 		table.More += max(0, len(rows)-maxVariableRows)
 		for _, row := range rows[:min(len(rows), maxVariableRows)] {
-			if row.Shared = !d.isPerProcess[name]; row.Shared {
+			row.Shared = !d.isPerProcess[name]
+			if row.Shared {
 				shared = append(shared, row)
 			} else {
 				table.Rows = append(table.Rows, row)

@@ -19,7 +19,9 @@ func (d firstDifferences) indexes() []int { return slices.Sorted(maps.Keys(d)) }
 // that an early difference in a bookkeeping field does not hide a later conflict. A field that first differs only
 // from a blank slot is listed again where two written entries differ.
 func (p *columnPlan) findFirstDifferences(grid sequenceGrid, relations []scene.Relation) firstDifferences {
-	found, hasDiffered, hasConflicted := firstDifferences{}, map[string]bool{}, map[string]bool{}
+	found := firstDifferences{}
+	hasDiffered := map[string]bool{}
+	hasConflicted := map[string]bool{}
 	for i, relation := range relations {
 		if relation != scene.Differs {
 			continue

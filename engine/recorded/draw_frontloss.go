@@ -31,8 +31,10 @@ func (c *processLayout) findFrontLosses(columns []*columnPlan, steps int, change
 				continue
 			}
 			for _, part := range changedParts(changes[at].before, changes[at].after) {
-				before, after := column.valueIn(part.before), column.valueIn(part.after)
-				was, is := trimVacant(before.Items), trimVacant(after.Items)
+				before := column.valueIn(part.before)
+				after := column.valueIn(part.after)
+				was := trimVacant(before.Items)
+				is := trimVacant(after.Items)
 				switch {
 				case before.Kind != value.Sequence || after.Kind != value.Sequence: // numbered slots keep their positions
 				case hasMovedForward(was, is), mayHaveLostFront(was, is) && c.advancesCompaction(changes, part.name):

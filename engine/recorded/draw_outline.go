@@ -44,7 +44,8 @@ func (d *drawing) isDrawnAsMessages(variable string) bool {
 
 // outlineParts calls add with each process's part of a variable. Parts that differ get different texts.
 func (d *drawing) outlineParts(variable string, whole memberPair, add func(at int, tree scene.Tree)) {
-	was, is := d.splitByProcess(whole.before), d.splitByProcess(whole.after)
+	was := d.splitByProcess(whole.before)
+	is := d.splitByProcess(whole.after)
 	texts := make([]string, len(is))
 	for at := range is {
 		was[at], is[at] = d.spell(variable, was[at]), d.spell(variable, is[at])
@@ -61,7 +62,8 @@ func (d *drawing) outlineParts(variable string, whole memberPair, add func(at in
 // outlineMessages calls add with the messages that each drawn node has of a channel.
 func (d *drawing) outlineMessages(variable string, add func(at int, tree scene.Tree)) {
 	for i, node := range d.nodes {
-		mail, at := node.Place(variable).Tree, d.first+i
+		mail := node.Place(variable).Tree
+		at := d.first + i
 		if node.Size == scene.Wide {
 			at = len(d.names)
 		}

@@ -63,9 +63,11 @@ func (t *Trace) measureSVGFrame() string {
 		})
 	}
 	if !b.isSet { // paths are not measured
-		b.right, b.bottom = 600, 400
+		b.right = 600
+		b.bottom = 400
 	}
-	width, height := b.right-b.left+2*margin, b.bottom-b.top+2*margin
+	width := b.right - b.left + 2*margin
+	height := b.bottom - b.top + 2*margin
 	return fmt.Sprintf(` viewBox="%.0f %.0f %.0f %.0f" width="%.0[3]f" height="%.0[4]f"`, b.left-margin, b.top-margin, width, height)
 }
 
@@ -91,14 +93,17 @@ func (b *bounds) addFragment(text string) {
 			origins = origins[:max(1, len(origins)-1)]
 			continue
 		}
-		n, o := map[string]float64{}, origins[len(origins)-1]
+		n := map[string]float64{}
+		o := origins[len(origins)-1]
 		for _, attribute := range svgAttribute.FindAllStringSubmatch(tag[2], -1) {
 			n[attribute[1]] = parsePixels(attribute[2])
 		}
 		if m := translation.FindStringSubmatch(tag[2]); m != nil {
 			o = [2]float64{o[0] + parsePixels(m[1]), o[1] + parsePixels(m[2])}
 		}
-		x, y, radius := o[0]+n["x"]+n["cx"]+n["x1"], o[1]+n["y"]+n["cy"]+n["y1"], max(n["r"], n["rx"], n["ry"])
+		x := o[0] + n["x"] + n["cx"] + n["x1"]
+		y := o[1] + n["y"] + n["cy"] + n["y1"]
+		radius := max(n["r"], n["rx"], n["ry"])
 		width := n["width"] + letterWidth*float64(len(strings.TrimSpace(tag[3])))
 		if _, isLine := n["x2"]; isLine {
 			b.add(x, y)

@@ -124,7 +124,8 @@ func isRoleVariable(variable string) bool { return variable == "role" || variabl
 
 // addVariable adds the places of a variable to the nodes.
 func (d *drawing) addVariable(before, after Var) {
-	name, f := after.Name, d.forms()[after.Name]
+	name := after.Name
+	f := d.forms()[after.Name]
 	if ch := d.channels[name]; ch != nil {
 		was, wasChannel := d.messagesInChannel(ch, before.Value)
 		is, isChannel := d.messagesInChannel(ch, after.Value)
@@ -143,10 +144,13 @@ func (d *drawing) addVariable(before, after Var) {
 		d.addPlace(&d.sharedNode, trackedValue{variable: name}, (&treeBuilder{processLayout: d.processLayout}).buildTree(memberPair{before: before.Value, after: after.Value}, f, 0))
 		return
 	}
-	was, is := d.splitByProcess(before.Value), d.splitByProcess(after.Value)
+	was := d.splitByProcess(before.Value)
+	is := d.splitByProcess(after.Value)
 	for i := range d.nodes {
-		node, at := &d.nodes[i], d.first+i
-		s, m := trackedValue{variable: name, process: node.Title}, memberPair{before: d.spell(name, was[at]), after: d.spell(name, is[at])}
+		node := &d.nodes[i]
+		at := d.first + i
+		s := trackedValue{variable: name, process: node.Title}
+		m := memberPair{before: d.spell(name, was[at]), after: d.spell(name, is[at])}
 		if !d.hasValueForProcess(name, node.Title) {
 			continue
 		}
@@ -176,11 +180,13 @@ func (d *drawing) addChannel(name string, before, after map[string][]channelMess
 		tree := (&treeBuilder{processLayout: d.processLayout}).buildMessageTree(before[receiver], after[receiver], d.forms()[name])
 		d.addPlace(node, trackedValue{variable: name, process: receiver}, tree)
 		place := &node.Places[len(node.Places)-1]
-		if place.Hint = hint; ch.keys == 2 || ch.reversed && ch.role != inBuffer { // cells have the messages by their sender
+		place.Hint = hint
+		if ch.keys == 2 || ch.reversed && ch.role != inBuffer { // cells have the messages by their sender
 			place.Cells = d.cellKeys(name, "")
 		}
 	}
-	hint, isAddressed := ch.describeRole(), len(ch.holders) > 1 || !ch.holders[""]
+	hint := ch.describeRole()
+	isAddressed := len(ch.holders) > 1 || !ch.holders[""]
 	var holders []*scene.Node
 	var former []string // where it was drawn if an earlier release took it for a buffer
 	for i := range d.nodes {

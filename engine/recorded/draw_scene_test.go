@@ -160,7 +160,8 @@ func TestChangeInALongSequenceIsShown(t *testing.T) {
 }
 
 func TestLastChange(t *testing.T) {
-	trace, graph := opened(t, "commit-shipped.out"), opened(t, "commit-shipped.out", "commit-shipped.dot")
+	trace := opened(t, "commit-shipped.out")
+	graph := opened(t, "commit-shipped.out", "commit-shipped.dot")
 	late := engine.Replay(trace.Default().Machine(), slices.Concat(trace.Run[6:], trace.Run)) // its first event does not happen
 	for name, c := range map[string]struct {
 		run   engine.Trace

@@ -72,7 +72,8 @@ func (g sequenceGrid) longest() []value.Value {
 
 // relation returns how the rows compare as a whole.
 func (g sequenceGrid) relation() scene.Relation {
-	longest, relation := g.longest(), scene.Same
+	longest := g.longest()
+	relation := scene.Same
 	for _, row := range g {
 		row = trimVacant(row)
 		if !hasPrefix(longest, row) {

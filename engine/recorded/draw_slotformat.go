@@ -108,7 +108,8 @@ func newValueFormat(sample []value.Value) slotFormat {
 		}
 		length = max(length, sum)
 	}
-	f.width, f.lines = max(min(length, maxSummary), length*3/5), 2
+	f.width = max(min(length, maxSummary), length*3/5)
+	f.lines = 2
 	return f
 }
 
@@ -134,7 +135,8 @@ func (f *slotFormat) rankFields(sample []value.Value) (records []flatRecord, nee
 	for _, name := range f.order {
 		values := fieldOf(records, name)
 		classes[name] = firstEqualPositions(values)
-		holders, commonest := map[int]int{}, 0
+		holders := map[int]int{}
+		commonest := 0
 		for i, class := range classes[name] {
 			if values[i].Kind != value.None {
 				holders[class]++
@@ -144,10 +146,12 @@ func (f *slotFormat) rankFields(sample []value.Value) (records []flatRecord, nee
 		f.ranks[name] = len(records) - commonest
 	}
 	for alike := make([]int, len(records)); ; needed++ {
-		best, finest := -1, alike
+		best := -1
+		finest := alike
 		for i, name := range f.order {
 			if finer := refineClasses(alike, classes[name]); slices.Max(finer) > slices.Max(finest) {
-				best, finest = i, finer
+				best = i
+				finest = finer
 			}
 		}
 		if best < 0 {
@@ -160,7 +164,8 @@ func (f *slotFormat) rankFields(sample []value.Value) (records []flatRecord, nee
 // refineClasses combines two classifications of the same values. Two values share a class in the result only if
 // they share a class in both. The new classes are numbered from 0. If second is nil, it returns a copy of first.
 func refineClasses(first, second []int) []int {
-	numbers, refined := map[[2]int]int{}, slices.Clone(first)
+	numbers := map[[2]int]int{}
+	refined := slices.Clone(first)
 	for i := range second {
 		pair := [2]int{first[i], second[i]}
 		if _, ok := numbers[pair]; !ok {
@@ -200,7 +205,8 @@ type slotValue struct {
 
 // differingFields returns the fields in which some values are not all equal.
 func differingFields(values []value.Value) map[string]bool {
-	records, differs := make([]flatRecord, len(values)), map[string]bool{}
+	records := make([]flatRecord, len(values))
+	differs := map[string]bool{}
 	for i, v := range values {
 		records[i] = flatten(v)
 	}
@@ -214,11 +220,14 @@ func differingFields(values []value.Value) map[string]bool {
 
 // describe sets the summary and the fields of all values that a column shows.
 func (f slotFormat) describe(all []slotValue) {
-	values, records := make([]value.Value, len(all)), make([]flatRecord, len(all))
+	values := make([]value.Value, len(all))
+	records := make([]flatRecord, len(all))
 	for i, v := range all {
 		values[i], records[i] = v.value, flatten(v.value)
 	}
-	short, long, summaries := map[string][]string{}, map[string][]string{}, make([]string, len(all))
+	short := map[string][]string{}
+	long := map[string][]string{}
+	summaries := make([]string, len(all))
 	for i, v := range all {
 		chosen := f.chooseFields(records[i], v)
 		for _, name := range f.inOrder(records[i].names) {

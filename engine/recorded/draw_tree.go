@@ -35,14 +35,16 @@ func (b *treeBuilder) buildTree(m memberPair, f *form, level int) scene.Tree {
 		return t
 	}
 	if t.Change != scene.ChangedInside {
-		m.before, m.after = v, v
+		m.before = v
+		m.after = v
 	}
 	members := pairMembers(m.before, m.after)
 	from, to := visibleMemberRange(len(members), t.Layout == scene.Sequence, func(i int) bool { return members[i].changeKind() != scene.Unchanged })
 	for _, inner := range members[from:to] {
 		t.Members = append(t.Members, b.buildMember(inner, f.memberForm(inner.key.Text), t.Layout, level+1))
 	}
-	if t.More = len(members) - to; from > 0 {
+	t.More = len(members) - to
+	if from > 0 {
 		t.Members[0].Skipped = from
 	}
 	if t.Layout == scene.Sequence {
@@ -71,9 +73,11 @@ func (b *treeBuilder) buildMember(m memberPair, f *form, parent scene.Layout, le
 			t.Change, t.Was = scene.Replaced, summarizeValue(m.before, maxSummary)
 		}
 	case len(v.Items) > 0 && f.isFolded(parent, level):
-		if t = b.buildTree(m, f, 0); t.Layout != scene.Leaf {
+		t = b.buildTree(m, f, 0)
+		if t.Layout != scene.Leaf {
 			t.Folds, t.Open = true, t.Change != scene.Unchanged && t.Change != scene.Removed
-			if t.Text = summarizeValue(v, maxSummary); parent == scene.Sequence {
+			t.Text = summarizeValue(v, maxSummary)
+			if parent == scene.Sequence {
 				t.Text = previewRecord(v)
 			}
 		}
@@ -144,7 +148,8 @@ func (b *treeBuilder) buildMessageTree(before, after []channelMessage, f *form) 
 		item.Change, item.Text, item.Route, item.Copies, item.From = l.change, captions[i], l.routeText(), l.copies, b.processKey(l.from)
 		t.Members = append(t.Members, item)
 	}
-	if t.More = len(all) - to; from > 0 {
+	t.More = len(all) - to
+	if from > 0 {
 		t.Members[0].Skipped = from
 	}
 	foldUnchangedMembers(&t, maxReserved)
@@ -191,7 +196,8 @@ func foldUnchangedMembers(t *scene.Tree, room int) {
 			i = len(t.Members) - 1 - i
 		}
 		if m := &t.Members[i]; m.Change == scene.Unchanged {
-			m.Tucked, room = room <= 0, room-1
+			m.Tucked = room <= 0
+			room = room - 1
 		}
 	}
 }

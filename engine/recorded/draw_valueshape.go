@@ -36,7 +36,8 @@ type form struct {
 func (c *processLayout) measureForms() map[string]*form {
 	forms := map[string]*form{}
 	for i, v := range c.trace.States[0].Vars {
-		f, ch := &form{}, c.channels[v.Name]
+		f := &form{}
+		ch := c.channels[v.Name]
 		forms[v.Name] = f
 		values := 0
 		c.trace.eachValue(i, func(now value.Value) {
@@ -71,12 +72,17 @@ func (c *processLayout) widenForm(f *form, v value.Value) (depth, leaves, width 
 	if c.isKeyedByProcesses(v) {
 		kind = value.Map
 	}
-	if leaves, width = 1, utf8.RuneCountInString(v.Text); v.HasMembers() {
-		depth, leaves, width = 1, 0, 2
+	leaves, width = 1, utf8.RuneCountInString(v.Text)
+	if v.HasMembers() {
+		depth = 1
+		leaves = 0
+		width = 2
 	}
 	for i, item := range v.Items {
 		d, l, w := c.widenForm(f.ensureMemberForm(kind, v, i), item)
-		depth, leaves, width = max(depth, d+1), leaves+l, width+w+2
+		depth = max(depth, d+1)
+		leaves = leaves + l
+		width = width + w + 2
 		if v.Kind == value.Record || v.Kind == value.Map {
 			width += len(v.Keys[i].Text) + 2
 		}
@@ -206,7 +212,8 @@ func summarizeValue(v value.Value, limit int) string {
 func shortenText(text string, limit int) string {
 	letters := 0
 	for i := range text {
-		if letters++; letters <= limit {
+		letters++
+		if letters <= limit {
 			continue
 		}
 		if digit := strings.LastIndexAny(text, "0123456789"); digit >= i && len(text) <= maxLeaf && !strings.Contains(text, " ") {
@@ -220,7 +227,8 @@ func shortenText(text string, limit int) string {
 // cutAround cuts a text to about a number of letters: its beginning, and the part around a position.
 func cutAround(text []rune, at, limit int) string {
 	const after = 4
-	end, head := min(len(text), at+after), limit/2
+	end := min(len(text), at+after)
+	head := limit / 2
 	start := max(head, end-(limit-head-1))
 	if len(text) <= limit || start >= end {
 		return string(text[:min(len(text), limit)])

@@ -138,7 +138,8 @@ func TestForms(t *testing.T) {
 }
 
 func TestQuintConsoleHasTheValuesOfITF(t *testing.T) {
-	console, itf := openForms(t, "quint-console.txt"), openForms(t, "quint-run-ok.itf.json")
+	console := openForms(t, "quint-console.txt")
+	itf := openForms(t, "quint-run-ok.itf.json")
 	for step := range 3 {
 		if got, want := valuesAt(t, console, step), valuesAt(t, itf, step); got != want {
 			t.Errorf("step %d has %s, want %s", step, got, want)

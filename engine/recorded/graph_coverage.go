@@ -94,7 +94,8 @@ func (a *graphSet) symmetryWarning(v *version) []string {
 			if len(action.Args) != 1 || !a.lanes.has(action.Args[0]) || v.Graph.Labels[e.Label] != action.String() {
 				continue // model values have no quotes
 			}
-			actor, key := action.Args[0], outcome{action.Name, e.To}
+			actor := action.Args[0]
+			key := outcome{action.Name, e.To}
 			if other := actors[key]; other != "" && other != actor && slices.Contains([]string{actor, other}, owner(from, int(e.To))) {
 				return []string{fmt.Sprintf("The graph in %s seems to be reduced by SYMMETRY: %s(%s) and %[2]s(%[4]s) lead to the same state. Steps may swap processes, and mirrored states are missing.", v.fileName(), action.Name, other, actor)}
 			}

@@ -67,7 +67,8 @@ func (a *graphSet) buildEvents() error {
 // makeNamesUnique numbers the events that would have the same long name, such as two outcomes of
 // one action that belong to different processes.
 func (a *graphSet) makeNamesUnique() {
-	taken, clashes := map[string]bool{}, map[string]int{}
+	taken := map[string]bool{}
+	clashes := map[string]int{}
 	for i := range a.events {
 		h := &a.events[i]
 		longName := func() string { return h.actionName() + ":" + h.argumentText() }
@@ -133,11 +134,13 @@ func (a *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
 			if at < 0 || !a.lanes.isPerProcess[a.sample.States[0].Vars[i].Name] {
 				continue
 			}
-			x, y := v.Graph.ID(from, at), v.Graph.ID(to, at)
+			x := v.Graph.ID(from, at)
+			y := v.Graph.ID(to, at)
 			if x == y {
 				continue
 			}
-			before, after := parts(at, x), parts(at, y)
+			before := parts(at, x)
+			after := parts(at, y)
 			for lane := range before {
 				if before[lane] != after[lane] && owner != lane {
 					if owner >= 0 {

@@ -107,7 +107,8 @@ func randomGraph(rng *rand.Rand) (text string, states, transitions int) {
 	var b strings.Builder
 	b.WriteString("strict digraph DiskGraph {\n")
 	states = 1 + rng.IntN(18)
-	firsts, codes := 1+rng.IntN(2), rng.Perm(18)
+	firsts := 1 + rng.IntN(2)
+	codes := rng.Perm(18)
 	edges := map[string]bool{}
 	addEdge := func(from, to int) {
 		edge := fmt.Sprintf("%d -> %d [label=\"%s\",color=\"black\"];\n", from, to, labels[rng.IntN(len(labels))])

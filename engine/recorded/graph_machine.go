@@ -43,7 +43,8 @@ func (a *graphSet) newMachine(in *version, chosen layoutChoice, hidden map[strin
 }
 
 func (s *graphMachine) actions() []engine.Action[position] {
-	all, texts := make([]engine.Action[position], len(s.events)), map[string]string{}
+	all := make([]engine.Action[position], len(s.events))
+	texts := map[string]string{}
 	lacksNames := !s.hasOwnStepNames() && !s.shownVersion.Graph.Unlabelled // edges without labels are already named by their changes
 	for i := range s.events {
 		h := &s.events[i]

@@ -49,7 +49,8 @@ func (a *graphSet) addLastState(t *Trace) error {
 		return nil
 	}
 	for i := range a.versions {
-		v, last := &a.versions[i], t.States[len(t.States)-1]
+		v := &a.versions[i]
+		last := t.States[len(t.States)-1]
 		way, _ := a.followTrace(v, t)
 		if v.Graph.Len() != t.search.states || len(way) == 0 || len(way) != len(t.States)-1 {
 			continue
@@ -103,7 +104,8 @@ func (a *graphSet) followTrace(v *version, t *Trace) ([]graphStep, error) {
 		if !more {
 			break
 		}
-		want, next := a.withGraphVariables(State{Vars: t.varsAt(to)}), graphStep{to: -1}
+		want := a.withGraphVariables(State{Vars: t.varsAt(to)})
+		next := graphStep{to: -1}
 		for _, e := range v.Graph.Edges(way[i].to, nil) {
 			label := v.Graph.Labels[e.Label]
 			if (next.to < 0 || parseActionCall(label).String() == action.String()) && a.stateOf(v, int(e.To)).agreesWith(want) {
@@ -174,7 +176,8 @@ func (a *graphSet) scheduleOfSteps(v *version, way []graphStep) engine.Schedule 
 	events := a.newMachine(v, layoutChoice{}, nil, nil).Events()
 	at := position{-1}
 	if !a.choosesFirstState {
-		at.At, way = int32(way[0].to), way[1:]
+		at.At = int32(way[0].to)
+		way = way[1:]
 	}
 	var all engine.Schedule
 	for _, next := range way {

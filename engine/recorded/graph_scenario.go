@@ -47,7 +47,8 @@ func (a *graphSet) buildScenario(id string, run *Trace) (*engine.Scenario, error
 	}
 	s.Settings, s.Mechanic = slices.Concat(a.sample.displaySettings(guess), sources.settings(), guess.messageSettings()), sources.describeGuess()
 	s.Components = guess.components
-	if s.Definition = a.texts.definitionOfProperty(run); s.Definition != nil {
+	s.Definition = a.texts.definitionOfProperty(run)
+	if s.Definition != nil {
 		a.reads = s.Definition.Variables
 	}
 	s.Build = a.machineBuilder(sources)

@@ -41,7 +41,8 @@ func (s *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {
 	if from := previousStateIndex(p, c); from >= 0 && from != int(p.At) {
 		d.before = s.varsWithoutWrappers(from)
 	}
-	d.columns, d.lossStep = s.columns(), c.Step
+	d.columns = s.columns()
+	d.lossStep = c.Step
 	d.losses = s.layout.findFrontLosses(d.columns, c.Step, func(step int) []change {
 		return s.changesBetween(stateIndexAt(c, step-1), stateIndexAt(c, step))
 	})

@@ -16,8 +16,10 @@ func (a *graphSet) addStartEvents() {
 	known := map[string]bool{}
 	for i := range a.versions {
 		v := &a.versions[i]
-		v.firstStates, v.firstStateTitles = map[string]int{}, map[string]string{}
-		special, seen := v.varsDifferingAtStart(), map[string]int{}
+		v.firstStates = map[string]int{}
+		v.firstStateTitles = map[string]string{}
+		special := v.varsDifferingAtStart()
+		seen := map[string]int{}
 		differences := v.firstStateDifferences(special)
 		for k, n := range v.Graph.First {
 			what := v.describeFirstState(n, special)

@@ -71,7 +71,8 @@ func TestTwoGraphs(t *testing.T) {
 		t.Fatalf("%s: %d events", s.Title, len(s.Run))
 	}
 	next := compare.Counterpart(s.Default())
-	other, label := next.Setup, next.Label
+	other := next.Setup
+	label := next.Label
 	if label != "In patched" {
 		t.Errorf("the other version is called %q", label)
 	}
@@ -97,7 +98,8 @@ func TestLoopInGraph(t *testing.T) {
 }
 
 func TestOrderOfGraphs(t *testing.T) {
-	a, b := file(t, "commit-shipped.dot"), file(t, "commit-patched.dot")
+	a := file(t, "commit-shipped.dot")
+	b := file(t, "commit-patched.dot")
 	if recorded.Hash([]recorded.File{a, b}) == recorded.Hash([]recorded.File{b, a}) {
 		t.Error("one address shows either version first")
 	}

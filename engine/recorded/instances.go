@@ -110,11 +110,13 @@ func (w *nameWalk) enterInstance(outer *scope, name string) *scope {
 		return nil
 	}
 	w.noteUse(o)
-	head, module := m[1], m[2]
+	head := m[1]
+	module := m[2]
 	if w.sources.modules[module] == nil {
 		return nil
 	}
-	inner, expressions := w.newScope(module, outer), substitution.Split(o.code, -1)[1:]
+	inner := w.newScope(module, outer)
+	expressions := substitution.Split(o.code, -1)[1:]
 	for i, replaced := range substitution.FindAllStringSubmatch(o.code, -1) {
 		inner.substitutions[replaced[1]] = operator{code: head + "== " + expressions[i]}.freeNames()
 	}

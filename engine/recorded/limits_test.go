@@ -25,7 +25,8 @@ func repeat(n int, separator string, text func(i int) string) string {
 func tlcTrace(states ...string) string {
 	return "Error: Invariant Safe is violated.\nError: The behavior up to this point is:\n" + repeat(len(states), "", func(i int) string {
 		action, vars, _ := strings.Cut(states[i], ": ")
-		if action += " line 1, col 1 to line 1, col 9 of module M"; i == 0 {
+		action += " line 1, col 1 to line 1, col 9 of module M"
+		if i == 0 {
 			action = "Initial predicate"
 		}
 		return fmt.Sprintf("State %d: <%s>\n/\\ %s\n\n", i+1, action, strings.ReplaceAll(vars, "; ", "\n/\\ "))
@@ -166,7 +167,8 @@ func TestStateWithManyEdges(t *testing.T) {
 	s := openText(t, "strict digraph DiskGraph {\nsubgraph cluster_graph {\n1 [label=\"/\\\\ x = -1\",style = filled]\n"+repeat(edges, "", func(i int) string {
 		return fmt.Sprintf("%d [label=\"/\\\\ x = %d\"];\n1 -> %[1]d [label=\"Pick(%d)\"];\n", i+2, i, i/2)
 	})+"}\n}\n")
-	m, reached := s.Default().Machine(), map[engine.State]bool{}
+	m := s.Default().Machine()
+	reached := map[engine.State]bool{}
 	for event := range m.Events() {
 		if next, _, reason := m.Step(m.Start(), event); reason == "" {
 			reached[next] = true

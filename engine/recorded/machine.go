@@ -41,21 +41,26 @@ func newTraceEvents(t *Trace, texts specSources) *traceEvents {
 // numberEvents numbers the events in the order in which they first occur. All events beyond the limit become a
 // single event.
 func (t *Trace) numberEvents(limit int) *traceEvents {
-	s, processes := &traceEvents{next: make([]int, len(t.States))}, stableProcessSet(t, "")
-	numbers, taken := map[string]int{}, map[string]bool{}
+	s := &traceEvents{next: make([]int, len(t.States))}
+	processes := stableProcessSet(t, "")
+	numbers := map[string]int{}
+	taken := map[string]bool{}
 	for i := range t.States {
 		to, action, more := t.successor(i)
 		if !more {
 			s.next[i] = -1
 			continue
 		}
-		name, process := action.String(), processes.actingProcess(t.changesBetween(i, to), action)
+		name := action.String()
+		process := processes.actingProcess(t.changesBetween(i, to), action)
 		if process == noProcess {
 			process = shared
 		}
 		label := process + "\n" + name
 		if _, known := numbers[label]; !known && len(s.actions) >= limit {
-			label, name, action = "", "a later step", Action{}
+			label = ""
+			name = "a later step"
+			action = Action{}
 		}
 		n, known := numbers[label]
 		if !known {
@@ -97,7 +102,8 @@ type traceMachine struct {
 
 // compile returns the engine's machine for the trace in this setup.
 func (r *traceMachine) compile() engine.Machine {
-	t, c := r.trace, r.layout
+	t := r.trace
+	c := r.layout
 	r.log = sync.OnceValue(func() changeLog {
 		log := changeLog{}
 		for from := range t.stepCount() {
@@ -140,7 +146,8 @@ func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 			at[n], _ = r.interpretStep(i)
 		}
 	}
-	all, hasOwnNames := make([]engine.Action[position], len(r.actions)), r.trace.hasOwnStepNames()
+	all := make([]engine.Action[position], len(r.actions))
+	hasOwnNames := r.trace.hasOwnStepNames()
 	for n := range r.actions {
 		all[n] = engine.Action[position]{
 			Name: "step", Key: "s", Group: engine.GroupLog, Fair: true, Label: "{0}", Component: r.layout.processKey(at[n]),
@@ -190,7 +197,8 @@ func (r *traceMachine) interpretStep(from int) (actor string, transits []engine.
 }
 
 func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
-	t, from := r.layout.trace, previousStateIndex(s, c)
+	t := r.layout.trace
+	from := previousStateIndex(s, c)
 	d := drawing{processLayout: r.layout, hidden: r.hidden, reads: r.reads, before: t.varsAt(from), after: t.varsAt(int(s.At)), step: c.Step, log: r.log()}
 	d.state, d.isLast = int(s.At), int(s.At) == len(t.States)-1
 	if from != d.state {
@@ -250,7 +258,8 @@ func (r *traceMachine) view(s *position, _ engine.Tallies) engine.View {
 }
 
 func (r *traceMachine) changedViews(before, after *position) (was, is engine.View) {
-	from, to := int(before.At), int(after.At)
+	from := int(before.At)
+	to := int(after.At)
 	changes := r.layout.trace.changesBetween(from, to)
 	for i, c := range changes {
 		if j := r.trace.journal; j != nil && !r.layout.isPerProcess[c.name] { // one cell shows the values of all processes

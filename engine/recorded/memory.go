@@ -48,7 +48,8 @@ func EstimateMemory(ctx context.Context, files []File, limit int64) (m Memory, e
 			_, _ = io.Copy(&text, r) // the reader will stop at the same error, and explain it
 		}
 		m.add(perFile, 1)
-		size, lines := max(len(f.Content), text.size), max(text.counts['\n'], text.counts['\r'])
+		size := max(len(f.Content), text.size)
+		lines := max(text.counts['\n'], text.counts['\r'])
 		switch {
 		case isGraph(f.Content): // only a sample of its states is parsed
 			m.add(perGraphByte, size)
@@ -120,7 +121,8 @@ func (o readOptions) reserveMemoryForValues(values int) error {
 // countMissingValues returns how many values must be filled in to give every state every variable.
 // It returns 0 for a trace that checkSize refuses anyway.
 func (t *Trace) countMissingValues(o readOptions) int {
-	names, given := map[string]bool{}, 0
+	names := map[string]bool{}
+	given := 0
 	for _, s := range t.States {
 		given += len(s.Vars)
 		for _, v := range s.Vars {

@@ -20,7 +20,8 @@ func (c *processLayout) removeArchives() bool {
 func (c *processLayout) recordsNetwork(variable string) bool {
 	records := false
 	for i := 1; i < len(c.trace.States); i++ {
-		changes, action := c.trace.changesBetween(i-1, i), c.trace.States[i].Action
+		changes := c.trace.changesBetween(i-1, i)
+		action := c.trace.States[i].Action
 		var added, sent, taken []channelMessage
 		for _, change := range changes {
 			if change.name == variable {

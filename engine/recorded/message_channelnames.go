@@ -31,7 +31,8 @@ func spaceWords(name string) string {
 			continue
 		}
 		if i > 0 {
-			last, endsAcronym := letters[i-1], i+1 < len(letters) && unicode.IsLower(letters[i+1])
+			last := letters[i-1]
+			endsAcronym := i+1 < len(letters) && unicode.IsLower(letters[i+1])
 			if unicode.IsDigit(r) != unicode.IsDigit(last) || unicode.IsUpper(r) && (!unicode.IsUpper(last) || endsAcronym) {
 				b.WriteByte(' ')
 			}

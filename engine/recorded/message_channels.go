@@ -93,7 +93,8 @@ func findMessageField(message value.Value, names []string) (value.Value, bool) {
 
 // senderAndReceiverNames returns the names that occur as the sender or the receiver of a message.
 func (t *Trace) senderAndReceiverNames() map[string]bool {
-	ends, names := map[string]bool{}, t.endFields()
+	ends := map[string]bool{}
+	names := t.endFields()
 	for i, v := range t.States[0].Vars {
 		isNamed := looseChannelName.MatchString(v.Name)
 		t.eachValue(i, func(now value.Value) {
@@ -175,7 +176,8 @@ func (c *processLayout) findChannels(chosen map[string]bool) {
 func (c *processLayout) surveyChannel(ch *channel, variable int) (fits, isLikely bool) {
 	first := c.trace.States[0].Vars[variable].Value
 	fits = true
-	hasTypes, amongPeers := false, true
+	hasTypes := false
+	amongPeers := true
 	var last []channelMessage
 	ch.keepsAll, ch.hasSets = true, ch.keys == 0 && (first.Kind == value.Set || c.hasRecordSetPerKey(first))
 	c.trace.eachValue(variable, func(v value.Value) {
@@ -194,7 +196,8 @@ func (c *processLayout) surveyChannel(ch *channel, variable int) (fits, isLikely
 		}
 		letters = removeNonMessages(letters)
 		ch.keepsAll = ch.keepsAll && (c.trace.sampled || len(subtractMessages(last, letters)) == 0)
-		ch.changes, last = ch.changes || !v.Equal(first), letters
+		ch.changes = ch.changes || !v.Equal(first)
+		last = letters
 	})
 	ch.isChosen = ch.isChosen || ch.hasSender && c.ends.isNamed && !slices.Equal(c.ends.senders, senderFields)
 	isTypedQueue := hasTypes && amongPeers && (!ch.keepsAll || c.trace.sampled) // The rows of a table have types too.
@@ -233,7 +236,8 @@ func (c *processLayout) orientTwoKeyChannels() {
 	}
 	for i, v := range c.trace.States[0].Vars {
 		if ch := c.channels[v.Name]; votes[ch] > 0 {
-			ch.reversed, ch.holders = !ch.reversed, map[string]bool{}
+			ch.reversed = !ch.reversed
+			ch.holders = map[string]bool{}
 			c.surveyChannel(ch, i)
 		}
 	}
@@ -309,7 +313,8 @@ func (c *processLayout) collectMessagesOfRoute(ch *channel, v value.Value, route
 	}
 	for i, body := range v.Items {
 		l := route
-		l.body, l.copies = body, 1
+		l.body = body
+		l.copies = 1
 		if v.Kind == value.Map { // a bag
 			copies, err := strconv.Atoi(body.Text)
 			if err != nil || body.Kind != value.Number || !v.Keys[i].HasMembers() {
@@ -317,9 +322,11 @@ func (c *processLayout) collectMessagesOfRoute(ch *channel, v value.Value, route
 			}
 			switch l.body, l.copies = v.Keys[i], copies; {
 			case copies < 0:
-				l.mark, l.copies = lostMark, -copies
+				l.mark = lostMark
+				l.copies = -copies
 			case copies == 0:
-				l.mark, l.copies = spentMark, 1
+				l.mark = spentMark
+				l.copies = 1
 			}
 		}
 		l.comparable = c.comparableBody(l.body)

@@ -177,7 +177,8 @@ func (r *messageFinder) guessEndFields(lines []logLine) (best fieldPair, isDirec
 		records := []value.Value{{Kind: value.Record}}
 		for _, f := range fields.otherFields(l.object) {
 			records[0].Keys, records[0].Items = append(records[0].Keys, value.Of(value.Text, f.Name)), append(records[0].Items, f.Value)
-			if records = append(records, f.Value); f.Value.Kind == value.Sequence {
+			records = append(records, f.Value)
+			if f.Value.Kind == value.Sequence {
 				records = append(records, f.Value.Items...)
 			}
 		}
@@ -214,7 +215,9 @@ func (c *processLayout) guessEndFields() {
 		if !hasNetworkName(v.Name) && !hasQueueName(v.Name) {
 			continue
 		}
-		counts, records, areKnown := map[fieldPair]int{}, 0, false
+		counts := map[fieldPair]int{}
+		records := 0
+		areKnown := false
 		c.trace.eachValue(i, func(now value.Value) {
 			visitRecords(now, 3, func(record value.Value) {
 				_, hasSender := findMessageField(record, c.ends.senders)
@@ -222,7 +225,8 @@ func (c *processLayout) guessEndFields() {
 				if _, ok := findMessageField(record, receiverFields); ok {
 					c.noteNonReceiverFields(record, subjects)
 				}
-				if records, areKnown = records+1, areKnown || hasSender && hasReceiver; !areKnown {
+				records, areKnown = records+1, areKnown || hasSender && hasReceiver
+				if !areKnown {
 					for _, pair := range fieldPairsNamingProcesses(record, c.has) {
 						counts[pair]++
 					}

@@ -24,7 +24,8 @@ type fillers struct {
 // removeUnprovenChannels removes the per-process channels for which the trace has no evidence that they hold
 // messages. It reports whether it removed any.
 func (c *processLayout) removeUnprovenChannels() bool {
-	doubtful, hasSharedNetwork := map[*channel]*fillers{}, false
+	doubtful := map[*channel]*fillers{}
+	hasSharedNetwork := false
 	for _, ch := range c.channels {
 		hasSharedNetwork = hasSharedNetwork || ch.keys == 0 && ch.role == inNetwork
 		if ch.keys > 0 && !ch.isChosen && !ch.hasReceiver && !ch.isStore && (ch.role == inNetwork || ch.role == wasRead) {
@@ -60,7 +61,8 @@ func (c *processLayout) isProven(ch *channel, f fillers, hasSharedNetwork bool) 
 // observeFillers notes who adds to the doubtful channels in the step that leads to a state.
 func (c *processLayout) observeFillers(state int, doubtful map[*channel]*fillers) {
 	changes := c.trace.changesBetween(state-1, state)
-	came, takers := map[*channel][]channelMessage{}, map[string]bool{}
+	came := map[*channel][]channelMessage{}
+	takers := map[string]bool{}
 	for _, change := range changes {
 		switch ch := c.channels[change.name]; {
 		case doubtful[ch] != nil:

@@ -108,7 +108,8 @@ func TestBufferIsDrawnAtItsSender(t *testing.T) {
 
 func TestExportsFollowTheReceipts(t *testing.T) {
 	s := opened(t, "misread/never-arrives.out")
-	log, diagram := exported(t, "shiviz", s), exported(t, "mermaid", s)
+	log := exported(t, "shiviz", s)
+	diagram := exported(t, "mermaid", s)
 	if strings.Contains(log, "\nc1 ") || !strings.Contains(log, `c2 {"c2":1} step 4`) || !strings.Contains(log, `c2 {"c2":2,"m":2} step 5`) {
 		t.Errorf("ShiViz has\n%s", log)
 	}

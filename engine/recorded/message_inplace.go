@@ -43,7 +43,8 @@ func (c *processLayout) readableMessages(vars []Var, actor string, isSearched fu
 		if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
 			letters, _ := c.messagesInChannel(ch, v.Value)
 			for _, l := range letters {
-				if l.copies = 1; l.to == "" || l.to == actor && isSearched(ch) {
+				l.copies = 1
+				if l.to == "" || l.to == actor && isSearched(ch) {
 					all = append(all, l)
 				}
 			}
@@ -61,23 +62,27 @@ func (c *processLayout) findCopiedMessage(m stateStep, actor string, sent []chan
 		return nil
 	}
 	evidence := c.newReceiptEvidence(m, actor)
-	gained, args := evidence.gained[actor], map[string]bool{}
+	gained := evidence.gained[actor]
+	args := map[string]bool{}
 	if gained == nil {
 		return nil
 	}
 	for _, arg := range m.action.argumentsAndPicks() {
 		args[arg] = true
 	}
-	before, action := m.before(), spaceWords(m.action.Name)
+	before := m.before()
+	action := spaceWords(m.action.Name)
 	readable := c.readableMessages(before, actor, neverShrinks)
 	isTypeNamed := false
 	if receivingWord.MatchString(action) {
 		named := slices.DeleteFunc(slices.Clone(readable), func(l channelMessage) bool { return !namesTypeOf(action, l) })
-		if isTypeNamed = len(named) > 0; isTypeNamed {
+		isTypeNamed = len(named) > 0
+		if isTypeNamed {
 			readable = named
 		}
 	} else {
-		gained, args = c.foreignValues(gained, args, actor, before, sent), nil
+		gained = c.foreignValues(gained, args, actor, before, sent)
+		args = nil
 	}
 	var best []channelMessage
 	most := 0
@@ -89,7 +94,8 @@ func (c *processLayout) findCopiedMessage(m stateStep, actor string, sent []chan
 		}
 		switch fit := 1 + 2*copied + evidence.countValues(content, args); {
 		case fit > most:
-			best, most = []channelMessage{l}, fit
+			best = []channelMessage{l}
+			most = fit
 		case fit == most:
 			best = nil
 		}

@@ -10,11 +10,13 @@ import (
 
 // findTypeField returns the position of the field that has the type of a message.
 func findTypeField(message value.Value) (int, bool) {
-	best, rank := -1, len(typeFields)
+	best := -1
+	rank := len(typeFields)
 	for i, field := range message.Keys {
 		r := slices.IndexFunc(typeFields, func(name string) bool { return strings.EqualFold(name, field.Text) })
 		if message.Kind == value.Record && r >= 0 && r < rank && !message.Items[i].HasMembers() {
-			best, rank = i, r
+			best = i
+			rank = r
 		}
 	}
 	return best, best >= 0
@@ -84,7 +86,8 @@ func messageContent(message value.Value) value.Value {
 // caption, their captions show the part in which they differ.
 func captionsApart(messages []channelMessage, limit int) []string {
 	const maxCompared = 100 // each is compared with each
-	captions, alike := make([]string, len(messages)), map[[2]string][]int{}
+	captions := make([]string, len(messages))
+	alike := map[[2]string][]int{}
 	for i, l := range messages {
 		captions[i] = l.caption(limit)
 		if key := [2]string{l.routeText(), captions[i]}; len(alike[key]) < maxCompared {
@@ -109,7 +112,8 @@ func captionsApart(messages []channelMessage, limit int) []string {
 
 // caption returns the label of a message, and the beginning of its content.
 func (l channelMessage) caption(limit int) string {
-	label, content := messageLabel(l.body), l.content()
+	label := messageLabel(l.body)
+	content := l.content()
 	text := summarizeMembers(content, max(limit-len(label), maxInline))
 	if text != "" && label != summarizeMembers(content, maxSummary) {
 		label += " (" + text + ")"

@@ -64,13 +64,15 @@ func (c *processLayout) assignChannelRoles() {
 		}
 	}
 	hasNetwork := slices.ContainsFunc(vars, func(v Var) bool {
-		ch, isUnused := c.channels[v.Name], hasNetworkName(v.Name) && v.Value.HasMembers() && len(v.Value.Items) == 0
+		ch := c.channels[v.Name]
+		isUnused := hasNetworkName(v.Name) && v.Value.HasMembers() && len(v.Value.Items) == 0
 		return (ch == nil && isUnused || ch != nil && ch.role == inNetwork) && !bufferName.MatchString(v.Name)
 	})
 	for i, v := range vars {
 		ch := c.channels[v.Name]
 		if ch != nil && ch.role == inNetwork && !takes[ch] && (forwards[ch] || hasNetwork && bufferName.MatchString(v.Name)) {
-			ch.role, ch.holders = inBuffer, map[string]bool{}
+			ch.role = inBuffer
+			ch.holders = map[string]bool{}
 			c.surveyChannel(ch, i)
 		}
 	}
@@ -105,7 +107,8 @@ func (c *processLayout) markReceiverStores() {
 		}
 	}
 	for ch, r := range roles {
-		ch.role, ch.isStore = r, true
+		ch.role = r
+		ch.isStore = true
 	}
 }
 

@@ -116,9 +116,11 @@ func (c *processLayout) interpretStep(m stateStep) (actor string, transits []eng
 		transit.ID = id
 		transits = append(transits, slices.Repeat([]engine.Transit{transit}, min(l.copies, maxCopies))...)
 	}
-	noted, receipts := slices.Concat(t.lost, t.read), sync.OnceValue(func() receiptEvidence { return c.newReceiptEvidence(m, actor) })
+	noted := slices.Concat(t.lost, t.read)
+	receipts := sync.OnceValue(func() receiptEvidence { return c.newReceiptEvidence(m, actor) })
 	for _, l := range slices.Concat(subtractMessages(t.went, withNetworkReceivers(noted, wasSent)), c.messagesReadInPlace(m, actor, t)) {
-		id, phase := l.id(), phaseOfRemovedMessage(l, actor, m.action.Name)
+		id := l.id()
+		phase := phaseOfRemovedMessage(l, actor, m.action.Name)
 		takers := receipts().receiversOf(l, phase == engine.Received)
 		if len(takers) == 0 && phase == engine.Discarded && receipts().isHandled(l, t.came) {
 			phase = engine.Received
@@ -131,7 +133,8 @@ func (c *processLayout) interpretStep(m stateStep) (actor string, transits []eng
 		}
 	}
 	for _, l := range t.came {
-		id, phase := l.id(), engine.Sent
+		id := l.id()
+		phase := engine.Sent
 		if _, ok := wasSent(l); ok && duplicatingName.MatchString(m.action.Name) {
 			phase = engine.Duplicated
 		} else if l.from == "" && actor != noProcess && actor != l.to {
@@ -140,7 +143,8 @@ func (c *processLayout) interpretStep(m stateStep) (actor string, transits []eng
 		add(l, phase, id)
 	}
 	for i, l := range noted {
-		id, phase := l.id(), engine.Received
+		id := l.id()
+		phase := engine.Received
 		if sent, ok := wasSent(l); ok {
 			id = sent.id()
 		}

@@ -44,7 +44,8 @@ func (c *processLayout) findActor(m stateStep, came, went []channelMessage) stri
 			return arg
 		}
 	}
-	sender, receiver := commonSenderOrReceiver(came, func(l channelMessage) string { return l.from }), commonSenderOrReceiver(went, func(l channelMessage) string { return l.to })
+	sender := commonSenderOrReceiver(came, func(l channelMessage) string { return l.from })
+	receiver := commonSenderOrReceiver(went, func(l channelMessage) string { return l.to })
 	switch {
 	case slices.Equal(changed, []string{receiver}) && !faultName.MatchString(m.action.Name):
 		return receiver
@@ -136,7 +137,8 @@ func subtractMessages(letters, others []channelMessage) []channelMessage {
 	for i, l := range others {
 		ids[i] = l.identityValue()
 	}
-	index, copies := value.NewIndex(ids), make([]int, len(others))
+	index := value.NewIndex(ids)
+	copies := make([]int, len(others))
 	for i, l := range others {
 		copies[index.Find(ids[i], -1)] += l.copies
 	}

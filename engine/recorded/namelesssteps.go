@@ -63,9 +63,11 @@ func (s namelessStep) describeTransit(phase engine.Phase) string {
 // describeChange names the step by its most telling change.
 func (s namelessStep) describeChange() string {
 	c := slices.MinFunc(s.changes, func(a, b change) int { return s.rankChange(a) - s.rankChange(b) })
-	process, pair := "", memberPair{before: c.before.Expanded(), after: c.after.Expanded()}
+	process := ""
+	pair := memberPair{before: c.before.Expanded(), after: c.after.Expanded()}
 	if changed := s.changedProcesses([]change{c}); len(changed) > 0 {
-		if process = changed[0]; slices.Contains(changed, s.actor) {
+		process = changed[0]
+		if slices.Contains(changed, s.actor) {
 			process = s.actor
 		}
 		at := s.positions[process]
@@ -153,7 +155,8 @@ func (r *traceMachine) pageWords(p *position, at engine.At, hasOwnNames bool) en
 
 // pageWords is like [traceMachine.pageWords], for an event of a graph whose edges have no names of their own.
 func (s *graphMachine) pageWords(p *position, h *graphEvent) engine.Words {
-	words, from := s.describeEvent(p, h), int(p.At)
+	words := s.describeEvent(p, h)
+	from := int(p.At)
 	to, ok := s.successor(p, h)
 	if !ok || from < 0 || !isNameless(words.Brief, false) {
 		return words

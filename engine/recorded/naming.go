@@ -21,8 +21,10 @@ type naming struct {
 
 func newNaming(t *Trace, guess *processLayout) *naming {
 	n := &naming{processes: map[string]string{noProcess: shared}, variables: map[string]string{}}
-	processes, variables := distinctNames{uses: map[string]int{shared: 1}}, distinctNames{}
-	cells, listed := stableProcessSet(t, ""), map[string]bool{}
+	processes := distinctNames{uses: map[string]int{shared: 1}}
+	variables := distinctNames{}
+	cells := stableProcessSet(t, "")
+	listed := map[string]bool{}
 	for _, name := range slices.Concat(cells.names, guess.names) { // of equal keys, links mean the first cell
 		processes.uniqueName(name)
 	}

@@ -147,7 +147,8 @@ func (c *fileCollection) addAnyFile(ctx context.Context, f File) error {
 	}
 	err = c.addTraceFile(ctx, f.Name, d, kind)
 	if empty, ok := errors.AsType[*noTraceError](err); ok {
-		c.searches, c.fallback = append(c.searches, empty.search), func() error { return err }
+		c.searches = append(c.searches, empty.search)
+		c.fallback = func() error { return err }
 		return nil
 	}
 	return err
@@ -206,7 +207,8 @@ func (c *fileCollection) openFirstScenario(ctx context.Context) (s *engine.Scena
 	if err != nil { // of the first trace: a later one may have no messages
 		return nil, err
 	}
-	if c.logs = nil; len(c.graphs) > 0 {
+	c.logs = nil
+	if len(c.graphs) > 0 {
 		if c.graphSet, err = newGraphSet(ctx, c.graphs, first, c.searches, c.fields); err != nil {
 			return nil, err
 		}
@@ -220,7 +222,8 @@ func (c *fileCollection) openFirstScenario(ctx context.Context) (s *engine.Scena
 	}
 	all := make([]engine.FileTrace, len(c.traces))
 	for i, t := range c.traces {
-		id, titled := c.hash, *t
+		id := c.hash
+		titled := *t
 		if i > 0 {
 			id += fmt.Sprintf("-%d", i+1)
 		}
@@ -272,7 +275,8 @@ func (c *fileCollection) traceScenario(id string, t *Trace) (*engine.Scenario, e
 	if err != nil {
 		return nil, err
 	}
-	s.Warnings, s.Truncated = slices.Clone(t.Warnings), t.cut
+	s.Warnings = slices.Clone(t.Warnings)
+	s.Truncated = t.cut
 	s.Variables = func(_ engine.Setup, state engine.State) value.Value {
 		return recordFromVars(t.originalVars(int(state.(position).At)))
 	}

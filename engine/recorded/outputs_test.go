@@ -39,7 +39,8 @@ var participantLine = regexp.MustCompile(`(?m)^  participant \S+ as (.+)$`)
 
 func compareOutputs(t *testing.T, s *engine.Scenario) {
 	run := replayed(s)
-	view, drawn := run.View(run.Len()), sceneAt(t, run, run.Len())
+	view := run.View(run.Len())
+	drawn := sceneAt(t, run, run.Len())
 	var onPage, withValues, inCells []string
 	for _, node := range drawn.Nodes {
 		if node.Size != scene.Wide {

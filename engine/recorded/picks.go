@@ -46,7 +46,8 @@ func abbreviateByTags(v value.Value) string {
 			}
 		}
 	}
-	if visit(v); len(tags) == 0 {
+	visit(v)
+	if len(tags) == 0 {
 		return summarizeValue(v, maxPick/2)
 	}
 	return strings.Join(tags, " ") + " …"

@@ -149,7 +149,8 @@ func OtherProcesses(u engine.Setup) (offers []engine.Option) {
 		if choice.Note == "" || isRepeated || len(offers) == most {
 			continue
 		}
-		if choice.Title = "Show " + choice.Title; choice.Key != "none" {
+		choice.Title = "Show " + choice.Title
+		if choice.Key != "none" {
 			choice.Title += " (" + choice.Note + ") as processes"
 		}
 		offers = append(offers, choice)

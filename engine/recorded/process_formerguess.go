@@ -10,7 +10,8 @@ func (c *processLayout) compareWithFormerGuesses(t *Trace, candidates []*process
 	for i, rules := range []guessRules{rulesOfRevision6(), t.rulesOfRevision7(candidates, e)} {
 		former := t.guessByRules(candidates, e, rules).processSet
 		if !slices.Equal(former.names, c.names) || former.keyVariable == "" && c.keyVariable != "" {
-			c.formerGuesses, c.guessRevision = append(c.formerGuesses, former), 7+i
+			c.formerGuesses = append(c.formerGuesses, former)
+			c.guessRevision = 7 + i
 		}
 	}
 }

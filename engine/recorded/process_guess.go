@@ -49,10 +49,13 @@ func (t *Trace) collectNameEvidence() nameEvidence {
 
 // guessProcesses sets the processes of a layout for which the reader has chosen none.
 func (c *processLayout) guessProcesses() {
-	t, e := c.trace, c.trace.collectNameEvidence()
+	t := c.trace
+	e := c.trace.collectNameEvidence()
 	candidates := t.processCandidates(e)
 	guess := t.guessByRules(candidates, e, t.currentRules(e))
-	c.processSet, c.indexes, c.promoted = guess.processSet, guess.indexes, guess.promoted
+	c.processSet = guess.processSet
+	c.indexes = guess.indexes
+	c.promoted = guess.promoted
 	c.mayHaveNoProcesses = guess.isWeak
 	c.considerChangingKeys(e)
 	c.compareWithFormerGuesses(t, candidates, e)
@@ -71,7 +74,9 @@ func (t *Trace) guessByRules(candidates []*processCandidate, e nameEvidence, rul
 	names, pick := g.chooseProcesses(candidates, e, rules)
 	g.isWeak = slices.ContainsFunc(candidates, func(c *processCandidate) bool { return c.variables[0].Name == pick && c.mayBeFields(e) })
 	if i := t.findNumberedReplicas(rules); pick == "" && i >= 0 {
-		names, pick, g.isWeak = slices.Concat(t.keys[i], names), t.States[0].Vars[i].Name, true
+		names = slices.Concat(t.keys[i], names)
+		pick = t.States[0].Vars[i].Name
+		g.isWeak = true
 	}
 	g.processSet = t.assignVariablesToProcesses(names, pick)
 	return g
@@ -156,7 +161,8 @@ func (t *Trace) processCandidates(e nameEvidence) []*processCandidate {
 			c = &processCandidate{names: t.keys[i]}
 			bySet[sets[i]], all = c, append(all, c)
 		}
-		if c.variables = append(c.variables, v); v.Name == "pc" {
+		c.variables = append(c.variables, v)
+		if v.Name == "pc" {
 			c.variables[0], c.variables[len(c.variables)-1] = v, c.variables[0]
 		}
 	}
@@ -171,7 +177,9 @@ func (t *Trace) processCandidates(e nameEvidence) []*processCandidate {
 // computeScore sets c.score, which says how likely the keys are to be processes. Records and sequences need more
 // evidence than a map: TLC prints a function on strings like a record, and a function on 1..n like a sequence.
 func (c *processCandidate) computeScore(e nameEvidence) {
-	first, sharing, isAmong := c.variables[0], len(c.variables), c.hasNameIn
+	first := c.variables[0]
+	sharing := len(c.variables)
+	isAmong := c.hasNameIn
 	isPlausible := len(c.names) > 1 && len(c.names) <= maxGuessedProcesses && !isNumber(c.names[0])
 	isMixed := slices.ContainsFunc(c.variables, func(v Var) bool { return v.Value.Kind != value.Map && !hasMembersOfOneType(v.Value) })
 	switch {
@@ -215,7 +223,8 @@ func (t *Trace) changesOnlyWithPC(variable, pc int) bool {
 	}
 	changes := false
 	for i := 1; i < len(t.States); i++ {
-		before, after := t.States[i-1].Vars, t.States[i].Vars
+		before := t.States[i-1].Vars
+		after := t.States[i].Vars
 		parts := changedParts(before[variable].Value, after[variable].Value)
 		if len(parts) == 0 {
 			continue

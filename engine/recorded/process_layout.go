@@ -38,7 +38,8 @@ func newProcessLayout(t *Trace, choice layoutChoice) *processLayout {
 	c.trace = c.wrappers.unpackTrace(t)
 	switch {
 	case chosen == "none" || t.namesProcesses():
-		if c.processSet = stableProcessSet(t, chosen); t.namesProcesses() && chosen != "none" {
+		c.processSet = stableProcessSet(t, chosen)
+		if t.namesProcesses() && chosen != "none" {
 			c.addSilentProcesses(t.journal.silent)
 		}
 	case chosen != "":
@@ -47,7 +48,8 @@ func newProcessLayout(t *Trace, choice layoutChoice) *processLayout {
 		c.guessProcesses()
 	}
 	if len(c.names) > 0 && !t.namesProcesses() {
-		if c.findProcessVariables(); !c.ends.isNamed {
+		c.findProcessVariables()
+		if !c.ends.isNamed {
 			c.guessEndFields()
 		}
 		c.findChannels(choice.messages)
@@ -75,7 +77,8 @@ func (c *processLayout) isSilentProcess(name string) bool {
 
 // findProcessVariables records which variables each process has a part of.
 func (c *processLayout) findProcessVariables() {
-	c.parts, c.owners = map[trackedValue]bool{}, map[string]bool{}
+	c.parts = map[trackedValue]bool{}
+	c.owners = map[string]bool{}
 	for i, v := range c.trace.States[0].Vars {
 		if !c.isPerProcess[v.Name] {
 			continue

@@ -24,9 +24,12 @@ func (t *Trace) withChangingKeys() *Trace {
 
 // collectKeys returns all keys of a variable in the order in which they appear, or nil if they cannot be processes.
 func (t *Trace) collectKeys(variable int) (keys []string) {
-	fits, hasNames, isEverEmpty := true, false, false
+	fits := true
+	hasNames := false
+	isEverEmpty := false
 	t.eachValue(variable, func(v value.Value) {
-		if fits = fits && mayHaveProcessKeys(v) && len(keys) <= maxGuessedProcesses; !fits {
+		fits = fits && mayHaveProcessKeys(v) && len(keys) <= maxGuessedProcesses
+		if !fits {
 			return
 		}
 		hasNames, isEverEmpty = hasNames || len(v.Keys) > 0, isEverEmpty || len(v.Items) == 0
@@ -74,7 +77,8 @@ func (c *processLayout) considerChangingKeys(e nameEvidence) {
 		c.mayJoin[variable] = c.keyVariable == "" || candidate.acts(e)
 		// The states of a graph outside its sample may have further keys.
 		if c.keyVariable == "" && candidate.isCluster(e) && !c.trace.sampled {
-			c.trace, c.mayHaveNoProcesses = c.trace.withChangingKeys(), true
+			c.trace = c.trace.withChangingKeys()
+			c.mayHaveNoProcesses = true
 			c.processSet = c.trace.assignVariablesToProcesses(appendSilentProcesses(candidate.names, e), variable)
 		}
 	}

@@ -38,9 +38,11 @@ func stableProcessSet(t *Trace, chosen string) processSet {
 	if chosen == "none" {
 		return newProcessSet(nil, "")
 	}
-	args, vars := t.actionArguments(), t.States[0].Vars
+	args := t.actionArguments()
+	vars := t.States[0].Vars
 	sets, sharing := t.keySets()
-	best, most := -1, 0
+	best := -1
+	most := 0
 	for i, v := range vars {
 		score := sharing[sets[i]]
 		switch {
@@ -56,7 +58,8 @@ func stableProcessSet(t *Trace, chosen string) processSet {
 			continue
 		}
 		if score > most {
-			best, most = i, score
+			best = i
+			most = score
 		}
 	}
 	if best < 0 {
@@ -100,7 +103,8 @@ func (t *Trace) keySets() (sets []string, sharing map[string]int) {
 func (t *Trace) findStableKeys() {
 	t.keys, t.changingKeys = make([][]string, len(t.States[0].Vars)), make([][]string, len(t.States[0].Vars))
 	for i, first := range t.States[0].Vars {
-		if t.keys[i] = first.Value.Parts(); t.namesProcesses() {
+		t.keys[i] = first.Value.Parts()
+		if t.namesProcesses() {
 			continue
 		}
 		t.eachValue(i, func(v value.Value) {

@@ -13,15 +13,18 @@ import (
 
 // randomOutput returns the lines of a whole output of TLC, and the positions of its headings.
 func randomOutput(rng *rand.Rand) (lines []string, headings []int) {
-	variables, isDiff := 1+rng.IntN(4), rng.IntN(3) == 0
+	variables := 1 + rng.IntN(4)
+	isDiff := rng.IntN(3) == 0
 	values := make([]int, variables)
 	ending := rng.IntN(4)
 	finding := []string{"Invariant Safe is violated.", "Deadlock reached.", "Temporal properties were violated.", "Temporal property Live was violated."}[ending]
 	lines = []string{"TLC2 Version 2.19", "Computing initial states...", "Error: " + finding, "Error: The behavior up to this point is:"}
 	states := 2 + rng.IntN(4)
 	for n := range states {
-		action, changed := "<Initial predicate>", rng.IntN(variables)
-		if values[changed]++; n > 0 {
+		action := "<Initial predicate>"
+		changed := rng.IntN(variables)
+		values[changed]++
+		if n > 0 {
 			action = fmt.Sprintf("<Add(%d) line 3, col 1 to line 3, col 9 of module M>", changed)
 		}
 		headings, lines = append(headings, len(lines)), append(lines, fmt.Sprintf("State %d: %s", n+1, action))

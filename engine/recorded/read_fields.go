@@ -65,7 +65,8 @@ func (f Fields) findLayouts(lines []logLine) (best, first logLayout, err error) 
 	count := map[string]int{}
 	for _, l := range lines {
 		for _, path := range leafPaths(l.object, "", maxFieldDepth) {
-			if count[path]++; count[path] == 1 {
+			count[path]++
+			if count[path] == 1 {
 				known = append(known, path)
 			}
 		}

@@ -20,7 +20,8 @@ func drawn(depth int, plain, nested []value.Kind) *rapid.Generator[value.Value] 
 		if depth > 0 {
 			kinds = append(kinds[:len(kinds):len(kinds)], nested...)
 		}
-		kind, inner := rapid.SampledFrom(kinds).Draw(t, "kind"), drawn(depth-1, plain, nested)
+		kind := rapid.SampledFrom(kinds).Draw(t, "kind")
+		inner := drawn(depth-1, plain, nested)
 		v := value.Value{Kind: kind}
 		switch kind {
 		case value.Word:

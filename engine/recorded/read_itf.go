@@ -61,7 +61,9 @@ func readITF(document value.Value) (*Trace, error) {
 		case t.sameValues(t.States[n], t.States[last]): // Apalache repeats the state
 			t.turnLastStateIntoLoop(n)
 		default:
-			t.Ends, t.Loop, t.Back = Looping, n, Action{Name: "step"}
+			t.Ends = Looping
+			t.Loop = n
+			t.Back = Action{Name: "step"}
 		}
 	}
 	t.findApalacheLoop()
@@ -91,7 +93,8 @@ func moduleNameOfPath(path string) string {
 // shortVariableNames maps the name of each variable to that name without its modules, so
 // "two::commit::state" becomes "state". Names that would then be equal stay whole.
 func shortVariableNames(states []value.Value) map[string]string {
-	names, last := map[string]string{}, map[string]int{}
+	names := map[string]string{}
+	last := map[string]int{}
 	for _, s := range states {
 		for _, key := range s.Keys {
 			if _, known := names[key.Text]; !known {
@@ -121,7 +124,8 @@ const (
 // addRecordedStates adds a state for each record of Quint or Apalache. params name the constants,
 // which only the first record needs to have.
 func (t *Trace) addRecordedStates(records, params []value.Value) {
-	names, isParam := shortVariableNames(records), map[string]bool{}
+	names := shortVariableNames(records)
+	isParam := map[string]bool{}
 	for _, p := range params {
 		isParam[names[p.Text]] = true
 	}
@@ -157,7 +161,8 @@ func (t *Trace) recordedState(n int, record value.Value, names map[string]string
 				late = append(late, v)
 				continue
 			}
-			if t.toolVars[n] = append(t.toolVars[n], v); n > 0 && v.Value.Text != "init" {
+			t.toolVars[n] = append(t.toolVars[n], v)
+			if n > 0 && v.Value.Text != "init" {
 				s.Action.Name = v.Value.Text
 			}
 		case picksField:

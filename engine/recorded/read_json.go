@@ -78,7 +78,8 @@ func newJSONFormat(name string, is func(fields map[string]string) bool, read fun
 				traces[0].warn(fmt.Sprintf("The text from line %d on is left out, because it is no further trace: %v.", lineNumberAt(text, len(text)-len(rest)), err))
 				break
 			}
-			traces, rest = append(traces, t), after
+			traces = append(traces, t)
+			rest = after
 		}
 		return traces, nil
 	}}

@@ -73,7 +73,8 @@ func cutSimilarPrefix(line, shape string) (rest string, ok bool) {
 		case strings.IndexByte(digits, shape[0]) >= 0 && strings.IndexByte(digits, line[0]) >= 0:
 			shape, line = strings.TrimLeft(shape, digits), strings.TrimLeft(line, digits)
 		case shape[0] == line[0]:
-			shape, line = shape[1:], line[1:]
+			shape = shape[1:]
+			line = line[1:]
 		default:
 			return "", false
 		}

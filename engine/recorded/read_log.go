@@ -39,7 +39,8 @@ func readLogs(ctx context.Context, files []logFile, o readOptions) (*Trace, erro
 	for _, l := range lines {
 		r.learnNames(l)
 	}
-	r.trace.journal, r.trace.States = newJournal(r.names), []State{{}}
+	r.trace.journal = newJournal(r.names)
+	r.trace.States = []State{{}}
 	for _, l := range lines {
 		if err := ctx.Err(); err != nil {
 			return nil, err
@@ -72,10 +73,12 @@ func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine,
 	if err == nil && r.edition.readsThreads() && hasThreads(all, best) {
 		if best.Process == "" {
 			fields := r.fields
-			fields.Process, r.trace.reading = threadField, "threads, "
+			fields.Process = threadField
+			r.trace.reading = "threads, "
 			best, first, err = fields.findLayouts(all)
 		}
-		best.hasThreads, r.trace.hasThreads = true, true
+		best.hasThreads = true
+		r.trace.hasThreads = true
 	}
 	if len(files) > 1 && (err == nil && best.Process == "" || err != nil && r.fields.Process == fileField) {
 		r.trace.reading = nameProcessesByFile(all)
@@ -215,7 +218,8 @@ func (r *logReader) learnNames(l logLine) {
 
 // addLineState appends the state after a line to the trace.
 func (r *logReader) addLineState(l logLine) {
-	fields, j := r.layout.fieldsForLine(l), r.trace.journal
+	fields := r.layout.fieldsForLine(l)
+	j := r.trace.journal
 	event, ok := lookupPath(l.object, fields.Event)
 	action := Action{Name: event.Name()}
 	if !ok {
@@ -242,7 +246,8 @@ var outcomeField = regexp.MustCompile(`(?i)^(?:err|error|exception|failure|reaso
 // writeLineFields writes the fields of a line to the journal. Most fields keep their value when later lines omit
 // them. Fields about a single event, such as its outcome or its message, are cleared by the process's next line.
 func (r *logReader) writeLineFields(process int, rest []field, isMessage bool) {
-	j, ends := r.trace.journal, r.fields.endFields()
+	j := r.trace.journal
+	ends := r.fields.endFields()
 	var passing []string
 	for _, f := range rest {
 		isPassing := isMessage || ends.isEndField(f) || outcomeField.MatchString(f.Name)
@@ -250,7 +255,8 @@ func (r *logReader) writeLineFields(process int, rest []field, isMessage bool) {
 			f.Name = f.path
 		}
 		name := r.fieldNames.uniqueName(f.Name)
-		if j.writeField(name, f.Value); isPassing && (len(r.names) > 0 || !f.Value.HasMembers()) {
+		j.writeField(name, f.Value)
+		if isPassing && (len(r.names) > 0 || !f.Value.HasMembers()) {
 			passing = append(passing, name)
 		}
 	}

@@ -15,7 +15,8 @@ type lineClock map[string]int64
 func (c lineClock) precedes(other lineClock) bool {
 	var sum, otherSum int64
 	for key, n := range c {
-		if sum += n; n > other[key] {
+		sum += n
+		if n > other[key] {
 			return false
 		}
 	}
@@ -46,7 +47,8 @@ func parseLineClock(name string, v value.Value) lineClock {
 func (j *journal) clockOfLine(state int) (found lineClock) {
 	line := j.lines[state]
 	for _, field := range line.written {
-		name, v := j.fields[field], j.readField(journalSlot{int(field), line.process}, state)
+		name := j.fields[field]
+		v := j.readField(journalSlot{int(field), line.process}, state)
 		if c := parseLineClock(name, v); c != nil {
 			return c
 		}

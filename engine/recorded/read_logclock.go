@@ -92,7 +92,8 @@ func clockFields(lines []logLine, layout logLayout) []string {
 	if layout.Time != "" {
 		return []string{layout.Time}
 	}
-	names, ranks := slices.Concat(timeNames, clockNames, vectorNames), map[string]int{}
+	names := slices.Concat(timeNames, clockNames, vectorNames)
+	ranks := map[string]int{}
 	rankOf := func(path, name string) {
 		if _, known := ranks[path]; !known {
 			ranks[path] = slices.Index(names, strings.ToLower(name))
@@ -192,7 +193,8 @@ func parseStamp(v value.Value) (s stamp, kind clockKind, ok bool) {
 	if v.HasMembers() {
 		for _, entry := range v.Items {
 			n, err := strconv.ParseInt(entry.Text, 10, 64)
-			if s.whole += n; err != nil {
+			s.whole += n
+			if err != nil {
 				return s, 0, false
 			}
 		}
@@ -254,7 +256,8 @@ func (c *logClock) linesOutOfOrder(lines []logLine, order []int) (back []int) {
 	if c.kind != vectorClock {
 		return c.linesWhereClockGoesBack([][]int{order})
 	}
-	known, seen := map[string]int64{}, map[string]bool{}
+	known := map[string]int64{}
+	seen := map[string]bool{}
 	for _, n := range order {
 		v, _ := lookupPath(lines[n].object, c.name)
 		isNews := len(v.Items) == 0 || seen[v.String()] || c.stamps[n] == stamp{}
@@ -263,7 +266,8 @@ func (c *logClock) linesOutOfOrder(lines []logLine, order []int) (back []int) {
 				known[v.PartName(i)], isNews = count, true
 			}
 		}
-		if seen[v.String()] = true; !isNews {
+		seen[v.String()] = true
+		if !isNews {
 			back = append(back, n)
 		}
 	}

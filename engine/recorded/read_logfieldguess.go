@@ -32,7 +32,8 @@ func (f Fields) guessAsFirstEdition(lines []logLine, known []string, count map[s
 	most := 0
 	for _, path := range events {
 		if n := countLinesWithField(lines, path); n > most && !isNearlyAsFrequent(most, n) {
-			f.Event, most = path, n
+			f.Event = path
+			most = n
 		}
 	}
 	return f
@@ -75,11 +76,13 @@ func guessProcessField(lines []logLine, paths []string, count map[string]int) st
 // looksLikeRequestID reports whether a field has too many values for processes, like the ID of a
 // request.
 func looksLikeRequestID(lines []logLine, path string) bool {
-	seen, n := map[string]bool{}, 0
+	seen := map[string]bool{}
+	n := 0
 	for _, l := range lines {
 		if v, ok := lookupPath(l.object, path); ok {
 			n++
-			if seen[v.Name()] = true; len(seen) > maxLogProcesses {
+			seen[v.Name()] = true
+			if len(seen) > maxLogProcesses {
 				return true
 			}
 		}

@@ -100,7 +100,8 @@ func (f Fields) guessLayout(lines []logLine, known []string, count map[string]in
 // in clearly more lines. Only lines in which the field has a plain value count. A field that nearly all lines lack
 // is never chosen.
 func guessEventField(lines []logLine, paths []string) string {
-	best, most := "", 0
+	best := ""
+	most := 0
 	for _, path := range paths {
 		n := 0
 		for _, l := range lines {
@@ -111,7 +112,8 @@ func guessEventField(lines []logLine, paths []string) string {
 		isOdd := n == 1 && len(lines) > 2 || 10*n < len(lines)
 		isRare := best == "" && slices.Contains(rareEventNames, strings.ToLower(lastPathElement(path)))
 		if n > most && !isNearlyAsFrequent(most, n) && !isOdd && (!isRare || 2*n > len(lines)) {
-			best, most = path, n
+			best = path
+			most = n
 		}
 	}
 	return best
@@ -131,7 +133,9 @@ func (e endFieldNames) findSenderAndReceiverPaths(known []string, count map[stri
 	for _, path := range known {
 		to := receivers[parent(path)]
 		if n := min(count[path], count[to]); n > most && path != to && matchesEndName(lastPathElement(path), e.senders) {
-			sender, receiver, most = path, to, n
+			sender = path
+			receiver = to
+			most = n
 		}
 	}
 	return sender, receiver
@@ -140,13 +144,17 @@ func (e endFieldNames) findSenderAndReceiverPaths(known []string, count map[stri
 // linesAreMessages reports whether the lines with a sender and a receiver have no process of their
 // own.
 func linesAreMessages(lines []logLine, sender, receiver, process string) bool {
-	messages, owned := 0, 0
+	messages := 0
+	owned := 0
 	for _, l := range lines {
-		from, to, own := fieldText(l, sender), fieldText(l, receiver), fieldText(l, process)
+		from := fieldText(l, sender)
+		to := fieldText(l, receiver)
+		own := fieldText(l, process)
 		if from == "" || to == "" {
 			continue
 		}
-		if messages++; own != "" && (own == from || own == to || !strings.EqualFold(lastPathElement(process), "id")) {
+		messages++
+		if own != "" && (own == from || own == to || !strings.EqualFold(lastPathElement(process), "id")) {
 			owned++
 		}
 	}
@@ -182,7 +190,8 @@ func senderOrReceiverIn(record value.Value, names []string) string {
 // describe returns a sentence that names the fields of the processes and the events, and says if
 // they are guessed.
 func (y logLayout) describe(guessed bool) string {
-	process, event := "No field names a process", "no field names an event"
+	process := "No field names a process"
+	event := "no field names an event"
 	switch {
 	case y.receiver != "":
 		process = "A line is a message from " + y.Process + " to " + y.receiver

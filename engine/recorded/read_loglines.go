@@ -101,7 +101,8 @@ var streamStart = regexp.MustCompile(`^(?:\[\s*(?:\{|$)|\{\s*$)`)
 func scanLog(ctx context.Context, text string, limit int) *logScan {
 	var byLine logScan
 	var stream *logScan
-	number, offset := 0, 0
+	number := 0
+	offset := 0
 	for line := range strings.Lines(text) {
 		if len(byLine.lines) == limit || byLine.tooDeep || ctx.Err() != nil {
 			break
@@ -116,7 +117,8 @@ func scanLog(ctx context.Context, text string, limit int) *logScan {
 				return stream
 			}
 		}
-		if offset += len(line); trimmed != "" {
+		offset += len(line)
+		if trimmed != "" {
 			byLine.readLine(ctx, trimmed, number)
 		}
 	}
@@ -145,7 +147,8 @@ func (s *logScan) readLine(ctx context.Context, line string, number int) {
 	case err != nil || rest != "" && rest != ",":
 		s.broken.addNumber(number)
 	default:
-		if s.lines = append(s.lines, logLine{number: number, object: object}); repaired {
+		s.lines = append(s.lines, logLine{number: number, object: object})
+		if repaired {
 			s.repaired.addNumber(number)
 		}
 	}
@@ -156,7 +159,8 @@ func repairJSON(text string) string {
 	var b strings.Builder
 	var quotes brackets
 	for i := 0; i < len(text); {
-		next, word := min(quotes.skipToken(text, i), len(text)), ""
+		next := min(quotes.skipToken(text, i), len(text))
+		word := ""
 		if !quotes.inString && strings.IndexByte("+-NI", text[i]) >= 0 {
 			word = notANumber.FindString(text[i:min(i+len("-Infinity"), len(text))])
 		}
@@ -200,7 +204,8 @@ func (s *logScan) readStream(ctx context.Context, text string, number, limit int
 // decodeStream returns the line of the first value that it cannot read, with the error.
 func (s *logScan) decodeStream(ctx context.Context, text string, number, limit int) (int, error) {
 	d := newDecoder(ctx, text)
-	counted, inArray := 0, false
+	counted := 0
+	inArray := false
 	var starts []int // the line of each value
 	var others faultList
 	defer func() { s.chooseNumbering(starts, others) }()

@@ -146,20 +146,24 @@ func (r *messageFinder) messagesOfLine(l logLine, process, event string, rest []
 // messageInOwnFields returns the message whose ends stand among the fields of a line. One end is
 // enough if it is another process.
 func (r *messageFinder) messageInOwnFields(l logLine, process, event string, rest []field) (m loggedMessage, ok bool) {
-	if m.from, m.to = r.senderAndReceiverOfLine(l, event, rest); m.from == "" && m.to == "" {
+	m.from, m.to = r.senderAndReceiverOfLine(l, event, rest)
+	if m.from == "" && m.to == "" {
 		return m, false
 	}
-	m.body, m.isLoose = value.Value{Kind: value.Record}, true
+	m.body = value.Value{Kind: value.Record}
+	m.isLoose = true
 	for _, f := range rest {
 		if f.Value.Kind == value.Record && containsFold(payloadFields, f.Name) {
-			m.body, m.isLoose = f.Value, false
+			m.body = f.Value
+			m.isLoose = false
 			break
 		}
 		if !r.ends.isEndField(f) && !containsFold(stampFields, f.Name) && !r.isState[f.path] {
 			m.body.Keys, m.body.Items = append(m.body.Keys, value.Of(value.Text, f.Name)), append(m.body.Items, f.Value)
 		}
 	}
-	if m.label = cmp.Or(directionWord.ReplaceAllString(event, ""), messageLabel(m.body)); r.layout.isMessage(l) && !r.layout.hasReceipts {
+	m.label = cmp.Or(directionWord.ReplaceAllString(event, ""), messageLabel(m.body))
+	if r.layout.isMessage(l) && !r.layout.hasReceipts {
 		m.label = event
 	}
 	if kind, ok := findTypeField(m.body); ok {
@@ -172,7 +176,8 @@ func (r *messageFinder) messageInOwnFields(l logLine, process, event string, res
 	if m.from == "" || m.to == "" {
 		isPeer := r.processes[m.from+m.to]
 		isTold := !m.isLoose || r.ends.isNamed || directionWord.MatchString(event)
-		if m.from, m.to = cmp.Or(m.from, process), cmp.Or(m.to, process); !isPeer || !isTold {
+		m.from, m.to = cmp.Or(m.from, process), cmp.Or(m.to, process)
+		if !isPeer || !isTold {
 			return m, false
 		}
 	}

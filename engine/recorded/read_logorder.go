@@ -22,7 +22,8 @@ func newLogOrder(lines []logLine, layout logLayout) *logOrder {
 		file    *logFile
 		process string
 	}
-	o, numbers := &logOrder{lines: lines}, map[key]int{}
+	o := &logOrder{lines: lines}
+	numbers := map[key]int{}
 	for n, l := range lines {
 		i, known := numbers[key{l.file, l.process}]
 		if !known {
@@ -32,7 +33,8 @@ func newLogOrder(lines []logLine, layout logLayout) *logOrder {
 		o.given, o.streams[i] = append(o.given, n), append(o.streams[i], n)
 	}
 	slices.SortStableFunc(o.streams, func(a, b []int) int {
-		first, second := lines[a[0]].process, lines[b[0]].process
+		first := lines[a[0]].process
+		second := lines[b[0]].process
 		return cmp.Or(len(first)-len(second), strings.Compare(first, second))
 	})
 	if layout.Time == noTime {
@@ -78,10 +80,12 @@ func (r *logReader) mergeFiles(ctx context.Context, o *logOrder) ([]int, error) 
 	if err != nil {
 		return nil, err
 	}
-	if r.trace.reading += "merged logs"; o.clock != nil && o.clock.name == threadTimeField && r.fields.Time == "" {
+	r.trace.reading += "merged logs"
+	if o.clock != nil && o.clock.name == threadTimeField && r.fields.Time == "" {
 		r.trace.reading += " by start"
 	}
-	if r.trace.warn(warnings...); o.clock == nil {
+	r.trace.warn(warnings...)
+	if o.clock == nil {
 		r.trace.warn("The logs are merged without a time or a clock. Only their messages order the lines of different processes: name a field with --time.")
 	} else {
 		r.trace.Note += " The files are merged by " + o.clock.describe() + "." + o.describeTies(order)
@@ -97,7 +101,8 @@ func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 	}
 	hasEarlyReceipt := pairMessages(o.lines) != nil
 	if o.vector != nil && len(o.clock.linesOutOfOrder(o.lines, o.given)) == 0 && len(o.vector.linesOutOfOrder(o.lines, o.given)) > 0 {
-		o.clock, o.vector = o.vector, nil
+		o.clock = o.vector
+		o.vector = nil
 	}
 	back := o.clock.linesOutOfOrder(o.lines, o.given)
 	if len(back) == 0 && !hasEarlyReceipt {
@@ -158,7 +163,8 @@ func (o *logOrder) sortLines(ctx context.Context, isForced bool) (order []int, w
 	}
 	order, held, err := o.mergeStreams(ctx)
 	if err == nil && o.vector != nil && len(o.vector.linesOutOfOrder(o.lines, order)) > 0 {
-		o.clock, o.vector = o.vector, nil
+		o.clock = o.vector
+		o.vector = nil
 		return o.sortLines(ctx, false)
 	}
 	const effect = " The clocks of the processes seem to differ, and each receipt is put after its sending."
@@ -174,7 +180,8 @@ func (o *logOrder) mergeStreams(ctx context.Context) (order []int, held faultLis
 		}
 		return o.clock.stamps[a].compare(o.clock.stamps[b])
 	}
-	causes, isDone := o.causesOfLines(compare), make([]bool, len(o.lines))
+	causes := o.causesOfLines(compare)
+	isDone := make([]bool, len(o.lines))
 	waits := func(n int) bool {
 		return slices.ContainsFunc(causes[n], func(c cause) bool { return !isDone[c.line] && (c.isUnique || compare(c.line, n) <= 0) })
 	}
@@ -183,7 +190,8 @@ func (o *logOrder) mergeStreams(ctx context.Context) (order []int, held faultLis
 		for i, bestWaits := 1, waits(rest[0][0]); i < len(rest); i++ {
 			if isEarlier := compare(rest[i][0], rest[best][0]) < 0; isEarlier || bestWaits {
 				if w := waits(rest[i][0]); !w || bestWaits && isEarlier {
-					best, bestWaits = i, w
+					best = i
+					bestWaits = w
 				}
 			}
 		}
@@ -192,7 +200,8 @@ func (o *logOrder) mergeStreams(ctx context.Context) (order []int, held faultLis
 			held.addLine(o.lines[n])
 		}
 		order, isDone[n] = append(order, n), true
-		if rest[best] = rest[best][1:]; len(rest[best]) == 0 {
+		rest[best] = rest[best][1:]
+		if len(rest[best]) == 0 {
 			rest = slices.Delete(rest, best, best+1)
 		}
 	}
@@ -224,7 +233,8 @@ func (o *logOrder) checkOneRun() error {
 	}
 	for i, a := range o.streams {
 		for _, b := range o.streams[i+1:] {
-			first, second := o.lines[a[0]], o.lines[b[0]]
+			first := o.lines[a[0]]
+			second := o.lines[b[0]]
 			if first.process != second.process {
 				break
 			}
@@ -258,7 +268,8 @@ func (o *logOrder) timeFlagHint() string {
 // describeTies says whether the clock leaves the order of some lines open.
 func (o *logOrder) describeTies(order []int) string {
 	for i := 1; i < len(order); i++ {
-		a, b := order[i-1], order[i]
+		a := order[i-1]
+		b := order[i]
 		isOpen := o.clock.kind == vectorClock || o.clock.kind == logicalTime || o.clock.stamps[a] == o.clock.stamps[b]
 		if isOpen && o.lines[a].process != o.lines[b].process {
 			return " Where neither that nor a message decides, this is one possible order."

@@ -37,11 +37,13 @@ func randomLog(rng *rand.Rand, stamp func(step int) string) (whole string, parts
 	for step := range 20 + rng.IntN(60) {
 		m := message{from: step % len(parts), term: rng.IntN(3)}
 		m.to = (m.from + 1 + rng.IntN(len(parts)-1)) % len(parts)
-		node, event := m.from, "send"
+		node := m.from
+		event := "send"
 		if i := rng.IntN(2*len(network) + 1); i < len(network) && step >= len(parts) {
 			m = network[i]
 			network = slices.Delete(network, i, i+1)
-			node, event = m.to, "recv"
+			node = m.to
+			event = "recv"
 		} else {
 			network = append(network, m)
 		}

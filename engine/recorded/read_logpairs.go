@@ -12,7 +12,8 @@ func eachMessage(lines []logLine) iter.Seq[*loggedMessage] {
 	return func(yield func(*loggedMessage) bool) {
 		for n, l := range lines {
 			for i := range l.messages {
-				if l.messages[i].line = n; !yield(&l.messages[i]) {
+				l.messages[i].line = n
+				if !yield(&l.messages[i]) {
 					return
 				}
 			}
@@ -34,7 +35,8 @@ func pairMessages(lines []logLine) []string {
 			continue
 		}
 		trial := *m
-		if p.addMessage(&trial); trial.sending != nil && trial.sending.line > m.line {
+		p.addMessage(&trial)
+		if trial.sending != nil && trial.sending.line > m.line {
 			early.addLine(lines[m.line])
 		}
 	}
@@ -50,9 +52,11 @@ type cause struct {
 
 // findCauses returns for each line the lines that send what it receives, wherever they stand.
 func findCauses(lines []logLine) [][]cause {
-	p, copies := newMessagePairer(), map[string]int{}
+	p := newMessagePairer()
+	copies := map[string]int{}
 	for m := range eachMessage(lines) {
-		if m.sending = nil; m.role == logsSending {
+		m.sending = nil
+		if m.role == logsSending {
 			p.addMessage(m)
 			copies[m.pairID()]++
 		}
@@ -62,7 +66,8 @@ func findCauses(lines []logLine) [][]cause {
 		if m.role == logsSending {
 			continue
 		}
-		if p.addMessage(m); m.sending != nil && m.sending.line != m.line {
+		p.addMessage(m)
+		if m.sending != nil && m.sending.line != m.line {
 			causes[m.line] = append(causes[m.line], cause{m.sending.line, copies[m.pairID()] == 1})
 		}
 	}
@@ -96,13 +101,15 @@ func (p *messagePairer) addMessage(m *loggedMessage) {
 	if m.role == logsSending || m.role == logsDelivery {
 		return
 	}
-	best, fewest := -1, 0
+	best := -1
+	fewest := 0
 	for i := 0; i < len(queue) && (best < 0 || fewest > 0); i++ {
 		if i == oldestCompared {
 			i = max(i, len(queue)-newestCompared)
 		}
 		if n, ok := p.countDifferences(queue[i], m); ok && (best < 0 || n < fewest) {
-			best, fewest = i, n
+			best = i
+			fewest = n
 		}
 	}
 	switch {
@@ -128,7 +135,8 @@ func (p *messagePairer) countDifferences(sent, got *loggedMessage) (n int, ok bo
 	}
 	for i, key := range got.body.Keys {
 		if other, has := sent.body.Part(key.Text); has && !agreeInCommonFields(other, got.body.Items[i]) {
-			if n++; containsFold(identityFields, key.Text) || containsFold(typeFields, key.Text) {
+			n++
+			if containsFold(identityFields, key.Text) || containsFold(typeFields, key.Text) {
 				return 0, false
 			}
 		}
@@ -144,7 +152,8 @@ func agreeInCommonFields(a, b value.Value) bool {
 	}
 	keys := value.NewIndex(b.Keys)
 	for i := range a.Keys {
-		key, at := &a.Keys[i], i
+		key := &a.Keys[i]
+		at := i
 		if i >= len(b.Keys) || b.Keys[i].Text != key.Text { // most lines have their fields in one order
 			at = keys.Find(*key, i)
 		}

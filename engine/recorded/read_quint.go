@@ -28,7 +28,8 @@ func readQuintConsole(ctx context.Context, in source) ([]*Trace, error) {
 			traces[0].warn(fmt.Sprintf("The text from line %d on is left out: %v.", lineNumberAt(text, len(text)-len(rest)), err))
 			break
 		}
-		traces, rest = append(traces, t), after
+		traces = append(traces, t)
+		rest = after
 	}
 	return traces, ctx.Err()
 }
@@ -59,14 +60,16 @@ func cutQuintTrace(ctx context.Context, text string) (t *Trace, rest string, err
 		if following <= number {
 			break
 		}
-		number, text = following, after
+		number = following
+		text = after
 	}
 	if records == nil {
 		return nil, "", cmp.Or(err, ctx.Err())
 	}
 	closing := text
 	if next := quintState.index(text); next >= 0 {
-		closing, rest = text[:next], text[next:]
+		closing = text[:next]
+		rest = text[next:]
 	}
 	t = newQuintTrace(records, numbers)
 	t.warn(headless.formatWarning("State %s has no heading.", "States %s have no heading.")...)
@@ -122,7 +125,8 @@ func (t *Trace) readQuintVerdict(closing string) {
 	}
 	switch {
 	case strings.Contains(message, "deadlock"):
-		if t.Finding.Kind = Deadlock; !t.cut {
+		t.Finding.Kind = Deadlock
+		if !t.cut {
 			t.Ends = Deadlocked
 		}
 	case rules != nil || strings.Contains(message, "Invariant violated") || message == "" && strings.Contains(closing, "[violation]"):

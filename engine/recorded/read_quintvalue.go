@@ -42,7 +42,8 @@ func (p *quintParser) parseValue(depth int) (value.Value, error) {
 		return value.Value{}, errTooDeep
 	case p.consume(`"`):
 		text, rest, ok := strings.Cut(p.rest, `"`) // strings of Quint have no escapes
-		if p.rest = rest; !ok {
+		p.rest = rest
+		if !ok {
 			return value.Value{}, p.expectedError("a quote")
 		}
 		return value.Of(value.Text, text), nil
@@ -110,7 +111,8 @@ func (p *quintParser) parseMembers(kind value.Kind, end string, depth int) (valu
 func (p *quintParser) parseKey(kind value.Kind, depth int) (key value.Value, err error) {
 	separator := "->"
 	if kind == value.Record {
-		key.Kind, separator = value.Text, ":"
+		key.Kind = value.Text
+		separator = ":"
 		key.Text, err = p.parseWord()
 	} else {
 		key, err = p.parseValue(depth + 1)

@@ -114,9 +114,11 @@ func removeFences(text string) (string, map[int]bool) {
 		if !isFence(line) {
 			continue
 		}
-		fences, n := map[int]bool{}, 0
+		fences := map[int]bool{}
+		n := 0
 		return mapLines(text, func(line string) string {
-			if n++; isFence(line) {
+			n++
+			if isFence(line) {
 				fences[n] = true
 				return ""
 			}

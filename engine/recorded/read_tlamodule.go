@@ -73,7 +73,8 @@ func (s *definitionScanner) readLine(number int, line string) {
 		s.all = append(s.all, definition{name: head[1], comment: s.comment, line: number})
 		s.open, s.comment, line = true, "", line[len(head[0]):]
 	}
-	if s.afterBlank = false; s.open && line != "" {
+	s.afterBlank = false
+	if s.open && line != "" {
 		s.body.WriteString(line + " ")
 		s.brackets.scanText(line)
 	} else if _, _, _, ok := cutAssignment(line); ok {
@@ -91,7 +92,8 @@ func (s *definitionScanner) endDefinition() {
 		s.all[len(s.all)-1].body = strings.TrimSpace(s.body.String())
 	}
 	s.body.Reset()
-	s.open, s.brackets = false, brackets{}
+	s.open = false
+	s.brackets = brackets{}
 }
 
 // removeComments returns the code of a line, and remembers a line that begins with a comment.
@@ -107,9 +109,11 @@ func (s *definitionScanner) removeComments(line string) string {
 	for i := 0; i < len(line); {
 		switch rest := line[i:]; {
 		case !quotes.inString && strings.HasPrefix(rest, "(*"):
-			s.commentDepth, i = s.commentDepth+1, i+2
+			s.commentDepth = s.commentDepth + 1
+			i = i + 2
 		case s.commentDepth > 0 && strings.HasPrefix(rest, "*)"):
-			s.commentDepth, i = s.commentDepth-1, i+2
+			s.commentDepth = s.commentDepth - 1
+			i = i + 2
 		case s.commentDepth > 0:
 			i++
 		case !quotes.inString && strings.HasPrefix(rest, `\*`):
@@ -174,7 +178,8 @@ func (t *Trace) beginsWithConstants() bool {
 	if t.Tool != "Apalache" || len(t.States) < 2 {
 		return false
 	}
-	first, next := t.States[0], t.States[1]
+	first := t.States[0]
+	next := t.States[1]
 	if first.Number > 1 || next.Number != first.Number+1 || len(next.Vars) <= len(first.Vars) {
 		return false
 	}
@@ -196,7 +201,8 @@ func (t *Trace) beginsWithConstants() bool {
 // skipConstants removes the first state. No value is lost, because the others repeat the constants.
 func (t *Trace) skipConstants() {
 	t.Note = fmt.Sprintf("State %d has only constants, so the run begins with state %d.", t.States[0].Number, t.States[1].Number)
-	t.States, t.skipsConstants = t.States[1:], true
+	t.States = t.States[1:]
+	t.skipsConstants = true
 	t.States[0].Action = Action{}
 }
 
@@ -230,7 +236,8 @@ func addDefinition(traces []*Trace, d definition) ([]*Trace, error) {
 	if len(traces) == 0 || s.Number <= traces[len(traces)-1].lastStateNumber() {
 		t := &Trace{Tool: "Apalache", Loop: -1}
 		if name[1] == "STATE_" {
-			t.Tool, t.Finding.Kind = "TLC", Unjudged
+			t.Tool = "TLC"
+			t.Finding.Kind = Unjudged
 		}
 		traces = append(traces, t)
 	}
@@ -242,11 +249,14 @@ func addDefinition(traces []*Trace, d definition) ([]*Trace, error) {
 // addConjunction adds s as a state. If a variable occurs twice in s, the heading of the next state was lost, so it
 // begins another state there.
 func (t *Trace) addConjunction(s State) {
-	seen, vars, start := map[string]bool{}, s.Vars, 0
+	seen := map[string]bool{}
+	vars := s.Vars
+	start := 0
 	for i, v := range vars {
 		if seen[v.Name] {
 			t.States = append(t.States, State{s.Number, s.Action, vars[start:i:i]})
-			s, start = State{Number: s.Number + 1, Action: Action{Name: "Next"}}, i
+			s = State{Number: s.Number + 1, Action: Action{Name: "Next"}}
+			start = i
 			t.warn("A state has no heading, so its action is unknown.")
 			clear(seen)
 		}
@@ -280,7 +290,8 @@ func parseConjunction(text string) ([]Var, error) {
 			continue
 		}
 		conjunct := strings.TrimSpace(text[from:i])
-		if from, i = i+2, i+2; conjunct == "" {
+		from, i = i+2, i+2
+		if conjunct == "" {
 			continue
 		}
 		name, rest, _ := strings.Cut(conjunct, "=")

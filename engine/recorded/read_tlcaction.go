@@ -39,7 +39,9 @@ func parseActionCall(text string) Action {
 		return Action{Name: text}
 	}
 	a := Action{Name: name}
-	depth, from, quoted := 0, 0, false
+	depth := 0
+	from := 0
+	quoted := false
 	rest = strings.TrimSuffix(rest, ")")
 	for i := 0; i <= len(rest); i++ {
 		switch {
@@ -66,7 +68,8 @@ func trimQuotes(text string) string {
 
 // mostCommonModule returns the module that defines the actions of most steps, or "".
 func (t *Trace) mostCommonModule() string {
-	count, most := map[string]int{}, ""
+	count := map[string]int{}
+	most := ""
 	for _, s := range t.States {
 		if m := s.Action.Place.Module; m != "" {
 			count[m]++

@@ -21,7 +21,8 @@ var tlcJSON = newJSONFormat("JSON of TLC", func(fields map[string]string) bool {
 	hasParsedKeys := parseKeys(&document)
 	t, err := readCounterexample(document)
 	if err == nil {
-		t.lacksSets, t.isCorrected = true, hasParsedKeys
+		t.lacksSets = true
+		t.isCorrected = hasParsedKeys
 	}
 	return t, err
 })
@@ -44,7 +45,8 @@ func parseKeys(v *value.Value) (found bool) {
 		keys = append(keys, parsed)
 	}
 	if keys != nil {
-		v.Kind, v.Keys = value.Map, keys
+		v.Kind = value.Map
+		v.Keys = keys
 	}
 	return found || keys != nil
 }
@@ -60,7 +62,8 @@ func asInJSON(v value.Value) value.Value {
 	}
 	plain := value.Value{Kind: value.Sequence, Items: make([]value.Value, len(v.Items))}
 	for i, item := range v.Items {
-		if plain.Items[i] = asInJSON(item); len(v.Keys) > 0 {
+		plain.Items[i] = asInJSON(item)
+		if len(v.Keys) > 0 {
 			plain.Kind, plain.Keys = value.Record, append(plain.Keys, value.Of(value.Text, v.Keys[i].Name()))
 		}
 	}

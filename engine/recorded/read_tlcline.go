@@ -25,17 +25,21 @@ func parseHeading(line string, inEnvelope bool) (h heading, ok bool) {
 	if c := line[0]; c != 'S' && c != 'B' && (c < '0' || c > '9') {
 		return h, false
 	}
-	rest, named := line, false
+	rest := line
+	named := false
 	if m := stateHeading.FindStringSubmatch(line); m != nil {
 		h.number, _ = strconv.Atoi(m[2])
-		rest, named = m[3], m[1] != ""
+		rest = m[3]
+		named = m[1] != ""
 		ok = named || inEnvelope || strings.HasPrefix(rest, "<") && !strings.HasPrefix(rest, "<<") || rest == "Stuttering"
 	}
 	if m := backHeading.FindStringSubmatch(rest); m != nil && (m[2] == "" || m[2][0] == '<') && (m[1] != "" || rest != line) {
 		if m[1] != "" {
 			h.number, _ = strconv.Atoi(m[1])
 		}
-		h.ends, rest, ok = Looping, m[2], true
+		h.ends = Looping
+		rest = m[2]
+		ok = true
 	}
 	if rest == "Stuttering" || rest == "<Stuttering>" {
 		h.ends = Stuttering
@@ -78,7 +82,8 @@ func (h *heading) parseAction() Action {
 // variable has no conjunction sign, and marked is false.
 func cutAssignment(line string) (name, text string, marked, ok bool) {
 	for _, sign := range []string{`/\\`, `/\`, "∧"} {
-		if line, marked = strings.CutPrefix(line, sign); marked {
+		line, marked = strings.CutPrefix(line, sign)
+		if marked {
 			break
 		}
 	}
@@ -134,7 +139,8 @@ func (b *brackets) isOpen() bool { return b.depth > 0 || b.inString }
 func bracketedLength(text string) int {
 	var b brackets
 	for i := 0; i < len(text); {
-		if i = b.skipToken(text, i); !b.isOpen() {
+		i = b.skipToken(text, i)
+		if !b.isOpen() {
 			return i
 		}
 	}

@@ -161,7 +161,8 @@ func (m *tlcMessages) addToError(line string) {
 func (m *tlcMessages) endError() {
 	if len(m.lines) > 0 && m.next.Kind == Unsaid {
 		text := exceptionPreamble.ReplaceAllString(abbreviate(strings.Join(m.lines, " "), 2000), "")
-		if text = abbreviate(text, 400); text != "" {
+		text = abbreviate(text, 400)
+		if text != "" {
 			m.next = Finding{Kind: Error, Text: text}
 		}
 	}
@@ -173,20 +174,25 @@ func (m *tlcMessages) noteViolation(text string) bool {
 	if !strings.Contains(text, "violated") && !strings.Contains(text, "Deadlock reached") {
 		return false
 	}
-	finding, temporal := Finding{Kind: Deadlock}, false
+	finding := Finding{Kind: Deadlock}
+	temporal := false
 	if v := initialViolated.FindStringSubmatch(text); v != nil {
-		m.next, m.temporal, m.initial = Finding{Kind: Invariant, Rule: v[1]}, false, true
+		m.next = Finding{Kind: Invariant, Rule: v[1]}
+		m.temporal = false
+		m.initial = true
 		return true
 	}
 	if v := invariantViolated.FindStringSubmatch(text); v != nil {
 		finding = Finding{Kind: Invariant, Rule: v[1]}
 	} else if v := propertyViolated.FindStringSubmatch(text); v != nil {
-		finding, temporal = Finding{Kind: Property, Rule: v[2]}, v[1] == "Temporal"
+		finding = Finding{Kind: Property, Rule: v[2]}
+		temporal = v[1] == "Temporal"
 	} else if !strings.Contains(text, "Deadlock reached") {
 		return false
 	}
 	if m.next.Kind == Unsaid || m.next.Kind == Error {
-		m.next, m.temporal = finding, temporal
+		m.next = finding
+		m.temporal = temporal
 	}
 	return true
 }
@@ -194,8 +200,12 @@ func (m *tlcMessages) noteViolation(text string) bool {
 // takeFinding returns the finding of the trace that begins now, and forgets it.
 func (m *tlcMessages) takeFinding() (finding Finding, temporal bool) {
 	m.endError()
-	finding, temporal = m.next, m.temporal
-	m.next, m.temporal, m.initial, m.position = Finding{}, false, false, ""
+	finding = m.next
+	temporal = m.temporal
+	m.next = Finding{}
+	m.temporal = false
+	m.initial = false
+	m.position = ""
 	return finding, temporal
 }
 

@@ -31,7 +31,8 @@ func (t *Trace) lastStateNumber() int { return t.States[len(t.States)-1].Number 
 
 // addState adds a block with a heading to the current run, or begins the next run with it.
 func (r *tlcReader) addState(b *assignmentBlock) {
-	run, number := r.currentRun(), b.heading.number
+	run := r.currentRun()
+	number := b.heading.number
 	if run == nil || run.Ends != Stopped || number <= run.lastStateNumber() {
 		r.beginRun(b)
 	} else {
@@ -45,7 +46,8 @@ func (r *tlcReader) addState(b *assignmentBlock) {
 func (r *tlcReader) beginRun(b *assignmentBlock) {
 	var first *assignmentBlock
 	if n := len(r.orphans); n > 0 && b.heading.number == 2 && slices.Contains(r.orphans[n-1].names, b.names[0]) {
-		first, r.orphans = r.orphans[n-1], r.orphans[:n-1]
+		first = r.orphans[n-1]
+		r.orphans = r.orphans[:n-1]
 	}
 	r.adoptTrailingBlocks()
 	run := &tlcRun{Trace: Trace{Tool: "TLC", Loop: -1}, printed: map[string]string{}}
@@ -79,7 +81,8 @@ func (r *tlcReader) appendState(b *assignmentBlock, number int, action Action) {
 		run.torn.addNumber(number)
 	}
 	run.States = append(run.States, State{Number: number, Action: action, Vars: vars})
-	run.closed, run.dangling = false, false
+	run.closed = false
+	run.dangling = false
 }
 
 // adoptHeadlessBlocks turns up to limit blocks without a heading into states of the current run. It discards the
@@ -124,8 +127,10 @@ func (r *tlcReader) discardBlock(b *assignmentBlock) {
 
 // endHeading deals with a heading that no assignment follows.
 func (r *tlcReader) endHeading() {
-	h, run := r.heading, r.currentRun()
-	if r.heading = nil; h == nil || run == nil || run.Ends != Stopped {
+	h := r.heading
+	run := r.currentRun()
+	r.heading = nil
+	if h == nil || run == nil || run.Ends != Stopped {
 		return
 	}
 	if h.ends == Stopped {
@@ -133,7 +138,8 @@ func (r *tlcReader) endHeading() {
 		return
 	}
 	r.adoptTrailingBlocks()
-	run.Ends, run.closed = h.ends, true
+	run.Ends = h.ends
+	run.closed = true
 	if h.ends == Stuttering {
 		if last := run.lastStateNumber(); h.number > last+1 {
 			run.warn(fmt.Sprintf("The states between state %d and the stuttering in state %d are missing.", last, h.number))
@@ -141,7 +147,8 @@ func (r *tlcReader) endHeading() {
 		return
 	}
 	run.Loop = slices.IndexFunc(run.States, func(s State) bool { return s.Number == h.number })
-	if run.Back = h.parseAction(); run.Back.Name == "" {
+	run.Back = h.parseAction()
+	if run.Back.Name == "" {
 		run.Back.Name = "Next"
 	}
 	if run.Loop < 0 && run.err == nil {
@@ -154,7 +161,8 @@ func (r *tlcReader) closeRun() {
 	r.endHeading()
 	r.adoptTrailingBlocks()
 	if run := r.currentRun(); run != nil {
-		run.closed, run.position = true, r.messages.position
+		run.closed = true
+		run.position = r.messages.position
 	}
 }
 
@@ -196,7 +204,8 @@ func (r *tlcReader) finishTraces(o readOptions) ([]*Trace, error) {
 		search.completed = true // TLC finds a deadlock or a loop only in states that it has expanded
 	}
 	for _, t := range traces {
-		if t.search = r.messages.search; r.messages.byApalache {
+		t.search = r.messages.search
+		if r.messages.byApalache {
 			t.Tool = "Apalache"
 		}
 		t.isCorrected = r.wasCutAtFence
@@ -208,12 +217,14 @@ func (r *tlcReader) finishTraces(o readOptions) ([]*Trace, error) {
 // checkAndComplete checks the run for signs of missing parts, and gives each state all variables.
 // opened says that the output has TLC's opening lines, and so should have its closing lines.
 func (run *tlcRun) checkAndComplete(o readOptions, opened bool) error {
-	states, variables := run.States, len(run.printed)
+	states := run.States
+	variables := len(run.printed)
 	if err := o.checkSize(len(states), variables); err != nil {
 		return err
 	}
 	isPartial := func(s State) bool { return len(s.Vars) < variables }
-	firstPartial, last := slices.IndexFunc(states, isPartial), len(states)-1
+	firstPartial := slices.IndexFunc(states, isPartial)
+	last := len(states) - 1
 	// -difftrace may repeat a value, but then most states are partial.
 	mostlyPartial := last > 2 && 2*len(slices.DeleteFunc(slices.Clone(states), isPartial)) < len(states)
 	isDiff := (!run.repeats || mostlyPartial) && firstPartial > 0 && (firstPartial < last || run.closed)

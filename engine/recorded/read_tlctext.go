@@ -52,7 +52,8 @@ func isTLCOutput(text string) bool {
 func readTLCText(ctx context.Context, in source) ([]*Trace, error) {
 	r := tlcReader{values: map[string]value.Value{}, blockOf: map[string]int{}}
 	for line := range strings.SplitSeq(in.text, "\n") {
-		if r.line++; r.line%1024 == 0 && ctx.Err() != nil {
+		r.line++
+		if r.line%1024 == 0 && ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
 		r.afterFence = r.afterFence || in.fences[r.line]
@@ -173,7 +174,8 @@ func (r *tlcReader) beginAssignment(name, text string) {
 		if r.heading == nil && r.messages.initial {
 			r.heading = &heading{number: 1, action: []string{"<Initial predicate>"}}
 		}
-		r.block, r.heading = &assignmentBlock{heading: r.heading, adjacent: adjacent, spaced: r.afterBlank}, nil
+		r.block = &assignmentBlock{heading: r.heading, adjacent: adjacent, spaced: r.afterBlank}
+		r.heading = nil
 		r.blocks++
 	} else {
 		r.endValue()
@@ -215,7 +217,8 @@ func (r *tlcReader) endBlock() {
 	}
 	r.endValue()
 	b := r.block
-	if r.block = nil; b.heading == nil {
+	r.block = nil
+	if b.heading == nil {
 		r.orphans = append(r.orphans, b)
 	} else {
 		r.addState(b)

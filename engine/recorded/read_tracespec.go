@@ -46,11 +46,15 @@ func readTraceSpec(ctx context.Context, in source) ([]*Trace, error) {
 	case !strings.HasPrefix(rest, ">>"):
 		t.markCut("the next state cannot be read")
 	case start >= 1 && start <= len(t.States):
-		t.Ends, t.Loop, t.Back, t.Finding.Kind = Looping, start-1, Action{Name: "Next"}, Property
+		t.Ends = Looping
+		t.Loop = start - 1
+		t.Back = Action{Name: "Next"}
+		t.Finding.Kind = Property
 	case strings.Contains(in.text, "_TTraceLassoStart"):
 		t.markCut("it does not say where its loop begins")
 	case temporalRule.occursIn(in.text):
-		t.Ends, t.Finding.Kind = Stuttering, Property
+		t.Ends = Stuttering
+		t.Finding.Kind = Property
 	}
 	return []*Trace{t}, nil
 }

@@ -25,7 +25,8 @@ var linesToEntries = strings.NewReplacer("Line %s", "Entry %s", "Lines %s", "Ent
 func (t *faultList) addNumber(number int) { t.addName(strconv.Itoa(number)) }
 
 func (t *faultList) addName(name string) {
-	if t.count++; t.count <= maxListed {
+	t.count++
+	if t.count <= maxListed {
 		t.first = append(t.first, name)
 	}
 }
@@ -95,7 +96,8 @@ func (t *Trace) warnOfMissingStates(first int) {
 			gaps.addName(fmt.Sprintf("%d to %d", from, s.Number-1))
 		}
 	}
-	singular, plural := "State %s is missing.", "States %s are missing."
+	singular := "State %s is missing."
+	plural := "States %s are missing."
 	if gaps.count == 1 && strings.Contains(gaps.first[0], " ") {
 		singular = plural
 	}
@@ -119,7 +121,8 @@ func (t *Trace) warnOfMissingVariables() {
 		if len(s.Vars) >= len(names) {
 			continue
 		}
-		if states.addNumber(s.Number); states.count > 1 {
+		states.addNumber(s.Number)
+		if states.count > 1 {
 			continue
 		}
 		for _, v := range s.Vars {

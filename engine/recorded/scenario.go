@@ -13,14 +13,17 @@ import (
 
 // buildScenario returns a scenario whose run is the trace.
 func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Scenario, error) {
-	last, events := t.States[len(t.States)-1], newTraceEvents(t, texts)
+	last := t.States[len(t.States)-1]
+	events := newTraceEvents(t, texts)
 	layoutFor := newProcessLayoutFinder(t)
-	guess, definition := layoutFor(layoutChoice{}), texts.definitionOfProperty(t)
+	guess := layoutFor(layoutChoice{})
+	definition := texts.definitionOfProperty(t)
 	reads := t.formulaVariables()
 	if definition != nil {
 		reads = definition.Variables
 	}
-	sources, namingField := guess.findNameSources(), guess.findNamingField()
+	sources := guess.findNameSources()
+	namingField := guess.findNamingField()
 	build := cacheMachines(func(u engine.Setup) engine.Machine {
 		chosen, hidden := t.displayChoices(u)
 		r := &traceMachine{traceEvents: events, trace: t, hidden: hidden, reads: reads, layout: layoutFor(chosen), source: sources.chosenSource(u)}
@@ -80,7 +83,8 @@ func cacheMachines(build func(engine.Setup) engine.Machine) func(engine.Setup) e
 		} else {
 			found.machine = build(u)
 		}
-		if recent = append(recent, found); len(recent) > maxCachedMachines {
+		recent = append(recent, found)
+		if len(recent) > maxCachedMachines {
 			recent = slices.Delete(recent, 0, 1)
 		}
 		return found.machine
@@ -90,7 +94,8 @@ func cacheMachines(build func(engine.Setup) engine.Machine) func(engine.Setup) e
 // displayChoices returns what a setup chooses: the processes, the messages, and the variables that
 // are hidden.
 func (t *Trace) displayChoices(u engine.Setup) (choice layoutChoice, hidden map[string]bool) {
-	choice, hidden = layoutChoice{processes: chosenProcesses(u), messages: chosenMessages(u)}, map[string]bool{}
+	choice = layoutChoice{processes: chosenProcesses(u), messages: chosenMessages(u)}
+	hidden = map[string]bool{}
 	choices := map[string]string{}
 	for _, a := range u.All() {
 		choices[a.Key] = a.Choice

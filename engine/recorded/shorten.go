@@ -14,7 +14,8 @@ const maxComparedLetters = 4000
 // always get different texts.
 func shortenApart(values []value.Value, limit int) []string {
 	firsts := firstEqualPositions(values)
-	whole, texts := make([][]rune, len(values)), make([]string, len(values))
+	whole := make([][]rune, len(values))
+	texts := make([]string, len(values))
 	alike := map[string][]int{}
 	for i, v := range values {
 		if firsts[i] == i {
@@ -47,7 +48,8 @@ func shortenApart(values []value.Value, limit int) []string {
 
 // firstEqualPositions returns for each value the position of the first one that equals it.
 func firstEqualPositions(values []value.Value) []int {
-	index, firsts := value.NewIndex(values), make([]int, len(values))
+	index := value.NewIndex(values)
+	firsts := make([]int, len(values))
 	for i, v := range values {
 		firsts[i] = index.Find(v, -1)
 	}

@@ -38,7 +38,8 @@ func isSpec(text string) bool {
 // that is known.
 func (s *specSources) addModule(text string) {
 	if s.modules == nil {
-		s.modules, s.definitions = map[string][]string{}, map[string]Place{}
+		s.modules = map[string][]string{}
+		s.definitions = map[string]Place{}
 	}
 	module := moduleName(text)
 	if s.modules[module] != nil {
@@ -59,7 +60,8 @@ func (s specSources) actionSource(a Action) string {
 		return s.definitionOf(a.Name)
 	}
 	lines := s.modules[a.Place.Module]
-	first, last := a.Place.First-1, a.Place.Last
+	first := a.Place.First - 1
+	last := a.Place.Last
 	if first < 0 || last > len(lines) || first >= last {
 		return ""
 	}
@@ -76,7 +78,8 @@ func (s specSources) definitionOf(name string) string {
 	if !ok {
 		return ""
 	}
-	lines, last := s.modules[d.Module], d.First
+	lines := s.modules[d.Module]
+	last := d.First
 	for last < len(lines) && (indentWidth(lines[last]) > indentWidth(lines[d.First-1]) || strings.Trim(lines[last], " \t\r)}],") == "" && strings.TrimSpace(lines[last]) != "") {
 		last++
 	}

@@ -134,7 +134,8 @@ func (c *processLayout) findNameSources() nameSources {
 				continue
 			}
 			hasField := nestedField(v.Value, "action").Kind != value.None || nestedField(v.Value, "lastAction").Kind != value.None
-			if s.isLikely = actionVariable.MatchString(v.Name) || isHistory && historyVariable.MatchString(v.Name) || hasField; s.isLikely {
+			s.isLikely = actionVariable.MatchString(v.Name) || isHistory && historyVariable.MatchString(v.Name) || hasField
+			if s.isLikely {
 				likely = append(likely, s)
 			} else {
 				others = append(others, s)
@@ -170,7 +171,9 @@ func (c *processLayout) findNamingField() *nameSource {
 
 // namesMostSteps reports whether the variable changes, and has a name for more than half of the steps.
 func (s *nameSource) namesMostSteps() bool {
-	steps, unnamed, changes := s.trace.stepCount(), 0, false
+	steps := s.trace.stepCount()
+	unnamed := 0
+	changes := false
 	for from := 0; from < steps && 2*unnamed < steps; from++ {
 		if _, ok := s.actionAfter(from); !ok {
 			unnamed++
@@ -232,7 +235,9 @@ func (r *traceMachine) actionNamedBy(source *nameSource, from int) (a calledActi
 	_, a.Action, _ = r.trace.successor(from)
 	if source != nil {
 		if better, ok := source.actionAfter(from); ok {
-			a.Name, a.Args, a.fields = better.Name, better.Args, better.fields
+			a.Name = better.Name
+			a.Args = better.Args
+			a.fields = better.fields
 		}
 	}
 	return a

@@ -49,7 +49,8 @@ func TestUnequalMessagesReadDifferently(t *testing.T) {
 
 func TestErrorWithoutItsPrefix(t *testing.T) {
 	text := string(file(t, "misread/assert-without-error.out").Content)
-	got, want := openText(t, text).Title, openText(t, "Error: "+text).Title
+	got := openText(t, text).Title
+	want := openText(t, "Error: "+text).Title
 	if got != want || !strings.Contains(got, "the queue overflows") {
 		t.Errorf("the title is %q, want %q", got, want)
 	}

@@ -168,7 +168,8 @@ func enabledEventJSON(c engine.Choice) Enabled {
 
 // secondRunJSON returns the JSON of the other run of an address that compares two.
 func secondRunJSON(at address.Address, run *analysis.Run) *Second {
-	view, there := run.Trace.View(at.Step), run.Second.Trace.View(at.Step)
+	view := run.Trace.View(at.Step)
+	there := run.Second.Trace.View(at.Step)
 	j := &Second{
 		Setup: at.Second.All(), Name: NameOf(at.Second), Status: run.Second.Status(), Broken: []Broken{}, Cells: []Differs{},
 		Link: at.Alone(true).Stamped(there.Digest()).String(), Digest: there.Digest(),
@@ -197,7 +198,8 @@ func secondRunJSON(at address.Address, run *analysis.Run) *Second {
 }
 
 func newStep(trace engine.Trace, n int) Step {
-	step, event := trace.Steps[n], trace.Event(n)
+	step := trace.Steps[n]
+	event := trace.Event(n)
 	j := Step{
 		N: n, Event: event.Event, Code: event.Code, Label: trace.Words(n).Sentence,
 		Happened: step.Happened(), Reason: step.Reason,

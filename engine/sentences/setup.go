@@ -39,7 +39,8 @@ func SetupVersions(setup engine.Setup) string {
 	isAbsent := func(in engine.Setup, sw engine.Switch) bool { return sw.Absent != nil && sw.Absent(in) != "" }
 	var names []string
 	var onlyVersion string // the whole phrase, if names has one entry
-	components, asShipped := map[string][]string{}, 0
+	components := map[string][]string{}
+	asShipped := 0
 	for _, sw := range sc.Switches {
 		switch {
 		case !sw.Version || isAbsent(setup, sw):
@@ -54,7 +55,8 @@ func SetupVersions(setup engine.Setup) string {
 		name := "“" + sw.Choices[chosen].Title + "”"
 		onlyVersion = "with " + name
 		if hasPatch && isPatchVersion(patched, setup.Get(sw.Key)) {
-			name, onlyVersion = "the patch", "patched"
+			name = "the patch"
+			onlyVersion = "patched"
 		}
 		if !slices.Contains(names, name) {
 			names = append(names, name)
@@ -81,7 +83,8 @@ func SetupVersions(setup engine.Setup) string {
 // PageVersions is like [SetupVersions], but says "unpatched master" for an open bug of Ozone that no release has.
 // Beside the versions of releases, "unpatched" alone would seem to include them.
 func PageVersions(setup engine.Setup) string {
-	sc, words := setup.Scenario(), SetupVersions(setup)
+	sc := setup.Scenario()
+	words := SetupVersions(setup)
 	isOnMaster := sc.Unreleased && !sc.Standing.Fixed && systems.Of(sc).Name == "Ozone"
 	if isOnMaster && words == "unpatched" {
 		return "unpatched master"

@@ -8,7 +8,8 @@ import (
 )
 
 func TestNotesAreWords(t *testing.T) {
-	short, spelled := regexp.MustCompile(`^\S+$|/|\b(RUN|ARG|CODE|META|DN)\b`), 0
+	short := regexp.MustCompile(`^\S+$|/|\b(RUN|ARG|CODE|META|DN)\b`)
+	spelled := 0
 	for _, s := range scenarios.All() {
 		for _, c := range s.Claims {
 			if short.MatchString(Note(c)) {

@@ -60,7 +60,8 @@ type Span struct {
 func Of(components []engine.Component, t engine.Trace, at, from, to int, forks map[int]int) Diagram {
 	d := Diagram{Lanes: laneComponents(components, t), At: at, Loop: findLoopStart(t), Last: t.Len()}
 	for n := max(1, from); n <= to; n++ {
-		e, s := t.Event(n), t.Steps[n]
+		e := t.Event(n)
+		s := t.Steps[n]
 		step := Step{N: n, Lane: slices.Index(d.Lanes, e.Component), Brief: t.PageWords(n).Brief, Sign: e.Sign, Missed: !s.Happened(), Forks: forks[n]}
 		step.Breaking = slices.ContainsFunc(t.Breaks(n), engine.Verdict.Defect)
 		for _, p := range t.Passages(n) {

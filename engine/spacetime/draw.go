@@ -48,7 +48,8 @@ func (d Diagram) Draw() Picture {
 	}
 	high := p.foot + axis
 	if d.showsLoop() {
-		p.foot, high = p.foot+turn, high+turn
+		p.foot = p.foot + turn
+		high = high + turn
 	}
 	names := pen{d: d, column: p.column, foot: p.foot}
 	for i, name := range d.Lanes {
@@ -119,7 +120,8 @@ func (p *pen) drawBackground(high int) {
 
 // drawLanes draws the lanes, solid up to the step that is shown and dotted from there on.
 func (p *pen) drawLanes() {
-	all, done := len(p.d.Steps)*p.column, 0
+	all := len(p.d.Steps) * p.column
+	done := 0
 	for i, s := range p.d.Steps {
 		if s.N <= p.d.At {
 			done = (i + 1) * p.column
@@ -138,7 +140,8 @@ func (p *pen) drawLanes() {
 // drawStep draws a column: its arrows, the event on top of them, its label and its number.
 func (p *pen) drawStep(i int, s Step) {
 	ahead := s.N > p.d.At
-	x, y := p.columnMiddleX(i), p.laneY(s.Lane)
+	x := p.columnMiddleX(i)
+	y := p.laneY(s.Lane)
 	for k, a := range s.Arrows {
 		p.drawArrow(x+(2*k-len(s.Arrows)+1)*4, a, s.Lane, ahead)
 	}
@@ -173,13 +176,15 @@ func (p *pen) drawStep(i int, s Step) {
 // hasLabelBelow reports whether the label stands under the event: an arrow comes from above, and
 // none from below.
 func (s Step) hasLabelBelow() bool {
-	up, down := false, false
+	up := false
+	down := false
 	for _, a := range s.Arrows {
 		if a.From != s.Lane && a.To != s.Lane {
 			continue
 		}
 		other := a.From + a.To - s.Lane
-		up, down = up || other < s.Lane, down || other > s.Lane
+		up = up || other < s.Lane
+		down = down || other > s.Lane
 	}
 	return up && !down
 }
@@ -205,7 +210,8 @@ func (p *pen) drawArrow(x int, a Arrow, event int, ahead bool) {
 	if a.To < a.From {
 		way = -1
 	}
-	from, to := p.laneY(a.From), p.laneY(a.To)
+	from := p.laneY(a.From)
+	to := p.laneY(a.To)
 	if a.To == event {
 		to -= 7 * way
 	}
@@ -221,7 +227,8 @@ func (d Diagram) showsLoop() bool {
 
 // drawLoop draws the way back from the last step to the state that it equals.
 func (p *pen) drawLoop() {
-	from, to := len(p.d.Steps)*p.column-p.column/2, 2
+	from := len(p.d.Steps)*p.column - p.column/2
+	to := 2
 	if first := p.d.Steps[0].N; p.d.Loop >= first {
 		to = p.columnMiddleX(p.d.Loop - first)
 	}
@@ -236,7 +243,8 @@ func (p *pen) drawLoop() {
 // broken.
 func (p *pen) drawPropertyRow(r Row, y int) {
 	for _, s := range r.Spans {
-		x, end := (s.From-p.d.Steps[0].N)*p.column, (s.To-p.d.Steps[0].N+1)*p.column
+		x := (s.From - p.d.Steps[0].N) * p.column
+		end := (s.To - p.d.Steps[0].N + 1) * p.column
 		switch {
 		case s.Outcome == engine.Broken && s.Unpromised:
 			p.drawRect("unpromised", x+1, y+1, end-x-2, bar-2)

@@ -18,7 +18,8 @@ func (d Diagram) File(title, under string) string {
 	const edge, head = 16, 52
 	d.At = d.Last + 1 // nobody stands at a step of it
 	p := d.Draw()
-	wide, high := p.Wide+len(d.Steps)*d.columnWidth(), p.High
+	wide := p.Wide + len(d.Steps)*d.columnWidth()
+	high := p.High
 	for _, text := range []string{title, under} {
 		wide = max(wide, estimateTextWidth(text)*14/fontSize)
 	}

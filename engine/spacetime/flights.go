@@ -54,7 +54,8 @@ const (
 // flightEndpoints returns where the line of a flight begins and ends. It stops short of the
 // receiver's lane if the message does not arrive.
 func (p *pen) flightEndpoints(f Flight) (x1, y1, x2, y2 float64) {
-	first, half := p.d.Steps[0].N, float64(p.column)/2
+	first := p.d.Steps[0].N
+	half := float64(p.column) / 2
 	x1, y1 = float64(p.columnMiddleX(f.Start-first)), float64(p.laneY(f.From))
 	x2, y2 = float64(p.columnMiddleX(f.End-first)), float64(p.laneY(f.To))
 	switch {
@@ -85,9 +86,11 @@ func (p *pen) drawFlight(f Flight) {
 		return
 	}
 	length := math.Hypot(x2-x1, y2-y1)
-	dx, dy := (x2-x1)/length, (y2-y1)/length
+	dx := (x2 - x1) / length
+	dy := (y2 - y1) / length
 	if f.Received {
-		x2, y2 = x2-eventRadius*dx, y2-eventRadius*dy
+		x2 = x2 - eventRadius*dx
+		y2 = y2 - eventRadius*dy
 	}
 	if x1 < 0 {
 		x1, y1 = 0, y1-x1*dy/dx

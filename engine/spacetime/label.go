@@ -31,7 +31,8 @@ func (s Step) label() string {
 	const maxLetters = 100
 	letters := 0
 	for i := range s.Brief {
-		if letters++; letters > maxLetters {
+		letters++
+		if letters > maxLetters {
 			return s.Brief[:i] + "…"
 		}
 	}

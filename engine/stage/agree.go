@@ -29,7 +29,8 @@ func tickedPlaces(drawing scene.Scene) (ticked []placeKey) {
 // whether the replicas differ at that step, which includes lag. The text ends with outlook, the model's own sentence
 // about the step ([scene.Scene.Outlook]). If outlook is "", the text says how the replicas differ.
 func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool) {
-	relation, compared := b.relation(step), b.replicas.At(step)
+	relation := b.relation(step)
+	compared := b.replicas.At(step)
 	switch {
 	case relation == replicas.Uncompared:
 		verdict = "No property is violated at this step."

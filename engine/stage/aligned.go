@@ -24,13 +24,15 @@ func (r *renderer) newAlignedTable() *shownTable {
 		return nil
 	}
 	t := &shownTable{table: &table{replicas: r.Scene.Nodes}}
-	widths, need := []Em{}, Em(0)
+	widths := []Em{}
+	need := Em(0)
 	for _, aligned := range r.Scene.Aligned {
 		if !slices.ContainsFunc(t.replicas, func(n scene.Node) bool { return n.Place(aligned.Variable).Tree != nil }) {
 			continue // the reader has filtered it out
 		}
 		c := r.newAlignedColumn(aligned)
-		rows, i := t.rowsIn([]*column{c.column}), 0
+		rows := t.rowsIn([]*column{c.column})
+		i := 0
 		for i < len(t.sections) && (widths[i]+c.width > laterSectionRoom || !slices.Equal(t.sections[i].rows, rows)) {
 			i++
 		}

@@ -44,7 +44,8 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 			a.shipped = shipped.Forecast
 		}
 	}
-	if a.focus = firstHarmFocus(a.forecast); a.focus.harmPlaces == nil && a.shipped != nil {
+	a.focus = firstHarmFocus(a.forecast)
+	if a.focus.harmPlaces == nil && a.shipped != nil {
 		a.focus = firstHarmFocus(a.shipped)
 	}
 	return a
@@ -62,7 +63,8 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	if f := a.forecast; step == f.Trace.Len() && f.End == analysis.Well && f.Stop == analysis.OutOfBudget {
 		s.Judge(analysis.Healed) // What a bound of the model leaves undone gets no flag.
 	}
-	s.preset, s.pairedPlaces = a.preset, a.findPairedPlaces
+	s.preset = a.preset
+	s.pairedPlaces = a.findPairedPlaces
 	s.initialFocus = a.focus
 	s.cureNow = func() cure { return a.cureAt(step) }
 	a.labelVersions(s, step)
@@ -127,7 +129,9 @@ func sceneFlaggedByOutcome(f *analysis.Forecast, step int) scene.Scene {
 // scene. It compares with the same step of the shipped run, or with a later one if the harm is yet
 // to come.
 func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect {
-	end, acts, harm := a.shipped.Trace.Len(), a.forecast.Marks.Acts, a.shipped.Marks.Harm
+	end := a.shipped.Trace.Len()
+	acts := a.forecast.Marks.Acts
+	harm := a.shipped.Marks.Harm
 	beside := sceneFlaggedByOutcome(a.shipped, min(step, end))
 	switch {
 	case beside.HasFlag(scene.Harm) || beside.HasFlag(scene.Cause):
@@ -152,7 +156,8 @@ func firstHarmFocus(f *analysis.Forecast) (focus initialFocus) {
 		return focus
 	}
 	drawing := sceneFlaggedByOutcome(f, step)
-	harms, causes := flaggedSpots(drawing, scene.Harm), flaggedSpots(drawing, scene.Cause)
+	harms := flaggedSpots(drawing, scene.Harm)
+	causes := flaggedSpots(drawing, scene.Cause)
 	for _, at := range slices.Concat(harms[:min(1, len(harms))], causes[:min(1, len(causes))]) {
 		focus.harmPlaces = append(focus.harmPlaces, at.placeKey)
 	}

@@ -95,7 +95,8 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 // that lies beyond the tail, the last stretch extends to it.
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 	b := &Band{trace: f.Trace, replicas: f.Replicas(), lastStep: last, isChecked: true}
-	failures, convergence := b.nameFailures(f), f.Convergence()
+	failures := b.nameFailures(f)
+	convergence := f.Convergence()
 	// A model that compares no replicas has no convergence, so the end of a fixed run takes its place.
 	showsGoodEnd := !f.Trace.ComparesReplicas() && f.Marks.Acts >= 0 && endsWell(f)
 	for n := range min(last, f.Trace.Len()) + 1 {
@@ -123,7 +124,8 @@ func (b *Band) nameFailures(f *analysis.Forecast) []string {
 	if !b.replicas.HasData() {
 		return declared
 	}
-	labels, beganDiverged := slices.Clone(declared), false
+	labels := slices.Clone(declared)
+	beganDiverged := false
 	for n, label := range declared {
 		hasDiverged := b.relation(n) == replicas.Diverged
 		if n == 0 || label != declared[n-1] {
@@ -309,7 +311,8 @@ func (b *Band) words() (all []bandWord) {
 			need := (TextWidth(text) + 0.4) * TimelineWidth / Em(max(1, right-left))
 			if text != "" && need <= widest {
 				class := joinClasses(string(s.mood), need.From(), textIf(longer <= widest, longer.Below()))
-				all, longer = append(all, bandWord{text, class, float64(left) * 100 / TimelineWidth}), need
+				all = append(all, bandWord{text, class, float64(left) * 100 / TimelineWidth})
+				longer = need
 			}
 		}
 	}

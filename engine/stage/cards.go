@@ -86,7 +86,8 @@ func (t tier) widthShare(n scene.Node) float64 {
 // recordSpans stores in l.spans the left and right edge of each node of the row t, together with the
 // given index, which is the number of that row or stripTier.
 func (l cardGrid) recordSpans(index int, t tier) {
-	total, left := float64(t.blanks), 0.0
+	total := float64(t.blanks)
+	left := 0.0
 	for _, node := range t.nodes {
 		total += t.widthShare(node)
 	}

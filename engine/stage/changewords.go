@@ -30,7 +30,8 @@ func describeDifference(n scene.Node, old, now scene.Place) string {
 }
 
 func describeQueueChange(n scene.Node, old, now []scene.Item) string {
-	added, removed := itemsNotIn(old, now), itemsNotIn(now, old)
+	added := itemsNotIn(old, now)
+	removed := itemsNotIn(now, old)
 	switch {
 	case len(now) == 0:
 		return "is now empty"

@@ -73,7 +73,8 @@ func (c shownColumn) wordedPlace(row int) (p scene.Place) {
 		return p
 	}
 	p = cell.place.Place
-	p.Items, p.Marks = slices.Clone(p.Items), nil
+	p.Items = slices.Clone(p.Items)
+	p.Marks = nil
 	for i, item := range p.Items {
 		switch {
 		case i >= len(c.heads):

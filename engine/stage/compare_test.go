@@ -29,7 +29,8 @@ func modelWithoutData() *engine.Scenario {
 				Name: "count", Key: "c", Fair: true,
 				Unless: func(t turn) string { return kit.Only(*t.Me >= 2, "it is done") },
 				Do: func(t turn) {
-					if *t.Me++; *t.Me == 2 && setup.Is(t.Name(), "shipped") {
+					*t.Me++
+					if *t.Me == 2 && setup.Is(t.Name(), "shipped") {
 						*t.Me += t.I
 					}
 				},
@@ -63,7 +64,8 @@ func TestModelWithoutData(t *testing.T) {
 	} {
 		setup, schedule, _ := s.Preset(c.preset)
 		account := analysis.NewAccount(analysis.Replaying(), address.Of(s, setup, schedule))
-		f, step := account.Forecast, c.step
+		f := account.Forecast
+		step := c.step
 		if f.Replicas().HasData() {
 			t.Fatal("this test needs a model without Data")
 		}

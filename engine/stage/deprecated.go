@@ -39,7 +39,8 @@ func SurveySigns(setup engine.Setup) (signs Signs) {
 		traces = append(traces, engine.Replay(m, events))
 	}
 	for seed := range uint64(walks) {
-		random, t := seed, engine.Replay(m, nil)
+		random := seed
+		t := engine.Replay(m, nil)
 		for t.Len() < steps {
 			can, _ := t.Next(t.Len())
 			if len(can) == 0 {

@@ -115,7 +115,8 @@ func countLines(paragraphs [][]Em, width Em) (lines int) {
 		var free Em
 		for _, word := range words {
 			if word > free {
-				lines, free = lines+1, width
+				lines = lines + 1
+				free = width
 			}
 			free -= word
 		}
@@ -127,10 +128,12 @@ func countLines(paragraphs [][]Em, width Em) (lines int) {
 // and between a lower-case and an upper-case letter.
 func splitIdentifiers(text string) []string {
 	var pieces []string
-	from, last := 0, rune(0)
+	from := 0
+	last := rune(0)
 	for i, r := range text {
 		if i > from && (last == '_' && r != '_' || unicode.IsUpper(r) && unicode.IsLower(last)) {
-			pieces, from = append(pieces, text[from:i]), i
+			pieces = append(pieces, text[from:i])
+			from = i
 		}
 		last = r
 	}

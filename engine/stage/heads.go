@@ -30,7 +30,8 @@ func nameSlots(places []scene.Place) (isLog bool, names []string) {
 	case !slices.ContainsFunc(places, isUnnumbered):
 		return true, nil
 	}
-	if names = sharedNames(places, func(item scene.Item) string { return item.Text }); names == nil {
+	names = sharedNames(places, func(item scene.Item) string { return item.Text })
+	if names == nil {
 		names = sharedNames(places, func(item scene.Item) string { return item.Sub })
 	}
 	return false, names
@@ -137,11 +138,14 @@ func withoutHead(item scene.Item, name string) scene.Item {
 	switch {
 	case name == "":
 	case item.Sub == name:
-		item.Sub, item.Term = "", ""
+		item.Sub = ""
+		item.Term = ""
 	case item.Text == name:
-		item.Text, item.Sub = cmp.Or(item.Sub, looks[item.Look].words, "present"), ""
+		item.Text = cmp.Or(item.Sub, looks[item.Look].words, "present")
+		item.Sub = ""
 	case item.Sub != "" && strings.HasSuffix(name, " "+item.Text):
-		item.Text, item.Sub = item.Sub, ""
+		item.Text = item.Sub
+		item.Sub = ""
 	}
 	return item
 }
@@ -163,11 +167,14 @@ func (h head) nameInTwoLines() []string {
 	for _, piece := range splitIdentifiers(h.name) {
 		pieces = slices.AppendSeq(pieces, strings.SplitAfterSeq(piece, " "))
 	}
-	lines, longest := []string{h.name}, TextWidth(h.name)
+	lines := []string{h.name}
+	longest := TextWidth(h.name)
 	for i := 1; i < len(pieces); i++ {
-		first, second := strings.Join(pieces[:i], ""), strings.Join(pieces[i:], "")
+		first := strings.Join(pieces[:i], "")
+		second := strings.Join(pieces[i:], "")
 		if width := max(TextWidth(first), TextWidth(second)); width < longest {
-			lines, longest = []string{first, second}, width
+			lines = []string{first, second}
+			longest = width
 		}
 	}
 	return lines

@@ -75,7 +75,8 @@ func (r *renderer) heightWithFold(t *shownTable) Em {
 // isShort reports whether the stage leaves room for a timeline of the full width. If the run's preset names versions
 // on its nodes, those lines count in every version, so that the timeline keeps its form when the reader switches.
 func (r *renderer) isShort(t *shownTable) bool {
-	tallest, stage := *r, *r.Stage
+	tallest := *r
+	stage := *r.Stage
 	stage.hasOtherVersions = r.hasOtherVersions || r.presetHasOtherVersions
 	tallest.Stage = &stage
 	return tallest.heightWithFold(t) <= shortHeight
@@ -151,8 +152,11 @@ func placesHeight(places []scene.Place) Em {
 	used := 0
 	for _, p := range places {
 		span := cmp.Or(p.Span, scene.Columns)
-		if used += span; used > scene.Columns {
-			above, row, used = above+row, 0, span
+		used += span
+		if used > scene.Columns {
+			above = above + row
+			row = 0
+			used = span
 		}
 		switch {
 		case p.Large:

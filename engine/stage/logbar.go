@@ -66,7 +66,8 @@ func (c *column) conflictsBefore(end int) bool {
 			if p == nil || p.Data == nil || slot >= len(p.Data.Content) || p.Data.Content[slot] == "" {
 				continue
 			}
-			if seen = cmp.Or(seen, p.Data.Content[slot]); seen != p.Data.Content[slot] {
+			seen = cmp.Or(seen, p.Data.Content[slot])
+			if seen != p.Data.Content[slot] {
 				return true
 			}
 		}
@@ -86,7 +87,8 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 	spreadBadge(entries)
 	states := make([]state, len(entries))
 	for i, e := range entries {
-		if states[i] = (state{word: e.Text, isOutstanding: true}); !e.isHidden && i < len(heads) {
+		states[i] = (state{word: e.Text, isOutstanding: true})
+		if !e.isHidden && i < len(heads) {
 			states[i] = state{c.entryWord(i, e.Item, heads[i]), e.Look, e.Flag, e.isBadge && !isAbsent(e.Item) || e.shippedNote != ""}
 			entries[i].slotName = heads[i].String()
 		}
@@ -118,7 +120,8 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 // spreadBadge gives a whole gap in a log the badge of its first entry, so that the gap stays one stretch.
 func spreadBadge(entries []shownItem) {
 	for i := 1; i < len(entries); i++ {
-		previous, e := entries[i-1], &entries[i]
+		previous := entries[i-1]
+		e := &entries[i]
 		continuesGap := isAbsent(previous.Item) && isAbsent(e.Item) && e.Flag == previous.Flag
 		if previous.isBadge && continuesGap {
 			e.isBadge, e.class = true, e.class+" badged"
@@ -143,7 +146,8 @@ func uncutParts(stretch []shownItem) (parts [][]shownItem) {
 	first := 0
 	for i, e := range stretch {
 		if e.signs&signChanged != stretch[first].signs&signChanged {
-			parts, first = append(parts, stretch[first:i]), i
+			parts = append(parts, stretch[first:i])
+			first = i
 		}
 	}
 	return append(parts, stretch[first:])
@@ -177,10 +181,12 @@ func (c shownColumn) showsSharedState() bool {
 // levelLog gives all entries of a log one look, and moves its checkpoint or its purge into the hint.
 func (p *shownPlace) levelLog() {
 	isPurged := slices.ContainsFunc(p.Items, func(e scene.Item) bool { return e.Look == scene.Deleted })
-	p.Hint, p.Cover = cmp.Or(p.Cover.Label, textIf(isPurged, "log purged"), p.Hint), scene.Mark{}
+	p.Hint = cmp.Or(p.Cover.Label, textIf(isPurged, "log purged"), p.Hint)
+	p.Cover = scene.Mark{}
 	for i := range p.rows[0] {
 		if e := &p.rows[0][i]; !isAbsent(e.Item) && !e.isCured {
-			e.Look, e.highlight = scene.Applied, highlight{class: "thing " + looks[scene.Applied].class}
+			e.Look = scene.Applied
+			e.highlight = highlight{class: "thing " + looks[scene.Applied].class}
 		}
 	}
 }

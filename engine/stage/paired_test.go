@@ -34,7 +34,8 @@ func TestComparedRunsShowTheCause(t *testing.T) {
 					if !isInVersion || !slices.ContainsFunc(p.Items, func(item scene.Item) bool { return item.Flag == scene.Cause }) {
 						continue
 					}
-					if checked++; !strings.Contains(html.String(), `data-place="`+p.ID()+`"`) {
+					checked++
+					if !strings.Contains(html.String(), `data-place="`+p.ID()+`"`) {
 						t.Errorf("%s lacks %q", run.At, p.Title)
 					}
 				}

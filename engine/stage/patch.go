@@ -112,9 +112,11 @@ const unpatched = "unpatched: "
 // trimSharedLeadingWords returns label without the leading words that it shares with the other
 // label. It always keeps the last word.
 func trimSharedLeadingWords(label, other string) string {
-	words, others := strings.Fields(label), strings.Fields(other)
+	words := strings.Fields(label)
+	others := strings.Fields(other)
 	for len(words) > 1 && len(others) > 1 && words[0] == others[0] {
-		words, others = words[1:], others[1:]
+		words = words[1:]
+		others = others[1:]
 	}
 	return strings.Join(words, " ")
 }

@@ -52,7 +52,8 @@ var (
 func marked(markup, classes string) (all []string) {
 	at := map[string]string{}
 	for _, m := range element.FindAllStringSubmatch(markup, -1) {
-		if at[m[2]] = m[3]; m[2] == "node" {
+		at[m[2]] = m[3]
+		if m[2] == "node" {
 			at["place"] = ""
 		}
 		lacks := func(class string) bool { return !slices.Contains(strings.Fields(m[1]), class) }

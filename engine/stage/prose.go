@@ -36,9 +36,11 @@ func Prose(sentence string, s *Stage) templ.Component {
 			length, found.definition = termPrefixLength(rest, terms[t]), Define(s.scenario, terms[t])
 			terms = slices.Delete(terms, t, t+1)
 		}
-		if found.text = rest[:length]; length > 0 {
+		found.text = rest[:length]
+		if length > 0 {
 			all = append(all, phrase{text: sentence[start:i]}, found)
-			start, i = i+length, i+length-1
+			start = i + length
+			i = i + length - 1
 		}
 	}
 	return phrases(append(all, phrase{text: sentence[start:]}))

@@ -33,7 +33,8 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 	counts := map[int][]shownItem{} // by the position of the first item that each stands for
 	for shown := 1; shown < len(items) && needs[shown-1] <= widest; shown++ {
 		if least, most := needs[shown-1], needs[shown]; least < most {
-			at, count := slices.Min(order[shown:]), strconv.Itoa(len(items)-shown)
+			at := slices.Min(order[shown:])
+			count := strconv.Itoa(len(items) - shown)
 			counts[at] = append(counts[at], shownItem{
 				Item:      scene.Item{Text: nameRest(items[at].Item, count)},
 				highlight: highlight{class: joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below()))},
@@ -94,7 +95,8 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 		if rows > 1 { // each row but the last may end with a gap
 			need = max(longest, (need+longest*Em(rows-1))/Em(rows))
 		}
-		if needs[rank] = need; need <= widest {
+		needs[rank] = need
+		if need <= widest {
 			needs[rank] = need.roundUpToBreakpoint()
 		}
 	}

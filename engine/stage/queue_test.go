@@ -44,7 +44,8 @@ func TestQueueAtEveryWidth(t *testing.T) {
 			}
 		}
 		for width := 1; width < 130; width++ {
-			shown, total := shownAt(markup, width), 0
+			shown := shownAt(markup, width)
+			total := 0
 			for _, text := range shown {
 				rest, _ := strconv.Atoi(strings.TrimSuffix(text, " more"))
 				total += max(1, rest)

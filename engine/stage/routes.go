@@ -34,7 +34,9 @@ func (r *renderer) routeClass(route route) string {
 func groupMessagesByRoute(passages []engine.Passage) []route {
 	var routes []route
 	for _, p := range passages {
-		ends, text, delivery := p.Named(), p.PageLabel(), pending
+		ends := p.Named()
+		text := p.PageLabel()
+		delivery := pending
 		if p.Phase != engine.Delivered {
 			text += " " + p.Phase.String()
 		}
@@ -48,7 +50,8 @@ func groupMessagesByRoute(passages []engine.Passage) []route {
 		if i < 0 {
 			i, routes = len(routes), append(routes, route{from: ends.From, to: ends.To, delivery: delivery})
 		}
-		if routes[i].delivery = min(routes[i].delivery, delivery); !slices.Contains(routes[i].texts, text) {
+		routes[i].delivery = min(routes[i].delivery, delivery)
+		if !slices.Contains(routes[i].texts, text) {
 			routes[i].texts = append(routes[i].texts, text)
 		}
 	}

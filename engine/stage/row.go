@@ -55,7 +55,8 @@ func widenValues(row []*column, spare Em) {
 	for _, c := range slices.Backward(row) {
 		if c.isSingleValue() && c.density > roomy {
 			more := max(0, min(spare, Em(int(c.extent.slot[1]))-c.width))
-			c.width, spare = c.width+more, spare-more
+			c.width = c.width + more
+			spare = spare - more
 		}
 	}
 }
@@ -68,7 +69,8 @@ func (r *renderer) planToFit(columns []*column) {
 		densities = []density{roomy, numbered}
 	}
 	for _, d := range densities {
-		if planDensely(columns, r.layout.lines, d); widthOf(columns) <= r.layout.room {
+		planDensely(columns, r.layout.lines, d)
+		if widthOf(columns) <= r.layout.room {
 			return
 		}
 	}

@@ -174,7 +174,8 @@ func TestFoldOfAnotherModuleHasChips(t *testing.T) {
 	} {
 		at := parseRunLink(t, link)
 		foreign := *at.Scenario
-		foreign.CaptionsTellChanges, foreign.Presets = false, nil
+		foreign.CaptionsTellChanges = false
+		foreign.Presets = nil
 		drawn := stage.New(&foreign, engine.Replay(at.Setup.Machine(), at.Schedule), at.Step, at.Step-1)
 		markup := render(t, drawn.Render(stage.Options{}))
 		if got := readTable(markup); got.foldedChange != want || got.marked != nil || !strings.Contains(markup, "has-chips") {

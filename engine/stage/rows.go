@@ -208,7 +208,10 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 
 // fillCell fills cell with the items and marks of p, and adapts their texts to the column c.
 func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
-	p.Span, p.Flows, p.Descends, p.Large = 0, false, false, false
+	p.Span = 0
+	p.Flows = false
+	p.Descends = false
+	p.Large = false
 	if p.Shape == scene.Queue {
 		p.Rows = 1
 	}

@@ -112,7 +112,8 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	if since != step {
 		st.before = sceneAt(t, since)
 	}
-	if st.initial = st.before; since > 0 && !hasTrees(st.Scene) {
+	st.initial = st.before
+	if since > 0 && !hasTrees(st.Scene) {
 		st.initial = sceneAt(t, 0)
 	}
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {

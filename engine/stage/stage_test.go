@@ -59,7 +59,8 @@ func relayView(s *relay, _ engine.Tallies) engine.View {
 	panel := func(key string, has bool, inbox string) engine.Panel {
 		entry := engine.Cell{Key: "1", Label: "entry 1", Value: engine.Absent}
 		if has {
-			entry.Value, entry.Slot = "written", engine.SlotDone
+			entry.Value = "written"
+			entry.Slot = engine.SlotDone
 		}
 		return engine.Panel{Key: key, Kind: "replica", Title: key, Tables: []engine.Table{
 			{Key: "log", Title: "log", Shape: engine.Strip, Cells: []engine.Cell{entry}},
@@ -184,7 +185,8 @@ func TestAgreement(t *testing.T) {
 
 func TestBand(t *testing.T) {
 	unchecked := relayModel()
-	unchecked.Properties, unchecked.Differs = nil, nil
+	unchecked.Properties = nil
+	unchecked.Differs = nil
 	path := regexp.MustCompile(`class="(\w+)" d="([^"]*)"`)
 	for want, m := range map[string]engine.Model[relay]{
 		"replicas: agree M0 5H250, differ M250 5H750, broken M750 5H1000": relayModel(),

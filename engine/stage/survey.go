@@ -87,7 +87,8 @@ func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 func (v *survey) addRun(f *analysis.Forecast) {
 	start := Sample(sceneAt(f.Trace, 0), scene.Scene{}, "")
 	columns := start.newColumns(start.replicasOf(start.initial))
-	shape, rowShape := shapeKey(start.initial), rowShapeKey(start.initial)
+	shape := shapeKey(start.initial)
+	rowShape := rowShapeKey(start.initial)
 	for _, c := range columns {
 		c.Key = c.ID() // derived once
 	}

@@ -31,7 +31,8 @@ var comparedCells = map[string]map[string]string{
 
 // cellsDiffer reports whether two replicas that count have different values in some cells.
 func cellsDiffer(view engine.View, replicas []scene.Node, rows *regexp.Regexp) (differs, isCompared bool) {
-	values, counted := map[string][]string{}, map[string]bool{}
+	values := map[string][]string{}
+	counted := map[string]bool{}
 	for cell := range view.Cells() {
 		i := slices.IndexFunc(replicas, func(n scene.Node) bool { return n.Key == cell.Panel.Key })
 		if i < 0 || replicas[i].Uncompared || replicas[i].Condition == scene.NotStarted || !rows.MatchString(cell.Row()) {
@@ -102,8 +103,10 @@ func TestSignsFollowTheCells(t *testing.T) { testSignsFollowTheCells(t, 1) }
 
 func testSignsFollowTheCells(t *testing.T, runs int) {
 	eachRandomRun(t, runs, func(t *testing.T, account *analysis.Account) {
-		f, annotator := account.Forecast, stage.NewAnnotator(account)
-		s, firstShape := f.Setup.Scenario(), ""
+		f := account.Forecast
+		annotator := stage.NewAnnotator(account)
+		s := f.Setup.Scenario()
+		firstShape := ""
 		for step := range f.Trace.Steps {
 			drawn := stage.New(s, f.Trace, step, max(0, step-1))
 			annotator.Annotate(drawn, step)
@@ -297,7 +300,8 @@ func TestNeighboursInALogMerge(t *testing.T) {
 func TestTableGivesNoAnswerAway(t *testing.T) {
 	drawn, _ := annotated(t, "hdds-17458?p=report", "", 15)
 	hide := func(key string) bool { return key == "om2/log/4" || key == "om2/answer/4" }
-	open, hidden := render(t, drawn.Render(stage.Options{})), render(t, drawn.Render(stage.Options{Hide: hide}))
+	open := render(t, drawn.Render(stage.Options{}))
+	hidden := render(t, drawn.Render(stage.Options{Hide: hide}))
 	for _, hint := range []string{"flushed fewer", "diverged", "keeps the bucket"} {
 		if !strings.Contains(open, hint) || strings.Contains(hidden, hint) {
 			t.Errorf("%q does not go with the values", hint)
@@ -329,7 +333,8 @@ func TestLayoutFollowsFromTheScene(t *testing.T) {
 		{"outside and wide", []scene.Node{node("a", scene.Regular, "x"), node("b", scene.Outside, "x"), node("c", scene.Wide, "x")}, true, ": "},
 	} {
 		m := relayModel()
-		if m.Scene = func(*relay, scene.Context) scene.Scene { return scene.Scene{Nodes: c.nodes} }; !c.differs {
+		m.Scene = func(*relay, scene.Context) scene.Scene { return scene.Scene{Nodes: c.nodes} }
+		if !c.differs {
 			m.Differs = nil
 		}
 		drawn := stage.New(&engine.Scenario{}, replay(m), 0, 0)

@@ -102,7 +102,8 @@ func (c *column) slotWidth(p scene.Place, i, lines int) Em {
 	case c.isLog:
 		return 0 // see leastEntryWidth
 	case i == findHintedSlot(p) && lines == firstSectionLines && isInRow(p):
-		item.Text, item.Sub = "▲ cause: "+item.Text, p.Hint
+		item.Text = "▲ cause: " + item.Text
+		item.Sub = p.Hint
 	case i < len(c.slotNames):
 		item = withoutHead(item, c.slotNames[i])
 	case c.isSingleValue() && item.Sub == "":
@@ -180,7 +181,9 @@ func planWidths(columns []*column, lines int) { planDensely(columns, lines, room
 func planDensely(columns []*column, lines int, d density) {
 	hasTwoLines := lines == firstSectionLines || slices.ContainsFunc(columns, (*column).hasHeads)
 	for _, c := range columns {
-		c.lines, c.density, c.hasSignLine = lines, d, false
+		c.lines = lines
+		c.density = d
+		c.hasSignLine = false
 		c.hasSignBelow = hasTwoLines && c.isCompared && !c.hasHeads()
 		c.hasHintBelow = hasTwoLines && lines == laterSectionLines && c.Shape == scene.Queue
 	}

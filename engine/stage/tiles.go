@@ -45,7 +45,8 @@ func (r *renderer) chooseTiles(row []*column) {
 		lines := 2 + c.tileNameLines() // with the number and the state
 		width := max(c.width, Em(math.Ceil(float64(c.tilePitch()*c.spanOf(len(c.Items))+columnGap))))
 		if lines+labelLines <= maxTileLines && widthOf(row)-c.width+width <= room {
-			c.hasTiles, c.width = true, width
+			c.hasTiles = true
+			c.width = width
 		}
 	}
 }

@@ -65,7 +65,8 @@ func membersClass(t scene.Tree) string {
 // memberClass returns the CSS classes of t, a member of a value with the layout parent. Unless parent is
 // [scene.Fields], the classes draw t as a box and animate it like an item.
 func memberClass(parent scene.Layout, t scene.Tree) string {
-	isBox, isNew := parent != scene.Fields, t.Change != scene.Unchanged && t.Change != scene.Removed
+	isBox := parent != scene.Fields
+	isNew := t.Change != scene.Unchanged && t.Change != scene.Removed
 	return joinClasses(textIf(isBox, "thing"), textIf(isBox && isNew, "changed"), textIf(!isBox && isInline(t), "inline"), changeMarks[t.Change].class)
 }
 

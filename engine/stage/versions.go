@@ -50,7 +50,8 @@ func findNodeVersion(setup engine.Setup, t engine.Trace, step int, component str
 
 // labelVersions gives the nodes of a stage a line for their versions, if a patch switch cannot show those at every step.
 func (a *Annotator) labelVersions(s *Stage, step int) {
-	setup, trace := a.forecast.Setup, a.forecast.Trace
+	setup := a.forecast.Setup
+	trace := a.forecast.Trace
 	if name, _ := a.account.Preset(); name != "" {
 		ofPreset, _, err := setup.Scenario().Preset(name)
 		s.presetHasOtherVersions = err == nil && runsOtherFix(ofPreset)
@@ -110,7 +111,8 @@ func findUpgrade(setup engine.Setup, t engine.Trace, step int, component string)
 		return "", 0
 	}
 	_ = engine.Contain(func() { // the account of the run reports a panic
-		key, since = upgradedTo(t.Steps[step].State, component), step
+		key = upgradedTo(t.Steps[step].State, component)
+		since = step
 		for key != "" && since > 0 && upgradedTo(t.Steps[since-1].State, component) == key {
 			since--
 		}

@@ -39,14 +39,16 @@ func (r *renderer) wiresAboveTier(l cardGrid, tier int) []wire {
 		from, hasSender := l.spans[route.from]
 		to, hasReceiver := l.spans[route.to]
 		touches := func(s span, exists bool) bool { return exists && max(s.tier, 0) == tier }
-		text, drawn := strings.Join(route.texts, ", "), len(all)
+		text := strings.Join(route.texts, ", ")
+		drawn := len(all)
 		switch leaves, enters := touches(from, hasSender), touches(to, hasReceiver); {
 		case route.from == route.to:
 		case leaves && enters:
 			w := wireBetween(from, to, text)
 			w.sender = r.nodeTitle(route.from)
 			if w.x1 != w.x2 {
-				w.lane, lanes = laneHeights[lanes%len(laneHeights)], lanes+1
+				w.lane = laneHeights[lanes%len(laneHeights)]
+				lanes = lanes + 1
 			}
 			all = append(all, w)
 		case leaves && from.tier != stripTier:
@@ -101,7 +103,8 @@ func wireBetween(from, to span, label string) wire {
 	covers := func(outer span, x float64) bool {
 		return outer.tier == stripTier && outer.left+2 < x && x < outer.right-2
 	}
-	tail, head := from.center()+wireShift, to.center()-wireShift
+	tail := from.center() + wireShift
+	head := to.center() - wireShift
 	switch {
 	case to.tier != stripTier && covers(from, head):
 		return verticalWire(head, gutterTop, label)

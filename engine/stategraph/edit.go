@@ -9,7 +9,8 @@ import (
 // that it changes: "change(door, heat)".
 func (g *Graph) labelEdgesByChangedVariables() {
 	const maxNames = 10_000
-	g.Unlabelled, g.Labels = true, nil
+	g.Unlabelled = true
+	g.Labels = nil
 	labels := map[string]uint32{}
 	var changed []string
 	for from := range g.starts.n {
@@ -32,7 +33,8 @@ func (g *Graph) labelEdgesByChangedVariables() {
 				label = uint32(len(g.Labels))
 				labels[name], g.Labels = label, append(g.Labels, name)
 			}
-			if e.Label = label | e.Label&lastEdgeBit; e.Label&lastEdgeBit != 0 {
+			e.Label = label | e.Label&lastEdgeBit
+			if e.Label&lastEdgeBit != 0 {
 				break
 			}
 		}

@@ -108,7 +108,8 @@ func (g *Graph) Find(values map[string]string) int {
 	for v, name := range g.Vars {
 		found := false
 		for id := range g.values[v].starts.n {
-			if found = g.Text(v, uint32(id)) == values[name]; found {
+			found = g.Text(v, uint32(id)) == values[name]
+			if found {
 				ids[v] = uint32(id)
 				break
 			}

@@ -38,13 +38,15 @@ func (r *reader) joinStatementLine(line []byte) error {
 		if _, rest := cutFingerprint(line); rest == nil || bytes.HasSuffix(line, []byte("];")) {
 			return r.readStatement(line) // as almost all lines do
 		}
-		r.pendingLine, r.inQuotes = r.lineNumber, false
+		r.pendingLine = r.lineNumber
+		r.inQuotes = false
 	} else if bytes.HasPrefix(line, []byte(`/\`)) {
 		r.pending = append(r.pending, `\n`...)
 	} else {
 		r.pending = append(r.pending, ' ')
 	}
-	if r.pending = append(r.pending, line...); len(r.pending) > maxLineBytes {
+	r.pending = append(r.pending, line...)
+	if len(r.pending) > maxLineBytes {
 		return fmt.Errorf("the state in line %d has more than %d MiB: this is no file of TLC", r.pendingLine, maxLineBytes>>20)
 	}
 	for rest := line; indexOfClosingQuote(rest) < len(rest); rest = rest[indexOfClosingQuote(rest)+1:] {
@@ -53,7 +55,8 @@ func (r *reader) joinStatementLine(line []byte) error {
 	if end := line[len(line)-1]; r.inQuotes || end != ';' && end != ']' {
 		return nil
 	}
-	line, r.pending = r.pending, nil
+	line = r.pending
+	r.pending = nil
 	return r.readStatement(line)
 }
 

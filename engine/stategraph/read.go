@@ -151,7 +151,8 @@ var layoutLine = regexp.MustCompile(`^(?:(?:strict )?digraph\b|subgraph\b|node\b
 func (r *reader) readOtherLine(line []byte) error {
 	switch {
 	case line[0] == '}' || bytes.HasPrefix(line, []byte("{rank")):
-		r.isPastStates, r.g.Cut = true, false
+		r.isPastStates = true
+		r.g.Cut = false
 	case r.ids.fingerprints.n == 0 && (line[0] == '"' || bytes.Contains(line, []byte("shape=record"))):
 		return ErrLiveness
 	case r.ids.fingerprints.n == 0 && bytes.HasPrefix(line, []byte("digraph")) && bytes.Contains(line, []byte(`[label="`)):
@@ -165,7 +166,8 @@ func (r *reader) readOtherLine(line []byte) error {
 // skipLine counts a line that is neither a state nor an edge.
 func (r *reader) skipLine(number int) {
 	const maxRemembered = 10
-	if r.g.Skipped++; r.g.Skipped <= maxRemembered {
+	r.g.Skipped++
+	if r.g.Skipped <= maxRemembered {
 		r.g.SkippedLines = append(r.g.SkippedLines, number)
 	}
 }
@@ -214,7 +216,8 @@ func (r *reader) readEdge(print int64, rest []byte) {
 		return
 	}
 	if r.source < 0 || print != r.sourceFingerprint {
-		r.source, r.sourceFingerprint = r.ensureState(print), print
+		r.source = r.ensureState(print)
+		r.sourceFingerprint = print
 		r.runs.add(edgeRun{uint32(r.source), uint32(r.g.edges.n)})
 	}
 	_, name, _ := bytes.Cut(rest, []byte(`label="`))

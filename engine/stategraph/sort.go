@@ -26,7 +26,8 @@ func (g *Graph) Sort(class func(from, to int, label uint32) uint32) map[uint32]i
 		slices.SortFunc(all, g.compareEdges)
 		all = slices.Compact(all)
 		for i, n := 0, 0; i < len(all); i++ {
-			if n++; i == 0 || all[i].Class != all[i-1].Class {
+			n++
+			if i == 0 || all[i].Class != all[i-1].Class {
 				n = 1
 			}
 			if most[all[i].Class] < n {
@@ -85,7 +86,8 @@ func (g *Graph) Several(name func(label string) string) map[string]bool {
 		from int
 		to   uint32
 	}
-	numbers, names := make([]int, len(g.Labels)), map[string]int{}
+	numbers := make([]int, len(g.Labels))
+	names := map[string]int{}
 	for i, label := range g.Labels {
 		n, known := names[name(label)]
 		if !known {
@@ -94,7 +96,8 @@ func (g *Graph) Several(name func(label string) string) map[string]bool {
 		}
 		numbers[i] = n
 	}
-	newest, several := make([]seen, len(names)), make([]bool, len(names))
+	newest := make([]seen, len(names))
+	several := make([]bool, len(names))
 	var all []Edge
 	for from := range g.starts.n {
 		all = g.Edges(from, all[:0])

@@ -64,7 +64,8 @@ func Groups(reports []*engine.Scenario) []Group {
 		system := Of(s)
 		i := slices.IndexFunc(groups, func(g Group) bool { return g.Name == system.Name })
 		if i < 0 {
-			if i = len(groups); system.Name == ozone.Name {
+			i = len(groups)
+			if system.Name == ozone.Name {
 				i = 0
 			}
 			groups = slices.Insert(groups, i, Group{System: system})

@@ -30,7 +30,8 @@ func TestOf(t *testing.T) {
 }
 
 func TestGroups(t *testing.T) {
-	etcd, known := engine.System{Name: "etcd"}, len(systems.Ozone().Glossary)
+	etcd := engine.System{Name: "etcd"}
+	known := len(systems.Ozone().Glossary)
 	var got []string
 	for _, g := range systems.Groups([]*engine.Scenario{
 		{ID: "a", System: etcd.WithTerms(engine.Term{Name: "WAL"})},

@@ -100,7 +100,8 @@ func (a axis) width() float64 { return a[len(a)-1].x }
 func packLoosest(slots []slot, last int) (a axis) {
 	for _, s := range spacings {
 		s.dot = min(s.dot, designWidth/2/float64(last+1))
-		if a = s.pack(slots, last); a.width() <= s.widest {
+		a = s.pack(slots, last)
+		if a.width() <= s.widest {
 			break
 		}
 	}
@@ -113,8 +114,10 @@ func (s spacing) clearance(side float64) float64 { return max(side*s.reserved, m
 
 // pack returns an axis in em, with each slot as far left as the spacing allows.
 func (s spacing) pack(slots []slot, last int) axis {
-	a, laneEnds := axis{{0, 0}}, map[int]float64{}
-	free, end := 0.0, 0.0 // from where the next step may stand, and where the texts end
+	a := axis{{0, 0}}
+	laneEnds := map[int]float64{}
+	free := 0.0
+	end := 0.0 // from where the next step may stand, and where the texts end
 	// place adds a step whose texts begin at from, and spreads the routine steps before it.
 	place := func(step int, from, x float64) {
 		before := a[len(a)-1].step
@@ -129,7 +132,11 @@ func (s spacing) pack(slots []slot, last int) axis {
 	}
 	earliest := func(step int) float64 { return free + s.dot*float64(step-a[len(a)-1].step) }
 	for len(slots) > 0 {
-		step, count, left, right, x := slots[0].step, 0, 0.0, 0.0, 0.0
+		step := slots[0].step
+		count := 0
+		left := 0.0
+		right := 0.0
+		x := 0.0
 		for ; count < len(slots) && slots[count].step == step; count++ {
 			own := slots[count]
 			if !own.isOnBand {
@@ -137,7 +144,8 @@ func (s spacing) pack(slots []slot, last int) axis {
 			}
 			x = max(x, laneEnds[own.lane]+own.left)
 		}
-		if x = max(x, earliest(step)+left); step == 0 {
+		x = max(x, earliest(step)+left)
+		if step == 0 {
 			a[0].x = x
 		} else {
 			place(step, x-left, x)
@@ -145,7 +153,8 @@ func (s spacing) pack(slots []slot, last int) axis {
 		for _, own := range slots[:count] {
 			laneEnds[own.lane], end = x+own.right+textGap, max(end, x+own.right)
 		}
-		free, slots = x+right, slots[count:]
+		free = x + right
+		slots = slots[count:]
 	}
 	end = max(end, earliest(last+1))
 	place(last+1, end, end)
@@ -158,7 +167,8 @@ func (a axis) x(step int) float64 {
 	if isKnot || i == len(a) {
 		return a[min(i, len(a)-1)].x
 	}
-	from, to := a[i-1], a[i]
+	from := a[i-1]
+	to := a[i]
 	return from.x + (to.x-from.x)*float64(step-from.step)/float64(to.step-from.step)
 }
 

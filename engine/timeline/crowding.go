@@ -75,7 +75,8 @@ func shelveEssentials(names []*name, step int, width float64) (shelves map[int][
 		shelves = map[int][]placement{}
 		fits := true
 		for _, n := range names {
-			text, count := n.text, len(shelves[n.shelf])
+			text := n.text
+			count := len(shelves[n.shelf])
 			if n.tier < 0 || text == "" {
 				continue
 			}
@@ -160,7 +161,8 @@ func shelveSome(shelf []placement, names []*name, width float64) []placement {
 			return hasMoved && p.isNearerToAny(others, width)
 		}
 		if len(next) > len(shelf) && !slices.ContainsFunc(next, misleads) {
-			shelf, bare = next, others
+			shelf = next
+			bare = others
 		}
 	}
 	return shelf
@@ -171,7 +173,8 @@ func shelveSome(shelf []placement, names []*name, width float64) []placement {
 // and then those nearest to the step.
 func rankNames(names []*name, step int) (ranked []*name, essential int) {
 	const leastEssential = -2
-	ranks, firstRanks := map[*name]int{}, map[look]int{failure: -4, cause: -3, effect: leastEssential}
+	ranks := map[*name]int{}
+	firstRanks := map[look]int{failure: -4, cause: -3, effect: leastEssential}
 	for _, n := range names {
 		switch {
 		case n.Step == step || n.isMoved:
@@ -197,7 +200,8 @@ func rankNames(names []*name, step int) (ranked []*name, essential int) {
 // crowds reports whether two dots are too close for a finger. An essential one may touch the other.
 func (n *name) crowds(other *name, width float64, isEssential bool) bool {
 	const fingerGap, diagonal = 0.32, 1.15
-	distance, touching := math.Abs(n.x-other.x)*width, (n.dotWidth()+other.dotWidth())/2
+	distance := math.Abs(n.x-other.x) * width
+	touching := (n.dotWidth() + other.dotWidth()) / 2
 	switch {
 	case isEssential:
 		return n.lane == other.lane && distance < touching
@@ -269,7 +273,8 @@ func spread(shelf []placement, width float64) bool {
 			c = cluster{before.count + c.count, before.width + c.width, before.pull + c.pull - float64(c.count)*before.width}
 			clusters = clusters[:last]
 		}
-		if clusters = append(clusters, c); c.width > width+leftOverhang {
+		clusters = append(clusters, c)
+		if c.width > width+leftOverhang {
 			return false
 		}
 	}

@@ -86,7 +86,8 @@ func (d Drawing) Render() templ.Component { return d.layOut().render() }
 // ShareAxis changes the drawings so that a step has the same position in all of them.
 func ShareAxis(drawings []Drawing) {
 	var slots []slot
-	rows, last := 0, 0
+	rows := 0
+	last := 0
 	for i := range drawings {
 		drawings[i].isOneOfSeveral = true
 		l := drawings[i].layOut()
@@ -128,7 +129,8 @@ func (d Drawing) layOut() *layout {
 	var slots, dots []slot
 	for lane, r := range l.rows {
 		for i, n := range r.names {
-			if names = append(names, n); n.text != "" {
+			names = append(names, n)
+			if n.text != "" {
 				slots = append(slots, r.slot(i))
 			} else if !d.Grows {
 				dots = append(dots, r.slot(i))
@@ -158,7 +160,8 @@ func (d Drawing) layOut() *layout {
 	slices.SortStableFunc(names, func(a, b *name) int { return a.Step - b.Step })
 	hasID := map[look]bool{plain: true}
 	for _, n := range names {
-		if n.x = l.axis.x(n.Step); d.ID != "" && !d.Conceals && !hasID[n.look] {
+		n.x = l.axis.x(n.Step)
+		if d.ID != "" && !d.Conceals && !hasID[n.look] {
 			n.id, hasID[n.look] = d.ID+string(n.look), true
 		}
 	}
@@ -206,7 +209,8 @@ func (l *layout) caption() (kind, fact string) {
 // spanPath returns the SVG path of a lane's tinted stretches. A state lasts until the next step.
 func (l *layout) spanPath(r *row) string {
 	var path []byte
-	drawn, rightmost := -1, stage.TimelineWidth
+	drawn := -1
+	rightmost := stage.TimelineWidth
 	if l.history == nil {
 		rightmost -= 12 // for the round end
 	}

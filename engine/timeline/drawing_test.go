@@ -87,7 +87,8 @@ func TestShortenedTextsStayDistinct(t *testing.T) {
 
 func TestNoTextSeemsToNameABareDot(t *testing.T) {
 	const width = 64
-	r, tier := runAt(t, "hdds-16810?p=limit-order"), slices.Index(widthTiers, width)
+	r := runAt(t, "hdds-16810?p=limit-order")
+	tier := slices.Index(widthTiers, width)
 	names := namesOf(drawingOf(r.trace.Len(), r).layOut())
 	bare := slices.DeleteFunc(slices.Clone(names), func(n *name) bool { return hasLabel(n, width) })
 	for _, n := range names {
@@ -163,7 +164,8 @@ func TestPhoneNamesCauseFailureAndCurrentEvent(t *testing.T) {
 			isSeen := map[look]bool{}
 			for _, n := range namesOf(drawingOf(e.Step, r).layOut()) {
 				isEssential := n.Step == e.Step || (n.look == cause || n.look == failure) && !isSeen[n.look]
-				if isSeen[n.look] = true; isEssential != hasLabel(n, phoneWidth) {
+				isSeen[n.look] = true
+				if isEssential != hasLabel(n, phoneWidth) {
 					t.Errorf("%s, step %d: %q is named: %v", link, e.Step, n.text, !isEssential)
 				}
 			}
@@ -231,10 +233,13 @@ func TestArrowsLeadToTheReceiver(t *testing.T) {
 }
 
 func TestMessageInFlightHasNoArrow(t *testing.T) {
-	r, arrows := runAt(t, "kafka-kip-101?p=report"), 0
+	r := runAt(t, "kafka-kip-101?p=report")
+	arrows := 0
 	for step := 1; step <= r.trace.Len(); step++ {
 		d := drawingOf(step, r)
-		l, received, drawn := d.layOut(), 0, 0
+		l := d.layOut()
+		received := 0
+		drawn := 0
 		for _, p := range r.trace.Passages(step) {
 			if p.To == r.nodes[step] {
 				received++
@@ -243,7 +248,8 @@ func TestMessageInFlightHasNoArrow(t *testing.T) {
 		for _, row := range l.rows {
 			drawn += strings.Count(string(l.messagePath(row, l.Step)), "M")
 		}
-		if arrows += drawn; drawn > received {
+		arrows += drawn
+		if drawn > received {
 			t.Errorf("step %d has %d arrows, but %s receives %d messages", step, drawn, r.nodes[step], received)
 		}
 	}

@@ -137,7 +137,8 @@ func markNumber(m scene.Mark) string {
 
 // slotText returns the line of a slot that has its value. The other line is its name, or a remark.
 func (d diagram) slotText(at spot, said string) string {
-	item, initial := at.item(), d.initial.Node(at.node).Place(at.place.Title)
+	item := at.item()
+	initial := d.initial.Node(at.node).Place(at.place.Title)
 	switch {
 	case item.Sub == said:
 		return said

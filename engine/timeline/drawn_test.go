@@ -54,7 +54,9 @@ func TestHistoriesSayWhatIsRendered(t *testing.T) { testHistoriesSayWhatIsRender
 
 func testHistoriesSayWhatIsRendered(t *testing.T, cases []*engine.Scenario) {
 	for _, s := range cases {
-		r, histories, compared := runAt(t, s.ID+"?p=report"), map[string]*History{}, 0
+		r := runAt(t, s.ID+"?p=report")
+		histories := map[string]*History{}
+		compared := 0
 		for n := range r.trace.Steps {
 			for cell, shown := range renderedItems(t, r, n) {
 				node, key, _ := strings.Cut(cell, "/")
@@ -62,7 +64,8 @@ func testHistoriesSayWhatIsRendered(t *testing.T, cases []*engine.Scenario) {
 					histories[key] = r.History(key)
 				}
 				text, _, _ := strings.Cut(textAt(waveOf(histories[key], node), n), " (")
-				if compared++; text != engine.Empty && !strings.Contains(shown, text) {
+				compared++
+				if text != engine.Empty && !strings.Contains(shown, text) {
 					t.Errorf("%s, step %d: %s is drawn as %q, but its history has %q", s.ID, n, cell, shown, text)
 				}
 			}

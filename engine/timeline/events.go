@@ -62,11 +62,13 @@ const maxNameLength = 32
 // nameEvents sets r.Events from the names that the model has declared, by step. Faults, failures
 // and the other turning points get a name in any case.
 func (r *Run) nameEvents(declared map[int]engine.KeyEvent) {
-	turns, events := r.turningPoints(declared), r.trace.Machine.Events()
+	turns := r.turningPoints(declared)
+	events := r.trace.Machine.Events()
 	for n := range r.trace.Steps {
 		e, isTurn := turns[n]
 		if step := &r.trace.Steps[n]; !isTurn {
-			if e.Name = declared[n].Name; e.Name == "" && n > 0 && step.Happened() && r.beginsOrEndsFault(&events[step.Event]) {
+			e.Name = declared[n].Name
+			if e.Name == "" && n > 0 && step.Happened() && r.beginsOrEndsFault(&events[step.Event]) {
 				e.Name = r.briefName(n)
 			}
 		}

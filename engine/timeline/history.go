@@ -40,7 +40,8 @@ type segment struct {
 // History returns the history of a value, or nil if the run has no such value. The key is that of
 // its cell without the component, such as "container/bcsid".
 func (r *Run) History(key string) *History {
-	h, index := &History{}, map[string]int{}
+	h := &History{}
+	index := map[string]int{}
 	drawn := diagram{now: r.declaredScene(r.trace.Len()), initial: r.declaredScene(0)}
 	for c := range r.trace.View(r.trace.Len()).Cells() {
 		if c.Row() == key {
@@ -65,7 +66,8 @@ func (r *Run) History(key string) *History {
 			text := r.cellText(drawn, w.node+"/"+key, c)
 			if n == 0 || c.Value != values.now[i] || text != w.segments[len(w.segments)-1].text {
 				values.set(i, w.kind, c.Value)
-				w.segments, hasChanged = append(w.segments, segment{n, text}), true
+				w.segments = append(w.segments, segment{n, text})
+				hasChanged = true
 			}
 		})
 		if hasChanged {
@@ -88,7 +90,8 @@ func (r *Run) isDismissed(step int, key string) bool {
 // takes one from each group in turn, smallest group first. So a component that differs from the rest keeps its
 // lane.
 func (h *History) omitWaves() {
-	if h.omitted = max(0, len(h.waves)-maxWaves); h.omitted == 0 {
+	h.omitted = max(0, len(h.waves)-maxWaves)
+	if h.omitted == 0 {
 		return
 	}
 	alike := map[string][]int{}
@@ -171,7 +174,8 @@ func newReplicaValues(waves []wave) *replicaValues {
 
 func (v *replicaValues) set(wave int, kind, value string) {
 	old := [2]string{kind, v.now[wave]}
-	if v.holders[old]--; v.holders[old] == 0 {
+	v.holders[old]--
+	if v.holders[old] == 0 {
 		delete(v.holders, old)
 	}
 	v.now[wave] = value
@@ -203,7 +207,8 @@ func (r *Run) MainValues(view engine.View) (all []engine.MainValue) {
 	}
 	for c := range view.Cells() {
 		if key := c.Row(); !slices.ContainsFunc(all, func(v engine.MainValue) bool { return v.Key == key }) {
-			if all = append(all, engine.MainValue{Key: key, Label: valueLabel(c)}); len(all) == maxMenuValues {
+			all = append(all, engine.MainValue{Key: key, Label: valueLabel(c)})
+			if len(all) == maxMenuValues {
 				break
 			}
 		}

@@ -24,7 +24,8 @@ func TestHistoryOfManyProcesses(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		h, change := OfTrace(s, engine.Replay(s.Default().Machine(), s.Run)).History("term"), c.processes+1
+		h := OfTrace(s, engine.Replay(s.Default().Machine(), s.Run)).History("term")
+		change := c.processes + 1
 		if got := h.LastChange(change + 1); got != change {
 			t.Errorf("of %d processes: the last change is at step %d, want %d", c.processes, got, change)
 		}

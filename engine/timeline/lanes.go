@@ -44,16 +44,20 @@ func lanesWithEvents(lanes []string, events []Event) []string {
 // addLanes adds the lanes of a run. The lanes of a second run begin at the step where it departs from the first
 // run. A component without a key event from that step on gets no second lane.
 func (l *layout) addLanes(r *Run, isSecond bool) {
-	events, lanes, from := l.visibleEvents(r), l.lanesOf(r), 0
+	events := l.visibleEvents(r)
+	lanes := l.lanesOf(r)
+	from := 0
 	if isSecond {
 		from = departure(l.Tracks[0].Run, r)
 		events = slices.DeleteFunc(events, func(e Event) bool { return e.Step < from || e.look == converged && e.isStandIn }) // the band shows that
-		if lanes = lanesWithEvents(r.lanes, events); r.hasTooMany(lanes) {
+		lanes = lanesWithEvents(r.lanes, events)
+		if r.hasTooMany(lanes) {
 			lanes = []string{""}
 		}
 	}
 	turn := slices.IndexFunc(events, func(e Event) bool { return e.look == failure })
-	shelf, all := 0, append(events, l.unnamedEvents(r, events, from)...)
+	shelf := 0
+	all := append(events, l.unnamedEvents(r, events, from)...)
 	for i, node := range lanes {
 		lane := &row{title: r.scenario.TitleOf(node), run: r, node: node, from: from, hasShelf: i == 0 || !l.isStacked}
 		if lane.hasShelf {
@@ -117,8 +121,10 @@ func (d Drawing) visibleEvents(r *Run) (all []Event) {
 			break
 		}
 		count, _ := slices.BinarySearch(e.repeats, d.lastVisible()+1)
-		if e.repeats = e.repeats[:count]; d.Conceals && e.look != failure {
-			if e.look, e.note = plain, ""; e.isStandIn {
+		e.repeats = e.repeats[:count]
+		if d.Conceals && e.look != failure {
+			e.look, e.note = plain, ""
+			if e.isStandIn {
 				continue
 			}
 		}

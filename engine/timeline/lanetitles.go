@@ -28,7 +28,8 @@ func distinguish(name string, others []string) string {
 	letters := []rune(name)
 	var forks []int // the positions at which it leaves another long name
 	for _, other := range others {
-		at, theirs := 0, []rune(other)
+		at := 0
+		theirs := []rune(other)
 		for at < min(len(letters), len(theirs)) && letters[at] == theirs[at] {
 			at++
 		}
@@ -39,7 +40,8 @@ func distinguish(name string, others []string) string {
 	if len(forks) == 0 || slices.Max(forks) < maxLaneTitle-2 {
 		return name
 	}
-	first, last := wordStart(letters, slices.Min(forks)), wordStart(letters, slices.Max(forks))
+	first := wordStart(letters, slices.Min(forks))
+	last := wordStart(letters, slices.Max(forks))
 	if last-first < maxLaneTitle/2 {
 		return "…" + string(letters[first:])
 	}

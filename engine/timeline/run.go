@@ -95,8 +95,10 @@ func (r *Run) WithoutNode(node string) *Run {
 }
 
 func (r *Run) scanSteps() {
-	t, events := r.trace, r.trace.Machine.Events()
-	r.nodes, r.windows = make([]string, len(t.Steps)), map[string][]span{}
+	t := r.trace
+	events := r.trace.Machine.Events()
+	r.nodes = make([]string, len(t.Steps))
+	r.windows = map[string][]span{}
 	for n := 1; n <= t.Len(); n++ {
 		r.nodes[n] = cmp.Or(t.Steps[n].Effects.Actor, events[t.Steps[n].Event].Component)
 		if _, ok := r.newViolation(n); ok && (r.forecast == nil || r.forecast.At(n) == analysis.Harm) {
@@ -107,7 +109,8 @@ func (r *Run) scanSteps() {
 	_ = engine.Contain(func() { // the rest is drawn all the same, and the scenario's lint reports the panic
 		for n := 0; n <= t.Len(); n++ {
 			key := t.KeyEvent(n)
-			if r.nodes[n] = cmp.Or(key.Node, r.nodes[n]); key.Name != "" {
+			r.nodes[n] = cmp.Or(key.Node, r.nodes[n])
+			if key.Name != "" {
 				declared[n] = key
 			}
 			var inside []string
@@ -140,7 +143,8 @@ func (r *Run) newViolationWhere(n int, accepts func(property string) bool) (engi
 // chooseLanes gives a lane to each component that has a step or a window in the run. A replica that
 // can act in the setup has one from the start, so that the lanes stay while a reader adds events.
 func (r *Run) chooseLanes() {
-	canAct, acts := map[string]bool{}, map[string]bool{}
+	canAct := map[string]bool{}
+	acts := map[string]bool{}
 	events := r.trace.Machine.Events()
 	for i := range events {
 		if events[i].Absent == "" {
@@ -170,6 +174,7 @@ func contains(sorted []int, n int) bool {
 // WithoutWindow returns a copy of the run that is drawn without its race window.
 func (r *Run) WithoutWindow() *Run {
 	plain := *r
-	plain.window, plain.windows = "", nil
+	plain.window = ""
+	plain.windows = nil
 	return &plain
 }

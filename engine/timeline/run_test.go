@@ -61,7 +61,8 @@ func TestKeyEventsOfReports(t *testing.T) {
 	} {
 		var got []string
 		for _, e := range runAt(t, link).Events {
-			if got = append(got, fmt.Sprint(e.Node, ":", e.Step, e.look)); e.look == failure {
+			got = append(got, fmt.Sprint(e.Node, ":", e.Step, e.look))
+			if e.look == failure {
 				break
 			}
 		}
@@ -194,9 +195,11 @@ func checkHistories(t *testing.T, link string, r *Run) {
 		t.Fatalf("%s has no main value, or the history of an unknown one", link)
 	}
 	for n := range r.trace.Steps {
-		view, drawn := r.trace.View(n), diagram{r.declaredScene(n), r.declaredScene(0)}
+		view := r.trace.View(n)
+		drawn := diagram{r.declaredScene(n), r.declaredScene(0)}
 		for key, h := range histories {
-			kinds, values := map[string]bool{}, map[[2]string]bool{}
+			kinds := map[string]bool{}
+			values := map[[2]string]bool{}
 			for _, w := range h.waves {
 				cell, _ := view.Cell(w.node + "/" + key)
 				kinds[w.kind], values[[2]string{w.kind, cell.Value}] = true, true

@@ -71,16 +71,19 @@ func (l *layout) addMovedLane(names []*name) []*name {
 	if i := slices.IndexFunc(s.Result.Events, func(e Event) bool { return slices.Contains(e.Steps(), s.ResultStep) }); i >= 0 {
 		e = s.Result.Events[i]
 	}
-	e.Step, e.repeats = s.ResultStep, nil
+	e.Step = s.ResultStep
+	e.repeats = nil
 	at := len(l.rows) - len(l.Strips)
 	moved := newName(e, at, at)
-	moved.x, moved.isMoved = l.cursorX(), true
+	moved.x = l.cursorX()
+	moved.isMoved = true
 	isNumbered := map[int]bool{s.ResultStep: true}
 	for _, n := range names {
 		remains := func(e Event) bool { return e.Node == n.Node && e.look == n.look && strings.HasSuffix(n.Name, e.Name) }
 		n.isTrace = n.Step == l.Step || n.text != "" && !slices.ContainsFunc(s.Result.Events, remains)
 		i := slices.IndexFunc(s.Result.Events, func(e Event) bool { return remains(e) && !isNumbered[e.Step] })
-		if n.number = -1; i >= 0 && !n.isTrace {
+		n.number = -1
+		if i >= 0 && !n.isTrace {
 			n.number = s.Result.Events[i].Step
 			isNumbered[n.number] = true
 		}

@@ -116,9 +116,11 @@ func (v Value) hash(seed maphash.Seed) uint64 {
 // equals it. For example, [a a b] minus [a] is [a b].
 func Subtract(values, others []Value) []Value {
 	for len(values) > 0 && len(others) > 0 && values[0].Equal(others[0]) {
-		values, others = values[1:], others[1:]
+		values = values[1:]
+		others = others[1:]
 	}
-	index, counts := NewIndex(others), make([]int, len(others))
+	index := NewIndex(others)
+	counts := make([]int, len(others))
 	for _, other := range others {
 		counts[index.Find(other, -1)]++
 	}

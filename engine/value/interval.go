@@ -25,7 +25,8 @@ func (v Value) expand(room *int) (_ Value, changed bool) {
 	for i, item := range v.Items {
 		if set, ok := item.expand(room); ok {
 			if !changed {
-				v.Items, changed = slices.Clone(v.Items), true
+				v.Items = slices.Clone(v.Items)
+				changed = true
 			}
 			v.Items[i] = set
 		}

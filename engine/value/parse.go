@@ -19,7 +19,8 @@ func Parse(text string) (Value, error) {
 	if err != nil {
 		return Value{}, err
 	}
-	if p.skipSpace(); p.at < len(p.text) {
+	p.skipSpace()
+	if p.at < len(p.text) {
 		return Value{}, fmt.Errorf("%q stands behind a complete value", p.previewRest())
 	}
 	return v, nil
@@ -234,7 +235,8 @@ func (p *parser) parseVariant(depth int) (Value, error) {
 	if len(args.Items) != 2 || args.Items[0].Kind != Text {
 		return args, errors.New("a variant needs a tag and a value")
 	}
-	tag, content := args.Items[0], args.Items[1]
+	tag := args.Items[0]
+	content := args.Items[1]
 	isUnitRecord := content.Kind == Record && len(content.Items) == 1 && content.Items[0].Text == "UNIT"
 	if isUnitRecord || content.Text == "U_OF_UNIT" {
 		return Value{Kind: Word, Notation: UnitVariant, Text: tag.Text}, nil

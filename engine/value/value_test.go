@@ -60,7 +60,8 @@ func TestParseReadsWhatIsPrinted(t *testing.T) {
 // TestChangedKeepsTheValue: what is not removed is the value itself.
 func TestChangedKeepsTheValue(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		before, after := anyValue(2).Draw(t, "before"), anyValue(2).Draw(t, "after")
+		before := anyValue(2).Draw(t, "before")
+		after := anyValue(2).Draw(t, "after")
 		var kept strings.Builder
 		marked := false
 		for _, p := range value.Changed(before, after) {
@@ -87,7 +88,8 @@ func TestChanged(t *testing.T) {
 		{`[a |-> 1, b |-> {}]`, `[a |-> 1, b |-> {x}]`, `[a |-> 1, b |-> +{x}+]`},
 		{`(n1 :> <<[t |-> 1]>> @@ n2 :> 0)`, `(n1 :> <<[t |-> 2]>> @@ n2 :> 0)`, `(n1 :> <<[t |-> +2+]>> @@ n2 :> 0)`},
 	} {
-		before, after := parse(t, c.before), parse(t, c.after)
+		before := parse(t, c.before)
+		after := parse(t, c.after)
 		var b strings.Builder
 		for _, p := range value.Changed(before, after) {
 			sign := []string{"", "+", "-"}[p.Mark]

@@ -10,7 +10,8 @@ import (
 // Find returns the stored search or simulation of one setup. Like [Read], it leaves out a result that
 // no longer fits the model.
 func Find(setup engine.Setup) (explore.Result, bool) {
-	text, name := setup.Scenario().Verdicts, setup.Name()
+	text := setup.Scenario().Verdicts
+	name := setup.Name()
 	if name == "" {
 		text, name = setup.Scenario().ReportVerdicts, reportBlockHeading(setup)
 	}

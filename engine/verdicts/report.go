@@ -60,7 +60,8 @@ func CheckReport(ctx context.Context, s *engine.Scenario) (string, error) {
 		if setup.Name() != "" {
 			continue
 		}
-		m, bounds := setup.Machine(), explore.Options{MaxStates: MaxStates, MaxMemory: MaxMemory}
+		m := setup.Machine()
+		bounds := explore.Options{MaxStates: MaxStates, MaxMemory: MaxMemory}
 		if _, isTooLarge := simulated[setup]; i > 0 && !isTooLarge {
 			bounds = explore.Options{MaxStates: proofFactor * MaxStates, MaxMemory: proofFactor * MaxMemory}
 		}

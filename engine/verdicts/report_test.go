@@ -19,7 +19,9 @@ func TestReportSetupIsSearchedIfUndeclared(t *testing.T) {
 		t.Errorf("a declared setup gives %q, %v", text, err)
 	}
 	draft := *declared
-	draft.Setups, draft.Challenges, draft.Presets = nil, nil, []engine.Preset{{Name: "report"}}
+	draft.Setups = nil
+	draft.Challenges = nil
+	draft.Presets = []engine.Preset{{Name: "report"}}
 	s, err := draft.Ready()
 	if err != nil {
 		t.Fatal(err)
@@ -35,7 +37,8 @@ func TestReportSetupIsSearchedIfUndeclared(t *testing.T) {
 
 func TestReadSimulations(t *testing.T) {
 	s := hdds16804.Scenario()
-	shipped, text := verdicts.ReportSetups(s)[0], s.ReportVerdicts
+	shipped := verdicts.ReportSetups(s)[0]
+	text := s.ReportVerdicts
 	r := verdicts.ReadSimulations(s)[shipped]
 	lost, _ := r.Answer("no-lost-command")
 	if _, searched := verdicts.Read(s)[shipped]; searched || r.Complete || r.Simulation.Runs != verdicts.Runs || lost.Runs == 0 || lost.Reason == "" {

@@ -71,7 +71,8 @@ func parseChapterLine(line string) (About, error) {
 func (a *About) addOldNumbersAndNames(words []string) error {
 	for _, word := range words {
 		if m := oldStatesPattern.FindStringSubmatch(word); m != nil {
-			if word = m[1]; a.WasShowing == nil {
+			word = m[1]
+			if a.WasShowing == nil {
 				a.WasShowing = map[string][2]string{}
 			}
 			a.WasShowing[word] = [2]string{m[2], cmp.Or(m[3], m[2])}

@@ -63,7 +63,8 @@ func (a questionRun) buildQuestion(text string, offers []string) (*Question, err
 		c := Choice{Key: o.key, Text: o.text, Why: o.why}
 		switch {
 		case o.matchesOutcome(right):
-			c.Right, c.At = true, right.At
+			c.Right = true
+			c.At = right.At
 			rights++
 		case o.why == "":
 			return nil, fmt.Errorf("the answer %s is wrong, because the model says %s: write behind it why, as in \"- %s | It …\"", engine.Quote(o.text), engine.Quote(right.Text), o.text)
@@ -75,7 +76,8 @@ func (a questionRun) buildQuestion(text string, offers []string) (*Question, err
 		default:
 			for _, other := range others {
 				if o.matchesOutcome(other) && c.Where == "" {
-					c.Where, c.At = other.Where, other.At
+					c.Where = other.Where
+					c.At = other.At
 				}
 			}
 		}
@@ -109,7 +111,8 @@ func parseOfferedAnswer(line string) offeredAnswer {
 	parts := append(strings.SplitN(oldKeyPattern.ReplaceAllString(line, ""), " | ", 3), "", "")
 	o := offeredAnswer{why: parts[1], rightIn: parts[2]}
 	var has bool
-	if o.text, o.value, has = strings.Cut(parts[0], " = "); !has {
+	o.text, o.value, has = strings.Cut(parts[0], " = ")
+	if !has {
 		o.value = o.text
 	}
 	o.key = shortHash(o.text)

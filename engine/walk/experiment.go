@@ -73,7 +73,8 @@ func (r reader) readExperiment(c *Chapter, earlier []Chapter, from, to int) erro
 	var e *Experiment
 	for i := from; i < to; i++ {
 		for line := range strings.Lines(r.blocks[i].Text) {
-			if line = strings.TrimSpace(line); !isExperimentLine(line) {
+			line = strings.TrimSpace(line)
+			if !isExperimentLine(line) {
 				continue
 			}
 			var err error
@@ -202,7 +203,8 @@ func (e *Experiment) addTrial(fields []string, start Part) error {
 // that cannot happen with the row's versions are left out. It is an error if the trial is marked ✕ and the
 // column's whole run does not fail, or the other way round.
 func (t *Trial) play(start Part, row, column axis, rest int) error {
-	s, prefix := start.At.Scenario, start.At.Schedule[:start.At.Step]
+	s := start.At.Scenario
+	prefix := start.At.Schedule[:start.At.Step]
 	setup, err := s.Setup(start.At.Setup.Words() + " " + row.set + " " + column.set)
 	if err != nil {
 		return err
@@ -213,10 +215,12 @@ func (t *Trial) play(start Part, row, column axis, rest int) error {
 	}
 	first, unknown := s.Schedule(unplayed)
 	second, alsoUnknown := s.Schedule(played)
-	if unknown = append(unknown, alsoUnknown...); len(unknown) > 0 {
+	unknown = append(unknown, alsoUnknown...)
+	if len(unknown) > 0 {
 		return fmt.Errorf("%s has no event %s", s.ID, engine.Quote(unknown[0]))
 	}
-	all, from := slices.Concat(prefix, first, second), len(prefix)+len(first)
+	all := slices.Concat(prefix, first, second)
+	from := len(prefix) + len(first)
 	if rest <= from || rest > len(all) {
 		return fmt.Errorf("the run can rest at the steps %d to %d, counted from the start of the whole run", from+1, len(all))
 	}

@@ -41,7 +41,8 @@ func TestExperiment(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	first, second := w.Chapters[0].Experiment, w.Chapters[1].Experiment
+	first := w.Chapters[0].Experiment
+	second := w.Chapters[1].Experiment
 	if late := first.Trial("oldlate"); late.From != 18 || late.At.Step != 22 || late.IsKnown {
 		t.Errorf("the late cell plays from %d to %d; it is known: %v", late.From, late.At.Step, late.IsKnown)
 	}

@@ -21,11 +21,13 @@ func Find(all []About, at address.Chapter) (i int, exact bool) {
 	case !slices.ContainsFunc(all, func(a About) bool { return len(a.Was) > 0 }):
 		return min(at.N, len(all)) - 1, at.N <= len(all)
 	}
-	nearest, distance := 0, -1
+	nearest := 0
+	distance := -1
 	for i, a := range all {
 		for _, n := range a.Was {
 			if d := max(n-at.N, at.N-n); distance < 0 || d < distance {
-				nearest, distance = i, d
+				nearest = i
+				distance = d
 			}
 		}
 	}

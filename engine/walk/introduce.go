@@ -170,7 +170,8 @@ func (r reader) readIntroducedAndOmitted(p *Part, from, to int) error {
 				key, err := p.resolveStageName(name)
 				if patched, ok := p.At.Scenario.Patched(); err != nil && ok && names == &p.drawn {
 					if other, missing := NewPart(address.Of(p.At.Scenario, patched, nil), "").resolveStageName(name); missing == nil {
-						key, err = other, nil
+						key = other
+						err = nil
 					}
 				}
 				if err != nil {
@@ -224,7 +225,8 @@ func (w *Walk) hideUntilIntroduced() {
 	for i := range slices.Backward(w.Chapters) {
 		c := &w.Chapters[i]
 		if !c.Maintainers {
-			c.Before.omitted, c.Shown.omitted = omitted, omitted
+			c.Before.omitted = omitted
+			c.Shown.omitted = omitted
 		}
 		c.Shown.blank = without(c.Before.introduces, c.Shown.introduces)
 		later = append(later, c.Shown.introduces...)
@@ -232,11 +234,15 @@ func (w *Walk) hideUntilIntroduced() {
 		if c.Move != nil {
 			for j := range c.Move.Detours {
 				d := &c.Move.Detours[j]
-				d.blank, d.omitted = without(c.Before.introduces, d.changedPlacesInText()), c.Before.omitted
+				d.blank = without(c.Before.introduces, d.changedPlacesInText())
+				d.omitted = c.Before.omitted
 			}
 		}
 		if c.Experiment != nil {
-			c.eachPart(func(p *Part) { p.blank, p.omitted = c.Before.blank, c.Before.omitted })
+			c.eachPart(func(p *Part) {
+				p.blank = c.Before.blank
+				p.omitted = c.Before.omitted
+			})
 		}
 		later = append(later, c.Before.introduces...)
 	}

@@ -44,7 +44,8 @@ func NewPart(at address.Address, text string, cells ...string) Part {
 // of other, that is the step of other. If p is an earlier step of that run, it is the step of p, and back is true.
 // If the runs or their setups differ, it is 0, and fresh is true.
 func (p Part) Since(other Part) (step int, fresh, back bool) {
-	mine, its := p.At.Schedule[:p.At.Step], other.At.Schedule[:other.At.Step]
+	mine := p.At.Schedule[:p.At.Step]
+	its := other.At.Schedule[:other.At.Step]
 	switch {
 	case p.At.Setup != other.At.Setup:
 		return 0, true, false

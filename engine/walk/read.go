@@ -117,7 +117,8 @@ func (r reader) secondTurnError(first, second int) error {
 // readMoveAndQuestion reads the move and the question of block turn, and checks the marks of the
 // chapter.
 func (r reader) readMoveAndQuestion(c *Chapter, from, turn, to int) (err error) {
-	before, after := c.Before.Text, c.Shown.Text
+	before := c.Before.Text
+	after := c.Shown.Text
 	if c.Move, err = r.readMove(turn, c.Before); err != nil {
 		return r.errorAtLine(turn, turn+1, movePrefix, err)
 	}
@@ -163,7 +164,8 @@ func (r reader) checkPlaceholders(p Part, from, to int, text string) error {
 // errorAtLine adds the file and a line number to an error. It takes the first line of the blocks
 // from..to-1 that contains words, or else the line of the first command.
 func (r reader) errorAtLine(from, to int, words string, err error) error {
-	line, first := r.blocks[from].Line, 0
+	line := r.blocks[from].Line
+	first := 0
 	if from > 0 {
 		first = r.blocks[from-1].Line
 	}

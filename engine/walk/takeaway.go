@@ -37,7 +37,8 @@ func (r reader) readTakeawayLine(c *Chapter, line string) (err error) {
 		return errors.New("write both parts on one line: {{elsewhere Question | Answer}} or {{strips report 15 | Label}}")
 	}
 	if question, ok := strings.CutPrefix(head, elsewhereMark); ok {
-		c.Takeaway.Question, c.Takeaway.Answer = question, text
+		c.Takeaway.Question = question
+		c.Takeaway.Answer = text
 		return nil
 	}
 	c.Takeaway.StripsLabel = text

@@ -22,7 +22,8 @@ func (r reader) readVersus(shown Part, from, to int) (v *Versus, err error) {
 			if !strings.HasPrefix(line, versusMark) {
 				continue
 			}
-			if line = strings.TrimSpace(line); v != nil {
+			line = strings.TrimSpace(line)
+			if v != nil {
 				return nil, r.errorAtLine(i, i+1, line, errors.New("a chapter compares two runs: begin another chapter for this one"))
 			}
 			if v, err = playVersus(line, shown); err != nil {
@@ -36,7 +37,8 @@ func (r reader) readVersus(shown Part, from, to int) (v *Versus, err error) {
 // playVersus plays the commands of a line from the state of shown.
 func playVersus(line string, shown Part) (*Versus, error) {
 	mark, isClosed := strings.CutSuffix(strings.TrimPrefix(line, versusMark), "}}")
-	fields, at := strings.Split(mark, " | "), shown.At
+	fields := strings.Split(mark, " | ")
+	at := shown.At
 	switch {
 	case !isClosed || len(fields) != 3:
 		return nil, errors.New("write two labels and the commands on one line: {{versus Unpatched | Patched | under patched}}")

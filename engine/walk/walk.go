@@ -199,7 +199,8 @@ func readAndPlay(s *engine.Scenario, file string) (*Walk, error) {
 		if err == nil {
 			// A later experiment may continue a faulty one, and would then be blamed for its missing rows and columns.
 			if fault := r.readExperiment(&c, w.Chapters, from, to); fault != nil && !hasFaultyExperiment {
-				err, hasFaultyExperiment = fault, true
+				err = fault
+				hasFaultyExperiment = true
 			}
 		}
 		c.N = len(w.Chapters) + 1

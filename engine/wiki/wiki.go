@@ -79,7 +79,8 @@ func escape(text string, signs *strings.Replacer, edges string) string {
 	all := []rune(" " + signs.Replace(text) + " ")
 	inWord := func(i int) bool { return unicode.IsLetter(all[i]) || unicode.IsDigit(all[i]) }
 	for i := 1; i < len(all)-1; i++ {
-		within, alone := inWord(i-1) && inWord(i+1), all[i-1] == ' ' && all[i+1] == ' '
+		within := inWord(i-1) && inWord(i+1)
+		alone := all[i-1] == ' ' && all[i+1] == ' '
 		if strings.ContainsRune(edges, all[i]) && !within && !alone {
 			b.WriteByte('\\')
 		}

@@ -117,7 +117,10 @@ func raiseConsistentIndex(s *state, at engine.At, _ *engine.Recorder) {
 	r.finishEntry()
 }
 
-func (r *member) finishEntry() { r.appliedIndex, r.phase = r.nextEntry(), idle }
+func (r *member) finishEntry() {
+	r.appliedIndex = r.nextEntry()
+	r.phase = idle
+}
 
 // blocksCommitBackend allows a commit only for a batch with a write. A new index alone causes none,
 // which is why the bug needs an earlier write.

@@ -79,8 +79,10 @@ func (m *model) memberNode(name string, r *member, c scene.Context) scene.Node {
 		if e == int(r.appliedIndex) && r.phase != idle {
 			wal.Hint = r.activityText() + " " + key
 		}
-		inMemory, onDisk := keyItem(name, "memory", "wal", key, r.memory.writes[e], scene.Memory), keyItem(name, "disk", "memory", key, r.disk.writes[e], scene.Disk)
-		isSkipped, isRepeated := c.IsBroken("no-skip") && r.hasSkipped(e), c.IsBroken("no-repeat") && r.hasRepeated(e)
+		inMemory := keyItem(name, "memory", "wal", key, r.memory.writes[e], scene.Memory)
+		onDisk := keyItem(name, "disk", "memory", key, r.disk.writes[e], scene.Disk)
+		isSkipped := c.IsBroken("no-skip") && r.hasSkipped(e)
+		isRepeated := c.IsBroken("no-repeat") && r.hasRepeated(e)
 		isTorn := c.IsBroken("atomic") && (r.isIndexAhead(e) || r.isIndexBehind(e))
 		inMemory.Flag = scene.Harm.If(isSkipped || isRepeated && !r.isDown)
 		onDisk.Flag = scene.Harm.If(isTorn && !isRepeated)
@@ -118,7 +120,9 @@ func (r *member) memoryData(items ...scene.Item) *scene.Data {
 func keyItem(name, place, from, key string, writes int8, look scene.Look) scene.Item {
 	item := scene.Item{Text: "key " + key, Sub: writeCountText(writes), Look: scene.Absent, Cells: []string{name + "/" + place + "-" + key}}
 	if writes > 0 {
-		item.ID, item.From, item.Look = name+"-"+place+"-"+key, name+"-"+from+"-"+key, look
+		item.ID = name + "-" + place + "-" + key
+		item.From = name + "-" + from + "-" + key
+		item.Look = look
 	}
 	return item
 }

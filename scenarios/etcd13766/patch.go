@@ -25,7 +25,8 @@ func recordApply(x int8, was, is *member, rec *engine.Recorder) *engine.Call {
 	if rec == nil {
 		return nil
 	}
-	call, entry := rec.Call(members[x].Name, applyEntry), was.nextEntry()
+	call := rec.Call(members[x].Name, applyEntry)
+	entry := was.nextEntry()
 	call.Argument = fmt.Sprint("entry ", entry)
 	switch index := is.memory.consistentIndex; {
 	case index != entry:
@@ -34,7 +35,8 @@ func recordApply(x int8, was, is *member, rec *engine.Recorder) *engine.Call {
 	default:
 		call.Ran("early", "%d", index)
 	}
-	if call.Ran("lock", "waits"); is.phase != begun {
+	call.Ran("lock", "waits")
+	if is.phase != begun {
 		call.Ran("lock", "")
 		call.Ran("write", "key %s", keys[entry-1])
 	}

@@ -24,7 +24,8 @@ func (m *model) timeline() engine.Timeline[state] {
 func (b backend) coversUnwrittenEntry() bool { return slices.Contains(b.writes[:b.consistentIndex], 0) }
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was, is := &t.Before.members[t.At[0]], &t.After.members[t.At[0]]
+	was := &t.Before.members[t.At[0]]
+	is := &t.After.members[t.At[0]]
 	name := members[t.At[0]].Name
 	switch entry := was.nextEntry(); {
 	case t.Action == "begin" && was.memory.writes != was.disk.writes: // only then can a commit come in between
@@ -44,7 +45,8 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name, key.Subject = fmt.Sprint("Commits index ", is.disk.consistentIndex), members[t.At[0]].Name+"/disk-index"
 		key.Caption = name + " commits " + describeStoredIndex(is)
 	case t.Action == "skip" && is.hasSkipped(int(entry)-1):
-		key.Name, key.NamesFailure = fmt.Sprint("Skips unwritten ", entry), true
+		key.Name = fmt.Sprint("Skips unwritten ", entry)
+		key.NamesFailure = true
 		key.Caption = fmt.Sprintf("%s skips entry %d, whose write it lacks", name, entry)
 	}
 	return key

@@ -19,8 +19,10 @@ func withWording(actions []action) []action {
 		"restart":    {Label: "{0} restarts from its disk"},
 	}
 	for i := range actions {
-		a, w := &actions[i], wording[actions[i].Name]
-		a.Label, a.Says = w.Label, w.Says
+		a := &actions[i]
+		w := wording[actions[i].Name]
+		a.Label = w.Label
+		a.Says = w.Says
 	}
 	return actions
 }

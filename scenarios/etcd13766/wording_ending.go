@@ -56,7 +56,8 @@ func (n narrator) culpritEntry(at engine.Moment) (i, entry int) {
 	case "no-repeat":
 		return n.findEntry(s, (*member).hasRepeated)
 	}
-	if i, entry = n.findEntry(s, (*member).isIndexAhead); i >= 0 {
+	i, entry = n.findEntry(s, (*member).isIndexAhead)
+	if i >= 0 {
 		return i, entry
 	}
 	return n.findEntry(s, (*member).isIndexBehind)
@@ -176,7 +177,8 @@ func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Tra
 	if !kit.Happens(at.Trace, at.Step, "commit", "defragment") || !shipped.Steps[at.Step].Happened() {
 		return ""
 	}
-	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
+	s := stateAt(at, at.Step)
+	other := engine.StateAt[state](shipped, at.Step)
 	for i := range n.memberCount {
 		if here, there := s.members[i].disk.consistentIndex, other.members[i].disk.consistentIndex; here != there && members[i].Name == at.Trace.Event(at.Step).Component {
 			isAtSameEntry := s.members[i].appliedIndex == other.members[i].appliedIndex // or else the runs have parted before
@@ -187,7 +189,8 @@ func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Tra
 }
 
 func (n narrator) describeBlockedEvent(at engine.Moment) string {
-	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
+	event := at.Trace.Event(at.Step)
+	s := stateAt(at, at.Step)
 	for i := range n.memberCount {
 		r := &s.members[i]
 		if members[i].Name != event.Component || r.isDown || r.phase != idle || int(r.appliedIndex) >= n.entryCount {

@@ -36,11 +36,16 @@ func (m *model) datanodeNode(s *state, c scene.Context) scene.Node {
 		func(p datanode.Place, _ datanode.Command) scene.Flag {
 			return scene.Harm.If(twice && p == datanode.Running)
 		})
-	waiting, running := commands.SupervisorQueue(), commands.RunningTasks()
-	waiting.Essential, running.Essential = true, true
-	running.Span, running.Flows = 4, true
+	waiting := commands.SupervisorQueue()
+	running := commands.RunningTasks()
+	waiting.Essential = true
+	running.Essential = true
+	running.Span = 4
+	running.Flows = true
 	key := scene.ValuePlace("Compared by", scene.Item{Text: m.rules.Version.KeySays(datanode.Reconcile), Flag: scene.Cause.If(twice), Cells: []string{"d1/equal"}})
-	key.Key, key.Term, key.Essential = "duplicates-have-the-same", "Duplicate", true
+	key.Key = "duplicates-have-the-same"
+	key.Term = "Duplicate"
+	key.Essential = true
 	drops := c.Tallies["d1/silent/merged"]
 	dropped := scene.ValuePlace("Dropped as duplicates", scene.Item{Text: fmt.Sprint(drops), Cells: []string{"d1/silent/merged"},
 		Flag: scene.Cause.If(drops > 0 && !m.rules.Version.PeersInKey && isPeerRuleBroken(c))})
@@ -64,7 +69,9 @@ func peerNode(s *state, i int, c scene.Context) scene.Node {
 	replica := scene.Item{Text: "c1", Sub: "no replica", Look: scene.Absent, Cells: []string{"scm/replicas"}}
 	if hasReplica[i] {
 		// The replica of d3 and that of d4 are the same one, which moves.
-		replica.ID, replica.Sub, replica.Look = fmt.Sprint("replica-", min(i, d3)), "on disk", scene.Disk
+		replica.ID = fmt.Sprint("replica-", min(i, d3))
+		replica.Sub = "on disk"
+		replica.Look = scene.Disk
 	}
 	asked := scene.Item{Text: "–", Cells: []string{"d1/peer/" + peerNames[i]}}
 	switch {
@@ -73,7 +80,8 @@ func peerNode(s *state, i int, c scene.Context) scene.Node {
 	case s.listedPeers[i] && s.d1.Idle():
 		asked.Text, asked.Flag = "no", scene.Harm.If(isPeerRuleBroken(c))
 	case s.listedPeers[i]:
-		asked.Text, asked.Look = "not yet", scene.Held
+		asked.Text = "not yet"
+		asked.Look = scene.Held
 	}
 	question := scene.ValuePlace("Asked by d1", asked)
 	question.Essential = true
@@ -85,8 +93,15 @@ func peerNode(s *state, i int, c scene.Context) scene.Node {
 // panels returns the cells of what SCM may still send, and of what d1 makes of the commands.
 func (m *model) panels() []engine.PanelView[state] {
 	return []engine.PanelView[state]{
-		{Build: scmPanel, Reads: func(part, s *state) { part.hasMoved, part.commandsLeft = s.hasMoved, s.commandsLeft }},
-		{Build: m.nodePanel, Reads: func(part, s *state) { part.d1, part.listedPeers, part.askedPeers = s.d1, s.listedPeers, s.askedPeers }},
+		{Build: scmPanel, Reads: func(part, s *state) {
+			part.hasMoved = s.hasMoved
+			part.commandsLeft = s.commandsLeft
+		}},
+		{Build: m.nodePanel, Reads: func(part, s *state) {
+			part.d1 = s.d1
+			part.listedPeers = s.listedPeers
+			part.askedPeers = s.askedPeers
+		}},
 	}
 }
 
@@ -103,11 +118,17 @@ func (m *model) nodePanel(s *state, t engine.Tallies) engine.Panel {
 		c := engine.Cell{Key: name, Label: "asks " + name, Value: engine.Nothing, Says: "in no command"}
 		switch {
 		case s.askedPeers[i]:
-			c.Value, c.Says, c.Slot = "asked", "", engine.SlotDone
+			c.Value = "asked"
+			c.Says = ""
+			c.Slot = engine.SlotDone
 		case s.listedPeers[i] && s.d1.Idle():
-			c.Value, c.Says, c.Slot = "lost", "never asked", engine.SlotHole
+			c.Value = "lost"
+			c.Says = "never asked"
+			c.Slot = engine.SlotHole
 		case s.listedPeers[i]:
-			c.Value, c.Says, c.Slot = "named", "to be asked", engine.SlotPart
+			c.Value = "named"
+			c.Says = "to be asked"
+			c.Slot = engine.SlotPart
 		}
 		asked.Cells = append(asked.Cells, c)
 	}

@@ -23,7 +23,8 @@ var diffs = map[string][]engine.Hunk{
 // recordAddToQueue records what the supervisor is about to do with the next command.
 func (m *model) recordAddToQueue(s *state, r *engine.Recorder) {
 	c, fate, _ := s.d1.Next(&m.rules)
-	call, line := r.Call("d1", addToQueue), "queue"
+	call := r.Call("d1", addToQueue)
+	line := "queue"
 	switch {
 	case !m.version.PeersInKey:
 		call.Ran("container", "c1")
@@ -32,7 +33,8 @@ func (m *model) recordAddToQueue(s *state, r *engine.Recorder) {
 	default:
 		call.Ran("peers", "c1, {d2, d3}")
 	}
-	if call.Ran(line, "queued"); fate != datanode.Queued {
+	call.Ran(line, "queued")
+	if fate != datanode.Queued {
 		call.Ran(line, "one is in flight")
 		line = "drop"
 		call.Ran(line, "dropped")

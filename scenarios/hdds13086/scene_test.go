@@ -31,7 +31,8 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 	}
 	for _, peer := range []string{"d2", "d3", "d4"} {
 		node := drawing.Node(peer)
-		hasReplica, isAsked := node.Place("Replica").Items[0].Look == scene.Disk, node.Place("Asked by d1").Items[0].Text == "yes"
+		hasReplica := node.Place("Replica").Items[0].Look == scene.Disk
+		isAsked := node.Place("Asked by d1").Items[0].Text == "yes"
 		if hasReplica != slices.Contains(members("scm/replicas"), peer) || isAsked != slices.Contains(members("d1/peer/"+peer), "asked") {
 			return fmt.Errorf("%s is drawn as %+v", peer, node.Places)
 		}

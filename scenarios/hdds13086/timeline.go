@@ -20,19 +20,22 @@ func timeline() engine.Timeline[state] {
 }
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was, is := &t.Before.d1, &t.After.d1
+	was := &t.Before.d1
+	is := &t.After.d1
 	switch {
 	case t.Action == "request" && t.Before.hasMoved:
 		key.Name = "Sends peers d2, d4"
 	case t.Action == "request":
 		key.Name = "Sends peers d2, d3"
 	case t.Action == "pick" && len(is.In(datanode.Running)) > 1:
-		key.Name, key.NamesFailure = "Runs both at once", true
+		key.Name = "Runs both at once"
+		key.NamesFailure = true
 	case t.Action != "dispatch":
 	case is.InFlight() == was.InFlight():
 		key.Name = "Drops duplicate"
 	case was.InFlight() > 0:
-		key.Name, key.IsCause = "Queues second task", true
+		key.Name = "Queues second task"
+		key.IsCause = true
 		key.Caption = "d1 sees no duplicate, and queues a second task"
 	default:
 		key.Name = "Queues task"

@@ -22,8 +22,11 @@ func (m *model) withWords(actions []action) []action {
 		"give-up":  {label: "d1 asks {0} first, finds no replica there, and gives up"},
 	}
 	for i := range actions {
-		a, w := &actions[i], words[actions[i].Name]
-		a.Label, a.Brief, a.Says = w.label, w.brief, w.says
+		a := &actions[i]
+		w := words[actions[i].Name]
+		a.Label = w.label
+		a.Brief = w.brief
+		a.Says = w.says
 	}
 	return actions
 }

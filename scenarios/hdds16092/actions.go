@@ -138,7 +138,8 @@ func (m *model) blocksFinishSnapshot(s *state, at engine.At) engine.Reason {
 // higher one.
 func (m *model) finishSnapshot(s *state, at engine.At, r *engine.Recorder) {
 	o := &s.oms[at[0]]
-	read, stored := o.Read, o.Index
+	read := o.Read
+	stored := o.Index
 	o.Write(m.snapshotRule(o, at[0]))
 	if r != nil {
 		m.recordSnapshot(o, at[0], read, stored, r)
@@ -164,7 +165,8 @@ func (m *model) blocksBeginShutdown(s *state, at engine.At) engine.Reason {
 // beginShutdown stops Ratis, which begins a last snapshot.
 func (m *model) beginShutdown(s *state, at engine.At, r *engine.Recorder) {
 	o := &s.oms[at[0]]
-	o.phase, o.hasStopped = stopping, true
+	o.phase = stopping
+	o.hasStopped = true
 	if o.Behind() {
 		noteRefusedSnapshot(at[0], r)
 	}

@@ -61,7 +61,8 @@ func (t *tables) deleteKey(i, key int8) answer {
 // renameKey renames tmpKey to dataKey. It looks at the new name first
 // (OMKeyRenameRequest.validateAndUpdateCache).
 func (t *tables) renameKey(i int8) answer {
-	from, to := &t.keyTable[tmpKey], &t.keyTable[dataKey]
+	from := &t.keyTable[tmpKey]
+	to := &t.keyTable[dataKey]
 	switch {
 	case to.blocks != noBlocks:
 		return keyAlreadyExists

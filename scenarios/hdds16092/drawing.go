@@ -47,7 +47,8 @@ func (v omScene) drawNode() scene.Node {
 	case terminated:
 		node.Condition = scene.Terminated
 	}
-	row, folded := []scene.Place{v.logPlace(), v.responsePlace()}, v.storagePlaces()
+	row := []scene.Place{v.logPlace(), v.responsePlace()}
+	folded := v.storagePlaces()
 	if v.canStop(v.x) {
 		row = slices.Insert(row, 1, v.indexPlaces()...)
 	} else {
@@ -120,8 +121,12 @@ func (v omScene) storagePlaces() []scene.Place {
 	cache.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(cache.Items), Position: int(max(v.o.Executed, v.o.Rows)), Volatile: true}
 	db := v.dbPlace()
 	buffer := v.d.Buffer("buffer", v.bufferedEntries(v.o))
-	cache.Essential, buffer.Essential, db.Essential = true, true, true
-	cache.Flows, buffer.Flows, buffer.Span = true, true, scene.Columns/3
+	cache.Essential = true
+	buffer.Essential = true
+	db.Essential = true
+	cache.Flows = true
+	buffer.Flows = true
+	buffer.Span = scene.Columns / 3
 	cache.Heads = v.keyHeads()
 	return append([]scene.Place{cache, buffer, db}, v.deletedTablePlaces()...)
 }
@@ -146,16 +151,21 @@ func (v omScene) indexPlaces() []scene.Place {
 	o := v.o
 	applied := scene.Item{ID: v.d.ID("index", "applied"), Text: indexText(o.Applied), Sub: "in memory", Look: scene.Memory, Cells: v.d.Cells("applied", "state")}
 	if !o.isRunning() {
-		applied.Text, applied.Sub, applied.Look = "–", "not running", scene.Absent
+		applied.Text = "–"
+		applied.Sub = "not running"
+		applied.Look = scene.Absent
 	}
 	applied.Flag = scene.Cause.If(v.indexFlag() == scene.Harm && o.Applied < o.Flushed)
 	taken := scene.Item{Text: "–", Sub: "none", Look: scene.Absent, Cells: v.d.Cells("snapshot")}
 	switch {
 	case o.Taking && o.Read == om.Kept:
-		taken.Sub, taken.Look = "writes nothing", scene.Plain
+		taken.Sub = "writes nothing"
+		taken.Look = scene.Plain
 	case o.Taking:
 		taken.ID, taken.From = v.d.ID("index", "read"), applied.ID
-		taken.Text, taken.Sub, taken.Look = indexText(o.Read), "was read", scene.Held
+		taken.Text = indexText(o.Read)
+		taken.Sub = "was read"
+		taken.Look = scene.Held
 	}
 	stored := scene.Item{ID: v.d.ID("index", indexText(o.Index)), From: v.d.ID("index", "read"), Text: indexText(o.Index), Sub: "in RocksDB",
 		Look: scene.Disk, Flag: v.indexFlag(), Cells: v.d.Cells("index")}
@@ -187,9 +197,11 @@ func (v omScene) keyHeads() (heads []string) {
 
 // keyItems draws the keys that the log names, as RocksDB has them or as a lookup finds them.
 func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
-	table, look := "key-cache/", scene.Memory
+	table := "key-cache/"
+	look := scene.Memory
 	if isDB {
-		table, look = "key/", scene.Disk
+		table = "key/"
+		look = scene.Disk
 	}
 	var items []scene.Item
 	for k, name := range keyNames {
@@ -199,12 +211,15 @@ func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
 		item := scene.Item{Text: "key " + name, Sub: "absent", Look: scene.Absent, Cells: v.d.Cells(table+name, table+name+"-update", table+"open")}
 		switch row := t.keyTable[k]; {
 		case row.blocks != noBlocks:
-			item.Sub, item.Term, item.Look = "updateID "+indexText(row.updateID), "UpdateID", look
+			item.Sub = "updateID " + indexText(row.updateID)
+			item.Term = "UpdateID"
+			item.Look = look
 			if (isDB || v.o.isRunning()) && (v.setup.Is("log", "replace") || v.setup.Is("log", "publish")) {
 				item.Text = blockNames[row.blocks] + " blocks"
 			}
 		case t.openKeyTable[k]:
-			item.Sub, item.Look = "open", look
+			item.Sub = "open"
+			item.Look = look
 		}
 		if isDB {
 			item.Flag = v.keyFlag(k)
@@ -231,7 +246,8 @@ func (v omScene) deletedTablePlaces() []scene.Place {
 	deletedTable := v.o.db.deletedTable
 	item := scene.Item{Text: "none", Look: scene.Absent, Cells: v.d.Cells("deleted")}
 	if !deletedTable.isEmpty() {
-		item.Text, item.Look = deletedTableText(deletedTable), scene.Disk
+		item.Text = deletedTableText(deletedTable)
+		item.Look = scene.Disk
 	}
 	item.Flag = scene.Harm.If(v.c.IsBroken("blocks-kept", "state-agreement") && !deletedTable.isSubsetOf(v.expected.deletedTable))
 	place := scene.ValuePlace("To be deleted", item)
@@ -271,7 +287,8 @@ func (v omScene) responsePlace() scene.Place {
 	}
 	item := scene.Item{Text: "none yet", Look: scene.Absent, Cells: v.d.Cells("state")}
 	if shown > 0 {
-		item.Text, item.Look = fmt.Sprintf("entry %d: %s", shown, answerNames[v.o.answers[shown]]), scene.Plain
+		item.Text = fmt.Sprintf("entry %d: %s", shown, answerNames[v.o.answers[shown]])
+		item.Look = scene.Plain
 		item.Cells = append(item.Cells, v.d.Cells("answer/"+indexText(shown))...)
 	}
 	item.Flag = scene.Harm.If(v.c.IsBroken("agreement") && stray > 0)

@@ -64,14 +64,22 @@ func (m *model) logStrip(o *replica) engine.Table {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Says: "not applied"}
 		switch conf := m.raftLog.At(i).Conf(); {
 		case conf && i <= o.Handed:
-			c.Value, c.Says, c.Slot = "applied", "done", engine.SlotDone
+			c.Value = "applied"
+			c.Says = "done"
+			c.Slot = engine.SlotDone
 		case conf:
 		case i <= o.Rows && i > o.Index:
-			c.Value, c.Says, c.Slot = "disclaimed", "flushed, beyond the transaction index", engine.SlotCorrupt
+			c.Value = "disclaimed"
+			c.Says = "flushed, beyond the transaction index"
+			c.Slot = engine.SlotCorrupt
 		case i <= o.Rows:
-			c.Value, c.Says, c.Slot = "committed", "flushed", engine.SlotDone
+			c.Value = "committed"
+			c.Says = "flushed"
+			c.Slot = engine.SlotDone
 		case i <= o.Executed:
-			c.Value, c.Says, c.Slot = "applied", "applied, not flushed", engine.SlotPart
+			c.Value = "applied"
+			c.Says = "applied, not flushed"
+			c.Slot = engine.SlotPart
 		}
 		t.Cells = append(t.Cells, c)
 	}
@@ -95,9 +103,11 @@ func snapshotValue(o *replica) string {
 // keyCells returns the cells of the keys and their updateIDs: those in RocksDB if db is set, and
 // otherwise those in the cache.
 func keyCells(t *tables, db bool) []engine.Cell {
-	label, open := "key %s in the cache", "open keys in the cache"
+	label := "key %s in the cache"
+	open := "open keys in the cache"
 	if db {
-		label, open = "key %s in RocksDB", "open keys in RocksDB"
+		label = "key %s in RocksDB"
+		open = "open keys in RocksDB"
 	}
 	var cells []engine.Cell
 	var written []string

@@ -25,7 +25,8 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 			for _, item := range node.Place("Double buffer").Items {
 				entries = append(entries, item.Text)
 			}
-			if drawn["buffer"] = strings.Join(entries, " "); entries == nil {
+			drawn["buffer"] = strings.Join(entries, " ")
+			if entries == nil {
 				drawn["buffer"] = "empty"
 			}
 		}
@@ -89,7 +90,9 @@ func TestHarmAndCause(t *testing.T) {
 }
 
 func TestStoppedOMCachesNoBlocks(t *testing.T) {
-	run, running, stopped := replay(t, "lost-blocks"), 0, 0
+	run := replay(t, "lost-blocks")
+	running := 0
+	stopped := 0
 	for step := range run.Steps {
 		drawing, _ := run.Scene(step)
 		om1 := drawing.Node("om1")

@@ -75,7 +75,8 @@ func (m *model) answersAgree(s *state) engine.Reason {
 func (m *model) flushedDataAgrees(s *state) engine.Reason {
 	for x := range s.oms {
 		for y := x + 1; y < len(s.oms); y++ {
-			a, b := &s.oms[x], &s.oms[y]
+			a := &s.oms[x]
+			b := &s.oms[y]
 			if !m.hasFlushedLog(a) || !m.hasFlushedLog(b) {
 				continue
 			}

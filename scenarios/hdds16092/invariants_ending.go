@@ -13,7 +13,8 @@ func (n narrator) isRestored(at engine.Moment) bool {
 // spentBudgets names the bound on shutdowns if an OM could stop now, except that it has already stopped once. With
 // crash=on it names the bound on crashes too.
 func (m *model) spentBudgets(at engine.State) string {
-	s, mayCrash := at.(state), m.setup.Is("crash", "on")
+	s := at.(state)
+	mayCrash := m.setup.Is("crash", "on")
 	for x := range int8(omCount) {
 		if !s.oms[x].hasStopped {
 			continue

@@ -20,7 +20,8 @@ var diffs = map[string][]engine.Hunk{
 
 // recordSnapshot records a finished snapshot of OM x, with the index that it read and the one that was stored.
 func (m *model) recordSnapshot(o *replica, x, read, stored int8, r *engine.Recorder) {
-	call, line := r.Call(omArgs[x].Name, takeSnapshot), "store"
+	call := r.Call(omArgs[x].Name, takeSnapshot)
+	line := "store"
 	if m.isUpgraded(o, x) {
 		call.Version = "ordered"
 	} else if m.versions[x].upgrades {
@@ -28,7 +29,8 @@ func (m *model) recordSnapshot(o *replica, x, read, stored int8, r *engine.Recor
 	}
 	call.Ran("read", "%d", read)
 	if m.snapshotRule(o, x) == om.SnapshotOrdered {
-		if call.Ran("lock", ""); call.Tested("compare", o.Index == stored) {
+		call.Ran("lock", "")
+		if call.Tested("compare", o.Index == stored) {
 			line = "compare"
 			call.Ran(line, "yes: stays %d", stored)
 		}

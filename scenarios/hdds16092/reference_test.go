@@ -71,10 +71,12 @@ func newReference(set map[string]string) enginetest.Reference {
 	case "rename":
 		r.log = []string{"CONF", "CreateKey tmp", "CommitKey tmp", "RenameKey tmp data"}
 	case "replace":
-		r.log, r.keeps = []string{"CONF", "DeleteKey data", "RenameKey tmp data"}, "old"
+		r.log = []string{"CONF", "DeleteKey data", "RenameKey tmp data"}
+		r.keeps = "old"
 		before["tmp"], before["data"] = refKey{data: "new"}, refKey{data: "old"}
 	case "delete":
-		r.log, r.keeps = []string{"CONF", "DeleteKey data"}, "old"
+		r.log = []string{"CONF", "DeleteKey data"}
+		r.keeps = "old"
 		before["data"] = refKey{data: "old"}
 	case "touch":
 		r.log = []string{"CONF", "SetTimes data"}
@@ -155,7 +157,8 @@ func (r *reference) Do(code string) {
 	case "w":
 		o.persist()
 	case "st":
-		o.state, o.stopped = "STOPPING", true
+		o.state = "STOPPING"
+		o.stopped = true
 		if o.lastApplied >= o.lastSkipped && o.entries > o.snapshotIndex {
 			o.takeSnapshot()
 		}
@@ -212,7 +215,8 @@ func (o *refOM) updateLastApplied(i int) {
 
 func (o *refOM) flushBatch() {
 	last := slices.Max(o.buffer)
-	o.db, o.buffer = o.cache.clone(), nil
+	o.db = o.cache.clone()
+	o.buffer = nil
 	o.transactionInfo, o.flushed, o.highest = last, last, max(o.highest, last)
 }
 
@@ -245,7 +249,13 @@ func (o *refOM) persist() {
 func (o *refOM) gone(state string) {
 	at := o.transactionInfo
 	o.state, o.cache, o.buffer = state, o.db.clone(), nil
-	o.entries, o.lastApplied, o.snapshotIndex = at, at, at
-	o.lastNotified, o.lastSkipped, o.flushed, o.taking, o.writes = 0, 0, 0, false, 0
+	o.entries = at
+	o.lastApplied = at
+	o.snapshotIndex = at
+	o.lastNotified = 0
+	o.lastSkipped = 0
+	o.flushed = 0
+	o.taking = false
+	o.writes = 0
 	maps.DeleteFunc(o.answers, func(i int, _ string) bool { return i > at })
 }

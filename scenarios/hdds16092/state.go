@@ -177,8 +177,11 @@ func (m *model) snapshotRule(o *replica, x int8) om.SnapshotRule {
 
 // logForSetup returns the rows that exist at the start, and the requests that every OM applies.
 func logForSetup(setup engine.Setup) (initial tables, log []request) {
-	election, rename := request{op: conf}, request{op: renameKey}
-	create, commit, remove := request{createKey, dataKey}, request{commitKey, dataKey}, request{deleteKey, dataKey}
+	election := request{op: conf}
+	rename := request{op: renameKey}
+	create := request{createKey, dataKey}
+	commit := request{commitKey, dataKey}
+	remove := request{deleteKey, dataKey}
 	switch setup.Get("log") {
 	case "publish":
 		return initial, []request{election, {createKey, tmpKey}, {commitKey, tmpKey}, rename, {deleteKey, tmpKey}}

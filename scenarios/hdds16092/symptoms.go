@@ -46,7 +46,8 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 				}
 			}
 			if s.Cause == "" {
-				d.Lines, d.Reason = []symptom.Seen{restarts[0], s}, s.Node+" terminated on a request after a restart."
+				d.Lines = []symptom.Seen{restarts[0], s}
+				d.Reason = s.Node + " terminated on a request after a restart."
 				d.Advice = "Give the stack trace behind that line too. With this bug it says “" + cause + "”."
 			}
 		}

@@ -23,7 +23,8 @@ func timeline() engine.Timeline[state] {
 }
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was, is := &t.Before.oms[t.At[0]], &t.After.oms[t.At[0]]
+	was := &t.Before.oms[t.At[0]]
+	is := &t.After.oms[t.At[0]]
 	name := omArgs[t.At[0]].Name
 	index := name + "/index"
 	switch {
@@ -38,10 +39,12 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name = fmt.Sprint("Advances to ", is.Applied)
 		key.Caption = fmt.Sprintf("%s advances its applied index to %d, in memory", name, is.Applied)
 	case t.Action == "write" && is.Index == was.Index:
-		key.Name, key.Subject = fmt.Sprint("Keeps index ", is.Index), index
+		key.Name = fmt.Sprint("Keeps index ", is.Index)
+		key.Subject = index
 		key.Caption = fmt.Sprintf("%s’s snapshot leaves the transaction index at %d", name, is.Index)
 	case t.Action == "write":
-		key.Name, key.Subject = fmt.Sprint("Stores index ", is.Index), index
+		key.Name = fmt.Sprint("Stores index ", is.Index)
+		key.Subject = index
 		verb := "raises"
 		if is.Index < was.Index {
 			verb = "lowers"
@@ -51,7 +54,8 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name = fmt.Sprint("Restarts from ", is.Index)
 		key.Caption = fmt.Sprintf("%s restarts from index %d", name, is.Index) + kit.Only(is.isIndexTooLow(), fmt.Sprint(", though it has flushed up to ", is.Rows))
 	case t.Action == "apply" && is.phase == terminated:
-		key.Name, key.NamesFailure = fmt.Sprintf("Reapplies %d: terminates", was.Handed+1), true
+		key.Name = fmt.Sprintf("Reapplies %d: terminates", was.Handed+1)
+		key.NamesFailure = true
 		key.Caption = fmt.Sprintf("%s applies entry %d again, finds a newer version of its key, and terminates", name, was.Handed+1)
 	case t.Action == "apply" && is.Handed <= was.Rows:
 		key.Name = fmt.Sprint("Reapplies ", is.Handed)

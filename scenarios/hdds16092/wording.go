@@ -21,8 +21,11 @@ func (m *model) withWording(actions []action) []action {
 		"restart":  {Label: "{0} restarts", Says: m.describeRestart},
 	}
 	for i := range actions {
-		a, w := &actions[i], wording[actions[i].Name]
-		a.Label, a.Brief, a.Says = w.Label, w.Brief, w.Says
+		a := &actions[i]
+		w := wording[actions[i].Name]
+		a.Label = w.Label
+		a.Brief = w.Brief
+		a.Says = w.Says
 	}
 	return actions
 }
@@ -150,7 +153,8 @@ func (m *model) logApplied(x, i int8, a answer, r *engine.Recorder) {
 	if r == nil {
 		return
 	}
-	name, req := omArgs[x].Name, m.requests[i-1]
+	name := omArgs[x].Name
+	req := m.requests[i-1]
 	switch key := keyNames[req.key]; {
 	case a == illegalArgument:
 		r.Note(name, "IllegalArgumentException: Trying to set updateID to %d which is not greater than the current value", i)

@@ -179,7 +179,8 @@ func (n narrator) goodEndingText(at engine.Moment) string {
 }
 
 func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
-	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
+	s := stateAt(at, at.Step)
+	other := engine.StateAt[state](shipped, at.Step)
 	for x := range s.oms {
 		was := engine.StateAt[state](shipped, at.Step-1).oms[x].Index
 		if here, there := s.oms[x].Index, other.oms[x].Index; here == was && there < was {

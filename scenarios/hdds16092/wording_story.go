@@ -46,7 +46,8 @@ func summarizeGoodEnd(at engine.Moment) (words engine.Synopsis) {
 		return words
 	}
 	name := at.Trace.Event(at.Acts).Component
-	words.Outcome, words.Patch = name+" keeps its index", "it kept "+name+"’s snapshot from lowering the transaction index, so no entry is applied twice."
+	words.Outcome = name + " keeps its index"
+	words.Patch = "it kept " + name + "’s snapshot from lowering the transaction index, so no entry is applied twice."
 	if o := &stateAt(at, at.Step).oms[kit.IndexOf(omArgs, name)]; o.hasStopped && o.phase == up {
 		words.Outcome = name + " restarts cleanly"
 	}

@@ -24,7 +24,8 @@ func abstractMachine(u engine.Setup) engine.Machine {
 // containerImages returns a state as each of its containers sees it.
 func (m *model) containerImages(s state) (all []state) {
 	for c := int8(1); int(c) <= m.containerCount; c++ {
-		one, n := s, 0
+		one := s
+		n := 0
 		one.requests, one.commandsLeft = requestList{}, int8(m.commandCount)
 		for _, e := range s.requests {
 			if e.container == c {

@@ -26,7 +26,8 @@ func (m *model) actions() []action {
 
 // datanodeActions returns the steps of the state context and of the replication supervisor.
 func (m *model) datanodeActions() []action {
-	eachNode, eachTask := engine.Each(nodeArgs), argProduct(nodeArgs, containerArgs(), kindArgs, termArgs)
+	eachNode := engine.Each(nodeArgs)
+	eachTask := argProduct(nodeArgs, containerArgs(), kindArgs, termArgs)
 	return []action{
 		{Name: "deliver", Key: "dl", Group: engine.GroupTask, Fair: true, Each: eachNode, Ozone: "HeartbeatEndpointTask.processResponse",
 			Absent: m.absent(upToNode, kit.Needs(m.setup, "net", "queue")), Unless: blocksDeliver, Do: deliver},

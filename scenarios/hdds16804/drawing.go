@@ -42,7 +42,8 @@ type nodeDrawing struct {
 }
 
 func (m *model) datanodeNode(s *state, n int, c scene.Context, sent history) scene.Node {
-	d, rules := &s.nodes[n], &m.rules[n]
+	d := &s.nodes[n]
+	rules := &m.rules[n]
 	w := &nodeDrawing{model: m, s: s, node: n, name: rules.Name(), context: c, sent: sent}
 	w.commands = d.DrawByTerm(rules, m.commandLabel, w.taskFlag)
 	w.identifyItems()
@@ -51,13 +52,17 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent history) sce
 		places = append(places, scene.Place{Title: "On the way", Hint: "in heartbeat responses", Term: "Heartbeat", Shape: scene.Queue,
 			Descends: true, Items: w.commands.Items(datanode.OnTheWay), Cells: []string{"net/" + w.name}})
 	}
-	arrived, waiting := w.commands.CommandQueue(), w.commands.SupervisorQueue()
+	arrived := w.commands.CommandQueue()
+	waiting := w.commands.SupervisorQueue()
 	waiting.Hint = kit.Only(m.nodeCount == 1, "tasks wait for a thread")
 	if w.isKeptDuplicateQueued() {
 		waiting.Hint = "has the kept duplicate"
 	}
 	for _, p := range []*scene.Place{&arrived, &waiting} {
-		p.Span, p.Flows, p.Descends, p.Essential = scene.Columns/2, true, true, true
+		p.Span = scene.Columns / 2
+		p.Flows = true
+		p.Descends = true
+		p.Essential = true
 	}
 	running := w.commands.RunningTasks()
 	running.Essential = true
@@ -108,7 +113,8 @@ func (m *model) commandLabel(c datanode.Command) (text, sub string) {
 		text = c.Task()
 	}
 	if work, peer, hasPeer := strings.Cut(text, " with "); hasPeer {
-		text, sub = work, "with "+peer+" · "+sub
+		text = work
+		sub = "with " + peer + " · " + sub
 	}
 	if c.Deadline > 0 {
 		sub += fmt.Sprintf(" · until min %d", c.Deadline)
@@ -187,13 +193,16 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 			Cells: []string{w.taskCellKey(container, work), w.name + "/processed/" + containerName(container)}}
 		switch f.stage {
 		case notSent:
-			item.Sub, item.Look = "no command", scene.Plain
+			item.Sub = "no command"
+			item.Look = scene.Plain
 		case onItsWay, arrived, inFlight:
 			item.Sub = "requested"
 		case running:
-			item.Sub, item.Look = "running", scene.Memory
+			item.Sub = "running"
+			item.Look = scene.Memory
 		case done:
-			item.Sub, item.Look = result, scene.Disk
+			item.Sub = result
+			item.Look = scene.Disk
 		default:
 			item.Sub = "not done"
 		}

@@ -23,7 +23,10 @@ func (m *model) panels() []engine.PanelView[state] {
 		})
 	}
 	if m.delaysDelivery {
-		all = append(all, engine.PanelView[state]{Build: m.networkPanel, Reads: func(part, s *state) { part.nodes, part.now = s.nodes, s.now }})
+		all = append(all, engine.PanelView[state]{Build: m.networkPanel, Reads: func(part, s *state) {
+			part.nodes = s.nodes
+			part.now = s.now
+		}})
 	}
 	return all
 }
@@ -114,7 +117,8 @@ var taskTitles = map[datanode.Kind]string{
 }
 
 func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
-	d, r := &s.nodes[n], &m.rules[n]
+	d := &s.nodes[n]
+	r := &m.rules[n]
 	p := engine.Panel{Key: r.Name(), Kind: "dn", Title: r.Name()}
 	for _, w := range m.distinctWorkKinds() {
 		p.Tables = append(p.Tables, m.containerStrip("task/"+w.String(), taskTitles[w], func(c int8) engine.Cell { return m.taskCell(s, n, c, w) }))

@@ -62,7 +62,8 @@ func isTaskFor(c *datanode.Command, container int8, work datanode.Kind) bool {
 
 // fateOf returns the fate of the newest command for a work on a container.
 func (s *state) fateOf(node int, container int8, work datanode.Kind) fate {
-	d, e := &s.nodes[node], s.newestRequest(node, container, work)
+	d := &s.nodes[node]
+	e := s.newestRequest(node, container, work)
 	if e == nil {
 		return fate{}
 	}

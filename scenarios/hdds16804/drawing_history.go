@@ -177,7 +177,8 @@ func (h history) withFate(node int, fate commandFate) history {
 // even if an equal one has ended. The items are in the order of their place, which need not be that of sending.
 func (w *nodeDrawing) identifyItems() {
 	for _, place := range []datanode.Place{datanode.OnTheWay, datanode.Commands, datanode.Waiting, datanode.Running} {
-		items, records := w.commands.Items(place), w.sent.withFate(w.node, fatesOfPlaces[place])
+		items := w.commands.Items(place)
+		records := w.sent.withFate(w.node, fatesOfPlaces[place])
 		drawn := slices.DeleteFunc(slices.Clone(w.s.nodes[w.node].In(place)), func(c datanode.Command) bool { return c.Has(datanode.Remembered) })
 		for i, c := range drawn {
 			own := slices.IndexFunc(records, func(sent sentCommand) bool { return sent.command == bareCommand(c) })

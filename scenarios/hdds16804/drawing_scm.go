@@ -10,14 +10,16 @@ import (
 func (m *model) scmNode(s *state, sent history) scene.Node {
 	node := scene.Node{Key: "scm", Size: scene.Narrow}
 	for term := int8(1); int(term) <= m.termCount; term++ {
-		leader, commands := leaderPlace(s, term), m.commandsPlace(sent, term)
+		leader := leaderPlace(s, term)
+		commands := m.commandsPlace(sent, term)
 		if m.nodeCount > 1 { // too narrow for one row
 			leader.Shape, leader.Span, leader.Flows, leader.Items[0].Sub, commands.Span = scene.Value, 0, false, "", 0
 		}
 		if m.nodeCount == 1 && m.termCount == 2 && m.commandCount > 2 && m.containerCount <= fewContainers {
 			commands.Rows = 2
 		} else if m.canDrawLarge() && m.termCount == 2 {
-			leader.Large, commands.Large = true, true
+			leader.Large = true
+			commands.Large = true
 		}
 		node.Places = append(node.Places, leader, commands)
 	}
@@ -36,9 +38,16 @@ func leaderPlace(s *state, term int8) scene.Place {
 	item := scene.Item{ID: "scm-lead", Text: "LEADER", Sub: "current", Look: scene.Memory, Sender: term, Cells: []string{"scm/term"}}
 	switch {
 	case term < s.term:
-		item.ID, item.Text, item.Sub, item.Look = "", "old leader", "replaced", scene.Plain
+		item.ID = ""
+		item.Text = "old leader"
+		item.Sub = "replaced"
+		item.Look = scene.Plain
 	case term > s.term:
-		item.ID, item.Text, item.Sub, item.Look, item.Sender = "", "no leader", "yet", scene.Absent, 0
+		item.ID = ""
+		item.Text = "no leader"
+		item.Sub = "yet"
+		item.Look = scene.Absent
+		item.Sender = 0
 	}
 	return scene.Place{Title: fmt.Sprintf("Term %d", term), Term: "Term", Span: scene.Columns / 3, Flows: true, Essential: true, Items: []scene.Item{item}}
 }
@@ -71,7 +80,8 @@ func (m *model) commandsPlace(sent history, term int8) scene.Place {
 		}
 		fate := fateWords[c.fate]
 		item := scene.Item{Sub: fate.words, Look: fate.look, Sender: term}
-		if item.Text, _ = m.commandLabel(c.command); m.nodeCount > 1 {
+		item.Text, _ = m.commandLabel(c.command)
+		if m.nodeCount > 1 {
 			item.Sub = m.rules[c.node].Name() + ": " + item.Sub
 		} else if fate.words == droppedWord { // SCM has not done so, and never learns of it
 			item.Sub = m.rules[c.node].Name() + " dropped it"

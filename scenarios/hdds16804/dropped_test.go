@@ -33,7 +33,8 @@ func (l *dropLedger) read(run engine.Trace, n int) error {
 		return nil
 	}
 	sentence := run.Words(n).Sentence
-	duplicate, stale := toldDuplicate.FindStringSubmatch(sentence), toldStale.FindStringSubmatch(sentence)
+	duplicate := toldDuplicate.FindStringSubmatch(sentence)
+	stale := toldStale.FindStringSubmatch(sentence)
 	switch requeued := toldRequeued.FindStringSubmatch(sentence); {
 	case duplicate != nil:
 		l.duplicates = append(l.duplicates, strings.Join(duplicate[1:], " "))
@@ -172,11 +173,13 @@ func crowdedRun(s *engine.Scenario, random *rand.Rand) address.Address {
 
 func TestRandomRunsDrawWhatTheyDrop(t *testing.T) {
 	const runs = 40
-	s, random := hdds16804.Scenario(), rand.New(rand.NewPCG(16804, 1))
+	s := hdds16804.Scenario()
+	random := rand.New(rand.NewPCG(16804, 1))
 	dropsByVersion := map[string][2]int{}
 	for range runs {
 		for _, at := range []address.Address{crowdedRun(s, random), enginetest.RandomRun(s, random)} {
-			told, drops := checkDrops(t, at), dropsByVersion[at.Setup.Get("d1")]
+			told := checkDrops(t, at)
+			drops := dropsByVersion[at.Setup.Get("d1")]
 			dropsByVersion[at.Setup.Get("d1")] = [2]int{drops[0] + len(told.duplicates), drops[1] + len(told.stale)}
 		}
 	}

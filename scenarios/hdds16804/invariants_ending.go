@@ -9,7 +9,8 @@ import (
 // isRestored reports whether later commands have run in place of all lost commands. It is never true after two equal
 // tasks ran at once, or after a task of an old term started: the model does not know what those tasks did.
 func (n narrator) isRestored(at engine.Moment) bool {
-	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
+	harmed := stateAt(at, at.Harm)
+	s := stateAt(at, at.Step)
 	if lostRequest(at) == nil {
 		return false
 	}
@@ -36,7 +37,8 @@ func lostRequests(at engine.Moment) (lost []*request) {
 		if !s.hasCurrentTerm(e) {
 			continue
 		}
-		isDropped, isExpired := e.outcomes == 0 && s.nodes[e.node-1].Idle(), e.has(duplicateOfExpired) && !e.has(served)
+		isDropped := e.outcomes == 0 && s.nodes[e.node-1].Idle()
+		isExpired := e.has(duplicateOfExpired) && !e.has(served)
 		if map[string]bool{
 			"no-lost-command": isDropped, "no-expired-loss": isExpired,
 			"processed-in-the-end": isDropped && e.work == datanode.Reconcile,
@@ -99,7 +101,8 @@ func (m *model) spentBudgets(at engine.State) string {
 // wouldSend reports whether a leader of SCM could send a command if it had one left, now or later.
 func (m *model) wouldSend(s state) bool {
 	due := m.nextDueMinute(&s)
-	if s.commandsLeft = 1; m.nextDueMinute(&s) != due { // a pass of the ReplicationManager would fall due
+	s.commandsLeft = 1
+	if m.nextDueMinute(&s) != due { // a pass of the ReplicationManager would fall due
 		return true
 	}
 	for container := int8(1); int(container) <= m.containerCount; container++ {

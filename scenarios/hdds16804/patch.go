@@ -52,11 +52,14 @@ func recordAddToQueue(d *datanode.Datanode, rules *datanode.Rules, r *engine.Rec
 		return
 	}
 	call.Ran("queue", "in flight: term %d", task.Term)
-	line, result := "drop", "dropped"
+	line := "drop"
+	result := "dropped"
 	if rules.Version.KeepsEqual {
-		line, result = "keep", "kept"
+		line = "keep"
+		result = "kept"
 	}
-	if call.Ran(line, "%s", result); fate != datanode.Covered && task.Term < c.Term {
+	call.Ran(line, "%s", result)
+	if fate != datanode.Covered && task.Term < c.Term {
 		call.Decisive = line
 	}
 }
@@ -79,7 +82,8 @@ func recordRun(d *datanode.Datanode, rules *datanode.Rules, task datanode.Comman
 func recordDrop(d datanode.Datanode, rules *datanode.Rules, at engine.At, r *engine.Recorder) {
 	container, kind, term := taskOf(at)
 	inFlight := d.InFlight()
-	task, verdict := d.Cleanup(rules, container, kind, term, nil), datanode.TermOver
+	task := d.Cleanup(rules, container, kind, term, nil)
+	verdict := datanode.TermOver
 	if task.Has(datanode.Expired) {
 		verdict = datanode.TooLate
 	}
@@ -95,7 +99,8 @@ func findRace(at engine.Moment) engine.Race {
 	if call == nil {
 		return engine.Race{}
 	}
-	node, x := call.Component, kit.IndexOf(nodeArgs, call.Component)
+	node := call.Component
+	x := kit.IndexOf(nodeArgs, call.Component)
 	c := engine.StateAt[state](at.Trace, step-1).nodes[x].In(datanode.Commands)[0]
 	isOldTask := func(task datanode.Command) bool {
 		return task.Container == c.Container && task.Kind.Work() == c.Kind.Work() && task.Term < c.Term

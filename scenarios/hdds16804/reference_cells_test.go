@@ -13,7 +13,8 @@ func (r *reference) Fails() map[string]bool {
 		out["no-expired-loss"] = false
 	}
 	for i, c := range r.all {
-		d, group := r.nodes[c.node-1], r.group(i)
+		d := r.nodes[c.node-1]
+		group := r.group(i)
 		if c.term != d.term || slices.ContainsFunc(group, r.served) {
 			continue
 		}

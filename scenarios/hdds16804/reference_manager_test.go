@@ -70,7 +70,8 @@ func (r *reference) due() (next int, is bool) {
 	}
 	for _, t := range times {
 		if t > r.now && (!is || t < next) {
-			next, is = t, true
+			next = t
+			is = true
 		}
 	}
 	return next, is

@@ -46,7 +46,8 @@ func (r *reference) Do(code string) {
 	switch action {
 	case "fo":
 		r.term++
-		r.ready, r.pending = r.now, map[string]int{}
+		r.ready = r.now
+		r.pending = map[string]int{}
 		return
 	case "tk":
 		r.now, _ = r.due()

@@ -107,7 +107,8 @@ func (r *reference) list() []string {
 			codes = append(codes, fmt.Sprint(key, n))
 		}
 	}
-	kinds, terms := refKinds[r.set["kinds"]], refInt(r.set["terms"])
+	kinds := refKinds[r.set["kinds"]]
+	terms := refInt(r.set["terms"])
 	byAdmin := func(k string) bool { return k[0] == 'r' }
 	each("s", 0, slices.DeleteFunc(slices.Clone(kinds), func(k string) bool { return !byAdmin(k) }))
 	each("s", 0, slices.DeleteFunc(slices.Clone(kinds), byAdmin))

@@ -54,7 +54,8 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 		if done.At < s.At {
 			return d
 		}
-		d.Lines, d.Weak = append(d.Lines, done), true
+		d.Lines = append(d.Lines, done)
+		d.Weak = true
 		d.Reason += " A later task did the work."
 	}
 	return d

@@ -30,8 +30,11 @@ func (m *model) withWords(actions []action) []action {
 		"send-old":    {label: "SCM's old leader sends {0} a command for {1}: {2}", says: m.saysSend("SCM's old leader", 1)},
 	}
 	for i := range actions {
-		a, w := &actions[i], words[actions[i].Name]
-		a.Label, a.Brief, a.Says = w.label, w.brief, w.says
+		a := &actions[i]
+		w := words[actions[i].Name]
+		a.Label = w.label
+		a.Brief = w.brief
+		a.Says = w.says
 		if a.Name == "cleanup" { // "Remove c1" would read as if the container went.
 			a.PageSays = func(s *state, at engine.At) engine.Words {
 				return engine.Words{Sentence: w.says(s, at).Sentence, Brief: "clean up"}
@@ -50,7 +53,8 @@ func reasonNames() engine.Names {
 // for the previous leader.
 func (m *model) saysSend(leader string, termsAgo int8) func(*state, engine.At) engine.Words {
 	return func(s *state, at engine.At) engine.Words {
-		c, name := commandOf(at, s.term-termsAgo), nodeArgs[at[0]].Name
+		c := commandOf(at, s.term-termsAgo)
+		name := nodeArgs[at[0]].Name
 		words := engine.Words{Sentence: fmt.Sprintf("%s tells %s to %s", leader, name, c.Said()), Brief: c.Task()}
 		if termsAgo > 0 {
 			words.Brief = fmt.Sprintf("send old c%d", c.Container)

@@ -84,7 +84,8 @@ func (n narrator) healedSentence(at engine.Moment) string {
 
 // lossHeadline names the command that is lost.
 func (n narrator) lossHeadline(at engine.Moment) string {
-	e, end := lostRequest(at), stateAt(at, at.Trace.Len())
+	e := lostRequest(at)
+	end := stateAt(at, at.Trace.Len())
 	if e == nil {
 		return ""
 	}
@@ -199,7 +200,8 @@ func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 	}
 	rules := n.rulesOf(at.Trace, at.Step)
 	if action != "dispatch" {
-		here, there := &stateAt(at, at.Step).nodes[rules.Number-1], &engine.StateAt[state](shipped, at.Step).nodes[rules.Number-1]
+		here := &stateAt(at, at.Step).nodes[rules.Number-1]
+		there := &engine.StateAt[state](shipped, at.Step).nodes[rules.Number-1]
 		return kit.Only(action == "pick" && !rules.Version.ChecksTerm && len(here.In(datanode.Running)) > len(there.In(datanode.Running)),
 			rules.Name()+" starts a task, where it would have dropped it")
 	}

@@ -33,7 +33,8 @@ func (n narrator) synopsis(at engine.Moment) engine.Synopsis {
 }
 
 func (n narrator) lossSynopsis(at engine.Moment) engine.Synopsis {
-	e, requests := lostRequest(at), &stateAt(at, at.Harm).requests
+	e := lostRequest(at)
+	requests := &stateAt(at, at.Harm).requests
 	words := engine.Synopsis{Outcome: "command lost"}
 	if e == nil {
 		return words

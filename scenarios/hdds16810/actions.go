@@ -98,7 +98,8 @@ func startReconciliation(s *state, i int8, peers peerNumbers) {
 // (KeyValueHandler.handleGetContainerChecksumInfo). Only a patched peer has two things to read, its
 // container BCSID and its Merkle tree.
 func (m *model) blocksServeChecksumInfo(s *state, at engine.At) engine.Reason {
-	peer, asker := at[0], at[1]
+	peer := at[0]
+	asker := at[1]
 	switch task := &s.nodes[asker].task; {
 	case !task.BlocksFetch(numberOf(peer)).Well():
 		return engine.Because("d{0} does not ask it now", int(numberOf(asker)))
@@ -115,14 +116,16 @@ func (m *model) blocksServeChecksumInfo(s *state, at engine.At) engine.Reason {
 // serveChecksumInfo does the first of the peer's two reads, of its container BCSID and its Merkle tree. The second
 // read happens in [model.fetch].
 func (m *model) serveChecksumInfo(s *state, at engine.At, _ *engine.Recorder) {
-	peer, asker := at[0], at[1]
+	peer := at[0]
+	asker := at[1]
 	s.nodes[asker].task.Serve(m.version(s, asker), &s.nodes[peer].replica, m.version(s, peer))
 }
 
 // blocksFetch lets a datanode get the answer of the peer whose turn it is
 // (DNContainerOperationClient.getContainerChecksumInfo).
 func (m *model) blocksFetch(s *state, at engine.At) engine.Reason {
-	task, peer := &s.nodes[at[0]].task, at[1]
+	task := &s.nodes[at[0]].task
+	peer := at[1]
 	if why := task.BlocksFetch(numberOf(peer)); !why.Well() {
 		return why
 	}
@@ -136,8 +139,10 @@ func (m *model) blocksFetch(s *state, at engine.At) engine.Reason {
 // fetch compares the peer's Merkle tree with the datanode's own. If both have the patch, the task
 // also keeps the container BCSID of the peer, which caps the raise.
 func (m *model) fetch(s *state, at engine.At, r *engine.Recorder) {
-	i, peer := at[0], at[1]
-	n, p := &s.nodes[i], &s.nodes[peer]
+	i := at[0]
+	peer := at[1]
+	n := &s.nodes[i]
+	p := &s.nodes[peer]
 	if !p.hasReplica() {
 		s.skipPeer(i, peer, r)
 		return
@@ -232,8 +237,11 @@ func (m *model) round(s *state, at engine.At, r *engine.Recorder) { m.runRound(s
 // runRound does all steps of a round, and the scan. failing is a call that fails the first time it is made, or
 // noRPC. runRound reports whether the round made that call.
 func (m *model) runRound(s *state, at engine.At, failing rpc, r *engine.Recorder) (hasFailed bool) {
-	i, peer := at[0], at[1]
-	n, p, v := &s.nodes[i], &s.nodes[peer], m.version(s, i)
+	i := at[0]
+	peer := at[1]
+	n := &s.nodes[i]
+	p := &s.nodes[peer]
+	v := m.version(s, i)
 	n.task.Start(&n.replica, peerNumbers{numberOf(peer)})
 	m.fetch(s, at, r)
 	for n.isReconciling() {
@@ -241,7 +249,8 @@ func (m *model) runRound(s *state, at engine.At, failing rpc, r *engine.Recorder
 		case n.task.Pending():
 			failsNow := noRPC
 			if !hasFailed && n.nextRepairMakesCall(failing, &p.replica) {
-				hasFailed, failsNow = true, failing
+				hasFailed = true
+				failsNow = failing
 			}
 			n.task.RepairBlock(v, &n.replica, &p.replica, failsNow.withinBlock(), logOf(i, r))
 			m.recordIfNoRaise(s, i, r)

@@ -37,7 +37,9 @@ func (m *model) blocksFailRPC(s *state, at engine.At) engine.Reason {
 	if s.failuresLeft == 0 {
 		return engine.Because("no more calls fail in this run")
 	}
-	n, peer, call := &s.nodes[at[0]], at[1], rpc(at[2])
+	n := &s.nodes[at[0]]
+	peer := at[1]
+	call := rpc(at[2])
 	switch {
 	case m.grain == grainRound:
 		return m.blocksFailureInRound(s, at)
@@ -57,7 +59,8 @@ func (m *model) blocksFailRPC(s *state, at engine.At) engine.Reason {
 
 // blocksFailureInRound lets a call fail if a whole round would come to make it.
 func (m *model) blocksFailureInRound(s *state, at engine.At) engine.Reason {
-	peer, call := at[1], rpc(at[2])
+	peer := at[1]
+	call := rpc(at[2])
 	if why := m.blocksRound(s, at); !why.Well() || call == getChecksumInfo {
 		return why
 	}
@@ -89,7 +92,8 @@ func (m *model) failRPC(s *state, at engine.At, r *engine.Recorder) {
 
 // blocksDamageReplica lets a disk fault hit an intact chunk, or the file of a block that has one.
 func blocksDamageReplica(s *state, at engine.At) engine.Reason {
-	replica, part := &s.nodes[at[0]].replica, diskPart(at[1])
+	replica := &s.nodes[at[0]].replica
+	part := diskPart(at[1])
 	for chunk := range int8(datanode.MaxChunks) {
 		if part.contains(chunk) && replica.Chunks[chunk] == datanode.ChunkGood {
 			return engine.Reason{}

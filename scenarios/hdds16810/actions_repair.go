@@ -23,14 +23,17 @@ func (m *model) repairActions() []action {
 // blocksRepair lets a datanode repair the next block of the diff from the peer of its round
 // (KeyValueHandler.reconcileChunksPerBlock).
 func blocksRepair(s *state, at engine.At) engine.Reason {
-	i, peer, block := at[0], at[1], at[2]
+	i := at[0]
+	peer := at[1]
+	block := at[2]
 	return s.nodes[i].task.BlocksRepair(numberOf(peer), block)
 }
 
 // repair pulls the chunks of the block. The block adopts the peer's block BCSID only if it ends as
 // complete as the peer's. failing is the call that fails, or noRPC.
 func (m *model) repair(s *state, at engine.At, failing rpc, r *engine.Recorder) {
-	i, peer := at[0], at[1]
+	i := at[0]
+	peer := at[1]
 	n := &s.nodes[i]
 	n.task.RepairBlock(m.version(s, i), &n.replica, &s.nodes[peer].replica, failing.withinBlock(), logOf(i, r))
 	m.recordIfNoRaise(s, i, r)
@@ -38,12 +41,16 @@ func (m *model) repair(s *state, at engine.At, failing rpc, r *engine.Recorder) 
 
 // blocksReadChunk lets a datanode pull the next chunk of that block.
 func blocksReadChunk(s *state, at engine.At) engine.Reason {
-	n, peer, chunk := &s.nodes[at[0]], at[1], at[2]
+	n := &s.nodes[at[0]]
+	peer := at[1]
+	chunk := at[2]
 	return n.task.BlocksReadChunk(&n.replica, &s.nodes[peer].replica, numberOf(peer), chunk)
 }
 
 func readChunk(s *state, at engine.At, failing rpc, r *engine.Recorder) {
-	n, peer, log := &s.nodes[at[0]], &s.nodes[at[1]], logOf(at[0], r)
+	n := &s.nodes[at[0]]
+	peer := &s.nodes[at[1]]
+	log := logOf(at[0], r)
 	if !n.task.Repair.Active { // the first event of a block also makes its GetBlock call
 		n.task.BeginRepair(&n.replica, &peer.replica, false, log)
 	}
@@ -52,12 +59,16 @@ func readChunk(s *state, at engine.At, failing rpc, r *engine.Recorder) {
 
 // blocksPutBlock lets a datanode store the metadata of that block, once no chunk is left to pull.
 func blocksPutBlock(s *state, at engine.At) engine.Reason {
-	n, peer, block := &s.nodes[at[0]], at[1], at[2]
+	n := &s.nodes[at[0]]
+	peer := at[1]
+	block := at[2]
 	return n.task.BlocksPutBlock(&n.replica, &s.nodes[peer].replica, numberOf(peer), block)
 }
 
 func (m *model) putBlock(s *state, at engine.At, failing rpc, r *engine.Recorder) {
-	n, peer, log := &s.nodes[at[0]], &s.nodes[at[1]], logOf(at[0], r)
+	n := &s.nodes[at[0]]
+	peer := &s.nodes[at[1]]
+	log := logOf(at[0], r)
 	if !n.task.Repair.Active {
 		n.task.BeginRepair(&n.replica, &peer.replica, failing.isGetBlock(), log)
 	}

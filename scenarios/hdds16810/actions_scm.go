@@ -14,7 +14,8 @@ const replicationFactor = 3
 // scmActions returns the events of SCM, which exist with scm=on. They show what follows from a
 // container BCSID that is too high, for SCM knows nothing else about the data of a replica.
 func (m *model) scmActions() []action {
-	whyOff, eachNode := kit.NotOff(m.setup, "scm"), engine.Each(nodeArgs)
+	whyOff := kit.NotOff(m.setup, "scm")
+	eachNode := engine.Each(nodeArgs)
 	return []action{
 		{Name: "report", Key: "rt", Group: engine.GroupSCM, Each: eachNode, Ozone: "AbstractContainerReportHandler.updateContainerStats",
 			Absent: m.absent(1, whyOff), Unless: blocksReportReplica, Do: reportReplica},
@@ -45,7 +46,8 @@ func blocksReportReplica(s *state, at engine.At) engine.Reason {
 
 // reportReplica also closes the container, if the replica is CLOSED at the container's sequence ID.
 func reportReplica(s *state, at engine.At, r *engine.Recorder) {
-	replica, c := &s.nodes[at[0]].replica, &s.scm
+	replica := &s.nodes[at[0]].replica
+	c := &s.scm
 	c.replicas[at[0]] = replicaReport(replica)
 	if replica.State != datanode.Unhealthy {
 		c.sequenceID = max(c.sequenceID, replica.BCSID)
@@ -93,7 +95,9 @@ func (c *scm) replicasToForceClose() (chosen nodeSet, why engine.Reason) {
 	if c.containerState == datanode.Closed {
 		return chosen, engine.Because("the container is closed already")
 	}
-	highestQuasiClosed, highestUnhealthy, unhealthyNode := int8(-1), int8(-1), 0
+	highestQuasiClosed := int8(-1)
+	highestUnhealthy := int8(-1)
+	unhealthyNode := 0
 	var origins [maxNodes + 1]bool
 	for i, replica := range c.replicas {
 		switch replica.state {
@@ -102,7 +106,8 @@ func (c *scm) replicasToForceClose() (chosen nodeSet, why engine.Reason) {
 			origins[replica.origin] = true
 		case datanode.Unhealthy:
 			if replica.sequenceID > highestUnhealthy {
-				highestUnhealthy, unhealthyNode = replica.sequenceID, i
+				highestUnhealthy = replica.sequenceID
+				unhealthyNode = i
 			}
 			origins[replica.origin] = true
 		}
@@ -173,7 +178,8 @@ func blocksCopyReplica(s *state, at engine.At) engine.Reason {
 }
 
 func copyReplica(s *state, at engine.At, r *engine.Recorder) {
-	source, target := at[0], at[1]
+	source := at[0]
+	target := at[1]
 	s.nodes[target].replica = s.nodes[source].replica
 	logCopy(source, target, r)
 }
@@ -265,7 +271,8 @@ func (m *model) fullyInformedSCM(s *state) scm {
 		c.containerState = datanode.Closed
 	}
 	for i := range m.nodeCount {
-		replica, initial := &s.nodes[i].replica, &m.init.nodes[i]
+		replica := &s.nodes[i].replica
+		initial := &m.init.nodes[i]
 		c.replicas[i] = replicaReport(replica)
 		c.sequenceID = max(c.sequenceID, initial.replica.BCSID)
 		if replica.State != datanode.Unhealthy || !initial.hasReplica() {

@@ -37,7 +37,8 @@ func (m *model) drawLockstepScene(p *statePair, c scene.Context) scene.Scene {
 	drawing := m.drawScene(&p.here, c)
 	datanodes := drawing.Nodes[len(drawing.Nodes)-m.nodeCount:]
 	for i := range datanodes {
-		here, shipped := &p.here.nodes[i].replica, &p.shipped.nodes[i].replica
+		here := &p.here.nodes[i].replica
+		shipped := &p.shipped.nodes[i].replica
 		bcsid := &datanodes[i].Places[2] // after the chunks and blocks
 		if unpatched := numberOrDash(shipped.BCSID, shipped.State != datanode.NoReplica); unpatched != bcsid.Items[0].Text {
 			bcsid.Hint = "unpatched: " + unpatched
@@ -128,14 +129,18 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 		place.Heads = append(place.Heads, fmt.Sprintf("block %d\nchunk %s", c/datanode.ChunksPerBlock, item.Text))
 		switch r.Chunks[c] {
 		case datanode.ChunkGood:
-			item.ID, item.Sub, item.Look = chunkID(i, c), "intact", scene.Disk
+			item.ID = chunkID(i, c)
+			item.Sub = "intact"
+			item.Look = scene.Disk
 			if peer := n.task.Peer(); peer > 0 {
 				item.From = chunkID(peer-1, c)
 			}
 		case datanode.ChunkCorrupt:
-			item.Sub, item.Look = "corrupt", scene.Corrupt
+			item.Sub = "corrupt"
+			item.Look = scene.Corrupt
 		case datanode.ChunkMissing, datanode.ChunkGone:
-			item.Sub, item.Look = "lost", scene.Deleted
+			item.Sub = "lost"
+			item.Look = scene.Deleted
 		}
 		place.Items = append(place.Items, item)
 	}
@@ -183,7 +188,8 @@ func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
 // treePlace shows the chunks that the Merkle tree lists. Peers see nothing else of a replica.
 func (m *model) treePlace(s *state, i int8, f replicaFlags) scene.Place {
 	var listed, bad, cells []string
-	r, isStale := &s.nodes[i].replica, false
+	r := &s.nodes[i].replica
+	isStale := false
 	for c := range m.layout.Chunks() {
 		cells = append(cells, nodeName(i)+"/tree/"+datanode.ChunkName(c))
 		switch number := strconv.Itoa(datanode.ChunkNumber(c)); r.Tree.Leaf(c) {
@@ -201,24 +207,28 @@ func (m *model) treePlace(s *state, i int8, f replicaFlags) scene.Place {
 	}
 	place := scene.ValuePlace("Merkle tree", scene.Item{Text: text, Flag: f.tree, Cells: cells})
 	place.Hint = kit.Only(isStale, "not updated yet")
-	place.Term, place.Span = "Merkle tree", 4
+	place.Term = "Merkle tree"
+	place.Span = 4
 	return place
 }
 
 func scanPlace(s *state, i int8) scene.Place {
 	item := scene.Item{Text: "–", Cells: []string{nodeName(i) + "/scan"}}
 	if s.nodes[i].scanDue {
-		item.Text, item.Look = "due", scene.Held
+		item.Text = "due"
+		item.Look = scene.Held
 	}
 	place := scene.ValuePlace("Scan", item)
-	place.Term, place.Span = "Scanner", 2
+	place.Term = "Scanner"
+	place.Span = 2
 	return place
 }
 
 // peerPlaces draws the reconciliation: the peers that are left, and the one of this round with the
 // container BCSID that it has sent. Without a task, the places say whether there has been one.
 func (m *model) peerPlaces(s *state, i int8) []scene.Place {
-	t, task := &s.nodes[i].task, nodeName(i)+"/task/"
+	t := &s.nodes[i].task
+	task := nodeName(i) + "/task/"
 	left := scene.Place{Title: "Peers to ask", Term: "Peer", Shape: scene.Queue, Span: 3, Flows: true, Cells: []string{task + "peers", task + "peer"}}
 	current := scene.Place{Title: "Reconciling with", Term: "Reconciliation", Shape: scene.Queue, Span: 3, Cells: []string{task + "peer", task + "peer-bcsid", task + "peers"}}
 	for n, peer := range t.Peers {
@@ -263,7 +273,8 @@ func (m *model) firstDifference(s *state) engine.Reason {
 		}
 		other := &s.nodes[first].replica
 		for c := range m.layout.Chunks() {
-			a, b := other.Chunks[c], r.Chunks[c]
+			a := other.Chunks[c]
+			b := r.Chunks[c]
 			switch why := engine.Because("chunk {0} is {1:chunk} on d{2} and {3:chunk} on d{4}", datanode.ChunkNumber(c), int(a), first+1, int(b), i+1); {
 			case chunkStates[a] == chunkStates[b]:
 			case a == datanode.ChunkGood || b == datanode.ChunkGood:
@@ -287,7 +298,9 @@ func (m *model) firstDifference(s *state) engine.Reason {
 // cannot reconcile again, it is named even if other replicas have a hole.
 func (m *model) outlookSentence(s *state) string {
 	var holed []string
-	hole, behind, stuck := int8(-1), "", ""
+	hole := int8(-1)
+	behind := ""
+	stuck := ""
 	for i := range int8(m.nodeCount) {
 		n := &s.nodes[i]
 		switch gap := m.firstHole(&n.replica); {

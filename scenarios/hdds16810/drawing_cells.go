@@ -149,7 +149,8 @@ func (m *model) blockRows(r *datanode.Replica) engine.Table {
 	for b := range m.layout.Blocks {
 		c := engine.Cell{Key: datanode.BlockName(b), Label: fmt.Sprintf("BCSID of block %d", b), Value: engine.Absent, Says: "no block"}
 		if r.HasBlock(b) {
-			c.Value, c.Says = strconv.Itoa(int(r.Blocks[b])), ""
+			c.Value = strconv.Itoa(int(r.Blocks[b]))
+			c.Says = ""
 		}
 		t.Cells = append(t.Cells, c)
 	}
@@ -158,9 +159,11 @@ func (m *model) blockRows(r *datanode.Replica) engine.Table {
 
 // taskRows shows the reconciliation that runs, and whether its round raises the container BCSID.
 func (m *model) taskRows(s *state, i int8) engine.Table {
-	t, v := &s.nodes[i].task, m.version(s, i)
+	t := &s.nodes[i].task
+	v := m.version(s, i)
 	round := t.Phase >= datanode.ReconcileRepairs
-	peers, peer := "", "-"
+	peers := ""
+	peer := "-"
 	for _, p := range t.Peers {
 		if p != 0 {
 			peers += " " + nodeName(p-1)
@@ -236,7 +239,8 @@ func (m *model) scmPanel(s *state, _ engine.Tallies) engine.Panel {
 	c := m.scmKnowledge(s)
 	replicas := engine.Table{Key: "replica", Title: "replicas, as SCM knows them"}
 	for i := range m.nodeCount {
-		k, cell := c.replicas[i], engine.Cell{Key: nodeName(int8(i)), Label: nodeName(int8(i)) + ", as it reported", Value: "-", Says: "nothing"}
+		k := c.replicas[i]
+		cell := engine.Cell{Key: nodeName(int8(i)), Label: nodeName(int8(i)) + ", as it reported", Value: "-", Says: "nothing"}
 		if k.state != datanode.NoReplica {
 			cell.Value, cell.Says = fmt.Sprintf("%s %d", k.state, k.sequenceID), fmt.Sprintf("%s, BCSID %d", k.state, k.sequenceID)
 		}
@@ -245,7 +249,8 @@ func (m *model) scmPanel(s *state, _ engine.Tallies) engine.Panel {
 	}
 	forced := engine.Cell{Key: "force-close", Label: "would force close", Value: "held", Derived: true, Pinned: true}
 	if who, why := c.replicasToForceClose(); why.Well() {
-		forced.Value, forced.List = listNodes(who), true
+		forced.Value = listNodes(who)
+		forced.List = true
 	} else {
 		forced.Says = "none: " + why.Say(nil)
 	}

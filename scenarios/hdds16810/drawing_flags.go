@@ -53,7 +53,9 @@ func (m *model) blameReplicas(s *state, c scene.Context) *blame {
 // flagBCSIDCoveringHole marks a container BCSID that covers a missing chunk. Of a damaged chunk
 // it marks only the chunk, because the BCSID was true.
 func (b *blame) flagBCSIDCoveringHole(i int8) {
-	r, f, c := &b.now.nodes[i].replica, &b.replicas[i], b.context
+	r := &b.now.nodes[i].replica
+	f := &b.replicas[i]
+	c := b.context
 	trusted := r.State != datanode.Unhealthy && c.IsBroken("bcsid-good", "closed-complete", "source-complete")
 	for chunk := range r.Claimed(b.layout) {
 		hole := !r.Chunks[chunk].Listed() && c.IsBroken("bcsid-held", "no-read-of-hole")
@@ -77,12 +79,14 @@ func (b *blame) traceWhyBCSIDRose(i, hole int8) {
 	if !ok {
 		return
 	}
-	before, raised := b.stateAt(step-1), b.stateAt(step).nodes[i].replica
+	before := b.stateAt(step - 1)
+	raised := b.stateAt(step).nodes[i].replica
 	round, ok := b.roundAt(i, step)
 	if !ok {
 		return
 	}
-	peer, f := nodeName(round.peer), &b.replicas[i]
+	peer := nodeName(round.peer)
+	f := &b.replicas[i]
 	switch {
 	case round.isCopy:
 		f.origin = "copied from " + peer
@@ -147,7 +151,8 @@ func (b *blame) blameCopiedBlock(i int8, round pastRound, bcsid int8) bool {
 // traceWhoCappedBCSID records which peer has kept the container BCSID of a replica below that of
 // its last block.
 func (b *blame) traceWhoCappedBCSID(i int8) {
-	n, last := &b.now.nodes[i], b.layout.Blocks-1
+	n := &b.now.nodes[i]
+	last := b.layout.Blocks - 1
 	bcsid := n.replica.Blocks[last]
 	if !b.version(b.now, i).SendsBCSID || bcsid <= n.replica.BCSID || n.task.Pending() {
 		return
@@ -162,7 +167,8 @@ func (b *blame) traceWhoCappedBCSID(i int8) {
 // flagWhatNeverConverges marks what a replica never gets: a chunk, or the BCSID that its chunks
 // deserve.
 func (b *blame) flagWhatNeverConverges(i int8) {
-	r, f := &b.now.nodes[i].replica, &b.replicas[i]
+	r := &b.now.nodes[i].replica
+	f := &b.replicas[i]
 	for chunk := range b.layout.Chunks() {
 		if r.Chunks[chunk] != datanode.ChunkGood && b.isObtainable(b.now, chunk) {
 			f.chunks[chunk] = scene.Harm
@@ -177,7 +183,8 @@ func (b *blame) flagWhatNeverConverges(i int8) {
 // traceWhyBCSIDLags finds out why the last block has not raised the container BCSID. No later round
 // adopts that block again.
 func (b *blame) traceWhyBCSIDLags(i int8) {
-	last, f := b.layout.Blocks-1, &b.replicas[i]
+	last := b.layout.Blocks - 1
+	f := &b.replicas[i]
 	f.origin = fmt.Sprintf("block %d did not raise it", last)
 	if step, ok := b.stepSinceWhichHolds(i, func(r *datanode.Replica) bool { return r.Blocks[last] == b.layout.Last() }); ok {
 		switch round, ok := b.roundAt(i, step); {

@@ -45,7 +45,8 @@ type pastRound struct {
 
 // roundAt returns the round in which a step has changed a replica.
 func (h history) roundAt(i int8, step int) (pastRound, bool) {
-	before, after := h.stateAt(step-1), h.stateAt(step).nodes[i].replica
+	before := h.stateAt(step - 1)
+	after := h.stateAt(step).nodes[i].replica
 	if before.nodes[i].task.Phase >= datanode.ReconcileRepairs {
 		return h.roundInProgressAt(i, step-1), true
 	}
@@ -74,7 +75,8 @@ func (h history) roundInProgressAt(i int8, step int) pastRound {
 		t := h.stateAt(n).nodes[i].task
 		return t.Phase >= datanode.ReconcileRepairs && t.Peer() == peer
 	}
-	first, last := step, step
+	first := step
+	last := step
 	for isInside(first - 1) {
 		first--
 	}
@@ -84,7 +86,8 @@ func (h history) roundInProgressAt(i int8, step int) pastRound {
 	t := h.stateAt(last).nodes[i].task
 	r := pastRound{peer: peer - 1, served: h.stateAt(first).nodes[peer-1].replica, heardBCSID: t.PeerKnown}
 	if t.PeerKnown {
-		r.served.BCSID, r.isCapped = t.PeerBCSID, t.Covered && t.Filtered == 0 && t.PeerBCSID < t.Adopted
+		r.served.BCSID = t.PeerBCSID
+		r.isCapped = t.Covered && t.Filtered == 0 && t.PeerBCSID < t.Adopted
 	}
 	return r
 }
@@ -93,8 +96,10 @@ func (h history) roundInProgressAt(i int8, step int) pastRound {
 // whole round as one event, first without a failing call and then with each GetBlock or ReadChunk call failing.
 func (h history) findRoundWithResult(before state, i, peer int8, want datanode.Replica) (pastRound, bool) {
 	for failing := noRPC; failing < getChecksumInfo; failing++ {
-		try, uncapped := before, before
-		if h.runRound(&try, engine.At{i, peer}, failing, nil); try.nodes[i].replica != want {
+		try := before
+		uncapped := before
+		h.runRound(&try, engine.At{i, peer}, failing, nil)
+		if try.nodes[i].replica != want {
 			continue
 		}
 		uncapped.nodes[peer].replica.BCSID = h.layout.Last()

@@ -22,8 +22,11 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	bcsids := scene.ValuePlace("BCSIDs", scene.Item{Text: strings.Join(reported, ", "), Cells: cells})
 	closing := scene.ValuePlace("Would close", replicaNamesItem(closes, "scm/force-close"))
 	sources := scene.ValuePlace("Would copy from", replicaNamesItem(known.copySources(), "scm/sources"))
-	bcsids.Term, closing.Term = "BCSID", "Force close"
-	closing.Key, closing.Was, sources.Key = "would-close", []string{"close-blocked-by"}, "copy-source"
+	bcsids.Term = "BCSID"
+	closing.Term = "Force close"
+	closing.Key = "would-close"
+	closing.Was = []string{"close-blocked-by"}
+	sources.Key = "copy-source"
 	stuck := c.IsBroken("closable") && m.dataConverges(s).Well()
 	if m.scmActs || stuck {
 		closing.Hint = describeCloseBlocker(&known)
@@ -33,7 +36,9 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	node := scene.Node{Key: "scm", Size: scene.Outside}
 	if m.scmActs {
 		closing.Key = "force-close"
-		node.Role, closing.Title, closing.Cells = "container "+known.containerState.String(), "Force close", []string{"scm/closing"}
+		node.Role = "container " + known.containerState.String()
+		closing.Title = "Force close"
+		closing.Cells = []string{"scm/closing"}
 		for _, name := range names { // it names a replica that has closed with a gap
 			closing.Cells = append(closing.Cells, name+"/container/state")
 		}
@@ -46,7 +51,9 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 			*item = scene.Item{Text: replicaNamesItem(closed, "").Text + " closed", Flag: scene.Harm, Cells: item.Cells}
 		}
 	}
-	bcsids.Essential, closing.Essential, sources.Essential = true, true, true
+	bcsids.Essential = true
+	closing.Essential = true
+	sources.Essential = true
 	node.Places = []scene.Place{bcsids, closing, sources}
 	return node
 }
@@ -54,7 +61,8 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 // describeCloseBlocker names the UNHEALTHY replica whose higher BCSID keeps the container
 // QUASI_CLOSED, or returns "".
 func describeCloseBlocker(known *scm) string {
-	text, highest := "", int8(-1)
+	text := ""
+	highest := int8(-1)
 	for _, k := range known.replicas {
 		if k.state != datanode.NoReplica && k.state != datanode.Unhealthy {
 			highest = max(highest, k.sequenceID)
@@ -62,7 +70,8 @@ func describeCloseBlocker(known *scm) string {
 	}
 	for i, k := range known.replicas {
 		if k.state == datanode.Unhealthy && k.sequenceID > highest && known.containerState != datanode.Closed {
-			text, highest = "unhealthy "+nodeName(int8(i))+" is ahead", k.sequenceID
+			text = "unhealthy " + nodeName(int8(i)) + " is ahead"
+			highest = k.sequenceID
 		}
 	}
 	return text

@@ -149,10 +149,15 @@ func (m *model) dataConverges(s *state) engine.Reason {
 // BCSID of the last commit. It names a low BCSID first, because no further command mends that.
 func (m *model) bcsidConverges(s *state) engine.Reason {
 	var stranded nodeBits
-	count, last, highestBCSID, isDamaged := 0, 0, 0, false
+	count := 0
+	last := 0
+	highestBCSID := 0
+	isDamaged := false
 	for i := range m.nodeCount {
 		if m.isStranded(s, int8(i)) {
-			stranded, count, last = stranded.with(i), count+1, i
+			stranded = stranded.with(i)
+			count = count + 1
+			last = i
 			highestBCSID, isDamaged = max(highestBCSID, int(s.nodes[i].replica.BCSID)), isDamaged || !m.isIntact(&s.nodes[i].replica)
 		}
 	}
@@ -189,7 +194,9 @@ func (m *model) containerCanClose(s *state) engine.Reason {
 	if why := m.dataConverges(s); !why.Well() {
 		return why
 	}
-	highestHealthy, highestUnhealthy, hasComplete := int8(-1), int8(-1), false
+	highestHealthy := int8(-1)
+	highestUnhealthy := int8(-1)
+	hasComplete := false
 	for i := range m.nodeCount {
 		switch r := &s.nodes[i].replica; r.State {
 		case datanode.Unhealthy:
@@ -235,7 +242,8 @@ func (m *model) lockstepProperty() engine.Property[statePair] {
 // container BCSID may be lower.
 func (m *model) patchOnlyLowers(p *statePair) engine.Reason {
 	for i := range m.nodeCount {
-		here, shipped := p.here.nodes[i].replica, p.shipped.nodes[i].replica
+		here := p.here.nodes[i].replica
+		shipped := p.shipped.nodes[i].replica
 		if here.BCSID > shipped.BCSID {
 			format := "d{0} has container BCSID {1} here, and {2} in the unpatched run alongside"
 			if m.firstClaimedChunkNotHeld(&here) == noChunk {

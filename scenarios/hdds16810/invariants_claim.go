@@ -48,7 +48,8 @@ func (n narrator) blamedChunk(at engine.Moment) (node, chunk int8) {
 // claimOf returns the claim that breaks the rule of a moment, traced back to the round that made it.
 func (n narrator) claimOf(at engine.Moment) claim {
 	c := claim{peer: -1}
-	if c.node, c.chunk = n.blamedChunk(at); c.node < 0 {
+	c.node, c.chunk = n.blamedChunk(at)
+	if c.node < 0 {
 		return c
 	}
 	isClaimed := func(step int) bool { return c.chunk < stateAt(at, step).nodes[c.node].replica.Claimed(n.layout) }
@@ -91,8 +92,10 @@ func (n narrator) roundAt(at engine.Moment, step int, node int8) (r peerRound, o
 		return r, false
 	}
 	task := func(step int) *datanode.Reconciliation { return &stateAt(at, step).nodes[node].task }
-	asked, answered := step, step
-	if r.peer = task(step-1).Peer() - 1; n.grain == grainRound {
+	asked := step
+	answered := step
+	r.peer = task(step-1).Peer() - 1
+	if n.grain == grainRound {
 		r.peer = n.roundPeer(at.Trace.Event(step), node)
 	} else {
 		asked = kit.Onset(step-1, func(step int) bool { return task(step).Phase >= datanode.ReconcileServed })

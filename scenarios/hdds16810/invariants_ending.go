@@ -193,7 +193,8 @@ func (n narrator) lastBlockRound(at engine.Moment, node int8) (r peerRound, isCl
 		uncapped := d.task
 		uncapped.PeerKnown = false
 		_, why := uncapped.Raises(&datanode.ReconcileVersion{}, &d.replica)
-		if isClean = why.Well() && !uncapped.Pending(); isClean {
+		isClean = why.Well() && !uncapped.Pending()
+		if isClean {
 			break
 		}
 	}

@@ -32,9 +32,11 @@ func (m *model) lockstepMachine() engine.Machine {
 // this setup, because only a patched peer answers in two steps.
 func lockstepAction(a, twin action) engine.Action[statePair] {
 	c := engine.Action[statePair]{Name: a.Name, Key: a.Key, Group: a.Group, Fair: a.Fair, Each: a.Each, Label: a.Label, Ozone: a.Ozone, Absent: a.Absent}
-	raise, serve := a.Name == "raise", a.Name == "serve"
+	raise := a.Name == "raise"
+	serve := a.Name == "serve"
 	c.Unless = func(p *statePair, at engine.At) engine.Reason {
-		here, shipped := a.Unless(&p.here, at), twin.Unless(&p.shipped, at)
+		here := a.Unless(&p.here, at)
+		shipped := twin.Unless(&p.shipped, at)
 		switch {
 		case here.Well() && shipped.Well() || raise && shipped.Well():
 			return engine.Reason{}

@@ -48,7 +48,8 @@ func (m *model) recordAnswer(s *state, asker, peer int8, r *engine.Recorder) {
 	if r == nil {
 		return
 	}
-	call, task := m.newCall(s, answerHunk.Function, peer, asker, r), &s.nodes[asker].task
+	call := m.newCall(s, answerHunk.Function, peer, asker, r)
+	task := &s.nodes[asker].task
 	switch {
 	case task.PeerKnown: // the peer has read it in an earlier step
 		call.Ran("send", "%d", task.PeerBCSID)
@@ -72,8 +73,12 @@ func (m *model) recordRaise(s *state, i int8, r *engine.Recorder) {
 	if r == nil {
 		return
 	}
-	call, task, own, v := m.newCall(s, advanceBCSID, i, i, r), &s.nodes[i].task, &s.nodes[i].replica, m.version(s, i)
-	if call.Ran("clean", "clean"); !task.RequireCleanRound().Well() {
+	call := m.newCall(s, advanceBCSID, i, i, r)
+	task := &s.nodes[i].task
+	own := &s.nodes[i].replica
+	v := m.version(s, i)
+	call.Ran("clean", "clean")
+	if !task.RequireCleanRound().Well() {
 		call.Ran("clean", "not clean")
 		return
 	}
@@ -83,8 +88,10 @@ func (m *model) recordRaise(s *state, i int8, r *engine.Recorder) {
 		call.Decisive = "never"
 		return
 	case task.PeerKnown:
-		if call.Ran("cap", "min(%d, %d)", task.Adopted, task.PeerBCSID); task.Adopted > max(task.PeerBCSID, own.BCSID) {
-			call.Decisive, call.Postpones = "cap", true
+		call.Ran("cap", "min(%d, %d)", task.Adopted, task.PeerBCSID)
+		if task.Adopted > max(task.PeerBCSID, own.BCSID) {
+			call.Decisive = "cap"
+			call.Postpones = true
 		}
 	case v.SendsBCSID:
 		call.Ran("cap", "none sent")
@@ -96,7 +103,8 @@ func (m *model) recordRaise(s *state, i int8, r *engine.Recorder) {
 	}
 	call.Ran("raise", "%d → %d", own.BCSID, value)
 	if value > s.nodes[task.Peer()-1].replica.BCSID || m.lacksChunkUpTo(own, value) {
-		call.Decisive, call.Postpones = "raise", false
+		call.Decisive = "raise"
+		call.Postpones = false
 	}
 }
 
@@ -127,7 +135,8 @@ func findRace(at engine.Moment) engine.Race {
 			sawGap := kit.LastStep(end.Trace, end.Step, func(n int, e engine.EventInfo) bool {
 				return e.Action == "write-tree" && e.Component == node && !nodeAt(end.Trace, n-1, node).task.RequireCleanRound().Well()
 			})
-			was, is := nodeAt(end.Trace, step-1, node).replica.BCSID, nodeAt(end.Trace, end.Step, node).replica.BCSID
+			was := nodeAt(end.Trace, step-1, node).replica.BCSID
+			is := nodeAt(end.Trace, end.Step, node).replica.BCSID
 			return kit.Only(sawGap >= step && is == was, fmt.Sprint("it sees a gap and keeps container BCSID ", is))
 		},
 	}

@@ -9,15 +9,18 @@ import (
 
 // open begins the next item: GetBlock.
 func (r *reference) open(i, peer int, fails bool) {
-	t, p := r.nodes[i].task, r.nodes[peer]
+	t := r.nodes[i].task
+	p := r.nodes[peer]
 	t.open, t.item, t.failed, t.oracle, t.theirs = true, t.list[0], false, nil, 0
 	t.list = t.list[1:]
 	if fails || p.state == "" {
-		t.failed, t.item.chunks = true, nil
+		t.failed = true
+		t.item.chunks = nil
 		return
 	}
 	if block := p.blocks[t.item.block]; block != nil {
-		t.oracle, t.theirs = slices.Collect(maps.Keys(block.chunks)), block.bcsid
+		t.oracle = slices.Collect(maps.Keys(block.chunks))
+		t.theirs = block.bcsid
 	}
 }
 
@@ -28,8 +31,9 @@ func (r *reference) upNext(i int) int {
 	for len(t.item.chunks) > 0 {
 		c := t.item.chunks[0]
 		if c > 0 && !r.has(i, t.item.block, c-1) {
-			t.item.chunks, t.failed = nil, true // for the releases a hole is no failure: see put
-			t.oracle = append(t.oracle, -1)     // marks it
+			t.item.chunks = nil
+			t.failed = true                 // for the releases a hole is no failure: see put
+			t.oracle = append(t.oracle, -1) // marks it
 			return -1
 		}
 		if !t.item.flag[c] {
@@ -54,7 +58,8 @@ func (r *reference) readChunk(i, peer int, fails bool) {
 	source := r.nodes[peer].blocks[b]
 	short := n.blocks[b] != nil && n.blocks[b].chunks[c-1] == "missing" // the file ends before the offset
 	if fails || short || source == nil || source.chunks[c] != "good" {
-		t.failed, t.item.chunks = true, nil
+		t.failed = true
+		t.item.chunks = nil
 		return
 	}
 	if n.blocks[b] == nil {

@@ -110,7 +110,8 @@ func diff(mine, peer refTree) (list []refItem, filtered int) {
 			list = append(list, item)
 			continue
 		}
-		lack, bad := refItem{block: b}, refItem{block: b}
+		lack := refItem{block: b}
+		bad := refItem{block: b}
 		for _, c := range offsets {
 			here, have := mine[b][c]
 			theirs := peer[b][c]

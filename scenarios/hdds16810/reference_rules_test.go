@@ -158,9 +158,11 @@ func (r *reference) round(i, peer int, failing string) (made bool) {
 		case len(t.list) > 0:
 			fail := ""
 			if !made && len(failing) == 2 && t.list[0].block == int(failing[1]-'0') {
-				made, fail = true, "block"
+				made = true
+				fail = "block"
 			} else if !made && len(failing) == 4 && r.reads(i, peer, failing, true) {
-				made, fail = true, failing
+				made = true
+				fail = failing
 			}
 			r.repair(i, peer, fail)
 		case r.can(fmt.Sprintf("raise:d%d", i)):

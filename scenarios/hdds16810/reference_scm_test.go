@@ -30,7 +30,8 @@ func highest(of map[int]refReplica, states ...string) (who []int, at int) {
 			continue
 		}
 		if of[i].bcsid > at {
-			who, at = nil, of[i].bcsid
+			who = nil
+			at = of[i].bcsid
 		}
 		if of[i].bcsid == at {
 			who = append(who, i)
@@ -80,7 +81,8 @@ func (r *reference) goodOnes() int {
 }
 
 func (r *reference) canSCM(f []string, i int) bool {
-	n, k := r.nodes[i], r.known[i]
+	n := r.nodes[i]
+	k := r.known[i]
 	switch f[0] {
 	case "report":
 		return n.state != "" && (k.state != n.state || k.bcsid != n.bcsid || k.origin != n.origin)
@@ -118,7 +120,9 @@ func (r *reference) doSCM(f []string, i int) {
 		to := r.nodes[number(f[2])]
 		to.refReplica = r.clone().nodes[i].refReplica
 	case "delete-stale":
-		n.refReplica, n.task, n.scanDue = refReplica{}, nil, false
+		n.refReplica = refReplica{}
+		n.task = nil
+		n.scanDue = false
 		delete(r.known, i)
 		delete(r.closing, i)
 	}
@@ -179,7 +183,8 @@ func (r *reference) taskCells(d string, n *refNode, all map[string]string) {
 	for _, item := range n.task.list {
 		list = append(list, fmt.Sprint("b", item.block))
 	}
-	if all[d+"task/worklist"] = strings.Join(list, " "); list == nil {
+	all[d+"task/worklist"] = strings.Join(list, " ")
+	if list == nil {
 		all[d+"task/worklist"] = "empty"
 	}
 }

@@ -62,7 +62,10 @@ func newReference(set map[string]string) enginetest.Reference {
 	}
 	r := &reference{set: set, nodes: map[int]*refNode{}, blocks: 2, first: 1, per: 1, known: map[int]refReplica{}, container: "QUASI_CLOSED", closing: map[int]bool{}}
 	if set["layout"] == "suite" {
-		r.blocks, r.first, r.per, r.container = 3, 0, 2, "CLOSED"
+		r.blocks = 3
+		r.first = 0
+		r.per = 2
+		r.container = "CLOSED"
 	}
 	r.failures, _ = strconv.Atoi(set["failures"])
 	for i := 1; i <= 4; i++ {
@@ -92,7 +95,9 @@ func (r *reference) committed(b int) int { return r.commit(b, 1) }
 
 func (r *reference) replica(number int, start string) refReplica {
 	p := refReplica{state: r.container, origin: number, blocks: map[int]*refBlock{}}
-	whole, harm, part := 99, "", ""
+	whole := 99
+	harm := ""
+	part := ""
 	if n, err := strconv.Atoi(start); err == nil {
 		whole = n
 	} else if start != "b1-only" {
@@ -143,7 +148,9 @@ func (r *reference) treeFirst(i int, rule string) bool {
 
 // fetch takes the peer's answer; the round may be over at once.
 func (r *reference) fetch(i, peer int) {
-	n, t, p := r.nodes[i], r.nodes[i].task, r.nodes[peer]
+	n := r.nodes[i]
+	t := r.nodes[i].task
+	p := r.nodes[peer]
 	if p.state == "" {
 		r.endRound(i)
 		return
@@ -158,7 +165,9 @@ func (r *reference) fetch(i, peer int) {
 	t.list, t.filtered = diff(t.tree, tree)
 	same := t.tree.equal(tree)
 	t.equal = same && t.peerBCSID > n.bcsid && (r.version(i) == "adopt-any" || r.version(i) == "adopt-healthy" && p.state != "UNHEALTHY")
-	t.phase, t.covered, t.adopted = "work", true, 0
+	t.phase = "work"
+	t.covered = true
+	t.adopted = 0
 	if len(t.list) == 0 && !t.equal {
 		r.endRound(i)
 	}
@@ -178,7 +187,8 @@ func (r *reference) endRound(i int) {
 	n := r.nodes[i]
 	n.task = &refTask{peers: n.task.peers[1:], phase: "next", tree: n.task.tree, peerBCSID: -1}
 	if len(n.task.peers) == 0 {
-		n.task, n.scanDue = nil, true
+		n.task = nil
+		n.scanDue = true
 	}
 }
 

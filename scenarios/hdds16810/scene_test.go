@@ -34,7 +34,8 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 		if node.Size == scene.Outside {
 			continue
 		}
-		bcsid, chunks := value(node.Key+"/container/bcsid"), node.Place("Chunks on disk")
+		bcsid := value(node.Key + "/container/bcsid")
+		chunks := node.Place("Chunks on disk")
 		if got := node.Place("Container BCSID").Items[0].Text; got != bcsid || chunks.Marks[0].Label != "BCSID "+bcsid {
 			return fmt.Errorf("%s is drawn with BCSID %s and the mark %q, but has %s", node.Key, got, chunks.Marks[0].Label, bcsid)
 		}
@@ -149,7 +150,8 @@ func TestSceneDrawsSourceOfFalseClaim(t *testing.T) {
 		t.Errorf("before the raise, the arrows are %v", before.Arrows)
 	}
 	drawing, _ := run.Scene(12)
-	from, to := drawing.Node("d2").Place("Block BCSIDs").Items[1], drawing.Node("d3").Place("Container BCSID").Items[0]
+	from := drawing.Node("d2").Place("Block BCSIDs").Items[1]
+	to := drawing.Node("d3").Place("Container BCSID").Items[0]
 	if want := []scene.Arrow{{From: from.ID, To: to.ID, Fails: true}}; from.ID == "" || !slices.Equal(drawing.Arrows, want) {
 		t.Errorf("the arrows are %v, want %v", drawing.Arrows, want)
 	}

@@ -131,7 +131,8 @@ var grains = map[string]grain{"fine": grainFine, "fine-2": grainFine2, "round": 
 
 func newModel(u engine.Setup) *model {
 	m := &model{setup: u, layout: datanode.StandardLayout(), nodeCount: 3, grain: grains[u.Get("grain")], scmActs: u.Is("scm", "on"), scansAnyTime: u.Is("scanner", "on")}
-	if m.isSuiteLayout = u.Is("layout", "suite"); m.isSuiteLayout {
+	m.isSuiteLayout = u.Is("layout", "suite")
+	if m.isSuiteLayout {
 		m.layout = datanode.SuiteLayout()
 	}
 	if u.Is("spare", "on") {

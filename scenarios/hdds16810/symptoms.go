@@ -45,7 +45,9 @@ func symptoms() symptom.Guide {
 
 // diagnose judges the lines about one container.
 func diagnose(e symptom.Evidence) symptom.Diagnosis {
-	left, pulled, damaged := e.Find(chunkLeft), e.Find(dataPulled), e.Find(replicaDamaged)
+	left := e.Find(chunkLeft)
+	pulled := e.Find(dataPulled)
+	damaged := e.Find(replicaDamaged)
 	d := symptom.Diagnosis{
 		Answer: symptom.Maybe,
 		Advice: "No line has the BCSID after a round. Look at the replicas in ozone admin container info --json " + e.Subject +
@@ -60,7 +62,8 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 		d.Lines = d.Lines[:min(2, len(d.Lines))]
 		d.Reason = fmt.Sprintf("%s could repair only a part of container %s. Its BCSID, or that of a replica which reconciles with it, may now cover a missing chunk.", left[0].Node, e.Subject)
 	case pulled != nil && faults != nil:
-		d.Lines, d.Weak = []symptom.Seen{faults[0], pulled[0]}, true
+		d.Lines = []symptom.Seen{faults[0], pulled[0]}
+		d.Weak = true
 		d.Reason = fmt.Sprintf("%s pulled data of container %s, which has a damaged or unreachable replica. Its BCSID may now cover a missing chunk.", pulled[0].Node, e.Subject)
 	default:
 		return symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No reconciliation in these logs had to leave out a chunk."}
@@ -72,7 +75,8 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 func unfinishedRounds(e symptom.Evidence) (all []symptom.Request) {
 	for _, datanode := range e.Logs {
 		own := e.Of(datanode)
-		begun, ended := own.Find(roundBegun), own.Find(dataPulled, nothingPulled, peerLost)
+		begun := own.Find(roundBegun)
+		ended := own.Find(dataPulled, nothingPulled, peerLost)
 		if len(begun) <= len(ended) {
 			continue
 		}

@@ -61,12 +61,14 @@ func (m *model) canMisleadPeer(s *state, x int8) bool {
 }
 
 func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was, is := &t.Before.nodes[t.At[0]], &t.After.nodes[t.At[0]]
+	was := &t.Before.nodes[t.At[0]]
+	is := &t.After.nodes[t.At[0]]
 	switch {
 	case t.Action == "copy":
 		key.Name, key.Node = "Copied from "+nodeArgs[t.At[0]].Name, nodeArgs[t.At[1]].Name
 	case is.replica.BCSID > was.replica.BCSID:
-		key.Name, key.NamesFailure = fmt.Sprintf("BCSID %d → %d", was.replica.BCSID, is.replica.BCSID), true
+		key.Name = fmt.Sprintf("BCSID %d → %d", was.replica.BCSID, is.replica.BCSID)
+		key.NamesFailure = true
 		key.Caption = m.raiseCaption(nodeName(t.At[0]), was, is)
 		key.Subject = nodeName(t.At[0]) + "/container/bcsid"
 	case t.Action == "fail-rpc":
@@ -120,8 +122,12 @@ func lacksChunkOf(own, peer *datanode.Replica) bool {
 // repairKeyEvent names a repair that gives a block a higher BCSID, or fails to get a chunk that the
 // peer lists. Any other is routine.
 func repairKeyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	own, peer, block := t.At[0], t.At[1], t.At[2]
-	was, is, theirs := &t.Before.nodes[own].replica, &t.After.nodes[own].replica, &t.Before.nodes[peer].replica
+	own := t.At[0]
+	peer := t.At[1]
+	block := t.At[2]
+	was := &t.Before.nodes[own].replica
+	is := &t.After.nodes[own].replica
+	theirs := &t.Before.nodes[peer].replica
 	if is.Blocks[block] > was.Blocks[block] {
 		key.Name, key.Subject = fmt.Sprint("Pulls block ", block), nodeName(own)+"/block/"+datanode.BlockName(block)
 		key.From = nodeName(peer) + "/block/" + datanode.BlockName(block)

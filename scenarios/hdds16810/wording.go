@@ -42,8 +42,11 @@ func (m *model) withWords(actions []action) []action {
 		"upgrade":          {label: "{0} is upgraded"},
 	}
 	for i := range actions {
-		a, w := &actions[i], words[actions[i].Name]
-		a.Label, a.Brief, a.Says = w.label, w.brief, w.says
+		a := &actions[i]
+		w := words[actions[i].Name]
+		a.Label = w.label
+		a.Brief = w.brief
+		a.Says = w.says
 		if a.Name == "start" { // its second argument is the order of peers, such as "d2:d1"
 			peers := strings.Split(a.Each[0][1].Name, ":")
 			a.Label, a.Brief = a.Label+strings.Join(peers, ", then "), startCommand(peers)
@@ -84,7 +87,8 @@ func (m *model) saysServe(s *state, at engine.At) engine.Words {
 func (m *model) saysFetch(s *state, at engine.At) engine.Words {
 	try := *s
 	m.fetch(&try, at, nil)
-	t, peer := &try.nodes[at[0]].task, &s.nodes[at[1]].replica
+	t := &try.nodes[at[0]].task
+	peer := &s.nodes[at[1]].replica
 	result := "nothing to pull"
 	switch {
 	case peer.State == datanode.NoReplica:
@@ -103,7 +107,8 @@ func (m *model) saysFetch(s *state, at engine.At) engine.Words {
 func (m *model) saysRepair(s *state, at engine.At) engine.Words {
 	try := *s
 	m.repair(&try, at, noRPC, nil)
-	before, after := &s.nodes[at[0]].replica, &try.nodes[at[0]].replica
+	before := &s.nodes[at[0]].replica
+	after := &try.nodes[at[0]].replica
 	var pulled []int
 	for c := range m.layout.Chunks() {
 		if after.Chunks[c] == datanode.ChunkGood && before.Chunks[c] != datanode.ChunkGood {
@@ -120,8 +125,11 @@ func (m *model) saysRepair(s *state, at engine.At) engine.Words {
 
 // saysReadChunk says whether the chunk arrives.
 func saysReadChunk(s *state, at engine.At) engine.Words {
-	try, verb, chunk := *s, "pulls", chunkArgs[at[2]].Title
-	if readChunk(&try, at, noRPC, nil); try.nodes[at[0]].task.Repair.Failed {
+	try := *s
+	verb := "pulls"
+	chunk := chunkArgs[at[2]].Title
+	readChunk(&try, at, noRPC, nil)
+	if try.nodes[at[0]].task.Repair.Failed {
 		verb = "fails to pull"
 	}
 	return engine.Words{Sentence: fmt.Sprintf("%s %s %s from %s", nodeName(at[0]), verb, chunk, nodeName(at[1])), Brief: "pull " + chunk}
@@ -129,7 +137,9 @@ func saysReadChunk(s *state, at engine.At) engine.Words {
 
 // saysPutBlock says whether there is a block to store.
 func saysPutBlock(s *state, at engine.At) engine.Words {
-	name, peer, block := nodeName(at[0]), nodeName(at[1]), blockArgs[at[2]].Title
+	name := nodeName(at[0])
+	peer := nodeName(at[1])
+	block := blockArgs[at[2]].Title
 	chunks := s.nodes[at[0]].replica.Chunks[at[2]*datanode.ChunksPerBlock:][:datanode.ChunksPerBlock]
 	if !slices.ContainsFunc(chunks, datanode.Chunk.Listed) {
 		return engine.Words{Sentence: fmt.Sprintf("%s gives up %s: it got no chunk from %s", name, block, peer), Brief: "give up " + block}
@@ -182,7 +192,8 @@ func saysForceClose(s *state, _ engine.At) engine.Words {
 }
 
 func saysFailRPC(_ *state, at engine.At) engine.Words {
-	name, peer := nodeName(at[0]), nodeName(at[1])
+	name := nodeName(at[0])
+	peer := nodeName(at[1])
 	if rpc(at[2]) == getChecksumInfo {
 		return engine.Words{Sentence: fmt.Sprintf("%s cannot reach %s", name, peer), Brief: "fail call to " + peer}
 	}
@@ -222,7 +233,9 @@ func raiseObstacle(why engine.Reason) string {
 // describeRaise says what the rule for the container BCSID makes of a datanode's round, also after the
 // raise has happened.
 func (m *model) describeRaise(s *state, i int8) string {
-	t, v, r := &s.nodes[i].task, m.version(s, i), &s.nodes[i].replica
+	t := &s.nodes[i].task
+	v := m.version(s, i)
+	r := &s.nodes[i].replica
 	reached := t.Adopted
 	if t.PeerKnown {
 		reached = min(reached, t.PeerBCSID)

@@ -13,7 +13,9 @@ import (
 func (n narrator) claimRule(name, label, risk string) engine.RuleEnding {
 	r := engine.RuleEnding{Name: name, IsAnswer: name == "no-read-of-hole", Label: label, Risk: risk, Cause: n.claimCause, Held: n.heldAtClaim, Patch: n.withGrainNote(n.claimPatch)}
 	if name == "bcsid-held" || name == "bcsid-good" { // the other rules say themselves what follows from it
-		r.Broken, r.Threat, r.Effect = n.claimHeadline, n.claimThreat, n.claimEffect
+		r.Broken = n.claimHeadline
+		r.Threat = n.claimThreat
+		r.Effect = n.claimEffect
 	}
 	return r
 }
@@ -52,7 +54,8 @@ func (n narrator) claimThreat(at engine.Moment) string {
 
 // claimCause explains how a false claim has come about.
 func (n narrator) claimCause(at engine.Moment) string {
-	c, oldTree := n.claimOf(at), ""
+	c := n.claimOf(at)
+	oldTree := ""
 	if c.hasOldTree {
 		oldTree = fmt.Sprintf(" At that time %s had chunk %d, but had not written that into its Merkle tree yet.", nodeName(c.peer), datanode.ChunkNumber(c.chunk))
 	}
@@ -80,7 +83,8 @@ func (n narrator) claimCause(at engine.Moment) string {
 
 // heldAtClaim names the moment at which a datanode turned to the peer that misleads it.
 func (n narrator) heldAtClaim(at engine.Moment) string {
-	c, s := n.claimOf(at), stateAt(at, at.Step)
+	c := n.claimOf(at)
+	s := stateAt(at, at.Step)
 	if c.kind != byPeerBlock || stateAt(at, at.Step-1).nodes[c.node].task.Peer()-1 == c.peer {
 		return ""
 	}

@@ -144,12 +144,16 @@ func firstSkippedComparison(t engine.Trace) int {
 
 // patchEffect returns how a step's effect on a container BCSID differs from the unpatched run, or "".
 func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
-	before, s, other := stateAt(at, at.Step-1), stateAt(at, at.Step), ownState(shipped.Steps[at.Step].State)
+	before := stateAt(at, at.Step-1)
+	s := stateAt(at, at.Step)
+	other := ownState(shipped.Steps[at.Step].State)
 	for i := range int8(n.nodeCount) {
 		if !isInSameRound(before, ownState(shipped.Steps[at.Step-1].State), i) || at.Trace.Event(at.Step).Component != nodeName(i) {
 			continue
 		}
-		was, here, there := before.nodes[i].replica.BCSID, s.nodes[i].replica.BCSID, other.nodes[i].replica.BCSID
+		was := before.nodes[i].replica.BCSID
+		here := s.nodes[i].replica.BCSID
+		there := other.nodes[i].replica.BCSID
 		// This step ends a round in which a raise is still due as shipped.
 		if kit.Happens(at.Trace, at.Step, "write-tree") && s.nodes[i].task.Phase != datanode.ReconcileWritten {
 			if due, why := other.nodes[i].task.Raises(&datanode.ReconcileVersion{}, &other.nodes[i].replica); why.Well() {
@@ -174,14 +178,16 @@ func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 // isInSameRound reports whether a datanode has got equally far in two runs, so that only its version
 // can make their next step differ. Skipped events can leave one run behind.
 func isInSameRound(here, there *state, i int8) bool {
-	a, b := &here.nodes[i], &there.nodes[i]
+	a := &here.nodes[i]
+	b := &there.nodes[i]
 	return a.replica.BCSID == b.replica.BCSID && a.replica.Chunks == b.replica.Chunks && a.task.Peer() == b.task.Peer() &&
 		(a.task.Phase >= datanode.ReconcileRepairs) == (b.task.Phase >= datanode.ReconcileRepairs)
 }
 
 // skippedRaiseHeadline says what happens in place of a raise that this version does not make.
 func (n narrator) skippedRaiseHeadline(at engine.Moment) string {
-	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
+	event := at.Trace.Event(at.Step)
+	s := stateAt(at, at.Step)
 	for i := range int8(n.nodeCount) {
 		if event.Action != "raise" || event.Absent != "" || event.Component != nodeName(i) || s.nodes[i].task.Phase < datanode.ReconcileRepairs {
 			continue

@@ -33,7 +33,9 @@ func (n narrator) claimSynopsis(at engine.Moment) engine.Synopsis {
 	if c.node < 0 {
 		return engine.Synopsis{}
 	}
-	name, chunk, r := nodeName(c.node), datanode.ChunkNumber(c.chunk), &stateAt(at, at.Harm).nodes[c.node].replica
+	name := nodeName(c.node)
+	chunk := datanode.ChunkNumber(c.chunk)
+	r := &stateAt(at, at.Harm).nodes[c.node].replica
 	words := engine.Synopsis{Outcome: "false BCSID", Failure: fmt.Sprintf("%s claims container BCSID %d without chunk %d", name, r.BCSID, chunk),
 		Impact: "SCM, the cluster manager, trusts the BCSID when it picks a replica to copy from.", Why: n.explainClaim(at, c), Patch: capPatch}
 	switch {
@@ -104,7 +106,8 @@ func (n narrator) stallSynopsis(at engine.Moment) engine.Synopsis {
 		words.Impact = "SCM, the cluster manager, never closes the container: it waits for a healthy replica with the highest BCSID."
 	}
 	if at.Rule == "closable" {
-		words.Outcome, words.Failure = "container never closes", "SCM never closes the container"
+		words.Outcome = "container never closes"
+		words.Failure = "SCM never closes the container"
 	}
 	const onlyPulls = "Only pulling a block raises the container BCSID. "
 	capped := slices.IndexFunc(stuck, func(i int8) bool { return n.isCapped(at, i) })
@@ -127,7 +130,9 @@ func (n narrator) stallSynopsis(at engine.Moment) engine.Synopsis {
 // explainCap names the peer whose low BCSID has capped a replica, and says why it was low if a missed chunk is the reason.
 func (n narrator) explainCap(at engine.Moment, node int8) (text string) {
 	round, _, _ := n.lastBlockRound(at, node)
-	name, peer, block := nodeName(node), nodeName(round.peer), n.layout.Blocks-1
+	name := nodeName(node)
+	peer := nodeName(round.peer)
+	block := n.layout.Blocks - 1
 	if peerPull := n.lastBlockPull(at, round.peer, n.lastBlockPull(at, node, at.Harm)); peerPull > 0 {
 		d := &stateAt(at, peerPull).nodes[round.peer]
 		if d.task.Phase >= datanode.ReconcileRepairs && !d.task.RequireCleanRound().Well() {
@@ -139,7 +144,8 @@ func (n narrator) explainCap(at engine.Moment, node int8) (text string) {
 }
 
 func (n narrator) goodSynopsis(at engine.Moment) engine.Synopsis {
-	s, words := stateAt(at, at.Step), engine.Synopsis{Outcome: "no false BCSID"}
+	s := stateAt(at, at.Step)
+	words := engine.Synopsis{Outcome: "no false BCSID"}
 	if at.Acts < 0 && firstSkippedComparison(at.Trace) >= 0 {
 		return engine.Synopsis{Outcome: "a different run"}
 	}

@@ -35,7 +35,8 @@ func (m *model) forget(s *state) {
 		}
 	}
 	for i := range s.ring {
-		n, o := &s.ring[i], &s.oms[i]
+		n := &s.ring[i]
+		o := &s.oms[i]
 		n.Commit = max(n.Commit, min(top.Commit, raft.Common(n, top)))
 		// It applies each entry at once that leaves its peers as they are.
 		for o.install.Index == 0 && o.applied < n.Commit {
@@ -46,7 +47,8 @@ func (m *model) forget(s *state) {
 		}
 		o.flushed, o.lastConfApplied = 0, lastChange(*n, o.lastConfApplied)
 		if n.Role != raft.Leader && !s.isDownloadQueuedFrom(int8(i)) {
-			n.Snapshot, n.Purged = 0, 0 // if it is elected, one snapshot brings them back
+			n.Snapshot = 0
+			n.Purged = 0 // if it is elected, one snapshot brings them back
 		}
 		if o.install.Status == ha.Installed {
 			o.install = ha.Install{}
@@ -68,12 +70,14 @@ func (s *state) forgetHistory() {
 	if past.Members() != allOMs {
 		return
 	}
-	confs, term := int(past.Last)-past.Writes(), past.At(past.Last).Term
+	confs := int(past.Last) - past.Writes()
+	term := past.At(past.Last).Term
 	for i := range s.ring {
 		n := &s.ring[i]
 		n.Ring, s.oms[i].lastConfApplied = allOMs, 0
 		for k := range n.Entries[:past.Last] {
-			if n.Entries[k] = (raft.Entry{Term: term}); k < confs {
+			n.Entries[k] = (raft.Entry{Term: term})
+			if k < confs {
 				n.Entries[k].Ring = allOMs
 			}
 		}
@@ -93,7 +97,8 @@ func lastChange(n raft.Node, through int8) int8 {
 // abstractActions returns what stands for an action in the abstraction. An event stays fair only if no
 // forgotten value can block it while catch-up is unmet.
 func (m *model) abstractActions(a action) []action {
-	unless, do := a.Unless, a.Do
+	unless := a.Unless
+	do := a.Do
 	a.Fair = a.Name == "install" || a.Name == "install-failed" || a.Name == "reload"
 	a.Do = func(s *state, at engine.At, _ *engine.Recorder) { do(s, at, nil); m.forget(s) }
 	switch a.Name {
@@ -145,7 +150,8 @@ func (m *model) abstractActions(a action) []action {
 		}
 		a.Do = func(s *state, at engine.At, _ *engine.Recorder) {
 			from := s.oms[at[0]].install.From
-			if s.oms[from].flushed = at[2]; at[2] == 0 {
+			s.oms[from].flushed = at[2]
+			if at[2] == 0 {
 				s.partitioned = raft.Only(from)
 			}
 			do(s, at, nil)
@@ -153,7 +159,8 @@ func (m *model) abstractActions(a action) []action {
 		}
 	case "notify": // a deposed leader may stay partitioned forever
 		current := a
-		current.Each, current.Fair = withGuess(a.Each, 0), true
+		current.Each = withGuess(a.Each, 0)
+		current.Fair = true
 		current.Unless = func(s *state, at engine.At) engine.Reason {
 			return blocksUnless(at[0] == s.leader() && unless(s, at).Well())
 		}
@@ -170,7 +177,8 @@ func (m *model) assumptionsHold(s *state) engine.Reason {
 			if !s.ring.Behind(l, f) {
 				continue
 			}
-			if behind++; behind > 1 {
+			behind++
+			if behind > 1 {
 				return engine.Because("two OMs are behind, so partitions may hold them up in turns")
 			}
 			if ring := s.ring[l].Members(); s.ring[f].Last > 0 && (s.ring[f].Members() != ring || s.oms[f].members.Raft != ring) {

@@ -85,7 +85,8 @@ func (s *state) blocksApplyNext(x int8) engine.Reason {
 	if why := s.blocksUnlessUp(x); !why.Well() {
 		return why
 	}
-	o, n := &s.oms[x], &s.ring[x]
+	o := &s.oms[x]
+	n := &s.ring[x]
 	switch {
 	case o.install.Index > 0:
 		return engine.Because("it waits to complete the checkpoint install")
@@ -101,7 +102,8 @@ func (m *model) blocksTakeSnapshot(s *state, at engine.At) engine.Reason {
 	if why := s.blocksUnlessUp(x); !why.Well() {
 		return why
 	}
-	n, o := &s.ring[x], &s.oms[x]
+	n := &s.ring[x]
+	o := &s.oms[x]
 	if why := s.ring.BlocksLead(x); !why.Well() {
 		return why
 	}

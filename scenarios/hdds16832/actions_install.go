@@ -23,7 +23,8 @@ func (m *model) installActions() []action {
 // blocksNotifyInstall requires that leader at[0] has purged an entry which follower at[1] needs, and
 // that no install is under way there.
 func (m *model) blocksNotifyInstall(s *state, at engine.At) engine.Reason {
-	l, f := at[0], at[1]
+	l := at[0]
+	f := at[1]
 	if why := s.blocksCall(l, f); !why.Well() {
 		return why
 	}
@@ -38,7 +39,8 @@ func (m *model) blocksNotifyInstall(s *state, at engine.At) engine.Reason {
 // notification also has the leader's members, which the follower applies without a log entry. It does so
 // even if its log has them: installSnapshotImpl discards that configuration before it compares.
 func (m *model) notifyInstall(s *state, at engine.At, rec *engine.Recorder) {
-	l, f := at[0], at[1]
+	l := at[0]
+	f := at[1]
 	s.ring.Notify(l, f)
 	s.oms[f].members.Update(&m.rules[f], s.ring[l].Members(), s.config, rec)
 	m.recordNotification(s, l, f, rec)
@@ -74,7 +76,8 @@ func (m *model) installFromLeader(s *state, at engine.At, rec *engine.Recorder) 
 		return
 	}
 	index := s.oms[from].flushed
-	o.applied, o.flushed = index, index
+	o.applied = index
+	o.flushed = index
 	o.install.Take(index)
 	m.recordDownloadEnd(s, x, from, index, rec)
 }
@@ -118,7 +121,8 @@ func (m *model) blocksCompleteInstall(s *state, at engine.At) engine.Reason {
 
 // completeInstall is ServerState.reloadStateMachine. The OM's log now begins after the checkpoint.
 func (m *model) completeInstall(s *state, at engine.At, rec *engine.Recorder) {
-	x, l := at[0], s.leader()
+	x := at[0]
+	l := s.leader()
 	o := &s.oms[x]
 	s.ring.Notify(l, x)
 	s.ring.Reset(x, o.install.Index)

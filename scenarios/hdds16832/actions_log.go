@@ -73,7 +73,8 @@ func (m *model) commit(s *state, at engine.At, _ *engine.Recorder) { s.ring.Adva
 
 // blocksHeartbeat requires that the leader of the highest term can append to the OM, and has news for it.
 func (m *model) blocksHeartbeat(s *state, at engine.At) engine.Reason {
-	l, f := s.leader(), at[0]
+	l := s.leader()
+	f := at[0]
 	switch {
 	case l < 0:
 		return engine.Because("there is no leader")

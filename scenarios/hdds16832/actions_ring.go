@@ -69,7 +69,8 @@ func (m *model) blocksBootstrap(s *state, at engine.At) engine.Reason {
 // bootstrap is OzoneManager.bootstrap. The OM is added to every ozone-site.xml and starts, and the
 // leader appends a configuration entry with it. The others add it as a peer when they apply that entry.
 func (m *model) bootstrap(s *state, at engine.At, rec *engine.Recorder) {
-	x, l := at[0], s.leader()
+	x := at[0]
+	l := s.leader()
 	s.config = s.config.With(x)
 	s.oms[x] = ozoneManager{process: up, members: ha.Started(&m.rules[x], s.config, toBootstrap, rec)}
 	s.ring.Reconfigure(l, s.ring[l].Members().With(x))
@@ -95,7 +96,8 @@ func (m *model) blocksDecommission(s *state, at engine.At) engine.Reason {
 // decommission is OzoneManagerRatisServer.removeOMFromRatisRing. The OM also leaves every
 // ozone-site.xml and stops. It comes back with empty storage, or not at all.
 func (m *model) decommission(s *state, at engine.At, rec *engine.Recorder) {
-	x, l := at[0], s.leader()
+	x := at[0]
+	l := s.leader()
 	s.config = s.config.Without(x)
 	s.oms[x], s.ring[x] = ozoneManager{}, raft.Node{}
 	s.ring.Reconfigure(l, s.ring[l].Members().Without(x))

@@ -78,11 +78,13 @@ func formatWriteRange(first, last int) string {
 }
 
 func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
-	o, key := &s.oms[x], omKeys[x]
+	o := &s.oms[x]
+	key := omKeys[x]
 	node := s.ring[x].DrawNode(key)
 	node.Condition = s.nodeCondition(x)
 	if o.process != up {
-		node.Role, node.Leads = "", false
+		node.Role = ""
+		node.Leads = false
 	}
 	node.Uncompared = node.Condition == scene.Stopped || node.Condition == scene.NotStarted // it is not in the ring
 	blame := m.harmAndCauseFlags(s, x, c)
@@ -103,13 +105,17 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	errors := scene.ValuePlace("ERROR lines", scene.Item{Text: strconv.Itoa(c.Tallies[key+"/error-lines"]), Cells: []string{key + "/error-lines"}})
 
 	for _, p := range []*scene.Place{&peers, &provider, &install} {
-		p.Essential, p.Compare, p.Placement = true, scene.CompareNever, scene.InRow
+		p.Essential = true
+		p.Compare = scene.CompareNever
+		p.Placement = scene.InRow
 	}
 	provider.Main = blame.strandedByProvider
 	log := m.drawLog(s, x, blame)
-	log.Cover, log.Placement = lastCheckpointMark(s, x, c), scene.InRow
+	log.Cover = lastCheckpointMark(s, x, c)
+	log.Placement = scene.InRow
 	writes := drawWrites(s, x, log, blame.writes)
-	writes.Span, errors.Span = scene.Columns/2, scene.Columns/3
+	writes.Span = scene.Columns / 2
+	errors.Span = scene.Columns / 3
 	node.Places = []scene.Place{peers, provider, log, install, writes, errors}
 	if !m.startsAlone { // these runs are about plain replication
 		node.Places = append(node.Places, drawData(s, x, writes))
@@ -121,7 +127,8 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 func drawData(s *state, x int8, writes scene.Place) scene.Place {
 	item := scene.Item{Text: "empty", Look: scene.Absent, Cells: append([]string{omKeys[x] + "/applied"}, writes.Items[0].Cells...)}
 	if count := min(s.countWrites(x), s.ring[s.ring.Newest()].Between(0, s.oms[x].applied)); count > 0 {
-		item.Text, item.Look = formatWriteRange(1, count), scene.Memory
+		item.Text = formatWriteRange(1, count)
+		item.Look = scene.Memory
 	}
 	place := scene.ValuePlace("Data", item)
 	place.Compare = scene.CompareNever
@@ -150,7 +157,9 @@ func drawWrites(s *state, x int8, log scene.Place, flag scene.Flag) scene.Place 
 		item.Cells = append(item.Cells, entry.Cells...)
 	}
 	place := scene.ValuePlace("Has writes", item)
-	place.Key, place.Essential, place.Ticked = "writes-here", true, true
+	place.Key = "writes-here"
+	place.Essential = true
+	place.Ticked = true
 	place.Data = &scene.Data{Kind: scene.Counters, Counts: []int{count}}
 	return place
 }
@@ -192,7 +201,8 @@ type omFlags struct {
 
 // harmAndCauseFlags returns which parts of OM x to flag as a failure or a cause, given the violated properties.
 func (m *model) harmAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
-	o, l := &s.oms[x], s.leader()
+	o := &s.oms[x]
+	l := s.leader()
 	b := omFlags{install: scene.Harm.If(o.install.Status == ha.Failed && c.IsBroken("no-unhandled-error"))}
 	if l < 0 || o.process != up {
 		return b
@@ -204,7 +214,8 @@ func (m *model) harmAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
 	}
 	b.strandedByProvider = s.needsCheckpoint(x) && !o.members.Provider.Has(l) && len(c.Broken) > 0
 	stuck := c.IsBroken("catch-up") && (s.needsCheckpoint(x) || s.ring.Orphan(l, x, m.previousEntry(s, l)))
-	harm, lacksWrites := scene.Harm.If(stuck || b.strandedByProvider), s.countWrites(x) < s.countWrites(l)
+	harm := scene.Harm.If(stuck || b.strandedByProvider)
+	lacksWrites := s.countWrites(x) < s.countWrites(l)
 	b.writes, b.log = harm.If(lacksWrites), harm.If(!lacksWrites || b.install == scene.NoFlag)
 	if b.install == scene.NoFlag && !b.strandedByProvider {
 		b.install = scene.Cause.If(stuck || hangs && o.install.Busy(&m.rules[x]))
@@ -213,7 +224,9 @@ func (m *model) harmAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
 }
 
 func (m *model) drawLog(s *state, x int8, b omFlags) scene.Place {
-	n, o, key := &s.ring[x], &s.oms[x], omKeys[x]
+	n := &s.ring[x]
+	o := &s.oms[x]
+	key := omKeys[x]
 	log := s.ring.DrawLog(omKeys, x, m.maxEntries)
 	log.Essential, log.Hint = true, m.logHint(s, x)
 	log.Data = n.LogData(m.maxEntries, scene.Progress{Index: int(o.applied), Behind: "applied fewer", Volatile: true})
@@ -275,7 +288,8 @@ const electionLabel = "start"
 // entryLabel returns the label of entry i in the log of OM x: "start" after an election, "join" or "exit" for a
 // change of members, or the name of a write. An entry that the leader will overwrite is labelled "stale".
 func (s *state) entryLabel(x, i int8) string {
-	n, l := &s.ring[x], s.leader()
+	n := &s.ring[x]
+	l := s.leader()
 	switch {
 	case l >= 0 && i > s.ring.Match(l, x):
 		return "stale"
@@ -297,7 +311,8 @@ func (s *state) entryLabel(x, i int8) string {
 
 // logHint says why a log has a gap, why it is not applied, or where its snapshot is.
 func (m *model) logHint(s *state, x int8) string {
-	n, l := &s.ring[x], s.leader()
+	n := &s.ring[x]
+	l := s.leader()
 	switch {
 	case s.oms[x].install.Status == ha.Downloaded:
 		return "checkpoint not installed yet"
@@ -347,7 +362,8 @@ func (m *model) sceneCaption(s *state) string {
 
 // compareOMs compares what the OMs that have started have applied, and then their logs.
 func (m *model) compareOMs(s *state) engine.Reason {
-	ahead, behind := int8(-1), int8(-1)
+	ahead := int8(-1)
+	behind := int8(-1)
 	for x := range int8(oms) {
 		if s.oms[x].process == notStarted {
 			continue

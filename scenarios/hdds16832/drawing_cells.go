@@ -75,9 +75,11 @@ func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
 		c := engine.Cell{Key: strconv.Itoa(k), Label: fmt.Sprintf("write w%d", k), Value: "-", Says: "not sent"}
 		switch {
 		case k <= acknowledged:
-			c.Value, c.Says = "OK", ""
+			c.Value = "OK"
+			c.Says = ""
 		case k <= sent:
-			c.Value, c.Says = "pending", "waits for an answer"
+			c.Value = "pending"
+			c.Says = "waits for an answer"
 		}
 		t.Cells = append(t.Cells, c)
 	}

@@ -13,7 +13,9 @@ import (
 // omPanel shows an OM: its log, whom it takes for its peers, its install, how
 // far it has come, and what it knows of the others while it leads.
 func (m *model) omPanel(s *state, x int8, t engine.Tallies) engine.Panel {
-	n, o, name := &s.ring[x], &s.oms[x], omKeys[x]
+	n := &s.ring[x]
+	o := &s.oms[x]
+	name := omKeys[x]
 	p := engine.Panel{
 		Key: name, Kind: "om", Title: omTitles[x],
 		Tables: []engine.Table{
@@ -45,7 +47,8 @@ func (m *model) appliedIndexValue(s *state, entry int8) string {
 // peersTable shows the three maps of peers that should agree, and the configuration that they come
 // from.
 func peersTable(s *state, o *ozoneManager) engine.Table {
-	who, says := providerValue(&o.members), peersWords(o.members.Provider)
+	who := providerValue(&o.members)
+	says := peersWords(o.members.Provider)
 	if !o.members.HasProvider {
 		says = "not created yet"
 	}
@@ -60,7 +63,8 @@ func peersTable(s *state, o *ozoneManager) engine.Table {
 // progressTable shows the log indexes of an OM. A checkpoint may be ahead of its own log, so some are
 // looked up in the newest one.
 func (m *model) progressTable(s *state, x int8) engine.Table {
-	n, o := &s.ring[x], &s.oms[x]
+	n := &s.ring[x]
+	o := &s.oms[x]
 	indexCell := func(key, label string, index int) engine.Cell {
 		return engine.Cell{Key: key, Label: label, Value: strconv.Itoa(index)}
 	}
@@ -80,8 +84,10 @@ func (m *model) progressTable(s *state, x int8) engine.Table {
 
 // processTable shows the process, role, term and connection of an OM. One that is not up has no role.
 func processTable(s *state, x int8) engine.Table {
-	n, process := &s.ring[x], s.oms[x].process
-	role, link := n.Role.String(), "up"
+	n := &s.ring[x]
+	process := s.oms[x].process
+	role := n.Role.String()
+	link := "up"
 	if process != up {
 		role = "-"
 	}
@@ -99,7 +105,9 @@ func processTable(s *state, x int8) engine.Table {
 // logStrip shows how far each entry has come on an OM. Its bracket spans the entries that the leader has purged. The
 // OM can get a missing entry in that range only from a checkpoint.
 func (m *model) logStrip(s *state, x int8) engine.Table {
-	n, o, l := &s.ring[x], &s.oms[x], s.leader()
+	n := &s.ring[x]
+	o := &s.oms[x]
+	l := s.leader()
 	t := engine.Table{Key: "log", Title: "log", Shape: engine.Strip}
 	if l >= 0 && s.ring[l].Purged > 0 {
 		purged := s.ring[l].Purged
@@ -109,15 +117,24 @@ func (m *model) logStrip(s *state, x int8) engine.Table {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-"}
 		switch {
 		case i <= n.Purged:
-			c.Value, c.Says, c.Slot = "purged", "", engine.SlotDone
+			c.Value = "purged"
+			c.Says = ""
+			c.Slot = engine.SlotDone
 		case i <= o.applied:
-			c.Value, c.Says, c.Slot = "applied", "", engine.SlotDone
+			c.Value = "applied"
+			c.Says = ""
+			c.Slot = engine.SlotDone
 		case i <= n.Commit:
-			c.Value, c.Says, c.Slot = "committed", "", engine.SlotPart
+			c.Value = "committed"
+			c.Says = ""
+			c.Slot = engine.SlotPart
 		case i <= n.Last:
-			c.Value, c.Says, c.Slot = "appended", "in the log", engine.SlotPart
+			c.Value = "appended"
+			c.Says = "in the log"
+			c.Slot = engine.SlotPart
 		case l >= 0 && i <= s.ring[l].Purged:
-			c.Says, c.Slot = "missing", engine.SlotHole // the bracket says who purged it
+			c.Says = "missing"
+			c.Slot = engine.SlotHole // the bracket says who purged it
 		}
 		t.Cells = append(t.Cells, c)
 	}

@@ -9,8 +9,11 @@ import (
 // spentBudgets names the bounds of the setup that block an event in this state. A model with larger bounds would
 // allow that event.
 func (m *model) spentBudgets(at engine.State) string {
-	s, larger := at.(state), *m
-	larger.maxEntries, larger.maxTerms, larger.allowsPartitions = m.maxEntries+1, m.maxTerms+1, true
+	s := at.(state)
+	larger := *m
+	larger.maxEntries = m.maxEntries + 1
+	larger.maxTerms = m.maxTerms + 1
+	larger.allowsPartitions = true
 	lifts := func(guard func(*model, *state, engine.At) engine.Reason) bool {
 		for x := range int8(oms) {
 			if !guard(m, &s, engine.At{x}).Well() && guard(&larger, &s, engine.At{x}).Well() {
@@ -20,7 +23,8 @@ func (m *model) spentBudgets(at engine.State) string {
 		return false
 	}
 	// An election needs a term and an entry.
-	lacksElection, lacksEntry := lifts((*model).blocksElect), lifts((*model).blocksBootstrap) || m.allowsDecommission && lifts((*model).blocksDecommission)
+	lacksElection := lifts((*model).blocksElect)
+	lacksEntry := lifts((*model).blocksBootstrap) || m.allowsDecommission && lifts((*model).blocksDecommission)
 	return kit.Budgets(
 		kit.Only(lacksElection, "elections"),
 		kit.Only(lacksEntry || m.lacksWrite(&s), "log entries"),

@@ -8,7 +8,8 @@ import (
 
 // isRestored reports whether the OM whose install failed has caught up since.
 func (n narrator) isRestored(at engine.Moment) bool {
-	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
+	harmed := stateAt(at, at.Harm)
+	s := stateAt(at, at.Step)
 	x := victim(at)
 	return at.Rule == "no-unhandled-error" && n.committedEntriesSurvive(s).Well() && s.oms[x].process == up && s.oms[x].install.Status != ha.Failed &&
 		s.oms[x].applied >= harmed.oms[harmed.oms[x].install.From].applied && !s.oms[x].install.Busy(&n.rules[x])
@@ -18,7 +19,8 @@ func (n narrator) isRestored(at engine.Moment) bool {
 // behind, so the state of its install tells them apart.
 func (n narrator) knownLimit(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
-	x, l := victim(at), s.leader()
+	x := victim(at)
+	l := s.leader()
 	if x < 0 || lacksLeader(s, x) || at.Rule == "no-unhandled-error" {
 		return ""
 	}

@@ -37,7 +37,8 @@ func (r *reference) Cells() map[string]string {
 		set("error-lines", fmt.Sprint(o.lines))
 		set("link", map[bool]string{true: "cut", false: "up"}[o.cut])
 		for _, f := range r.names {
-			match, next := "-", "-"
+			match := "-"
+			next := "-"
 			if f != n && o.state == "UP" && o.role == "LEADER" && refIn(f, o.ring()) {
 				i := refShared(o, r.om[f])
 				match, next = number(i), fmt.Sprint(r.index(o, i)+1)
@@ -73,14 +74,16 @@ func (r *reference) writes(cells map[string]string) {
 	if l := r.leader(); l != "" {
 		shown = r.om[l]
 	}
-	applied, k := 0, 0
+	applied := 0
+	k := 0
 	for _, o := range r.om {
 		applied = max(applied, o.applied)
 	}
 	for i := 1; i <= r.room; i++ {
 		entry := "-"
 		if i <= len(shown.log) {
-			if entry = "write"; shown.log[i-1].ring != "" {
+			entry = "write"
+			if shown.log[i-1].ring != "" {
 				entry = "CONF " + shown.log[i-1].ring
 			} else {
 				k++
@@ -100,7 +103,9 @@ func (r *reference) Fails() map[string]bool {
 		"provider-mirrors-peers": false, "no-unhandled-error": false, "no-lost-entry": false, "install-from-b": r.om["a"].install != "downloaded" || r.om["a"].source != "b",
 		"catch-up": false, "one-failure-tolerated": false, "install-succeeds": true, "write-commits": true,
 	}
-	l, ups, cuts := r.leader(), 0, 0
+	l := r.leader()
+	ups := 0
+	cuts := 0
 	for _, n := range r.names {
 		o := r.om[n]
 		if o.state == "UP" {
@@ -132,7 +137,8 @@ func (r *reference) Fails() map[string]bool {
 
 // failsOf are the properties about a leader and another OM.
 func (r *reference) failsOf(fails map[string]bool, l, n string) {
-	lead, o := r.om[l], r.om[n]
+	lead := r.om[l]
+	o := r.om[n]
 	needs := refShared(lead, o) == lead.purge && r.lacks(lead, o) || refShared(lead, o) < lead.purge && o.applied < lead.purge
 	behind := n != l && refIn(n, lead.ring()) && needs
 	if behind && o.state == "UP" && !o.cut && !lead.cut {

@@ -21,7 +21,8 @@ func (r *reference) doInstall(key, x string) bool {
 		}
 		o.accept(r.om[l].term)
 		r.reset(x, o.checkpoint)
-		o.install, o.checkpoint = "SNAPSHOT_INSTALLED", 0
+		o.install = "SNAPSHOT_INSTALLED"
+		o.checkpoint = 0
 	}
 	return true
 }
@@ -46,7 +47,9 @@ func (r *reference) download(x string) {
 func (r *reference) reset(x string, i int) {
 	o := r.om[x]
 	o.log = slices.Clone(r.newest().log[:i])
-	o.commit, o.snap, o.purge = i, i, i
+	o.commit = i
+	o.snap = i
+	o.purge = i
 	r.sawThrough(o, i)
 }
 

@@ -31,12 +31,14 @@ func (o *refOM) busy() bool {
 
 func (o *refOM) accept(term int) {
 	if term > o.term {
-		o.term, o.role = term, "FOLLOWER"
+		o.term = term
+		o.role = "FOLLOWER"
 	}
 }
 
 func (r *reference) doPair(key, l, f string) bool {
-	from, to := r.om[l], r.om[f]
+	from := r.om[l]
+	to := r.om[f]
 	next := refShared(from, to) + 1
 	if !r.talks(l, f) || !r.sends(l, f) {
 		return false
@@ -52,7 +54,9 @@ func (r *reference) doPair(key, l, f string) bool {
 		case to.busy(): // its result is told now, and forgotten
 			to.install = "idle"
 		case to.snap == 0 || to.snap < from.purge: // otherwise ALREADY_INSTALLED
-			to.install, to.source, to.checkpoint = "queued", l, 0
+			to.install = "queued"
+			to.source = l
+			to.checkpoint = 0
 		}
 	default:
 		return false
@@ -110,7 +114,8 @@ func (r *reference) doLog(key, x string) bool {
 }
 
 func (r *reference) snapshot(x string) bool {
-	o, size := r.om[x], 3
+	o := r.om[x]
+	size := 3
 	if r.set["scale"] == "report" {
 		size = 50
 	}

@@ -9,7 +9,8 @@ import (
 func refCode(code string) (key, x, y string) {
 	i := strings.IndexAny(code, "0123456789")
 	names := map[byte]string{'1': "a", '2': "b", '3': "c"}
-	if x = names[code[i]]; len(code) > i+2 {
+	x = names[code[i]]
+	if len(code) > i+2 {
 		y = names[code[i+2]]
 	}
 	return code[:i], x, y
@@ -87,7 +88,8 @@ func (r *reference) changeable() bool {
 }
 
 func (r *reference) doRing(key, x string) bool {
-	o, l := r.om[x], r.leader()
+	o := r.om[x]
+	l := r.leader()
 	switch key {
 	case "st":
 		if o.state != "-" || !r.config[x] || r.set["peers"] == "alone" && x != "a" {
@@ -95,8 +97,12 @@ func (r *reference) doRing(key, x string) bool {
 		}
 		r.start(x, false)
 		if len(r.config) == 1 {
-			o.role, o.term, o.from, o.log = "LEADER", 1, x, []refEntry{{1, x}}
-			o.commit, o.applied = 1, 1
+			o.role = "LEADER"
+			o.term = 1
+			o.from = x
+			o.log = []refEntry{{1, x}}
+			o.commit = 1
+			o.applied = 1
 		}
 	case "bs":
 		early := x == "c" && !r.config["b"] && r.set["decommission"] == "off"
@@ -139,7 +145,8 @@ func (r *reference) elect(x string) bool {
 	if o.state != "UP" || o.role == "LEADER" || !refIn(x, o.ring()) || r.changing() || len(o.log) >= r.room {
 		return false
 	}
-	votes, term := refSet(x), o.term
+	votes := refSet(x)
+	term := o.term
 	var reached []*refOM
 	for _, n := range r.names {
 		if p := r.om[n]; n != x && p.state == "UP" && !p.cut && !o.cut {
@@ -154,9 +161,11 @@ func (r *reference) elect(x string) bool {
 		return false
 	}
 	for _, p := range reached {
-		p.term, p.role = term+1, "FOLLOWER"
+		p.term = term + 1
+		p.role = "FOLLOWER"
 	}
-	o.term, o.role = term+1, "LEADER"
+	o.term = term + 1
+	o.role = "LEADER"
 	o.log = append(o.log, refEntry{o.term, o.ring()})
 	return true
 }

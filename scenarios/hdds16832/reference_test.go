@@ -58,7 +58,8 @@ func newReference(set map[string]string) enginetest.Reference {
 		r.room, r.config = 4, refSet(r.names...)
 	}
 	if set["cut"] == "on" {
-		r.room, r.terms = 11, 3
+		r.room = 11
+		r.terms = 3
 	}
 	for _, n := range r.names {
 		r.om[n] = refNothing()
@@ -161,7 +162,8 @@ func (r *reference) newest() *refOM {
 // enough: more than half of the ring, and of the ring before an entry that is not committed.
 func (o *refOM) enough(some map[string]bool) bool {
 	more := func(ring string) bool {
-		all, n := strings.Fields(ring), 0
+		all := strings.Fields(ring)
+		n := 0
 		for _, name := range all {
 			if some[name] {
 				n++

@@ -98,7 +98,8 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 // which has them all and has only not heard that they are committed.
 func TestSceneTellsLaggingFromHealthy(t *testing.T) {
 	drawing, _ := replayPreset(t, "report").Scene(52)
-	lagging, healthy := drawing.Node("a").Place("Raft log"), drawing.Node("c").Place("Raft log")
+	lagging := drawing.Node("a").Place("Raft log")
+	healthy := drawing.Node("c").Place("Raft log")
 	if lagging.Items[4].Look != scene.Absent || lagging.Hint != "needs 5, which om2 has purged" {
 		t.Errorf("om1 has entry 5 as %+v, and the hint %q", lagging.Items[4], lagging.Hint)
 	}
@@ -159,10 +160,12 @@ func TestSceneShowsWhoHasTheWrites(t *testing.T) {
 }
 
 func TestCheckpointCoversItsEntries(t *testing.T) {
-	run, installed := replayPreset(t, "patched"), scene.Mark{Label: "checkpoint from om2", Through: 9}
+	run := replayPreset(t, "patched")
+	installed := scene.Mark{Label: "checkpoint from om2", Through: 9}
 	for step, want := range map[int]scene.Mark{51: {}, 52: installed, 53: installed, run.Len(): installed} {
 		drawing, _ := run.Scene(step)
-		got, leader := drawing.Node("a").Place("Raft log").Cover, drawing.Node("b").Place("Raft log").Cover
+		got := drawing.Node("a").Place("Raft log").Cover
+		leader := drawing.Node("b").Place("Raft log").Cover
 		if got.Label != want.Label || got.Through != want.Through || leader.Through > 0 {
 			t.Errorf("step %d: om1 has the cover %+v, want %+v; om2 has %+v", step, got, want, leader)
 		}

@@ -52,9 +52,12 @@ var factOfAction = map[string]engine.Facts{
 
 // filterFacts returns the facts about all OMs.
 func (m *model) filterFacts(s *state) (all engine.Facts) {
-	leader, crashes := s.leader(), m.allowsPartitions || s.firstDown() < 0
+	leader := s.leader()
+	crashes := m.allowsPartitions || s.firstDown() < 0
 	for i := range s.oms {
-		x, o, n := int8(i), &s.oms[i], &s.ring[i]
+		x := int8(i)
+		o := &s.oms[i]
+		n := &s.ring[i]
 		var f engine.Facts
 		switch {
 		case o.process == down:
@@ -117,8 +120,10 @@ func (m *model) searchParameters() model {
 	p.setup = engine.Setup{}
 	for i := range p.rules {
 		v := &p.rules[i].Version
-		v.AddsAlways, v.PutsFirst = v.AddsAlways || v.PutsFirst, false
-		v.ChecksNull, v.CatchesAll = v.ChecksNull || v.CatchesAll, false
+		v.AddsAlways = v.AddsAlways || v.PutsFirst
+		v.PutsFirst = false
+		v.ChecksNull = v.ChecksNull || v.CatchesAll
+		v.CatchesAll = false
 	}
 	return p
 }

@@ -24,7 +24,8 @@ func TestEquivalentVersions(t *testing.T) {
 		peers := func() raft.Peers { return raft.Peers(take(1 << oms)) }
 		members := ha.Members{Raft: peers(), Nodes: peers(), Provider: peers(), HasProvider: take(2) == 1}
 		rules := ha.Rules{Self: int8(take(oms)), Names: omKeys, Version: versionOf(version)}
-		ring, config := peers(), peers()
+		ring := peers()
+		config := peers()
 		o.updated = members
 		o.updated.Update(&rules, ring, config, nil)
 		o.install.Begin(int8(ring) % oms)

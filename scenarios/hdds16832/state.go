@@ -78,11 +78,15 @@ func newModel(u engine.Setup) *model {
 		notifiesForPrevious: u.Is("ratis", "master"),
 	}
 	if u.Is("scale", "report") {
-		m.snapshotThreshold, m.purgeGap, m.indexesPerConf, m.indexesPerWrite = 50, 50, 2, 47
+		m.snapshotThreshold = 50
+		m.purgeGap = 50
+		m.indexesPerConf = 2
+		m.indexesPerWrite = 47
 	}
 	switch {
 	case m.allowsPartitions:
-		m.maxEntries, m.maxTerms = 11, 3
+		m.maxEntries = 11
+		m.maxTerms = 3
 	case !m.startsAlone:
 		m.maxEntries = 4
 	case u.Is("crash", "on"):

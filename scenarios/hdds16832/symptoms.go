@@ -77,7 +77,8 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 // message says so. Without a message, the OM began a download that never got to that leader.
 func findFailure(e symptom.Evidence) (symptom.Diagnosis, bool) {
 	for _, om := range e.Logs {
-		own, found := e.Of(om), map[string]bool{}
+		own := e.Of(om)
+		found := map[string]bool{}
 		for _, s := range own.Find(leaderFound) {
 			found[s.Values["om"]] = true
 		}

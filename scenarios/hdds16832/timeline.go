@@ -28,15 +28,18 @@ func (m *model) timeline() engine.Timeline[state] {
 
 func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	x := t.At[0]
-	was, is := &t.Before.oms[x], &t.After.oms[x]
+	was := &t.Before.oms[x]
+	is := &t.After.oms[x]
 	name := omTitles[x]
 	switch key.Node = omArgs[x].Name; {
 	case t.Action == "start" && m.startsAlone:
-		key.Name, key.Caption = "Starts alone", name+" starts as the only OM"
+		key.Name = "Starts alone"
+		key.Caption = name + " starts as the only OM"
 	case t.Action == "conf" && x == om1: // only om1 can have started without a snapshot provider
 		for _, peer := range omArgs {
 			if is.members.Nodes.Has(peer.N) && !was.members.Nodes.Has(peer.N) {
-				key.Name, key.Caption = "Adds "+peer.Title, name+" adds "+peer.Title+" as a peer"
+				key.Name = "Adds " + peer.Title
+				key.Caption = name + " adds " + peer.Title + " as a peer"
 				key.Subject, key.From = key.Node+"/peers/"+peer.Name, logCell(x, is.applied)
 				switch {
 				case is.members.Provider.Has(peer.N):
@@ -50,7 +53,8 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 			}
 		}
 	case t.Action == "snapshot" && t.After.ring[x].Purged > t.Before.ring[x].Purged:
-		key.Name, key.Caption = "Purges log", name+" purges old log entries"
+		key.Name = "Purges log"
+		key.Caption = name + " purges old log entries"
 		key.Subject = logCell(x, t.After.ring[x].Purged)
 		for _, peer := range omArgs {
 			if t.After.oms[peer.N].process == up && t.After.ring.Behind(x, peer.N) {
@@ -70,16 +74,20 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "heal" && canCatchUpFromLog(t.After, x):
 		key.Caption = name + " reconnects, and needs no checkpoint"
 	case t.Action == "write" && x == t.After.leader() && !canCommit(t.After):
-		key.Name, key.Caption = "Write waits", name+" takes a write, which waits: too few OMs can store it"
+		key.Name = "Write waits"
+		key.Caption = name + " takes a write, which waits: too few OMs can store it"
 	case t.Action == "commit" && x == t.After.leader() && !t.After.ring[x].At(t.After.ring[x].Commit).Conf():
 		if behind := firstOM(t.After.needsCheckpoint); behind >= 0 {
-			key.Name, key.Caption = "Commits write", name+" commits a write without "+omTitles[behind]
+			key.Name = "Commits write"
+			key.Caption = name + " commits a write without " + omTitles[behind]
 		}
 	case t.Action == "install" && is.install.Status == ha.Downloaded:
-		key.Name, key.Caption = "Downloads", name+" finds "+omTitles[is.install.From]+"’s address, and downloads the checkpoint"
+		key.Name = "Downloads"
+		key.Caption = name + " finds " + omTitles[is.install.From] + "’s address, and downloads the checkpoint"
 		key.Subject, key.DecidedBy = key.Node+"/install", providerSlot(is, x, is.install.From)
 	case t.Action == "install":
-		key.Name, key.NamesFailure = "Install fails", true
+		key.Name = "Install fails"
+		key.NamesFailure = true
 		key.Caption = name + " fails to download a checkpoint"
 		if from := was.install.From; !was.members.Provider.Has(from) {
 			key.Caption = name + " has no address for " + omTitles[from] + ", so the download fails"
@@ -111,7 +119,8 @@ func canCatchUpFromLog(s *state, x int8) bool {
 
 // canCommit reports whether a majority is running, connected to the leader, and in no need of a checkpoint.
 func canCommit(s *state) bool {
-	l, count := s.leader(), 0
+	l := s.leader()
+	count := 0
 	members := s.ring[l].Members()
 	for x := range int8(oms) {
 		if members.Has(x) && (x == l || s.areConnected(l, x)) && s.oms[x].process == up && !s.needsCheckpoint(x) {

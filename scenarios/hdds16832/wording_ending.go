@@ -47,7 +47,8 @@ func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](a
 // isFirstPeerLeftOut reports whether the step that breaks a rule creates the snapshot provider of om1
 // without one of its peers.
 func isFirstPeerLeftOut(at engine.Moment) bool {
-	before, after := &stateAt(at, at.Harm-1).oms[om1].members, &stateAt(at, at.Harm).oms[om1].members
+	before := &stateAt(at, at.Harm-1).oms[om1].members
+	after := &stateAt(at, at.Harm).oms[om1].members
 	return !before.HasProvider && after.HasProvider && after.Nodes&^after.Provider != 0
 }
 
@@ -70,7 +71,8 @@ func (n narrator) missingPeerEffect(at engine.Moment) string {
 // its snapshot provider, or -1.
 func repairingRestart(at engine.Moment) int {
 	for step := at.Harm + 1; step <= at.Trace.Len(); step++ {
-		was, is := &stateAt(at, step-1).oms[om1], &stateAt(at, step).oms[om1]
+		was := &stateAt(at, step-1).oms[om1]
+		is := &stateAt(at, step).oms[om1]
 		if was.process != up && is.process == up && is.members.Mirrored(om1) {
 			return step
 		}
@@ -88,7 +90,8 @@ func (n narrator) describeHealing(at engine.Moment) string {
 }
 
 func (n narrator) describeFailure(at engine.Moment) string {
-	x, end := victim(at), stateAt(at, at.Trace.Len())
+	x := victim(at)
+	end := stateAt(at, at.Trace.Len())
 	succeeds := kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[x].install.Status == ha.Downloaded }) >= 0
 	if !succeeds && end.needsCheckpoint(x) && lacksLeader(end, x) {
 		return omTitles[x] + " fails every install, and stays behind"
@@ -161,7 +164,8 @@ func (n narrator) describePatch(at engine.Moment) string {
 
 // heldBehind returns a clause about the entries that the victim lacks at a step, or "".
 func (n narrator) heldBehind(at engine.Moment) string {
-	x, s := victim(at), stateAt(at, at.Step)
+	x := victim(at)
+	s := stateAt(at, at.Step)
 	if x < 0 || !s.needsCheckpoint(x) {
 		return ""
 	}
@@ -193,9 +197,11 @@ func (n narrator) describeGoodEnd(at engine.Moment) string {
 
 // describePatchEffect returns how a step differs from the same step in the unpatched run, or "".
 func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) string {
-	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
+	s := stateAt(at, at.Step)
+	other := engine.StateAt[state](shipped, at.Step)
 	for x := range int8(oms) {
-		here, there := &s.oms[x], &other.oms[x]
+		here := &s.oms[x]
+		there := &other.oms[x]
 		if added := firstOM((here.members.Provider &^ there.members.Provider).Has); added >= 0 {
 			return fmt.Sprintf("%s adds %s to its snapshot provider, where it would have left it out", omTitles[x], omTitles[added])
 		}
@@ -208,7 +214,8 @@ func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) st
 
 // describeSkippedEvent returns what happens instead of an event that the version prevents, or "".
 func (n narrator) describeSkippedEvent(at engine.Moment) string {
-	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
+	event := at.Trace.Event(at.Step)
+	s := stateAt(at, at.Step)
 	x := firstOM(func(x int8) bool {
 		switch event.Action {
 		case "notify":

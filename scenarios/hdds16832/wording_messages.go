@@ -8,7 +8,8 @@ import (
 
 // messageLabel says what a message carries, or returns "" if its recorded label does.
 func (m *model) messageLabel(t engine.Transition[state], message engine.Message) string {
-	x, s := t.At[0], t.After
+	x := t.At[0]
+	s := t.After
 	n := &s.ring[x]
 	switch message.Text {
 	case "write":

@@ -9,8 +9,10 @@ func (m *model) recordNotification(s *state, l, f int8, rec *engine.Recorder) {
 	if rec == nil {
 		return
 	}
-	leader, follower := &s.ring[l], &s.ring[f]
-	first, next := m.logIndex(leader, leader.Purged)+1, m.logIndex(leader, s.ring.Match(l, f))+1
+	leader := &s.ring[l]
+	follower := &s.ring[f]
+	first := m.logIndex(leader, leader.Purged) + 1
+	next := m.logIndex(leader, s.ring.Match(l, f)) + 1
 	last := m.logIndex(follower, follower.Last)
 	rec.Message(omKeys[l], omKeys[f], "installSnapshot")
 	rec.Log(omKeys[l], engine.Info, "GrpcLogAppender", "%s@…->%s…: notifyInstallSnapshot with firstAvailable=(t:%d, i:%d), followerNextIndex=%d …", omTitles[l], omTitles[f], leader.Term, first, next)

@@ -8,7 +8,8 @@ type guard = func(*state, engine.At) engine.Reason
 // the model, each of which stands for many log indexes at the report's scale.
 func (m *model) withLogIndexes(action string, blocks guard) guard {
 	return func(s *state, at engine.At) engine.Reason {
-		why, owner := blocks(s, at), at[0]
+		why := blocks(s, at)
+		owner := at[0]
 		first := func(entry int) int { return m.logIndex(&s.ring[owner], int8(entry)-1) + 1 }
 		last := func(entry int) int { return m.logIndex(&s.ring[owner], int8(entry)) }
 		switch why.Text {

@@ -15,7 +15,9 @@ func TestReportScaleHasOneNumbering(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	machine, m, numbered := setup.Machine(), newModel(setup), regexp.MustCompile(`entry (\d+)`)
+	machine := setup.Machine()
+	m := newModel(setup)
+	numbered := regexp.MustCompile(`entry (\d+)`)
 	run := engine.Replay(machine, schedule)
 	var starts []string
 	for log, i := &engine.StateAt[state](run, run.Len()).ring[om2], int8(0); i <= log.Last; i++ {
@@ -26,7 +28,8 @@ func TestReportScaleHasOneNumbering(t *testing.T) {
 		for e := range machine.Events() {
 			_, _, reason := machine.Step(step.State, e)
 			if entry := numbered.FindStringSubmatch(reason); entry != nil {
-				if count++; !slices.Contains(starts, entry[1]) {
+				count++
+				if !slices.Contains(starts, entry[1]) {
 					t.Fatalf("step %d: %q, but the entries begin at %v", n, reason, starts)
 				}
 			}

@@ -29,7 +29,8 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 		return words
 	}
 	words.Patch = kit.Only(n.isOtherProblem(at), "only complete the snapshot provider, which is not the cause here.")
-	s, x := stateAt(at, at.Harm), victim(at)
+	s := stateAt(at, at.Harm)
+	x := victim(at)
 	name := omTitles[x]
 	switch at.Rule {
 	case "no-unhandled-error":
@@ -41,11 +42,13 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 			words.Impact = "Every retry fails too. " + name + " stays behind until it restarts, or another OM leads."
 		}
 	case "catch-up":
-		words.Outcome, words.Impact = name+" is stuck", "While it is behind, "+name+" does not count towards a majority."
+		words.Outcome = name + " is stuck"
+		words.Impact = "While it is behind, " + name + " does not count towards a majority."
 	}
 	switch {
 	case x == om1 && lacksLeader(s, x):
-		words.Why, words.Patch = copiedTooEarly+" Falling behind only exposes this.", patch
+		words.Why = copiedTooEarly + " Falling behind only exposes this."
+		words.Patch = patch
 	case n.knownLimit(at) == "limit-waiting":
 		words.Why = name + " rejects entries until a leader asks again about its checkpoint install. The new leader still has those entries, so it never asks."
 	case n.knownLimit(at) == "limit-already":

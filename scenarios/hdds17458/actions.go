@@ -156,7 +156,8 @@ func (m *model) readBucket(s *state, at engine.At, r *engine.Recorder) {
 }
 
 func (m *model) blocksInstall(s *state, at engine.At) engine.Reason {
-	from, to := at[0], at[1]
+	from := at[0]
+	to := at[1]
 	return s.oms[to].BlocksInstall(&m.rules[to], &s.oms[from], &m.rules[from])
 }
 

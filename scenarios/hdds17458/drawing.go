@@ -24,20 +24,27 @@ func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 }
 
 func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
-	o, r := &s.oms[k], &m.rules[k]
+	o := &s.oms[k]
+	r := &m.rules[k]
 	node := scene.Node{Key: r.Name(), Role: "FOLLOWER", Condition: o.Process.Condition()}
 	if int(s.leader) == k {
-		node.Role, node.Leads = "LEADER", true
+		node.Role = "LEADER"
+		node.Leads = true
 	}
 	// A long log has no room for the full names of requests.
 	log := o.LogPlace(r, s.lastSubmitted, len(m.log) > 4 || m.setup.Is("log", "two"))
 	cache, db := o.TablePlaces(r)
-	cache.Essential, db.Essential, db.Ticked = true, true, true
+	cache.Essential = true
+	db.Essential = true
+	db.Ticked = true
 	log.Data, cache.Data, db.Data = logData(o, log), cacheData(o, cache, db), dbData(o, db)
 	log.Data.Position = int(s.lastSubmitted) // all of them are committed
 	m.rewordRows(cache, db)
-	log.Flows, cache.Flows = true, true
-	log.Placement, cache.Placement, db.Placement = scene.InRow, scene.Featured, scene.InRow
+	log.Flows = true
+	cache.Flows = true
+	log.Placement = scene.InRow
+	cache.Placement = scene.Featured
+	db.Placement = scene.InRow
 	node.Places = []scene.Place{log, cache, db}
 	for _, i := range m.entriesThatCanDiverge() {
 		node.Places = append(node.Places, m.responsePlace(o, r, i))
@@ -58,7 +65,8 @@ func (m *model) rewordRows(cache, db scene.Place) {
 	for i := range db.Items {
 		switch cached, row := &cache.Items[i], &db.Items[i]; {
 		case row.Text == "snapshot":
-			cached.Text, row.Text = snapshot, snapshot
+			cached.Text = snapshot
+			row.Text = snapshot
 		case strings.HasPrefix(row.Text, "bucket") && cached.Look == scene.Deleted && row.Look == scene.Disk:
 			row.Sub, row.Cells = row.Sub+" (until flush)", append(row.Cells, cached.Cells...)
 		}
@@ -68,7 +76,8 @@ func (m *model) rewordRows(cache, db scene.Place) {
 // responsePlace draws what an OM has returned for an entry. A single response also says what it means.
 func (m *model) responsePlace(o *om.OM, r *om.Rules, i int8) scene.Place {
 	place := o.ResponsePlace(r, i)
-	place.Data, place.Placement = responseData(o, i), scene.InRow
+	place.Data = responseData(o, i)
+	place.Placement = scene.InRow
 	place.Essential = place.Essential && i == m.decidingDelete() // if only one response has room, it is this one
 	if len(m.entriesThatCanDiverge()) > 1 {
 		return place
@@ -111,7 +120,8 @@ func (m *model) drawFlushBlockers(o *om.OM, r *om.Rules) []scene.Place {
 	add := func(title, cell string, holds bool, holding, free string) {
 		item := scene.Item{Text: free, Cells: om.Drawing(r.Name()).Cells(cell)}
 		if holds {
-			item.Text, item.Look = holding, scene.Held
+			item.Text = holding
+			item.Look = scene.Held
 		}
 		place := scene.ValuePlace(title, item)
 		place.Span = scene.Columns / 2
@@ -131,7 +141,8 @@ func (m *model) drawFlushBlockers(o *om.OM, r *om.Rules) []scene.Place {
 func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 	node := scene.Node{Key: "client", Size: scene.Outside}
 	for k := range m.omCount {
-		o, name := &s.oms[k], omArgs[k].Name
+		o := &s.oms[k]
+		name := omArgs[k].Name
 		item := scene.Item{Text: readTexts[s.reads[k]], Cells: []string{"client/read/" + name}}
 		if s.reads[k] == notRead {
 			item.Look = scene.Absent
@@ -140,7 +151,9 @@ func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 			slices.ContainsFunc(m.deletes, func(i int) bool { return m.refusesWrongly(o, i) })
 		item.Flag = scene.Harm.If(isBack && c.IsBroken("agreement"))
 		place := scene.ValuePlace("Reply from "+name, item)
-		place.Key, place.Essential, place.Main = name+"-says", true, true
+		place.Key = name + "-says"
+		place.Essential = true
+		place.Main = true
 		node.Places = append(node.Places, place)
 	}
 	return node
@@ -211,7 +224,8 @@ func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context)
 			}
 		}
 	}
-	o, r := &s.oms[k], &m.rules[k]
+	o := &s.oms[k]
+	r := &m.rules[k]
 	if c.IsBroken("agreement", "log-function", "no-false-delete") {
 		m.markWrongResponses(mark, o, r)
 	}

@@ -37,7 +37,9 @@ func (m *model) logPanel(s *state, _ engine.Tallies) engine.Panel {
 	for i := int8(1); int(i) <= len(m.log); i++ {
 		c := engine.Cell{Key: fmt.Sprint(i), Label: fmt.Sprintf("entry %d", i), Value: m.log.At(i).String(), Says: m.log.At(i).Says(), Slot: engine.SlotDone}
 		if i > s.lastSubmitted {
-			c.Says, c.Value, c.Slot = c.Says+", not in the log yet", "-", engine.SlotAbsent
+			c.Says = c.Says + ", not in the log yet"
+			c.Value = "-"
+			c.Slot = engine.SlotAbsent
 		}
 		t.Cells = append(t.Cells, c)
 	}

@@ -16,7 +16,8 @@ func logData(o *om.OM, log scene.Place) *scene.Data {
 // cacheData describes the cache by what a read returns: the cached row, nothing if the cache has a delete
 // marker, and otherwise the row in RocksDB.
 func cacheData(o *om.OM, cache, db scene.Place) *scene.Data {
-	reads, stored := scene.Contents(cache.Items), scene.Contents(db.Items)
+	reads := scene.Contents(cache.Items)
+	stored := scene.Contents(db.Items)
 	for i, item := range cache.Items {
 		switch item.Look {
 		case scene.Deleted:

@@ -61,8 +61,10 @@ func (r *reference) Cells() map[string]string {
 
 // implied runs the log alone on plain sets: what a DeleteBucket has to answer, and before which ones an unpurged snapshot exists.
 func (r *reference) implied() (answers map[int]string, unpurged map[int]bool) {
-	answers, unpurged = map[int]string{}, map[int]bool{}
-	buckets, snapshots := r.firstBuckets(), map[string]string{}
+	answers = map[int]string{}
+	unpurged = map[int]bool{}
+	buckets := r.firstBuckets()
+	snapshots := map[string]string{}
 	for i, entry := range r.log {
 		switch entry.op {
 		case "CreateBucket":

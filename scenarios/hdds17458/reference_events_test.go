@@ -109,7 +109,8 @@ func (r *reference) Do(code string) {
 	case "r": // rule: after the wait only the raw RocksDB rows count, whatever is still in the cache
 		r.finish(o, o.applied+1, refContains(r.rowOf(o, r.log[o.applied].bucket, false)))
 	case "s":
-		o.ready, o.current = r.batches(o.current), nil
+		o.ready = r.batches(o.current)
+		o.current = nil
 	case "f":
 		r.flush(o)
 	case "e": // rule: eviction removes only exact epochs; an entry overwritten by a later one stays
@@ -129,7 +130,8 @@ func (r *reference) Do(code string) {
 		r.leader = number
 	case "in":
 		to.snapshotDB, to.bucketDB, to.volumeDB = maps.Clone(o.snapshotDB), maps.Clone(o.bucketDB), o.volumeDB
-		to.applied, to.flushed = o.flushed, o.flushed
+		to.applied = o.flushed
+		to.flushed = o.flushed
 		to.load()
 	}
 	if r.oms[r.leader-1].flushed >= r.gate {

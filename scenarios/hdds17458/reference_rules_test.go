@@ -43,7 +43,8 @@ func (r *reference) apply(o *refOM, index int) {
 
 // check is the snapshot check of DeleteBucket, one case for each version.
 func (r *reference) check(o *refOM, bucket string) string {
-	live, marker := false, false
+	live := false
+	marker := false
 	for snapshot, cached := range o.snapshotCache {
 		if r.bucketOf(snapshot) == bucket && cached.value == "marker" {
 			marker = true

@@ -57,8 +57,11 @@ type reference struct {
 
 // refLog builds the fixed log of a setup.
 func refLog(log, entry5 string) []refEntry {
-	create, remove, purge := refEntry{"CreateSnapshot", "b", "s1"}, refEntry{"DeleteSnapshot", "b", "s1"}, refEntry{"SnapshotPurge", "b", "s1"}
-	deleteBucket, createBucket := refEntry{op: "DeleteBucket", bucket: "b"}, refEntry{op: "CreateBucket", bucket: "b"}
+	create := refEntry{"CreateSnapshot", "b", "s1"}
+	remove := refEntry{"DeleteSnapshot", "b", "s1"}
+	purge := refEntry{"SnapshotPurge", "b", "s1"}
+	deleteBucket := refEntry{op: "DeleteBucket", bucket: "b"}
+	createBucket := refEntry{op: "CreateBucket", bucket: "b"}
 	entries := map[string][]refEntry{
 		"purged":       {create, remove, purge, deleteBucket},
 		"live":         {create, deleteBucket},
@@ -132,6 +135,10 @@ func (o *refOM) load() {
 	for bucket := range o.bucketDB {
 		o.bucketCache[bucket] = "present"
 	}
-	o.volumeOf, o.current, o.ready, o.evictQueue = map[int]string{}, nil, nil, nil
-	o.wait, o.reader = -1, false
+	o.volumeOf = map[int]string{}
+	o.current = nil
+	o.ready = nil
+	o.evictQueue = nil
+	o.wait = -1
+	o.reader = false
 }

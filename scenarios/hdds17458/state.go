@@ -90,7 +90,9 @@ func (m *model) isPurgeWithheld(s *state) bool { return int(s.lastSubmitted) < l
 // logForSetup returns the requests that every OM applies, as the settings log and entry5 choose
 // them.
 func logForSetup(setup engine.Setup) om.Log {
-	create, remove, purge := om.Entry{Op: om.CreateSnapshot}, om.Entry{Op: om.DeleteSnapshot}, om.Entry{Op: om.SnapshotPurge}
+	create := om.Entry{Op: om.CreateSnapshot}
+	remove := om.Entry{Op: om.DeleteSnapshot}
+	purge := om.Entry{Op: om.SnapshotPurge}
 	deleteB := om.Entry{Op: om.DeleteBucket}
 	var log om.Log
 	switch setup.Get("log") {
@@ -105,7 +107,9 @@ func logForSetup(setup engine.Setup) om.Log {
 	case "two":
 		log = om.Log{create, {Op: om.CreateSnapshot, Snapshot: 1}, remove, purge, deleteB}
 	case "other-bucket":
-		create.Bucket, remove.Bucket, purge.Bucket = om.BucketC, om.BucketC, om.BucketC
+		create.Bucket = om.BucketC
+		remove.Bucket = om.BucketC
+		purge.Bucket = om.BucketC
 		log = om.Log{create, remove, purge, deleteB}
 	case "new-bucket":
 		log = om.Log{{Op: om.CreateBucket}, create, remove, purge, deleteB}

@@ -151,7 +151,8 @@ func quietOMs(logs map[string]symptom.Evidence, deletion symptom.Seen) (quiet []
 	}
 	deleter := logs[deletion.Component]
 	for _, om := range slices.Sorted(maps.Keys(logs)) {
-		known, purged := snapshotNames(logs[om].Find(snapshotCreated, snapshotDeleted)), snapshotNames(logs[om].Find(snapshotPurged))
+		known := snapshotNames(logs[om].Find(snapshotCreated, snapshotDeleted))
+		purged := snapshotNames(logs[om].Find(snapshotPurged))
 		lags := slices.ContainsFunc(deleter.Find(snapshotPurged), func(purge symptom.Seen) bool {
 			name := purge.Values["snapshot"]
 			return purge.At <= deletion.At && slices.Contains(known, name) && !slices.Contains(purged, name)
@@ -176,12 +177,14 @@ func firstAndLastDeletion(e symptom.Evidence) []symptom.Seen {
 // of another OM, asked. If no transaction number matches, om must have at least as many answers as asked has.
 func hasAnswered(om, asked symptom.Evidence, request symptom.Seen) bool {
 	const skew = 1000 // milliseconds
-	isCountable, failures := !request.Audit, 0
+	isCountable := !request.Audit
+	failures := 0
 	for _, s := range om.Find(bucketDeleted, bucketRefused, bucketFailed) {
 		if s.Audit && s.Values["transaction"] == request.Values["transaction"] {
 			return true
 		}
-		if isCountable = isCountable || !s.Audit; hasOtherReason(s) && s.At >= request.At-skew {
+		isCountable = isCountable || !s.Audit
+		if hasOtherReason(s) && s.At >= request.At-skew {
 			failures++
 		}
 	}
@@ -296,7 +299,8 @@ func refusalBlamesSnapshot(s symptom.Seen) bool {
 // countRefusals returns how many requests to delete the bucket were refused in e, the lines of one
 // OM. A refusal can be in both its log and its audit log, so the larger of the two counts is taken.
 func countRefusals(e symptom.Evidence) int {
-	logged, audited := 0, 0
+	logged := 0
+	audited := 0
 	for _, s := range refusalLines(e) {
 		if s.Audit {
 			audited++
@@ -325,7 +329,8 @@ func scanSnapshotHistory(e symptom.Evidence) (refused []symptom.Seen, snapshot s
 		case s.Name == snapshotCreated:
 			inUse[s.Values["snapshot"]] = true
 		case s.Name == snapshotDeleted, s.Name == snapshotPurged:
-			if delete(inUse, s.Values["snapshot"]); len(inUse) == 0 {
+			delete(inUse, s.Values["snapshot"])
+			if len(inUse) == 0 {
 				emptied = []symptom.Seen{s}
 			}
 		case len(inUse) == 0:

@@ -33,7 +33,8 @@ func hasMarker(o *om.OM) bool {
 }
 
 func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was, is := &t.Before.oms[t.At[0]], &t.After.oms[t.At[0]]
+	was := &t.Before.oms[t.At[0]]
+	is := &t.After.oms[t.At[0]]
 	name := omArgs[t.At[0]].Name
 	passesPurge := func(from, to int8) bool { return from < m.gate.purge && m.gate.purge <= to }
 	switch {
@@ -41,13 +42,18 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name, key.Node = "Installs checkpoint", omArgs[t.At[1]].Name
 		key.Caption = key.Node + " installs a checkpoint, a copy of " + name + "’s database"
 	case t.Action == "read" && t.After.reads[t.At[0]] == bucketFound:
-		key.Name, key.Caption = "Read: bucket found", "A client finds the bucket on "+name
-		key.Subject, key.DecidedBy = "client/read/"+name, name+"/bucket-cache/b"
+		key.Name = "Read: bucket found"
+		key.Caption = "A client finds the bucket on " + name
+		key.Subject = "client/read/" + name
+		key.DecidedBy = name + "/bucket-cache/b"
 	case t.Action == "read":
-		key.Name, key.Caption = "Read: no bucket", "A client finds no bucket on "+name
-		key.Subject, key.DecidedBy = "client/read/"+name, name+"/bucket-cache/b"
+		key.Name = "Read: no bucket"
+		key.Caption = "A client finds no bucket on " + name
+		key.Subject = "client/read/" + name
+		key.DecidedBy = name + "/bucket-cache/b"
 	case is.Process == om.Terminated && was.Process != om.Terminated:
-		key.Name, key.NamesFailure = "Terminates", true
+		key.Name = "Terminates"
+		key.NamesFailure = true
 		key.Caption = name + " finds no bucket while flushing CreateSnapshot, and terminates"
 	case is.Waiting && !was.Waiting:
 		key.Name, key.Subject = "DeleteBucket waits", name+"/"+answerCellKey(int(is.Applied)+1)
@@ -57,10 +63,13 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case is.Applied > was.Applied:
 		return m.appliedKeyEvent(t.At[0], was, is)
 	case t.Action == "flush" && passesPurge(was.Flushed, is.Flushed):
-		key.Name, key.Caption = "Flushes purge", name+" flushes the purge to RocksDB"
-		key.Subject, key.From = name+"/snapshot-info/s1", name+"/snapshot-info-cache/s1"
+		key.Name = "Flushes purge"
+		key.Caption = name + " flushes the purge to RocksDB"
+		key.Subject = name + "/snapshot-info/s1"
+		key.From = name + "/snapshot-info-cache/s1"
 	case t.Action == "flush" && t.After.lastSubmitted > t.Before.lastSubmitted:
-		key.Name, key.Caption = "Submits purge", name+" flushes DeleteSnapshot, so the purge can enter the log"
+		key.Name = "Submits purge"
+		key.Caption = name + " flushes DeleteSnapshot, so the purge can enter the log"
 	case t.Action == "close-reader" && passesPurge(was.Flushed, was.Applied):
 		key.Caption = name + "’s reader closes the snapshot, and no longer holds up the flush"
 	case t.Action == "evict" && passesPurge(was.Evicted, is.Evicted):
@@ -94,11 +103,14 @@ func (m *model) appliedKeyEvent(x int8, was, o *om.OM) (key engine.KeyEvent) {
 	case op != om.DeleteBucket:
 		return m.otherRequestKeyEvent(name, o)
 	case answer == om.OK && was.Waiting:
-		key.Name, key.Caption = "DeleteBucket: OK", name+" ends its wait, finds no snapshot, and deletes the bucket"
+		key.Name = "DeleteBucket: OK"
+		key.Caption = name + " ends its wait, finds no snapshot, and deletes the bucket"
 	case answer == om.OK:
-		key.Name, key.Caption = "DeleteBucket: OK", name+" finds no snapshot, and deletes the bucket"
+		key.Name = "DeleteBucket: OK"
+		key.Caption = name + " finds no snapshot, and deletes the bucket"
 	default:
-		key.Name, key.NamesFailure = "DeleteBucket: refused", answer != m.expected[o.Applied]
+		key.Name = "DeleteBucket: refused"
+		key.NamesFailure = answer != m.expected[o.Applied]
 		key.Caption = name + " " + m.describeRefusal(x, o)
 	}
 	key.DecidedBy = m.findDecidingCell(x, was)
@@ -111,7 +123,8 @@ func (m *model) findDecidingCell(x int8, o *om.OM) string {
 	if slices.Contains([]string{"two", "other-bucket", "plain"}, m.setup.Get("log")) {
 		return ""
 	}
-	cached, version := o.Snapshot.Cache[0], m.rules[x].Version
+	cached := o.Snapshot.Cache[0]
+	version := m.rules[x].Version
 	heedsMarker := version.CountsMarkers || version.AwaitFlushes > 0 || !version.ReadsRawRows
 	if !o.Waiting && (cached.Live() || cached.Marker() && heedsMarker) {
 		return omArgs[x].Name + "/snapshot-info-cache/s1"
@@ -121,7 +134,8 @@ func (m *model) findDecidingCell(x int8, o *om.OM) string {
 
 // otherRequestKeyEvent names a request about the bucket, its volume or a key that o has just applied.
 func (m *model) otherRequestKeyEvent(name string, o *om.OM) (key engine.KeyEvent) {
-	op, answer := m.log.At(o.Applied).Op, o.Answers[o.Applied]
+	op := m.log.At(o.Applied).Op
+	answer := o.Answers[o.Applied]
 	switch {
 	case answer != om.OK:
 		reason := map[om.Answer]string{om.BucketAlreadyExists: ": it still has the bucket", om.VolumeNotEmpty: ": the volume still has a bucket"}
@@ -130,9 +144,11 @@ func (m *model) otherRequestKeyEvent(name string, o *om.OM) (key engine.KeyEvent
 	case op == om.CreateBucket:
 		key.Name, key.Caption = "CreateBucket: OK", name+" creates the bucket"+kit.Only(o.Applied > 1, " again")
 	case op == om.DeleteVolume:
-		key.Name, key.Caption = "DeleteVolume: OK", name+" deletes the empty volume"
+		key.Name = "DeleteVolume: OK"
+		key.Caption = name + " deletes the empty volume"
 	case op == om.CreateKey:
-		key.Name, key.Caption = "Later write", name+" applies a later write, to another bucket"
+		key.Name = "Later write"
+		key.Caption = name + " applies a later write, to another bucket"
 	}
 	return key
 }

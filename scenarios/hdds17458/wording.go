@@ -27,8 +27,11 @@ func (m *model) withWording(actions []action) []action {
 		"install":      {Label: "{1} installs a checkpoint from {0}", Brief: "copy to {1}"},
 	}
 	for i := range actions {
-		a, w := &actions[i], wording[actions[i].Name]
-		a.Label, a.Brief, a.Says = w.Label, w.Brief, w.Says
+		a := &actions[i]
+		w := wording[actions[i].Name]
+		a.Label = w.Label
+		a.Brief = w.Brief
+		a.Says = w.Says
 	}
 	return actions
 }
@@ -152,7 +155,8 @@ func wrongAnswerReason(i, k int, expected, a om.Answer) engine.Reason {
 // missingBucketReason returns the reason for the OMs a and b, counted from 0, having different
 // buckets in RocksDB. It names first the one that has more.
 func missingBucketReason(s *state, a, b int) engine.Reason {
-	x, y := s.oms[a].Bucket.DB, s.oms[b].Bucket.DB
+	x := s.oms[a].Bucket.DB
+	y := s.oms[b].Bucket.DB
 	if y[om.BucketB]+y[om.BucketC] > x[om.BucketB]+x[om.BucketC] {
 		a, b = b, a
 	}

@@ -195,7 +195,8 @@ func (n narrator) refusalTimingText(at engine.Moment) string {
 	if !n.isCausedByRefusal(at) || at.Step == 0 {
 		return ""
 	}
-	before, after := &stateAt(at, at.Step-1).oms[k], &stateAt(at, at.Step).oms[k]
+	before := &stateAt(at, at.Step-1).oms[k]
+	after := &stateAt(at, at.Step).oms[k]
 	switch name := omArgs[k].Name; {
 	case after.Answers[entry] != om.ContainsSnapshot:
 		return ""
@@ -296,7 +297,8 @@ func (n narrator) hasDeletedBucket(o *om.OM) bool {
 }
 
 func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
-	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
+	s := stateAt(at, at.Step)
+	other := engine.StateAt[state](shipped, at.Step)
 	for k := range n.omCount {
 		for _, i := range n.deletes {
 			switch here := &s.oms[k]; {
@@ -312,7 +314,8 @@ func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Tra
 }
 
 func (n narrator) describeBlockedEvent(at engine.Moment) string {
-	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
+	event := at.Trace.Event(at.Step)
+	s := stateAt(at, at.Step)
 	for k := range n.omCount {
 		switch o := &s.oms[k]; {
 		case omArgs[k].Name != event.Component || event.Absent != "" || o.Process != om.Up:

@@ -7,7 +7,8 @@ import (
 
 // faultActions returns the faults, each followed by the action that ends it.
 func (m *model) faultActions() []action {
-	eachOM, eachBucket := engine.Each(omArgs), eachOMWith(bucketArgs)
+	eachOM := engine.Each(omArgs)
+	eachBucket := eachOMWith(bucketArgs)
 	all := []action{
 		{Name: "stall", Key: "st", Sign: engine.Fault, Each: eachBucket, Absent: m.absentUnlessFaultIsOn("stall"), Unless: m.blocksLockBucket, Do: m.lockBucket},
 		{Name: "release", Key: "rl", Fair: true, Each: eachBucket, Absent: m.absentUnlessFaultIsOn("stall"), Unless: m.blocksUnlockBucket, Do: m.unlockBucket},
@@ -124,7 +125,9 @@ func (m *model) crash(s *state, at engine.At, _ *engine.Recorder) {
 	o := &s.oms[x]
 	s.crashes++
 	o.Stop()
-	o.down, o.flushPaused, o.lockedBuckets = true, false, 0
+	o.down = true
+	o.flushPaused = false
+	o.lockedBuckets = 0
 	s.ring[x].Stop()
 	m.forgetLeader(s, raft.Only(x))
 	if r := &s.client.read; r.om == x && r.isOpen() {

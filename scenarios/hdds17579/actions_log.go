@@ -74,7 +74,8 @@ func (m *model) submitWrite(s *state, at engine.At, rec *engine.Recorder) {
 
 // notReadyReason returns what a leader that is not ready waits for.
 func (m *model) notReadyReason(s *state, x int8) engine.Reason {
-	o, n := &s.oms[x], &s.ring[x]
+	o := &s.oms[x]
+	n := &s.ring[x]
 	switch {
 	case !o.StartupDone(&om.Readiness{}, n):
 		return engine.Because("{0:om} is not ready: it has not reached entry {1}, its startup entry", int(x), int(n.StartIndex()))
@@ -120,7 +121,8 @@ func (m *model) commit(s *state, at engine.At, _ *engine.Recorder) { s.ring.Adva
 
 // blocksHeartbeat requires that the leader of the highest term reaches the OM, and has news for it.
 func (m *model) blocksHeartbeat(s *state, at engine.At) engine.Reason {
-	l, f := s.leader(), at[0]
+	l := s.leader()
+	f := at[0]
 	switch {
 	case l < 0:
 		return engine.Because("no leader is up")

@@ -36,7 +36,8 @@ func (m *model) blocksSubmitRead(s *state, at engine.At) engine.Reason {
 // the read's mode and the options decide its way: see [om.ReadOptions.Route]. A leader that reports
 // ready answers a default read at once.
 func (m *model) submitRead(s *state, at engine.At, rec *engine.Recorder) {
-	x, mode := at[0], om.Mode(at[1])
+	x := at[0]
+	mode := om.Mode(at[1])
 	status := m.leaderStatus(s, x)
 	way := m.readOptions.Route(&m.versions[x], mode, status)
 	r := read{mode: mode, om: x, arrivedAtLeader: status != om.NotLeader, owedThrough: s.indexOwedOnArrival(x, way)}
@@ -60,7 +61,8 @@ func (m *model) submitRead(s *state, at engine.At, rec *engine.Recorder) {
 func (m *model) answerRead(s *state, r read, rec *engine.Recorder) {
 	o := &s.oms[r.om]
 	answer := read{phase: answered, mode: r.mode, om: r.om, foundThrough: o.Executed, lockedBuckets: o.lockedBuckets}
-	if answer.owedThrough = m.indexOwedAfterAnswer(s, &answer, r.owedThrough); answer.isStale() {
+	answer.owedThrough = m.indexOwedAfterAnswer(s, &answer, r.owedThrough)
+	if answer.isStale() {
 		answer.arrivedAtLeader = r.arrivedAtLeader // says which rule it breaks
 	}
 	s.client.read = answer
@@ -77,7 +79,8 @@ func (m *model) rejectRead(s *state, x int8, mode om.Mode, why rejection, rec *e
 // that leader. Ratis looks at the role now, which may have changed since the read arrived. Nobody is
 // asked by a single OM, or by a leader that Ratis does not call ready yet.
 func (m *model) blocksTakeReadIndex(s *state, at engine.At) engine.Reason {
-	x, r := at[0], &s.client.read
+	x := at[0]
+	r := &s.client.read
 	if r.phase != inRatis || r.om != x {
 		return engine.Because("no read waits for Ratis on {0:om}", int(x))
 	}
@@ -86,7 +89,8 @@ func (m *model) blocksTakeReadIndex(s *state, at engine.At) engine.Reason {
 	}
 	l := x
 	if s.ring[x].Role != raft.Leader {
-		if l = m.knownLeader(s, x); l < 0 {
+		l = m.knownLeader(s, x)
+		if l < 0 {
 			return engine.Because("{0:om} knows no leader", int(x))
 		}
 		if why := s.blocksCall(x, l); !why.Well() {
@@ -103,7 +107,8 @@ func (m *model) blocksTakeReadIndex(s *state, at engine.At) engine.Reason {
 // does not call the leader ready yet, it is the index of the startup entry, and the read first waits
 // for that leader. A single OM always gives its commit index.
 func (m *model) takeReadIndex(s *state, at engine.At, rec *engine.Recorder) {
-	x, r := at[0], &s.client.read
+	x := at[0]
+	r := &s.client.read
 	r.indexFrom = x
 	if s.ring[x].Role != raft.Leader {
 		r.indexFrom = m.knownLeader(s, x)
@@ -126,7 +131,8 @@ func (m *model) resumeStartupWait(s *state) {
 	if r.phase != awaitsStartup {
 		return
 	}
-	l, n := &s.oms[r.indexFrom], &s.ring[r.indexFrom]
+	l := &s.oms[r.indexFrom]
+	n := &s.ring[r.indexFrom]
 	switch {
 	case n.Role != raft.Leader || n.StartIndex() != r.readIndex || l.down:
 		s.client.read = read{phase: rejected, mode: r.mode, om: r.om, rejection: readFailed}
@@ -139,7 +145,8 @@ func (m *model) resumeStartupWait(s *state) {
 // once at the state machine's last applied index, and after that only signalReadIndex releases it.
 func (m *model) awaitReadIndex(s *state) {
 	r := &s.client.read
-	r.phase, r.indexFrom = awaitsReadIndex, 0
+	r.phase = awaitsReadIndex
+	r.indexFrom = 0
 	r.signalled = m.waitsForSignal[r.om] && s.oms[r.om].Applied >= r.readIndex
 }
 
@@ -163,7 +170,8 @@ func (m *model) signalReadIndex(s *state, x, index int8) {
 // entry counts as soon as Ratis hands it out, even if earlier writes are still in the apply queue. The
 // patch does not change that.
 func (m *model) blocksServeRead(s *state, at engine.At) engine.Reason {
-	x, r := at[0], &s.client.read
+	x := at[0]
+	r := &s.client.read
 	switch {
 	case r.om != x || r.phase != awaitsStartup && r.phase != awaitsReadIndex:
 		return engine.Because("no read waits on {0:om}", int(x))
@@ -188,7 +196,8 @@ func (m *model) serveRead(s *state, _ engine.At, rec *engine.Recorder) {
 // blocksTimeOutRead requires a read that waits and cannot go on. Ratis 3.2.1 starts its clock only when
 // a leader has the read index, so a read that waits for the OM's own startup entry has no limit there.
 func (m *model) blocksTimeOutRead(s *state, at engine.At) engine.Reason {
-	x, r := at[0], &s.client.read
+	x := at[0]
+	r := &s.client.read
 	if r.om != x || !r.isOpen() {
 		return engine.Because("no read waits on {0:om}", int(x))
 	}

@@ -43,7 +43,8 @@ func (m *model) drawClient(s *state, c scene.Context) scene.Node {
 func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 	place := scene.Place{Title: "Writes", Shape: scene.Value, Essential: true, Recalls: true}
 	item := scene.Item{Text: "none", Cells: []string{"client/acked"}, Flag: m.writesFlag(c)}
-	acknowledged, last := "", ""
+	acknowledged := ""
+	last := ""
 	if writes := m.acknowledgedWrites(s); writes != nil {
 		acknowledged = writeList(writes) + " OK"
 		item.Text = acknowledged
@@ -65,7 +66,8 @@ func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 		}
 	}
 	if last != "" {
-		item.Text, place.Hint = last, acknowledged
+		item.Text = last
+		place.Hint = acknowledged
 	}
 	if m.writesNeedBucket {
 		item.Cells = append(item.Cells, "client/layout")
@@ -112,7 +114,8 @@ func (m *model) drawRead(s *state, c scene.Context) scene.Place {
 		item.Text = "sent before " + writeName(w) + "’s OK"
 		place.Hint = "on " + omNames[s.client.read.om]
 	}
-	place.Items, place.Ticked = []scene.Item{item}, item.Text == keysFound
+	place.Items = []scene.Item{item}
+	place.Ticked = item.Text == keysFound
 	return place
 }
 
@@ -188,7 +191,8 @@ func (m *model) readResult(s *state) (result, about string) {
 
 // sceneCaption says what a leader that is not ready waits for, and whether the last read was fresh.
 func (m *model) sceneCaption(s *state) string {
-	l, r := s.leader(), &s.client.read
+	l := s.leader()
+	r := &s.client.read
 	found, missed, locked := m.lookupKeys(s, r)
 	if r.phase == answered && missed != nil && r.om != l && !r.isStale() && m.mayLag(s, r) {
 		return fmt.Sprintf("The read on %s has missed a write. Such a read may lag, except on the current leader.", omNames[r.om])
@@ -224,7 +228,8 @@ func (m *model) mayLag(s *state, r *read) bool {
 // compareApplied compares the writes that the OMs have applied. An OM that only votes applies none, and
 // does not count.
 func (m *model) compareApplied(s *state) engine.Reason {
-	ahead, behind := om1, om1
+	ahead := om1
+	behind := om1
 	for x := range int8(oms) {
 		if !m.applying.Has(x) {
 			continue

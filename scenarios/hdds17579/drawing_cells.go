@@ -24,12 +24,17 @@ func (m *model) panels() []engine.PanelView[state] {
 				Build: func(s *state, _ engine.Tallies) engine.Panel { return build(s, x) },
 				Reads: func(part, s *state) {
 					part.ring, part.oms[x], part.client.acked = s.ring, s.oms[x], s.client.acked
-					part.partitioned, part.leaderUnknown, part.service = s.partitioned, s.leaderUnknown, s.service
+					part.partitioned = s.partitioned
+					part.leaderUnknown = s.leaderUnknown
+					part.service = s.service
 				},
 			})
 		}
 	}
-	return append(all, engine.PanelView[state]{Build: m.clientPanel, Reads: func(part, s *state) { part.ring, part.client = s.ring, s.client }})
+	return append(all, engine.PanelView[state]{Build: m.clientPanel, Reads: func(part, s *state) {
+		part.ring = s.ring
+		part.client = s.client
+	}})
 }
 
 // logSlots returns how many entries a log is drawn with.
@@ -82,17 +87,28 @@ func (m *model) stateStrip(s *state, x int8) engine.Table {
 		case i > o.Handed:
 			c.Says = "in the log"
 		case conf:
-			c.Value, c.Slot = "done", engine.SlotDone
+			c.Value = "done"
+			c.Slot = engine.SlotDone
 		case i <= o.Flushed:
-			c.Value, c.Says, c.Slot = "flushed", "", engine.SlotDone
+			c.Value = "flushed"
+			c.Says = ""
+			c.Slot = engine.SlotDone
 		case i <= o.Executed:
-			c.Value, c.Says, c.Slot = "executed", "applied, not flushed", engine.SlotDone
+			c.Value = "executed"
+			c.Says = "applied, not flushed"
+			c.Slot = engine.SlotDone
 		case i <= claimed:
-			c.Value, c.Says, c.Slot = "queued", "not applied", engine.SlotHole
+			c.Value = "queued"
+			c.Says = "not applied"
+			c.Slot = engine.SlotHole
 		case i == o.Next(n) && m.isApplyBlocked(s, x):
-			c.Value, c.Says, c.Slot = "queued", "blocked", engine.SlotWaiting
+			c.Value = "queued"
+			c.Says = "blocked"
+			c.Slot = engine.SlotWaiting
 		default:
-			c.Value, c.Says, c.Slot = "queued", "in the apply queue", engine.SlotPart
+			c.Value = "queued"
+			c.Says = "in the apply queue"
+			c.Slot = engine.SlotPart
 		}
 		t.Cells = append(t.Cells, c)
 	}
@@ -137,7 +153,8 @@ func (m *model) logStrip(s *state, x int8) engine.Table {
 	for i := int8(1); i <= m.logSlots(); i++ {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d in the log", i), Value: "-"}
 		if i <= n.Last {
-			c.Value, c.Slot = fmt.Sprintf("%d %s", n.At(i).Term, m.entryValue(n, i)), engine.SlotPart
+			c.Value = fmt.Sprintf("%d %s", n.At(i).Term, m.entryValue(n, i))
+			c.Slot = engine.SlotPart
 			c.Says = m.slotWords(n, i)
 			if i <= n.Commit || !m.applying.Has(x) {
 				c.Slot = engine.SlotDone
@@ -165,7 +182,8 @@ func (m *model) entryValue(n *raft.Node, i int8) string {
 
 func (m *model) readyCells(s *state, x int8) []engine.Cell {
 	o, n := s.omAndLog(x)
-	start, ratis := "-", "-"
+	start := "-"
+	ratis := "-"
 	if n.Role == raft.Leader {
 		start, ratis = strconv.Itoa(int(n.StartIndex())), kit.YesNo(o.StartupDone(&m.versions[x], n))
 	}
@@ -185,10 +203,12 @@ func (m *model) readPreviewCells(s *state, x int8) []engine.Cell {
 		}
 		c := engine.Cell{Key: modeNames[mode], Label: "answer to " + modeArgs[mode].Title + " now", Derived: true, Ahead: true, Pinned: true}
 		way := m.readOptions.Route(&m.versions[x], om.Mode(mode), m.leaderStatus(s, x))
-		c.Value, c.Says = way.String(), wayWords[way]
+		c.Value = way.String()
+		c.Says = wayWords[way]
 		switch {
 		case s.oms[x].down:
-			c.Value, c.Says = "-", ""
+			c.Value = "-"
+			c.Says = ""
 		case way == om.Local:
 			c.Value, c.Says = m.localAnswerValue(s, x), m.localAnswerWords(s, x)
 		case way == om.Ratis:
@@ -236,11 +256,13 @@ func (m *model) keyCells(s *state, x int8, cache bool) []engine.Cell {
 		c := engine.Cell{Key: name, Label: "key " + name + " in RocksDB", Value: engine.Absent, Says: "no row"}
 		switch {
 		case cache && i > o.Flushed && i <= o.Executed:
-			c.Value, c.Says = fmt.Sprintf("present@%d", i), "exists"
+			c.Value = fmt.Sprintf("present@%d", i)
+			c.Says = "exists"
 		case cache:
 			c.Value = "-"
 		case i > 0 && i <= o.Flushed:
-			c.Value, c.Says = "present", "exists"
+			c.Value = "present"
+			c.Says = "exists"
 		}
 		if cache {
 			c.Label = "key " + name + " in the table cache"
@@ -252,14 +274,16 @@ func (m *model) keyCells(s *state, x int8, cache bool) []engine.Cell {
 
 func (m *model) processCells(s *state, x int8) []engine.Cell {
 	o, n := s.omAndLog(x)
-	process, link := "UP", "up"
+	process := "UP"
+	link := "up"
 	if o.down {
 		process = "DOWN"
 	}
 	if s.partitioned.Has(x) {
 		link = "cut"
 	}
-	service, serves := "-", "none"
+	service := "-"
+	serves := "none"
 	if r := &s.service; r.om == newOptionalOM(x) {
 		service, serves = fmt.Sprintf("runs on a state through %d", r.sawThrough), "running, sees "+viewWords(r.sawThrough)
 		if r.done {

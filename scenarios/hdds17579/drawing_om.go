@@ -28,7 +28,8 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	node := d.log.DrawNode(d.key)
 	switch {
 	case d.om.down:
-		node.Condition, node.Role = scene.Crashed, ""
+		node.Condition = scene.Crashed
+		node.Role = ""
 	case s.partitioned.Has(x):
 		node.Condition = scene.Partitioned
 	}
@@ -103,7 +104,8 @@ func (d omDrawing) drawLabelledLog() scene.Place {
 		case w > 0:
 			item.Sub = writeName(w)
 		case hasRoom:
-			item.Sub, item.Term = "startup", "Configuration entry"
+			item.Sub = "startup"
+			item.Term = "Configuration entry"
 		default:
 			item.Sub = "start"
 		}
@@ -114,7 +116,8 @@ func (d omDrawing) drawLabelledLog() scene.Place {
 // drawVoterLog returns the log of an OM that only votes. The model has no commit index for that OM, so an entry is
 // drawn as committed if another OM has committed it.
 func (d omDrawing) drawVoterLog() scene.Place {
-	log, committed := d.drawLabelledLog(), int8(0)
+	log := d.drawLabelledLog()
+	committed := int8(0)
 	for x := range d.s.ring {
 		committed = max(committed, min(d.s.ring[x].Commit, raft.Common(d.log, &d.s.ring[x])))
 	}
@@ -122,14 +125,17 @@ func (d omDrawing) drawVoterLog() scene.Place {
 		log.Items[i].Uncommitted = false
 	}
 	log.Data = d.log.LogData(d.logSlots())
-	log.Data.Position, log.Data.Progress = int(committed), nil
+	log.Data.Position = int(committed)
+	log.Data.Progress = nil
 	log.Placement = scene.InRow
 	return log
 }
 
 func (d omDrawing) drawRaftLog() scene.Place {
-	log, o := d.drawLabelledLog(), d.om
-	log.Essential, log.Flows = d.isNewLeader(), true
+	log := d.drawLabelledLog()
+	o := d.om
+	log.Essential = d.isNewLeader()
+	log.Flows = true
 	log.Cells = d.places.Cells("start-index")
 	log.Data = d.log.LogData(d.logSlots(),
 		scene.Progress{Index: int(o.Level(d.log, true)), Behind: "applied fewer", Volatile: true},
@@ -192,12 +198,15 @@ func (d omDrawing) drawWritesHeld() scene.Place {
 		switch i := d.indexOfWrite(d.log, w); {
 		case i <= 0 || i > d.om.Executed && i > d.om.Flushed:
 		case i <= d.om.Flushed:
-			item.Text, item.Look = "on disk", scene.Disk
+			item.Text = "on disk"
+			item.Look = scene.Disk
 		default:
-			item.Text, item.Look = "in the cache", scene.Memory
+			item.Text = "in the cache"
+			item.Look = scene.Memory
 		}
 		if item.Look != scene.Absent {
-			item.ID, item.From = d.key+"/has/"+name, d.key+"/"+name
+			item.ID = d.key + "/has/" + name
+			item.From = d.key + "/" + name
 		}
 		place.Items, place.Heads = append(place.Items, item), append(place.Heads, name)
 	}
@@ -241,9 +250,11 @@ func (d omDrawing) drawQueue(title, term, cell string, after, through int8) scen
 	if permits := d.flows[om2].Permits; d.members.Len() > 1 {
 		capacity = min(capacity, max(permits, 3))
 	}
-	span, perRow := 1, 3
+	span := 1
+	perRow := 3
 	if d.members.Len() == 1 { // its card has the whole width
-		span, perRow = scene.Columns/3, 8
+		span = scene.Columns / 3
+		perRow = 8
 	}
 	place := scene.Place{
 		Title: title, Term: term, Shape: scene.Queue, Span: span, Rows: max(1, (capacity+perRow-1)/perRow),
@@ -264,12 +275,15 @@ func (d omDrawing) drawQueue(title, term, cell string, after, through int8) scen
 func (d omDrawing) drawTables() []scene.Place {
 	cache := d.places.Cache(d.drawKeys("key-cache", d.om.Flushed, d.om.Executed, scene.Memory)...)
 	db := d.places.DB(d.drawKeys("key", 0, d.om.Flushed, scene.Disk)...)
-	db.Ticked, cache.Hint, db.Hint = true, "", ""
+	db.Ticked = true
+	cache.Hint = ""
+	db.Hint = ""
 	reads := d.drawKeys("key", 0, d.om.Executed, scene.Memory)
 	cache.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(reads), Position: int(d.om.Executed), Volatile: true}
 	db.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(db.Items), Position: int(d.om.Flushed)}
 	db.Essential = d.x == om1 && !d.mayTakeOver() && !d.applying.Has(om3)
-	cache.Placement, db.Placement = scene.Summarized, scene.Summarized
+	cache.Placement = scene.Summarized
+	db.Placement = scene.Summarized
 	return []scene.Place{cache, db}
 }
 
@@ -315,7 +329,9 @@ func (d omDrawing) drawValues() []scene.Place {
 	index := scene.ValuePlace("Last applied index", scene.Item{
 		Text: d.describeLastApplied(), Flag: scene.Cause.If(d.isNeverReady()), Cells: d.places.Cells("applied"),
 	})
-	index.Term, index.Span, index.Placement = "Applied index", scene.Columns/2, scene.Summarized
+	index.Term = "Applied index"
+	index.Span = scene.Columns / 2
+	index.Placement = scene.Summarized
 	var places []scene.Place
 	if d.service != noService {
 		places = append(places, d.drawService())
@@ -344,6 +360,7 @@ func (d omDrawing) drawService() scene.Place {
 		item.Text, item.Flag = verb+viewWords(r.sawThrough), scene.Harm.If(d.context.IsBroken("service-gate", "service-run"))
 	}
 	place := scene.ValuePlace("Background service", item)
-	place.Essential, place.Compare = d.mayTakeOver(), scene.CompareNever
+	place.Essential = d.mayTakeOver()
+	place.Compare = scene.CompareNever
 	return place
 }

@@ -10,8 +10,11 @@ import (
 // spentBudgets names the bounds of the setup that block an event in this state. A model with larger bounds would
 // allow that event.
 func (m *model) spentBudgets(at engine.State) string {
-	s, larger := at.(state), *m
-	larger.maxTerms, larger.firstTermWrites, larger.laterWrites = m.maxTerms+1, m.firstTermWrites+1, m.laterWrites+1
+	s := at.(state)
+	larger := *m
+	larger.maxTerms = m.maxTerms + 1
+	larger.firstTermWrites = m.firstTermWrites + 1
+	larger.laterWrites = m.laterWrites + 1
 	lifts := func(guard func(*model, *state, engine.At) engine.Reason, voter int8) bool {
 		for x := range int8(min(m.members.Len(), 2)) { // om3 never leads
 			if at := (engine.At{x, voter}); voter != x+1 && !guard(m, &s, at).Well() && guard(&larger, &s, at).Well() {

@@ -21,7 +21,8 @@ func (n narrator) isRestingPlace(at engine.State) bool {
 
 // isRestored reports whether a fresh read has followed the stale one, and no other harm was done.
 func (n narrator) isRestored(at engine.Moment) bool {
-	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
+	harmed := stateAt(at, at.Harm)
+	s := stateAt(at, at.Step)
 	r := &harmed.client.read
 	hasOtherHarm := n.writesNeedBucket && s.client.admittedWithout > 0 || s.service.startedTooEarly || s.service.submittedStale
 	return harmed.client.read.isStale() && !hasOtherHarm && s.oms[r.om].Executed >= r.owedThrough && n.isFresh(s)
@@ -80,7 +81,8 @@ const (
 
 // findPatchGap returns why a patched OM would still accept the read that causes the failure.
 func (n narrator) findPatchGap(at engine.Moment) patchGap {
-	r, patch := &stateAt(at, at.Harm).client.read, versionOf("term-check")
+	r := &stateAt(at, at.Harm).client.read
+	patch := versionOf("term-check")
 	arrival := at.Harm
 	for !kit.Happens(at.Trace, arrival, "read") && arrival > 0 {
 		arrival--

@@ -31,14 +31,17 @@ func (m *model) recordStatusCall(s *state, x int8, rec *engine.Recorder) {
 	if rec == nil {
 		return
 	}
-	call, status := rec.Call(omNames[x], statusCheck), m.leaderStatus(s, x)
+	call := rec.Call(omNames[x], statusCheck)
+	status := m.leaderStatus(s, x)
 	if call.Tested("role", status == om.NotLeader) {
 		return
 	}
 	o, n := s.omAndLog(x)
-	hasReachedStartup, isReady := o.StartupDone(&om.Readiness{}, n), status == om.LeaderReady
+	hasReachedStartup := o.StartupDone(&om.Readiness{}, n)
+	isReady := status == om.LeaderReady
 	call.Ran("ratis", "%t", hasReachedStartup)
-	if call.Ran("return", "NOT_READY"); isReady {
+	call.Ran("return", "NOT_READY")
+	if isReady {
 		call.Ran("return", "READY")
 	}
 	line := "return"
@@ -51,14 +54,16 @@ func (m *model) recordStatusCall(s *state, x int8, rec *engine.Recorder) {
 		call.Ran(line, "%t", isReady)
 	}
 	if hasReachedStartup && !(isReady && o.CaughtUp(n)) {
-		call.Decisive, call.Postpones = line, !isReady
+		call.Decisive = line
+		call.Postpones = !isReady
 	}
 }
 
 // findRace lets the apply of an acknowledged write race with the read that has missed it.
 func findRace(at engine.Moment) engine.Race {
 	failed := engine.StateAt[state](at.Trace, at.Harm)
-	r, acked := &failed.client.read, failed.client.acked.last()
+	r := &failed.client.read
+	acked := failed.client.acked.last()
 	if r.phase != answered || !r.isStale() {
 		return engine.Race{}
 	}

@@ -63,7 +63,8 @@ func (r *reference) becomeReady(o *refOM) {
 
 func (r *reference) confRest(o *refOM) {
 	i := o.handed + 1
-	o.calling, o.handed = false, i
+	o.calling = false
+	o.handed = i
 	if i-o.told > 1 {
 		o.skipped = i - 1
 	}
@@ -137,7 +138,10 @@ func (r *reference) apply(x int, do bool) bool {
 	return true
 }
 
-func (r *reference) swapBuffers(o *refOM) { o.readyBatch, o.current = o.current, nil }
+func (r *reference) swapBuffers(o *refOM) {
+	o.readyBatch = o.current
+	o.current = nil
+}
 
 func (r *reference) swap(x int, do bool) bool {
 	if !r.buffered(x) {

@@ -67,7 +67,8 @@ func (r *reference) detailCells(c map[string]string, name string, o *refOM) {
 	yes := map[bool]string{true: "yes", false: "no"}
 	c[name+"buffer/paused"], c[name+"calling"] = yes[o.paused], yes[o.calling]
 	for k := 1; k <= r.keys(); k++ {
-		cache, row := "-", "absent"
+		cache := "-"
+		row := "absent"
 		for _, i := range o.cache {
 			if o.at(i).key == k {
 				cache = fmt.Sprintf("present@%d", i)
@@ -136,7 +137,8 @@ func (r *reference) clientCells(c map[string]string) {
 	if r.set["write"] != "key" {
 		c["client/layout"] = map[bool]string{true: "yes", false: "no"}[r.layout]
 	}
-	q, listed := r.read, 0
+	q := r.read
+	listed := 0
 	for k := 1; k <= r.keys(); k++ {
 		answer := "-"
 		switch {

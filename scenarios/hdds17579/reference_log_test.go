@@ -10,7 +10,8 @@ func (r *reference) write(x int, do bool) bool {
 	if o == nil || x == 3 || o.down || r.status(x) != "LEADER_AND_READY" || o.last() >= 12 {
 		return false
 	}
-	own, later := 0, 0
+	own := 0
+	later := 0
 	for _, e := range o.log {
 		switch {
 		case e.key > 0 && e.term == 1:
@@ -62,7 +63,8 @@ func agree(a, b *refOM) int {
 }
 
 func (r *reference) replicate(l, f int, do bool) bool {
-	a, b := r.oms[l], r.oms[f]
+	a := r.oms[l]
+	b := r.oms[f]
 	if a == nil || b == nil || l == 3 || !a.leads || a.down || b.down || !r.linked(l, f) || b.term > a.term {
 		return false
 	}
@@ -81,7 +83,10 @@ func (r *reference) replicate(l, f int, do bool) bool {
 
 func (o *refOM) follow(term int) {
 	if term > o.term {
-		o.term, o.leads, o.ready, o.startup = term, false, false, 0
+		o.term = term
+		o.leads = false
+		o.ready = false
+		o.startup = 0
 	}
 }
 
@@ -120,7 +125,8 @@ func (r *reference) learn(f int, do bool) bool {
 	}
 	if do {
 		o.follow(l.term)
-		o.commit, o.takes = to, l.number
+		o.commit = to
+		o.takes = l.number
 		r.afterTerms()
 	}
 	return true
@@ -156,7 +162,8 @@ func (r *reference) elect(x, v int, do bool) bool {
 	if v == x || y.down || !r.linked(x, v) || o.term >= limit || y.term >= limit || r.oms[1].last() >= 12 || r.oms[2].last() >= 12 {
 		return false
 	}
-	mine, other := o.at(o.last()), y.at(y.last())
+	mine := o.at(o.last())
+	other := y.at(y.last())
 	if other.term > mine.term || other.term == mine.term && y.last() > o.last() {
 		return false
 	}
@@ -172,7 +179,8 @@ func (r *reference) elect(x, v int, do bool) bool {
 
 // stepDown: a leader that the new one cannot tell finds a higher term at another OM.
 func (r *reference) stepDown(x int, do bool) bool {
-	o, l := r.oms[x], r.current()
+	o := r.oms[x]
+	l := r.current()
 	if o == nil || !o.leads || l != nil && r.linked(x, l.number) {
 		return false
 	}

@@ -25,7 +25,8 @@ func (r *reference) inFlight() bool {
 
 // way is the table of where a read goes: local, Ratis, or an exception.
 func (r *reference) way(n int, mode string) string {
-	linearizable, skip := r.set["option"] == "linearizable", r.set["skip"] == "on"
+	linearizable := r.set["option"] == "linearizable"
+	skip := r.set["skip"] == "on"
 	status := r.status(n)
 	lease := r.set["lease"] == "on" && !(r.oms[n].leads && r.code(n, "lease-fix"))
 	no := map[string]string{"NOT_LEADER": "OMNotLeaderException", "LEADER_AND_NOT_READY": "OMLeaderNotReadyException"}[status]
@@ -55,7 +56,8 @@ func (r *reference) arrive(x int, mode string, do bool) bool {
 	if !do {
 		return true
 	}
-	way, o := r.way(x, mode), r.oms[x]
+	way := r.way(x, mode)
+	o := r.oms[x]
 	highest := 0
 	for _, n := range r.ring() {
 		highest = max(highest, r.oms[n].term)
@@ -84,7 +86,10 @@ func (r *reference) answer() {
 // blocked reports whether the key's bucket was locked when the read was answered.
 func (r *reference) blocked(key int) bool { return r.read.locked[key%2+1] }
 
-func (r *reference) reject(why string) { r.read.step, r.read.why = "rejected", why }
+func (r *reference) reject(why string) {
+	r.read.step = "rejected"
+	r.read.why = why
+}
 
 // stale reports whether the answer lacks what was acknowledged before.
 func (r *reference) stale() bool {
@@ -122,9 +127,11 @@ func (r *reference) takeIndex(x int, do bool) bool {
 	if !do {
 		return true
 	}
-	r.read.index, r.read.source = l.commit, l.number
+	r.read.index = l.commit
+	r.read.source = l.number
 	if starts {
-		r.read.step, r.read.index = "starting", l.startup
+		r.read.step = "starting"
+		r.read.index = l.startup
 		return true
 	}
 	r.enqueue()
@@ -213,7 +220,8 @@ func (r *reference) event(code string, do bool) bool {
 		action = code[:i]
 	}
 	first, second, _ := strings.Cut(code[len(action):], "-")
-	x, y := int(first[0]-'0'), 0
+	x := int(first[0] - '0')
+	y := 0
 	if second != "" {
 		y = int(second[0] - '0')
 	}

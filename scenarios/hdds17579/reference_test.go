@@ -89,12 +89,16 @@ func newReference(set map[string]string) enginetest.Reference {
 			r.acked[k] = true
 			if n == 1 {
 				o.rows = append(o.rows, k+1)
-				o.handed, o.applied, o.level = k+1, k+1, k+1
+				o.handed = k + 1
+				o.applied = k + 1
+				o.level = k + 1
 			}
 		}
 	}
 	one := r.oms[1]
-	one.leads, one.ready, one.startup = true, true, 1
+	one.leads = true
+	one.ready = true
+	one.startup = 1
 	if r.single() && r.number("prefill") > 0 {
 		// It has just been started, and nothing is in its database.
 		*one = refOM{number: 1, log: one.log, term: 1, held: map[int]bool{}}

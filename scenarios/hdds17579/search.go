@@ -47,7 +47,8 @@ func (m *model) filterFacts(s *state) (all engine.Facts) {
 	}
 	leader := s.leader()
 	for i := range s.oms {
-		o, n := &s.oms[i], &s.ring[i]
+		o := &s.oms[i]
+		n := &s.ring[i]
 		f := factsIf(o.Calling, isCalling) | factsIf(o.Executed < o.Handed, mayApply) |
 			factsIf(o.Executed != o.Swapped, maySwap) | factsIf(o.Swapped != o.Flushed, mayFlush)
 		if o.Handed < n.Commit {

@@ -84,7 +84,8 @@ func TestLargeBound(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		m, most := newModel(setup), 0
+		m := newModel(setup)
+		most := 0
 		every(t, words, func(_ int, s *state) {
 			if o, n := s.omAndLog(om1); m.mayStartService(s, om1) {
 				most = max(most, n.Between(o.Executed, n.StartIndex()))
@@ -107,7 +108,8 @@ func TestLargeExactlyWhen(t *testing.T) {
 		"oms=1 crash=on om1=term-check prefill=3":    {true, true},
 		"om*=term-check terms=3 before=0 reads=none": {true, true},
 	} {
-		got, leaders := [2]bool{true, true}, 0
+		got := [2]bool{true, true}
+		leaders := 0
 		every(t, words, func(_ int, s *state) {
 			for x := range int8(2) {
 				o, n := s.omAndLog(x)

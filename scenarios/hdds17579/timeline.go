@@ -34,7 +34,9 @@ func (m *model) lacksAckedWrite(s *state, x int8) bool {
 }
 
 func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
-	x, was, is := t.At[0], t.Before, t.After
+	x := t.At[0]
+	was := t.Before
+	is := t.After
 	name := omArgs[x].Name
 	key := engine.KeyEvent{Node: name}
 	switch {
@@ -48,9 +50,11 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 	case t.Action == "elect":
 		key.Caption = name + " becomes the leader" + m.describeBacklog(is, x)
 	case t.Action == "write" && !was.hasAppliedEarlierTerms(x):
-		key.Name, key.Caption = "Admits write", name+" takes a new write before applying the earlier ones"
+		key.Name = "Admits write"
+		key.Caption = name + " takes a new write before applying the earlier ones"
 	case t.Action == "write" && m.writesNeedBucket && lastEarlierWrite(&was.ring[x]) > 0:
-		key.Name, key.Caption = "Admits write", name+" takes a new write after applying the earlier ones"
+		key.Name = "Admits write"
+		key.Caption = name + " takes a new write after applying the earlier ones"
 	case is.client.acked != was.client.acked:
 		write := m.writeAt(&is.ring[x], (is.client.acked &^ was.client.acked).last())
 		key.Name, key.Caption = fmt.Sprint("Acks w", write), name+" acknowledges write "+writeName(write)
@@ -58,7 +62,8 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 		key.Subject, key.From = "client/acked", logCell(x, (is.client.acked&^was.client.acked).last())
 	case t.Action == "hand" && m.queuesEarlierWrite(is, x):
 		write := writeName(m.writeAt(&is.ring[x], is.oms[x].Handed))
-		key.Name, key.Caption = "Queues "+write, "Ratis queues "+write+" on "+name+", and already counts it as applied"
+		key.Name = "Queues " + write
+		key.Caption = "Ratis queues " + write + " on " + name + ", and already counts it as applied"
 		key.Subject = name + "/" + write
 	case m.reportsReady(is, x) && !m.reportsReady(was, x) && !is.hasAppliedEarlierTerms(x):
 		key.Name, key.Caption = "Reports ready", name+" reports ready, with "+listWrites(m.unappliedWrites(is, x))+" still queued"
@@ -102,23 +107,33 @@ func (m *model) findReadinessCell(x int8) string {
 func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 	r := &s.client.read
 	key := engine.KeyEvent{Node: omArgs[r.om].Name, Subject: "client/read"}
-	label, request, read := "Read", "the client’s read", "a read"
+	label := "Read"
+	request := "the client’s read"
+	read := "a read"
 	if m.namesReadModes() {
-		label, request, read = sentences.Capitalize(modeNames[r.mode]), modeArgs[r.mode].Title, modeArgs[r.mode].Title
+		label = sentences.Capitalize(modeNames[r.mode])
+		request = modeArgs[r.mode].Title
+		read = modeArgs[r.mode].Title
 	}
 	server := key.Node + kit.Only(s.ring[r.om].Role != raft.Leader, ", a follower,")
-	missed, found := m.answeredWrites(s, r, r.foundThrough, s.client.acked.last()), m.answeredWrites(s, r, 0, r.foundThrough)
+	missed := m.answeredWrites(s, r, r.foundThrough, s.client.acked.last())
+	found := m.answeredWrites(s, r, 0, r.foundThrough)
 	visible, _, locked := m.lookupKeys(s, r)
-	result, answers := "answered", server+" answers "+read
+	result := "answered"
+	answers := server + " answers " + read
 	switch key.Caption = server + " answers " + request; {
 	case r.isOpen():
-		result, key.Caption = "waits", server+" passes "+request+" to Ratis, where it waits"
+		result = "waits"
+		key.Caption = server + " passes " + request + " to Ratis, where it waits"
 	case r.rejection == notLeader:
-		result, key.Caption = "refused", key.Node+" is not the leader, and refuses "+request
+		result = "refused"
+		key.Caption = key.Node + " is not the leader, and refuses " + request
 	case r.rejection == notReady:
-		result, key.Caption = "refused", key.Node+" is not ready, and refuses "+request
+		result = "refused"
+		key.Caption = key.Node + " is not ready, and refuses " + request
 	case r.phase == rejected:
-		result, key.Caption = "failed", key.Node+" gives up on "+request+", which has waited in Ratis"
+		result = "failed"
+		key.Caption = key.Node + " gives up on " + request + ", which has waited in Ratis"
 	case missed.len() == 1:
 		result, key.Caption, key.NamesFailure = listWrites(missed)+" missing", answers+": "+listWrites(missed)+" does not exist", true
 	case missed.len() > 1:
@@ -153,7 +168,8 @@ func (m *model) unappliedWrites(s *state, x int8) (writes writeSet) {
 
 // describeBacklog returns the end of a caption on what leader x has yet to apply, or "".
 func (m *model) describeBacklog(s *state, x int8) string {
-	writes, o := m.unappliedWrites(s, x), &s.oms[x]
+	writes := m.unappliedWrites(s, x)
+	o := &s.oms[x]
 	first, _ := writes.bounds()
 	switch {
 	case writes == 0:

@@ -19,7 +19,8 @@ const (
 
 func ending(u engine.Setup) engine.Ending {
 	n := narrator{newModel(u)}
-	cause, patch := kit.TextIf(n.hasEarlyLeader, readyTooEarly), kit.TextIf(n.hasEarlyLeader, waitsForFlush)
+	cause := kit.TextIf(n.hasEarlyLeader, readyTooEarly)
+	patch := kit.TextIf(n.hasEarlyLeader, waitsForFlush)
 	needsIndexFixes := kit.TextIf(func(at engine.Moment) bool { return n.whyNotReady(at) != "" },
 		"The patch adds that condition, so it relies on HDDS-10546 and HDDS-10798.")
 	var rules []engine.RuleEnding
@@ -176,7 +177,8 @@ func (n narrator) refusesUntilCaughtUp(at engine.Moment) string {
 
 // describePatchEffect returns how a step differs from the same step as shipped, or "".
 func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) string {
-	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
+	s := stateAt(at, at.Step)
+	other := engine.StateAt[state](shipped, at.Step)
 	for x := range int8(oms) {
 		if n.applying.Has(x) && n.leaderStatus(s, x) == om.LeaderNotReady && other.oms[x].Status(&om.Readiness{}, &other.ring[x]) == om.LeaderReady {
 			return omNames[x] + " stays not ready, where it would have reported ready"
@@ -195,7 +197,8 @@ func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) st
 
 // describeSkippedEvent returns what happens instead of an event that the version prevents, or "".
 func (n narrator) describeSkippedEvent(at engine.Moment) string {
-	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
+	event := at.Trace.Event(at.Step)
+	s := stateAt(at, at.Step)
 	r := &s.client.read
 	if l := s.leader(); l >= 0 && string(event.Event) == "write:"+omNames[l] && n.leaderStatus(s, l) == om.LeaderNotReady {
 		return omNames[l] + " refuses the write, because it is not ready yet"

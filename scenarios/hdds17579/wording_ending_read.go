@@ -10,7 +10,8 @@ import (
 )
 
 func (n narrator) describeMissedWrites(at engine.Moment) string {
-	s, kind := stateAt(at, at.Step), "a read"
+	s := stateAt(at, at.Step)
+	kind := "a read"
 	r := &s.client.read
 	switch {
 	case !r.arrivedAtLeader:
@@ -49,7 +50,8 @@ func (n narrator) patchOfRead(at engine.Moment) string {
 
 // heldAtRead returns a clause about the writes that the OM of the stale read lacks at a step, or "".
 func (n narrator) heldAtRead(at engine.Moment) string {
-	r, s := &stateAt(at, at.Harm).client.read, stateAt(at, at.Step)
+	r := &stateAt(at, at.Harm).client.read
+	s := stateAt(at, at.Step)
 	if behind := s.client.acked.countBetween(s.oms[r.om].Executed, r.owedThrough); behind > 0 {
 		return fmt.Sprintf("while %s had not applied %s", omNames[r.om], countWrites(behind, "acknowledged"))
 	}

@@ -41,7 +41,8 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 		words = engine.Synopsis{Outcome: "early write", Impact: "A write that depends on an earlier one can fail, or be built wrongly."}
 	}
 	if n.hasEarlyLeader(at) {
-		words.Why, words.Patch = countsQueuedWrites, delaysReadiness
+		words.Why = countsQueuedWrites
+		words.Patch = delaysReadiness
 	}
 	return words
 }

@@ -41,7 +41,8 @@ func produce(t turn) {
 // maybeIncrementLeaderHW raises the leader's high watermark to what all brokers of the ISR have, and
 // acknowledges the records that it passes. The followers learn of that only with a later response.
 func maybeIncrementLeaderHW(t turn) {
-	leader, end := t.Me, t.Me.log.Len()
+	leader := t.Me
+	end := t.Me.log.Len()
 	for _, i := range t.Shared.isr.Members() {
 		if i != t.I {
 			end = min(end, leader.fetchOffsets[i])
@@ -75,7 +76,8 @@ func blocksFollowerRequest(t turn) string {
 // isCaughtUp reports whether a follower of the ISR has the leader's log end offset and high
 // watermark, and the leader knows that offset.
 func isCaughtUp(t turn) bool {
-	leader, end := t.Node(t.Shared.leader), t.Me.log.Len()
+	leader := t.Node(t.Shared.leader)
+	end := t.Me.log.Len()
 	return t.Shared.isr.Has(t.I) && leader.fetchOffsets[t.I] == end && leader.log.Len() == end && leader.highWatermark == t.Me.highWatermark
 }
 

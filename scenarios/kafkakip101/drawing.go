@@ -16,7 +16,8 @@ const (
 
 // showBroker declares the places and cells of a broker.
 func showBroker(t turn, c *cluster.Card) {
-	role, leads := "FOLLOWER", t.I == t.Shared.leader
+	role := "FOLLOWER"
+	leads := t.I == t.Shared.leader
 	if leads {
 		role = fmt.Sprint("LEADER · epoch ", t.Shared.epoch)
 	}

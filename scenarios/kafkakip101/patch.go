@@ -26,8 +26,10 @@ func recordMakeFollower(t turn, line string) {
 	if t.Recorder == nil {
 		return
 	}
-	call, end := t.Call(t.Name(), becomeFollower), t.Me.log.Len()
-	if call.Ran(line, "log end stays %d", end); line == "truncate" && t.Me.highWatermark < end {
+	call := t.Call(t.Name(), becomeFollower)
+	end := t.Me.log.Len()
+	call.Ran(line, "log end stays %d", end)
+	if line == "truncate" && t.Me.highWatermark < end {
 		call.Ran(line, "log end %d → %d", end, t.Me.highWatermark)
 	}
 	isAtRisk := func(a ack) bool { return a.offset >= t.Me.highWatermark && t.Me.log.At(a.offset).value == a.value }
@@ -42,7 +44,8 @@ func recordMaybeTruncate(t turn, leaderEnd int8) {
 		return
 	}
 	call := t.Call(t.Name(), truncateByEpoch)
-	if call.Ran("end", "log end %d", t.Me.log.Len()); call.Tested("unknown", leaderEnd == undefined) {
+	call.Ran("end", "log end %d", t.Me.log.Len())
+	if call.Tested("unknown", leaderEnd == undefined) {
 		call.Decisive = "unknown"
 	}
 }
@@ -57,8 +60,10 @@ func findRace(at engine.Moment) engine.Race {
 	if step == 0 {
 		return engine.Race{}
 	}
-	before, i := engine.StateAt[state](at.Trace, step-1), kit.IndexOf(brokers, call.Component)
-	leader, learner := before.Shared.leader, call.Component
+	before := engine.StateAt[state](at.Trace, step-1)
+	i := kit.IndexOf(brokers, call.Component)
+	leader := before.Shared.leader
+	learner := call.Component
 	crashed := at.Trace.Event(step).Component
 	if crashed == learner {
 		learner = "it"

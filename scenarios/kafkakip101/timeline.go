@@ -24,7 +24,8 @@ func timeline() engine.Timeline[state] {
 }
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was, is := t.Before.Node(t.At[0]), t.After.Node(t.At[0])
+	was := t.Before.Node(t.At[0])
+	is := t.After.Node(t.At[0])
 	name := brokers[t.At[0]].Name
 	logEnd := fmt.Sprint(brokers[t.At[0]].Name, "/log/", is.log.Len())
 	switch end := is.log.Len(); {
@@ -35,15 +36,19 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "restart" && is.isTruncating:
 		key.Caption = name + " restarts, and keeps its log until it has asked the leader"
 	case end < was.log.Len() && t.Action == "restart":
-		key.Name, key.Subject = fmt.Sprint("Restarts, truncates m", was.log.At(end).value), logEnd
+		key.Name = fmt.Sprint("Restarts, truncates m", was.log.At(end).value)
+		key.Subject = logEnd
 		key.Caption = fmt.Sprintf("%s restarts, and %s: its own high watermark is only %d", name, describeTruncation(was, is), was.highWatermark)
 	case end < was.log.Len():
-		key.Name, key.Subject = fmt.Sprint("Truncates m", was.log.At(end).value), logEnd
+		key.Name = fmt.Sprint("Truncates m", was.log.At(end).value)
+		key.Subject = logEnd
 		key.Caption = name + " " + describeTruncation(was, is) + " after the leader’s answer"
 	case t.Action == "receive" && was.isTruncating && !is.isTruncating:
-		key.Name, key.Caption = "Keeps its log", name+" keeps its log after the leader’s answer"
+		key.Name = "Keeps its log"
+		key.Caption = name + " keeps its log after the leader’s answer"
 	case t.After.Shared.acked != t.Before.Shared.acked:
-		key.Name, key.Subject = fmt.Sprint("Acks m", is.log.At(is.highWatermark-1).value), "producer/acked"
+		key.Name = fmt.Sprint("Acks m", is.log.At(is.highWatermark-1).value)
+		key.Subject = "producer/acked"
 		verb := map[string]string{"produce": "appends and ", "shrink": "shrinks the ISR, and "}[t.Action] + "acknowledges"
 		key.Caption = fmt.Sprintf("%s %s m%d, at high watermark %d", name, verb, is.log.At(is.highWatermark-1).value, is.highWatermark)
 	case t.Action == "produce":

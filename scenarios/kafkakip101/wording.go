@@ -15,8 +15,10 @@ func withWording(steps []step) []step {
 		"elect":   {Label: "{0} becomes the leader"},
 	}
 	for i := range steps {
-		s, w := &steps[i], wording[steps[i].Name]
-		s.Label, s.Says = w.Label, w.Says
+		s := &steps[i]
+		w := wording[steps[i].Name]
+		s.Label = w.Label
+		s.Says = w.Says
 	}
 	return steps
 }

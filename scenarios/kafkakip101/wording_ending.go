@@ -98,7 +98,8 @@ func (n narrator) lossCause(at engine.Moment, step int) causeKind {
 	if lost <= 0 {
 		return unknownCause // it has never had the record
 	}
-	before, after := stateAt(at, lost-1), stateAt(at, lost)
+	before := stateAt(at, lost-1)
+	after := stateAt(at, lost)
 	switch b := before.Node(i); {
 	case after.Node(i).log.Len() != b.highWatermark:
 		return unknownCause
@@ -178,7 +179,9 @@ func goodEndingText(at engine.Moment) string {
 }
 
 func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
-	s, before, other := stateAt(at, at.Step), engine.StateAt[state](shipped, max(0, at.Step-1)), engine.StateAt[state](shipped, at.Step)
+	s := stateAt(at, at.Step)
+	before := engine.StateAt[state](shipped, max(0, at.Step-1))
+	other := engine.StateAt[state](shipped, at.Step)
 	for i := range s.Size() {
 		end := other.Node(i).log.Len()
 		if kept := s.Node(i).log.At(end); kept.value != 0 && kept == before.Node(i).log.At(end) {
@@ -191,7 +194,8 @@ func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Tra
 
 // describeBlockedEvent explains an election that a follower's extra round trip has made impossible.
 func describeBlockedEvent(at engine.Moment) string {
-	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
+	event := at.Trace.Event(at.Step)
+	s := stateAt(at, at.Step)
 	for i := range s.Size() {
 		if event.Action == "elect" && event.Component == brokers[i].Name && !s.IsDown(i) && !s.Shared.isr.Has(i) {
 			return event.Component + " is not in the ISR, so it cannot be elected"

@@ -26,7 +26,8 @@ func withReportRun(s *engine.Scenario) (*engine.Scenario, error) {
 	report := &draft.Presets[i]
 	setup, _, _ := s.Preset(report.Name) // Ready has parsed it
 	if a, problem := findCounterexample(setup, report.Headline); problem == "" {
-		report.Events, report.Headline = s.Codes(a.Schedule), a.Name
+		report.Events = s.Codes(a.Schedule)
+		report.Headline = a.Name
 		report.Title = cmp.Or(report.Title, a.Reason)
 		report.Label = cmp.Or(report.Label, "The counterexample") // no ticket has this run
 	} else {

@@ -24,7 +24,8 @@ func FirstStep[S any](t engine.Trace, passes func(*S) bool) int { return NextSte
 func NextStep[S any](t engine.Trace, from int, passes func(*S) bool) int {
 	s := new(S)
 	for n := from; n <= t.Len(); n++ {
-		if *s = t.Steps[n].State.(S); passes(s) {
+		*s = t.Steps[n].State.(S)
+		if passes(s) {
 			return n
 		}
 	}

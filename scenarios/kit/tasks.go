@@ -15,8 +15,11 @@ import "interleave/engine"
 //   - Solution is a shortest counterexample from Start.
 func Tasks(bug engine.Challenge, patched string, hints [3]string) []engine.Challenge {
 	again := bug
-	bug.Name, again.Name = "lesson", "lesson-patched"
-	again.Setup, again.Solution, again.Hints = patched, "", hints
+	bug.Name = "lesson"
+	again.Name = "lesson-patched"
+	again.Setup = patched
+	again.Solution = ""
+	again.Hints = hints
 	again.Goal, again.Allows = "With the patch, can anybody still cause the bug? Try the same order.", "The goal is as before. "+bug.Goal
 	return []engine.Challenge{bug, again}
 }

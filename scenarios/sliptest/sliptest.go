@@ -34,7 +34,8 @@ var replicas = kit.Replicas("n", 2)
 
 // Scenario returns the draft "slip" with one mistake, or with none for "". It is not ready.
 func Scenario(slip string) engine.Scenario {
-	or, global := (&model{slip: slip}).textForSlip, new(int8)
+	or := (&model{slip: slip}).textForSlip
+	global := new(int8)
 	return engine.Scenario{
 		ID: "slip", Issue: "slip", Title: "A replica loses a write", Area: "Replication", Draft: true,
 		Components: append(kit.ComponentsOf(replicas), engine.Component{Key: or("client", "component", "producer")}),

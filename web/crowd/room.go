@@ -112,7 +112,8 @@ func newRoom(p Plan, first int, reading *errgroup.Group) (*room, error) {
 // opens the presenter's socket.
 func (r *room) openSocket(ctx context.Context, visitor int, f *follower) (*live.Conn, error) {
 	at := *r.server
-	at.Path, at.RawQuery = r.path+"/ws", "seen=1"
+	at.Path = r.path + "/ws"
+	at.RawQuery = "seen=1"
 	header := http.Header{}
 	if f == nil {
 		header.Set("Cookie", r.cookie)

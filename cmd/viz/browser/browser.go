@@ -29,7 +29,8 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	if err != nil {
 		return exitUsage
 	}
-	all, searched := scenarios(), searchedResults()
+	all := scenarios()
+	searched := searchedResults()
 	stored.TrustBuiltIn(all)
 	stored.DropUntrusted(all) // viz site has printed the warnings
 	for _, s := range all {

@@ -71,7 +71,8 @@ func checkTerminal(t *testing.T, searches analysis.Source, link, printed string)
 		t.Fatal(err)
 	}
 	page := analysis.NewPageAccount(searches, at)
-	released, onPage := conclusionsOf(analysis.NewAccount(searches, at)), conclusionsOf(page)
+	released := conclusionsOf(analysis.NewAccount(searches, at))
+	onPage := conclusionsOf(page)
 	if want := fmt.Sprintf("\noutcome at step %d: %s.", at.Step, page.Forecast.At(at.Step)); !strings.Contains(printed, want) {
 		t.Errorf("%s lacks %q:\n%s", link, want, printed)
 	}
@@ -102,7 +103,8 @@ func checkBoxes(t *testing.T, link string, account *analysis.Account, page, save
 	for i, o := range frame.Outcomes() {
 		sentence := strings.TrimSpace(string(o.Sign) + " " + o.Sentence)
 		printed := strings.Replace(sentence, "another run fails", "another order fails", 1) // the terminal keeps its released words
-		if want = append(want, sentence); !strings.Contains(strings.Join(strings.Fields(brief), " "), o.Title+": "+printed) {
+		want = append(want, sentence)
+		if !strings.Contains(strings.Join(strings.Fields(brief), " "), o.Title+": "+printed) {
 			t.Errorf("--brief of %s lacks %q:\n%s", link, sentence, brief)
 		}
 		box := frame.Guide.Boxes[i]
@@ -128,7 +130,8 @@ func waitingRuns(t *testing.T, count int, random *rand.Rand) (links []string) {
 		}
 		run := enginetest.RandomRun(all[try%len(all)], random)
 		// Most waits follow a halt, of which JSON knows too. Every second link is of the other kind.
-		page, released := analysis.NewPageAccount(analysis.Replaying(), run), analysis.NewAccount(analysis.Replaying(), run)
+		page := analysis.NewPageAccount(analysis.Replaying(), run)
+		released := analysis.NewAccount(analysis.Replaying(), run)
 		if page.RunEnding().Conclusion.WaitsFor != "" && (len(links)%2 == 1 || released.RunEnding().Conclusion.Caveat != analysis.HaltsInTheEnd) {
 			links = append(links, run.String())
 		}
@@ -160,7 +163,8 @@ func compareOutputs(t *testing.T, links ...string) {
 	site := web.New(web.Config{Scenarios: testScenarios(), Log: slog.New(slog.DiscardHandler)})
 	defer site.Shutdown(context.Background())
 	get := func(link, accept string) string {
-		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, link, nil)
+		w := httptest.NewRecorder()
+		r := httptest.NewRequest(http.MethodGet, link, nil)
 		r.Header.Set("Accept", accept)
 		site.ServeHTTP(w, r)
 		return w.Body.String()
@@ -172,7 +176,8 @@ func compareOutputs(t *testing.T, links ...string) {
 		step := func(flags ...string) string {
 			return searches.runViz(t, testScenarios, append([]string{"step", link}, flags...)...).stdout
 		}
-		printed, served := step(), get(link, "text/html")
+		printed := step()
+		served := get(link, "text/html")
 		terminal := endingsIn(printed, endingInStep)
 		if export := endingsIn(get(path+"/export?"+query, "text/plain"), endingInExport); !slices.Equal(export, terminal) {
 			t.Errorf("%s ends\n%q in the terminal,\n%q in the export", link, terminal, export)

@@ -95,7 +95,8 @@ func TestLargeAnyLink(t *testing.T) {
 	fill := strings.NewReplacer("LINK", host+state.Link, "STATE", state.Link, "DIGEST", state.Digest, "CODE", host+"/l/"+code, "ROOM", host+"/room/abcdefgh")
 	printed := map[string]string{} // by address
 	for _, form := range pastedForms {
-		text, want := fill.Replace(form.text), fill.Replace(form.want)
+		text := fill.Replace(form.text)
+		want := fill.Replace(form.want)
 		if strings.Contains(text, host+"/") { // else no server of ours is asked for it
 			if got := followRedirects(t, h, browserEncode(text[strings.Index(text, host+"/")+len(host):])); got != want {
 				t.Errorf("%s as an address opens %s, not %s", text, got, want)

@@ -62,7 +62,8 @@ func TestCheckJSON(t *testing.T) {
 	if c.States != 119 || *c.Name != "turns" || c.Setup["d1"] != "turns" || c.verdicts() != "one-at-a-time holds 0, no-lost-peer holds 0, asked-in-the-end holds 0" {
 		t.Errorf("turns: %+v", c)
 	}
-	if c = runCheckJSON(t, exitOK, "hdds-17458", "--setup", "shipped-plain", "--set", "om1-ids=db"); c.Name != nil {
+	c = runCheckJSON(t, exitOK, "hdds-17458", "--setup", "shipped-plain", "--set", "om1-ids=db")
+	if c.Name != nil {
 		t.Errorf("a setup without a name is called %s", *c.Name)
 	}
 }
@@ -253,13 +254,17 @@ func TestCheckOutcome(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		args := []string{"check", s.ID, "--setup", rapid.SampledFrom(s.Setups).Draw(t, "setup").Name,
 			"--max-states", fmt.Sprint(rapid.IntRange(1, 3000).Draw(t, "states")), "--max-depth", fmt.Sprint(rapid.IntRange(1, 40).Draw(t, "depth"))}
-		text, json := runViz(args...), runViz(append(args, "--json")...)
-		want, begins := exitOK, "nothing is broken: "
+		text := runViz(args...)
+		json := runViz(append(args, "--json")...)
+		want := exitOK
+		begins := "nothing is broken: "
 		switch {
 		case strings.Contains(json.stdout, `"verdict":"broken"`) || strings.Contains(json.stdout, `"verdict":"not-reached"`):
-			want, begins = exitBroken, "failed: "
+			want = exitBroken
+			begins = "failed: "
 		case strings.Contains(json.stdout, `"verdict":"unknown"`):
-			want, begins = exitUnknown, "unknown: "
+			want = exitUnknown
+			begins = "unknown: "
 		}
 		lines := strings.Split(strings.TrimSuffix(text.stdout, "\n"), "\n")
 		if last := lines[len(lines)-1]; text.code != want || json.code != want || !strings.HasPrefix(last, begins) {

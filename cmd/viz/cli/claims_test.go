@@ -92,7 +92,8 @@ func TestUnmetClaim(t *testing.T) {
 		t.Errorf("an unmet claim ends with %d", code)
 	}
 	wantLines(t, out, "✕ 17458-99  run", "    expected, with preset report: om2/answer/4 = OK", "    got: om2/answer/4 = CONTAINS_SNAPSHOT", "0 confirmed, 1 not confirmed")
-	if code, out, _ = run(claim, "--json"); code != exitBroken || !strings.Contains(out, `"got":"om2/answer/4 = CONTAINS_SNAPSHOT","met":false}`) {
+	code, out, _ = run(claim, "--json")
+	if code != exitBroken || !strings.Contains(out, `"got":"om2/answer/4 = CONTAINS_SNAPSHOT","met":false}`) {
 		t.Errorf("as JSON it ends with %d:\n%s", code, out)
 	}
 	claim.Ask = "show om9/answer/4"

@@ -26,7 +26,8 @@ func rootCommand(p *app.Program) *cobra.Command {
 	root.Long = "viz replays bug reports step by step. Without a command it starts the web server."
 	root.Args = app.RejectUnknownCommand
 	addVersionFlag(root)
-	root.SilenceErrors, root.SilenceUsage = true, true
+	root.SilenceErrors = true
+	root.SilenceUsage = true
 	root.SetFlagErrorFunc(flagError)
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 	root.PersistentFlags().BoolVar(&p.JSON, "json", false, "print JSON, one object per line")
@@ -83,7 +84,8 @@ func flagError(cmd *cobra.Command, err error) error {
 	if !ok {
 		return fmt.Errorf("%w: %s --help lists the flags", err, cmd.CommandPath())
 	}
-	flag, value := invalid.GetFlag(), invalid.GetValue()
+	flag := invalid.GetFlag()
+	value := invalid.GetValue()
 	if takes := flagTypeHints[flag.Value.Type()]; takes != "" {
 		return fmt.Errorf("--%s takes %s, not %.40q", flag.Name, takes, value)
 	}

@@ -37,7 +37,8 @@ func describeFlag(cmd *cobra.Command, flag string) string {
 	cmd.InitDefaultVersionFlag()
 	name := strings.FieldsFunc(flag, func(r rune) bool { return r == ' ' || r == ',' })[0]
 	var f *pflag.Flag
-	if f = cmd.Flag(name); f == nil {
+	f = cmd.Flag(name)
+	if f == nil {
 		return "absent"
 	}
 	if f.NoOptDefVal == "" {

@@ -81,7 +81,10 @@ func TestStalePresetStopsAFinishedReport(t *testing.T) {
 
 func TestMistakesStopOnlyTheirReport(t *testing.T) {
 	broken := sliptest.Scenario("noeach")
-	broken.ID, broken.Title, broken.Area, broken.Draft = "broken", "", "", true
+	broken.ID = "broken"
+	broken.Title = ""
+	broken.Area = ""
+	broken.Draft = true
 	broken.Setups = append(broken.Setups, engine.NamedSetup{Name: "other", Set: "colour=red"})
 	load := func() []*engine.Scenario {
 		return []*engine.Scenario{kit.Ready(broken), kit.Ready(sliptest.Scenario(""))}

@@ -10,7 +10,8 @@ import (
 // TestDiffModel checks that a file does not differ from itself, and that each edit is reported in
 // one line.
 func TestDiffModel(t *testing.T) {
-	old, changed := filepath.Join(t.TempDir(), "old"), filepath.Join(t.TempDir(), "new")
+	old := filepath.Join(t.TempDir(), "old")
+	changed := filepath.Join(t.TempDir(), "new")
 	if out := mustRun(t, exitOK, "diff-model", "--write", old, "hdds-13086"); out != "" {
 		t.Errorf("writing prints %q", out)
 	}

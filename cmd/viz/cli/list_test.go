@@ -69,7 +69,8 @@ func TestListJSON(t *testing.T) {
 	if l.Scenario != "hdds-17458" || l.Issue != "HDDS-17458" || l.System != "Ozone" || l.Title == "" || l.Impact == "" || l.Standing != "open at Ozone 78d5650c (2026-08-23)" || l.Revision < 1 || len(l.LeavesOut) == 0 {
 		t.Errorf("the scenario is %+v", l)
 	}
-	om1, guard := l.Switches[0], l.Settings[3]
+	om1 := l.Switches[0]
+	guard := l.Settings[3]
 	if om1.Key != "om1" || om1.Component != "om1" || !om1.Version || om1.Choices[4].Key != "wait" || om1.Choices[4].Note == "" {
 		t.Errorf("the first switch is %+v", om1)
 	}
@@ -90,7 +91,8 @@ func TestListJSON(t *testing.T) {
 }
 
 func TestListPresets(t *testing.T) {
-	named, unnamed := 0, 0
+	named := 0
+	unnamed := 0
 	for _, p := range list17458(t, "--base", "https://example.org/class/viz/").Presets {
 		if want := "https://example.org/class/viz/s/hdds-17458?p=" + p.Name; p.Link != want {
 			t.Errorf("preset %s has the link %s, not %s", p.Name, p.Link, want)

@@ -55,7 +55,8 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 func run(ctx context.Context, p *app.Program, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	p.Name, p.Out = programName(), app.OutputWriter{Writer: stdout, Stop: stop}
+	p.Name = programName()
+	p.Out = app.OutputWriter{Writer: stdout, Stop: stop}
 	var err error
 	failure := engine.Contain(func() {
 		p.Scenarios = scenarios()

@@ -178,7 +178,8 @@ func TestStepErrors(t *testing.T) {
 
 func TestFileErrors(t *testing.T) {
 	folder := t.TempDir()
-	file, large := filepath.Join(folder, "events"), filepath.Join(folder, "large")
+	file := filepath.Join(folder, "events")
+	large := filepath.Join(folder, "large")
 	for name, text := range map[string]string{file: "a1 # fine\nnonsense", large: strings.Repeat("#", export.MaxRead+1)} {
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 			t.Fatal(err)

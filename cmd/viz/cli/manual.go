@@ -110,9 +110,11 @@ func describeJSONKeys(object reflect.Type, path string) (all []web.Flag) {
 		if name == "-" {
 			continue
 		}
-		t, name := f.Type, path+name
+		t := f.Type
+		name = path + name
 		if t.Kind() == reflect.Slice && !t.Implements(reflect.TypeFor[json.Marshaler]()) {
-			t, name = t.Elem(), name+"[]"
+			t = t.Elem()
+			name = name + "[]"
 		} else if t.Kind() == reflect.Pointer {
 			t = t.Elem()
 		}

@@ -33,7 +33,8 @@ func writeLogFile(t *testing.T, name, text string) string {
 }
 
 func TestMatch(t *testing.T) {
-	om1, om2 := writeLogFile(t, "om1.log", snapshotCreatedLog), writeLogFile(t, "ozone-om-om2.log.1", deleteFailedLog)
+	om1 := writeLogFile(t, "om1.log", snapshotCreatedLog)
+	om2 := writeLogFile(t, "ozone-om-om2.log.1", deleteFailedLog)
 	r := runViz("match", "hdds-17458", "--setup", "shipped", om1, om2)
 	if r.code != exitOK || r.stderr != "" {
 		t.Fatalf("exit %d, %s\n%s", r.code, r.stderr, r.stdout)
@@ -145,7 +146,8 @@ func TestMatchSelectsBucket(t *testing.T) {
 	for _, bucket := range []string{"a", "b", "c", "d"} {
 		day += strings.Replace(snapshotCreatedLog, "orders", bucket, 1)
 	}
-	om1, om2 := writeLogFile(t, "om1.log", day), writeLogFile(t, "om2.log", day+deleteFailedLog)
+	om1 := writeLogFile(t, "om1.log", day)
+	om2 := writeLogFile(t, "om2.log", day+deleteFailedLog)
 	for _, c := range []struct {
 		about []string
 		want  []string

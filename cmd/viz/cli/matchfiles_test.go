@@ -159,8 +159,10 @@ func testMatchAdvice(t *testing.T, p portion) {
 		}
 		got, stderr := runMatchJSON(t, append([]string{c.report, dir}, flags...)...)
 		for c.as != "" || stderr != "" && !slices.Contains(errors, stderr) {
-			if errors = append(errors, stderr); c.as != "" {
-				flags, c.as = nil, ""
+			errors = append(errors, stderr)
+			if c.as != "" {
+				flags = nil
+				c.as = ""
 			}
 			for _, m := range advised.FindAllStringSubmatch(stderr, -1) {
 				flags = append(flags, "--as", m[1]+m[2]+m[3])

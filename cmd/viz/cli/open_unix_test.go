@@ -30,7 +30,8 @@ func readOnce(t *testing.T, pipe *os.File) string {
 func TestServeOpensBrowser(t *testing.T) {
 	folder := t.TempDir()
 	t.Setenv("PATH", folder)
-	opened, closed := filepath.Join(folder, "opened"), filepath.Join(folder, "closed")
+	opened := filepath.Join(folder, "opened")
+	closed := filepath.Join(folder, "closed")
 	for _, fifo := range []string{opened, closed} {
 		if err := syscall.Mkfifo(fifo, 0o600); err != nil {
 			t.Fatal(err)

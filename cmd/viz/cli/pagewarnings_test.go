@@ -23,7 +23,8 @@ func TestStepWarnsThatAnotherOrderFails(t *testing.T) {
 		"hdds-17458 -p report":                 false,
 	} {
 		line := append([]string{"step"}, strings.Fields(args)...)
-		text, brief := runViz(line...).stdout, runViz(append(line, "--brief")...).stdout
+		text := runViz(line...).stdout
+		brief := runViz(append(line, "--brief")...).stdout
 		if inText, inBrief := warning.MatchString(text), warning.MatchString(brief); inText != want || inBrief != want {
 			t.Errorf("viz step %s warns: %t, and with --brief: %t, want %t", args, inText, inBrief, want)
 		}

@@ -9,7 +9,9 @@ import (
 const siteBase = " --base https://example.org/bugs/"
 
 func TestSiteErrors(t *testing.T) {
-	out, taken, other := filepath.Join(t.TempDir(), "out"), t.TempDir(), t.TempDir()
+	out := filepath.Join(t.TempDir(), "out")
+	taken := t.TempDir()
+	other := t.TempDir()
 	writeFiles(t, taken, map[string]string{"index.html": "mine"})
 	writeFiles(t, other, map[string]string{"go.mod": "module other\n", "main.go": "package main\n"})
 	wantUsageErrors(t, map[string]string{

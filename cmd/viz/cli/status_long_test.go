@@ -58,7 +58,8 @@ func sampleCases(t *testing.T) (cases []statusCase) {
 		if err != nil {
 			t.Fatalf("%v: %v", paths, err)
 		}
-		s, name := files.Scenario, filepath.Base(paths[0])
+		s := files.Scenario
+		name := filepath.Base(paths[0])
 		if len(paths) > 1 {
 			name += " with its graph"
 		}
@@ -121,7 +122,8 @@ func TestLargeOutputsAgreeOnStatus(t *testing.T) {
 // The terminal exports only the nth format, and the server all of them.
 func (c statusCase) outputs(t *testing.T, nth int) map[string]string {
 	load := func() []*engine.Scenario { return []*engine.Scenario{c.at.Scenario} }
-	link, searches := c.at.String(), newSharedSearches(t)
+	link := c.at.String()
+	searches := newSharedSearches(t)
 	viz := func(wantCode int, args ...string) string {
 		r := searches.runViz(t, load, args...)
 		if r.code != wantCode {
@@ -132,7 +134,8 @@ func (c statusCase) outputs(t *testing.T, nth int) map[string]string {
 	site := web.New(web.Config{Scenarios: load(), Log: slog.New(slog.DiscardHandler)})
 	defer site.Shutdown(context.Background())
 	get := func(link, accept string) string {
-		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, link, nil)
+		w := httptest.NewRecorder()
+		r := httptest.NewRequest(http.MethodGet, link, nil)
 		r.Header.Set("Accept", accept)
 		site.ServeHTTP(w, r)
 		return w.Body.String()

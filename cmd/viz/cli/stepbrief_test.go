@@ -22,7 +22,8 @@ func TestBriefTellsTheStory(t *testing.T) {
 		{"hdds-16810 -p mixed", 1, []string{"\nd2 needs the patch", "\nPatched on d3 only: ✕"}},
 	} {
 		out := mustRun(t, c.code, strings.Fields("step --brief "+c.args)...)
-		rest, isComplete := out, strings.Count(out, "\n") <= 25
+		rest := out
+		isComplete := strings.Count(out, "\n") <= 25
 		for _, part := range c.parts {
 			var isFound bool
 			_, rest, isFound = strings.Cut(rest, part)

@@ -32,7 +32,8 @@ func TestUserDataDir(t *testing.T) {
 }
 
 func TestStoreCommands(t *testing.T) {
-	dir, backup := filepath.Join(t.TempDir(), "data"), filepath.Join(t.TempDir(), "backup.db")
+	dir := filepath.Join(t.TempDir(), "data")
+	backup := filepath.Join(t.TempDir(), "backup.db")
 	mustRun(t, exitOK, "link", "hdds-17458", "--data", dir)
 	mustRun(t, exitOK, "link", "hdds-17458", "--data", dir, "--title", "t", "--expires", "1h")
 	wantLines(t, mustRun(t, exitOK, "store", "check", "--data", dir), "folder  "+dir, "short links  2", "expired  0", "damaged  0")

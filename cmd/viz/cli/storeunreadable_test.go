@@ -27,7 +27,8 @@ func TestUnreadableStoredFile(t *testing.T) {
 		"another link":    {content: trace, hash: other},
 		"is damaged":      {content: trace, isCut: true},
 	} {
-		dir, log := t.TempDir(), slog.New(slog.DiscardHandler)
+		dir := t.TempDir()
+		log := slog.New(slog.DiscardHandler)
 		db, err := store.Open(dir, log)
 		if err != nil {
 			t.Fatal(err)
@@ -52,7 +53,8 @@ func TestUnreadableStoredFile(t *testing.T) {
 		if text := mustRun(t, exitBroken, "store", "backup", filepath.Join(t.TempDir(), "copy"), "--data", dir); !strings.Contains(text, c.hash) {
 			t.Errorf("%s: the backup does not name the file:\n%s", reason, text)
 		}
-		site, w := web.New(web.Config{Log: log, Store: db}), httptest.NewRecorder()
+		site := web.New(web.Config{Log: log, Store: db})
+		w := httptest.NewRecorder()
 		defer site.Shutdown(t.Context())
 		site.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/s/file-"+c.hash, nil))
 		if w.Code != http.StatusInternalServerError || !strings.Contains(w.Body.String(), reason) {

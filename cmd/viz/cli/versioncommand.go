@@ -17,7 +17,8 @@ import (
 // text/template, which looks methods up by name. The linker then keeps every exported method, which adds 7 MB.
 func addVersionFlag(root *cobra.Command) {
 	wantsVersion := root.Flags().BoolP("version", "v", false, "version for viz")
-	checkArguments, serve := root.Args, root.RunE
+	checkArguments := root.Args
+	serve := root.RunE
 	root.Args = func(cmd *cobra.Command, args []string) error {
 		if *wantsVersion {
 			return nil

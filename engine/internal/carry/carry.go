@@ -37,7 +37,8 @@ func IsAutomatic(e engine.EventInfo) bool {
 // Events returns the events of a run, with those that only the machine to needs. from has the old version, or both
 // old versions if the run is shown side by side.
 func Events(events engine.Schedule, from []engine.Machine, to engine.Machine) engine.Schedule {
-	all, target := to.Events(), startOf(to)
+	all := to.Events()
+	target := startOf(to)
 	var before []position
 	for _, m := range from {
 		before = append(before, startOf(m))

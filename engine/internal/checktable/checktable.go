@@ -57,7 +57,8 @@ func (t *Table) Judge(row rollout.Row, found Found) (cell Cell) {
 		cell.IsUnsearched = cell.IsUnsearched || !isSearched
 		isDecided := isSearched && r.Failure == nil && !r.Unknown()
 		cell.IsUnfinished = cell.IsUnfinished || isSearched && !isDecided
-		all, ofPatch := t.findings(setup, t.Cases[i], r), t.patchFindings(i, found)
+		all := t.findings(setup, t.Cases[i], r)
+		ofPatch := t.patchFindings(i, found)
 		own := slices.DeleteFunc(slices.Clone(all), func(f Finding) bool { return slices.ContainsFunc(ofPatch, f.isLike) })
 		switch {
 		case len(all) > 0 && t.Assumptions[i] != "":

@@ -62,7 +62,8 @@ func TestFailureWithoutAGuaranteeIsAnAssumption(t *testing.T) {
 
 // With a defragmentation, the patch of etcd has a second bug, which 3.5.6 has fixed.
 func TestFailureOfThePatchCountsAgainstNoOtherRow(t *testing.T) {
-	table, defrag := tableOf("etcd-13766"), []string{"a defragmentation"}
+	table := tableOf("etcd-13766")
+	defrag := []string{"a defragmentation"}
 	if cell := table.Judge(table.Patched(), verdicts.FindInTable); !cell.Passes() || !slices.Equal(cell.Shared, defrag) {
 		t.Errorf("the patch has the cell %+v", cell)
 	}

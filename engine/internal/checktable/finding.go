@@ -54,7 +54,8 @@ func (t *Table) findings(setup engine.Setup, settings string, r explore.Result) 
 		}
 		f := Finding{Rule: a.Name, Risk: "“" + a.Title + "” is violated", Settings: settings, rank: len(rules)}
 		if i := slices.IndexFunc(rules, func(rule engine.RuleEnding) bool { return rule.Name == a.Name }); i >= 0 {
-			f.rank, f.IsLatent = i, rules[i].IsCause
+			f.rank = i
+			f.IsLatent = rules[i].IsCause
 			f.Risk = cmp.Or(rules[i].Risk, f.Risk)
 		}
 		if f.IsLatent && a.Unpromised { // this version prevents the failure in another way, or has it too
@@ -85,7 +86,8 @@ const maxExcuses = 2_000
 // Excuse returns the excuse for the counterexample of an answer. It judges the counterexample as the page of that run
 // does.
 func (t *Table) Excuse(setup engine.Setup, a explore.Answer) Excuse {
-	c, key := &t.excuses, counterexample{setup, a.Name, setup.Scenario().Codes(a.Schedule)}
+	c := &t.excuses
+	key := counterexample{setup, a.Name, setup.Scenario().Codes(a.Schedule)}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if _, ok := c.known[key]; !ok {
@@ -98,7 +100,8 @@ func (t *Table) Excuse(setup engine.Setup, a explore.Answer) Excuse {
 }
 
 func findExcuse(setup engine.Setup, a explore.Answer) (e Excuse) {
-	s, isLiveness := setup.Scenario(), a.Kind == engine.KindEventually
+	s := setup.Scenario()
+	isLiveness := a.Kind == engine.KindEventually
 	if !s.FromFile() {
 		c := analysis.NewPageAccount(analysis.Replaying(), address.Of(s, setup, a.Schedule)).RunEnding().Conclusion
 		e.IsOtherProblem = c.IsOtherProblem

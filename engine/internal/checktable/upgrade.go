@@ -18,9 +18,11 @@ func (t *Table) Needed(found Found) (nodes []string, ok bool) { return t.NeededF
 
 // NeededFor is [Table.Needed] for any fix.
 func (t *Table) NeededFor(u rollout.Upgrade, found Found) (nodes []string, ok bool) {
-	isNeeded, cells := slices.Repeat([]bool{true}, len(u.Nodes)), make([]Cell, len(u.Sets))
+	isNeeded := slices.Repeat([]bool{true}, len(u.Nodes))
+	cells := make([]Cell, len(u.Sets))
 	for i, row := range u.Sets {
-		if cells[i] = t.Judge(row, found); cells[i].Passes() {
+		cells[i] = t.Judge(row, found)
+		if cells[i].Passes() {
 			for n := range isNeeded {
 				isNeeded[n] = isNeeded[n] && row.IsPatched[n]
 			}

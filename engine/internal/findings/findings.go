@@ -100,7 +100,8 @@ func newFinding(statement fix.Statement, comparison compared.Comparison) (f Find
 	f.isRegression = statement.Topic == "worsens" && f.kind != fix.StatedCost && f.kind != fix.OtherBug
 	f.isUrgent = f.isRegression || f.kind == fix.Gap || f.kind == ""
 	f.Headline = cmp.Or(value("headline"), short, statement.Says)
-	f.Sentence, f.brief = sentences.Sentence(statement.Says), statement.Says
+	f.Sentence = sentences.Sentence(statement.Says)
+	f.brief = statement.Says
 	// The short form is the author's wording for a ticket. That of a new finding stands alone there. Any other is
 	// part of a list, and may be a fragment, unless it says more than the statement.
 	if short != "" && (f.isNew || len(short) > len(statement.Says)) {

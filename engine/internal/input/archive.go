@@ -73,7 +73,8 @@ func (w *archiveWalker) visitFileOrTar(name string, r io.Reader, depth int) erro
 	layers := 0
 	content, head, err := unpackAllLayers(r, func(layer io.Reader) io.Reader {
 		read := &w.read
-		if layers++; depth == 0 {
+		layers++
+		if depth == 0 {
 			read = new(int64)
 		}
 		return &guardedReader{ctx: w.ctx, r: layer, read: read, limit: w.limit}
@@ -101,7 +102,8 @@ func (w *archiveWalker) visitMember(archive string, member File, depth int) erro
 
 // countMember returns an error if one more member exceeds [MaxFiles].
 func (w *archiveWalker) countMember(archive string) error {
-	if w.members++; w.members > MaxFiles {
+	w.members++
+	if w.members > MaxFiles {
 		return fmt.Errorf("%s: %w", archive, ErrTooMany)
 	}
 	return nil

@@ -152,7 +152,8 @@ func (g *guardedReader) Read(p []byte) (int, error) {
 	}
 	var n int
 	n, g.err = g.r.Read(p[:min(len(p), chunk)])
-	if *g.read += int64(n); g.limit > 0 && *g.read > g.limit {
+	*g.read += int64(n)
+	if g.limit > 0 && *g.read > g.limit {
 		g.err = ErrTooLarge
 	}
 	return n, g.err

@@ -54,7 +54,8 @@ func (w *archiveWalker) visitTar(name string, content *bufio.Reader, depth int) 
 // visitLinks reports each link of an archive, and whether its target was visited.
 func (w *archiveWalker) visitLinks(archive string, links []*tar.Header, visited map[string]bool) error {
 	for _, link := range links {
-		target, member := link.Linkname, File{Path: link.Name, Err: ErrLink}
+		target := link.Linkname
+		member := File{Path: link.Name, Err: ErrLink}
 		if link.Typeflag == tar.TypeSymlink && !path.IsAbs(target) {
 			target = path.Join(path.Dir(link.Name), target)
 		}

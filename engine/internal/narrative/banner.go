@@ -36,7 +36,8 @@ type Banner struct {
 // Banner returns all words above the diagram of the step. Without a guide, as for an opened file, the run is
 // judged by its violations alone.
 func (n Narrative) Banner(drawn *stage.Stage) Banner {
-	b, s := Banner{RemarkStep: -1}, n.scenario()
+	b := Banner{RemarkStep: -1}
+	s := n.scenario()
 	switch {
 	case n.Guide == nil:
 		b = n.plainBanner(drawn.Scene.Outlook)

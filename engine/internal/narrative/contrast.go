@@ -52,7 +52,8 @@ func (n Narrative) describeMissingPatches() string {
 	if missing == nil {
 		return ""
 	}
-	verb, end := " need", " the patch too."
+	verb := " need"
+	end := " the patch too."
 	if len(missing) == 1 {
 		verb = " needs"
 	}

@@ -80,16 +80,19 @@ func (n Narrative) explainFailure() *explanation {
 	patched := n.Account.UnderRole(engine.SetupPatched)
 	if patched == nil || len(n.Guide.Boxes) == 1 {
 		if s.IsOtherProblem {
-			e.scope, e.scopeText = otherProblem, notThisBug
+			e.scope = otherProblem
+			e.scopeText = notThisBug
 		}
 		return e
 	}
 	if !s.IsOtherProblem && !n.hasOtherVersion() { // the model's sentence may describe what that version has already
-		e.patchTitle, e.patch = "The patch", s.Patch
+		e.patchTitle = "The patch"
+		e.patch = s.Patch
 	}
 	e.scope, e.scopeText = n.contrastVersions(s.FailsUnpatched && s.FailsPatched, patched)
 	if s.IsOtherProblem && e.scope != onlyPatched {
-		e.scope, e.scopeText = otherProblem, notThisBug
+		e.scope = otherProblem
+		e.scopeText = notThisBug
 	}
 	e.hasDiff = !s.IsOtherProblem && e.scope != bothVersions
 	return e
@@ -123,7 +126,8 @@ func (n Narrative) origin() string { return n.originBy("ours") }
 
 // originBy is origin with other words for whose run it is. A shared text must not speak in the name of its sender.
 func (n Narrative) originBy(whose string) (text string) {
-	s, f := n.scenario(), n.forecast()
+	s := n.scenario()
+	f := n.forecast()
 	name, _ := n.Account.Preset()
 	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == name })
 	if i < 0 || n.IsOwn {

@@ -19,7 +19,8 @@ func TestEqualResultsHaveEqualWords(t *testing.T) {
 
 // testEqualResults judges seeded random runs that have mixed versions, and often faults.
 func testEqualResults(t *testing.T, s *engine.Scenario, runs int) {
-	random, pairs := rand.New(rand.NewPCG(1, 2)), 0
+	random := rand.New(rand.NewPCG(1, 2))
+	pairs := 0
 	for range runs {
 		at := randomMixedRun(s, random)
 		for _, asksEnding := range []bool{false, true} {
@@ -50,7 +51,8 @@ func randomMixedRun(s *engine.Scenario, random *rand.Rand) address.Address {
 
 // compareBoxes checks each pair of boxes with equal results, and returns their number.
 func compareBoxes(t *testing.T, n narrative.Narrative) (pairs int) {
-	boxes, words := n.Guide.Boxes, n.Outcomes()
+	boxes := n.Guide.Boxes
+	words := n.Outcomes()
 	if _, isWarned := n.FailingOrder(); isWarned { // see checkWarning
 		boxes = boxes[:2]
 	}
@@ -64,7 +66,8 @@ func compareBoxes(t *testing.T, n narrative.Narrative) (pairs int) {
 			}
 			isTickWithheld := narrative.IsPartialUpgrade(a.Setup) && i == 2 && words[j].Sign == analysis.Good && words[i].Sign == analysis.NoSign
 			hasSameSign := words[i].Sign == words[j].Sign || isTickWithheld // see testPartialUpgrades
-			if pairs++; !hasSameSign || words[i].Label != words[j].Label {
+			pairs++
+			if !hasSameSign || words[i].Label != words[j].Label {
 				t.Errorf("%s (endings: %v) has %q beside %q", n.Account.At, n.Guide.GivesEndings, words[j], words[i])
 			}
 		}
@@ -90,7 +93,8 @@ func describeSearch(box analysis.Box) string {
 
 // endAlike reports whether two runs come to the same state, after violating the same properties.
 func endAlike(a, b analysis.Box) bool {
-	x, y := a.Of.Forecast, b.Of.Forecast
+	x := a.Of.Forecast
+	y := b.Of.Forecast
 	isSameEnd := x.End == y.End && x.Trace.Steps[x.Trace.Len()].State == y.Trace.Steps[y.Trace.Len()].State
 	return isSameEnd && slices.Equal(violations(x.Trace), violations(y.Trace))
 }

@@ -51,12 +51,15 @@ func (h Headline) splitLine() (result, limit string) {
 
 // Headline returns the headline of the step. drawn is its scene, which may say what lies ahead.
 func (n Narrative) Headline(drawn scene.Scene) Headline {
-	f, step := n.forecast(), n.Step
+	f := n.forecast()
+	step := n.Step
 	h := n.describeState(drawn.Outlook)
 	h.Text, h.Line = n.caption(step), sentences.Spell(n.scenario(), h.Line)
 	h.IsDense = !n.IsOwn && f.Marks.Harm >= 0 && len(f.Now(f.Marks.Harm)) > maxLargeHeadline
 	leadWith := func(outcome, below string) {
-		h.Text, h.Line, h.IsOutcome = strings.TrimSuffix(outcome, "."), below, true
+		h.Text = strings.TrimSuffix(outcome, ".")
+		h.Line = below
+		h.IsOutcome = true
 	}
 
 	switch box := n.ownBox(); {
@@ -112,7 +115,8 @@ func (n Narrative) showsFix() bool {
 // has a caption and is the event that fails unpatched, such as a read, it returns that caption. Otherwise it returns
 // the conclusion of the run's box.
 func (n Narrative) describeAchievement() string {
-	f, last := n.forecast(), n.forecast().Trace.Len()
+	f := n.forecast()
+	last := n.forecast().Trace.Len()
 	if other := n.Account.UnderRole(engine.SetupShipped); other != nil && f.Trace.KeyEvent(last).Caption != "" {
 		if failure := other.Forecast.Marks.Harm; failure > 0 && other.Forecast.Schedule[failure-1] == f.Schedule[last-1] {
 			return n.caption(last)
@@ -184,16 +188,20 @@ func (n Narrative) isUncaptionedEffect(step int) bool {
 // describeState returns a headline without Text. Its Line says what is true at the step, or else how the replicas
 // compare.
 func (n Narrative) describeState(outlook string) Headline {
-	f, step := n.forecast(), n.Step
-	sign, now := f.Sign(step), f.At(step)
+	f := n.forecast()
+	step := n.Step
+	sign := f.Sign(step)
+	now := f.At(step)
 	h := Headline{Line: f.Now(step), Tone: tones[sign], Mark: string(sign)}
 	switch {
 	case sign == analysis.Good && !n.Guide.GivesEndings, now == analysis.Decided && h.Line == "": // the boxes say what follows
-		h.Tone, h.Mark = "", ""
+		h.Tone = ""
+		h.Mark = ""
 	case now == analysis.Decided && f.Marks.Harm < 0: // an event from outside averts it, so the line has only a defect
 		h.Tone, h.Mark = fix.Warning, string(analysis.Warning)
 	case now == analysis.Healed: // a ✕ would seem to deny the line, which tells of the recovery
-		h.Tone, h.Mark = fix.Warning, "↺"
+		h.Tone = fix.Warning
+		h.Mark = "↺"
 	case sign == analysis.Bad && now != analysis.Harm: // red is for a failure that lasts
 		h.Tone = fix.Warning
 	}
@@ -209,13 +217,15 @@ func (n Narrative) describeState(outlook string) Headline {
 	h.Line = strings.TrimSpace(strings.TrimPrefix(h.Line, noViolationText))
 	switch {
 	case h.Line == "": // a sign would have no words
-		h.Tone, h.Mark = "", ""
+		h.Tone = ""
+		h.Mark = ""
 	case differ:
 		h.Tone, h.Mark = "", band.DifferenceMark(step)
 	case f.HasConverged(step) && n.Guide.GivesEndings:
 		h.Tone, h.Mark = fix.Good, string(analysis.Good)
 	case sign == analysis.Good && n.hasUnprovenFault(): // the line may say that a node is down
-		h.Tone, h.Mark = "", ""
+		h.Tone = ""
+		h.Mark = ""
 	case outlook == "" || f.HasConverged(step):
 	case f.Trace.ComparesReplicas() && h.Mark == "": // it says more, but may not say what a ✓ is for
 		h.Line = outlook

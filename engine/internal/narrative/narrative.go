@@ -34,7 +34,8 @@ type Narrative struct {
 // keeps n's timeline. The boxes say how the run ends if asksEnding is set, or if the run is a prepared run with
 // events rather than a reader's own.
 func (n Narrative) Judged(asksEnding bool) Narrative {
-	at, f := n.Account.At, n.forecast()
+	at := n.Account.At
+	f := n.forecast()
 	n.Step, n.IsOwn = min(at.Step+at.Tail, f.Trace.Len()), !n.isPrepared()
 	_, preset, err := at.Scenario.Preset(at.Preset)
 	isOnlySetup := err == nil && len(preset) == 0 || f.Own == 0

@@ -93,7 +93,8 @@ func TestHeadline(t *testing.T) {
 		"hdds-17458?v=om1.wait.om2.wait&a=99&p=report": fix.Good,
 	} {
 		n := tell(nil, parse(t, link))
-		h, f := n.Headline(scene.Scene{}), n.Account.Forecast
+		h := n.Headline(scene.Scene{})
+		f := n.Account.Forecast
 		event := cmp.Or(f.Trace.KeyEvent(n.Step).Caption, f.Headline(n.Step))
 		if h.IsOutcome != (tone != "") || h.IsOutcome && h.Tone != tone || (h.Text == event) == h.IsOutcome {
 			t.Errorf("%s: got %+v, want the outcome %q", link, h, tone)
@@ -169,13 +170,15 @@ func TestShortOutcomeKeepsItsQualification(t *testing.T) {
 func TestStoryHasNoFiller(t *testing.T) {
 	for _, mechanic := range []string{"", "The author's cause."} {
 		s := engine.Find(scenarios.All(), "hdds-17458")
-		s.Ending, s.Mechanic = nil, mechanic
+		s.Ending = nil
+		s.Mechanic = mechanic
 		at, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, "k=15&p=report")
 		if err != nil {
 			t.Fatal(err)
 		}
 		n := tell(analysis.Replaying(), at)
-		facts, note := n.Facts(), "the proposed patch"
+		facts := n.Facts()
+		note := "the proposed patch"
 		if facts.Why != mechanic || !strings.HasPrefix(facts.Patch, note) || n.Headline(scene.Scene{}).Line != s.Impact {
 			t.Errorf("got %+v, want only the scenario's mechanic, impact and note", facts)
 		}

@@ -62,7 +62,8 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 		o.Label, o.Sentence = "the model fails", strings.TrimSuffix(sentences.Fails, ".")
 		return o
 	}
-	f, c := box.Of.Forecast, box.Conclusion
+	f := box.Of.Forecast
+	c := box.Conclusion
 	if f.MayUpgrade() {
 		o.Title = "Starting " + sentences.Uncapitalize(o.Title)
 	}
@@ -74,9 +75,13 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 	case other == nil || n.Account.At.Setup != box.Setup: // no warning, or not about this box
 	case c.Caveat == analysis.VersionRejected: // its label is a warning already
 	case other.isPending:
-		o.Sign, o.Tone, o.Label = analysis.NoSign, "", pendingLabel
+		o.Sign = analysis.NoSign
+		o.Tone = ""
+		o.Label = pendingLabel
 	default: // a ✓ for this one order would pass for a cure
-		o.Sign, o.Tone, o.Label = analysis.Warning, fix.Warning, otherRunLabel
+		o.Sign = analysis.Warning
+		o.Tone = fix.Warning
+		o.Label = otherRunLabel
 		o.Sentence += ", but " + otherRunLabel
 	}
 	if c.Kind == analysis.CannotFail { // a fault that they leave out may still cause a failure

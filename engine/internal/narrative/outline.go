@@ -23,8 +23,10 @@ type Outline struct {
 // NewOutline tells the run of a page's account, which must have a forecast. It explains the failure at the step shown,
 // or else the run's first failure, or else what the patch has done.
 func NewOutline(account *analysis.Account) Outline {
-	n, f := NewSaved(account), account.Forecast
-	if n.Step = n.lastStep(); f.Marks.Harm >= 0 {
+	n := NewSaved(account)
+	f := account.Forecast
+	n.Step = n.lastStep()
+	if f.Marks.Harm >= 0 {
 		n.Step = max(f.Marks.Harm, account.At.Step)
 	}
 	o := Outline{Premise: n.scenario().Premise, Versions: n.Outcome().Title, Origin: n.originBy("by the model's authors"), Outcomes: n.printedOutcomes()}

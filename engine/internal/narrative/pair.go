@@ -15,33 +15,41 @@ import (
 // PairBanner returns the banner above two compared runs, of which n is the first. names has a name for each run, such
 // as "Unpatched". d is their first difference, or nil. For runs of a model, the headline gives both outcomes.
 func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Difference) Banner {
-	b, isModel := Banner{RemarkStep: -1}, n.forecast() != nil
+	b := Banner{RemarkStep: -1}
+	isModel := n.forecast() != nil
 	if d != nil && d.Step != max(n.Step, second.Step) {
 		b.RemarkStep = d.Step
 	}
 	switch {
 	case n.Account.At.Setup == second.Account.At.Setup:
-		b.Line, b.Remark = sentences.OneVersion, sentences.GiveAnother
+		b.Line = sentences.OneVersion
+		b.Remark = sentences.GiveAnother
 	case d == nil && len(n.Account.At.Schedule) == 0:
-		b.Line, b.Remark = sentences.NothingWrong, sentences.Choose
+		b.Line = sentences.NothingWrong
+		b.Remark = sentences.Choose
 	case d == nil:
 		b.Line = sentences.NoDifference
 	case isModel:
 		captions := n.captionPair(second)
-		if b.Line = captions[0] + "."; captions[0] != captions[1] {
+		b.Line = captions[0] + "."
+		if captions[0] != captions[1] {
 			b.Captions, b.Line = captions, fmt.Sprintf("%s: %s. %s: %s.", names[0], captions[0], names[1], captions[1])
 		}
-		if b.Remark = "They first differ here."; b.RemarkStep >= 0 {
+		b.Remark = "They first differ here."
+		if b.RemarkStep >= 0 {
 			b.Remark = fmt.Sprint("They first differ at step ", d.Step)
 		}
 	default:
-		if b.Line = n.DescribeDifference(*d, names[1]); b.RemarkStep >= 0 {
+		b.Line = n.DescribeDifference(*d, names[1])
+		if b.RemarkStep >= 0 {
 			b.Remark = sentences.SeeAt(d.Step)
 		}
 	}
 	if isModel {
-		left, right := n.Outcome(), second.Outcome()
-		left.Title, right.Title = names[0], names[1]
+		left := n.Outcome()
+		right := second.Outcome()
+		left.Title = names[0]
+		right.Title = names[1]
 		b.Text = left.String() + ". " + right.String()
 	} else {
 		b.Text = n.numberedEvent()

@@ -19,7 +19,8 @@ func (n Narrative) withholdPartialTick() {
 	if !n.isMixed() || n.failingOrder != nil { // that warning replaces the ✓
 		return
 	}
-	unpatched, own := n.Guide.Boxes[0].Conclusion, &n.Guide.Boxes[2]
+	unpatched := n.Guide.Boxes[0].Conclusion
+	own := &n.Guide.Boxes[2]
 	if own.Sign != analysis.Good || !isPartialUpgrade(own.Setup) {
 		return
 	}

@@ -59,7 +59,9 @@ func TestPartialUpgradeIsNeverGreenByMistake(t *testing.T) {
 
 // testPartialUpgrades judges seeded runs of a reader's own. settings give the report more than one node to patch.
 func testPartialUpgrades(t *testing.T, s *engine.Scenario, settings string, runs int) {
-	random, table, candidates := rand.New(rand.NewPCG(3, 4)), checktable.New(s), 0
+	random := rand.New(rand.NewPCG(3, 4))
+	table := checktable.New(s)
+	candidates := 0
 	for range runs {
 		at, ok := randomPartialRun(s, settings, random)
 		if !ok {

@@ -18,7 +18,8 @@ func NewPlain(account *analysis.Account) Narrative {
 
 // plainBanner returns the banner of a run without a guide. It rests on the violations alone.
 func (n Narrative) plainBanner(outlook string) Banner {
-	r, b := n.Account.Run(), n.describeUnchecked()
+	r := n.Account.Run()
+	b := n.describeUnchecked()
 	switch {
 	case n.scenario().Origin == engine.OriginGraph:
 		b = n.describeGraphState()
@@ -38,7 +39,9 @@ func (n Narrative) plainBanner(outlook string) Banner {
 // numberedEvent returns the event of the step, with the step's number. For a trace or a log, it adds the number that
 // the event has in that file.
 func (n Narrative) numberedEvent() string {
-	s, t, step := n.scenario(), n.Account.Run().Trace, n.Step
+	s := n.scenario()
+	t := n.Account.Run().Trace
+	step := n.Step
 	if step == 0 {
 		return n.describeStart(t.Len())
 	}
@@ -61,21 +64,27 @@ func (n Narrative) describeUnchecked() Banner {
 // describeViolations returns a banner whose line says what the step violates, or else how the replicas compare. Its
 // remark says whether the run has a violation at another step.
 func (n Narrative) describeViolations(outlook string) Banner {
-	b, r, first := Banner{RemarkStep: -1}, n.Account.Run(), n.firstViolation()
+	b := Banner{RemarkStep: -1}
+	r := n.Account.Run()
+	first := n.firstViolation()
 	line, differ := n.Timeline.Band(n.Step).Agreement(n.Step, outlook)
-	if b.Headline = markedLine(fix.Good, line); differ {
-		b.Tone, b.Mark = fix.Warning, "≠"
+	b.Headline = markedLine(fix.Good, line)
+	if differ {
+		b.Tone = fix.Warning
+		b.Mark = "≠"
 	}
 	if first != n.Step {
 		b.RemarkStep = first
 	}
 	switch v, isViolated := r.ViolationAt(n.Step); {
 	case isViolated:
-		if b.Headline = markedLine(fix.Bad, sentences.Headline(n.withoutLongFormula(v.Reason), v.Title)); first < n.Step {
+		b.Headline = markedLine(fix.Bad, sentences.Headline(n.withoutLongFormula(v.Reason), v.Title))
+		if first < n.Step {
 			b.Remark = sentences.FirstBroke(first)
 		}
 	case first > n.Step:
-		if b.Remark = sentences.BreaksAt(first); !differ {
+		b.Remark = sentences.BreaksAt(first)
+		if !differ {
 			b.Tone = "" // a run that is going to fail does not look green
 		}
 	case first >= 0:
@@ -107,9 +116,11 @@ func (n Narrative) describeGraphState() Banner {
 	b := Banner{Remark: sentences.Judged(n.scenario().Graph), RemarkStep: n.firstViolation()}
 	switch next, _ := r.Trace.Next(n.Step); {
 	case len(next) == 0 && n.scenario().Truncated:
-		b.Line, b.Remark = sentences.CutHere, ""
+		b.Line = sentences.CutHere
+		b.Remark = ""
 	case len(next) == 0:
-		b.Line, b.Remark = sentences.NoSuccessor, ""
+		b.Line = sentences.NoSuccessor
+		b.Remark = ""
 	case n.saved == nil:
 		b.Line = sentences.Choose
 	}

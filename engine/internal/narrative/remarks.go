@@ -51,7 +51,8 @@ func (n Narrative) explanationRemarks(e *explanation) []Remark {
 
 // appendRemark appends a remark, unless it has no text.
 func (n Narrative) appendRemark(all []Remark, title, text string, tone fix.Tone) []Remark {
-	if text = strings.TrimSpace(text); text == "" {
+	text = strings.TrimSpace(text)
+	if text == "" {
 		return all
 	}
 	return append(all, Remark{strings.TrimSpace(title), n.capitalize(text), tone})

@@ -41,7 +41,8 @@ func (n Narrative) Render(c Controls) templ.Component {
 		s.explanation = n.explain()
 	}
 	if next := slices.IndexFunc(rows, func(r row) bool { return r.step > max(n.Step, n.FailureStep()) }); next >= 0 && s.explanation != nil {
-		s.told, s.later = rows[:next], rows[next:]
+		s.told = rows[:next]
+		s.later = rows[next:]
 	}
 	return s.render()
 }

@@ -62,7 +62,8 @@ func (n Narrative) rows() (all []row) {
 		if r.look == "" && (i < next-maxRowsEachSide || i >= next+maxRowsEachSide) {
 			continue
 		}
-		if r.count = 1; r.text == "" {
+		r.count = 1
+		if r.text == "" {
 			r.text = n.describeRow(r)
 		}
 		// A step with a second row, such as its failure, keeps its own number.
@@ -88,14 +89,18 @@ func (n Narrative) keyEvents() (all []row) {
 	if n.saved != nil && n.saved.rows != nil {
 		return n.saved.rows
 	}
-	t, last, isListed := n.forecast().Trace, n.lastStep(), map[int]bool{}
+	t := n.forecast().Trace
+	last := n.lastStep()
+	isListed := map[int]bool{}
 	for _, e := range n.Timeline.Events {
-		steps, look := e.Steps(), e.Look()
+		steps := e.Steps()
+		look := e.Look()
 		if look == "failure" {
 			steps = steps[:1] // it may repeat forever
 		}
 		for _, step := range steps {
-			r, isAboutAll := row{step: step, look: look}, look == "converged" || look == "recovered"
+			r := row{step: step, look: look}
+			isAboutAll := look == "converged" || look == "recovered"
 			isBareFailure := look == "failure" && step > 0 && !n.Account.Summarize(step).TellsEvent
 			omitsEvent := isAboutAll || isBareFailure // the event then gets a row of its own
 			if omitsEvent && (t.KeyEvent(step).Name != "" || n.listsAnyEvent(step)) {

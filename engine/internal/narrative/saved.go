@@ -24,7 +24,8 @@ type savedRun struct {
 // NewSaved returns the narrative of a run to which the reader cannot add events. It includes the tail. Its boxes give
 // endings, which are the same at every step, so changing Step starts no search.
 func NewSaved(account *analysis.Account) Narrative {
-	n, f := Narrative{Account: account}.Judged(true), account.Forecast
+	n := Narrative{Account: account}.Judged(true)
+	f := account.Forecast
 	n.Step, n.Timeline = 0, timeline.OfForecast(f)
 	n.saved = &savedRun{band: stage.NewOutcomeBand(f, f.Trace.Len()), flags: f.Flags()}
 	n.saved.rows = n.keyEvents()
@@ -52,7 +53,8 @@ func SavedOutcomes(account *analysis.Account) map[engine.Setup]Outcome {
 // KeepsStory reports whether the step can reuse the story of the previous step. That is so for a routine step of a
 // long run.
 func (n Narrative) KeepsStory() bool {
-	f, step := n.forecast(), n.Step
+	f := n.forecast()
+	step := n.Step
 	isAtEdge := slices.Contains([]int{0, n.presetEnd(), n.presetEnd() + 1, n.lastStep()}, step)
 	if n.lastStep() <= maxRetoldSteps || isAtEdge {
 		return false

@@ -63,7 +63,8 @@ func haveSameOutcomes(a, b *analysis.Forecast) bool {
 // Flags returns the flags of [Account.Outcomes], which must not be nil. A failure that is not the report's bug gets
 // the label that pages use, because the released label would name the report's bug.
 func (a *Account) Flags() []analysis.Flag {
-	flags, onPage := a.Outcomes().Flags(), a.page().Forecast.Flags()
+	flags := a.Outcomes().Flags()
+	onPage := a.page().Forecast.Flags()
 	for _, flag := range onPage {
 		if flag.Kind != analysis.FlagHarm || !a.page().Summarize(flag.Step).IsOtherProblem {
 			continue
@@ -113,7 +114,10 @@ func insteadClause(c analysis.Conclusion) string {
 
 // factsOf returns a conclusion for comparison. It clears the texts, and the fields that only refine a page's wording.
 func factsOf(c analysis.Conclusion) analysis.Conclusion {
-	c.Detail, c.Achieved, c.WaitsFor, c.MayStall = "", "", "", false
+	c.Detail = ""
+	c.Achieved = ""
+	c.WaitsFor = ""
+	c.MayStall = false
 	return c
 }
 

@@ -84,7 +84,8 @@ func TestFailingOrder(t *testing.T) {
 // TestOnlyACorrectedClauseIsReworded uses a run whose chunk is corrupt, although JSON calls it lost.
 func TestOnlyACorrectedClauseIsReworded(t *testing.T) {
 	a := account(t, "hdds-16810?p=report")
-	endings, released := a.Endings(), a.Released.Endings()
+	endings := a.Endings()
+	released := a.Released.Endings()
 	if !strings.HasSuffix(released[1].Text, "lost chunk") {
 		t.Fatalf("the patched run was released with %q", released[1].Text)
 	}

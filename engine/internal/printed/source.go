@@ -32,7 +32,8 @@ func (s *cachingSource) Decide(f *analysis.Forecast) *analysis.Forecast {
 	if i := slices.IndexFunc(s.decided, isSameRun); i >= 0 {
 		return s.decided[i]
 	}
-	if f = s.Source.Decide(f); !f.IsPending {
+	f = s.Source.Decide(f)
+	if !f.IsPending {
 		s.decided = append(s.decided, f)
 	}
 	return f

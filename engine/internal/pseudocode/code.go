@@ -76,14 +76,16 @@ func (c *Code) Brief(isLabelled bool) *Code {
 		return nil
 	}
 	brief := *c
-	brief.isBrief, brief.isLabelled = true, isLabelled
+	brief.isBrief = true
+	brief.isLabelled = isLabelled
 	return &brief
 }
 
 // note returns what the head of hunk i says at its right. A later hunk has a note only if it ran
 // another version than the first.
 func (c *Code) note(i int) string {
-	first, hunk := c.listing.Hunks[0], c.listing.Hunks[i]
+	first := c.listing.Hunks[0]
+	hunk := c.listing.Hunks[i]
 	note := "other fix (+)"
 	if c.listing.IsPatch {
 		note = "patch (+)"

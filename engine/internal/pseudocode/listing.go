@@ -87,12 +87,14 @@ func plainListing(s *engine.Scenario, version engine.Option) codeListing {
 func parseLine(declared string) codeLine {
 	key, text, hasKey := strings.Cut(declared, "| ")
 	if !hasKey {
-		key, text = "", declared
+		key = ""
+		text = declared
 	}
 	line := codeLine{Key: strings.TrimSpace(key), Text: text, Change: lineKept}
 	for _, change := range []lineChange{lineKept, lineAdded, lineRemoved} {
 		if rest, ok := strings.CutPrefix(text, string(change)+" "); ok {
-			line.Text, line.Change = rest, change
+			line.Text = rest
+			line.Change = change
 		}
 	}
 	return line
@@ -209,7 +211,8 @@ func involvedComponents(trace engine.Trace, failure int) map[string]bool {
 // it prefers calls of unpatched code, and then calls with the same subject as the failing step's first call.
 // Without a decisive call, it returns the latest call in which a line ran.
 func mainCall(calls []stepCall, failure int) int {
-	main, best := len(calls)-1, 0
+	main := len(calls) - 1
+	best := 0
 	for main > 0 && len(calls[main].Values) == 0 {
 		main--
 	}
@@ -223,7 +226,8 @@ func mainCall(calls []stepCall, failure int) int {
 			rank++
 		}
 		if call.Decisive != "" && (failure < 0 || call.step <= failure) && rank >= best {
-			main, best = i, rank
+			main = i
+			best = rank
 		}
 	}
 	return main
@@ -257,7 +261,9 @@ func chosenVersion(setup engine.Setup, patch engine.Option) engine.Option {
 }
 
 func (h *codeHunk) mark(call stepCall) {
-	h.Call, h.Step, h.IsOn = call.Call, call.step, call.isOn
+	h.Call = call.Call
+	h.Step = call.step
+	h.IsOn = call.isOn
 	for i := range h.Lines {
 		line := &h.Lines[i]
 		line.Value, line.Ran = call.Values[line.Key]

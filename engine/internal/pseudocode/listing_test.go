@@ -21,7 +21,8 @@ func TestCallsAgreeWithStates(t *testing.T) {
 			continue
 		}
 		t.Run(s.ID, func(t *testing.T) {
-			random, reached := rand.New(rand.NewPCG(1, 2)), map[string]bool{}
+			random := rand.New(rand.NewPCG(1, 2))
+			reached := map[string]bool{}
 			for i := 0; i < 80 && !t.Failed(); i++ {
 				setup, schedule := randomRun(s, s.Presets[i%len(s.Presets)].Name, random)
 				trace := engine.Replay(setup.Machine(), schedule)
@@ -57,10 +58,12 @@ func randomRun(s *engine.Scenario, preset string, random *rand.Rand) (engine.Set
 	}
 	schedule = slices.Clone(schedule[:len(schedule)-random.IntN(len(schedule)/2+1)])
 	m := setup.Machine()
-	quiet, state := engine.NewQuiet(m), engine.Replay(m, schedule).Steps[len(schedule)].State
+	quiet := engine.NewQuiet(m)
+	state := engine.Replay(m, schedule).Steps[len(schedule)].State
 	for range 20 {
 		quiet.Successors(state, random.Perm(len(m.Events())), func(event int, next engine.State) bool {
-			schedule, state = append(schedule, m.Events()[event].Event), next
+			schedule = append(schedule, m.Events()[event].Event)
+			state = next
 			return false
 		})
 	}
@@ -69,7 +72,8 @@ func randomRun(s *engine.Scenario, preset string, random *rand.Rand) (engine.Set
 
 // checkCall returns what is wrong with a call, or "". It notes the lines that ran in reached.
 func checkCall(setup engine.Setup, o observed, reached map[string]bool) string {
-	s, absent := setup.Scenario(), lineRemoved
+	s := setup.Scenario()
+	absent := lineRemoved
 	version, isOn := versionOf(setup, o.Call)
 	if !isOn {
 		version, _ = patchListing(s)

@@ -48,7 +48,8 @@ func (c *Column) note(relation Relation, slot int, name string) {
 		c.Slots[slot] = max(c.Slots[slot], relation)
 	}
 	if relation > c.Relation {
-		c.Relation, c.names = relation, nil
+		c.Relation = relation
+		c.names = nil
 	}
 	if relation == c.Relation && name != "" && !slices.Contains(c.names, name) {
 		c.names = append(c.names, name)
@@ -211,7 +212,8 @@ func (c *Column) noteUnlikeMarks(members []member, relation Relation) {
 }
 
 func lookAlike(a, b member, slot int) bool {
-	x, y := valueAt(a.Items, slot), valueAt(b.Items, slot)
+	x := valueAt(a.Items, slot)
+	y := valueAt(b.Items, slot)
 	if x.Look == scene.Absent {
 		return y.Look == scene.Absent
 	}

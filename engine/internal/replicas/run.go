@@ -129,7 +129,8 @@ func (s *Step) Dismisses(key string) bool {
 	isItem := func(m member) bool {
 		return slices.ContainsFunc(m.Items, func(item scene.Item) bool { return slices.Contains(item.Cells, m.node+"/"+key) })
 	}
-	places, isDismissed := 0, false
+	places := 0
+	isDismissed := false
 	for i, members := range s.shot.columns {
 		if slices.ContainsFunc(members, shows) {
 			places, isDismissed = places+1, s.Columns[i].Relation <= Same && slices.ContainsFunc(members, isItem)

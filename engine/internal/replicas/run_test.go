@@ -147,7 +147,9 @@ func testRandomRuns(t *testing.T, runs int) {
 }
 
 func checkSigns(f *analysis.Forecast) error {
-	signs, places, isViolated := map[string]string{}, map[string]string{}, false
+	signs := map[string]string{}
+	places := map[string]string{}
+	isViolated := false
 	for n, step := range f.Trace.Steps {
 		isViolated = isViolated || step.HasDefect()
 		drawing, _ := f.Trace.Scene(n)

@@ -33,7 +33,8 @@ func TestEachIndexCanLag(t *testing.T) {
 }
 
 func TestWordsForSeveralPlaces(t *testing.T) {
-	full, empty := scene.Data{Content: []string{"x"}}, scene.Data{Content: []string{""}}
+	full := scene.Data{Content: []string{"x"}}
+	empty := scene.Data{Content: []string{""}}
 	damaged := scene.Data{Content: full.Content, Damaged: []int{0}}
 	for _, c := range []struct {
 		name              string
@@ -52,7 +53,9 @@ func TestWordsForSeveralPlaces(t *testing.T) {
 
 // TestDataOfOtherModels has valid data of forms that no built-in report uses.
 func TestDataOfOtherModels(t *testing.T) {
-	unit, one, two := [2]string{"write", "writes"}, []string{"x"}, []string{"x", "y"}
+	unit := [2]string{"write", "writes"}
+	one := []string{"x"}
+	two := []string{"x", "y"}
 	for _, c := range []struct {
 		name string
 		a, b scene.Data

@@ -77,7 +77,8 @@ func New(s *engine.Scenario) (p Plan) {
 	p.IsDeclared = len(statements) > 0
 	p.declareEach(statements, p.declareCase)
 	patch := p.newUpgrade(patched)
-	p.Nodes, p.Sets = patch.Nodes, patch.Sets
+	p.Nodes = patch.Nodes
+	p.Sets = patch.Sets
 	p.addVersions()
 	p.declareEach(statements, p.declareWords)
 	p.addCandidates(s)

@@ -23,7 +23,8 @@ func Of(m engine.Machine) Order {
 // be -1. The order depends on nothing else, so a reader who steps into a tail still sees the rest of the same
 // tail. Callers must not modify the result.
 func (o Order) After(event int) []int {
-	count, first := len(o.twice)/2, 0
+	count := len(o.twice) / 2
+	first := 0
 	if i, isFair := slices.BinarySearch(o.twice[:count], event); isFair {
 		first = i + 1
 	}

@@ -139,7 +139,8 @@ func (d *Datanode) findEqualTask(r *Rules, c *Command) (p Place, i int) {
 // done, which is the bug of HDDS-16804.
 func (d *Datanode) dropDuplicate(r *Rules, duplicate Command) {
 	place, i := d.findEqualTask(r, &duplicate)
-	task, hasStarted := &d.commands[d.startOf(place)+i], place == Running
+	task := &d.commands[d.startOf(place)+i]
+	hasStarted := place == Running
 	if !hasStarted && task.Term == duplicate.Term && duplicate.Deadline > task.Deadline {
 		task.Marks |= Joined // Ozone has no such mark, and only the invariants read it
 	}

@@ -96,7 +96,8 @@ func (t *Reconciliation) Fetch(v *ReconcileVersion, own, peer *Replica, sender *
 	if sender.SendsBCSID && !hasBCSID { // the new field of the patch
 		t.notePeerBCSID(v, peer)
 	}
-	t.Phase, t.Covered = ReconcileRepairs, true
+	t.Phase = ReconcileRepairs
+	t.Covered = true
 	t.Equal = t.Equal && v.AdoptsEqual && t.PeerKnown && t.PeerBCSID > own.BCSID &&
 		(peer.State != Unhealthy || !v.AdoptsHealthyOnly)
 	if t.Pending() || t.Equal {
@@ -112,14 +113,20 @@ func (t *Reconciliation) Dropped(peer *Replica) int8 { return t.Tree.diff(peer.T
 // setWorklistFromDiff makes the difference to a peer's tree the worklist of the round.
 func (t *Reconciliation) setWorklistFromDiff(tree Tree) {
 	d := t.Tree.diff(tree)
-	t.Whole, t.Pull, t.Skip, t.Fix, t.Filtered, t.Equal = d.missingBlocks, d.missingChunks, d.unhealthyAtPeer, d.corruptChunks, d.filtered, d.isEqual
+	t.Whole = d.missingBlocks
+	t.Pull = d.missingChunks
+	t.Skip = d.unhealthyAtPeer
+	t.Fix = d.corruptChunks
+	t.Filtered = d.filtered
+	t.Equal = d.isEqual
 }
 
 // notePeerBCSID keeps the container BCSID that a peer has sent, if this version has the patch and so
 // reads the field.
 func (t *Reconciliation) notePeerBCSID(v *ReconcileVersion, peer *Replica) {
 	if v.SendsBCSID {
-		t.PeerKnown, t.PeerBCSID = true, peer.BCSID
+		t.PeerKnown = true
+		t.PeerBCSID = peer.BCSID
 	}
 }
 

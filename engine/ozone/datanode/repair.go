@@ -28,12 +28,14 @@ func (t *Reconciliation) BeginRepair(own, peer *Replica, fails bool, log *Teller
 	left := t.takeFromWorklist(b)
 	t.Repair = blockRepair{Active: true, Block: b, Left: left}
 	if fails || peer.State == NoReplica {
-		t.Repair.Left, t.Repair.Failed = 0, true
+		t.Repair.Left = 0
+		t.Repair.Failed = true
 		t.Skip &^= left
 		log.logGetBlockFailure(what, b)
 		return
 	}
-	t.Repair.Oracle, t.Repair.BCSID = peer.listedChunks(b), peer.Blocks[b]
+	t.Repair.Oracle = peer.listedChunks(b)
+	t.Repair.BCSID = peer.Blocks[b]
 	t.seekReadableChunk(own, log)
 }
 
@@ -69,7 +71,8 @@ func (t *Reconciliation) seekReadableChunk(own *Replica, log *Teller) {
 		i := t.Repair.Left.lowest()
 		if i%ChunksPerBlock > 0 && !own.Chunks[i-1].Listed() {
 			t.Skip &^= t.Repair.Left
-			t.Repair.Left, t.Repair.Hole = 0, true
+			t.Repair.Left = 0
+			t.Repair.Hole = true
 			log.logStopAtHole(i)
 			return
 		}
@@ -91,7 +94,8 @@ func (t *Reconciliation) ReadChunk(own, peer *Replica, fails bool, log *Teller) 
 	t.Repair.Left.remove(i)
 	if fails || peer.Chunks[i] != ChunkGood || own.fileEndsBefore(i) {
 		t.Skip &^= t.Repair.Left
-		t.Repair.Left, t.Repair.Failed = 0, true
+		t.Repair.Left = 0
+		t.Repair.Failed = true
 		log.logReadChunkFailure(i, t.Peer())
 		return
 	}
@@ -131,7 +135,8 @@ func (t *Reconciliation) PutBlock(v *ReconcileVersion, own *Replica, log *Teller
 // Reads reports whether the repair of the next block would try to read the given chunk, if no fault is injected into
 // the reads before it.
 func (t *Reconciliation) Reads(own, peer *Replica, chunk int8) bool {
-	try, mine := *t, *own
+	try := *t
+	mine := *own
 	if !try.Repair.Active {
 		try.BeginRepair(&mine, peer, false, nil)
 	}
@@ -149,7 +154,8 @@ func (t *Reconciliation) BlocksReadChunk(own, peer *Replica, from, chunk int8) e
 	if why := t.BlocksRepair(from, chunk/ChunksPerBlock); !why.Well() {
 		return why
 	}
-	try, mine := *t, *own
+	try := *t
+	mine := *own
 	if !try.Repair.Active {
 		try.BeginRepair(&mine, peer, false, nil)
 	}
@@ -166,7 +172,8 @@ func (t *Reconciliation) BlocksPutBlock(own, peer *Replica, from, block int8) en
 	if why := t.BlocksRepair(from, block); !why.Well() {
 		return why
 	}
-	try, mine := *t, *own
+	try := *t
+	mine := *own
 	if !try.Repair.Active {
 		try.BeginRepair(&mine, peer, false, nil)
 	}

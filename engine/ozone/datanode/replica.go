@@ -160,12 +160,14 @@ func (r *Replica) BlocksScan() engine.Reason {
 // replica never had is no error. Any error makes it UNHEALTHY.
 func (r *Replica) Scan(name string, rec *engine.Recorder) {
 	r.Tree = r.treeFromDisk()
-	errors, first := 0, ChunkAbsent
+	errors := 0
+	first := ChunkAbsent
 	for _, c := range r.Chunks {
 		if c == ChunkAbsent || c == ChunkGood {
 			continue
 		}
-		if errors++; errors == 1 {
+		errors++
+		if errors == 1 {
 			first = c
 		}
 		r.State = Unhealthy

@@ -22,7 +22,8 @@ func (m *Members) recordAddition(r *Rules, n int8, was Members, addsToProvider b
 		if r.Version.AddsAlways {
 			line = "always"
 		}
-		if call.Ran(line, "provider = %s", r.formatPeers(m.Provider)); !was.HasProvider {
+		call.Ran(line, "provider = %s", r.formatPeers(m.Provider))
+		if !was.HasProvider {
 			call.Decisive = line
 		}
 	}

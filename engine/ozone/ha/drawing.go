@@ -17,7 +17,9 @@ func (m *Members) DrawPeers(r *Rules, missing func(peer int8) scene.Flag) (peers
 		known := scene.Item{Text: r.nodeID(peer), Look: scene.Absent}
 		copied := known
 		if m.Nodes.Has(peer) {
-			known.ID, known.Sub, known.Look = name+"/peers/"+key, "known", scene.Memory
+			known.ID = name + "/peers/" + key
+			known.Sub = "known"
+			known.Look = scene.Memory
 		}
 		switch {
 		case m.Provider.Has(peer):
@@ -41,9 +43,11 @@ func (i *Install) Draw(r *Rules, flag scene.Flag) scene.Place {
 	case Idle:
 		item.Text = "idle"
 	case Queued:
-		item.Text, item.Look = "requested", scene.Held
+		item.Text = "requested"
+		item.Look = scene.Held
 	case Downloaded:
-		item.Text, item.Look = "downloaded", scene.Held
+		item.Text = "downloaded"
+		item.Look = scene.Held
 	case Failed:
 		item.Text = "NullPointerException"
 	case Unavailable:

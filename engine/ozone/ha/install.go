@@ -111,7 +111,10 @@ func (i *Install) Clear(r *Rules, rec *engine.Recorder) {
 }
 
 // Take records that the checkpoint, which ends at an index, has replaced the database.
-func (i *Install) Take(index int8) { i.Status, i.Index = Downloaded, index }
+func (i *Install) Take(index int8) {
+	i.Status = Downloaded
+	i.Index = index
+}
 
 // BlocksFinish returns a reason unless a downloaded checkpoint waits for the notification that
 // completes its install.

@@ -36,7 +36,8 @@ func (m *Members) createProvider(r *Rules, rec *engine.Recorder) {
 // know yet, and removes those that have left. It does not look at known members, so a later CONF entry
 // never adds a peer that only the provider lacks.
 func (m *Members) Update(r *Rules, ring, config raft.Peers, rec *engine.Recorder) {
-	added, removed := ring&^m.Raft, m.Raft&^ring
+	added := ring &^ m.Raft
+	removed := m.Raft &^ ring
 	for i := range r.Names {
 		switch n := int8(i); {
 		case added.Has(n) && n == r.Self:

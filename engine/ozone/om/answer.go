@@ -28,7 +28,8 @@ func (l Log) Due(i int8, buckets ...int8) Answer {
 	for _, b := range buckets {
 		bucket[b] = true
 	}
-	volume, answer := true, OK
+	volume := true
+	answer := OK
 	for _, e := range l[:i] {
 		answer = OK
 		switch e.Op {

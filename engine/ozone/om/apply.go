@@ -36,7 +36,8 @@ func (o *OM) Apply(r *Rules, rec *engine.Recorder) {
 		o.recordSnapshotCheck(r, e, rec)
 	}
 	if o.Waits(r) { // the patch of HDDS-17458
-		o.Waiting, o.ToGo = true, r.Version.AwaitFlushes
+		o.Waiting = true
+		o.ToGo = r.Version.AwaitFlushes
 		return
 	}
 	o.bufferResponse(r, i, o.execute(r, e, i), rec)
@@ -63,7 +64,8 @@ func (o *OM) BlocksResume(r *Rules) engine.Reason {
 func (o *OM) Resume(r *Rules, rec *engine.Recorder) {
 	i := o.Applied + 1
 	e := r.Log.At(i)
-	o.Waiting, o.ToGo = false, 0
+	o.Waiting = false
+	o.ToGo = 0
 	const ignoresCache = true
 	containsSnapshot := o.hasSnapshotInTable(r.Log.snapshotsOf(e.Bucket), ignoresCache)
 	if rec != nil {

@@ -9,7 +9,8 @@ func (o *OM) recordSnapshotCheck(r *Rules, e Entry, rec *engine.Recorder) {
 	if e.Op != DeleteBucket || o.Bucket.getFull(e.Bucket) == None {
 		return
 	}
-	call, branch := rec.Call(r.Name(), "bucketContainsSnapshot"), o.bucketContainsSnapshot(r, e.Bucket)
+	call := rec.Call(r.Name(), "bucketContainsSnapshot")
+	branch := o.bucketContainsSnapshot(r, e.Bucket)
 	_, hasMarker := o.findSnapshotsInCache(r.Log.snapshotsOf(e.Bucket))
 	switch {
 	case call.Tested("live", branch == liveInCache):
@@ -24,7 +25,8 @@ func (o *OM) recordSnapshotCheck(r *Rules, e Entry, rec *engine.Recorder) {
 		if r.Version.ReadsRawRows {
 			line = "row"
 		}
-		if call.Ran(line, "%t", branch == rowInTable); hasMarker {
+		call.Ran(line, "%t", branch == rowInTable)
+		if hasMarker {
 			call.Decisive = line
 		}
 	}
@@ -45,7 +47,8 @@ func recordLookUpInDB(r *Rules, e Entry, missing Answer, rec *engine.Recorder) {
 		return
 	}
 	call := rec.Call(r.Name(), "createOmSnapshotCheckpoint")
-	if call.Ran("db", "found"); missing != NoAnswer {
+	call.Ran("db", "found")
+	if missing != NoAnswer {
 		call.Ran("db", "%s", missing)
 		call.Decisive = "db"
 	}

@@ -92,8 +92,14 @@ func (o *OM) dropVolatileState() {
 // reloadAt drops buffers, caches and waits, and goes on from a RocksDB that has all entries through
 // the given one.
 func (o *OM) reloadAt(through int8) {
-	o.Applied, o.Swapped, o.Flushed, o.Evicted, o.Ends = through, through, through, through, 0
-	o.Waiting, o.ToGo, o.Reader = false, 0, 0
+	o.Applied = through
+	o.Swapped = through
+	o.Flushed = through
+	o.Evicted = through
+	o.Ends = 0
+	o.Waiting = false
+	o.ToGo = 0
+	o.Reader = 0
 	o.loadCaches()
 }
 

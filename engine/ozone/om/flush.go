@@ -85,9 +85,11 @@ func (o *OM) lookUpCheckpointIDs(r *Rules, e Entry) Answer {
 	if e.Op != CreateSnapshot {
 		return NoAnswer
 	}
-	volume, bucket := o.Volume.getFull(volumeV), o.Bucket.getFull(e.Bucket)
+	volume := o.Volume.getFull(volumeV)
+	bucket := o.Bucket.getFull(e.Bucket)
 	if r.Version.IDsFromDB {
-		volume, bucket = o.Volume.DB[volumeV], o.Bucket.DB[e.Bucket]
+		volume = o.Volume.DB[volumeV]
+		bucket = o.Bucket.DB[e.Bucket]
 	}
 	switch {
 	case volume == None:

@@ -72,7 +72,9 @@ func (d Drawing) LoseCache(cache scene.Place, isGone bool) scene.Place {
 	cache.Cells = append(cache.Cells, d.Cells("state")...)
 	for i := range cache.Items {
 		if item := &cache.Items[i]; isGone {
-			item.Sub, item.Term, item.Look = "not running", "", scene.Absent
+			item.Sub = "not running"
+			item.Term = ""
+			item.Look = scene.Absent
 		}
 	}
 	return cache

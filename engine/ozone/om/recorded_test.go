@@ -29,7 +29,8 @@ func recorded(t *testing.T, n *raft.Node, rule om.SnapshotRule) (states int, les
 			if !why.Well() {
 				return
 			}
-			if do(&next); !seen[next] {
+			do(&next)
+			if !seen[next] {
 				seen[next] = true
 				found = append(found, next)
 			}
@@ -78,14 +79,16 @@ func TestRecordedTake(t *testing.T) {
 	r.Hand()
 	r.Execute(n)
 	r.Conf()
-	if r.Take(om.SnapshotOverwrites); !r.Behind() || r.Read != 2 {
+	r.Take(om.SnapshotOverwrites)
+	if !r.Behind() || r.Read != 2 {
 		t.Errorf("entry 1 is not flushed, and the snapshot reads %d, want 2: %+v", r.Read, r)
 	}
 }
 
 // TestRecordedStop: what is applied again begins after the index, not after the rows.
 func TestRecordedStop(t *testing.T) {
-	n, f := fixed("c1 e e"), &om.Flow{Number: 1}
+	n := fixed("c1 e e")
+	f := &om.Flow{Number: 1}
 	var r om.Recorded
 	r.Conf()
 	for range 2 {

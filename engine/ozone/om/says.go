@@ -7,7 +7,8 @@ import (
 
 // Says returns the entry in plain words, such as "delete bucket b".
 func (e Entry) Says() string {
-	snapshot, bucket := Snapshots[e.Snapshot], Buckets[e.Bucket]
+	snapshot := Snapshots[e.Snapshot]
+	bucket := Buckets[e.Bucket]
 	switch e.Op {
 	case CreateSnapshot:
 		return "create snapshot " + snapshot

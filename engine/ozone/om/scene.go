@@ -47,7 +47,8 @@ func (o *OM) entryLook(i, last int8) scene.Look {
 
 // shortName returns the request in a few letters: "purge s1".
 func (e Entry) shortName() string {
-	snapshot, bucket := Snapshots[e.Snapshot], Buckets[e.Bucket]
+	snapshot := Snapshots[e.Snapshot]
+	bucket := Buckets[e.Bucket]
 	return [...]string{
 		CreateSnapshot: "create " + snapshot,
 		DeleteSnapshot: "delete " + snapshot,
@@ -63,9 +64,11 @@ func (e Entry) shortName() string {
 // the double buffer, and the flushed entries that the cache has yet to evict.
 func (o *OM) QueuePlaces(r *Rules, rows int) []scene.Place {
 	d := Drawing(r.Name())
-	look, hint := scene.Memory, ""
+	look := scene.Memory
+	hint := ""
 	if why := o.flushBlockedLabel(r); why != "" {
-		look, hint = scene.Held, why
+		look = scene.Held
+		hint = why
 	}
 	flushing := d.Queue(PlaceFlushing, "Flush", "buffer/ready", look, indexRange(o.Flushed+1, o.Swapped))
 	flushing.Hint = hint
@@ -138,11 +141,15 @@ func (k tableKey) cacheItem(d Drawing, c Cached) scene.Item {
 	item := scene.Item{Text: k.text, Cells: d.Cells(k.table + "-cache/" + k.cell)}
 	switch {
 	case c.Live():
-		item.Sub, item.Look = k.describe(c.Row), scene.Memory
+		item.Sub = k.describe(c.Row)
+		item.Look = scene.Memory
 	case c.Marker():
-		item.Sub, item.Term, item.Look = markerText, "Delete marker", scene.Deleted
+		item.Sub = markerText
+		item.Term = "Delete marker"
+		item.Look = scene.Deleted
 	default:
-		item.Sub, item.Look = "not cached", scene.Absent
+		item.Sub = "not cached"
+		item.Look = scene.Absent
 	}
 	return item
 }
@@ -150,7 +157,8 @@ func (k tableKey) cacheItem(d Drawing, c Cached) scene.Item {
 func (k tableKey) dbItem(d Drawing, row Row) scene.Item {
 	item := scene.Item{Text: k.text, Sub: "no row", Look: scene.Absent, Cells: d.Cells(k.table + "/" + k.cell)}
 	if row != None {
-		item.Sub, item.Look = k.describe(row), scene.Disk
+		item.Sub = k.describe(row)
+		item.Look = scene.Disk
 	}
 	return item
 }
@@ -175,17 +183,20 @@ func countText(n int, one, many string) string {
 
 // ResponsePlace draws what the OM has returned for entry i, or that it waits inside that entry.
 func (o *OM) ResponsePlace(r *Rules, i int8) scene.Place {
-	d, e := Drawing(r.Name()), r.Log.At(i)
+	d := Drawing(r.Name())
+	e := r.Log.At(i)
 	item := scene.Item{Text: o.Answers[i].String(), Cells: d.Cells("answer/" + strconv.Itoa(int(i)))}
 	switch {
 	case o.Waiting && i == o.Applied+1:
-		item.Text, item.Look = "waits for "+countText(int(o.ToGo), "flush", "flushes"), scene.Held
+		item.Text = "waits for " + countText(int(o.ToGo), "flush", "flushes")
+		item.Look = scene.Held
 		if o.ToGo == 0 {
 			item.Text = "wait is over"
 		}
 		item.Cells = append(item.Cells, d.Cells("wait")...)
 	case o.Answers[i] == NoAnswer:
-		item.Text, item.Look = "not applied yet", scene.Absent
+		item.Text = "not applied yet"
+		item.Look = scene.Absent
 	}
 	place := scene.ValuePlace(e.Op.String()+" returns", item)
 	if r.Log.hasDuplicate(e) {

@@ -7,7 +7,8 @@ import "interleave/engine"
 
 // logApplied records what Ozone logs when it applies entry i with the answer a.
 func logApplied(r *Rules, i int8, a Answer, rec *engine.Recorder) {
-	e, om := r.Log.At(i), r.Name()
+	e := r.Log.At(i)
+	om := r.Name()
 	switch {
 	case e.Op == CreateSnapshot:
 		rec.Log(om, engine.Info, "OMSnapshotCreateRequest", "Created snapshot '%s' (snapshotId='…') under path '%s'", Snapshots[e.Snapshot], e.Path())

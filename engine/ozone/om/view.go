@@ -41,11 +41,17 @@ func (o *OM) logStrip(r *Rules) engine.Table {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Says: "not applied"}
 		switch {
 		case i <= o.Flushed:
-			c.Value, c.Says, c.Slot = "flushed", "", engine.SlotDone
+			c.Value = "flushed"
+			c.Says = ""
+			c.Slot = engine.SlotDone
 		case i <= o.Applied:
-			c.Value, c.Says, c.Slot = "applied", "applied, not flushed", engine.SlotPart
+			c.Value = "applied"
+			c.Says = "applied, not flushed"
+			c.Slot = engine.SlotPart
 		case o.Waiting && i == o.Applied+1:
-			c.Value, c.Says, c.Slot = "waiting", "", engine.SlotWaiting
+			c.Value = "waiting"
+			c.Says = ""
+			c.Slot = engine.SlotWaiting
 		}
 		t.Cells = append(t.Cells, c)
 	}
@@ -74,7 +80,8 @@ func (o *OM) answerCells(r *Rules, deletes bool) []engine.Cell {
 // snapshotCheckCells returns the cells for what DeleteBucket would find now: the two lookups, and what
 // this version makes of them.
 func (o *OM) snapshotCheckCells(r *Rules, bucket int8) []engine.Cell {
-	cache, db := "-", "-"
+	cache := "-"
+	db := "-"
 	for s, of := range r.Log.snapshotsOf(bucket) {
 		switch c := o.Snapshot.Cache[s]; {
 		case of && c.Live():
@@ -158,7 +165,8 @@ func (o *OM) bucketCells(r *Rules, cache bool) []engine.Cell {
 			cells = append(cells, engine.Cell{Key: name, Label: "bucket " + name + " in RocksDB", Value: value, Says: r.Log.bucketRowText(int8(b), o.Bucket.DB[b], o.Flushed), Pinned: b == BucketB})
 			continue
 		}
-		c, value := o.Bucket.Cache[b], engine.Absent
+		c := o.Bucket.Cache[b]
+		value := engine.Absent
 		switch {
 		case c.Live():
 			value = "present"
@@ -232,7 +240,8 @@ func (o *OM) evictQueueValue() string {
 }
 
 func (o *OM) processCells(r *Rules, last int8, role string) []engine.Cell {
-	wait, reader := "-", "-"
+	wait := "-"
+	reader := "-"
 	if o.Waiting {
 		wait = strconv.Itoa(int(o.ToGo))
 	}

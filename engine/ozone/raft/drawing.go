@@ -24,7 +24,8 @@ func (n *Node) EntryID(key string, i int8) string {
 // A follower's entry slides in from the leader's log, and a leader's transaction from the node
 // "client". The caller adds what each entry is, how far it has been applied, and the marks.
 func (r *Ring) DrawLog(keys []string, x, slots int8) scene.Place {
-	n, key := &r[x], keys[x]
+	n := &r[x]
+	key := keys[x]
 	log := scene.Place{Title: "Raft log", Term: "Log", Items: make([]scene.Item, slots)}
 	for i := int8(1); i <= slots; i++ {
 		item := &log.Items[i-1]
@@ -34,7 +35,8 @@ func (r *Ring) DrawLog(keys []string, x, slots int8) scene.Place {
 			item.Look = scene.Absent
 			continue
 		}
-		item.ID, item.Uncommitted = n.EntryID(key, i), i > n.Commit
+		item.ID = n.EntryID(key, i)
+		item.Uncommitted = i > n.Commit
 		if i <= n.Purged {
 			item.Look = scene.Deleted
 		}

@@ -84,7 +84,8 @@ func (n *Node) truncate(last int8) {
 // Conf returns the members of the ring according to the node's last CONF entry, committed or not, and the members
 // before that entry. at is the index of the entry, or 0 if the log has no CONF entry.
 func (n *Node) Conf() (ring, before Peers, at int8) {
-	ring, before = n.Ring, n.Ring
+	ring = n.Ring
+	before = n.Ring
 	for i, e := range n.Entries[:n.Last] {
 		if e.Conf() {
 			ring, before, at = e.Ring, ring, int8(i+1)
@@ -136,6 +137,7 @@ func Common(x, y *Node) int8 {
 
 // isAheadOf reports whether a log is more up to date than another, as an election compares them.
 func (n *Node) isAheadOf(than *Node) bool {
-	mine, other := n.At(n.Last).Term, than.At(than.Last).Term
+	mine := n.At(n.Last).Term
+	other := than.At(than.Last).Term
 	return mine > other || mine == other && n.Last > than.Last
 }

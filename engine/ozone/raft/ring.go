@@ -101,6 +101,7 @@ func (r *Ring) Elect(x int8, reach Peers) {
 // adoptTerm makes the node a follower in a term, if that is higher than its own.
 func (n *Node) adoptTerm(term int8) {
 	if term > n.Term {
-		n.Term, n.Role = term, Follower
+		n.Term = term
+		n.Role = Follower
 	}
 }

@@ -60,11 +60,17 @@ func (r *Ring) Reset(f, index int8) {
 	n := &r[f]
 	n.truncate(0)
 	copy(n.Entries[:index], from.Entries[:index])
-	n.Last, n.Commit, n.Snapshot, n.Purged = index, index, index, index
+	n.Last = index
+	n.Commit = index
+	n.Snapshot = index
+	n.Purged = index
 }
 
 // Stop loses what is not on disk: the role and the commit index.
-func (n *Node) Stop() { n.Role, n.Commit = Follower, 0 }
+func (n *Node) Stop() {
+	n.Role = Follower
+	n.Commit = 0
+}
 
 // Resume restarts member x, whose database has the entries up to the index database. These entries count as
 // committed. If the log of x lacks any of them, the log is reset to begin after them.

@@ -90,7 +90,8 @@ func (k checker[S]) checkRun(random *rand.Rand, s S) error {
 				weights[m.Action] = float64(int(1) << random.IntN(7))
 			}
 			if wait := random.ExpFloat64() / weights[m.Action]; i == 0 || wait < soonest {
-				s, soonest = m.To, wait
+				s = m.To
+				soonest = wait
 			}
 		}
 	}

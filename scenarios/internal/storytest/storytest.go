@@ -43,7 +43,9 @@ func tellPreset(t *testing.T, s *engine.Scenario, preset string) (story string) 
 		}
 		for _, v := range step.Verdicts {
 			if at.Harm < 0 && (v.Defect() || n == trace.Len() && v.Never != "") {
-				at.Step, at.Harm, at.Rule = n, n, v.Property
+				at.Step = n
+				at.Harm = n
+				at.Rule = v.Property
 			}
 		}
 	}

@@ -281,7 +281,8 @@ func request(s *state, at engine.At, r *engine.Recorder) {
 }
 
 func (m *model) receive(s *state, at engine.At, r *engine.Recorder) {
-	to, from := at[0], at[1]
+	to := at[0]
+	from := at[1]
 	b := &s.brokers[to]
 	switch msg := s.take(r, from, to, engine.Received); msg.kind {
 	case fetch:
@@ -310,7 +311,8 @@ func (m *model) receive(s *state, at engine.At, r *engine.Recorder) {
 		s.send(r, to, from, message{kind: epochEnd, offset: end})
 	case epochEnd:
 		b.log.truncate(msg.offset)
-		b.hw, b.mustAsk = min(b.hw, b.log.end), false
+		b.hw = min(b.hw, b.log.end)
+		b.mustAsk = false
 	}
 }
 
@@ -355,7 +357,8 @@ func lostRecord(s *state) engine.Reason {
 func (m *model) diverged(s *state) engine.Reason {
 	for i := range m.n {
 		for j := range i {
-			a, b := s.brokers[j], s.brokers[i]
+			a := s.brokers[j]
+			b := s.brokers[i]
 			for offset := range int(min(a.hw, b.hw)) {
 				if a.log.records[offset] != b.log.records[offset] {
 					return engine.Because("b{0} and b{1} have different records at offset {2} @ b{0}/log b{1}/log", j+1, i+1, offset)

@@ -40,7 +40,8 @@ type Collection interface {
 // Its cell is "role".
 func (c *Card) Role(role string, leads bool) {
 	c.addCell("role", "role", role)
-	c.node.Role, c.node.Leads = role, leads
+	c.node.Role = role
+	c.node.Leads = leads
 }
 
 // Value shows one value beside its title. A bool is "yes" or "no". Pages show a struct without a
@@ -58,16 +59,19 @@ func (c *Card) Value(key, title string, value any) *Place {
 // from "key/0" on. An item is shown by its String method, and an ending in parentheses becomes its
 // second line: "m1 (epoch 0)". An item slides to the place that has the same text in the next step.
 func (c *Card) Slots(key, title string, items Collection, look scene.Look) *Place {
-	place, table := scene.Place{Title: title}, engine.Table{Key: key, Title: title}
+	place := scene.Place{Title: title}
+	table := engine.Table{Key: key, Title: title}
 	texts := items.texts()
 	shown := texts
 	if c.isDrawn {
 		shown = items.pageTexts()
 	}
 	for i := range items.capacity() {
-		item, value := scene.Item{Text: engine.Empty, Look: scene.Absent}, engine.Empty
+		item := scene.Item{Text: engine.Empty, Look: scene.Absent}
+		value := engine.Empty
 		if i < len(texts) {
-			value, item.Look = texts[i], look
+			value = texts[i]
+			item.Look = look
 			item.Text, item.Sub = splitDetail(shown[i])
 			c.assignItemID(&item, value, place.Items)
 		}
@@ -91,7 +95,8 @@ func (c *Card) Log(key, title string, entries Collection, committed, applied, fl
 	data := scene.Data{Kind: scene.Entries, Position: int(committed), Unit: [2]string{"entry", "entries"}}
 	data.Content = scene.Contents(p.place.Items)
 	for i := range p.place.Items {
-		item, index := &p.place.Items[i], int8(i+1)
+		item := &p.place.Items[i]
+		index := int8(i + 1)
 		switch {
 		case item.Look == scene.Absent:
 			item.Text = ""
@@ -302,7 +307,9 @@ func slotsAsValue(slots scene.Place) scene.Place {
 	}
 	all.Text = strings.Join(texts, "; ")
 	place := scene.ValuePlace(slots.Title, all)
-	place.Term, place.Hint, place.Essential = slots.Term, slots.Hint, slots.Essential
+	place.Term = slots.Term
+	place.Hint = slots.Hint
+	place.Essential = slots.Essential
 	return place
 }
 

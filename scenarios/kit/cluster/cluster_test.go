@@ -79,7 +79,8 @@ func replay(u engine.Setup, codes string) engine.Trace {
 
 // heard returns all that n2 can have received once no message is in flight. It asks the guards alone.
 func heard(m engine.Machine) string {
-	ends, seen := map[string]bool{}, map[engine.State]bool{}
+	ends := map[string]bool{}
+	seen := map[engine.State]bool{}
 	for queue := []engine.State{m.Start()}; len(queue) > 0; queue = queue[1:] {
 		if s := queue[0].(talkState); s.InFlight(0, 1) == 0 {
 			ends[strings.ReplaceAll(s.Node(1).heard.String(), ", ", "")] = true
@@ -124,7 +125,8 @@ func TestLintAndScenes(t *testing.T) {
 
 func TestOnlyDeclaredFaultsHaveEvents(t *testing.T) {
 	s := talk(nil)
-	s.Settings, s.Setups = nil, nil
+	s.Settings = nil
+	s.Setups = nil
 	for _, e := range kit.Ready(s).Events() {
 		if e.Action != "receive" {
 			t.Errorf("without settings there is %s", e.Event)
@@ -145,7 +147,8 @@ func TestCrashKeepsWhatSurvives(t *testing.T) {
 
 func TestTransitsFollowEachMessage(t *testing.T) {
 	u := talkSetup(t, "all", func(s *talkSpec) {
-		s.Init, s.Connections = nil, true
+		s.Init = nil
+		s.Connections = true
 		s.Steps = []talkStep{{Name: "send", Key: "s", Label: "{0} sends {1}", With: []engine.Arg{{Name: "4", Short: "4", N: 4}, {Name: "5", Short: "5", N: 5}},
 			Do: func(t talkTurn) { t.Broadcast(t.Arg) }}}
 	})
@@ -190,7 +193,8 @@ func TestOneCallMakesCellAndPlace(t *testing.T) {
 		}
 	}
 	drawing, _ := run.Scene(2)
-	heard, inbox := drawing.Node("n2").Place("Heard"), drawing.Node("n2").Place("On its way here")
+	heard := drawing.Node("n2").Place("Heard")
+	inbox := drawing.Node("n2").Place("On its way here")
 	if heard.Items[0].Flag != scene.Harm || heard.Items[1].Flag != scene.NoFlag || heard.Marks[0].Flag != scene.Cause || len(inbox.Items) != 1 || inbox.Items[0].From != "n1" {
 		t.Errorf("n2 has %+v and %+v", heard, inbox)
 	}
@@ -210,7 +214,9 @@ func TestMistakesAreNamed(t *testing.T) {
 		"the link from n1 to n2 is full with 4 of 4 messages":                 step(talkStep{Name: "flood", Key: "f", Do: flood}),
 		"the link from n1 to n2 is full with 2 of 2 messages":                 func(s *talkSpec) { s.LinkCapacity = 0 },
 		"has no room, since 16 messages are in flight": func(s *talkSpec) {
-			s.Size, s.LinkCapacity, s.Steps = 3, 16, []talkStep{{Name: "flood", Key: "f", On: talkers[:1], Do: flood}}
+			s.Size = 3
+			s.LinkCapacity = 16
+			s.Steps = []talkStep{{Name: "flood", Key: "f", On: talkers[:1], Do: flood}}
 		},
 		`the step flood has the key "x"`:                     step(talkStep{Name: "flood", Key: "x", Do: flood}),
 		"two actions are called crash":                       step(talkStep{Name: "crash", Key: "c", Do: flood}),
@@ -249,7 +255,8 @@ func TestListAndSetAgainstSlices(t *testing.T) {
 	var set cluster.Set[padded, [4]padded]
 	var want []padded
 	for range 2000 {
-		item, i := padded{int8(random.IntN(3)) - 1, int32(random.IntN(2))}, random.IntN(len(want)+1)
+		item := padded{int8(random.IntN(3)) - 1, int32(random.IntN(2))}
+		i := random.IntN(len(want) + 1)
 		switch op := random.IntN(4); {
 		case op < 2 && len(want) < 4:
 			list.Insert(int8(i), item)

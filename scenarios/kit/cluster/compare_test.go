@@ -29,7 +29,8 @@ type (
 )
 
 func onCluster(u engine.Setup) engine.Machine {
-	elections, usesEpochs := int8(kit.NumberOf(u, "elections")), u.Is("b1", "epochs")
+	elections := int8(kit.NumberOf(u, "elections"))
+	usesEpochs := u.Is("b1", "epochs")
 	follow := func(t logTurn) {
 		if t.I != t.Shared.leader && usesEpochs {
 			t.Me.mustAsk = t.Me.log.Len() > 0
@@ -53,7 +54,8 @@ func onCluster(u engine.Setup) engine.Machine {
 			}, Do: func(t logTurn) {
 				t.Shared.leader, t.Shared.epoch, t.Me.mustAsk = t.I, t.Shared.epoch+1, false
 				for i := range t.Size() {
-					if t.Shared.inSync[i] = t.Shared.inSync[i] && !t.IsDown(i); !t.IsDown(i) {
+					t.Shared.inSync[i] = t.Shared.inSync[i] && !t.IsDown(i)
+					if !t.IsDown(i) {
 						follow(t.As(i))
 					}
 				}
@@ -115,7 +117,8 @@ func logReceive(t logTurn, from int8, m message) {
 		t.Send(from, message{kind: epochEnd, offset: end})
 	default:
 		b.log.Truncate(m.offset)
-		b.hw, b.mustAsk = min(b.hw, b.log.Len()), false
+		b.hw = min(b.hw, b.log.Len())
+		b.mustAsk = false
 	}
 }
 
@@ -158,7 +161,8 @@ func logSetup(words string) engine.Setup {
 func TestSameSearchAsByHand(t *testing.T) {
 	for _, words := range []string{"", "b*=epochs", "losses=1", "brokers=3", "brokers=3 b*=epochs losses=1"} {
 		u := logSetup(words)
-		got, want := explore.Search(t.Context(), onCluster(u), explore.Options{}), explore.Search(t.Context(), byHand(u), explore.Options{})
+		got := explore.Search(t.Context(), onCluster(u), explore.Options{})
+		want := explore.Search(t.Context(), byHand(u), explore.Options{})
 		if !got.Complete || enginetest.Found(got) != enginetest.Found(want) {
 			t.Errorf("%q: %s, but by hand %s", words, enginetest.Found(got), enginetest.Found(want))
 		}

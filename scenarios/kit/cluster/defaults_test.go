@@ -65,7 +65,8 @@ func replayBare(t *testing.T, change func(*bareSpec), events string) engine.Trac
 func TestOnlyPagesGetDerivedWords(t *testing.T) {
 	run := replayBare(t, func(*bareSpec) {}, "c1-2.d2-1")
 	drawing, _ := run.Scene(1)
-	n1, inbox := drawing.Nodes[1], drawing.Nodes[2].Places[2].Items[0]
+	n1 := drawing.Nodes[1]
+	inbox := drawing.Nodes[2].Places[2].Items[0]
 	cell := func(key string) string {
 		c, _ := run.View(1).Cell(key)
 		return c.Said()
@@ -126,12 +127,16 @@ func TestOversights(t *testing.T) {
 	inWindow := func(*cluster.State[bareNode, bareNote, bool], int8) bool { return true }
 	for want, change := range map[string]func(*bareSpec){
 		"": func(s *bareSpec) {
-			s.Timeline.Names, s.Timeline.Values = map[string]string{"receive": "Receives"}, []engine.MainValue{{Key: "log/0"}}
+			s.Timeline.Names = map[string]string{"receive": "Receives"}
+			s.Timeline.Values = []engine.MainValue{{Key: "log/0"}}
 			s.Timeline.Window, s.Timeline.InWindow, s.Timeline.Nodes = "always", inWindow, s.Nodes
 		},
 		`action "caught-up"`: func(s *bareSpec) { s.Timeline.Names = map[string]string{"caught-up": "Catches up"} },
 		`cell "log"`:         func(s *bareSpec) { s.Timeline.Values = []engine.MainValue{{Key: "log"}} },
-		"InWindow and Nodes": func(s *bareSpec) { s.Timeline.Window, s.Timeline.InWindow = "always", inWindow },
+		"InWindow and Nodes": func(s *bareSpec) {
+			s.Timeline.Window = "always"
+			s.Timeline.InWindow = inWindow
+		},
 	} {
 		s := kit.Ready(bare(change))
 		if got := s.Oversights(); s.Mistakes != nil || len(got) != min(len(want), 1) || !strings.Contains(strings.Join(got, ""), want) {
@@ -140,7 +145,8 @@ func TestOversights(t *testing.T) {
 	}
 	for name, want := range map[string]int{"fixed": 1, "patched": 0} {
 		s := bare(func(*bareSpec) {})
-		s.Switches, s.Setups = kit.Versions(kit.Replicas("n", 2), engine.Option{Key: "old"}, engine.Option{Key: "new"}), []engine.NamedSetup{{Name: name, Set: "n*=new"}}
+		s.Switches = kit.Versions(kit.Replicas("n", 2), engine.Option{Key: "old"}, engine.Option{Key: "new"})
+		s.Setups = []engine.NamedSetup{{Name: name, Set: "n*=new"}}
 		if got := kit.Ready(s).Oversights(); len(got) != want {
 			t.Errorf("with the setup %s, the oversights are %q", name, got)
 		}

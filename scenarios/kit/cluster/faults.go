@@ -54,7 +54,8 @@ func budgetsOf(u engine.Setup) (b budgets) {
 		b[f] = -1
 		if slices.ContainsFunc(u.Scenario().Settings, func(sw engine.Switch) bool { return sw.Key == kind.key }) {
 			n := kit.NumberOf(u, kind.key)
-			if b[f] = int8(n); n < 0 || int(b[f]) != n {
+			b[f] = int8(n)
+			if n < 0 || int(b[f]) != n {
 				panic(fmt.Sprintf("the setting %s is %d: a budget is 0 to 127", kind.key, n))
 			}
 		}

@@ -119,7 +119,8 @@ func (s *Set[T, A]) Add(member T) {
 	if s.Has(member) {
 		return
 	}
-	i, members := int8(0), s.Members()
+	i := int8(0)
+	members := s.Members()
 	for i < s.Len() && compareValues(reflect.TypeFor[T](), unsafe.Pointer(&members[i]), unsafe.Pointer(&member)) < 0 {
 		i++
 	}

@@ -19,7 +19,9 @@ func (c *builder[N, M, G]) addNetwork() {
 		return
 	}
 	receive := c.linkAction("receive", "d", "{0} receives a message from {1}", "%[1]s receives “%[3]s” from %[2]s", "")
-	receive.Fair, receive.Group, receive.Sign = true, engine.GroupLog, ""
+	receive.Fair = true
+	receive.Group = engine.GroupLog
+	receive.Sign = ""
 	receive.Unless = func(s *State[N, M, G], at engine.At) engine.Reason {
 		if s.down[at[0]] {
 			return engine.Because(isDown)
@@ -101,7 +103,8 @@ func (c *builder[N, M, G]) addDuplicates() {
 	duplicate.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
 		s.used[duplicates]++
 		first, n := s.findMessagesOn(linkOfEvent(at))
-		t, e := c.newTurn(s, at, r), s.inFlight.At(first)
+		t := c.newTurn(s, at, r)
+		e := s.inFlight.At(first)
 		t.insertMessage(first, n, e)
 		t.recordTransit(e, engine.Duplicated)
 	}
@@ -138,7 +141,8 @@ func (c *builder[N, M, G]) initialTransits(s *State[N, M, G]) (all []engine.Tran
 // number of states. Unless that search covers the whole setup, every node counts as a receiver.
 func (c *builder[N, M, G]) findReceivers(start State[N, M, G]) (receives [MaxNodes]bool) {
 	const maxStates = 2000
-	seen, queue := map[State[N, M, G]]bool{start: true}, []State[N, M, G]{start}
+	seen := map[State[N, M, G]]bool{start: true}
+	queue := []State[N, M, G]{start}
 	failure := engine.Contain(func() {
 		for ; len(queue) > 0 && len(seen) <= maxStates && slices.Contains(receives[:c.Size], false); queue = queue[1:] {
 			for _, e := range queue[0].inFlight.Items() {

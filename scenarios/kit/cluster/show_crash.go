@@ -32,7 +32,8 @@ func (all crashEffects) wipes(p part) bool { return all[p].changes && !all[p].su
 // notePlace records how a crash has changed a place. A log that only loses its end counts as surviving. So
 // does a place with an item that the author has drawn on disk.
 func (all crashEffects) notePlace(before, after *Place) {
-	changes, title := !before.holdsSameAs(after), after.place.Title
+	changes := !before.holdsSameAs(after)
+	title := after.place.Title
 	if was, is := before.place.Data, after.place.Data; was != nil && is != nil {
 		changes = changes || is.Kind == scene.Store && was.Position != is.Position
 		for i := range min(len(was.Progress), len(is.Progress)) {
@@ -48,7 +49,9 @@ func (all crashEffects) notePlace(before, after *Place) {
 // alone cannot tell a wiped value from one that was zero anyway.
 func (c *builder[N, M, G]) findCrashEffects(start State[N, M, G]) crashEffects {
 	const runs, maxEvents = 50, 80
-	effects, tried, pick := crashEffects{}, map[N]bool{}, uint32(0)
+	effects := crashEffects{}
+	tried := map[N]bool{}
+	pick := uint32(0)
 	for range runs {
 		_ = engine.Contain(func() { // a search reports a panic
 			for n, next := 0, []State[N, M, G]{start}; n <= maxEvents && len(next) > 0; n++ {

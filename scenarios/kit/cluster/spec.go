@@ -283,7 +283,9 @@ func expandLabel(label string, each [][]engine.Arg, at engine.At) string {
 
 // appendEffectClauses tries an effect on a copy of the state, and adds its clauses to the words.
 func (c *builder[N, M, G]) appendEffectClauses(words engine.Words, s State[N, M, G], at engine.At, do func(Turn[N, M, G])) engine.Words {
-	env, silent, t := c.env, s, c.newTurn(&s, at, nil)
+	env := c.env
+	silent := s
+	t := c.newTurn(&s, at, nil)
 	env.sentence = &sentence{text: words.Sentence, subject: at[0], names: c.Names}
 	t.env = &env
 	if f := engine.Contain(func() { do(t) }); f == nil {

@@ -135,7 +135,9 @@ func (t Turn[N, M, G]) Broadcast(m M) {
 // IsTalkingTo reports whether a message is on its way between the acting node and another one. A
 // guard uses it to allow one request at a time, and a retry once that or its answer is lost.
 func (t Turn[N, M, G]) IsTalkingTo(peer int8) bool {
-	out, in, all := linkOf(t.I, peer), linkOf(peer, t.I), t.inFlight.Items()
+	out := linkOf(t.I, peer)
+	in := linkOf(peer, t.I)
+	all := t.inFlight.Items()
 	for i := range all {
 		if all[i].link == out || all[i].link == in {
 			return true
@@ -217,5 +219,6 @@ func (s *sentence) addClause(node int8, name, clause string, numbers []int8) {
 	} else {
 		s.text += "; " + name + " "
 	}
-	s.text, s.subject = s.text+engine.Because(clause, wide...).Say(s.names), node
+	s.text = s.text + engine.Because(clause, wide...).Say(s.names)
+	s.subject = node
 }

@@ -14,10 +14,12 @@ const maxAlignedRows = 14
 // drawAligned draws the aligned columns, which compare the processes of a trace. It stops before the column that
 // would exceed maxAlignedRows. It returns the y below the drawing, and the columns that it has drawn.
 func (p *pen) drawAligned(y int, s subject, nodes []scene.Node) (int, []scene.AlignedColumn) {
-	all, rows := s.stage.Scene.Aligned, 0
+	all := s.stage.Scene.Aligned
+	rows := 0
 	for i, column := range all {
 		holders := slices.DeleteFunc(slices.Clone(nodes), func(n scene.Node) bool { return column.Rows[n.Key] == nil })
-		if rows += len(holders); i > 0 && rows > maxAlignedRows {
+		rows += len(holders)
+		if i > 0 && rows > maxAlignedRows {
 			return y, all[:i]
 		}
 		y = p.drawAlignedColumn(y, s, column, holders) + gap
@@ -35,14 +37,16 @@ func (p *pen) drawAlignedColumn(y int, s subject, column scene.AlignedColumn, no
 		for i, slot := range column.Slots {
 			head := style{regular, smallest, dim}
 			if slot.Relation == scene.Differs {
-				head, slot.Name = style{bold, smallest, violet}, "≠ "+slot.Name
+				head = style{bold, smallest, violet}
+				slot.Name = "≠ " + slot.Name
 			}
 			p.drawCentred(placesLeft+i*each, y-4, each-gap/2, head, slot.Name)
 		}
 		y += titleHeight - 6
 	}
 	for _, n := range nodes {
-		texts, height := make([][]string, len(column.Slots)), rowHeight
+		texts := make([][]string, len(column.Slots))
+		height := rowHeight
 		for i, v := range column.Rows[n.Key] {
 			texts[i] = p.alignedLines(each-3*gap/2, column.IsSequence, v)
 			height = max(height, len(texts[i])*valueStyle.lineHeight()+gap)
@@ -73,10 +77,12 @@ func (p *pen) alignedLines(room int, isEntry bool, v scene.AlignedValue) []strin
 
 // drawAlignedValue draws a value in the colours of the page. The value has a border if the step has changed it.
 func (p *pen) drawAlignedValue(b box, slot scene.AlignedSlot, v scene.AlignedValue, lines []string) {
-	inside, letters := memoryFill, valueStyle
+	inside := memoryFill
+	letters := valueStyle
 	switch {
 	case v.IsAbsent:
-		inside, letters.colour = paper, dim
+		inside = paper
+		letters.colour = dim
 	case slot.IsFold:
 		inside = plainFill
 	case slot.Relation == scene.Differs:

@@ -84,7 +84,8 @@ type subject struct {
 }
 
 func newSubject(page *stepview.Page) subject {
-	setup, told := page.Run.Setup(), page.Telling()
+	setup := page.Run.Setup()
+	told := page.Telling()
 	s := subject{scenario: setup.Scenario(), title: page.Heading, headline: told.Banner, stage: page.Run.Stage(), step: told.Step, actor: told.Actor, credit: told.Credit}
 	s.notices = s.scenario.Warnings
 	if s.scenario.Issue != s.title {
@@ -117,7 +118,8 @@ func newSubject(page *stepview.Page) subject {
 
 // describeOutcome returns the words of the box that the page has selected.
 func describeOutcome(story *export.Narrative) export.NarrativeRemark {
-	own, title := story.Outcome(), "What can happen"
+	own := story.Outcome()
+	title := "What can happen"
 	if story.Guide.GivesEndings {
 		title = "How this run ends"
 	}
@@ -126,7 +128,8 @@ func describeOutcome(story *export.Narrative) export.NarrativeRemark {
 
 // Draw renders the state of a step page as a PNG, below the warnings of its file and the notices about its link.
 func Draw(page *stepview.Page, notices ...string) ([]byte, error) {
-	s, p := newSubject(page), newPen()
+	s := newSubject(page)
+	p := newPen()
 	s.notices = slices.Concat(s.notices, notices)
 	needed := p.drawSubject(s, 0)
 	height := max(leastHeight, needed)
@@ -166,9 +169,12 @@ func (p *pen) drawSubject(s subject, spare int) int {
 // of their own.
 func (p *pen) drawTitleLine(y int, s subject) int {
 	const room = width - 2*margin
-	label, where, below := style{regular, 19, dim}, fmt.Sprint("Step ", s.step), s.versions
+	label := style{regular, 19, dim}
+	where := fmt.Sprint("Step ", s.step)
+	below := s.versions
 	if withVersions := fmt.Sprintf("%s · step %d", s.versions, s.step); s.versions != "" && p.measure(label, withVersions) <= room/2 {
-		where, below = withVersions, ""
+		where = withVersions
+		below = ""
 	}
 	p.drawLine(margin, y, room-p.measure(label, where)-4*gap, label, s.title)
 	p.drawLine(width-margin-p.measure(label, where), y, room, label, where)
@@ -177,7 +183,8 @@ func (p *pen) drawTitleLine(y int, s subject) int {
 
 // drawHeadline draws the sign and the headline, and returns the y below them.
 func (p *pen) drawHeadline(y int, b export.NarrativeBanner) int {
-	large, x := style{bold, 30, ink}, margin
+	large := style{bold, 30, ink}
+	x := margin
 	if !b.IsOutcome {
 		y = p.drawParagraph(x, y, width-margin-x, 4, large, b.Text)
 		return p.drawParagraph(x, y, width-margin-x, 3, style{regular, 20, toneColour(b.Tone)}, strings.TrimSpace(b.Mark+" "+b.Line))

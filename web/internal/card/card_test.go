@@ -27,8 +27,10 @@ import (
 
 // TestOnlyAFailureIsExplained compares the failure with the step before it, and with a chapter's preview of it.
 func TestOnlyAFailureIsExplained(t *testing.T) {
-	all, fail := []*engine.Scenario{hdds17458.Scenario()}, func(f *engine.Failure) { t.Error(f) }
-	where, cache := places.New("", all, fail), replays.New()
+	all := []*engine.Scenario{hdds17458.Scenario()}
+	fail := func(f *engine.Failure) { t.Error(f) }
+	where := places.New("", all, fail)
+	cache := replays.New()
 	for query, want := range map[string][]fix.Tone{
 		"k=15&p=report":           {fix.Warning, fix.Good, fix.Good},
 		"k=14&p=report":           nil,
@@ -59,7 +61,8 @@ func TestOnlyAFailureIsExplained(t *testing.T) {
 
 // TestFailureOutsideTheTableIsDrawn looks for the solid red of a client's read, which no other part has in that size.
 func TestFailureOutsideTheTableIsDrawn(t *testing.T) {
-	all, fail := []*engine.Scenario{hdds17579.Scenario()}, func(f *engine.Failure) { t.Error(f) }
+	all := []*engine.Scenario{hdds17579.Scenario()}
+	fail := func(f *engine.Failure) { t.Error(f) }
 	where := places.New("", all, fail)
 	at, _ := places.PictureRun(where, all[0])
 	s := newSubject(stepview.NewRun(where, replays.New(), at, fail).Page("", page.ShortForm{}))
@@ -76,7 +79,8 @@ func subjectOf(t *testing.T, query string) subject {
 
 func subjectIn(t *testing.T, s *engine.Scenario, query string) subject {
 	t.Helper()
-	all, fail := []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) }
+	all := []*engine.Scenario{s}
+	fail := func(f *engine.Failure) { t.Error(f) }
 	at, err := address.Parse(all, "/s/"+s.ID, query)
 	if err != nil {
 		t.Fatal(err)

@@ -119,7 +119,8 @@ func (p *pen) wrap(room, mostLines int, s style, text string) (lines []string) {
 
 // twoLineWidth returns the least room in which a text takes two lines, with no word cut.
 func (p *pen) twoLineWidth(s style, text string) int {
-	words, least := strings.Fields(firstLetters(text)), p.measure(s, text)
+	words := strings.Fields(firstLetters(text))
+	least := p.measure(s, text)
 	for i := 1; i < len(words); i++ {
 		if !strings.Contains("▲✕✓↺+", words[i-1]) { // a sign stays with its word
 			least = min(least, max(p.measure(s, strings.Join(words[:i], " ")), p.measure(s, strings.Join(words[i:], " "))))

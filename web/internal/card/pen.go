@@ -44,7 +44,8 @@ func (p *pen) fill(b box, radius int, c color.Color) {
 		draw.Draw(p.img, b.pixels(), image.NewUniform(c), image.Point{}, draw.Src)
 		return
 	}
-	w, h := float32(b.width*density), float32(b.height*density)
+	w := float32(b.width * density)
+	h := float32(b.height * density)
 	r := min(float32(radius*density), w/2, h/2)
 	k := 0.448 * r // the control points of a quarter circle lie this far from the corner
 	p.fillPath(b.pixels(), c, func(z *vector.Rasterizer) {
@@ -93,7 +94,8 @@ func (p *pen) fillCross(square image.Rectangle, c color.Color) {
 
 // fillPath fills what outline draws, with its origin at the corner of a rectangle of pixels.
 func (p *pen) fillPath(within image.Rectangle, c color.Color, outline func(*vector.Rasterizer)) {
-	mask, z := image.NewAlpha(image.Rectangle{Max: within.Size()}), vector.NewRasterizer(within.Dx(), within.Dy())
+	mask := image.NewAlpha(image.Rectangle{Max: within.Size()})
+	z := vector.NewRasterizer(within.Dx(), within.Dy())
 	outline(z)
 	z.Draw(mask, mask.Bounds(), image.Opaque, image.Point{})
 	draw.DrawMask(p.img, within, image.NewUniform(c), image.Point{}, mask, image.Point{}, draw.Over)

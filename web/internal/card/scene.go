@@ -210,7 +210,8 @@ func (p *pen) drawName(y int, s subject, n scene.Node) {
 
 // drawTitle draws the title of a place, and a remark if that fits beside it. It reports whether it does.
 func (p *pen) drawTitle(x, y, room int, title, remark string, colour color.RGBA) bool {
-	used, small := p.drawLine(x, y, room, style{bold, 18, ink}, title)+gap, style{regular, smallest, colour}
+	used := p.drawLine(x, y, room, style{bold, 18, ink}, title) + gap
+	small := style{regular, smallest, colour}
 	if remark != "" && p.measure(small, remark) > room-used {
 		return false
 	}
@@ -227,7 +228,8 @@ func (p *pen) drawRow(x, y, room int, isLog bool, place scene.Place) int {
 		p.drawItem(box{x, y, room, itemHeight}, scene.Item{Text: "empty", Look: scene.Absent})
 	}
 	for first := 0; first < len(place.Items); {
-		item, end := place.Items[first], first+1
+		item := place.Items[first]
+		end := first + 1
 		if isLog {
 			_, end = stretchAround(place.Items, first)
 		}
@@ -255,7 +257,8 @@ func (p *pen) drawRow(x, y, room int, isLog bool, place scene.Place) int {
 
 func (p *pen) drawItem(b box, item scene.Item) {
 	inside, letters := itemColours(item)
-	text, sub := item.Text, strings.TrimSpace(item.Sub)
+	text := item.Text
+	sub := strings.TrimSpace(item.Sub)
 	switch p.fill(b, radius, inside); item.Flag {
 	case scene.Harm:
 		text = "✕ " + text
@@ -268,7 +271,9 @@ func (p *pen) drawItem(b box, item scene.Item) {
 	case alsoHarm, alsoCause:
 		p.fillDashed(b, radius, letters)
 	}
-	main, small, room := style{regular, 20, letters}, style{regular, smallest, letters}, b.width-gap
+	main := style{regular, 20, letters}
+	small := style{regular, smallest, letters}
+	room := b.width - gap
 	if hasBadge(item) {
 		main.typeface = bold
 	}
@@ -276,7 +281,9 @@ func (p *pen) drawItem(b box, item scene.Item) {
 		main.size--
 	}
 	if lines := p.wrap(room, 2, main, text); len(lines) == 2 { // the value matters more than its remark
-		text, sub, small = lines[0], lines[1], main
+		text = lines[0]
+		sub = lines[1]
+		small = main
 	}
 	if p.measure(small, sub) > room && small != main {
 		sub = ""

@@ -47,7 +47,9 @@ func TestDifferentValuesLookDifferent(t *testing.T) {
 		{`"` + long + `a"`, `"` + long + `b"`},
 	} {
 		p := newPen()
-		first, second, again := drawValue(t, p, pair[0]), drawValue(t, p, pair[1]), drawValue(t, p, pair[0])
+		first := drawValue(t, p, pair[0])
+		second := drawValue(t, p, pair[1])
+		again := drawValue(t, p, pair[0])
 		if bytes.Equal(first, second) || !bytes.Equal(first, again) {
 			t.Errorf("%.40s looks like %.40s, or not like itself", pair[0], pair[1])
 		}

@@ -36,11 +36,13 @@ func (p *pen) drawStrip(y int, name string, entries []stripEntry) int {
 		return y
 	}
 	p.drawLine(margin, y+1, nameWidth-gap, style{bold, 22, ink}, name)
-	x, small := left, style{regular, smallest, dim}
+	x := left
+	small := style{regular, smallest, dim}
 	for _, e := range entries {
 		strong := style{bold, smallest, e.colour}
 		if x > left && x+p.measure(small, e.title+e.hint)+p.measure(strong, e.value)+2*gap > right {
-			x, y = left, y+lineHeight
+			x = left
+			y = y + lineHeight
 		}
 		if x == left {
 			p.fill(box{placesLeft, y, placesRoom, lineHeight}, radius, paper)

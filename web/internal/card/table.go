@@ -31,7 +31,8 @@ func signColour(sign string) color.RGBA {
 // fits in one band: first diverged columns, then answers that the step has changed, then the columns of the page's
 // first band.
 func chooseBands(columns []stage.Column, room stage.Em) (bands [][]stage.Column) {
-	isChosen, used := map[string]bool{}, stage.Em(0)
+	isChosen := map[string]bool{}
+	used := stage.Em(0)
 	take := func(room stage.Em, matters func(stage.Column) bool) {
 		for _, c := range columns {
 			if matters(c) && !isChosen[c.Key] && (used == 0 || used+c.Width <= room) {
@@ -91,9 +92,11 @@ func (p *pen) fitColumn(c stage.Column) stage.Column {
 // slotWidth returns the least width of the slot of item i. In a log, equal neighbours are drawn as one box, so they
 // divide the width of their text between them.
 func (p *pen) slotWidth(c stage.Column, items []scene.Item, i int) int {
-	text, letters := items[i].Text, style{regular, smallest, ink}
+	text := items[i].Text
+	letters := style{regular, smallest, ink}
 	if hasBadge(items[i]) {
-		text, letters.typeface = "▲ "+text, bold
+		text = "▲ " + text
+		letters.typeface = bold
 	}
 	need := p.twoLineWidth(letters, text) + 3*gap/2
 	switch {
@@ -111,7 +114,8 @@ func stretchAround(entries []scene.Item, i int) (first, end int) {
 	isAlike := func(other scene.Item) bool {
 		return other.Text == entries[i].Text && other.Look == entries[i].Look && other.Flag == entries[i].Flag
 	}
-	first, end = i, i+1
+	first = i
+	end = i + 1
 	for first > 0 && isAlike(entries[first-1]) {
 		first--
 	}
@@ -168,7 +172,8 @@ func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage
 	}
 	bands := chooseBands(columns, bandRoom)
 	for _, band := range bands {
-		edges, total := []int{placesLeft}, widthOf(band)
+		edges := []int{placesLeft}
+		total := widthOf(band)
 		for i := range band {
 			edges = append(edges, placesLeft+int((placesRoom+2*gap)*widthOf(band[:i+1])/total))
 		}
@@ -193,10 +198,12 @@ func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage
 // All heads stand on one line, which the sign of a column without heads may share.
 func (p *pen) drawCaptions(y int, edges []int, band []stage.Column) int {
 	roomOf := func(i int) int { return edges[i+1] - edges[i] - 2*gap }
-	headsTop, bottom := y+titleHeight, y
+	headsTop := y + titleHeight
+	bottom := y
 	for i, c := range band {
 		below := p.drawTitleAndSign(edges[i], y, roomOf(i), c)
-		if bottom = max(bottom, below); hasHeads(c) {
+		bottom = max(bottom, below)
+		if hasHeads(c) {
 			headsTop = max(headsTop, below)
 		}
 	}
@@ -223,7 +230,8 @@ func hasHeads(c stage.Column) bool {
 
 // drawHeads draws the names of a column's slots, and returns the y below them.
 func (p *pen) drawHeads(x, y, room int, c stage.Column) int {
-	small, each := style{regular, smallest, dim}, room/len(c.Heads)
+	small := style{regular, smallest, dim}
+	each := room / len(c.Heads)
 	isCrowded := slices.ContainsFunc(c.Heads, func(head string) bool { return p.measure(small, head) > each-gap })
 	mostLines := 1
 	for i, head := range c.Heads {

@@ -52,7 +52,8 @@ func TestColumnHoldsItsLongestWord(t *testing.T) {
 }
 
 func TestLogEndsAtItsLastEntry(t *testing.T) {
-	entry, free := scene.Item{Text: "stored"}, scene.Item{Look: scene.Absent}
+	entry := scene.Item{Text: "stored"}
+	free := scene.Item{Look: scene.Absent}
 	log := newPen().fitColumn(stage.Column{IsLog: true, Heads: []string{"1", "2", "3"}, Places: []scene.Place{
 		{Items: []scene.Item{entry, entry, free}}, {Items: []scene.Item{entry, free, free}},
 	}})
@@ -62,7 +63,8 @@ func TestLogEndsAtItsLastEntry(t *testing.T) {
 }
 
 func TestNarrowColumnCutsNoWord(t *testing.T) {
-	p, small := newPen(), style{regular, smallest, ink}
+	p := newPen()
+	small := style{regular, smallest, ink}
 	for _, c := range []struct {
 		column  stage.Column
 		longest string // the line that each slot must hold

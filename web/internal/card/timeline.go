@@ -36,7 +36,9 @@ const futileEffect = "futile"
 // newTimeline returns the lanes of a run up to the step shown. If explains is set, the lanes go on to the failure if
 // that comes later, and they mark the causes and the race window.
 func newTimeline(story export.Narrative, explains bool) (lanes []timelineLane, window string) {
-	s, trace, last := story.Account.At.Scenario, story.Account.Forecast.Trace, story.Step
+	s := story.Account.At.Scenario
+	trace := story.Account.Forecast.Trace
+	last := story.Step
 	fails := story.Account.Forecast.Marks.Harm >= 0
 	if explains {
 		last = max(last, story.FailureStep())
@@ -131,7 +133,8 @@ func dropEvent(all []placedEvent) []placedEvent {
 
 // pack moves the events as far to the left as their names allow, and returns the width that they take.
 func (p *pen) pack(all []placedEvent) (used int) {
-	ends, x := map[int]int{}, -dotSize
+	ends := map[int]int{}
+	x := -dotSize
 	for i, e := range all {
 		half := max(p.widestLine(e.lines), dotSize)/2 + gap
 		x = max(x+dotSize+gap/2, ends[e.lane]+half)
@@ -159,7 +162,8 @@ func countNameLines(all []placedEvent, lane int) (count int) {
 
 // drawTimeline draws the lanes that have an event, and returns the y below them.
 func (p *pen) drawTimeline(y int, lanes []timelineLane, window string) int {
-	all, hasWindow := p.placeEvents(lanes, placesRoom), false
+	all := p.placeEvents(lanes, placesRoom)
+	hasWindow := false
 	for i, lane := range lanes {
 		nameLines := countNameLines(all, i)
 		if nameLines == 0 {
@@ -211,15 +215,21 @@ func describeOmittedEvents(lanes []timelineLane, placed []placedEvent) string {
 
 // drawEvent draws a numbered dot with its centre at x, y, and the name above it.
 func (p *pen) drawEvent(x, y int, e placedEvent) {
-	name, dot, number := nameStyle, dim, style{bold, 16, white}
+	name := nameStyle
+	dot := dim
+	number := style{bold, 16, white}
 	switch e.look {
 	case "", futileEffect:
 	case "failure":
-		name.colour, dot = red, red
+		name.colour = red
+		dot = red
 	case "cause":
-		name.colour, dot, number.colour = amber, amberSolid, ink
+		name.colour = amber
+		dot = amberSolid
+		number.colour = ink
 	default:
-		name.colour, dot = green, green
+		name.colour = green
+		dot = green
 	}
 	text := strconv.Itoa(e.step)
 	across := max(dotSize, p.measure(number, text)+gap)

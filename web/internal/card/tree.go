@@ -61,7 +61,8 @@ func (p *pen) drawVariableCards(top int, s subject, nodes []scene.Node) int {
 	if len(nodes) == 0 {
 		return top
 	}
-	each, bottom := (width-2*margin+gap)/len(nodes), top
+	each := (width - 2*margin + gap) / len(nodes)
+	bottom := top
 	ruler := *p
 	ruler.img = nil
 	for _, n := range nodes {
@@ -98,7 +99,8 @@ func (s subject) isDeciding(place scene.Place) bool {
 
 // differingVariables returns the set of the variables that do not have the same value in all nodes.
 func differingVariables(nodes []scene.Node) map[string]bool {
-	differs, seen := map[string]bool{}, map[string]string{}
+	differs := map[string]bool{}
+	seen := map[string]string{}
 	for _, n := range nodes {
 		for _, place := range n.Places {
 			if text, ok := seen[place.Title]; ok && text != place.Tree.Text {
@@ -112,8 +114,11 @@ func differingVariables(nodes []scene.Node) map[string]bool {
 
 // drawVariable draws a name and its value, and returns the y below them. A long value begins under its name.
 func (p *pen) drawVariable(x, y, width int, place scene.Place) int {
-	small, large := style{regular, smallest, dim}, style{bold, 18, ink}
-	value, indent, top := place.Tree.Text, p.measure(small, place.Title)+gap, y+4
+	small := style{regular, smallest, dim}
+	large := style{bold, 18, ink}
+	value := place.Tree.Text
+	indent := p.measure(small, place.Title) + gap
+	top := y + 4
 	if indent+p.measure(large, value) > width {
 		indent, top = 0, top+small.lineHeight()
 	}

@@ -17,7 +17,8 @@ type nodeVersion struct {
 }
 
 func findNodeVersions(story *export.Narrative) map[string]nodeVersion {
-	f, all := story.Account.Forecast, map[string]nodeVersion{}
+	f := story.Account.Forecast
+	all := map[string]nodeVersion{}
 	for _, c := range f.Setup.Scenario().Components {
 		label, isPatched := stage.NodeVersion(f.Setup, f.Trace, story.Step, c.Key)
 		all[c.Key] = nodeVersion{isPatched, label}

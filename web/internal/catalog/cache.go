@@ -63,7 +63,8 @@ func (c *cache) peek(id string) *entry {
 func (c *cache) holdOrLoad(id string) (e *entry, loaded <-chan struct{}, isLoader bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if e = c.entries[id]; e != nil {
+	e = c.entries[id]
+	if e != nil {
 		e.users++
 		return e, nil, false
 	}
@@ -191,7 +192,8 @@ func (c *cache) evictIdle() {
 	defer c.mu.Unlock()
 	for c.evictOldest(idleTimeout) {
 	}
-	if c.idle = nil; len(c.entries) > 0 {
+	c.idle = nil
+	if len(c.entries) > 0 {
 		c.scheduleIdleEviction()
 	}
 }
@@ -207,7 +209,8 @@ func (c *cache) scheduleIdleEviction() {
 // cachedBytes returns the memory of the entries that are held, and of all.
 func (c *cache) cachedBytes() (held, all int64) {
 	for _, e := range c.entries {
-		if all += e.bytes; e.users > 0 {
+		all += e.bytes
+		if e.users > 0 {
 			held += e.bytes
 		}
 	}

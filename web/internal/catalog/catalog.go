@@ -174,7 +174,8 @@ func (c *Catalog) wasRemoved(ctx context.Context, e *entry) bool {
 // loadStored reads stored files and holds their scenario. Stored files are never refused for their
 // size: they may take the whole budget.
 func (c *Catalog) loadStored(ctx context.Context, id string) (release func(), err error) {
-	hash, has := strings.TrimPrefix(id, recorded.Prefix), false
+	hash := strings.TrimPrefix(id, recorded.Prefix)
+	has := false
 	if c.config.Store != nil {
 		has, err = c.config.Store.HasFiles(ctx, hash)
 	}

@@ -74,7 +74,8 @@ func TestReadingEvicts(t *testing.T) {
 	c := tightCatalog(t, true)
 	var forgotten []string
 	c.OnEvict(func(sc *engine.Scenario) { forgotten = append(forgotten, sc.ID) })
-	first, second := mustUpload(t, c, 1), mustUpload(t, c, 2)
+	first := mustUpload(t, c, 1)
+	second := mustUpload(t, c, 2)
 	if inMemory(c, first) || len(forgotten) != 1 || forgotten[0] != first || c.MemoryInUse() != logMemory(t).Kept {
 		t.Errorf("%v are forgotten, and %d bytes are in use", forgotten, c.MemoryInUse())
 	}
@@ -135,7 +136,8 @@ func TestOnlyUploadsCanBeTooLarge(t *testing.T) {
 	if _, err := upload(t.Context(), c, 1); !errors.As(err, new(*TooLargeError)) {
 		t.Errorf("the upload ends with %v", err)
 	}
-	if mustHold(t, c, id)(); !inMemory(c, id) {
+	mustHold(t, c, id)()
+	if !inMemory(c, id) {
 		t.Error("a stored file does not open")
 	}
 	if _, err := c.Open(t.Context(), logFile(2)); err != nil {
@@ -154,7 +156,8 @@ func TestSparseTraceIsCharged(t *testing.T) {
 		fmt.Fprintf(&b, "\nState %d: <Step line 1, col 1 to line 1, col 9 of module M>\n/\\ v%d = 1\n", n+2, n)
 	}
 	fetch := func() ([]recorded.File, error) { return []recorded.File{{Content: []byte(b.String())}}, nil }
-	small, large := New(nil, Config{Budget: 16 << 20}), New(nil, Config{})
+	small := New(nil, Config{Budget: 16 << 20})
+	large := New(nil, Config{})
 	if _, err := small.Upload(t.Context(), fetch); !errors.As(err, new(*TooLargeError)) || small.MemoryInUse() != 0 {
 		t.Errorf("a small server answers %v, and has %d bytes in use", err, small.MemoryInUse())
 	}
@@ -187,7 +190,8 @@ func TestFewPagesOfMediumFilesAreBuiltAtOnce(t *testing.T) {
 func TestPagesOfLargeFilesTakeTurns(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := New(nil, Config{})
-		small, large := mustUpload(t, c, 1), mustUpload(t, c, 2)
+		small := mustUpload(t, c, 1)
+		large := mustUpload(t, c, 2)
 		c.uploads.entries[large].bytes = largeUploadBytes
 		leave, err := c.AwaitPageTurn(t.Context(), large)
 		if err != nil {
@@ -216,7 +220,8 @@ func TestRemovedAndIdleFilesLeaveMemory(t *testing.T) {
 			t.Fatal(err)
 		}
 		time.Sleep(removalCheckInterval) // on the clock of synctest
-		if mustHold(t, c, id)(); inMemory(c, id) {
+		mustHold(t, c, id)()
+		if inMemory(c, id) {
 			t.Error("a removed file still opens")
 		}
 		id = mustUpload(t, c, 2)

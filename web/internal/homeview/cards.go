@@ -40,7 +40,8 @@ func (h *Handler) sections() []section {
 		}
 	}
 	if !slices.ContainsFunc(withCard, systems.IsOzone) {
-		withCard, listed = h.Catalog.Reports, nil
+		withCard = h.Catalog.Reports
+		listed = nil
 	}
 	var all []section
 	for _, g := range systems.Groups(withCard) {

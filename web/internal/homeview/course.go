@@ -45,10 +45,12 @@ func (h *Handler) teachableLessons() []classOption {
 
 // describeLength returns words such as "8 chapters, 21 minutes". The chapters for maintainers do not count.
 func describeLength(l walk.Lesson) string {
-	chapters, minutes := 0, 0
+	chapters := 0
+	minutes := 0
 	for i, about := range l.Abouts {
 		if !about.Maintainers {
-			chapters, minutes = chapters+1, minutes+l.Minutes[i]
+			chapters = chapters + 1
+			minutes = minutes + l.Minutes[i]
 		}
 	}
 	return sentences.Count(chapters, "chapter", "chapters") + ", " + sentences.Count(minutes, "minute", "minutes")

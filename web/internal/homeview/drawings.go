@@ -95,7 +95,8 @@ func failureExcerpt(sc *engine.Scenario, trace engine.Trace, step, maxPlaces int
 func demoSteps(trace engine.Trace, last int) []int {
 	var all, key []int
 	for n := min(1, last); n <= last; n++ {
-		if all = append(all, n); n == last || trace.KeyEvent(n).Name != "" {
+		all = append(all, n)
+		if n == last || trace.KeyEvent(n).Name != "" {
 			key = append(key, n)
 		}
 	}
@@ -129,7 +130,8 @@ func (h *Handler) drawDemoFrames(sc *engine.Scenario) []frame {
 		told.Step = n
 		f.caption = told.Caption()
 		if v, isBroken := run.ViolationAt(n); isBroken {
-			f.caption, f.isBroken = sentences.Headline(v.Reason, v.Title), true
+			f.caption = sentences.Headline(v.Reason, v.Title)
+			f.isBroken = true
 		}
 		all = append(all, f)
 	}

@@ -82,7 +82,8 @@ func (e excerpt) bands() []excerpt {
 		return []excerpt{e}
 	}
 	last := len(e.places) - 1
-	above, below := e, e
+	above := e
+	below := e
 	above.places, below.places = e.places[last:], e.places[:last]
 	return []excerpt{above, below}
 }
@@ -157,7 +158,8 @@ func findOtherDrawnNode(nodes []scene.Node, keys, titles []string) (key string, 
 	for _, node := range nodes {
 		lacks := func(title string) bool { return node.Place(title).Title == "" }
 		if !slices.Contains(keys, node.Key) && !slices.ContainsFunc(titles, lacks) && (!ok || node.Leads) {
-			key, ok = node.Key, true
+			key = node.Key
+			ok = true
 		}
 	}
 	return key, ok

@@ -49,7 +49,8 @@ func TestExcerptLeavesTheSceneAlone(t *testing.T) {
 		trace := analysis.Replay(at).Trace
 		whole := stage.New(sc, trace, at.Step, at.Step).Scene
 		before := fmt.Sprint(whole)
-		if shortenLogs(failureExcerpt(sc, trace, at.Step, maxCardPlaces).cut(whole)); fmt.Sprint(whole) != before {
+		shortenLogs(failureExcerpt(sc, trace, at.Step, maxCardPlaces).cut(whole))
+		if fmt.Sprint(whole) != before {
 			t.Errorf("the cut has changed the scene of %s", sc.ID)
 		}
 	}

@@ -43,10 +43,12 @@ func sampleScene(isAfter bool) scene.Scene {
 
 	log := []scene.Item{entry("1", "create key", scene.Flushed), entry("2", "write key", scene.Applied), entry("3", "delete key", scene.Plain)}
 	queue := []scene.Item{{Text: "2", Look: scene.Memory}}
-	cached, answer := entry("key", "delete marker", scene.Deleted), scene.Item{Text: "–"}
+	cached := entry("key", "delete marker", scene.Deleted)
+	answer := scene.Item{Text: "–"}
 	if isAfter {
 		log[2].Look, queue = scene.Applied, append(queue, scene.Item{Text: "3", Look: scene.Memory})
-		cached.Flag, answer = scene.Cause, scene.Item{Text: "NOT_FOUND", Flag: scene.Harm}
+		cached.Flag = scene.Cause
+		answer = scene.Item{Text: "NOT_FOUND", Flag: scene.Harm}
 	}
 	second := replica("b", "n2", "FOLLOWER", log, queue, cached, answer)
 	return scene.Scene{Nodes: []scene.Node{first, second}}

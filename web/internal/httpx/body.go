@@ -104,7 +104,8 @@ func (g *UploadGate) Enter(r *http.Request) (leave func(), err error) {
 		g.mu.Lock()
 		defer g.mu.Unlock()
 		g.all--
-		if g.hosts[host]--; g.hosts[host] == 0 {
+		g.hosts[host]--
+		if g.hosts[host] == 0 {
 			delete(g.hosts, host)
 		}
 	}, nil

@@ -53,7 +53,8 @@ type downloadList struct {
 func (l *downloadList) add(d *download, limit int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	fits, size := map[*File]bool{d.file: true}, len(d.file.Content)
+	fits := map[*File]bool{d.file: true}
+	size := len(d.file.Content)
 	for _, older := range slices.Backward(l.active) {
 		if fits[older.file] {
 			continue

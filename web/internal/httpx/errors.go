@@ -166,7 +166,8 @@ func (e *Env) MethodNotAllowed(w http.ResponseWriter, r *http.Request) {
 // file.
 func (e *Env) renderMissingUpload(w http.ResponseWriter, r *http.Request) {
 	then := e.Path("") + "/" + strings.TrimPrefix(strings.TrimPrefix(r.URL.RequestURI(), e.Path("")), "/")
-	sentence, ways := "The link is right, and the file of its run is on another server.", []page.NavLink(nil)
+	sentence := "The link is right, and the file of its run is on another server."
+	ways := []page.NavLink(nil)
 	if e.TakesFiles {
 		sentence = "The link is right. Open the file here, and you see the same step."
 		ways = append(ways, page.NavLink{Label: "Open the file", Href: e.Path("/import?" + url.Values{"then": {then}}.Encode())})

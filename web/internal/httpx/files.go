@@ -110,13 +110,16 @@ func FileError(err error) *Error {
 	if known, ok := errors.AsType[*Error](err); ok {
 		return known
 	}
-	status, sentence := http.StatusBadRequest, sentences.Sentence(err.Error())
+	status := http.StatusBadRequest
+	sentence := sentences.Sentence(err.Error())
 	_, tooLarge := errors.AsType[*catalog.TooLargeError](err)
 	switch {
 	case errors.Is(err, store.ErrDiskFull):
-		status, sentence = http.StatusInsufficientStorage, "The disk of this server is full."
+		status = http.StatusInsufficientStorage
+		sentence = "The disk of this server is full."
 	case revealsServerPath(err):
-		status, sentence = http.StatusInternalServerError, "This server cannot store the file. Its log says why."
+		status = http.StatusInternalServerError
+		sentence = "This server cannot store the file. Its log says why."
 	case tooLarge, errors.Is(err, catalog.ErrTooSlow):
 		status = http.StatusRequestEntityTooLarge
 	case errors.Is(err, store.ErrFilesFull), errors.Is(err, store.ErrNoSpace):
@@ -124,7 +127,8 @@ func FileError(err error) *Error {
 	case errors.Is(err, catalog.ErrBusy), errors.Is(err, context.Canceled):
 		status = http.StatusServiceUnavailable
 	case errors.Is(err, store.ErrAway):
-		status, sentence = http.StatusServiceUnavailable, "This server cannot reach the store of its files: try again in a moment."
+		status = http.StatusServiceUnavailable
+		sentence = "This server cannot reach the store of its files: try again in a moment."
 	}
 	return NewError(status, "This file cannot be opened now", sentence)
 }

@@ -81,7 +81,8 @@ func (e *Env) RequireSameOrigin(next http.Handler) http.Handler {
 // & or %3D for =.
 func (e *Env) RepairEncoding(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		path, query := r.URL.EscapedPath(), r.URL.RawQuery
+		path := r.URL.EscapedPath()
+		query := r.URL.RawQuery
 		if at := strings.Index(strings.ToLower(path), "%3f"); at >= 0 {
 			rest := strings.NewReplacer("%3D", "=", "%26", "&").Replace(path[at+len("%3f"):])
 			path, query = path[:at], strings.TrimSuffix(rest+"&"+query, "&")

@@ -18,7 +18,8 @@ func TestNoErrorNamesAPath(t *testing.T) {
 		fmt.Errorf("not saved: %w", write):                                           http.StatusInternalServerError,
 		&os.LinkError{Op: "rename", Old: "private", New: "b", Err: fs.ErrPermission}: http.StatusInternalServerError,
 	} {
-		page, off := FileError(err), (&Env{StoreOff: err}).StoreOffReason()
+		page := FileError(err)
+		off := (&Env{StoreOff: err}).StoreOffReason()
 		if page.Status() != status || strings.Contains(page.Error()+off, "private") {
 			t.Errorf("%v is shown as %d %q and %q", err, page.Status(), page, off)
 		}

@@ -41,7 +41,8 @@ func (e *Env) Render(w http.ResponseWriter, r *http.Request, status int, c templ
 func (e *Env) SendJSON(w http.ResponseWriter, r *http.Request, status int, value any, err error) {
 	if err != nil {
 		p := e.toHTTPError(err)
-		status, value = p.status, map[string]string{"error": p.sentence}
+		status = p.status
+		value = map[string]string{"error": p.sentence}
 	}
 	text, err := runjson.Line(value)
 	if err != nil {

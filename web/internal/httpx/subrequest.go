@@ -50,7 +50,8 @@ func (e *Env) Fetch(ctx context.Context, from *http.Request, target string, head
 		if !ok {
 			return &Recorder{Status: http.StatusBadRequest}, target
 		}
-		if u.Path = path; u.RawPath != "" {
+		u.Path = path
+		if u.RawPath != "" {
 			u.RawPath, _ = e.Trimmed(u.RawPath)
 		}
 		w := &Recorder{header: http.Header{}}

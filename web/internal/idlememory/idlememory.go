@@ -45,7 +45,8 @@ func (r *Releaser) Busy() (done func()) {
 func (r *Releaser) endWork() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.busy--; r.busy == 0 && !r.stopped {
+	r.busy--
+	if r.busy == 0 && !r.stopped {
 		r.timer = time.AfterFunc(delay, r.release)
 	}
 }

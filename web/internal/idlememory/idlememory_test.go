@@ -19,7 +19,8 @@ func TestReleasesOnceAfterTheLastWork(t *testing.T) {
 			}
 		}
 		r.Busy()()
-		first, second := r.Busy(), r.Busy()
+		first := r.Busy()
+		second := r.Busy()
 		first()
 		expect("while work runs", 0)
 		second()

@@ -24,7 +24,8 @@ func TestFrozenFollower(t *testing.T) {
 	s := New(echo, "", nil, DefaultMaxSockets, slog.New(slog.DiscardHandler))
 	s.limits = l
 	steps := map[string]Mailbox{"frozen": NewMailbox(), "quick": NewMailbox()}
-	gone, said := make(chan string, 2), make(chan string, 1)
+	gone := make(chan string, 2)
+	said := make(chan string, 1)
 	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		name := r.URL.RawQuery
 		s.Serve(w, r, Subscription{Steps: steps[name], OnMessage: func(room json.RawMessage) { said <- string(room) }})
@@ -44,7 +45,8 @@ func TestFrozenFollower(t *testing.T) {
 		c.SetReadLimit(-1)
 		return c
 	}
-	frozen, quick := dial("frozen"), dial("quick")
+	frozen := dial("frozen")
+	quick := dial("quick")
 	defer frozen.CloseNow()
 	defer quick.CloseNow()
 	big := []byte(strings.Repeat("x", 1<<20)) // more than the system takes

@@ -154,7 +154,8 @@ func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) 
 	p := &socket{ResponseWriter: w, subscription: a, page: r, kind: websocket.MessageText, encode: EncodeMessage, replies: NewMailbox()}
 	compression := websocket.CompressionNoContextTakeover
 	if a.Steps != nil || isWebKit(r.UserAgent()) {
-		p.kind, compression = websocket.MessageBinary, websocket.CompressionDisabled
+		p.kind = websocket.MessageBinary
+		compression = websocket.CompressionDisabled
 		p.encode = func(head any, html []byte) []byte { return EncodeMessage(head, s.deflater.Deflate(html)) }
 	}
 	var err error
@@ -216,7 +217,8 @@ func (s *Sockets) releaseSlot(host string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.total--
-	if s.perHost[host]--; s.perHost[host] == 0 {
+	s.perHost[host]--
+	if s.perHost[host] == 0 {
 		delete(s.perHost, host)
 	}
 	s.wg.Done()

@@ -238,7 +238,8 @@ func TestSlowReader(t *testing.T) {
 // TestSilentPeer: a page that is gone without a word is noticed by its ping.
 func TestSilentPeer(t *testing.T) {
 	l := defaultLimits()
-	l.ping, l.pong = 20*time.Millisecond, 50*time.Millisecond
+	l.ping = 20 * time.Millisecond
+	l.pong = 50 * time.Millisecond
 	gone := make(chan struct{}, 1)
 	s := New(echo, "", nil, DefaultMaxSockets, slog.New(slog.DiscardHandler))
 	s.limits = l

@@ -44,7 +44,8 @@ func TestSocketIsReadDuringAnswer(t *testing.T) {
 
 // TestAnswerStopsWhenPageLeaves also checks that what the page has last told its room still arrives.
 func TestAnswerStopsWhenPageLeaves(t *testing.T) {
-	begun, events := make(chan struct{}), make(chan string, 3)
+	begun := make(chan struct{})
+	events := make(chan string, 3)
 	s, _ := start(t, func(ctx context.Context, _ *http.Request, address string) Response {
 		if address == "/slow" {
 			close(begun)

@@ -128,7 +128,9 @@ func Refusal(err error) error {
 	if _, ok := errors.AsType[*address.Fault](err); ok {
 		return err
 	}
-	status, heading, sentence := http.StatusBadRequest, "These notes cannot be used", sentences.Sentence(err.Error())
+	status := http.StatusBadRequest
+	heading := "These notes cannot be used"
+	sentence := sentences.Sentence(err.Error())
 	switch {
 	case errors.Is(err, notes.ErrTooLarge):
 		status = http.StatusRequestEntityTooLarge

@@ -93,7 +93,8 @@ func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *mat
 	}
 	v.Problem = sentences.Sentence(err.Error())
 	if advice, ok := errors.AsType[*match.AdviceError](err); ok {
-		v.Problem, v.NeedsOwners = sentences.Sentence(advice.Problem)+" Give each file under “One log for each component”.", true
+		v.Problem = sentences.Sentence(advice.Problem) + " Give each file under “One log for each component”."
+		v.NeedsOwners = true
 	}
 	return status
 }
@@ -148,9 +149,11 @@ func readLogs(r *http.Request, sc *engine.Scenario) (*match.Collection, error) {
 	if err != nil {
 		return nil, err
 	}
-	given, owned := false, map[uploadedLog]bool{}
+	given := false
+	owned := map[uploadedLog]bool{}
 	for _, component := range append(all.Components(), "") {
-		field, hasFile := strings.TrimSuffix("-"+component, "-"), false
+		field := strings.TrimSuffix("-"+component, "-")
+		hasFile := false
 		for _, head := range r.MultipartForm.File["file"+field] {
 			if head.Size == 0 && component != "" { // Among all files, an empty one still names its node.
 				continue

@@ -54,7 +54,8 @@ func (t *matchTurn) yield() {
 		return
 	}
 	t.queue.turn.Unlock()
-	if t.budget -= took; t.budget < 0 {
+	t.budget -= took
+	if t.budget < 0 {
 		t.stop()
 	}
 	t.queue.turn.Lock()

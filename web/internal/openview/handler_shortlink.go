@@ -94,7 +94,8 @@ func (h *LinkHandler) HandleShortLink(w http.ResponseWriter, r *http.Request) er
 	}
 	p := h.newView(r, code, l)
 	if !made && l.Title != "" {
-		p.Heading, p.Title = l.Title, ""
+		p.Heading = l.Title
+		p.Title = ""
 	}
 	h.Render(w, r, http.StatusOK, shortLinkPage(p))
 	return nil

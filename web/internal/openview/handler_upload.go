@@ -52,7 +52,8 @@ func (h *Handler) receiveUpload(w http.ResponseWriter, r *http.Request) (u uploa
 		}
 		leave()
 	}
-	limit, tooLarge := int64(maxTextForm), fmt.Sprintf("This file has more than %d MiB. Leave out steps.", export.MaxRead>>20)
+	limit := int64(maxTextForm)
+	tooLarge := fmt.Sprintf("This file has more than %d MiB. Leave out steps.", export.MaxRead>>20)
 	if h.HidesFiles(r) {
 		tooLarge = httpx.LocalFilesRefusal
 	} else if h.TakesFiles && strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") {

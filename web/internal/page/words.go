@@ -9,9 +9,11 @@ const maxAnnouncedWords = 40
 
 // Announcement joins as many whole sentences as a screen reader should say for one step.
 func Announcement(sentences ...string) string {
-	said, n := []string{}, 0
+	said := []string{}
+	n := 0
 	for _, s := range sentences {
-		if n += len(strings.Fields(s)); n > maxAnnouncedWords && len(said) > 0 {
+		n += len(strings.Fields(s))
+		if n > maxAnnouncedWords && len(said) > 0 {
 			break
 		}
 		if s != "" {

@@ -72,7 +72,8 @@ func (f *FollowUp) replay(s *engine.Scenario, lines []string) error {
 		return fmt.Errorf("no event is called %s", engine.Quote(unknown[0]))
 	}
 	events = slices.Concat(events, more)
-	without, with := engine.Replay(own.Machine(), events), engine.Replay(changed.Machine(), events)
+	without := engine.Replay(own.Machine(), events)
+	with := engine.Replay(changed.Machine(), events)
 	switch {
 	case fix.Breaks(without, preset.Headline) != fix.Yes:
 		return errors.New("its preset does not violate the property")

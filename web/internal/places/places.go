@@ -40,7 +40,8 @@ const ownExecutable = "viz"
 // a page first needs it, and note is called if the model fails then.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
 	p := &Places{prefix: prefix, Executable: ownExecutable, Files: static.Load(), presets: map[string]presetIndex{}, walks: map[string]walk.Contents{}}
-	p.course, p.reports = walk.Course(scenarios), scenarios
+	p.course = walk.Course(scenarios)
+	p.reports = scenarios
 	for _, s := range scenarios {
 		if walk.Has(s) {
 			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error

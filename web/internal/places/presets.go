@@ -123,7 +123,8 @@ func replayPreset(source analysis.Source, s *engine.Scenario, preset engine.Pres
 			}
 		}
 		if step, ok := brokenStep(run, preset); ok {
-			opened.at, opened.fails = opened.at.At(step), true
+			opened.at = opened.at.At(step)
+			opened.fails = true
 		} else if fix.Breaks(source.Replay(setup, events), preset.Headline) == fix.Yes {
 			opened.fails = true // it breaks when the run goes on, or nobody promises the rule
 		}

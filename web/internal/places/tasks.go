@@ -54,7 +54,8 @@ func hasSameGoal(a, b engine.Posed) bool { return a.Property == b.Property && a.
 // walkthroughTask returns the task that ends the walkthrough, or the zero value. isSameStory reports whether the
 // run that the start page plays wins it.
 func walkthroughTask(p *Places, s *engine.Scenario) (task engine.Posed, isSameStory bool) {
-	if task, _ = BugChallenge(s); !task.IsTask() {
+	task, _ = BugChallenge(s)
+	if !task.IsTask() {
 		return engine.Posed{}, false
 	}
 	story, _ := PictureRun(p, s)
@@ -65,7 +66,8 @@ func walkthroughTask(p *Places, s *engine.Scenario) (task engine.Posed, isSameSt
 // task's starting events. The reader then clicks the run's remaining events, skipping each event that has no
 // button in the task.
 func RepeatingWins(task engine.Posed, run engine.Schedule) (wins bool) {
-	s, start := task.Setup.Scenario(), len(task.Events)
+	s := task.Setup.Scenario()
+	start := len(task.Events)
 	if len(run) < start || !slices.Equal(run[:start], task.Events) {
 		return false
 	}

@@ -52,7 +52,8 @@ func blocksAlong(f *analysis.Forecast, moments []Moment, keySteps []int) (all []
 		case m.IsPossible():
 			isBlocked = false
 		case isAim:
-			all, isBlocked = append(all, Block{First: m.To, Last: m.To, Other: m.To}), true
+			all = append(all, Block{First: m.To, Last: m.To, Other: m.To})
+			isBlocked = true
 		case isBlocked:
 			last := &all[len(all)-1]
 			last.First, last.Last = min(last.First, m.To), max(last.Last, m.To)

@@ -17,7 +17,8 @@ func TestBlocksKeepTheirPromise(t *testing.T) {
 		random := rand.New(rand.NewPCG(26, 15))
 		for range 3 {
 			at := enginetest.RandomRun(s, random)
-			f, step := analysis.Predict(nil, at.Setup, at.Schedule), random.IntN(len(at.Schedule)+1)
+			f := analysis.Predict(nil, at.Setup, at.Schedule)
+			step := random.IntN(len(at.Schedule) + 1)
 			if step == 0 || !f.Trace.Steps[step].Happened() {
 				continue
 			}

@@ -38,7 +38,8 @@ func tryMove(f *analysis.Forecast, from, to int) (moved, obstacle) {
 	if from == to {
 		return moved{schedule: f.Schedule[:max(f.Own, from)], step: from}, none
 	}
-	start, event := min(from, to)-1, f.Trace.Steps[from].Event
+	start := min(from, to) - 1
+	event := f.Trace.Steps[from].Event
 	q := queue{builder: newBuilder(f, start), held: event}
 	isLastTaken := true
 	for n := from + 1; n <= to; n++ {

@@ -111,7 +111,8 @@ func withFailingTail(source analysis.Source, account *analysis.Account) *analysi
 
 // judge returns the moment of a run whose address shows the moved event.
 func judge(account *analysis.Account) Moment {
-	f, step := account.Forecast, account.At.Step
+	f := account.Forecast
+	step := account.At.Step
 	if !f.Trace.Steps[step].Happened() {
 		return Moment{}
 	}

@@ -74,7 +74,8 @@ func TestOwnPlaceChangesNothing(t *testing.T) {
 		random := rand.New(rand.NewPCG(87, 1))
 		for range 3 {
 			at := enginetest.RandomRun(s, random)
-			f, step := analysis.Predict(nil, at.Setup, at.Schedule), random.IntN(len(at.Schedule)+1)
+			f := analysis.Predict(nil, at.Setup, at.Schedule)
+			step := random.IntN(len(at.Schedule) + 1)
 			if step == 0 || !f.Trace.Steps[step].Happened() {
 				continue
 			}

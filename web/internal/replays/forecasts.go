@@ -42,7 +42,8 @@ func (r *Cache) searchForecast(ctx context.Context, mode searches.Mode, setup en
 	if setup.Scenario().FromFile() {
 		return nil, nil
 	}
-	c, e := &r.forecasts, r.forecastEntry(setup, schedule)
+	c := &r.forecasts
+	e := r.forecastEntry(setup, schedule)
 	if f := c.forecastOf(e); !f.IsPending {
 		return f, nil
 	}
@@ -79,7 +80,8 @@ func (c *forecastCache) deriveFromTail(setup engine.Setup, schedule engine.Sched
 		if e.setup != setup || entered != nil && e.forecast.IsPending {
 			continue
 		}
-		if entered = cmp.Or(e.forecast.Enter(schedule), entered); entered != nil && !entered.IsPending {
+		entered = cmp.Or(e.forecast.Enter(schedule), entered)
+		if entered != nil && !entered.IsPending {
 			break
 		}
 	}
@@ -106,7 +108,8 @@ func (c *forecastCache) findOrAdd(setup engine.Setup, schedule engine.Schedule, 
 	if fresh == nil {
 		return nil
 	}
-	first, steps := len(c.entries), fresh.steps
+	first := len(c.entries)
+	steps := fresh.steps
 	for first > 0 && len(c.entries)-first+1 < maxForecasts && steps+c.entries[first-1].steps <= maxSteps {
 		first--
 		steps += c.entries[first].steps

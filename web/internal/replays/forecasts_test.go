@@ -46,7 +46,8 @@ func TestForecastIsSearchedOnce(t *testing.T) {
 func TestForecastsAreEvicted(t *testing.T) {
 	setup, schedule, _ := reports()[0].Preset("report")
 	cache := replays.New()
-	oldest, used := replays.Forecast(cache, setup, schedule[:1]), replays.Forecast(cache, setup, schedule[:2])
+	oldest := replays.Forecast(cache, setup, schedule[:1])
+	used := replays.Forecast(cache, setup, schedule[:2])
 	for _, first := range reports()[0].Events()[:17] {
 		for _, second := range reports()[0].Events()[:17] {
 			replays.Forecast(cache, setup, append(schedule[:3:3], first.Event, second.Event))
@@ -63,7 +64,8 @@ func TestSteppingIntoTheTailKeepsTheSearch(t *testing.T) {
 	cache := replays.New()
 	first, _ := replays.SearchForecast(cache, t.Context(), searches.Wait, setup, schedule)
 	for own := first.Own + 1; own <= first.Trace.Len(); own++ {
-		got, want := replays.Forecast(cache, setup, first.Schedule[:own]), analysis.Searching(t.Context()).Decide(analysis.Predict(nil, setup, first.Schedule[:own]))
+		got := replays.Forecast(cache, setup, first.Schedule[:own])
+		want := analysis.Searching(t.Context()).Decide(analysis.Predict(nil, setup, first.Schedule[:own]))
 		if got.Marks != want.ForPages().Marks {
 			t.Errorf("with %d steps, pages get %+v, want %+v", own, got.Marks, want.ForPages().Marks)
 		}

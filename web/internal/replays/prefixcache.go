@@ -38,13 +38,15 @@ func (k *prefixCache[K, T]) get(setup K, schedule engine.Schedule, rest func(kno
 func (k *prefixCache[K, T]) longestPrefix(setup K, schedule engine.Schedule) []T {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	at, longest := -1, -1
+	at := -1
+	longest := -1
 	for i, r := range k.entries {
 		if r.setup != setup {
 			continue
 		}
 		if n := commonPrefixLen(r.schedule, schedule); n > longest {
-			at, longest = i, n
+			at = i
+			longest = n
 		}
 	}
 	if at < 0 {

@@ -94,7 +94,8 @@ func (c countingMachine) Step(s engine.State, event int) (engine.State, engine.E
 // TestCacheReusesPrefixesAndEvicts: only what is new of a schedule is replayed, and what was not asked for the
 // longest time has to go.
 func TestCacheReusesPrefixesAndEvicts(t *testing.T) {
-	s, steps := *reports()[0], 0
+	s := *reports()[0]
+	steps := 0
 	build := s.Build
 	s.Build = func(u engine.Setup) engine.Machine { return countingMachine{build(u), &steps} }
 	setup := s.Default()
@@ -114,7 +115,8 @@ func TestCacheReusesPrefixesAndEvicts(t *testing.T) {
 	} {
 		events, _ := s.Schedule(c.events)
 		steps = 0
-		if r.Replay(setup, events); steps != c.steps {
+		r.Replay(setup, events)
+		if steps != c.steps {
 			t.Errorf("%s takes %d steps, want %d: %s", c.events, steps, c.steps, c.why)
 		}
 	}

@@ -32,7 +32,8 @@ func (v aboutView) claimsSummary() string {
 	tested := ledger.Count(v.Rows)
 	background := tested.Context
 	tested.Context = 0
-	if says += ": " + tested.String(); background > 0 {
+	says += ": " + tested.String()
+	if background > 0 {
 		says += ", " + sentences.Count(background, "gives", "give") + " only background"
 	}
 	return says

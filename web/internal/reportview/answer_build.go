@@ -67,7 +67,8 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	if patched, ok := j.scenario.Patched(); ok && j.scenario.Bounds != nil {
 		a.bounds = j.scenario.Bounds(patched)
 	}
-	if a.Verdict, _ = j.Shipped(); j.HasPatch {
+	a.Verdict, _ = j.Shipped()
+	if j.HasPatch {
 		whole := j.Judgement
 		whole.Open = slices.Clip(j.Open)
 		for _, p := range slices.Concat(regressions, unlisted) { // They come from setups that a judgement does not search.
@@ -82,7 +83,8 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	for _, topic := range lineOrder {
 		own := slices.DeleteFunc(slices.Clone(points), func(p answerPoint) bool { return p.line() != topic })
 		for i, p := range own {
-			if own[i].Brief = cmp.Or(p.Brief, p.Short, p.Says); p.Short == "-" {
+			own[i].Brief = cmp.Or(p.Brief, p.Short, p.Says)
+			if p.Short == "-" {
 				own[i].Brief = ""
 			}
 		}
@@ -104,7 +106,8 @@ func (j judge) followUpPoints() (all []answerPoint) {
 	for _, f := range j.followUps {
 		p := answerPoint{Topic: topicOtherFixes, Says: f.Says, Short: "-", Run: f.Run, Method: byReplay}
 		if f.Mistake != nil {
-			p.Doubt, p.Method = f.Mistake.Error(), ""
+			p.Doubt = f.Mistake.Error()
+			p.Method = ""
 		}
 		all = append(all, p)
 	}
@@ -144,7 +147,8 @@ func (j judge) placeholderPoint(topic answerTopic) answerPoint {
 	case topic == topicWorsens && slices.ContainsFunc(j.Open, func(o fix.Open) bool { return o.Origin.IsAdded() }):
 		p.Says = "only what this model has found, below"
 	case topic == topicWorsens && slices.ContainsFunc(j.patched, isCompared):
-		p.Says, p.Method = "none found", bySearch
+		p.Says = "none found"
+		p.Method = bySearch
 	}
 	return p
 }

@@ -75,14 +75,18 @@ func (o ruleResult) isProven() bool { return o.method == bySearch && !o.Failed()
 // pointWithEvidence turns an entry into a point, with its evidence or the reason to doubt it.
 func (j judge) pointWithEvidence(e replayedEntry) answerPoint {
 	p := answerPoint{Topic: e.topic, Kind: e.kind, Says: e.says, Brief: e.headline, Run: e.run, Claims: e.claims, Doubt: e.parseError, Real: e.real}
-	p.Short, p.IsNew, p.setup, p.rule = e.short, e.isNew, e.setup, e.rule
+	p.Short = e.short
+	p.IsNew = e.isNew
+	p.setup = e.setup
+	p.rule = e.rule
 	if e.isOtherFix {
 		p.Topic = topicOtherFixes
 	}
 	switch {
 	case p.Doubt != "":
 	case e.outside != "":
-		p.outside, p.statedEvidence = e.outside, e.evidence
+		p.outside = e.outside
+		p.statedEvidence = e.evidence
 	case e.isOtherFix:
 		p.Doubt = cmp.Or(j.addFixEvidence(&p, e), j.findSideEffect(e.setup))
 	case e.topic == topicFixes:
@@ -91,7 +95,9 @@ func (j judge) pointWithEvidence(e replayedEntry) answerPoint {
 		p.Doubt = cmp.Or(j.addHarmEvidence(&p, e), j.wrongTopicReason(e))
 	}
 	if p.Doubt != "" {
-		p.Method, p.Real, p.Missed = "", realRun{}, ""
+		p.Method = ""
+		p.Real = realRun{}
+		p.Missed = ""
 	}
 	return p
 }
@@ -99,11 +105,13 @@ func (j judge) pointWithEvidence(e replayedEntry) answerPoint {
 // addFixEvidence adds to p the evidence that a property is violated without the patch and holds with it. It returns
 // a reason to doubt that, or "".
 func (j judge) addFixEvidence(p *answerPoint, e replayedEntry) string {
-	with, without := j.lookUpRule(e.setup, e.rule), j.lookUpRule(withoutPatch(e.setup), e.rule)
+	with := j.lookUpRule(e.setup, e.rule)
+	without := j.lookUpRule(withoutPatch(e.setup), e.rule)
 	if !p.HasRun() && without.fails() && without.Found() {
 		p.Run = continueToEnd(address.Of(j.scenario, e.setup, without.Schedule))
 	}
-	if p.Method = with.method; p.Method == "" && e.search == "" && e.setup.Name() == "" {
+	p.Method = with.method
+	if p.Method == "" && e.search == "" && e.setup.Name() == "" {
 		p.Method = byReplay // nobody searches that setup
 	}
 	switch {

@@ -51,7 +51,8 @@ func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *fix.T
 	pl := &plan{scenario: s, table: table, compared: compared.Parse(s.Compared), reportSetups: verdicts.ReportSetups(s), limits: map[string]address.Address{}}
 	pl.severity, pl.followUps = newSeverity(s), places.FollowUps(s)
 	var entries []entry
-	if entries, pl.caveat, pl.setupName = parseEntries(s.Answer); entries == nil {
+	entries, pl.caveat, pl.setupName = parseEntries(s.Answer)
+	if entries == nil {
 		entries = defaultEntries(s, j)
 	}
 	for _, e := range entries {
@@ -61,7 +62,8 @@ func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *fix.T
 			continue
 		}
 		if setup, err := s.Setup(e.search); err == nil && e.topic == topicFixes && table.IsCandidate(setup) {
-			r.setup, r.isOtherFix = setup, true
+			r.setup = setup
+			r.isOtherFix = true
 		}
 		err := r.resolveAndReplay(p, s, j.Rule)
 		if err == nil {
@@ -147,18 +149,21 @@ func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, prese
 		if own, events, err = r.adjustRun(s, preset, events); err != nil {
 			return err
 		}
-		if r.setup = withPatch(own); r.isOtherFix {
+		r.setup = withPatch(own)
+		if r.isOtherFix {
 			if r.setup, err = own.With(compare.Versions(searched, own)...); err != nil {
 				return err
 			}
 		}
-		if r.run, r.isRerun = address.Of(s, r.setup, events), r.setup != own; r.set+r.then == "" {
+		r.run, r.isRerun = address.Of(s, r.setup, events), r.setup != own
+		if r.set+r.then == "" {
 			r.run.Preset = preset.Name
 		}
 	} else if r.set+r.then != "" {
 		return errors.New("set and then are only for a point about a fix")
 	}
-	with, without := engine.Replay(r.setup.Machine(), events), engine.Replay(withoutPatch(own).Machine(), events)
+	with := engine.Replay(r.setup.Machine(), events)
+	without := engine.Replay(withoutPatch(own).Machine(), events)
 	r.breaks, r.breaksUnpatched = fix.Breaks(with, r.rule) == fix.Yes, fix.Breaks(without, r.rule) == fix.Yes
 	if r.cell != "" && r.step > 0 && r.step <= with.Len() {
 		r.run = r.run.At(r.step).Beside(withoutPatch(own))

@@ -323,7 +323,8 @@ func TestAnswerWithoutItsFile(t *testing.T) {
 
 func TestText(t *testing.T) {
 	s := hdds17458.Scenario()
-	s.Compared, s.Answer = "", "reproduced: a [b|c] *d*\n  preset report\nfixes: e\n  preset reverse\n"
+	s.Compared = ""
+	s.Answer = "reproduced: a [b|c] *d*\n  preset report\nfixes: e\n  preset reverse\n"
 	a := answerOf(t, s)
 	const site = "https://example.org/s/hdds-17458/about"
 	for _, c := range []struct {

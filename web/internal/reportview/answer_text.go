@@ -39,9 +39,11 @@ func markdownMarkup() ticketMarkup {
 func (a reportAnswer) Text(m ticketMarkup, url string) string {
 	build := a.mainBuild()
 	var news, known strings.Builder
-	clauses, commands := map[answerTopic][]string{}, map[answerTopic]string{}
+	clauses := map[answerTopic][]string{}
+	commands := map[answerTopic]string{}
 	for _, p := range a.Points() {
-		line, command := p.ticketLine(), ""
+		line := p.ticketLine()
+		command := ""
 		if url == "" && (p.IsNew || p.isUnlisted) && p.HasRun() {
 			command = "  " + m.code + `viz step "` + p.Run.String() + `"` + m.code + "\n"
 		}

@@ -24,7 +24,8 @@ func TestTextWithoutGapsNamesBounds(t *testing.T) {
 }
 
 func TestTextWithoutLinkReplaysNewFindings(t *testing.T) {
-	all, command := reports(), regexp.MustCompile(`viz step ".*"`)
+	all := reports()
+	command := regexp.MustCompile(`viz step ".*"`)
 	for _, s := range all {
 		a := answerOf(t, s)
 		var want []string
@@ -44,7 +45,8 @@ func TestTextWithoutLinkReplaysNewFindings(t *testing.T) {
 				}
 				got = append(got, run.String())
 			}
-			if slices.Sort(got); !slices.Equal(got, want) {
+			slices.Sort(got)
+			if !slices.Equal(got, want) {
 				t.Errorf("%s: the commands replay %q, want %q", s.ID, got, want)
 			}
 			if command.MatchString(a.Text(markup, "https://example.org")) {

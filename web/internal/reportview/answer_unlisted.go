@@ -49,7 +49,8 @@ func (j judge) unlistedLimits() []answerPoint {
 		case o.Origin.IsAdded():
 			e.topic = topicWorsens
 		case o.Ours:
-			e.topic, e.isNew = topicFinds, true
+			e.topic = topicFinds
+			e.isNew = true
 		}
 		if o.FoundIn != "" || o.Ours && e.topic != topicFinds {
 			e.says += " (" + o.Source() + ")"

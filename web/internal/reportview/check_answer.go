@@ -16,7 +16,8 @@ import (
 func (v checkView) patchAnswer() (answer fix.Sign) {
 	answer = fix.Sign{Tone: fix.Neutral, Says: "The model fails."}
 	v.containFailure(func() {
-		cell, j := v.Table.Judge(v.Table.Patched(), v.searchResultOf), v.Judgement
+		cell := v.Table.Judge(v.Table.Patched(), v.searchResultOf)
+		j := v.Judgement
 		switch {
 		case j.Fixed == fix.No || j.Fixed == fix.Yes && j.Bug == fix.No:
 			answer = firstSentence(v.Answer.Verdict)

@@ -79,9 +79,11 @@ func pendingAnswer(own searches.Status) (answer fix.Sign, because string) {
 	because = "A check searches every interleaving."
 	switch {
 	case own.Stage == searches.Queued:
-		answer.Says, because = "This check has not begun.", "It is waiting for other searches to finish."
+		answer.Says = "This check has not begun."
+		because = "It is waiting for other searches to finish."
 	case own.Stage == searches.Running || own.IsPending:
-		answer.Says, because = "This case is being checked.", "The answer comes when the search has ended."
+		answer.Says = "This case is being checked."
+		because = "The answer comes when the search has ended."
 		if own.Progress.States > 0 {
 			because = sentences.Capitalize(own.Progress.Outlook()) + "."
 		}
@@ -93,7 +95,8 @@ func pendingAnswer(own searches.Status) (answer fix.Sign, because string) {
 // It returns "" if neither is active. It also returns "" if the headline already shows the progress, as it does when
 // there is no earlier result.
 func (v checkView) ownProgress() string {
-	own, runs := v.ownSearch(), v.Simulation
+	own := v.ownSearch()
+	runs := v.Simulation
 	headline, _ := v.headlineAndReason()
 	pending, _ := pendingAnswer(own)
 	switch {

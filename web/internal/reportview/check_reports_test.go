@@ -124,7 +124,8 @@ func TestGapsAreNewOrKnown(t *testing.T) {
 		"Known gap": {Topic: topicLeaves, Kind: fix.StatedLimit},
 		"Not fixed": {Topic: topicLeaves}, // nobody has said whether the ticket has it
 	} {
-		if p.Brief = "x"; p.reservationLabel() != want {
+		p.Brief = "x"
+		if p.reservationLabel() != want {
 			t.Errorf("%+v is called %q, want %q", p, p.reservationLabel(), want)
 		}
 	}
@@ -165,7 +166,8 @@ func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
 }
 
 func TestVersionsOf17458PromiseNoTerminationRightly(t *testing.T) {
-	v, promises := checkOf(t, "hdds-17458"), 0
+	v := checkOf(t, "hdds-17458")
+	promises := 0
 	for _, version := range v.Setup.Scenario().Switches[0].Choices {
 		if !strings.Contains(version.Closes, "no OM terminates") {
 			continue

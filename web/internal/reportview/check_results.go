@@ -45,7 +45,8 @@ func isBrokenSoFar(setup engine.Setup, title string, now explore.Progress) bool 
 	if now.Broken == "" {
 		return false
 	}
-	m, names := setup.Machine(), strings.Split(now.Broken, ", ")
+	m := setup.Machine()
+	names := strings.Split(now.Broken, ", ")
 	return slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Title == title && slices.Contains(names, v.Property) })
 }
 
@@ -60,7 +61,8 @@ func (c cell) onOneLine() cell {
 
 // searchResultCell returns the table cell for a search's answer about a rule.
 func (v checkView) searchResultCell(setup engine.Setup, r explore.Result, a explore.Answer) cell {
-	all, steps := "in "+explore.Number(r.States)+" states", sentences.Count(len(a.Schedule), "step", "steps")
+	all := "in " + explore.Number(r.States) + " states"
+	steps := sentences.Count(len(a.Schedule), "step", "steps")
 	c := map[engine.Outcome]cell{
 		engine.Holds:      {mark: "✓", tone: "o", word: "always", more: all},
 		engine.Broken:     {mark: "✕", tone: "x", word: "fails", more: "after " + steps},
@@ -69,7 +71,8 @@ func (v checkView) searchResultCell(setup engine.Setup, r explore.Result, a expl
 		engine.Unknown:    {mark: "?", tone: "q", word: "no answer yet", more: string(r.Ended)},
 	}[a.Verdict]
 	if a.Verdict == engine.Broken && a.Kind == engine.KindEventually {
-		c.word, c.more = "may never happen", ""
+		c.word = "may never happen"
+		c.more = ""
 		if v.failsOnlyByBudget(setup, a) {
 			c = cell{mark: "?", tone: "q", word: "inconclusive within the model's bounds"}
 		} else if awaited := v.excuseOf(setup, a).Awaited; awaited != "" {

@@ -101,7 +101,8 @@ func (v checkView) candidateVerdicts(candidate fix.TableUpgrade) (all []reservat
 		if p.Topic != topicOtherFixes || p.setup == (engine.Setup{}) || !candidate.Complete().Has(p.setup) {
 			continue
 		}
-		verdict, clause := reservation{label: "Confirmed"}, reservationClause{says: p.Sentence()}
+		verdict := reservation{label: "Confirmed"}
+		clause := reservationClause{says: p.Sentence()}
 		if p.Doubt != "" {
 			verdict = reservation{label: "Not confirmed", isUrgent: p.Doubt != notChecked}
 			clause.says += " " + sentences.Sentence("but "+p.Doubt)

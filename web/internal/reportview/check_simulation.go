@@ -25,7 +25,8 @@ func (v checkView) simulationOf(setup engine.Setup) (runs searches.Status) {
 // canSimulate reports whether to offer random runs: the search was stopped without all its answers,
 // and no simulation has made all its runs.
 func (v checkView) canSimulate() bool {
-	search, runs := v.ownSearch(), v.Simulation
+	search := v.ownSearch()
+	runs := v.Simulation
 	isStopped := search.HasResult && search.Result.Failure == nil && search.Result.Unknown()
 	return isStopped && !v.Setup.Scenario().FromFile() && !runs.IsActive() && (!runs.HasResult || runs.Result.Ended == explore.Cancelled)
 }
@@ -34,7 +35,8 @@ func simulateLabel() string { return "Try " + explore.RandomRuns(verdicts.Runs) 
 
 // simulationResult returns the random runs of a setup, unless a search has all the answers.
 func (v checkView) simulationResult(setup engine.Setup) (explore.Result, bool) {
-	search, runs := v.Search(setup), v.simulationOf(setup)
+	search := v.Search(setup)
+	runs := v.simulationOf(setup)
 	isSettled := search.HasResult && search.Result.Ended == explore.Exhausted
 	return runs.Result, runs.HasResult && runs.Result.Simulation != nil && runs.Result.Simulation.Runs > 0 && !isSettled
 }
@@ -101,11 +103,14 @@ func (v checkView) randomRunsCell(setup engine.Setup, r explore.Result, a explor
 	case a.Verdict == engine.Broken && a.Unpromised:
 		c.mark, c.word = "○", c.word+", not required"
 	case a.Verdict == engine.Broken:
-		c.mark, c.tone = "✕", "x"
+		c.mark = "✕"
+		c.tone = "x"
 	case a.Verdict == engine.Reached:
-		c.mark, c.word = "·", "happens in "+share
+		c.mark = "·"
+		c.word = "happens in " + share
 	case a.Inapplicable != "":
-		c.mark, c.word = "–", "does not apply"
+		c.mark = "–"
+		c.word = "does not apply"
 	case a.Kind == engine.KindReachable:
 		c.word = "happens in " + share
 	case a.Kind == engine.KindEventually && r.Simulation.Unsettled+r.Simulation.OutOfBudget > 0:

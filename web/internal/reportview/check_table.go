@@ -73,12 +73,14 @@ func replayTicket(p *places.Places, sc *engine.Scenario, table *fix.Table) ticke
 	if !hasReport {
 		return ticketRuns{}
 	}
-	runs, rows := ticketRuns{withoutPatch(report.Setup), map[engine.Setup]ticketRun{}}, table.Rows()
+	runs := ticketRuns{withoutPatch(report.Setup), map[engine.Setup]ticketRun{}}
+	rows := table.Rows()
 	for _, candidate := range table.Candidates {
 		rows = append(rows, candidate.Sets[1:]...)
 	}
 	for _, row := range rows {
-		at, ok := report, false
+		at := report
+		ok := false
 		if at.Setup, ok = row.In(runs.unpatched); !ok {
 			continue
 		}
@@ -101,7 +103,8 @@ func (runs ticketRuns) decidedBy(source analysis.Source) ticketRuns {
 // newTicketRun returns a run at its failure, or else at its end, with the words of its box on the step page.
 func newTicketRun(source analysis.Source, at address.Address) ticketRun {
 	account := analysis.NewPageAccount(source, at)
-	guide, ending := account.Judge(true), account.RunEnding()
+	guide := account.Judge(true)
+	ending := account.RunEnding()
 	o := export.Narrative{Account: account, Guide: guide}.Outcome()
 	run := ticketRun{page.Result{Mark: string(o.Sign), Tone: o.Tone, Says: o.Label}, at, continueToEnd(at), ending.IsPending}
 	if ending.Conclusion.Caveat == analysis.VersionRejected { // the row says that, and it is no result
@@ -136,14 +139,16 @@ func (v checkView) newRows(rows []fix.TableRow, nodes []string) (all []tableRow)
 		if run, ok := v.TicketRuns.of(row); ok {
 			r.ticket = run.outcome
 			r.ticket.Says = v.Table.Reword(r.ticket.Says)
-			r.ticket.Href, r.ticket.Action = v.Places.Href(run.at)+places.WatchFragment, "Watch"
+			r.ticket.Href = v.Places.Href(run.at) + places.WatchFragment
+			r.ticket.Action = "Watch"
 		}
 		if at, ok := v.Places.Preset(v.Setup.Scenario(), row.Preset); ok {
 			r.noteURL = v.Places.Href(at)
 		}
 		v.containFailure(func() { r.searched = v.searchedResults(row) })
 		if r.ticket.Tone == fix.Good && !r.passesSearch() { // a ✓ for one order would pass for a cure
-			r.ticket.Mark, r.ticket.Tone = "", ""
+			r.ticket.Mark = ""
+			r.ticket.Tone = ""
 		}
 		all = append(all, r)
 	}
@@ -214,7 +219,9 @@ func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	}
 	if f, ok := v.exceptionOf(cell.Exceptions); ok {
 		r := v.resultOfFinding(f)
-		r.Mark, r.Tone, r.Says = fix.Warning.Mark(), fix.Warning, says
+		r.Mark = fix.Warning.Mark()
+		r.Tone = fix.Warning
+		r.Says = says
 		return []page.Result{r}
 	}
 	largest := row.Setups[0]
@@ -259,7 +266,8 @@ func (v checkView) passingWords() string {
 func (v checkView) resultOfFinding(f fix.TableFinding) page.Result {
 	r := page.Result{Mark: "?", Says: v.describeFinding(f)}
 	if f.IsFailure() {
-		r.Mark, r.Tone = "✕", fix.Bad
+		r.Mark = "✕"
+		r.Tone = fix.Bad
 	}
 	if f.Run.Scenario != nil {
 		r.Href, r.Action = v.Places.Href(f.Run)+places.WatchFragment, "Watch, "+sentences.Count(len(f.Run.Schedule), "step", "steps")

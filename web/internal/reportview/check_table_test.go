@@ -102,7 +102,8 @@ func wantCellsToReplay(t *testing.T, v checkView, row tableRow) {
 		}
 	}
 	for i, setup := range row.Setups {
-		r, patched := v.Search(setup).Result, v.Search(v.Table.Patched().Setups[i]).Result
+		r := v.Search(setup).Result
+		patched := v.Search(v.Table.Patched().Setups[i]).Result
 		isOwn := func(a explore.Answer) bool {
 			withPatch, _ := patched.Answer(a.Name)
 			isExcused := a.Unpromised || v.Table.Assumptions[i] != "" && strings.Contains(row.searched[0].Says, v.Table.Assumptions[i])

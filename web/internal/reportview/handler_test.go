@@ -60,7 +60,8 @@ func renderCheck(t *testing.T, h *CheckHandler, s *engine.Scenario) string {
 func TestCheckPageReadsOneSnapshot(t *testing.T) {
 	s := hdds13086.Scenario()
 	h := unsearchedHandler(t, s)
-	before, snapshot := renderCheck(t, h, s), h.Snapshot
+	before := renderCheck(t, h, s)
+	snapshot := h.Snapshot
 	h.Snapshot = func(s *engine.Scenario) *searches.Snapshot {
 		defer searchAll(t, h, s)
 		return snapshot(s)
@@ -98,7 +99,8 @@ func TestPagesBesideSearches(t *testing.T) {
 func TestFirstVisitorsShareTheTicketRuns(t *testing.T) {
 	s := hdds17458.Scenario()
 	h := newCheckHandler(t, s)
-	table, tables := h.Snapshot(s).Table(), make([]string, 8)
+	table := h.Snapshot(s).Table()
+	tables := make([]string, 8)
 	var visitors sync.WaitGroup
 	for i := range tables {
 		visitors.Go(func() {

@@ -83,7 +83,8 @@ func buildPurge(setup engine.Setup) engine.Machine {
 			Name: "submit", Key: "p", Fair: true,
 			Unless: func(t purgeTurn) string { return kit.Only(!t.Me.hasRead, "it has read no key") },
 			Do: func(t purgeTurn) {
-				if t.Me.hasRead = false; t.Shared.leader == t.I {
+				t.Me.hasRead = false
+				if t.Shared.leader == t.I {
 					t.Shared.log.Add(true)
 				}
 			},
@@ -117,7 +118,8 @@ func buildPurge(setup engine.Setup) engine.Machine {
 
 func applyEntry(version string, t purgeTurn) {
 	n := t.Me
-	if n.applied++; !t.Shared.log.At(n.applied - 1) {
+	n.applied++
+	if !t.Shared.log.At(n.applied - 1) {
 		return
 	}
 	n.purges++

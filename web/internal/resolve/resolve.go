@@ -40,7 +40,8 @@ func Address(cache *replays.Cache, a address.Address) Run {
 	if a.Move.To == 0 {
 		return run
 	}
-	if run.Move, run.Refusal = findMove(cache, a); run.Move == nil || run.Move.IsFixed {
+	run.Move, run.Refusal = findMove(cache, a)
+	if run.Move == nil || run.Move.IsFixed {
 		run.Shown = Unmoved(a)
 		return run
 	}

@@ -154,7 +154,8 @@ func (r *room) stepMessage(presents bool) []byte {
 
 // advanceToAddress shows the address of a presenter to everybody in the room.
 func (r *room) advanceToAddress(by *Seat, address string) {
-	now, before := r.current, r.current.Address
+	now := r.current
+	before := r.current.Address
 	now.Revision++
 	now.Address, now.Ends = address, time.Now().Add(roomTTL)
 	if err := r.commitState(now); err != nil {
@@ -164,7 +165,8 @@ func (r *room) advanceToAddress(by *Seat, address string) {
 		}
 		return
 	}
-	r.host, r.remoteAddr = by.visitor.Host, by.visitor.RemoteAddr
+	r.host = by.visitor.Host
+	r.remoteAddr = by.visitor.RemoteAddr
 	r.broadcastStep(before, by)
 	by.Steps.Put(encodeRoomMessage(roomHeader{Revision: r.current.Revision, Own: true}, Page{}))
 }

@@ -113,10 +113,12 @@ const own = "its own"
 func wantStep(t *testing.T, s *room.Seat, revision int, address string) {
 	t.Helper()
 	want := heard{}
-	if want.Room.Revision = revision; address == own {
+	want.Room.Revision = revision
+	if address == own {
 		want.Room.Own = true
 	} else if revision > 0 {
-		want.URL, want.html = "/base"+address, "page of "+address
+		want.URL = "/base" + address
+		want.html = "page of " + address
 	}
 	if got := hear(t, s.Steps); got.Room.Revision != revision || got.Room.Own != want.Room.Own || got.URL != want.URL || got.html != want.html {
 		t.Errorf("the page hears %+v; want revision %d of %s", got, revision, address)
@@ -156,7 +158,8 @@ func TestStepReachesFollowers(t *testing.T) {
 // what is no page is brought forward, and nobody else hears of it.
 func TestOlderTab(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
-		other, follower := c.join(room.Visitor{Secret: c.secret, Seen: 1}), c.join(room.Visitor{Secret: "guess", Seen: 1})
+		other := c.join(room.Visitor{Secret: c.secret, Seen: 1})
+		follower := c.join(room.Visitor{Secret: "guess", Seen: 1})
 		c.presenter.Step(1, "/s/20")
 		wantStep(t, c.presenter, 2, own)
 		wantStep(t, other, 2, "/s/20")

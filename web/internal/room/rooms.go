@@ -99,10 +99,12 @@ func (rs *Rooms) cachedPage(host, address string, presents bool) Page {
 	if ok {
 		return p
 	}
-	if p = rs.render(host, address, presents); p.HTML == nil {
+	p = rs.render(host, address, presents)
+	if p.HTML == nil {
 		return p
 	}
-	if p.HTML = rs.deflater.Deflate(p.HTML); p.Search != nil {
+	p.HTML = rs.deflater.Deflate(p.HTML)
+	if p.Search != nil {
 		return p
 	}
 	rs.mu.Lock()

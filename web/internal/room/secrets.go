@@ -105,7 +105,9 @@ func (rs *Rooms) Take(text, token string) (secret string, err error) {
 		}
 		now := r.current
 		secret = rand.Text()
-		now.Secret, now.Offer, now.OfferEnds = hashSecret(secret), "", time.Time{}
+		now.Secret = hashSecret(secret)
+		now.Offer = ""
+		now.OfferEnds = time.Time{}
 		before := r.current
 		if err := r.commitState(now); err != nil {
 			return err

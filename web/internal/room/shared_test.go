@@ -43,7 +43,9 @@ func inTwoServers(t *testing.T) *servers {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.one.code, s.two.code, s.one.secret = code, code, secret
+	s.one.code = code
+	s.two.code = code
+	s.one.secret = secret
 	s.presenter = s.one.join(room.Visitor{Secret: secret, Seen: 1})
 	return s
 }

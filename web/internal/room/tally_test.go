@@ -19,7 +19,8 @@ func TestVotes(t *testing.T) {
 				t.Fatalf("the presenter hears %+v; want %d followers, votes %v", got, followers, votes)
 			}
 		}
-		a, b := c.join(room.Visitor{Voter: "a", Seen: 1}), c.join(room.Visitor{Voter: "b", Seen: 1})
+		a := c.join(room.Visitor{Voter: "a", Seen: 1})
+		b := c.join(room.Visitor{Voter: "b", Seen: 1})
 		want(2)
 		a.Vote(1, 3)
 		b.Vote(1, 1)
@@ -59,7 +60,8 @@ func TestVotesSurviveAnswer(t *testing.T) {
 			}
 		}
 		c.presenter.Step(1, question)
-		a, b := c.join(room.Visitor{Voter: "a", Seen: 2}), c.join(room.Visitor{Voter: "b", Seen: 2})
+		a := c.join(room.Visitor{Voter: "a", Seen: 2})
+		b := c.join(room.Visitor{Voter: "b", Seen: 2})
 		a.Vote(2, 2)
 		b.Vote(2, 1)
 		c.presenter.Step(2, answer)

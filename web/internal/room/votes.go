@@ -96,7 +96,8 @@ func VoteOn(step string) string {
 // CutVote returns the step of an address from [VoteOn]. Any other address stays, and isVote is false.
 func CutVote(address string) (step string, isVote bool) {
 	path, query, _ := strings.Cut(address, "?")
-	if path, isVote = strings.CutSuffix(path, voteSuffix); !isVote || strings.Count(path, "/") != 2 {
+	path, isVote = strings.CutSuffix(path, voteSuffix)
+	if !isVote || strings.Count(path, "/") != 2 {
 		return address, false
 	}
 	return strings.TrimSuffix(path+"?"+query, "?"), true
@@ -121,7 +122,8 @@ func (r *room) selectBallots(before string) {
 	if before == now {
 		r.forgetBallots(path)
 	}
-	r.votes, r.previousVotes = ballot{}, ballot{}
+	r.votes = ballot{}
+	r.previousVotes = ballot{}
 	r.result = voteResult{}
 	step, wasVote := CutVote(before)
 	r.revealsVote = wasVote && step == now
@@ -152,7 +154,8 @@ type chapterBallot struct {
 // openBallot returns the votes of a chapter. Beyond maxBallots, the room forgets those that it has
 // not shown for the longest time.
 func (r *room) openBallot(path string) ballot {
-	opened, kept := chapterBallot{path, ballot{}}, []chapterBallot{}
+	opened := chapterBallot{path, ballot{}}
+	kept := []chapterBallot{}
 	for _, b := range r.ballots {
 		if b.path == path {
 			opened = b
@@ -231,7 +234,9 @@ func (o peerCounts) dropExpired() bool {
 
 // mergeTallies counts each follower of all servers once.
 func (o peerCounts) mergeTallies(own serverCount) roomHeader {
-	here, votes, before := ballot{}, ballot{}, ballot{}
+	here := ballot{}
+	votes := ballot{}
+	before := ballot{}
 	for _, c := range append(slices.Collect(maps.Values(o)), own) {
 		same := c.Revision == own.Revision
 		if same {

@@ -63,7 +63,9 @@ func (h *Handler) HandleCreate(w http.ResponseWriter, r *http.Request) error {
 
 // withEmptyGrid returns the address at which a class begins an experiment, whatever its teacher has rehearsed.
 func withEmptyGrid(c address.Chapter) address.Chapter {
-	c.Marks, c.Tried, c.Seen = "", "", ""
+	c.Marks = ""
+	c.Tried = ""
+	c.Seen = ""
 	if !walk.IsTrialKey(c.Answer) {
 		return c
 	}
@@ -79,14 +81,17 @@ func (h *Handler) HandleRoom(w http.ResponseWriter, r *http.Request, code string
 	}
 	own, at := h.presenterAndFollowerAddresses(r, now.Address)
 	in := &page.Room{Code: code, Revision: now.Revision, Self: h.roomPath(code), Presents: room.IsPresenter(now, readCookie(r, presenterCookie))}
-	if in.IsDismissed = now.Dismissed; in.IsDismissed {
+	in.IsDismissed = now.Dismissed
+	if in.IsDismissed {
 		w.Header().Set("Class-Dismissed", "true") // static/js/teach/rejoin.js asks only for the headers
 	}
 	if in.Presents {
-		at, in.Course = own, h.course
+		at = own
+		in.Course = h.course
 		host, _ := h.PublicHost(r)
 		in.Link = h.URLWithHost(r, host, in.Self)
-		if in.Alone = h.ShareCommand(r); in.Alone == "" {
+		in.Alone = h.ShareCommand(r)
+		if in.Alone == "" {
 			in.QR = qrCodeDataURL(in.Link)
 		}
 	} else if readCookie(r, followerCookie) == "" {
@@ -236,7 +241,8 @@ func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (pre
 	}
 	if c := target.Chapter; c.Is() {
 		c.Digest = "" // a class shows today's lesson
-		if presenter = c.String(); !walk.IsTrialKey(c.Guess) {
+		presenter = c.String()
+		if !walk.IsTrialKey(c.Guess) {
 			c.Guess = ""
 		}
 		if c.Answer != "" && !walk.IsDetourKey(c.Answer) && !walk.IsTrialKey(c.Answer) {

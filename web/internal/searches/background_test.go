@@ -15,7 +15,9 @@ func TestBackground(t *testing.T) {
 		key, built := setups(t, gate)
 		p := newPool(func(f *engine.Failure) { t.Error(f) })
 		declared := func(words string) Key { return Key{Setup: key(words).Setup, Kind: Background} }
-		asked, one, two := declared(""), declared("om1=wait"), declared("om2=wait")
+		asked := declared("")
+		one := declared("om1=wait")
+		two := declared("om2=wait")
 		p.Start(key(""))
 		for _, k := range []Key{asked, one, two, one} {
 			p.Start(k)

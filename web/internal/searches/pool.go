@@ -258,7 +258,8 @@ func (p *Pool) cancelLocked(j *job) {
 	if j.Stage == Queued {
 		p.queue = slices.DeleteFunc(p.queue, func(q *job) bool { return q == j })
 		delete(p.jobs, j.key)
-		j.Stage, j.Result.Ended = Done, explore.Cancelled
+		j.Stage = Done
+		j.Result.Ended = explore.Cancelled
 		close(j.done)
 	}
 }

@@ -176,7 +176,8 @@ func (q *Queue) joinJob(visitor netip.Prefix, mode Mode, key any, search func(co
 func (q *Queue) leaveJob(j *queuedJob, visitor netip.Prefix) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if j.callers[visitor]--; j.callers[visitor] == 0 {
+	j.callers[visitor]--
+	if j.callers[visitor] == 0 {
 		delete(j.callers, visitor)
 	}
 	if len(j.callers) > 0 {

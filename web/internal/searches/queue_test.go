@@ -51,7 +51,8 @@ func (b *bench) ask(visitor byte, mode Mode, key string) *call {
 		value, err := b.cache.Get(ctx, mode, key, func(ctx context.Context) (string, error) { return b.search(ctx, key) })
 		b.mu.Lock()
 		defer b.mu.Unlock()
-		c.value, c.err = value, err
+		c.value = value
+		c.err = err
 	}()
 	synctest.Wait()
 	return c
@@ -124,7 +125,9 @@ func TestClassSharesOneSearch(t *testing.T) {
 
 func TestSearchStopsWithLastCaller(t *testing.T) {
 	withBench(t, func(b *bench) {
-		first, second, behind := b.ask(1, Wait, "a"), b.ask(2, Wait, "a"), b.ask(1, Wait, "b")
+		first := b.ask(1, Wait, "a")
+		second := b.ask(2, Wait, "a")
+		behind := b.ask(1, Wait, "b")
 		behind.leave()
 		b.wantStats([3]int{0, 1, 0})
 		first.leave()
@@ -242,7 +245,8 @@ func TestPanicReachesCaller(t *testing.T) {
 
 func TestPanicReachesEveryCaller(t *testing.T) {
 	withBench(t, func(b *bench) {
-		fail, causes := make(chan struct{}), make(chan any)
+		fail := make(chan struct{})
+		causes := make(chan any)
 		for range 3 {
 			go func() {
 				defer func() { causes <- recover() }()

@@ -10,7 +10,8 @@ import (
 func TestReportCacheSkipsUploads(t *testing.T) {
 	for recorded, want := range map[string]int{"": 1, "TLC": 2} {
 		var p ReportCache[int]
-		sc, computed := &engine.Scenario{Recorded: recorded}, 0
+		sc := &engine.Scenario{Recorded: recorded}
+		computed := 0
 		for range 2 {
 			p.Get(sc, func(*engine.Scenario) int { computed++; return computed })
 		}

@@ -42,7 +42,10 @@ func (rs *Results) KeepStored() { rs.refused = append(rs.refused, Background) }
 
 // FitBrowser makes the pool test no claims, and bounds the memory of each search. Call it before
 // the first request.
-func (rs *Results) FitBrowser() { rs.refused, rs.maxMemory = append(rs.refused, Claim), 128<<20 }
+func (rs *Results) FitBrowser() {
+	rs.refused = append(rs.refused, Claim)
+	rs.maxMemory = 128 << 20
+}
 
 // ReleaseWith reports each search to a releaser of idle memory. Call it before the first request.
 func (rs *Results) ReleaseWith(memory *idlememory.Releaser) { rs.memory = memory }

@@ -33,7 +33,8 @@ func (s *Snapshot) WatchSimulation(setup engine.Setup) Status {
 	stored, isStored := s.results.simulations.Get(setup.Scenario(), verdicts.ReadSimulations)[setup]
 	switch {
 	case s.jobs[again].Stage == Done:
-		status.Result, status.HasResult = s.jobs[again].Result, true
+		status.Result = s.jobs[again].Result
+		status.HasResult = true
 	case isStored:
 		s.useStored(&status, stored)
 	}

@@ -51,13 +51,15 @@ func (s *Snapshot) Search(setup engine.Setup) Status {
 }
 
 func (s *Snapshot) newSearchStatus(setup engine.Setup) Status {
-	asked, background := s.jobs[FullKey(setup)], s.jobs[Key{Setup: setup, Kind: Background}]
+	asked := s.jobs[FullKey(setup)]
+	background := s.jobs[Key{Setup: setup, Kind: Background}]
 	stored, isStored := s.results.storedResult(setup)
 	status := asked.status()
 	switch {
 	case asked.isFinal():
 	case background.Stage == Done:
-		status.Result, status.HasResult = background.Result, true
+		status.Result = background.Result
+		status.HasResult = true
 	case isStored:
 		s.useStored(&status, stored)
 	case !status.HasResult:
@@ -78,7 +80,8 @@ func (j JobState) status() Status {
 
 // useStored gives status a result that came with the report. A trusted one counts as the server's own.
 func (s *Snapshot) useStored(status *Status, stored explore.Result) {
-	status.Result, status.HasResult = stored, true
+	status.Result = stored
+	status.HasResult = true
 	if s.results.isTrusted {
 		return
 	}

@@ -82,7 +82,8 @@ func newQuery(r *Run) *Query {
 	}
 	q := &Query{Action: r.addressForm().Action, Text: r.addr.Question, Long: r.hasLongAddress()}
 	for c := range r.after.Cells() {
-		if q.Sample = r.equalsCondition(c.Full(), *c.Cell); q.Sample != "" {
+		q.Sample = r.equalsCondition(c.Full(), *c.Cell)
+		if q.Sample != "" {
 			break
 		}
 	}
@@ -171,7 +172,8 @@ func (q *Query) addValueCheckboxes(r *Run) {
 	if q == nil {
 		return
 	}
-	values, seen := map[string][]page.Option{}, map[string]bool{}
+	values := map[string][]page.Option{}
+	seen := map[string]bool{}
 	for _, v := range viewsOfferedAsCheckboxes(r) {
 		for c := range v.Cells() {
 			key := c.Full()
@@ -211,15 +213,18 @@ func viewsOfferedAsCheckboxes(r *Run) []engine.View {
 	}
 	most := min(mostSteps, mostCells/max(1, len(r.after.Values())))
 	var all []engine.View
-	first, last := max(0, r.addr.Step-most), min(r.trace.Len(), r.addr.Step+most)
+	first := max(0, r.addr.Step-most)
+	last := min(r.trace.Len(), r.addr.Step+most)
 	for n := first; n <= last; n++ {
 		all = append(all, r.trace.View(n))
 	}
 	if report, ok := r.places.ReportRun(r.addr.Scenario); ok {
-		t, isShared := r.replays.Replay(r.setup, report.Schedule), true
+		t := r.replays.Replay(r.setup, report.Schedule)
+		isShared := true
 		for n, step := range t.Steps {
 			// Most runs begin as the report's does, and a view is costly.
-			if isShared = isShared && n <= last && step.Event == r.trace.Steps[n].Event; !isShared || n < first {
+			isShared = isShared && n <= last && step.Event == r.trace.Steps[n].Event
+			if !isShared || n < first {
 				all = append(all, t.View(n))
 			}
 		}

@@ -38,7 +38,8 @@ type menu struct {
 // newBar returns the top bar of a page that shows one or two runs. Its settings menu lists
 // settings, except the versions that are chosen on a node of the stage.
 func newBar(runs []*Run, report page.Report, settings []engine.Switch) Bar {
-	r, s := runs[0], runs[0].addr.Scenario
+	r := runs[0]
+	s := runs[0].addr.Scenario
 	settings = panelSettings(r, settings)
 	b := Bar{Report: report, canPresent: len(runs) == 1, canBranch: s.Origin.CanBranch()}
 	if link := compareLink(r); link.IsSet() && r.offers(withVariables) {
@@ -52,7 +53,8 @@ func newBar(runs []*Run, report page.Report, settings []engine.Switch) Bar {
 	if b.canBranch {
 		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(cellDropDownOptions(r)) }})
 	}
-	if b.hasSettings = len(settings) > 0; b.hasSettings {
+	b.hasSettings = len(settings) > 0
+	if b.hasSettings {
 		b.changedSettings, b.ownSettings = setupwords.Settings(r.setup, s.Default()), countOwnSettings(r)
 		b.menus = append(b.menus, menu{"setup", "wide", "settings", func() templ.Component { return settingsMenu(newSettingsPanel(r, settings)) }})
 	}

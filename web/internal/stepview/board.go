@@ -230,7 +230,8 @@ func splitMembers(c engine.Cell) []string {
 // memberLabels maps each member of the list cell c to the text that is shown for it. That text is the member of
 // c.Says at the same position. If c.Says has a different number of members, each member is shown as it is.
 func memberLabels(c engine.Cell) map[string]string {
-	words, members := splitMembers(engine.Cell{Value: c.Says, Phrases: c.Phrases}), splitMembers(c)
+	words := splitMembers(engine.Cell{Value: c.Says, Phrases: c.Phrases})
+	members := splitMembers(c)
 	if len(words) != len(members) { // a word may stand for a phrase
 		words = strings.Split(c.Says, " / ")
 	}
@@ -252,7 +253,8 @@ func diffMembers(old, now engine.Cell) []Piece {
 	}
 	names := memberLabels(old)
 	maps.Copy(names, memberLabels(now))
-	had, has := splitMembers(old), splitMembers(now)
+	had := splitMembers(old)
+	has := splitMembers(now)
 	var parts []Piece
 	for _, m := range has {
 		if len(parts) > 0 && !now.Phrases && strings.Contains(names[m], " ") {

@@ -140,7 +140,8 @@ func stepEditOptions(r *Run) []edit {
 		}
 		e := edit{Label: labels[verb], Link: r.linkAway(to, verb)}
 		if !r.tryModelCall(func() { e.Tone, e.Says = describeEditResult(r, before, to.Schedule) }) {
-			e.Says, e.Tone = sentences.Fails, fix.Neutral
+			e.Says = sentences.Fails
+			e.Tone = fix.Neutral
 		}
 		all = append(all, e)
 	}
@@ -151,7 +152,8 @@ func stepEditOptions(r *Run) []edit {
 // ("earlier", "later"). ok is false at step 0, for another verb, and if the step cannot move that
 // way.
 func editStep(a address.Address, verb string) (to address.Address, ok bool) {
-	k, s := a.Step, a.Schedule
+	k := a.Step
+	s := a.Schedule
 	switch {
 	case k == 0:
 	case verb == "mute":

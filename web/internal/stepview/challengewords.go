@@ -64,7 +64,8 @@ func (t listedTask) startMessage() string {
 
 // solvedMessage returns the message for a solved challenge, such as "Solved in 7 events and 1 hint."
 func (c *Challenge) solvedMessage() string {
-	text, beforeHints := "", " and "
+	text := ""
+	beforeHints := " and "
 	switch {
 	case places.IsUnscored(c.Posed):
 		text = "This run reproduces " + c.issue
@@ -73,7 +74,8 @@ func (c *Challenge) solvedMessage() string {
 	case c.Solution != "":
 		text = fmt.Sprintf("Solved in %s", sentences.Count(c.Used, "event", "events"))
 	default:
-		text, beforeHints = "Right: nobody can", ". You took "
+		text = "Right: nobody can"
+		beforeHints = ". You took "
 	}
 	if hints := c.taken.Hints; hints > 0 {
 		text += beforeHints + sentences.Count(hints, "hint", "hints")

@@ -73,7 +73,8 @@ type message struct{ from, to, text string }
 // newEffects returns what the step shown has done: its changed values, its messages, and the code
 // behind its event. It returns nil at step 0.
 func newEffects(r *Run) *effects {
-	n, s := r.addr.Step, r.addr.Scenario
+	n := r.addr.Step
+	s := r.addr.Scenario
 	if n == 0 {
 		return nil
 	}

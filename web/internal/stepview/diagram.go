@@ -52,13 +52,15 @@ type runPart struct {
 
 func newDiagram(r *Run) *diagram {
 	from, to := diagramStepRange(r)
-	layout, d := spacetime.Of(r.addr.Scenario.Components, r.trace, r.addr.Step, from, to, branchCountsByStep(r)), &diagram{}
+	layout := spacetime.Of(r.addr.Scenario.Components, r.trace, r.addr.Step, from, to, branchCountsByStep(r))
+	d := &diagram{}
 	for i, s := range layout.Steps {
 		layout.Steps[i].Brief = briefStepName(r.addr.Scenario, r.trace, s.N)
 	}
 	if len(layout.Steps) > 0 {
 		picture := layout.Draw()
-		d.names, d.steps = picture.Names, picture.Steps
+		d.names = picture.Names
+		d.steps = picture.Steps
 	}
 	for _, s := range layout.Steps {
 		d.columns = append(d.columns, newDiagramColumn(r, layout.Lanes, s))
@@ -150,7 +152,8 @@ func networkMessageLines(r *Run, n int) []string {
 }
 
 func messageLine(r *Run, p engine.Passage) string {
-	ends, title := p.Named(), r.addr.Scenario.TitleOf
+	ends := p.Named()
+	title := r.addr.Scenario.TitleOf
 	return title(ends.From) + " → " + title(ends.To) + ": " + p.PageLabel() + deliveryNote(p)
 }
 

@@ -217,7 +217,8 @@ func mainChangeText(changes []engine.Change, then engine.View) string {
 		cell, _ := then.Cell(c.Key)
 		value := cell.Said()
 		if cell.Phrases {
-			if value = addedMembers(c, cell); value == "" {
+			value = addedMembers(c, cell)
+			if value == "" {
 				continue
 			}
 		}
@@ -236,7 +237,8 @@ func mainChangeText(changes []engine.Change, then engine.View) string {
 // addedMembers returns the labels of the members that c adds to a list of phrases, separated by
 // commas. cell is that list after the change.
 func addedMembers(c engine.Change, cell engine.Cell) string {
-	before, names := strings.Split(c.Before, " / "), memberLabels(cell)
+	before := strings.Split(c.Before, " / ")
+	names := memberLabels(cell)
 	var new []string
 	for _, m := range strings.Split(c.After, " / ") {
 		if !slices.Contains(before, m) && !engine.Bare(m) {

@@ -27,7 +27,8 @@ type File struct {
 
 func newFile(r *Run) *File {
 	f := &File{step: r.addr.Step, property: r.addr.Scenario.Definition, violates: len(r.analysis.NewViolations(r.addr.Step)) > 0, edits: stage.Edits(r.Stage().Scene.Edits), variables: newVariableBar(r)}
-	if f.found = findSteps(r); f.found.steps == nil {
+	f.found = findSteps(r)
+	if f.found.steps == nil {
 		f.unmatched = describeUnmatchedFilter(r.Stage().Scene, r.addr.Look, f.variables.variables)
 	}
 	if r.after.Picture != "" { // as an image, in which nothing can run
@@ -134,7 +135,8 @@ func newListedStep(r *Run, n int) listedStep {
 // stop, since Back and Next reach the others.
 func (s listedStep) attributes() templ.Attributes {
 	a := stepLinkAttributes(s.number)
-	if a["tabindex"] = "-1"; s.isShown {
+	a["tabindex"] = "-1"
+	if s.isShown {
 		a["tabindex"], a["aria-current"] = "0", "step"
 	}
 	return a

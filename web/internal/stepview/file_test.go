@@ -32,7 +32,8 @@ func filePage(t *testing.T, settings, filter string, names ...string) *Page {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a, failed := address.Of(s, setup, s.Run), func(f *engine.Failure) { t.Error(f) }
+	a := address.Of(s, setup, s.Run)
+	failed := func(f *engine.Failure) { t.Error(f) }
 	return NewRun(places.New("", []*engine.Scenario{s}, failed), replays.New(), a.Looking(a.Look.WithFilter(filter)), failed).Page("", page.ShortForm{})
 }
 
@@ -48,7 +49,8 @@ func TestFilterSaysWhyNothingIsLeft(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, note, _ := strings.Cut(html.String(), `id="unmatched" role="status">`)
-		if note, _, _ = strings.Cut(note, "<"); !strings.Contains(note, c.want) || c.want == "" && note != "" {
+		note, _, _ = strings.Cut(note, "<")
+		if !strings.Contains(note, c.want) || c.want == "" && note != "" {
 			t.Errorf("%+v: got %q", c, note)
 		}
 	}

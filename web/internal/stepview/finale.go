@@ -21,7 +21,8 @@ func (p *Page) setModelHeadline() {
 	r := p.Run
 	told := r.narrative().Headline(r.Stage().Scene)
 	v := Verdict{Tone: told.Tone, Mark: told.Mark, Key: told.Line, Step: -1, HasWhy: hasFailed(r)}
-	sequel, sideStep := sequelButton(r), button{}
+	sequel := sequelButton(r)
+	sideStep := button{}
 	switch preset, _ := matchingPreset(r); {
 	case r.analysis.Status() == analysis.Unchecked:
 		v = bannerVerdict(r.narrative().Banner(r.Stage()))
@@ -51,7 +52,10 @@ func (p *Page) setModelHeadline() {
 		v.Step = -1
 	}
 	p.setHeadline(told.Text, v)
-	p.Headline.isOutcome, p.Headline.isDense, p.Headline.sequel, p.Headline.sideStep = told.IsOutcome, told.IsDense, sequel, sideStep
+	p.Headline.isOutcome = told.IsOutcome
+	p.Headline.isDense = told.IsDense
+	p.Headline.sequel = sequel
+	p.Headline.sideStep = sideStep
 	switch {
 	case told.NamesFinding: // its note answers whether the patch holds in every order
 		p.Headline.evidence = checkButton(r, "See the evidence")

@@ -16,21 +16,26 @@ import (
 // forkButton returns the link back to the preset that r branches off, or the zero button. If there are several such
 // presets, it prefers the report's run.
 func forkButton(r *Run) (fork button) {
-	s, best := r.addr.Scenario, 0
+	s := r.addr.Scenario
+	best := 0
 	for i, other := range r.addr.Branches {
 		path := r.addr.Path(other)
-		back, label, rank := r.addr.Onto(path, other.Step), "↩ original run", 0
+		back := r.addr.Onto(path, other.Step)
+		label := "↩ original run"
+		rank := 0
 		for _, preset := range s.Presets {
 			at, _ := r.places.Preset(s, preset.Name)
 			n := len(at.Schedule)
 			isOnBranch := n > other.Step && n <= len(path) && slices.Equal(at.Schedule, path[:n])
 			isFirstInThisSetup := back.Preset == "" && at.Setup == r.addr.Setup
 			if isOnBranch && (preset.IsReport() || isFirstInThisSetup) {
-				back.Preset, rank = preset.Name, rank+address.MaxEvents
+				back.Preset = preset.Name
+				rank = rank + address.MaxEvents
 			}
 		}
 		if back.Preset == engine.ReportPresetName {
-			label, rank = "↩ "+setupwords.ReportRun(s), rank+address.MaxEvents
+			label = "↩ " + setupwords.ReportRun(s)
+			rank = rank + address.MaxEvents
 		}
 		if rank > best {
 			best, fork = rank, newForkButton(label, r.link(back, fmt.Sprint("b.", i)), other.Step)

@@ -55,7 +55,8 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		},
 		Fragment: func(r *http.Request, a address.Address) templ.Component { return View(h.NewPage(r, a)) },
 		JSON: func(r *http.Request, a address.Address) any {
-			at, source := resolve.Unmoved(a), h.Replays.Searching(r.Context(), searches.Wait)
+			at := resolve.Unmoved(a)
+			source := h.Replays.Searching(r.Context(), searches.Wait)
 			account := analysis.NewAccount(source, at.InTail(0).At(at.Step))
 			j := runjson.FromAccount(at, account, h.FullURL(r, h.Href(at.Stamped(at.DigestOf(account.Run().Trace.View(a.Step))))))
 			if err := source.Err(); err != nil {
@@ -128,12 +129,14 @@ func (h *Handler) resolveReturnChapter(a address.Address) (address.Address, erro
 	if !exact && at.Name == "" {
 		a.Notes = append(a.Notes, fmt.Sprintf("This link is from chapter %d of an older walkthrough, so the way back leads to the nearest one.", a.Chapter))
 	}
-	a.Chapter, at.N = 0, 0
+	a.Chapter = 0
+	at.N = 0
 	if i < 0 || i >= len(abouts) {
 		a.Left = address.Chapter{}
 		return a, nil
 	}
-	at.Name, at.Short = abouts[i].Name, a.Left.Short && abouts[i].Short
+	at.Name = abouts[i].Name
+	at.Short = a.Left.Short && abouts[i].Short
 	a.Left = at
 	return a, nil
 }

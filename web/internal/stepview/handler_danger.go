@@ -67,7 +67,8 @@ func (h *Handler) newDangerJSON(account *analysis.Account) dangerJSON {
 		h.Failures.Record(o.Failure)
 	}
 	if o.Text != "" {
-		if d.Here = sentences.Sentence(o.Text); o.Failure != nil {
+		d.Here = sentences.Sentence(o.Text)
+		if o.Failure != nil {
 			d.Note = o.Failure.Error() + "."
 		}
 	}

@@ -24,10 +24,12 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	}
 	a = h.resolve(a).Asked
 	source := h.Replays.Searching(r.Context(), searches.Wait)
-	if h.newPage(r, source, a); source.Err() != nil { // building the page caches its searches
+	h.newPage(r, source, a)
+	if source.Err() != nil { // building the page caches its searches
 		return source.Err()
 	}
-	if w.Header().Add("Vary", "Prefer"); r.Header.Get("Prefer") == "return=minimal" {
+	w.Header().Add("Vary", "Prefer")
+	if r.Header.Get("Prefer") == "return=minimal" {
 		h.Send(w, r, http.StatusOK, "text/plain; charset=utf-8", nil)
 	} else {
 		httpx.Redirect(w, r, h.Href(a))

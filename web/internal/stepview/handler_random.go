@@ -28,9 +28,11 @@ func addRandomEvents(a address.Address, form url.Values) (to address.Address, no
 	if bad != nil || count < 1 || count > maxRandomEvents {
 		return a, "", newFieldError(a, fmt.Sprintf("A random walk has 1 to %d events, not %%s.", maxRandomEvents), form.Get("events"))
 	}
-	stop, cell := form.Get("stop"), form.Get("cell")
+	stop := form.Get("stop")
+	cell := form.Get("cell")
 	if key, ok := strings.CutPrefix(stop, stopAtCellPrefix); ok {
-		stop, cell = "cell", key
+		stop = "cell"
+		cell = key
 	}
 	path := a.Schedule[:a.Step:a.Step]
 	trace := engine.Replay(a.Shown().Machine(), path)

@@ -24,7 +24,8 @@ type violation struct {
 // findViolation returns the step of an address, which must break a rule. property names the rule, and defaults to
 // the one in the step's headline.
 func (h *Handler) findViolation(a address.Address, property string) (violation, error) {
-	if a = h.resolve(a).Shown; !a.Scenario.Origin.HasRules() {
+	a = h.resolve(a).Shown
+	if !a.Scenario.Origin.HasRules() {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: "This file has no properties, so other interleavings cannot be checked."}
 	}

@@ -85,7 +85,12 @@ func (h Headline) State() Verdict {
 func (h Headline) banner() export.NarrativeBanner {
 	v := h.Verdict
 	b := export.NarrativeBanner{Name: "verdict", Stage: h.stage, Premise: h.premise, Skipped: h.SkipReason, Remark: v.More, RemarkStep: v.Step}
-	b.Text, b.Line, b.IsOutcome, b.IsDense, b.Tone, b.Mark = h.Text, v.Key, h.isOutcome, h.isDense, v.Tone, v.Mark
+	b.Text = h.Text
+	b.Line = v.Key
+	b.IsOutcome = h.isOutcome
+	b.IsDense = h.isDense
+	b.Tone = v.Tone
+	b.Mark = v.Mark
 	b.NamesFinding = h.evidence.link.IsSet()
 	return b
 }
@@ -121,7 +126,8 @@ func (h *Headline) addButton(id, label string, link page.Link) {
 // announcement returns the event and the verdict as text for a screen reader. For an opened file,
 // whose events have only names, it also counts the changes.
 func (h Headline) announcement(r *Run, at position) string {
-	v, step := h.Verdict, fmt.Sprintf("Step %d of %d.", at.step, at.lastDrawn())
+	v := h.Verdict
+	step := fmt.Sprintf("Step %d of %d.", at.step, at.lastDrawn())
 	if r.addr.Step == 0 && !r.offers(withAccount|withSecondRun) { // two runs are headed by their outcomes
 		return page.Announcement(step, v.Key, v.More)
 	}

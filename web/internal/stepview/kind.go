@@ -58,9 +58,13 @@ var featuresOf = [...]feature{
 
 // kindOf returns the kind of page that an address without a move has.
 func kindOf(a address.Address) kind {
-	alone, side, pair := modelRun, modelSide, modelPair
+	alone := modelRun
+	side := modelSide
+	pair := modelPair
 	if a.Scenario.FromFile() {
-		alone, side, pair = fileRun, fileSide, filePair
+		alone = fileRun
+		side = fileSide
+		pair = filePair
 	}
 	switch {
 	case a.Play.Name != "":

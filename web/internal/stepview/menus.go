@@ -99,7 +99,8 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 		}
 		item := menuItem{Label: setupwords.ChoiceTitle(r.addr.Scenario, o.Title), Note: setupwords.Ticket(o.Note), Current: setup == r.setup, Link: page.Link{Go: r.switchCommand(sw.Key, o.Key)}}
 		if sw.Version && r.offers(withPatch) {
-			item.OnAll, item.Rejected = applyToAllLink(r, versions, o.Key, setup), o.Rejected
+			item.OnAll = applyToAllLink(r, versions, o.Key, setup)
+			item.Rejected = o.Rejected
 		}
 		all = append(all, item)
 	}

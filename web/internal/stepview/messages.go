@@ -24,15 +24,18 @@ func newMessageMenu(r *Run) (m messageMenu) {
 		return nil
 	}
 	for _, v := range recorded.MessageVariables(r.setup) {
-		c, other := messageChoice{MessageVariable: v}, "on"
+		c := messageChoice{MessageVariable: v}
+		other := "on"
 		if processes != "auto" { // the guess for other processes may differ
 			c.HoldsMessages = drawsAsMessages(r.Stage().Scene, v.Name)
 		}
 		switch isChosen := r.setup.Get(v.Key) != "auto"; {
 		case isChosen:
-			c.note, other = "your choice", "auto"
+			c.note = "your choice"
+			other = "auto"
 		case c.HoldsMessages:
-			c.note, other = "a guess", "off"
+			c.note = "a guess"
+			other = "off"
 		}
 		c.toggle = "v." + v.Key + "." + other
 		m = append(m, c)

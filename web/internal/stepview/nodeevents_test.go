@@ -102,7 +102,8 @@ func testSlotRules(t *testing.T, isChosen func(preset string) bool) {
 func withRandomEvents(a address.Address, seed uint64, withFaults bool) address.Address {
 	const length = 25
 	posed, _ := a.Plays()
-	random, run := rand.New(rand.NewPCG(seed, 0)), engine.Replay(a.Setup.Machine(), a.Schedule)
+	random := rand.New(rand.NewPCG(seed, 0))
+	run := engine.Replay(a.Setup.Machine(), a.Schedule)
 	for range length {
 		can, _ := run.Next(run.Len())
 		can = slices.DeleteFunc(can, func(c engine.Choice) bool { return posed.IsTask() && posed.Button(c.Event.Code) < 0 })
@@ -195,7 +196,8 @@ func parseLink(t *testing.T, link string) address.Address {
 
 func TestRacingEventsKeepApart(t *testing.T) {
 	lesson := parseLink(t, "hdds-17579?p=lesson")
-	sr, holder := newSlotReader(t, lesson.Scenario), map[string]string{}
+	sr := newSlotReader(t, lesson.Scenario)
+	holder := map[string]string{}
 	for step := 10; step <= lesson.Step; step++ {
 		for _, n := range sr.nodesAt(lesson.At(step), noSearch) {
 			for id, part := range liveParts(n) {
@@ -239,7 +241,8 @@ func TestElectionIsAButtonWithoutALeader(t *testing.T) {
 		{"not while there is a leader", "hdds-17579?v=crash.on&e=el2.cx3", "om1", ""},
 		{"not in a comparison", "hdds-17579?v=crash.on&e=el2.cx2&w=patched", "om1", ""},
 	} {
-		a, got := parseLink(t, c.link), ""
+		a := parseLink(t, c.link)
+		got := ""
 		for _, n := range newSlotReader(t, a.Scenario).nodesAt(a, noSearch) {
 			for _, part := range liveParts(n) {
 				if n.key == c.node && part.info.Sign == engine.Election {
@@ -292,7 +295,8 @@ func TestMostEventsHaveAButton(t *testing.T) {
 	const runs = 10
 	for link := range ownRuns {
 		sr, start := startOwnRun(t, link)
-		possible, hidden := 0, 0
+		possible := 0
+		hidden := 0
 		for seed := range uint64(runs) {
 			run := withRandomEvents(start, seed, false)
 			for step := start.Step; step <= run.Step; step++ {

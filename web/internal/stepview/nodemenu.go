@@ -39,7 +39,9 @@ type blockedEvents struct {
 // newMenuSections returns the faults of a node, whether or not their setting is on, and then its other events.
 // If the event that Next takes has no button, it comes first.
 func newMenuSections(r *Run, n *nodeEvents) []menuSection {
-	node, enabled, next := n.key, slices.Clone(n.enabled), menuSection{title: "Next"}
+	node := n.key
+	enabled := slices.Clone(n.enabled)
+	next := menuSection{title: "Next"}
 	if n.menuHasNext {
 		i := slices.IndexFunc(enabled, Event.comesNextInRun)
 		next.kinds = []eventKind{{events: []Event{enabled[i]}}}
@@ -58,12 +60,15 @@ func newMenuSections(r *Run, n *nodeEvents) []menuSection {
 			cannot = append(cannot, f.Choice)
 		}
 	}
-	ofFaults, others := newMenuSection(r, true, enabled, cannot), newMenuSection(r, false, enabled, cannot)
-	ofFaults.title, others.title = "Inject a fault", "Other events"
+	ofFaults := newMenuSection(r, true, enabled, cannot)
+	others := newMenuSection(r, false, enabled, cannot)
+	ofFaults.title = "Inject a fault"
+	others.title = "Other events"
 	switch {
 	case !next.isEmpty():
 	case len(enabled) == 0:
-		others.title, others.showsReasons = "No event can happen now", true
+		others.title = "No event can happen now"
+		others.showsReasons = true
 	case ofFaults.isEmpty():
 		others.title = "Events"
 	}

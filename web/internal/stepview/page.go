@@ -58,7 +58,8 @@ type button struct {
 
 func (b button) allAttributes() templ.Attributes {
 	all := templ.Attributes{}
-	if maps.Copy(all, b.attributes); b.id != "" {
+	maps.Copy(all, b.attributes)
+	if b.id != "" {
 		all["id"] = b.id
 	}
 	return all
@@ -80,7 +81,8 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 		p.buildModel()
 	}
 	p.Title = cmp.Or(p.Title, pageTitle(r, p.position.step, p.position.lastDrawn())) // a challenge has its own
-	if p.Share.HasDraft = r.offers(withNotes); p.Share.HasDraft && len(p.Runs) == 1 {
+	p.Share.HasDraft = r.offers(withNotes)
+	if p.Share.HasDraft && len(p.Runs) == 1 {
 		p.Share.NoteAt = notesview.NoteQuery(bareAddress(r).Stamped(r.after.Digest()))
 	}
 	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.initialTab()

@@ -52,7 +52,9 @@ type challengeURLs struct {
 }
 
 func newChallenge(r *Run, posed engine.Posed) *Challenge {
-	s, taken, href := r.addr.Scenario, r.addr.Play, r.places.Href
+	s := r.addr.Scenario
+	taken := r.addr.Play
+	href := r.places.Href
 	c := &Challenge{Posed: posed, Score: judgeAttempt(r), taken: taken, events: r.trace.Len() - len(posed.Events), issue: s.Issue, resultKey: s.ID + "/" + posed.Name}
 	c.urls = challengeURLs{again: challengeStartURL(r.places, s, posed.Challenge), stepPage: href(r.addr.State())}
 	if len(s.Challenges) > 0 {
@@ -63,7 +65,8 @@ func newChallenge(r *Run, posed engine.Posed) *Challenge {
 	if number < len(listed) && !c.isBugTask() {
 		c.urls.next = challengeStartURL(r.places, s, listed[number])
 	}
-	if c.title = fmt.Sprintf("Challenge %d of %d", number, len(listed)); places.IsTask(posed) {
+	c.title = fmt.Sprintf("Challenge %d of %d", number, len(listed))
+	if places.IsTask(posed) {
 		c.fillTask(r)
 	}
 	if c.Solved {
@@ -93,7 +96,8 @@ func newChallenge(r *Run, posed engine.Posed) *Challenge {
 // judgeAttempt returns the score of r in its challenge. For an unscored task, the score says only whether the task
 // is solved.
 func judgeAttempt(r *Run) challenge.Score {
-	posed, taken := r.challenge, r.addr.Play
+	posed := r.challenge
+	taken := r.addr.Play
 	if places.IsUnscored(posed) {
 		return challenge.Score{Solved: newTicketFailure(r).happensIn(r.account, len(posed.Events))}
 	}
@@ -167,12 +171,14 @@ func (c *Challenge) addFollowUps(r *Run) {
 // buildChallenge fills the page of a challenge, without anything that reveals the answer. The
 // player chooses either events or versions.
 func (p *Page) buildChallenge() {
-	r, posed := p.Run, p.Run.challenge
+	r := p.Run
+	posed := p.Run.challenge
 	c := newChallenge(r, posed)
 	p.Challenge, p.position = c, newPosition(r)
 	p.Title, p.Heading = fmt.Sprintf("%s, %s · Interleave", r.addr.Scenario.Issue, sentences.Uncapitalize(c.title)), r.addr.Scenario.Title
 	v := newVerdict(fix.Question, c.Goal)
-	if v.More = c.progressMessage(); c.Solved {
+	v.More = c.progressMessage()
+	if c.Solved {
 		v = newVerdict(fix.Good, c.solvedMessage())
 		v.More = c.bestScoreMessage()
 	}

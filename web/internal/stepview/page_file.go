@@ -15,7 +15,8 @@ import (
 
 // buildFile fills the page of an opened file: a trace, a log or a state graph.
 func (p *Page) buildFile() {
-	r, s := p.Run, p.Run.addr.Scenario
+	r := p.Run
+	s := p.Run.addr.Scenario
 	p.position = newPosition(r)
 	p.buildFileBar(s.Switches) // its other settings stand above the stage
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
@@ -57,7 +58,8 @@ func (p *Page) buildRecording() {
 // buildGraph adds the main button and the tabs of a state graph, which has no rules, but may have
 // several versions.
 func (p *Page) buildGraph() {
-	r, s := p.Run, p.Run.addr.Scenario
+	r := p.Run
+	s := p.Run.addr.Scenario
 	if v, ok := whatif.CommonVersion(r.setup); ok && len(s.Switches[0].Choices) > 1 {
 		p.Heading += ", " + v.Title
 		p.Bar.Report.Title = p.Heading
@@ -69,7 +71,8 @@ func (p *Page) buildGraph() {
 			v.More = versions[i].Says
 		}
 	}
-	if p.Announcement = p.Headline.Verdict.Key; r.addr.Step > 0 { // a graph has no fixed number of steps
+	p.Announcement = p.Headline.Verdict.Key
+	if r.addr.Step > 0 { // a graph has no fixed number of steps
 		p.Announcement = page.Announcement(p.Headline.Text+".", changeSummary(r), p.Headline.Verdict.Key)
 	}
 	p.Tabs.add(p.valuesTab(), p.stepsTab("Details"))

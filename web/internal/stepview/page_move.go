@@ -144,7 +144,8 @@ func (m *movedEvent) canSwap() bool {
 
 // caption says what the move has done, or else how to make one.
 func (m *movedEvent) caption() (result, caveat string) {
-	r, moments := m.original, m.Strips[0].Moments
+	r := m.original
+	moments := m.Strips[0].Moments
 	if !m.hasMoved() {
 		caveat = "Drag any event, or click a strip."
 		if len(moments) < lastTailStep(r.forecast) {

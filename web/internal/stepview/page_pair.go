@@ -14,7 +14,8 @@ import (
 
 // buildPair fills the page of one schedule in two setups, side by side.
 func (p *Page) buildPair() {
-	a, s := p.Run, p.Run.addr.Scenario
+	a := p.Run
+	s := p.Run.addr.Scenario
 	b := a.newRun(a.addr, true)
 	p.Runs = []*Run{a, b}
 	first := runPair{a, b}.firstDifferingNode()
@@ -58,7 +59,8 @@ func (p *Page) buildModelPair() {
 		p.Run = p.Runs[0]
 	}
 	p.buildModelBar()
-	a, b := p.Runs[0], p.Runs[1]
+	a := p.Runs[0]
+	b := p.Runs[1]
 	if !a.offers(withFuture) { // concealOutlook words the rest
 		if n := a.addr.Step; !a.trace.Steps[n].Happened() && n <= b.trace.Len() && b.trace.Steps[n].Happened() {
 			a = b
@@ -74,7 +76,8 @@ func (p *Page) buildModelPair() {
 // setPairHeadline sets the headline of two runs. It links to their first difference or, once the reader has reached
 // that difference, to their end.
 func (p *Page) setPairHeadline(first, second export.Narrative) {
-	pair, at := runPair{p.Runs[0], p.Runs[1]}, p.position
+	pair := runPair{p.Runs[0], p.Runs[1]}
+	at := p.position
 	var difference *compare.Difference
 	if d, ok := pair.firstDifference(); ok {
 		if step := pair.effectStep(); step > 0 { // the captions differ from there on, even if no value that matters does yet

@@ -21,7 +21,8 @@ func (c *Challenge) isBugTask() bool { return places.IsTask(c.Posed) && !places.
 // fillTask fills in what only a task has: what has just happened, what the patch has done, and the link to the
 // walkthrough.
 func (c *Challenge) fillTask(r *Run) {
-	start, step := len(c.Events), r.addr.Step
+	start := len(c.Events)
+	step := r.addr.Step
 	c.title = taskTitle
 	if places.IsPatchTask(c.Posed) {
 		c.title, c.patchActs = "Try it with the patch", describePatch(r, c.Posed)
@@ -84,7 +85,8 @@ func patchedAttemptButton(r *Run) (b button) {
 // describePatch says what the patch has done, once it has acted on the player's events or has kept
 // them from doing the harm. Until then it returns "".
 func describePatch(r *Run, task engine.Posed) string {
-	acts, step := r.forecast.Marks.Acts, r.addr.Step
+	acts := r.forecast.Marks.Acts
+	step := r.addr.Step
 	bug, hasBug := places.BugChallenge(r.addr.Scenario)
 	hasPrevented := hasBug && compare.Breaks(engine.Replay(bug.Setup.Machine(), r.addr.Schedule[:step]), task.Property) >= 0
 	if acts < 0 || acts > step || acts <= len(task.Events) && !hasPrevented {

@@ -15,7 +15,8 @@ func (p *Page) concealOutlook() {
 	prompt.Mark = "" // "?" stands for an unknown result
 	p.setHeadline(p.Headline.Text, prompt)
 	p.Headline.walkthrough = ""
-	p.Query, p.Preview = nil, nil
+	p.Query = nil
+	p.Preview = nil
 	p.Timeline.fork, p.Timeline.runLength = button{}, p.Timeline.last // no part is dashed
 	for i := range p.Stage.sides {
 		p.Stage.sides[i].tone, p.Stage.sides[i].status = "", ""
@@ -32,7 +33,8 @@ func (p *Page) linkControlsToVotes(whole *Run) {
 	if p.Bar.runName != "" {
 		p.Bar.runName = runName(whole)
 	}
-	p.Timeline.back, p.Timeline.next = stepControl{}, stepControl{}
+	p.Timeline.back = stepControl{}
+	p.Timeline.next = stepControl{}
 	if a.Tail > 0 { // two runs, each in its own tail
 		return
 	}

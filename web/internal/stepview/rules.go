@@ -31,7 +31,8 @@ func newRuleLists(runs []*Run) []ruleList {
 				continue
 			}
 			r := newRule(run, i)
-			if r.Title = v.Title; r.Step >= 0 {
+			r.Title = v.Title
+			if r.Step >= 0 {
 				r.link = run.stepLink(r.Step)
 			}
 			list.rules = append(list.rules, r)
@@ -101,11 +102,16 @@ func newRule(run *Run, i int) rule {
 	}
 	r.Reason = v.Reason
 	if v.Unpromised && v.Outcome == engine.Broken {
-		r.Mark, r.Tone, r.Word, r.When = "○", fix.Neutral, "false, but not required", "False here, but this version is not required to satisfy it."
+		r.Mark = "○"
+		r.Tone = fix.Neutral
+		r.Word = "false, but not required"
+		r.When = "False here, but this version is not required to satisfy it."
 		return r
 	}
 	if v.Outcome == engine.Broken && run.offers(withAccount) && run.forecast.IsCause(v.Property) {
-		r.Mark, r.Tone, r.Word = fix.Warning.Mark(), fix.Warning, "violated, which is a latent defect"
+		r.Mark = fix.Warning.Mark()
+		r.Tone = fix.Warning
+		r.Word = "violated, which is a latent defect"
 	}
 	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
 		addLivenessResult(run, v.Property, &r)
@@ -115,9 +121,11 @@ func newRule(run *Run, i int) rule {
 	case n == run.addr.Step:
 		r.When = "violated by this step"
 	case n < run.addr.Step:
-		r.When, r.Step = fmt.Sprintf("◂ first violated at step %d", n), n
+		r.When = fmt.Sprintf("◂ first violated at step %d", n)
+		r.Step = n
 	default:
-		r.When, r.Step = fmt.Sprintf("first violated at step %d ▸", n), n
+		r.When = fmt.Sprintf("first violated at step %d ▸", n)
+		r.Step = n
 	}
 	return r
 }

@@ -113,7 +113,8 @@ func (c pageContext) newRun(a address.Address, isSecond bool) *Run {
 // replay returns a Run without its account and its guide.
 func (c pageContext) replay(a address.Address, isSecond bool) *Run {
 	run := analysis.ReplayWith(c.replays.Replay, a.Alone(isSecond))
-	t, from := run.Trace, max(0, a.Step-1)
+	t := run.Trace
+	from := max(0, a.Step-1)
 	r := &Run{pageContext: c, addr: a, isSecond: isSecond, setup: run.Setup, machine: t.Machine,
 		analysis: run, trace: t, beforeStep: from, before: t.View(from), after: t.View(a.Step)}
 	r.challenge, _ = a.Plays()
@@ -122,7 +123,8 @@ func (c pageContext) replay(a address.Address, isSecond bool) *Run {
 	}
 	if r.offers(withSecondRun) {
 		first, second := setupCaptions(a.Setup, a.Second)
-		if r.caption = first; isSecond {
+		r.caption = first
+		if isSecond {
 			r.caption = second
 		}
 	}

@@ -41,7 +41,8 @@ func testSecondRun(t *testing.T, reports []*engine.Scenario) {
 				a := address.Of(s, setup, events).Beside(other).At(k)
 				v := stepview.NewRun(p, replays.New(), a, func(f *engine.Failure) { t.Error(f) }).Page("", page.ShortForm{})
 				name := fmt.Sprintf("%s, %s, step %d", s.ID, preset.Name, k)
-				ta, tb := engine.Replay(setup.Machine(), events[:k]), engine.Replay(other.Machine(), events[:k])
+				ta := engine.Replay(setup.Machine(), events[:k])
+				tb := engine.Replay(other.Machine(), events[:k])
 				possible(t, name, v, ta, tb)
 				apart(t, name, v, ta.View(k), tb.View(k))
 				if v.Headline.Verdict.Key == "" {
@@ -65,7 +66,8 @@ func can(run engine.Trace) map[string]bool {
 
 func possible(t *testing.T, name string, v *stepview.Page, a, b engine.Trace) {
 	t.Helper()
-	inA, inB := can(a), can(b)
+	inA := can(a)
+	inB := can(b)
 	listed := map[string]bool{}
 	for _, e := range v.Next {
 		code := e.Event.Code
@@ -91,7 +93,8 @@ func possible(t *testing.T, name string, v *stepview.Page, a, b engine.Trace) {
 // is marked only if it has one.
 func apart(t *testing.T, name string, v *stepview.Page, a, b engine.View) {
 	t.Helper()
-	differ, shown := map[string]bool{}, map[string]bool{}
+	differ := map[string]bool{}
+	shown := map[string]bool{}
 	for x := range a.Cells() {
 		if y, ok := b.Cell(x.Full()); ok && y.Value != x.Value {
 			differ[x.Full()] = true

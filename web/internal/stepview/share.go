@@ -60,9 +60,11 @@ func (r *Run) addPicture(s *page.Share) {
 	id := r.addr.Scenario.ID
 	s.PictureName = id + ".png"
 	if !s.Short.IsStatic {
-		s.Picture, s.PictureShows = r.places.Path("/s/"+id+"/picture.png"), "Paste it into Jira or a chat."
+		s.Picture = r.places.Path("/s/" + id + "/picture.png")
+		s.PictureShows = "Paste it into Jira or a chat."
 	} else if _, ok := places.PictureRun(r.places, r.addr.Scenario); ok && !s.OfFile {
-		s.Picture, s.PictureShows = r.places.Path(places.FailurePicturePath(r.addr.Scenario)), "It shows the ticket’s failure, whichever run this is."
+		s.Picture = r.places.Path(places.FailurePicturePath(r.addr.Scenario))
+		s.PictureShows = "It shows the ticket’s failure, whichever run this is."
 	}
 }
 
@@ -77,7 +79,8 @@ func terminalCommand(r *Run) string {
 	preset, _ := r.places.Preset(r.addr.Scenario, r.addr.Preset)
 	switch {
 	case r.addr.Preset != "" && r.addr.Step == r.trace.Len() && r.addr.String() == preset.At(r.addr.Step).String():
-		words, events = append(words, "-p", r.addr.Preset), nil
+		words = append(words, "-p", r.addr.Preset)
+		events = nil
 	case r.setup == r.addr.Scenario.Default():
 	case r.setup.Name() != "":
 		words = append(words, "--setup", r.setup.Name())

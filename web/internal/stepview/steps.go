@@ -37,7 +37,8 @@ type Steps struct {
 }
 
 func newSteps(runs []*Run, at position) Steps {
-	first, sc := runs[0], runs[0].addr.Scenario
+	first := runs[0]
+	sc := runs[0].addr.Scenario
 	s := Steps{start: at.stepControlFor(0), end: at.stepControlFor(at.last)}
 	if ahead := first.trace.Len() - first.addr.Step; ahead > 0 && first.offers(withFuture) && sc.Origin.CanBranch() {
 		s.forget = button{label: "Discard " + sentences.Count(ahead, "later step", "later steps"), link: first.link(first.addr.Dropped(), "drop")}
@@ -79,8 +80,10 @@ func listAllSteps(r *Run, at position) (rows []column) {
 }
 
 func (s *Steps) addFileParts(runs []*Run, at position) {
-	first, sc := runs[0], runs[0].addr.Scenario
-	if s.isTooLong = first.hasLongAddress() && !first.addr.Look.Diagram; !s.isTooLong { // drawing walks through the whole run, at every step
+	first := runs[0]
+	sc := runs[0].addr.Scenario
+	s.isTooLong = first.hasLongAddress() && !first.addr.Look.Diagram
+	if !s.isTooLong { // drawing walks through the whole run, at every step
 		s.diagram = newDiagram(first)
 	}
 	for _, r := range runs {
@@ -91,7 +94,8 @@ func (s *Steps) addFileParts(runs []*Run, at position) {
 	if !sc.Origin.CanBranch() {
 		s.recorder = strings.TrimSpace(fmt.Sprintf("Recorded by %s: the file has no other interleavings. %s", sc.Recorded, sc.Mechanic))
 	}
-	if s.branches = newBranchList(first); first.addr.Step > 0 && len(runs) == 1 {
+	s.branches = newBranchList(first)
+	if first.addr.Step > 0 && len(runs) == 1 {
 		s.action = new(first.trace.Event(first.addr.Step).Source)
 	}
 }
@@ -105,7 +109,8 @@ type keyEventList struct {
 // newKeyEventList lists the key events of r, or of a long run those around the step that is shown.
 func newKeyEventList(r *Run, at position) keyEventList {
 	const eachSide = 25
-	list, all := keyEventList{title: joinNonEmpty(", ", "Key events", r.caption)}, r.timeline().Events
+	list := keyEventList{title: joinNonEmpty(", ", "Key events", r.caption)}
+	all := r.timeline().Events
 	i, _ := slices.BinarySearchFunc(all, at.step, func(e timeline.Event, step int) int { return e.Step - step })
 	var reached templ.Attributes // of the last event up to the step shown
 	for _, e := range all[max(0, i-eachSide):min(len(all), i+eachSide)] {

@@ -18,7 +18,9 @@ func (r *Run) narrative() export.Narrative {
 		*n = export.Narrative{Account: r.account}.Judged(true)
 	}
 	if n.Timeline == nil {
-		n.Timeline, n.Step, n.IsOwn = r.ownTimeline(), r.addr.Step, r.isOwn
+		n.Timeline = r.ownTimeline()
+		n.Step = r.addr.Step
+		n.IsOwn = r.isOwn
 	}
 	return r.cachedNarrative
 }
@@ -70,12 +72,17 @@ func ticketRunButton(r *Run) button {
 
 // stepsToggle returns the link from the key events to all steps, or back. A compared run lists them alone.
 func stepsToggle(r *Run) button {
-	look, label, command := r.addr.Look, "Key events", "board"
-	if look.Diagram = !look.Diagram; look.Diagram {
-		label, command = "All steps", "diagram"
+	look := r.addr.Look
+	label := "Key events"
+	command := "board"
+	look.Diagram = !look.Diagram
+	if look.Diagram {
+		label = "All steps"
+		command = "diagram"
 	}
 	if r.offers(withSecondRun) {
-		if look.Diagram, look.Run = true, "a"; r.isSecond {
+		look.Diagram, look.Run = true, "a"
+		if r.isSecond {
 			look.Run = "b"
 		}
 		return button{id: "all-steps-" + look.Run, label: "Show alone, with all steps", link: page.Link{Href: r.places.Href(r.addr.Looking(look))}}

@@ -56,7 +56,8 @@ func (m *movedEvent) blocks() [][]reorder.Block {
 func (m *movedEvent) blockedStretch(part timeline.Stretch, b reorder.Block, strip int) timeline.Stretch {
 	r := m.original
 	if b.Remedy == reorder.DelayOther {
-		part.Sign, part.Text = "↔", "swap"
+		part.Sign = "↔"
+		part.Text = "swap"
 		part.Instead = r.places.Href(r.addr.At(b.Other).Moved(address.Move{To: r.addr.Step, IsPatched: strip > 0}))
 		return part
 	}

@@ -13,7 +13,8 @@ func lastTailStep(f *analysis.Forecast) int { return min(f.Trace.Len(), address.
 // shorter.
 func (r *Run) advanceIntoTail(n int) *Run {
 	later := r.newRun(r.forecast.StepInto(r.addr, r.addr.Step+n), r.isSecond)
-	later.account, later.forecast = r.account, r.forecast
+	later.account = r.account
+	later.forecast = r.forecast
 	if later.addr.Step < r.addr.Step+n {
 		later.beforeStep, later.before = later.addr.Step, later.after // it has ended, so nothing has just changed
 	}
@@ -34,7 +35,8 @@ func (r *Run) wayToHarm() *analysis.Account {
 // boxes stop giving outlooks. This shortcut lets Next still reach the failure in the number of steps that they
 // announced.
 func (r *Run) shortcutToDecidedHarm() *analysis.Account {
-	f, step := r.account.Forecast, r.addr.Step
+	f := r.account.Forecast
+	step := r.addr.Step
 	if !r.isOwn || step != f.Own || f.At(step) != analysis.Decided {
 		return nil
 	}

@@ -65,7 +65,8 @@ func repeatingWins(r *Run, task engine.Posed) bool {
 	if !places.IsUnscored(task) {
 		return places.RepeatingWins(task, r.addr.Schedule)
 	}
-	unpatched, start := r.account.UnderRole(engine.SetupShipped), len(task.Events)
+	unpatched := r.account.UnderRole(engine.SetupShipped)
+	start := len(task.Events)
 	if unpatched == nil || unpatched.At.Setup != task.Setup {
 		return false
 	}

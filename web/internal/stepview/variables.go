@@ -25,7 +25,8 @@ type variable struct {
 
 // fileVariables returns the variables of the opened file, sorted by name.
 func fileVariables(r *Run) []variable {
-	choices, pinned := map[string]string{}, r.addr.Look.Pinned()
+	choices := map[string]string{}
+	pinned := r.addr.Look.Pinned()
 	for _, a := range r.setup.All() {
 		choices[a.Key] = a.Choice
 	}
@@ -91,7 +92,9 @@ func (v variable) hideCommand() string {
 // variablesLabel returns the label of the list of variables, such as "Variables · 2 pinned · 1
 // hidden". A count of 0 is left out, and a hidden variable does not count as pinned.
 func variablesLabel(all []variable) string {
-	label, pinned, hidden := "Variables", 0, 0
+	label := "Variables"
+	pinned := 0
+	hidden := 0
 	for _, v := range all {
 		if v.isHidden {
 			hidden++
@@ -215,14 +218,16 @@ func filterPlaces(places []scene.Place, look address.Look, isPinned func(variabl
 			pinned = append(pinned, place)
 			continue
 		}
-		tree, isKept := *place.Tree, true
+		tree := *place.Tree
+		isKept := true
 		if look.OnlyChanged {
 			tree, isKept = keepChangedFields(tree)
 		}
 		if isKept && len(words) > 0 && !containsAny(place.Title, words) {
 			tree, isKept = keepMatchingMembers(tree, words)
 		}
-		if place.Tree, place.Essential = &tree, place.Essential || len(words) > 0; isKept {
+		place.Tree, place.Essential = &tree, place.Essential || len(words) > 0
+		if isKept {
 			rest = append(rest, place)
 		}
 	}
@@ -252,7 +257,8 @@ func keepMatchingMembers(t scene.Tree, words []string) (scene.Tree, bool) {
 		}
 		return keepMatchingMembers(m, words)
 	})
-	t.Open, t.Free = t.Folds, 0
+	t.Open = t.Folds
+	t.Free = 0
 	return t, len(t.Members) > 0
 }
 

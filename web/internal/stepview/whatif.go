@@ -98,7 +98,8 @@ func otherOrderButton(r *Run, failure int) button {
 		return button{}
 	}
 	if other := otherOrder(r, failure); other.Schedule != nil {
-		asking, start := r.account.At, other.Step-1
+		asking := r.account.At
+		start := other.Step - 1
 		if longest := start + address.MaxBranch; failure <= longest && longest < len(asking.Schedule) { // or else no branch would keep it
 			asking.Schedule = asking.Schedule[:longest]
 		}
@@ -164,7 +165,8 @@ func (p *Page) setWhatIfHeadline() {
 func endingVerdict(r *Run) Verdict {
 	o := r.narrative().Outcome()
 	if o.Sign == analysis.Bad { // red would say that this step fails
-		o.Sign, o.Tone = analysis.Warning, fix.Warning
+		o.Sign = analysis.Warning
+		o.Tone = fix.Warning
 	}
 	return Verdict{Tone: o.Tone, Mark: string(o.Sign), Key: strings.TrimSuffix(o.Sentence, "…") + ".", Step: -1}
 }

@@ -146,7 +146,8 @@ func TestArcOutlinesAtMostTwo(t *testing.T) {
 		total := 0
 		for _, l := range chaptersOf(t, s, whole) {
 			n := len(outline.FindAllString(stageHTML(t, l), -1))
-			if total += n; n > 2 {
+			total += n
+			if n > 2 {
 				t.Errorf("%s outlines %d places", l.at, n)
 			}
 		}

@@ -58,7 +58,8 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	p.Share.What, p.Share.State = "This chapter", link(v.Places.Href(alone))
 	p.Summary = l.plainNarration() // for link previews
 	if whole.IsPrimer {
-		p.Issue, p.Heading = primerLabel, whole.Title
+		p.Issue = primerLabel
+		p.Heading = whole.Title
 		p.Report = page.Report{Issue: primerLabel, Title: whole.Title}
 	}
 	p.Title = fmt.Sprintf("%s · %s · Interleave", l.Title, p.Issue)

@@ -31,7 +31,8 @@ func lessonsIn(t *testing.T, stories fs.FS) func(chapter string) lessonChapter {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, fail := []*engine.Scenario{&s}, func(f *engine.Failure) { t.Error(f) }
+	all := []*engine.Scenario{&s}
+	fail := func(f *engine.Failure) { t.Error(f) }
 	view := View{Places: places.New("", all, fail), Replays: replays.New(), OnFailure: fail, pictures: &knownPictures}
 	return func(chapter string) lessonChapter {
 		path, query, _ := strings.Cut(chapter, "?")

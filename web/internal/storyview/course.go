@@ -69,7 +69,8 @@ func (l lessonChapter) practiceURL() string {
 func (l lessonChapter) closingChallenge() (c engine.Posed, ok bool) {
 	c, ok = places.BugChallenge(l.at.Scenario)
 	if first, hasFirst := places.FirstTask(l.Places, l.at.Scenario); hasFirst && !c.IsTask() {
-		c, ok = first, true
+		c = first
+		ok = true
 	}
 	return c, ok && !l.whole.IsPrimer && !l.isReaderNote()
 }

@@ -103,9 +103,11 @@ type eventOrder struct {
 // them. Their buttons do not reveal which is which.
 func (l lessonChapter) offeredOrders() []eventOrder {
 	rival := l.Move.Rival()
-	move, other := l.addressAfterMove(), l.detourAddress(rival)
+	move := l.addressAfterMove()
+	other := l.detourAddress(rival)
 	if l.asksOnlyOrder() {
-		move.Guess, other.Guess = ownOrderGuess, ownOrderGuess
+		move.Guess = ownOrderGuess
+		other.Guess = ownOrderGuess
 	}
 	all := []eventOrder{{"move", l.Move.Text, l.turnButtonAttrs(move)}, {"rival", rival.Label, l.turnButtonAttrs(other)}}
 	if rival.Leads {

@@ -24,7 +24,8 @@ func (l lessonChapter) shownState() address.Address {
 // newStage draws the state shown. During playback it marks the changes of the current step, and
 // afterwards those of all steps played.
 func (l lessonChapter) newStage() *stage.Stage {
-	at, since := l.shownState(), l.playbackRange().from
+	at := l.shownState()
+	since := l.playbackRange().from
 	switch {
 	case l.at.Way:
 		since = max(since, at.Step-1)
@@ -156,7 +157,8 @@ func (l lessonChapter) renderStage(st *stage.Stage, id string) templ.Component {
 }
 
 func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
-	hidden, part := l.spoilerCells(), l.shownPart()
+	hidden := l.spoilerCells()
+	part := l.shownPart()
 	isHidden := func(key string) bool { return slices.Contains(hidden, key) }
 	o := stage.Options{
 		ID: id, Head: l.nodeHeaderControls, Foot: l.nodeFooterButton, First: l.actingComponent(), Hide: isHidden,
@@ -177,7 +179,8 @@ func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
 		o.Head = nil // the reader is still to choose a version
 	}
 	if l.whole.IsExplicit {
-		o.Outlined, o.Attrs = part.Outlines, cellAttributes
+		o.Outlined = part.Outlines
+		o.Attrs = cellAttributes
 		if l.chosenDetour() != nil { // the same places as after the move, so that one can compare
 			o.Outlined = l.Shown.Outlines
 		}

@@ -106,7 +106,8 @@ func (l lessonChapter) trialAttrs(t *walk.Trial) templ.Attributes {
 	maps.Copy(a, l.playbackAttrsFor(l.trialAddress(t)))
 	if !t.IsKnown && l.votesOnEachCell() {
 		vote := l.withProgress().Plain()
-		vote.Guess, vote.Marks = t.Key, ""
+		vote.Guess = t.Key
+		vote.Marks = ""
 		a["data-vote"] = l.addressURL(vote)
 	}
 	if t == cmp.Or(l.shownTrial(), l.votedTrial()) {
@@ -127,7 +128,8 @@ func (l lessonChapter) trialCode() templ.Component {
 
 // trialCaption returns the event of the step shown, in the words of the story.
 func (l lessonChapter) trialCaption() string {
-	t, step := l.shownTrial(), l.shownState().Step
+	t := l.shownTrial()
+	step := l.shownState().Step
 	if step == t.From {
 		return watchPrompt
 	}

@@ -39,7 +39,8 @@ func TestGridKeepsItsResults(t *testing.T) {
 					want = append(want, trial.Key)
 				}
 			}
-			if slices.Sort(got); !slices.Equal(got, slices.Sorted(slices.Values(want))) {
+			slices.Sort(got)
+			if !slices.Equal(got, slices.Sorted(slices.Values(want))) {
 				t.Errorf("%s tells the results of %q, want %q", l.at, got, want)
 			}
 			if strings.ContainsAny(rendered(t, l.experimentGrid(emptyTrial)), "✕✓○") {
@@ -93,7 +94,8 @@ func TestMainButtonShowsEveryPoint(t *testing.T) {
 			if start.Experiment == nil {
 				continue
 			}
-			pages, shown := followMainButton(t, start), map[string]int{}
+			pages := followMainButton(t, start)
+			shown := map[string]int{}
 			for _, l := range pages {
 				shown[l.at.Answer]++
 			}
@@ -116,7 +118,8 @@ func TestPointsHaveBothOutcomes(t *testing.T) {
 			if c.Experiment == nil {
 				continue
 			}
-			canFail, played := false, map[bool]bool{}
+			canFail := false
+			played := map[bool]bool{}
 			for _, trial := range c.Experiment.Trials {
 				isFailure := trial.Mark == "✕"
 				canFail = canFail || isFailure && !trial.IsKnown

@@ -183,9 +183,11 @@ func (h *Handler) parseChapter(r *http.Request) (address.Chapter, error) {
 // loadWalkthrough returns the walkthrough or the primer of a scenario. Its errors are ready to be
 // shown as pages.
 func (h *Handler) loadWalkthrough(sc *engine.Scenario, isPrimer bool) (*walk.Walk, error) {
-	all, name := h.walks, "walkthrough"
+	all := h.walks
+	name := "walkthrough"
 	if isPrimer {
-		all, name = h.primers, "primer"
+		all = h.primers
+		name = "primer"
 	}
 	read, ok := all[sc.ID]
 	if !ok {

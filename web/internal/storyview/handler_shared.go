@@ -19,7 +19,8 @@ func resolveNotesChapter(at address.Chapter) (resolvedChapter, error) {
 		return resolvedChapter{}, notesview.Refusal(err)
 	}
 	at.Text = packed
-	whole, stops := &walk.Walk{Title: "The notes of this link"}, draft.Stops(at.Scenario)
+	whole := &walk.Walk{Title: "The notes of this link"}
+	stops := draft.Stops(at.Scenario)
 	for i, stop := range stops {
 		whole.Chapters = append(whole.Chapters, walk.Chapter{
 			About: walk.About{Name: address.NoteName(i + 1)}, N: i + 1, Title: stop.PlainTitle(), Shown: walk.Part{At: stop.State},

@@ -41,7 +41,8 @@ func (h Handout) worksheetTitle() string {
 // worksheetAndNotesLinks returns the links to the worksheet and to the speaker's notes.
 func (h Handout) worksheetAndNotesLinks() (worksheet, notes page.NavLink) {
 	worksheet.Href, notes.Href = h.handoutURLs(address.Chapter{Scenario: h.Scenario}, h.Whole)
-	worksheet.Label, notes.Label = "Worksheet", "Speaker’s notes"
+	worksheet.Label = "Worksheet"
+	notes.Label = "Speaker’s notes"
 	return worksheet, notes
 }
 

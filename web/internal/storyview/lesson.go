@@ -54,7 +54,8 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 		to, note = withFormerChoice(same, at, version.Chapters[i])
 		return to, note, true
 	}
-	digest, isFormer := at.Digest, version.Chapters[i].Replaces(at)
+	digest := at.Digest
+	isFormer := version.Chapters[i].Replaces(at)
 	at.Digest = ""
 	if answersOtherQuestion(at, version.Chapters[i]) {
 		at, note = withoutChoice(at, version.Chapters[i]), strings.TrimSpace(note+" "+questionChanged)

@@ -13,7 +13,8 @@ import (
 // shortenedLogs returns how many slots to draw of each log, by the key of its place. It omits a log that the runs of
 // the parts mostly fill, so that such a log looks the same from one chapter to the next.
 func shortenedLogs(parts []walk.Part) map[string]int {
-	used, all := map[string]int{}, map[string]int{}
+	used := map[string]int{}
+	all := map[string]int{}
 	for _, part := range parts {
 		trace := part.Trace()
 		for step := range part.At.Step + 1 {

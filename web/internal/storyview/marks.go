@@ -59,7 +59,8 @@ func (l lessonChapter) markAttrs(t *walk.Trial) templ.Attributes {
 	at := l.withProgress() // the new mark comes too late for a cell whose result is shown
 	at.Marks = l.listCells(func(key string) bool { return l.isMarked(key) != (key == t.Key) })
 	a["href"] = l.addressURL(at)
-	if l.at = at; at.Way {
+	l.at = at
+	if at.Way {
 		maps.Copy(a, l.playbackAttrs(at.Step)) // the cell plays on
 	}
 	return a
@@ -72,7 +73,8 @@ func (l lessonChapter) noFailureAttrs() templ.Attributes {
 		return a
 	}
 	at := l.addressAfterPlayback()
-	if at.Marks = noFailure; l.at.Marks == noFailure {
+	at.Marks = noFailure
+	if l.at.Marks == noFailure {
 		at.Marks = ""
 	}
 	a["href"] = l.addressURL(at)

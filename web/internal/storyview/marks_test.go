@@ -13,10 +13,15 @@ import (
 // has a grid too large for one vote, but another module's may.
 func withOpenCells(l lessonChapter, n int) lessonChapter {
 	experiment := *l.Experiment
-	experiment.Rows, experiment.Columns, experiment.Trials = experiment.Rows[:1], nil, nil
+	experiment.Rows = experiment.Rows[:1]
+	experiment.Columns = nil
+	experiment.Trials = nil
 	for column := range n {
 		trial := l.Experiment.Trials[0]
-		trial.Key, trial.Row, trial.Column, trial.IsKnown = fmt.Sprint("cell", column), 0, column, false
+		trial.Key = fmt.Sprint("cell", column)
+		trial.Row = 0
+		trial.Column = column
+		trial.IsKnown = false
 		experiment.Columns = append(experiment.Columns, trial.Key)
 		experiment.Trials = append(experiment.Trials, trial)
 	}

@@ -39,7 +39,8 @@ func (l lessonChapter) drawnNames(drawing scene.Scene) diagramNames {
 	if l.Overview || l.whole.IsExplicit {
 		return nil
 	}
-	names, titles := diagramNames{}, diagramNames{}
+	names := diagramNames{}
+	titles := diagramNames{}
 	for _, n := range drawing.Nodes {
 		titles.add(l.at.Scenario.TitleOf(n.Key), referent{"node", n.Key})
 		for _, p := range n.Places {

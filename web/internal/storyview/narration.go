@@ -25,9 +25,11 @@ func (l lessonChapter) renderNarration(markdown string, p walk.Part) string {
 		m := placeholderPattern.FindStringSubmatch(mark)
 		says, isLong := l.fillPlaceholder(m[1], p)
 		if strings.HasPrefix(mark, "[[") {
-			says, isLong = l.renderTerm(m[2]), false
+			says = l.renderTerm(m[2])
+			isLong = false
 		}
-		if says += m[3]; m[3] != "" && !isLong { // no line break between a value and its punctuation
+		says += m[3]
+		if m[3] != "" && !isLong { // no line break between a value and its punctuation
 			says = `<span class="together">` + says + "</span>"
 		}
 		place := fmt.Sprintf("\uE000%d\uE001", len(filled))

@@ -42,7 +42,8 @@ func movedAnswer(at address.Chapter, whole *walk.Walk) (name string, ok bool) {
 // chapter does not play it.
 func findFormerState(at address.Chapter, whole *walk.Walk, index int) (same address.Chapter, ok bool) {
 	version := whole.Version(at.Short)
-	c, digest := version.Chapters[index], at.Digest
+	c := version.Chapters[index]
+	digest := at.Digest
 	switch before, after := c.WasShowing[at.Name][0], c.WasShowing[at.Name][1]; {
 	case digest != "" || at.Way || walk.IsDetourKey(at.Answer):
 	case at.Answer == "":
@@ -64,7 +65,8 @@ func findFormerState(at address.Chapter, whole *walk.Walk, index int) (same addr
 	var onTheWay []address.Chapter
 	for _, answer := range answers {
 		l := lessonChapter{Chapter: c, whole: whole, version: version, index: index}
-		if l.at = (address.Chapter{Scenario: at.Scenario, Name: c.Name, Short: at.Short && version != whole, Answer: answer}); l.digest() == digest {
+		l.at = (address.Chapter{Scenario: at.Scenario, Name: c.Name, Short: at.Short && version != whole, Answer: answer})
+		if l.digest() == digest {
 			return l.at, true
 		}
 		for w := l.playbackRange(); w.from < w.to; w.from++ {

@@ -65,7 +65,8 @@ func (l lessonChapter) findPicture() picture {
 	if l.isOpeningHarm() {
 		return pictureOf(l.Chapter)
 	}
-	main, rest := l.whole.Chapters[:l.whole.Main()], l.whole.Chapters[l.whole.Main():]
+	main := l.whole.Chapters[:l.whole.Main()]
+	rest := l.whole.Chapters[l.whole.Main():]
 	if l.beginsWithHarm() {
 		main = main[1:]
 	}
@@ -83,7 +84,8 @@ func (l lessonChapter) findPicture() picture {
 
 // arrangementOf returns all places that a chapter does not omit, in any version that it shows.
 func arrangementOf(c walk.Chapter) picture {
-	pic, parts := pictureOf(c), []walk.Part{c.First(), c.Shown}
+	pic := pictureOf(c)
+	parts := []walk.Part{c.First(), c.Shown}
 	for i := 0; c.Experiment != nil && i < len(c.Experiment.Trials); i++ {
 		parts = append(parts, c.Experiment.Trials[i].Part)
 	}

@@ -78,7 +78,8 @@ func (l lessonChapter) showsResultOf(t *walk.Trial) bool {
 
 // withProgress returns the chapter's address, with the cell whose result it shows among those that were tried.
 func (l lessonChapter) withProgress() address.Chapter {
-	t, at := l.restingTrial(), l.at
+	t := l.restingTrial()
+	at := l.at
 	if t == nil || l.isListed(t.Key) {
 		return at
 	}
@@ -92,6 +93,8 @@ func (l lessonChapter) withProgress() address.Chapter {
 
 // withoutProgress returns an address for somebody who has neither marked nor tried any cell.
 func withoutProgress(at address.Chapter) address.Chapter {
-	at.Marks, at.Tried, at.Seen = "", "", ""
+	at.Marks = ""
+	at.Tried = ""
+	at.Seen = ""
 	return at
 }

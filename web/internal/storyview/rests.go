@@ -6,7 +6,8 @@ import "interleave/engine/walk"
 // its key events, without those of a beginning that the reader knows. A cause always counts, and so does the
 // last key event of a cell that has nothing new.
 func (l lessonChapter) trialRests(t *walk.Trial) (rests []int) {
-	run, known := t.Trace(), l.lastKnownStep(t)
+	run := t.Trace()
+	known := l.lastKnownStep(t)
 	var lastKeyEvent []int
 	for step := t.From + 1; step <= t.At.Step; step++ {
 		event := run.KeyEvent(step)
@@ -42,7 +43,9 @@ func lastSharedStep(a, b *walk.Trial) int {
 	if a.From != b.From {
 		return 0
 	}
-	runA, runB, last := a.Trace(), b.Trace(), min(a.At.Step, b.At.Step)
+	runA := a.Trace()
+	runB := b.Trace()
+	last := min(a.At.Step, b.At.Step)
 	for step := a.From + 1; step <= last; step++ {
 		if runA.Event(step).Code != runB.Event(step).Code || runA.KeyEvent(step).Caption != runB.KeyEvent(step).Caption {
 			return step - 1

@@ -72,7 +72,10 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 	p := notePage{Page: v.Chapter(c.whole, c.at, link, short), stop: stop}
 	p.lesson.notedPlaces = stop.PlacesIn(drawn.Scene)
 	step := stepview.NewRun(v.Places, v.Replays, p.lesson.shownState(), v.OnFailure).Page("", short)
-	p.verdict, p.Notices, p.Sheets, p.Heading = step.Headline.State(), step.Notices, step.Sheets, step.Heading
+	p.verdict = step.Headline.State()
+	p.Notices = step.Notices
+	p.Sheets = step.Sheets
+	p.Heading = step.Heading
 	p.Report = places.Report(v.Places, stop.State.Setup, "", map[page.Section]string{page.SectionStep: p.Stepping}) // it is not the report's walkthrough
 	if stop.Problem != "" {
 		p.Notices = append(p.Notices, page.Notice{Text: stop.Problem})

@@ -47,7 +47,8 @@ func (l lessonChapter) timelineOf(p walk.Part) (d timeline.Drawing, ok bool) {
 	drawn := len(p.At.Scenario.Components)
 	for _, c := range p.At.Scenario.Components {
 		if p.OmitsNode(scene.Node{Key: c.Key}) {
-			run, drawn = run.WithoutNode(c.Key), drawn-1
+			run = run.WithoutNode(c.Key)
+			drawn = drawn - 1
 		}
 	}
 	if drawn == 1 && p.IsArranged() {

@@ -27,7 +27,8 @@ func (l lessonChapter) newOtherStage() *stage.Stage {
 func (l lessonChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
 	told, _ := l.Shown.Told()
 	isTold := func(key string) bool { return slices.Contains(told, key) }
-	nodes, pic := map[string]bool{}, picture{places: map[string]bool{}}
+	nodes := map[string]bool{}
+	pic := picture{places: map[string]bool{}}
 	for _, n := range slices.Concat(finalScene(l.Shown).Nodes, finalScene(l.Versus.Other).Nodes) {
 		for _, p := range n.Places {
 			if isDrawn(l.Shown, n, p) && slices.ContainsFunc(p.AllCells(), isTold) {
@@ -42,6 +43,8 @@ func (l lessonChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
 // versusOptions returns the options for one of the two stages. Its label names the version, so it has no switches.
 func (l lessonChapter) versusOptions(st *stage.Stage, id, label string) stage.Options {
 	o := l.stageOptions(st, id)
-	o.Label, o.Head, o.Foot = label, nil, nil
+	o.Label = label
+	o.Head = nil
+	o.Foot = nil
 	return o
 }

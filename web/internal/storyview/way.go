@@ -78,7 +78,8 @@ func (l lessonChapter) playButtonAttrs(first int) templ.Attributes {
 	if attrs == nil {
 		return nil
 	}
-	w, run := l.playbackRange(), l.shownPart().Trace()
+	w := l.playbackRange()
+	run := l.shownPart().Trace()
 	attrs["data-next-key-event"] = w.to
 	for step := max(first, w.from+1); step < min(w.to, run.Len()); step++ {
 		if run.KeyEvent(step).Name != "" {
@@ -115,7 +116,8 @@ func (l lessonChapter) nextButtonAttrs(at address.Chapter) templ.Attributes {
 // addressAfterPlayback returns the chapter's address once its steps have played.
 func (l lessonChapter) addressAfterPlayback() address.Chapter {
 	at := l.at
-	at.Way, at.Step = false, 0
+	at.Way = false
+	at.Step = 0
 	return at
 }
 
@@ -123,7 +125,8 @@ func (l lessonChapter) addressAfterPlayback() address.Chapter {
 func (l lessonChapter) addressAtPlaybackStep(step int) address.Chapter {
 	at := l.addressAfterPlayback()
 	if step < l.playbackRange().to {
-		at.Way, at.Step = true, step
+		at.Way = true
+		at.Step = step
 		if l.chosenDetour() == nil && at.Guess != ownOrderGuess && !l.revealsVote() {
 			at.Guess = ""
 		}

@@ -43,7 +43,9 @@ func DropUntrusted(all []*engine.Scenario) (warnings []string) {
 			warnings = append(warnings, s.ID+": the stored proof on an abstraction is ignored, because the model may have changed: "+
 				"run its tests, and set VerdictsAreCurrent")
 		}
-		s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts = "", "", ""
+		s.Verdicts = ""
+		s.ReportVerdicts = ""
+		s.AbstractVerdicts = ""
 	}
 	return warnings
 }
@@ -61,7 +63,10 @@ type Results struct {
 
 // Apply replaces the stored results of s.
 func (r Results) Apply(s *engine.Scenario) {
-	s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts, s.VerdictsAreCurrent = r.Declared, r.Report, "", true
+	s.Verdicts = r.Declared
+	s.ReportVerdicts = r.Report
+	s.AbstractVerdicts = ""
+	s.VerdictsAreCurrent = true
 }
 
 // Search searches the declared setups of s and the setup of its report's run, and stores the results in s. It

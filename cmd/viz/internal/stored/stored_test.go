@@ -12,8 +12,10 @@ import (
 )
 
 func TestDropUntrusted(t *testing.T) {
-	current, unknown := hdds13086.Scenario(), hdds13086.Scenario()
-	current.VerdictsAreCurrent, unknown.AbstractVerdicts = true, "x"
+	current := hdds13086.Scenario()
+	unknown := hdds13086.Scenario()
+	current.VerdictsAreCurrent = true
+	unknown.AbstractVerdicts = "x"
 	stored.DropUntrusted([]*engine.Scenario{current, unknown})
 	if current.Verdicts == "" || unknown.Verdicts+unknown.AbstractVerdicts != "" {
 		t.Errorf("the current report keeps %d bytes, and the other one %d", len(current.Verdicts), len(unknown.Verdicts+unknown.AbstractVerdicts))

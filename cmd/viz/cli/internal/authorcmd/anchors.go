@@ -98,7 +98,8 @@ func checkAndPrintAnchors(p *app.Program, s *engine.Scenario, trees checkouts) (
 		return 0, fmt.Errorf("anchors of %s: %w", title, err)
 	}
 	p.PrintText(title + "\n\n")
-	rows, count := 0, map[anchor.State]int{}
+	rows := 0
+	count := map[anchor.State]int{}
 	for _, a := range all {
 		found := make([]anchor.Finding, len(a.Uses)) // an empty State means not looked up
 		if tree := trees.byKey[a.Repository]; tree != nil {

@@ -113,7 +113,8 @@ func relativePath(dir, target string) string {
 	if err != nil {
 		return target
 	}
-	if path = filepath.ToSlash(path); path != ".." && !strings.HasPrefix(path, "../") {
+	path = filepath.ToSlash(path)
+	if path != ".." && !strings.HasPrefix(path, "../") {
 		return "./" + path
 	}
 	return path

@@ -15,7 +15,8 @@ func TestDraftNamesItsSystem(t *testing.T) {
 		d, _ := parseDraftName(name)
 		for _, d.isOneFile = range []bool{false, true} {
 			files, err := draftFiles("example.com/mine", d, emptyScenarioList)
-			all, isOzone := fmt.Sprint(files), strings.Contains(want, "Ozone")
+			all := fmt.Sprint(files)
+			isOzone := strings.Contains(want, "Ozone")
 			if err != nil || !strings.Contains(all, want) || strings.Contains(all, "Ozone") != isOzone || strings.Contains(all, "engine/systems") != isOzone || strings.Contains(all, "https:") {
 				t.Errorf("%s: %v, want %s and no link in\n%s", name, err, want, all)
 			}

@@ -26,7 +26,10 @@ func checkAll(p *app.Program, cmd *cobra.Command, o checkOptions, s *engine.Scen
 		width = max(width, len(n.Name))
 	}
 	p.PrintText(fmt.Sprintf("%-*s  %11s  %s\n", width, "setup", "states", strings.Join(rules, "  ")))
-	searched, failed, unknown, cancelled := 0, 0, 0, ""
+	searched := 0
+	failed := 0
+	unknown := 0
+	cancelled := ""
 	var failure *engine.Failure
 	var done []finishedSearch
 	var warnings setupWarnings

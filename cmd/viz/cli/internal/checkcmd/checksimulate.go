@@ -71,7 +71,8 @@ func (c checkResult) writeSimulationNote(out *app.TextBuilder) {
 
 // simulateCommandLine returns the viz check --simulate command line for the same setup and start state.
 func (c checkResult) simulateCommandLine() string {
-	s, setup := c.at.Scenario, c.at.Setup
+	s := c.at.Scenario
+	setup := c.at.Setup
 	source := s.ID
 	switch {
 	case len(c.at.Schedule) > 0:

@@ -21,7 +21,8 @@ import (
 // conclusion. For --ask and for opened files it returns a shorter summary.
 func (c checkResult) Text() string {
 	var out app.TextBuilder
-	s, r := c.at.Scenario, c.result
+	s := c.at.Scenario
+	r := c.result
 	name := s.ID + " · setup " + c.at.Setup.Words()
 	if s.FromFile() {
 		name = s.Issue
@@ -109,7 +110,8 @@ func (c checkResult) writeSearchScope(out *app.TextBuilder) {
 	if c.result.Simulation != nil || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, failsPromisedRule) {
 		return
 	}
-	scope, rows := fix.Scope(c.at.Setup), earlierFailures(c.at.Setup)
+	scope := fix.Scope(c.at.Setup)
+	rows := earlierFailures(c.at.Setup)
 	if scope != "" {
 		out.WriteLine("\nscope: ", scope)
 	} else if rows != nil {
@@ -178,7 +180,8 @@ func (c checkResult) writeExampleRun(out *app.TextBuilder, group []explore.Answe
 func (c checkResult) writeSteps(out *app.TextBuilder, a explore.Answer, decided ...explore.Answer) {
 	at := c.answerEndAddress(a)
 	trace := engine.Replay(at.Setup.Machine(), at.Schedule)
-	first, width := len(c.at.Schedule)+1, len(fmt.Sprint(trace.Len()))
+	first := len(c.at.Schedule) + 1
+	width := len(fmt.Sprint(trace.Len()))
 	for n := first; n <= trace.Len(); n++ {
 		mark := "  "
 		if a.Loop >= 0 && n >= first+a.Loop {

@@ -104,7 +104,8 @@ func (w *setupWarnings) add(setup string, c checkResult) {
 		if text == "" {
 			continue
 		}
-		if w.setups[text] = append(w.setups[text], setup); len(w.setups[text]) == 1 {
+		w.setups[text] = append(w.setups[text], setup)
+		if len(w.setups[text]) == 1 {
 			w.texts = append(w.texts, text)
 		}
 	}

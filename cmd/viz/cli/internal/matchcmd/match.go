@@ -116,7 +116,8 @@ func runMatch(p *app.Program, cmd *cobra.Command, o matchOptions, args []string)
 	if m.lines, err = logs.Lines(o.skew.Milliseconds(), o.about...); err != nil {
 		return err
 	}
-	if m.found = m.lines.Best(searchCtx, setups, match.DefaultLimits); m.found.Fit != nil {
+	m.found = m.lines.Best(searchCtx, setups, match.DefaultLimits)
+	if m.found.Fit != nil {
 		m.ahead = m.found.Fit.Follow(ctx)
 	}
 	p.PrintResult(m)

@@ -92,7 +92,11 @@ func (m matchResult) JSON() any {
 		Schedule: []string{}, Lines: []matchLineJSON{}, Values: []match.Value{}, Properties: []matchVerdictJSON{}, Ahead: []matchDangerJSON{}, Stops: []matchStopJSON{},
 	}
 	d := m.found.Diagnosis
-	j.Answer, j.Reason, j.Advice, j.Evidence, j.SetAside = d.Answer, d.Reason, d.Advice, []matchQuoteJSON{}, []matchQuoteJSON{}
+	j.Answer = d.Answer
+	j.Reason = d.Reason
+	j.Advice = d.Advice
+	j.Evidence = []matchQuoteJSON{}
+	j.SetAside = []matchQuoteJSON{}
 	for _, s := range d.Lines {
 		j.Evidence = append(j.Evidence, matchQuoteJSON{s.Component, s.File, s.Number, 1, s.Text})
 	}

@@ -113,7 +113,8 @@ func parseNotesLink(p *app.Program, l address.Pasted) (at address.Address, share
 		if address.NoteName(i+1) != c.Name {
 			continue
 		}
-		if at = stop.State; c.Way && c.Step < at.Step {
+		at = stop.State
+		if c.Way && c.Step < at.Step {
 			at = at.At(c.Step)
 		}
 		if stop.Problem != "" {
@@ -147,7 +148,8 @@ func parseChapterLink(p *app.Program, l address.Pasted) (at address.Address, err
 	}
 	first := whole.Chapters[i].First()
 	isStale := c.Digest != "" && c.Answer == "" && !c.Way && c.Digest != first.Trace().View(first.At.Step).Digest()
-	if at = first.At; !exact || isStale || whole.Chapters[i].Replaces(c) {
+	at = first.At
+	if !exact || isStale || whole.Chapters[i].Replaces(c) {
 		at.Notes = []string{"The lesson has changed since this link was made."}
 	}
 	return at, nil

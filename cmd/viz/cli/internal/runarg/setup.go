@@ -43,7 +43,8 @@ func AddSetupFlags(p *app.Program, cmd *cobra.Command, o *SetupOptions) {
 // ApplyTo returns the setup that --setup names, or else at.Setup, with the choices of --set applied.
 // It warns of settings that --setup resets, and of each node that joins a patched setup without the patch.
 func (o SetupOptions) ApplyTo(cmd *cobra.Command, at address.Address) (setup engine.Setup, err error) {
-	s, base := at.Scenario, at.Setup
+	s := at.Scenario
+	base := at.Setup
 	if o.Setup != "" {
 		if base, err = parseSetup(s, o.Setup); err != nil {
 			return base, err

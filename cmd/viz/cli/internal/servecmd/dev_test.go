@@ -59,7 +59,8 @@ func TestDevServerReloads(t *testing.T) {
 	about := "/s/hdds-13086/about"
 	before := page(about)
 	var metrics strings.Builder
-	if w.WriteMetrics(&metrics); !strings.Contains(metrics.String(), "/s/{id}/about") {
+	w.WriteMetrics(&metrics)
+	if !strings.Contains(metrics.String(), "/s/{id}/about") {
 		t.Errorf("the metrics lack a request after the reload:\n%s", &metrics)
 	}
 	for _, c := range []struct{ file, from, to, path, shows string }{

@@ -157,7 +157,8 @@ func printImportNotes(cmd *cobra.Command, s *engine.Scenario, specPaths []string
 // If another program has the port, or the files are too large to upload, it serves them on a free
 // port.
 func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
-	ctx, log := cmd.Context(), app.NewLogger(cmd, slog.LevelInfo)
+	ctx := cmd.Context()
+	log := app.NewLogger(cmd, slog.LevelInfo)
 	status, err := probePort(ctx, o.addr)
 	if err != nil {
 		return err

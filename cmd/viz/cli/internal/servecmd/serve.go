@@ -100,7 +100,8 @@ func (o *serveOptions) addProxies(text string) error {
 		one = strings.TrimSpace(one)
 		network, err := netip.ParsePrefix(one)
 		if a, addrErr := netip.ParseAddr(one); addrErr == nil && a.Zone() == "" {
-			network, err = netip.PrefixFrom(a, a.BitLen()), nil
+			network = netip.PrefixFrom(a, a.BitLen())
+			err = nil
 		}
 		if err != nil {
 			return errors.New("it must be the address of a proxy, or its network, like 127.0.0.1 or 10.0.0.0/8")
@@ -185,7 +186,9 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 // settings that all its servers share.
 func WithCommonServerConfig(p *app.Program, c web.Config) web.Config {
 	c.Build, c.Version = buildFingerprint(), app.ReadBuildInfo().String()
-	c.Scenarios, c.Base, c.Program = p.Scenarios, p.Base.URL, p.Name
+	c.Scenarios = p.Scenarios
+	c.Base = p.Base.URL
+	c.Program = p.Name
 	return c
 }
 
@@ -225,7 +228,8 @@ var buildFingerprint = sync.OnceValue(func() string {
 		return app.ReadBuildInfo().String()
 	}
 	defer file.Close()
-	first, second := crc32.NewIEEE(), crc32.New(crc32.MakeTable(crc32.Castagnoli)) // one has too few digits
+	first := crc32.NewIEEE()
+	second := crc32.New(crc32.MakeTable(crc32.Castagnoli)) // one has too few digits
 	if _, err := io.Copy(io.MultiWriter(first, second), file); err != nil {
 		return app.ReadBuildInfo().String()
 	}

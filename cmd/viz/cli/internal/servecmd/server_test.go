@@ -20,7 +20,8 @@ func TestListenError(t *testing.T) {
 
 func TestListenErrorOnWindows(t *testing.T) {
 	for windows, unix := range map[syscall.Errno]syscall.Errno{10048: syscall.EADDRINUSE, 10049: syscall.EADDRNOTAVAIL} {
-		got, want := listenError("addr", "127.0.0.1:1", os.NewSyscallError("bind", windows)), listenError("addr", "127.0.0.1:1", unix)
+		got := listenError("addr", "127.0.0.1:1", os.NewSyscallError("bind", windows))
+		want := listenError("addr", "127.0.0.1:1", unix)
 		if got.Error() != want.Error() {
 			t.Errorf("error %d is told as %q, want %q", windows, got, want)
 		}

@@ -58,7 +58,8 @@ func TestSlowClientsTimeOut(t *testing.T) {
 				listener := make(pipeListener)
 				go func() { _ = server.Serve(listener) }()
 				defer server.Close()
-				client, began := listener.dial(), time.Now()
+				client := listener.dial()
+				began := time.Now()
 				var sending sync.WaitGroup
 				defer sending.Wait()
 				defer client.Close()

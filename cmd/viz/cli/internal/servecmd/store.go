@@ -191,7 +191,8 @@ func storeFilesCommand(p *app.Program) *cobra.Command {
 				var shared *store.Store
 				shared, err = storage.Open(log)
 				defer closeStore(shared, log)
-				list, drop = shared.KeptFiles, shared.RemoveFiles
+				list = shared.KeptFiles
+				drop = shared.RemoveFiles
 			}
 			if err != nil {
 				return err

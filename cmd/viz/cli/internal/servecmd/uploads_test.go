@@ -16,7 +16,8 @@ import (
 )
 
 func TestFilePolicy(t *testing.T) {
-	loopback, everywhere := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}, &net.TCPAddr{IP: net.IPv4zero}
+	loopback := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}
+	everywhere := &net.TCPAddr{IP: net.IPv4zero}
 	for name, c := range map[string]struct {
 		options      serveOptions
 		addr         net.Addr

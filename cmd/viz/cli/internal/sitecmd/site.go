@@ -233,7 +233,8 @@ func (p *publisher) renderSite(ctx context.Context, wasm, loader []byte, traces 
 	for name, picture := range site.Pictures {
 		files[name[1:]] = picture
 	}
-	w.Linked, w.Redirects = files.addLinkedPages(site.Linked), site.Redirects
+	w.Linked = files.addLinkedPages(site.Linked)
+	w.Redirects = site.Redirects
 	var settings bytes.Buffer
 	encoder := json.NewEncoder(&settings)
 	encoder.SetEscapeHTML(false) // links are full of &

@@ -54,7 +54,8 @@ func findSourceModule(ctx context.Context, dir string, progress io.Writer) (sour
 	if len(env) != 2 || filepath.Base(env[0]) != "go.mod" {
 		return s, missing
 	}
-	s.root, s.goroot = filepath.Dir(env[0]), env[1]
+	s.root = filepath.Dir(env[0])
+	s.goroot = env[1]
 	programs, err := s.runGo(ctx, "list", "-e", "-f", listProgramsTemplate, "./...")
 	switch info, _ := debug.ReadBuildInfo(); {
 	case err != nil:
@@ -77,7 +78,8 @@ func findSourceModule(ctx context.Context, dir string, progress io.Writer) (sour
 func (s sourceModule) runGo(ctx context.Context, args ...string) ([]string, error) {
 	var stderr bytes.Buffer
 	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir, cmd.Stderr = s.root, &stderr
+	cmd.Dir = s.root
+	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
 		return nil, fmt.Errorf("go %s failed: %s", args[0], cmp.Or(stderr.String(), err.Error()))
@@ -127,7 +129,8 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 	fmt.Fprintln(s.progress, "Building from "+s.root)
 	return s.build(ctx, runtime.GOOS, runtime.GOARCH, nil, func(file string) error {
 		cmd := exec.CommandContext(ctx, file, args...)
-		cmd.Stdout, cmd.Stderr = stdout, s.progress
+		cmd.Stdout = stdout
+		cmd.Stderr = s.progress
 		cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // so that it cleans up
 		err := cmd.Run()
 		if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.Exited() {

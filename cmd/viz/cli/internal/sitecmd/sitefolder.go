@@ -80,7 +80,8 @@ func checkSiteFolder(dir string, files siteFiles) (own []manifestEntry, err erro
 	if err != nil {
 		return nil, err
 	}
-	folder, isOwn := os.DirFS(dir), map[manifestEntry]bool{} // lower-case names: some file systems ignore case
+	folder := os.DirFS(dir)
+	isOwn := map[manifestEntry]bool{} // lower-case names: some file systems ignore case
 	for _, f := range written {
 		if content, err := fs.ReadFile(folder, f.name); err == nil && sha256Hex(content) == f.hash {
 			own, isOwn[manifestEntry{f.hash, strings.ToLower(f.name)}] = append(own, f), true

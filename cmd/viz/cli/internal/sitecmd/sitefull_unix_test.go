@@ -12,7 +12,8 @@ import (
 // TestSiteAfterFullDisk lets a write fail halfway. The site keeps its worker, and the next run accepts the folder.
 func TestSiteAfterFullDisk(t *testing.T) {
 	const limit = 8 << 20
-	dir, large := t.TempDir(), []byte(strings.Repeat("2", limit+1))
+	dir := t.TempDir()
+	large := []byte(strings.Repeat("2", limit+1))
 	if _, err := writeSiteFolder(dir, siteFiles{"z": []byte("1"), workerName: []byte("1")}); err != nil {
 		t.Fatal(err)
 	}

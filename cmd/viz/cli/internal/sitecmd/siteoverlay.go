@@ -57,7 +57,8 @@ func swapImportForBrowser(text []byte) []byte {
 	if i < 0 {
 		return nil
 	}
-	spec, name := file.Imports[i], "cli"
+	spec := file.Imports[i]
+	name := "cli"
 	if spec.Name != nil {
 		name = spec.Name.Name
 	}
@@ -68,6 +69,7 @@ func swapImportForBrowser(text []byte) []byte {
 			}
 		}
 	}
-	from, to := positions.Position(spec.Pos()).Offset, positions.Position(spec.End()).Offset
+	from := positions.Position(spec.Pos()).Offset
+	to := positions.Position(spec.End()).Offset
 	return fmt.Appendf(nil, "%s%s %q%s", text[:from], name, browserPackage, text[to:])
 }

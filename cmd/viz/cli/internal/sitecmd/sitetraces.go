@@ -148,7 +148,8 @@ func readPublishedTrace(ctx context.Context, file, hash string) (t siteTrace, er
 		}
 		t.files, names = append(t.files, recorded.File{Name: part.FileName(), Content: content}), append(names, part.FileName())
 	}
-	t.name, t.isKept = strings.Join(names, ","), true
+	t.name = strings.Join(names, ",")
+	t.isKept = true
 	t.scenario, err = recorded.OpenStored(ctx, hash, t.files)
 	return t, err
 }

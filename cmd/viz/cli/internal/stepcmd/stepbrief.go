@@ -12,7 +12,8 @@ import (
 // story returns the run as its page tells it, and the link to that page.
 func (r stepResult) story(source analysis.Source) string {
 	account := analysis.NewPageAccount(source, r.at.Alone(false))
-	f, s := account.Forecast, r.at.Scenario
+	f := account.Forecast
+	s := r.at.Scenario
 	told := export.Narrative{Account: account, Timeline: timeline.OfForecast(f)}.Judged(false)
 	if !told.IsOwn && told.Step == f.Own && f.Marks.Harm < 0 {
 		told.Step = f.Trace.Len() // a terminal has no Next, and a fix shows only in the tail

@@ -58,7 +58,8 @@ func TestReportRunIsFound(t *testing.T) {
 	} {
 		draft := *Scenario()
 		c.declared.Name = "report"
-		draft.Presets, draft.Draft = []engine.Preset{c.declared}, !c.isFinished
+		draft.Presets = []engine.Preset{c.declared}
+		draft.Draft = !c.isFinished
 		s := kit.Ready(draft)
 		got, ok := s.ReportPreset()
 		if got.Headline != c.headline || got.Events != c.events || ok != (c.warning == "") || !strings.Contains(strings.Join(s.Warnings, ""), c.warning) {

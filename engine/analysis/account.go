@@ -246,7 +246,8 @@ func (a *Account) Endings() []NamedEnding {
 	seen := []engine.Setup{a.At.Setup}
 	for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {
 		if other := a.UnderRole(role); other != nil && !slices.Contains(seen, other.At.Setup) {
-			all, seen = append(all, NamedEnding{other.RunEnding(), versionName(other.At.Setup)}), append(seen, other.At.Setup)
+			all = append(all, NamedEnding{other.RunEnding(), versionName(other.At.Setup)})
+			seen = append(seen, other.At.Setup)
 		}
 	}
 	return all

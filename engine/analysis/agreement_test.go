@@ -177,7 +177,9 @@ func TestWhyKnowsThatADefectIsGone(t *testing.T) {
 func TestWhyNamesTheDefectThatThePatchLeaves(t *testing.T) {
 	a := account(t, "etcd-13766?v=m1.index-last.m2.index-last.defrag.on&e=t2.w2.c2.x2.r2.t2.w2.t1.w1.c1.c2.k1.t1.k2.w1.k1.d1.t2.w2.c2.k2")
 	patched := a.UnderRole(engine.SetupPatched).Forecast
-	if e, cause := a.Explain(""), patched.Why("atomic").Cause; patched.End != analysis.Dormant || cause == e.Cause || !strings.HasSuffix(e.Lines[2].Text, cause) {
+	e := a.Explain("")
+	cause := patched.Why("atomic").Cause
+	if patched.End != analysis.Dormant || cause == e.Cause || !strings.HasSuffix(e.Lines[2].Text, cause) {
 		t.Errorf("with the patch it ends %s, because %q, but the lines are %+v", patched.End, cause, e.Lines)
 	}
 }

@@ -32,7 +32,8 @@ func TestEachAudienceHasItsWording(t *testing.T) {
 		t.Errorf("the run fails at step %d for programs, and at step %d on pages", a.Step, b.Step)
 	}
 	const fixed = "hdds-17458?v=om1.wait.om2.wait&p=report"
-	released, onPage = account(t, fixed).Forecast, pageAccount(t, fixed).Forecast
+	released = account(t, fixed).Forecast
+	onPage = pageAccount(t, fixed).Forecast
 	if a, b := flagOf(released, analysis.FlagAgree).Label, flagOf(onPage, analysis.FlagAgree).Label; a != "agree again" || b != "converged" {
 		t.Errorf("programs read %q, and pages %q", a, b)
 	}

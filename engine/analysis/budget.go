@@ -10,7 +10,9 @@ import (
 // haltedAt tells whether a fault or a bound has halted the system at a step. On pages, the last step of the tail also
 // counts as halted if the run waits there for the reader: see finalWait.
 func (f *Forecast) haltedAt(step int) condition {
-	switch halt, wait := f.halt(f.Trace.Steps[step].State), f.finalWait(); {
+	halt := f.halt(f.Trace.Steps[step].State)
+	wait := f.finalWait()
+	switch {
 	case !wait.holds || step < f.Trace.Len():
 		return halt
 	case halt.holds:
@@ -83,7 +85,8 @@ func (d *declarations) boundsSpentAhead(w *walker, from engine.State, wantsWides
 		}
 		for _, m := range w.successors(queue[i], events) {
 			if !seen[m.state] {
-				queue, seen[m.state] = append(queue, m.state), true
+				queue = append(queue, m.state)
+				seen[m.state] = true
 			}
 		}
 	}

@@ -94,15 +94,19 @@ func (a *Account) Contrast() (c contrast) {
 	var partial *wordedFailure
 	for _, x := range own.failures() {
 		theirs, isShared := base.failureOf(x.Rule)
-		switch {
-		case !isShared || c.Shared != nil:
-		case len(x.nodesBeyond(theirs)) == 0:
-			c.Shared = own.wordFailure(x)
-		case len(theirs.nodesBeyond(x)) == 0:
-			c.Shared = base.wordFailure(theirs)
+		if isShared && c.Shared == nil {
+			if len(x.nodesBeyond(theirs)) == 0 {
+				c.Shared = own.wordFailure(x)
+			} else if len(theirs.nodesBeyond(x)) == 0 {
+				c.Shared = base.wordFailure(theirs)
+			}
 		}
 		isCertain := x.Step <= own.Own || own.isRuleDecided(x.Rule)
-		if !isCertain || own.sharesFailure(x.Rule, base) || own.sharesFailure(x.Rule, a.predict(base.Setup, own.Schedule)) { // each has its own tail
+		if !isCertain || own.sharesFailure(x.Rule, base) {
+			continue
+		}
+		// Each version has its own tail, so also try the unpatched version with this run's tail.
+		if own.sharesFailure(x.Rule, a.predict(base.Setup, own.Schedule)) {
 			continue
 		}
 		if !isShared {

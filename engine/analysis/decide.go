@@ -102,7 +102,9 @@ func (f *Forecast) findRuleDecidingStep(ctx context.Context, i, step int) decisi
 	s := newSearch(ctx, f, maxRuleStates)
 	rule := uint64(1) << i
 	isOnlyRule := s.harmful|s.progress == rule
-	s.harmful, s.progress, s.once = s.harmful&rule, s.progress&rule, s.once&rule
+	s.harmful &= rule
+	s.progress &= rule
+	s.once &= rule
 	met := s.metRulesPerStep(f.Trace.Steps)
 	for ; step > 0; step-- {
 		before := &f.Trace.Steps[step-1]
@@ -200,7 +202,14 @@ func (s ruleMasks) metRulesPerStep(steps []engine.Step) []uint64 {
 }
 
 func newSearch(ctx context.Context, f *Forecast, maxStates int) *search {
-	return &search{walker: newWalker(f.Trace.Machine), ruleMasks: f.ruleMasks(), ctx: ctx, model: &f.declarations, maxStates: maxStates, visits: map[node]visit{}}
+	return &search{
+		walker:    newWalker(f.Trace.Machine),
+		ruleMasks: f.ruleMasks(),
+		ctx:       ctx,
+		model:     &f.declarations,
+		maxStates: maxStates,
+		visits:    map[node]visit{},
+	}
 }
 
 // applyMove returns the node that m leads to, and a bit mask of the properties that do not hold there. The parameter
@@ -229,7 +238,8 @@ func (s *search) checkHarmAvoidable(n node, event int) fate {
 			delete(s.visits, l)
 		}
 	}
-	s.live, s.components = s.live[:0], s.components[:0]
+	s.live = s.live[:0]
+	s.components = s.components[:0]
 	return found
 }
 
@@ -249,7 +259,9 @@ func (s *search) exploreNode(n node, failing uint64, entry int) fate {
 	for i, m := range moves {
 		c.waiting[i] = m.event
 	}
-	s.visits[n], s.live, s.components = visit{liveIndex: liveIndex}, append(s.live, n), append(s.components, c)
+	s.visits[n] = visit{liveIndex: liveIndex}
+	s.live = append(s.live, n)
+	s.components = append(s.components, c)
 	if s.isFairAndHarmless(&c, n) {
 		return safe
 	}
@@ -276,7 +288,8 @@ func (s *search) popDoomedComponent() {
 	for _, l := range s.live[c.first:] {
 		s.visits[l] = visit{fate: doomed, mustBreak: c.mustBreak}
 	}
-	s.live, s.components = s.live[:c.first], s.components[:len(s.components)-1]
+	s.live = s.live[:c.first]
+	s.components = s.components[:len(s.components)-1]
 	if len(s.components) > 0 {
 		s.topComponent().mustBreak &= c.mustBreak
 	}
@@ -308,8 +321,7 @@ func (s *search) exploreSuccessor(from node, failed uint64, m move) fate {
 func (s *search) mergeCycle(liveIndex, event int) *component {
 	top := len(s.components) - 1
 	for ; s.components[top].first > liveIndex; top-- {
-		inner := &s.components[top]
-		outer := &s.components[top-1]
+		inner, outer := &s.components[top], &s.components[top-1]
 		outer.unmet &= inner.unmet
 		outer.mustBreak &= inner.mustBreak
 		outer.waiting = slices.DeleteFunc(outer.waiting, func(e int) bool { return e == inner.entry || !slices.Contains(inner.waiting, e) })

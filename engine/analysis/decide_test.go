@@ -78,7 +78,8 @@ func (o *oracle) expand(start point) bool {
 				to := o.arrive(from, next)
 				edges[e] = slices.Index(o.points, to)
 				if edges[e] < 0 {
-					edges[e], o.points = len(o.points), append(o.points, to)
+					edges[e] = len(o.points)
+					o.points = append(o.points, to)
 				}
 			}
 		}
@@ -93,7 +94,8 @@ func (o *oracle) reach(from int) []bool {
 	for reached[from] = true; len(queue) > 0; queue = queue[1:] {
 		for _, to := range o.enabled[queue[0]] {
 			if to >= 0 && !reached[to] {
-				reached[to], queue = true, append(queue, to)
+				reached[to] = true
+				queue = append(queue, to)
 			}
 		}
 	}
@@ -173,7 +175,8 @@ func randomRun(random *rand.Rand, m engine.Machine, begin engine.Schedule, more 
 			break
 		}
 		event := can[random.IntN(len(can))].Event.Event
-		trace, begin = trace.Further(engine.Schedule{event}), append(slices.Clip(begin), event)
+		trace = trace.Further(engine.Schedule{event})
+		begin = append(slices.Clip(begin), event)
 	}
 	return begin
 }

@@ -39,25 +39,31 @@ func (f *Forecast) endingAs(end Outcome, other *Forecast) Ending {
 	e := Ending{Outcome: f.End, Rejected: f.Setup.Rejected()}
 	switch end {
 	case Harm, Healed:
-		e.Sign, e.Step, e.Conclusion = Bad, max(0, f.endingStep()), f.concludeFailure(other)
+		e.Sign = Bad
+		e.Step = max(0, f.endingStep())
+		e.Conclusion = f.concludeFailure(other)
 		if step := f.endingStep(); step >= 0 && isPatched(f.Setup) {
 			e.Limit = f.knownLimitPreset(f.momentAt(step, step))
 		}
 	case Open:
-		e.Step, e.Conclusion = max(0, f.endingStep()), f.concludeFailure(nil)
+		e.Step = max(0, f.endingStep())
+		e.Conclusion = f.concludeFailure(nil)
 		e.IsPending = f.isEndPending()
 		if !e.IsPending {
 			e.Sign = Warning
 		}
 	case Dormant:
-		e.Sign, e.Conclusion = Warning, Conclusion{Kind: RunPasses, Caveat: LatentDefect, Detail: f.describeViolation(f.dormantMoment(f.Trace.Len()))}
+		defect := f.describeViolation(f.dormantMoment(f.Trace.Len()))
+		e.Sign = Warning
+		e.Conclusion = Conclusion{Kind: RunPasses, Caveat: LatentDefect, Detail: defect}
 	case Unfit:
 		e.Conclusion = Conclusion{Kind: RunPasses, Caveat: InfeasibleStep, Steps: f.Marks.Unfit}
 		e.Fitting = presetWithClosestSettings(f.Setup, func(engine.Preset) bool { return true })
 	default:
 		e.Conclusion, e.Sign = f.concludeWithoutFailure(other)
 		if other != nil && f.isTailComplete() {
-			e.IsPending, e.MissesBug = other.isEndPending(), !other.mayEndBadly()
+			e.IsPending = other.isEndPending()
+			e.MissesBug = !other.mayEndBadly()
 		}
 	}
 	e.Text = e.Conclusion.text()
@@ -78,10 +84,14 @@ func (f *Forecast) concludeFailure(shipped *Forecast) Conclusion {
 	case f.End == Open:
 		return Conclusion{Kind: TailFails, Detail: f.describeViolation(at), IsOtherProblem: f.isOtherProblem(at.Step)}
 	}
-	return Conclusion{Kind: RunFails, Detail: f.describeViolation(at), IsOtherProblem: f.isOtherProblem(at.Step),
+	return Conclusion{
+		Kind:           RunFails,
+		Detail:         f.describeViolation(at),
+		IsOtherProblem: f.isOtherProblem(at.Step),
 		IsRegression:   isPatched(f.Setup) && shipped != nil && !shipped.hasHarmLike(at.Rule),
 		IsOneOfSeveral: f.steps[f.Own].harm < 0 && !f.isRuleDecided(at.Rule),
-		Recovers:       f.End == Healed && !f.ruleDeclaration(at.Rule).IsAnswer}
+		Recovers:       f.End == Healed && !f.ruleDeclaration(at.Rule).IsAnswer,
+	}
 }
 
 // concludeWithoutFailure judges a run that ends well. other is the same run in another version, or nil.
@@ -151,7 +161,9 @@ func (f *Forecast) endingStep() int {
 	if f.At(f.Trace.Len()) == Harm {
 		focus = last
 	}
-	rank := func(n int) ranking { return ranking{f.isOtherProblem(n), f.severityAt(n), max(n-focus, focus-n)} }
+	rank := func(n int) ranking {
+		return ranking{isOtherProblem: f.isOtherProblem(n), severity: f.severityAt(n), distance: max(n-focus, focus-n)}
+	}
 	if first != last && rank(last).outranks(rank(first)) {
 		return last
 	}

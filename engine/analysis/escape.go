@@ -65,7 +65,11 @@ func (f *Forecast) escapeByReplacingStep(s *search, step int, mustEndWell bool) 
 		return end == Well || end == Dormant && !mustEndWell
 	}
 	shared := &f.Trace.Steps[from]
-	start := detour{node{shared.State, s.metRulesPerStep(f.Trace.Steps)[from]}, s.quiet.Failing(shared.State), []move{{shared.Event, shared.State}}}
+	start := detour{
+		node:    node{shared.State, s.metRulesPerStep(f.Trace.Steps)[from]},
+		failing: s.quiet.Failing(shared.State),
+		moves:   []move{{shared.Event, shared.State}},
+	}
 	var moves []move
 	found := false
 	if event := f.Trace.Steps[step].Event; !s.events[event].Fair {
@@ -86,7 +90,11 @@ func (f *Forecast) escapeByReplacingStep(s *search, step int, mustEndWell bool) 
 		return Escape{}
 	}
 	isFit := f.Marks.Unfit < 0 || f.Marks.Unfit > from
-	return Escape{from, append(engine.Schedule{}, ended.Schedule...), isFit && ended.isTailComplete() && ended.At(ended.Trace.Len()) == Well}
+	return Escape{
+		From:     from,
+		Schedule: append(engine.Schedule{}, ended.Schedule...),
+		EndsWell: isFit && ended.isTailComplete() && ended.At(ended.Trace.Len()) == Well,
+	}
 }
 
 // eventsWithoutFaults returns the fair events, followed by the other events that are not faults.
@@ -116,7 +124,8 @@ func (s *search) findDetour(start detour, events, last []int, accepts func(detou
 		}
 		for _, next := range s.extendByEachEvent(queue[i], events) {
 			if !seen[next.node] && (last != nil || s.visits[next.node].fate != doomed) {
-				seen[next.node], queue = true, append(queue, next)
+				seen[next.node] = true
+				queue = append(queue, next)
 			}
 		}
 	}
@@ -170,7 +179,8 @@ func (s *search) tailOutcome(d detour) Outcome {
 		}
 		unmet &= d.failing
 	}
-	switch unmet &= s.progress &^ d.met; {
+	unmet &= s.progress &^ d.met
+	switch {
 	case stop == AtBound || !s.isFairAndHarmless(&component{unmet: unmet}, d.node):
 		return Harm
 	case unmet != 0 || d.failing&s.causes != 0:

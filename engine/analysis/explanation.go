@@ -77,7 +77,10 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 	if f.ruleDeclaration(e.Rule).Cause == nil { // a declared Cause that returns "" does not apply to this run
 		cause = a.reportedCauseText(e.Rule)
 	}
-	e.Lines = []Point{{OfCause, "", -1, cmp.Or(cause, fmt.Sprintf(f.wording.ruleBreaks, e.Title))}, f.harmPoint(e, own)}
+	e.Lines = []Point{
+		{OfCause, "", -1, cmp.Or(cause, fmt.Sprintf(f.wording.ruleBreaks, e.Title))},
+		f.harmPoint(e, own),
+	}
 	if patched := a.UnderRole(engine.SetupPatched); patched != nil {
 		text := patched.describePatch(e)
 		e.tellsRemainingHarm = of == patched
@@ -88,7 +91,8 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 		}
 		e.Lines = append(e.Lines, Point{OfPatch, "", -1, text})
 		if patched.Forecast.Marks.Acts >= 0 {
-			e.Patched, e.patchCures = patched, a.isCuredByPatch(e, patched)
+			e.Patched = patched
+			e.patchCures = a.isCuredByPatch(e, patched)
 		}
 	}
 	return e
@@ -153,7 +157,12 @@ func (a *Account) explainReport() Explanation {
 	if impact != "" { // it is written to follow the title
 		impact = sentences.Title(a.At.Scenario.Title) + " " + impact
 	}
-	for _, p := range []Point{{OfCause, "", -1, cmp.Or(why.Cause, a.At.Scenario.Mechanic)}, {OfHarm, "", -1, impact}, {OfPatch, "", -1, why.Patch}} {
+	points := []Point{
+		{OfCause, "", -1, cmp.Or(why.Cause, a.At.Scenario.Mechanic)},
+		{OfHarm, "", -1, impact},
+		{OfPatch, "", -1, why.Patch},
+	}
+	for _, p := range points {
 		if p.Text != "" {
 			e.Lines = append(e.Lines, p)
 		}
@@ -203,7 +212,9 @@ func (f *Forecast) defectPasses(rule string) bool {
 // describePatch returns sentences on what the patch does about e.Rule. a must be the account of the
 // patched run.
 func (a *Account) describePatch(e Explanation) string {
-	switch f, shipped := a.Forecast, a.UnderRole(engine.SetupShipped); {
+	f := a.Forecast
+	shipped := a.UnderRole(engine.SetupShipped)
+	switch {
 	case e.Patch != "":
 		return e.Patch
 	case e.isOfOtherProblem():
@@ -262,14 +273,15 @@ func (e Explanation) describeHarmWithPatch(clause string, why Why) string {
 func unsaidSentences(text, said string) (added string) {
 	premise := ""
 	for sentence := range strings.SplitAfterSeq(text, ". ") {
-		switch sentence = strings.TrimSpace(sentence); {
+		sentence = strings.TrimSpace(sentence)
+		switch {
 		case strings.Contains(said, sentence):
 			premise = " " + sentence
 			continue
 		case strings.HasPrefix(sentence, "So "):
 			added += premise
 		}
-		added = added + " " + sentence
+		added += " " + sentence
 		premise = ""
 	}
 	return added

@@ -30,7 +30,12 @@ func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engin
 	if finding == nil {
 		return step
 	}
-	rule := engine.Verdict{Property: cmp.Or(finding.Property, "finding"), Title: finding.Rule, Kind: engine.KindAlways, Outcome: engine.Unknown}
+	rule := engine.Verdict{
+		Property: cmp.Or(finding.Property, "finding"),
+		Title:    finding.Rule,
+		Kind:     engine.KindAlways,
+		Outcome:  engine.Unknown,
+	}
 	if isCheckerFindingAt(setup, trace, n) {
 		rule.Outcome = engine.Broken
 		rule.Reason = finding.Reason

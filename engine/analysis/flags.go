@@ -40,14 +40,16 @@ func (f *Forecast) Flags() []Flag {
 		label := f.wording.flagDecided
 		note := f.describeThreat(at, true)
 		if f.decisions[f.ruleIndex(at.Rule)].mayBeEarlier {
-			label = label + " by now"
-			note = note + " " + sayMayBeEarlier
+			label += " by now"
+			note += " " + sayMayBeEarlier
 		}
 		all = append(all, Flag{FlagDecided, step, label, note})
 	}
 	for _, step := range []int{f.Marks.Harm, f.secondHarmStep()} {
 		if step >= 0 {
-			all = append(all, Flag{FlagHarm, step, f.labelOfHarm(step), sentences.Sentence(f.describeViolation(f.momentAt(step, step)))})
+			label := f.labelOfHarm(step)
+			note := sentences.Sentence(f.describeViolation(f.momentAt(step, step)))
+			all = append(all, Flag{FlagHarm, step, label, note})
 		}
 	}
 	switch step := f.healingStep(); {

@@ -124,7 +124,13 @@ func (g *Guide) fill(isOpen bool, ending func(*Account) Ending) *Guide {
 		case g.GivesEndings:
 			return ending(a)
 		case isOpen:
-			return Ending{Outcome: a.Forecast.End, Text: sayLookingAhead, Conclusion: Conclusion{Kind: SearchPending}, IsPending: true, Rejected: a.At.Setup.Rejected()}
+			return Ending{
+				Outcome:    a.Forecast.End,
+				Text:       sayLookingAhead,
+				Conclusion: Conclusion{Kind: SearchPending},
+				IsPending:  true,
+				Rejected:   a.At.Setup.Rejected(),
+			}
 		}
 		return a.outlookAsEnding(a.preferReportsHarm())
 	}
@@ -204,8 +210,10 @@ func (g *Guide) endingInBox(a *Account) Ending {
 func (g *Guide) endingBesideOther(a *Account) Ending {
 	e := a.RunEnding()
 	for _, other := range g.Boxes {
+		if other.Of == nil || other.Of == a {
+			continue
+		}
 		switch {
-		case other.Of == nil || other.Of == a:
 		case e.Sign == Bad && other.Of.Forecast.breaks(a.Forecast.endingRule()):
 			return a.Forecast.Ending(nil)
 		case e.Outcome == Unfit && other.Of.Forecast.End != Unfit:
@@ -225,7 +233,7 @@ func (g *Guide) endingBesideOther(a *Account) Ending {
 // Patched is set only if the patch prevents the failure that is explained.
 func (g *Guide) Explain(rule string) Explanation {
 	a := g.of
-	e := Explanation{}
+	var e Explanation
 	ok := false
 	f := a.Forecast
 	step := a.shownStep()
@@ -255,7 +263,7 @@ func (b Box) describeRiskBeside(e Explanation) string {
 	if b.Outlook == nil || b.Outlook.Harm != HarmPossible {
 		return ""
 	}
-	why := Why{}
+	var why Why
 	risk := b.Of.Forecast.describeRisk(b.Outlook.Rule)
 	if way := b.announcedWay(); way != nil {
 		why = way.Forecast.Why(b.Outlook.Rule)

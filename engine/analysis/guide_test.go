@@ -256,7 +256,9 @@ func TestGoodEndingSaysWhatWasAvoided(t *testing.T) {
 func TestWhyExplainsTheAnnouncedHarm(t *testing.T) {
 	for _, link := range []string{"hdds-17458?v=om1.skip-marker.om2.wait&k=2&p=naive", "etcd-13766?v=m1.v3-5-6.defrag.on&e=t2.t1.x2&k=0"} {
 		a := account(t, link)
-		if e, o := a.Guide().Explain(""), a.Outlook(); o.Rule == "" || e.Rule != o.Rule || e.HarmStep != a.At.Step+len(o.Way) {
+		e := a.Guide().Explain("")
+		o := a.Outlook()
+		if o.Rule == "" || e.Rule != o.Rule || e.HarmStep != a.At.Step+len(o.Way) {
 			t.Errorf("%s announces %s in %d steps, but explains %s at step %d", link, o.Rule, len(o.Way), e.Rule, e.HarmStep)
 		}
 	}

@@ -12,7 +12,8 @@ import (
 // prefers a property that the step newly violates. It returns "" if there is no such property.
 func (f *Forecast) brokenHarmRule(step int) string {
 	isHarm := func(i int) bool { return f.roles[i] >= harmful && f.isBroken(step, i) }
-	return cmp.Or(f.firstMatchingRule(func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }), f.firstMatchingRule(isHarm))
+	isNewHarm := func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }
+	return cmp.Or(f.firstMatchingRule(isNewHarm), f.firstMatchingRule(isHarm))
 }
 
 func (f *Forecast) brokenCauseRule(step int) string {
@@ -54,11 +55,14 @@ func (f *Forecast) DiffersRightly(step int) bool {
 // from the shipped one (Marks.Acts), or "" if there is no such step.
 func (f *Forecast) ActsLine() string {
 	isDefaultText := f.actsLine != "" && f.declared.Acts == nil
-	switch step := f.Marks.Acts; {
-	case !isDefaultText || step <= 0:
-	case f.Trace.Steps[step].Happened():
+	step := f.Marks.Acts
+	if !isDefaultText || step <= 0 {
+		return f.actsLine
+	}
+	if f.Trace.Steps[step].Happened() {
 		return f.actsLine + " " + f.wording.unpatched(f.Setup.Scenario())
-	case f.wording.namesRefusedEvents:
+	}
+	if f.wording.namesRefusedEvents {
 		return f.describeRefusal(step)
 	}
 	return f.actsLine

@@ -54,7 +54,8 @@ func (f *Forecast) Line(step int) string {
 		return f.describeHarmStep(step)
 	case Decided:
 		at := f.comingHarmMoment(step)
-		return f.describeThreat(at, at.Rule != "" && f.steps[step].mustBreak&(1<<f.ruleIndex(at.Rule)) != 0)
+		isCertain := at.Rule != "" && f.steps[step].mustBreak&(1<<f.ruleIndex(at.Rule)) != 0
+		return f.describeThreat(at, isCertain)
 	case Healed:
 		return f.describeHealing(step)
 	case Dormant:
@@ -227,5 +228,8 @@ func (f *Forecast) awaitsElection() bool {
 		after := f.Trace.Further(engine.Schedule{e.Event})
 		return !f.halt(after.Steps[end+1].State).holds
 	}
-	return f.halt(f.Trace.Steps[end].State).holds && resultOrZero(func() bool { return slices.ContainsFunc(f.Trace.Machine.Events(), endsHalt) })
+	if !f.halt(f.Trace.Steps[end].State).holds {
+		return false
+	}
+	return resultOrZero(func() bool { return slices.ContainsFunc(f.Trace.Machine.Events(), endsHalt) })
 }

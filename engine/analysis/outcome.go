@@ -159,8 +159,13 @@ func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule,
 // newForecastWithoutTail returns a forecast whose rules are classified, but which has no tail and
 // no outcomes yet.
 func newForecastWithoutTail(setup engine.Setup, own engine.Trace) *Forecast {
-	return &Forecast{Setup: setup, Trace: own, Own: own.Len(), Marks: Landmarks{-1, -1, -1, -1, -1, -1, -1},
-		declarations: newDeclarations(setup, own.Steps[0].Verdicts)}
+	return &Forecast{
+		Setup:        setup,
+		Trace:        own,
+		Own:          own.Len(),
+		Marks:        Landmarks{-1, -1, -1, -1, -1, -1, -1},
+		declarations: newDeclarations(setup, own.Steps[0].Verdicts),
+	}
 }
 
 // forecastLeftAloneFrom returns the forecast of the run if the system is left alone from a step on.
@@ -201,12 +206,14 @@ func (f *Forecast) firstViolationStep(i int) int {
 // violation is a failure. doesHarm reports that the step has newly violated such a property.
 func (f *Forecast) brokenKindsAt(step int) (hasCause, hasHarm, doesHarm bool) {
 	for i, r := range f.roles {
-		switch {
-		case r == ignored || !f.isBroken(step, i):
-		case r == cause:
+		if r == ignored || !f.isBroken(step, i) {
+			continue
+		}
+		if r == cause {
 			hasCause = hasCause || f.hasLatentDefect(step, i)
-		default:
-			hasHarm, doesHarm = true, doesHarm || !f.isBroken(step-1, i)
+		} else {
+			hasHarm = true
+			doesHarm = doesHarm || !f.isBroken(step-1, i)
 		}
 	}
 	return hasCause, hasHarm, doesHarm
@@ -224,6 +231,7 @@ func (f *Forecast) judgeSteps() {
 	now := stepState{outcome: Well, harm: -1}
 	for n := range f.steps {
 		hasCause, hasHarm, doesHarm := f.brokenKindsAt(n)
+		hasFailed := now.harm >= 0 // from then on, each step is either Harm or Healed
 		switch {
 		case doesHarm && now.outcome != Harm:
 			now.outcome = Harm
@@ -232,11 +240,10 @@ func (f *Forecast) judgeSteps() {
 		case now.outcome == Harm && !doesHarm && f.isDataRestored(n, now.harm, hasHarm):
 			now.outcome = Healed
 			setIfUnset(&f.Marks.Healed, n)
-		case now.harm >= 0:
-		case hasCause:
+		case !hasFailed && hasCause:
 			now.outcome = Dormant
 			setIfUnset(&f.Marks.Dormant, n)
-		default:
+		case !hasFailed:
 			now.outcome = Well
 		}
 		f.steps[n] = now

@@ -159,7 +159,9 @@ func TestSignOfAnEnding(t *testing.T) {
 		{"hdds-16810?p=gone", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "gone"}},
 	} {
 		got := account(t, c.link).RunEnding()
-		got.Text, got.Step, got.Conclusion = "", 0, (analysis.Conclusion{})
+		got.Text = ""
+		got.Step = 0
+		got.Conclusion = analysis.Conclusion{}
 		if got != c.want {
 			t.Errorf("%s ends %#v, want %#v", c.link, got, c.want)
 		}

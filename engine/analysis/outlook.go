@@ -105,7 +105,8 @@ func (a *Account) findOutlook(isLarger bool) *Outlook {
 		if a.ensureDecidedSteps().Forecast.At(step) != Decided {
 			return &Outlook{Harm: HarmDone}
 		}
-		return a.Forecast.harmPossibleOutlook(step, a.Forecast.tailPathToHarm(step), &Sighting{}) // the data is right again, but not for long
+		// The system has recovered from one failure, but the next one is inevitable.
+		return a.Forecast.harmPossibleOutlook(step, a.Forecast.tailPathToHarm(step), &Sighting{})
 	}
 	f := a.Forecast
 	own := f.ownPathToHarm(step)
@@ -128,7 +129,8 @@ func (a *Account) findOutlook(isLarger bool) *Outlook {
 	case seen.isSafe:
 		return a.safeOutlook(seen, halts{now: f.haltedAt(step), end: f.haltedAt(f.Trace.Len())})
 	case seen.failure != nil:
-		return Outlook{Harm: HarmUnknown, Failure: f.failureWithFullPath(*seen.failure, step)}.worded(Conclusion{Kind: SearchIncomplete, Detail: sayModelFails})
+		failed := Outlook{Harm: HarmUnknown, Failure: f.failureWithFullPath(*seen.failure, step)}
+		return failed.worded(Conclusion{Kind: SearchIncomplete, Detail: sayModelFails})
 	}
 	return Outlook{Harm: HarmUnknown, seen: seen}.worded(Conclusion{Kind: SearchIncomplete})
 }
@@ -155,7 +157,8 @@ func unrepeatedOutlook(seen *Sighting) *Outlook {
 
 // worded returns a copy of o with a conclusion and its text.
 func (o Outlook) worded(c Conclusion) *Outlook {
-	o.Conclusion, o.Text = c, c.text()
+	o.Conclusion = c
+	o.Text = c.text()
 	return &o
 }
 
@@ -164,7 +167,8 @@ func (o Outlook) worded(c Conclusion) *Outlook {
 func (a *Account) replayWay(way harmPath) harmPath {
 	ahead := a.predictWay(way.events)
 	if harm := ahead.Marks.Harm; harm >= 0 {
-		way.rule, way.isOtherProblem = ahead.ruleIndex(ahead.brokenHarmRule(harm)), ahead.isOtherProblem(harm)
+		way.rule = ahead.ruleIndex(ahead.brokenHarmRule(harm))
+		way.isOtherProblem = ahead.isOtherProblem(harm)
 	}
 	return way
 }
@@ -245,13 +249,16 @@ func (a *Account) safeOutlook(seen *Sighting, halted halts) *Outlook {
 	c := Conclusion{Kind: CannotFail, IsAbstract: seen.isAbstract}
 	c.MayStall = f.criteria.reportsStalls && f.declared.Stalled != nil
 	mayRestOnBound := spent.holds && !seen.isSetupSafe
-	switch now, end, shipped := halted.now, halted.end, a.UnderRole(engine.SetupShipped); {
+	now, end := halted.now, halted.end
+	shipped := a.UnderRole(engine.SetupShipped)
+	switch {
 	case mayRestOnBound && !isSetupSafe(a):
 		c.Caveat = BoundReached
 		c.Detail = spent.words
 		o.Spent = spent.words
 	case step >= f.Own && f.finalStall().holds:
-		c.Caveat, c.Detail = Stalls, f.finalStall().words
+		c.Caveat = Stalls
+		c.Detail = f.finalStall().words
 	case now.holds && end.holds && spent.holds: // as in a version that is not safe, which has halted just the same
 		c.Caveat = BoundReached
 		c.Detail = spent.words
@@ -262,7 +269,8 @@ func (a *Account) safeOutlook(seen *Sighting, halted halts) *Outlook {
 		c.Caveat = HaltsInTheEnd
 		c.Detail = end.words
 	case f.Setup.Rejected() != "":
-		c.Caveat, c.Detail = VersionRejected, rejectedTitle(f.Setup)
+		c.Caveat = VersionRejected
+		c.Detail = rejectedTitle(f.Setup)
 	case mayRestOnBound && shipped != nil && isSetupSafe(shipped):
 		c.Caveat = SetupTooSmall
 		c.Detail = spent.words

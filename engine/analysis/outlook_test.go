@@ -45,7 +45,8 @@ func newHarmGraph(setup engine.Setup, trace engine.Trace, step int) *harmGraph {
 			if !g.doesHarm(from.state, next) {
 				to := g.arrive(from, next)
 				if _, ok := numbers[to]; !ok {
-					numbers[to], g.points = len(g.points), append(g.points, to)
+					numbers[to] = len(g.points)
+					g.points = append(g.points, to)
 				}
 				all[e] = numbers[to]
 			}
@@ -53,7 +54,8 @@ func newHarmGraph(setup engine.Setup, trace engine.Trace, step int) *harmGraph {
 				fair[e] = all[e]
 			}
 		}
-		g.edges, g.enabled = append(g.edges, all), append(g.enabled, fair)
+		g.edges = append(g.edges, all)
+		g.enabled = append(g.enabled, fair)
 	}
 	g.relax()
 	return g
@@ -61,7 +63,8 @@ func newHarmGraph(setup engine.Setup, trace engine.Trace, step int) *harmGraph {
 
 // relax finds the stuck points, and then spreads harm backwards until nothing changes.
 func (g *harmGraph) relax() {
-	g.distance, g.canHarm = slices.Repeat([]int{-1}, len(g.points)), make([]bool, len(g.points))
+	g.distance = slices.Repeat([]int{-1}, len(g.points))
+	g.canHarm = make([]bool, len(g.points))
 	for _, set := range g.components() {
 		g.canHarm[set[0]] = g.isFair(set) && !g.canStay(set)
 	}
@@ -74,10 +77,12 @@ func (g *harmGraph) relax() {
 					steps = g.distance[to] + 1
 				}
 				if steps > 0 && (g.distance[p] < 0 || steps < g.distance[p]) {
-					g.distance[p], changed = steps, true
+					g.distance[p] = steps
+					changed = true
 				}
 				if !g.canHarm[p] && (to < 0 || g.canHarm[to]) {
-					g.canHarm[p], changed = true, true
+					g.canHarm[p] = true
+					changed = true
 				}
 			}
 		}
@@ -163,6 +168,7 @@ func checkLabel(t *testing.T, a *analysis.Account, event engine.Event, isSafe bo
 	case now == analysis.Decided && a.Forecast.At(a.At.Step) != analysis.Decided:
 		want = analysis.DecidesHarm
 	case isSafe && next.Outlook() != nil && next.Outlook().Spent != "":
+		want = 0 // no label, because the event may be safe only within a bound
 	case isSafe && next.Outlook() != nil && next.Outlook().Sign == analysis.Good:
 		want = analysis.EndsWell
 	case isSafe:

@@ -50,7 +50,8 @@ func (f *Forecast) mayWait() bool {
 // pairWith makes two new forecasts of one run each other's twin. A cache holds only one of them, so
 // they are searched together.
 func (f *Forecast) pairWith(twin *Forecast) {
-	f.twin, twin.twin = twin, f
+	f.twin = twin
+	twin.twin = f
 	f.IsPending = f.IsPending || twin.IsPending
 	twin.IsPending = f.IsPending
 }

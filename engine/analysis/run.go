@@ -75,5 +75,12 @@ func (r *Run) Peek(n int, event engine.Event) engine.Step {
 // its [Replayer] and the rule that the preset is about.
 func (r *Run) newRunFromTrace(setup engine.Setup, trace engine.Trace) *Run {
 	judged := traceWithCheckerFinding(setup, trace.Ended())
-	return &Run{Setup: setup, Trace: judged, raw: trace, presetRule: r.presetRule, replay: r.replay, firstBroken: compare.Breaks(judged, "")}
+	return &Run{
+		Setup:       setup,
+		Trace:       judged,
+		raw:         trace,
+		presetRule:  r.presetRule,
+		replay:      r.replay,
+		firstBroken: compare.Breaks(judged, ""),
+	}
 }

@@ -33,7 +33,8 @@ func (f *Forecast) canStall(w *walker, from engine.State) bool {
 	for _, run := range limitRuns(f.Setup.Scenario(), w) {
 		for start := range run {
 			if s, ok := w.followUntil(from, run[start:], isStalled); ok && !seen[s] {
-				queue, seen[s] = append(queue, s), true
+				queue = append(queue, s)
+				seen[s] = true
 			}
 		}
 	}
@@ -43,7 +44,8 @@ func (f *Forecast) canStall(w *walker, from engine.State) bool {
 			if seen[m.state] {
 				continue
 			}
-			queue, seen[m.state] = append(queue, m.state), true
+			queue = append(queue, m.state)
+			seen[m.state] = true
 			if isStalled(m.state) {
 				if tail, _, _ := w.extendFairly([]move{m}); len(tail) == 0 || isStalled(tail[len(tail)-1].state) {
 					return true

@@ -108,7 +108,9 @@ func (a *Account) restorePreset(at address.Address) (restored address.Address, o
 
 // withEvents gives an address another schedule, and renumbers each step that the address mentions.
 func withEvents(at address.Address, events engine.Schedule, renumber func(step int) int) address.Address {
-	at.Schedule, at.AskFrom, at.Branches = events, renumber(at.AskFrom), slices.Clone(at.Branches)
+	at.Schedule = events
+	at.AskFrom = renumber(at.AskFrom)
+	at.Branches = slices.Clone(at.Branches)
 	for i, branch := range at.Branches {
 		at.Branches[i].Step = renumber(branch.Step)
 	}

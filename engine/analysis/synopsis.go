@@ -49,7 +49,8 @@ func (a *Account) Summarize(step int) summary {
 		s.FailsUnpatched = f.sharesFailure(s.Rule, unpatched.Forecast)
 	}
 	if patched := a.UnderRole(engine.SetupPatched); patched == a {
-		s.FailsPatched, s.Limit = true, f.knownLimitPreset(at)
+		s.FailsPatched = true
+		s.Limit = f.knownLimitPreset(at)
 	} else if patched != nil {
 		e := patched.RunEnding()
 		s.Limit = e.Limit

@@ -32,7 +32,8 @@ func counting(patchAdds int8) *engine.Scenario {
 				Name: "count", Key: "c", Label: "{0} counts", Each: engine.Each(nodes),
 				Unless: func(s *state, at engine.At) engine.Reason { return kit.Require(!s.isDone[at[0]], "it has counted") },
 				Do: func(s *state, at engine.At, _ *engine.Recorder) {
-					s.isDone[at[0]], s.count[at[0]] = true, adds(int(at[0]))
+					s.isDone[at[0]] = true
+					s.count[at[0]] = adds(int(at[0]))
 				},
 			}},
 			Properties: []engine.Property[state]{engine.Always("once", "n1 counts the write once", func(s *state) engine.Reason {

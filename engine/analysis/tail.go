@@ -148,7 +148,10 @@ func (w *walker) loopLength(path, enabled []move) int {
 // tail, and f.Stop to why the tail ends. If the model panics, there is no tail.
 func (f *Forecast) addTail(own engine.Trace, schedule engine.Schedule) {
 	if engine.Contain(func() { f.walkTail(own, schedule) }) != nil {
-		f.Trace, f.Schedule, f.Stop, f.loopStart = own, slices.Clip(schedule), ModelFailed, 0
+		f.Trace = own
+		f.Schedule = slices.Clip(schedule)
+		f.Stop = ModelFailed
+		f.loopStart = 0
 	}
 }
 
@@ -159,7 +162,8 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 	w := newWalker(own.Machine)
 	tail, stop, loop := w.extendFairly(w.trailingFairMoves(own.Steps))
 	whole := own
-	f.Schedule, f.Stop = slices.Clip(schedule), stop
+	f.Schedule = slices.Clip(schedule)
+	f.Stop = stop
 	if len(tail) > 0 {
 		f.Schedule = slices.Clip(append(f.Schedule, w.toSchedule(tail)...))
 		whole = own.Further(f.Schedule[f.Own:])
@@ -191,7 +195,9 @@ func (f *Forecast) cutAtRestingPlace() {
 	}
 	for n := max(f.Own, f.loopStart-1); n <= f.Trace.Len(); n++ {
 		if f.declared.IsRestingPlace(f.Trace.Steps[n].State) {
-			f.Trace.Steps, f.Schedule, f.loopStart = f.Trace.Steps[:n+1:n+1], f.Schedule[:n:n], 0
+			f.Trace.Steps = f.Trace.Steps[: n+1 : n+1]
+			f.Schedule = f.Schedule[:n:n]
+			f.loopStart = 0
 			return
 		}
 	}

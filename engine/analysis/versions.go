@@ -115,7 +115,8 @@ func (f *Forecast) markDifferenceFromShipped(replay Replayer) {
 		for n := 1; n <= f.Trace.Len() && f.actsLine == ""; n++ {
 			f.actsLine = f.describeDifferenceFromShipped(n, shipped)
 			if f.actsLine != "" {
-				f.Marks.Acts, f.actingVersion = n, f.nameActingVersion(replay, n, setup, shipped)
+				f.actingVersion = f.nameActingVersion(replay, n, setup, shipped)
+				f.Marks.Acts = n
 			}
 		}
 	})
@@ -132,18 +133,25 @@ func (f *Forecast) nameActingVersion(replay Replayer, step int, setup engine.Set
 	}
 	needed := slices.DeleteFunc(slices.Clone(changed), func(a engine.Assignment) bool {
 		without, err := f.Setup.With(engine.Assignment{Key: a.Key, Choice: setup.Get(a.Key)})
-		return err != nil || newForecastWithoutTail(without, replay(without, f.Schedule)).describeDifferenceFromShipped(step, shipped) == f.actsLine
+		if err != nil {
+			return true
+		}
+		other := newForecastWithoutTail(without, replay(without, f.Schedule))
+		return other.describeDifferenceFromShipped(step, shipped) == f.actsLine
 	})
 	if len(needed) == 0 {
 		needed = changed
 	}
 	elsewhere := ""
 	for _, sw := range f.Setup.Scenario().Switches {
-		switch i := slices.IndexFunc(needed, func(a engine.Assignment) bool { return a.Key == sw.Key }); {
-		case i < 0:
-		case sw.Component == f.Trace.Event(step).Component:
+		i := slices.IndexFunc(needed, func(a engine.Assignment) bool { return a.Key == sw.Key })
+		if i < 0 {
+			continue
+		}
+		if sw.Component == f.Trace.Event(step).Component {
 			return nameVersions(f.Setup, needed[i:i+1])[0]
-		case elsewhere == "":
+		}
+		if elsewhere == "" {
 			elsewhere = nameVersions(f.Setup, needed[i:i+1])[0] + " on " + f.Setup.Scenario().TitleOf(sw.Component)
 		}
 	}
@@ -175,8 +183,7 @@ func (f *Forecast) describeDifferenceFromShipped(step int, shipped engine.Trace)
 	if f.declared.Acts != nil {
 		return f.declared.Acts(f.momentAt(step, -1), shipped)
 	}
-	here := &f.Trace.Steps[step]
-	there := &shipped.Steps[step]
+	here, there := &f.Trace.Steps[step], &shipped.Steps[step]
 	switch {
 	case here.Happened() == there.Happened() && here.State == there.State:
 		return ""
@@ -217,11 +224,13 @@ func presetWithClosestSettings(setup engine.Setup, accepts func(engine.Preset) b
 		}
 		distance := 0
 		for _, sw := range s.Settings {
-			switch own := setup.Get(sw.Key); {
-			case own == other.Get(sw.Key):
-			case own == sw.Choices[0].Key:
+			own := setup.Get(sw.Key)
+			if own == other.Get(sw.Key) {
+				continue
+			}
+			if own == sw.Choices[0].Key {
 				distance++
-			default:
+			} else {
 				distance += 2 // the reader chose this value, so it weighs more
 			}
 		}

@@ -98,13 +98,17 @@ func (f *Forecast) hasRemedies() bool { return slices.ContainsFunc(f.Trace.Machi
 // waits for a fault to end, or that has just ended a fault.
 func (f *Forecast) excuseWaits(r *Run) {
 	if f.excusesWaits && f.isTailComplete() && !f.violatesLiveness() {
-		r.Trace, r.firstBroken = r.raw, compare.Breaks(r.raw, "")
+		r.Trace = r.raw
+		r.firstBroken = compare.Breaks(r.raw, "")
 	}
 	d := f.declarations
 	d.excusesWaits = true
 	r.goesOn = func(s engine.Step) bool {
 		w := newWalker(f.Trace.Machine)
-		return d.onlyWaits(w, s.State) || IsRemedy(w.events[s.Event]) && len(w.successors(s.State, w.order.After(-1))) > 0
+		if d.onlyWaits(w, s.State) {
+			return true
+		}
+		return IsRemedy(w.events[s.Event]) && len(w.successors(s.State, w.order.After(-1))) > 0
 	}
 }
 

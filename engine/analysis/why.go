@@ -57,8 +57,13 @@ func (f *Forecast) Why(rule string) Why {
 	declared := f.ruleDeclaration(rule)
 	at := f.ruleMoment(rule)
 	v := f.verdictAt(at)
-	why.Rule, why.Title, why.Risk, why.Deciding = rule, v.Title, f.describeRisk(rule), step
-	why.Cause, why.Patch, why.Harm = callDeclared(declared.Cause, at), callDeclared(declared.Patch, at), callDeclared(declared.Effect, at)
+	why.Rule = rule
+	why.Title = v.Title
+	why.Risk = f.describeRisk(rule)
+	why.Deciding = step
+	why.Cause = callDeclared(declared.Cause, at)
+	why.Patch = callDeclared(declared.Patch, at)
+	why.Harm = callDeclared(declared.Effect, at)
 	if f.roles[i] == cause {
 		why.Harm = cmp.Or(why.Harm, f.wording.harmless)
 	} else {
@@ -71,7 +76,8 @@ func (f *Forecast) Why(rule string) Why {
 			why.MayBeEarlier = d.mayBeEarlier
 		}
 	}
-	switch at.Step = why.Deciding; {
+	at.Step = why.Deciding
+	switch {
 	case at.Step == 0 && f.isBroken(0, i):
 		why.Held = "before any event: these settings begin so"
 	case at.Step == 0:

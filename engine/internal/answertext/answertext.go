@@ -14,12 +14,14 @@ func Parse(text string) []Statement {
 	var all []Statement
 	for line := range strings.Lines(text) {
 		words := strings.TrimSpace(line)
-		switch {
-		case words == "" || words[0] == '#':
-		case strings.HasPrefix(line, words) || all == nil:
+		if words == "" || words[0] == '#' {
+			continue
+		}
+		isIndented := !strings.HasPrefix(line, words)
+		if !isIndented || all == nil {
 			topic, says, _ := strings.Cut(words, ": ")
 			all = append(all, Statement{Topic: topic, Says: says})
-		default:
+		} else {
 			all[len(all)-1].Lines = append(all[len(all)-1].Lines, words)
 		}
 	}

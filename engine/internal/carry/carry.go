@@ -53,10 +53,13 @@ func Events(events engine.Schedule, from []engine.Machine, to engine.Machine) en
 		if !target.allows(event) && anyAllows(before, event) {
 			candidates := insertable(all, all[event].Component, slices.Concat(before, after))
 			for _, inserted := range target.shortestWayTo(event, candidates) {
-				target, carried = target.after(inserted), append(carried, all[inserted].Event)
+				target = target.after(inserted)
+				carried = append(carried, all[inserted].Event)
 			}
 		}
-		before, target, carried = after, target.after(event), append(carried, name)
+		before = after
+		target = target.after(event)
+		carried = append(carried, name)
 	}
 	return carried
 }

@@ -66,7 +66,8 @@ func (t *Table) Judge(row rollout.Row, found Found) (cell Cell) {
 		case len(own) > 0:
 			cell.add(own)
 		case len(all) > 0:
-			cell.Shared, cell.Exceptions = append(cell.Shared, t.Cases[i]), append(cell.Exceptions, mostSerious(all))
+			cell.Shared = append(cell.Shared, t.Cases[i])
+			cell.Exceptions = append(cell.Exceptions, mostSerious(all))
 		case len(ofPatch) > 0 && isDecided:
 			cell.Spared = append(cell.Spared, t.Cases[i])
 		}

@@ -31,7 +31,8 @@ func TestOnlyCompleteSearchesPass(t *testing.T) {
 	unfinished := func(setup engine.Setup) (explore.Result, bool) {
 		r, ok := verdicts.FindInTable(setup)
 		r.Answers = slices.Clone(r.Answers)
-		r.Complete, r.Answers[0].Verdict = false, engine.Unknown
+		r.Complete = false
+		r.Answers[0].Verdict = engine.Unknown
 		return r, ok
 	}
 	for _, c := range []struct {

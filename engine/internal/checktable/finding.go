@@ -62,7 +62,8 @@ func (t *Table) findings(setup engine.Setup, settings string, r explore.Result) 
 			continue
 		}
 		if a.Found() {
-			f.Run, f.Excuse = address.Of(s, setup, a.Schedule), t.Excuse(setup, a)
+			f.Run = address.Of(s, setup, a.Schedule)
+			f.Excuse = t.Excuse(setup, a)
 		}
 		all = append(all, f)
 	}

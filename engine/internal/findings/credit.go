@@ -47,9 +47,11 @@ func CreditOfRun(at address.Address) Credit {
 		return modelCredit(s, before, describeUncompared(s))
 	}
 	if build, steps := findRealRun(at, comparison); build != "" {
-		return modelCredit(s, before, fmt.Sprintf(". The model's authors also ran steps 1 to %d on real %s.%s", steps, build, describeMocks(comparison)))
+		ran := fmt.Sprintf(". The model's authors also ran steps 1 to %d on real %s.", steps, build)
+		return modelCredit(s, before, ran+describeMocks(comparison))
 	}
-	return modelCredit(s, before, ". In other runs, the model's authors compared it with real "+systems.Of(s).Name+"."+describeMocks(comparison))
+	otherRuns := ". In other runs, the model's authors compared it with real " + systems.Of(s).Name + "."
+	return modelCredit(s, before, otherRuns+describeMocks(comparison))
 }
 
 // describeMocks returns the first sentence of the note on what the real runs have mocked, after a space, or "".

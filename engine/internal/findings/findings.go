@@ -110,8 +110,10 @@ func newFinding(statement fix.Statement, comparison compared.Comparison) (f Find
 	if f.isNew {
 		f.brief = f.Headline
 	}
-	f.Build, f.statedEvidence = realBuild(answertext.Statement(statement), comparison), value("evidence")
-	f.preset, f.searched = value("preset"), value("search")
+	f.Build = realBuild(answertext.Statement(statement), comparison)
+	f.statedEvidence = value("evidence")
+	f.preset = value("preset")
+	f.searched = value("search")
 	return f, true
 }
 

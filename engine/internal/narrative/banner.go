@@ -47,7 +47,9 @@ func (n Narrative) Banner(drawn *stage.Stage) Banner {
 	default:
 		b.Headline = n.Headline(drawn.Scene)
 	}
-	b.Text, b.Line, b.Stage = sentences.Spell(s, b.Text), sentences.Spell(s, b.Line), drawn
+	b.Text = sentences.Spell(s, b.Text)
+	b.Line = sentences.Spell(s, b.Line)
+	b.Stage = drawn
 	if n.Step == 0 {
 		b.Premise = s.Premise
 	}

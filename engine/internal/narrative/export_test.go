@@ -15,7 +15,9 @@ func (n Narrative) Facts() (f Facts) {
 		f = Facts{Scope: string(e.scope), ScopeText: e.scopeText, Limit: e.limit, Why: e.why, Patch: e.patch, IsExplained: true, HasDiff: e.hasDiff}
 	}
 	for _, r := range n.rows() {
-		f.Steps, f.Looks, f.Texts = append(f.Steps, r.step), append(f.Looks, r.look), append(f.Texts, r.text)
+		f.Steps = append(f.Steps, r.step)
+		f.Looks = append(f.Looks, r.look)
+		f.Texts = append(f.Texts, r.text)
 	}
 	return f
 }

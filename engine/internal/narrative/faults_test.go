@@ -94,7 +94,9 @@ func TestOnlyPagesExcuseAWait(t *testing.T) {
 
 func TestCrashOfIdleFollowerIsNoTickAndNoWait(t *testing.T) {
 	n := tell(nil, parse(t, "hdds-17579?v=crash.on&e=cx2&a=99"))
-	if h, c := n.Headline(scene.Scene{}), n.Account.RunEnding().Conclusion; h.Mark != "" || c.WaitsFor != "" {
+	h := n.Headline(scene.Scene{})
+	c := n.Account.RunEnding().Conclusion
+	if h.Mark != "" || c.WaitsFor != "" {
 		t.Errorf("got %+v and %+v", h, c)
 	}
 }

@@ -54,7 +54,8 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 	f := n.forecast()
 	step := n.Step
 	h := n.describeState(drawn.Outlook)
-	h.Text, h.Line = n.caption(step), sentences.Spell(n.scenario(), h.Line)
+	h.Text = n.caption(step)
+	h.Line = sentences.Spell(n.scenario(), h.Line)
 	h.IsDense = !n.IsOwn && f.Marks.Harm >= 0 && len(f.Now(f.Marks.Harm)) > maxLargeHeadline
 	leadWith := func(outcome, below string) {
 		h.Text = strings.TrimSuffix(outcome, ".")
@@ -64,10 +65,13 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 
 	switch box := n.ownBox(); {
 	case step == f.Trace.Len() && n.describeFailingOrder() != "":
-		h.Tone, h.Mark = fix.Warning, string(analysis.Warning)
+		h.Tone = fix.Warning
+		h.Mark = string(analysis.Warning)
 		leadWith(otherRunText, n.describeFailingOrder())
 	case step == f.Trace.Len() && n.showsFix() && n.failingOrder == nil:
-		h.Tone, h.Mark, h.IsFinale = tones[box.Sign], string(box.Sign), true
+		h.Tone = tones[box.Sign]
+		h.Mark = string(box.Sign)
+		h.IsFinale = true
 		if f.HasConverged(step) {
 			h.Line = convergedText + "."
 		}
@@ -84,7 +88,8 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 	case f.At(step) == analysis.Harm && n.isAtEnd():
 		leadWith(h.Line, h.Text+".")
 	case n.announcesConvergence():
-		h.Tone, h.Mark = fix.Good, string(analysis.Good)
+		h.Tone = fix.Good
+		h.Mark = string(analysis.Good)
 		leadWith(convergedText, h.Text+".")
 	case n.isUncaptionedEffect(step):
 		h.Line = n.capitalize(cmp.Or(f.Trace.Steps[step].Reason, f.Headline(step))) + "."
@@ -198,7 +203,8 @@ func (n Narrative) describeState(outlook string) Headline {
 		h.Tone = ""
 		h.Mark = ""
 	case now == analysis.Decided && f.Marks.Harm < 0: // an event from outside averts it, so the line has only a defect
-		h.Tone, h.Mark = fix.Warning, string(analysis.Warning)
+		h.Tone = fix.Warning
+		h.Mark = string(analysis.Warning)
 	case now == analysis.Healed: // a ✕ would seem to deny the line, which tells of the recovery
 		h.Tone = fix.Warning
 		h.Mark = "↺"
@@ -220,17 +226,20 @@ func (n Narrative) describeState(outlook string) Headline {
 		h.Tone = ""
 		h.Mark = ""
 	case differ:
-		h.Tone, h.Mark = "", band.DifferenceMark(step)
+		h.Tone = ""
+		h.Mark = band.DifferenceMark(step)
 	case f.HasConverged(step) && n.Guide.GivesEndings:
-		h.Tone, h.Mark = fix.Good, string(analysis.Good)
+		h.Tone = fix.Good
+		h.Mark = string(analysis.Good)
 	case sign == analysis.Good && n.hasUnprovenFault(): // the line may say that a node is down
 		h.Tone = ""
 		h.Mark = ""
-	case outlook == "" || f.HasConverged(step):
-	case f.Trace.ComparesReplicas() && h.Mark == "": // it says more, but may not say what a ✓ is for
-		h.Line = outlook
-	case !f.Trace.ComparesReplicas() && h.Tone == fix.Good:
-		h.Line = outlook
+	case outlook != "" && !f.HasConverged(step):
+		// The model's outlook says more than the comparison, but may not say what a ✓ is for.
+		comparesReplicas := f.Trace.ComparesReplicas()
+		if comparesReplicas && h.Mark == "" || !comparesReplicas && h.Tone == fix.Good {
+			h.Line = outlook
+		}
 	}
 	return h
 }

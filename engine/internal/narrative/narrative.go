@@ -36,7 +36,8 @@ type Narrative struct {
 func (n Narrative) Judged(asksEnding bool) Narrative {
 	at := n.Account.At
 	f := n.forecast()
-	n.Step, n.IsOwn = min(at.Step+at.Tail, f.Trace.Len()), !n.isPrepared()
+	n.Step = min(at.Step+at.Tail, f.Trace.Len())
+	n.IsOwn = !n.isPrepared()
 	_, preset, err := at.Scenario.Preset(at.Preset)
 	isOnlySetup := err == nil && len(preset) == 0 || f.Own == 0
 	isPreparedRun := !n.IsOwn && !isOnlySetup

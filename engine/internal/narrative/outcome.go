@@ -59,7 +59,8 @@ func (o Outcome) String() string {
 func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 	o := Outcome{Title: versionTitle(box.Setup), Sign: box.Sign, Tone: tones[box.Sign]}
 	if box.Failure != nil {
-		o.Label, o.Sentence = "the model fails", strings.TrimSuffix(sentences.Fails, ".")
+		o.Label = "the model fails"
+		o.Sentence = strings.TrimSuffix(sentences.Fails, ".")
 		return o
 	}
 	f := box.Of.Forecast
@@ -68,17 +69,19 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 		o.Title = "Starting " + sentences.Uncapitalize(o.Title)
 	}
 	o.IsRejected = box.Rejected != "" && !areMixed(box.Setup) // or else it would seem to be about the last one of the title
-	o.Label, o.Sentence = labelOf(box, from), c.String()
-	switch other := n.failingOrder; {
+	o.Label = labelOf(box, from)
+	o.Sentence = c.String()
+	other := n.failingOrder
+	// A rejected version needs no warning of another run, because its label is a warning already.
+	needsWarning := other != nil && n.Account.At.Setup == box.Setup && c.Caveat != analysis.VersionRejected
+	switch {
 	case c.Kind == analysis.SearchIncomplete && box.Outlook.Failure == nil:
 		o.Sentence = f.Ending(nil).Conclusion.String() + ". Not all interleavings were checked"
-	case other == nil || n.Account.At.Setup != box.Setup: // no warning, or not about this box
-	case c.Caveat == analysis.VersionRejected: // its label is a warning already
-	case other.isPending:
+	case needsWarning && other.isPending:
 		o.Sign = analysis.NoSign
 		o.Tone = ""
 		o.Label = pendingLabel
-	default: // a ✓ for this one order would pass for a cure
+	case needsWarning: // a reader would take a ✓ for this one run to mean that the bug is fixed
 		o.Sign = analysis.Warning
 		o.Tone = fix.Warning
 		o.Label = otherRunLabel

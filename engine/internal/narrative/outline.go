@@ -29,7 +29,12 @@ func NewOutline(account *analysis.Account) Outline {
 	if f.Marks.Harm >= 0 {
 		n.Step = max(f.Marks.Harm, account.At.Step)
 	}
-	o := Outline{Premise: n.scenario().Premise, Versions: n.Outcome().Title, Origin: n.originBy("by the model's authors"), Outcomes: n.printedOutcomes()}
+	o := Outline{
+		Premise:  n.scenario().Premise,
+		Versions: n.Outcome().Title,
+		Origin:   n.originBy("by the model's authors"),
+		Outcomes: n.printedOutcomes(),
+	}
 	o.Settings = fix.Settings(f.Setup, n.scenario().Default())
 	for _, r := range n.rows() {
 		text := fmt.Sprintf("Step %d: %s", r.step, r)

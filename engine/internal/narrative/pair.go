@@ -33,7 +33,8 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 		captions := n.captionPair(second)
 		b.Line = captions[0] + "."
 		if captions[0] != captions[1] {
-			b.Captions, b.Line = captions, fmt.Sprintf("%s: %s. %s: %s.", names[0], captions[0], names[1], captions[1])
+			b.Captions = captions
+			b.Line = fmt.Sprintf("%s: %s. %s: %s.", names[0], captions[0], names[1], captions[1])
 		}
 		b.Remark = "They first differ here."
 		if b.RemarkStep >= 0 {
@@ -46,10 +47,8 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 		}
 	}
 	if isModel {
-		left := n.Outcome()
-		right := second.Outcome()
-		left.Title = names[0]
-		right.Title = names[1]
+		left, right := n.Outcome(), second.Outcome()
+		left.Title, right.Title = names[0], names[1]
 		b.Text = left.String() + ". " + right.String()
 	} else {
 		b.Text = n.numberedEvent()

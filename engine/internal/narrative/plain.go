@@ -88,7 +88,8 @@ func (n Narrative) describeViolations(outlook string) Banner {
 			b.Tone = "" // a run that is going to fail does not look green
 		}
 	case first >= 0:
-		b.Tone, b.Remark = fix.Warning, sentences.Broke(first)
+		b.Tone = fix.Warning
+		b.Remark = sentences.Broke(first)
 	case n.forecast() != nil: // a model may still fail in its tail
 		b.Tone = ""
 	case r.Trace.Len() > 0:
@@ -126,9 +127,11 @@ func (n Narrative) describeGraphState() Banner {
 	}
 	switch first := b.RemarkStep; {
 	case first > n.Step:
-		b.Headline, b.Remark = markedLine(fix.Warning, b.Line), sentences.BreaksAt(first)
+		b.Headline = markedLine(fix.Warning, b.Line)
+		b.Remark = sentences.BreaksAt(first)
 	case first >= 0:
-		b.Headline, b.Remark = markedLine(fix.Warning, b.Line), sentences.Broke(first)
+		b.Headline = markedLine(fix.Warning, b.Line)
+		b.Remark = sentences.Broke(first)
 	}
 	return b
 }

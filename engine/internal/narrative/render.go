@@ -40,7 +40,8 @@ func (n Narrative) Render(c Controls) templ.Component {
 	if !c.HidesExplanation {
 		s.explanation = n.explain()
 	}
-	if next := slices.IndexFunc(rows, func(r row) bool { return r.step > max(n.Step, n.FailureStep()) }); next >= 0 && s.explanation != nil {
+	isLater := func(r row) bool { return r.step > max(n.Step, n.FailureStep()) }
+	if next := slices.IndexFunc(rows, isLater); next >= 0 && s.explanation != nil {
 		s.told = rows[:next]
 		s.later = rows[next:]
 	}

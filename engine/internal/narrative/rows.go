@@ -107,7 +107,8 @@ func (n Narrative) keyEvents() (all []row) {
 				all = append(all, row{step: step})
 			}
 			all = append(all, r)
-			isListed[step], look = true, ""
+			isListed[step] = true
+			look = ""
 		}
 	}
 	for step := 1; step <= last; step++ {

@@ -26,7 +26,8 @@ type savedRun struct {
 func NewSaved(account *analysis.Account) Narrative {
 	n := Narrative{Account: account}.Judged(true)
 	f := account.Forecast
-	n.Step, n.Timeline = 0, timeline.OfForecast(f)
+	n.Step = 0
+	n.Timeline = timeline.OfForecast(f)
 	n.saved = &savedRun{band: stage.NewOutcomeBand(f, f.Trace.Len()), flags: f.Flags()}
 	n.saved.rows = n.keyEvents()
 	for i, r := range n.saved.rows {

@@ -84,7 +84,8 @@ func (a *Account) Endings() []analysis.NamedEnding {
 	}
 	for i, e := range a.page().Endings() {
 		if old := &all[i]; old.Sign != e.Sign || old.Step != e.Step || factsOf(old.Conclusion) != factsOf(e.Conclusion) {
-			old.Ending, old.Text = e.Ending, e.Conclusion.String()
+			old.Ending = e.Ending
+			old.Text = e.Conclusion.String()
 		} else {
 			old.Text = a.correctClause(*old)
 		}
@@ -156,11 +157,12 @@ func isSameOutlook(a, b *analysis.Outlook) bool {
 // findCounterexamples returns the outlooks of the page's boxes that have a counterexample.
 func (a *Account) findCounterexamples() (own *analysis.Outlook, others []NamedOutlook) {
 	for _, box := range a.page().Judge(false).Boxes {
-		switch {
-		case box.Outlook == nil || box.Outlook.Harm != analysis.HarmPossible:
-		case box.Setup == a.Released.At.Setup:
+		if box.Outlook == nil || box.Outlook.Harm != analysis.HarmPossible {
+			continue
+		}
+		if box.Setup == a.Released.At.Setup {
 			own = box.Outlook
-		default:
+		} else {
 			others = append(others, NamedOutlook{inPageWords(box.Outlook), a.Released.Under(box.Setup).Endings()[0].Versions})
 		}
 	}

@@ -42,7 +42,12 @@ func newCode(setup engine.Setup, trace engine.Trace, step int, failure runFailur
 	if !ok {
 		return nil
 	}
-	return &Code{listing: listing, scenario: setup.Scenario(), stepLink: stepLink, hasFault: slices.ContainsFunc(trace.Steps, engine.Step.HasDefect)}
+	return &Code{
+		listing:  listing,
+		scenario: setup.Scenario(),
+		stepLink: stepLink,
+		hasFault: slices.ContainsFunc(trace.Steps, engine.Step.HasDefect),
+	}
 }
 
 // Plain returns the diff of the scenario's patch without a run, or nil if it has none.
@@ -62,7 +67,8 @@ func OtherFixes(s *engine.Scenario) (all []*Code) {
 		for _, version := range sw.Choices {
 			if s.Diffs[version.Key] != nil && !seen[version.Key] {
 				version.Title = answertext.Reword(s.Answer, version.Title)
-				all, seen[version.Key] = append(all, &Code{listing: plainListing(s, version), scenario: s}), true
+				all = append(all, &Code{listing: plainListing(s, version), scenario: s})
+				seen[version.Key] = true
 			}
 		}
 	}

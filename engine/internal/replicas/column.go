@@ -74,7 +74,8 @@ func compareColumn(all []member, diverged []divergence) Column {
 	if len(members) < 2 || isPast {
 		return c
 	}
-	c.Relation, c.Slots = Same, make([]Relation, len(members[0].Items))
+	c.Relation = Same
+	c.Slots = make([]Relation, len(members[0].Items))
 	if slices.ContainsFunc(members, func(m member) bool { return m.Data == nil }) {
 		c.noteUnlikeItems(members, Differs)
 		c.noteUnlikeMarks(members, Differs)
@@ -82,7 +83,8 @@ func compareColumn(all []member, diverged []divergence) Column {
 	}
 	// Among replicas with indexes, one without them only votes. Just its entries are compared.
 	working := slices.DeleteFunc(slices.Clone(members), func(m member) bool { return len(m.Data.Progress) == 0 })
-	c.unit, c.isUnordered = members[0].Data.Unit, len(working) == 0
+	c.unit = members[0].Data.Unit
+	c.isUnordered = len(working) == 0
 	if c.isUnordered {
 		working = members
 	}
@@ -175,7 +177,8 @@ func (c *Column) compareCounters(m member, members []member) {
 // compareProgress notes who lags in the first index that differs.
 func (c *Column) compareProgress(members []member) {
 	for i, progress := range members[0].Data.Progress {
-		counted := slices.DeleteFunc(slices.Clone(members), func(m member) bool { return m.isDown && (progress.Volatile || valueAt(m.Data.Progress, i).Volatile) })
+		hasLostIndex := func(m member) bool { return m.isDown && (progress.Volatile || valueAt(m.Data.Progress, i).Volatile) }
+		counted := slices.DeleteFunc(slices.Clone(members), hasLostIndex)
 		furthest := 0
 		for _, m := range counted {
 			furthest = max(furthest, valueAt(m.Data.Progress, i).Index)
@@ -204,16 +207,16 @@ func (c *Column) noteUnlikeItems(members []member, relation Relation) {
 }
 
 func (c *Column) noteUnlikeMarks(members []member, relation Relation) {
+	endAlike := func(a, b scene.Mark) bool { return a.Through == b.Through }
 	for _, m := range members[1:] {
-		if !slices.EqualFunc(labelledMarks(m.Marks), labelledMarks(members[0].Marks), func(a, b scene.Mark) bool { return a.Through == b.Through }) {
+		if !slices.EqualFunc(labelledMarks(m.Marks), labelledMarks(members[0].Marks), endAlike) {
 			c.note(relation, noSlot, "")
 		}
 	}
 }
 
 func lookAlike(a, b member, slot int) bool {
-	x := valueAt(a.Items, slot)
-	y := valueAt(b.Items, slot)
+	x, y := valueAt(a.Items, slot), valueAt(b.Items, slot)
 	if x.Look == scene.Absent {
 		return y.Look == scene.Absent
 	}

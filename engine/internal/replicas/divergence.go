@@ -62,8 +62,7 @@ func (h *history) recordStore(key storeKey, data *scene.Data) {
 }
 
 func (h *history) hasDiverged(d divergence, a, b *scene.Data) bool {
-	x := valueAt(a.Content, d.slot)
-	y := valueAt(b.Content, d.slot)
+	x, y := valueAt(a.Content, d.slot), valueAt(b.Content, d.slot)
 	reached := min(a.Position, b.Position)
 	switch {
 	case a.Kind == scene.Entries && (x == "" || y == ""):

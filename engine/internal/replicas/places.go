@@ -10,7 +10,8 @@ import (
 // Keys returns the keys of the replicas of a scene: the nodes that share a place with another one, apart
 // from outside and wide nodes.
 func Keys(drawing scene.Scene) (keys []string) {
-	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return n.Size == scene.Outside || n.Size == scene.Wide })
+	isOutsideOrWide := func(n scene.Node) bool { return n.Size == scene.Outside || n.Size == scene.Wide }
+	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), isOutsideOrWide)
 	for _, n := range inside {
 		sharesPlace := func(other scene.Node) bool {
 			return other.Key != n.Key && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return Counterpart(other, p) != nil })
@@ -105,7 +106,8 @@ func newSchema(drawing scene.Scene, titleOf func(string) string) schema {
 		for _, p := range drawing.Node(key).Places {
 			i := slices.IndexFunc(columns, func(c []scene.Place) bool { return LineUp(c[0], p) })
 			if i < 0 {
-				i, columns = len(columns), append(columns, nil)
+				i = len(columns)
+				columns = append(columns, nil)
 			}
 			columns[i] = append(columns[i], p)
 		}

@@ -55,7 +55,8 @@ func compareSteps(s *engine.Scenario, drawer engine.Drawer, steps []engine.Step,
 		if !slices.Equal(now.diverged, past.diverged) {
 			now = newStep(now.shot, past.diverged)
 		}
-		seen[step.State], all = now, append(all, now)
+		seen[step.State] = now
+		all = append(all, now)
 	}
 	return all
 }
@@ -133,7 +134,8 @@ func (s *Step) Dismisses(key string) bool {
 	isDismissed := false
 	for i, members := range s.shot.columns {
 		if slices.ContainsFunc(members, shows) {
-			places, isDismissed = places+1, s.Columns[i].Relation <= Same && slices.ContainsFunc(members, isItem)
+			places++
+			isDismissed = s.Columns[i].Relation <= Same && slices.ContainsFunc(members, isItem)
 		}
 	}
 	return places == 1 && isDismissed

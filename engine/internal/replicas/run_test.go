@@ -43,11 +43,12 @@ func spansOf(f *analysis.Forecast, relation replicas.Relation) spans {
 	all := spans{}
 	for n := range f.Trace.Steps {
 		for _, c := range f.Replicas().At(n).Columns {
-			switch own := all[c.Key]; {
-			case c.Relation != relation:
-			case len(own) > 0 && own[len(own)-1] == n-1:
+			if c.Relation != relation {
+				continue
+			}
+			if own := all[c.Key]; len(own) > 0 && own[len(own)-1] == n-1 {
 				own[len(own)-1] = n
-			default:
+			} else {
 				all[c.Key] = append(own, n, n)
 			}
 		}
@@ -172,7 +173,8 @@ func checkSigns(f *analysis.Forecast) error {
 			case c.Relation == replicas.Diverged && !isViolated:
 				return fmt.Errorf("step %d: %s has diverged without a violation", n, c.Key)
 			}
-			signs[c.Key], places[c.Key] = c.Sign(), place
+			signs[c.Key] = c.Sign()
+			places[c.Key] = place
 		}
 	}
 	return nil

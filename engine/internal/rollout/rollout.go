@@ -86,8 +86,10 @@ func New(s *engine.Scenario) (p Plan) {
 }
 
 func (p *Plan) addCase(base engine.Setup, settings []engine.Assignment, name, assumption string) {
-	p.bases, p.settings = append(p.bases, base), append(p.settings, settings)
-	p.Cases, p.Assumptions = append(p.Cases, name), append(p.Assumptions, assumption)
+	p.bases = append(p.bases, base)
+	p.settings = append(p.settings, settings)
+	p.Cases = append(p.Cases, name)
+	p.Assumptions = append(p.Assumptions, assumption)
 }
 
 // AssumptionOf returns the guarantee of the real system that a setup's settings take away, or "". A failure in

@@ -34,8 +34,10 @@ func (p *Plan) declareCase(s answertext.Statement) error {
 // declareWords applies a statement that is not about settings. It can set versions aside, omit them, add a note to
 // them, or give the table's remark.
 func (p *Plan) declareWords(s answertext.Statement) error {
+	if s.Value("settings") != "" || s.Value("replaces") != "" {
+		return nil // declareCase and Reword apply these
+	}
 	switch {
-	case s.Value("settings") != "" || s.Value("replaces") != "":
 	case s.Value("aside") != "":
 		p.AsideTitle = s.Says
 		return p.eachVersion(s.Value("aside"), func(i int) {
@@ -49,7 +51,10 @@ func (p *Plan) declareWords(s answertext.Statement) error {
 		if _, _, err := p.bases[0].Scenario().Preset(preset); preset != "" && err != nil {
 			return err
 		}
-		return p.eachVersion(s.Value("version"), func(i int) { p.Versions[i].Note, p.Versions[i].Preset = s.Says, preset })
+		return p.eachVersion(s.Value("version"), func(i int) {
+			p.Versions[i].Note = s.Says
+			p.Versions[i].Preset = preset
+		})
 	case len(s.Lines) > 0:
 		return fmt.Errorf("%q is none of settings, version, aside, omit and replaces with its value; a remark has no indented line", s.Lines[0])
 	default:

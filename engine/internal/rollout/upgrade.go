@@ -57,7 +57,8 @@ func (p *Plan) newUpgrade(fixed engine.Setup) (u Upgrade) {
 		for _, a := range compare.Versions(fixed, base) {
 			if !base.Is(a.Key, a.Choice) && !slices.Contains(fixes, a) {
 				s := base.Scenario()
-				fixes, u.Nodes = append(fixes, a), append(u.Nodes, s.TitleOf(switchOf(s, a).Component))
+				fixes = append(fixes, a)
+				u.Nodes = append(u.Nodes, s.TitleOf(switchOf(s, a).Component))
 			}
 		}
 	}

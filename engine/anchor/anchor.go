@@ -90,7 +90,11 @@ func (u Use) String() string {
 
 // Logs reports whether a line of a log can come from this use.
 func (u Use) Logs(class, level, text string) bool {
-	return u.Kind == Log && slices.Contains(append(strings.Fields(u.By), u.Name), class) && u.Level == level && matchesLogPattern(u.Words, text)
+	if u.Kind != Log || u.Level != level {
+		return false
+	}
+	classes := append(strings.Fields(u.By), u.Name)
+	return slices.Contains(classes, class) && matchesLogPattern(u.Words, text)
 }
 
 // matchesLogPattern reports whether a text has these words, with anything in
@@ -175,8 +179,11 @@ func Parse(text string) ([]Anchor, error) {
 	n := 0
 	for line := range strings.Lines(text) {
 		n++
-		switch line = strings.TrimRight(line, " \r\n"); {
-		case line == "" || line[0] == '#' || strings.HasPrefix(line, reachMark):
+		line = strings.TrimRight(line, " \r\n")
+		if line == "" || line[0] == '#' || strings.HasPrefix(line, reachMark) {
+			continue
+		}
+		switch {
 		case line[0] != ' ':
 			repository, name, ok := strings.Cut(line, " ")
 			if !ok {

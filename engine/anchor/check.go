@@ -105,7 +105,11 @@ func (t *Tree) locateAnchor(a Anchor) (overloadSet, Finding, error) {
 // means.
 func (a Anchor) matchesName(u overloadSet) bool {
 	name, types, one := a.splitSignature()
-	return u.qualifiedName() == name && u.field == a.Field && (!one || slices.ContainsFunc(u.members, func(m member) bool { return m.types != nil && slices.Equal(m.types, types) }))
+	if u.qualifiedName() != name || u.field != a.Field {
+		return false
+	}
+	hasTypes := func(m member) bool { return m.types != nil && slices.Equal(m.types, types) }
+	return !one || slices.ContainsFunc(u.members, hasTypes)
 }
 
 // selectOverload returns the part of u that the anchor means.

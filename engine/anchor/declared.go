@@ -184,7 +184,8 @@ func (d *javaParser) parseEnumConstants(i int, enum string) int {
 
 // enumConstantName returns the name of the constant whose body begins at open.
 func (d *javaParser) enumConstantName(open int) string {
-	for i, depth := open-1, 0; i >= 0; i-- {
+	depth := 0
+	for i := open - 1; i >= 0; i-- {
 		switch t := d.tokenAt(i); {
 		case t.is(")"), t.is("}"):
 			depth++
@@ -273,7 +274,8 @@ func (d *javaParser) skipTypeParameters(i int) int {
 // declaration as its text.
 func (d *javaParser) parseFields(from int, class string) int {
 	end := d.skipPastSemicolon(from)
-	for i, value := from, false; i < end; i++ {
+	value := false // the tokens belong to a field's initializer
+	for i := from; i < end; i++ {
 		switch t := d.tokenAt(i); {
 		case t.is("("), t.is("{"), t.is("["):
 			i = skipBrackets(d.all, i) - 1

@@ -17,7 +17,10 @@ func (t *Tree) Read(a Anchor, revision string) (Anchor, error) {
 	if _, _, one := a.splitSignature(); !one {
 		a.Name = u.qualifiedName()
 	}
-	a.File, a.Revision, a.Hash, a.Field = u.file, revision, u.hash(), u.field
+	a.File = u.file
+	a.Revision = revision
+	a.Hash = u.hash()
+	a.Field = u.field
 	for _, use := range a.Uses {
 		if use.Kind != Log {
 			continue
@@ -32,8 +35,7 @@ func (t *Tree) Read(a Anchor, revision string) (Anchor, error) {
 // findByName finds the declaration that a new anchor names. It prefers a whole
 // name to the end of one, and a method or a type to a field.
 func (t *Tree) findByName(a Anchor) (overloadSet, error) {
-	method := a
-	field := a
+	method, field := a, a
 	method.Field = false
 	field.Field = true
 	ways := []func(overloadSet) bool{

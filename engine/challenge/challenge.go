@@ -63,7 +63,8 @@ func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Scor
 	for n := len(c.Events); n <= t.Len() && !s.Solved; n++ {
 		p = p.advance(c, t.Steps[n].State, t.Steps[n].Verdicts)
 		if p.meetsGoal(c, t.Machine) {
-			s.Solved, s.Used = true, n-len(c.Events)
+			s.Solved = true
+			s.Used = n - len(c.Events)
 		}
 	}
 	return s

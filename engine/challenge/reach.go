@@ -66,7 +66,8 @@ func searchGoal(c engine.Posed, from progress) (presses int, isKnown bool) {
 			}
 			next := p.advance(c, state, m.Check(state))
 			if _, isSeen := distance[next]; !isSeen {
-				distance[next], queue = distance[p]+1, append(queue, next)
+				distance[next] = distance[p] + 1
+				queue = append(queue, next)
 			}
 		}
 	}

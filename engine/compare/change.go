@@ -73,7 +73,8 @@ func Moves(t engine.Trace, property string, more func() bool) (best []Move, whol
 				if Breaks(now, property) >= 0 {
 					continue
 				}
-				m.Lost, m.Breaks = len(Lost(t, now)), Breaks(now, "")
+				m.Lost = len(Lost(t, now))
+				m.Breaks = Breaks(now, "")
 				if m.Breaks < 0 {
 					nothing = keepSmallestMoves(nothing, m)
 				} else {
@@ -103,7 +104,12 @@ func keepSmallestMoves(all []Move, m Move) []Move {
 // preferHarmlessMoves joins two lists of moves: other violates another property, and nothing violates none. It
 // leaves out other if the moves in nothing are at least as small.
 func preferHarmlessMoves(other, nothing []Move) []Move {
-	if len(other) > 0 && len(nothing) > 0 && (nothing[0].Lost < other[0].Lost || nothing[0].Lost == other[0].Lost && nothing[0].Distance() <= other[0].Distance()) {
+	if len(other) == 0 || len(nothing) == 0 {
+		return append(other, nothing...)
+	}
+	losesFewer := nothing[0].Lost < other[0].Lost
+	isAsNear := nothing[0].Lost == other[0].Lost && nothing[0].Distance() <= other[0].Distance()
+	if losesFewer || isAsNear {
 		return nothing
 	}
 	return append(other, nothing...)

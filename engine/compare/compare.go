@@ -47,7 +47,10 @@ func (p Pair) First(asked ...string) (d Difference, ok bool) {
 // run, or a cell that is asked for or pinned. Without one it returns the result of First.
 func (p Pair) Telling(asked ...string) (d Difference, ok bool) {
 	for n := p.Same; n < min(len(p.A.Steps), len(p.B.Steps)); n++ {
-		if d := p.At(n, asked...); d.Missed != "" || d.A.Key != "" && d.B.Key != "" && (d.A.Pinned || slices.Contains(asked, d.Key)) {
+		d := p.At(n, asked...)
+		isInBoth := d.A.Key != "" && d.B.Key != ""
+		isWanted := d.A.Pinned || slices.Contains(asked, d.Key)
+		if d.Missed != "" || isInBoth && isWanted {
 			return d, true
 		}
 	}
@@ -70,8 +73,7 @@ func (p Pair) At(n int, asked ...string) Difference {
 		d.Missed = "a"
 		d.Reason = a.Reason
 	}
-	a := p.A.View(n)
-	b := p.B.View(n)
+	a, b := p.A.View(n), p.B.View(n)
 	d.Key = mainDifferingCellKey(a, b, asked)
 	if d.Key != "" {
 		d.A, _ = a.Cell(d.Key)
@@ -101,10 +103,13 @@ func mainDifferingCellKey(a, b engine.View, asked []string) string {
 		if !ok {
 			c, _ = b.Cell(key)
 		}
-		switch {
-		case slices.Contains(asked, key):
+		if slices.Contains(asked, key) {
 			return key
-		case c.Derived || c.Tally:
+		}
+		if c.Derived || c.Tally {
+			continue
+		}
+		switch {
 		case c.Pinned && pinned == "":
 			pinned = key
 		case first == "":

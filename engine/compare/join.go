@@ -41,7 +41,8 @@ func padPanelsToSameCells(panels []engine.Panel) []engine.Panel {
 			}
 			for _, c := range t.Cells {
 				if cellIndex(all[i], c.Key) < 0 {
-					all[i].Cells = append(all[i].Cells, engine.Cell{Key: c.Key, Label: c.Label, Value: engine.Absent, Says: "not there", Derived: c.Derived})
+					absent := engine.Cell{Key: c.Key, Label: c.Label, Value: engine.Absent, Says: "not there", Derived: c.Derived}
+					all[i].Cells = append(all[i].Cells, absent)
 				}
 			}
 		}

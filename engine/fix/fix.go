@@ -101,7 +101,8 @@ func (c *Case) Judge(found Found) Judgement {
 	j := Judgement{Rule: c.rule, Title: c.title, HasPatch: c.hasPatch, Merged: c.merged, stated: c.stated}
 	if r, ok := found(c.shipped); ok {
 		if a, ok := r.Answer(c.rule); ok {
-			j.Bug, j.Steps = isBroken(a), len(a.Schedule)
+			j.Bug = isBroken(a)
+			j.Steps = len(a.Schedule)
 		}
 	}
 	if !c.hasPatch {

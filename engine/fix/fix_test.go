@@ -89,7 +89,8 @@ func TestOnlyGapsAndFailuresWithoutAKindWarn(t *testing.T) {
 		"leaves: x\n kind note\nleaves: y\n": fix.Warning,
 	} {
 		s := engine.Find(scenarios.All(), "hdds-17458")
-		s.Answer, s.Presets = answer, slices.DeleteFunc(slices.Clone(s.Presets), engine.Preset.IsLimit)
+		s.Answer = answer
+		s.Presets = slices.DeleteFunc(slices.Clone(s.Presets), engine.Preset.IsLimit)
 		if got, _ := fix.New(s).Judge(stored(s)).Patch(); got.Tone != want {
 			t.Errorf("with %q the verdict is %+v", answer, got)
 		}
@@ -262,7 +263,9 @@ func TestPatchThatStopsTheSystem(t *testing.T) {
 			if slices.Contains(c.failsIn, u) {
 				r.Answers = slices.Clone(r.Answers)
 				a := &r.Answers[slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Name == c.rule })]
-				a.Verdict, a.Schedule, title = c.verdict, nil, a.Title
+				a.Verdict = c.verdict
+				a.Schedule = nil
+				title = a.Title
 			}
 			return r, ok
 		})

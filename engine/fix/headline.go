@@ -43,10 +43,16 @@ func (st *stated) add(s Statement) {
 	kind := s.Kind()
 	st.hasKinds = st.hasKinds || kind != ""
 	words := cmp.Or(s.value("headline"), s.value("short"), s.Says)
-	switch st.hasGap = st.hasGap || kind == Gap; {
-	case kind == "":
-		st.leaves, st.worsens = st.leaves || s.Topic == "leaves", st.worsens || s.Topic == "worsens"
-	case words == "-": // a further case of another statement
+	st.hasGap = st.hasGap || kind == Gap
+	if kind == "" {
+		st.leaves = st.leaves || s.Topic == "leaves"
+		st.worsens = st.worsens || s.Topic == "worsens"
+		return
+	}
+	if words == "-" {
+		return // a further case of another statement
+	}
+	switch {
 	case kind == Gap && s.IsNew():
 		st.newGaps = append(st.newGaps, words)
 	case kind == Gap:
@@ -74,7 +80,7 @@ func (j Judgement) fixedSign() Sign {
 		tone = Warning
 	case j.Unsure > 0:
 		tone = Neutral
-		says = says + "; other cases are not checked yet"
+		says += "; other cases are not checked yet"
 	}
 	parts := []string{says}
 	if st.newGaps != nil {
@@ -98,7 +104,8 @@ func (j Judgement) describeUnsortedFailures() string {
 	worsens := j.stated.worsens
 	for _, o := range j.Open {
 		if o.Kind == "" {
-			leaves, worsens = leaves || !o.Origin.IsAdded(), worsens || o.Origin.IsAdded()
+			leaves = leaves || !o.Origin.IsAdded()
+			worsens = worsens || o.Origin.IsAdded()
 		}
 	}
 	switch {

@@ -25,11 +25,10 @@ func (j Judgement) Signs() []Sign {
 		sign := map[Answer]Sign{
 			Yes: j.fixedSign(), No: {"✕", Bad, patch + " does not fix it"}, Unknown: {"", Neutral, patch + " not checked yet"},
 		}[j.Fixed]
-		switch {
-		case j.Fixed != Yes:
-		case len(j.Regressions) > 0:
+		switch isFixed := j.Fixed == Yes; {
+		case isFixed && len(j.Regressions) > 0:
 			sign = Sign{Warning.Mark(), Warning, patch + " keeps the rule, but breaks " + QuoteRules(j.Regressions)}
-		case j.Bug != Yes:
+		case isFixed && j.Bug != Yes:
 			sign = Sign{"", Neutral, patch + " keeps the rule"}
 		}
 		signs = append(signs, sign)
@@ -105,7 +104,8 @@ func (j Judgement) Patch() (answer Sign, because string) {
 	}
 	because = "No search of the patched version has finished."
 	if i := slices.IndexFunc(proofs, func(p Proof) bool { return p.Kept == Unknown }); i > 0 {
-		because = sentences.Capitalize(fmt.Sprintf("%sno search has a result for this property yet: “%s”.", proofs[i].settingsPrefix(), proofs[i].Title))
+		p := proofs[i]
+		because = sentences.Capitalize(p.settingsPrefix() + "no search has a result for this property yet: “" + p.Title + "”.")
 	}
 	return Sign{"", Neutral, "Nobody knows yet whether the patch fixes it."}, because
 }
@@ -114,9 +114,11 @@ func (j Judgement) Patch() (answer Sign, because string) {
 func (j Judgement) Shipped() (answer Sign, because string) {
 	switch j.Bug {
 	case Yes:
-		return Sign{"✕", Bad, "The model reproduces the bug."}, fmt.Sprintf("A counterexample of %s violates “%s”.", explore.Steps(j.Steps), j.Title)
+		because = fmt.Sprintf("A counterexample of %s violates “%s”.", explore.Steps(j.Steps), j.Title)
+		return Sign{"✕", Bad, "The model reproduces the bug."}, because
 	case No:
-		return Sign{"", Neutral, "The bug does not appear."}, fmt.Sprintf("The unpatched version satisfies this property in every interleaving: “%s”.", j.Title)
+		because = fmt.Sprintf("The unpatched version satisfies this property in every interleaving: “%s”.", j.Title)
+		return Sign{"", Neutral, "The bug does not appear."}, because
 	}
 	return Sign{"", Neutral, "Nobody knows yet whether the model reproduces the bug."}, "No search of the unpatched version has finished."
 }

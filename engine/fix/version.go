@@ -69,10 +69,13 @@ func runsSameCode(a, b engine.Setup) bool {
 	for _, sw := range a.Scenario().Switches {
 		inA := sw.Absent == nil || sw.Absent(a) == ""
 		inB := sw.Absent == nil || sw.Absent(b) == ""
-		switch {
-		case inA && inB && a.Get(sw.Key) != b.Get(sw.Key):
+		if inA && inB && a.Get(sw.Key) != b.Get(sw.Key) {
 			return false
-		case !sw.Version:
+		}
+		if !sw.Version {
+			continue
+		}
+		switch {
 		case inA && inB:
 			shared = append(shared, a.Get(sw.Key))
 		case inA:

@@ -201,7 +201,8 @@ func (l *Lab) Try(ctx context.Context, mutation engine.Mutation) (Notice, error)
 			return n, err
 		}
 		if differs == "" && (before.States != after.States || before.Transitions != after.Transitions) {
-			differs = fmt.Sprintf("%s %d states and %d transitions, not %d and %d", u.Words(), after.States, after.Transitions, before.States, before.Transitions)
+			counts := fmt.Sprintf("%d states and %d transitions", after.States, after.Transitions)
+			differs = fmt.Sprintf("%s %s, not %d and %d", u.Words(), counts, before.States, before.Transitions)
 		}
 		by, what := compareResults(before, after)
 		if panics.Load() {
@@ -209,7 +210,8 @@ func (l *Lab) Try(ctx context.Context, mutation engine.Mutation) (Notice, error)
 			what = ""
 		}
 		if by != ByNothing && (n.By == ByNothing || by != ByLength) {
-			n.By, n.What = by, strings.TrimSpace(u.Words()+" "+what)
+			n.By = by
+			n.What = strings.TrimSpace(u.Words() + " " + what)
 		}
 		if n.By != ByNothing && n.By != ByLength {
 			return n, nil
@@ -356,13 +358,18 @@ func compareResults(before, after explore.Result) (By, string) {
 	what := ""
 	for _, a := range before.Answers {
 		b, ok := after.Answer(a.Name)
+		if !ok || b.Verdict == engine.Unknown {
+			continue
+		}
+		if b.Verdict == engine.NotReached && !after.Complete {
+			continue // a longer search might still reach it
+		}
 		switch {
-		case !ok || b.Verdict == engine.Unknown:
-		case b.Verdict == engine.NotReached && !after.Complete:
 		case a.Verdict != b.Verdict:
 			return ByVerdict, fmt.Sprintf("%s %s", a.Name, b.Verdict)
 		case by == ByNothing && a.Found() && len(a.Schedule) != len(b.Schedule):
-			by, what = ByLength, fmt.Sprintf("%s %d, not %d", a.Name, len(b.Schedule), len(a.Schedule))
+			by = ByLength
+			what = fmt.Sprintf("%s %d, not %d", a.Name, len(b.Schedule), len(a.Schedule))
 		}
 	}
 	return by, what

@@ -146,8 +146,7 @@ func HappensOnly(who string, step int) string {
 // "With the patch, om2's index is 3, not 2." where begins the sentence, as in "At step 15" or "With the patch".
 func Instead(where, component, label, there, here string) string {
 	if strings.Contains(there+here, " ") {
-		there = "“" + there + "”"
-		here = "“" + here + "”"
+		there, here = "“"+there+"”", "“"+here+"”"
 	}
 	return fmt.Sprintf("%s, %s's %s is %s, not %s.", where, component, label, there, here)
 }

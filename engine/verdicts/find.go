@@ -13,7 +13,8 @@ func Find(setup engine.Setup) (explore.Result, bool) {
 	text := setup.Scenario().Verdicts
 	name := setup.Name()
 	if name == "" {
-		text, name = setup.Scenario().ReportVerdicts, reportBlockHeading(setup)
+		text = setup.Scenario().ReportVerdicts
+		name = reportBlockHeading(setup)
 	}
 	return findBlock(setup, text, name)
 }

@@ -36,8 +36,10 @@ func writeTable(ctx context.Context, b *strings.Builder, s *engine.Scenario) err
 		m := setup.Machine()
 		i := slices.IndexFunc(machines, func(earlier engine.Machine) bool { return engine.SameSearch(m, earlier) })
 		if i < 0 {
-			i, machines = len(machines), append(machines, m)
-			results = append(results, explore.Search(ctx, m, explore.Options{MaxStates: proofFactor * MaxStates, MaxMemory: proofFactor * MaxMemory}))
+			i = len(machines)
+			machines = append(machines, m)
+			bounds := explore.Options{MaxStates: proofFactor * MaxStates, MaxMemory: proofFactor * MaxMemory}
+			results = append(results, explore.Search(ctx, m, bounds))
 		}
 		if results[i].Ended != explore.Exhausted {
 			return fmt.Errorf("setup %s of the table: %s", setup.Words(), results[i].Summary())

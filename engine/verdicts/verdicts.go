@@ -131,7 +131,15 @@ func parseResult(u engine.Setup, lines []string) (explore.Result, error) {
 		return r, fmt.Errorf("%q: %w", lines[0], err)
 	}
 	for i, v := range properties {
-		a := explore.Answer{Name: v.Property, Title: v.Title, Kind: v.Kind, Again: v.Again, Unpromised: v.Unpromised, Inapplicable: v.Inapplicable, Loop: -1}
+		a := explore.Answer{
+			Name:         v.Property,
+			Title:        v.Title,
+			Kind:         v.Kind,
+			Again:        v.Again,
+			Unpromised:   v.Unpromised,
+			Inapplicable: v.Inapplicable,
+			Loop:         -1,
+		}
 		err := parseAnswer(u.Scenario(), lines[i+1], &a)
 		if err == nil && a.Found() {
 			err = confirmByReplay(m, i, &a)

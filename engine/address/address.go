@@ -90,7 +90,10 @@ func (a Address) Then(e engine.Event) Address {
 // Dropped returns the run without the steps after the one shown, and without their branches.
 func (a Address) Dropped() Address {
 	a.Branches = slices.DeleteFunc(slices.Clone(a.Branches), func(b Branch) bool { return b.Step > a.Step })
-	a.Schedule, a.Look.Ending = a.Schedule[:a.Step], a.Look.Ending && a.Step == len(a.Schedule)
+	if a.Step != len(a.Schedule) {
+		a.Look.Ending = false
+	}
+	a.Schedule = a.Schedule[:a.Step]
 	return a.withoutStaleParts()
 }
 
@@ -125,7 +128,8 @@ func combinedDigest(first, second engine.View) string {
 func (a Address) Stamped(digest string) Address {
 	a.Revision = a.Scenario.Revision
 	a.Digest = digest
-	a.Sized, a.Length = true, len(a.queryWithoutDigest())
+	a.Sized = true
+	a.Length = len(a.queryWithoutDigest())
 	return a
 }
 

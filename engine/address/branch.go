@@ -35,12 +35,19 @@ func (a Address) Onto(schedule engine.Schedule, step int) Address {
 		left = append(left, a.Path(b))
 	}
 	newest := a.Schedule
-	a.Schedule, a.Tail, a.Look.Ending = schedule, 0, a.Look.Ending && startsWith(schedule, newest)
+	a.Schedule = schedule
+	a.Tail = 0
+	a.Look.Ending = a.Look.Ending && startsWith(schedule, newest)
 	all := slices.DeleteFunc(a.branchesFromPaths(left), func(b Branch) bool { return len(b.Events) > MaxBranch })
 	// The one that is left now comes first, then the longest: a short one is soon made again.
 	slices.SortStableFunc(all, func(x, y Branch) int {
-		if now := slices.Equal(a.Path(x), newest); now != slices.Equal(a.Path(y), newest) {
-			return map[bool]int{true: -1, false: 1}[now]
+		xIsNewest := slices.Equal(a.Path(x), newest)
+		yIsNewest := slices.Equal(a.Path(y), newest)
+		if xIsNewest && !yIsNewest {
+			return -1
+		}
+		if yIsNewest && !xIsNewest {
+			return 1
 		}
 		return len(y.Events) - len(x.Events)
 	})
@@ -78,7 +85,8 @@ func (a Address) Turn(b Branch) Address { return a.Onto(a.Path(b), b.Step+1) }
 
 // Without returns the address without one of its branches.
 func (a Address) Without(b Branch) Address {
-	a.Branches = slices.DeleteFunc(slices.Clone(a.Branches), func(x Branch) bool { return x.Step == b.Step && slices.Equal(x.Events, b.Events) })
+	isSame := func(x Branch) bool { return x.Step == b.Step && slices.Equal(x.Events, b.Events) }
+	a.Branches = slices.DeleteFunc(slices.Clone(a.Branches), isSame)
 	return a.withoutStaleParts()
 }
 
@@ -143,7 +151,9 @@ func (a *Address) readBranches(b string) error {
 		i = end
 		switch {
 		case unknown != nil:
-			a.Notes = append(a.Notes, fmt.Sprintf("The branch from step %d is left out: %s has no event %s.", step, a.Scenario.Issue, engine.Quote(unknown[0])))
+			name := engine.Quote(unknown[0])
+			note := fmt.Sprintf("The branch from step %d is left out: %s has no event %s.", step, a.Scenario.Issue, name)
+			a.Notes = append(a.Notes, note)
 		case step > len(a.Schedule) && a.Unknown != nil:
 			a.Notes = append(a.Notes, fmt.Sprintf("The branch from step %d is left out: the run ends before it.", step))
 		case step > len(a.Schedule):

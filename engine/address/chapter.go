@@ -84,10 +84,11 @@ func (c Chapter) String() string {
 		return c.formatSharedNotesLink()
 	}
 	path := Whole(c.Scenario)
-	for _, part := range []string{map[bool]string{true: ShortVersion}[c.Short], c.nameOrNumber()} {
-		if part != "" {
-			path += "/" + part
-		}
+	if c.Short {
+		path += "/" + ShortVersion
+	}
+	if name := c.nameOrNumber(); name != "" {
+		path += "/" + name
 	}
 	var q queryPairs
 	for _, p := range slices.Backward(partTable) { // the scripts of a class expect the guess first
@@ -125,7 +126,8 @@ func ParseChapter(all []*engine.Scenario, path, query string) (Chapter, error) {
 		return c, c.readSharedNotesQuery(query)
 	}
 	if rest, short := strings.CutPrefix(chapter+"/", ShortVersion+"/"); short {
-		c.Short, chapter = true, strings.TrimSuffix(rest, "/")
+		c.Short = true
+		chapter = strings.TrimSuffix(rest, "/")
 	}
 	if chapter != "" && !c.readNameOrNumber(chapter) {
 		return c, &Fault{Missing, "A chapter of a walkthrough has a name, as in /walk/is-back, not " + engine.Quote(chapter) + ".", c.Scenario}

@@ -10,7 +10,11 @@ import (
 // isVizCommand reports whether a text is a command line of viz step, viz check or viz link.
 func isVizCommand(text string) bool {
 	words := strings.Fields(strings.TrimPrefix(text, "$ "))
-	return len(words) > 2 && (words[0] == "viz" || strings.HasSuffix(words[0], "/viz")) && slices.Contains([]string{"step", "check", "link"}, words[1])
+	if len(words) <= 2 {
+		return false
+	}
+	isViz := words[0] == "viz" || strings.HasSuffix(words[0], "/viz")
+	return isViz && slices.Contains([]string{"step", "check", "link"}, words[1])
 }
 
 // parseCommandLine parses a viz command about a state: its scenario or link, the flags that choose
@@ -32,9 +36,9 @@ func parseCommandLine(all []*engine.Scenario, text string) (p Pasted, ok bool) {
 			} else {
 				set = append(set, strings.FieldsFunc(value, func(r rune) bool { return r == ',' || r == ' ' })...)
 			}
-		case slices.Contains([]string{"--json", "--from", "--all"}, flag):
-		case strings.HasPrefix(flag, "-"): // of how it prints, searches or stores: nothing of a state
-			if !given && len(words) > 1 {
+		case strings.HasPrefix(flag, "-"): // other flags do not affect the state, so skip them with their values
+			takesValue := !slices.Contains([]string{"--json", "--from", "--all"}, flag)
+			if takesValue && !given && len(words) > 1 {
 				words = words[1:]
 			}
 		case from == "":
@@ -80,8 +84,7 @@ func splitShellWords(line string) []string {
 			}
 			b.Reset()
 			open = false
-		case r == '\\':
-		default:
+		case r != '\\': // a backslash outside quotes is dropped
 			b.WriteRune(r)
 		}
 	}

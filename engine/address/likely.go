@@ -58,9 +58,27 @@ func repairedVariants(text string) []linkCandidate {
 }
 
 // dashReplacer turns the dashes that word processors write back into hyphens.
-var dashReplacer = strings.NewReplacer("\u2010", "-", "\u2011", "-", "\u2012", "-", "\u2013", "-", "\u2014", "-", "\u2212", "-", "\u001e", "-")
+var dashReplacer = strings.NewReplacer(
+	"\u2010", "-",
+	"\u2011", "-",
+	"\u2012", "-",
+	"\u2013", "-",
+	"\u2014", "-",
+	"\u2212", "-",
+	"\u001e", "-",
+)
 
-var entityReplacer = strings.NewReplacer("&quot;", `"`, "&#34;", `"`, "&#39;", "'", "&lt;", "<", "&gt;", ">", "&nbsp;", " ", "&#61;", "=", "&#x3D;", "=")
+// entityReplacer decodes the HTML entities that may stand in or around a link.
+var entityReplacer = strings.NewReplacer(
+	"&quot;", `"`,
+	"&#34;", `"`,
+	"&#39;", "'",
+	"&lt;", "<",
+	"&gt;", ">",
+	"&nbsp;", " ",
+	"&#61;", "=",
+	"&#x3D;", "=",
+)
 
 // decodeQuotedPrintable undoes "quoted-printable", in which e-mails are sent: =3D is an equals
 // sign, and any other = ends a line. A text without =3D stays as it is.
@@ -105,8 +123,9 @@ func linkLikePieces(text string) []string {
 	const most = 20
 	text, _, _ = strings.Cut(text, ":~:") // a browser's own, behind the link
 	var all []string
+	endsLink := func(r rune) bool { return !isAlphanumeric(r) && !strings.ContainsRune(".-&=?/%~:,+_#@", r) }
 	for _, whole := range []string{strings.Join(strings.FieldsFunc(text, isInvisible), ""), text} {
-		for piece := range strings.FieldsFuncSeq(whole, func(r rune) bool { return !isAlphanumeric(r) && !strings.ContainsRune(".-&=?/%~:,+_#@", r) }) {
+		for piece := range strings.FieldsFuncSeq(whole, endsLink) {
 			piece = strings.TrimRight(strings.TrimLeft(piece, ".-&=?%~:,+_#@"), "/.-&=?%~:,+_#@")
 			if last := strings.LastIndexAny(piece, "?&"); last >= 0 && !strings.Contains(piece[last:], "=") {
 				continue // the value of its last part was something else

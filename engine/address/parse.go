@@ -39,8 +39,9 @@ func malformedLinkError(s *engine.Scenario, format string, args ...any) *Fault {
 //
 // An older link to an opened file gets the choice of processes that gives its digest, if one is found.
 func Parse(all []*engine.Scenario, path, query string) (Address, error) {
-	if len(path)+1+len(query) > MaxLength {
-		return Address{}, &Fault{TooLong, fmt.Sprintf("This link has %d characters. The limit is %d. Start a shorter run.", len(path)+1+len(query), MaxLength), nil}
+	if length := len(path) + 1 + len(query); length > MaxLength {
+		sentence := fmt.Sprintf("This link has %d characters. The limit is %d. Start a shorter run.", length, MaxLength)
+		return Address{}, &Fault{TooLong, sentence, nil}
 	}
 	id, play, _ := strings.Cut(strings.TrimSuffix(strings.TrimPrefix(path, "/s/"), "/"), "/challenge/")
 	s := engine.Find(all, strings.ToLower(id))
@@ -129,7 +130,8 @@ func (a *Address) readSetup(v string) error {
 func (a *Address) applyChoices(part string, base engine.Setup, choices string) (engine.Setup, error) {
 	words := strings.Split(choices, ".")
 	if len(words)%2 == 1 {
-		return base, malformedLinkError(a.Scenario, "In %s each key needs a choice, as in om1.wait. %s has none.", part, engine.Quote(words[len(words)-1]))
+		last := engine.Quote(words[len(words)-1])
+		return base, malformedLinkError(a.Scenario, "In %s each key needs a choice, as in om1.wait. %s has none.", part, last)
 	}
 	var pairs []engine.Assignment
 	for i := 0; i < len(words); i += 2 {
@@ -181,7 +183,9 @@ func (a *Address) readRevision(m string) error {
 // readDigest sets the digest from the value of d. It ignores one that is cut, if the link has a
 // revision.
 func (a *Address) readDigest(d string) error {
-	if strings.Trim(d, "0123456789abcdef") != "" || len(d) > digestLength || d != "" && len(d) < digestLength && a.Revision == 0 {
+	isHex := strings.Trim(d, "0123456789abcdef") == ""
+	isCut := d != "" && len(d) < digestLength
+	if !isHex || len(d) > digestLength || isCut && a.Revision == 0 {
 		return malformedLinkError(a.Scenario, "d has four characters of 0-9 and a-f, not %s.", engine.Quote(d))
 	}
 	if len(d) == digestLength {

@@ -106,7 +106,8 @@ func plainLinkCandidates(text string) []linkCandidate {
 	add := func(text string, taken ...Taken) {
 		bare := trimSurroundingMarks(text)
 		if at := strings.Index(bare, "http"); at > 0 && strings.Contains(bare[at:], "://") && !strings.Contains(bare[:at], "/") {
-			bare, taken = trimSurroundingMarks(bare[at:]), append(taken, TakenWords)
+			bare = trimSurroundingMarks(bare[at:])
+			taken = append(taken, TakenWords)
 		}
 		if bare != text {
 			taken = append(taken, TakenMarks)
@@ -156,9 +157,10 @@ func trimSurroundingMarks(text string) string {
 			text = text[:end]
 		}
 	}
-	return strings.TrimFunc(strings.TrimFunc(text, func(r rune) bool { return strings.ContainsRune("<>()[]{}\"'`“”‘’«»„‚|*_,;:!…", r) }), func(r rune) bool {
-		return strings.ContainsRune(".,;:!?…)]}>\"'`“”’»*_|", r)
-	})
+	isWrapper := func(r rune) bool { return strings.ContainsRune("<>()[]{}\"'`“”‘’«»„‚|*_,;:!…", r) }
+	isPunctuation := func(r rune) bool { return strings.ContainsRune(".,;:!?…)]}>\"'`“”’»*_|", r) }
+	text = strings.TrimFunc(text, isWrapper)
+	return strings.TrimFunc(text, isPunctuation)
 }
 
 // parseLinkWord splits a link without white space into its parts. If it wraps another link, as a mail filter's
@@ -177,18 +179,21 @@ func parseLinkWord(all []*engine.Scenario, text string, depth int) (Pasted, bool
 	}
 	var taken []Taken
 	if plain := decodeAmpersands(text); plain != text {
-		text, taken = plain, append(taken, TakenCodes)
+		text = plain
+		taken = append(taken, TakenCodes)
 	}
 	if !strings.Contains(text, "?") {
 		before, after, found := cutEncodedQuestionMark(text)
 		if found && !strings.Contains(strings.ToLower(text), "%2fs%2f") {
 			after = strings.NewReplacer("%26", "&", "%3D", "=", "%3d", "=").Replace(after)
-			text, taken = before+"?"+after, append(taken, TakenCodes)
+			text = before + "?" + after
+			taken = append(taken, TakenCodes)
 		}
 	}
 	path, query, _ := strings.Cut(text, "?")
 	if plain := Decoded(query); plain != query {
-		query, taken = plain, append(taken, TakenCodes)
+		query = plain
+		taken = append(taken, TakenCodes)
 	}
 	if !strings.Contains(path, "://") && !strings.HasPrefix(path, "/") {
 		if id, rest, _ := strings.Cut(path, "/"); isIssueKey(id) || engine.Find(all, strings.ToLower(id)) != nil {
@@ -291,7 +296,9 @@ func findPageInPath(all []*engine.Scenario, path string) (p Pasted, ok bool) {
 	for _, place := range []string{"/l/", "/room/"} {
 		if at := strings.LastIndex(path, place); last == "" && at >= 0 {
 			code := Code(path[at+len(place):])
-			if rest := path[at+len(place)+len(code):]; len(rest) < 2 || rest == "/made" || rest[0] != '/' || !isAlphanumeric(rune(rest[1])) {
+			rest := path[at+len(place)+len(code):]
+			hasSubpath := len(rest) >= 2 && rest[0] == '/' && isAlphanumeric(rune(rest[1]))
+			if !hasSubpath || rest == "/made" {
 				last = place + code
 			}
 		}

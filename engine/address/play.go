@@ -52,7 +52,8 @@ func (a Address) State() Address {
 func (a *Address) beginChallenge(values map[string]string) error {
 	c, ok := a.Scenario.Challenge(a.Play.Name)
 	if !ok {
-		return &Fault{Missing, a.Scenario.Issue + " has no challenge " + engine.Quote(a.Play.Name) + ". Its page of challenges lists all.", a.Scenario}
+		sentence := a.Scenario.Issue + " has no challenge " + engine.Quote(a.Play.Name) + ". Its page of challenges lists all."
+		return &Fault{Missing, sentence, a.Scenario}
 	}
 	a.Setup = c.Setup
 	a.Schedule = c.Events

@@ -40,7 +40,8 @@ func (a *Address) readAskFrom(f string) error {
 	}
 	step, err := strconv.Atoi(f)
 	if err != nil || step < 0 || step > len(a.Schedule)+len(a.Unknown) {
-		return malformedLinkError(a.Scenario, "f is the step from which on the question is asked, from 0 to %d here, not %s.", len(a.Schedule), engine.Quote(f))
+		const format = "f is the step from which on the question is asked, from 0 to %d here, not %s."
+		return malformedLinkError(a.Scenario, format, len(a.Schedule), engine.Quote(f))
 	}
 	a.AskFrom = min(step, len(a.Schedule))
 	return nil

@@ -92,7 +92,9 @@ func describeEscapeError(err error) string {
 // nil, the warning goes into a.Lost. If the link is malformed and shorter than it declares, the error says that
 // its end is missing.
 func (a Address) checkForMissingEnd(q parsedQuery, err error) (Address, error) {
-	if fault, ok := errors.AsType[*Fault](err); ok && fault.Kind == Malformed && a.Scenario != nil && q.length < declaredLinkLength(q.values["m"]) {
+	fault, isFault := errors.AsType[*Fault](err)
+	isMalformed := isFault && fault.Kind == Malformed
+	if isMalformed && a.Scenario != nil && q.length < declaredLinkLength(q.values["m"]) {
 		cut := *fault
 		cut.Sentence = "The end of this link is missing: " + sentences.Uncapitalize(cut.Sentence)
 		return a, &cut

@@ -20,7 +20,8 @@ func (a *Address) readTail(value string) error {
 	}
 	n, err := strconv.Atoi(value)
 	if err != nil || n < 0 || n > MaxEvents {
-		return malformedLinkError(a.Scenario, "a is a number of steps after the end of the run, from 0 to %d, not %s.", MaxEvents, engine.Quote(value))
+		const format = "a is a number of steps after the end of the run, from 0 to %d, not %s."
+		return malformedLinkError(a.Scenario, format, MaxEvents, engine.Quote(value))
 	}
 	if a.Step == len(a.Schedule) {
 		a.Tail = n

@@ -65,7 +65,8 @@ func (s *search) answerStateProperty(r *Result, property int, a *Answer) {
 	}
 	switch {
 	case count.First >= 0:
-		a.Verdict, a.Schedule = found, s.scheduleTo(count.First)
+		a.Verdict = found
+		a.Schedule = s.scheduleTo(count.First)
 		a.Reason = s.violationReasonAt(count.First, property)
 	case r.Complete:
 		a.Verdict = none

@@ -71,7 +71,8 @@ func (b *breadthFirst) getWorkers(n int) []engine.Worker {
 func (b *breadthFirst) addTotals(totals engine.Totals) {
 	b.total.Transitions += totals.Transitions
 	b.total.Ends += totals.Ends
-	b.total.Found, b.total.Expanded = max(b.total.Found, totals.Found), max(b.total.Expanded, totals.Expanded)
+	b.total.Found = max(b.total.Found, totals.Found)
+	b.total.Expanded = max(b.total.Expanded, totals.Expanded)
 	b.total.Bytes = max(b.total.Bytes, totals.Bytes)
 	for i, c := range totals.Properties {
 		sum := &b.total.Properties[i]
@@ -98,7 +99,16 @@ func (b *breadthFirst) reportProgress() {
 	if left >= 0 {
 		left = b.levelEnd - expanded + max(left, found-b.levelEnd)
 	}
-	b.progress(Progress{Depth: b.depth, States: found, Frontier: found - expanded, Left: left, Elapsed: now.Sub(b.began), Bytes: b.total.Bytes, Broken: b.brokenRules(), Widest: b.mostVariedField(found)})
+	b.progress(Progress{
+		Depth:    b.depth,
+		States:   found,
+		Frontier: found - expanded,
+		Left:     left,
+		Elapsed:  now.Sub(b.began),
+		Bytes:    b.total.Bytes,
+		Broken:   b.brokenRules(),
+		Widest:   b.mostVariedField(found),
+	})
 }
 
 // brokenRules returns the names of the promised always-properties broken so far, separated by

@@ -34,7 +34,8 @@ func bruteForce(m engine.Machine) *brute {
 			}
 			if _, known := b.number[next]; !known {
 				b.number[next] = len(b.states)
-				b.states, b.depth = append(b.states, next), append(b.depth, b.depth[n]+1)
+				b.states = append(b.states, next)
+				b.depth = append(b.depth, b.depth[n]+1)
 			}
 			edges = append(edges, edge{e, uint32(b.number[next])})
 		}
@@ -111,7 +112,8 @@ func partOf(root int, seen, taken map[int]bool, back map[int][]int) map[int]bool
 		if taken[n] || !seen[n] {
 			continue
 		}
-		taken[n], part[n] = true, true
+		taken[n] = true
+		part[n] = true
 		queue = append(queue, back[n]...)
 	}
 	return part

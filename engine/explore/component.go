@@ -138,7 +138,8 @@ func (s *sccFinder) nextEdge(f *dfsFrame) (to uint32, more bool) {
 func (s *sccFinder) lowerRank(f *dfsFrame, to uint32) {
 	f.hasSelfLoop = f.hasSelfLoop || to == f.at
 	if s.rank[to] < s.rank[f.at] {
-		s.rank[f.at], f.isRoot = s.rank[to], false
+		s.rank[f.at] = s.rank[to]
+		f.isRoot = false
 	}
 }
 

@@ -46,8 +46,7 @@ func LookAhead(ctx context.Context, m engine.Machine, o Options, report func(Ahe
 	l.search = newSearch(m, o)
 	l.selectProperties()
 	now = Ahead{Nearest: -1, After: map[int]int{}}
-	first := 0
-	end := 1
+	first, end := 0, 1
 	for {
 		if !l.expandLevel(ctx, first, end) {
 			return l.withStopReason(ctx, now)

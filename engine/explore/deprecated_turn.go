@@ -11,7 +11,9 @@ import (
 // findSafeContinuation returns a schedule from step n of t that keeps property, meets the
 // reachable-properties not yet met, and ends at rest or, if round is true, at the start of a fair
 // loop. ok is false if none was found. r says how much was searched.
-func findSafeContinuation(ctx context.Context, t engine.Trace, n int, property string, o Options) (way engine.Schedule, round, ok bool, r Result) {
+func findSafeContinuation(
+	ctx context.Context, t engine.Trace, n int, property string, o Options,
+) (way engine.Schedule, round, ok bool, r Result) {
 	o.From = t.Steps[n].State
 	o.Distances = true // Distances makes the search store edges
 	var s *search

@@ -57,13 +57,19 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 			s.setStopCounterexample(g, stop, a)
 			return
 		}
-		a.Verdict, a.Schedule, a.Reason = engine.Broken, s.toSchedule(append(way, loop...)), s.violationReasonAt(int(cycle.entry), property)
-		a.Finish, a.Loop = Loop, len(way)
+		a.Verdict = engine.Broken
+		a.Schedule = s.toSchedule(append(way, loop...))
+		a.Reason = s.violationReasonAt(int(cycle.entry), property)
+		a.Finish = Loop
+		a.Loop = len(way)
 	}
 }
 
 // setStopCounterexample fills in a with a counterexample to g's eventually-property that ends in
 // the given state, where no fair event is enabled.
 func (s *search) setStopCounterexample(g *subgraph, stop int, a *Answer) {
-	a.Verdict, a.Schedule, a.Reason, a.Finish = engine.Broken, s.toSchedule(g.pathTo(stop)), s.violationReasonAt(stop, g.property), g.stopKindAt(stop)
+	a.Verdict = engine.Broken
+	a.Schedule = s.toSchedule(g.pathTo(stop))
+	a.Reason = s.violationReasonAt(stop, g.property)
+	a.Finish = g.stopKindAt(stop)
 }

@@ -93,7 +93,8 @@ func (f *stateFinder) searchLevels(ctx context.Context) Result {
 		first, end = end, f.space.Len()
 		if first == end && whole {
 			r := f.baseResult(Exhausted)
-			r.Complete, r.Answers[0].Verdict = true, engine.NotReached
+			r.Complete = true
+			r.Answers[0].Verdict = engine.NotReached
 			return r
 		}
 		if first < end {
@@ -110,14 +111,25 @@ func (f *stateFinder) searchLevels(ctx context.Context) Result {
 
 // baseResult returns the counts so far, with an unknown answer.
 func (f *stateFinder) baseResult(ended Ending) Result {
-	return Result{Step: f.options.Step, States: f.tested, Transitions: f.total.Transitions, Depth: f.depth, Within: f.depth, Ends: f.total.Ends, Ended: ended, Answers: []Answer{unknownFindAnswer()}}
+	return Result{
+		Step:        f.options.Step,
+		States:      f.tested,
+		Transitions: f.total.Transitions,
+		Depth:       f.depth,
+		Within:      f.depth,
+		Ends:        f.total.Ends,
+		Ended:       ended,
+		Answers:     []Answer{unknownFindAnswer()},
+	}
 }
 
 // foundResult returns the result for a match in state n.
 func (f *stateFinder) foundResult(n int) Result {
 	r := f.baseResult(Exhausted)
 	r.States = n + 1 - f.firstState
-	r.Answers[0].Verdict, r.Answers[0].Schedule, r.Answers[0].States = engine.Reached, f.scheduleTo(n), 1
+	r.Answers[0].Verdict = engine.Reached
+	r.Answers[0].Schedule = f.scheduleTo(n)
+	r.Answers[0].States = 1
 	return r
 }
 
@@ -208,5 +220,12 @@ func (f *stateFinder) addProgress(states int) {
 	if left >= 0 {
 		left += found - f.tested
 	}
-	f.onProgress(Progress{Depth: f.depth, States: f.tested, Frontier: found - f.tested, Left: left, Elapsed: now.Sub(f.began), Bytes: f.total.Bytes})
+	f.onProgress(Progress{
+		Depth:    f.depth,
+		States:   f.tested,
+		Frontier: found - f.tested,
+		Left:     left,
+		Elapsed:  now.Sub(f.began),
+		Bytes:    f.total.Bytes,
+	})
 }

@@ -59,7 +59,8 @@ func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, e
 		}
 	}
 	if r.Way != nil || q.HasWay {
-		r.SafeAfter, r.HarmAfter = h.safeFirstEvents(ctx), h.harmfulFirstEvents(ctx)
+		r.SafeAfter = h.safeFirstEvents(ctx)
+		r.HarmAfter = h.harmfulFirstEvents(ctx)
 	}
 	return r, ctx.Err()
 }
@@ -105,7 +106,9 @@ func (h *harmSearch) searchUpTo(ctx context.Context, m engine.Machine, maxStates
 		}
 	}
 	if h.shortestPath != nil {
-		r.Way, r.Rule, r.IsShortest = h.toSchedule(h.shortestPath), h.rule, len(h.shortestPath) <= h.lowerBound
+		r.Way = h.toSchedule(h.shortestPath)
+		r.Rule = h.rule
+		r.IsShortest = len(h.shortestPath) <= h.lowerBound
 	}
 	r.IsSafe = h.result.Complete && h.shortestPath == nil
 	return r
@@ -214,7 +217,8 @@ func (h *harmSearch) harmReachableByEvent(ctx context.Context, more ...harmfulSt
 		for i := 0; i < len(queue); i++ {
 			for _, from := range back.predecessors(queue[i]) {
 				if !reaches[from] && (target.mayPassThrough == nil || target.mayPassThrough(from)) {
-					reaches[from], queue = true, append(queue, from)
+					reaches[from] = true
+					queue = append(queue, from)
 				}
 			}
 		}

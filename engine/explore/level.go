@@ -88,7 +88,8 @@ func (l *level) nextPart(ctx context.Context) (p levelPart, more bool) {
 	}
 	last := len(l.free) - 1
 	p = levelPart{l.next, min(l.next+chunkSize, l.end), l.free[last]}
-	l.next, l.free = p.end, l.free[:last]
+	l.next = p.end
+	l.free = l.free[:last]
 	return p, true
 }
 

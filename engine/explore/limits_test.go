@@ -82,11 +82,15 @@ func TestCancelledAtOnce(t *testing.T) {
 		defer cancel()
 		var asked, late atomic.Int64
 		ask := func(in string) {
-			switch {
-			case in != place:
-			case ctx.Err() != nil:
+			if in != place {
+				return
+			}
+			if ctx.Err() != nil {
 				late.Add(1)
-			case asked.Add(1) == at:
+				return
+			}
+			n := asked.Add(1)
+			if n == at {
 				cancel()
 			}
 		}

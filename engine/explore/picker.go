@@ -42,7 +42,8 @@ func newEventPicker(events []engine.EventInfo) eventPicker {
 		if _, seen := first[e.Action]; !seen {
 			first[e.Action] = len(p.events)
 		}
-		p.events, p.actions = append(p.events, n), append(p.actions, first[e.Action])
+		p.events = append(p.events, n)
+		p.actions = append(p.actions, first[e.Action])
 	}
 	return p
 }

@@ -57,7 +57,8 @@ func (s *simulation) replayAndAudit(events []int, seen map[int]bool) engine.Stat
 func (s *simulation) checkRunsRepeatable() {
 	w := s.newWalker()
 	seen := map[int]bool{}
-	for run, steps := 0, 0; run < min(s.total.runs, auditedRuns) && steps < auditedSteps; run++ {
+	steps := 0
+	for run := 0; run < min(s.total.runs, auditedRuns) && steps < auditedSteps; run++ {
 		w.randomRun(s.options.Seed, run, s.options.MaxDepth)
 		if s.replayAndAudit(w.events, seen) != w.cursor.State() {
 			panic(nondeterminismFailure())

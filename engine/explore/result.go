@@ -79,7 +79,16 @@ type Answer struct {
 
 // unknownAnswer returns the answer about a rule of which nothing is known yet.
 func unknownAnswer(v engine.Verdict) Answer {
-	return Answer{Name: v.Property, Title: v.Title, Kind: v.Kind, Again: v.Again, Unpromised: v.Unpromised, Inapplicable: v.Inapplicable, Verdict: engine.Unknown, Loop: -1}
+	return Answer{
+		Name:         v.Property,
+		Title:        v.Title,
+		Kind:         v.Kind,
+		Again:        v.Again,
+		Unpromised:   v.Unpromised,
+		Inapplicable: v.Inapplicable,
+		Verdict:      engine.Unknown,
+		Loop:         -1,
+	}
 }
 
 // Finish says how a counterexample of an eventually-property ends.

@@ -145,8 +145,7 @@ func (o Options) spaceLimits() engine.Limits {
 // findStates explores breadth first until no new state is found, a limit is reached or ctx ends. It
 // returns the counts and how the search ended, without answers.
 func (s *search) findStates(ctx context.Context) Result {
-	first := 0
-	end := 1
+	first, end := 0, 1
 	for first < end && !(s.options.MaxDepth > 0 && s.depth == s.options.MaxDepth) {
 		if !s.expandLevel(ctx, first, end) {
 			break
@@ -189,16 +188,16 @@ func (s *search) finishIncomplete(ctx context.Context, r *Result) {
 
 // recordStopReason sets r.Ended and r.Bound for an incomplete search.
 func (s *search) recordStopReason(ctx context.Context, r *Result) {
-	switch {
-	case s.checkInterrupted(ctx, r):
-	case s.space.Full() == engine.FullOfStates:
-		r.Ended = Bounded
+	if s.checkInterrupted(ctx, r) {
+		return
+	}
+	r.Ended = Bounded
+	switch s.space.Full() {
+	case engine.FullOfStates:
 		r.Bound = BoundStates
-	case s.space.Full() == engine.FullOfMemory:
-		r.Ended = Bounded
+	case engine.FullOfMemory:
 		r.Bound = BoundMemory
 	default:
-		r.Ended = Bounded
 		r.Bound = BoundDepth
 	}
 }

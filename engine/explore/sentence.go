@@ -10,7 +10,9 @@ import (
 // Summary returns a line that says how much was searched, such as "12 states, 30 transitions, at
 // most 5 events away; cancelled, not complete", or the error if the model panicked.
 func (r Result) Summary() string {
-	found := fmt.Sprintf("%s, %s, at most %s away", States(r.States), sentences.Count(r.Transitions, "transition", "transitions"), sentences.Count(r.Depth, "event", "events"))
+	transitions := sentences.Count(r.Transitions, "transition", "transitions")
+	depth := sentences.Count(r.Depth, "event", "events")
+	found := fmt.Sprintf("%s, %s, at most %s away", States(r.States), transitions, depth)
 	switch {
 	case r.Failure != nil:
 		return r.Failure.Error()

@@ -51,7 +51,8 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 		short.Least = true
 		return short, nil
 	}
-	o.From, o.MaxDepth = nil, len(events)-1
+	o.From = nil
+	o.MaxDepth = len(events) - 1
 	if tester.isLiveness { // a depth limit would hide where schedules end
 		o.MaxDepth = 0
 	}
@@ -100,7 +101,8 @@ func (t scheduleTester) replayUntilDecided(events []int) (happened []int, ok boo
 		if reason != "" {
 			continue
 		}
-		s, happened = next, append(happened, e)
+		s = next
+		happened = append(happened, e)
 		if t.isDecidedIn(s) {
 			return happened, true
 		}

@@ -116,7 +116,8 @@ func (s *simulation) run(ctx context.Context) Result {
 		s.machine = machineWithStart{s.machine, s.options.From}
 	}
 	s.rules = engine.Replay(s.machine, nil).Steps[0].Verdicts
-	s.total, s.reported = newTally(len(s.rules)), s.began
+	s.total = newTally(len(s.rules))
+	s.reported = s.began
 	s.auditFirstStates()
 	inParallel(s.options.Threads, func(int, int) { s.runBatches(ctx) })
 	if s.total.failure != nil {
@@ -205,7 +206,13 @@ func (s *simulation) mergeBatch(batch *tally) {
 
 // baseResult returns the counts, with every answer unknown.
 func (s *simulation) baseResult(ended Ending, bound Bound) Result {
-	r := Result{Step: s.options.Step, Within: -1, Ended: ended, Bound: bound, Simulation: &Simulation{Seed: s.options.Seed, MaxDepth: s.options.MaxDepth}}
+	r := Result{
+		Step:       s.options.Step,
+		Within:     -1,
+		Ended:      ended,
+		Bound:      bound,
+		Simulation: &Simulation{Seed: s.options.Seed, MaxDepth: s.options.MaxDepth},
+	}
 	if ended != Failed { // how far other threads came before a failure is chance
 		r.Depth = s.total.longest
 		r.Simulation.Runs = s.total.runs

@@ -45,7 +45,9 @@ func subgraphOfUnmetProperty(s *search, property int) *subgraph {
 // no fair event is enabled, or -1. ok is false if ctx ends first.
 func (g *subgraph) collectStates(ctx context.Context) (stop int, ok bool) {
 	size := g.space.Len()
-	g.position, g.order, g.from = pages.Make[uint32](size), pages.Make[uint32](size)[:0], pages.Make[uint32](size)[:0]
+	g.position = pages.Make[uint32](size)
+	g.order = pages.Make[uint32](size)[:0]
+	g.from = pages.Make[uint32](size)[:0]
 	for n := range g.position {
 		g.position[n] = noPosition
 	}
@@ -90,7 +92,8 @@ func (g *subgraph) visit(n, from uint32) {
 		return
 	}
 	g.position[n] = uint32(len(g.order))
-	g.order, g.from = append(g.order, n), append(g.from, from)
+	g.order = append(g.order, n)
+	g.from = append(g.from, from)
 }
 
 // isExpanded reports whether the successors of state n are known. An incomplete search does not know the

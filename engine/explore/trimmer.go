@@ -29,7 +29,8 @@ func (t *trimmer) minimize(events []int) []int {
 	for size := max(1, len(events)/2); size > 0; {
 		shorter, cut := t.removePiece(events, size)
 		if cut {
-			events, size = shorter, max(1, min(size, len(shorter)/2))
+			events = shorter
+			size = max(1, min(size, len(shorter)/2))
 			continue
 		}
 		size /= 2

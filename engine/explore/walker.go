@@ -61,7 +61,9 @@ func (w *walker) randomRun(seed uint64, run, maxDepth int) {
 
 func (w *walker) reset() {
 	w.cursor.Reset(w.start)
-	w.events, w.open, w.unmetInLoop = w.events[:0], w.open[:0], w.unmetInLoop[:0]
+	w.events = w.events[:0]
+	w.open = w.open[:0]
+	w.unmetInLoop = w.unmetInLoop[:0]
 	for _, i := range w.watched {
 		w.decidedAt[i] = undecided
 		if !w.rules[i].Again {

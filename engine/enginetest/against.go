@@ -195,12 +195,13 @@ func (p *pairedRun) compareStates() [][]engine.EventInfo {
 		if can != p.ref.Can(p.referenceEventName(e)) {
 			p.noteDifference("%s can happen: %v (%s%s), in the reference %v", e.Code, can, reason, e.Absent, !can)
 		}
+		if !can {
+			continue
+		}
 		last := len(possible) - 1
-		switch {
-		case !can:
-		case last >= 0 && possible[last][0].Action == e.Action:
+		if last >= 0 && possible[last][0].Action == e.Action {
 			possible[last] = append(possible[last], e)
-		default:
+		} else {
 			possible = append(possible, []engine.EventInfo{e})
 		}
 	}

@@ -32,8 +32,11 @@ func Claims(t *testing.T, s *engine.Scenario, file string) {
 // Claim checks that a claim gets the answer that it expects, and that its counter gets another one.
 func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search ledger.Searcher) {
 	t.Helper()
-	switch r := executeClaim(t, s, c, search); {
-	case c.Context():
+	r := executeClaim(t, s, c, search)
+	if c.Context() {
+		return // background has no answer to check
+	}
+	switch {
 	case !r.Met:
 		t.Errorf("%s\nexpected %s\ngot      %s", c.Text, c.Expected, r.Seen.Got)
 	case !r.Differs():

@@ -26,7 +26,8 @@ func eventKindFaults(s *engine.Scenario) (faults []string) {
 	}
 	for _, c := range findClashes(s) {
 		if c.kind.OneAtATime {
-			return append(faults, fmt.Sprintf("%s and %s can both happen in %q, but their kind is OneAtATime", c.first.Event, c.second.Event, c.setup.Words()))
+			const format = "%s and %s can both happen in %q, but their kind is OneAtATime"
+			return append(faults, fmt.Sprintf(format, c.first.Event, c.second.Event, c.setup.Words()))
 		}
 	}
 	return faults

@@ -29,7 +29,9 @@ func TestRacingActionsGetAWarning(t *testing.T) {
 		s := sliptest.Scenario("")
 		s.EventKinds = []engine.EventKind{{Actions: strings.Fields(actions)}}
 		ready := kit.Ready(s)
-		if warnings, faults := eventKindWarnings(ready), eventKindFaults(ready); (warnings != nil) != wantsWarning || faults != nil {
+		warnings := eventKindWarnings(ready)
+		faults := eventKindFaults(ready)
+		if (warnings != nil) != wantsWarning || faults != nil {
 			t.Errorf("%s: got the warnings %q and the faults %q", actions, warnings, faults)
 		}
 	}

@@ -59,7 +59,13 @@ func countingModel(fault Fault) engine.Model[omCounts] {
 	}
 	return engine.Model[omCounts]{
 		Actions: []engine.Action[omCounts]{{
-			Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Each: engine.Each(names), Label: "{0} applies an entry", Ozone: "OzoneManagerStateMachine.applyTransaction",
+			Name:  "apply",
+			Key:   "a",
+			Group: engine.GroupApply,
+			Fair:  true,
+			Each:  engine.Each(names),
+			Label: "{0} applies an entry",
+			Ozone: "OzoneManagerStateMachine.applyTransaction",
 			Unless: func(s *omCounts, at engine.At) engine.Reason {
 				boom(s, GuardFails)
 				if s[at[0]] == 2 {

@@ -14,11 +14,12 @@ func Flagged(drawing scene.Scene, flag scene.Flag) []string {
 		for _, place := range node.Places {
 			where := node.Key + " " + place.Title + ": "
 			for _, item := range place.Items {
-				switch {
-				case item.Flag != flag:
-				case item.Sub == "":
+				if item.Flag != flag {
+					continue
+				}
+				if item.Sub == "" {
 					all = append(all, where+item.Text)
-				default:
+				} else {
 					all = append(all, where+item.Text+", "+item.Sub)
 				}
 			}

@@ -29,7 +29,9 @@ func TestOtherEventsNamesTheRemedy(t *testing.T) {
 		t.Errorf("a setup that declares fewer events gets %q", got)
 	}
 	one := ticks(two, 1)
-	if got, absent := eventListFault(ticks(two, 2), one), one.Events()[1].Absent; got != "" || absent != "this setup has no m2" {
+	got := eventListFault(ticks(two, 2), one)
+	absent := one.Events()[1].Absent
+	if got != "" || absent != "this setup has no m2" {
 		t.Errorf("a setup that switches an event off gets %q, and the event is absent because %q", got, absent)
 	}
 }

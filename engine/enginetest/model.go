@@ -151,15 +151,17 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 	}
 	idle := ""
 	for i, r := range found {
-		switch a, _ := r.Answer(broken); {
-		case a.Verdict == engine.Unknown:
+		a, _ := r.Answer(broken)
+		if a.Verdict == engine.Unknown {
 			return nil
-		case a.Verdict != engine.Holds:
-		case slices.ContainsFunc(r.Answers, mayShowProgress):
-			return nil
-		default:
-			idle = s.Setups[i].Name
 		}
+		if a.Verdict != engine.Holds {
+			continue
+		}
+		if slices.ContainsFunc(r.Answers, mayShowProgress) {
+			return nil
+		}
+		idle = s.Setups[i].Name
 	}
 	if idle != "" {
 		return []string{fmt.Sprintf("%s holds in %s, and so it would if nothing happened there: add an eventually- or a reachable-property that the fix meets", broken, idle)}

@@ -71,7 +71,10 @@ func TestModelFaults(t *testing.T) {
 		{"nothing", func(*engine.Scenario) {}, ""},
 		{"a version that breaks", func(s *engine.Scenario) { s.Setups = s.Setups[1:] },
 			`no declared setup breaks "durable", the property that the preset report is about: a model that cannot fail shows nothing`},
-		{"a fix", func(s *engine.Scenario) { s.Setups, s.Presets = s.Setups[:1], s.Presets[:2] },
+		{"a fix", func(s *engine.Scenario) {
+			s.Setups = s.Setups[:1]
+			s.Presets = s.Presets[:2]
+		},
 			"durable holds in no declared setup: add a version with the fix, and a setup of it"},
 		{"progress", func(s *engine.Scenario) {
 			build := s.Build

@@ -35,7 +35,8 @@ type Mutable[S comparable] struct {
 // detected.
 func (m *Mutable[S]) Survivors(t *testing.T, mutations []Mutation[S]) []string {
 	t.Helper()
-	m.before, m.seed = map[engine.Setup]searchSummary{}, maphash.MakeSeed()
+	m.before = map[engine.Setup]searchSummary{}
+	m.seed = maphash.MakeSeed()
 	var survivors []string
 	for _, mutation := range mutations {
 		if !slices.ContainsFunc(m.Setups, func(u engine.Setup) bool { return m.isDetectedIn(t, mutation, u) }) {
@@ -55,7 +56,9 @@ func (m *Mutable[S]) isDetectedIn(t *testing.T, mutation Mutation[S], u engine.S
 	if _, known := m.before[u]; !known {
 		m.before[u] = m.summarizeSearch(m.Model(u))
 	}
-	if before, now := m.before[u], m.summarizeSearch(model); now != before {
+	before := m.before[u]
+	now := m.summarizeSearch(model)
+	if now != before {
 		t.Logf("%s: in setup %s %s, otherwise %s", mutation.Name, u.Words(), now, before)
 		return true
 	}
@@ -97,7 +100,8 @@ func (m *Mutable[S]) summarizeSearch(model engine.Model[S]) (seen searchSummary)
 // may remove the very guard that prevents a panic.
 func withRecoveredPanics[S comparable](model engine.Model[S], panics *bool) engine.Model[S] {
 	rescue := func() { *panics = recover() != nil || *panics }
-	model.Actions, model.Properties = slices.Clone(model.Actions), slices.Clone(model.Properties)
+	model.Actions = slices.Clone(model.Actions)
+	model.Properties = slices.Clone(model.Properties)
 	for i := range model.Actions {
 		a := &model.Actions[i]
 		unless := a.Unless
@@ -127,7 +131,8 @@ func withRecoveredPanics[S comparable](model engine.Model[S], panics *bool) engi
 func (m *Mutable[S]) reachableStates(machine engine.Machine) ([]S, engine.Space) {
 	space := machine.Space(machine.Start(), engine.Limits{States: m.MaxStates, Edges: true})
 	worker := space.Worker()
-	for first, fits := 0, true; fits && first < space.Len(); {
+	fits := true
+	for first := 0; fits && first < space.Len(); {
 		end := space.Len()
 		worker.Expand(first, end)
 		_, fits = worker.Commit()

@@ -92,8 +92,12 @@ func (l *linter) checkValuesAreShown(where, sentence string, on stageVocabulary)
 		at := sentence[max(0, strings.Index(sentence, word)):]
 		value := asCellValue(word)
 		isNumber := value != word || digits.MatchString(word[:1])
+		isName := names[word] || issueKey.MatchString(word)
+		isShown := on.shown[value] || on.shown[strings.TrimSuffix(value, "s")]
+		if isName || isShown {
+			continue
+		}
 		switch {
-		case names[word] || issueKey.MatchString(word) || on.shown[value] || on.shown[strings.TrimSuffix(value, "s")]:
 		case isNumber || capitals.MatchString(word):
 			l.addFault(at, "%s has %q, but the stage does not: correct it, or show the cell with \"> show KEY\"%s. If it is no value, write {{prose %s}}", where, word, on.hintAtCellsWith(value), word)
 		case digits.MatchString(word) && !on.names[word]:
@@ -186,7 +190,8 @@ func (on stageVocabulary) withWordsOf(text string) stageVocabulary {
 
 // mergedWith returns a copy that also allows the words of a later state of the chapter.
 func (on stageVocabulary) mergedWith(later stageVocabulary) stageVocabulary {
-	on.shown, on.names = maps.Clone(on.shown), maps.Clone(on.names)
+	on.shown = maps.Clone(on.shown)
+	on.names = maps.Clone(on.names)
 	maps.Copy(on.shown, later.shown)
 	maps.Copy(on.names, later.names)
 	on.all = later.all

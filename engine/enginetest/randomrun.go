@@ -14,7 +14,7 @@ import (
 func RandomRun(s *engine.Scenario, random *rand.Rand) address.Address {
 	const meanSteps = 8
 	setup := s.Default()
-	schedule := engine.Schedule(nil)
+	var schedule engine.Schedule
 	if len(s.Presets) > 0 {
 		setup, schedule, _ = s.Preset(s.Presets[random.IntN(len(s.Presets))].Name)
 	}
@@ -22,7 +22,9 @@ func RandomRun(s *engine.Scenario, random *rand.Rand) address.Address {
 	if versions := whatif.Versions(setup); len(versions) > 0 && random.IntN(2) == 0 {
 		changes = slices.Clone(versions[random.IntN(len(versions))].Set)
 	}
-	for n, all := random.IntN(3), s.Choosable(); n > 0 && len(all) > 0; n-- {
+	otherChoices := random.IntN(3)
+	all := s.Choosable()
+	for n := 0; n < otherChoices && len(all) > 0; n++ {
 		sw := all[random.IntN(len(all))]
 		changes = append(changes, engine.Assignment{Key: sw.Key, Choice: sw.Choices[random.IntN(len(sw.Choices))].Key})
 	}

@@ -80,7 +80,8 @@ func randomSchedule(m engine.Machine, random *rand.Rand) engine.Schedule {
 	for range sceneRunLength {
 		for _, n := range random.Perm(len(events)) {
 			if next, _, reason := m.Step(state, n); reason == "" {
-				state, schedule = next, append(schedule, events[n].Event)
+				state = next
+				schedule = append(schedule, events[n].Event)
 				break
 			}
 		}
@@ -143,7 +144,11 @@ func checkTimeline(s *engine.Scenario, run engine.Trace, n int) error {
 
 // checkKeyEvent returns an error if a key event names something that is not drawn.
 func checkKeyEvent(drawing scene.Scene, key engine.KeyEvent) error {
-	return cmp.Or(checkDrawn(drawing, "Subject", key.Subject), checkDrawn(drawing, "From", key.From), checkDrawn(drawing, "DecidedBy", key.DecidedBy))
+	return cmp.Or(
+		checkDrawn(drawing, "Subject", key.Subject),
+		checkDrawn(drawing, "From", key.From),
+		checkDrawn(drawing, "DecidedBy", key.DecidedBy),
+	)
 }
 
 // checkDrawn returns an error if the subject in a field of a key event is not drawn. The stage would silently mark
@@ -196,9 +201,10 @@ func layoutOf(drawing scene.Scene) []layoutPart {
 			if p.Shape == scene.Queue {
 				slots = 0
 			}
+			const sizeFormat = "(slots %d, marks %d, shape %v, span %d, rows %d, essential %v, large %v)"
 			parts = append(parts, layoutPart{
-				fmt.Sprintf("the place %q of %s", p.Title, node.Key),
-				fmt.Sprintf("(slots %d, marks %d, shape %v, span %d, rows %d, essential %v, large %v)", slots, len(p.Marks), p.Shape, p.Span, p.Rows, p.Essential, p.Large),
+				name: fmt.Sprintf("the place %q of %s", p.Title, node.Key),
+				size: fmt.Sprintf(sizeFormat, slots, len(p.Marks), p.Shape, p.Span, p.Rows, p.Essential, p.Large),
 			})
 		}
 	}

@@ -57,7 +57,8 @@ func findFilterOrParameterFault(m, twin engine.Machine, random *rand.Rand) strin
 			if engine.SameSearch(m, twin) {
 				twinEvents, twinNext := successors(twin, state)
 				sameVerdict := func(a, b engine.Verdict) bool { return a.Reason == b.Reason }
-				if !slices.Equal(events, twinEvents) || !slices.Equal(next, twinNext) || !slices.EqualFunc(m.Check(state), twin.Check(state), sameVerdict) {
+				sameSteps := slices.Equal(events, twinEvents) && slices.Equal(next, twinNext)
+				if !sameSteps || !slices.EqualFunc(m.Check(state), twin.Check(state), sameVerdict) {
 					return fmt.Sprintf("after %v it differs from a setup with the same Parameters: add what the rules read", run)
 				}
 			}
@@ -65,7 +66,8 @@ func findFilterOrParameterFault(m, twin engine.Machine, random *rand.Rand) strin
 				break
 			}
 			i := random.IntN(len(next))
-			state, run = next[i], append(run, m.Events()[events[i]].Code)
+			state = next[i]
+			run = append(run, m.Events()[events[i]].Code)
 		}
 	}
 	return ""
@@ -78,7 +80,8 @@ func successors(m engine.Machine, state engine.State) (events []int, next []engi
 			continue
 		}
 		if after, _, reason := m.Step(state, i); reason == "" {
-			events, next = append(events, i), append(next, after)
+			events = append(events, i)
+			next = append(next, after)
 		}
 	}
 	return events, next

@@ -66,7 +66,8 @@ func declaredSetups(s *engine.Scenario) []engine.Setup {
 func unknownNameFaults(s *engine.Scenario) []string {
 	used := usedNames{rules: map[string]string{s.FixRule: "FixRule"}, components: map[string]string{}}
 	for _, c := range s.Challenges {
-		used.rules[c.Property], used.rules[c.Completes] = "the challenge "+c.Name, "the challenge "+c.Name
+		used.rules[c.Property] = "the challenge " + c.Name
+		used.rules[c.Completes] = "the challenge " + c.Name
 	}
 	if rule := s.FirstTask.Property; rule != "" {
 		used.rules[rule] = "FirstTask"
@@ -85,7 +86,9 @@ func unknownNameFaults(s *engine.Scenario) []string {
 	for _, c := range s.Components {
 		components = append(components, c.Key)
 	}
-	return append(undeclaredNameFaults("rule", used.rules, ruleNames(s, used.rules)), undeclaredNameFaults("component", used.components, components)...)
+	ruleFaults := undeclaredNameFaults("rule", used.rules, ruleNames(s, used.rules))
+	componentFaults := undeclaredNameFaults("component", used.components, components)
+	return append(ruleFaults, componentFaults...)
 }
 
 // usedNames maps each name of a property or a component to one of its users, such as "FixRule", for error
@@ -125,13 +128,16 @@ var declaredWith = map[string]string{"component": " in Components, as with kit.C
 // undeclaredNameFaults describes the used names that are not among the known ones.
 func undeclaredNameFaults(kind string, used map[string]string, known []string) (faults []string) {
 	for _, name := range slices.Sorted(maps.Keys(used)) {
-		switch {
-		case name == "" || slices.Contains(known, name):
-		case len(known) == 0:
-			faults = append(faults, fmt.Sprintf("%s names the %s %q, and the scenario has none: declare it%s", used[name], kind, name, declaredWith[kind]))
-		default:
-			faults = append(faults, fmt.Sprintf("%s names the %s %q, and there is none: it is one of %s", used[name], kind, name, strings.Join(known, ", ")))
+		if name == "" || slices.Contains(known, name) {
+			continue
 		}
+		fault := fmt.Sprintf("%s names the %s %q, and ", used[name], kind, name)
+		if len(known) == 0 {
+			fault += "the scenario has none: declare it" + declaredWith[kind]
+		} else {
+			fault += "there is none: it is one of " + strings.Join(known, ", ")
+		}
+		faults = append(faults, fault)
 	}
 	return faults
 }
@@ -153,7 +159,8 @@ func ruleNames(s *engine.Scenario, wanted map[string]string) (names []string) {
 		for _, sw := range s.Choosable() {
 			for _, o := range sw.Choices {
 				if u, err := queue[i].With(engine.Assignment{Key: sw.Key, Choice: o.Key}); err == nil && !seen[u] && len(queue) < maxSetups {
-					queue, seen[u] = append(queue, u), true
+					queue = append(queue, u)
+					seen[u] = true
 				}
 			}
 		}

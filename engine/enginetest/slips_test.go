@@ -65,7 +65,8 @@ func TestStateFaultNamesFieldAndRemedy(t *testing.T) {
 // components have.
 func TestVersionOfAnotherComponent(t *testing.T) {
 	s := sliptest.Scenario("")
-	s.Switches[1].Choices, s.Setups = s.Switches[1].Choices[:1], nil
+	s.Switches[1].Choices = s.Switches[1].Choices[:1]
+	s.Setups = nil
 	if _, err := s.Ready(); err != nil {
 		t.Error(err)
 	}

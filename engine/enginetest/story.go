@@ -50,7 +50,7 @@ func Stories(t *testing.T, s *engine.Scenario, dir string) {
 				t.Fatal(filepath.Join(dir, err.Error()))
 			}
 			all = append(all, scenes...)
-			played = played + 1
+			played++
 			if !slices.ContainsFunc(scenes, func(c engine.Scene) bool { return c.Step > 0 }) {
 				t.Errorf("%s runs nothing: give it a preset or run command", file)
 			}

@@ -16,9 +16,10 @@ func matchesOlderReleaseOutput(s *engine.Scenario, b engine.Block, scene engine.
 		return false
 	}
 	today := engine.Replay(scene.Setup.Machine(), scene.Schedule[:scene.Step])
-	unpaired := today
-	sendsOnly := today // as in releases 0.5 and 0.4
-	unpaired.Steps, sendsOnly.Steps = slices.Clone(today.Steps), slices.Clone(today.Steps)
+	unpaired := today // as in release 0.5
+	unpaired.Steps = slices.Clone(today.Steps)
+	sendsOnly := today // as in release 0.4
+	sendsOnly.Steps = slices.Clone(today.Steps)
 	for n := 1; n <= today.Len(); n++ {
 		// Only a replay knows in which step a message was sent.
 		_, unpaired.Steps[n].Effects, _ = today.Machine.Step(today.Steps[n-1].State, today.Steps[n].Event)
@@ -44,7 +45,8 @@ func replaceStepDetails(s *engine.Scenario, output string, run, other engine.Tra
 		if !ok || start < 0 {
 			break
 		}
-		rest, done = before[:start], before[start:]+details(other, n)+done
+		rest = before[:start]
+		done = before[start:] + details(other, n) + done
 	}
 	return strings.TrimPrefix(rest+done, "\n")
 }

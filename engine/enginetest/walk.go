@@ -183,7 +183,8 @@ func (l *linter) checkChapter(c walk.Chapter) {
 	}
 	prompt := c.Before
 	if c.Move != nil {
-		turn, before = "move", before.withWordsOf(c.Move.Sentence)
+		turn = "move"
+		before = before.withWordsOf(c.Move.Sentence)
 		prompt.Text = c.Move.Text
 		l.checkNarration(prompt, before)
 		for _, d := range c.Move.Detours {

@@ -11,7 +11,9 @@ import (
 // lintWarnings describes what has no effect in a report and its folder.
 func lintWarnings(folder fs.FS, s *engine.Scenario) []string {
 	var warnings []string
-	_ = engine.Contain(func() { warnings = slices.Concat(s.Oversights(), untriedActionWarnings(s), eventKindWarnings(s)) }) // the other checks report a panic
+	_ = engine.Contain(func() { // the other checks report a panic
+		warnings = slices.Concat(s.Oversights(), untriedActionWarnings(s), eventKindWarnings(s))
+	})
 	for _, name := range unembeddedFiles(folder, s) {
 		warnings = append(warnings, "The program does not have "+name+": name it after //go:embed, and pass those files to kit.Report.")
 	}
@@ -34,7 +36,8 @@ func untriedActionWarnings(s *engine.Scenario) (warnings []string) {
 	for _, e := range s.Events() {
 		if !isSettled[e.Action] {
 			isSettled[e.Action] = true
-			warnings = append(warnings, "No named setup, preset or setup in mutants.txt has the action "+e.Action+": add one that has, so that a test tries it.")
+			const remedy = ": add one that has, so that a test tries it."
+			warnings = append(warnings, "No named setup, preset or setup in mutants.txt has the action "+e.Action+remedy)
 		}
 	}
 	return warnings

@@ -20,7 +20,8 @@ func Bind(q Question, v engine.View) (*Bound, error) {
 		if t == nil {
 			return nil, err
 		}
-		b.terms, b.Question = append(b.terms, t), append(b.Question, t.Condition)
+		b.terms = append(b.terms, t)
+		b.Question = append(b.Question, t.Condition)
 		b.places = append(b.places, t.cells...)
 	}
 	return b, nil
@@ -58,7 +59,8 @@ func bindCondition(c Condition, v engine.View) (*boundCondition, error) {
 		if f.tally {
 			return nil, newFault(nil, "%s is a counter. Counters are no part of a state, so no search can find one.", f.Key)
 		}
-		keys, t.cells = append(keys, f.Key), append(t.cells, f.CellPlace)
+		keys = append(keys, f.Key)
+		t.cells = append(t.cells, f.CellPlace)
 	}
 	switch {
 	case len(keys) == 0:

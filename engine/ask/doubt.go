@@ -95,7 +95,8 @@ func (v *valueSet) add(c engine.Cell) {
 // sortedValues returns the values and their words, both sorted.
 func (v *valueSet) sortedValues() (values, shown []string) {
 	for value, words := range v.shown.Range {
-		values, shown = append(values, value.(string)), append(shown, words.(string))
+		values = append(values, value.(string))
+		shown = append(shown, words.(string))
 	}
 	slices.Sort(values)
 	slices.Sort(shown)

@@ -17,7 +17,8 @@ func (b *Bound) Search(ctx context.Context, m engine.Machine, o explore.Options)
 	})
 	for i := range r.Answers {
 		a := &r.Answers[i]
-		a.Name, a.Title = "ask", b.Question.String()
+		a.Name = "ask"
+		a.Title = b.Question.String()
 		if r.Failure != nil || b.ValuesSeen() {
 			continue
 		}

@@ -87,9 +87,13 @@ func (a *auditor[S]) checkState(seen []observation) *Failure {
 			continue
 		}
 		for _, check := range a.space.checks {
-			if isMarked := check.fails(&a.state).Well() != check.usuallyHolds; check.mark != 0 && isMarked != (stateSummary(o.result)&check.mark != 0) {
+			holds := check.fails(&a.state).Well()
+			isMarked := holds != check.usuallyHolds
+			wasMarked := stateSummary(o.result)&check.mark != 0
+			if check.mark != 0 && isMarked != wasMarked {
 				name := a.space.machine.model.Properties[check.property].Name
-				return a.space.newFailure(n, a.space.machine.propertyName(check.property), name+impureText+"it now has another result in the same state"+impureAdvice)
+				cause := name + impureText + "it now has another result in the same state" + impureAdvice
+				return a.space.newFailure(n, a.space.machine.propertyName(check.property), cause)
 			}
 		}
 		for _, i := range a.space.candidateEvents(&a.state, a.candidates) {
@@ -211,11 +215,13 @@ func (s *space[S]) stateAt(n int) *S {
 // no events lead to that state any more, which can happen with an impure model.
 func (s *space[S]) newFailure(n int, what, cause string) *Failure {
 	f := &Failure{What: what, Number: n, Cause: cause}
-	for at, ok := n, true; at > 0; {
-		if at, _, ok = s.findParent(at); !ok {
+	for at := n; at > 0; {
+		parent, _, ok := s.findParent(at)
+		if !ok {
 			f.Number = -1
 			break
 		}
+		at = parent
 	}
 	return f
 }
@@ -285,7 +291,8 @@ func auditDraft(m Machine) {
 // searchFirstStates returns a space with the first n states of a breadth-first search, or fewer.
 func (c *compiled[S]) searchFirstStates(n int) Space {
 	space := c.Space(c.Start(), Limits{States: n})
-	for w, fits := space.Worker(), true; fits && space.Expanded() < space.Len(); {
+	w := space.Worker()
+	for fits := true; fits && space.Expanded() < space.Len(); {
 		w.Expand(space.Expanded(), min(space.Len(), space.Expanded()+batchSize))
 		_, fits = w.Commit()
 	}

@@ -70,7 +70,8 @@ func (p *claimParser) parseLine(line string) error {
 	mark := line
 	rest := ""
 	if i := strings.IndexFunc(line, unicode.IsSpace); i >= 0 {
-		mark, rest = line[:i], strings.TrimSpace(line[i:])
+		mark = line[:i]
+		rest = strings.TrimSpace(line[i:])
 	}
 	switch {
 	case mark == "#":
@@ -163,7 +164,10 @@ func (p *claimParser) beginClaim(line string) error {
 	}
 	p.seen[id] = true
 	p.claims = append(p.claims, Claim{ID: id, Heading: p.heading, Label: Label(label), Note: strings.TrimSuffix(note, ")")})
-	p.inClaim, p.firstLine, p.paragraphs, p.commands = true, p.line, 0, claimLines{}
+	p.inClaim = true
+	p.firstLine = p.line
+	p.paragraphs = 0
+	p.commands = claimLines{}
 	return nil
 }
 
@@ -205,8 +209,10 @@ func (p *claimParser) endClaim() error {
 	p.inClaim = false
 	c := &p.claims[len(p.claims)-1]
 	r := p.commands
-	c.Run, c.Ask = strings.Join(r.run, "; "), strings.Join(r.ask, "; ")
-	c.Expected, c.Counter = strings.Join(r.expected, "; "), strings.Join(r.counter, "; ")
+	c.Run = strings.Join(r.run, "; ")
+	c.Ask = strings.Join(r.ask, "; ")
+	c.Expected = strings.Join(r.expected, "; ")
+	c.Counter = strings.Join(r.counter, "; ")
 	whole := r.run != nil && r.ask != nil && r.expected != nil && r.counter != nil
 	switch {
 	case c.Text == "" || c.How == "":
@@ -273,14 +279,14 @@ func wrapParagraph(text string) string {
 	width := 0
 	for i, word := range strings.Fields(text) {
 		n := len([]rune(word))
-		switch {
-		case i == 0:
-		case width+1+n > maxWidth && !isLineMarker(word):
-			b.WriteString("\n")
-			width = 0
-		default:
-			b.WriteString(" ")
-			width++
+		if i > 0 {
+			if width+1+n > maxWidth && !isLineMarker(word) {
+				b.WriteString("\n")
+				width = 0
+			} else {
+				b.WriteString(" ")
+				width++
+			}
 		}
 		b.WriteString(word)
 		width += n

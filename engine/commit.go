@@ -11,7 +11,8 @@ func (w *worker[S]) Commit() (Totals, bool) {
 	if !w.allStatesFitLimits() {
 		w.recountTotals()
 	}
-	w.totals.Found, w.totals.Expanded = s.found.states.n, w.fitEnd
+	w.totals.Found = s.found.states.n
+	w.totals.Expanded = w.fitEnd
 	w.totals.Bytes = s.Bytes()
 	s.publishSnapshot()
 	s.expanded.Store(int64(w.fitEnd))
@@ -119,7 +120,9 @@ func (s *space[S]) hasRoomForEdges(count int) bool {
 		s.full = FullOfMemory
 		return false
 	}
-	return s.hasRoomForBytes(s.edges.bytesForElements(s.edges.sizeToAllocate(count)) + s.edgeStarts.bytesForElements(s.edgeStarts.sizeToAllocate(1)))
+	edges := s.edges.bytesForElements(s.edges.sizeToAllocate(count))
+	starts := s.edgeStarts.bytesForElements(s.edgeStarts.sizeToAllocate(1))
+	return s.hasRoomForBytes(edges + starts)
 }
 
 // hasRoomForBytes reports whether the space stays within its memory limit if it grows by the given

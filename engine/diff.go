@@ -75,8 +75,7 @@ func diffMembers(before, after View) []Change {
 	}
 	var all []Change
 	for _, c := range Diff(before, after) {
-		was := old[c.Key].Data
-		is := now[c.Key].Data
+		was, is := old[c.Key].Data, now[c.Key].Data
 		if was == nil || is == nil {
 			all = append(all, c)
 			continue

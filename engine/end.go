@@ -74,7 +74,9 @@ func (t Trace) Ended() Trace {
 		if !whole {
 			reason += ". " + finish.Says(first, last)
 		}
-		verdicts[i].Outcome, verdicts[i].Reason, broken = Broken, reason, true
+		verdicts[i].Outcome = Broken
+		verdicts[i].Reason = reason
+		broken = true
 	}
 	if broken {
 		t.Steps = slices.Clone(t.Steps)

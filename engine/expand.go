@@ -52,7 +52,8 @@ func (w *worker[S]) Judge(first, end int) Totals {
 	w.resetTotals()
 	defer w.repanicAsFailure()
 	for n := first; n < end; n++ {
-		w.current, w.parent = n, *w.space.found.states.at(n)
+		w.current = n
+		w.parent = *w.space.found.states.at(n)
 		w.checkProperties(n, &w.parent)
 	}
 	return w.totals
@@ -94,7 +95,11 @@ func (w *worker[S]) Expand(first, end int) {
 	w.rangeEnd = end
 	w.fitEnd = end
 	w.hasTurn = false
-	w.summaries, w.targets, w.deferred, w.deferredInfos, w.waiting = w.summaries[:0], w.targets[:0], w.deferred[:0], w.deferredInfos[:0], 0
+	w.summaries = w.summaries[:0]
+	w.targets = w.targets[:0]
+	w.deferred = w.deferred[:0]
+	w.deferredInfos = w.deferredInfos[:0]
+	w.waiting = 0
 	w.resetTotals()
 	w.refreshSnapshot()
 	defer w.repanicAsFailure()
@@ -207,7 +212,8 @@ func (w *worker[S]) prefetch(set *stateSet[S], infos []successorInfo) {
 	w.prefetchSum += set.index.prefetch(infos)
 	for i := range infos {
 		at, slot := set.index.findCandidate(set.index.firstSlot(infos[i].hash), infos[i].hash)
-		w.slots[i], w.numbers[i] = uint32(at), uint32(slot)
+		w.slots[i] = uint32(at)
+		w.numbers[i] = uint32(slot)
 	}
 	w.prefetchSum += set.states.prefetch(w.numbers[:len(infos)])
 }
@@ -237,7 +243,8 @@ func (w *worker[S]) skipKnownSuccessors(set *stateSet[S], states []S, infos []su
 func (w *worker[S]) deferSuccessor(state *S, info *successorInfo, at int) {
 	n, known := w.snapshot.find(state, info.hash, at)
 	if !known {
-		w.deferred, w.deferredInfos = append(w.deferred, *state), append(w.deferredInfos, *info)
+		w.deferred = append(w.deferred, *state)
+		w.deferredInfos = append(w.deferredInfos, *info)
 	} else if w.space.limits.Edges {
 		w.targets[info.edge] = uint32(n)
 	}

@@ -142,7 +142,19 @@ func (c *compiled[S]) propertyName(i int) string {
 
 // libraryPrefixes match the stack frames that [Failure.Where] skips. A model's mistake can cause a
 // panic there, but the mistake itself is further up the stack.
-var libraryPrefixes = []string{"panic(", "runtime.", "runtime/", "internal/", "fmt.", "reflect.", "slices.", "strconv.", "strings.", "interleave/engine.", "interleave/scenarios/kit"}
+var libraryPrefixes = []string{
+	"panic(",
+	"runtime.",
+	"runtime/",
+	"internal/",
+	"fmt.",
+	"reflect.",
+	"slices.",
+	"strconv.",
+	"strings.",
+	"interleave/engine.",
+	"interleave/scenarios/kit",
+}
 
 // callerPrefixes match the packages that call a model. If [Failure.Where] reaches one of them
 // first, the stack has no frame of the model.

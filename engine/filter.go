@@ -53,15 +53,24 @@ func (c *compiled[S]) sameSearch(m Machine) bool {
 	if !ok {
 		return false
 	}
-	x := &c.model
-	y := &other.model
+	x, y := &c.model, &other.model
 	sameEvent := func(a, b EventInfo) bool {
 		return a.Event == b.Event && a.Fair == b.Fair && (a.Absent == "") == (b.Absent == "")
 	}
 	sameRule := func(a, b Property[S]) bool {
-		return a.Name == b.Name && a.Title == b.Title && a.Kind == b.Kind && a.Again == b.Again && a.Unpromised == b.Unpromised && a.Inapplicable == b.Inapplicable
+		sameWords := a.Name == b.Name && a.Title == b.Title
+		sameKind := a.Kind == b.Kind && a.Again == b.Again
+		sameScope := a.Unpromised == b.Unpromised && a.Inapplicable == b.Inapplicable
+		return sameWords && sameKind && sameScope
 	}
-	return x.Parameters != nil && x.Init == y.Init && x.Before == y.Before &&
-		reflect.DeepEqual(x.Parameters, y.Parameters) && reflect.DeepEqual(x.Names, y.Names) &&
-		slices.EqualFunc(c.events, other.events, sameEvent) && slices.EqualFunc(x.Properties, y.Properties, sameRule)
+	if x.Parameters == nil {
+		return false // the model does not say what its rules read
+	}
+	if x.Init != y.Init || x.Before != y.Before {
+		return false
+	}
+	if !reflect.DeepEqual(x.Parameters, y.Parameters) || !reflect.DeepEqual(x.Names, y.Names) {
+		return false
+	}
+	return slices.EqualFunc(c.events, other.events, sameEvent) && slices.EqualFunc(x.Properties, y.Properties, sameRule)
 }

@@ -42,8 +42,9 @@ func (x *index) loadSlot(i int) uint64 { return atomic.LoadUint64(&x.slots[i]) }
 // processor's cache. sum has no meaning: the caller stores it to keep the reads from being optimized
 // away.
 func (x *index) prefetch(infos []successorInfo) (sum byte) {
+	// Local copies can stay in registers during the loop.
 	slots := x.slots
-	shift := x.shift & 63 // in registers
+	shift := x.shift & 63
 	for i := range infos {
 		sum += byte(atomic.LoadUint64(&slots[infos[i].hash>>shift]))
 	}

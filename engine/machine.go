@@ -159,7 +159,12 @@ func Compile[S comparable](m Model[S]) Machine {
 	if events > maxEvents {
 		panic(fmt.Sprintf("compile: %d events, and there may be %d", events, maxEvents))
 	}
-	c := &compiled[S]{model: m, events: make([]EventInfo, 0, events), steps: make([]boundAction[S], 0, events), byName: make(map[string]int, 2*events)}
+	c := &compiled[S]{
+		model:  m,
+		events: make([]EventInfo, 0, events),
+		steps:  make([]boundAction[S], 0, events),
+		byName: make(map[string]int, 2*events),
+	}
 	for i := range m.Actions {
 		a := &m.Actions[i]
 		if a.Unless == nil || a.Do == nil {
@@ -224,7 +229,8 @@ func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (mistake string) {
 			return fmt.Sprintf("two events are called %q, %s and %s: give one another Key or Name", name, c.events[other].Event, info.Event)
 		}
 	}
-	c.byName[string(info.Event)], c.byName[info.Code] = len(c.events), len(c.events)
+	c.byName[string(info.Event)] = len(c.events)
+	c.byName[info.Code] = len(c.events)
 	c.events = append(c.events, info)
 	c.steps = append(c.steps, boundAction[S]{a, at})
 	return ""

@@ -101,9 +101,11 @@ func (c *compiled[S]) sortMutations(seen map[Mutation]bool) []Mutation {
 
 func (c *compiled[S]) mutate(m Mutation, panics *atomic.Bool) Machine {
 	model := c.model
+	// The filter and the parameters describe the original model, so they are not valid for the mutated one.
 	model.Filter = Filter[S]{}
-	model.Parameters = nil // neither is valid for the mutated model
-	model.Actions, model.Properties = slices.Clone(model.Actions), slices.Clone(model.Properties)
+	model.Parameters = nil
+	model.Actions = slices.Clone(model.Actions)
+	model.Properties = slices.Clone(model.Properties)
 	leaves := appendLeafFields(reflect.TypeFor[S](), "", 0, isCollection, nil)
 	for i := range model.Actions {
 		a := &model.Actions[i]

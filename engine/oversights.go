@@ -59,7 +59,8 @@ func (c *compiled[S]) timelineOversights(actions, cells []string) (all []string)
 	}
 	for _, v := range declared.Values {
 		if !slices.Contains(cells, v.Key) {
-			all = append(all, fmt.Sprintf("Timeline.Values has the cell %q, and no component shows it: use one of %s.", v.Key, strings.Join(cells, ", ")))
+			const format = "Timeline.Values has the cell %q, and no component shows it: use one of %s."
+			all = append(all, fmt.Sprintf(format, v.Key, strings.Join(cells, ", ")))
 		}
 	}
 	if hasWindow := declared.Window != ""; hasWindow != (declared.InWindow != nil) || hasWindow && len(declared.Nodes) == 0 {

@@ -45,7 +45,8 @@ func (r Race) oversights(run Trace) (all []string) {
 	for i, e := range events {
 		if slices.ContainsFunc(r.First, e.isCalled) {
 			_, _, refusal := run.Machine.Step(run.Steps[r.Step-1].State, i)
-			canBegin, hasRival = canBegin || refusal == "", hasRival || e.isCalled(r.Rival)
+			canBegin = canBegin || refusal == ""
+			hasRival = hasRival || e.isCalled(r.Rival)
 		}
 	}
 	if !canBegin {

@@ -85,7 +85,8 @@ func variedSchedule(m Machine) (schedule Schedule) {
 
 func (in *runInspector) note(subject, format string, args ...any) {
 	if !slices.Contains(in.subjects, subject) {
-		in.subjects, in.found = append(in.subjects, subject), append(in.found, fmt.Sprintf(format, args...))
+		in.subjects = append(in.subjects, subject)
+		in.found = append(in.found, fmt.Sprintf(format, args...))
 	}
 }
 

@@ -24,7 +24,8 @@ func (t Trace) PageNext(n int) (can, cannot []Choice) {
 		for i := range choices {
 			c := &choices[i]
 			event, _ := t.Machine.Find(c.Event.Code)
-			c.Words, c.Event.Label = wordsForPage(t.Machine, t.Steps[n].State, event, c.Words), c.Event.PageLabel()
+			c.Words = wordsForPage(t.Machine, t.Steps[n].State, event, c.Words)
+			c.Event.Label = c.Event.PageLabel()
 		}
 	}
 	return can, cannot

@@ -98,13 +98,15 @@ func (c *compiled[S]) cellReader(places []CellPlace) func(State) []Cell {
 		panel := &c.model.Panels[p.Panel]
 		n := slices.IndexFunc(all, func(r panelCache[S]) bool { return r.panel == panel })
 		if n < 0 {
-			n, all = len(all), append(all, panelCache[S]{panel: panel, cells: map[S][]Cell{}})
+			n = len(all)
+			all = append(all, panelCache[S]{panel: panel, cells: map[S][]Cell{}})
 		}
 		p.Panel = 0
-		all[n].places, all[n].at = append(all[n].places, p), append(all[n].at, i)
+		all[n].places = append(all[n].places, p)
+		all[n].at = append(all[n].at, i)
 	}
 	cells := make([]Cell, len(places))
-	s := *new(S)
+	var s S
 	return func(state State) []Cell {
 		s = state.(S)
 		defer repanicWithName(func() string { return "the view" })

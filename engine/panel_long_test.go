@@ -26,7 +26,8 @@ func TestPanels(t *testing.T) {
 				m := setup.Machine()
 				whole := engine.Whole(m)
 				random := rand.New(rand.NewPCG(2, uint64(i)))
-				for at, steps := m.Start(), 0; steps < 40; steps++ {
+				at := m.Start()
+				for steps := range 40 {
 					if want, got := whole.View(at, nil), m.View(at, nil); !reflect.DeepEqual(want, got) {
 						t.Fatalf("%s, after %d steps (- all of the state, + what the panels read):\n%s", setup.Words(), steps, cmp.Diff(want, got))
 					}

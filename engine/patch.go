@@ -43,9 +43,10 @@ func (c *Call) Ran(key, format string, args ...any) { c.Values[key] = fmt.Sprint
 
 // Tested records that the condition of a line was evaluated, and returns its result.
 func (c *Call) Tested(key string, result bool) bool {
-	c.Values[key] = "no"
 	if result {
 		c.Values[key] = "yes"
+	} else {
+		c.Values[key] = "no"
 	}
 	return result
 }

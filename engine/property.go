@@ -89,7 +89,8 @@ func (p Property[S]) evaluate(s *S, names Names) Verdict {
 		v.Title += " (does not apply: " + p.Inapplicable + ")"
 	}
 	r := p.Fails(s)
-	v.Reason, v.Cells = r.Say(names), r.Cells(names)
+	v.Reason = r.Say(names)
+	v.Cells = r.Cells(names)
 	switch {
 	case p.Kind == KindAlways && r.Well():
 		v.Outcome = Holds
@@ -100,7 +101,8 @@ func (p Property[S]) evaluate(s *S, names Names) Verdict {
 	case p.Kind == KindReachable:
 		v.Outcome = NotReached
 	default:
-		v.Outcome, v.Never = Unknown, r.Never(names)
+		v.Outcome = Unknown
+		v.Never = r.Never(names)
 	}
 	return v
 }

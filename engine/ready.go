@@ -99,7 +99,8 @@ func (s *Scenario) prepare() error {
 		return err
 	}
 	r := &preparedData{byName: map[string]int{}, presets: map[string]parsedRun{}, choosable: s.Choosable(), positions: map[string]int{}}
-	s.ready, r.writers = r, sync.OnceValue(s.findWriters)
+	s.ready = r
+	r.writers = sync.OnceValue(s.findWriters)
 	for i, sw := range slices.Backward(r.choosable) { // backward, so that the first of two equal keys wins
 		r.positions[sw.Key] = i
 	}
@@ -118,7 +119,8 @@ func (s *Scenario) prepare() error {
 	}
 	r.events = m.Events()
 	for i, e := range r.events {
-		r.byName[e.Code], r.byName[string(e.Event)] = i, i
+		r.byName[e.Code] = i
+		r.byName[string(e.Event)] = i
 	}
 	err := errors.Join(s.parseSetups(), s.parsePresets())
 	r.isListed = err == nil
@@ -203,7 +205,8 @@ func (s *Scenario) parsePresets() error {
 		parsed, err := s.parseRun(p.Setup, p.Events)
 		switch {
 		case err == nil:
-			s.ready.presets[p.Name], kept = parsed, append(kept, p)
+			s.ready.presets[p.Name] = parsed
+			kept = append(kept, p)
 		case !s.Draft:
 			errs = append(errs, fmt.Errorf("%s, preset %s: %w", s.ID, p.Name, err))
 		default:
@@ -233,7 +236,8 @@ func (s *Scenario) parseRun(words, events string) (parsedRun, error) {
 
 // warnOfDroppedRun adds a warning that a preset or a challenge is left out because of err.
 func (s *Scenario) warnOfDroppedRun(what string, err error) {
-	s.Warnings = append(slices.Clip(s.Warnings), fmt.Sprintf("The %s is left out: %v. Give it the events of a run that check prints.", what, err))
+	warning := fmt.Sprintf("The %s is left out: %v. Give it the events of a run that check prints.", what, err)
+	s.Warnings = append(slices.Clip(s.Warnings), warning)
 }
 
 // StalePresets returns a message for each preset that no longer fits the model: one of its events
@@ -248,7 +252,8 @@ func (s *Scenario) StalePresets() []string {
 			return slices.ContainsFunc(step.Verdicts, func(v Verdict) bool { return v.Property == p.Headline && v.Defect() })
 		}
 		if n := slices.IndexFunc(run.Steps, func(step Step) bool { return !step.Happened() }); n >= 0 {
-			stale = append(stale, fmt.Sprintf("In the preset %s, step %d (%s) cannot happen: %s.", p.Name, n, run.Event(n).Code, run.Steps[n].Reason))
+			const format = "In the preset %s, step %d (%s) cannot happen: %s."
+			stale = append(stale, fmt.Sprintf(format, p.Name, n, run.Event(n).Code, run.Steps[n].Reason))
 		} else if p.IsReport() && p.Headline == "" {
 			stale = append(stale, "The preset report has no Headline: set it to the name of the property that the run violates.")
 		} else if p.IsReport() && !slices.ContainsFunc(run.Steps, breaks) {

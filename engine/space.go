@@ -197,7 +197,13 @@ func (c *compiled[S]) Space(start State, limits Limits) Space {
 	}
 	for i := range c.model.Properties {
 		if p := &c.model.Properties[i]; p.Kind != KindEventually || limits.Edges {
-			s.checks = append(s.checks, propertyCheck[S]{p.Fails, p.Kind != KindReachable, p.Kind != KindEventually, 1 << (firstMark + i), i})
+			s.checks = append(s.checks, propertyCheck[S]{
+				fails:        p.Fails,
+				usuallyHolds: p.Kind != KindReachable,
+				counted:      p.Kind != KindEventually,
+				mark:         1 << (firstMark + i),
+				property:     i,
+			})
 		}
 	}
 	first := start.(S)
@@ -228,7 +234,9 @@ func (s *space[S]) Expanded() int  { return int(s.expanded.Load()) }
 func (s *space[S]) Full() Fullness { return s.full }
 
 func (s *space[S]) Bytes() int64 {
-	return s.found.states.sizeInBytes() + s.parents.sizeInBytes() + s.edgeStarts.sizeInBytes() + s.edges.sizeInBytes() + s.found.index.sizeInBytes()
+	states := s.found.states.sizeInBytes() + s.parents.sizeInBytes()
+	edges := s.edgeStarts.sizeInBytes() + s.edges.sizeInBytes()
+	return states + edges + s.found.index.sizeInBytes()
 }
 
 func (s *space[S]) State(n int) State { return *s.found.states.at(n) }
@@ -243,7 +251,8 @@ func (s *space[S]) Find(state State) (int, bool) {
 func (s *space[S]) Parent(n int) (parent, event int) {
 	parent, event, ok := s.findParent(n)
 	if !ok {
-		panic(cmp.Or(s.audit(), &Failure{Number: -1, Cause: "an action" + impureText + "no event leads to a state from its parent any more" + impureAdvice}))
+		const cause = "an action" + impureText + "no event leads to a state from its parent any more" + impureAdvice
+		panic(cmp.Or(s.audit(), &Failure{Number: -1, Cause: cause}))
 	}
 	return parent, event
 }

@@ -36,7 +36,8 @@ func TestHashFollowsEquality(t *testing.T) {
 		clean.b = x.b
 		clean.f = x.f
 		for i, c := range x.c {
-			clean.c[i].d, clean.c[i].e = c.d, c.e
+			clean.c[i].d = c.d
+			clean.c[i].e = c.e
 		}
 		h := newHasher[gappy]()
 		if x != clean || h.hashState(&x) != h.hashState(&clean) {
@@ -263,7 +264,8 @@ func TestSpaceKeepsItsMemory(t *testing.T) {
 	for _, limit := range []int64{100_000, 300_000, 600_000} {
 		s := m.Space(m.Start(), Limits{Bytes: limit, Edges: true})
 		w := s.Worker()
-		for first, fits := 0, true; fits && first < s.Len(); {
+		fits := true
+		for first := 0; fits && first < s.Len(); {
 			end := s.Len()
 			w.Expand(first, end)
 			first = end

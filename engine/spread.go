@@ -34,7 +34,8 @@ func (s *space[S]) mostVariedField() (widest Spread) {
 			var word [8]byte // only the first word of a string or an interface, which is good enough
 			copy(word[:], stateBytes(states.at(int(int64(i) * int64(states.n) / int64(size))))[l.from:l.to])
 			if v := binary.LittleEndian.Uint64(word[:]); i == 0 || v != last {
-				values[v], last = true, v
+				values[v] = true
+				last = v
 			}
 		}
 		if n := len(values); n > widest.Values {

@@ -146,7 +146,9 @@ func (p *storyParser) parseCommand(line string) error {
 		return p.errorf("there is no command %s: %s", Quote(words[0]), describeStoryCommands())
 	}
 	p.block.Text = strings.TrimSuffix(strings.Join(p.text, "\n"), "\n")
-	p.block.Command, p.block.Args, p.block.Line = words[0], strings.Join(words[1:], " "), p.line
+	p.block.Command = words[0]
+	p.block.Args = strings.Join(words[1:], " ")
+	p.block.Line = p.line
 	p.story.Blocks = append(p.story.Blocks, p.block)
 	p.block = Block{}
 	p.text = nil

@@ -35,7 +35,8 @@ func (r *storyRunner) printDifferences(patterns []string) ([]string, error) {
 			if len(panels) == 1 {
 				continue
 			}
-			keys, texts = append(keys, row.Key), append(texts, describeRowDifference(panels, row))
+			keys = append(keys, row.Key)
+			texts = append(texts, describeRowDifference(panels, row))
 		}
 	}
 	lines, err := r.matchingLines("row", patterns, len(keys), func(i int) (string, string) { return keys[i], texts[i] })
@@ -174,7 +175,8 @@ func (r *storyRunner) printBlocked(args []string) ([]string, error) {
 	}
 	isOther := func(c Choice) bool { return len(args) > 0 && c.Event.Component != args[0] }
 	can, cannot := r.trace.Next(r.trace.Len())
-	can, cannot = slices.DeleteFunc(can, isOther), slices.DeleteFunc(cannot, isOther)
+	can = slices.DeleteFunc(can, isOther)
+	cannot = slices.DeleteFunc(cannot, isOther)
 	if len(args) > 0 && len(can)+len(cannot) == 0 {
 		return nil, fmt.Errorf("%s has no events of a component %s", r.scenario.ID, Quote(args[0]))
 	}

@@ -146,8 +146,7 @@ func (t Trace) findWhereRunsDiverge(before Trace) int {
 // at step n between t and the trace before, the same schedule in another setup. It skips derived
 // cells, which may differ although nothing else does.
 func (t Trace) linesComparingRunCells(n int, before Trace) []string {
-	was := before.View(n)
-	is := t.View(n)
+	was, is := before.View(n), t.View(n)
 	var lines []string
 	for _, c := range Diff(was, is) {
 		old, _ := was.Cell(c.Key)

@@ -155,8 +155,7 @@ func (c *compiled[S]) viewsOfChangedCells(before, after State) (was, is View, ok
 	if c.model.Changed == nil {
 		return View{}, View{}, false
 	}
-	from := before.(S)
-	to := after.(S)
+	from, to := before.(S), after.(S)
 	defer repanicWithName(func() string { return "the view" })
 	was, is = c.model.Changed(&from, &to)
 	return was, is, true

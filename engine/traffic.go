@@ -54,7 +54,8 @@ func (t Trace) Passages(n int) []Passage {
 		addMessages(int(transit.position))
 		if int(transit.copy.step) == n && transit.Phase != Sent && transit.Phase != Duplicated {
 			if i := slices.IndexFunc(all, func(p Passage) bool { return p.Phase == Sent && p.copy == transit.copy }); i >= 0 {
-				all[i].Phase, all[i].To = transit.Phase, transit.To
+				all[i].Phase = transit.Phase
+				all[i].To = transit.To
 				if transit.Phase == Received {
 					all[i].Phase = Delivered
 				}
@@ -94,13 +95,16 @@ func (t Trace) Flights() []Flight {
 	var all []Flight
 	waiting := map[copyID]int{}
 	for i, transit := range t.initialTransits() {
-		all, waiting[transit.copy] = append(all, Flight{Transit: transit}), i
+		all = append(all, Flight{Transit: transit})
+		waiting[transit.copy] = i
 	}
 	for n := range t.Steps {
 		for _, p := range t.Passages(n) {
 			f := Flight{p.Transit, p.Start, n}
 			if p.Phase == Sent || p.Phase == Duplicated {
-				f.Phase, f.End, waiting[p.copy] = Sent, 0, len(all)
+				f.Phase = Sent
+				f.End = 0
+				waiting[p.copy] = len(all)
 			} else if i, ok := waiting[p.copy]; ok {
 				all[i] = f
 				delete(waiting, p.copy)

@@ -103,7 +103,9 @@ func (t Trace) initialTransits() []Transit {
 	}
 	all := slices.Clone(m.messagesInFlight(t.Steps[first].State))
 	for i := range all {
-		all[i].Phase, all[i].Label, all[i].copy = Sent, cmp.Or(all[i].Label, all[i].Text), copyID{index: int32(i + 1)}
+		all[i].Phase = Sent
+		all[i].Label = cmp.Or(all[i].Label, all[i].Text)
+		all[i].copy = copyID{index: int32(i + 1)}
 	}
 	return all
 }
@@ -161,6 +163,8 @@ func (net network) applyTransit(t Transit, at copyID) Transit {
 		s = c.waiting[0]
 		c.waiting = c.waiting[1:]
 	}
-	t.copy, t.start, t.From = s.copy, s.start, cmp.Or(t.From, s.from)
+	t.copy = s.copy
+	t.start = s.start
+	t.From = cmp.Or(t.From, s.from)
 	return t
 }

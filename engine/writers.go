@@ -20,7 +20,8 @@ func (s *Scenario) findWriters() map[string]bool {
 		for _, step := range Replay(run.setup.Machine(), run.schedule).Steps {
 			for _, line := range step.Effects.Log {
 				if line.Level != Note {
-					writers[line.Component], kinds[kindOf[line.Component]] = true, true
+					writers[line.Component] = true
+					kinds[kindOf[line.Component]] = true
 				}
 			}
 		}

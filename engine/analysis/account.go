@@ -9,14 +9,14 @@ import (
 	"interleave/engine/compare"
 )
 
-// Account is everything that can be said about one run at the step shown: its status, outcomes and
-// landmarks, endings, outlook, missing patches and explanation. Pages, the terminal, JSON, exports
-// and walkthroughs all take their results from it.
+// Account answers all questions about one run at the step shown: whether it has failed, how it ends,
+// whether it can still fail, and why. Pages, the terminal, JSON, exports and walkthroughs all take
+// their results from it.
 //
 // Its methods ask the [Source] for the searches that they need, so an output pays only for what it
 // prints. It is not safe for concurrent use.
 type Account struct {
-	// At is the address of this run alone.
+	// At is the address of this run, without the second run of a comparison.
 	At address.Address
 	// Forecast has the outcome of each step, the tail and the landmarks. It is nil for an opened
 	// file, which has only a status.
@@ -88,7 +88,7 @@ func (a *Account) isOf(at address.Address) bool {
 	return slices.Equal(a.At.Schedule, at.Schedule)
 }
 
-// predict returns the source's forecast of a run, for the audience of these accounts.
+// predict returns the source's forecast of a run, judged and worded for the audience of these accounts.
 func (c *accountCache) predict(setup engine.Setup, schedule engine.Schedule) *Forecast {
 	return c.source.Predict(setup, schedule).forAudience(c.audience)
 }
@@ -123,7 +123,7 @@ func (a *Account) IsPending() bool { return a.isPending }
 // account must have a forecast.
 func (a *Account) shownStep() int { return min(a.At.Step+a.At.Tail, a.Forecast.Trace.Len()) }
 
-// Run returns the run's own steps, with their status and violations.
+// Run returns the steps of the address's schedule, without the tail, with their status and violations.
 func (a *Account) Run() *Run {
 	if a.run == nil {
 		a.run = ReplayWith(a.source.Replay, a.At)
@@ -137,8 +137,9 @@ func (a *Account) Run() *Run {
 	return a.run
 }
 
-// Under returns the account of the same run and step under another setup. If the reader has stepped
-// into the tail of a preset, the result is as many steps into the other setup's own tail.
+// Under returns the account of the same run and step under another setup. Each setup has its own tail.
+// So if the reader has gone three steps past the end of a preset, the result is three steps into the
+// other setup's tail.
 func (a *Account) Under(setup engine.Setup) *Account {
 	if setup == a.At.Setup {
 		return a
@@ -173,7 +174,7 @@ func (a *Account) WithoutTail() address.Address {
 		return at
 	}
 	cut := at.At(own).Dropped().At(min(own, at.Step))
-	cut.Look.Ending = cut.Preset == "" // it stays a carried preset
+	cut.Look.Ending = cut.Preset == "" // an address that names no preset needs this mark for findOrigin to recognize one
 	return cut
 }
 

@@ -7,18 +7,19 @@ import (
 	"interleave/engine/address"
 )
 
-// The outlook of an [Account] names the nearest failure that its own search has found. Two versions are searched
-// separately, so their outlooks can differ even if the versions have the same failures. This file chooses what a box
-// announces instead. Each box replays the counterexamples of the other boxes. It adopts a counterexample if it has
-// none, or if its own is a longer way to the same failure. A box also prefers the reported bug to an unrelated
-// failure.
+// The outlook of an [Account] names the nearest failure that its own search has found. Each version is searched
+// separately, so one box could say "can fail" and the next "not fully searched", although the same events fail in
+// both. This file chooses what a box announces instead. Each box replays the counterexamples of the other boxes.
+// It adopts a counterexample if it has none, or if its own is a longer way to the same failure. A box also prefers
+// the reported bug to an unrelated failure.
 
 // preferReportsHarm returns the outlook of the step shown. The nearest failure may be an unrelated problem that hides
 // the report's bug. In that case it searches again without the properties that this failure violates, and prefers a
 // counterexample of the report's bug, even if that is longer.
 func (a *Account) preferReportsHarm() *Outlook {
 	o := a.Outlook()
-	if !(ranking{}).outranks(a.rankOutlook(o)) {
+	var best ranking // the zero ranking is the report's bug at its most severe
+	if !best.outranks(a.rankOutlook(o)) {
 		return o
 	}
 	f := a.Forecast
@@ -69,7 +70,7 @@ func (a *Account) tryWay(o *Outlook, events engine.Schedule) *Outlook {
 	other := f.harmPossibleOutlook(step, path, o.seen)
 	known := a.rankOutlook(o)
 	found := a.rankOutlook(other)
-	if f.isSameRisk(other.Rule, o.Rule) && !o.IsStuck { // only then does a reader compare their lengths
+	if f.isSameRisk(other.Rule, o.Rule) && !o.IsStuck { // lengths are comparable only for the same failure
 		known.distance, found.distance = len(o.Way), len(other.Way)
 	}
 	if o.Harm == HarmUnknown || found.outranks(known) {
@@ -78,7 +79,7 @@ func (a *Account) tryWay(o *Outlook, events engine.Schedule) *Outlook {
 	return o
 }
 
-// exchangeWays replays the counterexample of each box in the versions of the other boxes. See tryWay.
+// exchangeWays replays the counterexample of each box in the versions of the other boxes, which may adopt it. See tryWay.
 func (g *Guide) exchangeWays() {
 	for i := range g.Boxes {
 		for _, other := range g.Boxes {
@@ -99,8 +100,13 @@ func (a *Account) outlookAsEnding(o *Outlook) Ending {
 		c.WaitsFor = f.finalWait().words
 	}
 	return Ending{
-		Outcome: f.End, Rejected: a.At.Setup.Rejected(),
-		Outlook: o, Sign: o.Sign, Text: o.Text, IsPending: o.IsPending, Conclusion: c,
+		Outcome:    f.End,
+		Rejected:   a.At.Setup.Rejected(),
+		Outlook:    o,
+		Sign:       o.Sign,
+		Text:       o.Text,
+		IsPending:  o.IsPending,
+		Conclusion: c,
 	}
 }
 

@@ -7,18 +7,18 @@ type audience struct {
 	wording  *wording // how it is said
 }
 
-// criteria are the rules of judgement that go beyond a model's properties. The zero value has none of
-// them, and judges by the properties alone.
+// criteria are the ways in which pages judge a run beyond the model's properties. With the zero value,
+// only the properties count.
 type criteria struct {
 	// allowsWaits excuses a run that makes no progress only until the reader ends a fault, for example
 	// until a paused thread is resumed. See wait.go.
 	allowsWaits bool
-	// reportsStalls tells of a node that is stuck although no property says so. See stall.go.
+	// reportsStalls mentions a node that is stuck although no property is violated. See stall.go.
 	reportsStalls bool
-	// comparesData announces convergence when the data in the diagram agrees, and not already when the
-	// model's own comparison does. See convergence.go.
+	// comparesData announces convergence only once the data in the diagram agrees. The model's own
+	// comparison may agree earlier. See convergence.go.
 	comparesData bool
-	// sharesLargerSearch searches every box as far as the unpatched box needed. See largersearch.go.
+	// sharesLargerSearch gives every version as large a search as the unpatched one needed. See largersearch.go.
 	sharesLargerSearch bool
 }
 

@@ -22,7 +22,7 @@ func (f *Forecast) haltedAt(step int) condition {
 	}
 }
 
-// endsAlive reports whether the tail is complete, and leaves a system that has not halted.
+// endsAlive reports whether the tail ends at rest or in a loop, in a system that has not halted.
 func (f *Forecast) endsAlive() bool { return f.isTailComplete() && !f.haltedAt(f.Trace.Len()).holds }
 
 // limitsAfter follows a move and its tail. spent tells whether, in any of those states, an event is refused only
@@ -39,16 +39,17 @@ func (d *declarations) limitsAfter(w *walker, from move) (spent, halted conditio
 	return spent, d.halt(path[len(path)-1].state)
 }
 
-// A refundable state counts the faults of its run, as the state of package cluster does. Refund returns the state
-// with those faults available again, and names their bounds.
+// A refundable state counts the faults of its run, as the state of package cluster does. Refund returns the same
+// state as if those faults had not been counted, so that they can happen again. It also names their bounds.
 type refundable interface {
 	Refund() (state engine.State, bounds string)
 }
 
-// boundsBehindSafety is for a node after which no failure is possible. It tells whether that may be true only because
-// of the model's bounds. If the scenario declares Spent, or the state is not refundable, it asks boundsSpentAhead.
-// Otherwise it makes the run's faults available again and repeats the search. The bounds matter unless that search
-// also rules out a failure.
+// boundsBehindSafety tells whether a node from which nothing can fail may be safe only because of the model's
+// bounds. For example, the bug needs a crash, and the run has used up the one crash that the model allows.
+//
+// If the scenario declares Spent, or the state is not refundable, it asks boundsSpentAhead. Otherwise it makes the
+// run's faults available again and repeats the search. The bounds matter unless that search also rules out a failure.
 func (s *search) boundsBehindSafety(f *Forecast, safe node, wantsWidest bool) condition {
 	counted, ok := safe.state.(refundable)
 	if !ok || f.declared.Spent != nil {

@@ -6,12 +6,13 @@ import "cmp"
 type Conclusion struct {
 	Kind   ConclusionKind
 	Caveat Caveat
-	Detail string // the model's words for the caveat, or else for the failure or what happens instead
-	Steps  int    // until a possible violation of an invariant, or -1 for liveness; or the infeasible step
+	Detail string // the model's words for the caveat; without a caveat, for the failure or the good end
+	Steps  int    // the steps to a possible failure (-1 for liveness), or the number of the infeasible step
 
-	// Achieved says what happens instead of the unpatched failure, in a run that stops at a bound.
+	// Achieved is for a run that stops at a bound of the model. It says what happens there instead of the unpatched
+	// run's failure.
 	Achieved string
-	// WaitsFor names what a run without a failure needs from the reader, on pages: "om2 to restart".
+	// WaitsFor names the event for which a run without a failure waits, such as "om2 to restart". Only pages set it.
 	WaitsFor string
 
 	IsOtherProblem bool // the failure has nothing to do with the report's bug
@@ -28,14 +29,14 @@ type ConclusionKind int8
 // The kinds of conclusion. The zero value says nothing.
 const (
 	SearchPending    ConclusionKind = iota + 1
-	RunFails                        // in its own steps, or inevitably after them
-	TailFails                       // another interleaving may not
-	TailCutShort                    // before it rests or loops
-	RunAvoidsBug                    // which the same run shows in another version
-	RunPasses                       // without showing a fix
+	RunFails                        // the run fails in its own steps, or must fail after them
+	TailFails                       // the tail fails, but another interleaving may not
+	TailCutShort                    // the tail was cut before it came to rest or looped
+	RunAvoidsBug                    // the run passes, and the same run shows the bug in another version
+	RunPasses                       // the run passes, which does not show that the bug is fixed
 	CanFail                         // some interleaving from the step fails
-	CannotFail                      // none does
-	SearchIncomplete                // neither has been shown
+	CannotFail                      // no interleaving from the step fails
+	SearchIncomplete                // the search has found no failure, but has not ruled one out
 )
 
 // Caveat says why [RunPasses] or [CannotFail] gets no ✓.
@@ -43,17 +44,17 @@ type Caveat int8
 
 // The caveats. The zero value is none.
 const (
-	LatentDefect    Caveat = iota + 1 // it remains at the end of the tail
-	InfeasibleStep                    // no version can take it
+	LatentDefect    Caveat = iota + 1 // a latent defect remains at the end of the tail
+	InfeasibleStep                    // the run has a step that no version can take
 	BoundReached                      // a bound of the model refuses an event
-	SetupTooSmall                     // the same, and not even the unpatched version can fail in this setup
-	VersionRejected                   // by the report
-	HaltedNow                         // at the step
-	HaltsInTheEnd                     // at the end of the tail
-	Stalls                            // a node does at the end of the tail, or else can: see [engine.Ending.Stalled]
+	SetupTooSmall                     // like BoundReached, and not even the unpatched version can fail in this setup
+	VersionRejected                   // the report rejects this version
+	HaltedNow                         // the system has halted at the step shown
+	HaltsInTheEnd                     // the system has halted at the end of the tail
+	Stalls                            // a node stalls at the end of the tail, or can stall: see [engine.Ending.Stalled]
 )
 
-// A ranking holds what makes one violation more worth naming than another.
+// A ranking decides which of several violations a page names. See outranks.
 type ranking struct {
 	isOtherProblem bool
 	severity       int // the lowest is the worst

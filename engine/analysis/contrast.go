@@ -14,8 +14,8 @@ import (
 // A failure is a property about data, answers or progress that a run or its tail violates.
 type failure struct {
 	Rule  string
-	Nodes []string // the components whose cells show it, in the scenario's order
-	Step  int      // the first that violates it
+	Nodes []string // the components whose cells show the violation, in the scenario's order
+	Step  int      // the first step that violates the property
 }
 
 // failures returns all failures of the run and its tail, the most serious first.
@@ -55,7 +55,7 @@ func (f *Forecast) failureOf(rule string) (failure, bool) {
 	return found, found.Step >= 0
 }
 
-// nodesBeyond returns the nodes of x that other lacks.
+// nodesBeyond returns the nodes that have the failure x but not the failure other.
 func (x failure) nodesBeyond(other failure) []string {
 	return slices.DeleteFunc(slices.Clone(x.Nodes), func(node string) bool { return slices.Contains(other.Nodes, node) })
 }
@@ -79,7 +79,9 @@ type contrast struct {
 type wordedFailure struct {
 	failure
 	engine.Synopsis
-	IsPartial bool // the other run violates the property too, but not on these nodes; Failure speaks of all
+	// IsPartial means that the other run violates the property too, but not on Nodes. The text in Failure still
+	// describes all nodes of this run.
+	IsPartial bool
 }
 
 // Contrast compares the run with the same run unpatched. It returns the zero value if a is itself the unpatched run.

@@ -9,7 +9,7 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// Bounds of the search for decided steps, in states.
+// Bounds of the search that finds the steps from which a failure is inevitable. All but maxRules count states.
 const (
 	maxStepStates        = 10_000  // for one step
 	maxRunStates         = 100_000 // for all steps of a run, from the last one back
@@ -36,7 +36,7 @@ func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 	return searched, nil
 }
 
-// searchSteps is Search without the twin. Its result is incomplete if ctx has ended.
+// searchSteps is like Search, but ignores f.twin. Its result is incomplete if ctx has ended.
 func (f *Forecast) searchSteps(ctx context.Context) *Forecast {
 	searched := *f
 	searched.steps = slices.Clone(f.steps)
@@ -53,7 +53,7 @@ func (f *Forecast) searchSteps(ctx context.Context) *Forecast {
 	return &searched
 }
 
-// markDecidedSteps marks each step from which every order of fair events does harm, and sets
+// markDecidedSteps marks each step from which every order of fair events fails, and sets
 // Marks.Decided. It works backwards, because a step needs no search if a fair event leads from it
 // to a safe step.
 func (f *Forecast) markDecidedSteps(s *search) {
@@ -84,9 +84,9 @@ type decision struct {
 	mayBeEarlier bool // the search of the previous step reached its bound
 }
 
-// findRuleDecidingSteps records in f.decisions, for each broken rule that does harm, the step from
-// which every order of fair events breaks it. Each rule needs its own search, because a step may be
-// decided by a different rule.
+// findRuleDecidingSteps fills f.decisions. For each property whose violation is a failure of this
+// run, it finds the step from which every order of fair events violates that property. Each property
+// needs its own search: if A is inevitable from step 5, B may still be avoidable until step 9.
 func (f *Forecast) findRuleDecidingSteps(ctx context.Context) {
 	f.decisions = map[int]decision{}
 	for i, r := range f.roles {
@@ -133,16 +133,16 @@ type node struct {
 type visit struct {
 	fate      fate
 	liveIndex int    // its index in search.live, while its fate is unknown
-	mustBreak uint64 // if it is doomed: the rules that every order breaks with its first harm
+	mustBreak uint64 // if it is doomed: the properties that the first failure of every order violates
 }
 
 // component is a strongly connected set of live nodes.
 type component struct {
 	first     int    // the index of its first node in search.live
 	entry     int    // the event that led to that node
-	waiting   []int  // fair events that are enabled in all its nodes, but label none of its edges
-	unmet     uint64 // progress rules that none of its nodes meets
-	mustBreak uint64 // rules that are broken on every path out of it found so far
+	waiting   []int  // fair events that are enabled in all its nodes but never taken in it, so that they would starve
+	unmet     uint64 // liveness properties that none of its nodes meets
+	mustBreak uint64 // properties that are violated on every path out of it found so far
 }
 
 // search looks for an order of fair events without a failure. Such an order leads to a strongly connected component
@@ -157,7 +157,7 @@ type search struct {
 	maxStates int
 
 	visits                    map[node]visit
-	live                      []node // visited, and in a component that is not complete
+	live                      []node // the visited nodes whose component is still being explored
 	components                []component
 	statesLeft, statesVisited int
 }
@@ -165,7 +165,7 @@ type search struct {
 // ruleMasks holds sets of rules by their role, with bit i for rule i.
 type ruleMasks struct {
 	causes, harmful, progress uint64
-	once                      uint64 // the progress rules that have to be met only once
+	once                      uint64 // the liveness properties that have to be met only once
 }
 
 func (d *declarations) ruleMasks() (s ruleMasks) {
@@ -185,8 +185,8 @@ func (d *declarations) ruleMasks() (s ruleMasks) {
 	return s
 }
 
-// metRulesPerStep returns a bit mask for each step: the eventually-rules that need to be met only
-// once, and have been met at or before that step.
+// metRulesPerStep returns a bit mask for each step. It has the liveness properties that need to be met
+// only once, and have been met at or before that step.
 func (s ruleMasks) metRulesPerStep(steps []engine.Step) []uint64 {
 	all := make([]uint64, len(steps))
 	met := uint64(0)
@@ -332,9 +332,9 @@ func (s *search) mergeCycle(liveIndex, event int) *component {
 	return c
 }
 
-// isFairAndHarmless reports whether a run can stay in c for ever without starving a fair event or
-// missing an eventually-rule. A missed rule is excused if n, a node of c, has used up a budget of
-// the model, such as its number of commands, or only waits for the end of a fault.
+// isFairAndHarmless reports whether a run can stay in c forever without starving a fair event or
+// violating a liveness property. An unmet property is excused if n, a node of c, has reached a bound
+// of the model, such as its number of commands, or only waits for the end of a fault.
 func (s *search) isFairAndHarmless(c *component, n node) bool {
 	return len(c.waiting) == 0 && (c.unmet == 0 || s.isExcused(n.state))
 }

@@ -20,8 +20,8 @@ type declarations struct {
 	roles    []ruleRole       // in the same order
 
 	audience
-	// excusesWaits says that the steps were judged with onlyWaits. That is so if the criteria allow waits,
-	// and this run has one.
+	// excusesWaits says that an unmet liveness property is no failure while the run only waits for a fault to end:
+	// see onlyWaits. It is set if the criteria allow waits and this run has such a fault.
 	excusesWaits bool
 }
 
@@ -49,6 +49,7 @@ type condition struct {
 	words string
 }
 
+// stated converts the result of a callback to a condition: any text means that the fact holds.
 func stated(words string) condition { return condition{words != "", words} }
 
 // halt tells whether a fault or a bound has halted the system in a state.
@@ -70,7 +71,8 @@ func widerBounds(a, b condition) condition {
 	return a
 }
 
-// blockingBound tells whether a bound keeps a state from making progress. It lets a panic through.
+// blockingBound tells whether a bound of the model keeps a state from making progress. Unlike halt and
+// spentBounds, it does not recover from a panic of the model.
 func (d *declarations) blockingBound(s engine.State) condition {
 	if d.declared.UsedUp == nil {
 		return condition{}
@@ -86,24 +88,25 @@ func (d *declarations) benignDifference(at engine.Moment) condition {
 	return stated(callDeclared(d.declared.RightlyDiffers, at))
 }
 
-// isSameRisk reports whether two rules declare the same risk, so that a reader cannot tell them apart.
+// isSameRisk reports whether two properties describe their risk in the same words, such as "a read can be stale".
+// A reader cannot tell such properties apart.
 func (d *declarations) isSameRisk(a, b string) bool { return d.describeRisk(a) == d.describeRisk(b) }
 
-// isOtherInstance reports whether two failures violate the same property but have different descriptions. coming is a
-// failure that lies ahead of its moment, and done is a failure that has happened.
+// isOtherInstance reports whether two failures violate the same property but have different descriptions, as when
+// they are on different nodes. coming is a failure that will follow its step, and done is one that has happened.
 func (d *declarations) isOtherInstance(coming, done engine.Moment) bool {
 	coming.Step = coming.Harm
 	return coming.Rule == done.Rule && d.describeViolation(coming) != d.describeViolation(done)
 }
 
-// A ruleRole says what breaking a rule means for the outcome.
+// A ruleRole says what the violation of a property means for the outcome.
 type ruleRole int8
 
 const (
-	ignored  ruleRole = iota // nobody promises it, or it only has to be reachable
-	cause                    // breaking it is a defect that harms nobody yet
-	harmful                  // breaking it is harm, in any state
-	progress                 // it is harm if the run comes to rest or loops without meeting it
+	ignored  ruleRole = iota // the version does not promise the property, or it only has to be reachable
+	cause                    // a violation is a latent defect, which harms nobody yet
+	harmful                  // an invariant: a violation in any state is a failure
+	progress                 // a liveness property: the run fails if it rests or loops without meeting it
 )
 
 func (d *declarations) classifyRule(v engine.Verdict) ruleRole {

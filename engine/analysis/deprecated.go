@@ -87,8 +87,8 @@ const (
 	OfDefect   Topic = "Defect"
 )
 
-// Verdict is like [Account.Judge], but also gives the endings if the run only waits for the reader in some box,
-// as when a node is down.
+// Verdict is like [Account.Judge], but also gives the endings if, in some version, the run waits for an event that
+// the reader must choose, such as the restart of a node.
 //
 // Deprecated: Use [Account.Judge].
 func (a *Account) Verdict(asksEnding bool) *Guide {

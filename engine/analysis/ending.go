@@ -16,10 +16,10 @@ type Ending struct {
 	Sign      Sign
 	Text      string // without a full stop
 	IsPending bool   // a search may still change the outcome or the sign
-	MissesBug bool   // the run ends well, but does not show the bug in the baseline either
-	Step      int    // the step of the harm that Text names, or 0
-	Limit     string // the preset of the known limit that explains a patched run's harm, or ""
-	Fitting   string // for an unfit run, the preset that is nearest to its settings, or ""
+	MissesBug bool   // the run ends well, but the version that it is compared with does not fail either
+	Step      int    // the step of the failure that Text names, or 0
+	Limit     string // the preset that shows a patched run's failure as a known limitation, or ""
+	Fitting   string // for an infeasible run, the preset with the closest settings, or ""
 	Rejected  string // why the report rejects a version of the setup, or ""
 	// Outlook is set if Sign and Text were taken from it. They then describe the step shown.
 	Outlook    *Outlook
@@ -190,7 +190,7 @@ func (f *Forecast) severityAt(step int) int {
 	return slices.IndexFunc(f.declared.Rules, func(r engine.RuleEnding) bool { return r.Name == rule })
 }
 
-// lastHarmStep returns the worst step of the latest harm of the run and its tail, or -1.
+// lastHarmStep returns the most severe step of the last failure in the run and its tail, or -1.
 func (f *Forecast) lastHarmStep() int {
 	if f.Marks.Harm < 0 {
 		return -1
@@ -198,16 +198,17 @@ func (f *Forecast) lastHarmStep() int {
 	return f.worstHarmStep(f.steps[f.Trace.Len()].harm, f.Trace.Len())
 }
 
-// endingRule returns the rule of the harm that the ending names, or "".
+// endingRule returns the property whose violation the ending names, or "".
 func (f *Forecast) endingRule() string { return f.momentAt(0, f.endingStep()).Rule }
 
-// isRuleDecided reports whether every order breaks the named rule if the run is left alone.
+// isRuleDecided reports whether every order of fair events after the run's own steps violates the named property.
 func (f *Forecast) isRuleDecided(rule string) bool {
 	i := f.ruleIndex(rule)
 	if f.steps[f.Own].mustBreak&(1<<i) != 0 {
 		return true
 	}
-	d, ok := f.decisions[i] // the search for this rule alone, which also sees past another rule's harm
+	// The search for this property alone goes on after another property has failed, so it may know more.
+	d, ok := f.decisions[i]
 	return ok && d.step <= f.Own && f.At(d.step) == Decided
 }
 
@@ -218,7 +219,7 @@ func (f *Forecast) endsBadly() bool {
 	return f.End == Harm || f.End == Healed || keepsOwnDefect
 }
 
-// mayEndBadly is like endsBadly, but also counts harm in the tail that another order might avoid.
+// mayEndBadly is like endsBadly, but also counts a failure in the tail that another order might avoid.
 func (f *Forecast) mayEndBadly() bool { return f.endsBadly() || f.End == Open }
 
 // NamedEnding is an ending, labelled with the versions under which the run ends that way.

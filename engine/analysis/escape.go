@@ -14,11 +14,12 @@ const maxDetours = 400
 // maxPostponed is the greatest length of a detour that postpones an action.
 const maxPostponed = 100
 
-// Escape is an order that ends without harm. The zero value means that none is known.
+// Escape is a variation of a failing run that does not fail: it shares the run's first steps, and then takes
+// other events. The zero value means that none is known.
 type Escape struct {
 	From     int             // the last step that it shares with the run
 	Schedule engine.Schedule // the whole order, from the initial state
-	EndsWell bool            // it also leaves no rule about a cause broken, and no budget cuts it short
+	EndsWell bool            // it also leaves no latent defect, and no bound of the model cuts it short
 }
 
 // detour is a few events that are taken in place of the deciding step.
@@ -28,7 +29,7 @@ type detour struct {
 	moves   []move // moves[0] is the last step shared with the run
 }
 
-// decidingStep returns the step after which the first harm could not be avoided, or -1.
+// decidingStep returns the step after which the first failure was inevitable, or -1.
 func (f *Forecast) decidingStep() int {
 	if f.Marks.Decided >= 0 {
 		return f.Marks.Decided
@@ -36,8 +37,8 @@ func (f *Forecast) decidingStep() int {
 	return f.Marks.Harm
 }
 
-// findEscape returns an order of events without harm, or the zero value. It prefers one that also
-// ends well, even if that has to branch off earlier, before the first dormant step.
+// findEscape returns an order of events without a failure, or the zero value. It prefers an order that
+// also leaves no latent defect, even if that has to branch off earlier, before the defect arises.
 func (f *Forecast) findEscape(s *search) Escape {
 	deciding := f.decidingStep()
 	if e := f.escapeByReplacingStep(s, deciding, true); e.Schedule != nil {

@@ -24,7 +24,7 @@ type Explanation struct {
 	Patched *Account
 
 	tellsRemainingHarm bool // the last line says what goes wrong with the patch
-	patchCures         bool // the step at which Patched acts keeps a rule that breaks as shipped
+	patchCures         bool // the patch prevents the violation that is explained: see isCuredByPatch
 }
 
 // Topic says what a [Point] is about. It is also its heading.
@@ -84,7 +84,7 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 	if patched := a.UnderRole(engine.SetupPatched); patched != nil {
 		text := patched.describePatch(e)
 		e.tellsRemainingHarm = of == patched
-		if own == f.Own && of != patched { // with the patch, a way to harm is not the way of that version
+		if own == f.Own && of != patched { // a counterexample is specific to its version, so it says nothing about the patch
 			left, goesWrong := patched.Forecast.describeWhatPatchLeaves(e)
 			text = strings.TrimSpace(text + " " + left)
 			e.tellsRemainingHarm = goesWrong
@@ -105,7 +105,7 @@ func (a *Account) isCuredByPatch(e Explanation, patched *Account) bool {
 		return false
 	}
 	if a != shipped && a != patched {
-		return false // that step is found by comparison with the unpatched version, and says nothing about a third
+		return false // the step at which the patch acts is found against the unpatched version, not against a third one
 	}
 	return shipped.Forecast.breaks(e.Rule) && !patched.Forecast.breaks(e.Rule)
 }
@@ -154,7 +154,7 @@ func (a *Account) explainReport() Explanation {
 		why = report.Why(report.RuleAt(max(report.Marks.Harm, 0)))
 	}
 	impact := a.At.Scenario.Impact
-	if impact != "" { // it is written to follow the title
+	if impact != "" { // the impact is written as the sentence after the title
 		impact = sentences.Title(a.At.Scenario.Title) + " " + impact
 	}
 	points := []Point{
@@ -174,7 +174,7 @@ func (a *Account) explainReport() Explanation {
 // has chosen.
 func (f *Forecast) harmPoint(e Explanation, own int) Point {
 	at := "at"
-	if f.roles[f.ruleIndex(e.Rule)] == progress { // that step only shows it, as the last one
+	if f.roles[f.ruleIndex(e.Rule)] == progress { // it fails over many steps, and HarmStep is only the last of them
 		at = "by"
 	}
 	switch {
@@ -287,8 +287,8 @@ func unsaidSentences(text, said string) (added string) {
 	return added
 }
 
-// EscapeLink returns the address of an order without harm, at the step where it leaves the run, and
-// false if none is known.
+// EscapeLink returns the address of [Forecast.Escape], a variation of the run that does not fail. It opens at
+// the first step that differs from the run. The result is false if no such variation is known.
 func (a *Account) EscapeLink() (address.Address, bool) {
 	e := a.ensureDecidedSteps().Forecast.Escape
 	if e.Schedule == nil {

@@ -34,7 +34,7 @@ func (f *Forecast) Flags() []Flag {
 	all := []Flag{{FlagActs, f.Marks.Acts, fmt.Sprintf(f.wording.flagActs, f.actingVersion), f.describeActs()}}
 	if step := f.firstHarmDecision(); step >= 0 {
 		at := f.comingHarmMoment(step)
-		if at.Rule != f.brokenHarmRule(f.Marks.Harm) { // left alone, another harm comes first
+		if at.Rule != f.brokenHarmRule(f.Marks.Harm) { // the tail from this step would fail by another property first
 			at = f.momentAt(step, f.Marks.Harm)
 		}
 		label := f.wording.flagDecided
@@ -54,7 +54,7 @@ func (f *Forecast) Flags() []Flag {
 	}
 	switch step := f.healingStep(); {
 	case step >= 0 && f.ruleDeclaration(f.brokenHarmRule(f.steps[step].harm)).IsAnswer:
-		if !f.replicasAgreeAt(f.steps[step].harm) { // or else only the answer was wrong
+		if !f.replicasAgreeAt(f.steps[step].harm) { // if they agreed, only the answer was wrong, and no data had to recover
 			all = append(all, Flag{FlagHealed, step, f.wording.flagDataRight, f.describeHealing(step)})
 		}
 	case step >= 0:
@@ -108,7 +108,8 @@ func (f *Forecast) firstHarmDecision() int {
 	}
 	done := f.momentAt(f.Marks.Harm, f.Marks.Harm)
 	alone := f.comingHarmMoment(d.step)
-	if alone.Rule != done.Rule && f.roles[f.ruleIndex(done.Rule)] == harmful { // left alone, another harm comes first
+	if alone.Rule != done.Rule && f.roles[f.ruleIndex(done.Rule)] == harmful {
+		// The tail from d.step would fail by another property first, so look for this property in that tail.
 		if later := f.forecastLeftAloneFrom(d.step); later.breaks(done.Rule) {
 			alone = later.ruleMoment(done.Rule)
 		}
@@ -117,8 +118,8 @@ func (f *Forecast) firstHarmDecision() int {
 		return -1
 	}
 	for n := d.step + 1; n <= min(f.Own, f.Marks.Harm-1) && f.roles[f.ruleIndex(done.Rule)] == progress; n++ {
-		if !f.Trace.Event(n).Fair && f.isOtherInstance(f.comingHarmMoment(n), done) { // for a while, another node was doomed
-			return -1
+		if !f.Trace.Event(n).Fair && f.isOtherInstance(f.comingHarmMoment(n), done) {
+			return -1 // after this event, a different failure was inevitable for a while
 		}
 	}
 	return d.step

@@ -10,7 +10,8 @@ import (
 	"interleave/engine/compare"
 )
 
-// Guide is what a page says about the future of one run, and where its Next leads.
+// Guide is the verdict that a page shows: one box for each version, such as "Unpatched: ✕ stale read". It also
+// has the events that the page's Next button follows.
 type Guide struct {
 	// Boxes has the unpatched version, the patch, and then the run's own versions if they are neither. Without
 	// a patch there is one box. [Account.Guide] and [Account.GuideToEndings] have at most two.
@@ -30,8 +31,8 @@ type Guide struct {
 type Box struct {
 	Ending
 	Setup   engine.Setup
-	Of      *Account        // nil if the model fails
-	Failure *engine.Failure // how it fails
+	Of      *Account        // the run in this version; nil if the model panics
+	Failure *engine.Failure // that panic, or nil
 }
 
 // Judge returns the verdict that pages print. It asks the same question of each version, and gives each answer a
@@ -67,7 +68,8 @@ func (b Box) ownOutlook() Ending {
 		if f.finalWait().holds && !isOwnWait { // the search has also tried the events that end the wait
 			halted = halts{}
 		}
-		if o.Conclusion.Caveat == SetupTooSmall && a.isUnpatchedProven() { // that version then has no such caveat
+		if o.Conclusion.Caveat == SetupTooSmall && a.isUnpatchedProven() {
+			// The unpatched box then shows no such caveat, so this box should not either.
 			proof.isSetupSafe = true
 		}
 		o = a.safeOutlook(&proof, halted)
@@ -117,7 +119,8 @@ func (a *Account) newGuide(setups []engine.Setup, givesEndings bool) (g *Guide, 
 	return g, isOpen
 }
 
-// fill answers the guide's question in each box, and returns g.
+// fill gives each box its ending or its outlook, as g.GivesEndings says, and returns g. If isOpen is set and the
+// boxes do not give endings, they all say "Looking ahead…".
 func (g *Guide) fill(isOpen bool, ending func(*Account) Ending) *Guide {
 	answer := func(a *Account) Ending {
 		switch {
@@ -146,7 +149,7 @@ func (g *Guide) fill(isOpen bool, ending func(*Account) Ending) *Guide {
 	return g
 }
 
-// announceWays settles which counterexample each box announces, and which one Next follows.
+// announceWays chooses the counterexample that each box announces, and the one that Next follows.
 func (g *Guide) announceWays() {
 	g.exchangeWays()
 	if g.of.shownStep() == g.of.Forecast.Own {
@@ -277,8 +280,8 @@ func (b Box) describeRiskBeside(e Explanation) string {
 	return fmt.Sprintf(sayOtherRemains, risk) + unsaidSentences(why.Cause, e.Cause)
 }
 
-// explainBoxes returns the explanation of the first harm that a box names, beginning with the box of
-// the run's own versions. It returns false if no box names one.
+// explainBoxes explains the first failure that a box names. It tries the box of the run's own versions
+// first. It returns false if no box names a failure.
 func (g *Guide) explainBoxes() (Explanation, bool) {
 	others := slices.DeleteFunc(slices.Clone(g.Boxes), func(b Box) bool { return b.Setup == g.of.At.Setup })
 	for _, b := range slices.Insert(others, 0, g.ownBox()) {
@@ -295,19 +298,20 @@ func (g *Guide) explainBoxes() (Explanation, bool) {
 			}
 			e = way.explainRun("", b.Of.shownStep())
 			if way != g.Way {
-				e.Patched = nil // its step would not be one of the timeline
+				e.Patched = nil // the patch would act in a run that the timeline does not show
 			}
 			f := b.Of.Forecast
 			tailFails := f.End == Open && f.endingStep() >= 0
 			wayLeavesTail := !isPrefix(way.At.Schedule, f.Schedule)
 			if tailFails && wayLeavesTail && e.HarmStep >= 0 {
 				alone := f.describeViolation(f.momentAt(f.endingStep(), f.endingStep()))
-				e.Lines[1].Text += " " + fmt.Sprintf(f.wording.aloneToo, alone) // or else the way would seem to be the only danger
+				// Without this sentence, the reader would think that only the counterexample fails.
+				e.Lines[1].Text += " " + fmt.Sprintf(f.wording.aloneToo, alone)
 			}
 		}
 		if b.Of != g.of {
 			e.Version = versionName(b.Setup)
-			if e.Patched == b.Of { // the version shown is the cure, and not the patch
+			if e.Patched == b.Of { // here the patched run is the one that fails, so it cannot be offered as the fix
 				e.Patched = nil
 			}
 		}
@@ -316,7 +320,7 @@ func (g *Guide) explainBoxes() (Explanation, bool) {
 	return Explanation{}, false
 }
 
-// harmRule returns the rule of the harm that the box names, or "".
+// harmRule returns the property whose violation the box names, or "".
 func (b Box) harmRule() string {
 	switch {
 	case b.Of == nil || b.IsPending:
@@ -327,10 +331,10 @@ func (b Box) harmRule() string {
 	return b.Of.Forecast.endingRule()
 }
 
-// Label returns what an event decides after the step shown, for its button.
+// Label returns the label for the button of an event after the step shown, or 0 for none.
 //
-// The outlook has a label for each event that does, decides or prevents its harm. A page can show those labels
-// only if the reader knows which harm is meant, so the box of the run's own versions must name the same harm.
+// The outlook has a label for each event that causes its failure, makes it inevitable or prevents it. The reader
+// must know which failure is meant, so the box of the run's own versions must name the same failure.
 func (g *Guide) Label(e engine.Event) Label {
 	f := g.of.Forecast
 	step := g.of.shownStep()
@@ -365,8 +369,8 @@ func (g *Guide) Label(e engine.Event) Label {
 	return label
 }
 
-// isOtherProblemAfter reports whether an event after a step would do harm that has nothing to do with
-// the report's bug.
+// isOtherProblemAfter reports whether an event after a step would cause a failure that has nothing to do
+// with the report's bug.
 func (f *Forecast) isOtherProblemAfter(step int, e engine.Event) bool {
 	if f.declared.IsOtherProblem == nil {
 		return false

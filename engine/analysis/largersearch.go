@@ -20,8 +20,8 @@ func (g *Guide) shareLargerSearch() {
 	g.announceWays()
 }
 
-// largerOutlook is like [Account.Outlook], but includes the last search in any version. The account does not keep
-// the result, so its own outlook does not depend on whether a page has asked first.
+// largerOutlook is like [Account.Outlook], but includes the last and largest search even if the version is not the
+// unpatched one. The result is not cached, so Outlook returns the same before and after this call.
 func (a *Account) largerOutlook() *Outlook {
 	o := a.findOutlook(true)
 	a.isPending = a.isPending || o.IsPending

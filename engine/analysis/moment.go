@@ -21,7 +21,7 @@ func (f *Forecast) brokenCauseRule(step int) string {
 }
 
 // momentAt returns step as an [engine.Moment], the argument of the scenario's text functions. harm
-// is the step of the harm to describe, whose broken rule becomes the moment's Rule, or -1.
+// is the step of the failure to describe, or -1. The property violated there becomes the moment's Rule.
 func (f *Forecast) momentAt(step, harm int) engine.Moment {
 	at := engine.Moment{Trace: f.Trace, Step: step, Harm: harm, Acts: f.Marks.Acts}
 	if harm >= 0 {
@@ -37,8 +37,8 @@ func (f *Forecast) ruleMoment(rule string) engine.Moment {
 	return engine.Moment{Trace: f.Trace, Step: step, Rule: rule, Harm: step, Acts: f.Marks.Acts}
 }
 
-// dormantMoment returns step as an [engine.Moment], the argument of the scenario's text functions.
-// Its Rule is a rule that is broken there and marks a cause of harm, or "".
+// dormantMoment is like momentAt, for a latent defect. The moment's Rule is the property of a latent
+// defect at that step, or "".
 func (f *Forecast) dormantMoment(step int) engine.Moment {
 	at := f.momentAt(step, -1)
 	at.Rule = f.brokenCauseRule(step)
@@ -68,8 +68,8 @@ func (f *Forecast) ActsLine() string {
 	return f.actsLine
 }
 
-// describeRefusal returns a clause on a step whose event this version prevents, as a patch in a guard does. It is
-// what the model says happens instead, or else names the node and the event.
+// describeRefusal returns a clause for a step whose event this version prevents, for example with a new guard. It
+// uses the model's words for what happens instead. Without those it says "“EVENT” cannot happen on NODE".
 func (f *Forecast) describeRefusal(step int) string {
 	if instead := callDeclared(f.declared.Instead, f.momentAt(step, -1)); instead != "" {
 		return instead

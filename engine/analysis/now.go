@@ -37,7 +37,8 @@ func (f *Forecast) Now(step int) string {
 		return cmp.Or(f.describeDecision(step), f.describeDefect(step))
 	case outcome == Unfit:
 		return f.describeHarmlessStep(step)
-	case outcome == Harm && !f.doesHarm(step) && f.ruleDeclaration(f.brokenHarmRule(step)).IsAnswer: // that answer is past
+	case outcome == Harm && !f.doesHarm(step) && f.ruleDeclaration(f.brokenHarmRule(step)).IsAnswer:
+		// The wrong answer was given at an earlier step.
 		return f.describePastHarm(step)
 	case outcome == Well && step == f.Marks.Acts && step < f.Trace.Len():
 		return f.describeActs()
@@ -45,7 +46,7 @@ func (f *Forecast) Now(step int) string {
 	return f.Line(step)
 }
 
-// Line returns sentences on where a step stands. For a [Decided] step they name the harm that will
+// Line returns the sentences that describe the state at a step. For a [Decided] step they name the harm that will
 // follow. For a [Well] step it returns "", unless the system has halted, the replicas differ
 // harmlessly, or the run ends there in a loop of faults or at a limit of the model.
 func (f *Forecast) Line(step int) string {
@@ -66,7 +67,7 @@ func (f *Forecast) Line(step int) string {
 	return f.describeHarmlessStep(step)
 }
 
-// describeHealing returns sentences on what went wrong before a step at which the data is right again.
+// describeHealing returns sentences on the earlier failure, for a step at which the system has recovered.
 func (f *Forecast) describeHealing(step int) string {
 	recovery := f.wording.dataRight
 	if f.declared.IsRestored == nil { // nothing has checked the data
@@ -129,7 +130,7 @@ func (f *Forecast) describeDecision(step int) string {
 	return ""
 }
 
-// describeDefect returns a sentence on the rule about a cause that is broken at a step, or "".
+// describeDefect returns a sentence on the latent defect at a step, or "" if there is none.
 func (f *Forecast) describeDefect(step int) string {
 	if at := f.dormantMoment(step); at.Rule != "" {
 		return sentences.Sentence(f.describeViolation(at))
@@ -151,8 +152,8 @@ func (f *Forecast) describeThreat(at engine.Moment, isCertain bool) string {
 	return fmt.Sprintf(sayLeftAlone+".", threat)
 }
 
-// comingHarmMoment returns step, from which harm is unavoidable, as an [engine.Moment] whose Harm
-// and Rule name the harm that follows if the system is left alone. Harm is -1 if none is found.
+// comingHarmMoment returns a [Decided] step as an [engine.Moment]. Its Harm and Rule name the failure that
+// follows if the system is left alone from that step. Harm is -1 if none is found.
 func (f *Forecast) comingHarmMoment(step int) engine.Moment {
 	leftAlone := f
 	n := step
@@ -160,7 +161,7 @@ func (f *Forecast) comingHarmMoment(step int) engine.Moment {
 	for n < f.Trace.Len() && f.At(n) == Decided && needsNoReader(n+1) {
 		n++
 	}
-	if f.At(n) != Harm { // an event from outside comes first
+	if f.At(n) != Harm { // the run itself continues with an event that is not fair, such as a fault
 		leftAlone = f.forecastLeftAloneFrom(step)
 		for n = step; n < leftAlone.Trace.Len() && leftAlone.At(n) != Harm; {
 			n++
@@ -172,13 +173,14 @@ func (f *Forecast) comingHarmMoment(step int) engine.Moment {
 	return leftAlone.momentAt(step, n)
 }
 
-// describeActs returns a sentence on what the version that acts does at Marks.Acts, or "".
+// describeActs returns a sentence such as "With the patch, om2 waits." for the step Marks.Acts, or "".
 func (f *Forecast) describeActs() string {
 	if f.actsLine == "" {
 		return ""
 	}
 	line := f.ActsLine()
-	if !isPatched(f.Setup) && strings.Contains(line, "where it would") { // the box beside it has the patch
+	if !isPatched(f.Setup) && strings.Contains(line, "where it would") {
+		// "would" must not seem to refer to the patch in the next box.
 		line += " " + f.wording.unpatched(f.Setup.Scenario())
 	}
 	return fmt.Sprintf(sayActs, f.actingVersion, line)

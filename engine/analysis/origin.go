@@ -14,7 +14,7 @@ type origin struct {
 	preset string
 	length int // the number of the run's steps up to the preset's last event
 
-	// These are set only if a switch has inserted events into the preset.
+	// These are set only if switching versions has inserted events into the preset: see package carry.
 	steps []int        // the run's number for each step of the preset
 	setup engine.Setup // the preset's versions, with the run's settings
 }
@@ -29,8 +29,9 @@ func (a *Account) Preset() (name string, lastStep int) {
 	return a.origin.preset, a.origin.length
 }
 
-// findOrigin returns the preset that an address names, or from which it was carried. Only a run that a page has
-// arranged can be a carried preset: a reader who repeats a preset by hand has made their own run.
+// findOrigin returns the preset that an address names. Failing that, it looks for a preset into which a switch of
+// versions has inserted events. It does so only for addresses that a page has marked with Look.Ending: a reader
+// who repeats a preset by hand has made their own run.
 func (c *accountCache) findOrigin(at address.Address) (best origin) {
 	if _, events, err := at.Scenario.Preset(at.Preset); err == nil && isPrefix(events, at.Schedule) {
 		return origin{preset: at.Preset, length: len(events)}
@@ -57,7 +58,8 @@ func (c *accountCache) findOrigin(at address.Address) (best origin) {
 	return best
 }
 
-// skipsInserted reports whether the preset's own versions skip all events that a schedule has between the preset's.
+// skipsInserted reports whether the preset's own versions skip every event that schedule has inserted into the
+// preset. If so, they still go through the same states as in the preset.
 func (c *accountCache) skipsInserted(o origin, schedule engine.Schedule) bool {
 	return resultOrZero(func() bool {
 		trace := c.source.Replay(o.setup, schedule[:o.length])

@@ -14,13 +14,13 @@ type Outcome string
 
 // The outcomes, spelled as in JSON. Where several apply to a step, the first one counts.
 const (
-	Harm    Outcome = "harm"    // a rule about data, answers or progress is broken, or was, and nothing has put it right
-	Decided Outcome = "decided" // left alone, every order of events does harm; never an ending
-	Healed  Outcome = "healed"  // harm was done, and the data is right again
-	Dormant Outcome = "dormant" // a rule that describes a cause is broken, and nobody is harmed
-	Unfit   Outcome = "unfit"   // nothing is broken, and no version can take one of the steps so far
-	Well    Outcome = "well"    // no rule is broken, and harm is not known to be certain
-	Open    Outcome = "open"    // only the tail does harm, and another order may not; never a step
+	Harm    Outcome = "harm"    // the run has failed, and has not recovered
+	Decided Outcome = "decided" // a failure is inevitable if the system is left alone; only for a step, never for an ending
+	Healed  Outcome = "healed"  // the run has failed, and the data is right again
+	Dormant Outcome = "dormant" // there is a latent defect, but no failure
+	Unfit   Outcome = "unfit"   // nothing is violated, but no version can take one of the steps so far
+	Well    Outcome = "well"    // nothing is violated, and no failure is known to be inevitable
+	Open    Outcome = "open"    // the tail fails, but another order may not; only for an ending, never for a step
 )
 
 // Sign is the symbol shown with a step or an ending.
@@ -30,28 +30,28 @@ type Sign string
 const (
 	NoSign  Sign = ""
 	Good    Sign = "✓" // a search or a replay has shown that it ends well
-	Bad     Sign = "✕" // harm is done or decided
-	Warning Sign = "▲" // a defect is there, or harm is possible
+	Bad     Sign = "✕" // a failure has happened or is inevitable
+	Warning Sign = "▲" // there is a latent defect, or a failure is possible
 )
 
 // Landmarks are the key steps of a run and its tail. A field is -1 if there is no such step.
 type Landmarks struct {
-	Decided int // the first of the decided steps directly before Harm
-	Dormant int // the first that breaks a rule about a cause
-	Harm    int // the first harm
-	Healed  int // the first at which the data is right again
-	Acts    int // the first at which this version behaves differently from shipped
-	Agree   int // from here to the end the replicas agree again
-	Unfit   int // the first that no version can take
+	Decided int // the step from which the first failure is inevitable
+	Dormant int // the first step with a latent defect
+	Harm    int // the first step that fails
+	Healed  int // the first step at which the data is right again
+	Acts    int // the first step at which this version behaves differently from the unpatched one
+	Agree   int // the step from which the replicas agree again until the end
+	Unfit   int // the first step that no version can take
 }
 
 // Forecast is a run with its tail: what happens after its last step if the system is left alone.
 // It depends only on the setup and the schedule. Callers must not modify it.
 type Forecast struct {
 	Setup    engine.Setup
-	Trace    engine.Trace    // the own steps, then the tail; a missed progress rule is broken at its last step
+	Trace    engine.Trace    // the own steps, then the tail; an unmet liveness property is violated at the last step
 	Schedule engine.Schedule // the events of Trace
-	Own      int             // the number of own steps
+	Own      int             // the number of the run's own steps, before the tail
 	Stop     Stop            // why the tail ends
 	End      Outcome         // while IsPending, Open may still turn into Harm or Healed
 	Marks    Landmarks
@@ -63,36 +63,36 @@ type Forecast struct {
 	steps     []stepState
 	loopStart int    // the first step of the final loop if Stop is InLoop and the trace has all of it, or 0
 	usedUp    string // the name of the budget, if Stop is OutOfBudget
-	actsLine  string // what this version does at Marks.Acts
+	actsLine  string // what the run waits for at its end, such as "om2 to resume": see findAwaited
 	awaited   string // see findAwaited
 	// exemptions has the violations that pages do not count: see promise.go.
 	exemptions []exemption
 	// twin is the same run for the other audience, if the two judge it differently: see released_twin.go.
 	twin *Forecast
-	// actingVersion names the version that does it: "the patch", or a title in quotes.
+	// actingVersion names the version that takes effect at Marks.Acts: "the patch", or a title in quotes.
 	actingVersion string
-	// decisions maps the index of each broken rule that does harm to its deciding step. Search sets
-	// it.
+	// decisions has, for each property whose violation is a failure of this run, the step from which that
+	// violation was inevitable. Its keys are indexes into rules. Search sets it.
 	decisions map[int]decision
 	// compareReplicas computes its result once for all copies of the forecast.
 	compareReplicas func() *replicas.Run
 }
 
-// fate says whether harm can be avoided from a step, if only fair events follow.
+// fate says whether a failure can be avoided from a step, if only fair events follow.
 type fate int8
 
 const (
 	unknown fate = iota
-	safe         // some order does no further harm
-	doomed       // every order does harm
+	safe         // some order has no further failure
+	doomed       // every order fails
 )
 
 // A stepState is what a forecast knows about one step.
 type stepState struct {
 	outcome   Outcome
 	fate      fate
-	harm      int    // the step that began the latest harm, or -1
-	mustBreak uint64 // if it is doomed: the rules that every order breaks with its first harm
+	harm      int    // the step at which the latest failure began, or -1
+	mustBreak uint64 // if it is doomed: the properties that the first failure of every order violates
 }
 
 // Predict replays a schedule and its tail, and judges each step as far as that needs no search. It
@@ -110,7 +110,8 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 	return f
 }
 
-// complete adds the comparisons with other versions and the end to a new forecast, and returns it.
+// complete finishes a new forecast, and returns it. It compares the run with other versions, compares the
+// replicas, and sets End and IsPending.
 func (f *Forecast) complete(replay Replayer) *Forecast {
 	f.awaited = resultOrZero(func() string { return f.findAwaited(replay) })
 	f.markImpossibleInEveryVersion(replay)
@@ -262,9 +263,9 @@ func setIfUnset(mark *int, step int) {
 	}
 }
 
-// isDataRestored reports whether the data is right again at the given step, after the harm at the
-// step numbered harm. Unless the scenario has its own test, that is so when no rule about harm is
-// broken (hasHarm is false).
+// isDataRestored reports whether the system has recovered at step from the failure that began at the
+// step harm. The scenario may have its own test for that. Otherwise the system has recovered once
+// nothing but latent defects is violated, that is, when hasHarm is false.
 func (f *Forecast) isDataRestored(step, harm int, hasHarm bool) bool {
 	if f.declared.IsRestored == nil {
 		return !hasHarm

@@ -26,22 +26,22 @@ type Outlook struct {
 	IsPending bool // the source has declined the search, so Harm is still unknown
 	Sign      Sign
 	Text      string          // without a full stop; empty if harm is done
-	Failure   *engine.Failure // set if a failure of the model ended the search, or else to [Account.Failure]
-	// Spent names the budget of the model, such as "crashes", on which it rests that harm is
-	// impossible. It is "" if the version is safe in the whole setup.
+	Failure   *engine.Failure // the panic of the model that ended the search, or else [Account.Failure]
+	// Spent names a bound of the model, such as "crashes", if harm may be impossible only because the run
+	// has reached that bound. It is "" if the version is safe in the whole setup.
 	Spent      string
 	Conclusion Conclusion // what Text says
 
 	// If harm is possible:
-	Way        engine.Schedule // from the step up to the harm
+	Way        engine.Schedule // the counterexample, from the step shown up to the failure
 	Rule       string          // the rule that Way breaks
 	IsShortest bool            // a search has shown that no way is shorter
-	IsStuck    bool            // the harm is a missed progress rule
+	IsStuck    bool            // the failure is an unmet liveness property
 	// Labels has the next events that affect whether harm follows. It may be nil.
 	Labels map[engine.Event]Label
 
-	seen  *Sighting // the search behind an outlook that has or lacks a way
-	proof *Sighting // the search that has ruled harm out, or nil
+	seen  *Sighting // the search, if it has found a counterexample or was incomplete
+	proof *Sighting // the search, if it has ruled a failure out
 }
 
 // After says whether a failure is still possible if e is the next event, as far as the outlook's search has seen. It
@@ -58,15 +58,15 @@ func (o *Outlook) After(e engine.Event) Prospect {
 	return cmp.Or(o.seen.after[e], HarmUnknown)
 }
 
-// Label says what an event decides. The zero value says nothing.
+// Label says how a possible next event affects the failure. The zero value says nothing.
 type Label int8
 
 // The labels.
 const (
-	DoesHarm     Label = iota + 1 // the step that it leads to is harm
-	DecidesHarm                   // left alone after it, every order does harm
-	PreventsHarm                  // no order does harm after it, and not just for lack of a budget
-	EndsWell                      // the same, and the tail then ends well
+	DoesHarm     Label = iota + 1 // the event causes the failure at once
+	DecidesHarm                   // after the event, the failure is inevitable if the system is left alone
+	PreventsHarm                  // after the event, no order fails, and not merely because of a bound of the model
+	EndsWell                      // like PreventsHarm, and the tail then ends well
 	BeginsWay                     // the first event of Outlook.Way, if it has no other label
 )
 
@@ -98,7 +98,7 @@ func (a *Account) withModelFailure(o *Outlook) *Outlook {
 	return o
 }
 
-// findOutlook asks for the search of the step shown. isLarger gives any version the last search.
+// findOutlook asks the source to search from the step shown. isLarger asks for the final, larger search in any version.
 func (a *Account) findOutlook(isLarger bool) *Outlook {
 	step := a.shownStep()
 	if a.Forecast.steps[step].harm >= 0 {
@@ -173,7 +173,7 @@ func (a *Account) replayWay(way harmPath) harmPath {
 	return way
 }
 
-// A harmPath is a run from a step to harm.
+// A harmPath is a counterexample: the events from a step to a failure, and the property that fails.
 type harmPath struct {
 	events         engine.Schedule // nil: there is none
 	rule           int
@@ -205,7 +205,7 @@ func (f *Forecast) pathBetween(step, harm int) harmPath {
 // left alone there.
 func (f *Forecast) tailPathToHarm(step int) harmPath {
 	alone := f.forecastLeftAloneFrom(step)
-	if alone.loopStart > 0 { // the harm may come with the next round
+	if alone.loopStart > 0 { // the failure may come only in the next round of the loop
 		again := slices.Concat(alone.Schedule, alone.Schedule[alone.loopStart-1:])
 		alone = newForecast(f.Setup, engine.Replay(f.Trace.Machine, again), again, f.excusesWaits)
 	}
@@ -230,8 +230,8 @@ func (f *Forecast) failureWithFullPath(failure engine.Failure, step int) *engine
 // halts says whether the system has halted at the step shown, and at the end of the tail.
 type halts struct{ now, end condition }
 
-// safeOutlook returns the [HarmImpossible] outlook of the step shown. It has ✓ only if the run ends
-// well, and is not safe merely because a budget runs out.
+// safeOutlook returns the [HarmImpossible] outlook of the step shown, with the first caveat that applies. It has ✓
+// only if there is no caveat and the run ends well.
 func (a *Account) safeOutlook(seen *Sighting, halted halts) *Outlook {
 	f := a.Forecast
 	step := a.shownStep()
@@ -259,7 +259,7 @@ func (a *Account) safeOutlook(seen *Sighting, halted halts) *Outlook {
 	case step >= f.Own && f.finalStall().holds:
 		c.Caveat = Stalls
 		c.Detail = f.finalStall().words
-	case now.holds && end.holds && spent.holds: // as in a version that is not safe, which has halted just the same
+	case now.holds && end.holds && spent.holds: // name the bound, as the box of an unsafe version that has halted here does
 		c.Caveat = BoundReached
 		c.Detail = spent.words
 	case now.holds && end.holds:
@@ -285,8 +285,8 @@ func (a *Account) safeOutlook(seen *Sighting, halted halts) *Outlook {
 	return o.worded(c)
 }
 
-// harmPossibleOutlook returns the [HarmPossible] outlook of step, from which path leads to harm.
-// seen says what the next events do about that harm.
+// harmPossibleOutlook returns the [HarmPossible] outlook of step, with path as its counterexample. seen
+// supplies the labels of the next events.
 func (f *Forecast) harmPossibleOutlook(step int, path harmPath, seen *Sighting) *Outlook {
 	o := &Outlook{Harm: HarmPossible, Sign: Warning, Way: path.events, IsShortest: path.isShortest, Labels: seen.labels, seen: seen}
 	var rule engine.Verdict
@@ -311,7 +311,7 @@ func labelFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[eng
 	all := map[engine.Event]Label{}
 	maps.Copy(all, labels)
 	if len(way) == 1 {
-		all[way[0]] = DoesHarm // also if it closes a loop, which the state alone does not show
+		all[way[0]] = DoesHarm // even if the search gave no label: it cannot see from a state that the event closes a loop
 	} else if all[way[0]] == 0 {
 		all[way[0]] = BeginsWay
 	}

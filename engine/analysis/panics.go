@@ -21,7 +21,7 @@ func (a *Account) Failure() *engine.Failure {
 	return nil
 }
 
-// A panicLog holds the first panic of a scenario's declarations. All copies of a forecast share it.
+// A panicLog holds the first panic in a function of a scenario's [engine.Ending]. All copies of a forecast share it.
 type panicLog struct {
 	scenario string
 	first    atomic.Pointer[engine.Failure]
@@ -29,7 +29,7 @@ type panicLog struct {
 
 func (d *declarations) hasPanicked() bool { return d.panics != nil && d.panics.first.Load() != nil }
 
-// recordAndRepanic must be deferred around a call of the named declaration.
+// recordAndRepanic records a panic of the named function, and lets it continue. The caller must defer it.
 func (l *panicLog) recordAndRepanic(name string) {
 	if f := engine.Failed(recover()); f != nil {
 		f.What = cmp.Or(f.What, name)

@@ -8,8 +8,8 @@ import (
 	"interleave/engine/sentences"
 )
 
-// All that this package says about a run, by the place that says it. Each %s stands for a model's
-// own words from its [engine.Ending], or for the title of a rule or a version.
+// This file has the texts about a run, grouped by the part of the page that shows them. Each %s stands for
+// a model's own words from its [engine.Ending], or for the title of a property or a version.
 
 // The headline: what has just happened?
 const saySkipped = "Skipped: %s (%s)"
@@ -61,17 +61,17 @@ type wording struct {
 	everyOrder, ruleHolds, ruleCanBreak, ruleBreaks, harmless string
 
 	holdsAgain string // stands in for dataRight if the model has no test of its data
-	noElection string // why a tail rests without a leader, or "" to say only that it rests
+	noElection string // says that the tail has stopped for lack of an election; if "", the usual sentence is used
 
 	// namesOtherProblems describes a failure that is not the report's bug by the model's synopsis, and
 	// not by the invariant's own words, which would suggest that it is.
 	namesOtherProblems bool
 	// namesRefusedEvents says which event a version prevents, in place of "this step cannot happen".
 	namesRefusedEvents bool
-	// rewordsGoodEnds lets answer.txt correct the model's clause on a good ending, which JSON must keep.
+	// rewordsGoodEnds applies the "replaces" lines of answer.txt to the model's clause on a good ending. JSON must not.
 	rewordsGoodEnds bool
 
-	unpatched  func(*engine.Scenario) string // follows "which cannot happen"
+	unpatched  func(*engine.Scenario) string // names the unpatched version after "…, which cannot happen"
 	eventWords func(t engine.Trace, step int) engine.Words
 	eventLabel func(engine.EventInfo) string
 }
@@ -164,7 +164,7 @@ func (c Conclusion) describeNoFailure() string {
 	case InfeasibleStep:
 		return fmt.Sprintf(sayUnfit, c.Steps)
 	case BoundReached, SetupTooSmall:
-		if isOutlook && c.MayStall { // its defect may be there already
+		if isOutlook && c.MayStall { // the bug's latent defect may be there already, so "cannot happen" would be false
 			claim = "This bug causes no failure"
 		}
 		if isOutlook {

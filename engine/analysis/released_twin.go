@@ -6,14 +6,15 @@ import (
 	"interleave/engine"
 )
 
-// [Predict] returns the forecast that programs have always read, and caches hold only that forecast. For most
-// runs, pages need only other words for it. But a run with a wait (wait.go) or an exemption (promise.go) has
-// other outcomes on pages. Such a run gets a second forecast, its twin, and each of the two points to the other.
+// [Predict] returns the forecast for JSON and the terminal, and caches hold only that forecast. For most runs,
+// pages need only other words for it. But a run with a wait (wait.go) or an exemption (promise.go) has other
+// outcomes on pages. Such a run gets a second forecast, its twin, and each of the two points to the other.
 
 // ForPages returns f as pages judge and word it: see [NewPageAccount]. f may be nil.
 func (f *Forecast) ForPages() *Forecast { return f.forAudience(pages) }
 
-// forAudience returns f itself if it is for that audience already, so that caches still recognize it.
+// forAudience returns f as the given audience judges and words it. If f is for that audience already, it returns
+// f itself, so that caches still recognize it.
 func (f *Forecast) forAudience(readers audience) *Forecast {
 	if f == nil || f.audience == readers {
 		return f

@@ -14,12 +14,14 @@ type Run struct {
 	Trace  engine.Trace // includes the steps after the one that the address shows
 	Second *Run         // the other run of an address that compares two, or nil
 
-	raw         engine.Trace // Trace before it was ended and an external checker's finding was added
+	raw         engine.Trace // Trace without the verdicts of [engine.Trace.Ended] and of an external checker
 	presetRule  string       // the property that the address's preset is about
 	replay      Replayer
 	firstBroken int // the first step with a violation, or -1
 
-	goesOn func(engine.Step) bool // reports that a step does not count as an end; it may be nil
+	// goesOn reports whether a run that stops at a step is merely waiting, so that Peek must not judge it as
+	// ended. It may be nil.
+	goesOn func(engine.Step) bool
 }
 
 // Replayer returns what [engine.Replay] returns for the machine of a setup. A server passes one

@@ -6,8 +6,8 @@ import (
 	"interleave/engine"
 )
 
-// A stall is a failure that no property of a model covers: see [engine.Ending.Stalled]. Only pages
-// tell of it, because the results that programs read are about the properties.
+// A stall is a node that is stuck although no property of the model is violated: see [engine.Ending.Stalled].
+// Only pages mention stalls, because the results that programs read are about the properties.
 
 // stallIn tells whether a state has a stall, if the system stays in it.
 func (d *declarations) stallIn(s engine.State) condition {

@@ -12,8 +12,8 @@ import (
 // reader has chosen, or two setups to compare.
 //
 // The result is an ordinary address with the events of the old and the new versions: see the internal package carry.
-// It shows the same event as a. If a shows the end of its tail, the result shows the end of the new tail. A carried
-// preset that is back at its own versions becomes that preset again.
+// It shows the same event as a. If a shows the end of its tail, the result shows the end of the new tail. If an earlier
+// switch has inserted events into a preset, switching back removes them, and the address names the preset again.
 //
 // In a challenge, where each event counts, and for an opened file, Switched returns to unchanged.
 func (a *Account) Switched(to address.Address) address.Address {
@@ -40,7 +40,7 @@ func (a *Account) Switched(to address.Address) address.Address {
 	return at.At(at.Step)
 }
 
-// showsEnd reports whether nothing follows the step shown, in either of two compared runs. The start is no end.
+// showsEnd reports whether the step shown ends the tail, in both runs of a comparison. It is false for step 0.
 func (a *Account) showsEnd() bool {
 	step := a.At.Step + a.At.Tail
 	if a.Second != nil && step < a.Second.Forecast.Trace.Len() {
@@ -49,7 +49,7 @@ func (a *Account) showsEnd() bool {
 	return step > 0 && step >= a.Forecast.Trace.Len()
 }
 
-// carryOver inserts the events that the setups of at need and a's run lacks.
+// carryOver returns at with the events inserted that its versions need and a's run lacks. See package carry.
 func (a *Account) carryOver(at address.Address) address.Address {
 	_, preset, _ := at.Scenario.Preset(at.Preset)
 	if at.Preset == engine.ReportPresetName && len(at.Schedule) == len(preset) {
@@ -83,7 +83,8 @@ func setupsOf(at address.Address) []engine.Setup {
 	return []engine.Setup{at.Setup}
 }
 
-// restorePreset removes the inserted events from a carried preset. ok is false unless at has that preset's versions.
+// restorePreset removes the events that an earlier switch has inserted into a preset. ok is false unless at has
+// that preset's own versions.
 func (a *Account) restorePreset(at address.Address) (restored address.Address, ok bool) {
 	o := a.findOrigin(at)
 	if o.steps == nil || o.setup != at.Setup || at.Compares() {
@@ -101,7 +102,7 @@ func (a *Account) restorePreset(at address.Address) (restored address.Address, o
 		if step > o.length {
 			return len(events) + step - o.length
 		}
-		original, _ := slices.BinarySearch(o.steps, step) // an inserted event gives way to the event that it unblocked
+		original, _ := slices.BinarySearch(o.steps, step) // an inserted step maps to the preset's next step
 		return original
 	}), true
 }
@@ -117,8 +118,9 @@ func withEvents(at address.Address, events engine.Schedule, renumber func(step i
 	return at.Onto(events, renumber(at.Step))
 }
 
-// withoutOldTail removes the last events of at if they are only the tail of a's version, and the new version has
-// ended before them. A switch from end to end has appended them, and the next such switch appends them again.
+// withoutOldTail keeps a run from growing when the reader switches versions back and forth at its end. Each such
+// switch appends the tail of the new version to the schedule. withoutOldTail removes the last events of at if they
+// are only the tail of a's version, and the new version has ended before them.
 func (a *Account) withoutOldTail(at address.Address) address.Address {
 	if at.Compares() || a.Second != nil {
 		return at

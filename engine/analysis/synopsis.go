@@ -16,8 +16,8 @@ type summary struct {
 	Step int    // of the failure, or -1
 
 	IsOtherProblem bool // the failure has nothing to do with the report's bug
-	TellsEvent     bool // Failure is the model's own row, and not only the state of the property
-	ChecksRecovery bool // the model tests its data for that, and not only the properties
+	TellsEvent     bool // Failure is the model's own short text, which describes the event too
+	ChecksRecovery bool // the model tests its data to detect a recovery, and not only the properties
 	IsReported     bool // the report's own run violates that property too
 	// FailsUnpatched and FailsPatched say that the same events violate that property on the same nodes in that version.
 	FailsUnpatched, FailsPatched bool
@@ -59,7 +59,7 @@ func (a *Account) Summarize(step int) summary {
 	if !s.IsOtherProblem {
 		report := a.reportPresetForecast()
 		s.IsReported = report != nil && report.breaks(s.Rule)
-		if report == nil || report.hasHarmLike(s.Rule) { // the same words fit the same risk
+		if report == nil || report.hasHarmLike(s.Rule) { // the report's texts apply only to the same kind of failure
 			a.fillFromReport(&s, rule)
 		}
 	}

@@ -18,7 +18,7 @@ const (
 	AtRest      Stop = "rest"    // no fair event can happen
 	InLoop      Stop = "loop"    // it would only repeat itself
 	AtBound     Stop = "bound"   // it has reached its greatest length
-	OutOfBudget Stop = "budget"  // it misses a progress rule only because a budget of the model is used up
+	OutOfBudget Stop = "budget"  // a liveness property is unmet only because the run has reached a bound of the model
 	ModelFailed Stop = "failure" // the model panics, so there is no tail
 )
 
@@ -226,7 +226,7 @@ func (f *Forecast) loopDoesHarm() bool {
 // endsHarmlessly reports whether the system can stay where the tail ends, without further harm.
 func (f *Forecast) endsHarmlessly() bool {
 	if f.Stop == OutOfBudget {
-		return true // a bound of the model ends the run, which is no fault of the system
+		return true // a bound of the model ends the run, so the system is not to blame
 	}
 	return f.isTailComplete() && !f.violatesLiveness() && !f.loopDoesHarm()
 }

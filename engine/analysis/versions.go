@@ -34,8 +34,8 @@ func rejectedTitle(setup engine.Setup) string {
 	return ""
 }
 
-// otherVersions returns the other setups in which a reader may have built the run: shipped,
-// patched, each version on all components, and the patch on each component alone.
+// otherVersions returns the other setups in which a reader may have built the run before switching to setup:
+// unpatched, patched, each version on all components, and the patch on each component alone.
 func otherVersions(setup engine.Setup) []engine.Setup {
 	var all []engine.Setup
 	add := func(other engine.Setup, err error) {
@@ -110,7 +110,7 @@ func (f *Forecast) markDifferenceFromShipped(replay Replayer) {
 	if !ok || setup == f.Setup {
 		return
 	}
-	_ = engine.Contain(func() { // the ending of the shipped version reports its failure
+	_ = engine.Contain(func() { // a panic of the unpatched version is reported in that version's own ending
 		shipped := replay(setup, f.Schedule)
 		for n := 1; n <= f.Trace.Len() && f.actsLine == ""; n++ {
 			f.actsLine = f.describeDifferenceFromShipped(n, shipped)

@@ -78,7 +78,8 @@ func (d *declarations) onlyWaits(w *walker, s engine.State) bool {
 	return unmet == 0
 }
 
-// isExcused reports whether no version is to blame if a state makes no progress.
+// isExcused reports whether a state may lack progress without that being a failure. That is so if it has reached
+// a bound of the model, or only waits for a fault to end.
 func (s *search) isExcused(state engine.State) bool {
 	return s.model.blockingBound(state).holds || s.model.onlyWaits(s.walker, state)
 }
@@ -133,7 +134,7 @@ func (f *Forecast) findAwaited(replay Replayer) string {
 	halt := f.halt(end)
 	var helps func(move) bool
 	switch {
-	case halt.holds && f.awaitsElection(): // a cluster gets over that fault by itself
+	case halt.holds && f.awaitsElection(): // a new leader would end the halt, so the fault itself need not end
 		return anElection
 	case halt.holds:
 		helps = func(m move) bool { return f.halt(m.state) != halt }
@@ -143,7 +144,7 @@ func (f *Forecast) findAwaited(replay Replayer) string {
 		return f.nameRemedy(w.chooseRemedy(f.findExcuses(w, end), f.ruleMasks().progress))
 	default:
 		deciding := f.findUnpatchedFailure(replay)
-		helps = func(m move) bool { // a node may be both down and partitioned
+		helps = func(m move) bool { // try all remedies of m's node together: it may be both down and partitioned
 			isElsewhere := func(other move) bool { return w.events[other.event].Component != w.events[m.event].Component }
 			return w.releases(slices.DeleteFunc(slices.Clone(remedies), isElsewhere), deciding)
 		}

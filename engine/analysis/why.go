@@ -23,8 +23,8 @@ type Why struct {
 	MayBeEarlier bool
 }
 
-// mainBrokenRule returns the rule of the first harm, or else the first broken rule about a cause,
-// or "".
+// mainBrokenRule returns the property of the first failure, or else the property of the first latent
+// defect, or "".
 func (f *Forecast) mainBrokenRule() string {
 	switch {
 	case f.Marks.Harm >= 0:
@@ -88,9 +88,9 @@ func (f *Forecast) Why(rule string) Why {
 	return why
 }
 
-// describeUnblockingEvent returns a space and a sentence that names an event,
-// neither fair nor a fault, after which the missed eventually-rule i would be met. It returns "" if
-// there is none, or if rule i is of another kind.
+// describeUnblockingEvent returns a sentence such as " An event from outside would help: om2 restarts.", with
+// its leading space. The event is neither fair nor a fault, and leads to a state that meets liveness property i.
+// It returns "" if there is no such event, or if property i is of another kind.
 func (f *Forecast) describeUnblockingEvent(i int) string {
 	if f.roles[i] != progress || i >= maxRules {
 		return ""

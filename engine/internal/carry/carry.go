@@ -34,8 +34,8 @@ func IsAutomatic(e engine.EventInfo) bool {
 	return e.Fair && e.Sign == "" && e.Group != engine.GroupEnvironment && e.Group != engine.GroupClient
 }
 
-// Events returns the events of a run, with those that only the machine to needs. from has the old version, or both
-// old versions if the run is shown side by side.
+// Events returns the events of a run, plus the events that the new version, to, needs in between. from has the old
+// version, or both old versions if the run is shown side by side.
 func Events(events engine.Schedule, from []engine.Machine, to engine.Machine) engine.Schedule {
 	all := to.Events()
 	target := startOf(to)
@@ -105,7 +105,7 @@ func anyAllows(all []position, event int) bool {
 	return slices.ContainsFunc(all, func(p position) bool { return p.allows(event) })
 }
 
-// after returns p itself if the event is impossible.
+// after returns the position after an event, or p itself if the event is impossible.
 func (p position) after(event int) position {
 	p.state, _ = p.quiet.Next(p.state, event)
 	return p

@@ -28,7 +28,7 @@ type Cell struct {
 	// Failures has the most serious failure of the first case that fails, and then the failure of each later case that
 	// is more serious still. A case is a choice of settings, and the default settings come first.
 	Failures []Finding
-	// Doubt is a violation that is no failure of this version, but denies it a ✓. It is nil if there is none.
+	// Doubt is a violation that does not count as a failure, such as a latent defect, but denies the row its ✓. It may be nil.
 	Doubt *Finding
 	// Shared has the cases in which the row only has violations that the patch has too. Spared has the cases in which
 	// the row passes although the patch has a violation.
@@ -40,7 +40,7 @@ type Cell struct {
 	Assumes []string
 
 	IsUnsearched bool // a search has no result
-	IsUnfinished bool // one has stopped without all its answers
+	IsUnfinished bool // a search has stopped before it had all its answers
 }
 
 // Passes reports whether complete searches have found nothing against the row.

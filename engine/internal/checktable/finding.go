@@ -16,9 +16,9 @@ type Finding struct {
 	Excuse
 	Rule     string
 	Risk     string // a clause on what can happen
-	Settings string // the words of the case; empty for the default
+	Settings string // the name of the case's settings; empty for the default settings
 	IsLatent bool   // the property is about a cause, and not about a failure
-	// Run is the shortest counterexample. It has no scenario for a state that cannot be reached.
+	// Run is the shortest counterexample. Its Scenario is nil if the finding is that a state cannot be reached.
 	Run address.Address
 
 	rank int // the lower, the more serious
@@ -71,7 +71,7 @@ func (t *Table) findings(setup engine.Setup, settings string, r explore.Result) 
 	return all
 }
 
-// excuseCache holds the excuses of recent counterexamples, because machines are costly.
+// excuseCache holds the excuses of recent counterexamples, because finding one builds a machine, which is slow.
 type excuseCache struct {
 	mu    sync.Mutex
 	known map[counterexample]Excuse

@@ -1,6 +1,6 @@
-// Package findings lists what a report's answer.txt holds against its patch, and says what the evidence is, in words
-// that need no other page. Run, the terminal, the picture and the exports print them. It starts no search, so it takes
-// the author's word: only Report and Check can doubt a statement, or add a failure that the file omits.
+// Package findings lists the flaws of a patch that a report's answer.txt states, each with its evidence, in words that
+// need no other page. The step page, the terminal, the picture and the exports print them. It starts no search, so it
+// trusts the author. Only the Report and Check pages can doubt a statement, or add a failure that the file omits.
 package findings
 
 import (
@@ -16,8 +16,8 @@ import (
 	"interleave/engine/sentences"
 )
 
-// Heading stands above findings in an output that shows one run, which need not have any of them. It says whose word
-// they are, because that output has checked none.
+// Heading stands above the findings in an output of one run. That run may show none of them, and the output has
+// checked none, so the heading attributes them to the model's authors.
 const Heading = "What the model's authors report on the patch as modelled"
 
 // moreFindings follows a finding that is not the only one.
@@ -62,7 +62,8 @@ func Of(s *engine.Scenario) (all []Finding) {
 	return all
 }
 
-// OfRun is like [Of], but the finding that a run shows comes first. Another one might describe the opposite failure.
+// OfRun is like [Of], but the finding that the run shows comes first. Otherwise an output that prints only the first
+// finding might describe a different failure from the one that the reader sees.
 func OfRun(at address.Address) []Finding {
 	all := Of(at.Scenario)
 	i := slices.IndexFunc(all, func(f Finding) bool { return f.isShownBy(at) })
@@ -102,8 +103,8 @@ func newFinding(statement fix.Statement, comparison compared.Comparison) (f Find
 	f.Headline = cmp.Or(value("headline"), short, statement.Says)
 	f.Sentence = sentences.Sentence(statement.Says)
 	f.brief = statement.Says
-	// The short form is the author's wording for a ticket. That of a new finding stands alone there. Any other is
-	// part of a list, and may be a fragment, unless it says more than the statement.
+	// The short form is the author's wording for a ticket. For a new finding it is a full sentence. For any other
+	// finding it is an item of a list and may be a fragment, so it is used only if it is longer than the statement.
 	if short != "" && (f.isNew || len(short) > len(statement.Says)) {
 		f.Sentence = sentences.Sentence(short)
 	}
@@ -170,8 +171,8 @@ func (f Finding) rank() int {
 	return 3
 }
 
-// Evidence says where the finding has shown: "model only", "model and real Ozone 2.2.0", or the author's words if
-// the model's bounds exclude it. A real build is evidence only in part if the sentence exempts one of its clauses.
+// Evidence says where the finding was seen: "model only", "model and real Ozone 2.2.0", or the author's words if
+// the model's bounds exclude it. It says "in part" if the sentence says that some of it was seen only in the model.
 func (f Finding) Evidence() string {
 	switch {
 	case f.statedEvidence != "":

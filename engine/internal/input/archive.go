@@ -21,7 +21,7 @@ var (
 	ErrHidden    = errors.New("it is hidden, or in a hidden folder")
 	ErrIrregular = errors.New("it is no regular file")
 	ErrLink      = errors.New("it is a link")
-	// ErrAlias means that nothing is lost, unlike with ErrLink.
+	// ErrAlias is for a link whose target was read. Unlike with ErrLink, no content is lost.
 	ErrAlias = errors.New("it is a link to another file of the archive")
 )
 
@@ -30,7 +30,7 @@ const maxNesting = 2
 
 // File is a file without compression, or the reason why it cannot be read.
 type File struct {
-	Path         string // of a member of an archive: that of the archive, and its own
+	Path         string // for a member of an archive, the archive's path followed by the member's
 	Content      io.Reader
 	Err          error // a clause about "it", the file
 	IsCompressed bool  // Content was compressed, so its end has a checksum

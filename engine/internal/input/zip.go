@@ -8,7 +8,7 @@ import (
 	"io/fs"
 )
 
-// visitZip visits the members of a zip archive. It goes on behind a damaged one.
+// visitZip visits the members of a zip archive. It continues after a damaged member, and reports the damage at the end.
 func (w *archiveWalker) visitZip(name string, archive *zip.Reader) error {
 	var damage error
 	for _, file := range archive.File {

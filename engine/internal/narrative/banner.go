@@ -14,22 +14,22 @@ import (
 	"interleave/engine/stage"
 )
 
-// Banner is a headline with what a page adds to it. Only Name is required.
+// Banner is the block of text above the diagram: a headline, and what a page adds to it. Only Name is required.
 type Banner struct {
 	Headline
-	Name    string       // its label, and the ID of its line
-	Stage   *stage.Stage // explains the terms
-	Premise string       // Play begins with it, in the place of the headline
+	Name    string       // the banner's label, and the ID of its line
+	Stage   *stage.Stage // supplies the definitions of the terms in the text
+	Premise string       // what Play shows first, instead of the headline
 	Skipped string       // why the event did not happen
 
-	Captions [2]string // of two compared runs, if they differ; Line has both
+	Captions [2]string // the event in each of two compared runs, if they differ; Line has both
 
-	Remark     string // on the rest of the run; Links, if set, must include it
+	Remark     string // a sentence about the rest of the run; Links, if set, must include it
 	RemarkStep int    // the step that Remark is about, or -1
 
-	Links       templ.Component // follow the line
-	LinksLength int             // in characters, without Remark
-	Sequel      templ.Component // the button that goes on with the story
+	Links       templ.Component // the links after the line
+	LinksLength int             // their length in characters, without Remark
+	Sequel      templ.Component // the button that continues the story, such as "Now with the patch"
 	Buttons     templ.Component
 }
 
@@ -79,7 +79,8 @@ func (n Narrative) Event() string {
 	return n.capitalize(n.forecast().Headline(n.Step))
 }
 
-// Capitalize spells a clause for a page, and begins it with a capital unless it begins with a component.
+// Capitalize prepares a clause for a page with [sentences.Spell]. It capitalizes the first letter, unless the
+// clause begins with the title of a component, such as "om2".
 func (n Narrative) Capitalize(clause string) string { return n.capitalize(clause) }
 
 // DescribeLaterFailure returns a sentence such as "This run fails later, at step 15." if a model's run first fails at
@@ -108,11 +109,11 @@ func lengthClass(characters int) string {
 	return []string{"", "long", "longer", "longest"}[min(3, max(0, characters-31)/30)]
 }
 
-// textWidth estimates the width of the headline in em, with its sign. The style sheet chooses the size of the type
-// by it.
+// textWidth estimates the width of the headline in em, including its sign. The style sheet uses it to choose the
+// font size.
 func (h Headline) textWidth() string {
 	const (
-		tightSetting = 0.96 // a headline has less space between its letters than the diagram
+		tightSetting = 0.96 // a headline has less space between its letters than text in the diagram
 		widest       = 127  // the largest value of data-width that has a CSS rule
 	)
 	text := h.Text

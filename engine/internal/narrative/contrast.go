@@ -5,8 +5,8 @@ import (
 	"interleave/engine/sentences"
 )
 
-// The boxes say how each version fares. The story adds only what they cannot show: a failure that the patch
-// brings about, and the nodes that still need the patch.
+// The boxes already say how the run ends in each version. The story adds only what they cannot show: a failure that
+// the patch causes, and the nodes that still need the patch.
 
 // maxVariantEvents is the longest run that is replayed with the patch on each node.
 const maxVariantEvents = 150
@@ -37,7 +37,8 @@ func (n Narrative) describeRegression(patched *analysis.Account) string {
 	switch {
 	case added == nil || added.IsPartial:
 		return ""
-	case patched == n.Account && added.Step == n.FailureStep() && patched.Contrast().Shared == nil: // the row above names it
+	case patched == n.Account && added.Step == n.FailureStep() && patched.Contrast().Shared == nil:
+		// The story's row has named the failure.
 		return "This happens only with the patch."
 	}
 	return "Only with the patch: " + n.spell(added.Failure) + "."
@@ -45,7 +46,8 @@ func (n Narrative) describeRegression(patched *analysis.Account) string {
 
 // describeMissingPatches says which nodes of a partial upgrade still need the patch for this run to pass, or returns "".
 func (n Narrative) describeMissingPatches() string {
-	if n.forecast().Own > maxVariantEvents || n.hasOtherVersion() { // a third version may lack something else than the patch
+	if n.forecast().Own > maxVariantEvents || n.hasOtherVersion() {
+		// With another fix on some node, the patch may not be what is missing.
 		return ""
 	}
 	missing := n.Account.MissingPatches()

@@ -8,8 +8,8 @@ import (
 	"interleave/engine/fix"
 )
 
-// FollowsPreset reports whether a page has arranged the run, or the run is a preset followed at most by fair events.
-// It needs only the account.
+// FollowsPreset reports whether a page's link has prepared the run, or the run is a preset followed at most by fair
+// events. Only n.Account needs to be set.
 //
 // Deprecated: Use [Narrative.IsOwn]. A reader's run stays their own, even if it has the events of a preset.
 func (n Narrative) FollowsPreset() bool {

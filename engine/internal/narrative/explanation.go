@@ -16,12 +16,12 @@ type explanation struct {
 	why string
 
 	scope     scope
-	scopeText string // it is empty if the boxes say all
-	limit     string // who knows of the failure with the patch, or ""
+	scopeText string // a sentence on scope; empty if the boxes already say it
+	limit     string // "known limitation" or notInTicket if the patched run fails too, or "": see limitLabel
 
 	patchTitle, patch string
 	hasDiff           bool
-	failure           int // its step, or -1
+	failure           int // the step of the failure, or -1
 }
 
 // A scope says what a failure has to do with the patch.
@@ -32,8 +32,8 @@ const (
 	otherProblem scope = "other-problem"
 	bothVersions scope = "both-versions"
 	onlyPatched  scope = "only-patched"
-	lacksPatch   scope = "lacks-patch"  // on some nodes
-	failsAnyway  scope = "fails-anyway" // with the patch, but in another way
+	lacksPatch   scope = "lacks-patch"  // some nodes still lack the patch
+	failsAnyway  scope = "fails-anyway" // the run fails with the patch too, but in another way
 )
 
 const (
@@ -44,7 +44,7 @@ const (
 // isPatchOfHelp reports whether the run has no failure once all nodes have the patch.
 func (e *explanation) isPatchOfHelp() bool { return e.scope == fixedByPatch || e.scope == lacksPatch }
 
-// explain returns the explanation that is due at the step, or nil.
+// explain returns the explanation to show at the step, or nil if the run has neither failed nor shown a fix yet.
 func (n Narrative) explain() *explanation {
 	f := n.forecast()
 	switch isOver := n.Step == f.Trace.Len() || f.HasConverged(n.Step); {
@@ -85,7 +85,7 @@ func (n Narrative) explainFailure() *explanation {
 		}
 		return e
 	}
-	if !s.IsOtherProblem && !n.hasOtherVersion() { // the model's sentence may describe what that version has already
+	if !s.IsOtherProblem && !n.hasOtherVersion() { // another fix may already do what the sentence says the patch adds
 		e.patchTitle = "The patch"
 		e.patch = s.Patch
 	}
@@ -106,8 +106,9 @@ func (n Narrative) hasOtherVersion() bool {
 	return slices.ContainsFunc(setup.Against(unpatched), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) })
 }
 
-// limitLabel labels a preset that fails with the patch. It is a known limitation, unless the run is ours and the
-// ticket does not state its failure. The label stands below the patch, so it names its subject. It is "" if preset is empty.
+// limitLabel returns the label for a preset that fails with the patch, or "" if preset is empty. The label is "known
+// limitation", unless the model's authors found the run and the ticket does not state its failure. That other label
+// says "this failure", because it stands below the text on the patch and could seem to refer to the patch.
 func limitLabel(s *engine.Scenario, preset string) string {
 	if preset == "" {
 		return ""
@@ -124,7 +125,8 @@ func limitLabel(s *engine.Scenario, preset string) string {
 // false.
 func (n Narrative) origin() string { return n.originBy("ours") }
 
-// originBy is origin with other words for whose run it is. A shared text must not speak in the name of its sender.
+// originBy is like origin, but says whose instead of "ours". In a text that a reader passes on, "ours" would seem
+// to mean that reader.
 func (n Narrative) originBy(whose string) (text string) {
 	s := n.scenario()
 	f := n.forecast()

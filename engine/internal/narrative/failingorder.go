@@ -23,9 +23,9 @@ const (
 // failingOrder describes a counterexample that has the same versions as a run that passes.
 type failingOrder struct {
 	at        address.Address
-	risk      string // a clause
-	settings  string // to follow "with"; empty for those of the run
-	isPending bool   // its search has not run
+	risk      string // what goes wrong, as a clause
+	settings  string // the counterexample's settings, to follow "with"; empty if they are the run's own
+	isPending bool   // the search for a counterexample has not run yet
 }
 
 // looksLikeCure reports whether the run's versions are mixed or another fix, and seem to remove a failure that the
@@ -51,7 +51,7 @@ func passes(box analysis.Box) bool {
 	case c.Caveat != 0:
 		return false
 	case c.Kind == analysis.RunPasses:
-		return c.Detail == "" // or else the model calls the run inconclusive
+		return c.Detail == "" // a Detail means that the model calls the run inconclusive
 	}
 	return c.Kind == analysis.RunAvoidsBug || c.Kind == analysis.CannotFail
 }
@@ -69,7 +69,7 @@ func findFailingOrder(account *analysis.Account) *failingOrder {
 		}
 	}
 	var found *failingOrder
-	_ = engine.Contain(func() { found = findInCheckTable(account.At.Setup) }) // Check reports a panic
+	_ = engine.Contain(func() { found = findInCheckTable(account.At.Setup) }) // the Check page reports a panic
 	return found
 }
 
@@ -108,7 +108,8 @@ func (n Narrative) FailingOrder() (failure address.Address, ok bool) {
 	return n.failingOrder.at, n.failingOrder.at.Scenario != nil
 }
 
-// OrderWarning returns the sentences with which a text warns that the run's versions fail in another order, or "".
+// OrderWarning returns the warning that the run's versions fail in another order, worded for the terminal and the
+// text exports. It returns "" if there is no such order.
 func (n Narrative) OrderWarning() string {
 	if failure := n.describeFailingOrder(); failure != "" {
 		return otherOrderText + ". " + failure

@@ -17,11 +17,12 @@ const (
 	inOtherRuns   = "In other runs"
 	// limitOpening begins the part of a headline's line that a page draws as an amber note.
 	limitOpening = string(analysis.Warning) + " " + inOtherRuns + ","
-	// noViolationText is what [stage.Band.Agreement] says if nothing is compared. A model's page has its boxes instead.
+	// noViolationText is what [stage.Band.Agreement] says if nothing is compared. A model's page omits it, because its
+	// boxes say more.
 	noViolationText = "No property is violated at this step."
 )
 
-// maxLargeHeadline is the number of bytes that fit one line of a laptop in the larger type.
+// maxLargeHeadline is the number of bytes that fit one line on a laptop's screen in the larger font.
 const maxLargeHeadline = 80
 
 // Headline is the largest text of a page, and the line below it.
@@ -32,7 +33,7 @@ type Headline struct {
 	IsOutcome bool
 	Tone      fix.Tone
 	Mark      string
-	IsDense   bool // the run's failure needs smaller type, which all of its steps then have
+	IsDense   bool // the text of the run's failure needs a smaller font, so all steps of the run use that font
 	IsWin     bool // a reader has caused the ticket's failure. The step page ignores it: only a task has a goal
 	IsFinale  bool // the run ends here, and a patch has prevented its failure
 
@@ -49,7 +50,7 @@ func (h Headline) splitLine() (result, limit string) {
 	return strings.TrimSpace(result), strings.TrimSpace(limit)
 }
 
-// Headline returns the headline of the step. drawn is its scene, which may say what lies ahead.
+// Headline returns the headline of the step. drawn is the step's scene, whose Outlook may become the line below it.
 func (n Narrative) Headline(drawn scene.Scene) Headline {
 	f := n.forecast()
 	step := n.Step
@@ -159,7 +160,7 @@ func (n Narrative) isAtEnd() bool {
 	return !n.IsOwn && (n.Step == n.forecast().Trace.Len() || n.Step == n.presetEnd())
 }
 
-// presetEnd returns the last step of the run's preset, or that of the tail if it has none.
+// presetEnd returns the last step of the run's preset. If the run has no preset, it returns the last step of the tail.
 func (n Narrative) presetEnd() int {
 	if preset, lastStep := n.Account.Preset(); preset != "" {
 		return lastStep
@@ -167,7 +168,7 @@ func (n Narrative) presetEnd() int {
 	return n.forecast().Trace.Len()
 }
 
-// caption returns the event of a step in the best words that the model has.
+// caption describes the event of a step. It prefers the model's caption for a key event to the event's usual sentence.
 func (n Narrative) caption(step int) string {
 	f := n.forecast()
 	switch {
@@ -202,19 +203,19 @@ func (n Narrative) describeState(outlook string) Headline {
 	case sign == analysis.Good && !n.Guide.GivesEndings, now == analysis.Decided && h.Line == "": // the boxes say what follows
 		h.Tone = ""
 		h.Mark = ""
-	case now == analysis.Decided && f.Marks.Harm < 0: // an event from outside averts it, so the line has only a defect
+	case now == analysis.Decided && f.Marks.Harm < 0: // a later event from outside averts the failure
 		h.Tone = fix.Warning
 		h.Mark = string(analysis.Warning)
-	case now == analysis.Healed: // a ✕ would seem to deny the line, which tells of the recovery
+	case now == analysis.Healed: // the line says that the system has recovered, which a ✕ would contradict
 		h.Tone = fix.Warning
 		h.Mark = "↺"
-	case sign == analysis.Bad && now != analysis.Harm: // red is for a failure that lasts
+	case sign == analysis.Bad && now != analysis.Harm: // red is only for a step at which the run is failing
 		h.Tone = fix.Warning
 	}
 	if h.Line != "" {
 		return h
 	}
-	if now == analysis.Decided && !f.Trace.ComparesReplicas() { // "no property is violated" would sound like a reprieve
+	if now == analysis.Decided && !f.Trace.ComparesReplicas() { // "no property is violated" would hide the coming failure
 		return Headline{Line: f.Line(step)}
 	}
 	band := n.band()
@@ -222,7 +223,7 @@ func (n Narrative) describeState(outlook string) Headline {
 	h.Line, differ = band.Agreement(step, outlook)
 	h.Line = strings.TrimSpace(strings.TrimPrefix(h.Line, noViolationText))
 	switch {
-	case h.Line == "": // a sign would have no words
+	case h.Line == "": // show no sign without a text
 		h.Tone = ""
 		h.Mark = ""
 	case differ:

@@ -30,9 +30,9 @@ type Narrative struct {
 	failingOrder *failingOrder // see [Narrative.FailingOrder]
 }
 
-// Judged returns n at the step of its account's address, with the guide and everything else that needs a search. It
-// keeps n's timeline. The boxes say how the run ends if asksEnding is set, or if the run is a prepared run with
-// events rather than a reader's own.
+// Judged returns a copy of n that is ready to tell. It sets Step from the account's address, sets IsOwn and Guide,
+// and runs the searches that they need. It keeps n's timeline. The boxes say how the run ends if asksEnding is set,
+// or if the run was prepared for the reader and has events.
 func (n Narrative) Judged(asksEnding bool) Narrative {
 	at := n.Account.At
 	f := n.forecast()
@@ -68,7 +68,7 @@ func (n Narrative) ownBox() analysis.Box {
 	return n.Guide.Boxes[slices.IndexFunc(n.Guide.Boxes, func(b analysis.Box) bool { return b.Setup == n.forecast().Setup })]
 }
 
-// premise returns what the nodes are for, and what must hold.
+// premise splits the scenario's premise into what the nodes are for, and its last sentence, which says what must hold.
 func (n Narrative) premise() (purpose, guarantee string) { return splitPremise(n.scenario().Premise) }
 
 func splitPremise(text string) (purpose, guarantee string) {
@@ -78,8 +78,8 @@ func splitPremise(text string) (purpose, guarantee string) {
 	return "", text
 }
 
-// capitalize spells a clause for a page. It capitalizes the first letter, unless the clause begins with the title of
-// a component, such as "om2".
+// capitalize prepares a clause for a page with [sentences.Spell]. It capitalizes the first letter, unless the clause
+// begins with the title of a component, such as "om2".
 func (n Narrative) capitalize(clause string) string {
 	s := n.scenario()
 	clause = sentences.Spell(s, clause)
@@ -91,9 +91,9 @@ func (n Narrative) capitalize(clause string) string {
 
 var tones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
 
-// isPrepared reports whether the run was prepared for the reader. Either a page has arranged it, or it begins with
-// a preset and only fair events follow the preset's events. Having the same events as a preset is not enough: a
-// reader who repeats a story by hand has made their own run.
+// isPrepared reports whether the run was prepared for the reader. Either a page has built its link and set
+// Look.Ending, or it begins with a preset and only fair events follow. Having the same events as a preset is not
+// enough: a reader who repeats a story by hand has made their own run.
 func (n Narrative) isPrepared() bool {
 	at := n.Account.At
 	preset, lastStep := n.Account.Preset()

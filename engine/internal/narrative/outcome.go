@@ -17,14 +17,14 @@ const maxTitleLength = 18
 
 const pendingLabel = "looking ahead…"
 
-// Outcome says what comes of the run in one version.
+// Outcome is the text of one box: how the run ends, or what can still happen, in one version.
 type Outcome struct {
 	Title      string // of the version
-	IsRejected bool   // by the report
+	IsRejected bool   // the report rejects this version
 	Sign       analysis.Sign
 	Tone       fix.Tone
 	Label      string // a few words
-	Sentence   string // the same in full, with all that qualifies it
+	Sentence   string // the label as a full sentence, with all its caveats
 }
 
 // Outcomes returns an outcome for each box of the guide.
@@ -68,7 +68,7 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 	if f.MayUpgrade() {
 		o.Title = "Starting " + sentences.Uncapitalize(o.Title)
 	}
-	o.IsRejected = box.Rejected != "" && !areMixed(box.Setup) // or else it would seem to be about the last one of the title
+	o.IsRejected = box.Rejected != "" && !areMixed(box.Setup) // a title of mixed versions would not show which is rejected
 	o.Label = labelOf(box, from)
 	o.Sentence = c.String()
 	other := n.failingOrder
@@ -87,9 +87,9 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 		o.Label = otherRunLabel
 		o.Sentence += ", but " + otherRunLabel
 	}
-	if c.Kind == analysis.CannotFail { // a fault that they leave out may still cause a failure
+	if c.Kind == analysis.CannotFail { // other settings may allow a fault that causes a failure
 		scope := "In these settings, "
-		if !strings.Contains(o.Sentence, "from here") { // a caveat has taken the place of these words
+		if !strings.Contains(o.Sentence, "from here") { // a sentence with a caveat lacks these words
 			scope = "From " + from + ", in these settings, "
 		}
 		o.Sentence = scope + sentences.Uncapitalize(o.Sentence)

@@ -63,7 +63,8 @@ func (n Narrative) captionPair(second Narrative) (captions [2]string) {
 		switch f := run.forecast(); {
 		case run.Step < max(n.Step, second.Step):
 			captions[i] = f.StopLine()
-		case run.Step > 0 && run.failsAt(run.Step) && f.Trace.KeyEvent(run.Step).Name == "": // the story has only the failure
+		case run.Step > 0 && run.failsAt(run.Step) && f.Trace.KeyEvent(run.Step).Name == "":
+			// The story lists the failure here, not the event.
 			captions[i] = run.describeRow(row{step: run.Step, look: "failure"})
 		default:
 			captions[i] = run.Caption()
@@ -88,7 +89,8 @@ func (n Narrative) DescribeDifference(d compare.Difference, second string) strin
 	return fmt.Sprintf("%s, %s · %s: %s → %s.", second, n.scenario().TitleOf(component), cmp.Or(d.B.Label, d.A.Label), value(d.A), value(d.B))
 }
 
-// Status returns the few words above the diagram of one of two compared runs, which may be "". It needs only the account.
+// Status returns the few words above one of two compared diagrams, such as "a latent defect". They may be "". Only
+// n.Account and n.Step need to be set.
 func (n Narrative) Status() (fix.Tone, string) {
 	f := n.forecast()
 	if f != nil {

@@ -16,7 +16,7 @@ import (
 
 // withholdPartialTick removes the ✓ of a partial upgrade that has not earned it. It changes no other box.
 func (n Narrative) withholdPartialTick() {
-	if !n.isMixed() || n.failingOrder != nil { // that warning replaces the ✓
+	if !n.isMixed() || n.failingOrder != nil { // a failing order already replaces the ✓ by a warning
 		return
 	}
 	unpatched := n.Guide.Boxes[0].Conclusion
@@ -39,7 +39,7 @@ func isPartialUpgrade(setup engine.Setup) bool {
 // passesCheck reports whether Check has a row for the account's partial upgrade, and no failure for it, either in
 // that row or in the run's own settings. Where no result is stored, a search must show that.
 func passesCheck(account *analysis.Account) (passes bool) {
-	_ = engine.Contain(func() { // Check reports a panic
+	_ = engine.Contain(func() { // the Check page reports a panic
 		table := checktable.New(account.At.Scenario)
 		row, hasRow := findPartialRow(table, account.At.Setup)
 		if !hasRow {
@@ -75,8 +75,8 @@ func findPartialRow(table *checktable.Table, setup engine.Setup) (rollout.Row, b
 	return rollout.Row{}, false
 }
 
-// isShownSafe reports whether the search from the initial state of a setup has an answer, and that is not the
-// report's bug.
+// isShownSafe reports whether a search from the initial state of a setup has finished without finding the report's
+// bug. It may have found an unrelated failure.
 func isShownSafe(account *analysis.Account, setup engine.Setup) bool {
 	box, fails := account.Under(setup).FailingOrder()
 	return !fails && box.Failure == nil && box.Outlook.Harm != analysis.HarmUnknown

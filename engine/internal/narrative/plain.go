@@ -16,7 +16,7 @@ func NewPlain(account *analysis.Account) Narrative {
 	return Narrative{Account: account, Timeline: timeline.OfTrace(account.At.Scenario, account.Run().Trace), saved: &savedRun{}}
 }
 
-// plainBanner returns the banner of a run without a guide. It rests on the violations alone.
+// plainBanner returns the banner of a run without a guide. It uses only the violations, and does not look ahead.
 func (n Narrative) plainBanner(outlook string) Banner {
 	r := n.Account.Run()
 	b := n.describeUnchecked()

@@ -10,7 +10,7 @@ import (
 	"interleave/engine/sentences"
 )
 
-// A Remark is a paragraph of a story that stands alone, with a title that begins with its sign.
+// A Remark is a paragraph that can be read without the rest of the story. Its title begins with a sign: "▲ The cause".
 type Remark struct {
 	Title, Text string
 	Tone        fix.Tone
@@ -26,7 +26,7 @@ func (n Narrative) Remarks() []Remark {
 	all := n.explanationRemarks(e)
 	patched, hasPatch := compare.WithRole(n.forecast().Setup, engine.SetupPatched)
 	title := " This run, with all nodes patched"
-	if n.forecast().MayUpgrade() { // they may all be patched by now, and still fail
+	if n.forecast().MayUpgrade() { // nodes that were upgraded during the run may all be patched by now, and still fail
 		title += " from the start"
 	}
 	for _, box := range n.Guide.Boxes {
@@ -58,10 +58,11 @@ func (n Narrative) appendRemark(all []Remark, title, text string, tone fix.Tone)
 	return append(all, Remark{strings.TrimSpace(title), n.capitalize(text), tone})
 }
 
-// Warnings returns what a picture of this one run would hide: that its versions fail in another order, and the
-// first finding on the patch, whose title says if only other runs show it.
-// It omits the finding while neither the run nor its [Narrative.Remarks] have a patch.
-// It also omits it if the patched run fails for another reason, which would seem to have the finding's evidence.
+// Warnings returns what a picture of this one run would hide. The first warning says that the run's versions fail in
+// another order. The second is the first finding against the patch; its title says if only other runs show it.
+//
+// The finding is omitted while neither the run nor its [Narrative.Remarks] involve a patch. It is also omitted if the
+// patched run fails for another reason, because a reader would take the finding's evidence to be about that failure.
 func (n Narrative) Warnings() []Remark {
 	all := n.appendRemark(nil, "▲ "+otherRunText, n.describeFailingOrder(), fix.Warning)
 	setup := n.forecast().Setup

@@ -16,20 +16,20 @@ type Controls struct {
 	Step func(step int, class string, attributes templ.Attributes) templ.Component
 
 	AllSteps   templ.Component // stands above the events
-	OtherOrder templ.Component // follows the why
+	OtherOrder templ.Component // stands after the explanation of the cause
 	Onward     templ.Component // follows the outlook or the ending
 	Failing    templ.Component // leads to [Narrative.FailingOrder]
-	TicketRun  templ.Component // stands above the events of a short run, and leads to the ticket's
+	TicketRun  templ.Component // stands above the events of a short run, and leads to the ticket's run
 	Report     string          // the URL at which a limit of the patch is described
 
-	HidesExplanation bool // the reader is to find the cause and the fix
+	HidesExplanation bool // the reader should find the cause and the fix without help
 }
 
 // story is a [Narrative] that is ready to render, with its rows, its explanation and the page's controls.
 type story struct {
 	Narrative
 	controls    Controls
-	told, later []row // the later ones would push the explanation out of sight, so they follow it
+	told, later []row // the rows above and below the explanation; too many above would push it out of sight
 	explanation *explanation
 }
 
@@ -52,7 +52,7 @@ func (n Narrative) Render(c Controls) templ.Component {
 func (s story) hasEnding() bool {
 	box := s.ownBox()
 	switch {
-	case s.describeFailingOrder() != "": // that warning says more
+	case s.describeFailingOrder() != "": // the warning that another run fails replaces the sentence
 		return false
 	case !s.Guide.GivesEndings:
 		return !box.IsPending || s.isOver()
@@ -60,7 +60,7 @@ func (s story) hasEnding() bool {
 	return s.isOver() && !s.repeatsItself(box)
 }
 
-// isOver reports whether the step is one at which a reader asks how the run ends.
+// isOver reports whether the step counts as the end of the run, where a reader wants to know how it ends.
 func (s story) isOver() bool {
 	failsAfterLastRow := s.forecast().Marks.Harm > s.lastStep()
 	endsArranged := s.Account.At.Look.Ending && s.Step >= s.forecast().Own
@@ -83,7 +83,7 @@ func (s story) repeatsItself(box analysis.Box) bool {
 func (n Narrative) RenderEvents(link func(int, string, templ.Attributes) templ.Component) templ.Component {
 	rows := slices.DeleteFunc(slices.Clone(n.rows()), func(r row) bool { return r.step > n.Step })
 	for i := range rows {
-		rows[i].isCurrent = false // a script would scroll to it
+		rows[i].isCurrent = false // the page's script would scroll to a current row
 	}
 	return story{Narrative: n, controls: Controls{Step: link}}.events(rows)
 }

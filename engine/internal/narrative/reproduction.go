@@ -13,7 +13,7 @@ func (n Narrative) reproduction() string {
 		return ""
 	}
 	if hasPatch := n.Account.UnderRole(engine.SetupPatched) != n.Account; hasPatch && failure.FailsPatched {
-		return "" // the ticket's patch would avoid the ticket's bug
+		return "" // the patch prevents the ticket's bug, so this failure must be something else
 	}
 	return "This run reproduces " + n.scenario().Issue + "."
 }

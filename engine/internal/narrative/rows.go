@@ -5,16 +5,17 @@ import (
 	"slices"
 )
 
-const maxRowsEachSide = 25 // of the step, in a long run
+// maxRowsEachSide limits the ordinary rows that a long run shows before the step, and after it.
+const maxRowsEachSide = 25
 
 // A row is an event of the story.
 type row struct {
 	step  int
 	text  string
 	look  string // see [timeline.Event.Look]
-	count int    // of the events that it stands for
+	count int    // how many consecutive events with the same text it stands for
 
-	isCurrent bool // it is the latest up to the step shown
+	isCurrent bool // it is the last row at or before the step shown
 }
 
 var signs = map[string]string{"failure": "✕ ", "recovered": "↺ ", "converged": "✓ "}
@@ -54,7 +55,8 @@ func (r row) String() string {
 	return signs[r.look] + r.text
 }
 
-// rows returns the key events around the step, and the run's turning points wherever they are.
+// rows returns the rows to show: the key events near the step, and all rows with a look, such as a failure, however
+// far away they are. Consecutive rows with the same text are merged.
 func (n Narrative) rows() (all []row) {
 	events := n.keyEvents()
 	next, _ := slices.BinarySearchFunc(events, n.Step+1, func(r row, step int) int { return r.step - step })
@@ -96,7 +98,7 @@ func (n Narrative) keyEvents() (all []row) {
 		steps := e.Steps()
 		look := e.Look()
 		if look == "failure" {
-			steps = steps[:1] // it may repeat forever
+			steps = steps[:1] // the failure may repeat forever, so list only its first step
 		}
 		for _, step := range steps {
 			r := row{step: step, look: look}

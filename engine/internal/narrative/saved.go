@@ -14,7 +14,7 @@ import (
 // [Narrative.KeepsStory].
 const maxRetoldSteps = 150
 
-// savedRun is what all steps of a saved run share. Each part takes a pass over the whole run.
+// savedRun caches what all steps of a saved run share, because computing each part takes a pass over the whole run.
 type savedRun struct {
 	rows  []row
 	band  *stage.Band

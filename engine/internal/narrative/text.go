@@ -40,7 +40,7 @@ func (n Narrative) Text() string {
 		writeParagraph(&b, "", fmt.Sprintf("This run is infeasible at step %d: %s.", f.Marks.Unfit, f.Trace.Steps[f.Marks.Unfit].Reason))
 	}
 	for i, o := range n.printedOutcomes() {
-		if box := n.Guide.Boxes[i]; box.Outcome == analysis.Unfit { // a page shows the skipped steps beside its box
+		if box := n.Guide.Boxes[i]; box.Outcome == analysis.Unfit { // a page shows the skipped steps, but a text must say so
 			o.Sentence = box.Of.RunEnding().Conclusion.String()
 		}
 		writeParagraph(&b, o.Title+": ", string(o.Sign)+" "+o.Sentence+".")

@@ -17,7 +17,8 @@ import (
 	"interleave/engine/sentences"
 )
 
-// Account is the account of one run for people. It is not safe for concurrent use.
+// Account holds both accounts of one run, and chooses between them for printed output. It is not safe for
+// concurrent use.
 type Account struct {
 	Released *analysis.Account
 	Second   *Account // of the other run if the address compares two, or nil
@@ -93,8 +94,8 @@ func (a *Account) Endings() []analysis.NamedEnding {
 	return all
 }
 
-// correctClause returns the text of a released ending. If that tells what happens instead of the failure, it has that
-// clause as the report's answer.txt corrects it. The rest of the sentence stays, even if pages word it differently.
+// correctClause returns the text of a released ending. If the text says what happens instead of the failure, that
+// clause is reworded as the report's answer.txt says. The rest of the sentence stays, even if pages word it differently.
 func (a *Account) correctClause(e analysis.NamedEnding) string {
 	clause := insteadClause(e.Conclusion)
 	if clause == "" {

@@ -75,8 +75,8 @@ func OtherFixes(s *engine.Scenario) (all []*Code) {
 	return all
 }
 
-// Brief returns the same diff without the marks and the values of the lines that ran, and with short heads.
-// isLabelled says that the caller has called it pseudocode. Brief returns nil for a version without a diff.
+// Brief returns the same diff with short headings, and without marking the lines that ran or showing their values.
+// isLabelled says that the caller already labels it "pseudocode". Brief returns nil for a version without a diff.
 func (c *Code) Brief(isLabelled bool) *Code {
 	if c == nil || c.listing.Hunks == nil {
 		return nil
@@ -87,8 +87,8 @@ func (c *Code) Brief(isLabelled bool) *Code {
 	return &brief
 }
 
-// note returns what the head of hunk i says at its right. A later hunk has a note only if it ran
-// another version than the first.
+// note returns the text at the right of the heading of hunk i, such as "patch (+) is on". A later hunk has a
+// note only if it ran another version than the first hunk.
 func (c *Code) note(i int) string {
 	first := c.listing.Hunks[0]
 	hunk := c.listing.Hunks[i]

@@ -6,12 +6,12 @@ import (
 	"interleave/engine/scene"
 )
 
-// Relation says how replicas compare. A greater one is graver.
+// Relation says how replicas compare. A greater value is more serious.
 type Relation int8
 
 // The relations.
 const (
-	Uncompared Relation = iota // fewer than two replicas count, or a recovery has made their difference a thing of the past
+	Uncompared Relation = iota // fewer than two replicas count, or they differ only in answers from before a recovery
 	Same
 	SameData // only the cells differ, such as cached and not cached; that may or may not matter
 	Differs  // the model does not say whether that is lag or divergence
@@ -30,13 +30,13 @@ type Column struct {
 	Relation   Relation   // the gravest one among the slots and the indexes
 	Slots      []Relation // by item; Uncompared where there is nothing to mark
 
-	names        []string // of the replicas that lag, are damaged or overstate, whichever Relation is about
-	leftOut      []string // the names of those that do not count
+	names        []string // the replicas that Relation is about: those that lag, are damaged or claim too much
+	leftOut      []string // the replicas that are not compared
 	unit         [2]string
-	isUnordered  bool   // no index runs through the entries, as with chunks
-	lacking      int    // the number of entries that all who lag lack together
-	hasCommonGap bool   // all lack some entry, which lacking does not count
-	behind       string // the [scene.Progress] in which they lag, if they lack nothing
+	isUnordered  bool   // the entries have no order, as with chunks
+	lacking      int    // the total number of entries that the lagging replicas lack
+	hasCommonGap bool   // some entry is missing on all replicas; lacking does not count it
+	behind       string // the [scene.Progress] in which they lag, if they lack no entries
 }
 
 // noSlot stands for a finding about a place as a whole.
@@ -81,7 +81,7 @@ func compareColumn(all []member, diverged []divergence) Column {
 		c.noteUnlikeMarks(members, Differs)
 		return c
 	}
-	// Among replicas with indexes, one without them only votes. Just its entries are compared.
+	// If some replicas have indexes, a replica without any only votes, so only its entries are compared.
 	working := slices.DeleteFunc(slices.Clone(members), func(m member) bool { return len(m.Data.Progress) == 0 })
 	c.unit = members[0].Data.Unit
 	c.isUnordered = len(working) == 0
@@ -112,7 +112,7 @@ func compareColumn(all []member, diverged []divergence) Column {
 	return c
 }
 
-// compareContent notes in what m falls short of the other members.
+// compareContent records the slots in which m lags behind the other members, conflicts with them, or is damaged.
 func (c *Column) compareContent(m member, members []member) {
 	switch m.Data.Kind {
 	case scene.Entries:

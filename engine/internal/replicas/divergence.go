@@ -11,13 +11,13 @@ import (
 type divergence struct {
 	place, a, b string
 	slot        int
-	isPast      bool // it is between answers, and the system has recovered since
+	isPast      bool // only the nodes' answers differed, and the system has recovered since
 }
 
 // A history tracks divergence along a run. Once a slot has diverged, it stays diverged even if the replicas move
 // to different positions. That ends when its contents are equal again, or one of them is gone.
 type history struct {
-	hasRecovered bool // in the next state
+	hasRecovered bool // the system recovers in the state that advance gets next
 	diverged     []divergence
 	stores       map[storeKey]map[int][]string // the content at each position that a store has had
 }

@@ -34,16 +34,16 @@ type Plan struct {
 
 	answer   string
 	bases    []engine.Setup        // the unpatched setup of each case
-	settings [][]engine.Assignment // that answer.txt gives for each case
-	evidence []engine.Setup        // that the verdicts on the candidates rest on
+	settings [][]engine.Assignment // the settings that answer.txt gives for each case
+	evidence []engine.Setup        // the setups whose searches decide the verdicts on the candidates
 }
 
 // A Row is one choice of versions.
 type Row struct {
-	Setups    []engine.Setup // by case
-	IsPatched []bool         // for a set, by node
-	Title     string         // of a version
-	Note      string         // the author's clause on it
+	Setups    []engine.Setup // one for each case
+	IsPatched []bool         // for a row of Plan.Sets: whether each node has the patch
+	Title     string         // for a row about a version: its title
+	Note      string         // the author's note on that version
 	Preset    string         // shows what Note says
 
 	key      string // of the version

@@ -17,7 +17,7 @@ type Anchor struct {
 	File     string // its path in the repository
 	Revision string // at which it was read, 12 hex digits
 	Hash     string // of its text there, without comments, white space and annotations before it
-	Field    bool   // it is no method and no type
+	Field    bool   // the anchor is a field, not a method or a type
 	Uses     []Use
 }
 
@@ -67,8 +67,8 @@ func (u Use) Wordings() [][]Wording {
 type Kind string
 
 // The kinds of uses. A guard is a function that says why an event cannot
-// happen, a rule is anything else that is told with a place in the source, and a
-// term is a word of the glossary.
+// happen. A rule is any other function of the model that cites a place in the
+// source. A term is a word of the glossary.
 const (
 	Event Kind = "event"
 	Guard Kind = "guard"
@@ -104,7 +104,7 @@ func matchesLogPattern(words, text string) bool {
 	a := []rune(strings.ReplaceAll(words, "{}", "…"))
 	b := []rune(text)
 	cut := len(b) > 0 && b[len(b)-1] == '…'
-	row := make([]bool, len(b)+1) // row[j]: a from i on has b from j on
+	row := make([]bool, len(b)+1) // row[j] reports whether a[i:] matches b[j:]
 	for i := len(a); i >= 0; i-- {
 		below := row
 		row = make([]bool, len(b)+1)
@@ -160,9 +160,9 @@ func (a Anchor) String() string {
 	return b.String()
 }
 
-// Parse reads a data file: anchors with an empty line between two. Lines that
-// begin with # say something to its reader; a hash with "field" behind it is of
-// no method and no type.
+// Parse reads a data file, in which empty lines separate the anchors. Lines that
+// begin with # are comments. The word "field" after a hash marks an anchor that
+// is a field, not a method or a type.
 //
 //	ozone OzoneManagerDoubleBuffer.pause
 //	  file hadoop-ozone/…/OzoneManagerDoubleBuffer.java

@@ -12,12 +12,12 @@ import (
 
 // member is a method, a constructor, a field or a type as a source declares it.
 type member struct {
-	class  string   // "Outer.Inner"; of an outermost type empty
-	name   string   // of a constructor, that of its class
+	class  string   // "Outer.Inner"; empty for an outermost type
+	name   string   // for a constructor, the name of its class
 	types  []string // of the parameters, as written, without annotations and generics; nil for all but methods
 	field  bool
-	tokens []token // the declaration without the annotations before it; of a type, through what it extends
-	at     int     // where in tokens its name stands
+	tokens []token // the declaration without its leading annotations; for a type, only the part before its body
+	at     int     // the index of the name in tokens
 }
 
 // qualifiedName returns a name such as "Outer.Inner.method".
@@ -112,7 +112,7 @@ func (d *javaParser) parseDeclaration(from int, class string) int {
 			return d.parseMethod(from, i, class)
 		case t.is("="), t.is(","), t.is(";"):
 			return d.parseFields(from, class)
-		case t.is("{") && i > from && d.tokenAt(i-1).is(simpleClassName(class)): // of a record, without parameters
+		case t.is("{") && i > from && d.tokenAt(i-1).is(simpleClassName(class)): // a record's compact constructor
 			return d.addMember(member{class: class, name: simpleClassName(class)}, from, i-1, skipBrackets(d.all, i))
 		case t.is("{"), t.is("}"):
 			return max(skipBrackets(d.all, i), i+1)

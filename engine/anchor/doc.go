@@ -1,6 +1,6 @@
-// Package anchor knows which places of Ozone's and Ratis' source a model names, and says of a
-// checkout whether they are there as they were read. It compares a hash of each method's text,
-// because line numbers change every week, and a name stays when the code behind it changes.
+// Package anchor records the places in the source of Ozone and Ratis that a model refers to, and checks whether a
+// checkout still has them unchanged. It compares a hash of each method's text, because line numbers change every
+// week, and a name stays when the code behind it changes.
 //
 // # anchors.txt
 //

@@ -6,8 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// token is one word, number, literal or sign of a Java source. Comments and
-// white space are none.
+// token is one word, number, literal or punctuation character of a Java source.
+// Comments and white space are not tokens.
 type token struct {
 	text string // as it stands in the source
 	kind tokenKind
@@ -16,7 +16,7 @@ type token struct {
 type tokenKind byte
 
 const (
-	sign   tokenKind = iota // one character: also of an operator that has more
+	sign   tokenKind = iota // one character, so an operator such as == is two tokens
 	word                    // an identifier, a keyword or a number
 	quoted                  // a string or a text block
 	letter                  // a character: '{'

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// reachMark begins a line in the data file of a scenario that names a use in a package
-// that it shares with others. Its own events and rules reach that use.
+// reachMark begins a line in a scenario's data file that names a use in a shared package. The line
+// says that the scenario's own events and rules reach that use.
 //
 //	reach rule Pick supervisor.go
 const reachMark = "reach "

@@ -29,7 +29,7 @@ func Repositories() []Repository {
 type Tree struct {
 	files   fs.FS
 	sources map[string][]member // by path, of the files that were read
-	paths   []string            // of every Java file that is no test; nil before they are asked for
+	paths   []string            // all Java files except tests; nil until javaFilePaths is called
 }
 
 // Open returns the tree of a checkout's files. It refuses a folder that lacks any of the repository's modules.

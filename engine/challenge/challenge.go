@@ -22,14 +22,14 @@ const (
 // Taken records the help that a player has used.
 type Taken struct {
 	Hints int
-	None  bool // has said that no schedule does it
+	None  bool // the player has claimed that no schedule reaches the goal
 }
 
 // A Score is the result of a player's attempt at a challenge.
 type Score struct {
 	Solved bool
 	Used   int // events up to the violation, or components with another version
-	Cost   int // of hints, and of what was said wrongly, in events
+	Cost   int // the penalty for hints and for a wrong claim, in events
 	Best   int // the lowest possible value of Used; 0: there is no solution
 	// Why says why the run still fails, in a challenge whose goal is to prevent a failure.
 	Why string

@@ -13,7 +13,7 @@ const laterPrefix = "then "
 // progress is all that decides whether a run has reached the goal of a challenge.
 type progress struct {
 	state        engine.State
-	hasViolation bool // one that counts in this state
+	hasViolation bool // the property is violated now, or was earlier and [laterPrefix] lets that count
 }
 
 // advance returns the progress after a step to a state with the given verdicts.

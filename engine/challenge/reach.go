@@ -31,7 +31,7 @@ func DeadEnd(c engine.Posed, t engine.Trace, step int) (since int, ok bool) {
 	if step <= start || !isDead(step) {
 		return 0, false
 	}
-	// What follows a dead end is one, too.
+	// Every step after a dead end is a dead end too, so a binary search finds the first.
 	return start + sort.Search(step-start, func(n int) bool { return isDead(start + n) }), true
 }
 

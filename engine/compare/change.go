@@ -44,7 +44,7 @@ type Move struct {
 	From, To int // steps, from 1
 	Schedule engine.Schedule
 	Lost     int // events that no longer happen
-	Breaks   int // the first step at which something else that is promised is broken; -1: nothing is
+	Breaks   int // the first step that violates another promised property, or -1
 }
 
 // Distance returns by how many places the event was moved.
@@ -62,7 +62,8 @@ func Moves(t engine.Trace, property string, more func() bool) (best []Move, whol
 	for d := 1; d < len(schedule); d++ {
 		for from := 1; from <= len(schedule); from++ {
 			for _, to := range []int{from - d, from + d} {
-				if to < 1 || to > len(schedule) || d == 1 && to < from { // which is the neighbour's move
+				if to < 1 || to > len(schedule) || d == 1 && to < from {
+					// Moving an event back by one equals moving its neighbour forward.
 					continue
 				}
 				if !more() {
@@ -83,7 +84,7 @@ func Moves(t engine.Trace, property string, more func() bool) (best []Move, whol
 			}
 		}
 		if len(nothing) > 0 && nothing[0].Lost == 0 {
-			break // no other is smaller
+			break // no later move can be smaller
 		}
 	}
 	return preferHarmlessMoves(other, nothing), true
@@ -136,7 +137,7 @@ type Given struct {
 	Choice engine.Option
 	Setup  engine.Setup
 	Lost   int // events that no longer happen
-	Breaks int // the first step at which something else that is promised is broken; -1: nothing is
+	Breaks int // the first step that violates another promised property, or -1
 }
 
 // OneVersion returns each way to give one component another version so that the schedule does not

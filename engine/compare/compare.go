@@ -23,10 +23,10 @@ func Of(a, b engine.Setup, schedule engine.Schedule) Pair {
 type Difference struct {
 	Step int
 	// Missed is the run in which the step's event did not happen, "a" or "b", and Reason
-	// says why; empty: it happened in both, or in neither.
+	// says why. Missed is empty if the event happened in both runs, or in neither.
 	Missed, Reason string
-	// Key is a cell that has another value in each run; empty: the runs show the same. A
-	// run that does not have the cell has the zero Cell.
+	// Key is a cell whose value differs between the runs, or "" if there is none. A and B are
+	// that cell in each run. A run that does not have the cell has the zero Cell.
 	Key  string
 	A, B engine.Cell
 }

@@ -15,12 +15,12 @@ import (
 // stated holds what the files of a report say about its patch. The verdict needs it because answer.txt can state a
 // limitation without a preset, and the verdict must not sound better than the points listed below it.
 type stated struct {
-	wasRun          bool   // on the real system
+	wasRun          bool   // the patch was run on the real system
 	fixes           string // the author's name for what is fixed
 	hasKinds        bool
-	newGaps, gaps   []string // the words of each gap for the headline, by whether it is new
+	newGaps, gaps   []string // the headline's words for each gap that the ticket lacks, and for each other gap
 	hasGap          bool
-	limits, costs   int  // that the ticket states
+	limits, costs   int  // how many of each the ticket states
 	leaves, worsens bool // a statement with that topic has no kind
 }
 
@@ -65,7 +65,7 @@ func (st *stated) add(s Statement) {
 }
 
 // fixedSign returns the verdict on a patch that fixes the reported case, without the last full stop.
-// A gap makes it a warning, and so does a remaining failure of no kind.
+// The verdict is a warning if there is a gap, or a remaining failure to which the author has given no [Kind].
 func (j Judgement) fixedSign() Sign {
 	st := j.stated
 	says := "our model of the patch fixes "

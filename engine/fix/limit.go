@@ -136,7 +136,8 @@ func (c *Case) undeclaredLimits(r explore.Result, known []Open, found Found) []O
 	}
 	var all []Open
 	for _, a := range r.Answers {
-		if !a.Failed() || a.Unpromised || c.isProofRule(a.Name) || !a.Found() && c.isRegression(a, found) { // no run shows what cannot happen
+		// A state that the patch makes unreachable has no run to show. Judge lists it as a regression instead.
+		if !a.Failed() || a.Unpromised || c.isProofRule(a.Name) || !a.Found() && c.isRegression(a, found) {
 			continue
 		}
 		shipped := withoutPatch(c.patched)

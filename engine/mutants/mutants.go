@@ -2,9 +2,9 @@
 // notices: a claim is no longer met, or a property gets another verdict. A change that goes unnoticed shows a part
 // of the model that nothing checks. A property or a claim that notices no change may be unable to fail.
 //
-// Guards without a value are what this tests best. If an effect asks the same rule as its
-// guard, then lifting the guard changes nothing. Effects keep their order, and properties
-// stay as they are.
+// It works best for guards that return no value. If an effect repeats the check of its guard,
+// removing the guard changes nothing. It does not reorder effects, and does not mutate
+// properties.
 package mutants
 
 import (
@@ -24,20 +24,20 @@ import (
 type Notice struct {
 	Mutation engine.Mutation
 	By       By
-	What     string   // the setup and the property; empty where it says nothing more
-	Claims   []string // that are not met any more, or whose counter answers as expected
+	What     string   // the setup and the property, or the story; may be empty
+	Claims   []string // the claims that are no longer met, or whose control run now gives the same answer
 }
 
 // By says what notices a mutation.
 type By string
 
-// The ways, the plainest first.
+// The ways in which a mutation is noticed, the most obvious first.
 const (
 	ByPanic   By = "panic"   // a function of the model fails
-	ByClaim   By = "claim"   // a claim that a run shows
-	ByVerdict By = "verdict" // a property of a setup
-	ByLength  By = "length"  // only the length of a shortest schedule
-	ByStory   By = "story"   // only what a story prints: a value that nothing judges
+	ByClaim   By = "claim"   // a claim about a run is no longer met
+	ByVerdict By = "verdict" // a property gets another verdict in some setup
+	ByLength  By = "length"  // only the length of a shortest schedule changes
+	ByStory   By = "story"   // only the output of a story changes, in a value that no property checks
 	// Equivalent means that the mutation changes nothing. In every state that was tested, doing the
 	// mutated step twice has the same result as doing it once.
 	Equivalent By = "equivalent"
@@ -64,8 +64,8 @@ type Lab struct {
 	mutations []engine.Mutation
 	claims    []engine.Claim // those that a run of the unchanged model confirms
 	stories   []engine.Story
-	setups    []Setup          // in which they are searched, those of the notes first
-	before    []explore.Result // of the setups, when first asked for; one without states is too large
+	setups    []Setup          // where mutants are searched; the setups of the notes come first
+	before    []explore.Result // each setup's result without a mutation: see baselineResult
 	Threads   int              // of a search; 0: one for each processor
 }
 
@@ -254,7 +254,7 @@ func (l *Lab) searchMutant(ctx context.Context, mutant *engine.Scenario, u engin
 }
 
 // isClaimMet reports whether a claim still gets its expected answer, and its
-// counter another one. A model that fails gives no answer.
+// control run a different answer. It is false if the model panics.
 func isClaimMet(ctx context.Context, mutant *engine.Scenario, c engine.Claim) bool {
 	r, err := ledger.Execute(ctx, mutant, c, nil)
 	return err == nil && r.Met && r.Differs()

@@ -11,12 +11,12 @@ import (
 
 // Notes holds a scenario's mutants.txt, which has these kinds of line:
 //
-//	setup WORDS            a setup in which they are searched
-//	setup WORDS | ACTIONS  one for the mutants of some actions alone; -: of none, it
-//	                       only breaks a property
-//	small STATES           so are all setups that are declared or a preset's and
-//	                       have at most so many states
-//	MUTATION | WHY         one that nothing notices, and why
+//	setup WORDS            a setup in which mutants are searched
+//	setup WORDS | ACTIONS  a setup only for the mutants of these actions; with "-" it is
+//	                       for no mutants, and only shows that a property can fail
+//	small STATES           also search each declared setup and each preset's setup that
+//	                       has at most this many states
+//	MUTATION | WHY         a mutation that nothing notices, and why
 //	property NAME | WHY    a property that no mutation and no declared setup breaks
 //	claim ID | WHY         a claim that no mutation concerns
 //

@@ -52,12 +52,12 @@ type Seen struct {
 	Name      string // of its [Line]
 	Component string // the key of the component whose log has the line
 	Node      string // title of that component
-	File      string // set when the component has more than one
+	File      string // the log file, if the component has more than one
 	Number    int    // in the file, from 1
 	At        int64  // milliseconds since 1970
 	Text      string
 	Cause     string // first line of its stack trace, if the log has one
-	Audit     bool   // it is of an audit log
+	Audit     bool   // the line comes from an audit log
 	Values    map[string]string
 }
 

@@ -35,29 +35,29 @@ const (
 // Address is a setup, a schedule and the step that is shown.
 type Address struct {
 	Scenario *engine.Scenario
-	Preset   string // alias for the beginning of the setup and the schedule; "" is none
+	Preset   string // the preset that the setup and the schedule start from, or ""
 	Setup    engine.Setup
-	Second   engine.Setup    // of the second run, where two are compared; the zero value: one is shown
-	Schedule engine.Schedule // whole, with the preset's events; nil: the scenario's own run, if it has one
+	Second   engine.Setup    // the setup of a second run to compare with; zero if only one run is shown
+	Schedule engine.Schedule // all events, including the preset's; nil means the scenario's own run, if any
 	Branches []Branch        // other continuations of the run, which the reader can return to
-	Look     Look            // how it is shown
-	Move     Move            // the event of the step shown, at another moment
-	Unknown  []string        // what follows the schedule, from the first unknown event on
-	Step     int             // shown; 0 is the start
-	Tail     int             // steps shown after the last one, of what happens if the system is left alone
-	Play     Play            // the challenge that is played; the zero value: none is
-	Chapter  int             // number in an older link of the chapter that was left for this state; 0: none
-	Left     Chapter         // the chapter that was left for this state; the zero value: none
-	Question string          // that is asked of the states of the setup, as package ask reads it; "": none
-	AskFrom  int             // step of the run from which on Question is asked
-	Revision int             // of the model that the link was made with; 0: not said
-	Digest   string          // of the state that the link was made for; "": not said
-	Sized    bool            // the link says how long it was made
-	Length   int             // characters of v to x, if Sized
+	Look     Look            // how the state is shown
+	Move     Move            // asks to move the current step's event to another step
+	Unknown  []string        // the first event of the link that the model does not know, and all after it
+	Step     int             // the step that is shown; 0 is the start
+	Tail     int             // how many further steps are shown, which the system takes if it is left alone
+	Play     Play            // the challenge that is being played; zero if there is none
+	Chapter  int             // like Left, for an older link that has the chapter's number; 0 if there is none
+	Left     Chapter         // the chapter from which the reader came to this state; zero if there is none
+	Question string          // a question about the setup's states, as package ask reads it, or ""
+	AskFrom  int             // the step at which the search for Question begins
+	Revision int             // the revision of the model that the link was made with; 0 if unknown
+	Digest   string          // the digest of the state that the link was made for; "" if unknown
+	Sized    bool            // whether the link declares its original length
+	Length   int             // if Sized, the declared length of the query without m and d
 	Lost     string          // a warning that the link was cut or changed; "": there is no sign of that
-	Foreign  []string        // names of parts that are none of ours
-	Newer    []string        // names of parts that a newer version may have added
-	Notes    []string        // what of the address is left out, a sentence each
+	Foreign  []string        // the query keys that other programs have added
+	Newer    []string        // the query keys that a newer version may have added
+	Notes    []string        // a sentence for each part of the link that had to be left out
 }
 
 // Of returns the address of the last step of a schedule.
@@ -72,7 +72,7 @@ func (a Address) At(step int) Address {
 }
 
 // Then returns the run up to the step shown, followed by an event. If that event comes next anyway,
-// in the schedule or in a branch, the rest stays ahead.
+// in the schedule or in a branch, the steps after it are kept.
 func (a Address) Then(e engine.Event) Address {
 	if a.Step < len(a.Schedule) && a.Schedule[a.Step] == e {
 		return a.At(a.Step + 1)
@@ -133,9 +133,9 @@ func (a Address) Stamped(digest string) Address {
 	return a
 }
 
-// withoutStaleParts returns a copy of the address for a link that leads on from it. It drops the
-// revision, the digest and the notes of the original link, and a preset, a tail or a question's
-// step that no longer fits the run.
+// withoutStaleParts returns a copy of the address without the parts that were true only of the
+// original link, such as its revision, digest and warnings. It also drops a preset, a tail or a
+// question's step that no longer fits the run. Methods that derive a new address end with it.
 func (a Address) withoutStaleParts() Address {
 	a.Revision = 0
 	a.Digest = ""
@@ -193,8 +193,8 @@ func withQuestionMark(q string) string {
 	return "?" + q
 }
 
-// Query returns the canonical query, without the question mark. The stamp comes first if it has a
-// revision, and last otherwise.
+// Query returns the canonical query, without the question mark. The revision (m) and the digest (d)
+// come first. A digest without a revision comes last.
 func (a Address) Query() string {
 	stamp := a.formatQueryParts(true)
 	rest := a.queryWithoutDigest()
@@ -244,7 +244,7 @@ func (a Address) baseSetupAndEvents() (engine.Setup, engine.Schedule) {
 	}
 	setup, events, err := a.Scenario.Preset(a.Preset)
 	if err != nil {
-		panic(err) // Parse and normalized keep only presets that there are
+		panic(err) // Parse and withoutStaleParts keep only presets that exist
 	}
 	return setup, a.Schedule[len(events):]
 }

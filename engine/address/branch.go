@@ -18,7 +18,7 @@ const (
 // Branch is another continuation of the run, which the reader has left and can return to. It shares the first Step
 // events with the schedule, and then continues with Events.
 type Branch struct {
-	Step   int // of the schedule, from which on it differs
+	Step   int // the number of events that it shares with the schedule
 	Events engine.Schedule
 }
 
@@ -39,7 +39,7 @@ func (a Address) Onto(schedule engine.Schedule, step int) Address {
 	a.Tail = 0
 	a.Look.Ending = a.Look.Ending && startsWith(schedule, newest)
 	all := slices.DeleteFunc(a.branchesFromPaths(left), func(b Branch) bool { return len(b.Events) > MaxBranch })
-	// The one that is left now comes first, then the longest: a short one is soon made again.
+	// Keep the run that the reader is leaving, and then the longest branches: a short one is easy to redo.
 	slices.SortStableFunc(all, func(x, y Branch) int {
 		xIsNewest := slices.Equal(a.Path(x), newest)
 		yIsNewest := slices.Equal(a.Path(y), newest)
@@ -53,14 +53,14 @@ func (a Address) Onto(schedule engine.Schedule, step int) Address {
 	})
 	a.Branches = all[:min(len(all), MaxBranches)]
 	if a.Play.Name != "" {
-		a.Branches = nil // an event that is taken back is gone
+		a.Branches = nil // a challenge keeps no branches
 	}
 	a.sortBranches()
 	return a.At(step)
 }
 
-// Loses returns the runs of a that the address to no longer has. It checks the schedule and each branch of a. A
-// run is kept if the schedule or a branch of to begins with it.
+// Loses returns the runs that are lost by going from address a to address to. It checks a's schedule
+// and each of a's branches. A run is not lost if to.Schedule, or one of to.Branches, begins with it.
 func (a Address) Loses(to Address) []engine.Schedule {
 	var all []engine.Schedule
 	left := []engine.Schedule{a.Schedule}
@@ -107,7 +107,7 @@ func (a Address) branchesFromPaths(paths []engine.Schedule) []Branch {
 	return all
 }
 
-// sortBranches puts the branches into the one order in which an address has them.
+// sortBranches sorts the branches by step and then by events, so that equal addresses give equal links.
 func (a Address) sortBranches() {
 	slices.SortFunc(a.Branches, func(x, y Branch) int {
 		if x.Step != y.Step {
@@ -130,8 +130,8 @@ func startsWith(whole, part engine.Schedule) bool {
 	return len(part) <= len(whole) && commonPrefixLength(whole, part) == len(part)
 }
 
-// readBranches reads b: a step and the codes of a branch, then the next step. A branch
-// that this model does not have is left out, and the page says so.
+// readBranches reads b, which lists a step number and event codes for each branch: "3.a1.a2.5.f1" has
+// two branches. A branch with an unknown event is left out, and the page says so.
 func (a *Address) readBranches(b string) error {
 	if b == "" {
 		return nil

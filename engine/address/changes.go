@@ -8,7 +8,7 @@ import (
 	"interleave/engine"
 )
 
-// The keys of the notes on what a click has done besides leading to an address.
+// These query keys make a page show a notice about a side effect of the click that led to it.
 const (
 	allowedKey  = "allowed"
 	droppedKey  = "dropped"

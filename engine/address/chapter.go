@@ -11,7 +11,7 @@ import (
 // maxChapterNumber is the largest number that an address takes for a chapter.
 const maxChapterNumber = 99
 
-// Revealed is the answer of a reader who asks for the right one without a guess.
+// Revealed is the value of Chapter.Answer if the reader asked for the right answer without guessing.
 const Revealed = "shown"
 
 // ShortVersion is the part of a path that leads to the short version of a walkthrough. No
@@ -41,15 +41,15 @@ const ShortVersion = "short"
 //   - d is the digest of the state that a shared link was made for.
 type Chapter struct {
 	Scenario *engine.Scenario
-	N        int    // number in an older link, from 1; 0: it has none
-	Name     string // empty: it has a number, or it is the first chapter
-	Short    bool   // of the short version
+	N        int    // the chapter's number in an older link, from 1; 0 if there is none
+	Name     string // empty if N is set, or for the first chapter
+	Short    bool   // whether the chapter is in the short version of the walkthrough
 	Answer   string
 	Guess    string
 	Marks    string // the keys of the cells of an experiment that the reader expects to fail, joined by "."
 	Tried    string // in the same form, the cells that the reader has tried after making a prediction
 	Seen     string // the cells that the reader has tried without one
-	Way      bool   // it is on the way, at Step
+	Way      bool   // whether Step is shown instead of the chapter's own step
 	Step     int
 	Text     string // the packed notes of a walkthrough that is in the link; see [SharedNotes]
 	Digest   string // of the state that a shared link was made for; empty: it has none

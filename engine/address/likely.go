@@ -8,8 +8,9 @@ import (
 	"strings"
 )
 
-// allLinkCandidates yields the pieces of a text that may be the link, the likeliest first. The
-// later ones undo what programs do to a text, and end before the first character that no link has.
+// allLinkCandidates yields the pieces of a text that may be the link, the likeliest first. Pieces of
+// the unchanged text come first. Next come pieces of the text with damage undone, such as that of a
+// mail program. The last ones are cut off at the first character that cannot be in a link.
 func allLinkCandidates(text string) iter.Seq[linkCandidate] {
 	return func(yield func(linkCandidate) bool) {
 		for _, c := range plainLinkCandidates(text) {
@@ -121,14 +122,14 @@ func unescapeRepeatedly(text string) string {
 // looks at the text without its white space, and then at each word.
 func linkLikePieces(text string) []string {
 	const most = 20
-	text, _, _ = strings.Cut(text, ":~:") // a browser's own, behind the link
+	text, _, _ = strings.Cut(text, ":~:") // browsers append a text fragment to a link with this
 	var all []string
 	endsLink := func(r rune) bool { return !isAlphanumeric(r) && !strings.ContainsRune(".-&=?/%~:,+_#@", r) }
 	for _, whole := range []string{strings.Join(strings.FieldsFunc(text, isInvisible), ""), text} {
 		for piece := range strings.FieldsFuncSeq(whole, endsLink) {
 			piece = strings.TrimRight(strings.TrimLeft(piece, ".-&=?%~:,+_#@"), "/.-&=?%~:,+_#@")
 			if last := strings.LastIndexAny(piece, "?&"); last >= 0 && !strings.Contains(piece[last:], "=") {
-				continue // the value of its last part was something else
+				continue // the last key has lost its value, so the link was cut too early
 			}
 			if containsPagePath(piece) || isIssueKey(piece) {
 				all = append(all, piece)

@@ -9,12 +9,12 @@ import (
 
 // Look says how a state is shown. It is x in an address.
 type Look struct {
-	Run string // of two that are compared: "a" or "b" alone, "diff" for what differs; empty: both
+	Run string // which of two compared runs to show: "a", "b", "diff" for their differences, or "" for both
 	Key string // a name that is followed through all tables, such as s1; empty: none
 	// Diagram shows the run as a space-time diagram with its messages, in place of the board.
 	Diagram bool
-	// Ending marks a run that a page has arranged, as by moving an event. Like a preset, it is judged by how
-	// it ends, until a reader leaves it.
+	// Ending marks a run that a page has built, for example by moving an event. As with a preset, the
+	// verdict is about the end of the whole run. The mark is dropped when the reader leaves that run.
 	Ending bool
 	// History is the value that the timeline draws for each replica, by the key of its cell without
 	// the component: "container/bcsid". It is g in an address.
@@ -178,5 +178,5 @@ func (a Address) formatSecondSetup(base engine.Setup) string {
 	if differ := a.Second.Against(base); len(differ) > 0 {
 		return formatAssignments(differ)
 	}
-	return formatAssignments(a.Second.All()[:1]) // it is the base, and must not look like no setup
+	return formatAssignments(a.Second.All()[:1]) // it equals base, but an empty w would mean no second run
 }

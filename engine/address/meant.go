@@ -7,9 +7,9 @@ import (
 	"interleave/engine"
 )
 
-// Stale compares the link with the current model. state is true if the link was made for another state than the
-// one shown. revision is true if it was made for another revision of the model, unless that revision is older and
-// the link's digest still matches.
+// Stale reports in which ways the link is out of date. state is true if the link was made for another
+// state than the one shown. revision is true if it was made for another revision of the model. An
+// older revision does not count if the link's digest still matches.
 func (a Address) Stale(first engine.View) (revision, state bool) {
 	state = !a.Meant(first)
 	same := a.Digest != "" && !state && a.Revision < a.Scenario.Revision

@@ -7,12 +7,12 @@ import (
 	"interleave/engine"
 )
 
-// Move asks the page to show the run with the current step's event moved to another step. The page also shows the
-// strips, which say how the run ends for each timing of that event. Move is i in an address. The zero value asks
-// for nothing, and links that lead on from the page drop the move.
+// Move asks the page to show the run with the current step's event moved to another step. The page also
+// shows strips, which say how the run ends for each timing of that event. Move is i in an address.
+// The zero value moves nothing. Links from that page to other states do not keep the move.
 type Move struct {
 	To        int  // the step of the run or its tail whose place the event takes
-	IsPatched bool // the run of the second strip is shown
+	IsPatched bool // show the patched run, which belongs to the second strip
 }
 
 const patchedSuffix = ".patched"

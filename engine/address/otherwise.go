@@ -9,8 +9,8 @@ import (
 // Otherwise locates the first step at which a run differs from the file that it was read from,
 // because the model has changed or somebody has edited the file.
 type Otherwise struct {
-	Revision int    // of the model that the file was made with; 0: it does not say
-	Step     int    // the first that is not as in the file, from 1
+	Revision int    // the revision of the model that the file was made with; 0 if unknown
+	Step     int    // the first step that differs from the file, from 1
 	What     string // "unknown", "missed", "happens", "state" or "start"
 }
 
@@ -52,7 +52,7 @@ func (o Otherwise) Part() string {
 func parseOtherwise(value string) (o Otherwise) {
 	revision, rest, _ := strings.Cut(value, ".")
 	step, what, _ := strings.Cut(rest, ".")
-	o.Revision, _ = strconv.Atoi(revision) // what is no number says nothing
+	o.Revision, _ = strconv.Atoi(revision) // 0, for unknown, if it is not a number
 	o.Step, _ = strconv.Atoi(step)
 	if o.Step > MaxEvents {
 		return Otherwise{}

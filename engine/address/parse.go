@@ -159,8 +159,8 @@ func (a *Address) readStep(k string) error {
 	return nil
 }
 
-// readRevision reads m. A link may be cut within m or d, and then has nothing behind them: it
-// is read as far as it goes.
+// readRevision reads m, such as "3.120": the revision, and the length of the rest of the link. It also
+// accepts "3" and "3.", which remain if a link is cut there.
 func (a *Address) readRevision(m string) error {
 	if m == "" {
 		return nil

@@ -68,7 +68,7 @@ func findNestedLink(all []*engine.Scenario, text string, depth int) (Pasted, boo
 	return *first, true
 }
 
-// Reads reports whether all of a link can be read. Then its page can be shown.
+// Reads reports whether the whole link is valid, so that its page can be shown.
 func (p Pasted) Reads(all []*engine.Scenario) bool {
 	if !strings.HasPrefix(p.Path, "/s/") {
 		return len(p.Path[strings.LastIndexByte(p.Path, '/')+1:]) >= shortestCode
@@ -115,7 +115,7 @@ func plainLinkCandidates(text string) []linkCandidate {
 		all = append(all, linkCandidate{bare, taken})
 	}
 	const most = 400                  // words
-	if strings.Contains(text, "](") { // its text may have spaces
+	if strings.Contains(text, "](") { // a Markdown link, whose text may have spaces
 		return []linkCandidate{{strings.Join(strings.FieldsFunc(trimSurroundingMarks(text), isInvisible), ""), []Taken{TakenMarks}}}
 	}
 	words := strings.FieldsFunc(text, isInvisible)

@@ -11,8 +11,8 @@ import (
 // in the query. The zero value means that the address is not in a challenge.
 type Play struct {
 	Name  string
-	Hints int  // that were taken
-	None  bool // it was said that no schedule does it
+	Hints int  // how many hints the player has taken
+	None  bool // the player has answered that no schedule violates the property
 }
 
 // maxHints is the number of hints that a player can take.
@@ -33,8 +33,7 @@ func (a Address) Plays() (engine.Posed, bool) {
 	return a.Scenario.Challenge(a.Play.Name)
 }
 
-// Having returns the same run with another number of hints, and with or without the answer that no
-// schedule does it.
+// Having returns the same run with Play.Hints and Play.None set to the given values.
 func (a Address) Having(hints int, none bool) Address {
 	a.Play.Hints = hints
 	a.Play.None = none
@@ -47,8 +46,8 @@ func (a Address) State() Address {
 	return a.withoutStaleParts()
 }
 
-// beginChallenge sets the setup and the schedule of the challenge. It refuses parts of the address
-// that the challenge settles.
+// beginChallenge sets the setup and the schedule of the challenge. It returns an error if the link
+// tries to choose something that the challenge fixes, such as a preset.
 func (a *Address) beginChallenge(values map[string]string) error {
 	c, ok := a.Scenario.Challenge(a.Play.Name)
 	if !ok {
@@ -85,8 +84,8 @@ func (a *Address) checkEventsHaveButtons(events engine.Schedule) error {
 	return nil
 }
 
-// readHints reads h: the number of hints, followed by n if the player has answered that no schedule
-// does it.
+// readHints reads h: the number of hints, followed by "n" if the player has answered that no schedule
+// violates the property.
 func (a *Address) readHints(h string) error {
 	if a.Play.Name == "" {
 		return nil

@@ -9,8 +9,8 @@ import (
 // processSetting is the key of the setting that chooses the processes of an opened file. Its first choice is the guess.
 const processSetting = "lanes"
 
-// maxProcessTries limits the choices that are tried for one link. Each reads the whole file again, which
-// caches the guess and seven other setups.
+// maxProcessTries limits the choices that are tried for one link. Each try reads the whole file again,
+// and an opened file caches only the guess and seven other setups.
 const maxProcessTries = 7
 
 // withLinkedProcesses returns the address with the processes that the link's sender saw. A link does not name
@@ -28,7 +28,7 @@ func (a Address) withLinkedProcesses() Address {
 	others := s.Settings[i].Choices[1:]
 	replaceGuess := func(setup engine.Setup, choice engine.Option) engine.Setup {
 		if setup.Is(processSetting, guess.Key) {
-			setup, _ = setup.With(engine.Assignment{Key: processSetting, Choice: choice.Key}) // it is the setting's own
+			setup, _ = setup.With(engine.Assignment{Key: processSetting, Choice: choice.Key}) // the setting has this choice
 		}
 		return setup
 	}

@@ -17,10 +17,10 @@ const digestLength = 4
 
 // parsedQuery holds the parts of a query, sorted into ours and those of others.
 type parsedQuery struct {
-	values         map[string]string // of our parts, decoded
-	has            map[string]bool   // which of ours are there, if only by their name
-	length         int               // characters of v to t, and of newer parts, as they came
-	foreign, newer []string          // names of the others, once each
+	values         map[string]string // the decoded value of each of our keys
+	has            map[string]bool   // which of our keys are present, even without a value
+	length         int               // the undecoded length of our parts and of newer ones, without m and d
+	foreign, newer []string          // the other keys, once each; see noteUnknownKey
 }
 
 // parseQuery takes a query apart. Unknown parts are never an error, because other programs add to
@@ -57,7 +57,7 @@ func parseQuery(s *engine.Scenario, query string) (parsedQuery, error) {
 // countPairLength adds the length of a key=value pair, and of the & before it, to q.length.
 func (q *parsedQuery) countPairLength(pair string) {
 	if q.length > 0 {
-		q.length++ // the sign between two
+		q.length++ // the & between two pairs
 	}
 	q.length += len(pair)
 }

@@ -14,7 +14,7 @@ type Key struct{ Key, Says, Example string }
 // Strip and the help page use nothing else, so a new key needs only a new row of partTable.
 type queryPart struct {
 	Key
-	stamp bool // the part describes the state that a link was made for, and is dropped with the next step
+	stamp bool // the part describes the state that a link was made for, so derived links drop it
 	runs  bool // the part is not allowed in a challenge
 
 	read  func(a *Address, value string) error // nil: the address of a state has no such part
@@ -23,8 +23,8 @@ type queryPart struct {
 	readWalk  func(c *Chapter, value string) error // the same for a chapter of a walkthrough
 	writeWalk func(c Chapter) string
 
-	// note gives a sentence about how somebody came to the address. Such a part is no part of
-	// the address itself: the page shows the sentence.
+	// note is set for a key that only makes the page show a notice, such as "dropped=12". It returns the
+	// text of the notice. Such a key is not kept in the Address.
 	note func(value string) string
 }
 
@@ -32,60 +32,144 @@ type queryPart struct {
 type relativeAddress struct {
 	Address
 	base   engine.Setup
-	events engine.Schedule // those that e has
+	events engine.Schedule // the events that e must list
 }
 
 // partTable has the parts in the order in which an address has them. The preset is read first,
 // because v and e are relative to it.
 var partTable = []queryPart{
-	{Key: Key{"m", "the revision of the model, and how many characters follow d. So a cut link is noticed", "m=1.8"},
-		stamp: true, read: (*Address).readRevision, write: func(r relativeAddress) string { return r.formatRevision() }},
-	{Key: Key{"d", "a short checksum of the state that the link was made for", "d=5f0c"},
-		stamp: true, read: (*Address).readDigest, write: func(r relativeAddress) string { return r.Digest },
-		readWalk: (*Chapter).readDigest, writeWalk: func(c Chapter) string { return c.Digest }},
-	{Key: Key{"v", "versions and settings that differ from the default or from p: key, choice, key, choice", "v=om1.wait.oms.3"},
-		read: (*Address).readSetup, write: func(r relativeAddress) string { return formatAssignments(r.Setup.Against(r.base)) }},
-	{Key: Key{"e", "the events, by code or long name. They follow the run of p, if there is one", "e=a1.a2.f1"},
-		read: (*Address).readEvents, write: func(r relativeAddress) string { return r.Scenario.Codes(r.events) }},
-	{Key: Key{"k", "the step that is shown. 0 is the start. Without k it is the last one", "k=14"},
-		read: (*Address).readStep, write: relativeAddress.formatStep,
-		readWalk: (*Chapter).readStep, writeWalk: func(c Chapter) string { return c.formatStep() }},
-	{Key: Key{"a", "of two runs: how many steps each has taken in its own tail, after the last event", "a=3"},
-		runs: true, read: (*Address).readTail, write: relativeAddress.formatTail},
-	{Key: Key{"w", "the version of a second run to compare: a name, or written like v", "w=patched"},
-		runs: true, read: (*Address).readSecondSetup, write: func(r relativeAddress) string { return r.formatSecondSetup(r.base) }},
-	{Key: Key{presetKey, "a run of the report, with its version and its events", "p=report"},
-		runs: true, read: (*Address).readPreset, write: func(r relativeAddress) string { return r.Preset }},
-	{Key: Key{"b", "kept runs: each has the step where it leaves this one, and its events", "b=14.a2.s1"},
-		runs: true, read: (*Address).readBranches, write: func(r relativeAddress) string { return r.formatBranches() }},
-	{Key: Key{"t", "the chapter to come back to. short. before it means the short version", "t=is-back"},
-		runs: true, read: (*Address).readChapter, write: func(r relativeAddress) string { return r.formatOriginChapter() }},
-	{Key: Key{"x", "how the state is shown: a, b or diff for two runs, diagram, ending to judge the whole run, or key and a name to follow", "x=diagram"},
-		read: (*Address).readLook, write: func(r relativeAddress) string { return r.Look.String() }},
-	{Key: Key{"g", "the value whose history the timeline shows: the key of its cell, without the component", "g=applied"},
-		runs: true, read: (*Address).readHistory, write: func(r relativeAddress) string { return encodeForLink(r.Look.History) }},
-	{Key: Key{moveKey, "the step to which the event of step k moves, with .patched for the second strip", "i=26"},
-		runs: true, read: (*Address).readMove, write: relativeAddress.formatMove},
-	{Key: Key{"n", "in an opened file: only the variables and fields with one of these words in their name", "n=log-and-term"},
-		runs: true, read: (*Address).readFilter, write: func(r relativeAddress) string { return encodeForLink(r.Look.Filter) }},
-	{Key: Key{"o", "in an opened file: changed shows only what has changed, and numbers pin those variables", "o=changed.2.5"},
-		runs: true, read: (*Address).readChangedAndPins, write: func(r relativeAddress) string { return r.Look.formatChangedAndPins() }},
-	{Key: Key{"h", "in a challenge: the number of hints. n means the answer \"nobody can do it\"", "h=2"},
-		read: (*Address).readHints, write: func(r relativeAddress) string { return r.Play.formatHints() }},
-	{Key: Key{"q", "a question: can this happen? Dots stand for slashes, and words for signs", "q=om1.bucket.b-is-present"},
-		runs: true, read: (*Address).readQuestion, write: func(r relativeAddress) string { return encodeForLink(r.Question) }},
-	{Key: Key{"f", "with q: the step from which on it is asked; without it the start", "f=5"},
-		runs: true, read: (*Address).readAskFrom, write: relativeAddress.formatAskFrom},
-	{Key: Key{"seen", "in an experiment: the cells that were tried without a prediction", "seen=oldevicted"},
-		readWalk: (*Chapter).readSeen, writeWalk: func(c Chapter) string { return c.Seen }},
-	{Key: Key{"tried", "in an experiment: the cells that were tried after a prediction", "tried=oldflushed"},
-		readWalk: (*Chapter).readTried, writeWalk: func(c Chapter) string { return c.Tried }},
-	{Key: Key{"marks", "in an experiment: the cells predicted to fail, or none", "marks=oldearly.oldflushed"},
-		readWalk: (*Chapter).readMarks, writeWalk: func(c Chapter) string { return c.Marks }},
-	{Key: Key{"answer", "in a walkthrough: the answer to the question of the chapter", "answer=shown"},
-		readWalk: (*Chapter).readAnswer, writeWalk: func(c Chapter) string { return c.Answer }},
-	{Key: Key{"guess", "in a walkthrough: the answer that was given before the move", "guess=4b5a"},
-		readWalk: (*Chapter).readGuess, writeWalk: func(c Chapter) string { return c.Guess }},
+	{
+		Key:   Key{"m", "the revision of the model, and how many characters follow d. So a cut link is noticed", "m=1.8"},
+		stamp: true,
+		read:  (*Address).readRevision,
+		write: func(r relativeAddress) string { return r.formatRevision() },
+	},
+	{
+		Key:       Key{"d", "a short checksum of the state that the link was made for", "d=5f0c"},
+		stamp:     true,
+		read:      (*Address).readDigest,
+		write:     func(r relativeAddress) string { return r.Digest },
+		readWalk:  (*Chapter).readDigest,
+		writeWalk: func(c Chapter) string { return c.Digest },
+	},
+	{
+		Key:   Key{"v", "versions and settings that differ from the default or from p: key, choice, key, choice", "v=om1.wait.oms.3"},
+		read:  (*Address).readSetup,
+		write: func(r relativeAddress) string { return formatAssignments(r.Setup.Against(r.base)) },
+	},
+	{
+		Key:   Key{"e", "the events, by code or long name. They follow the run of p, if there is one", "e=a1.a2.f1"},
+		read:  (*Address).readEvents,
+		write: func(r relativeAddress) string { return r.Scenario.Codes(r.events) },
+	},
+	{
+		Key:       Key{"k", "the step that is shown. 0 is the start. Without k it is the last one", "k=14"},
+		read:      (*Address).readStep,
+		write:     relativeAddress.formatStep,
+		readWalk:  (*Chapter).readStep,
+		writeWalk: func(c Chapter) string { return c.formatStep() },
+	},
+	{
+		Key:   Key{"a", "of two runs: how many steps each has taken in its own tail, after the last event", "a=3"},
+		runs:  true,
+		read:  (*Address).readTail,
+		write: relativeAddress.formatTail,
+	},
+	{
+		Key:   Key{"w", "the version of a second run to compare: a name, or written like v", "w=patched"},
+		runs:  true,
+		read:  (*Address).readSecondSetup,
+		write: func(r relativeAddress) string { return r.formatSecondSetup(r.base) },
+	},
+	{
+		Key:   Key{presetKey, "a run of the report, with its version and its events", "p=report"},
+		runs:  true,
+		read:  (*Address).readPreset,
+		write: func(r relativeAddress) string { return r.Preset },
+	},
+	{
+		Key:   Key{"b", "kept runs: each has the step where it leaves this one, and its events", "b=14.a2.s1"},
+		runs:  true,
+		read:  (*Address).readBranches,
+		write: func(r relativeAddress) string { return r.formatBranches() },
+	},
+	{
+		Key:   Key{"t", "the chapter to come back to. short. before it means the short version", "t=is-back"},
+		runs:  true,
+		read:  (*Address).readChapter,
+		write: func(r relativeAddress) string { return r.formatOriginChapter() },
+	},
+	{
+		Key:   Key{"x", "how the state is shown: a, b or diff for two runs, diagram, ending to judge the whole run, or key and a name to follow", "x=diagram"},
+		read:  (*Address).readLook,
+		write: func(r relativeAddress) string { return r.Look.String() },
+	},
+	{
+		Key:   Key{"g", "the value whose history the timeline shows: the key of its cell, without the component", "g=applied"},
+		runs:  true,
+		read:  (*Address).readHistory,
+		write: func(r relativeAddress) string { return encodeForLink(r.Look.History) },
+	},
+	{
+		Key:   Key{moveKey, "the step to which the event of step k moves, with .patched for the second strip", "i=26"},
+		runs:  true,
+		read:  (*Address).readMove,
+		write: relativeAddress.formatMove,
+	},
+	{
+		Key:   Key{"n", "in an opened file: only the variables and fields with one of these words in their name", "n=log-and-term"},
+		runs:  true,
+		read:  (*Address).readFilter,
+		write: func(r relativeAddress) string { return encodeForLink(r.Look.Filter) },
+	},
+	{
+		Key:   Key{"o", "in an opened file: changed shows only what has changed, and numbers pin those variables", "o=changed.2.5"},
+		runs:  true,
+		read:  (*Address).readChangedAndPins,
+		write: func(r relativeAddress) string { return r.Look.formatChangedAndPins() },
+	},
+	{
+		Key:   Key{"h", "in a challenge: the number of hints. n means the answer \"nobody can do it\"", "h=2"},
+		read:  (*Address).readHints,
+		write: func(r relativeAddress) string { return r.Play.formatHints() },
+	},
+	{
+		Key:   Key{"q", "a question: can this happen? Dots stand for slashes, and words for signs", "q=om1.bucket.b-is-present"},
+		runs:  true,
+		read:  (*Address).readQuestion,
+		write: func(r relativeAddress) string { return encodeForLink(r.Question) },
+	},
+	{
+		Key:   Key{"f", "with q: the step from which on it is asked; without it the start", "f=5"},
+		runs:  true,
+		read:  (*Address).readAskFrom,
+		write: relativeAddress.formatAskFrom,
+	},
+	{
+		Key:       Key{"seen", "in an experiment: the cells that were tried without a prediction", "seen=oldevicted"},
+		readWalk:  (*Chapter).readSeen,
+		writeWalk: func(c Chapter) string { return c.Seen },
+	},
+	{
+		Key:       Key{"tried", "in an experiment: the cells that were tried after a prediction", "tried=oldflushed"},
+		readWalk:  (*Chapter).readTried,
+		writeWalk: func(c Chapter) string { return c.Tried },
+	},
+	{
+		Key:       Key{"marks", "in an experiment: the cells predicted to fail, or none", "marks=oldearly.oldflushed"},
+		readWalk:  (*Chapter).readMarks,
+		writeWalk: func(c Chapter) string { return c.Marks },
+	},
+	{
+		Key:       Key{"answer", "in a walkthrough: the answer to the question of the chapter", "answer=shown"},
+		readWalk:  (*Chapter).readAnswer,
+		writeWalk: func(c Chapter) string { return c.Answer },
+	},
+	{
+		Key:       Key{"guess", "in a walkthrough: the answer that was given before the move", "guess=4b5a"},
+		readWalk:  (*Chapter).readGuess,
+		writeWalk: func(c Chapter) string { return c.Guess },
+	},
 	{Key: Key{Key: takenKey}, note: func(value string) string { return TakenOff(parseTaken(value)) }},
 	{Key: Key{Key: drawnKey}, note: describeRandomEvents},
 	{Key: Key{Key: allowedKey}, note: describeAllowedElection},
@@ -174,8 +258,10 @@ func (a Address) formatQueryParts(stamp bool) string {
 
 // formatStep returns the value of k, or "" if the last step is shown and needs none.
 func (r relativeAddress) formatStep() string {
-	own := r.Schedule != nil && len(r.Schedule) == 0 && len(r.Scenario.Run) > 0 // without k it would be shown
-	if r.Step == len(r.Schedule) && !own {
+	// A link without e and k shows the scenario's own run, so an empty run needs k=0.
+	isEmptyRun := r.Schedule != nil && len(r.Schedule) == 0
+	needsZero := isEmptyRun && len(r.Scenario.Run) > 0
+	if r.Step == len(r.Schedule) && !needsZero {
 		return ""
 	}
 	return strconv.Itoa(r.Step)

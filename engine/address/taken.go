@@ -8,7 +8,7 @@ import (
 // Taken names something that stood around or inside a pasted link, and was removed from it.
 type Taken string
 
-// These are the things that can be removed. Their words continue the sentence "taken off the link: ".
+// These are the things that can be removed. [TakenOff] describes them to the user.
 const (
 	TakenMarks  Taken = "marks"  // quotes, brackets, a sentence's full stop
 	TakenWords  Taken = "words"  // before and after it

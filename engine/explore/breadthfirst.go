@@ -24,7 +24,7 @@ type breadthFirst struct {
 	previousSize int // the number of states in the previous level
 	levelSize    int // the number of states in the current level
 	levelEnd     int // the first state after the current level
-	depth        int // of the last level that has states
+	depth        int // the depth of the last level that has states
 
 	progress func(Progress)
 	rules    []engine.Verdict // the rules that a progress report may name as broken

@@ -99,7 +99,8 @@ func (s *sccFinder) searchFrom(ctx context.Context, root uint32, each func(c com
 			return false
 		}
 		f := &s.frames[len(s.frames)-1]
-		if to, more := s.nextEdge(f); !more {
+		to, more := s.nextEdge(f)
+		if !more {
 			s.popFrame(each)
 		} else if s.rank[to] == 0 {
 			s.pushFrame(to)
@@ -187,7 +188,7 @@ func (c *component) isFair(members []uint32) bool {
 	if slices.ContainsFunc(members, c.hasNoExit) {
 		return true
 	}
-	waiting := append(c.waiting[:0], c.fairEvents...) // possible in each state so far, and never followed
+	waiting := append(c.waiting[:0], c.fairEvents...) // fair events that are always enabled and always leave c, so far
 	c.waiting = waiting
 	for _, at := range members {
 		n := int(c.order[at])

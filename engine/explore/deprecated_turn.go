@@ -33,8 +33,9 @@ func findSafeContinuation(
 			c.toReach = append(c.toReach, i)
 		}
 	}
-	if way, round, ok = c.findContinuation(ctx); !ok && s.checkInterrupted(ctx, &r) {
-		r.Complete = false // there may be a way
+	way, round, ok = c.findContinuation(ctx)
+	if !ok && s.checkInterrupted(ctx, &r) {
+		r.Complete = false // such a schedule may still exist
 	}
 	s.space.Free()
 	return way, round, ok, r

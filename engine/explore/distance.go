@@ -85,7 +85,7 @@ func (s *search) reverseEdges(ctx context.Context) (g reverseGraph, ok bool) {
 		}
 	}
 	sum := uint32(0)
-	for n := range g.begin { // now where the edges end
+	for n := range g.begin { // turn the counts into end positions; the next loop lowers them to beginnings
 		sum += g.begin[n]
 		g.begin[n] = sum
 	}

@@ -11,14 +11,15 @@ import (
 const livenessBytesPerState = 4 * 13
 
 // answerLivenessProperty answers an eventually-property under weak fairness: a fair event that stays
-// possible happens in the end, others may be left out for ever. A counterexample never meets the
-// property on its way, and then
+// possible must happen in the end, but other events need not. A counterexample is a run that never
+// meets the property, and that either
 //
 //   - stops for good, in a state in which no fair event can happen, or
 //   - cycles in a strongly connected component in which every fair event is
 //     impossible somewhere or happens.
 //
-// It chooses the shorter of the two, counting the loop, and the stop if they are equally long.
+// If both kinds exist, the shorter one is reported. The length of a cycling run includes its loop. On
+// a tie, the run that stops is reported.
 func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property int, a *Answer) {
 	if s.checkInterrupted(ctx, r) {
 		return

@@ -27,7 +27,7 @@ func (s *simulation) answerFromShortestRun(rule int, a *Answer) {
 		if w.decidedAt[rule] != e.steps {
 			panic(nondeterminismFailure())
 		}
-		if f := engine.Contain(func() { w.shortenRun(rule) }); f != nil { // in a run that only shortening has tried
+		if f := engine.Contain(func() { w.shortenRun(rule) }); f != nil { // shortening tries new runs, which may panic
 			panic(s.locateFailureByReplay(f, w.events))
 		}
 		if i == 0 || len(w.events) < len(best) {

@@ -100,7 +100,7 @@ func (f *stateFinder) searchLevels(ctx context.Context) Result {
 		if first < end {
 			f.depth++
 		}
-		if !whole { // the states that were found last are looked at as well
+		if !whole { // a limit stopped the expansion, but the states that it found may still match
 			if n := f.firstMatch(ctx, first, end); n >= 0 {
 				return f.foundResult(n)
 			}

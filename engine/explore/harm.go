@@ -14,16 +14,15 @@ import (
 type HarmQuery struct {
 	From  engine.State
 	Rules []int // indexes into the result of [engine.Machine.Check]; From must break none of them
-	// UsedUp names a used-up budget of the model, which excuses a state from the eventually-rules,
-	// or returns "". It may be nil.
+	// UsedUp returns the bound of the model that keeps a state from making progress, or "". A state with
+	// such a bound does not violate the liveness properties. UsedUp may be nil.
 	UsedUp    func(engine.State) string
 	MaxStates int
-	// HasWay is true if the caller already knows a path to harm. The fallbacks below are then
-	// skipped.
+	// HasWay is true if the caller already knows a counterexample. The fallbacks below are then skipped.
 	HasWay bool
 
-	// If the search is inconclusive, these fallbacks are tried in order until one finds harm.
-	// Guides are schedules that do harm from some other state. Each of their suffixes is tried.
+	// If the search is inconclusive, the next three fields are tried in order until one finds a failure.
+	// Guides are schedules that lead to a failure from some other state. Each of their suffixes is tried.
 	Guides     []engine.Schedule
 	Runs       int // random runs
 	LastStates int // the state limit of a final search; 0: none
@@ -31,22 +30,23 @@ type HarmQuery struct {
 
 // HarmResult is the answer to a [HarmQuery]. It depends on the machine and the query alone.
 type HarmResult struct {
-	// Way leads to harm, and is nil if none was found.
+	// Way is a counterexample: a schedule that leads to a failure. It is nil if none was found.
 	Way        engine.Schedule
 	Rule       int   // the rule that Way breaks
-	IsShortest bool  // the search has shown that no way is shorter
-	IsSafe     bool  // no order does harm
-	SafeAfter  []int // the events after which no order does harm, as far as the search has seen
-	HarmAfter  []int // the events after which the search has found a way to harm
+	IsShortest bool  // the search has shown that no counterexample is shorter
+	IsSafe     bool  // no interleaving leads to a failure
+	SafeAfter  []int // the next events after which the search has proved that no failure can follow
+	HarmAfter  []int // the next events after which the search has found a failure
 	Runs       int   // the number of random runs made
 }
 
-// FindHarm looks, on one thread, for an order of events from q.From that breaks one of q.Rules. The
-// only error is that of ctx. It panics with an [engine.Failure] if the model does.
+// FindHarm looks, on one thread, for an interleaving from q.From that violates one of q.Rules. It
+// returns an error only if ctx ends. It panics with an [engine.Failure] if the model panics.
 func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, error) {
 	h := &harmSearch{query: q}
 	defer h.close()
-	// Where harm is near after every event, a larger search would add nothing.
+	// Begin with a small search. It is enough if it is complete, or if it finds a shortest counterexample
+	// and a failure after every next event.
 	r := h.searchUpTo(ctx, m, q.MaxStates/16)
 	if !h.result.Complete && (!r.IsShortest || slices.Contains(h.harmReachableByEvent(ctx), false)) {
 		r = h.searchUpTo(ctx, m, q.MaxStates)
@@ -65,7 +65,7 @@ func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, e
 	return r, ctx.Err()
 }
 
-// harmSearch looks for harm among the states of a search.
+// harmSearch looks for failures among the states of a search.
 type harmSearch struct {
 	*search
 	query        HarmQuery
@@ -102,7 +102,7 @@ func (h *harmSearch) searchUpTo(ctx context.Context, m engine.Machine, maxStates
 		}
 		h.addStuckStates(ctx, rule)
 		if !h.result.Complete {
-			h.lowerBound = min(h.lowerBound, h.result.Within) // it is not known which of the last states rest
+			h.lowerBound = min(h.lowerBound, h.result.Within) // a run may get stuck in an unexpanded state
 		}
 	}
 	if h.shortestPath != nil {
@@ -192,7 +192,7 @@ func (h *harmSearch) addStuckStates(ctx context.Context, rule int) {
 		h.keepIfShorter(append(way, nearest.fairCycle()...), rule)
 	}
 	found := harmfulStates{states: stuck}
-	if !g.recurring { // an order that has met the rule on its way is in no danger from it
+	if !g.recurring { // a run that has met the property once can no longer violate it
 		found.mayPassThrough = func(n uint32) bool { return g.position[n] < excluded }
 	}
 	h.targets = append(h.targets, found)

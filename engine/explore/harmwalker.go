@@ -49,7 +49,8 @@ func (w *harmWalker) findPathToHarm(ctx context.Context, r *HarmResult) {
 	}
 	slices.SortStableFunc(found, func(a, b harmfulRun) int { return len(a.events) - len(b.events) })
 	for _, run := range found[:min(len(found), harmSamples)] {
-		if way := w.shortenRun(run); r.Way == nil || len(way) < len(r.Way) {
+		way := w.shortenRun(run)
+		if r.Way == nil || len(way) < len(r.Way) {
 			r.Way = way
 			r.Rule = run.rule
 		}

@@ -9,9 +9,9 @@ import (
 
 // eventPicker chooses the random events of a run.
 //
-// With equal weights, a run almost never lets one component lag far behind, which many bugs need.
-// Weights that are drawn anew for each run do (swarm testing), but they miss bugs that need many
-// kinds of event. So runs take turns between several kinds of weights.
+// Many bugs need one component to lag far behind, which almost never happens if all events have equal
+// weights. It does happen if each run draws its own weights (swarm testing), but such runs miss bugs
+// that need many kinds of event. So each run first picks one of several ways to weigh the events.
 type eventPicker struct {
 	random  rand.PCG
 	events  []int    // the events that exist in the setup

@@ -7,7 +7,8 @@ import (
 	"interleave/engine"
 )
 
-// How much of a model is checked for mistakes of its author, beside the runs.
+// These limit the checks that a simulation makes for mistakes in the model, such as a guard that reads
+// a package variable.
 const (
 	probedStates = 2000
 	auditedRuns  = 10

@@ -9,7 +9,7 @@ type Result struct {
 	Depth       int // events to the farthest state that was found
 	Step        int // a copy of Options.Step
 	Within      int // every schedule of up to this many events was checked; -1: not even the first state
-	Ends        int // states in which no event can happen, proper ends and dead ends
+	Ends        int // states in which no event can happen, whether the work is done or stuck
 	Ended       Ending
 	Bound       Bound // the limit that was reached, if Ended is Bounded
 	Complete    bool  // every reachable state was found and judged; an eventually-property may still be unknown

@@ -145,8 +145,11 @@ func (o Options) spaceLimits() engine.Limits {
 // findStates explores breadth first until no new state is found, a limit is reached or ctx ends. It
 // returns the counts and how the search ended, without answers.
 func (s *search) findStates(ctx context.Context) Result {
-	first, end := 0, 1
-	for first < end && !(s.options.MaxDepth > 0 && s.depth == s.options.MaxDepth) {
+	first, end := 0, 1 // the states of the current level
+	for first < end {
+		if s.options.MaxDepth > 0 && s.depth == s.options.MaxDepth {
+			break
+		}
 		if !s.expandLevel(ctx, first, end) {
 			break
 		}
@@ -163,7 +166,7 @@ func (s *search) findStates(ctx context.Context) Result {
 	r.Transitions = s.total.Transitions
 	r.Ends = s.total.Ends
 	r.Depth = s.depth
-	if s.space.Len() > end { // found while the level at depth was cut
+	if s.space.Len() > end { // an unfinished level has already found states one step deeper
 		r.Depth++
 	}
 	if engine.Before(s.machine) && s.options.From == s.machine.Start() {
@@ -226,8 +229,8 @@ func (s *search) checkDeterminism() {
 }
 
 // mostVariedField returns the field of the model's state with the most different values, or the
-// zero value without Options.Survey. states is the number found so far. Computing it takes
-// milliseconds, so that is first done after a second, and again whenever states has grown by half.
+// zero value without Options.Survey. states is the number of states found so far. The computation
+// takes milliseconds, so it first runs after one second, and again whenever states has grown by half.
 func (b *breadthFirst) mostVariedField(states int) engine.Spread {
 	if b.surveys && 2*states > 3*b.surveyed && time.Since(b.began) > time.Second {
 		b.widest = engine.Widest(b.space)

@@ -47,7 +47,7 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 	for i, e := range events {
 		short.Schedule[i] = m.Events()[e].Event
 	}
-	if len(events) <= 1 { // the start does not decide it, or nothing is shorter
+	if len(events) <= 1 { // only the empty schedule could be shorter, and the replay has already tried it
 		short.Least = true
 		return short, nil
 	}

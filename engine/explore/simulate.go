@@ -213,7 +213,7 @@ func (s *simulation) baseResult(ended Ending, bound Bound) Result {
 		Bound:      bound,
 		Simulation: &Simulation{Seed: s.options.Seed, MaxDepth: s.options.MaxDepth},
 	}
-	if ended != Failed { // how far other threads came before a failure is chance
+	if ended != Failed { // after a panic, the counts would depend on the timing of the threads
 		r.Depth = s.total.longest
 		r.Simulation.Runs = s.total.runs
 		r.Simulation.Steps = s.total.steps

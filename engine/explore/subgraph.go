@@ -18,9 +18,12 @@ const noPosition = ^uint32(0)
 // excluded is the position of a visited state that is not in the subgraph.
 const excluded = noPosition - 1
 
-// A subgraph is the part of the state graph that schedules reach before they meet a property. If
-// the property is recurring, it is every state that does not meet it. If whileHolds is set, it is
-// the part that schedules reach without breaking an always-property.
+// A subgraph holds the states in which a counterexample to an eventually-property can stay. Usually
+// those are the states that a run can reach without ever meeting the property. If the property must
+// hold again and again (recurring), they are all states that do not meet it.
+//
+// With whileHolds, the property is an always-property instead. The subgraph then holds the states that
+// a run can reach without violating it.
 type subgraph struct {
 	space       engine.Space
 	property    int

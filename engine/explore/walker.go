@@ -7,8 +7,8 @@ import (
 	"interleave/engine/internal/turns"
 )
 
-// maxTail bounds the events of a tail. Pages follow a tail for 500 events, and detecting a loop can
-// take three times as many events as closing it.
+// maxTail bounds the length of a tail: the fair events that end a run, after its random events. Pages
+// follow a tail for 500 events, and detecting a loop can take three times as many events as closing it.
 const maxTail = 1500
 
 // undecided is the value of walker.decidedAt for a rule that no step has decided.
@@ -36,8 +36,12 @@ type walker struct {
 
 func newWalker(m engine.Machine, rules []engine.Verdict) *walker {
 	w := &walker{
-		cursor: engine.NewCursor(m), start: m.Start(), rules: rules, order: turns.Of(m),
-		picker: newEventPicker(m.Events()), decidedAt: make([]int, len(rules)),
+		cursor:    engine.NewCursor(m),
+		start:     m.Start(),
+		rules:     rules,
+		order:     turns.Of(m),
+		picker:    newEventPicker(m.Events()),
+		decidedAt: make([]int, len(rules)),
 	}
 	for i := range rules {
 		w.watched = append(w.watched, i)
@@ -114,7 +118,7 @@ func (w *walker) runTail() {
 		w.markLoopStart()
 		for n := 0; n < rounds && len(w.events)-w.tailStart <= maxTail; n++ {
 			if !w.runFairRound(fair) {
-				w.markLoopStart() // at rest only the last state counts
+				w.markLoopStart() // no fair event is enabled, so the run stays in this state
 			}
 			if w.cursor.AtMark() {
 				w.judgeLivenessAtEnd()

@@ -21,10 +21,10 @@ type Reference interface {
 
 // Comparison compares a model with a second implementation of its rules.
 type Comparison struct {
-	New       func(choices map[string]string) Reference // nil: not in this setup
+	New       func(choices map[string]string) Reference // returns nil for a setup that the reference does not cover
 	Setups    []string                                  // besides the declared setups and the presets' setups
-	Runs      int                                       // in each setup; a short test has one
-	Steps     int                                       // of a run, at most
+	Runs      int                                       // the number of runs in each setup; 1 with -short
+	Steps     int                                       // the most steps that a run takes
 	AllCells  bool                                      // the reference has every cell that is not derived
 	LongNames bool                                      // the reference knows "flush:om2", not "f2"
 

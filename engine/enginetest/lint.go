@@ -23,11 +23,17 @@ var (
 	eventForm = regexp.MustCompile(`^[a-z0-9-]+(:[a-z0-9-]+)+$`)
 )
 
-// Lint checks what every scenario must have: codes and keys that are unique
-// and well formed, the same events in every setup, presets whose events all
-// happen, states of integers, views whose cells are unique and aligned, and what
-// ModelFaults says of the model. It refuses a model that is no function of its state, and names of
-// rules and components that do not exist. For a draft, stale presets are only logged.
+// Lint checks what every scenario must have:
+//
+//   - codes and keys that are unique and well formed;
+//   - the same events in every setup;
+//   - presets whose events all happen;
+//   - states that consist of integers and booleans;
+//   - views whose cells are unique, and the same in all panels of a kind;
+//   - none of the faults that [ModelFaults] lists.
+//
+// It fails if the model depends on anything but its state, or names a property or a component that
+// does not exist. For a draft, stale presets are only logged.
 //
 // It prints a warning for each of [engine.Scenario.Oversights], each action that no test tries, and each
 // file that is not embedded.
@@ -96,7 +102,7 @@ func lintStanding(t *testing.T, s *engine.Scenario) {
 		}
 	}
 	if s.Standing == (engine.Standing{}) && !ozoneIssue.MatchString(s.Issue) {
-		return // a protocol of somebody else
+		return // not an issue of Ozone, so the standing is optional
 	}
 	if !standingForm.MatchString(s.Standing.In("SYSTEM")) {
 		t.Errorf("%s: %q does not say at which commit the report is open, or which one fixes it: give Standing a Commit of 8 hex digits and its Date", s.ID, systems.Standing(s))

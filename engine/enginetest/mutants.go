@@ -12,7 +12,7 @@ import (
 	"interleave/engine/mutants"
 )
 
-// mutantFile lists what `viz mutants` found: a mutant, a rule or a claim on a line.
+// mutantFile holds the results of `viz mutants`. Each line is about one mutant, rule or claim.
 const mutantFile = "testdata/mutants.txt"
 
 // Mutants checks testdata/mutants.txt against the model. The file must list every mutant. A mutant that

@@ -19,13 +19,13 @@ type Mutation[S comparable] struct {
 	Model  func(engine.Setup) engine.Model[S]
 }
 
-// Mutable is a scenario's model and the setups in which it is looked at.
+// Mutable holds a scenario's model, and the setups in which its mutations are searched.
 type Mutable[S comparable] struct {
 	Setups    []engine.Setup
 	Model     func(engine.Setup) engine.Model[S]
-	MaxStates int // of a search; a larger space is compared up to there
+	MaxStates int // the limit of each search; a larger space is compared only up to it
 
-	before map[engine.Setup]searchSummary // of the model as it is
+	before map[engine.Setup]searchSummary // the results of the model without a mutation
 	seed   maphash.Seed
 }
 

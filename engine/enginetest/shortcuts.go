@@ -9,7 +9,7 @@ import (
 	"interleave/engine"
 )
 
-// The random runs on which shortcuts are compared with the model, for each setup.
+// The number and length of the random runs on which a setup's Filter and Parameters are checked.
 const (
 	shortcutRuns  = 3
 	shortcutSteps = 60

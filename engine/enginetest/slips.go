@@ -168,7 +168,7 @@ func ruleNames(s *engine.Scenario, wanted map[string]string) (names []string) {
 	return names
 }
 
-// headlineFault says that the setup of a preset lacks the rule that it is about, or returns "".
+// headlineFault returns a message if the preset's Headline is not among the given properties, or else "".
 func headlineFault(p engine.Preset, rules []engine.Verdict) string {
 	var names []string
 	for _, v := range rules {

@@ -19,8 +19,9 @@ var update = flag.Bool("update", false, "rewrite golden files and stories with w
 // Update reports whether golden files are to be rewritten.
 func Update() bool { return *update }
 
-// refreshAdvice names the command that writes the stored results of a report again. A clone of
-// Interleave has one that also records their fingerprints, and skips a report whose fingerprint is current.
+// refreshAdvice returns advice on how to regenerate the stored results of a report. Inside Interleave's
+// own repository the command is different: it also records fingerprints, and skips a report whose
+// fingerprint is current.
 func refreshAdvice() string {
 	if _, err := os.Stat("../fingerprints.txt"); err == nil {
 		return "if that is meant, delete this report's line in scenarios/fingerprints.txt, and run go test ./scenarios -run Fingerprints -update"
@@ -41,7 +42,7 @@ func Stories(t *testing.T, s *engine.Scenario, dir string) {
 		t.Fatalf("%s has no stories in %s", s.ID, dir)
 	}
 	var all []engine.Scene
-	played := 0 // less than all with go test -run
+	played := 0 // go test -run may select only some stories
 	for _, story := range stories {
 		file := filepath.Join(dir, story.Name+".txt")
 		t.Run(story.Name, func(t *testing.T) {

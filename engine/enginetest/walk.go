@@ -70,10 +70,10 @@ func WalkFaults(s *engine.Scenario, w *walk.Walk) []string {
 
 // linter collects the faults of a walkthrough.
 type linter struct {
-	name    string // of its file
-	file    string // its text
-	starts  []int  // offsets of the chapters in it
-	chapter int    // the one that is checked, from 1; 0: all of them
+	name    string // the name of the walkthrough's file
+	file    string // the text of that file
+	starts  []int  // the offset of each chapter in the text
+	chapter int    // the chapter being checked, from 1; 0 for checks of the whole walkthrough
 	faults  []string
 }
 

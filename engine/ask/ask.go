@@ -29,7 +29,7 @@ const (
 
 // Condition is one condition on a cell, or with Differs on a row of several replicas.
 type Condition struct {
-	Key   string // "om1/bucket/b"; of a row "bucket/b"
+	Key   string // a cell, "om1/bucket/b", or with Differs a row, "bucket/b"
 	Is    Relation
 	Value string // empty with Differs
 }
@@ -103,15 +103,15 @@ func joinWithOr(names []string) string {
 type Bound struct {
 	Question Question
 	terms    []*boundCondition
-	places   []engine.CellPlace // of the cells of all terms, in their order
+	places   []engine.CellPlace // the cells of all terms, in the order of the terms
 }
 
 // A boundCondition is a condition with the positions of its cells in a view.
 type boundCondition struct {
 	Condition
 	cells []engine.CellPlace // one, or with Differs one for each replica
-	seen  valueSet           // of the cell, in the states that were looked at
-	met   atomic.Bool        // one of them is the condition's
+	seen  valueSet           // the values that the cell has had in the states tested so far
+	met   atomic.Bool        // whether the condition's value is among those values
 }
 
 // Holds reports whether all conditions are true in a state.
@@ -126,7 +126,7 @@ func (b *Bound) Holds(v engine.View) bool {
 // holdsForCells reports whether all conditions are true of the cells at b.places.
 func (b *Bound) holdsForCells(cells []engine.Cell) bool {
 	all := true
-	for _, t := range b.terms { // each is asked, so that unseenValueWarning knows all values
+	for _, t := range b.terms { // test every term, so that unseenValueWarning knows all values
 		all = t.holds(cells[:len(t.cells)]) && all
 		cells = cells[len(t.cells):]
 	}

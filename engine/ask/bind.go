@@ -8,8 +8,8 @@ import (
 	"interleave/engine/spelling"
 )
 
-// Bind finds the cells of a question in a view of the setup. The error is a *Fault with the
-// names that are near to a wrong one.
+// Bind finds the cells of a question in a view of the setup. The error is a *Fault. For an unknown
+// name, it suggests similar names.
 func Bind(q Question, v engine.View) (*Bound, error) {
 	b := &Bound{}
 	for _, c := range q {
@@ -32,7 +32,7 @@ type viewCell struct {
 	engine.CellPlace
 	row, kind  string
 	tally      bool
-	isRecorded bool // its row is one variable of a file, in processes of any kind
+	isRecorded bool // the cell comes from a file, so its row may span panels of different kinds
 }
 
 // bindCondition finds the cells that a condition is about, or returns a *Fault.
@@ -53,8 +53,11 @@ func bindCondition(c Condition, v engine.View) (*boundCondition, error) {
 	var keys []string
 	t := &boundCondition{Condition: c}
 	for _, f := range all {
-		if f.row != row || len(keys) > 0 && !f.isRecorded && f.kind != panelKind(v, t.cells[0]) {
+		if f.row != row {
 			continue
+		}
+		if len(keys) > 0 && !f.isRecorded && f.kind != panelKind(v, t.cells[0]) {
+			continue // in a model, only panels of one kind are replicas of each other
 		}
 		if f.tally {
 			return nil, newFault(nil, "%s is a counter. Counters are no part of a state, so no search can find one.", f.Key)
@@ -77,7 +80,8 @@ func bindCondition(c Condition, v engine.View) (*boundCondition, error) {
 	return t, nil
 }
 
-// bindToAliases binds a condition to the processes of an earlier reading of a file, or returns nil.
+// bindToAliases looks for a condition's cells in v.Aliases, which has the cells of processes that an
+// earlier release guessed for a file. It returns nil if they are not there.
 func bindToAliases(c Condition, v engine.View) *boundCondition {
 	t, err := bindCondition(c, engine.View{Panels: v.Aliases})
 	if err != nil {
@@ -153,7 +157,7 @@ func similarNames(wrong string, known []string) []string {
 		}
 		return spelling.Distance(wrong, name)
 	}
-	most := min(max(2, len(wrong)/3), len(wrong)/2) // of a short name all are near
+	most := min(max(2, len(wrong)/3), len(wrong)/2) // stricter for a short name, which would resemble everything
 	var all []string
 	for _, name := range known {
 		if far(name) <= most && !slices.Contains(all, name) {

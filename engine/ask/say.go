@@ -11,7 +11,7 @@ import (
 // OtherOrders is the answer for a recorded run in which no state meets the conditions.
 const OtherOrders = "Not in this run. Other orders are not in this file."
 
-// Says words the answer of a search. If a value of the question never occurred, it says so first.
+// Says returns the answer of a search as text. If a value of the question never occurred, it says so first.
 func Says(r explore.Result) string {
 	if r.Failure != nil {
 		return "T" + strings.TrimPrefix(r.Failure.Error(), "t") + "."
@@ -19,7 +19,7 @@ func Says(r explore.Result) string {
 	return prependWarning(r.Answers[0].Reason, describeSearchResult(r))
 }
 
-// describeSearchResult words the answer of a search that did not fail.
+// describeSearchResult returns the answer of a search that did not fail, as text.
 func describeSearchResult(r explore.Result) string {
 	a := r.Answers[0]
 	never := "Never"

@@ -23,7 +23,7 @@ func (b *Bound) Search(ctx context.Context, m engine.Machine, o explore.Options)
 			continue
 		}
 		complete := r.Complete
-		if a.Found() { // by "≠" alone, perhaps before the cell had any other value
+		if a.Found() { // a "≠" may have matched before the search saw the value, so look further
 			complete = b.searchForAskedValues(ctx, m, o)
 		}
 		if complete {

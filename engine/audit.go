@@ -40,7 +40,11 @@ const auditRetries = 48
 // has the first 16 states, which were expanded before anything outside the state could change. After them it
 // has every 64th state, but at most 256 states for each doubling of the space.
 func isInAuditSample(n int) bool {
-	return n < 16 || n&63 == 0 && n&(1<<max(0, bits.Len(uint(n))-9)-1) == 0
+	if n < 16 {
+		return true
+	}
+	strideBits := max(6, bits.Len(uint(n))-9) // every 64th state, then every 128th from 32,768 on, and so on
+	return n&(1<<strideBits-1) == 0
 }
 
 func (s *space[S]) recordForAudit(o observation) {
@@ -69,7 +73,7 @@ func (s *space[S]) recheckAuditSample() *Failure {
 
 // An auditor holds the scratch space of an audit.
 type auditor[S comparable] struct {
-	space       *space[S] // not embedded, as in compiledQuiet
+	space       *space[S] // not embedded, or each model would compile a wrapper for every method
 	state, next S
 	candidates  []uint16
 }
@@ -273,9 +277,9 @@ func (s *space[S]) eventCodesTo(n int) (codes []string) {
 	return codes
 }
 
-// auditDraft audits a short search of a draft scenario, before any replay can change variables
-// outside the state. It reports nothing itself: later searches find a failed audit in the
-// auditCache, and run into any panic again.
+// auditDraft audits a short search of a draft scenario. It must run before any replay, which could
+// already change a package variable of the model. It reports nothing itself: later searches find a
+// failed audit in the auditCache, and a model that panics here will panic there too.
 func auditDraft(m Machine) {
 	const maxStates = 2000
 	c, ok := m.(interface{ searchFirstStates(int) Space })

@@ -8,8 +8,9 @@ import (
 	"strings"
 )
 
-// Challenge is a task for the reader: to find a schedule that breaks a property, to see that none
-// does, or to pick the components that must change for a schedule to do no harm.
+// Challenge is a task for the reader. It has one of three goals: to find a schedule that violates a
+// property, to realize that no schedule does, or to pick the components that need another version
+// for a given schedule to end without a failure.
 type Challenge struct {
 	Name   string    // its name in links, such as "stale-read"; it must not give away the answer
 	Goal   string    // what the reader must achieve, in a sentence
@@ -21,7 +22,7 @@ type Challenge struct {
 	// joined by dots. If Solution is empty, no schedule does, and saying so solves the task.
 	Property, Solution string
 
-	// Events, if set, is a schedule that breaks a rule. The reader must make it harmless by
+	// Events, if set, is a schedule that violates a property. The reader must prevent that failure by
 	// changing the version of as few components as possible. Solution is then text for
 	// [Scenario.Setup], and Completes is the property that must be met at the end.
 	Events, Completes string
@@ -62,7 +63,7 @@ type Posed struct {
 	Challenge
 	Setup  Setup
 	Events Schedule // the schedule to make harmless, if [Challenge.Mends], or else the events of Start
-	Number int      // from 1, in the scenario's order; 0 for its first task
+	Number int      // its position in Scenario.Challenges, from 1; 0 for the task named FirstTaskName
 }
 
 // Challenge returns the challenge with the given name, and whether it exists. The name may be

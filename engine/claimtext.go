@@ -116,11 +116,12 @@ func (p *claimParser) parseCommand(mark, rest string) error {
 		return err
 	}
 	r := &p.commands
-	late := r.counter != nil || mark != "!" && r.expected != nil || mark == ">" && r.ask != nil
+	// A command is late if a part that must follow it has already begun.
+	isLate := r.counter != nil || r.expected != nil || mark == ">" && r.ask != nil
 	switch {
 	case mark == "!" && r.expected != nil:
 		r.counter = append(r.counter, rest)
-	case late || mark == "!":
+	case isLate || mark == "!":
 		return p.errorAt(p.line, `the run (">") comes before the questions ("?"), then comes the answer, and the counter ("!") is last`)
 	case mark == ">":
 		r.run = append(r.run, rest)

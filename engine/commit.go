@@ -19,8 +19,8 @@ func (w *worker[S]) Commit() (Totals, bool) {
 	return w.totals, w.allStatesFitLimits()
 }
 
-// allStatesFitLimits reports whether all that the worker has found so far has fit within the
-// space's limits.
+// allStatesFitLimits reports whether the space has had room for everything that the worker has found
+// so far.
 func (w *worker[S]) allStatesFitLimits() bool { return w.fitEnd == w.rangeEnd }
 
 // addDeferredStates adds the successors that the worker had to buffer while it was another worker's
@@ -108,7 +108,8 @@ func (s *space[S]) hasRoomForState() bool {
 	if s.limits.Bytes == 0 {
 		return true
 	}
-	more := s.found.states.bytesForElements(s.found.states.sizeToAllocate(1)) + s.parents.bytesForElements(s.parents.sizeToAllocate(1))
+	more := s.found.states.bytesForElements(s.found.states.sizeToAllocate(1))
+	more += s.parents.bytesForElements(s.parents.sizeToAllocate(1))
 	if s.found.index.needsGrowth(n) {
 		more += 8 << s.found.index.nextSizeBits()
 	}

@@ -42,8 +42,11 @@ type cursor[S comparable] struct {
 
 func (s *space[S]) cursor() Cursor {
 	c := &cursor[S]{
-		state: *s.found.states.at(0), space: s, steps: make([]spaceStep[S], len(s.machine.steps)),
-		properties: s.machine.model.Properties, candidates: make([]uint16, len(s.steps)),
+		state:      *s.found.states.at(0),
+		space:      s,
+		steps:      make([]spaceStep[S], len(s.machine.steps)),
+		properties: s.machine.model.Properties,
+		candidates: make([]uint16, len(s.steps)),
 	}
 	for _, step := range s.steps {
 		c.steps[step.event] = step

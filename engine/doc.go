@@ -12,8 +12,8 @@
 //
 // # For the author of a model
 //
-// Package [interleave/scenarios/kit/cluster] builds a model of nodes and messages. Beside it, an
-// author needs only these names. The others serve the search, the pages and the commands.
+// Package [interleave/scenarios/kit/cluster] builds a model of nodes and messages. Apart from that
+// package, an author needs only the names below. The others serve the search, the pages and the commands.
 //
 //   - The report: [Scenario], [System], [Switch], [Option], [NamedSetup], [Preset] and [Ending].
 //   - What a setup has chosen: [Setup.Is] and [Setup.Get].

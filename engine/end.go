@@ -45,9 +45,9 @@ func Fair(events []EventInfo) []int {
 	return fair
 }
 
-// Ended returns t with the verdicts that it has if no event is ever added. If the run is over, as
-// [Trace.Finish] decides, its last step breaks each eventually-property that was not met. Otherwise
-// the verdicts stay as they are. It does not modify t.
+// Ended returns t with its final verdicts, assuming that no event is ever added. If [Trace.Finish]
+// finds that the run is over, each eventually-property that was not met becomes [Broken] at the last
+// step. Otherwise the verdicts stay as they are. Ended does not modify t.
 func (t Trace) Ended() Trace {
 	verdicts := slices.Clone(t.Steps[t.Len()].Verdicts)
 	var finish Finish

@@ -4,8 +4,9 @@ package engine
 // Every field is optional, and every function that returns text may return "" to get the default.
 // A panic of a function is reported as an error of the model, and the run gets no ✓.
 //
-// A clause has no full stop, and begins in lower case unless it begins with a name like SCM.
-// As in the names of the fields, a rule is a property, harm is a failure, and a budget is a bound.
+// Several functions return a clause. A clause has no full stop, and begins in lower case unless it
+// begins with a name like SCM. Here, as in the names of the fields, "rule" means a property, "harm"
+// a failure, and "budget" a bound of the model.
 type Ending struct {
 	// Rules describes the rules, the most serious first. If several are broken, the first one is
 	// reported. Breaking a rule that is not listed counts as harm.
@@ -14,13 +15,14 @@ type Ending struct {
 	// IsRestored reports whether the data is correct again after the harm at Moment.Harm. If it is
 	// nil, the data counts as restored once all rules about harm hold again.
 	IsRestored func(Moment) bool
-	// UsedUp returns a clause that names the bound of the model, such as the number of commands,
-	// that keeps a state from making progress. No version is blamed for a liveness rule that fails
-	// there.
+	// UsedUp returns a clause if a state cannot make progress only because the model has reached one of
+	// its bounds, such as the number of commands. The clause names that bound. A liveness property
+	// that fails in such a state is not blamed on any version.
 	UsedUp func(State) string
-	// Spent names a bound of the model, in the plural, such as "crashes", if only that bound keeps an event
-	// from happening in a state. A run that is safe only because of the bound gets no ✓. If Spent is nil, the
-	// bounds on the faults of package cluster count, wherever more faults could lead to a failure.
+	// Spent returns the name of a bound of the model, in the plural, such as "crashes", if only that bound
+	// keeps an event from happening in a state. A run that is safe only because of the bound gets no ✓.
+	// If Spent is nil, the fault bounds of package cluster are used wherever more faults could lead to
+	// a failure.
 	Spent func(State) string
 	// Halted returns a clause, such as "every OM is down", if a fault or a budget has left a state
 	// with all replicas down, or without a leader that it needs. A run that ends there gets no ✓.
@@ -49,14 +51,14 @@ type Ending struct {
 	// as a client that reads for ever.
 	IsRestingPlace func(State) bool
 
-	// Well returns a clause of about 60 characters on what happened instead of harm. Moment.Step is
-	// the last step, and Moment.Rule is the rule that the other version breaks.
+	// Well returns a clause of about 60 characters on what happened in a run that has avoided the
+	// failure. Moment.Step is the last step, and Moment.Rule is the rule that the other version breaks.
 	Well func(Moment) string
 	// Healed returns a sentence that says what went wrong, and that it has been repaired.
 	Healed func(Moment) string
-	// Acts returns a clause on what this version does at a step, if it differs from the shipped
-	// version in a way that matters. shipped is the same schedule in the shipped version. The first
-	// such step is a landmark.
+	// Acts returns a clause on what this version does at a step, if it differs from the unpatched
+	// version in a way that matters. shipped is the same schedule, replayed in the unpatched version.
+	// The first step with such a clause becomes Moment.Acts.
 	Acts func(at Moment, shipped Trace) string
 	// Instead returns the headline for a step whose event cannot happen: what this version does
 	// instead. At the step at which a version first takes effect, the text of Acts comes first, if Acts is set.
@@ -64,8 +66,9 @@ type Ending struct {
 	// Attempt returns the headline of a step that causes a failure: "the client reads from om2". It leaves out
 	// the result, which the violated property tells.
 	Attempt func(Moment) string
-	// Limit returns the name of the preset that shows this harm as a known limit, or "". If it is
-	// nil, the known limit about the same rule with the most similar settings is used.
+	// Limit returns the name of the preset that shows this failure as a known limitation of the patch,
+	// or "". If Limit is nil, the preset is chosen among the known limitations about the same rule: the
+	// one with the most similar settings is used.
 	Limit func(Moment) string
 
 	// Synopsis returns the short texts with which a page describes the violation of Moment.Rule at step
@@ -73,9 +76,9 @@ type Ending struct {
 	Synopsis func(Moment) Synopsis
 }
 
-// Synopsis has the words for the story of a run. No JSON has them. An empty field gets the longer text
-// of the [RuleEnding] or the [Scenario], if there is one. The scenario's cause and impact serve only
-// for a failure of the unpatched code.
+// Synopsis holds the short texts with which a page tells the story of a run. They do not appear in
+// JSON. An empty field falls back to the longer text of the [RuleEnding] or the [Scenario], if there
+// is one. The scenario's cause and impact are used only for a failure of the unpatched code.
 type Synopsis struct {
 	Outcome string // up to 24 characters, for the box of the version: "stale read", "om1 catches up"
 	Failure string // a clause for the failing row, on what went wrong: "om2 answers that w2 does not exist"
@@ -86,17 +89,18 @@ type Synopsis struct {
 	Patch string
 }
 
-// RuleEnding describes one rule for endings and for "Why?".
+// RuleEnding holds the texts about one property that a page shows at the end of a run, and under "Why?".
 type RuleEnding struct {
 	Name string
 	// IsCause marks a rule whose violation leads to harm, but is not harm itself.
 	IsCause bool
-	// IsAnswer marks a rule about answers. A wrong one stays wrong, even if the data is right again.
+	// IsAnswer marks a rule about the answers that were given. A wrong answer remains a failure, even if
+	// the data is later correct again.
 	IsAnswer bool
 	// Label names the harm in two or three words, for the timeline: "command lost".
 	Label string
 	// Risk is a short clause on what can happen: "a read can be stale". It must be true of every
-	// way to break the rule. An outlook begins with it.
+	// way to break the rule. The text about what may still go wrong in a run begins with it.
 	Risk string
 
 	// Cause returns a sentence or two on how the rule gets broken, and Patch on how the patch

@@ -5,8 +5,9 @@ import "slices"
 // batchSize is how many successors are looked up together, so that their cache misses overlap.
 const batchSize = 256
 
-// A worker implements [Worker]. Only the worker whose turn it is may add states to the space. Until
-// then, a worker buffers the new states that it finds.
+// A worker implements [Worker]. Several workers expand ranges of states in parallel, but they take
+// turns to add the successors to the space, in the order of their ranges. That keeps the numbers of
+// the states independent of the threads. Before its turn, a worker buffers the new states that it finds.
 type worker[S comparable] struct {
 	space    *space[S]
 	snapshot stateSet[S] // a snapshot of the space, for lookups outside the worker's turn
@@ -134,7 +135,7 @@ func (w *worker[S]) expandState(n int) {
 		}
 		w.infos[w.waiting] = successorInfo{parent: uint32(n), edge: uint32(w.totals.Transitions)}
 		w.totals.Transitions++
-		summary = (summary + 2) | step.fair
+		summary = (summary + 2) | step.fair // count the event; the count begins at bit 1
 		w.waiting++
 		if w.waiting == batchSize {
 			w.flushBatch()
@@ -229,7 +230,7 @@ func (w *worker[S]) skipKnownSuccessors(set *stateSet[S], states []S, infos []su
 			w.targets[infos[i].edge] = uint32(n)
 		}
 		w.unmatched[count] = uint16(i)
-		more := 1
+		more := 1 // 0 lets the next position overwrite this one, which needs no branch
 		if known {
 			more = 0
 		}

@@ -133,8 +133,8 @@ func repanicWithEvents(codes func() []string) {
 func (c *compiled[S]) guardName(event int) string  { return "the guard of " + c.events[event].Code }
 func (c *compiled[S]) effectName(event int) string { return "the effect of " + c.events[event].Code }
 
-// wordsFuncName returns a phrase such as "the words of a2", which names the function that words an
-// event.
+// wordsFuncName returns a phrase such as "the words of a2", which names the function that describes
+// an event.
 func (c *compiled[S]) wordsFuncName(event int) string { return "the words of " + c.events[event].Code }
 func (c *compiled[S]) propertyName(i int) string {
 	return "the property " + c.model.Properties[i].Name

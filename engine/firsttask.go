@@ -43,7 +43,9 @@ func (s *Scenario) taskOfGoal() Challenge {
 		c.Setup = s.Presets[i].Setup
 		story := s.ready.presets[name].schedule
 		report := s.ready.presets[ReportPresetName].schedule
-		if n := s.Prelude; 0 < n && n <= min(len(story), len(report)) && slices.Equal(story[:n], report[:n]) {
+		n := s.Prelude
+		hasPrelude := 0 < n && n <= min(len(story), len(report))
+		if hasPrelude && slices.Equal(story[:n], report[:n]) {
 			c.Start = s.Codes(story[:n])
 		}
 		break

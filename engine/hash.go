@@ -11,7 +11,7 @@ import (
 // A hasher hashes states. It hashes a state of integers and booleans as raw memory, without the
 // padding. For any other state it falls back to the slower package maphash.
 type hasher[S comparable] struct {
-	ranges []byteRange // the bytes that decide equality; nil means to use seed
+	ranges []byteRange // the bytes that == compares; nil means to use maphash with seed
 	seed   maphash.Seed
 	packed bool // the state has no padding
 }
@@ -91,7 +91,7 @@ func hashBytes(b []byte, sum uint64) uint64 {
 	switch {
 	case n >= 16:
 		low, high = binary.LittleEndian.Uint64(b[n-16:]), binary.LittleEndian.Uint64(b[n-8:])
-		if n > 48 { // in two lanes: a multiplication need not wait for the one before
+		if n > 48 { // keep two sums, so that a multiplication need not wait for the previous one
 			other := sum
 			for ; len(b) > 32; b = b[32:] {
 				sum = mixBits(binary.LittleEndian.Uint64(b)^hash1, binary.LittleEndian.Uint64(b[8:])^sum)

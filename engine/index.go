@@ -144,8 +144,8 @@ func (set *stateSet[S]) find(s *S, hash uint64, i int) (n int, known bool) {
 		if slot == 0 {
 			return i, false
 		}
-		// A snapshot shares its index with the space, so a slot may point past its states. Such
-		// a slot counts as no match, and the worker repeats the lookup in its turn.
+		// A snapshot shares its index with the space, so a slot may name a state that is newer than the
+		// snapshot. Such a slot counts as no match. The worker repeats the lookup when it adds its states.
 		if n, same := decodeSlot(slot, hash); same && n < set.states.n && *set.states.at(n) == *s {
 			return n, true
 		}

@@ -63,7 +63,7 @@ type Model[S comparable] struct {
 	// Changed returns the views of two consecutive states, reduced to the cells that may differ. It
 	// saves comparing whole views where they are large and a step changes little. It may be nil.
 	Changed func(before, after *S) (View, View)
-	// Scene draws a state. Without it the stage is derived from the panels. A search never calls it.
+	// Scene draws a state. If it is nil, the diagram is derived from the panels. A search never calls it.
 	Scene func(s *S, c scene.Context) scene.Scene
 	// Timeline names the key events and the race window of a run. A search never reads it.
 	Timeline Timeline[S]
@@ -131,7 +131,7 @@ type compiled[S comparable] struct {
 	events     []EventInfo
 	steps      []boundAction[S]
 	byName     map[string]int
-	auditCache atomic.Pointer[auditCache] // the scenario's; atomic, since Build may give goroutines the same machine
+	auditCache atomic.Pointer[auditCache] // shared by the scenario's machines; atomic, as goroutines may share a machine
 }
 
 // A boundAction is an action with the arguments of one event.
@@ -196,8 +196,9 @@ func (c *compiled[S]) describeMissingFields() (all []string) {
 	return all
 }
 
-// addEvent adds the event of action a with the arguments args to the machine, and returns "". If
-// another event has its name or code, or a label lacks an argument, it describes that instead.
+// addEvent adds the event of action a with the arguments args to the machine, and returns "". It
+// returns an error message instead if another event has the same name or code, or if a label refers
+// to an argument that the event does not have.
 func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (mistake string) {
 	for _, label := range []string{a.Label, a.Brief} {
 		for i := range len(label) {
@@ -211,9 +212,17 @@ func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (mistake string) {
 		at[i] = arg.N
 	}
 	info := EventInfo{
-		Event: eventName(a.Name, args), Code: eventCode(a.Key, args), Action: a.Name,
-		Group: a.Group, Sign: a.Sign, Component: args[0].Name, Label: expandLabel(a.Label, args), Fair: a.Fair,
-		Function: cmp.Or(a.Function, a.Ozone), Ozone: a.Ozone, Source: a.Source,
+		Event:     eventName(a.Name, args),
+		Code:      eventCode(a.Key, args),
+		Action:    a.Name,
+		Group:     a.Group,
+		Sign:      a.Sign,
+		Component: args[0].Name,
+		Label:     expandLabel(a.Label, args),
+		Fair:      a.Fair,
+		Function:  cmp.Or(a.Function, a.Ozone),
+		Ozone:     a.Ozone,
+		Source:    a.Source,
 	}
 	if a.Brief != "" {
 		info.Brief = expandLabel(a.Brief, args)

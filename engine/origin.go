@@ -41,7 +41,7 @@ type Definition struct {
 // Coverage says how much of a model's state space a state graph has.
 type Coverage int
 
-// The coverages. A graph alone never proves that it is complete.
+// The values of Coverage. A graph alone never proves that it is complete.
 const (
 	CoverageUnknown  Coverage = iota
 	CoveragePartial           // the file is truncated, or the checker stopped early

@@ -7,10 +7,12 @@ import (
 	"strings"
 )
 
-// Oversights returns a message, with a remedy, for each declaration of a model that has no effect: an unknown
-// name in its [Timeline], an incomplete [Race], or versions without a setup named "patched". For a draft it
-// also draws the presets and a few other runs, and reports the unknown names and the panics that it meets. An
-// oversight is not an error. A panic of the model's rules may be passed on.
+// Oversights returns a message, with a remedy, for each declaration of a model that has no effect.
+// Examples are an unknown name in its [Timeline], an incomplete [Race], and versions without a setup
+// named "patched". An oversight is only a warning.
+//
+// For a draft, Oversights also draws the presets and a few other runs, and reports unknown names and
+// panics that occur there. It may itself panic if the model's rules do.
 func (s *Scenario) Oversights() (all []string) {
 	if s.FromFile() {
 		return nil
@@ -63,7 +65,9 @@ func (c *compiled[S]) timelineOversights(actions, cells []string) (all []string)
 			all = append(all, fmt.Sprintf(format, v.Key, strings.Join(cells, ", ")))
 		}
 	}
-	if hasWindow := declared.Window != ""; hasWindow != (declared.InWindow != nil) || hasWindow && len(declared.Nodes) == 0 {
+	hasWindow := declared.Window != ""
+	hasInWindow := declared.InWindow != nil
+	if hasWindow != hasInWindow || hasWindow && len(declared.Nodes) == 0 {
 		all = append(all, "The Timeline shows no race window: give it all of Window, InWindow and Nodes.")
 	}
 	return all

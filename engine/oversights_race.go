@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// raceOversights says why the page of the report's run cannot offer the other order of [Scenario.Race].
+// raceOversights checks [Scenario.Race] on the report's run. It returns a message for each mistake that
+// keeps the page from offering a replay in which the two racing events are swapped.
 func (s *Scenario) raceOversights() []string {
 	report, ok := s.ReportPreset()
 	if !ok || s.Race == nil {

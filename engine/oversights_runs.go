@@ -11,11 +11,14 @@ import (
 // A runInspector finds the oversights that only a run shows. It keeps only the first oversight about each
 // subject.
 type runInspector struct {
-	rules, components []string // of the scenario
-	subjects, found   []string
+	rules      []string // the names of the scenario's properties
+	components []string // the keys of its components
+	subjects   []string // what the messages so far are about
+	found      []string // the messages, one for each subject
 }
 
-// runOversights inspects each preset and a run of each machine. A panic of the rules is left to a search.
+// runOversights inspects each preset and a run of each machine. It ignores a panic of the model's
+// rules, because a search reports that.
 func (s *Scenario) runOversights(machines []Machine) []string {
 	in := runInspector{rules: s.propertyNames()}
 	for _, c := range s.Components {
@@ -90,7 +93,7 @@ func (in *runInspector) note(subject, format string, args ...any) {
 	}
 }
 
-// try notes the panic of a call.
+// try runs call, and records a message if it panics.
 func (in *runInspector) try(call func()) {
 	if f := Contain(call); f != nil {
 		in.note(fmt.Sprint(f.Cause), "%s", describePanic(f))

@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// Pages fill in words that a model has left out. JSON and stories do not, since programs and tests compare them.
+// The functions in this file make up labels that a model has left out. Only pages use them. JSON and
+// stories do not, because programs and tests compare their text.
 
 // PageWords is like [Trace.Words], for a page: it prefers [Action.PageSays], and makes up a missing
 // label from the event's name, as in "s2: elect s1".

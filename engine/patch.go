@@ -10,16 +10,18 @@ type Hunk struct {
 	Lines []string
 }
 
-// Call is one execution of the function of a [Hunk]. It is only drawing: no state, digest or JSON has it.
+// Call is one execution of the function of a [Hunk]. It is only shown on pages, and is not part of any
+// state, digest or JSON.
 type Call struct {
 	Component string
 	Function  string
 	Argument  string // shown after the name of the function; it may be empty
 	// Subject is equal for calls of different functions that belong together. By default it is Component.
 	Subject string
-	// Version is the key of the version that ran, if an upgrade has replaced that of the setup.
+	// Version is the key of the version that ran. It is set only if an upgrade has replaced the version
+	// that the setup chose.
 	Version string
-	Values  map[string]string // for the key of each line that ran
+	Values  map[string]string // the value to show beside each line that ran, by the line's key
 	// Decisive is the key of the line in which the bug or its fix takes effect, or "" for a routine call.
 	// The page keeps showing a call that has one.
 	Decisive string
@@ -52,13 +54,14 @@ func (c *Call) Tested(key string, result bool) bool {
 }
 
 // Race names an event whose timing matters to a failure, and the rival event that could have come
-// first. A page shows it only if a replay of the other order avoids that failure.
+// first. "The other order" below is the run in which the rival does come first. A page offers that
+// run only if it avoids the failure.
 //
 // Events are given by their code, their long name, or its first parts: "flush:om2", "flush".
 type Race struct {
-	Step  int    // of the event
+	Step  int    // the step of the event whose timing matters
 	Text  string // optional, since no page shows it: "om2 applies DeleteBucket before it has evicted the purge."
-	Label string // of the button that plays the other order: "Evict first"
+	Label string // the text of the button that plays the other order: "Evict first"
 	// Question takes the place of Label in the story: "What if om2 evicts first?"
 	Question string
 	// Answer returns a clause on what happens in the other order, which ends at Moment.Step. It follows

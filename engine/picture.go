@@ -14,7 +14,7 @@ type Holding struct {
 	Rule string                    // the property whose violation marks the box, or ""
 }
 
-// Held is a Holding in one state.
+// Held is the content of a [Holding]'s box in one state.
 type Held struct {
 	Who, What string
 	Wrong     bool // the box's rule is broken at its component

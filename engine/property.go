@@ -84,7 +84,14 @@ type Verdict struct {
 func (v Verdict) Defect() bool { return v.Outcome == Broken && !v.Unpromised }
 
 func (p Property[S]) evaluate(s *S, names Names) Verdict {
-	v := Verdict{Property: p.Name, Title: p.Title, Kind: p.Kind, Again: p.Again, Unpromised: p.Unpromised, Inapplicable: p.Inapplicable}
+	v := Verdict{
+		Property:     p.Name,
+		Title:        p.Title,
+		Kind:         p.Kind,
+		Again:        p.Again,
+		Unpromised:   p.Unpromised,
+		Inapplicable: p.Inapplicable,
+	}
 	if p.Inapplicable != "" {
 		v.Title += " (does not apply: " + p.Inapplicable + ")"
 	}

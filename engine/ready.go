@@ -21,7 +21,7 @@ type preparedData struct {
 	challenges map[string]Posed
 	isListed   bool // the declared setups are valid, so "viz list" can print them
 	auditCache auditCache
-	writers    func() map[string]bool // see HasLog
+	writers    func() map[string]bool // the components for which HasLog is true; computed on first use
 }
 
 // A parsedRun is the setup and the schedule of a preset or a challenge.
@@ -57,8 +57,15 @@ func (s Scenario) StandIn(mistakes error) *Scenario {
 		failure.Stack = inner.Stack
 	}
 	return &Scenario{
-		ID: id, Issue: cmp.Or(s.Issue, id), Title: cmp.Or(s.Title, id), Area: cmp.Or(s.Area, "Draft"), System: s.System, Draft: true,
-		Mistakes: &failure, Build: func(Setup) Machine { panic(new(failure)) }, ready: &preparedData{},
+		ID:       id,
+		Issue:    cmp.Or(s.Issue, id),
+		Title:    cmp.Or(s.Title, id),
+		Area:     cmp.Or(s.Area, "Draft"),
+		System:   s.System,
+		Draft:    true,
+		Mistakes: &failure,
+		Build:    func(Setup) Machine { panic(new(failure)) },
+		ready:    &preparedData{},
 	}
 }
 
@@ -98,7 +105,12 @@ func (s *Scenario) prepare() error {
 	if err := s.checkBuildFuncAndChoices(); err != nil {
 		return err
 	}
-	r := &preparedData{byName: map[string]int{}, presets: map[string]parsedRun{}, choosable: s.Choosable(), positions: map[string]int{}}
+	r := &preparedData{
+		byName:    map[string]int{},
+		presets:   map[string]parsedRun{},
+		choosable: s.Choosable(),
+		positions: map[string]int{},
+	}
 	s.ready = r
 	r.writers = sync.OnceValue(s.findWriters)
 	for i, sw := range slices.Backward(r.choosable) { // backward, so that the first of two equal keys wins

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// SetupRole is the name of a declared setup that has a meaning in every scenario.
+// SetupRole is a name of a declared setup that means the same in every scenario, such as "patched".
 type SetupRole string
 
 // The roles of a setup.
@@ -50,7 +50,7 @@ func (s Setup) HasRole(role SetupRole) bool {
 	return ok && named == s
 }
 
-// PresetRole says whether a preset shows a known limit of the patch.
+// PresetRole says whether a preset shows a known limitation of the patch.
 type PresetRole int
 
 // The roles of a preset.
@@ -60,8 +60,8 @@ const (
 	RoleExample                   // no limit, whatever its name
 )
 
-// IsLimit reports whether the preset is meant to show harm that remains with the patch, or that
-// the patch adds.
+// IsLimit reports whether the preset is meant to show a known limitation: a failure that the patch
+// does not fix, or a regression that it causes.
 func (p Preset) IsLimit() bool {
 	if p.Role == RoleByName {
 		return p.Name == "limit" || strings.HasPrefix(p.Name, "limit-")
@@ -73,7 +73,7 @@ func (p Preset) IsLimit() bool {
 // satisfies the report's own property, so that property alone cannot tell the two apart.
 type Safeguard struct {
 	Rule string
-	// Setup is the declared setup that has the patch, and the settings with which the other fix
-	// fails. If it is empty, that is "patched".
+	// Setup names a declared setup with the patch. Its settings must be those under which the
+	// alternative fix violates Rule. The default is "patched".
 	Setup string
 }

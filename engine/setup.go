@@ -64,7 +64,9 @@ func (s Setup) Is(key, choice string) bool {
 		return ok
 	}
 	// A model may ask all its components for a version that only some of them have.
-	if sw := s.scenario.Choosable()[i]; !offers(sw) && (i >= len(switches) || !slices.ContainsFunc(switches, offers)) {
+	sw := s.scenario.Choosable()[i]
+	isSetting := i >= len(switches)
+	if !offers(sw) && (isSetting || !slices.ContainsFunc(switches, offers)) {
 		panic(fmt.Sprintf("%s has no choice %s: %s", key, Quote(choice), describeChoices(sw.Choices)))
 	}
 	return false
@@ -214,8 +216,9 @@ func (s *Scenario) switchKeys() (keys []string) {
 	return keys
 }
 
-// hintAtSwitches ends the error about an unknown key. If the scenario itself has that mistake, "viz
-// list" would only repeat it.
+// hintAtSwitches returns the advice for an error about an unknown key. It usually points to "viz list".
+// If the scenario's own setups or presets have a mistake, that command would only fail with the same
+// error, so the advice lists the keys instead.
 func (s *Scenario) hintAtSwitches() string {
 	if s.ready != nil && !s.ready.isListed {
 		return "it has " + strings.Join(s.switchKeys(), ", ")

@@ -46,7 +46,7 @@ type Space interface {
 }
 
 // Worker computes the successors of a range of states. It is not safe for concurrent use, but
-// several workers can expand different ranges in parallel.
+// several workers can expand different ranges in parallel. For each range, call Expand and then Commit.
 //
 // Ranges must be committed in order and without gaps. It is a worker's turn when its range begins
 // at [Space.Expanded], and only then does it add states to the space.
@@ -154,9 +154,11 @@ type spaceStep[S comparable] struct {
 	fair   stateSummary // 1 for a fair event, else 0
 }
 
-// A stateSummary packs facts about an expanded state. Bit 0 says whether a fair event is enabled,
-// and the next bits count the enabled events. From firstMark on there is a bit for each property,
-// which is set if that property marks the state: see propertyCheck.
+// A stateSummary packs facts about an expanded state into one word:
+//
+//   - bit 0 is set if a fair event is enabled;
+//   - bits 1 to 15 count the enabled events;
+//   - bit firstMark+i is set if property i marks the state, as [propertyCheck] explains.
 type stateSummary uint32
 
 const (
@@ -167,8 +169,9 @@ const (
 func (s stateSummary) hasFairEvent() bool { return s&1 == 1 }
 func (s stateSummary) eventCount() int    { return int(s>>1) & maxEvents }
 
-// A propertyCheck is a property as the search evaluates it. It marks the few states that break an
-// always-property, meet a reachable one, or do not meet an eventually-property.
+// A propertyCheck is a property as the search evaluates it. It "marks" the states that the search
+// must remember: those that violate an always-property, meet a reachable-property, or do not meet an
+// eventually-property.
 type propertyCheck[S comparable] struct {
 	fails        func(*S) Reason
 	usuallyHolds bool         // whether the property holds in unmarked states; false for KindReachable

@@ -105,7 +105,11 @@ func (r *storyRunner) resolveRoles(words []string) string {
 		}
 		if found, err := s.matchingSwitches(key, named); err == nil {
 			sw := s.Choosable()[found[0]]
-			if _, isChoice := sw.choiceIndex(role); sw.Version && !isChoice && (sw.Absent == nil || sw.Absent(named) == "") {
+			_, isChoice := sw.choiceIndex(role)
+			if !sw.Version || isChoice {
+				continue // the word is no alias for a version
+			}
+			if sw.Absent == nil || sw.Absent(named) == "" {
 				words[i] = key + "=" + named.Get(sw.Key)
 			}
 		}

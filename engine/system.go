@@ -90,7 +90,7 @@ func (s Standing) String() string { return s.In("Ozone") }
 // In returns whether the bug is open or fixed in the named system, such as "open at Ozone 78d5650c
 // (2026-08-23)" or "fixed by etcd 66c7aab4 (2022-04-08), in release 3.5.3".
 func (s Standing) In(system string) string {
-	if s == (Standing{}) { // of a draft
+	if s == (Standing{}) { // a draft may leave it empty
 		return "not looked up in " + system + " yet"
 	}
 	if !s.Fixed {

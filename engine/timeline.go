@@ -1,7 +1,7 @@
 package engine
 
-// Timeline declares how the timeline draws the runs of a model. Every field is optional. It is only
-// drawing: no search reads it, and it changes no state, digest or JSON.
+// Timeline declares how the timeline draws the runs of a model. Every field is optional. It affects
+// only pages: no search reads it, and it changes no state, digest or JSON.
 type Timeline[S comparable] struct {
 	// Names has a name for each action whose events are always key events: "restart": "Restarts".
 	Names map[string]string
@@ -12,8 +12,8 @@ type Timeline[S comparable] struct {
 	// w2". If it is nil or returns "", the message keeps its recorded label.
 	MessageLabel func(Transition[S], Message) string
 
-	// Window states the fact that holds during the race window, as a clause without a full stop. InWindow
-	// reports whether that fact holds on a node. It is called with the [Arg.N] of each of Nodes.
+	// Window describes the condition under which the race can happen, as a clause without a full stop.
+	// InWindow reports whether that condition holds on a node. It is called with the [Arg.N] of each of Nodes.
 	Window   string
 	InWindow func(s *S, node int8) bool
 	Nodes    []Arg
@@ -32,7 +32,7 @@ type Transition[S comparable] struct {
 // KeyEvent is an event that the timeline names.
 type KeyEvent struct {
 	Name string // up to four words, without the node: "Evicts marker"
-	Node string // the component that the event changes, if that is not the one that takes it
+	Node string // the component that the event changes, if that is not the component that acts
 	// Caption is the event's headline and its row in the story, in about 60 characters without a full stop:
 	// "om1 evicts the delete marker". By default that is the event's sentence.
 	Caption string
@@ -46,9 +46,10 @@ type KeyEvent struct {
 	// ID of an item. By default that is the first value that the event changes on its node.
 	Subject string
 	// From names where the subject's value has come from, in the same form as Subject. The diagram shows a
-	// movement from there to the subject. By default, From is where the subject's item has slid from.
+	// movement from there to the subject. The default is the place from which the subject's item has moved.
 	From string
-	// DecidedBy names what a read or a check has found. The subject then points at it.
+	// DecidedBy names the value that a read or a check has found, and that decided its result. In the
+	// diagram, the subject then points at that value.
 	DecidedBy string
 }
 

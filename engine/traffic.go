@@ -52,7 +52,8 @@ func (t Trace) Passages(n int) []Passage {
 	}
 	for _, transit := range effects.Transits {
 		addMessages(int(transit.position))
-		if int(transit.copy.step) == n && transit.Phase != Sent && transit.Phase != Duplicated {
+		endsFlight := transit.Phase != Sent && transit.Phase != Duplicated
+		if endsFlight && int(transit.copy.step) == n { // it was sent in this step too, so update that entry
 			if i := slices.IndexFunc(all, func(p Passage) bool { return p.Phase == Sent && p.copy == transit.copy }); i >= 0 {
 				all[i].Phase = transit.Phase
 				all[i].To = transit.To

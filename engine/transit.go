@@ -61,7 +61,7 @@ func (r *Recorder) Transit(t Transit) {
 	}
 }
 
-// Actor records which component takes the step, where one event stands for steps of several.
+// Actor records which component takes the step. It is for an event that several components can take.
 func (r *Recorder) Actor(component string) {
 	if r != nil {
 		r.effects.Actor = component
@@ -81,7 +81,8 @@ func (t Trace) linkTransitsToSends(first int) {
 	for n := range t.Steps {
 		transits := t.Steps[n].Effects.Transits
 		for i := range transits {
-			if paired := net.applyTransit(transits[i], copyID{int32(n), int32(i)}); n >= first {
+			paired := net.applyTransit(transits[i], copyID{int32(n), int32(i)})
+			if n >= first {
 				transits[i] = paired
 			}
 		}

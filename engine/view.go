@@ -16,9 +16,9 @@ type View struct {
 	Panels []Panel
 	// Picture is an SVG drawing of the state, from its specification. It may be empty.
 	Picture string
-	// Aliases has the whole value of each variable of an opened file that Panels splits into
-	// several cells, and the cells of processes that an earlier release guessed. Aliases are not
-	// shown, but JSON, questions and links may refer to their keys.
+	// Aliases holds hidden cells of an opened file. They are not shown, but JSON, questions and links may
+	// refer to their keys. If Panels splits a variable into several cells, an alias has its whole value.
+	// Other aliases are the cells of processes that an earlier release guessed.
 	Aliases []Panel
 }
 

@@ -1,8 +1,9 @@
 // Package abstraction reads the stored proofs for setups that are too large to search.
 //
-// An abstraction is a machine with fewer states that can follow every run of a setup. An invariant
-// or a liveness property that holds in it holds in the setup. It may have runs that the model lacks,
-// so nothing else carries over. The machines exist only in tests: the program cannot show their runs.
+// An abstraction is a machine with fewer states that can follow every run of a setup. If an invariant
+// or a liveness property holds in the abstraction, it also holds in the setup. No other result carries
+// over, because the abstraction may have runs that the model lacks. The abstractions exist only in
+// tests, so the program cannot show their runs.
 package abstraction
 
 import (

@@ -37,7 +37,7 @@ func Make[T any](n int) []T {
 	return s
 }
 
-// Free clears a slice of Make for the next call of Make. It must not be used any more.
+// Free clears a slice that came from [Make], and keeps it for reuse. The caller must not use it any more.
 func Free[T any](s []T) {
 	if uintptr(len(s))*unsafe.Sizeof(*new(T)) < minLargeBytes {
 		return

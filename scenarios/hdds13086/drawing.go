@@ -21,7 +21,10 @@ const (
 func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	nodes := []scene.Node{{Key: "scm", Size: scene.Outside, Places: []scene.Place{
 		scene.ValuePlace("Peers of d1", scene.Item{Text: peerWords(s.nextKind()), Cells: []string{"scm/replicas"}}),
-		scene.ValuePlace("Sent", scene.Item{Text: fmt.Sprintf("%d of %d", commandCount-s.commandsLeft, commandCount), Cells: []string{"scm/left"}}),
+		scene.ValuePlace("Sent", scene.Item{
+			Text:  fmt.Sprintf("%d of %d", commandCount-s.commandsLeft, commandCount),
+			Cells: []string{"scm/left"},
+		}),
 	}}, m.datanodeNode(s, c)}
 	for i := range peerNames {
 		nodes = append(nodes, peerNode(s, i, c))
@@ -42,14 +45,22 @@ func (m *model) datanodeNode(s *state, c scene.Context) scene.Node {
 	running.Essential = true
 	running.Span = 4
 	running.Flows = true
-	key := scene.ValuePlace("Compared by", scene.Item{Text: m.rules.Version.KeySays(datanode.Reconcile), Flag: scene.Cause.If(twice), Cells: []string{"d1/equal"}})
+	key := scene.ValuePlace("Compared by", scene.Item{
+		Text:  m.rules.Version.KeySays(datanode.Reconcile),
+		Flag:  scene.Cause.If(twice),
+		Cells: []string{"d1/equal"},
+	})
 	key.Key = "duplicates-have-the-same"
 	key.Term = "Duplicate"
 	key.Essential = true
 	drops := c.Tallies["d1/silent/merged"]
 	dropped := scene.ValuePlace("Dropped as duplicates", scene.Item{Text: fmt.Sprint(drops), Cells: []string{"d1/silent/merged"},
 		Flag: scene.Cause.If(drops > 0 && !m.rules.Version.PeersInKey && isPeerRuleBroken(c))})
-	return scene.Node{Key: "d1", Role: "DATANODE", Places: []scene.Place{commands.CommandQueue(), key, dropped, waiting, running, drawOwnReplica(s, twice)}}
+	return scene.Node{
+		Key:    "d1",
+		Role:   "DATANODE",
+		Places: []scene.Place{commands.CommandQueue(), key, dropped, waiting, running, drawOwnReplica(s, twice)},
+	}
 }
 
 // drawOwnReplica shows the replica of d1, and how many tasks write to it.
@@ -78,7 +89,8 @@ func peerNode(s *state, i int, c scene.Context) scene.Node {
 	case s.askedPeers[i]:
 		asked.Text = "yes"
 	case s.listedPeers[i] && s.d1.Idle():
-		asked.Text, asked.Flag = "no", scene.Harm.If(isPeerRuleBroken(c))
+		asked.Text = "no"
+		asked.Flag = scene.Harm.If(isPeerRuleBroken(c))
 	case s.listedPeers[i]:
 		asked.Text = "not yet"
 		asked.Look = scene.Held
@@ -107,7 +119,13 @@ func (m *model) panels() []engine.PanelView[state] {
 
 func scmPanel(s *state, _ engine.Tallies) engine.Panel {
 	return engine.Panel{Key: "scm", Kind: "scm", Title: "SCM", Tables: []engine.Table{{Cells: []engine.Cell{
-		{Key: "replicas", Label: "other replicas of c1 are on", Value: strings.ReplaceAll(peerWords(s.nextKind()), " and", ""), List: true, Pinned: true},
+		{
+			Key:    "replicas",
+			Label:  "other replicas of c1 are on",
+			Value:  strings.ReplaceAll(peerWords(s.nextKind()), " and", ""),
+			List:   true,
+			Pinned: true,
+		},
 		{Key: "left", Label: "commands that it may still send", Value: strconv.Itoa(int(s.commandsLeft))},
 	}}}}
 }
@@ -132,12 +150,23 @@ func (m *model) nodePanel(s *state, t engine.Tallies) engine.Panel {
 		}
 		asked.Cells = append(asked.Cells, c)
 	}
-	return engine.Panel{Key: "d1", Kind: "dn", Title: "d1", Tables: []engine.Table{asked, {Title: "commands and tasks, by their peers", Cells: []engine.Cell{
-		commandsCell(s, datanode.Commands, "commands", "command queue"),
-		commandsCell(s, datanode.Waiting, "queue", "supervisor queue"),
-		commandsCell(s, datanode.Running, "running", "running tasks"),
-		{Key: "equal", Label: "tasks are equal if they share", Value: m.rules.Version.Key(datanode.Reconcile), Says: m.rules.Version.KeySays(datanode.Reconcile), Derived: true},
-	}}, datanode.Silent(&m.rules, t)}}
+	return engine.Panel{
+		Key:   "d1",
+		Kind:  "dn",
+		Title: "d1",
+		Tables: []engine.Table{asked, {Title: "commands and tasks, by their peers", Cells: []engine.Cell{
+			commandsCell(s, datanode.Commands, "commands", "command queue"),
+			commandsCell(s, datanode.Waiting, "queue", "supervisor queue"),
+			commandsCell(s, datanode.Running, "running", "running tasks"),
+			{
+				Key:     "equal",
+				Label:   "tasks are equal if they share",
+				Value:   m.rules.Version.Key(datanode.Reconcile),
+				Says:    m.rules.Version.KeySays(datanode.Reconcile),
+				Derived: true,
+			},
+		}}, datanode.Silent(&m.rules, t)},
+	}
 }
 
 // commandsCell shows the commands or tasks in a place by their peers: "d2+d3 d2+d4", in words
@@ -148,5 +177,12 @@ func commandsCell(s *state, p datanode.Place, key, label string) engine.Cell {
 		all = append(all, strings.ReplaceAll(peerWords(c.Kind), " and ", "+"))
 		said = append(said, "with "+peerWords(c.Kind))
 	}
-	return engine.Cell{Key: key, Label: label, Value: kit.List(strings.Join(all, " ")), Says: strings.Join(said, " / "), List: true, Pinned: true}
+	return engine.Cell{
+		Key:    key,
+		Label:  label,
+		Value:  kit.List(strings.Join(all, " ")),
+		Says:   strings.Join(said, " / "),
+		List:   true,
+		Pinned: true,
+	}
 }

@@ -11,9 +11,24 @@ import (
 // symptoms returns how logs show the bug: they show that the peers of a container have changed.
 func symptoms() symptom.Guide {
 	return symptom.Guide{Subject: "container", Diagnose: diagnose, Lines: []symptom.Line{
-		{Name: "sent", Loggers: "ReconcileContainerEventHandler", Level: "INFO", Forms: []string{"Reconcile container event triggered for container #{container} with peers {}"}},
-		{Name: "started", Loggers: "ReconcileContainerTask", Level: "INFO", Forms: []string{"IN_PROGRESS reconcileContainerCommand: containerId={container}, {}"}},
-		{Name: "done", Loggers: "ReplicationSupervisor", Level: "INFO", Forms: []string{"Successful DONE reconcileContainerCommand: containerId={container}, {}"}},
+		{
+			Name:    "sent",
+			Loggers: "ReconcileContainerEventHandler",
+			Level:   "INFO",
+			Forms:   []string{"Reconcile container event triggered for container #{container} with peers {}"},
+		},
+		{
+			Name:    "started",
+			Loggers: "ReconcileContainerTask",
+			Level:   "INFO",
+			Forms:   []string{"IN_PROGRESS reconcileContainerCommand: containerId={container}, {}"},
+		},
+		{
+			Name:    "done",
+			Loggers: "ReplicationSupervisor",
+			Level:   "INFO",
+			Forms:   []string{"Successful DONE reconcileContainerCommand: containerId={container}, {}"},
+		},
 	}}
 }
 

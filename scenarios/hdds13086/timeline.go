@@ -20,8 +20,7 @@ func timeline() engine.Timeline[state] {
 }
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was := &t.Before.d1
-	is := &t.After.d1
+	was, is := &t.Before.d1, &t.After.d1
 	switch {
 	case t.Action == "request" && t.Before.hasMoved:
 		key.Name = "Sends peers d2, d4"
@@ -31,6 +30,7 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name = "Runs both at once"
 		key.NamesFailure = true
 	case t.Action != "dispatch":
+		return key
 	case is.InFlight() == was.InFlight():
 		key.Name = "Drops duplicate"
 	case was.InFlight() > 0:

@@ -75,8 +75,7 @@ func missEffect(at engine.Moment) string {
 
 // patchEffect returns how a step differs from the same step in the unpatched run, or "".
 func patchEffect(at engine.Moment, shipped engine.Trace) string {
-	here := &engine.StateAt[state](at.Trace, at.Step).d1
-	there := &engine.StateAt[state](shipped, at.Step).d1
+	here, there := &engine.StateAt[state](at.Trace, at.Step).d1, &engine.StateAt[state](shipped, at.Step).d1
 	switch action := at.Trace.Event(at.Step).Action; {
 	case action == "dispatch" && len(here.In(datanode.Waiting)) < len(there.In(datanode.Waiting)):
 		return "d1 drops the command as a duplicate, where it would have queued a second task"

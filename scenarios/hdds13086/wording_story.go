@@ -21,8 +21,13 @@ func synopsis(at engine.Moment) engine.Synopsis {
 			Why:    "d1 assumes that commands with different peers are different work. But both repair the same replica."}
 	}
 	peer := missedPeer(at)
-	words := engine.Synopsis{Outcome: peer + " is not asked", Failure: "d1 ends its work without asking " + peer, Impact: missEffect(at), Patch: patch,
-		Why: "d1 assumes that the earlier task does the duplicate’s work. But that task does not list " + peer + "."}
+	words := engine.Synopsis{
+		Outcome: peer + " is not asked",
+		Failure: "d1 ends its work without asking " + peer,
+		Impact:  missEffect(at),
+		Patch:   patch,
+		Why:     "d1 assumes that the earlier task does the duplicate’s work. But that task does not list " + peer + ".",
+	}
 	if hasGivenUp(at) {
 		words.Failure = "d1 has given up without asking " + peer
 		words.Why = "d1 ends the whole task at the first peer that has no replica any more, here d3."

@@ -232,7 +232,8 @@ func (m *model) restart(s *state, at engine.At, r *engine.Recorder) {
 // RocksDB stays, and so do the answers to entries that the OM will not apply again.
 func (o *replica) exitProcess(how phase) {
 	o.Stop()
-	o.phase, o.cache = how, o.db
+	o.phase = how
+	o.cache = o.db
 	for i := o.Index + 1; i <= maxLog; i++ {
 		o.answers[i] = noAnswer
 	}

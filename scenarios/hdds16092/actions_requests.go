@@ -61,8 +61,7 @@ func (t *tables) deleteKey(i, key int8) answer {
 // renameKey renames tmpKey to dataKey. It looks at the new name first
 // (OMKeyRenameRequest.validateAndUpdateCache).
 func (t *tables) renameKey(i int8) answer {
-	from := &t.keyTable[tmpKey]
-	to := &t.keyTable[dataKey]
+	from, to := &t.keyTable[tmpKey], &t.keyTable[dataKey]
 	switch {
 	case to.blocks != noBlocks:
 		return keyAlreadyExists

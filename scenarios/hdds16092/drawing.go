@@ -52,7 +52,8 @@ func (v omScene) drawNode() scene.Node {
 	if v.canStop(v.x) {
 		row = slices.Insert(row, 1, v.indexPlaces()...)
 	} else {
-		node.Size, folded = scene.Narrow, append([]scene.Place{v.dbPlace()}, v.deletedTablePlaces()...)
+		node.Size = scene.Narrow
+		folded = append([]scene.Place{v.dbPlace()}, v.deletedTablePlaces()...)
 	}
 	for i := range row {
 		row[i].Placement = scene.InRow
@@ -118,7 +119,12 @@ func (v omScene) indexFlag() scene.Flag {
 // storagePlaces draws the way of a key from the cache through the double buffer into RocksDB.
 func (v omScene) storagePlaces() []scene.Place {
 	cache := v.d.LoseCache(v.d.Cache(v.keyItems(&v.o.cache, false)...), !v.o.isRunning())
-	cache.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(cache.Items), Position: int(max(v.o.Executed, v.o.Rows)), Volatile: true}
+	cache.Data = &scene.Data{
+		Kind:     scene.Store,
+		Content:  scene.Contents(cache.Items),
+		Position: int(max(v.o.Executed, v.o.Rows)),
+		Volatile: true,
+	}
 	db := v.dbPlace()
 	buffer := v.d.Buffer("buffer", v.bufferedEntries(v.o))
 	cache.Essential = true
@@ -133,7 +139,8 @@ func (v omScene) storagePlaces() []scene.Place {
 
 func (v omScene) dbPlace() scene.Place {
 	db := v.d.DB(v.keyItems(&v.o.db, true)...)
-	db.Heads, db.Data = v.keyHeads(), v.storedData(db)
+	db.Data = v.storedData(db)
+	db.Heads = v.keyHeads()
 	return db
 }
 
@@ -149,7 +156,13 @@ func (v omScene) coveredTransaction() int { return int(v.raftLog.Transaction(v.o
 // indexPlaces draws the way of an index from memory through a Ratis snapshot into RocksDB.
 func (v omScene) indexPlaces() []scene.Place {
 	o := v.o
-	applied := scene.Item{ID: v.d.ID("index", "applied"), Text: indexText(o.Applied), Sub: "in memory", Look: scene.Memory, Cells: v.d.Cells("applied", "state")}
+	applied := scene.Item{
+		ID:    v.d.ID("index", "applied"),
+		Text:  indexText(o.Applied),
+		Sub:   "in memory",
+		Look:  scene.Memory,
+		Cells: v.d.Cells("applied", "state"),
+	}
 	if !o.isRunning() {
 		applied.Text = "–"
 		applied.Sub = "not running"
@@ -162,7 +175,8 @@ func (v omScene) indexPlaces() []scene.Place {
 		taken.Sub = "writes nothing"
 		taken.Look = scene.Plain
 	case o.Taking:
-		taken.ID, taken.From = v.d.ID("index", "read"), applied.ID
+		taken.ID = v.d.ID("index", "read")
+		taken.From = applied.ID
 		taken.Text = indexText(o.Read)
 		taken.Sub = "was read"
 		taken.Look = scene.Held
@@ -208,7 +222,12 @@ func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
 		if !v.namesKey(k) {
 			continue
 		}
-		item := scene.Item{Text: "key " + name, Sub: "absent", Look: scene.Absent, Cells: v.d.Cells(table+name, table+name+"-update", table+"open")}
+		item := scene.Item{
+			Text:  "key " + name,
+			Sub:   "absent",
+			Look:  scene.Absent,
+			Cells: v.d.Cells(table+name, table+name+"-update", table+"open"),
+		}
 		switch row := t.keyTable[k]; {
 		case row.blocks != noBlocks:
 			item.Sub = "updateID " + indexText(row.updateID)
@@ -251,7 +270,9 @@ func (v omScene) deletedTablePlaces() []scene.Place {
 	}
 	item.Flag = scene.Harm.If(v.c.IsBroken("blocks-kept", "state-agreement") && !deletedTable.isSubsetOf(v.expected.deletedTable))
 	place := scene.ValuePlace("To be deleted", item)
-	place.Essential, place.Span, place.Data = v.canStop(v.x), scene.Columns/2, v.storedData(place)
+	place.Data = v.storedData(place)
+	place.Essential = v.canStop(v.x)
+	place.Span = scene.Columns / 2
 	return []scene.Place{place}
 }
 
@@ -271,7 +292,9 @@ func deletedTableText(table blockSet) string {
 func (m *model) firstWrongResponse(o *replica) int8 {
 	once := m.initial
 	for i := int8(1); i <= m.lastEntry(); i++ {
-		if due, a := once.execute(i, m.requests[i-1]), o.answers[i]; a != noAnswer && a != due {
+		due := once.execute(i, m.requests[i-1])
+		a := o.answers[i]
+		if a != noAnswer && a != due {
 			return i
 		}
 	}
@@ -293,10 +316,13 @@ func (v omScene) responsePlace() scene.Place {
 	}
 	item.Flag = scene.Harm.If(v.c.IsBroken("agreement") && stray > 0)
 	if v.o.phase == terminated {
-		item.Text, item.Look, item.Flag = "IllegalArgumentException", scene.Plain, scene.Harm.If(v.c.IsBroken("no-termination"))
+		item.Text = "IllegalArgumentException"
+		item.Look = scene.Plain
+		item.Flag = scene.Harm.If(v.c.IsBroken("no-termination"))
 	}
 	place := scene.ValuePlace("Result", item)
-	place.Essential, place.Data = true, v.responseData()
+	place.Essential = true
+	place.Data = v.responseData()
 	return place
 }
 
@@ -304,11 +330,12 @@ func (v omScene) responsePlace() scene.Place {
 func (v omScene) responseData() *scene.Data {
 	data := &scene.Data{Unknown: v.o.phase == terminated}
 	for i, r := range v.requests {
-		switch a := v.o.answers[i+1]; {
-		case r.op == conf:
-		case a == noAnswer:
+		if r.op == conf {
+			continue
+		}
+		if a := v.o.answers[i+1]; a == noAnswer {
 			data.Content = append(data.Content, "")
-		default:
+		} else {
 			data.Content = append(data.Content, answerNames[a])
 			data.Position++
 		}
@@ -320,7 +347,9 @@ func (v omScene) responseData() *scene.Data {
 // applied index, or has restarted well. It returns "" if there is none.
 func (m *model) outlookText(s *state) string {
 	for x := range s.oms {
-		switch o, name := &s.oms[x], omArgs[x].Name; {
+		o := &s.oms[x]
+		name := omArgs[x].Name
+		switch {
 		case o.Applied < o.Flushed:
 			return fmt.Sprintf("%s has transaction index %d in RocksDB, but its applied index in memory is still %d.", name, o.Index, o.Applied)
 		case o.hasStopped && o.phase == up && o.Taken >= o.Rows && m.everyOMFlushesLog(s).Well():

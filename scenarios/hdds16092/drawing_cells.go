@@ -25,7 +25,13 @@ func (m *model) panels() []engine.PanelView[state] {
 func (m *model) logPanel(*state, engine.Tallies) engine.Panel {
 	log := engine.Table{Title: "log", Shape: engine.Strip}
 	for i, r := range m.requests {
-		log.Cells = append(log.Cells, engine.Cell{Key: strconv.Itoa(i + 1), Label: fmt.Sprintf("entry %d", i+1), Value: r.String(), Says: r.describe(), Slot: engine.SlotDone})
+		log.Cells = append(log.Cells, engine.Cell{
+			Key:   strconv.Itoa(i + 1),
+			Label: fmt.Sprintf("entry %d", i+1),
+			Value: r.String(),
+			Says:  r.describe(),
+			Slot:  engine.SlotDone,
+		})
 	}
 	return engine.Panel{Key: "log", Kind: "log", Title: "log", Tables: []engine.Table{log}}
 }
@@ -39,7 +45,12 @@ func (m *model) omPanel(o *replica, x int8) engine.Panel {
 				{Key: "index", Label: "transaction index", Value: indexText(o.Index), Pinned: true},
 				{Key: "rows", Label: "flushed", Value: indexText(o.Rows), Says: engine.Through(int(o.Rows)), Pinned: true},
 				{Key: "applied", Label: "applied index", Value: indexText(o.Applied), Pinned: true},
-				{Key: "snapshot", Label: "index that the Ratis snapshot will write", Value: snapshotValue(o), Says: map[bool]string{true: "none"}[!o.Taking]},
+				{
+					Key:   "snapshot",
+					Label: "index that the Ratis snapshot will write",
+					Value: snapshotValue(o),
+					Says:  map[bool]string{true: "none"}[!o.Taking],
+				},
 			}},
 			{Key: "key", Title: "keys in RocksDB", Cells: keyCells(&o.db, true)},
 			{Title: "deletedTable", Cells: []engine.Cell{deletedBlocksCell(o.db.deletedTable)}},
@@ -47,7 +58,12 @@ func (m *model) omPanel(o *replica, x int8) engine.Panel {
 			{Key: "key-cache", Title: "keys in the table cache", Cells: keyCells(&o.cache, false)},
 			{Title: "process", Cells: []engine.Cell{
 				{Key: "buffer", Label: "double buffer", Value: kit.List(m.bufferValue(o)), List: true},
-				{Key: "state", Label: "process", Value: phaseNames[o.phase], Says: [...]string{up: "running", stopping: "stopping", down: "down", terminated: "terminated"}[o.phase]},
+				{
+					Key:   "state",
+					Label: "process",
+					Value: phaseNames[o.phase],
+					Says:  [...]string{up: "running", stopping: "stopping", down: "down", terminated: "terminated"}[o.phase],
+				},
 				{Key: "fixed", Label: "runs the fix", Value: kit.YesNo(m.isUpgraded(o, x))},
 			}},
 		},
@@ -62,12 +78,13 @@ func (m *model) logStrip(o *replica) engine.Table {
 		Brackets: []engine.Bracket{{Label: "transaction index", Through: int(o.Index), Broken: o.isIndexTooLow()}}}
 	for i := int8(1); i <= m.lastEntry(); i++ {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Says: "not applied"}
-		switch conf := m.raftLog.At(i).Conf(); {
-		case conf && i <= o.Handed:
-			c.Value = "applied"
-			c.Says = "done"
-			c.Slot = engine.SlotDone
-		case conf:
+		switch {
+		case m.raftLog.At(i).Conf():
+			if i <= o.Handed {
+				c.Value = "applied"
+				c.Says = "done"
+				c.Slot = engine.SlotDone
+			}
 		case i <= o.Rows && i > o.Index:
 			c.Value = "disclaimed"
 			c.Says = "flushed, beyond the transaction index"
@@ -112,13 +129,23 @@ func keyCells(t *tables, db bool) []engine.Cell {
 	var cells []engine.Cell
 	var written []string
 	for k, name := range keyNames {
-		cells = append(cells, engine.Cell{Key: name, Label: fmt.Sprintf(label, name), Value: blockNames[t.keyTable[k].blocks], Says: blockTexts[blockNames[t.keyTable[k].blocks]], Pinned: db})
+		cells = append(cells, engine.Cell{
+			Key:    name,
+			Label:  fmt.Sprintf(label, name),
+			Value:  blockNames[t.keyTable[k].blocks],
+			Says:   blockTexts[blockNames[t.keyTable[k].blocks]],
+			Pinned: db,
+		})
 		if t.openKeyTable[k] {
 			written = append(written, name)
 		}
 	}
 	for k, name := range keyNames {
-		cells = append(cells, engine.Cell{Key: name + "-update", Label: "updateID of " + fmt.Sprintf(label, name), Value: updateIDValue(t.keyTable[k])})
+		cells = append(cells, engine.Cell{
+			Key:   name + "-update",
+			Label: "updateID of " + fmt.Sprintf(label, name),
+			Value: updateIDValue(t.keyTable[k]),
+		})
 	}
 	return append(cells, engine.Cell{Key: "open", Label: open, Value: kit.List(strings.Join(written, " ")), List: true})
 }
@@ -135,17 +162,30 @@ func deletedBlocksCell(deletedTable blockSet) engine.Cell {
 	var all, said []string
 	for b := oldBlocks; b <= newBlocks; b++ {
 		if deletedTable.has(b) {
-			all, said = append(all, blockNames[b]), append(said, blockTexts[blockNames[b]])
+			all = append(all, blockNames[b])
+			said = append(said, blockTexts[blockNames[b]])
 		}
 	}
-	return engine.Cell{Key: "deleted", Label: "blocks to delete", Value: kit.List(strings.Join(all, " ")), Says: strings.Join(said, " / "), List: true}
+	return engine.Cell{
+		Key:   "deleted",
+		Label: "blocks to delete",
+		Value: kit.List(strings.Join(all, " ")),
+		Says:  strings.Join(said, " / "),
+		List:  true,
+	}
 }
 
 func (m *model) answerCells(o *replica) []engine.Cell {
 	var cells []engine.Cell
 	for i, r := range m.requests {
 		if r.op != conf {
-			cells = append(cells, engine.Cell{Key: strconv.Itoa(i + 1), Label: "response to " + r.String(), Value: answerNames[o.answers[i+1]], Says: answerTexts[o.answers[i+1]], Pinned: true})
+			cells = append(cells, engine.Cell{
+				Key:    strconv.Itoa(i + 1),
+				Label:  "response to " + r.String(),
+				Value:  answerNames[o.answers[i+1]],
+				Says:   answerTexts[o.answers[i+1]],
+				Pinned: true,
+			})
 		}
 	}
 	return cells

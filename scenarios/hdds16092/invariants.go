@@ -22,7 +22,8 @@ func (m *model) properties() []engine.Property[state] {
 func indexCoversFlushedRows(s *state) engine.Reason {
 	for x := range s.oms {
 		if o := &s.oms[x]; o.isIndexTooLow() {
-			return engine.Because("om{0} has flushed through entry {1}, but its transaction index is back at {2}"+highlightIndexAndRows, x+1, int(o.Rows), int(o.Index))
+			const text = "om{0} has flushed through entry {1}, but its transaction index is back at {2}" + highlightIndexAndRows
+			return engine.Because(text, x+1, int(o.Rows), int(o.Index))
 		}
 	}
 	return engine.Reason{}
@@ -35,7 +36,8 @@ func (o *replica) isIndexTooLow() bool { return o.Index < o.Rows }
 func (m *model) indexCoversOnlyFlushedRows(s *state) engine.Reason {
 	for x := range s.oms {
 		if o := &s.oms[x]; m.raftLog.Transaction(o.Index) > o.Rows {
-			return engine.Because("om{0} has transaction index {1}, but has flushed only through entry {2}"+highlightIndexAndRows, x+1, int(o.Index), int(o.Rows))
+			const text = "om{0} has transaction index {1}, but has flushed only through entry {2}" + highlightIndexAndRows
+			return engine.Because(text, x+1, int(o.Index), int(o.Rows))
 		}
 	}
 	return engine.Reason{}
@@ -56,8 +58,11 @@ func (m *model) answersAgree(s *state) engine.Reason {
 	for i := 1; i <= int(m.lastEntry()); i++ {
 		first := -1
 		for x := range s.oms {
-			switch a := s.oms[x].answers[i]; {
-			case a == noAnswer:
+			a := s.oms[x].answers[i]
+			if a == noAnswer {
+				continue
+			}
+			switch {
 			case first < 0:
 				first = x
 			case a != s.oms[first].answers[i]:
@@ -75,8 +80,7 @@ func (m *model) answersAgree(s *state) engine.Reason {
 func (m *model) flushedDataAgrees(s *state) engine.Reason {
 	for x := range s.oms {
 		for y := x + 1; y < len(s.oms); y++ {
-			a := &s.oms[x]
-			b := &s.oms[y]
+			a, b := &s.oms[x], &s.oms[y]
 			if !m.hasFlushedLog(a) || !m.hasFlushedLog(b) {
 				continue
 			}

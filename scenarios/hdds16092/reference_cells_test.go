@@ -57,7 +57,9 @@ func (r *reference) Cells() map[string]string {
 	cells := map[string]string{}
 	for n, o := range r.oms {
 		om := fmt.Sprintf("om%d/", n+1)
-		cells[om+"index"], cells[om+"rows"], cells[om+"applied"] = strconv.Itoa(o.transactionInfo), strconv.Itoa(o.highest), strconv.Itoa(o.lastApplied)
+		cells[om+"index"] = strconv.Itoa(o.transactionInfo)
+		cells[om+"rows"] = strconv.Itoa(o.highest)
+		cells[om+"applied"] = strconv.Itoa(o.lastApplied)
 		cells[om+"state"] = o.state
 		cells[om+"deleted"] = words(slices.Sorted(maps.Keys(o.db.deleted)))
 		var buffer []string

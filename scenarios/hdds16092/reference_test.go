@@ -73,7 +73,8 @@ func newReference(set map[string]string) enginetest.Reference {
 	case "replace":
 		r.log = []string{"CONF", "DeleteKey data", "RenameKey tmp data"}
 		r.keeps = "old"
-		before["tmp"], before["data"] = refKey{data: "new"}, refKey{data: "old"}
+		before["tmp"] = refKey{data: "new"}
+		before["data"] = refKey{data: "old"}
 	case "delete":
 		r.log = []string{"CONF", "DeleteKey data"}
 		r.keeps = "old"
@@ -184,7 +185,9 @@ func (r *reference) apply(o *refOM) {
 		o.gone("TERMINATED")
 		return
 	}
-	o.entries, o.answers[i], o.buffer = i, answer, append(o.buffer, i)
+	o.entries = i
+	o.answers[i] = answer
+	o.buffer = append(o.buffer, i)
 	if !o.whole {
 		o.flushBatch()
 		o.updateLastApplied(o.flushed)
@@ -217,7 +220,9 @@ func (o *refOM) flushBatch() {
 	last := slices.Max(o.buffer)
 	o.db = o.cache.clone()
 	o.buffer = nil
-	o.transactionInfo, o.flushed, o.highest = last, last, max(o.highest, last)
+	o.transactionInfo = last
+	o.flushed = last
+	o.highest = max(o.highest, last)
 }
 
 // code is the version that runs: an upgrade begins with the start after the stop.
@@ -232,7 +237,8 @@ func (o *refOM) code() string {
 }
 
 func (o *refOM) takeSnapshot() {
-	o.taking, o.writes = true, max(o.lastApplied, o.lastNotified)
+	o.taking = true
+	o.writes = max(o.lastApplied, o.lastNotified)
 	if o.code() == "compare" && o.transactionInfo >= o.writes {
 		o.writes = -1
 	}
@@ -242,13 +248,17 @@ func (o *refOM) persist() {
 	if o.writes >= 0 && (o.code() != "ordered" || o.transactionInfo < o.writes) {
 		o.transactionInfo = o.writes
 	}
-	o.taking, o.writes, o.snapshotIndex = false, 0, o.transactionInfo
+	o.taking = false
+	o.writes = 0
+	o.snapshotIndex = o.transactionInfo
 }
 
 // gone loses memory; what a start reads is worked out here.
 func (o *refOM) gone(state string) {
 	at := o.transactionInfo
-	o.state, o.cache, o.buffer = state, o.db.clone(), nil
+	o.state = state
+	o.cache = o.db.clone()
+	o.buffer = nil
 	o.entries = at
 	o.lastApplied = at
 	o.snapshotIndex = at

@@ -151,7 +151,8 @@ func newModel(setup engine.Setup) *model {
 func (m *model) initialState() state {
 	var s state
 	for x := range s.oms {
-		s.oms[x].cache, s.oms[x].db = m.initial, m.initial
+		s.oms[x].cache = m.initial
+		s.oms[x].db = m.initial
 	}
 	return s
 }
@@ -188,7 +189,8 @@ func logForSetup(setup engine.Setup) (initial tables, log []request) {
 	case "rename":
 		return initial, []request{election, {createKey, tmpKey}, {commitKey, tmpKey}, rename}
 	case "replace":
-		initial.keyTable[tmpKey].blocks, initial.keyTable[dataKey].blocks = newBlocks, oldBlocks
+		initial.keyTable[tmpKey].blocks = newBlocks
+		initial.keyTable[dataKey].blocks = oldBlocks
 		return initial, []request{election, remove, rename}
 	case "delete":
 		initial.keyTable[dataKey].blocks = oldBlocks

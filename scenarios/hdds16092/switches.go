@@ -24,12 +24,19 @@ func versions() []engine.Option {
 func switches() []engine.Switch {
 	var all []engine.Switch
 	for x, arg := range omArgs {
-		all = append(all, engine.Switch{Key: arg.Name, Component: arg.Name, Title: "version", Version: true, Choices: versions(), Absent: func(setup engine.Setup) string {
-			if x > 0 && setup.Is("stops", "om1") {
-				return "only om1 stops with stops=om1: set stops=all, or leave " + arg.Name + " at its default"
-			}
-			return ""
-		}})
+		all = append(all, engine.Switch{
+			Key:       arg.Name,
+			Component: arg.Name,
+			Title:     "version",
+			Version:   true,
+			Choices:   versions(),
+			Absent: func(setup engine.Setup) string {
+				if x > 0 && setup.Is("stops", "om1") {
+					return "only om1 stops with stops=om1: set stops=all, or leave " + arg.Name + " at its default"
+				}
+				return ""
+			},
+		})
 	}
 	return all
 }

@@ -23,8 +23,7 @@ func timeline() engine.Timeline[state] {
 }
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was := &t.Before.oms[t.At[0]]
-	is := &t.After.oms[t.At[0]]
+	was, is := &t.Before.oms[t.At[0]], &t.After.oms[t.At[0]]
 	name := omArgs[t.At[0]].Name
 	index := name + "/index"
 	switch {
@@ -52,7 +51,10 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Caption = fmt.Sprintf("%s’s snapshot %s the transaction index from %d to %d", name, verb, was.Index, is.Index)
 	case t.Action == "restart":
 		key.Name = fmt.Sprint("Restarts from ", is.Index)
-		key.Caption = fmt.Sprintf("%s restarts from index %d", name, is.Index) + kit.Only(is.isIndexTooLow(), fmt.Sprint(", though it has flushed up to ", is.Rows))
+		key.Caption = fmt.Sprintf("%s restarts from index %d", name, is.Index)
+		if is.isIndexTooLow() {
+			key.Caption += fmt.Sprint(", though it has flushed up to ", is.Rows)
+		}
 	case t.Action == "apply" && is.phase == terminated:
 		key.Name = fmt.Sprintf("Reapplies %d: terminates", was.Handed+1)
 		key.NamesFailure = true

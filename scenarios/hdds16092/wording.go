@@ -74,7 +74,8 @@ func (r request) describe() string {
 	case renameKey:
 		return "rename tmp to data"
 	}
-	return [...]string{createKey: "create key ", commitKey: "commit key ", deleteKey: "delete key ", setTimes: "set the times of key "}[r.op] + keyNames[r.key]
+	verbs := [...]string{createKey: "create key ", commitKey: "commit key ", deleteKey: "delete key ", setTimes: "set the times of key "}
+	return verbs[r.op] + keyNames[r.key]
 }
 
 // blockTexts has the words for each of blockNames.
@@ -194,13 +195,15 @@ func (m *model) logSnapshot(o *replica, x, read int8, r *engine.Recorder) {
 }
 
 func (m *model) logRestart(x, at int8, r *engine.Recorder) {
-	switch {
-	case r == nil:
-	case at == 0:
-		r.Log(omArgs[x].Name, engine.Info, "OzoneManagerStateMachine", "TransactionInfo not found in OM DB.")
-	default:
-		r.Log(omArgs[x].Name, engine.Info, "OzoneManagerStateMachine", "LastAppliedIndex is set from TransactionInfo from OM DB as %s", m.termIndexText(at))
+	if r == nil {
+		return
 	}
+	if at == 0 {
+		r.Log(omArgs[x].Name, engine.Info, "OzoneManagerStateMachine", "TransactionInfo not found in OM DB.")
+		return
+	}
+	const format = "LastAppliedIndex is set from TransactionInfo from OM DB as %s"
+	r.Log(omArgs[x].Name, engine.Info, "OzoneManagerStateMachine", format, m.termIndexText(at))
 }
 
 // noteRefusedSnapshot records that OM x shuts down without a snapshot, because that would have to wait.

@@ -17,7 +17,11 @@ func newEnding(setup engine.Setup) engine.Ending {
 	patch := kit.TextIf(func(at engine.Moment) bool { return culpritOM(at) >= 0 },
 		"A Ratis snapshot writes only a higher index, under a lock that keeps flushes out. It does not repair an index that is too low already.")
 	withLowIndexCause := func(r engine.RuleEnding, broken, threat string) engine.RuleEnding {
-		r.Cause, r.Held, r.Patch, r.Broken, r.Threat = n.lowIndexCause, n.timingText, patch, culpritText(broken), threatText(threat)
+		r.Cause = n.lowIndexCause
+		r.Held = n.timingText
+		r.Patch = patch
+		r.Broken = culpritText(broken)
+		r.Threat = threatText(threat)
 		return r
 	}
 	return engine.Ending{
@@ -168,12 +172,13 @@ func (n narrator) goodEndingText(at engine.Moment) string {
 			restarted = append(restarted, omArgs[x].Name)
 		}
 	}
-	switch {
-	case !kit.Keeps(at.Trace, "index-covers") || at.Acts < 0:
-	case len(restarted) > 1:
-		return "the OMs keep their transaction indexes, and restart cleanly"
-	case slices.Contains(restarted, at.Trace.Event(at.Acts).Component):
-		return restarted[0] + " keeps its transaction index, and restarts cleanly"
+	if kit.Keeps(at.Trace, "index-covers") && at.Acts >= 0 {
+		if len(restarted) > 1 {
+			return "the OMs keep their transaction indexes, and restart cleanly"
+		}
+		if slices.Contains(restarted, at.Trace.Event(at.Acts).Component) {
+			return restarted[0] + " keeps its transaction index, and restarts cleanly"
+		}
 	}
 	return "every transaction index covers what is flushed"
 }

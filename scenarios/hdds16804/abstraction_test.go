@@ -26,11 +26,13 @@ func (m *model) containerImages(s state) (all []state) {
 	for c := int8(1); int(c) <= m.containerCount; c++ {
 		one := s
 		n := 0
-		one.requests, one.commandsLeft = requestList{}, int8(m.commandCount)
+		one.requests = requestList{}
+		one.commandsLeft = int8(m.commandCount)
 		for _, e := range s.requests {
 			if e.container == c {
 				e.container = 1
-				one.requests[n], n = e, n+1
+				one.requests[n] = e
+				n++
 				one.commandsLeft -= e.sendCount
 			}
 		}

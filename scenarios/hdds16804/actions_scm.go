@@ -17,8 +17,18 @@ const (
 // scmActions returns the sending of commands, and the election.
 func (m *model) scmActions() []action {
 	sendAction := func(kinds []engine.Arg, isFair bool) action {
-		return action{Name: "send", Key: "s", Group: engine.GroupSCM, Component: "scm", Fair: isFair, Each: argProduct(nodeArgs, containerArgs(), kinds),
-			Ozone: "SCMNodeManager.addDatanodeCommand", Absent: m.absent(upToKind, ""), Unless: m.blocksSend, Do: m.send}
+		return action{
+			Name:      "send",
+			Key:       "s",
+			Group:     engine.GroupSCM,
+			Component: "scm",
+			Fair:      isFair,
+			Each:      argProduct(nodeArgs, containerArgs(), kinds),
+			Ozone:     "SCMNodeManager.addDatanodeCommand",
+			Absent:    m.absent(upToKind, ""),
+			Unless:    m.blocksSend,
+			Do:        m.send,
+		}
 	}
 	return []action{
 		sendAction(reconcileArgs, false),      // an administrator need never ask
@@ -65,8 +75,11 @@ func (s *state) blocksReplicationManager(node, container int8, work datanode.Kin
 	case s.isRepaired(&request{node: node, container: container, work: work}):
 		return engine.Because("the work is done already")
 	}
-	switch last := s.requests.find(node, container, work, s.term); {
-	case last == nil || last.pendingUntil == 0:
+	last := s.requests.find(node, container, work, s.term)
+	if last == nil || last.pendingUntil == 0 {
+		return engine.Reason{}
+	}
+	switch {
 	case s.now < last.pendingUntil:
 		return engine.Because("SCM's last command is pending until minute {0}", int(last.pendingUntil))
 	case s.now < s.nextManagerPassMinute(last.pendingUntil):

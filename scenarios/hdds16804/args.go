@@ -15,7 +15,11 @@ import (
 var (
 	nodeArgs  = kit.Replicas("d", maxNodes)
 	clockArgs = []engine.Arg{{Name: "clock", Short: "0"}}
-	termArgs  = []engine.Arg{{Name: "t1", Title: "term 1", Short: "1", N: 1}, {Name: "t2", Title: "term 2", Short: "2", N: 2}, {Name: "t3", Title: "term 3", Short: "3", N: 3}}
+	termArgs  = []engine.Arg{
+		{Name: "t1", Title: "term 1", Short: "1", N: 1},
+		{Name: "t2", Title: "term 2", Short: "2", N: 2},
+		{Name: "t3", Title: "term 3", Short: "3", N: 3},
+	}
 )
 
 // The kinds of command: those of an administrator, those of the ReplicationManager, and all.
@@ -72,6 +76,7 @@ func (m *model) absent(args signature, why string) func(engine.At) string {
 		case int(at[0]) >= m.nodeCount:
 			return fmt.Sprintf("there is no d%d with datanodes=%d", numberOf(at[0]), m.nodeCount)
 		case args == upToNode:
+			return why
 		case int(container) > m.containerCount:
 			return fmt.Sprintf("there is no c%d with containers=%d", container, m.containerCount)
 		case !m.allowsKind(kind):

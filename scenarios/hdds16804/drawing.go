@@ -67,7 +67,9 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent history) sce
 	running := w.commands.RunningTasks()
 	running.Essential = true
 	if m.hasFewTasks() {
-		running.Span, running.Flows, running.Hint = scene.Columns/2, m.containersFitBesideTasks(), strings.TrimPrefix(running.Hint, "the only ")
+		running.Span = scene.Columns / 2
+		running.Flows = m.containersFitBesideTasks()
+		running.Hint = strings.TrimPrefix(running.Hint, "the only ")
 	}
 	if len(d.In(datanode.Dropping)) > 0 { // that task has a thread, but is drawn elsewhere
 		running.Hint = "a thread drops a task"
@@ -108,7 +110,8 @@ func (m *model) canDrawLarge() bool {
 
 // commandLabel names a command by its container, its term and its deadline.
 func (m *model) commandLabel(c datanode.Command) (text, sub string) {
-	text, sub = containerName(c.Container), fmt.Sprintf("term %d", c.Term)
+	text = containerName(c.Container)
+	sub = fmt.Sprintf("term %d", c.Term)
 	if m.containerCount <= fewContainers || len(m.kinds) > 1 {
 		text = c.Task()
 	}

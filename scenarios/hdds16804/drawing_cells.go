@@ -19,7 +19,11 @@ func (m *model) panels() []engine.PanelView[state] {
 	for i := range m.nodeCount {
 		all = append(all, engine.PanelView[state]{
 			Build: func(s *state, t engine.Tallies) engine.Panel { return m.nodePanel(s, i, t) },
-			Reads: func(part, s *state) { part.nodes[i], part.requests, part.now = s.nodes[i], s.requests, s.now },
+			Reads: func(part, s *state) {
+				part.nodes[i] = s.nodes[i]
+				part.requests = s.requests
+				part.now = s.now
+			},
 		})
 	}
 	if m.delaysDelivery {
@@ -82,7 +86,11 @@ func (m *model) scmPanel(s *state, t engine.Tallies) engine.Panel {
 		{Key: "left", Label: "commands that it may still send", Value: strconv.Itoa(int(s.commandsLeft))}}
 	if m.hasReplicationManager() {
 		p.Tables = append(p.Tables, m.containerStrip("pending", "pending operation", func(c int8) engine.Cell { return m.pendingCell(s, c) }))
-		rows = append(rows, engine.Cell{Key: "manager", Label: "ReplicationManager runs from minute", Value: strconv.Itoa(int(s.firstManagerPassMinute()))})
+		rows = append(rows, engine.Cell{
+			Key:   "manager",
+			Label: "ReplicationManager runs from minute",
+			Value: strconv.Itoa(int(s.firstManagerPassMinute())),
+		})
 	}
 	p.Tables = append(p.Tables, engine.Table{Cells: rows})
 	return p
@@ -100,20 +108,26 @@ func (m *model) pendingCell(s *state, c int8) engine.Cell {
 		word := fmt.Sprintf("until %d min", e.pendingUntil)
 		says := word
 		if len(m.distinctWorkKinds()) > 1 || m.nodeCount > 1 {
-			word, says = fmt.Sprintf("d%d %s %s", e.node, e.work, word), fmt.Sprintf("%s on d%d %s", taskTitles[e.work], e.node, word)
+			says = fmt.Sprintf("%s on d%d %s", taskTitles[e.work], e.node, word)
+			word = fmt.Sprintf("d%d %s %s", e.node, e.work, word)
 		}
-		words, said = append(words, word), append(said, says)
+		words = append(words, word)
+		said = append(said, says)
 		cell.Slot = engine.SlotPart
 	}
 	if words != nil {
-		cell.Value, cell.Says = strings.Join(words, ", "), strings.Join(said, ", ")
+		cell.Value = strings.Join(words, ", ")
+		cell.Says = strings.Join(said, ", ")
 	}
 	return cell
 }
 
 // taskTitles has the title of each work's row of containers.
 var taskTitles = map[datanode.Kind]string{
-	datanode.Reconcile: "reconcile", datanode.EC: "reconstruct", datanode.ReplicationD2: "replicate to d2", datanode.ReplicationD3: "replicate to d3",
+	datanode.Reconcile:     "reconcile",
+	datanode.EC:            "reconstruct",
+	datanode.ReplicationD2: "replicate to d2",
+	datanode.ReplicationD3: "replicate to d3",
 }
 
 func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
@@ -121,7 +135,8 @@ func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
 	r := &m.rules[n]
 	p := engine.Panel{Key: r.Name(), Kind: "dn", Title: r.Name()}
 	for _, w := range m.distinctWorkKinds() {
-		p.Tables = append(p.Tables, m.containerStrip("task/"+w.String(), taskTitles[w], func(c int8) engine.Cell { return m.taskCell(s, n, c, w) }))
+		cellOf := func(c int8) engine.Cell { return m.taskCell(s, n, c, w) }
+		p.Tables = append(p.Tables, m.containerStrip("task/"+w.String(), taskTitles[w], cellOf))
 	}
 	p.Tables = append(p.Tables, m.containerStrip("processed", "times started", func(c int8) engine.Cell {
 		times := t[r.Name()+"/processed/"+containerName(c)]
@@ -137,7 +152,8 @@ func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
 	p.Tables = append(p.Tables, m.containerStrip("last-equal", "kept duplicate", func(c int8) engine.Cell {
 		cell := engine.Cell{Value: d.Remembers(c)}
 		if cell.Value != "-" {
-			cell.Slot, cell.Says = engine.SlotPart, m.describeKeptDuplicates(cell.Value)
+			cell.Slot = engine.SlotPart
+			cell.Says = m.describeKeptDuplicates(cell.Value)
 		}
 		return cell
 	}))
@@ -171,7 +187,13 @@ func (m *model) taskEqualityCells(r *datanode.Rules) []engine.Cell {
 		if len(cells) > 0 && cells[len(cells)-1].Key == name {
 			continue
 		}
-		cells = append(cells, engine.Cell{Key: name, Label: "two " + kindPlurals[name] + " are equal if they share", Value: r.Version.Key(w), Says: r.Version.KeySays(w), Derived: true})
+		cells = append(cells, engine.Cell{
+			Key:     name,
+			Label:   "two " + kindPlurals[name] + " are equal if they share",
+			Value:   r.Version.Key(w),
+			Says:    r.Version.KeySays(w),
+			Derived: true,
+		})
 	}
 	return cells
 }

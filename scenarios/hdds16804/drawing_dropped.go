@@ -15,7 +15,8 @@ func (w *nodeDrawing) duplicatesPlace() scene.Place {
 	keeps := w.rules[w.node].Version.KeepsEqual
 	if keeps {
 		kept := w.sent.withFate(w.node, fateKept)
-		place.Title, place.Items = "Duplicates", append(place.Items, w.itemsOf(kept)...)
+		place.Title = "Duplicates"
+		place.Items = append(place.Items, w.itemsOf(kept)...)
 		if len(kept) > 0 || len(dropped) == 0 {
 			place.Hint = "kept here, if newer"
 		}
@@ -48,8 +49,16 @@ func lastCommandFor(all history, c datanode.Command) int {
 // droppedTasksPlace shows the tasks that got a thread and did not run, and the commands that came too late.
 func (w *nodeDrawing) droppedTasksPlace() scene.Place {
 	dropped := slices.Concat(w.sent.withFate(w.node, fateStale), w.sent.withFate(w.node, fateDropping))
-	place := scene.Place{Title: "Dropped for its old term", Term: "Term", Shape: scene.Queue, Span: scene.Columns / 2, Essential: true, Recalls: true,
-		Items: w.itemsOf(dropped), Cells: []string{w.name + "/dropping"}}
+	place := scene.Place{
+		Title:     "Dropped for its old term",
+		Term:      "Term",
+		Shape:     scene.Queue,
+		Span:      scene.Columns / 2,
+		Essential: true,
+		Recalls:   true,
+		Items:     w.itemsOf(dropped),
+		Cells:     []string{w.name + "/dropping"},
+	}
 	if w.hasReplicationManager() {
 		place.Title = "Dropped for its old term or deadline"
 	}

@@ -73,7 +73,8 @@ func (s *state) fateOf(node int, container int8, work datanode.Kind) fate {
 			if !isTaskFor(&c, container, work) {
 				continue
 			}
-			f.task, f.stage = c, max(f.stage, inFlight)
+			f.task = c
+			f.stage = max(f.stage, inFlight)
 			if p.place == datanode.Running {
 				f.stage = running
 			}
@@ -156,12 +157,14 @@ func inFlightCell(d *datanode.Datanode, container int8, work datanode.Kind) engi
 	for _, p := range taskPlaces {
 		for _, c := range d.In(p.place) {
 			if isTaskFor(&c, container, work) {
-				values, said = append(values, fmt.Sprintf("%s t%d", p.value, c.Term)), append(said, p.says)
+				values = append(values, fmt.Sprintf("%s t%d", p.value, c.Term))
+				said = append(said, p.says)
 				cell.Slot = p.slot
 			}
 		}
 	}
-	cell.Value, cell.Says = strings.Join(values, " + "), strings.Join(said, ", ")
+	cell.Value = strings.Join(values, " + ")
+	cell.Says = strings.Join(said, ", ")
 	return cell
 }
 
@@ -182,9 +185,18 @@ func (m *model) lostCell(s *state, n int) engine.Cell {
 	var values, said []string
 	for container := int8(1); int(container) <= m.containerCount; container++ {
 		for _, c := range m.lostCommands(s, n, container) {
-			values, said = append(values, c.String()), append(said, c.Said())
+			values = append(values, c.String())
+			said = append(said, c.Said())
 		}
 	}
-	return engine.Cell{Key: "lost", Label: "lost commands", Value: kit.List(strings.Join(values, " / ")), Says: kit.List(strings.Join(said, " / ")),
-		List: true, Phrases: true, Derived: true, Pinned: true}
+	return engine.Cell{
+		Key:     "lost",
+		Label:   "lost commands",
+		Value:   kit.List(strings.Join(values, " / ")),
+		Says:    kit.List(strings.Join(said, " / ")),
+		List:    true,
+		Phrases: true,
+		Derived: true,
+		Pinned:  true,
+	}
 }

@@ -149,7 +149,9 @@ func (h *history) addAll(node int, d *datanode.Datanode) {
 // move gives a new fate to the oldest record of a command that has the fate from.
 func (h history) move(node int, c datanode.Command, from, to commandFate) {
 	sent := &h[slices.IndexFunc(h, func(o sentCommand) bool { return o.node == node && o.command == bareCommand(c) && o.fate == from })]
-	sent.fate, sent.wasKept, sent.hasExpired = to, sent.wasKept || to == fateKept, c.Has(datanode.Expired)
+	sent.fate = to
+	sent.wasKept = sent.wasKept || to == fateKept
+	sent.hasExpired = c.Has(datanode.Expired)
 }
 
 // release gives a fate to the kept duplicates that a datanode keeps no more. Of two equal ones it keeps the newer.

@@ -13,7 +13,11 @@ func (m *model) scmNode(s *state, sent history) scene.Node {
 		leader := leaderPlace(s, term)
 		commands := m.commandsPlace(sent, term)
 		if m.nodeCount > 1 { // too narrow for one row
-			leader.Shape, leader.Span, leader.Flows, leader.Items[0].Sub, commands.Span = scene.Value, 0, false, "", 0
+			leader.Shape = scene.Value
+			leader.Span = 0
+			leader.Flows = false
+			leader.Items[0].Sub = ""
+			commands.Span = 0
 		}
 		if m.nodeCount == 1 && m.termCount == 2 && m.commandCount > 2 && m.containerCount <= fewContainers {
 			commands.Rows = 2
@@ -26,7 +30,10 @@ func (m *model) scmNode(s *state, sent history) scene.Node {
 	count := scene.Item{Text: fmt.Sprintf("%d (limit: %d)", m.commandCount-int(s.commandsLeft), m.commandCount), Cells: []string{"scm/left"}}
 	node.Places = append(node.Places, scene.ValuePlace("Commands sent", count))
 	if m.hasReplicationManager() {
-		manager := scene.ValuePlace("Sends from", scene.Item{Text: fmt.Sprintf("min %d", s.firstManagerPassMinute()), Cells: []string{"scm/manager"}})
+		manager := scene.ValuePlace("Sends from", scene.Item{
+			Text:  fmt.Sprintf("min %d", s.firstManagerPassMinute()),
+			Cells: []string{"scm/manager"},
+		})
 		manager.Term = "Replication manager"
 		node.Places = append(node.Places, manager)
 	}
@@ -49,7 +56,14 @@ func leaderPlace(s *state, term int8) scene.Place {
 		item.Look = scene.Absent
 		item.Sender = 0
 	}
-	return scene.Place{Title: fmt.Sprintf("Term %d", term), Term: "Term", Span: scene.Columns / 3, Flows: true, Essential: true, Items: []scene.Item{item}}
+	return scene.Place{
+		Title:     fmt.Sprintf("Term %d", term),
+		Term:      "Term",
+		Span:      scene.Columns / 3,
+		Flows:     true,
+		Essential: true,
+		Items:     []scene.Item{item},
+	}
 }
 
 const droppedWord = "dropped"

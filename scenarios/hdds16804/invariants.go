@@ -20,13 +20,16 @@ func (m *model) properties() []engine.Property[state] {
 		engine.Always("no-stale-start", "No task starts whose term is known to be old", m.noStaleTaskStarts),
 	}
 	if m.timePasses {
-		all = append(all, engine.Always("no-expired-loss", "No command is lost as the duplicate of an expired task", noCommandIsLostWithExpiredTask))
+		const title = "No command is lost as the duplicate of an expired task"
+		all = append(all, engine.Always("no-expired-loss", title, noCommandIsLostWithExpiredTask))
 	}
 	if m.allowsKind(datanode.Reconcile) {
-		all = append(all, engine.AlwaysEventually("processed-in-the-end", "Every reconciliation that the current leader requests runs", everyReconciliationRuns))
+		const title = "Every reconciliation that the current leader requests runs"
+		all = append(all, engine.AlwaysEventually("processed-in-the-end", title, everyReconciliationRuns))
 	}
 	if m.hasReplicationManager() {
-		all = append(all, engine.AlwaysEventually("repaired-in-the-end", "Every replication and reconstruction runs, if SCM can repeat a lost command", everyRepairRuns))
+		const title = "Every replication and reconstruction runs, if SCM can repeat a lost command"
+		all = append(all, engine.AlwaysEventually("repaired-in-the-end", title, everyRepairRuns))
 	}
 	return append(all, engine.Reachable("all-processed", "All commands can be carried out", allWorkIsDone))
 }
@@ -68,13 +71,14 @@ func (m *model) equalTasksNeverOverlap(s *state) engine.Reason {
 		running := s.nodes[n].In(datanode.Running)
 		for i := range running {
 			for j := range i {
-				switch a, b := &running[j], &running[i]; {
-				case a.Container != b.Container || a.Kind.Work() != b.Kind.Work():
-				case a.Kind.Work() == datanode.Reconcile:
-					return engine.Because("d{0} runs two reconciliations of c{1} at the same time"+highlightRunning, n+1, int(a.Container))
-				default:
-					return engine.Because("d{0} runs two equal tasks for c{1} at the same time"+highlightRunning, n+1, int(a.Container))
+				a, b := &running[j], &running[i]
+				if a.Container != b.Container || a.Kind.Work() != b.Kind.Work() {
+					continue
 				}
+				if a.Kind.Work() == datanode.Reconcile {
+					return engine.Because("d{0} runs two reconciliations of c{1} at the same time"+highlightRunning, n+1, int(a.Container))
+				}
+				return engine.Because("d{0} runs two equal tasks for c{1} at the same time"+highlightRunning, n+1, int(a.Container))
 			}
 		}
 	}

@@ -79,7 +79,9 @@ func (n narrator) isKeptInVain(at engine.Moment) bool {
 }
 
 // dispatchedAt returns the command that a step takes from a command queue, and what becomes of it.
-func (n narrator) dispatchedAt(t engine.Trace, step int, rules *datanode.Rules) (c datanode.Command, fate datanode.Fate, task datanode.Command) {
+func (n narrator) dispatchedAt(
+	t engine.Trace, step int, rules *datanode.Rules,
+) (c datanode.Command, fate datanode.Fate, task datanode.Command) {
 	return engine.StateAt[state](t, step-1).nodes[rules.Number-1].Next(rules)
 }
 

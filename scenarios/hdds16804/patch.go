@@ -33,7 +33,8 @@ var diffs = map[string][]engine.Hunk{
 
 func newCall(function string, rules *datanode.Rules, c datanode.Command, r *engine.Recorder) *engine.Call {
 	call := r.Call(rules.Name(), function)
-	call.Argument, call.Subject = fmt.Sprintf("c%d, term %d", c.Container, c.Term), fmt.Sprint(rules.Number, c.Container, c.Kind.Work())
+	call.Argument = fmt.Sprintf("c%d, term %d", c.Container, c.Term)
+	call.Subject = fmt.Sprint(rules.Number, c.Container, c.Kind.Work())
 	return call
 }
 

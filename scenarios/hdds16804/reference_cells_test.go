@@ -52,15 +52,18 @@ func (r *reference) Cells() map[string]string {
 		if d.term == 0 {
 			out[dn+"term"] = "-"
 		}
-		out[dn+"commands"], out[dn+"queue"] = r.tell(d.commands, true), r.tell(d.queue, true)
+		out[dn+"commands"] = r.tell(d.commands, true)
+		out[dn+"queue"] = r.tell(d.queue, true)
 		running := slices.Clone(d.running)
 		slices.SortFunc(running, func(a, b int) int { return strings.Compare(r.order(a), r.order(b)) })
-		out[dn+"running"], out[dn+"dropping"] = r.tell(running, false), r.tell(d.dropping, false)
+		out[dn+"running"] = r.tell(running, false)
+		out[dn+"dropping"] = r.tell(d.dropping, false)
 		out[dn+"in-flight"] = fmt.Sprint(len(d.flight()))
 		for _, name := range []string{"requests", "success", "failed", "timeout", "skipped", "queued"} {
 			out[dn+"counter/"+name] = fmt.Sprint(d.counter[name])
 		}
-		out[dn+"silent/merged"], out[dn+"silent/term"] = fmt.Sprint(d.counter["merged"]), fmt.Sprint(d.counter["term"])
+		out[dn+"silent/merged"] = fmt.Sprint(d.counter["merged"])
+		out[dn+"silent/term"] = fmt.Sprint(d.counter["term"])
 		for c := 1; c <= r.containers; c++ {
 			out[fmt.Sprint(dn, "processed/c", c)] = fmt.Sprint(d.processed[c])
 			if len(refKinds[r.set["kinds"]]) > 1 {

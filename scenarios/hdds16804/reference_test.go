@@ -89,14 +89,15 @@ func (r *reference) list() []string {
 		for n := 1; n <= nodes; n++ {
 			for c := 1; c <= r.containers; c++ {
 				for _, k := range kinds {
-					switch {
-					case n == 2 && k == "p2": // d2 does not copy to itself
-					case terms == 0:
+					if n == 2 && k == "p2" {
+						continue // d2 does not copy to itself
+					}
+					if terms == 0 {
 						codes = append(codes, fmt.Sprintf("%s%d-%d-%s", key, n, c, k))
-					default:
-						for t := 1; t <= terms; t++ {
-							codes = append(codes, fmt.Sprintf("%s%d-%d-%s-%d", key, n, c, k, t))
-						}
+						continue
+					}
+					for t := 1; t <= terms; t++ {
+						codes = append(codes, fmt.Sprintf("%s%d-%d-%s-%d", key, n, c, k, t))
 					}
 				}
 			}

@@ -19,12 +19,19 @@ func switches() []engine.Switch {
 	var all []engine.Switch
 	for n := 1; n <= maxNodes; n++ {
 		name := fmt.Sprintf("d%d", n)
-		all = append(all, engine.Switch{Key: name, Component: name, Title: "version", Version: true, Choices: options, Absent: func(u engine.Setup) string {
-			if n > 1 && u.Is("datanodes", "1") {
-				return "there is no " + name + " with datanodes=1: set datanodes=2, or leave " + name + " at its default"
-			}
-			return ""
-		}})
+		all = append(all, engine.Switch{
+			Key:       name,
+			Component: name,
+			Title:     "version",
+			Version:   true,
+			Choices:   options,
+			Absent: func(u engine.Setup) string {
+				if n > 1 && u.Is("datanodes", "1") {
+					return "there is no " + name + " with datanodes=1: set datanodes=2, or leave " + name + " at its default"
+				}
+				return ""
+			},
+		})
 	}
 	return all
 }

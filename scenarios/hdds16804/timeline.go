@@ -34,7 +34,9 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case "failover":
 		key.Subject = "scm"
 	case "send":
-		if container, kind, _ := taskOf(t.At); awaitsThread(&t.Before.nodes[t.At[0]], container, kind) || t.Before.requests.isUndone(numberOf(t.At[0]), container, kind) {
+		container, kind, _ := taskOf(t.At)
+		isWaiting := awaitsThread(&t.Before.nodes[t.At[0]], container, kind)
+		if isWaiting || t.Before.requests.isUndone(numberOf(t.At[0]), container, kind) {
 			key.Name = fmt.Sprintf("Sends c%d again", container)
 			key.Caption = fmt.Sprintf("The leader of term %d asks for c%d again", t.After.term, container)
 		}
@@ -99,6 +101,7 @@ func (m *model) dispatchKeyEvent(t engine.Transition[state]) (key engine.KeyEven
 		key.Name = fmt.Sprintf("Already runs c%d", c.Container)
 		key.Caption = fmt.Sprintf("%s does not queue the duplicate for c%d: an equal task is running", rules.Name(), c.Container)
 	case fate == datanode.Queued, fate == datanode.Covered:
+		return key
 	case rules.Version.KeepsEqual && c.Term <= task.Term:
 		key.Name = "Notes duplicate"
 		key.Caption = fmt.Sprintf("%s notes the duplicate for c%d, but will not queue it: its term is not newer", rules.Name(), c.Container)
@@ -106,7 +109,8 @@ func (m *model) dispatchKeyEvent(t engine.Transition[state]) (key engine.KeyEven
 		key.Name = "Keeps duplicate"
 		key.Caption = fmt.Sprintf("%s keeps the duplicate for c%d, of term %d", rules.Name(), c.Container, c.Term)
 	default:
-		key.Name, key.IsCause = "Drops duplicate", task.Term < c.Term && !t.After.requests.isServed(rules.Number, &c)
+		key.Name = "Drops duplicate"
+		key.IsCause = task.Term < c.Term && !t.After.requests.isServed(rules.Number, &c)
 		key.Caption = fmt.Sprintf("%s drops the new c%d command as a duplicate", rules.Name(), c.Container)
 	}
 	return key

@@ -72,11 +72,17 @@ func saysFailover(_ *state, at engine.At) engine.Words {
 
 func saysDeliver(s *state, at engine.At) engine.Words {
 	c := s.nodes[at[0]].In(datanode.OnTheWay)[0]
-	return engine.Words{Sentence: fmt.Sprintf("d%d receives the command to %s", numberOf(at[0]), c.Said()), Brief: fmt.Sprintf("receive c%d", c.Container)}
+	return engine.Words{
+		Sentence: fmt.Sprintf("d%d receives the command to %s", numberOf(at[0]), c.Said()),
+		Brief:    fmt.Sprintf("receive c%d", c.Container),
+	}
 }
 
 func saysHeartbeat(s *state, at engine.At) engine.Words {
-	return engine.Words{Sentence: fmt.Sprintf("d%d learns of term %d from a heartbeat", numberOf(at[0]), s.term), Brief: fmt.Sprintf("learn term %d", s.term)}
+	return engine.Words{
+		Sentence: fmt.Sprintf("d%d learns of term %d from a heartbeat", numberOf(at[0]), s.term),
+		Brief:    fmt.Sprintf("learn term %d", s.term),
+	}
 }
 
 // saysDispatch says what becomes of the command, and why.
@@ -95,7 +101,8 @@ func (m *model) saysDispatch(s *state, at engine.At) engine.Words {
 		if rules.Version.KeepsEqual {
 			verb = "keep"
 		}
-		w.Sentence = fmt.Sprintf("%s %ss the command for c%d (term %d) as a duplicate of a %s task", rules.Name(), verb, c.Container, c.Term, equalTaskStates[fate])
+		const format = "%s %ss the command for c%d (term %d) as a duplicate of a %s task"
+		w.Sentence = fmt.Sprintf(format, rules.Name(), verb, c.Container, c.Term, equalTaskStates[fate])
 		w.Brief = verb + " duplicate"
 	}
 	return w
@@ -144,7 +151,10 @@ func taskWords(at engine.At, sentence, verb string) engine.Words {
 
 func (m *model) saysTick(s *state, _ engine.At) engine.Words {
 	due := m.nextDueMinute(s)
-	return engine.Words{Sentence: fmt.Sprintf("the clock goes from minute %d to minute %d", s.now, due), Brief: fmt.Sprintf("go to %d min", due)}
+	return engine.Words{
+		Sentence: fmt.Sprintf("the clock goes from minute %d to minute %d", s.now, due),
+		Brief:    fmt.Sprintf("go to %d min", due),
+	}
 }
 
 // logSent records a command, with SCM's log line and count. r is nil during a search.
@@ -156,7 +166,8 @@ func logSent(i int8, c datanode.Command, r *engine.Recorder) {
 	r.Count(fmt.Sprintf("scm/accepted/c%d", c.Container), 1)
 	r.Message("scm", node, c.Said())
 	if !c.Kind.FromManager() {
-		r.Log("scm", engine.Info, "ReconcileContainerEventHandler", "Reconcile container event triggered for container #%d with peers …", c.Container)
+		const format = "Reconcile container event triggered for container #%d with peers …"
+		r.Log("scm", engine.Info, "ReconcileContainerEventHandler", format, c.Container)
 		return
 	}
 	r.Log("scm", engine.Info, "ReplicationManager", "Sending command [%s] for container … to %s with datanode deadline … and scm deadline …", c.Text(), node)

@@ -22,16 +22,32 @@ func ending(u engine.Setup) engine.Ending {
 		Rules: []engine.RuleEnding{
 			lost("no-expired-loss", "a command can be lost"), lost("no-lost-command", "a command can be lost"),
 			lost("processed-in-the-end", "a command can be lost"), lost("repaired-in-the-end", "a repair can get stuck"),
-			{Name: "one-at-a-time", Label: "runs twice", Risk: "the same work can run twice", Threat: kit.Text("the same work will run twice at once"),
+			{
+				Name:   "one-at-a-time",
+				Label:  "runs twice",
+				Risk:   "the same work can run twice",
+				Threat: kit.Text("the same work will run twice at once"),
 				Cause:  kit.TextIf(n.hasWiderKey, "In this version two commands for the same work can count as different tasks, so neither is dropped as a duplicate."),
 				Effect: kit.Text("Two threads work on one container at the same time."),
-				Patch:  kit.TextIf(n.hasWiderKey, "The patch leaves task equality as it is shipped, so a duplicate of a running task does not start beside it.")},
-			{Name: "no-stale-start", Label: "old task starts", Risk: "a task of an old term can start", Threat: kit.Text("a task of an old term will start"),
-				Broken: kit.Text("a task of an old term starts"), Effect: kit.Text("The datanode starts a task that a deposed leader of SCM has ordered."),
-				Cause: kit.TextIf(n.lacksTermCheck, "This version does not compare a task's term with the leader's when the task gets a thread."),
-				Patch: kit.TextIf(n.lacksTermCheck, "The patch keeps that comparison, so such a task is dropped.")},
+				Patch:  kit.TextIf(n.hasWiderKey, "The patch leaves task equality as it is shipped, so a duplicate of a running task does not start beside it."),
+			},
+			{
+				Name:   "no-stale-start",
+				Label:  "old task starts",
+				Risk:   "a task of an old term can start",
+				Threat: kit.Text("a task of an old term will start"),
+				Broken: kit.Text("a task of an old term starts"),
+				Effect: kit.Text("The datanode starts a task that a deposed leader of SCM has ordered."),
+				Cause:  kit.TextIf(n.lacksTermCheck, "This version does not compare a task's term with the leader's when the task gets a thread."),
+				Patch:  kit.TextIf(n.lacksTermCheck, "The patch keeps that comparison, so such a task is dropped."),
+			},
 		},
-		IsRestored: n.isRestored, IsInconclusive: n.isKeptInVain, Spent: n.spentBudgets, Well: n.goodEnding, Healed: n.healedSentence, Acts: n.patchEffect,
+		IsRestored:     n.isRestored,
+		IsInconclusive: n.isKeptInVain,
+		Spent:          n.spentBudgets,
+		Well:           n.goodEnding,
+		Healed:         n.healedSentence,
+		Acts:           n.patchEffect,
 	}
 }
 
@@ -195,7 +211,8 @@ func (n narrator) lossPatch(at engine.Moment) string {
 // patchEffect returns how a step differs from the same step in the unpatched run, or "".
 func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 	action := at.Trace.Event(at.Step).Action
-	if !at.Trace.Steps[at.Step].Happened() || !shipped.Steps[at.Step].Happened() || at.Trace.Steps[at.Step].State == shipped.Steps[at.Step].State {
+	bothHappened := at.Trace.Steps[at.Step].Happened() && shipped.Steps[at.Step].Happened()
+	if !bothHappened || at.Trace.Steps[at.Step].State == shipped.Steps[at.Step].State {
 		return ""
 	}
 	rules := n.rulesOf(at.Trace, at.Step)

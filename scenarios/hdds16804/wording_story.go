@@ -41,15 +41,18 @@ func (n narrator) lossSynopsis(at engine.Moment) engine.Synopsis {
 	}
 	words.Failure = fmt.Sprintf("d%d has lost a command for c%d, of term %d", e.node, e.container, e.term)
 	if !requests.isWorkDone(e) && requests.timesRequested(e) == 2 && n.nodeCount == 1 && len(n.kinds) == 1 && len(lostRequests(at)) == 1 {
-		words.Outcome, words.Failure = fmt.Sprintf("c%d is skipped", e.container), fmt.Sprintf("Neither command for c%d has run", e.container)
+		words.Outcome = fmt.Sprintf("c%d is skipped", e.container)
+		words.Failure = fmt.Sprintf("Neither command for c%d has run", e.container)
 	}
 	words.Impact = "Nothing retries a lost reconcile command: somebody has to ask again."
 	if e.work.FromManager() {
 		words.Impact = "The repair waits until SCM asks again: after 12 minutes by default, or under a new leader."
 	}
 	task, isDropped := n.equalTaskOfLost(at)
+	if !isDropped {
+		return words
+	}
 	switch v := n.rules[e.node-1].Version; {
-	case !isDropped:
 	case task.Term == e.term && e.has(duplicateOfExpired):
 		words.Why = fmt.Sprintf("d%d assumes that the earlier task will do the duplicate’s work. But that task expires, although the duplicate has time left.", e.node)
 		words.Patch = "queue a duplicate only if its term is newer, which this one’s is not."
@@ -76,7 +79,8 @@ func (n narrator) goodSynopsis(at engine.Moment) (words engine.Synopsis) {
 		words.Outcome = "no old task starts"
 	case n.isKeptInVain(at):
 		words.Outcome = "kept, but its term ends"
-		words.Patch = kit.Only(isPatched, fmt.Sprintf("d%d kept the duplicate for c%d, but its term ended before it could run.", kept.node, kept.container))
+		const format = "d%d kept the duplicate for c%d, but its term ended before it could run."
+		words.Patch = kit.Only(isPatched, fmt.Sprintf(format, kept.node, kept.container))
 	case isKept && isMadeGood(stateAt(at, at.Step), &kept):
 		words.Outcome = fmt.Sprintf("c%d is %s", kept.container, workResults[kept.work])
 		words.Patch = kit.Only(isPatched, fmt.Sprintf("d%d kept the duplicate for c%d, so that the work was not lost with the old task.", kept.node, kept.container))

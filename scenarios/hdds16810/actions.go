@@ -223,7 +223,9 @@ func scanReplica(s *state, at engine.At, r *engine.Recorder) {
 // blocksRound lets any two replicas reconcile at any time, without a command
 // (KeyValueHandler.reconcileContainerInternal). With grain=round, that replaces the steps above.
 func (m *model) blocksRound(s *state, at engine.At) engine.Reason {
-	switch i, peer := at[0], at[1]; {
+	i := at[0]
+	peer := at[1]
+	switch {
 	case !s.nodes[i].hasReplica():
 		return engine.Because("it has no replica")
 	case !s.nodes[peer].hasReplica():

@@ -73,7 +73,10 @@ func (m *model) blocksFailureInRound(s *state, at engine.At) engine.Reason {
 // failRPC does the step that makes the call, with that call failing. Nothing is retried.
 func (m *model) failRPC(s *state, at engine.At, r *engine.Recorder) {
 	s.failuresLeft--
-	switch i, peer, call := at[0], at[1], rpc(at[2]); {
+	i := at[0]
+	peer := at[1]
+	call := rpc(at[2])
+	switch {
 	case m.grain == grainRound && call == getChecksumInfo:
 		logOf(i, r).Unreached(numberOf(peer))
 		s.nodes[i].replica.Scan(nodeName(i), r)

@@ -17,18 +17,66 @@ func (m *model) scmActions() []action {
 	whyOff := kit.NotOff(m.setup, "scm")
 	eachNode := engine.Each(nodeArgs)
 	return []action{
-		{Name: "report", Key: "rt", Group: engine.GroupSCM, Each: eachNode, Ozone: "AbstractContainerReportHandler.updateContainerStats",
-			Absent: m.absent(1, whyOff), Unless: blocksReportReplica, Do: reportReplica},
-		{Name: "force-close", Key: "fc", Group: engine.GroupSCM, Each: engine.Each(scmArgs), Ozone: "QuasiClosedContainerHandler.forceCloseContainer",
-			Absent: kit.AbsentIf(whyOff), Unless: blocksForceClose, Do: forceClose},
-		{Name: "close-mismatched", Key: "cm", Group: engine.GroupSCM, Each: eachNode, Ozone: "MismatchedReplicasHandler.handle",
-			Absent: m.absent(1, whyOff), Unless: blocksCloseMismatched, Do: closeMismatched},
-		{Name: "close", Key: "cl", Group: engine.GroupSCM, Each: eachNode, Ozone: "KeyValueHandler.closeContainer",
-			Absent: m.absent(1, whyOff), Unless: blocksCloseReplica, Do: closeReplica},
-		{Name: "copy", Key: "cp", Group: engine.GroupSCM, Each: engine.Pairs(nodeArgs), Ozone: "RatisUnderReplicationHandler.processAndSendCommands",
-			Absent: m.absent(2, whyOff), Unless: blocksCopyReplica, Do: copyReplica},
-		{Name: "delete-stale", Key: "ds", Group: engine.GroupSCM, Each: eachNode, Ozone: "ReplicationManagerUtil.selectUnhealthyReplicasForDelete",
-			Absent: m.absent(1, whyOff), Unless: blocksDeleteStale, Do: deleteStale},
+		{
+			Name:   "report",
+			Key:    "rt",
+			Group:  engine.GroupSCM,
+			Each:   eachNode,
+			Ozone:  "AbstractContainerReportHandler.updateContainerStats",
+			Absent: m.absent(1, whyOff),
+			Unless: blocksReportReplica,
+			Do:     reportReplica,
+		},
+		{
+			Name:   "force-close",
+			Key:    "fc",
+			Group:  engine.GroupSCM,
+			Each:   engine.Each(scmArgs),
+			Ozone:  "QuasiClosedContainerHandler.forceCloseContainer",
+			Absent: kit.AbsentIf(whyOff),
+			Unless: blocksForceClose,
+			Do:     forceClose,
+		},
+		{
+			Name:   "close-mismatched",
+			Key:    "cm",
+			Group:  engine.GroupSCM,
+			Each:   eachNode,
+			Ozone:  "MismatchedReplicasHandler.handle",
+			Absent: m.absent(1, whyOff),
+			Unless: blocksCloseMismatched,
+			Do:     closeMismatched,
+		},
+		{
+			Name:   "close",
+			Key:    "cl",
+			Group:  engine.GroupSCM,
+			Each:   eachNode,
+			Ozone:  "KeyValueHandler.closeContainer",
+			Absent: m.absent(1, whyOff),
+			Unless: blocksCloseReplica,
+			Do:     closeReplica,
+		},
+		{
+			Name:   "copy",
+			Key:    "cp",
+			Group:  engine.GroupSCM,
+			Each:   engine.Pairs(nodeArgs),
+			Ozone:  "RatisUnderReplicationHandler.processAndSendCommands",
+			Absent: m.absent(2, whyOff),
+			Unless: blocksCopyReplica,
+			Do:     copyReplica,
+		},
+		{
+			Name:   "delete-stale",
+			Key:    "ds",
+			Group:  engine.GroupSCM,
+			Each:   eachNode,
+			Ozone:  "ReplicationManagerUtil.selectUnhealthyReplicasForDelete",
+			Absent: m.absent(1, whyOff),
+			Unless: blocksDeleteStale,
+			Do:     deleteStale,
+		},
 	}
 }
 
@@ -178,8 +226,7 @@ func blocksCopyReplica(s *state, at engine.At) engine.Reason {
 }
 
 func copyReplica(s *state, at engine.At, r *engine.Recorder) {
-	source := at[0]
-	target := at[1]
+	source, target := at[0], at[1]
 	s.nodes[target].replica = s.nodes[source].replica
 	logCopy(source, target, r)
 }
@@ -234,7 +281,8 @@ func blocksDeleteStale(s *state, at engine.At) engine.Reason {
 func deleteStale(s *state, at engine.At, r *engine.Recorder) {
 	n := &s.nodes[at[0]]
 	*n = node{commandsLeft: n.commandsLeft, upgraded: n.upgraded}
-	s.scm.replicas[at[0]], s.scm.closeSent[at[0]] = reportedReplica{}, false
+	s.scm.replicas[at[0]] = reportedReplica{}
+	s.scm.closeSent[at[0]] = false
 	logDelete(at[0], r)
 }
 

@@ -17,7 +17,9 @@ var nodeArgs = kit.Replicas("d", maxNodes)
 var scmArgs = []engine.Arg{{Name: "scm", Short: "0", N: 0}}
 
 var blockArgs = []engine.Arg{
-	{Name: "b0", Title: "block 0", Short: "0", N: 0}, {Name: "b1", Title: "block 1", Short: "1", N: 1}, {Name: "b2", Title: "block 2", Short: "2", N: 2},
+	{Name: "b0", Title: "block 0", Short: "0", N: 0},
+	{Name: "b1", Title: "block 1", Short: "1", N: 1},
+	{Name: "b2", Title: "block 2", Short: "2", N: 2},
 }
 
 var chunkArgs = []engine.Arg{
@@ -110,7 +112,8 @@ func newPeerOrder(peers ...int8) peerOrder {
 	var o peerOrder
 	var names, shorts []string
 	for i, peer := range peers {
-		names, shorts = append(names, nodeName(peer)), append(shorts, nodeArgs[peer].Short)
+		names = append(names, nodeName(peer))
+		shorts = append(shorts, nodeArgs[peer].Short)
 		o.peers[i] = numberOf(peer)
 	}
 	o.arg = engine.Arg{Name: strings.Join(names, ":"), Short: strings.Join(shorts, "-")}

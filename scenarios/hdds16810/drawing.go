@@ -37,8 +37,7 @@ func (m *model) drawLockstepScene(p *statePair, c scene.Context) scene.Scene {
 	drawing := m.drawScene(&p.here, c)
 	datanodes := drawing.Nodes[len(drawing.Nodes)-m.nodeCount:]
 	for i := range datanodes {
-		here := &p.here.nodes[i].replica
-		shipped := &p.shipped.nodes[i].replica
+		here, shipped := &p.here.nodes[i].replica, &p.shipped.nodes[i].replica
 		bcsid := &datanodes[i].Places[2] // after the chunks and blocks
 		if unpatched := numberOrDash(shipped.BCSID, shipped.State != datanode.NoReplica); unpatched != bcsid.Items[0].Text {
 			bcsid.Hint = "unpatched: " + unpatched
@@ -67,8 +66,16 @@ func (m *model) datanodeNode(s *state, i int8, flags replicaFlags) scene.Node {
 	} else if n.replica.State != datanode.NoReplica {
 		role = n.replica.State.String()
 	}
-	places := []scene.Place{m.chunkPlace(s, i, flags), m.blockPlace(s, i, flags), m.bcsidPlace(s, i, flags), m.treePlace(s, i, flags), scanPlace(s, i)}
-	places[0].Placement, places[1].Placement, places[2].Placement = scene.Featured, scene.InRow, scene.InRow
+	places := []scene.Place{
+		m.chunkPlace(s, i, flags),
+		m.blockPlace(s, i, flags),
+		m.bcsidPlace(s, i, flags),
+		m.treePlace(s, i, flags),
+		scanPlace(s, i),
+	}
+	places[0].Placement = scene.Featured
+	places[1].Placement = scene.InRow
+	places[2].Placement = scene.InRow
 	if m.grain != grainRound {
 		places = append(places, m.peerPlaces(s, i)...)
 	}
@@ -95,9 +102,23 @@ func numberOrDash(n int8, there bool) string {
 
 func (m *model) bcsidPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
-	return scene.Place{Title: "Container BCSID", Hint: cmp.Or(f.origin, m.claimText(r)), Term: "BCSID", Shape: scene.BigValue, Ticked: true, Main: f.lagIsMain,
-		Data:  &scene.Data{Kind: scene.Counters, Counts: []int{int(r.BCSID)}, Overstates: m.firstClaimedChunkNotHeld(r) != noChunk},
-		Items: []scene.Item{{ID: bcsidID(i), Text: numberOrDash(r.BCSID, r.State != datanode.NoReplica), Flag: cmp.Or(scene.Cause.If(f.misleads), f.bcsid), Cells: []string{nodeName(i) + "/container/bcsid"}}}}
+	return scene.Place{
+		Title:  "Container BCSID",
+		Hint:   cmp.Or(f.origin, m.claimText(r)),
+		Term:   "BCSID",
+		Shape:  scene.BigValue,
+		Ticked: true,
+		Main:   f.lagIsMain,
+		Data:   &scene.Data{Kind: scene.Counters, Counts: []int{int(r.BCSID)}, Overstates: m.firstClaimedChunkNotHeld(r) != noChunk},
+		Items: []scene.Item{
+			{
+				ID:    bcsidID(i),
+				Text:  numberOrDash(r.BCSID, r.State != datanode.NoReplica),
+				Flag:  cmp.Or(scene.Cause.If(f.misleads), f.bcsid),
+				Cells: []string{nodeName(i) + "/container/bcsid"},
+			},
+		},
+	}
 }
 
 // claimText says which chunks the container BCSID of a replica stands for.
@@ -125,7 +146,13 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &n.replica
 	place := scene.Place{Title: "Chunks on disk", Term: "Chunk", Essential: true, Data: m.chunkData(r)}
 	for c := range m.layout.Chunks() {
-		item := scene.Item{Text: strconv.Itoa(datanode.ChunkNumber(c)), Sub: "missing", Look: scene.Absent, Flag: f.chunks[c], Cells: []string{nodeName(i) + "/chunk/" + datanode.ChunkName(c)}}
+		item := scene.Item{
+			Text:  strconv.Itoa(datanode.ChunkNumber(c)),
+			Sub:   "missing",
+			Look:  scene.Absent,
+			Flag:  f.chunks[c],
+			Cells: []string{nodeName(i) + "/chunk/" + datanode.ChunkName(c)},
+		}
 		place.Heads = append(place.Heads, fmt.Sprintf("block %d\nchunk %s", c/datanode.ChunksPerBlock, item.Text))
 		switch r.Chunks[c] {
 		case datanode.ChunkGood:
@@ -175,11 +202,18 @@ func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
 	place := scene.Place{Title: "Block BCSIDs", Hint: f.blockScope, Term: "Block", Main: f.lagIsMain, Data: &scene.Data{Kind: scene.Counters}}
 	for b := range m.layout.Blocks {
-		item := scene.Item{ID: blockID(i, b), Text: numberOrDash(r.Blocks[b], r.HasBlock(b)), Sub: fmt.Sprintf("block %d", b), Flag: f.blocks[b], Cells: []string{nodeName(i) + "/block/" + datanode.BlockName(b)}}
+		item := scene.Item{
+			ID:    blockID(i, b),
+			Text:  numberOrDash(r.Blocks[b], r.HasBlock(b)),
+			Sub:   fmt.Sprintf("block %d", b),
+			Flag:  f.blocks[b],
+			Cells: []string{nodeName(i) + "/block/" + datanode.BlockName(b)},
+		}
 		if !r.HasBlock(b) {
 			item.Look = scene.Absent
 		}
-		place.Items, place.Heads = append(place.Items, item), append(place.Heads, item.Sub)
+		place.Items = append(place.Items, item)
+		place.Heads = append(place.Heads, item.Sub)
 		place.Data.Counts = append(place.Data.Counts, blockProgress(r, b))
 	}
 	return place
@@ -196,14 +230,18 @@ func (m *model) treePlace(s *state, i int8, f replicaFlags) scene.Place {
 		case "ok":
 			listed = append(listed, number)
 		case "unhealthy":
-			listed, bad = append(listed, number), append(bad, number)
+			listed = append(listed, number)
+			bad = append(bad, number)
 		default:
 			isStale = isStale || r.Chunks[c] == datanode.ChunkGood
 		}
 	}
 	text := "lists no chunks"
 	if listed != nil {
-		text = "lists chunk" + kit.Only(len(listed) > 1, "s") + " " + strings.Join(listed, ", ") + kit.Only(bad != nil, " ("+strings.Join(bad, ", ")+" as bad)")
+		text = "lists chunk" + kit.Only(len(listed) > 1, "s") + " " + strings.Join(listed, ", ")
+		if bad != nil {
+			text += " (" + strings.Join(bad, ", ") + " as bad)"
+		}
 	}
 	place := scene.ValuePlace("Merkle tree", scene.Item{Text: text, Flag: f.tree, Cells: cells})
 	place.Hint = kit.Only(isStale, "not updated yet")
@@ -229,8 +267,21 @@ func scanPlace(s *state, i int8) scene.Place {
 func (m *model) peerPlaces(s *state, i int8) []scene.Place {
 	t := &s.nodes[i].task
 	task := nodeName(i) + "/task/"
-	left := scene.Place{Title: "Peers to ask", Term: "Peer", Shape: scene.Queue, Span: 3, Flows: true, Cells: []string{task + "peers", task + "peer"}}
-	current := scene.Place{Title: "Reconciling with", Term: "Reconciliation", Shape: scene.Queue, Span: 3, Cells: []string{task + "peer", task + "peer-bcsid", task + "peers"}}
+	left := scene.Place{
+		Title: "Peers to ask",
+		Term:  "Peer",
+		Shape: scene.Queue,
+		Span:  3,
+		Flows: true,
+		Cells: []string{task + "peers", task + "peer"},
+	}
+	current := scene.Place{
+		Title: "Reconciling with",
+		Term:  "Reconciliation",
+		Shape: scene.Queue,
+		Span:  3,
+		Cells: []string{task + "peer", task + "peer-bcsid", task + "peers"},
+	}
 	for n, peer := range t.Peers {
 		if peer == 0 {
 			break
@@ -273,10 +324,13 @@ func (m *model) firstDifference(s *state) engine.Reason {
 		}
 		other := &s.nodes[first].replica
 		for c := range m.layout.Chunks() {
-			a := other.Chunks[c]
-			b := r.Chunks[c]
-			switch why := engine.Because("chunk {0} is {1:chunk} on d{2} and {3:chunk} on d{4}", datanode.ChunkNumber(c), int(a), first+1, int(b), i+1); {
-			case chunkStates[a] == chunkStates[b]:
+			a, b := other.Chunks[c], r.Chunks[c]
+			if chunkStates[a] == chunkStates[b] {
+				continue
+			}
+			const text = "chunk {0} is {1:chunk} on d{2} and {3:chunk} on d{4}"
+			why := engine.Because(text, datanode.ChunkNumber(c), int(a), first+1, int(b), i+1)
+			switch {
 			case a == datanode.ChunkGood || b == datanode.ChunkGood:
 				return why
 			case damage.Well(): // neither has it, which is hard to see as a difference
@@ -303,13 +357,15 @@ func (m *model) outlookSentence(s *state) string {
 	stuck := ""
 	for i := range int8(m.nodeCount) {
 		n := &s.nodes[i]
+		isFinished := m.grain != grainRound && n.task.Phase == datanode.ReconcileIdle && n.commandsLeft == 0
 		switch gap := m.firstHole(&n.replica); {
 		case m.firstClaimedChunkNotHeld(&n.replica) != noChunk:
 			return ""
-		case m.grain != grainRound && n.task.Phase == datanode.ReconcileIdle && n.commandsLeft == 0 && m.isBehind(&n.replica) && m.isIntact(&n.replica):
+		case isFinished && m.isBehind(&n.replica) && m.isIntact(&n.replica):
 			stuck = cmp.Or(stuck, fmt.Sprintf("%s has every chunk, but its container BCSID stays at %d.", nodeName(i), n.replica.BCSID))
 		case gap >= 0 && (hole < 0 || gap == hole):
-			hole, holed = gap, append(holed, nodeName(i))
+			hole = gap
+			holed = append(holed, nodeName(i))
 		case behind == "" && n.task.Phase == datanode.ReconcileIdle && m.isBehind(&n.replica) && m.isIntact(&n.replica):
 			behind = fmt.Sprintf("%s has every chunk, but its container BCSID is only %d.", nodeName(i), n.replica.BCSID)
 		}

@@ -63,7 +63,11 @@ func (m *model) pairPanels() []engine.PanelView[statePair] {
 
 func networkPanel(s *state, _ engine.Tallies) engine.Panel {
 	return engine.Panel{Key: "network", Kind: "network", Title: "network", Tables: []engine.Table{
-		{Title: "network", Cells: []engine.Cell{{Key: "failures", Label: "calls that may still fail", Value: strconv.Itoa(int(s.failuresLeft))}}}}}
+		{
+			Title: "network",
+			Cells: []engine.Cell{{Key: "failures", Label: "calls that may still fail", Value: strconv.Itoa(int(s.failuresLeft))}},
+		},
+	}}
 }
 
 func (m *model) commitPanel(*state, engine.Tallies) engine.Panel {
@@ -74,7 +78,8 @@ func (m *model) commitPanel(*state, engine.Tallies) engine.Panel {
 		block := first / datanode.ChunksPerBlock
 		c.Says = fmt.Sprintf("chunk %d, in block %d", datanode.ChunkNumber(first), block)
 		if m.layout.PerCommit > 1 {
-			c.Value, c.Says = datanode.BlockName(block), fmt.Sprintf("block %d", block)
+			c.Value = datanode.BlockName(block)
+			c.Says = fmt.Sprintf("block %d", block)
 		}
 		t.Cells = append(t.Cells, c)
 	}
@@ -98,7 +103,12 @@ func (m *model) chunkStrip(r *datanode.Replica) engine.Table {
 	t := engine.Table{Key: "chunk", Title: "chunks on disk", Shape: engine.Strip}
 	claimed := r.Claimed(m.layout)
 	for c := range m.layout.Chunks() {
-		cell := engine.Cell{Key: datanode.ChunkName(c), Label: chunkArgs[c].Title, Value: r.Chunks[c].String(), Says: chunkSays[r.Chunks[c].String()]}
+		cell := engine.Cell{
+			Key:   datanode.ChunkName(c),
+			Label: chunkArgs[c].Title,
+			Value: r.Chunks[c].String(),
+			Says:  chunkSays[r.Chunks[c].String()],
+		}
 		switch {
 		case r.Chunks[c] == datanode.ChunkGood:
 			cell.Slot = engine.SlotDone
@@ -110,7 +120,9 @@ func (m *model) chunkStrip(r *datanode.Replica) engine.Table {
 		t.Cells = append(t.Cells, cell)
 	}
 	if r.State != datanode.NoReplica {
-		t.Brackets = []engine.Bracket{{Label: fmt.Sprintf("BCSID %d", r.BCSID), Through: int(claimed), Broken: m.firstClaimedChunkNotHeld(r) != noChunk}}
+		t.Brackets = []engine.Bracket{
+			{Label: fmt.Sprintf("BCSID %d", r.BCSID), Through: int(claimed), Broken: m.firstClaimedChunkNotHeld(r) != noChunk},
+		}
 	}
 	return t
 }
@@ -183,7 +195,14 @@ func (m *model) taskRows(s *state, i int8) engine.Table {
 		{Key: "covered", Label: "repaired blocks as complete as the peer's", Value: yesNoValue(t.Covered, round)},
 		{Key: "filtered", Label: "chunks left out as unhealthy", Value: numberValue(t.Filtered, round)},
 		{Key: "adopted", Label: "highest adopted block BCSID", Value: numberValue(t.Adopted, round)},
-		{Key: "raise", Label: "raise of the container BCSID", Value: raiseValue(t, v, &s.nodes[i].replica), Says: m.describeRaise(s, i), Derived: true, Ahead: true},
+		{
+			Key:     "raise",
+			Label:   "raise of the container BCSID",
+			Value:   raiseValue(t, v, &s.nodes[i].replica),
+			Says:    m.describeRaise(s, i),
+			Derived: true,
+			Ahead:   true,
+		},
 	}}
 }
 
@@ -227,7 +246,10 @@ func raiseValue(t *datanode.Reconciliation, v *datanode.ReconcileVersion, r *dat
 }
 
 func (m *model) commandRows(n *node) engine.Table {
-	t := engine.Table{Title: "commands", Cells: []engine.Cell{{Key: "scan", Label: "scan", Value: map[bool]string{true: "due", false: "-"}[n.scanDue]}}}
+	t := engine.Table{
+		Title: "commands",
+		Cells: []engine.Cell{{Key: "scan", Label: "scan", Value: map[bool]string{true: "due", false: "-"}[n.scanDue]}},
+	}
 	if m.grain != grainRound {
 		t.Cells = append(t.Cells, engine.Cell{Key: "commands", Label: "reconcile commands left", Value: strconv.Itoa(int(n.commandsLeft))})
 	}
@@ -242,7 +264,8 @@ func (m *model) scmPanel(s *state, _ engine.Tallies) engine.Panel {
 		k := c.replicas[i]
 		cell := engine.Cell{Key: nodeName(int8(i)), Label: nodeName(int8(i)) + ", as it reported", Value: "-", Says: "nothing"}
 		if k.state != datanode.NoReplica {
-			cell.Value, cell.Says = fmt.Sprintf("%s %d", k.state, k.sequenceID), fmt.Sprintf("%s, BCSID %d", k.state, k.sequenceID)
+			cell.Value = fmt.Sprintf("%s %d", k.state, k.sequenceID)
+			cell.Says = fmt.Sprintf("%s, BCSID %d", k.state, k.sequenceID)
 		}
 		cell.Derived = !m.scmActs
 		replicas.Cells = append(replicas.Cells, cell)

@@ -19,7 +19,9 @@ const (
 // chunkFinding returns a finding whose text may name the datanode {0}, the state of the chunk {1},
 // its block {2}, its position there {3}, its number {4}, and the container BCSID {5}.
 func chunkFinding(text string, node int, r *datanode.Replica, c int8) engine.Reason {
-	return engine.Because(text, node+1, int(r.Chunks[c]), int(c/datanode.ChunksPerBlock), int(c%datanode.ChunksPerBlock), datanode.ChunkNumber(c), int(r.BCSID))
+	block := int(c / datanode.ChunksPerBlock)
+	position := int(c % datanode.ChunksPerBlock)
+	return engine.Because(text, node+1, int(r.Chunks[c]), block, position, datanode.ChunkNumber(c), int(r.BCSID))
 }
 
 // reasonNames returns the lists from which reasons and findings take words for their numbers.
@@ -34,10 +36,12 @@ var nodeSets, bcsidSets = func() (sets, cells []string) {
 		keys := ""
 		for i := range int8(maxNodes) {
 			if set.has(int(i)) {
-				names, keys = append(names, nodeName(i)), keys+nodeName(i)+"/container/bcsid "
+				names = append(names, nodeName(i))
+				keys = keys + nodeName(i) + "/container/bcsid "
 			}
 		}
-		sets, cells = append(sets, joinAnd(names)), append(cells, keys)
+		sets = append(sets, joinAnd(names))
+		cells = append(cells, keys)
 	}
 	return sets, cells
 }()

@@ -93,7 +93,8 @@ func (b *blame) traceWhyBCSIDRose(i, hole int8) {
 		b.blameBCSID(round)
 	case b.version(&before, i).RaisesPerBlock:
 		block := b.firstBlockReachingBCSID(i, raised.BCSID)
-		f.origin, f.blocks[block] = fmt.Sprintf("raised with block %d", block), scene.Cause
+		f.origin = fmt.Sprintf("raised with block %d", block)
+		f.blocks[block] = scene.Cause
 		return
 	case !round.heardBCSID && round.served.BCSID < raised.BCSID:
 		if b.blameCopiedBlock(i, round, raised.BCSID) {
@@ -107,7 +108,12 @@ func (b *blame) traceWhyBCSIDRose(i, hole int8) {
 		b.replicas[round.peer].tree = scene.Cause.If(b.now.nodes[round.peer].replica.Tree.Leaf(hole) == "absent")
 	}
 	if step == b.context.Step {
-		b.arrows = append(b.arrows, scene.Arrow{From: peer, To: nodeName(i), Text: fmt.Sprintf("BCSID %d without chunk %d", raised.BCSID, datanode.ChunkNumber(hole)), Fails: true})
+		b.arrows = append(b.arrows, scene.Arrow{
+			From:  peer,
+			To:    nodeName(i),
+			Text:  fmt.Sprintf("BCSID %d without chunk %d", raised.BCSID, datanode.ChunkNumber(hole)),
+			Fails: true,
+		})
 	}
 }
 

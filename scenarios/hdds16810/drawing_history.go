@@ -52,16 +52,17 @@ func (h history) roundAt(i int8, step int) (pastRound, bool) {
 	}
 	for peer := range int8(h.nodeCount) {
 		served := before.nodes[peer].replica
-		switch {
-		case peer == i || served.State == datanode.NoReplica:
-		case before.nodes[i].replica.State == datanode.NoReplica:
+		if peer == i || served.State == datanode.NoReplica {
+			continue
+		}
+		if before.nodes[i].replica.State == datanode.NoReplica {
 			if served.Origin == after.Origin && served.BCSID == after.BCSID {
 				return pastRound{peer: peer, served: served, isCopy: true}, true
 			}
-		default:
-			if r, ok := h.findRoundWithResult(before, i, peer, after); ok {
-				return r, true
-			}
+			continue
+		}
+		if r, ok := h.findRoundWithResult(before, i, peer, after); ok {
+			return r, true
 		}
 	}
 	return pastRound{}, false
@@ -75,8 +76,7 @@ func (h history) roundInProgressAt(i int8, step int) pastRound {
 		t := h.stateAt(n).nodes[i].task
 		return t.Phase >= datanode.ReconcileRepairs && t.Peer() == peer
 	}
-	first := step
-	last := step
+	first, last := step, step
 	for isInside(first - 1) {
 		first--
 	}

@@ -16,7 +16,8 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	for i := range int8(m.nodeCount) {
 		k := known.replicas[i]
 		reported = append(reported, nodeName(i)+": "+numberOrDash(k.sequenceID, k.state != datanode.NoReplica))
-		names, cells = append(names, nodeName(i)), append(cells, "scm/replica/"+nodeName(i))
+		names = append(names, nodeName(i))
+		cells = append(cells, "scm/replica/"+nodeName(i))
 	}
 	closes, _ := known.replicasToForceClose()
 	bcsids := scene.ValuePlace("BCSIDs", scene.Item{Text: strings.Join(reported, ", "), Cells: cells})
@@ -43,7 +44,8 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 			closing.Cells = append(closing.Cells, name+"/container/state")
 		}
 		if sent := replicaNamesItem(known.closeSent, "scm/closing"); countTrue(known.closeSent[:]) > 0 {
-			closing.Items[0].Text, closing.Items[0].Look = sent.Text+" sent", scene.Held
+			closing.Items[0].Text = sent.Text + " sent"
+			closing.Items[0].Look = scene.Held
 			closing.Items[0].Flag = closing.Items[0].Flag.If(stuck || m.anyIncomplete(s, known.closeSent))
 		}
 		if closed := m.closedIncomplete(s); c.IsBroken("closed-complete") && known.containerState != datanode.Closed && countTrue(closed[:]) > 0 {
@@ -120,7 +122,11 @@ func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 				hole = hole || firstUnlistedChunk(r, b) != noChunk
 			}
 		}
-		item := scene.Item{Text: cmp.Or(strings.Join(serving, " "), "none"), Flag: scene.Harm.If(hole && c.IsBroken("no-read-of-hole")), Cells: cells}
+		item := scene.Item{
+			Text:  cmp.Or(strings.Join(serving, " "), "none"),
+			Flag:  scene.Harm.If(hole && c.IsBroken("no-read-of-hole")),
+			Cells: cells,
+		}
 		node.Places = append(node.Places, scene.ValuePlace(fmt.Sprintf("Reads block %d from", b), item))
 	}
 	return node

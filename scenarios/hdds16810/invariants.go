@@ -76,8 +76,11 @@ func (m *model) closedReplicasAreComplete(s *state) engine.Reason {
 	}
 	for i := range m.nodeCount {
 		r := &s.nodes[i].replica
-		switch chunk := m.firstClaimedChunkNotIntact(r); {
-		case chunk == noChunk:
+		chunk := m.firstClaimedChunkNotIntact(r)
+		if chunk == noChunk {
+			continue
+		}
+		switch {
 		case r.State == datanode.Closed:
 			return chunkFinding("d{0} is CLOSED at BCSID {5}, but its chunk {4} is {1:chunk}"+highlightBCSIDAndChunk, i, r, chunk)
 		case wouldClose[i]:
@@ -156,9 +159,10 @@ func (m *model) bcsidConverges(s *state) engine.Reason {
 	for i := range m.nodeCount {
 		if m.isStranded(s, int8(i)) {
 			stranded = stranded.with(i)
-			count = count + 1
+			count++
 			last = i
-			highestBCSID, isDamaged = max(highestBCSID, int(s.nodes[i].replica.BCSID)), isDamaged || !m.isIntact(&s.nodes[i].replica)
+			highestBCSID = max(highestBCSID, int(s.nodes[i].replica.BCSID))
+			isDamaged = isDamaged || !m.isIntact(&s.nodes[i].replica)
 		}
 	}
 	switch {
@@ -242,8 +246,7 @@ func (m *model) lockstepProperty() engine.Property[statePair] {
 // container BCSID may be lower.
 func (m *model) patchOnlyLowers(p *statePair) engine.Reason {
 	for i := range m.nodeCount {
-		here := p.here.nodes[i].replica
-		shipped := p.shipped.nodes[i].replica
+		here, shipped := p.here.nodes[i].replica, p.shipped.nodes[i].replica
 		if here.BCSID > shipped.BCSID {
 			format := "d{0} has container BCSID {1} here, and {2} in the unpatched run alongside"
 			if m.firstClaimedChunkNotHeld(&here) == noChunk {

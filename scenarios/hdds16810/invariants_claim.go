@@ -64,7 +64,8 @@ func (n narrator) claimOf(at engine.Moment) claim {
 		}
 	default:
 		if round, ok := n.roundAt(at, kit.Onset(at.Harm, isClaimed), c.node); ok {
-			c.peer, c.kind = round.peer, n.raiseKind(round, c.chunk)
+			c.peer = round.peer
+			c.kind = n.raiseKind(round, c.chunk)
 			c.hasOldTree = round.answered.Chunks[c.chunk] == datanode.ChunkGood && round.answered.Tree.OK&(1<<c.chunk) == 0
 			c.isAdopted = round.version.AdoptsEqual && round.hasEqualTree
 		}
@@ -105,8 +106,11 @@ func (n narrator) roundAt(at engine.Moment, step int, node int8) (r peerRound, o
 		return r, false
 	}
 	s := stateAt(at, answered)
-	r.version, r.asked, r.answered = n.version(stateAt(at, step), node), &stateAt(at, asked).nodes[r.peer].replica, &s.nodes[r.peer].replica
-	r.bcsid, r.isSent = r.answered.BCSID, n.version(s, node).SendsBCSID && n.version(s, r.peer).SendsBCSID
+	r.version = n.version(stateAt(at, step), node)
+	r.asked = &stateAt(at, asked).nodes[r.peer].replica
+	r.answered = &s.nodes[r.peer].replica
+	r.bcsid = r.answered.BCSID
+	r.isSent = n.version(s, node).SendsBCSID && n.version(s, r.peer).SendsBCSID
 	r.hasEqualTree = stateAt(at, step-1).nodes[node].replica.Tree == r.answered.Tree
 	if heard := task(answered); heard.PeerKnown {
 		r.bcsid = heard.PeerBCSID

@@ -42,8 +42,10 @@ func (n narrator) knownLimit(at engine.Moment) string {
 		return kit.Only(slices.ContainsFunc(n.strandedReplicas(s), func(i int8) bool { return n.isCapped(at, i) }), "limit-order")
 	}
 	c := n.claimOf(at)
+	if n.isAdoptedAfterUpgrade(c) {
+		return ""
+	}
 	switch kind := c.kind; {
-	case n.isAdoptedAfterUpgrade(c):
 	case kind == byOlderTree:
 		return "limit-tree-race"
 	case kind == byOmission && n.setup.Is("d1-start", "gone-b0"):
@@ -61,7 +63,11 @@ func (n narrator) knownLimit(at engine.Moment) string {
 func (n narrator) isOtherProblem(at engine.Moment) bool {
 	if at.Rule == "bcsid-converges" {
 		neverRaises := func(i int8) bool { return n.neverRaises(at, i) }
-		return n.knownLimit(at) == "" && n.strandedReplicas(stateAt(at, at.Harm)) != nil && !slices.ContainsFunc(n.strandedReplicas(stateAt(at, at.Harm)), neverRaises)
+		if n.knownLimit(at) != "" {
+			return false
+		}
+		stranded := n.strandedReplicas(stateAt(at, at.Harm))
+		return stranded != nil && !slices.ContainsFunc(stranded, neverRaises)
 	}
 	c := n.claimOf(at)
 	return at.Rule == "patch-only-lowers" || c.kind == byDamage || c.kind == byCommitZero || n.isAdoptedAfterUpgrade(c)
@@ -84,7 +90,8 @@ func (n narrator) describeDestroyedChunks(at engine.State) string {
 	isDestroyed := false
 	for c := range n.layout.Chunks() {
 		if !n.isIntactSomewhere(ownState(at), c) {
-			lost, isDestroyed = append(lost, fmt.Sprint(datanode.ChunkNumber(c))), isDestroyed || n.isIntactSomewhere(&n.init, c)
+			lost = append(lost, fmt.Sprint(datanode.ChunkNumber(c)))
+			isDestroyed = isDestroyed || n.isIntactSomewhere(&n.init, c)
 		}
 	}
 	return kit.Only(isDestroyed, "disk faults leave no intact copy of chunk"+kit.Only(len(lost) > 1, "s")+" "+joinAnd(lost))

@@ -31,12 +31,20 @@ func (m *model) lockstepMachine() engine.Machine {
 // with two exceptions. A raise happens in each setup that has something to raise. A serve need only be possible in
 // this setup, because only a patched peer answers in two steps.
 func lockstepAction(a, twin action) engine.Action[statePair] {
-	c := engine.Action[statePair]{Name: a.Name, Key: a.Key, Group: a.Group, Fair: a.Fair, Each: a.Each, Label: a.Label, Ozone: a.Ozone, Absent: a.Absent}
+	c := engine.Action[statePair]{
+		Name:   a.Name,
+		Key:    a.Key,
+		Group:  a.Group,
+		Fair:   a.Fair,
+		Each:   a.Each,
+		Label:  a.Label,
+		Ozone:  a.Ozone,
+		Absent: a.Absent,
+	}
 	raise := a.Name == "raise"
 	serve := a.Name == "serve"
 	c.Unless = func(p *statePair, at engine.At) engine.Reason {
-		here := a.Unless(&p.here, at)
-		shipped := twin.Unless(&p.shipped, at)
+		here, shipped := a.Unless(&p.here, at), twin.Unless(&p.shipped, at)
 		switch {
 		case here.Well() && shipped.Well() || raise && shipped.Well():
 			return engine.Reason{}

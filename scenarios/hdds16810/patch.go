@@ -135,8 +135,7 @@ func findRace(at engine.Moment) engine.Race {
 			sawGap := kit.LastStep(end.Trace, end.Step, func(n int, e engine.EventInfo) bool {
 				return e.Action == "write-tree" && e.Component == node && !nodeAt(end.Trace, n-1, node).task.RequireCleanRound().Well()
 			})
-			was := nodeAt(end.Trace, step-1, node).replica.BCSID
-			is := nodeAt(end.Trace, end.Step, node).replica.BCSID
+			was, is := nodeAt(end.Trace, step-1, node).replica.BCSID, nodeAt(end.Trace, end.Step, node).replica.BCSID
 			return kit.Only(sawGap >= step && is == was, fmt.Sprint("it sees a gap and keeps container BCSID ", is))
 		},
 	}

@@ -11,7 +11,11 @@ import (
 func (r *reference) open(i, peer int, fails bool) {
 	t := r.nodes[i].task
 	p := r.nodes[peer]
-	t.open, t.item, t.failed, t.oracle, t.theirs = true, t.list[0], false, nil, 0
+	t.open = true
+	t.item = t.list[0]
+	t.failed = false
+	t.oracle = nil
+	t.theirs = 0
 	t.list = t.list[1:]
 	if fails || p.state == "" {
 		t.failed = true
@@ -65,7 +69,8 @@ func (r *reference) readChunk(i, peer int, fails bool) {
 	if n.blocks[b] == nil {
 		n.blocks[b] = &refBlock{chunks: map[int]string{}}
 	}
-	n.blocks[b].chunks[c], n.blocks[b].noFile = "good", false
+	n.blocks[b].chunks[c] = "good"
+	n.blocks[b].noFile = false
 	t.tree.put(b, c, refLeaf{"good", true})
 }
 
@@ -111,6 +116,7 @@ func (r *reference) rule(i int) int {
 	case t.equal:
 		return t.peerBCSID
 	case strings.HasPrefix(r.version(i), "release") || !t.covered || t.filtered > 0:
+		return n.bcsid
 	case t.peerBCSID >= 0:
 		value = min(t.adopted, t.peerBCSID)
 	case r.version(i) != "cap-never":

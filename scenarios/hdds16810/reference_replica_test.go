@@ -115,8 +115,10 @@ func diff(mine, peer refTree) (list []refItem, filtered int) {
 		for _, c := range offsets {
 			here, have := mine[b][c]
 			theirs := peer[b][c]
+			if have && (here.sum == theirs.sum || here.ok) {
+				continue
+			}
 			switch {
-			case have && here.sum == theirs.sum, have && here.ok:
 			case !theirs.ok:
 				filtered++
 			case !have:

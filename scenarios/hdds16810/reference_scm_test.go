@@ -135,13 +135,16 @@ func (r *reference) Cells() map[string]string {
 		all["scm/force-close"] = "held"
 	}
 	if r.set["scm"] == "on" {
-		all["scm/container/state"], all["scm/container/sequence-id"] = r.container, strconv.Itoa(r.sequence)
+		all["scm/container/state"] = r.container
+		all["scm/container/sequence-id"] = strconv.Itoa(r.sequence)
 	}
 	for i, n := range r.nodes {
 		d := fmt.Sprintf("d%d/", i)
-		all[d+"container/state"], all[d+"container/bcsid"] = "-", "-"
+		all[d+"container/state"] = "-"
+		all[d+"container/bcsid"] = "-"
 		if n.state != "" {
-			all[d+"container/state"], all[d+"container/bcsid"] = n.state, strconv.Itoa(n.bcsid)
+			all[d+"container/state"] = n.state
+			all[d+"container/bcsid"] = strconv.Itoa(n.bcsid)
 		}
 		for b := range r.blocks {
 			name := fmt.Sprint("b", b)
@@ -167,7 +170,10 @@ func (r *reference) Cells() map[string]string {
 }
 
 func (r *reference) taskCells(d string, n *refNode, all map[string]string) {
-	all[d+"task/peers"], all[d+"task/adopted"], all[d+"task/covered"], all[d+"task/worklist"] = "empty", "-", "-", "-"
+	all[d+"task/peers"] = "empty"
+	all[d+"task/adopted"] = "-"
+	all[d+"task/covered"] = "-"
+	all[d+"task/worklist"] = "-"
 	if n.task == nil {
 		return
 	}
@@ -175,7 +181,8 @@ func (r *reference) taskCells(d string, n *refNode, all map[string]string) {
 	if n.task.phase != "work" && n.task.phase != "written" {
 		return
 	}
-	all[d+"task/adopted"], all[d+"task/covered"] = strconv.Itoa(n.task.adopted), map[bool]string{true: "yes", false: "no"}[n.task.covered]
+	all[d+"task/adopted"] = strconv.Itoa(n.task.adopted)
+	all[d+"task/covered"] = map[bool]string{true: "yes", false: "no"}[n.task.covered]
 	var list []string
 	if n.task.open {
 		list = append(list, fmt.Sprint("b", n.task.item.block))

@@ -111,7 +111,8 @@ func (r *reference) replica(number int, start string) refReplica {
 			if p.blocks[b] == nil {
 				p.blocks[b] = &refBlock{chunks: map[int]string{}}
 			}
-			p.blocks[b].chunks[c], p.blocks[b].bcsid = "good", r.commit(b, c)
+			p.blocks[b].chunks[c] = "good"
+			p.blocks[b].bcsid = r.commit(b, c)
 			if start != "b1-only" {
 				p.bcsid = r.commit(b, c)
 			}
@@ -194,17 +195,21 @@ func (r *reference) endRound(i int) {
 
 func (r *reference) clone() *reference {
 	c := *r
-	c.nodes, c.known, c.closing = map[int]*refNode{}, maps.Clone(r.known), maps.Clone(r.closing)
+	c.nodes = map[int]*refNode{}
+	c.known = maps.Clone(r.known)
+	c.closing = maps.Clone(r.closing)
 	for i, n := range r.nodes {
 		m := *n
-		m.blocks, m.tree = map[int]*refBlock{}, n.tree.clone()
+		m.blocks = map[int]*refBlock{}
+		m.tree = n.tree.clone()
 		for b, block := range n.blocks {
 			m.blocks[b] = &refBlock{block.bcsid, maps.Clone(block.chunks), block.noFile}
 		}
 		if n.task != nil {
 			t := *n.task
 			t.tree = t.tree.clone()
-			t.list, t.oracle = slices.Clone(t.list), slices.Clone(t.oracle)
+			t.list = slices.Clone(t.list)
+			t.oracle = slices.Clone(t.oracle)
 			m.task = &t
 		}
 		c.nodes[i] = &m

@@ -96,7 +96,8 @@ const (
 
 // describeScope returns which cases a search of a setup covers.
 func describeScope(u engine.Setup) string {
-	commands := map[string]string{"1": "one reconcile", "2": "two reconciles", "3": "three reconciles", "4": "four reconciles"}[u.Get("commands")] + " per datanode"
+	reconciles := map[string]string{"1": "one reconcile", "2": "two reconciles", "3": "three reconciles", "4": "four reconciles"}
+	commands := reconciles[u.Get("commands")] + " per datanode"
 	if u.Is("grain", "round") {
 		commands = "reconciles that do not overlap"
 	}
@@ -135,7 +136,8 @@ func describeBounds(u engine.Setup) string {
 	blocks := map[string]string{"standard": "two blocks of two chunks", "suite": "three blocks of two chunks"}[u.Get("layout")]
 	commands := "any number of rounds"
 	if !u.Is("grain", "round") {
-		commands = map[string]string{"1": "one command", "2": "two commands", "3": "three commands", "4": "four commands"}[u.Get("commands")] + " for each"
+		counts := map[string]string{"1": "one command", "2": "two commands", "3": "three commands", "4": "four commands"}
+		commands = counts[u.Get("commands")] + " for each"
 	}
 	failures := map[string]string{"0": "no failed call", "1": "one failed call", "2": "two failed calls"}[u.Get("failures")]
 	return fmt.Sprintf("%s datanodes, %s, %s, %s", nodes, blocks, commands, failures)

@@ -116,7 +116,9 @@ func TestSceneMarksCause(t *testing.T) {
 			run = engine.Replay(setup.Machine(), schedule)
 		}
 		drawing, _ := run.Scene(run.Len())
-		if cause, origin := enginetest.Flagged(drawing, scene.Cause), drawing.Node(c.victim).Place("Container BCSID").Hint; !slices.Equal(cause, c.cause) || origin != c.origin {
+		cause := enginetest.Flagged(drawing, scene.Cause)
+		origin := drawing.Node(c.victim).Place("Container BCSID").Hint
+		if !slices.Equal(cause, c.cause) || origin != c.origin {
 			t.Errorf("%s%s: the cause is %q and %q, want %q and %q", c.preset, c.set, cause, origin, c.cause, c.origin)
 		}
 	}
@@ -177,7 +179,9 @@ func TestSceneSaysWhatThePatchAchieves(t *testing.T) {
 	if want := "d2 and d3 lack chunk 2, and their container BCSIDs do not claim it."; drawing.Outlook != want {
 		t.Errorf("the outlook is %q, want %q", drawing.Outlook, want)
 	}
-	if d2, d3 := drawing.Node("d2").Place("Container BCSID").Hint, drawing.Node("d3").Place("Container BCSID").Hint; strings.Contains(d2, "capped") || d3 != "capped by d2" {
+	d2 := drawing.Node("d2").Place("Container BCSID").Hint
+	d3 := drawing.Node("d3").Place("Container BCSID").Hint
+	if strings.Contains(d2, "capped") || d3 != "capped by d2" {
 		t.Errorf("the BCSID of d2 has the hint %q, and that of d3 %q", d2, d3)
 	}
 	asked, _ := run.Scene(9)

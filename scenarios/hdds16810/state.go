@@ -130,7 +130,14 @@ const (
 var grains = map[string]grain{"fine": grainFine, "fine-2": grainFine2, "round": grainRound, "chunk": grainChunk}
 
 func newModel(u engine.Setup) *model {
-	m := &model{setup: u, layout: datanode.StandardLayout(), nodeCount: 3, grain: grains[u.Get("grain")], scmActs: u.Is("scm", "on"), scansAnyTime: u.Is("scanner", "on")}
+	m := &model{
+		setup:        u,
+		layout:       datanode.StandardLayout(),
+		nodeCount:    3,
+		grain:        grains[u.Get("grain")],
+		scmActs:      u.Is("scm", "on"),
+		scansAnyTime: u.Is("scanner", "on"),
+	}
 	m.isSuiteLayout = u.Is("layout", "suite")
 	if m.isSuiteLayout {
 		m.layout = datanode.SuiteLayout()

@@ -12,10 +12,18 @@ func versionOptions() []engine.Option {
 	return []engine.Option{
 		{Key: "shipped", Title: "without the patch", Note: "after a clean round the container BCSID rises to the highest adopted block BCSID (since HDDS-15542)"},
 		{Key: "release", Title: "releases 2.1 and 2.2", Note: "the container BCSID rises with each block, even if a chunk is missing (run on release 2.2.0)"},
-		{Key: "release-strict", Title: "releases 2.1 and 2.2, as reported", Note: "the container BCSID rises with each fully pulled block, as the report says"},
+		{
+			Key:   "release-strict",
+			Title: "releases 2.1 and 2.2, as reported",
+			Note:  "the container BCSID rises with each fully pulled block, as the report says",
+		},
 		{Key: "cap", Title: "cap at the peer's BCSID", Note: "the proposed patch. The peer sends its container BCSID, and no raise goes above it. With a peer that lacks the patch there is no cap"},
-		{Key: "cap-never", Title: "cap, or never raise", Note: "an idea that the report rejects. If the peer sends no container BCSID, nothing is raised",
-			Rejected: "a complete replica can stay below the full BCSID for good"},
+		{
+			Key:      "cap-never",
+			Title:    "cap, or never raise",
+			Note:     "an idea that the report rejects. If the peer sends no container BCSID, nothing is raised",
+			Rejected: "a complete replica can stay below the full BCSID for good",
+		},
 		{Key: "adopt-any", Title: "cap, adopt if equal", Note: "the patch and the rule of HDDS-16011. If the Merkle trees are equal, a replica adopts its peer's higher BCSID"},
 		{Key: "adopt-healthy", Title: "cap, adopt if equal and healthy", Note: "the same, but not from an UNHEALTHY peer"},
 	}
@@ -58,7 +66,11 @@ func settings() []engine.Switch {
 			{Key: "standard", Title: "2 blocks of 2 chunks", Note: "a commit for each chunk, 1 to 4"},
 			{Key: "suite", Title: "3 blocks, closed", Note: "a commit for each block, 0 to 2, as in Ozone's tests"},
 		}},
-		{Key: "d1-start", Title: "d1 at the start", Choices: append(damagedReplicaOptions(), undamagedReplicaOptions("4", "0", "1", "2", "3", "b1-only")...)},
+		{
+			Key:     "d1-start",
+			Title:   "d1 at the start",
+			Choices: append(damagedReplicaOptions(), undamagedReplicaOptions("4", "0", "1", "2", "3", "b1-only")...),
+		},
 		{Key: "d2-start", Title: "d2 at the start", Choices: undamagedReplicaOptions("0", "1", "2", "3", "4", "b1-only")},
 		{Key: "d3-start", Title: "d3 at the start", Choices: undamagedReplicaOptions("0", "1", "2", "3", "4", "b1-only")},
 		numbers("commands", "reconcile commands for each datanode", "how often a datanode can start to reconcile with its peers", "1", "2", "3", "4"),
@@ -76,7 +88,11 @@ func settings() []engine.Switch {
 			{Key: "off", Title: "off"},
 			{Key: "cap", Title: "to the patch", Note: "a datanode may get this version during the run"},
 			{Key: "adopt-any", Title: "to the patch that adopts from equal trees", Note: "a datanode may get this version during the run"},
-			{Key: "adopt-healthy", Title: "to the patch that adopts from equal healthy trees", Note: "a datanode may get this version during the run"},
+			{
+				Key:   "adopt-healthy",
+				Title: "to the patch that adopts from equal healthy trees",
+				Note:  "a datanode may get this version during the run",
+			},
 		}},
 		kit.OnOff("damage", "damage", "data on a disk may be damaged at any time"),
 		kit.OnOff("scanner", "scans at any time", "a datanode scans its replica not only after a reconciliation"),
@@ -99,9 +115,12 @@ func damagedReplicaOptions() []engine.Option {
 // undamagedReplicaOptions returns the choices of an undamaged replica, by their keys.
 func undamagedReplicaOptions(keys ...string) []engine.Option {
 	words := map[string][2]string{
-		"0": {"empty", "it has no commit"}, "1": {"1 commit", "it has the first commit"},
-		"2": {"2 commits", "it has the first two"}, "3": {"3 commits", "it has the first three"},
-		"4": {"complete", "it has every commit"}, "b1-only": {"only block 1", "its container BCSID is 0, as after a round in which block 0 failed"},
+		"0":       {"empty", "it has no commit"},
+		"1":       {"1 commit", "it has the first commit"},
+		"2":       {"2 commits", "it has the first two"},
+		"3":       {"3 commits", "it has the first three"},
+		"4":       {"complete", "it has every commit"},
+		"b1-only": {"only block 1", "its container BCSID is 0, as after a round in which block 0 failed"},
 	}
 	var all []engine.Option
 	for _, k := range keys {

@@ -37,7 +37,12 @@ func symptoms() symptom.Guide {
 			Name: replicaDamaged, Loggers: "OnDemandContainerScanner OnDemandContainerDataScanner BackgroundContainerDataScanner BackgroundContainerMetadataScanner",
 			Level: "ERROR", Forms: []string{"Corruption detected in container [{container}].{}"},
 		},
-		{Name: dataPulled, Loggers: handler, Level: "WARN", Forms: []string{"Container {container} reconciled with peer {}. Data checksum updated from {}"}},
+		{
+			Name:    dataPulled,
+			Loggers: handler,
+			Level:   "WARN",
+			Forms:   []string{"Container {container} reconciled with peer {}. Data checksum updated from {}"},
+		},
 		{Name: nothingPulled, Loggers: handler, Level: "INFO", Forms: []string{"Container {container} reconciled with peer {}. Data checksum {} was not updated. {}"}},
 		{Name: roundBegun, Loggers: handler, Level: "INFO", Forms: []string{"Beginning reconciliation for container {container} with peer {}. Current data checksum is {}"}},
 	}}

@@ -6,7 +6,6 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
-	"interleave/scenarios/kit"
 )
 
 // timeline shows whether a replica reconciles with a peer that is only partly repaired.
@@ -61,11 +60,11 @@ func (m *model) canMisleadPeer(s *state, x int8) bool {
 }
 
 func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was := &t.Before.nodes[t.At[0]]
-	is := &t.After.nodes[t.At[0]]
+	was, is := &t.Before.nodes[t.At[0]], &t.After.nodes[t.At[0]]
 	switch {
 	case t.Action == "copy":
-		key.Name, key.Node = "Copied from "+nodeArgs[t.At[0]].Name, nodeArgs[t.At[1]].Name
+		key.Name = "Copied from " + nodeArgs[t.At[0]].Name
+		key.Node = nodeArgs[t.At[1]].Name
 	case is.replica.BCSID > was.replica.BCSID:
 		key.Name = fmt.Sprintf("BCSID %d → %d", was.replica.BCSID, is.replica.BCSID)
 		key.NamesFailure = true
@@ -74,8 +73,10 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "fail-rpc":
 		key.Name = "Call to " + nodeArgs[t.At[1]].Name + " fails"
 	case t.Action == "fetch" && (is.task.Pending() || lacksChunkOf(&is.replica, &t.Before.nodes[t.At[1]].replica)):
-		key.Name, key.Caption = "Asks "+nodeName(t.At[1]), describeFetch(t.Before, t.At[0], t.At[1])
-		key.Subject, key.DecidedBy = nodeName(t.At[0]), nodeName(t.At[1])
+		key.Name = "Asks " + nodeName(t.At[1])
+		key.Caption = describeFetch(t.Before, t.At[0], t.At[1])
+		key.Subject = nodeName(t.At[0])
+		key.DecidedBy = nodeName(t.At[1])
 		if chunk := firstOmittedChunk(t.Before, t.At[0], t.At[1]); chunk >= 0 {
 			key.DecidedBy += "/chunk/" + datanode.ChunkName(int8(chunk))
 		}
@@ -86,7 +87,8 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		return repairKeyEvent(t)
 	case t.Action == "write-tree" && hasBlockAboveBCSID(&is.replica):
 		key.Caption = describeKeptBCSID(nodeName(t.At[0]), was, m.version(t.Before, t.At[0]))
-		key.Name, key.Subject = fmt.Sprint("BCSID stays ", is.replica.BCSID), nodeName(t.At[0])+"/container/bcsid"
+		key.Name = fmt.Sprint("BCSID stays ", is.replica.BCSID)
+		key.Subject = nodeName(t.At[0]) + "/container/bcsid"
 		key.DecidedBy = m.findWhyBCSIDStays(t.At[0], was)
 	}
 	return key
@@ -129,16 +131,21 @@ func repairKeyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	is := &t.After.nodes[own].replica
 	theirs := &t.Before.nodes[peer].replica
 	if is.Blocks[block] > was.Blocks[block] {
-		key.Name, key.Subject = fmt.Sprint("Pulls block ", block), nodeName(own)+"/block/"+datanode.BlockName(block)
+		key.Name = fmt.Sprint("Pulls block ", block)
+		key.Subject = nodeName(own) + "/block/" + datanode.BlockName(block)
 		key.From = nodeName(peer) + "/block/" + datanode.BlockName(block)
 		key.Caption = fmt.Sprintf("%s pulls block %d from %s, with block BCSID %d", nodeName(own), block, nodeName(peer), is.Blocks[block])
 		return key
 	}
 	for chunk := block * datanode.ChunksPerBlock; chunk < (block+1)*datanode.ChunksPerBlock; chunk++ {
 		if theirs.Chunks[chunk].Listed() && is.Chunks[chunk] != datanode.ChunkGood {
-			key.Name, key.Subject = fmt.Sprint("Misses chunk ", chunk+1), nodeName(own)+"/chunk/"+datanode.ChunkName(chunk)
+			key.Name = fmt.Sprint("Misses chunk ", chunk+1)
+			key.Subject = nodeName(own) + "/chunk/" + datanode.ChunkName(chunk)
 			key.DecidedBy = nodeName(peer) + "/chunk/" + datanode.ChunkName(chunk)
-			key.Caption = fmt.Sprintf("%s does not get chunk %d", nodeName(own), chunk+1) + kit.Only(theirs.Chunks[chunk] == datanode.ChunkCorrupt, ": it is corrupt on "+nodeName(peer))
+			key.Caption = fmt.Sprintf("%s does not get chunk %d", nodeName(own), chunk+1)
+			if theirs.Chunks[chunk] == datanode.ChunkCorrupt {
+				key.Caption += ": it is corrupt on " + nodeName(peer)
+			}
 			break
 		}
 	}

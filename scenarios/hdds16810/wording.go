@@ -49,7 +49,8 @@ func (m *model) withWords(actions []action) []action {
 		a.Says = w.says
 		if a.Name == "start" { // its second argument is the order of peers, such as "d2:d1"
 			peers := strings.Split(a.Each[0][1].Name, ":")
-			a.Label, a.Brief = a.Label+strings.Join(peers, ", then "), startCommand(peers)
+			a.Label = a.Label + strings.Join(peers, ", then ")
+			a.Brief = startCommand(peers)
 			a.PageSays = saysStart(a.Label, peers)
 		}
 	}
@@ -80,7 +81,10 @@ func (m *model) saysServe(s *state, at engine.At) engine.Words {
 	if m.version(s, at[0]).ServesTreeFirst {
 		reads = "its Merkle tree"
 	}
-	return engine.Words{Sentence: fmt.Sprintf("%s starts to answer %s, and reads %s", nodeName(at[0]), nodeName(at[1]), reads), Brief: "answer " + nodeName(at[1])}
+	return engine.Words{
+		Sentence: fmt.Sprintf("%s starts to answer %s, and reads %s", nodeName(at[0]), nodeName(at[1]), reads),
+		Brief:    "answer " + nodeName(at[1]),
+	}
 }
 
 // saysFetch says what the comparison of the two Merkle trees finds.
@@ -100,15 +104,17 @@ func (m *model) saysFetch(s *state, at engine.At) engine.Words {
 	case t.Phase == datanode.ReconcileRepairs:
 		result = listNumbered("block", slices.Compact(slices.Sorted(slices.Values(worklistBlocks(t))))) + " to repair"
 	}
-	return engine.Words{Sentence: fmt.Sprintf("%s compares Merkle trees with %s: %s", nodeName(at[0]), nodeName(at[1]), result), Brief: "ask " + nodeName(at[1])}
+	return engine.Words{
+		Sentence: fmt.Sprintf("%s compares Merkle trees with %s: %s", nodeName(at[0]), nodeName(at[1]), result),
+		Brief:    "ask " + nodeName(at[1]),
+	}
 }
 
 // saysRepair says which chunks of the block are pulled, and whether that raises the container BCSID.
 func (m *model) saysRepair(s *state, at engine.At) engine.Words {
 	try := *s
 	m.repair(&try, at, noRPC, nil)
-	before := &s.nodes[at[0]].replica
-	after := &try.nodes[at[0]].replica
+	before, after := &s.nodes[at[0]].replica, &try.nodes[at[0]].replica
 	var pulled []int
 	for c := range m.layout.Chunks() {
 		if after.Chunks[c] == datanode.ChunkGood && before.Chunks[c] != datanode.ChunkGood {
@@ -170,7 +176,10 @@ func (m *model) saysRound(s *state, at engine.At) engine.Words {
 	try := *s
 	m.round(&try, at, nil)
 	sentence := fmt.Sprintf("%s reconciles with %s", nodeName(at[0]), nodeName(at[1]))
-	return engine.Words{Sentence: sentence + raiseClause(&s.nodes[at[0]].replica, &try.nodes[at[0]].replica), Brief: "repair from " + nodeName(at[1])}
+	return engine.Words{
+		Sentence: sentence + raiseClause(&s.nodes[at[0]].replica, &try.nodes[at[0]].replica),
+		Brief:    "repair from " + nodeName(at[1]),
+	}
 }
 
 // raiseClause ends the sentence of an event that has raised the container BCSID on its way.

@@ -11,7 +11,15 @@ import (
 
 // claimRule describes a rule that a false claim breaks.
 func (n narrator) claimRule(name, label, risk string) engine.RuleEnding {
-	r := engine.RuleEnding{Name: name, IsAnswer: name == "no-read-of-hole", Label: label, Risk: risk, Cause: n.claimCause, Held: n.heldAtClaim, Patch: n.withGrainNote(n.claimPatch)}
+	r := engine.RuleEnding{
+		Name:     name,
+		IsAnswer: name == "no-read-of-hole",
+		Label:    label,
+		Risk:     risk,
+		Cause:    n.claimCause,
+		Held:     n.heldAtClaim,
+		Patch:    n.withGrainNote(n.claimPatch),
+	}
 	if name == "bcsid-held" || name == "bcsid-good" { // the other rules say themselves what follows from it
 		r.Broken = n.claimHeadline
 		r.Threat = n.claimThreat
@@ -49,7 +57,8 @@ func (n narrator) claimThreat(at engine.Moment) string {
 	if c.peer < 0 || stateAt(at, at.Step).nodes[c.node].task.Peer()-1 != c.peer {
 		return "a replica will claim a chunk that it does not have intact"
 	}
-	return fmt.Sprintf("%s will claim BCSID %d without chunk %d", nodeName(c.node), stateAt(at, at.Harm).nodes[c.node].replica.BCSID, datanode.ChunkNumber(c.chunk))
+	bcsid := stateAt(at, at.Harm).nodes[c.node].replica.BCSID
+	return fmt.Sprintf("%s will claim BCSID %d without chunk %d", nodeName(c.node), bcsid, datanode.ChunkNumber(c.chunk))
 }
 
 // claimCause explains how a false claim has come about.
@@ -89,7 +98,8 @@ func (n narrator) heldAtClaim(at engine.Moment) string {
 		return ""
 	}
 	if p := &s.nodes[c.peer].replica; s.nodes[c.node].task.Peer()-1 == c.peer && slices.Max(p.Blocks[:]) > p.BCSID {
-		return fmt.Sprintf("when %s turned to %s, which had a block at BCSID %d but container BCSID %d", nodeName(c.node), nodeName(c.peer), slices.Max(p.Blocks[:]), p.BCSID)
+		const format = "when %s turned to %s, which had a block at BCSID %d but container BCSID %d"
+		return fmt.Sprintf(format, nodeName(c.node), nodeName(c.peer), slices.Max(p.Blocks[:]), p.BCSID)
 	}
 	return ""
 }

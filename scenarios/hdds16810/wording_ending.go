@@ -33,10 +33,19 @@ func ending(u engine.Setup) engine.Ending {
 				Effect: kit.Text("The setting “compare with no patch” runs that code alongside. It counts any higher BCSID as harm, even a right one."),
 				Patch:  kit.Text("The patch only caps a raise, so no BCSID is higher than without it.")},
 		},
-		IsRestored: n.isRestored, UsedUp: n.missingCommands, Spent: n.spentBudgets, Halted: n.describeDestroyedChunks, RightlyDiffers: n.harmlessDifference,
-		Well: n.goodEnding, Healed: n.healedSentence, Acts: n.patchEffect, Instead: n.skippedRaiseHeadline, Limit: n.knownLimit, IsOtherProblem: n.isOtherProblem,
-		MayUpgrade: !slices.Equal(n.versions[:n.nodeCount], n.upgradedVersions[:n.nodeCount]),
-		UpgradedTo: n.upgrades(),
+		IsRestored:     n.isRestored,
+		UsedUp:         n.missingCommands,
+		Spent:          n.spentBudgets,
+		Halted:         n.describeDestroyedChunks,
+		RightlyDiffers: n.harmlessDifference,
+		Well:           n.goodEnding,
+		Healed:         n.healedSentence,
+		Acts:           n.patchEffect,
+		Instead:        n.skippedRaiseHeadline,
+		Limit:          n.knownLimit,
+		IsOtherProblem: n.isOtherProblem,
+		MayUpgrade:     !slices.Equal(n.versions[:n.nodeCount], n.upgradedVersions[:n.nodeCount]),
+		UpgradedTo:     n.upgrades(),
 	}
 }
 
@@ -93,7 +102,8 @@ func (n narrator) twinHeadline(at engine.Moment) string {
 		return "the chunks differ from those of the unpatched code"
 	}
 	r := &stateAt(at, at.Step).nodes[i].replica
-	return fmt.Sprintf("%s %sgets to BCSID %d, ahead of the unpatched code", nodeName(i), kit.Only(n.firstClaimedChunkNotHeld(r) == noChunk, "rightly "), r.BCSID)
+	rightly := kit.Only(n.firstClaimedChunkNotHeld(r) == noChunk, "rightly ")
+	return fmt.Sprintf("%s %sgets to BCSID %d, ahead of the unpatched code", nodeName(i), rightly, r.BCSID)
 }
 
 func (n narrator) twinCause(at engine.Moment) string {
@@ -107,7 +117,9 @@ func (n narrator) twinCause(at engine.Moment) string {
 
 // goodEnding says what has gone right in a run without harm.
 func (n narrator) goodEnding(at engine.Moment) string {
-	switch s, skipped := stateAt(at, at.Step), firstSkippedComparison(at.Trace); {
+	s := stateAt(at, at.Step)
+	skipped := firstSkippedComparison(at.Trace)
+	switch {
 	case skipped >= 0 && at.Acts < 0: // a patched peer answers in two steps, so it is another run
 		return fmt.Sprintf("no harm, but in another run: this version skips step %d", skipped)
 	case n.keepsBCSIDUntilBound(at):
@@ -115,10 +127,15 @@ func (n narrator) goodEnding(at engine.Moment) string {
 		return fmt.Sprintf("%s keeps BCSID %d, and claims only chunks that it has", name, s.nodes[kit.IndexOf(nodeArgs, name)].replica.BCSID)
 	case n.lostChunk(s) >= 0: // answer.txt corrects these words, which JSON must keep: the chunk may be corrupt
 		return "no healthy replica raises its BCSID past the lost chunk"
-	case !slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return !n.isIntact(&d.replica) || d.replica.BCSID < n.layout.Last() }):
+	case !slices.ContainsFunc(s.nodes[:n.nodeCount], n.isIncomplete):
 		return fmt.Sprintf("every replica gets all chunks, and BCSID %d", n.layout.Last())
 	}
 	return "no BCSID covers a chunk that its replica lacks"
+}
+
+// isIncomplete reports whether a datanode lacks an intact chunk, or has a BCSID below the last commit.
+func (n narrator) isIncomplete(d node) bool {
+	return !n.isIntact(&d.replica) || d.replica.BCSID < n.layout.Last()
 }
 
 // keepsBCSIDUntilBound reports whether the run lacks the commands to converge, and the datanode on
@@ -160,8 +177,10 @@ func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 				there = due
 			}
 		}
+		if here == there {
+			continue
+		}
 		switch {
-		case here == there:
 		case here == was:
 			return fmt.Sprintf("%s keeps BCSID %d, where it would have raised it to %d", nodeName(i), here, there)
 		case here < there:
@@ -178,8 +197,7 @@ func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 // isInSameRound reports whether a datanode has got equally far in two runs, so that only its version
 // can make their next step differ. Skipped events can leave one run behind.
 func isInSameRound(here, there *state, i int8) bool {
-	a := &here.nodes[i]
-	b := &there.nodes[i]
+	a, b := &here.nodes[i], &there.nodes[i]
 	return a.replica.BCSID == b.replica.BCSID && a.replica.Chunks == b.replica.Chunks && a.task.Peer() == b.task.Peer() &&
 		(a.task.Phase >= datanode.ReconcileRepairs) == (b.task.Phase >= datanode.ReconcileRepairs)
 }

@@ -42,7 +42,8 @@ func nodeNames(nodes []int8) (names []string) {
 
 // stallThreat announces that a replica will stay behind.
 func (n narrator) stallThreat(at engine.Moment) string {
-	return kit.Only(n.strandedReplicas(stateAt(at, at.Harm)) != nil, fmt.Sprintf("a complete replica will stay below BCSID %d", n.layout.Last()))
+	stranded := n.strandedReplicas(stateAt(at, at.Harm))
+	return kit.Only(stranded != nil, fmt.Sprintf("a complete replica will stay below BCSID %d", n.layout.Last()))
 }
 
 // stallCause explains why each stranded replica has not reached the full BCSID.
@@ -70,9 +71,11 @@ func (n narrator) stallCause(at engine.Moment) string {
 			cause += fmt.Sprintf(" %s gets the highest block in a round that is not clean, and so raises nothing.", nodeName(i))
 		}
 	}
-	if adopters := slices.DeleteFunc(stuck, func(i int8) bool { return !n.version(s, i).AdoptsEqual || !n.isStranded(later, i) }); len(adopters) > 0 {
+	isNoStrandedAdopter := func(i int8) bool { return !n.version(s, i).AdoptsEqual || !n.isStranded(later, i) }
+	if adopters := slices.DeleteFunc(stuck, isNoStrandedAdopter); len(adopters) > 0 {
 		isPicky := slices.ContainsFunc(adopters, func(i int8) bool { return n.version(s, i).AdoptsHealthyOnly })
-		cause += " " + joinAnd(nodeNames(adopters)) + " would adopt the BCSID of a " + kit.Only(isPicky, "healthy, ") + "patched peer with an equal tree, but no such peer has a higher one."
+		peer := kit.Only(isPicky, "healthy, ") + "patched peer with an equal tree"
+		cause += " " + joinAnd(nodeNames(adopters)) + " would adopt the BCSID of a " + peer + ", but no such peer has a higher one."
 	}
 	return cause
 }

@@ -36,20 +36,29 @@ func (n narrator) claimSynopsis(at engine.Moment) engine.Synopsis {
 	name := nodeName(c.node)
 	chunk := datanode.ChunkNumber(c.chunk)
 	r := &stateAt(at, at.Harm).nodes[c.node].replica
-	words := engine.Synopsis{Outcome: "false BCSID", Failure: fmt.Sprintf("%s claims container BCSID %d without chunk %d", name, r.BCSID, chunk),
-		Impact: "SCM, the cluster manager, trusts the BCSID when it picks a replica to copy from.", Why: n.explainClaim(at, c), Patch: capPatch}
+	words := engine.Synopsis{
+		Outcome: "false BCSID",
+		Failure: fmt.Sprintf("%s claims container BCSID %d without chunk %d", name, r.BCSID, chunk),
+		Impact:  "SCM, the cluster manager, trusts the BCSID when it picks a replica to copy from.",
+		Why:     n.explainClaim(at, c),
+		Patch:   capPatch,
+	}
 	switch {
 	case at.Rule == "closed-complete":
-		words.Outcome, words.Failure = "bad replica accepted", fmt.Sprintf("%s counts as complete, with no intact chunk %d", name, chunk)
+		words.Outcome = "bad replica accepted"
+		words.Failure = fmt.Sprintf("%s counts as complete, with no intact chunk %d", name, chunk)
 		words.Impact = "SCM, the cluster manager, takes a closed replica for final."
 	case at.Rule == "source-complete":
-		words.Outcome, words.Failure = "bad copy source", fmt.Sprintf("SCM can copy from %s, with no intact chunk %d", name, chunk)
+		words.Outcome = "bad copy source"
+		words.Failure = fmt.Sprintf("SCM can copy from %s, with no intact chunk %d", name, chunk)
 		words.Impact = "A replica that is copied from " + name + " has the same gap."
 	case at.Rule == "no-read-of-hole":
-		words.Outcome, words.Failure = "read misses a chunk", fmt.Sprintf("%s would serve a block without chunk %d", name, chunk)
+		words.Outcome = "read misses a chunk"
+		words.Failure = fmt.Sprintf("%s would serve a block without chunk %d", name, chunk)
 		words.Impact = "A read would pass the BCSID checks, and get an incomplete block."
 	case c.kind == byDamage:
-		words.Outcome, words.Failure = "disk damage", fmt.Sprintf("%s counts as healthy, but chunk %d is damaged", name, chunk)
+		words.Outcome = "disk damage"
+		words.Failure = fmt.Sprintf("%s counts as healthy, but chunk %d is damaged", name, chunk)
 		words.Impact = "Until a scan finds the damage, SCM, the cluster manager, may copy from " + name + "."
 	}
 	switch {
@@ -97,8 +106,12 @@ func (n narrator) stallSynopsis(at engine.Moment) engine.Synopsis {
 		return engine.Synopsis{Outcome: "repair is incomplete", Impact: "Only an administrator starts another reconciliation.",
 			Why: kit.Only(n.missingCommands(*s) != "", "A datanode asks each peer once per command, and does not come back for a chunk that it has missed.")}
 	}
-	words := engine.Synopsis{Outcome: "BCSID stays too low", Failure: n.describeStranded(s),
-		Impact: "A replica rejects reads above its BCSID, even if it has the data.", Patch: "only cap a raise, and add no other way to raise a BCSID."}
+	words := engine.Synopsis{
+		Outcome: "BCSID stays too low",
+		Failure: n.describeStranded(s),
+		Impact:  "A replica rejects reads above its BCSID, even if it has the data.",
+		Patch:   "only cap a raise, and add no other way to raise a BCSID.",
+	}
 	if len(stuck) > 1 {
 		words.Outcome = fmt.Sprint(len(stuck), " BCSIDs stay too low")
 	}
@@ -114,15 +127,18 @@ func (n narrator) stallSynopsis(at engine.Moment) engine.Synopsis {
 	if capped >= 0 {
 		words.Patch = capPatch + " That cap holds " + nodeName(stuck[capped]) + " back."
 	}
+	if slices.ContainsFunc(stuck, func(i int8) bool { return n.version(s, i).AdoptsEqual }) {
+		return words // the longer text explains these versions
+	}
 	switch {
-	case slices.ContainsFunc(stuck, func(i int8) bool { return n.version(s, i).AdoptsEqual }): // the longer text explains these versions
 	case slices.ContainsFunc(stuck, func(i int8) bool { return n.neverRaises(at, i) }):
 		words.Why = onlyPulls + "This version skips that raise if the peer sends no BCSID, and later nothing is left to pull."
 		words.Patch = "raise the BCSID as before if the peer sends none."
 	case capped >= 0:
 		words.Why = onlyPulls + n.explainCap(at, stuck[capped])
 	default:
-		words.Why = onlyPulls + fmt.Sprintf("%s already has block %d, without that raise, and does not pull it again.", nodeName(stuck[0]), n.layout.Blocks-1)
+		const format = "%s already has block %d, without that raise, and does not pull it again."
+		words.Why = onlyPulls + fmt.Sprintf(format, nodeName(stuck[0]), n.layout.Blocks-1)
 	}
 	return words
 }
@@ -186,9 +202,10 @@ func firstOmittedChunk(s *state, own, peer int8) int {
 	theirs := &s.nodes[peer].replica
 	listed := theirs.Tree.OK | theirs.Tree.Bad
 	for chunk, mine := range s.nodes[own].replica.Chunks {
-		switch {
-		case listed&(1<<chunk) != 0, mine.Listed(), s.nodes[own].task.Phase == datanode.ReconcileServed:
-		case theirs.Chunks[chunk] == datanode.ChunkGood, listed>>chunk != 0:
+		if listed&(1<<chunk) != 0 || mine.Listed() || s.nodes[own].task.Phase == datanode.ReconcileServed {
+			continue
+		}
+		if theirs.Chunks[chunk] == datanode.ChunkGood || listed>>chunk != 0 {
 			return chunk
 		}
 	}
@@ -199,7 +216,8 @@ func firstOmittedChunk(s *state, own, peer int8) int {
 func (m *model) raiseCaption(name string, was, is *node) string {
 	caption := fmt.Sprintf("%s raises its container BCSID to %d", name, is.replica.BCSID)
 	if was.task.Equal {
-		caption = fmt.Sprintf("%s has the same tree as %s, and adopts its container BCSID %d", name, nodeName(was.task.Peer()-1), is.replica.BCSID)
+		peer := nodeName(was.task.Peer() - 1)
+		caption = fmt.Sprintf("%s has the same tree as %s, and adopts its container BCSID %d", name, peer, is.replica.BCSID)
 	}
 	if chunk := m.firstClaimedChunkNotHeld(&is.replica); chunk != noChunk {
 		caption += fmt.Sprint(", without chunk ", datanode.ChunkNumber(chunk))

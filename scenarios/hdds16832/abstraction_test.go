@@ -45,7 +45,8 @@ func (m *model) forget(s *state) {
 			}
 			o.applied++
 		}
-		o.flushed, o.lastConfApplied = 0, lastChange(*n, o.lastConfApplied)
+		o.flushed = 0
+		o.lastConfApplied = lastChange(*n, o.lastConfApplied)
 		if n.Role != raft.Leader && !s.isDownloadQueuedFrom(int8(i)) {
 			n.Snapshot = 0
 			n.Purged = 0 // if it is elected, one snapshot brings them back
@@ -74,7 +75,8 @@ func (s *state) forgetHistory() {
 	term := past.At(past.Last).Term
 	for i := range s.ring {
 		n := &s.ring[i]
-		n.Ring, s.oms[i].lastConfApplied = allOMs, 0
+		n.Ring = allOMs
+		s.oms[i].lastConfApplied = 0
 		for k := range n.Entries[:past.Last] {
 			n.Entries[k] = (raft.Entry{Term: term})
 			if k < confs {
@@ -105,7 +107,8 @@ func (m *model) abstractActions(a action) []action {
 	case "heal":
 		return nil
 	case "cut": // lasts for one event, so that a failed download passes a state that meets catch-up
-		a.Do, a.Unless = do, func(s *state, at engine.At) engine.Reason {
+		a.Do = do
+		a.Unless = func(s *state, at engine.At) engine.Reason {
 			i := &s.oms[at[0]].install
 			return blocksUnless(s.partitioned == 0 && i.Status == ha.Queued && i.From == s.leader())
 		}
@@ -212,6 +215,7 @@ func blocksUnless(isPossible bool) engine.Reason {
 
 // swap stores a value, and returns the former one.
 func swap[T any](p *T, value T) (old T) {
-	old, *p = *p, value
+	old = *p
+	*p = value
 	return old
 }

@@ -14,7 +14,8 @@ func (m *model) faultActions() []action {
 		{Name: "restart", Key: "rs", Absent: m.absentIfOff("crash"), Unless: m.blocksRestart, Do: m.restart},
 	}
 	for i := range all {
-		all[i].Group, all[i].Each = engine.GroupEnvironment, argsForEachOM()
+		all[i].Group = engine.GroupEnvironment
+		all[i].Each = argsForEachOM()
 	}
 	return all
 }

@@ -44,13 +44,15 @@ func (m *model) notifyInstall(s *state, at engine.At, rec *engine.Recorder) {
 	s.ring.Notify(l, f)
 	s.oms[f].members.Update(&m.rules[f], s.ring[l].Members(), s.config, rec)
 	m.recordNotification(s, l, f, rec)
-	switch install := &s.oms[f].install; {
-	case install.Collects(&m.rules[f]): // SNAPSHOT_UNAVAILABLE
+	install := &s.oms[f].install
+	if install.Collects(&m.rules[f]) {
 		install.Collect(&m.rules[f], rec)
-	case s.ring.Installed(l, f): // ALREADY_INSTALLED
-	default:
-		install.Begin(l)
+		return // SNAPSHOT_UNAVAILABLE
 	}
+	if s.ring.Installed(l, f) {
+		return // ALREADY_INSTALLED
+	}
+	install.Begin(l)
 }
 
 // blocksInstallFromLeader requires an install that is queued.

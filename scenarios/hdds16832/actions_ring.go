@@ -99,7 +99,8 @@ func (m *model) decommission(s *state, at engine.At, rec *engine.Recorder) {
 	x := at[0]
 	l := s.leader()
 	s.config = s.config.Without(x)
-	s.oms[x], s.ring[x] = ozoneManager{}, raft.Node{}
+	s.oms[x] = ozoneManager{}
+	s.ring[x] = raft.Node{}
 	s.ring.Reconfigure(l, s.ring[l].Members().Without(x))
 	recordDecommission(x, l, rec)
 }
@@ -129,7 +130,8 @@ func (s *state) blocksWhileChanging() engine.Reason {
 	if l < 0 {
 		return engine.Reason{}
 	}
-	ring, changed := s.ring[l].Members(), s.ring[l].Changed()
+	ring := s.ring[l].Members()
+	changed := s.ring[l].Changed()
 	for i := range s.oms {
 		if ring.Has(int8(i)) && s.oms[i].process == up && s.oms[i].lastConfApplied < changed {
 			return engine.Because("first {0:om} must apply entry {1}, the new configuration", i, int(changed))

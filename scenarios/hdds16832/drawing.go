@@ -52,7 +52,8 @@ func (m *model) drawClient(s *state, c scene.Context) scene.Node {
 	}
 	waiting := scene.Item{Text: formatWriteRange(acknowledged+1, sent), Cells: cells}
 	if sent > acknowledged {
-		waiting.Look, waiting.Flag = scene.Held, scene.Harm.If(c.IsBroken("one-failure-tolerated"))
+		waiting.Look = scene.Held
+		waiting.Flag = scene.Harm.If(c.IsBroken("one-failure-tolerated"))
 	}
 	places := []scene.Place{
 		scene.ValuePlace("Acknowledged", scene.Item{Text: formatWriteRange(1, acknowledged), Cells: cells}),
@@ -102,7 +103,10 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	if failures := c.Tallies[key+"/error-lines"]; failures > 0 && o.install.Status == ha.Idle && blame.strandedByProvider {
 		install.Hint = fmt.Sprint("after ", failures, " failure", kit.Only(failures > 1, "s"))
 	}
-	errors := scene.ValuePlace("ERROR lines", scene.Item{Text: strconv.Itoa(c.Tallies[key+"/error-lines"]), Cells: []string{key + "/error-lines"}})
+	errors := scene.ValuePlace("ERROR lines", scene.Item{
+		Text:  strconv.Itoa(c.Tallies[key+"/error-lines"]),
+		Cells: []string{key + "/error-lines"},
+	})
 
 	for _, p := range []*scene.Place{&peers, &provider, &install} {
 		p.Essential = true
@@ -216,7 +220,8 @@ func (m *model) harmAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
 	stuck := c.IsBroken("catch-up") && (s.needsCheckpoint(x) || s.ring.Orphan(l, x, m.previousEntry(s, l)))
 	harm := scene.Harm.If(stuck || b.strandedByProvider)
 	lacksWrites := s.countWrites(x) < s.countWrites(l)
-	b.writes, b.log = harm.If(lacksWrites), harm.If(!lacksWrites || b.install == scene.NoFlag)
+	b.writes = harm.If(lacksWrites)
+	b.log = harm.If(!lacksWrites || b.install == scene.NoFlag)
 	if b.install == scene.NoFlag && !b.strandedByProvider {
 		b.install = scene.Cause.If(stuck || hangs && o.install.Busy(&m.rules[x]))
 	}
@@ -228,7 +233,8 @@ func (m *model) drawLog(s *state, x int8, b omFlags) scene.Place {
 	o := &s.oms[x]
 	key := omKeys[x]
 	log := s.ring.DrawLog(omKeys, x, m.maxEntries)
-	log.Essential, log.Hint = true, m.logHint(s, x)
+	log.Essential = true
+	log.Hint = m.logHint(s, x)
 	log.Data = n.LogData(m.maxEntries, scene.Progress{Index: int(o.applied), Behind: "applied fewer", Volatile: true})
 	if m.indexesPerWrite > 1 || m.indexesPerConf > 1 {
 		log.Data.Unit[0] = "" // A slot stands for several entries.
@@ -250,7 +256,8 @@ func (m *model) drawLog(s *state, x int8, b omFlags) scene.Place {
 			}
 			continue
 		}
-		item.Text, item.Sub = strconv.Itoa(m.logIndex(n, i)), s.entryLabel(x, i)
+		item.Text = strconv.Itoa(m.logIndex(n, i))
+		item.Sub = s.entryLabel(x, i)
 		item.Cells = append(item.Cells, "log/"+strconv.Itoa(int(i)))
 		if i > n.Purged && i <= max(o.applied, o.flushed) { // The model flushes a write as it applies it.
 			item.Look = scene.Applied
@@ -336,8 +343,11 @@ func (m *model) sceneCaption(s *state) string {
 		return kit.Only(s.oms[om1].process == notStarted, "No OM is running yet.")
 	}
 	for x := range int8(oms) {
-		switch o := &s.oms[x]; {
-		case x == l || o.process != up || !s.areConnected(l, x):
+		o := &s.oms[x]
+		if x == l || o.process != up || !s.areConnected(l, x) {
+			continue
+		}
+		switch {
 		case o.install.Status == ha.Downloaded && m.blocksCompleteInstall(s, engine.At{x}).Well():
 			return fmt.Sprintf("%s has the checkpoint, and has yet to complete the install.", omTitles[x])
 		case o.install.Status == ha.Downloaded:
@@ -351,7 +361,8 @@ func (m *model) sceneCaption(s *state) string {
 	behind := firstOM(func(x int8) bool { return s.oms[x].process != notStarted && s.oms[x].applied < s.oms[l].applied })
 	for x := range int8(oms) {
 		if o := &s.oms[x]; x != l && o.install.Status == ha.Installed && o.applied == s.oms[l].applied && behind >= 0 {
-			return fmt.Sprintf("%s has installed a checkpoint and caught up with %s, and %s has applied less.", omTitles[x], omTitles[l], omTitles[behind])
+			const format = "%s has installed a checkpoint and caught up with %s, and %s has applied less."
+			return fmt.Sprintf(format, omTitles[x], omTitles[l], omTitles[behind])
 		}
 	}
 	if firstOM(func(x int8) bool { return x != l && s.oms[x].process != notStarted }) < 0 {
@@ -362,8 +373,7 @@ func (m *model) sceneCaption(s *state) string {
 
 // compareOMs compares what the OMs that have started have applied, and then their logs.
 func (m *model) compareOMs(s *state) engine.Reason {
-	ahead := int8(-1)
-	behind := int8(-1)
+	ahead, behind := int8(-1), int8(-1)
 	for x := range int8(oms) {
 		if s.oms[x].process == notStarted {
 			continue

@@ -16,7 +16,8 @@ func (m *model) panels() []engine.PanelView[state] {
 	logs := func(part, s *state) {
 		part.ring = s.ring
 		for x := range s.oms {
-			part.oms[x].process, part.oms[x].applied = s.oms[x].process, s.oms[x].applied
+			part.oms[x].process = s.oms[x].process
+			part.oms[x].applied = s.oms[x].applied
 		}
 	}
 	all := []engine.PanelView[state]{{Build: m.logPanel, Reads: logs}}
@@ -25,7 +26,9 @@ func (m *model) panels() []engine.PanelView[state] {
 			Build: func(s *state, t engine.Tallies) engine.Panel { return m.omPanel(s, x, t) },
 			Reads: func(part, s *state) {
 				logs(part, s)
-				part.oms[x], part.config, part.partitioned = s.oms[x], s.config, s.partitioned
+				part.oms[x] = s.oms[x]
+				part.config = s.config
+				part.partitioned = s.partitioned
 			},
 		})
 	}
@@ -47,7 +50,9 @@ func (m *model) logPanel(s *state, _ engine.Tallies) engine.Panel {
 	for i := int8(1); i <= m.maxEntries; i++ {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-", Slot: engine.SlotAbsent}
 		if i <= n.Last {
-			c.Value, c.Says, c.Slot = entryValue(n.At(i)), entryWords(n, i), engine.SlotDone
+			c.Value = entryValue(n.At(i))
+			c.Says = entryWords(n, i)
+			c.Slot = engine.SlotDone
 			if m.setup.Is("scale", "report") {
 				c.Says = fmt.Sprintf("%s, up to index %d", c.Says, m.logIndex(n, i))
 			}

@@ -95,7 +95,12 @@ func processTable(s *state, x int8) engine.Table {
 		link = "cut"
 	}
 	return engine.Table{Title: "process", Cells: []engine.Cell{
-		{Key: "state", Label: "process", Value: process.String(), Says: [...]string{notStarted: "not started", up: "running", down: "down"}[process]},
+		{
+			Key:   "state",
+			Label: "process",
+			Value: process.String(),
+			Says:  [...]string{notStarted: "not started", up: "running", down: "down"}[process],
+		},
 		{Key: "role", Label: "role", Value: role, Says: map[bool]string{true: strings.ToLower(role)}[role != "-"]},
 		{Key: "term", Label: "term", Value: strconv.Itoa(int(n.Term))},
 		{Key: "link", Label: "connection", Value: link, Says: map[string]string{"up": "connected", "cut": "partitioned"}[link]},
@@ -111,7 +116,9 @@ func (m *model) logStrip(s *state, x int8) engine.Table {
 	t := engine.Table{Key: "log", Title: "log", Shape: engine.Strip}
 	if l >= 0 && s.ring[l].Purged > 0 {
 		purged := s.ring[l].Purged
-		t.Brackets = []engine.Bracket{{Label: "purged by " + omTitles[l], Through: int(purged), Broken: s.ring.Behind(l, x) && o.applied < purged}}
+		t.Brackets = []engine.Bracket{
+			{Label: "purged by " + omTitles[l], Through: int(purged), Broken: s.ring.Behind(l, x) && o.applied < purged},
+		}
 	}
 	for i := int8(1); i <= m.maxEntries; i++ {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: fmt.Sprintf("entry %d", i), Value: "-"}

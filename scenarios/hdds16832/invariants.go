@@ -11,7 +11,8 @@ import (
 
 // properties returns the rules.
 func (m *model) properties() []engine.Property[state] {
-	tolerated := engine.AlwaysEventually("one-failure-tolerated", "Two of three OMs can commit a write, if they are connected and one leads", m.twoOfThreeCommit)
+	const toleratedTitle = "Two of three OMs can commit a write, if they are connected and one leads"
+	tolerated := engine.AlwaysEventually("one-failure-tolerated", toleratedTitle, m.twoOfThreeCommit)
 	if m.setup.Is("crash", "off") {
 		tolerated.Inapplicable = "no OM can crash in this setup"
 	}
@@ -108,8 +109,11 @@ func (m *model) laggingOMCatchesUp(s *state) engine.Reason {
 		return engine.Reason{}
 	}
 	for f := range int8(oms) {
-		switch o := &s.oms[f]; {
-		case o.process != up || s.partitioned.Has(f):
+		o := &s.oms[f]
+		if o.process != up || s.partitioned.Has(f) {
+			continue
+		}
+		switch {
 		case s.ring.Behind(l, f) && o.applied < s.ring[l].Purged:
 			return engine.Because("{0:om} is behind, and {1:om} has purged the entries that it needs ~ {0:om} never catches up with the leader {1:om}"+highlightAppliedAndInstall, int(f), int(l))
 		case l != f && s.ring[l].Members().Has(f) && s.ring.Orphan(l, f, m.previousEntry(s, l)):

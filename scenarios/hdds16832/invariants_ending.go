@@ -11,8 +11,15 @@ func (n narrator) isRestored(at engine.Moment) bool {
 	harmed := stateAt(at, at.Harm)
 	s := stateAt(at, at.Step)
 	x := victim(at)
-	return at.Rule == "no-unhandled-error" && n.committedEntriesSurvive(s).Well() && s.oms[x].process == up && s.oms[x].install.Status != ha.Failed &&
-		s.oms[x].applied >= harmed.oms[harmed.oms[x].install.From].applied && !s.oms[x].install.Busy(&n.rules[x])
+	if at.Rule != "no-unhandled-error" || !n.committedEntriesSurvive(s).Well() {
+		return false
+	}
+	o := &s.oms[x]
+	if o.process != up || o.install.Status == ha.Failed {
+		return false
+	}
+	source := &harmed.oms[harmed.oms[x].install.From]
+	return o.applied >= source.applied && !o.install.Busy(&n.rules[x])
 }
 
 // knownLimit returns the preset of the known limitation that a run shows, or "". Both known limitations leave an OM

@@ -41,7 +41,8 @@ func (r *reference) Cells() map[string]string {
 			next := "-"
 			if f != n && o.state == "UP" && o.role == "LEADER" && refIn(f, o.ring()) {
 				i := refShared(o, r.om[f])
-				match, next = number(i), fmt.Sprint(r.index(o, i)+1)
+				match = number(i)
+				next = fmt.Sprint(r.index(o, i) + 1)
 			}
 			set("match/"+f, match)
 			set("next/"+f, next)

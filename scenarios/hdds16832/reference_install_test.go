@@ -13,7 +13,8 @@ func (r *reference) doInstall(key, x string) bool {
 		r.download(x)
 	case "if":
 		o.install = "idle"
-		o.tries, o.lines = o.tries+1, o.lines+1
+		o.tries++
+		o.lines++
 	case "rl":
 		l := r.leader()
 		if l == "" || l == x || !r.talks(l, x) || !r.sends(l, x) || !r.lacks(r.om[l], o) {
@@ -35,11 +36,17 @@ func (r *reference) download(x string) {
 	case o.provider != nil && !o.provider[o.source] && !handled:
 		o.install = "failed" // of a NullPointerException
 	case o.provider == nil || !o.provider[o.source] || !r.talks(o.source, x) || src.role != "LEADER":
-		o.install, o.tries, o.lines = "SNAPSHOT_UNAVAILABLE", o.tries+1, o.lines+1
+		o.install = "SNAPSHOT_UNAVAILABLE"
+		o.tries++
+		o.lines++
 	case src.db <= o.applied:
-		o.install, o.tries = "SNAPSHOT_UNAVAILABLE", o.tries+1
+		o.install = "SNAPSHOT_UNAVAILABLE"
+		o.tries++
 	default:
-		o.install, o.checkpoint, o.db, o.applied = "downloaded", src.db, src.db, src.db
+		o.install = "downloaded"
+		o.checkpoint = src.db
+		o.db = src.db
+		o.applied = src.db
 	}
 }
 
@@ -71,8 +78,14 @@ func (r *reference) crash(x string) bool {
 	if o.state != "UP" || r.changing() {
 		return false
 	}
-	o.state, o.role, o.commit, o.applied, o.install = "DOWN", "FOLLOWER", 0, o.db, "idle"
-	o.provider, o.peers, o.raft = nil, refSet(), refSet()
+	o.state = "DOWN"
+	o.role = "FOLLOWER"
+	o.commit = 0
+	o.applied = o.db
+	o.install = "idle"
+	o.provider = nil
+	o.peers = refSet()
+	o.raft = refSet()
 	return true
 }
 
@@ -82,6 +95,7 @@ func (r *reference) restart(x string) {
 	if refShared(o, r.newest()) < o.db {
 		r.reset(x, o.db)
 	}
-	o.commit, o.applied = o.db, o.db
+	o.commit = o.db
+	o.applied = o.db
 	r.sawThrough(o, o.db)
 }

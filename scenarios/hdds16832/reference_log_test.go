@@ -37,8 +37,7 @@ func (o *refOM) accept(term int) {
 }
 
 func (r *reference) doPair(key, l, f string) bool {
-	from := r.om[l]
-	to := r.om[f]
+	from, to := r.om[l], r.om[f]
 	next := refShared(from, to) + 1
 	if !r.talks(l, f) || !r.sends(l, f) {
 		return false
@@ -128,7 +127,8 @@ func (r *reference) snapshot(x string) bool {
 			upto = min(upto, r.om[n].commit)
 		}
 	}
-	o.db, o.snap = o.applied, o.applied
+	o.db = o.applied
+	o.snap = o.applied
 	if r.index(o, upto)-r.index(o, o.purge) >= size {
 		o.purge = upto
 	}

@@ -24,7 +24,8 @@ func refList(set map[string]bool) string {
 // start gives an OM its lists of peers from the configuration.
 func (r *reference) start(name string, bootstrap bool) {
 	o := r.om[name]
-	o.state, o.peers = "UP", maps.Clone(r.config)
+	o.state = "UP"
+	o.peers = maps.Clone(r.config)
 	delete(o.peers, name)
 	o.provider = nil
 	if len(o.peers) > 0 {
@@ -69,5 +70,6 @@ func (r *reference) addPeer(name, n string) {
 	if !fresh || r.set[name] == "add-always" {
 		o.provider[n] = true
 	}
-	o.peers[n], o.raft[n] = true, true
+	o.peers[n] = true
+	o.raft[n] = true
 }

@@ -55,7 +55,8 @@ func newReference(set map[string]string) enginetest.Reference {
 		r.room = 5
 	}
 	if set["peers"] == "config" {
-		r.room, r.config = 4, refSet(r.names...)
+		r.room = 4
+		r.config = refSet(r.names...)
 	}
 	if set["cut"] == "on" {
 		r.room = 11
@@ -78,10 +79,14 @@ func refNothing() *refOM {
 
 func (r *reference) clone() *reference {
 	c := *r
-	c.config, c.om = maps.Clone(r.config), map[string]*refOM{}
+	c.config = maps.Clone(r.config)
+	c.om = map[string]*refOM{}
 	for n, o := range r.om {
 		p := *o
-		p.log, p.provider, p.peers, p.raft = slices.Clone(o.log), maps.Clone(o.provider), maps.Clone(o.peers), maps.Clone(o.raft)
+		p.log = slices.Clone(o.log)
+		p.provider = maps.Clone(o.provider)
+		p.peers = maps.Clone(o.peers)
+		p.raft = maps.Clone(o.raft)
 		c.om[n] = &p
 	}
 	return &c

@@ -88,7 +88,9 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		{"patched", 53, nil, nil},
 	} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
-		if harm, cause := enginetest.Flagged(drawing, scene.Harm), enginetest.Flagged(drawing, scene.Cause); !slices.Equal(harm, test.harm) || !slices.Equal(cause, test.cause) {
+		harm := enginetest.Flagged(drawing, scene.Harm)
+		cause := enginetest.Flagged(drawing, scene.Cause)
+		if !slices.Equal(harm, test.harm) || !slices.Equal(cause, test.cause) {
 			t.Errorf("%s at %d: harm %q and cause %q, want %q and %q", test.preset, test.step, harm, cause, test.harm, test.cause)
 		}
 	}

@@ -8,20 +8,41 @@ import (
 // versions returns the versions that an OM can run.
 func versions() []engine.Option {
 	return []engine.Option{
-		{Key: "shipped", Title: "as shipped", Note: "addOMNodeToPeers creates the snapshot provider from the peer list before it adds the new OM to that list",
-			Leaves: "the OM that started alone cannot install a checkpoint from the first OM that was bootstrapped"},
-		{Key: "add-always", Title: "always add the new OM", Note: "the proposed patch. The new OM is added to the snapshot provider, even if that was just created",
+		{
+			Key:    "shipped",
+			Title:  "as shipped",
+			Note:   "addOMNodeToPeers creates the snapshot provider from the peer list before it adds the new OM to that list",
+			Leaves: "the OM that started alone cannot install a checkpoint from the first OM that was bootstrapped",
+		},
+		{
+			Key:    "add-always",
+			Title:  "always add the new OM",
+			Note:   "the proposed patch. The new OM is added to the snapshot provider, even if that was just created",
 			Closes: "every snapshot provider has all peers, so an OM can install a checkpoint from any leader",
-			Leaves: "an OM that started alone and runs other code. The patch on the others does not help it"},
-		{Key: "put-first", Title: "add first, then copy", Note: "the new OM is added to the peer list before the snapshot provider copies it",
+			Leaves: "an OM that started alone and runs other code. The patch on the others does not help it",
+		},
+		{
+			Key:    "put-first",
+			Title:  "add first, then copy",
+			Note:   "the new OM is added to the peer list before the snapshot provider copies it",
 			Closes: "the same as the patch",
-			Leaves: "the same as the patch. This way is not in the report"},
-		{Key: "null-check", Title: "null check", Note: "mentioned in the report. An unknown leader causes an IOException, which the OM handles",
+			Leaves: "the same as the patch. This way is not in the report",
+		},
+		{
+			Key:      "null-check",
+			Title:    "null check",
+			Note:     "mentioned in the report. An unknown leader causes an IOException, which the OM handles",
+			Closes:   "the unhandled NullPointerException",
+			Leaves:   "the snapshot provider still lacks the peer, and the OM stays behind",
+			Rejected: "it makes no install succeed. The ticket suggests it only as an addition",
+		},
+		{
+			Key:    "catch-all",
+			Title:  "catch every exception",
+			Note:   "installSnapshotFromLeader handles every exception, not only IOException",
 			Closes: "the unhandled NullPointerException",
-			Leaves: "the snapshot provider still lacks the peer, and the OM stays behind", Rejected: "it makes no install succeed. The ticket suggests it only as an addition"},
-		{Key: "catch-all", Title: "catch every exception", Note: "installSnapshotFromLeader handles every exception, not only IOException",
-			Closes: "the unhandled NullPointerException",
-			Leaves: "the snapshot provider still lacks the peer. This way is not in the report"},
+			Leaves: "the snapshot provider still lacks the peer. This way is not in the report",
+		},
 	}
 }
 

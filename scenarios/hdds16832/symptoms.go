@@ -24,12 +24,32 @@ const (
 func symptoms() symptom.Guide {
 	const handler = "SnapshotInstallationHandler"
 	return symptom.Guide{Diagnose: diagnose, Lines: []symptom.Line{
-		{Name: peerAdded, Loggers: "OzoneManager", Level: "INFO", Forms: []string{"Added OM {om}: {} to the Peer list.", "Added OM {om} to the Peer list."}},
+		{
+			Name:    peerAdded,
+			Loggers: "OzoneManager",
+			Level:   "INFO",
+			Forms:   []string{"Added OM {om}: {} to the Peer list.", "Added OM {om} to the Peer list."},
+		},
 		{Name: leaderAsks, Loggers: "GrpcLogAppender", Level: "INFO", Forms: []string{"{om}@{}: notifyInstallSnapshot with firstAvailable=(t:{term<}, i:{index<}), {}"}},
 		{Name: installAsked, Loggers: "OzoneManagerStateMachine", Level: "INFO", Forms: []string{"Received install snapshot notification from OM leader: {om} with term index: (t:{term<}, i:{index<})"}},
-		{Name: installBegun, Loggers: "RDBSnapshotProvider", Level: "INFO", Forms: []string{"Prepare to download the snapshot from leader OM {om} and {}"}},
-		{Name: leaderFound, Loggers: "OmRatisSnapshotProvider", Level: "INFO", Forms: []string{"Downloading latest checkpoint from Leader OM {om}. Checkpoint: {}"}},
-		{Name: installDone, Loggers: "OzoneManager", Level: "INFO", Forms: []string{"Install Checkpoint is finished with Term: {term<} and Index: {index<}. {}"}},
+		{
+			Name:    installBegun,
+			Loggers: "RDBSnapshotProvider",
+			Level:   "INFO",
+			Forms:   []string{"Prepare to download the snapshot from leader OM {om} and {}"},
+		},
+		{
+			Name:    leaderFound,
+			Loggers: "OmRatisSnapshotProvider",
+			Level:   "INFO",
+			Forms:   []string{"Downloading latest checkpoint from Leader OM {om}. Checkpoint: {}"},
+		},
+		{
+			Name:    installDone,
+			Loggers: "OzoneManager",
+			Level:   "INFO",
+			Forms:   []string{"Install Checkpoint is finished with Term: {term<} and Index: {index<}. {}"},
+		},
 		{Name: installThrows, Loggers: handler, Level: "ERROR", Forms: []string{"{}: Failed to notify StateMachine to InstallSnapshot. Exception: {}NullPointerException{}"}, Failure: true},
 	}}
 }
@@ -43,7 +63,8 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	done := e.Find(installDone)
 	reached := map[string]int{} // the index behind the last checkpoint of each OM; "" stands for any OM
 	for _, s := range done {
-		reached[s.Component], reached[""] = max(reached[s.Component], logIndexOfLine(s)+1), max(reached[""], logIndexOfLine(s)+1)
+		reached[s.Component] = max(reached[s.Component], logIndexOfLine(s)+1)
+		reached[""] = max(reached[""], logIndexOfLine(s)+1)
 	}
 	for _, s := range append(e.Find(installAsked), e.Find(leaderAsks)...) {
 		// Ratis notifies each new OM at index 0. It installs nothing then.
@@ -85,7 +106,8 @@ func findFailure(e symptom.Evidence) (symptom.Diagnosis, bool) {
 		begun := slices.DeleteFunc(own.Find(installBegun), func(s symptom.Seen) bool { return found[s.Values["om"]] })
 		throws := own.Find(installThrows)
 		i := slices.IndexFunc(throws, func(s symptom.Seen) bool {
-			return strings.Contains(s.Text, "getOMDBCheckpoint") || len(begun) > 0 && strings.HasSuffix(strings.ToLower(s.Text), "nullpointerexception")
+			isNullPointer := strings.HasSuffix(strings.ToLower(s.Text), "nullpointerexception")
+			return strings.Contains(s.Text, "getOMDBCheckpoint") || len(begun) > 0 && isNullPointer
 		})
 		if i < 0 {
 			continue

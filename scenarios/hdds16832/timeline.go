@@ -28,8 +28,7 @@ func (m *model) timeline() engine.Timeline[state] {
 
 func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	x := t.At[0]
-	was := &t.Before.oms[x]
-	is := &t.After.oms[x]
+	was, is := &t.Before.oms[x], &t.After.oms[x]
 	name := omTitles[x]
 	switch key.Node = omArgs[x].Name; {
 	case t.Action == "start" && m.startsAlone:
@@ -40,11 +39,13 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 			if is.members.Nodes.Has(peer.N) && !was.members.Nodes.Has(peer.N) {
 				key.Name = "Adds " + peer.Title
 				key.Caption = name + " adds " + peer.Title + " as a peer"
-				key.Subject, key.From = key.Node+"/peers/"+peer.Name, logCell(x, is.applied)
+				key.Subject = key.Node + "/peers/" + peer.Name
+				key.From = logCell(x, is.applied)
 				switch {
 				case is.members.Provider.Has(peer.N):
 					key.Caption = name + " adds " + peer.Title + " to its peers and its provider"
-					key.Subject, key.From = providerSlot(is, x, peer.N), key.Subject
+					key.From = key.Subject
+					key.Subject = providerSlot(is, x, peer.N)
 				case is.members.HasProvider && !was.members.HasProvider:
 					key.Caption += ", but creates its snapshot provider without " + peer.Title
 				default:
@@ -70,7 +71,8 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Caption = name + " " + t.Action + "s, and builds its snapshot provider from the configuration"
 	case t.Action == "heal" && t.After.needsCheckpoint(x):
 		key.Caption = name + " reconnects, and needs a checkpoint"
-		key.Subject, key.DecidedBy = key.Node, logCell(t.After.leader(), t.After.ring[t.After.leader()].Purged)
+		key.Subject = key.Node
+		key.DecidedBy = logCell(t.After.leader(), t.After.ring[t.After.leader()].Purged)
 	case t.Action == "heal" && canCatchUpFromLog(t.After, x):
 		key.Caption = name + " reconnects, and needs no checkpoint"
 	case t.Action == "write" && x == t.After.leader() && !canCommit(t.After):
@@ -84,14 +86,16 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "install" && is.install.Status == ha.Downloaded:
 		key.Name = "Downloads"
 		key.Caption = name + " finds " + omTitles[is.install.From] + "’s address, and downloads the checkpoint"
-		key.Subject, key.DecidedBy = key.Node+"/install", providerSlot(is, x, is.install.From)
+		key.Subject = key.Node + "/install"
+		key.DecidedBy = providerSlot(is, x, is.install.From)
 	case t.Action == "install":
 		key.Name = "Install fails"
 		key.NamesFailure = true
 		key.Caption = name + " fails to download a checkpoint"
 		if from := was.install.From; !was.members.Provider.Has(from) {
 			key.Caption = name + " has no address for " + omTitles[from] + ", so the download fails"
-			key.Subject, key.DecidedBy = key.Node+"/install", providerSlot(is, x, from)
+			key.Subject = key.Node + "/install"
+			key.DecidedBy = providerSlot(is, x, from)
 		}
 		key.Caption += kit.Only(is.install.Status != ha.Failed, ", but the error is handled")
 	}
@@ -114,7 +118,11 @@ func providerSlot(o *ozoneManager, x, peer int8) string {
 // canCatchUpFromLog reports whether a running OM lacks entries, and the leader has purged none of them.
 func canCatchUpFromLog(s *state, x int8) bool {
 	l := s.leader()
-	return l >= 0 && s.oms[x].process == up && s.ring[x].Last < s.ring[l].Last && s.ring.Match(l, x) >= s.ring[l].Purged && !s.needsCheckpoint(x)
+	if l < 0 || s.oms[x].process != up {
+		return false
+	}
+	lacksEntries := s.ring[x].Last < s.ring[l].Last
+	return lacksEntries && s.ring.Match(l, x) >= s.ring[l].Purged && !s.needsCheckpoint(x)
 }
 
 // canCommit reports whether a majority is running, connected to the leader, and in no need of a checkpoint.

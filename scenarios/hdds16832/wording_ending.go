@@ -20,24 +20,65 @@ func ending(u engine.Setup) engine.Ending {
 	n := narrator{newModel(u)}
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
-			{Name: "no-lost-entry", Label: "entry lost", Risk: "a committed entry can be lost",
-				Broken: kit.Text("a committed entry is lost"), Threat: kit.Text("a committed entry will be lost")},
-			{Name: "no-unhandled-error", Label: "install fails", Risk: "a checkpoint install can fail",
-				Cause: n.whyStuck, Broken: n.describeFailure, Threat: n.warnOfFailure, Held: n.heldBehind, Effect: n.failureEffect, Patch: n.describePatch},
-			{Name: "one-failure-tolerated", Label: "nothing commits", Risk: "the ring can get stuck",
-				Cause: n.whyStuck, Broken: n.describeHang, Threat: kit.Text("the ring will never commit its next entry"),
-				Effect: kit.Text("Two of three OMs are up, but clients cannot write."), Patch: n.describePatch},
-			{Name: "catch-up", Label: "stays behind", Risk: "an OM can get stuck",
-				Cause: n.whyStuck, Broken: n.describeLag, Threat: n.warnOfLag, Held: n.heldBehind,
-				Effect: kit.TextIf(isRingOfThree, "An OM that stays behind no longer counts towards a majority, so the ring cannot afford to lose another one."), Patch: n.describePatch},
-			{Name: "provider-mirrors-peers", IsCause: true, Broken: n.describeMissingPeer,
-				Cause: kit.TextIf(isFirstPeerLeftOut, lacksFirstPeer), Patch: kit.TextIf(isFirstPeerLeftOut, addsAlways),
-				Held:   kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
-				Effect: n.missingPeerEffect},
+			{
+				Name:   "no-lost-entry",
+				Label:  "entry lost",
+				Risk:   "a committed entry can be lost",
+				Broken: kit.Text("a committed entry is lost"),
+				Threat: kit.Text("a committed entry will be lost"),
+			},
+			{
+				Name:   "no-unhandled-error",
+				Label:  "install fails",
+				Risk:   "a checkpoint install can fail",
+				Cause:  n.whyStuck,
+				Broken: n.describeFailure,
+				Threat: n.warnOfFailure,
+				Held:   n.heldBehind,
+				Effect: n.failureEffect,
+				Patch:  n.describePatch,
+			},
+			{
+				Name:   "one-failure-tolerated",
+				Label:  "nothing commits",
+				Risk:   "the ring can get stuck",
+				Cause:  n.whyStuck,
+				Broken: n.describeHang,
+				Threat: kit.Text("the ring will never commit its next entry"),
+				Effect: kit.Text("Two of three OMs are up, but clients cannot write."),
+				Patch:  n.describePatch,
+			},
+			{
+				Name:   "catch-up",
+				Label:  "stays behind",
+				Risk:   "an OM can get stuck",
+				Cause:  n.whyStuck,
+				Broken: n.describeLag,
+				Threat: n.warnOfLag,
+				Held:   n.heldBehind,
+				Effect: kit.TextIf(isRingOfThree, "An OM that stays behind no longer counts towards a majority, so the ring cannot afford to lose another one."),
+				Patch:  n.describePatch,
+			},
+			{
+				Name:    "provider-mirrors-peers",
+				IsCause: true,
+				Broken:  n.describeMissingPeer,
+				Cause:   kit.TextIf(isFirstPeerLeftOut, lacksFirstPeer),
+				Patch:   kit.TextIf(isFirstPeerLeftOut, addsAlways),
+				Held:    kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
+				Effect:  n.missingPeerEffect,
+			},
 		},
-		Synopsis:   n.summarize,
-		IsRestored: n.isRestored, Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
-		Spent: n.spentBudgets, Halted: n.whyHalted, Stalled: n.describeStall,
+		Synopsis:       n.summarize,
+		IsRestored:     n.isRestored,
+		Well:           n.describeGoodEnd,
+		Healed:         n.describeHealing,
+		Acts:           n.describePatchEffect,
+		Instead:        n.describeSkippedEvent,
+		Limit:          n.knownLimit,
+		Spent:          n.spentBudgets,
+		Halted:         n.whyHalted,
+		Stalled:        n.describeStall,
 		IsOtherProblem: n.isOtherProblem,
 	}
 }
@@ -47,8 +88,7 @@ func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](a
 // isFirstPeerLeftOut reports whether the step that breaks a rule creates the snapshot provider of om1
 // without one of its peers.
 func isFirstPeerLeftOut(at engine.Moment) bool {
-	before := &stateAt(at, at.Harm-1).oms[om1].members
-	after := &stateAt(at, at.Harm).oms[om1].members
+	before, after := &stateAt(at, at.Harm-1).oms[om1].members, &stateAt(at, at.Harm).oms[om1].members
 	return !before.HasProvider && after.HasProvider && after.Nodes&^after.Provider != 0
 }
 
@@ -71,8 +111,7 @@ func (n narrator) missingPeerEffect(at engine.Moment) string {
 // its snapshot provider, or -1.
 func repairingRestart(at engine.Moment) int {
 	for step := at.Harm + 1; step <= at.Trace.Len(); step++ {
-		was := &stateAt(at, step-1).oms[om1]
-		is := &stateAt(at, step).oms[om1]
+		was, is := &stateAt(at, step-1).oms[om1], &stateAt(at, step).oms[om1]
 		if was.process != up && is.process == up && is.members.Mirrored(om1) {
 			return step
 		}
@@ -118,7 +157,8 @@ func (n narrator) failureEffect(at engine.Moment) string {
 	case lacksLeader(s, x) && s.oms[x].install.From != s.leader():
 		return "The download from the former leader ends in a NullPointerException."
 	case lacksLeader(s, x):
-		return "The download ends in a NullPointerException, and so will every retry. " + omTitles[x] + " stays behind until it restarts, or another OM leads."
+		return "The download ends in a NullPointerException, and so will every retry. " +
+			omTitles[x] + " stays behind until it restarts, or another OM leads."
 	}
 	return ""
 }
@@ -200,12 +240,12 @@ func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) st
 	s := stateAt(at, at.Step)
 	other := engine.StateAt[state](shipped, at.Step)
 	for x := range int8(oms) {
-		here := &s.oms[x]
-		there := &other.oms[x]
+		here, there := &s.oms[x], &other.oms[x]
 		if added := firstOM((here.members.Provider &^ there.members.Provider).Has); added >= 0 {
 			return fmt.Sprintf("%s adds %s to its snapshot provider, where it would have left it out", omTitles[x], omTitles[added])
 		}
-		if there.install.Status == ha.Failed && here.install.Status != ha.Failed && at.Trace.Steps[at.Step].Happened() && !here.members.Provider.Has(there.install.From) {
+		failsOnlyThere := there.install.Status == ha.Failed && here.install.Status != ha.Failed
+		if failsOnlyThere && at.Trace.Steps[at.Step].Happened() && !here.members.Provider.Has(there.install.From) {
 			return omTitles[x] + " handles the error, where the exception would have escaped"
 		}
 	}

@@ -19,7 +19,8 @@ func (m *model) recordNotification(s *state, l, f int8, rec *engine.Recorder) {
 	if s.oms[f].install.Collects(&m.rules[f]) {
 		return
 	}
-	rec.Log(omKeys[f], engine.Info, "SnapshotInstallationHandler", "%s@…: Received notification to install snapshot at index %d", omTitles[f], first)
+	const received = "%s@…: Received notification to install snapshot at index %d"
+	rec.Log(omKeys[f], engine.Info, "SnapshotInstallationHandler", received, omTitles[f], first)
 	if s.ring.Installed(l, f) {
 		rec.Log(omKeys[f], engine.Info, "SnapshotInstallationHandler", "%s@…: InstallSnapshot notification result: ALREADY_INSTALLED, current snapshot index: %d", omTitles[f], m.logIndex(follower, follower.Snapshot))
 		return
@@ -41,7 +42,8 @@ func (m *model) recordDownloadEnd(s *state, x, from, index int8, rec *engine.Rec
 	}
 	n := &s.ring[from]
 	rec.Message(omKeys[from], omKeys[x], "checkpoint")
-	rec.Log(omKeys[x], engine.Info, "OzoneManager", "Install Checkpoint is finished with Term: %d and Index: %d. Spend … ms.", n.At(index).Term, m.logIndex(n, index))
+	const format = "Install Checkpoint is finished with Term: %d and Index: %d. Spend … ms."
+	rec.Log(omKeys[x], engine.Info, "OzoneManager", format, n.At(index).Term, m.logIndex(n, index))
 }
 
 func (m *model) recordInstalled(s *state, l, x int8, rec *engine.Recorder) {

@@ -20,7 +20,8 @@ func TestReportScaleHasOneNumbering(t *testing.T) {
 	numbered := regexp.MustCompile(`entry (\d+)`)
 	run := engine.Replay(machine, schedule)
 	var starts []string
-	for log, i := &engine.StateAt[state](run, run.Len()).ring[om2], int8(0); i <= log.Last; i++ {
+	log := &engine.StateAt[state](run, run.Len()).ring[om2]
+	for i := int8(0); i <= log.Last; i++ {
 		starts = append(starts, strconv.Itoa(m.logIndex(log, i)+1))
 	}
 	count := 0

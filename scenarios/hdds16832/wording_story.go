@@ -34,7 +34,8 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 	name := omTitles[x]
 	switch at.Rule {
 	case "no-unhandled-error":
-		words.Outcome, words.Failure = "install fails", at.Trace.KeyEvent(at.Harm).Caption
+		words.Outcome = "install fails"
+		words.Failure = at.Trace.KeyEvent(at.Harm).Caption
 		if endsWithoutCommits(at.Trace) { // or only the versions that handle the error would seem to halt
 			words.Outcome = "nothing commits"
 		}
@@ -52,7 +53,8 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 	case n.knownLimit(at) == "limit-waiting":
 		words.Why = name + " rejects entries until a leader asks again about its checkpoint install. The new leader still has those entries, so it never asks."
 	case n.knownLimit(at) == "limit-already":
-		words.Why = "The leader has purged " + name + "’s last entry, so it offers only a checkpoint. " + name + " is that far already, and the leader offers it again."
+		words.Why = "The leader has purged " + name + "’s last entry, so it offers only a checkpoint. " +
+			name + " is that far already, and the leader offers it again."
 	}
 	return words
 }

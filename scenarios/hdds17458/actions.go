@@ -156,8 +156,7 @@ func (m *model) readBucket(s *state, at engine.At, r *engine.Recorder) {
 }
 
 func (m *model) blocksInstall(s *state, at engine.At) engine.Reason {
-	from := at[0]
-	to := at[1]
+	from, to := at[0], at[1]
 	return s.oms[to].BlocksInstall(&m.rules[to], &s.oms[from], &m.rules[from])
 }
 
@@ -177,7 +176,11 @@ func (m *model) blocksUnlessUp(s *state, k int8) engine.Reason {
 
 // newSingleOMAction completes the action a with a guard and an effect that concern only one OM.
 // After the effect, the leader submits the purge if it now may.
-func (m *model) newSingleOMAction(a action, blocks func(*om.OM, *om.Rules) engine.Reason, do func(*om.OM, *om.Rules, *engine.Recorder)) action {
+func (m *model) newSingleOMAction(
+	a action,
+	blocks func(*om.OM, *om.Rules) engine.Reason,
+	do func(*om.OM, *om.Rules, *engine.Recorder),
+) action {
 	a.Unless = func(s *state, at engine.At) engine.Reason { return blocks(&s.oms[at[0]], &m.rules[at[0]]) }
 	a.Do = func(s *state, at engine.At, r *engine.Recorder) {
 		do(&s.oms[at[0]], &m.rules[at[0]], r)
@@ -188,7 +191,8 @@ func (m *model) newSingleOMAction(a action, blocks func(*om.OM, *om.Rules) engin
 
 // forEachOM gives the action a one event for each OM of the setup.
 func (m *model) forEachOM(a action) action {
-	a.Each, a.Absent = engine.Each(omArgs), m.absentIfNoOM(a.Absent)
+	a.Each = engine.Each(omArgs)
+	a.Absent = m.absentIfNoOM(a.Absent)
 	return a
 }
 

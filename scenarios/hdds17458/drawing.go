@@ -37,7 +37,9 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 	cache.Essential = true
 	db.Essential = true
 	db.Ticked = true
-	log.Data, cache.Data, db.Data = logData(o, log), cacheData(o, cache, db), dbData(o, db)
+	log.Data = logData(o, log)
+	cache.Data = cacheData(o, cache, db)
+	db.Data = dbData(o, db)
 	log.Data.Position = int(s.lastSubmitted) // all of them are committed
 	m.rewordRows(cache, db)
 	log.Flows = true
@@ -63,12 +65,15 @@ func (m *model) rewordRows(cache, db scene.Place) {
 		snapshot = "snapshot of c"
 	}
 	for i := range db.Items {
-		switch cached, row := &cache.Items[i], &db.Items[i]; {
+		cached := &cache.Items[i]
+		row := &db.Items[i]
+		switch {
 		case row.Text == "snapshot":
 			cached.Text = snapshot
 			row.Text = snapshot
 		case strings.HasPrefix(row.Text, "bucket") && cached.Look == scene.Deleted && row.Look == scene.Disk:
-			row.Sub, row.Cells = row.Sub+" (until flush)", append(row.Cells, cached.Cells...)
+			row.Sub = row.Sub + " (until flush)"
+			row.Cells = append(row.Cells, cached.Cells...)
 		}
 	}
 }
@@ -166,10 +171,15 @@ var readTexts = [...]string{notRead: "not asked", bucketFound: "b exists", bucke
 // waits.
 func (m *model) deleteBucketWaitText(s *state) string {
 	for k := range m.omCount {
-		switch o, name := &s.oms[k], omArgs[k].Name; {
-		case o.Process == om.Down:
+		o := &s.oms[k]
+		name := omArgs[k].Name
+		if o.Process == om.Down {
 			return name + " is down."
-		case !o.Waiting:
+		}
+		if !o.Waiting {
+			continue
+		}
+		switch {
 		case o.ToGo == 0:
 			return "The flush that " + name + " has waited for is over, and it can now look for the snapshot in RocksDB."
 		case o.Paused && o.Applied > o.Swapped:
@@ -260,8 +270,10 @@ func (m *model) markWrongResponses(mark flagFunc, o *om.OM, r *om.Rules) {
 		if o.Answers[i] != om.NoAnswer && o.Answers[i] != m.expected[i] {
 			mark(scene.Harm, answerCellKey(i))
 		}
+		if !m.refusesWrongly(o, i) {
+			continue
+		}
 		switch {
-		case !m.refusesWrongly(o, i):
 		case r.Version.CountsMarkers && o.Snapshot.Cache[0].Marker():
 			mark(scene.Cause, "snapshot-info-cache/s1")
 		case o.Snapshot.DB[0] != om.None:

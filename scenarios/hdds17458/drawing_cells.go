@@ -14,7 +14,9 @@ func (m *model) panels() []engine.PanelView[state] {
 		all = append(all, engine.PanelView[state]{
 			Build: func(s *state, _ engine.Tallies) engine.Panel { return m.omPanel(s, i) },
 			Reads: func(part, s *state) {
-				part.oms[i], part.lastSubmitted, part.leader = s.oms[i], s.lastSubmitted, s.leader
+				part.oms[i] = s.oms[i]
+				part.lastSubmitted = s.lastSubmitted
+				part.leader = s.leader
 			},
 		})
 	}
@@ -35,9 +37,15 @@ func (m *model) omPanel(s *state, i int) engine.Panel {
 func (m *model) logPanel(s *state, _ engine.Tallies) engine.Panel {
 	t := engine.Table{Title: "log", Shape: engine.Strip}
 	for i := int8(1); int(i) <= len(m.log); i++ {
-		c := engine.Cell{Key: fmt.Sprint(i), Label: fmt.Sprintf("entry %d", i), Value: m.log.At(i).String(), Says: m.log.At(i).Says(), Slot: engine.SlotDone}
+		c := engine.Cell{
+			Key:   fmt.Sprint(i),
+			Label: fmt.Sprintf("entry %d", i),
+			Value: m.log.At(i).String(),
+			Says:  m.log.At(i).Says(),
+			Slot:  engine.SlotDone,
+		}
 		if i > s.lastSubmitted {
-			c.Says = c.Says + ", not in the log yet"
+			c.Says += ", not in the log yet"
 			c.Value = "-"
 			c.Slot = engine.SlotAbsent
 		}
@@ -49,7 +57,12 @@ func (m *model) logPanel(s *state, _ engine.Tallies) engine.Panel {
 func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
 	t := engine.Table{Key: "read", Title: "what the client sees"}
 	for i := range m.omCount {
-		t.Cells = append(t.Cells, engine.Cell{Key: omArgs[i].Name, Label: "bucket b, as " + omArgs[i].Name + " answers", Value: readResultNames[s.reads[i]], Says: readResultTexts[s.reads[i]]})
+		t.Cells = append(t.Cells, engine.Cell{
+			Key:   omArgs[i].Name,
+			Label: "bucket b, as " + omArgs[i].Name + " answers",
+			Value: readResultNames[s.reads[i]],
+			Says:  readResultTexts[s.reads[i]],
+		})
 	}
 	return engine.Panel{Key: "client", Kind: "client", Title: "client", Tables: []engine.Table{t}}
 }

@@ -32,8 +32,10 @@ func (m *model) answersAgree(s *state) engine.Reason {
 		first := -1
 		for k := range m.omCount {
 			a := s.oms[k].Answers[i]
+			if a == om.NoAnswer {
+				continue
+			}
 			switch {
-			case a == om.NoAnswer:
 			case first < 0:
 				first = k
 			case a != s.oms[first].Answers[i]:

@@ -8,8 +8,10 @@ import (
 
 func (n narrator) isRestored(at engine.Moment) bool {
 	s := stateAt(at, at.Step)
-	return n.compareReplicas(s).Well() && n.noOMHasTerminated(s).Well() && n.snapshotsProtectBucket(s).Well() && !n.onlySomeRecreatedBucket(s) &&
-		!n.hasLostDeletion(&s.oms[stateAt(at, at.Harm).leader])
+	if !n.compareReplicas(s).Well() || !n.noOMHasTerminated(s).Well() || !n.snapshotsProtectBucket(s).Well() {
+		return false
+	}
+	return !n.onlySomeRecreatedBucket(s) && !n.hasLostDeletion(&s.oms[stateAt(at, at.Harm).leader])
 }
 
 // hasLostDeletion reports whether a checkpoint has brought back the bucket that an OM had deleted.

@@ -31,7 +31,8 @@ func (r *reference) Cells() map[string]string {
 	for n, o := range r.oms {
 		om := fmt.Sprintf("om%d/", n+1)
 		out[om+"state"] = o.state
-		out[om+"applied"], out[om+"flushed"] = strconv.Itoa(o.applied), strconv.Itoa(o.flushed)
+		out[om+"applied"] = strconv.Itoa(o.applied)
+		out[om+"flushed"] = strconv.Itoa(o.flushed)
 		out[om+"wait"] = "-"
 		if o.wait >= 0 {
 			out[om+"wait"] = strconv.Itoa(o.wait)
@@ -52,8 +53,10 @@ func (r *reference) Cells() map[string]string {
 			out[om+"bucket/b"] = "present"
 		}
 		out[om+"bucket-cache/b"] = refOr(o.bucketCache["b"], "absent")
-		out[om+"volume/used-namespace"], out[om+"volume-cache/used-namespace"] = o.volumeDB, o.volumeCache
-		out[om+"buffer/current"], out[om+"buffer/ready"] = refMembers(o.current), refMembers(o.ready...)
+		out[om+"volume/used-namespace"] = o.volumeDB
+		out[om+"volume-cache/used-namespace"] = o.volumeCache
+		out[om+"buffer/current"] = refMembers(o.current)
+		out[om+"buffer/ready"] = refMembers(o.ready...)
 		out[om+"evict-queue"] = refMembers(o.evictQueue...)
 	}
 	return out
@@ -97,7 +100,8 @@ func (r *reference) Fails() map[string]bool {
 	implied, unpurged := r.implied()
 	for n, o := range r.oms {
 		if o.state == "TERMINATED" {
-			out["no-termination"], out["state-agreement"] = true, true
+			out["no-termination"] = true
+			out["state-agreement"] = true
 		}
 		for index, answer := range o.answers {
 			if answer == "WAITING" {

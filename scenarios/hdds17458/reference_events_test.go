@@ -129,7 +129,9 @@ func (r *reference) Do(code string) {
 	case "el":
 		r.leader = number
 	case "in":
-		to.snapshotDB, to.bucketDB, to.volumeDB = maps.Clone(o.snapshotDB), maps.Clone(o.bucketDB), o.volumeDB
+		to.snapshotDB = maps.Clone(o.snapshotDB)
+		to.bucketDB = maps.Clone(o.bucketDB)
+		to.volumeDB = o.volumeDB
 		to.applied = o.flushed
 		to.flushed = o.flushed
 		to.load()

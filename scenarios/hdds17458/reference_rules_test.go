@@ -99,7 +99,9 @@ func (r *reference) finish(o *refOM, index int, answer string) {
 	entry := r.log[index-1]
 	marker := fmt.Sprint("marker@", index)
 	used, _ := strconv.Atoi(o.volumeCache)
-	o.applied, o.wait, o.answers[index] = index, -1, answer
+	o.applied = index
+	o.wait = -1
+	o.answers[index] = answer
 	o.current = append(o.current, index)
 	if answer != "OK" {
 		return
@@ -115,13 +117,16 @@ func (r *reference) finish(o *refOM, index int, answer string) {
 			o.snapshotCache["s2"] = refCached{"active", index}
 		}
 	case "CreateBucket":
-		o.bucketCache[entry.bucket], o.volumeCache = "present", strconv.Itoa(used+1)
+		o.bucketCache[entry.bucket] = "present"
+		o.volumeCache = strconv.Itoa(used + 1)
 		o.volumeOf[index] = o.volumeCache
 	case "DeleteBucket":
-		o.bucketCache[entry.bucket], o.volumeCache = marker, strconv.Itoa(used-1)
+		o.bucketCache[entry.bucket] = marker
+		o.volumeCache = strconv.Itoa(used - 1)
 		o.volumeOf[index] = o.volumeCache
 	case "DeleteVolume":
-		o.volumeCache, o.volumeOf[index] = marker, "absent"
+		o.volumeCache = marker
+		o.volumeOf[index] = "absent"
 	}
 }
 
@@ -171,7 +176,8 @@ func (r *reference) flush(o *refOM) {
 		case "SnapshotPurge":
 			delete(o.snapshotDB, entry.snapshot)
 		case "CreateBucket":
-			o.bucketDB[entry.bucket], o.volumeDB = true, o.volumeOf[index]
+			o.bucketDB[entry.bucket] = true
+			o.volumeDB = o.volumeOf[index]
 		case "DeleteBucket":
 			delete(o.bucketDB, entry.bucket)
 			o.volumeDB = o.volumeOf[index]
@@ -180,7 +186,8 @@ func (r *reference) flush(o *refOM) {
 		}
 		delete(o.volumeOf, index)
 	}
-	o.ready, o.evictQueue = o.ready[1:], append(o.evictQueue, batch)
+	o.ready = o.ready[1:]
+	o.evictQueue = append(o.evictQueue, batch)
 	if len(o.ready) == 0 && o.wait > 0 {
 		o.wait--
 	}

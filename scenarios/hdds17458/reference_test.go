@@ -124,14 +124,18 @@ func (r *reference) firstBuckets() map[string]bool {
 // start loses everything volatile. Rule: the partial cache starts empty, the full caches start as RocksDB is,
 // applying goes on after the last flushed entry, and what was answered above it will be answered again.
 func (o *refOM) start(state string) {
-	o.state, o.applied, o.paused = state, o.flushed, false
+	o.state = state
+	o.applied = o.flushed
+	o.paused = false
 	maps.DeleteFunc(o.answers, func(index int, _ string) bool { return index > o.flushed })
 	o.load()
 }
 
 // load takes the caches from RocksDB and empties the double buffer, the eviction queue, the waiter and the reader.
 func (o *refOM) load() {
-	o.snapshotCache, o.bucketCache, o.volumeCache = map[string]refCached{}, map[string]string{}, o.volumeDB
+	o.snapshotCache = map[string]refCached{}
+	o.bucketCache = map[string]string{}
+	o.volumeCache = o.volumeDB
 	for bucket := range o.bucketDB {
 		o.bucketCache[bucket] = "present"
 	}

@@ -147,7 +147,8 @@ func newSnapshotPurgeGate(setup engine.Setup, log om.Log) purgeGate {
 		case om.DeleteSnapshot:
 			g.deleteSnapshot = i
 		case om.SnapshotPurge:
-			g.purge, g.isOpen = i, setup.Is("guard", "off")
+			g.purge = i
+			g.isOpen = setup.Is("guard", "off")
 		}
 	}
 	return g

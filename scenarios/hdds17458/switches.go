@@ -52,7 +52,14 @@ func switches() []engine.Switch {
 
 func scenarioSettings() []engine.Switch {
 	return []engine.Switch{
-		{Key: "oms", Title: "replicas", Choices: []engine.Option{{Key: "2", Title: "two", Note: "a leader and a follower apply the log"}, {Key: "3", Title: "three", Note: "a leader and two followers apply the log"}}},
+		{
+			Key:   "oms",
+			Title: "replicas",
+			Choices: []engine.Option{
+				{Key: "2", Title: "two", Note: "a leader and a follower apply the log"},
+				{Key: "3", Title: "three", Note: "a leader and two followers apply the log"},
+			},
+		},
 		{Key: "log", Title: "requests", Choices: []engine.Option{
 			{Key: "purged", Title: "the snapshot is purged", Note: "create, delete and purge a snapshot, then delete the bucket"},
 			{Key: "live", Title: "the snapshot exists", Note: "create a snapshot, then delete the bucket"},

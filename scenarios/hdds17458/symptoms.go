@@ -25,27 +25,57 @@ const (
 func symptoms() symptom.Guide {
 	// audit returns the wordings of an operation in the audit log, with its parameters as JSON or as a Java map.
 	audit := func(op, parameters, result string) []string {
+		withEquals := strings.NewReplacer(":", "=", ",", ", ").Replace(parameters)
 		return []string{
 			"{} op=" + op + " {volume:{volume},bucket:{bucket}," + parameters + "} | ret=" + result + "{}",
-			"{} op=" + op + " {volume={volume}, bucket={bucket}, " + strings.NewReplacer(":", "=", ",", ", ").Replace(parameters) + "} | ret=" + result + "{}",
+			"{} op=" + op + " {volume={volume}, bucket={bucket}, " + withEquals + "} | ret=" + result + "{}",
 		}
 	}
 	const deletion, ofSnapshot, ofBucket = "OMBucketDeleteRequest", "snapshotName:{snapshot},{}", "Transaction:{transaction}"
 	const deleted, refused = "Deleted bucket:{bucket} in volume:{volume}", "Bucket '{bucket}' can't be deleted when it has snapshots"
 	return symptom.Guide{Subject: "bucket", Diagnose: diagnose, Requests: decidingRequests, Lines: []symptom.Line{
-		{Name: snapshotCreated, Loggers: "OMSnapshotCreateRequest", Level: "INFO", Forms: []string{"Created snapshot{} '{snapshot}' {} under path '{volume}/{bucket}'"}},
-		{Name: snapshotDeleted, Loggers: "OMSnapshotDeleteRequest", Level: "INFO", Forms: []string{"Deleted snapshot '{snapshot}' {}under path '{volume}/{bucket}'"}},
+		{
+			Name:    snapshotCreated,
+			Loggers: "OMSnapshotCreateRequest",
+			Level:   "INFO",
+			Forms:   []string{"Created snapshot{} '{snapshot}' {} under path '{volume}/{bucket}'"},
+		},
+		{
+			Name:    snapshotDeleted,
+			Loggers: "OMSnapshotDeleteRequest",
+			Level:   "INFO",
+			Forms:   []string{"Deleted snapshot '{snapshot}' {}under path '{volume}/{bucket}'"},
+		},
 		{Name: snapshotPurged, Loggers: "OMSnapshotPurgeRequest", Level: "INFO", Split: splitPurge, Forms: []string{
 			"Successfully executed snapshotPurgeRequest for snapshots: [/{volume}/{bucket}/{snapshot} {}",
 			`Successfully executed snapshotPurgeRequest: {snapshotDBKeys: "/{volume}/{bucket}/{snapshot}"`,
 		}},
 		{Name: bucketDeleted, Loggers: deletion, Level: "DEBUG", Forms: []string{deleted}},
 		{Name: bucketRefused, Loggers: deletion, Level: "DEBUG", Forms: []string{refused}, Failure: true},
-		{Name: bucketFailed, Loggers: deletion, Level: "ERROR", Forms: []string{"Delete bucket failed for bucket:{bucket} in volume:{volume}"}, Failure: true},
+		{
+			Name:    bucketFailed,
+			Loggers: deletion,
+			Level:   "ERROR",
+			Forms:   []string{"Delete bucket failed for bucket:{bucket} in volume:{volume}"},
+			Failure: true,
+		},
 		{Name: snapshotCreated, Loggers: "OMAudit", Level: "INFO", Forms: audit("CREATE_SNAPSHOT", ofSnapshot, "SUCCESS")},
 		{Name: snapshotDeleted, Loggers: "OMAudit", Level: "INFO", Forms: audit("DELETE_SNAPSHOT", ofSnapshot, "SUCCESS")},
-		{Name: bucketDeleted, Loggers: "OMAudit", Level: "INFO", Forms: audit("DELETE_BUCKET", ofBucket, "SUCCESS"), Means: "DEBUG " + deletion + ": " + deleted},
-		{Name: bucketRefused, Loggers: "OMAudit", Level: "ERROR", Forms: audit("DELETE_BUCKET", ofBucket, "FAILURE | CONTAINS_SNAPSHOT"), Means: "DEBUG " + deletion + ": " + refused, Failure: true},
+		{
+			Name:    bucketDeleted,
+			Loggers: "OMAudit",
+			Level:   "INFO",
+			Forms:   audit("DELETE_BUCKET", ofBucket, "SUCCESS"),
+			Means:   "DEBUG " + deletion + ": " + deleted,
+		},
+		{
+			Name:    bucketRefused,
+			Loggers: "OMAudit",
+			Level:   "ERROR",
+			Forms:   audit("DELETE_BUCKET", ofBucket, "FAILURE | CONTAINS_SNAPSHOT"),
+			Means:   "DEBUG " + deletion + ": " + refused,
+			Failure: true,
+		},
 	}}
 }
 
@@ -79,12 +109,16 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	d := symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No OM refused to delete a bucket because of a snapshot."}
 	for _, om := range e.Logs {
 		refused, snapshot, _ := scanSnapshotHistory(e.Of(om))
+		if refused == nil {
+			continue
+		}
 		switch {
-		case refused == nil:
 		case snapshot != "":
-			d.Lines, d.Reason = refused, fmt.Sprintf("The bucket %s still had the snapshot %s, so it was right not to delete it.", e.Subject, snapshot)
+			d.Lines = refused
+			d.Reason = fmt.Sprintf("The bucket %s still had the snapshot %s, so it was right not to delete it.", e.Subject, snapshot)
 		case agreed && (purges == nil || len(e.Logs) >= usualOMs):
-			d.Lines, d.Reason = refused, fmt.Sprintf("Each OM refused to delete the bucket %s, and equally often.", e.Subject)
+			d.Lines = refused
+			d.Reason = fmt.Sprintf("Each OM refused to delete the bucket %s, and equally often.", e.Subject)
 		default:
 			return symptom.Diagnosis{
 				Answer: symptom.Maybe, Lines: append(lastLine(e.Of(om).Find(snapshotPurged)), refused...), Advice: advice,
@@ -118,7 +152,13 @@ func decidingRequests(e symptom.Evidence) (all []symptom.Request) {
 	}
 	add := func(name string, line symptom.Seen, hasAnswer func(symptom.Evidence) bool) {
 		answered := slices.DeleteFunc(slices.Clone(e.Logs), func(om string) bool { return om != line.Component && !hasAnswer(logs[om]) })
-		all = append(all, symptom.Request{Name: name + " the bucket " + e.Subject, Line: line, Answered: answered, Advice: advice, Quiet: quietOMs(logs, line)})
+		all = append(all, symptom.Request{
+			Name:     name + " the bucket " + e.Subject,
+			Line:     line,
+			Answered: answered,
+			Advice:   advice,
+			Quiet:    quietOMs(logs, line),
+		})
 	}
 	hadSnapshot := e.Find(snapshotCreated, snapshotDeleted, snapshotPurged) != nil
 	for _, om := range e.Logs {
@@ -336,7 +376,8 @@ func scanSnapshotHistory(e symptom.Evidence) (refused []symptom.Seen, snapshot s
 		case len(inUse) == 0:
 			return []symptom.Seen{s}, "", emptied
 		case refused == nil:
-			refused, snapshot = []symptom.Seen{s}, slices.Min(slices.Collect(maps.Keys(inUse)))
+			refused = []symptom.Seen{s}
+			snapshot = slices.Min(slices.Collect(maps.Keys(inUse)))
 		}
 	}
 	return refused, snapshot, emptied

@@ -33,13 +33,13 @@ func hasMarker(o *om.OM) bool {
 }
 
 func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was := &t.Before.oms[t.At[0]]
-	is := &t.After.oms[t.At[0]]
+	was, is := &t.Before.oms[t.At[0]], &t.After.oms[t.At[0]]
 	name := omArgs[t.At[0]].Name
 	passesPurge := func(from, to int8) bool { return from < m.gate.purge && m.gate.purge <= to }
 	switch {
 	case t.Action == "install":
-		key.Name, key.Node = "Installs checkpoint", omArgs[t.At[1]].Name
+		key.Name = "Installs checkpoint"
+		key.Node = omArgs[t.At[1]].Name
 		key.Caption = key.Node + " installs a checkpoint, a copy of " + name + "’s database"
 	case t.Action == "read" && t.After.reads[t.At[0]] == bucketFound:
 		key.Name = "Read: bucket found"
@@ -56,7 +56,8 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.NamesFailure = true
 		key.Caption = name + " finds no bucket while flushing CreateSnapshot, and terminates"
 	case is.Waiting && !was.Waiting:
-		key.Name, key.Subject = "DeleteBucket waits", name+"/"+answerCellKey(int(is.Applied)+1)
+		key.Name = "DeleteBucket waits"
+		key.Subject = name + "/" + answerCellKey(int(is.Applied)+1)
 		key.DecidedBy = m.findDecidingCell(t.At[0], was)
 		key.Caption = name + " sees a delete marker, so DeleteBucket waits for a flush"
 		key.Caption += kit.Only(int(is.Applied)+1 < len(m.log), ", and all later writes wait too")
@@ -73,7 +74,8 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "close-reader" && passesPurge(was.Flushed, was.Applied):
 		key.Caption = name + "’s reader closes the snapshot, and no longer holds up the flush"
 	case t.Action == "evict" && passesPurge(was.Evicted, is.Evicted):
-		key.Name, key.Caption = "Evicts marker", kit.Only(hasMarker(was) && !hasMarker(is), name+" evicts the delete marker")
+		key.Name = "Evicts marker"
+		key.Caption = kit.Only(hasMarker(was) && !hasMarker(is), name+" evicts the delete marker")
 		key.Subject = name + "/snapshot-info-cache/s1"
 	case t.Action == "evict" && keepsMarker(was):
 		entries := engine.Entries(int(was.Evicted)+1, int(is.Evicted))
@@ -94,9 +96,12 @@ func keepsMarker(o *om.OM) bool {
 func (m *model) appliedKeyEvent(x int8, was, o *om.OM) (key engine.KeyEvent) {
 	name := omArgs[x].Name
 	key.Subject = name + "/" + answerCellKey(int(o.Applied))
-	switch op, answer := m.log.At(o.Applied).Op, o.Answers[o.Applied]; {
+	op := m.log.At(o.Applied).Op
+	answer := o.Answers[o.Applied]
+	switch {
 	case op == om.SnapshotPurge:
-		key.Name, key.Caption = "Applies purge", name+" purges "+m.describePurgedSnapshot()+kit.Only(hasMarker(o), ", leaving a delete marker in its cache")
+		key.Name = "Applies purge"
+		key.Caption = name + " purges " + m.describePurgedSnapshot() + kit.Only(hasMarker(o), ", leaving a delete marker in its cache")
 		key.Subject = name + "/snapshot-info-cache/" + om.Snapshots[m.log.At(o.Applied).Snapshot]
 		key.From = fmt.Sprint(name, "/log/", o.Applied)
 		return key
@@ -139,10 +144,12 @@ func (m *model) otherRequestKeyEvent(name string, o *om.OM) (key engine.KeyEvent
 	switch {
 	case answer != om.OK:
 		reason := map[om.Answer]string{om.BucketAlreadyExists: ": it still has the bucket", om.VolumeNotEmpty: ": the volume still has a bucket"}
-		key.Name, key.Caption = op.String()+": refused", name+" refuses "+op.String()+reason[answer]
+		key.Name = op.String() + ": refused"
+		key.Caption = name + " refuses " + op.String() + reason[answer]
 		key.NamesFailure = answer != m.expected[o.Applied]
 	case op == om.CreateBucket:
-		key.Name, key.Caption = "CreateBucket: OK", name+" creates the bucket"+kit.Only(o.Applied > 1, " again")
+		key.Name = "CreateBucket: OK"
+		key.Caption = name + " creates the bucket" + kit.Only(o.Applied > 1, " again")
 	case op == om.DeleteVolume:
 		key.Name = "DeleteVolume: OK"
 		key.Caption = name + " deletes the empty volume"

@@ -129,12 +129,13 @@ func recordCheckpoint(r *engine.Recorder, from, to int8) {
 // and OM y with the second. x and y count from 0.
 func (m *model) disagreementReason(i, x, y int, first, second om.Answer) engine.Reason {
 	wrong := m.omToHighlight(i, x, y, first)
-	switch {
-	case m.log.At(int8(i)).Op != om.DeleteBucket:
-	case first == om.OK && second == om.ContainsSnapshot:
-		return engine.Because("The replicas have diverged: om{1} deleted the bucket, om{2} refused"+highlightAnswerOf3, i, x+1, y+1, wrong+1)
-	case first == om.ContainsSnapshot && second == om.OK:
-		return engine.Because("The replicas have diverged: om{1} deleted the bucket, om{2} refused"+highlightAnswerOf3, i, y+1, x+1, wrong+1)
+	if m.log.At(int8(i)).Op == om.DeleteBucket {
+		switch {
+		case first == om.OK && second == om.ContainsSnapshot:
+			return engine.Because("The replicas have diverged: om{1} deleted the bucket, om{2} refused"+highlightAnswerOf3, i, x+1, y+1, wrong+1)
+		case first == om.ContainsSnapshot && second == om.OK:
+			return engine.Because("The replicas have diverged: om{1} deleted the bucket, om{2} refused"+highlightAnswerOf3, i, y+1, x+1, wrong+1)
+		}
 	}
 	return engine.Because("The replicas have diverged: entry {0} returned {2:answer} on om{1}, {4:answer} on om{3}"+highlightAnswerOf5,
 		i, x+1, int(first), y+1, int(second), wrong+1)
@@ -149,14 +150,14 @@ func wrongAnswerReason(i, k int, expected, a om.Answer) engine.Reason {
 	case expected == om.ContainsSnapshot && a == om.OK:
 		return engine.Because("om{1} deleted a bucket that has a snapshot"+highlightAnswer, i, k+1)
 	}
-	return engine.Because("om{1} returned {2:answer} for entry {0}, where the log implies {3:answer}"+highlightAnswer, i, k+1, int(a), int(expected))
+	const text = "om{1} returned {2:answer} for entry {0}, where the log implies {3:answer}" + highlightAnswer
+	return engine.Because(text, i, k+1, int(a), int(expected))
 }
 
 // missingBucketReason returns the reason for the OMs a and b, counted from 0, having different
 // buckets in RocksDB. It names first the one that has more.
 func missingBucketReason(s *state, a, b int) engine.Reason {
-	x := s.oms[a].Bucket.DB
-	y := s.oms[b].Bucket.DB
+	x, y := s.oms[a].Bucket.DB, s.oms[b].Bucket.DB
 	if y[om.BucketB]+y[om.BucketC] > x[om.BucketB]+x[om.BucketC] {
 		a, b = b, a
 	}

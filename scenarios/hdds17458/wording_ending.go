@@ -18,25 +18,67 @@ func newEnding(setup engine.Setup) engine.Ending {
 		kit.Only(setup.Is("leader-change", "on"), " A new leader that has not finished DeleteBucket still shows the bucket, but only until it has."))
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
-			{Name: "no-termination", Label: "OM terminates", Risk: "an OM can terminate",
-				Cause: n.terminationCause, Broken: n.terminationText, Threat: n.terminationWarningText, Held: n.terminationTimingText,
+			{
+				Name:   "no-termination",
+				Label:  "OM terminates",
+				Risk:   "an OM can terminate",
+				Cause:  n.terminationCause,
+				Broken: n.terminationText,
+				Threat: n.terminationWarningText,
+				Held:   n.terminationTimingText,
 				Effect: kit.Text("The flush cannot find the bucket, and the OM's process ends."),
-				Patch:  n.terminationPatch},
-			{Name: "no-false-delete", Label: "snapshot orphaned", Risk: "a snapshot can lose its bucket",
-				Broken: kit.Text("an OM deletes a bucket that has a snapshot"), Threat: kit.Text("an OM will delete a bucket that has a snapshot")},
-			{Name: "agreement", IsAnswer: true, Label: "OMs diverge", Risk: "the OMs can diverge", Cause: n.divergenceCause, Broken: n.divergenceText,
-				Threat: kit.Text("two OMs will respond differently to one entry"), Held: n.refusalTimingText, Effect: n.divergenceEffect, Patch: patch},
-			{Name: "state-agreement", Label: "data differs", Risk: "the OMs can diverge", Cause: n.divergenceCause,
+				Patch:  n.terminationPatch,
+			},
+			{
+				Name:   "no-false-delete",
+				Label:  "snapshot orphaned",
+				Risk:   "a snapshot can lose its bucket",
+				Broken: kit.Text("an OM deletes a bucket that has a snapshot"),
+				Threat: kit.Text("an OM will delete a bucket that has a snapshot"),
+			},
+			{
+				Name:     "agreement",
+				IsAnswer: true,
+				Label:    "OMs diverge",
+				Risk:     "the OMs can diverge",
+				Cause:    n.divergenceCause,
+				Broken:   n.divergenceText,
+				Threat:   kit.Text("two OMs will respond differently to one entry"),
+				Held:     n.refusalTimingText,
+				Effect:   n.divergenceEffect,
+				Patch:    patch,
+			},
+			{
+				Name:   "state-agreement",
+				Label:  "data differs",
+				Risk:   "the OMs can diverge",
+				Cause:  n.divergenceCause,
 				Broken: kit.TextIf(n.noOMTerminated, "the OMs have flushed the same entries, but different data"),
-				Threat: kit.TextIf(n.noOMTerminated, "the OMs will flush different data"), Held: n.refusalTimingText, Effect: n.divergenceEffect, Patch: patch},
+				Threat: kit.TextIf(n.noOMTerminated, "the OMs will flush different data"),
+				Held:   n.refusalTimingText,
+				Effect: n.divergenceEffect,
+				Patch:  patch,
+			},
 			n.progressRuleEnding(),
-			{Name: "log-function", IsCause: true, Cause: n.divergenceCause, Broken: n.wrongRefusalText, Held: n.refusalTimingText, Patch: patch,
-				Effect: kit.TextIf(n.isCausedByRefusal, "That can cause a failure if another OM deletes the bucket.")},
+			{
+				Name:    "log-function",
+				IsCause: true,
+				Cause:   n.divergenceCause,
+				Broken:  n.wrongRefusalText,
+				Held:    n.refusalTimingText,
+				Patch:   patch,
+				Effect:  kit.TextIf(n.isCausedByRefusal, "That can cause a failure if another OM deletes the bucket."),
+			},
 		},
-		Synopsis:   n.summarize,
-		IsRestored: n.isRestored, Well: n.goodEndingText, Acts: n.describeChangeFromShipped, Instead: n.describeBlockedEvent, Limit: n.knownLimitPreset,
-		Halted: n.describeHalt, IsOtherProblem: n.waitsForLeadersFlush,
-		Healed: kit.TextIf(n.omsAgreeAgain, "The OMs answered differently, and have the same data again."),
+		Synopsis:       n.summarize,
+		IsRestored:     n.isRestored,
+		Well:           n.goodEndingText,
+		Acts:           n.describeChangeFromShipped,
+		Instead:        n.describeBlockedEvent,
+		Limit:          n.knownLimitPreset,
+		Halted:         n.describeHalt,
+		IsOtherProblem: n.waitsForLeadersFlush,
+		Healed:         kit.TextIf(n.omsAgreeAgain, "The OMs answered differently, and have the same data again."),
 	}
 }
 
@@ -107,7 +149,8 @@ func (n narrator) terminationPatch(at engine.Moment) string {
 func (n narrator) terminationTimingText(at engine.Moment) string {
 	k := n.terminatedOM(at)
 	o := &stateAt(at, at.Step).oms[k]
-	return kit.Only(n.deletedBucketBeforeFlush(at) && o.Process == om.Up && n.hasDeletedBucket(o), "when "+omArgs[k].Name+" had deleted the bucket, but not flushed CreateSnapshot")
+	isTooEarly := n.deletedBucketBeforeFlush(at) && o.Process == om.Up && n.hasDeletedBucket(o)
+	return kit.Only(isTooEarly, "when "+omArgs[k].Name+" had deleted the bucket, but not flushed CreateSnapshot")
 }
 
 // findDivergedOMs returns the names of an OM that refused a DeleteBucket and still has the bucket,
@@ -195,8 +238,7 @@ func (n narrator) refusalTimingText(at engine.Moment) string {
 	if !n.isCausedByRefusal(at) || at.Step == 0 {
 		return ""
 	}
-	before := &stateAt(at, at.Step-1).oms[k]
-	after := &stateAt(at, at.Step).oms[k]
+	before, after := &stateAt(at, at.Step-1).oms[k], &stateAt(at, at.Step).oms[k]
 	switch name := omArgs[k].Name; {
 	case after.Answers[entry] != om.ContainsSnapshot:
 		return ""
@@ -227,7 +269,8 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 	if n.setup.Is("install", "on") {
 		howLong = ", unless it installs a checkpoint."
 	}
-	return kit.Only(n.hasDeletedBucket(&s.oms[s.leader]), keeper+" keeps the bucket"+howLong+" Whenever it leads, clients see the deleted bucket again.")
+	isDeletedOnLeader := n.hasDeletedBucket(&s.oms[s.leader])
+	return kit.Only(isDeletedOnLeader, keeper+" keeps the bucket"+howLong+" Whenever it leads, clients see the deleted bucket again.")
 }
 
 // describeStall returns why a DeleteBucket is never answered at step at.Harm: a clause on what is
@@ -240,18 +283,26 @@ func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string)
 		if slices.ContainsFunc(s.oms[k+1:n.omCount], func(o om.OM) bool { return waitsForPausedFlush(&o) }) {
 			return "several OMs wait for ever for their paused flush threads", paused, "An OM applies no later entry until its flush thread resumes."
 		}
-		return omArgs[k].Name + " waits for ever for its paused flush thread", paused, omArgs[k].Name + " applies no later entry until its flush thread resumes."
+		later := omArgs[k].Name + " applies no later entry until its flush thread resumes."
+		return omArgs[k].Name + " waits for ever for its paused flush thread", paused, later
 	}
 	if !n.isPurgeWithheld(s) {
 		return "", "", ""
 	}
 	cause = "The purge enters the log only after the leader has flushed DeleteSnapshot. So it is stuck while a test hook pauses the flush thread of " + omArgs[s.leader].Name + "."
-	return "DeleteBucket never enters the log", kit.Only(s.oms[s.leader].Paused, cause), kit.Only(s.oms[s.leader].Paused, "No OM gets that DeleteBucket until a leader has flushed DeleteSnapshot.")
+	if !s.oms[s.leader].Paused {
+		return "DeleteBucket never enters the log", "", ""
+	}
+	return "DeleteBucket never enters the log", cause, "No OM gets that DeleteBucket until a leader has flushed DeleteSnapshot."
 }
 
 // progressRuleEnding returns the texts for the rule that every DeleteBucket returns.
 func (n narrator) progressRuleEnding() engine.RuleEnding {
-	return engine.RuleEnding{Name: "progress", Label: "no answer", Risk: "a DeleteBucket can get stuck", Threat: kit.Text("an OM will never answer DeleteBucket"),
+	return engine.RuleEnding{
+		Name:   "progress",
+		Label:  "no answer",
+		Risk:   "a DeleteBucket can get stuck",
+		Threat: kit.Text("an OM will never answer DeleteBucket"),
 		Broken: func(at engine.Moment) string { broken, _, _ := n.describeStall(at); return broken },
 		Cause:  func(at engine.Moment) string { _, cause, _ := n.describeStall(at); return cause },
 		Effect: func(at engine.Moment) string { _, _, effect := n.describeStall(at); return effect },
@@ -301,8 +352,11 @@ func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Tra
 	other := engine.StateAt[state](shipped, at.Step)
 	for k := range n.omCount {
 		for _, i := range n.deletes {
-			switch here := &s.oms[k]; {
-			case other.oms[k].Answers[i] != om.ContainsSnapshot:
+			here := &s.oms[k]
+			if other.oms[k].Answers[i] != om.ContainsSnapshot {
+				continue
+			}
+			switch {
 			case here.Waiting && int(here.Applied)+1 == i:
 				return omArgs[k].Name + " waits, where it would have refused"
 			case here.Answers[i] == om.OK:
@@ -317,9 +371,11 @@ func (n narrator) describeBlockedEvent(at engine.Moment) string {
 	event := at.Trace.Event(at.Step)
 	s := stateAt(at, at.Step)
 	for k := range n.omCount {
-		switch o := &s.oms[k]; {
-		case omArgs[k].Name != event.Component || event.Absent != "" || o.Process != om.Up:
-		case o.Waiting && event.Group != engine.GroupEnvironment:
+		o := &s.oms[k]
+		if omArgs[k].Name != event.Component || event.Absent != "" || o.Process != om.Up {
+			continue
+		}
+		if o.Waiting && event.Group != engine.GroupEnvironment {
 			return fmt.Sprintf("%s still waits inside entry %d: DeleteBucket", event.Component, o.Applied+1)
 		}
 	}

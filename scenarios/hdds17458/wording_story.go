@@ -72,8 +72,11 @@ func (n narrator) summarizeGoodEnd(at engine.Moment) (words engine.Synopsis) {
 		return words
 	}
 	name := at.Trace.Event(at.Acts).Component
-	switch x := kit.IndexOf(omArgs, name); {
-	case x < 0:
+	x := kit.IndexOf(omArgs, name)
+	if x < 0 {
+		return words
+	}
+	switch {
 	case stateAt(at, at.Acts).oms[x].Waiting:
 		words.Patch = "it made " + name + " wait for its flush before asking RocksDB. A waiting OM applies nothing else."
 	case !n.rules[x].Version.CountsMarkers:

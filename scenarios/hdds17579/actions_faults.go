@@ -10,13 +10,53 @@ func (m *model) faultActions() []action {
 	eachOM := engine.Each(omArgs)
 	eachBucket := eachOMWith(bucketArgs)
 	all := []action{
-		{Name: "stall", Key: "st", Sign: engine.Fault, Each: eachBucket, Absent: m.absentUnlessFaultIsOn("stall"), Unless: m.blocksLockBucket, Do: m.lockBucket},
-		{Name: "release", Key: "rl", Fair: true, Each: eachBucket, Absent: m.absentUnlessFaultIsOn("stall"), Unless: m.blocksUnlockBucket, Do: m.unlockBucket},
-		{Name: "pause", Key: "p", Sign: engine.Fault, Each: eachOM, Absent: m.absentUnlessFaultIsOn("pause"), Unless: m.blocksPauseFlush, Do: m.pauseFlush},
+		{
+			Name:   "stall",
+			Key:    "st",
+			Sign:   engine.Fault,
+			Each:   eachBucket,
+			Absent: m.absentUnlessFaultIsOn("stall"),
+			Unless: m.blocksLockBucket,
+			Do:     m.lockBucket,
+		},
+		{
+			Name:   "release",
+			Key:    "rl",
+			Fair:   true,
+			Each:   eachBucket,
+			Absent: m.absentUnlessFaultIsOn("stall"),
+			Unless: m.blocksUnlockBucket,
+			Do:     m.unlockBucket,
+		},
+		{
+			Name:   "pause",
+			Key:    "p",
+			Sign:   engine.Fault,
+			Each:   eachOM,
+			Absent: m.absentUnlessFaultIsOn("pause"),
+			Unless: m.blocksPauseFlush,
+			Do:     m.pauseFlush,
+		},
 		{Name: "unpause", Key: "u", Each: eachOM, Absent: m.absentUnlessFaultIsOn("pause"), Unless: m.blocksResumeFlush, Do: m.resumeFlush},
-		{Name: "cut", Key: "ct", Sign: engine.Fault, Each: eachOM, Absent: m.absentUnlessFaultIsOn("cut"), Unless: m.blocksPartition, Do: m.partition},
+		{
+			Name:   "cut",
+			Key:    "ct",
+			Sign:   engine.Fault,
+			Each:   eachOM,
+			Absent: m.absentUnlessFaultIsOn("cut"),
+			Unless: m.blocksPartition,
+			Do:     m.partition,
+		},
 		{Name: "heal", Key: "hl", Each: eachOM, Absent: m.absentUnlessFaultIsOn("cut"), Unless: m.blocksReconnect, Do: m.reconnect},
-		{Name: "crash", Key: "cx", Sign: engine.Fault, Each: eachOM, Absent: m.absentUnlessFaultIsOn("crash"), Unless: m.blocksCrash, Do: m.crash},
+		{
+			Name:   "crash",
+			Key:    "cx",
+			Sign:   engine.Fault,
+			Each:   eachOM,
+			Absent: m.absentUnlessFaultIsOn("crash"),
+			Unless: m.blocksCrash,
+			Do:     m.crash,
+		},
 		{Name: "restart", Key: "rs", Each: eachOM, Absent: m.absentUnlessFaultIsOn("crash"), Unless: m.blocksRestart, Do: m.restart},
 	}
 	for i := range all {

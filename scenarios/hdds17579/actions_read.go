@@ -117,7 +117,8 @@ func (m *model) takeReadIndex(s *state, at engine.At, rec *engine.Recorder) {
 	l := r.indexFrom
 	n := &s.ring[l]
 	if m.members.Len() > 1 && !s.oms[l].StartupDone(&m.versions[l], n) {
-		r.phase, r.readIndex = awaitsStartup, n.StartIndex()
+		r.phase = awaitsStartup
+		r.readIndex = n.StartIndex()
 		return
 	}
 	r.readIndex = n.Commit

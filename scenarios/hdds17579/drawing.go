@@ -73,7 +73,8 @@ func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 		item.Cells = append(item.Cells, "client/layout")
 	}
 	if s.client.builtForOldLayout {
-		item.Text, place.Hint = "old bucket layout", item.Text
+		place.Hint = item.Text
+		item.Text = "old bucket layout"
 	}
 	place.Items = []scene.Item{item}
 	return place
@@ -202,9 +203,10 @@ func (m *model) sceneCaption(s *state) string {
 	}
 	o, n := s.omAndLog(l)
 	if m.leaderStatus(s, l) == om.LeaderNotReady {
-		lacks := "reached the startup entry of its term"
+		var lacks string
 		switch {
 		case o.Handed < n.StartIndex() && !o.Calling:
+			lacks = "reached the startup entry of its term"
 		case !o.CaughtUp(n):
 			lacks = "applied the writes of earlier terms"
 		case o.Flushed < lastEarlierWrite(n):
@@ -228,8 +230,7 @@ func (m *model) mayLag(s *state, r *read) bool {
 // compareApplied compares the writes that the OMs have applied. An OM that only votes applies none, and
 // does not count.
 func (m *model) compareApplied(s *state) engine.Reason {
-	ahead := om1
-	behind := om1
+	ahead, behind := om1, om1
 	for x := range int8(oms) {
 		if !m.applying.Has(x) {
 			continue

@@ -23,7 +23,9 @@ func (m *model) panels() []engine.PanelView[state] {
 			all = append(all, engine.PanelView[state]{
 				Build: func(s *state, _ engine.Tallies) engine.Panel { return build(s, x) },
 				Reads: func(part, s *state) {
-					part.ring, part.oms[x], part.client.acked = s.ring, s.oms[x], s.client.acked
+					part.ring = s.ring
+					part.oms[x] = s.oms[x]
+					part.client.acked = s.client.acked
 					part.partitioned = s.partitioned
 					part.leaderUnknown = s.leaderUnknown
 					part.service = s.service
@@ -82,8 +84,12 @@ func (m *model) stateStrip(s *state, x int8) engine.Table {
 	}
 	for i := int8(1); i <= m.logSlots(); i++ {
 		c := engine.Cell{Key: strconv.Itoa(int(i)), Label: m.slotName(s, i), Value: "-"}
-		switch conf := n.At(i).Conf(); {
-		case i > n.Last:
+		conf := n.At(i).Conf()
+		if i > n.Last {
+			t.Cells = append(t.Cells, c)
+			continue
+		}
+		switch {
 		case i > o.Handed:
 			c.Says = "in the log"
 		case conf:
@@ -185,7 +191,8 @@ func (m *model) readyCells(s *state, x int8) []engine.Cell {
 	start := "-"
 	ratis := "-"
 	if n.Role == raft.Leader {
-		start, ratis = strconv.Itoa(int(n.StartIndex())), kit.YesNo(o.StartupDone(&m.versions[x], n))
+		start = strconv.Itoa(int(n.StartIndex()))
+		ratis = kit.YesNo(o.StartupDone(&m.versions[x], n))
 	}
 	return []engine.Cell{
 		{Key: "status", Label: "leader status", Value: m.leaderStatus(s, x).String(), Says: statusWords[m.leaderStatus(s, x)], Pinned: true},
@@ -210,7 +217,8 @@ func (m *model) readPreviewCells(s *state, x int8) []engine.Cell {
 			c.Value = "-"
 			c.Says = ""
 		case way == om.Local:
-			c.Value, c.Says = m.localAnswerValue(s, x), m.localAnswerWords(s, x)
+			c.Value = m.localAnswerValue(s, x)
+			c.Says = m.localAnswerWords(s, x)
 		case way == om.Ratis:
 			c.Value = "through Ratis"
 		}
@@ -227,7 +235,12 @@ func (m *model) appliedCells(s *state, x int8) []engine.Cell {
 	cells := []engine.Cell{
 		indexCell("ratis-applied", "applied index in Ratis", o.Handed),
 		indexCell("executed", "last applied write", o.Executed),
-		{Key: "applied", Label: "last applied index", Value: fmt.Sprintf("%d:%d", n.At(o.Applied).Term, o.Applied), Says: fmt.Sprintf("%d, term %d", o.Applied, n.At(o.Applied).Term)},
+		{
+			Key:   "applied",
+			Label: "last applied index",
+			Value: fmt.Sprintf("%d:%d", n.At(o.Applied).Term, o.Applied),
+			Says:  fmt.Sprintf("%d, term %d", o.Applied, n.At(o.Applied).Term),
+		},
 		indexCell("flushed", "last flushed write", o.Flushed),
 		indexCell("read-notified", "highest ReadIndex that passes", o.Level(n, m.versions[x].NotifiesInOrder)),
 		indexCell("commit", "commit index", n.Commit),
@@ -285,9 +298,11 @@ func (m *model) processCells(s *state, x int8) []engine.Cell {
 	service := "-"
 	serves := "none"
 	if r := &s.service; r.om == newOptionalOM(x) {
-		service, serves = fmt.Sprintf("runs on a state through %d", r.sawThrough), "running, sees "+viewWords(r.sawThrough)
+		service = fmt.Sprintf("runs on a state through %d", r.sawThrough)
+		serves = "running, sees " + viewWords(r.sawThrough)
 		if r.done {
-			service, serves = fmt.Sprintf("ran on a state through %d", r.sawThrough), "done, saw "+viewWords(r.sawThrough)
+			service = fmt.Sprintf("ran on a state through %d", r.sawThrough)
+			serves = "done, saw " + viewWords(r.sawThrough)
 		}
 	}
 	cells := []engine.Cell{

@@ -16,7 +16,11 @@ func (m *model) clientPanel(s *state, _ engine.Tallies) engine.Panel {
 		{Key: "acked", Label: "list of acknowledged writes", Value: kit.List(joinWrites(m.acknowledgedWrites(s), " ")), List: true},
 	}
 	if m.writesNeedBucket {
-		cells = append(cells, engine.Cell{Key: "layout", Label: "a key was built for the old layout", Value: kit.YesNo(s.client.builtForOldLayout)})
+		cells = append(cells, engine.Cell{
+			Key:   "layout",
+			Label: "a key was built for the old layout",
+			Value: kit.YesNo(s.client.builtForOldLayout),
+		})
 	}
 	return engine.Panel{
 		Key: "client", Kind: "client", Title: "client",
@@ -68,7 +72,12 @@ func (m *model) writeCells(s *state) []engine.Cell {
 	var cells []engine.Cell
 	for w := int8(1); w <= m.maxWrites(); w++ {
 		result := m.writeResult(s, w)
-		cells = append(cells, engine.Cell{Key: strconv.Itoa(int(w)), Label: "write " + writeName(w), Value: result, Says: writeResultWords[result]})
+		cells = append(cells, engine.Cell{
+			Key:   strconv.Itoa(int(w)),
+			Label: "write " + writeName(w),
+			Value: result,
+			Says:  writeResultWords[result],
+		})
 	}
 	return cells
 }
@@ -122,8 +131,13 @@ const blocked = "BLOCKED"
 
 // answerWords has the words for each value of an answer.
 var answerWords = map[string]string{
-	"-": "nothing yet", "FOUND": "found", "KEY_NOT_FOUND": "key not found", blocked: "none, its bucket was locked",
-	exceptionNames[notLeader]: "not the leader", exceptionNames[notReady]: "not ready, retry", exceptionNames[readFailed]: "the read failed, retry",
+	"-":                        "nothing yet",
+	"FOUND":                    "found",
+	"KEY_NOT_FOUND":            "key not found",
+	blocked:                    "none, its bucket was locked",
+	exceptionNames[notLeader]:  "not the leader",
+	exceptionNames[notReady]:   "not ready, retry",
+	exceptionNames[readFailed]: "the read failed, retry",
 }
 
 // answerCells shows what the last read has returned for each key, and for a listing.
@@ -147,7 +161,13 @@ func (m *model) answerCells(s *state) []engine.Cell {
 	var cells []engine.Cell
 	listed := 0
 	for w := int8(1); w <= m.maxWrites(); w++ {
-		c := engine.Cell{Key: "w" + strconv.Itoa(int(w)), Label: fmt.Sprintf("answer about key w%d", w), Value: value(w), Says: answerWords[value(w)], Pinned: true}
+		c := engine.Cell{
+			Key:    "w" + strconv.Itoa(int(w)),
+			Label:  fmt.Sprintf("answer about key w%d", w),
+			Value:  value(w),
+			Says:   answerWords[value(w)],
+			Pinned: true,
+		}
 		if c.Value == "FOUND" {
 			listed++
 		}

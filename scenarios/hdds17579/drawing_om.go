@@ -34,7 +34,8 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 		node.Condition = scene.Partitioned
 	}
 	if !m.applying.Has(x) {
-		node.Size, node.Places = scene.Narrow, []scene.Place{d.drawVoterLog()}
+		node.Size = scene.Narrow
+		node.Places = []scene.Place{d.drawVoterLog()}
 		if !d.om.down {
 			node.Role = fmt.Sprintf("only votes · term %d", d.log.Term)
 		}
@@ -100,7 +101,9 @@ func (d omDrawing) drawLabelledLog() scene.Place {
 	log := d.s.ring.DrawLog(omNames, d.x, d.logSlots())
 	hasRoom := d.logSlots() <= roomForWords
 	for i := int8(1); i <= min(d.log.Last, d.logSlots()); i++ {
-		switch item, w := &log.Items[i-1], d.writeAt(d.log, i); {
+		item := &log.Items[i-1]
+		w := d.writeAt(d.log, i)
+		switch {
 		case w > 0:
 			item.Sub = writeName(w)
 		case hasRoom:
@@ -148,8 +151,10 @@ func (d omDrawing) drawRaftLog() scene.Place {
 		if !isWrite && i <= d.log.Last {
 			item.Cells = append(item.Cells, d.key+"/applied")
 		}
+		if i > d.log.Last {
+			continue
+		}
 		switch {
-		case i > d.log.Last:
 		case i > o.Handed:
 			item.Flag = scene.Cause.If(d.isMissed(i))
 		case i <= o.Flushed || !isWrite && i <= o.Applied:
@@ -161,7 +166,12 @@ func (d omDrawing) drawRaftLog() scene.Place {
 		}
 	}
 	mark := func(label, term string, through int8, cells ...string) scene.Mark {
-		return scene.Mark{Label: fmt.Sprintf("%s %d", label, through), Term: term, Through: int(min(through, d.logSlots())), Cells: d.places.Cells(cells...)}
+		return scene.Mark{
+			Label:   fmt.Sprintf("%s %d", label, through),
+			Term:    term,
+			Through: int(min(through, d.logSlots())),
+			Cells:   d.places.Cells(cells...),
+		}
 	}
 	log.Marks = []scene.Mark{
 		d.log.DrawCommit(d.key, o.down, raft.Plain),
@@ -195,20 +205,22 @@ func (d omDrawing) drawWritesHeld() scene.Place {
 	for w := int8(1); w <= d.maxWrites(); w++ {
 		name := writeName(w)
 		item := scene.Item{Text: "no", Look: scene.Absent, Cells: d.places.Cells("key/"+name, "key-cache/"+name)}
-		switch i := d.indexOfWrite(d.log, w); {
-		case i <= 0 || i > d.om.Executed && i > d.om.Flushed:
-		case i <= d.om.Flushed:
-			item.Text = "on disk"
-			item.Look = scene.Disk
-		default:
-			item.Text = "in the cache"
-			item.Look = scene.Memory
+		if i := d.indexOfWrite(d.log, w); i > 0 {
+			switch {
+			case i <= d.om.Flushed:
+				item.Text = "on disk"
+				item.Look = scene.Disk
+			case i <= d.om.Executed:
+				item.Text = "in the cache"
+				item.Look = scene.Memory
+			}
 		}
 		if item.Look != scene.Absent {
 			item.ID = d.key + "/has/" + name
 			item.From = d.key + "/" + name
 		}
-		place.Items, place.Heads = append(place.Items, item), append(place.Heads, name)
+		place.Items = append(place.Items, item)
+		place.Heads = append(place.Heads, name)
 	}
 	reads := d.drawKeys("key", 0, d.om.Executed, scene.Memory)
 	place.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(reads), Position: int(d.om.Executed), Volatile: true}
@@ -223,7 +235,9 @@ func (d omDrawing) drawQueues() []scene.Place {
 	flushing := d.drawQueue("Flushing", "Flush", "buffer/ready", o.Flushed, o.Swapped)
 	apply.Cells = append(apply.Cells, d.places.Cells("stalled")...)
 	buffer.Cells = append(buffer.Cells, d.places.Cells("buffer/paused")...)
-	apply.Flows, buffer.Flows, apply.Main = true, true, !d.isReadyTooEarly()
+	apply.Flows = true
+	buffer.Flows = true
+	apply.Main = !d.isReadyTooEarly()
 
 	isBlocked := len(apply.Items) > 0 && d.isApplyBlocked(d.s, d.x)
 	for k := range apply.Items {
@@ -233,7 +247,8 @@ func (d omDrawing) drawQueues() []scene.Place {
 		}
 	}
 	if isBlocked { // the column of the lock is folded away, so the write that it holds up shows it
-		apply.Items[0].Sub, apply.Hint = "lock", apply.Items[0].Text+" stuck"
+		apply.Items[0].Sub = "lock"
+		apply.Hint = apply.Items[0].Text + " stuck"
 	}
 	if o.flushPaused {
 		buffer.Hint = "paused"
@@ -298,7 +313,10 @@ func (d omDrawing) drawKeys(cell string, after, through int8, look scene.Look) [
 		key := d.key + "/" + cell + "/" + writeName(w)
 		item := scene.Item{Text: writeName(w), Sub: missing, Look: scene.Absent, Cells: []string{key}}
 		if i := d.indexOfWrite(d.log, w); i > after && i <= through {
-			item.ID, item.From, item.Sub, item.Look = key, d.key+"/"+writeName(w), "present", look
+			item.ID = key
+			item.From = d.key + "/" + writeName(w)
+			item.Sub = "present"
+			item.Look = look
 		}
 		items = append(items, item)
 	}
@@ -310,7 +328,9 @@ func (d omDrawing) drawStatus() scene.Place {
 	status := scene.ValuePlace("Leader status", scene.Item{
 		Text: d.leaderStatus(d.s, d.x).String(), Flag: d.statusFlag(), Cells: d.places.Cells("status"),
 	})
-	status.Term, status.Essential, status.Compare = "Leader status", d.mayTakeOver(), scene.CompareNever
+	status.Term = "Leader status"
+	status.Essential = d.mayTakeOver()
+	status.Compare = scene.CompareNever
 	if d.leaderStatus(d.s, d.x) == om.LeaderNotReady {
 		status.Items[0].Look = scene.Held
 	}
@@ -341,7 +361,8 @@ func (d omDrawing) drawValues() []scene.Place {
 	}
 	lock := scene.ValuePlace("Bucket lock", scene.Item{Text: "none", Cells: d.places.Cells("stalled")})
 	if o.lockedBuckets != 0 {
-		lock.Items[0].Text, lock.Items[0].Look = lockedBucketList(o.lockedBuckets), scene.Held
+		lock.Items[0].Text = lockedBucketList(o.lockedBuckets)
+		lock.Items[0].Look = scene.Held
 	}
 	if queued := d.drawQueues()[0].Items; len(queued) > 0 && queued[0].Look == scene.Held {
 		lock.Hint = "blocks " + queued[0].Text
@@ -357,7 +378,8 @@ func (d omDrawing) drawService() scene.Place {
 		if r.done {
 			verb = "done, saw "
 		}
-		item.Text, item.Flag = verb+viewWords(r.sawThrough), scene.Harm.If(d.context.IsBroken("service-gate", "service-run"))
+		item.Text = verb + viewWords(r.sawThrough)
+		item.Flag = scene.Harm.If(d.context.IsBroken("service-gate", "service-run"))
 	}
 	place := scene.ValuePlace("Background service", item)
 	place.Essential = d.mayTakeOver()

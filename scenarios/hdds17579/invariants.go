@@ -27,7 +27,8 @@ func (m *model) properties() []engine.Property[state] {
 	}
 	flushed := engine.Always("ready-means-flushed", "A ready leader has flushed all writes of earlier terms", m.readyMeansFlushed)
 	flushed.Unpromised = !m.isAnyOMPatched()
-	all = append(all, engine.Always("ready-means-applied", "A ready leader has applied all writes of earlier terms", m.readyMeansApplied), flushed)
+	applied := engine.Always("ready-means-applied", "A ready leader has applied all writes of earlier terms", m.readyMeansApplied)
+	all = append(all, applied, flushed)
 	if m.service != noService {
 		all = append(all,
 			engine.Always("service-gate", "A background service starts with all writes of earlier terms", serviceStartsCaughtUp),
@@ -192,7 +193,9 @@ func serviceUsesFreshState(s *state) engine.Reason {
 }
 
 func (s *state) noteServiceRequest(x int8) {
-	if r, n := &s.service, &s.ring[x]; r.term < n.Term && r.sawThrough < lastEarlierWrite(n) {
+	r := &s.service
+	n := &s.ring[x]
+	if r.term < n.Term && r.sawThrough < lastEarlierWrite(n) {
 		r.submittedStale = true
 	}
 }

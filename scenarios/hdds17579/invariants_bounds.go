@@ -48,8 +48,16 @@ func (m *model) whyHalted(at engine.State) string {
 		return "no OM leads the current term"
 	case !s.ring[l].Quorum(s.reachableFrom(l)):
 		return "the leader " + omNames[l] + " has no majority for a new entry"
-	case s.oms[l].flushPaused && m.leaderStatus(&s, l) == om.LeaderNotReady && s.oms[l].CaughtUp(&s.ring[l]) && s.oms[l].Flushed < lastEarlierWrite(&s.ring[l]):
+	case s.oms[l].flushPaused && m.waitsOnlyForFlush(&s, l):
 		return "the leader " + omNames[l] + " is not ready, and its flushing is paused"
 	}
 	return ""
+}
+
+// waitsOnlyForFlush reports whether the leader l is not ready, and has applied the writes of earlier terms but not flushed them.
+func (m *model) waitsOnlyForFlush(s *state, l int8) bool {
+	if m.leaderStatus(s, l) != om.LeaderNotReady {
+		return false
+	}
+	return s.oms[l].CaughtUp(&s.ring[l]) && s.oms[l].Flushed < lastEarlierWrite(&s.ring[l])
 }

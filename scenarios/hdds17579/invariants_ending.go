@@ -115,5 +115,11 @@ func (n narrator) knownLimit(at engine.Moment) string {
 	case n.findPatchGap(at) == underLease && s.client.read.mode == om.NoHint:
 		return "limit-no-hint"
 	}
-	return map[patchGap]string{onFollower: "limit-follower", underLease: "limit-lease", throughRatis: "limit", wasReady: "limit-terms"}[n.findPatchGap(at)]
+	limits := map[patchGap]string{
+		onFollower:   "limit-follower",
+		underLease:   "limit-lease",
+		throughRatis: "limit",
+		wasReady:     "limit-terms",
+	}
+	return limits[n.findPatchGap(at)]
 }

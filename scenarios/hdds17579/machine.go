@@ -12,9 +12,16 @@ func buildMachine(u engine.Setup) engine.Machine {
 		Panels:     m.panels(),
 		Filter:     engine.Filter[state]{Facts: m.filterFacts, Needs: factsNeededByEvent},
 		Parameters: m.searchParameters(),
-		Names:      engine.Names{"om": omNames, "mode": modeNames, "way": wayNames, "status": statusWords, "bucket": bucketNames, "answers": answerCellKeys},
-		Scene:      m.drawScene,
-		Timeline:   m.timeline(),
+		Names: engine.Names{
+			"om":      omNames,
+			"mode":    modeNames,
+			"way":     wayNames,
+			"status":  statusWords,
+			"bucket":  bucketNames,
+			"answers": answerCellKeys,
+		},
+		Scene:    m.drawScene,
+		Timeline: m.timeline(),
 	}
 	if m.members.Len() > 1 {
 		model.Differs = m.compareApplied

@@ -63,9 +63,11 @@ func (r *reference) detailCells(c map[string]string, name string, o *refOM) {
 	if r.buffered(o.number) {
 		c[name+"permits"] = fmt.Sprint(r.permits(o.number))
 	}
-	c[name+"buffer/current"], c[name+"buffer/ready"] = joined(o.current), joined(o.readyBatch)
+	c[name+"buffer/current"] = joined(o.current)
+	c[name+"buffer/ready"] = joined(o.readyBatch)
 	yes := map[bool]string{true: "yes", false: "no"}
-	c[name+"buffer/paused"], c[name+"calling"] = yes[o.paused], yes[o.calling]
+	c[name+"buffer/paused"] = yes[o.paused]
+	c[name+"calling"] = yes[o.calling]
 	for k := 1; k <= r.keys(); k++ {
 		cache := "-"
 		row := "absent"
@@ -79,7 +81,8 @@ func (r *reference) detailCells(c map[string]string, name string, o *refOM) {
 				row = "present"
 			}
 		}
-		c[fmt.Sprintf("%skey-cache/w%d", name, k)], c[fmt.Sprintf("%skey/w%d", name, k)] = cache, row
+		c[fmt.Sprintf("%skey-cache/w%d", name, k)] = cache
+		c[fmt.Sprintf("%skey/w%d", name, k)] = row
 	}
 	c[name+"service"] = "-"
 	if r.run.at == o.number {
@@ -117,8 +120,10 @@ func (r *reference) clientCells(c map[string]string) {
 		for _, n := range r.ring() {
 			o := r.oms[n]
 			for _, e := range o.log {
+				if e.key != k {
+					continue
+				}
 				switch {
-				case e.key != k:
 				case r.acked[k]:
 					answer = "OK"
 				case o.leads && o.term == e.term:

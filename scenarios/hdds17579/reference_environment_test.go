@@ -120,7 +120,8 @@ func (r *reference) Fails() map[string]bool {
 	f["becomes-ready"] = top != nil && r.calm() && r.status(top.number) != "LEADER_AND_READY"
 	f["read-answered"] = top != nil && r.calm() && (r.inFlight() || r.read.step == "rejected")
 	f["write-admission"] = r.hasty
-	f["service-gate"], f["service-run"] = r.run.early, r.run.stale
+	f["service-gate"] = r.run.early
+	f["service-run"] = r.run.stale
 	if r.read.leader {
 		f["fresh-"+r.read.mode] = r.stale()
 	} else {

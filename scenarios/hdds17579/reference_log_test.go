@@ -63,8 +63,7 @@ func agree(a, b *refOM) int {
 }
 
 func (r *reference) replicate(l, f int, do bool) bool {
-	a := r.oms[l]
-	b := r.oms[f]
+	a, b := r.oms[l], r.oms[f]
 	if a == nil || b == nil || l == 3 || !a.leads || a.down || b.down || !r.linked(l, f) || b.term > a.term {
 		return false
 	}
@@ -202,7 +201,10 @@ func (r *reference) stepDown(x int, do bool) bool {
 }
 
 func (o *refOM) lead(term int) {
-	o.term, o.leads, o.ready, o.takes = term, true, false, o.number
+	o.term = term
+	o.leads = true
+	o.ready = false
+	o.takes = o.number
 	o.log = append(o.log, refEntry{term, 0})
 	o.startup = o.last()
 }

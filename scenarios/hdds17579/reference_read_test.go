@@ -79,7 +79,9 @@ func (r *reference) arrive(x int, mode string, do bool) bool {
 
 func (r *reference) answer() {
 	o := r.oms[r.read.at]
-	r.read.step, r.read.found, r.read.through = "answered", o.visible(), most(o.executed())
+	r.read.step = "answered"
+	r.read.found = o.visible()
+	r.read.through = most(o.executed())
 	r.read.locked = maps.Clone(o.held)
 }
 
@@ -220,8 +222,7 @@ func (r *reference) event(code string, do bool) bool {
 		action = code[:i]
 	}
 	first, second, _ := strings.Cut(code[len(action):], "-")
-	x := int(first[0] - '0')
-	y := 0
+	x, y := int(first[0]-'0'), 0
 	if second != "" {
 		y = int(second[0] - '0')
 	}

@@ -40,9 +40,11 @@ func compareOM(view engine.View, node scene.Node) error {
 		want[0] = "commit index lost"
 	}
 	if queue := value("execution-queue"); queue == "empty" {
-		got, want = append(got, marks[2].Label), append(want, "OM applied "+value("ratis-applied"))
+		got = append(got, marks[2].Label)
+		want = append(want, "OM applied "+value("ratis-applied"))
 	} else {
-		got, want = append(got, fmt.Sprint(marks[2].Through+1)), append(want, strings.Fields(queue)[0])
+		got = append(got, fmt.Sprint(marks[2].Through+1))
+		want = append(want, strings.Fields(queue)[0])
 	}
 	for title, cell := range map[string]string{"Apply queue": "execution-queue", "Double buffer": "buffer/current", "Flushing": "buffer/ready"} {
 		for _, item := range node.Place(title).Items {
@@ -94,7 +96,9 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		{"stuck", 14, []string{"om2 Leader status: LEADER_AND_NOT_READY"}, []string{"om2 Raft log: last applied index 2, term 1", "om2 Last applied index: 2, term 1"}},
 	} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
-		if harm, cause := enginetest.Flagged(drawing, scene.Harm), enginetest.Flagged(drawing, scene.Cause); !slices.Equal(harm, test.harm) || !slices.Equal(cause, test.cause) {
+		harm := enginetest.Flagged(drawing, scene.Harm)
+		cause := enginetest.Flagged(drawing, scene.Cause)
+		if !slices.Equal(harm, test.harm) || !slices.Equal(cause, test.cause) {
 			t.Errorf("%s at %d: harm %q and cause %q, want %q and %q", test.preset, test.step, harm, cause, test.harm, test.cause)
 		}
 	}

@@ -22,7 +22,8 @@ func newModel(u engine.Setup) *model {
 	m.firstTermWrites = m.prefill + parseNumber(u.Get("before"))
 	switch {
 	case u.Is("oms", "1"):
-		m.members, m.applying = raft.Only(om1), raft.Only(om1)
+		m.members = raft.Only(om1)
+		m.applying = raft.Only(om1)
 	case u.Is("third", "full"):
 		m.applying = m.members
 		m.flushingAtOnce = m.flushingAtOnce.With(om3)
@@ -106,7 +107,8 @@ func (m *model) initialState() state {
 	s.ring[om1].Ring = m.members
 	s.ring.Lead(om1, 1)
 	leader := &s.ring[om1]
-	leader.Ring, leader.Entries[0].Ring = m.members, m.members
+	leader.Ring = m.members
+	leader.Entries[0].Ring = m.members
 	for n := range m.prefill {
 		s.ring.Write(om1)
 		s.client.acked.add(firstWriteIndex + n)
@@ -119,7 +121,8 @@ func (m *model) initialState() state {
 			s.ring[x].Role = raft.Follower
 		}
 		if !m.applying.Has(int8(x)) {
-			s.ring[x].Commit, s.oms[x] = 0, ozoneManager{}
+			s.ring[x].Commit = 0
+			s.oms[x] = ozoneManager{}
 		}
 	}
 	if last := leader.Last; m.prefill > 0 {

@@ -50,11 +50,17 @@ func switches() []engine.Switch {
 		}
 		all = append(all,
 			engine.Switch{Key: arg.Name, Component: arg.Name, Title: "version", Version: true, Choices: versions(), Absent: there},
-			engine.Switch{Key: arg.Name + "-index", Component: arg.Name, Title: "how the last applied index moves", Absent: there, Choices: []engine.Option{
-				{Key: "head", Title: "as today", Note: "HDDS-10798. A flush moves it onto a following startup entry, once everything before that is flushed"},
-				{Key: "h10546", Title: "as first fixed", Note: "HDDS-10546. Only the next flush moves it onto the startup entry"},
-				{Key: "none", Title: "only writes", Note: "a flush never moves it onto a startup entry"},
-			}},
+			engine.Switch{
+				Key:       arg.Name + "-index",
+				Component: arg.Name,
+				Title:     "how the last applied index moves",
+				Absent:    there,
+				Choices: []engine.Option{
+					{Key: "head", Title: "as today", Note: "HDDS-10798. A flush moves it onto a following startup entry, once everything before that is flushed"},
+					{Key: "h10546", Title: "as first fixed", Note: "HDDS-10546. Only the next flush moves it onto the startup entry"},
+					{Key: "none", Title: "only writes", Note: "a flush never moves it onto a startup entry"},
+				},
+			},
 			engine.Switch{Key: arg.Name + "-queue", Component: arg.Name, Title: "how reads wait", Absent: there, Choices: []engine.Option{
 				{Key: "level", Title: "for an index", Note: "Ratis 3.2.2 and later. A read goes on when the OM has passed its entry"},
 				{Key: "edge", Title: "for a signal", Note: "Ratis 3.0 to 3.2.1. A read looks once, and then waits for the next signal"},

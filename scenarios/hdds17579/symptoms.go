@@ -20,7 +20,12 @@ func symptoms() symptom.Guide {
 	return symptom.Guide{Diagnose: diagnose, Lines: []symptom.Line{
 		{Name: becameLeader, Loggers: "RaftServer.Division", Level: "INFO", Forms: []string{change + "becomeLeader{}"}},
 		{Name: heardLeader, Loggers: "RaftServer.Division", Level: "INFO", Forms: []string{change + "{}"}},
-		{Name: firstEntry, Loggers: "OzoneManagerStateMachine", Level: "INFO", Forms: []string{"notifyConfigurationChanged from Ratis: term={term<}, index=0, {}"}},
+		{
+			Name:    firstEntry,
+			Loggers: "OzoneManagerStateMachine",
+			Level:   "INFO",
+			Forms:   []string{"notifyConfigurationChanged from Ratis: term={term<}, index=0, {}"},
+		},
 	}}
 }
 

@@ -15,8 +15,16 @@ import (
 func (m *model) timeline() engine.Timeline[state] {
 	return engine.Timeline[state]{
 		Names: map[string]string{
-			"elect": "Elected", "step-down": "Steps down", "service-start": "Starts service", "service-submit": "Service submits",
-			"pause": "Pauses flush", "unpause": "Resumes flush", "cut": "Partitioned", "heal": "Reconnects", "crash": "Crashes", "restart": "Restarts",
+			"elect":          "Elected",
+			"step-down":      "Steps down",
+			"service-start":  "Starts service",
+			"service-submit": "Service submits",
+			"pause":          "Pauses flush",
+			"unpause":        "Resumes flush",
+			"cut":            "Partitioned",
+			"heal":           "Reconnects",
+			"crash":          "Crashes",
+			"restart":        "Restarts",
 		},
 		KeyEvent: m.keyEvent, MessageLabel: m.messageLabel,
 		Window:   "an acknowledged write is unapplied",
@@ -46,7 +54,8 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 		key.Name = fmt.Sprint("Locks b", t.At[1]+1)
 		key.Caption = fmt.Sprintf("A lock blocks writes to bucket b%d on %s", t.At[1]+1, name)
 	case t.Action == "release":
-		key.Name, key.Caption = fmt.Sprint("Unlocks b", t.At[1]+1), fmt.Sprintf("%s unlocks bucket b%d", name, t.At[1]+1)
+		key.Name = fmt.Sprint("Unlocks b", t.At[1]+1)
+		key.Caption = fmt.Sprintf("%s unlocks bucket b%d", name, t.At[1]+1)
 	case t.Action == "elect":
 		key.Caption = name + " becomes the leader" + m.describeBacklog(is, x)
 	case t.Action == "write" && !was.hasAppliedEarlierTerms(x):
@@ -57,29 +66,40 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 		key.Caption = name + " takes a new write after applying the earlier ones"
 	case is.client.acked != was.client.acked:
 		write := m.writeAt(&is.ring[x], (is.client.acked &^ was.client.acked).last())
-		key.Name, key.Caption = fmt.Sprint("Acks w", write), name+" acknowledges write "+writeName(write)
+		key.Name = fmt.Sprint("Acks w", write)
+		key.Caption = name + " acknowledges write " + writeName(write)
 		key.Caption += kit.Only(m.setup.Is("stall", "on") && !m.writesNeedBucket, fmt.Sprint(", to bucket b", bucketOf(write)+1))
-		key.Subject, key.From = "client/acked", logCell(x, (is.client.acked&^was.client.acked).last())
+		key.Subject = "client/acked"
+		key.From = logCell(x, (is.client.acked &^ was.client.acked).last())
 	case t.Action == "hand" && m.queuesEarlierWrite(is, x):
 		write := writeName(m.writeAt(&is.ring[x], is.oms[x].Handed))
 		key.Name = "Queues " + write
 		key.Caption = "Ratis queues " + write + " on " + name + ", and already counts it as applied"
 		key.Subject = name + "/" + write
 	case m.reportsReady(is, x) && !m.reportsReady(was, x) && !is.hasAppliedEarlierTerms(x):
-		key.Name, key.Caption = "Reports ready", name+" reports ready, with "+listWrites(m.unappliedWrites(is, x))+" still queued"
-		key.Subject, key.DecidedBy = name+"/status", m.findReadinessCell(x)
+		key.Name = "Reports ready"
+		key.Caption = name + " reports ready, with " + listWrites(m.unappliedWrites(is, x)) + " still queued"
+		key.Subject = name + "/status"
+		key.DecidedBy = m.findReadinessCell(x)
 	case m.reportsReady(is, x) && !m.reportsReady(was, x):
-		key.Name, key.Caption = "Reports ready", name+kit.Only(t.Action == "flush", " has flushed, and now")+" reports ready"
-		key.Subject, key.DecidedBy = name+"/status", m.findReadinessCell(x)
+		key.Name = "Reports ready"
+		key.Caption = name + kit.Only(t.Action == "flush", " has flushed, and now") + " reports ready"
+		key.Subject = name + "/status"
+		key.DecidedBy = m.findReadinessCell(x)
 	case t.Action == "conf" && is.leader() == x && is.oms[x].Handed == is.ring[x].StartIndex() && !m.reportsReady(is, x):
-		key.Name, key.Subject, key.DecidedBy = "Not ready yet", name+"/status", m.findReadinessCell(x)
+		key.Name = "Not ready yet"
+		key.Subject = name + "/status"
+		key.DecidedBy = m.findReadinessCell(x)
 		key.Caption = name + " does not report ready yet" + m.describeBacklog(is, x)
 	case t.Action == "flush" && m.isIdleNotReady(is, x):
-		key.Name, key.Subject, key.DecidedBy = "Still not ready", name+"/status", m.findReadinessCell(x)
+		key.Name = "Still not ready"
+		key.Subject = name + "/status"
+		key.DecidedBy = m.findReadinessCell(x)
 		key.Caption = name + " has flushed everything, but does not report ready"
 	case t.Action == "apply" && m.lacksAckedWrite(was, x) && !m.lacksAckedWrite(is, x):
 		write := m.writeAt(&is.ring[x], is.oms[x].Executed)
-		key.Name, key.Caption = fmt.Sprint("Applies w", write), fmt.Sprintf("%s applies w%d, the last acknowledged write that it lacked", name, write)
+		key.Name = fmt.Sprint("Applies w", write)
+		key.Caption = fmt.Sprintf("%s applies w%d, the last acknowledged write that it lacked", name, write)
 		key.Subject = name + "/key/" + writeName(write)
 	}
 	return key
@@ -135,15 +155,22 @@ func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 		result = "failed"
 		key.Caption = key.Node + " gives up on " + request + ", which has waited in Ratis"
 	case missed.len() == 1:
-		result, key.Caption, key.NamesFailure = listWrites(missed)+" missing", answers+": "+listWrites(missed)+" does not exist", true
+		result = listWrites(missed) + " missing"
+		key.Caption = answers + ": " + listWrites(missed) + " does not exist"
+		key.NamesFailure = true
 	case missed.len() > 1:
-		result, key.Caption, key.NamesFailure = fmt.Sprint(missed.len(), " writes missing"), answers+": "+listWrites(missed)+" do not exist", true
+		result = fmt.Sprint(missed.len(), " writes missing")
+		key.Caption = answers + ": " + listWrites(missed) + " do not exist"
+		key.NamesFailure = true
 	case found.len() > 0 && r.foundThrough >= s.client.acked.last():
-		result, key.Caption = "found", answers+", and finds "+listWrites(found)
+		result = "found"
+		key.Caption = answers + ", and finds " + listWrites(found)
 	case visible == nil && locked != nil:
-		result, key.Caption = "blocked", "A lock on "+key.Node+" blocks "+request+" of "+writeList(locked)
+		result = "blocked"
+		key.Caption = "A lock on " + key.Node + " blocks " + request + " of " + writeList(locked)
 	}
-	key.Name, key.DecidedBy = label+": "+result, key.Node+"/status"
+	key.Name = label + ": " + result
+	key.DecidedBy = key.Node + "/status"
 	if deciding := cmp.Or(missed, found); deciding.len() > 0 && r.phase != rejected && !r.isOpen() {
 		first, _ := deciding.bounds()
 		key.DecidedBy = key.Node + "/key/" + writeName(int8(first))

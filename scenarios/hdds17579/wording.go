@@ -54,8 +54,11 @@ func writeList(writes []int8) string {
 // that it misses, and the written ones that a lock keeps it from.
 func (m *model) lookupKeys(s *state, r *read) (found, missed, locked []int8) {
 	for w := int8(1); w <= m.maxWrites(); w++ {
-		switch i := m.indexInAnyLog(s, w); {
-		case i == 0:
+		i := m.indexInAnyLog(s, w)
+		if i == 0 {
+			continue
+		}
+		switch {
 		case r.isBlocked(w):
 			locked = append(locked, w)
 		case i <= r.foundThrough && m.writeAt(&s.ring[r.om], i) == w:
@@ -111,7 +114,12 @@ func (m *model) localAnswerWords(s *state, x int8) string {
 }
 
 // wayWords has the words for what an OM does with a read.
-var wayWords = [...]string{om.RejectNotLeader: "not the leader", om.RejectNotReady: "not ready, retry", om.Local: "answered at once", om.Ratis: "goes to Ratis"}
+var wayWords = [...]string{
+	om.RejectNotLeader: "not the leader",
+	om.RejectNotReady:  "not ready, retry",
+	om.Local:           "answered at once",
+	om.Ratis:           "goes to Ratis",
+}
 
 // viewWords names the entries up to an index, which a service has seen.
 func viewWords(index int8) string {

@@ -32,9 +32,18 @@ func ending(u engine.Setup) engine.Ending {
 	return engine.Ending{
 		Rules: append(rules, []engine.RuleEnding{
 			// A plain key is written correctly whatever the leader lacks.
-			{Name: "write-admission", IsCause: !n.writesNeedBucket, IsAnswer: n.writesNeedBucket, Label: "early write", Risk: "a write can see stale state",
-				Cause: cause, Broken: n.describeAdmission, Held: n.heldOnLeader, Patch: patch,
-				Effect: kit.TextIf(isBuiltForOldLayout, "The bucket was created again with another layout, which is how it stores keys. The leader has not applied that, and builds a key for the old layout.")},
+			{
+				Name:     "write-admission",
+				IsCause:  !n.writesNeedBucket,
+				IsAnswer: n.writesNeedBucket,
+				Label:    "early write",
+				Risk:     "a write can see stale state",
+				Cause:    cause,
+				Broken:   n.describeAdmission,
+				Held:     n.heldOnLeader,
+				Patch:    patch,
+				Effect:   kit.TextIf(isBuiltForOldLayout, "The bucket was created again with another layout, which is how it stores keys. The leader has not applied that, and builds a key for the old layout."),
+			},
 			{Name: "service-gate", Label: "stale service", Risk: "a service can start too early", Cause: cause, Held: n.heldOnLeader,
 				Broken: kit.Text("a background service starts without a write of an earlier term"),
 				Threat: kit.Text("a background service will start without a write of an earlier term"),
@@ -56,9 +65,17 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "idle-leader-ready", IsCause: true, Cause: n.whyNotReady, Patch: needsIndexFixes,
 				Effect: kit.Text("That can cause a failure if nothing moves its last applied index.")},
 		}...),
-		Synopsis:   n.summarize,
-		IsRestored: n.isRestored, IsRestingPlace: n.isRestingPlace, Spent: n.spentBudgets, Halted: n.whyHalted,
-		Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Attempt: describeAttempt, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
+		Synopsis:       n.summarize,
+		IsRestored:     n.isRestored,
+		IsRestingPlace: n.isRestingPlace,
+		Spent:          n.spentBudgets,
+		Halted:         n.whyHalted,
+		Well:           n.describeGoodEnd,
+		Healed:         n.describeHealing,
+		Acts:           n.describePatchEffect,
+		Attempt:        describeAttempt,
+		Instead:        n.describeSkippedEvent,
+		Limit:          n.knownLimit,
 	}
 }
 
@@ -95,7 +112,8 @@ func (n narrator) describeEarlyLeader(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	for x := range int8(oms) {
 		if n.isReadyBeforeApplied(s, x) {
-			return fmt.Sprintf("%s reports ready, and has not applied %s", omNames[x], countWrites(s.earlierWritesAfter(x, s.oms[x].Executed), "earlier"))
+			unapplied := countWrites(s.earlierWritesAfter(x, s.oms[x].Executed), "earlier")
+			return fmt.Sprintf("%s reports ready, and has not applied %s", omNames[x], unapplied)
 		}
 	}
 	return ""
@@ -125,7 +143,8 @@ func (n narrator) describeAdmission(at engine.Moment) string {
 		return "a key is built for the layout of a deleted bucket"
 	}
 	step := kit.FirstStep(at.Trace, func(s *state) bool { return s.client.admittedWithout > 0 })
-	return omNames[stateAt(at, step).leader()] + " took a write before it had caught up" + kit.Only(step < at.Step, fmt.Sprint(", at step ", step))
+	when := kit.Only(step < at.Step, fmt.Sprint(", at step ", step))
+	return omNames[stateAt(at, step).leader()] + " took a write before it had caught up" + when
 }
 
 func (n narrator) describeNeverReady(at engine.Moment) string {
@@ -180,7 +199,8 @@ func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) st
 	s := stateAt(at, at.Step)
 	other := engine.StateAt[state](shipped, at.Step)
 	for x := range int8(oms) {
-		if n.applying.Has(x) && n.leaderStatus(s, x) == om.LeaderNotReady && other.oms[x].Status(&om.Readiness{}, &other.ring[x]) == om.LeaderReady {
+		isNotReady := n.applying.Has(x) && n.leaderStatus(s, x) == om.LeaderNotReady
+		if isNotReady && other.oms[x].Status(&om.Readiness{}, &other.ring[x]) == om.LeaderReady {
 			return omNames[x] + " stays not ready, where it would have reported ready"
 		}
 	}

@@ -66,7 +66,8 @@ func recordRestart(x, flushed int8, n *raft.Node, rec *engine.Recorder) {
 		rec.Log(omNames[x], engine.Info, "OzoneManagerStateMachine", "TransactionInfo not found in OM DB.")
 		return
 	}
-	rec.Log(omNames[x], engine.Info, "OzoneManagerStateMachine", "LastAppliedIndex is set from TransactionInfo from OM DB as (t:%d, i:%d)", n.At(flushed).Term, flushed)
+	const format = "LastAppliedIndex is set from TransactionInfo from OM DB as (t:%d, i:%d)"
+	rec.Log(omNames[x], engine.Info, "OzoneManagerStateMachine", format, n.At(flushed).Term, flushed)
 }
 
 // serviceLogs has the class of each service, and the line that a run logs first.

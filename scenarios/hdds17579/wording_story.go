@@ -69,14 +69,17 @@ func (n narrator) summarizeStaleRead(at engine.Moment) engine.Synopsis {
 }
 
 func (n narrator) summarizeGoodEnd(at engine.Moment) (words engine.Synopsis) {
-	switch s := stateAt(at, at.Step); {
-	case !kit.Keeps(at.Trace, at.Rule):
-	case strings.HasPrefix(at.Rule, "fresh-") && kit.FirstStep(at.Trace, func(s *state) bool { return s.client.read.rejection == notReady }) >= 0:
-		words.Outcome = "the client retries"
-	case strings.HasPrefix(at.Rule, "fresh-"):
-		words.Outcome = "no stale read"
-	case s.leader() >= 0 && n.reportsReady(s, s.leader()) && kit.Keeps(at.Trace, "ready-means-applied"):
-		words.Outcome = omNames[s.leader()] + " catches up first"
+	if s := stateAt(at, at.Step); kit.Keeps(at.Trace, at.Rule) {
+		isAboutReads := strings.HasPrefix(at.Rule, "fresh-")
+		isRejected := func(s *state) bool { return s.client.read.rejection == notReady }
+		switch {
+		case isAboutReads && kit.FirstStep(at.Trace, isRejected) >= 0:
+			words.Outcome = "the client retries"
+		case isAboutReads:
+			words.Outcome = "no stale read"
+		case s.leader() >= 0 && n.reportsReady(s, s.leader()) && kit.Keeps(at.Trace, "ready-means-applied"):
+			words.Outcome = omNames[s.leader()] + " catches up first"
+		}
 	}
 	s := stateAt(at, at.Acts)
 	if l := s.leader(); at.Acts >= 0 && l >= 0 && n.versions[l].NeedsTerm && n.leaderStatus(s, l) == om.LeaderNotReady {

@@ -167,5 +167,6 @@ func blocksRestart(s *state, at engine.At) engine.Reason {
 // WAL from the first entry.
 func restart(s *state, at engine.At, _ *engine.Recorder) {
 	r := &s.members[at[0]]
-	r.isDown, r.memory = false, r.disk
+	r.isDown = false
+	r.memory = r.disk
 }

@@ -43,7 +43,10 @@ func (m *model) buildView(s *state, _ engine.Tallies) engine.View {
 			kit.Cell("disk-index", "consistent index on disk", r.disk.consistentIndex),
 		}
 		for e, key := range keys[:m.entryCount] {
-			cells = append(cells, kit.Cell("memory-"+key, "key "+key+" in memory", writeCountText(r.memory.writes[e])), kit.Cell("disk-"+key, "key "+key+" on disk", writeCountText(r.disk.writes[e])))
+			cells = append(cells,
+				kit.Cell("memory-"+key, "key "+key+" in memory", writeCountText(r.memory.writes[e])),
+				kit.Cell("disk-"+key, "key "+key+" on disk", writeCountText(r.disk.writes[e])),
+			)
 		}
 		v.Panels = append(v.Panels, kit.Panel(members[i].Name, "member", cells...))
 	}
@@ -67,10 +70,18 @@ func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 func (m *model) memberNode(name string, r *member, c scene.Context) scene.Node {
 	cell := func(key string) []string { return []string{name + "/" + key} }
 	index := func(b backend, key string) []scene.Mark {
-		return []scene.Mark{{Label: fmt.Sprint("consistent index ", b.consistentIndex), Term: "Consistent index", Through: int(b.consistentIndex), Cells: cell(key)}}
+		return []scene.Mark{
+			{Label: fmt.Sprint("consistent index ", b.consistentIndex), Term: "Consistent index", Through: int(b.consistentIndex), Cells: cell(key)},
+		}
 	}
-	wal := scene.Place{Title: "WAL", Term: "WAL", Cells: cell("loop"),
-		Marks: []scene.Mark{{Label: fmt.Sprint("applied or skipped ", r.appliedIndex), Term: "Apply", Through: int(r.appliedIndex), Cells: cell("passed")}}}
+	wal := scene.Place{
+		Title: "WAL",
+		Term:  "WAL",
+		Cells: cell("loop"),
+		Marks: []scene.Mark{
+			{Label: fmt.Sprint("applied or skipped ", r.appliedIndex), Term: "Apply", Through: int(r.appliedIndex), Cells: cell("passed")},
+		},
+	}
 	memory := scene.Place{Title: "Backend in memory", Term: "Backend", Essential: true, Marks: index(r.memory, "memory-index")}
 	disk := scene.Place{Title: "Backend on disk", Term: "Backend", Essential: true, Marks: index(r.disk, "disk-index")}
 	revision := scene.Item{Text: fmt.Sprint(r.visibleBackend().revision()), Cells: cell("revision")}
@@ -92,14 +103,28 @@ func (m *model) memberNode(name string, r *member, c scene.Context) scene.Node {
 		if isRepeated {
 			revision.Flag = scene.Harm
 		}
-		wal.Items, memory.Items, disk.Items = append(wal.Items, entry), append(memory.Items, inMemory), append(disk.Items, onDisk)
+		wal.Items = append(wal.Items, entry)
+		memory.Items = append(memory.Items, inMemory)
+		disk.Items = append(disk.Items, onDisk)
 	}
 	wal.Data = &scene.Data{Content: scene.Contents(wal.Items), Unit: [2]string{"entry", "entries"},
 		Progress: []scene.Progress{{Index: int(r.appliedIndex), Behind: "applied fewer", Volatile: true}}}
 	memory.Data = r.memoryData(memory.Items...)
 	disk.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(disk.Items), Position: int(r.disk.consistentIndex)}
-	node := scene.Node{Key: name, Role: "MEMBER", Places: []scene.Place{wal, memory, disk,
-		{Title: "Revision", Term: "Revision", Shape: scene.Value, Span: scene.Columns / 3, Essential: true, Items: []scene.Item{revision}, Data: r.memoryData(revision)}}}
+	node := scene.Node{Key: name, Role: "MEMBER", Places: []scene.Place{
+		wal,
+		memory,
+		disk,
+		{
+			Title:     "Revision",
+			Term:      "Revision",
+			Shape:     scene.Value,
+			Span:      scene.Columns / 3,
+			Essential: true,
+			Items:     []scene.Item{revision},
+			Data:      r.memoryData(revision),
+		},
+	}}
 	for i := range node.Places {
 		node.Places[i].Placement = scene.InRow
 	}

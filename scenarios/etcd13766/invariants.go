@@ -15,7 +15,8 @@ func (m *model) properties() []engine.Property[state] {
 // noWriteIsSkipped holds if each member has the write of every entry that its apply loop has passed.
 // A member that is down has passed none.
 func (m *model) noWriteIsSkipped(s *state) engine.Reason {
-	return m.findViolation(s, (*member).hasSkipped, "m{0} has skipped entry {1} without writing it, so key {2:key} is lost on m{0}"+highlightKeyInMemory)
+	const text = "m{0} has skipped entry {1} without writing it, so key {2:key} is lost on m{0}" + highlightKeyInMemory
+	return m.findViolation(s, (*member).hasSkipped, text)
 }
 
 func (r *member) hasSkipped(e int) bool { return e < int(r.appliedIndex) && r.memory.writes[e] == 0 }
@@ -30,7 +31,8 @@ func (r *member) hasRepeated(e int) bool { return r.memory.writes[e] > 1 || r.di
 // diskIndexMatchesData holds if each disk has the writes of exactly the entries that its consistent
 // index covers. It asks nothing of the memory.
 func (m *model) diskIndexMatchesData(s *state) engine.Reason {
-	if why := m.findViolation(s, (*member).isIndexAhead, "m{0} has consistent index {3} on disk, but not the write of entry {1}"+highlightDiskIndex); !why.Well() {
+	const indexAhead = "m{0} has consistent index {3} on disk, but not the write of entry {1}" + highlightDiskIndex
+	if why := m.findViolation(s, (*member).isIndexAhead, indexAhead); !why.Well() {
 		return why
 	}
 	return m.findViolation(s, (*member).isIndexBehind, "m{0} has the write of entry {1} on disk, but consistent index {3}"+highlightDiskIndex)

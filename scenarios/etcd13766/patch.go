@@ -28,12 +28,12 @@ func recordApply(x int8, was, is *member, rec *engine.Recorder) *engine.Call {
 	call := rec.Call(members[x].Name, applyEntry)
 	entry := was.nextEntry()
 	call.Argument = fmt.Sprint("entry ", entry)
-	switch index := is.memory.consistentIndex; {
-	case index != entry:
-	case was.phase == begun && was.memory.consistentIndex != index:
-		call.Ran("late", "%d", index)
-	default:
-		call.Ran("early", "%d", index)
+	if index := is.memory.consistentIndex; index == entry {
+		if was.phase == begun && was.memory.consistentIndex != index {
+			call.Ran("late", "%d", index)
+		} else {
+			call.Ran("early", "%d", index)
+		}
 	}
 	call.Ran("lock", "waits")
 	if is.phase != begun {
@@ -48,7 +48,8 @@ func recordOvertakenApply(x int8, r *member, rec *engine.Recorder) {
 	if rec != nil && r.phase == begun {
 		call := recordApply(x, r, r, rec)
 		call.Ran("lock", "waits: a commit stores index %d", r.disk.consistentIndex)
-		call.Decisive, call.Postpones = "lock", r.memory.consistentIndex != r.nextEntry()
+		call.Decisive = "lock"
+		call.Postpones = r.memory.consistentIndex != r.nextEntry()
 	}
 }
 

@@ -47,11 +47,18 @@ func Scenario() *engine.Scenario {
 			engine.Option{Key: "v3-5-2", Title: "3.5.2", Note: "raises the consistent index before it takes the backend lock"},
 			engine.Option{Key: "v3-5-3", Title: "3.5.3", Note: "the fix. Raises the consistent index under the lock, with the write",
 				Closes: "a skipped write", Leaves: "a defragmentation commits data without the index"},
-			engine.Option{Key: "v3-5-6", Title: "3.5.6", Note: "as 3.5.3, and a defragmentation stores the index, too", Closes: "a skipped write, and a repeated one"},
+			engine.Option{
+				Key:    "v3-5-6",
+				Title:  "3.5.6",
+				Note:   "as 3.5.3, and a defragmentation stores the index, too",
+				Closes: "a skipped write, and a repeated one",
+			},
 			engine.Option{Key: "index-last", Title: "index last", Note: "a tempting fix, in no version of etcd. Raises the index after the unlock",
 				Closes: "a skipped write", Leaves: "a crash can now repeat a write"})),
 		Settings: []engine.Switch{
-			kit.Number("members", "members", 2, 1, 3), kit.Number("entries", "entries in the WAL", 2, 1, 3), kit.Number("crashes", "crashes", 1, 0, 2),
+			kit.Number("members", "members", 2, 1, 3),
+			kit.Number("entries", "entries in the WAL", 2, 1, 3),
+			kit.Number("crashes", "crashes", 1, 0, 2),
 			kit.OnOff("defrag", "defragmentation", "an administrator may defragment a member"),
 		},
 		Setups: setups, Presets: presets, Questions: questions, Challenges: slices.Concat(challenges, lessonChallenges()),
@@ -63,8 +70,11 @@ func Scenario() *engine.Scenario {
 		Diffs: diffs,
 		Race:  findRace,
 		Bounds: func(setup engine.Setup) string {
-			return fmt.Sprintf("%s, %s, %s%s", sentences.Count(kit.NumberOf(setup, "members"), "member", "members"), sentences.Count(kit.NumberOf(setup, "entries"), "entry", "entries"),
-				sentences.Count(kit.NumberOf(setup, "crashes"), "crash", "crashes"), kit.Only(setup.Is("defrag", "off"), ", no defragmentation"))
+			memberText := sentences.Count(kit.NumberOf(setup, "members"), "member", "members")
+			entryText := sentences.Count(kit.NumberOf(setup, "entries"), "entry", "entries")
+			crashText := sentences.Count(kit.NumberOf(setup, "crashes"), "crash", "crashes")
+			defragText := kit.Only(setup.Is("defrag", "off"), ", no defragmentation")
+			return fmt.Sprintf("%s, %s, %s%s", memberText, entryText, crashText, defragText)
 		},
 		LeavesOut: []string{
 			"Raft, clients, snapshots, changes of members, leases and the hash check. Each member has the whole WAL from the start, and each entry puts another key.",
@@ -97,13 +107,43 @@ var questions = []engine.Question{
 }
 
 var challenges = []engine.Challenge{
-	{Name: "lose-a-write", Setup: "shipped", Property: "no-skip", Solution: "t1.w1.t1.c1.x1.r1.s1.s1",
-		Goal: "Make a member skip an entry that it has not written.", Allows: "One member may crash once.",
-		Hints: [3]string{"After a restart, the index on disk decides what is skipped.", "A commit needs an uncommitted write.", "Write entry 1, begin entry 2, and commit before you write it."}},
-	{Name: "lose-it-again", Setup: "patched", Property: "no-skip",
-		Goal: "Do the same with 3.5.3, or say that it is impossible.", Allows: "One member may crash once.",
-		Hints: [3]string{"When does the index rise now?", "Can a commit come between the index and the write?", "Both happen under one lock, which a commit needs, too."}},
-	{Name: "survive-defrag", Setup: "patched-defrag", Events: m1Done + "t2.w2.d2.x2.r2.s2.t2.w2.t2.w2.c2", Completes: "all-committed", Solution: "m2=v3-5-6",
-		Goal: "In this run m2 writes entry 1 twice. Change as few members as you can, so that it does not.", Allows: "The order of events stays. An event that cannot happen is left out.",
-		Hints: [3]string{"Look at the disk of m2 after the defragmentation.", "The write is there, but the index is not.", "One version stores the index in a defragmentation."}},
+	{
+		Name:     "lose-a-write",
+		Setup:    "shipped",
+		Property: "no-skip",
+		Solution: "t1.w1.t1.c1.x1.r1.s1.s1",
+		Goal:     "Make a member skip an entry that it has not written.",
+		Allows:   "One member may crash once.",
+		Hints: [3]string{
+			"After a restart, the index on disk decides what is skipped.",
+			"A commit needs an uncommitted write.",
+			"Write entry 1, begin entry 2, and commit before you write it.",
+		},
+	},
+	{
+		Name:     "lose-it-again",
+		Setup:    "patched",
+		Property: "no-skip",
+		Goal:     "Do the same with 3.5.3, or say that it is impossible.",
+		Allows:   "One member may crash once.",
+		Hints: [3]string{
+			"When does the index rise now?",
+			"Can a commit come between the index and the write?",
+			"Both happen under one lock, which a commit needs, too.",
+		},
+	},
+	{
+		Name:      "survive-defrag",
+		Setup:     "patched-defrag",
+		Events:    m1Done + "t2.w2.d2.x2.r2.s2.t2.w2.t2.w2.c2",
+		Completes: "all-committed",
+		Solution:  "m2=v3-5-6",
+		Goal:      "In this run m2 writes entry 1 twice. Change as few members as you can, so that it does not.",
+		Allows:    "The order of events stays. An event that cannot happen is left out.",
+		Hints: [3]string{
+			"Look at the disk of m2 after the defragmentation.",
+			"The write is there, but the index is not.",
+			"One version stores the index in a defragmentation.",
+		},
+	},
 }

@@ -74,7 +74,11 @@ type model struct {
 }
 
 func newModel(setup engine.Setup) *model {
-	m := &model{memberCount: kit.NumberOf(setup, "members"), entryCount: kit.NumberOf(setup, "entries"), maxCrashes: kit.NumberOf(setup, "crashes")}
+	m := &model{
+		memberCount: kit.NumberOf(setup, "members"),
+		entryCount:  kit.NumberOf(setup, "entries"),
+		maxCrashes:  kit.NumberOf(setup, "crashes"),
+	}
 	for i, member := range members {
 		m.versions[i] = versionsByChoice[setup.Get(member.Name)]
 	}

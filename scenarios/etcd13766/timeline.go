@@ -16,7 +16,9 @@ func (m *model) timeline() engine.Timeline[state] {
 		Nodes:    members[:m.memberCount],
 		InWindow: func(s *state, x int8) bool { return s.members[x].memory.coversUnwrittenEntry() },
 		Values: []engine.MainValue{
-			{Key: "memory-index", Label: "Consistent index in memory"}, {Key: "disk-index", Label: "Consistent index on disk"}, {Key: "revision", Label: "Revision"},
+			{Key: "memory-index", Label: "Consistent index in memory"},
+			{Key: "disk-index", Label: "Consistent index on disk"},
+			{Key: "revision", Label: "Revision"},
 		},
 	}
 }
@@ -24,8 +26,7 @@ func (m *model) timeline() engine.Timeline[state] {
 func (b backend) coversUnwrittenEntry() bool { return slices.Contains(b.writes[:b.consistentIndex], 0) }
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was := &t.Before.members[t.At[0]]
-	is := &t.After.members[t.At[0]]
+	was, is := &t.Before.members[t.At[0]], &t.After.members[t.At[0]]
 	name := members[t.At[0]].Name
 	switch entry := was.nextEntry(); {
 	case t.Action == "begin" && was.memory.writes != was.disk.writes: // only then can a commit come in between
@@ -42,7 +43,8 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "restart":
 		key.Caption = fmt.Sprintf("%s restarts, and reads index %d from disk", name, is.disk.consistentIndex)
 	case t.Action == "commit":
-		key.Name, key.Subject = fmt.Sprint("Commits index ", is.disk.consistentIndex), members[t.At[0]].Name+"/disk-index"
+		key.Name = fmt.Sprint("Commits index ", is.disk.consistentIndex)
+		key.Subject = members[t.At[0]].Name + "/disk-index"
 		key.Caption = name + " commits " + describeStoredIndex(is)
 	case t.Action == "skip" && is.hasSkipped(int(entry)-1):
 		key.Name = fmt.Sprint("Skips unwritten ", entry)

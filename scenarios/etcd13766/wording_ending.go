@@ -18,17 +18,44 @@ func newEnding(setup engine.Setup) engine.Ending {
 	return engine.Ending{
 		Synopsis: n.synopsis,
 		Rules: []engine.RuleEnding{
-			{Name: "no-skip", Label: "write lost", Risk: "a member can lose a write", Cause: n.causeText, Held: n.timingText, Patch: n.patchText,
-				Broken: n.harmText("%s skips entry %d, and loses key %s"), Threat: n.threatText("%s will skip entry %d, and lose key %s"),
-				Effect: kit.Text("The member goes on serving without a key that is committed.")},
-			{Name: "no-repeat", Label: "written twice", Risk: "a member can repeat a write", Cause: n.causeText, Held: n.timingText, Patch: n.patchText,
-				Broken: n.harmText("%s applies entry %d again, and writes key %s twice"), Threat: n.threatText("%s will apply entry %d again, and write key %s twice"),
-				Effect: kit.Text("The member's revision is higher than its WAL implies.")},
+			{
+				Name:   "no-skip",
+				Label:  "write lost",
+				Risk:   "a member can lose a write",
+				Cause:  n.causeText,
+				Held:   n.timingText,
+				Patch:  n.patchText,
+				Broken: n.harmText("%s skips entry %d, and loses key %s"),
+				Threat: n.threatText("%s will skip entry %d, and lose key %s"),
+				Effect: kit.Text("The member goes on serving without a key that is committed."),
+			},
+			{
+				Name:   "no-repeat",
+				Label:  "written twice",
+				Risk:   "a member can repeat a write",
+				Cause:  n.causeText,
+				Held:   n.timingText,
+				Patch:  n.patchText,
+				Broken: n.harmText("%s applies entry %d again, and writes key %s twice"),
+				Threat: n.threatText("%s will apply entry %d again, and write key %s twice"),
+				Effect: kit.Text("The member's revision is higher than its WAL implies."),
+			},
 			{Name: "all-committed", Label: "key missing", Risk: "a member can miss a key", Threat: kit.Text("a member will never get a key")},
-			{Name: "atomic", IsCause: true, Broken: n.severalTornText, Cause: n.causeText, Held: n.timingText, Patch: n.patchText,
-				Effect: kit.Text("That can cause a failure if the member crashes before a commit has corrected its disk.")},
+			{
+				Name:    "atomic",
+				IsCause: true,
+				Broken:  n.severalTornText,
+				Cause:   n.causeText,
+				Held:    n.timingText,
+				Patch:   n.patchText,
+				Effect:  kit.Text("That can cause a failure if the member crashes before a commit has corrected its disk."),
+			},
 		},
-		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEndingText, Acts: n.describeChangeFromShipped, Instead: n.describeBlockedEvent,
+		IsRestored: n.isRestored,
+		Spent:      n.spentBudgets,
+		Well:       n.goodEndingText,
+		Acts:       n.describeChangeFromShipped,
+		Instead:    n.describeBlockedEvent,
 	}
 }
 
@@ -150,9 +177,11 @@ func (n narrator) timingText(at engine.Moment) string {
 	case !isTorn(&s.members[i], e) || !kit.Happens(at.Trace, at.Step, "crash") || at.Trace.Event(at.Step).Component != members[i].Name:
 		return ""
 	case s.members[i].isIndexAhead(e):
-		return fmt.Sprintf("when %s crashed with index %d on disk, but not the write of entry %d", members[i].Name, s.members[i].disk.consistentIndex, e+1)
+		index := s.members[i].disk.consistentIndex
+		return fmt.Sprintf("when %s crashed with index %d on disk, but not the write of entry %d", members[i].Name, index, e+1)
 	default:
-		return fmt.Sprintf("when %s crashed with the write of entry %d on disk, but index %d", members[i].Name, e+1, s.members[i].disk.consistentIndex)
+		index := s.members[i].disk.consistentIndex
+		return fmt.Sprintf("when %s crashed with the write of entry %d on disk, but index %d", members[i].Name, e+1, index)
 	}
 }
 
@@ -180,9 +209,11 @@ func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Tra
 	s := stateAt(at, at.Step)
 	other := engine.StateAt[state](shipped, at.Step)
 	for i := range n.memberCount {
-		if here, there := s.members[i].disk.consistentIndex, other.members[i].disk.consistentIndex; here != there && members[i].Name == at.Trace.Event(at.Step).Component {
+		here, there := s.members[i].disk.consistentIndex, other.members[i].disk.consistentIndex
+		if here != there && members[i].Name == at.Trace.Event(at.Step).Component {
 			isAtSameEntry := s.members[i].appliedIndex == other.members[i].appliedIndex // or else the runs have parted before
-			return fmt.Sprintf("%s commits consistent index %d", members[i].Name, here) + kit.Only(isAtSameEntry, fmt.Sprintf(", where it would have committed %d", there))
+			contrast := kit.Only(isAtSameEntry, fmt.Sprintf(", where it would have committed %d", there))
+			return fmt.Sprintf("%s commits consistent index %d", members[i].Name, here) + contrast
 		}
 	}
 	return ""

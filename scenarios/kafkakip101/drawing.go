@@ -23,8 +23,13 @@ func showBroker(t turn, c *cluster.Card) {
 	}
 	c.Role(role, leads)
 	committed := int(t.Me.highWatermark)
-	c.Slots("log", "Log", t.Me.log, scene.Disk).Numbered("offset").Mark("watermark", "high watermark", t.Me.highWatermark).Term("High watermark").
-		Holds(scene.Data{Position: committed, Unit: [2]string{"record", "records"}, Progress: []scene.Progress{{Index: committed, Behind: "committed fewer"}}})
+	c.Slots("log", "Log", t.Me.log, scene.Disk).Numbered("offset").
+		Mark("watermark", "high watermark", t.Me.highWatermark).Term("High watermark").
+		Holds(scene.Data{
+			Position: committed,
+			Unit:     [2]string{"record", "records"},
+			Progress: []scene.Progress{{Index: committed, Behind: "committed fewer"}},
+		})
 	c.Value("in-sync", "In the ISR", t.Shared.isr.Has(t.I)).Term("ISR").Span(3).Minor()
 	c.Value("must-ask", "Must ask first", t.Me.isTruncating).Term("Epoch request").Span(3).Minor()
 	if t.Shared.isr.Has(t.I) && t.Me.log.Len() == t.Me.highWatermark && lacksAckedRecord(t.State, t.I) {

@@ -16,7 +16,8 @@ func properties() []engine.Property[state] {
 // that has crashed counts until another is elected.
 func leaderHasAckedRecords(s *state) engine.Reason {
 	if a, lacks := firstMissingAck(s, s.Shared.leader); lacks {
-		return engine.Because("the leader b{0} lacks m{1}, which was acknowledged"+highlightRecord, int(s.Shared.leader)+1, int(a.value), int(a.offset))
+		const text = "the leader b{0} lacks m{1}, which was acknowledged" + highlightRecord
+		return engine.Because(text, int(s.Shared.leader)+1, int(a.value), int(a.offset))
 	}
 	return engine.Reason{}
 }

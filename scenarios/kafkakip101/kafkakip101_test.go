@@ -33,7 +33,9 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 			t.Fatal(err)
 		}
 		drawing, _ := engine.Replay(setup.Machine(), schedule).Scene(len(schedule))
-		if harm, cause := enginetest.Flagged(drawing, scene.Harm), enginetest.Flagged(drawing, scene.Cause); !slices.Equal(harm, c.harm) || !slices.Equal(cause, c.cause) {
+		harm := enginetest.Flagged(drawing, scene.Harm)
+		cause := enginetest.Flagged(drawing, scene.Cause)
+		if !slices.Equal(harm, c.harm) || !slices.Equal(cause, c.cause) {
 			t.Errorf("%s: harm %q and cause %q, want %q and %q", c.preset, harm, cause, c.harm, c.cause)
 		}
 	}

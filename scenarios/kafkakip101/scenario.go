@@ -77,8 +77,11 @@ func boundsText(setup engine.Setup) string {
 	count := func(setting, one, many string) string {
 		return sentences.Count(kit.NumberOf(setup, setting), one, many)
 	}
-	return fmt.Sprintf("%s, %s, %s%s", count("brokers", "broker", "brokers"), count("records", "new record", "new records"), count("crashes", "crash", "crashes"),
-		kit.Only(setup.Is("losses", "1"), ", 1 lost message"))
+	brokerText := count("brokers", "broker", "brokers")
+	recordText := count("records", "new record", "new records")
+	crashText := count("crashes", "crash", "crashes")
+	lossText := kit.Only(setup.Is("losses", "1"), ", 1 lost message")
+	return fmt.Sprintf("%s, %s, %s%s", brokerText, recordText, crashText, lossText)
 }
 
 var setups = []engine.NamedSetup{
@@ -96,19 +99,56 @@ var setups = []engine.NamedSetup{
 
 var questions = []engine.Question{
 	{Words: "Can a broker lead without an acknowledged record?", Ask: `b2/role="LEADER · epoch 1" b2/log/1=empty producer/acked="m1, m2"`},
-	{Words: "With the patch, can it still do that?", Ask: `b2/role="LEADER · epoch 1" b2/log/1=empty producer/acked="m1, m2"`, Setup: "patched"},
-	{Words: "With the patch and three brokers, can two logs differ below their high watermarks?", Setup: "patched-three",
-		Ask: `b2/log/1="m2 (epoch 0)" b3/log/1="m3 (epoch 1)" b2/watermark=3 b3/watermark=3`},
+	{
+		Words: "With the patch, can it still do that?",
+		Ask:   `b2/role="LEADER · epoch 1" b2/log/1=empty producer/acked="m1, m2"`,
+		Setup: "patched",
+	},
+	{
+		Words: "With the patch and three brokers, can two logs differ below their high watermarks?",
+		Setup: "patched-three",
+		Ask:   `b2/log/1="m2 (epoch 0)" b3/log/1="m3 (epoch 1)" b2/watermark=3 b3/watermark=3`,
+	},
 }
 
 var challenges = []engine.Challenge{
-	{Name: "lose-a-record", Setup: "shipped", Property: "durable", Solution: m2Acked + "x2.r2.x1.e2",
-		Goal: "Get a leader that lacks an acknowledged record.", Allows: "Brokers may crash twice.",
-		Hints: [3]string{"A follower truncates its log when it restarts.", "The follower learns the high watermark later than the leader.", "Let b1 acknowledge m2, and crash b2 before it gets the response."}},
-	{Name: "lose-it-again", Setup: "patched", Property: "durable",
-		Goal: "Do the same with KIP-101, or say that it is impossible.", Allows: "Brokers may crash twice.",
-		Hints: [3]string{"When does a follower truncate now?", "What if the leader crashes before it answers?", "A follower truncates only after an answer, and the leader has the record."}},
-	{Name: "keep-m2", Setup: "shipped", Events: m2Acked + "x2.r2.x1.e2", Completes: "converges", Solution: "b2=kip-101",
-		Goal: "In this run m2 is lost. Change as few brokers as you can, so that it is not.", Allows: "The order of events stays. An event that cannot happen is left out.",
-		Hints: [3]string{"Find the step in which m2 leaves a log.", "The leader does nothing wrong.", "Only the broker that restarts needs the patch."}},
+	{
+		Name:     "lose-a-record",
+		Setup:    "shipped",
+		Property: "durable",
+		Solution: m2Acked + "x2.r2.x1.e2",
+		Goal:     "Get a leader that lacks an acknowledged record.",
+		Allows:   "Brokers may crash twice.",
+		Hints: [3]string{
+			"A follower truncates its log when it restarts.",
+			"The follower learns the high watermark later than the leader.",
+			"Let b1 acknowledge m2, and crash b2 before it gets the response.",
+		},
+	},
+	{
+		Name:     "lose-it-again",
+		Setup:    "patched",
+		Property: "durable",
+		Goal:     "Do the same with KIP-101, or say that it is impossible.",
+		Allows:   "Brokers may crash twice.",
+		Hints: [3]string{
+			"When does a follower truncate now?",
+			"What if the leader crashes before it answers?",
+			"A follower truncates only after an answer, and the leader has the record.",
+		},
+	},
+	{
+		Name:      "keep-m2",
+		Setup:     "shipped",
+		Events:    m2Acked + "x2.r2.x1.e2",
+		Completes: "converges",
+		Solution:  "b2=kip-101",
+		Goal:      "In this run m2 is lost. Change as few brokers as you can, so that it is not.",
+		Allows:    "The order of events stays. An event that cannot happen is left out.",
+		Hints: [3]string{
+			"Find the step in which m2 leaves a log.",
+			"The leader does nothing wrong.",
+			"Only the broker that restarts needs the patch.",
+		},
+	},
 }

@@ -10,7 +10,13 @@ import (
 // timeline shows whether a follower truncates its log before it has learned the new high watermark.
 func timeline() engine.Timeline[state] {
 	return engine.Timeline[state]{
-		Names:    map[string]string{"elect": "Elected", "shrink": "Shrinks ISR", "crash": "Crashes", "restart": "Restarts", "lose": "Message lost"},
+		Names: map[string]string{
+			"elect":   "Elected",
+			"shrink":  "Shrinks ISR",
+			"crash":   "Crashes",
+			"restart": "Restarts",
+			"lose":    "Message lost",
+		},
 		KeyEvent: keyEvent, MessageLabel: messageLabel,
 		Window: "an acknowledged record is above the high watermark",
 		Nodes:  brokers,
@@ -19,13 +25,16 @@ func timeline() engine.Timeline[state] {
 				return hasRecord(s, i, a) && a.offset >= s.Node(i).highWatermark
 			})
 		},
-		Values: []engine.MainValue{{Key: "watermark", Label: "High watermark"}, {Key: "log/1", Label: "Record at offset 1"}, {Key: "role", Label: "Role"}},
+		Values: []engine.MainValue{
+			{Key: "watermark", Label: "High watermark"},
+			{Key: "log/1", Label: "Record at offset 1"},
+			{Key: "role", Label: "Role"},
+		},
 	}
 }
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	was := t.Before.Node(t.At[0])
-	is := t.After.Node(t.At[0])
+	was, is := t.Before.Node(t.At[0]), t.After.Node(t.At[0])
 	name := brokers[t.At[0]].Name
 	logEnd := fmt.Sprint(brokers[t.At[0]].Name, "/log/", is.log.Len())
 	switch end := is.log.Len(); {

@@ -26,7 +26,11 @@ func newEnding(setup engine.Setup) engine.Ending {
 			{Name: "in-sync", IsCause: true, Cause: n.causeText, Patch: n.patchText, Held: timingText,
 				Effect: kit.TextIf(leaderHasAllAcked, "That can cause a failure if it is elected before it has fetched the record.")},
 		},
-		Well: goodEndingText, Acts: n.describeChangeFromShipped, Instead: describeBlockedEvent, Spent: n.spentBudgets(setup), Halted: describeHalt,
+		Well:    goodEndingText,
+		Acts:    n.describeChangeFromShipped,
+		Instead: describeBlockedEvent,
+		Spent:   n.spentBudgets(setup),
+		Halted:  describeHalt,
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "durable" && leaderHasAllAcked(at) },
 			"A leader lacked an acknowledged record. A broker that still had it has taken over."),
 	}
@@ -98,8 +102,7 @@ func (n narrator) lossCause(at engine.Moment, step int) causeKind {
 	if lost <= 0 {
 		return unknownCause // it has never had the record
 	}
-	before := stateAt(at, lost-1)
-	after := stateAt(at, lost)
+	before, after := stateAt(at, lost-1), stateAt(at, lost)
 	switch b := before.Node(i); {
 	case after.Node(i).log.Len() != b.highWatermark:
 		return unknownCause
@@ -116,8 +119,11 @@ func (n narrator) divergenceCause(s *state) causeKind {
 	leader := s.Node(s.Shared.leader)
 	for i := range s.Size() {
 		for offset := range min(s.Node(i).log.Len(), leader.log.Len()) {
-			switch kept := s.Node(i).log.At(offset); {
-			case kept == leader.log.At(offset):
+			kept := s.Node(i).log.At(offset)
+			if kept == leader.log.At(offset) {
+				continue
+			}
+			switch {
 			case s.Shared.acked.Has(ack{kept.value, offset}):
 				return byLostRecord
 			case !n.versions[i].asksLeader:

@@ -213,8 +213,7 @@ func viewsOfferedAsCheckboxes(r *Run) []engine.View {
 	}
 	most := min(mostSteps, mostCells/max(1, len(r.after.Values())))
 	var all []engine.View
-	first := max(0, r.addr.Step-most)
-	last := min(r.trace.Len(), r.addr.Step+most)
+	first, last := max(0, r.addr.Step-most), min(r.trace.Len(), r.addr.Step+most)
 	for n := first; n <= last; n++ {
 		all = append(all, r.trace.View(n))
 	}

@@ -39,7 +39,7 @@ type menu struct {
 // settings, except the versions that are chosen on a node of the stage.
 func newBar(runs []*Run, report page.Report, settings []engine.Switch) Bar {
 	r := runs[0]
-	s := runs[0].addr.Scenario
+	s := r.addr.Scenario
 	settings = panelSettings(r, settings)
 	b := Bar{Report: report, canPresent: len(runs) == 1, canBranch: s.Origin.CanBranch()}
 	if link := compareLink(r); link.IsSet() && r.offers(withVariables) {
@@ -51,12 +51,15 @@ func newBar(runs []*Run, report page.Report, settings []engine.Switch) Bar {
 		b.challengesURL = r.places.Challenges(s)
 	}
 	if b.canBranch {
-		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(cellDropDownOptions(r)) }})
+		content := func() templ.Component { return randomEventsMenu(cellDropDownOptions(r)) }
+		b.menus = append(b.menus, menu{id: "random", label: "random events", content: content})
 	}
 	b.hasSettings = len(settings) > 0
 	if b.hasSettings {
-		b.changedSettings, b.ownSettings = setupwords.Settings(r.setup, s.Default()), countOwnSettings(r)
-		b.menus = append(b.menus, menu{"setup", "wide", "settings", func() templ.Component { return settingsMenu(newSettingsPanel(r, settings)) }})
+		b.changedSettings = setupwords.Settings(r.setup, s.Default())
+		b.ownSettings = countOwnSettings(r)
+		content := func() templ.Component { return settingsMenu(newSettingsPanel(r, settings)) }
+		b.menus = append(b.menus, menu{id: "setup", class: "wide", label: "settings", content: content})
 	}
 	return b
 }

@@ -31,7 +31,8 @@ func NewValues(runs ...*Run) Values {
 	}
 	v.filter = button{id: "differences", label: "Show only the values that differ", link: r.otherPairViewLink("diff")}
 	if r.addr.Look.Run == "diff" {
-		v.filter.label, v.filter.link = "Show all values", r.otherPairViewLink("")
+		v.filter.label = "Show all values"
+		v.filter.link = r.otherPairViewLink("")
 	}
 	return v
 }
@@ -145,11 +146,12 @@ func newBoards(r *Run, v stepValues) []Board {
 				b.Rows = append(b.Rows, row)
 			}
 		}
-		switch {
-		case len(b.Rows) == 0:
-		case b.hasSeveralPanels():
+		if len(b.Rows) == 0 {
+			continue
+		}
+		if b.hasSeveralPanels() {
 			several = append(several, b)
-		default:
+		} else {
 			alone = append(alone, b)
 		}
 	}
@@ -213,7 +215,8 @@ func newCell(r *Run, v stepValues, key string, c engine.Cell, before map[string]
 	case change.Mark() == engine.Removed:
 		cell.Parts = []Piece{{Text: old.Said(), Mark: engine.Removed}, {Text: c.Said(), None: true}}
 	default:
-		cell.Before, cell.Parts = old.Said(), []Piece{{Text: c.Said()}}
+		cell.Before = old.Said()
+		cell.Parts = []Piece{{Text: c.Said()}}
 	}
 	return cell
 }
@@ -253,8 +256,7 @@ func diffMembers(old, now engine.Cell) []Piece {
 	}
 	names := memberLabels(old)
 	maps.Copy(names, memberLabels(now))
-	had := splitMembers(old)
-	has := splitMembers(now)
+	had, has := splitMembers(old), splitMembers(now)
 	var parts []Piece
 	for _, m := range has {
 		if len(parts) > 0 && !now.Phrases && strings.Contains(names[m], " ") {
@@ -282,7 +284,12 @@ func diffMembers(old, now engine.Cell) []Piece {
 // mergePairValues merges the values of two runs for one table, and records which cells differ. The
 // keys of b's cells get the prefix [compare.Second].
 func mergePairValues(a, b stepValues) stepValues {
-	both := stepValues{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), broken: a.broken, differing: map[string]bool{}}
+	both := stepValues{
+		before:    compare.Join(a.before, b.before),
+		after:     compare.Join(a.after, b.after),
+		broken:    a.broken,
+		differing: map[string]bool{},
+	}
 	for _, key := range compare.Cells(a.after, b.after) {
 		both.differing[key] = true
 	}

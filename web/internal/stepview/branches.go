@@ -32,8 +32,10 @@ func newBranchList(r *Run) *branchList {
 	list := &branchList{}
 	for i, b := range r.addr.Branches {
 		row := newBranch(r, b)
-		row.step, row.events = b.Step, len(b.Events)
-		row.open, row.forget = r.linkAway(branchEnd(r.addr, b), fmt.Sprint("branch.", i)), r.link(r.addr.Without(b), fmt.Sprint("forget.", i))
+		row.step = b.Step
+		row.events = len(b.Events)
+		row.open = r.linkAway(branchEnd(r.addr, b), fmt.Sprint("branch.", i))
+		row.forget = r.link(r.addr.Without(b), fmt.Sprint("forget.", i))
 		list.rows = append(list.rows, row)
 	}
 	return list
@@ -154,8 +156,10 @@ func stepEditOptions(r *Run) []edit {
 func editStep(a address.Address, verb string) (to address.Address, ok bool) {
 	k := a.Step
 	s := a.Schedule
+	if k == 0 {
+		return a, false
+	}
 	switch {
-	case k == 0:
 	case verb == "mute":
 		return a.Onto(slices.Concat(s[:k-1], s[k:]), k-1), true
 	case verb == "earlier" && k > 1:
@@ -182,9 +186,11 @@ func describeEditResult(r *Run, before engine.Trace, events engine.Schedule) (to
 	about, ok := r.analysis.MainViolation()
 	switch n := compare.Breaks(t, about.Property); {
 	case n >= 0 && ok:
-		tone, says = fix.Bad, sentences.StillBreaks(n, about.Title)
+		tone = fix.Bad
+		says = sentences.StillBreaks(n, about.Title)
 	case n < 0 && ok:
-		tone, says = fix.Neutral, sentences.Avoids(about.Title)
+		tone = fix.Neutral
+		says = sentences.Avoids(about.Title)
 	default:
 		tone, says = describeRunStatus(run)
 	}

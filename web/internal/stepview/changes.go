@@ -44,13 +44,15 @@ func changedCells(r *Run) []change {
 		component, _, _ := strings.Cut(c.Key, "/")
 		one := change{Mark: c.Mark(), Where: r.addr.Scenario.TitleOf(component) + " · " + cell.Label, Before: c.Before, After: c.After}
 		if is && was {
-			one.Before, one.After = old.Said(), cell.Said()
+			one.Before = old.Said()
+			one.After = cell.Said()
 		}
 		switch one.Mark {
 		case engine.Added:
 			one.Before = ""
 		case engine.Removed:
-			one.Before, one.After = "", old.Said()
+			one.Before = ""
+			one.After = old.Said()
 		}
 		all = append(all, one)
 	}
@@ -79,7 +81,14 @@ func newEffects(r *Run) *effects {
 		return nil
 	}
 	event := r.trace.Event(n)
-	e := &effects{step: n, skipReason: sentences.Spell(s, r.trace.Steps[n].Reason), changes: changedCells(r), source: event.Source, system: systems.Of(s).Name, function: event.Function}
+	e := &effects{
+		step:       n,
+		skipReason: sentences.Spell(s, r.trace.Steps[n].Reason),
+		changes:    changedCells(r),
+		source:     event.Source,
+		system:     systems.Of(s).Name,
+		function:   event.Function,
+	}
 	for _, m := range r.trace.Passages(n) {
 		e.messages = append(e.messages, message{s.TitleOf(m.Named().From), s.TitleOf(m.Named().To), m.Text + deliveryNote(m)})
 	}

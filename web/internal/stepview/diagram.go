@@ -76,7 +76,14 @@ func newDiagram(r *Run) *diagram {
 }
 
 func newDiagramColumn(r *Run, lanes []string, s spacetime.Step) column {
-	c := column{step: s.N, isShown: s.N == r.addr.Step, link: r.stepLink(s.N), sentence: r.trace.PageWords(s.N).Sentence, skipReason: sentences.Spell(r.addr.Scenario, r.trace.Steps[s.N].Reason), forks: s.Forks}
+	c := column{
+		step:       s.N,
+		isShown:    s.N == r.addr.Step,
+		link:       r.stepLink(s.N),
+		sentence:   r.trace.PageWords(s.N).Sentence,
+		skipReason: sentences.Spell(r.addr.Scenario, r.trace.Steps[s.N].Reason),
+		forks:      s.Forks,
+	}
 	for _, a := range s.Arrows {
 		c.messages = append(c.messages, fmt.Sprintf("%s → %s: %s", lanes[a.From], lanes[a.To], strings.Join(a.Texts, ", ")))
 	}

@@ -164,7 +164,10 @@ func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Even
 	e.Ahead = r.addr.Step < r.trace.Len() && r.addr.Schedule[r.addr.Step] == c.Event.Event
 	if f := engine.Contain(func() { describe(r, &e, to) }); f != nil {
 		r.onFailure(f.In(r.addr.Scenario.ID))
-		e.Hint, e.Preview, e.Breaking, e.Breaks = "this model fails here", "[]", f.Error(), modelFails
+		e.Hint = "this model fails here"
+		e.Preview = "[]"
+		e.Breaking = f.Error()
+		e.Breaks = modelFails
 	}
 	return e
 }
@@ -196,7 +199,8 @@ func fillEventEffects(r *Run, e *Event, to address.Address) {
 		panic(err) // encoding strings cannot fail
 	}
 	ownFirst := moveToEnd(changes, func(c engine.Change) bool { return !strings.HasPrefix(c.Key, e.Event.Component+"/") })
-	e.Hint, e.Preview = mainChangeText(ownFirst, then), string(text)
+	e.Hint = mainChangeText(ownFirst, then)
+	e.Preview = string(text)
 	var titles []string
 	for i, v := range next.Verdicts {
 		if v.Defect() && now.Verdicts[i].Outcome != engine.Broken {
@@ -204,7 +208,8 @@ func fillEventEffects(r *Run, e *Event, to address.Address) {
 		}
 	}
 	if len(titles) > 0 {
-		e.Breaks, e.Breaking = sentences.Breaks(len(titles)), strings.Join(titles, "; ")
+		e.Breaks = sentences.Breaks(len(titles))
+		e.Breaking = strings.Join(titles, "; ")
 	}
 }
 
@@ -293,7 +298,8 @@ func mergeEventLabels(r *Run, all []engine.Choice) []string {
 	var labels, names, rests []string
 	for _, c := range all {
 		name := r.addr.Scenario.TitleOf(c.Event.Component)
-		labels, names = append(labels, c.Event.Label), append(names, name)
+		labels = append(labels, c.Event.Label)
+		names = append(names, name)
 		if rest, ok := strings.CutPrefix(c.Event.Label, name); ok {
 			rests = append(rests, rest)
 		}

@@ -26,7 +26,13 @@ type File struct {
 }
 
 func newFile(r *Run) *File {
-	f := &File{step: r.addr.Step, property: r.addr.Scenario.Definition, violates: len(r.analysis.NewViolations(r.addr.Step)) > 0, edits: stage.Edits(r.Stage().Scene.Edits), variables: newVariableBar(r)}
+	f := &File{
+		step:      r.addr.Step,
+		property:  r.addr.Scenario.Definition,
+		violates:  len(r.analysis.NewViolations(r.addr.Step)) > 0,
+		edits:     stage.Edits(r.Stage().Scene.Edits),
+		variables: newVariableBar(r),
+	}
 	f.found = findSteps(r)
 	if f.found.steps == nil {
 		f.unmatched = describeUnmatchedFilter(r.Stage().Scene, r.addr.Look, f.variables.variables)
@@ -47,14 +53,16 @@ func findSteps(r *Run) (found foundSteps) {
 	const most = 6
 	words := strings.Fields(strings.ToLower(r.addr.Look.Filter))
 	for n := 1; n <= r.trace.Len() && len(words) > 0; n++ {
-		switch name := briefStepName(r.addr.Scenario, r.trace, n); {
-		case !containsAny(name, words):
-		case len(found.steps) == most:
-			found.more++
-		default:
-			label := fmt.Sprintf("%.40s in step %d", name, n)
-			found.steps = append(found.steps, button{label: label, link: r.stepLink(n), attributes: stepLinkAttributes(n)})
+		name := briefStepName(r.addr.Scenario, r.trace, n)
+		if !containsAny(name, words) {
+			continue
 		}
+		if len(found.steps) == most {
+			found.more++
+			continue
+		}
+		label := fmt.Sprintf("%.40s in step %d", name, n)
+		found.steps = append(found.steps, button{label: label, link: r.stepLink(n), attributes: stepLinkAttributes(n)})
 	}
 	return found
 }
@@ -101,7 +109,8 @@ func newStepList(r *Run) stepList {
 		list.later = button{label: "later steps", link: r.stepLink(n), attributes: stepLinkAttributes(n)}
 	}
 	if choices, current := stepNameChoices(r); len(choices) > 0 {
-		list.namesLabel, list.names = stepNamesLabel(choices, current), settingItems(recorded.NamesSetting, choices, current)
+		list.namesLabel = stepNamesLabel(choices, current)
+		list.names = settingItems(recorded.NamesSetting, choices, current)
 	}
 	return list
 }
@@ -120,7 +129,8 @@ type listedStep struct {
 func newListedStep(r *Run, n int) listedStep {
 	s := listedStep{number: n, isShown: n == r.addr.Step, link: r.stepLink(n), action: "the start", class: stepClass(r, n)}
 	if n > 0 {
-		s.action, s.actor = r.trace.PageWords(n).Sentence, recorded.Actor(r.trace, n)
+		s.action = r.trace.PageWords(n).Sentence
+		s.actor = recorded.Actor(r.trace, n)
 	}
 	switch {
 	case !r.trace.Steps[n].Happened():
@@ -137,7 +147,8 @@ func (s listedStep) attributes() templ.Attributes {
 	a := stepLinkAttributes(s.number)
 	a["tabindex"] = "-1"
 	if s.isShown {
-		a["tabindex"], a["aria-current"] = "0", "step"
+		a["tabindex"] = "0"
+		a["aria-current"] = "step"
 	}
 	return a
 }

@@ -22,7 +22,7 @@ func (p *Page) setModelHeadline() {
 	told := r.narrative().Headline(r.Stage().Scene)
 	v := Verdict{Tone: told.Tone, Mark: told.Mark, Key: told.Line, Step: -1, HasWhy: hasFailed(r)}
 	sequel := sequelButton(r)
-	sideStep := button{}
+	var sideStep button
 	switch preset, _ := matchingPreset(r); {
 	case r.analysis.Status() == analysis.Unchecked:
 		v = bannerVerdict(r.narrative().Banner(r.Stage()))
@@ -33,9 +33,11 @@ func (p *Page) setModelHeadline() {
 			v.Next = nextTaskButton(r) // that ending no longer has the events with which the reader won a task
 		}
 	case told.IsFinale:
-		sequel, v.Next = tryItButton(r), nextBugButton(r)
+		sequel = tryItButton(r)
+		v.Next = nextBugButton(r)
 	case preset.IsReport() && endsPatchedRun(r):
-		sideStep, v.Next = tryItButton(r), nextBugButton(r)
+		sideStep = tryItButton(r)
+		v.Next = nextBugButton(r)
 	case endsPatchedRun(r) && nextTaskButton(r).link.IsSet(): // the patch has a failure of its own
 		v.Next = nextTaskButton(r)
 	case hasFlagAt(r.forecast, analysis.FlagDecided, r.addr.Step) && r.narrative().FailureStep() < 0: // or else the story has this link
@@ -76,11 +78,14 @@ func checkButton(r *Run, label string) button {
 
 // describeStop says why nothing follows the step shown, or returns "".
 func describeStop(r *Run, at position) string {
-	switch f, n := r.forecast, r.addr.Step; {
-	case hasFailed(r) || n == 0 || n != at.last:
-	case endsApart(r):
+	step := r.addr.Step
+	if hasFailed(r) || step == 0 || step != at.last {
+		return ""
+	}
+	if endsApart(r) {
 		return "So the replicas cannot converge in this run."
-	case f.At(n) != analysis.Unfit && f.Stop != analysis.OutOfBudget:
+	}
+	if f := r.forecast; f.At(step) != analysis.Unfit && f.Stop != analysis.OutOfBudget {
 		return f.StopLine() + "."
 	}
 	return ""

@@ -30,15 +30,16 @@ func forkButton(r *Run) (fork button) {
 			isFirstInThisSetup := back.Preset == "" && at.Setup == r.addr.Setup
 			if isOnBranch && (preset.IsReport() || isFirstInThisSetup) {
 				back.Preset = preset.Name
-				rank = rank + address.MaxEvents
+				rank += address.MaxEvents
 			}
 		}
 		if back.Preset == engine.ReportPresetName {
 			label = "↩ " + setupwords.ReportRun(s)
-			rank = rank + address.MaxEvents
+			rank += address.MaxEvents
 		}
 		if rank > best {
-			best, fork = rank, newForkButton(label, r.link(back, fmt.Sprint("b.", i)), other.Step)
+			best = rank
+			fork = newForkButton(label, r.link(back, fmt.Sprint("b.", i)), other.Step)
 		}
 	}
 	if best == 0 {

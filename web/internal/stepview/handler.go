@@ -97,7 +97,8 @@ func (h *Handler) pageWithLink(r *http.Request, run *Run, shared address.Address
 	p := run.Page(link, h.ShortLinkForm())
 	p.requestNotices = httpx.RequestNotices(r)
 	p.Query.fillAnswer(run, h.queryStatusFunc(a))
-	p.Here, p.Share.Alone = httpx.PrintableLink(link), h.ShareCommand(r)
+	p.Here = httpx.PrintableLink(link)
+	p.Share.Alone = h.ShareCommand(r)
 	if run.offers(withNotes) {
 		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading, p.Headline.String(), h.Href(a))
 	}

@@ -74,6 +74,10 @@ func (h *Handler) queryStatusFunc(a address.Address) func(b *ask.Bound, start bo
 			return QueryStatus{Full: true}
 		}
 		now := h.Results.Poll(k)
-		return QueryStatus{Result: now.Result, Known: now.Stage == searches.Done && now.Result.Ended != explore.Cancelled, States: now.Progress.States}
+		return QueryStatus{
+			Result: now.Result,
+			Known:  now.Stage == searches.Done && now.Result.Ended != explore.Cancelled,
+			States: now.Progress.States,
+		}
 	}
 }

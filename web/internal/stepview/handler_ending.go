@@ -24,8 +24,8 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	}
 	a = h.resolve(a).Asked
 	source := h.Replays.Searching(r.Context(), searches.Wait)
-	h.newPage(r, source, a)
-	if source.Err() != nil { // building the page caches its searches
+	h.newPage(r, source, a) // building the page caches its searches
+	if source.Err() != nil {
 		return source.Err()
 	}
 	w.Header().Add("Vary", "Prefer")

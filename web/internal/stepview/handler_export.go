@@ -57,7 +57,8 @@ func (h *Handler) HandleEmbed(w http.ResponseWriter, r *http.Request) error {
 func (h *Handler) parseExport(r *http.Request, format string) (a address.Address, f export.Format, err error) {
 	a, err = h.ParseFormAddress(r)
 	if err == nil && a.Unknown != nil {
-		err = &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: fmt.Sprintf("%s has no event %s, so this run cannot be saved.", a.Scenario.Issue, engine.Quote(a.Unknown[0]))}
+		sentence := fmt.Sprintf("%s has no event %s, so this run cannot be saved.", a.Scenario.Issue, engine.Quote(a.Unknown[0]))
+		err = &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentence}
 	}
 	if err != nil {
 		return a, f, err
@@ -83,5 +84,6 @@ func (h *Handler) writeExport(r *http.Request, f export.Format, asked, run addre
 // LinkNotices returns what the step page says if a link is cut, or was made for another model or state.
 func (h *Handler) LinkNotices(a address.Address) []string {
 	r := Replay(h.Places, h.Replays, h.resolve(a).Shown)
-	return slices.DeleteFunc(append([]string{r.addr.Lost}, r.addr.Staleness(r.firstRunView())...), func(notice string) bool { return notice == "" })
+	notices := append([]string{r.addr.Lost}, r.addr.Staleness(r.firstRunView())...)
+	return slices.DeleteFunc(notices, func(notice string) bool { return notice == "" })
 }

@@ -17,7 +17,9 @@ func (h *Handler) newMovedPage(r *http.Request, source analysis.Source, meant re
 	c.kind = movedRun
 	m := &movedEvent{Move: meant.Move, original: c.shownRun(meant.Asked), result: c.shownRun(meant.Shown)}
 	p := h.pageWithLink(r, m.result, meant.Asked.Moved(meant.Asked.Move).Stamped(m.original.Digest()))
-	p.Timeline.moved, p.StepURL, p.Notices = m, h.Href(meant.Shown), addressNotices(m.original)
+	p.Timeline.moved = m
+	p.StepURL = h.Href(meant.Shown)
+	p.Notices = addressNotices(m.original)
 	return p
 }
 

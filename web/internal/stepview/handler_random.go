@@ -47,7 +47,8 @@ func addRandomEvents(a address.Address, form url.Values) (to address.Address, no
 			break
 		}
 		e := can[random.IntN(len(can))].Event.Event
-		path, trace = append(path, e), trace.Further(engine.Schedule{e})
+		path = append(path, e)
+		trace = trace.Further(engine.Schedule{e})
 		switch n := trace.Len(); stop {
 		case "broken":
 			stopped = slices.ContainsFunc(trace.Breaks(n), engine.Verdict.Defect)

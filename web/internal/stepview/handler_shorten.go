@@ -89,10 +89,12 @@ func (h *Handler) alreadyMinimalError(at address.Address, short explore.Shortene
 	ways := []page.NavLink{{Label: "Back to the step", Href: h.Href(at.At(at.Step))}}
 	switch n := len(short.Shortest); {
 	case short.Least:
-		return httpx.NewError(http.StatusOK, "There is no shorter counterexample", fmt.Sprintf("All runs with fewer than %d events were checked.", at.Step), ways...)
+		detail := fmt.Sprintf("All runs with fewer than %d events were checked.", at.Step)
+		return httpx.NewError(http.StatusOK, "There is no shorter counterexample", detail, ways...)
 	case n > 0:
 		show := page.NavLink{Label: "Show the shorter run", Href: h.Href(at.Onto(short.Shortest, n))}
-		return httpx.NewError(http.StatusOK, "Another run is shorter", fmt.Sprintf("It violates the same property after %s.", sentences.Count(n, "event", "events")), append([]page.NavLink{show}, ways...)...)
+		detail := fmt.Sprintf("It violates the same property after %s.", sentences.Count(n, "event", "events"))
+		return httpx.NewError(http.StatusOK, "Another run is shorter", detail, append([]page.NavLink{show}, ways...)...)
 	}
 	return httpx.NewError(http.StatusOK, "This run needs all its events", "It is not known yet whether another run is shorter.", ways...)
 }

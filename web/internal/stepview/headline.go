@@ -48,7 +48,9 @@ func (p *Page) setHeadline(text string, v Verdict) {
 	if r.addr.Left.Name != "" && r.places.HasWalk(r.addr.Scenario) {
 		h.walkthrough = walkthroughURL(r)
 	}
-	p.Headline, p.Tone, p.Announcement = h, v.Tone, h.announcement(r, p.position)
+	p.Headline = h
+	p.Tone = v.Tone
+	p.Announcement = h.announcement(r, p.position)
 }
 
 // Verdict is the line under the headline.
@@ -101,7 +103,9 @@ func (h Headline) String() string { return h.banner().String() }
 // headline says what has just happened, and under it what is true now.
 func headline(h Headline) templ.Component {
 	b := h.banner()
-	b.Links, b.LinksLength, b.Buttons = headlineLinks(h), len(h.question.label+h.Verdict.Next.label), headlineButtons(h.Buttons)
+	b.Links = headlineLinks(h)
+	b.LinksLength = len(h.question.label + h.Verdict.Next.label)
+	b.Buttons = headlineButtons(h.Buttons)
 	if h.captions[0] != "" {
 		b.Line = ""
 	}

@@ -25,7 +25,8 @@ func newHistoryMenu(at position, shown *timeline.History) *historyMenu {
 	if shown == nil {
 		return m
 	}
-	m.shown, m.omitted = r.addr.Look.History, shown.OmittedLanes()
+	m.shown = r.addr.Look.History
+	m.omitted = shown.OmittedLanes()
 	m.close = button{"close-history", "Close", historyLink(""), templ.Attributes{"data-replaces": m.shown}}
 	if n := shown.LastChange(at.step); n > 0 && n < at.step {
 		m.lastChange = button{"last-change", fmt.Sprint("Last changed at step ", n), at.link(n), stepLinkAttributes(n)}
@@ -48,8 +49,11 @@ func (r *Run) history() (h *timeline.History) {
 // historyNotices returns a notice if the timeline cannot show the history that the address asks for, or omits some
 // lanes of it.
 func (p *Page) historyNotices() []page.Notice {
-	switch key, menu := p.Run.addr.Look.History, p.Timeline.histories; {
-	case menu == nil:
+	menu := p.Timeline.histories
+	if menu == nil {
+		return nil
+	}
+	switch key := p.Run.addr.Look.History; {
 	case menu.shown != key:
 		return []page.Notice{{Text: fmt.Sprintf("This run has no value %s, so the timeline shows its events.", engine.Quote(key))}}
 	case menu.omitted > 0:

@@ -58,13 +58,9 @@ var featuresOf = [...]feature{
 
 // kindOf returns the kind of page that an address without a move has.
 func kindOf(a address.Address) kind {
-	alone := modelRun
-	side := modelSide
-	pair := modelPair
+	alone, side, pair := modelRun, modelSide, modelPair
 	if a.Scenario.FromFile() {
-		alone = fileRun
-		side = fileSide
-		pair = filePair
+		alone, side, pair = fileRun, fileSide, filePair
 	}
 	switch {
 	case a.Play.Name != "":

@@ -44,7 +44,8 @@ func newVersionControls(r *Run, component string) versionControls {
 		c.patch = &s
 	}
 	if switches := nodeMenuSwitches(r, component); len(switches) > 0 {
-		c.label, c.mayUpgrade = versionLabel(r, component, c.patch != nil && c.patch.isOn), setupwords.MayUpgrade(r.setup, component)
+		c.label = versionLabel(r, component, c.patch != nil && c.patch.isOn)
+		c.mayUpgrade = setupwords.MayUpgrade(r.setup, component)
 		if r.offers(withAccount|withFuture) && !r.offers(withSecondRun) { // the tab "Code" has the versions
 			return c
 		}
@@ -77,11 +78,12 @@ func versionLabel(r *Run, component string, isSwitchedOn bool) string {
 	var titles []string
 	running, _ := stage.NodeVersion(r.setup, r.trace, r.addr.Step, component)
 	for _, sw := range nodeMenuSwitches(r, component) {
-		switch {
-		case sw.Version && running != "":
+		if sw.Version && running != "" {
 			titles = append(titles, running)
-		case sw.Version && isSwitchedOn:
-		case !r.setup.Is(sw.Key, sw.Choices[0].Key):
+			continue
+		}
+		isShownByPatchSwitch := sw.Version && isSwitchedOn
+		if !isShownByPatchSwitch && isNonDefault(r, sw) {
 			titles = append(titles, setupwords.Chosen(r.setup, sw).Title)
 		}
 	}
@@ -97,7 +99,12 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 		if err != nil {
 			continue
 		}
-		item := menuItem{Label: setupwords.ChoiceTitle(r.addr.Scenario, o.Title), Note: setupwords.Ticket(o.Note), Current: setup == r.setup, Link: page.Link{Go: r.switchCommand(sw.Key, o.Key)}}
+		item := menuItem{
+			Label:   setupwords.ChoiceTitle(r.addr.Scenario, o.Title),
+			Note:    setupwords.Ticket(o.Note),
+			Current: setup == r.setup,
+			Link:    page.Link{Go: r.switchCommand(sw.Key, o.Key)},
+		}
 		if sw.Version && r.offers(withPatch) {
 			item.OnAll = applyToAllLink(r, versions, o.Key, setup)
 			item.Rejected = o.Rejected

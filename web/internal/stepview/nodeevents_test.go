@@ -112,7 +112,8 @@ func withRandomEvents(a address.Address, seed uint64, withFaults bool) address.A
 			break
 		}
 		e := can[random.IntN(len(can))].Event.Event
-		a, run = a.Then(e), run.Further(engine.Schedule{e})
+		a = a.Then(e)
+		run = run.Further(engine.Schedule{e})
 	}
 	return a
 }
@@ -123,7 +124,8 @@ func (sr slotReader) checkRun(run address.Address, from int, isPrepared bool) {
 	posed, _ := run.Plays()
 	random := rand.New(rand.NewPCG(1, 0))
 	search := func(e *Event) {
-		e.label, e.startsTail = labelsByUrgency[random.IntN(len(labelsByUrgency))], random.IntN(2) == 0
+		e.label = labelsByUrgency[random.IntN(len(labelsByUrgency))]
+		e.startsTail = random.IntN(2) == 0
 	}
 	for step := from; step <= len(run.Schedule); step++ {
 		a := run.At(step)
@@ -131,7 +133,9 @@ func (sr slotReader) checkRun(run address.Address, from int, isPrepared bool) {
 			a = a.Dropped()
 		}
 		nodes := sr.nodesAt(a, noSearch)
-		if pending, searched := allSlotCodes(nodes), allSlotCodes(sr.nodesAt(a, search)); pending != searched {
+		pending := allSlotCodes(nodes)
+		searched := allSlotCodes(sr.nodesAt(a, search))
+		if pending != searched {
 			sr.t.Errorf("%s: a search changes %s into %s", a, pending, searched)
 			return
 		}

@@ -64,13 +64,13 @@ func newMenuSections(r *Run, n *nodeEvents) []menuSection {
 	others := newMenuSection(r, false, enabled, cannot)
 	ofFaults.title = "Inject a fault"
 	others.title = "Other events"
-	switch {
-	case !next.isEmpty():
-	case len(enabled) == 0:
-		others.title = "No event can happen now"
-		others.showsReasons = true
-	case ofFaults.isEmpty():
-		others.title = "Events"
+	if next.isEmpty() {
+		if len(enabled) == 0 {
+			others.title = "No event can happen now"
+			others.showsReasons = true
+		} else if ofFaults.isEmpty() {
+			others.title = "Events"
+		}
 	}
 	return slices.DeleteFunc([]menuSection{next, ofFaults, others}, menuSection.isEmpty)
 }

@@ -20,7 +20,7 @@ func ownRunButton(r *Run) button {
 func preludeOf(r *Run) engine.Schedule {
 	report, _ := r.places.ReportRun(r.addr.Scenario)
 	n := r.addr.Scenario.Prelude
-	if n <= 0 || n > min(len(report.Schedule), len(r.addr.Schedule)) || !slices.Equal(report.Schedule[:n], r.addr.Schedule[:n]) {
+	if n <= 0 || n > len(report.Schedule) || !startsWith(r.addr.Schedule, report.Schedule[:n]) {
 		return nil
 	}
 	return report.Schedule[:n:n]

@@ -69,7 +69,14 @@ func (b button) allAttributes() templ.Attributes {
 // model. For the share menu, link is the full URL of the state, and short is the form that makes a
 // short link.
 func (r *Run) Page(link string, short page.ShortForm) *Page {
-	p := &Page{Run: r, Runs: []*Run{r}, Frame: r.places.Frame("", styleSheets(r)...), Share: r.Share(link, short), Notices: addressNotices(r), Form: r.addressForm()}
+	p := &Page{
+		Run:     r,
+		Runs:    []*Run{r},
+		Frame:   r.places.Frame("", styleSheets(r)...),
+		Share:   r.Share(link, short),
+		Notices: addressNotices(r),
+		Form:    r.addressForm(),
+	}
 	switch r.kind {
 	case challengeRun:
 		p.buildChallenge()
@@ -85,7 +92,8 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 	if p.Share.HasDraft && len(p.Runs) == 1 {
 		p.Share.NoteAt = notesview.NoteQuery(bareAddress(r).Stamped(r.after.Digest()))
 	}
-	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.initialTab()
+	p.Timeline = newTimeline(p.position, p.Runs)
+	p.Tabs.open = p.initialTab()
 	p.Timeline.yieldsToHeadline = p.Headline.sequel.link.IsSet()
 	if p.Headline.Endings != nil && (p.Query == nil || p.Query.Text == "") { // a question is in the panel, and its answer above the diagram
 		p.Timeline.eventsBoxID = map[bool]string{false: "events-open", true: "events-open-own"}[r.isOwn]
@@ -141,7 +149,8 @@ func (r *Run) addressForm() page.AddressForm {
 func (p *Page) scriptAttributes() templ.Attributes {
 	a := templ.Attributes{"data-drawn": fmt.Sprint(p.position.lastDrawn())}
 	if p.Query != nil && p.Query.Again != "" {
-		a["data-again"], a["data-asks-at"] = "300", p.Query.Again
+		a["data-again"] = "300"
+		a["data-asks-at"] = p.Query.Again
 	}
 	if p.hasPendingSearch() {
 		a["data-pending"] = true
@@ -156,7 +165,8 @@ func (p *Page) scriptAttributes() templ.Attributes {
 		a["data-tail"] = fmt.Sprint(tail)
 	}
 	if way, ok := p.Run.wayAhead(p.position.last); ok {
-		a["data-way-ahead"], a["data-way-steps"] = p.Run.places.Href(way), fmt.Sprint(way.Step)
+		a["data-way-ahead"] = p.Run.places.Href(way)
+		a["data-way-steps"] = fmt.Sprint(way.Step)
 	}
 	if p.Run.wayOn != nil {
 		a["data-way-on"] = p.Run.wayOnURL()

@@ -55,7 +55,14 @@ func newChallenge(r *Run, posed engine.Posed) *Challenge {
 	s := r.addr.Scenario
 	taken := r.addr.Play
 	href := r.places.Href
-	c := &Challenge{Posed: posed, Score: judgeAttempt(r), taken: taken, events: r.trace.Len() - len(posed.Events), issue: s.Issue, resultKey: s.ID + "/" + posed.Name}
+	c := &Challenge{
+		Posed:     posed,
+		Score:     judgeAttempt(r),
+		taken:     taken,
+		events:    r.trace.Len() - len(posed.Events),
+		issue:     s.Issue,
+		resultKey: s.ID + "/" + posed.Name,
+	}
 	c.urls = challengeURLs{again: challengeStartURL(r.places, s, posed.Challenge), stepPage: href(r.addr.State())}
 	if len(s.Challenges) > 0 {
 		c.urls.all = r.places.Challenges(s)
@@ -109,7 +116,8 @@ func findDeadEnd(r *Run) (since int, ok bool) {
 	posed := r.challenge
 	if places.IsUnscored(posed) { // the story shows that it can be solved
 		story, _ := places.PictureRun(r.places, r.addr.Scenario)
-		posed.Property, posed.Solution = newTicketFailure(r).rule, r.addr.Scenario.Codes(story.Schedule)
+		posed.Property = newTicketFailure(r).rule
+		posed.Solution = r.addr.Scenario.Codes(story.Schedule)
 	}
 	return challenge.DeadEnd(posed, r.trace, r.addr.Step)
 }
@@ -172,21 +180,25 @@ func (c *Challenge) addFollowUps(r *Run) {
 // player chooses either events or versions.
 func (p *Page) buildChallenge() {
 	r := p.Run
-	posed := p.Run.challenge
+	posed := r.challenge
 	c := newChallenge(r, posed)
-	p.Challenge, p.position = c, newPosition(r)
-	p.Title, p.Heading = fmt.Sprintf("%s, %s · Interleave", r.addr.Scenario.Issue, sentences.Uncapitalize(c.title)), r.addr.Scenario.Title
+	p.Challenge = c
+	p.position = newPosition(r)
+	p.Title = fmt.Sprintf("%s, %s · Interleave", r.addr.Scenario.Issue, sentences.Uncapitalize(c.title))
+	p.Heading = r.addr.Scenario.Title
 	v := newVerdict(fix.Question, c.Goal)
 	v.More = c.progressMessage()
 	if c.Solved {
 		v = newVerdict(fix.Good, c.solvedMessage())
 		v.More = c.bestScoreMessage()
 	}
-	p.Headline.Verdict, p.Announcement = v, page.Announcement(v.Key, joinNonEmpty(" ", c.wrongAnswerMessage(), c.happened, c.patchActs, v.More))
+	p.Headline.Verdict = v
+	p.Announcement = page.Announcement(v.Key, joinNonEmpty(" ", c.wrongAnswerMessage(), c.happened, c.patchActs, v.More))
 
 	drawn, o := stageCopyAndOptions(r)
 	if !c.Mends() {
-		o.Head, p.Next = nil, newEvents(r, offeredChoices(r, posed), fillUndoWarning)
+		o.Head = nil
+		p.Next = newEvents(r, offeredChoices(r, posed), fillUndoWarning)
 		addEventButtons(r, p.Next, &drawn, &o)
 	}
 	if places.IsTask(posed) {

@@ -16,10 +16,11 @@ import (
 // buildFile fills the page of an opened file: a trace, a log or a state graph.
 func (p *Page) buildFile() {
 	r := p.Run
-	s := p.Run.addr.Scenario
+	s := r.addr.Scenario
 	p.position = newPosition(r)
 	p.buildFileBar(s.Switches) // its other settings stand above the stage
-	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
+	p.Query = newQuery(r)
+	p.Next = newNextEvents(r, fillEventEffects)
 	p.linkEventsToVotes()
 	p.Tabs.add(tab{"listed", "Steps", func() templ.Component { return stepListView(newStepList(r)) }})
 
@@ -28,7 +29,8 @@ func (p *Page) buildFile() {
 	p.Headline.SkipReason = told.Skipped
 
 	drawn, o := stageCopyAndOptions(r)
-	o.OmitsEdits, o.Since = true, func(n int) templ.Component { return lastChangeLink(r.addr.Step, n) }
+	o.OmitsEdits = true
+	o.Since = func(n int) templ.Component { return lastChangeLink(r.addr.Step, n) }
 	if s.Origin == engine.OriginGraph {
 		addEventButtons(r, p.Next, &drawn, &o)
 		p.buildGraph()
@@ -36,7 +38,8 @@ func (p *Page) buildFile() {
 		p.buildRecording()
 	}
 	o.Tools = filterVariables(r, &drawn)
-	p.Stage, p.File = singleStage(drawn.Render(o), stage.TreeLegend(true)), newFile(r)
+	p.Stage = singleStage(drawn.Render(o), stage.TreeLegend(true))
+	p.File = newFile(r)
 }
 
 // buildRecording adds the main button and the tabs of a trace or a log, which has only one run.
@@ -59,7 +62,7 @@ func (p *Page) buildRecording() {
 // several versions.
 func (p *Page) buildGraph() {
 	r := p.Run
-	s := p.Run.addr.Scenario
+	s := r.addr.Scenario
 	if v, ok := whatif.CommonVersion(r.setup); ok && len(s.Switches[0].Choices) > 1 {
 		p.Heading += ", " + v.Title
 		p.Bar.Report.Title = p.Heading
@@ -71,9 +74,10 @@ func (p *Page) buildGraph() {
 			v.More = versions[i].Says
 		}
 	}
-	p.Announcement = p.Headline.Verdict.Key
-	if r.addr.Step > 0 { // a graph has no fixed number of steps
+	if r.addr.Step > 0 { // without "Step 3 of 9", since a graph has no fixed number of steps
 		p.Announcement = page.Announcement(p.Headline.Text+".", changeSummary(r), p.Headline.Verdict.Key)
+	} else {
+		p.Announcement = p.Headline.Verdict.Key
 	}
 	p.Tabs.add(p.valuesTab(), p.stepsTab("Details"))
 	if len(versions) > 0 {

@@ -40,7 +40,10 @@ func (p *Page) buildModelBar() {
 	if r.addr.Left.Name == "" && r.addr.Query() != "" && !r.hasLongAddress() { // a reader from a chapter returns to that chapter
 		leading = append(leading, page.SectionWalk)
 	}
-	report := places.Report(r.places, r.setup, page.SectionStep, here).Leaving(page.Return{Href: r.places.Href(r.addr), Query: r.addr.Query()}, leading...)
-	p.Heading, p.Bar = s.Title, newBar(p.Runs, report, s.Choosable())
+	report := places.Report(r.places, r.setup, page.SectionStep, here)
+	back := page.Return{Href: r.places.Href(r.addr), Query: r.addr.Query()}
+	report = report.Leaving(back, leading...)
+	p.Heading = s.Title
+	p.Bar = newBar(p.Runs, report, s.Choosable())
 	p.Bar.runName = runName(p.Run)
 }

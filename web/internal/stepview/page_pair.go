@@ -15,13 +15,14 @@ import (
 // buildPair fills the page of one schedule in two setups, side by side.
 func (p *Page) buildPair() {
 	a := p.Run
-	s := p.Run.addr.Scenario
+	s := a.addr.Scenario
 	b := a.newRun(a.addr, true)
 	p.Runs = []*Run{a, b}
 	first := runPair{a, b}.firstDifferingNode()
 
 	if a.offers(withVariables) {
-		p.position, p.Stage.legend = newPosition(a, b), stage.TreeLegend(false)
+		p.position = newPosition(a, b)
+		p.Stage.legend = stage.TreeLegend(false)
 		p.buildFileBar(s.Choosable())
 		p.setPairHeadline(a.bareNarrative(), b.bareNarrative())
 	} else {
@@ -59,8 +60,7 @@ func (p *Page) buildModelPair() {
 		p.Run = p.Runs[0]
 	}
 	p.buildModelBar()
-	a := p.Runs[0]
-	b := p.Runs[1]
+	a, b := p.Runs[0], p.Runs[1]
 	if !a.offers(withFuture) { // concealOutlook words the rest
 		if n := a.addr.Step; !a.trace.Steps[n].Happened() && n <= b.trace.Len() && b.trace.Steps[n].Happened() {
 			a = b
@@ -102,16 +102,22 @@ func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 	runs := []*Run{rp.a, rp.b}
 	r := runs[i]
 	drawn, o := stageCopyAndOptions(r)
-	o.First, o.Twin = first, runs[1-i].Stage().Scene
+	o.First = first
+	o.Twin = runs[1-i].Stage().Scene
 	apart := compare.Cells(rp.a.after, rp.b.after)
-	o.Label, o.Apart = "the system, "+r.caption, func(key string) bool { return slices.Contains(apart, key) }
+	o.Label = "the system, " + r.caption
+	o.Apart = func(key string) bool { return slices.Contains(apart, key) }
 	if r.addr.Scenario.Origin.CanBranch() {
 		addEventButtons(r, next, &drawn, &o)
 	}
 	if r.offers(withVariables) {
 		filterVariables(r, &drawn)
 	}
-	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(r.caption), link: r.otherPairViewLink(singleRunLooks[i])}}
+	side := stageSide{
+		drawing: drawn.Render(o),
+		signs:   drawn.UsedSigns(o),
+		caption: button{label: sentences.Capitalize(r.caption), link: r.otherPairViewLink(singleRunLooks[i])},
+	}
 	side.tone, side.status = r.bareNarrative().Status()
 	return side
 }
@@ -218,7 +224,8 @@ func (rp runPair) nextEvents() []Event {
 func eventsOfOneRun(r *Run, enabled []engine.Choice, offset int) []Event {
 	all := newEvents(r, enabled, fillEventEffects)
 	for i := range all {
-		all[i].Only, all[i].Number = r, all[i].Number+offset
+		all[i].Only = r
+		all[i].Number += offset
 	}
 	return all
 }

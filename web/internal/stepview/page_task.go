@@ -25,7 +25,8 @@ func (c *Challenge) fillTask(r *Run) {
 	step := r.addr.Step
 	c.title = taskTitle
 	if places.IsPatchTask(c.Posed) {
-		c.title, c.patchActs = "Try it with the patch", describePatch(r, c.Posed)
+		c.title = "Try it with the patch"
+		c.patchActs = describePatch(r, c.Posed)
 	}
 	if r.places.HasWalk(r.addr.Scenario) {
 		c.urls.walkthrough = walkthroughURL(r)
@@ -77,7 +78,8 @@ func patchedAttemptButton(r *Run) (b button) {
 	onStepPage.kind = modelRun
 	r.tryModelCall(func() { b = withPatchButton(onStepPage.shownRun(at)) })
 	if !b.link.IsSet() { // the patch does not act, so there is nothing to play
-		b = button{id: "with-patch", label: "Now with the patch", link: page.Link{Href: r.places.Href(switchVersions(r.replays, at, at.Under(patched)))}}
+		carried := switchVersions(r.replays, at, at.Under(patched))
+		b = button{id: "with-patch", label: "Now with the patch", link: page.Link{Href: r.places.Href(carried)}}
 	}
 	return b
 }
@@ -89,11 +91,13 @@ func describePatch(r *Run, task engine.Posed) string {
 	step := r.addr.Step
 	bug, hasBug := places.BugChallenge(r.addr.Scenario)
 	hasPrevented := hasBug && compare.Breaks(engine.Replay(bug.Setup.Machine(), r.addr.Schedule[:step]), task.Property) >= 0
-	if acts < 0 || acts > step || acts <= len(task.Events) && !hasPrevented {
+	hasActed := 0 <= acts && acts <= step
+	actsBeforeTask := acts <= len(task.Events)
+	if !hasActed || actsBeforeTask && !hasPrevented {
 		return ""
 	}
 	says := "The patch took effect: "
-	if acts <= len(task.Events) {
+	if actsBeforeTask {
 		says = "What failed before now works. The patch took effect before your first move: "
 	}
 	return says + sentences.Spell(r.addr.Scenario, r.forecast.ActsLine()) + "."

@@ -17,9 +17,11 @@ func (p *Page) concealOutlook() {
 	p.Headline.walkthrough = ""
 	p.Query = nil
 	p.Preview = nil
-	p.Timeline.fork, p.Timeline.runLength = button{}, p.Timeline.last // no part is dashed
+	p.Timeline.fork = button{}
+	p.Timeline.runLength = p.Timeline.last // so that no part of the timeline is dashed
 	for i := range p.Stage.sides {
-		p.Stage.sides[i].tone, p.Stage.sides[i].status = "", ""
+		p.Stage.sides[i].tone = ""
+		p.Stage.sides[i].status = ""
 	}
 	p.Tabs.all = slices.DeleteFunc(p.Tabs.all, func(t tab) bool { return t.id == "why" || t.id == "steps" })
 	p.Tabs.open = p.valuesTab().id

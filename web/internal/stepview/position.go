@@ -53,8 +53,10 @@ func (r *Run) CountSteps() (step, last int) {
 func (p position) link(n int) page.Link {
 	r := p.run
 	to := r.addr.InTail(0).At(min(n, p.runLength))
+	if n <= p.runLength {
+		return r.link(to, fmt.Sprint("k.", n))
+	}
 	switch {
-	case n <= p.runLength:
 	case r.wayToHarm() != nil:
 		return page.Link{Href: r.places.Href(r.ahead().StepInto(to, n))}
 	case r.offers(withSecondRun): // each of two runs has its own tail

@@ -116,8 +116,11 @@ func newRule(run *Run, i int) rule {
 	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
 		addLivenessResult(run, v.Property, &r)
 	}
-	switch n := firstBrokenStep(run, i); {
-	case n < 0:
+	n := firstBrokenStep(run, i)
+	if n < 0 {
+		return r
+	}
+	switch {
 	case n == run.addr.Step:
 		r.When = "violated by this step"
 	case n < run.addr.Step:
@@ -146,7 +149,8 @@ func addLivenessResult(run *Run, property string, r *rule) {
 	switch a, _ := found.Result.Answer(property); a.Verdict {
 	case engine.Holds:
 		*r = rulesByOutcome[engine.Holds]
-		r.Step, r.When = -1, withEarlierSearchNote(found, found.Result.Sentence(a))
+		r.Step = -1
+		r.When = withEarlierSearchNote(found, found.Result.Sentence(a))
 	case engine.Broken:
 		r.Reason = withEarlierSearchNote(found, "This liveness property is violated in some interleavings")
 		r.Never = run.places.Href(address.Of(run.addr.Scenario, run.setup, a.Schedule).At(0))

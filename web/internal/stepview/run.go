@@ -92,12 +92,14 @@ func (c pageContext) newRun(a address.Address, isSecond bool) *Run {
 		r.account = analysis.NewPageAccount(r.source, a.Alone(isSecond))
 		r.forecast = r.account.Forecast
 		if r.forecast != nil { // the account knows whether the run only waits
-			r.analysis, r.trace = r.account.Run(), r.account.Run().Trace
+			r.analysis = r.account.Run()
+			r.trace = r.account.Run().Trace
 		}
 	}
 	if r.offers(withGuide) {
 		r.cachedNarrative = export.Narrative{Account: r.account}.Judged(!r.offers(withOutlooks))
-		r.guide, r.isMadeByReader = r.cachedNarrative.Guide, r.cachedNarrative.IsOwn
+		r.guide = r.cachedNarrative.Guide
+		r.isMadeByReader = r.cachedNarrative.IsOwn
 		r.isOwn = r.isMadeByReader && r.offers(withOutlooks)
 		r.guide.Way = cmp.Or(r.shortcutToDecidedHarm(), r.guide.Way)
 	}

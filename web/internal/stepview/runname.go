@@ -94,7 +94,8 @@ func newRunList(r *Run) runList {
 	for _, g := range r.places.Runs(s) {
 		g.Items = slices.DeleteFunc(slices.Clone(g.Items), func(item page.MenuItem) bool {
 			i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == item.Label })
-			switch item.Kind = presetLabel(s.Presets[i]); item.Label {
+			item.Kind = presetLabel(s.Presets[i])
+			switch item.Label {
 			case engine.ReportPresetName:
 				list.first = slices.Insert(list.first, 0, item)
 			case list.current:

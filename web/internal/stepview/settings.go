@@ -44,9 +44,19 @@ func newSettingsPanel(r *Run, switches []engine.Switch) settingsPanel {
 }
 
 func newSetting(r *Run, sw engine.Switch) setting {
-	s := setting{key: sw.Key, title: settingTitle(r, sw), isChanged: isNonDefault(r, sw), disabledReason: sentences.Spell(r.addr.Scenario, settingDisabledReason(r, sw))}
+	s := setting{
+		key:            sw.Key,
+		title:          settingTitle(r, sw),
+		isChanged:      isNonDefault(r, sw),
+		disabledReason: sentences.Spell(r.addr.Scenario, settingDisabledReason(r, sw)),
+	}
 	for _, o := range sw.Choices {
-		s.choices = append(s.choices, settingChoice{o.Key, setupwords.ChoiceTitle(r.addr.Scenario, o.Title), setupwords.Ticket(choiceExplanation(sw, o)), r.setup.Is(sw.Key, o.Key)})
+		s.choices = append(s.choices, settingChoice{
+			key:         o.Key,
+			title:       setupwords.ChoiceTitle(r.addr.Scenario, o.Title),
+			explanation: setupwords.Ticket(choiceExplanation(sw, o)),
+			isChosen:    r.setup.Is(sw.Key, o.Key),
+		})
 	}
 	return s
 }

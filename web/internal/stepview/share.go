@@ -81,20 +81,25 @@ func terminalCommand(r *Run) string {
 	case r.addr.Preset != "" && r.addr.Step == r.trace.Len() && r.addr.String() == preset.At(r.addr.Step).String():
 		words = append(words, "-p", r.addr.Preset)
 		events = nil
-	case r.setup == r.addr.Scenario.Default():
-	case r.setup.Name() != "":
-		words = append(words, "--setup", r.setup.Name())
-	default:
-		var set []string
-		for _, c := range r.setup.Against(r.addr.Scenario.Default()) {
-			set = append(set, fmt.Sprintf("%s=%s", c.Key, c.Choice))
-		}
-		words = append(words, "--set", strings.Join(set, ","))
+	case r.setup != r.addr.Scenario.Default():
+		words = append(words, setupFlag(r)...)
 	}
 	if len(events) > 0 {
 		words = append(words, r.addr.Scenario.Codes(events))
 	}
 	return strings.Join(words, " ")
+}
+
+// setupFlag returns the command-line flag that selects r's setup, and its value.
+func setupFlag(r *Run) []string {
+	if name := r.setup.Name(); name != "" {
+		return []string{"--setup", name}
+	}
+	var set []string
+	for _, c := range r.setup.Against(r.addr.Scenario.Default()) {
+		set = append(set, fmt.Sprintf("%s=%s", c.Key, c.Choice))
+	}
+	return []string{"--set", strings.Join(set, ",")}
 }
 
 // addressNotices returns the warnings about the scenario and the address, such as an outdated link

@@ -38,7 +38,7 @@ type Steps struct {
 
 func newSteps(runs []*Run, at position) Steps {
 	first := runs[0]
-	sc := runs[0].addr.Scenario
+	sc := first.addr.Scenario
 	s := Steps{start: at.stepControlFor(0), end: at.stepControlFor(at.last)}
 	if ahead := first.trace.Len() - first.addr.Step; ahead > 0 && first.offers(withFuture) && sc.Origin.CanBranch() {
 		s.forget = button{label: "Discard " + sentences.Count(ahead, "later step", "later steps"), link: first.link(first.addr.Dropped(), "drop")}
@@ -52,7 +52,8 @@ func newSteps(runs []*Run, at position) Steps {
 		s.addFileParts(runs, at)
 		return s
 	}
-	s.rows, s.effects = listAllSteps(first, at), newEffects(first)
+	s.rows = listAllSteps(first, at)
+	s.effects = newEffects(first)
 	if first.offers(withGuide) {
 		s.edits = stepEditOptions(first)
 	}
@@ -70,7 +71,13 @@ func listAllSteps(r *Run, at position) (rows []column) {
 		t = r.ahead().Trace
 	}
 	for n := max(1, at.step-eachSide); n <= min(at.lastDrawn(), at.step+eachSide); n++ {
-		row := column{step: n, isShown: n == at.step, link: at.link(n), sentence: t.PageWords(n).Sentence, skipReason: sentences.Spell(r.addr.Scenario, t.Steps[n].Reason)}
+		row := column{
+			step:       n,
+			isShown:    n == at.step,
+			link:       at.link(n),
+			sentence:   t.PageWords(n).Sentence,
+			skipReason: sentences.Spell(r.addr.Scenario, t.Steps[n].Reason),
+		}
 		for _, m := range t.Passages(n) {
 			row.messages = append(row.messages, messageLine(r, m))
 		}
@@ -81,7 +88,7 @@ func listAllSteps(r *Run, at position) (rows []column) {
 
 func (s *Steps) addFileParts(runs []*Run, at position) {
 	first := runs[0]
-	sc := runs[0].addr.Scenario
+	sc := first.addr.Scenario
 	s.isTooLong = first.hasLongAddress() && !first.addr.Look.Diagram
 	if !s.isTooLong { // drawing walks through the whole run, at every step
 		s.diagram = newDiagram(first)

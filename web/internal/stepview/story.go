@@ -54,7 +54,8 @@ func (p *Page) controlsOfStory(r *Run) export.NarrativeControls {
 		c.TicketRun = ticketRunButton(r).render("quietlink")
 	}
 	c.HidesExplanation = r.addr.Left.Name != "" && r.offers(withExercise)
-	c.Onward, c.Failing = onwardLinks(waysOnward(r)), failingOrderButton(r, "failing-order").render("quietlink")
+	c.Onward = onwardLinks(waysOnward(r))
+	c.Failing = failingOrderButton(r, "failing-order").render("quietlink")
 	if other := otherOrderButton(r, r.narrative().FailureStep()); other.link.IsSet() {
 		c.OtherOrder = other.render("quietlink")
 	}
@@ -81,11 +82,13 @@ func stepsToggle(r *Run) button {
 		command = "diagram"
 	}
 	if r.offers(withSecondRun) {
-		look.Diagram, look.Run = true, "a"
+		look.Diagram = true
+		look.Run = "a"
 		if r.isSecond {
 			look.Run = "b"
 		}
-		return button{id: "all-steps-" + look.Run, label: "Show alone, with all steps", link: page.Link{Href: r.places.Href(r.addr.Looking(look))}}
+		alone := page.Link{Href: r.places.Href(r.addr.Looking(look))}
+		return button{id: "all-steps-" + look.Run, label: "Show alone, with all steps", link: alone}
 	}
 	return button{"all-steps", label, r.link(r.addr.Looking(look), command), templ.Attributes{"aria-keyshortcuts": "g"}}
 }

@@ -18,7 +18,9 @@ func (m *movedEvent) drawStrip(i int) timeline.Strip {
 	strip := m.Strips[i]
 	drawn := timeline.Strip{Title: cmp.Or(roleWord(strip.Setup), "this version")}
 	if i == m.ShownStrip {
-		drawn.Shown, drawn.Result, drawn.ResultStep = m.Moment.To, m.result.timeline(), m.Moment.Step
+		drawn.Shown = m.Moment.To
+		drawn.Result = m.result.timeline()
+		drawn.ResultStep = m.Moment.Step
 	}
 	blocks := m.blocks()[i]
 	for _, moment := range strip.Moments {
@@ -78,7 +80,8 @@ func appendStretch(all []timeline.Stretch, part timeline.Stretch) []timeline.Str
 	if last < 0 || !saysTheSame(all[last], part) {
 		return append(all, part)
 	}
-	all[last].Last, all[last].Links = part.Last, append(all[last].Links, part.Links...)
+	all[last].Last = part.Last
+	all[last].Links = append(all[last].Links, part.Links...)
 	return all
 }
 
@@ -103,11 +106,15 @@ func (m *movedEvent) stretchOf(moment reorder.Moment) timeline.Stretch {
 	part := timeline.Stretch{First: moment.To, Last: moment.To, Text: joinNonEmpty(": ", "no failure", m.resultOf(moment))}
 	switch {
 	case moment.Failure != "":
-		part.Tone, part.Sign, part.Text = string(fix.Bad), string(analysis.Bad), moment.Failure
+		part.Tone = string(fix.Bad)
+		part.Sign = string(analysis.Bad)
+		part.Text = moment.Failure
 	case moment.Outcome == analysis.Dormant:
-		part.Sign, part.Text = string(analysis.Warning), joinNonEmpty(": ", "latent defect", m.resultOf(moment))
+		part.Sign = string(analysis.Warning)
+		part.Text = joinNonEmpty(": ", "latent defect", m.resultOf(moment))
 	case moment.Sign == analysis.Good:
-		part.Tone, part.Sign = string(fix.Good), string(analysis.Good)
+		part.Tone = string(fix.Good)
+		part.Sign = string(analysis.Good)
 	}
 	return part
 }

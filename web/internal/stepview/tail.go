@@ -16,7 +16,9 @@ func (r *Run) advanceIntoTail(n int) *Run {
 	later.account = r.account
 	later.forecast = r.forecast
 	if later.addr.Step < r.addr.Step+n {
-		later.beforeStep, later.before = later.addr.Step, later.after // it has ended, so nothing has just changed
+		// The tail has ended earlier, so this step changes nothing.
+		later.beforeStep = later.addr.Step
+		later.before = later.after
 	}
 	return later
 }

@@ -29,7 +29,8 @@ func (p *Page) Telling() Telling {
 	}
 	if r.forecast != nil {
 		story := r.narrative()
-		t.Story, t.Settings = &story, setupwords.Line(setupwords.Settings(r.setup, r.addr.Scenario.Default()))
+		t.Story = &story
+		t.Settings = setupwords.Line(setupwords.Settings(r.setup, r.addr.Scenario.Default()))
 	}
 	if ticket, _, err := r.addr.Scenario.Preset(engine.ReportPresetName); err == nil && fix.Settings(r.setup, ticket) == "" {
 		t.Settings = ""

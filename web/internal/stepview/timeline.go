@@ -22,12 +22,15 @@ type Timeline struct {
 	player                *player     // nil: the run cannot be played
 	yieldsToHeadline      bool        // the headline has the button to press next
 	listsBranches         bool        // the page has a menu of runs
-	eventsBoxID           string      // of the box that shows the nodes' buttons on a phone, or ""; a step keeps its state, so an own run has another
 	moved                 *movedEvent // if it is set, its strips are drawn
 	attributes            templ.Attributes
 	fork, reorder         button
 	histories             *historyMenu // nil in a challenge and a vote
 	drawing               timeline.Drawing
+
+	// eventsBoxID is the ID of the checkbox that shows the nodes' buttons on a phone, or "". The checkbox keeps
+	// its state from step to step, so a reader's own run uses another ID to get a state of its own.
+	eventsBoxID string
 }
 
 // nextEventText returns the words for the event that Next takes to reach a step.
@@ -41,7 +44,14 @@ func nextEventText(f *analysis.Forecast, step int) string {
 func newTimeline(at position, runs []*Run) Timeline {
 	first := runs[0]
 	t := Timeline{step: at.step, runLength: at.runLength, last: at.last, fork: forkButton(at.run)}
-	t.drawing = timeline.Drawing{Step: at.step, Last: at.lastDrawn(), Grows: at.run.isOwn, IsOwn: at.run.isOwn || first.addr.Play.Name != "", Conceals: !first.offers(withFuture), ID: "mark-"}
+	t.drawing = timeline.Drawing{
+		Step:     at.step,
+		Last:     at.lastDrawn(),
+		Grows:    at.run.isOwn,
+		IsOwn:    at.run.isOwn || first.addr.Play.Name != "",
+		Conceals: !first.offers(withFuture),
+		ID:       "mark-",
+	}
 	for _, b := range at.run.addr.Branches {
 		t.drawing.Forks = append(t.drawing.Forks, b.Step)
 	}
@@ -53,10 +63,12 @@ func newTimeline(at position, runs []*Run) Timeline {
 		}
 		t.drawing.Tracks = append(t.drawing.Tracks, timeline.Track{Run: drawn, Caption: captions[i], History: r.history()})
 	}
-	t.reorder, t.attributes = reorderButton(first), dragAttributes(first)
+	t.reorder = reorderButton(first)
+	t.attributes = dragAttributes(first)
 	skips := t.drawing.Skips()
 	next := stepPast(skips, at.step, +1)
-	t.back, t.next = at.stepControlFor(stepPast(skips, at.step, -1)), at.stepControlFor(next)
+	t.back = at.stepControlFor(stepPast(skips, at.step, -1))
+	t.next = at.stepControlFor(next)
 	if first.offers(withGuide) && at.step < at.last {
 		t.nextEvent = sentences.Spell(first.addr.Scenario, nextEventText(first.ahead(), next))
 	}
@@ -65,7 +77,8 @@ func newTimeline(at position, runs []*Run) Timeline {
 		t.nextEvent = first.wayOnText()
 	}
 	if first.offers(withFuture) {
-		t.player, t.histories = newPlayer(runs), newHistoryMenu(at, t.drawing.Tracks[0].History)
+		t.player = newPlayer(runs)
+		t.histories = newHistoryMenu(at, t.drawing.Tracks[0].History)
 		t.drawing.Control = at.stepControl
 	}
 	return t
@@ -120,7 +133,8 @@ func (t Timeline) lanes() templ.Component {
 		return t.moved.drawing().Render()
 	}
 	d := t.drawing
-	d.Tools, d.Slider = timelineTools(t), slider(t)
+	d.Tools = timelineTools(t)
+	d.Slider = slider(t)
 	return d.Render()
 }
 

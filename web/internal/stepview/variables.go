@@ -51,9 +51,16 @@ type variableBar struct {
 
 func newVariableBar(r *Run) variableBar {
 	choices, current := processChoices(r)
-	b := variableBar{form: r.addressForm(), look: r.addr.Look, processes: settingItems(recorded.ProcessSetting, choices, current), messages: newMessageMenu(r), variables: fileVariables(r)}
+	b := variableBar{
+		form:      r.addressForm(),
+		look:      r.addr.Look,
+		processes: settingItems(recorded.ProcessSetting, choices, current),
+		messages:  newMessageMenu(r),
+		variables: fileVariables(r),
+	}
 	for _, offer := range recorded.OtherProcesses(r.setup) {
-		b.otherProcesses = append(b.otherProcesses, button{label: offer.Title, link: page.Link{Go: "v." + recorded.ProcessSetting + "." + offer.Key}})
+		link := page.Link{Go: "v." + recorded.ProcessSetting + "." + offer.Key}
+		b.otherProcesses = append(b.otherProcesses, button{label: offer.Title, link: link})
 	}
 	return b
 }
@@ -63,7 +70,12 @@ func newVariableBar(r *Run) variableBar {
 func settingItems(key string, choices []engine.Option, current string) []menuItem {
 	var all []menuItem
 	for _, o := range choices {
-		all = append(all, menuItem{Label: o.Title, Note: describeChoice(o), Current: o.Key == current, Link: page.Link{Go: "v." + key + "." + o.Key}})
+		all = append(all, menuItem{
+			Label:   o.Title,
+			Note:    describeChoice(o),
+			Current: o.Key == current,
+			Link:    page.Link{Go: "v." + key + "." + o.Key},
+		})
 	}
 	return all
 }
@@ -226,7 +238,8 @@ func filterPlaces(places []scene.Place, look address.Look, isPinned func(variabl
 		if isKept && len(words) > 0 && !containsAny(place.Title, words) {
 			tree, isKept = keepMatchingMembers(tree, words)
 		}
-		place.Tree, place.Essential = &tree, place.Essential || len(words) > 0
+		place.Tree = &tree
+		place.Essential = place.Essential || len(words) > 0
 		if isKept {
 			rest = append(rest, place)
 		}

@@ -57,7 +57,8 @@ func versionEndings(r *Run) []Version {
 	var all []Version
 	for _, version := range whatif.Versions(r.setup) {
 		v := newVersion(r, version, sentences.Fails)
-		v.Rejected, v.onNodes = setupwords.Ticket(version.Setup.Rejected()), nodeButtons(r, version)
+		v.Rejected = setupwords.Ticket(version.Setup.Rejected())
+		v.onNodes = nodeButtons(r, version)
 		if !hasVersionEndings(r) {
 			v.Says = describeVersion(version)
 			all = append(all, v)
@@ -66,7 +67,8 @@ func versionEndings(r *Run) []Version {
 		r.tryModelCall(func() {
 			e := r.account.Under(v.Setup).RunEnding()
 			e.Conclusion.IsRegression = false // the list shows that
-			v.Tone, v.Says = signTones[e.Sign], e.Conclusion.String()+"."
+			v.Tone = signTones[e.Sign]
+			v.Says = e.Conclusion.String() + "."
 		})
 		all = append(all, v)
 	}

@@ -148,8 +148,11 @@ func (w whatIf) isFollowedBy(r *Run) bool {
 func (p *Page) setWhatIfHeadline() {
 	r := p.Run
 	r.tryModelCall(func() {
-		switch w, asking := askedWhatIf(r); {
-		case asking == nil:
+		w, asking := askedWhatIf(r)
+		if asking == nil {
+			return
+		}
+		switch {
 		case r.addr.Step == len(w.Schedule):
 			v := endingVerdict(r)
 			v.Next = otherMomentsButton(r, w, asking)
@@ -190,7 +193,8 @@ func otherMomentsButton(r *Run, w whatIf, asking *analysis.Account) button {
 		return button{}
 	}
 	failing := asking.At
-	failing.Branches = slices.DeleteFunc(slices.Clone(failing.Branches), func(b address.Branch) bool { return slices.Equal(failing.Path(b), w.Schedule) })
+	isOtherOrder := func(b address.Branch) bool { return slices.Equal(failing.Path(b), w.Schedule) }
+	failing.Branches = slices.DeleteFunc(slices.Clone(failing.Branches), isOtherOrder)
 	failing.Preset = presetOf(failing)
 	strips := asking.Forecast.StepInto(failing, w.Step).Moved(address.Move{To: w.behindRival, IsPatched: roleWord(r.setup) == patchedWord})
 	return button{id: "other-moments", label: "Try other moments", link: page.Link{Href: r.places.Href(strips)}}

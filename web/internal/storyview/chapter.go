@@ -55,7 +55,8 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	alone := run.Stamped()
 	alone.Left = address.Chapter{}
 	alone = alone.Stamped(alone.Digest) // a stamp has the length of the link
-	p.Share.What, p.Share.State = "This chapter", link(v.Places.Href(alone))
+	p.Share.What = "This chapter"
+	p.Share.State = link(v.Places.Href(alone))
 	p.Summary = l.plainNarration() // for link previews
 	if whole.IsPrimer {
 		p.Issue = primerLabel
@@ -109,7 +110,9 @@ func (p Page) scriptAttributes() templ.Attributes {
 	a := templ.Attributes{"data-run": p.Stepping, "data-chapter": l.Name, "data-way": l.at.Way}
 	if i := l.courseIndex(); i >= 0 && !l.Maintainers { // for the bookmark
 		n, _ := l.chapterNumber()
-		a["data-lesson"], a["data-chapter-link"], a["data-chapter-number"] = l.addressURL(l.Course[i].First), l.chapterURL(l.Chapter), n
+		a["data-lesson"] = l.addressURL(l.Course[i].First)
+		a["data-chapter-link"] = l.chapterURL(l.Chapter)
+		a["data-chapter-number"] = n
 	}
 	return a
 }

@@ -69,7 +69,10 @@ type orderVerdict struct{ says, more, tone string }
 // orderVerdict returns whether the reader was right, if they have guessed, and then whether the
 // order does harm.
 func (l lessonChapter) orderVerdict() orderVerdict {
-	v := orderVerdict{says: "This order leads to the failure.", more: strings.TrimSuffix(stripTags(l.renderInline(l.Move.Text, l.Before)), ".") + "."}
+	v := orderVerdict{
+		says: "This order leads to the failure.",
+		more: strings.TrimSuffix(stripTags(l.renderInline(l.Move.Text, l.Before)), ".") + ".",
+	}
 	if l.showsHarmlessOrder() {
 		v = orderVerdict{says: "This order does not fail."}
 		if l.chosenDetour().Ending.Outcome == analysis.Dormant {

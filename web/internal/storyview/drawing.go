@@ -52,7 +52,8 @@ func (l lessonChapter) newStage() *stage.Stage {
 		st = st.Cut(l.picture().cut)
 	}
 	votesOnFix := l.votedTrial() != nil && at.Setup != l.Before.At.Setup // only one that fails has a cause
-	if l.isTurnPending() && (votesOnFix || l.Asks() && !l.picture().isCauseKnown) || l.isOpeningHarm() {
+	asksForCause := l.isTurnPending() && (votesOnFix || l.Asks() && !l.picture().isCauseKnown)
+	if asksForCause || l.isOpeningHarm() {
 		return st.Cut(withoutCauseFlags) // the reader is still to find it
 	}
 	return st
@@ -84,7 +85,11 @@ func (l lessonChapter) isOpeningHarm() bool { return l.index == 0 && l.beginsWit
 // failure, if the reader makes one move in it and the next chapter does not continue its run. The lesson has not
 // explained the steps of that run yet.
 func (l lessonChapter) isGoodRun() bool {
-	if !l.whole.IsExplicit || l.index != 1 || !l.beginsWithHarm() || l.isFinalChapter() || l.Move == nil || l.Asks() {
+	followsOpeningFailure := l.whole.IsExplicit && l.index == 1 && l.beginsWithHarm()
+	if !followsOpeningFailure || l.isFinalChapter() {
+		return false
+	}
+	if l.Move == nil || l.Asks() {
 		return false
 	}
 	_, fresh, back := l.version.Chapters[2].First().Since(l.Shown)
@@ -170,7 +175,8 @@ func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
 			discussed = l.picture().places
 		}
 		o.Large = part.IsArranged()
-		o.Blank, o.Discussed = part.IsBlank, func(p scene.Place) bool { return discussed[p.ID()] || l.namesTitleOf(p) }
+		o.Blank = part.IsBlank
+		o.Discussed = func(p scene.Place) bool { return discussed[p.ID()] || l.namesTitleOf(p) }
 	}
 	if l.notedPlaces != nil {
 		o.Outlined = l.isNoted // this brings it into sight, even if it is folded or summarized

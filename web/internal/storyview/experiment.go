@@ -76,7 +76,8 @@ func (l lessonChapter) experimentAttrs() templ.Attributes {
 		"data-votes-marks": !l.votesOnEachCell(),
 	}
 	if t := l.shownTrial(); t != nil && l.at.Way {
-		a["data-rests"], a["data-known"] = strings.Trim(fmt.Sprint(l.trialRests(t)), "[]"), l.lastKnownStep(t)
+		a["data-rests"] = strings.Trim(fmt.Sprint(l.trialRests(t)), "[]")
+		a["data-known"] = l.lastKnownStep(t)
 	}
 	return a
 }

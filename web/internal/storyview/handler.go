@@ -29,8 +29,18 @@ type Handler struct {
 
 // NewHandler returns a Handler that parses each walkthrough when it is first requested.
 func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
-	h := &Handler{Env: env, view: View{Places: env.Places, Replays: cache, Course: places.Course(env.Places), OnFailure: env.Failures.Record, pictures: &sync.Map{}}}
-	h.walks, h.primers = map[string]func() (*walk.Walk, error){}, map[string]func() (*walk.Walk, error){}
+	h := &Handler{
+		Env: env,
+		view: View{
+			Places:    env.Places,
+			Replays:   cache,
+			Course:    places.Course(env.Places),
+			OnFailure: env.Failures.Record,
+			pictures:  &sync.Map{},
+		},
+		walks:   map[string]func() (*walk.Walk, error){},
+		primers: map[string]func() (*walk.Walk, error){},
+	}
 	for _, sc := range env.Catalog.Reports {
 		if walk.Has(sc) {
 			h.walks[sc.ID] = sync.OnceValues(func() (*walk.Walk, error) { return walk.Read(sc) })
@@ -75,7 +85,8 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 		}
 		link := func(path string) string { return h.FullURL(r, path) }
 		p := h.view.Chapter(c.whole, c.at, link, h.ShortLinkForm())
-		p.Here, p.Share.Alone = h.PrintedURL(r, h.Path(c.at.String())), h.ShareCommand(r)
+		p.Here = h.PrintedURL(r, h.Path(c.at.String()))
+		p.Share.Alone = h.ShareCommand(r)
 		p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
 		if c.warning != "" {
 			p.Notices = append(p.Notices, page.Notice{Text: c.warning})
@@ -114,8 +125,9 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 	}
 	to, note, ok := Resolve(at, whole)
 	if !ok {
-		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is nothing here", fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, engine.Quote(at.Name)),
-			page.NavLink{Label: "Begin the walkthrough", Href: h.Tour(at.Scenario, at.Short)})
+		detail := fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, engine.Quote(at.Name))
+		begin := page.NavLink{Label: "Begin the walkthrough", Href: h.Tour(at.Scenario, at.Short)}
+		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is nothing here", detail, begin)
 	}
 	return resolvedChapter{at: to, whole: whole, warning: note}, nil
 }

@@ -28,7 +28,8 @@ func resolveNotesChapter(at address.Chapter) (resolvedChapter, error) {
 	}
 	to, _, ok := Resolve(at, whole)
 	if !ok {
-		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is no such note", fmt.Sprintf("The last note of this link is number %d.", len(stops)))
+		detail := fmt.Sprintf("The last note of this link is number %d.", len(stops))
+		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is no such note", detail)
 	}
 	return resolvedChapter{at: to, whole: whole, stops: stops}, nil
 }
@@ -36,7 +37,8 @@ func resolveNotesChapter(at address.Chapter) (resolvedChapter, error) {
 // newNotePage builds the page of one of the notes that a link carries.
 func (h *Handler) newNotePage(r *http.Request, c resolvedChapter) notePage {
 	p := h.view.buildNotePage(c, func(path string) string { return h.FullURL(r, path) }, h.ShortLinkForm())
-	p.Here, p.Share.Alone = h.PrintedURL(r, h.Path(c.at.String())), h.ShareCommand(r)
+	p.Here = h.PrintedURL(r, h.Path(c.at.String()))
+	p.Share.Alone = h.ShareCommand(r)
 	p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
 	p.Preview = h.LinkPreview("Somebody’s notes on "+p.Issue, p.Summary, p.Stepping)
 	return p

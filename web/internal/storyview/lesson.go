@@ -58,9 +58,12 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	isFormer := version.Chapters[i].Replaces(at)
 	at.Digest = ""
 	if answersOtherQuestion(at, version.Chapters[i]) {
-		at, note = withoutChoice(at, version.Chapters[i]), strings.TrimSpace(note+" "+questionChanged)
+		at = withoutChoice(at, version.Chapters[i])
+		note = strings.TrimSpace(note + " " + questionChanged)
 	}
-	at.N, at.Name, at.Short = 0, version.Chapters[i].Name, at.Short && version != whole
+	at.N = 0
+	at.Name = version.Chapters[i].Name
+	at.Short = at.Short && version != whole
 	l := lessonChapter{Chapter: version.Chapters[i], whole: whole, version: version, index: i, at: at}
 	if l.asksOnlyOrder() { // an older link may answer a question that stood beside the orders
 		if l.at.Guess != ownOrderGuess || l.at.Answer == "" {
@@ -111,7 +114,8 @@ func (l lessonChapter) hasValidAddress() bool {
 	isOffered := func(key string) bool {
 		return l.Ask != nil && slices.ContainsFunc(l.Ask.Choices, func(c walk.Choice) bool { return c.Key == key })
 	}
-	switch at, w := l.at, l.playbackRange(); {
+	at := l.at
+	switch w := l.playbackRange(); {
 	case at.Way && (at.Step < w.from || at.Step >= w.to):
 		return false
 	case l.revealsVote():
@@ -185,7 +189,8 @@ func (l lessonChapter) shownPart() walk.Part {
 		return l.shownTrial().Part
 	case l.votedTrial() != nil:
 		part := l.votedTrial().Part
-		part.Text, part.At = l.Before.Text, part.At.At(l.votedTrial().From).Dropped()
+		part.Text = l.Before.Text
+		part.At = part.At.At(l.votedTrial().From).Dropped()
 		return part
 	case d != nil && d.Text == "":
 		part := d.Part

@@ -49,7 +49,12 @@ func judgement(t *walk.Trial, isMarked bool) (words string, isRight bool) {
 // markAttrs returns the attributes of the link that sets or clears the mark of a cell. It leads nowhere once the
 // cell is being tried.
 func (l lessonChapter) markAttrs(t *walk.Trial) templ.Attributes {
-	a := templ.Attributes{"data-marked": l.isMarked(t.Key), "data-name": l.trialName(t), "data-tried": l.showsResultOf(t), "data-judged": l.isJudged(t)}
+	a := templ.Attributes{
+		"data-marked": l.isMarked(t.Key),
+		"data-name":   l.trialName(t),
+		"data-tried":  l.showsResultOf(t),
+		"data-judged": l.isJudged(t),
+	}
 	if l.showsResultOf(t) || t == l.shownTrial() {
 		return a
 	}

@@ -44,12 +44,12 @@ func findFormerState(at address.Chapter, whole *walk.Walk, index int) (same addr
 	version := whole.Version(at.Short)
 	c := version.Chapters[index]
 	digest := at.Digest
-	switch before, after := c.WasShowing[at.Name][0], c.WasShowing[at.Name][1]; {
-	case digest != "" || at.Way || walk.IsDetourKey(at.Answer):
-	case at.Answer == "":
-		digest = before
-	default:
+	if digest == "" && !at.Way && !walk.IsDetourKey(at.Answer) {
+		before, after := c.WasShowing[at.Name][0], c.WasShowing[at.Name][1]
 		digest = after
+		if at.Answer == "" {
+			digest = before
+		}
 	}
 	if digest == "" || !c.Replaces(at) {
 		return at, false
@@ -65,7 +65,7 @@ func findFormerState(at address.Chapter, whole *walk.Walk, index int) (same addr
 	var onTheWay []address.Chapter
 	for _, answer := range answers {
 		l := lessonChapter{Chapter: c, whole: whole, version: version, index: index}
-		l.at = (address.Chapter{Scenario: at.Scenario, Name: c.Name, Short: at.Short && version != whole, Answer: answer})
+		l.at = address.Chapter{Scenario: at.Scenario, Name: c.Name, Short: at.Short && version != whole, Answer: answer}
 		if l.digest() == digest {
 			return l.at, true
 		}
@@ -88,7 +88,9 @@ func withFormerChoice(same, old address.Chapter, c walk.Chapter) (to address.Cha
 	if key == "" || key == address.Revealed {
 		return same, ""
 	}
-	if c.Ask == nil || same.Way || (same.Answer == "") != (old.Answer == "") || same.Answer == "" && c.Move == nil {
+	isSameSideOfTurn := (same.Answer == "") == (old.Answer == "")
+	hasNoMoveToGuess := same.Answer == "" && c.Move == nil
+	if c.Ask == nil || same.Way || !isSameSideOfTurn || hasNoMoveToGuess {
 		return same, questionChanged
 	}
 	if _, isOffered := c.Ask.Choose(key); !isOffered {

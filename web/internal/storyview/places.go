@@ -228,7 +228,8 @@ func (pic picture) cut(drawing scene.Scene) scene.Scene {
 			if !pic.places[p.ID()] {
 				continue
 			}
-			p.Essential, p.Flows = true, p.Flows && i+1 < len(all) && pic.places[all[i+1].ID()]
+			p.Essential = true
+			p.Flows = p.Flows && i+1 < len(all) && pic.places[all[i+1].ID()]
 			if slots, ok := pic.slots[p.ID()]; ok {
 				p.Items = p.Items[:min(slots, len(p.Items))]
 			}

@@ -16,7 +16,10 @@ import (
 // They do nothing without [activatePointers], since they may be the label of a button.
 func (l lessonChapter) renderPointer(m walk.Mark) string {
 	text := html.EscapeString(m.Text)
-	if !l.whole.IsExplicit || l.isPrinted || l.Overview || m.Component != "" && l.Shown.OmitsNode(scene.Node{Key: m.Component}) {
+	if !l.whole.IsExplicit || l.isPrinted || l.Overview {
+		return text
+	}
+	if m.Component != "" && l.Shown.OmitsNode(scene.Node{Key: m.Component}) {
 		return text
 	}
 	tag := "<span"

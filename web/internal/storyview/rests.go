@@ -43,8 +43,7 @@ func lastSharedStep(a, b *walk.Trial) int {
 	if a.From != b.From {
 		return 0
 	}
-	runA := a.Trace()
-	runB := b.Trace()
+	runA, runB := a.Trace(), b.Trace()
 	last := min(a.At.Step, b.At.Step)
 	for step := a.From + 1; step <= last; step++ {
 		if runA.Event(step).Code != runB.Event(step).Code || runA.KeyEvent(step).Caption != runB.KeyEvent(step).Caption {

@@ -76,7 +76,8 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 	p.Notices = step.Notices
 	p.Sheets = step.Sheets
 	p.Heading = step.Heading
-	p.Report = places.Report(v.Places, stop.State.Setup, "", map[page.Section]string{page.SectionStep: p.Stepping}) // it is not the report's walkthrough
+	// The section is empty, because a reader's notes are not the report's walkthrough.
+	p.Report = places.Report(v.Places, stop.State.Setup, "", map[page.Section]string{page.SectionStep: p.Stepping})
 	if stop.Problem != "" {
 		p.Notices = append(p.Notices, page.Notice{Text: stop.Problem})
 	}
@@ -85,7 +86,9 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 		p.Say = strings.TrimSpace(p.Say + " " + p.jump)
 	}
 	p.Share.What = fmt.Sprintf("All notes, beginning at number %d", i+1)
-	p.Share.OfNotes, p.Share.Save, p.Share.Formats = true, v.Places.Path(notesview.DraftPath(c.at.Scenario)+"/export"), nil
+	p.Share.OfNotes = true
+	p.Share.Save = v.Places.Path(notesview.DraftPath(c.at.Scenario) + "/export")
+	p.Share.Formats = nil
 	for _, f := range export.NoteFormats(c.at.Scenario) {
 		p.Share.Formats = append(p.Share.Formats, page.Option{Value: f.Name, Label: f.Title})
 	}

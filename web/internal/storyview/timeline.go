@@ -27,7 +27,8 @@ func (l lessonChapter) timelines() []timeline.Drawing {
 	if l.Move.Rival() == nil && !hasEventBy(d, l.First().At.Step) {
 		return nil // it stays away after the reader's move too, so that the page does not shift
 	}
-	d.Step, d.Conceals = l.shownState().Step, l.hasOpenQuestion()
+	d.Step = l.shownState().Step
+	d.Conceals = l.hasOpenQuestion()
 	return []timeline.Drawing{d}
 }
 
@@ -48,7 +49,7 @@ func (l lessonChapter) timelineOf(p walk.Part) (d timeline.Drawing, ok bool) {
 	for _, c := range p.At.Scenario.Components {
 		if p.OmitsNode(scene.Node{Key: c.Key}) {
 			run = run.WithoutNode(c.Key)
-			drawn = drawn - 1
+			drawn--
 		}
 	}
 	if drawn == 1 && p.IsArranged() {

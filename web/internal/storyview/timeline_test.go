@@ -49,7 +49,8 @@ func TestTimelines(t *testing.T) {
 				t.Errorf("%s does not tell two orders apart", l.at)
 			}
 		}
-		l.at.Way, l.at.Step = true, l.Before.At.Step
+		l.at.Way = true
+		l.at.Step = l.Before.At.Step
 		if all := l.timelines(); len(all) != 1 || !all[0].Conceals {
 			t.Errorf("%s gives the result away while it plays", l.at)
 		}

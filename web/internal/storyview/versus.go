@@ -16,7 +16,8 @@ func (l lessonChapter) newOtherStage() *stage.Stage {
 	at := l.Versus.Other.At
 	since := at.Step
 	if l.at.Way && l.at.Step <= at.Step {
-		at, since = at.At(l.at.Step), max(l.playbackRange().from, l.at.Step-1)
+		at = at.At(l.at.Step)
+		since = max(l.playbackRange().from, l.at.Step-1)
 	}
 	st := stage.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, since)
 	stage.NewAnnotator(analysis.NewPageAccount(l.Replays.Known(), at)).Annotate(st, at.Step)
@@ -32,7 +33,8 @@ func (l lessonChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
 	for _, n := range slices.Concat(finalScene(l.Shown).Nodes, finalScene(l.Versus.Other).Nodes) {
 		for _, p := range n.Places {
 			if isDrawn(l.Shown, n, p) && slices.ContainsFunc(p.AllCells(), isTold) {
-				nodes[n.Key], pic.places[p.ID()] = true, true
+				nodes[n.Key] = true
+				pic.places[p.ID()] = true
 			}
 		}
 	}

@@ -37,19 +37,22 @@ func (l lessonChapter) playbackRange() playback {
 	}
 	if l.isTurnDone() && l.Move != nil && l.Move.IsFlip() {
 		flipped := l.Move.At
-		if flipped.Setup != part.At.Setup || flipped.Step > end || !slices.Equal(flipped.Schedule[:flipped.Step], part.At.Schedule[:flipped.Step]) {
+		if flipped.Setup != part.At.Setup || flipped.Step > end {
+			return none
+		}
+		if !slices.Equal(flipped.Schedule[:flipped.Step], part.At.Schedule[:flipped.Step]) {
 			return none
 		}
 		return playback{from: flipped.Step, to: end, showsStart: true}
 	}
 	previous := l.Before
-	switch {
-	case l.isTurnDone():
-	case l.Summary || l.showsVersus() || l.isGoodRun():
-		return playback{to: end, isOptional: true}
-	case l.index == 0:
-		return none
-	default:
+	if !l.isTurnDone() {
+		if l.Summary || l.showsVersus() || l.isGoodRun() {
+			return playback{to: end, isOptional: true}
+		}
+		if l.index == 0 {
+			return none
+		}
 		previous = l.version.Chapters[l.index-1].Shown
 	}
 	if step, fresh, back := part.Since(previous); !fresh && !back {
@@ -94,14 +97,17 @@ func (l lessonChapter) playButtonAttrs(first int) templ.Attributes {
 // address of the walkthrough, or nil if none should play.
 func (l lessonChapter) playbackAttrsFor(at address.Chapter) templ.Attributes {
 	next := l.newLessonChapter(l.whole, at)
-	switch w := next.playbackRange(); {
-	case w.isOptional || next.isTurnPending() && next.Name == l.Name:
+	w := next.playbackRange()
+	isSameChapter := next.Name == l.Name
+	if w.isOptional || isSameChapter && next.isTurnPending() {
 		return nil
-	case w.showsStart || next.Name == l.Name && (next.showsHarmlessOrder() && l.isTurnDone() || l.showsHarmlessOrder() && next.isTurnDone()):
-		return next.playbackAttrs(w.from)
-	default:
-		return next.playbackAttrs(w.from + 1)
 	}
+	toHarmlessOrder := next.showsHarmlessOrder() && l.isTurnDone()
+	toFailingOrder := l.showsHarmlessOrder() && next.isTurnDone()
+	if w.showsStart || isSameChapter && (toHarmlessOrder || toFailingOrder) {
+		return next.playbackAttrs(w.from)
+	}
+	return next.playbackAttrs(w.from + 1)
 }
 
 // nextButtonAttrs returns the playback attributes of the main button. It plays nothing if it only

@@ -60,14 +60,17 @@ func (v aboutView) otherSizeRunLink() (link page.NavLink, ok bool) {
 		return link, false
 	}
 	if watched, _ := places.PictureRun(v.Places, v.Scenario); watched.Preset != report.Preset {
-		return page.NavLink{Label: "Watch the " + setupwords.ReportRun(v.Scenario) + " of " + sentences.Count(report.Step, "step", "steps"), Href: v.Places.Href(report) + places.WatchFragment}, true
+		label := "Watch the " + setupwords.ReportRun(v.Scenario) + " of " + sentences.Count(report.Step, "step", "steps")
+		return page.NavLink{Label: label, Href: v.Places.Href(report) + places.WatchFragment}, true
 	}
 	own, _ := v.Scenario.ReportPreset()
 	short, _ := v.Places.Preset(v.Scenario, "minimal")
-	if !slices.ContainsFunc(v.Scenario.Presets, func(p engine.Preset) bool { return p.Name == "minimal" && p.Headline == own.Headline }) || 2*short.Step > report.Step {
+	isMinimalOfSameBug := func(p engine.Preset) bool { return p.Name == "minimal" && p.Headline == own.Headline }
+	if !slices.ContainsFunc(v.Scenario.Presets, isMinimalOfSameBug) || 2*short.Step > report.Step {
 		return link, false
 	}
-	return page.NavLink{Label: "Watch it in " + sentences.Count(short.Step, "step", "steps"), Href: v.Places.Href(short) + places.WatchFragment}, true
+	label := "Watch it in " + sentences.Count(short.Step, "step", "steps")
+	return page.NavLink{Label: label, Href: v.Places.Href(short) + places.WatchFragment}, true
 }
 
 // severity returns the answer to "How bad is it?". It has no links if the model fails.

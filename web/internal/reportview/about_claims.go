@@ -12,7 +12,11 @@ import (
 var filterLabels = []engine.Label{engine.LabelRun, engine.LabelRead, engine.LabelArgued, engine.LabelModel, engine.LabelContext}
 
 var labelWords = map[engine.Label]string{
-	engine.LabelRun: "run", engine.LabelRead: "read from code", engine.LabelArgued: "argued", engine.LabelModel: "model alone", engine.LabelContext: "context",
+	engine.LabelRun:     "run",
+	engine.LabelRead:    "read from code",
+	engine.LabelArgued:  "argued",
+	engine.LabelModel:   "model alone",
+	engine.LabelContext: "context",
 }
 
 func (v aboutView) hasLabel(label engine.Label) bool {

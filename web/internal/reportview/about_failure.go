@@ -49,7 +49,12 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 		drawing := stage.New(sc, run.Trace, at.Step, at.Step).Cut(withFlaggedPlaces)
 		line, story := drawStory(p, at)
 		options := stage.Options{ID: "failure", Label: "the system when it fails", Compact: true, Room: pictureRoom, OnlyPreset: at.Preset}
-		f = failurePicture{stage: page.Prerender(drawing.Render(options)), caption: caption, timeline: page.Prerender(line), story: page.Prerender(story)}
+		f = failurePicture{
+			stage:    page.Prerender(drawing.Render(options)),
+			caption:  caption,
+			timeline: page.Prerender(line),
+			story:    page.Prerender(story),
+		}
 	})
 	return f
 }

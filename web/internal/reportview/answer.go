@@ -113,7 +113,13 @@ const (
 
 // line returns the topic of the line in which the point stands.
 func (p answerPoint) line() answerTopic {
-	lines := map[fix.Kind]answerTopic{fix.Gap: topicGaps, fix.StatedLimit: topicStated, fix.StatedCost: topicStated, fix.OtherBug: topicOtherBugs, fix.Note: topicNotes}
+	lines := map[fix.Kind]answerTopic{
+		fix.Gap:         topicGaps,
+		fix.StatedLimit: topicStated,
+		fix.StatedCost:  topicStated,
+		fix.OtherBug:    topicOtherBugs,
+		fix.Note:        topicNotes,
+	}
 	return cmp.Or(lines[p.Kind], p.Topic)
 }
 

@@ -59,7 +59,12 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	points = slices.Concat(j.refutedProofs(), points, j.followUpPoints(), j.unlistedLimits(), regressions)
 	unlisted := j.unlistedFailures(points)
 	points = append(points, unlisted...)
-	a := reportAnswer{Scenario: j.scenario, IsPending: isPending, Caveat: j.evidenceCaveat(), SetupName: cmp.Or(j.setupName, "the setup of the reported run")}
+	a := reportAnswer{
+		Scenario:  j.scenario,
+		IsPending: isPending,
+		Caveat:    j.evidenceCaveat(),
+		SetupName: cmp.Or(j.setupName, "the setup of the reported run"),
+	}
 	a.severity = j.severity
 	a.Provenance = firstSentence(fix.Sign{Says: cmp.Or(j.caveat, "These results are those of a model.")}).Says
 	a.ran, _, _ = strings.Cut(j.compared.NoteText("Real")+" ", ". ")

@@ -95,21 +95,28 @@ func (e *entry) parseAttribute(line string) {
 	switch {
 	case fields[key] != nil:
 		*fields[key] = value
-	case line == "new": // package fix reads it
-	case key == "kind" && e.kind == "":
-		e.parseError = fmt.Sprintf("the kind %q is none of gap, limit, cost, other and note", value)
-	case key == "kind" && e.kind != fix.Note && (e.topic == topicReproduced || e.topic == topicFixes):
-		e.parseError = fmt.Sprintf("a point of %s: can only be of the kind note", e.topic)
-	case key == "kind" && e.isNew && (e.kind == fix.StatedLimit || e.kind == fix.StatedCost):
-		e.parseError = "it cannot be both new and stated in the ticket"
 	case key == "kind":
+		e.parseError = cmp.Or(e.kindMistake(value), e.parseError)
 	case key == "claim":
 		e.claims = append(e.claims, value)
 	case key == "step" && err == nil:
 		e.step = step
-	default:
+	case line != "new": // package fix reads "new"
 		e.parseError = fmt.Sprintf("%q is none of kind, preset, set, then, search, rule, unlike, cell, step, claim, headline, short, recorded, control, outside and evidence with its value, nor new", line)
 	}
+}
+
+// kindMistake says what is wrong with the entry's kind, which answer.txt spells as written, or returns "".
+func (e entry) kindMistake(written string) string {
+	switch {
+	case e.kind == "":
+		return fmt.Sprintf("the kind %q is none of gap, limit, cost, other and note", written)
+	case e.kind != fix.Note && (e.topic == topicReproduced || e.topic == topicFixes):
+		return fmt.Sprintf("a point of %s: can only be of the kind note", e.topic)
+	case e.isNew && (e.kind == fix.StatedLimit || e.kind == fix.StatedCost):
+		return "it cannot be both new and stated in the ticket"
+	}
+	return ""
 }
 
 // defaultEntries returns the points of a scenario without answer.txt. Its known limits are added later.

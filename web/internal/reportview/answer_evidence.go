@@ -74,25 +74,35 @@ func (o ruleResult) isProven() bool { return o.method == bySearch && !o.Failed()
 
 // pointWithEvidence turns an entry into a point, with its evidence or the reason to doubt it.
 func (j judge) pointWithEvidence(e replayedEntry) answerPoint {
-	p := answerPoint{Topic: e.topic, Kind: e.kind, Says: e.says, Brief: e.headline, Run: e.run, Claims: e.claims, Doubt: e.parseError, Real: e.real}
-	p.Short = e.short
-	p.IsNew = e.isNew
-	p.setup = e.setup
-	p.rule = e.rule
+	p := answerPoint{
+		Topic:  e.topic,
+		Kind:   e.kind,
+		Says:   e.says,
+		Short:  e.short,
+		Brief:  e.headline,
+		IsNew:  e.isNew,
+		Run:    e.run,
+		Claims: e.claims,
+		Doubt:  e.parseError,
+		Real:   e.real,
+		setup:  e.setup,
+		rule:   e.rule,
+	}
 	if e.isOtherFix {
 		p.Topic = topicOtherFixes
 	}
-	switch {
-	case p.Doubt != "":
-	case e.outside != "":
-		p.outside = e.outside
-		p.statedEvidence = e.evidence
-	case e.isOtherFix:
-		p.Doubt = cmp.Or(j.addFixEvidence(&p, e), j.findSideEffect(e.setup))
-	case e.topic == topicFixes:
-		p.Doubt = j.addFixEvidence(&p, e)
-	default:
-		p.Doubt = cmp.Or(j.addHarmEvidence(&p, e), j.wrongTopicReason(e))
+	if p.Doubt == "" {
+		switch {
+		case e.outside != "":
+			p.outside = e.outside
+			p.statedEvidence = e.evidence
+		case e.isOtherFix:
+			p.Doubt = cmp.Or(j.addFixEvidence(&p, e), j.findSideEffect(e.setup))
+		case e.topic == topicFixes:
+			p.Doubt = j.addFixEvidence(&p, e)
+		default:
+			p.Doubt = cmp.Or(j.addHarmEvidence(&p, e), j.wrongTopicReason(e))
+		}
 	}
 	if p.Doubt != "" {
 		p.Method = ""

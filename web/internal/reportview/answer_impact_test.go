@@ -144,7 +144,8 @@ func TestUnsupportedImpactHasNoLink(t *testing.T) {
 		"impact: melts; preset report":                                  "lacks these words",
 		"impact: diverge; preset report\nimpact: verge; preset reverse": "overlap",
 	} {
-		s.Severity, s.Answer = "The OMs diverge.", strings.ReplaceAll(statement, "; ", "\n  ")
+		s.Severity = "The OMs diverge."
+		s.Answer = strings.ReplaceAll(statement, "; ", "\n  ")
 		section := severityOf(t, s)
 		wantsLink := mistake == "" || mistake == "overlap"
 		if impactLinks.MatchString(section) != wantsLink || !strings.Contains(section, mistake) || strings.Contains(section, "Not confirmed") != (mistake != "") {

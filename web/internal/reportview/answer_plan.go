@@ -48,8 +48,15 @@ type replayedEntry struct {
 
 // newPlan replays the presets of the entries. It panics if the model does.
 func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *fix.Table) *plan {
-	pl := &plan{scenario: s, table: table, compared: compared.Parse(s.Compared), reportSetups: verdicts.ReportSetups(s), limits: map[string]address.Address{}}
-	pl.severity, pl.followUps = newSeverity(s), places.FollowUps(s)
+	pl := &plan{
+		scenario:     s,
+		table:        table,
+		compared:     compared.Parse(s.Compared),
+		reportSetups: verdicts.ReportSetups(s),
+		limits:       map[string]address.Address{},
+	}
+	pl.severity = newSeverity(s)
+	pl.followUps = places.FollowUps(s)
 	var entries []entry
 	entries, pl.caveat, pl.setupName = parseEntries(s.Answer)
 	if entries == nil {
@@ -143,7 +150,8 @@ func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, f
 func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, preset engine.Preset) error {
 	own, events, _ := s.Preset(preset.Name)
 	searched := r.setup
-	r.setup, r.run = own, harmAddress(p, s, preset)
+	r.setup = own
+	r.run = harmAddress(p, s, preset)
 	if r.topic == topicFixes {
 		var err error
 		if own, events, err = r.adjustRun(s, preset, events); err != nil {
@@ -155,7 +163,8 @@ func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, prese
 				return err
 			}
 		}
-		r.run, r.isRerun = address.Of(s, r.setup, events), r.setup != own
+		r.run = address.Of(s, r.setup, events)
+		r.isRerun = r.setup != own
 		if r.set+r.then == "" {
 			r.run.Preset = preset.Name
 		}
@@ -164,7 +173,8 @@ func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, prese
 	}
 	with := engine.Replay(r.setup.Machine(), events)
 	without := engine.Replay(withoutPatch(own).Machine(), events)
-	r.breaks, r.breaksUnpatched = fix.Breaks(with, r.rule) == fix.Yes, fix.Breaks(without, r.rule) == fix.Yes
+	r.breaks = fix.Breaks(with, r.rule) == fix.Yes
+	r.breaksUnpatched = fix.Breaks(without, r.rule) == fix.Yes
 	if r.cell != "" && r.step > 0 && r.step <= with.Len() {
 		r.run = r.run.At(r.step).Beside(withoutPatch(own))
 		r.isCost = slices.Contains(compare.Cells(with.View(r.step), without.View(r.step)), r.cell)
@@ -176,7 +186,9 @@ func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, prese
 // fails unpatched in the entry's settings. A published site has no search results for those settings.
 func (r *replayedEntry) replayReportRun(s *engine.Scenario) {
 	if _, events, err := s.Preset(engine.ReportPresetName); err == nil && violates(withoutPatch(r.setup), events, r.rule) {
-		r.run, r.breaksUnpatched, r.breaks = address.Of(s, r.setup, events), true, violates(r.setup, events, r.rule)
+		r.run = address.Of(s, r.setup, events)
+		r.breaksUnpatched = true
+		r.breaks = violates(r.setup, events, r.rule)
 	}
 }
 

@@ -54,7 +54,8 @@ func (r *replayedEntry) useRecording(s *engine.Scenario, c compared.Comparison) 
 	if slices.Equal(run.Schedule, r.run.Schedule) {
 		run.Preset = r.run.Preset // which gives a shorter link, and the run its title
 	}
-	r.run, r.real = run, realRun{Build: build, Steps: len(run.Schedule), Citation: r.recorded}
+	r.run = run
+	r.real = realRun{Build: build, Steps: len(run.Schedule), Citation: r.recorded}
 	return nil
 }
 

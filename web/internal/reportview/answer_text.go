@@ -42,13 +42,15 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 	clauses := map[answerTopic][]string{}
 	commands := map[answerTopic]string{}
 	for _, p := range a.Points() {
+		if p.Short == "-" || p.Kind == fix.Note && p.Short == "" {
+			continue // a ticket omits this point
+		}
 		line := p.ticketLine()
 		command := ""
 		if url == "" && (p.IsNew || p.isUnlisted) && p.HasRun() {
 			command = "  " + m.code + `viz step "` + p.Run.String() + `"` + m.code + "\n"
 		}
 		switch {
-		case p.Short == "-" || p.Kind == fix.Note && p.Short == "":
 		case p.IsNew && p.Kind != fix.OtherBug:
 			news.WriteString(m.bullet + m.escape(sentences.Sentence(p.ticketClause(build))) + "\n" + command)
 		case p.HasRun() || p.Doubt != "" || p.outside != "":

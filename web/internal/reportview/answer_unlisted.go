@@ -41,7 +41,10 @@ func (j judge) unlistedLimits() []answerPoint {
 			continue
 		}
 		e := replayedEntry{setup: o.Setup, run: j.limits[o.Preset]}
-		e.topic, e.says, e.preset, e.rule = topicLeaves, strings.TrimSuffix(o.Says, "."), o.Preset, o.Rule
+		e.topic = topicLeaves
+		e.says = strings.TrimSuffix(o.Says, ".")
+		e.preset = o.Preset
+		e.rule = o.Rule
 		if i := slices.IndexFunc(j.scenario.Presets, func(p engine.Preset) bool { return p.Name == o.Preset }); i >= 0 {
 			e.says = j.scenario.Presets[i].Title // which has no capital letter yet
 		}
@@ -140,11 +143,15 @@ func (j judge) failurePoint(setup engine.Setup) answerPoint {
 		return p
 	}
 	p.Run = address.Of(j.scenario, setup, seen.Schedule)
-	switch assumption, excuse := j.table.AssumptionOf(setup), j.table.Excuse(setup, seen.Answer); {
+	assumption := j.table.AssumptionOf(setup)
+	excuse := j.table.Excuse(setup, seen.Answer)
+	switch {
 	case assumption != "":
-		p.Kind, p.Says = fix.Note, p.Says+", so the patch holds only as long as "+assumption
+		p.Kind = fix.Note
+		p.Says += ", so the patch holds only as long as " + assumption
 	case excuse.Awaited != "":
-		p.Kind, p.Says = fix.Note, p.Says+" while the run waits for "+excuse.Awaited
+		p.Kind = fix.Note
+		p.Says += " while the run waits for " + excuse.Awaited
 	case excuse.Budget != "":
 		p.Says += ", but the shortest counterexample only reaches a bound: " + excuse.Budget
 	case excuse.IsOtherProblem:

@@ -100,7 +100,11 @@ func (v checkView) ownSearch() searches.Status { return v.Search(v.Setup) }
 // anySearch reports whether a condition holds for the page's search, its random runs, or the search
 // of a declared setup or of the table.
 func (v checkView) anySearch(is func(searches.Status) bool) bool {
-	return is(v.ownSearch()) || is(v.Simulation) || slices.ContainsFunc(append(v.declaredSetups(), v.Table.Setups()...), func(u engine.Setup) bool { return is(v.Search(u)) })
+	if is(v.ownSearch()) || is(v.Simulation) {
+		return true
+	}
+	others := append(v.declaredSetups(), v.Table.Setups()...)
+	return slices.ContainsFunc(others, func(u engine.Setup) bool { return is(v.Search(u)) })
 }
 
 func (v checkView) awaitsSearchResult() bool {
@@ -202,10 +206,19 @@ func (v checkView) searchStatistics() []statistic {
 	switch own := v.ownSearch(); {
 	case own.Stage == searches.Running:
 		p := own.Progress
-		return []statistic{{explore.Number(p.States), "states"}, {explore.Number(p.Frontier), "still to check"}, {explore.Number(p.Depth), "steps deep"}, {explore.Number(int(p.Rate())), "states a second"}}
+		return []statistic{
+			{explore.Number(p.States), "states"},
+			{explore.Number(p.Frontier), "still to check"},
+			{explore.Number(p.Depth), "steps deep"},
+			{explore.Number(int(p.Rate())), "states a second"},
+		}
 	case own.HasResult:
 		r := own.Result
-		return []statistic{{explore.Number(r.States), "states"}, {explore.Number(r.Transitions), "transitions"}, {explore.Number(r.Depth), "steps deep"}}
+		return []statistic{
+			{explore.Number(r.States), "states"},
+			{explore.Number(r.Transitions), "transitions"},
+			{explore.Number(r.Depth), "steps deep"},
+		}
 	}
 	return nil
 }
@@ -228,7 +241,9 @@ func (v checkView) searchEndSentence() string {
 
 // kindDescriptions says what each kind of rule asks for.
 var kindDescriptions = map[engine.Kind]string{
-	engine.KindAlways: "invariant: must always hold", engine.KindEventually: "liveness: must eventually happen", engine.KindReachable: "reachability: must be possible",
+	engine.KindAlways:     "invariant: must always hold",
+	engine.KindEventually: "liveness: must eventually happen",
+	engine.KindReachable:  "reachability: must be possible",
 }
 
 // explainRuleResult says why a rule has its result.

@@ -22,7 +22,8 @@ func (v checkView) patchAnswer() (answer fix.Sign) {
 		case j.Fixed == fix.No || j.Fixed == fix.Yes && j.Bug == fix.No:
 			answer = firstSentence(v.Answer.Verdict)
 		case cell.Failures != nil && j.Fixed == fix.Yes:
-			answer = fix.Sign{Mark: "▲", Tone: fix.Warning, Says: "The patch removes the reported bug, but " + v.describeFailure(cell.Failures[0]) + "."}
+			says := "The patch removes the reported bug, but " + v.describeFailure(cell.Failures[0]) + "."
+			answer = fix.Sign{Mark: "▲", Tone: fix.Warning, Says: says}
 		case cell.IsUnsearched || cell.IsUnfinished || j.Fixed != fix.Yes || j.Bug != fix.Yes:
 			answer.Says = "There is no answer yet: not all orders were searched."
 		case cell.Doubt != nil:
@@ -41,11 +42,11 @@ func (v checkView) passingAnswer() fix.Sign {
 	if nodes == nil || !v.isEnough(v.Table.Patch(), nodes) {
 		nodes = v.Table.Nodes
 	}
-	answer := fix.Sign{Mark: "✓", Tone: fix.Good, Says: "With the model’s default settings, " + v.passingWords() + " if the patch is on " + sentences.JoinWithAnd(nodes) + "."}
+	says := "With the model’s default settings, " + v.passingWords() + " if the patch is on " + sentences.JoinWithAnd(nodes) + "."
 	if v.failsInOtherSettings() {
-		answer.Mark, answer.Tone, answer.Says = "▲", fix.Warning, answer.Says+" With other settings, some do."
+		return fix.Sign{Mark: "▲", Tone: fix.Warning, Says: says + " With other settings, some do."}
 	}
-	return answer
+	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: says}
 }
 
 // failsInOtherSettings reports whether some run fails although all nodes have the patch. Failures that another bug
@@ -128,7 +129,8 @@ func (a reportAnswer) reservations(p *places.Places, isShown func(answerPoint) b
 func addReservation(all []reservation, r reservation, clause reservationClause) []reservation {
 	i := slices.IndexFunc(all, func(other reservation) bool { return other.label == r.label })
 	if i < 0 {
-		i, all = len(all), append(all, r)
+		i = len(all)
+		all = append(all, r)
 	}
 	all[i].clauses = append(all[i].clauses, clause)
 	return all

@@ -37,7 +37,8 @@ func (v checkView) headlineAndReason() (answer fix.Sign, because string) {
 	case v.Setup.Scenario().Origin == engine.OriginGraph:
 		return fix.Sign{Tone: fix.Neutral, Says: "A state graph has no properties to check."}, sentences.Coverage(v.Setup.Coverage())
 	case v.Setup.Scenario().FromFile() && len(own.Result.Answers) == 0:
-		return fix.Sign{Tone: fix.Neutral, Says: "This file has no properties to check."}, "It records a single run, so there are no other interleavings to search."
+		because = "It records a single run, so there are no other interleavings to search."
+		return fix.Sign{Tone: fix.Neutral, Says: "This file has no properties to check."}, because
 	case v.Setup == withoutPatch(v.Setup.Scenario().Default()) && v.Judgement.Bug != fix.Unknown:
 		return v.Judgement.Shipped()
 	default:
@@ -128,11 +129,15 @@ func (v checkView) otherVersionAnswer(r explore.Result) (answer fix.Sign, becaus
 		return fix.Sign{Tone: fix.Neutral, Says: "This case is inconclusive within the model's bounds."},
 			fmt.Sprintf("The search found a violation of %s, but its shortest counterexample only reaches a bound: %s. A longer one may be a real failure.", sentences.Count(failed, "liveness property", "liveness properties"), v.excuseOf(v.Setup, r.Answers[first]).Budget)
 	case failed > 0:
-		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "property is violated", "properties are violated") + " in this case."}, v.describeBrokenRules(r) + v.describeKnownLimit() + v.describeAssumption(v.Setup)
+		says := sentences.Count(failed, "property is violated", "properties are violated") + " in this case."
+		because = v.describeBrokenRules(r) + v.describeKnownLimit() + v.describeAssumption(v.Setup)
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: says}, because
 	case undecided > 0:
-		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, fmt.Sprintf("The search was stopped after %s. It had found no violation by then.", states)
+		because = fmt.Sprintf("The search was stopped after %s. It had found no violation by then.", states)
+		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, because
 	case first >= 0:
-		return fix.Sign{Tone: fix.Neutral, Says: "No required property is violated in this case."}, fmt.Sprintf("This one is violated, but not required: “%s”.", r.Answers[first].Title)
+		because = fmt.Sprintf("This one is violated, but not required: “%s”.", r.Answers[first].Title)
+		return fix.Sign{Tone: fix.Neutral, Says: "No required property is violated in this case."}, because
 	}
 	because = fmt.Sprintf("All %s were checked.", states)
 	if scope := fix.Scope(v.Setup); scope != "" {
@@ -160,11 +165,12 @@ func (v checkView) describeBrokenRules(r explore.Result) string {
 	const most = 3
 	var judged, others []string
 	for _, a := range r.Answers {
-		switch {
-		case !a.Failed() || a.Unpromised:
-		case slices.ContainsFunc(v.Judgement.Proofs, func(p fix.Proof) bool { return p.Rule == a.Name }):
+		if !a.Failed() || a.Unpromised {
+			continue
+		}
+		if slices.ContainsFunc(v.Judgement.Proofs, func(p fix.Proof) bool { return p.Rule == a.Name }) {
 			judged = append(judged, a.Title)
-		default:
+		} else {
 			others = append(others, a.Title)
 		}
 	}
@@ -194,7 +200,11 @@ func (v checkView) describeKnownLimit() string {
 // reaches a bound or waits.
 func (v checkView) describeFailureContext(f fix.Failure) string {
 	var parts []string
-	if says := map[fix.Answer]string{fix.Yes: "The unpatched version violates it too.", fix.No: "It holds in the unpatched version."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
+	unpatchedResults := map[fix.Answer]string{
+		fix.Yes: "The unpatched version violates it too.",
+		fix.No:  "It holds in the unpatched version.",
+	}
+	if says := unpatchedResults[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
 		parts = append(parts, says)
 	}
 	if e := v.excuseOf(f.Setup, f.Answer); e.Budget != "" {

@@ -47,7 +47,8 @@ func isBrokenSoFar(setup engine.Setup, title string, now explore.Progress) bool 
 	}
 	m := setup.Machine()
 	names := strings.Split(now.Broken, ", ")
-	return slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Title == title && slices.Contains(names, v.Property) })
+	isBroken := func(v engine.Verdict) bool { return v.Title == title && slices.Contains(names, v.Property) }
+	return slices.ContainsFunc(m.Check(m.Start()), isBroken)
 }
 
 // onOneLine returns the cell without its second line. A failure keeps its number of steps.
@@ -80,7 +81,9 @@ func (v checkView) searchResultCell(setup engine.Setup, r explore.Result, a expl
 		}
 	}
 	if a.Unpromised && a.Failed() {
-		c.mark, c.tone, c.more = "○", "q", strings.TrimPrefix(c.more+", not required", ", ")
+		c.mark = "○"
+		c.tone = "q"
+		c.more = strings.TrimPrefix(c.more+", not required", ", ")
 	}
 	if a.Found() {
 		c.link = v.startURL(setup, a.Schedule)

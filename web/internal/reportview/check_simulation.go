@@ -64,7 +64,8 @@ func (v checkView) simulationAnswer() (answer fix.Sign, because string, ok bool)
 		}
 		return answer, fmt.Sprintf("“%s” is violated in %s.", a.Title, describeRunCount(r, a)), true
 	}
-	return fix.Sign{Tone: fix.Neutral, Says: "No violation in " + explore.RandomRuns(r.Simulation.Runs) + "."}, "That is not a proof: another interleaving may still fail.", true
+	because = "That is not a proof: another interleaving may still fail."
+	return fix.Sign{Tone: fix.Neutral, Says: "No violation in " + explore.RandomRuns(r.Simulation.Runs) + "."}, because, true
 }
 
 func simulationProgress(runs searches.Status) string {
@@ -101,7 +102,8 @@ func (v checkView) randomRunsCell(setup engine.Setup, r explore.Result, a explor
 	c := cell{mark: "?", tone: "q", word: "violated in " + share}
 	switch {
 	case a.Verdict == engine.Broken && a.Unpromised:
-		c.mark, c.word = "○", c.word+", not required"
+		c.mark = "○"
+		c.word += ", not required"
 	case a.Verdict == engine.Broken:
 		c.mark = "✕"
 		c.tone = "x"

@@ -79,12 +79,13 @@ func replayTicket(p *places.Places, sc *engine.Scenario, table *fix.Table) ticke
 		rows = append(rows, candidate.Sets[1:]...)
 	}
 	for _, row := range rows {
-		at := report
-		ok := false
-		if at.Setup, ok = row.In(runs.unpatched); !ok {
+		setup, ok := row.In(runs.unpatched)
+		if !ok {
 			continue
 		}
-		runs.bySetup[at.Setup] = newTicketRun(analysis.Replaying(), at)
+		at := report
+		at.Setup = setup
+		runs.bySetup[setup] = newTicketRun(analysis.Replaying(), at)
 	}
 	return runs
 }
@@ -133,7 +134,8 @@ func (v checkView) newRows(rows []fix.TableRow, nodes []string) (all []tableRow)
 		if row.IsPatched != nil {
 			r.name = nameSet(nodes, row.IsPatched)
 		} else {
-			r.name, r.meaning = sentences.Capitalize(v.Table.Reword(row.Title)), describeVersion(row.Setups[0])
+			r.name = sentences.Capitalize(v.Table.Reword(row.Title))
+			r.meaning = describeVersion(row.Setups[0])
 			r.isRejected = row.Setups[0].Rejected() != ""
 		}
 		if run, ok := v.TicketRuns.of(row); ok {
@@ -234,7 +236,8 @@ func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	if largest != row.Setups[0] {
 		details = v.checkURL(largest)
 	}
-	return []page.Result{{Mark: "✓", Tone: fix.Good, Says: says, Href: details, Action: explore.States(v.Search(largest).Result.States), IsQuiet: true}}
+	states := explore.States(v.Search(largest).Result.States)
+	return []page.Result{{Mark: "✓", Tone: fix.Good, Says: says, Href: details, Action: states, IsQuiet: true}}
 }
 
 // exceptionOf returns the first of the findings that a row shares with the patch, unless the model or its author
@@ -270,7 +273,8 @@ func (v checkView) resultOfFinding(f fix.TableFinding) page.Result {
 		r.Tone = fix.Bad
 	}
 	if f.Run.Scenario != nil {
-		r.Href, r.Action = v.Places.Href(f.Run)+places.WatchFragment, "Watch, "+sentences.Count(len(f.Run.Schedule), "step", "steps")
+		r.Href = v.Places.Href(f.Run) + places.WatchFragment
+		r.Action = "Watch, " + sentences.Count(len(f.Run.Schedule), "step", "steps")
 	}
 	return r
 }

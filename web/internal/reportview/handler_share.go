@@ -21,6 +21,7 @@ func (a reportAnswer) Share(e *httpx.Env, r *http.Request, s *engine.Scenario, h
 	} else if report, ok := e.ReportRun(a.Scenario); ok {
 		share.SavedPage = e.Beside(report, "export") + "&format=html"
 	}
-	share.Jira, share.Markdown = a.Text(jiraMarkup(), url), a.Text(markdownMarkup(), url)
+	share.Jira = a.Text(jiraMarkup(), url)
+	share.Markdown = a.Text(markdownMarkup(), url)
 	return share
 }

@@ -28,7 +28,7 @@ type Query struct {
 	Action string       // the URL to which the form is submitted
 	Fields []page.Field // the address without the question
 	Long   bool         // the run is long, so the fields belong to the page's address form
-	From   int          // the step from which a search may also start; 0 if only from the start
+	From   int          // the search may also start at this step; 0 if it can start only at step 0
 	Sample string       // an example question, used as the placeholder
 	Text   string       // the question as it was written; empty: nobody has asked
 	Words  string       // the question with the labels that a reader sees; empty if it is invalid
@@ -209,7 +209,7 @@ func (q *Query) addValueCheckboxes(r *Run) {
 func viewsOfferedAsCheckboxes(r *Run) []engine.View {
 	const mostSteps, mostCells = 100, 25_000 // on either side of this step
 	if r.hasLongAddress() {
-		return []engine.View{r.after} // the page is long enough
+		return []engine.View{r.after} // checkboxes for more views would make the page too large
 	}
 	most := min(mostSteps, mostCells/max(1, len(r.after.Values())))
 	var all []engine.View
@@ -221,7 +221,8 @@ func viewsOfferedAsCheckboxes(r *Run) []engine.View {
 		t := r.replays.Replay(r.setup, report.Schedule)
 		isShared := true
 		for n, step := range t.Steps {
-			// Most runs begin as the report's does, and a view is costly.
+			// Skip the steps that the loop above has added already. Most runs begin like the report's run, and a view is
+			// costly to build.
 			isShared = isShared && n <= last && step.Event == r.trace.Steps[n].Event
 			if !isShared || n < first {
 				all = append(all, t.View(n))

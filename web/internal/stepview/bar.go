@@ -24,7 +24,7 @@ type Bar struct {
 	ownSettings     int      // how many of them the reader has chosen, and not a preset
 	canPresent      bool
 	canBranch       bool
-	compare         button // to two runs side by side
+	compare         button // leads to two runs side by side
 	challengesURL   string // empty if the scenario has none
 	menus           []menu
 }
@@ -86,7 +86,7 @@ func countOwnSettings(r *Run) int {
 	return count
 }
 
-// hasPath reports whether the run of an address, or one of its branches, begins with some events.
+// hasPath reports whether the run of an address, or one of its branches, begins with the given events.
 func hasPath(at address.Address, events engine.Schedule) bool {
 	isOnBranch := func(b address.Branch) bool { return startsWith(at.Path(b), events) }
 	return len(events) > 0 && (startsWith(at.Schedule, events) || slices.ContainsFunc(at.Branches, isOnBranch))

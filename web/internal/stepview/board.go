@@ -41,7 +41,7 @@ func NewValues(runs ...*Run) Values {
 type Board struct {
 	Panels   []engine.Panel
 	Rows     []Row
-	Captions []string // of two runs, over their columns
+	Captions []string // when two runs are compared, their names, which stand above their columns
 }
 
 func (b Board) hasSeveralPanels() bool { return len(b.Panels) > 1 }
@@ -93,7 +93,7 @@ var (
 	markWords   = map[engine.Mark]string{engine.Added: "added", engine.Changed: "changed", engine.Removed: "removed"}
 )
 
-// Row is one value of each component. With two runs, Differs says whether the runs differ.
+// Row is a table row: the same variable on each component. With two runs, Differs says whether the runs differ.
 type Row struct {
 	engine.Row
 	Shown []Cell
@@ -101,7 +101,7 @@ type Row struct {
 
 // Cell is one value as the board shows it.
 type Cell struct {
-	Key    string // full, "om1/answer/4"
+	Key    string // the full key, such as "om1/answer/4"
 	Before string // the old value, if the step has changed it
 	Parts  []Piece
 	Broken bool   // a broken rule refers to it
@@ -112,7 +112,7 @@ type Cell struct {
 // Piece is a part of a cell: a value, or a member of a list.
 type Piece struct {
 	Text string
-	Mark engine.Mark // of this member alone
+	Mark engine.Mark // whether the step has added or removed this piece
 	None bool        // the text stands for an empty value
 	Gap  bool        // it is a separator between two groups of members
 }
@@ -235,7 +235,7 @@ func splitMembers(c engine.Cell) []string {
 func memberLabels(c engine.Cell) map[string]string {
 	words := splitMembers(engine.Cell{Value: c.Says, Phrases: c.Phrases})
 	members := splitMembers(c)
-	if len(words) != len(members) { // a word may stand for a phrase
+	if len(words) != len(members) { // c.Says may have a phrase, such as "not applied", for each one-word member
 		words = strings.Split(c.Says, " / ")
 	}
 	names := map[string]string{}
@@ -260,7 +260,7 @@ func diffMembers(old, now engine.Cell) []Piece {
 	var parts []Piece
 	for _, m := range has {
 		if len(parts) > 0 && !now.Phrases && strings.Contains(names[m], " ") {
-			parts = append(parts, Piece{Gap: true}) // phrases in place of words need a mark between them
+			parts = append(parts, Piece{Gap: true}) // without a separator, labels of several words would run together
 		}
 		switch {
 		case m == "/":

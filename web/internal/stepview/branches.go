@@ -137,7 +137,7 @@ func stepEditOptions(r *Run) []edit {
 			continue
 		}
 		before := r.trace
-		if verb == "mute" { // what is taken out is not lost
+		if verb == "mute" { // the step that the reader leaves out must not count as one that can no longer happen
 			before.Steps = slices.Concat(before.Steps[:r.addr.Step], before.Steps[r.addr.Step+1:])
 		}
 		e := edit{Label: labels[verb], Link: r.linkAway(to, verb)}
@@ -194,7 +194,8 @@ func describeEditResult(r *Run, before engine.Trace, events engine.Schedule) (to
 	default:
 		tone, says = describeRunStatus(run)
 	}
-	// Their numbers would mislead: an event such as "takes the next command" does other work after the edit.
+	// Only count the lost events. Their step numbers would mislead: an event such as "takes the next command" does
+	// other work after the edit.
 	if lost := len(compare.Lost(before, t)); lost > 0 {
 		says += " " + sentences.Count(lost, "event", "events") + " can then no longer happen."
 	}

@@ -12,10 +12,10 @@ import (
 
 // codeTab is the tab "Code": the pseudocode with its values, the other versions, and the properties.
 type codeTab struct {
-	patch    string    // what it does, in words
+	patch    string    // what the patch does, in words
 	defect   string    // what is wrong in a run that does not fail
-	versions []Version // how the run ends with each
-	ways     []button  // to runs and pages that tell more about the failure
+	versions []Version // how the run ends with each version
+	ways     []button  // links to runs and pages that tell more about the failure
 }
 
 // newCodeTab explains the step shown.
@@ -75,7 +75,7 @@ func violationAddress(r *Run, e analysis.Explanation) (at address.Address, ok bo
 		return at, false // only the tail fails, in an order that the reader has not chosen
 	}
 	if e.HarmStep >= 0 && !r.narrative().Guide.GivesEndings {
-		return at, false // the failure belongs to the counterexample of an outlook
+		return at, false // it is another run, the announced counterexample, that fails
 	}
 	return e.Of.Forecast.StepInto(e.Of.At, n), true
 }

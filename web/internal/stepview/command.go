@@ -43,7 +43,8 @@ func commandWithArguments(command string, e engine.EventInfo) string {
 	return command + " (" + arguments + ")"
 }
 
-// eventArguments returns the names of the arguments of e, without the component that shows it.
+// eventArguments returns the arguments in the name of e, separated by spaces. It omits e's own component, on whose
+// node the button stands: "send:om1:om2" on om1 gives "om2".
 func eventArguments(e engine.EventInfo) string {
 	arguments := strings.Split(strings.TrimPrefix(string(e.Event), e.Action), ":")[1:]
 	if i := slices.Index(arguments, e.Component); i >= 0 {

@@ -28,7 +28,7 @@ type diagram struct {
 	names, steps string // the drawing, as SVG
 	columns      []column
 	overview     string    // the whole run, drawn small; empty: it is short
-	parts        []runPart // of the overview
+	parts        []runPart // the clickable ranges of the overview
 }
 
 // column holds the description of one step of the diagram, and the link to it.

@@ -25,8 +25,8 @@ var labelStyles = map[analysis.Label]labelStyle{
 	analysis.PreventsHarm: rulesOutLabel, analysis.EndsWell: rulesOutLabel,
 }
 
-// labelStyle returns the label on the button of e, or false if it has none. An opened file has no
-// outlook, so there the label says that e breaks a rule.
+// labelStyle returns the label on the button of e, or false if it has none. No search looks ahead in an opened
+// file, so its only label says that e itself violates a property.
 func (e Event) labelStyle(isFromFile bool) (labelStyle, bool) {
 	if isFromFile && e.Breaks != "" {
 		return breaksRuleLabel, true

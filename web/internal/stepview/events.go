@@ -25,7 +25,7 @@ type Event struct {
 	Breaking   string // the titles of the rules that it breaks
 	label      analysis.Label
 	Ahead      bool   // it is the next event of the schedule
-	startsTail bool   // Next takes it after the run's last step
+	startsTail bool   // Next takes it once the run has no more steps
 	Leaves     string // what happens to the steps ahead when it is chosen; empty: there are none
 	Lost       bool   // the URL is too long to keep those steps, or another branch
 	Length     int    // the length of the branch that continues with it; 0 if none does
@@ -129,7 +129,7 @@ func newNextEvents(r *Run, describe eventDescriber) []Event {
 	return newEvents(r, can, describe)
 }
 
-// eventDescriber adds to an event what choosing it would do, given the address that it leads to.
+// An eventDescriber fills in what choosing the event e would do. to is the address that e leads to.
 type eventDescriber func(r *Run, e *Event, to address.Address)
 
 // newEvents sorts the given events in place by component, with the environment's events last, and

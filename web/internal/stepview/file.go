@@ -16,7 +16,7 @@ import (
 // File holds the parts around the stage of an opened file.
 type File struct {
 	step      int
-	property  *engine.Definition // of the one that the file violates, or nil
+	property  *engine.Definition // the definition of the property that the file violates, or nil
 	violates  bool               // the step breaks a rule
 	edits     templ.Component    // what the step has changed
 	variables variableBar
@@ -67,8 +67,8 @@ func findSteps(r *Run) (found foundSteps) {
 	return found
 }
 
-// briefStepName returns the short name of step n. If a file has no name for the step, that is the sentence which
-// pages have made up for it.
+// briefStepName returns the short name of step n. If an opened file does not name the step, the page makes up a
+// sentence for it, and that sentence is returned.
 func briefStepName(s *engine.Scenario, t engine.Trace, n int) string {
 	onPage := t.PageWords(n)
 	if !s.FromFile() {
@@ -121,7 +121,7 @@ type listedStep struct {
 	isShown bool
 	link    page.Link
 	action  string
-	actor   string // empty if it is no process
+	actor   string // the process that takes the step, or ""
 	class   string
 	note    string // for a screen reader
 }

@@ -16,7 +16,8 @@ func hasFailed(r *Run) bool {
 	return 0 <= r.forecast.Marks.Harm && r.forecast.Marks.Harm <= r.addr.Step
 }
 
-// setModelHeadline sets the headline of one run of a model, with the buttons that lead on from there.
+// setModelHeadline sets the headline of one run of a model. It also chooses the buttons beside it, such as "Now
+// with the patch", "Try it yourself" and "Next bug".
 func (p *Page) setModelHeadline() {
 	r := p.Run
 	told := r.narrative().Headline(r.Stage().Scene)
@@ -28,9 +29,12 @@ func (p *Page) setModelHeadline() {
 		v = bannerVerdict(r.narrative().Banner(r.Stage()))
 	case told.IsOutcome && r.addr.Step == r.forecast.Trace.Len() && failingOrderButton(r, "").link.IsSet():
 		sequel = failingOrderButton(r, "failing-sequel")
-	case told.IsFinale && sequel.link.IsSet(): // the sequel's own ending has the other ways on
+	case told.IsFinale && sequel.link.IsSet():
+		// The patched run ends well, and the main button plays one more run, such as "See a run that converges".
+		// The reader gets "Try it yourself" and "Next bug" at the end of that run, not here.
 		if !preset.IsReport() {
-			v.Next = nextTaskButton(r) // that ending no longer has the events with which the reader won a task
+			// Offer "A harder task" now: it needs the events with which the reader has won, and the next run has others.
+			v.Next = nextTaskButton(r)
 		}
 	case told.IsFinale:
 		sequel = tryItButton(r)
@@ -38,9 +42,10 @@ func (p *Page) setModelHeadline() {
 	case preset.IsReport() && endsPatchedRun(r):
 		sideStep = tryItButton(r)
 		v.Next = nextBugButton(r)
-	case endsPatchedRun(r) && nextTaskButton(r).link.IsSet(): // the patch has a failure of its own
+	case endsPatchedRun(r) && nextTaskButton(r).link.IsSet(): // the patched run fails too, in another way
 		v.Next = nextTaskButton(r)
-	case hasFlagAt(r.forecast, analysis.FlagDecided, r.addr.Step) && r.narrative().FailureStep() < 0: // or else the story has this link
+	case hasFlagAt(r.forecast, analysis.FlagDecided, r.addr.Step) && r.narrative().FailureStep() < 0:
+		// This is the point of no return. If the tab "Story" told of a failure, it would have this link already.
 		v.Next = otherOrderButton(r, r.forecast.Marks.Harm)
 	case hasWatchedMainRun(r):
 		v.Next = tryItButton(r)
@@ -59,7 +64,7 @@ func (p *Page) setModelHeadline() {
 	p.Headline.sequel = sequel
 	p.Headline.sideStep = sideStep
 	switch {
-	case told.NamesFinding: // its note answers whether the patch holds in every order
+	case told.NamesFinding: // the verdict already warns of a gap or a regression, so do not ask whether the patch holds
 		p.Headline.evidence = checkButton(r, "See the evidence")
 	case told.IsFinale:
 		p.Headline.question = checkButton(r, "Does it hold in every order?")

@@ -38,7 +38,7 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		},
 		Canonical: func(a address.Address) string {
 			if a.Unknown != nil || a.Lost != "" || a.Notes != nil {
-				return "" // the part before the unknown event is shown, or what is left of a link
+				return "" // no redirect: the page shows the readable part of the link, with a notice
 			}
 			return h.Href(a)
 		},
@@ -87,10 +87,11 @@ func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Add
 
 func (h *Handler) resolve(a address.Address) resolve.Run { return resolve.Address(h.Replays, a) }
 
-// Shown returns the ordinary address of the run that the step page would show for an address.
+// Shown returns the address of the run that the step page shows for a. The two differ if, for example, a asks to
+// move an event.
 func (h *Handler) Shown(a address.Address) address.Address { return h.resolve(a).Shown }
 
-// pageWithLink builds the page of a run, whose menu "Share" hands out the given address.
+// pageWithLink builds the page of a run. Its menu "Share" links to the address shared.
 func (h *Handler) pageWithLink(r *http.Request, run *Run, shared address.Address) *Page {
 	a := run.addr
 	link := h.FullURL(r, h.Href(shared))

@@ -24,7 +24,7 @@ type eventDangerJSON struct {
 	Tone string `json:"tone"` // "near": it can; "none-left": it cannot; empty: unknown
 }
 
-// Programs read these words, so they do not follow those of the page.
+// These texts are part of the JSON that programs read. They must stay the same when the page's wording changes.
 var (
 	dangerAfter = map[analysis.Prospect]eventDangerJSON{
 		analysis.HarmPossible:   {"harm can still follow", "near"},

@@ -40,12 +40,13 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 // SettledPage is like [Handler.NewPage], but waits up to pageSearchWait for the searches that tell
 // how the run ends, if they can begin at once. On a static site it does not wait.
 func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
-	if h.IsStatic() { // there, every reader has a script
+	if h.IsStatic() { // a static site needs JavaScript, which fetches the results later
 		return h.NewPage(r, a)
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(pageSearchWait))
 	defer cancel()
-	return h.newPage(r, h.Replays.Searching(ctx, searches.Now), a) // if it stays pending, it asks for /ending
+	// If a search is still pending, the page requests /ending to wait for it.
+	return h.newPage(r, h.Replays.Searching(ctx, searches.Now), a)
 }
 
 // QueuedPage is like [Handler.SettledPage], but also waits for its turn in the search queue. It is for responses

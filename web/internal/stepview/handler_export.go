@@ -26,16 +26,15 @@ func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
 	}
 	return h.SendBuilt(w, r, a.Scenario, func(r *http.Request) (*httpx.File, error) {
 		listed := resolve.Unmoved(a)
-		listed.Tail = a.Tail // only the saved page has the tail
+		listed.Tail = a.Tail // of all formats, only the saved HTML page uses this
 		file, err := h.writeExport(r, format, a, listed)
 		return &httpx.File{Name: file.Name, Type: format.Type, Content: []byte(file.Content)}, err
 	})
 }
 
-// embedPolicy lets any page frame the embedded run, also a local file, which "frame-ancestors *" would refuse.
-// Clickjacking is harmless there: the page
-// changes nothing and knows no visitor, and the sandbox keeps it so. A second policy in the page
-// limits what it loads.
+// embedPolicy is the Content-Security-Policy of an embedded run. It has no "frame-ancestors", because even "*"
+// would forbid embedding in a local file. Clickjacking is harmless: the page changes nothing and does not know its
+// visitor, and the sandbox keeps it so. A second policy inside the page limits what it loads.
 const embedPolicy = "sandbox allow-scripts allow-popups allow-popups-to-escape-sandbox; base-uri 'none'; form-action 'none'"
 
 // HandleEmbed responds with the HTML export, for a frame in a wiki. Its links open new windows,
@@ -69,11 +68,13 @@ func (h *Handler) parseExport(r *http.Request, format string) (a address.Address
 	return a, f, nil
 }
 
-// writeExport builds the export of a run in memory. asked is the address that has led to that run.
+// writeExport builds the export of a run in memory. asked is the address as the request gave it, from which the
+// warnings about an outdated link come.
 func (h *Handler) writeExport(r *http.Request, f export.Format, asked, run address.Address) (export.File, error) {
 	base := h.BaseForOthers(r, run.Scenario)
 	if f.Type == "application/json" {
-		base = h.FullURL(r, h.Path("")) // a program may ask the link for JSON, which a static host cannot answer
+		// Link to this server: a program may request the link as JSON, which a static host cannot answer.
+		base = h.FullURL(r, h.Path(""))
 	}
 	searching := h.Replays.Searching(r.Context(), searches.Wait)
 	file := f.Write(export.Source{At: run, Base: base, Made: time.Now().Format(time.RFC3339), Searches: searching,

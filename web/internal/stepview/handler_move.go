@@ -11,7 +11,8 @@ import (
 	"interleave/web/internal/resolve"
 )
 
-// newMovedPage builds the page of the run that results from a move, under the timeline of the original.
+// newMovedPage builds the page on which the reader has moved an event to another step. The stage shows the
+// resulting run, and the timeline shows the original run.
 func (h *Handler) newMovedPage(r *http.Request, source analysis.Source, meant resolve.Run) *Page {
 	c := h.newContext(source, meant.Shown)
 	c.kind = movedRun

@@ -23,14 +23,14 @@ type Headline struct {
 	Endings    *Endings // for the panel; nil for an opened file and in a challenge
 	Buttons    []button
 
-	sequel      button       // plays what follows the failure or the end of the run
-	question    button       // a link that follows from the line
-	evidence    button       // for the line's warning about other runs; the zero value if it has none
-	sideStep    button       // a second way on, as a link
-	isOutcome   bool         // Text says what has come of the run, and has the tone and the mark of the verdict
-	isDense     bool         // it has the smaller type
-	stage       *stage.Stage // explains its terms
-	premise     string       // Play begins with it
+	sequel      button       // the main button, which plays a related run, such as "Now with the patch"
+	question    button       // a link after the verdict, such as "Does it hold in every order?"
+	evidence    button       // "See the evidence", if the verdict warns of other runs
+	sideStep    button       // a less prominent link, such as "Try it yourself"
+	isOutcome   bool         // Text states the run's outcome, so it gets the verdict's colour and symbol
+	isDense     bool         // Text is set in smaller type
+	stage       *stage.Stage // supplies the explanations of the terms in Text
+	premise     string       // the scenario's introduction, which Play shows at step 0
 	captions    [2]string    // of two runs, if they differ; each stands above its diagram, in place of the verdict
 	jump        page.Link    // to the step that the verdict names
 	walkthrough string       // the URL of the chapter from which the reader came, or ""
@@ -61,15 +61,15 @@ type Verdict struct {
 	More     string // what the rest of the run does
 	Step     int    // the step that More is about, or -1
 	Shortcut string // the keyboard shortcut that leads to Step, or ""
-	HasWhy   bool   // the story explains it
-	Next     button // where a reader may want to go
+	HasWhy   bool   // the tab "Story" explains it
+	Next     button // a link to where the reader may want to go next
 }
 
 func newVerdict(tone fix.Tone, key string) Verdict {
 	return Verdict{Tone: tone, Mark: tone.Mark(), Key: key, Step: -1}
 }
 
-// bannerVerdict returns the line of a banner.
+// bannerVerdict returns the line under a banner's headline as a Verdict.
 func bannerVerdict(b export.NarrativeBanner) Verdict {
 	return Verdict{Tone: b.Tone, Mark: b.Mark, Key: b.Line, More: b.Remark, Step: b.RemarkStep}
 }
@@ -142,8 +142,8 @@ func (h Headline) announcement(r *Run, at position) string {
 	return page.Announcement(step+" "+h.Text+". "+v.Key, v.More, changes)
 }
 
-// bareNarrative returns the narrative of r without a guide, so that it starts no search. It is the only kind of
-// narrative that an opened file has.
+// bareNarrative returns the narrative of r without an [analysis.Guide], so that it starts no search and does not
+// say how the run can end. An opened file has no other narrative.
 func (r *Run) bareNarrative() export.Narrative {
 	account := r.account
 	if account == nil {

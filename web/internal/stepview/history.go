@@ -14,7 +14,7 @@ import (
 type historyMenu struct {
 	values     []engine.MainValue
 	shown      string // the key of the value whose history is drawn, or ""
-	omitted    int    // lanes of that history
+	omitted    int    // how many lanes of that history the timeline leaves out
 	lastChange button
 	close      button
 }
@@ -37,8 +37,8 @@ func newHistoryMenu(at position, shown *timeline.History) *historyMenu {
 // historyLink returns the link that shows the history of a value, or the key events for "".
 func historyLink(key string) page.Link { return page.Link{Go: "history." + key} }
 
-// history returns the history that r's address asks for. It is nil if there is none, and if it would
-// give the future away.
+// history returns the changes of the value whose history r's address asks for. It returns nil if there is no such
+// value, or if the page must hide later steps, as in a challenge.
 func (r *Run) history() (h *timeline.History) {
 	if key := r.addr.Look.History; key != "" && r.offers(withFuture) {
 		r.tryModelCall(func() { h = summarize(r, key, func() *timeline.History { return r.timeline().History(key) }) })

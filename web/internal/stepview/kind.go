@@ -5,11 +5,12 @@ import (
 	"interleave/web/internal/resolve"
 )
 
-// A kind of page decides what that page offers. The parts of a page ask for a feature, and never for the kind.
+// A kind is a type of step page, such as a challenge or a comparison. It decides which features the page has. Code
+// that builds a part of a page should call [Run.offers] rather than test the kind.
 type kind int
 
 const (
-	bareReplay kind = iota // no step page: a chapter, a short link or a question needs only the states
+	bareReplay kind = iota // no page is built; a chapter, a short link or a question needs only the states
 	modelRun
 	movedRun  // the run that results from moving an event
 	modelSide // one of two compared runs, alone
@@ -24,15 +25,15 @@ const (
 type feature uint
 
 const (
-	withAccount   feature = 1 << iota // outcomes and a tail, which only a model has
-	withFuture                        // all that tells what lies ahead: later steps, Play, histories, results of searches
+	withAccount   feature = 1 << iota // the run's outcome and its tail are analysed, which needs a model
+	withFuture                        // the page may show what lies ahead: later steps, Play, histories, search results
 	withEffects                       // what each next event would do
-	withGuide                         // a box for each version, and the event that Next takes
+	withGuide                         // boxes say how the run ends with each version, and Next is guided to that end
 	withOutlooks                      // those boxes say what can still happen, until the run has failed
-	withFaults                        // faults that change a setting
-	withStrips                        // moving an event
+	withFaults                        // the reader may inject a fault that the settings do not allow yet
+	withStrips                        // the reader may move an event to another step
 	withQuestions                     // "Can this happen?"
-	withPatch                         // which version is the patch, and which ones are rejected
+	withPatch                         // the page may say which version is the patch, and which ones are rejected
 	withNotes                         // a reader's notes, and a preview of the link
 	withVariables                     // the variables of a file, as trees with filters
 	withSecondRun                     // another run, side by side
@@ -41,7 +42,7 @@ const (
 
 	ofOpenPage = withFuture | withEffects | withPatch | withNotes
 
-	// hiddenByVote is what an open vote takes from any kind of page.
+	// hiddenByVote lists the features that a page loses while a class votes on the next event.
 	hiddenByVote = withFuture | withEffects | withGuide | withOutlooks | withFaults | withStrips
 )
 

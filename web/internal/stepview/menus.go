@@ -26,8 +26,8 @@ type versionControls struct {
 	id, name   string       // of the node
 	patch      *patchSwitch // nil: it has none
 	menu       *menu        // nil: there is nothing to choose
-	label      string       // what the node runs, as far as the switch does not show it; may be empty
-	mayUpgrade bool         // so the label keeps its room at every step
+	label      string       // the node's version, unless the switch already shows it; may be empty
+	mayUpgrade bool         // the version may change during the run, so the label's space is reserved
 }
 
 // choiceGroup holds the menu items of one switch.

@@ -14,19 +14,19 @@ type messageMenu []messageChoice
 
 type messageChoice struct {
 	recorded.MessageVariable
-	note   string // who has decided
-	toggle string // the form command that decides otherwise
+	note   string // "your choice", "a guess" or ""
+	toggle string // the form command that overrides the guess, or returns to it
 }
 
 func newMessageMenu(r *Run) (m messageMenu) {
 	processes := r.setup.Get(recorded.ProcessSetting)
-	if processes == "none" { // then nobody sends
+	if processes == "none" { // without processes there are no messages
 		return nil
 	}
 	for _, v := range recorded.MessageVariables(r.setup) {
 		c := messageChoice{MessageVariable: v}
 		other := "on"
-		if processes != "auto" { // the guess for other processes may differ
+		if processes != "auto" { // the guess was made for the default processes, so ask the drawing instead
 			c.HoldsMessages = drawsAsMessages(r.Stage().Scene, v.Name)
 		}
 		switch isChosen := r.setup.Get(v.Key) != "auto"; {

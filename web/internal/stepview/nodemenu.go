@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	maxReasons        = 30 // that a section lists for events which cannot happen
-	maxUnfoldedFaults = 3  // of one kind
+	maxReasons        = 30 // a section lists at most so many reasons why events cannot happen
+	maxUnfoldedFaults = 3  // more faults of one action are folded into one entry
 )
 
 // A menuSection lists the faults of a node, or its other events.
@@ -21,12 +21,12 @@ type menuSection struct {
 	title        string
 	kinds        []eventKind
 	blocked      []blockedEvents
-	showsReasons bool // they are not folded, since the node has nothing else to offer
+	showsReasons bool // the reasons are shown unfolded, because the node has no possible event
 }
 
 // An eventKind has the possible events of one action.
 type eventKind struct {
-	foldedAs string // "" unless they are so many that they open on request
+	foldedAs string // the title of the folded list, such as "Cut (6 ways)"; "" if it is not folded
 	events   []Event
 }
 
@@ -92,7 +92,8 @@ func newMenuSection(r *Run, ofFaults bool, enabled []Event, cannot []engine.Choi
 	return s
 }
 
-// groupByReason puts the events that can never happen in this setup last.
+// groupByReason groups events by the reason why they cannot happen now. Events that can never happen in this setup
+// come last.
 func groupByReason(r *Run, cannot []engine.Choice) (all []blockedEvents) {
 	cannot = moveToEnd(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
 	groups := groupBy(cannot, func(c engine.Choice) string { return c.Reason })
@@ -105,16 +106,18 @@ func groupByReason(r *Run, cannot []engine.Choice) (all []blockedEvents) {
 	return all
 }
 
-// injections returns the faults of all nodes that need another setting after the step shown.
+// injections returns the faults and elections, of all nodes, that the run's settings do not allow, but that
+// another setting might allow after the step shown.
 func (r *Run) injections() []faults.Injection {
 	if r.cachedInjections == nil && r.offers(withFaults) {
 		past := engine.Trace{Machine: r.machine, Steps: r.trace.Steps[:r.addr.Step+1]}
-		_ = engine.Contain(func() { r.cachedInjections = r.replays.Injections(r.setup, past) }) // the page of that setup reports a panic
+		// A panic is reported if the reader opens that setup.
+		_ = engine.Contain(func() { r.cachedInjections = r.replays.Injections(r.setup, past) })
 	}
 	return r.cachedInjections
 }
 
-// injectedEvent returns the control that changes a setting, and takes the fault or the election.
+// injectedEvent returns the Event for f. Choosing it changes a setting, and then takes the fault or the election.
 func injectedEvent(r *Run, f faults.Injection) Event {
 	from := r.replays.Carry(r.addr, f.Setup)
 	to := from.Then(f.Event.Event)
@@ -134,8 +137,9 @@ func injectedEvent(r *Run, f faults.Injection) Event {
 	return e
 }
 
-// injectionNote returns the notes for the page to which the injection f leads. from is the run in the new setup, into
-// which the given number of steps were inserted, and to is that run followed by f.
+// injectionNote returns a query string that makes the page after the injection f say what else has changed: a
+// dropped branch, a changed setting, or inserted steps. from is the run in the new setup, into which the given
+// number of steps were inserted, and to is that run followed by f.
 func injectionNote(from, to address.Address, inserted int, f faults.Injection) string {
 	allowed := ""
 	if isElection(f.Event) {

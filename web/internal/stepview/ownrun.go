@@ -16,7 +16,8 @@ func ownRunButton(r *Run) button {
 	return button{id: "try-it", label: "Start your own run", link: page.Link{Href: r.places.Href(start)}}
 }
 
-// preludeOf returns the report's prelude if r begins with it, and otherwise nil.
+// preludeOf returns the first steps of the report's run, which only set the system up, if r begins with them too.
+// Otherwise it returns nil.
 func preludeOf(r *Run) engine.Schedule {
 	report, _ := r.places.ReportRun(r.addr.Scenario)
 	n := r.addr.Scenario.Prelude

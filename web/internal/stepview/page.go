@@ -44,7 +44,7 @@ type Page struct {
 
 	Tone         fix.Tone // of the whole page
 	Announcement string   // the step, for a screen reader
-	StepURL      string   // of the step, if the page has another URL
+	StepURL      string   // the URL of the run shown, if the page's own URL describes a moved event
 
 	position position
 }
@@ -95,7 +95,9 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 	p.Timeline = newTimeline(p.position, p.Runs)
 	p.Tabs.open = p.initialTab()
 	p.Timeline.yieldsToHeadline = p.Headline.sequel.link.IsSet()
-	if p.Headline.Endings != nil && (p.Query == nil || p.Query.Text == "") { // a question is in the panel, and its answer above the diagram
+	// The phone layout shows one pane at a time. It does not suit a question, whose form is in the panel and whose
+	// answer is above the diagram.
+	if p.Headline.Endings != nil && (p.Query == nil || p.Query.Text == "") {
 		p.Timeline.eventsBoxID = map[bool]string{false: "events-open", true: "events-open-own"}[r.isOwn]
 	}
 	p.Timeline.listsBranches = p.Bar.runName != ""
@@ -142,10 +144,17 @@ func (r *Run) addressForm() page.AddressForm {
 	return page.AddressForm{Action: r.places.Path(r.addr.Page() + "/go"), Query: r.addr.At(r.addr.Step).Query()}
 }
 
-// scriptAttributes returns the data attributes for the page's script. They always have the last step drawn. Where
-// they apply, they also have the URL to poll for the answer to a question, a flag for a pending search and another
-// one if Next depends on it, the first step of a task, the length of the tail, the address of the steps that Play
-// adds, where Next leads after the last step, and p.StepURL.
+// scriptAttributes returns the data attributes for the page's script. Only the first is always set.
+//
+//	data-drawn         the last step that the timeline draws
+//	data-asks-at       the URL to poll for the answer to a question, with the delay in data-again
+//	data-pending       a search has no result yet
+//	data-next-pending  that search may change where Next leads
+//	data-first-step    the first step to which a player can go back
+//	data-tail          the number of steps after the run's own
+//	data-way-ahead     the URL of the run with the steps that Play adds, whose last is data-way-steps
+//	data-way-on        the URL to which Next leads after the last step
+//	data-run           p.StepURL
 func (p *Page) scriptAttributes() templ.Attributes {
 	a := templ.Attributes{"data-drawn": fmt.Sprint(p.position.lastDrawn())}
 	if p.Query != nil && p.Query.Again != "" {

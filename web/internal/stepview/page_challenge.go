@@ -30,7 +30,7 @@ type Challenge struct {
 	playSolution button
 	tellsNobody  bool
 
-	// A win offers the same events with the patch, and then a harder task.
+	// After a win, the page offers to replay the same events with the patch, and links to a harder task.
 	withPatch button
 	nextTask  page.NavLink // labelled with its goal
 
@@ -68,7 +68,7 @@ func newChallenge(r *Run, posed engine.Posed) *Challenge {
 		c.urls.all = r.places.Challenges(s)
 	}
 	listed := listedChallenges(s)
-	number := slices.Index(listed, posed.Challenge) + 1 // 0 for a task, which the first one follows
+	number := slices.Index(listed, posed.Challenge) + 1 // 0 for a task, which is not listed, so that challenge 1 comes next
 	if number < len(listed) && !c.isBugTask() {
 		c.urls.next = challengeStartURL(r.places, s, listed[number])
 	}
@@ -114,7 +114,7 @@ func judgeAttempt(r *Run) challenge.Score {
 // findDeadEnd is [challenge.DeadEnd] for the step shown.
 func findDeadEnd(r *Run) (since int, ok bool) {
 	posed := r.challenge
-	if places.IsUnscored(posed) { // the story shows that it can be solved
+	if places.IsUnscored(posed) { // such a task stores no solution, so use the run that introduces the report
 		story, _ := places.PictureRun(r.places, r.addr.Scenario)
 		posed.Property = newTicketFailure(r).rule
 		posed.Solution = r.addr.Scenario.Codes(story.Schedule)
@@ -247,7 +247,7 @@ func (c *Challenge) playSolutionButton(r *Run) button {
 // solutionRun returns the final state of a run that reaches the goal. ok is false if there is none.
 func (c *Challenge) solutionRun(r *Run) (end address.Address, ok bool) {
 	s := r.addr.Scenario
-	if places.IsUnscored(c.Posed) { // it asks to repeat the story
+	if places.IsUnscored(c.Posed) { // the task is to repeat the run that introduces the report
 		story, hasStory := places.PictureRun(r.places, s)
 		if !hasStory {
 			return end, false
@@ -272,7 +272,7 @@ func (c *Challenge) solutionURL(r *Run) string {
 		return r.places.Href(address.Of(s, setup, c.Events))
 	}
 	end, ok := c.solutionRun(r)
-	if !ok || places.IsUnscored(c.Posed) { // the story need not be the shortest
+	if !ok || places.IsUnscored(c.Posed) { // an unscored task has no best solution to show
 		return ""
 	}
 	return r.places.Href(end)

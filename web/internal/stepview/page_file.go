@@ -18,7 +18,7 @@ func (p *Page) buildFile() {
 	r := p.Run
 	s := r.addr.Scenario
 	p.position = newPosition(r)
-	p.buildFileBar(s.Switches) // its other settings stand above the stage
+	p.buildFileBar(s.Switches) // the controls for its other settings are above the stage
 	p.Query = newQuery(r)
 	p.Next = newNextEvents(r, fillEventEffects)
 	p.linkEventsToVotes()

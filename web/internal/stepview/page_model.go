@@ -12,7 +12,7 @@ func (p *Page) buildModel() {
 	p.buildModelBar()
 	p.Next = newNextEvents(r, fillEventEffects)
 	r.wayOn = chooseWayOn(r, p.position, p.Next)
-	if !r.offers(withGuide) { // concealOutlook words the rest
+	if !r.offers(withGuide) { // a vote is open, and concealOutlook adds the line under the headline
 		p.Headline = Headline{Text: r.bareNarrative().Event()}
 	} else {
 		p.setModelHeadline()

@@ -17,14 +17,14 @@ import (
 	"interleave/web/internal/resolve"
 )
 
-// maxTriedEvents bounds the key events among which the command "move" looks for one whose move helps.
+// maxTriedEvents limits how many key events helpfulMove tries to move.
 const maxTriedEvents = 8
 
-// A movedEvent is an event that the reader moves to another moment of its run. Its strips show the result of moving
-// it to each moment.
+// A movedEvent is an event that the reader moves to another step of its run. The timeline then has a strip for
+// each version: a bar that shows, for each step, how the run would end with the event there.
 type movedEvent struct {
 	*resolve.Move
-	original, result *Run // each at the step of the event
+	original, result *Run // the run before and after the move, each at the step of the event
 }
 
 // canMove reports whether the event of a step of r or of its tail can be moved.
@@ -77,7 +77,7 @@ func keySteps(r *Run) (steps []int) {
 // others. It tries both r's versions and the unpatched code, so that switching a node's patch on does not remove the
 // button "Reorder".
 func orderMatters(r *Run, step int, moments []int) (matters bool) {
-	known := summarize(r, "order", func() *sync.Map { return new(sync.Map) }) // one summary for all steps, since few are kept
+	known := summarize(r, "order", func() *sync.Map { return new(sync.Map) }) // one cache entry for all steps, since the cache is small
 	if cached, ok := known.Load(step); ok {
 		return cached.(bool)
 	}
@@ -129,7 +129,7 @@ func (m *movedEvent) drawing() timeline.Drawing {
 		d.Strips = append(d.Strips, m.drawStrip(i))
 	}
 	d.Control = func(step int, class string, attributes templ.Attributes) templ.Component {
-		delete(attributes, "data-step") // it is no step of the run that is shown
+		delete(attributes, "data-step") // the link leaves the run shown, so the script must not treat it as a step
 		return page.Control(page.Link{Href: r.places.Href(stripsAddress(r, step))}, class, attributes)
 	}
 	return d
@@ -137,7 +137,8 @@ func (m *movedEvent) drawing() timeline.Drawing {
 
 func (m *movedEvent) hasMoved() bool { return m.Moment.To != m.original.addr.Step }
 
-// canSwap reports whether the strip shown accepts a drop by delaying another event.
+// canSwap reports whether, on the strip shown, the event can be dropped at a step that it cannot reach by itself.
+// The page then gets the same order by delaying the other event.
 func (m *movedEvent) canSwap() bool {
 	return slices.ContainsFunc(m.blocks()[m.ShownStrip], func(b reorder.Block) bool { return b.Remedy == reorder.DelayOther })
 }

@@ -61,7 +61,7 @@ func (p *Page) buildModelPair() {
 	}
 	p.buildModelBar()
 	a, b := p.Runs[0], p.Runs[1]
-	if !a.offers(withFuture) { // concealOutlook words the rest
+	if !a.offers(withFuture) { // a vote is open, and concealOutlook adds the line under the headline
 		if n := a.addr.Step; !a.trace.Steps[n].Happened() && n <= b.trace.Len() && b.trace.Steps[n].Happened() {
 			a = b
 		}
@@ -80,7 +80,7 @@ func (p *Page) setPairHeadline(first, second export.Narrative) {
 	at := p.position
 	var difference *compare.Difference
 	if d, ok := pair.firstDifference(); ok {
-		if step := pair.effectStep(); step > 0 { // the captions differ from there on, even if no value that matters does yet
+		if step := pair.effectStep(); step > 0 { // the patch may act before any value that matters differs
 			d.Step = min(d.Step, step)
 		}
 		difference = &d

@@ -126,8 +126,8 @@ func (r *Run) offersEvent(e engine.EventInfo) bool {
 	return !r.challenge.IsTask() || r.challenge.Button(e.Code) >= 0
 }
 
-// groupByButton is [groupByKind] for a task, which assigns each of its events to a button. The buttons stand in the
-// order of their kinds, as on Run, and those of a kind that splits are one.
+// groupByButton is [groupByKind] for a task, which assigns each of its events to a button. The buttons are sorted
+// by their kinds, as on the page "Run". Buttons of one kind share a slot if that kind can be split.
 func groupByButton(task engine.Posed, kinds []engine.EventKind, events []engine.EventInfo) (groups slotPlan) {
 	slices.SortStableFunc(events, func(a, b engine.EventInfo) int { return task.Button(a.Code) - task.Button(b.Code) })
 	buttons := groupBy(events, func(e engine.EventInfo) string { return strconv.Itoa(task.Button(e.Code)) })

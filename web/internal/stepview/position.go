@@ -110,7 +110,7 @@ func (p position) mainButton(label string, n int) button {
 // disabled but keeps the keyboard focus, so that a held key triggers nothing else.
 type stepControl struct {
 	link     page.Link
-	isButton bool // it is rendered as a button, not as a link, even when disabled
+	isButton bool // render it as a button even when it is disabled, as the enabled one is in a long run
 }
 
 func (p position) stepControlFor(n int) stepControl {

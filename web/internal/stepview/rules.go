@@ -141,8 +141,8 @@ func firstBrokenStep(r *Run, i int) int {
 	return slices.IndexFunc(r.trace.Steps, func(s engine.Step) bool { return s.Verdicts[i].Outcome == engine.Broken })
 }
 
-// addLivenessResult records in r what the newest search of run's setup has found about property, a
-// rule that something must happen in the end. Without a result, r says that only a search can tell.
+// addLivenessResult records in r what the newest search of run's setup has found about a liveness property.
+// Without a result, r says that only a search can tell.
 func addLivenessResult(run *Run, property string, r *rule) {
 	r.Reason = "This is a liveness property, so only a search of every interleaving can confirm it."
 	found := run.searches.latest(run.setup)

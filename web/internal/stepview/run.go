@@ -4,6 +4,15 @@
 // as a [Run], and [Run.Page] builds a [Page] from it. kind.go lists what each kind of page offers, and
 // page_*.go have the builders: of a model, an opened file, a pair of runs and a challenge.
 //
+// The comments use these words:
+//
+//   - The tail is the steps that the system takes by itself after the last event of a run.
+//   - A forecast is a run with its tail and the outcome of each step. An account has the forecast and all
+//     other analysis of one address.
+//   - An outlook says whether the failure can still happen after a step.
+//   - A preset is a run that the report provides. A reader's own run is one that they have built by hand.
+//   - The stage is the diagram of the nodes and their values.
+//
 // A page consists of plain values: [Bar], [Headline], [Stage], [Timeline] and one for each tab.
 // X.go makes such a value from a Run, and X.templ renders it. Only handler*.go read requests and
 // start searches.
@@ -38,7 +47,7 @@ type pageContext struct {
 	searches  searchResults   // looks up the results of earlier searches
 	onFailure func(*engine.Failure)
 	kind      kind
-	votedRun  *address.Address // while a vote is open: the run with its steps ahead
+	votedRun  *address.Address // while a class votes: the whole run, including the steps that the page hides
 }
 
 // Run is one replay of an address, at the step that the address shows. A comparison has two Runs.
@@ -60,8 +69,8 @@ type Run struct {
 	guide     *analysis.Guide    // see withGuide
 	challenge engine.Posed       // the zero value outside a challenge
 	caption   string             // its name beside a second run, such as "unpatched"; otherwise ""
-	isOwn     bool               // it has outlooks and is no preset, so nothing is drawn after its last event
-	// isMadeByReader is like isOwn, but is also set beside the strips of a moved event.
+	isOwn     bool               // the reader has built it by hand, so the timeline ends at its last event
+	// isMadeByReader is like isOwn, but stays set while the reader moves an event.
 	isMadeByReader bool
 
 	beforeCells, afterCells cellIndex
@@ -70,7 +79,7 @@ type Run struct {
 	cachedTimeline          *timeline.Run      // see timeline
 	cachedNarrative         export.Narrative   // see narrative
 
-	wayOn *Event // see chooseWayOn; set with the page's events
+	wayOn *Event // the event that Next takes when the tail has ended, or nil; see chooseWayOn
 }
 
 // NewRun replays and judges the run that an address shows, or the first of two that it shows side by side.
@@ -91,7 +100,7 @@ func (c pageContext) newRun(a address.Address, isSecond bool) *Run {
 	if r.offers(withAccount) {
 		r.account = analysis.NewPageAccount(r.source, a.Alone(isSecond))
 		r.forecast = r.account.Forecast
-		if r.forecast != nil { // the account knows whether the run only waits
+		if r.forecast != nil { // prefer its trace, which tells a run that only waits from one that fails
 			r.analysis = r.account.Run()
 			r.trace = r.account.Run().Trace
 		}
@@ -184,8 +193,8 @@ func (r *Run) link(a address.Address, command string) page.Link {
 	return page.Link{Href: r.places.Href(a)}
 }
 
-// linkAway is like link, but for an address of a different run. If that address has no room for one of r's branches,
-// the link makes its page say so.
+// linkAway is like link, but for the address of a different run. An address holds only a few branches. If a has
+// had to drop one of r's branches, the linked page says so.
 func (r *Run) linkAway(a address.Address, command string) page.Link {
 	link := r.link(a, command)
 	if link.Href != "" {

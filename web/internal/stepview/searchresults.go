@@ -8,7 +8,8 @@ import (
 // searchResults looks up the results of setups in the snapshot of one page. The zero value knows none.
 type searchResults struct{ snapshot *searches.Snapshot }
 
-// latest returns the status of the search of setup, and has a missing or outdated result refreshed.
+// latest returns the status of the search of setup. If its result is missing or outdated, it also requests a new
+// search.
 func (s searchResults) latest(setup engine.Setup) searches.Status {
 	if s.snapshot == nil {
 		return searches.Status{}

@@ -35,14 +35,15 @@ func (r *Run) Share(link string, short page.ShortForm) page.Share {
 		s.Command = terminalCommand(r)
 	}
 	for _, e := range export.Formats() {
-		if e.Name != "repro" || !s.OfFile { // a file names no code to test
+		if e.Name != "repro" || !s.OfFile { // a test cannot be generated for an opened file, which names no code
 			s.Formats = append(s.Formats, page.Option{Value: e.Name, Label: formatLabel(e, r.addr.Scenario)})
 		}
 	}
 	return s
 }
 
-// formatLabel returns the name of a format in the menu. A test bed that has a proper name needs no article.
+// formatLabel returns the name of an export format in the menu. The format "repro" also names the system's test
+// bed, without its article if the test bed has a capitalized name.
 func formatLabel(f export.Format, sc *engine.Scenario) string {
 	if f.Name != "repro" {
 		return f.Title
@@ -70,7 +71,8 @@ func (r *Run) addPicture(s *page.Share) {
 
 // terminalCommand returns the command line that prints the state in a terminal.
 func terminalCommand(r *Run) string {
-	// Later events decide how the run ends, so they stay unless the page has no room for another copy.
+	// If the run has later events, print its whole address, because they decide how it ends. A long address is too
+	// large to repeat, so it gets only the events up to this step.
 	if r.addr.Step < len(r.addr.Schedule) && !r.hasLongAddress() {
 		return fmt.Sprintf(`%s step "%s"`, r.places.Executable, bareAddress(r))
 	}

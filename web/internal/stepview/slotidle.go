@@ -10,8 +10,9 @@ import (
 	"interleave/engine/sentences"
 )
 
-// idlePart returns the button of a slot none of whose events can happen. It is named after what the node's role lets
-// it do, and its tip says why that cannot happen now.
+// idlePart returns the disabled button that a slot shows while none of its events can happen. The model may choose
+// which action names it, for example by whether the node is the leader. Its tooltip says why that action cannot
+// happen now.
 func (n *nodeEvents) idlePart(r *Run, slot plannedSlot) slotPart {
 	if n.isFromFile {
 		return slotPart{}
@@ -67,8 +68,9 @@ func (s plannedSlot) idleTextFor(e engine.EventInfo) string {
 	return capitalizeAndTruncate(text)
 }
 
-// withDistinctIdleTexts returns a copy of p in which no two idle buttons have the same text. Those that would have
-// get the command of their event, or else its arguments, as in "Send (om2)".
+// withDistinctIdleTexts returns a copy of p in which no two disabled buttons have the same text. Equal texts are
+// replaced by the command of their event. If those are equal too, the event's arguments are added, as in "Send
+// (om2)", and at last its code.
 func (p slotPlan) withDistinctIdleTexts(titleOf func(component string) string) slotPlan {
 	p = slices.Clone(p)
 	withCommand := func(s plannedSlot) string {

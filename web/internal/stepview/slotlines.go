@@ -8,7 +8,7 @@ import (
 
 // A slotLine describes the line of a grid in which a slot stands. The zero value means that there is no grid.
 type slotLine struct {
-	slots   int  // how many share it
+	slots   int  // the number of slots in the line
 	isLower bool // it is the second of two lines, which is hidden while it is idle
 	isIdle  bool // none of its events can happen
 }
@@ -35,11 +35,11 @@ func chooseGrids(r *Run, nodes []*nodeEvents) {
 // fitsOneLine reports whether the slots fit one line of a replica's box.
 func (p slotPlan) fitsOneLine() bool { return len(p.lineLengths()) <= 1 }
 
-// lineLengths divides the slots into full lines of two or three, with the wider slots above. One slot has a line to
-// itself only if it has no neighbour.
+// lineLengths returns the number of slots in each line of the grid. A line has two or three slots, and lines of
+// two come first: five slots give 2 and 3. If the first slot may split, the first line has only two.
 func (p slotPlan) lineLengths() (lengths []int) {
 	if len(p) == runSlots && p.beginsWide() {
-		return []int{2, 4} // only a challenge has so many, and a third line would make it scroll
+		return []int{2, 4} // only a challenge has six such slots, and a third line would make its page scroll
 	}
 	for left := len(p); left > 0; left -= lengths[len(lengths)-1] {
 		needsWideSlots := lengths == nil && p.beginsWide()
@@ -90,7 +90,7 @@ func (s eventSlot) class() string {
 }
 
 func (n nodeEvents) class() string {
-	const widestInTwoLines = 10 // of a third of a line
+	const widestInTwoLines = 10 // in em: the widest text that fits two rows of a button in a line of three
 	class := "events"
 	if !n.isFromFile {
 		class += " fixed"

@@ -42,7 +42,7 @@ func (n *nodeEvents) mostParts(i int) int {
 	switch {
 	case !n.plan[i].kind.Splits:
 		return 1
-	case n.node.Size == scene.Outside: // a strip has more width
+	case n.node.Size == scene.Outside: // a client or the like is drawn across the whole width
 		return 3
 	}
 	return 2
@@ -62,8 +62,9 @@ func (n *nodeEvents) fillSlots() {
 	}
 }
 
-// showGuest shows the next event of a prepared run, or an election that needs another setting. If e has no slot of
-// its own, it covers the last one. e may be nil.
+// showGuest gives e a button although the plan has not, because the reader needs it: e is the next event of a
+// preset, or an election that changes a setting. It takes e's own slot or else the last slot, and may displace
+// another event. e may be nil.
 func (n *nodeEvents) showGuest(e *Event) {
 	if e == nil || n.hasButton(*e) || len(n.slots) == 0 {
 		return
@@ -81,9 +82,11 @@ func (s plannedSlot) livePart(e *Event) slotPart {
 	return slotPart{event: e, info: e.Event, words: e.Words, aim: s.aimOf(e.Event)}
 }
 
-// aimOf returns what a double click on an event may repeat, or "" for any event of the slot. The fair events of one
-// kind are stages of the same work, such as starting a flush and finishing it. Other events have little in common
-// with their neighbours: a double click on Restart must not apply an entry too.
+// aimOf returns the aim of e's button. The first click of a double click changes what the button does, and the
+// second click counts only if the aim is still the same.
+//
+// The fair events of one kind share the aim "", because they are stages of the same work, such as starting a flush
+// and finishing it. Other events get different aims: a double click on Restart must not also apply an entry.
 func (s plannedSlot) aimOf(e engine.EventInfo) string {
 	if s.kind.Splits {
 		return e.Code
@@ -140,8 +143,8 @@ func shortCommand(kinds []engine.EventKind, e engine.EventInfo) string {
 	return ""
 }
 
-// keepTakenPart keeps the half of slot i that the last step has taken, as an idle part beside the other choice.
-// Otherwise that choice would grow, and slide under the pointer.
+// keepTakenPart keeps a split button split after the reader has clicked one half. The half that the last step has
+// taken stays in slot i, disabled. Otherwise the other half would grow, and slide under the pointer.
 func (n *nodeEvents) keepTakenPart(r *Run, i int) {
 	step := r.addr.Step
 	slot := &n.slots[i]
@@ -212,9 +215,10 @@ func (p slotPart) peer(s *engine.Scenario) string {
 	return ""
 }
 
-// neededWidth returns the room that the part's text needs, with the sign of Next before it.
+// neededWidth returns the width that the part's text needs, including the mark that precedes the event that Next
+// takes.
 func (p slotPart) neededWidth() stage.Em {
-	const sign = 0.3 // the estimate of the text has the rest to spare
+	const sign = 0.3 // less than the mark's width, because TextWidth overestimates
 	return stage.TextWidth(p.text) + sign
 }
 

@@ -47,7 +47,7 @@ func (r *Run) Stage() *stage.Stage {
 	case r.offers(withAccount):
 		drawn.Judge(r.forecast.At(r.addr.Step))
 	}
-	if r.challenge.IsTask() && r.challenge.Name != engine.FirstTaskName { // it looks like the walkthrough that it ends
+	if r.challenge.IsTask() && r.challenge.Name != engine.FirstTaskName { // a walkthrough's task omits what its chapters omit
 		drawn = drawn.Cut(walk.WithoutOmitted(r.addr.Scenario))
 	}
 	r.cachedStage = drawn

@@ -21,13 +21,13 @@ type Steps struct {
 	forget     button   // drops the steps after the one shown
 	skipped    []string // the events that did not happen, in a sentence for each run
 
-	// Of a model:
+	// These are set for a model.
 	toStory button
 	rows    []column
 	effects *effects
 	edits   []edit
 
-	// Of an opened file:
+	// These are set for an opened file.
 	diagram   *diagram
 	isTooLong bool           // the diagram is drawn only on request
 	keyEvents []keyEventList // of each run

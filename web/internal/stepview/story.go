@@ -71,7 +71,8 @@ func ticketRunButton(r *Run) button {
 	return playButton(r, "ticket-run", "The "+setupwords.ReportRun(r.addr.Scenario), at, 0)
 }
 
-// stepsToggle returns the link from the key events to all steps, or back. A compared run lists them alone.
+// stepsToggle returns the link that switches the tab "Story" between "Key events" and "All steps". In a
+// comparison, it leads to all steps of this run alone.
 func stepsToggle(r *Run) button {
 	look := r.addr.Look
 	label := "Key events"
@@ -93,7 +94,7 @@ func stepsToggle(r *Run) button {
 	return button{"all-steps", label, r.link(r.addr.Looking(look), command), templ.Attributes{"aria-keyshortcuts": "g"}}
 }
 
-// waysOnward returns the links that follow the outlook or the ending of r.
+// waysOnward returns the links at the end of the tab "Story", such as "Show me" and "Run to the end".
 func waysOnward(r *Run) []button {
 	box := r.guide.Boxes[slices.IndexFunc(r.guide.Boxes, func(b analysis.Box) bool { return b.Setup == r.setup })]
 	switch {
@@ -109,7 +110,8 @@ func waysOnward(r *Run) []button {
 	return nil
 }
 
-// failingOrderButton returns the link that plays a failure of r's versions, or the zero button unless r itself passes.
+// failingOrderButton returns "Show that run", for a run that passes although another order of events fails with
+// the same versions. The button plays that order. Otherwise it is the zero button.
 func failingOrderButton(r *Run, id string) button {
 	failure, ok := r.narrative().FailingOrder()
 	if !ok {

@@ -13,7 +13,7 @@ import (
 	"interleave/web/internal/reorder"
 )
 
-// drawStrip joins the moments of a strip that have the same result.
+// drawStrip returns the drawing of strip i. Neighbouring moments with the same result are joined into one stretch.
 func (m *movedEvent) drawStrip(i int) timeline.Strip {
 	strip := m.Strips[i]
 	drawn := timeline.Strip{Title: cmp.Or(roleWord(strip.Setup), "this version")}
@@ -89,7 +89,7 @@ func saysTheSame(a, b timeline.Stretch) bool {
 	return a.Sign == b.Sign && a.Text == b.Text && a.Instead == b.Instead
 }
 
-// whyImpossible words the moments at which the event cannot happen in a strip.
+// whyImpossible returns the text for the parts of a strip where the event cannot happen.
 func (m *movedEvent) whyImpossible(strip int) string {
 	switch {
 	case slices.ContainsFunc(m.Strips[strip].Moments, reorder.Moment.IsPossible):

@@ -10,22 +10,25 @@ import (
 	"interleave/web/internal/resolve"
 )
 
-// carryPrefix stands before a form command that changes versions, and makes it carry the run over. Without the
-// prefix, such a command keeps the events and the step number, as released addresses expect.
+// carryPrefix marks a form command that changes versions and adapts the run to them: see switchVersions. Without
+// the prefix, such a command keeps the events and the step number, as links from earlier releases expect.
 const carryPrefix = "carry."
 
-// switchVersions carries the run of the address from over to the versions of the address to.
+// switchVersions returns the run of the address from with the versions of the address to. Another version may need
+// other steps, so the result shows the same event as from, but not always at the same step number. See
+// [analysis.Account.Switched].
 func switchVersions(cache *replays.Cache, from, to address.Address) address.Address {
 	if !resolve.ShowsPair(from) {
 		from = from.Alone(from.Look.Run == "b")
 	}
-	_ = engine.Contain(func() { // the page of that version reports a panic
+	_ = engine.Contain(func() { // a panic is reported if the reader opens that version
 		to = analysis.NewPageAccount(cache.Known(), from).Switched(to)
 	})
 	return to
 }
 
-// switchLink is like [Run.link] for an address and a command that change only versions. It carries the run over.
+// switchLink is like [Run.link], for an address and a command that change only versions. It adapts the run with
+// switchVersions.
 func (r *Run) switchLink(to address.Address, command string) page.Link {
 	if r.hasLongAddress() {
 		return page.Link{Go: carryPrefix + command}
@@ -37,12 +40,12 @@ func (r *Run) switchLink(to address.Address, command string) page.Link {
 	return page.Link{Href: r.places.Href(switchVersions(r.replays, from, to))}
 }
 
-// switchCommand returns the form command that changes one switch of r's setup, and carries the run over.
+// switchCommand returns the form command that changes one switch of r's setup, and adapts the run to it.
 func (r *Run) switchCommand(key, choice string) string {
 	return carryPrefix + r.formCommandPrefix() + "switch." + key + "." + choice
 }
 
-// patchedAccount returns the account of a run in r's versions, after it has been carried over to the patch.
+// patchedAccount returns the account of the given run after its versions were switched from r's to the patch.
 func (r *Run) patchedAccount(run address.Address) *analysis.Account {
 	patched, _ := compare.WithRole(r.setup, engine.SetupPatched)
 	start := run.Under(r.setup).At(0)

@@ -9,7 +9,8 @@ import (
 	"interleave/web/internal/places"
 )
 
-// Links and classes name tabs by their IDs, so those outlive their labels.
+// These are the IDs of tabs. Links and classrooms refer to them, so an ID stays the same when the tab's label
+// changes.
 const (
 	storyTabID     = "why"
 	codeTabID      = "code"
@@ -22,7 +23,7 @@ type Tabs struct {
 	open string // the ID of the open tab, or queryDetailsID
 }
 
-// tab is one of them. Its content is built only when it is sent.
+// A tab is one tab of the side panel. Its content is built only when it is sent.
 type tab struct {
 	id, label string
 	content   func() templ.Component

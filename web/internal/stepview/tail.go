@@ -32,10 +32,12 @@ func (r *Run) wayToHarm() *analysis.Account {
 	return r.guide.Way
 }
 
-// shortcutToDecidedHarm returns the account of a reader's own run, continued with a counterexample that reaches its
-// inevitable failure sooner than the tail does. It returns nil if there is none. After the point of no return, the
-// boxes stop giving outlooks. This shortcut lets Next still reach the failure in the number of steps that they
-// announced.
+// shortcutToDecidedHarm returns the account of a reader's own run, continued with a counterexample that reaches
+// its inevitable failure sooner than the tail does. It returns nil if there is none.
+//
+// Say that the page announces a failure in 5 steps, and the reader presses Next twice. If the failure is now
+// inevitable, the page stops announcing it, and Next would follow the tail, which may take longer. With the
+// shortcut, the failure still comes after 3 more steps.
 func (r *Run) shortcutToDecidedHarm() *analysis.Account {
 	f := r.account.Forecast
 	step := r.addr.Step

@@ -7,16 +7,16 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// A Telling has the words of a page, for its picture.
+// A Telling holds the texts of a step page that its shared picture shows.
 type Telling struct {
 	Banner   export.NarrativeBanner
 	Step     int
 	Story    *export.Narrative // nil for an opened file
 	Actor    string            // the key of the node that takes the step, or ""
 	Credit   string            // what the run is: a model or a recording, of what, and with whose patch
-	Settings string            // those that differ from the model's default, unless they are the ticket's
+	Settings string            // the settings that differ from the default; "" if they are the ticket's
 
-	MayExplain bool // no chapter asks the reader for the cause
+	MayExplain bool // the reader has not come from a chapter, which might ask them for the cause
 }
 
 // Telling returns the words of the page's first run.

@@ -13,7 +13,7 @@ import (
 // in a draft, the zero value is used. It accepts any failure caused by the report's bug.
 type ticketFailure struct {
 	rule           string
-	isFixedByPatch bool // so a failure that the patch does not prevent is another one
+	isFixedByPatch bool // if set, a failure that also happens with the patch does not count
 }
 
 func newTicketFailure(r *Run) (failure ticketFailure) {

@@ -18,9 +18,9 @@ import (
 type Timeline struct {
 	step, runLength, last int // see position
 	back, next            stepControl
-	nextEvent             string      // what Next does, in words; "" unless the page has a guide
+	nextEvent             string      // the event that Next takes, in words, or ""
 	player                *player     // nil: the run cannot be played
-	yieldsToHeadline      bool        // the headline has the button to press next
+	yieldsToHeadline      bool        // the headline has the main button, so Next is less prominent
 	listsBranches         bool        // the page has a menu of runs
 	moved                 *movedEvent // if it is set, its strips are drawn
 	attributes            templ.Attributes
@@ -58,7 +58,7 @@ func newTimeline(at position, runs []*Run) Timeline {
 	captions := trackCaptions(runs)
 	for i, r := range runs {
 		drawn := r.timeline()
-		if r.isOwn { // a way to a failure must not colour the past
+		if r.isOwn { // the announced counterexample has not happened, so it must not colour the steps
 			drawn = r.ownTimeline()
 		}
 		t.drawing.Tracks = append(t.drawing.Tracks, timeline.Track{Run: drawn, Caption: captions[i], History: r.history()})
@@ -138,7 +138,8 @@ func (t Timeline) lanes() templ.Component {
 	return d.Render()
 }
 
-// timeline returns the key events and windows of r and of what follows it.
+// timeline returns what the timeline draws: the key events and race windows of r, including the steps that Next
+// would take after its end.
 func (r *Run) timeline() *timeline.Run {
 	if r.cachedTimeline == nil {
 		r.cachedTimeline = summarize(r, "", func() *timeline.Run {

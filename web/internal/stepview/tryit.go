@@ -44,7 +44,7 @@ func taskOfRun(r *Run) (engine.Posed, bool) {
 	ofWalkthrough, _ := places.BugChallenge(s)
 	tasks := []engine.Posed{first, ofWalkthrough}
 	if unpatched, _ := compare.WithRole(r.setup, engine.SetupShipped); unpatched != first.Setup {
-		slices.Reverse(tasks) // a run with other settings may win the first task on its way to a later failure
+		slices.Reverse(tasks) // with other settings, r may pass the first task's failure on its way to the second's
 	}
 	for _, task := range tasks {
 		if places.IsTask(task) && repeatingWins(r, task) {
@@ -52,7 +52,7 @@ func taskOfRun(r *Run) (engine.Posed, bool) {
 		}
 	}
 	preset := r.presetName()
-	if preset == convergingPreset { // it is the sequel of the ticket's patched run
+	if preset == convergingPreset { // the reader reaches this preset from the ticket's patched run
 		return first, hasFirst
 	}
 	story, _ := places.PictureRun(r.places, s)

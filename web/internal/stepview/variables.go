@@ -46,7 +46,7 @@ type variableBar struct {
 	messages  messageMenu
 	variables []variable
 
-	otherProcesses []button // the plausible choices, while the guess is in use
+	otherProcesses []button // other plausible choices of processes, offered while the page only guesses
 }
 
 func newVariableBar(r *Run) variableBar {

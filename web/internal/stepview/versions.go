@@ -23,7 +23,7 @@ type Version struct {
 	Rejected string // why the report rejects it; empty: it does not
 
 	alone, beside page.Link // to the run with this version, and to both runs side by side
-	onNodes       []button  // each gives it to one component
+	onNodes       []button  // each switches one component to this version
 }
 
 func newVersion(r *Run, version whatif.Version, says string) Version {
@@ -66,13 +66,14 @@ func versionEndings(r *Run) []Version {
 		}
 		r.tryModelCall(func() {
 			e := r.account.Under(v.Setup).RunEnding()
-			e.Conclusion.IsRegression = false // the list shows that
+			e.Conclusion.IsRegression = false // the list of versions makes that evident
 			v.Tone = signTones[e.Sign]
 			v.Says = e.Conclusion.String() + "."
 		})
 		all = append(all, v)
 	}
-	return moveToEnd(all, func(v Version) bool { return v.Rejected == "" }) // readers first ask why the obvious fix is not used
+	// Rejected versions come first, because readers first ask why the obvious fix is not used.
+	return moveToEnd(all, func(v Version) bool { return v.Rejected == "" })
 }
 
 func hasVersionEndings(r *Run) bool { return 0 < r.trace.Len() && r.trace.Len() <= maxVariantEvents }

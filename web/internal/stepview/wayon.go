@@ -9,8 +9,9 @@ import (
 	"interleave/engine/sentences"
 )
 
-// A tail has neither elections nor the ends of faults, so it stops where a fault has halted the system. On Run, Next
-// then takes one such event, which this package calls the way on. Play never takes it.
+// A tail never holds an election or ends a fault. So if the leader has crashed, the tail stops and the system
+// stays halted. On the page "Run", Next then takes one event that helps, such as an election or a restart. This
+// package calls that event the way on. Play never takes it.
 
 // offersWayOn reports whether r is a kind of page whose Next goes on after the tail.
 func (r *Run) offersWayOn() bool { return r.offers(withFaults | withOutlooks) }
@@ -27,7 +28,7 @@ func chooseWayOn(r *Run, at position, next []Event) *Event {
 	halted := newHaltTest(r.setup)
 	isHalted := halted.holds(r.State())
 	if !isHalted && !r.isOwn && r.presetName() != "" {
-		return nil // a prepared run has told its story, even if a node is still down
+		return nil // a preset ends where its author meant it to, even if a node is still down
 	}
 	endsHalt := func(e Event) bool {
 		return isHalted && !halted.holds(r.analysis.Peek(r.addr.Step, e.Event.Event).State)
@@ -79,7 +80,7 @@ func (r *Run) wayRepeatsFault() bool {
 // describeWayOn says how Next gets the run going again, or that a bound has halted it for good. Otherwise it
 // returns "".
 func describeWayOn(r *Run, at position) (line string) {
-	if !r.offersWayOn() || at.step < at.last || r.account.IsPending() { // a search may still find Next a counterexample
+	if !r.offersWayOn() || at.step < at.last || r.account.IsPending() { // a search may yet find a counterexample for Next to follow
 		return ""
 	}
 	if r.wayOn != nil && isElection(r.wayOn.Event) {
@@ -91,7 +92,7 @@ func describeWayOn(r *Run, at position) (line string) {
 	if !newHaltTest(r.setup).holds(r.State()) || !slices.ContainsFunc(r.machine.Events(), isElection) {
 		return ""
 	}
-	_ = engine.Contain(func() { // the account of the run reports a panic
+	_ = engine.Contain(func() { // a panic is reported when the run is analysed
 		if spent := r.addr.Scenario.Ending(r.setup).Spent; spent != nil && spent(r.State()) != "" {
 			line = "The run ends here, at the model’s bound on " + spent(r.State()) + "."
 		}

@@ -17,15 +17,15 @@ import (
 	"interleave/web/internal/replays"
 )
 
-// At a failure, the story asks "What if om2 evicts first?". The link plays that order, and keeps the failing run
-// as a branch. So the address needs no part for the question: a page finds it again by asking that branch, and no
-// address can claim an answer that a replay does not give.
+// At a failure, the tab "Story" asks a question such as "What if om2 evicts first?". Its link plays that order,
+// and keeps the failing run as a branch. The address does not hold the question. The next page finds it again by
+// replaying the branch, so a hand-made address cannot claim an answer that the replay does not give.
 
 // A whatIf is the run in which the two racing events behind a failure happen in the opposite order. The zero value
 // means that there is no such run.
 type whatIf struct {
 	reorder.Alternative
-	behindRival int // the moment at which moving the race's event gives that order too, or 0
+	behindRival int // moving the racing event to this step gives the same order; 0 if no move does
 }
 
 // question returns the text of the link to the other order.
@@ -44,7 +44,7 @@ func (w whatIf) condition() string {
 // whatIfs caches a whatIf for each failure of one run. Each is computed by a replay when a page
 // first needs it.
 type whatIfs struct {
-	byFailure sync.Map // of its step
+	byFailure sync.Map // from the step of a failure to its whatIf
 	failures  func() []int
 }
 
@@ -100,7 +100,8 @@ func otherOrderButton(r *Run, failure int) button {
 	if other := otherOrder(r, failure); other.Schedule != nil {
 		asking := r.account.At
 		start := other.Step - 1
-		if longest := start + address.MaxBranch; failure <= longest && longest < len(asking.Schedule) { // or else no branch would keep it
+		// A branch holds only MaxBranch events. Shorten the failing run, so that it can be kept as one.
+		if longest := start + address.MaxBranch; failure <= longest && longest < len(asking.Schedule) {
 			asking.Schedule = asking.Schedule[:longest]
 		}
 		arranged := asking.Onto(other.Schedule, len(other.Schedule))
@@ -186,8 +187,9 @@ func (w whatIf) answer(f *analysis.Forecast) string {
 	return cmp.Or(w.Answer(engine.Moment{Trace: f.Trace, Step: len(w.Schedule), Harm: -1, Acts: f.Marks.Acts}), avoided)
 }
 
-// otherMomentsButton returns "Try other moments", a link to the strips of the failing run, asking. There, the race's
-// event is moved after the event that it races with. It is the zero button unless that move avoids the failure.
+// otherMomentsButton returns "Try other moments". It opens the failing run, whose account is asking, with one of
+// the racing events moved behind the other, so that the reader can drag it elsewhere. It is the zero button unless
+// that move avoids the failure.
 func otherMomentsButton(r *Run, w whatIf, asking *analysis.Account) button {
 	if w.behindRival == 0 {
 		return button{}

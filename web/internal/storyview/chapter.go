@@ -1,5 +1,15 @@
-// Package storyview has the pages of a walkthrough: a chapter above the stage that it speaks
-// of, a worksheet to print, and a speaker's notes.
+// Package storyview serves the pages of a walkthrough: its chapters, a worksheet to print, and a speaker's notes.
+//
+// A chapter is a text above the stage, which is the diagram of the system. Most chapters wait for the reader's
+// turn, which is one of these:
+//
+//   - A question, with a choice of answers.
+//   - A move: the reader takes an event, or flips patch switches. Another choice than the intended one is a
+//     detour. If the move is one of two orders of events, the order that does not fail is its rival.
+//   - An experiment: a grid of runs to try. Each cell of the grid is a trial.
+//
+// A chapter can have both a question and a move. The reader's choice is then a guess until the move is made.
+// The address of a chapter holds all that the reader has done in it. Begin with [View.Chapter].
 package storyview
 
 import (
@@ -26,7 +36,7 @@ type View struct {
 	Replays   *replays.Cache
 	Course    []walk.Lesson         // the lessons in their order
 	OnFailure func(*engine.Failure) // is called if the model fails in a part of a page
-	pictures  *sync.Map             // of the lessons, by pictureKey
+	pictures  *sync.Map             // caches each chapter's picture, by pictureKey
 }
 
 // Page is the page of a chapter: before the reader's turn, after it, or while the steps that lead
@@ -44,7 +54,7 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	state := l.shownState()
 	state.Left = l.returnAddress()
 	run := stepview.Replay(v.Places, v.Replays, state)
-	shared := withoutProgress(at) // the next reader makes their own predictions
+	shared := withoutProgress(at) // whoever opens the shared link makes their own predictions
 	if !l.isReaderNote() {        // each note has a digest of its own
 		shared.Digest = l.digest()
 	}
@@ -54,7 +64,7 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	p.Report = places.Report(v.Places, state.Setup, page.SectionWalk, map[page.Section]string{page.SectionStep: p.Stepping})
 	alone := run.Stamped()
 	alone.Left = address.Chapter{}
-	alone = alone.Stamped(alone.Digest) // a stamp has the length of the link
+	alone = alone.Stamped(alone.Digest) // stamp it again, because a stamp records the link's length, which has changed
 	p.Share.What = "This chapter"
 	p.Share.State = link(v.Places.Href(alone))
 	p.Summary = l.plainNarration() // for link previews
@@ -108,7 +118,7 @@ func (l lessonChapter) screenReaderText() string {
 func (p Page) scriptAttributes() templ.Attributes {
 	l := p.lesson
 	a := templ.Attributes{"data-run": p.Stepping, "data-chapter": l.Name, "data-way": l.at.Way}
-	if i := l.courseIndex(); i >= 0 && !l.Maintainers { // for the bookmark
+	if i := l.courseIndex(); i >= 0 && !l.Maintainers { // the script remembers where the reader has stopped
 		n, _ := l.chapterNumber()
 		a["data-lesson"] = l.addressURL(l.Course[i].First)
 		a["data-chapter-link"] = l.chapterURL(l.Chapter)

@@ -13,7 +13,7 @@ import (
 	"interleave/web/internal/places"
 )
 
-// primerPath follows the path of a scenario in the URL of its primer's worksheet.
+// primerPath is appended to the path of a scenario to give the URL of its primer's worksheet.
 const primerPath = "/primer"
 
 // primerLabel is shown for a primer where other walkthroughs show the issue key of their report.
@@ -25,7 +25,7 @@ func (l lessonChapter) courseIndex() int {
 	return slices.IndexFunc(l.Course, func(c walk.Lesson) bool { return c.First.Scenario == l.at.Scenario && c.Title == l.whole.Title })
 }
 
-// ozoneMap renders the parts of Ozone with the lessons of the course.
+// ozoneMap renders a map of Ozone's components, with a pin for each lesson of the course.
 func (v View) ozoneMap() templ.Component { return page.OzoneMap(places.MapPins(v.Places)) }
 
 // courseLink returns the link to the list of lessons, or to the start page if this is none of them.

@@ -12,8 +12,8 @@ import (
 	"interleave/engine/walk"
 )
 
-// ownOrderGuess is the guess in an address when the reader has picked the order shown as the failing order. Without
-// it the order is only shown, and the page does not say "Right" or "No".
+// ownOrderGuess is the value of an address's Guess when the reader has picked the order shown as the one that
+// fails. The page then says "Right" or "No". Without this value, it only shows the order.
 const ownOrderGuess = "own"
 
 // chosenDetour returns the alternative that the reader has chosen in place of the chapter's move,
@@ -56,8 +56,8 @@ func (l lessonChapter) addressBeforeTurn() address.Chapter {
 // asksOnlyOrder reports whether the chapter's only question is which order fails.
 func (l lessonChapter) asksOnlyOrder() bool { return l.Ask == nil && l.Move.Rival() != nil }
 
-// showsOrderResult reports whether the page tells how one of two orders ends, and answers no other
-// question.
+// showsOrderResult reports whether the page says how the chosen order of events ends. It is false if the page
+// gives the answer to a separate question instead.
 func (l lessonChapter) showsOrderResult() bool {
 	return l.showsHarmlessOrder() || l.asksOnlyOrder() && l.isTurnDone()
 }
@@ -134,7 +134,7 @@ func (l lessonChapter) shownOrderNumber() string {
 	return "2"
 }
 
-// orderNames returns the labels of the two orders, one on each line, for the tally of a class.
+// orderNames returns the labels of the two orders, one on each line, for the display of a class's votes.
 func (l lessonChapter) orderNames() string {
 	all := l.offeredOrders()
 	return stripTags(l.renderInline(all[0].label, l.Before)) + "\n" + stripTags(l.renderInline(all[1].label, l.Before))

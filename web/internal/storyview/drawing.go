@@ -37,13 +37,13 @@ func (l lessonChapter) newStage() *stage.Stage {
 	}
 	run := analysis.ReplayWith(l.Replays.Replay, at).Trace
 	if d := l.chosenDetour(); d != nil && d.Ending.IsHarmless() {
-		run = d.Trace() // the verdict of a run would mark what only the model's budget leaves undone
+		run = d.Trace() // the analysed trace would show a violation that only the model's bounds cause
 	}
 	st := stage.New(at.Scenario, run, at.Step, since).Cut(l.withoutOmittedParts)
 	if account := analysis.NewPageAccount(l.Replays.Known(), at); !l.isTurnPending() || !l.Asks() {
 		stage.NewAnnotator(account).Annotate(st, at.Step)
 	} else if account.Forecast != nil {
-		st.Judge(account.Forecast.At(at.Step)) // a mark of the patch might give the answer away
+		st.Judge(account.Forecast.At(at.Step)) // no annotations, since those of the patch might give the answer away
 	}
 	if l.showsVersus() {
 		return st.Cut(l.onlyComparedPlaces)
@@ -51,7 +51,7 @@ func (l lessonChapter) newStage() *stage.Stage {
 	if !l.isReaderNote() {
 		st = st.Cut(l.picture().cut)
 	}
-	votesOnFix := l.votedTrial() != nil && at.Setup != l.Before.At.Setup // only one that fails has a cause
+	votesOnFix := l.votedTrial() != nil && at.Setup != l.Before.At.Setup // marking a cause would reveal that the fix fails
 	asksForCause := l.isTurnPending() && (votesOnFix || l.Asks() && !l.picture().isCauseKnown)
 	if asksForCause || l.isOpeningHarm() {
 		return st.Cut(withoutCauseFlags) // the reader is still to find it
@@ -81,9 +81,9 @@ func (l lessonChapter) continuedToFailure(at address.Address) address.Address {
 // isOpeningHarm reports whether the chapter shows the failure with which a lesson begins.
 func (l lessonChapter) isOpeningHarm() bool { return l.index == 0 && l.beginsWithHarm() }
 
-// isGoodRun reports whether the chapter shows a lesson's good run. That is the chapter right after the opening
-// failure, if the reader makes one move in it and the next chapter does not continue its run. The lesson has not
-// explained the steps of that run yet.
+// isGoodRun reports whether the chapter shows how the system normally works, right after the failure with which
+// the lesson opens. Such a chapter has a move but no question, and the next chapter does not continue its run. The
+// lesson has not explained the steps of that run yet.
 func (l lessonChapter) isGoodRun() bool {
 	followsOpeningFailure := l.whole.IsExplicit && l.index == 1 && l.beginsWithHarm()
 	if !followsOpeningFailure || l.isFinalChapter() {
@@ -96,7 +96,8 @@ func (l lessonChapter) isGoodRun() bool {
 	return fresh || back
 }
 
-// beginsWithHarm reports whether the walkthrough begins with its failure. Every walkthrough with a summary does.
+// beginsWithHarm reports whether the walkthrough opens by showing its failure. It tests whether the main part ends
+// with a summary, because every walkthrough with a summary opens that way.
 func (l lessonChapter) beginsWithHarm() bool {
 	return l.version.Chapters[max(0, l.version.Main()-1)].Summary
 }
@@ -120,7 +121,7 @@ func withoutCauseFlags(drawing scene.Scene) scene.Scene {
 		for at, p := range node.Places {
 			for i, item := range p.Items {
 				if item.Flag == scene.Cause && slices.Contains(p.Heads, item.Sub) {
-					node.Places[at].Hint = "" // The stage draws it in this slot, where it explains the cause.
+					node.Places[at].Hint = "" // the stage would draw the hint on this item, and so explain the cause
 				}
 				p.Items[i].Flag = item.Flag.If(item.Flag != scene.Cause)
 			}
@@ -179,7 +180,7 @@ func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
 		o.Discussed = func(p scene.Place) bool { return discussed[p.ID()] || l.namesTitleOf(p) }
 	}
 	if l.notedPlaces != nil {
-		o.Outlined = l.isNoted // this brings it into sight, even if it is folded or summarized
+		o.Outlined = l.isNoted // this makes the place visible, even if it is folded or summarized
 	}
 	if l.Versus != nil && l.Move == nil {
 		o.Head = nil // the reader is still to choose a version
@@ -187,7 +188,7 @@ func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
 	if l.whole.IsExplicit {
 		o.Outlined = part.Outlines
 		o.Attrs = cellAttributes
-		if l.chosenDetour() != nil { // the same places as after the move, so that one can compare
+		if l.chosenDetour() != nil { // outline the same places as after the intended move, for comparison
 			o.Outlined = l.Shown.Outlines
 		}
 	}
@@ -210,7 +211,7 @@ func (l lessonChapter) mentionedCells() []string {
 		later, _ := l.shownPart().Told()
 		cells = append(cells, later...)
 	}
-	if l.showsHarmlessOrder() { // the same places as after the other order, so that one can compare
+	if l.showsHarmlessOrder() { // highlight the same cells as after the failing order, for comparison
 		other, _ := l.Shown.Told()
 		cells = append(cells, other...)
 	}

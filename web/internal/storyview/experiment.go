@@ -23,8 +23,8 @@ var trialTones = map[string]fix.Tone{"✕": fix.Bad, "✓": fix.Good}
 // shownTrial returns the cell of the experiment whose run the page shows, or nil.
 func (l lessonChapter) shownTrial() *walk.Trial { return l.Experiment.Trial(l.at.Answer) }
 
-// votedTrial returns the cell on which a class is voting, or nil. The address keeps its guess while that cell is shown,
-// which tells a class whose votes the page reveals.
+// votedTrial returns the cell on which a class is voting, or nil. The address names it in Guess. When the cell is
+// then tried, Answer names it too, and Guess stays so that the page knows which vote to reveal.
 func (l lessonChapter) votedTrial() *walk.Trial {
 	if l.at.Answer != "" {
 		return nil
@@ -34,7 +34,8 @@ func (l lessonChapter) votedTrial() *walk.Trial {
 
 func fails(t *walk.Trial) bool { return t.Mark == "✕" }
 
-// restingTrial is like shownTrial, but returns nil while the run plays.
+// restingTrial returns the cell whose run has played to its end on the page, or nil. Unlike shownTrial, it returns
+// nil while the run is still playing.
 func (l lessonChapter) restingTrial() *walk.Trial {
 	if l.at.Way {
 		return nil
@@ -137,7 +138,7 @@ func (l lessonChapter) trialCaption() string {
 	return sentences.Spell(l.at.Scenario, cmp.Or(t.Trace().KeyEvent(step).Caption, l.stepSentence(step)))
 }
 
-// predictions are what a class votes on. The first is right for a cell that fails.
+// predictions are the two choices of a class's vote on a cell. The first is right if the cell fails.
 var predictions = [2]string{"It fails", "It does not fail"}
 
 func rightPrediction(t *walk.Trial) int {

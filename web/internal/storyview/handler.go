@@ -104,7 +104,7 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 		},
 		Canonical: func(c resolvedChapter) string {
 			if c.warning != "" {
-				return "" // it is shown under the address of the older link
+				return "" // no redirect, or the warning would be lost
 			}
 			return h.Path(c.at.String())
 		},
@@ -178,7 +178,7 @@ func (h *Handler) chapterMinutes(c resolvedChapter) []int {
 	if c.whole.IsPrimer {
 		open = walk.OpenPrimer
 	}
-	contents, _ := open(c.at.Scenario) // it has no error that reading would not have had
+	contents, _ := open(c.at.Scenario) // any error would have come up when the walkthrough was read
 	return contents.Minutes
 }
 

@@ -11,8 +11,9 @@ import (
 	"interleave/web/internal/notesview"
 )
 
-// resolveNotesChapter finds a chapter of a walkthrough that consists of a reader's notes in the
-// link. The chapters have only addresses, which is enough to play the steps between them.
+// resolveNotesChapter handles a link that carries a reader's notes. It builds a walkthrough with a chapter for
+// each note, and returns the chapter that the link names. Each chapter has only a title and the address of its
+// state, which is enough to play the steps between the notes.
 func resolveNotesChapter(at address.Chapter) (resolvedChapter, error) {
 	draft, packed, err := notes.Unpack(at.Text)
 	if err != nil {

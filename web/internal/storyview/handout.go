@@ -78,8 +78,9 @@ func (h Handout) totalMinutes() (sum int) {
 	return sum
 }
 
-// gridChapters returns the chapters with an experiment, if their author has written down its rules. A worksheet
-// then needs no other chapter but the first.
+// gridChapters returns the chapters with an experiment. It returns nil unless the author has written the rules by
+// which a student can work out the grid on paper. With those rules, the worksheet prints only the first chapter
+// and the grids.
 func (h Handout) gridChapters() []lessonChapter {
 	grids := slices.DeleteFunc(h.printedChapters(), func(l lessonChapter) bool { return l.Experiment == nil })
 	if len(grids) == 0 || grids[0].Experiment.Rules == nil {

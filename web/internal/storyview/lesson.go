@@ -12,8 +12,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// lessonChapter is one chapter of a walkthrough at an address, which says how far the reader has
-// come in it.
+// A lessonChapter is one chapter of a walkthrough, as one reader sees it. Its field at says how far the reader has
+// come: what they have answered, and which step is playing.
 type lessonChapter struct {
 	View
 	walk.Chapter
@@ -65,7 +65,7 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	at.Name = version.Chapters[i].Name
 	at.Short = at.Short && version != whole
 	l := lessonChapter{Chapter: version.Chapters[i], whole: whole, version: version, index: i, at: at}
-	if l.asksOnlyOrder() { // an older link may answer a question that stood beside the orders
+	if l.asksOnlyOrder() { // an older link may hold the answer to a question that has been removed
 		if l.at.Guess != ownOrderGuess || l.at.Answer == "" {
 			l.at.Guess = ""
 		}
@@ -135,7 +135,7 @@ func (l lessonChapter) hasValidAddress() bool {
 	}
 }
 
-// revealsVote reports whether the page shows the one cell of an experiment on which a class has voted.
+// revealsVote reports whether the page shows the run of the experiment's cell on which a class has just voted.
 func (l lessonChapter) revealsVote() bool { return l.shownTrial() != nil && l.at.Guess == l.at.Answer }
 
 // isTurnDone reports whether the reader has answered the chapter's question and made its move.
@@ -244,8 +244,8 @@ func (l lessonChapter) addressAfterChoice(key string) address.Chapter {
 	return at
 }
 
-// previousSlide returns where Page Up leads in Present: from an answer to its question, and from a question to the
-// previous chapter's answer. ok is false if Page Up does the same as Back.
+// previousSlide returns where Page Up leads in the mode "Present": from an answer back to its question, and from a
+// question to the previous chapter's answer. ok is false if Page Up does the same as Back.
 func (l lessonChapter) previousSlide() (at address.Chapter, ok bool) {
 	if l.at.Answer != "" {
 		return l.withProgress().Plain(), true
@@ -338,7 +338,8 @@ func (l lessonChapter) hasOpenQuestion() bool {
 	return l.Asks() && (l.isTurnPending() || l.isPlayingChoice()) || l.Ask != nil && !l.isTurnDone()
 }
 
-// isNextButtonPrimary reports whether the main button is what the reader should press, rather than take their turn.
+// isNextButtonPrimary reports whether the main button is highlighted. It is not while the reader should answer or
+// move instead.
 func (l lessonChapter) isNextButtonPrimary() bool {
 	return !l.waitsForReader() || l.votedTrial() != nil || !l.isUntouched()
 }

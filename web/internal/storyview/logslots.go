@@ -7,11 +7,11 @@ import (
 	"interleave/engine/walk"
 )
 
-// A log has a slot for each entry that its setup allows. A chapter's runs are fixed, so it knows which slots stay
-// empty, and can give their room to the other places.
+// The stage draws a log with a slot for each entry that its setup allows. A chapter shows only fixed runs, so we
+// know which slots stay empty, and can leave them out to make room for other values.
 
-// shortenedLogs returns how many slots to draw of each log, by the key of its place. It omits a log that the runs of
-// the parts mostly fill, so that such a log looks the same from one chapter to the next.
+// shortenedLogs returns how many slots to draw of each log, by the key of its place. A log that the given parts'
+// runs mostly fill has no entry and is drawn whole, so that it looks the same from one chapter to the next.
 func shortenedLogs(parts []walk.Part) map[string]int {
 	used := map[string]int{}
 	all := map[string]int{}

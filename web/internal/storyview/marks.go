@@ -15,10 +15,12 @@ import (
 // has more open cells, a class votes on each cell separately.
 const maxMarkedInClass = 6
 
-// noFailure is the value of marks with which a reader expects no cell to fail. It is too short for the key of a cell.
+// noFailure is the value of an address's Marks when the reader expects no cell to fail. It cannot be mistaken for
+// the key of a cell, which is longer.
 const noFailure = "none"
 
-// offersMarks reports whether the grid has marks. A link with a guess asks about its one cell instead.
+// offersMarks reports whether the reader can mark cells. They cannot if the address has a guess, because the page
+// then asks about that one cell.
 func (l lessonChapter) offersMarks() bool { return l.at.Guess == "" }
 
 func (l lessonChapter) votesOnEachCell() bool {
@@ -27,7 +29,8 @@ func (l lessonChapter) votesOnEachCell() bool {
 
 func (l lessonChapter) isMarked(key string) bool { return lists(l.at.Marks, key) }
 
-// isJudged reports whether the reader had made a prediction when they learned the result of a cell.
+// isJudged reports whether the grid says if the reader was right about a cell. It does if the result is shown, and
+// the reader had made a prediction before they saw it.
 func (l lessonChapter) isJudged(t *walk.Trial) bool {
 	if !l.showsResultOf(t) || lists(l.at.Seen, t.Key) {
 		return false
@@ -59,14 +62,16 @@ func (l lessonChapter) markAttrs(t *walk.Trial) templ.Attributes {
 		return a
 	}
 	if l.shownTrial() == nil {
-		l.at = l.addressAfterPlayback() // the steps that lead up to the experiment can be skipped, but not those of a cell
+		// Marking skips the steps that lead up to the experiment. It does not skip the steps of a cell that is
+		// playing.
+		l.at = l.addressAfterPlayback()
 	}
-	at := l.withProgress() // the new mark comes too late for a cell whose result is shown
+	at := l.withProgress() // records the cell shown as tried, so that the new mark is no prediction for it
 	at.Marks = l.listCells(func(key string) bool { return l.isMarked(key) != (key == t.Key) })
 	a["href"] = l.addressURL(at)
 	l.at = at
 	if at.Way {
-		maps.Copy(a, l.playbackAttrs(at.Step)) // the cell plays on
+		maps.Copy(a, l.playbackAttrs(at.Step)) // the cell that is playing continues after the click
 	}
 	return a
 }

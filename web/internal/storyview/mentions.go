@@ -91,7 +91,7 @@ func (names diagramNames) markMentions(narration string) string {
 			return match
 		}
 		tabIndex := ` tabindex="0"`
-		if isInTerm { // the term takes the focus
+		if isInTerm { // the glossary term around it is a tab stop already
 			tabIndex = ""
 		} else if isMentioned[r] {
 			tabIndex = ` tabindex="-1"`

@@ -72,8 +72,8 @@ func (l lessonChapter) nodeHeaderControls(n scene.Node) templ.Component {
 	return templ.Join(all...)
 }
 
-// nodeFooterButton returns the button of the reader's move for a node that is drawn as a strip,
-// such as a client, or nil.
+// nodeFooterButton returns the button of the reader's move for a node that is drawn as a flat bar, such as a
+// client. It returns nil for other nodes, which have the button in their header.
 func (l lessonChapter) nodeFooterButton(n scene.Node) templ.Component {
 	if n.Size != scene.Outside || !l.hasMoveButtonOn(n) {
 		return nil

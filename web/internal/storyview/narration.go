@@ -20,7 +20,7 @@ var placeholderPattern = regexp.MustCompile(`(?:\{\{(.*?)\}\}|\[\[(.*?)\]\])([.,
 // renderNarration converts a narration from Markdown to HTML, and fills its placeholders with the
 // values of p. It leaves out raw HTML.
 func (l lessonChapter) renderNarration(markdown string, p walk.Part) string {
-	var filled []string // for a replacer: characters that no narration has, and the HTML for them
+	var filled []string // pairs of a marker, which survives Markdown, and the HTML that replaces it afterwards
 	markdown = placeholderPattern.ReplaceAllStringFunc(markdown, func(mark string) string {
 		m := placeholderPattern.FindStringSubmatch(mark)
 		says, isLong := l.fillPlaceholder(m[1], p)

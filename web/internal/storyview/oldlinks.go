@@ -10,8 +10,9 @@ import (
 
 const questionChanged = "The question has changed since this link was made."
 
-// withoutChoice removes from an address the choice of a question that c no longer asks. An answer
-// still leads to the state after the question, unless it was given in a chapter that c has replaced.
+// withoutChoice removes the reader's choice from an address, because c no longer asks that question. If the
+// address had an answer, the result still shows the state after the question. If c has replaced the address's
+// chapter, the result shows the start of c.
 func withoutChoice(at address.Chapter, c walk.Chapter) address.Chapter {
 	if at.Answer == "" || c.Replaces(at) {
 		return at.Plain()

@@ -14,12 +14,13 @@ import (
 	"interleave/engine/walk"
 )
 
-// A picture is the part of a scene that some chapters draw. They all lay it out alike, and leave
-// blank what they have not introduced yet.
+// A picture says which parts of the stage a group of chapters draws. A place is a labelled area in a node, such as
+// its log or its cache. The chapters of a group share one layout, so nothing moves between them. Each leaves blank
+// the places that the lesson has not introduced yet.
 type picture struct {
-	places map[string]bool // by their keys, which replicas share
-	actors map[string]bool // the nodes of the reader's moves, which stay even without places
-	slots  map[string]int  // how many to draw of a log that is mostly empty, by its key
+	places map[string]bool // the IDs of the places to draw; the same place has the same ID on all replicas
+	actors map[string]bool // the nodes on which the reader makes a move; they are drawn even without places
+	slots  map[string]int  // for a mostly empty log, by its ID: how many slots to draw
 
 	isCauseKnown bool // an earlier chapter has marked the cause, so a question need not hide it
 }
@@ -31,7 +32,7 @@ type pictureKey struct {
 	isShort bool
 }
 
-// picture returns the chapter's picture. It is kept, since finding it draws the whole lesson.
+// picture returns the chapter's picture. It is cached, because computing it draws the scenes of the whole lesson.
 func (l lessonChapter) picture() picture {
 	key := pictureKey{l.whole, l.Name, l.at.Short}
 	find, _ := l.pictures.LoadOrStore(key, sync.OnceValue(func() picture {
@@ -42,7 +43,7 @@ func (l lessonChapter) picture() picture {
 	return find.(func() picture)()
 }
 
-// marksCause reports whether the last state of a chapter has the cause of the bug.
+// marksCause reports whether the stage marks the cause of the bug in the last state of a chapter.
 func (l lessonChapter) marksCause(c walk.Chapter) bool {
 	at := c.Shown.At
 	st := stage.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, at.Step)
@@ -82,7 +83,8 @@ func (l lessonChapter) findPicture() picture {
 	return own
 }
 
-// arrangementOf returns all places that a chapter does not omit, in any version that it shows.
+// arrangementOf returns the picture of a chapter whose author has chosen what to draw. It has every place that the
+// author has not omitted, in any of the runs that the chapter shows.
 func arrangementOf(c walk.Chapter) picture {
 	pic := pictureOf(c)
 	parts := []walk.Part{c.First(), c.Shown}
@@ -111,7 +113,8 @@ func (l lessonChapter) sharesSetupWith(c walk.Chapter) bool {
 	return slices.Contains(own, c.First().At.Setup) || slices.Contains(own, c.Shown.At.Setup)
 }
 
-// countServers returns how many nodes are rows or cards when a chapter begins.
+// countServers returns how many nodes the stage draws when a chapter begins, without clients and other nodes
+// outside the system.
 func countServers(c walk.Chapter) (count int) {
 	for _, n := range finalScene(c.First()).Nodes {
 		if n.Size != scene.Outside && !c.First().OmitsNode(n) {
@@ -121,7 +124,7 @@ func countServers(c walk.Chapter) (count int) {
 	return count
 }
 
-// pictureOf returns the places that the chapters discuss, and their landmarks.
+// pictureOf returns a picture with the places that the chapters discuss, and those for which isLandmark holds.
 func pictureOf(chapters ...walk.Chapter) picture {
 	pic := picture{places: map[string]bool{}, actors: map[string]bool{}}
 	for _, c := range chapters {

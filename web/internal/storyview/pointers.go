@@ -12,8 +12,9 @@ import (
 	"interleave/engine/walk"
 )
 
-// renderPointer returns the HTML of words that the author has tied to a node, a place or cells.
-// They do nothing without [activatePointers], since they may be the label of a button.
+// renderPointer returns the HTML of a pointer: words in the text that the author has tied to a node, a place or
+// cells of the stage. A pointer is inert until [activatePointers] is applied, because it may stand in the label of
+// a button.
 func (l lessonChapter) renderPointer(m walk.Mark) string {
 	text := html.EscapeString(m.Text)
 	if !l.whole.IsExplicit || l.isPrinted || l.Overview {
@@ -33,8 +34,8 @@ func (l lessonChapter) renderPointer(m walk.Mark) string {
 
 var pointerTag = regexp.MustCompile(`<span data-names-[^>]*`)
 
-// activatePointers hands the pointers of a narration to static/js/teach/mentions.js. Only the first one with
-// each target is a tab stop.
+// activatePointers adds the class "mention" to the pointers of a narration, so that static/js/teach/mentions.js
+// handles them. Only the first pointer to each target is a tab stop.
 func activatePointers(narration string) string {
 	tabIndex := map[string]int{}
 	return pointerTag.ReplaceAllStringFunc(narration, func(tag string) string {

@@ -12,10 +12,10 @@ import (
 // student who joins a class late all get the same grid, and the plain address of a chapter always has an empty one.
 // The cell that the page shows need not be listed yet: the links that lead away from it add it.
 
-// lists reports whether a list of cells, such as [address.Chapter.Tried], has a key.
+// lists reports whether cells, a list of keys joined by "." such as [address.Chapter.Tried], contains key.
 func lists(cells, key string) bool { return slices.Contains(strings.Split(cells, "."), key) }
 
-// openTrials returns the keys of the cells that are new in the chapter's experiment.
+// openTrials returns the keys of the experiment's open cells: those whose results no earlier chapter has shown.
 func (l lessonChapter) openTrials() (keys []string) {
 	for i := 0; l.Experiment != nil && i < len(l.Experiment.Trials); i++ {
 		if t := l.Experiment.Trials[i]; !t.IsKnown {
@@ -25,12 +25,13 @@ func (l lessonChapter) openTrials() (keys []string) {
 	return keys
 }
 
-// listCells returns the list of the open cells that isWanted selects.
+// listCells returns the keys of the open cells that isWanted selects, joined by ".".
 func (l lessonChapter) listCells(isWanted func(key string) bool) string {
 	return strings.Join(slices.DeleteFunc(l.openTrials(), func(key string) bool { return !isWanted(key) }), ".")
 }
 
-// withKnownCells returns the chapter's address, whose lists have only open cells, each once and in their order.
+// withKnownCells returns the chapter's address with its lists of cells cleaned up. Each list keeps only open
+// cells, without duplicates and in the order of the grid.
 func (l lessonChapter) withKnownCells() address.Chapter {
 	at := l.at
 	at.Seen = l.listCells(func(key string) bool { return lists(l.at.Seen, key) })
@@ -39,7 +40,7 @@ func (l lessonChapter) withKnownCells() address.Chapter {
 		at.Marks = l.listCells(l.isMarked)
 	}
 	if l.at.Guess != "" {
-		at.Marks = "" // a page has one kind of prediction
+		at.Marks = "" // a page predicts either one cell by a guess, or all cells by marks
 	}
 	return at
 }
@@ -57,7 +58,8 @@ func (l lessonChapter) isUntouched() bool {
 	return l.at.Tried == "" && l.at.Seen == "" && l.shownTrial() == nil
 }
 
-// nextPoint returns the first cell that the chapter wants to show and the reader has not tried, or nil.
+// nextPoint returns the first cell that the author wants every reader to see (IsPoint) and that this reader has
+// not tried, or nil.
 func (l lessonChapter) nextPoint() *walk.Trial {
 	for i := 0; l.Experiment != nil && i < len(l.Experiment.Trials); i++ {
 		if t := &l.Experiment.Trials[i]; t.IsPoint && !l.isTried(t) {
@@ -67,8 +69,9 @@ func (l lessonChapter) nextPoint() *walk.Trial {
 	return nil
 }
 
-// showsResultOf reports whether the grid shows how a cell ends. After the last point, it shows that for all cells,
-// except for one on which a class is still voting.
+// showsResultOf reports whether the grid shows how a cell ends. Once the reader has tried all cells that the
+// author wants them to see, the grid also shows the remaining results, except for a cell on which a class is still
+// voting.
 func (l lessonChapter) showsResultOf(t *walk.Trial) bool {
 	if t.IsKnown || l.isTried(t) {
 		return true
@@ -76,7 +79,8 @@ func (l lessonChapter) showsResultOf(t *walk.Trial) bool {
 	return l.nextPoint() == nil && t != l.votedTrial()
 }
 
-// withProgress returns the chapter's address, with the cell whose result it shows among those that were tried.
+// withProgress returns the chapter's address, with the cell that has just played added to Tried, or to Seen if the
+// reader has made no prediction.
 func (l lessonChapter) withProgress() address.Chapter {
 	t := l.restingTrial()
 	at := l.at

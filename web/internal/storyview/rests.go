@@ -2,9 +2,9 @@ package storyview
 
 import "interleave/engine/walk"
 
-// trialRests returns the steps at which the playback of a cell rests, so that their captions can be read. These are
-// its key events, without those of a beginning that the reader knows. A cause always counts, and so does the
-// last key event of a cell that has nothing new.
+// trialRests returns the steps at which the playback of a cell pauses, so that the reader can read the caption. It
+// pauses at each key event, except in the first steps that the reader has seen in another cell. It always pauses
+// at the cause of the bug. If that gives no pause, it pauses at the last key event.
 func (l lessonChapter) trialRests(t *walk.Trial) (rests []int) {
 	run := t.Trace()
 	known := l.lastKnownStep(t)
@@ -25,7 +25,8 @@ func (l lessonChapter) trialRests(t *walk.Trial) (rests []int) {
 	return rests
 }
 
-// lastKnownStep returns up to which step a cell repeats one that the reader has tried. A replay tells everything again.
+// lastKnownStep returns the last step up to which t's run repeats a cell that the reader has seen. It returns 0 if
+// the reader has seen t itself, so that a replay pauses at every key event again.
 func (l lessonChapter) lastKnownStep(t *walk.Trial) (known int) {
 	if t.IsKnown || l.isListed(t.Key) {
 		return 0

@@ -53,8 +53,8 @@ func attrIfNotEmpty(name, value string) templ.Attributes {
 	return templ.Attributes{name: value}
 }
 
-// notePage is the page of a reader's note. It has the packed notes once, in its form, and not in
-// each link.
+// notePage is the page of a reader's note. The packed text of all notes is long, so the page has it once, in its
+// form, instead of in each link.
 type notePage struct {
 	Page
 	stop    notes.Stop

@@ -25,7 +25,7 @@ func (l lessonChapter) timelines() []timeline.Drawing {
 		return nil
 	}
 	if l.Move.Rival() == nil && !hasEventBy(d, l.First().At.Step) {
-		return nil // it stays away after the reader's move too, so that the page does not shift
+		return nil // still none after the reader's move, or the page would shift
 	}
 	d.Step = l.shownState().Step
 	d.Conceals = l.hasOpenQuestion()

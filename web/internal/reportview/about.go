@@ -20,8 +20,8 @@ type aboutView struct {
 	Places   *places.Places
 	Scenario *engine.Scenario
 	Answer   reportAnswer
-	Rows     []ledger.Row // of the report's claims, in order, as far as they are tested
-	More     bool         // others are being tested
+	Rows     []ledger.Row // the results of the report's claims, in order, as far as they are tested
+	More     bool         // more claims are still being tested
 	Share    page.ReportShare
 
 	failure failurePicture
@@ -81,7 +81,8 @@ func (v aboutView) severity() severity {
 	return v.Answer.severity
 }
 
-// evidenceClass returns the CSS class that sets real evidence and doubt apart from the model's.
+// evidenceClass returns the CSS class of a point's evidence: a warning for a doubt, highlighted for a run on a
+// real build, and dimmed for a result of the model.
 func evidenceClass(p answerPoint) string {
 	switch {
 	case p.Doubt != "":

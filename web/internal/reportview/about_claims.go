@@ -54,7 +54,8 @@ func (v aboutView) claimRow(i int) ledger.Row {
 // claimResult holds the symbol, the CSS class and the word for the result of a claim.
 type claimResult struct{ mark, tone, word string }
 
-// describeClaimResult words the result of a claim. hasLimit says that another setup contradicts it.
+// describeClaimResult returns how the table shows the result of a claim. hasLimit says that the claim fails in
+// another setup.
 func describeClaimResult(c engine.Claim, r ledger.Row, hasLimit bool) claimResult {
 	switch {
 	case c.Context():

@@ -24,7 +24,8 @@ const (
 	topicFinds      answerTopic = "finds"
 )
 
-// The lines of the points that have a kind. A point without one stands in the line of its topic.
+// These topics group the points that have a kind, such as fix.Gap. A point without a kind is listed under the
+// topic that its author gave it.
 const (
 	topicGaps      answerTopic = "gaps"
 	topicStated    answerTopic = "stated"
@@ -59,8 +60,8 @@ type reportAnswer struct {
 	OwnSetup   string
 	Searched   engine.Setup
 	SetupName  string // of Searched, such as "the ticket's setup"
-	IsPending  bool   // a search that it needs has not ended
-	Caveat     string // sentences on what the evidence is not
+	IsPending  bool   // a search that the answer needs has not ended
+	Caveat     string // sentences on the limits of the evidence
 	Provenance string // a sentence on whose patch the model has
 
 	severity severity // with the links to its runs
@@ -85,14 +86,14 @@ type answerPoint struct {
 	Run    address.Address // the run that shows it; it has no scenario if there is none
 	Method answerMethod    // how the model shows it
 	Short  string          // fewer words for a ticket, or ""
-	Brief  string          // the fewest words, or "" if it only repeats another point
-	IsNew  bool            // the ticket lacks it
+	Brief  string          // the shortest wording, for a verdict; "" if the point only repeats another
+	IsNew  bool            // the ticket does not mention it
 	Real   realRun
 	Missed string   // a real build on which it did not show, or ""
 	Doubt  string   // why the evidence does not support it, or ""
 	Claims []string // the IDs of the report's claims that it restricts
 
-	setup      engine.Setup // whose search it is about
+	setup      engine.Setup // the setup whose search is the evidence
 	rule       string
 	isUnlisted bool // a search has found it, and the author does not mention it
 
@@ -111,7 +112,7 @@ const (
 	byAbstraction answerMethod = "search of an abstraction"
 )
 
-// line returns the topic of the line in which the point stands.
+// line returns the topic under which the page lists the point.
 func (p answerPoint) line() answerTopic {
 	lines := map[fix.Kind]answerTopic{
 		fix.Gap:         topicGaps,
@@ -180,8 +181,8 @@ func (a reportAnswer) Points() []answerPoint {
 	return all
 }
 
-// describeExclusions returns a sentence for each case that the searches leave out although a finding lies there.
-// Each begins with a space, to follow the bounds.
+// describeExclusions returns a sentence such as "The searches leave out X." for each finding that lies beyond the
+// model's bounds. Each sentence begins with a space, so that it can be appended to the text on the bounds.
 func (a reportAnswer) describeExclusions() string {
 	var says string
 	for _, p := range a.Points() {

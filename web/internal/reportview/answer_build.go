@@ -17,7 +17,8 @@ import (
 	"interleave/web/internal/searches"
 )
 
-// Answers makes the answers of a server from snapshots of its searches.
+// Answers builds what the Report and the Check page say about each patch, from the results of the server's
+// searches.
 type Answers struct {
 	Places   *places.Places
 	Failures *failures.Log
@@ -52,7 +53,7 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	for _, e := range j.entries {
 		points = append(points, j.pointWithEvidence(e))
 	}
-	if j.Fixed == fix.No { // refutedProofs says so under "Not fixed"
+	if j.Fixed == fix.No { // refutedProofs lists these under "Not fixed" instead
 		points = slices.DeleteFunc(points, func(p answerPoint) bool { return p.Doubt == patchViolates })
 	}
 	regressions := j.regressionPoints()
@@ -76,7 +77,7 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	if j.HasPatch {
 		whole := j.Judgement
 		whole.Open = slices.Clip(j.Open)
-		for _, p := range slices.Concat(regressions, unlisted) { // They come from setups that a judgement does not search.
+		for _, p := range slices.Concat(regressions, unlisted) { // j.Judgement has not searched the setups of these points
 			whole.Open = append(whole.Open, p.toLimit())
 		}
 		if isPending { // a regression may still turn up

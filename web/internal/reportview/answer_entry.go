@@ -20,7 +20,7 @@ type entry struct {
 	short      string // fewer words, for a ticket
 	headline   string // fewer still, for a verdict
 	recorded   string // the citation of the run on a real build that shows it
-	control    string // and of one in which the rule holds
+	control    string // the citation of a real run in which the rule holds, for comparison
 	isNew      bool   // the ticket lacks it
 	preset     string // the preset whose run shows it
 	set        string // settings that replace those of the preset
@@ -29,9 +29,9 @@ type entry struct {
 	rule       string // empty: the preset's rule, or else the one by which the patch is judged
 	unlike     string // a setup in which the rule holds
 	cell       string // for a cost: the cell that the patch changes
-	step       int    // and the step of the preset at which it differs
+	step       int    // the step of the preset to show; for a cost, where the cell differs
 	outside    string // the case beyond the model's bounds in which it happens, so that it has no run
-	evidence   string // and how it is known instead
+	evidence   string // for such a case: how the author knows of it
 	claims     []string
 	parseError string // what is wrong with the entry's text
 }

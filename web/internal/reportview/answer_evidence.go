@@ -122,7 +122,7 @@ func (j judge) addFixEvidence(p *answerPoint, e replayedEntry) string {
 	}
 	p.Method = with.method
 	if p.Method == "" && e.search == "" && e.setup.Name() == "" {
-		p.Method = byReplay // nobody searches that setup
+		p.Method = byReplay // an unnamed setup is never searched
 	}
 	switch {
 	case e.setup != withPatch(e.setup) && !e.isOtherFix:

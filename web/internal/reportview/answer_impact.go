@@ -12,13 +12,14 @@ import (
 	"interleave/web/internal/places"
 )
 
-// severity is the answer to "How bad is it?", cut into the words that link to a run and those between them.
+// severity is the text under "How bad is it?", split into phrases that link to a run and the plain text between
+// them.
 type severity struct {
 	parts    []severityPart
 	mistakes []string // a sentence for each statement that gives no link
 }
 
-// severityPart has no scenario in its run if it is plain text.
+// A severityPart is a phrase that links to a run. If run has no scenario, it is plain text.
 type severityPart struct {
 	words string
 	run   address.Address
@@ -102,5 +103,6 @@ func firstStepShowing(run address.Address, conditions string) (address.Address, 
 	}
 }
 
-// listsEffects reports whether the Report lists what follows from the bug. Impacts that link to their runs say the same.
+// listsEffects reports whether the Report lists the effects of the bug. It does not if "How bad is it?" links to
+// runs, because those show the same effects.
 func (v aboutView) listsEffects() bool { return len(v.Scenario.Effects) > 0 && !v.severity().hasRun() }

@@ -16,11 +16,12 @@ import (
 	"interleave/web/internal/places"
 )
 
-// plan is the part of an answer that needs no search, so a server makes it once.
+// A plan is the part of an answer that needs only replays and no search, so a server computes it once for each
+// report.
 type plan struct {
 	scenario          *engine.Scenario
 	entries           []replayedEntry
-	limits            map[string]address.Address // where the preset of each known limit shows it
+	limits            map[string]address.Address // by the preset of each known limitation: the step that shows it
 	regressions       map[string]bool            // the presets whose step page says that they fail only with the patch
 	caveat, setupName string                     // as the author has written them
 	compared          compared.Comparison
@@ -37,7 +38,7 @@ type replayedEntry struct {
 	setup           engine.Setup    // the setup whose search is the evidence
 	safe            engine.Setup    // the setup that unlike names
 	run             address.Address // the preset's run; for a fix, with the patch
-	isRerun         bool            // the preset itself lacks that patch
+	isRerun         bool            // run adds a fix that the preset's own setup lacks
 	breaks          bool            // the run breaks the rule
 	breaksUnpatched bool            // the same events do so without the patch
 	isCost          bool            // the patch changes the cell at the step
@@ -107,7 +108,8 @@ func isRegression(setup engine.Setup, events engine.Schedule) bool {
 	}
 	account := analysis.NewPageAccount(analysis.Replaying(), address.Of(setup.Scenario(), setup, events))
 	added := account.Contrast().Added
-	// A property may name only the first node that violates it, so another name is no new failure.
+	// Check that the property holds without the patch. A property may name only the first node that violates it, so a
+	// failure on another node would otherwise look like a new one.
 	return added != nil && !violates(withoutPatch(setup), events, added.Rule) && !account.Summarize(added.Step).IsOtherProblem
 }
 

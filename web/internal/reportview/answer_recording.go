@@ -11,7 +11,8 @@ import (
 	"interleave/engine/fix"
 )
 
-// realRun says that a real build has made the run of a point. The zero value says that none has.
+// realRun describes how a point's run was repeated on a real build of the system. The zero value means that it was
+// not.
 type realRun struct {
 	Build    string
 	Steps    int    // how many steps of the point's run it took
@@ -30,8 +31,9 @@ func (r *replayedEntry) useRecording(s *engine.Scenario, c compared.Comparison) 
 		return err
 	}
 	isCost := r.isCost || slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == r.preset && p.CostAt > 0 })
-	// The model may end a stall by a fair event that the build did not take. A control then shows
-	// that the stall was not just a moment's.
+	// A stall need not violate the property in a replay, because the model may end it by a fair event that the real
+	// build never took. So accept a recording that still waits for its goal, if the entry also cites a control run.
+	// The control shows that the wait was not just a passing one.
 	isStalled := r.control != "" && isUnmet(run, r.rule)
 	switch {
 	case slices.ContainsFunc(s.Switches, func(sw engine.Switch) bool { return sw.Version && run.Setup.Get(sw.Key) != r.setup.Get(sw.Key) }):
@@ -52,7 +54,7 @@ func (r *replayedEntry) useRecording(s *engine.Scenario, c compared.Comparison) 
 		r.isSafeUnpatched = control.Setup == withoutPatch(run.Setup) && !violates(control.Setup, run.Schedule, r.rule)
 	}
 	if slices.Equal(run.Schedule, r.run.Schedule) {
-		run.Preset = r.run.Preset // which gives a shorter link, and the run its title
+		run.Preset = r.run.Preset // this gives a shorter link, and gives the run its title
 	}
 	r.run = run
 	r.real = realRun{Build: build, Steps: len(run.Schedule), Citation: r.recorded}
@@ -62,7 +64,7 @@ func (r *replayedEntry) useRecording(s *engine.Scenario, c compared.Comparison) 
 // useListedPreset trusts the author's statement in compared.txt that a real build ran the entry's preset unchanged.
 // It applies only if compared.txt has no recordings that the entry could cite.
 func (r *replayedEntry) useListedPreset(c compared.Comparison) {
-	if c.Recordings != nil || r.isOtherFix { // the list knows only the patch
+	if c.Recordings != nil || r.isOtherFix { // the list says nothing about other fixes than the patch
 		return
 	}
 	listed := c.Of(r.preset)

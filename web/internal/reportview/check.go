@@ -48,8 +48,8 @@ func (v checkView) ticketColumn() string {
 	return "In the ticket’s order"
 }
 
-// hasOwnCase reports whether the page begins with an answer about its own setup. It does not for the table's main
-// unpatched and patched setups, because the table answers for them.
+// hasOwnCase reports whether the page begins with a headline about the setup in its address. It does not for the
+// table's main unpatched and patched setups, because the table already shows their results.
 func (v checkView) hasOwnCase() bool {
 	return !v.hasTable() || v.Setup != v.Table.Sets[0].Setups[0] && v.Setup != v.Table.Patched().Setups[0]
 }

@@ -97,7 +97,7 @@ func (v checkView) describeBounds() string {
 	return says + v.Answer.describeExclusions()
 }
 
-// A reservation has the points of one kind that remain with the patch, or come with it.
+// A reservation is a line of objections to the patch that share a label, such as "Known gap" or "Regression".
 type reservation struct {
 	label    string
 	isUrgent bool // it is a regression, or the ticket lacks it

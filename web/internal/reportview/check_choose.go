@@ -25,7 +25,7 @@ func chooseSetup(from engine.Setup, table *fix.Table, form url.Values) (engine.S
 		return base.With(compare.Versions(from, base)...)
 	case i < 0 || i >= len(rows):
 		return from, errors.New("there are no such versions")
-	case i == len(table.Sets)-1: // also on a node that the settings add
+	case i == len(table.Sets)-1: // the last set is "all nodes", including those that the settings add
 		return withPatch(base), nil
 	case rows[i].IsPatched == nil:
 		return base.With(compare.Versions(rows[i].Setups[0], base)...)

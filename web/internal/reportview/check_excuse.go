@@ -12,8 +12,8 @@ func violatesLiveness(a explore.Answer) bool {
 	return a.Kind == engine.KindEventually && a.Verdict == engine.Broken
 }
 
-// excuseOf returns why the counterexample of a liveness property may be no failure: it reaches a bound of the
-// model, or only waits.
+// excuseOf returns why the counterexample of a liveness property may not be a real failure: the run has only hit a
+// bound of the model, or it only waits, for example for the end of a fault.
 func (v checkView) excuseOf(setup engine.Setup, a explore.Answer) (f fix.TableFinding) {
 	if violatesLiveness(a) {
 		v.containFailure(func() { f.Excuse = v.Table.Excuse(setup, a) })
@@ -28,7 +28,8 @@ func (v checkView) failsOnlyByBudget(setup engine.Setup, a explore.Answer) bool 
 	return !isLimit && v.excuseOf(setup, a).Budget != ""
 }
 
-// onlyWaits reports whether a setup's search has found a violation, and each is only a wait.
+// onlyWaits reports whether a setup's search has found violations, and each of their counterexamples only waits,
+// for example for the end of a fault.
 func (v checkView) onlyWaits(setup engine.Setup) bool {
 	failed := slices.DeleteFunc(slices.Clone(v.Search(setup).Result.Answers), func(a explore.Answer) bool { return !a.Failed() })
 	return len(failed) > 0 && !slices.ContainsFunc(failed, func(a explore.Answer) bool { return v.excuseOf(setup, a).Awaited == "" })

@@ -21,7 +21,7 @@ func PatchedSetup(sc *engine.Scenario) engine.Setup {
 	return sc.Default()
 }
 
-// headlineAndReason returns the two sentences about the page's own case.
+// headlineAndReason returns the headline about the setup in the page's address, and the sentence under it.
 func (v checkView) headlineAndReason() (answer fix.Sign, because string) {
 	if answer, because, ok := v.abstractAnswer(); ok {
 		return answer, because
@@ -215,7 +215,8 @@ func (v checkView) describeFailureContext(f fix.Failure) string {
 	return strings.Join(parts, " ") + v.describeAssumption(f.Setup)
 }
 
-// describeAssumption returns a sentence, after a space, if a setup takes away what the real system guarantees.
+// describeAssumption returns a sentence, after a space, if a setup allows something that the real system rules
+// out. Otherwise it returns "".
 func (v checkView) describeAssumption(setup engine.Setup) string {
 	if v.Table.AssumptionOf(setup) == "" {
 		return ""

@@ -31,7 +31,7 @@ const noRollingUpgrade = "Do not upgrade one node at a time: "
 // patchAdvice returns the advice on the patch.
 func (v checkView) patchAdvice() upgradeAdvice {
 	advice := upgradeAdvice{says: noRollingUpgrade + "mixed versions add a failure.", isWarning: true}
-	if !v.hasMixedRegression() { // which has a line and a link of its own
+	if !v.hasMixedRegression() { // such a regression is listed separately, with its own link
 		advice = v.advise(v.Table.Patch(), "the patch")
 	}
 	advice.remark = v.Table.Remark

@@ -14,7 +14,8 @@ import (
 
 const simulationIsActive = "Random runs are being tried."
 
-// simulationOf returns the status of the random runs of a setup. The page has only those of its own.
+// simulationOf returns the status of the random runs of a setup. It is the zero value for any other setup than the
+// page's.
 func (v checkView) simulationOf(setup engine.Setup) (runs searches.Status) {
 	if setup == v.Setup {
 		return v.Simulation

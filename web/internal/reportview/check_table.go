@@ -22,16 +22,17 @@ import (
 type tableRow struct {
 	fix.TableRow
 	name       string
-	nodes      []string // for a set, the names of all
+	nodes      []string // for a row that is a set of patched nodes: the names of all nodes
 	isRejected bool     // by the ticket
-	isOwn      bool     // it has searched the page's own case
+	isOwn      bool     // the row includes the setup in the page's address
 	meaning    string   // what the version changes
 	noteURL    string
 	ticket     page.Result   // how the ticket's order ends
-	searched   []page.Result // what all orders do
+	searched   []page.Result // what the searches of all orders have found
 }
 
-// passesSearch reports whether the row's searches are done, and have found no failure beyond the patch's own exceptions.
+// passesSearch reports whether the row's searches are done, and have found no failure except those that the full
+// patch has too.
 func (r tableRow) passesSearch() bool {
 	return len(r.searched) > 0 && (r.searched[0].Tone == fix.Good || r.searched[0].Tone == fix.Warning)
 }
@@ -67,7 +68,8 @@ func (runs ticketRuns) isPending() bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(runs.bySetup)), func(r ticketRun) bool { return r.isPending })
 }
 
-// replayTicket does not search, so some of its runs may be pending.
+// replayTicket replays the report's run with the versions of each row. It starts no search, so runs whose ending
+// needs one are pending.
 func replayTicket(p *places.Places, sc *engine.Scenario, table *fix.Table) ticketRuns {
 	report, hasReport := p.ReportRun(sc)
 	if !hasReport {
@@ -90,7 +92,7 @@ func replayTicket(p *places.Places, sc *engine.Scenario, table *fix.Table) ticke
 	return runs
 }
 
-// decidedBy returns a copy of runs in which source has decided the pending ones, as far as it can.
+// decidedBy returns a copy of runs in which the pending ones are analysed again, with the searches of source.
 func (runs ticketRuns) decidedBy(source analysis.Source) ticketRuns {
 	runs.bySetup = maps.Clone(runs.bySetup)
 	for setup, run := range runs.bySetup {
@@ -108,7 +110,7 @@ func newTicketRun(source analysis.Source, at address.Address) ticketRun {
 	ending := account.RunEnding()
 	o := export.Narrative{Account: account, Guide: guide}.Outcome()
 	run := ticketRun{page.Result{Mark: string(o.Sign), Tone: o.Tone, Says: o.Label}, at, continueToEnd(at), ending.IsPending}
-	if ending.Conclusion.Caveat == analysis.VersionRejected { // the row says that, and it is no result
+	if ending.Conclusion.Caveat == analysis.VersionRejected { // the row already says "rejected", so show the run's result
 		run.outcome = page.Result{Mark: "✓", Tone: fix.Good, Says: "no failure"}
 	}
 	if o.Sign == analysis.Bad && ending.Step > 0 {
@@ -148,7 +150,7 @@ func (v checkView) newRows(rows []fix.TableRow, nodes []string) (all []tableRow)
 			r.noteURL = v.Places.Href(at)
 		}
 		v.containFailure(func() { r.searched = v.searchedResults(row) })
-		if r.ticket.Tone == fix.Good && !r.passesSearch() { // a ✓ for one order would pass for a cure
+		if r.ticket.Tone == fix.Good && !r.passesSearch() { // a ✓ for this one order would suggest that the bug is fixed
 			r.ticket.Mark = ""
 			r.ticket.Tone = ""
 		}
@@ -188,7 +190,8 @@ func nameSet(all []string, isPatched []bool) string {
 	return "all"
 }
 
-// searchedResults returns the lines of a row's cell in the column of all orders. A ✓ leads to its largest search.
+// searchedResults returns the lines of a row's cell in the column "Searching all orders". If the row passes, the
+// line links to its search with the most states.
 func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	cell := v.Table.Judge(row, v.searchResultOf)
 	for _, f := range cell.Failures {
@@ -258,7 +261,8 @@ func (v checkView) isSearchingRow(row fix.TableRow) bool {
 	return slices.ContainsFunc(row.Setups, func(u engine.Setup) bool { return v.Search(u).IsPending || v.Search(u).IsActive() })
 }
 
-// passingWords say that a search has found no violation. A model may have stalls that its properties do not cover.
+// passingWords returns the phrase for a search that has found no violation. It claims less if the model may have
+// stalls that its properties do not cover.
 func (v checkView) passingWords() string {
 	if sc := v.Setup.Scenario(); sc.Ending != nil && sc.Ending(sc.Default()).Stalled != nil {
 		return "no order has this bug"

@@ -85,8 +85,8 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 // ticketSearch is the key of the searches that the ticket runs of a report need.
 type ticketSearch struct{ scenario *engine.Scenario }
 
-// ticketRuns returns the report's run with the versions of each row. Its first visitors wait for one result. If the
-// server is too busy to search, some runs stay pending.
+// ticketRuns returns the report's run with the versions of each row. Concurrent first requests share one
+// computation. If the server is too busy to search, some runs stay pending.
 func (h *CheckHandler) ticketRuns(ctx context.Context, sc *engine.Scenario, table *fix.Table) ticketRuns {
 	replayed := h.replayedTickets.Get(sc, func(sc *engine.Scenario) ticketRuns { return replayTicket(h.Places, sc, table) })
 	if !replayed.isPending() {

@@ -8,8 +8,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// These end the finding of a broken rule, and name the cell that it highlights. Their placeholders
-// are the numbers of that finding.
+// Each constant is appended to the message of a violated property, and names the cell to highlight. A placeholder
+// such as {0} stands for an argument of that message.
 const (
 	highlightKeyInMemory = " @ m{0}/memory-{2:key}"
 	highlightKeyOnDisk   = " @ m{0}/disk-{2:key}"

@@ -9,7 +9,7 @@ import (
 
 const applyEntry = "applyEntryNormal"
 
-// diffs has the fix.
+// diffs holds the fix as a source diff.
 var diffs = map[string][]engine.Hunk{
 	"v3-5-3": {{Function: applyEntry, Lines: []string{
 		"early | - consistent index = entry.index",
@@ -53,7 +53,7 @@ func recordOvertakenApply(x int8, r *member, rec *engine.Recorder) {
 	}
 }
 
-// findRace lets the write of an entry race with the commit that has stored its index.
+// findRace returns the race behind a failure: between the write of an entry and the commit that has stored its index.
 func findRace(at engine.Moment) engine.Race {
 	node := at.Trace.Event(at.Harm).Component
 	return engine.Race{

@@ -41,7 +41,7 @@ func Scenario() *engine.Scenario {
 			"production, although it lists issue 13654, whose reporter speaks of one.",
 		Releases: "3.5.0 to 3.5.2, by etcd's postmortem and the tags of its commits. The fix is pull request 13854, and 3.5.3 has its backport 13908. " +
 			"Pull request 14730 closes its limit, and 3.5.6 has the backport 14733.",
-		Safeguards: []engine.Safeguard{{Rule: "no-repeat"}}, // which raising the index last breaks
+		Safeguards: []engine.Safeguard{{Rule: "no-repeat"}}, // the version index-last violates it
 		Components: kit.ComponentsOf(members),
 		Switches: kit.FirstOf("members", kit.Versions(members,
 			engine.Option{Key: "v3-5-2", Title: "3.5.2", Note: "raises the consistent index before it takes the backend lock"},

@@ -27,8 +27,8 @@ func withWording(actions []action) []action {
 	return actions
 }
 
-// entryWords returns an Action.Says function. It fills the member's name and the number of its next
-// entry into format, and puts that number behind verb for the command.
+// entryWords returns an Action.Says function. Its sentence is format, filled with the member's name and the number
+// of its next entry. Its button text is verb, followed by that number.
 func entryWords(verb, format string) func(*state, engine.At) engine.Words {
 	return func(s *state, at engine.At) engine.Words {
 		entry := s.members[at[0]].nextEntry()
@@ -36,7 +36,7 @@ func entryWords(verb, format string) func(*state, engine.At) engine.Words {
 	}
 }
 
-// eventKinds are the slots for events on a node.
+// eventKinds groups the actions into the buttons that the diagram shows on a node.
 var eventKinds = []engine.EventKind{
 	{Actions: []string{"begin", "skip", "write", "raise"}, Idle: "apply", Widest: "raise to 2", OneAtATime: true},
 	{Actions: []string{"commit"}, Idle: "commit"},

@@ -74,7 +74,7 @@ func (n narrator) findEntry(s *state, passes func(*member, int) bool) (i, entry 
 	return -1, 0
 }
 
-// culpritEntry returns the member and the entry that the rule of a moment is about.
+// culpritEntry returns the member and the entry for which the property at.Rule is violated.
 func (n narrator) culpritEntry(at engine.Moment) (i, entry int) {
 	s := stateAt(at, at.Harm)
 	switch at.Rule {

@@ -11,7 +11,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// The cells that a broken rule highlights. Each constant ends the text of a finding.
+// Each constant is appended to the message of a violated property, and names the cells to highlight.
 const (
 	highlightRunning = " @ d1/running"
 	highlightPeer    = " @ d1/peer/{0:peer}"

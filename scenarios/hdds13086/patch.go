@@ -10,7 +10,8 @@ import (
 
 const addToQueue = "addToQueue"
 
-// diffs has the fix. It changes the equality of commands, which is shown where the supervisor uses it.
+// diffs holds the fix as a source diff. The fix changes when two commands are equal. The diff shows that at the
+// place where the supervisor compares them.
 var diffs = map[string][]engine.Hunk{
 	"container-key": {{Function: addToQueue, Lines: []string{
 		"peers     | - equal = same container and same peers",
@@ -45,7 +46,7 @@ func (m *model) recordAddToQueue(s *state, r *engine.Recorder) {
 	}
 }
 
-// findRace lets the end of a task race with a command that lists other peers.
+// findRace returns the race behind a failure: between the end of a task and a command that lists other peers.
 func findRace(at engine.Moment) engine.Race {
 	step, _ := kit.LastDecisiveCall(at, addToQueue)
 	return engine.Race{

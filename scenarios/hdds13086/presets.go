@@ -2,7 +2,7 @@ package hdds13086
 
 import "interleave/engine"
 
-// presets returns the runs to look at. All their events happen.
+// presets returns the example runs. No event in them is blocked when its turn comes.
 func presets() []engine.Preset {
 	return []engine.Preset{
 		{

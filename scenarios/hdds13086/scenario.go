@@ -85,7 +85,7 @@ func questions() []engine.Question {
 	}
 }
 
-// eventKinds are the slots for events on a node.
+// eventKinds groups the actions into the buttons that the diagram shows on a node.
 var eventKinds = []engine.EventKind{
 	{Actions: []string{"request"}, Idle: "request"},
 	{Actions: []string{"move"}, Idle: "move", Widest: "move replica"},

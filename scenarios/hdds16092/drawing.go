@@ -103,7 +103,8 @@ func (v omScene) logPlace() scene.Place {
 	return log
 }
 
-// indexFlag marks a wrong transaction index: as the harm at first, and as the cause of what follows.
+// indexFlag returns the flag of a wrong transaction index. At first the index is itself the failure. Once a low
+// index has made the OM terminate or respond wrongly, it is flagged as the cause.
 func (v omScene) indexFlag() scene.Flag {
 	switch {
 	case v.c.IsBroken("index-true") && v.raftLog.Transaction(v.o.Index) > v.o.Rows:
@@ -116,7 +117,7 @@ func (v omScene) indexFlag() scene.Flag {
 	return scene.Harm
 }
 
-// storagePlaces draws the way of a key from the cache through the double buffer into RocksDB.
+// storagePlaces draws the places that a key passes through: the cache, the double buffer and RocksDB.
 func (v omScene) storagePlaces() []scene.Place {
 	cache := v.d.LoseCache(v.d.Cache(v.keyItems(&v.o.cache, false)...), !v.o.isRunning())
 	cache.Data = &scene.Data{
@@ -153,7 +154,7 @@ func (v omScene) storedData(table scene.Place) *scene.Data {
 // because only a snapshot moves the index onto them. Otherwise an OM that has taken no snapshot would seem to lag.
 func (v omScene) coveredTransaction() int { return int(v.raftLog.Transaction(v.o.Index)) }
 
-// indexPlaces draws the way of an index from memory through a Ratis snapshot into RocksDB.
+// indexPlaces draws the places that an index passes through: memory, a Ratis snapshot and RocksDB.
 func (v omScene) indexPlaces() []scene.Place {
 	o := v.o
 	applied := scene.Item{

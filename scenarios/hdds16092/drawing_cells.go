@@ -211,8 +211,8 @@ func (m *model) bufferValue(o *replica) string {
 	return strings.Join(all, " ")
 }
 
-// These end the finding of a broken rule, and name the cells that it highlights. Their placeholders
-// are the numbers of that finding.
+// Each constant is appended to the message of a violated property, and names the cells to highlight. A placeholder
+// such as {0} stands for an argument of that message.
 const (
 	highlightIndexAndRows    = " @ om{0}/index om{0}/rows"
 	highlightProcessAndIndex = " @ om{0}/state om{0}/index"

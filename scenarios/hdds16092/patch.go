@@ -8,7 +8,7 @@ import (
 
 const takeSnapshot = "takeSnapshotImpl"
 
-// diffs has the fix.
+// diffs holds the fix as a source diff.
 var diffs = map[string][]engine.Hunk{
 	"ordered": {{Function: takeSnapshot, Lines: []string{
 		"read    |   index = last applied index",
@@ -43,7 +43,7 @@ func (m *model) recordSnapshot(o *replica, x, read, stored int8, r *engine.Recor
 	}
 }
 
-// findRace lets the advance of the applied index race with the snapshot that has read an old one.
+// findRace returns the race behind a failure: a snapshot reads the applied index before that index has advanced.
 func findRace(at engine.Moment) engine.Race {
 	written, call := kit.LastDecisiveCall(at, takeSnapshot)
 	if call == nil {

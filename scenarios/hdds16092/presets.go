@@ -7,12 +7,12 @@ const (
 	applied = "a1.a1.a1."                 // om1 has executed a write of two entries
 	peers   = "a2.a2.a2.a3.a3.a3."        // and so have the others
 	stopped = "c1.st1.w1.v1.en1.rs1"      // om1 is stopped right after its commit, and started
-	again   = "c1.st1.w1.v1.en1.rs1.a1"   // and applies what its index disclaims
+	again   = "c1.st1.w1.v1.en1.rs1.a1"   // and applies a flushed entry again
 	late    = "st1.c1.w1.v1.en1.rs1.a1"   // the commit comes while the last snapshot is being taken
 	publish = "a1.a1.a1.a1.a1." + stopped // a log of five entries, one batch
 )
 
-// presets returns the example runs. All their events happen.
+// presets returns the example runs. No event in them is blocked when its turn comes.
 func presets() []engine.Preset {
 	return []engine.Preset{
 		{

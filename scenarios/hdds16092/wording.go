@@ -30,7 +30,7 @@ func (m *model) withWording(actions []action) []action {
 	return actions
 }
 
-// eventKinds are the slots for events on a node.
+// eventKinds groups the actions into the buttons that the diagram shows on a node.
 var eventKinds = []engine.EventKind{
 	{Actions: []string{"apply"}, Idle: "apply", Widest: "apply 2 again"},
 	{Actions: []string{"commit", "advance"}, Idle: "flush", Widest: "advance to 4", OneAtATime: true},

@@ -78,8 +78,8 @@ func firstOMWithLowIndex(s *state) int {
 	return -1
 }
 
-// culpritOM returns the OM whose low index has broken the rule of a moment. It returns -1 unless that
-// is clear: the rule points to exactly one OM that has gone down with a low index.
+// culpritOM returns the OM whose low index has violated the property at.Rule. It returns -1 unless the violation
+// points to exactly one OM that has gone down with a low index.
 func culpritOM(at engine.Moment) int {
 	if at.Rule == "index-covers" {
 		return firstOMWithLowIndex(stateAt(at, at.Harm))
@@ -98,7 +98,7 @@ func culpritOM(at engine.Moment) int {
 	return found
 }
 
-// culpritText returns a function that puts the name of the culprit before the predicate.
+// culpritText returns a function that builds a clause from the name of the OM at fault, followed by the given words.
 func culpritText(predicate string) func(engine.Moment) string {
 	return func(at engine.Moment) string {
 		if x := culpritOM(at); x >= 0 {

@@ -8,9 +8,9 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// This file has the way of a command through a datanode: deliver, dispatch, pickTask, and then
-// finishTask or removeDroppedTask. actions_scm.go has its sending. A guard blocksX returns why X cannot
-// happen now; its effect follows it.
+// This file has the steps of a command on a datanode: deliver, dispatch, pickTask, and then finishTask or
+// removeDroppedTask. SCM sends the command in actions_scm.go. A guard blocksX returns why X cannot happen now. The
+// effect X stands below it.
 //
 // The bug is that dispatch drops a command as the duplicate of a task which pickTask then drops for
 // its term. The patch keeps the duplicate in dispatch, and queues it in removeDroppedTask.

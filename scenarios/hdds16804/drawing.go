@@ -15,8 +15,8 @@ import (
 // fewContainers is the number of containers up to which a command has room for its verb.
 const fewContainers = 3
 
-// drawScene draws the leaders of SCM beside the datanodes. There commands move down on the left,
-// and end on the right: dropped as a duplicate, dropped for their term, or done.
+// drawScene draws the leaders of SCM beside the datanodes. On a datanode, commands move down the left side. They
+// end on the right side: dropped as a duplicate, dropped for their term, or done.
 func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	sent := m.historyOf(s, c)
 	nodes := []scene.Node{m.scmNode(s, sent)}

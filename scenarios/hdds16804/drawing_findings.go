@@ -1,7 +1,7 @@
 package hdds16804
 
-// The cells that a broken rule highlights. Each constant ends the text of a finding, and uses its
-// numbers.
+// Each constant is appended to the message of a violated property, and names the cells to highlight. A placeholder
+// such as {0} stands for an argument of that message.
 const (
 	highlightTask           = " @ d{0}/task/{2:work}/c{1}"
 	highlightLostTask       = highlightTask + " d{0}/lost"

@@ -40,7 +40,8 @@ func (m *model) scmNode(s *state, sent history) scene.Node {
 	return node
 }
 
-// leaderPlace shows whether the leader of a term is in office. The lead slides on at an election.
+// leaderPlace shows whether the leader of a term is the current one. At an election, the item LEADER slides to the
+// next term's place.
 func leaderPlace(s *state, term int8) scene.Place {
 	item := scene.Item{ID: "scm-lead", Text: "LEADER", Sub: "current", Look: scene.Memory, Sender: term, Cells: []string{"scm/term"}}
 	switch {
@@ -97,7 +98,7 @@ func (m *model) commandsPlace(sent history, term int8) scene.Place {
 		item.Text, _ = m.commandLabel(c.command)
 		if m.nodeCount > 1 {
 			item.Sub = m.rules[c.node].Name() + ": " + item.Sub
-		} else if fate.words == droppedWord { // SCM has not done so, and never learns of it
+		} else if fate.words == droppedWord { // name the datanode, or it would seem that SCM dropped it
 			item.Sub = m.rules[c.node].Name() + " dropped it"
 		}
 		place.Items = append(place.Items, item)

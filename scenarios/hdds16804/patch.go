@@ -13,7 +13,7 @@ const addToQueue = "addToQueue"
 
 const runTask = "TaskRunner.run"
 
-// diffs has the patch and the fix that the report rejects.
+// diffs holds the source diffs of the patch, and of the fix that the report rejects.
 var diffs = map[string][]engine.Hunk{
 	"requeue": {{Function: addToQueue, Lines: []string{
 		"queue   |   if no equal task is in flight: queue it",
@@ -94,7 +94,8 @@ func recordDrop(d datanode.Datanode, rules *datanode.Rules, at engine.At, r *eng
 	}
 }
 
-// findRace lets the removal of an old task race with the command that was dropped as its duplicate.
+// findRace returns the race behind a failure: a new command arrives before an old task is removed, and is dropped
+// as its duplicate.
 func findRace(at engine.Moment) engine.Race {
 	step, call := kit.LastDecisiveCall(at, addToQueue)
 	if call == nil {

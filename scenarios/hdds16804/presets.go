@@ -27,7 +27,7 @@ func twoRoundsOfCommands(kind, between string) string {
 		between + forEachContainer(11, "s1-%d-"+kind) + forEachContainer(11, "dp1") + forEachContainer(10, "f1-%d-"+kind+"-1")
 }
 
-// presets returns the runs to look at. All their events happen.
+// presets returns the example runs. No event in them is blocked when its turn comes.
 func presets() []engine.Preset {
 	report := twoRoundsOfCommands("r", "fo2.") + "p1.cl1-11-r-1"
 	return []engine.Preset{

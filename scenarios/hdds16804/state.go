@@ -19,7 +19,7 @@ const (
 type state struct {
 	term          int8  // of the SCM leader
 	commandsLeft  int8  // that may still be sent in this run
-	now           int16 // minutes since the start; the clock stands a moment after
+	now           int16 // whole minutes since the start; that minute has just passed
 	leaderReadyAt int16 // the minute of the last election
 	nodes         [maxNodes]datanode.Datanode
 	requests      requestList

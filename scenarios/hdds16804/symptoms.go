@@ -6,7 +6,7 @@ import (
 	"interleave/engine/symptom"
 )
 
-// The names of the lines that tell something about the bug.
+// The names of the log lines that are evidence for or against the bug.
 const (
 	taskIgnored = "task ignored" // for its term
 	taskExpired = "task expired" // which hides whether its term was over too

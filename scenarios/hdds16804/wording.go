@@ -35,7 +35,7 @@ func (m *model) withWords(actions []action) []action {
 		a.Label = w.label
 		a.Brief = w.brief
 		a.Says = w.says
-		if a.Name == "cleanup" { // "Remove c1" would read as if the container went.
+		if a.Name == "cleanup" { // "Remove c1" would read as if the container were removed.
 			a.PageSays = func(s *state, at engine.At) engine.Words {
 				return engine.Words{Sentence: w.says(s, at).Sentence, Brief: "clean up"}
 			}
@@ -111,7 +111,7 @@ func (m *model) saysDispatch(s *state, at engine.At) engine.Words {
 // equalTaskStates say where the task is that makes a command a duplicate.
 var equalTaskStates = map[datanode.Fate]string{datanode.Merged: "queued", datanode.TooSoon: "dropped", datanode.Covered: "running"}
 
-// saysPick words whether a thread of a pool starts its task, or why it drops it.
+// saysPick says whether a thread of a pool starts its task, or why it drops it.
 func (m *model) saysPick(pool datanode.Pool) func(*state, engine.At) engine.Words {
 	return func(s *state, at engine.At) engine.Words {
 		d, rules := m.datanodeOf(s, at)
@@ -142,7 +142,8 @@ func saysFinish(_ *state, at engine.At) engine.Words {
 	return taskWords(at, "d%d finishes the task to %s", "finish")
 }
 
-// taskWords fills the datanode and the task of an event into a sentence, and its container behind a verb.
+// taskWords returns the texts of an event. It fills the datanode and the task into sentence. The button text is
+// verb, followed by the container.
 func taskWords(at engine.At, sentence, verb string) engine.Words {
 	container, kind, term := taskOf(at)
 	c := datanode.Command{Container: container, Kind: kind, Term: term}

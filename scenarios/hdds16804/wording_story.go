@@ -40,7 +40,8 @@ func (n narrator) lossSynopsis(at engine.Moment) engine.Synopsis {
 		return words
 	}
 	words.Failure = fmt.Sprintf("d%d has lost a command for c%d, of term %d", e.node, e.container, e.term)
-	if !requests.isWorkDone(e) && requests.timesRequested(e) == 2 && n.nodeCount == 1 && len(n.kinds) == 1 && len(lostRequests(at)) == 1 {
+	isSimpleSetup := n.nodeCount == 1 && len(n.kinds) == 1
+	if isSimpleSetup && !requests.isWorkDone(e) && requests.timesRequested(e) == 2 && len(lostRequests(at)) == 1 {
 		words.Outcome = fmt.Sprintf("c%d is skipped", e.container)
 		words.Failure = fmt.Sprintf("Neither command for c%d has run", e.container)
 	}

@@ -5,8 +5,8 @@ import (
 	"interleave/engine/ozone/datanode"
 )
 
-// The cells that a broken rule highlights. Each constant ends the text of a finding, and uses its
-// numbers.
+// Each constant is appended to the message of a violated property, and names the cells to highlight. A placeholder
+// such as {0} stands for an argument of that message.
 const (
 	highlightChunk         = " @ d{0}/chunk/b{2}c{3}"
 	highlightBCSIDAndChunk = " @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}"

@@ -33,7 +33,7 @@ const (
 	byOlderTree            // the peer has raised its BCSID, and not yet written its tree
 )
 
-// blamedChunk returns the replica and the chunk that the rule of a moment points to, or -1.
+// blamedChunk returns the replica and the chunk for which the property at.Rule is violated, or -1.
 func (n narrator) blamedChunk(at engine.Moment) (node, chunk int8) {
 	for i := range int8(n.nodeCount) {
 		for c := range n.layout.Chunks() {
@@ -45,7 +45,7 @@ func (n narrator) blamedChunk(at engine.Moment) (node, chunk int8) {
 	return -1, -1
 }
 
-// claimOf returns the claim that breaks the rule of a moment, traced back to the round that made it.
+// claimOf returns the claim that violates the property at.Rule, traced back to the round that made it.
 func (n narrator) claimOf(at engine.Moment) claim {
 	c := claim{peer: -1}
 	c.node, c.chunk = n.blamedChunk(at)

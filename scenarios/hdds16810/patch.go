@@ -16,7 +16,7 @@ var answerHunk = engine.Hunk{Function: "handleGetContainerChecksumInfo", Lines: 
 	"send | + reply.bcsid = own container BCSID",
 }}
 
-// diffs has the patch and the fix that the report rejects.
+// diffs holds the source diffs of the patch, and of the fix that the report rejects.
 var diffs = map[string][]engine.Hunk{
 	"cap": {answerHunk, {Function: advanceBCSID, Lines: []string{
 		"clean   |   if the round was not clean: return",
@@ -108,7 +108,8 @@ func (m *model) recordRaise(s *state, i int8, r *engine.Recorder) {
 	}
 }
 
-// findRace lets the first two peers of the datanode that has raised its BCSID too far change places.
+// findRace returns the race behind a failure. It finds the datanode that has raised its BCSID too far, and offers
+// the run in which that datanode asks its second peer first.
 func findRace(at engine.Moment) engine.Race {
 	raised, call := kit.LastDecisiveCall(at, advanceBCSID)
 	if call == nil {

@@ -18,7 +18,7 @@ const (
 	again = ".st2-1-3.f2-1.f2-3.sc2.st3-2-1.f3-2.f3-1.sc3.st1-2-3.f1-2.f1-3.sc1"
 )
 
-// presets returns the runs to look at.
+// presets returns the example runs.
 func presets() []engine.Preset {
 	return []engine.Preset{
 		{

@@ -56,7 +56,7 @@ func Scenario() *engine.Scenario {
 		Releases:   releases,
 		Unreleased: true,
 		Scope:      describeScope,
-		Safeguards: []engine.Safeguard{{Rule: "bcsid-converges", Setup: "cap-healthy"}}, // never raising claims nothing false either
+		Safeguards: []engine.Safeguard{{Rule: "bcsid-converges", Setup: "cap-healthy"}}, // or a version that never raises would count as a fix
 		Build:      buildMachine,
 		Ending:     ending,
 		EventKinds: eventKinds,
@@ -114,7 +114,7 @@ func questions() []engine.Question {
 	}
 }
 
-// eventKinds are the slots for events on a node.
+// eventKinds groups the actions into the buttons that the diagram shows on a node.
 var eventKinds = []engine.EventKind{
 	{
 		Actions:      []string{"start", "round", "fetch", "repair", "read-chunk", "put-block", "raise", "write-tree", "scan"},

@@ -57,7 +57,7 @@ func (m *model) withWords(actions []action) []action {
 	return actions
 }
 
-// saysStart returns the words of pages for the start of a reconciliation.
+// saysStart returns the sentence and the button text that the page shows for the start of a reconciliation.
 func saysStart(label string, peers []string) func(*state, engine.At) engine.Words {
 	return func(_ *state, at engine.At) engine.Words {
 		words := engine.Words{Sentence: strings.Replace(label, "{0}", nodeName(at[0]), 1), Brief: "ask " + strings.Join(peers, " ")}

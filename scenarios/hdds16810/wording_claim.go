@@ -38,7 +38,7 @@ func (n narrator) claimHeadline(at engine.Moment) string {
 	if r.Chunks[c].Listed() {
 		return fmt.Sprintf("%s counts as healthy, but its chunk %d is damaged", nodeName(i), datanode.ChunkNumber(c))
 	}
-	// An ending has this clause too, so it leaves out a number that changes while the claim lasts.
+	// This clause also describes the end of the run. So it leaves out any number that changes before then.
 	switch end := &stateAt(at, at.Trace.Len()).nodes[i].replica; {
 	case end.Chunks[c] != datanode.ChunkGood && end.BCSID != r.BCSID:
 		return fmt.Sprintf("%s claims chunk %d, which it lacks", nodeName(i), datanode.ChunkNumber(c))

@@ -7,7 +7,7 @@ import (
 	"interleave/engine/ozone/datanode"
 )
 
-// messageLabel says what a message carries, or returns "" if its recorded label does.
+// messageLabel says what a message carries. It returns "" if the label that was recorded with the message says enough.
 func messageLabel(t engine.Transition[state], message engine.Message) string {
 	n := &t.After.nodes[t.At[0]]
 	switch message.Text {

@@ -9,7 +9,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// This file words the runs in which a replica stays below the full BCSID.
+// This file describes the runs in which a replica stays below the full BCSID.
 
 // stallHeadline names the worst result of a BCSID that stays too low.
 func (n narrator) stallHeadline(at engine.Moment) string {
@@ -71,8 +71,8 @@ func (n narrator) stallCause(at engine.Moment) string {
 			cause += fmt.Sprintf(" %s gets the highest block in a round that is not clean, and so raises nothing.", nodeName(i))
 		}
 	}
-	isNoStrandedAdopter := func(i int8) bool { return !n.version(s, i).AdoptsEqual || !n.isStranded(later, i) }
-	if adopters := slices.DeleteFunc(stuck, isNoStrandedAdopter); len(adopters) > 0 {
+	isIrrelevant := func(i int8) bool { return !n.version(s, i).AdoptsEqual || !n.isStranded(later, i) }
+	if adopters := slices.DeleteFunc(stuck, isIrrelevant); len(adopters) > 0 {
 		isPicky := slices.ContainsFunc(adopters, func(i int8) bool { return n.version(s, i).AdoptsHealthyOnly })
 		peer := kit.Only(isPicky, "healthy, ") + "patched peer with an equal tree"
 		cause += " " + joinAnd(nodeNames(adopters)) + " would adopt the BCSID of a " + peer + ", but no such peer has a higher one."

@@ -410,7 +410,8 @@ func (m *model) compareOMs(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// These end the finding of a rule, and name the cells that it highlights, by the numbers of the finding.
+// Each constant is appended to the message of a violated property, and names the cells to highlight. A placeholder
+// such as {0} stands for an argument of that message.
 const (
 	highlightProvider           = " @ {0:key}/provider"
 	highlightInstallAndProvider = " @ {0:key}/install {0:key}/provider"

@@ -31,7 +31,7 @@ func (m *model) spentBudgets(at engine.State) string {
 		kit.Only(m.setup.Is("crash", "on") && lifts((*model).blocksCrash), "crashes"))
 }
 
-// lacksWrite reports whether a leader would take a write, but for the bounds of its log.
+// lacksWrite reports whether only the model's bounds on the log keep a leader from taking another write.
 func (m *model) lacksWrite(s *state) bool {
 	for x := range int8(oms) {
 		if s.blocksAnyWrite(x).Well() && !m.blocksSubmitWrite(s, engine.At{x}).Well() {
@@ -41,7 +41,8 @@ func (m *model) lacksWrite(s *state) bool {
 	return false
 }
 
-// takersOfEntries returns the OMs that the leader l reaches, and that do not wait in vain for a notification.
+// takersOfEntries returns the OMs that can accept entries from the leader l: it reaches them, and they are not
+// stuck in an install.
 func (m *model) takersOfEntries(s *state, l int8) raft.Peers {
 	takers := s.reachableFrom(l)
 	for x := range int8(oms) {

@@ -49,7 +49,10 @@ func (n narrator) describeStall(at engine.State) string {
 	s := at.(state)
 	l := s.leader()
 	x := firstOM(func(x int8) bool {
-		return l >= 0 && s.oms[x].process == up && !s.partitioned.Has(x) && !s.partitioned.Has(l) && n.waitsInVain(&s, l, x)
+		if l < 0 || s.oms[x].process != up {
+			return false
+		}
+		return !s.partitioned.Has(x) && !s.partitioned.Has(l) && n.waitsInVain(&s, l, x)
 	})
 	if x < 0 {
 		return ""

@@ -7,7 +7,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// diffs has the patch and the fix that the report rejects. Package ha records their calls.
+// diffs holds the source diffs of the patch, and of the fix that the report rejects. Package ha records their calls.
 var diffs = map[string][]engine.Hunk{
 	"add-always": {{Function: "addOMNodeToPeers", Lines: []string{
 		"create |   if no provider: provider = copy(peers)",
@@ -22,7 +22,8 @@ var diffs = map[string][]engine.Hunk{
 	}}},
 }
 
-// findRace lets the catch-up of om1 race with the purge of a leader that its snapshot provider lacks.
+// findRace returns the race behind a failure: a leader that om1's snapshot provider lacks purges its log before
+// om1 has caught up.
 func findRace(at engine.Moment) engine.Race {
 	failed := engine.StateAt[state](at.Trace, at.Harm)
 	l := failed.leader()

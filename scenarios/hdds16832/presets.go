@@ -17,7 +17,7 @@ const (
 	report = behind + fails + "." + fails
 )
 
-// presets returns the runs to look at. All their events happen.
+// presets returns the example runs. No event in them is blocked when its turn comes.
 func presets() []engine.Preset {
 	return []engine.Preset{
 		{

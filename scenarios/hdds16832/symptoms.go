@@ -9,7 +9,7 @@ import (
 	"interleave/engine/symptom"
 )
 
-// The names of the lines that tell something about the bug.
+// The names of the log lines that are evidence for or against the bug.
 const (
 	peerAdded     = "peer added"
 	leaderAsks    = "leader asks for an install"

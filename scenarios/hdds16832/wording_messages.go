@@ -6,7 +6,7 @@ import (
 	"interleave/engine"
 )
 
-// messageLabel says what a message carries, or returns "" if its recorded label does.
+// messageLabel says what a message carries. It returns "" if the label that was recorded with the message says enough.
 func (m *model) messageLabel(t engine.Transition[state], message engine.Message) string {
 	x := t.At[0]
 	s := t.After

@@ -58,7 +58,7 @@ func (m *model) recordInstalled(s *state, l, x int8, rec *engine.Recorder) {
 func recordBootstrap(x, l int8, rec *engine.Recorder) { rec.Message(omKeys[x], omKeys[l], "bootstrap") }
 
 func recordDecommission(x, l int8, rec *engine.Recorder) {
-	if rec != nil { // the text allocates
+	if rec != nil { // building the text allocates, which would slow a search
 		rec.Message("client", omKeys[l], "decommission "+omTitles[x])
 	}
 }

@@ -240,7 +240,7 @@ func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context)
 		m.markWrongResponses(mark, o, r)
 	}
 	if c.IsBroken("state-agreement") && m.keepsBucketOthersDeleted(s, k) {
-		// The harm has reached the disk, which takes the badge from the refusal.
+		// The divergence has reached RocksDB, so the row is flagged as the failure in place of the refusal.
 		mark(scene.Harm, "bucket/b")
 		for i := range node.Places {
 			node.Places[i].Main = node.Places[i].Title == om.PlaceDB

@@ -11,7 +11,7 @@ import (
 // bucket, since a bucket with a live snapshot must not be deleted.
 func (m *model) properties() []engine.Property[state] {
 	progress := engine.Eventually("progress", "Every DeleteBucket returns, unless its OM is down", m.everyDeleteIsAnswered)
-	progress.Again = m.setup.Is("crash", "on") // a restart takes answers away
+	progress.Again = m.setup.Is("crash", "on") // an OM loses answers when it restarts
 	all := []engine.Property[state]{
 		engine.Always("agreement", "The replicas agree", m.answersAgree),
 		engine.Always("state-agreement", "The replicas flush the same data", m.flushedDataAgrees),

@@ -10,7 +10,8 @@ import (
 
 const snapshotCheck = "bucketContainsSnapshot"
 
-// diffs has the patch and the two fixes that the report does not take. Package om records their calls.
+// diffs holds the source diffs of the patch, and of the two fixes that the report does not take. Package om
+// records their calls.
 var diffs = map[string][]engine.Hunk{
 	"wait": {{Function: snapshotCheck, Lines: []string{
 		"live   |   if cache has a live snapshot: return true",
@@ -32,7 +33,8 @@ var trustsMarker = engine.Hunk{Function: snapshotCheck, Lines: []string{
 	"unmarked | + return RocksDB has a row with no delete marker",
 }}
 
-// findRace lets the eviction of the purge race with the DeleteBucket that has met its delete marker.
+// findRace returns the race behind a failure: DeleteBucket finds the delete marker of the purge before the cache
+// has evicted it.
 func findRace(at engine.Moment) engine.Race {
 	step, call := kit.LastDecisiveCall(at, snapshotCheck)
 	if call == nil || at.Trace.Event(step).Action != "apply" {

@@ -127,7 +127,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 		}
 	}
 	if slices.ContainsFunc(e.Lines, func(s symptom.Seen) bool { return s.Component != e.Lines[0].Component }) {
-		return d // a log without a line about the bucket is no second witness
+		return d // a log that never mentions the bucket does not count as a second log
 	}
 	_, _, emptied := scanSnapshotHistory(e)
 	if deleted := lastLine(e.Find(bucketDeleted)); emptied != nil && (deleted != nil || !hasAuditLines(e) && purges != nil) {

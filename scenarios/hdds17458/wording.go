@@ -36,7 +36,7 @@ func (m *model) withWording(actions []action) []action {
 	return actions
 }
 
-// eventKinds are the slots for events on a node.
+// eventKinds groups the actions into the buttons that the diagram shows on a node.
 var eventKinds = []engine.EventKind{
 	{Actions: []string{"apply", "resume", "restart"}, Idle: "apply", Widest: "finish 4", OneAtATime: true},
 	{

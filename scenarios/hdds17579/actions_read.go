@@ -63,7 +63,7 @@ func (m *model) answerRead(s *state, r read, rec *engine.Recorder) {
 	answer := read{phase: answered, mode: r.mode, om: r.om, foundThrough: o.Executed, lockedBuckets: o.lockedBuckets}
 	answer.owedThrough = m.indexOwedAfterAnswer(s, &answer, r.owedThrough)
 	if answer.isStale() {
-		answer.arrivedAtLeader = r.arrivedAtLeader // says which rule it breaks
+		answer.arrivedAtLeader = r.arrivedAtLeader // decides which freshness property the answer violates
 	}
 	s.client.read = answer
 	recordAnswer(r.om, rec)

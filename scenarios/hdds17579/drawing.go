@@ -80,8 +80,8 @@ func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 	return place
 }
 
-// writesFlag marks a write that was admitted too early. A plain key is written correctly all the same, so its mark
-// gives way to a real failure.
+// writesFlag marks a write that was admitted too early. A write that does not need the bucket still succeeds, so
+// it is not marked if the run also has a real failure.
 func (m *model) writesFlag(c scene.Context) scene.Flag {
 	hasOtherFailure := isStaleRead(c) || c.IsBroken("service-gate", "service-run", "becomes-ready", "read-answered")
 	if hasOtherFailure && !m.writesNeedBucket {
@@ -252,8 +252,8 @@ func (m *model) compareApplied(s *state) engine.Reason {
 	return engine.Because("{0:om} has applied {1|write|writes}, {2:om} only {3}", int(ahead), applied(ahead), int(behind), applied(behind))
 }
 
-// These end the finding of a rule, and name the cells that it highlights. Number 0 of the finding is
-// the OM. Number 1 of a stale read comes from answerCellsIndex.
+// Each constant is appended to the message of a violated property, and names the cells to highlight. Argument {0}
+// of that message is the OM. For a stale read, argument {1} comes from answerCellsIndex.
 const (
 	highlightStatus               = " @ {0:om}/status"
 	highlightStatusAndExecuted    = highlightStatus + " {0:om}/executed"

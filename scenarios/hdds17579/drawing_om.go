@@ -227,7 +227,7 @@ func (d omDrawing) drawWritesHeld() scene.Place {
 	return place
 }
 
-// drawQueues returns the way of a write from Ratis to RocksDB.
+// drawQueues returns the queues that a write passes through between Ratis and RocksDB.
 func (d omDrawing) drawQueues() []scene.Place {
 	o := d.om
 	apply := d.drawQueue("Apply queue", "Apply queue", "execution-queue", o.Executed, o.Handed)
@@ -246,7 +246,7 @@ func (d omDrawing) drawQueues() []scene.Place {
 			apply.Items[k].Look = scene.Held
 		}
 	}
-	if isBlocked { // the column of the lock is folded away, so the write that it holds up shows it
+	if isBlocked { // the lock's own column is hidden, so show the lock on the write that it blocks
 		apply.Items[0].Sub = "lock"
 		apply.Hint = apply.Items[0].Text + " stuck"
 	}

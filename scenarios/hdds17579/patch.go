@@ -10,7 +10,7 @@ import (
 
 const statusCheck = "getLeaderStatus"
 
-// diffs has the patch and the fix that the report rejects.
+// diffs holds the source diffs of the patch, and of the fix that the report rejects.
 var diffs = map[string][]engine.Hunk{
 	"term-check": {{Function: statusCheck, Lines: []string{
 		"role   |   if not the leader: return NOT_LEADER",
@@ -59,7 +59,7 @@ func (m *model) recordStatusCall(s *state, x int8, rec *engine.Recorder) {
 	}
 }
 
-// findRace lets the apply of an acknowledged write race with the read that has missed it.
+// findRace returns the race behind a stale read: an OM gets the read before it has applied an acknowledged write.
 func findRace(at engine.Moment) engine.Race {
 	failed := engine.StateAt[state](at.Trace, at.Harm)
 	r := &failed.client.read

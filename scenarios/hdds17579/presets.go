@@ -22,7 +22,7 @@ const (
 	regainLead       = "el2.r2-1.c2.el1.r1-2.c1.cf1.cf1.sb1"
 )
 
-// presets returns the runs to look at. All their events happen.
+// presets returns the example runs. No event in them is blocked when its turn comes.
 func presets() []engine.Preset {
 	return slices.Concat(defaultReadPresets(), linearizableReadPresets(), writeAndServicePresets(), controlPresets(), patchedPresets())
 }

@@ -7,7 +7,7 @@ import (
 	"interleave/engine/symptom"
 )
 
-// The names of the lines that tell something about the bug.
+// The names of the log lines that are evidence for or against the bug.
 const (
 	becameLeader = "became leader"
 	heardLeader  = "heard of a leader"

@@ -172,7 +172,7 @@ func (n narrator) describeGoodEnd(at engine.Moment) string {
 	return cmp.Or(n.refusesUntilCaughtUp(at), "no read misses an acknowledged write")
 }
 
-// refusesUntilCaughtUp words a run in which a leader refuses a read, and answers the next one only
+// refusesUntilCaughtUp describes a run in which a leader refuses a read, and answers the next one only
 // after it has caught up. It returns "" for any other run.
 func (n narrator) refusesUntilCaughtUp(at engine.Moment) string {
 	refusal := kit.FirstStep(at.Trace, func(s *state) bool {

@@ -7,8 +7,8 @@ import (
 	"interleave/scenarios/kit/cluster"
 )
 
-// These end the finding of a broken rule, and name the cells that it highlights. Their placeholders
-// are the numbers of that finding.
+// Each constant is appended to the message of a violated property, and names the cells to highlight. A placeholder
+// such as {0} stands for an argument of that message.
 const (
 	highlightRecord      = " @ b{0}/log/{2}"
 	highlightBothRecords = " @ b{1}/log/{0} b{3}/log/{0}"

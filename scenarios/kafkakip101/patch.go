@@ -10,7 +10,7 @@ import (
 
 const becomeFollower, truncateByEpoch = "makeFollowers", "maybeTruncate"
 
-// diffs has the fix.
+// diffs holds the fix as a source diff.
 var diffs = map[string][]engine.Hunk{
 	"kip-101": {{Function: becomeFollower, Lines: []string{
 		"truncate | - truncate the log to own high watermark",
@@ -50,7 +50,8 @@ func recordMaybeTruncate(t turn, leaderEnd int8) {
 	}
 }
 
-// findRace lets the response with the new high watermark race with the crash that leads to a truncation.
+// findRace returns the race behind a failure: between the response with the new high watermark and the crash that
+// leads to a truncation.
 func findRace(at engine.Moment) engine.Race {
 	truncated, call := kit.LastDecisiveCall(at, becomeFollower)
 	if call == nil {

@@ -23,7 +23,7 @@ func withWording(steps []step) []step {
 	return steps
 }
 
-// eventKinds are the slots for events on a node.
+// eventKinds groups the actions into the buttons that the diagram shows on a node.
 var eventKinds = []engine.EventKind{
 	{Actions: []string{"produce", "request"}, Idle: "produce",
 		IdleByAction: map[string]string{"request": "fetch"}},

@@ -32,7 +32,8 @@ func runReleaseStep(t *testing.T, name string, env ...string) (string, error) {
 		t.Fatalf("the workflow has no step %q", name)
 	}
 	cmd := exec.CommandContext(t.Context(), "bash", "-e", "-c", fakeGitHub+"touch viz\n"+string(step[1]))
-	cmd.Dir, cmd.Env = t.TempDir(), append(os.Environ(), env...)
+	cmd.Dir = t.TempDir()
+	cmd.Env = append(os.Environ(), env...)
 	out, err := cmd.CombinedOutput()
 	return string(out), err
 }

@@ -61,7 +61,9 @@ func readExchange(ctx context.Context, exchange js.Value) (*http.Request, error)
 	if err != nil {
 		return nil, err
 	}
-	r.URL.Scheme, r.URL.Host, r.RequestURI = "", "", r.URL.RequestURI() // as a server has them
+	// A server gets only the path and the query of a URL.
+	r.RequestURI = r.URL.RequestURI()
+	r.URL.Scheme, r.URL.Host = "", ""
 	var headers map[string]string
 	err = json.Unmarshal([]byte(exchange.Get("headers").String()), &headers)
 	for name, value := range headers {

@@ -35,7 +35,8 @@ func rootCommand(p *app.Program) *cobra.Command {
 	addGroup(root, "To look at a bug:", servecmd.Serve(p, manual), listCommand(p), stepcmd.Step(p), checkcmd.Check(p))
 	addGroup(root, "To read your own traces and logs:", servecmd.Open(p, manual), matchcmd.Match(p))
 	addGroup(root, "To share a run:", stepcmd.Export(p), sitecmd.Site(p, manual), stepcmd.Link(p))
-	addGroup(root, "For authors of models:", authorcmd.New(p), authorcmd.Claims(p), authorcmd.Mutants(p), authorcmd.Anchors(p), checkcmd.DiffModel(p))
+	addGroup(root, "For authors of models:",
+		authorcmd.New(p), authorcmd.Claims(p), authorcmd.Mutants(p), authorcmd.Anchors(p), checkcmd.DiffModel(p))
 	addGroup(root, "For operators of a server:", servecmd.Store(p), servecmd.Load(p, manual))
 	root.AddCommand(manCommand(p), versionCommand(p))
 	makeBuiltinCommandsStrict(root)
@@ -76,7 +77,12 @@ func makeBuiltinCommandsStrict(root *cobra.Command) {
 
 // flagTypeHints describes the values of each pflag type. Custom flag types return their own
 // errors.
-var flagTypeHints = map[string]string{"int": "a whole number", "float64": "a number", "duration": "a time like 30s or 24h", "bool": "true, false or nothing"}
+var flagTypeHints = map[string]string{
+	"int":      "a whole number",
+	"float64":  "a number",
+	"duration": "a time like 30s or 24h",
+	"bool":     "true, false or nothing",
+}
 
 // flagError rewrites a parse error of pflag to say what the flag accepts.
 func flagError(cmd *cobra.Command, err error) error {

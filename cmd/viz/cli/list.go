@@ -105,7 +105,12 @@ func walkthroughJSON(s *engine.Scenario) (*walkJSON, error) {
 	if err != nil {
 		return nil, err
 	}
-	j := &walkJSON{Link: address.Chapter{Scenario: s, Name: w.Abouts[0].Name}.String(), Title: w.Title, Chapters: w.Chapters, Questions: w.Questions}
+	j := &walkJSON{
+		Link:      address.Chapter{Scenario: s, Name: w.Abouts[0].Name}.String(),
+		Title:     w.Title,
+		Chapters:  w.Chapters,
+		Questions: w.Questions,
+	}
 	for _, about := range w.Abouts {
 		if about.Maintainers {
 			j.ForMaintainers++
@@ -116,9 +121,20 @@ func walkthroughJSON(s *engine.Scenario) (*walkJSON, error) {
 
 func (l scenarioListing) JSON() any {
 	j := scenarioJSON{
-		Scenario: l.ID, Issue: l.Issue, System: systems.Of(l.Scenario).Name, Title: l.Title, Impact: l.Impact, Standing: systems.Standing(l.Scenario), Revision: l.Revision,
-		Switches: runjson.Some(l.Switches), Settings: runjson.Some(l.Settings), Setups: []setupJSON{}, Presets: []presetJSON{},
-		Events: l.Default().Machine().Events(), LeavesOut: runjson.Some(l.LeavesOut), Walk: l.walk,
+		Scenario:  l.ID,
+		Issue:     l.Issue,
+		System:    systems.Of(l.Scenario).Name,
+		Title:     l.Title,
+		Impact:    l.Impact,
+		Standing:  systems.Standing(l.Scenario),
+		Revision:  l.Revision,
+		Switches:  runjson.Some(l.Switches),
+		Settings:  runjson.Some(l.Settings),
+		Setups:    []setupJSON{},
+		Presets:   []presetJSON{},
+		Events:    l.Default().Machine().Events(),
+		LeavesOut: runjson.Some(l.LeavesOut),
+		Walk:      l.walk,
 	}
 	for _, n := range l.Setups {
 		setup, _ := l.Named(n.Name)

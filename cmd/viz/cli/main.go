@@ -52,7 +52,9 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	return run(ctx, new(app.Program), scenarios, args, stdin, stdout, stderr)
 }
 
-func run(ctx context.Context, p *app.Program, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
+func run(
+	ctx context.Context, p *app.Program, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer,
+) int {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	p.Name = programName()

@@ -60,7 +60,9 @@ func describeCommand(c *cobra.Command) []web.Command {
 	d := web.Command{Use: c.UseLine(), Says: c.Short}
 	flags := c.NonInheritedFlags()
 	if !c.HasParent() {
-		d.Use, d.Says, flags = "viz [command]", c.Long, c.PersistentFlags()
+		d.Use = "viz [command]"
+		d.Says = c.Long
+		flags = c.PersistentFlags()
 	}
 	flags.VisitAll(func(f *pflag.Flag) {
 		if f.Name == "help" || f.Hidden {
@@ -114,7 +116,7 @@ func describeJSONKeys(object reflect.Type, path string) (all []web.Flag) {
 		name = path + name
 		if t.Kind() == reflect.Slice && !t.Implements(reflect.TypeFor[json.Marshaler]()) {
 			t = t.Elem()
-			name = name + "[]"
+			name += "[]"
 		} else if t.Kind() == reflect.Pointer {
 			t = t.Elem()
 		}

@@ -48,7 +48,13 @@ func withProgramName(p *app.Program, text string) string {
 }
 
 // genericExampleArgs maps a command to example arguments that work for any report.
-var genericExampleArgs = map[string]string{"step": " -p report", "check": " --all", "claims": "", "mutants": "", "export": " -p report --format markdown"}
+var genericExampleArgs = map[string]string{
+	"step":    " -p report",
+	"check":   " --all",
+	"claims":  "",
+	"mutants": "",
+	"export":  " -p report --format markdown",
+}
 
 // adaptHelpToProgram adjusts the help for a program of another module. If it has no Ozone report, the
 // commands anchors and match are hidden, and the examples use its first report.

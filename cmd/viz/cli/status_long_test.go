@@ -73,16 +73,17 @@ func sampleCases(t *testing.T) (cases []statusCase) {
 	for _, entry := range entries {
 		path := filepath.Join(sampleDir, entry.Name())
 		model, ext, _ := strings.Cut(entry.Name(), ".")
-		switch {
-		case entry.IsDir() || ext == "tla" || model == "counter-fine": // these contain no run
-		case ext == "dot":
+		if entry.IsDir() || ext == "tla" || model == "counter-fine" {
+			continue // these contain no run
+		}
+		if ext == "dot" {
 			add(analysis.Unchecked, path)
-		default:
-			add(analysis.Violated, path)
-			graph := filepath.Join(sampleDir, model+".dot")
-			if _, err := os.Stat(graph); err == nil {
-				add(analysis.Violated, path, graph)
-			}
+			continue
+		}
+		add(analysis.Violated, path)
+		graph := filepath.Join(sampleDir, model+".dot")
+		if _, err := os.Stat(graph); err == nil {
+			add(analysis.Violated, path, graph)
 		}
 	}
 	return cases
@@ -150,7 +151,8 @@ func (c statusCase) outputs(t *testing.T, nth int) map[string]string {
 			t.Error("the page shows neither harm nor a warning")
 		}
 	}
-	all["step"], all["step --json"] = viz(stepCode, "step", link), viz(stepCode, "step", link, "--json")
+	all["step"] = viz(stepCode, "step", link)
+	all["step --json"] = viz(stepCode, "step", link, "--json")
 	path, query, _ := strings.Cut(link, "?")
 	formats := export.Formats()
 	for _, f := range formats {

@@ -104,7 +104,8 @@ func searchDeclared(ctx context.Context, s *engine.Scenario, maxStates int) (tex
 			found[setup] = r
 		}
 		if r.Ended == explore.Exhausted {
-			complete.Setups, results = append(complete.Setups, n), append(results, r)
+			complete.Setups = append(complete.Setups, n)
+			results = append(results, r)
 		} else {
 			warnings = append(warnings, fmt.Sprintf("the setup %s is published as not checked: %s", n.Name, r.Summary()))
 		}

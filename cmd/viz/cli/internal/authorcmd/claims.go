@@ -78,7 +78,16 @@ type ClaimJSON struct {
 
 func (r claimResult) JSON() any {
 	c := r.Claim
-	j := ClaimJSON{ID: c.ID, Scenario: r.scenario.ID, Text: c.Text, Label: c.Label, LabelNote: c.Note, Shown: r.Shown, Expected: c.Expected, Got: r.Seen.Got}
+	j := ClaimJSON{
+		ID:        c.ID,
+		Scenario:  r.scenario.ID,
+		Text:      c.Text,
+		Label:     c.Label,
+		LabelNote: c.Note,
+		Shown:     r.Shown,
+		Expected:  c.Expected,
+		Got:       r.Seen.Got,
+	}
 	if r.Shown != ledger.ByContext {
 		j.Met = &r.Met
 	}

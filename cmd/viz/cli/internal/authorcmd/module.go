@@ -103,7 +103,8 @@ func createModule(dir, source string, d draftNames) (string, error) {
 	if filepath.Clean(dir) != "." {
 		next = "cd " + modfile.AutoQuote(dir) + "\n" + next
 	}
-	return strings.Join([]string{"go.mod and main.go make a program that builds from " + from, describeDraftFiles(d, draft), "", next}, "\n"), nil
+	program := "go.mod and main.go make a program that builds from " + from
+	return strings.Join([]string{program, describeDraftFiles(d, draft), "", next}, "\n"), nil
 }
 
 // relativePath returns the path from dir to target, in the form of a replace directive in go.mod. It

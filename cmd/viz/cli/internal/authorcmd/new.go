@@ -50,10 +50,12 @@ func New(p *app.Program) *cobra.Command {
 		Args:    app.OneArgumentValidator("new takes one name, like etcd-14370 or two-phase-commit"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			d, err := parseDraftName(args[0])
+			if err != nil {
+				return err
+			}
 			d.isOneFile = isOneFile
 			var text string
 			switch {
-			case err != nil:
 			case dir != "":
 				text, err = createModule(dir, source, d)
 			case cmd.Flags().Changed("module"):
@@ -70,7 +72,8 @@ func New(p *app.Program) *cobra.Command {
 	cmd.Flags().BoolVar(&isOneFile, "one-file", false, "write a draft of one file")
 	cmd.Flags().StringVar(&dir, "module", "", "create a Go module for the report in `DIR`")
 	cmd.Flags().StringVar(&source, "source", "", "`DIR` of the Interleave clone that the module builds from")
-	_, _ = cmd.MarkFlagDirname("module"), cmd.MarkFlagDirname("source") // the flags are defined above
+	_ = cmd.MarkFlagDirname("module") // the flags are defined above
+	_ = cmd.MarkFlagDirname("source")
 	return cmd
 }
 

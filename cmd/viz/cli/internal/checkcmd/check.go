@@ -89,7 +89,8 @@ func Check(p *app.Program) *cobra.Command {
 	flags.Lookup("all").NoOptDefVal = allDeclared
 	flags.BoolVar(&o.from, "from", false, "start from the link's state instead of the initial state")
 	flags.IntVar(&o.maxStates, "max-states", 0, "stop after `N` states. With 0, only memory limits the search")
-	flags.IntVar(&o.maxDepth, "max-depth", 0, fmt.Sprintf("try runs of at most `N` events. 0 means no limit, or %d with --simulate", explore.DefaultRunDepth))
+	depthUsage := fmt.Sprintf("try runs of at most `N` events. 0 means no limit, or %d with --simulate", explore.DefaultRunDepth)
+	flags.IntVar(&o.maxDepth, "max-depth", 0, depthUsage)
 	flags.Float64Var(&o.maxMemory, "max-memory", explore.DefaultMaxMemory>>30, "stop when the search uses `N` GiB of memory")
 	flags.DurationVar(&o.timeout, "timeout", 0, "stop the search of each setup after a `DURATION`, such as 30s. 0 means never")
 	flags.IntVar(&o.threads, "threads", 0, "use `N` threads, or one per processor if 0. Does not affect the results")
@@ -156,7 +157,14 @@ func runCheck(p *app.Program, cmd *cobra.Command, o checkOptions, args []string)
 		}
 	case at.Scenario.Origin == engine.OriginLog: // one run without rules, so there is nothing to search
 		steps := len(at.Scenario.Run)
-		c = checkResult{at: at.At(0).Dropped(), result: explore.Result{States: steps + 1, Transitions: steps, Depth: steps, Ended: explore.Exhausted, Complete: true}}
+		result := explore.Result{
+			States:      steps + 1,
+			Transitions: steps,
+			Depth:       steps,
+			Ended:       explore.Exhausted,
+			Complete:    true,
+		}
+		c = checkResult{at: at.At(0).Dropped(), result: result}
 	default:
 		c = searchSetup(p, cmd, o, at, nil)
 	}
@@ -190,13 +198,18 @@ func (c checkResult) exitError() error {
 		return app.ExitError(app.ExitUnknown)
 	}
 	_, hasFinding := c.graphViolationStatus()
-	return app.ExitErrorFor(hasFinding || slices.ContainsFunc(c.result.Answers, failsPromisedRule), c.result.Unknown() || c.result.Simulation != nil)
+	failed := hasFinding || slices.ContainsFunc(c.result.Answers, failsPromisedRule)
+	unknown := c.result.Unknown() || c.result.Simulation != nil
+	return app.ExitErrorFor(failed, unknown)
 }
 
 // partialGraphLacksAnswer reports whether --ask found no matching state in a state graph that is
 // known to be incomplete. The missing part may have one, so the answer is unknown.
 func (c checkResult) partialGraphLacksAnswer() bool {
-	return c.question != nil && c.at.Setup.Coverage() == engine.CoveragePartial && !slices.ContainsFunc(c.result.Answers, explore.Answer.Found)
+	if c.question == nil || c.at.Setup.Coverage() != engine.CoveragePartial {
+		return false
+	}
+	return !slices.ContainsFunc(c.result.Answers, explore.Answer.Found)
 }
 
 // graphViolationStatus reports in ok whether the counterexample that was opened with a state graph
@@ -272,9 +285,17 @@ func answerQuestion(p *app.Program, cmd *cobra.Command, o checkOptions, at addre
 	}
 	// The file has a single recorded run, so other orders of its events cannot be tried.
 	run := at.Scenario.Run
-	r := explore.Result{States: len(run) + 1, Depth: len(run), Within: -1, Ended: explore.Bounded, Answers: []explore.Answer{{Name: "ask", Kind: engine.KindReachable, Verdict: engine.Unknown, Loop: -1}}}
+	r := explore.Result{
+		States:  len(run) + 1,
+		Depth:   len(run),
+		Within:  -1,
+		Ended:   explore.Bounded,
+		Answers: []explore.Answer{{Name: "ask", Kind: engine.KindReachable, Verdict: engine.Unknown, Loop: -1}},
+	}
 	if n := question.Step(engine.Replay(m, run), 0); n >= 0 {
-		r.Answers[0].Verdict, r.Answers[0].Schedule, r.Ended = engine.Reached, run[:n], explore.Exhausted
+		r.Answers[0].Verdict = engine.Reached
+		r.Answers[0].Schedule = run[:n]
+		r.Ended = explore.Exhausted
 	}
 	return checkResult{at.At(0).Dropped(), p.Base.String(), r, question}, nil
 }

@@ -65,7 +65,8 @@ func (c checkResult) JSON() any {
 		j.Properties = append(j.Properties, c.answerJSON(a))
 	}
 	if c.question != nil {
-		j.Ask, j.Answer = c.question.Question.String(), c.askAnswerSentence()
+		j.Ask = c.question.Question.String()
+		j.Answer = c.askAnswerSentence()
 	}
 	return j
 }
@@ -114,5 +115,7 @@ func (c checkResult) answerEndAddress(a explore.Answer) address.Address {
 func (c checkResult) answerLink(a explore.Answer) (link string, ok bool) {
 	at := c.answerEndAddress(a)
 	link = runarg.StampedLink(at)
-	return c.base + link, (len(at.Schedule) <= address.MaxEvents || slices.Equal(at.Schedule, at.Scenario.Run)) && len(link) <= address.MaxLength
+	isRecordedRun := slices.Equal(at.Schedule, at.Scenario.Run) // its link lists no events
+	eventsFit := len(at.Schedule) <= address.MaxEvents || isRecordedRun
+	return c.base + link, eventsFit && len(link) <= address.MaxLength
 }

@@ -74,14 +74,14 @@ func (c checkResult) simulateCommandLine() string {
 	s := c.at.Scenario
 	setup := c.at.Setup
 	source := s.ID
-	switch {
-	case len(c.at.Schedule) > 0:
+	if len(c.at.Schedule) > 0 {
 		source = `"` + runarg.StampedLink(c.at) + `" --from`
-	case setup == s.Default():
-	case setup.Name() != "":
-		source += " --setup " + setup.Name()
-	default:
-		source += " --set " + strings.ReplaceAll(setup.Words(), " ", ",")
+	} else if setup != s.Default() {
+		if name := setup.Name(); name != "" {
+			source += " --setup " + name
+		} else {
+			source += " --set " + strings.ReplaceAll(setup.Words(), " ", ",")
+		}
 	}
 	return fmt.Sprintf("viz check %s --simulate %d", source, verdicts.Runs)
 }

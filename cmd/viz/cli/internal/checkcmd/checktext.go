@@ -96,7 +96,8 @@ func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
 				a.Finish == g[0].Finish && a.Loop == g[0].Loop && slices.Equal(a.Schedule, g[0].Schedule)
 		})
 		if i < 0 {
-			i, groups = len(groups), append(groups, nil)
+			i = len(groups)
+			groups = append(groups, nil)
 		}
 		groups[i] = append(groups[i], a)
 	}
@@ -250,7 +251,8 @@ func (c checkResult) writeGraphSummary(out *app.TextBuilder) {
 	r := c.result
 	size := r.Summary()
 	if r.Complete {
-		size = fmt.Sprintf("%s and %s events between them. The farthest state is %s away.", explore.States(r.States), explore.Number(r.Transitions), explore.Steps(r.Depth))
+		size = fmt.Sprintf("%s and %s events between them.", explore.States(r.States), explore.Number(r.Transitions))
+		size += fmt.Sprintf(" The farthest state is %s away.", explore.Steps(r.Depth))
 		if r.Ends == 0 {
 			size += " Every state has a successor."
 		}

@@ -37,7 +37,13 @@ func (c checkResult) writeModelWarnings(out *app.TextBuilder) {
 	if text := describeMostVariedField(c.result.Widest); text != "" {
 		out.WriteLine("\n", text)
 	}
-	for _, w := range slices.Concat(stalePresetWarnings(c.at.Scenario), c.unusedActionWarnings(), c.missingFairWarnings(), draftOversights(c.at.Scenario, c.counterexamples())) {
+	warnings := slices.Concat(
+		stalePresetWarnings(c.at.Scenario),
+		c.unusedActionWarnings(),
+		c.missingFairWarnings(),
+		draftOversights(c.at.Scenario, c.counterexamples()),
+	)
+	for _, w := range warnings {
 		out.WriteEscaped("warning: ", w)
 	}
 }

@@ -149,8 +149,7 @@ func diffModelFactFiles(p *app.Program, before, after string) error {
 	if err != nil {
 		return err
 	}
-	was := map[factKey]string{}
-	is := map[factKey]string{}
+	was, is := map[factKey]string{}, map[factKey]string{}
 	for _, f := range old {
 		was[f.factKey] = f.Value
 	}
@@ -178,8 +177,7 @@ func diffModelFactFiles(p *app.Program, before, after string) error {
 // firstDifferingStep compares two space-separated lists with an EVENT=HASH entry for each step. It
 // returns the first differing entry of each, such as "step 3, a1=91be", or "" if that list has ended.
 func firstDifferingStep(before, after string) (was, is string) {
-	a := strings.Fields(before)
-	b := strings.Fields(after)
+	a, b := strings.Fields(before), strings.Fields(after)
 	step := func(all []string, n int) string {
 		if n >= len(all) {
 			return ""

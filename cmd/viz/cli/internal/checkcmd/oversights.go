@@ -34,7 +34,12 @@ func (c checkResult) counterexamples() (all []engine.Preset) {
 	for _, a := range c.result.Answers {
 		if a.Verdict == engine.Broken && a.Found() {
 			at := c.answerEndAddress(a)
-			all = append(all, engine.Preset{Name: "counterexample of " + a.Name, Setup: at.Setup.Words(), Events: at.Scenario.Codes(at.Schedule), Headline: a.Name})
+			all = append(all, engine.Preset{
+				Name:     "counterexample of " + a.Name,
+				Setup:    at.Setup.Words(),
+				Events:   at.Scenario.Codes(at.Schedule),
+				Headline: a.Name,
+			})
 		}
 	}
 	return all

@@ -34,7 +34,8 @@ type progressPrinter struct {
 func newProgressPrinter(out io.Writer, setup string) *progressPrinter {
 	p := &progressPrinter{out: io.Discard, setup: setup, announced: map[string]bool{}}
 	if _, ok := out.(*os.File); ok {
-		p.out, p.terminal = out, app.IsTerminal(out)
+		p.out = out
+		p.terminal = app.IsTerminal(out)
 	}
 	return p
 }
@@ -47,14 +48,15 @@ func (p *progressPrinter) print(progress explore.Progress) {
 	}
 	var unannounced []string
 	for rule := range strings.SplitSeq(progress.Broken, ", ") {
-		switch {
-		case rule == "" || p.announced[rule]:
-		case progress.Elapsed < announceBrokenAfter:
-			unannounced = append(unannounced, "✕ "+rule+" · ")
-		default:
-			p.announced[rule] = true
-			fmt.Fprintf(p.out, "%s: ✕ %s is broken. The %s goes on, and Ctrl-C prints what it has found.\n", p.setup, rule, work)
+		if rule == "" || p.announced[rule] {
+			continue
 		}
+		if progress.Elapsed < announceBrokenAfter {
+			unannounced = append(unannounced, "✕ "+rule+" · ")
+			continue
+		}
+		p.announced[rule] = true
+		fmt.Fprintf(p.out, "%s: ✕ %s is broken. The %s goes on, and Ctrl-C prints what it has found.\n", p.setup, rule, work)
 	}
 	if p.terminal {
 		fmt.Fprint(p.out, wrapOff, p.setup, ": ", strings.Join(unannounced, ""), formatProgress(progress), wrapOn)
@@ -62,11 +64,14 @@ func (p *progressPrinter) print(progress explore.Progress) {
 }
 
 func formatProgress(progress explore.Progress) string {
+	rate := explore.Number(int(progress.Rate()))
 	if progress.Runs > 0 {
-		return fmt.Sprintf("%s of %s · %s · %s steps/s", explore.Number(progress.Runs), explore.RandomRuns(progress.Runs+progress.RunsLeft), progress.Outlook(), explore.Number(int(progress.Rate())))
+		total := explore.RandomRuns(progress.Runs + progress.RunsLeft)
+		return fmt.Sprintf("%s of %s · %s · %s steps/s", explore.Number(progress.Runs), total, progress.Outlook(), rate)
 	}
-	return fmt.Sprintf("depth %d · %s · %d MiB%s · %s · %s states/s", progress.Depth, explore.States(progress.States), progress.Bytes>>20, mostVariedFieldSuffix(progress.Widest),
-		progress.Outlook(), explore.Number(int(progress.Rate())))
+	states := explore.States(progress.States)
+	memory := fmt.Sprintf("%d MiB%s", progress.Bytes>>20, mostVariedFieldSuffix(progress.Widest))
+	return fmt.Sprintf("depth %d · %s · %s · %s · %s states/s", progress.Depth, states, memory, progress.Outlook(), rate)
 }
 
 // erase clears the current progress line. It does nothing unless the output is a terminal.

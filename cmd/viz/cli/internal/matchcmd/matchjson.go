@@ -86,10 +86,23 @@ type matchNextJSON struct {
 func (m matchResult) JSON() any {
 	r := m.found.Result
 	j := MatchJSON{
-		Scenario: r.Setup.Scenario().ID, Setup: r.Setup.All(), Name: runjson.NameOf(r.Setup), Verdict: m.found.Verdict(),
-		Setups: m.found.Searched, States: r.States, Logs: runjson.Some(m.lines.Counts()), Notes: runjson.Some(m.lines.Notes()),
-		Nodes: runjson.Some(m.lines.Nodes()), LeftOut: runjson.Some(m.lines.LeftOut()), Unlogged: []string{},
-		Schedule: []string{}, Lines: []matchLineJSON{}, Values: []match.Value{}, Properties: []matchVerdictJSON{}, Ahead: []matchDangerJSON{}, Stops: []matchStopJSON{},
+		Scenario:   r.Setup.Scenario().ID,
+		Setup:      r.Setup.All(),
+		Name:       runjson.NameOf(r.Setup),
+		Verdict:    m.found.Verdict(),
+		Setups:     m.found.Searched,
+		States:     r.States,
+		Logs:       runjson.Some(m.lines.Counts()),
+		Notes:      runjson.Some(m.lines.Notes()),
+		Nodes:      runjson.Some(m.lines.Nodes()),
+		LeftOut:    runjson.Some(m.lines.LeftOut()),
+		Unlogged:   []string{},
+		Schedule:   []string{},
+		Lines:      []matchLineJSON{},
+		Values:     []match.Value{},
+		Properties: []matchVerdictJSON{},
+		Ahead:      []matchDangerJSON{},
+		Stops:      []matchStopJSON{},
 	}
 	d := m.found.Diagnosis
 	j.Answer = d.Answer
@@ -124,7 +137,11 @@ func (m matchResult) addMatchingRun(j *MatchJSON, f match.Fit) {
 		link := m.link(schedule)
 		return &link
 	}
-	j.Link, j.Missing, j.Every, j.Only, j.Values = linkTo(f.Schedule), f.Missing, f.Every, f.Only, runjson.Some(f.Values)
+	j.Link = linkTo(f.Schedule)
+	j.Missing = f.Missing
+	j.Every = f.Every
+	j.Only = f.Only
+	j.Values = runjson.Some(f.Values)
 	j.Unlogged = runjson.Some(f.Unlogged)
 	if len(f.Schedule) > 0 {
 		j.Schedule = strings.Split(m.found.Setup.Scenario().Codes(f.Schedule), ".")

@@ -34,15 +34,19 @@ func completeEvents(p *app.Program, o *Options) cobra.CompletionFunc {
 	}
 }
 
+// A candidateLister returns the values that a flag can have in a scenario. prefix is what the user has typed.
+type candidateLister func(s *engine.Scenario, prefix string) []cobra.Completion
+
 // registerFlagCompletion sets up shell completion for a flag. The candidates come from the function
 // list, which is called with the scenario that the first argument names.
-func registerFlagCompletion(p *app.Program, cmd *cobra.Command, flag string, list func(s *engine.Scenario, prefix string) []cobra.Completion) {
-	app.MustRegisterCompletion(cmd, flag, func(_ *cobra.Command, args []string, prefix string) (all []cobra.Completion, _ cobra.ShellCompDirective) {
+func registerFlagCompletion(p *app.Program, cmd *cobra.Command, flag string, list candidateLister) {
+	complete := func(_ *cobra.Command, args []string, prefix string) (all []cobra.Completion, _ cobra.ShellCompDirective) {
 		if len(args) > 0 {
 			if from, err := ParseReportOrLink(p, args[0], ""); err == nil {
 				all = app.FilterByPrefix(list(from.At.Scenario, prefix), prefix)
 			}
 		}
 		return all, cobra.ShellCompDirectiveNoFileComp
-	})
+	}
+	app.MustRegisterCompletion(cmd, flag, complete)
 }

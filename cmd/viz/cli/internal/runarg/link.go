@@ -144,7 +144,8 @@ func parseChapterLink(p *app.Program, l address.Pasted) (at address.Address, err
 	}
 	i, exact := walk.Find(whole.Abouts(), c)
 	if i < 0 {
-		return at, fmt.Errorf("the walkthrough of %s has no chapter %s: viz list %s prints them", c.Scenario.ID, engine.Quote(c.Name), c.Scenario.ID)
+		id := c.Scenario.ID
+		return at, fmt.Errorf("the walkthrough of %s has no chapter %s: viz list %s prints them", id, engine.Quote(c.Name), id)
 	}
 	first := whole.Chapters[i].First()
 	isStale := c.Digest != "" && c.Answer == "" && !c.Way && c.Digest != first.Trace().View(first.At.Step).Digest()

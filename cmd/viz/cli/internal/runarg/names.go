@@ -104,7 +104,8 @@ func hasChoiceTitle(sw engine.Switch, name string) bool {
 
 // hyphenatedLowerCase returns a name in lower case, with one hyphen between its words.
 func hyphenatedLowerCase(name string) string {
-	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "-")
+	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	return strings.Join(strings.FieldsFunc(strings.ToLower(name), isSeparator), "-")
 }
 
 // FlagForStrayArgument returns the flag that the stray argument word was probably meant for: "--setup
@@ -145,5 +146,6 @@ func unknownEventError(s *engine.Scenario, input string) error {
 			codes = append(codes, e.Code)
 		}
 	}
-	return fmt.Errorf("%s has no event %.40q: %s", s.ID, input, app.DidYouMean(input, append(codes, names...), "viz list "+s.ID+" prints them"))
+	advice := app.DidYouMean(input, append(codes, names...), "viz list "+s.ID+" prints them")
+	return fmt.Errorf("%s has no event %.40q: %s", s.ID, input, advice)
 }

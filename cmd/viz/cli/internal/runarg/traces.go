@@ -59,7 +59,9 @@ func countFileArgs(p *app.Program, args []string) int {
 // ParseStartArgs returns the state that the leading arguments name (files, a link or a report), and
 // the remaining arguments. For a report that is the end of the preset, if given. Files are read with
 // the options o, and their scenario is added to p.Scenarios.
-func ParseStartArgs(ctx context.Context, p *app.Program, args []string, preset string, o FileOptions) (start StartState, rest []string, err error) {
+func ParseStartArgs(
+	ctx context.Context, p *app.Program, args []string, preset string, o FileOptions,
+) (start StartState, rest []string, err error) {
 	n := countFileArgs(p, args)
 	if n == 0 {
 		start, err = ParseReportOrLink(p, args[0], preset)
@@ -142,7 +144,9 @@ func (t *TraceFiles) addSpecifications(ctx context.Context, dir string) {
 		}
 		files := append(slices.Clip(t.Files), recorded.File{Name: name, Content: content})
 		if s, err := recorded.OpenContext(ctx, nil, files); err == nil { // the run opens without it, too
-			t.Files, t.Scenario, t.SpecPaths = files, s, append(t.SpecPaths, filepath.Join(dir, name))
+			t.Files = files
+			t.Scenario = s
+			t.SpecPaths = append(t.SpecPaths, filepath.Join(dir, name))
 		}
 	}
 }
@@ -203,7 +207,8 @@ func withFieldSuggestions(err error) error {
 	if !errors.As(err, &fieldErr) || len(app.SimilarNames(fieldErr.Wrong, fieldErr.Known)) == 0 {
 		return err
 	}
-	return fmt.Errorf("no line of this log has the field %s for --%s: %s", fieldErr.Wrong, fieldErr.Flag, app.DidYouMean(fieldErr.Wrong, fieldErr.Known, ""))
+	advice := app.DidYouMean(fieldErr.Wrong, fieldErr.Known, "")
+	return fmt.Errorf("no line of this log has the field %s for --%s: %s", fieldErr.Wrong, fieldErr.Flag, advice)
 }
 
 // availableMemory returns how many more bytes this program can use, as Linux reports it for the

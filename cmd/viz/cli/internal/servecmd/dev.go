@@ -166,7 +166,9 @@ func (d *devServer) loadScenarios() ([]*engine.Scenario, error) {
 		if answer, err := os.ReadFile(filepath.Join(dir, "answer.txt")); err == nil {
 			changed.Answer = string(answer)
 		}
-		changed.Stories, changed.Ledger, changed.Claims = os.DirFS(filepath.Join(dir, "stories")), string(claims), nil
+		changed.Stories = os.DirFS(filepath.Join(dir, "stories"))
+		changed.Ledger = string(claims)
+		changed.Claims = nil
 		ready, err := changed.Ready()
 		if err != nil {
 			return nil, err

@@ -116,7 +116,13 @@ func startTempServer(p *app.Program, cmd *cobra.Command, manual func() web.Manua
 	ctx, cancel := context.WithCancel(cmd.Context())
 	ready := make(chan string, 1)
 	ended := make(chan error, 1)
-	o := serveOptions{addr: "127.0.0.1:0", storage: app.StorageOptions{Data: dir, Temporary: true}, uploads: "off", sockets: maxSockets, manual: manual}
+	o := serveOptions{
+		addr:    "127.0.0.1:0",
+		storage: app.StorageOptions{Data: dir, Temporary: true},
+		uploads: "off",
+		sockets: maxSockets,
+		manual:  manual,
+	}
 	go func() {
 		ended <- errors.Join(serve(ctx, p, o, app.NewLogger(cmd, slog.LevelWarn), func(address string) { ready <- address }), os.RemoveAll(dir))
 	}()

@@ -71,9 +71,12 @@ func Open(p *app.Program, manual func() web.Manual) *cobra.Command {
 				return errors.New("open needs the file of a trace: viz open --help shows how to get one from TLC, Apalache and Quint")
 			}
 			o.open = !noBrowser
-			if link, err := readSavedFile(p, cmd, args); err != nil {
+			link, err := readSavedFile(p, cmd, args)
+			if err != nil {
 				return fmt.Errorf("%s: %w", args[0], err)
-			} else if o.firstPath = link; link != "" {
+			}
+			o.firstPath = link
+			if link != "" {
 				return runOpen(p, cmd, o)
 			}
 			t, err := runarg.ReadFilesAsScenario(cmd.Context(), args, files.Fields)

@@ -147,7 +147,17 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 			s.VerdictsAreCurrent = false // an author may also edit what no fingerprint covers
 		}
 	}
-	config := WithCommonServerConfig(p, web.Config{Log: log, Manual: o.manual(), PublicSite: o.site.URL, FileMemory: o.fileMiB << 20, Reach: addrForOtherMachines(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
+	config := WithCommonServerConfig(p, web.Config{
+		Log:        log,
+		Manual:     o.manual(),
+		PublicSite: o.site.URL,
+		FileMemory: o.fileMiB << 20,
+		Reach:      addrForOtherMachines(listener.Addr()),
+		Store:      db,
+		StoreOff:   storeErr,
+		Proxies:    o.proxies,
+		Sockets:    o.sockets,
+	})
 	config.TakesFiles, config.LocalFiles = o.uploadPolicy(listener.Addr(), p.Base)
 	first := web.New(config)
 	path := p.Base.Path() + cmp.Or(o.firstPath, "/")
@@ -185,7 +195,8 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 // WithCommonServerConfig returns c with this program's scenarios, version, base URL and other
 // settings that all its servers share.
 func WithCommonServerConfig(p *app.Program, c web.Config) web.Config {
-	c.Build, c.Version = buildFingerprint(), app.ReadBuildInfo().String()
+	c.Build = buildFingerprint()
+	c.Version = app.ReadBuildInfo().String()
 	c.Scenarios = p.Scenarios
 	c.Base = p.Base.URL
 	c.Program = p.Name
@@ -196,15 +207,16 @@ func WithCommonServerConfig(p *app.Program, c web.Config) web.Config {
 // and the server runs without one. If a store that the user named is unavailable, it returns err.
 func openOptionalStore(s app.StorageOptions, log *slog.Logger) (db *store.Store, storeErr, err error) {
 	db, storeErr = s.Open(log)
-	switch {
-	case storeErr == nil:
-	case s.SharedURL() != "":
-		return nil, nil, storeErr
-	case s.Data != "":
-		return nil, nil, fmt.Errorf("--data %s cannot be used: %w: name another folder, or leave --data out", s.Data, storeErr)
-	default:
-		log.Warn("short links are off", "err", storeErr)
+	if storeErr == nil {
+		return db, nil, nil
 	}
+	if s.SharedURL() != "" {
+		return nil, nil, storeErr
+	}
+	if s.Data != "" {
+		return nil, nil, fmt.Errorf("--data %s cannot be used: %w: name another folder, or leave --data out", s.Data, storeErr)
+	}
+	log.Warn("short links are off", "err", storeErr)
 	return db, storeErr, nil
 }
 

@@ -93,7 +93,8 @@ func storeBackupCommand(p *app.Program) *cobra.Command {
 			if storage.Data == "" && storage.SharedURL() != "" {
 				return errors.New("VIZ_STORE names a store in NATS, and this command copies only folders: use `nats account backup`, or name a folder with --data")
 			}
-			return checkOrBackUpStore(cmd.Context(), p, storage.Data, args[0], func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) })
+			backUp := func(dir string) (store.Report, error) { return store.Backup(dir, args[0]) }
+			return checkOrBackUpStore(cmd.Context(), p, storage.Data, args[0], backUp)
 		},
 	}
 	app.AddDataFlag(cmd, &storage.Data)
@@ -211,7 +212,9 @@ func storeFilesCommand(p *app.Program) *cobra.Command {
 				return err
 			}
 			for _, k := range all {
-				p.Print(k, fmt.Sprintf("%s  %s  %8.1f KiB  %s\n", k.ID, k.Saved.Format("2006-01-02 15:04"), float64(k.Bytes)/1024, sentences.Escape(strings.Join(k.Names, ", "))))
+				saved := k.Saved.Format("2006-01-02 15:04")
+				names := sentences.Escape(strings.Join(k.Names, ", "))
+				p.Print(k, fmt.Sprintf("%s  %s  %8.1f KiB  %s\n", k.ID, saved, float64(k.Bytes)/1024, names))
 			}
 			if len(all) == 0 {
 				p.PrintText("The store keeps no files.\n")

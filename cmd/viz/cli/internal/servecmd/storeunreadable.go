@@ -21,12 +21,15 @@ type unreadableFile struct {
 // addUnreadableFiles loads and parses the given uploads as a server would, and lists the failures in
 // r.UnreadableFiles. An upload that loads but does not parse is counted in r.DamagedFiles instead of
 // r.Files, because the store itself detects only damaged archives.
-func (r *StoreReport) addUnreadableFiles(ctx context.Context, all []store.Kept, load func(context.Context, string) ([]store.File, error)) error {
+func (r *StoreReport) addUnreadableFiles(
+	ctx context.Context, all []store.Kept, load func(context.Context, string) ([]store.File, error),
+) error {
 	for _, k := range all {
 		files, err := load(ctx, k.ID)
 		if err == nil {
 			if err = tryParseUpload(ctx, k.ID, files); err != nil {
-				r.Files, r.DamagedFiles = r.Files-1, r.DamagedFiles+1
+				r.Files--
+				r.DamagedFiles++
 			}
 		}
 		switch {

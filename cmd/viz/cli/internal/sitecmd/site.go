@@ -188,8 +188,15 @@ type workerSettings struct {
 // renderSite returns all files of a static site that also publishes the given traces. wasm is the
 // gzipped WebAssembly program, and loader is Go's wasm_exec.js. It writes a line to progress before
 // each long stage.
-func (p *publisher) renderSite(ctx context.Context, wasm, loader []byte, traces []siteTrace, log *slog.Logger, progress io.Writer) (siteFiles, error) {
-	w := workerSettings{Searched: p.searched, Base: p.Base.String(), Traces: map[string]sitePart{}, TraceType: "multipart/form-data; boundary=" + traceBoundary}
+func (p *publisher) renderSite(
+	ctx context.Context, wasm, loader []byte, traces []siteTrace, log *slog.Logger, progress io.Writer,
+) (siteFiles, error) {
+	w := workerSettings{
+		Searched:  p.searched,
+		Base:      p.Base.String(),
+		Traces:    map[string]sitePart{},
+		TraceType: "multipart/form-data; boundary=" + traceBoundary,
+	}
 	files := siteFiles{}
 	for part := range slices.Chunk(wasm, enginePartSize) {
 		// Not .gz: some hosts would declare that as an encoding, and others would not.
@@ -197,12 +204,14 @@ func (p *publisher) renderSite(ctx context.Context, wasm, loader []byte, traces 
 	}
 	var opened []*engine.Scenario
 	for _, t := range traces {
-		w.Traces[t.scenario.ID], opened = files.addHashedFile(publishedTracePath(t.scenario.ID), t.form), append(opened, t.scenario)
+		w.Traces[t.scenario.ID] = files.addHashedFile(publishedTracePath(t.scenario.ID), t.form)
+		opened = append(opened, t.scenario)
 	}
 	for _, t := range traces {
 		for _, earlier := range t.scenariosUnderEarlierIDs(ctx) {
 			if _, isPublished := w.Traces[earlier.ID]; !isPublished {
-				w.Traces[earlier.ID], opened = w.Traces[t.scenario.ID], append(opened, earlier)
+				w.Traces[earlier.ID] = w.Traces[t.scenario.ID]
+				opened = append(opened, earlier)
 			}
 		}
 	}
@@ -210,7 +219,8 @@ func (p *publisher) renderSite(ctx context.Context, wasm, loader []byte, traces 
 	c := browser.Config(p.Scenarios, p.Base.URL, w.Build, log)
 	c.Manual = p.manual()
 	site, err := web.RenderStaticTraces(ctx, c, opened, func(sc *engine.Scenario) {
-		fmt.Fprintf(progress, "Testing the claims of %s, and rendering its pages (%d of %d)\n", sc.ID, slices.Index(c.Scenarios, sc)+1, len(c.Scenarios))
+		number := slices.Index(c.Scenarios, sc) + 1
+		fmt.Fprintf(progress, "Testing the claims of %s, and rendering its pages (%d of %d)\n", sc.ID, number, len(c.Scenarios))
 	})
 	if err != nil {
 		return nil, fmt.Errorf("cannot render the site: %w", err)
@@ -225,10 +235,12 @@ func (p *publisher) renderSite(ctx context.Context, wasm, loader []byte, traces 
 		files[path.Join(route[1:], "index.html")] = entry
 	}
 	for _, route := range slices.Sorted(maps.Keys(site.Pages)) {
-		files[path.Join(route[1:], "index.html")], w.Pages = site.Pages[route], append(w.Pages, route[1:])
+		files[path.Join(route[1:], "index.html")] = site.Pages[route]
+		w.Pages = append(w.Pages, route[1:])
 	}
 	for _, name := range slices.Sorted(maps.Keys(site.Assets)) {
-		files[name[1:]], w.Assets = site.Assets[name], append(w.Assets, name[1:])
+		files[name[1:]] = site.Assets[name]
+		w.Assets = append(w.Assets, name[1:])
 	}
 	for name, picture := range site.Pictures {
 		files[name[1:]] = picture

@@ -101,7 +101,8 @@ func (s sourceModule) build(ctx context.Context, goos, goarch string, flags []st
 		file += ".exe"
 	}
 	cmd := exec.CommandContext(ctx, "go", slices.Concat([]string{"build", "-v", "-o", file}, flags, []string{s.program})...)
-	cmd.Dir, cmd.Env = s.root, append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch)
+	cmd.Dir = s.root
+	cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch)
 	output, err := cmd.StderrPipe()
 	if err != nil {
 		return err
@@ -109,10 +110,15 @@ func (s sourceModule) build(ctx context.Context, goos, goarch string, flags []st
 	if err := cmd.Start(); err != nil {
 		return err
 	}
-	for lines, packages := bufio.NewScanner(output), 0; lines.Scan(); {
+	packages := 0
+	lines := bufio.NewScanner(output)
+	for lines.Scan() {
 		if strings.ContainsAny(lines.Text(), " \t") { // a compiler message, not a package name
 			fmt.Fprintln(s.progress, lines.Text())
-		} else if packages++; packages%reportEvery == 0 {
+			continue
+		}
+		packages++
+		if packages%reportEvery == 0 {
 			fmt.Fprintf(s.progress, "  %d packages compiled\n", packages)
 		}
 	}
@@ -129,8 +135,7 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 	fmt.Fprintln(s.progress, "Building from "+s.root)
 	return s.build(ctx, runtime.GOOS, runtime.GOARCH, nil, func(file string) error {
 		cmd := exec.CommandContext(ctx, file, args...)
-		cmd.Stdout = stdout
-		cmd.Stderr = s.progress
+		cmd.Stdout, cmd.Stderr = stdout, s.progress
 		cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // so that it cleans up
 		err := cmd.Run()
 		if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.Exited() {
@@ -189,7 +194,8 @@ func (s sourceModule) buildWasmEngine(ctx context.Context, reports []*engine.Sce
 	if err != nil {
 		return nil, nil, err
 	}
-	err = s.build(ctx, "js", "wasm", append(noInlineFlags(), "-trimpath", "-buildvcs=false", linkerFlag(reports), "-overlay", overlay), func(file string) error {
+	flags := append(noInlineFlags(), "-trimpath", "-buildvcs=false", linkerFlag(reports), "-overlay", overlay)
+	err = s.build(ctx, "js", "wasm", flags, func(file string) error {
 		content, err := os.ReadFile(file)
 		wasm = compress(content)
 		return err

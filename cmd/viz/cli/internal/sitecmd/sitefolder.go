@@ -84,7 +84,8 @@ func checkSiteFolder(dir string, files siteFiles) (own []manifestEntry, err erro
 	isOwn := map[manifestEntry]bool{} // lower-case names: some file systems ignore case
 	for _, f := range written {
 		if content, err := fs.ReadFile(folder, f.name); err == nil && sha256Hex(content) == f.hash {
-			own, isOwn[manifestEntry{f.hash, strings.ToLower(f.name)}] = append(own, f), true
+			own = append(own, f)
+			isOwn[manifestEntry{f.hash, strings.ToLower(f.name)}] = true
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {

@@ -69,7 +69,6 @@ func swapImportForBrowser(text []byte) []byte {
 			}
 		}
 	}
-	from := positions.Position(spec.Pos()).Offset
-	to := positions.Position(spec.End()).Offset
+	from, to := positions.Position(spec.Pos()).Offset, positions.Position(spec.End()).Offset
 	return fmt.Appendf(nil, "%s%s %q%s", text[:from], name, browserPackage, text[to:])
 }

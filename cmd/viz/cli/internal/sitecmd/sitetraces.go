@@ -44,7 +44,8 @@ func (t siteTrace) scenariosUnderEarlierIDs(ctx context.Context) (all []*engine.
 		return nil
 	}
 	var hashes []string
-	_, _ = recorded.OpenWith(ctx, t.files, recorded.Options{StoredAs: own, NoteEarlierHash: func(hash string) { hashes = append(hashes, hash) }})
+	noteHash := func(hash string) { hashes = append(hashes, hash) }
+	_, _ = recorded.OpenWith(ctx, t.files, recorded.Options{StoredAs: own, NoteEarlierHash: noteHash})
 	for _, hash := range hashes {
 		if earlier, err := recorded.OpenStored(ctx, hash, t.files); err == nil { // else that release has refused them
 			all = append(all, earlier)
@@ -94,7 +95,9 @@ func mergePublishedTraces(ctx context.Context, dir string, traces []siteTrace, r
 	}
 	var published []string // hashes
 	for _, f := range written {
-		if m := traceHash.FindStringSubmatch(f.name); m != nil && f.name == publishedTracePath(recorded.Prefix+m[1]) && !slices.Contains(published, m[1]) {
+		m := traceHash.FindStringSubmatch(f.name)
+		isTrace := m != nil && f.name == publishedTracePath(recorded.Prefix+m[1])
+		if isTrace && !slices.Contains(published, m[1]) {
 			published = append(published, m[1])
 		}
 	}
@@ -146,7 +149,8 @@ func readPublishedTrace(ctx context.Context, file, hash string) (t siteTrace, er
 		if err != nil {
 			return t, errors.New("it is damaged")
 		}
-		t.files, names = append(t.files, recorded.File{Name: part.FileName(), Content: content}), append(names, part.FileName())
+		t.files = append(t.files, recorded.File{Name: part.FileName(), Content: content})
+		names = append(names, part.FileName())
 	}
 	t.name = strings.Join(names, ",")
 	t.isKept = true

@@ -42,8 +42,7 @@ func TestSiteKeepsTraces(t *testing.T) {
 		return err == nil
 	}
 	r, err := publishTraces(t, dir, []string{several, graphs})
-	first := r.Traces[several]
-	second := r.Traces[graphs]
+	first, second := r.Traces[several], r.Traces[graphs]
 	id := strings.TrimPrefix(first, "/s/")
 	if err != nil || !hasPage(first+"-5") || !hasPage(first+"-5/embed") || hasPage(first+"-6") {
 		t.Fatalf("the five traces of a file do not have five pages: %v", err)

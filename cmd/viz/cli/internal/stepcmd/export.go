@@ -51,7 +51,8 @@ func Export(p *app.Program) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			file, err := exportRun(p, f, args, export.Source{At: at, Base: p.Base.String(), Made: time.Now().Format(time.RFC3339), Searches: p.Searches})
+			source := export.Source{At: at, Base: p.Base.String(), Made: time.Now().Format(time.RFC3339), Searches: p.Searches}
+			file, err := exportRun(p, f, args, source)
 			if err != nil {
 				return err
 			}
@@ -71,7 +72,9 @@ func Export(p *app.Program) *cobra.Command {
 func exportRun(p *app.Program, f export.Format, args []string, source export.Source) (export.File, error) {
 	hasRoom := slices.ContainsFunc(export.NoteFormats(source.At.Scenario), func(other export.Format) bool { return other.Name == f.Name })
 	if hasRoom && len(args) == 1 {
-		if start, err := runarg.ParseLink(p, args[0]); err == nil && start.At.Setup == source.At.Setup && slices.Equal(start.At.Schedule, source.At.Schedule) {
+		start, err := runarg.ParseLink(p, args[0])
+		isSameRun := err == nil && start.At.Setup == source.At.Setup && slices.Equal(start.At.Schedule, source.At.Schedule)
+		if isSameRun {
 			if start.Notes != nil {
 				_, file, err := export.WriteNotes(f.Name, start.Notes.Draft, source)
 				return file, err

@@ -93,7 +93,8 @@ type stepResult struct {
 // newStepResult replays a run. It gets search results from source, as [analysis.NewAccount] does.
 func newStepResult(source analysis.Source, at address.Address, base string) stepResult {
 	r := stepResult{at: at, base: base, told: export.NewPrintedAccount(source, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
-	r.account, r.view = r.told.Released, r.run.Trace.View(at.Step)
+	r.account = r.told.Released
+	r.view = r.run.Trace.View(at.Step)
 	r.link = base + at.Stamped(at.DigestOf(r.view)).String()
 	return r
 }

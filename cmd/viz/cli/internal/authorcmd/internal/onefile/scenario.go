@@ -63,7 +63,8 @@ func build(setup engine.Setup) engine.Machine {
 			Name: "append", Key: "p", Label: "{0} appends the next deposit to its log", Fair: true,
 			Unless: func(t turn) string {
 				waitsForLeader := t.I > 0 && (t.IsDown(0) || t.Me.log == t.Node(0).log)
-				return kit.Only(waitsForLeader || t.Me.log.Len() == 2, "no new deposit reaches it")
+				hasAllDeposits := t.Me.log.Len() == 2
+				return kit.Only(waitsForLeader || hasAllDeposits, "no new deposit reaches it")
 			},
 			Do: func(t turn) {
 				t.Me.log.Add(deposits[t.Me.log.Len()])
@@ -82,7 +83,8 @@ func build(setup engine.Setup) engine.Machine {
 			Name: "flush", Key: "f", Label: "{0} flushes", Fair: true,
 			Unless: func(t turn) string { return kit.Only(t.Me.disk == t.Me.cache, "its balance is on disk") },
 			Do: func(t turn) {
-				t.Me.disk, t.Me.stored = t.Me.cache, t.Me.log.Len()
+				t.Me.disk = t.Me.cache
+				t.Me.stored = t.Me.log.Len() // the bug: the last entry may not be applied yet
 				if setup.Is(t.Name(), "patched") {
 					t.Me.stored = t.Me.applied
 				}
@@ -91,7 +93,8 @@ func build(setup engine.Setup) engine.Machine {
 		}},
 		Survives: func(n node) node { return node{log: n.log, disk: n.disk, stored: n.stored} },
 		Restart: func(t turn) {
-			t.Me.cache, t.Me.applied = t.Me.disk, t.Me.stored
+			t.Me.cache = t.Me.disk
+			t.Me.applied = t.Me.stored
 			t.Say("resumes after index {0}", t.Me.stored)
 		},
 		ComparesPlaces: true,

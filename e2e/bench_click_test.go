@@ -90,8 +90,7 @@ func (w *browserWork) add(events []traceEvent) {
 			}
 		}
 	}
-	first := main.Start
-	last := main.Start
+	first, last := main.Start, main.Start
 	for _, e := range events {
 		if e.PID == main.PID && e.TID == main.TID && e.Start > 0 {
 			first, last = min(first, e.Start), max(last, e.Start+e.Duration)

@@ -197,8 +197,7 @@ func TestClosedPipe(t *testing.T) {
 		t.Fatal(err)
 	}
 	var stderr bytes.Buffer
-	cmd.Stdout = write
-	cmd.Stderr = &stderr
+	cmd.Stdout, cmd.Stderr = write, &stderr
 	read.Close()
 	err = cmd.Run()
 	write.Close()

@@ -233,7 +233,8 @@ func (tb *tab) step(what string, do func(context.Context) error) {
 // leaves the processors to what is awaited.
 func until(ctx context.Context, f func() (reason string, err error)) error {
 	const firstPause, longestPause = 5 * time.Millisecond, 200 * time.Millisecond
-	for last, pause := "", firstPause; ; pause = min(pause*5/4, longestPause) {
+	last := ""
+	for pause := firstPause; ; pause = min(pause*5/4, longestPause) {
 		reason, err := f()
 		switch {
 		case err != nil && ctx.Err() != nil && last != "":

@@ -45,7 +45,8 @@ func readBundledScripts(t *testing.T, clone string) (scripts []bundledScript) {
 			s.Stripped = string(served[assets.Path(path.Base(file))])
 		}
 		if strings.HasPrefix(s.Stripped, "const $modules") {
-			s.Stripped, s.Bundle = "", s.Stripped
+			s.Bundle = s.Stripped
+			s.Stripped = ""
 		} else {
 			s.Bundle = static.Bundle(cmp.Or(s.Stripped, s.Source), nil)
 		}

@@ -198,11 +198,13 @@ func (f featureFinder) inScript(script string, own map[string]bool) (used []stri
 		used = append(used, "api."+class, "api."+class+"."+m[2]+"_static", "javascript.builtins."+class, "javascript.builtins."+class+"."+m[2])
 	}
 	for _, m := range scriptCall.FindAllStringSubmatch(scriptStatic.ReplaceAllString(script, ""), -1) {
-		switch isMethod, name := m[1] != "", m[2]; {
-		case own[name]:
-		case isMethod:
+		name := m[2]
+		if own[name] {
+			continue
+		}
+		if isMethod := m[1] != ""; isMethod {
 			used = append(used, f.data.firstIfAllLacking(f.members[name]))
-		default:
+		} else {
 			used = append(used, "api."+name, "api.Window."+name)
 		}
 	}

@@ -88,8 +88,10 @@ func awaitPlay(tb *tab, last string) (rests []int) {
 		if w.Step > 0 {
 			seconds += w.MS / 1000
 		}
+		if w.MS == 0 {
+			continue // it only waits for an answer
+		}
 		switch {
-		case w.MS == 0: // it only waits for an answer
 		case w.Passes && !slices.Contains(rests, w.Step) && !slices.Contains(passingHeadlines, w.Caption):
 			tb.t.Errorf("%s: step %d passes under the headline %q", tb.location(), w.Step, w.Caption)
 		case !w.Passes:

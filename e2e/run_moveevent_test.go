@@ -71,8 +71,7 @@ func useMouse(ctx context.Context, phase int, x, y float64) error {
 	event := []input.DispatchMouseEventParams{
 		{Type: chromedp.MousePressed, Buttons: 1, ClickCount: 1}, {Type: chromedp.MouseMoved, Buttons: 1}, {Type: chromedp.MouseReleased, ClickCount: 1},
 	}[phase]
-	event.X = x
-	event.Y = y
+	event.X, event.Y = x, y
 	event.Button = input.MouseButtonLeft
 	_, err := chromedp.Call(ctx, input.DispatchMouseEvent, event)
 	return err
@@ -118,7 +117,9 @@ func TestDragTheLabel(t *testing.T) {
 				act(pointerMoves, x)
 				tb.awaitsAddress(run + "&i=" + c.moment)
 				want(t, "the outcome", tb.attr(".ending.selected>*", "data-outcome"), c.outcome)
-				if label, at := tb.text("#moved-event"), tb.middleOf("#moved-event")[0]; !strings.HasSuffix(label, c.result) || math.Abs(at-x) > 2 {
+				label := tb.text("#moved-event")
+				at := tb.middleOf("#moved-event")[0]
+				if !strings.HasSuffix(label, c.result) || math.Abs(at-x) > 2 {
 					t.Errorf("the label is %q at %.0f, want %q at %.0f", label, at, c.result, x)
 				}
 			}

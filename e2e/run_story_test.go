@@ -45,7 +45,9 @@ func TestStory(t *testing.T) {
 		tb.open(at(base, "k=3&p=report#watch"))
 		awaitStop(tb, "3")
 		const msPerWord = 200
-		if first, words := eval[playedWait](tb, "played[0]"), len(strings.Fields(tb.text(".purpose > b"))); first.Step != 0 || int(first.MS) < words*msPerWord {
+		first := eval[playedWait](tb, "played[0]")
+		words := len(strings.Fields(tb.text(".purpose > b")))
+		if first.Step != 0 || int(first.MS) < words*msPerWord {
 			t.Errorf("Play begins with %+v, and the rule of the premise has %d words", first, words)
 		}
 	})

@@ -31,7 +31,8 @@ func copyReleasedSites(t *testing.T, dir string) (all []releasedTrace) {
 			}
 			name := "static/" + trace.ID + ".bin"
 			if files[name] == "" && trace.Files != "continue.out" { // which testPublishingTwice adds
-				all, files[name] = append(all, trace), fileText(t, filepath.Join(site, name))
+				all = append(all, trace)
+				files[name] = fileText(t, filepath.Join(site, name))
 				manifest := slices.Collect(strings.Lines(fileText(t, filepath.Join(site, ".viz-site"))))
 				files[".viz-site"] += manifest[slices.IndexFunc(manifest, func(l string) bool { return strings.Contains(l, name) })]
 			}

@@ -14,8 +14,10 @@ import (
 
 // turnPage goes to the next chapter, if there is one.
 func turnPage(tb *tab, w *walk.Walk, c walk.Chapter) {
+	if c.N == len(w.Chapters) {
+		return
+	}
 	switch {
-	case c.N == len(w.Chapters):
 	case c.Summary:
 		tb.click("#to-maintainers")
 	case tb.scripts == scriptOn:
@@ -90,9 +92,7 @@ func takeTurn(t *testing.T, tb *tab, c walk.Chapter) {
 		choose(string(rune('a'+i)), "#choice-"+c.Ask.Choices[i].Key)
 		tb.wait("#outcome, .choice[aria-current]")
 	}
-	switch {
-	case c.Move == nil:
-	case c.Move.IsFlip():
+	if c.Move != nil && c.Move.IsFlip() {
 		for _, key := range c.Move.Components() {
 			if tb.scripts == scriptOn {
 				tb.press("m")
@@ -101,7 +101,7 @@ func takeTurn(t *testing.T, tb *tab, c walk.Chapter) {
 			}
 			tb.wait("#flip-" + key + ":not(.due), .two-runs") // two runs have labels in place of switches
 		}
-	default:
+	} else if c.Move != nil {
 		choose("m", "#move")
 	}
 	tb.wait(fmt.Sprintf(`#view[data-step="%d"] #outcome`, c.Shown.At.Step))

@@ -113,13 +113,17 @@ func newSpec(setup engine.Setup) spec {
 				if last.isLive {
 					last.used = t.Me.cache
 				}
-				t.Me.db, t.Me.flushed = last.used, int8(last.entry)
+				t.Me.db = last.used
+				t.Me.flushed = int8(last.entry)
 				t.Me.ready.Truncate(0)
 				t.Say("stores {0} bytes at index {1}", t.Me.db, t.Me.flushed)
 			},
 		}},
 		Survives: func(n node) node { return node{log: n.log, db: n.db, flushed: n.flushed} },
-		Restart:  func(t turn) { t.Me.cache, t.Me.applied = t.Me.db, t.Me.flushed },
+		Restart: func(t turn) {
+			t.Me.cache = t.Me.db
+			t.Me.applied = t.Me.flushed
+		},
 		Rules: []engine.Property[state]{
 			engine.Always("agreement", "OMs that have applied the whole log agree on usedBytes", agreement),
 			engine.Eventually("flushed", "Every OM flushes the whole log", allFlushed),

@@ -25,7 +25,9 @@ func finishedModel(edits ...func(*spec)) engine.Scenario {
 		s.Show = show
 		s.Timeline = timeline
 	}}, edits...)...)
-	s.Race, s.Ending, s.Stories = race, ending, editedWalkthrough()
+	s.Race = race
+	s.Ending = ending
+	s.Stories = editedWalkthrough()
 	return s
 }
 

@@ -52,7 +52,8 @@ func (l linkRecord) states(t *testing.T, site *web.Site) (was, now map[string]st
 		for _, c := range view.Cells {
 			if value, ok := before[c.Key]; ok {
 				path := key + "[" + c.Key + "]"
-				was[path], now[path], both = value, c.Value, both+1
+				was[path], now[path] = value, c.Value
+				both++
 			}
 		}
 		if both*2 < len(before) {
@@ -60,12 +61,13 @@ func (l linkRecord) states(t *testing.T, site *web.Site) (was, now map[string]st
 		}
 	}
 	addCells("cells", l.Cells, run.View)
-	switch {
-	case l.Second == nil:
-	case run.Second == nil:
-		t.Errorf("%s does not compare two runs any more", l.Link)
-	default:
-		addCells("second", l.Second, fetchRun(t, site, run.Second.Link).View)
+	if l.Second == nil {
+		return was, now
 	}
+	if run.Second == nil {
+		t.Errorf("%s does not compare two runs any more", l.Link)
+		return was, now
+	}
+	addCells("second", l.Second, fetchRun(t, site, run.Second.Link).View)
 	return was, now
 }

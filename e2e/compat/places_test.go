@@ -131,8 +131,7 @@ func openStoredFile(t *testing.T, db *store.Store, id string) *engine.Scenario {
 func notePage(t *testing.T, site *web.Site, s *engine.Scenario, note notes.Note) string {
 	t.Helper()
 	page, packed := fetchNote(t, site, s, note)
-	first := strings.Index(page, "data-node=")
-	last := strings.LastIndex(page, "data-place=")
+	first, last := strings.Index(page, "data-node="), strings.LastIndex(page, "data-place=")
 	if first < 0 || last < first {
 		t.Fatalf("a note on %s?%s has no places", s.ID, note.At)
 	}

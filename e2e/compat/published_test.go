@@ -64,7 +64,8 @@ func (s siteRecord) differences(t *testing.T, site *web.Site) []difference {
 	}
 	var codes, labels []string
 	for _, step := range run.Steps {
-		codes, labels = append(codes, step.Code), append(labels, step.Label)
+		codes = append(codes, step.Code)
+		labels = append(labels, step.Label)
 	}
 	return compareValues(s.release, "site "+s.Files,
 		map[string]string{"events": s.Events, "labels": strings.Join(s.Labels, " ")},

@@ -70,7 +70,8 @@ func (s storeRecord) checkUpload(t *testing.T, site *web.Site) {
 	var names []string
 	var again []recorded.File
 	for _, f := range files {
-		names, again = append(names, f.Name), append(again, recorded.File(f))
+		names = append(names, f.Name)
+		again = append(again, recorded.File(f))
 	}
 	if err != nil || !slices.Equal(names, s.Names) {
 		t.Errorf("upload %s has %q, %v; want %q", s.Upload, names, err, s.Names)

@@ -25,7 +25,8 @@ type difference struct {
 
 func (d difference) String() string {
 	last := d.run.steps[len(d.run.steps)-1]
-	return fmt.Sprintf("run %s (%s %s), at %s: %s is %q in Ozone, and %q in the model", d.run.name, d.run.setup, d.run.joinedEventCodes(), last.codes[0], d.key, d.ozone, d.model)
+	where := fmt.Sprintf("run %s (%s %s), at %s", d.run.name, d.run.setup, d.run.joinedEventCodes(), last.codes[0])
+	return fmt.Sprintf("%s: %s is %q in Ozone, and %q in the model", where, d.key, d.ozone, d.model)
 }
 
 // knownDifference is a way in which the model differs from Ozone on purpose.
@@ -106,12 +107,16 @@ func (r *report) compareStep(seen run, model *walker, before cells, total *compa
 	happened := model.applyStep(s.codes)
 	d := difference{run: seen, setup: model.setup, action: model.mustFindEvent(s.codes[0]).Action, cells: model.driverCells()}
 	if happened == s.isRefused {
-		d.key, d.ozone, d.model = canHappenKey, fmt.Sprint(!s.isRefused), fmt.Sprint(happened)
+		d.key = canHappenKey
+		d.ozone = fmt.Sprint(!s.isRefused)
+		d.model = fmt.Sprint(happened)
 		return []difference{d}, d.cells
 	}
 	var all []difference
 	for _, key := range slices.Sorted(maps.Keys(s.cells)) {
-		d.key, d.ozone, d.model = key, s.cells[key], d.cells[key]
+		d.key = key
+		d.ozone = s.cells[key]
+		d.model = d.cells[key]
 		if d.model == unknownValue {
 			continue
 		}
@@ -119,7 +124,8 @@ func (r *report) compareStep(seen run, model *walker, before cells, total *compa
 		if d.ozone != d.model {
 			all = append(all, d)
 		} else if d.model != before[key] && before[key] != unknownValue {
-			total.changes, total.changed[key] = total.changes+1, true
+			total.changes++
+			total.changed[key] = true
 		}
 	}
 	return all, d.cells

@@ -68,7 +68,9 @@ func startDriver(ctx context.Context, id string, o options) (*driver, error) {
 		"-Xmx3g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-javaagent:" + string(agent), "-Djava.io.tmpdir=" + d.folder,
 		"-Dlog4j2.level=OFF", "-Djava.net.preferIPv4Stack=true", fmt.Sprint("-DownPatch=", o.hasOwnPatch),
 		"-Dorg.apache.ratis.thirdparty.io.netty.transport.noNative=true", // Native sockets would pass the hook that binds to loopback.
-		"--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-opens=java.base/java.nio=ALL-UNNAMED", "--add-opens=java.base/java.util.concurrent=ALL-UNNAMED",
+		"--add-opens=java.base/java.lang=ALL-UNNAMED",
+		"--add-opens=java.base/java.nio=ALL-UNNAMED",
+		"--add-opens=java.base/java.util.concurrent=ALL-UNNAMED",
 		"-cp", strings.Join(classPath, ":"), "interleave.ozone.Main", id, d.folder,
 	}
 	if o.logs != "" {
@@ -90,7 +92,9 @@ func (d *driver) startProcess(process *exec.Cmd) error {
 		return err
 	}
 	defer stderr.Close()
-	d.process, process.Dir, process.Stderr = process, d.folder, stderr
+	d.process = process
+	process.Dir = d.folder
+	process.Stderr = stderr
 	if d.in, err = process.StdinPipe(); err != nil {
 		return err
 	}

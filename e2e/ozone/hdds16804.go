@@ -31,7 +31,17 @@ func planCommandRuns(s *suite, dice *rand.Rand) []run {
 		words := drawRandomSetup(dice, "datanodes=1|1|1|2 containers=1|2|2|3 threads=1|1|2|3 terms=2|3 sends=5|22|22 kinds=reconcile|ec|replication|targets|peers|mixed "+
 			"net=direct|queue dn-term=set|set|none time=off|on stale-leader=off|off|on")
 		all = append(all, s.planRandomRun(fmt.Sprint("random-", i+1), words, 45, dice, map[string]float64{
-			"send": 5, "send-old": 1, "failover": 1, "heartbeat": 1, "dispatch": 6, "pick": 2, "finish": 2, "cleanup": 2, "deliver": 6, "init-term": 2, "tick": 3,
+			"send":      5,
+			"send-old":  1,
+			"failover":  1,
+			"heartbeat": 1,
+			"dispatch":  6,
+			"pick":      2,
+			"finish":    2,
+			"cleanup":   2,
+			"deliver":   6,
+			"init-term": 2,
+			"tick":      3,
 		}))
 	}
 	return all
@@ -41,7 +51,9 @@ func planCommandRuns(s *suite, dice *rand.Rand) []run {
 // planCommandRuns, so that more of them get a duplicate.
 func planPatchedCommandRuns(s *suite, dice *rand.Rand) []run {
 	all := append(s.planPresets(),
-		s.planPatchedPreset("report", ".p1.f1-11-r-2"), s.planPatchedPreset("report-ec", ".p1.f1-11-e-2"), s.planPatchedPreset("report-replication", ".p1.f1-11-p2-2"),
+		s.planPatchedPreset("report", ".p1.f1-11-r-2"),
+		s.planPatchedPreset("report-ec", ".p1.f1-11-e-2"),
+		s.planPatchedPreset("report-replication", ".p1.f1-11-p2-2"),
 		s.planPatchedPreset("drop-window", ".p1.f1-1-r-2"),
 		s.planEvents("mixed", "datanodes=2 containers=1 sends=22 d1=requeue", "s1-1-r.s2-1-r.dp1.dp2.fo2.s1-1-r.s2-1-r.dp1.dp2.p1.p2.cl1-1-r-1.cl2-1-r-1.p1.p2"))
 	for i := range 50 {
@@ -51,7 +63,17 @@ func planPatchedCommandRuns(s *suite, dice *rand.Rand) []run {
 			words += " " + drawRandomSetup(dice, "d2=requeue|shipped")
 		}
 		all = append(all, s.planRandomRun(fmt.Sprint("random-", i+1), words, 50, dice, map[string]float64{
-			"send": 5, "send-old": 1, "failover": 0.8, "heartbeat": 1, "dispatch": 8, "pick": 1, "finish": 1.5, "cleanup": 2, "deliver": 8, "init-term": 2, "tick": 2,
+			"send":      5,
+			"send-old":  1,
+			"failover":  0.8,
+			"heartbeat": 1,
+			"dispatch":  8,
+			"pick":      1,
+			"finish":    1.5,
+			"cleanup":   2,
+			"deliver":   8,
+			"init-term": 2,
+			"tick":      2,
 		}))
 	}
 	return all

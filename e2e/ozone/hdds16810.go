@@ -55,8 +55,10 @@ func planReconcileRuns(s *suite, dice *rand.Rand) []run {
 func planPatchedReconcileRuns(s *suite, dice *rand.Rand) []run {
 	const others = "shipped|cap|cap|cap|cap|cap-never"
 	all := append(s.planPresets(), s.planPatchedPreset("b-min", ""),
-		s.planEvents("chunk-listed-to-peer", "patched d1-start=4 d2-start=2 d3-start=3 grain=chunk", "st2-3-1.f2-3.st3-1-2.f3-1.rc3-1-11.rc2-3-10.pb2-3-1"))
-	return append(all, planRandomReconcileRuns(s, dice, 60, "scanner=off|off|off|on damage=off|off|on d1="+others+" d2="+others+" d3=cap|cap|cap|cap-never")...)
+		s.planEvents("chunk-listed-to-peer", "patched d1-start=4 d2-start=2 d3-start=3 grain=chunk",
+			"st2-3-1.f2-3.st3-1-2.f3-1.rc3-1-11.rc2-3-10.pb2-3-1"))
+	settings := "scanner=off|off|off|on damage=off|off|on d1=" + others + " d2=" + others + " d3=cap|cap|cap|cap-never"
+	return append(all, planRandomReconcileRuns(s, dice, 60, settings)...)
 }
 
 // planRandomReconcileRuns plans n random runs. more lists further settings to choose at random for each run,
@@ -64,7 +66,16 @@ func planPatchedReconcileRuns(s *suite, dice *rand.Rand) []run {
 func planRandomReconcileRuns(s *suite, dice *rand.Rand, n int, more string) []run {
 	const starts = "0|0|1|2|3|4|b1-only"
 	weights := map[string]float64{
-		"start": 2, "fetch": 4, "repair": 4, "read-chunk": 4, "put-block": 4, "write-tree": 3, "round": 3, "scan": 1, "fail-rpc": 1, "damage": 0.5,
+		"start":      2,
+		"fetch":      4,
+		"repair":     4,
+		"read-chunk": 4,
+		"put-block":  4,
+		"write-tree": 3,
+		"round":      3,
+		"scan":       1,
+		"fail-rpc":   1,
+		"damage":     0.5,
 	}
 	if s.needsMaster {
 		weights["raise"] = 3

@@ -77,8 +77,9 @@ func planInstallRuns(s *suite, dice *rand.Rand) []run {
 }
 
 func planPatchedInstallRuns(s *suite, dice *rand.Rand) []run {
+	pendingWrite := startRingEvents + "el2." + fallBehindEvents("2", "1", 5) + ".n2-1.in1.cx3.w2.rl1"
 	all := append(s.planPresets(),
-		s.planEvents("pending-write"+fixedSuffix, "patched cut=on crash=on", startRingEvents+"el2."+fallBehindEvents("2", "1", 5)+".n2-1.in1.cx3.w2.rl1"),
+		s.planEvents("pending-write"+fixedSuffix, "patched cut=on crash=on", pendingWrite),
 		s.planPresetVariant("mixed", "patched", "b=shipped c=shipped", ""))
 	all = append(all, planLeaderChangeDuringInstall(s, "patched")...)
 	return append(all, planRandomInstallRuns(s, dice, 3, "a=add-always|add-always|null-check b=add-always|shipped c=add-always|shipped")...)

@@ -24,7 +24,9 @@ func hdds17458Report() *report {
 		scenario: hdds17458.Scenario(), defaultLiveRuns: []string{"report", "patched"},
 		fixes: []string{"wait", "skip-marker", "cache-over-db", "cache-over-db-ids"},
 		skippedPresets: map[string]string{
-			"visible-again": "the OMs have no leader", "install": "the OMs have no Ratis server", "no-split": "Ozone always splits a batch at CreateSnapshot",
+			"visible-again": "the OMs have no leader",
+			"install":       "the OMs have no Ratis server",
+			"no-split":      "Ozone always splits a batch at CreateSnapshot",
 		},
 		mayTry:       func(_ *walker, c engine.Choice) bool { return c.Event.Component == "om1" },
 		driverInputs: flushDriverInputs, normalizeCells: normalizeFlushCells,
@@ -50,7 +52,16 @@ func planFlushRuns(s *suite, dice *rand.Rand) []run {
 	for i := range 32 {
 		words := drawRandomSetup(dice, "log=purged|live|deleted|plain|two|other-bucket|new-bucket|loop entry5=none|retry|create-bucket|delete-volume|other-bucket")
 		all = append(all, s.planRandomRun(fmt.Sprint("random-", i+1), words+" pause=on reader=on crash=on", 36, dice, map[string]float64{
-			"apply": 3, "swap": 2, "flush": 3, "evict": 2, "pause": 0.4, "unpause": 1, "open-reader": 2, "close-reader": 0.5, "crash": 0.1, "restart": 1,
+			"apply":        3,
+			"swap":         2,
+			"flush":        3,
+			"evict":        2,
+			"pause":        0.4,
+			"unpause":      1,
+			"open-reader":  2,
+			"close-reader": 0.5,
+			"crash":        0.1,
+			"restart":      1,
 		}))
 	}
 	return all
@@ -68,7 +79,18 @@ func planPatchedFlushRuns(s *suite, dice *rand.Rand) []run {
 		words := drawRandomSetup(dice, "om1=wait|wait|wait|wait|cache-over-db|cache-over-db-ids|skip-marker log=purged|purged|purged|two|other-bucket|new-bucket|loop|loop "+
 			"entry5=none|retry|create-bucket|delete-volume|other-bucket")
 		all = append(all, s.planRandomRun(fmt.Sprint("random-", i+1), words+" pause=on reader=on crash=on", 36, dice, map[string]float64{
-			"apply": 6, "swap": 2, "flush": 3, "evict": 1, "pause": 0.3, "unpause": 1, "open-reader": 2, "close-reader": 0.5, "crash": 0.1, "restart": 1, "idle": 2, "resume": 2,
+			"apply":        6,
+			"swap":         2,
+			"flush":        3,
+			"evict":        1,
+			"pause":        0.3,
+			"unpause":      1,
+			"open-reader":  2,
+			"close-reader": 0.5,
+			"crash":        0.1,
+			"restart":      1,
+			"idle":         2,
+			"resume":       2,
 		}))
 	}
 	return all
@@ -103,7 +125,8 @@ func normalizeFlushCells(c cells) {
 				c[om+key] = empty
 			}
 		}
-		c[om+"check/cache"], c[om+"check/db"] = fmt.Sprint(c[om+"check/cache"] != "-"), fmt.Sprint(c[om+"check/db"] != "-")
+		c[om+"check/cache"] = fmt.Sprint(c[om+"check/cache"] != "-")
+		c[om+"check/db"] = fmt.Sprint(c[om+"check/db"] != "-")
 		answer, ok := map[string]string{"OK": "false", "CONTAINS_SNAPSHOT": "true"}[c[om+"check/answer"]]
 		c[om+"check/answer"] = answer
 		if !ok { // Without the bucket, DeleteBucket does not look.

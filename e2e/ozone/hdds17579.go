@@ -21,9 +21,13 @@ func hdds17579Report() *report {
 		defaultLiveRuns: []string{"linearizable-laf", "report", "control", "patched"},
 		skippedPresets: map[string]string{
 			"admission-layout": "the driver creates no bucket twice", "admission-layout-no-backlog": "the driver creates no bucket twice",
-			"lesson":  "it is the run minimal, with om3 kept up to date",
-			"service": services, "service-no-backlog": services, "bound": prefilled,
-			"surviving-run": services, "surviving-run-no-backlog": services, "limit-terms": "the driver has no partition, so an old leader learns of the new term",
+			"lesson":                   "it is the run minimal, with om3 kept up to date",
+			"service":                  services,
+			"service-no-backlog":       services,
+			"bound":                    prefilled,
+			"surviving-run":            services,
+			"surviving-run-no-backlog": services,
+			"limit-terms":              "the driver has no partition, so an old leader learns of the new term",
 		},
 		standIns:         []standIn{{"limit", "limit-early", early}, {"linearizable-laf", "laf-early", early}},
 		mustRead:         []string{"client/answer/w1", "client/write/1", "om2/status", "om2/applied", "om2/ratis-applied", "om2/queued"},
@@ -44,7 +48,10 @@ func hdds17579Report() *report {
 			"Linearizable reads were compared with the model's choice for Ratis 3.2.1, in which a read on the new leader can wait until the driver fires its timeout.",
 	}
 	const release = "om*-queue=edge"
-	return r.withSuites(&suite{planRuns: planReadRuns, release: release}, &suite{planRuns: planPatchedReadRuns, release: release, isPatched: true})
+	return r.withSuites(
+		&suite{planRuns: planReadRuns, release: release},
+		&suite{planRuns: planPatchedReadRuns, release: release, isPatched: true},
+	)
 }
 
 // These are sequences of events that several runs share.
@@ -63,7 +70,8 @@ func readEventsInAllModes(om string) string {
 // planReadRuns plans the presets of HDDS-17579, handwritten runs and random runs, without a fix.
 func planReadRuns(s *suite, dice *rand.Rand) []run {
 	const lin = "shipped-lin"
-	routes := ackedWriteEvents + readEventsInAllModes("1") + readEventsInAllModes("2") + "el2." + readEventsInAllModes("1") + readEventsInAllModes("2") + "c2.h2.cf2." + readEventsInAllModes("2") + "a2.rd2-d"
+	readOM1, readOM2 := readEventsInAllModes("1"), readEventsInAllModes("2")
+	routes := ackedWriteEvents + readOM1 + readOM2 + "el2." + readOM1 + readOM2 + "c2.h2.cf2." + readOM2 + "a2.rd2-d"
 	all := append(s.planPresets(),
 		s.planEvents("routes", "reads=any before=1", routes),
 		s.planEvents("routes-lease", "reads=any before=1 lease=on", routes),
@@ -80,11 +88,15 @@ func planReadRuns(s *suite, dice *rand.Rand) []run {
 
 func planPatchedReadRuns(s *suite, dice *rand.Rand) []run {
 	const lin = "term-check-lin"
+	readOM2 := readEventsInAllModes("2")
 	all := append(s.planPresets(),
-		s.planPatchedPreset("report", ".s2.f2.rd2-d"), s.planPatchedPreset("minimal", ".a2.s2.f2.rd2-d"), s.planPatchedPreset("admission", ".a2.s2.f2.w2"),
-		s.planPresetVariant("patched-om1", "report", "om1=term-check", ""), s.planPresetVariant("patched-om2", "patched", "om1=shipped", ""),
-		s.planEvents("routes", "patched reads=any before=1", newLeaderLagsEvents+readEventsInAllModes("2")+"a2."+readEventsInAllModes("2")+"s2.f2.rd2-d"),
-		s.planEvents("routes-lease", "patched reads=any before=1 lease=on", newLeaderLagsEvents+readEventsInAllModes("2")+"a2.s2.f2.rd2-d"),
+		s.planPatchedPreset("report", ".s2.f2.rd2-d"),
+		s.planPatchedPreset("minimal", ".a2.s2.f2.rd2-d"),
+		s.planPatchedPreset("admission", ".a2.s2.f2.w2"),
+		s.planPresetVariant("patched-om1", "report", "om1=term-check", ""),
+		s.planPresetVariant("patched-om2", "patched", "om1=shipped", ""),
+		s.planEvents("routes", "patched reads=any before=1", newLeaderLagsEvents+readOM2+"a2."+readOM2+"s2.f2.rd2-d"),
+		s.planEvents("routes-lease", "patched reads=any before=1 lease=on", newLeaderLagsEvents+readOM2+"a2.s2.f2.rd2-d"),
 		s.planEvents("skip", "term-check-skip", newLeaderLagsEvents+"rd2-f.ix2"),
 		s.planEvents("limit-early", lin, earlyReadEvents),
 		s.planEvents("laf-reject", "term-check-laf-reject-lin", newLeaderLagsEvents+"rd2-f.a2.rd2-f.s2.f2.rd2-f.ix2"))
@@ -94,7 +106,19 @@ func planPatchedReadRuns(s *suite, dice *rand.Rand) []run {
 // planRandomReadRuns plans random runs. Some choose their versions at random from versions. The others use
 // the setup whose name is given in linearizable.
 func planRandomReadRuns(s *suite, dice *rand.Rand, versions, linearizable string) []run {
-	weights := map[string]float64{"write": 1, "commit": 1, "hand": 1, "conf": 1, "apply": 0.7, "swap": 0.7, "flush": 0.7, "elect": 0.3, "read": 0.5, "index": 1, "timeout": 0.2}
+	weights := map[string]float64{
+		"write":   1,
+		"commit":  1,
+		"hand":    1,
+		"conf":    1,
+		"apply":   0.7,
+		"swap":    0.7,
+		"flush":   0.7,
+		"elect":   0.3,
+		"read":    0.5,
+		"index":   1,
+		"timeout": 0.2,
+	}
 	var all []run
 	for i := range 12 {
 		words := drawRandomSetup(dice, versions+" reads=any first=full terms=2|3 lease=on|off")
@@ -123,7 +147,10 @@ func sortByServerSettings(s *suite, all []run) []run {
 func mayTryReadEvent(w *walker, c engine.Choice) bool {
 	switch action := c.Event.Action; {
 	case action == "elect":
-		return c.Reason == "" && !strings.Contains(c.Event.Code, "-") && slices.Contains(slices.Collect(maps.Values(w.modelCells())), "LEADER_AND_READY")
+		if c.Reason != "" || strings.Contains(c.Event.Code, "-") {
+			return false
+		}
+		return slices.Contains(slices.Collect(maps.Values(w.modelCells())), "LEADER_AND_READY")
 	case action == "timeout": // Only the timer of Ratis' queue is driven.
 		return c.Reason == "" && readIndex.MatchString(w.modelCells()["client/read"])
 	case c.Reason == "":
@@ -176,7 +203,8 @@ func normalizeReadCells(c cells) {
 		for len(c[fmt.Sprint(om, "log/", last+1)]) > 1 {
 			last++
 		}
-		c[om+"last"], c[om+"read-index"] = strconv.Itoa(last), unknownValue
+		c[om+"last"] = strconv.Itoa(last)
+		c[om+"read-index"] = unknownValue
 		c[om+"queued"] = strconv.Itoa(len(strings.Fields(strings.TrimPrefix(c[om+"execution-queue"], "empty"))))
 		if c[om+"permits"] == "-" {
 			c[om+"permits"] = unknownValue
@@ -191,7 +219,8 @@ func normalizeReadCells(c cells) {
 			c[om+key] = unknownValue
 		}
 		for w := 1; c[fmt.Sprint("client/answer/w", w)] != ""; w++ {
-			c[fmt.Sprint(om, "key/w", w)], c[fmt.Sprint(om, "key-cache/w", w)] = unknownValue, unknownValue
+			c[fmt.Sprint(om, "key/w", w)] = unknownValue
+			c[fmt.Sprint(om, "key-cache/w", w)] = unknownValue
 		}
 	}
 	if found := readIndex.FindStringSubmatch(c["client/read"]); found != nil {

@@ -129,8 +129,7 @@ func buildAndRunForReports(ctx context.Context, ids []string, o options, do func
 	}
 	if !o.isBuilt {
 		maven := exec.CommandContext(ctx, "mvn", "--batch-mode", "--quiet", "--file", ozoneDir)
-		maven.Stdout = os.Stderr
-		maven.Stderr = os.Stderr
+		maven.Stdout, maven.Stderr = os.Stderr, os.Stderr
 		if err := maven.Run(); err != nil {
 			return fmt.Errorf("building the drivers with Maven: %w", err)
 		}

@@ -71,8 +71,10 @@ func compareLive(ctx context.Context, r *report, o options) error {
 			continue
 		}
 		res, err := r.compareRecording(rec, unchangedMachine)
-		fmt.Printf("%s: %s beside Ozone %s, with %s; %s\n", s.name(), sentences.Count(len(rec.runs), "run", "runs"), rec.version,
-			sentences.Count(res.changes, "changed value", "changed values"), sentences.Count(len(res.unknown), "unknown difference", "unknown differences"))
+		runs := sentences.Count(len(rec.runs), "run", "runs")
+		changes := sentences.Count(res.changes, "changed value", "changed values")
+		differences := sentences.Count(len(res.unknown), "unknown difference", "unknown differences")
+		fmt.Printf("%s: %s beside Ozone %s, with %s; %s\n", s.name(), runs, rec.version, changes, differences)
 		failures = append(failures, err, res.checkUnknownDifferences())
 		if o.runs == nil {
 			failures = append(failures, r.checkRequiredCellsChanged(res))
@@ -119,8 +121,10 @@ func executeSuites(ctx context.Context, suites []*suite, isChosen func(*suite, r
 			} else {
 				all[s] = recording{d.version, all[s].runs} // also if it has no other run
 				d.close()                                  // The next run gets a new JVM.
-				d, outcome = nil, err.Error()
-				failures = append(failures, fmt.Errorf("run %s of %s failed at the end of: %s %s", seen.name, s.name(), seen.setup, seen.joinedEventCodes()))
+				d = nil
+				outcome = err.Error()
+				failure := fmt.Errorf("run %s of %s failed at the end of: %s %s", seen.name, s.name(), seen.setup, seen.joinedEventCodes())
+				failures = append(failures, failure)
 			}
 			fmt.Fprintf(os.Stderr, "%s %s, %.1f s: %s\n", s.name(), seen.name, time.Since(began).Seconds(), outcome)
 		}

@@ -75,7 +75,8 @@ func TestNamesExist(t *testing.T) {
 		presets := slices.Collect(maps.Keys(r.skippedPresets))
 		runs := slices.Clone(r.defaultLiveRuns)
 		for _, other := range r.standIns {
-			presets, runs = append(presets, other.preset), append(runs, other.run)
+			presets = append(presets, other.preset)
+			runs = append(runs, other.run)
 		}
 		for _, name := range presets {
 			if _, _, err := r.scenario.Preset(name); err != nil {

@@ -96,8 +96,10 @@ func (rec recording) String() string {
 func parseRecording(text string) (rec recording, err error) {
 	var now cells
 	for n, line := range strings.Split(text, "\n") {
+		if line == "" || line[0] == '#' {
+			continue
+		}
 		switch f := strings.Split(line, "\t"); {
-		case line == "" || line[0] == '#':
 		case f[0] == "ozone" && len(f) == 2:
 			rec.version = f[1]
 		case f[0] == "run" && len(f) == 3:

@@ -159,5 +159,6 @@ func (s *suite) coversSetup(u engine.Setup) bool {
 
 // isAllPatched reports whether each component of a run has the patch of the report.
 func (s *suite) isAllPatched(n run) bool {
-	return !slices.ContainsFunc(s.componentVersions(s.mustParseSetup(n.setup)), func(a engine.Assignment) bool { return a.Choice != s.patchVersion() })
+	lacksPatch := func(a engine.Assignment) bool { return a.Choice != s.patchVersion() }
+	return !slices.ContainsFunc(s.componentVersions(s.mustParseSetup(n.setup)), lacksPatch)
 }

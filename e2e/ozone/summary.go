@@ -117,7 +117,9 @@ func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 		endsWith := func(seen run, harm bool) bool {
 			return !res.diverged[seen.name] && s.breaksRule(s.mustParseSetup(seen.setup), seen.eventCodes(), p.Headline) == harm
 		}
-		if seen, ok := rec.findRun(p.Name + fixedSuffix); ok && endsWith(seen, false) && s.breaksRule(s.mustParseSetup(u.Words()), events, p.Headline) {
+		patched, hasPatched := rec.findRun(p.Name + fixedSuffix)
+		patchedPasses := hasPatched && endsWith(patched, false)
+		if patchedPasses && s.breaksRule(s.mustParseSetup(u.Words()), events, p.Headline) {
 			fixed := entry(p.Name)
 			fixed.Fixed = true
 			all = append(all, fixed)
@@ -128,7 +130,9 @@ func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 		own.Reproduced = wasRun && endsWith(seen, isHarmful) && s.containsAllEvents(seen, events)
 		for _, other := range s.standIns {
 			if seen, ok := rec.findRun(other.run); ok && other.preset == p.Name && !own.Reproduced && s.coversSetup(u) {
-				wasRun, own.Reproduced, own.Change = true, endsWith(seen, isHarmful), other.change
+				wasRun = true
+				own.Reproduced = endsWith(seen, isHarmful)
+				own.Change = other.change
 			}
 		}
 		if wasRun {

@@ -231,7 +231,8 @@ func pathToNearestUntried(from engine.State, codes []string, next, left map[atte
 				found = path
 			}
 			if paths[next[a]] == nil {
-				paths[next[a]], queue = path, append(queue, next[a])
+				paths[next[a]] = path
+				queue = append(queue, next[a])
 			}
 		}
 		if found != nil {

@@ -37,7 +37,8 @@ type browser struct {
 
 func startBrowser(ctx context.Context, base string) (*browser, error) {
 	// The only pages are our own, and in many containers the sandbox cannot start.
-	options := slices.Concat(chromedp.DefaultExecAllocatorOptions[:], []chromedp.ExecAllocatorOption{chromedp.NoSandbox, chromedp.Flag("disable-lcd-text", true)})
+	extra := []chromedp.ExecAllocatorOption{chromedp.NoSandbox, chromedp.Flag("disable-lcd-text", true)}
+	options := slices.Concat(chromedp.DefaultExecAllocatorOptions[:], extra)
 	if path := os.Getenv("CHROMIUM"); path != "" {
 		options = append(options, chromedp.ExecPath(path))
 	}
@@ -64,7 +65,8 @@ func (b *browser) newTab() tab {
 		if err := chromedp.Do(ctx); err != nil {
 			return err
 		}
-		_, err := chromedp.Call(ctx, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: width, Height: height, DeviceScaleFactor: 1})
+		metrics := emulation.SetDeviceMetricsOverrideParams{Width: width, Height: height, DeviceScaleFactor: 1}
+		_, err := chromedp.Call(ctx, emulation.SetDeviceMetricsOverride, metrics)
 		return err
 	})
 	return t

@@ -40,7 +40,8 @@ func (w *Teller) logReadChunkFailure(chunk, peer int8) {
 	if w == nil {
 		return
 	}
-	w.log(engine.Error, "Failed to ingest chunk at offset %d for block %d in container 1 from peer %s", chunk%ChunksPerBlock, chunk/ChunksPerBlock, nodeName(peer))
+	block, offset := chunk/ChunksPerBlock, chunk%ChunksPerBlock
+	w.log(engine.Error, "Failed to ingest chunk at offset %d for block %d in container 1 from peer %s", offset, block, nodeName(peer))
 }
 
 func (w *Teller) logStopAtHole(chunk int8) {

@@ -73,7 +73,11 @@ func (w *CommandDrawing) CommandQueue() scene.Place {
 
 // SupervisorQueue draws the tasks that wait for a thread.
 func (w *CommandDrawing) SupervisorQueue() scene.Place {
-	return w.queuePlace(Waiting, "queue", scene.Place{Title: "Supervisor queue", Hint: "tasks that wait for a thread", Term: "Replication supervisor"})
+	return w.queuePlace(Waiting, "queue", scene.Place{
+		Title: "Supervisor queue",
+		Hint:  "tasks that wait for a thread",
+		Term:  "Replication supervisor",
+	})
 }
 
 // RunningTasks draws the tasks whose work is being done.
@@ -82,7 +86,9 @@ func (w *CommandDrawing) RunningTasks() scene.Place {
 }
 
 func (w *CommandDrawing) queuePlace(p Place, cell string, place scene.Place) scene.Place {
-	place.Shape, place.Items, place.Cells = scene.Queue, w.items[p], []string{w.rules.Name() + "/" + cell}
+	place.Shape = scene.Queue
+	place.Items = w.items[p]
+	place.Cells = []string{w.rules.Name() + "/" + cell}
 	return place
 }
 

@@ -74,11 +74,12 @@ type treeDiff struct {
 func (t Tree) diff(peer Tree) treeDiff {
 	d := treeDiff{isEqual: t == peer && t.Bad == 0}
 	for b := range int8(MaxBlocks) {
-		switch {
-		case !peer.Blocks.has(b):
-		case t.Blocks.has(b):
+		if !peer.Blocks.has(b) {
+			continue
+		}
+		if t.Blocks.has(b) {
 			d.compareBlock(t, peer, b)
-		default:
+		} else {
 			// The chunks of a missing block are not filtered: an unhealthy one is
 			// skipped when its turn comes.
 			d.missingBlocks.add(b)
@@ -92,8 +93,11 @@ func (t Tree) diff(peer Tree) treeDiff {
 // compareBlock adds the chunks of a block that both trees list. What is healthy here is left alone.
 func (d *treeDiff) compareBlock(t, peer Tree, block int8) {
 	for i := block * ChunksPerBlock; i < (block+1)*ChunksPerBlock; i++ {
+		isListedByPeer := peer.OK.has(i) || peer.Bad.has(i)
+		if t.OK.has(i) || !isListedByPeer {
+			continue
+		}
 		switch {
-		case t.OK.has(i) || !peer.OK.has(i) && !peer.Bad.has(i):
 		case peer.Bad.has(i):
 			d.filtered++
 		case t.Bad.has(i):

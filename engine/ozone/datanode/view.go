@@ -30,7 +30,8 @@ func (d *Datanode) commandsCell(key, label string, p Place, now int16) engine.Ce
 	members, said := d.describeCommands(p, now)
 	c := engine.Cell{Key: key, Label: label, Value: engine.Empty, List: true, Phrases: true}
 	if len(members) > 0 {
-		c.Value, c.Says = strings.Join(members, " / "), strings.Join(said, " / ")
+		c.Value = strings.Join(members, " / ")
+		c.Says = strings.Join(said, " / ")
 	}
 	return c
 }
@@ -46,7 +47,8 @@ func (d *Datanode) describeCommands(p Place, now int16) (all, said []string) {
 		if now >= 0 && c.Deadline > 0 {
 			until = fmt.Sprintf(" until %d min", c.Deadline)
 		}
-		all, said = append(all, c.String()+until), append(said, c.Said()+until)
+		all = append(all, c.String()+until)
+		said = append(said, c.Said()+until)
 	}
 	return all, said
 }
@@ -72,20 +74,23 @@ func (d *Datanode) Remembers(container int8) string {
 // Counters returns the supervisor's counters. Dropping a duplicate, or a task of an old term, moves
 // none of them but the gauge "queued".
 func Counters(r *Rules, t engine.Tallies) engine.Table {
-	return withTallyCells(r, t, engine.Table{Key: "counter", Title: "counters"}, "requests", "success", "failed", "timeout", "skipped", "queued")
+	table := engine.Table{Key: "counter", Title: "counters"}
+	return withTallyCells(r, t, table, "requests", "success", "failed", "timeout", "skipped", "queued")
 }
 
 // Silent returns a table of the drops that Ozone does not count. Ozone drops a duplicate without a log line, and a
 // task of an old term with one log line.
 func Silent(r *Rules, t engine.Tallies) engine.Table {
 	table := withTallyCells(r, t, engine.Table{Key: "silent", Title: "dropped, in no counter"}, "merged", "term")
-	table.Cells[0].Label, table.Cells[1].Label = "dropped as duplicates", "dropped for an old term"
+	table.Cells[0].Label = "dropped as duplicates"
+	table.Cells[1].Label = "dropped for an old term"
 	return table
 }
 
 // withTallyCells returns the table with a cell for each of the named tallies.
 func withTallyCells(r *Rules, t engine.Tallies, table engine.Table, names ...string) engine.Table {
-	table.Shape, table.Cells = engine.Strip, make([]engine.Cell, 0, len(names))
+	table.Shape = engine.Strip
+	table.Cells = make([]engine.Cell, 0, len(names))
 	from := r.Name() + "/" + table.Key + "/"
 	for _, name := range names {
 		n := t[from+name]

@@ -23,12 +23,18 @@ func (m *Members) DrawPeers(r *Rules, missing func(peer int8) scene.Flag) (peers
 		}
 		switch {
 		case m.Provider.Has(peer):
-			copied.ID, copied.From, copied.Sub, copied.Look = name+"/provider/"+key, known.ID, "known", scene.Memory
+			copied.ID = name + "/provider/" + key
+			copied.From = known.ID
+			copied.Sub = "known"
+			copied.Look = scene.Memory
 		case m.Nodes.Has(peer):
 			copied.ID = name + "/not-in-provider/" + key
-			copied.Sub, copied.Flag, copied.Cells = "missing", missing(peer), peers.Cells
+			copied.Sub = "missing"
+			copied.Flag = missing(peer)
+			copied.Cells = peers.Cells
 		}
-		peers.Items, provider.Items = append(peers.Items, known), append(provider.Items, copied)
+		peers.Items = append(peers.Items, known)
+		provider.Items = append(provider.Items, copied)
 	}
 	if !m.HasProvider {
 		provider.Hint = "none"

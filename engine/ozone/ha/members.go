@@ -28,7 +28,8 @@ func Started(r *Rules, config raft.Peers, bootstrap bool, rec *engine.Recorder) 
 
 // createProvider creates the snapshot provider, with a copy of peerNodesMap as it is now.
 func (m *Members) createProvider(r *Rules, rec *engine.Recorder) {
-	m.HasProvider, m.Provider = true, m.Nodes
+	m.HasProvider = true
+	m.Provider = m.Nodes
 	r.recordNewProvider(rec)
 }
 
@@ -36,8 +37,7 @@ func (m *Members) createProvider(r *Rules, rec *engine.Recorder) {
 // know yet, and removes those that have left. It does not look at known members, so a later CONF entry
 // never adds a peer that only the provider lacks.
 func (m *Members) Update(r *Rules, ring, config raft.Peers, rec *engine.Recorder) {
-	added := ring &^ m.Raft
-	removed := m.Raft &^ ring
+	added, removed := ring&^m.Raft, m.Raft&^ring
 	for i := range r.Names {
 		switch n := int8(i); {
 		case added.Has(n) && n == r.Self:
@@ -68,7 +68,8 @@ func (m *Members) addOMNodeToPeers(r *Rules, n int8, config raft.Peers, rec *eng
 	if addsToProvider {
 		m.Provider = m.Provider.With(n) // addNewPeerNode
 	}
-	m.Raft, m.Nodes = m.Raft.With(n), m.Nodes.With(n)
+	m.Raft = m.Raft.With(n)
+	m.Nodes = m.Nodes.With(n)
 	if rec != nil {
 		m.recordAddition(r, n, was, addsToProvider, rec)
 	}
@@ -77,7 +78,9 @@ func (m *Members) addOMNodeToPeers(r *Rules, n int8, config raft.Peers, rec *eng
 
 // removeOMNodeFromPeers is OzoneManager.removeOMNodeFromPeers, which follows a decommission.
 func (m *Members) removeOMNodeFromPeers(r *Rules, n int8, rec *engine.Recorder) {
-	m.Provider, m.Raft, m.Nodes = m.Provider.Without(n), m.Raft.Without(n), m.Nodes.Without(n)
+	m.Provider = m.Provider.Without(n)
+	m.Raft = m.Raft.Without(n)
+	m.Nodes = m.Nodes.Without(n)
 	r.recordPeerRemoved(n, rec)
 }
 

@@ -12,8 +12,10 @@ func (o *OM) recordSnapshotCheck(r *Rules, e Entry, rec *engine.Recorder) {
 	call := rec.Call(r.Name(), "bucketContainsSnapshot")
 	branch := o.bucketContainsSnapshot(r, e.Bucket)
 	_, hasMarker := o.findSnapshotsInCache(r.Log.snapshotsOf(e.Bucket))
+	if call.Tested("live", branch == liveInCache) {
+		return
+	}
 	switch {
-	case call.Tested("live", branch == liveInCache):
 	case r.Version.CountsMarkers && call.Tested("marker", branch == markerInCache):
 		call.Ran("marker", "yes: returns true")
 		call.Decisive = "marker"

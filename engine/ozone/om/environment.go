@@ -126,6 +126,9 @@ func (o *OM) BlocksInstall(r *Rules, from *OM, source *Rules) engine.Reason {
 // Install replaces RocksDB by the other OM's checkpoint and starts over from
 // it. The answers that were given stay given.
 func (o *OM) Install(from *OM) {
-	o.Volume.DB, o.Bucket.DB, o.Snapshot.DB, o.Key.DB = from.Volume.DB, from.Bucket.DB, from.Snapshot.DB, from.Key.DB
+	o.Volume.DB = from.Volume.DB
+	o.Bucket.DB = from.Bucket.DB
+	o.Snapshot.DB = from.Snapshot.DB
+	o.Key.DB = from.Key.DB
 	o.reloadAt(from.Flushed)
 }

@@ -52,7 +52,8 @@ func (r *Recorded) BlocksCommit(f *Flow) engine.Reason {
 func (r *Recorded) Commit() {
 	r.Swap()
 	r.commitBatch()
-	r.Index, r.Rows = r.Flushed, max(r.Rows, r.Flushed)
+	r.Index = r.Flushed
+	r.Rows = max(r.Rows, r.Flushed)
 }
 
 // BlocksAdvance returns why the applied index cannot move. That takes the lock of the state machine,
@@ -96,7 +97,8 @@ func (r *Recorded) BlocksTake(f *Flow) engine.Reason {
 
 // Take begins a Ratis snapshot: it reads the index that it will write.
 func (r *Recorded) Take(rule SnapshotRule) {
-	r.Taking, r.Read = true, r.SnapshotIndex()
+	r.Taking = true
+	r.Read = r.SnapshotIndex()
 	if rule == SnapshotCompares {
 		r.skipSnapshotWriteUnlessHigher()
 	}
@@ -126,12 +128,16 @@ func (r *Recorded) Write(rule SnapshotRule) {
 	if r.Read != Kept {
 		r.Index = r.Read
 	}
-	r.Taking, r.Read, r.Taken = false, 0, r.Index
+	r.Taking = false
+	r.Read = 0
+	r.Taken = r.Index
 }
 
 // Stop loses what is not in RocksDB. The log is applied again from where the
 // database says that it ends (OzoneManagerStateMachine.loadSnapshotInfoFromDB).
 func (r *Recorded) Stop() {
 	r.Pipeline = idlePipelineAt(r.Index)
-	r.Taking, r.Read, r.Taken = false, 0, r.Index
+	r.Taking = false
+	r.Read = 0
+	r.Taken = r.Index
 }

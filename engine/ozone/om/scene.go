@@ -79,7 +79,9 @@ func (o *OM) QueuePlaces(r *Rules, rows int) []scene.Place {
 		d.Queue(PlaceEvict, "Eviction", "evict-queue", scene.Disk, indexRange(o.Evicted+1, o.Flushed)),
 	}
 	for i := range places {
-		places[i].Span, places[i].Rows, places[i].Flows = scene.Columns/len(places), rows, i < len(places)-1
+		places[i].Span = scene.Columns / len(places)
+		places[i].Rows = rows
+		places[i].Flows = i < len(places)-1
 	}
 	return places
 }

@@ -21,11 +21,27 @@ func (o *OM) Panel(r *Rules, last int8, role string, watched int8) engine.Panel 
 			{Key: "snapshot-info-cache", Title: "snapshots in the table cache", Cells: o.snapshotCells(r, true)},
 			{Key: "snapshot-info", Title: "snapshots in RocksDB", Cells: o.snapshotCells(r, false)},
 			{Key: "buffer", Title: "double buffer", Cells: o.bufferCells(r)},
-			{Title: "eviction", Cells: []engine.Cell{{Key: "evict-queue", Label: "flushed, not yet evicted", Value: o.evictQueueValue(), List: true}}},
+			{Title: "eviction", Cells: []engine.Cell{{
+				Key:   "evict-queue",
+				Label: "flushed, not yet evicted",
+				Value: o.evictQueueValue(),
+				List:  true,
+			}}},
 			{Key: "bucket-cache", Title: "buckets in the table cache", Cells: o.bucketCells(r, true)},
 			{Key: "bucket", Title: "buckets in RocksDB", Cells: o.bucketCells(r, false)},
-			{Key: "volume-cache", Title: "volume in the table cache", Cells: []engine.Cell{{Key: "used-namespace", Label: "usedNamespace in the cache", Value: o.cachedVolumeValue(), Says: missingVolumeText(o.cachedVolumeValue())}}},
-			{Key: "volume", Title: "volume in RocksDB", Cells: []engine.Cell{{Key: "used-namespace", Label: "usedNamespace in RocksDB", Value: o.storedVolumeValue(), Says: missingVolumeText(o.storedVolumeValue()), Pinned: true}}},
+			{Key: "volume-cache", Title: "volume in the table cache", Cells: []engine.Cell{{
+				Key:   "used-namespace",
+				Label: "usedNamespace in the cache",
+				Value: o.cachedVolumeValue(),
+				Says:  missingVolumeText(o.cachedVolumeValue()),
+			}}},
+			{Key: "volume", Title: "volume in RocksDB", Cells: []engine.Cell{{
+				Key:    "used-namespace",
+				Label:  "usedNamespace in RocksDB",
+				Value:  o.storedVolumeValue(),
+				Says:   missingVolumeText(o.storedVolumeValue()),
+				Pinned: true,
+			}}},
 			{Key: "key-cache", Title: "key in the table cache", Cells: o.keyCells(r, true)},
 			{Key: "key", Title: "key in RocksDB", Cells: o.keyCells(r, false)},
 			{Title: "process", Cells: o.processCells(r, last, role)},
@@ -93,10 +109,13 @@ func (o *OM) snapshotCheckCells(r *Rules, bucket int8) []engine.Cell {
 			db = "row"
 		}
 	}
+	cacheText := map[string]string{"-": "none", "marker": markerText, "live": "yes"}[cache]
+	dbText := map[string]string{"-": "none", "row": "yes"}[db]
+	answer := o.answerIfAppliedNow(r, bucket)
 	return []engine.Cell{
-		{Key: "cache", Label: "snapshot found in the cache", Value: cache, Says: map[string]string{"-": "none", "marker": markerText, "live": "yes"}[cache], Derived: true},
-		{Key: "db", Label: "snapshot found in RocksDB", Value: db, Says: map[string]string{"-": "none", "row": "yes"}[db], Derived: true},
-		{Key: "answer", Label: "response if applied now", Value: o.answerIfAppliedNow(r, bucket), Says: answerText(o.answerIfAppliedNow(r, bucket)), Derived: true, Ahead: true},
+		{Key: "cache", Label: "snapshot found in the cache", Value: cache, Says: cacheText, Derived: true},
+		{Key: "db", Label: "snapshot found in RocksDB", Value: db, Says: dbText, Derived: true},
+		{Key: "answer", Label: "response if applied now", Value: answer, Says: answerText(answer), Derived: true, Ahead: true},
 	}
 }
 
@@ -124,11 +143,21 @@ func (o *OM) snapshotCells(r *Rules, cache bool) []engine.Cell {
 		}
 		if cache {
 			c := o.Snapshot.Cache[s]
-			cells = append(cells, engine.Cell{Key: name, Label: "snapshot " + name + " in the cache", Value: cacheCellValue(c, "active", "deleted"), Says: cachedSnapshotText(c)})
+			cells = append(cells, engine.Cell{
+				Key:   name,
+				Label: "snapshot " + name + " in the cache",
+				Value: cacheCellValue(c, "active", "deleted"),
+				Says:  cachedSnapshotText(c),
+			})
 			continue
 		}
 		value := [...]string{engine.Absent, "ACTIVE", "DELETED"}[o.Snapshot.DB[s]]
-		cells = append(cells, engine.Cell{Key: name, Label: "snapshot " + name + " in RocksDB", Value: value, Says: snapshotRowText(o.Snapshot.DB[s])})
+		cells = append(cells, engine.Cell{
+			Key:   name,
+			Label: "snapshot " + name + " in RocksDB",
+			Value: value,
+			Says:  snapshotRowText(o.Snapshot.DB[s]),
+		})
 	}
 	return cells
 }
@@ -162,7 +191,13 @@ func (o *OM) bucketCells(r *Rules, cache bool) []engine.Cell {
 		}
 		if !cache {
 			value := [...]string{engine.Absent, "present"}[o.Bucket.DB[b]]
-			cells = append(cells, engine.Cell{Key: name, Label: "bucket " + name + " in RocksDB", Value: value, Says: r.Log.bucketRowText(int8(b), o.Bucket.DB[b], o.Flushed), Pinned: b == BucketB})
+			cells = append(cells, engine.Cell{
+				Key:    name,
+				Label:  "bucket " + name + " in RocksDB",
+				Value:  value,
+				Says:   r.Log.bucketRowText(int8(b), o.Bucket.DB[b], o.Flushed),
+				Pinned: b == BucketB,
+			})
 			continue
 		}
 		c := o.Bucket.Cache[b]
@@ -173,7 +208,12 @@ func (o *OM) bucketCells(r *Rules, cache bool) []engine.Cell {
 		case c.Marker():
 			value = cacheCellValue(c)
 		}
-		cells = append(cells, engine.Cell{Key: name, Label: "bucket " + name + " in the cache", Value: value, Says: r.Log.bucketRowText(int8(b), c.Row, o.Applied)})
+		cells = append(cells, engine.Cell{
+			Key:   name,
+			Label: "bucket " + name + " in the cache",
+			Value: value,
+			Says:  r.Log.bucketRowText(int8(b), c.Row, o.Applied),
+		})
 	}
 	return cells
 }
@@ -193,9 +233,19 @@ func (o *OM) keyCells(r *Rules, cache bool) []engine.Cell {
 		return nil
 	}
 	if cache {
-		return []engine.Cell{{Key: "k", Label: "key c/k in the cache", Value: cacheCellValue(o.Key.Cache[keyK], "present"), Says: keyRowText(o.Key.Cache[keyK].Row)}}
+		return []engine.Cell{{
+			Key:   "k",
+			Label: "key c/k in the cache",
+			Value: cacheCellValue(o.Key.Cache[keyK], "present"),
+			Says:  keyRowText(o.Key.Cache[keyK].Row),
+		}}
 	}
-	return []engine.Cell{{Key: "k", Label: "key c/k in RocksDB", Value: [...]string{engine.Absent, "present"}[o.Key.DB[keyK]], Says: keyRowText(o.Key.DB[keyK])}}
+	return []engine.Cell{{
+		Key:   "k",
+		Label: "key c/k in RocksDB",
+		Value: [...]string{engine.Absent, "present"}[o.Key.DB[keyK]],
+		Says:  keyRowText(o.Key.DB[keyK]),
+	}}
 }
 
 func (o *OM) cachedVolumeValue() string {

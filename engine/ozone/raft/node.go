@@ -84,11 +84,12 @@ func (n *Node) truncate(last int8) {
 // Conf returns the members of the ring according to the node's last CONF entry, committed or not, and the members
 // before that entry. at is the index of the entry, or 0 if the log has no CONF entry.
 func (n *Node) Conf() (ring, before Peers, at int8) {
-	ring = n.Ring
-	before = n.Ring
+	ring, before = n.Ring, n.Ring
 	for i, e := range n.Entries[:n.Last] {
 		if e.Conf() {
-			ring, before, at = e.Ring, ring, int8(i+1)
+			before = ring
+			ring = e.Ring
+			at = int8(i + 1)
 		}
 	}
 	return ring, before, at
@@ -100,7 +101,8 @@ func (n *Node) Changed() (at int8) {
 	ring := n.Ring
 	for i, e := range n.Entries[:n.Last] {
 		if e.Conf() && e.Ring != ring {
-			ring, at = e.Ring, int8(i+1)
+			ring = e.Ring
+			at = int8(i + 1)
 		}
 	}
 	return at
@@ -137,7 +139,6 @@ func Common(x, y *Node) int8 {
 
 // isAheadOf reports whether a log is more up to date than another, as an election compares them.
 func (n *Node) isAheadOf(than *Node) bool {
-	mine := n.At(n.Last).Term
-	other := than.At(than.Last).Term
+	mine, other := n.At(n.Last).Term, than.At(than.Last).Term
 	return mine > other || mine == other && n.Last > than.Last
 }

@@ -66,7 +66,8 @@ func (r *Ring) BlocksCommit(l int8) engine.Reason {
 	}
 	first := n.Commit + 1
 	if own := r.firstUncommittedOfTerm(l); own > first {
-		return engine.Because("only {1} of {2} OMs have entry {0}, the leader's startup entry", int(own), r.membersHoldingEntry(l, own).Len(), n.Members().Len())
+		holders := r.membersHoldingEntry(l, own).Len()
+		return engine.Because("only {1} of {2} OMs have entry {0}, the leader's startup entry", int(own), holders, n.Members().Len())
 	}
 	return engine.Because("only {1} of {2} OMs have entry {0}", int(first), r.membersHoldingEntry(l, first).Len(), n.Members().Len())
 }

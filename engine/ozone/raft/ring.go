@@ -46,7 +46,8 @@ func (r *Ring) Reconfigure(l int8, ring Peers) { r[l].appendEntry(ring) }
 // Lead makes a member the leader of a term at once, as the only member of its
 // ring, with its startup CONF entry committed.
 func (r *Ring) Lead(l, term int8) {
-	r[l].Term, r[l].Ring = term, Only(l)
+	r[l].Term = term
+	r[l].Ring = Only(l)
 	r[l].becomeLeader()
 	r[l].Commit = r[l].Last
 }

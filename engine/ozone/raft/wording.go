@@ -16,8 +16,7 @@ func Plain(_ *Node, entry int8) int { return int(entry) }
 // all members.
 func (r *Ring) CommitWords(titles []string, l int8, index Numbering) engine.Words {
 	n := &r[l]
-	first := index(n, n.Commit) + 1
-	last := index(n, r.lastCommittable(l))
+	first, last := index(n, n.Commit)+1, index(n, r.lastCommittable(l))
 	return engine.Words{
 		Sentence: fmt.Sprintf("%s commits %s", titles[l], engine.Entries(first, last)),
 		Brief:    fmt.Sprintf("commit %d", last),

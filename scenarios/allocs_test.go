@@ -81,7 +81,8 @@ func BenchmarkTransition(b *testing.B) {
 			transitions := 0
 			for n := 0; n < len(states) && n < 1000; n++ {
 				here, next := engine.Probes(m, states[n])
-				probes, transitions = append(probes, here...), transitions+len(next)
+				probes = append(probes, here...)
+				transitions += len(next)
 				for _, x := range next {
 					if !known[x] {
 						known[x] = true

@@ -57,7 +57,8 @@ func code(t *testing.T, dir string) (mentions []mention, lines []told) {
 			t.Fatal(err)
 		}
 		r.read(parsed)
-		mentions, lines = append(mentions, r.mentions...), append(lines, r.lines...)
+		mentions = append(mentions, r.mentions...)
+		lines = append(lines, r.lines...)
 	}
 	return mentions, lines
 }

@@ -83,7 +83,8 @@ func (p *program) declare(path string, d ast.Decl) {
 	file := filepath.Base(p.set.Position(d.Pos()).Filename)
 	add := func(name *ast.Ident, node ast.Node, names []string) {
 		if o := p.info.Defs[name]; o != nil {
-			p.nodes[o], p.names[o] = node, names
+			p.nodes[o] = node
+			p.names[o] = names
 			p.own[path] = append(p.own[path], o)
 		}
 	}

@@ -80,13 +80,14 @@ func (b breach) explain() string {
 func (b breach) limit() string {
 	s := b.setup.Scenario()
 	for _, p := range s.Presets {
-		switch {
-		case !p.IsLimit():
-		case b.ending.Limit != nil:
+		if !p.IsLimit() {
+			continue
+		}
+		if b.ending.Limit != nil {
 			if b.ending.Limit(b.at) == p.Name {
 				return p.Name
 			}
-		default:
+		} else {
 			setup, events, _ := s.Preset(p.Name)
 			if slices.ContainsFunc(breachesOf(setup, events), func(o breach) bool { return o.cause() == b.cause() }) {
 				return p.Name

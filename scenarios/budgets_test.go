@@ -90,7 +90,8 @@ func spentFault(guards []budgetGuard, reasons, spent []string) string {
 			if !strings.Contains(reason, g.reason) {
 				continue
 			}
-			isKnown, refuses[g.budget] = true, true
+			isKnown = true
+			refuses[g.budget] = true
 			if !g.isAskedFirst && !slices.Contains(spent, g.budget) {
 				return "“" + reason + "”, but the " + g.budget + " are not spent"
 			}

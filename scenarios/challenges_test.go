@@ -24,8 +24,10 @@ func TestChallenges(t *testing.T) {
 			if !ok || slices.Contains(c.Hints[:], "") || !strings.HasSuffix(c.Goal, ".") || !strings.HasSuffix(c.Allows, ".") {
 				t.Errorf("%s, %s: it lacks a hint, or a sentence", s.ID, c.Name)
 			}
+			if c.IsTask() {
+				continue // see TestTasks
+			}
 			switch {
-			case c.IsTask(): // see TestTasks
 			case c.Mends():
 				kinds["mends"]++
 				mends(t, p)

@@ -61,8 +61,7 @@ func TestFingerprintsOfPresets(t *testing.T) {
 // firstDifference is the first step whose digest is another one: "from step 3 on,
 // a1=91be before and a1=77c0 now".
 func firstDifference(before, now string) string {
-	was := strings.Fields(before)
-	is := strings.Fields(now)
+	was, is := strings.Fields(before), strings.Fields(now)
 	for n := 1; n < min(len(was), len(is)); n++ { // the first field is the revision
 		if was[n] != is[n] {
 			return fmt.Sprintf("from step %d on, %s before and %s now", n-1, was[n], is[n])

@@ -67,8 +67,10 @@ func TestFingerprints(t *testing.T) {
 		text += fmt.Sprintln(folder, fingerprint, sample)
 		oldFingerprint, oldSample := tree.recorded(s)
 		missing := setupWithoutResult(s)
+		if fingerprint == oldFingerprint && sample == oldSample && missing == "" {
+			continue
+		}
 		switch {
-		case fingerprint == oldFingerprint && sample == oldSample && missing == "":
 		case update && !*sameRules:
 			refreshResults(t, folder)
 		case missing != "":

@@ -132,7 +132,8 @@ func isSo(v engine.View, conditions string) bool {
 	values := map[string][]string{} // of each cell, and of each row
 	for _, c := range v.Values() {
 		_, row, _ := strings.Cut(c.Key, "/")
-		values[c.Key], values["*"+row] = []string{c.Value}, append(values["*"+row], c.Value)
+		values[c.Key] = []string{c.Value}
+		values["*"+row] = append(values["*"+row], c.Value)
 	}
 	q, _ := ask.Parse(conditions)
 	for _, c := range q {

@@ -137,7 +137,8 @@ func checkSharedButtons(t *testing.T, task engine.Posed) {
 			}
 			taken[button] = e.Code
 			if !seen[next] {
-				seen[next], queue = true, append(queue, next)
+				seen[next] = true
+				queue = append(queue, next)
 			}
 		}
 	}

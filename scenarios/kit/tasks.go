@@ -20,6 +20,7 @@ func Tasks(bug engine.Challenge, patched string, hints [3]string) []engine.Chall
 	again.Setup = patched
 	again.Solution = ""
 	again.Hints = hints
-	again.Goal, again.Allows = "With the patch, can anybody still cause the bug? Try the same order.", "The goal is as before. "+bug.Goal
+	again.Goal = "With the patch, can anybody still cause the bug? Try the same order."
+	again.Allows = "The goal is as before. " + bug.Goal
 	return []engine.Challenge{bug, again}
 }

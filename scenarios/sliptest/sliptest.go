@@ -39,10 +39,12 @@ func Scenario(slip string) engine.Scenario {
 	return engine.Scenario{
 		ID: "slip", Issue: "slip", Title: "A replica loses a write", Area: "Replication", Draft: true,
 		Components: append(kit.ComponentsOf(replicas), engine.Component{Key: or("client", "component", "producer")}),
-		Switches:   kit.Versions(replicas, engine.Option{Key: "shipped", Title: "shipped"}, engine.Option{Key: "flush-first", Title: "flush first"}),
-		Settings:   []engine.Switch{kit.Number("crashes", "crashes", 1, 0, 2)},
-		Setups:     []engine.NamedSetup{{Name: "shipped"}, {Name: "patched", Set: "n*=flush-first"}},
-		Presets:    []engine.Preset{{Name: "report", Headline: or("durable", "headline", "durabel"), Events: or("w1.x1", "preset", "x1.w1")}},
+		Switches: kit.Versions(replicas,
+			engine.Option{Key: "shipped", Title: "shipped"},
+			engine.Option{Key: "flush-first", Title: "flush first"}),
+		Settings: []engine.Switch{kit.Number("crashes", "crashes", 1, 0, 2)},
+		Setups:   []engine.NamedSetup{{Name: "shipped"}, {Name: "patched", Set: "n*=flush-first"}},
+		Presets:  []engine.Preset{{Name: "report", Headline: or("durable", "headline", "durabel"), Events: or("w1.x1", "preset", "x1.w1")}},
 		Build: func(u engine.Setup) engine.Machine {
 			m := &model{slip: slip, global: global, maxCrashes: int8(kit.NumberOf(u, or("crashes", "setting", "crash")))}
 			for i, r := range replicas {
@@ -63,12 +65,13 @@ func (m *model) textForSlip(right, slip, wrong string) string {
 
 func (m *model) engineModel() engine.Model[state] {
 	each := engine.Each(replicas)
+	crashKey := m.textForSlip(m.textForSlip("x", "key", "c"), "dupkey", "f")
 	model := engine.Model[state]{
 		Init: state{hasClient: true},
 		Actions: []engine.Action[state]{
 			{Name: "write", Key: "w", Label: "{0} acknowledges a write", Each: each, Unless: m.cannotWrite, Do: m.write},
 			{Name: "flush", Key: "f", Label: "{0} flushes", Each: each, Unless: m.cannotFlush, Do: m.flush},
-			{Name: "crash", Key: m.textForSlip(m.textForSlip("x", "key", "c"), "dupkey", "f"), Label: "{0} crashes", Each: each, Unless: m.cannotCrash, Do: m.crash},
+			{Name: "crash", Key: crashKey, Label: "{0} crashes", Each: each, Unless: m.cannotCrash, Do: m.crash},
 		},
 		Properties: []engine.Property[state]{engine.Always("durable", "No write is lost", m.noWriteIsLost)},
 		View:       buildView, Scene: m.draw,
@@ -101,7 +104,9 @@ func (m *model) write(s *state, at engine.At, r *engine.Recorder) {
 	if m.slip == "copydo" {
 		s = new(*s)
 	}
-	s.acked[at[0]], s.buffered[at[0]], s.flushed[at[0]] = true, true, m.flushesFirst[at[0]]
+	s.acked[at[0]] = true
+	s.buffered[at[0]] = true
+	s.flushed[at[0]] = m.flushesFirst[at[0]]
 	r.Message(replicas[at[0]].Name, m.textForSlip("client", "msgto", "user"), "OK")
 	switch m.slip {
 	case "ptr":

@@ -65,7 +65,8 @@ type checker[S comparable] struct {
 func (k checker[S]) checkAllStates(start S) error {
 	space := k.Model.Space(start, engine.Limits{})
 	defer space.Free()
-	for n, worker := 0, space.Worker(); n < space.Len(); n++ {
+	worker := space.Worker()
+	for n := 0; n < space.Len(); n++ {
 		s := space.State(n).(S)
 		if err := k.checkState(s, k.model.Moves(s)); err != nil {
 			return err

@@ -281,8 +281,7 @@ func request(s *state, at engine.At, r *engine.Recorder) {
 }
 
 func (m *model) receive(s *state, at engine.At, r *engine.Recorder) {
-	to := at[0]
-	from := at[1]
+	to, from := at[0], at[1]
 	b := &s.brokers[to]
 	switch msg := s.take(r, from, to, engine.Received); msg.kind {
 	case fetch:
@@ -331,7 +330,8 @@ func (m *model) cannotElect(s *state, at engine.At) engine.Reason {
 }
 
 func (m *model) elect(s *state, at engine.At, r *engine.Recorder) {
-	s.leader, s.brokers[at[0]].mustAsk = at[0], false
+	s.leader = at[0]
+	s.brokers[at[0]].mustAsk = false
 	s.epoch++
 	for i := range int8(m.n) {
 		if s.brokers[i].isDown {
@@ -357,8 +357,7 @@ func lostRecord(s *state) engine.Reason {
 func (m *model) diverged(s *state) engine.Reason {
 	for i := range m.n {
 		for j := range i {
-			a := s.brokers[j]
-			b := s.brokers[i]
+			a, b := s.brokers[j], s.brokers[i]
 			for offset := range int(min(a.hw, b.hw)) {
 				if a.log.records[offset] != b.log.records[offset] {
 					return engine.Because("b{0} and b{1} have different records at offset {2} @ b{0}/log b{1}/log", j+1, i+1, offset)

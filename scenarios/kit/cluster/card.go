@@ -106,7 +106,8 @@ func (c *Card) Log(key, title string, entries Collection, committed, applied, fl
 		case index <= applied:
 			item.Look = scene.Applied
 		}
-		item.Text, item.Sub = fmt.Sprint(index), joinDetail(*item)
+		item.Sub = joinDetail(*item)
+		item.Text = fmt.Sprint(index)
 	}
 	if applied >= 0 {
 		p.Mark("applied", "applied", applied)
@@ -140,7 +141,8 @@ func (c *Card) assignItemID(item *scene.Item, text string, row []scene.Item) {
 	}
 	item.ID = c.node.Key + "/" + text
 	for slices.ContainsFunc(earlier, func(other scene.Item) bool { return other.ID == item.ID }) {
-		item.ID, item.From = item.ID+"'", item.ID
+		item.From = item.ID
+		item.ID += "'"
 	}
 }
 

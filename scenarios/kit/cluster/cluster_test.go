@@ -88,7 +88,8 @@ func heard(m engine.Machine) string {
 		_, next := engine.Probes(m, queue[0])
 		for _, s := range next {
 			if !seen[s] {
-				queue, seen[s] = append(queue, s), true
+				queue = append(queue, s)
+				seen[s] = true
 			}
 		}
 	}

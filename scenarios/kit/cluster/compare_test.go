@@ -52,7 +52,9 @@ func onCluster(u engine.Setup) engine.Machine {
 			{Name: "elect", Key: "e", Unless: func(t logTurn) string {
 				return kit.Only(!t.IsDown(t.Shared.leader) || !t.Shared.inSync[t.I] || t.Shared.epoch == elections, "it is no candidate")
 			}, Do: func(t logTurn) {
-				t.Shared.leader, t.Shared.epoch, t.Me.mustAsk = t.I, t.Shared.epoch+1, false
+				t.Shared.leader = t.I
+				t.Shared.epoch++
+				t.Me.mustAsk = false
 				for i := range t.Size() {
 					t.Shared.inSync[i] = t.Shared.inSync[i] && !t.IsDown(i)
 					if !t.IsDown(i) {

@@ -91,7 +91,10 @@ func TestOnlyPagesGetDerivedWords(t *testing.T) {
 
 func TestStepWordsItsButton(t *testing.T) {
 	for _, says := range []func(bareTurn) string{nil, func(bareTurn) string { return "catches up" }} {
-		run := replayBare(t, func(s *bareSpec) { s.Steps[0].Brief, s.Steps[0].Says = "send to {1}", says }, "c2-1")
+		run := replayBare(t, func(s *bareSpec) {
+			s.Steps[0].Brief = "send to {1}"
+			s.Steps[0].Says = says
+		}, "c2-1")
 		if got := []string{run.Words(1).Brief, run.Event(1).Brief}; !slices.Equal(got, []string{"send to n1", "send to n1"}) {
 			t.Errorf("the button says %q", got)
 		}
@@ -129,7 +132,9 @@ func TestOversights(t *testing.T) {
 		"": func(s *bareSpec) {
 			s.Timeline.Names = map[string]string{"receive": "Receives"}
 			s.Timeline.Values = []engine.MainValue{{Key: "log/0"}}
-			s.Timeline.Window, s.Timeline.InWindow, s.Timeline.Nodes = "always", inWindow, s.Nodes
+			s.Timeline.Window = "always"
+			s.Timeline.InWindow = inWindow
+			s.Timeline.Nodes = s.Nodes
 		},
 		`action "caught-up"`: func(s *bareSpec) { s.Timeline.Names = map[string]string{"caught-up": "Catches up"} },
 		`cell "log"`:         func(s *bareSpec) { s.Timeline.Values = []engine.MainValue{{Key: "log"}} },

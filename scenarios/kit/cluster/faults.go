@@ -22,10 +22,30 @@ const (
 
 // faults has the key of each setting, its title and note, and the reason when its budget is used up.
 var faults = [faultKinds]struct{ key, title, note, usedUp string }{
-	crashes:    {"crashes", "crashes", "the most crashes in a run, of all nodes together", "this setup allows no more crashes"},
-	losses:     {"losses", "lost messages", "the most messages that the network loses in a run", "this setup allows no more lost messages"},
-	duplicates: {"duplicates", "duplicated messages", "the most messages that the network copies in a run", "this setup allows no more duplicated messages"},
-	reorders:   {"reorders", "reordered messages", "how often a message can overtake older ones on its link", "this setup allows no more reordered messages"},
+	crashes: {
+		key:    "crashes",
+		title:  "crashes",
+		note:   "the most crashes in a run, of all nodes together",
+		usedUp: "this setup allows no more crashes",
+	},
+	losses: {
+		key:    "losses",
+		title:  "lost messages",
+		note:   "the most messages that the network loses in a run",
+		usedUp: "this setup allows no more lost messages",
+	},
+	duplicates: {
+		key:    "duplicates",
+		title:  "duplicated messages",
+		note:   "the most messages that the network copies in a run",
+		usedUp: "this setup allows no more duplicated messages",
+	},
+	reorders: {
+		key:    "reorders",
+		title:  "reordered messages",
+		note:   "how often a message can overtake older ones on its link",
+		usedUp: "this setup allows no more reordered messages",
+	},
 }
 
 func (f fault) budgetSetting(choices []int) engine.Switch {
@@ -136,7 +156,8 @@ func (c *builder[N, M, G]) requireBudget(s *State[N, M, G], f fault) engine.Reas
 }
 
 func (c *builder[N, M, G]) crash(t Turn[N, M, G]) {
-	*t.Me, t.down[t.I] = c.Survives(*t.Me), true
+	*t.Me = c.Survives(*t.Me)
+	t.down[t.I] = true
 	t.used[crashes]++
 	for i := int8(0); c.Connections && i < t.inFlight.Len(); {
 		if l := t.inFlight.Items()[i].link; l.from() == t.I || l.to() == t.I {

@@ -98,7 +98,9 @@ func (c *builder[N, M, G]) addDuplicates() {
 	if !c.budgets.has(duplicates) {
 		return
 	}
-	duplicate := c.linkAction("duplicate", "u", "a message from {1} to {0} is duplicated", "“%[3]s” from %[2]s to %[1]s is duplicated", c.budgets.absenceReason(duplicates))
+	label := "a message from {1} to {0} is duplicated"
+	sentence := "“%[3]s” from %[2]s to %[1]s is duplicated"
+	duplicate := c.linkAction("duplicate", "u", label, sentence, c.budgets.absenceReason(duplicates))
 	duplicate.Unless = c.faultGuard(duplicates)
 	duplicate.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
 		s.used[duplicates]++
@@ -115,12 +117,15 @@ func (c *builder[N, M, G]) addReorders() {
 	if !c.budgets.has(reorders) {
 		return
 	}
-	reorder := c.linkAction("reorder", "o", "message {2} from {1} to {0} overtakes the older ones", "“%[3]s” from %[2]s to %[1]s overtakes the older messages", c.budgets.absenceReason(reorders))
+	label := "message {2} from {1} to {0} overtakes the older ones"
+	sentence := "“%[3]s” from %[2]s to %[1]s overtakes the older messages"
+	reorder := c.linkAction("reorder", "o", label, sentence, c.budgets.absenceReason(reorders))
 	var positions []engine.Arg
 	for i := int8(1); i < c.env.linkCapacity; i++ {
 		positions = append(positions, engine.Arg{Name: fmt.Sprint(i + 1), Short: fmt.Sprint(i + 1), N: i})
 	}
-	reorder.Each, reorder.Unless = crossWithArgs(reorder.Each, positions), c.faultGuard(reorders)
+	reorder.Each = crossWithArgs(reorder.Each, positions)
+	reorder.Unless = c.faultGuard(reorders)
 	reorder.Do = func(s *State[N, M, G], at engine.At, _ *engine.Recorder) {
 		s.used[reorders]++
 		first, _ := s.findMessagesOn(linkOfEvent(at))
@@ -150,7 +155,8 @@ func (c *builder[N, M, G]) findReceivers(start State[N, M, G]) (receives [MaxNod
 			}
 			for _, next := range c.successors(queue[0]) {
 				if !seen[next] {
-					seen[next], queue = true, append(queue, next)
+					seen[next] = true
+					queue = append(queue, next)
 				}
 			}
 		}

@@ -59,7 +59,8 @@ func (c *builder[N, M, G]) showInbox(s *State[N, M, G], to int8, card *Card) {
 			item.Text = sender + ": " + item.Text
 		}
 		card.assignItemID(&item, text, inbox.Items)
-		inbox.Items, texts = append(inbox.Items, item), append(texts, text)
+		inbox.Items = append(inbox.Items, item)
+		texts = append(texts, text)
 	}
 	inbox.Cells = card.addCell("inbox", inbox.Title, cmp.Or(strings.Join(texts, " / "), engine.Empty))
 	card.addPlace(inbox, nil)
@@ -68,7 +69,12 @@ func (c *builder[N, M, G]) showInbox(s *State[N, M, G], to int8, card *Card) {
 func (c *builder[N, M, G]) buildView(s *State[N, M, G], _ engine.Tallies) (v engine.View) {
 	kinds := map[string]string{} // by the keys of the cells: nodes with the same ones share a table
 	for _, card := range c.buildCards(s, false) {
-		p := engine.Panel{Key: card.node.Key, Kind: card.node.Key, Title: card.node.Key, Tables: append(card.tables, engine.Table{Cells: card.own})}
+		p := engine.Panel{
+			Key:    card.node.Key,
+			Kind:   card.node.Key,
+			Title:  card.node.Key,
+			Tables: append(card.tables, engine.Table{Cells: card.own}),
+		}
 		if card.node.Size != scene.Outside {
 			var keys string
 			for cell := range (engine.View{Panels: []engine.Panel{p}}).Cells() {
@@ -96,7 +102,10 @@ func (c *builder[N, M, G]) drawScene(s *State[N, M, G], context scene.Context) (
 	}
 	for i, card := range c.buildCards(s, true) {
 		node := card.drawNode(context, harmed)
-		if n, last := i-len(c.Outside), len(node.Places)-1; n >= 0 && c.Receive != nil && len(node.Places[last].Items) == 0 && !c.receivers()[n] {
+		n := i - len(c.Outside) // the number of the node, or negative for a component outside
+		last := len(node.Places) - 1
+		hasInbox := n >= 0 && c.Receive != nil
+		if hasInbox && len(node.Places[last].Items) == 0 && !c.receivers()[n] {
 			node.Places = node.Places[:last] // an inbox that stays empty
 		}
 		drawing.Nodes = append(drawing.Nodes, node)

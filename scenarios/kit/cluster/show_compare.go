@@ -52,8 +52,12 @@ func (c *builder[N, M, G]) comparePlaces(s *State[N, M, G]) engine.Reason {
 			card.markWiped(c.crashEffects())
 		}
 		for _, p := range card.places {
-			switch data, first := p.place.Data, firsts[p.place.Title]; {
-			case !p.isCompared() || data != nil && (data.Unknown || data.Volatile && s.down[i]):
+			data := p.place.Data
+			isUnknown := data != nil && (data.Unknown || data.Volatile && s.down[i])
+			if !p.isCompared() || isUnknown {
+				continue
+			}
+			switch first := firsts[p.place.Title]; {
 			case first == nil:
 				firsts[p.place.Title] = p
 			case !p.holdsSameAs(first):

@@ -41,7 +41,8 @@ func (all crashEffects) notePlace(before, after *Place) {
 		}
 	}
 	isOnDisk := slices.ContainsFunc(before.place.Items, func(item scene.Item) bool { return item.Look == scene.Disk })
-	keepsItems := after.place.Shape != scene.Value && slices.ContainsFunc(after.place.Items, func(item scene.Item) bool { return item.Look != scene.Absent })
+	isPresent := func(item scene.Item) bool { return item.Look != scene.Absent }
+	keepsItems := after.place.Shape != scene.Value && slices.ContainsFunc(after.place.Items, isPresent)
 	all.note(part{title: title}, changes, isOnDisk || keepsItems)
 }
 
@@ -54,7 +55,8 @@ func (c *builder[N, M, G]) findCrashEffects(start State[N, M, G]) crashEffects {
 	pick := uint32(0)
 	for range runs {
 		_ = engine.Contain(func() { // a search reports a panic
-			for n, next := 0, []State[N, M, G]{start}; n <= maxEvents && len(next) > 0; n++ {
+			next := []State[N, M, G]{start}
+			for n := 0; n <= maxEvents && len(next) > 0; n++ {
 				pick = pick*1664525 + 1013904223 // a linear congruential generator
 				s := next[int(pick>>16)%len(next)]
 				for i := range s.size {
@@ -72,7 +74,8 @@ func (c *builder[N, M, G]) findCrashEffects(start State[N, M, G]) crashEffects {
 
 func (c *builder[N, M, G]) tryCrash(s State[N, M, G], i int8, effects crashEffects) {
 	before := c.showNode(&s, i, false)
-	s.nodes[i], s.down[i] = c.Survives(s.nodes[i]), true
+	s.nodes[i] = c.Survives(s.nodes[i])
+	s.down[i] = true
 	for n, after := range c.showNode(&s, i, false).places {
 		effects.notePlace(before.places[n], after)
 	}
@@ -96,7 +99,9 @@ func (c *Card) markWiped(effects crashEffects) {
 		place.Data.Volatile = true
 		if place.Shape == scene.Value && (place.Items[0].Text == "0" || place.Items[0].Text == "no") {
 			item := &place.Items[0]
-			item.Text, item.Look, item.Cells = engine.Empty, scene.Absent, append(item.Cells, c.node.Key+"/running")
+			item.Text = engine.Empty
+			item.Look = scene.Absent
+			item.Cells = append(item.Cells, c.node.Key+"/running")
 		}
 	}
 }

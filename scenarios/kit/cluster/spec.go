@@ -97,7 +97,12 @@ func (spec Spec[N, M, G]) Compile(u engine.Setup) engine.Machine {
 func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 	spec.Size = cmp.Or(spec.Size, len(spec.Nodes))
 	c := &builder[N, M, G]{Spec: spec, budgets: budgetsOf(u), needs: map[string]func(engine.At) engine.Facts{}}
-	c.env = environment{names: spec.Nodes, linkCapacity: int8(min(cmp.Or(spec.LinkCapacity, 2), MaxInFlight)), connections: spec.Connections, receives: spec.Receive != nil}
+	c.env = environment{
+		names:        spec.Nodes,
+		linkCapacity: int8(min(cmp.Or(spec.LinkCapacity, 2), MaxInFlight)),
+		connections:  spec.Connections,
+		receives:     spec.Receive != nil,
+	}
 	if mistakes := c.specMistakes(); mistakes != nil {
 		panic(strings.Join(mistakes, "\n"))
 	}
@@ -118,8 +123,17 @@ func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 		spec.Differs = c.comparePlaces
 	}
 	return engine.Model[State[N, M, G]]{
-		Init: start, InFlight: c.initialTransits, Actions: c.actions, Properties: spec.Rules, Differs: spec.Differs, Names: spec.Names, View: c.buildView, Scene: c.drawScene,
-		Timeline: spec.Timeline, Filter: engine.Filter[State[N, M, G]]{Facts: c.filterFacts, Needs: c.factsNeededBy}, Components: c.components(),
+		Init:       start,
+		InFlight:   c.initialTransits,
+		Actions:    c.actions,
+		Properties: spec.Rules,
+		Differs:    spec.Differs,
+		Names:      spec.Names,
+		View:       c.buildView,
+		Scene:      c.drawScene,
+		Timeline:   spec.Timeline,
+		Filter:     engine.Filter[State[N, M, G]]{Facts: c.filterFacts, Needs: c.factsNeededBy},
+		Components: c.components(),
 	}
 }
 
@@ -205,12 +219,23 @@ func (c *builder[N, M, G]) addStep(step Step[N, M, G]) {
 	var says func(*State[N, M, G], engine.At) engine.Words
 	if step.Says != nil {
 		says = func(s *State[N, M, G], at engine.At) engine.Words {
-			return engine.Words{Sentence: c.Nodes[at[0]].Name + " " + step.Says(c.newTurn(s, at, nil)), Brief: cmp.Or(expandLabel(step.Brief, each, at), step.Name)}
+			return engine.Words{
+				Sentence: c.Nodes[at[0]].Name + " " + step.Says(c.newTurn(s, at, nil)),
+				Brief:    cmp.Or(expandLabel(step.Brief, each, at), step.Name),
+			}
 		}
 	}
 	unless := step.Unless
 	c.addAction(engine.Action[State[N, M, G]]{
-		Name: step.Name, Key: step.Key, Label: step.Label, Brief: step.Brief, Fair: step.Fair, Group: cmp.Or(step.Group, engine.GroupLog), Sign: step.Sign, Each: each, Says: says,
+		Name:   step.Name,
+		Key:    step.Key,
+		Label:  step.Label,
+		Brief:  step.Brief,
+		Fair:   step.Fair,
+		Group:  cmp.Or(step.Group, engine.GroupLog),
+		Sign:   step.Sign,
+		Each:   each,
+		Says:   says,
 		Absent: absent,
 		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
 			if s.down[at[0]] || unless == nil {
@@ -264,7 +289,8 @@ func (c *builder[N, M, G]) addAction(a engine.Action[State[N, M, G]], do func(Tu
 		}
 	}
 	a.Function = c.Functions[a.Name]
-	c.actions, c.needs[a.Name] = append(c.actions, a), needs
+	c.actions = append(c.actions, a)
+	c.needs[a.Name] = needs
 }
 
 // expandLabel replaces {0} and {1} in a label with the titles or names of an event's arguments. It finds the

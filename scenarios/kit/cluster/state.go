@@ -101,7 +101,8 @@ func (t Turn[N, M, G]) Name() string { return t.env.names[t.I].Name }
 
 // As returns the turn of another node, for an event in which several act.
 func (t Turn[N, M, G]) As(i int8) Turn[N, M, G] {
-	t.I, t.Me = i, t.Node(i)
+	t.I = i
+	t.Me = t.Node(i)
 	return t
 }
 
@@ -135,8 +136,7 @@ func (t Turn[N, M, G]) Broadcast(m M) {
 // IsTalkingTo reports whether a message is on its way between the acting node and another one. A
 // guard uses it to allow one request at a time, and a retry once that or its answer is lost.
 func (t Turn[N, M, G]) IsTalkingTo(peer int8) bool {
-	out := linkOf(t.I, peer)
-	in := linkOf(peer, t.I)
+	out, in := linkOf(t.I, peer), linkOf(peer, t.I)
 	all := t.inFlight.Items()
 	for i := range all {
 		if all[i].link == out || all[i].link == in {
@@ -219,6 +219,6 @@ func (s *sentence) addClause(node int8, name, clause string, numbers []int8) {
 	} else {
 		s.text += "; " + name + " "
 	}
-	s.text = s.text + engine.Because(clause, wide...).Say(s.names)
+	s.text += engine.Because(clause, wide...).Say(s.names)
 	s.subject = node
 }

@@ -38,9 +38,11 @@ func (r *renderer) newAlignedTable() *shownTable {
 		}
 		if i == len(t.sections) {
 			class := joinClasses("rows", textIf(len(rows) > 1, "headed"))
-			t.sections, widths = append(t.sections, shownSection{class: class, rows: rows}), append(widths, 0)
+			t.sections = append(t.sections, shownSection{class: class, rows: rows})
+			widths = append(widths, 0)
 		}
-		t.sections[i].columns, widths[i] = append(t.sections[i].columns, c), widths[i]+c.width
+		t.sections[i].columns = append(t.sections[i].columns, c)
+		widths[i] = widths[i] + c.width
 		need = max(need, widths[i])
 	}
 	if t.sections == nil {
@@ -82,11 +84,19 @@ func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {
 		cell := shownCell{node: n}
 		var place *scene.Place
 		if values, ok := a.Rows[n.Key]; ok {
-			place, cell.content = &c.Place, alignedCell(a, values, r.ID+n.Key+"/"+a.Path)
+			place = &c.Place
+			cell.content = alignedCell(a, values, r.ID+n.Key+"/"+a.Path)
 		}
-		c.places, c.cells = append(c.places, place), append(c.cells, cell)
+		c.places = append(c.places, place)
+		c.cells = append(c.cells, cell)
 	}
-	c.class = joinClasses("column", c.sign.class, textIf(!a.IsSequence, "headless"), textIf(a.Lines > 2, "tall"), textIf(a.IsSequence && slots > phoneRoom, "packed"))
+	c.class = joinClasses(
+		"column",
+		c.sign.class,
+		textIf(!a.IsSequence, "headless"),
+		textIf(a.Lines > 2, "tall"),
+		textIf(a.IsSequence && slots > phoneRoom, "packed"),
+	)
 	return c
 }
 

@@ -133,16 +133,18 @@ func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect 
 	acts := a.forecast.Marks.Acts
 	harm := a.shipped.Marks.Harm
 	beside := sceneFlaggedByOutcome(a.shipped, min(step, end))
+	if beside.HasFlag(scene.Harm) || beside.HasFlag(scene.Cause) {
+		return findPatchEffects(patched, beside, beside)
+	}
 	switch {
-	case beside.HasFlag(scene.Harm) || beside.HasFlag(scene.Cause):
 	case step == a.forecast.Trace.Len(): // this run has ended, so compare with the end of the other
 		beside = sceneFlaggedByOutcome(a.shipped, end)
-	case acts >= 0 && acts <= step && step < harm: // compare the spots that the later harm flags
+	case acts >= 0 && acts <= step && step < harm: // the failure is yet to come, so compare the spots that it will flag
 		harmed := sceneFlaggedByOutcome(a.shipped, harm)
 		if saved := findPatchEffects(patched, beside, harmed); saved != nil || harm <= a.shipped.Own {
 			return saved
 		}
-		beside = harmed // the shipped code skips events of this run, and does the harm in its tail
+		beside = harmed // the unpatched code skips events of this run, and fails only in its tail
 	}
 	return findPatchEffects(patched, beside, beside)
 }

@@ -284,7 +284,8 @@ func (b *Band) Outcome() (step int, word string) {
 		return 0, ""
 	}
 	last := b.stretches[len(b.stretches)-1]
-	return last.first, textIf(slices.Contains([]mood{moodBroken, moodRecovered, moodConverged, moodEndsWell}, last.mood), last.word())
+	isOutcome := slices.Contains([]mood{moodBroken, moodRecovered, moodConverged, moodEndsWell}, last.mood)
+	return last.first, textIf(isOutcome, last.word())
 }
 
 // words returns the labels to draw on the band. A stretch shows its word if the band is wide enough, and otherwise
@@ -297,7 +298,10 @@ func (b *Band) words() (all []bandWord) {
 	}
 	worded := map[string]stretch{}
 	for _, s := range b.stretches {
-		if other, ok := worded[s.word()]; (!ok || width(s) > width(other)) && (s.mood != moodAgree || s.last == b.lastStep) {
+		if s.mood == moodAgree && s.last != b.lastStep {
+			continue
+		}
+		if other, ok := worded[s.word()]; !ok || width(s) > width(other) {
 			worded[s.word()] = s
 		}
 	}

@@ -93,7 +93,8 @@ func (l cardGrid) recordSpans(index int, t tier) {
 	}
 	for _, node := range t.nodes {
 		right := left + 100*t.widthShare(node)/total
-		l.spans[node.Key], left = span{index, left, right}, right
+		l.spans[node.Key] = span{index, left, right}
+		left = right
 	}
 }
 

@@ -76,11 +76,14 @@ func (c shownColumn) wordedPlace(row int) (p scene.Place) {
 	p.Items = slices.Clone(p.Items)
 	p.Marks = nil
 	for i, item := range p.Items {
-		switch {
-		case i >= len(c.heads):
-		case c.isLog:
-			p.Items[i].Text, p.Items[i].Sub = withCommitted(c.entryWord(i, item, c.heads[i]), i < cell.place.countCommitted()), ""
-		default:
+		if i >= len(c.heads) {
+			continue
+		}
+		if c.isLog {
+			word := c.entryWord(i, item, c.heads[i])
+			p.Items[i].Text = withCommitted(word, i < cell.place.countCommitted())
+			p.Items[i].Sub = ""
+		} else {
 			p.Items[i] = withoutHead(item, c.heads[i].name)
 		}
 	}

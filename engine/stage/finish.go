@@ -34,7 +34,8 @@ func sharesSubject(names []string) bool {
 		if len(words) < 2 || slices.Contains(firsts, words[0]) {
 			return false
 		}
-		firsts, lasts = append(firsts, words[0]), append(lasts, words[len(words)-1])
+		firsts = append(firsts, words[0])
+		lasts = append(lasts, words[len(words)-1])
 	}
 	return len(names) > 1 && len(slices.Compact(lasts)) == 1 && len(lasts[0]) <= longestIdentifier
 }

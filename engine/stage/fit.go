@@ -89,12 +89,14 @@ func wrappedWidth(lines int, texts ...string) Em {
 	var width Em
 	for _, text := range texts {
 		if words := wordWidths(text); words != nil {
-			paragraphs, width = append(paragraphs, words), max(width, slices.Max(words))
+			paragraphs = append(paragraphs, words)
+			width = max(width, slices.Max(words))
 		}
 	}
 	const step = 0.25
 	mostSteps := int(TextWidth(strings.Join(texts, " "))/step) + 1
-	steps := sort.Search(mostSteps, func(n int) bool { return countLines(paragraphs, width+Em(n)*step) <= max(lines, len(paragraphs)) })
+	fits := func(n int) bool { return countLines(paragraphs, width+Em(n)*step) <= max(lines, len(paragraphs)) }
+	steps := sort.Search(mostSteps, fits)
 	return width + Em(steps)*step
 }
 
@@ -115,7 +117,7 @@ func countLines(paragraphs [][]Em, width Em) (lines int) {
 		var free Em
 		for _, word := range words {
 			if word > free {
-				lines = lines + 1
+				lines++
 				free = width
 			}
 			free -= word

@@ -36,12 +36,15 @@ func (r *renderer) newFold(t *table, closedHeight Em) (f fold) {
 		return f
 	}
 	f.startsOpen = r.startsOpen(t, closedHeight)
-	f.isForced = slices.ContainsFunc(t.later, func(c *column) bool { return r.hasBadgeIn(t, c) || r.isOutlined(t, c) || r.isOnlyFocus(t, c) })
+	f.isForced = slices.ContainsFunc(t.later, func(c *column) bool {
+		return r.hasBadgeIn(t, c) || r.isOutlined(t, c) || r.isOnlyFocus(t, c)
+	})
 	titles, changes := r.foldedChanges(t)
 	if r.scenario != nil && r.scenario.CaptionsTellChanges {
 		f.marked = titles
 	} else {
-		f.hasChips, f.chip = true, joinFitting(changes, foldLineRoom-TextWidth(f.joinTitles()))
+		f.hasChips = true
+		f.chip = joinFitting(changes, foldLineRoom-TextWidth(f.joinTitles()))
 	}
 	return f
 }
@@ -125,13 +128,14 @@ func (r *renderer) foldedChanges(t *table) (titles, changes []string) {
 		}
 		for _, p := range n.Places {
 			isFolded := t.rowOf(n.Key) >= 0 && slices.ContainsFunc(t.later, func(c *column) bool { return c.ID() == p.ID() })
-			switch {
-			case !r.hasChanged(n, p) || p.Placement == scene.Summarized || selectsAny(r.Hide, p.AllCells()):
-			case !isFolded:
-				return nil, nil
-			default:
-				titles, changes = append(titles, p.Title), append(changes, r.describeChange(n, p))
+			if !r.hasChanged(n, p) || p.Placement == scene.Summarized || selectsAny(r.Hide, p.AllCells()) {
+				continue
 			}
+			if !isFolded {
+				return nil, nil
+			}
+			titles = append(titles, p.Title)
+			changes = append(changes, r.describeChange(n, p))
 		}
 	}
 	return titles, changes

@@ -20,7 +20,12 @@ func arrowPiece(row, from, to int) string {
 	if row < min(from, to) || row > max(from, to) {
 		return ""
 	}
-	return joinClasses(textIf(from < to, "downward"), textIf(from > to, "upward"), textIf(row == from, "leaves"), textIf(row == to, "arrives"))
+	return joinClasses(
+		textIf(from < to, "downward"),
+		textIf(from > to, "upward"),
+		textIf(row == from, "leaves"),
+		textIf(row == to, "arrives"),
+	)
 }
 
 // rowMessages holds what one row shows of the messages of a step.
@@ -40,8 +45,7 @@ func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 		if !slices.Contains(senders, route.from) {
 			senders = append(senders, route.from)
 		}
-		from := t.rowOf(route.from)
-		to := t.rowOf(route.to)
+		from, to := t.rowOf(route.from), t.rowOf(route.to)
 		isDrawn := func(key string) bool { return t.rowOf(key) != topRow || r.Scene.Node(key).Size == scene.Outside }
 		class := r.routeClass(route)
 		if route.delivery == unsent { // it stops at its words
@@ -95,8 +99,7 @@ func (r *renderer) findItemArrow() itemArrow {
 // pieceBetween returns the CSS classes for the piece of the arrow that lies in row, between the columns left and
 // right. It returns "" if the arrow does not pass there.
 func (a itemArrow) pieceBetween(t *table, left, right *column, row int) string {
-	from := t.rowOf(a.from.node)
-	to := t.rowOf(a.to.node)
+	from, to := t.rowOf(a.from.node), t.rowOf(a.to.node)
 	linksTheseColumns := left != nil && left.ID() == a.from.place && right.ID() == a.to.place
 	linksTwoRows := from != topRow && to != topRow
 	if !linksTheseColumns || !linksTwoRows {

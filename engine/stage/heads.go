@@ -135,8 +135,10 @@ func isAbsent(item scene.Item) bool { return item.Look == scene.Absent }
 
 // withoutHead returns an item without the texts that its head says already.
 func withoutHead(item scene.Item, name string) scene.Item {
+	if name == "" {
+		return item
+	}
 	switch {
-	case name == "":
 	case item.Sub == name:
 		item.Sub = ""
 		item.Term = ""

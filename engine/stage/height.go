@@ -154,7 +154,7 @@ func placesHeight(places []scene.Place) Em {
 		span := cmp.Or(p.Span, scene.Columns)
 		used += span
 		if used > scene.Columns {
-			above = above + row
+			above += row
 			row = 0
 			used = span
 		}

@@ -105,7 +105,11 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 	shown := make([]shownItem, len(items))
 	for i, item := range items {
 		if r.hidesItem(p, item) {
-			shown[i] = shownItem{Item: scene.Item{Text: "?"}, highlight: highlight{class: "thing unknown", note: "hidden until you answer"}, isHidden: true}
+			shown[i] = shownItem{
+				Item:      scene.Item{Text: "?"},
+				highlight: highlight{class: "thing unknown", note: "hidden until you answer"},
+				isHidden:  true,
+			}
 			continue
 		}
 		isApart := selectsAny(r.Apart, item.Cells)
@@ -156,7 +160,8 @@ func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMa
 	}
 	differsIn := func(other scene.Place) bool { return i < len(other.Marks) && !readsSame(other.Marks[i], mark) }
 	twin, hasTwin := r.placeInOtherRun(n, p)
-	m := r.newHighlight(spot{placeKeyOf(n, p), i, true}, mark.Flag, differsIn(old), differsIn(twin) || !hasTwin && selectsAny(r.Apart, mark.Cells))
+	isApart := differsIn(twin) || !hasTwin && selectsAny(r.Apart, mark.Cells)
+	m := r.newHighlight(spot{placeKeyOf(n, p), i, true}, mark.Flag, differsIn(old), isApart)
 	m.class = joinClasses("index", m.class)
 	return shownMark{Mark: mark, highlight: m, width: widthPercentOfSlots(p, mark.Through)}
 }

@@ -25,7 +25,9 @@ func assignSharedLanes(wires []wire) {
 		var onLane []*wire
 		for n := range wires {
 			if w := &wires[n]; (w.x2-w.x1)*direction > 0 {
-				w.lane, w.shared, onLane = lane, &laneLabel{}, append(onLane, w)
+				w.lane = lane
+				w.shared = &laneLabel{}
+				onLane = append(onLane, w)
 			}
 		}
 		for n, w := range onLane {
@@ -49,12 +51,15 @@ func newLaneLabel(onLane []*wire, head, direction float64) laneLabel {
 		case before > 0:
 			room = min(room, before)
 		case before == 0 && hasOneSender:
-			room, texts = min(room, math.Abs(head-w.x1)), append(texts, w.label)
+			room = min(room, math.Abs(head-w.x1))
+			texts = append(texts, w.label)
 		case before == 0:
-			room, texts = min(room, math.Abs(head-w.x1)), append(texts, w.sender+": "+w.label)
+			room = min(room, math.Abs(head-w.x1))
+			texts = append(texts, w.sender+": "+w.label)
 		}
 	}
-	return laneLabel{head - direction*room/2, truncate(strings.Join(texts, "; "), min(maxLabel, int(room*lettersPerPercent)))}
+	limit := min(maxLabel, int(room*lettersPerPercent))
+	return laneLabel{x: head - direction*room/2, text: truncate(strings.Join(texts, "; "), limit)}
 }
 
 func truncate(text string, limit int) string {

@@ -28,7 +28,16 @@ var (
 	// Run and tasks, if the model has declared its row. A box has three lines, which leaves more room for columns.
 	slimLayout = layout{class: "slim", boxWidth: 15.5, room: 55, rowHeight: 9, lines: 3, isFramed: true, isDetailed: true}
 	// Like slim, if a node has more buttons than fit one line. Its switch then shares the line of its name.
-	gridLayout = layout{class: "slim", variant: "gridded", boxWidth: 17.5, room: 55, rowHeight: 9.2, lines: 3, isFramed: true, isDetailed: true}
+	gridLayout = layout{
+		class:      "slim",
+		variant:    "gridded",
+		boxWidth:   17.5,
+		room:       55,
+		rowHeight:  9.2,
+		lines:      3,
+		isFramed:   true,
+		isDetailed: true,
+	}
 	// Run and tasks of other models, and of more replicas than a laptop has height for. A box has two lines.
 	broadLayout = layout{class: "broad", boxWidth: 23, room: 48, rowHeight: 6.7, lines: 3, isFramed: true, isDetailed: true}
 	// A stage without buttons, as on a saved page. It has the same columns as Run.

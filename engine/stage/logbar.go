@@ -26,7 +26,8 @@ func namesBarEdge(m scene.Mark) bool {
 func repeatsAppliedEdge(m scene.Mark, entries []scene.Item) bool {
 	name, _ := cutNumber(m.Label)
 	applied := slices.IndexFunc(entries, func(e scene.Item) bool { return !isApplied(e) })
-	return strings.HasSuffix(name, " "+entryWords[scene.Applied]) && (m.Through == applied || applied < 0 && m.Through == len(entries))
+	isAtEdge := m.Through == applied || applied < 0 && m.Through == len(entries)
+	return strings.HasSuffix(name, " "+entryWords[scene.Applied]) && isAtEdge
 }
 
 // cutNumber divides a label such as "applied 3" before its number. The number is "" if it has none.
@@ -42,9 +43,11 @@ func cutNumber(label string) (name, number string) {
 func (c *column) entryWord(i int, entry scene.Item, h head) string {
 	isHeld := func(p *scene.Place) bool { return p != nil && i < len(p.Items) && !isAbsent(p.Items[i]) }
 	if isAbsent(entry) {
-		return textIf(entry.Flag != scene.NoFlag || slices.ContainsFunc(c.places, isHeld) && !c.conflictsBefore(i), entryWords[scene.Absent])
+		isMissing := entry.Flag != scene.NoFlag || slices.ContainsFunc(c.places, isHeld) && !c.conflictsBefore(i)
+		return textIf(isMissing, entryWords[scene.Absent])
 	}
-	if own := (head{textIf(entry.Text != h.number, entry.Text), textIf(entry.Sub != h.name, entry.Sub)}).String(); own != "" {
+	unlikeHead := head{number: textIf(entry.Text != h.number, entry.Text), name: textIf(entry.Sub != h.name, entry.Sub)}
+	if own := unlikeHead.String(); own != "" {
 		return own
 	}
 	return entryWords[entry.Look]
@@ -87,13 +90,20 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 	spreadBadge(entries)
 	states := make([]state, len(entries))
 	for i, e := range entries {
-		states[i] = (state{word: e.Text, isOutstanding: true})
+		states[i] = state{word: e.Text, isOutstanding: true}
 		if !e.isHidden && i < len(heads) {
-			states[i] = state{c.entryWord(i, e.Item, heads[i]), e.Look, e.Flag, e.isBadge && !isAbsent(e.Item) || e.shippedNote != ""}
+			states[i] = state{
+				word:          c.entryWord(i, e.Item, heads[i]),
+				look:          e.Look,
+				flag:          e.Flag,
+				isOutstanding: e.isBadge && !isAbsent(e.Item) || e.shippedNote != "",
+			}
 			entries[i].slotName = heads[i].String()
 		}
 		states[i].word = withCommitted(states[i].word, i < committed)
-		entries[i].Text, entries[i].Sub, entries[i].Term = "", "", ""
+		entries[i].Text = ""
+		entries[i].Sub = ""
+		entries[i].Term = ""
 		entries[i].quote = "" // a bar has no room for it
 		entries[i].note = joinNotes(textIf(states[i].word != looks[e.Look].words && !e.isHidden, states[i].word), e.note)
 	}
@@ -104,8 +114,13 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 		}
 		for i := first; i < end; i++ {
 			isGap := states[i].look == scene.Absent && states[i].word != ""
-			entries[i].class = joinClasses(entries[i].class, textIf(i > first, "joins"), textIf(i < end-1, "goes-on"), textIf(isGap, "lacking"),
-				textIf(c.isSpare(i), "spare-slot"))
+			entries[i].class = joinClasses(
+				entries[i].class,
+				textIf(i > first, "joins"),
+				textIf(i < end-1, "goes-on"),
+				textIf(isGap, "lacking"),
+				textIf(c.isSpare(i), "spare-slot"),
+			)
 		}
 		if from := max(first, covered); from < end && states[first].word != "" {
 			for _, part := range uncutParts(entries[from:end]) {
@@ -124,7 +139,8 @@ func spreadBadge(entries []shownItem) {
 		e := &entries[i]
 		continuesGap := isAbsent(previous.Item) && isAbsent(e.Item) && e.Flag == previous.Flag
 		if previous.isBadge && continuesGap {
-			e.isBadge, e.class = true, e.class+" badged"
+			e.isBadge = true
+			e.class += " badged"
 		}
 	}
 }

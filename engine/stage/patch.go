@@ -50,7 +50,8 @@ func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 		if at.index >= min(len(here.Marks), len(there.Marks)) {
 			return patchEffect{}
 		}
-		if is, was := here.Marks[at.index], there.Marks[at.index]; is.Flag == scene.NoFlag && is.Label != was.Label {
+		is, was := here.Marks[at.index], there.Marks[at.index]
+		if is.Flag == scene.NoFlag && is.Label != was.Label {
 			return patchEffect{at, unpatched + trimSharedLeadingWords(was.Label, is.Label)}
 		}
 		return patchEffect{}

@@ -43,8 +43,14 @@ func groupMarks(marks []shownMark) (pointers []pointer) {
 				previous.Label = name
 			}
 		}
-		p.marks, p.flag = append(p.marks, m), cmp.Or(p.flag, m.Flag)
-		p.class = joinClasses(p.class, flagClasses[m.Flag], textIf(m.signs&signPatch != 0, "patch"), textIf(m.signs&signChanged != 0, "changed"))
+		p.marks = append(p.marks, m)
+		p.flag = cmp.Or(p.flag, m.Flag)
+		p.class = joinClasses(
+			p.class,
+			flagClasses[m.Flag],
+			textIf(m.signs&signPatch != 0, "patch"),
+			textIf(m.signs&signChanged != 0, "changed"),
+		)
 	}
 	return pointers
 }

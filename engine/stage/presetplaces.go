@@ -37,7 +37,8 @@ func loadPresetRuns(s *engine.Scenario) (runs []*presetRun) {
 		}
 		i := slices.IndexFunc(runs, func(run *presetRun) bool { return slices.Equal(run.schedule, schedule) })
 		if i < 0 {
-			i, runs = len(runs), append(runs, &presetRun{schedule: schedule})
+			i = len(runs)
+			runs = append(runs, &presetRun{schedule: schedule})
 		}
 		runs[i].names = append(runs[i].names, preset.Name)
 	}

@@ -33,14 +33,15 @@ func Prose(sentence string, s *Stage) templ.Component {
 		length := identifierLength(rest)
 		found := phrase{isIdentifier: length > 0}
 		if t := slices.IndexFunc(terms, func(term string) bool { return termPrefixLength(rest, term) > 0 }); t >= 0 {
-			length, found.definition = termPrefixLength(rest, terms[t]), Define(s.scenario, terms[t])
+			length = termPrefixLength(rest, terms[t])
+			found.definition = Define(s.scenario, terms[t])
 			terms = slices.Delete(terms, t, t+1)
 		}
 		found.text = rest[:length]
 		if length > 0 {
 			all = append(all, phrase{text: sentence[start:i]}, found)
 			start = i + length
-			i = i + length - 1
+			i += length - 1
 		}
 	}
 	return phrases(append(all, phrase{text: sentence[start:]}))

@@ -66,7 +66,19 @@ func nameRest(first scene.Item, count string) string {
 // the last, the first, changed ones, and the rest.
 func orderByImportance(items []shownItem) []int {
 	rank := func(i int) int {
-		return slices.Index([]bool{items[i].isBadge, items[i].Flag != scene.NoFlag || items[i].shippedNote != "", i == len(items)-1, i == 0, items[i].signs&signChanged != 0, true}, true)
+		switch item := items[i]; {
+		case item.isBadge:
+			return 0
+		case item.Flag != scene.NoFlag || item.shippedNote != "":
+			return 1
+		case i == len(items)-1:
+			return 2
+		case i == 0:
+			return 3
+		case item.signs&signChanged != 0:
+			return 4
+		}
+		return 5
 	}
 	order := make([]int, len(items))
 	for i := range order {
@@ -87,7 +99,8 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 		if items[i].isTheCause() && items[i].Sub != "" {
 			width += causeTagWidth
 		}
-		sum, longest = sum+width, max(longest, width)
+		sum += width
+		longest = max(longest, width)
 		need := sum
 		if rank < len(order)-1 {
 			need += restWidth

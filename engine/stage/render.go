@@ -74,8 +74,16 @@ func (r *renderer) nodeTitle(key string) string {
 
 func (r *renderer) nodeClass(n scene.Node) string {
 	whole := spot{placeKey: placeKey{node: n.Key}}
-	return joinClasses("node", sizeClasses[n.Size], textIf(n.Key == r.actor, "acting"), textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"), conditionClass(n),
-		textIf(r.isSubject(whole), "subject"), r.tripClass(whole), textIf(!slices.Contains(r.replicas, n.Key), r.narrationClass(n, n.Places...)))
+	return joinClasses(
+		"node",
+		sizeClasses[n.Size],
+		textIf(n.Key == r.actor, "acting"),
+		textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"),
+		conditionClass(n),
+		textIf(r.isSubject(whole), "subject"),
+		r.tripClass(whole),
+		textIf(!slices.Contains(r.replicas, n.Key), r.narrationClass(n, n.Places...)),
+	)
 }
 
 func conditionClass(n scene.Node) string {
@@ -88,7 +96,11 @@ func conditionClass(n scene.Node) string {
 // standingOf returns a note that a node leads, is not running normally or has been upgraded, for a phone that hides
 // the node's box. It returns "" for other nodes.
 func (r *renderer) standingOf(n scene.Node) string {
-	return joinNotes(r.leadershipOf(n), textIf(n.Condition != scene.Running, string(n.Condition)), textIf(r.versions[n.Key].isUpgraded, "upgraded"))
+	return joinNotes(
+		r.leadershipOf(n),
+		textIf(n.Condition != scene.Running, string(n.Condition)),
+		textIf(r.versions[n.Key].isUpgraded, "upgraded"),
+	)
 }
 
 // leadershipOf returns a note that a node leads, or "". In the key event that elects it, the note names the former

@@ -48,7 +48,8 @@ func groupMessagesByRoute(passages []engine.Passage) []route {
 		}
 		i := slices.IndexFunc(routes, func(r route) bool { return r.from == ends.From && r.to == ends.To })
 		if i < 0 {
-			i, routes = len(routes), append(routes, route{from: ends.From, to: ends.To, delivery: delivery})
+			i = len(routes)
+			routes = append(routes, route{from: ends.From, to: ends.To, delivery: delivery})
 		}
 		routes[i].delivery = min(routes[i].delivery, delivery)
 		if !slices.Contains(routes[i].texts, text) {

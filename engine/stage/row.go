@@ -55,8 +55,8 @@ func widenValues(row []*column, spare Em) {
 	for _, c := range slices.Backward(row) {
 		if c.isSingleValue() && c.density > roomy {
 			more := max(0, min(spare, Em(int(c.extent.slot[1]))-c.width))
-			c.width = c.width + more
-			spare = spare - more
+			c.width += more
+			spare -= more
 		}
 	}
 }

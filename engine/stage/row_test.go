@@ -64,7 +64,8 @@ func readTable(markup string) (table drawnTable) {
 			table.row = append(table.row, m[2])
 		}
 	}
-	table.startsOpen, table.isForced = strings.Contains(markup, `unfold-open" checked`), strings.Contains(markup, "is-forced")
+	table.startsOpen = strings.Contains(markup, `unfold-open" checked`)
+	table.isForced = strings.Contains(markup, "is-forced")
 	if m := changePattern.FindStringSubmatch(markup); m != nil {
 		table.foldedChange = m[1]
 	}

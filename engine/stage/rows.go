@@ -77,7 +77,8 @@ func (r *renderer) newShownTable() *shownTable {
 	if !r.Compact {
 		need = max(need, leastBoxedWidth)
 	}
-	t.width, t.queriedWidth = max(need, namesWidth+line)+tablePadding, r.stackingFactor(t.table)*(need+tablePadding)
+	t.width = max(need, namesWidth+line) + tablePadding
+	t.queriedWidth = r.stackingFactor(t.table) * (need + tablePadding)
 	return t
 }
 
@@ -98,8 +99,15 @@ func (r *renderer) isLowRow(t *table, row int) bool {
 
 // stageClass returns the CSS classes of the stage. t may be nil.
 func (r *renderer) stageClass(t *shownTable) string {
-	return joinClasses("stage", r.layout.class, r.layout.variant, textIf(r.layout.isFramed, "framed"), textIf(r.isShort(t), "is-short"),
-		textIf(r.heightWithFold(t) > lowWindowHeight, "is-tall"), textIf(t != nil && r.mayListButtons(t), "may-list"))
+	return joinClasses(
+		"stage",
+		r.layout.class,
+		r.layout.variant,
+		textIf(r.layout.isFramed, "framed"),
+		textIf(r.isShort(t), "is-short"),
+		textIf(r.heightWithFold(t) > lowWindowHeight, "is-tall"),
+		textIf(t != nil && r.mayListButtons(t), "may-list"),
+	)
 }
 
 func (r *renderer) newShownSection(t *shownTable, columns []*column, isFirst bool) shownSection {
@@ -114,10 +122,17 @@ func (r *renderer) newShownSection(t *shownTable, columns []*column, isFirst boo
 	for _, c := range columns {
 		shown := r.newShownColumn(t.table, left, c)
 		shown.class = joinClasses(shown.class, textIf(r.isFolded(t.table, c), "folded"), r.phoneOrderClass(t.table, c))
-		section.columns, left, labelLines = append(section.columns, shown), c, max(labelLines, c.labelLines())
+		section.columns = append(section.columns, shown)
+		left = c
+		labelLines = max(labelLines, c.labelLines())
 	}
-	section.class = joinClasses("rows", textIf(section.hasBoxes, "boxed"), textIf(section.wraps, "later"),
-		textIf(slices.ContainsFunc(columns, (*column).hasSecondHeadLine), "headed"), []string{"", "marked", "marked twice"}[labelLines])
+	section.class = joinClasses(
+		"rows",
+		textIf(section.hasBoxes, "boxed"),
+		textIf(section.wraps, "later"),
+		textIf(slices.ContainsFunc(columns, (*column).hasSecondHeadLine), "headed"),
+		[]string{"", "marked", "marked twice"}[labelLines],
+	)
 	return section
 }
 
@@ -186,7 +201,8 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 	// A sign or a hint could give a hidden value away.
 	if !slices.ContainsFunc(places, func(p scene.Place) bool { return selectsAny(r.Hide, p.AllCells()) }) {
 		shown.comparison = r.compareColumn(t, c)
-		shown.sign, shown.hint = r.signOf(shown.comparison), textIf(commonHint(places) == c.fixedHint(), c.fixedHint())
+		shown.sign = r.signOf(shown.comparison)
+		shown.hint = textIf(commonHint(places) == c.fixedHint(), c.fixedHint())
 	}
 	isBlank := true
 	for row, n := range t.replicas {
@@ -197,12 +213,25 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 		}
 		shown.cells = append(shown.cells, cell)
 	}
-	shown.class = joinClasses("column", shown.sign.class, textIf(c.isLog, "entries"), textIf(!c.hasHeads(), "headless"),
-		textIf(left != nil && left.Flows, "fed"), textIf(isBlank, "unseen"), r.columnNarrationClass(t, c),
-		textIf(c.isCompared, "compared"), textIf(c.isLengthy(), "lengthy"),
-		textIf(isInRow(c.Place) && c.lines == firstSectionLines, "in-row"), textIf(c.hasSignLine, "sign-line"),
-		textIf(c.hasWrappedHeads(), "wrapped"), textIf(c.hasTallHeads(), "tall-heads"), textIf(c.hasOnlyNumbers(), "numbered"), textIf(c.hasTiles, "tiled"),
-		[]string{"", "labelled", "labelled twice"}[c.labelLines()], textIf(r.hasGauges(c), "gauged"))
+	shown.class = joinClasses(
+		"column",
+		shown.sign.class,
+		textIf(c.isLog, "entries"),
+		textIf(!c.hasHeads(), "headless"),
+		textIf(left != nil && left.Flows, "fed"),
+		textIf(isBlank, "unseen"),
+		r.columnNarrationClass(t, c),
+		textIf(c.isCompared, "compared"),
+		textIf(c.isLengthy(), "lengthy"),
+		textIf(isInRow(c.Place) && c.lines == firstSectionLines, "in-row"),
+		textIf(c.hasSignLine, "sign-line"),
+		textIf(c.hasWrappedHeads(), "wrapped"),
+		textIf(c.hasTallHeads(), "tall-heads"),
+		textIf(c.hasOnlyNumbers(), "numbered"),
+		textIf(c.hasTiles, "tiled"),
+		[]string{"", "labelled", "labelled twice"}[c.labelLines()],
+		textIf(r.hasGauges(c), "gauged"),
+	)
 	return shown
 }
 
@@ -222,7 +251,8 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	if c.isLog {
 		shown.coverWidth = c.percentThrough(shown.Cover.Through)
 	}
-	cell.place, cell.hint = &shown, textIf(shown.Hint != c.hint, shown.Hint)
+	cell.place = &shown
+	cell.hint = textIf(shown.Hint != c.hint, shown.Hint)
 	switch items := shown.rows[0]; {
 	case c.isLog:
 		if c.hasTiles && !cell.isLow {
@@ -235,18 +265,23 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 			c.nameSharedState(items, c.heads)
 		}
 	case c.isSingleValue() && len(items) == 1 && items[0].Sub == "" && !items[0].isHidden:
-		items[0].Sub, items[0].Term, cell.hint = cell.hint, "", ""
+		items[0].Sub = cell.hint
+		items[0].Term = ""
+		cell.hint = ""
 	case len(c.heads) == len(items):
 		for i, item := range items {
-			items[i].Item, items[i].slotName = withoutHead(item.Item, c.heads[i].name), c.heads[i].name
+			items[i].Item = withoutHead(item.Item, c.heads[i].name)
+			items[i].slotName = c.heads[i].name
 			if i == findHintedSlot(p) && !item.isHidden {
-				items[i].Sub, cell.hint = textIf(c.lines == firstSectionLines, cell.hint), ""
+				items[i].Sub = textIf(c.lines == firstSectionLines, cell.hint)
+				cell.hint = ""
 			}
 		}
 	}
 	for i, item := range shown.rows[0] {
 		shown.rows[0][i].noteClass = c.noteClass(item)
-		shown.rows[0][i].hasRoomAbove = isInRow(c.Place) && c.lines == firstSectionLines && len(strings.Fields(item.Text)) < firstSectionLines
+		isTallCell := isInRow(c.Place) && c.lines == firstSectionLines
+		shown.rows[0][i].hasRoomAbove = isTallCell && len(strings.Fields(item.Text)) < firstSectionLines
 	}
 	r.placeMarks(cell, c.column, shown)
 }
@@ -260,14 +295,17 @@ func (r *renderer) placeMarks(cell *shownCell, c *column, p shownPlace) {
 		}
 		isEdge := namesBarEdge(m.Mark) || repeatsAppliedEdge(m.Mark, p.Items) && !selectsAny(r.Focus, m.Cells)
 		isPlain := m.Flag == scene.NoFlag && m.shippedNote == ""
-		switch {
-		case c.isSentence(i) && p.Marks[i].Sentence != "":
+		if c.isSentence(i) && p.Marks[i].Sentence != "" {
 			m.Label = cmp.Or(m.Sentence, m.Label) // a hidden mark has only its "?"
 			cell.sentences = append(cell.sentences, separateMarks([]shownMark{m})...)
-		case m.Label == "": // not introduced yet
-		case c.isLog && isPlain && (isEdge || c.isSentence(i)):
+			continue
+		}
+		if m.Label == "" {
+			continue // for example, the walkthrough has not introduced the mark yet
+		}
+		if c.isLog && isPlain && (isEdge || c.isSentence(i)) {
 			cell.unsaid = append(cell.unsaid, m)
-		default:
+		} else {
 			labelled = append(labelled, m)
 		}
 	}

@@ -117,7 +117,8 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 		st.initial = sceneAt(t, 0)
 	}
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
-		st.actor, st.routes = t.Event(step).Component, groupMessagesByRoute(t.Passages(step))
+		st.actor = t.Event(step).Component
+		st.routes = groupMessagesByRoute(t.Passages(step))
 		if since == step-1 {
 			_ = engine.Contain(func() { // the scenario's lint reports a panic
 				key := t.KeyEvent(step)
@@ -184,7 +185,8 @@ func flagBrokenCells(drawing scene.Scene, verdicts []engine.Verdict) {
 	for _, node := range drawing.Nodes {
 		for _, place := range node.Places {
 			for i, item := range place.Items {
-				place.Items[i].Flag = cmp.Or(item.Flag, scene.Harm.If(selectsAny(isHarmed, place.Cells) || selectsAny(isHarmed, item.Cells)))
+				isNamed := selectsAny(isHarmed, place.Cells) || selectsAny(isHarmed, item.Cells)
+				place.Items[i].Flag = cmp.Or(item.Flag, scene.Harm.If(isNamed))
 			}
 			for i, mark := range place.Marks {
 				place.Marks[i].Flag = cmp.Or(mark.Flag, scene.Harm.If(selectsAny(isHarmed, mark.Cells)))
@@ -202,7 +204,8 @@ func selectsAny(selector func(string) bool, keys []string) bool {
 // highlights changes, cut must choose the same places in every state.
 func (s *Stage) Cut(cut func(scene.Scene) scene.Scene) *Stage {
 	part := *s
-	part.Scene, part.before = cut(s.Scene), cut(s.before)
+	part.Scene = cut(s.Scene)
+	part.before = cut(s.before)
 	return &part
 }
 

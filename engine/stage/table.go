@@ -78,7 +78,8 @@ func (s *Stage) newColumns(nodes []scene.Node) (columns []*column) {
 		for _, p := range n.Places {
 			i := slices.IndexFunc(columns, func(c *column) bool { return replicas.LineUp(c.Place, p) })
 			if i < 0 {
-				i, columns = next, slices.Insert(columns, next, s.newColumn(nodes, p))
+				i = next
+				columns = slices.Insert(columns, next, s.newColumn(nodes, p))
 			}
 			next = i + 1
 		}
@@ -92,7 +93,8 @@ func (s *Stage) newColumn(nodes []scene.Node, first scene.Place) *column {
 		p := replicas.Counterpart(n, first)
 		c.places = append(c.places, p)
 		if p != nil {
-			c.isEssential, c.Placement = c.isEssential || p.Essential, max(c.Placement, p.Placement)
+			c.isEssential = c.isEssential || p.Essential
+			c.Placement = max(c.Placement, p.Placement)
 		}
 	}
 	c.initial = s.placesIn(s.initial, first)
@@ -280,7 +282,9 @@ func (r *renderer) choosePairedSection(columns []*column, failing string, room E
 			take(columns[i])
 		}
 	}
-	for _, matters := range []func(*column) bool{func(c *column) bool { return c.isCompared }, func(c *column) bool { return c.isEssential }} {
+	isCompared := func(c *column) bool { return c.isCompared }
+	isEssential := func(c *column) bool { return c.isEssential }
+	for _, matters := range []func(*column) bool{isCompared, isEssential} {
 		for _, group := range groupPipelines(columns) {
 			if slices.ContainsFunc(group, matters) {
 				take(group...)

@@ -38,7 +38,8 @@ func cellsDiffer(view engine.View, replicas []scene.Node, rows *regexp.Regexp) (
 		if i < 0 || replicas[i].Uncompared || replicas[i].Condition == scene.NotStarted || !rows.MatchString(cell.Row()) {
 			continue
 		}
-		values[cell.Row()], counted[cell.Panel.Key] = append(values[cell.Row()], cell.Value), true
+		values[cell.Row()] = append(values[cell.Row()], cell.Value)
+		counted[cell.Panel.Key] = true
 	}
 	for _, all := range values {
 		if slices.Contains(all, "purged") { // it equals any entry that is held

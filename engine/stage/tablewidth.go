@@ -157,7 +157,8 @@ func queueWidth(p scene.Place) Em {
 	const short, count Em = 5, 2
 	var all, widest Em
 	for _, item := range p.Items {
-		all, widest = all+queuedWidth(item), max(widest, queuedWidth(item))
+		all += queuedWidth(item)
+		widest = max(widest, queuedWidth(item))
 	}
 	return min(all+1, max(short, widest+count)) + cellPadding
 }
@@ -305,7 +306,8 @@ func (c *column) labelledMarks() (most []scene.Mark) {
 
 // isSentence reports whether the mark with an index has a line of its own on some replica.
 func (c *column) isSentence(mark int) bool {
-	return c.hasSentences && slices.ContainsFunc(c.initial, func(p scene.Place) bool { return mark < len(p.Marks) && p.Marks[mark].Sentence != "" })
+	hasSentence := func(p scene.Place) bool { return mark < len(p.Marks) && p.Marks[mark].Sentence != "" }
+	return c.hasSentences && slices.ContainsFunc(c.initial, hasSentence)
 }
 
 func (c *column) sentencesOf(p scene.Place) (count int) {

@@ -24,7 +24,14 @@ var changeMarks = [...]struct{ class, sign, words string }{
 	scene.ChangedInside: {"inside", "", ""},
 }
 
-var layoutClasses = [...]string{scene.Leaf: "leaf", scene.Fields: "fields", scene.Pairs: "pairs", scene.Sequence: "cells", scene.Group: "group", scene.Mail: "mail"}
+var layoutClasses = [...]string{
+	scene.Leaf:     "leaf",
+	scene.Fields:   "fields",
+	scene.Pairs:    "pairs",
+	scene.Sequence: "cells",
+	scene.Group:    "group",
+	scene.Mail:     "mail",
+}
 
 // hasTrees reports whether a scene has a nested value or a node of size [scene.Wide]. Such a scene
 // needs the style sheet tree.css.
@@ -47,8 +54,15 @@ func isInline(t scene.Tree) bool {
 }
 
 func (r *renderer) treePlaceClass(p scene.Place) string {
-	return joinClasses("place var", textIf(isInline(*p.Tree), "inline"), textIf(p.Essential, "essential"), textIf(p.Tree.Stale, "earlier"), changeMarks[p.Tree.Change].class,
-		textIf(selectsAny(r.Apart, p.Cells), "apart"), textIf(r.Focus != nil && !selectsAny(r.Focus, p.Cells), "back"))
+	return joinClasses(
+		"place var",
+		textIf(isInline(*p.Tree), "inline"),
+		textIf(p.Essential, "essential"),
+		textIf(p.Tree.Stale, "earlier"),
+		changeMarks[p.Tree.Change].class,
+		textIf(selectsAny(r.Apart, p.Cells), "apart"),
+		textIf(r.Focus != nil && !selectsAny(r.Focus, p.Cells), "back"),
+	)
 }
 
 // membersClass returns the CSS classes, such as "cells w2", for the list of the values nested in t.
@@ -67,7 +81,12 @@ func membersClass(t scene.Tree) string {
 func memberClass(parent scene.Layout, t scene.Tree) string {
 	isBox := parent != scene.Fields
 	isNew := t.Change != scene.Unchanged && t.Change != scene.Removed
-	return joinClasses(textIf(isBox, "thing"), textIf(isBox && isNew, "changed"), textIf(!isBox && isInline(t), "inline"), changeMarks[t.Change].class)
+	return joinClasses(
+		textIf(isBox, "thing"),
+		textIf(isBox && isNew, "changed"),
+		textIf(!isBox && isInline(t), "inline"),
+		changeMarks[t.Change].class,
+	)
 }
 
 // breakablePath renders a path or a formula. A long one may wrap before a "." or a "[", and after a "(".
@@ -128,7 +147,8 @@ func groupMembers(t scene.Tree) []memberGroup {
 			i = slices.IndexFunc(groups, func(g memberGroup) bool { return g.isCollapsed == m.Tucked })
 		}
 		if i < 0 || groups[i].isCollapsed != m.Tucked {
-			i, groups = len(groups), append(groups, memberGroup{isCollapsed: m.Tucked})
+			i = len(groups)
+			groups = append(groups, memberGroup{isCollapsed: m.Tucked})
 		}
 		groups[i].members = append(groups[i].members, m)
 	}

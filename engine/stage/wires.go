@@ -36,29 +36,36 @@ func (r *renderer) wiresAboveTier(l cardGrid, tier int) []wire {
 	var all []wire
 	lanes := 0
 	for _, route := range r.routes {
+		if route.from == route.to {
+			continue
+		}
 		from, hasSender := l.spans[route.from]
 		to, hasReceiver := l.spans[route.to]
 		touches := func(s span, exists bool) bool { return exists && max(s.tier, 0) == tier }
 		text := strings.Join(route.texts, ", ")
 		drawn := len(all)
-		switch leaves, enters := touches(from, hasSender), touches(to, hasReceiver); {
-		case route.from == route.to:
+		leaves := touches(from, hasSender)
+		enters := touches(to, hasReceiver)
+		switch {
 		case leaves && enters:
 			w := wireBetween(from, to, text)
 			w.sender = r.nodeTitle(route.from)
 			if w.x1 != w.x2 {
 				w.lane = laneHeights[lanes%len(laneHeights)]
-				lanes = lanes + 1
+				lanes++
 			}
 			all = append(all, w)
 		case leaves && from.tier != stripTier:
-			all = append(all, verticalWire(from.center()+wireShift, gutterBottom, "to "+r.nodeTitle(route.to)+": "+text).withLabelInward())
+			label := "to " + r.nodeTitle(route.to) + ": " + text
+			all = append(all, verticalWire(from.center()+wireShift, gutterBottom, label).withLabelInward())
 		case enters && to.tier != stripTier:
-			all = append(all, verticalWire(to.center()-wireShift, gutterTop, "from "+r.nodeTitle(route.from)+": "+text).withLabelInward())
+			label := "from " + r.nodeTitle(route.from) + ": " + text
+			all = append(all, verticalWire(to.center()-wireShift, gutterTop, label).withLabelInward())
 		}
 		if len(all) > drawn {
 			w := &all[drawn]
-			w.delivery, w.class = route.delivery, r.routeClass(route)
+			w.delivery = route.delivery
+			w.class = r.routeClass(route)
 		}
 	}
 	if lanes > len(laneHeights) {
@@ -103,8 +110,7 @@ func wireBetween(from, to span, label string) wire {
 	covers := func(outer span, x float64) bool {
 		return outer.tier == stripTier && outer.left+2 < x && x < outer.right-2
 	}
-	tail := from.center() + wireShift
-	head := to.center() - wireShift
+	tail, head := from.center()+wireShift, to.center()-wireShift
 	switch {
 	case to.tier != stripTier && covers(from, head):
 		return verticalWire(head, gutterTop, label)

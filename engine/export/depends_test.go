@@ -14,7 +14,8 @@ func TestDependences(t *testing.T) {
 	steps := []string{}
 	for _, line := range regexp.MustCompile(`(?m)^om2 \{("om1":\d+)?.*\} step (\d+)`).FindAllStringSubmatch(log, -1) {
 		if line[1] != knows {
-			knows, steps = line[1], append(steps, line[2])
+			knows = line[1]
+			steps = append(steps, line[2])
 		}
 	}
 	if want := []string{"15", "27"}; !slices.Equal(steps, want) {

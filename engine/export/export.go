@@ -137,9 +137,19 @@ func replaySource(s Source) *replayedRun {
 	if alone := at.Look.Run; alone == "a" || alone == "b" {
 		at = at.Alone(alone == "b")
 	}
-	r := &replayedRun{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made, tail: s.At.Tail, searches: s.Searches, notices: s.Notices, isComment: s.IsComment}
+	r := &replayedRun{
+		Run:       analysis.Replay(at),
+		at:        at,
+		base:      s.Base,
+		made:      s.Made,
+		tail:      s.At.Tail,
+		searches:  s.Searches,
+		notices:   s.Notices,
+		isComment: s.IsComment,
+	}
 	r.told = printed.NewAccount(s.Searches, at.InTail(0).At(at.Step))
-	r.account, r.forecast = r.told.Released, r.told.Released.Forecast
+	r.account = r.told.Released
+	r.forecast = r.told.Released.Forecast
 	r.digest = r.Trace.View(r.Trace.Len()).Digest()
 	r.link = s.Base + at.Stamped(at.DigestOf(r.Trace.View(at.Step))).String()
 	return r

@@ -78,8 +78,10 @@ func rows(trace engine.Trace) [][]string {
 	for n := 1; n <= trace.Len(); n++ {
 		rows = append(rows, []string{fmt.Sprint(n), trace.Event(n).Code, trace.Words(n).Sentence})
 		for i, v := range trace.Steps[n].Verdicts {
-			switch before := trace.Steps[n-1].Verdicts[i]; {
-			case v.Outcome == before.Outcome:
+			if v.Outcome == trace.Steps[n-1].Verdicts[i].Outcome {
+				continue
+			}
+			switch {
 			case v.Outcome == engine.Broken && v.Unpromised:
 				rows = append(rows, []string{"", "", "○ " + v.Property + ", which nobody promises in this setup: " + v.Reason})
 			case v.Outcome == engine.Broken:

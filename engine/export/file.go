@@ -24,7 +24,9 @@ func formatOpenedFileITF(r *replayedRun) string {
 		}
 		meta := map[string]any{"index": len(states)}
 		if n > 0 {
-			meta["event"], meta["happened"], meta["actionLabel"] = r.Trace.Event(n).Code, step.Happened(), r.Trace.Words(n).Sentence
+			meta["event"] = r.Trace.Event(n).Code
+			meta["happened"] = step.Happened()
+			meta["actionLabel"] = r.Trace.Words(n).Sentence
 		}
 		vars = record.Parts()
 		states = append(states, append(orderedObject{{"#meta", meta}}, itfFields(record)...))
@@ -38,7 +40,8 @@ func formatOpenedFileITF(r *replayedRun) string {
 	}{"ITF", itfDescription, r.title(), true, r.buildHead()}
 	document := orderedObject{{"#meta", meta}, {"params", []string{}}, {"vars", vars}, {"states", states}}
 	last := r.Trace.Steps[r.Trace.Len()]
-	if loop := slices.IndexFunc(r.Trace.Steps, func(s engine.Step) bool { return s.State == last.State }); !s.Origin.CanBranch() && last.Happened() && loop < r.Trace.Len() {
+	loop := slices.IndexFunc(r.Trace.Steps, func(s engine.Step) bool { return s.State == last.State })
+	if !s.Origin.CanBranch() && last.Happened() && loop < r.Trace.Len() {
 		document = append(document, member{"loop", loop})
 	}
 	return marshalByLines(document)

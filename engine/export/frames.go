@@ -18,9 +18,31 @@ import (
 // pieceStarts are the tags before which the markup of a stage is cut. Pieces repeat from step to
 // step, and between replicas, so the page stores each only once.
 var pieceStarts = []string{
-	`<div class="node`, `<div class="place`, `<div class="reach`, `<div class="tier`, `<div class="row`, `<div class="column`, `<div class="label`,
-	`<li `, `<h1`, `<strong `, `<figure `, `<p data-`, `<h2`, `<a class="beat`, `<b class="word`, `<p class="heads`, `<p class="sent`, `<p class="received`,
-	`<span class="sr`, `<span class="index`, `<svg class="wires`, `<svg class="pin`, `<dfn `, `</dfn>`, `<b>`,
+	`<div class="node`,
+	`<div class="place`,
+	`<div class="reach`,
+	`<div class="tier`,
+	`<div class="row`,
+	`<div class="column`,
+	`<div class="label`,
+	`<li `,
+	`<h1`,
+	`<strong `,
+	`<figure `,
+	`<p data-`,
+	`<h2`,
+	`<a class="beat`,
+	`<b class="word`,
+	`<p class="heads`,
+	`<p class="sent`,
+	`<p class="received`,
+	`<span class="sr`,
+	`<span class="index`,
+	`<svg class="wires`,
+	`<svg class="pin`,
+	`<dfn `,
+	`</dfn>`,
+	`<b>`,
 }
 
 // frame is the diagram and the headline of one step.
@@ -56,7 +78,8 @@ func (fr frameDrawer) drawFrame(id string, step int, pointedAt ...notes.Place) f
 		o.Focus = func(key string) bool { return slices.Contains(cells, key) }
 	}
 	b := fr.narrativeAt(step).Banner(drawn)
-	b.Text, b.Line = sentences.Escape(b.Text), sentences.Escape(b.Line)
+	b.Text = sentences.Escape(b.Text)
+	b.Line = sentences.Escape(b.Line)
 	return frame{Stage: drawn.Render(o), banner: b, signs: drawn.UsedSigns(o)}
 }
 
@@ -102,18 +125,17 @@ func renderString(c templ.Component) string {
 func computeSplices(from, to []int) [][]int {
 	const lookahead = 24
 	var all [][]int
-	i := 0
-	j := 0
+	i, j := 0, 0
 	for i < len(from) || j < len(to) {
 		if i < len(from) && j < len(to) && from[i] == to[j] {
-			i = i + 1
-			j = j + 1
+			i++
+			j++
 			continue
 		}
 		deleted, inserted := distanceToNextMatch(from[i:], to[j:], lookahead)
 		all = append(all, append([]int{j, deleted}, to[j:j+inserted]...))
-		i = i + deleted
-		j = j + inserted
+		i += deleted
+		j += inserted
 	}
 	return all
 }

@@ -17,8 +17,7 @@ func TestSplices(t *testing.T) {
 		return all
 	}
 	for range 500 {
-		from := list()
-		to := list()
+		from, to := list(), list()
 		got := slices.Clone(from)
 		for _, edit := range computeSplices(from, to) {
 			got = slices.Replace(got, edit[0], edit[0]+edit[1], edit[2:]...)

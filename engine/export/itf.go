@@ -18,14 +18,16 @@ func formatITF(r *replayedRun) string {
 	for n := range states {
 		meta := map[string]any{"index": n}
 		if n > 0 {
-			meta["event"], meta["happened"] = r.Trace.Event(n).Code, r.Trace.Steps[n].Happened()
+			meta["event"] = r.Trace.Event(n).Code
+			meta["happened"] = r.Trace.Steps[n].Happened()
 		}
 		states[n] = map[string]any{"#meta": meta}
 		for _, v := range r.Trace.View(n).Values() {
 			component, cell, _ := strings.Cut(v.Key, "/")
 			name := nonNameCharacters.ReplaceAllString(component, "_")
 			if types[name] == "" {
-				vars, types[name] = append(vars, name), "Str -> Str"
+				vars = append(vars, name)
+				types[name] = "Str -> Str"
 			}
 			f, _ := states[n][name].(itfFunction)
 			states[n][name] = itfFunction{append(f.Pairs, [2]string{cell, v.Value})}

@@ -66,7 +66,8 @@ func (r *replayedRun) mermaidPassage(p engine.Passage) string {
 	label := escapeMermaid(p.Label)
 	ends := p.Named()
 	title := func(component string) string { return escapeMermaid(r.at.Scenario.TitleOf(component)) }
-	switch from, to := mermaidParticipant(p.From), mermaidParticipant(p.To); {
+	from, to := mermaidParticipant(p.From), mermaidParticipant(p.To)
+	switch {
 	case p.Phase == engine.Sent && p.From != "":
 		return fmt.Sprintf("Note over %s: sends %s to %s", from, label, title(ends.To))
 	case p.From == "" || p.To == "" || p.Phase == engine.Duplicated:

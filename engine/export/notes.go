@@ -40,7 +40,8 @@ func WriteNotes(format string, draft notes.Draft, source Source) (Format, File, 
 		return all[i], File{}, err
 	}
 	w := walkthrough{source: source, stops: draft.Stops(s), identity: identityOf(s.ID, packed)}
-	if link := source.Base + (address.Chapter{Scenario: s, Name: address.NoteName(1), Text: packed}).String(); source.Base != "" && len(link) < notes.MaxLink {
+	firstNote := address.Chapter{Scenario: s, Name: address.NoteName(1), Text: packed}
+	if link := source.Base + firstNote.String(); source.Base != "" && len(link) < notes.MaxLink {
 		w.link = link
 	}
 	file := File{Name: s.ID + "-notes" + all[i].Ext}
@@ -139,10 +140,12 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 		n.Verdict = n.Frame.verdict()
 		if i == len(w.stops)-1 {
 			later := n.narrativeAt(at.Step).DescribeLaterFailure()
-			n.Verdict, n.Frame.banner.Line = strings.TrimSpace(n.Verdict+" "+later), strings.TrimSpace(n.Frame.banner.Line+" "+later)
+			n.Verdict = strings.TrimSpace(n.Verdict + " " + later)
+			n.Frame.banner.Line = strings.TrimSpace(n.Frame.banner.Line + " " + later)
 		}
 		if i > 0 {
-			n.Jump, n.from = stop.Jump(w.stops[i-1], setupPhrase), n.countCommonSteps(before)
+			n.Jump = stop.Jump(w.stops[i-1], setupPhrase)
+			n.from = n.countCommonSteps(before)
 		}
 		before = n
 		if !yield(i, n) {

@@ -98,8 +98,8 @@ func (w walkthrough) formatWiki(m markup, words noteMarkup) string {
 		}
 		if from := max(n.from, stop.State.Step-address.MaxEvents); from < stop.State.Step {
 			b.WriteString(m.head([]string{"step", "event", "what happens"}))
-			for step, t := from+1, n.trace; step <= stop.State.Step; step++ {
-				b.WriteString(m.row([]string{fmt.Sprint(step), m.code(t.Event(step).Code), m.escape(n.headline(step))}))
+			for step := from + 1; step <= stop.State.Step; step++ {
+				b.WriteString(m.row([]string{fmt.Sprint(step), m.code(n.trace.Event(step).Code), m.escape(n.headline(step))}))
 			}
 			b.WriteString("\n")
 		}

@@ -38,9 +38,10 @@ func (w walkthrough) formatHTML() string {
 			from = max(n.from, from-min(left, maxWaySteps))
 		}
 		way, waySigns := drawStepsBeforeNote(texts, n, from)
-		left = left - len(way.Steps)
-		signs = signs | waySigns | n.Frame.signs
-		p.notes, p.data.Runs = append(p.notes, n), append(p.data.Runs, way)
+		left -= len(way.Steps)
+		signs |= waySigns | n.Frame.signs
+		p.notes = append(p.notes, n)
+		p.data.Runs = append(p.data.Runs, way)
 	}
 	p.legend = signs.Legend()
 	if s.FromFile() {
@@ -57,7 +58,10 @@ func drawStepsBeforeNote(t textTable, n judgedNote, from int) (way encodedRun, s
 	spliceStage := t.newSplicer(markupPieces)
 	for step := from; step < n.State.Step; step++ {
 		f := n.drawFrame(n.id, step)
-		way.Steps = append(way.Steps, encodedStep{Headline: spliceHeadline(f.renderBanner(n.id + "verdict")), Stage: spliceStage(renderString(f.Stage))})
+		way.Steps = append(way.Steps, encodedStep{
+			Headline: spliceHeadline(f.renderBanner(n.id + "verdict")),
+			Stage:    spliceStage(renderString(f.Stage)),
+		})
 		signs |= f.signs
 	}
 	return way, signs

@@ -107,9 +107,11 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 		addOther(unpatchedKey, unpatched)
 	}
 	for i, account := range comparedAccounts(own) {
-		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, laneOptions{pair: r.pair(), index: i, shown: p.At, patched: withPatch, searches: r.searches}))
+		options := laneOptions{pair: r.pair(), index: i, shown: p.At, patched: withPatch, searches: r.searches}
+		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, options))
 	}
-	p.Versions, p.At = append(p.Versions, saved), min(p.At, saved.lastStep())
+	p.Versions = append(p.Versions, saved)
+	p.At = min(p.At, saved.lastStep())
 	if own.Second == nil {
 		p.stateOutcomes(own)
 	}
@@ -134,9 +136,11 @@ func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
 	texts := textTable{&p.data, map[shownText]int{}}
 	saved := version{Key: otherKey, IsSaved: true}
 	for i, account := range comparedAccounts(r.account) {
-		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, laneOptions{pair: r.pair(), index: i, shown: p.At, searches: r.searches}))
+		options := laneOptions{pair: r.pair(), index: i, shown: p.At, searches: r.searches}
+		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, options))
 	}
-	saved.Lanes[0].Steps, p.Versions = steps, []version{saved}
+	saved.Lanes[0].Steps = steps
+	p.Versions = []version{saved}
 }
 
 // pair returns the address of two compared runs, or nil if there is only one.
@@ -180,7 +184,14 @@ func (v version) violations() string {
 func (v version) timeline(step int) templ.Component {
 	last := v.lastStep()
 	step = min(step, last)
-	d := timeline.Drawing{Step: step, Last: last, IsOwn: v.Lanes[0].isOwn, HasAllArrows: true, Control: stepAnchor, Slider: offlineSlider(step, last)}
+	d := timeline.Drawing{
+		Step:         step,
+		Last:         last,
+		IsOwn:        v.Lanes[0].isOwn,
+		HasAllArrows: true,
+		Control:      stepAnchor,
+		Slider:       offlineSlider(step, last),
+	}
 	for i, l := range v.Lanes {
 		d.Tracks = append(d.Tracks, timeline.Track{Run: l.Timeline})
 		if v.isPair() {

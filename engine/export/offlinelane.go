@@ -69,7 +69,14 @@ func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 	told := narrative.NewSaved(account)
 	story := ""
 	f := account.Forecast
-	l := lane{Setup: f.Setup.Words(), Last: max(f.Own, min(f.Trace.Len(), address.MaxEvents)), Outcome: told.Outcome(), Timeline: told.Timeline, setup: f.Setup, isOwn: told.IsOwn}
+	l := lane{
+		Setup:    f.Setup.Words(),
+		Last:     max(f.Own, min(f.Trace.Len(), address.MaxEvents)),
+		Outcome:  told.Outcome(),
+		Timeline: told.Timeline,
+		setup:    f.Setup,
+		isOwn:    told.IsOwn,
+	}
 	frames := frameDrawer{told, f.Trace, stage.NewAnnotator(account)}
 	l.encodeSteps(t, account, f.Trace, o, func(n int) laneStep {
 		told.Step = n
@@ -85,7 +92,12 @@ func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 		if !told.KeepsStory() {
 			story = renderString(told.Render(NarrativeControls{Step: stepAnchor}))
 		}
-		return laneStep{Headline: drawn.renderBanner(o.bannerName()), Stage: renderString(drawn.Stage), Story: story, signs: drawn.signs}
+		return laneStep{
+			Headline: drawn.renderBanner(o.bannerName()),
+			Stage:    renderString(drawn.Stage),
+			Story:    story,
+			signs:    drawn.signs,
+		}
 	})
 	for n := 1; n <= l.Last; n++ {
 		says := stepSentence(f.Trace, n)
@@ -106,7 +118,12 @@ func newPlainLane(t textTable, account *analysis.Account, o laneOptions) lane {
 	frames := frameDrawer{told, r.Trace, stage.NewAnnotator(account)}
 	l.encodeSteps(t, account, r.Trace, o, func(n int) laneStep {
 		drawn := frames.drawFrame(o.stageID(), n)
-		return laneStep{Headline: drawn.renderBanner(o.bannerName()), Stage: renderString(drawn.Stage), Wrong: violationLines(r, n), signs: drawn.signs}
+		return laneStep{
+			Headline: drawn.renderBanner(o.bannerName()),
+			Stage:    renderString(drawn.Stage),
+			Wrong:    violationLines(r, n),
+			signs:    drawn.signs,
+		}
 	})
 	if s.FromFile() {
 		l.Legend = stage.TreeLegend(false)
@@ -134,21 +151,31 @@ func (l *lane) encodeSteps(t textTable, account *analysis.Account, trace engine.
 		if n == shown {
 			l.Shown = drawn
 		}
-		step := encodedStep{Headline: spliceHeadline(drawn.Headline), Stage: spliceStage(drawn.Stage), Story: spliceStory(drawn.Story),
-			Wrong: t.internAll(drawn.Wrong), Log: t.internAll(messageAndLogLines(account.At.Scenario, trace, n))}
+		step := encodedStep{
+			Headline: spliceHeadline(drawn.Headline),
+			Stage:    spliceStage(drawn.Stage),
+			Story:    spliceStory(drawn.Story),
+			Wrong:    t.internAll(drawn.Wrong),
+			Log:      t.internAll(messageAndLogLines(account.At.Scenario, trace, n)),
+		}
 		view := trace.View(n)
 		step.Query = spliceQuery(o.stepLink(account, n, view).Query())
 		for i, w := range cellTexts(view) {
-			switch text := t.intern(w); {
+			text := t.intern(w)
+			switch {
 			case n == 0:
-				cells, run.Start = append(cells, text), append(run.Start, text)
+				cells = append(cells, text)
+				run.Start = append(run.Start, text)
 			case i < len(cells) && cells[i] != text:
-				cells[i], step.Cells = text, append(step.Cells, i, text)
+				cells[i] = text
+				step.Cells = append(step.Cells, i, text)
 			}
 		}
 		run.Steps = append(run.Steps, step)
 	}
-	l.Number, l.Legend, l.Values = len(t.data.Runs), signs.Legend(), valueTables(trace.View(max(0, shown)))
+	l.Number = len(t.data.Runs)
+	l.Legend = signs.Legend()
+	l.Values = valueTables(trace.View(max(0, shown)))
 	t.data.Runs = append(t.data.Runs, run)
 }
 

@@ -109,8 +109,16 @@ func explainJSONError(text string, err error) error {
 		return fmt.Errorf("line %d: this is no JSON: %v", line(syntax.Offset), syntax)
 	}
 	if kind, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		due := map[reflect.Kind]string{reflect.Map: "an object", reflect.Struct: "an object", reflect.Slice: "a list", reflect.Int: "a whole number", reflect.Bool: "true or false"}[kind.Type.Kind()]
-		return fmt.Errorf("line %d, %s: it must be %s, not %s", line(kind.Offset), cmp.Or(strings.ToLower(kind.Field[strings.LastIndexByte(kind.Field, '.')+1:]), "the whole"), cmp.Or(due, "a text"), kind.Value)
+		kindNames := map[reflect.Kind]string{
+			reflect.Map:    "an object",
+			reflect.Struct: "an object",
+			reflect.Slice:  "a list",
+			reflect.Int:    "a whole number",
+			reflect.Bool:   "true or false",
+		}
+		want := cmp.Or(kindNames[kind.Type.Kind()], "a text")
+		field := strings.ToLower(kind.Field[strings.LastIndexByte(kind.Field, '.')+1:])
+		return fmt.Errorf("line %d, %s: it must be %s, not %s", line(kind.Offset), cmp.Or(field, "the whole"), want, kind.Value)
 	}
 	return err
 }

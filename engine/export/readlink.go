@@ -84,9 +84,10 @@ func removeFences(text string) string {
 	begun := false
 	for i, line := range lines {
 		bare := strings.TrimSpace(line)
-		fence := strings.HasPrefix(bare, "```") || strings.HasPrefix(bare, "~~~") || bare == "{code}" || bare == "{noformat}" || strings.HasPrefix(bare, "{code:")
+		isMarkdownFence := strings.HasPrefix(bare, "```") || strings.HasPrefix(bare, "~~~")
+		isJiraFence := bare == "{code}" || bare == "{noformat}" || strings.HasPrefix(bare, "{code:")
 		comment := !begun && (strings.HasPrefix(bare, "//") || strings.HasPrefix(bare, "<!--") && strings.HasSuffix(bare, "-->"))
-		if fence || comment {
+		if isMarkdownFence || isJiraFence || comment {
 			lines[i] = strings.Repeat("\n", strings.Count(line, "\n"))
 		} else if bare != "" {
 			begun = true

@@ -123,5 +123,9 @@ func lettersOf(markup string) string {
 // IsSavedPage reports whether a file is the saved page of a run, whatever that run quotes.
 func IsSavedPage(content []byte) bool {
 	text, err := decodeText(content)
-	return err == nil && htmlStart.MatchString(strings.TrimSpace(removeFences(strings.TrimPrefix(text, "\ufeff")))) && savedPageLink.MatchString(text)
+	if err != nil {
+		return false
+	}
+	unfenced := strings.TrimSpace(removeFences(strings.TrimPrefix(text, "\ufeff")))
+	return htmlStart.MatchString(unfenced) && savedPageLink.MatchString(text)
 }

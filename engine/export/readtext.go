@@ -31,13 +31,18 @@ func readText(text string) (importedRun, error) {
 	for line := range strings.Lines(text) {
 		n++
 		m := numberedStep.FindStringSubmatch(line)
-		switch key, value, isFact := strings.Cut(line, ":"); {
+		key, value, isFact := strings.Cut(line, ":")
+		isInHead := m == nil && len(c.events) == 0
+		if isInHead && !isFact {
+			continue
+		}
+		switch {
 		case m != nil:
 			if due := fmt.Sprint(c.eventCount + 1); m[1] != due {
 				return c, fmt.Errorf("line %d: this is step %s, but step %s comes next", n, m[1], due)
 			}
 			c.addEvent(m[2], true, false, "line %d, step %s", n, m[1])
-		case len(c.events) == 0 && isFact:
+		case isInHead:
 			f := locatedValue{strings.TrimSpace(value), fmt.Sprintf("line %d, %s", n, key)}
 			switch key {
 			case keyScenario:
@@ -51,7 +56,6 @@ func readText(text string) (importedRun, error) {
 			case keyDigest:
 				last = f.value
 			}
-		case len(c.events) == 0:
 		case strings.TrimSpace(line) == "":
 			c.digests[len(c.events)] = last
 			return c, nil

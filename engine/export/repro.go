@@ -38,7 +38,10 @@ func formatTestPlan(r *replayedRun) string {
 	b.WriteString("\n")
 	width := len(fmt.Sprint(end))
 	for n := 1; n <= end; n++ {
-		fmt.Fprintf(&b, "%*d  %s\n%*s%s\n", width, n, plannedSentence(r.Trace, n), width+2, "", h.describeTrigger(r.Trace.Event(n), r.at.Scenario.TitleOf(r.Trace.Event(n).Component), r.Trace.Steps[n].Happened()))
+		sentence := plannedSentence(r.Trace, n)
+		event := r.Trace.Event(n)
+		trigger := h.describeTrigger(event, r.at.Scenario.TitleOf(event.Component), r.Trace.Steps[n].Happened())
+		fmt.Fprintf(&b, "%*d  %s\n%*s%s\n", width, n, sentence, width+2, "", trigger)
 		for _, line := range h.describeObservations(r.at.Scenario, r.Trace, n) {
 			fmt.Fprintf(&b, "%*sobserve %s\n", width+2, "", line)
 		}

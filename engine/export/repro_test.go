@@ -24,10 +24,12 @@ func TestRepro(t *testing.T) {
 		}
 		named := map[string]bool{}
 		for _, one := range all {
-			named[one.Name], named[one.Name+" in "+one.File] = true, true
+			named[one.Name] = true
+			named[one.Name+" in "+one.File] = true
 		}
 		for name, link := range a.Scenario.System.Sources {
-			named[name], named[name+" in "+link] = true, true
+			named[name] = true
+			named[name+" in "+link] = true
 		}
 		plan := file(t, "repro", a).Content
 		_, held, _ := strings.Cut(plan, "releases it:\n")

@@ -42,7 +42,8 @@ func (t textTable) intern(w shownText) int {
 	n, there := t.numbers[w]
 	if !there {
 		n = len(t.data.Texts)
-		t.numbers[w], t.data.Texts = n, append(t.data.Texts, w.Text)
+		t.numbers[w] = n
+		t.data.Texts = append(t.data.Texts, w.Text)
 		if w.Bare {
 			t.data.Bare = append(t.data.Bare, n)
 		}
@@ -67,7 +68,8 @@ func (t textTable) newSplicer(split func(string) []string) func(markup string) [
 			return nil
 		}
 		from := pieces
-		before, pieces = markup, t.internAll(split(markup))
+		before = markup
+		pieces = t.internAll(split(markup))
 		return computeSplices(from, pieces)
 	}
 }

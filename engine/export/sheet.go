@@ -71,11 +71,20 @@ func (r *replayedRun) buildSheet() sheet {
 		s.facts = append(s.facts, fact{keyWarning, w})
 	}
 	if r.Second != nil {
-		s.facts = append(s.facts, fact{keySecond, r.at.Second.Words()}, fact{keyStatus + " " + keySecond, r.Second.Summary()}, fact{"first difference", r.describeFirstDifference()})
+		s.facts = append(s.facts,
+			fact{keySecond, r.at.Second.Words()},
+			fact{keyStatus + " " + keySecond, r.Second.Summary()},
+			fact{"first difference", r.describeFirstDifference()},
+		)
 	}
 	s.facts = append(s.facts, fact{keyLink, r.link}, fact{keyDigest, r.digest}, fact{"made", r.made})
 	for n := 1; n <= r.Trace.Len(); n++ {
-		s.steps = append(s.steps, sheetStep{n, r.Trace.Event(n).Code, r.Trace.Words(n).Sentence + r.changesInBrief(n), stepRemarks(r.Trace, n)})
+		s.steps = append(s.steps, sheetStep{
+			n:       n,
+			code:    r.Trace.Event(n).Code,
+			says:    r.Trace.Words(n).Sentence + r.changesInBrief(n),
+			remarks: stepRemarks(r.Trace, n),
+		})
 	}
 	s.state = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len())
 	s.differ, s.labels = differenceTable(r.Trace.View(r.at.Step))
@@ -100,7 +109,8 @@ func (r *replayedRun) changesInBrief(n int) string {
 	text := ""
 	separator := ": "
 	for _, c := range changes[:min(len(changes), maxChanges)] {
-		switch text += separator + c.Key; c.Mark() {
+		text += separator + c.Key
+		switch c.Mark() {
 		case engine.Added:
 			text += " + " + short(c.After)
 		case engine.Removed:

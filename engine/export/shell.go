@@ -37,7 +37,13 @@ func newShell(s *engine.Scenario, title, script string) shell {
 		style += static.Content("tree.css")
 	}
 	script = static.Bundle(script, readModule)
-	return shell{title: title, credit: findings.CreditOf(s), findings: findings.Of(s), style: asciiCSS(compactStyle(style)), script: asciiScript(script)}
+	return shell{
+		title:    title,
+		credit:   findings.CreditOf(s),
+		findings: findings.Of(s),
+		style:    asciiCSS(compactStyle(style)),
+		script:   asciiScript(script),
+	}
 }
 
 // policy returns the page's Content-Security-Policy. It allows the page's own style and script, and loads nothing

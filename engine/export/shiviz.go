@@ -154,8 +154,7 @@ func (c hostClocks) eventsOfStep(s *engine.Scenario, t engine.Trace, n int, sent
 		}
 	}
 	for _, m := range joinDeliveredMessages(passages) {
-		from := shivizHost(s, m.From)
-		to := shivizHost(s, m.To)
+		from, to := shivizHost(s, m.From), shivizHost(s, m.To)
 		if from == at {
 			tell()
 		} else {
@@ -172,12 +171,15 @@ func (c hostClocks) eventsOfStep(s *engine.Scenario, t engine.Trace, n int, sent
 
 // followTransits follows the messages of a step that spend time in a network. It returns the lines
 // of other hosts, and what the line of the acting host has to say of them.
-func (c hostClocks) followTransits(s *engine.Scenario, at string, passages []engine.Passage, sent sendingClocks) (lines []shivizEvent, clauses []string) {
+func (c hostClocks) followTransits(
+	s *engine.Scenario, at string, passages []engine.Passage, sent sendingClocks,
+) (lines []shivizEvent, clauses []string) {
 	for _, p := range passages {
-		from := shivizHost(s, p.Named().From)
-		to := shivizHost(s, p.Named().To)
+		if p.Phase == engine.Delivered {
+			continue
+		}
+		from, to := shivizHost(s, p.Named().From), shivizHost(s, p.Named().To)
 		switch {
-		case p.Phase == engine.Delivered:
 		case p.Phase == engine.Received:
 			c.mergeClock(to, sent[sending{p.Start, from}])
 			if says := "gets " + p.Text + " from " + from; to == at || p.To == "" {
@@ -202,11 +204,13 @@ func (c hostClocks) followTransits(s *engine.Scenario, at string, passages []eng
 func joinDeliveredMessages(passages []engine.Passage) []engine.Message {
 	var out []engine.Message
 	for _, p := range passages {
-		switch m, last := p.Named(), len(out)-1; {
-		case p.Phase != engine.Delivered:
-		case last >= 0 && out[last].From == m.From && out[last].To == m.To:
+		if p.Phase != engine.Delivered {
+			continue
+		}
+		m := p.Named()
+		if last := len(out) - 1; last >= 0 && out[last].From == m.From && out[last].To == m.To {
 			out[last].Text += ", " + m.Text
-		default:
+		} else {
 			out = append(out, m)
 		}
 	}

@@ -45,11 +45,13 @@ func newNetRun(seed uint64) netRun {
 		case len(r.left) == 0 || roll < 4:
 			r.left = append(r.left, h)
 		case roll == 4:
-			h, r.left = r.left[i], append(r.left, r.left[i])
+			h = r.left[i]
+			r.left = append(r.left, r.left[i])
 			h.phase = "duplicated"
 		default:
 			h = r.left[i]
-			h.phase, r.left = "received", slices.Delete(r.left, i, i+1)
+			h.phase = "received"
+			r.left = slices.Delete(r.left, i, i+1)
 			if roll < 7 {
 				h.phase = "lost"
 			}

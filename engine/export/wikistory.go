@@ -20,7 +20,7 @@ func (m markup) formatStory(r *replayedRun) (story string, hasEvents bool) {
 		if failure := engine.Contain(func() { outline = r.told.Outline() }); failure != nil {
 			story += m.formatParagraph("", "The model fails, so this text lacks the run's story.")
 		} else {
-			story = story + m.formatOutline(outline, r)
+			story += m.formatOutline(outline, r)
 			hasEvents = outline.Events != nil
 		}
 	}

@@ -70,7 +70,8 @@ func Execute(ctx context.Context, s *engine.Scenario, c engine.Claim, search Sea
 	r = Row{Claim: c, Shown: Of(c)}
 	defer func() {
 		if f := engine.Failed(recover()); f != nil {
-			r.Met, err = false, fmt.Errorf("claim %s: %w", c.ID, f.In(s.ID))
+			r.Met = false
+			err = fmt.Errorf("claim %s: %w", c.ID, f.In(s.ID))
 		}
 	}()
 	for _, run := range []struct {

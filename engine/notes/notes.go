@@ -91,12 +91,12 @@ func (s Stop) Jump(before Stop, name func(engine.Setup) string) string {
 	if s.State.Setup != before.State.Setup {
 		says = append(says, "Now "+name(s.State.Setup)+".")
 	}
-	switch shared := SharedSteps(before.State, s.State); {
-	case shared == before.State.Step:
-	case shared == s.State.Step:
-		says = append(says, fmt.Sprintf("Back to step %d.", shared))
-	default:
-		says = append(says, fmt.Sprintf("Back to step %d, then a different interleaving.", shared))
+	if shared := SharedSteps(before.State, s.State); shared != before.State.Step {
+		if shared == s.State.Step {
+			says = append(says, fmt.Sprintf("Back to step %d.", shared))
+		} else {
+			says = append(says, fmt.Sprintf("Back to step %d, then a different interleaving.", shared))
+		}
 	}
 	return strings.Join(says, " ")
 }

@@ -23,7 +23,8 @@ func Story(s *engine.Scenario, stops []Stop) (string, error) {
 		if cells := stop.Cells(drawn.Scene); cells != nil {
 			blocks = append(blocks, engine.Block{Command: "show", Args: strings.Join(cells, " ")})
 		}
-		blocks[0].Text = strings.TrimSpace(fmt.Sprintf("## %s\n{{chapter note-%d unchecked}}\n\n%s", stop.PlainTitle(), i+1, escapeForStory(stop.Text)))
+		header := fmt.Sprintf("## %s\n{{chapter note-%d unchecked}}", stop.PlainTitle(), i+1)
+		blocks[0].Text = strings.TrimSpace(header + "\n\n" + escapeForStory(stop.Text))
 		story.Blocks = append(story.Blocks, blocks...)
 	}
 	scenes, err := s.Play(story)

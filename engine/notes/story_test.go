@@ -36,7 +36,8 @@ func TestDraftScenarioAcceptsStory(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s.Draft, s.Stories = true, fstest.MapFS{"walk.txt": {Data: []byte(text)}}
+		s.Draft = true
+		s.Stories = fstest.MapFS{"walk.txt": {Data: []byte(text)}}
 		w, err := walk.Read(s)
 		if err != nil {
 			t.Fatalf("%v\n%s", err, text)

@@ -40,7 +40,9 @@ func newOutlook(account *analysis.Account, link string) *Outlook {
 	}
 	j := &Outlook{Harm: o.Harm}
 	if harm, ok := account.WayToHarm(); ok {
-		j.Steps, j.Shortest, j.Link = new(len(o.Way)), new(o.IsShortest), HarmLink(harm, link)
+		j.Steps = new(len(o.Way))
+		j.Shortest = new(o.IsShortest)
+		j.Link = HarmLink(harm, link)
 		_ = engine.Contain(func() { // if the view of that state fails, its page says so
 			at := addressUpToStep(harm)
 			view := engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)

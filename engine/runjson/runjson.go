@@ -129,7 +129,8 @@ func FromAccount(at address.Address, account *analysis.Account, link string) Run
 	both := *run
 	both.Second = account.Second.Run()
 	j := NewWith(at, &both, link, account.Forecast, account.Second.Forecast)
-	j.Outlook, j.Second.Outlook = newOutlook(account, link), newOutlook(account.Second, link)
+	j.Outlook = newOutlook(account, link)
+	j.Second.Outlook = newOutlook(account.Second, link)
 	return j
 }
 

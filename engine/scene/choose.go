@@ -94,7 +94,8 @@ func (p *partition) add(value string, node int) {
 	at, ok := p.groupOf[value]
 	if !ok {
 		at = len(p.groups)
-		p.groupOf[value], p.groups = at, append(p.groups, nil)
+		p.groupOf[value] = at
+		p.groups = append(p.groups, nil)
 	}
 	p.groups[at] = append(p.groups[at], node)
 }
@@ -130,7 +131,8 @@ func partitionByVariables(all []Node, reads []string) []*partition {
 			p := byTitle[place.Title]
 			if p == nil {
 				p = &partition{isRead: place.Tree != nil && slices.Contains(reads, place.Tree.Key)}
-				byTitle[place.Title], variables = p, append(variables, p)
+				byTitle[place.Title] = p
+				variables = append(variables, p)
 			}
 			p.isChanged = p.isChanged || isChangedState(place)
 			p.add(placeContent(place), i)

@@ -62,7 +62,14 @@ func Of(components []engine.Component, t engine.Trace, at, from, to int, forks m
 	for n := max(1, from); n <= to; n++ {
 		e := t.Event(n)
 		s := t.Steps[n]
-		step := Step{N: n, Lane: slices.Index(d.Lanes, e.Component), Brief: t.PageWords(n).Brief, Sign: e.Sign, Missed: !s.Happened(), Forks: forks[n]}
+		step := Step{
+			N:      n,
+			Lane:   slices.Index(d.Lanes, e.Component),
+			Brief:  t.PageWords(n).Brief,
+			Sign:   e.Sign,
+			Missed: !s.Happened(),
+			Forks:  forks[n],
+		}
 		step.Breaking = slices.ContainsFunc(t.Breaks(n), engine.Verdict.Defect)
 		for _, p := range t.Passages(n) {
 			if p.Phase == engine.Delivered && p.From != "" && p.To != "" {
@@ -71,7 +78,8 @@ func Of(components []engine.Component, t engine.Trace, at, from, to int, forks m
 		}
 		d.Steps = append(d.Steps, step)
 	}
-	d.Rows, d.Flights = propertyRows(t, max(1, from), to), flightsBetween(t, d.Lanes, max(1, from), to)
+	d.Rows = propertyRows(t, max(1, from), to)
+	d.Flights = flightsBetween(t, d.Lanes, max(1, from), to)
 	for i, lane := range d.Lanes {
 		for _, c := range components {
 			if c.Key == lane {

@@ -48,8 +48,8 @@ func (d Diagram) Draw() Picture {
 	}
 	high := p.foot + axis
 	if d.showsLoop() {
-		p.foot = p.foot + turn
-		high = high + turn
+		p.foot += turn
+		high += turn
 	}
 	names := pen{d: d, column: p.column, foot: p.foot}
 	for i, name := range d.Lanes {
@@ -81,7 +81,12 @@ func (d Diagram) Draw() Picture {
 	for _, name := range append([]string{"step"}, d.Lanes...) {
 		wide = max(wide, estimateTextWidth(name)+16)
 	}
-	return Picture{Names: names.wrapInSVG("names", wide, high), Steps: p.wrapInSVG("steps", len(d.Steps)*p.column, high), Wide: wide, High: high}
+	return Picture{
+		Names: names.wrapInSVG("names", wide, high),
+		Steps: p.wrapInSVG("steps", len(d.Steps)*p.column, high),
+		Wide:  wide,
+		High:  high,
+	}
 }
 
 func (p *pen) wrapInSVG(class string, wide, high int) string {
@@ -140,8 +145,7 @@ func (p *pen) drawLanes() {
 // drawStep draws a column: its arrows, the event on top of them, its label and its number.
 func (p *pen) drawStep(i int, s Step) {
 	ahead := s.N > p.d.At
-	x := p.columnMiddleX(i)
-	y := p.laneY(s.Lane)
+	x, y := p.columnMiddleX(i), p.laneY(s.Lane)
 	for k, a := range s.Arrows {
 		p.drawArrow(x+(2*k-len(s.Arrows)+1)*4, a, s.Lane, ahead)
 	}
@@ -176,8 +180,7 @@ func (p *pen) drawStep(i int, s Step) {
 // hasLabelBelow reports whether the label stands under the event: an arrow comes from above, and
 // none from below.
 func (s Step) hasLabelBelow() bool {
-	up := false
-	down := false
+	up, down := false, false
 	for _, a := range s.Arrows {
 		if a.From != s.Lane && a.To != s.Lane {
 			continue
@@ -210,8 +213,7 @@ func (p *pen) drawArrow(x int, a Arrow, event int, ahead bool) {
 	if a.To < a.From {
 		way = -1
 	}
-	from := p.laneY(a.From)
-	to := p.laneY(a.To)
+	from, to := p.laneY(a.From), p.laneY(a.To)
 	if a.To == event {
 		to -= 7 * way
 	}

@@ -86,11 +86,10 @@ func (p *pen) drawFlight(f Flight) {
 		return
 	}
 	length := math.Hypot(x2-x1, y2-y1)
-	dx := (x2 - x1) / length
-	dy := (y2 - y1) / length
+	dx, dy := (x2-x1)/length, (y2-y1)/length
 	if f.Received {
-		x2 = x2 - eventRadius*dx
-		y2 = y2 - eventRadius*dy
+		x2 -= eventRadius * dx
+		y2 -= eventRadius * dy
 	}
 	if x1 < 0 {
 		x1, y1 = 0, y1-x1*dy/dx

@@ -31,7 +31,8 @@ func (g *Graph) labelEdgesByChangedVariables() {
 			label, known := labels[name]
 			if !known {
 				label = uint32(len(g.Labels))
-				labels[name], g.Labels = label, append(g.Labels, name)
+				labels[name] = label
+				g.Labels = append(g.Labels, name)
 			}
 			e.Label = label | e.Label&lastEdgeBit
 			if e.Label&lastEdgeBit != 0 {
@@ -56,7 +57,8 @@ func (g *Graph) AddSuccessor(from int, label string, values []string) error {
 	g.states++
 	n := slices.Index(g.Labels, label)
 	if n < 0 {
-		n, g.Labels = len(g.Labels), append(g.Labels, label)
+		n = len(g.Labels)
+		g.Labels = append(g.Labels, label)
 	}
 	edges := append(g.Edges(from, nil), Edge{To: uint32(to), Label: uint32(n) | lastEdgeBit})
 	*g.starts.at(from) = uint32(g.edges.n) + 1

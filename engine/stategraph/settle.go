@@ -60,7 +60,8 @@ func (r *reader) copyEdgesInStateOrder(degrees []uint32) {
 				continue
 			}
 			to := edges.at(int(*g.starts.at(int(at.state)) - 1 + filled[at.state]))
-			to.To, to.Label = e.To, to.Label|e.Label
+			to.To = e.To
+			to.Label |= e.Label
 			filled[at.state]++
 		}
 	}

@@ -25,7 +25,8 @@ func (g *Graph) Sort(class func(from, to int, label uint32) uint32) map[uint32]i
 		}
 		slices.SortFunc(all, g.compareEdges)
 		all = slices.Compact(all)
-		for i, n := 0, 0; i < len(all); i++ {
+		n := 0 // the number of edges so far that have the class of edge i
+		for i := range all {
 			n++
 			if i == 0 || all[i].Class != all[i-1].Class {
 				n = 1

@@ -33,12 +33,12 @@ func Ozone() engine.System { return ozone }
 // system is Ozone. The system of an opened file is unknown, and has no glossary.
 func Of(s *engine.Scenario) engine.System {
 	system := s.System
-	switch {
-	case system.Name != "":
-	case s.FromFile():
-		system.Name = "the system"
-	default:
-		system = ozone.WithTerms(system.Glossary...)
+	if system.Name == "" {
+		if s.FromFile() {
+			system.Name = "the system"
+		} else {
+			system = ozone.WithTerms(system.Glossary...)
+		}
 	}
 	system.Title = cmp.Or(system.Title, system.Name)
 	system.TestBed = cmp.Or(system.TestBed, "the real system")

@@ -65,12 +65,15 @@ func newAxis(slots []slot, last int) (a axis) {
 // tenth, but not below the size of a dot. It reports whether any slot has changed.
 func shrink(slots []slot) (hasShrunk bool) {
 	if i := slices.IndexFunc(slots, func(s slot) bool { return s.isOptional }); i >= 0 {
-		slots[i].left, slots[i].right, slots[i].isOptional = dotRoom, dotRoom, false
+		slots[i].left, slots[i].right = dotRoom, dotRoom
+		slots[i].isOptional = false
 		return true
 	}
 	for i, s := range slots {
 		if s.left > dotRoom {
-			slots[i].left, slots[i].right, hasShrunk = max(0.9*s.left, dotRoom), max(0.9*s.right, dotRoom), true
+			slots[i].left = max(0.9*s.left, dotRoom)
+			slots[i].right = max(0.9*s.right, dotRoom)
+			hasShrunk = true
 		}
 	}
 	return hasShrunk
@@ -116,8 +119,8 @@ func (s spacing) clearance(side float64) float64 { return max(side*s.reserved, m
 func (s spacing) pack(slots []slot, last int) axis {
 	a := axis{{0, 0}}
 	laneEnds := map[int]float64{}
-	free := 0.0
-	end := 0.0 // from where the next step may stand, and where the texts end
+	free := 0.0 // the position from which the next step may stand
+	end := 0.0  // the position at which the texts end
 	// place adds a step whose texts begin at from, and spreads the routine steps before it.
 	place := func(step int, from, x float64) {
 		before := a[len(a)-1].step
@@ -134,13 +137,13 @@ func (s spacing) pack(slots []slot, last int) axis {
 	for len(slots) > 0 {
 		step := slots[0].step
 		count := 0
-		left := 0.0
-		right := 0.0
+		left, right := 0.0, 0.0
 		x := 0.0
 		for ; count < len(slots) && slots[count].step == step; count++ {
 			own := slots[count]
 			if !own.isOnBand {
-				left, right = max(left, s.clearance(own.left)), max(right, s.clearance(own.right))
+				left = max(left, s.clearance(own.left))
+				right = max(right, s.clearance(own.right))
 			}
 			x = max(x, laneEnds[own.lane]+own.left)
 		}
@@ -151,7 +154,8 @@ func (s spacing) pack(slots []slot, last int) axis {
 			place(step, x-left, x)
 		}
 		for _, own := range slots[:count] {
-			laneEnds[own.lane], end = x+own.right+textGap, max(end, x+own.right)
+			laneEnds[own.lane] = x + own.right + textGap
+			end = max(end, x+own.right)
 		}
 		free = x + right
 		slots = slots[count:]
@@ -167,8 +171,7 @@ func (a axis) x(step int) float64 {
 	if isKnot || i == len(a) {
 		return a[min(i, len(a)-1)].x
 	}
-	from := a[i-1]
-	to := a[i]
+	from, to := a[i-1], a[i]
 	return from.x + (to.x-from.x)*float64(step-from.step)/float64(to.step-from.step)
 }
 

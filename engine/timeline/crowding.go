@@ -50,7 +50,8 @@ func fitNames(names []*name, step int) {
 		for i, n := range names {
 			covers := func(other *name) bool { return n.crowds(other, float64(width), i < essential) }
 			if n.tier < 0 && !slices.ContainsFunc(shown, covers) {
-				n.tier, shown = tier, append(shown, n)
+				n.tier = tier
+				shown = append(shown, n)
 			}
 		}
 		shelves := shelveEssentials(names[:essential], step, float64(width))
@@ -281,7 +282,8 @@ func spread(shelf []placement, width float64) bool {
 	for _, c := range clusters {
 		edge := left(c)
 		for i, p := range shelf[:c.count] {
-			shelf[i].shift, edge = edge+p.width/2-p.name.x*width, edge+p.width
+			shelf[i].shift = edge + p.width/2 - p.name.x*width
+			edge += p.width
 		}
 		shelf = shelf[c.count:]
 	}

@@ -95,7 +95,8 @@ func ShareAxis(drawings []Drawing) {
 			s.lane += rows
 			slots = append(slots, s)
 		}
-		rows, last = rows+len(l.rows), max(last, l.Last)
+		rows += len(l.rows)
+		last = max(last, l.Last)
 	}
 	shared := newAxis(slots, last)
 	for i := range drawings {
@@ -106,7 +107,10 @@ func ShareAxis(drawings []Drawing) {
 func (d Drawing) layOut() *layout {
 	l := &layout{Drawing: d, history: d.Tracks[0].History}
 	const maxShelves = 2
-	l.isStacked = l.history == nil && (len(d.Tracks) > 1 || d.isOneOfSeveral || d.Strips != nil || len(d.lanesOf(d.Tracks[0].Run)) > maxShelves)
+	if l.history == nil {
+		sharesWindow := len(d.Tracks) > 1 || d.isOneOfSeveral || d.Strips != nil
+		l.isStacked = sharesWindow || len(d.lanesOf(d.Tracks[0].Run)) > maxShelves
+	}
 	for i, t := range d.Tracks {
 		if l.history != nil {
 			l.addWaves(t, i > 0)
@@ -162,7 +166,8 @@ func (d Drawing) layOut() *layout {
 	for _, n := range names {
 		n.x = l.axis.x(n.Step)
 		if d.ID != "" && !d.Conceals && !hasID[n.look] {
-			n.id, hasID[n.look] = d.ID+string(n.look), true
+			n.id = d.ID + string(n.look)
+			hasID[n.look] = true
 		}
 	}
 	if d.Step < 0 {
@@ -219,7 +224,10 @@ func (l *layout) spanPath(r *row) string {
 		if s.last == r.run.trace.Len() {
 			end = l.Last + 1 // the other run goes on
 		}
-		if left, right := l.axis.units(max(s.first, r.from)), l.axis.units(min(end, l.Last+1)); s.first <= l.Last && end > r.from && right > drawn {
+		left := l.axis.units(max(s.first, r.from))
+		right := l.axis.units(min(end, l.Last+1))
+		isInSight := s.first <= l.Last && end > r.from
+		if isInSight && right > drawn {
 			drawn = max(min(right, rightmost), left+1)
 			path = fmt.Appendf(path, "M%d 5H%d", left, drawn)
 		}
@@ -259,13 +267,21 @@ func (l *layout) dotPaths(r *row) (paths [len(dotClasses)][]byte) {
 	var before [len(dotClasses)]int
 	add := func(kind, n int) {
 		if x := l.axis.units(n); paths[kind] == nil || x >= before[kind]+apart {
-			paths[kind], before[kind] = append(strconv.AppendInt(append(paths[kind], 'M'), int64(x), 10), " 5h.01"...), x
+			paths[kind] = append(paths[kind], 'M')
+			paths[kind] = strconv.AppendInt(paths[kind], int64(x), 10)
+			paths[kind] = append(paths[kind], " 5h.01"...)
+			before[kind] = x
 		}
 	}
 	for n := max(1, r.from); n <= min(l.Last, r.run.trace.Len()) && l.history == nil; n++ {
+		if r.node != "" && r.run.nodes[n] != r.node {
+			continue // the step is on another lane
+		}
+		isRepeatedHere := func(named *name) bool { return contains(named.repeats, n) }
+		if l.omitsRoutine(r.run) && !slices.ContainsFunc(r.names, isRepeatedHere) {
+			continue
+		}
 		switch {
-		case r.node != "" && r.run.nodes[n] != r.node:
-		case l.omitsRoutine(r.run) && !slices.ContainsFunc(r.names, func(named *name) bool { return contains(named.repeats, n) }):
 		case n <= l.lastVisible() && contains(r.run.Violations, n):
 			add(violationDot, n)
 		case !r.run.trace.Steps[n].Happened():
@@ -303,8 +319,12 @@ func (l *layout) scriptAttributes() templ.Attributes {
 	}
 	slices.Sort(stops)
 	stops = slices.DeleteFunc(slices.Compact(stops), func(n int) bool { return n > l.Last })
-	return templ.Attributes{"data-axis": l.axis.String(), "data-stops": joinSteps(nearby(stops, l.Step)), "data-skips": joinSteps(l.Skips()),
-		"data-hurries": l.Tracks[0].Run.HasRoutine && len(stops) > 0}
+	return templ.Attributes{
+		"data-axis":    l.axis.String(),
+		"data-stops":   joinSteps(nearby(stops, l.Step)),
+		"data-skips":   joinSteps(l.Skips()),
+		"data-hurries": l.Tracks[0].Run.HasRoutine && len(stops) > 0,
+	}
 }
 
 // Skips returns the steps that Next, Back and Play pass over: the [Run.Skips] that all tracks have.

@@ -13,7 +13,8 @@ import (
 func drawingOf(step int, runs ...*Run) Drawing {
 	d := Drawing{Step: step}
 	for _, r := range runs {
-		d.Tracks, d.Last = append(d.Tracks, Track{Run: r}), max(d.Last, r.trace.Len())
+		d.Tracks = append(d.Tracks, Track{Run: r})
+		d.Last = max(d.Last, r.trace.Len())
 	}
 	return d
 }

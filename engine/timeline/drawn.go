@@ -62,8 +62,11 @@ func findShapes(drawing scene.Scene, key string) (found shapes) {
 				}
 			}
 			for index, item := range place.Items {
-				switch at := (spot{node.Key, place, index}); {
-				case !opens(item.Cells):
+				if !opens(item.Cells) {
+					continue
+				}
+				at := spot{node.Key, place, index}
+				switch {
 				case at.isValue():
 					found.values = append(found.values, at)
 				case place.Shape == scene.Slots:

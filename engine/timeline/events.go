@@ -74,7 +74,9 @@ func (r *Run) nameEvents(declared map[int]engine.KeyEvent) {
 		}
 		if e.Name != "" {
 			r.nodes[n] = cmp.Or(e.Node, r.nodes[n])
-			e.Step, e.Node, e.Name = n, r.nodes[n], shorten(e.Name, maxNameLength)
+			e.Step = n
+			e.Node = r.nodes[n]
+			e.Name = shorten(e.Name, maxNameLength)
 			e.isStandIn = isTurn && declared[n].Name == ""
 			r.addOrCount(e)
 		}
@@ -90,7 +92,9 @@ func (r *Run) beginsOrEndsFault(e *engine.EventInfo) bool {
 func (r *Run) addOrCount(e Event) {
 	if len(r.Events) > 0 {
 		last := &r.Events[len(r.Events)-1]
-		if last.Name == e.Name && last.Node == e.Node && (e.look == plain || e.look == last.look) && r.isInWindow(e.Node, last.Step) == r.isInWindow(e.Node, e.Step) {
+		isSameEvent := last.Name == e.Name && last.Node == e.Node
+		hasNewLook := e.look != plain && e.look != last.look
+		if isSameEvent && !hasNewLook && r.isInWindow(e.Node, last.Step) == r.isInWindow(e.Node, e.Step) {
 			last.repeats = append(last.repeats, e.Step)
 			return
 		}
@@ -115,16 +119,25 @@ func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
 		turns[n] = Event{Name: cmp.Or(declared[n].Name, r.briefName(n)), look: cause, note: "It leaves a defect that can lead to a failure."}
 	}
 	for _, flag := range r.forecast.Flags() {
-		name := declared[flag.Step].Name
-		switch _, isTaken := turns[flag.Step]; {
-		case flag.Kind == analysis.FlagHarm:
+		if flag.Kind == analysis.FlagHarm {
 			turns[flag.Step] = r.failureEvent(flag, declared[flag.Step])
-		case isTaken:
-		case flag.Kind == analysis.FlagActs:
-			turns[flag.Step] = Event{Name: cmp.Or(name, r.versionNoun()+" takes effect"), look: effect, note: flag.Note, isFutile: r.forecast.Marks.Harm >= 0}
-		case flag.Kind == analysis.FlagHealed:
+			continue
+		}
+		if _, isTaken := turns[flag.Step]; isTaken {
+			continue
+		}
+		name := declared[flag.Step].Name
+		switch flag.Kind {
+		case analysis.FlagActs:
+			turns[flag.Step] = Event{
+				Name:     cmp.Or(name, r.versionNoun()+" takes effect"),
+				look:     effect,
+				note:     flag.Note,
+				isFutile: r.forecast.Marks.Harm >= 0,
+			}
+		case analysis.FlagHealed:
 			turns[flag.Step] = Event{Name: cmp.Or(name, "Recovered"), look: recovered, note: flag.Note}
-		case flag.Kind == analysis.FlagAgree:
+		case analysis.FlagAgree:
 			turns[flag.Step] = Event{Name: cmp.Or(name, "Converged"), look: converged, note: "The replicas have converged."}
 		}
 	}
@@ -139,7 +152,8 @@ func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
 		return f.Marks.Dormant
 	}
 	lastsUntilFailure := func(property string) bool {
-		return f.IsCause(property) && slices.ContainsFunc(r.trace.Broken(f.Marks.Harm-1), func(v engine.Verdict) bool { return v.Property == property })
+		isOfProperty := func(v engine.Verdict) bool { return v.Property == property }
+		return f.IsCause(property) && slices.ContainsFunc(r.trace.Broken(f.Marks.Harm-1), isOfProperty)
 	}
 	// A declared cause is that of the report's bug, while a safeguard fails because of an alternative fix.
 	_, breaksSafeguard := r.newViolationWhere(f.Marks.Harm, func(property string) bool {
@@ -149,7 +163,8 @@ func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
 	seen := map[string]bool{} // only the latest violation of a property lasts
 	for n := f.Marks.Harm - 1; n > 0; n-- {
 		if v, ok := r.newViolationWhere(n, lastsUntilFailure); ok && !seen[v.Property] {
-			first, seen[v.Property] = n, true
+			first = n
+			seen[v.Property] = true
 		} else if declared[n].IsCause && first < 0 && !breaksSafeguard {
 			return n
 		}
@@ -171,11 +186,11 @@ func (r *Run) failureEvent(flag analysis.Flag, key engine.KeyEvent) Event {
 		}
 	case key.NamesFailure:
 		e.Name = key.Name
-	case key.Name == "" || len(both) > maxNameLength:
-	case strings.Contains(key.Name, ":"):
-		e.Name = key.Name + ", " + flag.Label
-	default:
+	case key.Name != "" && len(both) <= maxNameLength:
 		e.Name = both
+		if strings.Contains(key.Name, ":") {
+			e.Name = key.Name + ", " + flag.Label
+		}
 	}
 	return e
 }

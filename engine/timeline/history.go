@@ -45,7 +45,8 @@ func (r *Run) History(key string) *History {
 	drawn := diagram{now: r.declaredScene(r.trace.Len()), initial: r.declaredScene(0)}
 	for c := range r.trace.View(r.trace.Len()).Cells() {
 		if c.Row() == key {
-			h.label, index[c.Full()] = drawn.label(c.Full(), valueLabel(c)), len(h.waves)
+			h.label = drawn.label(c.Full(), valueLabel(c))
+			index[c.Full()] = len(h.waves)
 			h.waves = append(h.waves, wave{node: c.Panel.Key, title: c.Panel.Title, kind: c.Panel.Kind})
 		}
 	}

@@ -49,7 +49,10 @@ func (l *layout) addLanes(r *Run, isSecond bool) {
 	from := 0
 	if isSecond {
 		from = departure(l.Tracks[0].Run, r)
-		events = slices.DeleteFunc(events, func(e Event) bool { return e.Step < from || e.look == converged && e.isStandIn }) // the band shows that
+		events = slices.DeleteFunc(events, func(e Event) bool {
+			isShownByBand := e.look == converged && e.isStandIn
+			return e.Step < from || isShownByBand
+		})
 		lanes = lanesWithEvents(r.lanes, events)
 		if r.hasTooMany(lanes) {
 			lanes = []string{""}
@@ -91,7 +94,8 @@ func (l *layout) unnamedEvents(r *Run, named []Event, from int) (all []Event) {
 	hasDot := map[int]bool{}
 	add := func(step int) {
 		if !hasDot[step] && step >= max(1, from) && step <= l.lastVisible() {
-			all, hasDot[step] = append(all, Event{Step: step, Node: r.nodes[step]}), true
+			all = append(all, Event{Step: step, Node: r.nodes[step]})
+			hasDot[step] = true
 		}
 	}
 	for _, e := range named {
@@ -123,7 +127,8 @@ func (d Drawing) visibleEvents(r *Run) (all []Event) {
 		count, _ := slices.BinarySearch(e.repeats, d.lastVisible()+1)
 		e.repeats = e.repeats[:count]
 		if d.Conceals && e.look != failure {
-			e.look, e.note = plain, ""
+			e.look = plain
+			e.note = ""
 			if e.isStandIn {
 				continue
 			}
@@ -137,13 +142,15 @@ func (d Drawing) visibleEvents(r *Run) (all []Event) {
 // in its name.
 func departure(a, b *Run) int {
 	n := 0
-	for stepsA, stepsB := a.trace.Steps, b.trace.Steps; n < min(len(stepsA), len(stepsB)); n++ {
+	stepsA, stepsB := a.trace.Steps, b.trace.Steps
+	for ; n < min(len(stepsA), len(stepsB)); n++ {
 		if stepsA[n].Event != stepsB[n].Event || stepsA[n].Happened() != stepsB[n].Happened() {
 			break
 		}
 	}
+	isSame := func(x, y Event) bool { return x.Step == y.Step && x.Text() == y.Text() }
 	shared := 0
-	for shared < min(len(a.Events), len(b.Events)) && a.Events[shared].Step == b.Events[shared].Step && a.Events[shared].Text() == b.Events[shared].Text() {
+	for shared < min(len(a.Events), len(b.Events)) && isSame(a.Events[shared], b.Events[shared]) {
 		shared++
 	}
 	for _, r := range []*Run{a, b} {
@@ -156,7 +163,12 @@ func departure(a, b *Run) int {
 
 // classes returns the CSS classes that say how the drawing is arranged.
 func (l *layout) classes() templ.CSSClasses {
-	return templ.Classes("timeline", templ.KV("has-history", l.history != nil), templ.KV("has-strips", l.Strips != nil), templ.KV("is-stacked", l.isStacked))
+	return templ.Classes(
+		"timeline",
+		templ.KV("has-history", l.history != nil),
+		templ.KV("has-strips", l.Strips != nil),
+		templ.KV("is-stacked", l.isStacked),
+	)
 }
 
 // hasDotAtCursor reports whether a numbered dot marks the step that is shown, so that it needs no cursor.

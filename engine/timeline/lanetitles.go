@@ -40,8 +40,7 @@ func distinguish(name string, others []string) string {
 	if len(forks) == 0 || slices.Max(forks) < maxLaneTitle-2 {
 		return name
 	}
-	first := wordStart(letters, slices.Min(forks))
-	last := wordStart(letters, slices.Max(forks))
+	first, last := wordStart(letters, slices.Min(forks)), wordStart(letters, slices.Max(forks))
 	if last-first < maxLaneTitle/2 {
 		return "…" + string(letters[first:])
 	}

@@ -21,8 +21,7 @@ func (l *layout) messagePath(r *row, step int) (path []byte) {
 	laneOf := func(node string) int { return slices.IndexFunc(l.rows, func(r *row) bool { return r.node == node }) }
 	own := slices.Index(l.rows, r)
 	for _, p := range r.run.trace.Passages(step) {
-		from := laneOf(p.From)
-		to := laneOf(p.To)
+		from, to := laneOf(p.From), laneOf(p.To)
 		hasTwoLanes := min(from, to) >= 0 && from != to
 		if p.Phase.Arrives() && hasTwoLanes && max(from, to) == own {
 			path = appendArrow(path, l.axis.units(step), from-own, to-own, l.rows[to].tipGap(step))

@@ -202,7 +202,8 @@ func checkHistories(t *testing.T, link string, r *Run) {
 			values := map[[2]string]bool{}
 			for _, w := range h.waves {
 				cell, _ := view.Cell(w.node + "/" + key)
-				kinds[w.kind], values[[2]string{w.kind, cell.Value}] = true, true
+				kinds[w.kind] = true
+				values[[2]string{w.kind, cell.Value}] = true
 				if got, want := textAt(w, n), r.cellText(drawn, w.node+"/"+key, cell); got != want {
 					t.Fatalf("%s, step %d: the history of %s/%s has %q, and the cell %q", link, n, w.node, key, got, want)
 				}

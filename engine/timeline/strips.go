@@ -89,7 +89,13 @@ func (l *layout) addMovedLane(names []*name) []*name {
 		}
 	}
 	original := l.Tracks[0].Run
-	lane := &row{title: original.scenario.TitleOf(original.nodes[l.Step]) + " ↔", run: original, names: []*name{moved}, hasShelf: true, isMoved: true}
+	lane := &row{
+		title:    original.scenario.TitleOf(original.nodes[l.Step]) + " ↔",
+		run:      original,
+		names:    []*name{moved},
+		hasShelf: true,
+		isMoved:  true,
+	}
 	l.rows = slices.Insert(l.rows, at, lane)
 	return lane.names
 }

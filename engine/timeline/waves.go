@@ -17,7 +17,8 @@ func (l *layout) addWaves(t Track, isSecond bool) {
 		return
 	}
 	for _, w := range t.History.waves {
-		if isSecond && slices.ContainsFunc(l.history.waves, func(first wave) bool { return first.node == w.node && slices.Equal(first.segments, w.segments) }) {
+		isSame := func(first wave) bool { return first.node == w.node && slices.Equal(first.segments, w.segments) }
+		if isSecond && slices.ContainsFunc(l.history.waves, isSame) {
 			continue
 		}
 		count, _ := slices.BinarySearchFunc(w.segments, l.Last+1, func(s segment, step int) int { return s.first - step })

@@ -68,17 +68,16 @@ func (a questionRun) buildQuestion(text string, offers []string) (*Question, err
 			rights++
 		case o.why == "":
 			return nil, fmt.Errorf("the answer %s is wrong, because the model says %s: write behind it why, as in \"- %s | It …\"", engine.Quote(o.text), engine.Quote(right.Text), o.text)
-		case o.rightIn == "-": // another run with this outcome is not what was said
-		case o.rightIn != "":
-			if c.Where, c.At, err = a.findRunWhereRight(o); err != nil {
-				return nil, err
-			}
-		default:
+		case o.rightIn == "":
 			for _, other := range others {
 				if o.matchesOutcome(other) && c.Where == "" {
 					c.Where = other.Where
 					c.At = other.At
 				}
+			}
+		case o.rightIn != "-": // with "-", the author says that no run makes this answer right
+			if c.Where, c.At, err = a.findRunWhereRight(o); err != nil {
+				return nil, err
 			}
 		}
 		q.Choices = append(q.Choices, c)
@@ -150,7 +149,9 @@ func (a questionRun) findRunWhereRight(o offeredAnswer) (where string, at addres
 	}
 	p := partFromScene(a.scenario, scene)
 	if got := a.outcomeFromOutput(p, scene.Output); !o.matchesOutcome(got) {
-		return "", at, fmt.Errorf("%s is not the outcome of %s: that is %s", engine.Quote(o.value), engine.Quote(o.rightIn), engine.Quote(got.Text))
+		value := engine.Quote(o.value)
+		run := engine.Quote(o.rightIn)
+		return "", at, fmt.Errorf("%s is not the outcome of %s: that is %s", value, run, engine.Quote(got.Text))
 	}
 	name, _, _ := strings.Cut(strings.TrimPrefix(o.rightIn, "preset "), " ")
 	return "in the preset " + name, p.At, nil
@@ -197,7 +198,10 @@ func (a questionRun) playForOutcome(u engine.Setup, moves []string, where string
 func (a questionRun) outcomeFromOutput(p Part, output string) outcome {
 	if a.inspection.Command == "show" {
 		keys := p.matchingCellKeys(a.inspection.Args)
-		return outcome{Choice{Text: joinCellValues(p, keys, cellValueInWords), At: p.At}, joinCellValues(p, keys, func(c engine.Cell) string { return c.Value })}
+		return outcome{
+			Choice: Choice{Text: joinCellValues(p, keys, cellValueInWords), At: p.At},
+			values: joinCellValues(p, keys, func(c engine.Cell) string { return c.Value }),
+		}
 	}
 	text := a.outputAsAnswer(output)
 	return outcome{Choice{Text: text, At: p.At}, text}
@@ -215,14 +219,14 @@ func cellValueInWords(c engine.Cell) string {
 // outputAsAnswer returns the output of the inspection command on one line, without the name of the
 // event, property or component that was asked about.
 func (a questionRun) outputAsAnswer(output string) string {
-	args := strings.Fields(a.inspection.Args)
-	switch {
-	case len(args) != 1:
-	case a.inspection.Command == "can":
-		_, output, _ = strings.Cut(output, " ")
-		output = strings.NewReplacer("cannot happen: ", "no: ", "can happen: ", "yes: ").Replace(output)
-	case a.inspection.Command == "verdict", a.inspection.Command == "log":
-		output = strings.TrimPrefix(output, args[0]+" ")
+	if args := strings.Fields(a.inspection.Args); len(args) == 1 {
+		switch a.inspection.Command {
+		case "can":
+			_, output, _ = strings.Cut(output, " ")
+			output = strings.NewReplacer("cannot happen: ", "no: ", "can happen: ", "yes: ").Replace(output)
+		case "verdict", "log":
+			output = strings.TrimPrefix(output, args[0]+" ")
+		}
 	}
 	return strings.ReplaceAll(output, "\n", "; ")
 }

@@ -129,7 +129,8 @@
 // A cell has its row and column, the step at which it rests, its result, values, a headline and an explanation.
 // That step counts from the start of the whole run: the chapter's steps, and then each event of the column, even one
 // that is left out. If the chapter stands at step 8 and the column has four events, write 12 to rest after the last.
-// The model must agree with the values, and with the mark: ✕ if the run fails, and otherwise ✓, or ○ for a neutral result. "Show me" leads through the cells that are a "point".
+// The model must agree with the values, and with the mark: ✕ if the run fails, and otherwise ✓, or ○ for a neutral result.
+// "Show me" leads through the cells that are a "point".
 //
 // A later experiment with the same question adds rows, columns and cells to this one, whose results it shows. It
 // leaves out the columns in which it has nothing to try.

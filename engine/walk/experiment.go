@@ -52,7 +52,8 @@ const (
 )
 
 func isExperimentLine(line string) bool {
-	return slices.ContainsFunc([]string{experimentMark, columnMark, rowMark, trialMark, ruleMark}, func(mark string) bool { return strings.HasPrefix(line, mark) })
+	marks := []string{experimentMark, columnMark, rowMark, trialMark, ruleMark}
+	return slices.ContainsFunc(marks, func(mark string) bool { return strings.HasPrefix(line, mark) })
 }
 
 // Trial returns the trial that a key names, or nil. [address.Revealed] names the chapter's first point. e may be nil.
@@ -93,7 +94,9 @@ func (r reader) readExperiment(c *Chapter, earlier []Chapter, from, to int) erro
 		return r.errorAtLine(from, to, experimentMark, errors.New(`a cell must be the point of an experiment: write "point" after its column`))
 	}
 	e.arrange()
-	c.Experiment, c.Before, c.Shown = e, c.Shown, e.Trial(address.Revealed).Part
+	c.Experiment = e
+	c.Before = c.Shown
+	c.Shown = e.Trial(address.Revealed).Part
 	c.Before.At = c.Before.At.Dropped()
 	return nil
 }
@@ -111,7 +114,8 @@ func (e *Experiment) withLine(line string, c *Chapter, earlier []Chapter) (*Expe
 	mark, rest, _ := strings.Cut(line, " ")
 	rest, isClosed := strings.CutSuffix(rest, "}}")
 	fields := strings.Split(rest, " | ")
-	switch mark += " "; {
+	mark += " "
+	switch {
 	case !isClosed:
 		return nil, errors.New("close this on the same line")
 	case (e == nil) != (mark == experimentMark):
@@ -138,11 +142,14 @@ func continueExperiment(question string, earlier []Chapter) *Experiment {
 	e := &Experiment{Question: question}
 	for _, c := range earlier {
 		if known := c.Experiment; known != nil && known.Question == question {
-			e.columns, e.rows, e.Trials = slices.Clone(known.columns), slices.Clone(known.rows), slices.Clone(known.Trials)
+			e.columns = slices.Clone(known.columns)
+			e.rows = slices.Clone(known.rows)
+			e.Trials = slices.Clone(known.Trials)
 		}
 	}
 	for i := range e.Trials {
-		e.Trials[i].IsKnown, e.Trials[i].IsPoint = true, false
+		e.Trials[i].IsKnown = true
+		e.Trials[i].IsPoint = false
 	}
 	return e
 }
@@ -211,7 +218,8 @@ func (t *Trial) play(start Part, row, column axis, rest int) error {
 	}
 	unplayed, played, hasBoth := strings.Cut(column.events, " / ")
 	if !hasBoth {
-		unplayed, played = "", unplayed
+		played = unplayed
+		unplayed = ""
 	}
 	first, unknown := s.Schedule(unplayed)
 	second, alsoUnknown := s.Schedule(played)
@@ -236,7 +244,8 @@ func (t *Trial) play(start Part, row, column axis, rest int) error {
 	if _, end := playToEnd(setup, happened(len(all))); end.IsHarmless() == (t.Mark == "✕") {
 		return fmt.Errorf("the cell has %s, but the model says: %s", t.Mark, end.Says)
 	}
-	t.Part, t.From = NewPart(address.Of(s, setup, happened(rest)), ""), len(happened(from))
+	t.Part = NewPart(address.Of(s, setup, happened(rest)), "")
+	t.From = len(happened(from))
 	return nil
 }
 

@@ -69,7 +69,9 @@ func (r reader) readMove(i int, before Part) (*Move, error) {
 	if s := after.trace.Steps[step+1]; !s.Happened() {
 		return nil, fmt.Errorf("the reader cannot make this move: %s", s.Reason)
 	}
-	m.At, m.Event, m.Sentence = after.At.At(step+1), after.trace.Event(step+1), after.trace.Words(step+1).Sentence
+	m.At = after.At.At(step + 1)
+	m.Event = after.trace.Event(step + 1)
+	m.Sentence = after.trace.Words(step + 1).Sentence
 	return m, nil
 }
 

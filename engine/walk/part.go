@@ -119,7 +119,8 @@ func (p Part) Fill(mark string) (Mark, error) {
 			return Mark{Text: c.Title, Component: c.Key}, nil
 		}
 	}
-	return Mark{}, fmt.Errorf("there is no such mark: write the key of a component, or one of %s", strings.Join(slices.Sorted(maps.Keys(markFillers)), ", "))
+	known := strings.Join(slices.Sorted(maps.Keys(markFillers)), ", ")
+	return Mark{}, fmt.Errorf("there is no such mark: write the key of a component, or one of %s", known)
 }
 
 var markFillers = map[string]func(p Part, arg string) (Mark, error){

@@ -42,7 +42,8 @@ func (r reader) nextChapterStart(from int) int {
 func (r reader) readChapterHeader(from int) (title string, about About, err error) {
 	title, ok := cutChapterTitle(r.blocks[from])
 	if !ok {
-		return "", about, r.errorAtLine(from, from+1, "", fmt.Errorf("a chapter begins with its title: write %q above this command", heading+"Title"))
+		problem := fmt.Errorf("a chapter begins with its title: write %q above this command", heading+"Title")
+		return "", about, r.errorAtLine(from, from+1, "", problem)
 	}
 	about = About{Name: chapterNameFromTitle(title)}
 	for line := range strings.Lines(r.blocks[from].Text) {
@@ -54,7 +55,8 @@ func (r reader) readChapterHeader(from int) (title string, about About, err erro
 		}
 	}
 	if r.story.Name == primerFile && !strings.HasPrefix(about.Name, primerPrefix) {
-		return title, about, r.errorAtLine(from, from+1, heading, fmt.Errorf("the name of a primer's chapter begins with %s: write {{chapter %[1]s%s}}", primerPrefix, about.Name))
+		problem := fmt.Errorf("the name of a primer's chapter begins with %s: write {{chapter %[1]s%s}}", primerPrefix, about.Name)
+		return title, about, r.errorAtLine(from, from+1, heading, problem)
 	}
 	return title, about, nil
 }
@@ -91,12 +93,17 @@ func (r reader) readChapter(from, to int) (c Chapter, err error) {
 	if i := slices.IndexFunc(r.blocks[turn+1:to], waitsForReader); i >= 0 {
 		return c, r.secondTurnError(turn, turn+1+i)
 	}
-	c.Before, c.Shown = r.buildPart(told, from, turn), r.buildPart(told, turn, to)
+	c.Before = r.buildPart(told, from, turn)
+	c.Shown = r.buildPart(told, turn, to)
 	// What stands right above the question or the move is part of it, not of the outcome.
 	c.Before.Text = joinParagraphs(c.Before.Text, told[r.blocks[turn].Line])
 	c.Shown.Text = r.joinNarration(told, turn+1, to)
 	c.Before.At = c.Before.At.Dropped() // what comes is not to be seen
-	err = errors.Join(r.readIntroducedAndOmitted(&c.Before, from, turn+1), r.readIntroducedAndOmitted(&c.Shown, turn+1, to), r.readMoveAndQuestion(&c, from, turn, to))
+	err = errors.Join(
+		r.readIntroducedAndOmitted(&c.Before, from, turn+1),
+		r.readIntroducedAndOmitted(&c.Shown, turn+1, to),
+		r.readMoveAndQuestion(&c, from, turn, to),
+	)
 	return c, err
 }
 
@@ -117,8 +124,7 @@ func (r reader) secondTurnError(first, second int) error {
 // readMoveAndQuestion reads the move and the question of block turn, and checks the marks of the
 // chapter.
 func (r reader) readMoveAndQuestion(c *Chapter, from, turn, to int) (err error) {
-	before := c.Before.Text
-	after := c.Shown.Text
+	before, after := c.Before.Text, c.Shown.Text
 	if c.Move, err = r.readMove(turn, c.Before); err != nil {
 		return r.errorAtLine(turn, turn+1, movePrefix, err)
 	}
@@ -185,12 +191,13 @@ func (r reader) extractClaimsAndNarration(c *Chapter, from, to int) (map[int]str
 		var kept []string
 		for line := range strings.Lines(b.Text) {
 			line = strings.TrimSuffix(line, "\n")
+			isChapterLine := i == 0 && strings.HasPrefix(line, aboutMark)
+			isLessonLine := from+i == 0 && (strings.HasPrefix(line, lessonMark) || strings.HasPrefix(line, omitMark))
+			if isChapterLine || isLessonLine || isDirective(line) {
+				continue // other functions read these lines
+			}
 			ids, found := strings.CutPrefix(line, "{{claims ")
 			switch {
-			case strings.HasPrefix(line, heading), strings.HasPrefix(line, movePrefix), i == 0 && strings.HasPrefix(line, aboutMark):
-			case strings.HasPrefix(line, detourPrefix), strings.HasPrefix(line, introduceMark), isOutlineLine(line), strings.HasPrefix(line, versusMark):
-			case isExperimentLine(line), strings.HasPrefix(line, drawMark):
-			case from+i == 0 && (strings.HasPrefix(line, lessonMark) || strings.HasPrefix(line, omitMark)):
 			case strings.HasPrefix(line, aboutMark):
 				return nil, r.errorAtLine(from+i, from+i+1, line, errors.New("write this line right below the title of the chapter"))
 			case isTakeawayLine(line):
@@ -203,7 +210,8 @@ func (r reader) extractClaimsAndNarration(c *Chapter, from, to int) (map[int]str
 				for _, id := range strings.Fields(strings.TrimSuffix(ids, "}}")) {
 					claim, ok := findClaim(r.scenario, id)
 					if !ok {
-						return nil, r.errorAtLine(from+i, from+i+1, line, fmt.Errorf("%s has no claim %s: claims.txt has their numbers", r.scenario.ID, engine.Quote(id)))
+						problem := fmt.Errorf("%s has no claim %s: claims.txt has their numbers", r.scenario.ID, engine.Quote(id))
+						return nil, r.errorAtLine(from+i, from+i+1, line, problem)
 					}
 					c.Claims = append(c.Claims, claim)
 				}
@@ -212,6 +220,17 @@ func (r reader) extractClaimsAndNarration(c *Chapter, from, to int) (map[int]str
 		told[b.Line] = strings.TrimSpace(strings.Join(kept, "\n"))
 	}
 	return told, nil
+}
+
+// isDirective reports whether a line of any block is a title, a move or an instruction for the diagram, and so is
+// no part of the narration.
+func isDirective(line string) bool {
+	for _, prefix := range []string{heading, movePrefix, detourPrefix, introduceMark, versusMark, drawMark} {
+		if strings.HasPrefix(line, prefix) {
+			return true
+		}
+	}
+	return isOutlineLine(line) || isExperimentLine(line)
 }
 
 func findClaim(s *engine.Scenario, id string) (engine.Claim, bool) {

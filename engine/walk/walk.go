@@ -129,7 +129,8 @@ func readContents(s *engine.Scenario, file string) (Contents, error) {
 		if err != nil {
 			return c, err
 		}
-		c.Chapters, c.Abouts = append(c.Chapters, title), append(c.Abouts, about)
+		c.Chapters = append(c.Chapters, title)
+		c.Abouts = append(c.Abouts, about)
 		c.Minutes = append(c.Minutes, speakingMinutes(r.blocks[from:r.nextChapterStart(from)]))
 	}
 	for _, b := range r.blocks {

@@ -166,10 +166,12 @@ func TestOpen(t *testing.T) {
 	}
 	want := walk.Contents{Title: whole.Title, Place: 1, Topic: "deterministic state machines"}
 	for _, c := range whole.Chapters {
-		want.Chapters, want.Abouts = append(want.Chapters, c.Title), append(want.Abouts, c.About)
+		want.Chapters = append(want.Chapters, c.Title)
+		want.Abouts = append(want.Abouts, c.About)
 		switch {
 		case c.Asks():
-			want.Questions, want.Minutes = want.Questions+1, append(want.Minutes, 4)
+			want.Questions++
+			want.Minutes = append(want.Minutes, 4)
 		case c.Move != nil:
 			want.Minutes = append(want.Minutes, 2)
 		default:

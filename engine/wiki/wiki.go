@@ -49,11 +49,44 @@ var (
 
 // The signs that mean something wherever they stand.
 var (
-	markdownSigns = strings.NewReplacer(`\`, `\\`, "`", "\\`", "*", `\*`, "<", `\<`, "[", `\[`, "]", `\]`, "|", `\|`, "~", `\~`, "&", `\&`, "$", `\$`, "#", `\#`)
-	// Two backslashes would break the line in Jira.
-	jiraSigns = strings.NewReplacer(`\`, "&#92;", "{", `\{`, "}", `\}`, "*", `\*`, "[", `\[`, "]", `\]`, "|", `\|`, "~", `\~`, "^", `\^`, "!", `\!`, "??", `\?\?`,
-		"(x)", `\(x)`, "(/)", `\(/)`, "(i)", `\(i)`, "(?)", `\(?)`, "(+)", `\(+)`, "(-)", `\(-)`, "(y)", `\(y)`, "(n)", `\(n)`, "(on)", `\(on)`, "(off)", `\(off)`,
-		"(flag)", `\(flag)`, "(flagoff)", `\(flagoff)`)
+	markdownSigns = strings.NewReplacer(
+		`\`, `\\`,
+		"`", "\\`",
+		"*", `\*`,
+		"<", `\<`,
+		"[", `\[`,
+		"]", `\]`,
+		"|", `\|`,
+		"~", `\~`,
+		"&", `\&`,
+		"$", `\$`,
+		"#", `\#`,
+	)
+	jiraSigns = strings.NewReplacer(
+		`\`, "&#92;", // two backslashes would break the line in Jira
+		"{", `\{`,
+		"}", `\}`,
+		"*", `\*`,
+		"[", `\[`,
+		"]", `\]`,
+		"|", `\|`,
+		"~", `\~`,
+		"^", `\^`,
+		"!", `\!`,
+		"??", `\?\?`,
+		"(x)", `\(x)`,
+		"(/)", `\(/)`,
+		"(i)", `\(i)`,
+		"(?)", `\(?)`,
+		"(+)", `\(+)`,
+		"(-)", `\(-)`,
+		"(y)", `\(y)`,
+		"(n)", `\(n)`,
+		"(on)", `\(on)`,
+		"(off)", `\(off)`,
+		"(flag)", `\(flag)`,
+		"(flagoff)", `\(flagoff)`,
+	)
 )
 
 // escapeColons replaces each colon that may begin an emoticon, such as :D, or make a link, as in file:x. A colon means

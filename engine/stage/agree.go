@@ -13,7 +13,8 @@ func endsWell(f *analysis.Forecast) bool {
 	return f.End == analysis.Well && f.Sign(f.Trace.Len()) == analysis.Good
 }
 
-// tickedPlaces returns the places with [scene.Place.Ticked] that agree with most of their column.
+// tickedPlaces returns the places that get a ✓ when the run ends well: those that have [scene.Place.Ticked] set and
+// hold the same as most other replicas.
 func tickedPlaces(drawing scene.Scene) (ticked []placeKey) {
 	for _, n := range drawing.Nodes {
 		for _, p := range n.Places {

@@ -73,7 +73,7 @@ func (r *renderer) showsComparison() bool {
 
 func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {
 	c := shownColumn{column: &column{Place: scene.Place{Title: a.Path, Key: a.Path}}, sign: r.alignedSign(a)}
-	caption := max(1.2*TextWidth(a.Path), signWidth) // a tablet squeezes it
+	caption := max(1.2*TextWidth(a.Path), signWidth) // with a margin, because a tablet narrows the column
 	if a.IsSequence {
 		caption = TextWidth(a.Path) + alignedSignRoom
 		c.heads, c.comparison.Slots = alignedHeads(a)
@@ -100,8 +100,8 @@ func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {
 	return c
 }
 
-// alignedHeads returns the head of each slot, and its mark. It marks the entries that differ, or else
-// the first one that a process lacks.
+// alignedHeads returns the text above each slot, and which slots to highlight. It highlights the slots whose
+// entries differ. If there are none, it highlights the first slot that some process lacks.
 func alignedHeads(a scene.AlignedColumn) (heads []head, marks []replicas.Relation) {
 	marks = make([]replicas.Relation, len(a.Slots))
 	for i, slot := range a.Slots {

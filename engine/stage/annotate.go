@@ -16,18 +16,18 @@ import (
 type Annotator struct {
 	account  *analysis.Account
 	forecast *analysis.Forecast
-	shipped  *analysis.Forecast // the same schedule as shipped; nil unless the run has the patch
+	shipped  *analysis.Forecast // the same events without the patch; nil unless the run has the patch
 	focus    initialFocus
 	cure     func() cure // lazy, since it draws many steps
 
-	preset *presetRun // the one that the run follows or has left, or nil
+	preset *presetRun // the preset that the run follows or has branched off from, or nil
 }
 
 // An initialFocus says what a small screen shows first. It is the same for all steps of a run, so
 // that nothing moves between them.
 type initialFocus struct {
-	harmPlaces []placeKey // the places of the harm and its cause
-	firstNode  string     // the key of the replica with the harm
+	harmPlaces []placeKey // the places that show the failure and its cause
+	firstNode  string     // the key of the replica with the failure
 }
 
 // NewAnnotator returns an annotator for the account's run, without starting a search. If the account
@@ -61,7 +61,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	}
 	s.Judge(a.forecast.At(step))
 	if f := a.forecast; step == f.Trace.Len() && f.End == analysis.Well && f.Stop == analysis.OutOfBudget {
-		s.Judge(analysis.Healed) // What a bound of the model leaves undone gets no flag.
+		s.Judge(analysis.Healed) // The run has only reached a bound of the model, so unfinished work is not flagged.
 	}
 	s.preset = a.preset
 	s.pairedPlaces = a.findPairedPlaces
@@ -72,7 +72,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 		s.comparison = func() *replicas.Step { return run.At(step) }
 	}
 	if a.forecast.At(step) == analysis.Harm && len(a.forecast.Trace.Breaks(step)) > 0 {
-		s.subject = spot{} // the badge of the failure is the strong mark
+		s.subject = spot{} // the failure's badge is the only strong highlight of this step
 	}
 	if !endsWell(a.forecast) {
 		return
@@ -84,7 +84,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 		s.subject = s.patchEffects[0].spot
 	}
 	s.hasConverged = a.forecast.HasConverged(step)
-	if s.hasConverged { // equal state looks equal, except for the one value that names what the patch has saved
+	if s.hasConverged { // converged replicas should look alike, so keep only the most important note on the patch
 		s.patchEffects = s.patchEffects[:min(1, len(s.patchEffects))]
 	}
 	endsRightlyApart := a.forecast.Marks.Agree < 0 && step == a.forecast.Trace.Len() && a.forecast.DiffersRightly(step)
@@ -117,7 +117,7 @@ func differsOnlyByPatch(setup engine.Setup) bool {
 		!slices.ContainsFunc(changed, func(a engine.Assignment) bool { return patched.Get(a.Key) != a.Choice })
 }
 
-// sceneFlaggedByOutcome returns the scene of a step, with the values that break a rule flagged to
+// sceneFlaggedByOutcome returns the scene of a step, in which the values that violate a property are flagged to
 // suit the step's outcome, as [Stage.Judge] describes.
 func sceneFlaggedByOutcome(f *analysis.Forecast, step int) scene.Scene {
 	drawing := flaggedSceneAt(f.Trace, step)
@@ -126,8 +126,8 @@ func sceneFlaggedByOutcome(f *analysis.Forecast, step int) scene.Scene {
 }
 
 // patchEffectsAt returns the values that the patch has kept correct in patched, the given step's
-// scene. It compares with the same step of the shipped run, or with a later one if the harm is yet
-// to come.
+// scene. It compares with the same step of the unpatched run, or with a later step if that run has
+// not failed yet.
 func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect {
 	end := a.shipped.Trace.Len()
 	acts := a.forecast.Marks.Acts
@@ -149,8 +149,8 @@ func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect 
 	return findPatchEffects(patched, beside, beside)
 }
 
-// firstHarmFocus returns what a small screen shows first: the places of the run's first harm and of
-// its cause, and the replica concerned. It returns the zero value if there is no harm before the
+// firstHarmFocus returns what a small screen shows first: the places of the run's first failure and of
+// its cause, and the replica concerned. It returns the zero value if there is no failure before the
 // tail, since the tail may change with each event that the reader chooses.
 func firstHarmFocus(f *analysis.Forecast) (focus initialFocus) {
 	step := f.Marks.Harm

@@ -14,7 +14,7 @@ import (
 // TimelineWidth is the width of a band in SVG units. The browser stretches it to fit.
 const TimelineWidth = 1000
 
-// A mood is what the band says of a step. It is also a CSS class.
+// A mood is the state that the band shows for a step, such as "the replicas agree". It is also a CSS class.
 type mood string
 
 const (
@@ -35,7 +35,7 @@ type bandLook struct {
 	mood       mood
 	legendSign Signs
 	sign, word string
-	means      string // it continues "From step 4"
+	means      string // for a screen reader, after "From step 4"
 }
 
 // bandLooks lists the looks. Later ones are drawn over earlier ones.
@@ -62,7 +62,7 @@ func lookOf(m mood) bandLook {
 type stretch struct {
 	mood        mood
 	first, last int
-	label       string // the name of the failure, or who lags; "": the word of the mood
+	label       string // the name of the failure, or who lags; if empty, the mood's own word is shown
 }
 
 // Band is the last lane of a timeline. It says for each step how the replicas compare,
@@ -72,12 +72,12 @@ type Band struct {
 	replicas  *replicas.Run
 	stretches []stretch
 	lastStep  int  // the step at the right end
-	isChecked bool // there are rules that could be broken
+	isChecked bool // the scenario has properties that the run could violate
 
 	startOf func(step int) int // see Along; nil: the steps are evenly spaced
 }
 
-// NewBand returns the band of t, without a tail. It shows for each step whether a rule is broken
+// NewBand returns the band of t, without a tail. It shows for each step whether a property is violated
 // and, if not, whether the replicas differ. Without replicas to compare, the other steps stay blank.
 func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 	b := &Band{trace: t, replicas: replicas.OfTrace(s, t), lastStep: t.Len(), isChecked: analysis.IsChecked(s, t)}
@@ -97,7 +97,7 @@ func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 	b := &Band{trace: f.Trace, replicas: f.Replicas(), lastStep: last, isChecked: true}
 	failures := b.nameFailures(f)
 	convergence := f.Convergence()
-	// A model that compares no replicas has no convergence, so the end of a fixed run takes its place.
+	// If the model compares no replicas, they cannot converge. A run that a fix has saved then ends with "no failure".
 	showsGoodEnd := !f.Trace.ComparesReplicas() && f.Marks.Acts >= 0 && endsWell(f)
 	for n := range min(last, f.Trace.Len()) + 1 {
 		switch outcome := f.At(n); {
@@ -265,7 +265,7 @@ func (b *Band) svgPath(m mood) string {
 	return string(path)
 }
 
-// A bandWord stands where its stretch begins.
+// A bandWord is a label on the band, such as "✓ converged". It is drawn at the left end of its stretch.
 type bandWord struct {
 	text, class string
 	x           float64 // in percent
@@ -310,7 +310,7 @@ func (b *Band) words() (all []bandWord) {
 			continue
 		}
 		left, right := b.edges(s)
-		longer := widest + 1 // the width from which a longer text shows
+		longer := widest + 1 // the band's width from which the word replaces the sign
 		for _, text := range []string{s.word(), lookOf(s.mood).sign} {
 			need := (TextWidth(text) + 0.4) * TimelineWidth / Em(max(1, right-left))
 			if text != "" && need <= widest {

@@ -9,7 +9,8 @@ import (
 // maxTierNodes is the most nodes in one row.
 const maxTierNodes = 4
 
-// A cardGrid holds the positions of the nodes that are no rows. It depends only on their keys and sizes.
+// A cardGrid holds the positions of the cards, which are the nodes outside the table of replicas. It depends only on
+// their keys and sizes.
 type cardGrid struct {
 	strip []scene.Node // the outside nodes, above all tiers
 	tiers []tier

@@ -16,7 +16,8 @@ func (r *renderer) describeChange(n scene.Node, p scene.Place) string {
 	return fmt.Sprintf("“%s” on %s %s", p.Title, r.nodeTitle(n.Key), describeDifference(n, old, p))
 }
 
-// describeDifference returns the rest of that sentence. It names only the most important difference.
+// describeDifference returns the end of a sentence of describeChange, such as "is now empty". It names only the most
+// important difference.
 func describeDifference(n scene.Node, old, now scene.Place) string {
 	switch {
 	case slices.Equal(itemTexts(old.Items), itemTexts(now.Items)):

@@ -11,17 +11,17 @@ type Column struct {
 	Key, Title string
 	Sign       string   // how the replicas compare here, such as "om2 lags"; empty: they are not compared
 	Heads      []string // the names of its slots, if they have any
-	Width      Em       // the least that it needs
+	Width      Em       // the least width that the column needs
 	IsLog      bool     // neighbours with the same look and text form one stretch of a bar
-	IsFirst    bool     // it stands in the first section, which is the row of each node
+	IsFirst    bool     // it is in each replica's row, and not in the fold below
 
 	// Changes says what the step has changed here, in a sentence for each replica. It is empty if another
 	// column shows the same cells.
 	Changes []string
 
-	// Places has the place of each replica, or the zero Place if one lacks it. Its items have only the
-	// texts that the heads do not say, and its marks are those that need a label. Among slots, only the
-	// one failure and its cause have a flag.
+	// Places has the place of each replica, or the zero Place if a replica lacks it. Items omit the texts that
+	// Heads already has, and marks that need no label are left out. Among slots, only the item with the
+	// failure's badge and the item with the cause's badge keep their flags.
 	Places []scene.Place
 	// Involved has, for each of Places, the flags of the items that are part of the failure or its cause, but lack
 	// the badge. Places has no flags on those.

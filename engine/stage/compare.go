@@ -8,7 +8,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// A sign is the result of a comparison in a caption.
+// A sign says how the replicas compare in a column, such as "= same". It stands in the column's caption.
 type sign struct{ class, text string }
 
 // relationClasses has the CSS class that colours a sign, or the head of a slot.
@@ -61,7 +61,7 @@ func (s *Stage) signOf(c replicas.Column) sign {
 	return sign{relationClasses[c.Relation], c.Sign()}
 }
 
-// headClass returns the CSS classes that mark the head of a slot in which the replicas are unlike.
+// headClass returns the CSS classes that highlight the head of a slot in which the replicas differ.
 func (c shownColumn) headClass(slot int) string {
 	if slot >= len(c.comparison.Slots) {
 		return ""

@@ -14,8 +14,9 @@ const (
 	withoutPatch = "without the patch: "
 )
 
-// A cure is the item that is solid red when the unpatched run first fails, seen in a patched run that avoids this
-// failure. It is drawn solid green, and quotes the red text. The zero value means that there is none.
+// A cure is the item that shows that the patch has prevented the failure. For example, the unpatched run fails with
+// a solid red "NullPointerException". The patched run draws the same item solid green, and quotes the red text.
+// The zero value means that there is no cure.
 type cure struct {
 	spot
 	cells   []string // the variables that the item shows
@@ -85,7 +86,7 @@ func (a *Annotator) curedRuns() (patched, unpatched *analysis.Forecast) {
 	patched = a.account.Forecast.ForPages()
 	allPatched, _ := compare.WithRole(patched.Setup, engine.SetupPatched)
 	if a.shipped == nil || patched.Setup != allPatched {
-		return nil, nil // only package narrative knows whether other versions keep their ✓
+		return nil, nil // whether another fix or a partial patch really succeeds is decided in package narrative
 	}
 	unpatched = a.account.UnderRole(engine.SetupShipped).Forecast
 	if unpatched.Marks.Harm < 0 || patched.Marks.Acts < 0 {
@@ -141,7 +142,7 @@ func (r *renderer) chooseCure() cure {
 		return cure{}
 	}
 	if r.isNarrated() {
-		return cure{} // it would tell the patch from the other fixes that a chapter asks about
+		return cure{} // a chapter may ask which fix works, and the green item would give the answer away
 	}
 	c := r.cureNow()
 	if r.isCompared() && !slices.Contains(flaggedSpots(r.Twin, scene.Harm), c.spot) {
@@ -164,7 +165,8 @@ func (r *renderer) repeatsCure(at spot) bool {
 	return slices.ContainsFunc(place.Marks[at.index].Cells, isOfCure)
 }
 
-// moveQuoteBehind takes the quote out of a place's single value, which a card draws as a word without a box.
+// moveQuoteBehind moves the cure's quote from a place's single item to the place, so that it is drawn after the
+// value. A card draws such a value as a bare word, without a box that could hold the quote.
 func (p *shownPlace) moveQuoteBehind() {
 	if !isValuePlace(p.Place) || len(p.rows[0]) != 1 {
 		return

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// finishRow spends the room that a framed row has left on making it easier to read. It runs after the columns and the
-// fold are chosen, so it never costs a column or closes the fold.
+// finishRow uses spare room to make a framed row easier to read: it adds tiles, shortens heads, and gives signs a
+// line of their own. It runs after the columns and the fold are chosen, so it never drops a column or closes the fold.
 func (r *renderer) finishRow(t *shownTable) {
 	if !r.layout.isFramed {
 		return
@@ -40,8 +40,8 @@ func sharesSubject(names []string) bool {
 	return len(names) > 1 && len(slices.Compact(lasts)) == 1 && len(lasts[0]) <= longestIdentifier
 }
 
-// mayListButtons reports whether a window of the usual height has room for the buttons of each node in a list.
-// list.css decides whether this window has.
+// mayListButtons reports whether a window of the usual height has room to show each node's buttons as a list.
+// list.css then checks the height of the actual window.
 func (r *renderer) mayListButtons(t *shownTable) bool {
 	if !r.layout.is(slimLayout) || len(t.replicas) != 2 || len(r.cards()) > 0 {
 		return false

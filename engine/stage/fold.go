@@ -7,18 +7,19 @@ import (
 	"interleave/engine/scene"
 )
 
-// A fold has the columns that are not in the row. They open below it, so the row stays where it is.
+// A fold holds the columns that are not in the row. A link opens them below the table, so the row does not move.
 type fold struct {
-	titles []string // of its columns; nil: there is no link
+	titles []string // of its columns; nil if nothing is folded
 
-	// If a step changes nothing but folded places, the fold either marks their titles or has a chip that tells the change.
+	// If a step changes only folded places, the reader would see nothing happen. So the fold either highlights
+	// their titles (marked), or describes the change in a short text beside its link (chip).
 	hasChips bool
 	chip     string
 	marked   []string
 
 	startsOpen  bool // at every step of the run, until the reader closes it
 	isForced    bool // it has the failure, the cause or a note of this step, so it cannot be closed
-	isPhoneOnly bool // it has what a chapter does not discuss, which a larger screen draws in any case
+	isPhoneOnly bool // in a walkthrough: only a phone folds the columns that the chapter does not discuss
 }
 
 // newFold returns the fold of a table. closedHeight is the height of the stage without it.
@@ -59,10 +60,13 @@ func (r *renderer) isFolded(t *table, c *column) bool {
 	return slices.Contains(t.later, c) && !r.Compact
 }
 
-// startsOpen reports whether the fold is open at first. A reader who builds a run by hand must see what each click
-// does, so the fold opens if there is room, unless its columns play no part before the failure. If the model declares
-// no row, the folded places may matter as much as the others, so the fold opens if there is room, or if it has a
-// compared column or a column that a failure flags.
+// startsOpen reports whether the fold is open before the reader touches it.
+//
+// If the model declares a row, the fold opens if some of that row did not fit. It also opens, if there is room, for a
+// reader who builds a run by hand and must see what each click does, unless its columns play no part before the failure.
+//
+// If the model declares no row, the folded places may matter as much as the others. So the fold opens if there is
+// room, or if it has a compared column or a column that a failure flags.
 func (r *renderer) startsOpen(t *table, closedHeight Em) bool {
 	hasRoom := closedHeight+foldLineHeight+t.wrappedHeight(t.later) <= usualHeight
 	if t.isDeclared {

@@ -11,7 +11,7 @@ import (
 // gutterLanes is the number of arrows that can run side by side at the left of a table.
 const gutterLanes = 2
 
-// topRow stands for the nodes above a table.
+// topRow is the row number of a node that is not in the table, such as a client above it.
 const topRow = -1
 
 // arrowPiece returns the CSS classes for the piece of an arrow that lies in row. The arrow leads from the row from
@@ -48,7 +48,7 @@ func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 		from, to := t.rowOf(route.from), t.rowOf(route.to)
 		isDrawn := func(key string) bool { return t.rowOf(key) != topRow || r.Scene.Node(key).Size == scene.Outside }
 		class := r.routeClass(route)
-		if route.delivery == unsent { // it stops at its words
+		if route.delivery == unsent { // the arrow ends in the next row, where its text stands
 			to = from + cmp.Compare(to, from)
 		}
 		hasArrow := from != to && isDrawn(route.from) && isDrawn(route.to)

@@ -92,7 +92,7 @@ func sharedNames(places []scene.Place, textOf func(scene.Item) string) (names []
 	return names
 }
 
-// A head stands above one slot of all replicas.
+// A head is the text above one slot of a column, such as "3 DeleteBucket". All replicas share it.
 type head struct{ number, name string }
 
 func (h head) String() string { return strings.TrimSpace(h.number + " " + h.name) }

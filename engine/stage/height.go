@@ -7,8 +7,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// The heights of the parts of a stage at its tightest. That of a row is in its layout. The style sheet spreads the
-// room that a window has beyond their sum.
+// The least heights of the parts of a stage. The height of a replica's row is in [layout]. If a window is taller than
+// their sum, the style sheet spreads the extra room.
 const (
 	stripHeight    Em = 3.8
 	captionHeight  Em = 1.9

@@ -14,7 +14,7 @@ type highlight struct {
 	note        string // the highlight in words, for a screen reader
 	signs       Signs
 	shippedNote string // what the value would be without the patch: "unpatched: 4"
-	quote       string // the red text of the unpatched run, if the cure is drawn with it
+	quote       string // only for the cure: the red text of the unpatched run, if it is drawn
 	isBadge     bool
 	isCured     bool
 }
@@ -25,7 +25,7 @@ type shownItem struct {
 	highlight
 	isHidden     bool
 	hasRoomAbove bool    // its cell has a line to spare
-	noteClass    string  // of its shippedNote
+	noteClass    string  // the CSS class of its shippedNote
 	slotName     string  // the head above it, for a screen reader
 	tile         tile    // in a short log
 	word         barWord // in a log, if it is the middle of a stretch
@@ -39,7 +39,7 @@ type shownMark struct {
 }
 
 // newHighlight returns the CSS classes, screen reader text and legend entries that emphasize the
-// item or mark at the given spot. flag says whether it is harm or a cause, isNew that it has just
+// item or mark at the given spot. flag says whether it is the failure or a cause, isNew that it has just
 // changed, and isApart that it differs in the run that is compared with this one.
 func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) highlight {
 	m := highlight{isBadge: r.hasBadge(at), isCured: r.cure.isAt(at)}
@@ -53,7 +53,7 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 		patchNote = "saved by the patch, " + note
 	}
 	isSaved := patchNote != ""
-	if r.isCompared() { // its twin shows that value
+	if r.isCompared() { // the reader sees the unpatched value in the other run
 		m.shippedNote = ""
 		m.quote = ""
 	}

@@ -18,16 +18,17 @@ type layout struct {
 	lines     int    // of text in a cell of the row
 
 	isFramed   bool // a node is one frame, from its name to its last cell
-	isDetailed bool // a row has room for sentences under its log, and for heads and values that are wider than needed
+	isDetailed bool // a row has room for sentences under its log, and for wider heads and values
 	isRowOnly  bool // the columns that do not fit the row are left out, since there is no fold
 	isLow      bool // two stages share a window, so the names above a log cannot wrap
 }
 
 // The layouts. They are planned for a stage of 930 pixels with type of 12 pixels, and slim for one of 860.
 var (
-	// Run and tasks, if the model has declared its row. A box has three lines, which leaves more room for columns.
+	// For the Run page and tasks, if the model has declared its row. A replica's box is narrow and has three lines,
+	// which leaves more room for columns.
 	slimLayout = layout{class: "slim", boxWidth: 15.5, room: 55, rowHeight: 9, lines: 3, isFramed: true, isDetailed: true}
-	// Like slim, if a node has more buttons than fit one line. Its switch then shares the line of its name.
+	// Like slim, if a node has more buttons than fit one line. Its patch switch then stands beside its name.
 	gridLayout = layout{
 		class:      "slim",
 		variant:    "gridded",
@@ -38,19 +39,19 @@ var (
 		isFramed:   true,
 		isDetailed: true,
 	}
-	// Run and tasks of other models, and of more replicas than a laptop has height for. A box has two lines.
+	// For the Run page and tasks, if the model declares no row or has too many replicas for slim. A box has two lines.
 	broadLayout = layout{class: "broad", boxWidth: 23, room: 48, rowHeight: 6.7, lines: 3, isFramed: true, isDetailed: true}
 	// A stage without buttons, as on a saved page. It has the same columns as Run.
 	bareLayout = layout{class: "bare", boxWidth: 13, room: 55, rowHeight: 6.7, lines: 3, isDetailed: true}
 	// A chapter of a walkthrough.
 	narratedLayout = layout{class: "narrated", boxWidth: 13, room: 58, rowHeight: 5.4, lines: 3}
-	// Compare, where two runs together have the whole window.
+	// For the Compare page, where two runs share the window.
 	pairedLayout = layout{class: "paired", boxWidth: 23, room: 76, rowHeight: 6.7, lines: 2, isRowOnly: true, isLow: true}
-	// Compare with three replicas or more. A box has one line.
+	// For the Compare page with three replicas or more. A box has one line.
 	flatLayout = layout{class: "flat", boxWidth: 33, room: 66, rowHeight: 6.7, lines: 2, isRowOnly: true, isLow: true}
 	// A picture on the start page or in a report. Rows have names in place of boxes.
 	compactLayout = layout{class: "compact", boxWidth: namesWidth, room: 48, rowHeight: 6.7, lines: 2, isRowOnly: true}
-	// Run, tasks and saved pages, if all nodes are cards.
+	// For the Run page, tasks and saved pages, if all nodes are cards.
 	tieredLayout = layout{class: "tiered"}
 )
 

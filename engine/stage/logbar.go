@@ -15,7 +15,8 @@ var entryWords = [len(looks)]string{
 	scene.Held: "waits", scene.Corrupt: "damaged", scene.Applied: "applied", scene.Flushed: "flushed",
 }
 
-// namesBarEdge reports whether a mark, such as "applied 3", only says where a stretch of the bar ends.
+// namesBarEdge reports whether a mark, such as "applied 3", only repeats what the log's bar shows: where its applied
+// or flushed entries end.
 func namesBarEdge(m scene.Mark) bool {
 	name, _ := cutNumber(m.Label)
 	return name == entryWords[scene.Applied] || name == entryWords[scene.Flushed]
@@ -132,7 +133,8 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 	}
 }
 
-// spreadBadge gives a whole gap in a log the badge of its first entry, so that the gap stays one stretch.
+// spreadBadge copies the badge of a missing entry to the missing entries that follow it, so that the bar draws the
+// whole gap in one piece.
 func spreadBadge(entries []shownItem) {
 	for i := 1; i < len(entries); i++ {
 		previous := entries[i-1]
@@ -157,7 +159,8 @@ func (p shownPlace) countCommitted() int {
 	return replicas.CountCommitted(p.Place)
 }
 
-// uncutParts splits a stretch where the outline of a change runs through it.
+// uncutParts splits a stretch into runs of changed and of unchanged entries. Each run gets its own word, so that
+// the outline around a change never crosses a word.
 func uncutParts(stretch []shownItem) (parts [][]shownItem) {
 	first := 0
 	for i, e := range stretch {
@@ -169,7 +172,7 @@ func uncutParts(stretch []shownItem) (parts [][]shownItem) {
 	return append(parts, stretch[first:])
 }
 
-// A barWord stands on the middle entry of a stretch.
+// A barWord is the word on a stretch of a log's bar, such as "applied". It is attached to the middle entry.
 type barWord struct{ text, class string }
 
 // newBarWord returns the word for a stretch that begins at the slot first and has the given number of entries. Its
@@ -194,7 +197,8 @@ func (c shownColumn) showsSharedState() bool {
 	return c.isLog && c.sign.class == convergedClass && c.comparison.Relation == replicas.SameData
 }
 
-// levelLog gives all entries of a log one look, and moves its checkpoint or its purge into the hint.
+// levelLog draws the entries of a log as applied, so that converged logs look alike. A checkpoint or a purge is then
+// mentioned only in the hint.
 func (p *shownPlace) levelLog() {
 	isPurged := slices.ContainsFunc(p.Items, func(e scene.Item) bool { return e.Look == scene.Deleted })
 	p.Hint = cmp.Or(p.Cover.Label, textIf(isPurged, "log purged"), p.Hint)

@@ -6,8 +6,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// A log has a slot for each entry that its setup allows. The last slots, which no preset fills, are narrow.
-// They stay, since a reader's own run may fill them.
+// A log has a slot for each entry that its setup allows. The last slots, which no preset fills, are called spare
+// and drawn narrow. They are not removed, since a reader's own run may fill them.
 
 // spareShare is the width of such a slot, relative to the others.
 const spareShare = 0.45

@@ -2,13 +2,13 @@ package stage
 
 import "interleave/engine/scene"
 
-// The CSS classes of what a chapter does not discuss, and of what its lesson has not come to yet.
+// The CSS classes of places that a chapter does not discuss, and of places that the walkthrough has not introduced yet.
 const (
 	recededClass      = "is-receded"
 	unintroducedClass = "is-unintroduced"
 )
 
-// isNarrated reports whether the stage is the picture of a lesson.
+// isNarrated reports whether the stage is the diagram of a walkthrough's chapter.
 func (r *renderer) isNarrated() bool { return r.Discussed != nil }
 
 // narrationClass returns one CSS class for the given places of n. It is "" if the chapter discusses any of them,

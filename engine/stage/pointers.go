@@ -7,7 +7,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// A pointer stands between two slots, for all marks that end there.
+// A pointer is drawn under a row of slots, at the boundary where one or more marks end, such as "applied 3".
 type pointer struct {
 	at    float64 // in percent of the slots
 	marks []shownMark

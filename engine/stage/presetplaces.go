@@ -48,8 +48,9 @@ func loadPresetRuns(s *engine.Scenario) (runs []*presetRun) {
 	return runs
 }
 
-// isOriginOf reports whether an address names one of the run's presets, or has left the run and keeps it as a
-// branch. Having the same events is not enough, or columns would vanish while a reader builds that run by hand.
+// isOriginOf reports whether an address comes from this preset run: it names one of the presets, or the reader has
+// branched off from the run. Having the same events is not enough, or columns would vanish while a reader builds that
+// run by hand.
 func (run *presetRun) isOriginOf(at address.Address) bool {
 	if at.Preset != "" || len(at.Branches) == 0 {
 		return slices.Contains(run.names, at.Preset)
@@ -60,7 +61,7 @@ func (run *presetRun) isOriginOf(at address.Address) bool {
 	return begins(at.Schedule) || slices.ContainsFunc(at.Branches, func(b address.Branch) bool { return begins(at.Path(b)) })
 }
 
-// findPreset returns the preset that a run follows or has left, or nil.
+// findPreset returns the preset that a run follows or has branched off from, or nil.
 func findPreset(account *analysis.Account) *presetRun {
 	at := account.At
 	at.Preset, _ = account.Preset()

@@ -113,7 +113,7 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 			needs[rank] = need.roundUpToBreakpoint()
 		}
 	}
-	for rank := len(needs) - 2; rank > 0; rank-- { // the last item may be narrower than its count
+	for rank := len(needs) - 2; rank > 0; rank-- { // showing the last item may take less room than showing "+1"
 		needs[rank] = min(needs[rank], needs[rank+1])
 	}
 	needs[0] = 0

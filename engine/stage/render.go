@@ -40,12 +40,12 @@ type renderer struct {
 	Options
 	survey    *survey
 	layout    layout          // set by newTable
-	explained map[string]bool // the terms that already have a tab stop
-	badges    []spot          // where the badges go: one harm, one cause and one patch effect
+	explained map[string]bool // the glossary terms that the Tab key already stops at
+	badges    []spot          // where the badges go: one failure, one cause and one patch effect
 	cure      cure
-	link      itemArrow // only a table draws it
+	link      itemArrow // the arrow from a cause to its result; only a table draws it
 
-	isListing bool // it serves [Stage.Table], which has every column, and marks by their labels
+	isListing bool // it serves [Stage.Table], so no column is left out and marks have labels in place of sentences
 }
 
 func newRenderer(s *Stage, o Options) *renderer {
@@ -103,8 +103,8 @@ func (r *renderer) standingOf(n scene.Node) string {
 	)
 }
 
-// leadershipOf returns a note that a node leads, or "". In the key event that elects it, the note names the former
-// leader, since a phone has no boxes between which to draw that trip.
+// leadershipOf returns a note that a node is the leader, or "". At the key event that elects it, the note names the
+// former leader, because a phone hides the boxes between which a larger screen animates the handover.
 func (r *renderer) leadershipOf(n scene.Node) string {
 	former := r.findFormerLeader()
 	if n.Key == r.subject.node && r.trip.from == former && former.node != "" {
@@ -134,7 +134,7 @@ func (r *renderer) hasCollapsiblePlaces(n scene.Node) bool {
 	return !r.Compact && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return !isEssential(n, p) && !r.isHarmOrCausePlace(n, p) })
 }
 
-// isHarmOrCausePlace reports whether p is where the run has its harm or the cause. A small screen
+// isHarmOrCausePlace reports whether p is where the run shows its failure or the cause. A small screen
 // shows such a place at every step.
 func (r *renderer) isHarmOrCausePlace(n scene.Node, p scene.Place) bool {
 	return slices.Contains(r.harmPlaces, placeKeyOf(n, p))

@@ -79,8 +79,8 @@ func (s *Stage) addSceneArrows() {
 	}
 }
 
-// isHarmfulRoute reports whether the arrow r is drawn as harm: it is marked as failing, or its
-// message arrives at a node that has a newly changed value flagged as harm.
+// isHarmfulRoute reports whether the arrow r is drawn as a failure. That is so if it is marked as failing, or if its
+// message arrives at a node where a value has just changed and is flagged as the failure.
 func (s *Stage) isHarmfulRoute(r route) bool {
 	getsWrongValue := func(p scene.Place) bool {
 		old, _ := placeAt(s.before, placeKey{r.to, p.ID()})

@@ -6,8 +6,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// Each replica is one row, which reads from its log to its answer. This file chooses the columns of that row
-// for every page. The choice depends on the setup and the preset, and never on the step or the version.
+// Each replica is one row, typically with its log at the left and its response at the right. This file chooses the
+// columns of that row for every page. The choice depends on the setup and the preset, and never on the step or the version.
 
 // A density says how far the columns of a row are narrowed, so that they fit.
 type density int8
@@ -41,7 +41,7 @@ func (r *renderer) chooseRow(t *table, columns []*column) {
 			t.later = append(t.later, c)
 		}
 	}
-	if t.overflows { // fewer columns may have room again
+	if t.overflows { // with fewer columns, the remaining ones may not need to be narrowed
 		r.planToFit(t.first)
 	}
 	if r.layout.isDetailed {
@@ -90,7 +90,7 @@ func (r *renderer) rankForRow(columns []*column, usual string) (ranked []*column
 	const mostNeeded = 2
 	for i, key := range r.failurePlaces() {
 		add(func(c *column) bool { return c.ID() == key && r.isOffered(c) })
-		if i == 0 { // the failure is followed by what the story is about
+		if i == 0 { // featured columns rank right after the failure, and before its cause
 			add(func(c *column) bool { return c.Placement == scene.Featured })
 		}
 	}
@@ -99,7 +99,7 @@ func (r *renderer) rankForRow(columns []*column, usual string) (ranked []*column
 	add(func(c *column) bool { return isWanted(c) && c.ID() == usual })
 	add(func(c *column) bool { return isWanted(c) && c.isAnswer() })
 	add(func(c *column) bool { return isWanted(c) && (c.isLog || c.Placement == scene.Featured) })
-	if r.isCompared() { // what is only involved in a failure has no fold to stand in
+	if r.isCompared() { // a comparison has no fold, so other places that a failure flags must be in the row
 		add(func(c *column) bool { return r.isOffered(c) && slices.Contains(r.survey.flagged[r.shape], c.ID()) })
 	}
 	add(func(c *column) bool { return isWanted(c) && c.isCompared && c.isEssential })

@@ -34,7 +34,7 @@ type shownSection struct {
 type shownColumn struct {
 	*column
 	class      string
-	hint       string // that of all replicas
+	hint       string // shown in the caption, if all replicas have the same hint
 	sign       sign
 	heads      []head
 	comparison replicas.Column
@@ -43,14 +43,14 @@ type shownColumn struct {
 
 // A shownCell is a column's place on one replica.
 type shownCell struct {
-	content   templ.Component // of an opened trace, which has no place here
+	content   templ.Component // only for an opened trace, whose cells have no place
 	node      scene.Node
 	place     *shownPlace // nil if the replica lacks it
 	pointers  []pointer
 	sentences []pointer   // the marks that have a line of their own
 	isGauged  bool        // each pointer has a line of its own
-	unsaid    []shownMark // marks that only repeat an edge of the bar
-	hint      string      // if it differs between the replicas
+	unsaid    []shownMark // marks that get no label, such as "applied 3" where the bar already shows that
+	hint      string      // the place's hint, unless the caption shows it
 	isLow     bool        // see [renderer.isLowRow]
 	link      string      // the CSS classes of its part of the arrow between two items
 }
@@ -167,8 +167,8 @@ func (r *renderer) failsInSomePreset(t *table, c *column) bool {
 	return c.isCompared && slices.Contains(r.survey.harmed[r.shape], c.ID())
 }
 
-// stripTrails reports whether a phone shows the strip below the table, to make room for a featured place. A strip
-// with buttons, or with the run's failure, stays on top.
+// stripTrails reports whether a phone moves the strip of outside nodes below the table, so that a featured place
+// comes first. A strip with buttons, or with the run's failure, stays on top.
 func (r *renderer) stripTrails(t *shownTable, strip []scene.Node) bool {
 	if t == nil || r.isNarrated() || !slices.ContainsFunc(t.first, func(c *column) bool { return c.Placement == scene.Featured }) {
 		return false

@@ -7,16 +7,16 @@ type Signs uint32
 
 // The low bits of Signs stand for the looks, as 1<<look. The other signs follow.
 const (
-	SignHarm     Signs = 1 << (len(looks) + iota) // the harm
+	SignHarm     Signs = 1 << (len(looks) + iota) // the failure
 	SignCause                                     // its cause
 	SignApart                                     // a value that differs in a second run
-	SignBreaking                                  // an event that breaks a rule
+	SignBreaking                                  // an event that violates a property
 	signChanged
 	signInvolved
 	signPatch
 	signAgrees
 
-	// The signs of a section:
+	// The looks of a [Band]:
 	signInSync
 	signConverged
 	signDiffer

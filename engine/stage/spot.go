@@ -65,7 +65,7 @@ func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 }
 
 // chooseBadges stores in r.badges up to three positions that get a small label: the most important
-// visible harm, cause, and value that the patch has kept correct.
+// visible failure, cause, and value that the patch has kept correct.
 func (r *renderer) chooseBadges() {
 	var patched []spot
 	if r.cure.failure != "" {

@@ -5,6 +5,16 @@
 // cards. An [Annotator] adds the highlights that need the whole run, and a [Band] is the last lane of
 // a timeline.
 //
+// A few words recur in this package:
+//
+//   - The row is the columns that stand beside each replica's name. The fold has the other columns, which a link
+//     below the table opens.
+//   - A card is a node that is drawn as a box of its own. A strip is a low, wide card above the others, such as a client.
+//   - A head is the text above one slot of a column, such as "3 DeleteBucket". A sign is the result of comparing
+//     the replicas in a column, such as "= same". [Signs] is something else: a set of legend entries.
+//   - A badge is the strong highlight on the one value that shows the failure, its cause or the effect of the patch.
+//   - In identifiers, harm means the failure, and shipped means unpatched.
+//
 // The markup goes with stage.css of package static. It has no inline styles and needs no script.
 package stage
 
@@ -35,21 +45,21 @@ type Stage struct {
 	trip     trip
 
 	replicas      []string              // the keys of the nodes that are rows
-	comparison    func() *replicas.Step // lazy, since it needs all earlier steps and an Annotator has it already
+	comparison    func() *replicas.Step // compares the replicas; lazy, since it needs all earlier steps
 	replicasAgree bool                  // the model finds no difference between them
 
 	// Set by an Annotator:
 	patchEffects     []patchEffect   // the most important first
-	cureNow          func() cure     // lazy, so that it sees the page's searches; the zero value until the cure shows
+	cureNow          func() cure     // returns the cure at this step; lazy, so that it sees the results of the page's searches
 	ticked           []placeKey      // the places that show that the run ends well
-	preset           *presetRun      // the one that the run follows or has left, or nil
+	preset           *presetRun      // the preset that the run follows or has branched off from, or nil
 	pairedPlaces     func() []string // lazy, since only a comparison needs them
 	hasConverged     bool
-	hasOtherVersions bool                   // than the patch, so that a node needs a line to name its own
+	hasOtherVersions bool                   // a node may run another fix or be upgraded, so it needs a line that names its version
 	mayUpgrade       bool                   // an event can change the version of a node
 	versions         map[string]nodeVersion // of the nodes that have versions; nil if all are unpatched or all patched
 
-	presetHasOtherVersions bool // the preset that the address names has them, whatever version is shown
+	presetHasOtherVersions bool // the preset that the link names runs another fix, even if this run does not
 	initialFocus
 }
 
@@ -62,8 +72,8 @@ type Options struct {
 	// the Run page, without the least important columns that do not fit.
 	Room Em
 
-	// OnlyPreset names the one preset whose steps need room. That is much quicker than planning for
-	// all, and suits a picture that never turns into another run.
+	// OnlyPreset makes the stage plan its sizes for the steps of this preset only. That is much quicker than
+	// planning for all presets, and suits a picture in which the reader cannot choose another run.
 	OnlyPreset string
 
 	// Focus selects cells, or whole nodes by their keys. Places that show none of them are dimmed.
@@ -77,18 +87,18 @@ type Options struct {
 	// Blank and BlankMark select places and marks that are invisible but still take up space.
 	Blank     func(scene.Node, scene.Place) bool
 	BlankMark func(scene.Mark) bool
-	// Discussed selects the places that a chapter speaks of, and the others recede. With it, the rows
-	// of replicas are low, and have no room for a Foot.
+	// Discussed selects the places that a chapter of a walkthrough speaks of. The other places fade. If it is
+	// set, the rows of replicas are low, and have no room for a Foot.
 	Discussed func(scene.Place) bool
-	// Large puts fewer places side by side on such a stage, so that their type can be larger.
+	// Large puts fewer places side by side, so that their type can be larger. Walkthroughs use it.
 	Large bool
-	// First is the key of the card that a small screen shows before the others. Without one, that
-	// is the card with the harm. See [Annotator].
+	// First is the key of the card that a small screen shows before the others. If it is empty, the card
+	// with the failure comes first. See [Annotator].
 	First string
 	// Apart selects the cells that have a different value in the run that is compared.
 	Apart func(key string) bool
-	// Twin is the scene of that run. For the places that it has, comparing with it overrides Apart.
-	// With either, a table of replicas has only its first section.
+	// Twin is the scene of that other run. A place that Twin also has is compared with it, and Apart is ignored
+	// there. If Apart or Twin is set, the table of replicas has no fold.
 	Twin scene.Scene
 
 	// Head and Foot return the controls at the top and the bottom of a node. They may return nil.
@@ -104,8 +114,8 @@ type Options struct {
 	OmitsEdits bool
 }
 
-// New returns the stage for a step of a run, and highlights what has changed after the step since.
-// Pass a trace from [interleave/engine/analysis], so that the flagged harm matches the verdict.
+// New returns the stage for a step of a run. It highlights what has changed since the earlier step since.
+// Pass a trace from [interleave/engine/analysis], so that the flagged failure matches the verdict.
 func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	st := &Stage{Scene: flaggedSceneAt(t, step), scenario: s}
 	st.before = st.Scene
@@ -159,8 +169,8 @@ func sceneAt(t engine.Trace, step int) scene.Scene {
 	return sceneFromView(t.View(step))
 }
 
-// flaggedSceneAt returns the scene of a step. If the model has flagged no harm in it, flaggedSceneAt
-// flags the values that a broken rule names.
+// flaggedSceneAt returns the scene of a step. If the model has flagged no failure in it, flaggedSceneAt
+// flags the values that a violated property names.
 func flaggedSceneAt(t engine.Trace, step int) scene.Scene {
 	drawing := sceneAt(t, step)
 	if !drawing.HasFlag(scene.Harm) {
@@ -170,7 +180,7 @@ func flaggedSceneAt(t engine.Trace, step int) scene.Scene {
 }
 
 // flagBrokenCells sets [scene.Harm], in place, on each unflagged item and mark of drawing that shows
-// a value (cell) named by the verdict of a broken rule.
+// a value (cell) named by the verdict of a violated property.
 func flagBrokenCells(drawing scene.Scene, verdicts []engine.Verdict) {
 	var cells []string
 	for _, v := range verdicts {

@@ -11,7 +11,7 @@ import (
 // findSubject returns the spot that the caption of a key event is about. It gets the only strong highlight of the
 // step. A spot without a place stands for a whole node. For a routine step, the result is the zero spot.
 func (s *Stage) findSubject(key engine.KeyEvent) spot {
-	if key.Name == "" || key.NamesFailure && hasTrees(s.Scene) { // a file blames no process
+	if key.Name == "" || key.NamesFailure && hasTrees(s.Scene) { // an opened file does not say which process is at fault
 		return spot{}
 	}
 	showsSubject := func(p scene.Place, at spot) bool {
@@ -76,5 +76,6 @@ func cellsAt(p scene.Place, at spot) []string {
 	return p.Items[at.index].Cells
 }
 
-// isSubject reports whether a spot has the strong mark. A chapter or a note sets its own focus instead.
+// isSubject reports whether a spot gets the strong highlight of a key event. None does if a chapter or a note has
+// set its own focus.
 func (r *renderer) isSubject(at spot) bool { return at == r.subject && r.Focus == nil }

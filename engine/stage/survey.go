@@ -19,7 +19,7 @@ import (
 type survey struct {
 	extents map[string]extent   // by column.surveyKey
 	strips  map[placeKey]Em     // the longest line of each place of an outside node, by stripKey
-	failing map[string]string   // the place that fails, by shapeKey; under "" that of the first preset
+	failing map[string]string   // the place that shows the failure, by shapeKey; the key "" has the first one found
 	flagged map[string][]string // the places of the failures and their causes, by shapeKey
 	harmed  map[string][]string // the places that show the failure at any step, by shapeKey
 
@@ -90,7 +90,7 @@ func (v *survey) addRun(f *analysis.Forecast) {
 	shape := shapeKey(start.initial)
 	rowShape := rowShapeKey(start.initial)
 	for _, c := range columns {
-		c.Key = c.ID() // derived once
+		c.Key = c.ID() // so that ID need not derive it from the title at each step
 	}
 	var before scene.Scene
 	for step := range f.Trace.Steps {

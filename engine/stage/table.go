@@ -10,8 +10,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// A table arranges replicas as rows, and their equal places as columns. Its shape depends only on
-// what all states of a setup share, so nothing moves while one steps.
+// A table arranges replicas as rows, and their corresponding places as columns. Its shape depends only on
+// what all states of a setup share, so nothing moves while the reader steps.
 type table struct {
 	replicas []scene.Node
 	feet     []templ.Component // the buttons of each replica, or nil
@@ -25,7 +25,7 @@ type table struct {
 
 // A column is one place on all replicas.
 type column struct {
-	scene.Place                // that of the first replica which has it
+	scene.Place                // as the first replica with this place has it
 	places      []*scene.Place // by replica; nil if it lacks the place
 	initial     []scene.Place  // the same places at step 0
 
@@ -37,9 +37,9 @@ type column struct {
 	hasSentences bool     // some marks have a line of their own
 	extent       extent
 
-	// The plan, which depends on the section:
-	hasSignBelow  bool // the title, in the line that other columns have for heads
-	hasHintBelow  bool // likewise, if it does not fit beside the title
+	// How the column is drawn, which depends on whether it is in the row or in the fold:
+	hasSignBelow  bool // the sign stands below the title, in the line that other columns have for heads
+	hasHintBelow  bool // the hint stands in that line, and not beside the title
 	hasSignLine   bool // the sign has a line of its own, between the title and the heads
 	hasTiles      bool // see tiles.go
 	hasShortNames bool // the heads have only the first word of each name
@@ -74,7 +74,7 @@ func (s *Stage) replicasOf(drawing scene.Scene) []scene.Node {
 // newColumns returns the columns of some replicas, in the order of their places.
 func (s *Stage) newColumns(nodes []scene.Node) (columns []*column) {
 	for _, n := range nodes {
-		next := len(columns) // a place that earlier replicas lack follows its neighbour
+		next := len(columns) // a place that earlier replicas lack is inserted after the place before it
 		for _, p := range n.Places {
 			i := slices.IndexFunc(columns, func(c *column) bool { return replicas.LineUp(c.Place, p) })
 			if i < 0 {
@@ -98,7 +98,7 @@ func (s *Stage) newColumn(nodes []scene.Node, first scene.Place) *column {
 		}
 	}
 	c.initial = s.placesIn(s.initial, first)
-	if c.initial == nil { // a cut has added the place
+	if c.initial == nil { // the scene of step 0 lacks the place, for example because [Stage.Cut] has added it
 		c.initial = []scene.Place{first}
 	}
 	c.isCompared = replicas.AreCompared(c.initial)

@@ -23,7 +23,7 @@ const (
 	signWidth       Em = 6 // of "✕ diverged"; a longer sign has a short form
 )
 
-// tightSetting is the share of its estimated width that a head takes.
+// tightSetting scales the estimated width of a head, which takes less room than [TextWidth] allows for.
 const tightSetting = 0.93
 
 // maxRoomyEntries is the number of entries up to which a phone has room for a name beside each number.
@@ -37,8 +37,8 @@ const (
 
 // An extent is the room that the contents of a column need.
 type extent struct {
-	slot    [firstSectionLines + 1]Em // the width of one slot, or of a whole queue, by the lines that it has
-	head    [numbered + 1]Em          // the width of the head of one slot, by the density
+	slot    [firstSectionLines + 1]Em // the width of one slot, or of a whole queue, indexed by its number of lines
+	head    [numbered + 1]Em          // the width of the head of one slot, indexed by density
 	ownHint Em                        // the longest hint that stands under the slots of one replica
 
 	longestName Em // of an entry of a log
@@ -287,7 +287,7 @@ func (c *column) isSingleValue() bool {
 
 func (c *column) hasHeads() bool { return c.isLog || c.slotNames != nil }
 
-// labelledMarks returns the marks that keep a line under the slots for their labels.
+// labelledMarks returns the marks whose labels need room under the slots, for the replica that has the most of them.
 func (c *column) labelledMarks() (most []scene.Mark) {
 	for _, p := range c.initial {
 		var marks []scene.Mark

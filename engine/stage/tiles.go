@@ -10,13 +10,14 @@ import (
 	"interleave/engine/scene"
 )
 
-// A short log has a tile for each entry, so that nobody has to look up at its heads. The markup has the bar too, which
-// tiles.css shows where a window is too narrow. The choice depends on the survey, and never on the step.
+// A short log draws each entry as a tile with its number, name and state, so that the reader need not look up at the
+// heads. The markup also has the log as a bar, which tiles.css shows in a window that is too narrow for tiles.
+// Whether a log gets tiles depends on the survey, and never on the step.
 
 const (
 	tileForState     Em = 4.5 // the width of a tile that says "applied"
 	tileForCommitted Em = 5.5
-	tileSqueeze      Em = 2 // what a row gains without a strip above it, since its gutter is narrower
+	tileSqueeze      Em = 2 // the extra room of a row if the stage has no cards, since its gutter is then narrower
 	maxTileLines        = 4 // including the lines of labels under the row
 )
 
@@ -72,7 +73,7 @@ func (c *column) tileNameLines() int {
 	return 1
 }
 
-// newTiles returns the tile of each entry of a log. An entry under a cover has none.
+// newTiles returns the tile of each entry of a log. An entry that [scene.Place.Cover] covers gets an empty tile.
 func (c shownColumn) newTiles(log shownPlace) []tile {
 	tiles := make([]tile, len(log.rows[0]))
 	for i, entry := range log.rows[0] {

@@ -12,10 +12,10 @@ import (
 type trip struct {
 	from, to spot // either may be the zero spot
 	isCheck  bool
-	isFirst  bool // it comes before the messages of its step
+	isFirst  bool // it is animated before the messages of its step
 }
 
-// wholePlace is the index of a spot that stands for its place.
+// wholePlace is the index of a spot that means a whole place, and not one of its items.
 const wholePlace = -1
 
 // findTrip returns the trip of a key event whose subject is known.

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Arrows run in a gutter above each tier. Heights are in percent of the gutter, and the shift in
-// percent of its width.
+// Arrows run in the gutter, which is the gap above each row of cards. Heights are in percent of the gutter's height,
+// and wireShift is in percent of its width.
 const (
 	gutterTop    = 0
 	gutterBottom = 100

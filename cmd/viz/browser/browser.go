@@ -1,5 +1,6 @@
-// Package browser is the engine of a static site. viz site compiles a program with this package in
-// the place of cli, so that readers download no command line. Programs need not import it.
+// Package browser is the engine of a static site: the program that answers a page's requests inside the
+// reader's browser. viz site compiles a program with this package in place of cli, so that readers do not
+// download the commands. Programs need not import it.
 package browser
 
 import (

@@ -19,7 +19,8 @@ import (
 
 // rootCommand returns the viz command with all its subcommands. Run without one, it acts as serve.
 func rootCommand(p *app.Program) *cobra.Command {
-	manual := func() web.Manual { return buildWebManual(p) } // it describes all commands, so none of them can build it
+	// The manual describes all commands, so it is built here and passed to the commands that show it.
+	manual := func() web.Manual { return buildWebManual(p) }
 	root := servecmd.Serve(p, manual)
 	root.SetOut(&p.Out) // cobra's built-in commands capture the writer when they are created
 	root.Use = "viz"

@@ -157,7 +157,7 @@ func (l scenarioListing) Text() string {
 	}
 	out.WriteLine("  ", systems.Standing(l.Scenario))
 	if l.walk != nil {
-		if extra := l.walk.ForMaintainers; extra > 0 { // pages do not count them
+		if extra := l.walk.ForMaintainers; extra > 0 { // the pages count only the main chapters
 			out.WriteLine(fmt.Sprintf("  chapters: %d main, and %d for maintainers", len(l.walk.Chapters)-extra, extra))
 		}
 		out.WriteLine("  walkthrough: ", sentences.Count(len(l.walk.Chapters), "chapter", "chapters"), ", ",

@@ -70,7 +70,7 @@ func run(
 		if cmd, _, _ := root.Find(args); !slices.Contains(keepsStoredResults, cmd.Name()) {
 			p.LostProofs = stored.DropUntrusted(p.Scenarios)
 		}
-		root.SetArgs(withoutWordAfterVersion(root, append([]string{}, args...))) // cobra takes nil for os.Args
+		root.SetArgs(withoutWordAfterVersion(root, append([]string{}, args...))) // given nil, cobra would read os.Args
 		root.SetIn(stdin)
 		root.SetErr(stderr)
 		err = root.ExecuteContext(ctx)

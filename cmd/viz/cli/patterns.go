@@ -44,7 +44,7 @@ func windowsGlob(pattern string) string {
 	names := strings.Split(filepath.ToSlash(pattern[len(volume):]), "/")
 	for i, name := range names {
 		if !strings.ContainsAny(name, "*?[") {
-			continue // the system looks it up
+			continue // a name without wildcards needs no change: Windows ignores its case
 		}
 		var glob strings.Builder
 		for _, r := range name {

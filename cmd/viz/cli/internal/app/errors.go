@@ -20,7 +20,7 @@ func OpenFile(path string) (*os.File, error) {
 	}
 	file, err := os.Open(path)
 	switch {
-	case errors.Is(err, fs.ErrNotExist), err != nil && info == nil && HasWildcard(path): // Windows calls that an invalid name
+	case errors.Is(err, fs.ErrNotExist), err != nil && info == nil && HasWildcard(path): // on Windows, * is an invalid name
 		return nil, fmt.Errorf("there is no file %s: give the path of one", path)
 	case err != nil:
 		return nil, fmt.Errorf("%s cannot be read: %w", path, UnwrapOSError(err))

@@ -42,7 +42,7 @@ func IsTerminal(w io.Writer) bool {
 		return false
 	}
 	if null, err := os.Stat(os.DevNull); err == nil && os.SameFile(info, null) {
-		return false // it is a character device too
+		return false // the null device is a character device, but no terminal
 	}
 	return enableEscapes(file)
 }
@@ -117,9 +117,9 @@ func NewLogger(cmd *cobra.Command, level slog.Level) *slog.Logger {
 	return slog.New(slog.NewTextHandler(cmd.ErrOrStderr(), &slog.HandlerOptions{Level: level}))
 }
 
-// VerdictSignAndWord returns a symbol with a trailing space and a word for a property's result o, such as "✓
-// " and "holds". A violated property that the setup does not require (unpromised) gives "○ " and "not
-// promised".
+// VerdictSignAndWord returns a symbol with a trailing space, and a word, for a property's result o. An example
+// is "✓ " and "holds". A violated property that the setup does not require (unpromised) gives "○ " and
+// "not promised".
 func VerdictSignAndWord(o engine.Outcome, unpromised bool) (sign, word string) {
 	switch {
 	case o == engine.Broken && unpromised:

@@ -25,9 +25,10 @@ type Program struct {
 	Base      BaseURL
 	Out       OutputWriter
 
-	LostProofs []string // a warning about each ignored proof that no search replaces
+	LostProofs []string // a warning for each stored proof that is ignored, and that a search cannot repeat
 
-	// Searches serves step and export in place of their own, if it is set. Tests share it between commands.
+	// Searches, if it is set, gives step and export their search results. Tests set it so that several commands
+	// share one search.
 	Searches analysis.Source
 }
 

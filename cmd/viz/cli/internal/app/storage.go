@@ -94,7 +94,7 @@ func UserDataDir(goos string, env func(string) string, home string) string {
 	case "darwin":
 		return in("Library", "Application Support")
 	}
-	if dir := env("XDG_DATA_HOME"); filepath.IsAbs(dir) { // its specification says to ignore others
+	if dir := env("XDG_DATA_HOME"); filepath.IsAbs(dir) { // the XDG specification says to ignore a relative path
 		return dir
 	}
 	return in(".local", "share")

@@ -123,7 +123,7 @@ func relativePath(dir, target string) string {
 
 // realPath returns an absolute path without symbolic links. Its last elements need not exist.
 func realPath(path string) string {
-	path, _ = filepath.Abs(path) // without a current folder nothing can be written either
+	path, _ = filepath.Abs(path) // if there is no current folder, writing the files fails later
 	if resolved, err := filepath.EvalSymlinks(path); err == nil {
 		return resolved
 	}

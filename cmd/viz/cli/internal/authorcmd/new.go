@@ -77,7 +77,7 @@ func New(p *app.Program) *cobra.Command {
 	return cmd
 }
 
-// draftNames holds the three spellings of a new report's name, and which draft it gets.
+// draftNames holds the three spellings of a new report's name, and whether its draft is a single file.
 type draftNames struct {
 	folder string // hdds13086, also its Go package
 	id     string // hdds-13086, in links

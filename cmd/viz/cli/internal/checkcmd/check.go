@@ -190,7 +190,7 @@ func extraArgumentError(s *engine.Scenario, arg string) error {
 	return fmt.Errorf("check takes one report or link: leave out %.40q", arg)
 }
 
-// app.ExitError returns the error that sets the exit code. The code is 1 if a required property fails, or if the
+// exitError returns the error that sets the exit code. The code is 1 if a required property fails, or if the
 // violation that was opened with a state graph occurs. Otherwise it is 3 if an answer is unknown or only
 // random runs were tried. In all other cases the error is nil.
 func (c checkResult) exitError() error {

@@ -13,7 +13,7 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// One search covers one setup. This file adds what the Check page knows beyond it.
+// A search covers only one setup. This file adds the stored results of other setups, as the Check page does.
 
 // earlierFailures returns a row for each setup with other settings in which a stored search shows that the same
 // versions violate a property. A row has the flag that selects the setup, the property, and the settings that differ.
@@ -26,8 +26,8 @@ func earlierFailures(setup engine.Setup) (rows [][]string) {
 	for _, f := range declared {
 		rows = append(rows, []string{"  " + setupFlag(f.Setup), f.Answer.Name, f.Settings})
 	}
-	// Check's table also searches setups that the report does not declare. A panic in one of them must not change the
-	// exit status of this check. Checking that setup reports it.
+	// The table of the Check page also has setups that the report does not declare. If the model panics in such a
+	// setup, that must not change the exit status of this check. The user sees the panic when checking that setup.
 	_ = engine.Contain(func() {
 		for _, f := range fix.NewTable(setup.Scenario()).OtherFailures(setup, verdicts.FindInTable) {
 			if other := f.Run.Setup; !slices.ContainsFunc(declared, func(d fix.Failure) bool { return d.Setup == other }) {

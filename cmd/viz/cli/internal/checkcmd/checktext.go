@@ -36,7 +36,7 @@ func (c checkResult) Text() string {
 	case c.question != nil:
 		c.writeAskAnswer(&out)
 		return out.String()
-	case !s.Origin.CanBranch(): // one run, of which only the file's own verdict is known
+	case !s.Origin.CanBranch(): // a file with a single run: print the verdict that the file states
 		out.WriteEscaped(s.Title)
 		out.WriteEscaped("status: ", analysis.Replay(address.Of(s, c.at.Setup, s.Run)).Summary())
 		return out.String()
@@ -70,7 +70,7 @@ func (c checkResult) Text() string {
 	return out.String()
 }
 
-// writeMeanings writes the title of each property. Unlike its name, that has the property's condition.
+// writeMeanings writes the title of each property. The title states the condition, which the name does not.
 func (c checkResult) writeMeanings(out *app.TextBuilder) {
 	var rows [][]string
 	for _, a := range c.result.Answers {
@@ -190,7 +190,7 @@ func (c checkResult) writeSteps(out *app.TextBuilder, a explore.Answer, decided 
 		}
 		words := trace.Words(n)
 		if trace.Event(n).Label == "" {
-			words = trace.PageWords(n) // it makes up a label
+			words = trace.PageWords(n) // PageWords generates a label for an event that has none
 		}
 		out.WriteEscaped(fmt.Sprintf("%s%*d  %s", mark, width, n, app.PrefixWithEventCode(at.Scenario, trace.Event(n), words.Sentence)))
 	}

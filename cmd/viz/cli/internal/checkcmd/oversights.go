@@ -21,7 +21,7 @@ func draftOversights(s *engine.Scenario, more []engine.Preset) (all []string) {
 	extended := *s
 	extended.Presets = slices.Concat(s.Presets, more)
 	if ready, err := extended.Ready(); err == nil {
-		_ = engine.Contain(func() { // a search reports a panic of the rules
+		_ = engine.Contain(func() { // a panic is ignored here, because the search reports it
 			all = ready.Oversights()
 			all = append(all, endingPanics(ready)...)
 		})
@@ -75,7 +75,8 @@ func endingPanics(s *engine.Scenario) (all []string) {
 // stops or loops without taking the action.
 func (c checkResult) missingFairWarnings() (all []string) {
 	for _, a := range c.result.Answers {
-		if !c.at.Scenario.Draft || !failsPromisedRule(a) || a.Finish != explore.Standstill && a.Finish != explore.Loop {
+		stopsOrLoops := a.Finish == explore.Standstill || a.Finish == explore.Loop
+		if !c.at.Scenario.Draft || !failsPromisedRule(a) || !stopsOrLoops {
 			continue
 		}
 		at := c.answerEndAddress(a)

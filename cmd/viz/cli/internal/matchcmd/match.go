@@ -102,7 +102,7 @@ func runMatch(p *app.Program, cmd *cobra.Command, o matchOptions, args []string)
 	}
 	ctx, cancel := context.WithTimeout(cmd.Context(), o.timeout)
 	defer cancel()
-	searchCtx, cancelSearch := context.WithTimeout(ctx, o.timeout*4/5) // leaves time for Follow
+	searchCtx, cancelSearch := context.WithTimeout(ctx, o.timeout*4/5) // the last fifth of the time is for Follow
 	defer cancelSearch()
 	logs, err := o.readLogs(ctx, cmd.InOrStdin(), s, args[1:])
 	if ctx.Err() != nil && err != nil {

@@ -40,7 +40,7 @@ func (o matchOptions) readLogs(ctx context.Context, stdin io.Reader, s *engine.S
 		info, err := os.Stat(path)
 		switch {
 		case strings.HasPrefix(path, "-/"), errors.Is(err, syscall.ENOTDIR), errors.Is(err, fs.ErrNotExist) && path != "-":
-			all.Assign(path, owner) // a part of an archive or of a joined file
+			all.Assign(path, owner) // not a file on disk: it may name a part of an archive or of concatenated logs
 		case err == nil && info.IsDir():
 			folders = append(folders, [2]string{path, owner})
 		default:
@@ -50,7 +50,8 @@ func (o matchOptions) readLogs(ctx context.Context, stdin io.Reader, s *engine.S
 			}
 		}
 	}
-	slices.SortStableFunc(folders, func(a, b [2]string) int { return len(b[0]) - len(a[0]) }) // the inner one counts
+	// If folders are nested, the inner folder decides who owns its files, so it is read first.
+	slices.SortStableFunc(folders, func(a, b [2]string) int { return len(b[0]) - len(a[0]) })
 	for _, path := range paths {
 		folders = append(folders, [2]string{path, ""})
 	}

@@ -26,8 +26,11 @@ var filePath = regexp.MustCompile(`^(?:[A-Za-z]:)?[^:?=]*(?:[/\\][^:?=]*|\.[A-Za
 // or a report. It does not check whether the file exists.
 func isMistypedPath(p *app.Program, arg string) bool {
 	const maxPath = 4096
-	if len(arg) > maxPath || !filePath.MatchString(arg) || strings.Contains(arg, "/s/") || engine.Find(p.Scenarios, arg) != nil {
+	if len(arg) > maxPath || !filePath.MatchString(arg) {
 		return false
+	}
+	if strings.Contains(arg, "/s/") || engine.Find(p.Scenarios, arg) != nil {
+		return false // the path of a page, or the ID of a report
 	}
 	_, isLink := address.Paste(p.Scenarios, arg)
 	return !isLink
@@ -75,7 +78,7 @@ func ParseLink(p *app.Program, text string) (StartState, error) {
 		return StartState{}, unknownEventError(at.Scenario, at.Unknown[0])
 	}
 	if at.Play.Name != "" {
-		at = at.State() // a terminal shows states
+		at = at.State() // a terminal cannot play a challenge, so it shows the link's state
 	}
 	view := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step)
 	warnings := slices.Concat([]string{address.TakenOff(l.Taken)}, at.LeftOut(), at.Notes, []string{at.Lost}, at.Staleness(view))

@@ -90,7 +90,8 @@ func resolveChoiceKey(s *engine.Scenario, sw engine.Switch, name string) string 
 			return o.Key
 		}
 	}
-	for _, o := range sw.Choices { // an opened file's choice of a variable, by its name alone
+	// In an opened file, a choice that stands for a variable can also be given by the variable's name alone.
+	for _, o := range sw.Choices {
 		if strings.HasSuffix(o.Title, " variable "+name) || o.Title == "the keys of "+name {
 			return o.Key
 		}

@@ -45,8 +45,8 @@ func AddFlags(p *app.Program, cmd *cobra.Command, o *Options) {
 type StartState struct {
 	At       address.Address
 	Warnings []string
-	Notes    *sharedNotes // nil unless the link has some
-	Query    string       // as the link has it, if the link is that of a step page
+	Notes    *sharedNotes // nil unless the link carries a reader's notes
+	Query    string       // the link's query, unchanged, if the link leads to a step page
 }
 
 // PrintWarnings prints the warnings to standard error.

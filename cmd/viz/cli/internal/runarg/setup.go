@@ -76,8 +76,8 @@ func (o SetupOptions) ApplyTo(cmd *cobra.Command, at address.Address) (setup eng
 	return setup, nil
 }
 
-// resetSettings returns the choices of the setup from that are back at their default in the setup to. Versions do
-// not count, since changing them is what --setup is for.
+// resetSettings returns the choices of the old setup (from) that are back at their default in the new setup (to).
+// It leaves out versions, because the user gives --setup in order to change them.
 func resetSettings(from, to engine.Setup) (reset []engine.Assignment) {
 	for _, sw := range from.Scenario().Choosable() {
 		if choice := from.Get(sw.Key); !sw.Version && choice != to.Get(sw.Key) && to.Is(sw.Key, sw.Choices[0].Key) {
@@ -87,9 +87,10 @@ func resetSettings(from, to engine.Setup) (reset []engine.Assignment) {
 	return reset
 }
 
-// describeKeeping returns the advice that brings the given settings of the setup from back into the setup to. If they
-// add nodes to a patched setup, it patches those. If they remove nodes, it takes the patch off those, since only a node
-// that exists can have one. It returns "" if no such choices are accepted.
+// describeKeeping returns advice such as " To keep them, add --set oms=3". That flag brings the given settings of
+// the old setup (from) back into the new setup (to). If the settings add nodes to a patched setup, the flag also
+// patches those nodes. If the settings remove nodes, the flag resets their versions, because only a node that
+// exists can be patched. The result is "" if the new setup accepts no such flag.
 func describeKeeping(from, to engine.Setup, settings []engine.Assignment) string {
 	kept, err := to.With(settings...)
 	if err != nil {
@@ -106,7 +107,8 @@ func describeKeeping(from, to engine.Setup, settings []engine.Assignment) string
 	return " To keep them, add --set " + strings.Join(pairs, ",")
 }
 
-// unpatchAbsent returns the default version for each node that the setup from lacks, if the setup to gives it another.
+// unpatchAbsent returns assignments that reset nodes to their default version. It covers each node that the old
+// setup (from) lacks, and that has another version in the new setup (to).
 func unpatchAbsent(from, to engine.Setup) (all []engine.Assignment) {
 	for _, sw := range from.Scenario().Switches {
 		isAbsent := sw.Absent != nil && sw.Absent(from) != ""

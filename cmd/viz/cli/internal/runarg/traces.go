@@ -49,7 +49,10 @@ type TraceFiles struct {
 // is the ID of a report does not count, even if such a file exists.
 func countFileArgs(p *app.Program, args []string) int {
 	for n, arg := range args {
-		if info, err := os.Stat(arg); err != nil || info.IsDir() || n == 0 && engine.Find(p.Scenarios, strings.ToLower(arg)) != nil {
+		if info, err := os.Stat(arg); err != nil || info.IsDir() {
+			return n
+		}
+		if n == 0 && engine.Find(p.Scenarios, strings.ToLower(arg)) != nil {
 			return n
 		}
 	}
@@ -143,7 +146,7 @@ func (t *TraceFiles) addSpecifications(ctx context.Context, dir string) {
 			continue
 		}
 		files := append(slices.Clip(t.Files), recorded.File{Name: name, Content: content})
-		if s, err := recorded.OpenContext(ctx, nil, files); err == nil { // the run opens without it, too
+		if s, err := recorded.OpenContext(ctx, nil, files); err == nil { // a specification is optional, so skip one that fails
 			t.Files = files
 			t.Scenario = s
 			t.SpecPaths = append(t.SpecPaths, filepath.Join(dir, name))

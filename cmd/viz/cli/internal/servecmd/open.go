@@ -107,12 +107,16 @@ func Open(p *app.Program, manual func() web.Manual) *cobra.Command {
 // for any other file, and if paths names several files.
 func readSavedFile(p *app.Program, cmd *cobra.Command, paths []string) (string, error) {
 	info, err := os.Stat(paths[0])
-	if len(paths) > 1 || err != nil || !info.Mode().IsRegular() || info.Size() > export.MaxRead { // a pipe can be read only once
+	if len(paths) > 1 || err != nil {
+		return "", nil
+	}
+	// Leave a pipe alone: it can be read only once, and may have to be read as a trace.
+	if !info.Mode().IsRegular() || info.Size() > export.MaxRead {
 		return "", nil
 	}
 	content, err := os.ReadFile(paths[0])
 	if err != nil {
-		return "", nil // reading it as a trace says why
+		return "", nil // the caller then reads the file as a trace, and reports the error
 	}
 	if saved, err := export.ReadNotes(content); !errors.Is(err, export.ErrNoNotes) {
 		if saved.IsEdited {

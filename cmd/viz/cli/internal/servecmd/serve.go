@@ -32,7 +32,7 @@ type serveOptions struct {
 	storage   app.StorageOptions
 	open      bool
 	traces    *runarg.TraceFiles // files to show first; nil for the list of reports
-	firstPath string             // or else the page to show first
+	firstPath string             // the page to show first, if traces is nil
 	uploads   string             // value of --files: "on", "off" or ""
 	fileMiB   int64              // value of --file-memory; 0: the default
 	sockets   int
@@ -144,7 +144,7 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 	}
 	if o.dev {
 		for _, s := range p.Scenarios {
-			s.VerdictsAreCurrent = false // an author may also edit what no fingerprint covers
+			s.VerdictsAreCurrent = false // the author may edit files that the fingerprint does not cover
 		}
 	}
 	config := WithCommonServerConfig(p, web.Config{
@@ -234,14 +234,14 @@ func closeStore(s *store.Store, log *slog.Logger) {
 // to tell builds apart, and a cryptographic hash of 50 MB would take longer than the rest of the start.
 var buildFingerprint = sync.OnceValue(func() string {
 	const digits = 12
-	name, _ := os.Executable() // "", which is no file, if the system does not say
+	name, _ := os.Executable() // on an error the name is "", and opening it fails below
 	file, err := os.Open(name)
 	if err != nil {
 		return app.ReadBuildInfo().String()
 	}
 	defer file.Close()
 	first := crc32.NewIEEE()
-	second := crc32.New(crc32.MakeTable(crc32.Castagnoli)) // one has too few digits
+	second := crc32.New(crc32.MakeTable(crc32.Castagnoli)) // a single CRC has too few digits
 	if _, err := io.Copy(io.MultiWriter(first, second), file); err != nil {
 		return app.ReadBuildInfo().String()
 	}
@@ -254,7 +254,9 @@ var buildFingerprint = sync.OnceValue(func() string {
 // open to accept uploads, because uploads fill the disk and may be private.
 func (o serveOptions) uploadPolicy(listening net.Addr, b app.BaseURL) (takesFiles, localFiles bool) {
 	at, ok := listening.(*net.TCPAddr)
-	private := o.uploads == "" && ok && at.IP.IsLoopback() && b.URL == nil && len(o.proxies) == 0
+	isLoopback := ok && at.IP.IsLoopback()
+	isBehindProxy := b.URL != nil || len(o.proxies) > 0
+	private := o.uploads == "" && isLoopback && !isBehindProxy
 	return private || o.uploads == "on" || o.traces != nil, private
 }
 

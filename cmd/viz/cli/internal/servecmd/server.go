@@ -27,7 +27,7 @@ const (
 
 // listen listens on addr, the value of the named flag. Its errors mention both.
 func listen(ctx context.Context, flag, addr string) (net.Listener, error) {
-	_, _, err := net.SplitHostPort(addr) // Listen takes "" for a free port on all interfaces
+	_, _, err := net.SplitHostPort(addr) // rejects "", for which Listen would open a port on all interfaces
 	if err == nil {
 		var listener net.Listener
 		if listener, err = new(net.ListenConfig).Listen(ctx, "tcp", addr); err == nil {
@@ -64,7 +64,7 @@ func addrForOtherMachines(listening net.Addr) string {
 		return listening.String()
 	}
 	host := "localhost"
-	all, _ := net.InterfaceAddrs() // none if the system does not say
+	all, _ := net.InterfaceAddrs() // on an error the list is empty
 	for _, a := range all {
 		if n, ok := a.(*net.IPNet); ok && n.IP.To4() != nil && n.IP.IsGlobalUnicast() {
 			host = n.IP.String()

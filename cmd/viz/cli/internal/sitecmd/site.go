@@ -110,7 +110,7 @@ func checkSiteBase(base app.BaseURL) error {
 type publisher struct {
 	*app.Program
 	manual   func() web.Manual         // builds the reference of all commands
-	searched map[string]stored.Results // by scenario: what viz site has found itself
+	searched map[string]stored.Results // the results of the searches that viz site ran, by scenario ID
 }
 
 // buildAndWriteSite compiles src to WebAssembly, writes the static site with it and the given traces

@@ -132,7 +132,7 @@ func syncSiteFiles(dir string, old []manifestEntry, files siteFiles) (removed []
 	// Write s/hdds-1 before s/HDDS-1, so that a case-insensitive file system keeps the lower-case name.
 	slices.SortFunc(all, func(a, b manifestEntry) int { return cmp.Compare(b.name, a.name) })
 	if i := slices.IndexFunc(all, func(f manifestEntry) bool { return f.name == workerName }); i >= 0 {
-		all = slices.Concat(all[:i], all[i+1:], all[i:i+1]) // last, since it names the others
+		all = slices.Concat(all[:i], all[i+1:], all[i:i+1]) // write the worker last, because it lists the other files
 	}
 	if err := writeManifest(root, slices.Concat(old, []manifestEntry{pendingMarker}, all)); err != nil {
 		return nil, err

@@ -25,7 +25,7 @@ func (s sourceModule) readLicences(ctx context.Context) ([]byte, error) {
 		return nil, err
 	}
 	goLicence, err := os.ReadFile(filepath.Join(s.goroot, "LICENSE"))
-	if err != nil { // some distributions move it
+	if err != nil { // some distributions keep Go's licence elsewhere
 		goLicence = []byte("See https://go.dev/LICENSE\n")
 	}
 	text := fmt.Appendf(nil, "Go, LICENSE\n\n%s", goLicence)

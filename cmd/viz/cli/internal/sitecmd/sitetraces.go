@@ -40,14 +40,14 @@ type siteTrace struct {
 // same files. Links with those IDs work as long as the trace is published.
 func (t siteTrace) scenariosUnderEarlierIDs(ctx context.Context) (all []*engine.Scenario) {
 	own := strings.TrimPrefix(t.scenario.ID, recorded.Prefix)
-	if own == recorded.Hash(t.files) { // the ID of the first release
+	if own == recorded.Hash(t.files) { // the trace already has the ID that the first release gave it
 		return nil
 	}
 	var hashes []string
 	noteHash := func(hash string) { hashes = append(hashes, hash) }
 	_, _ = recorded.OpenWith(ctx, t.files, recorded.Options{StoredAs: own, NoteEarlierHash: noteHash})
 	for _, hash := range hashes {
-		if earlier, err := recorded.OpenStored(ctx, hash, t.files); err == nil { // else that release has refused them
+		if earlier, err := recorded.OpenStored(ctx, hash, t.files); err == nil { // an error means that the earlier release refused these files
 			all = append(all, earlier)
 		}
 	}

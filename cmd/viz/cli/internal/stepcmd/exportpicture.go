@@ -33,7 +33,8 @@ func exportPicture(p *app.Program, cmd *cobra.Command, o runarg.Options, args []
 	}
 	query := at.Query()
 	if start.Query != "" && isUnchanged(start, at) {
-		// Like its page, the picture of a link moves an event, and says if the link is cut or outdated.
+		// Pass the link's own query on, so that the picture matches the link's page. The query may move an event,
+		// and the page warns if the link is cut off or outdated.
 		query = start.Query
 		start.Warnings = slices.DeleteFunc(start.Warnings, func(w string) bool { return w == runarg.MoveIgnored })
 	}
@@ -58,7 +59,7 @@ func drawPicture(cmd *cobra.Command, s *engine.Scenario, query string) ([]byte, 
 	// not depend on the speed of the machine.
 	const patience = 1000
 	site := web.New(web.Config{Scenarios: []*engine.Scenario{s}, Log: app.NewLogger(cmd, slog.LevelError), Patience: patience})
-	defer site.Shutdown(context.WithoutCancel(cmd.Context())) // it can only fail for a socket
+	defer site.Shutdown(context.WithoutCancel(cmd.Context())) // only an open socket could make it fail
 
 	request, err := http.NewRequestWithContext(cmd.Context(), http.MethodGet, "/s/"+s.ID+"/picture.png", nil)
 	if err != nil {

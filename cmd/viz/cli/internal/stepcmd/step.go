@@ -49,7 +49,7 @@ func Step(p *app.Program) *cobra.Command {
 				return err
 			}
 			if isBrief && !p.JSON && at.Look.Run == "b" {
-				at = at.Alone(true) // the exit status belongs to the run that is told
+				at = at.Alone(true) // --brief prints the second run of a comparison, so that run decides the exit status
 			}
 			search := newStepSearch(cmd.Context())
 			source := p.Searches

@@ -16,7 +16,9 @@ func (r stepResult) story(source analysis.Source) string {
 	s := r.at.Scenario
 	told := export.Narrative{Account: account, Timeline: timeline.OfForecast(f)}.Judged(false)
 	if !told.IsOwn && told.Step == f.Own && f.Marks.Harm < 0 {
-		told.Step = f.Trace.Len() // a terminal has no Next, and a fix shows only in the tail
+		// Go to the end of the run. A terminal has no Next button, and a patch shows its effect only in the
+		// events that follow the run's own steps.
+		told.Step = f.Trace.Len()
 	}
 	text := told.Text()
 	if first, violated := r.run.FirstViolation(); violated && first.Step <= r.at.Step && told.FailureStep() < 0 {

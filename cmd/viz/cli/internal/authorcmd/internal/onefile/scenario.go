@@ -12,20 +12,21 @@ import (
 )
 
 var (
-	nodes    = kit.Replicas("n", 3) // n1 has the number 0, and leads
+	nodes    = kit.Replicas("n", 3) // n1 is the leader, and has the index 0
 	deposits = [2]deposit{10, 5}
 )
 
-// All that changes in a run is in node, message and shared. Use int8, bool, arrays, cluster.List and cluster.Set.
+// Everything that changes during a run must be in node, message or shared. Their fields may be int8, bool,
+// arrays, cluster.List and cluster.Set.
 type (
 	deposit int8
 	node    struct {
 		log            cluster.List[deposit, [2]deposit]
-		cache, applied int8 // the balance in memory, and its log index
-		disk, stored   int8 // the same on disk
+		cache, applied int8 // the balance in memory, and the index of the last log entry that it includes
+		disk, stored   int8 // the balance on disk, and the index that is stored with it
 	}
 	message struct{} // for t.Send and Spec.Receive, which this model does not need
-	shared  struct{} // what belongs to no node, such as a client's knowledge
+	shared  struct{} // state outside the nodes, such as what a client knows
 
 	state = cluster.State[node, message, shared]
 	turn  = cluster.Turn[node, message, shared]
@@ -58,7 +59,7 @@ func Scenario() *engine.Scenario {
 func build(setup engine.Setup) engine.Machine {
 	return cluster.Spec[node, message, shared]{
 		Nodes: nodes,
-		// Unless says why a step cannot happen now. A fair step cannot be put off forever.
+		// Unless returns why a step cannot happen now, or "" if it can. A fair step cannot be put off forever.
 		Steps: []step{{
 			Name: "append", Key: "p", Label: "{0} appends the next deposit to its log", Fair: true,
 			Unless: func(t turn) string {
@@ -112,8 +113,9 @@ func build(setup engine.Setup) engine.Machine {
 	}.Compile(setup)
 }
 
-// show makes a column and cells, such as n1/cache, with each call. Holds gives the column its sign: a
-// replica at a lower position lags, and one with other content at the same position has diverged.
+// show declares what the page shows of a node. Each call adds a column to the diagram, and cells such as
+// n1/cache. Holds lets the page compare the replicas in that column: a replica at a lower position lags, and
+// a replica with different content at the same position has diverged.
 func show(t turn, c *cluster.Card) {
 	n := t.Me
 	c.Slots("log", "Log", n.log, scene.Disk).Mark("applied", "applied", n.applied).
@@ -123,7 +125,7 @@ func show(t turn, c *cluster.Card) {
 	c.Value("stored", "Stored index", n.stored).Holds(scene.Data{Kind: scene.Counters})
 }
 
-// ending is optional. Without its words, the pages quote the properties.
+// ending words the outcome of a run. It is optional: without it, the pages quote the properties.
 func ending(engine.Setup) engine.Ending {
 	return engine.Ending{
 		Rules:      []engine.RuleEnding{{Name: "agreement", Label: "balances diverge", Risk: "the balances can diverge"}},
@@ -132,7 +134,8 @@ func ending(engine.Setup) engine.Ending {
 	}
 }
 
-// A property returns why it is violated. The cells after "@" are marked as the failure.
+// agreement, like every property, returns why it is violated, or the zero Reason if it holds. The page marks
+// the cells after "@" as the failure.
 func agreement(s *state) engine.Reason {
 	for i, a := range s.Nodes() {
 		for j, b := range s.Nodes() {

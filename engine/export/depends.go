@@ -8,7 +8,7 @@ import (
 	"interleave/engine"
 )
 
-// maxReplayedSteps bounds the steps that are replayed to find dependencies. So many take about a
+// maxReplayedSteps bounds the steps that are replayed to find dependencies. Replaying that many takes about a
 // second.
 const maxReplayedSteps = 20_000
 
@@ -21,7 +21,7 @@ func findDependencies(t engine.Trace) [][]int {
 	for n := 1; n <= t.Len(); n++ {
 		as[n] = describeStepEffect(t, n)
 	}
-	for left := t.Len() - 1; left >= 1; left-- { // the last one that it needs is found first
+	for left := t.Len() - 1; left >= 1; left-- { // backwards, so that a step's latest dependency is found first
 		last := min(t.Len(), left+maxReplayedSteps/t.Len())
 		var more engine.Schedule
 		for n := left + 1; n <= last; n++ {

@@ -56,7 +56,7 @@ func formatJSON(r *replayedRun) string { return marshalByLines(r.buildDocument()
 func marshalByLines(value any) string {
 	text, err := runjson.Line(value)
 	if err != nil {
-		panic(err) // structs, maps, strings and numbers alone
+		panic(err) // cannot happen: the value has only structs, maps, strings and numbers
 	}
 	var b strings.Builder
 	depth := 0

@@ -1,7 +1,7 @@
-// Package export writes a run in the forms in which it leaves: for people, for other
-// tools, and for the way back. Every form says which scenario, setup and schedule it has,
-// so that it can be read without what it came with. A saved run is replayed and compared with its
-// file when it is opened, because models change and people edit files.
+// Package export writes a run as a file: for people, for other tools, and for opening it here again.
+// Every format names its scenario, setup and schedule, so that the file can be understood on its own.
+// A saved run is replayed and compared with its file when it is opened, because models change and
+// people edit files.
 //
 // # Messages
 //
@@ -121,7 +121,7 @@ type replayedRun struct {
 	link     string // to the step that is shown
 	base     string
 	made     string
-	tail     int // how far the step shown lies in the tail, which only the saved page has
+	tail     int // how many steps into the tail the shown step is; only the saved page has the tail
 	searches analysis.Source
 	notices  []string
 

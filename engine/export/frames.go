@@ -115,7 +115,7 @@ func markupPieces(markup string) []string {
 func renderString(c templ.Component) string {
 	var b strings.Builder
 	if err := c.Render(context.Background(), &b); err != nil {
-		panic(fmt.Errorf("write a page: %w", err)) // into memory
+		panic(fmt.Errorf("write a page: %w", err)) // writing into memory does not fail
 	}
 	return b.String()
 }

@@ -21,7 +21,7 @@ type markup struct {
 	strong           func(escaped string) string
 	head             func(cells []string) string // first row of a table
 	row              func(cells []string) string
-	comment          string // where people put it
+	comment          string // where people paste the text, such as "a comment in Jira"
 	maxCommentLength int    // characters that fit there
 }
 
@@ -54,8 +54,8 @@ func (m markup) formatRun(r *replayedRun) string {
 		}
 		ends[i] = b.Len()
 	}
-	if r.at.Step > 0 { // before the first event, only the roles differ, and the story has told a later step
-		if !r.at.Scenario.FromFile() { // its author knows the variables by their names
+	if r.at.Step > 0 { // at step 0 the replicas differ only in their roles, which is not worth a table
+		if !r.at.Scenario.FromFile() { // whoever opened a file already knows its variables by name
 			m.writeLabels(&b, s.labels)
 		}
 		m.writeDifferences(&b, s)

@@ -12,8 +12,8 @@ import (
 	"interleave/engine/internal/pseudocode"
 )
 
-// The server's pages tell a run as the saved page does. These names exist for them: models need none, and
-// the words and the markup may change in any release.
+// These aliases let the server's pages narrate a run with the same code as the saved page. Models need none
+// of them, and the words and the markup may change in any release.
 type (
 	// Narrative is the story of a run at one step.
 	Narrative = narrative.Narrative
@@ -27,7 +27,8 @@ type (
 	PrintedAccount = printed.Account
 )
 
-// NewPrintedAccount is like [analysis.NewAccount], but has a page's sentence wherever the released one is false.
+// NewPrintedAccount is like [analysis.NewAccount]. But where a sentence that earlier releases printed would be false,
+// the result has the sentence that the pages show.
 func NewPrintedAccount(source analysis.Source, at address.Address) *PrintedAccount {
 	return printed.NewAccount(source, at)
 }

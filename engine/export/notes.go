@@ -73,7 +73,7 @@ type walkthrough struct {
 type judgedNote struct {
 	notes.Stop
 	Where   string // "Step 14, patched"
-	Jump    string // how its run leaves that of the note before
+	Jump    string // how its run differs from the previous note's run, such as "Back to step 3."
 	Frame   frame
 	Verdict string
 

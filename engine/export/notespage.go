@@ -19,7 +19,7 @@ const (
 
 // notesPage is a walkthrough as one page that plays without a server.
 type notesPage struct {
-	shell    // its data has, for each note, the steps that play before its own
+	shell    // its data has, for each note, the steps that lead up to it
 	identity string
 	link     string // of the same notes on the server; empty: there is none
 	notes    []judgedNote

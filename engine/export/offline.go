@@ -123,7 +123,7 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 func (p *offlinePageData) stateOutcomes(own *analysis.Account) {
 	outcomes := narrative.SavedOutcomes(own)
 	for _, v := range p.Versions {
-		if v.Numbers.Inserted == nil { // or else the box has judged the run without those events
+		if v.Numbers.Inserted == nil { // the step page's outcome is for the run without inserted events
 			v.Lanes[0].Outcome = cmp.Or(outcomes[v.Lanes[0].setup], v.Lanes[0].Outcome)
 		}
 	}

@@ -12,7 +12,7 @@ type valueTable struct {
 }
 
 type valueRow struct {
-	Group string // title of the table that it begins; empty: it goes on
+	Group string // the title of the group that this row begins; empty if it continues a group
 	Label string
 	Cells []valueCell
 }

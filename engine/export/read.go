@@ -15,9 +15,9 @@ const MaxRead = 8 << 20
 
 // Found is a run that was read from a text.
 type Found struct {
-	At        address.Address // the last step that is as in the text; all of it when everything is
+	At        address.Address // at the last step whose replay agrees with the text
 	Otherwise address.Otherwise
-	Whole     bool // the text says itself of which scenario and setup it is
+	Whole     bool // the text itself names its scenario and setup
 }
 
 // Start returns the address at which an opened run is first shown. That is its first state if the whole replay
@@ -85,9 +85,9 @@ func readRun(all []*engine.Scenario, in *engine.Scenario, text string) (_ Found,
 // importedRun holds a run as a text describes it, before any of it is checked.
 type importedRun struct {
 	scenario, setup, second, revision locatedValue
-	events                            []importedEvent // the first of them, as many as are replayed
-	eventCount                        int             // how many there are
-	digests                           map[int]string  // of states, by step, as far as they are said
+	events                            []importedEvent // at most address.MaxEvents of them
+	eventCount                        int             // the number of events in the text, which may be larger
+	digests                           map[int]string  // by step, for the states whose digest the text gives
 }
 
 // addEvent counts an event, and keeps it with its place, such as "line 3, step 1". A text may have
@@ -108,8 +108,8 @@ type locatedValue struct {
 // importedEvent holds the name of an event, and whether the text says that it happened.
 type importedEvent struct {
 	locatedValue
-	hasOutcome bool // whether it happened is said
-	missed     bool // it did not
+	hasOutcome bool // the text says whether the event happened
+	missed     bool // the text says that it did not
 }
 
 func (f locatedValue) errorf(format string, args ...any) error {
@@ -163,7 +163,7 @@ func (c importedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f 
 		return f, fmt.Errorf("the link of this run has %d characters, and the limit is %d: leave out events", n, address.MaxLength)
 	}
 	f.At = a
-	if f.Whole { // in another setup other events happen
+	if f.Whole { // otherwise the run is replayed in the default setup, where other events may happen
 		c.rewindToFirstMismatch(&f)
 	}
 	return f, nil

@@ -15,8 +15,8 @@ type sheet struct {
 	title  string
 	facts  []fact
 	steps  []sheetStep
-	state  string     // what differ is about
-	differ [][]string // what replicas differ in at the step that is shown, the heads first; nil: nothing
+	state  string     // the heading of differ
+	differ [][]string // a table of the values in which the replicas differ at the shown step, with a header row; or nil
 	labels []keyLabel // of the rows of differ
 }
 
@@ -38,7 +38,7 @@ type sheetStep struct {
 	remarks []string // what it broke, or why it did not happen
 }
 
-// The keys of facts that are read again.
+// The keys of the facts that [Read] parses when a saved run is opened.
 const (
 	keyScenario = "scenario"
 	keyRevision = "revision"
@@ -48,7 +48,7 @@ const (
 	keyLink     = "link"
 )
 
-// These keys are never read again: an opened run is judged anew.
+// [Read] ignores the facts with these keys, because an opened run is judged anew.
 const (
 	keyStatus  = "status"
 	keyEnding  = "ending"

@@ -51,10 +51,11 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 	needs := make([][]int, t.Len()+1)
 	sent := sendingClocks{}
 	if s.Origin != engine.OriginLog && !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
-		needs = findDependencies(t) // with a network, the loss of a message would need its sending
+		// Only without a network: with one, a step that loses a message would seem to depend on its sender.
+		needs = findDependencies(t)
 	}
-	after := make([]vectorClock, t.Len()+1) // what the component of a step knew behind it
-	happened := []int{0}                    // the steps that are those of a log's own run
+	after := make([]vectorClock, t.Len()+1) // for each step, the clock of its component after it
+	happened := []int{0}                    // maps the step numbers of an opened log to those of this run
 	for n := 1; n <= t.Len(); n++ {
 		at := shivizHost(s, t.Event(n).Component)
 		var ownClock bool
@@ -70,7 +71,7 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 			c.mergeClock(at, after[needed])
 		}
 		paired := sent
-		if ownClock { // the pairing of messages is a guess
+		if ownClock { // the log's own clock is certain, while matching a receive to its send is a guess
 			paired = sendingClocks{}
 		}
 		lines := c.eventsOfStep(s, t, n, paired)

@@ -13,11 +13,11 @@ import (
 // Shown says how a claim is shown. The values are those of --json.
 type Shown string
 
-// The ways.
+// The ways in which a claim can be shown.
 const (
 	ByPreset  Shown = "preset"  // a run is replayed and looked at
 	BySearch  Shown = "search"  // every schedule of a setup is searched
-	ByContext Shown = "context" // not at all
+	ByContext Shown = "context" // the claim is background, which no model can show
 )
 
 // Of returns the way in which a claim is shown.
@@ -35,8 +35,8 @@ func Of(c engine.Claim) Shown {
 type Row struct {
 	Claim   engine.Claim
 	Shown   Shown
-	Seen    Sight // zero for context that leads nowhere
-	Counter Sight // of the counter; zero for context
+	Seen    Sight // the answer in the claim's own run; zero for a context claim without a run
+	Counter Sight // the answer in the control run; zero for a context claim
 	Met     bool  // false for context
 	// Err says why there is no answer. A caller sets it if it keeps the row despite an error.
 	Err error
@@ -63,7 +63,7 @@ func (s Sight) Is() bool { return s.At.Scenario != nil }
 // Searcher searches a setup from its start.
 type Searcher func(ctx context.Context, u engine.Setup) (explore.Result, error)
 
-// Execute runs a claim and its counter. The error names the claim. It says
+// Execute runs a claim and its control run. The error names the claim. It says
 // which part of the question is invalid, why a search has no answer, or that
 // the model failed (an engine.Failure).
 func Execute(ctx context.Context, s *engine.Scenario, c engine.Claim, search Searcher) (r Row, err error) {

@@ -30,7 +30,7 @@ type Note struct {
 	Places []Place `json:"places,omitempty"`
 }
 
-// Place names a part of the stage that a note brings forward.
+// Place names a part of the diagram that a note highlights.
 type Place struct {
 	Node  string `json:"node"`          // its key
 	Title string `json:"title"`         // when the note was written
@@ -41,7 +41,7 @@ type Place struct {
 type Stop struct {
 	Note
 	State   address.Address
-	Problem string // why that is only the start of the scenario; empty: the link can be read
+	Problem string // why the link cannot be read, in which case State is the scenario's start; or ""
 }
 
 // Tidied returns the notes as they are shown: each with a title, and no control characters but line breaks.
@@ -109,7 +109,7 @@ func (s Stop) Version() string {
 	return ""
 }
 
-// highlightsPlace reports whether the note brings a place of a node forward.
+// highlightsPlace reports whether the note highlights a place of a node.
 func (n Note) highlightsPlace(node scene.Node, p scene.Place) bool {
 	return slices.ContainsFunc(n.Places, func(own Place) bool {
 		name := cmp.Or(own.Key, own.Title)

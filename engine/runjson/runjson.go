@@ -1,5 +1,5 @@
-// Package runjson is a run as JSON: what the command line prints, and what the address
-// of a step answers to who asks for JSON.
+// Package runjson encodes a run as JSON. The command line prints that JSON, and the server returns it when a
+// client requests the URL of a step as JSON.
 package runjson
 
 import (

@@ -111,7 +111,7 @@ func (p *partition) rank() int {
 	switch {
 	case p.isRead:
 		return 0
-	case len(p.groups) > maxChosen/2: // a clock or an ID differs everywhere, and would take all places
+	case len(p.groups) > maxChosen/2: // a clock or an ID differs on every node, and would fill the whole summary
 		return 3
 	case p.isChanged:
 		return 1

@@ -19,8 +19,8 @@ const Columns = 6
 type Scene struct {
 	Nodes []Node
 
-	// Outlook says in a sentence where this state stands, if that is more than whether the replicas
-	// agree: what a patch has achieved, or who waits for what. It is shown while no rule is broken.
+	// Outlook is a sentence about this state, if there is more to say than whether the replicas agree: for example,
+	// what a patch has achieved, or who waits for what. It is shown while no property is violated.
 	Outlook string
 
 	// Arrows link nodes where no message does, such as a request that cannot be sent.
@@ -45,7 +45,7 @@ type Scene struct {
 // its text.
 type Arrow struct {
 	From, To, Text string
-	Fails          bool // it is drawn as harm
+	Fails          bool // it is drawn as a failure
 }
 
 // Context is what a drawing may depend on besides the state.
@@ -121,8 +121,8 @@ type Place struct {
 	Flows     bool // an arrow leads to the place on its right
 	Descends  bool // an arrow leads to the place below it
 	Essential bool // it comes first, and replicas are compared in it
-	Main      bool // its harm or cause gets the badge, if other places have one too
-	Recalls   bool // it shows the past of the run, so its cells do not decide its items
+	Main      bool // if several places are flagged with the failure or its cause, this place gets the badge
+	Recalls   bool // it shows the past of the run, so its items may differ although its cells are equal
 	Large     bool // its items are taller and share its width, for a scene with few of them
 	Items     []Item
 	Marks     []Mark   // only under one row of slots

@@ -17,8 +17,7 @@ type Diagram struct {
 	Steps []Step   // one after the other
 	Rows  []Row    // properties, those that are broken in the run first
 	At    int      // the step that is shown; what comes after it is ahead
-	// Loop is where the run has come back to at its end: the last state equals the one
-	// after this step. -1: it has not.
+	// Loop is an earlier step whose state equals the run's last state, or -1 if the run does not end in a loop.
 	Loop int
 	Last int // the last step of the run
 

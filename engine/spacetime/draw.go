@@ -13,10 +13,10 @@ import (
 const (
 	above  = 34 // over the first lane, for a label in two lines
 	pitch  = 46 // between two lanes
-	below  = 34 // under the last lane, where a label stands there
-	little = 12 // under it where none does
+	below  = 34 // under the last lane, if a label stands there
+	little = 12 // under the last lane otherwise
 	axis   = 24 // for the numbers of the steps
-	turn   = 20 // for the way back of a loop
+	turn   = 20 // for the arrow that leads back to the start of a loop
 	line   = 13 // of text
 	bar    = 10 // of a property
 	titles = 300
@@ -227,7 +227,7 @@ func (d Diagram) showsLoop() bool {
 	return d.Loop >= 0 && len(d.Steps) > 0 && d.Steps[len(d.Steps)-1].N == d.Last
 }
 
-// drawLoop draws the way back from the last step to the state that it equals.
+// drawLoop draws an arrow from the last step back to the earlier step with the same state.
 func (p *pen) drawLoop() {
 	from := len(p.d.Steps)*p.column - p.column/2
 	to := 2

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// fileStyle has plain colours: what draws an SVG outside of a browser knows no others.
+// fileStyle uses only literal colours, because SVG viewers other than browsers understand no others.
 //
 //go:embed file.css
 var fileStyle string
@@ -16,7 +16,7 @@ var fileStyle string
 // having happened.
 func (d Diagram) File(title, under string) string {
 	const edge, head = 16, 52
-	d.At = d.Last + 1 // nobody stands at a step of it
+	d.At = d.Last + 1 // so that no step is highlighted
 	p := d.Draw()
 	wide := p.Wide + len(d.Steps)*d.columnWidth()
 	high := p.High

@@ -22,7 +22,7 @@ func Overview(components []engine.Component, t engine.Trace, at, from, to int) s
 		last := -1
 		for n := 1; n <= t.Len(); n++ {
 			if t.Event(n).Component == lane && x(n)/2 != last {
-				last = x(n) / 2 // more of them would be one tick
+				last = x(n) / 2 // events that are this close share one tick
 				fmt.Fprintf(&ticks, "M%d %dv4", x(n)+1, row*i+2)
 			}
 		}

@@ -2,7 +2,7 @@ package stategraph
 
 import "hash/maphash"
 
-// blockList is a long slice in blocks: it grows without a copy.
+// blockList is a list that is stored in blocks, so that it can grow without being copied.
 type blockList[T any] struct {
 	blocks [][]T
 	n      int

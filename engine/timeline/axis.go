@@ -21,12 +21,12 @@ const (
 type slot struct {
 	step, lane  int
 	left, right float64
-	isOptional  bool // it gets only the room of a dot if the others need more
-	isOnBand    bool // the steps of the lanes go on above it
+	isOptional  bool // it shrinks to the room of a dot if the other texts need more
+	isOnBand    bool // the text is on the band, so steps on the lanes above need not keep clear of it
 }
 
-// An axis maps steps to positions from 0 to 1. It is linear between its knots, and has one more step
-// than the run, so that the last state has some width.
+// An axis maps steps to positions from 0 to 1. Its knots fix the positions of some steps, and the steps between
+// them are evenly spaced. It has one more step than the run, so that the last state has some width.
 type axis []knot
 
 type knot struct {

@@ -21,11 +21,11 @@ const (
 	shiftShare   = 0.5 // of its width, by which a text may leave the middle of its dot, unless it is essential
 )
 
-// A label is the text of a name in a range of tiers.
+// A label is the text that a name shows in the width tiers from first to last.
 type label struct {
 	first, last int
 	text        string
-	shift       float64 // from above the dot
+	shift       float64 // how far the text is moved sideways from its dot
 }
 
 func (l label) class() string {
@@ -222,7 +222,7 @@ func (n *name) addLabel(l label) {
 	}
 }
 
-// A placement is a text on a shelf of some width.
+// A placement is a text on a shelf. A shelf is the line above a lane in which the texts of its dots stand.
 type placement struct {
 	name                *name
 	text                string

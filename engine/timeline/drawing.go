@@ -30,7 +30,8 @@ type Drawing struct {
 	Conceals bool
 	// HasAllArrows adds the arrows of the other steps, hidden, for a script that steps without a server.
 	HasAllArrows bool
-	// ID, if it is set, begins the IDs of the first failure, cause and so on: "mark-" gives "mark-failure".
+	// ID, if it is set, is the prefix of the element IDs of the first failure, cause and so on: "mark-" gives
+	// "mark-failure".
 	ID string
 
 	// Control returns the link or button that leads to a step, and renders its children. If it is
@@ -75,8 +76,8 @@ type layout struct {
 	slots   []slot
 	axis    axis
 	history *History // of the first track
-	// isStacked is true if the lanes are too many for a shelf each. Those of a run then share one, so
-	// that a low window can move them together.
+	// isStacked is true if there are too many lanes for each to have a line of texts (a shelf) above it. The lanes of
+	// a run then share one shelf, so that a low window can move them closer together.
 	isStacked bool
 }
 

@@ -23,7 +23,7 @@ type Event struct {
 	repeats []int  // the later steps that this name stands for, too
 	// isStandIn is true if the model gives the event no name, and it is named only as a turning point.
 	isStandIn bool
-	isFutile  bool // a version takes effect, and the run fails all the same
+	isFutile  bool // a fix takes effect at this event, but the run still fails
 }
 
 // A look says what an event means for the run. It is also a CSS class.
@@ -155,7 +155,8 @@ func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
 		isOfProperty := func(v engine.Verdict) bool { return v.Property == property }
 		return f.IsCause(property) && slices.ContainsFunc(r.trace.Broken(f.Marks.Harm-1), isOfProperty)
 	}
-	// A declared cause is that of the report's bug, while a safeguard fails because of an alternative fix.
+	// The cause that a model declares explains the report's bug. If a safeguard fails, an alternative fix is to
+	// blame, so the declared cause does not apply.
 	_, breaksSafeguard := r.newViolationWhere(f.Marks.Harm, func(property string) bool {
 		return slices.ContainsFunc(f.Setup.Scenario().Safeguards, func(s engine.Safeguard) bool { return s.Rule == property })
 	})

@@ -15,15 +15,16 @@ type name struct {
 	text     string // "" for a dot alone
 	brief    string // stands for the text where that has no room
 	id       string // of the first name with its look
-	number   int    // in the dot: the step in the run that the story tells, or -1 if that lacks the event
+	number   int    // shown in the dot: the event's step in the run that the story tells, or -1 if that run lacks it
 	lane     int
 	shelf    int // the lane above which its text stands
 	width, x float64
 	tier     int     // the first of widthTiers in which its dot is shown, or -1
 	labels   []label // its text, for the tiers in which that has room
-	// isAftermath is true of a plain name well after the failure. It gives way first.
+	// isAftermath is true of a plain event that comes well after the failure. Its text is dropped first if room is short.
 	isAftermath bool
-	// Beside strips, one name stands at its new moment, and those that the new run lacks are traces.
+	// While the reader moves an event, isMoved marks its name at the new moment. isTrace marks its old position, and the
+	// events that the new run lacks.
 	isMoved, isTrace bool
 }
 

@@ -7,8 +7,8 @@ import (
 	"interleave/engine/stage"
 )
 
-// Strip says how a run would end with the event of [Drawing.Step] at each moment. Strips take the place of
-// the band and of the race window.
+// Strip is a bar that shows how the run would end if the event of [Drawing.Step] were moved to each other moment.
+// Strips take the place of the band and of the race window.
 type Strip struct {
 	Title     string
 	Stretches []Stretch

@@ -21,8 +21,8 @@ type About struct {
 	Maintainers bool     // it comes after the summary, for those who work on the code
 	Overview    bool     // it shows the parts of Ozone in place of the stage
 	Unchecked   bool     // a reader wrote it, and a draft need not compare its words with the stage
-	Was         []int    // numbers that old addresses have for what it shows
-	WasNamed    []string // names that old addresses have for it
+	Was         []int    // the numbers that old links use for this chapter
+	WasNamed    []string // the names that old links use for it
 	// WasShowing has, for some of those names, the digests of the states before and after the reader's turn.
 	WasShowing map[string][2]string
 }

@@ -13,10 +13,10 @@ import (
 // detourPrefix begins a line that describes a [Detour].
 const detourPrefix = "~ "
 
-// RivalKey names the rival of a move in an address, in place of an answer.
+// RivalKey stands in a link, in place of an answer's key, when the reader has chosen the other order of events.
 const RivalKey = "rival"
 
-// partialPrefix begins the key of a flip of some switches.
+// partialPrefix begins the key of a detour that flips only some of a move's patch switches.
 const partialPrefix = "only"
 
 // IsDetourKey reports whether the answer of an address stands for a detour, and not for a choice.
@@ -29,7 +29,7 @@ const mostFlipped = 4
 // A Detour is an alternative to a move, which the reader can try and take back: another order of
 // events (a rival), or a flip of only some of the switches.
 type Detour struct {
-	Part              // its end, and what is said about that; a flip may have no text
+	Part              // its last state, and the text about that state; a flip may have no text
 	Key        string // names it in an address, in place of an answer
 	From       int    // the step at which it leaves the run of the chapter
 	Ending     Ending

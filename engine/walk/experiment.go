@@ -17,14 +17,14 @@ type Experiment struct {
 	Question      string
 	Columns, Rows []string // their labels
 	Trials        []Trial
-	Rules         []string // what a reader needs to know who has only the worksheet
+	Rules         []string // facts that the worksheet states, for a reader who has not seen the walkthrough
 
 	columns, rows []axis
 }
 
 // A Trial is a cell of an [Experiment].
 type Trial struct {
-	Part               // where its run rests, and the explanation
+	Part               // the state at which its run stops, and the explanation
 	Key         string // names it in an address, in place of an answer
 	Row, Column int
 	From        int    // the step after which it plays
@@ -32,7 +32,7 @@ type Trial struct {
 	Result      string // a few words
 	Headline    string
 	IsKnown     bool // an earlier chapter has it, so the grid shows its result
-	IsPoint     bool // it is among what the chapter wants to show
+	IsPoint     bool // it makes the chapter's point, so "Show me" leads through it
 }
 
 // An axis is a column or a row.

@@ -222,7 +222,7 @@ func (p Part) Told() (cells, components []string) {
 	for _, mark := range Marks(p.Text) {
 		m, err := p.Fill(mark)
 		if err != nil {
-			continue // the lint has this
+			continue // the lint reports a mark that cannot be filled in
 		}
 		if m.Cell != "" {
 			cells = append(cells, m.Cell)

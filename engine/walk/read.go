@@ -98,7 +98,7 @@ func (r reader) readChapter(from, to int) (c Chapter, err error) {
 	// What stands right above the question or the move is part of it, not of the outcome.
 	c.Before.Text = joinParagraphs(c.Before.Text, told[r.blocks[turn].Line])
 	c.Shown.Text = r.joinNarration(told, turn+1, to)
-	c.Before.At = c.Before.At.Dropped() // what comes is not to be seen
+	c.Before.At = c.Before.At.Dropped() // the later events would give the answer away
 	err = errors.Join(
 		r.readIntroducedAndOmitted(&c.Before, from, turn+1),
 		r.readIntroducedAndOmitted(&c.Shown, turn+1, to),

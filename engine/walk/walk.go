@@ -68,8 +68,8 @@ type Choice struct {
 	Key   string // names it in an address, whatever its place in the list
 	Text  string
 	Right bool
-	Why   string          // a sentence with marks, filled in by Chapter.Shown: why it is not so
-	Where string          // another run in which it is: "with the setup patched"; empty: none is known
+	Why   string          // why it is wrong: a sentence with marks, filled in by Chapter.Shown
+	Where string          // another run in which it would be right, such as "with the setup patched"; or ""
 	At    address.Address // the state that shows it, where there is one
 }
 
@@ -108,7 +108,7 @@ func hasStory(s *engine.Scenario, file string) bool {
 type Contents struct {
 	Title     string
 	Chapters  []string // their titles
-	Abouts    []About  // what they say about themselves
+	Abouts    []About  // their names and flags
 	Questions int
 	Place     int    // in the course, from 1; 0: it declares none
 	Topic     string // what a lecturer looks for, such as "linearizability"; empty: it declares none

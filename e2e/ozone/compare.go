@@ -85,7 +85,10 @@ func (r *report) compareRun(seen run, model *walker, total *comparison) {
 			} else {
 				met[r.known[k].reason] = true
 			}
-			haveParted = haveParted || k < 0 || r.known[k].isTemporary == nil || !r.known[k].isTemporary(d)
+			if !haveParted {
+				isTemporary := k >= 0 && r.known[k].isTemporary != nil && r.known[k].isTemporary(d)
+				haveParted = !isTemporary
+			}
 		}
 		if haveParted {
 			total.diverged[seen.name] = true

@@ -172,7 +172,7 @@ func (d *driver) executeRun(s *suite, planned run) (run, error) {
 // afterwards.
 func (d *driver) executeStep(model *walker, s step) (step, error) {
 	event := strings.Split(string(model.mustFindEvent(s.codes[0]).Event), ":")
-	if event[0] == "tick" { // The clock is an input.
+	if event[0] == "tick" { // The driver has no clock of its own, so it gets the model's time.
 		event = append(event, model.modelCells()["clock/now"])
 	}
 	outcome, err := d.sendRequest(driverRequest{Event: event})

@@ -83,7 +83,7 @@ func planPatchedCommandRuns(s *suite, dice *rand.Rand) []run {
 // refuses may be tried only if it is an event of a datanode.
 func mayTryCommandEvent(w *walker, c engine.Choice) bool {
 	if c.Event.Action == "dispatch" && w.modelCells()[c.Event.Component+"/term"] == "-" {
-		return false // In Ozone one call takes the first term and the first command.
+		return false // Ozone learns its first term and dispatches its first command in one call.
 	}
 	return c.Reason == "" || slices.Contains([]string{"heartbeat", "init-term", "dispatch", "pick", "finish", "cleanup"}, c.Event.Action)
 }

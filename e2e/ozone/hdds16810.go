@@ -96,7 +96,8 @@ func planRandomReconcileRuns(s *suite, dice *rand.Rand, n int, more string) []ru
 func knownReconcileDifferences() []knownDifference {
 	return []knownDifference{{
 		reason: "Ozone lists a pulled chunk only when it stores the metadata of its block. If each chunk is a step, the model lists it at once, also to a peer that asks in between.",
-		isTemporary: func(d difference) bool { // A scan in between leaves another tree, and a peer keeps what it was told.
+		// The difference lasts if a scan in between has built another tree, or if a peer has used the early answer.
+		isTemporary: func(d difference) bool {
 			return !strings.Contains(d.key, "/tree/") && !repairBeganBeforePeerStored(d)
 		},
 		matches: func(d difference) bool {

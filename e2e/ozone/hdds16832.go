@@ -98,7 +98,8 @@ func planRandomInstallRuns(s *suite, dice *rand.Rand, n int, versions string) []
 			w.planStepIfPossible(code)
 		}
 		for range 12 {
-			// A reload is a notification to Ozone, so those two are not tried out of turn.
+			// Only the install is tried when the model refuses it. The driver performs a reload by sending a
+			// notification, so Ozone cannot tell those two events apart.
 			notify := "n" + leader + "-" + lagging
 			install := "in" + lagging
 			if code := pickRandom(dice, "w"+leader, notify, notify, install, install, "rl"+lagging); code == install {

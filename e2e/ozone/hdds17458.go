@@ -98,7 +98,7 @@ func planPatchedFlushRuns(s *suite, dice *rand.Rand) []run {
 
 // flushDriverInputs returns the entries of the log, and the buckets that exist at the start.
 func flushDriverInputs(u engine.Setup) map[string]string {
-	u, _ = u.With(engine.Assignment{Key: "guard", Choice: "off"}) // With the guard the start does not show the whole log.
+	u, _ = u.With(engine.Assignment{Key: "guard", Choice: "off"}) // With the guard, the initial state hides a part of the log.
 	start := newWalker(nil, u).modelCells()
 	var entries []string
 	for i := 1; start[fmt.Sprint("log/", i)] != ""; i++ {

@@ -119,7 +119,7 @@ func executeSuites(ctx context.Context, suites []*suite, isChosen func(*suite, r
 			if err == nil {
 				all[s] = recording{d.version, append(all[s].runs, seen)}
 			} else {
-				all[s] = recording{d.version, all[s].runs} // also if it has no other run
+				all[s] = recording{d.version, all[s].runs} // keeps the version, even if no run has finished
 				d.close()                                  // The next run gets a new JVM.
 				d = nil
 				outcome = err.Error()

@@ -83,13 +83,13 @@ func filmBugAndPatch(t tab) []frame {
 	return movie
 }
 
-// momentsOfStep returns the milliseconds at which to film the step that has just begun. A key event's trip takes
-// much longer than the slides of a routine step.
+// momentsOfStep returns the milliseconds at which to film the step that has just begun. The animation of a key
+// event takes much longer than that of a routine step.
 func momentsOfStep(t tab) []int {
 	if t.evalString("!!"+querySelectorJS("#view .trip-from")) != "true" {
 		return []int{25, 70}
 	}
-	if t.evalString("!!"+querySelectorJS("#view .decides")) == "true" { // a question goes and returns
+	if t.evalString("!!"+querySelectorJS("#view .decides")) == "true" { // the animation is a question, which travels there and back
 		return []int{110, 220, 330, 440, 560, 660, 770, 880, 990}
 	}
 	return []int{70, 170, 260, 340, 420, 500, 580, 670, 780}

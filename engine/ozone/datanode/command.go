@@ -2,8 +2,8 @@ package datanode
 
 import "fmt"
 
-// Kind is the type of a command, with the part of its content that a version
-// may compare.
+// Kind is the type of a command. It includes the arguments that a version may compare, such as the target of
+// a replication.
 type Kind int8
 
 // The kinds. The two reconcile commands list different peers, the two
@@ -21,7 +21,7 @@ var kindNames = [...]string{"reconcile", "reconcile-d4", "ec", "replication-d2",
 
 func (k Kind) String() string { return kindNames[k] }
 
-// Said returns the kinds in words: "the reconciliation" of c1.
+// Said returns the name of each kind for use in a sentence, such as "the reconciliation".
 func Said() []string {
 	return []string{"the reconciliation", "the reconciliation with d4", "the reconstruction", "the replication to d2", "the replication to d3"}
 }
@@ -53,14 +53,14 @@ func (k Kind) Replicates() bool { return k == ReplicationD2 || k == ReplicationD
 // have none.
 func (k Kind) FromManager() bool { return k.Work() != Reconcile }
 
-// Command is a command of an SCM leader, or the task that its handler makes of
-// it. The zero value is no command.
+// Command is a command of an SCM leader, or the task that the datanode creates for that command. The zero
+// value is no command.
 type Command struct {
 	Container int8 // 1 is c1
 	Kind      Kind
 	Term      int8 // of the leader that sent it
 	Marks     Mark
-	Deadline  int16 // a minute of the clock; 0: none, or it is not looked at any more
+	Deadline  int16 // in minutes; 0 if there is none, or if it no longer matters
 }
 
 // A Mark is a set of flags on a command, which the datanode or an invariant reads.

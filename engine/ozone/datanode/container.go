@@ -2,7 +2,7 @@ package datanode
 
 import "fmt"
 
-// The largest container that the scenarios have.
+// These limits fit the largest container of any scenario.
 const (
 	ChunksPerBlock = 2
 	MaxBlocks      = 3
@@ -63,8 +63,7 @@ func BlockName(block int8) string { return fmt.Sprintf("b%d", block) }
 // A Chunk is the state of one chunk on a replica.
 type Chunk int8
 
-// What a replica can have of a chunk. All but ChunkAbsent are listed in the
-// metadata of their block.
+// The states of a chunk on a replica. In every state but ChunkAbsent, the metadata of the block lists the chunk.
 const (
 	ChunkAbsent  Chunk = iota
 	ChunkGood          // on disk as it was written

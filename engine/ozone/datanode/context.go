@@ -152,7 +152,7 @@ func (d *Datanode) dropDuplicate(r *Rules, duplicate Command) {
 // keepDuplicate stores the last duplicate of a task in flight, as the patch does. The patch queues it
 // later if the task is dropped without running, and the duplicate has a newer term.
 //
-// The model can tell at once whether that may happen, and stores the two cases in different places.
+// The model knows at once whether that can happen. If so, it stores the duplicate in Waiting, and otherwise in Kept.
 func (d *Datanode) keepDuplicate(r *Rules, duplicate, task Command, hasStarted bool) {
 	d.forgetDuplicate(r, &duplicate) // a task has at most one
 	if !hasStarted && duplicate.Term > task.Term {

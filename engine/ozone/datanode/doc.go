@@ -1,6 +1,6 @@
 // Package datanode has rules of Ozone datanodes. It has two parts, and a report uses one of them.
 //
-// The first part takes an SCM command to its work. The state context has the term of the leader
+// The first part follows an SCM command until its work is done. The state context has the term of the leader
 // and the command queue. The replication supervisor has its own queue, threads and tasks in flight.
 // The work itself is one event.
 //
@@ -8,6 +8,7 @@
 // BCSIDs and trees, and the task that repairs a replica from its peers. A report adds an SCM and an
 // environment.
 //
-// Replicas, tasks and datanodes are comparable values. BlocksX is the guard of the effect X. The
-// rules follow Ozone's master of 2026-08-23. Comments name the class if a rule is not obvious.
+// Replicas, tasks and datanodes are comparable values. A method BlocksX returns why the event X cannot happen
+// now, or the zero Reason if it can. The rules follow Ozone's master of 2026-08-23. Comments name the class if
+// a rule is not obvious.
 package datanode

@@ -95,8 +95,8 @@ func (t *Reconciliation) BlocksRaise(v *ReconcileVersion, own *Replica) engine.R
 	return engine.Reason{}
 }
 
-// Raise raises the container BCSID. After an adoption and after a tree that was
-// written before it, the round is over.
+// Raise raises the container BCSID. That ends the round if no tree is left to write: either the two trees were
+// equal, or this version has written its tree first.
 func (t *Reconciliation) Raise(v *ReconcileVersion, own *Replica) {
 	own.BCSID, _ = t.Raises(v, own)
 	if t.Equal || t.Phase == ReconcileWritten {

@@ -17,18 +17,18 @@ const (
 	ReconcileWritten                       // with WritesTreeFirst: only the raise is left
 )
 
-// Reconciliation is the task that reconciles a replica with its peers, one
-// round each (KeyValueHandler.reconcileContainerInternal). A datanode has at
-// most one for a container. The zero value is no task, also one that was given up.
+// Reconciliation is the task that reconciles a replica with its peers, in one round for each peer
+// (KeyValueHandler.reconcileContainerInternal). A datanode has at most one such task for a container. The zero
+// value means that there is no task, or that the task was given up.
 type Reconciliation struct {
 	Phase ReconcilePhase
 	Peers [MaxPeers]int8 // numbers of the peers that are left, the current one first; 0: none
-	Tree  Tree           // read once at the start and carried: pulled chunks are added here
+	Tree  Tree           // the task's copy of the tree, read once at the start; pulled chunks are added to it
 
-	// Of the round with the first peer.
+	// The remaining fields belong to the round with the current peer.
 	Whole     indexSet    // blocks that only the peer lists
 	Pull      indexSet    // chunks to pull that are missing here
-	Skip      indexSet    // of Pull: flagged as unhealthy at the peer
+	Skip      indexSet    // the chunks in Pull that the peer flags as unhealthy
 	Fix       indexSet    // chunks to pull that are corrupt here
 	Filtered  int8        // chunks dropped because the peer flags them
 	Covered   bool        // every repair so far left its block as complete as the peer's
@@ -60,8 +60,8 @@ func (t *Reconciliation) Start(own *Replica, peers [MaxPeers]int8) {
 // Peer returns the number of the peer whose turn it is, or 0 without a task.
 func (t *Reconciliation) Peer() int8 { return t.Peers[0] }
 
-// BlocksFetch allows a fetch only from the peer whose turn it is, after the round with the one
-// before.
+// BlocksFetch returns why the task cannot fetch from a peer. It must be that peer's turn, and the previous
+// round must be over.
 func (t *Reconciliation) BlocksFetch(peer int8) engine.Reason {
 	switch {
 	case t.Phase == ReconcileIdle:
@@ -98,8 +98,9 @@ func (t *Reconciliation) Fetch(v *ReconcileVersion, own, peer *Replica, sender *
 	}
 	t.Phase = ReconcileRepairs
 	t.Covered = true
-	t.Equal = t.Equal && v.AdoptsEqual && t.PeerKnown && t.PeerBCSID > own.BCSID &&
-		(peer.State != Unhealthy || !v.AdoptsHealthyOnly)
+	trustsPeer := peer.State != Unhealthy || !v.AdoptsHealthyOnly
+	peerIsAhead := t.PeerKnown && t.PeerBCSID > own.BCSID
+	t.Equal = t.Equal && v.AdoptsEqual && peerIsAhead && trustsPeer
 	if t.Pending() || t.Equal {
 		return true
 	}

@@ -6,10 +6,9 @@ import (
 	"interleave/engine"
 )
 
-// Teller writes the log lines of a reconciliation, in the words of Ozone's
-// source, and its messages. All methods of a nil Teller do nothing: searches
-// have none, and each method returns before it builds any text.
-// Where Ozone prints what the model does not have, … stands.
+// Teller records the log lines and the messages of a reconciliation. The lines use the words of Ozone's source,
+// with "…" for values that the model does not have. During a search the Teller is nil, and each method returns
+// before it builds any text.
 type Teller struct {
 	Name string // of the datanode
 	Rec  *engine.Recorder
@@ -90,7 +89,7 @@ func (w *Teller) Began(peer int8) {
 	w.log(engine.Info, "Beginning reconciliation for container 1 with peer %s. Current data checksum is …", nodeName(peer))
 }
 
-// Unreached logs that a peer is passed over.
+// Unreached logs that a peer is skipped because it cannot be reached.
 func (w *Teller) Unreached(peer int8) {
 	if w == nil {
 		return
@@ -98,8 +97,8 @@ func (w *Teller) Unreached(peer int8) {
 	w.log(engine.Error, "Failed to reconcile with peer %s for container #1. Skipping to next peer.", nodeName(peer))
 }
 
-// Wrote logs the end of a round, also of one with nothing to pull. If the tree changed, counts
-// of what was repaired follow.
+// Wrote logs the end of a round, even if there was nothing to pull. changed says whether the round has changed
+// the tree.
 func (w *Teller) Wrote(peer int8, changed bool) {
 	if w == nil {
 		return

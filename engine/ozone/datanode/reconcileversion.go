@@ -9,20 +9,21 @@ type ReconcileVersion struct {
 	// TakesHolesAsPulled, with RaisesPerBlock, means that a hole and a skipped chunk count as
 	// success, and nobody asks whether the block is complete (the releases' code).
 	TakesHolesAsPulled bool
-	// SendsBCSID means that its answer to a peer has the container BCSID of the replica, and
-	// it reads that of a peer (the patch's new field).
+	// SendsBCSID means that the datanode includes its container BCSID in its answer to a peer, and reads the
+	// container BCSID in a peer's answer. This is the field that the patch adds.
 	SendsBCSID bool
-	// NeedsBCSID means that it never raises against a peer that sends none (rejected).
+	// NeedsBCSID means that the datanode never raises its container BCSID after a round with a peer that sent
+	// none. The report rejects this version.
 	NeedsBCSID bool
-	// AdoptsEqual means that when the trees are equal it takes the peer's container BCSID if
-	// that is higher (the rule proposed in HDDS-16011).
+	// AdoptsEqual means that the datanode takes the peer's container BCSID if that is higher and the trees are
+	// equal. HDDS-16011 proposes this rule.
 	AdoptsEqual bool
 	// AdoptsHealthyOnly limits AdoptsEqual to peers that are not UNHEALTHY.
 	AdoptsHealthyOnly bool
 
-	// ServesTreeFirst means that it reads its tree before its container BCSID when a peer
+	// ServesTreeFirst means that the datanode reads its tree before its container BCSID when a peer
 	// asks for both.
 	ServesTreeFirst bool
-	// WritesTreeFirst means that it writes its tree before it raises its container BCSID.
+	// WritesTreeFirst means that the datanode writes its tree before it raises its container BCSID.
 	WritesTreeFirst bool
 }

@@ -2,15 +2,15 @@ package datanode
 
 import "interleave/engine"
 
-// Calls that can fail while a block is repaired, beside the read of a chunk,
-// whose call is the number of the chunk.
+// These are values for the parameter failing of [Reconciliation.RepairBlock]. Any other value is the number of
+// the chunk whose read fails.
 const (
 	NoCall   int8 = -1
 	GetBlock int8 = MaxChunks
 )
 
-// RepairBlock repairs the next block of the worklist as a whole. failing is a
-// call that fails, NoCall where none does.
+// RepairBlock repairs the next block of the worklist in one step. failing says which call to the peer fails:
+// GetBlock, the read of the chunk with that number, or NoCall for none.
 func (t *Reconciliation) RepairBlock(v *ReconcileVersion, own, peer *Replica, failing int8, log *Teller) {
 	t.BeginRepair(own, peer, failing == GetBlock, log)
 	for t.Repair.Left != 0 {
@@ -105,9 +105,8 @@ func (t *Reconciliation) ReadChunk(own, peer *Replica, fails bool, log *Teller) 
 	t.seekReadableChunk(own, log)
 }
 
-// PutBlock ends the repair of a block. What was pulled stays in any case. The
-// block takes over the peer's BCSID only if it has every chunk that the peer's
-// own metadata lists; a new block that does not keeps BCSID 0.
+// PutBlock ends the repair of a block. The pulled chunks always stay. The block takes the peer's block BCSID
+// only if it has every chunk that the peer's metadata lists. A new block that lacks such a chunk keeps BCSID 0.
 func (t *Reconciliation) PutBlock(v *ReconcileVersion, own *Replica, log *Teller) {
 	p := t.Repair
 	t.Repair = blockRepair{}
@@ -183,7 +182,8 @@ func (t *Reconciliation) BlocksPutBlock(own, peer *Replica, from, block int8) en
 	return engine.Reason{}
 }
 
-// DropHead takes the next block off the worklist, to list what comes after it.
+// DropHead takes the next block off the worklist without repairing it. Call it on a copy of the task to see
+// which blocks follow.
 func (t *Reconciliation) DropHead() {
 	if t.Repair.Active {
 		t.Repair = blockRepair{}

@@ -9,11 +9,11 @@ import (
 // ReplicaState is the state of a container replica.
 type ReplicaState int8
 
-// The states of a replica, those of Ozone that the scenarios have.
+// The states of a replica. Ozone has more, which no scenario needs.
 const (
 	NoReplica ReplicaState = iota
 	QuasiClosed
-	Unhealthy // for good: nothing leads out of it
+	Unhealthy // permanent: a replica never leaves this state
 	Closed
 )
 
@@ -31,7 +31,7 @@ type Replica struct {
 	BCSID  int8             // of the container: what the replica claims
 	Blocks [MaxBlocks]int8  // BCSID of each block; 0 while the block is absent
 	Chunks [MaxChunks]Chunk // what is on disk
-	Tree   Tree             // as persisted, which peers are shown; it may lag behind the blocks
+	Tree   Tree             // the persisted tree, which peers get; it may lag behind the blocks
 }
 
 // Prefix returns a replica that has applied the first n commits. Its tree is made from the metadata.
@@ -196,7 +196,7 @@ type ReadAnswer int8
 const (
 	ReadOK        ReadAnswer = iota
 	UnknownBCSID             // the container BCSID is too low (BlockUtils.verifyBCSId)
-	BCSIDMismatch            // the block's is (BlockManagerImpl.getBlock)
+	BCSIDMismatch            // the block BCSID is too low (BlockManagerImpl.getBlock)
 	NoSuchBlock              // the container BCSID passes, and the block is not there
 )
 

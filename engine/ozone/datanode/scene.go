@@ -20,7 +20,8 @@ type CommandDrawing struct {
 	seen     map[string]int // how many items have each ID, before it is numbered
 }
 
-// Draw returns the drawing of the datanode's commands. flag says which of them are a harm or a cause.
+// Draw returns the drawing of the datanode's commands. flag says which commands to mark as the failure or as
+// its cause.
 func (d *Datanode) Draw(r *Rules, label CommandLabel, flag func(Place, Command) scene.Flag) *CommandDrawing {
 	return d.draw(r, label, flag, false)
 }

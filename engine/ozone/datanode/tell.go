@@ -6,9 +6,9 @@ import (
 	"interleave/engine"
 )
 
-// The log lines of the modelled classes, in the words of Ozone's source. Where
-// Ozone prints an id or a time that the model does not have, … stands. A
-// command that is dropped as a duplicate has no line, so there is none here.
+// The functions here record the log lines of the modelled classes, in the words of Ozone's source. "…" replaces
+// an ID or a time that the model does not have. Ozone logs nothing when it drops a duplicate, so the model
+// does not either.
 
 var commandNames = [...]string{
 	"reconcileContainerCommand: containerId=%d, peerNodes=[d2, d3]",

@@ -1,9 +1,8 @@
 package datanode
 
-// Tree is the merkle tree of a replica, as far as two of them are compared: the
-// blocks and chunks that it lists, and which chunks it flags as unhealthy. A
-// healthy leaf has the checksum that was written; the checksum of corrupt bytes
-// is like no other, also not like that of another replica's corrupt bytes.
+// Tree holds the parts of a replica's merkle tree that matter when two trees are compared: the blocks and chunks
+// that it lists, and the chunks that it flags as unhealthy. A healthy chunk has the same checksum on every
+// replica. The checksum of a corrupt chunk equals no other, even if that chunk is corrupt on another replica too.
 type Tree struct {
 	Blocks indexSet // listed
 	OK     indexSet // chunks that are listed as healthy
@@ -69,8 +68,7 @@ type treeDiff struct {
 	isEqual         bool
 }
 
-// diff returns what the owner of t is to pull from a peer. A chunk that neither tree lists is no
-// difference.
+// diff returns what the replica with the tree t must pull from a peer. It ignores chunks that neither tree lists.
 func (t Tree) diff(peer Tree) treeDiff {
 	d := treeDiff{isEqual: t == peer && t.Bad == 0}
 	for b := range int8(MaxBlocks) {

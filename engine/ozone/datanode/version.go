@@ -27,8 +27,8 @@ type Rules struct {
 	Number  int8 // 1 is d1
 	Version Version
 	Threads int8 // of the global pool (hdds.datanode.replication.streams.limit)
-	// VolumeThreads is the size of the pool of the one volume, which then runs
-	// the replication tasks; 0: there are no pools of volumes.
+	// VolumeThreads is the size of the volume's thread pool, which runs the replication tasks. The model has a
+	// single volume. With 0, the volume has no pool of its own.
 	VolumeThreads int8
 }
 
@@ -58,7 +58,7 @@ func (r *Rules) threadCount(p Pool) int8 {
 	return r.Threads
 }
 
-// Key says in words what two equal tasks of a kind share.
+// Key names what two tasks of a kind must share to count as equal, such as "container + term".
 func (v Version) Key(k Kind) string {
 	parts := []string{"container"}
 	switch {

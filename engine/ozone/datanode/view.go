@@ -8,8 +8,8 @@ import (
 	"interleave/engine"
 )
 
-// PlaceCells show the term and where the commands are. now is the minute of the
-// clock, or -1 where no time passes.
+// PlaceCells returns the cells that show the term, and the commands in each place. now is the time in minutes,
+// or -1 if the setup has no clock.
 func (d *Datanode) PlaceCells(now int16) []engine.Cell {
 	term := "-"
 	if d.Term > 0 {
@@ -58,8 +58,8 @@ func (d *Datanode) OnTheWayCell(r *Rules, now int16) engine.Cell {
 	return d.commandsCell(r.Name(), "on the way to "+r.Name(), OnTheWay, now)
 }
 
-// Remembers names the commands that are remembered for the tasks of a
-// container, or is "-".
+// Remembers lists the duplicates that the patch has kept for the tasks of a container. It returns "-" if there
+// are none.
 func (d *Datanode) Remembers(container int8) string {
 	var all []string
 	for _, c := range d.KeptCommands(container) {

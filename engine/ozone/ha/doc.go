@@ -1,8 +1,7 @@
-// Package ha has the rules by which an Ozone Manager keeps its peers: three
-// maps that a change of the ring has to keep equal, and the download of a
-// checkpoint that asks one of them. The maps are those of OzoneManager
-// (peerNodesMap), OzoneManagerRatisServer (raftPeerMap) and
-// OmRatisSnapshotProvider, which has a copy of the first one.
+// Package ha models how an Ozone Manager keeps track of its peers. An OM lists them in three maps, which must
+// stay in step when the ring changes: OzoneManager.peerNodesMap, OzoneManagerRatisServer.raftPeerMap, and a
+// copy of peerNodesMap in OmRatisSnapshotProvider. The package also models the download of a checkpoint, which
+// looks the leader up in that copy.
 //
 // Members and Install are comparable values. The rules were read from Ozone's
 // master of 2026-08-23.

@@ -11,7 +11,7 @@ const (
 	Queued             // notified; the install thread has to run
 	Downloaded         // the database is the checkpoint; the log is not reset yet
 	Failed             // an exception has left installSnapshotFromLeader
-	Unavailable        // it returned null, and no notification has asked since
+	Unavailable        // the install returned null, and no notification has collected that result yet
 	Installed
 )
 

@@ -8,7 +8,7 @@ import (
 // Members holds the three maps in which an OM keeps its peers.
 type Members struct {
 	Raft        raft.Peers // raftPeerMap of the Ratis server, which includes the OM itself
-	Nodes       raft.Peers // peerNodesMap, which does not
+	Nodes       raft.Peers // peerNodesMap, which excludes the OM itself
 	Provider    raft.Peers // the snapshot provider's own copy of peerNodesMap
 	HasProvider bool       // omRatisSnapshotProvider is not null
 }
@@ -64,7 +64,7 @@ func (m *Members) addOMNodeToPeers(r *Rules, n int8, config raft.Peers, rec *eng
 	if !was.HasProvider {
 		m.createProvider(r, rec)
 	}
-	addsToProvider := was.HasProvider || r.Version.AddsAlways // the second is the patch
+	addsToProvider := was.HasProvider || r.Version.AddsAlways // AddsAlways is the patch
 	if addsToProvider {
 		m.Provider = m.Provider.With(n) // addNewPeerNode
 	}
@@ -86,5 +86,6 @@ func (m *Members) removeOMNodeFromPeers(r *Rules, n int8, rec *engine.Recorder) 
 
 // Mirrored reports whether the three maps of OM self agree. An OM without peers needs no provider.
 func (m *Members) Mirrored(self int8) bool {
-	return m.Nodes == m.Raft.Without(self) && (m.Provider == m.Nodes && m.HasProvider || m.Nodes == 0)
+	providerAgrees := m.HasProvider && m.Provider == m.Nodes
+	return m.Nodes == m.Raft.Without(self) && (providerAgrees || m.Nodes == 0)
 }

@@ -22,8 +22,8 @@ type Rules struct {
 	Names   []string // of all OMs, by number
 	IDs     []string // of all OMs in log lines, by number; nil: Names
 	Version Version
-	// Hasty ends an install that came to nothing at once. No version of Ozone does so, and no
-	// report sets it.
+	// Hasty makes an OM forget an unavailable checkpoint at once, instead of reporting it in the answer to the
+	// next notification. No version of Ozone does that, and no report sets this field.
 	Hasty bool
 }
 

@@ -19,16 +19,15 @@ func (o *OM) BlocksApply(r *Rules, last int8) engine.Reason {
 	return engine.Reason{}
 }
 
-// Waits reports whether the next entry would wait: a DeleteBucket of a version
-// that waits, whose bucket has only delete markers in the snapshotInfo cache.
+// Waits reports whether the next entry would wait for a flush. Only a DeleteBucket with the patch waits, and
+// only if the snapshotInfo cache has nothing but delete markers for the snapshots of its bucket.
 func (o *OM) Waits(r *Rules) bool {
 	e := r.Log.At(o.Applied + 1)
 	return e.Op == DeleteBucket && o.Bucket.getFull(e.Bucket) != None && o.bucketContainsSnapshot(r, e.Bucket) == mustAwaitFlush
 }
 
-// Apply runs the next entry (OMBucketDeleteRequest.validateAndUpdateCache)
-// or starts to wait inside it. The response goes to the current buffer, also
-// when it is an error.
+// Apply runs the next entry (OMBucketDeleteRequest.validateAndUpdateCache), or starts to wait inside it. The
+// response goes to the current buffer, even if it is an error.
 func (o *OM) Apply(r *Rules, rec *engine.Recorder) {
 	i := o.Applied + 1
 	e := r.Log.At(i)
@@ -58,9 +57,8 @@ func (o *OM) BlocksResume(r *Rules) engine.Reason {
 	return engine.Reason{}
 }
 
-// Resume ends the wait: the RocksDB lookup that the wait was for, then the
-// rest of the entry. It asks RocksDB alone, so a marker that is left in the
-// cache does not matter.
+// Resume ends the wait. It looks for the bucket's snapshots in RocksDB, and then finishes the entry. It does not
+// read the cache, so a delete marker that is left there does not matter.
 func (o *OM) Resume(r *Rules, rec *engine.Recorder) {
 	i := o.Applied + 1
 	e := r.Log.At(i)

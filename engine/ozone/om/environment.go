@@ -39,7 +39,7 @@ func (o *OM) BlocksOpen(r *Rules, snapshot int8) engine.Reason {
 	return engine.Reason{}
 }
 
-// Open has a client hold a snapshot open.
+// Open records that a client holds a snapshot open.
 func (o *OM) Open(snapshot int8) { o.Reader = snapshot + 1 }
 
 // BlocksClose refuses to close a snapshot that is not open.
@@ -123,8 +123,8 @@ func (o *OM) BlocksInstall(r *Rules, from *OM, source *Rules) engine.Reason {
 	return engine.Reason{}
 }
 
-// Install replaces RocksDB by the other OM's checkpoint and starts over from
-// it. The answers that were given stay given.
+// Install replaces RocksDB with the other OM's checkpoint, and continues from there. The responses that o has
+// already given do not change.
 func (o *OM) Install(from *OM) {
 	o.Volume.DB = from.Volume.DB
 	o.Bucket.DB = from.Bucket.DB

@@ -175,9 +175,9 @@ func (o *OM) BlocksEvict(r *Rules) engine.Reason {
 	return engine.Reason{}
 }
 
-// Evict takes the oldest flushed batch and removes the entries of the PARTIAL
-// caches whose epoch is exactly one of its indexes. Delete markers of FULL
-// caches stay: what removes them changes no lookup.
+// Evict takes the oldest flushed batch, and removes each entry of the PARTIAL caches whose epoch is an index of
+// that batch. The model leaves the delete markers of FULL caches in place, because removing them would not
+// change any lookup.
 func (o *OM) Evict(r *Rules, rec *engine.Recorder) {
 	from, to := o.Oldest()
 	o.Ends &^= 1 << to

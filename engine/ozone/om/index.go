@@ -7,7 +7,7 @@ type IndexRule int8
 // The rules.
 const (
 	IndexHead  IndexRule = iota // HDDS-10798: when the flushed index reaches the last one that was skipped
-	Index10546                  // HDDS-10546 as committed: when the index of before the flush reaches it
+	Index10546                  // HDDS-10546 as committed: when the applied index had reached it before the flush
 	IndexNone                   // never
 )
 

@@ -44,7 +44,7 @@ var (
 // Entry is one entry of the replicated log.
 type Entry struct {
 	Op       Op
-	Bucket   int8 // the bucket it is about, also of a snapshot
+	Bucket   int8 // the bucket of the request, or of the request's snapshot
 	Snapshot int8
 }
 

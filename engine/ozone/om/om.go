@@ -22,19 +22,21 @@ func (p Process) String() string { return processNames[p] }
 
 // OM is the state of one Ozone Manager.
 //
-// Entries go through it in log order, so positions in the log stand for its
-// queues: Flushed ≤ Swapped ≤ Applied; the current buffer holds the entries in
-// (Swapped, Applied], the ready one those in (Flushed, Swapped], and eviction
-// has yet to take the batches in (Evicted, Flushed].
+// An OM handles entries in log order, so positions in the log are enough to describe its queues. They keep
+// Flushed ≤ Swapped ≤ Applied, and the queues hold these entries:
+//
+//	current buffer       (Swapped, Applied]
+//	ready buffer         (Flushed, Swapped]
+//	waiting for eviction (Evicted, Flushed]
 type OM struct {
 	Process Process
 	Applied int8 // last entry that the apply executor has finished: in the caches
 	Swapped int8 // last entry that has left the current buffer
 	Flushed int8 // last entry committed to RocksDB (transactionInfoTable)
-	Evicted int8 // last entry whose epochs eviction has taken
+	Evicted int8 // last entry that has been evicted from the caches
 
 	Ends   uint8 // bit i < MaxLog: a flushed batch that is not evicted yet ends at entry i
-	Paused bool  // the flush thread, by a test hook
+	Paused bool  // a test hook has paused the flush thread
 
 	Waiting bool // the executor waits inside entry Applied+1 (awaitDoubleBufferFlush)
 	ToGo    int8 // flush notifications that it still needs

@@ -18,7 +18,8 @@ import (
 // transactions in the apply queue, and the other three indexes never point to it.
 //
 // Applied is the last applied index that the state machine reports. It follows Flushed, and moves on
-// to a CONF entry once all transactions before that are flushed. Notified and Skipped serve only that.
+// to a CONF entry once all transactions before that entry are flushed. Notified and Skipped exist only to
+// compute Applied.
 //
 // For example, let entries 1 to 3 be writes, and 4 a startup entry. With Handed 4, Executed 2 and
 // Flushed 1, Ratis counts all four as applied, a read finds writes 1 and 2, and Applied is 1. Notified

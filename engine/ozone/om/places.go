@@ -67,7 +67,8 @@ func (d Drawing) Cache(rows ...scene.Item) scene.Place {
 	return scene.Place{Title: PlaceCache, Hint: "memory", Term: "Table cache", Span: scene.Columns / 2, Items: rows}
 }
 
-// LoseCache returns the table cache with empty slots if the process is gone. The cell "state" says so.
+// LoseCache returns the table cache, with every slot shown as "not running" if isGone is true. It links the cache
+// to the cell "state", which shows whether the process runs.
 func (d Drawing) LoseCache(cache scene.Place, isGone bool) scene.Place {
 	cache.Cells = append(cache.Cells, d.Cells("state")...)
 	for i := range cache.Items {

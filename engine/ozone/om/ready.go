@@ -30,7 +30,7 @@ type Readiness struct {
 	RejectsFollowerRead bool
 	// LeaseIsForFollowers keeps a leader from answering by local lease.
 	LeaseIsForFollowers bool
-	// ServiceWaits gives the two deleting services a test of their own.
+	// ServiceWaits gives the two deleting services their own check of whether the leader is ready.
 	ServiceWaits bool
 	// StartupWaits makes Ratis complete the startup future only when every transaction
 	// before the startup entry is executed.
@@ -47,7 +47,9 @@ type Readiness struct {
 // what Ratis calls ready (LeaderStateImpl.checkReady).
 func (p *Pipeline) StartupDone(v *Readiness, n *raft.Node) bool {
 	start := n.StartIndex()
-	if start == 0 || p.Handed < start && !(p.Calling && p.Handed+1 == start) {
+	isCallingForStart := p.Calling && p.Handed+1 == start // the updater is inside notifyLeaderReady
+	hasReachedStart := p.Handed >= start || isCallingForStart
+	if start == 0 || !hasReachedStart {
 		return false
 	}
 	return !v.StartupWaits || p.CaughtUp(n)

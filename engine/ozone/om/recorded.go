@@ -8,11 +8,11 @@ import "interleave/engine"
 // Take and Write.
 type Recorded struct {
 	Pipeline
-	Index int8 // transactionInfoTable: "all through this entry is in here"
-	Rows  int8 // last transaction whose rows are in there, whatever Index says
+	Index int8 // transactionInfoTable: it claims that RocksDB has all entries through this one
+	Rows  int8 // last transaction whose rows really are in RocksDB, whatever Index says
 
 	Taking bool // a Ratis snapshot has begun and has not written yet
-	Read   int8 // the index that it will write; Kept: none
+	Read   int8 // the index that this snapshot will write, or Kept if it will write none
 	Taken  int8 // index of the last Ratis snapshot, as Ratis knows it
 }
 

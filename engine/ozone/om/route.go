@@ -38,7 +38,7 @@ func (w Way) String() string {
 type ReadOptions struct {
 	Linearizable bool // ozone.om.ha.raft.server.read.option=LINEARIZABLE
 	Skip         bool // ozone.om.allow.leader.skip.linearizable.read
-	Lease        bool // ozone.om.follower.read.local.lease.enabled, and its limits are kept
+	Lease        bool // ozone.om.follower.read.local.lease.enabled, and the lease's limits are not exceeded
 }
 
 // Route returns where an OM with the status s sends a read in the mode m

@@ -2,8 +2,8 @@ package om
 
 import "interleave/engine"
 
-// The log lines of the modelled classes, in the words of Ozone's source. Where
-// Ozone prints an id or a path that the model does not have, … stands.
+// The functions here record the log lines of the modelled classes, in the words of Ozone's source. "…" replaces
+// an ID or a path that the model does not have.
 
 // logApplied records what Ozone logs when it applies entry i with the answer a.
 func logApplied(r *Rules, i int8, a Answer, rec *engine.Recorder) {

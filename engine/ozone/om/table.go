@@ -3,9 +3,8 @@ package om
 // A Row is the value of a key in RocksDB or in a table cache.
 type Row int8
 
-// The rows. Their meaning belongs to the table: a snapshot is Active or
-// Deleted, a bucket or a key is Present, a volume holds its usedNamespace
-// plus one (see volumeRow).
+// The values of a row. Which of them apply depends on the table. A snapshot is Active or Deleted, and a bucket
+// or a key is Present. The row of a volume is its usedNamespace plus one (see volumeRow).
 const (
 	None         Row = 0
 	Present      Row = 1

@@ -6,13 +6,11 @@ type Version struct {
 	// snapshotInfo cache for a snapshot
 	// (OMBucketDeleteRequest.bucketContainsSnapshotInCache as shipped).
 	CountsMarkers bool
-	// ReadsRawRows makes the check take any RocksDB row of the bucket for a
-	// snapshot, also one that the cache has a delete marker for
-	// (OMBucketDeleteRequest.bucketContainsSnapshotInTable).
+	// ReadsRawRows makes the check count every RocksDB row of the bucket as a snapshot, even if the cache has a
+	// delete marker for that row (OMBucketDeleteRequest.bucketContainsSnapshotInTable).
 	ReadsRawRows bool
-	// AwaitFlushes is the number of flush notifications that DeleteBucket waits
-	// for when the cache has only delete markers of its bucket; 0: it never waits
-	// (the patch: OzoneManager.awaitDoubleBufferFlush, 2).
+	// AwaitFlushes is the number of flush notifications that DeleteBucket waits for when the cache has only delete
+	// markers for its bucket. With 0 it never waits. The patch waits for 2 (OzoneManager.awaitDoubleBufferFlush).
 	AwaitFlushes int8
 	// IDsFromDB makes the flush of CreateSnapshot resolve the volume's and the
 	// bucket's id from RocksDB and not through the table caches.

@@ -8,8 +8,8 @@ import (
 	"interleave/engine"
 )
 
-// Panel shows one OM. last is the last entry that is in the log; role is
-// LEADER or FOLLOWER; watched is the bucket whose DeleteBucket is looked at.
+// Panel returns the cells of one OM. last is the last entry that is in the log, and role is LEADER or FOLLOWER.
+// The table "what DeleteBucket would find now" is about the bucket watched.
 func (o *OM) Panel(r *Rules, last int8, role string, watched int8) engine.Panel {
 	name := r.Name()
 	return engine.Panel{

@@ -1,10 +1,9 @@
-// Package raft has the rules of a replicated log as far as the scenarios need
-// them: terms and roles, entries one at a time, CONF entries that change the
-// ring, commit by majority, and a log whose beginning is purged. The scenario
-// decides what a member does with a committed entry.
+// Package raft models the parts of a replicated log that the scenarios need: terms and roles, replication of one
+// entry at a time, CONF entries that change the ring, commit by a majority, and purging. The scenario decides
+// what a member does with a committed entry.
 //
-// A Ring is a comparable value. Guards are called BlocksX and stand beside
-// their effect X; their reasons name members by the model's list "om". Calls
-// are answered at once: an event is a request and its response together.
-// The rules were read from Ratis' master of 2026-07-21 and its tag 3.2.1.
+// A Ring is a comparable value. A method BlocksX returns why the event X cannot happen now, or the zero Reason
+// if it can. These reasons take the names of members from the list "om" in the model's [engine.Names]. A call
+// is answered at once, so one event is a request together with its response.
+// The rules follow Ratis' master of 2026-07-21 and its tag 3.2.1.
 package raft

@@ -60,8 +60,8 @@ func (n *Node) DrawCommit(key string, crashed bool, index Numbering) scene.Mark 
 	return mark
 }
 
-// LogData returns the data of a log with some slots. Two entries are equal if their terms are, and a
-// purged one counts as held. The commit index follows the given progress.
+// LogData returns what the page needs to compare the first slots entries of this log with other logs. Two entries
+// are equal if their terms are, and a purged entry counts as held. The commit index is appended to progress.
 func (n *Node) LogData(slots int8, progress ...scene.Progress) *scene.Data {
 	terms := make([]string, slots)
 	for i := range min(slots, n.Last) {

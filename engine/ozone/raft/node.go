@@ -17,8 +17,8 @@ const (
 
 func (r Role) String() string { return [...]string{"FOLLOWER", "LEADER"}[r] }
 
-// Entry is one entry of the log. A CONF entry has the members of the ring from
-// it on; an entry without members is a transaction.
+// Entry is one entry of the log. A CONF entry lists the members that the ring has from then on. An entry without
+// members is a transaction.
 type Entry struct {
 	Term int8
 	Ring Peers
@@ -30,9 +30,9 @@ func (e Entry) Conf() bool { return e.Ring != 0 }
 // Node is one member's view of the log: what is on its disk, and its commit
 // index and role.
 //
-// Entries through Purged are not in its log any more. The array keeps them
-// nevertheless: they are committed, so they are the same on every member, and
-// stand for what a checkpoint has of them. No member is ever sent one.
+// The entries through Purged are no longer in the member's log, and are never sent to another member. The array
+// still keeps them, to represent the content of a checkpoint. They are committed, so they are the same on every
+// member.
 type Node struct {
 	Role     Role
 	Term     int8

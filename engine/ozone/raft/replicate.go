@@ -109,7 +109,7 @@ func (r *Ring) firstUncommittedOfTerm(l int8) int8 {
 func (r *Ring) Advance(l int8) { r[l].Commit = r.lastCommittable(l) }
 
 // BlocksLearn returns why a heartbeat of leader l would tell follower f nothing. A follower that needs
-// a purged entry gets none.
+// a purged entry gets no heartbeat.
 func (r *Ring) BlocksLearn(l, f int8) engine.Reason {
 	if why := r.blocksAppend(l, f); !why.Well() {
 		return why

@@ -2,14 +2,14 @@ package raft
 
 import "interleave/engine"
 
-// Behind reports whether a member of the leader's ring needs an entry that the
-// leader has purged: the append path has nothing for it any more.
+// Behind reports whether follower f needs an entry that leader l has purged. Appending entries can then no
+// longer bring f up to date.
 func (r *Ring) Behind(l, f int8) bool {
 	return r[l].Role == Leader && l != f && r[l].Members().Has(f) && r.Match(l, f) < r[l].Purged
 }
 
-// Previous says what a leader does about the entry before the one that it sends, which every append
-// must name. It finds that entry in its log, or as the last one of its database, or not at all
+// Previous decides whether a leader can name the previous entry, which every append must do. The leader finds that
+// entry in its log, or as the last entry of its database. Otherwise it cannot name the entry
 // (LogAppender.getPrevious).
 type Previous struct {
 	Database int8 // the last entry of the leader's database
@@ -23,7 +23,12 @@ type Previous struct {
 // next one that f needs.
 func (r *Ring) Orphan(l, f int8, p Previous) bool {
 	purged := r[l].Purged
-	return p.Notifies && purged > 0 && purged < r[l].Last && purged != p.Database && purged == r.Match(l, f)
+	if !p.Notifies || purged <= 0 {
+		return false
+	}
+	hasEntryToSend := purged < r[l].Last
+	isInDatabase := purged == p.Database
+	return hasEntryToSend && !isInDatabase && purged == r.Match(l, f)
 }
 
 // BlocksNotify returns why leader l does not tell follower f to install a snapshot. It does so only if
@@ -38,8 +43,8 @@ func (r *Ring) BlocksNotify(l, f int8, p Previous) engine.Reason {
 	return engine.Reason{}
 }
 
-// Installed reports whether a member answers a notification with
-// ALREADY_INSTALLED: its own snapshot reaches as far as the leader's log begins.
+// Installed reports whether follower f answers a notification with ALREADY_INSTALLED. It does so if there is no gap
+// between its own snapshot and the start of the leader's log.
 func (r *Ring) Installed(l, f int8) bool {
 	return r[f].Snapshot > 0 && r[f].Snapshot+1 >= r[l].Start()
 }

@@ -1,6 +1,5 @@
-// Package terms is the glossary: what the words of Ozone mean that a
-// walkthrough uses, a sentence each, and the class that a reader of its source
-// would open.
+// Package terms is the glossary of the Ozone terms that walkthroughs use. Each term has a definition of one
+// sentence, and the class in which a reader finds it in the source.
 package terms
 
 import "strings"
@@ -9,14 +8,13 @@ import "strings"
 type Term struct {
 	Name  string
 	Means string // one sentence
-	Class string // in Ozone or Ratis; empty when it is no class's own
+	Class string // in Ozone or Ratis; empty if no single class implements the term
 }
 
 // Key names the term in an address: "double-buffer".
 func (t Term) Key() string { return strings.ReplaceAll(strings.ToLower(t.Name), " ", "-") }
 
-// Find returns the term with a name, in any case of letters, or false if there
-// is none.
+// Find returns the term with the given name, ignoring case. It returns false if there is none.
 func Find(name string) (Term, bool) {
 	for _, t := range All() {
 		if strings.EqualFold(t.Name, name) {

@@ -14,8 +14,8 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// reportSource has the Go files that the models were compiled from. A pattern cannot exclude a
-// suffix, so these leave out tests letter by letter.
+// reportSource has the Go files that the models were compiled from. A pattern cannot exclude the suffix
+// "_test.go", so these patterns match names that end otherwise: not in "t.go", not in "st.go", and so on.
 // TestAllSourceIsEmbedded notices a file that they miss.
 //
 //go:embed */*[^t].go */*[^s]t.go kit/*/*[^t].go kit/*/*[^s]t.go kit/*/*[^e]st.go fingerprints.txt
@@ -111,7 +111,7 @@ func (t sourceTree) hashRules(folder string) string {
 	if known, ok := t.hashes[folder]; ok {
 		return known
 	}
-	t.hashes[folder] = "" // a comment may name its own package
+	t.hashes[folder] = "" // ends the recursion if a file mentions its own import path
 	hash := sha256.New()
 	names, _ := fs.Glob(t.files, folder+"/*.go")
 	for _, name := range names {
@@ -128,8 +128,8 @@ func (t sourceTree) hashRules(folder string) string {
 	return t.hashes[folder]
 }
 
-// wordFile matches the names of files that describe, draw or teach a model. The second line has
-// those of shared packages.
+// wordFile matches the names of files that describe, draw or teach a model. The second line of the pattern has
+// the names that shared packages use.
 var wordFile = regexp.MustCompile(`^(scenario|system|switches|setups|presets|challenges|lesson|drawing|wording|timeline|patch|symptoms|invariants_ending|` +
 	`doc|deprecated|draft|anchors|scene|view|places|card|show|says|tell|serverlog|reconcilelog|ending|race|tasks)[._]`)
 

@@ -29,7 +29,7 @@ func withReportRun(s *engine.Scenario) (*engine.Scenario, error) {
 		report.Events = s.Codes(a.Schedule)
 		report.Headline = a.Name
 		report.Title = cmp.Or(report.Title, a.Reason)
-		report.Label = cmp.Or(report.Label, "The counterexample") // no ticket has this run
+		report.Label = cmp.Or(report.Label, "The counterexample") // a search found this run, so it is not the run of a ticket
 	} else {
 		draft.FixRule = cmp.Or(s.FixRule, report.Headline)
 		draft.Warnings = append(slices.Clip(s.Warnings), "The preset report is left out: "+problem+".")
@@ -51,7 +51,9 @@ func findCounterexample(setup engine.Setup, property string) (found explore.Answ
 			return found, "the model has an error, which check describes"
 		}
 		violations := slices.DeleteFunc(r.Answers, func(a explore.Answer) bool {
-			return a.Verdict != engine.Broken || a.Schedule == nil || property != a.Name && (property != "" || a.Unpromised)
+			isViolated := a.Verdict == engine.Broken && a.Schedule != nil
+			isWanted := property == a.Name || property == "" && !a.Unpromised
+			return !isViolated || !isWanted
 		})
 		if len(violations) > 0 {
 			return slices.MinFunc(violations, compareViolations), ""

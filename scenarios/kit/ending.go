@@ -12,7 +12,7 @@ func Text(words string) func(engine.Moment) string {
 	return func(engine.Moment) string { return words }
 }
 
-// TextIf returns words for an [engine.Ending] that appear only where they are true.
+// TextIf returns words for an [engine.Ending] that appear only at the moments for which isTrue returns true.
 func TextIf(isTrue func(engine.Moment) bool, words string) func(engine.Moment) string {
 	return func(at engine.Moment) string { return Only(isTrue(at), words) }
 }

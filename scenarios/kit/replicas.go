@@ -102,7 +102,8 @@ func AbsentIf(reason string) func(engine.At) string {
 	return func(engine.At) string { return reason }
 }
 
-// Require returns no reason if a condition holds, and else the text. It makes a guard of one line.
+// Require returns the zero Reason if condition holds, and else a Reason with the given text. With it, a guard
+// fits on one line.
 func Require(condition bool, otherwise string) engine.Reason {
 	return engine.Because(Only(!condition, otherwise))
 }

@@ -2,8 +2,9 @@ package kit
 
 import "interleave/engine"
 
-// Tasks returns the two challenges with which a lesson ends, and names them. The first is bug. The
-// second has the same start, buttons and goal in the setup patched, where nobody can reach that goal.
+// Tasks returns the two challenges with which a lesson ends, and gives them their names. The first is bug, in which
+// the reader must cause the failure. The second has the same start, buttons and goal, but uses the setup named
+// by patched, in which the goal cannot be reached.
 //
 // These fields of bug make it a task:
 //

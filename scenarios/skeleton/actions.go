@@ -2,8 +2,8 @@ package skeleton
 
 import "interleave/scenarios/kit"
 
-// steps returns what a node does of its own accord. Unless says why a step cannot happen now, and a
-// fair step cannot be put off for ever. Give each step a label in wording.go.
+// steps returns the events that a node starts by itself. Unless returns why a step cannot happen now, or "" if
+// it can. A fair step cannot be put off forever. Give each step a label in wording.go.
 func (m model) steps() []step {
 	return []step{
 		{Name: "write", Key: "w", On: replicas[:1], Fair: true, Unless: blocksWrite, Do: accept},
@@ -12,7 +12,8 @@ func (m model) steps() []step {
 	}
 }
 
-// blocksWrite lets the client repeat its write once an attempt has come to nothing.
+// blocksWrite returns why the client cannot write now. The client tries again only when no answer to its last
+// attempt can arrive any more.
 func blocksWrite(t turn) string {
 	switch {
 	case t.Shared.hasOK:

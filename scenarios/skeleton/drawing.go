@@ -6,15 +6,15 @@ import (
 	"interleave/scenarios/kit/cluster"
 )
 
-// These end the reason of a broken rule, and name the cells that are marked as harm.
+// Append these to the reason of a violated property. They name the cells that the page marks as the failure.
 const (
 	highlightDisk = " @ n{0}/disk/0"
 	highlightOK   = " @ client/ok"
 )
 
-// showReplica declares what a node shows. Each call makes a cell, such as "n1/must-answer" or
-// "n1/disk/0", and its place on the stage. Make the same calls in every state. With Holds, the page
-// tells a replica that lags from one that has diverged.
+// showReplica declares what the page shows of a node. Each call adds a box to the diagram, and cells such as
+// "n1/must-answer" or "n1/disk/0". Make the same calls in every state. Holds lets the page tell whether a
+// replica only lags, or has diverged.
 func showReplica(t turn, c *cluster.Card) {
 	c.Role([]string{"PRIMARY", "BACKUP"}[t.I], t.I == primary)
 	c.Slots("buffer", "Buffer", t.Me.buffer, scene.Memory).Term("Buffer").Span(3).Flows()
@@ -27,7 +27,7 @@ func showClient(s *state, c *cluster.Card) {
 	c.Blame("durable", "ok")
 }
 
-// compareReplicas says in what the replicas differ. Without a reason, the page says that they agree.
+// compareReplicas returns how the replicas differ. If it returns the zero Reason, the page says that they agree.
 func compareReplicas(s *state) engine.Reason {
 	for i := range s.Size() {
 		if s.Node(i).has(theWrite) && !s.Node(1-i).has(theWrite) {

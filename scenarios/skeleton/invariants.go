@@ -12,8 +12,8 @@ func properties() []engine.Property[state] {
 	}
 }
 
-// acknowledgedWriteIsKept holds if both replicas have the write once the client has its OK. Otherwise
-// its reason becomes the headline.
+// acknowledgedWriteIsKept holds if both replicas have the write once the client has its OK. Otherwise it
+// returns a reason, which the page shows as its headline.
 func acknowledgedWriteIsKept(s *state) engine.Reason {
 	for i := range s.Size() {
 		if s.Shared.hasOK && !s.Node(i).has(theWrite) {
@@ -23,7 +23,8 @@ func acknowledgedWriteIsKept(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// clientHasOK must come true in the end. The text behind "~" is for a run that is over.
+// clientHasOK must eventually hold. The page shows the text before "~" while the run can go on, and the text after
+// "~" once the run is over.
 func clientHasOK(s *state) engine.Reason {
 	return kit.Require(s.Shared.hasOK, "the client has no OK yet ~ the client never gets its OK"+highlightOK)
 }

@@ -14,7 +14,7 @@ import (
 //go:embed stories
 var files embed.FS
 
-// glossary explains the terms of the stage and of a walkthrough.
+// glossary explains the terms that the diagram and a walkthrough use.
 var glossary = []engine.Term{
 	{Name: "Acknowledgement", Means: "The answer with which a replica promises to keep a write."},
 	{Name: "Buffer", Means: "The memory in which a write waits for the flush; a crash empties it."},
@@ -35,7 +35,7 @@ func Scenario() *engine.Scenario {
 		Switches: kit.Versions(replicas,
 			engine.Option{Key: "shipped", Title: "as shipped", Note: "a write is acknowledged as soon as it is in the buffer"},
 			engine.Option{Key: "flush-first", Title: "flush first", Note: "a write is acknowledged only when it is on disk"}),
-		// A fault happens at most as often as its setting says. There are Duplicates and Reorders, too.
+		// A setting bounds how often its fault happens in a run. Package cluster also has Duplicates and Reorders.
 		Settings: []engine.Switch{cluster.Crashes(1, 0, 2), cluster.Losses(0, 1)},
 		Setups: []engine.NamedSetup{
 			{Name: "shipped"},

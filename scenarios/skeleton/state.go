@@ -6,16 +6,16 @@ import (
 	"interleave/scenarios/kit/cluster"
 )
 
-// replicas are the nodes. The client writes to n1, which is 0, and n1 copies the write to n2.
+// replicas are the nodes. The client writes to n1, which has the index 0. Then n1 copies the write to n2.
 var replicas = kit.Replicas("n", 2)
 
 const primary, backup = 0, 1
 
-// The types of the state have only integers, booleans, arrays, cluster.List and cluster.Set. All
-// that changes in a run must be in them.
+// Everything that changes during a run must be in these types. Their fields may be integers, booleans, arrays,
+// cluster.List and cluster.Set.
 type (
 	write   int8
-	writes  = cluster.List[write, [1]write] // it has room for one
+	writes  = cluster.List[write, [1]write] // a list with room for one write
 	replica struct {
 		buffer, disk writes
 		mustAnswer   bool
@@ -35,7 +35,7 @@ const theWrite write = 1
 
 func (r *replica) has(w write) bool { return r.buffer.Has(w) || r.disk.Has(w) }
 
-// model has what a setup has chosen. It must not change in a run.
+// model holds the choices of a setup. It must not change during a run.
 type model struct{ flushesFirst [2]bool }
 
 func newModel(setup engine.Setup) model {

@@ -2,7 +2,7 @@ package skeleton
 
 import "fmt"
 
-// withWording adds to each step its label. {0} is the node.
+// withWording gives each step its label. In a label, {0} stands for the node's name.
 func withWording(steps []step) []step {
 	labels := map[string]string{
 		"write":       "{0} receives the write",
@@ -25,6 +25,7 @@ func (m message) String() string {
 	return fmt.Sprintf("copy (%v)", m.write)
 }
 
-// These draw the messages from and to the client, which arrive at once.
+// noteWrite and noteOK draw the messages from and to the client. These messages arrive at once, so they are not
+// part of the state.
 func noteWrite(t turn) { t.Message("client", t.Name(), "write") }
 func noteOK(t turn)    { t.Message(t.Name(), "client", "OK") }

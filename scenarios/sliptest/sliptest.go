@@ -14,25 +14,26 @@ type state struct {
 	crashes                  int8
 	hasClient                bool
 
-	// Only mistakes change these.
+	// Only a model with a mistake changes the following fields.
 	requests int
 	sequence int8
 	last     *int8
 	order    int8
 }
 
-// model has one mistake, by its name.
+// model is the model of one setup. Its field slip names the mistake that it has.
 type model struct {
 	slip         string
 	flushesFirst [2]bool
 	maxCrashes   int8
-	crashes      int8  // belongs in the state
-	global       *int8 // the same, shared by all setups as a variable of the package would be
+	crashes      int8  // a mistake: this count belongs in the state
+	global       *int8 // the same mistake, but shared by all setups like a package variable
 }
 
 var replicas = kit.Replicas("n", 2)
 
-// Scenario returns the draft "slip" with one mistake, or with none for "". It is not ready.
+// Scenario returns the draft "slip" with the named mistake, or with none for "". The result has not yet passed
+// [engine.Scenario.Ready].
 func Scenario(slip string) engine.Scenario {
 	or := (&model{slip: slip}).textForSlip
 	global := new(int8)

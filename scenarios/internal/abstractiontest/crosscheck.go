@@ -26,14 +26,16 @@ type Move[S comparable] struct {
 	To S
 }
 
-// CrossCheck compares a model with its abstraction, whose properties begin with those of the model.
+// CrossCheck compares a model with its abstraction. The abstraction must list the model's properties first, in
+// the same order.
 type CrossCheck[S comparable] struct {
 	Model, Abstract engine.Machine
 	// Images returns the abstract states that stand for a state, always in the same order.
 	Images func(S) []S
-	// MayTakeTwo reports whether the abstraction may need two events for one. It may be nil.
+	// MayTakeTwo reports whether the abstraction may need two events to follow this move of the model. It may be nil.
 	MayTakeTwo func(S, Move[S]) bool
-	// Justifies reports whether the moves of a state justify that a move of its image is fair.
+	// Justifies reports whether the abstraction is right to treat a move as fair, given the moves that the model has
+	// in the state s.
 	Justifies func(s S, moves []Move[S], fair Move[S]) bool
 }
 
@@ -77,7 +79,8 @@ func (k checker[S]) checkAllStates(start S) error {
 	return nil
 }
 
-// checkRun checks one random run. It draws a weight for each action, so that some runs starve one.
+// checkRun checks one random run. It gives each action a random weight, so that in some runs an action is rarely
+// taken.
 func (k checker[S]) checkRun(random *rand.Rand, s S) error {
 	weights := map[string]float64{}
 	for range maxRunLength {
@@ -127,7 +130,7 @@ func (k checker[S]) checkState(s S, moves []Move[S]) error {
 	return nil
 }
 
-// reaches reports whether one of some abstract moves leads to target, perhaps with a second one.
+// reaches reports whether one of the abstract moves leads to target. With mayTakeTwo, a second move may follow it.
 func (k checker[S]) reaches(moves []Move[S], target S, mayTakeTwo bool) bool {
 	return slices.ContainsFunc(moves, func(m Move[S]) bool { return m.To == target }) ||
 		mayTakeTwo && slices.ContainsFunc(moves, func(m Move[S]) bool { return k.reaches(k.abstract.Moves(m.To), target, false) })

@@ -12,10 +12,11 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// Card collects what one component shows. Each call declares a cell, which rules, stories and the
-// terminal name, and also its place on the stage. Make the same calls in every state of a setup.
+// Card collects what the page shows of one component. Each call adds a place to the diagram, and a cell. A cell is a
+// named value, such as "n1/cache", that properties, stories and the terminal can refer to. Make the same calls in
+// every state of a setup.
 //
-// While a rule is broken, the cells behind the "@" of its reason are marked as the harm.
+// While a property is violated, the cells after the "@" in its reason are marked as the failure.
 type Card struct {
 	node   scene.Node
 	places []*Place
@@ -23,7 +24,7 @@ type Card struct {
 	tables []engine.Table // with the keys "component/key/position"
 	blamed []blame
 
-	isDrawn bool // only then are the texts of places needed
+	isDrawn bool // the card is for the diagram; otherwise only its cells are needed
 }
 
 type blame struct{ rule, key string }
@@ -83,9 +84,9 @@ func (c *Card) Slots(key, title string, items Collection, look scene.Look) *Plac
 	return c.addPlace(place, items)
 }
 
-// Log shows a replicated log as the built-in reports do: as one bar, whose stretches say how far the entries have
-// come. The entries are numbered from 1, and their texts stand once, above all replicas. Slots that no preset fills
-// are narrow.
+// Log shows a replicated log as the built-in reports do: as one bar, in which applied and flushed entries look
+// different from the rest. The entries are numbered from 1. Their texts appear once, above all replicas. Slots
+// that no preset fills are narrow.
 //
 // committed, applied and flushed count entries from the front. Pass -1 for applied or flushed if the model has no
 // such index. The cells are those of [Card.Slots], and "applied" and "flushed". Log has called [Place.Holds] already:
@@ -172,7 +173,8 @@ type Place struct {
 	value any // what it shows
 }
 
-// Mark shows an index under slots, as a pointer behind the first n of them. It is a cell, too.
+// Mark draws a labelled pointer after the first n slots, such as the applied index of a log. It also adds a cell
+// with the given key.
 func (p *Place) Mark(key, label string, n int8) *Place {
 	p.place.Marks = append(p.place.Marks, scene.Mark{Label: fmt.Sprint(label, " ", n), Through: int(n), Cells: p.card.addCell(key, label, n)})
 	return p
@@ -189,7 +191,7 @@ func (p *Place) Term(name string) *Place {
 	return p
 }
 
-// Numbered names the slots above their columns by a word and their position: "offset 0".
+// Numbered writes a heading above each slot, made of word and the slot's position, such as "offset 0".
 func (p *Place) Numbered(word string) *Place {
 	for i := range p.place.Items {
 		p.place.Heads = append(p.place.Heads, fmt.Sprint(word, " ", i))
@@ -255,7 +257,8 @@ func (p *Place) Flows() *Place {
 	return p
 }
 
-// drawNode returns the node, with the flags of its cells. The harm wins over the cause.
+// drawNode returns the node, with its cells marked as the failure or as its cause. A cell that is both is marked
+// as the failure.
 func (c *Card) drawNode(context scene.Context, harmed []string) scene.Node {
 	var causes []string
 	for _, b := range c.blamed {
@@ -288,7 +291,8 @@ func (c *Card) drawNode(context scene.Context, harmed []string) scene.Node {
 	return c.node
 }
 
-// slotsAsValue lists slots and their marks in one value, since a strip has no room for boxes.
+// slotsAsValue joins slots and their marks into one value. The components outside the cluster are drawn in a narrow
+// strip, which has no room for boxes.
 func slotsAsValue(slots scene.Place) scene.Place {
 	all := scene.Item{Cells: slots.AllCells()}
 	var texts []string

@@ -1,8 +1,8 @@
 // Package cluster models nodes that exchange messages and crash. The author writes what a node does
 // and shows. The package adds the network, the faults with their budgets, the cells and the stage.
 //
-// A model has three types: N is one node, M a message, and G what belongs to no node, such as a
-// client's knowledge. They consist of integers, booleans, arrays, [List] and [Set]. A [Spec] has the
+// A model has three types. N is the state of one node, and M is a message. G is the state outside the nodes, such as
+// what a client knows. They consist of integers, booleans, arrays, [List] and [Set]. A [Spec] has the
 // rules, and its functions get a [Turn]: the state as one node sees it.
 //
 // # Generated events

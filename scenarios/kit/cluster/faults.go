@@ -90,12 +90,14 @@ func (b budgets) absenceReason(f fault) string {
 	return kit.Only(b[f] <= 0, "this setup has no "+faults[f].title)
 }
 
-// The facts by which a search skips guards. Each is the first bit of a group.
+// A search describes each state with these bits, and skips the guard of an event if a bit that the event needs is
+// not set. Each constant is the first bit of a group. For example, running<<2 says that the node with the index 2
+// is running.
 const (
-	running  engine.Facts = 1                      // of each node
-	stopped               = running << MaxNodes    // of each node
-	inBudget              = stopped << MaxNodes    // of each fault
-	carrying              = inBudget << faultKinds // of each link
+	running  engine.Facts = 1                      // a bit for each node that is up
+	stopped               = running << MaxNodes    // a bit for each node that is down
+	inBudget              = stopped << MaxNodes    // a bit for each fault whose budget is not used up
+	carrying              = inBudget << faultKinds // a bit for each link that has a message
 )
 
 func (c *builder[N, M, G]) filterFacts(s *State[N, M, G]) (facts engine.Facts) {

@@ -22,7 +22,7 @@ type Array[T comparable] interface {
 //
 // Lengths and positions are int8, like the other numbers of a compact state.
 type List[T comparable, A Array[T]] struct {
-	items A `mutate:"whole"` // zero behind the end
+	items A `mutate:"whole"` // the unused elements are zero, so that equal lists are ==
 	n     int8
 }
 
@@ -36,10 +36,10 @@ func (l *List[T, A]) Len() int8 { return l.n }
 // Cap returns the number of items that the list has room for.
 func (l *List[T, A]) Cap() int8 { return int8(len(l.items)) }
 
-// Items returns the items in place: to assign to an element changes the list.
+// Items returns the items without copying them. Assigning to an element changes the list.
 func (l *List[T, A]) Items() []T { return l.slots()[:l.n:l.n] }
 
-// At returns the item at a position from 0, or the zero value behind the end.
+// At returns the item at position i, counted from 0. Past the end of the list it returns the zero value.
 func (l *List[T, A]) At(i int8) (item T) {
 	if i < l.n {
 		item = l.slots()[i]
@@ -111,7 +111,7 @@ func (s *Set[T, A]) Len() int8 { return s.members.n }
 // Has reports whether the set contains a member.
 func (s *Set[T, A]) Has(member T) bool { return s.members.Has(member) }
 
-// Members returns the members in ascending order, for structs field by field. Do not assign to them.
+// Members returns the members in ascending order. Structs are ordered field by field. Do not change the result.
 func (s *Set[T, A]) Members() []T { return s.members.Items() }
 
 // Add adds a member, unless the set has it. The model fails if the set is full.
@@ -140,7 +140,8 @@ func (s Set[T, A]) String() string { return s.members.String() }
 func (s Set[T, A]) texts() []string { return s.members.texts() }
 func (s Set[T, A]) capacity() int   { return s.members.capacity() }
 
-// compareValues orders two values of a type. With reflect.Value they would move to the heap.
+// compareValues orders the two values of type t that a and b point to. It avoids reflect.Value, which would move
+// the values to the heap.
 func compareValues(t reflect.Type, a, b unsafe.Pointer) (order int) {
 	switch t.Kind() {
 	case reflect.Int8:

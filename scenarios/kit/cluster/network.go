@@ -37,7 +37,7 @@ func (c *builder[N, M, G]) addNetwork() {
 	c.addReorders()
 }
 
-// linkAction returns a fault with one event for each link. Its sentence is a format with the
+// linkAction returns a fault with one event for each link. sentence is a format string whose arguments are the
 // receiver, the sender and the message.
 func (c *builder[N, M, G]) linkAction(name, key, label, sentence, absent string) engine.Action[State[N, M, G]] {
 	says := func(format func(any) string) func(*State[N, M, G], engine.At) engine.Words {

@@ -41,7 +41,7 @@ func (c *builder[N, M, G]) showNode(s *State[N, M, G], i int8, isDrawn bool) *Ca
 	return card
 }
 
-// showInbox shows the messages that are on their way to a node. Each slides out of its sender.
+// showInbox shows the messages that are on their way to a node. The page animates each from its sender.
 func (c *builder[N, M, G]) showInbox(s *State[N, M, G], to int8, card *Card) {
 	inbox := scene.Place{Title: "On its way here", Shape: scene.Queue}
 	var texts []string
@@ -67,7 +67,9 @@ func (c *builder[N, M, G]) showInbox(s *State[N, M, G], to int8, card *Card) {
 }
 
 func (c *builder[N, M, G]) buildView(s *State[N, M, G], _ engine.Tallies) (v engine.View) {
-	kinds := map[string]string{} // by the keys of the cells: nodes with the same ones share a table
+	// Nodes with the same cells get the same kind, and so share a table. kinds maps the joined keys of the cells
+	// to that kind.
+	kinds := map[string]string{}
 	for _, card := range c.buildCards(s, false) {
 		p := engine.Panel{
 			Key:    card.node.Key,

@@ -28,7 +28,7 @@ func (s Set[T, A]) counts() []int  { return s.members.counts() }
 
 func (p *Place) isCompared() bool { return p.place.Essential || p.place.Data != nil }
 
-// content returns what the place holds, or else what it shows.
+// content returns the content that [Place.Holds] has declared, or else the texts of the place's items.
 func (p *Place) content() []string {
 	if data := p.place.Data; data != nil && data.Content != nil {
 		return data.Content

@@ -7,7 +7,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// A crashEffect is what Survives has been seen to do to a place, or to one of its indexes.
+// A crashEffect records what [Spec.Survives] did to a place, or to one of its indexes, in the sampled crashes.
 type crashEffect struct {
 	changes  bool // a crash has changed it
 	survives bool // a crash has left something of it
@@ -54,7 +54,7 @@ func (c *builder[N, M, G]) findCrashEffects(start State[N, M, G]) crashEffects {
 	tried := map[N]bool{}
 	pick := uint32(0)
 	for range runs {
-		_ = engine.Contain(func() { // a search reports a panic
+		_ = engine.Contain(func() { // a panic is ignored here, because a search reports it
 			next := []State[N, M, G]{start}
 			for n := 0; n <= maxEvents && len(next) > 0; n++ {
 				pick = pick*1664525 + 1013904223 // a linear congruential generator
@@ -81,7 +81,8 @@ func (c *builder[N, M, G]) tryCrash(s State[N, M, G], i int8, effects crashEffec
 	}
 }
 
-// markWiped takes the memory of a crashed node out of the comparison, and draws its zeros as empty.
+// markWiped marks the places that a crash wipes, so that they are not compared while the node is down. It draws a
+// wiped "0" or "no" as empty.
 func (c *Card) markWiped(effects crashEffects) {
 	for _, p := range c.places {
 		place := &p.place

@@ -19,10 +19,10 @@ type Spec[N, M, G comparable] struct {
 
 	// Init prepares the first state. It is called for each node in turn, and may send messages.
 	Init func(Turn[N, M, G])
-	// Steps are what a running node does of its own accord.
+	// Steps are the events that a running node starts by itself.
 	Steps []Step[N, M, G]
-	// Receive handles a message. Pages show a message by its String method. An ending in
-	// parentheses is its detail, which arrows leave out: "fetch (from offset 1)".
+	// Receive handles a message. Pages show a message by its String method. If that text ends in parentheses, as in
+	// "fetch (from offset 1)", arrows show only the part before them.
 	Receive func(t Turn[N, M, G], from int8, m M)
 
 	// Survives returns what a crash leaves of a node. A scenario with [Crashes] needs it.
@@ -44,7 +44,7 @@ type Spec[N, M, G comparable] struct {
 	// contents differ in a compared place: see [Place.Holds] and [Place.Minor].
 	ComparesPlaces bool
 
-	// Show declares what a node shows, and Outside what the other components do.
+	// Show declares what the page shows of a node. Outside lists the other components, such as a client.
 	Show    func(Turn[N, M, G], *Card)
 	Outside []Outside[N, M, G]
 	// Timeline names the key events and the race window. It is optional.
@@ -80,14 +80,14 @@ type Step[N, M, G comparable] struct {
 	Brief string
 }
 
-// Outside is a component that is no node, such as a client. It shows values of the shared state,
-// in a strip above the nodes. [Card.Slots] is one value there.
+// Outside is a component that is not a node, such as a client. It shows values of the shared state in a strip
+// above the nodes. In that strip, [Card.Slots] draws a single value instead of boxes.
 type Outside[N, M, G comparable] struct {
 	Key  string
 	Show func(*State[N, M, G], *Card)
 }
 
-// Compile returns the machine of a setup, which has the budgets of the faults. It panics if the
+// Compile returns the machine for the setup u, from which it takes the budgets of the faults. It panics if the
 // Spec lacks something that the setup needs.
 func (spec Spec[N, M, G]) Compile(u engine.Setup) engine.Machine {
 	return engine.Compile(spec.Model(u))
@@ -196,7 +196,8 @@ func (c *builder[N, M, G]) initialState() State[N, M, G] {
 	return *s
 }
 
-// newTurn returns the turn of an event's first argument. The second one is its Arg.
+// newTurn returns the turn for an event. The event's first argument is the acting node, and its second argument
+// becomes [Turn.Arg].
 func (c *builder[N, M, G]) newTurn(s *State[N, M, G], at engine.At, r *engine.Recorder) Turn[N, M, G] {
 	return Turn[N, M, G]{State: s, Recorder: r, Me: &s.nodes[at[0]], I: at[0], Arg: at[1], env: &c.env}
 }
@@ -307,7 +308,8 @@ func expandLabel(label string, each [][]engine.Arg, at engine.At) string {
 	return label
 }
 
-// appendEffectClauses tries an effect on a copy of the state, and adds its clauses to the words.
+// appendEffectClauses runs the effect do on a copy of the state, and appends to words the clauses that the effect
+// passes to [Turn.Say].
 func (c *builder[N, M, G]) appendEffectClauses(words engine.Words, s State[N, M, G], at engine.At, do func(Turn[N, M, G])) engine.Words {
 	env := c.env
 	silent := s
@@ -317,7 +319,9 @@ func (c *builder[N, M, G]) appendEffectClauses(words engine.Words, s State[N, M,
 	if f := engine.Contain(func() { do(t) }); f == nil {
 		words.Sentence = env.sentence.text
 	} else if engine.Contain(func() { do(c.newTurn(&silent, at, nil)) }) == nil {
-		panic(f) // the words have failed. A failure of the effect waits until the event happens.
+		// The effect panics only when it builds its clauses, so report that now. If it panics without them
+		// too, the panic is reported when the event really happens.
+		panic(f)
 	}
 	return words
 }

@@ -16,7 +16,7 @@ const (
 
 // State is the state of a cluster. Nodes are numbered from 0.
 type State[N, M, G comparable] struct {
-	Shared G // what belongs to no node, and survives every crash
+	Shared G // the state outside the nodes, which no crash changes
 
 	nodes [MaxNodes]N
 	down  [MaxNodes]bool
@@ -44,7 +44,7 @@ func (l link) to() int8         { return int8(l) / MaxNodes }
 // Size returns the number of nodes in this setup.
 func (s *State[N, M, G]) Size() int8 { return s.size }
 
-// Nodes returns the nodes of this setup, in place.
+// Nodes returns the nodes of this setup without copying them. Assigning to an element changes the state.
 func (s *State[N, M, G]) Nodes() []N { return s.nodes[:s.size:s.size] }
 
 // Node returns one node.
@@ -133,8 +133,8 @@ func (t Turn[N, M, G]) Broadcast(m M) {
 	}
 }
 
-// IsTalkingTo reports whether a message is on its way between the acting node and another one. A
-// guard uses it to allow one request at a time, and a retry once that or its answer is lost.
+// IsTalkingTo reports whether a message is on its way between the acting node and peer, in either direction. With it,
+// a guard can allow one request at a time, and a retry once the request or its answer is lost.
 func (t Turn[N, M, G]) IsTalkingTo(peer int8) bool {
 	out, in := linkOf(t.I, peer), linkOf(peer, t.I)
 	all := t.inFlight.Items()
@@ -147,7 +147,7 @@ func (t Turn[N, M, G]) IsTalkingTo(peer int8) bool {
 }
 
 // Say adds a clause to the sentence of the event. After t.Say("truncates to offset {0}", end) a
-// restart reads "b2 restarts, and truncates to offset 1". The marks are those of [engine.Because].
+// restart reads "b2 restarts, and truncates to offset 1". Placeholders work as in [engine.Because].
 func (t Turn[N, M, G]) Say(clause string, numbers ...int8) {
 	if t.env.sentence != nil {
 		t.env.sentence.addClause(t.I, t.Name(), clause, numbers)

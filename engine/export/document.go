@@ -83,8 +83,10 @@ func marshalByLines(value any) string {
 		if quoted {
 			continue
 		}
-		list := strings.HasPrefix(text[i+1:], "{") // an object begins an item of a list
-		if depth == 1 && (c == '{' || c == ',') || depth == 2 && list && (c == '[' || c == ',') {
+		objectFollows := strings.HasPrefix(text[i+1:], "{")
+		beginsMember := depth == 1 && (c == '{' || c == ',')
+		beginsListItem := depth == 2 && objectFollows && (c == '[' || c == ',')
+		if beginsMember || beginsListItem {
 			b.WriteString("\n" + strings.Repeat(" ", depth))
 		}
 	}

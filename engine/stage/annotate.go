@@ -97,7 +97,8 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 // with its own versions, unpatched and patched. So both sides of a comparison show these places, even if only one
 // side fails.
 func (a *Annotator) findPairedPlaces() (places []string) {
-	for _, run := range []*analysis.Account{a.account, a.account.UnderRole(engine.SetupShipped), a.account.UnderRole(engine.SetupPatched)} {
+	runs := []*analysis.Account{a.account, a.account.UnderRole(engine.SetupShipped), a.account.UnderRole(engine.SetupPatched)}
+	for _, run := range runs {
 		if run != nil && run.Forecast != nil {
 			for _, at := range firstHarmFocus(run.Forecast).harmPlaces {
 				places = append(places, at.place)

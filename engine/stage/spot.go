@@ -40,7 +40,15 @@ func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 	var all []ranked
 	for _, n := range drawing.Nodes {
 		for _, p := range n.Places {
-			rank := slices.Index([]bool{p.Main, p.Shape == scene.BigValue, p.Shape == scene.Value, true}, true)
+			rank := 3
+			switch {
+			case p.Main:
+				rank = 0
+			case p.Shape == scene.BigValue:
+				rank = 1
+			case p.Shape == scene.Value:
+				rank = 2
+			}
 			if !isInRow(p) && slices.ContainsFunc(n.Places, isInRow) {
 				rank += foldedRank
 			}

@@ -124,7 +124,8 @@ func (s *Stage) placesIn(drawing scene.Scene, p scene.Place) (places []scene.Pla
 func (r *renderer) newTable() *table {
 	t := &table{replicas: r.replicasOf(r.Scene), failing: cmp.Or(r.survey.failing[r.shape], r.survey.failing[""])}
 	columns := r.newColumns(t.replicas)
-	t.isDeclared = slices.ContainsFunc(columns, func(c *column) bool { return isInRow(c.Place) }) && (!r.Compact || r.Room > 0)
+	declaresRow := slices.ContainsFunc(columns, func(c *column) bool { return isInRow(c.Place) })
+	t.isDeclared = declaresRow && (!r.Compact || r.Room > 0)
 	t.feet = r.feetOf(t.replicas)
 	r.layout = r.chooseLayout(t)
 	if len(t.replicas) == 0 {

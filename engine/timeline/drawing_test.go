@@ -182,7 +182,9 @@ func TestOnlyAnOwnRunHasRoutine(t *testing.T) {
 	}{{false, 2}, {true, 3}} {
 		d.IsOwn = c.isOwn
 		l := d.layOut()
-		if lanes, hasDots := len(l.rows)-1, l.dotPaths(l.rows[1])[routineDot] != nil; lanes != c.lanes || hasDots != c.isOwn {
+		lanes := len(l.rows) - 1
+		hasDots := l.dotPaths(l.rows[1])[routineDot] != nil
+		if lanes != c.lanes || hasDots != c.isOwn {
 			t.Errorf("%+v: it has %d lanes, and routine dots: %v", c, lanes, hasDots)
 		}
 	}

@@ -73,7 +73,9 @@ func (l *layout) addLanes(r *Run, isSecond bool) {
 			if node == "" && e.Node != "" && e.Name != "" && e.look != failure {
 				e.Name = shorten(r.scenario.TitleOf(e.Node)+": "+e.Name, maxNameLength)
 			}
-			if e.Node == node || i == 0 && !slices.Contains(lanes, e.Node) && (node == "" || e.Name != "") {
+			// The first lane also takes the events of components that have no lane.
+			isStray := i == 0 && !slices.Contains(lanes, e.Node) && (node == "" || e.Name != "")
+			if e.Node == node || isStray {
 				n := newName(e, len(l.rows), shelf)
 				n.isAftermath = e.look == plain && turn >= 0 && e.Step > events[turn].Step+1 && l.Strips == nil
 				lane.names = append(lane.names, n)

@@ -12,7 +12,10 @@ const laneHeight = 10
 // lower of its two lanes, because that lane is painted later. There are no arrows in an opened file, or at a named
 // step, where they would cross the name.
 func (l *layout) messagePath(r *row, step int) (path []byte) {
-	if l.history != nil || r.run != l.Tracks[0].Run || r.run.forecast == nil || step < 1 || step > r.run.trace.Len() {
+	if l.history != nil || r.run != l.Tracks[0].Run {
+		return nil // only the event lanes of the first run have arrows
+	}
+	if r.run.forecast == nil || step < 1 || step > r.run.trace.Len() {
 		return nil
 	}
 	if slices.ContainsFunc(r.run.Events, func(e Event) bool { return e.Step == step }) {

@@ -179,7 +179,8 @@ func (e *Experiment) arrange() {
 // addTrial plays the cell of a line from the state of start, and compares the line with the model.
 func (e *Experiment) addTrial(fields []string, start Part) error {
 	place := strings.Fields(fields[0])
-	if len(fields) != 6 || len(place) < 2 || len(place) > 2 && strings.Join(place[2:], " ") != "point" {
+	hasUnknownOption := len(place) > 2 && strings.Join(place[2:], " ") != "point"
+	if len(fields) != 6 || len(place) < 2 || hasUnknownOption {
 		return errors.New("write {{try ROW COLUMN | STEP | ✕ result | CELL=VALUE | Headline | Explanation.}}")
 	}
 	t := Trial{Key: place[0] + place[1], Headline: fields[4], IsPoint: len(place) > 2}

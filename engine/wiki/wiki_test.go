@@ -14,7 +14,9 @@ func TestTextMeansNothingToATracker(t *testing.T) {
 		{"file:1 2:D 3:", "file&#58;1 2&#58;D 3&#58;", "file:1 2:D 3:"},
 		{"&copy; #12", "&#38;copy; &#35;12", "\\&copy; `#12`"},
 	} {
-		if jira, markdown := EscapeJira(c.text), EscapeMarkdown(c.text); jira != c.jira || markdown != c.markdown {
+		jira := EscapeJira(c.text)
+		markdown := EscapeMarkdown(c.text)
+		if jira != c.jira || markdown != c.markdown {
 			t.Errorf("%q becomes %q and %q, want %q and %q", c.text, jira, markdown, c.jira, c.markdown)
 		}
 	}

@@ -36,7 +36,8 @@ func TestFromReadsAFlatFolder(t *testing.T) {
 	flat := fstest.MapFS{}
 	for name, file := range editedFolder(t, nil) {
 		if path.Ext(name) == ".js" {
-			name, file.Data = path.Base(name), reference.ReplaceAll(file.Data, []byte(`"./$1"`))
+			name = path.Base(name)
+			file.Data = reference.ReplaceAll(file.Data, []byte(`"./$1"`))
 		}
 		flat[name] = file
 	}

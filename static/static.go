@@ -171,7 +171,8 @@ func Tokens() string { return Content("tokens.css") }
 func Content(name string) string {
 	a := Load()
 	font := path.Base(a.Path(typeface))
-	return strings.ReplaceAll(a.content(name), "./"+font, "data:font/woff2;base64,"+base64.StdEncoding.EncodeToString(a.files[font].content))
+	dataURL := "data:font/woff2;base64," + base64.StdEncoding.EncodeToString(a.files[font].content)
+	return strings.ReplaceAll(a.content(name), "./"+font, dataURL)
 }
 
 var cssImport = regexp.MustCompile(`@import "\./([^"]+)";`)

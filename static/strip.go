@@ -57,7 +57,8 @@ func codeLines(script string) iter.Seq[string] {
 			rest = strings.TrimLeft(rest, " ")
 			line := firstLine(rest)
 			if comment := leadingComment(rest); comment != "" {
-				line, rest = lineBreaksOf(comment), rest[len(comment):]
+				line = lineBreaksOf(comment)
+				rest = rest[len(comment):]
 			} else {
 				rest = rest[len(line):]
 			}

@@ -85,11 +85,12 @@ func scanStoreFile(dir string) (scanResult, error) {
 func (f scanResult) countRecords(now time.Time) Report {
 	r := Report{Damaged: f.damaged, Unfinished: f.torn, Lost: f.lost}
 	for key, e := range f.newest {
-		switch {
-		case !strings.HasPrefix(key, linkKeys):
-		case e.isExpired(now):
+		if !strings.HasPrefix(key, linkKeys) {
+			continue
+		}
+		if e.isExpired(now) {
 			r.Expired++
-		default:
+		} else {
 			r.Whole++
 		}
 	}

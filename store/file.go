@@ -86,10 +86,11 @@ func Open(dir string, log *slog.Logger) (*Store, error) {
 	}
 	s := &fileRecords{dir: dir, log: log, now: time.Now, compactFrom: compactFrom}
 	s.lock = flock.New(filepath.Join(dir, lockName), flock.SetPermissions(0o600))
-	switch locked, err := s.lock.TryLock(); {
-	case err != nil:
+	locked, err := s.lock.TryLock()
+	if err != nil {
 		return nil, fmt.Errorf("cannot lock the data folder: %w", err)
-	case !locked:
+	}
+	if !locked {
 		return nil, fmt.Errorf("the data folder %s %w", dir, ErrInUse)
 	}
 	if err := s.repairAndOpen(); err != nil {
@@ -176,7 +177,8 @@ func (s *fileRecords) openDatabase(f scanResult) error {
 	if err != nil {
 		return errors.Join(err, s.closeDatabase())
 	}
-	s.size, s.live = info.Size(), f.liveBytes()
+	s.size = info.Size()
+	s.live = f.liveBytes()
 	if _, there := f.newest[schemaKey]; there {
 		return nil
 	}

@@ -28,8 +28,10 @@ func verifyFiles(from archiveStore, use func(id string, packed []byte) error) (w
 		if err == nil {
 			_, err = verifyArchive(packed)
 		}
+		if errors.Is(err, ErrNotFound) {
+			continue // it was removed meanwhile
+		}
 		switch {
-		case errors.Is(err, ErrNotFound): // it was removed meanwhile
 		case errors.Is(err, ErrAway):
 			return whole, damaged, err
 		case err != nil:

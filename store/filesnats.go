@@ -63,7 +63,10 @@ func (o natsArchives) openObjectStore(ctx context.Context, create bool) (jetstre
 		return store, err
 	}
 	store, err = o.bucket.js.CreateObjectStore(ctx, jetstream.ObjectStoreConfig{
-		Bucket: o.objectStoreName(), Description: "Files that were opened in Interleave", MaxBytes: objectBytes, Replicas: o.bucket.replicas,
+		Bucket:      o.objectStoreName(),
+		Description: "Files that were opened in Interleave",
+		MaxBytes:    objectBytes,
+		Replicas:    o.bucket.replicas,
 	})
 	if errors.Is(err, jetstream.ErrBucketExists) { // another server was faster
 		return o.bucket.js.ObjectStore(ctx, o.objectStoreName())
@@ -158,7 +161,12 @@ func listObjects(ctx context.Context, store jetstream.ObjectStore) ([]*jetstream
 
 func describeObjects(infos []*jetstream.ObjectInfo) (all []Kept) {
 	for _, info := range infos {
-		all = append(all, Kept{ID: info.Name, Names: slices.Sorted(maps.Keys(info.Metadata)), Bytes: int64(info.Size), Saved: info.ModTime})
+		all = append(all, Kept{
+			ID:    info.Name,
+			Names: slices.Sorted(maps.Keys(info.Metadata)),
+			Bytes: int64(info.Size),
+			Saved: info.ModTime,
+		})
 	}
 	return all
 }

@@ -145,9 +145,10 @@ func (e envelope) decodeLink() (l Link, err error) {
 
 // validated returns the link with its title and note trimmed, or an Invalid error.
 func (l Link) validated(now time.Time) (Link, error) {
+	isForbidden := func(r rune) bool { return r <= ' ' || r > '~' }
 	var err error
 	switch {
-	case !strings.HasPrefix(l.Address, "/s/") || strings.IndexFunc(l.Address, func(r rune) bool { return r <= ' ' || r > '~' }) >= 0:
+	case !strings.HasPrefix(l.Address, "/s/") || strings.ContainsFunc(l.Address, isForbidden):
 		return l, Invalid("the address must begin with /s/ and have no spaces")
 	case len(l.Address) > address.MaxLength:
 		return l, Invalid(fmt.Sprintf("the address has %d characters: the limit is %d", len(l.Address), address.MaxLength))
@@ -163,7 +164,9 @@ func (l Link) validated(now time.Time) (Link, error) {
 
 // isInvisible reports whether a character has no width or is white space.
 func isInvisible(r rune) bool {
-	return unicode.IsSpace(r) || unicode.In(r, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector) || r == '\u2800'
+	const blankBraille = '\u2800'
+	hasNoWidth := unicode.In(r, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector)
+	return unicode.IsSpace(r) || hasNoWidth || r == blankBraille
 }
 
 // validateText returns the text without surrounding white space. It returns an Invalid error if the

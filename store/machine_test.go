@@ -57,7 +57,8 @@ func (m *machine) put(t *rapid.T) {
 	if hours := rapid.IntRange(0, 3).Draw(t, "hours"); hours > 0 {
 		l.Expires = m.now.Add(time.Duration(hours) * time.Hour)
 	}
-	m.previous, m.before = map[string]store.Link{}, m.size(t)
+	m.previous = map[string]store.Link{}
+	m.before = m.size(t)
 	for code, l := range m.links {
 		m.previous[code] = l
 	}
@@ -65,7 +66,8 @@ func (m *machine) put(t *rapid.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m.links[code], m.seen[code] = l, true
+	m.links[code] = l
+	m.seen[code] = true
 	m.after = m.size(t)
 	if m.after <= m.before { // nothing to write, or compacted
 		m.after = 0

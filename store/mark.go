@@ -63,6 +63,7 @@ func (s *fileRecords) resetLostFile(data []byte) error {
 			return fmt.Errorf("the store has lost everything and cannot be begun anew: %w", err)
 		}
 	}
-	s.log.Error("the store has lost all its links: if there is a backup, put it in the place of the file", "file", s.dataFilePath(), "bytes", len(data), "copy", aside)
+	const message = "the store has lost all its links: if there is a backup, put it in the place of the file"
+	s.log.Error(message, "file", s.dataFilePath(), "bytes", len(data), "copy", aside)
 	return nil
 }

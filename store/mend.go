@@ -61,7 +61,8 @@ func (s *fileRecords) salvageRecords(data []byte, f scanResult) error {
 	if err := writeAtomically(s.dataFilePath(), f.compactedFile(s.now())); err != nil {
 		return fmt.Errorf("the store is damaged and cannot be rewritten: %w", err)
 	}
-	s.log.Error("the store was damaged: damaged links are gone, the others are kept", "damaged", f.damaged, "kept", len(f.newest), "copy", aside)
+	const message = "the store was damaged: damaged links are gone, the others are kept"
+	s.log.Error(message, "damaged", f.damaged, "kept", len(f.newest), "copy", aside)
 	return nil
 }
 

@@ -38,7 +38,13 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &natsRecords{log: log, name: at.bucket, replicas: at.replicas, timeout: answerTimeout, failureLog: rate.Sometimes{Interval: time.Minute}}
+	b := &natsRecords{
+		log:        log,
+		name:       at.bucket,
+		replicas:   at.replicas,
+		timeout:    answerTimeout,
+		failureLog: rate.Sometimes{Interval: time.Minute},
+	}
 	outage := outageLog{log, map[string]bool{}}
 	b.conn, err = nats.Connect(at.urlsWithCredentials(), nats.Name("interleave"), nats.Timeout(answerTimeout),
 		nats.MaxReconnects(-1), nats.ReconnectWait(reconnectWait), nats.ReconnectJitter(100*time.Millisecond, 100*time.Millisecond),
@@ -116,7 +122,11 @@ var ErrNoSpace = fmt.Errorf("NATS has too little space: it reserves %d MiB for l
 func lacksSpace(err error) bool {
 	const storageExceeded, accountExceeded = 10047, 10002
 	refused, ok := errors.AsType[*jetstream.APIError](err)
-	return ok && (refused.ErrorCode == storageExceeded || refused.ErrorCode == accountExceeded || strings.Contains(refused.Description, "insufficient storage"))
+	if !ok {
+		return false
+	}
+	isOverLimit := refused.ErrorCode == storageExceeded || refused.ErrorCode == accountExceeded
+	return isOverLimit || strings.Contains(refused.Description, "insufficient storage")
 }
 
 // awaitBucket opens the bucket. While another server is creating the bucket, a cluster may drop requests or
@@ -129,8 +139,9 @@ func (b *natsRecords) awaitBucket() (err error) {
 			err = b.checkLeader(ctx)
 		}
 		refused, ok := errors.AsType[*jetstream.APIError](err)
-		mayPass := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, jetstream.ErrBucketNotFound) || ok && refused.ErrorCode == temporarilyUnavailable
-		if !mayPass {
+		isUnavailable := ok && refused.ErrorCode == temporarilyUnavailable
+		isTemporary := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, jetstream.ErrBucketNotFound) || isUnavailable
+		if !isTemporary {
 			cancel()
 			return err
 		}
@@ -172,9 +183,19 @@ func (b *natsRecords) openBucket(ctx context.Context) error {
 // writes at once. CreateKeyValue always turns direct reads on, even in an existing bucket.
 func (b *natsRecords) bucketStream() jetstream.StreamConfig {
 	return jetstream.StreamConfig{
-		Name: "KV_" + b.name, Subjects: []string{"$KV." + b.name + ".>"}, Description: "Short links and rooms of Interleave",
-		MaxBytes: maxLiveBytes, Replicas: b.replicas, Discard: jetstream.DiscardNew, Duplicates: 2 * time.Minute,
-		MaxMsgsPerSubject: 1, MaxMsgs: -1, MaxMsgSize: -1, MaxConsumers: -1, AllowRollup: true, DenyDelete: true,
+		Name:              "KV_" + b.name,
+		Subjects:          []string{"$KV." + b.name + ".>"},
+		Description:       "Short links and rooms of Interleave",
+		MaxBytes:          maxLiveBytes,
+		Replicas:          b.replicas,
+		Discard:           jetstream.DiscardNew,
+		Duplicates:        2 * time.Minute,
+		MaxMsgsPerSubject: 1,
+		MaxMsgs:           -1,
+		MaxMsgSize:        -1,
+		MaxConsumers:      -1,
+		AllowRollup:       true,
+		DenyDelete:        true,
 	}
 }
 

@@ -34,7 +34,12 @@ func parseAddress(address string) (natsAddress, error) {
 			text = before.Scheme + "://" + strings.TrimPrefix(before.User.String()+"@", "@") + text
 		}
 		u, err := url.Parse(text)
-		if err != nil || u.Host == "" || !slices.Contains([]string{"nats", "tls", "ws", "wss"}, u.Scheme) || strings.Contains(u.Path+u.Fragment, "@") {
+		if err != nil || u.Host == "" {
+			return a, errAddress
+		}
+		isKnownScheme := slices.Contains([]string{"nats", "tls", "ws", "wss"}, u.Scheme)
+		hasUnescapedSecret := strings.Contains(u.Path+u.Fragment, "@") // a / or # in a password ends the host early
+		if !isKnownScheme || hasUnescapedSecret {
 			return a, errAddress
 		}
 		a.servers = append(a.servers, u)

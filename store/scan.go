@@ -122,8 +122,11 @@ func parseRecord(data []byte) (key string, e envelope, n int, err error) {
 	key = string(name)
 	rest = rest[used:]
 	value, end, err := parseBulkString(rest, maxValue)
-	if errors.Is(err, errTorn) && len(value) >= headLen && declaredValueLength(string(value[:headLen]), key) != declaredBulkLength(rest) {
-		err = errDamaged // its length is wrong, so where the data ends says nothing
+	if errors.Is(err, errTorn) && len(value) >= headLen {
+		// The length is stored twice. If the two differ, the record only seems to go on beyond the end of the data.
+		if declaredValueLength(string(value[:headLen]), key) != declaredBulkLength(rest) {
+			err = errDamaged
+		}
 	}
 	if err == nil {
 		e, err = decodeEnvelope(key, string(value))
@@ -136,7 +139,9 @@ func parseRecord(data []byte) (key string, e envelope, n int, err error) {
 func parseBulkString(data []byte, most int) (text []byte, n int, err error) {
 	line, rest, ended := bytes.Cut(data, []byte("\r\n"))
 	if !ended {
-		if digits := bytes.TrimSuffix(line, []byte("\r")); len(line) <= 9 && (len(digits) == 0 || digits[0] == '$' && isNumber(digits[1:])) {
+		digits := bytes.TrimSuffix(line, []byte("\r"))
+		beginsLikeLength := len(digits) == 0 || digits[0] == '$' && isNumber(digits[1:])
+		if len(line) <= 9 && beginsLikeLength {
 			return nil, 0, errTorn
 		}
 		return nil, 0, errDamaged

@@ -112,7 +112,8 @@ func (p *writeProbe) tryWrite(name string) error {
 	if err == nil {
 		err = errors.Join(writeSyncAndClose(f, make([]byte, size)), os.Remove(name))
 	}
-	p.at, p.err = time.Now(), wrapIfDiskFull(err)
+	p.at = time.Now()
+	p.err = wrapIfDiskFull(err)
 	return p.err
 }
 

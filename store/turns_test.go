@@ -67,7 +67,8 @@ func (h *contest) turns(s *store.Store, client, more int, happened <-chan struct
 			return err
 		}
 		t := turn{from: r.Address, to: fmt.Sprintf("/s/%d-%d", client, n)}
-		r.Address, r.Ends = t.to, time.Now().Add(time.Hour)
+		r.Address = t.to
+		r.Ends = time.Now().Add(time.Hour)
 		call := h.now()
 		_, err = s.PutRoom("abcdefgh", r)
 		op := porcupine.Operation{ClientId: client, Input: t, Call: call, Output: stored, Return: h.now()}

@@ -84,7 +84,9 @@ func ClusterWithLogin(t testing.TB, size int, user, password string) []*Server {
 	}
 	var all []*Server
 	for i, route := range routes {
-		s := newServer(t, t.TempDir(), "-n", fmt.Sprintf("n%d", i+1), "--cluster_name", "test", "--cluster", route, "--routes", strings.Join(routes, ","))
+		name := fmt.Sprintf("n%d", i+1)
+		allRoutes := strings.Join(routes, ",")
+		s := newServer(t, t.TempDir(), "-n", name, "--cluster_name", "test", "--cluster", route, "--routes", allRoutes)
 		if user != "" {
 			s.args = append(s.args, "--user", user, "--pass", password)
 		}

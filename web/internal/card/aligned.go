@@ -30,7 +30,9 @@ func (p *pen) drawAligned(y int, s subject, nodes []scene.Node) (int, []scene.Al
 func (p *pen) drawAlignedColumn(y int, s subject, column scene.AlignedColumn, nodes []scene.Node) int {
 	sign := s.stage.AlignedSign(column)
 	used := p.drawLine(placesLeft, y, placesRoom/2, style{bold, 18, ink}, column.Path) + gap
-	y = max(y+titleHeight, p.drawParagraph(placesLeft+used, y+1, placesRoom-used, 2, style{regular, smallest, signColour(sign)}, sign))
+	signStyle := style{regular, smallest, signColour(sign)}
+	belowSign := p.drawParagraph(placesLeft+used, y+1, placesRoom-used, 2, signStyle, sign)
+	y = max(y+titleHeight, belowSign)
 	each := (placesRoom + gap/2) / max(1, len(column.Slots))
 	if column.IsSequence {
 		each = min(each, placesRoom/3)

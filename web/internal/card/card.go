@@ -86,7 +86,15 @@ type subject struct {
 func newSubject(page *stepview.Page) subject {
 	setup := page.Run.Setup()
 	told := page.Telling()
-	s := subject{scenario: setup.Scenario(), title: page.Heading, headline: told.Banner, stage: page.Run.Stage(), step: told.Step, actor: told.Actor, credit: told.Credit}
+	s := subject{
+		scenario: setup.Scenario(),
+		title:    page.Heading,
+		headline: told.Banner,
+		stage:    page.Run.Stage(),
+		step:     told.Step,
+		actor:    told.Actor,
+		credit:   told.Credit,
+	}
 	s.notices = s.scenario.Warnings
 	if s.scenario.Issue != s.title {
 		s.title = s.scenario.Issue + " · " + s.title
@@ -95,13 +103,16 @@ func newSubject(page *stepview.Page) subject {
 		s.headline.Line = strings.TrimSpace(s.headline.Line + " " + s.headline.Remark) // such as the step at which it will fail
 		return s
 	}
-	s.title, s.versions, s.nodeVersions = "Model of "+s.title, describeVersions(told.Story), findNodeVersions(told.Story)
+	s.title = "Model of " + s.title
+	s.versions = describeVersions(told.Story)
+	s.nodeVersions = findNodeVersions(told.Story)
 	if told.Settings != "" {
 		s.credit += " This run has its own settings (" + told.Settings + ")."
 	}
 	s.credit += " Drawn by Interleave."
 	if told.MayExplain {
-		s.remarks, s.warnings = told.Story.Remarks(), told.Story.Warnings()
+		s.remarks = told.Story.Remarks()
+		s.warnings = told.Story.Warnings()
 		s.cure = findCure(s.stage)
 	}
 	if told.MayExplain && s.remarks == nil && told.Story.Guide != nil {
@@ -123,7 +134,11 @@ func describeOutcome(story *export.Narrative) export.NarrativeRemark {
 	if story.Guide.GivesEndings {
 		title = "How this run ends"
 	}
-	return export.NarrativeRemark{Title: strings.TrimSpace(string(own.Sign) + " " + title), Text: strings.TrimSuffix(own.Sentence, "…") + ".", Tone: own.Tone}
+	return export.NarrativeRemark{
+		Title: strings.TrimSpace(string(own.Sign) + " " + title),
+		Text:  strings.TrimSuffix(own.Sentence, "…") + ".",
+		Tone:  own.Tone,
+	}
 }
 
 // Draw renders the state of a step page as a PNG, below the warnings of its file and the notices about its link.
@@ -172,7 +187,8 @@ func (p *pen) drawTitleLine(y int, s subject) int {
 	label := style{regular, 19, dim}
 	where := fmt.Sprint("Step ", s.step)
 	below := s.versions
-	if withVersions := fmt.Sprintf("%s · step %d", s.versions, s.step); s.versions != "" && p.measure(label, withVersions) <= room/2 {
+	withVersions := fmt.Sprintf("%s · step %d", s.versions, s.step)
+	if s.versions != "" && p.measure(label, withVersions) <= room/2 {
 		where = withVersions
 		below = ""
 	}

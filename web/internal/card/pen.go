@@ -44,8 +44,7 @@ func (p *pen) fill(b box, radius int, c color.Color) {
 		draw.Draw(p.img, b.pixels(), image.NewUniform(c), image.Point{}, draw.Src)
 		return
 	}
-	w := float32(b.width * density)
-	h := float32(b.height * density)
+	w, h := float32(b.width*density), float32(b.height*density)
 	r := min(float32(radius*density), w/2, h/2)
 	k := 0.448 * r // the control points of a quarter circle lie this far from the corner
 	p.fillPath(b.pixels(), c, func(z *vector.Rasterizer) {

@@ -80,7 +80,8 @@ func withoutCause(drawing scene.Scene) scene.Scene {
 	for n, node := range drawing.Nodes {
 		places := slices.Clone(node.Places)
 		for i, place := range places {
-			places[i].Items, places[i].Marks = slices.Clone(place.Items), slices.Clone(place.Marks)
+			places[i].Items = slices.Clone(place.Items)
+			places[i].Marks = slices.Clone(place.Marks)
 			for j, item := range place.Items {
 				places[i].Items[j].Flag = item.Flag.If(item.Flag != scene.Cause)
 			}
@@ -179,7 +180,8 @@ func (p *pen) drawCard(y int, s subject, n scene.Node, places []scene.Place) int
 			p.drawTitle(x, y, each-2*gap, place.Title, place.Hint, dim)
 			bottom = max(bottom, p.drawRow(x, y+titleHeight, each-2*gap, false, place)+gap)
 		}
-		y, places = bottom, places[len(row):]
+		y = bottom
+		places = places[len(row):]
 	}
 	return p.drawVersionLabel(bottom, s, n)
 }
@@ -259,7 +261,8 @@ func (p *pen) drawItem(b box, item scene.Item) {
 	inside, letters := itemColours(item)
 	text := item.Text
 	sub := strings.TrimSpace(item.Sub)
-	switch p.fill(b, radius, inside); item.Flag {
+	p.fill(b, radius, inside)
+	switch item.Flag {
 	case scene.Harm:
 		text = "✕ " + text
 	case cured:

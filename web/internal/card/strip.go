@@ -42,7 +42,7 @@ func (p *pen) drawStrip(y int, name string, entries []stripEntry) int {
 		strong := style{bold, smallest, e.colour}
 		if x > left && x+p.measure(small, e.title+e.hint)+p.measure(strong, e.value)+2*gap > right {
 			x = left
-			y = y + lineHeight
+			y += lineHeight
 		}
 		if x == left {
 			p.fill(box{placesLeft, y, placesRoom, lineHeight}, radius, paper)

@@ -36,7 +36,8 @@ func chooseBands(columns []stage.Column, room stage.Em) (bands [][]stage.Column)
 	take := func(room stage.Em, matters func(stage.Column) bool) {
 		for _, c := range columns {
 			if matters(c) && !isChosen[c.Key] && (used == 0 || used+c.Width <= room) {
-				isChosen[c.Key], used = true, used+c.Width
+				isChosen[c.Key] = true
+				used += c.Width
 			}
 		}
 	}
@@ -114,8 +115,7 @@ func stretchAround(entries []scene.Item, i int) (first, end int) {
 	isAlike := func(other scene.Item) bool {
 		return other.Text == entries[i].Text && other.Look == entries[i].Look && other.Flag == entries[i].Flag
 	}
-	first = i
-	end = i + 1
+	first, end = i, i+1
 	for first > 0 && isAlike(entries[first-1]) {
 		first--
 	}
@@ -145,7 +145,8 @@ func withoutUnusedEntries(log stage.Column) stage.Column {
 		log.Places[i].Items = place.Items[:min(used, len(place.Items))]
 	}
 	const leastWidth stage.Em = 18 // for its title and its sign
-	log.Width, log.Heads = max(leastWidth, log.Width*stage.Em(used)/stage.Em(len(log.Heads))), log.Heads[:used]
+	log.Width = max(leastWidth, log.Width*stage.Em(used)/stage.Em(len(log.Heads)))
+	log.Heads = log.Heads[:used]
 	return log
 }
 

@@ -84,7 +84,8 @@ func (p *pen) setLine(x, y int, s style, text string, draws bool) int {
 	for _, r := range text {
 		if r == '✕' {
 			side := s.size * density * 2 / 3
-			if left, base := d.Dot.X.Round()+side/12, d.Dot.Y.Round(); draws {
+			if draws {
+				left, base := d.Dot.X.Round()+side/12, d.Dot.Y.Round()
 				p.fillCross(image.Rect(left, base-side, left+side, base), s.colour)
 			}
 			d.Dot.X += fixed.I(side + side/6)

@@ -46,7 +46,8 @@ func newTimeline(story export.Narrative, explains bool) (lanes []timelineLane, w
 	for _, c := range s.Components {
 		lane := timelineLane{title: s.TitleOf(c.Key), inWindow: make([]bool, last+1)}
 		for _, e := range story.Timeline.Events {
-			if e.Step <= last && e.Step > 0 && (e.Node == c.Key || e.Node == "" && c.Key == s.Components[0].Key) {
+			isOnLane := e.Node == c.Key || e.Node == "" && c.Key == s.Components[0].Key // the first lane has those without a node
+			if isOnLane && 0 < e.Step && e.Step <= last {
 				lane.events = append(lane.events, newTimelineEvent(e, explains, fails))
 			}
 		}
@@ -55,7 +56,8 @@ func newTimeline(story export.Narrative, explains bool) (lanes []timelineLane, w
 		}
 		for step := 0; step <= last && explains; step++ {
 			if fact, nodes := trace.RaceWindow(step); slices.Contains(nodes, c.Key) {
-				window, lane.inWindow[step] = fact, true
+				window = fact
+				lane.inWindow[step] = true
 			}
 		}
 		lanes = append(lanes, lane)
@@ -138,7 +140,9 @@ func (p *pen) pack(all []placedEvent) (used int) {
 	for i, e := range all {
 		half := max(p.widestLine(e.lines), dotSize)/2 + gap
 		x = max(x+dotSize+gap/2, ends[e.lane]+half)
-		all[i].x, ends[e.lane], used = x, x+half, max(used, x+half)
+		all[i].x = x
+		ends[e.lane] = x + half
+		used = max(used, x+half)
 	}
 	return used
 }

@@ -80,7 +80,8 @@ func (p *pen) drawVariableCards(top int, s subject, nodes []scene.Node) int {
 func (p *pen) drawVariables(x, y, width int, s subject, n scene.Node) int {
 	p.drawLine(x, y+gap, width, style{bold, 22, ink}, s.nameOf(n))
 	y += rowHeight + gap
-	shown := keepFlagged(n.Places, maxCardVariables, func(place scene.Place) bool { return s.isDeciding(place) || s.differing[place.Title] })
+	matters := func(place scene.Place) bool { return s.isDeciding(place) || s.differing[place.Title] }
+	shown := keepFlagged(n.Places, maxCardVariables, matters)
 	shown = keepFlagged(shown, 2*maxCardVariables, s.isDeciding)
 	shown = shown[:min(len(shown), 2*maxCardVariables)]
 	for _, place := range shown {
@@ -120,7 +121,8 @@ func (p *pen) drawVariable(x, y, width int, place scene.Place) int {
 	indent := p.measure(small, place.Title) + gap
 	top := y + 4
 	if indent+p.measure(large, value) > width {
-		indent, top = 0, top+small.lineHeight()
+		indent = 0
+		top += small.lineHeight()
 	}
 	lines := p.wrap(width-indent, maxValueLines, large, value)
 	bottom := top + len(lines)*large.lineHeight() + 5

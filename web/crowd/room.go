@@ -104,8 +104,15 @@ func newRoom(p Plan, first int, reading *errgroup.Group) (*room, error) {
 		return nil, fmt.Errorf("no room was made: %s answers %s", server, a.Status)
 	}
 	c := a.Cookies()[0]
-	return &room{server: server, presenterNumber: first, path: a.Header.Get("Location"), cookie: c.Name + "=" + c.Value,
-		followers: make([]follower, p.Followers), reading: reading, allReceived: make(chan struct{}, 1)}, nil
+	return &room{
+		server:          server,
+		presenterNumber: first,
+		path:            a.Header.Get("Location"),
+		cookie:          c.Name + "=" + c.Value,
+		followers:       make([]follower, p.Followers),
+		reading:         reading,
+		allReceived:     make(chan struct{}, 1),
+	}, nil
 }
 
 // openSocket opens the socket of a page, and reads it in the background until the measurement ends. If f is nil, it
@@ -139,7 +146,9 @@ func (r *room) openSocket(ctx context.Context, visitor int, f *follower) (*live.
 			}
 			n, _ := io.ReadFull(message, begin)
 			rest, err := io.Copy(io.Discard, message)
-			if now := r.currentStep.Load(); err == nil && f != nil && now != counted && bytes.Contains(begin[:n], now.mark) {
+			now := r.currentStep.Load()
+			isNewForFollower := err == nil && f != nil && now != counted
+			if isNewForFollower && bytes.Contains(begin[:n], now.mark) {
 				counted = now
 				f.delays = append(f.delays, time.Since(now.since))
 				f.bytes += int64(n) + rest
@@ -188,6 +197,7 @@ func (r *room) showStepAndWait(ctx context.Context, c *live.Conn, revision int, 
 	case <-ctx.Done():
 		return ctx.Err()
 	case <-time.After(deliveryTimeout):
-		return fmt.Errorf("after %v %d of %d followers of %s do not have a step", deliveryTimeout, r.waitingFollowers.Load(), len(r.followers), r.path)
+		waiting := r.waitingFollowers.Load()
+		return fmt.Errorf("after %v %d of %d followers of %s do not have a step", deliveryTimeout, waiting, len(r.followers), r.path)
 	}
 }

@@ -42,7 +42,13 @@ type limits struct {
 }
 
 func defaultLimits() limits {
-	return limits{maxSockets: DefaultMaxSockets, write: 5 * time.Second, ping: 20 * time.Second, pong: 10 * time.Second, goodbye: time.Second}
+	return limits{
+		maxSockets: DefaultMaxSockets,
+		write:      5 * time.Second,
+		ping:       20 * time.Second,
+		pong:       10 * time.Second,
+		goodbye:    time.Second,
+	}
 }
 
 // Response is the result of requesting an address.
@@ -77,7 +83,16 @@ type Sockets struct {
 // connect.
 func New(answer Responder, build string, origins []string, limit int, log *slog.Logger) *Sockets {
 	ctx, cancel := context.WithCancel(context.Background())
-	s := &Sockets{respond: answer, build: build, origins: origins, log: log, limits: defaultLimits(), ctx: ctx, cancel: cancel, perHost: map[string]int{}}
+	s := &Sockets{
+		respond: answer,
+		build:   build,
+		origins: origins,
+		log:     log,
+		limits:  defaultLimits(),
+		ctx:     ctx,
+		cancel:  cancel,
+		perHost: map[string]int{},
+	}
 	s.limits.maxSockets = limit
 	return s
 }
@@ -151,15 +166,23 @@ func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) 
 		return
 	}
 	defer s.releaseSlot(host)
-	p := &socket{ResponseWriter: w, subscription: a, page: r, kind: websocket.MessageText, encode: EncodeMessage, replies: NewMailbox()}
+	p := &socket{
+		ResponseWriter: w,
+		subscription:   a,
+		page:           r,
+		kind:           websocket.MessageText,
+		encode:         EncodeMessage,
+		replies:        NewMailbox(),
+	}
 	compression := websocket.CompressionNoContextTakeover
 	if a.Steps != nil || isWebKit(r.UserAgent()) {
 		p.kind = websocket.MessageBinary
 		compression = websocket.CompressionDisabled
 		p.encode = func(head any, html []byte) []byte { return EncodeMessage(head, s.deflater.Deflate(html)) }
 	}
+	options := &websocket.AcceptOptions{OriginPatterns: s.origins, CompressionMode: compression}
 	var err error
-	if p.ws, err = websocket.Accept(p, r, &websocket.AcceptOptions{OriginPatterns: s.origins, CompressionMode: compression}); err != nil {
+	if p.ws, err = websocket.Accept(p, r, options); err != nil {
 		s.log.Debug("no socket", "err", err) // Accept has written the error response
 		return
 	}
@@ -260,7 +283,9 @@ func readLoop(ctx context.Context, p *socket, requests chan<- request) {
 			return
 		}
 		var q request
-		if kind != websocket.MessageText || json.Unmarshal(text, &q) != nil || q.URL == "" && (q.Room == nil || p.subscription.OnMessage == nil) {
+		isJSON := kind == websocket.MessageText && json.Unmarshal(text, &q) == nil
+		isForRoom := q.Room != nil && p.subscription.OnMessage != nil
+		if !isJSON || q.URL == "" && !isForRoom {
 			p.ws.Close(websocket.StatusUnsupportedData, `a message is {"id":1,"url":"/s/…"}`)
 			return
 		}

@@ -45,8 +45,17 @@ type room struct {
 }
 
 func newRoom(rs *Rooms, code string, now store.Room) *room {
-	r := &room{rooms: rs, code: code, requests: make(chan func()), done: make(chan struct{}), stored: now, lastUsed: time.Now(),
-		steps: map[bool][]byte{}, seats: map[*Seat]bool{}, peers: peerCounts{}}
+	r := &room{
+		rooms:    rs,
+		code:     code,
+		requests: make(chan func()),
+		done:     make(chan struct{}),
+		stored:   now,
+		lastUsed: time.Now(),
+		steps:    map[bool][]byte{},
+		seats:    map[*Seat]bool{},
+		peers:    peerCounts{},
+	}
 	r.setCurrent(now)
 	r.selectBallots("")
 	return r
@@ -157,7 +166,8 @@ func (r *room) advanceToAddress(by *Seat, address string) {
 	now := r.current
 	before := r.current.Address
 	now.Revision++
-	now.Address, now.Ends = address, time.Now().Add(roomTTL)
+	now.Address = address
+	now.Ends = time.Now().Add(roomTTL)
 	if err := r.commitState(now); err != nil {
 		if !r.catchUpOnConflict(err) {
 			r.rooms.log.Error("a step is not shared", "err", err)

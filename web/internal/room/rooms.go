@@ -69,7 +69,16 @@ type Rooms struct {
 // New returns the rooms of a store. The caller must close them.
 func New(s *store.Store, show Renderer, log *slog.Logger) *Rooms {
 	ctx, end := context.WithCancel(context.Background())
-	return &Rooms{ctx: ctx, close: end, store: s, log: log, render: show, server: rand.Text(), open: map[string]*room{}, pages: map[pageKey]Page{}}
+	return &Rooms{
+		ctx:    ctx,
+		close:  end,
+		store:  s,
+		log:    log,
+		render: show,
+		server: rand.Text(),
+		open:   map[string]*room{},
+		pages:  map[pageKey]Page{},
+	}
 }
 
 // Stats returns the number of rooms in memory, and of the pages in them. Both are zero for a server
@@ -132,7 +141,8 @@ func (rs *Rooms) Create(address string) (text, secret string, err error) {
 	secret = rand.Text()
 	for {
 		text = newCode()
-		_, err := rs.store.PutRoom(text, store.Room{Revision: 1, Address: address, Secret: hashSecret(secret), Ends: time.Now().Add(roomTTL)})
+		first := store.Room{Revision: 1, Address: address, Secret: hashSecret(secret), Ends: time.Now().Add(roomTTL)}
+		_, err := rs.store.PutRoom(text, first)
 		if !errors.Is(err, store.ErrChanged) { // another room has the code, or had it
 			return text, secret, err
 		}
@@ -176,11 +186,12 @@ func (rs *Rooms) withRoom(text string, f func(*room) error) error {
 		if r == nil {
 			return errClosed
 		}
-		if r.runInRoom(func() {
+		hasRun := r.runInRoom(func() {
 			r.lastUsed = time.Now()
 			r.applyRemote(now)
 			err = f(r)
-		}) {
+		})
+		if hasRun {
 			return err
 		}
 	}

@@ -35,8 +35,14 @@ type Seat struct {
 // Join takes a seat until Leave. If the page shows another revision, it gets the current step at
 // once. The errors are those of Lookup.
 func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
-	s := &Seat{Steps: live.NewMailbox(), Tallies: live.NewMailbox(), Tabs: live.NewMailbox(), Dismissals: live.NewMailbox(),
-		visitor: who, name: voterName(who.Voter)}
+	s := &Seat{
+		Steps:      live.NewMailbox(),
+		Tallies:    live.NewMailbox(),
+		Tabs:       live.NewMailbox(),
+		Dismissals: live.NewMailbox(),
+		visitor:    who,
+		name:       voterName(who.Voter),
+	}
 	err := rs.withRoom(text, func(r *room) error {
 		s.room = r
 		r.seats[s] = secretMatches(r.current.Secret, who.Secret)
@@ -102,8 +108,13 @@ func (s *Seat) Recall(seen, place int) {
 
 func (s *Seat) recordVote(votes ballot, seen, place int) {
 	r := s.room
-	_, again := votes[s.name]
-	if r.seats[s] || s.visitor.Voter == "" || seen != r.current.Revision || place < 0 || place > MaxChoices || !again && len(votes) >= maxVoters {
+	if r.seats[s] || s.visitor.Voter == "" {
+		return // only a follower with an ID can vote
+	}
+	if seen != r.current.Revision || place < 0 || place > MaxChoices {
+		return
+	}
+	if _, hasVoted := votes[s.name]; !hasVoted && len(votes) >= maxVoters {
 		return
 	}
 	votes[s.name] = place

@@ -90,7 +90,8 @@ func (rs *Rooms) Offer(text, secret string) (token string, err error) {
 		}
 		token = rand.Text()
 		now := r.current
-		now.Offer, now.OfferEnds = hashSecret(token), time.Now().Add(offerTTL)
+		now.Offer = hashSecret(token)
+		now.OfferEnds = time.Now().Add(offerTTL)
 		return r.commitState(now)
 	})
 	return token, err

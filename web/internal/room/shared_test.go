@@ -62,7 +62,8 @@ func await(t *testing.T, what string, m live.Mailbox, is func(heard) bool) heard
 				t.Fatal(err)
 			}
 			html, _ := io.ReadAll(inflate(packed))
-			if h.html = string(html); is(h) {
+			h.html = string(html)
+			if is(h) {
 				return h
 			}
 		case <-end:

@@ -192,14 +192,22 @@ func (r *room) scheduleCount() {
 // recount counts the followers at this server and their votes, and tells the presenter and the
 // other servers.
 func (r *room) recount() {
-	c := serverCount{Server: r.rooms.server, Revision: r.current.Revision, Here: ballot{}, Left: maps.Clone(r.votes), Before: maps.Clone(r.previousVotes), Tab: r.ownTab}
+	c := serverCount{
+		Server:   r.rooms.server,
+		Revision: r.current.Revision,
+		Here:     ballot{},
+		Left:     maps.Clone(r.votes),
+		Before:   maps.Clone(r.previousVotes),
+		Tab:      r.ownTab,
+	}
 	for s, presents := range r.seats {
 		if !presents {
 			c.Here[s.name] = r.votes[s.name]
 			delete(c.Left, s.name)
 		}
 	}
-	c.Followers, c.Votes = len(c.Here), r.votes.histogram()
+	c.Followers = len(c.Here)
+	c.Votes = r.votes.histogram()
 	r.localCount = c
 	r.publishCount(c)
 	r.sendTally()

@@ -80,7 +80,12 @@ func (h *Handler) HandleRoom(w http.ResponseWriter, r *http.Request, code string
 		return h.checkPresenterCookie(w, r, code)
 	}
 	own, at := h.presenterAndFollowerAddresses(r, now.Address)
-	in := &page.Room{Code: code, Revision: now.Revision, Self: h.roomPath(code), Presents: room.IsPresenter(now, readCookie(r, presenterCookie))}
+	in := &page.Room{
+		Code:     code,
+		Revision: now.Revision,
+		Self:     h.roomPath(code),
+		Presents: room.IsPresenter(now, readCookie(r, presenterCookie)),
+	}
 	in.IsDismissed = now.Dismissed
 	if in.IsDismissed {
 		w.Header().Set("Class-Dismissed", "true") // static/js/teach/rejoin.js asks only for the headers
@@ -126,18 +131,22 @@ func (h *Handler) loadRoom(w http.ResponseWriter, r *http.Request) (code string,
 	if h.isLockedOut(r, now) {
 		return "", now, h.TooManyGuesses(w, r)
 	}
-	switch {
-	case err == nil && code != text:
+	if err == nil && code != text {
 		http.Redirect(w, r, h.roomPath(code), http.StatusFound)
-		err = httpx.ErrHandled
-	case err == nil:
+		return code, now, httpx.ErrHandled
+	}
+	if err == nil {
+		return code, now, nil
+	}
+	switch {
 	case errors.Is(err, room.ErrMalformed):
 		err = httpx.NewError(http.StatusBadRequest, "This is not a class code", "The code of a class has eight letters, without i, l, o, q and u. Compare yours with the one on the screen.")
 	case errors.Is(err, store.ErrNoRoom):
 		h.Guesses.Take(r)
 		err = httpx.NewError(http.StatusNotFound, "No class has this code", "Compare it with the code on the screen.")
 	case errors.Is(err, store.ErrRoomEnded):
-		err = httpx.NewError(http.StatusGone, "This class has ended", "A class ends 12 hours after its last step. Ask the presenter for a new code.")
+		const sentence = "A class ends 12 hours after its last step. Ask the presenter for a new code."
+		err = httpx.NewError(http.StatusGone, "This class has ended", sentence)
 	default:
 		err = h.StoreError(w, "This class cannot be opened now", err)
 	}
@@ -147,7 +156,10 @@ func (h *Handler) loadRoom(w http.ResponseWriter, r *http.Request) (code string,
 // isLockedOut reports whether a host has tried too many codes. Visitors who were in the room
 // before can still enter. now is the zero value for an unknown code.
 func (h *Handler) isLockedOut(r *http.Request, now store.Room) bool {
-	return h.Guesses.Delay(r) > 0 && (now.Revision == 0 || !room.HasVisited(now, readCookie(r, presenterCookie), readCookie(r, followerCookie)))
+	if h.Guesses.Delay(r) <= 0 {
+		return false
+	}
+	return now.Revision == 0 || !room.HasVisited(now, readCookie(r, presenterCookie), readCookie(r, followerCookie))
 }
 
 // HandleSocket opens the socket of a page in a room. It answers addresses as any socket does, and sends what
@@ -165,13 +177,19 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 	}
 	seen, _ := strconv.Atoi(r.URL.Query().Get("seen")) // 0 is a revision that nobody has seen
 	host, _ := h.PublicHost(r)
-	seat, err := h.Rooms.Join(code, room.Visitor{Host: host, Secret: readCookie(r, presenterCookie), Voter: readCookie(r, followerCookie),
-		Seen: seen, SeenDismissed: r.URL.Query().Has("dismissed"), RemoteAddr: r.RemoteAddr})
+	seat, err := h.Rooms.Join(code, room.Visitor{
+		Host:          host,
+		Secret:        readCookie(r, presenterCookie),
+		Voter:         readCookie(r, followerCookie),
+		Seen:          seen,
+		SeenDismissed: r.URL.Query().Has("dismissed"),
+		RemoteAddr:    r.RemoteAddr,
+	})
 	if err != nil {
 		return h.StoreError(w, "Nobody can enter this room now", err)
 	}
 	defer seat.Leave()
-	h.sockets.Serve(w, r, live.Subscription{Steps: seat.Steps, Tallies: seat.Tallies, Tabs: seat.Tabs, Dismissals: seat.Dismissals, OnMessage: func(said json.RawMessage) {
+	onMessage := func(said json.RawMessage) {
 		var q struct {
 			Seen int    // revision that the page shows
 			Step string // address that it has gone to; empty: it votes
@@ -181,8 +199,10 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 
 			Dismissed *bool // whether a presenter ends the class, or resumes it
 		}
+		if json.Unmarshal(said, &q) != nil {
+			return
+		}
 		switch {
-		case json.Unmarshal(said, &q) != nil:
 		case q.Step != "":
 			seat.Step(q.Seen, strings.TrimPrefix(q.Step, h.Path("")))
 		case q.Tab != "":
@@ -194,7 +214,14 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 		default:
 			seat.Vote(q.Seen, q.Vote)
 		}
-	}})
+	}
+	h.sockets.Serve(w, r, live.Subscription{
+		Steps:      seat.Steps,
+		Tallies:    seat.Tallies,
+		Tabs:       seat.Tabs,
+		Dismissals: seat.Dismissals,
+		OnMessage:  onMessage,
+	})
 	return nil
 }
 

@@ -43,7 +43,8 @@ func (h *Handler) HandleOffer(w http.ResponseWriter, r *http.Request, code strin
 // open links, too.
 func (h *Handler) HandleTakeForm(w http.ResponseWriter, r *http.Request, code string, _ store.Room) error {
 	p := h.newHandover(code, "Follow instead")
-	p.Take, p.Key = h.roomPath(code)+"/take", r.URL.Query().Get("key")
+	p.Take = h.roomPath(code) + "/take"
+	p.Key = r.URL.Query().Get("key")
 	h.Render(w, r, http.StatusOK, handoverPage(p))
 	return nil
 }
@@ -60,7 +61,10 @@ func (h *Handler) HandleTake(w http.ResponseWriter, r *http.Request, code string
 }
 
 func (h *Handler) newHandover(code, label string) handover {
-	return handover{Frame: h.Frame("Hand over the class · Interleave", "pages.css"), Room: page.NavLink{Label: label, Href: h.roomPath(code)}}
+	return handover{
+		Frame: h.Frame("Hand over the class · Interleave", "pages.css"),
+		Room:  page.NavLink{Label: label, Href: h.roomPath(code)},
+	}
 }
 
 // handoverError returns the error page for a failed handover. why is for visitors who may not do

@@ -45,8 +45,11 @@ type entry struct {
 
 func newCache(c Config) *cache {
 	return &cache{
-		config: c, forget: func(*engine.Scenario) {},
-		entries: map[string]*entry{}, loading: map[string]chan struct{}{}, freed: make(chan struct{}, 1),
+		config:  c,
+		forget:  func(*engine.Scenario) {},
+		entries: map[string]*entry{},
+		loading: map[string]chan struct{}{},
+		freed:   make(chan struct{}, 1),
 	}
 }
 
@@ -102,7 +105,9 @@ func (c *cache) put(e *entry, reserved int64) {
 	if old := c.entries[e.id]; old != nil {
 		c.evict(old)
 	}
-	e.users, e.lastUsed, e.lastChecked = 1, time.Now(), time.Now()
+	e.users = 1
+	e.lastUsed = time.Now()
+	e.lastChecked = time.Now()
 	c.entries[e.id] = e
 	c.reserved -= reserved
 	for len(c.entries) > maxCached && c.evictOldest(0) {

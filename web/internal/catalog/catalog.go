@@ -69,8 +69,12 @@ type Catalog struct {
 func New(reports []*engine.Scenario, c Config) *Catalog {
 	c.Budget = cmp.Or(c.Budget, DefaultBudget)
 	return &Catalog{
-		Reports: reports, config: c, uploads: newCache(c),
-		fetchTurn: make(chan struct{}, 1), pageTurn: make(chan struct{}, 1), mediumTurns: make(chan struct{}, maxMediumPages),
+		Reports:     reports,
+		config:      c,
+		uploads:     newCache(c),
+		fetchTurn:   make(chan struct{}, 1),
+		pageTurn:    make(chan struct{}, 1),
+		mediumTurns: make(chan struct{}, maxMediumPages),
 	}
 }
 
@@ -181,7 +185,8 @@ func (c *Catalog) loadStored(ctx context.Context, id string) (release func(), er
 	}
 	if has {
 		var e *entry
-		if e, err = c.readAndCache(ctx, readRequest{id: id, isStored: true, mayExceed: true, fetch: c.fetchStored(ctx, id)}); err == nil {
+		e, err = c.readAndCache(ctx, readRequest{id: id, isStored: true, mayExceed: true, fetch: c.fetchStored(ctx, id)})
+		if err == nil {
 			return func() { c.uploads.release(e) }, nil
 		}
 	} else if err == nil {

@@ -22,7 +22,9 @@ func (e *TooLargeError) Error() string {
 	if e.InBrowser {
 		advice = "this site takes at most %s MiB of your browser: open a shorter file, or install Interleave and use viz open"
 	}
-	return fmt.Sprintf("reading this may take %s MiB of memory or more, and "+advice, sentences.Number(int(e.Needs>>20)+1), sentences.Number(int(e.Budget>>20)))
+	needs := sentences.Number(int(e.Needs>>20) + 1)
+	budget := sentences.Number(int(e.Budget >> 20))
+	return fmt.Sprintf("reading this may take %s MiB of memory or more, and "+advice, needs, budget)
 }
 
 // UnreadableError is the error about a file that the store has, and that cannot be opened.

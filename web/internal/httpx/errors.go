@@ -74,15 +74,19 @@ func (e *Env) Fail(w http.ResponseWriter, r *http.Request, err error) {
 	p := e.toHTTPError(err)
 	f, _ := errors.AsType[*address.Fault](err)
 	missing := f != nil && f.Kind == address.Missing
-	switch {
-	case missing && catalog.NamesUpload(r.URL.Path) && !wantsJSON(r):
+	if missing && catalog.NamesUpload(r.URL.Path) && !wantsJSON(r) {
 		e.renderMissingUpload(w, r)
-	case (missing || p.status == http.StatusBadRequest) && r.URL.Path != "/open" && e.redirectToLink(w, r):
-	case wantsJSON(r) && p.status >= http.StatusBadRequest: // a lower status is an ordinary answer, with links
-		e.SendJSON(w, r, p.status, nil, err)
-	default:
-		e.RenderProblem(w, r, p.status, p.heading, p.sentence, p.ways...)
+		return
 	}
+	mayBeDamagedLink := (missing || p.status == http.StatusBadRequest) && r.URL.Path != "/open"
+	if mayBeDamagedLink && e.redirectToLink(w, r) {
+		return
+	}
+	if wantsJSON(r) && p.status >= http.StatusBadRequest { // a lower status is an ordinary answer, with links
+		e.SendJSON(w, r, p.status, nil, err)
+		return
+	}
+	e.RenderProblem(w, r, p.status, p.heading, p.sentence, p.ways...)
 }
 
 // toHTTPError returns the page of an error.
@@ -156,10 +160,12 @@ func (e *Env) MethodNotAllowed(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Allow", strings.Join(allowed, ", "))
 	if !accepts(http.MethodGet) {
-		e.RenderProblem(w, r, http.StatusMethodNotAllowed, "This address is no page", fmt.Sprintf("It does not accept %s. Go back to the page that led here.", r.Method))
+		sentence := fmt.Sprintf("It does not accept %s. Go back to the page that led here.", r.Method)
+		e.RenderProblem(w, r, http.StatusMethodNotAllowed, "This address is no page", sentence)
 		return
 	}
-	e.RenderProblem(w, r, http.StatusMethodNotAllowed, "This page can only be read", fmt.Sprintf("It does not accept %s. Open it as a link.", r.Method))
+	sentence := fmt.Sprintf("It does not accept %s. Open it as a link.", r.Method)
+	e.RenderProblem(w, r, http.StatusMethodNotAllowed, "This page can only be read", sentence)
 }
 
 // renderMissingUpload responds to a link whose file this server lacks, and offers to take the
@@ -167,7 +173,7 @@ func (e *Env) MethodNotAllowed(w http.ResponseWriter, r *http.Request) {
 func (e *Env) renderMissingUpload(w http.ResponseWriter, r *http.Request) {
 	then := e.Path("") + "/" + strings.TrimPrefix(strings.TrimPrefix(r.URL.RequestURI(), e.Path("")), "/")
 	sentence := "The link is right, and the file of its run is on another server."
-	ways := []page.NavLink(nil)
+	var ways []page.NavLink
 	if e.TakesFiles {
 		sentence = "The link is right. Open the file here, and you see the same step."
 		ways = append(ways, page.NavLink{Label: "Open the file", Href: e.Path("/import?" + url.Values{"then": {then}}.Encode())})

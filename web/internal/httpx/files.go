@@ -50,7 +50,8 @@ func (e *Env) unreadableFileError(reason error) *Error {
 	if path, ok := errors.AsType[*fs.PathError](reason); ok {
 		reason = path.Err // visitors do not learn the server's folders
 	}
-	problem := NewError(http.StatusInternalServerError, "The stored file cannot be read", "The link is right. "+sentences.Sentence(reason.Error()))
+	sentence := "The link is right. " + sentences.Sentence(reason.Error())
+	problem := NewError(http.StatusInternalServerError, "The stored file cannot be read", sentence)
 	if e.TakesFiles {
 		problem.ways = []page.NavLink{{Label: "Open the file again", Href: e.Path("/import")}}
 	}

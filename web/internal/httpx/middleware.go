@@ -38,7 +38,8 @@ func (e *Env) Recover(next http.Handler) http.Handler {
 				ways = e.restartLinks(sc)
 			}
 			e.Failures.Record(f)
-			e.RenderProblem(w, r, http.StatusInternalServerError, "This state cannot be shown", sentences.Sentence(f.Error())+" This is a mistake in the model. The log of the server says more.", ways...)
+			sentence := sentences.Sentence(f.Error()) + " This is a mistake in the model. The log of the server says more."
+			e.RenderProblem(w, r, http.StatusInternalServerError, "This state cannot be shown", sentence, ways...)
 		}()
 		next.ServeHTTP(w, r)
 	})
@@ -67,7 +68,8 @@ func IdentifyVisitor(next http.Handler) http.Handler {
 func (e *Env) RequireSameOrigin(next http.Handler) http.Handler {
 	guard := http.NewCrossOriginProtection()
 	guard.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		e.RenderProblem(w, r, http.StatusForbidden, "This form came from another site", "This server accepts forms only from its own pages. Nothing has changed.")
+		const sentence = "This server accepts forms only from its own pages. Nothing has changed."
+		e.RenderProblem(w, r, http.StatusForbidden, "This form came from another site", sentence)
 	}))
 	if e.Base != nil && e.Base.Host != "" { // a proxy may ask for another host than the reader does
 		if err := guard.AddTrustedOrigin(e.Base.Scheme + "://" + e.Base.Host); err != nil {
@@ -85,11 +87,14 @@ func (e *Env) RepairEncoding(next http.Handler) http.Handler {
 		query := r.URL.RawQuery
 		if at := strings.Index(strings.ToLower(path), "%3f"); at >= 0 {
 			rest := strings.NewReplacer("%3D", "=", "%26", "&").Replace(path[at+len("%3f"):])
-			path, query = path[:at], strings.TrimSuffix(rest+"&"+query, "&")
+			path = path[:at]
+			query = strings.TrimSuffix(rest+"&"+query, "&")
 		}
 		query = address.Decoded(strings.NewReplacer("&amp;", "&", "&amp%3B", "&").Replace(query))
 		foreign := strings.HasPrefix(path, "//") // a browser takes //host for another site
-		if (r.Method != http.MethodGet && r.Method != http.MethodHead) || foreign || path == r.URL.EscapedPath() && query == r.URL.RawQuery {
+		isRead := r.Method == http.MethodGet || r.Method == http.MethodHead
+		isUnchanged := path == r.URL.EscapedPath() && query == r.URL.RawQuery
+		if !isRead || foreign || isUnchanged {
 			next.ServeHTTP(w, r)
 			return
 		}

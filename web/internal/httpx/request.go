@@ -39,7 +39,8 @@ func (e *Env) extractReturnStep(r *http.Request, query string) (_ *http.Request,
 	if values := r.URL.Query(); values.Has(page.ReturnKey) {
 		r = r.WithContext(page.WithReturn(r.Context(), e.ParseReturn(r, values.Get(page.ReturnKey))))
 	}
-	parts := slices.DeleteFunc(strings.Split(query, "&"), func(part string) bool { return strings.HasPrefix(part, page.ReturnKey+"=") })
+	isReturnStep := func(part string) bool { return strings.HasPrefix(part, page.ReturnKey+"=") }
+	parts := slices.DeleteFunc(strings.Split(query, "&"), isReturnStep)
 	return r, strings.Join(parts, "&")
 }
 

@@ -27,11 +27,12 @@ func (e *Env) Render(w http.ResponseWriter, r *http.Request, status int, c templ
 	if e.guessesOrigin() {
 		ctx = page.WithGuessedOrigins(ctx, e.guessedOrigins(r))
 	}
-	switch err := c.Render(ctx, &b); {
-	case err != nil && ctx.Err() != nil: // a write fails only if the client has left
+	err := c.Render(ctx, &b)
+	if err != nil && ctx.Err() != nil { // the client has left
 		w.WriteHeader(http.StatusServiceUnavailable)
 		return
-	case err != nil:
+	}
+	if err != nil {
 		panic(fmt.Errorf("render %s: %w", r.URL.Path, err))
 	}
 	e.Send(w, r, status, "text/html; charset=utf-8", b.Bytes())

@@ -12,9 +12,10 @@ import (
 
 // StoreOffReason says why there is no store, without the name of its folder.
 func (e *Env) StoreOffReason() string {
-	why := "this server keeps nothing"
+	var why string
 	switch {
 	case e.StoreOff == nil:
+		why = "this server keeps nothing"
 	case errors.Is(e.StoreOff, store.ErrInUse):
 		why = "another process uses the data folder of this server"
 	case revealsServerPath(e.StoreOff), strings.ContainsAny(e.StoreOff.Error(), `/\`):

@@ -56,9 +56,16 @@ func (e *Env) Fetch(ctx context.Context, from *http.Request, target string, head
 		}
 		w := &Recorder{header: http.Header{}}
 		ctx := context.WithValue(ctx, chi.RouteCtxKey, (*chi.Context)(nil)) // drop the route of the calling request
-		e.Router.ServeHTTP(w, (&http.Request{
-			Method: http.MethodGet, URL: u, RequestURI: u.RequestURI(), Host: from.Host, RemoteAddr: from.RemoteAddr, TLS: from.TLS, Header: header,
-		}).WithContext(ctx))
+		request := &http.Request{
+			Method:     http.MethodGet,
+			URL:        u,
+			RequestURI: u.RequestURI(),
+			Host:       from.Host,
+			RemoteAddr: from.RemoteAddr,
+			TLS:        from.TLS,
+			Header:     header,
+		}
+		e.Router.ServeHTTP(w, request.WithContext(ctx))
 		if w.Status != http.StatusFound {
 			return w, target
 		}

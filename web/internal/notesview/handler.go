@@ -5,7 +5,6 @@ package notesview
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"math"
 	"net/http"
 	"time"
@@ -78,7 +77,12 @@ func (h *Handler) HandleReview(w http.ResponseWriter, r *http.Request) {
 		if s.State.Setup != run.Scenario.Default() {
 			version = setupwords.Whole(s.State.Setup)
 		}
-		answer.Stops = append(answer.Stops, notePosition{s.State.Step, version, h.Href(s.State.At(s.State.Step)), s.Problem == "" && s.IsOn(run)})
+		answer.Stops = append(answer.Stops, notePosition{
+			Step:    s.State.Step,
+			Version: version,
+			Href:    h.Href(s.State.At(s.State.Step)),
+			IsOnRun: s.Problem == "" && s.IsOn(run),
+		})
 	}
 	h.SendJSON(w, r, http.StatusOK, answer, nil)
 }
@@ -95,7 +99,12 @@ func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
 // writeExport builds a walkthrough in the format that the field "format" names.
 func (h *Handler) writeExport(r *http.Request, run address.Address, draft notes.Draft) (*httpx.File, error) {
 	searching := h.Replays.Searching(r.Context(), searches.Wait)
-	source := export.Source{At: run, Searches: searching, Base: h.BaseForOthers(r, run.Scenario), Made: time.Now().Format(time.RFC3339)}
+	source := export.Source{
+		At:       run,
+		Searches: searching,
+		Base:     h.BaseForOthers(r, run.Scenario),
+		Made:     time.Now().Format(time.RFC3339),
+	}
 	format, file, err := export.WriteNotes(r.Form.Get("format"), draft, source)
 	if err != nil {
 		return nil, Refusal(err)
@@ -135,7 +144,8 @@ func Refusal(err error) error {
 	case errors.Is(err, notes.ErrTooLarge):
 		status = http.StatusRequestEntityTooLarge
 	case errors.Is(err, notes.ErrCut):
-		heading, sentence = "This link was cut", fmt.Sprintf("%s Ask its sender for the whole link, a short link or a file.", sentence)
+		heading = "This link was cut"
+		sentence += " Ask its sender for the whole link, a short link or a file."
 	}
 	return httpx.NewError(status, heading, sentence)
 }

@@ -37,7 +37,8 @@ func (p LinkTarget) IsState() bool { return p.other == "" }
 // ParseLink parses a link in any of the forms in which people paste it.
 func (h *LinkHandler) ParseLink(r *http.Request, text string) (to LinkTarget, err error) {
 	if len(text) > address.MaxPasted {
-		return to, &address.Fault{Kind: address.TooLong, Sentence: fmt.Sprintf("This has %d characters. A link has at most %d.", len(text), address.MaxLength)}
+		sentence := fmt.Sprintf("This has %d characters. A link has at most %d.", len(text), address.MaxLength)
+		return to, &address.Fault{Kind: address.TooLong, Sentence: sentence}
 	}
 	release, err := h.HoldUpload(r, text)
 	if err != nil {
@@ -46,7 +47,9 @@ func (h *LinkHandler) ParseLink(r *http.Request, text string) (to LinkTarget, er
 	defer release()
 	p, ok := address.Paste(h.Catalog.Candidates(text), text)
 	if !ok {
-		return to, &address.Fault{Kind: address.Malformed, Sentence: "This is not an Interleave link. A link looks like /s/" + exampleID(h.Catalog.Reports) + "?p=report or /l/4k0w2m9."}
+		id := exampleID(h.Catalog.Reports)
+		sentence := "This is not an Interleave link. A link looks like /s/" + id + "?p=report or /l/4k0w2m9."
+		return to, &address.Fault{Kind: address.Malformed, Sentence: sentence}
 	}
 	to.Taken = p.Taken
 	page, isScenario := strings.CutPrefix(p.Path, "/s/")
@@ -63,17 +66,19 @@ func (h *LinkHandler) ParseLink(r *http.Request, text string) (to LinkTarget, er
 		return to, err
 	}
 	to.State, err = p.State(h.Catalog.Candidates(p.Path))
-	switch a := to.State; {
-	case err != nil:
-	case name != "" && a.Play.Name == "":
-		to.other = address.With(p.Path, p.Query)
-	case a.Unknown != nil || a.Lost != "" || a.Notes != nil || a.LeftOut() != nil:
-		to.other = address.With(a.Page(), p.Query)
-	}
 	if p.Fragment != "" {
 		to.fragment = "#" + p.Fragment
 	}
-	return to, err
+	if err != nil {
+		return to, err
+	}
+	switch a := to.State; {
+	case name != "" && a.Play.Name == "": // another page of the report, such as Check
+		to.other = address.With(p.Path, p.Query)
+	case a.Unknown != nil || a.Lost != "" || a.Notes != nil || a.LeftOut() != nil: // the page must warn about this query
+		to.other = address.With(a.Page(), p.Query)
+	}
+	return to, nil
 }
 
 // exampleID returns the ID of a report, for an example of a link.

@@ -55,8 +55,14 @@ func (h *MatchHandler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 		h.RenderProblem(w, r, http.StatusNotFound, "There is nothing to match", sentences.Sentence(err.Error()))
 		return
 	}
-	v := matchView{Frame: h.Frame("Match a log · "+sc.Issue+" · Interleave", "pages.css"), Places: h.Places, Scenario: sc, MaxSize: fmt.Sprintf("%d MiB", maxLogBytes>>20)}
-	v.Script, v.DropScript = h.Path(h.Assets().Path("matched.js")), h.Path(h.Assets().Path("folders.js"))
+	v := matchView{
+		Frame:    h.Frame("Match a log · "+sc.Issue+" · Interleave", "pages.css"),
+		Places:   h.Places,
+		Scenario: sc,
+		MaxSize:  fmt.Sprintf("%d MiB", maxLogBytes>>20),
+	}
+	v.Script = h.Path(h.Assets().Path("matched.js"))
+	v.DropScript = h.Path(h.Assets().Path("folders.js"))
 	status := http.StatusOK
 	if r.Method == http.MethodPost {
 		status = h.fillResult(w, r, &v)
@@ -123,7 +129,8 @@ func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchRe
 	if err != nil {
 		return nil, err
 	}
-	lines, err := logs.Lines(int64(math.Round(skew*1000)), slices.DeleteFunc(r.Form["about"], func(name string) bool { return name == "" })...)
+	about := slices.DeleteFunc(r.Form["about"], func(name string) bool { return name == "" })
+	lines, err := logs.Lines(int64(math.Round(skew*1000)), about...)
 	if err != nil {
 		return nil, err
 	}
@@ -188,7 +195,13 @@ type uploadedLog struct{ name, content string }
 // addUploadedLog adds an uploaded file to all, under its path in the folder that the visitor chose. The path serves
 // only as a name. component is "" for the field for all logs; there a file is skipped if a component's field already
 // had it.
-func addUploadedLog(ctx context.Context, all *match.Collection, component string, head *multipart.FileHeader, owned map[uploadedLog]bool) error {
+func addUploadedLog(
+	ctx context.Context,
+	all *match.Collection,
+	component string,
+	head *multipart.FileHeader,
+	owned map[uploadedLog]bool,
+) error {
 	file, err := head.Open()
 	if err != nil {
 		return err

@@ -55,12 +55,14 @@ func (h *LinkHandler) ParseShareForm(w http.ResponseWriter, r *http.Request) (ta
 		return target, back, h.NoStoreError("Short links are off")
 	}
 	if wait := h.Writes.Take(r); wait > 0 {
-		return target, back, httpx.NewError(http.StatusTooManyRequests, "Too many requests", fmt.Sprintf("Nothing was saved. Go back and try again in %s.", httpx.RetryAfter(w, wait)))
+		sentence := fmt.Sprintf("Nothing was saved. Go back and try again in %s.", httpx.RetryAfter(w, wait))
+		return target, back, httpx.NewError(http.StatusTooManyRequests, "Too many requests", sentence)
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, MaxShareFormBytes)
 	err = r.ParseForm()
 	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
-		return target, back, httpx.NewError(http.StatusRequestEntityTooLarge, "This is too much for a short link", fmt.Sprintf("Link, title and note have more than %d KiB together. Shorten the note.", MaxShareFormBytes>>10))
+		sentence := fmt.Sprintf("Link, title and note have more than %d KiB together. Shorten the note.", MaxShareFormBytes>>10)
+		return target, back, httpx.NewError(http.StatusRequestEntityTooLarge, "This is too much for a short link", sentence)
 	}
 	if err != nil {
 		return target, back, httpx.NewError(http.StatusBadRequest, "This form cannot be read", "Go back, reload the page and try again.")
@@ -70,9 +72,11 @@ func (h *LinkHandler) ParseShareForm(w http.ResponseWriter, r *http.Request) (ta
 	case err != nil:
 		return target, back, err
 	case a.Unknown != nil:
-		return target, back, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: fmt.Sprintf("%s has no event %s, so no short link was made.", a.Scenario.Issue, engine.Quote(a.Unknown[0]))}
+		sentence := fmt.Sprintf("%s has no event %s, so no short link was made.", a.Scenario.Issue, engine.Quote(a.Unknown[0]))
+		return target, back, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentence}
 	case !target.IsState():
-		return target, back, &address.Fault{Kind: address.Malformed, Sentence: "Give the whole link of a state or a chapter. The Share menu has it."}
+		const sentence = "Give the whole link of a state or a chapter. The Share menu has it."
+		return target, back, &address.Fault{Kind: address.Malformed, Sentence: sentence}
 	}
 	shown := resolve.Address(h.Replays, target.State).Shown
 	target.State = shown.At(shown.Step)
@@ -111,8 +115,10 @@ func (h *LinkHandler) loadLink(w http.ResponseWriter, r *http.Request) (code str
 	}
 	code = address.Code(chi.URLParam(r, "code"))
 	l, err = h.Store.Link(code)
+	if err == nil {
+		return code, l, nil
+	}
 	switch {
-	case err == nil:
 	case errors.Is(err, store.ErrMalformed):
 		err = httpx.NewError(http.StatusBadRequest, "This is not a short link", "A short link has a code at its end, as in /l/4k0w2m9. This one is cut off or has extra characters.")
 	case errors.Is(err, store.ErrNotFound):
@@ -150,13 +156,20 @@ func (h *LinkHandler) newView(r *http.Request, code string, l store.Link) shortL
 	to, err := h.ParseLink(r, l.Address)
 	long := h.FullURL(r, h.Path(l.Address))
 	p := shortLinkView{
-		Frame: h.Frame("Short link · Interleave", "pages.css"), Heading: "Short link", Title: l.Title, Note: l.Note,
-		State: h.describeLink(to, err), Open: h.Path(l.Address),
-		Short: h.FullURL(r, h.Path("/l/"+code)), Long: h.LinkForOthers(r, long),
-		Home: page.NavLink{Label: "All reports", Href: h.Path("/")}, Reach: page.Reach{Alone: h.ShareCommand(r)},
+		Frame:   h.Frame("Short link · Interleave", "pages.css"),
+		Heading: "Short link",
+		Title:   l.Title,
+		Note:    l.Note,
+		State:   h.describeLink(to, err),
+		Open:    h.Path(l.Address),
+		Short:   h.FullURL(r, h.Path("/l/"+code)),
+		Long:    h.LinkForOthers(r, long),
+		Home:    page.NavLink{Label: "All reports", Href: h.Path("/")},
+		Reach:   page.Reach{Alone: h.ShareCommand(r)},
 	}
 	if sc := cmp.Or(to.State.Scenario, to.Chapter.Scenario); err == nil && sc != nil {
-		p.Reach, p.IsLongHere = h.LinkReach(r, sc), p.Long == long
+		p.Reach = h.LinkReach(r, sc)
+		p.IsLongHere = p.Long == long
 	}
 	p.Script = h.Path(h.Assets().Path("copy.js"))
 	if l.Title != "" || l.Note != "" {

@@ -179,7 +179,7 @@ func TestMapOfTheCourse(t *testing.T) {
 		}
 		if l.Number <= 5 {
 			pinned = append(pinned, sc.ID+" "+l.First.String())
-			back = back + "#" + sc.ID
+			back += "#" + sc.ID
 		}
 		if !strings.Contains(read(t, l.First.String()), `id="to-lessons" href="`+back+`"`) {
 			t.Errorf("%s does not lead to %s", l.First, back)

@@ -170,7 +170,9 @@ func testNextKeepsToTheWay(t *testing.T, p portion) {
 		if len(harm) != 1 {
 			t.Fatalf("%s announces no way to harm", at)
 		}
-		if planned, next := captures(page, `class="event planned[^>]* data-event="([^"]*)"`), hrefOf(page, "go-forward"); len(planned) == 0 || !regexp.MustCompile(`\be=`+planned[0]+`\b`).MatchString(next) {
+		planned := captures(page, `class="event planned[^>]* data-event="([^"]*)"`)
+		next := hrefOf(page, "go-forward")
+		if len(planned) == 0 || !regexp.MustCompile(`\be=`+planned[0]+`\b`).MatchString(next) {
 			t.Errorf("%s: the event %q is marked, but Next leads to %s", at, planned, next)
 		}
 		for !strings.Contains(page, `class="verdict bad`) {

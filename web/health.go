@@ -23,25 +23,31 @@ func (s *site) handleReady(w http.ResponseWriter, r *http.Request) {
 		s.sendPlainTextLine(w, r, http.StatusOK, "degraded: short links and rooms are off; the log says why")
 		return
 	}
-	line := "ready"
 	err := s.Store.Trouble()
-	switch {
-	case err == nil:
-	case errors.Is(err, store.ErrDiskFull):
-		line = "degraded: the disk is full; short links and rooms are not stored"
-	case errors.Is(err, store.ErrNoSpace):
-		line = "degraded: NATS has no space for opened files; the log says how much it needs"
-	case errors.Is(err, store.ErrFilesNotStored):
-		line = "degraded: opened files are not stored; the log says why"
-	case errors.Is(err, store.ErrReplaced):
-		line = "degraded: the file of the store was removed or replaced; start the server again"
-	default:
-		line = "degraded: short links and rooms are not stored; the log says why"
-	}
-	if before := s.readiness.Swap(line); err != nil && before != line && !errors.Is(err, store.ErrNoSpace) { // the store logs that
+	line := describeReadiness(err)
+	before := s.readiness.Swap(line)
+	isNewTrouble := err != nil && before != line
+	if isNewTrouble && !errors.Is(err, store.ErrNoSpace) { // the store logs ErrNoSpace itself
 		s.Log.Error("nothing can be stored", "err", err)
 	}
 	s.sendPlainTextLine(w, r, http.StatusOK, line)
+}
+
+// describeReadiness returns the line that /readyz sends for a result of [store.Store.Trouble].
+func describeReadiness(err error) string {
+	switch {
+	case err == nil:
+		return "ready"
+	case errors.Is(err, store.ErrDiskFull):
+		return "degraded: the disk is full; short links and rooms are not stored"
+	case errors.Is(err, store.ErrNoSpace):
+		return "degraded: NATS has no space for opened files; the log says how much it needs"
+	case errors.Is(err, store.ErrFilesNotStored):
+		return "degraded: opened files are not stored; the log says why"
+	case errors.Is(err, store.ErrReplaced):
+		return "degraded: the file of the store was removed or replaced; start the server again"
+	}
+	return "degraded: short links and rooms are not stored; the log says why"
 }
 
 func (s *site) sendPlainTextLine(w http.ResponseWriter, r *http.Request, status int, line string) {

@@ -85,7 +85,9 @@ func TestWorksheetStandsAlone(t *testing.T) {
 		"16810": {"<dt>BCSID"},
 	} {
 		sheet, key, _ := strings.Cut(read(t, "/s/hdds-"+report+"/walk"), `<details id="solutions" class="solutions fold">`)
-		if pictures, grids := strings.Count(sheet, "data-stage="), strings.Count(sheet, "<table class=\"outcomes"); pictures != 1 || grids != 2 || key == "" {
+		pictures := strings.Count(sheet, "data-stage=")
+		grids := strings.Count(sheet, "<table class=\"outcomes")
+		if pictures != 1 || grids != 2 || key == "" {
 			t.Errorf("%s has %d pictures and %d grids, or no folded key", report, pictures, grids)
 		}
 		for _, words := range needs {

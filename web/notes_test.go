@@ -80,7 +80,8 @@ func TestSharedNotes(t *testing.T) {
 
 func TestSharedNotesSayWhatIsWrong(t *testing.T) {
 	d := fourNotes()
-	d.Notes[0].At, d.Notes[1].At = "m=3.13&d=0000&k=10&p=report", "v=om1.gone"
+	d.Notes[0].At = "m=3.13&d=0000&k=10&p=report"
+	d.Notes[1].At = "v=om1.gone"
 	path := reviewDraft(t, reading(), d).Path
 	front, _, _ := strings.Cut(path, "?")
 	for _, c := range []struct {

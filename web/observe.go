@@ -50,7 +50,8 @@ func (s *Site) WriteMetrics(w io.Writer) {
 	s.metrics.WritePrometheus(&b)
 	metrics.WriteProcessMetrics(&b)
 	const help = "# HELP viz_request_duration_seconds"
-	_, _ = strings.NewReplacer(help, help+" Time to answer a page or a socket, by route and status.").WriteString(w, b.String()) // a write fails only if the client has left
+	describe := strings.NewReplacer(help, help+" Time to answer a page or a socket, by route and status.")
+	_, _ = describe.WriteString(w, b.String()) // a write fails only if the client has left
 }
 
 // logAndTimeRequests logs each response and records its duration, whether a page or a socket has asked for it. It

@@ -61,7 +61,8 @@ func behindTLS(t *testing.T, asCame bool) (visitor, stranger *visitor) {
 	t.Cleanup(site.Close)
 	proxy.StartTLS()
 	t.Cleanup(proxy.Close)
-	visitor, stranger = newVisitor(t, public), newVisitor(t, public)
+	visitor = newVisitor(t, public)
+	stranger = newVisitor(t, public)
 	visitor.http.Transport = browser{proxy.Client().Transport, public}
 	stranger.http.Transport = browser{proxy.Client().Transport, "https://evil.example"}
 	return visitor, stranger

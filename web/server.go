@@ -31,7 +31,8 @@ func (s *site) serverMiddleware() chi.Middlewares {
 
 // addServerRoutes adds the routes that a static site does not have.
 func (s *site) addServerRoutes(r chi.Router) {
-	env, forms := s.env, r.With(s.env.RequireSameOrigin)
+	env := s.env
+	forms := r.With(s.env.RequireSameOrigin)
 	r.Get("/s/{id}/picture.png", env.Handle(card.NewHandler(env, s.steps).HandlePicture))
 	forms.Post("/l", env.Handle(s.links.HandleCreate)) // only POST stores anything
 	for _, path := range []string{"/l", "/l/", "/l/{code}", "/l/{code}/", "/l/{code}/made"} {

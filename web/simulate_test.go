@@ -57,7 +57,8 @@ func (m smallSpace) Space(start engine.State, limits engine.Limits) engine.Space
 func TestSimulateStoppedSearch(t *testing.T) {
 	s := hdds13086.Scenario()
 	build := s.Build
-	s.Verdicts, s.Build = "", func(u engine.Setup) engine.Machine { return smallSpace{build(u)} }
+	s.Verdicts = ""
+	s.Build = func(u engine.Setup) engine.Machine { return smallSpace{build(u)} }
 	h := start(t, web.Config{Scenarios: []*engine.Scenario{s}})
 	const at, button = "/s/hdds-13086/check", `value="simulate"`
 	if strings.Contains(body(t, get(h, at)), button) {

@@ -49,7 +49,13 @@ func RenderStatic(ctx context.Context, c Config, progress func(*engine.Scenario)
 func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario, progress func(*engine.Scenario)) (StaticFiles, error) {
 	s := newSite(c, page.Written)
 	defer s.Shutdown(ctx) // it has no sockets that could be late
-	files := StaticFiles{Pages: map[string][]byte{}, Pictures: map[string][]byte{}, Subjects: map[string][]byte{}, Assets: s.Assets().All(), Entries: []string{"/open", "/import"}}
+	files := StaticFiles{
+		Pages:    map[string][]byte{},
+		Pictures: map[string][]byte{},
+		Subjects: map[string][]byte{},
+		Assets:   s.Assets().All(),
+		Entries:  []string{"/open", "/import"},
+	}
 	links := s.newLinkWriter(&files)
 	for _, sc := range c.Scenarios {
 		progress(sc)
@@ -106,7 +112,8 @@ func (files *StaticFiles) addEntries(ctx context.Context, entry templ.Component,
 	var b bytes.Buffer
 	err := entry.Render(ctx, &b)
 	for _, route := range routes {
-		files.Entries, files.Subjects[route] = append(files.Entries, route), b.Bytes()
+		files.Entries = append(files.Entries, route)
+		files.Subjects[route] = b.Bytes()
 	}
 	return err
 }
@@ -120,7 +127,8 @@ func (s *site) addTraceEntries(ctx context.Context, files *StaticFiles, sc *engi
 	for _, t := range traces {
 		subject := *sc
 		subject.Title = t.Title
-		routes := s.pageRoutesBelow("/s/"+t.ID, "go", "shorten", "ending", "walk", "notes", "primer", "challenge", "match") // forms, and pages of reports
+		formsAndReportPages := []string{"go", "shorten", "ending", "walk", "notes", "primer", "challenge", "match"}
+		routes := s.pageRoutesBelow("/s/"+t.ID, formsAndReportPages...)
 		if err := files.addEntries(ctx, s.home.Entry(&subject), routes); err != nil {
 			return err
 		}
@@ -146,7 +154,8 @@ func (s *site) pageRoutesBelow(root string, except ...string) []string {
 // staticRoutes returns the routes of a report that are written as pages, and all others.
 func (s *site) staticRoutes(sc *engine.Scenario) (pages, entries []string) {
 	root := "/s/" + sc.ID
-	pages, entries = []string{root + "/about"}, s.pageRoutesBelow(root)
+	pages = []string{root + "/about"}
+	entries = s.pageRoutesBelow(root)
 	if sc.Issue != sc.ID && strings.EqualFold(sc.Issue, sc.ID) { // as the tracker spells it
 		entries = append(entries, "/s/"+sc.Issue)
 	}
@@ -164,7 +173,8 @@ func (s *site) staticRoutes(sc *engine.Scenario) (pages, entries []string) {
 		}
 	}
 	if s.HasWalk(sc) {
-		pages, entries = append(pages, address.Whole(sc), root+"/notes"), append(entries, address.Chapter{Scenario: sc, Short: true}.String())
+		pages = append(pages, address.Whole(sc), root+"/notes")
+		entries = append(entries, address.Chapter{Scenario: sc, Short: true}.String())
 		for i, about := range s.Contents(sc).Abouts {
 			pages = append(pages, address.Chapter{Scenario: sc, Name: about.Name}.String())
 			if about.Short {
@@ -181,7 +191,8 @@ func (s *site) staticRoutes(sc *engine.Scenario) (pages, entries []string) {
 // earlier names and numbers.
 func chapterRoutes(sc *engine.Scenario, n int, about walk.About) (routes []string) {
 	for _, name := range append([]string{about.Name}, about.WasNamed...) {
-		routes = append(routes, address.Chapter{Scenario: sc, Name: name}.String(), address.Chapter{Scenario: sc, Name: name, Short: true}.String())
+		routes = append(routes, address.Chapter{Scenario: sc, Name: name}.String())
+		routes = append(routes, address.Chapter{Scenario: sc, Name: name, Short: true}.String())
 	}
 	for _, number := range append([]int{n}, about.Was...) {
 		routes = append(routes, address.Chapter{Scenario: sc, N: number}.String())

@@ -45,7 +45,8 @@ func TestStaticLinks(t *testing.T) {
 		t.Errorf("the written Report has no answer for Jira with the site's links: %s", share)
 	}
 	written := maps.Clone(files.Pages)
-	written["an entry"], written["404.html"] = []byte(entry), files.Entry
+	written["an entry"] = []byte(entry)
+	written["404.html"] = files.Entry
 	link := regexp.MustCompile(`(?:href|src|action)="/bugs(/[^"?#]*)`)
 	for route, page := range written {
 		if policy := bytes.Index(page, []byte(`http-equiv="Content-Security-Policy"`)); policy < 0 || policy > bytes.Index(page, []byte("<script")) {

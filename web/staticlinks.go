@@ -131,17 +131,19 @@ func (w linkWriter) add(ctx context.Context, link string) {
 		w.env.Fetch(ctx, new(http.Request), w.Path(path+"/ending?"+query), http.Header{"Prefer": {"return=minimal"}})
 	}
 	answer, at := w.env.Fetch(ctx, new(http.Request), w.Path(link), http.Header{})
-	switch canonical, _ := w.Trimmed(at); {
-	case answer.Status != http.StatusOK:
-	case canonical != link:
+	if answer.Status != http.StatusOK {
+		return
+	}
+	if canonical, _ := w.Trimmed(at); canonical != link {
 		w.files.Redirects[link] = canonical
 		w.add(ctx, canonical)
-	default:
-		w.files.Linked[link] = page.MarkLinked(answer.Body.Bytes())
-		w.addAll(ctx, w.linksOf(answer.Body.Bytes(), w.isSharedOrAnswer))
-		w.addAll(ctx, w.moveLinks(answer.Body.Bytes()))
-		w.addAll(ctx, w.linksOf(nextPointButton.Find(answer.Body.Bytes()), func(string, bool) bool { return true }))
+		return
 	}
+	document := answer.Body.Bytes()
+	w.files.Linked[link] = page.MarkLinked(document)
+	w.addAll(ctx, w.linksOf(document, w.isSharedOrAnswer))
+	w.addAll(ctx, w.moveLinks(document))
+	w.addAll(ctx, w.linksOf(nextPointButton.Find(document), func(string, bool) bool { return true }))
 }
 
 // nextPointButton matches the main button of an experiment, once a cell has been tried.

@@ -103,7 +103,9 @@ func TestOtherRunsOfferATaskThatTheyWin(t *testing.T) {
 		},
 	} {
 		page := readAtEnd(t, "/s/hdds-"+c.run)
-		if got, label := attributeOf(page, "try-it", "href"), between(page, `id="try-it"`, "</a>"); got != "/s/hdds-"+c.want || label != c.label {
+		got := attributeOf(page, "try-it", "href")
+		label := between(page, `id="try-it"`, "</a>")
+		if got != "/s/hdds-"+c.want || label != c.label {
 			t.Errorf("%s: %q leads to %q, want %q and %s", c.name, label, got, c.label, c.want)
 		}
 	}

@@ -17,7 +17,8 @@ func TestTimes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want, page := "until "+until.UTC().Format("2 January 2006, 15:04")+" UTC.", text(body(t, get(h, "/l/"+code))); !strings.Contains(page, want) {
+	want := "until " + until.UTC().Format("2 January 2006, 15:04") + " UTC."
+	if page := text(body(t, get(h, "/l/"+code))); !strings.Contains(page, want) {
 		t.Errorf("the page of a short link does not say %q: %.400s", want, page)
 	}
 	made := regexp.MustCompile(`\nmade: (\S+)\n`).FindStringSubmatch(body(t, get(h, "/s/hdds-17458/export?e=a1&format=text")))

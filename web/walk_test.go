@@ -154,7 +154,8 @@ func TestWorksheet(t *testing.T) {
 	if n := strings.Count(sheet, "data-stage="); n != 1 || strings.Contains(answers, "data-stage=") {
 		t.Errorf("one question has %d stages, or its answer has one", n)
 	}
-	sheet, answers = text(sheet), text(answers)
+	sheet = text(sheet)
+	answers = text(answers)
 	if strings.Contains(sheet, why) || !strings.Contains(answers, why) || !strings.Contains(answers, "B: CONTAINS_SNAPSHOT") {
 		t.Errorf("the worksheet has its answers in another place than the end:\n%s\nand then\n%s", sheet, answers)
 	}

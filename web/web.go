@@ -164,9 +164,20 @@ func newSite(c Config, hosting page.Hosting) *Site {
 	}
 	uploads := catalog.Config{Store: c.Store, Log: c.Log, Budget: c.FileMemory, Memory: s.memory, InBrowser: c.InBrowser}
 	s.env = &httpx.Env{
-		Places: s.Places, Catalog: catalog.New(c.Scenarios, uploads), Failures: failureLog, Log: c.Log,
-		Writes: httpx.NewRateLimiter(writeBurst, writeInterval), Guesses: httpx.NewRateLimiter(guessBurst, guessInterval),
-		Base: c.Base, PublicSite: c.PublicSite, Reach: c.Reach, Store: c.Store, StoreOff: c.StoreOff, TakesFiles: c.TakesFiles, LocalFiles: c.LocalFiles, Patience: c.Patience,
+		Places:     s.Places,
+		Catalog:    catalog.New(c.Scenarios, uploads),
+		Failures:   failureLog,
+		Log:        c.Log,
+		Writes:     httpx.NewRateLimiter(writeBurst, writeInterval),
+		Guesses:    httpx.NewRateLimiter(guessBurst, guessInterval),
+		Base:       c.Base,
+		PublicSite: c.PublicSite,
+		Reach:      c.Reach,
+		Store:      c.Store,
+		StoreOff:   c.StoreOff,
+		TakesFiles: c.TakesFiles,
+		LocalFiles: c.LocalFiles,
+		Patience:   c.Patience,
 	}
 	s.env.Builds = s.env.NewBuildQueue()
 	s.sockets = live.New(s.env.AnswerSocket, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)

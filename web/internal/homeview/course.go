@@ -28,7 +28,8 @@ func (h *Handler) teachableLessons() []classOption {
 		sc := l.First.Scenario
 		t := classOption{"Primer: " + l.Title, describeLength(l), l.First.String()}
 		if !l.IsPrimer {
-			t.title, t.note = fmt.Sprintf("%d. %s", l.Number, sc.Title), sc.Issue+" · "+t.note
+			t.title = fmt.Sprintf("%d. %s", l.Number, sc.Title)
+			t.note = sc.Issue + " · " + t.note
 		}
 		if l.Topic != "" {
 			t.note = sentences.Capitalize(l.Topic) + " · " + t.note
@@ -49,8 +50,8 @@ func describeLength(l walk.Lesson) string {
 	minutes := 0
 	for i, about := range l.Abouts {
 		if !about.Maintainers {
-			chapters = chapters + 1
-			minutes = minutes + l.Minutes[i]
+			chapters++
+			minutes += l.Minutes[i]
 		}
 	}
 	return sentences.Count(chapters, "chapter", "chapters") + ", " + sentences.Count(minutes, "minute", "minutes")

@@ -79,7 +79,8 @@ func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
 		return nil
 	}
 	st := stage.New(sc, trace, at.Step, at.Step).Cut(failureExcerpt(sc, trace, at.Step, maxCardPlaces).cut).Cut(shortenLogs)
-	return page.Prerender(st.Render(stage.Options{ID: sc.ID, Label: "the system when it fails", Compact: true, Room: cardRoom, OnlyPreset: at.Preset}))
+	options := stage.Options{ID: sc.ID, Label: "the system when it fails", Compact: true, Room: cardRoom, OnlyPreset: at.Preset}
+	return page.Prerender(st.Render(options))
 }
 
 // failureExcerpt chooses the part of the stage that explains the failure at a step.
@@ -121,7 +122,8 @@ func (h *Handler) drawDemoFrames(sc *engine.Scenario) []frame {
 		st := stage.New(sc, run.Trace, n, max(0, n-1))
 		var drawn []templ.Component
 		for i, band := range bands {
-			drawn = append(drawn, st.Cut(band.cut).Render(stage.Options{ID: fmt.Sprint("demo", i), Compact: true, Room: demoRoom, OnlyPreset: at.Preset}))
+			options := stage.Options{ID: fmt.Sprint("demo", i), Compact: true, Room: demoRoom, OnlyPreset: at.Preset}
+			drawn = append(drawn, st.Cut(band.cut).Render(options))
 		}
 		f := frame{
 			drawing:  page.Prerender(templ.Join(drawn...)),

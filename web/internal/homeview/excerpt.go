@@ -40,7 +40,8 @@ func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), isOutside)
 	e := excerpt{nodes: flaggedNodes(inside)}
 	if len(e.nodes) == 0 && len(inside) > 0 {
-		e.nodes = []string{inside[max(0, slices.IndexFunc(inside, func(n scene.Node) bool { return n.Key == actor }))].Key}
+		actorIndex := slices.IndexFunc(inside, func(n scene.Node) bool { return n.Key == actor })
+		e.nodes = []string{inside[max(0, actorIndex)].Key}
 	}
 	add := func(keys []string, matters func(scene.Place) bool, limit int) {
 		for _, key := range keys {
@@ -59,7 +60,10 @@ func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 		witness = flaggedNodes(slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return !isOutside(n) }))
 		add(witness, hasHarm, 1)
 	}
-	outsidePlaces := len(e.places) * min(len(witness), 1)
+	outsidePlaces := 0
+	if len(witness) > 0 {
+		outsidePlaces = len(e.places)
+	}
 	if len(e.places) > 0 && isValue(drawing.Node(slices.Concat(witness, e.nodes)[0]).Place(e.places[0])) {
 		add(e.nodes, func(p scene.Place) bool { return p.Shape == scene.Slots && isEssentialAndFilled(p) }, len(e.places)+1)
 	}
@@ -69,7 +73,8 @@ func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 	if peer, ok := findOtherDrawnNode(inside, e.nodes, e.places[outsidePlaces:]); ok && len(e.nodes) < maxExcerptNodes {
 		e.nodes = append(e.nodes, peer)
 	}
-	e.nodes, e.hasRows = append(e.nodes, witness...), slices.ContainsFunc(inside, declaresRow)
+	e.nodes = append(e.nodes, witness...)
+	e.hasRows = slices.ContainsFunc(inside, declaresRow)
 	e.hasMarks = !e.cut(drawing).HasFlag(scene.Harm)
 	return e
 }
@@ -83,8 +88,9 @@ func (e excerpt) bands() []excerpt {
 	}
 	last := len(e.places) - 1
 	above := e
+	above.places = e.places[last:]
 	below := e
-	above.places, below.places = e.places[last:], e.places[:last]
+	below.places = e.places[:last]
 	return []excerpt{above, below}
 }
 
@@ -172,7 +178,10 @@ func keepPlaces(node scene.Node, keepsMarks bool, keep func(scene.Place) bool) s
 	var places []scene.Place
 	for _, p := range node.Places {
 		if keep(p) {
-			p.Span, p.Flows, p.Descends, p.Essential = 0, p.Flows && declaresRow(node), false, true
+			p.Span = 0
+			p.Flows = p.Flows && declaresRow(node)
+			p.Descends = false
+			p.Essential = true
 			if !isOutside(node) {
 				p.Hint = ""
 			}

@@ -31,10 +31,30 @@ func sampleScene(isAfter bool) scene.Scene {
 		flushed := scene.Progress{Index: len(log) - len(queue), Behind: "flushed fewer"}
 		entries := &scene.Data{Content: scene.Contents(log), Unit: [2]string{"entry", "entries"}, Progress: []scene.Progress{flushed}}
 		return scene.Node{Key: key, Title: title, Role: role, Leads: role == "LEADER", Places: []scene.Place{
-			{Title: "Log", Placement: scene.InRow, Flows: true, Items: log, Data: entries, Marks: []scene.Mark{{Label: "committed 3", Through: 3}}},
-			{Title: "Cache", Placement: scene.InRow, Flows: true, Heads: []string{"key"}, Items: []scene.Item{cached}, Data: &scene.Data{Kind: scene.Store}},
+			{
+				Title:     "Log",
+				Placement: scene.InRow,
+				Flows:     true,
+				Items:     log,
+				Data:      entries,
+				Marks:     []scene.Mark{{Label: "committed 3", Through: 3}},
+			},
+			{
+				Title:     "Cache",
+				Placement: scene.InRow,
+				Flows:     true,
+				Heads:     []string{"key"},
+				Items:     []scene.Item{cached},
+				Data:      &scene.Data{Kind: scene.Store},
+			},
 			{Title: "To flush", Placement: scene.InRow, Shape: scene.Queue, Items: queue},
-			{Title: "Entry 3 returns", Placement: scene.InRow, Shape: scene.Value, Items: []scene.Item{answer}, Data: &scene.Data{Content: []string{answer.Text}, Position: 1}},
+			{
+				Title:     "Entry 3 returns",
+				Placement: scene.InRow,
+				Shape:     scene.Value,
+				Items:     []scene.Item{answer},
+				Data:      &scene.Data{Content: []string{answer.Text}, Position: 1},
+			},
 		}}
 	}
 	first := replica("a", "n1", "LEADER",
@@ -46,7 +66,8 @@ func sampleScene(isAfter bool) scene.Scene {
 	cached := entry("key", "delete marker", scene.Deleted)
 	answer := scene.Item{Text: "–"}
 	if isAfter {
-		log[2].Look, queue = scene.Applied, append(queue, scene.Item{Text: "3", Look: scene.Memory})
+		log[2].Look = scene.Applied
+		queue = append(queue, scene.Item{Text: "3", Look: scene.Memory})
 		cached.Flag = scene.Cause
 		answer = scene.Item{Text: "NOT_FOUND", Flag: scene.Harm}
 	}

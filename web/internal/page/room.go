@@ -67,7 +67,8 @@ func roomAttrs(ctx context.Context) templ.Attributes {
 		a["data-presents"] = true
 	}
 	if r.IsDismissed {
-		a["data-dismissed"], a["data-free"] = true, !r.Presents
+		a["data-dismissed"] = true
+		a["data-free"] = !r.Presents
 	}
 	return a
 }

@@ -80,7 +80,8 @@ func (f *FollowUp) replay(s *engine.Scenario, lines []string) error {
 	case fix.Breaks(with, preset.Headline) == fix.Yes:
 		return errors.New("that version violates the property too")
 	}
-	f.Preset, f.Run = preset.Name, address.Of(s, changed, events)
+	f.Preset = preset.Name
+	f.Run = address.Of(s, changed, events)
 	f.Run.Preset = preset.Name
 	for f.From < len(events) && with.Steps[f.From+1].State == without.Steps[f.From+1].State {
 		f.From++

@@ -39,7 +39,13 @@ const ownExecutable = "viz"
 // New returns the Places of the scenarios, with all URLs below prefix. A preset is replayed when
 // a page first needs it, and note is called if the model fails then.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
-	p := &Places{prefix: prefix, Executable: ownExecutable, Files: static.Load(), presets: map[string]presetIndex{}, walks: map[string]walk.Contents{}}
+	p := &Places{
+		prefix:     prefix,
+		Executable: ownExecutable,
+		Files:      static.Load(),
+		presets:    map[string]presetIndex{},
+		walks:      map[string]walk.Contents{},
+	}
 	p.course = walk.Course(scenarios)
 	p.reports = scenarios
 	for _, s := range scenarios {
@@ -167,10 +173,20 @@ func (p *Places) Asking(a address.Address, question string) string {
 // Frame returns the frame of a page, with additional style sheets.
 func (p *Places) Frame(title string, sheets ...string) page.Frame {
 	f := page.Frame{
-		Title: title, Home: p.Path("/"),
-		Tokens: p.assetURL("tokens.css"), Print: p.assetURL("print.css"), Icon: p.assetURL("icon.svg"), Theme: p.assetURL("theme.js"),
-		Hosting: p.Hosting, SiteScript: p.assetURL("site.js"), LoadGuard: p.assetURL("incomplete.js"),
-		Build: p.Build, Script: p.assetURL("app.js"), Socket: p.Path("/ws"), Keys: strings.Join(address.Moving(), " "), Help: p.Path("/help"),
+		Title:      title,
+		Home:       p.Path("/"),
+		Tokens:     p.assetURL("tokens.css"),
+		Print:      p.assetURL("print.css"),
+		Icon:       p.assetURL("icon.svg"),
+		Theme:      p.assetURL("theme.js"),
+		Hosting:    p.Hosting,
+		SiteScript: p.assetURL("site.js"),
+		LoadGuard:  p.assetURL("incomplete.js"),
+		Build:      p.Build,
+		Script:     p.assetURL("app.js"),
+		Socket:     p.Path("/ws"),
+		Keys:       strings.Join(address.Moving(), " "),
+		Help:       p.Path("/help"),
 	}
 	if p.Hosting == page.Written {
 		sheets = append(slices.Clip(sheets), "site.css")

@@ -164,7 +164,12 @@ func (p *Places) newMenu(s *engine.Scenario) []page.MenuGroup {
 	for _, preset := range s.Presets {
 		opened := p.presets[s.ID].open[preset.Name](source)
 		group := &all[groupOfRun(preset, opened.at.Setup, opened.fails)]
-		item := page.MenuItem{Label: preset.Name, Note: setupwords.Ticket(preset.Title), Tag: preset.Tag(), Href: p.Href(OfferedRun(p, s, preset))}
+		item := page.MenuItem{
+			Label: preset.Name,
+			Note:  setupwords.Ticket(preset.Title),
+			Tag:   preset.Tag(),
+			Href:  p.Href(OfferedRun(p, s, preset)),
+		}
 		group.Items = append(group.Items, item)
 	}
 	return slices.DeleteFunc(all, func(g page.MenuGroup) bool { return g.Items == nil })
@@ -198,5 +203,6 @@ func groupOfRun(preset engine.Preset, setup engine.Setup, fails bool) int {
 
 // isShipped reports whether every component runs the version that shipped.
 func isShipped(u engine.Setup) bool {
-	return !slices.ContainsFunc(u.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && !u.Is(sw.Key, sw.Choices[0].Key) })
+	isChangedVersion := func(sw engine.Switch) bool { return sw.Version && !u.Is(sw.Key, sw.Choices[0].Key) }
+	return !slices.ContainsFunc(u.Scenario().Switches, isChangedVersion)
 }

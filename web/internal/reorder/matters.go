@@ -25,7 +25,9 @@ func Matters(f *analysis.Forecast, step int, setup engine.Setup, moments []int) 
 	moments = slices.DeleteFunc(slices.Clone(moments), func(to int) bool { return to == step || to < 1 || to > lastStep(f) })
 	slices.SortStableFunc(moments, func(a, b int) int { return max(a-step, step-a) - max(b-step, step-b) })
 	seen := map[bool]bool{} // by whether the run fails
-	for _, to := range slices.Concat([]int{step, lastStep(f), 1, min(step+1, lastStep(f)), max(step-1, 1)}, moments[:min(len(moments), maxSampledMoments)]) {
+	alwaysTried := []int{step, lastStep(f), 1, min(step+1, lastStep(f)), max(step-1, 1)}
+	nearest := moments[:min(len(moments), maxSampledMoments)]
+	for _, to := range slices.Concat(alwaysTried, nearest) {
 		run, ok := move(f, step, to)
 		if !ok {
 			continue

@@ -98,7 +98,8 @@ func newBuilder(f *analysis.Forecast, step int) builder {
 }
 
 func (b *builder) take(event int) (ok bool) {
-	if b.state, ok = b.quiet.Next(b.state, event); ok {
+	b.state, ok = b.quiet.Next(b.state, event)
+	if ok {
 		b.schedule = append(b.schedule, b.events[event].Event)
 	}
 	return ok
@@ -116,8 +117,12 @@ func (b *builder) takeUntil(names []string, isDone func(*engine.EventInfo) bool)
 		}
 	}
 	for range maxInsertedEvents {
-		if taken := slices.IndexFunc(candidates, b.take); taken < 0 || isDone(&b.events[candidates[taken]]) {
-			return taken >= 0
+		taken := slices.IndexFunc(candidates, b.take) // take has no effect until it succeeds
+		if taken < 0 {
+			return false
+		}
+		if isDone(&b.events[candidates[taken]]) {
+			return true
 		}
 	}
 	return false

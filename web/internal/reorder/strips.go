@@ -92,7 +92,8 @@ func stripsBetween(f *analysis.Forecast, step, first, last int, setups []engine.
 				m = judge(withFailingTail(source, account.Under(setup)))
 			}
 			m.To = to
-			all[i].Setup, all[i].Moments = setup, append(all[i].Moments, m)
+			all[i].Setup = setup
+			all[i].Moments = append(all[i].Moments, m)
 		}
 	}
 	return all
@@ -144,7 +145,9 @@ func (r *replaying) Replay(setup engine.Setup, schedule engine.Schedule) engine.
 }
 
 func (r *replaying) Predict(setup engine.Setup, schedule engine.Schedule) *analysis.Forecast {
-	if reported, events, err := setup.Scenario().Preset(engine.ReportPresetName); err != nil || reported != setup || !slices.Equal(events, schedule) {
+	reported, events, err := setup.Scenario().Preset(engine.ReportPresetName)
+	isReportRun := err == nil && reported == setup && slices.Equal(events, schedule)
+	if !isReportRun {
 		return analysis.Predict(r.Replay, setup, schedule)
 	}
 	if r.report == nil {

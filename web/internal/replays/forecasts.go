@@ -38,7 +38,12 @@ func (r *Cache) knownForecast(setup engine.Setup, schedule engine.Schedule) *ana
 
 // searchForecast returns the searched forecast of a run, or nil for an opened file. It searches in
 // the cache's queue, and its errors are those of [searches.Do].
-func (r *Cache) searchForecast(ctx context.Context, mode searches.Mode, setup engine.Setup, schedule engine.Schedule) (*analysis.Forecast, error) {
+func (r *Cache) searchForecast(
+	ctx context.Context,
+	mode searches.Mode,
+	setup engine.Setup,
+	schedule engine.Schedule,
+) (*analysis.Forecast, error) {
 	if setup.Scenario().FromFile() {
 		return nil, nil
 	}

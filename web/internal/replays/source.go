@@ -51,7 +51,8 @@ func (s *Source) Decide(f *analysis.Forecast) *analysis.Forecast {
 		return f
 	}
 	searched, err := s.cache.searchForecast(s.ctx, s.mode, f.Setup, f.Schedule[:f.Own])
-	if s.err = err; err != nil {
+	s.err = err
+	if err != nil {
 		return f
 	}
 	return searched

@@ -31,7 +31,8 @@ type summary struct {
 // steps. The result must depend only on the subject, and callers must not modify it.
 func Summary[T any](r *Cache, about Subject, schedule engine.Schedule, compute func() T) T {
 	run := about.Setup.Scenario().Run
-	if about.Forecast == nil && (len(run) == 0 || len(run) != len(schedule) || &run[0] != &schedule[0]) {
+	isRecordedRun := len(run) > 0 && len(run) == len(schedule) && &run[0] == &schedule[0]
+	if about.Forecast == nil && !isRecordedRun {
 		return compute()
 	}
 	s := r.summaryOf(about, (*T)(nil))

@@ -47,7 +47,9 @@ func Address(cache *replays.Cache, a address.Address) Run {
 	}
 	moment := run.Move.Moment
 	to := address.Of(a.Scenario, run.Move.Strips[run.Move.ShownStrip].Setup, moment.Schedule)
-	to.Preset, to.Left, to.Branches = a.Preset, a.Left, a.Onto(to.Schedule, to.Step).Branches
+	to.Preset = a.Preset
+	to.Left = a.Left
+	to.Branches = a.Onto(to.Schedule, to.Step).Branches
 	run.Shown = to.At(moment.Step)
 	run.Shown.Look.Ending = run.Shown.Preset == ""
 	return run
@@ -105,7 +107,9 @@ func findMove(cache *replays.Cache, a address.Address) (*Move, string) {
 	}
 	m.IsFixed = m.Strips[m.ShownStrip].Setup == a.Setup && reorder.IsFixed(f, a.Step)
 	moments := m.Strips[m.ShownStrip].Moments
-	if first, last := moments[0].To, moments[len(moments)-1].To; a.Move.To < first || last < a.Move.To && a.Move.To <= f.Trace.Len() {
+	first, last := moments[0].To, moments[len(moments)-1].To
+	isAfterLast := last < a.Move.To && a.Move.To <= f.Trace.Len()
+	if a.Move.To < first || isAfterLast {
 		return nil, fmt.Sprintf("In a run this long, only steps %d to %d are tried, so this is the original run.", first, last)
 	}
 	for _, m.Moment = range moments {

@@ -84,14 +84,21 @@ type queuedJob struct {
 
 // NewQueue returns an empty queue with the limits for searches. Call [Queue.Close] to end its searches.
 func NewQueue() *Queue {
-	return NewLimitedQueue(Limits{Running: maxRunning, VisitorRunning: 1, Waiting: maxWaiting, VisitorWaiting: maxVisitorWaiting, Wait: maxWait})
+	return NewLimitedQueue(Limits{
+		Running:        maxRunning,
+		VisitorRunning: 1,
+		Waiting:        maxWaiting,
+		VisitorWaiting: maxVisitorWaiting,
+		Wait:           maxWait,
+	})
 }
 
 // NewLimitedQueue is like [NewQueue], with other limits.
 func NewLimitedQueue(limits Limits) *Queue {
 	q := &Queue{limits: limits, jobs: map[any]*queuedJob{}}
 	q.ctx, q.cancel = context.WithCancel(context.Background())
-	q.closed, q.slotFreed.L = q.ctx.Done(), &q.mu
+	q.closed = q.ctx.Done()
+	q.slotFreed.L = &q.mu
 	return q
 }
 
@@ -165,7 +172,8 @@ func (q *Queue) joinJob(visitor netip.Prefix, mode Mode, key any, search func(co
 	}
 	if j == nil {
 		j = &queuedJob{key: key, search: search, callers: map[netip.Prefix]int{}, done: make(chan struct{})}
-		q.jobs[key], q.waiting = j, append(q.waiting, j)
+		q.jobs[key] = j
+		q.waiting = append(q.waiting, j)
 	}
 	j.callers[visitor]++
 	q.startWaitingJobs()
@@ -238,7 +246,8 @@ func (q *Queue) startWaitingJobs() {
 // startJob runs a job in a slot of a visitor. What the job asks of another queue counts for that visitor too.
 func (q *Queue) startJob(j *queuedJob, visitor netip.Prefix) {
 	ctx, stop := context.WithCancel(context.WithValue(WithVisitor(q.ctx, visitor), slotKey{}, q))
-	j.stop, q.running = stop, append(q.running, visitor)
+	j.stop = stop
+	q.running = append(q.running, visitor)
 	go func() {
 		j.run(ctx)
 		stop()

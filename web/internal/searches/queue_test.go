@@ -61,7 +61,8 @@ func (b *bench) ask(visitor byte, mode Mode, key string) *call {
 func (b *bench) search(ctx context.Context, key string) (string, error) {
 	end := make(chan struct{})
 	b.mu.Lock()
-	b.begun, b.ends[key] = append(b.begun, key), end
+	b.begun = append(b.begun, key)
+	b.ends[key] = end
 	b.mu.Unlock()
 	select {
 	case <-end:

@@ -77,7 +77,10 @@ func (p *Pool) runJob(j *job) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	j.Stage, j.Result, j.claim, j.lastUsed = Done, result, claim, time.Now()
+	j.Stage = Done
+	j.Result = result
+	j.claim = claim
+	j.lastUsed = time.Now()
 	close(j.done)
 	if kind.isForPages() {
 		p.ended++
@@ -107,7 +110,7 @@ func (p *Pool) searchOrSimulate(j *job) (r explore.Result) {
 			p.freed.Wait()
 		}
 	}
-	if f := engine.Contain(func() {
+	f := engine.Contain(func() {
 		m := j.key.Setup.Machine()
 		switch {
 		case j.key.Kind == Query:
@@ -118,7 +121,8 @@ func (p *Pool) searchOrSimulate(j *job) (r explore.Result) {
 		default:
 			r = explore.Search(j.ctx, m, o)
 		}
-	}); f != nil {
+	})
+	if f != nil {
 		r = explore.Result{Ended: explore.Failed, Within: -1, Failure: f}
 	}
 	if r.Failure != nil {

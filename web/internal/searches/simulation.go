@@ -20,7 +20,12 @@ func (k Key) isSimulation() bool {
 // simulationOptions returns the options of the runs that are stored with reports, within the limits of a search.
 func simulationOptions(setup engine.Setup, o explore.Options) explore.SimulationOptions {
 	return explore.SimulationOptions{
-		Runs: verdicts.Runs, Seed: verdicts.Seed, Timeout: o.Timeout, Threads: o.Threads, Progress: o.Progress, UsedUp: explore.UsedUp(setup),
+		Runs:     verdicts.Runs,
+		Seed:     verdicts.Seed,
+		Timeout:  o.Timeout,
+		Threads:  o.Threads,
+		Progress: o.Progress,
+		UsedUp:   explore.UsedUp(setup),
 	}
 }
 

@@ -55,8 +55,10 @@ func (s *Snapshot) newSearchStatus(setup engine.Setup) Status {
 	background := s.jobs[Key{Setup: setup, Kind: Background}]
 	stored, isStored := s.results.storedResult(setup)
 	status := asked.status()
+	if asked.isFinal() {
+		return status
+	}
 	switch {
-	case asked.isFinal():
 	case background.Stage == Done:
 		status.Result = background.Result
 		status.HasResult = true

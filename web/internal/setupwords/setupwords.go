@@ -112,11 +112,12 @@ func settingPhrase(title string, choice engine.Option) string {
 func componentsWithSameChoice(setup engine.Setup, like engine.Switch) (components []string, isAll bool) {
 	isAll = true
 	for _, sw := range setup.Scenario().Switches {
-		switch {
-		case sw.Title != like.Title || isAbsent(setup, sw):
-		case setup.Get(sw.Key) == setup.Get(like.Key):
+		if sw.Title != like.Title || isAbsent(setup, sw) {
+			continue
+		}
+		if setup.Get(sw.Key) == setup.Get(like.Key) {
 			components = append(components, setup.Scenario().TitleOf(sw.Component))
-		default:
+		} else {
 			isAll = false
 		}
 	}

@@ -20,7 +20,8 @@ func lazyGzip(content []byte) func() []byte {
 	})
 }
 
-// acceptsGzip reports whether a request names gzip without a weight. Any other request is left to the server.
+// acceptsGzip reports whether Accept-Encoding lists gzip without a weight such as ";q=0.5". For any other request,
+// the server's own compression decides.
 func acceptsGzip(r *http.Request) bool {
 	for coding := range strings.SplitSeq(r.Header.Get("Accept-Encoding"), ",") {
 		if strings.TrimSpace(coding) == "gzip" {

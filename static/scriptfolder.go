@@ -7,8 +7,8 @@ import (
 	"path"
 )
 
-// A scriptFolder also opens each script below js by its bare name. That is how scripts are served, so their
-// addresses do not depend on their layers.
+// A scriptFolder is a file system in which "page.js" also opens "js/base/page.js". Scripts are served by their bare
+// names, so moving one to another folder does not change its address.
 type scriptFolder struct {
 	root  fs.FS
 	paths map[string]string // "page.js" → "js/base/page.js"

@@ -44,8 +44,8 @@ const typeface = "inter.woff2"
 
 // These scripts are served with their modules in one file.
 const (
-	// stepScript is then about half as large as its modules are apart. A module that it loads later with import()
-	// gets its own copies of what it imports, so the two must not share any state.
+	// stepScript, bundled, is about half as large as its modules served one by one. A module that it loads later with
+	// import() gets its own copies of what it imports, so the two must not share any state.
 	stepScript = "app.js"
 	// workerScript is a service worker, which not every browser can load as a module.
 	workerScript = "worker.js"
@@ -82,8 +82,8 @@ func From(place fs.FS) (Assets, error) {
 // reference matches the name of another file in a script or a style sheet, as in an import.
 var reference = regexp.MustCompile(`"\.\.?/(?:[\w.]+/)*([^"/]+\.(?:css|svg|js|woff2))"`)
 
-// addFile reads a file and gives it its hashed name, unless it has one. An error begins with the chain of files that
-// leads to the fault.
+// addFile reads a file and gives it its hashed name, unless it has one. An error begins with the chain of imports
+// that led to the faulty file.
 func (a Assets) addFile(place fs.FS, name string) error {
 	const underWay = ""
 	if address, isKnown := a.paths[name]; isKnown {

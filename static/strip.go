@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// These functions read lines, and know no syntax. They would change a template literal of several lines, for example.
-// So TestScripts in e2e checks that each script keeps its syntax tree.
+// These functions work line by line, and do not parse JavaScript. For example, they would change a template literal
+// that spans several lines. So TestScripts in e2e checks that each script keeps its syntax tree.
 //
 // They run at each start of a static site's engine. A regular expression would be many times slower, unless it
 // begins with a literal.
@@ -49,8 +49,8 @@ func stripModule(module string) string {
 	return typeCast.ReplaceAllString(out.String(), "")
 }
 
-// codeLines yields the lines of a script with their line breaks, but without indentation. Of a line comment or a doc
-// comment that shares no line with code, it yields only the line breaks.
+// codeLines yields the lines of a script with their line breaks, but without indentation. If a line comment or a doc
+// comment shares no line with code, it yields only the comment's line breaks.
 func codeLines(script string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for rest := script; rest != ""; {

@@ -31,7 +31,7 @@ type natsRecords struct {
 
 	reconnected broadcast
 	noFileSpace atomic.Bool // NATS has refused the last file for lack of space
-	isClosing   atomic.Bool // the end of the connection is no fault
+	isClosing   atomic.Bool // so the end of the connection is not logged as an error
 
 	readFailure atomic.Pointer[error] // of the last read, or nil
 	failureLog  rate.Sometimes        // limits the log of other failed calls

@@ -64,10 +64,11 @@ type fileRecords struct {
 	db *buntdb.DB
 	// data is a second handle of the data file, used for fsync. buntdb ignores the errors of its own fsync.
 	// Each handle gets such an error once, so the store still sees it on this handle.
-	data       *os.File
-	size, live int64 // bytes of the file; of the newest record of each key
-	retryFrom  int64 // size from which a failed compaction is tried again
-	failed     error // why nothing can be read or written any more
+	data      *os.File
+	size      int64 // bytes of the file
+	live      int64 // bytes of the newest record of each key, all together
+	retryFrom int64 // size from which a failed compaction is tried again
+	failed    error // why nothing can be read or written any more
 
 	probe     writeProbe
 	lastWrite writeResult
@@ -161,15 +162,15 @@ func (s *fileRecords) corruptCopyPath() string {
 // openDatabase opens the data file, which must be undamaged.
 func (s *fileRecords) openDatabase(f scanResult) error {
 	var err error
-	// Before buntdb makes it, which would let others read it.
+	// Create the file before buntdb does, because buntdb would let other users read it.
 	if s.data, err = os.OpenFile(s.dataFilePath(), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
 		return fmt.Errorf("cannot open the store: %w", err)
 	}
 	if s.db, err = buntdb.Open(s.dataFilePath()); err != nil {
 		return fmt.Errorf("cannot open the store %s: %w", s.dataFilePath(), errors.Join(err, s.data.Close()))
 	}
-	// No sync and no shrinking by buntdb: it ignores the errors of the one and
-	// does not sync the folder after it renames in the other.
+	// The store syncs and compacts the file itself. buntdb ignores the errors of its fsync, and does not sync the
+	// folder after it has renamed a compacted file.
 	if err := s.db.SetConfig(buntdb.Config{SyncPolicy: buntdb.Never, AutoShrinkDisabled: true}); err != nil {
 		return errors.Join(err, s.closeDatabase())
 	}

@@ -12,7 +12,7 @@ import (
 
 // Limits of the files that a store keeps.
 const (
-	MaxFile  = 64 << 20 // bytes of one file, unpacked
+	MaxFile  = 64 << 20 // bytes of all files together, compressed
 	MaxFiles = 1 << 30  // bytes of all together, as they are kept
 )
 
@@ -30,7 +30,7 @@ type File struct {
 type Kept struct {
 	ID    string    `json:"id"` // hash of their content
 	Names []string  `json:"names"`
-	Bytes int64     `json:"bytes"` // as they are kept
+	Bytes int64     `json:"bytes"` // compressed
 	Saved time.Time `json:"saved"`
 }
 

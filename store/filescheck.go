@@ -110,7 +110,7 @@ func missingFiles(records map[string]envelope, files archiveStore, now time.Time
 		if !strings.HasPrefix(key, linkKeys) || e.isExpired(now) {
 			continue
 		}
-		l, _ := e.decodeLink() // what cannot be decoded has no address
+		l, _ := e.decodeLink() // a link that cannot be decoded has an empty address
 		if match := linkedFile.FindStringSubmatch(l.Address); match != nil {
 			linked[match[1]] = true
 		}

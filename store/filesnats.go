@@ -75,7 +75,7 @@ func (o natsArchives) openObjectStore(ctx context.Context, create bool) (jetstre
 }
 
 func (o natsArchives) save(ctx context.Context, id string, packed []byte, within int64) error {
-	// A Put that is cancelled would delete its chunks with the same context, and fail to.
+	// The upload must not be cancelled. Put would try to delete its chunks with the cancelled context, and leave them.
 	return o.withObjectStore(context.WithoutCancel(ctx), true, func(ctx context.Context, store jetstream.ObjectStore) error {
 		if err := o.purgeOrphanChunks(ctx, store); err != nil {
 			return err
@@ -109,7 +109,7 @@ func (o natsArchives) load(ctx context.Context, id string) (packed []byte, err e
 		if err != nil {
 			return err
 		}
-		if chunks[subject] < uint64(info.Chunks) { // GetBytes would wait for the others
+		if chunks[subject] < uint64(info.Chunks) { // GetBytes would wait for the missing chunks
 			return fmt.Errorf("%w: it has %d of %d chunks", errDamagedArchive, chunks[subject], info.Chunks)
 		}
 		if packed, err = store.GetBytes(ctx, id); errors.Is(err, jetstream.ErrDigestMismatch) {

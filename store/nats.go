@@ -26,7 +26,7 @@ const (
 	lastOpenTimeout  = 8 * time.Second
 
 	reconnectWait = 250 * time.Millisecond
-	pingInterval  = 3 * time.Second // a silent server counts as away after three of these
+	pingInterval  = 3 * time.Second // after three unanswered pings, a server counts as unreachable
 )
 
 // Connect opens the store that servers share in NATS. The address lists one or more servers of a cluster, as
@@ -103,7 +103,7 @@ func (o outageLog) warn(message string, err error) {
 // explainConnectError turns a failure to connect into an error that tells what to do and reveals no
 // secret.
 func explainConnectError(address natsAddress, err error) error {
-	if _, ok := errors.AsType[*url.Error](err); ok { // it is a net.Error too, and quotes the secret
+	if _, ok := errors.AsType[*url.Error](err); ok { // check this first: it is a net.Error too, and its text has the password
 		return errAddress
 	}
 	var silent net.Error

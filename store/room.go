@@ -28,7 +28,7 @@ type Room struct {
 
 	Dismissed bool `json:"dismissed,omitzero"` // the presenter has ended the class, and can resume it until Ends
 
-	version uint64 // of the record that it was read from; 0: it is new
+	version uint64 // of the stored record that this room was read from; 0 for a new room
 }
 
 // A room is stored under the hash of its code, so the file reveals no code.

@@ -34,7 +34,7 @@ type scanResult struct {
 	newest  map[string]entry
 	damaged int   // number of damaged records
 	torn    int64 // bytes of an unfinished record at the end
-	whole   int64 // bytes before it
+	whole   int64 // offset of the end of the last undamaged record
 	lost    bool  // the folder had a store, but the file has none of its records
 }
 

@@ -91,7 +91,7 @@ func (s *fileRecords) checkWritable() error {
 func (s *fileRecords) checkNotReplaced() error {
 	own, err := s.data.Stat()
 	if err != nil {
-		return nil // the next write says more
+		return nil // the next write will report the error
 	}
 	named, err := os.Stat(s.dataFilePath())
 	if err != nil || !os.SameFile(own, named) || named.Size() != s.size {

@@ -68,15 +68,15 @@ type subject struct {
 	versions     string
 	step         int
 	actor        string   // the key of the node that takes the step
-	notices      []string // that a part of the file is missing, or that the link is cut or outdated
+	notices      []string // warnings, such as that a part of the file is missing, or that the link is outdated
 	headline     export.NarrativeBanner
 	stage        *stage.Stage
 	cure         cure
 	timeline     []timelineLane
 	window       string // what holds in the race window
 	remarks      []export.NarrativeRemark
-	outcome      export.NarrativeRemark   // of a run that has no remarks yet
-	warnings     []export.NarrativeRemark // on other runs
+	outcome      export.NarrativeRemark   // how the run can end; set only if there are no remarks
+	warnings     []export.NarrativeRemark // about other runs
 	nodeVersions map[string]nodeVersion   // by key
 	premise      string                   // what the system is, and what must hold
 	credit       string
@@ -127,7 +127,7 @@ func newSubject(page *stepview.Page) subject {
 	return s
 }
 
-// describeOutcome returns the words of the box that the page has selected.
+// describeOutcome returns the text of the outcome box that is selected on the page, as a remark.
 func describeOutcome(story *export.Narrative) export.NarrativeRemark {
 	own := story.Outcome()
 	title := "What can happen"

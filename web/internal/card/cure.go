@@ -25,8 +25,8 @@ func findCure(drawn *stage.Stage) cure {
 	return c
 }
 
-// markPlace returns a place of the given node. If it holds the cure, that item gets the flag cured, and the place
-// gets a mark with the same flag, whose label is the quote.
+// markPlace returns a place of the given node, as it is drawn. If the place holds the cure, that item gets the flag
+// cured, and the place gets a mark with that flag. The mark's label is the quote: "without the patch: ✕ …".
 func (c cure) markPlace(node string, place scene.Place) scene.Place {
 	if c.failure == "" || node != c.node || place.ID() != c.place {
 		return place
@@ -71,7 +71,7 @@ func (p *pen) drawQuote(x, y, room, middle int, quote string) int {
 	const mostLines = 8
 	letters := style{regular, smallest, red}
 	lines := p.wrap(room-2*gap, mostLines, letters, quote)
-	if len(lines) > 1 { // the sign stays with the failure
+	if len(lines) > 1 { // break after the colon, so that ✕ stays with the failure
 		failure := strings.TrimPrefix(quote, quoteOpening+" ")
 		lines = slices.Concat(p.wrap(room-2*gap, mostLines, letters, quoteOpening), p.wrap(room-2*gap, mostLines, letters, failure))
 	}

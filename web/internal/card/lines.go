@@ -49,7 +49,7 @@ func (p *pen) canDraw(r rune) bool {
 	return ' ' <= r && r <= '~' || r == '✕' || has(regular) || has(otherScripts)
 }
 
-// firstLetters returns as much of a text as is worth measuring.
+// firstLetters returns the first maxLineLetters letters of a text.
 func firstLetters(text string) string { return fmt.Sprintf("%.*s", maxLineLetters, text) }
 
 func (p *pen) measure(s style, text string) int {
@@ -91,7 +91,7 @@ func (p *pen) drawCentred(x, y, room int, s style, text string) {
 	p.setLine(x+(room-p.measure(s, text))/2, y+s.size, s, text, true)
 }
 
-// drawParagraph draws a text in at most so many lines, and returns the y below it.
+// drawParagraph draws a text in at most mostLines lines, and returns the y below it.
 func (p *pen) drawParagraph(x, y, room, mostLines int, s style, text string) int {
 	for _, line := range p.wrap(room, mostLines, s, text) {
 		p.drawLine(x, y, room, s, line)

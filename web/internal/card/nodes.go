@@ -10,7 +10,7 @@ import (
 	"interleave/engine/sentences"
 )
 
-// usualNodes is how many nodes a picture has, unless more act or differ.
+// usualNodes is the number of nodes that a picture shows. It shows more only if they take the step, or differ.
 const usualNodes = 4
 
 // chooseNodes splits nodes into shown and omitted nodes, by the rule of the page's table.

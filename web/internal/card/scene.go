@@ -21,8 +21,8 @@ const (
 	radius      = 7
 )
 
-// These are the picture's own flags for the further values of the failure and of its cause. As on the page, they have
-// a dashed outline, and only one value of each kind is filled.
+// These flags exist only in pictures. A failure or its cause may involve several values. As on the page, only one
+// value of each kind is filled, and the others get a dashed outline.
 const (
 	alsoHarm = scene.Cause + 1 + iota
 	alsoCause
@@ -106,8 +106,8 @@ func keepFlagged[T any](all []T, most int, isFlagged func(T) bool) []T {
 	return kept
 }
 
-// drawPlaces draws the table of replicas, with the strips above it and the other nodes that matter below it. It returns
-// the y below them.
+// drawPlaces draws the table of replicas. Nodes outside the cluster, such as clients, get a line of text above the
+// table, and other nodes that matter get a card below it. It returns the y below them.
 func (p *pen) drawPlaces(y int, s subject) int {
 	replicas, columns := s.stage.Table()
 	others := slices.DeleteFunc(slices.Clone(s.stage.Scene.Nodes), func(n scene.Node) bool { return hasNode(replicas, n.Key) })
@@ -210,7 +210,8 @@ func (p *pen) drawName(y int, s subject, n scene.Node) {
 	}
 }
 
-// drawTitle draws the title of a place, and a remark if that fits beside it. It reports whether it does.
+// drawTitle draws the title of a place, and a remark beside it. If the remark does not fit there, it leaves the
+// remark out and returns false.
 func (p *pen) drawTitle(x, y, room int, title, remark string, colour color.RGBA) bool {
 	used := p.drawLine(x, y, room, style{bold, 18, ink}, title) + gap
 	small := style{regular, smallest, colour}

@@ -29,8 +29,8 @@ type timelineEvent struct {
 	text, look string
 }
 
-// futileEffect is the look of an event at which a version takes effect, in a run that fails all the same. As on the
-// page, it is not green.
+// futileEffect is the look of an event at which a fix takes effect, in a run that still fails. As on the page, such
+// an event is not green.
 const futileEffect = "futile"
 
 // newTimeline returns the lanes of a run up to the step shown. If explains is set, the lanes go on to the failure if
@@ -68,7 +68,7 @@ func newTimeline(story export.Narrative, explains bool) (lanes []timelineLane, w
 func newTimelineEvent(e timeline.Event, explains, fails bool) timelineEvent {
 	switch look := e.Look(); {
 	case look == "" || look == "cause" && !explains:
-		return timelineEvent{e.Step, e.Name, ""} // its count may include later steps
+		return timelineEvent{e.Step, e.Name, ""} // Text may add a count that includes later steps
 	case look == "effect" && fails:
 		return timelineEvent{e.Step, e.Text(), futileEffect}
 	default:

@@ -11,7 +11,7 @@ const (
 	rowHeight        = 34
 	maxValueLines    = 3
 	maxCardVariables = 6 // unless more are changed, are read by the property, or differ between the nodes
-	nodesInFullRow   = 3 // if there are more than usualNodes
+	nodesInFullRow   = 3 // cards in a row, if there are more than usualNodes
 )
 
 func hasVariables(n scene.Node) bool { return len(n.Places) > 0 && n.Places[0].Tree != nil }

@@ -29,11 +29,11 @@ type Plan struct {
 
 // Result holds the counts and the delays that were measured.
 type Result struct {
-	Steps      int             // of all rooms
-	Deliveries int             // of a step to a follower
-	Bytes      int64           // of all deliveries
+	Steps      int             // steps that the presenters of all rooms took
+	Deliveries int             // times that a step reached a follower
+	Bytes      int64           // size of all deliveries together
 	Elapsed    time.Duration   // from the first step to the last delivery
-	delays     []time.Duration // from the presenter's step to the follower, in order
+	delays     []time.Duration // from the presenter's step to the follower, sorted
 }
 
 // Within returns a quantile of the delivery times, such as the median for 0.5.
@@ -79,8 +79,8 @@ func Run(ctx context.Context, p Plan) (r Result, err error) {
 	return r, nil
 }
 
-// createAndJoinRooms creates the rooms of a plan and connects their followers. Their sockets are
-// read in the group reading.
+// createAndJoinRooms creates the rooms of a plan and connects their followers. The goroutines that read their
+// sockets belong to the errgroup reading.
 func createAndJoinRooms(ctx context.Context, p Plan, reading *errgroup.Group) ([]*room, error) {
 	var coming errgroup.Group
 	coming.SetLimit(64)

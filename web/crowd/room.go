@@ -135,7 +135,7 @@ func (r *room) openSocket(ctx context.Context, visitor int, f *follower) (*live.
 	r.reading.Go(func() error {
 		defer c.CloseNow()
 		begin := make([]byte, 1024)
-		var counted *presentedStep // a step comes again when its search has ended
+		var counted *presentedStep // the server sends a step again when its search has ended; count it once
 		for {
 			_, message, err := c.Reader(ctx)
 			if err != nil && (f == nil || ctx.Err() != nil) { // a presenter gets the error with its next step

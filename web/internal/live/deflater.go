@@ -12,7 +12,7 @@ import (
 // Deflater deflates fragments for pages in a room. A socket would compress a message for each
 // page that gets it; this is done once for all of them. The zero value is ready.
 type Deflater struct {
-	writers sync.Pool // a new one takes ten times as long as a fragment
+	writers sync.Pool // creating a writer takes ten times as long as compressing a fragment
 }
 
 // Deflate compresses a fragment. It returns nil for an empty one.

@@ -31,7 +31,7 @@ const (
 	maxMessage        = 16 << 10 // bytes; an address has at most 12,000 characters
 	messagesPerSecond = 20       // messages that are answered; more have to wait
 	messageBurst      = 40
-	maxQueued         = 8        // messages that are read while an answer is made; a page asks one at a time
+	maxQueued         = 8        // messages that may wait while one is answered; a page sends one at a time
 	stepBufferSize    = 16 << 10 // bytes of a compressed step that are sent in one piece
 )
 
@@ -188,7 +188,7 @@ func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) 
 	}
 	defer p.ws.CloseNow()
 	p.ws.SetReadLimit(maxMessage)
-	// This is no child of s.ctx, because a cancelled read closes the socket without a close message.
+	// ctx is not derived from s.ctx, because a cancelled read closes the socket without a close message.
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	if s.build != "" {
@@ -318,8 +318,8 @@ func (s *Sockets) answerLoop(ctx context.Context, p *socket, requests <-chan req
 func (s *Sockets) writeLoop(ctx context.Context, p *socket) {
 	ping := time.NewTicker(s.limits.ping)
 	defer ping.Stop()
-	// One timer for all messages: a context for each took a tenth of what it takes to send one.
-	// It closes the connection, since closing the socket waits for the page.
+	// One timer limits all writes, because a context for each message took a tenth of the time to send it.
+	// The timer closes the network connection, because closing the WebSocket would wait for the page's answer.
 	late := time.AfterFunc(s.limits.write, func() { _ = p.conn.Close() })
 	defer late.Stop()
 	for {

@@ -1,7 +1,7 @@
 package room
 
-// Dismiss ends the class for its students, or resumes it. Only the presenter can. The room keeps its step, its seats
-// and its votes, so that a slip loses nothing.
+// Dismiss ends the class for its students, or resumes it. Only the presenter can do that. The room keeps its step,
+// its seats and its votes, so that nothing is lost if the presenter clicks by mistake.
 func (s *Seat) Dismiss(isDismissed bool) {
 	r := s.room
 	r.runInRoom(func() {

@@ -11,7 +11,7 @@ const searchRetryDelay = time.Second
 // resendAfterSearch sends the followers their step again when the searches of p have ended.
 // Followers do not ask by themselves, because each would have the step rendered once more.
 func (r *room) resendAfterSearch(p Page) {
-	if p.Search == nil || r.stopSearch != nil { // once for a step, even if the result is dropped
+	if p.Search == nil || r.stopSearch != nil { // search only once for each step, even if its result is evicted
 		return
 	}
 	ctx, cancel := context.WithCancel(r.rooms.ctx)
@@ -33,7 +33,7 @@ func (r *room) resendAfterSearch(p Page) {
 	})
 }
 
-// resendStep renders the followers' step anew, and sends it under the same revision. So votes stay.
+// resendStep renders the followers' step again and sends it. The revision does not change, so votes stay valid.
 func (r *room) resendStep() {
 	delete(r.steps, false)
 	for s, presents := range r.seats {

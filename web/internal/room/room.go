@@ -27,21 +27,21 @@ type room struct {
 	current       store.Room
 	lastUsed      time.Time        // when somebody came in or left
 	host          string           // the server's public host, from the last presenter who stepped
-	steps         map[bool][]byte  // the message that shows the address to presenters, and to followers, made once for all of them
-	seats         map[*Seat]bool   // whether it presents
+	steps         map[bool][]byte  // the message for the current step, rendered once; the key says whether it is for presenters
+	seats         map[*Seat]bool   // the value is true for a presenter
 	votes         ballot           // votes on the step shown
 	previousVotes ballot           // votes on the question whose answer is shown
 	revealsVote   bool             // the step shown has ended a vote on its next event
-	result        voteResult       // as the followers have heard it
-	ballots       []chapterBallot  // the one shown last comes first
-	localCount    serverCount      // as it was last counted
+	result        voteResult       // the result that was last sent to the followers
+	ballots       []chapterBallot  // votes by chapter, the most recently shown first
+	localCount    serverCount      // the last count of the followers at this server
 	countTimer    <-chan time.Time // says when to count again; nil: the count is up to date
 	peers         peerCounts
 	tab           string // the ID of the presenter's open tab; empty: unknown
 	ownTab        string // the same, if it was opened at this server
 
-	remoteAddr string             // the last presenter's; the searches for followers count against it
-	stopSearch context.CancelFunc // nil if the step has needed none
+	remoteAddr string             // of the last presenter who stepped; searches for followers count against that host
+	stopSearch context.CancelFunc // nil if the current step has needed no search
 }
 
 func newRoom(rs *Rooms, code string, now store.Room) *room {
@@ -125,10 +125,10 @@ type roomHeader struct {
 	Ended     bool  `json:"ended,omitzero"`
 	Taken     bool  `json:"taken,omitzero"` // somebody else presents now
 	Followers *int  `json:"followers,omitempty"`
-	Votes     []int `json:"votes,omitempty"`  // for each place that somebody has chosen, and those before it
+	Votes     []int `json:"votes,omitempty"`  // the number of votes for each choice, up to the last choice that has any
 	Before    []int `json:"before,omitempty"` // the same for the question whose answer is shown
-	Mine      int   `json:"mine,omitzero"`    // the place that the follower has chosen
-	Was       int   `json:"was,omitzero"`     // the place that the follower chose for the question whose answer is shown
+	Mine      int   `json:"mine,omitzero"`    // the follower's own choice, counted from 1
+	Was       int   `json:"was,omitzero"`     // the follower's choice for the question whose answer is shown
 
 	Revealed bool `json:"revealed,omitzero"` // Before is the result of a vote, even if it is empty
 
@@ -148,8 +148,8 @@ func encodeRoomMessage(room roomHeader, p Page) []byte {
 // EndedMessage returns the message for a page whose room has ended.
 func EndedMessage() []byte { return encodeRoomMessage(roomHeader{Ended: true}, Page{}) }
 
-// stepMessage returns the step that the room shows. It is rendered once for all presenters, and
-// once for all followers, whose hosts do not change its links.
+// stepMessage returns the message with the room's current step. It is rendered once for all presenters, and once for
+// all followers. Its links use the presenter's host, whichever host a follower has used.
 func (r *room) stepMessage(presents bool) []byte {
 	if r.steps[presents] == nil {
 		p := r.rooms.cachedPage(r.host, r.current.Address, presents)

@@ -36,7 +36,7 @@ var (
 // Page holds the part of a step page that changes from step to step, as a room sends it.
 type Page struct {
 	Address string // path and query of the state as they are stored, "/s/…"
-	URL     string // where pages find what is shown of it, under the server's prefix
+	URL     string // the URL of the rendered page, including the base path
 	HTML    []byte // nil: there is no such page
 
 	// Search is nil unless the page lacks the result of a search. It runs that search for a
@@ -158,7 +158,7 @@ func (rs *Rooms) Lookup(text string) (store.Room, error) {
 	rs.mu.Lock()
 	r, here := rs.open[text]
 	rs.mu.Unlock()
-	if here && !rs.store.Shared() { // it is stored soon
+	if here && !rs.store.Shared() { // the store may lag, because it is written in the background
 		return *r.snapshot.Load(), nil
 	}
 	now, err := rs.store.Room(text)

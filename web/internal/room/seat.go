@@ -8,7 +8,7 @@ import (
 
 // Visitor identifies somebody who joins a room.
 type Visitor struct {
-	Host   string // and port, at which others reach the server, as far as a presenter's page knows
+	Host   string // host and port at which others reach the server; only a presenter's is used
 	Secret string // the presenter's secret; with any other value the visitor is a follower
 	Voter  string // identifies a follower; empty: the visitor cannot vote
 	Seen   int    // revision that the page shows
@@ -22,14 +22,14 @@ type Visitor struct {
 // page.
 type Seat struct {
 	Steps   live.Mailbox // what is shown
-	Tallies live.Mailbox // for the presenter, who is there and what was chosen; for a follower, see sendVotes
+	Tallies live.Mailbox // for the presenter, the counts of followers and votes; for a follower, see sendVotes
 	Tabs    live.Mailbox // for a follower, the presenter's tab
 
 	Dismissals live.Mailbox // whether the presenter has ended the class
 
 	room    *room
 	visitor Visitor
-	name    string // of the follower, among those of all servers
+	name    string // identifies the follower, on all servers alike
 }
 
 // Join takes a seat until Leave. If the page shows another revision, it gets the current step at

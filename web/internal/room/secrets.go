@@ -113,7 +113,7 @@ func (rs *Rooms) Take(text, token string) (secret string, err error) {
 		if err := r.commitState(now); err != nil {
 			return err
 		}
-		if !r.rooms.store.Shared() { // a crash must not take this back
+		if !r.rooms.store.Shared() { // write it now, or a crash could restore the old secret
 			if err := r.save(); err != nil {
 				r.setCurrent(before)
 				return err

@@ -5,8 +5,8 @@ import "regexp"
 // tabID matches what may be the ID of a tab in the panel of a step.
 var tabID = regexp.MustCompile(`^[a-z]{1,20}$`)
 
-// OpenTab tells the followers which tab the presenter has open. That is no step: the revision and
-// the votes stay. It is not stored either, since a presenter's page repeats it on each new socket.
+// OpenTab tells the followers which tab the presenter has open. It does not count as a step, so the revision and
+// the votes stay. The tab is not stored either, because a presenter's page sends it again on each new socket.
 func (s *Seat) OpenTab(id string) {
 	r := s.room
 	r.runInRoom(func() {
@@ -36,8 +36,8 @@ func (r *room) sendTab(s *Seat) {
 	}
 }
 
-// followPeerTab shows the tab that a presenter has opened at another server. Counts are repeated,
-// so only a change is news.
+// followPeerTab shows the tab that a presenter has opened at another server. That server repeats its tab with each
+// count, so this acts only if the tab has changed.
 func (r *room) followPeerTab(c serverCount) {
 	if c.Tab != r.peers[c.Server].Tab && tabID.MatchString(c.Tab) {
 		r.showTab(c.Tab)

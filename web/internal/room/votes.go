@@ -48,7 +48,7 @@ func voterName(voter string) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:6])
 }
 
-// histogram counts the votes for each place, up to the last one that has any.
+// histogram counts the votes for each choice, up to the last choice that has any.
 func (b ballot) histogram() []int {
 	votes := []int{}
 	for _, place := range b {
@@ -133,7 +133,7 @@ func (r *room) selectBallots(before string) {
 	case showsAnswer(now):
 		r.previousVotes = r.openBallot(ballotKey(now))
 	case strings.Contains(path, "/challenge/"),
-		strings.Contains(path, "/walk/") && queryValue(now, "k") == "": // the steps on the way ask nothing
+		strings.Contains(path, "/walk/") && queryValue(now, "k") == "": // a step within a chapter has no question
 		r.votes = r.openBallot(ballotKey(now))
 	}
 }
@@ -167,7 +167,8 @@ func (r *room) openBallot(path string) ballot {
 	return opened.votes
 }
 
-// votesOf returns the votes of a follower, also those at another server.
+// votesOf returns a follower's votes on the current and on the previous question. It takes over any vote that the
+// follower has cast at another server.
 func (r *room) votesOf(s *Seat) (now, before int) {
 	for _, other := range r.peers {
 		if other.Revision != r.current.Revision || s.visitor.Voter == "" {
@@ -258,7 +259,7 @@ func (o peerCounts) mergeTallies(own serverCount) roomHeader {
 			here[name] = max(here[name], place)
 		}
 	}
-	maps.Copy(votes, here) // also of those who have left another server
+	maps.Copy(votes, here) // a vote at the follower's present server replaces one at a server that they have left
 	followers := len(here)
 	return roomHeader{Revision: own.Revision, Followers: &followers, Votes: votes.histogram(), Before: before.histogram()}
 }
@@ -315,7 +316,7 @@ func (r *room) applyRemote(now store.Room) {
 	}
 	if now.Revision != before.Revision {
 		if now.Revision > before.Revision+1 && now.Address == before.Address {
-			before.Address = "" // This server has missed a detour.
+			before.Address = "" // the room went to another page and back, so this is not a new round of votes
 		}
 		r.broadcastStep(before.Address, nil)
 	}

@@ -61,7 +61,8 @@ func (h *Handler) HandleCreate(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// withEmptyGrid returns the address at which a class begins an experiment, whatever its teacher has rehearsed.
+// withEmptyGrid returns the address at which a class begins a chapter. It clears the cells of an experiment that the
+// teacher has already marked or tried.
 func withEmptyGrid(c address.Chapter) address.Chapter {
 	c.Marks = ""
 	c.Tried = ""
@@ -175,7 +176,7 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	seen, _ := strconv.Atoi(r.URL.Query().Get("seen")) // 0 is a revision that nobody has seen
+	seen, _ := strconv.Atoi(r.URL.Query().Get("seen")) // after an error it is 0, which no room has, so the page gets the current step
 	host, _ := h.PublicHost(r)
 	seat, err := h.Rooms.Join(code, room.Visitor{
 		Host:          host,
@@ -264,10 +265,10 @@ func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (pre
 	}
 	target, err := h.links.ParseLink(r, at)
 	if err != nil || !target.IsState() {
-		return at, at // which has no page, or says what is wrong with it
+		return at, at // this address has no page, or its page says what is wrong with it
 	}
 	if c := target.Chapter; c.Is() {
-		c.Digest = "" // a class shows today's lesson
+		c.Digest = "" // a class shows the current version of the lesson
 		presenter = c.String()
 		if !walk.IsTrialKey(c.Guess) {
 			c.Guess = ""

@@ -16,8 +16,8 @@ const (
 	cookieTTL       = 7 * 24 * time.Hour
 )
 
-// cookieCheck is the query of a room's address that follows the presenter's cookie. Without it, a
-// presenter whose browser drops the cookie would look like any follower.
+// cookieCheck is the query parameter in the redirect that sets the presenter's cookie. It makes the room check that
+// the cookie came back. Otherwise a presenter whose browser drops cookies would silently become a follower.
 const cookieCheck = "check-cookie"
 
 // admitPresenter gives the visitor the secret of a room, and redirects there. A program reads the
@@ -52,7 +52,7 @@ func (h *Handler) setCookie(w http.ResponseWriter, r *http.Request, code, name, 
 
 // readCookie returns the value that setCookie has set, or "".
 func readCookie(r *http.Request, name string) string {
-	const longest = 64 // it may be held as long as the room, and anybody can send anything
+	const longest = 64 // a room keeps the value in memory, and a client can send any length
 	c, err := r.Cookie(name)
 	if err != nil || len(c.Value) > longest {
 		return ""

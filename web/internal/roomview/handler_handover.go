@@ -67,8 +67,8 @@ func (h *Handler) newHandover(code, label string) handover {
 	}
 }
 
-// handoverError returns the error page for a failed handover. why is for visitors who may not do
-// it.
+// handoverError returns the error page for a failed handover. why is the sentence to show if the visitor's secret or
+// key was refused.
 func (h *Handler) handoverError(w http.ResponseWriter, code string, err error, why string) error {
 	const heading = "Nothing has changed"
 	way := page.NavLink{Label: "To the class", Href: h.roomPath(code)}

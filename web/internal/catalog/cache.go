@@ -29,7 +29,7 @@ type cache struct {
 	closed   bool
 }
 
-// entry is a cached scenario. The lock of the cache guards the fields from users on.
+// entry is a cached scenario. The cache's mutex guards users, lastUsed and lastChecked.
 type entry struct {
 	id       string
 	scenario *engine.Scenario
@@ -121,7 +121,7 @@ func (c *cache) release(e *entry) {
 	defer c.mu.Unlock()
 	e.users--
 	e.lastUsed = time.Now()
-	if c.entries[e.id] != e { // it was replaced, and its user may have filled other caches since
+	if c.entries[e.id] != e { // the entry was evicted, and this request may have put its scenario back into other caches
 		c.forget(e.scenario)
 	}
 	if c.idle == nil {
@@ -130,7 +130,7 @@ func (c *cache) release(e *entry) {
 	c.signalFreed()
 }
 
-// remove evicts an entry, also if it is held.
+// remove evicts an entry, even if a request holds it.
 func (c *cache) remove(e *entry) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

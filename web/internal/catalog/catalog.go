@@ -57,12 +57,13 @@ type Config struct {
 type Catalog struct {
 	Reports []*engine.Scenario
 
-	config      Config
-	uploads     *cache
-	aliases     aliases
-	fetchTurn   chan struct{} // is held by the one upload whose bytes are in memory without a reservation
-	pageTurn    chan struct{} // is held by the one page of a large upload that is being built
-	mediumTurns chan struct{} // the same for a few pages of medium uploads or long runs
+	config  Config
+	uploads *cache
+	aliases aliases
+	// These channels are semaphores.
+	fetchTurn   chan struct{} // admits one upload whose bytes are in memory before memory is reserved for them
+	pageTurn    chan struct{} // admits one page of a large upload to be built
+	mediumTurns chan struct{} // admits maxMediumPages pages of medium uploads or long runs
 }
 
 // New returns a catalog. The caller must close it.
@@ -119,7 +120,7 @@ func (c *Catalog) Hold(ctx context.Context, link string) (release func(), err er
 			return c.loadStored(ctx, id)
 		}
 		select {
-		case <-loaded: // if that request has ended first, this one reads the files
+		case <-loaded: // if the other request was cancelled, the next round loads the files
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}
@@ -129,8 +130,8 @@ func (c *Catalog) Hold(ctx context.Context, link string) (release func(), err er
 
 // The size of an upload in memory decides how many of its pages are built at a time.
 const (
-	largeUploadBytes  = 16 << 20 // from here on, one
-	mediumUploadBytes = 1 << 20  // from here on, maxMediumPages
+	largeUploadBytes  = 16 << 20 // from this size on, one page at a time
+	mediumUploadBytes = 1 << 20  // from this size on, maxMediumPages at a time
 	maxMediumPages    = 4
 )
 
@@ -165,8 +166,8 @@ func awaitTurn(ctx context.Context, turns chan struct{}) (leave func(), err erro
 	}
 }
 
-// wasRemoved reports whether the store has lost the files of a cached upload. While the store is
-// away, the upload stays.
+// wasRemoved reports whether the store no longer has the files of a cached upload. It returns false while the store
+// cannot be reached.
 func (c *Catalog) wasRemoved(ctx context.Context, e *entry) bool {
 	if c.config.Store == nil || e.pinned || !c.uploads.claimRemovalCheck(e) {
 		return false

@@ -55,7 +55,8 @@ func (c *Catalog) EarlierIDs(id string) []string {
 	return nil
 }
 
-// restoreEarlierIDs brings back the links that earlier releases gave the files of a new upload.
+// restoreEarlierIDs makes old links work again after their files are uploaded anew. An earlier release may have
+// given the same files another ID, which those links contain.
 func (c *Catalog) restoreEarlierIDs(ctx context.Context, e *entry, r readRequest) {
 	for _, id := range e.earlierIDs {
 		if c.config.Store != nil {
@@ -67,7 +68,7 @@ func (c *Catalog) restoreEarlierIDs(ctx context.Context, e *entry, r readRequest
 			}
 		}
 		r.id = id
-		if earlier, err := c.readAndCache(ctx, r); err == nil { // else that release has refused the files
+		if earlier, err := c.readAndCache(ctx, r); err == nil { // an error means that the earlier release refused these files
 			c.uploads.release(earlier)
 			c.aliases.remove(id)
 		}
@@ -80,7 +81,7 @@ func (c *Catalog) needsRestoring(ctx context.Context, id string) bool {
 	if _, err := c.fetchStored(ctx, id)(); !errors.Is(err, store.ErrNotFound) {
 		return err != nil
 	}
-	missing, _ := c.config.Store.MissingFiles() // an alias serves them too
+	missing, _ := c.config.Store.MissingFiles() // after an error, the alias still serves the link
 	return slices.Contains(missing, strings.TrimPrefix(id, recorded.Prefix))
 }
 

@@ -12,7 +12,7 @@ import (
 	"interleave/web/internal/catalog"
 )
 
-// An upload goes on for as long as it brings minProgress bytes in each progressTime.
+// An upload is given up if fewer than minProgress bytes arrive within progressTime.
 const (
 	minProgress  = 4 << 10
 	progressTime = 15 * time.Second

@@ -16,7 +16,7 @@ const (
 	maxBuilding        = 3
 	maxVisitorBuilding = 2 // so that a script leaves room for others
 	maxWaitingBuilds   = 512
-	maxVisitorBuilds   = 256 // that wait; a class may share one address
+	maxVisitorBuilds   = 256 // waiting builds of one visitor; a whole class may share one IP address
 )
 
 // NewBuildQueue returns the queue for Env.Builds. It needs no closing, since each build ends with its last request.
@@ -33,7 +33,7 @@ const retryBuildAfter = 2 * time.Second
 
 // buildKey has all that a build may depend on, besides the configuration of the server.
 type buildKey struct {
-	scenario *engine.Scenario // an opened file that is read again is another one
+	scenario *engine.Scenario // a file that is read again has a new pointer, and so a new key
 	url      string           // with the scheme and the host that links begin with
 	form     string           // of a POST
 }
@@ -62,8 +62,8 @@ func Build[V any](e *Env, w http.ResponseWriter, r *http.Request, sc *engine.Sce
 	return built, err
 }
 
-// usesBuild reports whether the route of a request uses [Build]. Such a request must not take a page turn of its
-// own, or equal ones would never be under way together.
+// usesBuild reports whether the route of a request uses [Build], which waits for a page turn itself. The middleware
+// must not also wait for one. Equal requests would then pass one at a time, and could not share a build.
 func usesBuild(r *http.Request) bool {
 	return slices.Contains([]string{"embed", "export", "picture.png", "shorten"}, path.Base(r.URL.Path))
 }

@@ -15,7 +15,7 @@ const maxUnsentBytes = 128 << 20
 type File struct {
 	Name         string // under which a browser saves it; empty: the browser shows it
 	Type         string
-	CacheControl string // empty: that of a page
+	CacheControl string // empty: the same as for a page
 	Content      []byte
 }
 

@@ -76,7 +76,7 @@ func (e *Env) HoldRouteUpload(next http.Handler) http.Handler {
 			return
 		}
 		defer release()
-		// An opened file has no outlook, so that answer costs nothing.
+		// The route /danger has nothing to compute for an opened file, so it needs no turn.
 		if !strings.HasSuffix(r.URL.Path, "/danger") && !usesBuild(r) {
 			leave, err := e.Catalog.AwaitPageTurn(r.Context(), r.URL.Path)
 			if err != nil {
@@ -103,7 +103,7 @@ func (w *turnWriter) Write(b []byte) (int, error) {
 	return w.ResponseWriter.Write(b)
 }
 
-// Unwrap serves [http.ResponseController].
+// Unwrap lets [http.ResponseController] reach the underlying writer.
 func (w *turnWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // FileError returns the status and the page for an error of reading or saving an upload.

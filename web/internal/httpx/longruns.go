@@ -7,7 +7,8 @@ import (
 	"interleave/web/internal/catalog"
 )
 
-// longQuery is the length of a query with about 300 events. A page of 2,000 events takes about 5 MiB to build.
+// longQuery is the length of a query with about 300 events, from which a run counts as long. A page of 2,000 events
+// takes about 5 MiB to build.
 const longQuery = 1000
 
 // QueueLongRuns builds only a few pages of long runs at a time. [Env.HoldRouteUpload] does so for opened files.

@@ -47,7 +47,7 @@ func (e *Env) Recover(next http.Handler) http.Handler {
 
 // DecodePath lets the router see the decoded path. If a URL escapes more than it must, as in
 // hdds%2D17458, chi routes by that spelling and does not decode the parameters. A path with an
-// escaped slash stays, because that separates no segments.
+// escaped slash is left alone, because decoding would turn that slash into a separator.
 func DecodePath(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.RawPath != "" && !strings.Contains(strings.ToLower(r.URL.RawPath), "%2f") {
@@ -57,7 +57,7 @@ func DecodePath(next http.Handler) http.Handler {
 	})
 }
 
-// IdentifyVisitor lets the searches of a request count for the host that sent it.
+// IdentifyVisitor records the sender's host in the request's context, so that searches count against its limits.
 func IdentifyVisitor(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		next.ServeHTTP(w, r.WithContext(searches.WithVisitor(r.Context(), remoteHost(r))))
@@ -71,7 +71,7 @@ func (e *Env) RequireSameOrigin(next http.Handler) http.Handler {
 		const sentence = "This server accepts forms only from its own pages. Nothing has changed."
 		e.RenderProblem(w, r, http.StatusForbidden, "This form came from another site", sentence)
 	}))
-	if e.Base != nil && e.Base.Host != "" { // a proxy may ask for another host than the reader does
+	if e.Base != nil && e.Base.Host != "" { // behind a proxy, the Host header may differ from the browser's origin
 		if err := guard.AddTrustedOrigin(e.Base.Scheme + "://" + e.Base.Host); err != nil {
 			e.Log.Error("forms may be refused", "base", e.Base, "err", err)
 		}
@@ -102,8 +102,8 @@ func (e *Env) RepairEncoding(next http.Handler) http.Handler {
 	})
 }
 
-// redirectToLink redirects to the valid link inside a URL, and reports whether there was one.
-// Chats and documents often add the following characters to a link.
+// redirectToLink redirects to the valid link inside a URL, and reports whether there was one. Chats and documents
+// often make the text after a link, such as a full stop, part of the link.
 func (e *Env) redirectToLink(w http.ResponseWriter, r *http.Request) bool {
 	at := r.URL.RequestURI()
 	if r.Method != http.MethodGet && r.Method != http.MethodHead || len(at) > address.MaxLength {

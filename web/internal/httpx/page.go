@@ -19,7 +19,7 @@ type Page[A any] struct {
 	Status    func(A) int                            // optional: the default is 200
 	JSON      func(*http.Request, A) any             // optional: the page for programs, or an error
 
-	// LeadsBack lets the URL carry the step that the reader has left, to which the bar then returns.
+	// LeadsBack lets the URL name the step that the reader came from. The navigation bar then links to that step.
 	LeadsBack bool
 }
 

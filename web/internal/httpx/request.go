@@ -23,8 +23,8 @@ func (e *Env) ParseAddress(r *http.Request, query string) (address.Address, erro
 	return address.Parse(e.Catalog.Candidates(path), path, query)
 }
 
-// ParseReturn parses the query of a step that a reader has left. It returns the zero value for an
-// invalid one.
+// ParseReturn parses the query of the step that a reader came from. It returns the zero value if the query is
+// invalid.
 func (e *Env) ParseReturn(r *http.Request, query string) page.Return {
 	a, err := e.ParseAddress(r, query)
 	if err != nil {

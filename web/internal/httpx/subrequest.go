@@ -26,8 +26,8 @@ func (e *Env) AnswerSocket(ctx context.Context, from *http.Request, target strin
 	return e.FetchFragment(page.WithClosed(ctx, live.Closed(ctx)), from, target)
 }
 
-// FetchFragment returns the changing part of the page at target. So sockets and GET share their
-// handlers.
+// FetchFragment returns the changing part of the page at target. It goes through the router, so a socket gets its
+// answers from the same handlers as a GET.
 func (e *Env) FetchFragment(ctx context.Context, from *http.Request, target string) live.Response {
 	w, target := e.Fetch(ctx, from, target, http.Header{fragmentHeader: {"1"}})
 	a := live.Response{Status: w.Status, URL: target}

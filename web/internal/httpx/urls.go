@@ -89,8 +89,7 @@ func PrintableLink(link string) string {
 	return link
 }
 
-// PublicHost returns the host at which others reach the server. alone is true if only this machine
-// does.
+// PublicHost returns the host at which others reach the server. alone is true if only this machine can reach it.
 func (e *Env) PublicHost(r *http.Request) (host string, alone bool) {
 	switch {
 	case e.Base != nil && e.Base.Host != "":

@@ -21,7 +21,7 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// maxFormBytes has room for the largest draft, with every byte percent-encoded.
+// maxFormBytes is large enough for the largest draft and its address, even if every byte is percent-encoded.
 const maxFormBytes = 3*notes.MaxBytes + 3*address.MaxLength
 
 // positionRoom is what the number of a note and of a step can add to a link.

@@ -103,7 +103,8 @@ func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, h.Path(address.With(found.Start().String(), found.Otherwise.Part())), http.StatusSeeOther)
 }
 
-// openNotes leads to saved notes. If there is something to say about them, it does that first.
+// openNotes redirects to saved notes. If they were edited or their link is long, it shows a page with the link
+// instead. err is the error of reading them.
 func (h *Handler) openNotes(w http.ResponseWriter, r *http.Request, saved export.SavedNotes, err error) {
 	switch {
 	case err != nil:
@@ -133,7 +134,7 @@ func (h *Handler) redirectViaOpen(w http.ResponseWriter, r *http.Request, link s
 	http.Redirect(w, r, h.Path("/open?link="+escaped), http.StatusSeeOther)
 }
 
-// savedNotesLink matches the link with which a file of notes ends, also if its beginning is gone.
+// savedNotesLink matches the link at the end of a file of notes. It works even if the file's beginning was cut off.
 var savedNotesLink = regexp.MustCompile(`(?:<a href="|\nPlay it: )\S*(/s/[\w-]+/walk/` + address.SharedNotes + `\?text=[\w.-]+)`)
 
 // findLink returns the text if it is a link. If the text is a file of saved notes, it returns the link to those
@@ -189,7 +190,7 @@ func (h *Handler) linkOpensRun(r *http.Request, link string, run *engine.Scenari
 		if page != h.Path("/s/"+id) {
 			continue
 		}
-		release, err := h.Catalog.Hold(r.Context(), id) // which stores them, since another server may answer next
+		release, err := h.Catalog.Hold(r.Context(), id) // this stores them under that ID; another server may answer next
 		if err != nil {
 			return false
 		}

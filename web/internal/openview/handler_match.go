@@ -134,7 +134,7 @@ func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchRe
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), 2*timeout) // with the turns of others
+	ctx, cancel := context.WithTimeout(r.Context(), 2*timeout) // includes the time spent waiting for other searches
 	defer cancel()
 	searching, stopSearch := context.WithCancel(ctx)
 	defer stopSearch()
@@ -162,7 +162,7 @@ func readLogs(r *http.Request, sc *engine.Scenario) (*match.Collection, error) {
 		field := strings.TrimSuffix("-"+component, "-")
 		hasFile := false
 		for _, head := range r.MultipartForm.File["file"+field] {
-			if head.Size == 0 && component != "" { // Among all files, an empty one still names its node.
+			if head.Size == 0 && component != "" { // in the field for all logs, even an empty file counts: its name gives a node
 				continue
 			}
 			if err := addUploadedLog(r.Context(), all, component, head, owned); err != nil {

@@ -27,8 +27,8 @@ type matchQueue struct {
 type matchTurn struct {
 	queue  *matchQueue
 	since  time.Time          // when this turn began
-	budget time.Duration      // for all further turns
-	stop   context.CancelFunc // ends the search when nothing is left
+	budget time.Duration      // search time that is left for further turns
+	stop   context.CancelFunc // ends the search when the budget is used up
 }
 
 // awaitSlot waits until fewer than maxSearches visitors read or match logs.
@@ -47,7 +47,7 @@ func (q *matchQueue) awaitTurn(budget time.Duration, stop context.CancelFunc) *m
 	return &matchTurn{q, time.Now(), budget, stop}
 }
 
-// yield lets the others have their turn.
+// yield lets other searches run, if this one has run for 50 ms. It stops this search once its budget is used up.
 func (t *matchTurn) yield() {
 	took := time.Since(t.since)
 	if took < 50*time.Millisecond {

@@ -92,7 +92,7 @@ func (h *LinkHandler) HandleShortLink(w http.ResponseWriter, r *http.Request) er
 	}
 	made := strings.HasSuffix(r.URL.Path, "/made")
 	if !made && l.Title == "" && l.Note == "" {
-		_, others, _ := address.Strip(r.URL.RawQuery) // what others added is named by the page of the state
+		_, others, _ := address.Strip(r.URL.RawQuery) // pass on unknown parameters, so that the step page can name them
 		httpx.Redirect(w, r, h.Path(address.With(l.Address, others)))
 		return nil
 	}

@@ -48,7 +48,7 @@ func (h *Handler) receiveUpload(w http.ResponseWriter, r *http.Request) (u uploa
 	}
 	done = func() {
 		if r.MultipartForm != nil {
-			_ = r.MultipartForm.RemoveAll() // net/http knows only its own request, and the router copies that
+			_ = r.MultipartForm.RemoveAll() // net/http would do this only for the original request, and the router has copied it
 		}
 		leave()
 	}

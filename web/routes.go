@@ -24,8 +24,8 @@ func setSecurityHeaders(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Security-Policy", page.ContentPolicy+"; frame-ancestors 'none'")
 		w.Header().Set("X-Content-Type-Options", "nosniff")
-		// With no-referrer browsers send "Origin: null" with our own forms, and over plain http
-		// that origin is all there is to tell them by.
+		// With no-referrer, browsers would send "Origin: null" with our own forms. Over plain http, the Origin header
+		// is the only way to tell those forms from another site's.
 		w.Header().Set("Referrer-Policy", "same-origin")
 		next.ServeHTTP(w, r)
 	})

@@ -75,7 +75,7 @@ func (s *site) trustProxies(next http.Handler) http.Handler {
 	}))
 }
 
-// addPicture draws the failure of a report, which the site's engine cannot.
+// addPicture adds the picture of a report's failure to a static site, whose engine cannot draw pictures.
 func (s *site) addPicture(ctx context.Context, files *StaticFiles, sc *engine.Scenario) (err error) {
 	if at, ok := places.PictureRun(s.env.Places, sc); ok {
 		files.Pictures[places.FailurePicturePath(sc)], err = card.Draw(s.steps.SearchedPage(new(http.Request).WithContext(ctx), at))

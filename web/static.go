@@ -26,7 +26,7 @@ type StaticFiles struct {
 	Assets   map[string][]byte // scripts and style sheets
 	Pictures map[string][]byte // of each report's failure
 	Entry    []byte            // a page that loads the engine, which then renders the requested address
-	Entries  []string          // the routes at which Entry stands
+	Entries  []string          // the routes that serve Entry
 
 	// Subjects has, for most routes of Entries, a page that can take the place of Entry and also
 	// shows what the link is about.
@@ -48,7 +48,7 @@ func RenderStatic(ctx context.Context, c Config, progress func(*engine.Scenario)
 // RenderStaticTraces is like RenderStatic, and adds entries for opened files and all their traces.
 func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario, progress func(*engine.Scenario)) (StaticFiles, error) {
 	s := newSite(c, page.Written)
-	defer s.Shutdown(ctx) // it has no sockets that could be late
+	defer s.Shutdown(ctx) // cannot fail, because there are no sockets to wait for
 	files := StaticFiles{
 		Pages:    map[string][]byte{},
 		Pictures: map[string][]byte{},

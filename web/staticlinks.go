@@ -63,7 +63,7 @@ func (w linkWriter) addMainRuns(ctx context.Context, sc *engine.Scenario) {
 	}
 	for _, run := range w.mainRuns(sc) {
 		w.addAll(ctx, keyEventLinks(run))
-		w.addRests(ctx, playedRun{link: run.At(0).String(), goal: unknownLength, withSequels: true})
+		w.addPauses(ctx, playedRun{link: run.At(0).String(), goal: unknownLength, withSequels: true})
 		for _, format := range export.Formats() {
 			file, _ := w.env.Fetch(ctx, new(http.Request), address.With(w.Beside(run, "export"), "format="+format.Name), http.Header{})
 			w.addAll(ctx, w.linksOf(file.Body.Bytes(), w.isSharedOrAnswer))
@@ -90,7 +90,8 @@ func (w linkWriter) withoutStamp(path, query string) string {
 	return address.With(path, query)
 }
 
-// isSharedOrAnswer reports whether a link is meant for others, or answers a chapter's question.
+// isSharedOrAnswer reports whether a link is meant for sharing, or answers a chapter's question. Only links for
+// sharing have an origin in front of their path.
 func (w linkWriter) isSharedOrAnswer(link string, hasOrigin bool) bool {
 	path, query, _ := strings.Cut(link, "?")
 	if hasOrigin || !strings.Contains(path, "/walk/") {
@@ -101,7 +102,7 @@ func (w linkWriter) isSharedOrAnswer(link string, hasOrigin bool) bool {
 		return false
 	}
 	if chapter.Marks+chapter.Tried+chapter.Seen != "" {
-		return false // each set of cells would repeat all pages of an experiment
+		return false // otherwise all pages of an experiment would be written for each set of cells
 	}
 	return chapter.Answer != "" || chapter.Guess != ""
 }
@@ -123,11 +124,11 @@ func (w linkWriter) add(ctx context.Context, link string) {
 	if plain := w.withoutStamp(path, query); plain != link {
 		w.add(ctx, plain)
 		if document := w.files.Linked[plain]; slices.Contains(w.linksOf(document, w.isSharedOrAnswer), link) {
-			w.files.Linked[link] = document // Share gives this link there, so it has the same digest
+			w.files.Linked[link] = document // that page shares this very link, so both show the same state
 			return
 		}
 	}
-	if strings.Count(path, "/") == 2 { // a step page shows the searches that have been made
+	if strings.Count(path, "/") == 2 { // run the searches of a step first, so that its page shows their results
 		w.env.Fetch(ctx, new(http.Request), w.Path(path+"/ending?"+query), http.Header{"Prefer": {"return=minimal"}})
 	}
 	answer, at := w.env.Fetch(ctx, new(http.Request), w.Path(link), http.Header{})

@@ -74,7 +74,7 @@ func (w linkWriter) addWatchedRuns(ctx context.Context, document []byte) {
 		link, _ := w.Trimmed(strings.TrimSuffix(a["href"], places.WatchFragment))
 		link, failure := w.linkedPage(ctx, link)
 		goal := firstElementWith(failure, ` id="view"`).number("data-step")
-		w.addRests(ctx, playedRun{link: stepLink(link, 0, unknownLength), goal: goal, withSequels: true})
+		w.addPauses(ctx, playedRun{link: stepLink(link, 0, unknownLength), goal: goal, withSequels: true})
 	}
 }
 
@@ -89,7 +89,7 @@ func (w linkWriter) addReplays(ctx context.Context) {
 		}
 		view := firstElementWith(document, ` id="view"`)
 		start := stepLink(link, 0, view.number("data-length"))
-		w.addRests(ctx, playedRun{link: start, goal: view.number("data-step")})
+		w.addPauses(ctx, playedRun{link: start, goal: view.number("data-step")})
 	}
 }
 
@@ -97,12 +97,12 @@ func (w linkWriter) addReplays(ctx context.Context) {
 type playedRun struct {
 	link        string
 	goal        int
-	withSequels bool // the buttons that continue from its steps, such as "Now with the patch", are played too
+	withSequels bool // also follow the buttons that continue the run, such as "Now with the patch"
 }
 
-// addRests adds the page of each step of a run at which Play can pause. It stops at the end of the tail if that comes
+// addPauses adds the page of each step of a run at which Play can pause. It stops at the end of the tail if that comes
 // before the goal.
-func (w linkWriter) addRests(ctx context.Context, run playedRun) {
+func (w linkWriter) addPauses(ctx context.Context, run playedRun) {
 	var document []byte
 	run.link, document = w.linkedPage(ctx, run.link)
 	if document == nil || w.isPlayed[run] {
@@ -115,10 +115,11 @@ func (w linkWriter) addRests(ctx context.Context, run playedRun) {
 	last := min(run.goal, length+view.number("data-tail"))
 	stops := firstElementWith(document, ` data-stops="`).numbers("data-stops")
 	failure := firstElementWith(document, ` id="play"`).number("data-breaks")
-	// Play may skip a key event, and a step of the tail has another spelling from each earlier one.
+	// Recurse from each stop, because Play may skip a key event, and the link to a step of the tail depends on the
+	// step that Play comes from.
 	for _, step := range append(stops, failure, last) {
 		if shown < step && step <= last {
-			w.addRests(ctx, playedRun{link: stepLink(run.link, step, length), goal: last, withSequels: run.withSequels})
+			w.addPauses(ctx, playedRun{link: stepLink(run.link, step, length), goal: last, withSequels: run.withSequels})
 		}
 	}
 	if run.withSequels {
@@ -126,14 +127,15 @@ func (w linkWriter) addRests(ctx context.Context, run playedRun) {
 	}
 }
 
-// addSequels adds what the buttons play that continue from a page, such as "Now with the patch".
+// addSequels finds the buttons that continue from a page, such as "Now with the patch". It adds the pages that each
+// of them plays.
 func (w linkWriter) addSequels(ctx context.Context, document []byte) {
 	for _, button := range elementsWith(document, ` data-plays-to="`) {
 		if slices.Contains(strings.Fields(button["class"]), "sequel") {
 			link, _ := w.Trimmed(button["href"])
 			w.add(ctx, link) // with reduced motion it is a plain link
 			start := stepLink(link, button.number("data-plays-from"), unknownLength)
-			w.addRests(ctx, playedRun{link: start, goal: button.number("data-plays-to"), withSequels: true})
+			w.addPauses(ctx, playedRun{link: start, goal: button.number("data-plays-to"), withSequels: true})
 		}
 	}
 }

@@ -16,8 +16,8 @@ import (
 // Injection is a fault that the setup of a run does not allow now.
 type Injection struct {
 	engine.Choice // with a Reason if no change of one setting helps
-	// Change gives one setting its smallest sufficient value. The run, once [Carry] has taken it there,
-	// passes through the same values.
+	// Change gives one setting the smallest value that allows the fault. After [Carry] has moved the run to the new
+	// setup, each of its steps shows the same values as before.
 	Change engine.Assignment
 	Setup  engine.Setup // with that change
 }
@@ -149,7 +149,7 @@ func (t trial) try(f *Injection) {
 	if happens {
 		past := t.counterparts()
 		if past[0].Differs && !isNumeric(t.setting) {
-			return // it would be another run from the start. Only a bound may differ there, in its counters.
+			return // the run would differ from its start. Only a bound may do that, because just its counters differ.
 		}
 		if i := slices.IndexFunc(past[1:], func(c Counterpart) bool { return c.Differs }); i >= 0 {
 			f.Event.Absent = ""

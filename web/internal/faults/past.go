@@ -18,14 +18,15 @@ const maxInserted = 3
 type Counterpart struct {
 	State    engine.State    // after the step's event and the inserted ones
 	Inserted engine.Schedule // they follow the step's event
-	Differs  bool            // the step has other values all the same, or its event happens in only one of the setups
+	Differs  bool            // the step still ends with other values, or its event happens in only one of the setups
 }
 
 // A Replayer returns the counterpart of each step of a run in another setup, beginning with step 0. It may cache
 // the results of [Extend].
 type Replayer func(from, to engine.Setup, run engine.Trace) []Counterpart
 
-// Extend returns the counterparts of a run's steps on the machine m. known has the first of them, and is not modified.
+// Extend returns the counterparts of a run's steps on the machine m. known holds the counterparts of the first steps,
+// from an earlier call, and is not modified.
 //
 // The values in which the two machines differ from the start are left out of the comparison. They are the counters of
 // a bound, such as the calls that may still fail. [Find] offers no other setting with such values.

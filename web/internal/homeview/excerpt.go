@@ -27,8 +27,8 @@ type excerpt struct {
 	nodes  []string // keys
 	places []string // titles
 
-	hasMarks bool // no item shows the failure, so a mark must
-	hasRows  bool // the model declares the row of a replica, so places counts only for other nodes
+	hasMarks bool // keep the marks, because no item shows the failure
+	hasRows  bool // the model declares the row of a replica, which is drawn whole; places applies only to other nodes
 }
 
 // chooseExcerpt selects the nodes and places that explain a failure. It takes the place with the failure

@@ -2,7 +2,7 @@ package page
 
 // Key describes a keyboard shortcut.
 type Key struct {
-	Keys []string // "1", "9": from one to the other when To is set
+	Keys []string // the keys, or the first and the last key of a range if To is set
 	To   bool
 	Says string
 }

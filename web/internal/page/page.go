@@ -11,14 +11,14 @@ type Frame struct {
 	Home   string   // address of the start page
 	Tokens string   // address of the style sheet of the design system
 	Sheets []string // addresses of style sheets that only this page has
-	Print  string   // address of the style sheet of paper
-	Here   string   // where the page is, for paper: its whole address; empty: the page says so itself
+	Print  string   // address of the style sheet for printing
+	Here   string   // the full URL that a printed page shows; empty: the page shows its URL itself
 	Icon   string   // address of the icon
-	Theme  string   // address of the script of light and dark
+	Theme  string   // address of the script that switches between the light and the dark theme
 	Build  string   // identifies the build that rendered the page; empty: the script does not compare it
 	Script string   // address of the module that steps without loading pages
 	Socket string   // address of its socket
-	Keys   string   // parts of an address that stay from step to step of a run, in their order
+	Keys   string   // names of the query parameters that the script keeps when it steps through a run, in order
 	Help   string   // address of the help page
 
 	Hosting    Hosting

@@ -13,7 +13,7 @@ const ReturnKey = "back"
 // maxAddressLength is the length of the longest address that a page accepts.
 const maxAddressLength = 12_000
 
-// Return is the step that a reader has left. The zero value is none.
+// Return is the step that a reader came from. The zero value means that there is none.
 type Return struct {
 	Href  string
 	Query string // of its address
@@ -21,12 +21,12 @@ type Return struct {
 
 type returnKey struct{}
 
-// WithReturn makes the bar of a page lead back to a step.
+// WithReturn returns a context in which the navigation bar links back to a step.
 func WithReturn(ctx context.Context, r Return) context.Context {
 	return context.WithValue(ctx, returnKey{}, r)
 }
 
-// ReturnFrom returns the step that the reader of a page has left.
+// ReturnFrom returns the step that WithReturn has stored.
 func ReturnFrom(ctx context.Context) Return {
 	r, _ := ctx.Value(returnKey{}).(Return)
 	return r

@@ -19,8 +19,8 @@ type Room struct {
 
 	// What follows is for the presenter.
 	Link   string        // whole address of the room, as others reach it
-	QR     string        // the same as a picture, a data URL; empty: nobody else can open it
-	Alone  string        // the command that serves others, too; empty: they reach this server
+	QR     string        // Link as a QR code, in a data URL; empty: nobody else can open it
+	Alone  string        // the command that opens this server to others; empty: they can already reach it
 	Course []CourseEntry // the lessons to which the class can move on
 }
 
@@ -55,8 +55,8 @@ func (f Frame) socketURL(ctx context.Context) string {
 	return f.Socket
 }
 
-// roomAttrs tells the script which step of a room the page shows, since its URL is that of the
-// room.
+// roomAttrs tells the script which step the page shows. The script cannot read that from the URL, which names only
+// the room.
 func roomAttrs(ctx context.Context) templ.Attributes {
 	r := RoomFrom(ctx)
 	if r == nil {

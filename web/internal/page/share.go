@@ -4,7 +4,7 @@ package page
 type ReportShare struct {
 	Reach
 	Link string // full address of the page
-	// Jira and Markdown have the answer about the report. They are empty if there is none.
+	// Jira and Markdown hold a summary of the report in these two formats, to paste into a ticket. They may be empty.
 	Jira, Markdown string
 	SavedPage      string // downloads the report's run; set only if others can open no link
 }
@@ -12,7 +12,7 @@ type ReportShare struct {
 // NotesFormID names the form that has the notes of a link.
 const NotesFormID = "shared-notes"
 
-// saveFormID names the form whose fields say what a file is to have.
+// saveFormID returns the ID of the form that the download buttons submit. Its fields say which run or notes to save.
 func (s Share) saveFormID() string {
 	if s.OfNotes {
 		return NotesFormID

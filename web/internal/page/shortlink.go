@@ -2,8 +2,8 @@ package page
 
 // ShortForm describes the form that makes a short link to the state shown.
 type ShortForm struct {
-	Action   string // where the form goes
-	Class    string // where the form goes that makes a room
+	Action   string // URL of the form that makes a short link
+	Class    string // URL of the form that starts a class
 	MaxTitle int    // characters
 	MaxNote  int
 	IsStatic bool   // a static site has no short links, and does not mention them

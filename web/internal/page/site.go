@@ -40,7 +40,7 @@ func MarkLinked(document []byte) []byte {
 
 type reportTitleKey struct{}
 
-// WithReportTitle gives a written page the title to show while it waits for another state.
+// WithReportTitle sets the title that a prerendered page shows while it waits for the engine to render another step.
 func WithReportTitle(ctx context.Context, title string) context.Context {
 	return context.WithValue(ctx, reportTitleKey{}, title)
 }
@@ -81,7 +81,7 @@ func linkForOthers(ctx context.Context, link string) string {
 	return cmp.Or(publicLink(ctx, link), link)
 }
 
-// isLinkLocal reports whether Share has no link that a click opens on another machine. alone is the field of [Reach].
+// isLinkLocal reports whether the link in Share works only on this machine. alone is the value of [Reach.Alone].
 func isLinkLocal(ctx context.Context, link, alone string) bool {
 	return alone != "" && publicLink(ctx, link) == ""
 }

@@ -69,22 +69,22 @@ type MenuItem struct {
 type Share struct {
 	Reach
 	What    string // what is shared; empty: this very state
-	State   string // full address of the state alone, where Link is another one
+	State   string // full address of the state by itself, if Link leads to something else
 	Link    string // full address
 	Command string // the command that prints the same; empty: there is none
 	Digest  string
 	Short   ShortForm
-	Save    string   // where the form of the address goes for a file
+	Save    string   // URL to which the address form is sent to download a file
 	Formats []Option // of that file
 	Fields  []Field  // of the run to save, if the page's own address does not name it
 	OfNotes bool     // the link and the files have a reader's notes
 
 	Summary string // the URL of the Report that has a summary for the ticket; empty unless this is the ticket's run
 
-	Picture      string // where the form of the address goes for a PNG; empty: there is none
+	Picture      string // URL to which the address form is sent to download a PNG; empty: there is none
 	PictureName  string // of that file
-	PictureShows string // a sentence
+	PictureShows string // a sentence that describes the picture
 
 	HasDraft bool   // the page shows the reader's own walkthrough, or offers to write one
-	NoteAt   string // what a note on this step keeps of its address; empty: none can be written here
+	NoteAt   string // the address that is stored with a note on this step; empty: no note can be written here
 }

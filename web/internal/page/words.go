@@ -4,7 +4,7 @@ import (
 	"strings"
 )
 
-// maxAnnouncedWords is the length of what is announced for a step.
+// maxAnnouncedWords limits what a screen reader says for one step. The first sentence is said in any case.
 const maxAnnouncedWords = 40
 
 // Announcement joins as many whole sentences as a screen reader should say for one step.

@@ -21,7 +21,7 @@ type FollowUp struct {
 	Preset  string
 	Run     address.Address // at its last event
 	From    int             // the last step before the change takes effect
-	Mistake error           // why the run does not show that, or nil; there is no run then
+	Mistake error           // why the declaration is wrong, or nil; Run is set only if it is nil
 }
 
 // FollowUps returns the follow-ups that a report's answer.txt declares. It panics if the model does.

@@ -26,9 +26,9 @@ type Places struct {
 	// Hosting says whether a server delivers the pages.
 	Hosting page.Hosting
 
-	prefix  string                   // path under which visitors reach it, without its last slash
+	prefix  string                   // the base path, without its last slash
 	presets map[string]presetIndex   // by scenario id
-	walks   map[string]walk.Contents // by scenario id; without chapters: its file cannot be read
+	walks   map[string]walk.Contents // by scenario id; an entry has no chapters if its file cannot be read
 	course  []walk.Lesson
 	reports []*engine.Scenario
 }
@@ -50,7 +50,7 @@ func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)
 	p.reports = scenarios
 	for _, s := range scenarios {
 		if walk.Has(s) {
-			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error
+			p.walks[s.ID], _ = walk.Open(s) // a chapter's page reports the error
 		}
 		p.presets[s.ID] = p.newPresetIndex(s, note)
 	}
@@ -108,7 +108,7 @@ func (p *Places) Contents(s *engine.Scenario) walk.Contents { return p.walks[s.I
 // ContentsAt lists the chapters of the walkthrough or the primer that an address belongs to.
 func ContentsAt(p *Places, at address.Chapter) walk.Contents {
 	if walk.InPrimer(at) {
-		primer, _ := walk.OpenPrimer(at.Scenario) // the page of a chapter has the error
+		primer, _ := walk.OpenPrimer(at.Scenario) // a chapter's page reports the error
 		return primer
 	}
 	return p.walks[at.Scenario.ID]

@@ -22,12 +22,14 @@ type presetIndex struct {
 
 // An openedPreset has what a replay tells about a preset.
 type openedPreset struct {
-	at       address.Address // where it opens
-	failure  address.Address // of a known limitation, with as much of the tail as leads there; else the zero value
-	ending   address.Address // of a run that passes thanks to its version, at the end of its tail; else the zero value
-	adjusted address.Address // the failure in the run to which an impact adjusts the preset; else the zero value
-	fails    bool
-	logs     bool // some step, in the tail too, writes a log line
+	at address.Address // where the preset opens
+	// Each of these three is the zero value if it does not apply.
+	failure  address.Address // the step at which a known limitation fails, which may be in the tail
+	ending   address.Address // the end of the tail, for a run that passes because of its version
+	adjusted address.Address // the failure in the run to which an impact adjusts the preset
+
+	fails bool
+	logs  bool // some step, even in the tail, writes a log line
 }
 
 func (p *Places) newPresetIndex(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
@@ -106,7 +108,7 @@ func (p *Places) Runs(s *engine.Scenario) []page.MenuGroup {
 func replayPreset(source analysis.Source, s *engine.Scenario, preset engine.Preset, note func(*engine.Failure)) (opened openedPreset) {
 	setup, events, err := s.Preset(preset.Name)
 	if err != nil {
-		panic(err) // a scenario that is ready has read it
+		panic(err) // the scenario has parsed its presets before
 	}
 	opened.at = address.Of(s, setup, events)
 	opened.at.Preset = preset.Name
@@ -126,7 +128,7 @@ func replayPreset(source analysis.Source, s *engine.Scenario, preset engine.Pres
 			opened.at = opened.at.At(step)
 			opened.fails = true
 		} else if fix.Breaks(source.Replay(setup, events), preset.Headline) == fix.Yes {
-			opened.fails = true // it breaks when the run goes on, or nobody promises the rule
+			opened.fails = true // the violation comes only later, or this version does not promise the property
 		}
 		opened.adjusted = adjustedFailure(source, s, preset)
 	})

@@ -22,7 +22,7 @@ func IsPatchTask(c engine.Posed) bool { return c.IsTask() && c.Solution == "" &&
 
 func isFirstTask(c engine.Posed) bool { return c.Name == engine.FirstTaskName && c.Number == 0 }
 
-// FirstTask returns the task that follows the run which the start page plays. ok is false if there is none.
+// FirstTask returns the task that is offered after the run that the start page plays. ok is false if there is none.
 func FirstTask(p *Places, s *engine.Scenario) (c engine.Posed, ok bool) {
 	c, ok = s.Challenge(engine.FirstTaskName)
 	if ok && !IsUnscored(c) {

@@ -13,7 +13,7 @@ type Remedy int
 const (
 	// NoRemedy means that the two events cannot change their order. [Explain] says why.
 	NoRemedy Remedy = iota
-	// NeedsOther is like NoRemedy, because the moved event needs the other one first.
+	// NeedsOther is like NoRemedy, and gives the reason: the moved event can happen only after the other one.
 	NeedsOther
 	// DelayOther means that the other event can move behind this one, which gives the same order of the two.
 	DelayOther
@@ -27,9 +27,9 @@ type Block struct {
 	Remedy      Remedy
 }
 
-// Blocks returns the blocks of strip, in which the event of the given step of f is moved. Readers aim at the key
-// steps, since the timeline names no other steps. So an impossible moment is in no block if a possible moment lies
-// on the same side of every key step.
+// Blocks returns the ranges of strip to which the event of the given step of f cannot be moved. The timeline names
+// only the key steps, so a reader who drags the event is trying to move it past one of them. A block therefore
+// begins at a key step, or right next to the event. Other impossible moments only extend a block that has begun.
 func Blocks(f *analysis.Forecast, step int, strip Strip, keySteps []int) []Block {
 	own := step - strip.Moments[0].To
 	earlier := slices.Clone(strip.Moments[:own])

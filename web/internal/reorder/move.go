@@ -14,7 +14,7 @@ type moved struct {
 	step     int // of that event
 }
 
-// lastStep returns the end of the tail, as far as a link has room for it.
+// lastStep returns the last step of the tail, or the last step that fits into a link if that comes first.
 func lastStep(f *analysis.Forecast) int { return min(f.Trace.Len(), address.MaxEvents) }
 
 // An obstacle says why an event cannot move.
@@ -22,7 +22,7 @@ type obstacle int
 
 const (
 	none         obstacle = iota
-	isAwaited             // the later step whose place it should take has to wait for it
+	isAwaited             // the event of the target step can happen only after this one
 	isImpossible          // it cannot happen there, or would overtake an equal event
 )
 
@@ -68,7 +68,7 @@ func tryMove(f *analysis.Forecast, from, to int) (moved, obstacle) {
 type queue struct {
 	builder
 	waiting []int
-	held    int // the event that waits in any case, or -1
+	held    int // the event that is being moved, which waits even if it is possible; -1 if there is none
 }
 
 // offer takes the event of a step, or lets it wait, and reports whether it has taken it. It ignores a step

@@ -16,8 +16,8 @@ const maxInsertedEvents = 60
 // Alternative is an order of a run's events that avoids its failure.
 type Alternative struct {
 	engine.Race
-	RivalStep int             // where the failing run or its tail has the rival, or 0
-	Schedule  engine.Schedule // it leaves the run before Race.Step
+	RivalStep int             // the step at which the rival happens in the failing run or its tail, or 0
+	Schedule  engine.Schedule // the same as the failing run before Race.Step, and reordered from there
 }
 
 // Find returns an order of events that avoids a violation of property. failure is the step of f that violates it.
@@ -117,7 +117,7 @@ func (b *builder) takeUntil(names []string, isDone func(*engine.EventInfo) bool)
 		}
 	}
 	for range maxInsertedEvents {
-		taken := slices.IndexFunc(candidates, b.take) // take has no effect until it succeeds
+		taken := slices.IndexFunc(candidates, b.take) // this takes the first candidate that is possible
 		if taken < 0 {
 			return false
 		}

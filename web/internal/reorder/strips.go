@@ -25,10 +25,10 @@ type Moment struct {
 	Schedule engine.Schedule // nil if the event cannot happen there
 	Step     int             // of the event in Schedule
 
-	Outcome analysis.Outcome // never Open: a tail that fails is part of Schedule
-	Sign    analysis.Sign    // of the run's box, but never ✓ for a partial upgrade or another fix
+	Outcome analysis.Outcome // never Open: if the tail fails, its events are added to Schedule
+	Sign    analysis.Sign    // the sign in the run's outcome box, but never ✓ for a partial upgrade or another fix
 	Name    string           // what the event does there, if the model names that
-	Failure string           // in the words of that box, or ""
+	Failure string           // the label of that box if the run fails, or ""
 }
 
 // IsPossible reports whether the event can happen at the moment.
@@ -110,7 +110,7 @@ func withFailingTail(source analysis.Source, account *analysis.Account) *analysi
 	return analysis.NewPageAccount(source, f.StepInto(account.At, f.Trace.Len()).At(account.At.Step))
 }
 
-// judge returns the moment of a run whose address shows the moved event.
+// judge returns the outcome of a run as a Moment. The account's address must be at the step of the moved event.
 func judge(account *analysis.Account) Moment {
 	f := account.Forecast
 	step := account.At.Step
@@ -130,7 +130,8 @@ func judge(account *analysis.Account) Moment {
 	return m
 }
 
-// replaying is a source that builds each machine once. The many runs of a strip would flush a server's caches.
+// replaying is an [analysis.Source] that builds each machine once. Strips do not use the server's source, because
+// their many runs would push everything else out of its caches.
 type replaying struct {
 	analysis.Source
 	machines map[engine.Setup]engine.Machine

@@ -10,7 +10,7 @@ import (
 // prefixCache caches one value for the start and for each event of a schedule. A value depends
 // only on the key and the events so far, so schedules share the values of their common prefix.
 type prefixCache[K comparable, T any] struct {
-	maxValues int // values
+	maxValues int // limit on the values of all entries together
 
 	mu      sync.Mutex
 	entries []entry[K, T] // the most recently used is last

@@ -8,7 +8,7 @@ import (
 	"interleave/web/internal/searches"
 )
 
-// maxSightings is the number of states whose outlook is kept. Each takes a few hundred bytes.
+// maxSightings is the number of states for which the result of LookAhead is cached. Each takes a few hundred bytes.
 const maxSightings = 8192
 
 // Source is the [analysis.Source] of one request. It is not safe for concurrent use.
@@ -27,7 +27,7 @@ func (r *Cache) Searching(ctx context.Context, mode searches.Mode) *Source {
 	return &Source{cache: r, ctx: ctx, mode: mode}
 }
 
-// Err returns the first error of a search, which is one of [searches.Do]. No search follows it.
+// Err returns the first error that [searches.Do] has returned. After an error, the source starts no more searches.
 func (s *Source) Err() error { return s.err }
 
 // IsAbandoned reports whether the context of the source has ended. An export then stops drawing.

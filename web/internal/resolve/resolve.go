@@ -14,10 +14,10 @@ import (
 
 // Run is what an address means.
 type Run struct {
-	// Asked is the canonical spelling of the address. It still has the move.
+	// Asked is the address in its canonical form, including any request to move an event.
 	Asked address.Address
-	// Shown is the ordinary address of the run on the screen. Only two compared runs still count steps into
-	// the tail, since each has its own.
+	// Shown is the address of the run on the screen, with the move applied and the steps of the tail turned into
+	// events. Two runs side by side keep their count of tail steps, because each has its own tail.
 	Shown address.Address
 
 	Move    *Move  // nil unless the page has strips
@@ -29,7 +29,7 @@ type Run struct {
 type Move struct {
 	Strips     []reorder.Strip
 	ShownStrip int
-	Moment     reorder.Moment // it is possible
+	Moment     reorder.Moment // where the event is now; always a possible moment
 	IsFixed    bool           // the event can happen at no other moment, and the run keeps its versions
 }
 

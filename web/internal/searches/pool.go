@@ -65,13 +65,13 @@ type Pool struct {
 	PagesOnly bool
 
 	refused   []Kind // kinds of search that never run
-	maxMemory int64  // of each search, if it is less than that of its kind; 0: no such limit
+	maxMemory int64  // a further limit on the memory of each search, in bytes; 0: none
 
 	// confirmed returns the built-in result of a setup, if the server trusts it.
 	confirmed func(engine.Setup) (explore.Result, bool)
 	memory    *idlememory.Releaser
 
-	onFailure     func(*engine.Failure) // is called when a model panics, once a search
+	onFailure     func(*engine.Failure) // is called when a model panics, once for each search
 	claimSearcher ledger.Searcher       // searches each setup once
 
 	mu      sync.Mutex
@@ -79,7 +79,7 @@ type Pool struct {
 	queue   []*job
 	running map[Kind]*job
 	freed   *sync.Cond // signals that a search has ended
-	ended   int        // searches for pages
+	ended   int        // number of searches for pages that have ended
 
 	ctx    context.Context // is cancelled by Close
 	cancel context.CancelFunc

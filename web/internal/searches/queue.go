@@ -17,7 +17,7 @@ import (
 const (
 	maxRunning        = 2 // of which each visitor has at most one
 	maxWaiting        = 256
-	maxVisitorWaiting = 64 // a class may share one address
+	maxVisitorWaiting = 64 // a whole class may share one IP address
 	maxWait           = 20 * time.Second
 )
 
@@ -59,7 +59,7 @@ type Queue struct {
 	limits Limits
 	ctx    context.Context
 	cancel context.CancelFunc
-	closed <-chan struct{} // ctx.Done, made at once: a synctest bubble would own it if it asked first
+	closed <-chan struct{} // ctx.Done(), called early: if a synctest bubble called it first, the channel would belong to the bubble
 
 	mu        sync.Mutex
 	slotFreed sync.Cond
@@ -277,7 +277,7 @@ func (q *Queue) finishJob(j *queuedJob, visitor netip.Prefix) {
 	q.startWaitingJobs()
 }
 
-// run calls the search of a job. A panic on this goroutine would end the server.
+// run calls the search of a job. It saves a panic for the callers, because here it would crash the server.
 func (j *queuedJob) run(ctx context.Context) {
 	defer func() {
 		cause := recover()

@@ -25,7 +25,7 @@ type Status struct {
 	IsStored   bool // the result came with the report, and this server has not repeated its search
 	IsTooLarge bool // the stored result stays, because a server cannot repeat its search
 	IsCurrent  bool // the stored result stays, because the model has not changed since
-	IsPending  bool // there is no result yet, and the server looks for one unasked
+	IsPending  bool // there is no result yet, and the server searches in the background
 
 	Stage    Stage            // of the search that a reader has started
 	Progress explore.Progress // of that search, while it runs
@@ -92,8 +92,8 @@ func (s *Snapshot) useStored(status *Status, stored explore.Result) {
 	status.IsCurrent = s.scenario.VerdictsAreCurrent
 }
 
-// NeedsRefresh reports whether the result is missing or may be out of date, so that a server searches
-// the setup unasked.
+// NeedsRefresh reports whether the result is missing or may be out of date. A server then searches the setup in the
+// background, without waiting for a reader to ask.
 func (s Status) NeedsRefresh() bool {
 	return s.IsPending || s.IsStored && !s.IsTooLarge && !s.IsCurrent
 }

@@ -116,7 +116,7 @@ func (f *fileReader) continueEntry(name, lines string) (changed bool) {
 		line = cleanLine(strings.TrimSpace(line))
 		for _, m := range quotedField.FindAllStringSubmatch(line, -1) {
 			if m[1] == open.field && len(e.Text) < maxLineBytes {
-				e.Text = e.Text + " " + m[1] + `: "` + m[2] + `"`
+				e.Text += " " + m[1] + `: "` + m[2] + `"`
 				changed = true
 			}
 		}

@@ -93,8 +93,9 @@ func (f *fileReader) readText(text string) {
 		}
 		f.torn = tornLine{text: text, line: f.lineCount}
 		return
-	case f.waiting > 0 && f.continueOwnEntry(text):
-	case f.torn.text != "" && f.joinTornLine(text):
+	}
+	continuesEntry := f.waiting > 0 && f.continueOwnEntry(text)
+	if !continuesEntry && f.torn.text != "" && f.joinTornLine(text) {
 		return
 	}
 	if f.currentLog != nil {
@@ -170,9 +171,12 @@ func (f *fileReader) joinTornLine(text string) bool {
 			if h.IsAudit() {
 				f.currentLog.Audit--
 			}
-		} else if odd.Unread--; odd.Unread == 0 {
-			odd.UnreadAt = 0
-			odd.Lacks = ""
+		} else {
+			odd.Unread--
+			if odd.Unread == 0 {
+				odd.UnreadAt = 0
+				odd.Lacks = ""
+			}
 		}
 		f.addEntry(h, "", was.line)
 		f.currentLog.Odd.Joined++

@@ -46,7 +46,10 @@ func parseTextLine(line string) (h parsedLine, dated bool) {
 		if strings.HasSuffix(front, `"`) {
 			text = unquoteField(text)
 		}
-		h.front, h.thread, h.whole, h.dates = front, thread, whole, h.dates-1
+		h.front = front
+		h.thread = thread
+		h.whole = whole
+		h.dates--
 		h.Entry = Entry{At: at, Level: level, Class: class, Text: strings.TrimRight(text, " ")}
 		return h, true
 	}
@@ -61,7 +64,11 @@ func findDateTime(line string, from int) (begin, end int) {
 			return 0, 0
 		}
 		i += colon
-		if i < len("26/03/01 12") || i+len(":00:00") > len(line) || !matchesDigitPattern(line[i-2:i+6], "00:00:00") || line[i-3] != ' ' && line[i-3] != 'T' {
+		hasRoom := i >= len("26/03/01 12") && i+len(":00:00") <= len(line)
+		if !hasRoom || !matchesDigitPattern(line[i-2:i+6], "00:00:00") {
+			continue
+		}
+		if line[i-3] != ' ' && line[i-3] != 'T' {
 			continue
 		}
 		for _, shape := range []string{"0000-00-00", "00/00/00", "0000/00/00"} {
@@ -75,6 +82,12 @@ func findDateTime(line string, from int) (begin, end int) {
 }
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
+
+// isLoggerByte reports whether c can be part of a logger's name.
+func isLoggerByte(c byte) bool {
+	isLetter := c|0x20 >= 'a' && c|0x20 <= 'z'
+	return isLetter || isDigit(c) || c == '.' || c == '$' || c == '_'
+}
 
 // matchesDigitPattern reports whether a text matches a shape such as "00:00", in which each 0 stands for any digit.
 func matchesDigitPattern(text, shape string) bool {
@@ -114,7 +127,8 @@ func parseTimestamp(date, after string) (at int64, whole bool, rest string) {
 	if len(after) > 3 && (after[0] == '.' || after[0] == ',') && matchesDigitPattern(after[1:4], "000") {
 		for n = 4; n < len(after) && isDigit(after[n]); n++ {
 		}
-		t = t.Add(time.Duration(after[1]-'0')*100*time.Millisecond + time.Duration(after[2]-'0')*10*time.Millisecond + time.Duration(after[3]-'0')*time.Millisecond)
+		millis := 100*int(after[1]-'0') + 10*int(after[2]-'0') + int(after[3]-'0')
+		t = t.Add(time.Duration(millis) * time.Millisecond)
 	}
 	ahead, rest := cutTimeZone(after[n:])
 	return t.Add(-ahead).UnixMilli(), n == 0, rest
@@ -210,7 +224,7 @@ func cutLevel(text string) (level, rest string) {
 // place in the source before it.
 func cutLogger(text string) (class, rest string) {
 	n := 0
-	for n < len(text) && (text[n] == '.' || text[n] == '$' || text[n] == '_' || isDigit(text[n]) || text[n]|0x20 >= 'a' && text[n]|0x20 <= 'z') {
+	for n < len(text) && isLoggerByte(text[n]) {
 		n++
 	}
 	class = text[:n]

@@ -45,9 +45,12 @@ func (f *fileReader) readHeading(text string) bool {
 		name = m[1]
 	} else if text == moreRule && logFileName.MatchString(before) {
 		name = before
-	} else if name = f.fileNameAlone(text); name == "" {
-		f.caption = text
-		return false
+	} else {
+		name = f.fileNameAlone(text)
+		if name == "" {
+			f.caption = text
+			return false
+		}
 	}
 	f.beginSection(name)
 	return true

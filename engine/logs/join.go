@@ -36,8 +36,7 @@ func (p *growingLog) normalizeOrder() {
 // isEachEntryDoubled reports whether each entry is there twice, as two appenders write it.
 func isEachEntryDoubled(all []Entry) bool {
 	for i := 0; i < len(all); i += 2 {
-		a := all[i]
-		b := all[i+1]
+		a, b := all[i], all[i+1]
 		a.Line, b.Line = 0, 0
 		if a != b {
 			return false
@@ -79,9 +78,15 @@ func Merge(a, b *Log) *Log {
 // l.Entries.
 func (l *Log) concat(next *Log) *Log {
 	return &Log{
-		Entries: append(l.Entries, next.Entries...), Others: l.Others + next.Others, Audit: l.Audit + next.Audit, Folded: l.Folded + next.Folded,
-		Whole: l.Whole || next.Whole, Least: min(l.Least, next.Least),
-		First: min(l.First, next.First), Last: max(l.Last, next.Last), Odd: l.Odd.combinedWith(next.Odd),
+		Entries: append(l.Entries, next.Entries...),
+		Others:  l.Others + next.Others,
+		Audit:   l.Audit + next.Audit,
+		Folded:  l.Folded + next.Folded,
+		Whole:   l.Whole || next.Whole,
+		Least:   min(l.Least, next.Least),
+		First:   min(l.First, next.First),
+		Last:    max(l.Last, next.Last),
+		Odd:     l.Odd.combinedWith(next.Odd),
 	}
 }
 
@@ -95,8 +100,12 @@ func (o Odd) combinedWith(next Odd) Odd {
 		o.Back = next.Back
 		o.BackBy = next.BackBy
 	}
-	o.Unread, o.Joined, o.Unowned = o.Unread+next.Unread, o.Joined+next.Joined, o.Unowned+next.Unowned
-	o.Hole, o.Bundle = cmp.Or(o.Hole, next.Hole), cmp.Or(o.Bundle, next.Bundle)
-	o.Reversed, o.Doubled = o.Reversed || next.Reversed, o.Doubled || next.Doubled
+	o.Unread += next.Unread
+	o.Joined += next.Joined
+	o.Unowned += next.Unowned
+	o.Hole = cmp.Or(o.Hole, next.Hole)
+	o.Bundle = cmp.Or(o.Bundle, next.Bundle)
+	o.Reversed = o.Reversed || next.Reversed
+	o.Doubled = o.Doubled || next.Doubled
 	return o
 }

@@ -113,7 +113,13 @@ func (r Reader) readLogs(ctx context.Context, in io.Reader) (map[string]*Log, er
 	if err != nil {
 		return nil, err
 	}
-	f := fileReader{Reader: r, parts: map[string]*growingLog{}, names: map[string]string{}, threads: map[namedThread]string{}, open: map[string]openEntry{}}
+	f := fileReader{
+		Reader:  r,
+		parts:   map[string]*growingLog{},
+		names:   map[string]string{},
+		threads: map[namedThread]string{},
+		open:    map[string]openEntry{},
+	}
 	all := newLineScanner(text)
 	for all.Scan() {
 		f.readRow(string(all.Bytes()))
@@ -161,16 +167,21 @@ func (p *growingLog) addEntry(h parsedLine, keep bool) {
 	e := h.Entry
 	switch {
 	case p.last == 0:
-		p.First, p.Last, p.Least = math.MaxInt64, math.MinInt64, Rank("ERROR")
+		p.First = math.MaxInt64
+		p.Last = math.MinInt64
+		p.Least = Rank("ERROR")
 	case e.At < p.last:
 		p.back++
 		if p.Odd.Back == 0 && p.last-e.At > 1000 {
-			p.Odd.Back, p.Odd.BackBy = e.Line, p.last-e.At
+			p.Odd.Back = e.Line
+			p.Odd.BackBy = p.last - e.At
 		}
 	case e.At > p.last:
 		p.forth++
 	}
-	p.last, p.First, p.Last = e.At, min(p.First, e.At), max(p.Last, e.At)
+	p.last = e.At
+	p.First = min(p.First, e.At)
+	p.Last = max(p.Last, e.At)
 	p.Whole = p.Whole || h.whole
 	if e.IsAudit() {
 		p.Audit++

@@ -17,7 +17,10 @@ var (
 	threadFields  = []string{"thread", "threadname"}
 	hostFields    = []string{"host", "hostname", "sourcehost", "computer", "podname", "nodename", "instance", "hostip"}
 	messageFields = []string{"message", "msg", "text", "log", "line"}
-	traceFields   = []string{"stacktrace", "errorstacktrace", "exceptionstacktrace", "extendedstacktrace", "stack", "exception", "throwable", "thrown", "error"}
+	traceFields   = []string{
+		"stacktrace", "errorstacktrace", "exceptionstacktrace", "extendedstacktrace", "stack", "exception",
+		"throwable", "thrown", "error",
+	}
 )
 
 // hostPrefix stands before the host of a JSON object or a row, in the text that [Reader.Name] gets.
@@ -103,7 +106,9 @@ func exceptionInFields(object, found map[string]any) string {
 	for _, name := range traceFields {
 		if inner, ok := object[name].(map[string]any); ok {
 			inner = flattenFields(inner)
-			return firstField(inner, []string{"name", "type", "class", "exceptionclass"}) + ": " + firstField(inner, []string{"message", "exceptionmessage"})
+			class := firstField(inner, []string{"name", "type", "class", "exceptionclass"})
+			message := firstField(inner, []string{"message", "exceptionmessage"})
+			return class + ": " + message
 		}
 	}
 	return ""

@@ -12,7 +12,10 @@ import (
 var colour = regexp.MustCompile(`(?:\x1b|\^\[|␛)\[[0-9;?]*[A-Za-z]`)
 
 // typed are the signs of Windows-1252 that word processors put in place of quotes and spaces.
-var typed = map[byte]rune{0x82: '\'', 0x84: '"', 0x91: '\'', 0x92: '\'', 0xb4: '\'', 0x93: '"', 0x94: '"', 0xa0: ' ', 0x85: '…', 0x96: '-', 0x97: '-'}
+var typed = map[byte]rune{
+	0x82: '\'', 0x84: '"', 0x91: '\'', 0x92: '\'', 0xb4: '\'', 0x93: '"', 0x94: '"', 0xa0: ' ', 0x85: '…',
+	0x96: '-', 0x97: '-',
+}
 
 // cleanLine returns a line as the logger has written it: without colours, and with the quotes and
 // spaces that other programs have replaced. Nothing in it can control a terminal.
@@ -28,6 +31,9 @@ func cleanLine(line string) string {
 			r = typed[line[i]]
 		}
 		i += size
+		if r == '\ufeff' || r == '\u200b' || r == '\u00ad' {
+			continue // they have no width
+		}
 		switch {
 		case strings.ContainsRune("‘’‚‛′´‹›", r):
 			b.WriteByte('\'')
@@ -35,7 +41,6 @@ func cleanLine(line string) string {
 			b.WriteByte('"')
 		case r == '\t' || unicode.IsSpace(r):
 			b.WriteByte(' ')
-		case r == '\ufeff' || r == '\u200b' || r == '\u00ad': // they have no width
 		case unicode.IsPrint(r):
 			b.WriteRune(r)
 		default:

@@ -31,7 +31,8 @@ func (f *fileReader) readRow(line string) {
 		}
 		return
 	}
-	t.row, t.quotes = append(t.row, line), t.quotes+strings.Count(line, `"`)
+	t.row = append(t.row, line)
+	t.quotes += strings.Count(line, `"`)
 	if t.quotes%2 == 0 || len(t.row) == maxRowLines {
 		f.flushRow()
 	}
@@ -61,7 +62,9 @@ func (t *table) readColumnNames(line string) {
 		names := splitRow(line, comma)
 		for _, field := range hostFields {
 			if at := slices.IndexFunc(names, func(name string) bool { return normalizeFieldName(name) == field }); at >= 0 && len(names) > 1 {
-				t.comma, t.host, t.columns = comma, at, len(names)
+				t.comma = comma
+				t.host = at
+				t.columns = len(names)
 				return
 			}
 		}

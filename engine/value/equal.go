@@ -87,7 +87,8 @@ func (x *Index) Find(v Value, guess int) int {
 // lookUpByHash returns the first position whose value has the same hash.
 func (x *Index) lookUpByHash(v Value) (int, bool) {
 	if x.positions == nil {
-		x.seed, x.positions = maphash.MakeSeed(), make(map[uint64]int, len(x.values))
+		x.seed = maphash.MakeSeed()
+		x.positions = make(map[uint64]int, len(x.values))
 		for i := len(x.values) - 1; i >= 0; i-- {
 			x.positions[x.values[i].hash(x.seed)] = i
 		}

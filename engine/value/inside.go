@@ -54,8 +54,7 @@ func entryDifferences(old, now Value) (all []Difference, ok bool) {
 	if !isFunction(old) || !isFunction(now) || len(old.Items)+len(now.Items) == 0 {
 		return nil, false
 	}
-	oldKeys := NewIndex(old.Keys)
-	newKeys := NewIndex(now.Keys)
+	oldKeys, newKeys := NewIndex(old.Keys), NewIndex(now.Keys)
 	for i, item := range old.Items {
 		if newKeys.Find(old.Keys[i], -1) < 0 {
 			all = append(all, Difference{Path: old.Selector(i), Old: item})

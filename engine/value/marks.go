@@ -78,8 +78,7 @@ func (w *pieceWriter) writeChange(before, after Value) {
 func (w *pieceWriter) writeFieldChanges(before, after Value) {
 	brackets := bracketsOfKind[after.Kind]
 	w.write(brackets[0], Same)
-	was := NewIndex(before.Keys)
-	is := NewIndex(after.Keys)
+	was, is := NewIndex(before.Keys), NewIndex(after.Keys)
 	for i, key := range after.Keys {
 		at := was.Find(key, i)
 		if at < 0 {
@@ -105,8 +104,7 @@ func (v Value) formatWithKey(of Value, i int) string {
 
 func (w *pieceWriter) writeSetChanges(before, after Value) {
 	var all []markedMember
-	was := NewIndex(before.Items)
-	is := NewIndex(after.Items)
+	was, is := NewIndex(before.Items), NewIndex(after.Items)
 	for i, item := range after.Items {
 		mark := Same
 		if was.Find(item, i) < 0 {
@@ -125,8 +123,7 @@ func (w *pieceWriter) writeSetChanges(before, after Value) {
 // writeSequenceChanges compares two sequences, and leaves their common beginning and end unmarked.
 // If they are equally long, it compares the other members one by one.
 func (w *pieceWriter) writeSequenceChanges(before, after Value) {
-	b := before.Items
-	a := after.Items
+	b, a := before.Items, after.Items
 	first := 0
 	for first < len(a) && first < len(b) && a[first].Equal(b[first]) {
 		first++

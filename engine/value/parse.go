@@ -75,11 +75,13 @@ func (p *parser) parseExpression(depth int) (Value, error) {
 			if err != nil {
 				return item, err
 			}
-			function.Keys, function.Items = append(function.Keys, v), append(function.Items, item)
+			function.Keys = append(function.Keys, v)
+			function.Items = append(function.Items, item)
 		case first && !strings.HasPrefix(p.text[p.at:], "@@"):
 			return v, nil
 		case v.Kind == Map:
-			function.Keys, function.Items = append(function.Keys, v.Keys...), append(function.Items, v.Items...)
+			function.Keys = append(function.Keys, v.Keys...)
+			function.Items = append(function.Items, v.Items...)
 		default:
 			return v, fmt.Errorf("%q stands where :> belongs", p.previewRest())
 		}
@@ -194,7 +196,8 @@ func (p *parser) parseRecord(depth int) (Value, error) {
 		if err != nil {
 			return v, err
 		}
-		v.Keys, v.Items = append(v.Keys, Of(Text, name.Text)), append(v.Items, item)
+		v.Keys = append(v.Keys, Of(Text, name.Text))
+		v.Items = append(v.Items, item)
 	}
 	return v, nil
 }
@@ -216,7 +219,8 @@ func (p *parser) parseSetAsFun(depth int) (Value, error) {
 	v := Value{Kind: Map}
 	for _, pair := range pairs.Items {
 		if len(pair.Items) == 2 {
-			v.Keys, v.Items = append(v.Keys, pair.Items[0]), append(v.Items, pair.Items[1])
+			v.Keys = append(v.Keys, pair.Items[0])
+			v.Items = append(v.Items, pair.Items[1])
 		}
 	}
 	if pairs.Kind != Set || len(v.Items) < len(pairs.Items) {

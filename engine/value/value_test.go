@@ -31,7 +31,8 @@ func anyValue(depth int) *rapid.Generator[value.Value] {
 			names := rapid.SliceOfNDistinct(rapid.StringMatching(`[a-z][a-z0-9]{0,5}`), 1, 4, rapid.ID).Draw(t, "fields")
 			v := value.Value{Kind: kind}
 			for _, name := range names {
-				v.Keys, v.Items = append(v.Keys, value.Of(value.Text, name)), append(v.Items, inner.Draw(t, "field"))
+				v.Keys = append(v.Keys, value.Of(value.Text, name))
+				v.Items = append(v.Items, inner.Draw(t, "field"))
 			}
 			return v
 		}

@@ -27,7 +27,8 @@ func (s *search) collectBestSchedules() *bestSchedules {
 	}
 	queue := slices.Compact(slices.Sorted(slices.Values(s.ends)))
 	for _, n := range queue {
-		c.isOnSchedule[n], c.endsSchedule[n] = true, true
+		c.isOnSchedule[n] = true
+		c.endsSchedule[n] = true
 	}
 	for i := 0; i < len(queue); i++ {
 		for _, from := range before[queue[i]] {
@@ -70,11 +71,12 @@ func (c *bestSchedules) judgeProperties(way []int32) []Judged {
 			continue
 		}
 		breaks := func(n int32) bool { return broken[c.visits[n].state][i] }
-		j := Judged{Name: v.Property, Title: v.Title, Broken: None}
+		j := Judged{Name: v.Property, Title: v.Title}
 		with := c.pathThrough(breaks)
 		without := c.pathAvoiding(breaks)
 		switch {
 		case with == nil:
+			j.Broken = None
 		case without == nil:
 			j.Broken = All
 		default:

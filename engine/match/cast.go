@@ -18,14 +18,16 @@ func (l *Lines) mapNodesToComponents() map[string]string {
 	var further []component // chosen nodes that the model does not have
 	for _, node := range l.mostRelevantNodes() {
 		if slices.Contains(l.model, node) || node.role == "" {
-			plays[node.key], isCast[node.key] = node.key, true
+			plays[node.key] = node.key
+			isCast[node.key] = true
 		} else {
 			further = append(further, node)
 		}
 	}
 	for _, node := range further {
 		i := slices.IndexFunc(l.model, func(c component) bool { return c.role == node.role && !isCast[c.key] })
-		plays[node.key], isCast[l.model[i].key] = l.model[i].key, true
+		plays[node.key] = l.model[i].key
+		isCast[l.model[i].key] = true
 	}
 	for _, role := range l.diagnosis.Roles {
 		was := plays[role.Log]

@@ -62,7 +62,8 @@ func (l *Lines) diagnoseAndChooseSubject(about []string) error {
 // subjectMatchesName reports whether a name that a user has typed, such as b, v/b or /v/b, means a
 // subject.
 func subjectMatchesName(subject, name string) bool {
-	subject, name = strings.ToLower(subject), strings.ToLower(strings.Trim(name, "/#"))
+	subject = strings.ToLower(subject)
+	name = strings.ToLower(strings.Trim(name, "/#"))
 	return subject == name || strings.HasSuffix(subject, "/"+name)
 }
 

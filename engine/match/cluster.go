@@ -58,25 +58,36 @@ func (e *AdviceError) Error() string {
 		if strings.ContainsAny(as, `,"`) { // the flag takes a list
 			as = `"` + strings.ReplaceAll(as, `"`, `""`) + `"`
 		}
-		switch {
-		case shellWord.MatchString(as):
-		case !expandsInQuotes.MatchString(as): // the cmd of Windows knows no single quotes
-			as = `"` + as + `"`
-		default:
-			as = "'" + strings.ReplaceAll(as, "'", `'\''`) + "'"
-		}
-		text += " --as " + as
+		text += " --as " + quoteForShell(as)
 	}
 	return text
 }
 
+// quoteForShell returns an argument in a form that can be pasted into a shell.
+func quoteForShell(arg string) string {
+	if shellWord.MatchString(arg) {
+		return arg
+	}
+	if !expandsInQuotes.MatchString(arg) { // the cmd of Windows knows no single quotes
+		return `"` + arg + `"`
+	}
+	return "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
+}
+
 // findCluster finds the nodes of the collection. With an error, it has those that are known.
 func (c *Collection) findCluster() (cluster, error) {
-	found := cluster{leftOut: slices.Clone(c.leftOut), notes: slices.Clone(c.notes), unread: slices.Clone(c.unread), logFiles: map[string][]*logs.Log{}}
+	found := cluster{
+		leftOut:  slices.Clone(c.leftOut),
+		notes:    slices.Clone(c.notes),
+		unread:   slices.Clone(c.unread),
+		logFiles: map[string][]*logs.Log{},
+	}
 	sources, err := c.sourcesWithOwners()
 	separateDownloads(sources)
-	nodes, ambiguous := c.model.groupIntoNodes(slices.DeleteFunc(slices.Clone(sources), func(s source) bool { return !c.model.hasRole(s.role) }))
-	found.absent, found.notes = c.findAbsentNodes(nodes), slices.Concat(found.notes, noteDownloadPairs(nodes), noteTwoClusters(nodes))
+	needed := slices.DeleteFunc(slices.Clone(sources), func(s source) bool { return !c.model.hasRole(s.role) })
+	nodes, ambiguous := c.model.groupIntoNodes(needed)
+	found.absent = c.findAbsentNodes(nodes)
+	found.notes = slices.Concat(found.notes, noteDownloadPairs(nodes), noteTwoClusters(nodes))
 	unowned := maps.Clone(c.unowned)
 	used := map[string]bool{}
 	known := 0
@@ -95,7 +106,9 @@ func (c *Collection) findCluster() (cluster, error) {
 				one.Files = append(one.Files, s.title())
 			}
 		}
-		found.written, found.nodes, known = append(found.written, Written{n.name.key, log}), append(found.nodes, one), known+n.countKnownLines()
+		found.written = append(found.written, Written{n.name.key, log})
+		found.nodes = append(found.nodes, one)
+		known += n.countKnownLines()
 	}
 	for _, s := range sources {
 		if reason := noKnownLine; !used[s.file] {
@@ -133,7 +146,8 @@ func (c *Collection) sourcesWithOwners() ([]source, error) {
 		}
 		isOtherServer := s.clues[byID] != "" // such as the Raft server of an SCM
 		if s.role == "" && len(s.log.Entries) > 0 && !isOtherServer {
-			advised, titles = append(advised, c.firstUnclaimedNode(c.roleOfLines(s.log.Entries), advised)), append(titles, s.title())
+			advised = append(advised, c.firstUnclaimedNode(c.roleOfLines(s.log.Entries), advised))
+			titles = append(titles, s.title())
 			advice.As = append(advice.As, advised[len(advised)-1].title+"="+s.path())
 		}
 	}
@@ -174,7 +188,8 @@ func (n *node) joinedLog() logs.Log {
 			files[len(files)-1] = logs.Merge(files[len(files)-1], &log)
 			continue
 		}
-		files, names = append(files, &log), append(names, path.Base(s.file))
+		files = append(files, &log)
+		names = append(names, path.Base(s.file))
 	}
 	all := *logs.Join(files, names)
 	if n.name.isOnly && len(files) > 1 { // several may have led in turn

@@ -69,7 +69,8 @@ func (c *cluster) logs(t *testing.T, trace engine.Trace) (logs []match.Written, 
 				continue
 			}
 			if texts[l.Component] == nil {
-				texts[l.Component], order = &strings.Builder{}, append(order, l.Component)
+				texts[l.Component] = &strings.Builder{}
+				order = append(order, l.Component)
 				ahead[l.Component] = time.Duration(c.Int64N(int64(c.skew) + 1))
 				c.write(texts, lines, l.Component, now.Add(-time.Hour), "INFO", "StorageContainerManager", "foreign")
 				if c.debug {
@@ -77,7 +78,8 @@ func (c *cluster) logs(t *testing.T, trace engine.Trace) (logs []match.Written, 
 				}
 			}
 			if c.IntN(100) < c.drop {
-				c.dropped, c.lost = c.dropped+1, append(c.lost, n)
+				c.dropped++
+				c.lost = append(c.lost, n)
 				continue
 			}
 			c.write(texts, lines, l.Component, now.Add(ahead[l.Component]), string(l.Level), l.Class, c.text(l))

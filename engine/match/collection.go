@@ -158,7 +158,8 @@ func (c *Collection) readStreams(ctx context.Context, text io.Reader) ([]*stream
 		return all.order, err
 	}
 	for name, log := range parts {
-		all.byName[name].log, c.known = log, c.known+len(log.Entries)
+		all.byName[name].log = log
+		c.known += len(log.Entries)
 	}
 	if c.known > maxKnownLines {
 		return nil, fmt.Errorf("with it, the logs have more than %d lines that the model knows: %w", maxKnownLines, logs.ErrTooLong)

@@ -31,7 +31,8 @@ func TestDamageNeverGivesNoSign(t *testing.T) {
 			if !isArchive {
 				given = maps.Clone(files)
 				delete(given, name)
-				name, content = strings.TrimSuffix(name, ".gz")+".gz", gzipped(files[name])
+				content = gzipped(files[name])
+				name = strings.TrimSuffix(name, ".gz") + ".gz"
 			}
 			given[name] = content[:random.IntN(len(content))]
 			if round%2 == 0 {

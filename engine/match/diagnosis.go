@@ -24,7 +24,8 @@ func (l *Lines) diagnose() (subject string, d symptom.Diagnosis) {
 		for _, file := range l.unread {
 			files = append(files, sentences.Escape(shortenPath(file)))
 		}
-		d.Answer, d.Reason = symptom.Maybe, "What was read does not show the bug, but lines of "+joinFirstNames(files)+" could not be read."
+		d.Answer = symptom.Maybe
+		d.Reason = "What was read does not show the bug, but lines of " + joinFirstNames(files) + " could not be read."
 		d.Advice = "Give a complete, readable copy of each log."
 		return subject, d
 	}
@@ -151,8 +152,16 @@ func (l *Lines) toSymptomLine(r record) symptom.Seen {
 	}
 	e := r.entry
 	return symptom.Seen{
-		Name: r.symptom.Name, Component: r.component, Node: l.scenario.TitleOf(r.component),
-		File: e.File, Number: e.Line, At: e.At, Text: e.Text, Cause: e.Cause, Audit: e.IsAudit(), Values: values,
+		Name:      r.symptom.Name,
+		Component: r.component,
+		Node:      l.scenario.TitleOf(r.component),
+		File:      e.File,
+		Number:    e.Line,
+		At:        e.At,
+		Text:      e.Text,
+		Cause:     e.Cause,
+		Audit:     e.IsAudit(),
+		Values:    values,
 	}
 }
 

@@ -21,13 +21,20 @@ func separateDownloads(sources []source) {
 	inFiles := map[string]bool{}
 	for _, s := range sources {
 		plain := downloadNumber.ReplaceAllString(s.path(), "")
-		switch other, ok := first[plain]; {
-		case !ok:
+		other, ok := first[plain]
+		if !ok {
 			first[plain] = s
-		case other.path() == s.path(), areCopies(s.log, other.log) && !s.clues.differsInAny(other.clues, byID):
-		case path.Dir(other.path()) != path.Dir(s.path()):
+			continue
+		}
+		if other.path() == s.path() {
+			continue
+		}
+		if areCopies(s.log, other.log) && !s.clues.differsInAny(other.clues, byID) {
+			continue
+		}
+		if path.Dir(other.path()) != path.Dir(s.path()) {
 			inFolders = true
-		default:
+		} else {
 			inFiles[path.Dir(s.path())] = true
 		}
 	}

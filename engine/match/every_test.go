@@ -60,7 +60,8 @@ func (r *reference) write(h history, log []engine.LogLine, cost int) {
 	r.write(h, log[1:], cost+1)
 	for at := h.at[i]; at < len(r.lines[i]); at++ {
 		if next := h; r.lines[i][at] == l.Text {
-			next.at[i], next.explains = at+1, true
+			next.at[i] = at + 1
+			next.explains = true
 			r.write(next, log[1:], cost+2*(at-h.at[i]))
 		}
 	}
@@ -86,7 +87,8 @@ func (r *reference) shares() (shares map[string]match.Share, least int) {
 			}
 			if h.explains && total == least {
 				for i, v := range r.Check(r.Start()) {
-					with[v.Property], without[v.Property] = with[v.Property] || h.broken[i], without[v.Property] || !h.broken[i]
+					with[v.Property] = with[v.Property] || h.broken[i]
+					without[v.Property] = without[v.Property] || !h.broken[i]
 				}
 			}
 			for e := range r.Events() {

@@ -86,11 +86,14 @@ func (s *search) bestFit() *Fit {
 	if f.Every {
 		c := s.collectBestSchedules()
 		way = c.pathAvoiding(func(int32) bool { return false })
-		f.Only, f.Properties, f.ends = c.hasOneSchedule(), c.judgeProperties(way), c.endStates()
+		f.Only = c.hasOneSchedule()
+		f.Properties = c.judgeProperties(way)
+		f.ends = c.endStates()
 	} else {
 		f.ends = []scheduleEnd{s.endOfPath(way)}
 	}
-	f.Schedule, f.Values = s.scheduleOfPath(way), s.maps.maps[s.visits[way[len(way)-1]].values]
+	f.Schedule = s.scheduleOfPath(way)
+	f.Values = s.maps.maps[s.visits[way[len(way)-1]].values]
 	f.Lines, f.SetAside = s.assignLinesToSteps(way)
 	for _, l := range f.Lines {
 		if l.Entry == nil {
@@ -146,7 +149,9 @@ func (s *search) cheapestStepBetween(from, to int32) (event step, read []int) {
 	for _, one := range s.states.stepsFrom(s.visits[from].state) {
 		s.matchEventLines(partialMatch{place: s.visits[from].place}, one, func(m partialMatch) {
 			if m.place == s.visits[to].place && m.cost < least {
-				event, read, least = one, slices.Clone(m.read), m.cost
+				event = one
+				read = slices.Clone(m.read)
+				least = m.cost
 			}
 		})
 	}
@@ -163,7 +168,8 @@ func (s *search) assignLinesToSteps(way []int32) (written, aside []Placed) {
 			t := s.tracks[l.track]
 			one := Placed{Component: t.component, Times: 1, title: s.scenario.TitleOf(t.component)}
 			if read[j] != missingLine {
-				one, explained[[2]int{l.track, read[j]}] = s.lineWithoutStep(t, t.lines[read[j]]), true
+				one = s.lineWithoutStep(t, t.lines[read[j]])
+				explained[[2]int{l.track, read[j]}] = true
 			}
 			one.Step = i
 			one.Words = l.text

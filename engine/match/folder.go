@@ -26,7 +26,7 @@ func (c *Collection) AddFolder(ctx context.Context, name, owner string, folder f
 			reason = errUnreadable
 		case input.IsHidden(path.Base(inner)) && entry.IsDir():
 			return fs.SkipDir
-		case input.IsHidden(path.Base(inner)), entry.IsDir():
+		case input.IsHidden(path.Base(inner)), entry.IsDir(): // neither read nor listed as left out
 		case entry.Type()&fs.ModeSymlink != 0:
 			reason = input.ErrLink
 			if isTargetRead(folder, inner) {

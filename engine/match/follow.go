@@ -66,7 +66,12 @@ func (f *Fit) Follow(ctx context.Context) Ahead {
 		left -= after.Len()
 		for p, events := range after.shortestViolations(kept) {
 			if d, known := found[p]; !known || len(events) < d.Events {
-				found[p] = Danger{Name: kept[p].Property, Title: kept[p].Title, Events: len(events), Schedule: append(f.search.scheduleOfPath(e.way), events...)}
+				found[p] = Danger{
+					Name:     kept[p].Property,
+					Title:    kept[p].Title,
+					Events:   len(events),
+					Schedule: append(f.search.scheduleOfPath(e.way), events...),
+				}
 			}
 		}
 		a.limitToSearchDepth(after.within, after.complete)

@@ -40,7 +40,8 @@ var layouts = map[string]func(p process) map[string]string{
 		if at := entryStart.FindAllStringIndex(p.log, -1); len(at) > 1 {
 			name := "ozone-ops-" + p.role + "-" + p.host + ".log"
 			cut := at[len(at)/2][0]
-			all[name+".1.gz"], all[name] = p.log[:cut], p.log[cut:]
+			all[name+".1.gz"] = p.log[:cut]
+			all[name] = p.log[cut:]
 		}
 		return all
 	},

@@ -22,8 +22,10 @@ func noteTwoClusters(nodes []*node) []string {
 	for _, n := range nodes {
 		for _, s := range n.sources {
 			k := kind{s.role, cmp.Or(s.clues[byID], s.clues[byNumber], s.clues[byPod], s.clues[byHost]), s.log.AuditOnly()}
+			if k.name == "" || s.clues[byOwner] != "" {
+				continue
+			}
 			switch other, ok := first[k]; {
-			case k.name == "" || s.clues[byOwner] != "":
 			case !ok:
 				first[k] = owned{s, n}
 			case other.owner != n && s.clues[byID] != "", other.owner == n && areInUnrelatedFolders(s, other.source):
@@ -36,8 +38,7 @@ func noteTwoClusters(nodes []*node) []string {
 
 // areInUnrelatedFolders reports whether neither source lies in or below the folder of the other.
 func areInUnrelatedFolders(a, b source) bool {
-	x := a.clues[byFolder] + "/"
-	y := b.clues[byFolder] + "/"
+	x, y := a.clues[byFolder]+"/", b.clues[byFolder]+"/"
 	return path.Dir(a.path()) != path.Dir(b.path()) && x != "/" && y != "/" && !strings.HasPrefix(x, y) && !strings.HasPrefix(y, x)
 }
 
@@ -49,8 +50,10 @@ func (l *Lines) noteMixedHosts() (notes []string) {
 	found := map[string]string{}
 	for _, r := range l.records {
 		t := transaction{r.component, r.firstValueOfKind("transaction")}
+		if t.number == "" || r.symptom == nil {
+			continue
+		}
 		switch before, ok := answers[t]; {
-		case t.number == "" || r.symptom == nil:
 		case !ok:
 			answers[t] = r.symptom.Name
 		case before != r.symptom.Name:

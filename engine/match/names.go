@@ -115,10 +115,12 @@ func (all components) findNumberedName(some []string, role string) (found clues,
 			if found[byNumber] != "" && found[byNumber] != n.String() {
 				return clues{}, some
 			}
-			found, rest = clues{byNumber: n.String()}, slices.Delete(slices.Clone(some), i, i+1)
+			found = clues{byNumber: n.String()}
+			rest = slices.Delete(slices.Clone(some), i, i+1)
 		case found[byNumber] == "" && all.roleOfWord(w) == role && i+1 < len(some) && startsWithInstanceNumber(some[i+1:]):
 			n, _ := strconv.Atoi(some[i+1])
-			found, rest = clues{byPod: role + "-" + strconv.Itoa(n)}, slices.Delete(slices.Clone(some), i, i+2)
+			found = clues{byPod: role + "-" + strconv.Itoa(n)}
+			rest = slices.Delete(slices.Clone(some), i, i+2)
 			if w == "omnode" { // a mini cluster counts from 1
 				found = clues{byNumber: numberedName{role, n}.String()}
 			}
@@ -160,11 +162,13 @@ func (all components) nodeNamesInPath(file, role string) clues {
 			folders = append(folders, strings.Join(slices.DeleteFunc(some, func(w string) bool { return slices.Contains(commonWords, w) }), "-"))
 		}
 	}
-	// Kubernetes numbers the files of a container: 0.log
 	found[byFolder] = strings.Join(folders, "/")
+	// Kubernetes numbers the files of a container: 0.log
 	if folders != nil && cmp.Or(found[byNumber], found[byPod]) == "" && isDigits(found[byStem]) {
 		if inFolder, _ := all.findNumberedName(lowerCaseWords(folders[len(folders)-1]), role); inFolder != (clues{}) {
-			found[byNumber], found[byPod], found[byStem] = inFolder[byNumber], inFolder[byPod], ""
+			found[byNumber] = inFolder[byNumber]
+			found[byPod] = inFolder[byPod]
+			found[byStem] = ""
 		}
 	}
 	return found
@@ -178,7 +182,8 @@ func (all components) nodeNamesInHost(name, role string) clues {
 	if found == (clues{}) {
 		return clues{byHost: strings.Join(lowerCaseWords(host), "-"), byDomain: domain}
 	}
-	found[byHost], found[byDomain] = all.joinDistinctiveWords(rest), domain
+	found[byHost] = all.joinDistinctiveWords(rest)
+	found[byDomain] = domain
 	return found
 }
 
@@ -199,7 +204,10 @@ var (
 	grepFront = regexp.MustCompile(`(?i)^([^\s:"{]+\.(?:log|out|txt)(?:\.[\w.-]*?)?)(?::(?:\d+:)?|-(?:\d+-)?)$`)
 	// hostFront matches the host name that docker compose, pdsh, kubectl --prefix, syslog or
 	// journalctl puts in front of a line, or that a field of JSON has.
-	hostFront = regexp.MustCompile(`^` + hostName + `(?: +\||:) +(?:\S+Z )?$|^\[pod/([^/]+)/|\d\d:\d\d:\d\d\S* ` + hostName + ` [\w./@-]+(?:\[\d+\])?: $| host=(\w[\w.-]*)`)
+	hostFront = regexp.MustCompile(`^` + hostName + `(?: +\||:) +(?:\S+Z )?$` + // docker compose, pdsh
+		`|^\[pod/([^/]+)/` + // kubectl
+		`|\d\d:\d\d:\d\d\S* ` + hostName + ` [\w./@-]+(?:\[\d+\])?: $` + // syslog, journalctl
+		`| host=(\w[\w.-]*)`) // JSON
 	// noName is a Java class, or the ID of a process.
 	noName = regexp.MustCompile(`\borg\.\S+|\b[a-z]+\.[A-Z]\w+|\[\d+\]`)
 )
@@ -235,8 +243,10 @@ func (all components) nameInPrefix(text string) string {
 	for i, w := range some {
 		n, isNumbered := parseNumberedName(w)
 		c, isOwn := all.findByName(w)
+		if len(w) == 1 || looksLikeUUIDPart(w) {
+			continue
+		}
 		switch role := all.roleOfWord(w); {
-		case len(w) == 1 || looksLikeUUIDPart(w):
 		case isOwn && !c.isOnly, isNumbered && all.roleOfWord(n.role) != "":
 			return w
 		case role != "" && i+1 < len(some) && startsWithInstanceNumber(some[i+1:]):

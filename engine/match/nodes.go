@@ -67,15 +67,20 @@ func mergeNodesByKey(nodes []*node, key func(*node) string, areOthers func(a, b 
 			fits = fits && (areOthers == nil || !areOthers(&one, n))
 			one.absorbNode(n)
 		}
-		for i := 0; fits && i < len(group); i++ {
-			*group[i], one = one, node{}
+		if !fits {
+			continue
+		}
+		*group[0] = one
+		for _, n := range group[1:] {
+			*n = node{} // deleted below
 		}
 	}
 	return slices.DeleteFunc(nodes, func(n *node) bool { return n.sources == nil })
 }
 
 func (n *node) absorbNode(other *node) {
-	n.clues, n.sources = n.clues.filledFrom(other.clues), append(n.sources, other.sources...)
+	n.clues = n.clues.filledFrom(other.clues)
+	n.sources = append(n.sources, other.sources...)
 }
 
 // haveConflictingNames reports whether their names show that two nodes are not the same.
@@ -88,7 +93,10 @@ func conflictDespiteSameID(a, b *node) bool {
 	overlap := func(s source) bool {
 		return slices.ContainsFunc(b.sources, func(t source) bool { return s.log.First <= t.log.Last && t.log.First <= s.log.Last })
 	}
-	return a.clues.differsInAny(b.clues, byOwner, byNumber, byPod) || a.clues.differsInAny(b.clues, byHost) && slices.ContainsFunc(a.sources, overlap)
+	if a.clues.differsInAny(b.clues, byOwner, byNumber, byPod) {
+		return true
+	}
+	return a.clues.differsInAny(b.clues, byHost) && slices.ContainsFunc(a.sources, overlap)
 }
 
 // nameWithFolder returns a name of the node with its folder, or "".
@@ -115,10 +123,12 @@ func numberNodes(nodes []*node) {
 		fromZero[n.role] = fromZero[n.role] || strings.HasSuffix(n.clues[byPod], "-0")
 	}
 	for _, n := range nodes {
+		if n.clues[byNumber] != "" {
+			continue
+		}
 		inSet, isInSet := parseNumberedName(n.clues[byPod])
 		ofID, hasNumber := numberedNameOfID(n.clues[byID])
 		switch {
-		case n.clues[byNumber] != "":
 		case isInSet && fromZero[n.role]:
 			n.clues[byNumber] = numberedName{n.role, inSet.number + 1}.String()
 		case hasNumber && ofID.role == n.role:
@@ -153,7 +163,11 @@ func (n *node) likelyHost() string {
 }
 
 func areOnSameHost(a, b *node) bool {
-	return a.likelyHost() != "" && a.likelyHost() == b.likelyHost() || a.clues[byHost] != "" && strings.HasPrefix(b.likelyHost(), a.likelyHost()+"-")
+	host := a.likelyHost()
+	if host != "" && host == b.likelyHost() {
+		return true
+	}
+	return a.clues[byHost] != "" && strings.HasPrefix(b.likelyHost(), host+"-")
 }
 
 // newNearestFolderTest returns a function that reports whether owner's folder is nearer to an audit log than the
@@ -177,7 +191,10 @@ func newNearestFolderTest(nodes []*node) func(audit, owner *node) bool {
 // mayOwnAuditLog reports whether a node without an audit log can have written one that has no node
 // yet.
 func (n *node) mayOwnAuditLog(audit *node) bool {
-	return audit.hasOnlyAuditLogs() && !n.hasAuditLog() && n.role == audit.role && !haveConflictingNames(n, audit) && !n.clues.differsInAny(audit.clues, byStem)
+	if !audit.hasOnlyAuditLogs() || n.hasAuditLog() || n.role != audit.role {
+		return false
+	}
+	return !haveConflictingNames(n, audit) && !n.clues.differsInAny(audit.clues, byStem)
 }
 
 // attachAuditLogs gives each audit log to its node, if they fit each other and neither fits
@@ -208,7 +225,8 @@ func (all components) nameNodes(nodes []*node) {
 	taken := map[string]bool{}
 	take := func(n *node, name string) {
 		if c, ok := all.findByName(name); ok && n.name.key == "" && !taken[c.key] {
-			n.name, taken[c.key] = c, true
+			n.name = c
+			taken[c.key] = true
 		}
 	}
 	for _, n := range nodes {
@@ -254,7 +272,8 @@ func checkAuditOwners(nodes []*node) error {
 		pair := []*node{audit}
 		name := audit.name
 		if i := slices.IndexFunc(nodes, func(n *node) bool { return mayOwn(n) && !used[n] }); i >= 0 {
-			used[nodes[i]], pair = true, append(pair, nodes[i])
+			used[nodes[i]] = true
+			pair = append(pair, nodes[i])
 			if audit.clues[byNumber] == "" {
 				name = nodes[i].name
 			}

@@ -54,9 +54,11 @@ func (c Choice) Sentence() string {
 	}
 	rest := ""
 	if len(others) > most {
-		others, rest = others[:most], fmt.Sprintf(" and %d more", len(others)-most)
+		rest = fmt.Sprintf(" and %d more", len(others)-most)
+		others = others[:most]
 	}
-	text := fmt.Sprintf("These logs name %s. The run is about %s %s.", countWithNoun(len(c.Values), c.Kind), c.Kind, strings.Join(read, " and "))
+	named := countWithNoun(len(c.Values), c.Kind)
+	text := fmt.Sprintf("These logs name %s. The run is about %s %s.", named, c.Kind, strings.Join(read, " and "))
 	if others != nil {
 		text += " The others are " + strings.Join(others, ", ") + rest + "."
 	}
@@ -79,10 +81,11 @@ func (l *Lines) Quiet() []string {
 		if line.Level == engine.Note || logs.Rank(string(line.Level)) >= least {
 			return
 		}
+		writesLine := func(u anchor.Use) bool { return u.Logs(line.Class, string(line.Level), line.Text) }
 		for _, a := range anchors {
 			_, source, _ := strings.Cut(a.File, "/java/")
 			name := strings.ReplaceAll(strings.TrimSuffix(source, ".java"), "/", ".")
-			if !slices.Contains(all, name) && slices.ContainsFunc(a.Uses, func(u anchor.Use) bool { return u.Logs(line.Class, string(line.Level), line.Text) }) {
+			if !slices.Contains(all, name) && slices.ContainsFunc(a.Uses, writesLine) {
 				all = append(all, name)
 			}
 		}

@@ -28,7 +28,8 @@ var roleWords = map[string]string{
 
 // roleTitle names a role in a sentence.
 func roleTitle(role string) string {
-	return cmp.Or(map[string]string{roleOM: "OM", roleSCM: "SCM", roleRecon: "Recon", roleGateway: "S3 Gateway", "httpfs": "HttpFS"}[role], role)
+	titles := map[string]string{roleOM: "OM", roleSCM: "SCM", roleRecon: "Recon", roleGateway: "S3 Gateway", "httpfs": "HttpFS"}
+	return cmp.Or(titles[role], role)
 }
 
 // roleLoggers match loggers that only one role has. All use those of Ratis, and clients have many

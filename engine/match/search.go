@@ -62,8 +62,15 @@ type search struct {
 
 func (l *Lines) newSearch(setup engine.Setup, ceiling int32) *search {
 	s := &search{
-		Lines: l, setup: setup, states: newStateTable(l, setup.Machine()), maps: newValueMaps(l.forms),
-		missingLineCost: missingCost, ceiling: ceiling, ids: map[place]int32{}, cost: never, cheapestUnexpanded: never,
+		Lines:              l,
+		setup:              setup,
+		states:             newStateTable(l, setup.Machine()),
+		maps:               newValueMaps(l.forms),
+		missingLineCost:    missingCost,
+		ceiling:            ceiling,
+		ids:                map[place]int32{},
+		cost:               never,
+		cheapestUnexpanded: never,
 	}
 	lines := 0
 	for _, t := range l.tracks {
@@ -191,7 +198,9 @@ func (s *search) recordEndIfCheapest(n int32) {
 		cost += s.tracks[i].remainingCost[s.visits[n].at[i]]
 	}
 	if cost < s.cost {
-		s.cost, s.ceiling, s.ends = cost, min(s.ceiling, cost), nil
+		s.cost = cost
+		s.ceiling = min(s.ceiling, cost)
+		s.ends = nil
 	}
 	if cost == s.cost {
 		s.ends = append(s.ends, n)
@@ -206,8 +215,7 @@ type queuedPlace struct{ cost, events, place int32 }
 func (q placeQueue) Len() int      { return len(q) }
 func (q placeQueue) Swap(i, j int) { q[i], q[j] = q[j], q[i] }
 func (q placeQueue) Less(i, j int) bool {
-	a := q[i]
-	b := q[j]
+	a, b := q[i], q[j]
 	if a.cost != b.cost {
 		return a.cost < b.cost
 	}

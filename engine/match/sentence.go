@@ -102,7 +102,9 @@ func (l Placed) Sentence() string {
 
 // Sentence says what of the log is left out.
 func (c Counts) Sentence() string {
-	return fmt.Sprintf("%s: %s, %s left out", cmp.Or(c.title, c.Component), countWithNoun(c.Known, "known line"), countWithNoun(c.Unknown, "other"))
+	known := countWithNoun(c.Known, "known line")
+	others := countWithNoun(c.Unknown, "other")
+	return fmt.Sprintf("%s: %s, %s left out", cmp.Or(c.title, c.Component), known, others)
 }
 
 // Sentence says how many other lines the best run explains, and how many of its lines the logs lack.
@@ -131,7 +133,9 @@ func formatLocation(component string, e logs.Entry) string {
 // Sentence says how many of the runs that fit break the property.
 func (j Judged) Sentence() string {
 	return "“" + j.Title + "” is broken in " + map[Share]string{
-		All: "every run with these settings that fits", Some: "some runs that fit, but not in all", None: "no run with these settings up to its last known line",
+		All:  "every run with these settings that fits",
+		Some: "some runs that fit, but not in all",
+		None: "no run with these settings up to its last known line",
 	}[j.Broken]
 }
 

@@ -136,7 +136,7 @@ func (l *Lines) findBestSetup(ctx context.Context, setups []engine.Setup, limits
 		field = slices.DeleteFunc(slices.Clone(c.entries), func(e *contestant) bool { return !c.canImprove(e) })
 		slices.SortStableFunc(field, func(a, b *contestant) int { return cmp.Compare(a.cost, b.cost) })
 		field = field[:min(most, len(field))]
-		effort = effort * growth
+		effort *= growth
 	}
 	open := 0
 	if c.best.cost >= failureCost {
@@ -230,7 +230,11 @@ func (c *setupContest) findRunWithFailureLines(ctx context.Context) (open int) {
 // failure, if the best run does not.
 func (c *setupContest) buildResult(ctx context.Context, open int) Found {
 	s := c.best
-	f := Found{Result: Result{Setup: s.setup, States: len(s.states.states), Places: len(s.visits)}, Diagnosis: c.diagnosis, LacksLogs: c.lacksLogs}
+	f := Found{
+		Result:    Result{Setup: s.setup, States: len(s.states.states), Places: len(s.visits)},
+		Diagnosis: c.diagnosis,
+		LacksLogs: c.lacksLogs,
+	}
 	for _, e := range c.entries {
 		if e.searched {
 			f.Searched++
@@ -249,9 +253,13 @@ func (c *setupContest) buildResult(ctx context.Context, open int) Found {
 	unexplained := s.cost >= failureCost
 	switch {
 	case unexplained && open == 0:
-		f.Open, f.Bound, f.Stops = 0, NoBound, s.unexplainedFailureLines(fit, "no run with these settings writes such a line")
+		f.Open = 0
+		f.Bound = NoBound
+		f.Stops = s.unexplainedFailureLines(fit, "no run with these settings writes such a line")
 	case unexplained && c.diagnosis.Answer == symptom.Bug, f.Bound == BoundTime && len(fit.Schedule) == 0:
-		f.Open, f.Bound, f.Stops = max(f.Open, 1), cmp.Or(f.Bound, BoundPlaces), s.unexplainedFailureLines(fit, "the search was stopped before it found a run that writes it")
+		f.Open = max(f.Open, 1)
+		f.Bound = cmp.Or(f.Bound, BoundPlaces)
+		f.Stops = s.unexplainedFailureLines(fit, "the search was stopped before it found a run that writes it")
 		f.Diagnosis = symptom.Diagnosis{}
 	default:
 		f.Fit = fit

@@ -75,11 +75,15 @@ func (all components) sourcesOfStream(file givenFile, s *stream) (found []source
 		named = slices.Insert(named, 0, file.owner.role)
 	}
 	namesNode := func(role string) bool {
-		return file.owner.role == role && role != "" || all.nodeNamesInStream(s, role).namesNode() || all.nodeNamesInPath(file.path, role).namesNode()
+		if role != "" && file.owner.role == role {
+			return true
+		}
+		return all.nodeNamesInStream(s, role).namesNode() || all.nodeNamesInPath(file.path, role).namesNode()
 	}
 	shares, nameless := s.splitByNode(named, namesNode(s.guessRole("", named)))
 	for _, role := range slices.Backward(slices.Sorted(maps.Keys(nameless))) { // lines without a role come last
-		fitting := slices.DeleteFunc(slices.Clone(shares), func(sh nodeLines) bool { return sh.role != role && role != "" || !all.hasRole(sh.role) })
+		hasOtherRole := func(sh nodeLines) bool { return sh.role != role && role != "" || !all.hasRole(sh.role) }
+		fitting := slices.DeleteFunc(slices.Clone(shares), hasOtherRole)
 		switch isOnly := all.hasRole(role) && all.withRole(role)[0].isOnly; {
 		case len(fitting) == 1, len(fitting) > 1 && isOnly:
 			s.addEntriesTo(fitting[0].log, nameless[role])
@@ -102,7 +106,9 @@ func (all components) sourcesOfStream(file givenFile, s *stream) (found []source
 		if slices.ContainsFunc(shares, func(other nodeLines) bool { return other.role == sh.role && other.id != sh.id }) {
 			c = clues{}
 		}
-		c[byID], sh.log.Odd, odd = sh.id, odd, logs.Odd{}
+		c[byID] = sh.id
+		sh.log.Odd = odd
+		odd = logs.Odd{}
 		found = append(found, source{file: file.path, inner: inner, role: sh.role, clues: c, log: sh.log, peers: s.peersOf(sh.id)})
 	}
 	return found, unowned
@@ -141,21 +147,28 @@ func (all components) addNamesOfFile(file givenFile, s *source, inFile []source)
 		return
 	}
 	if outer[byNumber] != "" {
-		s.clues[byNumber], s.clues[byPod] = outer[byNumber], ""
+		s.clues[byNumber] = outer[byNumber]
+		s.clues[byPod] = ""
 	}
 	if s.clues.namesNode() || s.clues[byStem] != "" {
 		outer[byStem] = ""
 	}
 	s.clues = s.clues.filledFrom(outer)
 	isAlone := !slices.ContainsFunc(inFile, func(other source) bool { return other.role != s.role })
-	if file.owner.key != "" && (s.role == file.owner.role || file.isExact && isAlone && (s.role == "" || len(s.log.Entries) == 0) || s.role == "" && len(s.log.Entries) > 0) {
+	hasKnownLines := len(s.log.Entries) > 0
+	isWholeFile := file.isExact && isAlone && (s.role == "" || !hasKnownLines)
+	needsOwner := s.role == "" && hasKnownLines
+	if file.owner.key != "" && (s.role == file.owner.role || isWholeFile || needsOwner) {
 		s.setOwner(file.owner)
 	}
 }
 
 // setOwner records that a component wrote the source.
 func (s *source) setOwner(c component) {
-	s.role, s.clues[byOwner], s.clues[byNumber], s.clues[byPod] = c.role, c.key, c.numberedName.String(), ""
+	s.role = c.role
+	s.clues[byOwner] = c.key
+	s.clues[byNumber] = c.numberedName.String()
+	s.clues[byPod] = ""
 }
 
 // title names a source in a sentence.

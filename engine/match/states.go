@@ -37,8 +37,12 @@ type modelLine struct {
 
 func newStateTable(l *Lines, m engine.Machine) *stateTable {
 	s := &stateTable{
-		lines: l, machine: m, cursor: engine.NewCursor(m),
-		ids: map[engine.State]int32{}, guided: map[int32][]step{}, read: map[engine.LogLine][]modelLine{},
+		lines:   l,
+		machine: m,
+		cursor:  engine.NewCursor(m),
+		ids:     map[engine.State]int32{},
+		guided:  map[int32][]step{},
+		read:    map[engine.LogLine][]modelLine{},
 	}
 	s.stateID(m.Start())
 	return s
@@ -49,7 +53,8 @@ func (s *stateTable) stateID(state engine.State) int32 {
 	if !known {
 		n = int32(len(s.states))
 		s.ids[state] = n
-		s.states, s.steps = append(s.states, state), append(s.steps, nil)
+		s.states = append(s.states, state)
+		s.steps = append(s.steps, nil)
 	}
 	return n
 }

@@ -71,8 +71,16 @@ func (all *streamSplitter) assignToStream(from logs.Origin, e logs.Entry) string
 	s := all.byName[name]
 	if s == nil {
 		front, _, _ := strings.Cut(from.Name, "\t")
-		s = &stream{heading: from.Heading, front: front, votes: map[string]int{}, writers: map[string]*writerStats{}, writerAt: map[int]string{}, roles: map[string]string{}}
-		all.byName[name], all.order = s, append(all.order, s)
+		s = &stream{
+			heading:  from.Heading,
+			front:    front,
+			votes:    map[string]int{},
+			writers:  map[string]*writerStats{},
+			writerAt: map[int]string{},
+			roles:    map[string]string{},
+		}
+		all.byName[name] = s
+		all.order = append(all.order, s)
 	}
 	if s.writers[from.Writer] == nil && len(s.writers) >= maxWriters {
 		from.Writer = ""
@@ -100,7 +108,8 @@ func (all *streamSplitter) assignToStream(from logs.Origin, e logs.Entry) string
 // assignToStream.
 func (all *streamSplitter) noteKnownLine(e logs.Entry) {
 	if all.last != nil && e.Line > 0 {
-		all.last.writerAt[e.Line], all.last.roles[e.Class] = all.writer, memoize(all.roles, e.Class, roleOfLogger)
+		all.last.writerAt[e.Line] = all.writer
+		all.last.roles[e.Class] = memoize(all.roles, e.Class, roleOfLogger)
 	}
 }
 
@@ -169,7 +178,8 @@ func (s *stream) splitByNode(named []string, isNamed bool) (all []nodeLines, nam
 	for _, id := range slices.Sorted(maps.Keys(s.writers)) {
 		if w := s.writers[id]; id != "" && (w.hasThread || !isNamed) {
 			log := w.span
-			log.Others, log.Whole = w.lines, s.log.Whole
+			log.Others = w.lines
+			log.Whole = s.log.Whole
 			all = append(all, nodeLines{w.guessRole(id), id, &log})
 		}
 	}
@@ -179,8 +189,10 @@ func (s *stream) splitByNode(named []string, isNamed bool) (all []nodeLines, nam
 		only.id = all[0].id
 	}
 	role := s.guessRole(only.id, named)
-	isMixed := !isNamed && s.votes[roleDatanode] > 0 && s.votes[roleOM]+s.votes[roleSCM] > 0 || only.role != "" && only.role != role && s.votes[role] > 0 ||
-		slices.ContainsFunc(s.log.Entries, func(e logs.Entry) bool { return role != roleRecon && cmp.Or(s.roles[e.Class], role) != role })
+	isMiniCluster := !isNamed && s.votes[roleDatanode] > 0 && s.votes[roleOM]+s.votes[roleSCM] > 0
+	idHasOtherRole := only.role != "" && only.role != role && s.votes[role] > 0
+	isOfOtherRole := func(e logs.Entry) bool { return role != roleRecon && cmp.Or(s.roles[e.Class], role) != role }
+	isMixed := isMiniCluster || idHasOtherRole || slices.ContainsFunc(s.log.Entries, isOfOtherRole)
 	only.role = role
 	if len(all) < 2 && !isMixed {
 		return []nodeLines{only}, nil
@@ -193,7 +205,8 @@ func (s *stream) splitByNode(named []string, isNamed bool) (all []nodeLines, nam
 			nameless[role] = append(nameless[role], e)
 			continue
 		}
-		all[i].log.Entries, all[i].log.Others = append(all[i].log.Entries, e), all[i].log.Others-1
+		all[i].log.Entries = append(all[i].log.Entries, e)
+		all[i].log.Others--
 	}
 	return all, nameless
 }
@@ -207,7 +220,9 @@ func (s *stream) addEntriesTo(log *logs.Log, entries []logs.Entry) {
 		}
 		return cmp.Compare(a.Line, b.Line)
 	})
-	log.First, log.Last, log.Least = s.log.First, s.log.Last, min(log.Least, s.log.Least)
+	log.First = s.log.First
+	log.Last = s.log.Last
+	log.Least = min(log.Least, s.log.Least)
 	for _, e := range entries {
 		if e.IsAudit() {
 			log.Audit++

@@ -57,7 +57,15 @@ func (l *Lines) buildTracks(words *vocabulary) {
 			if r.component != w.Component || r.form == noForm {
 				continue
 			}
-			o := observedLine{parsedLine: r.parsedLine, id: l.lineID(r.parsedLine), entry: r.entry, first: r.entry.At, last: r.entry.At, times: 1, cost: costs[i]}
+			o := observedLine{
+				parsedLine: r.parsedLine,
+				id:         l.lineID(r.parsedLine),
+				entry:      r.entry,
+				first:      r.entry.At,
+				last:       r.entry.At,
+				times:      1,
+				cost:       costs[i],
+			}
 			if w.Log.Whole {
 				o.last += 999
 			}
@@ -101,7 +109,8 @@ func (l *Lines) unexplainedLineCosts() []int32 {
 		case bug && l.isQuotedByDiagnosis(r):
 			costs[i] = failureCost
 		case !found && r.symptom != nil && r.symptom.Failure && r.form != noForm:
-			costs[i], found = failureCost, true
+			costs[i] = failureCost
+			found = true
 		case l.isQuotedByDiagnosis(r):
 			costs[i] = quotedCost
 		default:
@@ -185,10 +194,13 @@ func (l *Lines) precomputeTracks() {
 	for i := range l.tracks {
 		t := &l.tracks[i]
 		n := len(t.lines)
-		t.earliestTime, t.remainingCost, t.apart = make([]int64, n+1), make([]int32, n+1), 0
+		t.earliestTime = make([]int64, n+1)
+		t.remainingCost = make([]int32, n+1)
+		t.apart = 0
 		t.earliestTime[n] = math.MaxInt64 / 2 // a skew is added
 		for j, o := range slices.Backward(t.lines) {
-			t.earliestTime[j], t.remainingCost[j] = min(o.last, t.earliestTime[j+1]), o.cost+t.remainingCost[j+1]
+			t.earliestTime[j] = min(o.last, t.earliestTime[j+1])
+			t.remainingCost[j] = o.cost + t.remainingCost[j+1]
 		}
 		for j, other := range l.tracks {
 			if l.areApartInTime(*t, other) {

@@ -50,7 +50,8 @@ func (all components) examineFailure(f input.File, begun []*stream, err error) f
 			failed.roles = append(failed.roles, role)
 		}
 	}
-	if !failed.isLog || f.Err != nil || errors.Is(err, input.ErrDamaged) || errors.Is(err, input.ErrPacked) || errors.Is(err, logs.ErrTooLong) {
+	isExplained := errors.Is(err, input.ErrDamaged) || errors.Is(err, input.ErrPacked) || errors.Is(err, logs.ErrTooLong)
+	if !failed.isLog || f.Err != nil || isExplained {
 		return failed
 	}
 	switch {
@@ -70,7 +71,8 @@ func (f failedFile) isDamagedLog() bool { return f.isLog && errors.Is(f.err, inp
 
 // isUnread reports whether the file has content that nobody has looked at.
 func (f failedFile) isUnread() bool {
-	return slices.ContainsFunc([]error{input.ErrDamaged, input.ErrPacked, input.ErrLink, errUnreadable}, func(kind error) bool { return errors.Is(f.err, kind) })
+	kinds := []error{input.ErrDamaged, input.ErrPacked, input.ErrLink, errUnreadable}
+	return slices.ContainsFunc(kinds, func(kind error) bool { return errors.Is(f.err, kind) })
 }
 
 // refusal returns the error for a file that was needed.

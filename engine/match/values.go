@@ -96,7 +96,8 @@ func (m *valueMaps) intern(values []Value, fits bool) int32 {
 	id, known := m.ids[b.String()]
 	if !known {
 		id = int32(len(m.maps))
-		m.maps, m.ids[b.String()] = append(m.maps, values), id
+		m.maps = append(m.maps, values)
+		m.ids[b.String()] = id
 	}
 	return id
 }

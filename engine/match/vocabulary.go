@@ -85,12 +85,14 @@ func (v *vocabulary) parseRecords(e logs.Entry) []record {
 func (v *vocabulary) parseRecord(e logs.Entry, text string) (record, bool) {
 	r := record{entry: e, parsedLine: parsedLine{form: noForm}}
 	if s, ok := v.symptoms.parseLogLine(e.Class, e.Level, text); ok {
-		r.symptom, r.named = v.lines[s.form], v.symptoms.namedValues(s)
+		r.symptom = v.lines[s.form]
+		r.named = v.symptoms.namedValues(s)
 	}
 	if r.symptom != nil && r.symptom.Means != "" {
 		r.parsedLine, _ = v.modelLineOfAudit(r.symptom, r.named)
 	} else if s, ok := v.forms.parseLogLine(e.Class, e.Level, text); ok {
-		r.parsedLine, r.named = s, append(r.named, v.forms.namedValues(s)...)
+		r.parsedLine = s
+		r.named = append(r.named, v.forms.namedValues(s)...)
 	}
 	return r, r.symptom != nil || r.form != noForm
 }

@@ -32,7 +32,8 @@ func (c *fileCollection) addTraces(ctx context.Context, name string, traces []*T
 		return fmt.Errorf("%s and %s have different runs, since %s: open them one by one", first, second, difference)
 	}
 	if c.traces[0].Finding.Kind == Unsaid {
-		c.traces, first, second = traces, second, first
+		c.traces = traces
+		first, second = second, first
 	}
 	if difference != "" {
 		c.warnings = append(c.warnings, fmt.Sprintf("This is the run of %s alone, as when it was stored. %s has other values: open the files again.", first, second))

@@ -47,8 +47,7 @@ func (m memberPair) summarizeBothSides(limit int) (before, after string) {
 		return m.before.String(), m.after.String()
 	}
 	if before == after && m.before.Text != m.after.Text {
-		was := []rune(m.before.Text)
-		is := []rune(m.after.Text)
+		was, is := []rune(m.before.Text), []rune(m.after.Text)
 		at := commonPrefixLength(was, is)
 		return cutAround(was, at, max(limit, maxSummary)), cutAround(is, at, max(limit, maxSummary))
 	}
@@ -74,15 +73,15 @@ func pairMembers(before, after value.Value) []memberPair {
 	if before.Kind == value.Sequence && after.Kind == value.Sequence {
 		return pairSequenceMembers(before.Items, after.Items)
 	}
-	was := memberKeys(before)
-	is := memberKeys(after)
+	was, is := memberKeys(before), memberKeys(after)
 	index := value.NewIndex(was)
 	isKept := make([]bool, len(was))
 	all := make([]memberPair, len(is))
 	for i, k := range is {
 		all[i] = memberPair{key: k, after: after.Items[i]}
 		if at := index.Find(k, i); at >= 0 {
-			all[i].before, isKept[at] = before.Items[at], true
+			all[i].before = before.Items[at]
+			isKept[at] = true
 		}
 	}
 	for i, k := range was {
@@ -157,7 +156,8 @@ func (c *processLayout) pathSelector(parent value.Value, m memberPair) string {
 
 // appendEdits appends the smallest changes inside a value, each with its path.
 func (c *processLayout) appendEdits(edits []scene.Edit, at scene.Edit, m memberPair) []scene.Edit {
-	switch at.Change = m.changeKind(); at.Change {
+	at.Change = m.changeKind()
+	switch at.Change {
 	case scene.Unchanged:
 		return edits
 	case scene.ChangedInside:

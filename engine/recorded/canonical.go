@@ -92,7 +92,8 @@ func sortMembers(v value.Value) value.Value {
 		}
 	}
 	slices.SortStableFunc(members, func(a, b memberPair) int { return compareSpellings(a.key, b.key) })
-	v.Keys, v.Items = slices.Clone(v.Keys), slices.Clone(v.Items)
+	v.Keys = slices.Clone(v.Keys)
+	v.Items = slices.Clone(v.Items)
 	for i := range v.Keys {
 		v.Keys[i] = members[i].key
 	}

@@ -42,8 +42,7 @@ func changedVars(before, after []Var) []change {
 // changedParts returns the fields, keys or positions at which two values differ. A part that one
 // of them lacks has no value there.
 func changedParts(before, after value.Value) []change {
-	was := before.Parts()
-	is := after.Parts()
+	was, is := before.Parts(), after.Parts()
 	var all []change
 	same := 0
 	for ; same < len(was) && same < len(is) && was[same] == is[same]; same++ {

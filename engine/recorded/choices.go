@@ -28,7 +28,8 @@ func (c *processLayout) messageSettings() (all []engine.Switch) {
 			guess.Note = guessedYes
 		}
 		all = append(all, engine.Switch{
-			Key: messageSettingKey(i, v.Name), Title: messageTitlePrefix + v.Name,
+			Key:     messageSettingKey(i, v.Name),
+			Title:   messageTitlePrefix + v.Name,
 			Choices: []engine.Option{guess, {Key: "on", Title: "on"}, {Key: "off", Title: "off"}},
 		})
 	}

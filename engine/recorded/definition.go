@@ -46,10 +46,12 @@ func (s specSources) definitionOfProperty(t *Trace) *engine.Definition {
 	}
 	var names, texts []string
 	for _, o := range properties {
-		names, texts = append(names, o.name), append(texts, o.text)
+		names = append(names, o.name)
+		texts = append(texts, o.text)
 		for i := slices.IndexFunc(used, o.isAliasOf); i >= 0; i = slices.IndexFunc(used, o.isAliasOf) {
 			o = used[i]
-			texts, used = append(texts, o.text), slices.Delete(used, i, i+1)
+			texts = append(texts, o.text)
+			used = slices.Delete(used, i, i+1)
 		}
 	}
 	d := &engine.Definition{Name: strings.Join(names, ", "), Text: strings.Join(texts, "\n"), Variables: variables}
@@ -100,8 +102,7 @@ func (o operator) freeNames() (names []string) {
 	}
 	qualifiers := map[int]string{} // by the offset of the name that follows
 	for _, m := range nameInCode.FindAllStringSubmatchIndex(body, -1) {
-		start := m[4]
-		end := m[5]
+		start, end := m[4], m[5]
 		name := qualifiers[start] + body[start:end]
 		if gap := qualifierEnd.FindStringSubmatch(body[end:min(len(body), end+maxHead)]); gap != nil && len(name) < maxHead {
 			qualifiers[end+len(gap[1])] = name + "!"
@@ -111,7 +112,8 @@ func (o operator) freeNames() (names []string) {
 		after := strings.TrimSpace(body[end:m[1]])
 		isField := before == "." || after == "|->" || strings.HasPrefix(after, ":") && (before == "[" || before == ",")
 		if !isField && before != `\` && after != "<-" && !isBound[name] {
-			isBound[name], names = true, append(names, name)
+			isBound[name] = true
+			names = append(names, name)
 		}
 	}
 	return names
@@ -215,11 +217,11 @@ func blankComments(text, toLineEnd, open, shut string) string {
 		switch rest := text[i:]; {
 		case strings.HasPrefix(rest, open):
 			n = len(open)
-			depth = depth + 1
+			depth++
 		case depth > 0 && strings.HasPrefix(rest, shut):
 			n = len(shut)
-			depth = depth - 1
-		case depth > 0:
+			depth--
+		case depth > 0: // inside a comment
 		case strings.HasPrefix(rest, toLineEnd):
 			line, _, _ := strings.Cut(rest, "\n")
 			n = len(line)
@@ -233,7 +235,7 @@ func blankComments(text, toLineEnd, open, shut string) string {
 			for at := i + 1; at < min(i+n, len(text)); at++ {
 				code[at] = ' '
 			}
-			n = n + 1
+			n++
 			isBlanked = false
 		default:
 			isBlanked = false

@@ -32,8 +32,10 @@ func (log changeLog) addStep(c *processLayout, step int, changes []change) {
 	}
 	for _, change := range changes {
 		change.before, change.after = change.before.Expanded(), change.after.Expanded()
+		if change.before.Equal(change.after) {
+			continue
+		}
 		switch ch := c.channels[change.name]; {
-		case change.before.Equal(change.after):
 		case ch != nil:
 			came, went := c.addedAndRemovedMessages(ch, change)
 			for _, l := range slices.Concat(came, went, c.newlyLostMessages(ch, change)) {

@@ -55,7 +55,8 @@ func (p *columnPlan) valueIn(part value.Value) value.Value {
 	rest := value.Value{Kind: value.Record}
 	for i, key := range part.Keys {
 		if !slices.Contains(p.omitted, key.Text) {
-			rest.Keys, rest.Items = append(rest.Keys, key), append(rest.Items, part.Items[i])
+			rest.Keys = append(rest.Keys, key)
+			rest.Items = append(rest.Items, part.Items[i])
 		}
 	}
 	return rest
@@ -227,7 +228,8 @@ func (c *processLayout) planSequence(p columnPlan) *columnPlan {
 	if !fits || len(sample) == 0 || len(lengths) == 1 && !hasSlots {
 		return nil
 	}
-	p.format, p.ending = newEntryFormat(sample), p.gridIn(last).relation()
+	p.format = newEntryFormat(sample)
+	p.ending = p.gridIn(last).relation()
 	if len(lengths) == 1 {
 		initial := p.gridIn(c.trace.States[0].Vars[p.index].Value)
 		if ends := initial.entriesAt(len(p.positions) - 1); len(ends) == len(initial) && areAllEqual(ends) {

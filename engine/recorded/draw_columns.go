@@ -28,7 +28,13 @@ func (d *drawing) alignColumns() (all []scene.AlignedColumn) {
 		p := *planned
 		before := d.before[p.index].Value
 		after := d.after[p.index].Value
-		column := scene.AlignedColumn{Variable: p.variable, Path: p.path(), IsSequence: p.isSequence(), Width: p.format.width, Lines: p.format.lines}
+		column := scene.AlignedColumn{
+			Variable:   p.variable,
+			Path:       p.path(),
+			IsSequence: p.isSequence(),
+			Width:      p.format.width,
+			Lines:      p.format.lines,
+		}
 		b := columnBuilder{AlignedColumn: &column, plan: &p, nodes: d.rowKeys(&p), compared: d.comparedRows(&p)}
 		switch {
 		case !p.isSequence():
@@ -167,13 +173,14 @@ func (b *columnBuilder) alignSequences(before, after sequenceGrid, mayMisalign b
 	room := min(max(lettersInRow/(b.Width+slotPadding), leastSlots, neededSlots), mostSlots, len(relations))
 	if room < len(relations) && len(relations) <= neverFolded {
 		room = len(relations)
-		b.Lines = b.Lines + 1 // its fields may wrap
+		b.Lines++ // its fields may wrap
 	}
 	wanted := b.plan.rankPositions(needed, relations, slices.Concat(before, after), room)
 	b.makeSlots(room)
 	for i, s := range foldPositions(wanted, room) {
 		slot := &b.Slots[i]
-		slot.Name, slot.Relation = strconv.Itoa(b.plan.positions[s.from]), slices.Max(relations[s.from:s.to])
+		slot.Name = strconv.Itoa(b.plan.positions[s.from])
+		slot.Relation = slices.Max(relations[s.from:s.to])
 		for row, node := range b.nodes {
 			entries := after[row][s.from:s.to]
 			b.Rows[node][i] = scene.AlignedValue{IsAbsent: len(trimVacant(entries)) == 0, Changed: !hasPrefix(before[row][s.from:], entries)}
@@ -209,7 +216,11 @@ func (b *columnBuilder) compareSequences(grid sequenceGrid, mayMisalign bool) []
 func (b *columnBuilder) nameDifferences(firsts firstDifferences) {
 	for _, i := range firsts.indexes() {
 		for _, name := range b.plan.format.inOrder(firsts[i]) {
-			b.FirstDifferences = append(b.FirstDifferences, scene.AlignedField{Name: strings.TrimSpace(name), Text: strconv.Itoa(b.plan.positions[i]), Differs: true})
+			b.FirstDifferences = append(b.FirstDifferences, scene.AlignedField{
+				Name:    strings.TrimSpace(name),
+				Text:    strconv.Itoa(b.plan.positions[i]),
+				Differs: true,
+			})
 		}
 	}
 }
@@ -220,7 +231,9 @@ func (b *columnBuilder) fillSlot(slot, at int, grid sequenceGrid, named []string
 		differs = differingFields(grid.entriesAt(at))
 	}
 	for row, node := range b.nodes {
-		switch entry, shown := grid[row][at], &b.Rows[node][slot]; {
+		entry := grid[row][at]
+		shown := &b.Rows[node][slot]
+		switch {
 		case !shown.IsAbsent:
 			b.values = append(b.values, slotValue{entry, differs, named, shown})
 		case entry.Kind != value.None:
@@ -272,7 +285,8 @@ func (p *columnPlan) rankPositions(needed []int, relations []scene.Relation, gri
 	add := func(indexes ...int) {
 		for _, i := range indexes {
 			if i >= 0 && i < len(isRanked) && !isRanked[i] {
-				ranked, isRanked[i] = append(ranked, i), true
+				ranked = append(ranked, i)
+				isRanked[i] = true
 			}
 		}
 	}

@@ -60,7 +60,11 @@ func (d *drawing) comparisonTable(outline []scene.Node) *scene.Comparison {
 		return nil
 	}
 	columns, omitted := d.comparedProcesses(outline)
-	table := &scene.Comparison{Omitted: omitted, Grows: d.isLast, IsOfProperty: slices.ContainsFunc(d.after, func(v Var) bool { return d.isRead(v.Name) && d.isDrawn(v) })}
+	table := &scene.Comparison{
+		Omitted:      omitted,
+		Grows:        d.isLast,
+		IsOfProperty: slices.ContainsFunc(d.after, func(v Var) bool { return d.isRead(v.Name) && d.isDrawn(v) }),
+	}
 	for _, at := range columns {
 		table.Processes = append(table.Processes, d.names[at])
 	}
@@ -131,17 +135,21 @@ func (d *drawing) appendComparedRows(rows []scene.ComparedRow, path string, part
 	var keys []memberPair // that change, of the first part in which they do
 	var parent value.Value
 	for _, m := range parts {
-		switch change := m.changeKind(); {
-		case change == scene.Unchanged, change == scene.Removed && d.trace.Log: // a line only lacks it
-		case change != scene.ChangedInside || !isComparedByMember(m):
+		change := m.changeKind()
+		if change == scene.Unchanged {
+			continue
+		}
+		if change == scene.Removed && d.trace.Log {
+			continue // the line only omits the value
+		}
+		if change != scene.ChangedInside || !isComparedByMember(m) {
 			return append(rows, comparedRow(path, parts, maxComparedText))
-		default:
-			parent = m.after
-			for _, inner := range pairMembers(m.before, m.after) {
-				isKnown := func(k memberPair) bool { return k.key.Equal(inner.key) }
-				if len(keys) <= maxComparedRows && inner.changeKind() != scene.Unchanged && !slices.ContainsFunc(keys, isKnown) {
-					keys = append(keys, inner)
-				}
+		}
+		parent = m.after
+		for _, inner := range pairMembers(m.before, m.after) {
+			isKnown := func(k memberPair) bool { return k.key.Equal(inner.key) }
+			if len(keys) <= maxComparedRows && inner.changeKind() != scene.Unchanged && !slices.ContainsFunc(keys, isKnown) {
+				keys = append(keys, inner)
 			}
 		}
 	}
@@ -172,12 +180,14 @@ func comparedRow(path string, parts []memberPair, limit int) scene.ComparedRow {
 	for _, m := range parts {
 		v := scene.ComparedValue{Changed: m.changeKind() != scene.Unchanged}
 		was, is := m.summarizeBothSides(limit)
-		switch v.Text = is; {
-		case limit > maxComparedText && len(was) > maxComparedText: // no room for both
-		case m.changeKind() == scene.ChangedInside && m.after.Kind == value.Set && strings.Contains(was+is, "…"):
-			v.Text = describeSetDifference(m)
-		case v.Changed && m.before.Kind != value.None:
-			v.Was = was
+		v.Text = is
+		hasRoomForBoth := limit <= maxComparedText || len(was) <= maxComparedText
+		if hasRoomForBoth {
+			if m.changeKind() == scene.ChangedInside && m.after.Kind == value.Set && strings.Contains(was+is, "…") {
+				v.Text = describeSetDifference(m)
+			} else if v.Changed && m.before.Kind != value.None {
+				v.Was = was
+			}
 		}
 		row.Values = append(row.Values, v)
 	}
@@ -192,7 +202,8 @@ func tellRowApart(row scene.ComparedRow, parts []memberPair) {
 	var values []value.Value
 	var texts []string
 	for i, m := range parts {
-		values, texts = append(values, m.after), append(texts, row.Values[i].Text)
+		values = append(values, m.after)
+		texts = append(texts, row.Values[i].Text)
 	}
 	if strings.Join(tagLookalikes(texts, firstEqualPositions(values)), "") == "" {
 		return

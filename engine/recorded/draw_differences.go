@@ -35,7 +35,9 @@ func (p *columnPlan) findFirstDifferences(grid sequenceGrid, relations []scene.R
 		for _, name := range slices.Concat(conflicts, fields) {
 			isConflict := slices.Contains(conflicts, name)
 			if !hasDiffered[name] || isConflict && !hasConflicted[name] {
-				found[i], hasDiffered[name], hasConflicted[name] = append(found[i], name), true, isConflict
+				found[i] = append(found[i], name)
+				hasDiffered[name] = true
+				hasConflicted[name] = isConflict
 			}
 		}
 	}
@@ -49,7 +51,8 @@ func listDifferingFields(entries []value.Value) (names []string) {
 		return nil
 	}
 	size := len(entries[0].Items)
-	if size > 1 && size <= maxValueFields && !slices.ContainsFunc(entries, func(v value.Value) bool { return v.Kind != value.Sequence || len(v.Items) != size }) {
+	hasOtherShape := func(v value.Value) bool { return v.Kind != value.Sequence || len(v.Items) != size }
+	if size > 1 && size <= maxValueFields && !slices.ContainsFunc(entries, hasOtherShape) {
 		for i, member := range entries[0].Items {
 			if slices.ContainsFunc(entries, func(v value.Value) bool { return !v.Items[i].Equal(member) }) {
 				names = append(names, fmt.Sprint("field ", i+1))

@@ -33,10 +33,11 @@ func (c *processLayout) findFrontLosses(columns []*columnPlan, steps int, change
 			for _, part := range changedParts(changes[at].before, changes[at].after) {
 				before := column.valueIn(part.before)
 				after := column.valueIn(part.after)
-				was := trimVacant(before.Items)
-				is := trimVacant(after.Items)
+				was, is := trimVacant(before.Items), trimVacant(after.Items)
+				if before.Kind != value.Sequence || after.Kind != value.Sequence {
+					continue // numbered slots keep their positions
+				}
 				switch {
-				case before.Kind != value.Sequence || after.Kind != value.Sequence: // numbered slots keep their positions
 				case hasMovedForward(was, is), mayHaveLostFront(was, is) && c.advancesCompaction(changes, part.name):
 					all[i].certain = step
 				case len(is) < len(was) && all[i].possible[part.name] == 0:

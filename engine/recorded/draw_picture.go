@@ -29,7 +29,8 @@ func isPicture(v value.Value) bool {
 // isSVGFragment reports whether a value has elements of SVG without the document around them.
 func isSVGFragment(v value.Value) bool {
 	text := strings.TrimSpace(v.Text)
-	return v.Kind == value.Text && strings.HasSuffix(text, ">") && strings.Contains(text, "=") && fragmentStart.MatchString(truncateLineForMatching(text))
+	looksLikeMarkup := v.Kind == value.Text && strings.HasSuffix(text, ">") && strings.Contains(text, "=")
+	return looksLikeMarkup && fragmentStart.MatchString(truncateLineForMatching(text))
 }
 
 // svgPicture returns the drawing of a state, or "".
@@ -63,8 +64,7 @@ func (t *Trace) measureSVGFrame() string {
 		})
 	}
 	if !b.isSet { // paths are not measured
-		b.right = 600
-		b.bottom = 400
+		b.right, b.bottom = 600, 400
 	}
 	width := b.right - b.left + 2*margin
 	height := b.bottom - b.top + 2*margin

@@ -67,7 +67,13 @@ func (d *drawing) drawScene() scene.Scene {
 		d.nodes = append(d.nodes, d.sharedNode)
 	}
 	outline := d.outlineNodes()
-	return scene.Scene{Nodes: d.nodes, Edits: d.listEdits(changes), Comparison: d.comparisonTable(outline), Aligned: d.alignColumns(), Outline: outline}
+	return scene.Scene{
+		Nodes:      d.nodes,
+		Edits:      d.listEdits(changes),
+		Comparison: d.comparisonTable(outline),
+		Aligned:    d.alignColumns(),
+		Outline:    outline,
+	}
 }
 
 // expandIntervals returns the variables with a set in the place of each interval.
@@ -100,6 +106,7 @@ func (d *drawing) variableOrder() []int {
 		case f.isConstant:
 			ranks[i] = 5
 		case f.depth == 0 && (v.Name == "pc" || isRoleVariable(v.Name)):
+			ranks[i] = 0
 		case f.depth == 0:
 			ranks[i] = 1
 		case f.kinds[value.Sequence] && !f.kinds[value.Map] || strings.EqualFold(v.Name, "log"):
@@ -141,7 +148,9 @@ func (d *drawing) addVariable(before, after Var) {
 		}
 	}
 	if !d.isPerProcess[name] {
-		d.addPlace(&d.sharedNode, trackedValue{variable: name}, (&treeBuilder{processLayout: d.processLayout}).buildTree(memberPair{before: before.Value, after: after.Value}, f, 0))
+		whole := memberPair{before: before.Value, after: after.Value}
+		tree := (&treeBuilder{processLayout: d.processLayout}).buildTree(whole, f, 0)
+		d.addPlace(&d.sharedNode, trackedValue{variable: name}, tree)
 		return
 	}
 	was := d.splitByProcess(before.Value)
@@ -210,7 +219,8 @@ func (d *drawing) addChannel(name string, before, after map[string][]channelMess
 
 func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree scene.Tree) {
 	variable := d.wrappers.originalVariable(s.variable)
-	tree.Key, tree.Since = variable, d.log.lastChange(s, d.step)
+	tree.Key = variable
+	tree.Since = d.log.lastChange(s, d.step)
 	if tree.Layout == scene.Fields {
 		for i := range tree.Members {
 			s.field = tree.Members[i].Key
@@ -218,7 +228,10 @@ func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree scene.Tree) {
 		}
 	}
 	node.Places = append(node.Places, scene.Place{
-		Title: s.variable, Tree: &tree, Cells: d.cellKeys(s.variable, s.process), Was: d.formerPlaces(s),
+		Title:     s.variable,
+		Tree:      &tree,
+		Cells:     d.cellKeys(s.variable, s.process),
+		Was:       d.formerPlaces(s),
 		Essential: tree.Change != scene.Unchanged || d.isRead(s.variable) || showsOnSmallScreen(node.Places, tree.Layout),
 	})
 }
@@ -291,10 +304,20 @@ func (d *drawing) listEdits(changes []change) []scene.Edit {
 		}
 		captions := captionsApart(slices.Concat(went, came, present), maxEditText/2)
 		for i, l := range went {
-			mail = append(mail, scene.Edit{Variable: at.Variable, Path: at.Path + l.selector, Change: scene.Removed, Before: l.describe(captions[i])})
+			mail = append(mail, scene.Edit{
+				Variable: at.Variable,
+				Path:     at.Path + l.selector,
+				Change:   scene.Removed,
+				Before:   l.describe(captions[i]),
+			})
 		}
 		for i, l := range came {
-			mail = append(mail, scene.Edit{Variable: at.Variable, Path: at.Path + l.selector, Change: scene.Added, After: l.describe(captions[len(went)+i])})
+			mail = append(mail, scene.Edit{
+				Variable: at.Variable,
+				Path:     at.Path + l.selector,
+				Change:   scene.Added,
+				After:    l.describe(captions[len(went)+i]),
+			})
 		}
 	}
 	return append(edits, mail...)

@@ -43,7 +43,8 @@ func flatten(v value.Value) flatRecord {
 func (r *flatRecord) add(path string, v value.Value, level int) {
 	isRecord := v.Kind == value.Record && len(v.Items) > 0 && len(r.names)+len(v.Items) <= maxSample
 	if !isRecord || level == maxFieldLevels {
-		r.names, r.values[path] = append(r.names, path), v
+		r.names = append(r.names, path)
+		r.values[path] = v
 		return
 	}
 	if level > 0 && !strings.HasSuffix(path, " ") {
@@ -157,7 +158,8 @@ func (f *slotFormat) rankFields(sample []value.Value) (records []flatRecord, nee
 		if best < 0 {
 			return records, needed
 		}
-		f.ranks[f.order[best]], alike = len(records)+len(f.order)-needed, finest
+		f.ranks[f.order[best]] = len(records) + len(f.order) - needed
+		alike = finest
 	}
 }
 
@@ -223,7 +225,8 @@ func (f slotFormat) describe(all []slotValue) {
 	values := make([]value.Value, len(all))
 	records := make([]flatRecord, len(all))
 	for i, v := range all {
-		values[i], records[i] = v.value, flatten(v.value)
+		values[i] = v.value
+		records[i] = flatten(v.value)
 	}
 	short := map[string][]string{}
 	long := map[string][]string{}
@@ -233,11 +236,16 @@ func (f slotFormat) describe(all []slotValue) {
 		for _, name := range f.inOrder(records[i].names) {
 			if long[name] == nil {
 				field := fieldOf(records, name)
-				short[name], long[name] = shortenApart(field, f.letters), shortenApart(field, maxLeaf)
+				short[name] = shortenApart(field, f.letters)
+				long[name] = shortenApart(field, maxLeaf)
 			}
 			v.shown.Fields = append(v.shown.Fields, scene.AlignedField{Name: name, Text: long[name][i], Differs: v.differs[name]})
 			if slices.Contains(chosen, name) {
-				v.shown.Summary = append(v.shown.Summary, scene.AlignedField{Name: records[i].shortName(name), Text: short[name][i], Differs: v.differs[name]})
+				v.shown.Summary = append(v.shown.Summary, scene.AlignedField{
+					Name:    records[i].shortName(name),
+					Text:    short[name][i],
+					Differs: v.differs[name],
+				})
 				summaries[i] += records[i].shortName(name) + " " + short[name][i] + "\n"
 			}
 		}

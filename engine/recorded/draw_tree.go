@@ -39,7 +39,8 @@ func (b *treeBuilder) buildTree(m memberPair, f *form, level int) scene.Tree {
 		m.after = v
 	}
 	members := pairMembers(m.before, m.after)
-	from, to := visibleMemberRange(len(members), t.Layout == scene.Sequence, func(i int) bool { return members[i].changeKind() != scene.Unchanged })
+	hasChanged := func(i int) bool { return members[i].changeKind() != scene.Unchanged }
+	from, to := visibleMemberRange(len(members), t.Layout == scene.Sequence, hasChanged)
 	for _, inner := range members[from:to] {
 		t.Members = append(t.Members, b.buildMember(inner, f.memberForm(inner.key.Text), t.Layout, level+1))
 	}
@@ -70,12 +71,14 @@ func (b *treeBuilder) buildMember(m memberPair, f *form, parent scene.Layout, le
 	case v.HasMembers() && f.depth > 0 && parent != scene.Fields && f.isShort():
 		t = scene.Tree{Change: m.changeKind(), Text: summarizeValue(v, maxSummary)}
 		if t.Change == scene.ChangedInside || t.Change == scene.Replaced {
-			t.Change, t.Was = scene.Replaced, summarizeValue(m.before, maxSummary)
+			t.Change = scene.Replaced
+			t.Was = summarizeValue(m.before, maxSummary)
 		}
 	case len(v.Items) > 0 && f.isFolded(parent, level):
 		t = b.buildTree(m, f, 0)
 		if t.Layout != scene.Leaf {
-			t.Folds, t.Open = true, t.Change != scene.Unchanged && t.Change != scene.Removed
+			t.Folds = true
+			t.Open = t.Change != scene.Unchanged && t.Change != scene.Removed
 			t.Text = summarizeValue(v, maxSummary)
 			if parent == scene.Sequence {
 				t.Text = previewRecord(v)
@@ -145,7 +148,11 @@ func (b *treeBuilder) buildMessageTree(before, after []channelMessage, f *form) 
 	for i, l := range all[from:to] {
 		item := b.buildTree(memberPair{before: l.body, after: l.body}, f.memberForm(""), 0)
 		item.Folds = item.Layout != scene.Leaf
-		item.Change, item.Text, item.Route, item.Copies, item.From = l.change, captions[i], l.routeText(), l.copies, b.processKey(l.from)
+		item.Change = l.change
+		item.Text = captions[i]
+		item.Route = l.routeText()
+		item.Copies = l.copies
+		item.From = b.processKey(l.from)
 		t.Members = append(t.Members, item)
 	}
 	t.More = len(all) - to
@@ -197,7 +204,7 @@ func foldUnchangedMembers(t *scene.Tree, room int) {
 		}
 		if m := &t.Members[i]; m.Change == scene.Unchanged {
 			m.Tucked = room <= 0
-			room = room - 1
+			room--
 		}
 	}
 }

@@ -72,7 +72,8 @@ func (c *processLayout) widenForm(f *form, v value.Value) (depth, leaves, width 
 	if c.isKeyedByProcesses(v) {
 		kind = value.Map
 	}
-	leaves, width = 1, utf8.RuneCountInString(v.Text)
+	leaves = 1
+	width = utf8.RuneCountInString(v.Text)
 	if v.HasMembers() {
 		depth = 1
 		leaves = 0
@@ -81,14 +82,17 @@ func (c *processLayout) widenForm(f *form, v value.Value) (depth, leaves, width 
 	for i, item := range v.Items {
 		d, l, w := c.widenForm(f.ensureMemberForm(kind, v, i), item)
 		depth = max(depth, d+1)
-		leaves = leaves + l
-		width = width + w + 2
+		leaves += l
+		width += w + 2
 		if v.Kind == value.Record || v.Kind == value.Map {
 			width += len(v.Keys[i].Text) + 2
 		}
 	}
 	f.kinds[kind] = true
-	f.longest, f.depth, f.leaves, f.width = max(f.longest, len(v.Items)), max(f.depth, depth), max(f.leaves, leaves), max(f.width, width)
+	f.longest = max(f.longest, len(v.Items))
+	f.depth = max(f.depth, depth)
+	f.leaves = max(f.leaves, leaves)
+	f.width = max(f.width, width)
 	return depth, leaves, width
 }
 
@@ -256,7 +260,8 @@ func summarizeMembers(v value.Value, limit int) string {
 			text = summarizeValue(v.Keys[i], limit) + ": "
 		}
 		text += summarizeValue(item, limit-len(text))
-		parts, limit = append(parts, text), limit-len(text)-2
+		parts = append(parts, text)
+		limit = limit - len(text) - 2
 	}
 	return strings.Join(parts, ", ")
 }
@@ -277,7 +282,8 @@ func previewRecord(v value.Value) string {
 		if text == "TRUE" || text == "FALSE" {
 			text = summarizeValue(v.Keys[i], maxInline) + ": " + text
 		}
-		parts, length = append(parts, text), length+len(text)+3
+		parts = append(parts, text)
+		length += len(text) + 3
 	}
 	switch len(parts) {
 	case 0:

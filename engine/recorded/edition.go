@@ -55,7 +55,9 @@ func (c *fileCollection) noteEarlierHashes(ctx context.Context, files []File, no
 		return
 	}
 	if c.traces[0].hasThreads {
-		if earlier, err := readCollection(ctx, files, nil, readOptions{edition: unthreadedEdition, checkMemory: c.checkMemory}); err == nil && earlier.hash != c.hash {
+		options := readOptions{edition: unthreadedEdition, checkMemory: c.checkMemory}
+		earlier, err := readCollection(ctx, files, nil, options)
+		if err == nil && earlier.hash != c.hash {
 			note(earlier.hash)
 			earlier.noteEarlierHashes(ctx, files, note)
 			return
@@ -75,12 +77,14 @@ var exampleName = regexp.MustCompile(`^(?:example\d*|.*[^a-z]example\d+)(?: ?\(\
 // takeVerdictFromFileName takes the verdict from the name of the file, where its content has none.
 func (c *fileCollection) takeVerdictFromFileName() {
 	name := strings.ToLower(c.name)
-	if !exampleName.MatchString(name) || strings.Contains(name, "counter-ex") || strings.Contains(name, "counter_ex") || strings.Contains(name, "violation") {
+	namesFailure := strings.Contains(name, "counter-ex") || strings.Contains(name, "counter_ex") || strings.Contains(name, "violation")
+	if !exampleName.MatchString(name) || namesFailure {
 		return
 	}
 	for _, t := range c.traces {
 		if t.lacksStatus && t.Finding.Kind == Unsaid {
-			t.Finding.Kind, c.traces[0].reading = Unjudged, "an example"
+			t.Finding.Kind = Unjudged
+			c.traces[0].reading = "an example"
 			t.Note = "Apalache gives this name to a run without a violation."
 		}
 	}

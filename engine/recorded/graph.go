@@ -143,7 +143,9 @@ func (a *graphSet) sampleStates(fields Fields) error {
 		return err
 	}
 	t.sampled = true
-	a.sample, a.lanes, a.layoutFor = t, stableProcessSet(t, ""), newProcessLayoutFinder(t)
+	a.sample = t
+	a.lanes = stableProcessSet(t, "")
+	a.layoutFor = newProcessLayoutFinder(t)
 	for i := range a.versions {
 		v := &a.versions[i]
 		for _, is := range t.States[0].Vars {

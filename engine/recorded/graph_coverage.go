@@ -41,17 +41,20 @@ func (v *version) assessCoverage(searches []*tlcSearch, isOnly bool) []string {
 		return partial("the file ends early, so nobody knows what follows its last states.")
 	}
 	for _, search := range searches {
-		switch {
-		case search == nil:
-		case search.states > v.Graph.Len() && isOnly:
+		if search == nil {
+			continue
+		}
+		if search.states > v.Graph.Len() && isOnly {
 			return partial("it has %s, and TLC's output counts %s.", formatStateCount(v.Graph.Len()), sentences.Number(search.states))
-		case search.states != v.Graph.Len():
-		case search.completed && search.queued == 0:
+		}
+		if search.states != v.Graph.Len() {
+			continue // the output belongs to another graph
+		}
+		if search.completed && search.queued == 0 {
 			v.coverage = engine.CoverageFinished
 			return nil
-		default:
-			return partial("TLC stopped early, with %s left on its queue. Run it with -continue to get all states.", formatStateCount(search.queued))
 		}
+		return partial("TLC stopped early, with %s left on its queue. Run it with -continue to get all states.", formatStateCount(search.queued))
 	}
 	return nil
 }
@@ -68,7 +71,8 @@ func (v *version) readingWarnings() []string {
 		warnings = append(warnings, fmt.Sprintf("The graph in %s is partial: it has steps to or from %s whose values are missing. Those steps are left out.", v.fileName(), formatStateCount(lost)))
 	}
 	if g.Unlabelled {
-		warnings = append(warnings, "There are no names of actions in "+v.fileName()+namedByChanges+". TLC writes the names with -dump dot,actionlabels.")
+		const advice = ". TLC writes the names with -dump dot,actionlabels."
+		warnings = append(warnings, "There are no names of actions in "+v.fileName()+namedByChanges+advice)
 	}
 	return warnings
 }

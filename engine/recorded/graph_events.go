@@ -42,7 +42,8 @@ func (a *graphSet) buildEvents() error {
 			n, known := numbers[c]
 			if !known {
 				n = uint32(len(classes))
-				numbers[c], classes = n, append(classes, c)
+				numbers[c] = n
+				classes = append(classes, c)
 			}
 			return n
 		})
@@ -72,7 +73,9 @@ func (a *graphSet) makeNamesUnique() {
 	for i := range a.events {
 		h := &a.events[i]
 		longName := func() string { return h.actionName() + ":" + h.argumentText() }
-		for name, first := h.name, longName(); taken[longName()]; {
+		name := h.name
+		first := longName()
+		for taken[longName()] {
 			clashes[first]++
 			h.name = fmt.Sprintf("%s (%d)", name, clashes[first]+1)
 		}
@@ -134,13 +137,11 @@ func (a *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
 			if at < 0 || !a.lanes.isPerProcess[a.sample.States[0].Vars[i].Name] {
 				continue
 			}
-			x := v.Graph.ID(from, at)
-			y := v.Graph.ID(to, at)
+			x, y := v.Graph.ID(from, at), v.Graph.ID(to, at)
 			if x == y {
 				continue
 			}
-			before := parts(at, x)
-			after := parts(at, y)
+			before, after := parts(at, x), parts(at, y)
 			for lane := range before {
 				if before[lane] != after[lane] && owner != lane {
 					if owner >= 0 {

@@ -37,8 +37,13 @@ func (a *graphSet) newMachine(in *version, chosen layoutChoice, hidden map[strin
 		start.At = int32(in.Graph.First[0])
 	}
 	return engine.Compile(engine.Model[position]{
-		Init: start, Before: a.choosesFirstState, Actions: s.actions(), Properties: s.properties(), View: s.view, Scene: s.drawScene,
-		InFlight: func(p *position) []engine.Transit { return s.layout.messagesInFlight(s.varsWithoutWrappers(int(p.At))) },
+		Init:       start,
+		Before:     a.choosesFirstState,
+		Actions:    s.actions(),
+		Properties: s.properties(),
+		View:       s.view,
+		Scene:      s.drawScene,
+		InFlight:   func(p *position) []engine.Transit { return s.layout.messagesInFlight(s.varsWithoutWrappers(int(p.At))) },
 	})
 }
 
@@ -52,9 +57,15 @@ func (s *graphMachine) actions() []engine.Action[position] {
 			texts[h.action.Name] = s.texts.definitionOf(h.action.Name)
 		}
 		all[i] = engine.Action[position]{
-			Name: h.actionName(), Key: "s", Group: engine.GroupLog, Label: "{0}", Brief: s.describeChange(h), Component: s.layout.processKey(s.processOfEvent(h)),
-			Each: [][]engine.Arg{{{Name: h.argumentText(), Title: h.name, Short: fmt.Sprint(i + 1)}}}, Source: texts[h.action.Name],
-			Absent: func(engine.At) string { return s.absenceReason(h) },
+			Name:      h.actionName(),
+			Key:       "s",
+			Group:     engine.GroupLog,
+			Label:     "{0}",
+			Brief:     s.describeChange(h),
+			Component: s.layout.processKey(s.processOfEvent(h)),
+			Each:      [][]engine.Arg{{{Name: h.argumentText(), Title: h.name, Short: fmt.Sprint(i + 1)}}},
+			Source:    texts[h.action.Name],
+			Absent:    func(engine.At) string { return s.absenceReason(h) },
 			Unless: func(p *position, _ engine.At) engine.Reason {
 				if _, ok := s.successor(p, h); ok {
 					return engine.Reason{}
@@ -77,7 +88,8 @@ func (s *graphMachine) describeChange(h *graphEvent) string {
 	if !s.shownVersion.Graph.Unlabelled || h.first != "" {
 		return ""
 	}
-	changed := slices.DeleteFunc(slices.Clone(h.action.Args), func(name string) bool { return s.source != nil && name == s.source.variableName() })
+	namesSteps := func(name string) bool { return s.source != nil && name == s.source.variableName() }
+	changed := slices.DeleteFunc(slices.Clone(h.action.Args), namesSteps)
 	return strings.TrimSpace(h.action.Name + " " + strings.Join(changed, ", "))
 }
 
@@ -126,7 +138,11 @@ func (s *graphMachine) applyEvent(p *position, h *graphEvent, record *engine.Rec
 	p.At = int32(to)
 	if record != nil && from >= 0 {
 		action, _ := s.namedAction(h, to)
-		actor, transits := s.layout.interpretStep(stateStep{action.withActorFirst(), s.changesBetween(from, to), func() []Var { return s.varsWithoutWrappers(from) }})
+		actor, transits := s.layout.interpretStep(stateStep{
+			action:  action.withActorFirst(),
+			changes: s.changesBetween(from, to),
+			before:  func() []Var { return s.varsWithoutWrappers(from) },
+		})
 		s.layout.recordStep(actor, transits, record)
 	}
 }

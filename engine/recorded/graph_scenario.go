@@ -14,9 +14,19 @@ import (
 // not change the graphSet, which the traces of a file share.
 func (a *graphSet) buildScenario(id string, run *Trace) (*engine.Scenario, error) {
 	own := *a
-	a, own.versions = &own, slices.Clone(a.versions)
+	own.versions = slices.Clone(a.versions)
+	a = &own
 	guess := a.layoutFor(layoutChoice{})
-	s := engine.Scenario{ID: Prefix + id, Revision: guess.cellRevision(a.sample), Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.isTooLargeToKeep, Warnings: slices.Clone(a.warnings)}
+	s := engine.Scenario{
+		ID:       Prefix + id,
+		Revision: guess.cellRevision(a.sample),
+		Issue:    a.title,
+		Area:     "TLC",
+		Origin:   engine.OriginGraph,
+		Graph:    "TLC",
+		Fleeting: a.isTooLargeToKeep,
+		Warnings: slices.Clone(a.warnings),
+	}
 	if run != nil {
 		if err := a.addRun(&s, *run); err != nil {
 			return nil, err
@@ -45,7 +55,8 @@ func (a *graphSet) buildScenario(id string, run *Trace) (*engine.Scenario, error
 			s.Warnings[i] = strings.Replace(warning, namedByChanges, "", 1)
 		}
 	}
-	s.Settings, s.Mechanic = slices.Concat(a.sample.displaySettings(guess), sources.settings(), guess.messageSettings()), sources.describeGuess()
+	s.Settings = slices.Concat(a.sample.displaySettings(guess), sources.settings(), guess.messageSettings())
+	s.Mechanic = sources.describeGuess()
 	s.Components = guess.components
 	s.Definition = a.texts.definitionOfProperty(run)
 	if s.Definition != nil {
@@ -62,12 +73,14 @@ func (a *graphSet) addRun(s *engine.Scenario, run Trace) (err error) {
 		return err
 	}
 	run.ahead = len(s.Run) - run.stepCount()
-	s.Title, s.Warnings = run.Sentence(), append(s.Warnings, run.Warnings...)
+	s.Title = run.Sentence()
+	s.Warnings = append(s.Warnings, run.Warnings...)
 	if run.hasViolation() {
 		s.Finding = &engine.Finding{Rule: run.Rule(), Reason: strings.TrimSuffix(s.Title, ".")}
 	}
 	if a.finding != nil {
-		s.Finding.Property, s.Finding.Reason = findingProperty, strings.TrimSuffix(a.finding.title, ".")
+		s.Finding.Property = findingProperty
+		s.Finding.Reason = strings.TrimSuffix(a.finding.title, ".")
 	}
 	return nil
 }

@@ -21,7 +21,8 @@ func (s *graphMachine) changesBetween(from, to int) []change {
 		if at >= 0 && s.shownVersion.Graph.ID(from, at) != s.shownVersion.Graph.ID(to, at) {
 			read := func(n int) value.Value { return parseOrOpaque(s.shownVersion.Graph.Value(n, at)) }
 			name := s.sample.States[0].Vars[i].Name
-			before, after = append(before, Var{name, read(from)}), append(after, Var{name, read(to)})
+			before = append(before, Var{name, read(from)})
+			after = append(after, Var{name, read(to)})
 		}
 	}
 	return changedVars(s.layout.wrappers.unpack(before), s.layout.wrappers.unpack(after))
@@ -36,7 +37,14 @@ func (s *graphMachine) processOfEvent(h *graphEvent) string {
 }
 
 func (s *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {
-	d := drawing{processLayout: s.layout, hidden: s.hidden, reads: s.reads, after: s.varsWithoutWrappers(int(p.At)), step: c.Step, log: recentChangeLog(s.layout, c, s.changesBetween)}
+	d := drawing{
+		processLayout: s.layout,
+		hidden:        s.hidden,
+		reads:         s.reads,
+		after:         s.varsWithoutWrappers(int(p.At)),
+		step:          c.Step,
+		log:           recentChangeLog(s.layout, c, s.changesBetween),
+	}
 	d.before = d.after
 	if from := previousStateIndex(p, c); from >= 0 && from != int(p.At) {
 		d.before = s.varsWithoutWrappers(from)

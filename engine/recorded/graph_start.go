@@ -27,7 +27,8 @@ func (a *graphSet) addStartEvents() {
 				seen[text]++
 				what = fmt.Sprintf("%s (%d)", text, seen[text]+1)
 			}
-			v.firstStates[what], v.firstStateTitles[what] = n+1, "Start with "+what
+			v.firstStates[what] = n + 1
+			v.firstStateTitles[what] = "Start with " + what
 			if strings.Contains(what, "…") && len(differences[k]) > 0 {
 				v.firstStateTitles[what] = "Start with " + abbreviate(strings.Join(differences[k], ", "), 400)
 			}

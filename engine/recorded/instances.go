@@ -62,7 +62,13 @@ func (w *nameWalk) newScope(module string, outer *scope) *scope {
 	if w.operators[module] == nil {
 		w.operators[module] = w.sources.findOperators(module)
 	}
-	return &scope{operators: w.operators[module], outer: outer, substitutions: map[string][]string{}, instances: map[string]*scope{}, followed: map[string]bool{}}
+	return &scope{
+		operators:     w.operators[module],
+		outer:         outer,
+		substitutions: map[string][]string{},
+		instances:     map[string]*scope{},
+		followed:      map[string]bool{},
+	}
 }
 
 // follow notes what a name, such as "log" or "T!Range", stands for in a scope.

@@ -68,8 +68,10 @@ func (t *Trace) numberEvents(limit int) *traceEvents {
 				name += " at " + process
 			}
 			n = len(s.actions)
-			numbers[label], taken[name] = n, true
-			s.actions, s.names = append(s.actions, action), append(s.names, name)
+			numbers[label] = n
+			taken[name] = true
+			s.actions = append(s.actions, action)
+			s.names = append(s.names, name)
 		}
 		s.next[i] = n
 	}
@@ -121,9 +123,14 @@ func (r *traceMachine) compile() engine.Machine {
 	})
 	initial := sync.OnceValue(func() []engine.Transit { return c.messagesInFlight(c.trace.States[0].Vars) })
 	return engine.Compile(engine.Model[position]{
-		Actions: r.actionsOfEvents(), Properties: t.properties(), View: r.view, Changed: r.changedViews, Scene: r.drawScene, Timeline: r.timeline(),
-		InFlight: func(*position) []engine.Transit { return initial() },
-		Names:    engine.Names{"finding": {strings.TrimSuffix(t.Sentence(), "."), t.Sentence()}},
+		Actions:    r.actionsOfEvents(),
+		Properties: t.properties(),
+		View:       r.view,
+		Changed:    r.changedViews,
+		Scene:      r.drawScene,
+		Timeline:   r.timeline(),
+		InFlight:   func(*position) []engine.Transit { return initial() },
+		Names:      engine.Names{"finding": {strings.TrimSuffix(t.Sentence(), "."), t.Sentence()}},
 	})
 }
 
@@ -150,8 +157,14 @@ func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 	hasOwnNames := r.trace.hasOwnStepNames()
 	for n := range r.actions {
 		all[n] = engine.Action[position]{
-			Name: "step", Key: "s", Group: engine.GroupLog, Fair: true, Label: "{0}", Component: r.layout.processKey(at[n]),
-			Each: [][]engine.Arg{{{Name: r.names[n], Short: fmt.Sprint(n + 1)}}}, Source: r.sources[n],
+			Name:      "step",
+			Key:       "s",
+			Group:     engine.GroupLog,
+			Fair:      true,
+			Label:     "{0}",
+			Component: r.layout.processKey(at[n]),
+			Each:      [][]engine.Arg{{{Name: r.names[n], Short: fmt.Sprint(n + 1)}}},
+			Source:    r.sources[n],
 			Unless: func(s *position, _ engine.At) engine.Reason {
 				if r.next[s.At] == n {
 					return engine.Reason{}
@@ -193,14 +206,27 @@ func (r *traceMachine) interpretStep(from int) (actor string, transits []engine.
 	if t.namesProcesses() {
 		return r.layout.actingProcess(nil, action), r.layout.loggedTransits(t.journal.lines[to].messages)
 	}
-	return r.layout.interpretStep(stateStep{r.namedAction(from).withActorFirst(), t.changesBetween(from, to), func() []Var { return t.varsAt(from) }})
+	return r.layout.interpretStep(stateStep{
+		action:  r.namedAction(from).withActorFirst(),
+		changes: t.changesBetween(from, to),
+		before:  func() []Var { return t.varsAt(from) },
+	})
 }
 
 func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 	t := r.layout.trace
 	from := previousStateIndex(s, c)
-	d := drawing{processLayout: r.layout, hidden: r.hidden, reads: r.reads, before: t.varsAt(from), after: t.varsAt(int(s.At)), step: c.Step, log: r.log()}
-	d.state, d.isLast = int(s.At), int(s.At) == len(t.States)-1
+	d := drawing{
+		processLayout: r.layout,
+		hidden:        r.hidden,
+		reads:         r.reads,
+		before:        t.varsAt(from),
+		after:         t.varsAt(int(s.At)),
+		step:          c.Step,
+		log:           r.log(),
+	}
+	d.state = int(s.At)
+	d.isLast = int(s.At) == len(t.States)-1
 	if from != d.state {
 		actor, _ := r.interpretStep(from)
 		d.actor = r.layout.processKey(actor)
@@ -258,12 +284,12 @@ func (r *traceMachine) view(s *position, _ engine.Tallies) engine.View {
 }
 
 func (r *traceMachine) changedViews(before, after *position) (was, is engine.View) {
-	from := int(before.At)
-	to := int(after.At)
+	from, to := int(before.At), int(after.At)
 	changes := r.layout.trace.changesBetween(from, to)
 	for i, c := range changes {
 		if j := r.trace.journal; j != nil && !r.layout.isPerProcess[c.name] { // one cell shows the values of all processes
-			changes[i].before, changes[i].after = j.variableAt(j.fieldAt[c.name], from), j.variableAt(j.fieldAt[c.name], to)
+			changes[i].before = j.variableAt(j.fieldAt[c.name], from)
+			changes[i].after = j.variableAt(j.fieldAt[c.name], to)
 		}
 	}
 	was, is = r.layout.changedViews(changes, r.hidden)
@@ -272,8 +298,10 @@ func (r *traceMachine) changedViews(before, after *position) (was, is engine.Vie
 	}
 	var old, now []Var
 	for _, c := range changes {
-		old, now = append(old, Var{c.name, c.before}), append(now, Var{c.name, c.after})
+		old = append(old, Var{c.name, c.before})
+		now = append(now, Var{c.name, c.after})
 	}
-	was.Aliases, is.Aliases = r.layout.aliasPanels(old, r.hidden), r.layout.aliasPanels(now, r.hidden)
+	was.Aliases = r.layout.aliasPanels(old, r.hidden)
+	is.Aliases = r.layout.aliasPanels(now, r.hidden)
 	return was, is
 }

@@ -28,7 +28,8 @@ func (c *processLayout) recordsNetwork(variable string) bool {
 				added, _ = c.addedAndRemovedMessages(c.channels[variable], change)
 			} else if c.mayBeShrinkingNetwork(change.name) {
 				came, went := c.addedAndRemovedMessages(c.channels[change.name], change)
-				sent, taken = append(sent, came...), append(taken, went...)
+				sent = append(sent, came...)
+				taken = append(taken, went...)
 			}
 		}
 		unexplained := subtractMessages(added, slices.Concat(sent, taken))

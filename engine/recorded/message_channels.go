@@ -13,7 +13,8 @@ import (
 var (
 	senderFields   = []string{"from", "src", "source", "sender", "msource", "mfrom", "msrc", "acc"}
 	receiverFields = []string{"to", "dst", "dest", "destination", "receiver", "receivers", "recipient", "mdest", "mto", "mdst"}
-	typeFields     = []string{"type", "mtype", "typ", "mtyp", "msgtype", "msg_type", "messagetype", "message_type", "kind", "tag", "op", "cmd"} // the likeliest first
+	// typeFields has the likeliest name first.
+	typeFields = []string{"type", "mtype", "typ", "mtyp", "msgtype", "msg_type", "messagetype", "message_type", "kind", "tag", "op", "cmd"}
 )
 
 var outboxName = regexp.MustCompile(`(?i)out(box|going)|^sent`)
@@ -72,11 +73,13 @@ func findMessageField(message value.Value, names []string) (value.Value, bool) {
 	}
 	first := -1
 	for i, field := range message.Keys {
-		switch {
-		case !containsFold(names, field.Text):
-		case containsFold(senderFields, field.Text) || containsFold(receiverFields, field.Text):
+		if !containsFold(names, field.Text) {
+			continue
+		}
+		if containsFold(senderFields, field.Text) || containsFold(receiverFields, field.Text) {
 			return message.Items[i], true
-		case first < 0:
+		}
+		if first < 0 {
 			first = i
 		}
 	}
@@ -147,7 +150,8 @@ func (c *processLayout) findChannels(chosen map[string]bool) {
 			}
 			c.candidates[v.Name] = true
 			if isOn, isChosen := chosen[v.Name]; isOn || isLikely && !isChosen {
-				c.channels[v.Name], ch.isChosen = ch, ch.isChosen || isOn
+				c.channels[v.Name] = ch
+				ch.isChosen = ch.isChosen || isOn
 				break
 			}
 		}
@@ -179,7 +183,8 @@ func (c *processLayout) surveyChannel(ch *channel, variable int) (fits, isLikely
 	hasTypes := false
 	amongPeers := true
 	var last []channelMessage
-	ch.keepsAll, ch.hasSets = true, ch.keys == 0 && (first.Kind == value.Set || c.hasRecordSetPerKey(first))
+	ch.keepsAll = true
+	ch.hasSets = ch.keys == 0 && (first.Kind == value.Set || c.hasRecordSetPerKey(first))
 	c.trace.eachValue(variable, func(v value.Value) {
 		var letters []channelMessage
 		if fits {
@@ -190,9 +195,11 @@ func (c *processLayout) surveyChannel(ch *channel, variable int) (fits, isLikely
 			ch.hasReceiver = ch.hasReceiver || len(c.processesInFields(l.body, c.ends.receivers)) > 0
 			ch.hasSender = ch.hasSender || len(c.processesInFields(l.body, c.ends.senders)) > 0
 			if _, hasType := findMessageField(l.body, typeFields); hasType && ch.keys == 2 {
-				hasTypes, amongPeers = true, amongPeers && c.arePeers(l.from, l.to)
+				hasTypes = true
+				amongPeers = amongPeers && c.arePeers(l.from, l.to)
 			}
-			ch.holders[ch.holdingProcess(l)], ch.marksLosses = true, ch.marksLosses || l.mark == lostMark
+			ch.holders[ch.holdingProcess(l)] = true
+			ch.marksLosses = ch.marksLosses || l.mark == lostMark
 		}
 		letters = removeNonMessages(letters)
 		ch.keepsAll = ch.keepsAll && (c.trace.sampled || len(subtractMessages(last, letters)) == 0)
@@ -320,7 +327,9 @@ func (c *processLayout) collectMessagesOfRoute(ch *channel, v value.Value, route
 			if err != nil || body.Kind != value.Number || !v.Keys[i].HasMembers() {
 				return false
 			}
-			switch l.body, l.copies = v.Keys[i], copies; {
+			l.body = v.Keys[i]
+			l.copies = copies
+			switch {
 			case copies < 0:
 				l.mark = lostMark
 				l.copies = -copies
@@ -349,7 +358,9 @@ func (c *processLayout) collectMessagesOfRoute(ch *channel, v value.Value, route
 func (ch *channel) routeFromKeys(keys []string) channelMessage {
 	l := channelMessage{variable: ch.name}
 	for _, name := range keys {
-		l.from, l.to, l.selector = l.to, name, l.selector+"["+name+"]"
+		l.from = l.to
+		l.to = name
+		l.selector += "[" + name + "]"
 	}
 	if ch.reversed {
 		l.from, l.to = l.to, l.from

@@ -42,7 +42,8 @@ func (e endFieldNames) removeEndFields(record value.Value) value.Value {
 	rest := value.Value{Kind: value.Record}
 	for i, key := range record.Keys {
 		if !e.isEndField(field{Var: Var{key.Text, record.Items[i]}}) {
-			rest.Keys, rest.Items = append(rest.Keys, key), append(rest.Items, record.Items[i])
+			rest.Keys = append(rest.Keys, key)
+			rest.Items = append(rest.Items, record.Items[i])
 		}
 	}
 	return rest
@@ -109,7 +110,9 @@ var (
 // senderVoteByName returns a positive number if the names suggest that the first field is the
 // sender, and a negative one for the second.
 func (p fieldPair) senderVoteByName() int {
-	return voteForOrAgainst(senderHint.MatchString(p.first), senderHint.MatchString(p.second)) + voteForOrAgainst(receiverHint.MatchString(p.second), receiverHint.MatchString(p.first))
+	bySender := voteForOrAgainst(senderHint.MatchString(p.first), senderHint.MatchString(p.second))
+	byReceiver := voteForOrAgainst(receiverHint.MatchString(p.second), receiverHint.MatchString(p.first))
+	return bySender + byReceiver
 }
 
 // voteForOrAgainst returns 1 if only pro is true, -1 if only contra is, and otherwise 0.
@@ -154,8 +157,12 @@ func (e *pairEvidence) add(route fieldPair, process, event string) {
 	}
 	e.lines++
 	e.events[side][event] = true
-	e.byEvent += (1 - 2*side) * voteForOrAgainst(event == ">" || sendingEvent.MatchString(event), event == "<" || receivingEvent.MatchString(event))
-	e.opens[side], e.routes[route] = e.opens[side] || !e.routes[route], true
+	sends := event == ">" || sendingEvent.MatchString(event)
+	receives := event == "<" || receivingEvent.MatchString(event)
+	sign := 1 - 2*side // 1 for the first field, -1 for the second
+	e.byEvent += sign * voteForOrAgainst(sends, receives)
+	e.opens[side] = e.opens[side] || !e.routes[route]
+	e.routes[route] = true
 }
 
 // looksLikeSenderAndReceiver reports whether the two fields behave like the ends of a message. Both named processes
@@ -176,7 +183,8 @@ func (r *messageFinder) guessEndFields(lines []logLine) (best fieldPair, isDirec
 		fields := r.layout.fieldsForLine(l)
 		records := []value.Value{{Kind: value.Record}}
 		for _, f := range fields.otherFields(l.object) {
-			records[0].Keys, records[0].Items = append(records[0].Keys, value.Of(value.Text, f.Name)), append(records[0].Items, f.Value)
+			records[0].Keys = append(records[0].Keys, value.Of(value.Text, f.Name))
+			records[0].Items = append(records[0].Items, f.Value)
 			records = append(records, f.Value)
 			if f.Value.Kind == value.Sequence {
 				records = append(records, f.Value.Items...)
@@ -188,7 +196,8 @@ func (r *messageFinder) guessEndFields(lines []logLine) (best fieldPair, isDirec
 					all[pair] = &pairEvidence{events: [2]map[string]bool{{}, {}}, routes: map[fieldPair]bool{}}
 				}
 				if e := all[pair]; e != nil {
-					e.add(fieldPair{nestedField(record, pair.first).Name(), nestedField(record, pair.second).Name()}, l.process, fieldText(l, fields.Event))
+					route := fieldPair{nestedField(record, pair.first).Name(), nestedField(record, pair.second).Name()}
+					e.add(route, l.process, fieldText(l, fields.Event))
 				}
 			}
 		}
@@ -225,7 +234,8 @@ func (c *processLayout) guessEndFields() {
 				if _, ok := findMessageField(record, receiverFields); ok {
 					c.noteNonReceiverFields(record, subjects)
 				}
-				records, areKnown = records+1, areKnown || hasSender && hasReceiver
+				records++
+				areKnown = areKnown || hasSender && hasReceiver
 				if !areKnown {
 					for _, pair := range fieldPairsNamingProcesses(record, c.has) {
 						counts[pair]++
@@ -238,12 +248,14 @@ func (c *processLayout) guessEndFields() {
 				continue
 			}
 			if pair, ok := pair.withSenderFirst(c.voteOnSender(v.Name, pair)); ok {
-				c.ends.senders, c.ends.receivers = append(slices.Clip(c.ends.senders), pair.first), append(slices.Clip(c.ends.receivers), pair.second)
+				c.ends.senders = append(slices.Clip(c.ends.senders), pair.first)
+				c.ends.receivers = append(slices.Clip(c.ends.receivers), pair.second)
 				break
 			}
 		}
 	}
-	c.ends.receivers = slices.DeleteFunc(slices.Clone(c.ends.receivers), func(name string) bool { return subjects[name] && !containsFold(c.ends.senders, name) })
+	isSubject := func(name string) bool { return subjects[name] && !containsFold(c.ends.senders, name) }
+	c.ends.receivers = slices.DeleteFunc(slices.Clone(c.ends.receivers), isSubject)
 }
 
 // noteNonReceiverFields adds to subjects the fields of a message that cannot be its receiver, because they name
@@ -259,7 +271,8 @@ func (c *processLayout) noteNonReceiverFields(record value.Value, subjects map[s
 	}
 	for _, i := range others {
 		name := record.Items[i].Name()
-		if len(others) > 1 && !to.HasMembers() && !slices.ContainsFunc(c.trace.keys, func(keys []string) bool { return slices.Contains(keys, name) && slices.Contains(keys, to.Name()) }) {
+		hasBoth := func(keys []string) bool { return slices.Contains(keys, name) && slices.Contains(keys, to.Name()) }
+		if len(others) > 1 && !to.HasMembers() && !slices.ContainsFunc(c.trace.keys, hasBoth) {
 			subjects[record.Keys[i].Text] = true
 		}
 	}
@@ -272,7 +285,8 @@ func (c *processLayout) voteOnSender(variable string, pair fieldPair) int {
 	if hint := pair.senderVoteByName(); hint*hint > 1 {
 		return hint
 	}
-	_, hasKnownEnd := findMessageField(recordFromVars([]Var{{Name: pair.first}, {Name: pair.second}}), slices.Concat(c.ends.senders, c.ends.receivers))
+	bothFields := recordFromVars([]Var{{Name: pair.first}, {Name: pair.second}})
+	_, hasKnownEnd := findMessageField(bothFields, slices.Concat(c.ends.senders, c.ends.receivers))
 	if hasKnownEnd || isNumber(c.names[0]) || c.trace.sampled { // the other field may be a leader or a term
 		return 0
 	}
@@ -288,7 +302,8 @@ func (c *processLayout) voteOnSender(variable string, pair fieldPair) int {
 		visitRecords(changes[n].after, 3, func(record value.Value) { after = append(after, record) })
 		actor := c.actingProcess(slices.Delete(changes, n, n+1), c.trace.States[i].Action)
 		for _, record := range value.Subtract(after, before) {
-			adds[0], adds[1] = adds[0] || nestedField(record, pair.first).Name() == actor, adds[1] || nestedField(record, pair.second).Name() == actor
+			adds[0] = adds[0] || nestedField(record, pair.first).Name() == actor
+			adds[1] = adds[1] || nestedField(record, pair.second).Name() == actor
 		}
 	}
 	return voteForOrAgainst(adds[0], adds[1])

@@ -88,10 +88,12 @@ func (c *processLayout) observeFillers(state int, doubtful map[*channel]*fillers
 			f.fromNetwork = slices.ContainsFunc(letters, func(l channelMessage) bool { _, ok := find(l); return ok })
 		}
 		for _, l := range letters {
+			isSentByOther := isSending || l.from != "" && c.isSilentProcess(l.from)
+			changesOnlyShared := l.from == "" && len(changed) == 0 && len(own) > 0
 			switch {
 			case takers[l.to]:
 				f.owner = true
-			case l.to == actor && (isSending || l.from != "" && c.isSilentProcess(l.from)), l.to == actor && l.from == "" && len(changed) == 0 && len(own) > 0:
+			case l.to == actor && (isSentByOther || changesOnlyShared):
 				f.unknown = true // the argument names the receiver, as in Notify(n)
 			case l.to == actor:
 				f.owner = f.owner || l.from != "" || len(changed) > 0 || !ch.isMailbox

@@ -76,7 +76,8 @@ func messageContent(message value.Value) value.Value {
 	for i, field := range message.Keys {
 		isShown := i == kind || containsFold(senderFields, field.Text) || containsFold(receiverFields, field.Text)
 		if !isShown || message.Items[i].HasMembers() {
-			content.Keys, content.Items = append(content.Keys, field), append(content.Items, message.Items[i])
+			content.Keys = append(content.Keys, field)
+			content.Items = append(content.Items, message.Items[i])
 		}
 	}
 	return content

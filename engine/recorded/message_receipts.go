@@ -25,12 +25,20 @@ type receiptEvidence struct {
 }
 
 func (c *processLayout) newReceiptEvidence(m stateStep, actor string) receiptEvidence {
-	r := receiptEvidence{layout: c, action: m.action.Name, actor: actor, sharedGains: map[string]bool{}, gained: map[string]map[string]bool{}, endFields: slices.Concat(c.ends.senders, c.ends.receivers)}
+	r := receiptEvidence{
+		layout:      c,
+		action:      m.action.Name,
+		actor:       actor,
+		sharedGains: map[string]bool{},
+		gained:      map[string]map[string]bool{},
+		endFields:   slices.Concat(c.ends.senders, c.ends.receivers),
+	}
 	if faultName.MatchString(m.action.Name) || discardingName.MatchString(m.action.Name) {
 		return r
 	}
 	own := c.withoutChannelChanges(m.changes)
-	r.changed, r.isForAll = c.changedProcesses(own), exchangingName.MatchString(m.action.Name)
+	r.changed = c.changedProcesses(own)
+	r.isForAll = exchangingName.MatchString(m.action.Name)
 	r.changed = r.changed[:min(len(r.changed), maxGuessedProcesses)]
 	for _, change := range own {
 		if !c.isPerProcess[change.name] {
@@ -78,8 +86,10 @@ func (r receiptEvidence) isHandled(l channelMessage, sent []channelMessage) bool
 
 // collectGainedValues adds the plain values that a member has gained.
 func collectGainedValues(gains map[string]bool, m memberPair) {
+	if m.before.Equal(m.after) {
+		return
+	}
 	switch {
-	case m.before.Equal(m.after):
 	case areComparable(m.before, m.after):
 		for _, inner := range pairMembers(m.before, m.after) {
 			collectGainedValues(gains, inner)

@@ -55,8 +55,11 @@ func (c *processLayout) assignChannelRoles() {
 	forwards, takes := c.findForwardedAndTaken()
 	vars := c.trace.States[0].Vars
 	for _, v := range vars {
-		switch ch := c.channels[v.Name]; {
-		case ch == nil || !ch.keepsAll:
+		ch := c.channels[v.Name]
+		if ch == nil || !ch.keepsAll {
+			continue
+		}
+		switch {
 		case lostName.MatchString(v.Name):
 			ch.role = wasLost
 		case readName.MatchString(v.Name) && !unreadName.MatchString(v.Name):
@@ -146,7 +149,8 @@ func (c *processLayout) noteSourceChannels(ch *channel, a *arrivals, came []chan
 			find := c.newNetworkLookup([]Var{v})
 			for i, l := range came {
 				if _, ok := find(l); ok {
-					isFound[i], a.from[other] = true, true
+					isFound[i] = true
+					a.from[other] = true
 				}
 			}
 		}
@@ -157,7 +161,8 @@ func (c *processLayout) noteSourceChannels(ch *channel, a *arrivals, came []chan
 // findForwardedAndTaken returns two sets of channels. From a channel in forwards, a sender moves its own messages
 // to another channel. From a channel in takes, a receiver removes messages.
 func (c *processLayout) findForwardedAndTaken() (forwards, takes map[*channel]bool) {
-	forwards, takes = map[*channel]bool{}, map[*channel]bool{}
+	forwards = map[*channel]bool{}
+	takes = map[*channel]bool{}
 	for i := 1; i < len(c.trace.States) && len(c.channels) > 1 && !c.trace.sampled; i++ {
 		changes := c.trace.changesBetween(i-1, i)
 		actor := c.actingProcess(c.withoutChannelChanges(changes), c.trace.States[i].Action)
@@ -166,7 +171,8 @@ func (c *processLayout) findForwardedAndTaken() (forwards, takes map[*channel]bo
 		for _, change := range changes {
 			if ch := c.channels[change.name]; ch != nil {
 				in, out := c.addedAndRemovedMessages(ch, change)
-				came, went[ch] = append(came, in...), out
+				came = append(came, in...)
+				went[ch] = out
 			}
 		}
 		isOwn := func(l channelMessage) bool { return l.from == actor && l.to != actor }

@@ -42,7 +42,9 @@ func (c *processLayout) collectChannelTraffic(changes []change, before func() []
 		}
 		switch in, out := c.addedAndRemovedMessages(ch, change); ch.role {
 		case inNetwork:
-			t.came, t.went, t.lost = append(t.came, in...), append(t.went, out...), append(t.lost, c.newlyLostMessages(ch, change)...)
+			t.came = append(t.came, in...)
+			t.went = append(t.went, out...)
+			t.lost = append(t.lost, c.newlyLostMessages(ch, change)...)
 		case inBuffer:
 			t.queued = append(t.queued, in...)
 		case wasLost:
@@ -55,7 +57,10 @@ func (c *processLayout) collectChannelTraffic(changes []change, before func() []
 			t.read = append(t.read, in...)
 		}
 	}
-	t.came, t.went = subtractMessages(t.came, t.went), subtractMessages(t.went, t.came) // some only move to another channel
+	// A message that only moves to another channel has neither come nor gone.
+	came := subtractMessages(t.came, t.went)
+	t.went = subtractMessages(t.went, t.came)
+	t.came = came
 	return t
 }
 
@@ -68,8 +73,10 @@ func (c *processLayout) faultFromCounter(changes []change) string {
 			parts = changedParts(outer.before, outer.after)
 		}
 		for _, part := range parts {
+			if part.after.Kind != value.Number || part.after.Text == "0" {
+				continue
+			}
 			switch {
-			case part.after.Kind != value.Number || part.after.Text == "0":
 			case duplicatingName.MatchString(part.name):
 				return "Duplicate"
 			case lossCounter.MatchString(part.name):
@@ -187,7 +194,9 @@ func (c *processLayout) messagesInFlight(vars []Var) (all []engine.Transit) {
 			letters, _ := c.messagesInChannel(ch, v.Value)
 			for _, l := range letters {
 				t := newTransit(l, engine.Sent)
-				t.From, t.To, t.ID = c.processKey(t.From), c.processKey(t.To), l.id()
+				t.From = c.processKey(t.From)
+				t.To = c.processKey(t.To)
+				t.ID = l.id()
 				all = append(all, slices.Repeat([]engine.Transit{t}, min(l.copies, maxCopies))...)
 			}
 		}
@@ -204,7 +213,8 @@ func (c *processLayout) newNetworkLookup(vars []Var) func(channelMessage) (chann
 		if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
 			letters, _ := c.messagesInChannel(ch, v.Value)
 			for _, l := range letters {
-				all, ids = append(all, l), append(ids, l.identityValue())
+				all = append(all, l)
+				ids = append(ids, l.identityValue())
 			}
 		}
 	}

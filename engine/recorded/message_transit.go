@@ -146,7 +146,8 @@ func subtractMessages(letters, others []channelMessage) []channelMessage {
 	for _, l := range letters {
 		if at := index.Find(l.identityValue(), -1); at >= 0 {
 			common := min(l.copies, copies[at])
-			l.copies, copies[at] = l.copies-common, copies[at]-common
+			l.copies -= common
+			copies[at] -= common
 		}
 		if l.copies > 0 {
 			rest = append(rest, l)

@@ -87,8 +87,10 @@ func (s namelessStep) describeFirstChange(path string, m memberPair) string {
 	}
 	if m.changeKind() == scene.ChangedInside {
 		for _, inner := range pairMembers(m.before, m.after) {
+			if inner.changeKind() == scene.Unchanged {
+				continue
+			}
 			switch {
-			case inner.changeKind() == scene.Unchanged:
 			case m.after.Kind != value.Set:
 				return s.describeFirstChange(path+s.pathSelector(m.after, inner), inner)
 			case inner.changeKind() == scene.Added:
@@ -141,13 +143,21 @@ func (r *traceMachine) pageWords(p *position, at engine.At, hasOwnNames bool) en
 	}
 	from := int(p.At)
 	to, _, _ := r.trace.successor(from)
-	step := namelessStep{processLayout: r.layout, changes: r.layout.trace.changesBetween(from, to), hidden: r.hidden, reads: r.reads, source: source}
+	step := namelessStep{
+		processLayout: r.layout,
+		changes:       r.layout.trace.changesBetween(from, to),
+		hidden:        r.hidden,
+		reads:         r.reads,
+		source:        source,
+	}
 	step.actor, step.transits = r.interpretStep(from)
-	switch name := step.describe(); {
-	case name == "":
-	case strings.ContainsAny(words.Sentence, " ("): // its arguments or its number say something, too
+	name := step.describe()
+	if name == "" {
+		return words
+	}
+	if strings.ContainsAny(words.Sentence, " (") { // its arguments or its number say something, too
 		words.Sentence = name + " · " + words.Sentence
-	default:
+	} else {
 		words.Sentence = name
 	}
 	return words

@@ -40,7 +40,8 @@ func newNaming(t *Trace, guess *processLayout) *naming {
 			if shown := processes.uniqueName(name); shown != name {
 				n.processes[name] = sanitizeKey(shown)
 			}
-			listed[name], n.components = true, append(n.components, engine.Component{Key: n.processKey(name), Title: name})
+			listed[name] = true
+			n.components = append(n.components, engine.Component{Key: n.processKey(name), Title: name})
 		}
 	}
 	n.components = append(n.components, engine.Component{Key: shared, Title: guess.sharedTitle()})
@@ -104,6 +105,7 @@ func (d *distinctNames) uniqueName(name string) string {
 		d.uses[sanitizeKey(name)]++
 		shown = fmt.Sprintf("%s (%d)", name, d.uses[sanitizeKey(name)])
 	}
-	d.shown[name], d.uses[sanitizeKey(shown)] = shown, 1
+	d.shown[name] = shown
+	d.uses[sanitizeKey(shown)] = 1
 	return shown
 }

@@ -134,7 +134,8 @@ func (c *fileCollection) addAnyFile(ctx context.Context, f File) error {
 		return nil
 	case kind == stateGraph:
 		g, err := readGraph(ctx, d.text)
-		c.graphs, c.warnings = append(c.graphs, GraphFile{f.Name, g}), append(c.warnings, d.warnings...)
+		c.graphs = append(c.graphs, GraphFile{f.Name, g})
+		c.warnings = append(c.warnings, d.warnings...)
 		return c.prefixWithFileName(f.Name, err)
 	case c.fields.hasLogOnlyField():
 		kind = programLog
@@ -202,7 +203,8 @@ func (c *fileCollection) prefixWithFileName(name string, err error) error {
 func (c *fileCollection) openFirstScenario(ctx context.Context) (s *engine.Scenario, err error) {
 	var first *Trace
 	for _, t := range slices.Backward(c.traces) {
-		first, err = t, t.setEndFields(c.fields)
+		first = t
+		err = t.setEndFields(c.fields)
 	}
 	if err != nil { // of the first trace: a later one may have no messages
 		return nil, err
@@ -212,7 +214,8 @@ func (c *fileCollection) openFirstScenario(ctx context.Context) (s *engine.Scena
 		if c.graphSet, err = newGraphSet(ctx, c.graphs, first, c.searches, c.fields); err != nil {
 			return nil, err
 		}
-		c.graphSet.texts, c.graphSet.isTooLargeToKeep = c.texts, c.isTooLargeToKeep
+		c.graphSet.texts = c.texts
+		c.graphSet.isTooLargeToKeep = c.isTooLargeToKeep
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, err
@@ -256,7 +259,8 @@ func (c *fileCollection) buildScenario(id string, i int, all []engine.FileTrace)
 	if err != nil {
 		return nil, err
 	}
-	s.Traces, s.Warnings = all, slices.Compact(slices.Concat(s.Warnings, c.warnings))
+	s.Traces = all
+	s.Warnings = slices.Compact(slices.Concat(s.Warnings, c.warnings))
 	if all != nil {
 		s.Warnings = append(s.Warnings, fmt.Sprintf("The file has %d traces. This is trace %d.", len(all), i+1))
 	}
@@ -286,7 +290,8 @@ func (c *fileCollection) traceScenario(id string, t *Trace) (*engine.Scenario, e
 func recordFromVars(vars []Var) value.Value {
 	record := value.Value{Kind: value.Record}
 	for _, v := range vars {
-		record.Keys, record.Items = append(record.Keys, value.Of(value.Text, v.Name)), append(record.Items, v.Value)
+		record.Keys = append(record.Keys, value.Of(value.Text, v.Name))
+		record.Items = append(record.Items, v.Value)
 	}
 	return record
 }

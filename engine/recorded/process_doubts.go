@@ -16,7 +16,10 @@ var (
 	// numberedKey matches the names that specifications give to the keys and values of a store.
 	numberedKey = regexp.MustCompile(`(?i)^(?:k|key|v|val|value|x|o|obj|object|item)_?\d+$`)
 	// usualFields are names that records have, and processes do not.
-	usualFields = []string{"epoch", "term", "round", "view", "ballot", "index", "offset", "height", "slot", "checkpoint", "version", "key", "value", "type", "status", "id"}
+	usualFields = []string{
+		"epoch", "term", "round", "view", "ballot", "index", "offset", "height", "slot", "checkpoint", "version",
+		"key", "value", "type", "status", "id",
+	}
 )
 
 // guessRules decide the cases that the shape of a variable leaves open.

@@ -45,7 +45,8 @@ func (t *Trace) rulesOfRevision7(candidates []*processCandidate, e nameEvidence)
 
 // wasSplit reports whether a former guess gave each of its processes a part of a variable that is shared now.
 func (c *processLayout) wasSplit(variable string) bool {
-	return !c.isPerProcess[variable] && slices.ContainsFunc(c.formerGuesses, func(former processSet) bool { return former.isPerProcess[variable] })
+	splits := func(former processSet) bool { return former.isPerProcess[variable] }
+	return !c.isPerProcess[variable] && slices.ContainsFunc(c.formerGuesses, splits)
 }
 
 // wasShared reports whether a former guess had one shared cell for a variable that is split now.
@@ -53,6 +54,7 @@ func (c *processLayout) wasShared(variable string) bool {
 	if !c.isPerProcess[variable] {
 		return false
 	}
+	shares := func(former processSet) bool { return !former.isPerProcess[variable] }
 	// While the constants were the first state, no variable had the same keys in all states.
-	return c.trace.skipsConstants || slices.ContainsFunc(c.formerGuesses, func(former processSet) bool { return !former.isPerProcess[variable] })
+	return c.trace.skipsConstants || slices.ContainsFunc(c.formerGuesses, shares)
 }

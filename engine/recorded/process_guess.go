@@ -33,7 +33,12 @@ type nameEvidence struct {
 }
 
 func (t *Trace) collectNameEvidence() nameEvidence {
-	e := nameEvidence{arguments: t.actionArguments(), firstArguments: map[string]bool{}, actors: map[string]bool{}, ends: t.senderAndReceiverNames()}
+	e := nameEvidence{
+		arguments:      t.actionArguments(),
+		firstArguments: map[string]bool{},
+		actors:         map[string]bool{},
+		ends:           t.senderAndReceiverNames(),
+	}
 	for _, s := range t.States {
 		for i, name := range s.Action.argumentsAndPicks() {
 			if i == 0 {
@@ -101,17 +106,21 @@ func (g *processGuess) chooseProcesses(candidates []*processCandidate, e nameEvi
 			others = append(others, c)
 			continue
 		}
-		first, pick = cmp.Or(first, c), cmp.Or(pick, c.variables[0].Name)
+		first = cmp.Or(first, c)
+		pick = cmp.Or(pick, c.variables[0].Name)
 		for _, name := range c.names {
 			if !known[name] {
-				known[name], names = true, append(names, name)
+				known[name] = true
+				names = append(names, name)
 			}
 		}
 	}
 	for _, c := range others {
 		if c.isFurtherKind(first, e, rules) && !c.hasNameIn(known) {
 			for _, name := range c.names {
-				known[name], g.promoted[name], names = true, true, append(names, name)
+				known[name] = true
+				g.promoted[name] = true
+				names = append(names, name)
 			}
 		}
 	}
@@ -121,7 +130,8 @@ func (g *processGuess) chooseProcesses(candidates []*processCandidate, e nameEvi
 // appendSilentProcesses appends the senders and receivers that have no variables, if they are few.
 func appendSilentProcesses(names []string, e nameEvidence) []string {
 	known := newProcessSet(names, "")
-	silent := slices.DeleteFunc(slices.Sorted(maps.Keys(e.ends)), func(name string) bool { return known.has(name) || isNumber(name) || isPlaceholderName(name) })
+	isNoNewProcess := func(name string) bool { return known.has(name) || isNumber(name) || isPlaceholderName(name) }
+	silent := slices.DeleteFunc(slices.Sorted(maps.Keys(e.ends)), isNoNewProcess)
 	if len(silent) > maxSilentProcesses {
 		return names
 	}
@@ -159,7 +169,8 @@ func (t *Trace) processCandidates(e nameEvidence) []*processCandidate {
 		c := bySet[sets[i]]
 		if c == nil {
 			c = &processCandidate{names: t.keys[i]}
-			bySet[sets[i]], all = c, append(all, c)
+			bySet[sets[i]] = c
+			all = append(all, c)
 		}
 		c.variables = append(c.variables, v)
 		if v.Name == "pc" {
@@ -189,7 +200,9 @@ func (c *processCandidate) computeScore(e nameEvidence) {
 		c.score = sharing + 20
 	case isAmong(e.arguments):
 		c.score = sharing + 10
-	case sharing > 1 && (!isMixed || differOnlyInNumber(c.names)), isPlausible && (first.Value.Kind == value.Map || differOnlyInNumber(c.names)):
+	case sharing > 1 && (!isMixed || differOnlyInNumber(c.names)):
+		c.score = sharing
+	case isPlausible && (first.Value.Kind == value.Map || differOnlyInNumber(c.names)):
 		c.score = sharing
 	}
 	c.standsOut = sharing > 1 || isAmong(e.ends) || isAmong(e.firstArguments)
@@ -223,8 +236,7 @@ func (t *Trace) changesOnlyWithPC(variable, pc int) bool {
 	}
 	changes := false
 	for i := 1; i < len(t.States); i++ {
-		before := t.States[i-1].Vars
-		after := t.States[i].Vars
+		before, after := t.States[i-1].Vars, t.States[i].Vars
 		parts := changedParts(before[variable].Value, after[variable].Value)
 		if len(parts) == 0 {
 			continue

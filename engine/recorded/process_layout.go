@@ -56,14 +56,16 @@ func newProcessLayout(t *Trace, choice layoutChoice) *processLayout {
 	}
 	c.reordered = c.findReorderedVariables()
 	c.legacyProcesses = c.legacyProcessSet(t, chosen)
-	c.forms, c.svgFrame = sync.OnceValue(c.measureForms), sync.OnceValue(c.trace.measureSVGFrame)
+	c.forms = sync.OnceValue(c.measureForms)
+	c.svgFrame = sync.OnceValue(c.trace.measureSVGFrame)
 	return c
 }
 
 // addSilentProcesses adds processes of a log that have no line of their own.
 func (c *processLayout) addSilentProcesses(names []string) {
 	for _, name := range names {
-		c.positions[name], c.names = len(c.names), append(slices.Clip(c.names), name)
+		c.positions[name] = len(c.names)
+		c.names = append(slices.Clip(c.names), name)
 	}
 }
 
@@ -84,7 +86,8 @@ func (c *processLayout) findProcessVariables() {
 			continue
 		}
 		for _, process := range c.trace.keys[i] {
-			c.parts[trackedValue{variable: v.Name, process: process}], c.owners[process] = true, true
+			c.parts[trackedValue{variable: v.Name, process: process}] = true
+			c.owners[process] = true
 		}
 	}
 }

@@ -32,7 +32,8 @@ func (t *Trace) collectKeys(variable int) (keys []string) {
 		if !fits {
 			return
 		}
-		hasNames, isEverEmpty = hasNames || len(v.Keys) > 0, isEverEmpty || len(v.Items) == 0
+		hasNames = hasNames || len(v.Keys) > 0
+		isEverEmpty = isEverEmpty || len(v.Items) == 0
 		for _, key := range v.Parts() {
 			if !slices.Contains(keys, key) {
 				keys = append(keys, key)

@@ -101,7 +101,8 @@ func (t *Trace) keySets() (sets []string, sharing map[string]int) {
 // findStableKeys sets t.keys to the keys of each variable, or to nil for a variable whose keys
 // change during the run. It sets t.changingKeys for those.
 func (t *Trace) findStableKeys() {
-	t.keys, t.changingKeys = make([][]string, len(t.States[0].Vars)), make([][]string, len(t.States[0].Vars))
+	t.keys = make([][]string, len(t.States[0].Vars))
+	t.changingKeys = make([][]string, len(t.States[0].Vars))
 	for i, first := range t.States[0].Vars {
 		t.keys[i] = first.Value.Parts()
 		if t.namesProcesses() {

@@ -23,7 +23,9 @@ func findWrappers(t *Trace, chosen string) wrappers {
 		if v.Value.Kind != value.Record || len(fields) == 0 || v.Name == chosen || !slices.ContainsFunc(v.Value.Items, isMap) {
 			continue
 		}
-		if isFunction := len(fields) > 1 && differOnlyInNumber(fields) || slices.ContainsFunc(fields, func(f string) bool { return args[f] }); !isFunction {
+		isArgument := func(field string) bool { return args[field] }
+		isFunction := len(fields) > 1 && differOnlyInNumber(fields) || slices.ContainsFunc(fields, isArgument)
+		if !isFunction {
 			w[v.Name] = fields
 		}
 	}

@@ -44,7 +44,10 @@ func (t *Trace) markHelperVariable(name string) {
 // step back.
 func (t *Trace) turnLastStateIntoLoop(start int) {
 	last := len(t.States) - 1
-	t.Ends, t.Loop, t.Back, t.States = Looping, start, t.States[last].Action, t.States[:last]
+	t.Ends = Looping
+	t.Loop = start
+	t.Back = t.States[last].Action
+	t.States = t.States[:last]
 }
 
 // sameValues reports whether two states agree in the variables of the model, in any order.

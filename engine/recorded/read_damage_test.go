@@ -27,17 +27,19 @@ func randomOutput(rng *rand.Rand) (lines []string, headings []int) {
 		if n > 0 {
 			action = fmt.Sprintf("<Add(%d) line 3, col 1 to line 3, col 9 of module M>", changed)
 		}
-		headings, lines = append(headings, len(lines)), append(lines, fmt.Sprintf("State %d: %s", n+1, action))
+		headings = append(headings, len(lines))
+		lines = append(lines, fmt.Sprintf("State %d: %s", n+1, action))
 		for v, count := range values {
 			sign := `/\ `
 			if variables == 1 {
 				sign = ""
 			}
-			switch {
-			case isDiff && n > 0 && v != changed:
-			case v%2 == 0:
+			if isDiff && n > 0 && v != changed {
+				continue
+			}
+			if v%2 == 0 {
 				lines = append(lines, fmt.Sprintf("%sv%d = %d", sign, v, count))
-			default:
+			} else {
 				lines = append(lines, fmt.Sprintf("%sv%d = [ count |-> %d,", sign, v, count), `  note |-> "State 9: }" ]`)
 			}
 		}
@@ -45,9 +47,11 @@ func randomOutput(rng *rand.Rand) (lines []string, headings []int) {
 	}
 	switch ending {
 	case 2:
-		headings, lines = append(headings, len(lines)), append(lines, fmt.Sprintf("State %d: Stuttering", states+1))
+		headings = append(headings, len(lines))
+		lines = append(lines, fmt.Sprintf("State %d: Stuttering", states+1))
 	case 3:
-		headings, lines = append(headings, len(lines)), append(lines, "Back to state 1: <Reset line 4, col 1 to line 4, col 9 of module M>")
+		headings = append(headings, len(lines))
+		lines = append(lines, "Back to state 1: <Reset line 4, col 1 to line 4, col 9 of module M>")
 	}
 	return append(lines, "9 states generated, 9 distinct states found, 0 states left on queue.", "Finished in 01s"), headings
 }

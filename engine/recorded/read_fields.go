@@ -77,7 +77,8 @@ func (f Fields) findLayouts(lines []logLine) (best, first logLayout, err error) 
 		}
 	}
 	for _, given := range []struct{ flag, name string }{{"sender", f.Sender}, {"receiver", f.Receiver}} {
-		if given.name != "" && !slices.ContainsFunc(lines, func(l logLine) bool { return hasField(l.object, lastPathElement(given.name), maxFieldDepth) }) {
+		hasGiven := func(l logLine) bool { return hasField(l.object, lastPathElement(given.name), maxFieldDepth) }
+		if given.name != "" && !slices.ContainsFunc(lines, hasGiven) {
 			return best, first, &FieldError{given.flag, given.name, known}
 		}
 	}
@@ -134,11 +135,12 @@ func (f Fields) flattenOtherFields(object value.Value, before string) []field {
 	var all []field
 	for i, key := range object.Keys {
 		path := before + key.Text
-		switch {
-		case path == f.Process || path == f.Event:
-		case strings.HasPrefix(f.Process, path+".") || strings.HasPrefix(f.Event, path+"."):
+		if path == f.Process || path == f.Event {
+			continue
+		}
+		if strings.HasPrefix(f.Process, path+".") || strings.HasPrefix(f.Event, path+".") {
 			all = append(all, f.flattenOtherFields(object.Items[i], path+".")...)
-		default:
+		} else {
 			all = append(all, field{Var{key.Text, object.Items[i]}, path})
 		}
 	}

@@ -18,7 +18,10 @@ type format struct {
 }
 
 // formats are tried in order. A log comes last, because it asks the least of a file.
-var formats = []*format{tlcText, quintConsole, tlaModule, toolboxCopy, traceSpec, stateGraph, tlcJSON, itf, tlcNoTrace, fizzBee, shiViz, programLog}
+var formats = []*format{
+	tlcText, quintConsole, tlaModule, toolboxCopy, traceSpec, stateGraph, tlcJSON, itf, tlcNoTrace, fizzBee,
+	shiViz, programLog,
+}
 
 // ErrOther is the error about a file of no known kind.
 var ErrOther = errors.New("this is no trace of TLC, Apalache or Quint, and no log with one JSON object a line")
@@ -86,7 +89,10 @@ func (in source) readTraces(ctx context.Context, f *format) ([]*Trace, error) {
 	for i, t := range kept {
 		t.More = len(kept) - 1 - i
 		t.warn(in.warnings...)
-		t.warn(leftOut.formatWarning("Trace %s of the file is left out: it has no variables, or too many.", "Traces %s of the file are left out: they have no variables, or too many.")...)
+		t.warn(leftOut.formatWarning(
+			"Trace %s of the file is left out: it has no variables, or too many.",
+			"Traces %s of the file are left out: they have no variables, or too many.",
+		)...)
 	}
 	return kept, nil
 }

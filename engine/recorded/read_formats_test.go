@@ -32,7 +32,8 @@ func drawn(depth int, plain, nested []value.Kind) *rapid.Generator[value.Value] 
 			v.Text = rapid.String().Draw(t, "text")
 		case value.Record:
 			for _, name := range rapid.SliceOfNDistinct(rapid.StringMatching(`[a-s][a-z0-9]{0,5}`), 1, 4, rapid.ID).Draw(t, "fields") {
-				v.Keys, v.Items = append(v.Keys, value.Of(value.Text, name)), append(v.Items, inner.Draw(t, "field"))
+				v.Keys = append(v.Keys, value.Of(value.Text, name))
+				v.Items = append(v.Items, inner.Draw(t, "field"))
 			}
 		case value.Map:
 			v.Keys = rapid.SliceOfNDistinct(inner, 1, 4, value.Value.String).Draw(t, "keys")

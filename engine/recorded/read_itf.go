@@ -30,7 +30,12 @@ var itfFindings = map[string]Finding{
 
 func readITF(document value.Value) (*Trace, error) {
 	meta := nestedField(document, "#meta")
-	t := &Trace{Tool: "Apalache", Loop: -1, Module: moduleNameOfPath(nestedField(meta, "source").Text), Finding: itfFindings[nestedField(meta, "status").Text]}
+	t := &Trace{
+		Tool:    "Apalache",
+		Loop:    -1,
+		Module:  moduleNameOfPath(nestedField(meta, "source").Text),
+		Finding: itfFindings[nestedField(meta, "status").Text],
+	}
 	if strings.Contains(nestedField(meta, "description").Text, "Quint") {
 		t.Tool = "Quint"
 	}
@@ -136,9 +141,11 @@ func (t *Trace) addRecordedStates(records, params []value.Value) {
 	var constants []Var
 	for n, record := range records {
 		s := t.recordedState(n, record, names)
+		isConstant := func(v Var) bool { return isParam[v.Name] }
+		hasRoom := len(constants) <= maxVariables && n*len(constants) <= maxTraceValues
 		if n == 0 {
-			constants = slices.DeleteFunc(slices.Clone(s.Vars), func(v Var) bool { return !isParam[v.Name] })
-		} else if len(constants) <= maxVariables && n*len(constants) <= maxTraceValues && !slices.ContainsFunc(s.Vars, func(v Var) bool { return isParam[v.Name] }) {
+			constants = slices.DeleteFunc(slices.Clone(s.Vars), func(v Var) bool { return !isConstant(v) })
+		} else if hasRoom && !slices.ContainsFunc(s.Vars, isConstant) {
 			s.Vars = append(s.Vars, constants...)
 		}
 		t.States = append(t.States, s)
@@ -166,9 +173,11 @@ func (t *Trace) recordedState(n int, record value.Value, names map[string]string
 				s.Action.Name = v.Value.Text
 			}
 		case picksField:
-			s.Action.Picks, t.toolVars[n] = formatChosenValues(v.Value), append(t.toolVars[n], v)
+			s.Action.Picks = formatChosenValues(v.Value)
+			t.toolVars[n] = append(t.toolVars[n], v)
 		case oldPicksField:
-			s.Action.Picks, s.Vars = formatChosenValues(v.Value), append(s.Vars, v)
+			s.Action.Picks = formatChosenValues(v.Value)
+			s.Vars = append(s.Vars, v)
 			t.markHelperVariable(v.Name)
 		default:
 			s.Vars = append(s.Vars, v)
@@ -234,7 +243,9 @@ func decodeITFValue(v value.Value) value.Value {
 			}
 		}
 	}
-	if tag, inner := nestedField(v, "tag"), nestedField(v, "value"); len(v.Keys) == 2 && tag.Kind == value.Text && inner.Kind != value.None {
+	tag := nestedField(v, "tag")
+	inner := nestedField(v, "value")
+	if len(v.Keys) == 2 && tag.Kind == value.Text && inner.Kind != value.None {
 		return decodeITFVariant(tag.Text, inner)
 	}
 	r := value.Value{Kind: value.Record, Keys: v.Keys}
@@ -264,7 +275,12 @@ func bareTag(tag string, n value.Notation) value.Value {
 }
 
 func taggedValue(tag string, content value.Value) value.Value {
-	return value.Value{Kind: value.Record, Notation: value.Variant, Keys: []value.Value{value.Of(value.Text, tag)}, Items: []value.Value{content}}
+	return value.Value{
+		Kind:     value.Record,
+		Notation: value.Variant,
+		Keys:     []value.Value{value.Of(value.Text, tag)},
+		Items:    []value.Value{content},
+	}
 }
 
 func decodeITFItems(kind value.Kind, v value.Value) value.Value {
@@ -278,7 +294,8 @@ func decodeITFItems(kind value.Kind, v value.Value) value.Value {
 func decodeITFMap(v value.Value) value.Value {
 	all := value.Value{Kind: value.Map}
 	for _, pair := range v.Items {
-		all.Keys, all.Items = append(all.Keys, decodeITFValue(pair.Items[0])), append(all.Items, decodeITFValue(pair.Items[1]))
+		all.Keys = append(all.Keys, decodeITFValue(pair.Items[0]))
+		all.Items = append(all.Items, decodeITFValue(pair.Items[1]))
 	}
 	return all
 }

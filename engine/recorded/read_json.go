@@ -66,7 +66,9 @@ func newJSONFormat(name string, is func(fields map[string]string) bool, read fun
 			document, after, err := cutJSON(ctx, rest)
 			var t *Trace
 			if err == nil { // each state of ITF gets the constants
-				err = in.reserveMemoryForValues(min(len(nestedField(document, "params").Items)*len(nestedField(document, "states").Items), maxTraceValues))
+				constants := len(nestedField(document, "params").Items)
+				states := len(nestedField(document, "states").Items)
+				err = in.reserveMemoryForValues(min(constants*states, maxTraceValues))
 			}
 			if err == nil {
 				t, err = read(document)
@@ -75,7 +77,8 @@ func newJSONFormat(name string, is func(fields map[string]string) bool, read fun
 				return nil, fmt.Errorf("this %s cannot be read: %w", name, err)
 			}
 			if err != nil {
-				traces[0].warn(fmt.Sprintf("The text from line %d on is left out, because it is no further trace: %v.", lineNumberAt(text, len(text)-len(rest)), err))
+				line := lineNumberAt(text, len(text)-len(rest))
+				traces[0].warn(fmt.Sprintf("The text from line %d on is left out, because it is no further trace: %v.", line, err))
 				break
 			}
 			traces = append(traces, t)

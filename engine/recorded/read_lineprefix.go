@@ -67,11 +67,13 @@ func cutSimilarPrefix(line, shape string) (rest string, ok bool) {
 	for shape != "" {
 		switch {
 		case strings.IndexByte(spaces, shape[0]) >= 0:
-			shape, line = strings.TrimLeft(shape, spaces), strings.TrimLeft(line, spaces)
+			shape = strings.TrimLeft(shape, spaces)
+			line = strings.TrimLeft(line, spaces)
 		case line == "":
 			return "", false
 		case strings.IndexByte(digits, shape[0]) >= 0 && strings.IndexByte(digits, line[0]) >= 0:
-			shape, line = strings.TrimLeft(shape, digits), strings.TrimLeft(line, digits)
+			shape = strings.TrimLeft(shape, digits)
+			line = strings.TrimLeft(line, digits)
 		case shape[0] == line[0]:
 			shape = shape[1:]
 			line = line[1:]

@@ -20,8 +20,11 @@ const (
 // readLogs reads logs as one run. It guesses the fields that are not given.
 func readLogs(ctx context.Context, files []logFile, o readOptions) (*Trace, error) {
 	r := &logReader{
-		readOptions: o, trace: &Trace{Tool: "your program", Loop: -1, Log: true},
-		positions: map[string]int{}, paths: map[string]string{}, transientVariables: map[int][]string{},
+		readOptions:        o,
+		trace:              &Trace{Tool: "your program", Loop: -1, Log: true},
+		positions:          map[string]int{},
+		paths:              map[string]string{},
+		transientVariables: map[int][]string{},
 	}
 	lines, err := r.readEvents(ctx, files)
 	if err != nil {
@@ -152,7 +155,10 @@ const (
 // without start could also be the ID of a transaction.
 func hasThreads(lines []logLine, y logLayout) bool {
 	isCommon := func(path string) bool { return 2*countLinesWithField(lines, path) > len(lines) }
-	return isCommon(threadField) && isCommon(threadTimeField) && (y.Process == threadField || y.Process == "" && !looksLikeRequestID(lines, threadField))
+	if !isCommon(threadField) || !isCommon(threadTimeField) {
+		return false
+	}
+	return y.Process == threadField || y.Process == "" && !looksLikeRequestID(lines, threadField)
 }
 
 // fileField is the field that lines get if only the name of their file tells their process.
@@ -166,7 +172,8 @@ func nameProcessesByFile(lines []logLine) string {
 	for _, l := range lines {
 		if !slices.Contains(files, l.file) {
 			stem, _, _ := strings.Cut(l.file.name, ".")
-			files, stems = append(files, l.file), append(stems, stem)
+			files = append(files, l.file)
+			stems = append(stems, stem)
 		}
 	}
 	_, names := cutCommonPrefix(stems)

@@ -14,7 +14,11 @@ import (
 
 // Names that programs give their times and clocks, the likeliest first.
 var (
-	timeNames   = []string{"@timestamp", "timestamp", "time", "ts", "h_ts", "datetime", "asctime", "date", "@t", "t", "at", "when", "time_ns", "time_us", "time_ms", "ts_ns", "ts_us", "ts_ms", "timestamp_ns", "timestamp_us", "timestamp_ms", "timemillis"}
+	timeNames = []string{
+		"@timestamp", "timestamp", "time", "ts", "h_ts", "datetime", "asctime", "date", "@t", "t", "at", "when",
+		"time_ns", "time_us", "time_ms", "ts_ns", "ts_us", "ts_ms", "timestamp_ns", "timestamp_us",
+		"timestamp_ms", "timemillis",
+	}
 	clockNames  = []string{"clock", "lamport", "lamport_clock", "logical_time", "lc", "hlc"}
 	vectorNames = []string{"vc", "vclock", "vector_clock", "vectorclock", "clock", "clocks"}
 )
@@ -79,7 +83,8 @@ func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*l
 		return c.kind != wallTime && !c.isExact && (n > 2 && 4*n > len(lines) || n > 0 && c.kind == vectorClock && strings.Contains(c.name, "."))
 	})
 	if layout.hasThreads && len(clocks) == 0 {
-		if c := readClock(threadTimeField, lines, streams, func(l logLine) value.Value { return nestedField(l.object, threadTimeField) }); c != nil {
+		readStart := func(l logLine) value.Value { return nestedField(l.object, threadTimeField) }
+		if c := readClock(threadTimeField, lines, streams, readStart); c != nil {
 			return []*logClock{c}
 		}
 	}
@@ -131,7 +136,9 @@ func readClock(name string, lines []logLine, streams [][]int, read func(logLine)
 			s, kind, ok := parseStamp(read(lines[n]))
 			switch {
 			case ok:
-				c.stamps[n], c.kind, stamped = s, max(c.kind, kind), stamped+1
+				c.stamps[n] = s
+				c.kind = max(c.kind, kind)
+				stamped++
 				if first < 0 {
 					first = i
 				}
@@ -263,7 +270,8 @@ func (c *logClock) linesOutOfOrder(lines []logLine, order []int) (back []int) {
 		isNews := len(v.Items) == 0 || seen[v.String()] || c.stamps[n] == stamp{}
 		for i, entry := range v.Items {
 			if count, _ := strconv.ParseInt(entry.Text, 10, 64); count > known[v.PartName(i)] {
-				known[v.PartName(i)], isNews = count, true
+				known[v.PartName(i)] = count
+				isNews = true
 			}
 		}
 		seen[v.String()] = true

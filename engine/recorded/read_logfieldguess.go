@@ -8,8 +8,11 @@ import (
 
 // Names that programs give these fields, the likeliest first.
 var (
-	processNames = []string{"process", "nid", "node", "nodeid", "node_id", "proc", "server", "replica", "member", "peer", "actor", "self", "instance", "host", "pid", "thread", "id"}
-	eventNames   = []string{"event", "name", "action", "op", "operation", "type", "kind", "msg", "message"}
+	processNames = []string{
+		"process", "nid", "node", "nodeid", "node_id", "proc", "server", "replica", "member", "peer", "actor",
+		"self", "instance", "host", "pid", "thread", "id",
+	}
+	eventNames = []string{"event", "name", "action", "op", "operation", "type", "kind", "msg", "message"}
 	// rareEventNames count only if the field with a likelier name would lose lines.
 	rareEventNames = []string{"function", "call", "method", "cmd", "command"}
 )

@@ -37,12 +37,19 @@ type journalWrite struct {
 }
 
 func newJournal(processes []value.Value) *journal {
-	return &journal{processes: processes, fieldAt: map[string]int{}, lines: make([]journalLine, 1), statesOf: map[int][]int{}, history: map[journalSlot][]journalWrite{}}
+	return &journal{
+		processes: processes,
+		fieldAt:   map[string]int{},
+		lines:     make([]journalLine, 1),
+		statesOf:  map[int][]int{},
+		history:   map[journalSlot][]journalWrite{},
+	}
 }
 
 // addLine begins the next state.
 func (j *journal) addLine(process int, messages []loggedMessage) {
-	j.statesOf[process], j.lines = append(j.statesOf[process], len(j.lines)), append(j.lines, journalLine{process: process, messages: messages})
+	j.statesOf[process] = append(j.statesOf[process], len(j.lines))
+	j.lines = append(j.lines, journalLine{process: process, messages: messages})
 }
 
 // writeField sets a field of the process of the last line.
@@ -50,18 +57,22 @@ func (j *journal) writeField(name string, v value.Value) {
 	field, known := j.fieldAt[name]
 	if !known {
 		field = len(j.fields)
-		j.fieldAt[name], j.fields, j.writtenIn = field, append(j.fields, name), append(j.writtenIn, 0)
+		j.fieldAt[name] = field
+		j.fields = append(j.fields, name)
+		j.writtenIn = append(j.writtenIn, 0)
 	}
 	state := len(j.lines) - 1
 	line := &j.lines[state]
-	j.writtenIn[field], line.written = state, append(line.written, int32(field))
+	j.writtenIn[field] = state
+	line.written = append(line.written, int32(field))
 	slot := journalSlot{field, line.process}
 	writes := j.history[slot]
 	switch last := len(writes) - 1; {
 	case last >= 0 && writes[last].state == state: // the line has the field twice
 		writes[last].value = v
 	case last < 0 || !writes[last].value.Equal(v):
-		j.history[slot], line.fields = append(writes, journalWrite{state, v}), append(line.fields, field)
+		j.history[slot] = append(writes, journalWrite{state, v})
+		line.fields = append(line.fields, field)
 	}
 }
 

@@ -29,8 +29,10 @@ var (
 // fieldsForLine returns the fields that have the process and the event of one line.
 func (y logLayout) fieldsForLine(l logLine) Fields {
 	f := y.Fields
+	if y.receiver == "" || !y.isGuessed {
+		return f
+	}
 	switch {
-	case y.receiver == "" || !y.isGuessed:
 	case !y.isMessage(l) && y.fallbackProcessField != "":
 		f.Process = y.fallbackProcessField
 	case y.hasReceipts && y.isMessage(l) && receivingEvent.MatchString(fieldText(l, f.Event)):
@@ -66,7 +68,9 @@ func (y logLayout) keepEventLines(lines []logLine) (kept []logLine, warnings []s
 			kept = append(kept, l)
 		}
 	}
-	return kept, append(noProcess.leftOutWarning("no field "+y.Process+" for the process"), noEvent.leftOutWarning("no field "+y.Event+" for the event")...)
+	warnings = noProcess.leftOutWarning("no field " + y.Process + " for the process")
+	warnings = append(warnings, noEvent.leftOutWarning("no field "+y.Event+" for the event")...)
+	return kept, warnings
 }
 
 // guessLayout fills in the fields that are not given. No single line decides them.
@@ -78,12 +82,14 @@ func (f Fields) guessLayout(lines []logLine, known []string, count map[string]in
 	if y.isGuessed {
 		y.Process = guessProcessField(lines, candidateFields(processNames, known, count, f.Event), count)
 	}
-	switch sender, receiver := f.endFields().findSenderAndReceiverPaths(known, count); {
-	case sender == "":
-	case y.Process == sender:
-		y.receiver = receiver
-	case y.isGuessed && linesAreMessages(lines, sender, receiver, y.Process):
-		y.Process, y.receiver, y.fallbackProcessField = sender, receiver, y.Process
+	if sender, receiver := f.endFields().findSenderAndReceiverPaths(known, count); sender != "" {
+		if y.Process == sender {
+			y.receiver = receiver
+		} else if y.isGuessed && linesAreMessages(lines, sender, receiver, y.Process) {
+			y.fallbackProcessField = y.Process
+			y.Process = sender
+			y.receiver = receiver
+		}
 	}
 	if f.Event == "" {
 		kept, _ := y.keepEventLines(lines)

@@ -164,12 +164,12 @@ func repairJSON(text string) string {
 		if !quotes.inString && strings.IndexByte("+-NI", text[i]) >= 0 {
 			word = notANumber.FindString(text[i:min(i+len("-Infinity"), len(text))])
 		}
-		switch {
-		case word != "":
+		isComma := !quotes.inString && text[i] == ','
+		isTrailingComma := isComma && hasAnyPrefix(strings.TrimLeft(text[next:], " \t\n"), []string{"}", "]"})
+		if word != "" {
 			b.WriteString(`"` + word + `"`)
 			next = i + len(word)
-		case !quotes.inString && text[i] == ',' && hasAnyPrefix(strings.TrimLeft(text[next:], " \t\n"), []string{"}", "]"}):
-		default:
+		} else if !isTrailingComma {
 			b.WriteString(text[i:next])
 		}
 		i = next
@@ -188,7 +188,9 @@ func (s *logScan) readStream(ctx context.Context, text string, number, limit int
 		repaired := before
 		if later, laterErr := repaired.decodeStream(ctx, repairJSON(text), number, limit); len(repaired.lines) > len(s.lines) || laterErr == nil {
 			repaired.repaired.addNumber(line)
-			*s, line, err = repaired, later, laterErr
+			*s = repaired
+			line = later
+			err = laterErr
 		}
 	}
 	switch {

@@ -50,7 +50,10 @@ var (
 	// payloadFields hold the message of a line that names its ends itself.
 	payloadFields = []string{"packet", "msg", "message", "payload", "body", "request", "response"}
 	// stampFields differ between the line of a sender and that of a receiver.
-	stampFields = []string{"ts", "h_ts", "time", "timestamp", "@timestamp", "clock", "level", "dir", "direction", "vc", "vclock", "vector_clock", "vectorclock", "lamport"}
+	stampFields = []string{
+		"ts", "h_ts", "time", "timestamp", "@timestamp", "clock", "level", "dir", "direction", "vc", "vclock",
+		"vector_clock", "vectorclock", "lamport",
+	}
 	// identityFields are equal in both lines.
 	identityFields = []string{"msg_id", "msgid", "message_id", "messageid", "mid"}
 
@@ -130,7 +133,11 @@ func (r *messageFinder) messagesOfLine(l logLine, process, event string, rest []
 			if body.Kind != value.Record {
 				continue
 			}
-			m := loggedMessage{channelMessage: channelMessage{from: senderOrReceiverIn(body, r.ends.senders), to: senderOrReceiverIn(body, r.ends.receivers), body: body}}
+			m := loggedMessage{channelMessage: channelMessage{
+				from: senderOrReceiverIn(body, r.ends.senders),
+				to:   senderOrReceiverIn(body, r.ends.receivers),
+				body: body,
+			}}
 			if r.classifyMessage(&m, process, event) {
 				m.label = messageLabel(r.ends.removeEndFields(body))
 				all = append(all, m)
@@ -159,7 +166,8 @@ func (r *messageFinder) messageInOwnFields(l logLine, process, event string, res
 			break
 		}
 		if !r.ends.isEndField(f) && !containsFold(stampFields, f.Name) && !r.isState[f.path] {
-			m.body.Keys, m.body.Items = append(m.body.Keys, value.Of(value.Text, f.Name)), append(m.body.Items, f.Value)
+			m.body.Keys = append(m.body.Keys, value.Of(value.Text, f.Name))
+			m.body.Items = append(m.body.Items, f.Value)
 		}
 	}
 	m.label = cmp.Or(directionWord.ReplaceAllString(event, ""), messageLabel(m.body))
@@ -194,11 +202,12 @@ func (r *messageFinder) senderAndReceiverOfLine(l logLine, event string, rest []
 		return fieldText(l, r.layout.Process), fieldText(l, r.layout.receiver)
 	}
 	for _, f := range rest {
-		switch {
-		case !r.ends.isEndField(f):
-		case matchesEndName(f.Name, r.ends.senders) && (!matchesEndName(f.Name, r.ends.receivers) || receivingEvent.MatchString(event)):
+		if !r.ends.isEndField(f) {
+			continue
+		}
+		if matchesEndName(f.Name, r.ends.senders) && (!matchesEndName(f.Name, r.ends.receivers) || receivingEvent.MatchString(event)) {
 			from = cmp.Or(from, f.Value.Text)
-		default:
+		} else {
 			to = cmp.Or(to, f.Value.Text)
 		}
 	}

@@ -28,13 +28,14 @@ func newLogOrder(lines []logLine, layout logLayout) *logOrder {
 		i, known := numbers[key{l.file, l.process}]
 		if !known {
 			i = len(o.streams)
-			numbers[key{l.file, l.process}], o.streams = i, append(o.streams, nil)
+			numbers[key{l.file, l.process}] = i
+			o.streams = append(o.streams, nil)
 		}
-		o.given, o.streams[i] = append(o.given, n), append(o.streams[i], n)
+		o.given = append(o.given, n)
+		o.streams[i] = append(o.streams[i], n)
 	}
 	slices.SortStableFunc(o.streams, func(a, b []int) int {
-		first := lines[a[0]].process
-		second := lines[b[0]].process
+		first, second := lines[a[0]].process, lines[b[0]].process
 		return cmp.Or(len(first)-len(second), strings.Compare(first, second))
 	})
 	if layout.Time == noTime {
@@ -138,7 +139,8 @@ func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 // looksConcatenated reports whether the lines of each process stand together, as in files that were
 // concatenated.
 func (o *logOrder) looksConcatenated() bool {
-	return len(o.streams) > 1 && !slices.ContainsFunc(o.streams, func(stream []int) bool { return stream[len(stream)-1]-stream[0] >= len(stream) })
+	hasGap := func(stream []int) bool { return stream[len(stream)-1]-stream[0] >= len(stream) }
+	return len(o.streams) > 1 && !slices.ContainsFunc(o.streams, hasGap)
 }
 
 // sortLines merges the streams into one order. The lines of a stream keep their order, with two exceptions. If the
@@ -147,9 +149,11 @@ func (o *logOrder) looksConcatenated() bool {
 func (o *logOrder) sortLines(ctx context.Context, isForced bool) (order []int, warnings []string, err error) {
 	if c := o.clock; c != nil {
 		byStamp := func(a, b int) int { return c.stamps[a].compare(c.stamps[b]) }
-		isReversed := c.kind == wallTime && len(o.lines) > 2 && !slices.ContainsFunc(o.streams, func(stream []int) bool {
+		isNotDescending := func(stream []int) bool {
 			return !slices.IsSortedFunc(stream, func(a, b int) int { return byStamp(b, a) })
-		}) && len(c.linesWhereClockGoesBack(o.streams)) > 0
+		}
+		isDescending := c.kind == wallTime && len(o.lines) > 2 && !slices.ContainsFunc(o.streams, isNotDescending)
+		isReversed := isDescending && len(c.linesWhereClockGoesBack(o.streams)) > 0
 		for _, stream := range o.streams {
 			if isReversed {
 				slices.Reverse(stream)
@@ -168,7 +172,11 @@ func (o *logOrder) sortLines(ctx context.Context, isForced bool) (order []int, w
 		return o.sortLines(ctx, false)
 	}
 	const effect = " The clocks of the processes seem to differ, and each receipt is put after its sending."
-	return order, append(warnings, held.formatWarning("Line %s has an earlier time than the sending of its message."+effect, "Lines %s have earlier times than the sendings of their messages."+effect)...), err
+	warnings = append(warnings, held.formatWarning(
+		"Line %s has an earlier time than the sending of its message."+effect,
+		"Lines %s have earlier times than the sendings of their messages."+effect,
+	)...)
+	return order, warnings, err
 }
 
 // mergeStreams merges the streams by repeatedly taking the earliest of their next lines. A line that receives a
@@ -187,7 +195,8 @@ func (o *logOrder) mergeStreams(ctx context.Context) (order []int, held faultLis
 	}
 	for rest := slices.Clone(o.streams); len(rest) > 0 && ctx.Err() == nil; {
 		best := 0
-		for i, bestWaits := 1, waits(rest[0][0]); i < len(rest); i++ {
+		bestWaits := waits(rest[0][0])
+		for i := 1; i < len(rest); i++ {
 			if isEarlier := compare(rest[i][0], rest[best][0]) < 0; isEarlier || bestWaits {
 				if w := waits(rest[i][0]); !w || bestWaits && isEarlier {
 					best = i
@@ -199,7 +208,8 @@ func (o *logOrder) mergeStreams(ctx context.Context) (order []int, held faultLis
 		if slices.ContainsFunc(causes[n], func(c cause) bool { return isDone[c.line] && c.isUnique && compare(c.line, n) > 0 }) {
 			held.addLine(o.lines[n])
 		}
-		order, isDone[n] = append(order, n), true
+		order = append(order, n)
+		isDone[n] = true
 		rest[best] = rest[best][1:]
 		if len(rest[best]) == 0 {
 			rest = slices.Delete(rest, best, best+1)
@@ -233,8 +243,7 @@ func (o *logOrder) checkOneRun() error {
 	}
 	for i, a := range o.streams {
 		for _, b := range o.streams[i+1:] {
-			first := o.lines[a[0]]
-			second := o.lines[b[0]]
+			first, second := o.lines[a[0]], o.lines[b[0]]
 			if first.process != second.process {
 				break
 			}
@@ -268,8 +277,7 @@ func (o *logOrder) timeFlagHint() string {
 // describeTies says whether the clock leaves the order of some lines open.
 func (o *logOrder) describeTies(order []int) string {
 	for i := 1; i < len(order); i++ {
-		a := order[i-1]
-		b := order[i]
+		a, b := order[i-1], order[i]
 		isOpen := o.clock.kind == vectorClock || o.clock.kind == logicalTime || o.clock.stamps[a] == o.clock.stamps[b]
 		if isOpen && o.lines[a].process != o.lines[b].process {
 			return " Where neither that nor a message decides, this is one possible order."

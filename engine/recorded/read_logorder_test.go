@@ -48,7 +48,8 @@ func randomLog(rng *rand.Rand, stamp func(step int) string) (whole string, parts
 			network = append(network, m)
 		}
 		line := fmt.Sprintf(stamp(step)+`"node":"n%d","event":%q,"msg":{"from":"n%d","to":"n%d","type":"beat","term":%d}}`+"\n", node, event, m.from, m.to, m.term)
-		whole, parts[node] = whole+line, parts[node]+line
+		whole += line
+		parts[node] += line
 	}
 	return whole, parts
 }

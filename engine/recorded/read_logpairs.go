@@ -41,7 +41,10 @@ func pairMessages(lines []logLine) []string {
 		}
 	}
 	const effect = ", so the lines may be out of order. Such a sending is shown as still in flight."
-	return early.formatWarning("Line %s receives a message that only a later line sends"+effect, "Lines %s receive messages that only later lines send"+effect)
+	return early.formatWarning(
+		"Line %s receives a message that only a later line sends"+effect,
+		"Lines %s receive messages that only later lines send"+effect,
+	)
 }
 
 // cause is a line that sends a message which another line receives.
@@ -96,7 +99,8 @@ func (p *messagePairer) addMessage(m *loggedMessage) {
 	ends := [2]string{m.from, m.to}
 	queue := p.waiting[ends]
 	if m.role == logsSending {
-		p.waiting[ends], p.labels[m.label] = append(queue, m), true
+		p.waiting[ends] = append(queue, m)
+		p.labels[m.label] = true
 	}
 	if m.role == logsSending || m.role == logsDelivery {
 		return
@@ -112,14 +116,14 @@ func (p *messagePairer) addMessage(m *loggedMessage) {
 			fewest = n
 		}
 	}
-	switch {
-	case best < 0:
-	case best < oldestCompared: // moving the head is cheaper
-		m.sending = queue[best]
+	if best < 0 {
+		return
+	}
+	m.sending = queue[best]
+	if best < oldestCompared { // moving the head is cheaper
 		copy(queue[1:], queue[:best])
 		p.waiting[ends] = queue[1:]
-	default:
-		m.sending = queue[best]
+	} else {
 		p.waiting[ends] = slices.Delete(queue, best, best+1)
 	}
 }

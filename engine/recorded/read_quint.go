@@ -46,7 +46,8 @@ func cutQuintTrace(ctx context.Context, text string) (t *Trace, rest string, err
 		if record, text, err = cutQuintRecord(text); err != nil {
 			break
 		}
-		records, numbers = append(records, record), append(numbers, number)
+		records = append(records, record)
+		numbers = append(numbers, number)
 		if strings.HasPrefix(strings.TrimLeft(text, " \t\n"), "{") {
 			number++
 			headless.addNumber(number)
@@ -131,7 +132,8 @@ func (t *Trace) readQuintVerdict(closing string) {
 		}
 	case rules != nil || strings.Contains(message, "Invariant violated") || message == "" && strings.Contains(closing, "[violation]"):
 		t.Finding = Finding{Kind: Invariant, Rule: abbreviate(strings.Join(rules, " and "), 400)}
-	case strings.Contains(message, "found a counterexample"): // of an invariant or of a temporal property
+	case strings.Contains(message, "found a counterexample"):
+		return // Quint does not say whether an invariant or a temporal property is violated.
 	case strings.Contains(closing, "[ok] No violation"):
 		t.Finding = Finding{Kind: Passed, Text: noViolation}
 	case message != "":

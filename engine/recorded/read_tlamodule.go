@@ -65,13 +65,17 @@ func (s *definitionScanner) readLine(number int, line string) {
 		return
 	}
 	head := definitionHead.FindStringSubmatch(truncateLineForMatching(line))
-	isProse := s.afterBlank && (!indented || isBareAssignment(line)) && s.body.Len() > 0 && !s.brackets.isOpen() && !strings.HasPrefix(line, `/\`)
+	mayBeginProse := s.afterBlank && (!indented || isBareAssignment(line))
+	continuesBody := s.body.Len() == 0 || s.brackets.isOpen() || strings.HasPrefix(line, `/\`)
+	isProse := mayBeginProse && !continuesBody
 	if head != nil || isProse || strings.HasPrefix(line, "====") {
 		s.endDefinition()
 	}
 	if head != nil {
 		s.all = append(s.all, definition{name: head[1], comment: s.comment, line: number})
-		s.open, s.comment, line = true, "", line[len(head[0]):]
+		s.open = true
+		s.comment = ""
+		line = line[len(head[0]):]
 	}
 	s.afterBlank = false
 	if s.open && line != "" {
@@ -109,11 +113,11 @@ func (s *definitionScanner) removeComments(line string) string {
 	for i := 0; i < len(line); {
 		switch rest := line[i:]; {
 		case !quotes.inString && strings.HasPrefix(rest, "(*"):
-			s.commentDepth = s.commentDepth + 1
-			i = i + 2
+			s.commentDepth++
+			i += 2
 		case s.commentDepth > 0 && strings.HasPrefix(rest, "*)"):
-			s.commentDepth = s.commentDepth - 1
-			i = i + 2
+			s.commentDepth--
+			i += 2
 		case s.commentDepth > 0:
 			i++
 		case !quotes.inString && strings.HasPrefix(rest, `\*`):
@@ -284,13 +288,15 @@ func actionFromComment(comment string) Action {
 func parseConjunction(text string) ([]Var, error) {
 	var vars []Var
 	var b brackets
-	for from, i := 0, 0; from <= len(text); {
+	from := 0
+	for i := 0; from <= len(text); {
 		if i < len(text) && (b.isOpen() || !strings.HasPrefix(text[i:], `/\`)) {
 			i = min(b.skipToken(text, i), len(text))
 			continue
 		}
 		conjunct := strings.TrimSpace(text[from:i])
-		from, i = i+2, i+2
+		i += 2
+		from = i
 		if conjunct == "" {
 			continue
 		}

@@ -13,7 +13,10 @@ import (
 // tlcJSON is the format that TLC writes with -dumpTrace json. It names no rule, and has no sets.
 // Older versions have no object around the counterexample.
 var tlcJSON = newJSONFormat("JSON of TLC", func(fields map[string]string) bool {
-	return strings.HasPrefix(fields["counterexample"], "{") || strings.HasPrefix(fields["state"], "[[") && strings.HasPrefix(fields["action"], "[")
+	if strings.HasPrefix(fields["counterexample"], "{") {
+		return true
+	}
+	return strings.HasPrefix(fields["state"], "[[") && strings.HasPrefix(fields["action"], "[")
 }, func(document value.Value) (*Trace, error) {
 	if inner := nestedField(document, "counterexample"); inner.Kind != value.None {
 		document = inner
@@ -64,7 +67,8 @@ func asInJSON(v value.Value) value.Value {
 	for i, item := range v.Items {
 		plain.Items[i] = asInJSON(item)
 		if len(v.Keys) > 0 {
-			plain.Kind, plain.Keys = value.Record, append(plain.Keys, value.Of(value.Text, v.Keys[i].Name()))
+			plain.Kind = value.Record
+			plain.Keys = append(plain.Keys, value.Of(value.Text, v.Keys[i].Name()))
 		}
 	}
 	return plain
@@ -123,7 +127,9 @@ func (t *Trace) addActions(triples []value.Value) error {
 		case to == from:
 			t.Ends = Stuttering
 		default:
-			t.Ends, t.Loop, t.Back = Looping, to, actionFromJSON(triple.Items[1])
+			t.Ends = Looping
+			t.Loop = to
+			t.Back = actionFromJSON(triple.Items[1])
 		}
 	}
 	return nil

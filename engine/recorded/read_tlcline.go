@@ -112,6 +112,7 @@ func (b *brackets) skipToken(text string, i int) int {
 	case c == '"':
 		b.inString = !b.inString
 	case b.inString:
+		return i + 1 // a bracket in a string does not count
 	case c == '(' || c == '[' || c == '{':
 		b.depth++
 	case c == ')' || c == ']' || c == '}':

@@ -35,9 +35,13 @@ var (
 
 // Beginnings of the lines that TLC prints around its traces.
 var (
-	openingLines = []string{"TLC2 Version", "Running breadth-first", "Running depth-first", "Running Random", "Computing initial states", "Finished computing initial states", "Starting... ("}
+	openingLines = []string{
+		"TLC2 Version", "Running breadth-first", "Running depth-first", "Running Random",
+		"Computing initial states", "Finished computing initial states", "Starting... (",
+	}
 	closingLines = []string{
-		"Finished in", "Finished checking temporal", "Progress(", "Progress:", "The depth of the complete", "Model checking completed", "The coverage statistics",
+		"Finished in", "Finished checking temporal", "Progress(", "Progress:", "The depth of the complete",
+		"Model checking completed", "The coverage statistics",
 		"The number of states generated", "Simulation using seed", "Trace exploration spec", `"CounterExample written`,
 	}
 	errorLines = []string{"Error:", "***Parse Error***", "*** Errors:"}
@@ -152,7 +156,8 @@ func (m *tlcMessages) addToError(line string) {
 	}
 	// A violation is one sentence, which a mail program may have wrapped.
 	if len(m.lines) <= 3 && m.noteViolation(strings.Join(m.lines, " ")) {
-		m.inError, m.lines = false, m.lines[:0]
+		m.inError = false
+		m.lines = m.lines[:0]
 	}
 }
 
@@ -166,7 +171,8 @@ func (m *tlcMessages) endError() {
 			m.next = Finding{Kind: Error, Text: text}
 		}
 	}
-	m.inError, m.lines = false, m.lines[:0]
+	m.inError = false
+	m.lines = m.lines[:0]
 }
 
 // noteViolation reports whether text announces a violation, and keeps the first one before a trace.

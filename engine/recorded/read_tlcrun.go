@@ -195,12 +195,16 @@ func (r *tlcReader) finishTraces(o readOptions) ([]*Trace, error) {
 	warnings := slices.Concat(
 		r.strays.leftOutWarning("values outside of any state"),
 		r.skipped.leftOutWarning("text inside a state that is no value"),
-		unread.formatWarning("Trace %s of the file is left out: it is cut or cannot be read.", "Traces %s of the file are left out: they are cut or cannot be read."),
+		unread.formatWarning(
+			"Trace %s of the file is left out: it is cut or cannot be read.",
+			"Traces %s of the file are left out: they are cut or cannot be read.",
+		),
 	)
 	if k := r.messages.next.Kind; r.messages.opened && r.messages.search == nil && (len(r.runs) > 1 || k != Unsaid && k != Error) {
 		warnings = append(warnings, "The output ends before TLC's closing lines, so further traces may be missing.")
 	}
-	if last, search := r.currentRun(), r.messages.search; search != nil && search.queued == 0 && last.Ends != Stopped {
+	search := r.messages.search
+	if search != nil && search.queued == 0 && r.currentRun().Ends != Stopped {
 		search.completed = true // TLC finds a deadlock or a loop only in states that it has expanded
 	}
 	for _, t := range traces {
@@ -229,23 +233,30 @@ func (run *tlcRun) checkAndComplete(o readOptions, opened bool) error {
 	mostlyPartial := last > 2 && 2*len(slices.DeleteFunc(slices.Clone(states), isPartial)) < len(states)
 	isDiff := (!run.repeats || mostlyPartial) && firstPartial > 0 && (firstPartial < last || run.closed)
 	run.warnOfMissingStates(1)
-	run.warn(run.headless.formatWarning("State %s has no heading, so its action is unknown.", "States %s have no heading, so their actions are unknown.")...)
+	run.warn(run.headless.formatWarning(
+		"State %s has no heading, so its action is unknown.",
+		"States %s have no heading, so their actions are unknown.",
+	)...)
 	if isDiff || !run.repeats {
-		run.warn(run.torn.formatWarning("State %s has a blank line inside. It may be two states, of which one has lost its heading.", "States %s have a blank line inside. Headings may be lost there.")...)
+		run.warn(run.torn.formatWarning(
+			"State %s has a blank line inside. It may be two states, of which one has lost its heading.",
+			"States %s have a blank line inside. Headings may be lost there.",
+		)...)
 	}
 	if !isDiff {
 		run.warnOfMissingVariables()
 	}
-	switch {
-	case run.Ends != Stopped:
-	case run.dangling:
-		run.markCut("the last heading has no values")
-	case run.temporal:
-		run.markCut("it does not say how the run goes on for ever")
-	case opened && !run.closed:
-		run.markCut("TLC's closing lines are missing")
-	case !run.closed && !isDiff && firstPartial == last:
-		run.markCut("the last state is incomplete")
+	if run.Ends == Stopped {
+		switch {
+		case run.dangling:
+			run.markCut("the last heading has no values")
+		case run.temporal:
+			run.markCut("it does not say how the run goes on for ever")
+		case opened && !run.closed:
+			run.markCut("TLC's closing lines are missing")
+		case !run.closed && !isDiff && firstPartial == last:
+			run.markCut("the last state is incomplete")
+		}
 	}
 	if run.Finding.Kind == Deadlock && !run.cut && run.Ends == Stopped {
 		run.Ends = Deadlocked
@@ -271,7 +282,8 @@ func carryOverUnprintedValues(states []State) {
 			if at, known := position[v.Name]; known {
 				vars[at] = v
 			} else {
-				position[v.Name], vars = len(vars), append(vars, v)
+				position[v.Name] = len(vars)
+				vars = append(vars, v)
 			}
 		}
 		states[i].Vars = vars

@@ -123,7 +123,7 @@ func (r *tlcReader) readLine(line string) {
 		r.addToValue(line)
 	case isAssignment && !r.messages.inError && (marked || r.expectsBareAssignment(name)):
 		r.beginAssignment(name, text)
-	case r.heading != nil && r.heading.continueWith(line):
+	case r.heading != nil && r.heading.continueWith(line): // the line has become part of the heading
 	case r.messages.readLine(line):
 		r.endBlock()
 		r.closeRun()
@@ -164,7 +164,8 @@ func (r *tlcReader) beginAssignment(name, text string) {
 	last, known := r.blockOf[name]
 	begins := r.block == nil || last == r.blocks || len(r.prose) > 0 && (!known || r.block.heading == nil)
 	isQuoted := !begins && r.afterFence && r.block.heading != nil && !r.continuesStateAfterFence(name)
-	r.afterFence, r.wasCutAtFence = false, r.wasCutAtFence || isQuoted
+	r.afterFence = false
+	r.wasCutAtFence = r.wasCutAtFence || isQuoted
 	if begins || isQuoted {
 		adjacent := r.block != nil && len(r.prose) == 0 && !isQuoted
 		r.endBlock()
@@ -186,7 +187,8 @@ func (r *tlcReader) beginAssignment(name, text string) {
 	}
 	r.prose = r.prose[:0]
 	r.blockOf[name] = r.blocks
-	r.block.names, r.block.lines = append(r.block.names, name), append(r.block.lines, r.line)
+	r.block.names = append(r.block.names, name)
+	r.block.lines = append(r.block.lines, r.line)
 	r.addToValue(text)
 }
 

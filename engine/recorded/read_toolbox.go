@@ -74,7 +74,10 @@ func (t *Trace) readRecords(ctx context.Context, text string) (rest string, err 
 	if err := ctx.Err(); err != nil {
 		return "", err
 	}
-	t.warn(comments.formatWarning("The text after state %s is no record, and is left out.", "The texts after states %s are no records, and are left out.")...)
+	t.warn(comments.formatWarning(
+		"The text after state %s is no record, and is left out.",
+		"The texts after states %s are no records, and are left out.",
+	)...)
 	t.warnOfMissingStates(1)
 	t.warnOfMissingVariables()
 	if !strings.HasPrefix(text, ">>") {

@@ -10,7 +10,10 @@ import (
 
 // traceSpec is the module NAME_TTrace_TIME.tla that TLC writes beside a counterexample. An inner
 // module has the states, without their actions.
-var traceSpec = &format{is: func(text string) bool { return strings.Contains(text, "_TETrace") && traceModule.occursIn(text) }, read: readTraceSpec}
+var traceSpec = &format{
+	is:   func(text string) bool { return strings.Contains(text, "_TETrace") && traceModule.occursIn(text) },
+	read: readTraceSpec,
+}
 
 var (
 	traceModule = newLineMarker("_TETrace", `(?:\\\*\s*)?-{4,}\s*MODULE\s+\S+_TETrace\b`)

@@ -47,7 +47,8 @@ func (t *faultList) formatList() string {
 // for an empty list.
 func (t *faultList) formatWarning(singular, plural string) []string {
 	if t.inEntries {
-		singular, plural = linesToEntries.Replace(singular), linesToEntries.Replace(plural)
+		singular = linesToEntries.Replace(singular)
+		plural = linesToEntries.Replace(plural)
 	}
 	switch t.count {
 	case 0:
@@ -61,7 +62,9 @@ func (t *faultList) formatWarning(singular, plural string) []string {
 // leftOutWarning returns the warning about lines that were skipped for a reason.
 func (t *faultList) leftOutWarning(reason string) []string {
 	reason = strings.ReplaceAll(reason, "%", "%%")
-	return t.formatWarning("1 line is left out (line %s): "+reason+".", sentences.Number(t.count)+" lines are left out (lines %s): "+reason+".")
+	singular := "1 line is left out (line %s): " + reason + "."
+	plural := sentences.Number(t.count) + " lines are left out (lines %s): " + reason + "."
+	return t.formatWarning(singular, plural)
 }
 
 // warn adds warnings that the trace does not have yet.
@@ -112,7 +115,8 @@ func (t *Trace) warnOfMissingVariables() {
 	for _, s := range t.States {
 		for _, v := range s.Vars {
 			if !known[v.Name] {
-				known[v.Name], names = true, append(names, v.Name)
+				known[v.Name] = true
+				names = append(names, v.Name)
 			}
 		}
 	}

@@ -18,13 +18,18 @@ func (c *processLayout) legacyProcessSet(t *Trace, chosen string) processSet {
 // needsLegacyCellAlias reports whether a variable was a single shared cell in an earlier revision, but is not now.
 // The old cell was a correct reading of the file, so its key keeps working as an alias.
 func (c *processLayout) needsLegacyCellAlias(v Var) bool {
-	return !c.legacyProcesses.isPerProcess[v.Name] && (c.isPerProcess[v.Name] || c.wrappers[v.Name] != nil || isSVGFragment(v.Value)) || c.wasSharedInRevision3(v)
+	wasOneCell := !c.legacyProcesses.isPerProcess[v.Name]
+	if wasOneCell && (c.isPerProcess[v.Name] || c.wrappers[v.Name] != nil || isSVGFragment(v.Value)) {
+		return true
+	}
+	return c.wasSharedInRevision3(v)
 }
 
 // wasSharedInRevision3 reports whether a variable, or a field of a wrapper, was one shared cell in
 // revision 3.
 func (c *processLayout) wasSharedInRevision3(v Var) bool {
-	return len(c.promoted) > 0 && c.isPerProcess[v.Name] && slices.ContainsFunc(v.Value.Parts(), func(name string) bool { return c.promoted[name] })
+	isPromoted := func(name string) bool { return c.promoted[name] }
+	return len(c.promoted) > 0 && c.isPerProcess[v.Name] && slices.ContainsFunc(v.Value.Parts(), isPromoted)
 }
 
 // wasSharedField reports whether a field of a wrapper was a single shared cell in an earlier revision, but is not now.
@@ -46,7 +51,9 @@ func (c *processLayout) cellRevision(t *Trace) int {
 		return 5
 	case len(c.promoted) > 0:
 		return 4
-	case slices.ContainsFunc(t.States[0].Vars, hasMoved) || !slices.Equal(c.legacyProcesses.names, slices.DeleteFunc(slices.Clone(c.names), c.isSilentProcess)):
+	case slices.ContainsFunc(t.States[0].Vars, hasMoved):
+		return 3
+	case !slices.Equal(c.legacyProcesses.names, slices.DeleteFunc(slices.Clone(c.names), c.isSilentProcess)):
 		return 3
 	case t.isRevised || c.indexes[stableProcessSet(t, "").keyVariable]:
 		return 2

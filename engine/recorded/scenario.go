@@ -26,7 +26,14 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	namingField := guess.findNamingField()
 	build := cacheMachines(func(u engine.Setup) engine.Machine {
 		chosen, hidden := t.displayChoices(u)
-		r := &traceMachine{traceEvents: events, trace: t, hidden: hidden, reads: reads, layout: layoutFor(chosen), source: sources.chosenSource(u)}
+		r := &traceMachine{
+			traceEvents: events,
+			trace:       t,
+			hidden:      hidden,
+			reads:       reads,
+			layout:      layoutFor(chosen),
+			source:      sources.chosenSource(u),
+		}
 		if hasDeclined := len(sources) > 0 && u.Is(NamesSetting, "none"); r.source == nil && !hasDeclined {
 			r.onPages = namingField
 		}
@@ -34,7 +41,13 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	})
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
 	s := engine.Scenario{
-		ID: Prefix + hash, Issue: title, Revision: guess.cellRevision(t), Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
+		ID:         Prefix + hash,
+		Issue:      title,
+		Revision:   guess.cellRevision(t),
+		Title:      t.Sentence(),
+		Area:       t.Tool,
+		Recorded:   t.Tool,
+		Ends:       t.Ends == Deadlocked,
 		Impact:     fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
 		Origin:     engine.OriginTrace,
 		Mechanic:   strings.TrimSpace(t.Note + " " + sources.describeGuess()),

@@ -20,7 +20,8 @@ func shortenApart(values []value.Value, limit int) []string {
 	for i, v := range values {
 		if firsts[i] == i {
 			text := summarizeValue(v, maxComparedLetters)
-			whole[i], texts[i] = []rune(text), shortenText(text, limit)
+			whole[i] = []rune(text)
+			texts[i] = shortenText(text, limit)
 			alike[texts[i]] = append(alike[texts[i]], i)
 		}
 	}

@@ -60,8 +60,7 @@ func (s specSources) actionSource(a Action) string {
 		return s.definitionOf(a.Name)
 	}
 	lines := s.modules[a.Place.Module]
-	first := a.Place.First - 1
-	last := a.Place.Last
+	first, last := a.Place.First-1, a.Place.Last
 	if first < 0 || last > len(lines) || first >= last {
 		return ""
 	}
@@ -80,7 +79,11 @@ func (s specSources) definitionOf(name string) string {
 	}
 	lines := s.modules[d.Module]
 	last := d.First
-	for last < len(lines) && (indentWidth(lines[last]) > indentWidth(lines[d.First-1]) || strings.Trim(lines[last], " \t\r)}],") == "" && strings.TrimSpace(lines[last]) != "") {
+	continues := func(line string) bool {
+		onlyCloses := strings.Trim(line, " \t\r)}],") == "" && strings.TrimSpace(line) != ""
+		return indentWidth(line) > indentWidth(lines[d.First-1]) || onlyCloses
+	}
+	for last < len(lines) && continues(lines[last]) {
 		last++
 	}
 	return strings.Join(lines[d.First-1:last], "\n")

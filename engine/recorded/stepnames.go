@@ -22,7 +22,10 @@ var (
 	historyVariable = regexp.MustCompile(`(?i)trace|hist|actions|events|steps|ops$`)
 
 	// nameFields are the fields in which a record may have the name of an action, the likeliest first.
-	nameFields = []string{"action", "actionTaken", "lastAction", "last_action", "actionName", "action_name", "stepName", "step_name", "event", "op", "name", "kind", "type", "tag", "pc", "label"}
+	nameFields = []string{
+		"action", "actionTaken", "lastAction", "last_action", "actionName", "action_name", "stepName",
+		"step_name", "event", "op", "name", "kind", "type", "tag", "pc", "label",
+	}
 )
 
 // nameSource is a variable from which the steps of a trace can be named.
@@ -82,6 +85,7 @@ func actionFromValue(v value.Value, depth int) (calledAction, bool) {
 	case v.Kind == value.Text || v.Kind == value.Word:
 		return calledAction{Action: Action{Name: v.Text}}, v.Text != "" && v.Text != "TRUE" && v.Text != "FALSE" && len(v.Text) <= maxName
 	case depth == 0 || len(v.Items) == 0:
+		return calledAction{}, false
 	case v.Kind == value.Sequence && !v.Items[0].HasMembers():
 		a, ok := actionFromValue(v.Items[0], 0)
 		a.Args = summarizeArguments(v.Items[1:])
@@ -253,8 +257,9 @@ func (a *graphSet) findNameSources() nameSources {
 }
 
 func (a *graphSet) hasOwnStepNames() bool {
+	hasOwnName := func(label string) bool { return !genericAction.MatchString(parseActionCall(label).Name) }
 	for _, v := range a.versions {
-		if !v.Graph.Unlabelled && slices.ContainsFunc(v.Graph.Labels, func(label string) bool { return !genericAction.MatchString(parseActionCall(label).Name) }) {
+		if !v.Graph.Unlabelled && slices.ContainsFunc(v.Graph.Labels, hasOwnName) {
 			return true
 		}
 	}

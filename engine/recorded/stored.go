@@ -29,7 +29,9 @@ func openStored(ctx context.Context, files []File, o Options) (*engine.Scenario,
 	for _, e := range editions {
 		for _, isLenient := range []bool{false, true} {
 			var c *fileCollection
-			if c, err = readCollection(ctx, files, o.Large, readOptions{edition: e, isLenient: isLenient, checkMemory: o.CheckMemory}); ctx.Err() != nil {
+			options := readOptions{edition: e, isLenient: isLenient, checkMemory: o.CheckMemory}
+			c, err = readCollection(ctx, files, o.Large, options)
+			if ctx.Err() != nil {
 				return nil, ctx.Err()
 			}
 			if err == nil && c.hash != o.StoredAs {

@@ -12,7 +12,8 @@ import (
 // buildView returns a panel for each process that has values, and one for what they share. vars are
 // the variables as the file has them.
 func (c *processLayout) buildView(vars []Var, hidden map[string]bool) engine.View {
-	unpacked := slices.DeleteFunc(slices.Clone(c.wrappers.unpack(vars)), func(v Var) bool { return hidden[c.wrappers.originalVariable(v.Name)] })
+	isHidden := func(v Var) bool { return hidden[c.wrappers.originalVariable(v.Name)] }
+	unpacked := slices.DeleteFunc(slices.Clone(c.wrappers.unpack(vars)), isHidden)
 	view := engine.View{Picture: c.svgPicture(unpacked), Aliases: c.aliasPanels(vars, hidden)}
 	for _, name := range c.names {
 		view.Panels = append(view.Panels, c.newPanel(name))
@@ -57,7 +58,8 @@ func assignPanelKinds(panels []engine.Panel) {
 			return slices.EqualFunc(cells, p.Tables[0].Cells, func(a, b engine.Cell) bool { return a.Key == b.Key })
 		})
 		if n < 0 {
-			n, kinds = len(kinds), append(kinds, p.Tables[0].Cells)
+			n = len(kinds)
+			kinds = append(kinds, p.Tables[0].Cells)
 		}
 		if n > 0 {
 			panels[i].Kind = fmt.Sprintf("%s (%d)", p.Kind, n+1)
@@ -71,7 +73,8 @@ func (c *processLayout) aliasPanels(vars []Var, hidden map[string]bool) (panels 
 	add := func(process, variable string, v value.Value) {
 		i := slices.IndexFunc(panels, func(p engine.Panel) bool { return p.Key == c.processKey(process) })
 		if i < 0 {
-			i, panels = len(panels), append(panels, c.newPanel(process))
+			i = len(panels)
+			panels = append(panels, c.newPanel(process))
 		}
 		c.addCell(panels[i], variable, v)
 	}
@@ -107,15 +110,16 @@ func (c *processLayout) changedViews(changes []change, hidden map[string]bool) (
 		return panels[at]
 	}
 	for _, change := range changes {
-		switch {
-		case hidden[c.wrappers.originalVariable(change.name)]:
-		case c.isPerProcess[change.name]:
+		if hidden[c.wrappers.originalVariable(change.name)] {
+			continue
+		}
+		if c.isPerProcess[change.name] {
 			for _, part := range changedParts(change.before, change.after) {
 				p := pair(c.positions[part.name], part.name)
 				c.addCell(p[0], change.name, c.spell(change.name, part.before))
 				c.addCell(p[1], change.name, c.spell(change.name, part.after))
 			}
-		default:
+		} else {
 			for i, v := range []value.Value{change.before, change.after} {
 				if !isPicture(v) {
 					c.addCell(pair(len(c.names), noProcess)[i], change.name, v)
@@ -124,7 +128,8 @@ func (c *processLayout) changedViews(changes []change, hidden map[string]bool) (
 		}
 	}
 	for _, at := range slices.Sorted(maps.Keys(panels)) {
-		before.Panels, after.Panels = append(before.Panels, panels[at][0]), append(after.Panels, panels[at][1])
+		before.Panels = append(before.Panels, panels[at][0])
+		after.Panels = append(after.Panels, panels[at][1])
 	}
 	return before, after
 }
@@ -144,7 +149,8 @@ func (n *naming) addCell(p engine.Panel, name string, v value.Value) {
 	case v.Kind == value.None:
 		c.Value = engine.Nothing
 	case len(v.Items) == 0 && (v.Kind == value.Set || v.Kind == value.Sequence):
-		c.Value, c.Says = engine.Empty, v.String()
+		c.Value = engine.Empty
+		c.Says = v.String()
 	}
 	p.Tables[0].Cells = append(p.Tables[0].Cells, c)
 }

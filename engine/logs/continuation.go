@@ -5,11 +5,12 @@ import (
 	"strings"
 )
 
-// openEntry is the last entry of a component. Its further lines may come after those of others.
+// openEntry is the last entry of a component, to which continuation lines such as a stack trace may still
+// be added. Lines of other components may come in between.
 type openEntry struct {
 	part       *growingLog // nil if no further line can change it
 	index      int
-	needsCause bool // it is a warning or an error, and no line has named its exception
+	needsCause bool // it is a warning or an error whose exception has not been seen yet
 	// field is the repeated field of a protobuf message with which the entry ends. Such a message
 	// has a line for each value, and the entry's text gets them all.
 	field string
@@ -49,8 +50,8 @@ func (f *fileReader) closeEntries() {
 	f.waiting = 0
 }
 
-// openLastEntry lets further lines add to the entry that was just kept. Its own line may have some
-// of them, in fields of JSON or behind escaped line ends.
+// openLastEntry prepares the entry that was just kept for continuation lines. It also adds those that
+// are part of the entry's own line: in JSON fields, or after an escaped line end.
 func (f *fileReader) openLastEntry(h parsedLine, line string) {
 	e := openEntry{part: f.currentLog, index: len(f.currentLog.Entries) - 1, needsCause: Rank(h.Level) >= Rank("WARN")}
 	if m := lastField.FindStringSubmatch(h.Text); m != nil {
@@ -63,8 +64,8 @@ func (f *fileReader) openLastEntry(h parsedLine, line string) {
 	f.continueEntry(f.lastName, h.more)
 }
 
-// continueOwnEntry adds a line to the entry with the same name in front, and reports whether that
-// has changed the entry.
+// continueOwnEntry adds a line without a date to the open entry that has the same name in its prefix. It
+// reports whether the entry has changed.
 func (f *fileReader) continueOwnEntry(line string) bool {
 	at := namesException.FindStringIndex(line)
 	if at == nil {

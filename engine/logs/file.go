@@ -9,25 +9,25 @@ import (
 type fileReader struct {
 	Reader
 	parts map[string]*growingLog
-	names map[string]string // what Name has said
+	names map[string]string // caches the results of Reader.Name
 	// threads has the component that each thread named last.
 	threads map[namedThread]string
 	// open has the last entry of each name in front of the lines, since the last heading.
 	open       map[string]openEntry
-	lastName   string // in front of the last entry
-	waiting    int    // open entries that further lines can change
+	lastName   string // the name in the prefix of the last entry
+	waiting    int    // the number of open entries that further lines can change
 	table      table
-	lineCount  int // lines
+	lineCount  int // the lines read so far
 	kept       int
-	hasText    bool // a line with text
-	odd        Odd  // of lines before the first entry
+	hasText    bool // some line was not blank
+	odd        Odd  // what was unusual before the first entry
 	currentLog *growingLog
-	dates      int // in front of the entry before
+	dates      int // the number of dates in the prefix of the previous entry
 	torn       tornLine
-	heading    string // the last one
+	heading    string // the last heading
 	caption    string // the last line with text, if it was no entry
 	afterText  bool   // the line before had text
-	inBlock    bool   // of code, in a ticket
+	inBlock    bool   // the line is inside a code block of a ticket
 }
 
 // namedThread is a thread, with the name in front of its lines.
@@ -38,12 +38,12 @@ type tornLine struct {
 	text   string // "" for none
 	line   int
 	pieces int
-	entry  bool // it was counted as an entry that is not kept, else as one that cannot be read
+	entry  bool // it was counted as an entry that is not kept; if false, as an unreadable line
 }
 
 const (
 	maxPieces    = 6
-	maxTornBytes = 2000 // bytes
+	maxTornBytes = 2000
 	maxThreads   = 100_000
 )
 

@@ -6,14 +6,14 @@ import (
 	"time"
 )
 
-// parsedLine is an entry, with what its line says before the text.
+// parsedLine is an entry, together with the other parts of its line.
 type parsedLine struct {
 	front  string // what other tools have put before the date
 	thread string // "" if the line has none
-	dates  int    // that stand in front of the line's own
+	dates  int    // the number of dates that other tools have put before the entry's own date
 	whole  bool   // the clock shows no milliseconds
-	lacks  string // "" for an entry; else what is missing behind the date
-	more   string // the further lines that a JSON object has
+	lacks  string // "" for an entry; otherwise the missing part: "date", "level" or "logger"
+	more   string // continuation lines from the fields of a JSON object
 	Entry
 }
 
@@ -39,7 +39,7 @@ func parseTextLine(line string) (h parsedLine, dated bool) {
 		thread, level, class, text, lacks := parseAfterDate(rest)
 		h.dates++
 		if lacks != "" {
-			first.lacks = lacks // of the last date
+			first.lacks = lacks // a later date replaces it
 			continue
 		}
 		front := line[:begin]
@@ -150,7 +150,8 @@ func cutTimeZone(text string) (ahead time.Duration, rest string) {
 	if len(minutes) < 2 || !matchesDigitPattern(minutes[:2], "00") {
 		return 0, text
 	}
-	ahead = time.Duration(10*int(z[1]-'0')+int(z[2]-'0'))*time.Hour + time.Duration(10*int(minutes[0]-'0')+int(minutes[1]-'0'))*time.Minute
+	hours := 10*int(z[1]-'0') + int(z[2]-'0')
+	ahead = time.Duration(hours)*time.Hour + time.Duration(10*int(minutes[0]-'0')+int(minutes[1]-'0'))*time.Minute
 	if z[0] == '-' {
 		ahead = -ahead
 	}
@@ -220,8 +221,8 @@ func cutLevel(text string) (level, rest string) {
 	return "", text
 }
 
-// cutLogger reads the name of a logger without its package. A colon or a dash has to follow, or a
-// place in the source before it.
+// cutLogger cuts the name of a logger off a text, and returns it without its package. The name must be
+// followed by a colon or a dash. A source location such as "(OzoneManager.java:start(1))" may come between.
 func cutLogger(text string) (class, rest string) {
 	n := 0
 	for n < len(text) && isLoggerByte(text[n]) {

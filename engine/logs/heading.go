@@ -18,7 +18,7 @@ var (
 	mentionedFile = regexp.MustCompile(`(?i)[\w./-]+(?: ?\(\d+\))?\.(?:log|out|txt)(?:[.-]\w+)*\b`)
 	// blockMark begins or ends a block of code in Jira or Markdown.
 	blockMark = regexp.MustCompile("\\{(?:code|noformat)(?::[^}]*)?\\}|^ *(?:```|~~~)[`~]*(?: ?[a-zA-Z][^|]{0,100}$)?|``` *$")
-	// captionMarkup makes a heading, a list item or emphasis of a name.
+	// captionMarkup matches the markup of headings, list items and emphasis around a name.
 	captionMarkup = regexp.MustCompile("^(?:h[1-6]|\\d+)\\. |</?[a-z]+>|[*`{}#\\[\\]^]|\\b_+|_+\\b")
 )
 

@@ -45,7 +45,7 @@ func isEachEntryDoubled(all []Entry) bool {
 	return true
 }
 
-// Join makes one log of the rotated files of a component. names are those of the files.
+// Join makes one log of the rotated files of a component. names[i] is the name of files[i].
 func Join(files []*Log, names []string) *Log {
 	if len(files) == 1 {
 		return files[0]

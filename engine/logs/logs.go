@@ -1,5 +1,5 @@
-// Package logs reads what the components of a cluster have logged, behind whatever other tools have put in
-// front of the lines.
+// Package logs reads the logs of a cluster's components. It accepts lines to which other tools, such as
+// docker compose or journalctl, have added a prefix.
 package logs
 
 import (
@@ -21,7 +21,7 @@ type Entry struct {
 	Level string
 	Class string // the logger's, without its package: RaftServer.Division
 	Text  string
-	Cause string // of a warning or an error: the first line behind it that names an exception
+	Cause string // for a warning or an error: the first continuation line that names an exception
 }
 
 // IsAudit reports whether the entry is of an audit log.
@@ -35,13 +35,13 @@ func isAuditLogger(class string) bool {
 
 // Log holds what one component has written.
 type Log struct {
-	Entries     []Entry // those that were kept
-	Others      int     // entries that were not
+	Entries     []Entry // the entries that Reader.Keep accepted
+	Others      int     // the number of entries that it rejected
 	Audit       int     // entries of an audit log, kept or not
 	Folded      int     // lines that belong to the entry before them
 	Whole       bool    // the clock shows whole seconds
-	Least       int     // index of the lowest level in Levels, without the entries of an audit log
-	First, Last int64   // the earliest and the latest entry
+	Least       int     // the index in Levels of the lowest level that occurs; audit entries do not count
+	First, Last int64   // the times of the earliest and the latest entry
 	Odd         Odd
 }
 
@@ -51,14 +51,14 @@ func (l Log) AuditOnly() bool { return l.Audit > 0 && l.Audit == len(l.Entries)+
 // Odd records what is unusual in a log.
 type Odd struct {
 	Unread   int    // lines with a date, but without a level or a logger
-	UnreadAt int    // the first of them
+	UnreadAt int    // the number of the first such line
 	Lacks    string // what it lacks
 	Joined   int    // entries whose line was cut in pieces
-	Back     int    // the first entry that is more than a second older than the one before it
+	Back     int    // the line of the first entry that is more than a second older than the entry before it
 	BackBy   int64  // milliseconds
 	Reversed bool   // the newest entry came first; Entries has the oldest first
 	Doubled  bool   // every entry was there twice; Entries has it once
-	Hole     int    // the first line before which zero bytes stand in the place of other lines
+	Hole     int    // the first line in which zero bytes have replaced text, so that lines may be lost
 	Bundle   int    // the first line with several JSON objects, of which at most one is read
 	Unowned  int    // entries of its file that were kept, but belong to no component
 }
@@ -66,7 +66,7 @@ type Odd struct {
 // Reader reads logs.
 type Reader struct {
 	Keep func(Entry) bool          // nil keeps all entries
-	Name func(front string) string // of the component that is named in front of a line; "" for none
+	Name func(front string) string // returns the component that the prefix of a line names, or ""
 	// Writer returns the component that a thread's name or a line's first word names, or "". It identifies the
 	// writer of a line that has no name in front. If it returns "" for both, the line belongs to the component that
 	// its thread named last. Writer may be nil.
@@ -82,7 +82,7 @@ type Origin struct {
 	Heading  string // the last one before the entry, such as the om1.log of "==> om1.log <=="
 	Name     string // what [Reader.Name] has returned for it
 	Writer   string // what [Reader.Writer] has returned for it
-	InThread bool   // the name of its own thread has the writer
+	InThread bool   // Writer was found in the name of the entry's own thread
 }
 
 // ErrTooLong is in the error for a file that exceeds a limit.
@@ -159,7 +159,7 @@ const example = "2026-03-01 12:00:00,123 INFO om.OzoneManager: …"
 type growingLog struct {
 	Log
 	last        int64
-	back, forth int // how often the time goes so
+	back, forth int // how often the time goes backward and forward from one entry to the next
 }
 
 // addEntry counts an entry, and keeps it if it is wanted.

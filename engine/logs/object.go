@@ -9,7 +9,7 @@ import (
 	"unicode"
 )
 
-// Fields of a JSON object that loggers and collectors use, in small letters and without other signs.
+// The JSON field names that loggers and log collectors use, as normalizeFieldName returns them.
 var (
 	timeFields    = []string{"timestamp", "time", "ts", "timemillis", "date"}
 	levelFields   = []string{"level", "loglevel", "severity"}
@@ -26,9 +26,9 @@ var (
 // hostPrefix stands before the host of a JSON object or a row, in the text that [Reader.Name] gets.
 const hostPrefix = " host="
 
-// parseJSONLine parses a line that is a JSON object. The object has either a logger's whole line in one field, or a
-// field for each part of the line. If the object only continues an earlier entry, the result has just front and
-// more, with false.
+// parseJSONLine parses a line that is a JSON object, and reports whether it is an entry. The object has either a
+// logger's whole line in one field, or a field for each part of the line. If the object only continues an earlier
+// entry, the result is false, and only the fields front and more are set.
 func parseJSONLine(line string) (parsedLine, bool) {
 	begin := strings.Index(line, `{"`)
 	if begin < 0 || !strings.HasSuffix(strings.TrimRight(line, ", "), "}") {

@@ -8,10 +8,11 @@ import (
 	"unicode/utf8"
 )
 
-// colour is a code that colours a terminal, also as less and cat -v show it.
+// colour matches a terminal's colour codes, including the forms in which less and cat -v show them.
 var colour = regexp.MustCompile(`(?:\x1b|\^\[|␛)\[[0-9;?]*[A-Za-z]`)
 
-// typed are the signs of Windows-1252 that word processors put in place of quotes and spaces.
+// typed maps the Windows-1252 bytes that word processors substitute for quotes, spaces and dashes to
+// plain characters.
 var typed = map[byte]rune{
 	0x82: '\'', 0x84: '"', 0x91: '\'', 0x92: '\'', 0xb4: '\'', 0x93: '"', 0x94: '"', 0xa0: ' ', 0x85: '…',
 	0x96: '-', 0x97: '-',
@@ -50,8 +51,8 @@ func cleanLine(line string) string {
 	return b.String()
 }
 
-// needsNoCleaning reports whether a line has printable ASCII only, and nothing that stands for
-// something else.
+// needsNoCleaning reports whether a line has only printable ASCII, and no & or ^, which could begin an
+// HTML entity or a colour code.
 func needsNoCleaning(line string) bool {
 	for i := range len(line) {
 		if c := line[i]; c < ' ' || c > '~' || c == '&' || c == '^' {

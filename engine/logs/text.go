@@ -83,9 +83,9 @@ func newLineScanner(in io.Reader) *bufio.Scanner {
 				next++
 			}
 		}
-		rest := cut
+		wasCut := cut
 		cut = n < 0 && !last
-		if rest {
+		if wasCut { // this is the rest of a line that was too long
 			return next, nil, nil
 		}
 		return next, line[:min(len(line), maxLineBytes)], nil

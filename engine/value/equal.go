@@ -66,7 +66,7 @@ func (x *Index) Find(v Value, guess int) int {
 	if guess >= 0 && guess < len(x.values) && x.values[guess].Equal(v) {
 		return guess
 	}
-	const shortList = 8 // of plain values, where a scan is cheaper than hashing
+	const shortList = 8 // scanning up to this many plain values is cheaper than hashing
 	if len(x.values) > shortList || len(v.Items) > 0 && len(x.values) > 1 {
 		at, ok := x.lookUpByHash(v)
 		if !ok {

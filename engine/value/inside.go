@@ -3,7 +3,7 @@ package value
 // Difference is one place inside a value that has changed.
 type Difference struct {
 	Path     string // ".votes", "[n1]"; empty: the value itself
-	Old, Now Value  // of kind None where there is none
+	Old, Now Value  // a value that was added or removed has Kind None on the other side
 }
 
 // Inside lists the differences between two values. It descends into fields, members and items, so

@@ -6,12 +6,12 @@ import (
 	"strings"
 )
 
-// maxExpanded is the number of members that the intervals of one value may get together.
+// maxExpanded limits how many members all intervals of one value may expand to in total.
 const maxExpanded = 2000
 
-// Expanded returns the value with a set in the place of each interval, such as 1..3. Intervals in
-// keys and very long ones stay Opaque. [Parse] expands none, because the events and the digests of a
-// file depend on its values as they are printed.
+// Expanded returns the value with each interval replaced by a set: 1..3 becomes {1, 2, 3}. Intervals in
+// keys and very long intervals stay Opaque. [Parse] does not expand intervals, because the events and
+// the digests of a file depend on its values as they are printed.
 func (v Value) Expanded() Value {
 	room := maxExpanded
 	v, _ = v.expand(&room)

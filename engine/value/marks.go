@@ -158,10 +158,11 @@ func (w *pieceWriter) writeSequenceChanges(before, after Value) {
 type markedMember struct {
 	mark Mark
 	item Value
-	was  *Value // what stood in its place; nil: nothing is to be compared
+	was  *Value // the member that had this position before; nil if there is nothing to compare
 }
 
-// writeMembers writes members with commas between them. A comma goes with a member that is gone.
+// writeMembers writes members with commas between them. The comma beside a removed member is marked as
+// removed too, so that the text that remains is a valid list.
 func (w *pieceWriter) writeMembers(kind Kind, all []markedMember) {
 	w.write(bracketsOfKind[kind][0], Same)
 	kept := false

@@ -1,5 +1,5 @@
-// Package value has the values of recorded states: numbers, texts, sets, sequences,
-// records and maps. Board, diff and exports read them as they are, not as text.
+// Package value represents the values of recorded states: numbers, texts, sets, sequences, records and
+// maps. The diagram, the list of changes and the exports work on these values, not on their text.
 package value
 
 import (
@@ -20,18 +20,17 @@ const (
 	Sequence             // Items by position, from 1
 	Record               // Items by field name, in Keys
 	Map                  // Items by key, in Keys
-	Opaque               // what the tool printed without working it out
+	Opaque               // an expression that the tool printed without evaluating it, such as 1..3
 )
 
-// Notation says how a file has written a value, where its kind does not tell. It never makes two
-// values unequal.
+// Notation records how a file wrote a value, where the Kind alone does not say. [Value.Equal] ignores it.
 type Notation int8
 
 // The notations.
 const (
 	Usual         Notation = iota
-	Tuple                  // a Sequence that is no list
-	PlainNumber            // a Number that ITF has without "#bigint"
+	Tuple                  // a Sequence that the file wrote as a tuple
+	PlainNumber            // a Number that ITF wrote without "#bigint"
 	Variant                // a Record whose one field is the tag, or a Word for a tag with the empty tuple
 	RecordVariant          // a Word for a tag with the empty record
 	UnitVariant            // a Word for a tag with Apalache's unit value
@@ -41,8 +40,8 @@ const (
 type Value struct {
 	Kind     Kind
 	Notation Notation
-	Text     string  // of a Word, Number, Text and Opaque
-	Keys     []Value // of a Record and a Map, beside Items
+	Text     string  // set for a Word, Number, Text or Opaque
+	Keys     []Value // set for a Record or Map: Keys[i] is the key of Items[i]
 	Items    []Value
 }
 

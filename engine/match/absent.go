@@ -89,7 +89,7 @@ func absentPeers(given []*node) []string {
 	return slices.Collect(maps.Keys(peers))
 }
 
-// ownersOfBlankFiles returns the nodes that are named only by logs without an entry.
+// ownersOfBlankFiles returns the nodes that are known only from the name of a log file without entries.
 func (c *Collection) ownersOfBlankFiles(role string, given []*node) (absent []string) {
 	for _, file := range c.blank {
 		if roles := c.model.rolesInPath(file); roles == nil || roles[0] != role || !strings.Contains(path.Base(file), ".log") {

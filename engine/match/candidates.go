@@ -6,11 +6,11 @@ import (
 	"interleave/engine"
 )
 
-// bestSchedules is the graph of the places and events on all schedules of the least cost, whatever
-// their length.
+// bestSchedules is the part of the search graph that lies on the cheapest schedules, whatever their length.
+// Its slices are indexed by the number of a place.
 type bestSchedules struct {
 	*search
-	next         [][]int32 // of a place, those that follow on such a schedule
+	next         [][]int32 // the places that follow a place on such a schedule
 	isOnSchedule []bool
 	endsSchedule []bool // whether such a schedule ends there
 }
@@ -42,7 +42,7 @@ func (s *search) collectBestSchedules() *bestSchedules {
 	return c
 }
 
-// hasOneSchedule reports whether there is one schedule.
+// hasOneSchedule reports whether there is exactly one cheapest schedule.
 func (c *bestSchedules) hasOneSchedule() bool {
 	n := int32(0)
 	for len(c.next[n]) == 1 && !c.endsSchedule[n] {
@@ -145,8 +145,8 @@ func (c *bestSchedules) shortestPath(from int32, may, wanted func(int32) bool) [
 	return found
 }
 
-// visitBreadthFirst calls goOn for each place that can be reached through those that may be passed,
-// the nearest first, until it returns false.
+// visitBreadthFirst calls goOn for each place that can be reached from a given one, the nearest first, until
+// goOn returns false. It enters only places for which may is true. way returns the path to the place n.
 func (c *bestSchedules) visitBreadthFirst(from int32, may func(int32) bool, goOn func(n int32, way func() []int32) bool) {
 	parent := map[int32]int32{from: -1}
 	queue := []int32{from}

@@ -72,7 +72,8 @@ func (l *Lines) mostRelevantNodes() []component {
 	return all
 }
 
-// componentsWithoutLog returns the components of a setup that write a log, and that no node plays.
+// componentsWithoutLog returns the components of a setup that would write a log, but to which none of the
+// given logs is mapped.
 func (l *Lines) componentsWithoutLog(u engine.Setup) components {
 	m := u.Machine()
 	panels := m.View(m.Start(), nil).Panels
@@ -85,7 +86,7 @@ func (l *Lines) componentsWithoutLog(u engine.Setup) components {
 // countUnseenNodes counts the nodes of a setup that have no log, and that no line names.
 func (l *Lines) countUnseenNodes(u engine.Setup) (n int) {
 	named := map[Value]bool{}
-	spare := map[string]int{} // by role: the nodes that lines name, less those that have a log
+	spare := map[string]int{} // by role: the number of nodes that lines name, minus those that have a log
 	for _, r := range l.records {
 		for _, v := range r.named {
 			if !named[v] && v.Log != "null" { // the leader that Ratis names before an election

@@ -10,8 +10,8 @@ import (
 	"interleave/engine"
 )
 
-// Choice lists the subjects of one kind, and marks those that the run is about. There is one for
-// each kind of which the logs name several and some are left out.
+// Choice lists the subjects of one kind, such as all buckets, and marks those that the run is about. There is
+// a Choice only if the logs name several subjects of that kind.
 type Choice struct {
 	Kind   string
 	Values []Subject
@@ -25,12 +25,12 @@ type Subject struct {
 	Chosen bool
 }
 
-// subjectKinds are the kinds of values of which a real log names more than a model has. A run is about a single
-// bucket or container, unless the user names more.
+// subjectKinds are the kinds of values of which a real log names many, but a model has only a few. A run is about
+// a single bucket or container, unless the user names more.
 var subjectKinds = []string{"bucket", "container", "snapshot", "key"}
 
-// diagnoseAndChooseSubject makes the diagnosis, and leaves out the lines about other subjects than
-// the named ones or the most suspicious one.
+// diagnoseAndChooseSubject makes the diagnosis. It keeps the lines about the subjects that the user has named
+// in about, or else about the most suspicious subject, and drops the lines about other subjects.
 func (l *Lines) diagnoseAndChooseSubject(about []string) error {
 	for _, name := range about {
 		if !l.mentionsSubject(name) {

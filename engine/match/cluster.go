@@ -15,7 +15,7 @@ import (
 // cluster holds the nodes that some files show, with their logs.
 type cluster struct {
 	written []Written
-	nodes   []Node // of each log, if they are from a collection
+	nodes   []Node // nodes[i] describes written[i]; nil unless the logs come from a Collection
 	leftOut []LeftOut
 	notes   []string
 	unread  []string            // titles of the files that could have shown the bug, and were not read whole
@@ -46,7 +46,7 @@ type AdviceError struct {
 	As      []string // an assignment that is possible, as COMPONENT=FILE for each file
 }
 
-// shellWord is an argument that needs no quotes.
+// shellWord matches an argument that needs no quotes.
 var shellWord = regexp.MustCompile(`^[\w@%+=:./-]+$`)
 
 // expandsInQuotes matches what a Unix shell interprets even between double quotes.
@@ -74,7 +74,7 @@ func quoteForShell(arg string) string {
 	return "'" + strings.ReplaceAll(arg, "'", `'\''`) + "'"
 }
 
-// findCluster finds the nodes of the collection. With an error, it has those that are known.
+// findCluster groups the files of the collection into nodes. Even with an error, it returns the nodes that it found.
 func (c *Collection) findCluster() (cluster, error) {
 	found := cluster{
 		leftOut:  slices.Clone(c.leftOut),
@@ -192,7 +192,7 @@ func (n *node) joinedLog() logs.Log {
 		names = append(names, path.Base(s.file))
 	}
 	all := *logs.Join(files, names)
-	if n.name.isOnly && len(files) > 1 { // several may have led in turn
+	if n.name.isOnly && len(files) > 1 { // the log merges several nodes, such as SCMs that were the leader in turn
 		slices.SortStableFunc(all.Entries, func(a, b logs.Entry) int { return cmp.Compare(a.At, b.At) })
 	}
 	return all

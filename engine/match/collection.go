@@ -22,15 +22,15 @@ type Collection struct {
 	most     int64
 
 	sources  []source
-	owners   map[string]component // by the path of a part of a file
-	known    int                  // lines in all files
+	owners   map[string]component // the owners given to Assign, by path
+	known    int                  // the number of known lines in all files
 	unowned  map[string]int       // by file: known lines that name none of its nodes
 	notes    []string
 	leftOut  []LeftOut
 	unread   []string // titles of the files that could have shown the bug, and could not be read
 	blank    []string // paths of the logs without an entry
-	noLog    error    // of the first file that is none
-	hasOther bool     // a file is the log of something else
+	noLog    error    // the error for the first file that is not a log
+	hasOther bool     // some file was read as a log
 }
 
 // maxKnownLines bounds the memory of a collection.
@@ -91,8 +91,8 @@ func (c *Collection) OfferNamed(ctx context.Context, name, owner string, text io
 	return c.addFileOrArchive(ctx, name, owner, text, requireIntact)
 }
 
-// A requirement says which files are errors, and not just left out. It does not apply to the
-// members of an archive.
+// A requirement says which unreadable files cause an error. The others are only listed as left out. It does
+// not apply to the members of an archive.
 type requirement int
 
 const (
@@ -195,8 +195,7 @@ func (c *Collection) addSources(file givenFile, streams []*stream) error {
 	return nil
 }
 
-// firstUnclaimedNode returns the first node of a role that no source names, and that is not one of
-// the others.
+// firstUnclaimedNode returns the first node of a role that no source names, and that is not in others.
 func (c *Collection) firstUnclaimedNode(role string, others []component) component {
 	for n := 1; ; n++ {
 		one, _ := c.model.findByName(numberedName{role, n}.String())

@@ -81,7 +81,7 @@ func (l *Lines) logSpans(w Written, at int64) bool {
 	return beginsBefore && endsAfter
 }
 
-// gravestDiagnosis returns the gravest of the report's answers, and the subject that it is about.
+// gravestDiagnosis diagnoses each subject, and returns the most suspicious subject with its diagnosis.
 func (l *Lines) gravestDiagnosis(all []symptom.Evidence) (subject string, worst symptom.Diagnosis) {
 	guide := l.scenario.Symptoms
 	switch {

@@ -51,8 +51,8 @@ func separateDownloads(sources []source) {
 	}
 }
 
-// areCopies reports whether one log begins with all known lines of the other, to the millisecond.
-// The same file was downloaded twice then, and is no second witness.
+// areCopies reports whether one log begins with all known lines of the other, to the millisecond. Then the
+// same file was downloaded twice, and the two must not count as two nodes.
 func areCopies(a, b *logs.Log) bool {
 	n := min(len(a.Entries), len(b.Entries))
 	return a.First == b.First && slices.Equal(a.Entries[:n], b.Entries[:n])

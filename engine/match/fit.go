@@ -11,20 +11,20 @@ import (
 // Fit is a schedule that fits the logs. It also says what is true of all schedules that fit equally well.
 type Fit struct {
 	Schedule engine.Schedule
-	Lines    []Placed
+	Lines    []Placed // the lines that the schedule's events write
 	Missing  int      // lines that the schedule writes and the logs lack
 	SetAside []Placed // lines of the logs that the schedule does not explain, the gravest first
 	Fewest   bool     // no schedule of this setup fits better
 	Values   []Value  // what the cluster has in place of the model's values
 	Unlogged []string // titles of the nodes of the run of which there is no log
-	// Every says that all schedules that fit as well were found: Only and
-	// Properties rest on it.
+	// Every says that the search found all schedules that fit equally well. Only and Properties are set
+	// only then.
 	Every      bool
-	Only       bool // this is the only one
+	Only       bool // no other schedule fits equally well
 	Properties []Judged
 
 	search *search
-	ends   []scheduleEnd // of all that were found, or of this one
+	ends   []scheduleEnd // the ends of all best schedules if Every is set, otherwise of this schedule
 }
 
 // Placed is a line that an event of the schedule writes, or one that is set aside.
@@ -33,10 +33,10 @@ type Placed struct {
 	Component string
 	Entry     *logs.Entry // nil: the log lacks it
 	Times     int         // how many equal lines of the log it stands for
-	Words     string      // of the line as the model writes it
+	Words     string      // the text of the line as the model writes it
 
 	title string // of the component
-	cost  int32  // of setting it aside
+	cost  int32  // the cost of leaving the line unexplained
 }
 
 // Judged says whether the schedules that fit violate an invariant.
@@ -47,7 +47,7 @@ type Judged struct {
 	// Other is set if Broken is Some. It is another schedule that fits, but has the opposite result for this
 	// property.
 	Other engine.Schedule
-	Tell  *Tell // what would tell the two apart; nil: no line does
+	Tell  *Tell // a log line that would tell the two schedules apart; nil if there is none
 }
 
 // Share says how many of the schedules that fit break a property.
@@ -55,7 +55,7 @@ type Share string
 
 // The shares.
 const (
-	None Share = "none" // up to the last line that they explain; it is no promise for the time after it
+	None Share = "none" // no violation up to the last explained line; one may still follow later
 	Some Share = "some"
 	All  Share = "all"
 )
@@ -103,8 +103,8 @@ func (s *search) bestFit() *Fit {
 	return f
 }
 
-// unexplainedFailureLines returns the lines of the failure that a schedule sets aside, with a
-// reason.
+// unexplainedFailureLines returns a Stop that lists the lines of the failure which f leaves unexplained, each
+// with the reason why. It returns nil if there are no such lines.
 func (s *search) unexplainedFailureLines(f *Fit, why string) []Stop {
 	stop := Stop{Schedule: f.Schedule, Missing: f.Missing, Read: len(f.Lines) - f.Missing}
 	for _, l := range f.SetAside {

@@ -12,16 +12,16 @@ import (
 type Danger struct {
 	Name     string
 	Title    string
-	Events   int             // after the last line that was read
-	Schedule engine.Schedule // a shortest one, with what led there
+	Events   int             // the number of events from the last explained line to the violation
+	Schedule engine.Schedule // a fitting schedule, continued with the shortest sequence of events to the violation
 }
 
 // Ahead holds what can follow the schedules that fit.
 type Ahead struct {
 	Dangers []Danger
-	Every   bool // it follows any schedule that fits; else the one that was found
-	Within  int  // so many events were looked at after each; -1: all
-	Left    int  // states in which such a schedule ends, and after which nothing was looked at
+	Every   bool // the search continued from all fitting schedules, not just from the one that is shown
+	Within  int  // how many events ahead the search looked; -1 if it was complete
+	Left    int  // the number of end states from which it did not search, because a limit was reached
 }
 
 // scheduleEnd is a state in which a schedule that fits ends, with a shortest way there.
@@ -31,8 +31,8 @@ type scheduleEnd struct {
 }
 
 const (
-	maxStatesPerEnd    = 100_000 // states that are looked at behind an end
-	maxStatesOfAllEnds = 400_000 // and behind all of them
+	maxStatesPerEnd    = 100_000 // states explored after the end of one schedule
+	maxStatesOfAllEnds = 400_000 // states explored after all ends together
 	maxFutureBytes     = 1 << 30 // bytes of these states
 	chunk              = 256     // states that are expanded together
 )
@@ -41,8 +41,8 @@ const (
 type future struct {
 	engine.Space
 	events   []engine.EventInfo
-	depth    []int // of each state, the events that lead there
-	within   int   // so many events are looked at
+	depth    []int // for each state, the number of events that lead to it
+	within   int   // if the search is incomplete, the depth that it reached
 	complete bool
 }
 
@@ -75,7 +75,7 @@ func (f *Fit) Follow(ctx context.Context) Ahead {
 			}
 		}
 		a.limitToSearchDepth(after.within, after.complete)
-		for j := i + 1; j < len(f.ends); j++ { // what can follow another end follows this one, too
+		for j := i + 1; j < len(f.ends); j++ { // an end that was reached from this one may need no search of its own
 			if n, reached := after.Find(f.ends[j].state); reached && (after.complete || 2*after.depth[n] <= after.within) {
 				covered[j] = true
 				a.limitToSearchDepth(after.within-after.depth[n], after.complete)
@@ -159,8 +159,8 @@ func (f future) scheduleTo(n int) engine.Schedule {
 	return schedule
 }
 
-// Sentence introduces the dangers. Without any it promises nothing: a cluster can do what the
-// settings of the run leave out.
+// Sentence returns the heading above the list of dangers. If there are none, it does not claim that the cluster
+// is safe, because a cluster can do things that the run's settings leave out.
 func (a Ahead) Sentence() string {
 	switch {
 	case a.Dangers == nil:

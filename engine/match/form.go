@@ -13,24 +13,24 @@ import (
 type lineForm struct {
 	loggers  []string
 	level    string
-	kinds    []valueKind // of the values
+	kinds    []valueKind // the kind of each value in the line
 	wordings []wording
 	written  releases // that write such lines
-	constant int      // characters that are no value: the more, the more it says
+	constant int      // the length of the fixed text; if several forms match, the longest wins
 }
 
 // wording is the text of a form in some releases.
 type wording struct {
 	pattern  *regexp.Regexp
-	needle   string // its longest fixed part, in small letters: most lines fail on it much sooner
-	values   []int  // of each group, the place of its kind in the form; -1 for none
+	needle   string // the longest fixed part in lower case, to reject most lines before the pattern is tried
+	values   []int  // for each group of the pattern, its index in lineForm.kinds, or -1
 	releases releases
 }
 
 // valueKind says what a value in a line means. Values of one kind are mapped together.
 type valueKind struct {
 	name    string
-	ordered bool // as the terms and indexes of a log are
+	ordered bool // the values have an order that a mapping must keep, like Raft terms and indexes
 }
 
 // knownForms lists the forms of the lines that a scenario knows.
@@ -86,8 +86,8 @@ func longestFixedPart(text string) string {
 	return strings.ToLower(strings.TrimSpace(quoteRemover.Replace(longest)))
 }
 
-// positionsOfKinds returns for each kind the position of the next unused one of its name in among,
-// or -1.
+// positionsOfKinds returns the position in among of each of the kinds, or -1 if it is not there. If a name
+// occurs twice, the second occurrence gets the second position with that name.
 func positionsOfKinds(kinds, among []valueKind) []int {
 	var all []int
 	for _, k := range kinds {
@@ -114,7 +114,7 @@ var quoteRemover = strings.NewReplacer("'", "", `"`, "", "`", "")
 func compileWording(text string) (pattern *regexp.Regexp, kinds []valueKind, constant int) {
 	all := "(?i)^"
 	at := 0
-	text, open := strings.CutSuffix(text, " {}") // what is left out at the end may be empty
+	text, open := strings.CutSuffix(text, " {}") // a final {} also matches nothing
 	fixed := func(part string) {
 		all += regexp.QuoteMeta(quoteRemover.Replace(part))
 		constant += len(part)
@@ -149,8 +149,7 @@ func compileWording(text string) (pattern *regexp.Regexp, kinds []valueKind, con
 // normalizeLevel returns a level as logs write it. FATAL becomes ERROR, since SLF4J has no FATAL.
 func normalizeLevel(level string) string { return logs.Levels[logs.Rank(level)] }
 
-// parsedLine is a line as far as it is known: its form, and its values, with "" for those that it
-// does not tell.
+// parsedLine is a log line that was matched with a form. A value that the line does not contain is "".
 type parsedLine struct {
 	form     int
 	values   []string
@@ -164,7 +163,10 @@ func (k knownForms) parseLogLine(class, level, text string) (parsedLine, bool) {
 	bare := ""
 	lower := ""
 	for i, f := range k {
-		if !f.hasLogger(class) || f.level != normalizeLevel(level) || best.form >= 0 && f.constant <= k[best.form].constant {
+		if !f.hasLogger(class) || f.level != normalizeLevel(level) {
+			continue
+		}
+		if best.form >= 0 && f.constant <= k[best.form].constant {
 			continue
 		}
 		if bare == "" {

@@ -16,16 +16,16 @@ type Lines struct {
 	forms    knownForms
 	model    components
 	cluster
-	plays     map[string]string // the component of the model that each node plays, if any
+	plays     map[string]string // the model's component that stands for each node, if any
 	records   []record          // the known lines about the chosen subjects, log by log
 	choices   []Choice
 	diagnosis symptom.Diagnosis
 	lacksLogs bool // see [Found.LacksLogs]
 	tracks    []track
-	beyond    []Placed // lines that are set aside before the search
-	skew      int64    // milliseconds
-	numbers   map[string]int32
-	Yield     func() // called often during a search, so that others have their turn; nil: there are none
+	beyond    []Placed         // lines that the search does not even try to explain
+	skew      int64            // milliseconds
+	numbers   map[string]int32 // see lineID
+	Yield     func()           // if not nil, it is called often during a search, so that other work gets a turn
 }
 
 // Written is a log and the component that wrote it.
@@ -128,8 +128,8 @@ func (l *Lines) Counts() []Counts {
 
 // Limits end a search that would take too long.
 type Limits struct {
-	States int // of the model
-	Places int // states together with how far the logs are read
+	States int // states of the model
+	Places int // pairs of a model state and the positions reached in the logs
 }
 
 // DefaultLimits take about a gigabyte at most.
@@ -149,11 +149,11 @@ const (
 // Result holds what a search of one setup has found.
 type Result struct {
 	Setup  engine.Setup
-	States int   // of the model that were looked at
-	Places int   // states together with how far the logs are read
+	States int   // the number of model states that were visited
+	Places int   // the number of visited pairs of a model state and positions in the logs
 	Bound  Bound // what cut the search; NoBound: it is complete
-	Least  int   // lines that the logs lack for any best schedule of this setup, at least
-	Fit    *Fit  // nil: none was found that explains the lines of the failure
+	Least  int   // a lower bound on the lines that a best schedule writes and the logs lack
+	Fit    *Fit  // nil if no schedule was found that explains the lines of the failure
 	Stops  []Stop
 }
 

@@ -2,19 +2,19 @@ package match
 
 import "slices"
 
-// partialMatch is one way to match the lines of an event with the logs, as far as it has got.
+// partialMatch is one way to match the first few lines that an event writes with lines of the logs.
 type partialMatch struct {
 	place
-	cost int32 // of the whole way
-	read []int // of each line so far, its position in its track, or missingLine
+	cost int32 // of the whole path, from the start of the search
+	read []int // for each line matched so far, its position in its track, or missingLine
 }
 
 // missingLine is the position of a line that the log does not have.
 const missingLine = -1
 
-// matchEventLines calls found with each way to match the lines of an event that stays below the
-// ceiling. Each line is missing, or it explains a line of a log. found must not keep the positions
-// of a match.
+// matchEventLines calls found with each way to match the lines of an event with the logs, as long as the cost
+// does not exceed s.ceiling. Each line either explains a line of a log or counts as missing. found must not keep
+// the slice read of its argument, because it is reused.
 func (s *search) matchEventLines(m partialMatch, event step, found func(partialMatch)) {
 	if m.cost > s.ceiling {
 		return
@@ -28,7 +28,7 @@ func (s *search) matchEventLines(m partialMatch, event step, found func(partialM
 	ahead := s.tracks[l.track].lines[m.at[l.track]:]
 	for i := range ahead {
 		o := &ahead[i]
-		// Of equal lines the first will do: the later one can be set aside in its place.
+		// Of several equal lines only the first is tried. Choosing a later one instead would cost no less.
 		if o.form != l.form || slices.ContainsFunc(ahead[:i], func(p observedLine) bool { return p.id == o.id && p.cost >= o.cost }) {
 			continue
 		}

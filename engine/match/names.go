@@ -14,14 +14,14 @@ import (
 type nameKind int
 
 const (
-	byOwner  nameKind = iota // the user has said it: om2
-	byNumber                 // om2, as a file, a folder or a container has it
-	byPod                    // om-0, one of a set
-	byHost                   // as Ozone's own file names and prefixes of lines have it
+	byOwner  nameKind = iota // given by the user: om2
+	byNumber                 // a numbered name such as om2, from a file, a folder or a container
+	byPod                    // a member of a Kubernetes set, such as om-0
+	byHost                   // from Ozone's own file names, or from the prefix of a line
 	byDomain                 // of the host
-	byID                     // with which its threads begin
-	byStem                   // what else the name of the file says
-	byFolder                 // without the names that every machine has
+	byID                     // the node ID at the start of its thread names
+	byStem                   // the rest of the file name
+	byFolder                 // the folder, without common names such as var and log
 	clueKinds
 )
 
@@ -85,7 +85,7 @@ func (all components) rolesInPath(file string) (roles []string) {
 				roles = append(roles, role)
 			}
 		}
-		if i < len(parts)-1 && all.joinDistinctiveWords(some) != "" { // further folders hold several nodes
+		if i < len(parts)-1 && all.joinDistinctiveWords(some) != "" { // folders further up hold several nodes
 			break
 		}
 	}
@@ -97,7 +97,7 @@ func looksLikeUUIDPart(word string) bool {
 	return len(word) > 3 && word[0] == 'd' && isDigits(word[1:])
 }
 
-// joinDistinctiveWords joins the words that not every node has.
+// joinDistinctiveWords joins the words that can tell nodes apart. It drops commonWords and the names of roles.
 func (all components) joinDistinctiveWords(some []string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(some), func(w string) bool {
 		return slices.Contains(commonWords, w) || len(w) > 1 && all.roleOfWord(w) != ""
@@ -208,7 +208,7 @@ var (
 		`|^\[pod/([^/]+)/` + // kubectl
 		`|\d\d:\d\d:\d\d\S* ` + hostName + ` [\w./@-]+(?:\[\d+\])?: $` + // syslog, journalctl
 		`| host=(\w[\w.-]*)`) // JSON
-	// noName is a Java class, or the ID of a process.
+	// noName matches what must not be taken for a node's name: a Java class, or a process ID.
 	noName = regexp.MustCompile(`\borg\.\S+|\b[a-z]+\.[A-Z]\w+|\[\d+\]`)
 )
 

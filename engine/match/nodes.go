@@ -12,7 +12,7 @@ type node struct {
 	role    string
 	clues   clues
 	sources []source
-	name    component // once it has one
+	name    component // set by nameNodes
 }
 
 // groupIntoNodes groups the sources by the node that wrote them. It names each node after a component, or gives it
@@ -88,7 +88,8 @@ func haveConflictingNames(a, b *node) bool {
 	return a.clues.differsInAny(b.clues, byOwner, byNumber, byPod, byHost, byDomain, byID)
 }
 
-// conflictDespiteSameID is like haveConflictingNames, but lets a node move to another host.
+// conflictDespiteSameID is like haveConflictingNames, but allows for a node that has moved: two hosts conflict
+// only if their logs overlap in time.
 func conflictDespiteSameID(a, b *node) bool {
 	overlap := func(s source) bool {
 		return slices.ContainsFunc(b.sources, func(t source) bool { return s.log.First <= t.log.Last && t.log.First <= s.log.Last })
@@ -188,8 +189,8 @@ func newNearestFolderTest(nodes []*node) func(audit, owner *node) bool {
 	}
 }
 
-// mayOwnAuditLog reports whether a node without an audit log can have written one that has no node
-// yet.
+// mayOwnAuditLog reports whether n can have written audit, an audit log that has no owner yet. A node that
+// already has an audit log cannot.
 func (n *node) mayOwnAuditLog(audit *node) bool {
 	if !audit.hasOnlyAuditLogs() || n.hasAuditLog() || n.role != audit.role {
 		return false
@@ -197,8 +198,7 @@ func (n *node) mayOwnAuditLog(audit *node) bool {
 	return !haveConflictingNames(n, audit) && !n.clues.differsInAny(audit.clues, byStem)
 }
 
-// attachAuditLogs gives each audit log to its node, if they fit each other and neither fits
-// another.
+// attachAuditLogs merges an audit log into a node if it fits only that node, and no other audit log fits the node.
 func attachAuditLogs(nodes []*node, fit func(audit, owner *node) bool) []*node {
 	owners := map[*node][]*node{}
 	claims := map[*node]int{}
@@ -301,7 +301,7 @@ func areSiblingFolders(a, b string) bool {
 // the node's component.
 func (n *node) namesInLogs() string {
 	all := []clues{n.clues}
-	if n.name.isOnly { // it stands for several
+	if n.name.isOnly { // it stands for several nodes, as a model's single SCM does
 		for _, s := range n.sources {
 			all = append(all, s.clues)
 		}

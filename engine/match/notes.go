@@ -74,7 +74,7 @@ func (l *Lines) Quiet() []string {
 	}
 	anchors, err := anchor.Of(l.scenario.Anchors)
 	if err != nil {
-		return nil // its lines were read before
+		return nil // the same anchors were parsed without error for the vocabulary
 	}
 	var all []string
 	forEachPresetLine(l.scenario, func(line engine.LogLine) {
@@ -99,7 +99,7 @@ func forEachPresetLine(s *engine.Scenario, f func(engine.LogLine)) {
 	for _, p := range s.Presets {
 		setup, schedule, err := s.Preset(p.Name)
 		if err != nil {
-			continue // a scenario that is ready has read it
+			continue // Scenario.Ready has already checked the presets
 		}
 		for _, step := range engine.Replay(setup.Machine(), schedule).Steps {
 			for _, line := range step.Effects.Log {

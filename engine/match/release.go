@@ -8,7 +8,7 @@ import (
 // releases is a set of Ozone's releases.
 type releases uint8
 
-// versions are those whose lines differ. What is not released yet is the last.
+// versions are the releases whose log lines differ. The last one is the unreleased code.
 var versions = []string{"2.0", "2.1", "2.2", "master"}
 
 var allReleases = releases(1<<len(versions) - 1)

@@ -32,8 +32,8 @@ func roleTitle(role string) string {
 	return cmp.Or(titles[role], role)
 }
 
-// roleLoggers match loggers that only one role has. All use those of Ratis, and clients have many
-// that begin with OM or SCM. Recon also runs parts of SCM.
+// roleLoggers match the loggers that only one role has. The patterns are narrow, because all roles use Ratis's
+// loggers, and many loggers of clients begin with OM or SCM. Recon also runs parts of SCM.
 var roleLoggers = []struct {
 	role    string
 	classes *regexp.Regexp

@@ -45,8 +45,8 @@ type search struct {
 	setup           engine.Setup
 	states          *stateTable
 	maps            *valueMaps
-	missingLineCost int32 // what a missing line costs; 0: any run that explains all lines will do
-	ceiling         int32 // ways that cost more are not followed
+	missingLineCost int32 // the cost of a missing line; if it is 0, the search ends at the first run that explains all lines
+	ceiling         int32 // paths that cost more are not followed
 
 	visits   []visit
 	ids      map[place]int32
@@ -57,7 +57,7 @@ type search struct {
 	cost               int32   // of the best run
 	ends               []int32 // the places at which such runs end
 	cheapestUnexpanded int32   // the least cost of a place that was not expanded
-	bound              Bound   // why it was not
+	bound              Bound   // the limit that kept that place from being expanded
 }
 
 func (l *Lines) newSearch(setup engine.Setup, ceiling int32) *search {
@@ -81,12 +81,12 @@ func (l *Lines) newSearch(setup engine.Setup, ceiling int32) *search {
 }
 
 const (
-	expansionsPerTurn = 256 // places that a search expands before others have their turn
+	expansionsPerTurn = 256 // places that a search expands between two calls of Yield
 	maxGuidedPerLayer = 400 // places of a layer that are expanded beyond the beam
 )
 
-// runBeamSearch searches layer by layer, and expands about effort places beside those on its
-// guides.
+// runBeamSearch searches layer by layer. It expands about effort places in total, and beyond that only places
+// that lie on a guide schedule.
 func (s *search) runBeamSearch(ctx context.Context, effort int, limits Limits) {
 	s.recordEndIfCheapest(s.recordPathToPlace(place{}, -1, 0, 0))
 	for n := range s.layers {
@@ -137,7 +137,7 @@ func (s *search) mustStop(ctx context.Context, limits Limits) bool {
 	return true
 }
 
-// yieldAndCheckStop lets others have their turn, and reports whether ctx has ended.
+// yieldAndCheckStop calls s.Yield if it is set, and reports whether ctx has ended.
 func (s *search) yieldAndCheckStop(ctx context.Context) bool {
 	if s.Yield != nil {
 		s.Yield()

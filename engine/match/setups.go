@@ -30,8 +30,8 @@ func Setups(s *engine.Scenario) []engine.Setup {
 
 // Found holds what a search of several setups has found.
 type Found struct {
-	Result       // the best: of equally good ones the first, and one with the shipped versions if there is one
-	Searched int // setups, some perhaps in part
+	Result       // the best result; ties go to setups with unpatched versions, then to the first
+	Searched int // the number of setups that were searched, at least in part
 	Open     int // setups in which a better schedule is possible: their search was cut, or did not begin
 	// Diagnosis says whether the lines show the bug. It has no Answer if the verdict is Unknown.
 	Diagnosis symptom.Diagnosis
@@ -60,10 +60,10 @@ func (f Found) Verdict() Verdict {
 	return NothingFits
 }
 
-// The setups compete in rounds. Each round goes on with the best of them, and with a wider beam.
+// The setups compete in rounds. Each round searches only the best setups of the round before, with a wider beam.
 const (
 	firstEffort = 300 // places that the search of a setup expands in the first round
-	growth      = 4   // of the effort, from round to round; the setups become fewer by as much
+	growth      = 4   // each round multiplies the effort by this, and divides the number of setups by it
 	rounds      = 4
 )
 
@@ -81,7 +81,7 @@ type contestant struct {
 	setup     engine.Setup
 	order     int // of two equally good ones, the lower wins
 	guides    []engine.Schedule
-	cost, cut int32 // of its last search
+	cost, cut int32 // from its last search: the best cost found, and the least cost left unexpanded
 	searched  bool
 }
 

@@ -34,11 +34,11 @@ func (s source) path() string {
 type givenFile struct {
 	path    string
 	owner   component // its key is "" if there is none
-	isExact bool      // the owner is that of this very file, and not of its folder or archive
+	isExact bool      // the user named the owner for this file itself, not for its folder or archive
 }
 
-// sourcesOfFile returns what each node wrote into a file, and how many known lines name none of
-// several nodes.
+// sourcesOfFile splits a file into the lines of each node. unowned counts the known lines that could not be
+// given to any node.
 func (all components) sourcesOfFile(file givenFile, streams []*stream) (found []source, unowned int) {
 	fronts := map[string]bool{}
 	for _, s := range streams {

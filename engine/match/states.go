@@ -14,7 +14,7 @@ type stateTable struct {
 	cursor  engine.Cursor
 	states  []engine.State
 	ids     map[engine.State]int32
-	steps   [][]step // of each state; nil: it was not asked for
+	steps   [][]step // by state; nil until stepsFrom has computed them
 	guided  map[int32][]step
 	read    map[engine.LogLine][]modelLine
 	events  []int
@@ -24,7 +24,7 @@ type stateTable struct {
 type step struct {
 	event int
 	next  int32
-	lines []modelLine // those that the logs would have
+	lines []modelLine // the lines that it writes, as far as the given logs should have them
 }
 
 // modelLine is a line that the model writes and that a log should have.

@@ -14,10 +14,10 @@ import (
 type stream struct {
 	heading, front string
 	log            *logs.Log
-	votes          map[string]int          // lines by the role of their logger
+	votes          map[string]int          // how many lines have a logger of each role
 	writers        map[string]*writerStats // by ID; "" for the lines that name none
-	writerAt       map[int]string          // of each known line
-	roles          map[string]string       // of the loggers of those lines
+	writerAt       map[int]string          // the writer's ID for each known line, by line number
+	roles          map[string]string       // the role of each logger of a known line
 }
 
 // writerStats sums up the lines of a stream that name one node ID.
@@ -25,7 +25,7 @@ type writerStats struct {
 	lines     int
 	span      logs.Log       // without entries
 	hasThread bool           // the name of a thread has the ID, and not only the text of a line
-	votes     map[string]int // of the lines of those threads
+	votes     map[string]int // like stream.votes, for the lines of those threads
 	peers     []string       // IDs of the members of its Raft group
 }
 
@@ -146,8 +146,8 @@ func (w *writerStats) guessRole(id string) string {
 	return roleWithMostVotes(w.votes)
 }
 
-// guessRole returns the role of a stream's only node, or "". named are the roles in its name. One
-// host runs several roles, so a name counts only if no logger speaks against it.
+// guessRole returns the role of a stream's only node, or "". named are the roles that the names of the file and
+// the stream suggest. One host can run several roles, so the loggers are stronger evidence than those names.
 func (s *stream) guessRole(id string, named []string) string {
 	if i := slices.IndexFunc(named, func(role string) bool { return s.votes[role] > 0 }); i >= 0 && roleWithMostVotes(s.votes) != roleRecon {
 		return named[i]

@@ -12,15 +12,15 @@ import (
 // The costs of an alignment.
 const (
 	missingCost = 1       // of a line that a run writes and the log lacks
-	asideCost   = 2       // of a line that is set aside
-	quotedCost  = 20      // of one on which the answer rests
-	failureCost = 100_000 // of a line of the failure: more than all others together
+	asideCost   = 2       // of a log line that the run leaves unexplained
+	quotedCost  = 20      // of an unexplained line that the diagnosis quotes
+	failureCost = 100_000 // of an unexplained line of the failure: more than all other costs together
 )
 
 const (
 	maxAlignedLines  = 60 // lines that a search aligns; a run of a model writes fewer
-	minRepeatsToFold = 9  // of a line in one log, from which on only some are aligned
-	keptRepeats      = 2  // of them
+	minRepeatsToFold = 9  // a line that one log has this many times is aligned only keptRepeats times
+	keptRepeats      = 2
 )
 
 // track is a log as a search reads it. The audit log of a component is a track of its own.
@@ -29,17 +29,17 @@ type track struct {
 	plays         string // the component of the model
 	lines         []observedLine
 	audit         bool
-	showsForm     []bool  // of each form, whether this log has such lines when they happen
+	showsForm     []bool  // by form: whether this log would contain such a line, given its level and release
 	first, last   int64   // times of all entries
-	apart         uint8   // tracks with another time, whose order says nothing
-	earliestTime  []int64 // of each position, the earliest time of the lines from there on
-	remainingCost []int32 // of each position, the cost of setting aside the lines from there on
+	apart         uint8   // a bit for each track whose times cannot be compared with this one's; see areApartInTime
+	earliestTime  []int64 // by position: the earliest time of the lines from there on
+	remainingCost []int32 // by position: the cost of setting aside all lines from there on
 }
 
 // observedLine is a line of a track.
 type observedLine struct {
 	parsedLine
-	id          int32 // equal lines have equal ones
+	id          int32 // the same for equal lines
 	entry       logs.Entry
 	first, last int64 // when it can have been written
 	times       int   // how many equal lines it stands for
@@ -124,7 +124,7 @@ func (l *Lines) unexplainedLineCosts() []int32 {
 func releasesMatchingWording(lines []observedLine) releases {
 	in := allReleases
 	for _, o := range lines {
-		if both := in & o.releases; both != 0 { // else the release was changed meanwhile
+		if both := in & o.releases; both != 0 { // otherwise the node has changed its release within the log
 			in = both
 		}
 	}
@@ -197,7 +197,7 @@ func (l *Lines) precomputeTracks() {
 		t.earliestTime = make([]int64, n+1)
 		t.remainingCost = make([]int32, n+1)
 		t.apart = 0
-		t.earliestTime[n] = math.MaxInt64 / 2 // a skew is added
+		t.earliestTime[n] = math.MaxInt64 / 2 // leaves room to add the skew
 		for j, o := range slices.Backward(t.lines) {
 			t.earliestTime[j] = min(o.last, t.earliestTime[j+1])
 			t.remainingCost[j] = o.cost + t.remainingCost[j+1]

@@ -16,9 +16,9 @@ import (
 // failedFile is a file from which no log was read.
 type failedFile struct {
 	path  string
-	err   error    // a clause about "it"
+	err   error    // its text is a clause such as "it is empty"
 	isLog bool     // by its name or its first lines, it may be a log or an archive of logs
-	roles []string // that may have written it; nil: any
+	roles []string // the roles that may have written it; nil means any
 }
 
 var errUnreadable = errors.New("it cannot be read")
@@ -69,7 +69,7 @@ func (all components) examineFailure(f input.File, begun []*stream, err error) f
 
 func (f failedFile) isDamagedLog() bool { return f.isLog && errors.Is(f.err, input.ErrDamaged) }
 
-// isUnread reports whether the file has content that nobody has looked at.
+// isUnread reports whether the file has content that could not be read, so that it might still show the bug.
 func (f failedFile) isUnread() bool {
 	kinds := []error{input.ErrDamaged, input.ErrPacked, input.ErrLink, errUnreadable}
 	return slices.ContainsFunc(kinds, func(kind error) bool { return errors.Is(f.err, kind) })

@@ -23,10 +23,11 @@ type valueMaps struct {
 	joined map[pairing]int32
 }
 
-// pairing is a map to which a line of the model and one of a log are added.
+// pairing is the key under which extendedMapID caches a result. It has the numbers of a map, of a line of the
+// model, and of the log line that is paired with it.
 type pairing struct{ values, line, read int32 }
 
-// clash takes the place of a map's number when values contradict the map.
+// clash is returned instead of a map's number if the values of two lines contradict the map.
 const clash = -1
 
 func newValueMaps(forms knownForms) *valueMaps {

@@ -14,7 +14,7 @@ import (
 type vocabulary struct {
 	forms    knownForms
 	symptoms knownForms      // a form for each wording of each symptom
-	lines    []*symptom.Line // of each of these forms
+	lines    []*symptom.Line // lines[i] is the symptom of symptoms[i]
 	audited  []int           // forms of the model that lines of an audit log stand for
 }
 
@@ -22,10 +22,10 @@ type vocabulary struct {
 type record struct {
 	component  string
 	entry      logs.Entry
-	parsedLine               // as a line of the model; its form is noForm if it is only a symptom
-	symptom    *symptom.Line // nil: it is none
-	ordinal    int           // of the entry in its log; a line that lists several subjects has a record for each
-	named      []Value       // all that it names, without the model's values
+	parsedLine               // the matching line of the model; its form is noForm if the line is only a symptom
+	symptom    *symptom.Line // nil if the line is not a symptom
+	ordinal    int           // the index of the entry in its log; a line that lists several subjects has a record for each
+	named      []Value       // the values that the line names; their field Model is empty
 }
 
 const noForm = -1
@@ -80,8 +80,8 @@ func (v *vocabulary) parseRecords(e logs.Entry) []record {
 	return all
 }
 
-// parseRecord returns what a line says with a text about one subject, and reports whether that is
-// known.
+// parseRecord parses text, which is the text of e or its part about one subject. It reports whether the
+// scenario knows such a line.
 func (v *vocabulary) parseRecord(e logs.Entry, text string) (record, bool) {
 	r := record{entry: e, parsedLine: parsedLine{form: noForm}}
 	if s, ok := v.symptoms.parseLogLine(e.Class, e.Level, text); ok {

@@ -10,8 +10,8 @@ import (
 // maxShift is the largest number of members that one step is recognized to remove from the front of a sequence.
 const maxShift = 8
 
-// memberPair is a member of a value before and after a step. One side has no value if it came or
-// went.
+// memberPair is a member of a value before and after a step. If the step added or removed the member, one
+// side is the zero value.
 type memberPair struct {
 	key           value.Value // its field, key or position; no value in a set
 	before, after value.Value

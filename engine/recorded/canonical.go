@@ -72,7 +72,8 @@ func compareSpellings(a, b value.Value) int {
 	return slices.CompareFunc(a.Items, b.Items, compareSpellings)
 }
 
-// spell returns the part of a variable as cells and trees show it.
+// spell returns one process's part of a variable in the form that is shown. That is the canonical form if the
+// variable is in c.reordered.
 func (c *processLayout) spell(variable string, part value.Value) value.Value {
 	if c.reordered[variable] {
 		return sortMembers(part.Expanded())

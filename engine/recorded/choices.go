@@ -12,8 +12,8 @@ const maxMessageSettings = 64
 
 // layoutChoice holds the reader's corrections of the guess. The zero value corrects nothing.
 type layoutChoice struct {
-	processes string          // the variable whose keys they are, or "none"
-	messages  map[string]bool // whether a variable holds some
+	processes string          // the variable whose keys are the processes, or "none"
+	messages  map[string]bool // by variable: whether it holds messages
 }
 
 // messageSettings returns a setting for each variable that has the shape of a channel. The note of

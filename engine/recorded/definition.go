@@ -9,10 +9,10 @@ import (
 	"interleave/engine"
 )
 
-// maxOperators is the number of definitions through which a property's variables are looked for.
+// maxOperators limits how many definitions are followed to find the variables that a property reads.
 const maxOperators = 200
 
-// maxHead is the number of bytes that a name may have with its parameters.
+// maxHead limits the bytes of a definition's name together with its parameters.
 const maxHead = 500
 
 // operator is a definition at the top level of a module.
@@ -29,7 +29,8 @@ var (
 	letOrIn      = regexp.MustCompile(`\b(?:LET|IN)\b`)
 	quintUnit    = regexp.MustCompile(`\A[ \t]*(?:pure[ \t]+)?(?:val|def|temporal)[ \t]+([\pL\pN_]+)`)
 
-	// nameInCode matches a name with what makes it a field, a keyword or a substituted symbol.
+	// nameInCode matches a name, with the signs around it that show whether it is a field (.x, x |->), a
+	// keyword (\in) or a substituted symbol (x <-).
 	nameInCode = regexp.MustCompile(`(\.\.|[.\\]|[\[,]\s*)?([\pL\pN_]+)(\s*(?:\|->|<-|:[^>=:]))?`)
 	aliasBody  = regexp.MustCompile(`==\s*(?:[\pL\pN_]+!)?([\pL\pN_]+)\s*\z`)
 )

@@ -11,26 +11,26 @@ import (
 	"interleave/engine/value"
 )
 
-// Limits of the rows of processes. What exceeds them has only its trees.
+// Limits of the table with a row for each process. A variable that exceeds them is shown only as a tree.
 const (
 	maxRowProcesses    = 12
 	maxColumnLeaves    = 20_000 // plain values of one process in a variable
 	maxPositions       = 5000   // of a sequence, in the whole run
 	maxColumns         = 16
-	maxUnreadSequences = 4  // that the violated property does not read
-	maxSequenceDepth   = 2  // records around a sequence
+	maxUnreadSequences = 4  // sequences that the violated property does not read
+	maxSequenceDepth   = 2  // how deep a sequence may be nested in records
 	maxSample          = 64 // values by which a column is laid out
 )
 
-// A columnPlan holds what is the same in all steps about a value that the rows show.
+// A columnPlan describes one column of the table with a row for each process. It is the same in all steps.
 type columnPlan struct {
 	variable  string
 	index     int            // of the variable in a state
-	fields    []string       // that lead from the variable to a sequence
+	fields    []string       // the path from the variable to a sequence inside it
 	omitted   []string       // the fields of a record that have a column of their own
-	processes []string       // that have the variable; nil if it is shared
+	processes []string       // the processes that have the variable; nil if it is shared
 	positions []int          // of a sequence, ascending; nil for another value
-	ending    scene.Relation // of a sequence, in the last state
+	ending    scene.Relation // how the sequences compare in the last state
 	blank     value.Value    // what unused slots seem to hold; it is compared like any other entry
 	format    slotFormat
 }
@@ -110,8 +110,8 @@ func (p *columnPlan) addPositions(variable value.Value) bool {
 	return len(p.positions) <= maxPositions
 }
 
-// planColumns returns the columns of a trace: the sequences that the violated property reads, its
-// other variables, and then further sequences. Sequences that differ in the end come first.
+// planColumns returns the columns of a trace, in this order: the sequences that the violated property reads, the
+// other variables that it reads, and further sequences. Sequences that differ in the last state come first.
 func (c *processLayout) planColumns(reads []string, hidden map[string]bool) []*columnPlan {
 	if c.trace.Log || len(c.owners) < 2 {
 		return nil
@@ -222,7 +222,8 @@ func (c *processLayout) planSequence(p columnPlan) *columnPlan {
 			}
 		}
 	})
-	// The "None" of <<"None", 0, 0>> is no vacant slot: the other members have another type, and are never vacant.
+	// A placeholder does not always mean a vacant slot. In the tuple <<"None", 0, 0>>, the other members have
+	// another type than "None", and are never vacant.
 	hasVacancy := len(vacancies) > 0 && (len(vacancies) == len(p.positions) || hasMembersOfOneType(value.Value{Items: sample}))
 	hasSlots := (hasVacancy || len(p.positions) > 1 && (p.positions[0] < 1 || hasOnlyRecords)) && !p.hasSlotPerProcess()
 	if !fits || len(sample) == 0 || len(lengths) == 1 && !hasSlots {

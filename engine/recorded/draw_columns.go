@@ -39,7 +39,7 @@ func (d *drawing) alignColumns() (all []scene.AlignedColumn) {
 		switch {
 		case !p.isSequence():
 			b.alignValues(p.valuesIn(before), p.valuesIn(after))
-		case p.addPositions(after): // a state graph was only sampled
+		case p.addPositions(after): // the plan of a state graph comes from a sample, and may lack positions
 			grid := p.gridIn(after)
 			b.alignSequences(p.gridIn(before), grid, d.losses[i].mayMisalign(d.lossStep, p.processes, grid))
 		default:
@@ -103,8 +103,9 @@ func (d *drawing) rowKeys(p *columnPlan) (keys []string) {
 	return keys
 }
 
-// comparedRows returns the rows of the processes that exist in the step. A node that has yet to join, or has left,
-// does not lag. If fewer than two exist, it returns all rows, because a single one would be called the same.
+// comparedRows returns the rows of the processes that exist in this step, so that a node that has not joined yet
+// or has left is not shown as lagging. If fewer than two exist, it returns all rows: a single row would always
+// be reported as "same".
 func (d *drawing) comparedRows(p *columnPlan) (rows []int) {
 	var all []int
 	for row := range max(1, len(p.processes)) {
@@ -132,7 +133,7 @@ type columnBuilder struct {
 	plan     *columnPlan
 	nodes    []string    // the key of each row
 	compared []int       // the rows that count for the relations
-	values   []slotValue // that still need their texts
+	values   []slotValue // the values whose texts are still to be set
 }
 
 func (b *columnBuilder) makeSlots(n int) {

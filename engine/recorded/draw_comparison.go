@@ -10,13 +10,13 @@ import (
 
 // Limits of a comparison.
 const (
-	roomyLines      = 16 // of nodes that surely fit a window
+	roomyLines      = 16 // nodes with fewer lines than this surely fit a window
 	nodesInRow      = 4
 	maxCompared     = 6   // processes
 	maxComparedRows = 40  // in all
 	maxVariableRows = 6   // of one variable
 	maxComparedText = 36  // letters of a value
-	maxReadText     = 160 // of one that the violated property reads
+	maxReadText     = 160 // letters of a value that the violated property reads
 )
 
 // mayOverflowWindow reports whether the nodes may be higher than a window in some step.
@@ -107,8 +107,8 @@ func (d *drawing) comparisonTable(outline []scene.Node) *scene.Comparison {
 	return table
 }
 
-// belongsInComparison reports whether a variable is state. Messages, the name of the step and the
-// time of a line are not.
+// belongsInComparison reports whether a variable is worth comparing across processes. Messages, the name of the
+// step and the timestamp of a log line are not.
 func (d *drawing) belongsInComparison(variable string) bool {
 	if name := lastPathElement(variable); d.trace.Log && (containsFold(stampFields, name) || containsFold(payloadFields, name)) {
 		return false
@@ -132,7 +132,7 @@ func (d *drawing) comparedProcesses(outline []scene.Node) (columns []int, omitte
 
 // appendComparedRows appends a row for each path inside the parts at which one of them changes.
 func (d *drawing) appendComparedRows(rows []scene.ComparedRow, path string, parts []memberPair) []scene.ComparedRow {
-	var keys []memberPair // that change, of the first part in which they do
+	var keys []memberPair // the members that change, each from the first part in which it does
 	var parent value.Value
 	for _, m := range parts {
 		change := m.changeKind()
@@ -197,7 +197,7 @@ func comparedRow(path string, parts []memberPair, limit int) scene.ComparedRow {
 	return row
 }
 
-// tellRowApart rewords the values of a row if two that differ read alike.
+// tellRowApart rewrites the texts of a row if two different values were shortened to the same text.
 func tellRowApart(row scene.ComparedRow, parts []memberPair) {
 	var values []value.Value
 	var texts []string

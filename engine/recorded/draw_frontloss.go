@@ -13,7 +13,7 @@ var compactionName = regexp.MustCompile(`(?i)snap|compact|purge|checkpoint|inclu
 
 // frontLosses records when the sequences of a column first lose entries at their front.
 type frontLosses struct {
-	certain  int            // a step, or 0
+	certain  int            // the first step that certainly removes entries from the front, or 0
 	possible map[string]int // by process: the first step that shortens it, which may also be a truncation
 }
 

@@ -12,7 +12,7 @@ import (
 
 // Limits of a scene.
 const (
-	maxNodes      = 24 // of more processes, it shows the block with the one that acts
+	maxNodes      = 24 // with more processes, only the block that contains the acting process is drawn
 	maxEssentials = 3  // see showsOnSmallScreen
 )
 
@@ -21,17 +21,17 @@ type drawing struct {
 	*processLayout
 	hidden           map[string]bool
 	reads            []string // the variables that the violated property reads
-	before, after    []Var    // unpacked
+	before, after    []Var    // with wrappers unpacked
 	step             int
 	actor            string // the key of the process that takes the step, if it is known
 	log              changeLog
-	state            int    // of a trace or a log
+	state            int    // the index of the state, in a trace or a log
 	isLast           bool   // the run ends there
-	stepNameVariable string // the variable that does, which the headline shows
+	stepNameVariable string // the variable that names the steps, which the headline already shows
 
 	columns  []*columnPlan
 	losses   []frontLosses // by column
-	lossStep int           // the step, as losses counts them
+	lossStep int           // the step number to compare with those in losses
 
 	first      int // the position of the first process that has a node
 	nodes      []scene.Node
@@ -197,7 +197,7 @@ func (d *drawing) addChannel(name string, before, after map[string][]channelMess
 	hint := ch.describeRole()
 	isAddressed := len(ch.holders) > 1 || !ch.holders[""]
 	var holders []*scene.Node
-	var former []string // where it was drawn if an earlier release took it for a buffer
+	var former []string // the keys of places where an earlier release may have drawn it, as a sender's buffer
 	for i := range d.nodes {
 		node := &d.nodes[i]
 		isPeer := isAddressed && len(node.Places) > 0 && (ch.keys == 0 || d.hasValueForProcess(name, node.Title))
@@ -236,9 +236,9 @@ func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree scene.Tree) {
 	})
 }
 
-// formerPlaces returns where earlier releases may have drawn a part of a variable, so
-// that their notes still point at it: in the shared node, as messages at another process, or at the processes of
-// an earlier guess.
+// formerPlaces returns the keys under which earlier releases may have drawn this part of a variable, so that
+// notes saved then still point at it. It may have been in the shared node, among the messages of another process,
+// or at the processes of an earlier guess.
 func (d *drawing) formerPlaces(s trackedValue) (was []string) {
 	key := "/" + scene.KeyOf(s.variable)
 	for _, node := range d.nodes {
@@ -260,8 +260,8 @@ func (d *drawing) formerPlaces(s trackedValue) (was []string) {
 	return was
 }
 
-// showsOnSmallScreen reports whether a small screen shows the next place of a node even if it has
-// not changed: the first few, the first sequence and the first messages.
+// showsOnSmallScreen reports whether a small screen shows a node's next place even if it has not changed. That
+// holds for the first few places, the first sequence and the first list of messages. before has the earlier places.
 func showsOnSmallScreen(before []scene.Place, layout scene.Layout) bool {
 	if len(before) < maxEssentials {
 		return true

@@ -20,10 +20,10 @@ const (
 
 // A slotFormat says how the values of a column are shortened.
 type slotFormat struct {
-	order        []string       // of all fields, as the file first has them
-	ranks        map[string]int // of the fields that tell values apart; higher is better, and 0 useless
-	fields       int            // how many a value shows
-	letters      int            // of each
+	order        []string       // all fields, in the order in which the file first has them
+	ranks        map[string]int // how well each field tells values apart; higher is better, and 0 is useless
+	fields       int            // how many fields a value shows
+	letters      int            // how many letters each field may have
 	width, lines int
 }
 
@@ -200,8 +200,8 @@ func (f slotFormat) inOrder(names []string) []string {
 // A slotValue is a value of a column, with the place for its texts.
 type slotValue struct {
 	value   value.Value
-	differs map[string]bool // the fields that do in its slot
-	named   []string        // those of them that differ there first
+	differs map[string]bool // the fields that differ between the rows of its slot
+	named   []string        // the fields that differ in this slot for the first time
 	shown   *scene.AlignedValue
 }
 

@@ -7,12 +7,12 @@ import (
 	"interleave/engine/value"
 )
 
-// Limits of one tree. What has changed is never left out for their sake.
+// Limits of one tree. They never hide something that has changed.
 const (
 	maxMembers   = 32  // of one value
-	maxFreeSlots = 12  // that a sequence is padded to
-	maxOpenLines = 4   // of unchanged members, beyond which they fold
-	maxTreeNodes = 400 // beyond which a value that has not changed is only a summary
+	maxFreeSlots = 12  // a sequence is padded with empty slots up to this length
+	maxOpenLines = 4   // lines of unchanged members; further members are folded
+	maxTreeNodes = 400 // beyond this, a value that has not changed is shown only as a summary
 )
 
 // treeBuilder lays out the value of one place.
@@ -136,7 +136,7 @@ func (b *treeBuilder) buildMessageTree(before, after []channelMessage, f *form) 
 	if slices.ContainsFunc(all, func(m marked) bool { return m.change != scene.Unchanged }) {
 		t.Change = scene.ChangedInside
 	}
-	if len(all) > maxMembers { // no change may be left out for the sake of the others
+	if len(all) > maxMembers { // put the changed messages last, so that the limit does not hide them
 		slices.SortStableFunc(all, func(a, b marked) int { return int(min(a.change, scene.Added) - min(b.change, scene.Added)) })
 	}
 	from, to := visibleMemberRange(len(all), true, func(i int) bool { return all[i].change != scene.Unchanged })

@@ -20,12 +20,12 @@ const (
 // it alone, so it is the same in every step.
 type form struct {
 	kinds   [value.Opaque + 1]bool
-	longest int // the number of members
+	longest int // the largest number of members
 	depth   int // the levels of members below it
 	leaves  int
 	width   int // of the value on one line, in letters
 
-	isConstant bool // of a variable: it has one value in the whole run
+	isConstant bool // set for a variable that has the same value in the whole run
 
 	members *form            // of a set, a sequence or a map
 	fields  map[string]*form // of a record
@@ -200,7 +200,7 @@ func summarizeValue(v value.Value, limit int) string {
 	case value.Sequence:
 		return "⟨" + summarizeMembers(v, limit-2) + "⟩"
 	case value.Record, value.Map:
-		if v.Notation == value.Variant { // its tag must not use up the room of its content
+		if v.Notation == value.Variant { // a long tag must not leave the content without room
 			return v.Keys[0].Text + "(" + summarizeMembers(v.Items[0], max(limit-len(v.Keys[0].Text), min(limit, maxInline))) + ")"
 		}
 		return "[" + summarizeMembers(v, limit-2) + "]"
@@ -266,8 +266,8 @@ func summarizeMembers(v value.Value, limit int) string {
 	return strings.Join(parts, ", ")
 }
 
-// previewRecord returns the first plain members of a record, for a narrow slot. Only a Boolean keeps its name,
-// since it means nothing without.
+// previewRecord returns the first plain members of a record, for a narrow slot. It leaves out their field names,
+// except for Booleans: TRUE alone would say nothing.
 func previewRecord(v value.Value) string {
 	if v.Kind != value.Record || v.Notation == value.Variant {
 		return summarizeValue(v, maxInline)

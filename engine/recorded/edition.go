@@ -20,7 +20,7 @@ const (
 	currentEdition    edition = iota // a first state of Apalache that has only constants is no part of the run
 	threadedEdition                  // tid and start are the process and the time of a log
 	unthreadedEdition                // logs are merged and put in order, and traces must agree in their values
-	unsortedEdition                  // the name of a file may decide its status, and no single line the fields of a log
+	unsortedEdition                  // the file name may decide the status, and one odd line no longer decides a log's fields
 	firstEdition                     // only the bytes of the files count
 )
 

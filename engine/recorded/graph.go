@@ -16,8 +16,8 @@ import (
 type graphSet struct {
 	title             string
 	versions          []version
-	sample            *Trace     // some states of all versions: they show which processes there are
-	lanes             processSet // by which events are told apart
+	sample            *Trace     // some states of all versions, from which the processes are guessed
+	lanes             processSet // the processes by which events are told apart
 	layoutFor         func(layoutChoice) *processLayout
 	events            []graphEvent
 	choosesFirstState bool // the first event chooses the first state
@@ -33,7 +33,7 @@ type version struct {
 	GraphFile
 	key, title        string
 	variablePositions []int             // of each variable of the sample, its position in the graph; -1: it is not there
-	firstStates       map[string]int    // first states by what is special about them
+	firstStates       map[string]int    // 1 + the number of each first state, by its description; see describeFirstState
 	maxEventsOfClass  map[uint32]int    // how many events of a class a state has at most
 	firstStateTitles  map[string]string // the title of each key of firstStates
 	coverage          engine.Coverage
@@ -41,12 +41,12 @@ type version struct {
 
 // graphEvent is an event of a state graph.
 type graphEvent struct {
-	class  uint32 // of the edges that it stands for
-	n      int    // place among the edges of its class; 0 in most graphs
+	class  uint32 // the number of the edgeClass that it stands for
+	n      int    // which of a state's edges of that class it takes; 0 in most graphs
 	action Action
 	name   string
 	lane   string // process that it belongs to
-	first  string // what is special about the first state that it chooses; empty: it chooses none
+	first  string // the description of the first state that it chooses; empty for other events
 }
 
 // newGraphSet makes a version of each state graph. run is the first trace that will be shown in

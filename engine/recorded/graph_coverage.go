@@ -77,7 +77,7 @@ func (v *version) readingWarnings() []string {
 	return warnings
 }
 
-// namedByChanges is the part of a warning that is false if a variable names the steps.
+// namedByChanges is a clause of the warning about missing labels. It is removed if a variable names the steps.
 const namedByChanges = ", so each event is named by what it changes"
 
 // symmetryWarning returns a warning if a graph seems to be reduced by SYMMETRY. The sign is that the same action of

@@ -12,7 +12,7 @@ import (
 
 // Limits of the events of a state graph.
 const (
-	maxEventsWithArguments = 4000   // with arguments: above it, one event stands for all arguments of an action
+	maxEventsWithArguments = 4000   // above this, all calls of an action share one event, whatever their arguments
 	maxGraphEvents         = 32_000 // in all
 )
 

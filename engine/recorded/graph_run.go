@@ -17,7 +17,7 @@ type finding struct {
 	at    map[string]int // the state in each version; -1: it is not there
 }
 
-// graphStep is a step of a trace in a graph. The first one has no label.
+// graphStep is a step of a trace, located in a graph. The step to the first state has no label.
 type graphStep struct {
 	to    int
 	label string
@@ -148,7 +148,7 @@ func (a *graphSet) recordFinding(t *Trace, last int) {
 	case kind == Error:
 		f.title = "TLC stopped here: " + t.Finding.Text
 	default:
-		return // it is about the whole run
+		return // other findings are about the whole run, not about one state
 	}
 	home := a.versions[0]
 	values := map[string]string{}

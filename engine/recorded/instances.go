@@ -20,7 +20,7 @@ var (
 type scope struct {
 	operators     map[string]operator
 	outer         *scope              // the one that defines the instance, or nil
-	substitutions map[string][]string // for each name that WITH replaces, those that it uses of outer
+	substitutions map[string][]string // for each name that WITH replaces, the names of outer that replace it
 	instances     map[string]*scope
 	followed      map[string]bool
 }
@@ -91,7 +91,7 @@ func (w *nameWalk) follow(in *scope, name string) {
 	case isOperator && !isVariable:
 		w.noteUse(o)
 		w.queue = append(w.queue, scopedOperator{o, in})
-	case in.outer != nil: // WITH may leave out "x <- x"
+	case in.outer != nil: // a name that WITH does not mention keeps its outer meaning
 		w.follow(in.outer, name)
 	case isVariable:
 		w.variables = append(w.variables, name)

@@ -5,7 +5,7 @@ import (
 	"math"
 )
 
-// Limits on what is built from a file. docs/security.md lists those that refuse one.
+// Limits on what is built from a file. docs/security.md lists the limits for which a file is refused.
 const (
 	maxLogProcesses = 1000
 	maxLogCells     = 100_000    // processes times fields: every state of a log shows them all

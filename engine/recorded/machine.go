@@ -14,7 +14,7 @@ type position struct{ At int32 }
 
 // traceEvents holds the events of a trace, which are the same in every setup.
 type traceEvents struct {
-	next    []int // the event that leads on from each state; -1: none does
+	next    []int // for each state, the event that leaves it, or -1
 	actions []Action
 	names   []string
 	sources []string // the actions as the specification has them
@@ -89,15 +89,15 @@ func (s *traceEvents) schedule(m engine.Machine) engine.Schedule {
 	return all
 }
 
-// traceMachine presents a trace as a machine. It has one order of events, the recorded one.
+// traceMachine presents a trace as a machine. In each state, only the recorded event can happen.
 type traceMachine struct {
 	*traceEvents
 	trace   *Trace
 	hidden  map[string]bool
 	layout  *processLayout
 	reads   []string                              // the variables that the violated property reads
-	source  *nameSource                           // of the names of steps, or nil
-	onPages *nameSource                           // of the names on pages, if source is nil
+	source  *nameSource                           // the variable that names the steps, or nil
+	onPages *nameSource                           // names the steps on pages only, if source is nil
 	log     func() changeLog                      // of the recorded run; computed when the first state is drawn
 	columns func() ([]*columnPlan, []frontLosses) // likewise
 }
@@ -233,13 +233,14 @@ func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 	}
 	d.columns, d.losses = r.columns()
 	d.lossStep = d.state
-	if t.Ends == Looping { // it may have been round the loop
+	if t.Ends == Looping { // the run may have gone round the loop, so the state's index is not enough
 		d.lossStep = c.Step
 	}
 	if r.source != nil {
 		d.stepNameVariable = r.source.variableName()
 	}
-	if isRecorded := c.Step == 0 || from == c.Step-1 && from != int(s.At); !isRecorded { // a link has other events
+	isRecorded := c.Step == 0 || from == c.Step-1 && from != int(s.At)
+	if !isRecorded { // the link's events are not the recorded run
 		d.log = recentChangeLog(r.layout, c, t.changesBetween)
 	}
 	return d.drawScene()

@@ -18,14 +18,14 @@ var (
 	perByte        = Memory{6, 2}
 	perTextValue   = Memory{190, 110}
 	perJSONValue   = Memory{300, 130} // JSON is decoded first, and then converted
-	perLine        = Memory{550, 550} // or JSON object: either may be a state with an event of its own
+	perLine        = Memory{550, 550} // per line or JSON object: either may be a state with its own event
 	perGraphByte   = Memory{4, 2}
 	perGraphLine   = Memory{2400, 1400}
 	perFilledValue = Memory{200, 110}
 )
 
-// maxCostlyGraphLines is how many lines of a state graph may bring a new event. The other lines
-// cost less than their bytes.
+// maxCostlyGraphLines limits how many lines of a state graph are charged perGraphLine, the cost of a new event.
+// perGraphByte covers the other lines.
 const maxCostlyGraphLines = 1 << 16
 
 func (m *Memory) add(each Memory, n int) {
@@ -72,10 +72,10 @@ func EstimateMemory(ctx context.Context, files []File, limit int64) (m Memory, e
 type textCounts struct {
 	counts   [256]int
 	size     int
-	values   int  // marks that stand before a value or a key
-	inLine   int  // those of them in the current line
-	widest   int  // the most of them in any line
-	isJSON   bool // it has the end of a key
+	values   int  // punctuation that precedes a value or a key, which estimates the number of values
+	inLine   int  // the same, in the current line
+	widest   int  // the same, in the line with the most
+	isJSON   bool // it has a colon after a quote, as a JSON key does
 	previous byte // the last one that is no white space
 }
 

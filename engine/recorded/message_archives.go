@@ -37,7 +37,7 @@ func (c *processLayout) recordsNetwork(variable string) bool {
 			return false
 		}
 		actor := c.actingProcess(c.withoutChannelChanges(changes), action)
-		// What its sender moves may as well go from a buffer to the network.
+		// If the actor is the sender, the step may just move the message from its buffer to the network.
 		isHandled := func(l channelMessage) bool { return l.from != actor || isReceiving(action.Name) }
 		notMoved := subtractMessages(added, taken)
 		recordsReceipt := slices.ContainsFunc(subtractMessages(added, notMoved), isHandled)
@@ -47,8 +47,8 @@ func (c *processLayout) recordsNetwork(variable string) bool {
 	return records
 }
 
-// mayBeShrinkingNetwork reports whether messages leave a variable that may be a network. Beside an
-// archive, a network looks like a buffer.
+// mayBeShrinkingNetwork reports whether a variable may be a network from which messages are removed. It ignores
+// the channel's role, because a network whose messages move on to an archive is first mistaken for a buffer.
 func (c *processLayout) mayBeShrinkingNetwork(variable string) bool {
 	ch := c.channels[variable]
 	return ch != nil && !ch.keepsAll && !ch.isStore && !bufferName.MatchString(variable)

@@ -12,8 +12,8 @@ var (
 	queueWords   = regexp.MustCompile(`\b(?:in|out|msg|message|send|recv)?(?:box(?:es)?|chan(?:nel)?s?|pipes?)\b|queues?\b|^(?:links?|wires?|q)$`)
 )
 
-// looseChannelName also matches inside words. It finds the processes that only occur in messages.
-// Cells depend on those, so it must not change.
+// looseChannelName is like the patterns above, but also matches inside words. It is used to find the processes
+// that occur only in messages. The keys of cells depend on these processes, so the pattern must not change.
 var looseChannelName = regexp.MustCompile(`(?i)msgs?\b|msgs|messages|mail|^net$|network|packets|soup|in_?transit|box|chan|queue|pipe|^links?$|^wires?$|^q$`)
 
 func hasNetworkName(variable string) bool { return networkWords.MatchString(spaceWords(variable)) }

@@ -22,15 +22,15 @@ var outboxName = regexp.MustCompile(`(?i)out(box|going)|^sent`)
 // channel is a variable that holds messages, in a set, a sequence or a bag.
 type channel struct {
 	name     string
-	keys     int  // the processes that lead to such a collection: none, the receiver, or sender and receiver
-	reversed bool // the one key is the sender, or the first of two is the receiver
+	keys     int  // how many processes index it: 0 for msgs, 1 for msgs[receiver], 2 for msgs[sender][receiver]
+	reversed bool // it is msgs[sender], or msgs[receiver][sender]
 
 	channelSigns
 
 	role    channelRole
-	isStore bool // its role follows from where its messages come from, and not from its name
+	isStore bool // a receiver keeps messages in it, as their origin shows; see markReceiverStores
 
-	holders     map[string]bool // of its messages in the whole run; "" for a message without one
+	holders     map[string]bool // the processes at which its messages are shown at some time; "" for the shared node
 	keepsAll    bool            // no message is ever taken from it
 	hasSets     bool            // all its messages are in sets that no process owns
 	marksLosses bool            // it is a bag with negative counts
@@ -45,10 +45,10 @@ type channelMessage struct {
 	comparable value.Value // see comparableBody
 	copies     int
 	selector   string // the path to its collection: "[s1][s2]"
-	mark       string // of an entry of a bag that stands for no message in it
+	mark       string // lostMark or spentMark for an entry of a bag that is not a message in flight; otherwise ""
 }
 
-// The marks of entries. A bag has a lost message with a negative count.
+// The marks of a bag's entries. A negative count means that a message is lost, and 0 that no copy is left.
 const (
 	lostMark  = "lost"
 	spentMark = "no copy left"
@@ -207,7 +207,7 @@ func (c *processLayout) surveyChannel(ch *channel, variable int) (fits, isLikely
 		last = letters
 	})
 	ch.isChosen = ch.isChosen || ch.hasSender && c.ends.isNamed && !slices.Equal(c.ends.senders, senderFields)
-	isTypedQueue := hasTypes && amongPeers && (!ch.keepsAll || c.trace.sampled) // The rows of a table have types too.
+	isTypedQueue := hasTypes && amongPeers && (!ch.keepsAll || c.trace.sampled) // records that are never removed may be the rows of a table
 	hasSigns := ch.isChosen || ch.hasReceiver || ch.keys > 0 && ch.hasSender || isTypedQueue
 	return fits && ch.hasEntries, ch.isNamed || hasSigns && ch.changes
 }

@@ -13,7 +13,7 @@ import (
 // endFieldNames holds the names of the fields that have the sender and the receiver of a message.
 type endFieldNames struct {
 	senders, receivers []string
-	isNamed            bool // they are not the usual ones
+	isNamed            bool // the user has named them
 }
 
 // endFields returns the names that are given, or else the usual ones.
@@ -142,11 +142,11 @@ func comparePairs(a, b fieldPair) int {
 
 // pairEvidence counts how the lines of a log use two fields that name processes.
 type pairEvidence struct {
-	lines, foreign int                // of one of the two processes, and of a third one
-	events         [2]map[string]bool // of the lines of the first process, and of the second
-	byEvent        int                // votes of the events that the first one sends
+	lines, foreign int                // lines written by one of the two processes, and by a third process
+	events         [2]map[string]bool // the events in the lines of the first process, and of the second
+	byEvent        int                // positive if the names of events suggest that the first field is the sender
 	routes         map[fieldPair]bool // the pairs of values so far
-	opens          [2]bool            // the first line of some route is of that process
+	opens          [2]bool            // whether the first or the second process wrote the first line of some route
 }
 
 func (e *pairEvidence) add(route fieldPair, process, event string) {

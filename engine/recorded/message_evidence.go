@@ -2,22 +2,22 @@ package recorded
 
 import "slices"
 
-// channelSigns holds what the name and the values of a variable say about its being a channel.
+// channelSigns holds the evidence that a variable is a channel, from its name and its values.
 type channelSigns struct {
-	isNamed     bool
-	isMailbox   bool // its name says that, and not merely "queue"
+	isNamed     bool // its name suggests messages
+	isMailbox   bool // its name suggests messages, and does not contain "queue"
 	isChosen    bool // by the reader, or by a field given with --sender or --receiver
-	hasReceiver bool // a field of some message names a process as such
+	hasReceiver bool // some message has a receiver field that names a process
 	hasSender   bool
 	hasEntries  bool
 	changes     bool
 }
 
-// fillers says in whose steps the collections of a channel grow. An inbox is filled by others. A
-// tally of votes or a queue of work is filled by its owner.
+// fillers records who adds members to a per-process collection. Other processes fill an inbox, whereas a
+// process itself fills its set of counted votes or its work queue.
 type fillers struct {
 	owner, other bool
-	unknown      bool // somebody who has no values of their own seems to act
+	unknown      bool // the step seems to be taken by someone who has no variables
 	fromNetwork  bool // a new member was in another channel before
 }
 
@@ -77,7 +77,7 @@ func (c *processLayout) observeFillers(state int, doubtful map[*channel]*fillers
 	own := c.withoutChannelChanges(changes)
 	actor := c.actingProcess(own, c.trace.States[state].Action)
 	changed := c.changedProcesses(own)
-	if len(changed) == 1 { // as in Count(sender, receiver)
+	if len(changed) == 1 { // in Count(sender, receiver), the first argument is not the actor
 		actor = changed[0]
 	}
 	isSending := sendingWord.MatchString(spaceWords(c.trace.States[state].Action.Name))

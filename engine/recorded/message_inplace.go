@@ -112,8 +112,8 @@ func (c *processLayout) hasChannel(is func(*channel) bool) bool {
 	return false
 }
 
-// namesTypeOf reports whether the words of an action have the type of a message, as "receive prepare"
-// has PrepareMsg.
+// namesTypeOf reports whether an action's name contains the type of a message. For example, "receive prepare"
+// contains the type PrepareMsg. action is a result of [spaceWords].
 func namesTypeOf(action string, l channelMessage) bool {
 	if _, ok := findTypeField(l.body); !ok && !isTagged(l.body) {
 		return false

@@ -19,8 +19,8 @@ type receiptEvidence struct {
 	actor       string
 	changed     []string                   // the processes whose own values change
 	gained      map[string]map[string]bool // the plain values that are new in each
-	sharedGains map[string]bool            // those that are new in shared variables, apart from counters
-	isForAll    bool                       // the action says that it delivers
+	sharedGains map[string]bool            // the same for shared variables, apart from counters
+	isForAll    bool                       // the action's name matches exchangingName
 	endFields   []string
 }
 

@@ -14,7 +14,7 @@ const (
 	inBuffer                     // its sender has not sent it yet
 	wasLost
 	wasRead
-	wasKept // its receiver had it in another variable before
+	wasKept // its receiver has moved it here from another of its variables
 )
 
 // Names of variables that hold messages which are not on their way.
@@ -49,8 +49,8 @@ func (ch *channel) describeRole() string {
 	return [...]string{inNetwork: "in flight", inBuffer: "not sent yet", wasLost: "lost", wasRead: "received", wasKept: "received"}[ch.role]
 }
 
-// assignChannelRoles finds the channels that are no network: a sender's buffer, whose messages move
-// on to another channel, and the records of what was lost or received.
+// assignChannelRoles finds the channels that are not the network. These are a sender's buffer, whose messages
+// move on to another channel, and variables that record lost or received messages.
 func (c *processLayout) assignChannelRoles() {
 	forwards, takes := c.findForwardedAndTaken()
 	vars := c.trace.States[0].Vars
@@ -85,7 +85,7 @@ func (c *processLayout) assignChannelRoles() {
 // arrivals says where the messages that enter a channel come from.
 type arrivals struct {
 	from    map[*channel]bool // the other channels that had them before
-	isFresh bool              // one was in no other channel, or is not at its receiver
+	isFresh bool              // some message came from no other channel, or is not stored at its receiver
 }
 
 // markReceiverStores finds the variables in which processes keep messages that they took from the network, whatever

@@ -19,7 +19,7 @@ var (
 	discardingName  = regexp.MustCompile(`(?i)discard|stale|ignore`)
 	duplicatingName = regexp.MustCompile(`(?i)duplicat`)
 	lossCounter     = regexp.MustCompile(`(?i)^(?:n|num|msgs?|messages?)?_?(?:drop|dropped|lost|loss|lose)(?:s|es)?_?(?:count|ctr|counter|msgs|messages)?$`)
-	// losingName begins with its verb, so that "DropReceivedMessage" is no receipt.
+	// losingName matches names that begin with Drop or Lose, so that "DropReceivedMessage" is not a receipt.
 	losingName = regexp.MustCompile(`^(?:MC)?(?:[Dd]rop|[Ll]ose)(?:[^a-z]|$)`)
 )
 
@@ -28,9 +28,9 @@ const maxCopies = 8
 
 // channelTraffic holds the messages that one step adds to the channels and removes from them.
 type channelTraffic struct {
-	came, went []channelMessage // to and from the network
-	lost, read []channelMessage // that a variable records as such
-	queued     []channelMessage // that wait in their sender's buffer
+	came, went []channelMessage // added to and removed from the network
+	lost, read []channelMessage // added to a variable that records lost or received messages
+	queued     []channelMessage // added to their sender's buffer
 }
 
 func (c *processLayout) collectChannelTraffic(changes []change, before func() []Var) channelTraffic {
@@ -163,8 +163,8 @@ func (c *processLayout) interpretStep(m stateStep) (actor string, transits []eng
 	return actor, transits
 }
 
-// withNetworkReceivers returns messages with the receiver that they have in the network, which for
-// a broadcast is none.
+// withNetworkReceivers returns a copy of the messages, each with the receiver that it had in the network. For a
+// broadcast, that is "".
 func withNetworkReceivers(letters []channelMessage, wasSent func(channelMessage) (channelMessage, bool)) []channelMessage {
 	letters = slices.Clone(letters)
 	for i, l := range letters {

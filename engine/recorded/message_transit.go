@@ -70,7 +70,8 @@ func (c *processLayout) isReceiverCertain(l channelMessage, changed []string, a 
 	case len(changed) > 0:
 		return false
 	}
-	return !c.hasGuessedReceiver(l) || slices.Contains(a.argumentsAndPicks(), l.to) // without a field, it leaves the receiver's own collection
+	// If no field names the receiver, the message was removed from the receiver's own collection.
+	return !c.hasGuessedReceiver(l) || slices.Contains(a.argumentsAndPicks(), l.to)
 }
 
 // hasGuessedReceiver reports whether the receiver of a message is in a field that neither has a usual

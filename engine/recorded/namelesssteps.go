@@ -18,7 +18,7 @@ type namelessStep struct {
 	changes  []change
 	hidden   map[string]bool
 	reads    []string    // the variables that the violated property reads
-	source   *nameSource // which names other steps, or nil
+	source   *nameSource // the variable that names other steps, or nil
 }
 
 // describe returns a name such as "s2 receives Vote from s1" or "s2: role → leader". It returns "" if the step only
@@ -124,8 +124,8 @@ func (s namelessStep) rankChange(c change) int {
 	return 4
 }
 
-// isNameless reports whether the name of a step says nothing about it. Among steps with names of their own, "Step"
-// is a name like any other. But TLC writes "Next" for each disjunct that is no operator.
+// isNameless reports whether the name of a step says nothing about it. If other steps have real names, "Step" is
+// taken as a real name too. "Next" never is, because TLC writes it for each disjunct that has no name.
 func isNameless(name string, othersHaveNames bool) bool {
 	if othersHaveNames && !strings.HasSuffix(strings.ToLower(name), "next") {
 		return false

@@ -15,7 +15,7 @@ const noProcess = "\x00"
 
 // naming gives each process and each variable of a file a key of its own, the same in all setups.
 type naming struct {
-	components           []engine.Component // all that is a process in some setup, the likeliest first
+	components           []engine.Component // everything that is a process in some setup, the likeliest first
 	processes, variables map[string]string  // keys by name, where they are not what [sanitizeKey] returns
 }
 
@@ -25,7 +25,7 @@ func newNaming(t *Trace, guess *processLayout) *naming {
 	variables := distinctNames{}
 	cells := stableProcessSet(t, "")
 	listed := map[string]bool{}
-	for _, name := range slices.Concat(cells.names, guess.names) { // of equal keys, links mean the first cell
+	for _, name := range slices.Concat(cells.names, guess.names) { // if two keys clash, the name that links already use keeps its key
 		processes.uniqueName(name)
 	}
 	groups := append([][]string{guess.names, cells.names}, t.keys...)

@@ -65,14 +65,14 @@ type fileCollection struct {
 	texts    specSources
 	graphs   []GraphFile
 	graphSet *graphSet
-	logs     []logFile    // that wait to be read as one
-	traces   []*Trace     // of one file, or the one of all logs
+	logs     []logFile    // collected here, and then read as one run
+	traces   []*Trace     // the traces of one file, or the single trace of all logs
 	name     string       // of that file
 	searches []*tlcSearch // of outputs without a trace
 	warnings []string
 
-	// fallback is tried if there is neither a trace nor a graph: it reads the trace inside a
-	// module, or returns why an output has none.
+	// fallback is called if the files have neither a trace nor a graph. It reads a trace that is inside a
+	// module, or returns the error that explains why an output of TLC has no trace.
 	fallback func() error
 }
 
@@ -206,7 +206,7 @@ func (c *fileCollection) openFirstScenario(ctx context.Context) (s *engine.Scena
 		first = t
 		err = t.setEndFields(c.fields)
 	}
-	if err != nil { // of the first trace: a later one may have no messages
+	if err != nil { // only the first trace's error counts: a later trace may have no messages
 		return nil, err
 	}
 	c.logs = nil

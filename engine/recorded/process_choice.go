@@ -41,8 +41,8 @@ func (c *processLayout) keyedVariables(t *Trace) (all []keyedVariable) {
 	return all
 }
 
-// processSetting returns the setting that chooses the processes, where c is the guess. A choice other than the
-// first has a note if it is plausible.
+// processSetting returns the setting with which a reader chooses the processes. c must be the guessed layout. The
+// first choice is the guess. Each other choice has a Note only if it is plausible.
 func (c *processLayout) processSetting(t *Trace) engine.Switch {
 	variables := c.keyedVariables(t)
 	guess := engine.Option{Key: "auto", Title: "found in the file", Note: c.describeGuess(variables), Members: listFirstKeys(c.names)}
@@ -87,7 +87,7 @@ func (c *processLayout) isPlausible(v keyedVariable) bool {
 	if len(v.keys) > maxRowProcesses {
 		return false
 	}
-	if slices.ContainsFunc(v.keys, c.has) { // they may be the only processes, as the servers without their clients
+	if slices.ContainsFunc(v.keys, c.has) { // they overlap the guess, and may be a part of it, such as servers without clients
 		return len(v.keys) < len(c.names) && slices.ContainsFunc(c.formerGuesses, func(former processSet) bool {
 			return former.keyVariable == v.Name && len(former.names) < len(c.names)
 		})

@@ -7,8 +7,8 @@ import (
 	"interleave/engine/value"
 )
 
-// TLC prints a function on strings like a record, and one on 1..n like a sequence. This file has the evidence that
-// tells such processes from fields and entries.
+// TLC prints a function on strings like a record, and a function on 1..n like a sequence. So the same text may mean
+// processes, or just fields and entries. This file has the rules that decide between the two readings.
 
 var (
 	// participantName matches a variable or a key of something that acts.
@@ -29,8 +29,8 @@ type guessRules struct {
 	areReplicas  func(variable int) bool      // the records in this sequence are processes
 }
 
-// currentRules returns today's rules. Each needs evidence in its favor. Without it, the plainer reading stays, and
-// the reader is offered the other one.
+// currentRules returns today's rules. Each rule applies only if the trace has evidence for it. Otherwise the
+// simpler reading is used, and the page offers the other one.
 func (t *Trace) currentRules(e nameEvidence) guessRules {
 	return guessRules{
 		areFields:    func(c *processCandidate) bool { return c.mayBeFields(e) && slices.ContainsFunc(c.names, isUsualField) },

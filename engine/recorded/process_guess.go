@@ -20,9 +20,9 @@ const (
 // processCandidate is a set of keys that may be processes.
 type processCandidate struct {
 	names     []string
-	variables []Var // that have these keys, in the first state
-	score     int   // 0: they are no processes
-	standsOut bool  // they are processes even beside others
+	variables []Var // the variables that have these keys, with their first values
+	score     int   // higher is likelier; 0 means that they are not processes
+	standsOut bool  // they count as processes even if a better candidate exists
 }
 
 // nameEvidence holds the names that a trace uses as arguments of actions and as ends of messages.
@@ -143,7 +143,7 @@ func (c *processCandidate) isFurtherKind(first *processCandidate, e nameEvidence
 	if !c.hasRecords() || isNumber(c.names[0]) || len(c.names) > maxGuessedProcesses {
 		return false
 	}
-	if len(e.arguments) == 0 { // only the shape is left: the first kind has one record each too
+	if len(e.arguments) == 0 { // without arguments only the shape can decide: first must have one record each too
 		return len(first.variables) == 1 && first.hasRecords()
 	}
 	return c.hasNameIn(e.arguments) && !rules.areStoreKeys(c)

@@ -16,7 +16,7 @@ type processLayout struct {
 	legacyProcesses processSet              // the processes of the cells in revisions 1 and 2
 	svgFrame        func() string           // see measureSVGFrame
 	parts           map[trackedValue]bool   // the variables that each process has; empty for a log with processes
-	owners          map[string]bool         // the processes that have any
+	owners          map[string]bool         // the processes that have any variable
 	indexes         map[string]bool         // the variables whose keys are slots or rounds
 	promoted        map[string]bool         // the processes of a second kind, which up to revision 3 were keys of shared cells
 	channels        map[string]*channel     // by variable

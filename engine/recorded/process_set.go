@@ -12,7 +12,7 @@ const shared = "shared"
 
 // processSet holds the processes of a run, and the variables that have a value for each of them.
 type processSet struct {
-	names        []string        // of the processes; none: the specification has none that can be told
+	names        []string        // empty if no processes were recognized
 	positions    map[string]int  // the position of each name
 	isPerProcess map[string]bool // variables with a value for each process
 	keyVariable  string          // the variable whose keys they are
@@ -54,7 +54,7 @@ func stableProcessSet(t *Trace, chosen string) processSet {
 			score += 100
 		case slices.ContainsFunc(t.keys[i], func(name string) bool { return args[name] }):
 			score += 10
-		case score == 1: // fields of a record, as far as anybody can tell
+		case score == 1: // a single variable with these keys is probably just a record
 			continue
 		}
 		if score > most {

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// loopEncodings are the variables with which Apalache checks a temporal property: a flag that is
-// true from the beginning of the loop on, and the prefix of the copies of the state before it.
+// loopEncodings are the variables that Apalache adds to check a temporal property. flag is true from the start
+// of the loop on. copies is the prefix of the variables that save the state in which the loop starts.
 var loopEncodings = []struct{ flag, copies string }{{"__InLoop", "__saved_"}, {"__loop_InLoop", "__loop_"}}
 
 // findApalacheLoop hides the variables that Apalache has added, and closes the loop that they

@@ -17,7 +17,7 @@ type format struct {
 	read func(ctx context.Context, in source) ([]*Trace, error)
 }
 
-// formats are tried in order. A log comes last, because it asks the least of a file.
+// formats are tried in order. A log comes last, because its test is the least strict.
 var formats = []*format{
 	tlcText, quintConsole, tlaModule, toolboxCopy, traceSpec, stateGraph, tlcJSON, itf, tlcNoTrace, fizzBee,
 	shiViz, programLog,
@@ -97,8 +97,8 @@ func (in source) readTraces(ctx context.Context, f *format) ([]*Trace, error) {
 	return kept, nil
 }
 
-// Known reports whether a file is of a kind that Read reads, or explains. A compressed file is
-// known without a look inside, because nothing else reads one.
+// Known reports whether [Read] recognizes the kind of a file, even if only to explain why it cannot be opened.
+// Every compressed file counts as known, because no other reader takes one.
 func Known(content []byte) bool {
 	if input.IsPacked(content) {
 		return true

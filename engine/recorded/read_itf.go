@@ -154,7 +154,7 @@ func (t *Trace) addRecordedStates(records, params []value.Value) {
 
 func (t *Trace) recordedState(n int, record value.Value, names map[string]string) State {
 	s := State{Number: n}
-	var late []Var // after all others, so that those keep the numbers of their settings
+	var late []Var // these go last, because the keys of settings contain the positions of the others
 	t.toolVars = append(t.toolVars, nil)
 	for i, key := range record.Keys {
 		v := Var{names[key.Text], record.Items[i]}

@@ -58,12 +58,12 @@ type logReader struct {
 	readOptions
 	layout    logLayout
 	trace     *Trace
-	names     []value.Value     // of the processes
-	positions map[string]int    // place of each
+	names     []value.Value     // the names of the processes
+	positions map[string]int    // the position of each name in names
 	paths     map[string]string // of variables, by name; empty: several fields have the name
 
-	fieldNames         distinctNames    // links have the numbered names, in the settings that hide variables
-	transientVariables map[int][]string // by process: the variables that were only about its last line
+	fieldNames         distinctNames    // must stay stable: links contain the numbered names, in the settings that hide variables
+	transientVariables map[int][]string // by process: the fields that its next line clears; see writeLineFields
 }
 
 // readEvents returns the lines of the files that are events, each with its process.
@@ -247,7 +247,7 @@ func (r *logReader) addLineState(l logLine) {
 	r.writeLineFields(r.positions[l.process], fields.otherFields(l.object), r.layout.isMessage(l))
 }
 
-// outcomeField matches the fields that say how one event has ended, and are no state of its process.
+// outcomeField matches the fields that describe the outcome of one event, not the state of a process.
 var outcomeField = regexp.MustCompile(`(?i)^(?:err|error|exception|failure|reason|cause|result|warning|stack|stacktrace)(?:_?(?:msg|message|code|text))?$`)
 
 // writeLineFields writes the fields of a line to the journal. Most fields keep their value when later lines omit

@@ -11,7 +11,7 @@ import (
 // lineClock is the vector clock of a line: the count for each process or position.
 type lineClock map[string]int64
 
-// precedes reports whether a clock is behind another one, and ahead of it nowhere.
+// precedes reports whether c happened before other: no count of c is greater, and at least one is less.
 func (c lineClock) precedes(other lineClock) bool {
 	var sum, otherSum int64
 	for key, n := range c {

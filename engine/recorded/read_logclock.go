@@ -32,8 +32,8 @@ type clockKind int8
 const (
 	wallTime    clockKind = iota // dates, or numbers as large as those since 1970
 	vectorClock                  // the stamp is the sum of its entries
-	smallTime                    // numbers that may as well be a value of the protocol
-	logicalTime                  // as Lamport's: that of one process may well be behind another's
+	smallTime                    // numbers so small that they could also be a value of the protocol
+	logicalTime                  // a Lamport clock, which may lag far behind at some processes
 )
 
 // stamp is a point in time, or the reading of a clock.
@@ -78,7 +78,7 @@ func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*l
 			clocks = append(clocks, c)
 		}
 	}
-	clocks = slices.DeleteFunc(clocks, func(c *logClock) bool { // a duration, or the stamp of a message
+	clocks = slices.DeleteFunc(clocks, func(c *logClock) bool { // drop clocks that go back too often: durations, or stamps of messages
 		n := len(c.linesWhereClockGoesBack(streams))
 		return c.kind != wallTime && !c.isExact && (n > 2 && 4*n > len(lines) || n > 0 && c.kind == vectorClock && strings.Contains(c.name, "."))
 	})

@@ -17,9 +17,9 @@ var (
 	rareEventNames = []string{"function", "call", "method", "cmd", "command"}
 )
 
-// guessAsFirstEdition fills in the fields that are not given, as the first reading does. Stored
-// links depend on it, so it must not change. known are all fields in the order of the file, and
-// count says how many lines have each.
+// guessAsFirstEdition guesses the fields that are not given by the rules of firstEdition. Stored links depend on
+// it, so it must not change. known lists all fields in the order of the file, and count says how many lines have
+// each.
 func (f Fields) guessAsFirstEdition(lines []logLine, known []string, count map[string]int) Fields {
 	if f.Process == "" {
 		f.Process = guessProcessField(lines, candidateFields(processNames, known, count, f.Event), count)

@@ -24,7 +24,7 @@ type journal struct {
 
 type journalLine struct {
 	process  int
-	fields   []int   // that it changes
+	fields   []int   // the fields whose value it changes
 	written  []int32 // the fields that it has
 	messages []loggedMessage
 }

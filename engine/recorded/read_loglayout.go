@@ -15,9 +15,9 @@ type logLayout struct {
 	// If the lines are messages, Process is the field of the sender, and receiver that of the other end.
 	receiver             string
 	fallbackProcessField string // the field for the process of a line that is no message
-	hasReceipts          bool   // a message has one line for its sending, and one for its receipt
-	hasThreads           bool   // start is the time of a line, unless another field is
-	isGuessed            bool   // a receipt then belongs to its receiver
+	hasReceipts          bool   // a message has one line when it is sent, and another when it is received
+	hasThreads           bool   // the field start is the time of a line, unless another field has one
+	isGuessed            bool   // Process was guessed; only then does the line of a receipt belong to the receiver
 }
 
 // Events that only say in which direction a message goes.
@@ -73,7 +73,8 @@ func (y logLayout) keepEventLines(lines []logLine) (kept []logLine, warnings []s
 	return kept, warnings
 }
 
-// guessLayout fills in the fields that are not given. No single line decides them.
+// guessLayout guesses the fields that are not given. In a log of more than two lines, it ignores fields that
+// occur only once.
 func (f Fields) guessLayout(lines []logLine, known []string, count map[string]int) logLayout {
 	if len(lines) > 2 {
 		known = slices.DeleteFunc(slices.Clone(known), func(path string) bool { return count[path] < 2 })

@@ -20,7 +20,8 @@ var programLog = &format{is: isLog, read: func(ctx context.Context, in source) (
 	return []*Trace{t}, err
 }}
 
-// isLog reports whether text has two objects or one event, and is no run that Interleave has saved.
+// isLog reports whether a text has at least two JSON objects, or one that looks like an event. A run that
+// Interleave has saved is not a log.
 func isLog(text string) bool {
 	s := scanLog(context.Background(), text, 2)
 	if len(s.lines) == 0 || len(s.lines) == 1 && !isEvent(s.lines[0].object) {
@@ -112,7 +113,8 @@ func scanLog(ctx context.Context, text string, limit int) *logScan {
 		if stream == nil && len(byLine.lines) == 0 && streamStart.MatchString(truncateLineForMatching(trimmed)) {
 			stream = new(byLine)
 			stream.readStream(ctx, text[offset:], number, limit)
-			isSavedRun := number == 1 && strings.Contains(truncateLineForMatching(text), `"revision":`) // whose steps have a line each
+			// The steps of a saved run have a line each, and must not be read as a log.
+			isSavedRun := number == 1 && strings.Contains(truncateLineForMatching(text), `"revision":`)
 			if stream.ending == "" || isSavedRun {
 				return stream
 			}

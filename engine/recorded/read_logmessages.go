@@ -26,7 +26,7 @@ type loggedMessage struct {
 	role    messageRole
 	label   string
 	isLoose bool           // its body is made of the line's own fields, which need not be the message's
-	sending *loggedMessage // of a receipt or a loss, if an earlier line fits
+	sending *loggedMessage // for a receipt or a loss: the matching message of an earlier line, or nil
 	line    int            // its position among the lines, while they are paired
 }
 
@@ -47,17 +47,17 @@ func (m *loggedMessage) pairID() string {
 }
 
 var (
-	// payloadFields hold the message of a line that names its ends itself.
+	// payloadFields hold the content of a message, if the line has the sender and the receiver in other fields.
 	payloadFields = []string{"packet", "msg", "message", "payload", "body", "request", "response"}
 	// stampFields differ between the line of a sender and that of a receiver.
 	stampFields = []string{
 		"ts", "h_ts", "time", "timestamp", "@timestamp", "clock", "level", "dir", "direction", "vc", "vclock",
 		"vector_clock", "vectorclock", "lamport",
 	}
-	// identityFields are equal in both lines.
+	// identityFields are equal in the line of a sender and the line of the receiver.
 	identityFields = []string{"msg_id", "msgid", "message_id", "messageid", "mid"}
 
-	// directionWord matches what the name of an event has around the kind of its message.
+	// directionWord matches a word such as "send" or "received" at the start or the end of an event's name.
 	directionWord = regexp.MustCompile(`(?i)^(?:send|sent|recv|received?|handled?|deliver(?:ed)?|drop(?:ped)?)[_ .-]?|[_ .-]?(?:send|sent|recv|received?|delivered|dropped)$`)
 	droppingEvent = regexp.MustCompile(`(?i:drop|lost|loss)|\blose|_lose|Lose`)
 )
@@ -241,7 +241,7 @@ func (r *messageFinder) admitProcess(name string) bool {
 	limit := maxSilentProcesses
 	if r.layout.receiver != "" {
 		limit = maxGuessedProcesses
-	} else if isNumber(name) { // as etcd has 0 for nobody
+	} else if isNumber(name) { // a number is not a new process: etcd, for example, writes 0 for nobody
 		return false
 	}
 	if isPlaceholderName(name) || len(r.silent) >= limit {

@@ -12,9 +12,9 @@ import (
 type logOrder struct {
 	lines   []logLine
 	given   []int   // the positions of all lines
-	streams [][]int // the lines of each process in each file, by the name of the process
+	streams [][]int // the lines of each process in each file, sorted by the name of the process
 	clock   *logClock
-	vector  *logClock // beside a time
+	vector  *logClock // a vector clock that the log has in addition to clock, or nil
 }
 
 func newLogOrder(lines []logLine, layout logLayout) *logOrder {

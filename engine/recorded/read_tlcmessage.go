@@ -60,17 +60,17 @@ func hasAnyPrefix(line string, prefixes []string) bool {
 
 // tlcMessages collects what TLC says outside of its states.
 type tlcMessages struct {
-	opened    bool // the opening lines are there
+	opened    bool // TLC's opening lines have been seen
 	completed bool
 	search    *tlcSearch
 
-	byApalache bool // which can print its counterexample in the form of TLC
+	byApalache bool // Apalache wrote the text; it can imitate TLC's format
 
-	envelopes int // that are open; the cause of an error may have one inside that of the error
+	envelopes int // the number of open -tool messages; the cause of an error may be nested in the error
 	inError   bool
 	lines     []string // of the error that is being read
 
-	next     Finding // of the trace that comes next
+	next     Finding // the finding of the trace that comes next
 	temporal bool    // that trace must end in a loop or in stuttering
 	initial  bool    // that trace is one state without a heading
 	position string  // of the innermost expression of the last error
@@ -103,8 +103,8 @@ func (m *tlcMessages) readLine(line string) (isBoundary bool) {
 	return true
 }
 
-// readEnvelope takes a line with which -tool marks a message. It reports whether the message is
-// something else than a state.
+// readEnvelope reads a line with which TLC's option -tool begins or ends a message. It reports whether the line
+// begins a message that is not a state.
 func (m *tlcMessages) readEnvelope(line string) (isBoundary bool) {
 	const errorSeverity, stateSeverity = 1, 4
 	var code, severity int

@@ -12,7 +12,7 @@ type tlcRun struct {
 	temporal bool      // it must end in a loop or in stuttering
 	closed   bool      // a line follows that TLC prints only after a whole trace
 	dangling bool      // a heading without values follows the last state
-	repeats  bool      // a value is printed although it has not changed, which -difftrace rarely does
+	repeats  bool      // an unchanged value was printed again, which suggests that -difftrace is off
 	headless faultList // states whose heading is lost
 	torn     faultList // states with a blank line inside
 	position string    // of the expression that TLC could not evaluate

@@ -80,15 +80,15 @@ type tlcReader struct {
 	messages tlcMessages
 	values   map[string]value.Value // by their text: most values are those of the state before
 
-	heading       *heading // which still waits for its first assignment
+	heading       *heading // the last heading, until its first assignment is read
 	inEnvelope    bool
 	afterBlank    bool
 	afterFence    bool  // a fence stands after the last assignment
-	wasCutAtFence bool  // some assignment has joined no state for that reason alone
+	wasCutAtFence bool  // only a fence has kept some assignment from joining a state
 	prose         []int // lines of other text since the last assignment
 
 	block    *assignmentBlock
-	blocks   int            // counts them
+	blocks   int            // the number of blocks so far
 	blockOf  map[string]int // for each variable, the last block that has it
 	value    strings.Builder
 	brackets brackets
@@ -200,7 +200,7 @@ func (r *tlcReader) continuesStateAfterFence(name string) bool {
 		_, isQuotedBefore := r.blockOf[name]
 		return !isQuotedBefore
 	}
-	printsAll := run.repeats // unlike -difftrace, whose states are complete with any variables
+	printsAll := run.repeats // with -difftrace, a state may omit any variable
 	for i, text := range r.block.texts {
 		printsAll = printsAll || run.printed[r.block.names[i]] == text
 	}

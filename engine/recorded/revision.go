@@ -2,8 +2,8 @@ package recorded
 
 import "slices"
 
-// legacyProcessSet returns the processes that named cells in revisions 1 and 2. They are those of
-// [stableProcessSet], unless that has taken an index for a process.
+// legacyProcessSet returns the processes that the keys of cells had in revisions 1 and 2. They are the result of
+// [stableProcessSet], unless that mistakes slot or round numbers for processes.
 func (c *processLayout) legacyProcessSet(t *Trace, chosen string) processSet {
 	l := stableProcessSet(t, chosen)
 	switch {

@@ -34,7 +34,7 @@ type nameSource struct {
 	variable  int
 	isHistory bool // each step adds its action to it
 	isLikely  bool
-	field     string // of the variable, if only that has the action
+	field     string // the field of the variable that has the action; "" for the whole variable
 }
 
 func (s *nameSource) variableName() string { return s.trace.States[0].Vars[s.variable].Name }
@@ -77,8 +77,8 @@ func appendedMember(before, after value.Value) value.Value {
 	return after.Items[n]
 }
 
-// actionFromValue reads a name, a tuple that begins with one, a variant, or a record with a field
-// for it.
+// actionFromValue reads an action from a value such as "Vote", <<"Vote", n1>>, the variant Vote(n1), or
+// [action |-> "Vote"]. depth limits how deep it looks into records.
 func actionFromValue(v value.Value, depth int) (calledAction, bool) {
 	const maxName = 60
 	switch {

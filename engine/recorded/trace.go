@@ -9,14 +9,14 @@ import (
 
 // Trace is a recorded run.
 type Trace struct {
-	Tool    string // "TLC"; who has written the file
+	Tool    string // the program that wrote the file, such as "TLC"
 	Module  string // name of the specification; empty: the file does not say
 	Finding Finding
 	States  []State
 	Loop    int    // position of the state that follows the last one; -1: none does
-	Back    Action // what leads there
+	Back    Action // the action that leads from the last state to the state at Loop
 	Ends    End
-	keys    [][]string // of each variable that has the same in all states
+	keys    [][]string // by variable: its keys if they are the same in all states, or else nil
 	journal *journal   // has the values of a log, whose states after the first have no Vars
 	sampled bool       // its states are a sample of a graph, and do not follow each other
 	ahead   int        // steps of the scenario that come before the first state
@@ -32,20 +32,20 @@ type Trace struct {
 	cut     bool            // states may be missing at the end
 	search  *tlcSearch      // what TLC says of the search that found the run, or nil
 
-	lacksStatus bool          // it is ITF of Apalache, which says only in the name of the file whether a rule is broken
-	reading     string        // what goes into the ID beside the bytes; see edition
-	isRevised   bool          // its cells or events are not those of revision 1
-	isCorrected bool          // its values are not those of revision 4
-	lacksSets   bool          // it is JSON of TLC, which has sequences for them
-	hasThreads  bool          // it is a log that is read otherwise than in unthreadedEdition
-	ends        endFieldNames // of its messages, as the user has named them
+	lacksStatus bool          // it is Apalache's ITF, where only the file name says whether a property is violated
+	reading     string        // how the file was read, if that is part of its ID; see edition
+	isRevised   bool          // its cells or events differ from those in revision 1
+	isCorrected bool          // its values differ from those in revision 4
+	lacksSets   bool          // it is TLC's JSON, which writes sets as sequences
+	hasThreads  bool          // it is a log with tid and start, which unthreadedEdition reads differently
+	ends        endFieldNames // the sender and receiver fields that the user has named
 
-	changingKeys    [][]string // of each variable that lacks keys: all that it ever has, if they could be processes
+	changingKeys    [][]string // by variable whose keys change: all keys that it ever has, if they could be processes
 	skipsConstants  bool       // the file has a state of constants before the first state
-	unsortedReading string     // the reading of a log in unsortedEdition
+	unsortedReading string     // the value that reading has in unsortedEdition
 
-	fullNames map[string]string // of variables whose file has modules in front of them
-	toolVars  [][]Var           // by state: those of Quint that have become its action
+	fullNames map[string]string // the names of variables with their module prefix, by short name
+	toolVars  [][]Var           // by state: Quint's own variables, which were turned into the state's Action
 }
 
 // hasViolation reports whether the file presents the run as a counterexample.
@@ -70,7 +70,7 @@ type Var struct {
 type Action struct {
 	Name  string
 	Args  []string
-	Picks []string // "n = n2": what was chosen on the way, where it may not be an argument
+	Picks []string // the values that the action chose nondeterministically, such as "n = n2"
 	Place Place
 }
 
@@ -103,7 +103,7 @@ type End int8
 
 // The ends.
 const (
-	Stopped    End = iota // the checker had seen enough
+	Stopped    End = iota // the checker stopped here
 	Deadlocked            // nothing more can happen
 	Stuttering            // it may stay as it is for ever
 	Looping               // it goes on at Loop

@@ -46,7 +46,8 @@ func (p *pen) canDraw(r rune) bool {
 		_, ok := p.face(faceKey{t, smallest}).GlyphAdvance(r)
 		return ok
 	}
-	return ' ' <= r && r <= '~' || r == '✕' || has(regular) || has(otherScripts)
+	isPrintableASCII := ' ' <= r && r <= '~'
+	return isPrintableASCII || r == '✕' || has(regular) || has(otherScripts)
 }
 
 // firstLetters returns the first maxLineLetters letters of a text.

@@ -120,7 +120,10 @@ func (p *pen) drawPlaces(y int, s subject) int {
 	hasHarm := func(place scene.Place) bool { return place.HasFlag(scene.Harm) }
 	isHarmDrawn := slices.ContainsFunc(columns, func(c stage.Column) bool { return slices.ContainsFunc(c.Places, hasHarm) })
 	needsBadge := func(place scene.Place) bool {
-		return place.HasFlag(scene.Cause) || place.HasFlag(cured) || hasHarm(place) && !isHarmDrawn
+		if place.HasFlag(scene.Cause) || place.HasFlag(cured) {
+			return true
+		}
+		return hasHarm(place) && !isHarmDrawn
 	}
 	hasNoCard := func(n scene.Node) bool { return isMinor(n) && !slices.ContainsFunc(n.Places, needsBadge) }
 	for _, n := range others {

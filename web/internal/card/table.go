@@ -35,13 +35,15 @@ func chooseBands(columns []stage.Column, room stage.Em) (bands [][]stage.Column)
 	used := stage.Em(0)
 	take := func(room stage.Em, matters func(stage.Column) bool) {
 		for _, c := range columns {
-			if matters(c) && !isChosen[c.Key] && (used == 0 || used+c.Width <= room) {
+			fits := used == 0 || used+c.Width <= room // the first column is taken however wide it is
+			if matters(c) && !isChosen[c.Key] && fits {
 				isChosen[c.Key] = true
 				used += c.Width
 			}
 		}
 	}
-	take(1000*room, func(c stage.Column) bool { return slices.ContainsFunc(c.Places, isFlagged) })
+	unlimited := 1000 * room
+	take(unlimited, func(c stage.Column) bool { return slices.ContainsFunc(c.Places, isFlagged) })
 	take(room, func(c stage.Column) bool { return signColour(c.Sign) == red })
 	take(room, func(c stage.Column) bool { return c.Changes != nil && c.Sign != "" && !c.IsLog })
 	take(room, func(c stage.Column) bool { return c.IsFirst })

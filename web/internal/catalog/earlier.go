@@ -93,7 +93,9 @@ func (c *Catalog) loadAlias(ctx context.Context, id string) (release func(), err
 		return func() {}, nil
 	}
 	e, err := c.readAndCache(ctx, readRequest{id: id, mayExceed: true, fetch: c.fetchStored(ctx, stored)})
-	if err != nil && ctx.Err() != nil || errors.Is(err, ErrBusy) || errors.Is(err, store.ErrAway) {
+	isCancelled := err != nil && ctx.Err() != nil
+	isTemporary := errors.Is(err, ErrBusy) || errors.Is(err, store.ErrAway)
+	if isCancelled || isTemporary {
 		return nil, cmp.Or(ctx.Err(), err)
 	}
 	c.aliases.remove(id)

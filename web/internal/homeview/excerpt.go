@@ -142,7 +142,10 @@ func shortenLogs(drawing scene.Scene) scene.Scene {
 
 // isLog reports whether a place looks like a log: its slots are numbered from 1, and it has no headings.
 func isLog(p scene.Place) bool {
-	return p.Shape == scene.Slots && len(p.Heads) == 0 && len(p.Items) > 1 && p.Items[0].Text == "1" && p.Items[1].Text == "2"
+	if p.Shape != scene.Slots || len(p.Heads) > 0 {
+		return false
+	}
+	return len(p.Items) > 1 && p.Items[0].Text == "1" && p.Items[1].Text == "2"
 }
 
 // flaggedNodes returns the keys of at most maxExcerptNodes nodes: first the nodes that show the failure, and
@@ -163,7 +166,10 @@ func flaggedNodes(nodes []scene.Node) []string {
 func findOtherDrawnNode(nodes []scene.Node, keys, titles []string) (key string, ok bool) {
 	for _, node := range nodes {
 		lacks := func(title string) bool { return node.Place(title).Title == "" }
-		if !slices.Contains(keys, node.Key) && !slices.ContainsFunc(titles, lacks) && (!ok || node.Leads) {
+		if slices.Contains(keys, node.Key) || slices.ContainsFunc(titles, lacks) {
+			continue
+		}
+		if !ok || node.Leads {
 			key = node.Key
 			ok = true
 		}

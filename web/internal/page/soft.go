@@ -29,7 +29,9 @@ func splitAtBreaks(text string) []string {
 	from := 0
 	var last rune
 	for i, r := range text {
-		if i > from && (last == '_' && r != '_' || unicode.IsUpper(r) && unicode.IsLower(last)) {
+		followsUnderscore := last == '_' && r != '_'
+		startsCamelWord := unicode.IsUpper(r) && unicode.IsLower(last)
+		if i > from && (followsUnderscore || startsCamelWord) {
 			all = append(all, text[from:i])
 			from = i
 		}

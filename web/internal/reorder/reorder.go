@@ -51,7 +51,9 @@ func avoids(f *analysis.Forecast, property string) bool {
 			return false
 		}
 	}
-	return (f.Stop == analysis.AtRest || f.Stop == analysis.InLoop) && (f.Marks.Harm < 0 || f.Marks.Harm > f.Own)
+	hasKnownEnd := f.Stop == analysis.AtRest || f.Stop == analysis.InLoop
+	failsInOwnSteps := 0 <= f.Marks.Harm && f.Marks.Harm <= f.Own
+	return hasKnownEnd && !failsInOwnSteps
 }
 
 // swap returns the run up to its failure, reordered so that the rival event comes before the race's step. It drops
@@ -75,12 +77,18 @@ func swap(f *analysis.Forecast, race engine.Race, failure int) (engine.Schedule,
 }
 
 func isRival(race engine.Race, e *engine.EventInfo, after engine.State) bool {
-	return (race.Rival == "" || matches(e, race.Rival)) && (race.Until == nil || race.Until(after))
+	if race.Rival != "" && !matches(e, race.Rival) {
+		return false
+	}
+	return race.Until == nil || race.Until(after)
 }
 
 func matches(e *engine.EventInfo, name string) bool {
+	if e.Code == name {
+		return true
+	}
 	rest, ok := strings.CutPrefix(string(e.Event), name)
-	return e.Code == name || ok && (rest == "" || rest[0] == ':')
+	return ok && (rest == "" || rest[0] == ':')
 }
 
 // builder extends a schedule by events that are possible.

@@ -30,12 +30,12 @@ func (v aboutView) claimsSummary() string {
 		return "The claims of this ticket are not in the model yet"
 	}
 	says := sentences.Count(n, "claim of the ticket", "claims of the ticket")
-	if v.More {
+	if v.More { // some claims are still being tested
 		return says
 	}
 	tested := ledger.Count(v.Rows)
 	background := tested.Context
-	tested.Context = 0
+	tested.Context = 0 // so that String leaves these claims out: they get their own words below
 	says += ": " + tested.String()
 	if background > 0 {
 		says += ", " + sentences.Count(background, "gives", "give") + " only background"
@@ -105,8 +105,8 @@ func (v aboutView) evidenceURL(seen ledger.Sight) string {
 	return v.Places.Href(seen.At)
 }
 
-// contradictionPrefix returns the first words of the sentence in which a point of the answer
-// contradicts a claim.
+// contradictionPrefix returns the words that introduce p, a finding about the report, where it
+// contradicts one of the ticket's claims.
 func contradictionPrefix(p answerPoint) string {
 	if p.Topic == topicLeaves {
 		return "Not fixed by the patch"

@@ -163,8 +163,11 @@ func (p answerPoint) Evidence() string {
 			all[0] += fmt.Sprintf(" (steps 1–%d)", p.Real.Steps)
 		}
 	}
-	if p.Method != "" && (!p.IsReal() || p.Method != byReplay && p.isAboutFix()) {
-		all = append(all, "model: "+string(p.Method))
+	if p.Method != "" {
+		addsToRealRun := p.IsReal() && p.Method != byReplay && p.isAboutFix()
+		if !p.IsReal() || addsToRealRun {
+			all = append(all, "model: "+string(p.Method))
+		}
 	}
 	if p.Missed != "" {
 		all = append(all, "did not show on "+p.Missed)

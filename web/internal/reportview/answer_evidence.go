@@ -48,8 +48,9 @@ func (j judge) lookUpRule(setup engine.Setup, rule string) ruleResult {
 	r, isKnown := j.found(setup)
 	a, hasRule := r.Answer(rule)
 	proof, _ := abstraction.Find(setup)
+	lacksSearch := !isKnown || r.Simulation != nil
 	switch {
-	case proof.Proves(rule) && !a.Failed() && (!isKnown || r.Simulation != nil):
+	case proof.Proves(rule) && !a.Failed() && lacksSearch:
 		return ruleResult{a, byAbstraction}
 	case !isKnown || !hasRule || a.Inapplicable != "":
 		return ruleResult{}

@@ -47,7 +47,8 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 		}
 		line := p.ticketLine()
 		command := ""
-		if url == "" && (p.IsNew || p.isUnlisted) && p.HasRun() {
+		isNewOrUnlisted := p.IsNew || p.isUnlisted
+		if url == "" && isNewOrUnlisted && p.HasRun() {
 			command = "  " + m.code + `viz step "` + p.Run.String() + `"` + m.code + "\n"
 		}
 		switch {

@@ -115,7 +115,10 @@ func (v checkView) awaitsSearchResult() bool {
 func (v checkView) lacksSomeResults() bool {
 	return slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool {
 		s := v.Search(u)
-		return !s.IsActive() && (!s.HasResult || s.IsCurrent || s.NeedsRefresh())
+		if s.IsActive() {
+			return false
+		}
+		return !s.HasResult || s.IsCurrent || s.NeedsRefresh()
 	})
 }
 
@@ -173,10 +176,12 @@ func (v checkView) progressSentence() string {
 
 // searchLabel returns the label of the button that searches the page's setup, or "" if it has none.
 func (v checkView) searchLabel() string {
-	switch own := v.ownSearch(); {
+	own := v.ownSearch()
+	lacksResult := !own.HasResult || own.Result.Ended == explore.Cancelled
+	switch {
 	case own.IsPending || own.IsTooLarge:
 		return ""
-	case !own.HasResult || own.Result.Ended == explore.Cancelled || own.IsStored && v.IsStatic():
+	case lacksResult || (own.IsStored && v.IsStatic()):
 		return "Check this case"
 	case own.IsCurrent:
 		return "Search again"

@@ -41,7 +41,8 @@ func (v checkView) patchAdvice() upgradeAdvice {
 // hasMixedRegression reports whether a point of the report shows a failure that comes with a partial upgrade.
 func (v checkView) hasMixedRegression() bool {
 	return slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool {
-		return p.Topic == topicWorsens && p.isUrgent() && p.reservationLabel() != "" && p.HasRun() && p.Run.Setup != withPatch(p.Run.Setup)
+		isRegression := p.Topic == topicWorsens && p.isUrgent() && p.reservationLabel() != ""
+		return isRegression && p.HasRun() && p.Run.Setup != withPatch(p.Run.Setup)
 	})
 }
 

@@ -29,7 +29,10 @@ func (v checkView) canSimulate() bool {
 	search := v.ownSearch()
 	runs := v.Simulation
 	isStopped := search.HasResult && search.Result.Failure == nil && search.Result.Unknown()
-	return isStopped && !v.Setup.Scenario().FromFile() && !runs.IsActive() && (!runs.HasResult || runs.Result.Ended == explore.Cancelled)
+	if !isStopped || v.Setup.Scenario().FromFile() || runs.IsActive() {
+		return false
+	}
+	return !runs.HasResult || runs.Result.Ended == explore.Cancelled
 }
 
 func simulateLabel() string { return "Try " + explore.RandomRuns(verdicts.Runs) }

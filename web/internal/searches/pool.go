@@ -144,11 +144,16 @@ func (p *Pool) Start(k Key) bool {
 // refuses it. Searches for pages run oldest first, the others newest first. The caller holds the
 // lock.
 func (p *Pool) enqueue(k Key) *job {
-	j := p.jobs[k]
-	switch {
-	case p.ctx.Err() != nil || p.PagesOnly && !k.Kind.isForPages() || slices.Contains(p.refused, k.Kind):
+	if p.ctx.Err() != nil || slices.Contains(p.refused, k.Kind) {
 		return nil
-	case j != nil && (k.Kind.isForPages() || j.Stage != Queued) && j.Result.Ended != explore.Cancelled:
+	}
+	if p.PagesOnly && !k.Kind.isForPages() {
+		return nil
+	}
+	j := p.jobs[k]
+	keepsItsPlace := j != nil && (k.Kind.isForPages() || j.Stage != Queued)
+	switch {
+	case keepsItsPlace && j.Result.Ended != explore.Cancelled:
 		j.renewLease()
 		return j
 	case j != nil && j.Stage == Queued:

@@ -167,7 +167,10 @@ func (q *Queue) joinJob(visitor netip.Prefix, mode Mode, key any, search func(co
 	defer q.mu.Unlock()
 	j := q.jobs[key]
 	mustWait := (j == nil || j.stop == nil) && !q.hasSlot(visitor)
-	if mustWait && (mode == Now || j == nil && q.isFull(visitor)) {
+	if mustWait && mode == Now {
+		return nil
+	}
+	if mustWait && j == nil && q.isFull(visitor) {
 		return nil
 	}
 	if j == nil {

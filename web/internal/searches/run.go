@@ -53,7 +53,8 @@ func (p *Pool) capMemory(o explore.Options) explore.Options {
 func (p *Pool) startQueued() {
 	p.queue = slices.DeleteFunc(p.queue, func(j *job) bool {
 		kind := j.key.Kind
-		if p.running[kind] != nil || kind == Background && len(p.running) > 0 || p.ctx.Err() != nil {
+		waitsForOtherKinds := kind == Background && len(p.running) > 0
+		if p.running[kind] != nil || waitsForOtherKinds || p.ctx.Err() != nil {
 			return false
 		}
 		p.running[kind] = j

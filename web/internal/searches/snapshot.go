@@ -95,7 +95,8 @@ func (s *Snapshot) useStored(status *Status, stored explore.Result) {
 // NeedsRefresh reports whether the result is missing or may be out of date. A server then searches the setup in the
 // background, without waiting for a reader to ask.
 func (s Status) NeedsRefresh() bool {
-	return s.IsPending || s.IsStored && !s.IsTooLarge && !s.IsCurrent
+	mayBeStale := s.IsStored && !s.IsCurrent
+	return s.IsPending || (mayBeStale && !s.IsTooLarge)
 }
 
 // Refresh is like Search. If the status needs it, it also has the setup searched in the background,

@@ -79,7 +79,10 @@ func countOwnSettings(r *Run) int {
 	count := len(setupwords.Settings(r.setup, s.Default()))
 	for _, preset := range s.Presets {
 		start, events, err := s.Preset(preset.Name)
-		if err == nil && (preset.IsReport() || isFirstLook(preset) || hasPath(r.addr, events)) {
+		if err != nil {
+			continue
+		}
+		if preset.IsReport() || isFirstLook(preset) || hasPath(r.addr, events) {
 			count = min(count, len(setupwords.Settings(r.setup, start)))
 		}
 	}

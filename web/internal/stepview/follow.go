@@ -55,7 +55,10 @@ func cellMentions(c engine.Cell, name string) bool {
 		return true
 	}
 	words := strings.FieldsFunc(c.Value+" "+c.Says, func(r rune) bool {
-		return r != '-' && (r < '0' || r > '9') && (r < 'a' || r > 'z') && (r < 'A' || r > 'Z')
+		isDigit := '0' <= r && r <= '9'
+		isLower := 'a' <= r && r <= 'z'
+		isUpper := 'A' <= r && r <= 'Z'
+		return r != '-' && !isDigit && !isLower && !isUpper
 	})
 	return slices.ContainsFunc(words, func(w string) bool { return belongsToName(w, name) && !isNumeric(name) })
 }
@@ -64,7 +67,14 @@ func cellMentions(c engine.Cell, name string) bool {
 // digit: b0c1 belongs to b0, but c11 not to c1. A name of only digits allows no suffix.
 func belongsToName(part, name string) bool {
 	rest, ok := strings.CutPrefix(part, name)
-	return ok && (rest == "" || rest[0] < '0' || rest[0] > '9') && (rest == "" || !isNumeric(name))
+	if !ok {
+		return false
+	}
+	if rest == "" {
+		return true
+	}
+	startsWithDigit := '0' <= rest[0] && rest[0] <= '9'
+	return !startsWithDigit && !isNumeric(name)
 }
 
 // isNumeric reports whether a name has only digits. Such a name is not looked for in values, where

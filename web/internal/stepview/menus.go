@@ -65,7 +65,10 @@ func newVersionControls(r *Run, component string) versionControls {
 func nodeMenuSwitches(r *Run, component string) []engine.Switch {
 	var all []engine.Switch
 	for _, sw := range r.addr.Scenario.Switches {
-		if sw.Component == component && settingDisabledReason(r, sw) == "" && (sw.Version || !r.setup.Is(sw.Key, sw.Choices[0].Key)) {
+		if sw.Component != component || settingDisabledReason(r, sw) != "" {
+			continue
+		}
+		if sw.Version || !r.setup.Is(sw.Key, sw.Choices[0].Key) { // the first choice is the default
 			all = append(all, sw)
 		}
 	}

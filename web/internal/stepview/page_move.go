@@ -83,7 +83,10 @@ func orderMatters(r *Run, step int, moments []int) (matters bool) {
 	}
 	mattersIn := func(setup engine.Setup) bool { return reorder.Matters(r.forecast, step, setup, moments) }
 	unpatched, ok := compare.WithRole(r.setup, engine.SetupShipped)
-	r.tryModelCall(func() { matters = ok && unpatched != r.setup && mattersIn(unpatched) || mattersIn(r.setup) })
+	r.tryModelCall(func() {
+		mattersUnpatched := ok && unpatched != r.setup && mattersIn(unpatched)
+		matters = mattersUnpatched || mattersIn(r.setup)
+	})
 	known.Store(step, matters)
 	return matters
 }

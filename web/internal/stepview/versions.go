@@ -39,7 +39,8 @@ func nodeButtons(r *Run, version whatif.Version) (all []button) {
 	s := r.addr.Scenario
 	patched, hasPatch := compare.WithRole(r.setup, engine.SetupPatched)
 	unpatched, _ := compare.WithRole(r.setup, engine.SetupShipped)
-	if len(version.Set) < 2 || hasPatch && (version.Setup == patched || version.Setup == unpatched) {
+	hasPatchSwitch := hasPatch && (version.Setup == patched || version.Setup == unpatched)
+	if len(version.Set) < 2 || hasPatchSwitch {
 		return nil
 	}
 	for _, a := range version.Set {

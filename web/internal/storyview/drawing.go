@@ -52,7 +52,10 @@ func (l lessonChapter) newStage() *stage.Stage {
 		st = st.Cut(l.picture().cut)
 	}
 	votesOnFix := l.votedTrial() != nil && at.Setup != l.Before.At.Setup // marking a cause would reveal that the fix fails
-	asksForCause := l.isTurnPending() && (votesOnFix || l.Asks() && !l.picture().isCauseKnown)
+	asksForCause := false
+	if l.isTurnPending() {
+		asksForCause = votesOnFix || (l.Asks() && !l.picture().isCauseKnown)
+	}
 	if asksForCause || l.isOpeningHarm() {
 		return st.Cut(withoutCauseFlags) // the reader is still to find it
 	}
@@ -106,7 +109,10 @@ func (l lessonChapter) beginsWithHarm() bool {
 func (l lessonChapter) withoutOmittedParts(drawing scene.Scene) scene.Scene {
 	part := l.shownPart()
 	drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool {
-		return part.OmitsNode(n) || part.IsArranged() && n.Places != nil && len(part.Drawn(n)) == 0
+		if part.OmitsNode(n) {
+			return true
+		}
+		return part.IsArranged() && n.Places != nil && len(part.Drawn(n)) == 0
 	})
 	for i, node := range drawing.Nodes {
 		drawing.Nodes[i].Places = part.Drawn(node)

@@ -82,7 +82,10 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 		l.at = l.at.Plain()
 	}
 	l.at = l.withKnownCells()
-	if note == "" && (isFormer || digest != "" && digest != l.digest()) {
+	if note != "" {
+		return l.at, note, true
+	}
+	if isFormer || (digest != "" && digest != l.digest()) {
 		note = "The walkthrough has changed since this link was made."
 	}
 	return l.at, note, true
@@ -121,11 +124,18 @@ func (l lessonChapter) hasValidAddress() bool {
 	case l.revealsVote():
 		return true
 	case l.Experiment != nil:
-		return (at.Answer == "" || l.shownTrial() != nil) && (at.Guess == "" || l.votedTrial() != nil && !at.Way)
+		if at.Answer != "" && l.shownTrial() == nil {
+			return false
+		}
+		return at.Guess == "" || (l.votedTrial() != nil && !at.Way)
 	case at.Guess == ownOrderGuess:
 		return l.asksOnlyOrder() && l.showsOrderResult()
 	case at.Guess != "":
-		return l.Move != nil && (at.Answer == "" && !at.Way || l.chosenDetour() != nil) && isOffered(at.Guess)
+		if l.Move == nil {
+			return false
+		}
+		hasOnlyGuessed := at.Answer == "" && !at.Way
+		return (hasOnlyGuessed || l.chosenDetour() != nil) && isOffered(at.Guess)
 	case l.chosenDetour() != nil:
 		return true
 	case at.Answer == address.Revealed:
@@ -335,7 +345,10 @@ func (l lessonChapter) menuLinks() []page.NavLink {
 
 // hasOpenQuestion reports whether the chapter asks something that the page has not answered yet.
 func (l lessonChapter) hasOpenQuestion() bool {
-	return l.Asks() && (l.isTurnPending() || l.isPlayingChoice()) || l.Ask != nil && !l.isTurnDone()
+	if l.Asks() && (l.isTurnPending() || l.isPlayingChoice()) {
+		return true
+	}
+	return l.Ask != nil && !l.isTurnDone()
 }
 
 // isNextButtonPrimary reports whether the main button is highlighted. It is not while the reader should answer or

@@ -33,7 +33,10 @@ func versionLabel(setup engine.Setup, component string) string {
 			continue
 		}
 		choice := setup.Get(sw.Key)
-		isPatched = isPatched && (patched.Is(sw.Key, choice) || sw.Version && choice != sw.Choices[0].Key && anyComponentRuns(patched, choice))
+		if isPatched && !patched.Is(sw.Key, choice) {
+			// A version that the patch gives to another component also counts, unless it is the default.
+			isPatched = sw.Version && choice != sw.Choices[0].Key && anyComponentRuns(patched, choice)
+		}
 		if !shipped.Is(sw.Key, choice) {
 			i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == choice })
 			titles = append(titles, sw.Choices[i].Title)
@@ -84,7 +87,11 @@ func (l lessonChapter) nodeFooterButton(n scene.Node) templ.Component {
 // hasMoveButtonOn reports whether the button of the reader's move is on node n. A choice between
 // two orders is beside the text instead.
 func (l lessonChapter) hasMoveButtonOn(n scene.Node) bool {
-	return !l.isPrinted && l.Move != nil && !l.Move.IsFlip() && l.Move.Rival() == nil && l.Move.Event.Component == n.Key
+	if l.isPrinted || l.Move == nil {
+		return false
+	}
+	choosesOrder := l.Move.IsFlip() || l.Move.Rival() != nil
+	return !choosesOrder && l.Move.Event.Component == n.Key
 }
 
 // moveButtonText returns the text on the button of the move.

@@ -104,7 +104,8 @@ func (l lessonChapter) playbackAttrsFor(at address.Chapter) templ.Attributes {
 	}
 	toHarmlessOrder := next.showsHarmlessOrder() && l.isTurnDone()
 	toFailingOrder := l.showsHarmlessOrder() && next.isTurnDone()
-	if w.showsStart || isSameChapter && (toHarmlessOrder || toFailingOrder) {
+	switchesOrder := isSameChapter && (toHarmlessOrder || toFailingOrder)
+	if w.showsStart || switchesOrder {
 		return next.playbackAttrs(w.from)
 	}
 	return next.playbackAttrs(w.from + 1)

@@ -52,7 +52,8 @@ func DropUntrusted(all []*engine.Scenario) (warnings []string) {
 
 // isUntrusted reports whether s has stored results that are not marked as current by VerdictsAreCurrent.
 func isUntrusted(s *engine.Scenario) bool {
-	return !s.VerdictsAreCurrent && (s.Verdicts != "" || s.ReportVerdicts != "" || s.AbstractVerdicts != "")
+	hasResults := s.Verdicts != "" || s.ReportVerdicts != "" || s.AbstractVerdicts != ""
+	return hasResults && !s.VerdictsAreCurrent
 }
 
 // Results holds new search results of one scenario, in the same format as its stored results.

@@ -105,6 +105,7 @@ func Check(p *app.Program) *cobra.Command {
 // validate rejects flags that are out of range or conflict. hasQuestion says whether --ask is given.
 func (o checkOptions) validate(hasQuestion bool) error {
 	const maxMemoryGiB = 1 << 14
+	choosesStart := o.Setup != "" || o.Set != nil || o.from
 	switch {
 	case o.maxStates < 0 || o.maxDepth < 0 || o.timeout < 0:
 		return errors.New("--max-states, --max-depth and --timeout must not be negative")
@@ -114,7 +115,7 @@ func (o checkOptions) validate(hasQuestion bool) error {
 		return fmt.Errorf("--all is one of %s (what it is without a value), %s, not %.40q", allDeclared, allFull, o.all)
 	case o.all != "" && hasQuestion:
 		return errors.New("--ask asks one setup: leave out --all")
-	case o.all != "" && (o.Setup != "" || o.Set != nil || o.from):
+	case o.all != "" && choosesStart:
 		return errors.New("--all checks every setup from its start: leave out --setup, --set and --from, or leave out --all")
 	}
 	return app.ValidateThreads(o.threads)

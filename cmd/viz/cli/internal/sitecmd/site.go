@@ -215,7 +215,10 @@ func (p *publisher) renderSite(
 			}
 		}
 	}
-	w.Build = sha256Hex(fmt.Append(nil, w))[:12]
+	// The build's name is a hash of the settings so far, so it changes with the engine, the traces, the base URL
+	// and the search results. The other settings come from the pages, which need that name first.
+	settingsSoFar := fmt.Append(nil, w)
+	w.Build = sha256Hex(settingsSoFar)[:12]
 	c := browser.Config(p.Scenarios, p.Base.URL, w.Build, log)
 	c.Manual = p.manual()
 	site, err := web.RenderStaticTraces(ctx, c, opened, func(sc *engine.Scenario) {

@@ -120,8 +120,10 @@ func (p *writeProbe) tryWrite(name string) error {
 // wrapIfDiskFull wraps an error in ErrDiskFull if a full disk caused it.
 func wrapIfDiskFull(err error) error {
 	const windowsDiskFull, windowsHandleDiskFull = syscall.Errno(112), syscall.Errno(39)
-	onWindows := errors.Is(err, windowsDiskFull) || errors.Is(err, windowsHandleDiskFull)
-	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || os.PathSeparator == '\\' && onWindows {
+	const isWindows = os.PathSeparator == '\\'
+	hasWindowsCode := errors.Is(err, windowsDiskFull) || errors.Is(err, windowsHandleDiskFull)
+	hasUnixCode := errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT)
+	if hasUnixCode || (isWindows && hasWindowsCode) {
 		return fmt.Errorf("%w: %w", ErrDiskFull, err)
 	}
 	return err

@@ -95,7 +95,8 @@ type entry struct {
 func parseReasoned(text string) (entries []entry, err error) {
 	hasReason := false
 	for i, line := range strings.Split(text, "\n") {
-		switch line = strings.TrimSpace(line); {
+		line = strings.TrimSpace(line)
+		switch {
 		case line == "" || line[0] == '#':
 			hasReason = line != ""
 		case !hasReason:
@@ -140,7 +141,8 @@ func acceptanceFaults(accepted []acceptance, open []difference) (faults []string
 				rest = append(rest, d)
 			}
 		}
-		switch open = rest; {
+		open = rest
+		switch {
 		case covered == nil:
 			faults = append(faults, fmt.Sprintf("%s:%d accepts a difference that does not exist: delete the line", acceptedFile, a.line))
 		case a.fingerprint != "" && a.fingerprint != fingerprint(covered):

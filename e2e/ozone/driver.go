@@ -157,7 +157,8 @@ func (d *driver) executeRun(s *suite, planned run) (run, error) {
 	for i, next := range planned.steps {
 		model.applyStep(next.codes)
 		next, err = d.executeStep(model, next)
-		if err == nil && (i == 0 || i == len(planned.steps)-1 || s.startsServers) {
+		isFirstOrLast := i == 0 || i == len(planned.steps)-1
+		if err == nil && (isFirstOrLast || s.startsServers) {
 			err = checkLoopback(d.process.Process.Pid)
 		}
 		seen.steps = append(seen.steps, next)

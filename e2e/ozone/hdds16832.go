@@ -27,14 +27,21 @@ func hdds16832Report() *report {
 		mustRead:         []string{"a/peers", "a/provider", "a/behind", "a/installing", "a/needs-checkpoint", "b/writes"},
 		automaticActions: []string{"replicate", "commit", "learn", "conf", "apply", "install-failed"},
 		isAlsoAutomatic: func(w *walker, e engine.EventInfo) bool { // OMs that are configured together start together, and elect om1.
-			return w.setup.Is("peers", "config") && (e.Action == "start" && e.Component != "a" || e.Code == "el1" && w.modelCells()["a/term"] < "2")
+			if !w.setup.Is("peers", "config") {
+				return false
+			}
+			if e.Action == "start" && e.Component != "a" {
+				return true
+			}
+			return e.Code == "el1" && w.modelCells()["a/term"] < "2"
 		},
 		normalizeCells: normalizeInstallCells,
 		known: []knownDifference{{
 			reason: "if the leader's log begins exactly at the next entry of om1, Ratis 3.2.1 cannot send that entry (RATIS-2487), and om1 stays behind. " +
 				"In the model om1 catches up.",
 			matches: func(d difference) bool {
-				return d.setup.Is("purge", "min-commit") && d.action == "heal" && (d.key == "a/behind" || d.key == "a/writes")
+				showsLag := d.key == "a/behind" || d.key == "a/writes"
+				return d.setup.Is("purge", "min-commit") && d.action == "heal" && showsLag
 			},
 		}},
 		real: "three OMs with Ratis 3.2.1, their bootstraps and their checkpoint downloads. The bug showed as in the report. " +

@@ -57,7 +57,11 @@ func main() {
 		flag.PrintDefaults()
 	}
 	flag.Parse()
-	do, ok := map[string]func(context.Context, *report, options) error{"record": recordReport, "live": compareLive}[flag.Arg(0)]
+	commands := map[string]func(context.Context, *report, options) error{
+		"record": recordReport,
+		"live":   compareLive,
+	}
+	do, ok := commands[flag.Arg(0)]
 	if !ok {
 		flag.Usage()
 		os.Exit(2)
@@ -75,7 +79,8 @@ func main() {
 	}
 }
 
-// findJars returns the files and folders of a class path. Java would ignore an entry that names none.
+// findJars returns the files and folders of a class path. An entry that matches no file is an error,
+// because Java would ignore it without a word.
 func findJars(path string) ([]string, error) {
 	var all []string
 	for _, entry := range filepath.SplitList(path) {
@@ -104,7 +109,11 @@ func (o options) validate(command string, ids []string) error {
 		if i < 0 {
 			return fmt.Errorf("no driver for %q: name a report such as %s", id, all[0].scenario.ID)
 		}
-		if recordsJars && !all[i].suitesFor(true)[0].needsMaster {
+		if !recordsJars {
+			continue
+		}
+		suites := all[i].suitesFor(o.jars != nil) // all for master, or all for the release
+		if !suites[0].needsMaster {
 			return fmt.Errorf("%s is recorded only on the release: use live to compare it with other jars", id)
 		}
 	}

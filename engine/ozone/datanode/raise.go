@@ -57,7 +57,8 @@ func (t *Reconciliation) capAtPeerBCSID(own *Replica) (value int8, why engine.Re
 
 // usesVariantRule reports whether one of the three rules of raiseByVariantRule decides this round.
 func (t *Reconciliation) usesVariantRule(v *ReconcileVersion) bool {
-	return t.Equal || v.RaisesPerBlock || v.NeedsBCSID && !t.PeerKnown
+	lacksPeerBCSID := v.NeedsBCSID && !t.PeerKnown
+	return t.Equal || v.RaisesPerBlock || lacksPeerBCSID
 }
 
 // raiseByVariantRule is like [Reconciliation.Raises], for the versions that the model has only for

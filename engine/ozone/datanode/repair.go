@@ -118,7 +118,8 @@ func (t *Reconciliation) PutBlock(v *ReconcileVersion, own *Replica, log *Teller
 	}
 	covered := !p.Failed && !p.Hole && p.Oracle&^here == 0
 	t.Covered = t.Covered && covered
-	adoptsBCSID := covered || v.RaisesPerBlock && v.TakesHolesAsPulled && !p.Failed
+	overlooksHoles := v.RaisesPerBlock && v.TakesHolesAsPulled && !p.Failed
+	adoptsBCSID := covered || overlooksHoles
 	if !adoptsBCSID {
 		log.logRepairEnd(p, t.Peer(), true)
 		return

@@ -72,7 +72,10 @@ func (o *OM) findSnapshotsInCache(snapshots [MaxKeys]bool) (hasValue, hasMarker 
 // is set, a delete marker in the cache hides its row.
 func (o *OM) hasSnapshotInTable(snapshots [MaxKeys]bool, ignoresCache bool) bool {
 	for s, isOfBucket := range snapshots {
-		if isOfBucket && o.Snapshot.DB[s] != None && (ignoresCache || !o.Snapshot.Cache[s].Marker()) {
+		if !isOfBucket || o.Snapshot.DB[s] == None {
+			continue
+		}
+		if ignoresCache || !o.Snapshot.Cache[s].Marker() {
 			return true
 		}
 	}

@@ -123,7 +123,11 @@ func (n *Node) Members() Peers {
 // change: a joint configuration and a stable configuration.
 func (n *Node) Quorum(some Peers) bool {
 	ring, before, at := n.Conf()
-	return some.isMajorityOf(ring) && (at <= n.Commit || before == 0 || some.isMajorityOf(before))
+	if !some.isMajorityOf(ring) {
+		return false
+	}
+	isChanging := at > n.Commit && before != 0
+	return !isChanging || some.isMajorityOf(before)
 }
 
 // Common returns how many entries two logs share, from the first one on.

@@ -11,7 +11,10 @@ func (r *Ring) Leads(among Peers) int8 {
 	leader := int8(-1)
 	for i := range r {
 		n := int8(i)
-		if among.Has(n) && r[n].Role == Leader && (leader < 0 || r[n].Term > r[leader].Term) {
+		if !among.Has(n) || r[n].Role != Leader {
+			continue
+		}
+		if leader < 0 || r[n].Term > r[leader].Term {
 			leader = n
 		}
 	}

@@ -234,7 +234,8 @@ func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
 			item.Sub = "updateID " + indexText(row.updateID)
 			item.Term = "UpdateID"
 			item.Look = look
-			if (isDB || v.o.isRunning()) && (v.setup.Is("log", "replace") || v.setup.Is("log", "publish")) {
+			isReadable := isDB || v.o.isRunning()
+			if isReadable && (v.setup.Is("log", "replace") || v.setup.Is("log", "publish")) {
 				item.Text = blockNames[row.blocks] + " blocks"
 			}
 		case t.openKeyTable[k]:

@@ -136,7 +136,10 @@ func (w *nodeDrawing) taskFlag(p datanode.Place, c datanode.Command) scene.Flag 
 			equal++
 		}
 	}
-	return scene.Harm.If(equal > 1 && w.context.IsBroken("one-at-a-time") || c.Has(datanode.Deposed) && w.context.IsBroken("no-stale-start"))
+	if equal > 1 && w.context.IsBroken("one-at-a-time") {
+		return scene.Harm
+	}
+	return scene.Harm.If(c.Has(datanode.Deposed) && w.context.IsBroken("no-stale-start"))
 }
 
 // lossBreaksRule reports whether the loss of a command breaks a rule now.

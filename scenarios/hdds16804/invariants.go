@@ -126,7 +126,10 @@ func everyReconciliationRuns(s *state) engine.Reason {
 func everyRepairRuns(s *state) engine.Reason {
 	for i := range s.requests {
 		e := &s.requests[i]
-		if !e.isUsed() || !e.work.FromManager() || s.commandsLeft == 0 && s.mayNeedRepeating(i) {
+		if !e.isUsed() || !e.work.FromManager() {
+			continue
+		}
+		if s.commandsLeft == 0 && s.mayNeedRepeating(i) {
 			continue
 		}
 		if !s.requests.isWorkDone(e) {

@@ -39,11 +39,14 @@ func lostRequests(at engine.Moment) (lost []*request) {
 		}
 		isDropped := e.outcomes == 0 && s.nodes[e.node-1].Idle()
 		isExpired := e.has(duplicateOfExpired) && !e.has(served)
-		if map[string]bool{
-			"no-lost-command": isDropped, "no-expired-loss": isExpired,
+		isGone := isDropped || isExpired
+		isLostByRule := map[string]bool{
+			"no-lost-command":      isDropped,
+			"no-expired-loss":      isExpired,
 			"processed-in-the-end": isDropped && e.work == datanode.Reconcile,
-			"repaired-in-the-end":  (isDropped || isExpired) && e.work.FromManager() && !s.requests.isWorkDone(e),
-		}[at.Rule] {
+			"repaired-in-the-end":  isGone && e.work.FromManager() && !s.requests.isWorkDone(e),
+		}
+		if isLostByRule[at.Rule] {
 			lost = append(lost, e)
 		}
 	}

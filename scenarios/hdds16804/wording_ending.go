@@ -136,12 +136,13 @@ func (n narrator) lossCause(at engine.Moment) string {
 	}
 	e := lostRequest(at)
 	drops := nodeArgs[e.node-1].Name + " drops a command if an equal task is queued, and it drops a queued task "
+	canExpire := n.timePasses && (task.Deadline > 0 || task.Has(datanode.Expired))
 	switch v := n.rules[e.node-1].Version; {
 	case task.Term == e.term && e.has(duplicateOfExpired) && v.KeepsEqual:
 		return nodeArgs[e.node-1].Name + " attaches a duplicate to an equal task until that task is removed. If the task expires, a duplicate of the same term is lost with it."
 	case task.Term == e.term && e.has(duplicateOfExpired), task.Term < e.term && !v.ChecksTerm:
 		return drops + "whose deadline has passed. Equality ignores the deadline, so both go."
-	case task.Term < e.term && !v.KeepsEqual && n.timePasses && (task.Deadline > 0 || task.Has(datanode.Expired)):
+	case task.Term < e.term && !v.KeepsEqual && canExpire:
 		return drops + "whose deadline has passed or whose term is old. Equality ignores both, so command and task go."
 	case task.Term < e.term && !v.KeepsEqual:
 		return drops + "of an old term. Equality ignores the term, so both go."

@@ -46,7 +46,7 @@ func lockstepAction(a, twin action) engine.Action[statePair] {
 	c.Unless = func(p *statePair, at engine.At) engine.Reason {
 		here, shipped := a.Unless(&p.here, at), twin.Unless(&p.shipped, at)
 		switch {
-		case here.Well() && shipped.Well() || raise && shipped.Well():
+		case shipped.Well() && (here.Well() || raise):
 			return engine.Reason{}
 		case !here.Well() || raise || serve:
 			return here

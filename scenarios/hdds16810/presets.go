@@ -1,9 +1,24 @@
 package hdds16810
 
-import "interleave/engine"
+import (
+	"strings"
 
-// Parts that several presets share. d2 is empty and asks d1, whose b0c1 is
-// corrupt or whose GetBlock of b0 fails; d3 asks d2 first.
+	"interleave/engine"
+)
+
+// Parts of schedules that several presets share. Dots separate the events. Each is the key of an
+// action and its arguments, of which the first is the datanode that acts:
+//
+//	st2-1-3  d2 starts to reconcile, with d1 and then with d3
+//	f2-1     d2 fetches the Merkle tree of d1
+//	rp2-1-0  d2 repairs block 0 from d1
+//	fr2-1-0  d2's call to d1 for block 0 fails (with i for 0: the call for the tree)
+//	ra2      d2 raises its container BCSID
+//	wt2      d2 writes its Merkle tree
+//	sc2      d2 scans its replica
+//
+// d2 is empty and asks d1 first. In case A, the second chunk of block 0 (b0c1) is corrupt on d1.
+// In case B, the GetBlock call for block 0 (b0) fails. Then d3 reconciles with the partly repaired d2.
 const (
 	d2Half    = "st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2." // A: d2 gets all but b0c1, stays at 0
 	d2Done    = d2Half + "f2-3.sc2."                // and finds nothing at d3
@@ -13,7 +28,8 @@ const (
 	d2Short   = d2Failed + "f2-3.rp2-3-0.ra2.wt2.sc2."     // B: and the short b0 from d3, raises to 1
 	d3Alone   = "st3-1-2.fr3-1-i.f3-2.rp3-2-1.ra3.wt3.sc3" // B: d3 has d2 alone, raises to 4
 	scheduleB = d2Short + d3Alone
-	// Limit 2: d2 becomes complete at 2, then d3, which has d2 before d1, then d1.
+	// stuck shows a limit of the patch. d2 gets all chunks, but only BCSID 2. Then d3 reconciles,
+	// and asks d2 before d1. d1 reconciles last.
 	stuck = d2Half + "f2-3.rp2-3-0.ra2.wt2.sc2.st3-2-1.f3-2.rp3-2-1.wt3.f3-1.sc3.st1-2-3.f1-2.rp1-2-0.wt1.f1-3.sc1"
 	again = ".st2-1-3.f2-1.f2-3.sc2.st3-2-1.f3-2.f3-1.sc3.st1-2-3.f1-2.f1-3.sc1"
 )
@@ -87,7 +103,7 @@ func presets() []engine.Preset {
 			Label:    "In 2.1 and 2.2",
 			Headline: "no-read-of-hole",
 			Setup:    "release",
-			Events:   d2Done[:len(d2Done)-1],
+			Events:   strings.TrimSuffix(d2Done, "."),
 			Title:    "in releases 2.1 and 2.2 d2 alone is enough, and it serves a block with a missing chunk",
 		},
 		{
@@ -95,7 +111,7 @@ func presets() []engine.Preset {
 			Label:    "2.1, failed call",
 			Headline: "bcsid-held",
 			Setup:    "release-b",
-			Events:   d2Failed[:len(d2Failed)-1],
+			Events:   strings.TrimSuffix(d2Failed, "."),
 			Title:    "in releases 2.1 and 2.2 one failed call is enough",
 		},
 		{

@@ -22,7 +22,8 @@ func ending(u engine.Setup) engine.Ending {
 			n.claimRule("closed-complete", "hole closed", "SCM can close a bad replica"),
 			n.claimRule("source-complete", "hole copied", "SCM can copy a bad replica"),
 			n.claimRule("no-read-of-hole", "hole read", "a read can miss a chunk"),
-			// The other two rules may be missed only for lack of a command, so this one comes first.
+			// The first broken rule is reported. "closable" and "data-converges" may be broken only because
+			// the run has no reconcile command left, so this one comes before them.
 			{Name: "bcsid-converges", Label: "stays behind", Risk: "a replica can get stuck",
 				Cause: n.stallCause, Broken: n.stallHeadline, Threat: n.stallThreat, Effect: n.stallEffect, Patch: n.withGrainNote(n.stallPatch)},
 			{Name: "closable", Label: "stays open", Risk: "a replica can get stuck"},
@@ -34,8 +35,8 @@ func ending(u engine.Setup) engine.Ending {
 				Patch:  kit.Text("The patch only caps a raise, so no BCSID is higher than without it.")},
 		},
 		IsRestored:     n.isRestored,
-		UsedUp:         n.missingCommands,
-		Spent:          n.spentBudgets,
+		UsedUp:         n.missingCommands, // the bound on commands keeps the replicas from converging
+		Spent:          n.spentBudgets,    // a bound keeps an event from happening
 		Halted:         n.describeDestroyedChunks,
 		RightlyDiffers: n.harmlessDifference,
 		Well:           n.goodEnding,
@@ -119,13 +120,18 @@ func (n narrator) twinCause(at engine.Moment) string {
 func (n narrator) goodEnding(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	skipped := firstSkippedComparison(at.Trace)
+	patchHasActed := at.Acts >= 0
 	switch {
-	case skipped >= 0 && at.Acts < 0: // a patched peer answers in two steps, so it is another run
+	case skipped >= 0 && !patchHasActed:
+		// A patched peer can need two steps to answer, so a comparison of the schedule is skipped.
+		// The run then avoids harm by taking another course, and not through the patch's rule.
 		return fmt.Sprintf("no harm, but in another run: this version skips step %d", skipped)
 	case n.keepsBCSIDUntilBound(at):
 		name := at.Trace.Event(at.Acts).Component
 		return fmt.Sprintf("%s keeps BCSID %d, and claims only chunks that it has", name, s.nodes[kit.IndexOf(nodeArgs, name)].replica.BCSID)
-	case n.lostChunk(s) >= 0: // answer.txt corrects these words, which JSON must keep: the chunk may be corrupt
+	case n.lostChunk(s) >= 0:
+		// The chunk may be corrupt rather than lost. The JSON output must keep these words, so
+		// answer.txt replaces them with "damaged chunk" for people.
 		return "no healthy replica raises its BCSID past the lost chunk"
 	case !slices.ContainsFunc(s.nodes[:n.nodeCount], n.isIncomplete):
 		return fmt.Sprintf("every replica gets all chunks, and BCSID %d", n.layout.Last())
@@ -142,7 +148,12 @@ func (n narrator) isIncomplete(d node) bool {
 // which the patch has acted still has the container BCSID that it had before.
 func (n narrator) keepsBCSIDUntilBound(at engine.Moment) bool {
 	end := stateAt(at, at.Step)
-	if at.Acts < 0 || n.bcsidConverges(end).Well() || n.missingCommands(*end) == "" {
+	if at.Acts < 0 {
+		return false // the patch has changed no step
+	}
+	isBehind := !n.bcsidConverges(end).Well()
+	lacksCommands := isBehind && n.missingCommands(*end) != ""
+	if !lacksCommands {
 		return false
 	}
 	i := kit.IndexOf(nodeArgs, at.Trace.Event(at.Acts).Component)
@@ -164,16 +175,23 @@ func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 	before := stateAt(at, at.Step-1)
 	s := stateAt(at, at.Step)
 	other := ownState(shipped.Steps[at.Step].State)
+	otherBefore := ownState(shipped.Steps[at.Step-1].State)
 	for i := range int8(n.nodeCount) {
-		if !isInSameRound(before, ownState(shipped.Steps[at.Step-1].State), i) || at.Trace.Event(at.Step).Component != nodeName(i) {
+		if !isInSameRound(before, otherBefore, i) {
 			continue
+		}
+		if at.Trace.Event(at.Step).Component != nodeName(i) {
+			continue // the step is not one of this datanode
 		}
 		was := before.nodes[i].replica.BCSID
 		here := s.nodes[i].replica.BCSID
 		there := other.nodes[i].replica.BCSID
-		// This step ends a round in which a raise is still due as shipped.
+		// This step ends the round here, while the unpatched datanode may still have its raise to make.
+		// If so, compare with the BCSID that it is about to get.
 		if kit.Happens(at.Trace, at.Step, "write-tree") && s.nodes[i].task.Phase != datanode.ReconcileWritten {
-			if due, why := other.nodes[i].task.Raises(&datanode.ReconcileVersion{}, &other.nodes[i].replica); why.Well() {
+			unpatched := &datanode.ReconcileVersion{}
+			due, obstacle := other.nodes[i].task.Raises(unpatched, &other.nodes[i].replica)
+			if obstacle.Well() { // nothing prevents the raise
 				there = due
 			}
 		}
@@ -206,16 +224,21 @@ func isInSameRound(here, there *state, i int8) bool {
 func (n narrator) skippedRaiseHeadline(at engine.Moment) string {
 	event := at.Trace.Event(at.Step)
 	s := stateAt(at, at.Step)
+	if event.Action != "raise" || event.Absent != "" {
+		return ""
+	}
 	for i := range int8(n.nodeCount) {
-		if event.Action != "raise" || event.Absent != "" || event.Component != nodeName(i) || s.nodes[i].task.Phase < datanode.ReconcileRepairs {
+		hasReachedRepairs := s.nodes[i].task.Phase >= datanode.ReconcileRepairs
+		if event.Component != nodeName(i) || !hasReachedRepairs {
 			continue
 		}
 		node := &s.nodes[i]
-		if at.Step == at.Acts { // the line under the headline has the result
+		if at.Step == at.Acts { // patchEffect already names the BCSID, in the line under the headline
 			return nodeName(i) + " ends its round"
 		}
 		headline := fmt.Sprintf("%s keeps BCSID %d", nodeName(i), node.replica.BCSID)
-		if _, why := node.task.Raises(n.version(s, i), &node.replica); !node.task.Pending() && raiseObstacle(why) != "" {
+		_, why := node.task.Raises(n.version(s, i), &node.replica)
+		if !node.task.Pending() && raiseObstacle(why) != "" {
 			headline += ": " + raiseObstacle(why)
 		}
 		return headline

@@ -102,7 +102,8 @@ func (n narrator) explainClaim(at engine.Moment, c claim) string {
 func (n narrator) stallSynopsis(at engine.Moment) engine.Synopsis {
 	s := stateAt(at, at.Harm)
 	stuck := n.strandedReplicas(s)
-	if stuck == nil || at.Rule == "data-converges" || at.Rule == "closable" && !n.isOnHold(s) {
+	isBCSIDBlameless := stuck == nil || at.Rule == "data-converges"
+	if isBCSIDBlameless || (at.Rule == "closable" && !n.isOnHold(s)) {
 		return engine.Synopsis{Outcome: "repair is incomplete", Impact: "Only an administrator starts another reconciliation.",
 			Why: kit.Only(n.missingCommands(*s) != "", "A datanode asks each peer once per command, and does not come back for a chunk that it has missed.")}
 	}

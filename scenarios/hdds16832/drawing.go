@@ -320,12 +320,13 @@ func (s *state) entryLabel(x, i int8) string {
 func (m *model) logHint(s *state, x int8) string {
 	n := &s.ring[x]
 	l := s.leader()
+	isUpWithLeader := l >= 0 && s.oms[x].process == up
 	switch {
 	case s.oms[x].install.Status == ha.Downloaded:
 		return "checkpoint not installed yet"
-	case l >= 0 && s.oms[x].process == up && s.ring.Behind(l, x):
+	case isUpWithLeader && s.ring.Behind(l, x):
 		return fmt.Sprintf("needs %d, which %s has purged", m.logIndex(n, s.ring.Match(l, x))+1, omTitles[l])
-	case l >= 0 && l != x && s.oms[x].process == up && s.ring.Match(l, x) == s.ring[l].Last && n.Commit < s.ring[l].Commit:
+	case isUpWithLeader && l != x && s.ring.Match(l, x) == s.ring[l].Last && n.Commit < s.ring[l].Commit:
 		return "complete, awaits the commit index"
 	case n.Snapshot > n.Purged:
 		return fmt.Sprintf("Ratis snapshot at %d", m.logIndex(n, n.Snapshot))

@@ -128,7 +128,11 @@ func (m *model) laggingOMCatchesUp(s *state) engine.Reason {
 // election happens by itself.
 func (m *model) twoOfThreeCommit(s *state) engine.Reason {
 	l := s.leader()
-	if l < 0 || s.partitioned != 0 || s.firstDown() < 0 || s.ring[l].Members() != allOMs || s.running().Len() != oms-1 {
+	if l < 0 || s.partitioned != 0 {
+		return engine.Reason{}
+	}
+	isOneOfThreeDown := s.firstDown() >= 0 && s.ring[l].Members() == allOMs && s.running().Len() == oms-1
+	if !isOneOfThreeDown {
 		return engine.Reason{}
 	}
 	if n := &s.ring[l]; n.Last > n.Commit {

@@ -176,7 +176,8 @@ func (s *state) reachableFrom(x int8) raft.Peers {
 // needsCheckpoint reports whether the leader reaches an OM, but has purged entries that it needs.
 func (s *state) needsCheckpoint(x int8) bool {
 	l := s.leader()
-	return l >= 0 && s.oms[x].process == up && s.areConnected(l, x) && s.ring.Behind(l, x) && s.oms[x].applied < s.ring[l].Purged
+	isReached := l >= 0 && s.oms[x].process == up && s.areConnected(l, x)
+	return isReached && s.ring.Behind(l, x) && s.oms[x].applied < s.ring[l].Purged
 }
 
 // previousEntry returns what Ratis needs to decide whether leader l can name the entry before the one

@@ -68,7 +68,9 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	}
 	for _, s := range append(e.Find(installAsked), e.Find(leaderAsks)...) {
 		// Ratis notifies each new OM at index 0. It installs nothing then.
-		if s.Name == leaderAsks && logIndexOfLine(s) > reached[""] || s.Name == installAsked && logIndexOfLine(s) > reached[s.Component] {
+		noOMHasInstalled := s.Name == leaderAsks && logIndexOfLine(s) > reached[""]
+		thisOMHasNotInstalled := s.Name == installAsked && logIndexOfLine(s) > reached[s.Component]
+		if noOMHasInstalled || thisOMHasNotInstalled {
 			return symptom.Diagnosis{
 				Answer: symptom.Maybe, Lines: []symptom.Seen{s}, Advice: advice,
 				Reason: fmt.Sprintf("%s told an OM to install a checkpoint, and no line shows that the install finished.", s.Values["om"]),

@@ -30,7 +30,8 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	x := t.At[0]
 	was, is := &t.Before.oms[x], &t.After.oms[x]
 	name := omTitles[x]
-	switch key.Node = omArgs[x].Name; {
+	key.Node = omArgs[x].Name
+	switch {
 	case t.Action == "start" && m.startsAlone:
 		key.Name = "Starts alone"
 		key.Caption = name + " starts as the only OM"
@@ -131,7 +132,8 @@ func canCommit(s *state) bool {
 	count := 0
 	members := s.ring[l].Members()
 	for x := range int8(oms) {
-		if members.Has(x) && (x == l || s.areConnected(l, x)) && s.oms[x].process == up && !s.needsCheckpoint(x) {
+		isConnectedMember := members.Has(x) && (x == l || s.areConnected(l, x))
+		if isConnectedMember && s.oms[x].process == up && !s.needsCheckpoint(x) {
 			count++
 		}
 	}

@@ -130,7 +130,11 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 		return d // a log that never mentions the bucket does not count as a second log
 	}
 	_, _, emptied := scanSnapshotHistory(e)
-	if deleted := lastLine(e.Find(bucketDeleted)); emptied != nil && (deleted != nil || !hasAuditLines(e) && purges != nil) {
+	deleted := lastLine(e.Find(bucketDeleted))
+	if emptied == nil {
+		return d
+	}
+	if deleted != nil || (!hasAuditLines(e) && purges != nil) {
 		return symptom.Diagnosis{
 			Answer: symptom.Maybe, Lines: append(emptied, deleted...), Weak: deleted == nil,
 			Reason: fmt.Sprintf("The last snapshot of the bucket %s was removed. The log of one OM does not show whether another then refused to delete the bucket.", e.Subject),
@@ -255,7 +259,10 @@ func findConflictingAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, 
 		for _, refuser := range e.Logs {
 			b := e.Of(refuser)
 			certain := slices.DeleteFunc(refusalLines(b), func(s symptom.Seen) bool { return !refusalBlamesSnapshot(s) })
-			if refuser == deleter || deletions == nil || len(certain) == 0 || hasAppliedEntryTwice(a) || hasAppliedEntryTwice(b) {
+			if refuser == deleter || deletions == nil || len(certain) == 0 {
+				continue
+			}
+			if hasAppliedEntryTwice(a) || hasAppliedEntryTwice(b) {
 				continue
 			}
 			for _, s := range certain {
@@ -263,7 +270,8 @@ func findConflictingAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, 
 					return same, s, true
 				}
 			}
-			if (!hasAuditLines(a) || !hasAuditLines(b)) && refusalLines(a) == nil && purgedSameSnapshots(a, b) {
+			lacksAuditLog := !hasAuditLines(a) || !hasAuditLines(b)
+			if lacksAuditLog && refusalLines(a) == nil && purgedSameSnapshots(a, b) {
 				return deletions[0], certain[0], true
 			}
 		}

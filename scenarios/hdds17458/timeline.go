@@ -131,7 +131,8 @@ func (m *model) findDecidingCell(x int8, o *om.OM) string {
 	cached := o.Snapshot.Cache[0]
 	version := m.rules[x].Version
 	heedsMarker := version.CountsMarkers || version.AwaitFlushes > 0 || !version.ReadsRawRows
-	if !o.Waiting && (cached.Live() || cached.Marker() && heedsMarker) {
+	cacheDecides := cached.Live() || (cached.Marker() && heedsMarker)
+	if !o.Waiting && cacheDecides {
 		return omArgs[x].Name + "/snapshot-info-cache/s1"
 	}
 	return omArgs[x].Name + "/snapshot-info/s1"

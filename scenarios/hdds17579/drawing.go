@@ -195,7 +195,8 @@ func (m *model) sceneCaption(s *state) string {
 	l := s.leader()
 	r := &s.client.read
 	found, missed, locked := m.lookupKeys(s, r)
-	if r.phase == answered && missed != nil && r.om != l && !r.isStale() && m.mayLag(s, r) {
+	hasMissedWrite := r.phase == answered && missed != nil
+	if hasMissedWrite && r.om != l && !r.isStale() && m.mayLag(s, r) {
 		return fmt.Sprintf("The read on %s has missed a write. Such a read may lag, except on the current leader.", omNames[r.om])
 	}
 	if l < 0 {

@@ -24,7 +24,8 @@ func (n narrator) isRestored(at engine.Moment) bool {
 	harmed := stateAt(at, at.Harm)
 	s := stateAt(at, at.Step)
 	r := &harmed.client.read
-	hasOtherHarm := n.writesNeedBucket && s.client.admittedWithout > 0 || s.service.startedTooEarly || s.service.submittedStale
+	hasEarlyWrite := n.writesNeedBucket && s.client.admittedWithout > 0
+	hasOtherHarm := hasEarlyWrite || s.service.startedTooEarly || s.service.submittedStale
 	return harmed.client.read.isStale() && !hasOtherHarm && s.oms[r.om].Executed >= r.owedThrough && n.isFresh(s)
 }
 

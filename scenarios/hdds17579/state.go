@@ -48,8 +48,8 @@ type client struct {
 	acked             indexSet // the writes for which a leader has returned OK
 	bucketNotFound    int8     // how many writes preExecute has failed with BUCKET_NOT_FOUND
 	builtForOldLayout bool     // preExecute has built a key for the layout of a deleted bucket
-	// admittedWithout is the index of a write of an earlier term that a leader had not applied when it
-	// admitted a new write, or 0. It is only noted for writeSeesEarlierTerms.
+	// admittedWithout is 0 until a leader admits a new write before it has applied some write of an
+	// earlier term. Then it is the index of that earlier write. It is only noted for writeSeesEarlierTerms.
 	admittedWithout int8
 	read            read
 }
@@ -63,7 +63,7 @@ type read struct {
 	arrivedAtLeader bool // that OM took itself for the leader then
 	indexFrom       int8 // the leader that gives the read index
 	readIndex       int8
-	signalled       bool // the signal has come, on an OM whose reads wait for one
+	signalled       bool // Ratis 3.0 to 3.2.1 has released the read: see awaitReadIndex
 	// owedThrough says that the OM still owes the client the acknowledged writes up to this index. It
 	// is only noted for the rules about fresh reads: see indexOwedOnArrival and indexOwedAfterAnswer.
 	owedThrough   int8
@@ -104,8 +104,8 @@ const (
 
 // serviceRun is the one run of a background service that a setup may have.
 type serviceRun struct {
-	om              optionalOM // where it has started
-	term            int8       // when it has started
+	om              optionalOM // the OM that runs it
+	term            int8       // that OM's term at the start of the run
 	sawThrough      int8       // it works on the state after the write at this index
 	startedTooEarly bool       // only noted for serviceStartsCaughtUp
 	submittedStale  bool       // only noted for serviceUsesFreshState
@@ -129,11 +129,16 @@ func (set indexSet) has(index int8) bool { return set&(1<<index) != 0 }
 func (set *indexSet) add(index int8) { *set |= 1 << index }
 
 // last returns the highest index, or 0 if the set is empty.
-func (set indexSet) last() int8 { return int8(bits.Len16(uint16(set >> 1))) }
+func (set indexSet) last() int8 {
+	// Len16 is the highest bit plus one. The shift takes off that one, and leaves 0 for an empty set.
+	return int8(bits.Len16(uint16(set >> 1)))
+}
 
 // countBetween returns how many indexes of the set are in (after, through].
 func (set indexSet) countBetween(after, through int8) int {
-	return bits.OnesCount16(uint16(set & (1<<(through+1) - 1) >> (after + 1)))
+	upToThrough := set & (1<<(through+1) - 1)
+	between := upToThrough >> (after + 1)
+	return bits.OnesCount16(uint16(between))
 }
 
 // writeSet is a set of writes, by their numbers.
@@ -178,7 +183,7 @@ type model struct {
 
 	faultless          bool // there are no locks, pauses, partitions or crashes
 	writesNeedBucket   bool // the first write creates the bucket of the others
-	failsWithoutBucket bool // that bucket is new; otherwise it replaces one with another layout
+	failsWithoutBucket bool // that bucket is new, so a write fails without it; if false, it replaces one with another layout
 	service            serviceKind
 	usesReadIndex      bool // some reads go through Ratis
 }

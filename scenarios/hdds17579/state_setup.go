@@ -31,7 +31,8 @@ func newModel(u engine.Setup) *model {
 	if u.Is("first", "full") || u.Is("terms", "3") || u.Is("oms", "1") {
 		m.flushingAtOnce = m.flushingAtOnce.Without(om1)
 	}
-	m.usesReadIndex = m.readOptions.Linearizable && (m.readModes[om.NoHint] || m.readModes[om.LeaderOnly] || m.readModes[om.AllowFollower])
+	hasRatisMode := m.readModes[om.NoHint] || m.readModes[om.LeaderOnly] || m.readModes[om.AllowFollower]
+	m.usesReadIndex = m.readOptions.Linearizable && hasRatisMode
 	m.faultless = u.Is("stall", "off") && u.Is("pause", "off") && u.Is("cut", "off") && u.Is("crash", "off")
 	for x := range int8(oms) {
 		name := omNames[x]

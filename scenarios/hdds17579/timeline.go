@@ -47,8 +47,9 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 	is := t.After
 	name := omArgs[x].Name
 	key := engine.KeyEvent{Node: name}
+	continuesRead := t.Action == "index" || t.Action == "serve" || t.Action == "timeout"
 	switch {
-	case t.Action == "read", (t.Action == "index" || t.Action == "serve" || t.Action == "timeout") && !is.client.read.isOpen():
+	case t.Action == "read", continuesRead && !is.client.read.isOpen():
 		return m.readKeyEvent(is)
 	case t.Action == "stall":
 		key.Name = fmt.Sprint("Locks b", t.At[1]+1)
@@ -141,7 +142,8 @@ func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 	visible, _, locked := m.lookupKeys(s, r)
 	result := "answered"
 	answers := server + " answers " + read
-	switch key.Caption = server + " answers " + request; {
+	key.Caption = server + " answers " + request
+	switch {
 	case r.isOpen():
 		result = "waits"
 		key.Caption = server + " passes " + request + " to Ratis, where it waits"

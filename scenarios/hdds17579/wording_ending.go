@@ -31,7 +31,8 @@ func ending(u engine.Setup) engine.Ending {
 	}
 	return engine.Ending{
 		Rules: append(rules, []engine.RuleEnding{
-			// A plain key is written correctly whatever the leader lacks.
+			// An early write can go wrong only if it needs a bucket that the leader has not applied yet.
+			// A plain key is still written correctly, so there the rule marks only a cause of harm.
 			{
 				Name:     "write-admission",
 				IsCause:  !n.writesNeedBucket,
@@ -87,12 +88,14 @@ func (n narrator) describeHealing(at engine.Moment) string {
 
 // countWrites returns "an acknowledged write" or "two acknowledged writes".
 func countWrites(count int, kind string) string {
-	if numbers := []string{"two", "three", "four", "five", "six"}; count >= 2 && count-2 < len(numbers) {
-		return numbers[count-2] + " " + kind + " writes"
-	} else if count > 1 {
-		return fmt.Sprintf("%d %s writes", count, kind)
+	if count <= 1 {
+		return "an " + kind + " write"
 	}
-	return "an " + kind + " write"
+	numbers := []string{2: "two", 3: "three", 4: "four", 5: "five", 6: "six"}
+	if count < len(numbers) {
+		return numbers[count] + " " + kind + " writes"
+	}
+	return fmt.Sprintf("%d %s writes", count, kind)
 }
 
 // heldOnLeader returns a clause about the writes that the leader lacks at a step, or "".
@@ -123,14 +126,22 @@ func (n narrator) describeEarlyLeader(at engine.Moment) string {
 func (n narrator) whyNotReady(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
 	l := s.leader()
-	if l < 0 || !n.isIdleNotReady(s, l) || !n.versions[l].NeedsTerm && !n.versions[l].NeedsIndex {
+	if l < 0 || !n.isIdleNotReady(s, l) {
+		return ""
+	}
+	waitsForIndex := n.versions[l].NeedsTerm || n.versions[l].NeedsIndex
+	if !waitsForIndex {
 		return ""
 	}
 	waits := omNames[l] + " waits until its last applied index is in the current term. These settings leave out "
-	return map[om.IndexRule]string{
-		om.IndexNone:  waits + "HDDS-10546, so only a new write moves it there.",
-		om.Index10546: waits + "HDDS-10798, so only another flush moves it there.",
-	}[n.flows[l].Index]
+	switch n.flows[l].Index {
+	case om.IndexNone:
+		return waits + "HDDS-10546, so only a new write moves it there."
+	case om.Index10546:
+		return waits + "HDDS-10798, so only another flush moves it there."
+	default:
+		return "" // the settings leave out neither fix
+	}
 }
 
 func isBuiltForOldLayout(at engine.Moment) bool { return stateAt(at, at.Step).client.builtForOldLayout }
@@ -189,7 +200,13 @@ func (n narrator) refusesUntilCaughtUp(at engine.Moment) string {
 	if answer < 0 || after.Executed < last {
 		return ""
 	}
-	writes := cmp.Or(map[int]string{1: "the write", 2: "both writes"}[before.earlierWritesAfter(x, before.oms[x].Executed)], "all writes")
+	writes := "all writes"
+	switch before.earlierWritesAfter(x, before.oms[x].Executed) {
+	case 1:
+		writes = "the write"
+	case 2:
+		writes = "both writes"
+	}
 	flushes := (n.versions[x].NeedsTerm || n.versions[x].NeedsIndex) && after.Flushed >= last
 	return omNames[x] + " refuses the read until it has applied " + kit.Only(flushes, "and flushed ") + writes
 }
@@ -198,9 +215,10 @@ func (n narrator) refusesUntilCaughtUp(at engine.Moment) string {
 func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) string {
 	s := stateAt(at, at.Step)
 	other := engine.StateAt[state](shipped, at.Step)
+	unpatched := &om.Readiness{}
 	for x := range int8(oms) {
 		isNotReady := n.applying.Has(x) && n.leaderStatus(s, x) == om.LeaderNotReady
-		if isNotReady && other.oms[x].Status(&om.Readiness{}, &other.ring[x]) == om.LeaderReady {
+		if isNotReady && other.oms[x].Status(unpatched, &other.ring[x]) == om.LeaderReady {
 			return omNames[x] + " stays not ready, where it would have reported ready"
 		}
 	}
@@ -223,7 +241,7 @@ func (n narrator) describeSkippedEvent(at engine.Moment) string {
 	if l := s.leader(); l >= 0 && string(event.Event) == "write:"+omNames[l] && n.leaderStatus(s, l) == om.LeaderNotReady {
 		return omNames[l] + " refuses the write, because it is not ready yet"
 	}
-	if event.Absent != "" || event.Action != "index" && event.Action != "serve" {
+	if event.Absent != "" || (event.Action != "index" && event.Action != "serve") {
 		return ""
 	}
 	switch name := omNames[r.om]; {

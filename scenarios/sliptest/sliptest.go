@@ -166,7 +166,8 @@ func (m *model) noWriteIsLost(s *state) engine.Reason {
 		s.order = s.crashes
 	}
 	for i := range replicas {
-		if s.acked[i] && !s.buffered[i] && !s.flushed[i] || m.slip == "outsiderule" && m.crashes > 0 {
+		isLost := s.acked[i] && !s.buffered[i] && !s.flushed[i]
+		if isLost || (m.slip == "outsiderule" && m.crashes > 0) {
 			return engine.Because(m.textForSlip("n{0} has lost the write @ n{0}/disk", "reason", "n{0} has lost write {1}"), i+1)
 		}
 	}

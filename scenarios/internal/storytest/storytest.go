@@ -42,7 +42,8 @@ func tellPreset(t *testing.T, s *engine.Scenario, preset string) (story string) 
 			}
 		}
 		for _, v := range step.Verdicts {
-			if at.Harm < 0 && (v.Defect() || n == trace.Len() && v.Never != "") {
+			isStuckAtEnd := n == trace.Len() && v.Never != ""
+			if at.Harm < 0 && (v.Defect() || isStuckAtEnd) {
 				at.Step = n
 				at.Harm = n
 				at.Rule = v.Property

@@ -53,7 +53,8 @@ func (c *builder[N, M, G]) comparePlaces(s *State[N, M, G]) engine.Reason {
 		}
 		for _, p := range card.places {
 			data := p.place.Data
-			isUnknown := data != nil && (data.Unknown || data.Volatile && s.down[i])
+			isWiped := data != nil && data.Volatile && s.down[i]
+			isUnknown := isWiped || (data != nil && data.Unknown)
 			if !p.isCompared() || isUnknown {
 				continue
 			}

@@ -117,7 +117,8 @@ func (p *claimParser) parseCommand(mark, rest string) error {
 	}
 	r := &p.commands
 	// A command is late if a part that must follow it has already begun.
-	isLate := r.counter != nil || r.expected != nil || mark == ">" && r.ask != nil
+	isRunAfterQuestion := mark == ">" && r.ask != nil
+	isLate := r.counter != nil || r.expected != nil || isRunAfterQuestion
 	switch {
 	case mark == "!" && r.expected != nil:
 		r.counter = append(r.counter, rest)
@@ -215,10 +216,11 @@ func (p *claimParser) endClaim() error {
 	c.Expected = strings.Join(r.expected, "; ")
 	c.Counter = strings.Join(r.counter, "; ")
 	whole := r.run != nil && r.ask != nil && r.expected != nil && r.counter != nil
+	asksSomething := r.ask != nil || r.expected != nil || r.counter != nil
 	switch {
 	case c.Text == "" || c.How == "":
 		return p.errorAt(p.firstLine, "claim %s needs two paragraphs: what is claimed, and how it is shown", c.ID)
-	case c.Context() && (r.ask != nil || r.expected != nil || r.counter != nil):
+	case c.Context() && asksSomething:
 		return p.errorAt(p.firstLine, "claim %s is context: it asks nothing", c.ID)
 	case !c.Context() && !whole:
 		return p.errorAt(p.firstLine, `claim %s needs a run (">"), a question ("?"), its answer and a counter ("!")`, c.ID)

@@ -252,7 +252,10 @@ func (a Address) baseSetupAndEvents() (engine.Setup, engine.Schedule) {
 // isSameSchedule reports whether two schedules are equal. It returns at once if they share their memory. That
 // matters because it is called for every link of a page, and a run may have 200,000 steps.
 func isSameSchedule(a, b engine.Schedule) bool {
-	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b))
+	if len(a) != len(b) {
+		return false
+	}
+	return len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b)
 }
 
 func formatAssignments(all []engine.Assignment) string {

@@ -97,7 +97,10 @@ func (a Address) branchesFromPaths(paths []engine.Schedule) []Branch {
 	for i, path := range paths {
 		contained := startsWith(a.Schedule, path)
 		for j, other := range paths {
-			contained = contained || startsWith(other, path) && (len(other) > len(path) || j < i)
+			isPreferred := len(other) > len(path) || j < i // of two equal runs, the first stays
+			if !contained && isPreferred {
+				contained = startsWith(other, path)
+			}
 		}
 		if !contained {
 			n := commonPrefixLength(a.Schedule, path)

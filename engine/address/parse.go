@@ -185,7 +185,8 @@ func (a *Address) readRevision(m string) error {
 func (a *Address) readDigest(d string) error {
 	isHex := strings.Trim(d, "0123456789abcdef") == ""
 	isCut := d != "" && len(d) < digestLength
-	if !isHex || len(d) > digestLength || isCut && a.Revision == 0 {
+	hasWrongLength := len(d) > digestLength || (isCut && a.Revision == 0)
+	if !isHex || hasWrongLength {
 		return malformedLinkError(a.Scenario, "d has four characters of 0-9 and a-f, not %s.", engine.Quote(d))
 	}
 	if len(d) == digestLength {

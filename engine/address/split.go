@@ -168,8 +168,9 @@ func Strip(query string, also ...string) (ours, others string, notes []string) {
 	for pair := range strings.SplitSeq(query, "&") {
 		name, value, _ := strings.Cut(pair, "=")
 		key, err := url.QueryUnescape(name)
+		isOurs := err == nil && (isStateKey(key) || slices.Contains(also, key))
 		switch {
-		case pair == "" || err == nil && (isStateKey(key) || slices.Contains(also, key)):
+		case pair == "" || isOurs:
 			kept = append(kept, pair)
 		case noteFormatter(key) != nil:
 			left = append(left, pair)

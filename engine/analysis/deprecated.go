@@ -41,8 +41,8 @@ func (f *Forecast) Searched() *Forecast {
 	return Searching(context.Background()).Decide(f)
 }
 
-// Forecast replays r's events with [Predict], which adds the tail and judges each step. It returns
-// nil for an opened file.
+// Forecast replays r's events with [Predict], which continues the run after its last event and judges each
+// step. It returns nil if the scenario was read from a file.
 func (r *Run) Forecast() *Forecast {
 	schedule := make(engine.Schedule, r.raw.Len())
 	for n := range schedule {
@@ -55,12 +55,14 @@ func (r *Run) Forecast() *Forecast {
 //
 // Deprecated: Use [Account.Endings].
 func (f *Forecast) Endings(Replayer) []NamedEnding {
-	all := NewAccount(nil, address.Of(f.Setup.Scenario(), f.Setup, f.Schedule[:f.Own]).At(f.Own)).Endings()
+	ownEvents := f.Schedule[:f.Own] // without the tail
+	lastStep := address.Of(f.Setup.Scenario(), f.Setup, ownEvents).At(len(ownEvents))
+	all := NewAccount(nil, lastStep).Endings()
 	return all[:min(len(all), 2)]
 }
 
-// Ending returns how the run ends. If that ending is [Well] or [Open], is not pending and has no ✓, the sign and text
-// come from the outlook instead. They then say whether a failure can still follow the step shown.
+// Ending returns how the run ends. If the run has not failed but has no ✓ either, the sign and text say instead
+// whether a failure can still follow the step shown. An ending that is still pending is returned as it is.
 //
 // Deprecated: Use [Account.RunEnding] or [Account.Outlook]. [Account.Judge] chooses between them.
 func (a *Account) Ending() Ending {
@@ -81,7 +83,7 @@ func (a *Account) Ending() Ending {
 
 // Topics of earlier releases.
 //
-// Deprecated: No explanation has them. [Why] has the deciding step, and [Forecast.Flags] names it.
+// Deprecated: No explanation uses these topics any more. The deciding step is in [Why], and [Forecast.Flags] names it.
 const (
 	OfDecision Topic = "Decided"
 	OfDefect   Topic = "Defect"
@@ -93,18 +95,27 @@ const (
 // Deprecated: Use [Account.Judge].
 func (a *Account) Verdict(asksEnding bool) *Guide {
 	g, isOpen := a.newGuide(boxSetups(a.At.Setup), asksEnding)
-	g.GivesEndings = g.GivesEndings || slices.ContainsFunc(g.Boxes, func(b Box) bool { return b.Of != nil && b.Of.isWaiting() })
+	isRunWaiting := func(b Box) bool { return b.Of != nil && b.Of.isWaiting() } // Of is the run in the box's version
+	if !g.GivesEndings {
+		g.GivesEndings = slices.ContainsFunc(g.Boxes, isRunWaiting)
+	}
 	return g.fill(isOpen, g.endingInBox)
 }
 
 // isWaiting reports whether the step shown is at or after the run's last own step, and the run ends without a failure
 // but waits for the reader.
 func (a *Account) isWaiting() bool {
-	return a.shownStep() >= a.Forecast.Own && a.Forecast.End == Well && a.Forecast.finalWait().holds
+	f := a.Forecast
+	if a.shownStep() < f.Own {
+		return false // the run has more steps of its own
+	}
+	endsWithoutFailure := f.End == Well
+	return endsWithoutFailure && f.finalWait().holds
 }
 
-// Guide is like [Account.Verdict], but has no box for the unpatched version beside mixed ones. Its boxes give
-// the endings only from a preset's last step on, and a possible failure replaces an inconclusive ending.
+// Guide answers for at most two versions, with a [Box] for each. If the run is neither unpatched nor patched, they
+// are its own versions and the patch. From a preset's last step on, the boxes say how the run ends. If such an
+// ending is inconclusive and a failure is still possible, the box says that instead.
 //
 // Deprecated: Use [Account.Judge].
 func (a *Account) Guide() *Guide {
@@ -121,7 +132,8 @@ func (a *Account) GuideToEndings() *Guide { return a.guideOfTwo(true) }
 func (a *Account) guideOfTwo(givesEndings bool) *Guide {
 	setups := boxSetups(a.At.Setup)
 	if len(setups) > 2 {
-		setups = []engine.Setup{setups[2], setups[1]}
+		const patched, own = 1, 2 // the order of boxSetups; the unpatched setup is left out
+		setups = []engine.Setup{setups[own], setups[patched]}
 	}
 	g, isOpen := a.newGuide(setups, givesEndings)
 	return g.fill(isOpen, func(a *Account) Ending {

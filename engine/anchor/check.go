@@ -216,7 +216,11 @@ func (t *Tree) checkLogLine(use Use, u overloadSet, f Finding) (Finding, error) 
 // isLoggedBy reports whether a declaration writes this log line.
 func (u Use) isLoggedBy(m member) bool {
 	return slices.ContainsFunc(m.logStatements(), func(s logStatement) bool {
-		return s.level == u.Level && (s.words == u.Words || strings.Contains(u.Words, "…") && matchesLogPattern(s.words, u.Words))
+		if s.level != u.Level {
+			return false
+		}
+		isPattern := strings.Contains(u.Words, "…")
+		return s.words == u.Words || (isPattern && matchesLogPattern(s.words, u.Words))
 	})
 }
 

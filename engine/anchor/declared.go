@@ -284,11 +284,20 @@ func (d *javaParser) parseFields(from int, class string) int {
 		case !value && d.tokenAt(i+1).is("="), !value && d.tokenAt(i+1).is(","), !value && i+1 == end-1 && t.isIdentifier():
 			value = d.tokenAt(i + 1).is("=")
 			d.addMember(member{class: class, name: t.text, field: true}, from, i, end)
-		case t.is(",") && d.tokenAt(i+1).isIdentifier() && (d.tokenAt(i+2).is("=") || d.tokenAt(i+2).is(",") || d.tokenAt(i+2).is(";")):
+		case t.is(",") && d.isFieldName(i+1):
 			value = false
 		}
 	}
 	return end
+}
+
+// isFieldName reports whether token i looks like a name in a list of fields, such as b in "int a = 1, b;".
+func (d *javaParser) isFieldName(i int) bool {
+	if !d.tokenAt(i).isIdentifier() {
+		return false
+	}
+	next := d.tokenAt(i + 1)
+	return next.is("=") || next.is(",") || next.is(";")
 }
 
 // skipPastSemicolon returns the index after the next semicolon outside of

@@ -102,7 +102,8 @@ func (m member) possibleTexts(expression []token, before int) []string {
 			return all
 		}
 	}
-	if len(expression) > 4 && expression[0].isIdentifier() && (expression[2].is("toString") || expression[2].is("substring")) {
+	startsWithName := len(expression) > 4 && expression[0].isIdentifier() // as in sb.toString()
+	if startsWithName && (expression[2].is("toString") || expression[2].is("substring")) {
 		if text := m.stringBuilderText(expression[0].text, before); text != "" {
 			return []string{text}
 		}

@@ -82,5 +82,6 @@ func (t *Tree) javaFilePaths() ([]string, error) {
 // isIgnoredFolder reports whether a folder is hidden or holds build output or
 // dependencies.
 func isIgnoredFolder(folder string) bool {
-	return folder == "target" || folder == "node_modules" || len(folder) > 1 && folder[0] == '.'
+	isHidden := len(folder) > 1 && folder[0] == '.'
+	return isHidden || folder == "target" || folder == "node_modules"
 }

@@ -62,7 +62,10 @@ func Moves(t engine.Trace, property string, more func() bool) (best []Move, whol
 	for d := 1; d < len(schedule); d++ {
 		for from := 1; from <= len(schedule); from++ {
 			for _, to := range []int{from - d, from + d} {
-				if to < 1 || to > len(schedule) || d == 1 && to < from {
+				if to < 1 || to > len(schedule) {
+					continue
+				}
+				if d == 1 && to < from {
 					// Moving an event back by one equals moving its neighbour forward.
 					continue
 				}

@@ -172,7 +172,10 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 // mayShowProgress reports whether an answer is about a liveness or reachability property that is met, or is
 // still undecided. Unlike an invariant, such a property can show that the model gets something done.
 func mayShowProgress(a explore.Answer) bool {
-	return a.Kind != engine.KindAlways && (a.Verdict == engine.Holds || a.Verdict == engine.Reached || a.Verdict == engine.Unknown)
+	if a.Kind == engine.KindAlways {
+		return false
+	}
+	return a.Verdict == engine.Holds || a.Verdict == engine.Reached || a.Verdict == engine.Unknown
 }
 
 // declaredSetupResults returns a search result for each declared setup. It takes the result from verdicts.txt,

@@ -52,7 +52,10 @@ func (l *lookAhead) summarizeLevel(ctx context.Context, complete bool) (now Ahea
 		steps = back.distancesTo(l.violations)
 	}
 	known := func(n, horizon int) int {
-		if steps == nil || steps[n] < 0 || !complete && int(steps[n]) > horizon {
+		if steps == nil || steps[n] < 0 {
+			return -1
+		}
+		if !complete && int(steps[n]) > horizon {
 			return -1
 		}
 		return int(steps[n])

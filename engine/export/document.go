@@ -7,7 +7,7 @@ import (
 	"interleave/engine/runjson"
 )
 
-// Head holds what a file for programs says of its run, which is enough to replay it.
+// Head is the common part of the exports that programs read. It has enough to replay the run.
 type Head struct {
 	Revision int              `json:"revision" says:"of the model; it changes when an old link would show another state"`
 	Scenario string           `json:"scenario" says:"id of the report"`
@@ -45,7 +45,9 @@ type Document struct {
 }
 
 func (r *replayedRun) buildDocument() Document {
-	j := runjson.NewWith(r.at.At(r.Trace.Len()).Alone(false), r.Run, "", nil, nil)
+	end := r.at.At(r.Trace.Len()).Alone(false) // the last step of the first run
+	// The head has the link and the outcome, so NewWith needs no link and no forecasts.
+	j := runjson.NewWith(end, r.Run, "", nil, nil)
 	return Document{Head: r.buildHead(), Title: r.title(), Steps: j.Steps, View: j.View, InFlight: j.InFlight}
 }
 
@@ -76,7 +78,8 @@ func marshalByLines(value any) string {
 		case c == '}' || c == ']':
 			depth--
 		}
-		if depth == 0 && i > 0 {
+		isLastBrace := depth == 0 && i > 0
+		if isLastBrace {
 			b.WriteString("\n")
 		}
 		b.WriteRune(c)
@@ -85,8 +88,8 @@ func marshalByLines(value any) string {
 		}
 		objectFollows := strings.HasPrefix(text[i+1:], "{")
 		beginsMember := depth == 1 && (c == '{' || c == ',')
-		beginsListItem := depth == 2 && objectFollows && (c == '[' || c == ',')
-		if beginsMember || beginsListItem {
+		beginsListItem := depth == 2 && (c == '[' || c == ',')
+		if beginsMember || (beginsListItem && objectFollows) {
 			b.WriteString("\n" + strings.Repeat(" ", depth))
 		}
 	}

@@ -86,7 +86,8 @@ func removeFences(text string) string {
 		bare := strings.TrimSpace(line)
 		isMarkdownFence := strings.HasPrefix(bare, "```") || strings.HasPrefix(bare, "~~~")
 		isJiraFence := bare == "{code}" || bare == "{noformat}" || strings.HasPrefix(bare, "{code:")
-		comment := !begun && (strings.HasPrefix(bare, "//") || strings.HasPrefix(bare, "<!--") && strings.HasSuffix(bare, "-->"))
+		isHTMLComment := strings.HasPrefix(bare, "<!--") && strings.HasSuffix(bare, "-->")
+		comment := !begun && (strings.HasPrefix(bare, "//") || isHTMLComment)
 		if isMarkdownFence || isJiraFence || comment {
 			lines[i] = strings.Repeat("\n", strings.Count(line, "\n"))
 		} else if bare != "" {

@@ -113,7 +113,9 @@ func isEdited(text, start string, draft notes.Draft) bool {
 // lettersOf returns the letters, digits and ASCII signs of some markup, which survive its escapes and any change of line ends.
 func lettersOf(markup string) string {
 	return strings.Map(func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) || ' ' < r && r < unicode.MaxASCII && r != '\\' {
+		isVisibleASCII := ' ' < r && r < unicode.MaxASCII
+		isKeptSign := isVisibleASCII && r != '\\'
+		if unicode.IsLetter(r) || unicode.IsDigit(r) || isKeptSign {
 			return r
 		}
 		return -1

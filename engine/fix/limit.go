@@ -136,8 +136,11 @@ func (c *Case) undeclaredLimits(r explore.Result, known []Open, found Found) []O
 	}
 	var all []Open
 	for _, a := range r.Answers {
+		if !a.Failed() || a.Unpromised || c.isProofRule(a.Name) {
+			continue
+		}
 		// A state that the patch makes unreachable has no run to show. Judge lists it as a regression instead.
-		if !a.Failed() || a.Unpromised || c.isProofRule(a.Name) || !a.Found() && c.isRegression(a, found) {
+		if !a.Found() && c.isRegression(a, found) {
 			continue
 		}
 		shipped := withoutPatch(c.patched)

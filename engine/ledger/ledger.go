@@ -57,7 +57,7 @@ type Sight struct {
 	Every bool
 }
 
-// Is reports whether the answer has an address.
+// Is reports whether the answer has an address, so that a page can link to its state.
 func (s Sight) Is() bool { return s.At.Scenario != nil }
 
 // Searcher searches a setup from its start.
@@ -74,14 +74,15 @@ func Execute(ctx context.Context, s *engine.Scenario, c engine.Claim, search Sea
 			err = fmt.Errorf("claim %s: %w", c.ID, f.In(s.ID))
 		}
 	}()
-	for _, run := range []struct {
-		commands string
-		sight    *Sight
-	}{{c.Run, &r.Seen}, {c.Counter, &r.Counter}} {
-		if run.commands == "" {
-			continue
+	if c.Run != "" {
+		r.Seen, err = answerAfterRun(ctx, s, c.Run, c.Ask, search)
+		if err != nil {
+			return r, fmt.Errorf("claim %s: %w", c.ID, err)
 		}
-		if *run.sight, err = answerAfterRun(ctx, s, run.commands, c.Ask, search); err != nil {
+	}
+	if c.Counter != "" {
+		r.Counter, err = answerAfterRun(ctx, s, c.Counter, c.Ask, search)
+		if err != nil {
 			return r, fmt.Errorf("claim %s: %w", c.ID, err)
 		}
 	}

@@ -73,7 +73,10 @@ func findDateTime(line string, from int) (begin, end int) {
 		}
 		for _, shape := range []string{"0000-00-00", "00/00/00", "0000/00/00"} {
 			begin = i - 3 - len(shape)
-			if begin >= 0 && matchesDigitPattern(line[begin:i-3], shape) && (begin == 0 || !isDigit(line[begin-1])) {
+			if begin < 0 || !matchesDigitPattern(line[begin:i-3], shape) {
+				continue
+			}
+			if begin == 0 || !isDigit(line[begin-1]) {
 				return begin, i + 6
 			}
 		}
@@ -92,7 +95,10 @@ func isLoggerByte(c byte) bool {
 // matchesDigitPattern reports whether a text matches a shape such as "00:00", in which each 0 stands for any digit.
 func matchesDigitPattern(text, shape string) bool {
 	for i := range len(shape) {
-		if shape[i] == '0' && !isDigit(text[i]) || shape[i] != '0' && text[i] != shape[i] {
+		if shape[i] == '0' && !isDigit(text[i]) {
+			return false
+		}
+		if shape[i] != '0' && text[i] != shape[i] {
 			return false
 		}
 	}
@@ -124,7 +130,8 @@ func parseTimestamp(date, after string) (at int64, whole bool, rest string) {
 		return 0, false, after
 	}
 	n := 0
-	if len(after) > 3 && (after[0] == '.' || after[0] == ',') && matchesDigitPattern(after[1:4], "000") {
+	hasFraction := len(after) > 3 && (after[0] == '.' || after[0] == ',')
+	if hasFraction && matchesDigitPattern(after[1:4], "000") {
 		for n = 4; n < len(after) && isDigit(after[n]); n++ {
 		}
 		millis := 100*int(after[1]-'0') + 10*int(after[2]-'0') + int(after[3]-'0')
@@ -138,12 +145,13 @@ func parseTimestamp(date, after string) (at int64, whole bool, rest string) {
 // far it is ahead of UTC.
 func cutTimeZone(text string) (ahead time.Duration, rest string) {
 	z := strings.TrimPrefix(text, " ")
+	hasSign := strings.HasPrefix(z, "+") || strings.HasPrefix(z, "-")
 	switch {
 	case strings.HasPrefix(z, "Z"):
 		return 0, z[1:]
 	case strings.HasPrefix(z, "UTC"), strings.HasPrefix(z, "GMT"):
 		return 0, z[3:]
-	case len(z) < 5 || z[0] != '+' && z[0] != '-' || !matchesDigitPattern(z[1:3], "00"):
+	case len(z) < 5 || !hasSign || !matchesDigitPattern(z[1:3], "00"):
 		return 0, text
 	}
 	minutes := strings.TrimPrefix(z[3:], ":")
@@ -214,7 +222,10 @@ func cutLevel(text string) (level, rest string) {
 			continue
 		}
 		rest := inner[len(l):]
-		if boxed && strings.HasPrefix(strings.TrimLeft(rest, " "), "]") || !boxed && strings.IndexByte(" |[", rest[0]) >= 0 {
+		if boxed && strings.HasPrefix(strings.TrimLeft(rest, " "), "]") {
+			return l, rest
+		}
+		if !boxed && strings.IndexByte(" |[", rest[0]) >= 0 {
 			return l, rest
 		}
 	}

@@ -65,7 +65,11 @@ func (f *fileReader) fileNameAlone(text string) string {
 		return ""
 	}
 	name := stripMarkup(text)
-	if name != mentionedFile.FindString(name) || f.afterText && f.heading == "" && f.nameInPrefix(path.Base(name)) == "" {
+	if name != mentionedFile.FindString(name) {
+		return ""
+	}
+	mustNameNode := f.afterText && f.heading == ""
+	if mustNameNode && f.nameInPrefix(path.Base(name)) == "" {
 		return ""
 	}
 	return name
@@ -75,10 +79,15 @@ func stripMarkup(text string) string {
 	return strings.Trim(captionMarkup.ReplaceAllString(text, ""), " :-")
 }
 
+// mayHaveBlockMark is a quick test that spares most lines the regular expression blockMark.
+func mayHaveBlockMark(text string) bool {
+	return strings.ContainsAny(text, "`~") || strings.Contains(text, "{code") || strings.Contains(text, "{noformat")
+}
+
 // cutBlockMarks returns a line without the marks around a block of code. A block whose title or
 // caption names a log begins a section.
 func (f *fileReader) cutBlockMarks(text string) string {
-	if f.Part == nil || !strings.ContainsAny(text, "`~") && !strings.Contains(text, "{code") && !strings.Contains(text, "{noformat") {
+	if f.Part == nil || !mayHaveBlockMark(text) {
 		return text
 	}
 	at := blockMark.FindStringIndex(text)

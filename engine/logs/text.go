@@ -71,7 +71,8 @@ func newLineScanner(in io.Reader) *bufio.Scanner {
 	s.Split(func(data []byte, last bool) (int, []byte, error) {
 		n := bytes.IndexAny(data, "\r\n")
 		open := n < 0 || data[n] == '\r' && n+1 == len(data) // a \n can follow
-		if len(data) == 0 || open && !last && len(data) < maxLineBytes {
+		canReadMore := !last && len(data) < maxLineBytes
+		if len(data) == 0 || (open && canReadMore) {
 			return 0, nil, nil
 		}
 		line := data

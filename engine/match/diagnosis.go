@@ -53,7 +53,8 @@ func (l *Lines) nodesWithoutAnswer(r symptom.Request) (silent, absent []string) 
 	for _, w := range l.written {
 		c, _ := l.model.findByName(w.Component)
 		hasAnswered := slices.Contains(r.Answered, w.Component) || slices.Contains(r.Quiet, w.Component) && l.logSpans(w, r.Line.At)
-		if (c == asked || c.role == asked.role && !r.Local) && !hasAnswered {
+		mustAnswer := c == asked || (c.role == asked.role && !r.Local)
+		if mustAnswer && !hasAnswered {
 			silent = append(silent, c.title)
 		}
 	}

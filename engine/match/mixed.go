@@ -39,7 +39,13 @@ func noteTwoClusters(nodes []*node) []string {
 // areInUnrelatedFolders reports whether neither source lies in or below the folder of the other.
 func areInUnrelatedFolders(a, b source) bool {
 	x, y := a.clues[byFolder]+"/", b.clues[byFolder]+"/"
-	return path.Dir(a.path()) != path.Dir(b.path()) && x != "/" && y != "/" && !strings.HasPrefix(x, y) && !strings.HasPrefix(y, x)
+	if path.Dir(a.path()) == path.Dir(b.path()) {
+		return false
+	}
+	if x == "/" || y == "/" {
+		return false // a source without a folder
+	}
+	return !strings.HasPrefix(x, y) && !strings.HasPrefix(y, x)
 }
 
 // noteMixedHosts returns a warning for each log that has a transaction twice, since a node answers

@@ -140,7 +140,11 @@ func (all components) findNumberedName(some []string, role string) (found clues,
 // startsWithInstanceNumber reports whether words begin with a small number that is no part of an IP
 // address.
 func startsWithInstanceNumber(some []string) bool {
-	return isDigits(some[0]) && len(some[0]) <= 3 && (len(some) < 4 || !isDigits(some[1]+some[2]+some[3]))
+	if !isDigits(some[0]) || len(some[0]) > 3 {
+		return false
+	}
+	isIPAddress := len(some) >= 4 && isDigits(some[1]+some[2]+some[3])
+	return !isIPAddress
 }
 
 // nodeNamesInPath returns what the path of a file says about a node of a role.

@@ -165,6 +165,14 @@ func (s *search) expandPlace(n int32, steps []step) {
 	}
 }
 
+// isAsGoodAs reports whether the known path to v costs less than another, or the same with no more events.
+func (v *visit) isAsGoodAs(cost, events int32) bool {
+	if v.cost != cost {
+		return v.cost < cost
+	}
+	return v.events <= events
+}
+
 // recordPathToPlace records a path to a place unless a better one is known, and returns the number
 // of the place.
 func (s *search) recordPathToPlace(to place, parent, cost, events int32) int32 {
@@ -173,7 +181,7 @@ func (s *search) recordPathToPlace(to place, parent, cost, events int32) int32 {
 		id = int32(len(s.visits))
 		s.ids[to] = id
 		s.visits = append(s.visits, visit{place: to, cost: cost, events: events, parent: parent})
-	} else if v := &s.visits[id]; v.done || v.cost < cost || v.cost == cost && v.events <= events {
+	} else if v := &s.visits[id]; v.done || v.isAsGoodAs(cost, events) {
 		return id
 	} else {
 		v.cost = cost

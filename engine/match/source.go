@@ -84,10 +84,12 @@ func (all components) sourcesOfStream(file givenFile, s *stream) (found []source
 	for _, role := range slices.Backward(slices.Sorted(maps.Keys(nameless))) { // lines without a role come last
 		hasOtherRole := func(sh nodeLines) bool { return sh.role != role && role != "" || !all.hasRole(sh.role) }
 		fitting := slices.DeleteFunc(slices.Clone(shares), hasOtherRole)
-		switch isOnly := all.hasRole(role) && all.withRole(role)[0].isOnly; {
+		isOnly := all.hasRole(role) && all.withRole(role)[0].isOnly
+		lacksShare := len(fitting) == 0 && role != ""
+		switch {
 		case len(fitting) == 1, len(fitting) > 1 && isOnly:
 			s.addEntriesTo(fitting[0].log, nameless[role])
-		case len(fitting) == 0 && role != "" && (isOnly || namesNode(role)):
+		case lacksShare && (isOnly || namesNode(role)):
 			shares = append(shares, nodeLines{role: role, log: &logs.Log{Least: s.log.Least, Whole: s.log.Whole}})
 			s.addEntriesTo(shares[len(shares)-1].log, nameless[role])
 		case role == "" || all.hasRole(role):
@@ -134,7 +136,13 @@ func (all components) addNamesOfFile(file givenFile, s *source, inFile []source)
 	outer := all.nodeNamesInPath(file.path, s.role)
 	isTold := file.owner.key != "" || outer[byNumber] != ""
 	isShared := slices.ContainsFunc(inFile, func(other source) bool {
-		return other.role == s.role && (s.clues.differsInAny(other.clues, byNumber, byPod, byID) || !isTold && other.inner != s.inner)
+		if other.role != s.role {
+			return false
+		}
+		if s.clues.differsInAny(other.clues, byNumber, byPod, byID) {
+			return true
+		}
+		return !isTold && other.inner != s.inner
 	})
 	if s.clues[byFolder] != "" {
 		outer[byFolder] = path.Join(outer[byFolder], outer[byStem], s.clues[byFolder])
@@ -156,9 +164,11 @@ func (all components) addNamesOfFile(file givenFile, s *source, inFile []source)
 	s.clues = s.clues.filledFrom(outer)
 	isAlone := !slices.ContainsFunc(inFile, func(other source) bool { return other.role != s.role })
 	hasKnownLines := len(s.log.Entries) > 0
-	isWholeFile := file.isExact && isAlone && (s.role == "" || !hasKnownLines)
+	isUnrecognized := s.role == "" || !hasKnownLines
+	isWholeFile := file.isExact && isAlone && isUnrecognized
 	needsOwner := s.role == "" && hasKnownLines
-	if file.owner.key != "" && (s.role == file.owner.role || isWholeFile || needsOwner) {
+	fitsOwner := s.role == file.owner.role || isWholeFile || needsOwner
+	if file.owner.key != "" && fitsOwner {
 		s.setOwner(file.owner)
 	}
 }

@@ -44,7 +44,8 @@ func (all components) failureByName(file string, err error) failedFile {
 // than a log. begun has the streams before the error.
 func (all components) examineFailure(f input.File, begun []*stream, err error) failedFile {
 	failed := all.failureByName(f.Path, err)
-	failed.isLog = failed.isLog || len(begun) > 0 || f.IsArchive && path.Ext(f.Path) != ".jar"
+	mayHoldLogs := f.IsArchive && path.Ext(f.Path) != ".jar"
+	failed.isLog = failed.isLog || len(begun) > 0 || mayHoldLogs
 	for _, s := range begun {
 		if role := roleWithMostVotes(s.votes); role != "" && failed.roles != nil {
 			failed.roles = append(failed.roles, role)
@@ -92,7 +93,8 @@ func (c *Collection) leaveOut(f failedFile) {
 	title := source{file: f.path}.title()
 	reason, _, _ := strings.Cut(f.err.Error(), ", as in ")
 	c.leftOut = append(c.leftOut, LeftOut{title, reason})
-	isNeeded := f.isLog && f.isUnread() && (f.roles == nil || slices.ContainsFunc(f.roles, c.model.hasRole))
+	mayConcernModel := f.roles == nil || slices.ContainsFunc(f.roles, c.model.hasRole)
+	isNeeded := f.isLog && f.isUnread() && mayConcernModel
 	if c.noLog == nil || isNeeded && c.unread == nil {
 		c.noLog = f.refusal()
 	}

@@ -77,7 +77,8 @@ func (l *Lab) findWhatBreaksProperties(ctx context.Context, notices []Notice) (m
 	by := map[string]string{}
 	note := func(answers []explore.Answer, complete bool, what string) {
 		for _, a := range answers {
-			if by[a.Name] == "" && (a.Verdict == engine.Broken || complete && a.Verdict == engine.NotReached) {
+			isUnreachable := complete && a.Verdict == engine.NotReached
+			if by[a.Name] == "" && (a.Verdict == engine.Broken || isUnreachable) {
 				by[a.Name] = what
 			}
 		}

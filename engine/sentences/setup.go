@@ -40,13 +40,16 @@ func SetupVersions(setup engine.Setup) string {
 	var names []string
 	var onlyVersion string // the whole phrase, if names has one entry
 	components := map[string][]string{}
+	isChangedByPatch := func(sw engine.Switch) bool {
+		return isAbsent(patched, sw) || !patched.Is(sw.Key, sw.Choices[0].Key)
+	}
 	asShipped := 0
 	for _, sw := range sc.Switches {
 		switch {
 		case !sw.Version || isAbsent(setup, sw):
 			continue
 		case setup.Is(sw.Key, sw.Choices[0].Key):
-			if !hasPatch || !sc.FromFile() && (isAbsent(patched, sw) || !patched.Is(sw.Key, sw.Choices[0].Key)) {
+			if !hasPatch || (!sc.FromFile() && isChangedByPatch(sw)) {
 				asShipped++
 			}
 			continue

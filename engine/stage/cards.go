@@ -48,7 +48,9 @@ func newCardGrid(nodes []scene.Node) cardGrid {
 	}
 	l.recordSpans(stripTier, tier{nodes: l.strip})
 	if len(inside) > 0 {
-		l.addTiers(inside, ceilDiv(len(inside), ceilDiv(len(inside), maxTierNodes)))
+		// Use as few tiers as possible, and spread the nodes evenly over them.
+		tiers := ceilDiv(len(inside), maxTierNodes)
+		l.addTiers(inside, ceilDiv(len(inside), tiers))
 	}
 	l.addTiers(wide, 1)
 	return l
@@ -64,7 +66,13 @@ func (l *cardGrid) addTiers(nodes []scene.Node, perTier int) {
 
 // isCrowded reports whether a tier has several narrow nodes, which then get still less room.
 func (t tier) isCrowded() bool {
-	return len(slices.DeleteFunc(slices.Clone(t.nodes), func(n scene.Node) bool { return n.Size != scene.Narrow })) > 1
+	narrow := 0
+	for _, n := range t.nodes {
+		if n.Size == scene.Narrow {
+			narrow++
+		}
+	}
+	return narrow > 1
 }
 
 // The widths of a narrow node, relative to a regular one.

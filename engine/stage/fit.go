@@ -133,7 +133,9 @@ func splitIdentifiers(text string) []string {
 	from := 0
 	last := rune(0)
 	for i, r := range text {
-		if i > from && (last == '_' && r != '_' || unicode.IsUpper(r) && unicode.IsLower(last)) {
+		followsUnderscore := last == '_' && r != '_'
+		beginsWord := unicode.IsUpper(r) && unicode.IsLower(last)
+		if i > from && (followsUnderscore || beginsWord) {
 			pieces = append(pieces, text[from:i])
 			from = i
 		}

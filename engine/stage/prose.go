@@ -84,7 +84,10 @@ func termPrefixLength(text, term string) int {
 	}
 	for _, form := range forms {
 		n := len(form)
-		if len(text) >= n && strings.EqualFold(text[:n], form) && (len(text) == n || !unicode.IsLetter(rune(text[n]))) {
+		if len(text) < n || !strings.EqualFold(text[:n], form) {
+			continue
+		}
+		if len(text) == n || !unicode.IsLetter(rune(text[n])) {
 			return n
 		}
 	}

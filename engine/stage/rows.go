@@ -303,7 +303,8 @@ func (r *renderer) placeMarks(cell *shownCell, c *column, p shownPlace) {
 		if m.Label == "" {
 			continue // for example, the walkthrough has not introduced the mark yet
 		}
-		if c.isLog && isPlain && (isEdge || c.isSentence(i)) {
+		isPlainInLog := c.isLog && isPlain
+		if isPlainInLog && (isEdge || c.isSentence(i)) {
 			cell.unsaid = append(cell.unsaid, m)
 		} else {
 			labelled = append(labelled, m)

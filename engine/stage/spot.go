@@ -94,7 +94,9 @@ func (r *renderer) isVisible(at spot) bool {
 	n := r.Scene.Node(at.node)
 	p, ok := placeAt(r.Scene, at.placeKey)
 	switch {
-	case !ok || r.isBlankedByOptions(n, p) || r.Compact && !isEssential(n, p):
+	case !ok || r.isBlankedByOptions(n, p):
+		return false
+	case r.Compact && !isEssential(n, p):
 		return false
 	case at.isMark:
 		mark := p.Marks[at.index]

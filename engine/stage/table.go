@@ -216,7 +216,8 @@ func endBrokenFlows(columns []*column, t *table) {
 		isBeside := func(section []*column) bool {
 			return slices.Contains(section, c) && slices.Contains(section, columns[i+1])
 		}
-		c.Flows = c.Flows && i+1 < len(columns) && (isBeside(t.first) || isBeside(t.later))
+		hasTarget := c.Flows && i+1 < len(columns)
+		c.Flows = hasTarget && (isBeside(t.first) || isBeside(t.later))
 	}
 }
 

@@ -292,8 +292,9 @@ func (c *column) labelledMarks() (most []scene.Mark) {
 	for _, p := range c.initial {
 		var marks []scene.Mark
 		for i, m := range p.Marks {
-			isUnlabelled := c.isLog && namesBarEdge(m) || m.Label == "" && m.Sentence != ""
-			if !isUnlabelled && !c.isSentence(i) {
+			isEdge := c.isLog && namesBarEdge(m)
+			hasOnlySentence := m.Label == "" && m.Sentence != ""
+			if !isEdge && !hasOnlySentence && !c.isSentence(i) {
 				marks = append(marks, m)
 			}
 		}

@@ -72,7 +72,13 @@ func findNamed(drawing scene.Scene, name string) spot {
 
 // isNamed reports whether a spot of p has a name as its first cell, or as its ID.
 func isNamed(p scene.Place, at spot, name string) bool {
-	return name != "" && (slices.Index(cellsAt(p, at), name) == 0 || !at.isMark && p.Items[at.index].ID == name)
+	if name == "" {
+		return false
+	}
+	if slices.Index(cellsAt(p, at), name) == 0 {
+		return true
+	}
+	return !at.isMark && p.Items[at.index].ID == name
 }
 
 // findSource returns the spot that an item came from: the start of an arrow that leads to it, or else its position

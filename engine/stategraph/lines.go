@@ -23,10 +23,15 @@ func (r *reader) readLines(text []byte) (int, error) {
 	return done, nil
 }
 
+// interruptsStatement reports whether a line begins a new statement, or is a closing brace outside of quotes.
+func (r *reader) interruptsStatement(line []byte) bool {
+	return beginsStatement(line) || (line[0] == '}' && !r.inQuotes)
+}
+
 // joinStatementLine collects the lines of a state or an edge, and reads the statement when its last
 // line has come.
 func (r *reader) joinStatementLine(line []byte) error {
-	if r.pending != nil && (beginsStatement(line) || line[0] == '}' && !r.inQuotes) {
+	if r.pending != nil && r.interruptsStatement(line) {
 		if !isBareEdge(r.pending) {
 			r.skipLine(r.pendingLine)
 		} else if err := r.readStatement(r.pending); err != nil {

@@ -74,7 +74,8 @@ func (l *layout) addLanes(r *Run, isSecond bool) {
 				e.Name = shorten(r.scenario.TitleOf(e.Node)+": "+e.Name, maxNameLength)
 			}
 			// The first lane also takes the events of components that have no lane.
-			isStray := i == 0 && !slices.Contains(lanes, e.Node) && (node == "" || e.Name != "")
+			lacksLane := i == 0 && !slices.Contains(lanes, e.Node)
+			isStray := lacksLane && (node == "" || e.Name != "")
 			if e.Node == node || isStray {
 				n := newName(e, len(l.rows), shelf)
 				n.isAftermath = e.look == plain && turn >= 0 && e.Step > events[turn].Step+1 && l.Strips == nil

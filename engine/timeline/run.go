@@ -133,7 +133,12 @@ func (r *Run) newViolation(n int) (engine.Verdict, bool) {
 func (r *Run) newViolationWhere(n int, accepts func(property string) bool) (engine.Verdict, bool) {
 	verdicts := r.trace.Steps[n].Verdicts
 	for i := range verdicts {
-		if v := &verdicts[i]; v.Defect() && (n == 0 || r.trace.Steps[n-1].Verdicts[i].Outcome != engine.Broken) && accepts(v.Property) {
+		v := &verdicts[i]
+		if !v.Defect() {
+			continue
+		}
+		wasBroken := n > 0 && r.trace.Steps[n-1].Verdicts[i].Outcome == engine.Broken
+		if !wasBroken && accepts(v.Property) {
 			return *v, true
 		}
 	}
@@ -156,7 +161,8 @@ func (r *Run) chooseLanes() {
 	}
 	for _, c := range r.scenario.Components {
 		isReplica := r.window == "" || slices.ContainsFunc(r.scenario.Switches, func(sw engine.Switch) bool { return sw.Component == c.Key })
-		if acts[c.Key] || r.windows[c.Key] != nil || isReplica && canAct[c.Key] {
+		takesPart := acts[c.Key] || r.windows[c.Key] != nil
+		if takesPart || (isReplica && canAct[c.Key]) {
 			r.lanes = append(r.lanes, c.Key)
 		}
 	}

@@ -57,7 +57,9 @@ func (l *layout) blocks(r *row) (all []block) {
 			end = r.segments[i+1].first
 		}
 		width := l.axis.x(end) - l.axis.x(s.first)
-		if last := len(all) - 1; width < narrowest && last >= 0 && (all[last].isDense || all[last].width < narrowest) {
+		last := len(all) - 1
+		followsNarrow := last >= 0 && (all[last].isDense || all[last].width < narrowest)
+		if width < narrowest && followsNarrow {
 			all[last] = block{tooltip: "Many changes", width: all[last].width + width, isDense: true}
 		} else {
 			b := block{tooltip: fmt.Sprintf("From step %d: %s", s.first, s.text), width: width}

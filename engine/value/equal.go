@@ -33,7 +33,10 @@ func (v Value) Equal(w Value) bool {
 
 // HasKeysOf reports whether two values have the same Parts, in any order.
 func (v Value) HasKeysOf(w Value) bool {
-	return v.Kind == w.Kind && len(v.Items) == len(w.Items) && (areSameSlice(v.Keys, w.Keys) || containsAll(w.Keys, v.Keys))
+	if v.Kind != w.Kind || len(v.Items) != len(w.Items) {
+		return false
+	}
+	return areSameSlice(v.Keys, w.Keys) || containsAll(w.Keys, v.Keys)
 }
 
 // areSameSlice reports whether two slices are the same memory.

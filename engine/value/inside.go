@@ -49,7 +49,9 @@ func Inside(old, now Value) []Difference {
 // <<>>.
 func entryDifferences(old, now Value) (all []Difference, ok bool) {
 	isFunction := func(v Value) bool {
-		return v.Kind == Map || v.Kind == Record && v.Notation != Variant || v.Kind == Sequence && len(v.Items) == 0
+		isPlainRecord := v.Kind == Record && v.Notation != Variant
+		isEmptySequence := v.Kind == Sequence && len(v.Items) == 0
+		return v.Kind == Map || isPlainRecord || isEmptySequence
 	}
 	if !isFunction(old) || !isFunction(now) || len(old.Items)+len(now.Items) == 0 {
 		return nil, false

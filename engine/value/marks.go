@@ -53,6 +53,8 @@ func (w *pieceWriter) flush() {
 }
 
 func (w *pieceWriter) writeChange(before, after Value) {
+	isSetOrSequence := after.Kind == Set || after.Kind == Sequence
+	hasItemsToCompare := len(before.Items) > 0 && (len(after.Items) > 0 || isSetOrSequence)
 	switch {
 	case before.Equal(after):
 		w.write(after.String(), Same)
@@ -60,7 +62,7 @@ func (w *pieceWriter) writeChange(before, after Value) {
 		w.write(after.String(), Same)
 	case before.Kind == Opaque && after.Kind == Set && before.Expanded().Kind == Set:
 		w.writeSetChanges(before.Expanded(), after)
-	case before.Kind != after.Kind || len(before.Items) == 0 || len(after.Items) == 0 && after.Kind != Set && after.Kind != Sequence:
+	case before.Kind != after.Kind || !hasItemsToCompare:
 		w.write(after.String(), Added)
 	case after.Kind == Record || after.Kind == Map:
 		w.writeFieldChanges(before, after)

@@ -115,6 +115,10 @@ func (e *Experiment) withLine(line string, c *Chapter, earlier []Chapter) (*Expe
 	rest, isClosed := strings.CutSuffix(rest, "}}")
 	fields := strings.Split(rest, " | ")
 	mark += " "
+	mostFields := 4
+	if mark == rowMark {
+		mostFields = 3 // only a column has the optional fourth field
+	}
 	switch {
 	case !isClosed:
 		return nil, errors.New("close this on the same line")
@@ -126,7 +130,7 @@ func (e *Experiment) withLine(line string, c *Chapter, earlier []Chapter) (*Expe
 		e.Rules = append(e.Rules, rest)
 	case mark == trialMark:
 		return e, e.addTrial(fields, c.Shown)
-	case len(fields) < 3 || len(fields) > 4 || mark == rowMark && len(fields) > 3 || !axisKeyPattern.MatchString(fields[0]):
+	case len(fields) < 3 || len(fields) > mostFields || !axisKeyPattern.MatchString(fields[0]):
 		return nil, errors.New("write {{row key | Label | VERSIONS}} or {{column key | label | EVENTS | SETTINGS}}, with small letters as the key")
 	case mark == rowMark:
 		e.rows = append(e.rows, axis{key: fields[0], label: fields[1], set: fields[2]})

@@ -56,7 +56,10 @@ func EachFile(ctx context.Context, name string, r io.Reader, limit int64, visit 
 
 // IsHidden reports whether a name is that of a hidden file, or of the folder that macOS adds to archives.
 func IsHidden(name string) bool {
-	return strings.HasPrefix(name, ".") && name != "." && name != ".." || name == "__MACOSX"
+	if name == "." || name == ".." {
+		return false
+	}
+	return strings.HasPrefix(name, ".") || name == "__MACOSX"
 }
 
 // An archiveWalker calls visit for each file in an archive, and limits the number of files and of

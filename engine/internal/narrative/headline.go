@@ -238,7 +238,11 @@ func (n Narrative) describeState(outlook string) Headline {
 	case outlook != "" && !f.HasConverged(step):
 		// The model's outlook says more than the comparison, but may not say what a ✓ is for.
 		comparesReplicas := f.Trace.ComparesReplicas()
-		if comparesReplicas && h.Mark == "" || !comparesReplicas && h.Tone == fix.Good {
+		prefersOutlook := h.Tone == fix.Good
+		if comparesReplicas {
+			prefersOutlook = h.Mark == ""
+		}
+		if prefersOutlook {
 			h.Line = outlook
 		}
 	}

@@ -11,16 +11,18 @@ import (
 	"interleave/engine/whatif"
 )
 
-// A reader takes a ✓ in the box of a partial upgrade to mean that the other nodes can stay unpatched. So that box
-// keeps its ✓ only if there is a failure to prevent, and Check passes the upgrade as a whole.
+// A page has a box with a verdict for each choice of versions. If only some nodes have the fix, users take a ✓ in
+// that box to mean that the other nodes can stay unpatched. So that box keeps its ✓ only if there is a failure to
+// prevent, and the Check page lists no failure for that partial upgrade.
 
 // withholdPartialTick removes the ✓ of a partial upgrade that has not earned it. It changes no other box.
 func (n Narrative) withholdPartialTick() {
 	if !n.isMixed() || n.failingOrder != nil { // a failing order already replaces the ✓ by a warning
 		return
 	}
-	unpatched := n.Guide.Boxes[0].Conclusion
-	own := &n.Guide.Boxes[2]
+	const unpatchedBox, ownBox = 0, 2 // see [analysis.Guide]
+	unpatched := n.Guide.Boxes[unpatchedBox].Conclusion
+	own := &n.Guide.Boxes[ownBox]
 	if own.Sign != analysis.Good || !isPartialUpgrade(own.Setup) {
 		return
 	}
@@ -29,15 +31,18 @@ func (n Narrative) withholdPartialTick() {
 	}
 }
 
-// isPartialUpgrade reports whether some nodes have a fix, while others are unpatched or have another fix. The setup
-// must be neither unpatched nor patched.
+// isPartialUpgrade reports whether some nodes have a fix, while others are unpatched or have another fix. The caller
+// must have ruled out the wholly unpatched setup and the wholly patched one.
 func isPartialUpgrade(setup engine.Setup) bool {
-	isUnpatched := func(p whatif.Patch) bool { return setup.Is(p.Switch.Key, p.Switch.Choices[0].Key) }
+	isUnpatched := func(p whatif.Patch) bool {
+		unpatched := p.Switch.Choices[0]
+		return setup.Is(p.Switch.Key, unpatched.Key)
+	}
 	return areMixed(setup) || slices.ContainsFunc(whatif.Patches(setup), isUnpatched)
 }
 
-// passesCheck reports whether Check has a row for the account's partial upgrade, and no failure for it, either in
-// that row or in the run's own settings. Where no result is stored, a search must show that.
+// passesCheck reports whether the account's partial upgrade has a row on the Check page, and fails neither in that
+// row nor with the run's own settings. If the row lacks a stored result, a search must show each of its setups safe.
 func passesCheck(account *analysis.Account) (passes bool) {
 	_ = engine.Contain(func() { // the Check page reports a panic
 		table := checktable.New(account.At.Scenario)

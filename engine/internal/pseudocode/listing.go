@@ -187,7 +187,10 @@ func candidateCalls(calls []stepCall, trace engine.Trace, step int, failure runF
 	}
 	involved := involvedComponents(trace, failure.step)
 	return slices.DeleteFunc(slices.Clone(calls), func(c stepCall) bool {
-		return c.step > failure.step || !involved[c.Component] || isAhead && c.Decisive == ""
+		if c.step > failure.step || !involved[c.Component] {
+			return true
+		}
+		return isAhead && c.Decisive == ""
 	})
 }
 
@@ -225,7 +228,8 @@ func mainCall(calls []stepCall, failure int) int {
 		if failing >= 0 && call.Subject == calls[failing].Subject {
 			rank++
 		}
-		if call.Decisive != "" && (failure < 0 || call.step <= failure) && rank >= best {
+		isAfterFailure := failure >= 0 && call.step > failure
+		if call.Decisive != "" && !isAfterFailure && rank >= best {
 			main = i
 			best = rank
 		}

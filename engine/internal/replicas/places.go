@@ -77,7 +77,14 @@ type member struct {
 
 // isLeftOut reports whether the member has nothing that could be compared.
 func (m member) isLeftOut() bool {
-	return m.isExempt || m.Data != nil && (m.Data.Unknown || m.Data.Volatile && m.isDown)
+	if m.isExempt {
+		return true
+	}
+	if m.Data == nil {
+		return false
+	}
+	isLost := m.Data.Volatile && m.isDown
+	return m.Data.Unknown || isLost
 }
 
 // holdsAnswers reports whether the member's entries are drawn as one value, as answers are. No repair changes those.

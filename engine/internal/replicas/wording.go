@@ -64,7 +64,9 @@ func (c Column) lagSign() string {
 // countLacking returns what the lagging replicas lack, such as "2 entries". It returns just "entries" if a single
 // number would be misleading, as when several replicas lag.
 func (c Column) countLacking() string {
-	if len(c.names) > 1 || c.unit[0] == "" || c.isUnordered && c.hasCommonGap {
+	hasSingular := c.unit[0] != "" // unit is the singular and the plural
+	wouldMislead := len(c.names) > 1 || (c.isUnordered && c.hasCommonGap)
+	if wouldMislead || !hasSingular {
 		return c.unit[1]
 	}
 	return fmt.Sprintf("%d %s", c.lacking, c.unit[min(c.lacking, 2)-1])

@@ -111,7 +111,8 @@ func (o operator) freeNames() (names []string) {
 		}
 		before := strings.TrimSpace(body[m[0]:start])
 		after := strings.TrimSpace(body[end:m[1]])
-		isField := before == "." || after == "|->" || strings.HasPrefix(after, ":") && (before == "[" || before == ",")
+		isInRecordType := strings.HasPrefix(after, ":") && (before == "[" || before == ",")
+		isField := before == "." || after == "|->" || isInRecordType
 		if !isField && before != `\` && after != "<-" && !isBound[name] {
 			isBound[name] = true
 			names = append(names, name)
@@ -164,7 +165,8 @@ func splitQuint(text string) []operator {
 	indent := -1
 	return splitDefinitions(text, blankComments(text, "//", "/*", "*/"), func(line, _ string) (name string, begins bool) {
 		width := indentWidth(line)
-		if indent >= 0 && (width > indent || width == indent && strings.Trim(line, " \t\n)}],") == "") {
+		onlyCloses := width == indent && strings.Trim(line, " \t\n)}],") == ""
+		if indent >= 0 && (width > indent || onlyCloses) {
 			return "", false
 		}
 		indent = width

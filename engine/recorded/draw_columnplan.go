@@ -225,8 +225,10 @@ func (c *processLayout) planSequence(p columnPlan) *columnPlan {
 	// A placeholder does not always mean a vacant slot. In the tuple <<"None", 0, 0>>, the other members have
 	// another type than "None", and are never vacant.
 	hasVacancy := len(vacancies) > 0 && (len(vacancies) == len(p.positions) || hasMembersOfOneType(value.Value{Items: sample}))
-	hasSlots := (hasVacancy || len(p.positions) > 1 && (p.positions[0] < 1 || hasOnlyRecords)) && !p.hasSlotPerProcess()
-	if !fits || len(sample) == 0 || len(lengths) == 1 && !hasSlots {
+	looksLikeSlots := len(p.positions) > 1 && (p.positions[0] < 1 || hasOnlyRecords)
+	hasSlots := (hasVacancy || looksLikeSlots) && !p.hasSlotPerProcess()
+	isPlainTuple := len(lengths) == 1 && !hasSlots
+	if !fits || len(sample) == 0 || isPlainTuple {
 		return nil
 	}
 	p.format = newEntryFormat(sample)

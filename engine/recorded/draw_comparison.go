@@ -73,7 +73,10 @@ func (d *drawing) comparisonTable(outline []scene.Node) *scene.Comparison {
 		name := d.after[i].Name
 		before := d.before[i].Value
 		after := d.after[i].Value
-		if table.IsOfProperty != d.isRead(name) || !table.IsOfProperty && (before.Equal(after) || !d.belongsInComparison(name)) {
+		if table.IsOfProperty != d.isRead(name) {
+			continue
+		}
+		if !table.IsOfProperty && (before.Equal(after) || !d.belongsInComparison(name)) {
 			continue
 		}
 		parts := []memberPair{{before: before, after: after}}

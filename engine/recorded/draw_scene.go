@@ -200,7 +200,8 @@ func (d *drawing) addChannel(name string, before, after map[string][]channelMess
 	var former []string // the keys of places where an earlier release may have drawn it, as a sender's buffer
 	for i := range d.nodes {
 		node := &d.nodes[i]
-		isPeer := isAddressed && len(node.Places) > 0 && (ch.keys == 0 || d.hasValueForProcess(name, node.Title))
+		mayReceive := isAddressed && len(node.Places) > 0
+		isPeer := mayReceive && (ch.keys == 0 || d.hasValueForProcess(name, node.Title))
 		if isPeer || ch.holders[node.Title] || len(after[node.Title]) > 0 {
 			add(node, node.Title, hint)
 			holders = append(holders, node)

@@ -33,7 +33,8 @@ func isVacant(v value.Value) bool {
 	return v.Kind == value.None || !v.HasMembers() && vacantName.MatchString(v.Text)
 }
 
-// A sequenceGrid has a row for each process, with its entry at each position of a column.
+// A sequenceGrid holds one variable, such as a log, for all processes: g[p][i] is the entry of
+// process p at the i-th position.
 type sequenceGrid [][]value.Value
 
 func (g sequenceGrid) entriesAt(i int) (entries []value.Value) {
@@ -88,7 +89,16 @@ func (g sequenceGrid) relation() scene.Relation {
 
 // looksShifted reports whether the first entry of a row first occurs at a later position in another row.
 func (g sequenceGrid) looksShifted(row []value.Value) bool {
-	return !isVacant(row[0]) && slices.ContainsFunc(g, func(other []value.Value) bool { return slices.IndexFunc(other, row[0].Equal) > 0 })
+	first := row[0]
+	if isVacant(first) {
+		return false
+	}
+	for _, other := range g {
+		if at := slices.IndexFunc(other, first.Equal); at > 0 { // at 0, the two rows begin alike
+			return true
+		}
+	}
+	return false
 }
 
 func trimVacant(row []value.Value) []value.Value {

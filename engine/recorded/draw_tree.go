@@ -15,7 +15,7 @@ const (
 	maxTreeNodes = 400 // beyond this, a value that has not changed is shown only as a summary
 )
 
-// treeBuilder lays out the value of one place.
+// treeBuilder lays out one value in a node of the picture, such as the log of s1.
 type treeBuilder struct {
 	*processLayout
 	nodes int
@@ -29,7 +29,8 @@ func (b *treeBuilder) buildTree(m memberPair, f *form, level int) scene.Tree {
 	if t.Change == scene.Replaced {
 		t.Was, _ = m.summarizeBothSides(maxSummary)
 	}
-	if t.Layout == scene.Leaf || b.nodes > maxTreeNodes && t.Change != scene.ChangedInside {
+	isSummarized := b.nodes > maxTreeNodes && t.Change != scene.ChangedInside
+	if t.Layout == scene.Leaf || isSummarized {
 		t.Layout = scene.Leaf
 		_, t.Text = memberPair{before: m.before, after: v}.summarizeBothSides(leafTextLimit(v))
 		return t
@@ -50,8 +51,11 @@ func (b *treeBuilder) buildTree(m memberPair, f *form, level int) scene.Tree {
 	}
 	if t.Layout == scene.Sequence {
 		slot := f.memberForm("")
-		t.Width, t.Lines = slot.boxSize(!slot.isShort() && slot.isFolded(t.Layout, level+1))
-		t.Free = max(0, min(f.longest, maxFreeSlots, unfoldedMemberLimit(t, f))-len(members))
+		folds := !slot.isShort() && slot.isFolded(t.Layout, level+1)
+		t.Width, t.Lines = slot.boxSize(folds)
+		// Empty slots keep room for the longest that the sequence gets, within the limits.
+		slots := min(f.longest, maxFreeSlots, unfoldedMemberLimit(t, f))
+		t.Free = max(0, slots-len(members))
 	}
 	foldUnchangedMembers(&t, unfoldedMemberLimit(t, f))
 	return t
@@ -64,11 +68,14 @@ func leafTextLimit(v value.Value) int {
 	return maxLeaf
 }
 
-// buildMember lays out a member of a value with a layout: as one text, folded or open.
+// buildMember lays out a member in one of three ways: as one text, as a folded tree, or as an open
+// tree. parent is the layout of the value that contains it.
 func (b *treeBuilder) buildMember(m memberPair, f *form, parent scene.Layout, level int) scene.Tree {
 	var t scene.Tree
-	switch v := m.shownValue(); {
-	case v.HasMembers() && f.depth > 0 && parent != scene.Fields && f.isShort():
+	v := m.shownValue()
+	isShortCollection := v.HasMembers() && f.depth > 0 && f.isShort() // such as <<1, 2>>; a word has depth 0
+	switch {
+	case isShortCollection && parent != scene.Fields:
 		t = scene.Tree{Change: m.changeKind(), Text: summarizeValue(v, maxSummary)}
 		if t.Change == scene.ChangedInside || t.Change == scene.Replaced {
 			t.Change = scene.Replaced
@@ -105,7 +112,9 @@ func visibleMemberRange(n int, prefersEnd bool, hasChanged func(i int) bool) (fr
 	for i := range n {
 		if hasChanged(i) {
 			if i < from || i >= from+maxMembers {
-				from = min(max(0, i-maxMembers/4), n-maxMembers)
+				const lead = maxMembers / 4 // members shown before the changed one
+				from = max(0, i-lead)
+				from = min(from, n-maxMembers)
 			}
 			break
 		}
@@ -113,8 +122,8 @@ func visibleMemberRange(n int, prefersEnd bool, hasChanged func(i int) bool) (fr
 	return from, from + maxMembers
 }
 
-// buildMessageTree lays out the messages that one node shows of a channel, with those that have
-// just gone.
+// buildMessageTree lays out the messages of a channel that are drawn in one node. Those that the
+// step has removed are still listed, marked as removed.
 func (b *treeBuilder) buildMessageTree(before, after []channelMessage, f *form) scene.Tree {
 	const maxReserved = 3
 	t := scene.Tree{Layout: scene.Mail, Lines: min(f.longest, maxReserved)}
@@ -137,7 +146,13 @@ func (b *treeBuilder) buildMessageTree(before, after []channelMessage, f *form) 
 		t.Change = scene.ChangedInside
 	}
 	if len(all) > maxMembers { // put the changed messages last, so that the limit does not hide them
-		slices.SortStableFunc(all, func(a, b marked) int { return int(min(a.change, scene.Added) - min(b.change, scene.Added)) })
+		rank := func(m marked) int {
+			if m.change == scene.Unchanged {
+				return 0
+			}
+			return 1
+		}
+		slices.SortStableFunc(all, func(a, b marked) int { return rank(a) - rank(b) })
 	}
 	from, to := visibleMemberRange(len(all), true, func(i int) bool { return all[i].change != scene.Unchanged })
 	var visible []channelMessage
@@ -163,10 +178,19 @@ func (b *treeBuilder) buildMessageTree(before, after []channelMessage, f *form) 
 	return t
 }
 
-// slotsInLine returns how many slots of a width in letters stand side by side in a node.
+// slotsInLine returns how many slots fit side by side in a node, if each is width letters wide.
 func slotsInLine(width int) int {
-	size, _ := slices.BinarySearch([]int{2, 5, 9, 13}, width)
-	return [...]int{6, 4, 3, 2, 1}[size]
+	switch {
+	case width <= 2:
+		return 6
+	case width <= 5:
+		return 4
+	case width <= 9:
+		return 3
+	case width <= 13:
+		return 2
+	}
+	return 1
 }
 
 // unfoldedMemberLimit returns how many unchanged members of a value are shown before the others
@@ -174,7 +198,9 @@ func slotsInLine(width int) int {
 func unfoldedMemberLimit(t scene.Tree, f *form) int {
 	switch member := f.memberForm(""); t.Layout {
 	case scene.Sequence:
-		return max(2, maxOpenLines/max(1, t.Lines)) * slotsInLine(t.Width)
+		linesPerSlot := max(1, t.Lines)
+		rows := max(2, maxOpenLines/linesPerSlot)
+		return rows * slotsInLine(t.Width)
 	case scene.Group, scene.Pairs:
 		if member.isShort() {
 			return maxOpenLines * slotsInLine(member.width)
@@ -198,10 +224,11 @@ func foldUnchangedMembers(t *scene.Tree, room int) {
 			room--
 		}
 	}
-	for i := range t.Members {
-		if t.Layout == scene.Sequence || t.Layout == scene.Mail {
-			i = len(t.Members) - 1 - i
-		}
+	members := slices.All(t.Members)
+	if t.Layout == scene.Sequence || t.Layout == scene.Mail {
+		members = slices.Backward(t.Members)
+	}
+	for i := range members {
 		if m := &t.Members[i]; m.Change == scene.Unchanged {
 			m.Tucked = room <= 0
 			room--

@@ -96,8 +96,13 @@ func (s *graphMachine) describeChange(h *graphEvent) string {
 // absenceReason returns a sentence if the version has the event in no state at all, and otherwise
 // "".
 func (s *graphMachine) absenceReason(h *graphEvent) string {
-	_, starts := s.shownVersion.firstStates[h.first]
-	if h.first != "" && starts || h.first == "" && s.shownVersion.maxEventsOfClass[h.class] > h.n {
+	var exists bool
+	if h.first != "" {
+		_, exists = s.shownVersion.firstStates[h.first]
+	} else {
+		exists = s.shownVersion.maxEventsOfClass[h.class] > h.n
+	}
+	if exists {
 		return ""
 	}
 	return fmt.Sprintf("It is not in %s.", s.shownVersion.title)

@@ -185,7 +185,10 @@ func (a *graphSet) scheduleOfSteps(v *version, way []graphStep) engine.Schedule 
 		for n := range a.events {
 			h := &a.events[n]
 			to, ok := s.successor(&at, h)
-			if ok && to == next.to && (best < 0 || s.describeEvent(&at, h).Sentence == next.label) {
+			if !ok || to != next.to {
+				continue
+			}
+			if best < 0 || s.describeEvent(&at, h).Sentence == next.label {
 				best = n
 			}
 		}

@@ -87,7 +87,10 @@ func (c *textCounts) Write(text []byte) (int, error) {
 			c.values++
 			c.inLine++
 			c.widest = max(c.widest, c.inLine)
-			c.isJSON = c.isJSON || b == ':' && c.previous == '"' && c.counts['{'] > 0
+			endsQuotedKey := b == ':' && c.previous == '"'
+			if endsQuotedKey && c.counts['{'] > 0 {
+				c.isJSON = true
+			}
 		case '\n':
 			c.inLine = 0
 		}

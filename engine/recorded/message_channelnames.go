@@ -33,7 +33,8 @@ func spaceWords(name string) string {
 		if i > 0 {
 			last := letters[i-1]
 			endsAcronym := i+1 < len(letters) && unicode.IsLower(letters[i+1])
-			if unicode.IsDigit(r) != unicode.IsDigit(last) || unicode.IsUpper(r) && (!unicode.IsUpper(last) || endsAcronym) {
+			beginsWord := unicode.IsUpper(r) && (!unicode.IsUpper(last) || endsAcronym)
+			if beginsWord || unicode.IsDigit(r) != unicode.IsDigit(last) {
 				b.WriteByte(' ')
 			}
 		}

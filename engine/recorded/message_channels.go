@@ -107,8 +107,9 @@ func (t *Trace) senderAndReceiverNames() map[string]bool {
 			visitRecords(now, 3, func(member value.Value) {
 				from, hasSender := findMessageField(member, names.senders)
 				to, hasReceiver := findMessageField(member, names.receivers)
+				isMessage := isNamed || (hasSender && hasReceiver)
 				for _, end := range []value.Value{from, to} {
-					if (isNamed || hasSender && hasReceiver) && end.Kind != value.None && !end.HasMembers() {
+					if isMessage && end.Kind != value.None && !end.HasMembers() {
 						ends[end.Text] = true
 					}
 				}
@@ -143,7 +144,9 @@ func (c *processLayout) findChannels(chosen map[string]bool) {
 			ch := &channel{name: v.Name, keys: keys, holders: map[string]bool{}}
 			ch.isNamed = hasNetworkName(v.Name) || keys > 0 && hasQueueName(v.Name)
 			ch.isMailbox = ch.isNamed && !strings.Contains(strings.ToLower(v.Name), "queue")
-			ch.reversed = keys == 1 && outboxName.MatchString(v.Name) || keys == 2 && strings.Contains(strings.ToLower(v.Name), "inbox")
+			isOutbox := keys == 1 && outboxName.MatchString(v.Name)
+			isInboxBySender := keys == 2 && strings.Contains(strings.ToLower(v.Name), "inbox")
+			ch.reversed = isOutbox || isInboxBySender
 			fits, isLikely := c.surveyChannel(ch, i)
 			if !fits || !ch.changes && !isLikely {
 				continue
@@ -206,9 +209,12 @@ func (c *processLayout) surveyChannel(ch *channel, variable int) (fits, isLikely
 		ch.changes = ch.changes || !v.Equal(first)
 		last = letters
 	})
-	ch.isChosen = ch.isChosen || ch.hasSender && c.ends.isNamed && !slices.Equal(c.ends.senders, senderFields)
-	isTypedQueue := hasTypes && amongPeers && (!ch.keepsAll || c.trace.sampled) // records that are never removed may be the rows of a table
-	hasSigns := ch.isChosen || ch.hasReceiver || ch.keys > 0 && ch.hasSender || isTypedQueue
+	hasChosenSender := ch.hasSender && c.ends.isNamed && !slices.Equal(c.ends.senders, senderFields)
+	ch.isChosen = ch.isChosen || hasChosenSender
+	mayShrink := !ch.keepsAll || c.trace.sampled // records that are never removed may be the rows of a table
+	isTypedQueue := hasTypes && amongPeers && mayShrink
+	isKeyedWithSender := ch.keys > 0 && ch.hasSender
+	hasSigns := ch.isChosen || ch.hasReceiver || isKeyedWithSender || isTypedQueue
 	return fits && ch.hasEntries, ch.isNamed || hasSigns && ch.changes
 }
 
@@ -273,7 +279,11 @@ func (c *processLayout) entriesInChannel(ch *channel, v value.Value) ([]channelM
 // rounds.
 func (c *processLayout) hasRecordSetPerKey(v value.Value) bool {
 	return v.Kind != value.Set && len(v.Items) > 0 && !slices.ContainsFunc(v.Items, func(item value.Value) bool {
-		return !c.hasRecordSetPerKey(item) && (!c.mayBeSet(item) || len(item.Items) > 0 && item.Items[0].Kind != value.Record)
+		if c.hasRecordSetPerKey(item) {
+			return false
+		}
+		hasOtherMembers := len(item.Items) > 0 && item.Items[0].Kind != value.Record
+		return !c.mayBeSet(item) || hasOtherMembers
 	})
 }
 
@@ -291,7 +301,9 @@ func (c *processLayout) collectMessages(ch *channel, v value.Value, keys []strin
 		return true
 	case len(keys) >= ch.keys:
 		return len(keys) == ch.keys && c.collectMessagesOfRoute(ch, v, ch.routeFromKeys(keys), all)
-	case !v.HasMembers() || v.Kind == value.Set || len(keys) > 0 && v.Kind == value.Sequence && len(v.Items) < 2:
+	case !v.HasMembers() || v.Kind == value.Set:
+		return false
+	case len(keys) > 0 && v.Kind == value.Sequence && len(v.Items) < 2: // too short to have a member per process
 		return false
 	}
 	for i, item := range v.Items {
@@ -307,7 +319,8 @@ func (c *processLayout) collectMessages(ch *channel, v value.Value, keys []strin
 }
 
 func (c *processLayout) collectMessagesOfRoute(ch *channel, v value.Value, route channelMessage, all *[]channelMessage) bool {
-	if c.hasRecordSetPerKey(v) && !c.isKeyedByProcesses(v) && (v.Kind != value.Map || isNumber(v.PartName(0)) || !c.has(v.PartName(0))) {
+	beginsWithProcess := func() bool { return v.Kind == value.Map && !isNumber(v.PartName(0)) && c.has(v.PartName(0)) }
+	if c.hasRecordSetPerKey(v) && !c.isKeyedByProcesses(v) && !beginsWithProcess() {
 		for i, item := range v.Items {
 			inner := route
 			inner.selector += v.Selector(i)

@@ -206,7 +206,10 @@ func (r *messageFinder) guessEndFields(lines []logLine) (best fieldPair, isDirec
 	for _, pair := range slices.SortedFunc(maps.Keys(all), comparePairs) {
 		e := all[pair]
 		isTold := e.byEvent != 0 || pair.senderVoteByName() != 0
-		if e.looksLikeSenderAndReceiver() && e.lines > most && (isTold || !isNumber(lines[0].process)) { // counters look like numbered processes
+		if !e.looksLikeSenderAndReceiver() || e.lines <= most {
+			continue
+		}
+		if isTold || !isNumber(lines[0].process) { // counters look like numbered processes
 			best, isDirected = pair.withSenderFirst(e.byEvent, pair.senderVoteByName(), voteForOrAgainst(e.opens[0], e.opens[1]))
 			most = e.lines
 		}

@@ -28,7 +28,9 @@ func (c *processLayout) removeUnprovenChannels() bool {
 	hasSharedNetwork := false
 	for _, ch := range c.channels {
 		hasSharedNetwork = hasSharedNetwork || ch.keys == 0 && ch.role == inNetwork
-		if ch.keys > 0 && !ch.isChosen && !ch.hasReceiver && !ch.isStore && (ch.role == inNetwork || ch.role == wasRead) {
+		hasEvidence := ch.isChosen || ch.hasReceiver || ch.isStore
+		needsEvidence := ch.keys > 0 && (ch.role == inNetwork || ch.role == wasRead)
+		if needsEvidence && !hasEvidence {
 			doubtful[ch] = &fillers{}
 		}
 	}
@@ -54,8 +56,11 @@ func (c *processLayout) isProven(ch *channel, f fillers, hasSharedNetwork bool) 
 		return true
 	case f.owner:
 		return false
+	case !ch.keepsAll:
+		return true
 	}
-	return !ch.keepsAll || ch.isNamed && (f.unknown || ch.hasSender && !hasSharedNetwork)
+	mayBeTheNetwork := ch.hasSender && !hasSharedNetwork
+	return ch.isNamed && (f.unknown || mayBeTheNetwork)
 }
 
 // observeFillers notes who adds to the doubtful channels in the step that leads to a state.
@@ -99,7 +104,9 @@ func (c *processLayout) observeFillers(state int, doubtful map[*channel]*fillers
 				f.owner = f.owner || l.from != "" || len(changed) > 0 || !ch.isMailbox
 			case actor == noProcess:
 				f.unknown = f.unknown || len(own) > 0
-			case l.from == "" || l.from == actor || ch.isNamed && ch.keys == 1:
+			case l.from == "" || l.from == actor:
+				f.other = true
+			case ch.isNamed && ch.keys == 1:
 				f.other = true
 			}
 		}

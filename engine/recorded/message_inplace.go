@@ -30,7 +30,8 @@ func (c *processLayout) messagesReadInPlace(m stateStep, actor string, t channel
 			read = append(read, readable[i])
 		}
 	}
-	if len(read)+len(t.went)+len(t.read)+len(t.lost) > 0 {
+	hasTakenMessage := len(t.went) > 0 || len(t.read) > 0 || len(t.lost) > 0
+	if len(read) > 0 || hasTakenMessage {
 		return read
 	}
 	return c.findCopiedMessage(m, actor, slices.Concat(t.came, t.queued))
@@ -44,7 +45,8 @@ func (c *processLayout) readableMessages(vars []Var, actor string, isSearched fu
 			letters, _ := c.messagesInChannel(ch, v.Value)
 			for _, l := range letters {
 				l.copies = 1
-				if l.to == "" || l.to == actor && isSearched(ch) {
+				isBroadcast := l.to == ""
+				if isBroadcast || (l.to == actor && isSearched(ch)) {
 					all = append(all, l)
 				}
 			}
@@ -54,11 +56,14 @@ func (c *processLayout) readableMessages(vars []Var, actor string, isSearched fu
 }
 
 // findCopiedMessage returns the message whose content the actor takes into its own values. It returns
-// none if several fit equally well. A number or a truth value may be equal by chance, so it counts
-// only if the name of the action says that it receives.
+// none if several fit equally well. A number or a truth value may be equal by chance. Such values
+// count only in an action with a name like ReceiveVote, which says that a message is received.
 func (c *processLayout) findCopiedMessage(m stateStep, actor string, sent []channelMessage) []channelMessage {
+	// Messages are read in place from one shared network that keeps them all. A sample has no
+	// consecutive states, so it cannot show that none is removed.
 	neverShrinks := func(ch *channel) bool { return ch.keepsAll && ch.keys == 0 && !c.trace.sampled }
-	if !c.hasChannel(func(ch *channel) bool { return ch.holders[""] || neverShrinks(ch) }) {
+	hasBroadcasts := func(ch *channel) bool { return ch.holders[""] } // a broadcast has no receiver
+	if !c.hasChannel(hasBroadcasts) && !c.hasChannel(neverShrinks) {
 		return nil
 	}
 	evidence := c.newReceiptEvidence(m, actor)
@@ -92,7 +97,9 @@ func (c *processLayout) findCopiedMessage(m stateStep, actor string, sent []chan
 		if copied == 0 && !isTypeNamed {
 			continue
 		}
-		switch fit := 1 + 2*copied + evidence.countValues(content, args); {
+		// A copied value counts twice as much as an argument. The 1 lets a message win by its type alone.
+		fit := 1 + 2*copied + evidence.countValues(content, args)
+		switch {
 		case fit > most:
 			best = []channelMessage{l}
 			most = fit
@@ -138,7 +145,10 @@ func (c *processLayout) foreignValues(gained, args map[string]bool, actor string
 	}
 	foreign := map[string]bool{}
 	for text := range gained {
-		foreign[text] = !own[text] && !args[text] && !isNumber(text) && !isPlaceholderName(text) && !c.has(text)
+		isKnown := own[text] || args[text]
+		isProcess := c.has(text)
+		mayMatchByChance := isNumber(text) || isPlaceholderName(text) || isProcess
+		foreign[text] = !isKnown && !mayMatchByChance
 	}
 	return foreign
 }

@@ -112,7 +112,8 @@ func (r receiptEvidence) receiversOf(l channelMessage, byActor bool) []string {
 		all = append(all, r.actor)
 	}
 	for _, name := range r.changed {
-		isBroadcast := l.to == "" && (r.isForAll || r.countValues(l.body, r.gained[name]) > 0 || r.gained[name][l.from])
+		takesContent := func() bool { return r.countValues(l.body, r.gained[name]) > 0 || r.gained[name][l.from] }
+		isBroadcast := l.to == "" && (r.isForAll || takesContent())
 		if name != r.actor && (l.to == name || isBroadcast) {
 			all = append(all, name)
 		}

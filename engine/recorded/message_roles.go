@@ -67,13 +67,21 @@ func (c *processLayout) assignChannelRoles() {
 		}
 	}
 	hasNetwork := slices.ContainsFunc(vars, func(v Var) bool {
-		ch := c.channels[v.Name]
-		isUnused := hasNetworkName(v.Name) && v.Value.HasMembers() && len(v.Value.Items) == 0
-		return (ch == nil && isUnused || ch != nil && ch.role == inNetwork) && !bufferName.MatchString(v.Name)
+		if bufferName.MatchString(v.Name) {
+			return false
+		}
+		if ch := c.channels[v.Name]; ch != nil {
+			return ch.role == inNetwork
+		}
+		// A network that stays empty was not recognized as a channel.
+		return hasNetworkName(v.Name) && v.Value.HasMembers() && len(v.Value.Items) == 0
 	})
 	for i, v := range vars {
 		ch := c.channels[v.Name]
-		if ch != nil && ch.role == inNetwork && !takes[ch] && (forwards[ch] || hasNetwork && bufferName.MatchString(v.Name)) {
+		if ch == nil || ch.role != inNetwork || takes[ch] {
+			continue
+		}
+		if forwards[ch] || (hasNetwork && bufferName.MatchString(v.Name)) {
 			ch.role = inBuffer
 			ch.holders = map[string]bool{}
 			c.surveyChannel(ch, i)
@@ -93,7 +101,10 @@ type arrivals struct {
 func (c *processLayout) markReceiverStores() {
 	all := c.observeArrivals()
 	isStore := func(ch *channel) bool {
-		return ch.role == wasRead || ch.role == inNetwork && all[ch] != nil && !all[ch].isFresh && len(all[ch].from) > 0
+		if ch.role != inNetwork {
+			return ch.role == wasRead
+		}
+		return all[ch] != nil && !all[ch].isFresh && len(all[ch].from) > 0
 	}
 	roles := map[*channel]channelRole{}
 	for ch, a := range all {
@@ -121,7 +132,10 @@ func (c *processLayout) observeArrivals() map[*channel]*arrivals {
 	for i := 1; i < len(c.trace.States) && len(c.channels) > 1 && !c.trace.sampled; i++ {
 		for _, change := range c.trace.changesBetween(i-1, i) {
 			ch := c.channels[change.name]
-			if ch == nil || ch.role == inBuffer || ch.role == wasLost || all[ch] != nil && all[ch].isFresh && ch.role == inNetwork {
+			if ch == nil || ch.role == inBuffer || ch.role == wasLost {
+				continue
+			}
+			if all[ch] != nil && all[ch].isFresh && ch.role == inNetwork { // already known to be no store
 				continue
 			}
 			if all[ch] == nil {

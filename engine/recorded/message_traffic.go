@@ -177,11 +177,12 @@ func withNetworkReceivers(letters []channelMessage, wasSent func(channelMessage)
 
 // phaseOfRemovedMessage returns what has become of a message that an action takes from the network.
 func phaseOfRemovedMessage(l channelMessage, actor, action string) engine.Phase {
-	isFault := losingName.MatchString(action) || faultName.MatchString(action) && !receivingName.MatchString(action)
+	isFault := losingName.MatchString(action) || (faultName.MatchString(action) && !receivingName.MatchString(action))
+	isForActor := actor != noProcess && (l.to == actor || l.to == "")
 	switch {
 	case isFault && !discardingName.MatchString(action):
 		return engine.Lost
-	case !isFault && actor != noProcess && (l.to == actor || l.to == ""):
+	case !isFault && isForActor:
 		return engine.Received
 	}
 	return engine.Discarded

@@ -245,10 +245,11 @@ func (c *fileCollection) buildScenario(id string, i int, all []engine.FileTrace)
 	if i < len(c.traces) {
 		t = c.traces[i]
 	}
+	isMissingInGraph := c.graphSet != nil && t != nil && !c.graphSet.containsTrace(t)
 	switch {
 	case c.graphSet == nil:
 		s, err = c.traceScenario(id, t)
-	case t != nil && !c.graphSet.containsTrace(t) && (i > 0 || c.isFromSameSearch(t)):
+	case isMissingInGraph && (i > 0 || c.isFromSameSearch(t)):
 		if s, err = c.traceScenario(id, t); err == nil {
 			s.Fleeting = c.graphSet.isTooLargeToKeep
 			s.Warnings = append(s.Warnings, "The state graph is left out, because it lacks steps of this trace. SYMMETRY, VIEW and CONSTRAINT have that effect.")

@@ -102,7 +102,8 @@ func (g *processGuess) chooseProcesses(candidates []*processCandidate, e nameEvi
 			continue
 		}
 		overlaps := slices.ContainsFunc(c.names, func(name string) bool { return known[name] })
-		if pick != "" && (isNumber(c.names[0]) || !c.standsOut && !overlaps) {
+		mayJoin := c.standsOut || overlaps
+		if pick != "" && (isNumber(c.names[0]) || !mayJoin) {
 			others = append(others, c)
 			continue
 		}

@@ -14,7 +14,8 @@ import (
 var itf = newJSONFormat("trace in ITF", func(fields map[string]string) bool {
 	states := fields["states"]
 	isList := strings.HasPrefix(states, "[{") || strings.HasPrefix(states, "[]") || states == "["
-	return strings.Contains(fields["#meta"], `"ITF"`) || isList && (strings.HasPrefix(fields["vars"], "[") || fields["#meta"] != "")
+	hasHeader := strings.HasPrefix(fields["vars"], "[") || fields["#meta"] != ""
+	return strings.Contains(fields["#meta"], `"ITF"`) || (isList && hasHeader)
 }, readITF)
 
 const noViolation = "No violation was found"

@@ -83,7 +83,9 @@ func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine,
 		best.hasThreads = true
 		r.trace.hasThreads = true
 	}
-	if len(files) > 1 && (err == nil && best.Process == "" || err != nil && r.fields.Process == fileField) {
+	lacksProcess := err == nil && best.Process == ""
+	asksForFile := err != nil && r.fields.Process == fileField
+	if len(files) > 1 && (lacksProcess || asksForFile) {
 		r.trace.reading = nameProcessesByFile(all)
 		fields := r.fields
 		fields.Process = fileField

@@ -80,7 +80,12 @@ func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*l
 	}
 	clocks = slices.DeleteFunc(clocks, func(c *logClock) bool { // drop clocks that go back too often: durations, or stamps of messages
 		n := len(c.linesWhereClockGoesBack(streams))
-		return c.kind != wallTime && !c.isExact && (n > 2 && 4*n > len(lines) || n > 0 && c.kind == vectorClock && strings.Contains(c.name, "."))
+		if c.kind == wallTime || c.isExact {
+			return false
+		}
+		goesBackOften := n > 2 && 4*n > len(lines)
+		isNestedVector := c.kind == vectorClock && strings.Contains(c.name, ".")
+		return goesBackOften || (isNestedVector && n > 0)
 	})
 	if layout.hasThreads && len(clocks) == 0 {
 		readStart := func(l logLine) value.Value { return nestedField(l.object, threadTimeField) }

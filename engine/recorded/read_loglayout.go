@@ -118,7 +118,9 @@ func guessEventField(lines []logLine, paths []string) string {
 		}
 		isOdd := n == 1 && len(lines) > 2 || 10*n < len(lines)
 		isRare := best == "" && slices.Contains(rareEventNames, strings.ToLower(lastPathElement(path)))
-		if n > most && !isNearlyAsFrequent(most, n) && !isOdd && (!isRare || 2*n > len(lines)) {
+		isClearlyAhead := n > most && !isNearlyAsFrequent(most, n)
+		isPlausible := !isOdd && (!isRare || 2*n > len(lines))
+		if isClearlyAhead && isPlausible {
 			best = path
 			most = n
 		}
@@ -161,7 +163,8 @@ func linesAreMessages(lines []logLine, sender, receiver, process string) bool {
 			continue
 		}
 		messages++
-		if own != "" && (own == from || own == to || !strings.EqualFold(lastPathElement(process), "id")) {
+		isAnEnd := own == from || own == to
+		if own != "" && (isAnEnd || !strings.EqualFold(lastPathElement(process), "id")) {
 			owned++
 		}
 	}

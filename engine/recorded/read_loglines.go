@@ -36,7 +36,11 @@ func isEvent(object value.Value) bool {
 	has := func(names []string) bool {
 		return slices.ContainsFunc(leafPaths(object, "", 2), func(path string) bool { return containsFold(names, lastPathElement(path)) })
 	}
-	return nestedField(object, "scenario").Kind == value.None && has(eventNames) && (has(processNames[:len(processNames)-1]) || has(timeNames))
+	if nestedField(object, "scenario").Kind != value.None || !has(eventNames) {
+		return false
+	}
+	namesWithoutID := processNames[:len(processNames)-1] // "id" may name anything
+	return has(namesWithoutID) || has(timeNames)
 }
 
 // logFile is the log of some or all processes of a run.

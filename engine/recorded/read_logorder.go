@@ -117,7 +117,8 @@ func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 	isJoined := o.looksConcatenated()
 	order, warnings, err := o.sortLines(ctx, isForced)
 	isClear := warnings == nil && o.clock.kind <= vectorClock
-	isSorted := isForced || isClear || isJoined || hasEarlyReceipt && len(o.clock.linesWhereClockGoesBack(o.streams)) == 0
+	canMendReceipt := func() bool { return hasEarlyReceipt && len(o.clock.linesWhereClockGoesBack(o.streams)) == 0 }
+	isSorted := isForced || isClear || isJoined || canMendReceipt()
 	switch {
 	case err != nil:
 		return nil, err

@@ -152,7 +152,8 @@ func (p *messagePairer) countDifferences(sent, got *loggedMessage) (n int, ok bo
 // time stamps.
 func agreeInCommonFields(a, b value.Value) bool {
 	if a.Kind != value.Record || b.Kind != value.Record {
-		return !a.HasMembers() && !b.HasMembers() && a.Text == b.Text || a.Equal(b)
+		arePlain := !a.HasMembers() && !b.HasMembers()
+		return (arePlain && a.Text == b.Text) || a.Equal(b)
 	}
 	keys := value.NewIndex(b.Keys)
 	for i := range a.Keys {

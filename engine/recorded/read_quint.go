@@ -124,13 +124,14 @@ func (t *Trace) readQuintVerdict(closing string) {
 			message = abbreviate(text, 400)
 		}
 	}
+	isUnexplainedViolation := message == "" && strings.Contains(closing, "[violation]")
 	switch {
 	case strings.Contains(message, "deadlock"):
 		t.Finding.Kind = Deadlock
 		if !t.cut {
 			t.Ends = Deadlocked
 		}
-	case rules != nil || strings.Contains(message, "Invariant violated") || message == "" && strings.Contains(closing, "[violation]"):
+	case rules != nil || strings.Contains(message, "Invariant violated") || isUnexplainedViolation:
 		t.Finding = Finding{Kind: Invariant, Rule: abbreviate(strings.Join(rules, " and "), 400)}
 	case strings.Contains(message, "found a counterexample"):
 		return // Quint does not say whether an invariant or a temporal property is violated.

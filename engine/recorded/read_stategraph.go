@@ -52,8 +52,11 @@ func readGraph(ctx context.Context, text string) (*stategraph.Graph, error) {
 // packed or not, ReadFile parses it on the way and returns the graph in place of the content.
 func ReadFile(ctx context.Context, r io.Reader, limits stategraph.Limits) (content []byte, graph *stategraph.Graph, err error) {
 	content, err = io.ReadAll(io.LimitReader(input.WithContext(ctx, r), MaxText+1))
-	if err != nil || !isGraph(content) || len(content) <= MaxText && !unpacksBeyondLimit(ctx, content) {
+	if err != nil || !isGraph(content) {
 		return content, nil, err
+	}
+	if len(content) <= MaxText && !unpacksBeyondLimit(ctx, content) {
+		return content, nil, nil
 	}
 	if input.IsPacked(content) {
 		limits.Size = 0 // it says nothing about the text

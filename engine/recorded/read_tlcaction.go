@@ -44,8 +44,9 @@ func parseActionCall(text string) Action {
 	quoted := false
 	rest = strings.TrimSuffix(rest, ")")
 	for i := 0; i <= len(rest); i++ {
+		isTopLevel := depth == 0 && !quoted
 		switch {
-		case i == len(rest) || rest[i] == ',' && depth == 0 && !quoted:
+		case i == len(rest) || (rest[i] == ',' && isTopLevel):
 			a.Args = append(a.Args, trimQuotes(strings.TrimSpace(rest[from:i])))
 			from = i + 1
 		case rest[i] == '"':

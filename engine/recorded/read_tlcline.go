@@ -22,7 +22,9 @@ type heading struct {
 
 // parseHeading parses a trimmed line. inEnvelope says that -tool has announced a state.
 func parseHeading(line string, inEnvelope bool) (h heading, ok bool) {
-	if c := line[0]; c != 'S' && c != 'B' && (c < '0' || c > '9') {
+	first := line[0]
+	isDigit := '0' <= first && first <= '9'
+	if first != 'S' && first != 'B' && !isDigit { // "State", "Back to state" or a number
 		return h, false
 	}
 	rest := line
@@ -31,9 +33,14 @@ func parseHeading(line string, inEnvelope bool) (h heading, ok bool) {
 		h.number, _ = strconv.Atoi(m[2])
 		rest = m[3]
 		named = m[1] != ""
-		ok = named || inEnvelope || strings.HasPrefix(rest, "<") && !strings.HasPrefix(rest, "<<") || rest == "Stuttering"
+		hasAction := strings.HasPrefix(rest, "<") && !strings.HasPrefix(rest, "<<") // "<<" begins a tuple
+		ok = named || inEnvelope || hasAction || rest == "Stuttering"
 	}
-	if m := backHeading.FindStringSubmatch(rest); m != nil && (m[2] == "" || m[2][0] == '<') && (m[1] != "" || rest != line) {
+	isLoopHeading := func(number, action string) bool {
+		hasNumber := number != "" || rest != line // after "Back to state", or before it
+		return hasNumber && (action == "" || action[0] == '<')
+	}
+	if m := backHeading.FindStringSubmatch(rest); m != nil && isLoopHeading(m[1], m[2]) {
 		if m[1] != "" {
 			h.number, _ = strconv.Atoi(m[1])
 		}
@@ -88,7 +95,8 @@ func cutAssignment(line string) (name, text string, marked, ok bool) {
 		}
 	}
 	name, text, ok = strings.Cut(strings.TrimLeft(line, " \t"), " =")
-	if !ok || name == "" || text != "" && text[0] != ' ' {
+	isOtherOperator := text != "" && text[0] != ' ' // such as "==" or "=>"
+	if !ok || name == "" || isOtherOperator {
 		return "", "", false, false
 	}
 	isForeign := func(r rune) bool { return r != '_' && r != '!' && !unicode.IsLetter(r) && !unicode.IsDigit(r) }

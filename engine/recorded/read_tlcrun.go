@@ -200,7 +200,10 @@ func (r *tlcReader) finishTraces(o readOptions) ([]*Trace, error) {
 			"Traces %s of the file are left out: they are cut or cannot be read.",
 		),
 	)
-	if k := r.messages.next.Kind; r.messages.opened && r.messages.search == nil && (len(r.runs) > 1 || k != Unsaid && k != Error) {
+	lacksClosingLines := r.messages.opened && r.messages.search == nil
+	kind := r.messages.next.Kind
+	announcesTrace := kind != Unsaid && kind != Error
+	if lacksClosingLines && (len(r.runs) > 1 || announcesTrace) {
 		warnings = append(warnings, "The output ends before TLC's closing lines, so further traces may be missing.")
 	}
 	search := r.messages.search
@@ -231,7 +234,9 @@ func (run *tlcRun) checkAndComplete(o readOptions, opened bool) error {
 	last := len(states) - 1
 	// -difftrace may repeat a value, but then most states are partial.
 	mostlyPartial := last > 2 && 2*len(slices.DeleteFunc(slices.Clone(states), isPartial)) < len(states)
-	isDiff := (!run.repeats || mostlyPartial) && firstPartial > 0 && (firstPartial < last || run.closed)
+	// If only the last state is partial, the output may just be cut off.
+	omitsVariables := firstPartial > 0 && (firstPartial < last || run.closed)
+	isDiff := omitsVariables && (!run.repeats || mostlyPartial)
 	run.warnOfMissingStates(1)
 	run.warn(run.headless.formatWarning(
 		"State %s has no heading, so its action is unknown.",

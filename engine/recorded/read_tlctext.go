@@ -121,7 +121,7 @@ func (r *tlcReader) readLine(line string) {
 		r.heading = &h
 	case !marked && r.continuesValue(line):
 		r.addToValue(line)
-	case isAssignment && !r.messages.inError && (marked || r.expectsBareAssignment(name)):
+	case isAssignment && r.expectsAssignment(name, marked):
 		r.beginAssignment(name, text)
 	case r.heading != nil && r.heading.continueWith(line): // the line has become part of the heading
 	case r.messages.readLine(line):
@@ -151,18 +151,29 @@ func (r *tlcReader) addToValue(text string) {
 	r.brackets.scanText(text)
 }
 
-// expectsBareAssignment reports whether "name = value" without a conjunction sign is a variable
-// here.
-func (r *tlcReader) expectsBareAssignment(name string) bool {
+// expectsAssignment reports whether "name = value" is a variable here. marked says that a
+// conjunction sign precedes it.
+func (r *tlcReader) expectsAssignment(name string, marked bool) bool {
+	if r.messages.inError {
+		return false
+	}
+	if marked {
+		return true
+	}
 	_, known := r.blockOf[name]
-	return r.heading != nil || r.messages.initial && r.block == nil || known || r.block != nil && !r.afterBlank && len(r.prose) == 0
+	beginsInitialState := r.messages.initial && r.block == nil
+	continuesBlock := r.block != nil && !r.afterBlank && len(r.prose) == 0
+	return r.heading != nil || known || beginsInitialState || continuesBlock
 }
 
 // beginAssignment begins a variable. It also begins a block if the current one cannot have the
 // variable.
 func (r *tlcReader) beginAssignment(name, text string) {
 	last, known := r.blockOf[name]
-	begins := r.block == nil || last == r.blocks || len(r.prose) > 0 && (!known || r.block.heading == nil)
+	begins := r.block == nil || last == r.blocks
+	if !begins && len(r.prose) > 0 { // after prose, only a known variable continues a state with a heading
+		begins = !known || r.block.heading == nil
+	}
 	isQuoted := !begins && r.afterFence && r.block.heading != nil && !r.continuesStateAfterFence(name)
 	r.afterFence = false
 	r.wasCutAtFence = r.wasCutAtFence || isQuoted

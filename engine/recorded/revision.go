@@ -19,7 +19,8 @@ func (c *processLayout) legacyProcessSet(t *Trace, chosen string) processSet {
 // The old cell was a correct reading of the file, so its key keeps working as an alias.
 func (c *processLayout) needsLegacyCellAlias(v Var) bool {
 	wasOneCell := !c.legacyProcesses.isPerProcess[v.Name]
-	if wasOneCell && (c.isPerProcess[v.Name] || c.wrappers[v.Name] != nil || isSVGFragment(v.Value)) {
+	isSplit := c.isPerProcess[v.Name] || c.wrappers[v.Name] != nil
+	if wasOneCell && (isSplit || isSVGFragment(v.Value)) {
 		return true
 	}
 	return c.wasSharedInRevision3(v)

@@ -160,7 +160,8 @@ func hideSettingKey(i int, name string) string {
 func keySuffixFromName(name string) string {
 	var b strings.Builder
 	for _, r := range name {
-		if r < unicode.MaxASCII && (unicode.IsLetter(r) || unicode.IsDigit(r)) && b.Len() < 20 {
+		isAlphanumeric := unicode.IsLetter(r) || unicode.IsDigit(r)
+		if r < unicode.MaxASCII && isAlphanumeric && b.Len() < 20 {
 			b.WriteRune(unicode.ToLower(r))
 		}
 	}

@@ -138,7 +138,8 @@ func (c *processLayout) findNameSources() nameSources {
 				continue
 			}
 			hasField := nestedField(v.Value, "action").Kind != value.None || nestedField(v.Value, "lastAction").Kind != value.None
-			s.isLikely = actionVariable.MatchString(v.Name) || isHistory && historyVariable.MatchString(v.Name) || hasField
+			isNamedAsHistory := isHistory && historyVariable.MatchString(v.Name)
+			s.isLikely = actionVariable.MatchString(v.Name) || isNamedAsHistory || hasField
 			if s.isLikely {
 				likely = append(likely, s)
 			} else {

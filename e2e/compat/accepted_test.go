@@ -45,7 +45,7 @@ type acceptance struct {
 }
 
 var (
-	acceptanceForm  = regexp.MustCompile(`^(\S+ (viz|GET|link|chapter|site|rules|api) .+?) \| (.+?) \| (?:(".*") => (".*")|(\d+ changed, [0-9a-f]{6}))$`)
+	acceptanceForm  = regexp.MustCompile(`^(\S+ (viz|GET|link|form|chapter|site|rules|api) .+?) \| (.+?) \| (?:(".*") => (".*")|(\d+ changed, [0-9a-f]{6}))$`)
 	calledScenario  = regexp.MustCompile(`\b(hdds|etcd|kafka-kip)-\d+|\bfile-[0-9a-f]+`)
 	escapedWildcard = regexp.QuoteMeta("*")
 )

@@ -50,11 +50,10 @@ func TestRecoveryHasNoCross(t *testing.T) {
 
 func TestRunSaysWhatItWaitsFor(t *testing.T) {
 	for link, want := range map[string]string{
-		pausedWhileWaiting:                      "om2 to resume",
-		"hdds-17458?p=limit-paused":             "om2 to resume",
-		mayCrashWhileWaiting + ".cx2":           "om2 to restart",
-		"hdds-17579?p=patched&v=crash.on&e=cx2": "an election",
-		"hdds-16832?p=patched&v=crash.on&e=cx1": "an election",
+		pausedWhileWaiting:                              "om2 to resume",
+		"hdds-17458?p=limit-paused":                     "om2 to resume",
+		mayCrashWhileWaiting + ".cx2":                   "om2 to restart",
+		"hdds-17579?p=patched&v=crash.on.terms.3&e=cx2": "an election",
 	} {
 		n := tell(nil, parse(t, link))
 		f := n.Account.Forecast
@@ -66,6 +65,19 @@ func TestRunSaysWhatItWaitsFor(t *testing.T) {
 		n.Step = f.Trace.Len()
 		if h := n.Headline(scene.Scene{}); h.Mark != "" || !strings.Contains(h.Line, want) || n.Facts().IsExplained || f.Marks.Harm >= 0 {
 			t.Errorf("%s ends with %+v and %+v, want only a wait for %s", link, h, f.Marks, want)
+		}
+	}
+}
+
+// These runs have used the last term of their setup, so no election can follow the leader's crash.
+func TestRunWaitsForNoImpossibleElection(t *testing.T) {
+	for _, link := range []string{"hdds-17579?p=patched&v=crash.on&e=cx2", "hdds-16832?p=patched&v=crash.on&e=cx1"} {
+		got := tell(nil, parse(t, link)).Outcome()
+		if got.Sign != analysis.NoSign {
+			t.Errorf("%s: got the sign %q, want none", link, got.Sign)
+		}
+		if strings.Contains(got.Label, "election") {
+			t.Errorf("%s: got %q, want no mention of an election", link, got.Label)
 		}
 	}
 }

@@ -102,6 +102,7 @@ func TestPairWordsEachSide(t *testing.T) {
 	page := read(t, "/s/hdds-17579?k=23&w=om1.term-check.om2.term-check&p=report")
 	shipped, patched, _ := strings.Cut(page, "the system, patched")
 	patched, _, _ = strings.Cut(patched, `class="tabs"`)
+	patched, _, _ = strings.Cut(patched, `<div id="numbered" hidden>`) // the number keys belong to neither side
 	const stale, refused = "a default read: w2 not found, w1 blocked", "a default read: not ready, retry"
 	if strings.Contains(shipped, refused) || !strings.Contains(patched, refused) || strings.Contains(patched, stale) || strings.Contains(patched, "event-label harms") {
 		t.Errorf("the patched side does not offer %q alone", refused)

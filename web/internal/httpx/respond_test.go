@@ -11,6 +11,7 @@ import (
 
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // TestRenderStopsWithItsRequest lets the visitor leave in the middle of a page.
@@ -25,7 +26,9 @@ func TestRenderStopsWithItsRequest(t *testing.T) {
 			return nil
 		})
 		w := httptest.NewRecorder()
-		new(httpx.Env).Render(w, httptest.NewRequestWithContext(ctx, http.MethodGet, path, nil), http.StatusOK, templ.Join(leaves, page.PrintOnly("the rest")))
+		env := &httpx.Env{Places: new(places.Places)}
+		request := httptest.NewRequestWithContext(ctx, http.MethodGet, path, nil)
+		env.Render(w, request, http.StatusOK, templ.Join(leaves, page.PrintOnly("the rest")))
 		if w.Code != want || (w.Body.Len() > 0) != (want == http.StatusOK) {
 			t.Errorf("%s answers %d with %q, want %d", path, w.Code, w.Body, want)
 		}

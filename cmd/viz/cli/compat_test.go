@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/cmd/viz/cli/internal/clitest"
@@ -36,8 +35,7 @@ func describeFlag(cmd *cobra.Command, flag string) string {
 	cmd.InitDefaultHelpFlag()
 	cmd.InitDefaultVersionFlag()
 	name := strings.FieldsFunc(flag, func(r rune) bool { return r == ' ' || r == ',' })[0]
-	var f *pflag.Flag
-	f = cmd.Flag(name)
+	f := cmd.Flag(name)
 	if f == nil {
 		return "absent"
 	}

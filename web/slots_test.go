@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,18 +11,19 @@ import (
 )
 
 var (
-	// slotButton matches the link in a slot: its classes, its target and its content.
-	slotButton = regexp.MustCompile(`(?s)class="event-slot[^>]*><a class="([^"]*)" href="([^"]*)"(.*?)</a>`)
-	// markedMenu matches the menu of a node whose button has a sign, and menuEvent matches an event in it like slotButton.
+	// eventSlot matches the place of a button, which has two links if the button is split.
+	eventSlot = regexp.MustCompile(`(?s)class="event-slot.*?</div>`)
+	// markedMenu matches the menu of a node whose button has a sign.
 	markedMenu = regexp.MustCompile(`(?s)class="node-menu[^>]*><b class="(?:event-label|menu-mark">▶).*?</section>`)
-	menuEvent  = regexp.MustCompile(`(?s)<a class="(event[^"]*)" href="([^"]*)"(.*?)</a>`)
+	// eventLink matches an event in either of them: its classes, its target and its content.
+	eventLink = regexp.MustCompile(`(?s)<a class="(event[^"]*)" href="([^"]*)"(.*?)</a>`)
 )
 
 // advisedPress returns where the event leads that a reader would press to cause the harm.
 func advisedPress(page string) string {
-	buttons := slotButton.FindAllStringSubmatch(page, -1)
-	for _, menu := range markedMenu.FindAllString(page, -1) {
-		buttons = append(buttons, menuEvent.FindAllStringSubmatch(menu, -1)...)
+	var buttons [][]string
+	for _, part := range slices.Concat(eventSlot.FindAllString(page, -1), markedMenu.FindAllString(page, -1)) {
+		buttons = append(buttons, eventLink.FindAllStringSubmatch(part, -1)...)
 	}
 	for _, sign := range []string{"event-label harms", "event-label towards", "event-label example", "planned"} {
 		for _, b := range buttons {

@@ -25,7 +25,11 @@ func (t *Tree) Read(a Anchor, revision string) (Anchor, error) {
 		if use.Kind != Log {
 			continue
 		}
-		if f, err := t.checkLogLine(use, u, Finding{State: There}); err != nil || f.State != There {
+		f, err := t.checkLogLine(use, u, Finding{State: There})
+		if err != nil {
+			return a, err
+		}
+		if f.State != There {
 			return a, fmt.Errorf("%s: %s: it is %s; it logs %q", a.Name, use, f, u.logStatements())
 		}
 	}

@@ -35,18 +35,8 @@
 //
 // # Words
 //
-// Exported names and JSON are older than the manual's terms, and names near them follow them:
-//
-//	in the code   in the manual
-//	harm          a failure
-//	rule          a property
-//	decided       the failure is inevitable
-//	healed        recovered
-//	dormant       a latent defect
-//	unfit         infeasible
-//	shipped       unpatched
-//	budget        a bound of the model
-//	way           a counterexample
+// Names in this package follow JSON, where "harm" is a failure and "shipped" means unpatched. The sections Terms and
+// Outcomes of docs/reference.md define all such words.
 //
 // An [engine.Failure] is something else: a panic of the model. The functions of this package panic with it if the
 // model does. See [engine.Contain].

@@ -1,21 +1,3 @@
-// Package stage renders the drawing of a state as HTML, for pages, lessons and exports.
-//
-// Begin with [New], which takes the [scene.Scene] that a model declares for one step of a run, and
-// [Stage.Render], which turns it into markup. Replicas become the rows of a table, and all other nodes
-// cards. An [Annotator] adds the highlights that need the whole run, and a [Band] is the last lane of
-// a timeline.
-//
-// A few words recur in this package:
-//
-//   - The row is the columns that stand beside each replica's name. The fold has the other columns, which a link
-//     below the table opens.
-//   - A card is a node that is drawn as a box of its own. A strip is a low, wide card above the others, such as a client.
-//   - A head is the text above one slot of a column, such as "3 DeleteBucket". A sign is the result of comparing
-//     the replicas in a column, such as "= same". [Signs] is something else: a set of legend entries.
-//   - A badge is the strong highlight on the one value that shows the failure, its cause or the effect of the patch.
-//   - In identifiers, harm means the failure, and shipped means unpatched.
-//
-// The markup goes with stage.css of package static. It has no inline styles and needs no script.
 package stage
 
 import (

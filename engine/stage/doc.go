@@ -1,0 +1,46 @@
+// Package stage renders the drawing of a state as HTML, for pages, lessons and exports.
+//
+// Begin with [New], which takes the [scene.Scene] that a model declares for one step of a run, and
+// [Stage.Render], which turns it into markup. Replicas become the rows of a table, and all other nodes
+// cards. An [Annotator] adds the highlights that need the whole run, and a [Band] is the last lane of
+// a timeline.
+//
+// The markup goes with stage.css of package static, which joins the sheets in static/css/stage. It has no inline
+// styles and needs no script.
+//
+// # The parts of a diagram
+//
+//   - A section is a group of the table's columns that stand side by side. The row is the first section, which stands
+//     beside each replica's name. The fold has the other columns, which a link below the table opens.
+//   - A card is a node that is drawn as a box of its own. A strip is a low, wide card above the others, such as a client.
+//   - A head is the text above one slot of a column, such as "3 DeleteBucket". A sign is the result of comparing
+//     the replicas in a column, such as "= same". [Signs] is something else: a set of legend entries.
+//   - A badge is the strong highlight on the one value that shows the failure, its cause or the effect of the patch.
+//
+// # Layouts
+//
+// chooseLayout picks one layout for a stage, and the layout's name becomes a CSS class of the stage:
+//
+//	slim, broad    Run and tasks; gridded is the variant of slim for nodes with more than three buttons
+//	bare           a stage without buttons, as on a saved page
+//	narrated       a chapter of a walkthrough
+//	paired, flat   Compare
+//	compact        a small picture
+//	tiered         all nodes are cards
+//
+// chooseRow then selects the columns of the row, and finishRow spends any room that is left on tiles and on a line
+// for the signs.
+//
+// # Sizes
+//
+// The server does not know the size of the window. It plans sizes in em, and passes them as attributes such as
+// data-width="17", for which static/numbers.go generates rules. The style sheet derives the font size from them, and
+// stacks the columns if they would get too narrow. TestSheetsHaveThePlannedSizes compares the sizes that both sides need.
+//
+// The height of a row is --row-height in the layout's block of layouts.css. The same sheet has the values for low
+// windows, tablets and phones, and derives the height of each cell. Only list.css sets another value, where buttons
+// stand in a list.
+//
+// A page sizes its diagram with variables such as --room and --stage-text. Rules for the parts of the diagram belong
+// in static/css/stage.
+package stage

@@ -45,10 +45,20 @@ func claimed(ids ...string) []engine.Claim {
 // report, and has its result and its links.
 func TestAboutPage(t *testing.T) {
 	want := map[string][]string{
-		"17458-10": {`<span class="lbl run">run</span>`, `</b> confirmed</span>`, `href="/s/hdds-17458?k=15&p=report" aria-label="open what shows claim 10">open</a>`,
-			"<code translate=\"no\">answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT</code>", `href="/s/hdds-17458?p=control-together">preset control-together</a>`, "<code translate=\"no\">no difference</code>"},
+		"17458-10": {
+			`<span class="lbl run">run</span>`,
+			`</b> confirmed</span>`,
+			`href="/s/hdds-17458?k=15&p=report" aria-label="open what shows claim 10">open</a>`,
+			"<code translate=\"no\">answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT</code>",
+			`href="/s/hdds-17458?p=control-together">preset control-together</a>`,
+			"<code translate=\"no\">no difference</code>",
+		},
 		"17458-29": {`<span class="lbl run">run</span> on r2`},
-		"17458-30": {`<span class="lbl argued">argued</span>`, `</b> confirmed</span>`, `href="/s/hdds-17458/check" aria-label="search what shows claim 30">search</a>`},
+		"17458-30": {
+			`<span class="lbl argued">argued</span>`,
+			`</b> confirmed</span>`,
+			`href="/s/hdds-17458/check" aria-label="search what shows claim 30">search</a>`,
+		},
 		"17458-14": {`href="/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0"`},
 		"17458-26": {`<span class="lbl context">context</span>`, "not in the model"},
 	}
@@ -81,23 +91,35 @@ func TestAboutPage(t *testing.T) {
 func TestAboutTells(t *testing.T) {
 	page := read(t, aboutPath)
 	for _, want := range []string{
-		"When does it happen?", "The last snapshot of a bucket is deleted, and then purged.", "fixes the reported divergence", "Gaps", "if the flush never does",
-		"Version of om1, om2, om3", "Fixes: the replicas agree, and no OM terminates", "Does not fix: while an OM waits, it applies no other entry",
-		"om1 flushes the bucket and its snapshot in one batch", "The Raft protocol: the log is fixed",
+		"When does it happen?",
+		"The last snapshot of a bucket is deleted, and then purged.",
+		"fixes the reported divergence",
+		"Gaps",
+		"if the flush never does",
+		"Version of om1, om2, om3",
+		"Fixes: the replicas agree, and no OM terminates",
+		"Does not fix: while an OM waits, it applies no other entry",
+		"om1 flushes the bucket and its snapshot in one batch",
+		"The Raft protocol: the log is fixed",
 	} {
 		if !strings.Contains(text(page), want) {
 			t.Errorf("the page does not say %q", want)
 		}
 	}
-	for _, link := range []string{`href="/s/hdds-17458?k=15&p=report"`, `href="/s/hdds-17458/check?v=om1.wait.om2.wait"`, `href="https://issues.apache.org/jira/browse/HDDS-17458"`} {
+	links := []string{
+		`href="/s/hdds-17458?k=15&p=report"`,
+		`href="/s/hdds-17458/check?v=om1.wait.om2.wait"`,
+		`href="https://issues.apache.org/jira/browse/HDDS-17458"`,
+	}
+	for _, link := range links {
 		if !strings.Contains(page, link) {
 			t.Errorf("the page has no %s", link)
 		}
 	}
 }
 
-// TestOursTagged: a preset that the report does not have has a badge in the menu
-// and on the page about the scenario, and no other preset has one.
+// A preset that is not from the ticket has a badge, both in the menu and on the Report page. No other
+// preset has one.
 func TestOursTagged(t *testing.T) {
 	const badge = `<span class="tag">this model's finding</span>`
 	s := engine.Find(listed(), "hdds-16810")
@@ -111,8 +133,17 @@ func TestOursTagged(t *testing.T) {
 		item, _, _ = strings.Cut(item, "</li>")
 		_, row, inRow := strings.Cut(about, cmp.Or(link.FindString(about), "no link"))
 		row, _, _ = strings.Cut(row, "</li>")
-		if !inMenu || !inRow || strings.Contains(item, badge) != p.Ours || strings.Contains(row, badge) != p.Ours {
-			t.Errorf("preset %s, ours %v: in the menu %s, about %s", p.Name, p.Ours, item, row)
+		if !inMenu {
+			t.Errorf("the menu has no link to the preset %s", p.Name)
+		}
+		if !inRow {
+			t.Errorf("the Report page has no link to the preset %s", p.Name)
+		}
+		if got := strings.Contains(item, badge); got != p.Ours {
+			t.Errorf("preset %s has a badge in the menu: %t, want %t: %s", p.Name, got, p.Ours, item)
+		}
+		if got := strings.Contains(row, badge); got != p.Ours {
+			t.Errorf("preset %s has a badge on the Report page: %t, want %t: %s", p.Name, got, p.Ours, row)
 		}
 		if p.Ours {
 			ours++
@@ -123,9 +154,15 @@ func TestOursTagged(t *testing.T) {
 	}
 }
 
-// TestAboutAddresses: one address a scenario, and none without one.
+// A Report page has one URL, to which other spellings redirect. Its links stay under the base path.
 func TestAboutAddresses(t *testing.T) {
-	for target, want := range map[string]int{aboutPath: 200, aboutPath + "?v=om1.wait": 302, "/s/hdds-1/about": 404, "/s/hdds-17458/about/": 302} {
+	statuses := map[string]int{
+		aboutPath:                 200,
+		aboutPath + "?v=om1.wait": 302,
+		"/s/hdds-1/about":         404,
+		"/s/hdds-17458/about/":    302,
+	}
+	for target, want := range statuses {
 		if r := get(reading(), target); r.StatusCode != want {
 			t.Errorf("%s answers %d, want %d", target, r.StatusCode, want)
 		}
@@ -138,8 +175,8 @@ func TestAboutAddresses(t *testing.T) {
 	}
 }
 
-// TestUnmetClaim: what came out is shown at once, beside what was expected, and
-// the label stays what the report says.
+// A claim that the model does not confirm shows the actual result beside the expected one, already
+// unfolded. It keeps the label that the report gave it.
 func TestUnmetClaim(t *testing.T) {
 	claims := claimed("17458-01", "17458-02")
 	claims[0].Expected = "om1/check/db = -"
@@ -168,8 +205,8 @@ func (m slow) Space(s engine.State, l engine.Limits) engine.Space {
 	return m.Machine.Space(s, l)
 }
 
-// TestClaimsInBackground: no page waits for the claims, those that are computed
-// are shown, and a site that shuts down leaves nothing running.
+// The Report page shows the claims that are checked so far, without waiting for the others. A site
+// that shuts down leaves no goroutine running.
 func TestClaimsInBackground(t *testing.T) { synctest.Test(t, testClaimsInBackground) }
 
 // testClaimsInBackground runs in a bubble, which fails if a goroutine is left in it.

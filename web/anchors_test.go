@@ -9,9 +9,8 @@ import (
 	"interleave/engine/systems"
 )
 
-// TestAnchorsShown: the page about a report has a row for each place of Ozone's
-// source that the model names, with a link to its file at the revision at which
-// it was read, and says of the report whether it is open.
+// The Report page has a row for each place in Ozone's source that the model names, with a link to the
+// file at the revision that was read. It also says whether the ticket is open.
 func TestAnchorsShown(t *testing.T) {
 	for _, s := range listed() {
 		page := read(t, "/s/"+s.ID+"/about")

@@ -8,20 +8,46 @@ import (
 	"testing"
 )
 
-// TestAsk: a question leads to a run that shows it, or to the same state with the answer.
+// A question redirects to a run that reaches the state asked for. If there is no such run, it stays at
+// the same state and shows the answer.
 func TestAsk(t *testing.T) {
 	h := serve(t, "")
 	for _, c := range []struct{ at, ask, leads, says string }{
-		{"/s/hdds-17458?p=report&k=5&to=ask.5", "om1/answer/4=CONTAINS_SNAPSHOT om2/answer/4=OK", "&f=5", "Can om2 delete the bucket while om1 refuses to? Yes, 12 steps after step 5. No run is shorter."},
-		{"/s/hdds-17458?p=report&k=14&to=ask.14", "om1/answer/4=CONTAINS_SNAPSHOT om2/answer/4=OK", "k=14&p=report", "Never from step 14 on: all 164 states checked."},
-		{"/s/hdds-17458?e=a1&to=ask.99", "om2/applied=1", "e=a2&b=0.a1", "Yes, in 1 step."},
-		{"/s/hdds-17458", "om1/answer/4=CONTAINS_SNAPSHOT om2/answer/4=OK", "e=", "Can om2 delete the bucket while om1 refuses to? Yes, in 15 steps. No run is shorter."},
-		{"/s/hdds-17458?p=patched", "om1/answer/4=CONTAINS_SNAPSHOT", "p=patched", "The answer to the question as written: Never: all 7,396 states checked."},
-		{"/s/hdds-17458", "om1/bucket/b!=delted", "q=", "Did you mean deleted? The answer to the question as written: Yes"},
-		{"/s/hdds-17458?e=a1", "om1/aplied=1", "?e=a1&q=", "Did you mean om1/applied"},
-		{"/s/hdds-16804", "d1/counter/success=1", "?q=", "d1/counter/success is a counter."},
-		{"/s/hdds-17458?e=a1", "", "?e=a1", "Can this happen?"},
-		{"/s/hdds-17458?e=a1&q=om1.applied-is-1", " ", "?e=a1", "Can this happen?"},
+		{
+			at:    "/s/hdds-17458?p=report&k=5&to=ask.5",
+			ask:   "om1/answer/4=CONTAINS_SNAPSHOT om2/answer/4=OK",
+			leads: "&f=5",
+			says:  "Can om2 delete the bucket while om1 refuses to? Yes, 12 steps after step 5. No run is shorter.",
+		},
+		{
+			at:    "/s/hdds-17458?p=report&k=14&to=ask.14",
+			ask:   "om1/answer/4=CONTAINS_SNAPSHOT om2/answer/4=OK",
+			leads: "k=14&p=report",
+			says:  "Never from step 14 on: all 164 states checked.",
+		},
+		{at: "/s/hdds-17458?e=a1&to=ask.99", ask: "om2/applied=1", leads: "e=a2&b=0.a1", says: "Yes, in 1 step."},
+		{
+			at:    "/s/hdds-17458",
+			ask:   "om1/answer/4=CONTAINS_SNAPSHOT om2/answer/4=OK",
+			leads: "e=",
+			says:  "Can om2 delete the bucket while om1 refuses to? Yes, in 15 steps. No run is shorter.",
+		},
+		{
+			at:    "/s/hdds-17458?p=patched",
+			ask:   "om1/answer/4=CONTAINS_SNAPSHOT",
+			leads: "p=patched",
+			says:  "The answer to the question as written: Never: all 7,396 states checked.",
+		},
+		{
+			at:    "/s/hdds-17458",
+			ask:   "om1/bucket/b!=delted",
+			leads: "q=",
+			says:  "Did you mean deleted? The answer to the question as written: Yes",
+		},
+		{at: "/s/hdds-17458?e=a1", ask: "om1/aplied=1", leads: "?e=a1&q=", says: "Did you mean om1/applied"},
+		{at: "/s/hdds-16804", ask: "d1/counter/success=1", leads: "?q=", says: "d1/counter/success is a counter."},
+		{at: "/s/hdds-17458?e=a1", ask: "", leads: "?e=a1", says: "Can this happen?"},
+		{at: "/s/hdds-17458?e=a1&q=om1.applied-is-1", ask: " ", leads: "?e=a1", says: "Can this happen?"},
 	} {
 		at, query, _ := strings.Cut(c.at, "?")
 		parts, err := url.ParseQuery(query)
@@ -34,14 +60,19 @@ func TestAsk(t *testing.T) {
 		parts.Set("ask", c.ask)
 		r := get(h, at+"/go?"+parts.Encode())
 		leads := r.Header.Get("Location")
-		if r.StatusCode != http.StatusFound || !strings.Contains(leads, c.leads) || strings.Contains(leads, "q=") != (strings.TrimSpace(c.ask) != "") {
-			t.Errorf("%q leads to %d %s, want %s", c.ask, r.StatusCode, leads, c.leads)
+		if r.StatusCode != http.StatusFound || !strings.Contains(leads, c.leads) {
+			t.Errorf("%q leads to %d %s, want a redirect with %s", c.ask, r.StatusCode, leads, c.leads)
+		}
+		isAsked := strings.TrimSpace(c.ask) != ""
+		if got := strings.Contains(leads, "q="); got != isAsked {
+			t.Errorf("%q leads to %s, which has a question: %t, want %t", c.ask, leads, got, isAsked)
 		}
 		await(t, h, leads, c.says)
 	}
 }
 
-// TestAskRecorded: of a recorded run only its own order is known.
+// A question about a recorded run is answered from that run alone, since the file has no other
+// interleavings.
 func TestAskRecorded(t *testing.T) {
 	h := taking(t, nil)
 	at := give(t, h, "/import", "", "", trace(t, "commit-shipped.out")).Header.Get("Location")

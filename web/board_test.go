@@ -5,11 +5,15 @@ import (
 	"testing"
 )
 
-// TestMatrixSaysAll: the patch matrix has a column for each property of each
-// declared setup.
+// The patch matrix has a column for each property of each declared setup.
 func TestMatrixSaysAll(t *testing.T) {
 	page := text(read(t, "/s/hdds-17579/check"))
-	for _, title := range []string{"A default read sees every acknowledged write", "A ready leader has applied all writes of earlier terms", "A leader becomes ready"} {
+	titles := []string{
+		"A default read sees every acknowledged write",
+		"A ready leader has applied all writes of earlier terms",
+		"A leader becomes ready",
+	}
+	for _, title := range titles {
 		if !strings.Contains(page, title) {
 			t.Errorf("the matrix has no column %q", title)
 		}

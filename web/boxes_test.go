@@ -66,9 +66,9 @@ func TestBoxesClaimOnlyWhatIsKnown(t *testing.T) {
 		{"16804?v=kinds.ec&p=report", "cannot happen", "No failure"},
 		{"17458?v=crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2.cx1.cx2", "no OM is running", "No failure"},
 	} {
-		if boxes := boxesOf(t, "/s/hdds-"+c.link); !strings.Contains(boxes, c.want) || strings.Contains(boxes, c.not) || strings.Contains(boxes, "✓") {
-			t.Errorf("%s has the boxes %s", c.link, boxes)
-		}
+		boxes := boxesOf(t, "/s/hdds-"+c.link)
+		wantText(t, "the outlook of "+c.link, boxes, c.want)
+		wantNoText(t, "the outlook of "+c.link, boxes, c.not, "✓")
 	}
 }
 

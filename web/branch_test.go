@@ -10,8 +10,8 @@ import (
 	"interleave/engine/compare"
 )
 
-// TestFormsOfBranches: the buttons of a long run do what links do: to a branch and without
-// it, a step muted or moved, a run until something changes, drawn events, a name followed.
+// On a long run, buttons of a form do what links do on a short one. They open or forget a branch,
+// leave out or move a step, filter by a name, run until a value changes, and start a random walk.
 func TestFormsOfBranches(t *testing.T) {
 	h := reading()
 	const run = "/s/hdds-17458/go?e=a1.a1.a1.s1.f1&k=3&b=1.a2.2.s2"
@@ -50,8 +50,8 @@ func TestFormsOfBranches(t *testing.T) {
 	}
 }
 
-// TestRandomWalk: the same seed draws the same events, another one others; each of them
-// happens, the page says the seed, and the walk stops where it is told to.
+// A random walk depends on its seed, which the page names. It chooses only events that can happen, and
+// stops at a violation or at a changed value if it is asked to.
 func TestRandomWalk(t *testing.T) {
 	h := reading()
 	draw := func(of string) (link string, trace engine.Trace) {
@@ -110,7 +110,8 @@ func TestRandomWalk(t *testing.T) {
 	}
 }
 
-// TestEdits: what a step page says of muting and moving its step is what the link comes to.
+// A step page says what would happen if its step were left out or moved, and which steps are kept as a
+// second run.
 func TestEdits(t *testing.T) {
 	h := reading()
 	for _, c := range []struct{ target, says string }{
@@ -118,7 +119,8 @@ func TestEdits(t *testing.T) {
 		{"/s/hdds-17458?k=15&p=report&x=diagram", "The same property is violated at step 16: “The replicas agree”."},
 		{"/s/hdds-17458?e=a1.s1&x=diagram", "1 event can then no longer happen."},
 		{"/s/hdds-17458?e=a1.a2&k=1&x=diagram", "No property is violated."},
-		{"/s/hdds-17458?v=pause.on&e=a1.s1.a1.p1.s1&k=2&x=diagram", "Leave outNo property is violated.Earlier"}, // the last event did not happen before, either
+		// The last event did not happen before, either.
+		{"/s/hdds-17458?v=pause.on&e=a1.s1.a1.p1.s1&k=2&x=diagram", "Leave outNo property is violated.Earlier"},
 		{"/s/hdds-17458?k=15&p=report", "Versions, and how this run ends with each"},
 		{"/s/hdds-17458?k=15&p=report", "trust the marker, IDs from RocksDB ✓"},
 		{"/s/hdds-17458?k=15&p=report&x=key.s1", "Filtered by s1:"},

@@ -10,16 +10,27 @@ import (
 	"interleave/engine"
 )
 
-// TestChallengeKeepsItsAnswer: before the end neither page, fragment nor JSON of a challenge
-// has a distance, a verdict of a search, a preset, or what another version would do; the
-// links of its page lead to none of them either, but for those to the start page and help.
+// An unsolved challenge does not give its answer away as a page, as a fragment or as JSON. It shows no
+// distance to a failure, no result of a search, no preset and no outcome of another version. Nor does
+// it link to the pages of its report that show them.
 func TestChallengeKeepsItsAnswer(t *testing.T) { testChallengeKeepsItsAnswer(t, firstCase) }
 
 func testChallengeKeepsItsAnswer(t *testing.T, p portion) {
 	h := reading()
-	telling := []string{`class="event-label`, "data-outcome=", `class="outcome-cell`, "Patched", "p=report", "w=patched", "Shortest solution", "Solved"}
+	telling := []string{
+		`class="event-label`,
+		"data-outcome=",
+		`class="outcome-cell`,
+		"Patched",
+		"p=report",
+		"w=patched",
+		"Shortest solution",
+		"Solved",
+	}
 	first := engine.Find(listed(), "hdds-17458").Challenges[0]
-	controls := read(t, "/s/hdds-17458?k=14&p=report") + read(t, "/s/hdds-17458/check") + read(t, "/s/hdds-17458/challenge/"+first.Name+"?e=s1."+first.Solution)
+	controls := read(t, "/s/hdds-17458?k=14&p=report")
+	controls += read(t, "/s/hdds-17458/check")
+	controls += read(t, "/s/hdds-17458/challenge/"+first.Name+"?e=s1."+first.Solution)
 	for _, tell := range telling {
 		if !strings.Contains(controls, tell) {
 			t.Errorf("no page has %q, so its absence shows nothing: name what has replaced it", tell)
@@ -51,7 +62,7 @@ func testChallengeKeepsItsAnswer(t *testing.T, p portion) {
 	}
 }
 
-// TestChallengeForetellsNothing: the result of an event comes after the choice.
+// Unlike a step page, a challenge does not preview the result of an event before it is chosen.
 func TestChallengeForetellsNothing(t *testing.T) {
 	const state = "/s/hdds-17458%s?e=a1.a1.a1"
 	usual := read(t, fmt.Sprintf(state, ""))
@@ -66,8 +77,8 @@ func TestChallengeForetellsNothing(t *testing.T) {
 	}
 }
 
-// TestChallengeJudges: an address with a solution is solved, says how well, and then leads to
-// all that was kept back.
+// A challenge says whether the answer in its URL solves it, and how well. It refuses a URL that does
+// not follow its rules.
 func TestChallengeJudges(t *testing.T) {
 	h := reading()
 	const answers, waits = "/s/hdds-17458/challenge/two-answers", "/s/hdds-17458/challenge/two-waits"

@@ -43,11 +43,12 @@ func await(t *testing.T, h http.Handler, target, says string) string {
 	}
 }
 
-// TestCheckPage: a GET starts nothing, a POST does, and the page then has every
-// verdict with its bound and each counterexample as a link to its start.
+// The Check page starts a search on POST, but not on GET. It then shows each verdict with its bound,
+// and links to the start of each counterexample.
 func TestCheckPage(t *testing.T) {
 	h := serve(t, "")
-	if page := text(body(t, get(h, "/s/hdds-17458/check?v=om1.wait.om3.wait.oms.3"))); !strings.Contains(page, "This case has not been checked yet.") {
+	const undeclared = "/s/hdds-17458/check?v=om1.wait.om3.wait.oms.3"
+	if page := text(body(t, get(h, undeclared))); !strings.Contains(page, "This case has not been checked yet.") {
 		t.Errorf("of a setup that nobody declares, and before it is asked for, the page says %s", page)
 	}
 	const at = "/s/hdds-17458/check"
@@ -107,8 +108,7 @@ func TestTableFillsAsSearchesEnd(t *testing.T) {
 	}
 }
 
-// TestCheckForms: a form of another site is refused, one that is too large as
-// well, and the setup of a form must be one.
+// The Check page refuses a form that comes from another site, is too large, or names an invalid setup.
 func TestCheckForms(t *testing.T) {
 	h := serve(t, "")
 	const at = "/s/hdds-17458/check"
@@ -117,17 +117,23 @@ func TestCheckForms(t *testing.T) {
 		headers []string
 		status  int
 	}{
-		"of another site": {url.Values{"do": {"search"}}, []string{"Sec-Fetch-Site", "cross-site"}, 403},
-		"of this site":    {url.Values{"do": {"cancel"}}, []string{"Sec-Fetch-Site", "same-origin"}, 303},
-		"too large":       {url.Values{"do": {strings.Repeat("x", 20<<10)}}, nil, 400},
-		"another setup":   {url.Values{"do": {"search"}, "v": {"om1.wait"}}, nil, 303},
-		"no setup":        {url.Values{"do": {"search"}, "v": {"om1.nothing"}}, nil, 400},
+		"of another site": {form: url.Values{"do": {"search"}}, headers: []string{"Sec-Fetch-Site", "cross-site"}, status: 403},
+		"of this site":    {form: url.Values{"do": {"cancel"}}, headers: []string{"Sec-Fetch-Site", "same-origin"}, status: 303},
+		"too large":       {form: url.Values{"do": {strings.Repeat("x", 20<<10)}}, status: 400},
+		"another setup":   {form: url.Values{"do": {"search"}, "v": {"om1.wait"}}, status: 303},
+		"no setup":        {form: url.Values{"do": {"search"}, "v": {"om1.nothing"}}, status: 400},
 	} {
 		if r := post(h, at, c.form, c.headers...); r.StatusCode != c.status {
 			t.Errorf("a form %s answers %d, want %d", name, r.StatusCode, c.status)
 		}
 	}
-	for target, status := range map[string]int{"/s/hdds-1/check": 404, at + "?v=om1.nothing": 400, at + "?e=a1": 302, at + "?v=om1.shipped": 302} {
+	statuses := map[string]int{
+		"/s/hdds-1/check":     404,
+		at + "?v=om1.nothing": 400,
+		at + "?e=a1":          302,
+		at + "?v=om1.shipped": 302,
+	}
+	for target, status := range statuses {
 		if r := get(h, target); r.StatusCode != status {
 			t.Errorf("%s answers %d, want %d", target, r.StatusCode, status)
 		}
@@ -145,8 +151,15 @@ func TestDanger(t *testing.T) {
 			Here   string
 			Events map[string]struct{ Text, Tone string }
 		}
-		if err := json.Unmarshal([]byte(read(t, "/s/hdds-17458/danger?"+query)), &got); err != nil || got.Here == "" || len(got.Events) != len(want) {
-			t.Errorf("%s: %+v, %v", query, got, err)
+		if err := json.Unmarshal([]byte(read(t, "/s/hdds-17458/danger?"+query)), &got); err != nil {
+			t.Errorf("decoding /danger?%s: %v", query, err)
+			continue
+		}
+		if got.Here == "" {
+			t.Errorf("/danger?%s has an empty Here, want a sentence about the current state", query)
+		}
+		if len(got.Events) != len(want) {
+			t.Errorf("/danger?%s has the events %v, want %d events", query, got.Events, len(want))
 		}
 		for code, tone := range want {
 			if e := got.Events[code]; e.Tone != tone || e.Text == "" {
@@ -156,7 +169,8 @@ func TestDanger(t *testing.T) {
 	}
 }
 
-// TestShortenAndWhy: what a violation does not need is taken out, and /why leads to the story.
+// Shortening removes the events that a violation does not need. An old link to /why redirects to the
+// run.
 func TestShortenAndWhy(t *testing.T) {
 	h := reading()
 	longer := "a1.a1.a2.s2.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2"
@@ -172,8 +186,7 @@ func TestShortenAndWhy(t *testing.T) {
 	}
 }
 
-// TestNothingShorter: where a violation needs every event, shortening says so and
-// whether another schedule is shorter; what it leaves behind is said before.
+// If a violation needs every event of its run, shortening says whether a different run is shorter.
 func TestNothingShorter(t *testing.T) {
 	h := reading()
 	const shortest, longer = "a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2", "a1.s1.f1.e1.a1.a1.s1.f1.f1.e1.e1.a1.a2.a2.a2.a2"
@@ -202,9 +215,8 @@ func TestCheckBeginsWithTheCaseOfItsLink(t *testing.T) {
 			t.Errorf("%s begins with %q, has several titles, or has no table", target, got)
 		}
 	}
-	if own := section(body(t, get(h, "/s/hdds-17458/check?v=om1.cache-over-db.om2.cache-over-db")), "answer"); !strings.Contains(own, "No OM terminates") {
-		t.Errorf("the answer about the rejected fix is %q", own)
-	}
+	rejected := body(t, get(h, "/s/hdds-17458/check?v=om1.cache-over-db.om2.cache-over-db"))
+	wantText(t, "the answer about the rejected fix", section(rejected, "answer"), "No OM terminates")
 }
 
 // TestCheckBlamesNoVersionForABudget uses schedule B, in which one command is too few for any version.
@@ -216,9 +228,9 @@ func TestCheckBlamesNoVersionForABudget(t *testing.T) {
 	if !strings.Contains(section(page, "answer"), budget) || !strings.Contains(rules, budget) || strings.Contains(rules, never) {
 		t.Errorf("schedule B has: %s", text(page))
 	}
-	if page := text(body(t, get(reading(), "/s/hdds-17458/check?v=om1.wait.om2.wait.pause.on"))); strings.Contains(page, budget) || !strings.Contains(page, "may wait for om") {
-		t.Errorf("a wait for ever has: %s", page)
-	}
+	paused := text(body(t, get(reading(), "/s/hdds-17458/check?v=om1.wait.om2.wait.pause.on")))
+	wantText(t, "the Check page of an endless wait", paused, "may wait for om")
+	wantNoText(t, "the Check page of an endless wait", paused, budget)
 	if page := text(body(t, get(reading(), "/s/hdds-16804/check"))); !strings.Contains(page, never) {
 		t.Errorf("a lost command has: %s", page)
 	}
@@ -228,14 +240,19 @@ func TestAnswerAboutThePatchHasNoKeys(t *testing.T) {
 	for _, s := range listed() {
 		patched := address.Of(s, reportview.PatchedSetup(s), nil).Query()
 		if got := section(body(t, get(reading(), "/s/"+s.ID+"/check?"+patched)), "patch"); !s.Draft && (got == "" || strings.Contains(got, "=")) {
-			t.Errorf("%s: %q", s.ID, got)
+			t.Errorf("%s: the answer about the patch is %q, want a text without key=value", s.ID, got)
 		}
 	}
 }
 
 // TestCheckTabLeadsToTheTable follows the tab from the ticket's run, whose settings are not the default, and from a mixed one.
 func TestCheckTabLeadsToTheTable(t *testing.T) {
-	for query, isPlain := range map[string]bool{"p=report": true, "v=om1.term-check.om2.term-check.stall.on": true, "v=om1.term-check.stall.on": false} {
+	queries := map[string]bool{
+		"p=report": true,
+		"v=om1.term-check.om2.term-check.stall.on": true,
+		"v=om1.term-check.stall.on":                false,
+	}
+	for query, isPlain := range queries {
 		tab := firstCapture(follow(t, reading(), "/s/hdds-17579?"+query), `href="([^"]*)"[^>]*>Check<`)
 		if strings.HasPrefix(tab, "/s/hdds-17579/check?back=") != isPlain || tab == "" {
 			t.Errorf("from %s, the tab leads to %q", query, tab)

@@ -41,8 +41,8 @@ func counterexamples(t *testing.T, s *engine.Scenario) []counterexample {
 	return all
 }
 
-// TestCounterexamplesAreRed: where a search has found a broken rule, its run is broken at the
-// end, for the command line too, and its page is red.
+// Replaying a counterexample violates its property at the end, as the command line sees it too. The
+// page of a liveness violation is red, unless the run only waits for a paused OM.
 func TestCounterexamplesAreRed(t *testing.T) {
 	for _, s := range listed() {
 		t.Run(s.ID, func(t *testing.T) {
@@ -64,8 +64,13 @@ func TestCounterexamplesAreRed(t *testing.T) {
 					}
 				}
 				at := address.Of(s, c.setup, c.events)
-				if broken.Property == "" || broken.Reason == "" || broken.Defect() && compare.Breaks(trace, c.property) < 0 {
-					t.Errorf("%s is not broken at the end of %s", c.property, at)
+				if broken.Property == "" {
+					t.Errorf("%s holds at the end of %s, want it violated", c.property, at)
+				} else if broken.Reason == "" {
+					t.Errorf("%s is violated at the end of %s, but has no reason", c.property, at)
+				}
+				if broken.Defect() && compare.Breaks(trace, c.property) < 0 {
+					t.Errorf("compare.Breaks finds no violation of %s in %s, want one", c.property, at)
 				}
 				if broken.Kind != engine.KindEventually || broken.Unpromised || analysis.Predict(nil, c.setup, c.events).Stop == analysis.OutOfBudget {
 					continue

@@ -198,8 +198,13 @@ func TestTimelineHasNoSecondForecast(t *testing.T) {
 // TestLeaveItAlone checks that the tail stays within reach, and keeps its address, where Next leaves it.
 func TestLeaveItAlone(t *testing.T) {
 	const own = "/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2"
-	if got, tail := hrefOf(read(t, own), "leave-alone"), get(reading(), own+"&a=99").Header.Get("Location"); got != tail || !strings.HasPrefix(got, own+".a2") {
-		t.Errorf("it leads to %s, and the tail ends at %s", got, tail)
+	got := hrefOf(read(t, own), "leave-alone")
+	tail := get(reading(), own+"&a=99").Header.Get("Location")
+	if got != tail {
+		t.Errorf("leave-alone leads to %s, want the end of the tail, %s", got, tail)
+	}
+	if !strings.HasPrefix(got, own+".a2") {
+		t.Errorf("leave-alone leads to %s, want a run that begins with %s.a2", got, own)
 	}
 }
 

@@ -53,7 +53,8 @@ func (s *Site) HoldSearchSlot(t *testing.T, host string) (release func()) {
 	ctx, release := context.WithCancel(t.Context())
 	begun := make(chan struct{})
 	go func() {
-		_, _ = searches.Do(searches.WithVisitor(ctx, netip.MustParsePrefix(host+"/32")), s.queue, searches.Wait, host, func(ctx context.Context) (any, error) {
+		visitor := searches.WithVisitor(ctx, netip.MustParsePrefix(host+"/32"))
+		_, _ = searches.Do(visitor, s.queue, searches.Wait, host, func(ctx context.Context) (any, error) {
 			close(begun)
 			<-ctx.Done()
 			return nil, nil

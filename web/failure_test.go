@@ -25,9 +25,8 @@ func failing(t *testing.T, fault enginetest.Fault) (h *web.Site, log *bytes.Buff
 	}), log
 }
 
-// TestModelFails: whichever function of a model panics, the page says so in a
-// sentence with a schedule or leaves out what it cannot say, and all others go
-// on.
+// If a function of a model panics, the page names the function and the events before it, or leaves out
+// the part that it cannot compute. Other pages keep working.
 func TestModelFails(t *testing.T) {
 	at := func(what string) string {
 		return "This model failed: hdds-1, " + what + " after the events a1.a2: " + enginetest.Boom + "."
@@ -100,7 +99,7 @@ func excerpt(text string) string {
 	return text[:min(len(text), 1500)]
 }
 
-// TestFragmentFails: the socket's answer is the same page.
+// A fragment, which is what the socket sends, reports a panic of the model as the whole page does.
 func TestFragmentFails(t *testing.T) {
 	h, _ := failing(t, enginetest.ViewFails)
 	r := httptest.NewRequest(http.MethodGet, "/s/hdds-1?e=a1.a2", nil)
@@ -112,13 +111,17 @@ func TestFragmentFails(t *testing.T) {
 	}
 }
 
-// TestCheckFails: the search of a model that panics ends, its page says which
-// function it was, and the matrix has no answer for it.
+// If a model panics during a search, the search ends and the Check page names the function. The matrix
+// gives no verdict, and the log has the stack once.
 func TestCheckFails(t *testing.T) {
 	h, log := failing(t, enginetest.EffectFails)
 	post(h, "/s/hdds-1/check", url.Values{"do": {"search"}})
 	page := await(t, h, "/s/hdds-1/check", "model failed")
-	for _, want := range []string{"This model failed: hdds-1, the effect of a1 after the events a1.a2: " + enginetest.Boom, "not found before the model failed"} {
+	wants := []string{
+		"This model failed: hdds-1, the effect of a1 after the events a1.a2: " + enginetest.Boom,
+		"not found before the model failed",
+	}
+	for _, want := range wants {
 		if !strings.Contains(page, want) {
 			t.Errorf("the check page does not say %q:\n%s", want, excerpt(page))
 		}
@@ -128,8 +131,7 @@ func TestCheckFails(t *testing.T) {
 	}
 }
 
-// TestMinimalScenario: a scenario without a preset, an essence, a log strip,
-// stories or claims has all of its pages.
+// A scenario's pages work even without presets, an essence, a log strip, stories or claims.
 func TestMinimalScenario(t *testing.T) {
 	h, _ := failing(t, enginetest.NoFault)
 	for _, c := range []struct{ target, says string }{

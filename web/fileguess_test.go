@@ -56,7 +56,6 @@ func TestLinkToTheEarlierGuessSaysSo(t *testing.T) {
 func TestLongFormulaIsNoHeadline(t *testing.T) {
 	path, read := misreadFile(t, "long-formula.tla")
 	page := read(path + "?k=1")
-	if strings.Contains(text(htmlBetween(page, `<section class="verdict`, "</section>")), "Skolem") || !strings.Contains(htmlBetween(page, `id="property"`, "</section>"), "Skolem") {
-		t.Error("the formula is not under the violated property alone")
-	}
+	wantNoText(t, "the headline", text(htmlBetween(page, `<section class="verdict`, "</section>")), "Skolem")
+	wantText(t, "the section of the violated property", htmlBetween(page, `id="property"`, "</section>"), "Skolem")
 }

@@ -49,9 +49,9 @@ func TestOlderLinkKeepsItsProcesses(t *testing.T) {
 			"embed":      path + "/embed?" + query,
 			"export":     path + "/export?format=json&" + query,
 		} {
-			if page := follow(t, h, link); !strings.Contains(page, "v=lanes."+c.choice) || !strings.Contains(page, c.digest) || strings.Contains(page, changedReading) {
-				t.Errorf("%s: the %s does not show %s without a notice", c.file, output, c.choice)
-			}
+			page := follow(t, h, link)
+			wantText(t, "the "+output+" of "+c.file, page, "v=lanes."+c.choice, c.digest)
+			wantNoText(t, "the "+output+" of "+c.file, page, changedReading)
 		}
 		review := body(t, post(h, path+"/draft", url.Values{"text": {packed}}, "Sec-Fetch-Site", "same-origin"))
 		for _, output := range []string{review, follow(t, h, path+"/draft/export?format=markdown&text="+packed)} {

@@ -43,8 +43,8 @@ func TestCheckPageHasNoVerdictWithoutRules(t *testing.T) {
 	for _, name := range []string{"torn.ndjson", "stopped.dot"} {
 		at := paste(t, h, name) + "/check"
 		post(h, at, url.Values{"do": {"search"}})
-		if page := await(t, h, at, "The search is complete."); !strings.Contains(page, "has no properties to check.") || strings.Contains(page, "Every property holds") {
-			t.Errorf("%s: %s", name, text(page))
-		}
+		page := await(t, h, at, "The search is complete.")
+		wantText(t, "the Check page of "+name, page, "has no properties to check.")
+		wantNoText(t, "the Check page of "+name, page, "Every property holds")
 	}
 }

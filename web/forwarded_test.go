@@ -9,8 +9,8 @@ import (
 	"interleave/web"
 )
 
-// TestForwarded: who asks is counted by what trusted proxies say, and by nothing that
-// anybody else writes into the header.
+// The rate limit tells visitors apart by X-Forwarded-For only as far as trusted proxies wrote it. What
+// anybody else writes into the header is ignored.
 func TestForwarded(t *testing.T) {
 	_, kept, _ := keeping(t, "")
 	const proxy, stranger = "10.0.0.2", "192.0.2.66"
@@ -20,13 +20,19 @@ func TestForwarded(t *testing.T) {
 		first, second string // X-Forwarded-For of who uses all there is, and of who comes next
 		status        int    // that the next one gets
 	}{
-		{"two visitors behind the proxy", proxy, "192.0.2.1", "192.0.2.2", 400},
-		{"one visitor", proxy, "192.0.2.1", "192.0.2.1", 429},
-		{"one who writes a header of its own", proxy, "192.0.2.5, 192.0.2.1", "192.0.2.6, 192.0.2.1", 429},
-		{"two proxies", proxy, "192.0.2.1, 10.0.0.3", "192.0.2.2, 10.0.0.3", 400},
-		{"no proxy", stranger, "192.0.2.1", "192.0.2.2", 429},
-		{"no header", proxy, "", "", 429},
-		{"nonsense", proxy, "192.0.2.1, <b>", "192.0.2.2, <b>", 429},
+		{name: "two visitors behind the proxy", from: proxy, first: "192.0.2.1", second: "192.0.2.2", status: 400},
+		{name: "one visitor", from: proxy, first: "192.0.2.1", second: "192.0.2.1", status: 429},
+		{
+			name:   "one who writes a header of its own",
+			from:   proxy,
+			first:  "192.0.2.5, 192.0.2.1",
+			second: "192.0.2.6, 192.0.2.1",
+			status: 429,
+		},
+		{name: "two proxies", from: proxy, first: "192.0.2.1, 10.0.0.3", second: "192.0.2.2, 10.0.0.3", status: 400},
+		{name: "no proxy", from: stranger, first: "192.0.2.1", second: "192.0.2.2", status: 429},
+		{name: "no header", from: proxy, first: "", second: "", status: 429},
+		{name: "nonsense", from: proxy, first: "192.0.2.1, <b>", second: "192.0.2.2, <b>", status: 429},
 	} {
 		h := start(t, web.Config{Store: kept, Proxies: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}})
 		store := func(forwarded string) int {

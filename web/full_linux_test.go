@@ -12,19 +12,23 @@ import (
 	"interleave/store"
 )
 
-// TestFullDisk: /readyz names a full disk before anybody stores something. /dev/full answers
-// each write as such a disk does.
+// /readyz reports a full disk before anybody tries to store something. Every write to /dev/full fails
+// as it would on a full disk.
 func TestFullDisk(t *testing.T) {
 	h, kept, file := keeping(t, "")
 	if err := os.Symlink("/dev/full", filepath.Join(filepath.Dir(file), "interleave.probe")); err != nil {
 		t.Fatal(err)
 	}
-	if said := body(t, get(h, "/readyz")); !strings.HasPrefix(said, "degraded: the disk is full") || !errors.Is(kept.Trouble(), store.ErrDiskFull) {
-		t.Errorf("/readyz says %q, and the trouble is %v", said, kept.Trouble())
+	const want = "degraded: the disk is full"
+	if said := body(t, get(h, "/readyz")); !strings.HasPrefix(said, want) {
+		t.Errorf("/readyz says %q, want it to begin with %q", said, want)
+	}
+	if err := kept.Trouble(); !errors.Is(err, store.ErrDiskFull) {
+		t.Errorf("Trouble() = %v, want %v", err, store.ErrDiskFull)
 	}
 }
 
-// TestRemovedStore: a file that somebody removed is named by /readyz, and to those who store.
+// If the store's file is removed, /readyz says so, and so do the forms that store something.
 func TestRemovedStore(t *testing.T) {
 	h, _, file := keeping(t, "")
 	if err := os.Remove(file); err != nil {
@@ -35,8 +39,7 @@ func TestRemovedStore(t *testing.T) {
 	}
 	for _, at := range []string{"/l", "/room"} {
 		r := post(h, at, url.Values{"link": {shownFirst}})
-		if said := text(body(t, r)); r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(said, "Somebody removed or replaced the file") {
-			t.Errorf("%s answers %d: %s", at, r.StatusCode, said)
-		}
+		wantStatus(t, "POST "+at, r.StatusCode, http.StatusServiceUnavailable)
+		wantText(t, "the answer to POST "+at, text(body(t, r)), "Somebody removed or replaced the file")
 	}
 }

@@ -18,14 +18,16 @@ import (
 	"interleave/web"
 )
 
-// FuzzVisitor: whatever somebody asks for, and says of themselves, gets an answer that is
-// text, from this site.
+// Whatever URL and headers a visitor sends, the answer shows them only as text and does not
+// redirect to another site.
 func FuzzVisitor(f *testing.F) {
 	h := start(f, web.Config{Scenarios: listed()[:1], Proxies: []netip.Prefix{netip.MustParsePrefix("192.0.2.0/24")}})
 	for _, seed := range [][4]string{
 		{"/s/hdds-17458?e=a1", "presenter=x; follower=y", "192.0.2.1, 10.0.0.1", "application/json;q=0.5, text/html"},
 		{"/room/abcdefgh", `follower="` + markup + `"`, "::1, [::1]:80, <b>", "*/*;q=x"},
-		{"/s/HDDS-17458%3fe=a1&amp;k=0", "=;;", ",,", ""}, {"//example.org%3f", "", "", ""}, {"/open?link=//example.org/s/hdds-17458", "", "", ""},
+		{"/s/HDDS-17458%3fe=a1&amp;k=0", "=;;", ",,", ""},
+		{"//example.org%3f", "", "", ""},
+		{"/open?link=//example.org/s/hdds-17458", "", "", ""},
 	} {
 		f.Add(seed[0], seed[1], seed[2], seed[3])
 	}
@@ -47,8 +49,8 @@ func FuzzVisitor(f *testing.F) {
 	})
 }
 
-// FuzzMessage: whatever a presenter's page says on its socket, it is answered or told what a
-// message is, and the room goes on.
+// Any message on a presenter's socket is answered, or refused with an explanation of the format.
+// The room keeps working afterwards.
 func FuzzMessage(f *testing.F) {
 	h, _, _ := keeping(f, "")
 	server := httptest.NewServer(h)
@@ -57,8 +59,15 @@ func FuzzMessage(f *testing.F) {
 	room := server.URL + made.Header.Get("Location") + "/ws"
 	presenter := http.Header{"Cookie": {made.Cookies()[0].String()}}
 	for _, seed := range []string{
-		`{"id":1,"url":"/s/hdds-17458"}`, `{"room":{"seen":1,"step":"` + shownNext + `"}}`, `{"room":{"seen":1,"vote":2}}`, `{"room":[]}`, `{"room":{"step":"//x"}}`,
-		`{"id":1e9,"url":"/ws","room":null}`, `{"room":{"seen":-1,"vote":-9223372036854775808}}`, "[", "",
+		`{"id":1,"url":"/s/hdds-17458"}`,
+		`{"room":{"seen":1,"step":"` + shownNext + `"}}`,
+		`{"room":{"seen":1,"vote":2}}`,
+		`{"room":[]}`,
+		`{"room":{"step":"//x"}}`,
+		`{"id":1e9,"url":"/ws","room":null}`,
+		`{"room":{"seen":-1,"vote":-9223372036854775808}}`,
+		"[",
+		"",
 	} {
 		f.Add(seed)
 	}

@@ -8,7 +8,8 @@ import (
 
 // hasGoal reports whether a page sets its reader a goal, or judges a run by one.
 func hasGoal(page string) bool {
-	return strings.Contains(page, `class="verdict posed"`) || strings.Contains(strings.ToLower(text(htmlBetween(page, `class="panes"`, "</aside>"))), "goal")
+	panes := strings.ToLower(text(htmlBetween(page, `class="panes"`, "</aside>")))
+	return strings.Contains(page, `class="verdict posed"`) || strings.Contains(panes, "goal")
 }
 
 func TestOnlyATaskHasAGoal(t *testing.T) {
@@ -44,7 +45,14 @@ func readFollowing(t *testing.T, link string) string {
 
 // TestOwnRunLeadsToTheFailure follows a run of one's own from its outlook to the failure, and on to the patch.
 func TestOwnRunLeadsToTheFailure(t *testing.T) {
-	for run, prelude := range map[string]int{"17458?p=report": 0, "17579?p=report": 0, "16832?p=report": 22, "16804?p=report": 0, "16810?p=report": 0} {
+	preludes := map[string]int{
+		"17458?p=report": 0,
+		"17579?p=report": 0,
+		"16832?p=report": 22,
+		"16804?p=report": 0,
+		"16810?p=report": 0,
+	}
+	for run, prelude := range preludes {
 		start := firstCapture(read(t, "/s/hdds-"+run), `class="item own" href="([^"]*)"`)
 		if got := len(parseLink(t, start).Schedule); got != prelude {
 			t.Errorf("%s begins after %d steps, want %d", start, got, prelude)
@@ -54,8 +62,9 @@ func TestOwnRunLeadsToTheFailure(t *testing.T) {
 		if !strings.Contains(page, "reproduces "+failure.Scenario.Issue) {
 			t.Errorf("%s does not say that it reproduces the ticket", failure)
 		}
-		if patched := parseLink(t, attributeOf(page, "with-patch", "href")); !slices.Equal(patched.Schedule, failure.Schedule) || patched.Setup == failure.Setup {
-			t.Errorf("%s offers the patch on %s", failure, patched)
+		patched := parseLink(t, attributeOf(page, "with-patch", "href"))
+		if !slices.Equal(patched.Schedule, failure.Schedule) || patched.Setup == failure.Setup {
+			t.Errorf("%s offers the patch on %s, want the same events with another setup", failure, patched)
 		}
 	}
 }

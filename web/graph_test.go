@@ -9,11 +9,14 @@ import (
 	"interleave/engine/sentences"
 )
 
-// TestOpenGraphs: two state graphs are two versions. The page says where they differ, and claims
-// nothing about rules.
+// Two state graphs open as two versions. The page says where they differ, and claims nothing about
+// properties.
 func TestOpenGraphs(t *testing.T) {
 	h := taking(t, nil)
-	at, err := h.Open([]recorded.File{{Name: "commit-shipped.dot", Content: []byte(trace(t, "commit-shipped.dot"))}, {Name: "commit-patched.dot", Content: []byte(trace(t, "commit-patched.dot"))}})
+	at, err := h.Open([]recorded.File{
+		{Name: "commit-shipped.dot", Content: []byte(trace(t, "commit-shipped.dot"))},
+		{Name: "commit-patched.dot", Content: []byte(trace(t, "commit-patched.dot"))},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +44,7 @@ func TestOpenGraphs(t *testing.T) {
 	}
 }
 
-// TestHold: a graph that is too large to be kept says that its links end.
+// The page of a graph that is too large to store warns that its links end with the server.
 func TestHold(t *testing.T) {
 	h := taking(t, nil)
 	run, err := recorded.Open([]recorded.File{{Name: "token.dot", Content: []byte(trace(t, "token.dot"))}})
@@ -56,7 +59,10 @@ func TestHold(t *testing.T) {
 
 func TestGraphPageClaimsOnlyTheFinding(t *testing.T) {
 	h := taking(t, nil)
-	at, err := h.Open([]recorded.File{{Name: "MC.out", Content: []byte(trace(t, "commit-shipped.out"))}, {Name: "MC.dot", Content: []byte(trace(t, "commit-shipped.dot"))}})
+	at, err := h.Open([]recorded.File{
+		{Name: "MC.out", Content: []byte(trace(t, "commit-shipped.out"))},
+		{Name: "MC.dot", Content: []byte(trace(t, "commit-shipped.dot"))},
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -31,9 +31,9 @@ func code(n int) string {
 	return fmt.Sprintf("zzzzz%c%c%c", letters[n/441%21], letters[n/21%21], letters[n%21])
 }
 
-// TestGuesses: whoever tries codes is refused before there is one to be expected, right
-// ones included, and nobody else is: neither another network nor who was in the room. A
-// class that comes in at one moment, from one address, has the right code.
+// After 100 wrong codes a network is refused, even with a right code, so that guessing does not pay.
+// Other networks, and people already in the room, still get in. Right codes do not count, so a whole
+// class can join at once from one address.
 func TestGuesses(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	synctest.Test(t, func(t *testing.T) {
@@ -65,7 +65,9 @@ func TestGuesses(t *testing.T) {
 			t.Errorf("to be asked again after %q seconds", r.Header.Get("Retry-After"))
 		}
 		for who, r := range map[string]*http.Response{
-			"the presenter": from(h, network, room, presenter), "a follower": from(h, network, room, follower), "another network": from(h, "192.0.2.8", room),
+			"the presenter":   from(h, network, room, presenter),
+			"a follower":      from(h, network, room, follower),
+			"another network": from(h, "192.0.2.8", room),
 		} {
 			if r.StatusCode != http.StatusOK {
 				t.Errorf("%s gets %d", who, r.StatusCode)

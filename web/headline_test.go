@@ -11,7 +11,9 @@ import (
 
 // bannerOf returns the tone of the first headline in some markup, and its text with the line below.
 func bannerOf(markup string) (tone, says string) {
-	return strings.TrimSpace(firstCapture(markup, `<section class="verdict([^"]*)"`)), text(firstCapture(markup, `(?s)(<section class="verdict.*?)</div>`))
+	tone = strings.TrimSpace(firstCapture(markup, `<section class="verdict([^"]*)"`))
+	says = text(firstCapture(markup, `(?s)(<section class="verdict.*?)</div>`))
+	return tone, says
 }
 
 func TestSavedFileHasTheHeadlinesOfItsPage(t *testing.T) {
@@ -43,7 +45,13 @@ func TestSavedFileHasTheHeadlinesOfItsPage(t *testing.T) {
 func TestPreviewHasTheHeadlineOfItsPage(t *testing.T) {
 	public := serve(t, "https://viz.example.org/class/")
 	const line, caption = `(<strong id="verdict">.*?</strong>)`, `(<span class="happens">.*?</span>)`
-	for query, below := range map[string]string{"k=14&p=report": line, "k=15&p=report": line, "k=14&w=patched&p=report": line, "k=15&w=patched&p=report": caption} {
+	secondLines := map[string]string{
+		"k=14&p=report":           line,
+		"k=15&p=report":           line,
+		"k=14&w=patched&p=report": line,
+		"k=15&w=patched&p=report": caption,
+	}
+	for query, below := range secondLines {
 		page := body(t, get(public, "/class/s/hdds-17458?"+query))
 		says := html.UnescapeString(firstCapture(page, `"og:description" content="([^"]*)"`))
 		for _, part := range []string{`<section class="verdict.*?(<h1.*?</h1>)`, below} {
@@ -61,8 +69,15 @@ func TestPairHasTheCaptionsOfItsStories(t *testing.T) {
 		page := read(t, link)
 		above := captures(page, `(<span class="happens">.*?</span>)`)
 		rows := captures(page, `<a [^>]*aria-current="true"[^>]*><b class="num[^>]*>\d+</b> ?(<span>.*?)(?:<em>|</a>)`)
-		if len(rows) != 2 || len(above) != 2 || !strings.HasSuffix(text(rows[0]), text(above[0])) || text(rows[1]) != text(above[1]) {
-			t.Errorf("%s has the captions %q, and its stories are at %q", link, above, rows)
+		if len(rows) != 2 || len(above) != 2 {
+			t.Errorf("%s has the captions %q and the current rows %q, want two of each", link, above, rows)
+			continue
+		}
+		if got, want := text(rows[0]), text(above[0]); !strings.HasSuffix(got, want) {
+			t.Errorf("%s: the first story is at %q, want it to end with the caption %q", link, got, want)
+		}
+		if got, want := text(rows[1]), text(above[1]); got != want {
+			t.Errorf("%s: the second story is at %q, want the caption %q", link, got, want)
 		}
 	}
 }

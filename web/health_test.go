@@ -9,7 +9,8 @@ import (
 	"interleave/web"
 )
 
-// TestReady: a server that cannot store is still of use, one that ends is not.
+// A server without a working store is degraded, but still ready. A server that shuts down is not
+// ready.
 func TestReady(t *testing.T) {
 	_, kept, _ := keeping(t, "")
 	off := start(t, web.Config{StoreOff: errors.New("the data folder /x is in use")})

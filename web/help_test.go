@@ -34,8 +34,8 @@ func TestHelp(t *testing.T) {
 // TestReference checks that the reference has every part of an address, and the commands that the
 // program has given.
 func TestReference(t *testing.T) {
-	h := start(t, web.Config{Scenarios: listed(),
-		Manual: web.Manual{Commands: []web.Command{{Use: "viz nothing", Says: "Do nothing", Flags: []web.Flag{{Name: "--well", Says: "do it well"}}}}}})
+	command := web.Command{Use: "viz nothing", Says: "Do nothing", Flags: []web.Flag{{Name: "--well", Says: "do it well"}}}
+	h := start(t, web.Config{Scenarios: listed(), Manual: web.Manual{Commands: []web.Command{command}}})
 	page := body(t, get(h, "/help/reference"))
 	for _, p := range address.Keys() {
 		if !strings.Contains(page, "<code translate=\"no\">"+p.Key+"=</code>") {

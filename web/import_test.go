@@ -31,8 +31,8 @@ func give(t *testing.T, h http.Handler, target, scenario, text, file string) *ht
 	return w.Result()
 }
 
-// TestImport: a file or a text leads to its run at the start; what is wrong is said on the
-// page, with the text still there and nothing of a run.
+// An imported file or text redirects to the start of its run. If it is invalid, the page says why,
+// keeps the text in the form, and shows no run.
 func TestImport(t *testing.T) {
 	h := serve(t, "http://viz.example.org/class/")
 	saved := body(t, get(h, "/class/s/hdds-17458/export?e=a1.s1&w=patched"))
@@ -64,7 +64,6 @@ func TestImport(t *testing.T) {
 			t.Errorf("the text %q is gone", c.text)
 		}
 	}
-	if page := body(t, get(h, "/class/s/hdds-17458?e=a1&w=patched&file=9.2.unknown")); !strings.Contains(page, "made with revision 9 of the model. Its step 2 is unknown") {
-		t.Errorf("the page does not say what is not as in the file: %.600s", page)
-	}
+	page := body(t, get(h, "/class/s/hdds-17458?e=a1&w=patched&file=9.2.unknown"))
+	wantText(t, "the page of a file from another revision", page, "made with revision 9 of the model. Its step 2 is unknown")
 }

@@ -19,9 +19,8 @@ func accepting(h http.Handler, target, accept string) *http.Response {
 	return w.Result()
 }
 
-// TestJSON: who asks the address of a step for JSON gets the run, and what is wrong as
-// one sentence; a browser gets a page. That it is what the command line prints, a test
-// of that holds.
+// A step's URL answers with JSON if the client prefers JSON, errors included. A browser gets a page.
+// Another test checks that the JSON is what the command line prints.
 func TestJSON(t *testing.T) {
 	h := reading()
 	for _, c := range []struct {
@@ -30,31 +29,88 @@ func TestJSON(t *testing.T) {
 		json           bool
 		says           string
 	}{
-		{"/s/hdds-17458?k=15&p=report", "application/json", 200, true, `"digest":"`},
-		{"/s/hdds-17458?p=report&k=15", "application/json, text/html;q=0.5", 200, true, `"scenario":"hdds-17458"`},
-		{"/s/hdds-17458?k=15&p=report", "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8", 200, false, `data-step="15"`},
-		{"/s/hdds-17458?k=15&p=report", "text/html, application/json;q=0.9", 200, false, `data-step="15"`},
-		{"/s/hdds-17458?k=15&p=report", "application/json;q=0", 200, false, `data-step="15"`},
-		{"/s/hdds-17458?k=99", "application/json", 400, true, `{"error":"k is the number of a step, from 0 to 0, not \"99\"."}`},
-		{"/s/hdds-17458/export?format=json&p=reprot", "application/json", 400, true, `reprot`},
-		{"/s/hdds-17458/export?format=json&p=reprot", "text/html", 400, false, `reprot`},
-		{"/s/hdds-1/export?format=json", "application/json", 404, true, `{"error":"There is no report`},
-		{"/s/hdds-1", "application/json", 404, true, `{"error":"There is no report \"hdds-1\"`},
-		{"/s/hdds-17458?e=a1.q9", "application/json", 400, true, `{"error":"The run has an unknown event`},
+		{target: "/s/hdds-17458?k=15&p=report", accept: "application/json", status: 200, json: true, says: `"digest":"`},
+		{
+			target: "/s/hdds-17458?p=report&k=15",
+			accept: "application/json, text/html;q=0.5",
+			status: 200,
+			json:   true,
+			says:   `"scenario":"hdds-17458"`,
+		},
+		{
+			target: "/s/hdds-17458?k=15&p=report",
+			accept: "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8",
+			status: 200,
+			json:   false,
+			says:   `data-step="15"`,
+		},
+		{
+			target: "/s/hdds-17458?k=15&p=report",
+			accept: "text/html, application/json;q=0.9",
+			status: 200,
+			json:   false,
+			says:   `data-step="15"`,
+		},
+		{
+			target: "/s/hdds-17458?k=15&p=report",
+			accept: "application/json;q=0",
+			status: 200,
+			json:   false,
+			says:   `data-step="15"`,
+		},
+		{
+			target: "/s/hdds-17458?k=99",
+			accept: "application/json",
+			status: 400,
+			json:   true,
+			says:   `{"error":"k is the number of a step, from 0 to 0, not \"99\"."}`,
+		},
+		{
+			target: "/s/hdds-17458/export?format=json&p=reprot",
+			accept: "application/json",
+			status: 400,
+			json:   true,
+			says:   `reprot`,
+		},
+		{target: "/s/hdds-17458/export?format=json&p=reprot", accept: "text/html", status: 400, json: false, says: `reprot`},
+		{
+			target: "/s/hdds-1/export?format=json",
+			accept: "application/json",
+			status: 404,
+			json:   true,
+			says:   `{"error":"There is no report`,
+		},
+		{
+			target: "/s/hdds-1",
+			accept: "application/json",
+			status: 404,
+			json:   true,
+			says:   `{"error":"There is no report \"hdds-1\"`,
+		},
+		{
+			target: "/s/hdds-17458?e=a1.q9",
+			accept: "application/json",
+			status: 400,
+			json:   true,
+			says:   `{"error":"The run has an unknown event`,
+		},
 	} {
 		r := accepting(h, c.target, c.accept)
 		b := body(t, r)
-		if is := r.Header.Get("Content-Type") == "application/json"; r.StatusCode != c.status || is != c.json || !strings.Contains(b, c.says) || !strings.Contains(strings.Join(r.Header.Values("Vary"), ","), "Accept") {
-			t.Errorf("%s, %s: %d, JSON %v, %v, want %d, JSON %v and %s in %.200s", c.target, c.accept, r.StatusCode, is, r.Header.Values("Vary"), c.status, c.json, c.says, b)
+		what := c.target + " with Accept: " + c.accept
+		wantStatus(t, what, r.StatusCode, c.status)
+		if isJSON := r.Header.Get("Content-Type") == "application/json"; isJSON != c.json {
+			t.Errorf("%s answers with JSON: %t, want %t", what, isJSON, c.json)
 		}
+		wantText(t, "the answer to "+what, b, c.says)
+		wantText(t, "the Vary header of "+what, strings.Join(r.Header.Values("Vary"), ","), "Accept")
 		if c.json && (!json.Valid([]byte(b)) || strings.Count(b, "\n") != 1) {
 			t.Errorf("%s is not a line of JSON: %.200s", c.target, b)
 		}
 	}
 }
 
-// TestCanonical: a page that is shown with what others added to its address names its
-// own.
+// A page names its canonical URL only if another program has added a parameter to the link.
 func TestCanonical(t *testing.T) {
 	h := serve(t, "http://viz.example.org/class/")
 	page := body(t, get(h, "/class/s/hdds-17458?k=3&p=report&fbclid=x"))
@@ -66,9 +122,8 @@ func TestCanonical(t *testing.T) {
 	}
 }
 
-// TestDigestOfTwoRuns: what a link of two runs says of the state covers both. It opens
-// without a word, whichever run is shown; another second run behind the same digest is
-// another state, and said.
+// The digest in a link to a comparison covers both runs. The link opens without a warning, whichever
+// run is shown. With a different second run, the page warns that the link was made for another state.
 func TestDigestOfTwoRuns(t *testing.T) {
 	h := reading()
 	const other = "was made for another state"

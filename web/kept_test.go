@@ -16,8 +16,8 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// TestVerdictsAtOnce: each page shows the results of earlier searches at once, marked as
-// such, with their bounds and schedules.
+// Pages show the stored results of earlier searches at once, with their bounds and counterexamples,
+// and mark them as earlier results.
 func TestVerdictsAtOnce(t *testing.T) {
 	h := reading()
 	for _, c := range []struct{ target, says string }{
@@ -43,8 +43,8 @@ func TestVerdictsAtOnce(t *testing.T) {
 	}
 }
 
-// TestGuardRemoved: the pages of a setup turn red by themselves when a guard of its model
-// is removed and verdicts.txt still says that every rule holds.
+// If a guard is removed from a model, the server's own search finds the violation, although
+// verdicts.txt still says that every property holds.
 func TestGuardRemoved(t *testing.T) {
 	const check = "/s/hdds-13086/check?v=d1.turns"
 	s := hdds13086.Scenario()
@@ -53,9 +53,8 @@ func TestGuardRemoved(t *testing.T) {
 	panics := &atomic.Bool{}
 	s.Build = func(u engine.Setup) engine.Machine { return engine.Mutate(build(u), guard, panics) }
 	c := web.Config{Scenarios: []*engine.Scenario{s}}
-	if page := text(body(t, get(start(t, c), check))); !strings.Contains(page, "Every property holds in this case.All 119 states were checked.") {
-		t.Errorf("before it searches, the check page says %s", page)
-	}
+	before := text(body(t, get(start(t, c), check)))
+	wantText(t, "the Check page before any search", before, "Every property holds in this case.All 119 states were checked.")
 	h := searching(t, c)
 	if lines := body(t, get(h, "/s/hdds-13086/danger?v=d1.turns")); !strings.Contains(lines, "in 7 steps.") {
 		t.Errorf("beside the step the server says %s", lines)
@@ -67,8 +66,7 @@ func TestGuardRemoved(t *testing.T) {
 	}
 }
 
-// TestPresetsOpenAtTheirHeadline: a preset is opened at the first step that breaks
-// what it is about.
+// A preset opens at the first step that violates the property which the preset is about.
 func TestPresetsOpenAtTheirHeadline(t *testing.T) {
 	p := places.New("", listed(), func(f *engine.Failure) { t.Error(f) })
 	broken := 0
@@ -100,8 +98,8 @@ func TestPresetsOpenAtTheirHeadline(t *testing.T) {
 	}
 }
 
-// TestPresetsByWhatComesOfThem: presets are listed under titles, which say what the
-// replay of each comes to, and by a sentence rather than by their keys.
+// The menu groups presets under titles that match the outcomes of their replays. It shows each preset
+// as a sentence, with a link to its run.
 func TestPresetsByWhatComesOfThem(t *testing.T) {
 	p := places.New("", listed(), func(f *engine.Failure) { t.Error(f) })
 	for _, s := range listed() {
@@ -117,9 +115,12 @@ func TestPresetsByWhatComesOfThem(t *testing.T) {
 				i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == preset.Label })
 				broken := fix.Breaks(engine.Replay(setup.Machine(), events), s.Presets[i].Headline) == fix.Yes
 				broken = broken || f.Marks.Harm >= 0 && f.Marks.Harm <= f.Own
-				if fails, says := map[string]bool{"The bug": true, "Orders that do not fail": false, "The patch at work": false}[g.Title]; says && fails != broken ||
-					g.Title == "Limits of the patch" && !broken && !s.Presets[i].IsLimit() {
-					t.Errorf("%s: %s stands under %q, and breaks something: %v", s.ID, preset.Label, g.Title, broken)
+				fails, isStated := map[string]bool{"The bug": true, "Orders that do not fail": false, "The patch at work": false}[g.Title]
+				if isStated && fails != broken {
+					t.Errorf("%s: %s is listed under %q and fails: %t, want %t", s.ID, preset.Label, g.Title, broken, fails)
+				}
+				if g.Title == "Limits of the patch" && !broken && !s.Presets[i].IsLimit() {
+					t.Errorf("%s: %s is listed under %q, want it to fail or to be marked as a limit", s.ID, preset.Label, g.Title)
 				}
 			}
 		}

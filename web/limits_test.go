@@ -16,7 +16,11 @@ func TestBudgetIsNamedOnCheckPage(t *testing.T) {
 
 // TestReportPageLeadsToWhatItNames checks the link to a cost of the patch, and that to a short run.
 func TestReportPageLeadsToWhatItNames(t *testing.T) {
-	for id, link := range map[string]string{"hdds-17458": `p=limit" aria-label="See run`, "hdds-16804": `?p=report#watch">Watch the ticket’s run of 67 steps`} {
+	links := map[string]string{
+		"hdds-17458": `p=limit" aria-label="See run`,
+		"hdds-16804": `?p=report#watch">Watch the ticket’s run of 67 steps`,
+	}
+	for id, link := range links {
 		if !strings.Contains(read(t, "/s/"+id+"/about"), link) {
 			t.Errorf("%s lacks %s", id, link)
 		}

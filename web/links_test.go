@@ -22,9 +22,9 @@ const keptLinks = "testdata/links.txt"
 
 var remake = flag.Bool("remake", false, "give the links of -remake's lines without a digest theirs")
 
-// TestKeptLinks: a link that somebody has shows its state, or says why not. One
-// that carries revision and digest is told so by the page; for another the file
-// has to say what changed, since the page cannot know.
+// A link that was shared earlier still shows its state, or the change is explained. If the link has a
+// revision and a digest, its page reports the change. Otherwise the page cannot know, so the file of
+// links must say what changed.
 func TestKeptLinks(t *testing.T) {
 	all, err := os.ReadFile(keptLinks)
 	if err != nil {
@@ -89,8 +89,8 @@ func TestKeptLinks(t *testing.T) {
 	}
 }
 
-// TestNewRow: a state of revision 2 has the same values now, and one more row, the leader that
-// each OM knows. A link to it is not stale; one with another digest is.
+// States of revision 2 have since gained a row, the leader that each OM knows, but kept their values.
+// A link to such a state is not stale. A link with another digest or revision is.
 func TestNewRow(t *testing.T) {
 	for link, stale := range map[string]bool{
 		"/s/hdds-17579?m=2&d=4a07&p=linearizable": false,

@@ -13,8 +13,7 @@ import (
 	"nhooyr.io/websocket"
 )
 
-// TestSocketIsGET: what the socket answers for an address is, byte for byte,
-// what GET of it answers as a fragment.
+// For any URL, the socket answers with the same bytes as a GET of the fragment.
 func TestSocketIsGET(t *testing.T) {
 	server := httptest.NewServer(reading())
 	defer server.Close()
@@ -25,8 +24,18 @@ func TestSocketIsGET(t *testing.T) {
 	defer c.CloseNow()
 	c.SetReadLimit(-1)
 	for _, target := range []string{
-		"/s/hdds-17458?e=a1.s1.a2&k=2", "/s/hdds-17458?m=3&d=0123&e=a1", "/s/hdds-17458?e=a1%2Es1", "/s/hdds-17458?e=a1&e=x", "/s/hdds-17458/go?to=k.0&e=a1.s1",
-		"/s/hdds-17458?e=a1.nothing.a2", "/s/nothing", "/", "/s/hdds-16804/walk/6", "/s/hdds-17458/walk/om2-asked?answer=4b5a", "/s/hdds-17458?k=3&p=report&t=note", "/s/hdds-17579?k=9&w=patched&p=report",
+		"/s/hdds-17458?e=a1.s1.a2&k=2",
+		"/s/hdds-17458?m=3&d=0123&e=a1",
+		"/s/hdds-17458?e=a1%2Es1",
+		"/s/hdds-17458?e=a1&e=x",
+		"/s/hdds-17458/go?to=k.0&e=a1.s1",
+		"/s/hdds-17458?e=a1.nothing.a2",
+		"/s/nothing",
+		"/",
+		"/s/hdds-16804/walk/6",
+		"/s/hdds-17458/walk/om2-asked?answer=4b5a",
+		"/s/hdds-17458?k=3&p=report&t=note",
+		"/s/hdds-17579?k=9&w=patched&p=report",
 	} {
 		q, _ := json.Marshal(map[string]any{"id": 7, "url": target})
 		if err := c.Write(t.Context(), websocket.MessageText, q); err != nil {
@@ -82,9 +91,21 @@ func fragment(t *testing.T, base, target string) (status int, at, html string) {
 	return resp.StatusCode, resp.Request.URL.RequestURI(), html
 }
 
-// FuzzAddressOnSocket: whatever a message holds is answered.
+// The socket answers any URL with a valid status, and never with an internal error.
 func FuzzAddressOnSocket(f *testing.F) {
-	for _, seed := range []string{"/s/hdds-17458?e=a1", "", "//evil/s/hdds-17458", "/../../etc", "/s/%zz", "http://x/s/hdds-17458", "/ws", "/s/hdds-17458/go?to=k.1&e=a1", "\x00", "/s/hdds-17458?e=" + strings.Repeat("a1.", 3000)} {
+	seeds := []string{
+		"/s/hdds-17458?e=a1",
+		"",
+		"//evil/s/hdds-17458",
+		"/../../etc",
+		"/s/%zz",
+		"http://x/s/hdds-17458",
+		"/ws",
+		"/s/hdds-17458/go?to=k.1&e=a1",
+		"\x00",
+		"/s/hdds-17458?e=" + strings.Repeat("a1.", 3000),
+	}
+	for _, seed := range seeds {
 		f.Add(seed)
 	}
 	site := reading()
@@ -99,7 +120,7 @@ func FuzzAddressOnSocket(f *testing.F) {
 	})
 }
 
-// TestAnnouncements: a step is said with its headline and the line below.
+// Each step has an announcement for screen readers, made of its headline and the line below it.
 func TestAnnouncements(t *testing.T) {
 	h := reading()
 	for _, target := range []string{"/s/hdds-17458", "/s/hdds-17458?k=15&p=report", "/s/hdds-17458?e=f1", "/s/hdds-17458?p=naive"} {

@@ -21,8 +21,9 @@ func TestMarksStayBesideTheirOutcomes(t *testing.T) {
 	if link := attributeOf(page, "mark-oldevicted", "href"); link != "" {
 		t.Errorf("the mark of the cell that is shown can still be changed, at %s", link)
 	}
-	if to := get(reading(), "/s/hdds-17458/walk/timing?marks=gone.oldearly").Header.Get("Location"); !strings.HasSuffix(to, "timing?marks=oldearly") {
-		t.Errorf("a link with an unknown mark leads to %q", to)
+	to := get(reading(), "/s/hdds-17458/walk/timing?marks=gone.oldearly").Header.Get("Location")
+	if !strings.HasSuffix(to, "timing?marks=oldearly") {
+		t.Errorf("a link with an unknown mark leads to %q, want it to end with timing?marks=oldearly", to)
 	}
 }
 

@@ -38,23 +38,40 @@ func textOnly(t *testing.T, what string, r *http.Response) {
 	}
 }
 
-// TestNoMarkup: whatever text a link, a form or a file can carry, it is shown as text, and
-// leads nowhere else.
+// Text from a link, a form or a file is never rendered as markup, and never redirects to another site.
 func TestNoMarkup(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	room := post(h, "/room", url.Values{"link": {shownFirst}}).Header.Get("Location")
 	text := markup
 	in := url.QueryEscape(markup)
 	seg := url.PathEscape(markup)
-	targets := []string{"/" + seg, "/s/" + seg, "/s/hdds-17458/" + seg, "/s/hdds-17458/walk/" + seg, "/s/hdds-17458/challenge/" + seg, "/l/" + seg, "/room/" + seg, "/static/" + seg, "//" + seg, room + "/take?key=" + in}
+	targets := []string{
+		"/" + seg,
+		"/s/" + seg,
+		"/s/hdds-17458/" + seg,
+		"/s/hdds-17458/walk/" + seg,
+		"/s/hdds-17458/challenge/" + seg,
+		"/l/" + seg,
+		"/room/" + seg,
+		"/static/" + seg,
+		"//" + seg,
+		room + "/take?key=" + in,
+	}
 	for _, key := range []string{in, "v", "e", "k", "w", "p", "b", "t", "x", "m", "d", "answer", "taken", "file", "to", "fbclid"} {
 		targets = append(targets, "/s/hdds-17458?"+key+"="+in)
 	}
-	for _, path := range []string{"/check", "/about", "/walk", "/walk/3", "/challenge", "/challenge/1", "/go", "/export", "/embed", "/danger", "/why", "/shorten", "/match"} {
-		targets = append(targets, "/s/hdds-17458"+path+"?v="+in, "/s/hdds-17458"+path+"?e="+in+"&to="+in+"&format="+in+"&cell="+in+"&answer="+in+"&"+in+"=1")
+	paths := []string{
+		"/check", "/about", "/walk", "/walk/3", "/challenge", "/challenge/1", "/go",
+		"/export", "/embed", "/danger", "/why", "/shorten", "/match",
+	}
+	manyKeys := "?e=" + in + "&to=" + in + "&format=" + in + "&cell=" + in + "&answer=" + in + "&" + in + "=1"
+	for _, path := range paths {
+		targets = append(targets, "/s/hdds-17458"+path+"?v="+in, "/s/hdds-17458"+path+manyKeys)
 	}
 	for _, key := range []string{"link", "taken"} {
-		targets = append(targets, "/open?"+key+"="+in, "/open?"+key+"="+url.QueryEscape("/s/hdds-17458?e="+text), "/open?"+key+"="+url.QueryEscape("http://h/s/hdds-17458/about#"+text))
+		for _, value := range []string{in, url.QueryEscape("/s/hdds-17458?e=" + text), url.QueryEscape("http://h/s/hdds-17458/about#" + text)} {
+			targets = append(targets, "/open?"+key+"="+value)
+		}
 	}
 	for _, target := range targets {
 		textOnly(t, target, get(h, target))
@@ -67,8 +84,13 @@ func TestNoMarkup(t *testing.T) {
 		textOnly(t, "the host in "+f.Name, w.Result())
 	}
 	for target, form := range map[string]url.Values{
-		"/l": {"link": {shownFirst}, "title": {text}, "note": {text}}, "/l?": {"link": {text}}, "/room": {"link": {text}},
-		"/s/hdds-17458/check": {"v": {text}, "do": {text}}, room + "/take": {"key": {text}}, "/import": {"text": {text}, "scenario": {text}}, "/s/hdds-17458/match": {"text-om1": {text}, "skew": {text}, "setup": {text}},
+		"/l":                  {"link": {shownFirst}, "title": {text}, "note": {text}},
+		"/l?":                 {"link": {text}},
+		"/room":               {"link": {text}},
+		"/s/hdds-17458/check": {"v": {text}, "do": {text}},
+		room + "/take":        {"key": {text}},
+		"/import":             {"text": {text}, "scenario": {text}},
+		"/s/hdds-17458/match": {"text-om1": {text}, "skew": {text}, "setup": {text}},
 	} {
 		r := post(h, target, form)
 		textOnly(t, "a form to "+target, r)
@@ -78,30 +100,48 @@ func TestNoMarkup(t *testing.T) {
 		}
 	}
 	saved := body(t, get(h, "/s/hdds-17458/export?e=a1.s1&format=text"))
-	for _, file := range []string{text, strings.ReplaceAll(saved, "17458", text), strings.ReplaceAll(saved, "a1", text), `{"scenario":` + fmt.Sprintf("%q", text) + `}`} {
+	files := []string{
+		text,
+		strings.ReplaceAll(saved, "17458", text),
+		strings.ReplaceAll(saved, "a1", text),
+		`{"scenario":` + fmt.Sprintf("%q", text) + `}`,
+	}
+	for _, file := range files {
 		textOnly(t, "a file", give(t, h, "/import", "hdds-17458", "", file))
 	}
 }
 
-// TestFramed: other sites can show one page in theirs, on which nothing can be pressed that
-// changes anything; its links open windows, since no other page can be framed.
+// Only the embedded page may be shown in another site's frame. It is sandboxed and has no forms. Its
+// links open new windows, since no other page can be framed.
 func TestFramed(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	for target, want := range map[string]string{
-		"/help": "'none'", "/s/hdds-17458": "'none'", "/s/hdds-17458/export?format=html": "'none'", "/room/abcdefgh": "'none'", "/nowhere": "'none'",
-		"/s/hdds-17458/embed?p=report": "any", "/s/hdds-17458/embed?e=q9": "any",
+		"/help":                            "'none'",
+		"/s/hdds-17458":                    "'none'",
+		"/s/hdds-17458/export?format=html": "'none'",
+		"/room/abcdefgh":                   "'none'",
+		"/nowhere":                         "'none'",
+		"/s/hdds-17458/embed?p=report":     "any",
+		"/s/hdds-17458/embed?e=q9":         "any",
 	} {
 		r := get(h, target)
 		policy := r.Header.Get("Content-Security-Policy")
 		page := body(t, r)
-		if cmp.Or(firstCapture(policy, `frame-ancestors ([^;]*)`), "any") != want || want == "any" && (!strings.Contains(policy, "sandbox allow-scripts allow-popups ") || strings.Contains(page, "<form")) {
-			t.Errorf("%s may be framed by %q, want %s", target, policy, want)
+		if got := cmp.Or(firstCapture(policy, `frame-ancestors ([^;]*)`), "any"); got != want {
+			t.Errorf("%s may be framed by %s, want %s", target, got, want)
+		}
+		if want == "any" {
+			wantText(t, "the policy of "+target, policy, "sandbox allow-scripts allow-popups ")
+			wantNoText(t, target, page, "<form")
 		}
 	}
 	r := get(h, "/s/hdds-17458/embed?k=15&p=report")
-	if page := body(t, r); r.Header.Get("Content-Disposition") != "" || !strings.Contains(page, `data-at="15"`) || strings.Contains(page, `<a href="http`) || !strings.Contains(page, `<a target="_blank" href="http://example.com/s/hdds-17458?`) {
-		t.Error("the page for a frame does not show the run, or leads on inside of it")
+	if got := r.Header.Get("Content-Disposition"); got != "" {
+		t.Errorf("the embedded page has Content-Disposition %q, want none", got)
 	}
+	page := body(t, r)
+	wantText(t, "the embedded page", page, `data-at="15"`, `<a target="_blank" href="http://example.com/s/hdds-17458?`)
+	wantNoText(t, "the embedded page", page, `<a href="http`)
 }
 
 // Dark Reader leaves a page with this tag alone. It would otherwise remove the colours that tell a failure from its cause.

@@ -62,7 +62,8 @@ func testMatchTurns(t *testing.T, p portion) {
 	leave()
 	var visitors sync.WaitGroup
 	for _, ctx := range []context.Context{t.Context(), gone, t.Context(), gone} {
-		r := logsGiven(t, "/s/"+report+"/match", map[string]string{"skew": "1", "setup": "shipped", field: "2026-03-01 12:00:01,000 INFO " + line + "\n"}, nil)
+		form := map[string]string{"skew": "1", "setup": "shipped", field: "2026-03-01 12:00:01,000 INFO " + line + "\n"}
+		r := logsGiven(t, "/s/"+report+"/match", form, nil)
 		visitors.Go(func() {
 			w := httptest.NewRecorder()
 			h.ServeHTTP(w, r.WithContext(ctx))
@@ -74,13 +75,14 @@ func testMatchTurns(t *testing.T, p portion) {
 	visitors.Wait()
 }
 
-// TestMatch: logs lead to a schedule with their lines beside its events, and what is
-// wrong with them is said above the form, which keeps them.
+// Logs are matched to a run, and their lines are shown beside its events. If the logs or the form are
+// invalid, the page says why.
 func TestMatch(t *testing.T) {
 	h := serve(t, "http://viz.example.org/class/")
 	const created = "2026-03-01 12:00:01,000 INFO om.OMSnapshotCreateRequest: Created snapshot '<b>x' (snapshotId='5f') under path 'sales/orders'\n"
 	const refused = created + "2026-03-01 12:00:03,000 ERROR om.OMBucketDeleteRequest: Delete bucket failed for bucket:orders in volume:sales\n"
 	const audited = `2026-03-01 12:00:03,000 | INFO  | OMAudit | user=a | op=DELETE_BUCKET {"volume":"sales","bucket":"orders","Transaction":"7"} | ret=`
+	auditedFailure := strings.Replace(audited, "INFO ", "ERROR", 1) + "FAILURE | CONTAINS_SNAPSHOT\n"
 	shipped := func(more ...string) map[string]string {
 		form := map[string]string{"skew": "1", "setup": "shipped"}
 		for i := 0; i < len(more); i += 2 {
@@ -93,24 +95,71 @@ func TestMatch(t *testing.T) {
 		status       int
 		says         string // sentences, one a line
 	}{
-		{shipped("text-om1", created), map[string]string{"file-om2": refused}, 200, "om2:2 Delete bucket failed for bucket:orders in volume:sales"},
-		{shipped("text-om1", created), nil, 200, "href=\"/class/s/hdds-17458?e=a1\"\n>“The replicas agree” can break 14 events later</a>\nom1:1 Created snapshot '<b>x'"},
-		{shipped("text-om1", refused+strings.ReplaceAll(created, "<b>x", "other")), nil, 200, "<h1>No sign: \nSet aside, because the run does not explain them</h2><p class=\"line\">om1:3 "},
-		{shipped("text-om1", refused, "setup", "patched"), nil, 200, "om1:2 is not explained: "},
-		{shipped("text-om1", audited+"SUCCESS |\n", "text-om2", strings.Replace(audited, "INFO ", "ERROR", 1)+"FAILURE | CONTAINS_SNAPSHOT\n"), nil, 200, "<h1>Bug: \n<p class=\"line\">om2:1 user="},
-		{shipped(), map[string]string{
-			"file logs/alder/ozone-om.log": created, "file logs/alder/om-audit.log": audited + "SUCCESS |\n", "file logs/alder/gc.txt": "pause",
-			"file logs/beech/om-audit.log": strings.Replace(audited, "INFO ", "ERROR", 1) + "FAILURE | CONTAINS_SNAPSHOT\n",
-		}, 200, "<h1>Bug: \nfrom beech/om-audit.log\nalder/gc.txt is left out"},
-		{shipped(), map[string]string{"file om1.log": created, "file om2.log": created, "file om-audit-alder.log": audited + "SUCCESS |\n"}, 400, "says which OM wrote om-audit-alder.log. Give each file under"},
-		{shipped(), map[string]string{"file om5.log": refused}, 200, "<h1>No sign: \nom5 | 2026-03-01 12:00:03.000Z ERROR OMBucketDeleteRequest"},
-		{shipped(), map[string]string{"file om1.log": created, "file om2.log.gz": "\x1f\x8b\x08"}, 200, "<h1>Maybe: these logs are incomplete\nom2.log.gz is left out"},
-		{shipped(), nil, 400, "No log was given: paste one, or choose a file."},
-		{shipped("text-om1", "hello"), nil, 400, "The text of om1 is no log: no line begins with a date"},
-		{shipped("text-om1", "2026-03-01 12:00:01,000 INFO a.B: c"), nil, 200, "No line is one that hdds-17458 knows"},
-		{shipped("text-om1", created, "skew", "NaN"), nil, 400, "The clocks differ by a number of seconds from 0 to 86400."},
-		{shipped("text-om1", created, "setup", "<b>"), nil, 400, "hdds-17458 has no setup"},
-		{shipped("text-om1", strings.Repeat(created, 12_000)), nil, 413, "These logs are more than 1 MiB"},
+		{
+			texts:  shipped("text-om1", created),
+			files:  map[string]string{"file-om2": refused},
+			status: 200,
+			says:   "om2:2 Delete bucket failed for bucket:orders in volume:sales",
+		},
+		{
+			texts:  shipped("text-om1", created),
+			status: 200,
+			says:   "href=\"/class/s/hdds-17458?e=a1\"\n>“The replicas agree” can break 14 events later</a>\nom1:1 Created snapshot '<b>x'",
+		},
+		{
+			texts:  shipped("text-om1", refused+strings.ReplaceAll(created, "<b>x", "other")),
+			status: 200,
+			says:   "<h1>No sign: \nSet aside, because the run does not explain them</h2><p class=\"line\">om1:3 ",
+		},
+		{texts: shipped("text-om1", refused, "setup", "patched"), status: 200, says: "om1:2 is not explained: "},
+		{
+			texts:  shipped("text-om1", audited+"SUCCESS |\n", "text-om2", auditedFailure),
+			status: 200,
+			says:   "<h1>Bug: \n<p class=\"line\">om2:1 user=",
+		},
+		{
+			texts: shipped(),
+			files: map[string]string{
+				"file logs/alder/ozone-om.log": created,
+				"file logs/alder/om-audit.log": audited + "SUCCESS |\n",
+				"file logs/alder/gc.txt":       "pause",
+				"file logs/beech/om-audit.log": auditedFailure,
+			},
+			status: 200,
+			says:   "<h1>Bug: \nfrom beech/om-audit.log\nalder/gc.txt is left out",
+		},
+		{
+			texts:  shipped(),
+			files:  map[string]string{"file om1.log": created, "file om2.log": created, "file om-audit-alder.log": audited + "SUCCESS |\n"},
+			status: 400,
+			says:   "says which OM wrote om-audit-alder.log. Give each file under",
+		},
+		{
+			texts:  shipped(),
+			files:  map[string]string{"file om5.log": refused},
+			status: 200,
+			says:   "<h1>No sign: \nom5 | 2026-03-01 12:00:03.000Z ERROR OMBucketDeleteRequest",
+		},
+		{
+			texts:  shipped(),
+			files:  map[string]string{"file om1.log": created, "file om2.log.gz": "\x1f\x8b\x08"},
+			status: 200,
+			says:   "<h1>Maybe: these logs are incomplete\nom2.log.gz is left out",
+		},
+		{texts: shipped(), status: 400, says: "No log was given: paste one, or choose a file."},
+		{texts: shipped("text-om1", "hello"), status: 400, says: "The text of om1 is no log: no line begins with a date"},
+		{
+			texts:  shipped("text-om1", "2026-03-01 12:00:01,000 INFO a.B: c"),
+			status: 200,
+			says:   "No line is one that hdds-17458 knows",
+		},
+		{
+			texts:  shipped("text-om1", created, "skew", "NaN"),
+			status: 400,
+			says:   "The clocks differ by a number of seconds from 0 to 86400.",
+		},
+		{texts: shipped("text-om1", created, "setup", "<b>"), status: 400, says: "hdds-17458 has no setup"},
+		{texts: shipped("text-om1", strings.Repeat(created, 12_000)), status: 413, says: "These logs are more than 1 MiB"},
 	} {
 		r := giveLogs(t, h, "/class/s/hdds-17458/match", c.texts, c.files)
 		page := strings.ToLower(body(t, r))

@@ -45,7 +45,8 @@ func TestEachRowOfTheStoryHasADot(t *testing.T) {
 	for _, link := range links {
 		page := read(t, "/s/"+link)
 		rows := captures(page, `<a [^>]*class="beat[^>]*data-step="(\d+)"`)
-		if missing := slices.DeleteFunc(slices.Clone(rows), func(step string) bool { return isKeyEvent(page, step) }); rows == nil || len(missing) > 0 {
+		missing := slices.DeleteFunc(slices.Clone(rows), func(step string) bool { return isKeyEvent(page, step) })
+		if rows == nil || len(missing) > 0 {
 			t.Errorf("%s has the rows %v, and no dots for %v", link, rows, missing)
 		}
 	}
@@ -96,8 +97,15 @@ func TestOnlyAShownFixIsGreen(t *testing.T) {
 
 func TestOtherOrderLeadsToStripsWhereAMoveIsEnough(t *testing.T) {
 	for run, wantsStrips := range map[string]bool{
-		"hdds-17458?p=report": true, "hdds-17579?p=report": true, "hdds-16804?p=lesson": true, "hdds-13086?p=report": true, "hdds-16092?p=report": true,
-		"hdds-16832?p=report": false, "hdds-16810?p=report": false, "etcd-13766?p=report": false, "kafka-kip-101?p=report": false,
+		"hdds-17458?p=report":    true,
+		"hdds-17579?p=report":    true,
+		"hdds-16804?p=lesson":    true,
+		"hdds-13086?p=report":    true,
+		"hdds-16092?p=report":    true,
+		"hdds-16832?p=report":    false,
+		"hdds-16810?p=report":    false,
+		"etcd-13766?p=report":    false,
+		"kafka-kip-101?p=report": false,
 	} {
 		link := attributeOf(read(t, hrefOf(read(t, "/s/"+run), "other-order")), "other-moments", "href")
 		if hasStrips := link != "" && parseLink(t, link).Move.To > 0; hasStrips != wantsStrips {

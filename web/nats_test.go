@@ -18,8 +18,8 @@ import (
 	"interleave/web"
 )
 
-// TestStoreAway: without the store that servers share each page says what does not work
-// now, and stepping goes on.
+// If the shared store is unreachable, short links and classes say that they are unavailable. Step
+// pages still work.
 func TestStoreAway(t *testing.T) {
 	server := storetest.Start(t)
 	kept, err := store.Connect(server.URL, slog.New(slog.DiscardHandler))

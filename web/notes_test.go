@@ -57,11 +57,18 @@ func TestSharedNotes(t *testing.T) {
 		return strings.Replace(r.Path, "?", fmt.Sprintf("?note=%d&", n), 1) + more
 	}
 	for at, wants := range map[string][]string{
-		r.Path:           {notes.Credit, "Chapter 1 of 4", `data-step="10"`, "<code>code</code> {{om1}} [[Flush]].", `data-first="11" data-last="15"`},
+		r.Path: {
+			notes.Credit,
+			"Chapter 1 of 4",
+			`data-step="10"`,
+			"<code>code</code> {{om1}} [[Flush]].",
+			`data-first="11" data-last="15"`,
+		},
 		note(2, ""):      {"✕", `data-step="15"`, " front", " back"},
 		note(4, ""):      {"Back to step 14, then a different interleaving."},
 		note(2, "&k=12"): {"Refused", `data-step="12"`},
-		note(3, ""):      {"at step 15, patched", "Now patched.", `data-first="14" data-last="16"`}, // the fourth note plays from where its run parts
+		// The fourth note plays from where its run parts.
+		note(3, ""): {"at step 15, patched", "Now patched.", `data-first="14" data-last="16"`},
 	} {
 		page := read(t, at)
 		for _, want := range wants {

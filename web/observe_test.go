@@ -18,7 +18,8 @@ import (
 	"interleave/web"
 )
 
-// TestMetrics: what was asked for and what is open can be read, by whatever way it came.
+// The metrics count requests, whether they came over HTTP or a socket, and the sockets and rooms that
+// are open.
 func TestMetrics(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	searchAhead(t, h, shownNext)
@@ -61,8 +62,7 @@ func TestMetrics(t *testing.T) {
 	}
 }
 
-// TestLogKeepsSecrets: the log of everything has neither the code of a room nor what lets
-// somebody present in it, also when a page of it fails.
+// Even the debug log contains no room code, cookie or handover key, including when a page fails.
 func TestLogKeepsSecrets(t *testing.T) {
 	_, kept, _ := keeping(t, "")
 	var log bytes.Buffer
@@ -84,7 +84,14 @@ func TestLogKeepsSecrets(t *testing.T) {
 	taken := post(h, room+"/take", url.Values{"key": {key}}).Cookies()[0]
 	from(h, "192.0.2.1", "/s/hdds-1?e=a1.a2")
 
-	for what, secret := range map[string]string{"the code": room[len("/room/"):], "the presenter's secret": presenter.Value, "the next presenter's": taken.Value, "a follower's cookie": follower.Value, "the key": key} {
+	secrets := map[string]string{
+		"the code":               room[len("/room/"):],
+		"the presenter's secret": presenter.Value,
+		"the next presenter's":   taken.Value,
+		"a follower's cookie":    follower.Value,
+		"the key":                key,
+	}
+	for what, secret := range secrets {
 		if strings.Contains(log.String(), secret) {
 			t.Errorf("the log has %s:\n%s", what, log.String())
 		}
@@ -103,7 +110,7 @@ func (gone) Header() http.Header       { return http.Header{} }
 func (gone) WriteHeader(int)           {}
 func (gone) Write([]byte) (int, error) { return 0, http.ErrHandlerTimeout }
 
-// TestReaderLeaves: somebody who hangs up while a page is made is no fault of it.
+// Nothing is logged as an error when a client disconnects while its page is rendered.
 func TestReaderLeaves(t *testing.T) {
 	var log bytes.Buffer
 	h := start(t, web.Config{Scenarios: listed()[:1], Log: slog.New(slog.NewTextHandler(&log, nil))})

@@ -41,7 +41,7 @@ func wantNoClaims(t *testing.T, page string) {
 	}
 }
 
-// TestOpenTrace: a trace leads to its run, whose page says what is known and no more.
+// An imported trace opens as a run, whose page claims no more than the file says.
 func TestOpenTrace(t *testing.T) {
 	h := taking(t, nil)
 	answer := give(t, h, "/import", "", "", trace(t, "token-picture.out"))
@@ -72,7 +72,7 @@ func TestOpenTrace(t *testing.T) {
 	}
 }
 
-// TestTextOfFilesStaysText: what a file has for a name runs nowhere.
+// Markup in the values of an imported file is escaped, on the page and in the HTML export.
 func TestTextOfFilesStaysText(t *testing.T) {
 	h := taking(t, nil)
 	bad := strings.ReplaceAll(trace(t, "commit-shipped.out"), `"committed"`, `"<script>alert(1)</script>"`)
@@ -85,8 +85,8 @@ func TestTextOfFilesStaysText(t *testing.T) {
 	}
 }
 
-// TestKeptTrace: with a store another server opens the link, too. Without the file the
-// page offers to take it, and leads to the same step.
+// A link to an imported trace opens on another server with the same store. A server without the file
+// asks for it, and then shows the same step.
 func TestKeptTrace(t *testing.T) {
 	_, kept, _ := keeping(t, "")
 	file := trace(t, "commit-shipped.out")
@@ -96,15 +96,14 @@ func TestKeptTrace(t *testing.T) {
 	}
 	other := taking(t, nil)
 	missing := get(other, at)
-	if page := text(body(t, missing)); missing.StatusCode != http.StatusNotFound || !strings.Contains(page, "Open the file here, and you see the same step.") {
-		t.Errorf("without the file it answers %d: %s", missing.StatusCode, page)
-	}
+	wantStatus(t, "a server without the file", missing.StatusCode, http.StatusNotFound)
+	wantText(t, "the page of a missing file", text(body(t, missing)), "Open the file here, and you see the same step.")
 	if to := give(t, other, "/import?then="+strings.ReplaceAll(at, "?", "%3F"), "", "", file).Header.Get("Location"); to != at {
 		t.Errorf("the file leads to %s, want %s", to, at)
 	}
 }
 
-// TestTakesNoFiles: a server for others refuses what would fill its disk.
+// A server that does not take files refuses an upload, so that visitors cannot fill its disk.
 func TestTakesNoFiles(t *testing.T) {
 	r := give(t, reading(), "/import", "", "", trace(t, "commit-shipped.out"))
 	if page := text(body(t, r)); r.StatusCode != http.StatusForbidden || !strings.Contains(page, "This server takes no files.") {

@@ -27,10 +27,10 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 		for _, link := range links {
 			var run struct{ Outcome runjson.Outcome }
 			if err := json.NewDecoder(accepting(h, html.UnescapeString(link[1]), "application/json").Body).Decode(&run); err != nil {
-				t.Fatalf("%s: %v", link[1], err)
+				t.Fatalf("decoding the JSON of %s: %v", link[1], err)
 			}
 			if now, end := run.Outcome.Now, run.Outcome.End; now != analysis.Harm {
-				t.Errorf("%q leads to %s, which is %s and ends %s", c.label, link[1], now, end)
+				t.Errorf("%q leads to %s, which is %s and ends %s; want a failure at that step", c.label, link[1], now, end)
 			}
 		}
 	}

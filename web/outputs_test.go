@@ -28,7 +28,7 @@ func parseLink(t *testing.T, link string) address.Address {
 	}
 	a, err := address.Parse(listed(), u.Path, u.RawQuery)
 	if err != nil {
-		t.Fatalf("%q: %v", link, err)
+		t.Fatalf("parsing the link %q: %v", link, err)
 	}
 	return a
 }
@@ -91,7 +91,8 @@ func testOutputsShowOneRun(t *testing.T, p portion) {
 			}
 			asked := path + "?" + c.query
 			page := load(asked)
-			note := strings.Replace(attributeOf(page, "share-notes", "data-at"), "&e=", "&e="+firstCapture(page, `name="e" value="([^"]*)"`), 1) // as draft.js does
+			events := firstCapture(page, `name="e" value="([^"]*)"`)
+			note := strings.Replace(attributeOf(page, "share-notes", "data-at"), "&e=", "&e="+events, 1) // as draft.js does
 			short, _ := open("/l", url.Values{"link": {asked}})
 			room, teacher := open("/room", url.Values{"link": {asked}})
 

@@ -28,9 +28,21 @@ func TestBlockedMomentsLeadOn(t *testing.T) {
 		moment int
 		want   []string
 	}{
-		"the eviction overtakes DeleteBucket":  {strips: "17458?k=26&p=report&i=26", moment: 15, want: []string{"k=15&p=report&i=26", "k=15&p=report&i=26.patched"}},
-		"the flush overtakes DeleteBucket":     {strips: "17458?k=22&p=report&i=22", moment: 15, want: []string{"k=15&p=report&i=22", "k=15&p=report&i=22.patched"}},
-		"the key event counts, not a routine":  {strips: "17458?k=26&p=report&i=26", moment: 8, want: []string{"k=10&p=report&i=26", "k=10&p=report&i=26.patched"}},
+		"the eviction overtakes DeleteBucket": {
+			strips: "17458?k=26&p=report&i=26",
+			moment: 15,
+			want:   []string{"k=15&p=report&i=26", "k=15&p=report&i=26.patched"},
+		},
+		"the flush overtakes DeleteBucket": {
+			strips: "17458?k=22&p=report&i=22",
+			moment: 15,
+			want:   []string{"k=15&p=report&i=22", "k=15&p=report&i=22.patched"},
+		},
+		"the key event counts, not a routine": {
+			strips: "17458?k=26&p=report&i=26",
+			moment: 8,
+			want:   []string{"k=10&p=report&i=26", "k=10&p=report&i=26.patched"},
+		},
 		"the eviction needs the flush":         {strips: "17458?k=26&p=report&i=26", moment: 20, want: []string{"k=26&p=report&i=22"}},
 		"a possible moment has the same order": {strips: "17458?k=15&p=report&i=15", moment: 23},
 	} {
@@ -53,8 +65,9 @@ func TestImpossibleMoveSaysWhy(t *testing.T) {
 		if notice := between(page, `class="notices"`, "</section>"); !strings.Contains(notice, says) {
 			t.Errorf("%s says %q, want %q", link, notice, says)
 		}
-		if got, want := attributeOf(page, "view", "data-digest"), attributeOf(read(t, "/s/hdds-"+strings.Split(link, "&i=")[0]), "view", "data-digest"); got != want {
-			t.Errorf("%s has moved its event", link)
+		unmoved := read(t, "/s/hdds-"+strings.Split(link, "&i=")[0])
+		if got, want := attributeOf(page, "view", "data-digest"), attributeOf(unmoved, "view", "data-digest"); got != want {
+			t.Errorf("%s has the digest %s, want %s, as without the move", link, got, want)
 		}
 	}
 }

@@ -38,7 +38,12 @@ func TestNowWithThePatch(t *testing.T) {
 		}
 		failed := read(t, at(c.failure))
 		patched := read(t, hrefOf(failed, "with-patch"))
-		got := []string{attributeOf(patched, "view", "data-step"), attributeOf(patched, "ending-second", "aria-current"), attributeOf(patched, "play", "data-known"), attributeOf(failed, "with-patch", "data-plays-to")}
+		got := []string{
+			attributeOf(patched, "view", "data-step"),
+			attributeOf(patched, "ending-second", "aria-current"),
+			attributeOf(patched, "play", "data-known"),
+			attributeOf(failed, "with-patch", "data-plays-to"),
+		}
 		want := []string{fmt.Sprint(c.acts - 1), "true", c.known, attributeOf(patched, "slider", "max")}
 		if fmt.Sprintf("%q", got) != fmt.Sprintf("%q", want) {
 			t.Errorf("%s: the step, the choice of the patch, the known events and the end are %q, want %q", c.run, got, want)
@@ -66,8 +71,11 @@ func TestBCSIDsConverge(t *testing.T) {
 	if !strings.Contains(text(page), notice) {
 		t.Errorf("the first step of the other run does not mention %q", notice)
 	}
-	if ends := strings.Join(captures(page, `data-outcome="(\w+)"`), " "); ends != "healed well" || attributeOf(page, "mark-converged", "data-step") != "19" {
-		t.Errorf("the run ends %q, and converges at step %q", ends, attributeOf(page, "mark-converged", "data-step"))
+	if ends := strings.Join(captures(page, `data-outcome="(\w+)"`), " "); ends != "healed well" {
+		t.Errorf("the other run has the outcomes %q, want %q", ends, "healed well")
+	}
+	if step := attributeOf(page, "mark-converged", "data-step"); step != "19" {
+		t.Errorf("the other run converges at step %q, want 19", step)
 	}
 }
 

@@ -147,9 +147,10 @@ func TestCaptionsAreAtKeyEvents(t *testing.T) {
 func TestOneClickShowsTheBucketComingBack(t *testing.T) {
 	failed := read(t, "/s/hdds-17458?k=15&p=report")
 	back := read(t, hrefOf(failed, "consequence"))
-	if from := attributeOf(failed, "consequence", "data-plays-from"); from != "15" || !strings.Contains(headlineOf(back), "the deleted bucket is back") {
-		t.Errorf("the link plays from step %s to %q", from, headlineOf(back))
+	if from := attributeOf(failed, "consequence", "data-plays-from"); from != "15" {
+		t.Errorf("the link plays from step %q, want 15", from)
 	}
+	wantText(t, "the headline after the click", headlineOf(back), "the deleted bucket is back")
 	for _, link := range []string{"/s/hdds-17458?k=14&p=report", "/s/hdds-17458?p=naive", "/s/hdds-16810?k=12&p=report"} {
 		if href := hrefOf(read(t, link), "consequence"); href != "" {
 			t.Errorf("%s leads to %s", link, href)

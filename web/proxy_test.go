@@ -68,8 +68,8 @@ func behindTLS(t *testing.T, asCame bool) (visitor, stranger *visitor) {
 	return visitor, stranger
 }
 
-// TestBehindTLS: pages, sockets, short links, rooms, their QR code and files work under a
-// path of a public host, and say its address; pages of other sites get nothing.
+// Behind a TLS proxy with a base path, pages, sockets, short links, rooms, QR codes and exports work
+// and use the public address. Forms and sockets from other sites are refused.
 func TestBehindTLS(t *testing.T) {
 	for name, asCame := range map[string]bool{"path and host as they came": true, "neither": false} {
 		t.Run(name, func(t *testing.T) {
@@ -108,16 +108,16 @@ func TestBehindTLS(t *testing.T) {
 				t.Errorf("a form of another site is answered with %d", status)
 			}
 			for _, socket := range []string{"/class/viz/ws", room + "/ws"} {
-				if _, r, err := websocket.Dial(t.Context(), v.base+socket, &websocket.DialOptions{HTTPClient: &stranger.http}); err == nil || r.StatusCode != http.StatusForbidden {
-					t.Errorf("a page of another site gets %s: %v", socket, err)
+				_, r, err := websocket.Dial(t.Context(), v.base+socket, &websocket.DialOptions{HTTPClient: &stranger.http})
+				if err == nil || r.StatusCode != http.StatusForbidden {
+					t.Errorf("dialing %s from another site: error %v, want status 403", socket, err)
 				}
 			}
 		})
 	}
 }
 
-// TestPublicOrigin: beside the host that is asked, pages of the public one get a socket, and
-// none whose name only looks like it.
+// A socket accepts the origin of the public base URL, but no origin that only resembles it.
 func TestPublicOrigin(t *testing.T) {
 	for _, c := range []struct {
 		base, origin string

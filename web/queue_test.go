@@ -18,7 +18,10 @@ import (
 func TestOneSlotForEachVisitor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const busy, other, query = "192.0.2.1", "192.0.2.2", "?e=a2.a2.a1"
-		h := start(t, web.Config{Scenarios: []*engine.Scenario{hdds17458.Scenario()}, Proxies: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}})
+		h := start(t, web.Config{
+			Scenarios: []*engine.Scenario{hdds17458.Scenario()},
+			Proxies:   []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")},
+		})
 		h.HoldSearchSlot(t, busy)
 		ask := func(visitor, path, accept string) *httptest.ResponseRecorder {
 			r := httptest.NewRequest(http.MethodGet, "/s/hdds-17458"+path+query, nil)
@@ -50,9 +53,8 @@ func TestOneSlotForEachVisitor(t *testing.T) {
 		}
 		var metrics strings.Builder
 		h.WriteMetrics(&metrics)
-		if text := metrics.String(); !strings.Contains(text, "\nviz_page_searches_running 1\n") || strings.Contains(text, "\nviz_page_searches_total 0\n") {
-			t.Errorf("the metrics miss a search:\n%.1500s", text)
-		}
+		wantText(t, "the metrics page", metrics.String(), "\nviz_page_searches_running 1\n")
+		wantNoText(t, "the metrics page", metrics.String(), "\nviz_page_searches_total 0\n")
 	})
 }
 

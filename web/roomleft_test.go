@@ -35,15 +35,16 @@ func serverGoroutines() (n int) {
 	var stacks strings.Builder
 	_ = pprof.Lookup("goroutine").WriteTo(&stacks, 2) // a Builder takes all
 	for stack := range strings.SplitSeq(stacks.String(), "\n\n") {
-		if strings.Contains(stack, "web/internal/room") || strings.Contains(stack, "web/internal/live") || strings.Contains(stack, "nhooyr.io/websocket") {
+		isOurs := strings.Contains(stack, "web/internal/room") || strings.Contains(stack, "web/internal/live")
+		if isOurs || strings.Contains(stack, "nhooyr.io/websocket") {
 			n++
 		}
 	}
 	return n
 }
 
-// TestRoomLeft: whoever comes into a room and leaves takes everything along, and who asks
-// for unknown rooms leaves nothing behind.
+// Visitors who join a room and leave, or who ask for unknown rooms, leak no goroutines, files or
+// memory. Nothing is written to the store for them.
 func TestRoomLeft(t *testing.T) {
 	if !alone(t) {
 		return

@@ -16,8 +16,8 @@ import (
 	"interleave/store"
 )
 
-// TestRoomBehindProxy: a page that a proxy has under a path of its own host finds its
-// socket there, and compressed pages are in no socket's way.
+// Behind a proxy with a base path, a room's page finds its socket under that path. Compressing pages
+// does not break the socket.
 func TestRoomBehindProxy(t *testing.T) {
 	h, _, _ := keeping(t, "https://example.org/class/")
 	server := httptest.NewServer(h)
@@ -37,7 +37,8 @@ func TestRoomBehindProxy(t *testing.T) {
 		}
 	})
 	opens := func(origin string) int {
-		c, r, err := websocket.Dial(t.Context(), server.URL+socket, &websocket.DialOptions{HTTPHeader: http.Header{"Origin": {origin}, "Accept-Encoding": {"gzip, br"}}})
+		header := http.Header{"Origin": {origin}, "Accept-Encoding": {"gzip, br"}}
+		c, r, err := websocket.Dial(t.Context(), server.URL+socket, &websocket.DialOptions{HTTPHeader: header})
 		if err == nil {
 			c.CloseNow()
 		}
@@ -59,8 +60,7 @@ func TestRoomBehindProxy(t *testing.T) {
 	})
 }
 
-// TestRoomEnded: a page that was open while its room ended, and one that the browser has
-// kept, hear so at once.
+// A page that connects to an ended or unknown room is told at once that the room has ended.
 func TestRoomEnded(t *testing.T) {
 	h, s, _ := keeping(t, "")
 	server := httptest.NewServer(h)
@@ -84,8 +84,8 @@ func TestRoomEnded(t *testing.T) {
 	}
 }
 
-// TestRoomFormTwice: a button that is pressed quickly sends its form again and again. Each
-// time there is a room, and whoever pressed it presents in the one that he is led to.
+// Repeated clicks submit the form several times. Each submission leads to a room in which the sender
+// presents.
 func TestRoomFormTwice(t *testing.T) {
 	presenter, _ := opened(t)
 	t.Run("three_presses", func(t *testing.T) {

@@ -143,9 +143,8 @@ func opened(t *testing.T) (presenter *visitor, room string) {
 	return presenter, room
 }
 
-// TestRoomShows: what the presenter steps to is, byte for byte, what GET gives as a
-// fragment, for everybody; a page that is opened
-// later has it, and nobody else can step.
+// When the presenter steps, the other pages in the room receive the same bytes as a GET of the
+// fragment. A page that is opened later shows that step. A follower cannot step.
 func TestRoomShows(t *testing.T) {
 	presenter, room := opened(t)
 	follower := newVisitor(t, presenter.base)
@@ -187,7 +186,7 @@ func TestRoomShows(t *testing.T) {
 	}
 }
 
-// TestRoomAnswers: what is no room says why, and visiting makes none.
+// An invalid, unknown or ended room code gets an explanation. Visiting a code creates no room.
 func TestRoomAnswers(t *testing.T) {
 	h, s, file := keeping(t, "")
 	if _, err := s.PutRoom("endedabc", store.Room{Revision: 1, Address: shownFirst, Ends: time.Now()}); err != nil {
@@ -225,14 +224,23 @@ func TestRoomAnswers(t *testing.T) {
 	}
 }
 
-// TestRoomCookies: the secret goes to the room alone, no script reads it, and the disk
-// does not have it.
+// The presenter's cookie is sent only to its room, and scripts cannot read it. The store does not
+// contain the secret.
 func TestRoomCookies(t *testing.T) {
 	h, _, file := keeping(t, "https://example.org/class/")
 	r := post(h, "/room", url.Values{"link": {shownFirst}}, "Sec-Fetch-Site", "same-origin")
 	c := r.Cookies()[0]
-	if c.Path != r.Header.Get("Location") || !c.HttpOnly || !c.Secure || c.SameSite != http.SameSiteLaxMode {
-		t.Errorf("the cookie of %s is %s", r.Header.Get("Location"), c)
+	if room := r.Header.Get("Location"); c.Path != room {
+		t.Errorf("the cookie has the path %q, want the room's path %q", c.Path, room)
+	}
+	if !c.HttpOnly {
+		t.Errorf("the cookie is %s, want HttpOnly", c)
+	}
+	if !c.Secure {
+		t.Errorf("the cookie is %s, want Secure", c)
+	}
+	if c.SameSite != http.SameSiteLaxMode {
+		t.Errorf("the cookie is %s, want SameSite=Lax", c)
 	}
 	b, err := os.ReadFile(file)
 	if err != nil {
@@ -245,8 +253,8 @@ func TestRoomCookies(t *testing.T) {
 
 var qrOf = regexp.MustCompile(`src="data:image/png;base64,([^"]+)"`)
 
-// TestRoomInvites: on an address that others cannot reach, the page says how to start a server
-// for them, in place of a QR code.
+// On an address that others cannot reach, the page shows no QR code. It explains how to start a server
+// that they can reach.
 func TestRoomInvites(t *testing.T) {
 	presenter, room := opened(t)
 	_, _, page := presenter.opens(room, nil)
@@ -263,8 +271,8 @@ func TestRoomInvites(t *testing.T) {
 	}
 }
 
-// TestRoomReached: who presents on a loopback address of a server that others reach
-// invites them to theirs.
+// If the presenter uses a loopback address of a server that others can reach, the invitation has the
+// reachable address.
 func TestRoomReached(t *testing.T) {
 	_, kept, _ := keeping(t, "")
 	site := start(t, web.Config{Scenarios: listed()[:1], Store: kept, Reach: "10.0.0.7:8080"})
@@ -284,14 +292,14 @@ func TestRoomReached(t *testing.T) {
 		open := httptest.NewRequest(http.MethodGet, made.Header.Get("Location"), nil)
 		open.AddCookie(made.Cookies()[0])
 		page := body(t, ask(host, open))
-		if !strings.Contains(strings.ReplaceAll(page, "<wbr>", ""), `<p class="join">`+want+made.Header.Get("Location")+`<`) || strings.Contains(page, "viz serve --addr") {
-			t.Errorf("at %s the page does not invite to %s", host, want)
-		}
+		invitation := `<p class="join">` + want + made.Header.Get("Location") + `<`
+		wantText(t, "the room's page at "+host, strings.ReplaceAll(page, "<wbr>", ""), invitation)
+		wantNoText(t, "the room's page at "+host, page, "viz serve --addr")
 	}
 }
 
-// TestRoomHandover: the address that hands a room over takes nothing when it is opened,
-// works once, and makes a follower of who presented.
+// Opening a handover link changes nothing until its button is clicked. The link works once, and turns
+// the previous presenter into a follower.
 func TestRoomHandover(t *testing.T) {
 	presenter, room := opened(t)
 	next := newVisitor(t, presenter.base)

@@ -13,8 +13,9 @@ import (
 
 var offeredOf = regexp.MustCompile(`id="ev-([^"]+)"`)
 
-// TestRoomOffersAlike: a vote is the place of an event on a page that ends at its step, and the
-// revealed one, which has the rest of the run ahead, counts it at the same place.
+// A vote names an event by its position in the list. So a follower's page, whose run ends at the
+// current step, must list the same events in the same order as the presenter's page, which has the
+// whole run.
 func TestRoomOffersAlike(t *testing.T) {
 	h := reading()
 	from := httptest.NewRequest(http.MethodGet, "/ws", nil)

@@ -11,7 +11,12 @@ func TestSandboxLinks(t *testing.T) {
 	for _, c := range []struct{ what, page, id, want string }{
 		{"a crash turns its setting on", "17458?e=a1.a2", "in-cx2", "17458?v=crash.on&e=a1.a2.cx2"},
 		{"a node without buttons has faults", "17579", "in-ct3", "17579?v=cut.on&e=ct3"},
-		{"an election raises the bound on terms", "17579?v=crash.on&e=el2.cx2", "in-el1-3", "17579?v=terms.3.crash.on&e=el2.cx2.el1-3&allowed=terms.3"},
+		{
+			"an election raises the bound on terms",
+			"17579?v=crash.on&e=el2.cx2",
+			"in-el1-3",
+			"17579?v=terms.3.crash.on&e=el2.cx2.el1-3&allowed=terms.3",
+		},
 		{"a challenge has no more faults", "17458/challenge/lesson", "in-cx2", ""},
 		{"a comparison has none", "17458?e=a1.a2&w=patched", "in-cx2", ""},
 		{"Restart is a button", "17458?v=crash.on&e=a1.a2.cx2", "on-rs2", "17458?v=crash.on&e=a1.a2.cx2.rs2"},

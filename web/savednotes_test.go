@@ -60,7 +60,10 @@ func notesOfLink(link string) notes.Draft {
 func saveNotes(t *testing.T, format, base, text string) (notes.Draft, string) {
 	t.Helper()
 	s := engine.Find(listed(), "hdds-17458")
-	draft := notes.Draft{Notes: []notes.Note{{Title: "Größe & `code`", Text: text, At: "k=2&p=report"}, {Text: "The end.", At: "k=15&p=report"}}}
+	draft := notes.Draft{Notes: []notes.Note{
+		{Title: "Größe & `code`", Text: text, At: "k=2&p=report"},
+		{Text: "The end.", At: "k=15&p=report"},
+	}}
 	_, file, err := export.WriteNotes(format, draft, export.Source{At: address.Of(s, s.Default(), nil), Base: base})
 	if err != nil {
 		t.Fatal(err)

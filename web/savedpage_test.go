@@ -141,12 +141,21 @@ func TestSavedPageOpensWhereItWasSaved(t *testing.T) {
 
 // TestSavedPageOfADraft saves a model without a patch, which may panic just after the saved step.
 func TestSavedPageOfADraft(t *testing.T) {
-	for _, fault := range []enginetest.Fault{enginetest.NoFault, enginetest.GuardFails, enginetest.EffectFails, enginetest.PropertyFails, enginetest.ViewFails, enginetest.WordsFail} {
+	faults := []enginetest.Fault{
+		enginetest.NoFault,
+		enginetest.GuardFails,
+		enginetest.EffectFails,
+		enginetest.PropertyFails,
+		enginetest.ViewFails,
+		enginetest.WordsFail,
+	}
+	for _, fault := range faults {
 		h, _ := failing(t, fault)
 		r := get(h, "/s/hdds-1/export?format=html&e=a1")
 		file := body(t, r)
-		if hasSwitch := strings.Contains(file, `class="endings"`); r.StatusCode != http.StatusOK || hasSwitch || !strings.Contains(file, "om1 applies entry 1") {
-			t.Errorf("fault %v: status %d, switch %t", fault, r.StatusCode, hasSwitch)
-		}
+		what := "the HTML export with the fault “" + string(fault) + "”"
+		wantStatus(t, what, r.StatusCode, http.StatusOK)
+		wantText(t, what, file, "om1 applies entry 1")
+		wantNoText(t, what, file, `class="endings"`)
 	}
 }

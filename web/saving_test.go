@@ -6,22 +6,27 @@ import (
 	"testing"
 )
 
-// TestExport: the form of the Share menu names every format, and what it asks for is a
-// file with a name of its own.
+// The Share menu offers the export formats. An export is sent as a file named after its run, and an
+// invalid request is explained.
 func TestExport(t *testing.T) {
 	h := serve(t, "http://viz.example.org/class/")
 	page := body(t, get(h, "/class/s/hdds-17458?k=15&p=report"))
-	for _, part := range []string{`formaction="/class/s/hdds-17458/export"`, `<option value="markdown">Markdown</option>`, `<option value="shiviz">`} {
+	parts := []string{
+		`formaction="/class/s/hdds-17458/export"`,
+		`<option value="markdown">Markdown</option>`,
+		`<option value="shiviz">`,
+	}
+	for _, part := range parts {
 		if !strings.Contains(page, part) {
 			t.Errorf("the page does not have %s", part)
 		}
 	}
 	r := get(h, "/class/s/hdds-17458/export?k=15&p=report&format=markdown")
-	if b := body(t, r); r.StatusCode != http.StatusOK || !strings.Contains(b, "<http://viz.example.org/class/s/hdds-17458?m=") {
-		t.Errorf("%d: %s", r.StatusCode, b)
-	}
-	if is := r.Header.Get("Content-Disposition"); !strings.HasPrefix(is, `attachment; filename="hdds-17458-report-`) || !strings.HasSuffix(is, `.md"`) {
-		t.Errorf("the file is sent as %s", is)
+	wantStatus(t, "the Markdown export", r.StatusCode, http.StatusOK)
+	wantText(t, "the Markdown export", body(t, r), "<http://viz.example.org/class/s/hdds-17458?m=")
+	const prefix, suffix = `attachment; filename="hdds-17458-report-`, `.md"`
+	if got := r.Header.Get("Content-Disposition"); !strings.HasPrefix(got, prefix) || !strings.HasSuffix(got, suffix) {
+		t.Errorf("the file is sent as %s, want %s…%s", got, prefix, suffix)
 	}
 	for target, says := range map[string]string{
 		"/s/hdds-17458/export?format=word":         `There is no format "word": it is one of text, jira,`,

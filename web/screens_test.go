@@ -104,9 +104,9 @@ func TestPairWordsEachSide(t *testing.T) {
 	patched, _, _ = strings.Cut(patched, `class="tabs"`)
 	patched, _, _ = strings.Cut(patched, `<div id="numbered" hidden>`) // the number keys belong to neither side
 	const stale, refused = "a default read: w2 not found, w1 blocked", "a default read: not ready, retry"
-	if strings.Contains(shipped, refused) || !strings.Contains(patched, refused) || strings.Contains(patched, stale) || strings.Contains(patched, "event-label harms") {
-		t.Errorf("the patched side does not offer %q alone", refused)
-	}
+	wantNoText(t, "the unpatched side", shipped, refused)
+	wantText(t, "the patched side", patched, refused)
+	wantNoText(t, "the patched side", patched, stale, "event-label harms")
 }
 
 // TestFixOfALimitPasses checks the ending of a version beside a patch that alone fails in this run.

@@ -12,7 +12,7 @@ import (
 	"interleave/web"
 )
 
-// TestTooManySearches: one search runs, a bounded number waits, and who comes then is told.
+// The queue of searches is bounded. When it is full, the next visitor is told to try again later.
 func TestTooManySearches(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) { // a search that nobody asks for any more would make room
 		s := hdds17458.Scenario()

@@ -85,7 +85,7 @@ func testFixesShowNoHarm(t *testing.T, p portion) {
 		for _, link := range links {
 			var run struct{ Outcome runjson.Outcome }
 			if err := json.NewDecoder(accepting(h, html.UnescapeString(link[1]), "application/json").Body).Decode(&run); err != nil {
-				t.Fatalf("%s: %v", link[1], err)
+				t.Fatalf("decoding the JSON of %s: %v", link[1], err)
 			}
 			if o := run.Outcome; o.Now == "" || o.Now == analysis.Harm || o.End == analysis.Unfit {
 				t.Errorf("%s is %s, and ends %s", link[1], o.Now, o.End)

@@ -51,14 +51,16 @@ func TestSavedFilesLinkToPublicSite(t *testing.T) {
 	}
 
 	var run struct{ Link string }
-	if err := json.NewDecoder(get(h, privateServer+report+"/export?e=a1&format=json").Body).Decode(&run); err != nil || !strings.HasPrefix(run.Link, privateServer) {
+	err = json.NewDecoder(get(h, privateServer+report+"/export?e=a1&format=json").Body).Decode(&run)
+	if err != nil || !strings.HasPrefix(run.Link, privateServer) {
 		t.Errorf("JSON has the link %q, want that of the server which answers with JSON: %v", run.Link, err)
 	}
 	opened := openFile(t, h)
-	if file := body(t, get(h, privateServer+opened+"/export?format=jira")); !strings.Contains(file, privateServer+opened) || strings.Contains(file, publicSite) {
-		t.Errorf("the text of an opened file does not link to the server that has it:\n%s", file)
-	}
-	state := firstCapture(shareMenu(body(t, get(h, privateServer+report+"/walk/timing"))), `without the chapter</span>\s*<input[^>]* value="([^"]*)"`)
+	file := body(t, get(h, privateServer+opened+"/export?format=jira"))
+	wantText(t, "the Jira export of an opened file", file, privateServer+opened)
+	wantNoText(t, "the Jira export of an opened file", file, publicSite)
+	menu := shareMenu(body(t, get(h, privateServer+report+"/walk/timing")))
+	state := firstCapture(menu, `without the chapter</span>\s*<input[^>]* value="([^"]*)"`)
 	if !strings.HasPrefix(state, publicSite+report) {
 		t.Errorf("a chapter offers its state as %q", state)
 	}

@@ -55,7 +55,7 @@ func shared(t *testing.T, h http.Handler, target string) string {
 	return link
 }
 
-// TestShortChapter: a chapter shares itself, and a short link leads to it.
+// A chapter's Share menu links to the chapter, and so does a short link made from it.
 func TestShortChapter(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	chapter := "/s/hdds-17458/walk/timing?answer=oldearly"
@@ -66,9 +66,9 @@ func TestShortChapter(t *testing.T) {
 	}
 	chapter += "&d=" + digest
 	short := made(t, h, url.Values{"link": {link}, "title": {"look"}})
-	if page := body(t, get(h, short)); !strings.Contains(text(page), "It leads to “Is flushing enough?” in the walkthrough of HDDS-17458") || !strings.Contains(page, `href="`+chapter+`"`) {
-		t.Errorf("the page of the short link does not lead to the chapter")
-	}
+	page := body(t, get(h, short))
+	wantText(t, "the page of the short link", text(page), "It leads to “Is flushing enough?” in the walkthrough of HDDS-17458")
+	wantText(t, "the page of the short link", page, `href="`+chapter+`"`)
 	if r := get(h, made(t, h, url.Values{"link": {link}})); r.Header.Get("Location") != chapter {
 		t.Errorf("the short link leads to %s", r.Header.Get("Location"))
 	}
@@ -87,16 +87,21 @@ func TestShortLink(t *testing.T) {
 	if control := "/s/hdds-17458?m=3&d=0000&e=a1"; !strings.Contains(body(t, get(h, control)), stale) {
 		t.Errorf("%s does not say %q, so its absence shows nothing", control, stale)
 	}
-	if page := text(body(t, get(h, long))); strings.Contains(page, stale) || !strings.Contains(page, "The replicas have diverged: om1 deleted the bucket, om2 refused") {
-		t.Errorf("%s does not lead to the state", long)
-	}
+	state := text(body(t, get(h, long)))
+	wantText(t, long, state, "The replicas have diverged: om1 deleted the bucket, om2 refused")
+	wantNoText(t, long, state, stale)
 	if again := made(t, h, url.Values{"link": {"/s/hdds-17458?p=report&k=15"}, "title": {" "}}); again != bare {
 		t.Errorf("the same state got %s and %s", bare, again)
 	}
 	form["title"] = []string{`<img src=x onerror=alert(1)> "'>`}
 	form["note"] = []string{"</script>\r\njavascript:alert(1)"}
 	told := made(t, h, form)
-	for target, heading := range map[string]string{told: "<h1>&lt;img src=x onerror=alert(1)&gt; &#34;&#39;&gt;</h1>", told + "/made": "<h1>Short link</h1>", bare + "/made": "<h1>Short link</h1>"} {
+	headings := map[string]string{
+		told:           "<h1>&lt;img src=x onerror=alert(1)&gt; &#34;&#39;&gt;</h1>",
+		told + "/made": "<h1>Short link</h1>",
+		bare + "/made": "<h1>Short link</h1>",
+	}
+	for target, heading := range headings {
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, httptest.NewRequest(http.MethodGet, target, nil))
 		page := w.Body.String()
@@ -104,7 +109,14 @@ func TestShortLink(t *testing.T) {
 			t.Errorf("%s answers %d and has the words as more than text", target, w.Code)
 		}
 		short := strings.TrimSuffix(target, "/made")
-		for _, want := range []string{heading, `value="http://example.com` + short + `"`, `value="http://example.com` + strings.ReplaceAll(long, "&", "&amp;") + `"`, `href="` + strings.ReplaceAll(long, "&", "&amp;") + `"`, "It leads to step 15 of 27 of HDDS-17458"} {
+		wants := []string{
+			heading,
+			`value="http://example.com` + short + `"`,
+			`value="http://example.com` + strings.ReplaceAll(long, "&", "&amp;") + `"`,
+			`href="` + strings.ReplaceAll(long, "&", "&amp;") + `"`,
+			"It leads to step 15 of 27 of HDDS-17458",
+		}
+		for _, want := range wants {
 			if !strings.Contains(page, want) {
 				t.Errorf("%s does not have %s", target, want)
 			}
@@ -127,7 +139,9 @@ func TestShortLinkCountsAsItsPage(t *testing.T) {
 		page := body(t, get(h, "/s/hdds-"+link))
 		short := body(t, get(h, made(t, h, url.Values{"link": {"/s/hdds-" + link}})+"/made"))
 		for place, says := range map[string]string{
-			"the timeline": htmlBetween(page, `class="pos"`, "</section>"), "the title": attributeOf(page, "view", "data-title"), "the short link": htmlBetween(short, "It leads to", "</p>"),
+			"the timeline":   htmlBetween(page, `class="pos"`, "</section>"),
+			"the title":      attributeOf(page, "view", "data-title"),
+			"the short link": htmlBetween(short, "It leads to", "</p>"),
 		} {
 			if !strings.Contains(text(says), "tep "+count) {
 				t.Errorf("%s: %s says %q, want step %s", link, place, text(says), count)
@@ -186,8 +200,8 @@ func TestShortLinkAnswers(t *testing.T) {
 	}
 }
 
-// TestShortLinkRefused: what is no form of the site, or too much, stores nothing
-// and says what to do.
+// A form that is invalid, too large or from another site stores nothing, and the page says what is
+// wrong. GET and HEAD store nothing either.
 func TestShortLinkRefused(t *testing.T) {
 	h, _, file := keeping(t, "")
 	before := size(t, file)
@@ -197,18 +211,61 @@ func TestShortLinkRefused(t *testing.T) {
 		status  int
 		says    string
 	}{
-		"another site":     {url.Values{"link": {"/s/hdds-17458"}}, []string{"Sec-Fetch-Site", "cross-site"}, 403, "came from another site"},
-		"another origin":   {url.Values{"link": {"/s/hdds-17458"}}, []string{"Origin", "http://evil.example"}, 403, "came from another site"},
-		"no origin at all": {url.Values{"link": {"/s/hdds-17458"}}, []string{"Origin", "null"}, 403, "came from another site"},
-		"no link":          {url.Values{}, nil, 400, "This is not an Interleave link"},
-		"a foreign link":   {url.Values{"link": {"https://evil.example/"}}, nil, 400, "This is not an Interleave link"},
-		"no scenario":      {url.Values{"link": {"/s/nope"}}, nil, 404, `There is no report "nope"`},
-		"an unknown event": {url.Values{"link": {"/s/hdds-17458?e=a1.q9"}}, nil, 400, `HDDS-17458 has no event "q9"`},
-		"a long title":     {url.Values{"link": {"/s/hdds-17458"}, "title": {strings.Repeat("é", 101)}}, nil, 400, "The title has 101 characters: the limit is 100."},
-		"two lines":        {url.Values{"link": {"/s/hdds-17458"}, "title": {"a\nb"}}, nil, 400, "The title has more than one line."},
-		"not UTF-8":        {url.Values{"link": {"/s/hdds-17458"}, "note": {"\xff"}}, nil, 400, "The note is not valid UTF-8."},
-		"a long note":      {url.Values{"link": {"/s/hdds-17458"}, "note": {strings.Repeat("x", 1001)}}, nil, 400, "The note has 1001 characters"},
-		"too much":         {url.Values{"link": {"/s/hdds-17458"}, "note": {strings.Repeat("x", 17000)}}, nil, 413, "more than 16 KiB together"},
+		"another site": {
+			form:    url.Values{"link": {"/s/hdds-17458"}},
+			headers: []string{"Sec-Fetch-Site", "cross-site"},
+			status:  403,
+			says:    "came from another site",
+		},
+		"another origin": {
+			form:    url.Values{"link": {"/s/hdds-17458"}},
+			headers: []string{"Origin", "http://evil.example"},
+			status:  403,
+			says:    "came from another site",
+		},
+		"no origin at all": {
+			form:    url.Values{"link": {"/s/hdds-17458"}},
+			headers: []string{"Origin", "null"},
+			status:  403,
+			says:    "came from another site",
+		},
+		"no link": {form: url.Values{}, status: 400, says: "This is not an Interleave link"},
+		"a foreign link": {
+			form:   url.Values{"link": {"https://evil.example/"}},
+			status: 400,
+			says:   "This is not an Interleave link",
+		},
+		"no scenario": {form: url.Values{"link": {"/s/nope"}}, status: 404, says: `There is no report "nope"`},
+		"an unknown event": {
+			form:   url.Values{"link": {"/s/hdds-17458?e=a1.q9"}},
+			status: 400,
+			says:   `HDDS-17458 has no event "q9"`,
+		},
+		"a long title": {
+			form:   url.Values{"link": {"/s/hdds-17458"}, "title": {strings.Repeat("é", 101)}},
+			status: 400,
+			says:   "The title has 101 characters: the limit is 100.",
+		},
+		"two lines": {
+			form:   url.Values{"link": {"/s/hdds-17458"}, "title": {"a\nb"}},
+			status: 400,
+			says:   "The title has more than one line.",
+		},
+		"not UTF-8": {
+			form:   url.Values{"link": {"/s/hdds-17458"}, "note": {"\xff"}},
+			status: 400,
+			says:   "The note is not valid UTF-8.",
+		},
+		"a long note": {
+			form:   url.Values{"link": {"/s/hdds-17458"}, "note": {strings.Repeat("x", 1001)}},
+			status: 400,
+			says:   "The note has 1001 characters",
+		},
+		"too much": {
+			form:   url.Values{"link": {"/s/hdds-17458"}, "note": {strings.Repeat("x", 17000)}},
+			status: 413,
+			says:   "more than 16 KiB together",
+		},
 	} {
 		r := post(h, "/l", c.form, c.headers...)
 		if page := text(body(t, r)); r.StatusCode != c.status || !strings.Contains(page, c.says) {
@@ -225,7 +282,7 @@ func TestShortLinkRefused(t *testing.T) {
 	}
 }
 
-// TestShortLinkAtOnce: a button that is pressed again and again makes one link.
+// Submitting the same form several times at once stores one short link.
 func TestShortLinkAtOnce(t *testing.T) {
 	h, _, file := keeping(t, "")
 	form := url.Values{"link": {"/s/hdds-17458?e=a1"}, "title": {"pressed"}}
@@ -253,8 +310,7 @@ func size(t *testing.T, file string) int64 {
 	return info.Size()
 }
 
-// TestShortLinkBehindProxy: the form works under a base path, with the host that
-// readers see, and links have it.
+// Behind a proxy, the form works under the base path, and the short link has the public host.
 func TestShortLinkBehindProxy(t *testing.T) {
 	h, _, _ := keeping(t, "http://viz.example.org/class/")
 	if !strings.Contains(body(t, get(h, "/class/s/hdds-17458")), `action="/class/l"`) {
@@ -274,8 +330,8 @@ func TestShortLinkBehindProxy(t *testing.T) {
 	}
 }
 
-// TestShortLinkRate: one host can store a class's worth at once, and is then
-// told when to go on; another one is not held up.
+// One host can store enough short links at once for a class. After that it is told when to retry.
+// Other hosts are not affected.
 func TestShortLinkRate(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	from := func(host string) *http.Response {
@@ -291,9 +347,15 @@ func TestShortLinkRate(t *testing.T) {
 		if r.StatusCode == http.StatusSeeOther {
 			continue
 		}
-		if page := text(body(t, r)); i < 30 || r.StatusCode != http.StatusTooManyRequests || r.Header.Get("Retry-After") == "" || !strings.Contains(page, "Nothing was saved") {
-			t.Errorf("request %d is answered with %d, Retry-After %q: %s", i, r.StatusCode, r.Header.Get("Retry-After"), page)
+		if i < 30 {
+			t.Errorf("only %d requests were accepted, want at least 30", i)
 		}
+		what := fmt.Sprintf("request %d", i)
+		wantStatus(t, what, r.StatusCode, http.StatusTooManyRequests)
+		if r.Header.Get("Retry-After") == "" {
+			t.Errorf("the answer to %s has no Retry-After header", what)
+		}
+		wantText(t, "the answer to "+what, text(body(t, r)), "Nothing was saved")
 		if r := from("192.0.2.1:1"); r.StatusCode != http.StatusSeeOther {
 			t.Errorf("another host is answered with %d", r.StatusCode)
 		}
@@ -302,33 +364,36 @@ func TestShortLinkRate(t *testing.T) {
 	t.Error("nothing is too much")
 }
 
-// TestShortLinksOff: without a store all else works, and the pages say why.
+// Without a store, step pages still work. The pages say why there are no short links or classes.
 func TestShortLinksOff(t *testing.T) {
 	h := start(t, web.Config{Scenarios: listed()[:1], StoreOff: fmt.Errorf("the data folder /x %w", store.ErrInUse)})
 	page := body(t, get(h, "/s/hdds-17458"))
 	if !strings.Contains(page, "There are no short links here: another process uses the data folder of this server. Long links still work.") || strings.Contains(page, `id="shortlink"`) {
 		t.Error("the step page does not say that short links are off")
 	}
-	for _, r := range []*http.Response{get(h, "/l/0000000"), post(h, "/l", url.Values{"link": {"/s/hdds-17458"}}), get(h, "/room/abcdefgh"), post(h, "/room", nil)} {
-		if page := text(body(t, r)); r.StatusCode != http.StatusServiceUnavailable || !strings.Contains(page, "Another process uses the data folder") {
-			t.Errorf("the answer is %d: %s", r.StatusCode, page)
-		}
+	for what, r := range map[string]*http.Response{
+		"opening a short link": get(h, "/l/0000000"),
+		"making a short link":  post(h, "/l", url.Values{"link": {"/s/hdds-17458"}}),
+		"opening a room":       get(h, "/room/abcdefgh"),
+		"making a room":        post(h, "/room", nil),
+	} {
+		wantStatus(t, what, r.StatusCode, http.StatusServiceUnavailable)
+		wantText(t, "the page after "+what, text(body(t, r)), "Another process uses the data folder")
 	}
 	if page := text(body(t, post(h, "/room", nil))); !strings.Contains(page, "This server has no classes") {
 		t.Errorf("who starts a class reads %s", page)
 	}
 }
 
-// TestStoreFails: a link that could not be stored is an error, not a link.
+// If a short link cannot be stored, the page reports an error and offers the long link.
 func TestStoreFails(t *testing.T) {
 	h, s, _ := keeping(t, "")
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
 	r := post(h, "/l", url.Values{"link": {"/s/hdds-17458?e=a1"}})
-	if page := body(t, r); r.StatusCode != http.StatusInternalServerError || !strings.Contains(page, "The short link was not saved") || !strings.Contains(page, `href="/s/hdds-17458?e=a1"`) {
-		t.Errorf("the answer is %d: %s", r.StatusCode, text(page))
-	}
+	wantStatus(t, "POST /l with a closed store", r.StatusCode, http.StatusInternalServerError)
+	wantText(t, "the error page", body(t, r), "The short link was not saved", `href="/s/hdds-17458?e=a1"`)
 	if r := get(h, "/l/0000000"); r.StatusCode != http.StatusInternalServerError {
 		t.Errorf("reading is answered with %d", r.StatusCode)
 	}

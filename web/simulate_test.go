@@ -40,9 +40,11 @@ func TestReportSetupInTheAnswer(t *testing.T) {
 func TestStoredRandomRunsAreNeverGood(t *testing.T) {
 	s := hdds16804.Scenario()
 	s.AbstractVerdicts = ""
-	page := body(t, get(start(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/hdds-16804/check?v=d1.requeue.containers.11.threads.10.sends.22"))
-	if runs := section(page, "random-runs"); !strings.Contains(page, `<h1 class="mark dim">No violation in 20,000 random runs.`) || runs == "" || strings.Contains(runs, "✓") {
-		t.Errorf("the page says: %s", text(page))
+	h := start(t, web.Config{Scenarios: []*engine.Scenario{s}})
+	page := body(t, get(h, "/s/hdds-16804/check?v=d1.requeue.containers.11.threads.10.sends.22"))
+	wantText(t, "the Check page", page, `<h1 class="mark dim">No violation in 20,000 random runs.`)
+	if runs := section(page, "random-runs"); runs == "" || strings.Contains(runs, "✓") {
+		t.Errorf("the section of random runs is %q, want a text without ✓", runs)
 	}
 }
 

@@ -22,10 +22,10 @@ func TestNoCheckMarkBesideAStall(t *testing.T) {
 		setup, events string
 		isStalled     bool
 	}{
-		{"patched", "", false},
-		{"patched", ringOfThree, false},
-		{"patched", om3Stalls, true},
-		{"patched cut=on", om3Stalls + ".ct1.w2", true},
+		{setup: "patched", events: "", isStalled: false},
+		{setup: "patched", events: ringOfThree, isStalled: false},
+		{setup: "patched", events: om3Stalls, isStalled: true},
+		{setup: "patched cut=on", events: om3Stalls + ".ct1.w2", isStalled: true},
 	} {
 		setup, err := s.Setup(c.setup)
 		if err != nil {
@@ -35,8 +35,17 @@ func TestNoCheckMarkBesideAStall(t *testing.T) {
 		at := address.Of(s, setup, events)
 		source := analysis.Searching(t.Context())
 		o := analysis.NewPageAccount(source, at).Outlook()
-		if o.Harm != analysis.HarmImpossible || o.Sign == analysis.Good || o.Conclusion.Caveat != analysis.Stalls || (o.Conclusion.Detail != "") != c.isStalled {
-			t.Errorf("%s has the outlook %s %+v", at, o.Sign, o.Conclusion)
+		if o.Harm != analysis.HarmImpossible {
+			t.Errorf("%s: Harm = %v, want HarmImpossible", at, o.Harm)
+		}
+		if o.Sign == analysis.Good {
+			t.Errorf("%s: Sign = Good, want another sign while a stall is possible", at)
+		}
+		if o.Conclusion.Caveat != analysis.Stalls {
+			t.Errorf("%s: Caveat = %v, want Stalls", at, o.Conclusion.Caveat)
+		}
+		if hasDetail := o.Conclusion.Detail != ""; hasDetail != c.isStalled {
+			t.Errorf("%s: Detail = %q, want a detail: %t", at, o.Conclusion.Detail, c.isStalled)
 		}
 		if o := analysis.NewAccount(source, at).Outlook(); o.Conclusion.Caveat == analysis.Stalls {
 			t.Errorf("%s has another outlook for programs: %s", at, o.Text)

@@ -20,12 +20,24 @@ import (
 // TestStaticLinks checks that a plain file server has a file for each link of a written page.
 func TestStaticLinks(t *testing.T) {
 	t.Parallel()
-	c := start(t, web.Config{Scenarios: []*engine.Scenario{engine.Find(listed(), "hdds-17458")}, Base: baseURL(t, "https://example.org/bugs/")}).Config
+	scenarios := []*engine.Scenario{engine.Find(listed(), "hdds-17458")}
+	c := start(t, web.Config{Scenarios: scenarios, Base: baseURL(t, "https://example.org/bugs/")}).Config
 	files, err := web.RenderStatic(t.Context(), c, func(*engine.Scenario) {})
-	if err != nil || len(files.Pages) < 10 {
-		t.Fatalf("%d pages, %v", len(files.Pages), err)
+	if err != nil {
+		t.Fatalf("RenderStatic: %v", err)
 	}
-	for _, route := range []string{"/s/HDDS-17458", "/s/hdds-17458/embed", "/s/hdds-17458/check", "/s/hdds-17458/walk/short/is-back", "/s/hdds-17458/walk/note", "/s/hdds-17458/walk/14"} {
+	if len(files.Pages) < 10 {
+		t.Fatalf("RenderStatic wrote %d pages, want at least 10", len(files.Pages))
+	}
+	routes := []string{
+		"/s/HDDS-17458",
+		"/s/hdds-17458/embed",
+		"/s/hdds-17458/check",
+		"/s/hdds-17458/walk/short/is-back",
+		"/s/hdds-17458/walk/note",
+		"/s/hdds-17458/walk/14",
+	}
+	for _, route := range routes {
 		if files.Pages[route] == nil && !slices.Contains(files.Entries, route) {
 			t.Errorf("%s has no file", route)
 		}
@@ -41,7 +53,8 @@ func TestStaticLinks(t *testing.T) {
 	}
 	t.Run("linked pages", func(t *testing.T) { testLinkedPages(t, c, files) })
 	t.Run("replays", func(t *testing.T) { testReplaysAreLinked(t, files) })
-	if share := shareMenu(string(files.Pages["/s/hdds-17458/about"])); !strings.Contains(share, "|https://example.org/bugs/s/hdds-17458/about]") {
+	share := shareMenu(string(files.Pages["/s/hdds-17458/about"]))
+	if !strings.Contains(share, "|https://example.org/bugs/s/hdds-17458/about]") {
 		t.Errorf("the written Report has no answer for Jira with the site's links: %s", share)
 	}
 	written := maps.Clone(files.Pages)
@@ -49,11 +62,14 @@ func TestStaticLinks(t *testing.T) {
 	written["404.html"] = files.Entry
 	link := regexp.MustCompile(`(?:href|src|action)="/bugs(/[^"?#]*)`)
 	for route, page := range written {
-		if policy := bytes.Index(page, []byte(`http-equiv="Content-Security-Policy"`)); policy < 0 || policy > bytes.Index(page, []byte("<script")) {
+		policy := bytes.Index(page, []byte(`http-equiv="Content-Security-Policy"`))
+		if policy < 0 || policy > bytes.Index(page, []byte("<script")) {
 			t.Errorf("%s has no policy before its scripts", route)
 		}
 		for _, m := range link.FindAllSubmatch(page, -1) {
-			if to := path.Clean(string(m[1])); files.Pages[to] == nil && files.Assets[to] == nil && files.Pictures[to] == nil && !slices.Contains(files.Entries, to) {
+			to := path.Clean(string(m[1]))
+			isWritten := files.Pages[to] != nil || files.Assets[to] != nil || files.Pictures[to] != nil
+			if !isWritten && !slices.Contains(files.Entries, to) {
 				t.Errorf("%s links to %s, which has no file", route, to)
 			}
 		}

@@ -13,17 +13,18 @@ func TestEngineSearchesOnRequest(t *testing.T) {
 	h := searching(t, web.Config{Scenarios: listed(), InBrowser: true})
 	for _, target := range []string{"/", "/s/hdds-17458/about", "/s/hdds-17458/check"} {
 		page := body(t, get(h, target))
-		if strings.Contains(page, "data-again") || strings.Contains(page, "is repeating") || strings.Contains(page, "Teach a class") {
-			t.Errorf("%s waits for a search, or offers a class", target)
-		}
+		wantNoText(t, target, page, "data-again", "is repeating", "Teach a class")
 	}
-	if page := body(t, get(h, "/s/hdds-17458/check")); !strings.Contains(page, "From an earlier search") || !strings.Contains(page, "Your browser has checked 0 of") {
-		t.Errorf("stored results are not marked:\n%s", text(page))
-	}
+	page := body(t, get(h, "/s/hdds-17458/check"))
+	wantText(t, "the Check page", page, "From an earlier search", "Your browser has checked 0 of")
 }
 
 func TestShareOffersPublicSite(t *testing.T) {
-	h := start(t, web.Config{Scenarios: listed(), Base: baseURL(t, "http://localhost:8080/own/"), PublicSite: baseURL(t, "https://example.org/bugs/")})
+	h := start(t, web.Config{
+		Scenarios:  listed(),
+		Base:       baseURL(t, "http://localhost:8080/own/"),
+		PublicSite: baseURL(t, "https://example.org/bugs/"),
+	})
 	for _, target := range []string{"/s/hdds-17458?e=a1", "/s/hdds-17458/about", "/s/hdds-17458/check"} {
 		route, _, _ := strings.Cut(target, "?")
 		page := body(t, get(h, "/own"+target))

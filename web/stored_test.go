@@ -16,9 +16,8 @@ func TestCheckOffersToSearchAgain(t *testing.T) {
 	h := start(t, web.Config{Scenarios: []*engine.Scenario{s}})
 	const at, stored = "/s/hdds-13086/check", "stored with the report"
 	page := body(t, get(h, at))
-	if own := section(page, "answer"); !strings.Contains(own, stored) || !strings.Contains(own, "Search again") || strings.Contains(page, "data-again") {
-		t.Errorf("the page polls, or says: %s", own)
-	}
+	wantText(t, "the answer before the search", section(page, "answer"), stored, "Search again")
+	wantNoText(t, "the page before the search", page, "data-again")
 	post(h, at, url.Values{"do": {"search"}})
 	if own := section(await(t, h, at, "has repeated 1 of"), "answer"); strings.Contains(own, stored) {
 		t.Errorf("after the search it says: %s", own)

@@ -69,7 +69,17 @@ func TestOnlyOpenedFilesKeepTheirPanel(t *testing.T) {
 
 // TestChallengesAndVotesHaveNoStory also asks for all steps, which must not go on with the tail.
 func TestChallengesAndVotesHaveNoStory(t *testing.T) {
-	telling := []string{`class="narrative"`, "data-topic=", "data-scope=", `<li data-look=`, `class="pseudocode`, `class="endings"`, "is-outcome", `id="code"`, `id="other-order"`}
+	telling := []string{
+		`class="narrative"`,
+		"data-topic=",
+		"data-scope=",
+		`<li data-look=`,
+		`class="pseudocode`,
+		`class="endings"`,
+		"is-outcome",
+		`id="code"`,
+		`id="other-order"`,
+	}
 	control := read(t, "/s/hdds-17458?v=om1.wait&k=15&p=report")
 	for _, tell := range telling {
 		if !strings.Contains(control, tell) {

@@ -51,20 +51,60 @@ func TestSwitchShowsOnlyWhatThePatchChanges(t *testing.T) {
 		preset, says string
 		cells        map[string]string
 	}{
-		{name: "both versions converge", start: "16810?p=converges", clicks: []string{"End", unpatchedBox}, cells: repaired, says: "fails, then recovers"},
+		{
+			name:   "both versions converge",
+			start:  "16810?p=converges",
+			clicks: []string{"End", unpatchedBox},
+			cells:  repaired,
+			says:   "fails, then recovers",
+		},
 		{name: "a carried preset keeps its name", start: "16810?p=converges", clicks: []string{unpatchedBox}, says: "Like “BCSIDs converge”"},
-		{name: "the preset returns", start: "16810?p=converges", clicks: []string{"End", unpatchedBox, patchedBox}, preset: "converges", step: 26},
-		{name: "it returns node by node", start: "16810?p=converges", clicks: []string{"End", "patch-d3", "patch-d1", "patch-d3", "patch-d1"}, preset: "converges", step: 26},
+		{
+			name:   "the preset returns",
+			start:  "16810?p=converges",
+			clicks: []string{"End", unpatchedBox, patchedBox},
+			preset: "converges",
+			step:   26,
+		},
+		{
+			name:   "it returns node by node",
+			start:  "16810?p=converges",
+			clicks: []string{"End", "patch-d3", "patch-d1", "patch-d3", "patch-d1"},
+			preset: "converges",
+			step:   26,
+		},
 		{name: "Compare", start: "16810?p=converges", clicks: []string{"side-by-side", unpatchedBox, "End"}, cells: repaired},
 		{name: "a switch in Compare", start: "16810?w=d1.cap&p=converges", clicks: []string{"patch-d3", "ending-first", "End"}, cells: repaired},
 		{name: "an own run", start: ownRun, clicks: []string{unpatchedBox}, step: 12, cells: map[string]string{"d3/container/bcsid": "4"}},
-		{name: "the bucket stays deleted", start: "17458?p=visible-again", clicks: []string{patchedBox}, cells: map[string]string{"client/read/om2": "BUCKET_NOT_FOUND"}},
-		{name: "Now with the patch", start: "17458?p=visible-again", clicks: []string{"with-patch", "End"}, cells: map[string]string{"client/read/om2": "BUCKET_NOT_FOUND"}},
+		{
+			name:   "the bucket stays deleted",
+			start:  "17458?p=visible-again",
+			clicks: []string{patchedBox},
+			cells:  map[string]string{"client/read/om2": "BUCKET_NOT_FOUND"},
+		},
+		{
+			name:   "Now with the patch",
+			start:  "17458?p=visible-again",
+			clicks: []string{"with-patch", "End"},
+			cells:  map[string]string{"client/read/om2": "BUCKET_NOT_FOUND"},
+		},
 		{name: "to the later end", start: "16804?p=lesson", clicks: []string{patchedBox}, preset: "lesson", step: 13},
 		{name: "to the earlier end", start: "16804?p=lesson", clicks: []string{patchedBox, unpatchedBox}, preset: "lesson", step: 11},
-		{name: "to the later end again", start: "16804?p=lesson", clicks: []string{patchedBox, unpatchedBox, patchedBox}, preset: "lesson", step: 13},
+		{
+			name:   "to the later end again",
+			start:  "16804?p=lesson",
+			clicks: []string{patchedBox, unpatchedBox, patchedBox},
+			preset: "lesson",
+			step:   13,
+		},
 		{name: "the ticket's run", start: "17458?k=15&p=report", clicks: []string{patchedBox}, preset: "report", step: 15, says: "om2 waits"},
-		{name: "a wait stays", start: "17579?p=service", clicks: []string{patchedBox}, preset: "service", says: "No background service starts too early"},
+		{
+			name:   "a wait stays",
+			start:  "17579?p=service",
+			clicks: []string{patchedBox},
+			preset: "service",
+			says:   "No background service starts too early",
+		},
 		{name: "a partial upgrade", start: "17458?e=a1.a1.a1.a1.a2.a2.a2.a2.s1.f1.f1.f1.f1", clicks: []string{"patch-om1"},
 			cells: map[string]string{"om1/answer/4": "OK", "om2/answer/4": "CONTAINS_SNAPSHOT"}},
 	} {
@@ -87,7 +127,13 @@ func TestSwitchShowsOnlyWhatThePatchChanges(t *testing.T) {
 }
 
 func TestFindingsSurviveASwitch(t *testing.T) {
-	for _, link := range []string{"/s/hdds-16810?p=missing", "/s/hdds-17579?p=limit-no-hint", "/s/hdds-17579?p=limit-terms", "/s/hdds-16832?p=limit-waiting"} {
+	links := []string{
+		"/s/hdds-16810?p=missing",
+		"/s/hdds-17579?p=limit-no-hint",
+		"/s/hdds-17579?p=limit-terms",
+		"/s/hdds-16832?p=limit-waiting",
+	}
+	for _, link := range links {
 		if back := clickAll(t, link, unpatchedBox, patchedBox).String(); back != link {
 			t.Errorf("%s comes back as %s", link, back)
 		}

@@ -72,7 +72,12 @@ func TestRunsMenu(t *testing.T) {
 func TestVersionsAreChosenInOnePlace(t *testing.T) {
 	for _, query := range []string{"", "?k=15&p=report"} {
 		page := read(t, "/s/hdds-17458"+query)
-		for _, want := range []string{"v=om1.wait-one.om2.wait-one", `value="carry.switch.om1.wait-one"`, `value="carry.switch.om2.skip-marker"`} {
+		wants := []string{
+			"v=om1.wait-one.om2.wait-one",
+			`value="carry.switch.om1.wait-one"`,
+			`value="carry.switch.om2.skip-marker"`,
+		}
+		for _, want := range wants {
 			if !strings.Contains(panelOf(page, "code"), want) || strings.Contains(page, `class="node-versions"`) {
 				t.Errorf("%q: the tab Code lacks %s, or a node has versions too", query, want)
 			}
@@ -117,8 +122,11 @@ func TestGoalIsMissedOrReached(t *testing.T) {
 		if isWin := strings.Contains(page, winBadge); isWin != want.isWin || (hrefOf(page, "with-patch") != "") != want.isWin {
 			t.Errorf("after %q the task is won: %v, and offers the patch on %q", events, isWin, hrefOf(page, "with-patch"))
 		}
-		if wayBack := attributeOf(page, "way-back", "href"); (wayBack != "") != want.isMissed || want.isMissed && parseLink(t, wayBack).Step != 11 {
-			t.Errorf("after %q the page leads back to %q", events, wayBack)
+		wayBack := attributeOf(page, "way-back", "href")
+		if hasWayBack := wayBack != ""; hasWayBack != want.isMissed {
+			t.Errorf("after %q the page leads back to %q, want a link back: %t", events, wayBack, want.isMissed)
+		} else if want.isMissed && parseLink(t, wayBack).Step != 11 {
+			t.Errorf("after %q the page leads back to %q, want step 11", events, wayBack)
 		}
 	}
 }
@@ -141,7 +149,8 @@ func TestPairHeadline(t *testing.T) {
 		page := read(t, "/s/hdds-"+c.at)
 		headline := headlineOf(page)
 		labels := captures(htmlBetween(page, `class="endings"`, "</nav>"), `aria-hidden="true">([^<]+)`)
-		if signs := strings.Join(captures(headline, `([✓✕])`), " "); signs != c.signs || !slices.Equal(captures(headline, `[✓✕] ([^.]+)`), labels) {
+		signs := strings.Join(captures(headline, `([✓✕])`), " ")
+		if signs != c.signs || !slices.Equal(captures(headline, `[✓✕] ([^.]+)`), labels) {
 			t.Errorf("%s is headed %q, want the signs %s and the outcomes %q", c.at, headline, c.signs, labels)
 		}
 		if said := attributeOf(page, "view", "data-say"); !strings.Contains(said, headline) || !strings.Contains(said, c.below) {
@@ -180,9 +189,14 @@ func TestWalkthroughLeadsBack(t *testing.T) {
 // TestChoicesInWords checks that the headline and the settings name choices as the menus do.
 func TestChoicesInWords(t *testing.T) {
 	page := read(t, "/s/hdds-16804?v=kinds.ec&p=report")
-	for _, part := range []string{between(page, `<section class="verdict`, "</section>"), between(page, `id="setup"`, "</section>"), between(page, `id="events-d1"`, "</section>")} {
+	parts := []string{
+		between(page, `<section class="verdict`, "</section>"),
+		between(page, `id="setup"`, "</section>"),
+		between(page, `id="events-d1"`, "</section>"),
+	}
+	for _, part := range parts {
 		if part == "" || strings.Contains(part, "kinds=ec") || strings.Contains(part, "datanodes=1") {
-			t.Errorf("the page says %q", part)
+			t.Errorf("a section says %q, want a text without kinds=ec or datanodes=1", part)
 		}
 	}
 }

@@ -9,7 +9,8 @@ import (
 	"interleave/store"
 )
 
-// TestTimes: whoever reads a time knows its zone, wherever server and browser are.
+// Times on pages and in exports include their zone, since server and browser may be in different
+// zones.
 func TestTimes(t *testing.T) {
 	h, s, _ := keeping(t, "")
 	until := time.Now().Add(time.Hour).Truncate(time.Second)

@@ -84,8 +84,13 @@ func TestMixedVersionsLeadToTheirFailure(t *testing.T) {
 	for link, id := range map[string]string{mixed + "&k=15": "failing-order", mixed + "&a=99": "failing-sequel"} {
 		page := readSettled(t, link)
 		failure := hrefOf(page, id)
-		if !strings.Contains(failure, "v=om2.wait&") || !strings.Contains(read(t, failure), `class="verdict bad`) || hrefOf(page, "next-bug") != "" {
-			t.Errorf("%s leads to %q, and to the next bug at %q", link, failure, hrefOf(page, "next-bug"))
+		if !strings.Contains(failure, "v=om2.wait&") {
+			t.Errorf("%s leads to %q, want a run with v=om2.wait", link, failure)
+		} else if !strings.Contains(read(t, failure), `class="verdict bad`) {
+			t.Errorf("%s leads to %s, which shows no failure", link, failure)
+		}
+		if next := hrefOf(page, "next-bug"); next != "" {
+			t.Errorf("%s leads to the next bug at %q, want no such link", link, next)
 		}
 	}
 }
@@ -109,9 +114,16 @@ func TestArrangedRunKeepsItsQuestion(t *testing.T) {
 func TestSavedOutlookNamesItsStep(t *testing.T) {
 	t.Parallel()
 	got := boxLabels(read(t, "/s/hdds-"+strings.Replace(stallInReport, "?", "/embed?", 1)))
-	if len(got) != 2 || !strings.HasPrefix(got[0], "▲ can get stuck") || got[1] != got[0] || strings.Contains(got[0], "here") {
-		t.Errorf("the saved stall has the boxes %q", got)
+	if len(got) != 2 {
+		t.Fatalf("the saved stall has the boxes %q, want two", got)
 	}
+	if want := "▲ can get stuck"; !strings.HasPrefix(got[0], want) {
+		t.Errorf("the first box says %q, want it to begin with %q", got[0], want)
+	}
+	if got[1] != got[0] {
+		t.Errorf("the second box says %q, want %q like the first", got[1], got[0])
+	}
+	wantNoText(t, "the first box", got[0], "here")
 }
 
 func TestOnlyWhatThePatchAvoidsReproducesTheTicket(t *testing.T) {
@@ -121,8 +133,12 @@ func TestOnlyWhatThePatchAvoidsReproducesTheTicket(t *testing.T) {
 		"17579?v=lease.on.reads.no-hint&e=w1.r1-2.c1.h1.a1.el2.rd2-n": false,
 		"16810?v=d1-start.gone-b0&e=st2-1-3.f2-1.rp2-1-1.ra2":         false,
 	} {
-		if page := read(t, "/s/hdds-"+link); !strings.Contains(page, `class="verdict bad`) || strings.Contains(page, "This run reproduces") != want {
-			t.Errorf("%s is headed %q", link, headlineOf(page))
+		page := read(t, "/s/hdds-"+link)
+		if !strings.Contains(page, `class="verdict bad`) {
+			t.Errorf("%s is headed %q, want a failure", link, headlineOf(page))
+		}
+		if got := strings.Contains(page, "This run reproduces"); got != want {
+			t.Errorf("%s says that it reproduces the ticket: %t, want %t", link, got, want)
 		}
 	}
 }

@@ -41,8 +41,11 @@ func TestLocalFiles(t *testing.T) {
 			"a short link":  post(h, base+"/l", url.Values{"link": {at}}),
 		} {
 			refused := r.StatusCode == http.StatusForbidden && strings.Contains(body(t, r), "--files on")
-			if local && r.StatusCode >= 400 || !local && !refused {
-				t.Errorf("at %s, %s answers %d", host, what, r.StatusCode)
+			if local && r.StatusCode >= 400 {
+				t.Errorf("at %s, %s answers %d, want a status below 400", host, what, r.StatusCode)
+			}
+			if !local && !refused {
+				t.Errorf("at %s, %s answers %d, want 403 and a mention of --files on", host, what, r.StatusCode)
 			}
 		}
 		if says := body(t, get(h, base+"/files")); !strings.Contains(says, fmt.Sprintf(`"files":%v`, local)) {
@@ -58,9 +61,9 @@ func TestUploadBeyondTheBudget(t *testing.T) {
 	h := start(t, web.Config{Scenarios: listed()[:1], TakesFiles: true, FileMemory: 1 << 20})
 	log := strings.Repeat(`{"node":"n1","event":"put"}`+"\n", 5000)
 	for _, path := range []string{"/import", "/files"} {
-		if r := give(t, h, path, "", "", log); r.StatusCode != http.StatusRequestEntityTooLarge || !strings.Contains(body(t, r), "this server has 1 MiB for files") {
-			t.Errorf("%s answers %d", path, r.StatusCode)
-		}
+		r := give(t, h, path, "", "", log)
+		wantStatus(t, "a large upload to "+path, r.StatusCode, http.StatusRequestEntityTooLarge)
+		wantText(t, "the answer of "+path, body(t, r), "this server has 1 MiB for files")
 	}
 	r := httptest.NewRequest(http.MethodPost, "/files", nil)
 	w := httptest.NewRecorder()

@@ -18,7 +18,11 @@ func TestVerdictLabels(t *testing.T) {
 		{"a rule that cannot fail does not apply", patched16832, "–does not apply"},
 		{"a rule that fails in both rows has its cause", patched16832 + ".crash.on", "because of another bug. If the leader changes while om3"},
 		{"the search has its scope", patched16832, "All 480,260 states were checked. Scope: no crash"},
-		{"the version that was asked for has a row", "/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check", "Null check rejected in the ticket ✕"},
+		{
+			"the version that was asked for has a row",
+			"/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check",
+			"Null check rejected in the ticket ✕",
+		},
 		{"a rejected fix is not green", termInKey, "This version holds here, but fails with other settings."},
 		{"a rejected fix names where it fails", termInKey, "Threads: two: “No two equal tasks run at once” is violated"},
 		{"a rejected fix is compared where it fails", termInKey, "✕ with two threads, the same work can run twice"},

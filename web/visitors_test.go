@@ -86,7 +86,7 @@ func alone(t *testing.T) bool {
 	again := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^"+t.Name()+"$")
 	again.Env = append(os.Environ(), "VIZ_ALONE=1")
 	if out, err := again.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
+		t.Fatalf("running %s in a process of its own: %v\n%s", t.Name(), err, out)
 	}
 	return false
 }

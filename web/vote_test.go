@@ -35,8 +35,15 @@ func testVotePageHasNoHint(t *testing.T, cases []*engine.Scenario) {
 				}
 			}
 			page := body(t, step)
-			if got, want := captures(vote, events), captures(page, events); !slices.Equal(got, want) || captures(page, hints) == nil || query == "?k=0&p=report" && got == nil {
-				t.Errorf("%s%s offers %q; its step offers %q, with the hints %q", s.ID, query, got, want, captures(page, hints))
+			got := captures(vote, events)
+			if want := captures(page, events); !slices.Equal(got, want) {
+				t.Errorf("the vote on %s%s offers %q, want the events of its step, %q", s.ID, query, got, want)
+			}
+			if captures(page, hints) == nil {
+				t.Errorf("the step %s%s has no hints, so their absence from the vote shows nothing", s.ID, query)
+			}
+			if query == "?k=0&p=report" && got == nil {
+				t.Errorf("the vote on %s%s offers no events, want at least one", s.ID, query)
 			}
 		}
 	}

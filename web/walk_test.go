@@ -22,7 +22,8 @@ func lessonSite(t *testing.T) *web.Site {
 	return start(t, web.Config{Scenarios: []*engine.Scenario{&s}})
 }
 
-// TestWalkAnswers: what the addresses of a walkthrough answer.
+// Each URL of a walkthrough shows its chapter, redirects to its canonical form, or says what is wrong
+// with it.
 func TestWalkAnswers(t *testing.T) {
 	const w = "/s/hdds-17458/walk"
 	h := lessonSite(t)
@@ -112,10 +113,16 @@ func testChapters(t *testing.T, p portion) {
 		for _, c := range w.Chapters {
 			target := fmt.Sprintf("/s/%s/walk/%s", s.ID, c.Name)
 			page := body(t, get(h, target))
-			if strings.Contains(page, "{{") || regexp.MustCompile(`\[\[[A-Za-z]`).MatchString(page) || !strings.Contains(page, "> "+c.Title+" <") && !strings.Contains(page, ">"+c.Title+"<") {
-				t.Errorf("%s is not filled in, or lacks its title", target)
+			wantNoText(t, target, page, "{{")
+			if term := regexp.MustCompile(`\[\[[A-Za-z]`).FindString(page); term != "" {
+				t.Errorf("%s has a term that is not filled in, beginning with %q", target, term)
 			}
-			if cells, _ := c.First().Told(); len(cells) > 0 && !regexp.MustCompile(`class="place [^"]*(front|in-focus)|class="undrawn"`).MatchString(page) {
+			hasTitle := strings.Contains(page, "> "+c.Title+" <") || strings.Contains(page, ">"+c.Title+"<")
+			if !hasTitle {
+				t.Errorf("%s lacks its title %q", target, c.Title)
+			}
+			highlighted := regexp.MustCompile(`class="place [^"]*(front|in-focus)|class="undrawn"`)
+			if cells, _ := c.First().Told(); len(cells) > 0 && !highlighted.MatchString(page) {
 				t.Errorf("%s shows none of %v", target, cells)
 			}
 			if hasControl := strings.Contains(page, `your-move`); hasControl != (c.Move != nil) {
@@ -191,15 +198,15 @@ func TestNothingAhead(t *testing.T) {
 	}
 }
 
-// TestMistake: a walkthrough with a mistake says which, on the page of each chapter.
+// If a walkthrough has a mistake, a chapter's page names it with its file and line. The start page
+// still works.
 func TestMistake(t *testing.T) {
 	s := *engine.Find(listed(), "hdds-17458")
 	s.Stories = fstest.MapFS{"walk.txt": {Data: []byte("# W\n\n## A\n\nText.\n\n> preset reprot\n")}}
 	h := start(t, web.Config{Scenarios: []*engine.Scenario{&s}})
 	r := get(h, "/s/hdds-17458/walk/a")
-	if page := text(body(t, r)); r.StatusCode != http.StatusUnprocessableEntity || !strings.Contains(page, `stories/walk.txt:7: preset reprot: hdds-17458 has no preset "reprot"`) {
-		t.Errorf("it answers %d with %s", r.StatusCode, page)
-	}
+	wantStatus(t, "a chapter with a mistake", r.StatusCode, http.StatusUnprocessableEntity)
+	wantText(t, "the error page", text(body(t, r)), `stories/walk.txt:7: preset reprot: hdds-17458 has no preset "reprot"`)
 	if r := get(h, "/"); r.StatusCode != http.StatusOK {
 		t.Errorf("the start page answers %d", r.StatusCode)
 	}

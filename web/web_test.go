@@ -87,7 +87,36 @@ func body(t *testing.T, r *http.Response) string {
 	return html.UnescapeString(string(b))
 }
 
-// TestAnswers: the status, and a sentence that the page must have.
+// wantStatus reports an HTTP status other than want. what names the request.
+func wantStatus(t *testing.T, what string, got, want int) {
+	t.Helper()
+	if got != want {
+		t.Errorf("%s: got status %d, want %d", what, got, want)
+	}
+}
+
+// wantText reports each of the parts that got lacks. what names got in the message.
+func wantText(t *testing.T, what, got string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(got, part) {
+			t.Errorf("%s lacks %q; its text begins %.600q", what, part, text(got))
+		}
+	}
+}
+
+// wantNoText reports each of the parts that got contains, with the text around it.
+func wantNoText(t *testing.T, what, got string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if at := strings.Index(got, part); at >= 0 {
+			around := got[max(0, at-80):min(len(got), at+len(part)+80)]
+			t.Errorf("%s should not contain %q, but has %q", what, part, around)
+		}
+	}
+}
+
+// Each URL answers with the expected status, and with the expected text or redirect.
 func TestAnswers(t *testing.T) {
 	h := reading()
 	for _, c := range []struct {
@@ -146,7 +175,11 @@ func TestAnswers(t *testing.T) {
 		{"/s/hdds-17458?k=3&amp;p=report", 302, "/s/hdds-17458?k=3&p=report"},
 		{"/s/HDDS-17458?p=report", 302, "/s/hdds-17458?p=report"},
 		{"/s/HDDS-17458/about", 302, "/s/hdds-17458/about"},
-		{"/open?link=" + url.QueryEscape("Look: <http://example.org/s/hdds-17458?k=3&amp;p=rep\nort>."), 302, "/s/hdds-17458?k=3&p=report&taken=breaks.words.marks.codes"},
+		{
+			"/open?link=" + url.QueryEscape("Look: <http://example.org/s/hdds-17458?k=3&amp;p=rep\nort>."),
+			302,
+			"/s/hdds-17458?k=3&p=report&taken=breaks.words.marks.codes",
+		},
 		{"/s/hdds-17458?k=3&p=report&taken=breaks.words.marks.codes", 200, "Removed from the link: line breaks and spaces inside it; words around it; quotes, brackets or punctuation around it; the encoding of & and ?."},
 		{"/s/hdds-17458?k=3&p=report&x=diagram&taken=%3Cscript%3E", 200, "Discard 24 later steps"},
 		{"/open?link=" + url.QueryEscape("http://example.org/l/4K0W2M9."), 302, "/l/4k0w2m9?taken=marks"},
@@ -161,7 +194,11 @@ func TestAnswers(t *testing.T) {
 		{"/static/layout.css", 404, "no such file"},
 		{"/s/hdds-17458?e=" + strings.Repeat("x", 100_000), 414, "The limit is 12000"},
 		{"/open?link=" + url.QueryEscape("http://example.org:1/class/viz/s/hdds-17458?e=a1&k=0"), 302, "/s/hdds-17458?e=a1&k=0"},
-		{"/open?link=" + url.QueryEscape("http://example.org/s/hdds-17458/walk/PURGE?answer=shown"), 302, "/s/hdds-17458/walk/purge?answer=shown"},
+		{
+			"/open?link=" + url.QueryEscape("http://example.org/s/hdds-17458/walk/PURGE?answer=shown"),
+			302,
+			"/s/hdds-17458/walk/purge?answer=shown",
+		},
 		{"/open?link=" + url.QueryEscape("http://example.org/s/hdds-17458/walk/99"), 302, "/s/hdds-17458/walk/99"},
 		{"/open?link=" + url.QueryEscape("javascript:alert(1)"), 400, "This is not an Interleave link"},
 		{"/s/hdds-17458/go?e=a1.a2&to=k.1", 302, "/s/hdds-17458?e=a1.a2&k=1"},
@@ -237,7 +274,15 @@ func testEveryControlLeads(t *testing.T, p portion) {
 			prefix = "/class/viz"
 		}
 		seen := map[string]bool{}
-		for _, start := range casesOf(p, []string{"/s/hdds-17458", "/", "/s/hdds-17458?k=14&p=report", "/s/hdds-17458?v=om1.wait.oms.3&e=a3.a1", "/s/hdds-17458/walk/timing", "/help"}) {
+		starts := []string{
+			"/s/hdds-17458",
+			"/",
+			"/s/hdds-17458?k=14&p=report",
+			"/s/hdds-17458?v=om1.wait.oms.3&e=a3.a1",
+			"/s/hdds-17458/walk/timing",
+			"/help",
+		}
+		for _, start := range casesOf(p, starts) {
 			for _, m := range addresses.FindAllStringSubmatch(body(t, get(h, prefix+start)), -1) {
 				if strings.Contains(m[1], "/embed") { // the code for other pages names the host
 					m[1] = regexp.MustCompile(`^http://example\.\w+`).ReplaceAllString(html.UnescapeString(m[1]), "")
@@ -263,23 +308,22 @@ func testEveryControlLeads(t *testing.T, p portion) {
 		}
 	}
 	// A proxy may have taken the base path off; what leads on has it all the same.
-	if r := get(serve(t, "http://example.org/class/viz/"), "/s/hdds-17458"); r.StatusCode != 200 || !strings.Contains(body(t, r), `href="/class/viz/s/hdds-17458/about?`) {
-		t.Errorf("without the base path the server answers %d, or its links lack it", r.StatusCode)
-	}
+	r := get(serve(t, "http://example.org/class/viz/"), "/s/hdds-17458")
+	wantStatus(t, "a request without the base path", r.StatusCode, http.StatusOK)
+	wantText(t, "a page requested without the base path", body(t, r), `href="/class/viz/s/hdds-17458/about?`)
 }
 
 func TestShareIsWhole(t *testing.T) {
 	page := body(t, get(serve(t, "https://viz.example.org/class/"), "/class/s/hdds-17458?e=a1.a2&k=1"))
-	for _, want := range []string{`value="https://viz.example.org/class/s/hdds-17458?m=3.11&d=`, `value="viz step "/s/hdds-17458?e=a1.a2&k=1""`,
-		`<p class="paper">https://viz.example.org/class/s/hdds-17458?m=3.11&d=`} {
-		if !strings.Contains(page, want) {
-			t.Errorf("the page does not have %s", want)
-		}
-	}
+	wantText(t, "the step page", page,
+		`value="https://viz.example.org/class/s/hdds-17458?m=3.11&d=`,
+		`value="viz step "/s/hdds-17458?e=a1.a2&k=1""`,
+		`<p class="paper">https://viz.example.org/class/s/hdds-17458?m=3.11&d=`,
+	)
 }
 
-// TestLongRun: beyond 200 events the page holds the address once, and its
-// buttons lead on.
+// The page of a run with more than 200 events steps with the buttons of one form, so that it does not
+// repeat the run in every link.
 func TestLongRun(t *testing.T) {
 	h := reading()
 	e := strings.TrimSuffix(strings.Repeat("a1.s1.f1.e1.", 250), ".") // 1000 events, most of which do not happen
@@ -306,8 +350,12 @@ func TestHeaders(t *testing.T) {
 	h := reading()
 	for _, target := range []string{"/", "/s/hdds-17458", "/nowhere", "/s/hdds-17458?v=x"} {
 		r := get(h, target)
-		if !strings.HasPrefix(r.Header.Get("Content-Security-Policy"), "default-src 'none'; script-src 'self'; style-src 'self';") || r.Header.Get("X-Content-Type-Options") != "nosniff" {
-			t.Errorf("%s lacks the security headers: %v", target, r.Header)
+		const policy = "default-src 'none'; script-src 'self'; style-src 'self';"
+		if got := r.Header.Get("Content-Security-Policy"); !strings.HasPrefix(got, policy) {
+			t.Errorf("%s has the Content-Security-Policy %q, want it to begin with %q", target, got, policy)
+		}
+		if got := r.Header.Get("X-Content-Type-Options"); got != "nosniff" {
+			t.Errorf("%s has X-Content-Type-Options %q, want nosniff", target, got)
 		}
 	}
 	w := httptest.NewRecorder()
@@ -322,7 +370,8 @@ func TestHeaders(t *testing.T) {
 	}
 }
 
-// TestPanic: a scenario that fails is a page with the address and a way back.
+// A panic in a scenario gives an error page with the URL and a link to all reports, but without the
+// panic's message.
 func TestPanic(t *testing.T) {
 	s := *listed()[0]
 	whole := s.Build
@@ -330,9 +379,9 @@ func TestPanic(t *testing.T) {
 	h := start(t, web.Config{Scenarios: []*engine.Scenario{&s}})
 	r := get(h, "/s/hdds-17458?e=a3")
 	page := body(t, r)
-	if r.StatusCode != 500 || !strings.Contains(page, "/s/hdds-17458?e=a3") || !strings.Contains(page, "All reports") || strings.Contains(page, "boom") {
-		t.Errorf("a failing scenario answers %d: %s", r.StatusCode, text(page))
-	}
+	wantStatus(t, "a scenario that panics", r.StatusCode, http.StatusInternalServerError)
+	wantText(t, "the error page", page, "/s/hdds-17458?e=a3", "All reports")
+	wantNoText(t, "the error page", page, "boom")
 }
 
 // broken is a machine that fails at the third OM's events.

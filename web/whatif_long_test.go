@@ -27,7 +27,8 @@ func TestEachWhatIfIsAnsweredTruly(t *testing.T) {
 			if !strings.Contains(answer, "If ") || strings.Contains(answer, "can fail") != (f.Marks.Harm >= 0) {
 				t.Errorf("%s %s: the answer is %q, and the other order fails at step %d", s.ID, preset.Name, answer, f.Marks.Harm)
 			}
-			if strips := hrefOf(page, "other-moments"); strips != "" && !strings.Contains(htmlBetween(read(t, strips), `id="move-result"`, "</p>"), "No failure") {
+			strips := hrefOf(page, "other-moments")
+			if strips != "" && !strings.Contains(htmlBetween(read(t, strips), `id="move-result"`, "</p>"), "No failure") {
 				t.Errorf("%s %s: %s does not avoid the failure", s.ID, preset.Name, strips)
 			}
 		}

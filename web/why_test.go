@@ -63,7 +63,14 @@ func TestWhyIsAboutThisRun(t *testing.T) {
 
 // TestOtherOrderSaysSo follows the link from each failure to the other order.
 func TestOtherOrderSaysSo(t *testing.T) {
-	for _, run := range []string{"17458?k=15&p=report", "17579?k=23&p=report", "16832?k=52&p=report", "16804?p=lesson", "16810?k=12&p=report"} {
+	runs := []string{
+		"17458?k=15&p=report",
+		"17579?k=23&p=report",
+		"16832?k=52&p=report",
+		"16804?p=lesson",
+		"16810?k=12&p=report",
+	}
+	for _, run := range runs {
 		link := hrefOf(read(t, "/s/hdds-"+run), "other-order")
 		if link == "" {
 			t.Fatalf("%s offers no other order", run)
@@ -98,8 +105,11 @@ func testNoCauseWithoutFailure(t *testing.T, reports []*engine.Scenario, least i
 		hasFailed := 0 <= f.Marks.Harm && f.Marks.Harm <= at.Step
 		topics := topicsOf(body(t, get(h, at.String())))
 		hasCause := slices.Contains(topics, "cause")
-		if hasCause && !hasFailed && f.At(at.Step) != analysis.Decided || hasFailed && !hasCause {
-			t.Errorf("%s is %s, and has the lines %q", at, f.At(at.Step), topics)
+		if hasFailed && !hasCause {
+			t.Errorf("%s has failed and has the topics %q, want a cause among them", at, topics)
+		}
+		if hasCause && !hasFailed && f.At(at.Step) != analysis.Decided {
+			t.Errorf("%s is %s and has the topics %q, want no cause before the failure is inevitable", at, f.At(at.Step), topics)
 		}
 		pages[hasCause]++
 	}
@@ -139,20 +149,44 @@ func TestOnlyInevitableLeadsToFailure(t *testing.T) {
 
 func TestPageDoesNotContradictItself(t *testing.T) {
 	for _, c := range []struct{ path, want, not string }{
-		{"17458?e=a1.a1.a1.a1.a2.a2.a2.a2&x=ending", "in the end a defect", "A defect remains"},
-		{"17579?v=om2.term-check.lease.on.reads.no-hint.permits.3&e=w1.r1-2.c1.h1.a1.el2.r2-3.rd1-n.rd2-n.rd1-n.rd1-n.r2-3", " earlier", "None of 9"},
-		{"17458?p=control", `data-topic="origin">The snapshot exists`, "order of events avoids"},
-		{"17458?v=oms.3.entry5.retry&e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2.s1.f1.f1.f1.e1.e1.e1.a1.a3.a3.a3.a3.a3", "different responses to one entry", "om1 keeps a bucket"},
-		{"16832?v=cut.on.crash.on&e=st1.bs2.r1-2.r1-2.l2.c1.cf2.l2.cf2.cf1.w1.cx2.ct1.hl1.ct1.cx1.hl1.rs1.cx1.rs2.rs1", "restart of om1 at step 18 repairs", "That can cause a failure"},
-		{"17579?v=before.1.after.0.crash.on&e=w1.r1-2.r1-3.c1.h1.a1.el2.cx2.rd1-d.rd1-d", "Next holds an election", "forever"},
-		{"16832?v=crash.on&e=st1.bs2.r1-2.r1-2.l2.c1.cf2.l2.cf2.cf1.cx1.rs1&x=ending", "Next holds an election", "Nothing more happens by itself"},
-		{"17579?p=limit-single", ">known limitation<", "not in the ticket<"},
-		{"16832?p=limit", "needs the patch too", "too, from the start"},
-		{"17458?v=om1.wait.om2.wait.oms.3.crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.a2.a2.a2.a2.cx1.cx2.cx3", "the run waits for om1 to restart", `data-topic="cause"`},
+		{path: "17458?e=a1.a1.a1.a1.a2.a2.a2.a2&x=ending", want: "in the end a defect", not: "A defect remains"},
+		{
+			path: "17579?v=om2.term-check.lease.on.reads.no-hint.permits.3&e=w1.r1-2.c1.h1.a1.el2.r2-3.rd1-n.rd2-n.rd1-n.rd1-n.r2-3",
+			want: " earlier",
+			not:  "None of 9",
+		},
+		{path: "17458?p=control", want: `data-topic="origin">The snapshot exists`, not: "order of events avoids"},
+		{
+			path: "17458?v=oms.3.entry5.retry&e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2.s1.f1.f1.f1.e1.e1.e1.a1.a3.a3.a3.a3.a3",
+			want: "different responses to one entry",
+			not:  "om1 keeps a bucket",
+		},
+		{
+			path: "16832?v=cut.on.crash.on&e=st1.bs2.r1-2.r1-2.l2.c1.cf2.l2.cf2.cf1.w1.cx2.ct1.hl1.ct1.cx1.hl1.rs1.cx1.rs2.rs1",
+			want: "restart of om1 at step 18 repairs",
+			not:  "That can cause a failure",
+		},
+		{
+			path: "17579?v=before.1.after.0.crash.on&e=w1.r1-2.r1-3.c1.h1.a1.el2.cx2.rd1-d.rd1-d",
+			want: "Next holds an election",
+			not:  "forever",
+		},
+		{
+			path: "16832?v=crash.on&e=st1.bs2.r1-2.r1-2.l2.c1.cf2.l2.cf2.cf1.cx1.rs1&x=ending",
+			want: "Next holds an election",
+			not:  "Nothing more happens by itself",
+		},
+		{path: "17579?p=limit-single", want: ">known limitation<", not: "not in the ticket<"},
+		{path: "16832?p=limit", want: "needs the patch too", not: "too, from the start"},
+		{
+			path: "17458?v=om1.wait.om2.wait.oms.3.crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.a2.a2.a2.a2.cx1.cx2.cx3",
+			want: "the run waits for om1 to restart",
+			not:  `data-topic="cause"`,
+		},
 	} {
-		if page := read(t, "/s/hdds-"+c.path); !strings.Contains(page, c.want) || strings.Contains(page, c.not) {
-			t.Errorf("%s lacks %q, or has %q", c.path, c.want, c.not)
-		}
+		page := read(t, "/s/hdds-"+c.path)
+		wantText(t, c.path, page, c.want)
+		wantNoText(t, c.path, page, c.not)
 	}
 }
 

@@ -30,8 +30,8 @@ func (c counted) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// TestStepOnTheWire: whatever the length of its run, a step takes at most 30 KB on the
-// socket, and no answer needs the one before it to be read.
+// The size of a step on the socket is bounded, however long its run is. Each answer is compressed on
+// its own, so it can be read without the previous one.
 func TestStepOnTheWire(t *testing.T) {
 	server := httptest.NewServer(reading())
 	defer server.Close()
@@ -47,8 +47,9 @@ func TestStepOnTheWire(t *testing.T) {
 	}
 	defer c.CloseNow()
 	c.SetReadLimit(-1)
-	if got, want := r.Header.Get("Sec-WebSocket-Extensions"), "permessage-deflate; client_no_context_takeover; server_no_context_takeover"; got != want {
-		t.Errorf("the socket has %q, want %q", got, want)
+	const extensions = "permessage-deflate; client_no_context_takeover; server_no_context_takeover"
+	if got := r.Header.Get("Sec-WebSocket-Extensions"); got != extensions {
+		t.Errorf("the socket has the extensions %q, want %q", got, extensions)
 	}
 	whole := longest(t)
 	for _, length := range []int{10, 100, 1000, 2000} {

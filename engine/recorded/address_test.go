@@ -10,7 +10,7 @@ import (
 	"interleave/engine/recorded"
 )
 
-// TestAddress: the address of a step has the file and the step, whatever the run's length.
+// The address of a step names only the file and the step, however long the run is.
 func TestAddress(t *testing.T) {
 	s, err := recorded.Open(long(300))
 	if err != nil {
@@ -19,21 +19,25 @@ func TestAddress(t *testing.T) {
 	for query, want := range map[string]int{"": 299, "k=7": 7, "k=0": 0} {
 		a, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, query)
 		if err != nil {
-			t.Fatalf("%s: %v", query, err)
+			t.Fatalf("parsing the query %q failed: %v", query, err)
 		}
 		if a.Step != want || a.Query() != query {
-			t.Errorf("%q shows step %d and is written %q", query, a.Step, a.Query())
+			t.Errorf("%q shows step %d and is written %q, want step %d and the same query", query, a.Step, a.Query(), want)
 		}
 	}
 }
 
-// TestStartOfRun: the address of a run without events shows the start, and not the recorded run.
+// The address of a run without events shows the initial state, not the end of the recorded run.
 func TestStartOfRun(t *testing.T) {
 	s := opened(t, "token.out", "token.dot")
 	start := address.Of(s, s.Default(), s.Run).At(0).Dropped()
 	path, query, _ := strings.Cut(start.String(), "?")
-	if a, err := address.Parse([]*engine.Scenario{s}, path, query); err != nil || a.Step != 0 {
-		t.Errorf("%s shows step %d, %v", start, a.Step, err)
+	a, err := address.Parse([]*engine.Scenario{s}, path, query)
+	if err != nil {
+		t.Fatalf("parsing %s failed: %v", start, err)
+	}
+	if a.Step != 0 {
+		t.Errorf("%s shows step %d, want 0", start, a.Step)
 	}
 }
 

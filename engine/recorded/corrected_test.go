@@ -11,8 +11,12 @@ import (
 
 func TestTableWithTwoKeysHoldsNoMessages(t *testing.T) {
 	run := replayed(opened(t, "misread/table-as-messages.out"))
-	if got := outline(sceneAt(t, run, 1)); flights(run) != "" || got != "e1(used journal up) e2(used journal up) j1(count phase) j2(count phase)" {
-		t.Errorf("it has the messages %q, and draws %s", flights(run), got)
+	if got := flights(run); got != "" {
+		t.Errorf("the run has the messages %q, want none", got)
+	}
+	const wantNodes = "e1(used journal up) e2(used journal up) j1(count phase) j2(count phase)"
+	if got := outline(sceneAt(t, run, 1)); got != wantNodes {
+		t.Errorf("the nodes are %s, want %s", got, wantNodes)
 	}
 	const empty, filled = "t = (a :> (a :> <<>> @@ b :> <<>>) @@ b :> (a :> <<>> @@ b :> <<>>))", `t = (a :> (a :> <<>> @@ b :> <<[op |-> "put"]>>) @@ b :> (a :> <<>> @@ b :> <<>>))`
 	for input, want := range map[string]string{
@@ -45,7 +49,8 @@ func TestGraphWithoutLabelsTakesNamesFromVariable(t *testing.T) {
 	for _, c := range m.Choices(m.Start()) {
 		got = append(got, c.Event.Code, c.Words.Sentence, c.Event.Brief)
 	}
-	if want := []string{"s1", "light", "change lamp_in_the_hall_is_lit", "s2", "unlock", "change door_to_the_yard_is_open"}; !slices.Equal(got, want) {
+	want := []string{"s1", "light", "change lamp_in_the_hall_is_lit", "s2", "unlock", "change door_to_the_yard_is_open"}
+	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -57,17 +62,21 @@ func TestIntervalIsASet(t *testing.T) {
 		t.Errorf("only turn changes, but got %v, %v and %v", run.Changes(1), run.Details(1), sceneAt(t, run, 1).Edits)
 	}
 	if tree := sceneAt(t, run, 0).Node("shared").Place("free").Tree; tree.Layout != scene.Group || len(tree.Members) != 3 {
-		t.Errorf("1..3 is drawn as %+v", tree)
+		t.Errorf("1..3 is drawn as %+v, want a group of 3 members", tree)
 	}
 	if itf := exported(t, "itf", s); strings.Count(itf, "#set") != 2 {
 		t.Errorf("want two sets in %s", itf)
 	}
 	if got := run.View(0).Digest(); got != "3ab7" {
-		t.Errorf("the digest %s is not that of release 0.7", got)
+		t.Errorf("the digest is %s, want 3ab7 as in release 0.7", got)
 	}
-	run = replayed(openText(t, tlcTrace(": x = [a |-> -1..1, b |-> 1..0, c |-> 1..9999999]", "Next: x = [a |-> -1..2, b |-> {}, c |-> 1..9999999]")))
+	growing := tlcTrace(
+		": x = [a |-> -1..1, b |-> 1..0, c |-> 1..9999999]",
+		"Next: x = [a |-> -1..2, b |-> {}, c |-> 1..9999999]",
+	)
+	run = replayed(openText(t, growing))
 	if got := run.Details(1); len(got) != 1 || got[0].Before != "" || got[0].After != "2" {
-		t.Errorf("only 2 is added, but got %v", got)
+		t.Errorf("the details are %v, want only that 2 is added", got)
 	}
 }
 

@@ -16,7 +16,8 @@ func withSpecs(t *testing.T, trace string, namesAndBodies ...string) *engine.Sce
 	t.Helper()
 	files := []recorded.File{{Content: []byte(trace)}}
 	for pair := range slices.Chunk(namesAndBodies, 2) {
-		files = append(files, recorded.File{Name: pair[0] + ".tla", Content: fmt.Appendf(nil, "---- MODULE %s ----\n%s\n====\n", pair[0], pair[1])})
+		module := fmt.Appendf(nil, "---- MODULE %s ----\n%s\n====\n", pair[0], pair[1])
+		files = append(files, recorded.File{Name: pair[0] + ".tla", Content: module})
 	}
 	s, err := recorded.Open(files)
 	if err != nil {
@@ -53,21 +54,37 @@ func TestVariablesThatAPropertyReads(t *testing.T) {
 
 func TestDefinitionAcrossModules(t *testing.T) {
 	trace := tlcTrace(": x = 0; y = 0", "Go: x = 1")
-	const model, base = "EXTENDS Base, Naturals\n\\* why\nSafe == Inv\n\n\\* the next one\nOther == 1", "  Low == y\n  Inv ==\n    x < Low \\* at most"
+	const model = "EXTENDS Base, Naturals\n\\* why\nSafe == Inv\n\n\\* the next one\nOther == 1"
+	const base = "  Low == y\n  Inv ==\n    x < Low \\* at most"
 	d := withSpecs(t, trace, "M", model, "Base", base).Definition
-	if d.Text != "Safe == Inv\nInv ==\n  x < Low \\* at most" || !slices.Equal(d.Operators, []string{"Low == y"}) || !slices.Equal(d.Variables, []string{"x", "y"}) || d.Lacks != nil {
-		t.Errorf("got %+v", d)
+	if want := "Safe == Inv\nInv ==\n  x < Low \\* at most"; d.Text != want {
+		t.Errorf("the definition is %q, want %q", d.Text, want)
+	}
+	if want := []string{"Low == y"}; !slices.Equal(d.Operators, want) {
+		t.Errorf("the operators are %q, want %q", d.Operators, want)
+	}
+	if want := []string{"x", "y"}; !slices.Equal(d.Variables, want) {
+		t.Errorf("the variables are %q, want %q", d.Variables, want)
+	}
+	if d.Lacks != nil {
+		t.Errorf("the missing modules are %q, want nil", d.Lacks)
 	}
 	if d := withSpecs(t, trace, "M", model).Definition; d.Variables != nil || !slices.Equal(d.Lacks, []string{"Base"}) {
-		t.Errorf("without Base, got %+v", d)
+		t.Errorf("without Base, the variables are %q and the missing modules %q, want nil and Base", d.Variables, d.Lacks)
 	}
-	for _, s := range []*engine.Scenario{withSpecs(t, trace), withSpecs(t, trace, "M", "Other == x"), opened(t, "commit-dead.out", "Commit.tla")} {
+	undefined := []*engine.Scenario{
+		withSpecs(t, trace),
+		withSpecs(t, trace, "M", "Other == x"),
+		opened(t, "commit-dead.out", "Commit.tla"),
+	}
+	for _, s := range undefined {
 		if s.Definition != nil {
-			t.Errorf("%s has %+v", s.Title, s.Definition)
+			t.Errorf("%s has the definition %+v, want none", s.Title, s.Definition)
 		}
 	}
-	if d := opened(t, "commit-shipped.out", "commit-shipped.dot", "Commit.tla").Definition; d == nil || !slices.Equal(d.Variables, []string{"state"}) {
-		t.Errorf("beside a state graph, got %+v", d)
+	d = opened(t, "commit-shipped.out", "commit-shipped.dot", "Commit.tla").Definition
+	if d == nil || !slices.Equal(d.Variables, []string{"state"}) {
+		t.Errorf("beside a state graph, the definition is %+v, want one that reads only state", d)
 	}
 }
 
@@ -81,32 +98,38 @@ func TestDefinitionInQuint(t *testing.T) {
 		t.Fatal(err)
 	}
 	if d := s.Definition; d == nil || d.Text != "val safe = all {\n  x <= low,\n}" || !slices.Equal(d.Variables, []string{"x", "y"}) {
-		t.Errorf("got %+v", d)
+		t.Errorf("the definition is %+v, want the whole text of safe, which reads x and y", d)
 	}
 }
 
 func TestPropertyLeadsStageAndTimeline(t *testing.T) {
 	each := func(name, a, b string) string { return name + " = (a :> " + a + " @@ b :> " + b + ")" }
 	many := repeat(20, "; ", func(i int) string { return each(fmt.Sprint("extra", i), "0", "0") })
-	trace := tlcTrace(": "+each("state", "0", "0")+"; "+each("lease", "0", "0")+"; "+each("imported", "FALSE", "FALSE")+"; term = 0; "+many,
-		"Lease(a): "+each("lease", "1", "0"), "Lease(b): "+each("lease", "1", "1")+"; term = 1", "Other(a): "+each("extra0", "1", "0"), "Commit(a): "+each("state", "1", "0"))
+	trace := tlcTrace(
+		": "+each("state", "0", "0")+"; "+each("lease", "0", "0")+"; "+each("imported", "FALSE", "FALSE")+"; term = 0; "+many,
+		"Lease(a): "+each("lease", "1", "0"),
+		"Lease(b): "+each("lease", "1", "1")+"; term = 1",
+		"Other(a): "+each("extra0", "1", "0"),
+		"Commit(a): "+each("state", "1", "0"),
+	)
 	plain := withSpecs(t, trace)
 	s := withSpecs(t, trace, "M", "Safe == imported /\\ lease /\\ term /\\ state")
 	run := replayed(s)
 	drawn := sceneAt(t, run, 3)
-	if got := outline(drawn); !strings.HasPrefix(got, "a(imported lease state extra0 ") {
-		t.Errorf("the stage has %s", got)
+	if got, want := outline(drawn), "a(imported lease state extra0 "; !strings.HasPrefix(got, want) {
+		t.Errorf("the stage has %q, want the prefix %q", got, want)
 	}
 	rows := drawn.Comparison.Rows
-	if got := repeat(len(rows), " ", func(i int) string { return rows[i].Path }); got != "imported lease state term" {
-		t.Errorf("the table has %s", got)
+	paths := repeat(len(rows), " ", func(i int) string { return rows[i].Path })
+	if want := "imported lease state term"; paths != want {
+		t.Errorf("the table has %q, want %q", paths, want)
 	}
 	named := func(s *engine.Scenario) string {
 		events := timeline.OfTrace(s, replayed(s)).Events
 		return repeat(len(events), "; ", func(i int) string { return fmt.Sprint(events[i].Step, " ", events[i].Node, " ", events[i].Name) })
 	}
-	if got := named(s); got != "2 b Writes lease, term; 4 a Safe" {
-		t.Errorf("the timeline has %s", got)
+	if got, want := named(s), "2 b Writes lease, term; 4 a Safe"; got != want {
+		t.Errorf("the timeline has %q, want %q", got, want)
 	}
 	if got := named(plain); got != "4 a Safe" || sceneAt(t, replayed(plain), 3).Comparison.IsOfProperty {
 		t.Errorf("without the specification, the timeline has %s", got)
@@ -123,7 +146,12 @@ func TestSavedPageHasTheDefinition(t *testing.T) {
 }
 
 func TestTimelineNamesAFailureWithoutAProperty(t *testing.T) {
-	for file, want := range map[string]string{"forms/assert.out": "✕ TLC stopped", "commit-dead.out": "✕ Deadlock", "commit-shipped.out": "✕ Agreement"} {
+	labelsByFile := map[string]string{
+		"forms/assert.out":   "✕ TLC stopped",
+		"commit-dead.out":    "✕ Deadlock",
+		"commit-shipped.out": "✕ Agreement",
+	}
+	for file, want := range labelsByFile {
 		s := opened(t, file)
 		if events := timeline.OfTrace(s, replayed(s)).Events; len(events) != 1 || events[0].Text() != want {
 			t.Errorf("%s: got %v, want %q", file, events, want)
@@ -136,7 +164,7 @@ func TestDeadlockMarksNoProcess(t *testing.T) {
 		return strings.Contains(exported(t, "html", opened(t, files...)), "acting subject")
 	}
 	if deadlock, write := hasMark("commit-dead.out"), hasMark("commit-shipped.out", "Commit.tla"); deadlock || !write {
-		t.Errorf("a deadlock marks a process: %t; a last write does: %t", deadlock, write)
+		t.Errorf("a deadlock marks a process: %t; a last write does: %t; want false and true", deadlock, write)
 	}
 }
 
@@ -149,7 +177,7 @@ func TestDefinitionsOfSeveralProperties(t *testing.T) {
 	} {
 		trace := strings.Replace(tlcTrace(": x = 0; y = 0", "Go: x = 1"), "Invariant Safe is", "Temporal properties "+names+" were", 1)
 		if d := withSpecs(t, trace, "M", spec).Definition; d == nil || d.Text != want || !slices.Equal(d.Operators, []string{"Low == y"}) {
-			t.Errorf("%s: got %+v", names, d)
+			t.Errorf("%s: the definition is %+v, want the text %q and the operator Low", names, d, want)
 		}
 	}
 }

@@ -53,7 +53,10 @@ func TestRowsMarkTheEntryThatDiffers(t *testing.T) {
 	}
 	epoch := scene.AlignedField{Name: "epoch", Text: "2", Differs: true}
 	key := scene.AlignedField{Name: "key", Text: "kiwi", Differs: true}
-	want := scene.AlignedValue{Summary: []scene.AlignedField{epoch, key}, Fields: []scene.AlignedField{epoch, {Name: "kind", Text: "PutKey"}, key}}
+	want := scene.AlignedValue{
+		Summary: []scene.AlignedField{epoch, key},
+		Fields:  []scene.AlignedField{epoch, {Name: "kind", Text: "PutKey"}, key},
+	}
 	if got := columns[0].Rows["b"][5]; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
@@ -65,36 +68,57 @@ func TestRowsClaimLittle(t *testing.T) {
 		return "Go(p1): log = (" + repeat(13, " @@ ", func(i int) string { return fmt.Sprint("p", i, " :> ", log) }) + ")"
 	}
 	for _, c := range []struct{ name, input, want string }{
-		{"a prefix", logsOf("<<7, 8>>", "<<>>", "<<7>>"), "log< 1= 2< [b]"},
-		{"another order of fields", "misread/field-order.out", "log= 1="},
-		{"compacted", "rows/compacted.out", "log? 1? 2? 3?"},
-		{"a sliding window", logsOf("<<7, 8, 9>>", "<<>>", "<<7, 8, 9>>", "<<8, 9, 5>>"), "log? 1? 2? 3?"},
-		{"emptied by a snapshot", logsOf("<<7>>", "<<7>>"+snapshot(0), "<<>>"+snapshot(1), "<<8>>"), "log? 1?"},
-		{"emptied, and continued", logsOf("<<7, 8>>", "<<7>>", "<<>>", "<<8>>"), "log? 1? 2?"},
-		{"truncated, and overwritten", logsOf("<<7, 8>>", "<<7>>", "<<>>", "<<9>>"), "log≠ 1≠ 2<"},
-		{"a missed entry", logsOf("<<7, 8>>", "<<>>", "<<8>>"), "log≠ 1≠ 2<"},
-		{"compacted with its positions", logsOf("<<7, 8>>", "<<7, 8>>", "(2 :> 8)"), "log≠ 1< 2="},
-		{"slots in a record", logsOf("[n |-> 2, at |-> (0 :> x @@ 1 :> y)]", "[n |-> 0, at |-> (0 :> Nil @@ 1 :> Nil)]", "[n |-> 1, at |-> (0 :> x @@ 1 :> Nil)]"), "log.at< 0= 1< [b]"},
-		{"slots from 0", "rows/slots.out", "slotEpoch≠ 0= 1= 2≠ 3=; slotType= 0= 1= 2= 3="},
-		{"tuples in slots from 0", logsOf("(0 :> <<1, x>> @@ 1 :> <<1, y>>)", "(0 :> <<1, x>> @@ 1 :> <<0, x>>)", "(0 :> <<1, x>> @@ 1 :> <<2, z>>)"), "log≠ 0= 1≠"},
-		{"a slot for each process from 0", tlcTrace(": seen = (0 :> (0 :> 0 @@ 1 :> 0) @@ 1 :> (0 :> 0 @@ 1 :> 0)); n = (0 :> 0 @@ 1 :> 0)", "Go(1): seen = (0 :> (0 :> 0 @@ 1 :> 0) @@ 1 :> (0 :> 0 @@ 1 :> 1))"), ""},
-		{"a tuple", logsOf("<<1, 0>>", "<<1, 0>>", "<<1, 1>>"), ""},
-		{"a table with one key", logsOf("<<[n |-> 0]>>", "<<[n |-> 0]>>", "<<[n |-> 1]>>"), ""},
-		{"no processes", tlcTrace(": log = <<>>", "Go: log = <<1>>"), ""},
-		{"too many processes", tlcTrace(many("<<>>"), many("<<1>>")), ""},
-		{"too long", logsOf("<<"+strings.Repeat("7, ", 5000)+"7>>", "<<>>", "<<7>>"), ""},
+		{name: "a prefix", input: logsOf("<<7, 8>>", "<<>>", "<<7>>"), want: "log< 1= 2< [b]"},
+		{name: "another order of fields", input: "misread/field-order.out", want: "log= 1="},
+		{name: "compacted", input: "rows/compacted.out", want: "log? 1? 2? 3?"},
+		{name: "a sliding window", input: logsOf("<<7, 8, 9>>", "<<>>", "<<7, 8, 9>>", "<<8, 9, 5>>"), want: "log? 1? 2? 3?"},
+		{name: "emptied by a snapshot", input: logsOf("<<7>>", "<<7>>"+snapshot(0), "<<>>"+snapshot(1), "<<8>>"), want: "log? 1?"},
+		{name: "emptied, and continued", input: logsOf("<<7, 8>>", "<<7>>", "<<>>", "<<8>>"), want: "log? 1? 2?"},
+		{name: "truncated, and overwritten", input: logsOf("<<7, 8>>", "<<7>>", "<<>>", "<<9>>"), want: "log≠ 1≠ 2<"},
+		{name: "a missed entry", input: logsOf("<<7, 8>>", "<<>>", "<<8>>"), want: "log≠ 1≠ 2<"},
+		{name: "compacted with its positions", input: logsOf("<<7, 8>>", "<<7, 8>>", "(2 :> 8)"), want: "log≠ 1< 2="},
+		{
+			name: "slots in a record",
+			input: logsOf(
+				"[n |-> 2, at |-> (0 :> x @@ 1 :> y)]",
+				"[n |-> 0, at |-> (0 :> Nil @@ 1 :> Nil)]",
+				"[n |-> 1, at |-> (0 :> x @@ 1 :> Nil)]",
+			),
+			want: "log.at< 0= 1< [b]",
+		},
+		{name: "slots from 0", input: "rows/slots.out", want: "slotEpoch≠ 0= 1= 2≠ 3=; slotType= 0= 1= 2= 3="},
+		{
+			name:  "tuples in slots from 0",
+			input: logsOf("(0 :> <<1, x>> @@ 1 :> <<1, y>>)", "(0 :> <<1, x>> @@ 1 :> <<0, x>>)", "(0 :> <<1, x>> @@ 1 :> <<2, z>>)"),
+			want:  "log≠ 0= 1≠",
+		},
+		{
+			name: "a slot for each process from 0",
+			input: tlcTrace(
+				": seen = (0 :> (0 :> 0 @@ 1 :> 0) @@ 1 :> (0 :> 0 @@ 1 :> 0)); n = (0 :> 0 @@ 1 :> 0)",
+				"Go(1): seen = (0 :> (0 :> 0 @@ 1 :> 0) @@ 1 :> (0 :> 0 @@ 1 :> 1))",
+			),
+			want: "",
+		},
+		{name: "a tuple", input: logsOf("<<1, 0>>", "<<1, 0>>", "<<1, 1>>"), want: ""},
+		{name: "a table with one key", input: logsOf("<<[n |-> 0]>>", "<<[n |-> 0]>>", "<<[n |-> 1]>>"), want: ""},
+		{name: "no processes", input: tlcTrace(": log = <<>>", "Go: log = <<1>>"), want: ""},
+		{name: "too many processes", input: tlcTrace(many("<<>>"), many("<<1>>")), want: ""},
+		{name: "too long", input: logsOf("<<"+strings.Repeat("7, ", 5000)+"7>>", "<<>>", "<<7>>"), want: ""},
 	} {
 		if got := outlineColumns(lastColumns(t, openInput(t, c.input))); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}
-	if got := outlineColumns(sceneAt(t, replayed(opened(t, "rows/compacted.out")), 0).Aligned); got != "log= 1= 2= 3=" {
-		t.Errorf("before the compaction, got %q", got)
+	got := outlineColumns(sceneAt(t, replayed(opened(t, "rows/compacted.out")), 0).Aligned)
+	if want := "log= 1= 2= 3="; got != want {
+		t.Errorf("before the compaction, the columns are %q, want %q", got, want)
 	}
 }
 
 func TestRestOfARecordIsNotNamedLikeTheWhole(t *testing.T) {
-	if got, want := outlineColumns(lastColumns(t, opened(t, "rows/record.out", "rows/Shelf.tla"))), "log.entries≠ 1= 2≠; rest of log="; got != want {
+	columns := lastColumns(t, opened(t, "rows/record.out", "rows/Shelf.tla"))
+	if got, want := outlineColumns(columns), "log.entries≠ 1= 2≠; rest of log="; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -108,15 +132,26 @@ func TestEntryShowsItsRareFields(t *testing.T) {
 }
 
 func TestRowsOfAStateGraph(t *testing.T) {
-	if got := outlineColumns(lastColumns(t, opened(t, "commit-shipped.out", "commit-shipped.dot", "Commit.tla"))); got != "state≠" {
-		t.Errorf("got %q", got)
+	got := outlineColumns(lastColumns(t, opened(t, "commit-shipped.out", "commit-shipped.dot", "Commit.tla")))
+	if want := "state≠"; got != want {
+		t.Errorf("the columns are %q, want %q", got, want)
 	}
 }
 
 // TestFirstDifferenceIsNeverHidden uses entries that are hard to tell apart in a few letters.
 func TestFirstDifferenceIsNeverHidden(t *testing.T) {
 	long := strings.Repeat("x", 60)
-	entries := []string{`1`, `"1"`, `"` + long + `p"`, `"` + long + `q"`, `"` + long + `q` + long + `"`, `{"` + long + `", p}`, `{"` + long + `", q}`, `[p |-> 0]`, `[p |-> [q |-> 0]]`}
+	entries := []string{
+		`1`,
+		`"1"`,
+		`"` + long + `p"`,
+		`"` + long + `q"`,
+		`"` + long + `q` + long + `"`,
+		`{"` + long + `", p}`,
+		`{"` + long + `", q}`,
+		`[p |-> 0]`,
+		`[p |-> [q |-> 0]]`,
+	}
 	for n := range 16 {
 		entries = append(entries, fmt.Sprintf("[p |-> %d, q |-> %d, r |-> %d, s |-> %d]", n&1, n&2, n&4, n&8))
 	}
@@ -124,16 +159,19 @@ func TestFirstDifferenceIsNeverHidden(t *testing.T) {
 		some := rapid.SliceOfN(rapid.SampledFrom(entries), 0, 40)
 		common := some.Draw(r, "common")
 		pair := rapid.SliceOfNDistinct(rapid.SampledFrom(entries), 2, 2, rapid.ID).Draw(r, "pair")
-		logs := map[string][]string{"a": slices.Concat(common, pair[:1], some.Draw(r, "a")), "b": slices.Concat(common, pair[1:], some.Draw(r, "b"))}
+		logs := map[string][]string{
+			"a": slices.Concat(common, pair[:1], some.Draw(r, "a")),
+			"b": slices.Concat(common, pair[1:], some.Draw(r, "b")),
+		}
 		text := func(node string) string { return "<<" + strings.Join(logs[node], ", ") + ">>" }
 		columns := lastColumns(t, openText(t, logsOf(text("a"), "<<>>", text("b"))))
 		if len(columns) != 1 {
-			r.Fatalf("got %q", outlineColumns(columns))
+			r.Fatalf("the columns are %q, want one column", outlineColumns(columns))
 		}
 		c := columns[0]
 		first := c.Slots[slices.IndexFunc(c.Slots, func(s scene.AlignedSlot) bool { return s.Relation != scene.Same })]
 		if first != (scene.AlignedSlot{Name: fmt.Sprint(len(common) + 1), Relation: scene.Differs, Essential: true}) {
-			r.Fatalf("got %q", outlineColumns(columns))
+			r.Fatalf("the columns are %q, want an essential first difference at entry %d", outlineColumns(columns), len(common)+1)
 		}
 		meanings := map[string]string{}
 		for node, log := range logs {

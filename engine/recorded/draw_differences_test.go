@@ -30,18 +30,39 @@ func TestCaptionsNameEachFirstDifference(t *testing.T) {
 	}
 	ones := strings.Repeat("1", 20)
 	for _, c := range []struct{ name, input, caption, shown string }{
-		{"bookkeeping", "rows/local-field.out", "seenBy differs at entry 1, op at 10", "1 10"},
-		{"numbered slots", "rows/slots.out", "differs at entry 2", "2"},
-		{"numbered processes", "rows/numbered.out", "differs at entry 1; process 2 is shorter", "1"},
-		{"two fields at once", "rows/logs.out", "epoch and key differ at entry 6; c is shorter", "6"},
-		{"bookkeeping in tuples", logsOf(tuples("p", 0), "<<>>", tuples("q", 30)), "field 2 differs at entry 1, field 1 at 30", "1 30"},
-		{"bookkeeping and a missing entry", logsOf("<<[by |-> p], [by |-> p]>>", "<<>>", "<<[by |-> q]>>"), "by differs at entry 1; b lacks entry 2", "1"},
-		{"unused slots before a conflict", tlcTrace(slots("", "", ""), slots(ones+"1", ones+"2", "1")), "differs at entry 1, and at 20", "1 20"},
-		{"a record and a word", logsOf("<<[op |-> p], [op |-> p]>>", "<<>>", "<<noop, [op |-> q]>>"), "differs at entry 1, op at 2", "1 2"},
+		{name: "bookkeeping", input: "rows/local-field.out", caption: "seenBy differs at entry 1, op at 10", shown: "1 10"},
+		{name: "numbered slots", input: "rows/slots.out", caption: "differs at entry 2", shown: "2"},
+		{name: "numbered processes", input: "rows/numbered.out", caption: "differs at entry 1; process 2 is shorter", shown: "1"},
+		{name: "two fields at once", input: "rows/logs.out", caption: "epoch and key differ at entry 6; c is shorter", shown: "6"},
+		{
+			name:    "bookkeeping in tuples",
+			input:   logsOf(tuples("p", 0), "<<>>", tuples("q", 30)),
+			caption: "field 2 differs at entry 1, field 1 at 30",
+			shown:   "1 30",
+		},
+		{
+			name:    "bookkeeping and a missing entry",
+			input:   logsOf("<<[by |-> p], [by |-> p]>>", "<<>>", "<<[by |-> q]>>"),
+			caption: "by differs at entry 1; b lacks entry 2",
+			shown:   "1",
+		},
+		{
+			name:    "unused slots before a conflict",
+			input:   tlcTrace(slots("", "", ""), slots(ones+"1", ones+"2", "1")),
+			caption: "differs at entry 1, and at 20",
+			shown:   "1 20",
+		},
+		{
+			name:    "a record and a word",
+			input:   logsOf("<<[op |-> p], [op |-> p]>>", "<<>>", "<<noop, [op |-> q]>>"),
+			caption: "differs at entry 1, op at 2",
+			shown:   "1 2",
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := openInput(t, c.input)
-			captions := regexp.MustCompile(`≠ [^<\\]*at entry[^<\\]*`).FindAllString(strings.NewReplacer(`\u2260`, "≠", "&#8800;", "≠").Replace(exported(t, "html", s)), -1)
+			page := strings.NewReplacer(`\u2260`, "≠", "&#8800;", "≠").Replace(exported(t, "html", s))
+			captions := regexp.MustCompile(`≠ [^<\\]*at entry[^<\\]*`).FindAllString(page, -1)
 			if !slices.Contains(captions, "≠ "+c.caption) {
 				t.Fatalf("got %q, want %q", captions, c.caption)
 			}
@@ -81,6 +102,6 @@ func TestEachFieldShowsWhereItFirstDiffers(t *testing.T) {
 func TestUnusedSlotsFoldFirst(t *testing.T) {
 	got := outlineColumns(lastColumns(t, openText(t, logsOf(numberedSlots("11223"), numberedSlots("1122"), numberedSlots("11223")))))
 	if !strings.HasPrefix(got, "log= 0= 1= 2= 3= 4= ") || !strings.HasSuffix(got, "–39=") {
-		t.Errorf("got %q", got)
+		t.Errorf("the columns are %q, want equal entries 0 to 4 first and an equal range up to 39 last", got)
 	}
 }

@@ -17,7 +17,12 @@ func TestNameAloneHidesNoDifference(t *testing.T) {
 		state := func(a, b string, n int) string {
 			return fmt.Sprintf("Go: log = (n1 :> <<%s>> @@ n2 :> <<%s>>); %s = (n1 :> 0 @@ n2 :> %d)", a, b, c.variable, n)
 		}
-		input := tlcTrace(state(c.before, c.before, 0), state(c.before, c.after, 1), state(c.before+", x", c.after, 1), state(c.before+", x", c.after+", y", 1))
+		input := tlcTrace(
+			state(c.before, c.before, 0),
+			state(c.before, c.after, 1),
+			state(c.before+", x", c.after, 1),
+			state(c.before+", x", c.after+", y", 1),
+		)
 		if got := outlineColumns(lastColumns(t, openText(t, input))); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}

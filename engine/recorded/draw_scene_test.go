@@ -127,7 +127,8 @@ func TestEdits(t *testing.T) {
 		{`1`, `"1"`, `x: 1 → "1"`},
 	} {
 		edits := sceneAt(t, replayed(openText(t, tlcTrace(": x = "+c.before, "Step: x = "+c.after))), 1).Edits
-		if got := repeat(len(edits), "; ", func(i int) string { return edits[i].Path + ": " + edits[i].Before + " → " + edits[i].After }); got != c.want {
+		got := repeat(len(edits), "; ", func(i int) string { return edits[i].Path + ": " + edits[i].Before + " → " + edits[i].After })
+		if got != c.want {
 			t.Errorf("%s to %s: got %q, want %q", c.before, c.after, got, c.want)
 		}
 	}
@@ -137,12 +138,18 @@ func TestSlotsFoldAndOpenAtTheChange(t *testing.T) {
 	run := replayed(opened(t, "drawn/ledger.out"))
 	for step := range run.Steps {
 		book := sceneAt(t, run, step).Node("k1").Place("book").Tree
-		if book.Layout != scene.Sequence || len(book.Members) != step || book.Free != max(0, 4-step) {
-			t.Fatalf("step %d has %d entries and %d free slots", step, len(book.Members), book.Free)
+		if book.Layout != scene.Sequence {
+			t.Fatalf("step %d has the layout %v, want a sequence", step, book.Layout)
+		}
+		if len(book.Members) != step {
+			t.Fatalf("step %d has %d entries, want %d", step, len(book.Members), step)
+		}
+		if want := max(0, 4-step); book.Free != want {
+			t.Fatalf("step %d has %d free slots, want %d", step, book.Free, want)
 		}
 		for i, entry := range book.Members {
 			if isNew := i == step-1; !entry.Folds || entry.Open != isNew || (entry.Change == scene.Added) != isNew {
-				t.Errorf("step %d, entry %d: %+v", step, i+1, entry)
+				t.Errorf("step %d, entry %d is %+v, want it to fold, and to be open and added only if it is new", step, i+1, entry)
 			}
 		}
 	}
@@ -154,8 +161,17 @@ func TestChangeInALongSequenceIsShown(t *testing.T) {
 	}
 	x := sceneAt(t, replayed(openText(t, tlcTrace(list(-1), list(250)))), 1).Nodes[0].Place("x").Tree
 	i := slices.IndexFunc(x.Members, func(m scene.Tree) bool { return m.Change == scene.Replaced })
-	if i < 0 || x.Members[i].Key != "251" || x.Members[0].Skipped+len(x.Members)+x.More != 500 || len(x.Members) > 50 {
-		t.Errorf("the change is member %d of %d, with %d before and %d behind", i, len(x.Members), x.Members[0].Skipped, x.More)
+	if i < 0 {
+		t.Fatalf("none of the %d members shown is marked as replaced, want one", len(x.Members))
+	}
+	if got := x.Members[i].Key; got != "251" {
+		t.Errorf("the replaced member has the key %q, want 251", got)
+	}
+	if skipped := x.Members[0].Skipped; skipped+len(x.Members)+x.More != 500 {
+		t.Errorf("%d members are skipped, %d shown and %d follow, want 500 in all", skipped, len(x.Members), x.More)
+	}
+	if len(x.Members) > 50 {
+		t.Errorf("%d members are shown, want at most 50", len(x.Members))
 	}
 }
 
@@ -170,8 +186,11 @@ func TestLastChange(t *testing.T) {
 		s := sceneAt(t, c.run, 6+c.delay)
 		coord := s.Node("shared").Place("coord").Tree
 		got := []int{s.Node("n1").Place("state").Tree.Since, s.Node("n2").Place("state").Tree.Since, coord.Since, coord.Members[0].Since}
-		if want := []int{6 + c.delay, 2 + c.delay, 5 + c.delay, 3 + c.delay}; !slices.Equal(got, want) || s.Node("shared").Place("asked").Tree.Since != 0 {
-			t.Errorf("%s: got %v, want %v", name, got, want)
+		if want := []int{6 + c.delay, 2 + c.delay, 5 + c.delay, 3 + c.delay}; !slices.Equal(got, want) {
+			t.Errorf("%s: the last changes are in steps %v, want %v", name, got, want)
+		}
+		if since := s.Node("shared").Place("asked").Tree.Since; since != 0 {
+			t.Errorf("%s: asked last changed in step %d, want 0", name, since)
 		}
 	}
 }
@@ -191,7 +210,15 @@ func anyValue(depth int) *rapid.Generator[string] {
 		return atom
 	}
 	inner := anyValue(depth - 1)
-	forms := rapid.SampledFrom([]string{"{%s, %s}", "<<%s, %s>>", "<<%s>>%.0s", "(a :> %s @@ b :> %s)", "[from |-> %s, to |-> %s]", "(%s :> 1 @@ %s :> 0)", "[a |-> %s, b |-> %s]"})
+	forms := rapid.SampledFrom([]string{
+		"{%s, %s}",
+		"<<%s, %s>>",
+		"<<%s>>%.0s",
+		"(a :> %s @@ b :> %s)",
+		"[from |-> %s, to |-> %s]",
+		"(%s :> 1 @@ %s :> 0)",
+		"[a |-> %s, b |-> %s]",
+	})
 	return rapid.OneOf(atom, rapid.Custom(func(t *rapid.T) string {
 		return fmt.Sprintf(forms.Draw(t, "form"), inner.Draw(t, "first"), inner.Draw(t, "second"))
 	}))

@@ -15,7 +15,7 @@ func openForms(t testing.TB, names ...string) *engine.Scenario {
 	t.Helper()
 	s, err := recorded.Open(formFiles(t, names...))
 	if err != nil {
-		t.Fatalf("%s: %v", names, err)
+		t.Fatalf("opening %s failed: %v", names, err)
 	}
 	return s
 }
@@ -85,41 +85,207 @@ var forms = []struct {
 	status                    analysis.Status
 	warnings                  []string
 }{
-	{"bare-headings.txt", leaseTitle, "Next; Next; Next", leaseEnd, violated, nil},
-	{"mail-wrapped.txt", leaseTitle, lease, leaseEnd, violated, nil},
-	{"no-blank-lines.txt", leaseTitle, lease, leaseEnd, violated, nil},
-	{"blank-lines-doubled.txt", leaseTitle, lease, leaseEnd, violated, nil},
-	{"toolbox-copy.txt", "The run ends in step 3." + unsaid, lease, leaseEnd, violated, nil},
-	{"dfid.out", "Invariant Mild is violated in step 2.", "Next; Next", "door = shut; heat = 2", violated, nil},
-	{"simulated.tla", "This run has 4 steps. The file has no verdict.", "Warm; Swing; Warm; Swing", "door = shut; heat = 2", unchecked, nil},
-	{"dumped-trace.tla", "The run ends in step 2." + unsaid, "Warm; Warm", "heat = 2; door = shut", violated, nil},
-	{"two-properties.out", "Steps 5 to 6 repeat for ever. That violates Hottest and Boiling.", "Warm; Warm; Warm; Swing; Swing; Swing", "door = open; heat = 3", violated, nil},
-	{"assert.out", assertion + `"the oven is too hot" (line 9 of Oven)`, "Guarded; Guarded", "", violated, nil},
-	{"assert-tool.out", assertion + `"the oven is too hot" (line 9 of Oven)`, "Guarded; Guarded", "", violated, nil},
-	{"assert-tool-pasted.out", assertion + `"the lease is still held"`, "Acquire; ExpireWithoutTellingHolder", "", violated, nil},
-	{"eval.out", "TLC stopped after step 2: Attempted to access index 3 of tuple <<5, 6>> which is out of bounds. (line 10 of Oven)", "Lookup; Lookup", "", violated, nil},
-	{"error-reason.out", "TLC stopped after step 2: Attempted to apply tuple <<7>> to integer 2 which is out of domain.", "Acquire; ExpireWithoutTellingHolder", "", violated, nil},
-	{"cut.out", "The file is cut after step 3. Invariant Agreement is violated there or later.", "Vote(n1); Vote(n2); Decide", "", violated, []string{"TLC's closing lines are missing"}},
-	{"latin1.out", "Invariant Safe is violated in step 1.", "Step", "x = 1", violated, []string{"Latin-1"}},
+	{file: "bare-headings.txt", title: leaseTitle, actions: "Next; Next; Next", end: leaseEnd, status: violated},
+	{file: "mail-wrapped.txt", title: leaseTitle, actions: lease, end: leaseEnd, status: violated},
+	{file: "no-blank-lines.txt", title: leaseTitle, actions: lease, end: leaseEnd, status: violated},
+	{file: "blank-lines-doubled.txt", title: leaseTitle, actions: lease, end: leaseEnd, status: violated},
+	{file: "toolbox-copy.txt", title: "The run ends in step 3." + unsaid, actions: lease, end: leaseEnd, status: violated},
+	{
+		file:    "dfid.out",
+		title:   "Invariant Mild is violated in step 2.",
+		actions: "Next; Next",
+		end:     "door = shut; heat = 2",
+		status:  violated,
+	},
+	{
+		file:    "simulated.tla",
+		title:   "This run has 4 steps. The file has no verdict.",
+		actions: "Warm; Swing; Warm; Swing",
+		end:     "door = shut; heat = 2",
+		status:  unchecked,
+	},
+	{
+		file:    "dumped-trace.tla",
+		title:   "The run ends in step 2." + unsaid,
+		actions: "Warm; Warm",
+		end:     "heat = 2; door = shut",
+		status:  violated,
+	},
+	{
+		file:    "two-properties.out",
+		title:   "Steps 5 to 6 repeat for ever. That violates Hottest and Boiling.",
+		actions: "Warm; Warm; Warm; Swing; Swing; Swing",
+		end:     "door = open; heat = 3",
+		status:  violated,
+	},
+	{
+		file:    "assert.out",
+		title:   assertion + `"the oven is too hot" (line 9 of Oven)`,
+		actions: "Guarded; Guarded",
+		end:     "",
+		status:  violated,
+	},
+	{
+		file:    "assert-tool.out",
+		title:   assertion + `"the oven is too hot" (line 9 of Oven)`,
+		actions: "Guarded; Guarded",
+		end:     "",
+		status:  violated,
+	},
+	{
+		file:    "assert-tool-pasted.out",
+		title:   assertion + `"the lease is still held"`,
+		actions: "Acquire; ExpireWithoutTellingHolder",
+		end:     "",
+		status:  violated,
+	},
+	{
+		file:    "eval.out",
+		title:   "TLC stopped after step 2: Attempted to access index 3 of tuple <<5, 6>> which is out of bounds. (line 10 of Oven)",
+		actions: "Lookup; Lookup",
+		end:     "",
+		status:  violated,
+	},
+	{
+		file:    "error-reason.out",
+		title:   "TLC stopped after step 2: Attempted to apply tuple <<7>> to integer 2 which is out of domain.",
+		actions: "Acquire; ExpireWithoutTellingHolder",
+		end:     "",
+		status:  violated,
+	},
+	{
+		file:     "cut.out",
+		title:    "The file is cut after step 3. Invariant Agreement is violated there or later.",
+		actions:  "Vote(n1); Vote(n2); Decide",
+		end:      "",
+		status:   violated,
+		warnings: []string{"TLC's closing lines are missing"},
+	},
+	{
+		file:     "latin1.out",
+		title:    "Invariant Safe is violated in step 1.",
+		actions:  "Step",
+		end:      "x = 1",
+		status:   violated,
+		warnings: []string{"Latin-1"},
+	},
 
-	{"apalache-shape.tla", "An invariant is violated in step 2, where heat >= 2.", "Next; Next", "door = shut; heat = 2", violated, nil},
-	{"apalache-violation.tla", `An invariant is violated in step 2, where role["a"] = "holding" /\ role["b"] = "holding".`, "Transition 0; Transition 0", `epoch = 2; role = ("a" :> "holding" @@ "b" :> "holding")`, violated, nil},
-	{"apalache-loop.itf.json", "Steps 2 to 3 repeat for ever. That breaks a rule about whole runs.", "step; step; step", "lease = asked", violated, nil},
-	{"quint-console.txt", "Invariant oneHolder is violated in step 3.", "acquire with n = b; expire with n = b; acquire with n = a", "", violated, nil},
-	{"quint-test-passed.itf.json", "The test passed in this run of 2 steps.", "step; step", "", unchecked, nil},
-	{"quint-run-ok.itf.json", "No violation was found in this run of 2 steps.", "acquire with n = b; expire with n = b", "", unchecked, nil},
-	{"till-test.itf.json", "The test passed in this run of 2 steps.", "step; step", "", unchecked, nil},
-	{"till-ok.itf.json", "No violation was found in this run of 3 steps.", "step with d = right; step with d = left; step with d = right", "", unchecked, nil},
-	{"ok.itf.json", "No violation was found in this run of 1 step.", "step", "x = 1", unchecked, nil},
-	{"loop-order.itf.json", "Steps 1 to 2 repeat for ever." + unsaid, "step; step", "a = 0; b = 1", violated, nil},
-	{"params.itf.json", "The run ends in step 1." + unsaid, "step", "N = 3; x = 1", violated, nil},
-	{"action-var.itf.json", "The run ends in step 1." + unsaid, "Vote(n1)", `x = 1; action_taken = [Vote |-> "n1"]`, violated, nil},
+	{
+		file:    "apalache-shape.tla",
+		title:   "An invariant is violated in step 2, where heat >= 2.",
+		actions: "Next; Next",
+		end:     "door = shut; heat = 2",
+		status:  violated,
+	},
+	{
+		file:    "apalache-violation.tla",
+		title:   `An invariant is violated in step 2, where role["a"] = "holding" /\ role["b"] = "holding".`,
+		actions: "Transition 0; Transition 0",
+		end:     `epoch = 2; role = ("a" :> "holding" @@ "b" :> "holding")`,
+		status:  violated,
+	},
+	{
+		file:    "apalache-loop.itf.json",
+		title:   "Steps 2 to 3 repeat for ever. That breaks a rule about whole runs.",
+		actions: "step; step; step",
+		end:     "lease = asked",
+		status:  violated,
+	},
+	{
+		file:    "quint-console.txt",
+		title:   "Invariant oneHolder is violated in step 3.",
+		actions: "acquire with n = b; expire with n = b; acquire with n = a",
+		end:     "",
+		status:  violated,
+	},
+	{
+		file:    "quint-test-passed.itf.json",
+		title:   "The test passed in this run of 2 steps.",
+		actions: "step; step",
+		end:     "",
+		status:  unchecked,
+	},
+	{
+		file:    "quint-run-ok.itf.json",
+		title:   "No violation was found in this run of 2 steps.",
+		actions: "acquire with n = b; expire with n = b",
+		end:     "",
+		status:  unchecked,
+	},
+	{
+		file:    "till-test.itf.json",
+		title:   "The test passed in this run of 2 steps.",
+		actions: "step; step",
+		end:     "",
+		status:  unchecked,
+	},
+	{
+		file:    "till-ok.itf.json",
+		title:   "No violation was found in this run of 3 steps.",
+		actions: "step with d = right; step with d = left; step with d = right",
+		end:     "",
+		status:  unchecked,
+	},
+	{
+		file:    "ok.itf.json",
+		title:   "No violation was found in this run of 1 step.",
+		actions: "step",
+		end:     "x = 1",
+		status:  unchecked,
+	},
+	{
+		file:    "loop-order.itf.json",
+		title:   "Steps 1 to 2 repeat for ever." + unsaid,
+		actions: "step; step",
+		end:     "a = 0; b = 1",
+		status:  violated,
+	},
+	{
+		file:    "params.itf.json",
+		title:   "The run ends in step 1." + unsaid,
+		actions: "step",
+		end:     "N = 3; x = 1",
+		status:  violated,
+	},
+	{
+		file:    "action-var.itf.json",
+		title:   "The run ends in step 1." + unsaid,
+		actions: "Vote(n1)",
+		end:     `x = 1; action_taken = [Vote |-> "n1"]`,
+		status:  violated,
+	},
 
-	{"dropped-lines.ndjson", "This log has 5 events.", "wake(a); ring(a); wake(b); hear(b); sleep(b)", "", unchecked, nil},
-	{"scenario-field.ndjson", "This log has 3 events.", "open(a); open(b); close(a)", "", unchecked, nil},
-	{"vars.ndjson", "This log has 2 events.", "x(a); y(b)", "", unchecked, nil},
-	{"nan.ndjson", "This log has 3 events.", "open(a); open(b); close(a)", "", unchecked, []string{"Line 3 has NaN"}},
-	{"torn.ndjson", "This log has 3 events.", "x(a); crash(a); y(b)", "", unchecked, []string{"Line 2 has NaN", "1 line is left out (line 3): no field node"}},
+	{
+		file:    "dropped-lines.ndjson",
+		title:   "This log has 5 events.",
+		actions: "wake(a); ring(a); wake(b); hear(b); sleep(b)",
+		end:     "",
+		status:  unchecked,
+	},
+	{
+		file:    "scenario-field.ndjson",
+		title:   "This log has 3 events.",
+		actions: "open(a); open(b); close(a)",
+		end:     "",
+		status:  unchecked,
+	},
+	{file: "vars.ndjson", title: "This log has 2 events.", actions: "x(a); y(b)", end: "", status: unchecked},
+	{
+		file:     "nan.ndjson",
+		title:    "This log has 3 events.",
+		actions:  "open(a); open(b); close(a)",
+		end:      "",
+		status:   unchecked,
+		warnings: []string{"Line 3 has NaN"},
+	},
+	{
+		file:     "torn.ndjson",
+		title:    "This log has 3 events.",
+		actions:  "x(a); crash(a); y(b)",
+		end:      "",
+		status:   unchecked,
+		warnings: []string{"Line 2 has NaN", "1 line is left out (line 3): no field node"},
+	},
 }
 
 func TestForms(t *testing.T) {
@@ -156,29 +322,148 @@ func TestPastedVariants(t *testing.T) {
 		text, title, end string
 		warnings         []string
 	}{
-		"initial state":           {"Error: Invariant Low is violated by the initial state:\nx = 7\n\n", "Invariant Low is violated at the start.", "x = 7", nil},
-		"wrapped finding":         {"Error: Invariant Low is\nviolated.\n" + twoStates, "Invariant Low is violated in step 1.", "x = 1; y = 0", nil},
-		"warning of SANY":         {"Semantic errors:\n*** Warnings: 1\nline 1\nStarting... (now)\nError: Too hot.\n" + twoStates + "Finished in 1s\n", "TLC stopped after step 1: Too hot.", "", nil},
-		"older loop":              {"Error: Temporal properties were violated.\n" + twoStates + "State 3: Back to state 1.\n", "Steps 1 to 2 repeat for ever.", "x = 0; y = 0", nil},
-		"no loop":                 {"Error: Temporal property Live was violated.\n" + twoStates, "The file is cut after step 1.", "", []string{"how the run goes on"}},
-		"gap":                     {strings.Replace(twoStates, "State 2", "State 5", 1), "The run ends in step 1.", "", []string{"States 2 to 4 are missing"}},
-		"comment":                 {twoStates + "State 2: here it goes wrong\n", "The run ends in step 1.", "x = 1; y = 0", nil},
-		"quoted formula":          {twoStates + "My Init is:\n/\\ x = 0\n/\\ y = 0\n", "The run ends in step 1.", "x = 1; y = 0", []string{"2 lines are left out (lines 10 and 11)"}},
-		"open loop":               {loop, "The run ends in step 1.", "x = 1", nil},
-		"older Apalache":          {"State1 ==\nTRUE\nState2 ==\n/\\ f = \"a\" :> 1 @@ \"b\" :> 2\nState3 ==\n/\\ f = (\"a\" :> 2) @@ (\"b\" :> 2)\nInvariantViolation == FALSE\n", "An invariant is violated in step 1", `f = ("a" :> 2 @@ "b" :> 2)`, nil},
-		"Apalache variant":        {"State0 == v = Variant(\"No\", [tag |-> \"UNIT\"])\nState1 == v = Variant(\"Some\", 1)\nInvariantViolation == TRUE\n", "This run has 1 step.", "v = [Some |-> 1]", nil},
-		"after its specification": {"---- MODULE M ----\nVARIABLE x\n====\nIt gives:\n---- MODULE counterexample ----\nState0 == x = 0\nState1 == x = 1\nInvariantViolation == x > 0\n====\n", "An invariant is violated in step 1", "x = 1", nil},
-		"short Quint":             {"[State 0] { m::n: 1 }\n[State 1] { m::n: -2 }\n[ok] No violation found (1ms).", "No violation was found", "n = -2", nil},
-		"empty second trace":      {"[State 0] { n: 1 }\n[ok] No violation found\n[State 0] {}", "No violation was found", "n = 1", []string{"Trace 2 of the file is left out"}},
-		"cut Quint":               {"[State 0] { n: (1, true) }\n", "This run has 0 steps.", "n = <<1, TRUE>>", []string{"verdict is missing"}},
-		"cut Quint state":         {"[State 0] { n: 1 }\n[State 1] { n: Set(\n[violation] Found an issue", "The file is cut after step 0. An invariant", "n = 1", []string{"state 1 cannot be read"}},
-		"older Quint":             {`{"vars":[],"states":[{"n":0,"nondet_picks":{}},{"action_taken":"add","n":1,"nondet_picks":{"k":{"tag":"Some","value":1}}}]}`, "The run ends in step 1.", "n = 1", nil},
-		"array":                   {"[\n {\"node\": \"a\",\n  \"event\": \"x\"},\n {\"node\": \"b\", \"event\": \"y\"}\n]", "This log has 2 events.", "", nil},
-		"cut array":               {`[{"event": "x"}, {"event": "y"}, {"eve`, "This log has 2 events.", "", []string{"cut in line 1"}},
-		"indented objects":        {"{\n \"event\": \"x\"\n}\n{\n \"event\": \"y\",\n}\n", "This log has 2 events.", "event = y", []string{"Line 4 has"}},
-		"preamble":                {"{\n \"port\": 1\n}\nstarted\n{\"event\": \"x\"}\n{\"event\": \"y\"}\n", "This log has 2 events.", "event = y", []string{"4 lines are left out"}},
-		"not a number":            {"{\"event\": \"NaN,]\", \"n\": [-Infinity,]}\n{\"event\": \"y\"}", "This log has 2 events.", `n = <<"-Infinity">>; event = y`, []string{"Line 1 has"}},
-		"other lines":             {"started\n{\"event\": \"x\"}\n{\"event\": \"y\"}\n{\"eve", "This log has 2 events.", "", []string{"(line 4): cut", "(line 1): no JSON object"}},
+		"initial state": {
+			text:  "Error: Invariant Low is violated by the initial state:\nx = 7\n\n",
+			title: "Invariant Low is violated at the start.",
+			end:   "x = 7",
+		},
+		"wrapped finding": {
+			text:  "Error: Invariant Low is\nviolated.\n" + twoStates,
+			title: "Invariant Low is violated in step 1.",
+			end:   "x = 1; y = 0",
+		},
+		"warning of SANY": {
+			text:  "Semantic errors:\n*** Warnings: 1\nline 1\nStarting... (now)\nError: Too hot.\n" + twoStates + "Finished in 1s\n",
+			title: "TLC stopped after step 1: Too hot.",
+			end:   "",
+		},
+		"older loop": {
+			text:  "Error: Temporal properties were violated.\n" + twoStates + "State 3: Back to state 1.\n",
+			title: "Steps 1 to 2 repeat for ever.",
+			end:   "x = 0; y = 0",
+		},
+		"no loop": {
+			text:     "Error: Temporal property Live was violated.\n" + twoStates,
+			title:    "The file is cut after step 1.",
+			end:      "",
+			warnings: []string{"how the run goes on"},
+		},
+		"gap": {
+			text:     strings.Replace(twoStates, "State 2", "State 5", 1),
+			title:    "The run ends in step 1.",
+			end:      "",
+			warnings: []string{"States 2 to 4 are missing"},
+		},
+		"comment": {
+			text:  twoStates + "State 2: here it goes wrong\n",
+			title: "The run ends in step 1.",
+			end:   "x = 1; y = 0",
+		},
+		"quoted formula": {
+			text:     twoStates + "My Init is:\n/\\ x = 0\n/\\ y = 0\n",
+			title:    "The run ends in step 1.",
+			end:      "x = 1; y = 0",
+			warnings: []string{"2 lines are left out (lines 10 and 11)"},
+		},
+		"open loop": {
+			text:  loop,
+			title: "The run ends in step 1.",
+			end:   "x = 1",
+		},
+		"older Apalache": {
+			text: "State1 ==\n" +
+				"TRUE\n" +
+				"State2 ==\n" +
+				"/\\ f = \"a\" :> 1 @@ \"b\" :> 2\n" +
+				"State3 ==\n" +
+				"/\\ f = (\"a\" :> 2) @@ (\"b\" :> 2)\n" +
+				"InvariantViolation == FALSE\n",
+			title: "An invariant is violated in step 1",
+			end:   `f = ("a" :> 2 @@ "b" :> 2)`,
+		},
+		"Apalache variant": {
+			text: "State0 == v = Variant(\"No\", [tag |-> \"UNIT\"])\n" +
+				"State1 == v = Variant(\"Some\", 1)\n" +
+				"InvariantViolation == TRUE\n",
+			title: "This run has 1 step.",
+			end:   "v = [Some |-> 1]",
+		},
+		"after its specification": {
+			text: "---- MODULE M ----\n" +
+				"VARIABLE x\n" +
+				"====\n" +
+				"It gives:\n" +
+				"---- MODULE counterexample ----\n" +
+				"State0 == x = 0\n" +
+				"State1 == x = 1\n" +
+				"InvariantViolation == x > 0\n" +
+				"====\n",
+			title: "An invariant is violated in step 1",
+			end:   "x = 1",
+		},
+		"short Quint": {
+			text:  "[State 0] { m::n: 1 }\n[State 1] { m::n: -2 }\n[ok] No violation found (1ms).",
+			title: "No violation was found",
+			end:   "n = -2",
+		},
+		"empty second trace": {
+			text:     "[State 0] { n: 1 }\n[ok] No violation found\n[State 0] {}",
+			title:    "No violation was found",
+			end:      "n = 1",
+			warnings: []string{"Trace 2 of the file is left out"},
+		},
+		"cut Quint": {
+			text:     "[State 0] { n: (1, true) }\n",
+			title:    "This run has 0 steps.",
+			end:      "n = <<1, TRUE>>",
+			warnings: []string{"verdict is missing"},
+		},
+		"cut Quint state": {
+			text:     "[State 0] { n: 1 }\n[State 1] { n: Set(\n[violation] Found an issue",
+			title:    "The file is cut after step 0. An invariant",
+			end:      "n = 1",
+			warnings: []string{"state 1 cannot be read"},
+		},
+		"older Quint": {
+			text:  `{"vars":[],"states":[{"n":0,"nondet_picks":{}},{"action_taken":"add","n":1,"nondet_picks":{"k":{"tag":"Some","value":1}}}]}`,
+			title: "The run ends in step 1.",
+			end:   "n = 1",
+		},
+		"array": {
+			text:  "[\n {\"node\": \"a\",\n  \"event\": \"x\"},\n {\"node\": \"b\", \"event\": \"y\"}\n]",
+			title: "This log has 2 events.",
+			end:   "",
+		},
+		"cut array": {
+			text:     `[{"event": "x"}, {"event": "y"}, {"eve`,
+			title:    "This log has 2 events.",
+			end:      "",
+			warnings: []string{"cut in line 1"},
+		},
+		"indented objects": {
+			text:     "{\n \"event\": \"x\"\n}\n{\n \"event\": \"y\",\n}\n",
+			title:    "This log has 2 events.",
+			end:      "event = y",
+			warnings: []string{"Line 4 has"},
+		},
+		"preamble": {
+			text:     "{\n \"port\": 1\n}\nstarted\n{\"event\": \"x\"}\n{\"event\": \"y\"}\n",
+			title:    "This log has 2 events.",
+			end:      "event = y",
+			warnings: []string{"4 lines are left out"},
+		},
+		"not a number": {
+			text:     "{\"event\": \"NaN,]\", \"n\": [-Infinity,]}\n{\"event\": \"y\"}",
+			title:    "This log has 2 events.",
+			end:      `n = <<"-Infinity">>; event = y`,
+			warnings: []string{"Line 1 has"},
+		},
+		"other lines": {
+			text:     "started\n{\"event\": \"x\"}\n{\"event\": \"y\"}\n{\"eve",
+			title:    "This log has 2 events.",
+			end:      "",
+			warnings: []string{"(line 4): cut", "(line 1): no JSON object"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := openText(t, c.text)
@@ -218,7 +503,7 @@ func TestEachTraceOfAFile(t *testing.T) {
 	for _, names := range [][]string{{"continue.out"}, {"continue.out", "whole.dot"}} {
 		first := openForms(t, names...)
 		if len(first.Traces) != len(want) || first.Traces[0].ID != first.ID {
-			t.Fatalf("%s has the traces %v", names, first.Traces)
+			t.Fatalf("%s has the traces %v, want %d, beginning with %s", names, first.Traces, len(want), first.ID)
 		}
 		for i, trace := range first.Traces {
 			s, err := trace.Open()
@@ -226,8 +511,17 @@ func TestEachTraceOfAFile(t *testing.T) {
 				t.Fatal(err)
 			}
 			v, _ := analysis.Replay(address.Of(s, s.Default(), s.Run)).FirstViolation()
-			if got := fmt.Sprintf("%s in %d", v.Title, v.Step); got != want[i] || s.ID != trace.ID || s.Title != trace.Title || s.Origin != first.Origin {
-				t.Errorf("trace %d of %s is %s with %s, want %s", i+1, names, s.ID, got, want[i])
+			if got := fmt.Sprintf("%s in %d", v.Title, v.Step); got != want[i] {
+				t.Errorf("trace %d of %s violates %s, want %s", i+1, names, got, want[i])
+			}
+			if s.ID != trace.ID {
+				t.Errorf("trace %d of %s has the ID %s, want %s as listed", i+1, names, s.ID, trace.ID)
+			}
+			if s.Title != trace.Title {
+				t.Errorf("trace %d of %s has the title %q, want %q as listed", i+1, names, s.Title, trace.Title)
+			}
+			if s.Origin != first.Origin {
+				t.Errorf("trace %d of %s has the origin %v, want %v like the first", i+1, names, s.Origin, first.Origin)
 			}
 			checkWarnings(t, s, fmt.Sprintf("5 traces. This is trace %d", i+1))
 		}
@@ -237,19 +531,19 @@ func TestEachTraceOfAFile(t *testing.T) {
 func TestRequestIDIsNoProcess(t *testing.T) {
 	s := openText(t, repeat(20, "\n", func(i int) string { return fmt.Sprintf(`{"id":"r%d","event":"get"}`, i) }))
 	if !strings.HasPrefix(s.Mechanic, "No field names a process") {
-		t.Errorf("the log is described as %q", s.Mechanic)
+		t.Errorf("the log is described as %q, want it to say that no field names a process", s.Mechanic)
 	}
 }
 
 func TestSimilarNamesKeepTheirOwnCells(t *testing.T) {
 	s := openText(t, `{"node": "a b", "event": "x", "t/1": 1}`+"\n"+`{"node": "a-b", "event": "y", "t-1": 2}`)
-	if got := strings.Join(changes(s), "; "); got != "x(a b) a-b/t-1; y(a-b) a-b-(2)/t-1-(2)" {
-		t.Errorf("the steps are %s", got)
+	if got, want := strings.Join(changes(s), "; "), "x(a b) a-b/t-1; y(a-b) a-b-(2)/t-1-(2)"; got != want {
+		t.Errorf("the steps are %q, want %q", got, want)
 	}
 }
 
 func TestModulesHaveNoPath(t *testing.T) {
 	if got := recorded.Modules(openForms(t, "module-path.json")); got != nil {
-		t.Errorf("the modules are %q", got)
+		t.Errorf("the modules are %q, want nil", got)
 	}
 }

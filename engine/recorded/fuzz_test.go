@@ -74,7 +74,13 @@ func FuzzJSONTrace(f *testing.F) {
 
 func FuzzLog(f *testing.F) {
 	f.Add([]byte("[\n{\"node\": \"a\", \"e\": {\"name\": \"x\"}},\n{\"node\": \"b\", \"m\": {\"from\": \"b\", \"to\": \"a\"}}\n]"))
-	fuzzReader(f, "torn.ndjson", "dropped-lines.ndjson", "escapes.ndjson", "../misread/lines-are-messages.jsonl", "../misread/receipt-has-more.ndjson")
+	fuzzReader(f,
+		"torn.ndjson",
+		"dropped-lines.ndjson",
+		"escapes.ndjson",
+		"../misread/lines-are-messages.jsonl",
+		"../misread/receipt-has-more.ndjson",
+	)
 }
 
 func FuzzStateGraph(f *testing.F) { fuzzReader(f, "lamps.dot", "no-labels.dot", "latin1.dot") }

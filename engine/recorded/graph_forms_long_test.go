@@ -14,7 +14,8 @@ import (
 func TestLargeGraphsAreNamedByAllStates(t *testing.T) {
 	ids := map[string]bool{}
 	for _, odd := range []int{-1, 1, 2} {
-		text := "digraph {\n" + repeat(3000, "\n", func(i int) string { return fmt.Sprintf(`%d [label="x = <<%[1]d, %t>>",style = filled]`, i, i == odd) }) + "\n}"
+		state := func(i int) string { return fmt.Sprintf(`%d [label="x = <<%[1]d, %t>>",style = filled]`, i, i == odd) }
+		text := "digraph {\n" + repeat(3000, "\n", state) + "\n}"
 		g, err := stategraph.Read(strings.NewReader(text), stategraph.Limits{})
 		if err != nil {
 			t.Fatal(err)
@@ -26,6 +27,6 @@ func TestLargeGraphsAreNamedByAllStates(t *testing.T) {
 		ids[s.ID] = true
 	}
 	if len(ids) != 3 {
-		t.Errorf("three graphs have the IDs %v", ids)
+		t.Errorf("three graphs have the IDs %v, want three different IDs", ids)
 	}
 }

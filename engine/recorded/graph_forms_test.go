@@ -41,7 +41,7 @@ func TestGraphForms(t *testing.T) {
 				t.Errorf("%d states, %d transitions, coverage %d; want %+v", r.States, r.Transitions, s.Default().Coverage(), c)
 			}
 			if hasTrace := strings.HasSuffix(c.files, ".out"); (statusOf(s) == analysis.Violated) != hasTrace {
-				t.Errorf("the status is %s", statusOf(s))
+				t.Errorf("the status is %s, want a violation exactly if a trace is among %s", statusOf(s), c.files)
 			}
 			checkWarnings(t, s, c.warnings...)
 		})
@@ -64,16 +64,22 @@ func TestTraceOpensAloneIfItsOwnGraphLacksItsSteps(t *testing.T) {
 	const output = "Error: Invariant Low is violated.\nState 1:\n/\\ level = (c1 :> 0 @@ c2 :> 0)\n/\\ last = 0\nState 2:\n/\\ level = (c1 :> 0 @@ c2 :> 1)\n/\\ last = 0\n" +
 		"State 3:\n/\\ level = (c1 :> 0 @@ c2 :> 2)\n/\\ last = 1\n9 states generated, 7 distinct states found, 0 states left on queue.\n"
 	s, err := recorded.Open(append(formFiles(t, "cups.dot"), recorded.File{Content: []byte(output)}))
-	if err != nil || s.Origin != engine.OriginTrace || len(s.Run) != 2 {
-		t.Fatalf("%v, %+v", err, s)
+	if err != nil {
+		t.Fatalf("opening the trace beside cups.dot failed: %v", err)
+	}
+	if s.Origin != engine.OriginTrace {
+		t.Fatalf("the origin is %v, want %v", s.Origin, engine.OriginTrace)
+	}
+	if len(s.Run) != 2 {
+		t.Fatalf("the run has %d steps, want 2", len(s.Run))
 	}
 	checkWarnings(t, s, "The state graph is left out")
 }
 
 func TestEventsOfAGraphWithoutLabels(t *testing.T) {
 	m := openForms(t, "bare.dot").Default().Machine()
-	if got := possible(m, m.Start()); got != "change(heat), change(door)" {
-		t.Errorf("the first events are %s", got)
+	if got, want := possible(m, m.Start()), "change(heat), change(door)"; got != want {
+		t.Errorf("the first events are %q, want %q", got, want)
 	}
 }
 
@@ -94,14 +100,17 @@ func TestOlderGraphs(t *testing.T) {
 func TestLongInitialStatesDiffer(t *testing.T) {
 	state := `%d [label="x = [note |-> \"` + strings.Repeat("long ", 20) + `\", n |-> %[1]d]",style = filled]` + "\n"
 	m := openText(t, "digraph {\n"+fmt.Sprintf(state, 1)+fmt.Sprintf(state, 2)+"}").Default().Machine()
-	if got := possible(m, m.Start()); got != "Start with x[n] = 1, Start with x[n] = 2" {
-		t.Errorf("the first events are %s", got)
+	if got, want := possible(m, m.Start()), "Start with x[n] = 1, Start with x[n] = 2"; got != want {
+		t.Errorf("the first events are %q, want %q", got, want)
 	}
 }
 
 // randomGraph returns a connected graph whose labels are made to clash, and its counts.
 func randomGraph(rng *rand.Rand) (text string, states, transitions int) {
-	labels := []string{"", "A", "A(1)", "A(2)", "A(1) (2)", "A at 1", "A (2)", "A:1", "A(", "A()", "1", "start", "Start with x", `B(\"a\", <<1, 2>>)`, "{0}", "s1", "ä\\n"}
+	labels := []string{
+		"", "A", "A(1)", "A(2)", "A(1) (2)", "A at 1", "A (2)", "A:1", "A(", "A()",
+		"1", "start", "Start with x", `B(\"a\", <<1, 2>>)`, "{0}", "s1", "ä\\n",
+	}
 	rng.Shuffle(len(labels), func(i, j int) { labels[i], labels[j] = labels[j], labels[i] })
 	labels = labels[:1+rng.IntN(6)]
 	var b strings.Builder
@@ -134,8 +143,14 @@ func TestRandomGraphKeepsItsCounts(t *testing.T) {
 	for seed := range uint64(300) {
 		text, states, transitions := randomGraph(rand.New(rand.NewPCG(seed, 0)))
 		r := explore.Search(t.Context(), openText(t, text).Default().Machine(), explore.Options{Threads: 1})
-		if r.States != states || r.Transitions != transitions || r.Failure != nil {
-			t.Fatalf("seed %d: %d states and %d transitions, %v; want %d and %d for\n%s", seed, r.States, r.Transitions, r.Failure, states, transitions, text)
+		if r.Failure != nil {
+			t.Fatalf("seed %d: the search failed with %v for\n%s", seed, r.Failure, text)
+		}
+		if r.States != states {
+			t.Fatalf("seed %d: the search found %d states, want %d for\n%s", seed, r.States, states, text)
+		}
+		if r.Transitions != transitions {
+			t.Fatalf("seed %d: the search found %d transitions, want %d for\n%s", seed, r.Transitions, transitions, text)
 		}
 	}
 }

@@ -13,14 +13,20 @@ import (
 	"interleave/engine/recorded"
 )
 
-// TestGraphCounts: a search finds as many states as TLC has reported.
+// A search of a state graph finds as many states as TLC reported.
 func TestGraphCounts(t *testing.T) {
 	for name, want := range map[string]struct{ states, ends int }{
 		"commit-shipped.dot": {38, 8}, "commit-patched.dot": {53, 11}, "counter-locked.dot": {61, 0}, "token.dot": {48, 0},
 	} {
 		r := explore.Search(context.Background(), opened(t, name).Default().Machine(), explore.Options{})
-		if r.States != want.states || !r.Complete || r.Ends != want.ends {
-			t.Errorf("%s has %d states, and %d without a next one; want %+v", name, r.States, r.Ends, want)
+		if !r.Complete {
+			t.Errorf("the search of %s is incomplete, want it complete", name)
+		}
+		if r.States != want.states {
+			t.Errorf("%s has %d states, want %d", name, r.States, want.states)
+		}
+		if r.Ends != want.ends {
+			t.Errorf("%s has %d states without a successor, want %d", name, r.Ends, want.ends)
 		}
 	}
 }
@@ -63,37 +69,54 @@ func TestGraphChoices(t *testing.T) {
 	}
 }
 
-// TestTwoGraphs: the run of a trace is the same in both versions up to the step that the patch
-// changes, and can be left before.
+// With a graph for each version, a trace runs alike in both up to the step that the patch changes.
+// Before that step, the user can also choose events that leave the trace.
 func TestTwoGraphs(t *testing.T) {
 	s := opened(t, "commit-shipped.out", "commit-shipped.dot", "commit-patched.dot")
-	if s.Title != "Invariant Agreement is violated in step 7." || len(s.Run) != 7 {
-		t.Fatalf("%s: %d events", s.Title, len(s.Run))
+	if want := "Invariant Agreement is violated in step 7."; s.Title != want {
+		t.Fatalf("the title is %q, want %q", s.Title, want)
+	}
+	if len(s.Run) != 7 {
+		t.Fatalf("the run has %d events, want 7", len(s.Run))
 	}
 	next := compare.Counterpart(s.Default())
 	other := next.Setup
 	label := next.Label
 	if label != "In patched" {
-		t.Errorf("the other version is called %q", label)
+		t.Errorf(`the other version is called %q, want "In patched"`, label)
 	}
 	pair := compare.Of(s.Default(), other, s.Run)
-	if d, ok := pair.First(); !ok || d.Step != 7 || d.Key != "n2/state" || d.A.Value != "aborted" || d.B.Value != "committed" {
-		t.Errorf("the first difference is %+v", d)
+	d, ok := pair.First()
+	if !ok {
+		t.Fatal("the versions never differ, want a difference in step 7")
+	}
+	if d.Step != 7 || d.Key != "n2/state" {
+		t.Errorf("the first difference is in %s at step %d, want n2/state at step 7", d.Key, d.Step)
+	}
+	if d.A.Value != "aborted" || d.B.Value != "committed" {
+		t.Errorf("the differing values are %q and %q, want aborted and committed", d.A.Value, d.B.Value)
 	}
 	if got := possible(pair.A.Machine, pair.A.Steps[3].State); !strings.Contains(got, ", ") {
-		t.Errorf("at step 3 the trace can only go on with %s", got)
+		t.Errorf("at step 3 the trace can only go on with %s, want several events", got)
 	}
 	last := pair.A.Steps[7].Verdicts
 	if found := last[len(last)-1]; found.Title != "Invariant Agreement is violated" || found.Outcome != engine.Reached {
-		t.Errorf("the last state has %+v", found)
+		t.Errorf("the last state has %+v, want the violation of Agreement to be reached", found)
 	}
 }
 
-// TestLoopInGraph: a trace that repeats leads back to the same state of its graph.
+// A trace that ends in a loop returns to the same state of its graph.
 func TestLoopInGraph(t *testing.T) {
 	s := opened(t, "token.out", "token.dot")
-	if run := replayed(s); len(s.Run) != 11 || s.Title != "Steps 6 to 11 repeat for ever. That violates AllDone." || run.Steps[11].State != run.Steps[5].State {
-		t.Errorf("%s: %d events", s.Title, len(s.Run))
+	if want := "Steps 6 to 11 repeat for ever. That violates AllDone."; s.Title != want {
+		t.Errorf("the title is %q, want %q", s.Title, want)
+	}
+	if len(s.Run) != 11 {
+		t.Fatalf("the run has %d events, want 11", len(s.Run))
+	}
+	run := replayed(s)
+	if got, want := run.Steps[11].State, run.Steps[5].State; got != want {
+		t.Errorf("step 11 leads to the state %v, want %v as after step 5", got, want)
 	}
 }
 
@@ -108,7 +131,7 @@ func TestOrderOfGraphs(t *testing.T) {
 func TestBadGraphs(t *testing.T) {
 	_, err := recorded.Open([]recorded.File{file(t, "token.out"), file(t, "commit-shipped.dot")})
 	if err == nil || !strings.Contains(err.Error(), "not of one model") {
-		t.Errorf("a trace of another model gives %v", err)
+		t.Errorf("a trace of another model gives %v, want an error that the files are not of one model", err)
 	}
 	cut := file(t, "commit-shipped.dot")
 	cut.Content = cut.Content[:len(cut.Content)/2]
@@ -123,14 +146,14 @@ func TestBadGraphs(t *testing.T) {
 	}
 }
 
-// TestJSONInGraph: TLC's JSON has no sets, and its run is found in the graph all the same.
+// A trace in TLC's JSON is found in the graph, although JSON cannot represent sets.
 func TestJSONInGraph(t *testing.T) {
 	if s := opened(t, "commit-shipped.json", "commit-shipped.dot"); len(s.Run) != 7 {
-		t.Errorf("%d events", len(s.Run))
+		t.Errorf("the run has %d events, want 7", len(s.Run))
 	}
 }
 
-// TestAskBeforeStart: what is true before the first state is chosen answers no question.
+// A question is only answered by a real state, not by the view before an initial state is chosen.
 func TestAskBeforeStart(t *testing.T) {
 	m := opened(t, "token.dot").Default().Machine()
 	q, err := ask.Parse("shared/holder≠a")

@@ -7,8 +7,9 @@ import (
 )
 
 func TestPropertyReadsThroughInstances(t *testing.T) {
-	if d := opened(t, "misread/instance.out", "misread/Desk.tla", "misread/Ticket.tla").Definition; !slices.Equal(d.Variables, []string{"held"}) {
-		t.Errorf("InRange reads %v", d.Variables)
+	d := opened(t, "misread/instance.out", "misread/Desk.tla", "misread/Ticket.tla").Definition
+	if !slices.Equal(d.Variables, []string{"held"}) {
+		t.Errorf("InRange reads %v, want only held", d.Variables)
 	}
 	trace := tlcTrace(": x = 0; y = 0; z = 0", "Go: x = 1")
 	const inner = "Low == p\nSafe == Low > 0\nOwn == x\nD == INSTANCE Deep WITH r <- q"

@@ -90,7 +90,7 @@ func TestMemoryFollowsSize(t *testing.T) {
 	}
 	for name, shape := range shapes {
 		if small, large := allocated(shape(100)), allocated(shape(1000)); large > 15*small {
-			t.Errorf("ten times the %s allocate %.0f times as much", name, large/small)
+			t.Errorf("ten times the %s allocate %.0f times as much, want at most 15 times", name, large/small)
 		}
 	}
 }
@@ -129,13 +129,19 @@ func TestMoreActionsThanEvents(t *testing.T) {
 	const lines = 33_000
 	run := replayed(openText(t, repeat(lines, "\n", func(i int) string { return fmt.Sprintf(`{"event":"e%d"}`, i) })))
 	if got := run.Words(lines).Sentence; got != "e32999" || !run.Steps[lines].Happened() {
-		t.Errorf("the last step is %q: %s", got, run.Steps[lines].Reason)
+		t.Errorf("the last step is %q (reason: %s), want e32999 to happen", got, run.Steps[lines].Reason)
 	}
 }
 
 // TestChangesAreThoseOfTheViews checks the shortcut that compares only what a step has written.
 func TestChangesAreThoseOfTheViews(t *testing.T) {
-	for _, s := range []*engine.Scenario{opened(t, "token-picture.out"), opened(t, "counter-racy.out"), openText(t, events), openText(t, shapes["fields of a log"](7))} {
+	scenarios := []*engine.Scenario{
+		opened(t, "token-picture.out"),
+		opened(t, "counter-racy.out"),
+		openText(t, events),
+		openText(t, shapes["fields of a log"](7)),
+	}
+	for _, s := range scenarios {
 		for _, words := range []string{"lanes=auto", "lanes=none", s.Settings[1].Key + "=on"} {
 			setup, err := s.Setup(words)
 			if err != nil {
@@ -158,7 +164,7 @@ func TestReadFillsEveryStateOfALog(t *testing.T) {
 	}
 	vars := trace.States[2].Vars
 	if written, _ := vars[1].Value.Part("n1"); len(vars) != 3 || written.Text != "1" {
-		t.Errorf("the state after two lines is %v", vars)
+		t.Errorf("the state after two lines is %v, want 3 variables, the second with n1 = 1", vars)
 	}
 }
 

@@ -7,11 +7,12 @@ import (
 
 func TestNestedFieldNamesTheStepsOnPagesOnly(t *testing.T) {
 	run := replayed(opened(t, "misread/nested-action.itf.json"))
-	if got := repeat(run.Len(), " ", func(i int) string { return run.PageWords(i + 1).Sentence }); got != "Propose(n1) Accept(n2) Restart(n2)" {
-		t.Errorf("a page has the steps %s", got)
+	steps := repeat(run.Len(), " ", func(i int) string { return run.PageWords(i + 1).Sentence })
+	if want := "Propose(n1) Accept(n2) Restart(n2)"; steps != want {
+		t.Errorf("a page has the steps %q, want %q", steps, want)
 	}
-	if got := labels(run); got != "step step step" {
-		t.Errorf("JSON has the steps %s", got)
+	if got, want := labels(run), "step step step"; got != want {
+		t.Errorf("JSON has the steps %q, want %q", got, want)
 	}
 }
 
@@ -26,8 +27,9 @@ func TestLongSharedValueShowsItsChange(t *testing.T) {
 func TestPreviewOfARecordSaysWhatItOmits(t *testing.T) {
 	const broker = "[entries |-> <<[position |-> 1, term |-> 1, writer |-> 1]>>, alive |-> TRUE, fenced |-> FALSE]"
 	run := replayed(openText(t, tlcTrace(": q = <<"+broker+">>", "Next: q = <<"+broker+", "+broker+">>")))
-	if got := sceneAt(t, run, 1).Node("shared").Place("q").Tree.Members[0].Text; !strings.Contains(got, "alive") || !strings.HasSuffix(got, "…") {
-		t.Errorf("the record reads %q", got)
+	got := sceneAt(t, run, 1).Node("shared").Place("q").Tree.Members[0].Text
+	if !strings.Contains(got, "alive") || !strings.HasSuffix(got, "…") {
+		t.Errorf("the record reads %q, want it to name alive and end in an ellipsis", got)
 	}
 }
 

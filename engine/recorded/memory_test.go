@@ -39,18 +39,23 @@ func liveHeap() int64 {
 // TestEstimateMemory opens the shapes that take the most memory for their size. If it fails, a reader has
 // come to keep more: make it leaner, or raise the numbers in memory.go.
 func TestEstimateMemory(t *testing.T) {
+	zeros, ones := joinNumbered(20_000, "0", ","), joinNumbered(20_000, "1", ",")
+	constantNames := joinNumbered(300, `"v%[1]d"`, ",")
+	statesWithConstants := `{"x":0,` + joinNumbered(300, `"v%[1]d":0`, ",") + `},` + joinNumbered(300, `{"x":%[1]d}`, ",")
+	largeStates := joinNumbered(20, `%[2]d [label="x = <<`+strings.Repeat("0,", 2000)+`%[1]d>>"];`+"\n1 -> %[2]d [label=\"A\"];", "\n")
+	firstStates := joinNumbered(3000, `%[1]d [label="x = %[1]d",style = filled]`, "\n")
 	for name, text := range map[string]string{
-		"long ITF list":      `{"vars":["x"],"states":[{"x":[` + joinNumbered(20_000, "0", ",") + `]},{"x":[` + joinNumbered(20_000, "1", ",") + `]}]}`,
+		"long ITF list":      `{"vars":["x"],"states":[{"x":[` + zeros + `]},{"x":[` + ones + `]}]}`,
 		"tiny ITF states":    `{"vars":["x"],"states":[` + joinNumbered(3000, `{"x":%[1]d}`, ",") + `]}`,
 		"TLC sequence":       violationWith("/\\ x = <<"+joinNumbered(20_000, "0", ",")+">>", joinNumbered(1, numberedStep, "")),
 		"TLC record":         violationWith("/\\ x = <<"+joinNumbered(5000, "[a|->0,b|->0]", ",")+">>", joinNumbered(1, numberedStep, "")),
 		"TLC events":         violationWith("/\\ x = 0", joinNumbered(3000, numberedStep, "")),
 		"TLC -difftrace":     violationWith(joinNumbered(300, "/\\ v%[1]d = 0", "\n")+"\n/\\ x = 0", joinNumbered(300, numberedStep, "")),
 		"sparse ITF":         `{"vars":["x"],"states":[` + joinNumbered(300, `{"x":0,"v%[1]d":0}`, ",") + `]}`,
-		"ITF constants":      `{"params":[` + joinNumbered(300, `"v%[1]d"`, ",") + `],"vars":["x"],"states":[{"x":0,` + joinNumbered(300, `"v%[1]d":0`, ",") + `},` + joinNumbered(300, `{"x":%[1]d}`, ",") + `]}`,
+		"ITF constants":      `{"params":[` + constantNames + `],"vars":["x"],"states":[` + statesWithConstants + `]}`,
 		"log messages":       joinNumbered(3000, `{"node":"n1","msg":"e%[1]d"}`, "\n"),
-		"large graph states": "strict digraph DiskGraph {\n1 [label=\"x = 0\",style = filled]\n" + joinNumbered(20, `%[2]d [label="x = <<`+strings.Repeat("0,", 2000)+`%[1]d>>"];`+"\n1 -> %[2]d [label=\"A\"];", "\n") + "\n}\n",
-		"first states":       "strict digraph DiskGraph {\n" + joinNumbered(3000, `%[1]d [label="x = %[1]d",style = filled]`, "\n") + "\n1 -> 2 [label=\"A\"];\n}\n",
+		"large graph states": "strict digraph DiskGraph {\n1 [label=\"x = 0\",style = filled]\n" + largeStates + "\n}\n",
+		"first states":       "strict digraph DiskGraph {\n" + firstStates + "\n1 -> 2 [label=\"A\"];\n}\n",
 	} {
 		before := liveHeap()
 		files := []recorded.File{{Name: "f", Content: []byte(text)}}
@@ -60,7 +65,7 @@ func TestEstimateMemory(t *testing.T) {
 			return nil
 		}})
 		if err != nil {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: opening the file failed: %v", name, err)
 			continue
 		}
 		run := engine.Replay(sc.Default().Machine(), sc.Run)

@@ -11,12 +11,28 @@ import (
 func TestArchiveIsNoNetwork(t *testing.T) {
 	const start, no = twoAtRest + "net = {}; msgs = {}", `[type |-> "no", src |-> a, dst |-> b]`
 	for _, c := range []struct{ name, input, want string }{
-		{"of handled messages", "misread/archive.out", "a>hub Join 1-2; hub>a Welcome 2-3"},
-		{"without receivers", "misread/history.out", "a>b Offer 1-2"},
-		{"of sent messages", tlcTrace(start, "S(a): net = {"+yes+"}; msgs = {"+yes+"}", "R(b): net = {}"), "a>b yes 1-2"},
-		{"a second network", tlcTrace(start, "S(a): net = {"+yes+"}; msgs = {"+no+"}", "R(b): net = {}"), "a>b yes 1-2; a>b no 1"},
-		{"broadcasts of their own", tlcTrace(start, "S(a): net = {"+yes+"}", "R(b): net = {}", `S(a): msgs = {[type |-> "all"]}`), "a>b yes 1-2; a> all 3"},
-		{"a network behind a buffer", tlcTrace(start, "S(a): net = {"+yes+"}", "Flush(a): net = {}; msgs = {"+yes+"}"), "a>b yes 2"},
+		{name: "of handled messages", input: "misread/archive.out", want: "a>hub Join 1-2; hub>a Welcome 2-3"},
+		{name: "without receivers", input: "misread/history.out", want: "a>b Offer 1-2"},
+		{
+			name:  "of sent messages",
+			input: tlcTrace(start, "S(a): net = {"+yes+"}; msgs = {"+yes+"}", "R(b): net = {}"),
+			want:  "a>b yes 1-2",
+		},
+		{
+			name:  "a second network",
+			input: tlcTrace(start, "S(a): net = {"+yes+"}; msgs = {"+no+"}", "R(b): net = {}"),
+			want:  "a>b yes 1-2; a>b no 1",
+		},
+		{
+			name:  "broadcasts of their own",
+			input: tlcTrace(start, "S(a): net = {"+yes+"}", "R(b): net = {}", `S(a): msgs = {[type |-> "all"]}`),
+			want:  "a>b yes 1-2; a> all 3",
+		},
+		{
+			name:  "a network behind a buffer",
+			input: tlcTrace(start, "S(a): net = {"+yes+"}", "Flush(a): net = {}; msgs = {"+yes+"}"),
+			want:  "a>b yes 2",
+		},
 	} {
 		if got := flights(replayed(openInput(t, c.input))); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
@@ -26,7 +42,11 @@ func TestArchiveIsNoNetwork(t *testing.T) {
 
 func TestNotesOnAnArchiveKeepAPlace(t *testing.T) {
 	const hello = `[type |-> "hello", src |-> client, dst |-> b]`
-	fromClient := tlcTrace(twoAtRest+"msgs = {}; oldMsgs = {}", "S(client): msgs = {"+hello+"}", "Receive(client): msgs = {}; oldMsgs = {"+hello+"}")
+	fromClient := tlcTrace(
+		twoAtRest+"msgs = {}; oldMsgs = {}",
+		"S(client): msgs = {"+hello+"}",
+		"Receive(client): msgs = {}; oldMsgs = {"+hello+"}",
+	)
 	for input, places := range map[string][]notes.Place{
 		"misread/archive.out": {{Node: "hub", Title: "old_messages"}, {Node: "a", Title: "old_messages"}, {Node: "hub", Title: "messages"}},
 		"misread/history.out": {{Node: "shared", Title: "offerMsgsHistory"}},
@@ -68,7 +88,7 @@ func TestUntypedMessageIsShownByItsVariable(t *testing.T) {
 	} {
 		run := replayed(openText(t, tlcTrace(twoAtRest+c.variable+" = {}", "S(a): "+c.variable+" = {"+c.message+"}")))
 		if !slices.ContainsFunc(run.Flights(), func(f engine.Flight) bool { return f.Label == c.label && f.Shown == c.shown }) {
-			t.Errorf("%+v: got %+v", c, run.Flights())
+			t.Errorf("%+v: the messages are %+v, want one with the same label and Shown", c, run.Flights())
 		}
 	}
 }

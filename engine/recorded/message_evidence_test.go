@@ -26,23 +26,75 @@ func atB(name, members string) string { return name + " = (a :> {} @@ b :> {" + 
 func TestMessagesNeedEvidence(t *testing.T) {
 	const note = "[sender |-> a, round |-> 1]"
 	for _, c := range []struct{ name, input, want string }{
-		{"counted votes", "misread/tally.out", "a>c Yes 1-3; b>c Yes 2-4"},
-		{"part of a word", "misread/pipelines.out", ""},
-		{"chan in changes", tlcTrace(twoAtRest+atB("unsavedChanges", ""), "Edit(a): "+atB("unsavedChanges", "7"), "Save(b): "+atB("unsavedChanges", "")), ""},
-		{"mail in email", tlcTrace(twoAtRest+"emails = {}", `Join(a): emails = {"a@x"}`), ""},
-		{"a partition of the network", tlcTrace(twoAtRest+"networkPartition = {}", "Cut: networkPartition = {<<a, b>>}"), ""},
-		{"words without a gap", tlcTrace(twoAtRest+"allmsgs = {}", "S(a): allmsgs = {7}"), "a> 7 1"},
-		{"votes that a new round clears", tlcTrace(twoAtRest+"msgs = {}; "+atB("yesMessages", ""), "S(a): msgs = {"+yes+"}",
-			"Next: msgs = {}; "+atB("yesMessages", note), "Round(b): "+atB("yesMessages", "")), "a>b yes 1-2"},
-		{"votes named as received", tlcTrace(twoAtRest+"msgs = {}; "+atB("rcvd", ""), "S(a): msgs = {"+yes+"}", "Next: msgs = {}; "+atB("rcvd", note)), "a>b yes 1-2"},
-		{"a queue of one's own work", tlcTrace(twoAtRest+atB("queue", ""), "Plan(b): "+atB("queue", "7"), "Work(b): "+atB("queue", "")), ""},
-		{"a queue that another fills", tlcTrace(twoAtRest+atB("workQueue", ""), "Next: "+aActs+atB("workQueue", "7")), "a>b 7 1"},
-		{"a queue that is emptied", tlcTrace(twoAtRest+atB("inbox", ""), "Next: "+atB("inbox", "7"), "Recv: "+atB("inbox", "")), ">b 7 1-2"},
-		{"an argument that names the receiver", tlcTrace(twoAtRest+atB("queue", ""), "Send(b): "+atB("queue", "7")), ">b 7 1"},
-		{"an inbox that is emptied", tlcTrace(twoAtRest+atB("inbox", ""), "Order(b): "+atB("inbox", "7"), "Obey(b): "+atB("inbox", "")), ">b 7 1-2"},
-		{"in Quint", "quint-commit.itf.json", ">n2 commit, 1 4-5"},
-		{"a queue with only a name", tlcTrace(twoAtRest+atB("inbox", ""), "Next: "+atB("inbox", "7")), ""},
-		{"a receiver in the values", tlcTrace(twoAtRest+atB("held", ""), "Next: "+atB("held", yes)), "a>b yes 1"},
+		{name: "counted votes", input: "misread/tally.out", want: "a>c Yes 1-3; b>c Yes 2-4"},
+		{name: "part of a word", input: "misread/pipelines.out", want: ""},
+		{
+			name: "chan in changes",
+			input: tlcTrace(
+				twoAtRest+atB("unsavedChanges", ""),
+				"Edit(a): "+atB("unsavedChanges", "7"),
+				"Save(b): "+atB("unsavedChanges", ""),
+			),
+			want: "",
+		},
+		{name: "mail in email", input: tlcTrace(twoAtRest+"emails = {}", `Join(a): emails = {"a@x"}`), want: ""},
+		{
+			name:  "a partition of the network",
+			input: tlcTrace(twoAtRest+"networkPartition = {}", "Cut: networkPartition = {<<a, b>>}"),
+			want:  "",
+		},
+		{name: "words without a gap", input: tlcTrace(twoAtRest+"allmsgs = {}", "S(a): allmsgs = {7}"), want: "a> 7 1"},
+		{
+			name: "votes that a new round clears",
+			input: tlcTrace(
+				twoAtRest+"msgs = {}; "+atB("yesMessages", ""),
+				"S(a): msgs = {"+yes+"}",
+				"Next: msgs = {}; "+atB("yesMessages", note),
+				"Round(b): "+atB("yesMessages", ""),
+			),
+			want: "a>b yes 1-2",
+		},
+		{
+			name: "votes named as received",
+			input: tlcTrace(
+				twoAtRest+"msgs = {}; "+atB("rcvd", ""),
+				"S(a): msgs = {"+yes+"}",
+				"Next: msgs = {}; "+atB("rcvd", note),
+			),
+			want: "a>b yes 1-2",
+		},
+		{
+			name:  "a queue of one's own work",
+			input: tlcTrace(twoAtRest+atB("queue", ""), "Plan(b): "+atB("queue", "7"), "Work(b): "+atB("queue", "")),
+			want:  "",
+		},
+		{
+			name:  "a queue that another fills",
+			input: tlcTrace(twoAtRest+atB("workQueue", ""), "Next: "+aActs+atB("workQueue", "7")),
+			want:  "a>b 7 1",
+		},
+		{
+			name:  "a queue that is emptied",
+			input: tlcTrace(twoAtRest+atB("inbox", ""), "Next: "+atB("inbox", "7"), "Recv: "+atB("inbox", "")),
+			want:  ">b 7 1-2",
+		},
+		{
+			name:  "an argument that names the receiver",
+			input: tlcTrace(twoAtRest+atB("queue", ""), "Send(b): "+atB("queue", "7")),
+			want:  ">b 7 1",
+		},
+		{
+			name:  "an inbox that is emptied",
+			input: tlcTrace(twoAtRest+atB("inbox", ""), "Order(b): "+atB("inbox", "7"), "Obey(b): "+atB("inbox", "")),
+			want:  ">b 7 1-2",
+		},
+		{name: "in Quint", input: "quint-commit.itf.json", want: ">n2 commit, 1 4-5"},
+		{name: "a queue with only a name", input: tlcTrace(twoAtRest+atB("inbox", ""), "Next: "+atB("inbox", "7")), want: ""},
+		{
+			name:  "a receiver in the values",
+			input: tlcTrace(twoAtRest+atB("held", ""), "Next: "+atB("held", yes)),
+			want:  "a>b yes 1",
+		},
 	} {
 		if got := flights(replayed(openInput(t, c.input))); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
@@ -73,13 +125,41 @@ func TestMessageThatStaysIsReceived(t *testing.T) {
 		bRed, bSure = "v = (a :> Nil @@ b :> red)", "w = (a :> Nil @@ b :> red)"
 	)
 	for _, c := range []struct{ name, input, want string }{
-		{"by each reader", "misread/broadcast-stays.out", "a>b Pick 1-2; a>c Pick 1-3"},
-		{"the one whose value is copied", tlcTrace(start, "S(a): msgs = {"+red+", "+blue+"}", "Next: "+bRed), "a>b Pick 1-2; a> Pick 1"},
-		{"the one whose type is named", tlcTrace(start, "S(a): msgs = {"+red+", "+sure+"}", "ReceiveSure(b): "+bRed), "a> Pick 1; a>b SureMsg 1-2"},
-		{"none if two fit", tlcTrace(start, "S(a): msgs = {"+red+", "+sure+"}", "Next: "+bRed), "a> Pick 1; a> SureMsg 1"},
-		{"not for a value that it had", tlcTrace(start, "S(a): msgs = {"+red+"}", "Next: "+bRed, "Next: "+bSure), "a>b Pick 1-2"},
-		{"not for a value that it chooses", tlcTrace(start, "S(a): msgs = {"+red+"}", "Choose(b,red): "+bRed), "a> Pick 1"},
-		{"not for a number alone", tlcTrace(twoAtRest+"msgs = {}", `S(a): msgs = {[type |-> "hi", term |-> 1]}`, "Timeout(b): n = (a :> 0 @@ b :> 1)"), "a> hi 1"},
+		{name: "by each reader", input: "misread/broadcast-stays.out", want: "a>b Pick 1-2; a>c Pick 1-3"},
+		{
+			name:  "the one whose value is copied",
+			input: tlcTrace(start, "S(a): msgs = {"+red+", "+blue+"}", "Next: "+bRed),
+			want:  "a>b Pick 1-2; a> Pick 1",
+		},
+		{
+			name:  "the one whose type is named",
+			input: tlcTrace(start, "S(a): msgs = {"+red+", "+sure+"}", "ReceiveSure(b): "+bRed),
+			want:  "a> Pick 1; a>b SureMsg 1-2",
+		},
+		{
+			name:  "none if two fit",
+			input: tlcTrace(start, "S(a): msgs = {"+red+", "+sure+"}", "Next: "+bRed),
+			want:  "a> Pick 1; a> SureMsg 1",
+		},
+		{
+			name:  "not for a value that it had",
+			input: tlcTrace(start, "S(a): msgs = {"+red+"}", "Next: "+bRed, "Next: "+bSure),
+			want:  "a>b Pick 1-2",
+		},
+		{
+			name:  "not for a value that it chooses",
+			input: tlcTrace(start, "S(a): msgs = {"+red+"}", "Choose(b,red): "+bRed),
+			want:  "a> Pick 1",
+		},
+		{
+			name: "not for a number alone",
+			input: tlcTrace(
+				twoAtRest+"msgs = {}",
+				`S(a): msgs = {[type |-> "hi", term |-> 1]}`,
+				"Timeout(b): n = (a :> 0 @@ b :> 1)",
+			),
+			want: "a> hi 1",
+		},
 	} {
 		if got := flights(replayed(openInput(t, c.input))); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
@@ -89,7 +169,8 @@ func TestMessageThatStaysIsReceived(t *testing.T) {
 
 // tlcJSONTrace returns TLC's JSON of a run whose steps are all called Next.
 func tlcJSONTrace(states ...string) string {
-	return `{"action":[],"state":[` + repeat(len(states), ",", func(i int) string { return "[" + string(rune('1'+i)) + ",{" + states[i] + "}]" }) + "]}\n"
+	numbered := func(i int) string { return "[" + string(rune('1'+i)) + ",{" + states[i] + "}]" }
+	return `{"action":[],"state":[` + repeat(len(states), ",", numbered) + "]}\n"
 }
 
 func TestJSONHasTheMessagesOfTheText(t *testing.T) {
@@ -102,15 +183,39 @@ func TestJSONHasTheMessagesOfTheText(t *testing.T) {
 		hiAsObject  = `{"type":"hi","src":"n1","dst":"n2"}`
 	)
 	for _, c := range []struct{ name, text, json, want string }{
-		{"bag", "misread/bag-as-text.out", "misread/bag.json", "a>b Ping 1-3; a>b Ping 2"},
-		{"pairs as keys", tlcTrace(start+"chan = (<<n1, n2>> :> <<>>)", first+"chan = (<<n1, n2>> :> <<7>>)"),
-			tlcJSONTrace(rest+`"chan":{"<<n1, n2>>":[]}`, moved+`"chan":{"<<n1, n2>>":[7]}`), "n1>n2 7 1"},
-		{"several receivers", tlcTrace(start+"s = {}", first+`s = {[type |-> "hi", to |-> {n1, n2}]}`),
-			tlcJSONTrace(rest+`"s":[]`, moved+`"s":[{"type":"hi","to":["n1","n2"]}]`), ">n1 hi 1; n1>n2 hi 1"},
-		{"a set for each round", tlcTrace(start+"msgs = (0 :> {} @@ 1 :> {})", first+"msgs = (0 :> {} @@ 1 :> {"+hi+"})"),
-			tlcJSONTrace(rest+`"msgs":{"0":[],"1":[]}`, moved+`"msgs":{"0":[],"1":[`+hiAsObject+`]}`), "n1>n2 hi 1"},
-		{"from a bag into a set", tlcTrace(start+"msgs = <<>>; got = (n1 :> {} @@ n2 :> {})", first+"msgs = ("+hi+" :> 1)", "Next: msgs = <<>>; got = (n1 :> {} @@ n2 :> {"+hi+"})"),
-			tlcJSONTrace(rest+`"msgs":[],"got":{"n1":[],"n2":[]}`, moved+`"msgs":`+hiAsKey+`,"got":{"n1":[],"n2":[]}`, moved+`"msgs":[],"got":{"n1":[],"n2":[`+hiAsObject+`]}`), "n1>n2 hi 1-2"},
+		{name: "bag", text: "misread/bag-as-text.out", json: "misread/bag.json", want: "a>b Ping 1-3; a>b Ping 2"},
+		{
+			name: "pairs as keys",
+			text: tlcTrace(start+"chan = (<<n1, n2>> :> <<>>)", first+"chan = (<<n1, n2>> :> <<7>>)"),
+			json: tlcJSONTrace(rest+`"chan":{"<<n1, n2>>":[]}`, moved+`"chan":{"<<n1, n2>>":[7]}`),
+			want: "n1>n2 7 1",
+		},
+		{
+			name: "several receivers",
+			text: tlcTrace(start+"s = {}", first+`s = {[type |-> "hi", to |-> {n1, n2}]}`),
+			json: tlcJSONTrace(rest+`"s":[]`, moved+`"s":[{"type":"hi","to":["n1","n2"]}]`),
+			want: ">n1 hi 1; n1>n2 hi 1",
+		},
+		{
+			name: "a set for each round",
+			text: tlcTrace(start+"msgs = (0 :> {} @@ 1 :> {})", first+"msgs = (0 :> {} @@ 1 :> {"+hi+"})"),
+			json: tlcJSONTrace(rest+`"msgs":{"0":[],"1":[]}`, moved+`"msgs":{"0":[],"1":[`+hiAsObject+`]}`),
+			want: "n1>n2 hi 1",
+		},
+		{
+			name: "from a bag into a set",
+			text: tlcTrace(
+				start+"msgs = <<>>; got = (n1 :> {} @@ n2 :> {})",
+				first+"msgs = ("+hi+" :> 1)",
+				"Next: msgs = <<>>; got = (n1 :> {} @@ n2 :> {"+hi+"})",
+			),
+			json: tlcJSONTrace(
+				rest+`"msgs":[],"got":{"n1":[],"n2":[]}`,
+				moved+`"msgs":`+hiAsKey+`,"got":{"n1":[],"n2":[]}`,
+				moved+`"msgs":[],"got":{"n1":[],"n2":[`+hiAsObject+`]}`,
+			),
+			want: "n1>n2 hi 1-2",
+		},
 	} {
 		for _, input := range []string{c.text, c.json} {
 			if got := flights(replayed(openInput(t, input))); got != c.want {
@@ -162,7 +267,7 @@ func TestCorrectedFilesKeepTheirLinksAndNotes(t *testing.T) {
 	} {
 		s := opened(t, c.name)
 		if s.ID != c.id || s.Codes(s.Run) != c.codes || s.Revision == 1 {
-			t.Errorf("%s is %s with %s in revision %d", c.name, s.ID, s.Codes(s.Run), s.Revision)
+			t.Errorf("%s is %s with %s in revision %d, want %s with %s, not in revision 1", c.name, s.ID, s.Codes(s.Run), s.Revision, c.id, c.codes)
 		}
 		var nodes []string
 		for _, p := range (notes.Note{Places: []notes.Place{{Node: c.node, Title: c.variable}}}).PlacesIn(sceneAt(t, replayed(s), 1)) {
@@ -211,7 +316,11 @@ func TestThreadsAreProcesses(t *testing.T) {
 		if !slices.Contains(earlier, c.oldID) {
 			t.Errorf("%v: the earlier IDs %v lack %s", c.names, earlier, c.oldID)
 		}
-		for id, want := range map[string]string{strings.TrimPrefix(s.ID, recorded.Prefix): "Claim(0) Claim(1) Fill(1) Fill(0)", c.oldID: c.oldSteps} {
+		stepsByID := map[string]string{
+			strings.TrimPrefix(s.ID, recorded.Prefix): "Claim(0) Claim(1) Fill(1) Fill(0)",
+			c.oldID: c.oldSteps,
+		}
+		for id, want := range stepsByID {
 			if stored, err := recorded.OpenStored(t.Context(), id, files); err != nil {
 				t.Errorf("%v, stored as %s: %v", c.names, id, err)
 			} else if got := labels(replayed(stored)); got != want {
@@ -220,22 +329,39 @@ func TestThreadsAreProcesses(t *testing.T) {
 		}
 	}
 	transactions := `{"event":"begin","tid":1}` + "\n" + `{"event":"begin","tid":2}` + "\n" + `{"event":"end","tid":1}`
-	if got := labels(replayed(openText(t, transactions))); got != "begin begin end" {
-		t.Errorf("without start, tid names no thread, but got %q", got)
+	if got, want := labels(replayed(openText(t, transactions))), "begin begin end"; got != want {
+		t.Errorf("without start, tid names no thread: the steps are %q, want %q", got, want)
 	}
 }
 
 func TestShiVizKeepsTheClocksOfALog(t *testing.T) {
 	const ping = `,"m":{"type":"ping","from":"a","to":"b"}}` + "\n"
-	for input, want := range map[string]string{
-		"misread/clocks.ndjson": `{"ash":1} {"elm":1} {"ash":2} {"ash":1,"elm":2}`,
-		`{"node":"a","event":"x"}` + "\n" + `{"node":"b","event":"y"}`:                                                                                               `{"a":1} {"b":1}`,
-		`{"node":"0","event":"x","clock":[1,0]}` + "\n" + `{"node":"0","event":"x","clock":[2,0]}` + "\n" + `{"node":"1","event":"y","clock":[1,1]}`:                 `{"0":1} {"0":2} {"0":1,"1":1}`,
-		`{"node":"a","event":"send","vc":{"a":1}` + ping + `{"node":"a","event":"send","vc":{"a":2}` + ping + `{"node":"b","event":"recv","vc":{"a":2,"b":1}` + ping: `{"a":1} {"a":2} {"a":2,"b":1}`,
+	for _, c := range []struct{ input, want string }{
+		{
+			input: "misread/clocks.ndjson",
+			want:  `{"ash":1} {"elm":1} {"ash":2} {"ash":1,"elm":2}`,
+		},
+		{
+			input: `{"node":"a","event":"x"}` + "\n" +
+				`{"node":"b","event":"y"}`,
+			want: `{"a":1} {"b":1}`,
+		},
+		{
+			input: `{"node":"0","event":"x","clock":[1,0]}` + "\n" +
+				`{"node":"0","event":"x","clock":[2,0]}` + "\n" +
+				`{"node":"1","event":"y","clock":[1,1]}`,
+			want: `{"0":1} {"0":2} {"0":1,"1":1}`,
+		},
+		{
+			input: `{"node":"a","event":"send","vc":{"a":1}` + ping +
+				`{"node":"a","event":"send","vc":{"a":2}` + ping +
+				`{"node":"b","event":"recv","vc":{"a":2,"b":1}` + ping,
+			want: `{"a":1} {"a":2} {"a":2,"b":1}`,
+		},
 	} {
-		lines := strings.Split(strings.TrimSpace(exported(t, "shiviz", openInput(t, input))), "\n")[2:]
-		if got := repeat(len(lines), " ", func(i int) string { return strings.Fields(lines[i])[1] }); got != want {
-			t.Errorf("got %s, want %s for\n%s", got, want, input)
+		lines := strings.Split(strings.TrimSpace(exported(t, "shiviz", openInput(t, c.input))), "\n")[2:]
+		if got := repeat(len(lines), " ", func(i int) string { return strings.Fields(lines[i])[1] }); got != c.want {
+			t.Errorf("the clocks are %s, want %s for\n%s", got, c.want, c.input)
 		}
 	}
 }
@@ -244,7 +370,7 @@ func TestShortenedNamesDiffer(t *testing.T) {
 	run := replayed(opened(t, "misread/long-names.ndjson"))
 	for step, end := range []string{"west-0]", "west-1]", "west-2]"} {
 		if path := sceneAt(t, run, step+1).Edits[0].Path; !strings.HasSuffix(path, end) {
-			t.Errorf("step %d changes %s", step+1, path)
+			t.Errorf("step %d changes %s, want a path that ends in %s", step+1, path, end)
 		}
 	}
 	const host = "ozone-datanode-storage-pool-west-"

@@ -36,43 +36,152 @@ func TestFatesOfMessages(t *testing.T) {
 		vote  = `[type |-> "vote", src |-> a]`
 	)
 	for _, c := range []struct{ name, input, want string }{
-		{"negative count", "misread/lost-message.out", "w>d1 Seal 1-2; w>d2 Seal 1x1; d1>w SealDone 2x2"},
-		{"dropped", "misread/never-arrives.out", "m>c1 Revoke 1x2; m>c2 Grant 3-5"},
-		{"count turns negative", tlcTrace(start+"s = <<>>", "S(a): s = ("+ping+" :> 1)", "Next: s = ("+ping+" :> -1)"), "a>b ping 1x2"},
-		{"a variable for losses", tlcTrace(start+"msgs = {}; lostMsgs = {}", "S(a): msgs = {"+ping+"}", "Next: msgs = {}; lostMsgs = {"+ping+"}"), "a>b ping 1x2"},
-		{"a variable for receipts", tlcTrace(start+"msgs = {}; rcvd = (a :> {} @@ b :> {})", "S(a): msgs = {"+vote+"}", "Next: rcvd = (a :> {} @@ b :> {"+vote+"})"), "a>b vote 1-2"},
-		{"kept by its receiver", "misread/kept-after-receipt.out", "n2>n1 Ballot 1-2"},
-		{"kept beside a vote for itself", tlcTrace(start+"msgs = {}; tally = (a :> {} @@ b :> {})", "S(a): msgs = {"+vote+"}", "Next: tally = (a :> {"+vote+"} @@ b :> {})",
-			"Next: msgs = {}; tally = (a :> {"+vote+"} @@ b :> {"+vote+"})", "Next: tally = (a :> {} @@ b :> {})"), "a>a vote 1-2; a>b vote 1-3"},
-		{"kept, and never taken from the network", tlcTrace(start+"msgs = {}; got = (a :> {} @@ b :> {})", "S(a): msgs = {"+ping+"}", "Next: got = (a :> {} @@ b :> {"+ping+"})"), "a>b ping 1-2"},
-		{"kept in two places in turn", tlcTrace(start+"msgs = {}; inbox = (a :> <<>> @@ b :> <<>>); handled = (a :> {} @@ b :> {})", "S(a): msgs = {"+ping+"}",
-			"Next: msgs = {}; inbox = (a :> <<>> @@ b :> <<"+ping+">>)", "Next: inbox = (a :> <<>> @@ b :> <<>>); handled = (a :> {} @@ b :> {"+ping+"})"), "a>b ping 1-2"},
-		{"delayed on its way", tlcTrace(start+"chan = (a :> {} @@ b :> {}); late = {}", "S(a): chan = (a :> {} @@ b :> {"+ping+"})", "Next: chan = (a :> {} @@ b :> {}); late = {"+ping+"}",
-			"Next: chan = (a :> {} @@ b :> {"+ping+"}); late = {}", "Recv(b): chan = (a :> {} @@ b :> {})"), "a>b ping 1-4"},
-		{"an ID before the receiver", "misread/id-as-receiver.out", "e2>e1 site: e2, job: j1 3"},
-		{"an ID is the receiver of no message", tlcTrace(start+"m = (a :> 0 @@ b :> 0); x = (t1 :> 0 @@ t2 :> 0); y = (t1 :> 0 @@ t2 :> 0); msgsAbort = {}; msgsVote = {}",
-			`Abort(a,t1): msgsAbort = {[type |-> "abort", shard |-> a, tid |-> t1]}`, `Vote(a,t2): msgsVote = {[type |-> "vote", shard |-> a, tid |-> t2, to |-> b]}`), "a> abort 1; a>b vote 2"},
-		{"counted faults", tlcTrace(start+"s = <<>>; used = [drop |-> 0, duplicate |-> 0]", "S(a): s = ("+ping+" :> 1)",
-			"Fault: s = ("+ping+" :> 2); used = [drop |-> 0, duplicate |-> 1]", "Fault: s = ("+ping+" :> 1); used = [drop |-> 1, duplicate |-> 1]"), "a>b ping 1x3; a>b ping 1"},
-		{"stale", tlcTrace(start+"s = {}", "S(a): s = {"+ping+"}", "DropStaleReply(b): s = {}"), "a>b ping 1?2"},
-		{"a loss that speaks of receipt", tlcTrace(start+"s = {}", "S(a): s = {"+ping+"}", "DropBeforeReceive(b): s = {}"), "a>b ping 1x2"},
-		{"a set for each round", tlcTrace(start+"msgsVote = (0 :> {} @@ 1 :> {})", "S: msgsVote = (0 :> {} @@ 1 :> {"+vote+"})"), "a> vote 1"},
-		{"never leaves its buffer", tlcTrace(start+"pendingMessages = {}; messages = {}", "S(a): pendingMessages = {"+ping+"}", "Restart(a): pendingMessages = {}"), ""},
-		{"type in typ", tlcTrace(start+"s = {}", `S(a): s = {[cmd |-> [id |-> 3], typ |-> "ask", src |-> a, dst |-> b]}`), "a>b ask 1"},
-		{"receipt has more", "misread/receipt-has-more.ndjson", "k1>k2 Copy 1-2; k1>k2 Copy 3-4"},
-		{"lines are messages", "misread/lines-are-messages.jsonl", "c0>n1 init 1-1; c0>n2 init 2-2; c1>n1 add 3-3; n1>n2 merge 4-4; n2>n1 merge_ok 5-5; n1>c1 add_ok 6-6"},
-		{"ends beside the node, reordered", `{"ts":1,"node":"a","event":"send","from":"a","to":"b","type":"put","n":1}
+		{name: "negative count", input: "misread/lost-message.out", want: "w>d1 Seal 1-2; w>d2 Seal 1x1; d1>w SealDone 2x2"},
+		{name: "dropped", input: "misread/never-arrives.out", want: "m>c1 Revoke 1x2; m>c2 Grant 3-5"},
+		{
+			name:  "count turns negative",
+			input: tlcTrace(start+"s = <<>>", "S(a): s = ("+ping+" :> 1)", "Next: s = ("+ping+" :> -1)"),
+			want:  "a>b ping 1x2",
+		},
+		{
+			name: "a variable for losses",
+			input: tlcTrace(
+				start+"msgs = {}; lostMsgs = {}",
+				"S(a): msgs = {"+ping+"}",
+				"Next: msgs = {}; lostMsgs = {"+ping+"}",
+			),
+			want: "a>b ping 1x2",
+		},
+		{
+			name: "a variable for receipts",
+			input: tlcTrace(
+				start+"msgs = {}; rcvd = (a :> {} @@ b :> {})",
+				"S(a): msgs = {"+vote+"}",
+				"Next: rcvd = (a :> {} @@ b :> {"+vote+"})",
+			),
+			want: "a>b vote 1-2",
+		},
+		{name: "kept by its receiver", input: "misread/kept-after-receipt.out", want: "n2>n1 Ballot 1-2"},
+		{
+			name: "kept beside a vote for itself",
+			input: tlcTrace(
+				start+"msgs = {}; tally = (a :> {} @@ b :> {})",
+				"S(a): msgs = {"+vote+"}",
+				"Next: tally = (a :> {"+vote+"} @@ b :> {})",
+				"Next: msgs = {}; tally = (a :> {"+vote+"} @@ b :> {"+vote+"})",
+				"Next: tally = (a :> {} @@ b :> {})",
+			),
+			want: "a>a vote 1-2; a>b vote 1-3",
+		},
+		{
+			name: "kept, and never taken from the network",
+			input: tlcTrace(
+				start+"msgs = {}; got = (a :> {} @@ b :> {})",
+				"S(a): msgs = {"+ping+"}",
+				"Next: got = (a :> {} @@ b :> {"+ping+"})",
+			),
+			want: "a>b ping 1-2",
+		},
+		{
+			name: "kept in two places in turn",
+			input: tlcTrace(
+				start+"msgs = {}; inbox = (a :> <<>> @@ b :> <<>>); handled = (a :> {} @@ b :> {})",
+				"S(a): msgs = {"+ping+"}",
+				"Next: msgs = {}; inbox = (a :> <<>> @@ b :> <<"+ping+">>)",
+				"Next: inbox = (a :> <<>> @@ b :> <<>>); handled = (a :> {} @@ b :> {"+ping+"})",
+			),
+			want: "a>b ping 1-2",
+		},
+		{
+			name: "delayed on its way",
+			input: tlcTrace(
+				start+"chan = (a :> {} @@ b :> {}); late = {}",
+				"S(a): chan = (a :> {} @@ b :> {"+ping+"})",
+				"Next: chan = (a :> {} @@ b :> {}); late = {"+ping+"}",
+				"Next: chan = (a :> {} @@ b :> {"+ping+"}); late = {}",
+				"Recv(b): chan = (a :> {} @@ b :> {})",
+			),
+			want: "a>b ping 1-4",
+		},
+		{name: "an ID before the receiver", input: "misread/id-as-receiver.out", want: "e2>e1 site: e2, job: j1 3"},
+		{
+			name: "an ID is the receiver of no message",
+			input: tlcTrace(
+				start+"m = (a :> 0 @@ b :> 0); x = (t1 :> 0 @@ t2 :> 0); y = (t1 :> 0 @@ t2 :> 0); msgsAbort = {}; msgsVote = {}",
+				`Abort(a,t1): msgsAbort = {[type |-> "abort", shard |-> a, tid |-> t1]}`,
+				`Vote(a,t2): msgsVote = {[type |-> "vote", shard |-> a, tid |-> t2, to |-> b]}`,
+			),
+			want: "a> abort 1; a>b vote 2",
+		},
+		{
+			name: "counted faults",
+			input: tlcTrace(
+				start+"s = <<>>; used = [drop |-> 0, duplicate |-> 0]",
+				"S(a): s = ("+ping+" :> 1)",
+				"Fault: s = ("+ping+" :> 2); used = [drop |-> 0, duplicate |-> 1]",
+				"Fault: s = ("+ping+" :> 1); used = [drop |-> 1, duplicate |-> 1]",
+			),
+			want: "a>b ping 1x3; a>b ping 1",
+		},
+		{name: "stale", input: tlcTrace(start+"s = {}", "S(a): s = {"+ping+"}", "DropStaleReply(b): s = {}"), want: "a>b ping 1?2"},
+		{
+			name:  "a loss that speaks of receipt",
+			input: tlcTrace(start+"s = {}", "S(a): s = {"+ping+"}", "DropBeforeReceive(b): s = {}"),
+			want:  "a>b ping 1x2",
+		},
+		{
+			name:  "a set for each round",
+			input: tlcTrace(start+"msgsVote = (0 :> {} @@ 1 :> {})", "S: msgsVote = (0 :> {} @@ 1 :> {"+vote+"})"),
+			want:  "a> vote 1",
+		},
+		{
+			name: "never leaves its buffer",
+			input: tlcTrace(
+				start+"pendingMessages = {}; messages = {}",
+				"S(a): pendingMessages = {"+ping+"}",
+				"Restart(a): pendingMessages = {}",
+			),
+			want: "",
+		},
+		{
+			name:  "type in typ",
+			input: tlcTrace(start+"s = {}", `S(a): s = {[cmd |-> [id |-> 3], typ |-> "ask", src |-> a, dst |-> b]}`),
+			want:  "a>b ask 1",
+		},
+		{name: "receipt has more", input: "misread/receipt-has-more.ndjson", want: "k1>k2 Copy 1-2; k1>k2 Copy 3-4"},
+		{
+			name:  "lines are messages",
+			input: "misread/lines-are-messages.jsonl",
+			want:  "c0>n1 init 1-1; c0>n2 init 2-2; c1>n1 add 3-3; n1>n2 merge 4-4; n2>n1 merge_ok 5-5; n1>c1 add_ok 6-6",
+		},
+		{
+			name: "ends beside the node, reordered",
+			input: `{"ts":1,"node":"a","event":"send","from":"a","to":"b","type":"put","n":1}
 			{"ts":2,"node":"a","event":"send","from":"a","to":"b","type":"put","n":2}
 			{"ts":3,"node":"b","event":"recv","from":"a","to":"b","type":"put","n":2}
-			{"ts":4,"node":"b","event":"recv","from":"a","to":"b","type":"get","n":1}`, "a>b put 1; a>b put 2-3; a>b get 0-4"},
-		{"one end and a packet", `{"msg":{"function":"send_vote","state":{"node_id":"0"},"to_node_id":"1","packet":{"term":1}}}
+			{"ts":4,"node":"b","event":"recv","from":"a","to":"b","type":"get","n":1}`,
+			want: "a>b put 1; a>b put 2-3; a>b get 0-4",
+		},
+		{
+			name: "one end and a packet",
+			input: `{"msg":{"function":"send_vote","state":{"node_id":"0"},"to_node_id":"1","packet":{"term":1}}}
 			{"msg":{"function":"send_vote","state":{"node_id":"0"},"to_node_id":"1","packet":{"term":2}}}
 			{"msg":{"function":"drop_pending_to","state":{"node_id":"0"},"from_node_id":"0","to_node_id":"1","packet":{"term":1}}}
-			{"msg":{"function":"recv_vote","state":{"node_id":"1"},"from_node_id":"0","packet":{"term":2}}}`, "0>1 vote 1x3; 0>1 vote 2-4"},
-		{"a line for each end", `{"type":"send","message":{"src":"c","dest":"n","body":{"type":"read"}}}
-			{"type":"recv","message":{"src":"c","dest":"n","body":{"type":"read"}}}`, "c>n read 1-2"},
-		{"a change of role is no message", `{"node":"a","event":"become","from":"follower","to":"leader"}
-			{"node":"b","event":"become","to":"follower"}`, ""},
+			{"msg":{"function":"recv_vote","state":{"node_id":"1"},"from_node_id":"0","packet":{"term":2}}}`,
+			want: "0>1 vote 1x3; 0>1 vote 2-4",
+		},
+		{
+			name: "a line for each end",
+			input: `{"type":"send","message":{"src":"c","dest":"n","body":{"type":"read"}}}
+			{"type":"recv","message":{"src":"c","dest":"n","body":{"type":"read"}}}`,
+			want: "c>n read 1-2",
+		},
+		{
+			name: "a change of role is no message",
+			input: `{"node":"a","event":"become","from":"follower","to":"leader"}
+			{"node":"b","event":"become","to":"follower"}`,
+			want: "",
+		},
 	} {
 		if got := flights(replayed(openInput(t, c.input))); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
@@ -100,9 +209,13 @@ func TestEveryChangedEntryOfABagIsListed(t *testing.T) {
 }
 
 func TestBufferIsDrawnAtItsSender(t *testing.T) {
-	run := replayed(openText(t, tlcTrace(": n = (a :> 0 @@ b :> 0); pendingMessages = {}; messages = {}", `S(a): pendingMessages = {[src |-> a, dst |-> b]}`)))
+	input := tlcTrace(
+		": n = (a :> 0 @@ b :> 0); pendingMessages = {}; messages = {}",
+		`S(a): pendingMessages = {[src |-> a, dst |-> b]}`,
+	)
+	run := replayed(openText(t, input))
 	if place := sceneAt(t, run, 1).Node("a").Place("pendingMessages"); place.Hint != "not sent yet" || len(place.Tree.Members) != 1 {
-		t.Errorf("a has %+v", place)
+		t.Errorf(`a has %+v, want one message with the hint "not sent yet"`, place)
 	}
 }
 
@@ -149,8 +262,20 @@ func TestStoredLogKeepsItsLines(t *testing.T) {
 	}
 	s := opened(t, files[0].Name)
 	again, err := recorded.OpenStored(t.Context(), strings.TrimPrefix(s.ID, recorded.Prefix), files)
-	if err != nil || len(old.Run) != 2 || len(s.Run) != 6 || len(again.Run) != 6 || len(s.Warnings) > 0 {
-		t.Errorf("it had %d steps, and now has %d with %q: %v", len(old.Run), len(s.Run), s.Warnings, err)
+	if err != nil {
+		t.Fatalf("opening the log under its new ID failed: %v", err)
+	}
+	if len(old.Run) != 2 {
+		t.Errorf("under its old ID the log has %d steps, want 2", len(old.Run))
+	}
+	if len(s.Run) != 6 {
+		t.Errorf("as a new file the log has %d steps, want 6", len(s.Run))
+	}
+	if len(again.Run) != 6 {
+		t.Errorf("under its new ID the log has %d steps, want 6", len(again.Run))
+	}
+	if len(s.Warnings) > 0 {
+		t.Errorf("as a new file the log has the warnings %q, want none", s.Warnings)
 	}
 }
 
@@ -169,8 +294,9 @@ func TestNamedProcessesWinOverIndexes(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if notices := address.Of(s, s.Default(), s.Run).Made(1, "0000").Staleness(run.View(3)); len(notices) != 1 || !strings.Contains(notices[0], "reading") {
-		t.Errorf("an older link gets %q", notices)
+	notices := address.Of(s, s.Default(), s.Run).Made(1, "0000").Staleness(run.View(3))
+	if len(notices) != 1 || !strings.Contains(notices[0], "reading") {
+		t.Errorf(`an older link gets %q, want one notice with "reading"`, notices)
 	}
 	const slots = ": x = <<0, 0>>; y = <<0, 0>>; z = <<0, 0>>; "
 	for input, want := range map[string]string{
@@ -196,7 +322,7 @@ func TestOneLineDoesNotDecideTheFields(t *testing.T) {
 		}
 	}
 	if role, _ := replayed(opened(t, "misread/text-and-objects.ndjson")).View(3).Cell("0/role"); role.Value != "Primary" {
-		t.Errorf("the role is %q", role.Value)
+		t.Errorf("the role is %q, want Primary", role.Value)
 	}
 }
 
@@ -204,17 +330,30 @@ func TestOutcomeOfAnEventDoesNotStay(t *testing.T) {
 	run := replayed(openText(t, `{"node":"a","event":"read","error":"timeout","term":1}`+"\n"+`{"node":"a","event":"read","value":3}`))
 	node := sceneAt(t, run, 2).Node("a")
 	failure, _ := run.View(2).Cell("a/error")
-	if term := node.Place("term").Tree; failure.Value != engine.Nothing || term.Text != "1" || !term.Stale || node.Place("value").Tree.Stale {
-		t.Errorf("the error is %q, and the term %+v", failure.Value, term)
+	if failure.Value != engine.Nothing {
+		t.Errorf("after the second event the error is %q, want %q", failure.Value, engine.Nothing)
+	}
+	if term := node.Place("term").Tree; term.Text != "1" || !term.Stale {
+		t.Errorf("the term is %q with Stale = %t, want a stale 1", term.Text, term.Stale)
+	}
+	if node.Place("value").Tree.Stale {
+		t.Error("the value that the second event logged is stale, want it current")
 	}
 }
 
 func TestVerdictsInEnvelopes(t *testing.T) {
-	if s := opened(t, "misread/apalache-MC.out"); s.Title != "An invariant is violated in step 3." || s.Recorded != "Apalache" {
-		t.Errorf("%s says %q", s.Recorded, s.Title)
+	s := opened(t, "misread/apalache-MC.out")
+	if want := "An invariant is violated in step 3."; s.Title != want {
+		t.Errorf("the title is %q, want %q", s.Title, want)
 	}
-	if title := opened(t, "misread/nested-assert.tool.out").Title; !strings.Contains(title, "Stocked failed") || !strings.Contains(title, "the shelf is empty") {
-		t.Errorf("it says %q", title)
+	if s.Recorded != "Apalache" {
+		t.Errorf("the trace was recorded by %q, want Apalache", s.Recorded)
+	}
+	title := opened(t, "misread/nested-assert.tool.out").Title
+	for _, want := range []string{"Stocked failed", "the shelf is empty"} {
+		if !strings.Contains(title, want) {
+			t.Errorf("the title is %q, want it to contain %q", title, want)
+		}
 	}
 }
 
@@ -254,8 +393,14 @@ func TestStepsAreNamedByAVariable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := labels(engine.Replay(setup.Machine(), s.Run)); got != "step step step" || s.Codes(s.Run) != "s1.s2.s3" || s.Run[0] != "step:step" {
-		t.Errorf("without the guess the steps are %q; the events are %v", got, s.Run)
+	if got, want := labels(engine.Replay(setup.Machine(), s.Run)), "step step step"; got != want {
+		t.Errorf("without the guess the steps are %q, want %q", got, want)
+	}
+	if got, want := s.Codes(s.Run), "s1.s2.s3"; got != want {
+		t.Errorf("the run has the codes %q, want %q", got, want)
+	}
+	if s.Run[0] != "step:step" {
+		t.Errorf("the first event is %v, want step:step", s.Run[0])
 	}
 }
 
@@ -264,28 +409,33 @@ func TestLongChoicesAndVariantsShowTheirContent(t *testing.T) {
 	state := func(inbox, picks string) string {
 		return fmt.Sprintf(`{"n":{"#map":[["p1",0],["p2",0]]},"inbox":{"#map":[["p1",{"#set":[%s]}],["p2",{"#set":[]}]]},"mbt::actionTaken":"step","mbt::nondetPicks":{%s}}`, inbox, picks)
 	}
-	picks := `"transition":{"tag":"Some","value":{"effects":[{"tag":"Broadcast","value":` + message + `}],"post_state":{"stage":"prepared"}}},"v":{"tag":"Some","value":"p2"}`
+	const transition = `{"effects":[{"tag":"Broadcast","value":` + message + `}],"post_state":{"stage":"prepared"}}`
+	picks := `"transition":{"tag":"Some","value":` + transition + `},"v":{"tag":"Some","value":"p2"}`
 	run := replayed(openText(t, `{"vars":["n"],"states":[`+state("", "")+","+state(message, picks)+"]}"))
 	if got, want := labels(run), "step with v = p2, transition = Broadcast ParticipantPreparedToCommit …"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if got := sceneAt(t, run, 1).Node("p1").Place("inbox").Tree.Members[0].Text; got != "ParticipantPreparedToCommit (p2)" {
-		t.Errorf("the message reads %q", got)
+	got := sceneAt(t, run, 1).Node("p1").Place("inbox").Tree.Members[0].Text
+	if want := "ParticipantPreparedToCommit (p2)"; got != want {
+		t.Errorf("the message reads %q, want %q", got, want)
 	}
 }
 
 func TestDecidingChangeStandsBesideItsPeers(t *testing.T) {
 	run := replayed(opened(t, "misread/crowded-inbox.itf.json"))
 	s := sceneAt(t, run, run.Len())
-	want := []scene.ComparedRow{{Path: "s.system.choice", Values: []scene.ComparedValue{{Text: "chose_tea"}, {Text: "chose_mate", Was: "open", Changed: true}, {Text: "open"}}}}
+	want := []scene.ComparedRow{{
+		Path:   "s.system.choice",
+		Values: []scene.ComparedValue{{Text: "chose_tea"}, {Text: "chose_mate", Was: "open", Changed: true}, {Text: "open"}},
+	}}
 	if s.Comparison == nil || !reflect.DeepEqual(s.Comparison.Rows, want) {
-		t.Errorf("the comparison is %+v", s.Comparison)
+		t.Errorf("the comparison is %+v, want the rows %+v", s.Comparison, want)
 	}
 	mail := s.Node("p1").Place("s.messages").Tree.Members
 	if shown := slices.DeleteFunc(slices.Clone(mail), func(m scene.Tree) bool { return m.Tucked }); len(mail) < 20 || len(shown) != 3 {
-		t.Errorf("%d of %d messages are shown", len(shown), len(mail))
+		t.Errorf("%d of %d messages are shown, want 3 of at least 20", len(shown), len(mail))
 	}
 	if small := sceneAt(t, replayed(opened(t, "drawn/shop.out")), 1); small.Comparison != nil {
-		t.Errorf("nodes that fit the window have %+v", small.Comparison)
+		t.Errorf("nodes that fit the window have the comparison %+v, want none", small.Comparison)
 	}
 }

@@ -49,8 +49,14 @@ func TestKeysAreUnique(t *testing.T) {
 		}
 		slices.Sort(cells)
 		slices.Sort(titles)
-		if !slices.Equal(cells, slices.Sorted(slices.Values(c.cells))) || !slices.Equal(titles, c.titles) || !slices.Equal(actors, c.actors) {
-			t.Errorf("%s: cells %q, nodes %q, actors %q", name, cells, titles, actors)
+		if want := slices.Sorted(slices.Values(c.cells)); !slices.Equal(cells, want) {
+			t.Errorf("%s: the cells are %q, want %q", name, cells, want)
+		}
+		if !slices.Equal(titles, c.titles) {
+			t.Errorf("%s: the nodes are %q, want %q", name, titles, c.titles)
+		}
+		if !slices.Equal(actors, c.actors) {
+			t.Errorf("%s: the actors are %q, want %q", name, actors, c.actors)
 		}
 	}
 }

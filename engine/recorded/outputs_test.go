@@ -31,7 +31,7 @@ func TestOutputsHaveTheProcessesOfThePage(t *testing.T) {
 		return nil
 	})
 	if err != nil || compared < 80 {
-		t.Errorf("%d files were compared: %v", compared, err)
+		t.Errorf("%d files were compared: %v, want at least 80 and no error", compared, err)
 	}
 }
 
@@ -76,8 +76,11 @@ func compareOutputs(t *testing.T, s *engine.Scenario) {
 		}
 	}
 	var document struct{ View runjson.View }
-	if err := json.Unmarshal([]byte(exported(t, "json", s)), &document); err != nil || !slices.Equal(document.View.Cells, view.WithAliases().Values()) {
-		t.Errorf("JSON has the cells %v: %v", document.View.Cells, err)
+	if err := json.Unmarshal([]byte(exported(t, "json", s)), &document); err != nil {
+		t.Fatalf("decoding the exported JSON failed: %v", err)
+	}
+	if want := view.WithAliases().Values(); !slices.Equal(document.View.Cells, want) {
+		t.Errorf("JSON has the cells %v, want %v", document.View.Cells, want)
 	}
 }
 
@@ -118,22 +121,29 @@ func TestFragmentOfAPicture(t *testing.T) {
 	const frame = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-18 -8 116 56" width="116" height="56"><g><circle cx='`
 	for step, x := range []string{"10", "40", "70"} {
 		if got := run.View(step).Picture; !strings.HasPrefix(got, frame+x) {
-			t.Errorf("step %d has the picture %s", step, got)
+			t.Errorf("step %d has the picture %s, want the prefix %s", step, got, frame+x)
 		}
 	}
-	if got := outline(sceneAt(t, run, 0)); got != "shared(x)" {
-		t.Errorf("the stage has %s", got)
+	if got, want := outline(sceneAt(t, run, 0)), "shared(x)"; got != want {
+		t.Errorf("the stage has %q, want %q", got, want)
 	}
 }
 
 func TestTraceSpecification(t *testing.T) {
 	text := string(file(t, "misread/Kettle_TTrace_1770000000.tla").Content)
 	s := openText(t, text)
-	if got := valuesAt(t, s, len(s.Run)); len(s.Run) != 2 || got != "water = 0; heating = TRUE" || s.Issue != "Kettle" {
-		t.Errorf("%s has %d steps, and ends with %s", s.Issue, len(s.Run), got)
+	if len(s.Run) != 2 {
+		t.Errorf("the run has %d steps, want 2", len(s.Run))
 	}
+	if got, want := valuesAt(t, s, len(s.Run)), "water = 0; heating = TRUE"; got != want {
+		t.Errorf("the run ends with %q, want %q", got, want)
+	}
+	if s.Issue != "Kettle" {
+		t.Errorf("the model is called %q, want Kettle", s.Issue)
+	}
+	const lasso = "CONSTANTS\n_TTraceLassoStart = 2\n_TTraceLassoEnd = 3\nPROPERTY"
 	for want, changed := range map[string]string{
-		"Steps 2 to 3 repeat for ever.":      strings.Replace(text, "INVARIANT", "CONSTANTS\n_TTraceLassoStart = 2\n_TTraceLassoEnd = 3\nPROPERTY", 1),
+		"Steps 2 to 3 repeat for ever.":      strings.Replace(text, "INVARIANT", lasso, 1),
 		"After step 2 nothing has to happen": strings.ReplaceAll(text, "_inv", "_prop"),
 		"The file is cut after step 1.":      text[:strings.Index(text, "|-> 0,heating")],
 	} {

@@ -31,68 +31,121 @@ func TestGuessOfProcesses(t *testing.T) {
 		revision                   int
 	}{
 		{
-			name: "numbered records with logs", input: "misread/numbered-brokers.out",
-			nodes: "1(broker) 2(broker) 3(broker) shared(leader)", offers: "no processes: if 1, 2, 3 are only data", revision: 7,
+			name:     "numbered records with logs",
+			input:    "misread/numbered-brokers.out",
+			nodes:    "1(broker) 2(broker) 3(broker) shared(leader)",
+			offers:   "no processes: if 1, 2, 3 are only data",
+			revision: 7,
 		},
 		{
-			name: "keys that never act", input: "misread/keys-as-processes.out",
-			nodes: "s1(role applied) s2(role applied) shared(answer)", offers: "the keys of answer: x, y", revision: 7,
+			name:     "keys that never act",
+			input:    "misread/keys-as-processes.out",
+			nodes:    "s1(role applied) s2(role applied) shared(answer)",
+			offers:   "the keys of answer: x, y",
+			revision: 7,
 		},
 		{
-			name: "the fields of two records", input: "misread/fields-as-processes.out",
-			nodes: "a(busy stored) b(busy stored) shared(lastRead lastWrite)", revision: 7,
-			offers: "the keys of lastWrite: epoch, offset; the keys of lastRead: epoch, offset",
+			name:     "the fields of two records",
+			input:    "misread/fields-as-processes.out",
+			nodes:    "a(busy stored) b(busy stored) shared(lastRead lastWrite)",
+			revision: 7,
+			offers:   "the keys of lastWrite: epoch, offset; the keys of lastRead: epoch, offset",
 		},
 		{
-			name: "the same without any process", input: tlcTrace(": a = [epoch |-> 1, mark |-> 0]; b = [epoch |-> 1, mark |-> 0]", "Next: a = [epoch |-> 2, mark |-> 0]"),
-			nodes: "shared(a b)", offers: "the keys of a: epoch, mark; the keys of b: epoch, mark", revision: 7,
+			name: "the same without any process",
+			input: tlcTrace(
+				": a = [epoch |-> 1, mark |-> 0]; b = [epoch |-> 1, mark |-> 0]",
+				"Next: a = [epoch |-> 2, mark |-> 0]",
+			),
+			nodes:    "shared(a b)",
+			offers:   "the keys of a: epoch, mark; the keys of b: epoch, mark",
+			revision: 7,
 		},
 		{
-			name: "clients that act", input: tlcTrace(servers+clients, "Ask(c): role = (s1 :> 1 @@ s2 :> 0)", "Reply(s1, c): role = (s1 :> 2 @@ s2 :> 0)"),
+			name: "clients that act",
+			input: tlcTrace(
+				servers+clients,
+				"Ask(c): role = (s1 :> 1 @@ s2 :> 0)",
+				"Reply(s1, c): role = (s1 :> 2 @@ s2 :> 0)",
+			),
 			nodes: "s1(role term) s2(role term) c(client) d(client)",
 		},
 		{
-			name: "a function on strings whose keys are arguments", input: tlcTrace(": n = [alice |-> 0, bob |-> 0]", `Pay("bob"): n = [alice |-> 0, bob |-> 1]`),
+			name:  "a function on strings whose keys are arguments",
+			input: tlcTrace(": n = [alice |-> 0, bob |-> 0]", `Pay("bob"): n = [alice |-> 0, bob |-> 1]`),
 			nodes: "alice(n) bob(n)",
 		},
 		{
-			name: "two functions on strings, and no arguments", input: tlcTrace(": m = [alice |-> 0, bob |-> 0]; n = [alice |-> 0, bob |-> 0]", "Next: m = [alice |-> 1, bob |-> 0]"),
-			nodes: "alice(m n) bob(m n)", offers: "no processes: if alice, bob are only data",
+			name: "two functions on strings, and no arguments",
+			input: tlcTrace(
+				": m = [alice |-> 0, bob |-> 0]; n = [alice |-> 0, bob |-> 0]",
+				"Next: m = [alice |-> 1, bob |-> 0]",
+			),
+			nodes:  "alice(m n) bob(m n)",
+			offers: "no processes: if alice, bob are only data",
 		},
 		{
-			name: "a growing queue of records", input: tlcTrace(": q = <<"+entry+", "+entry+">>", "Next: q = <<[op |-> 1, acks |-> <<1>>], "+entry+", "+entry+">>"),
+			name:  "a growing queue of records",
+			input: tlcTrace(": q = <<"+entry+", "+entry+">>", "Next: q = <<[op |-> 1, acks |-> <<1>>], "+entry+", "+entry+">>"),
 			nodes: "shared(q)",
 		},
 		{
-			name: "functions on strings beside one map", input: "misread/primary-backup.out", revision: 8,
-			nodes: "primary(up log) backup(up log) shared(acked)", offers: "no processes: if primary, backup are only data; the keys of acked: k1, k2",
+			name:     "functions on strings beside one map",
+			input:    "misread/primary-backup.out",
+			revision: 8,
+			nodes:    "primary(up log) backup(up log) shared(acked)",
+			offers:   "no processes: if primary, backup are only data; the keys of acked: k1, k2",
 		},
 		{
-			name: "clients that are only answered", input: "misread/named-clients.out", revision: 8,
-			nodes: "s1(role applied) s2(role applied) alice(cache) bob(cache)", offers: "the keys of role: s1, s2",
+			name:     "clients that are only answered",
+			input:    "misread/named-clients.out",
+			revision: 8,
+			nodes:    "s1(role applied) s2(role applied) alice(cache) bob(cache)",
+			offers:   "the keys of role: s1, s2",
 		},
 		{
-			name: "the segments of one log", input: "misread/log-segments.out", revision: 8,
-			nodes: "shared(next segments)", offers: "the keys of segments: 1, 2",
+			name:     "the segments of one log",
+			input:    "misread/log-segments.out",
+			revision: 8,
+			nodes:    "shared(next segments)",
+			offers:   "the keys of segments: 1, 2",
 		},
 		{
-			name: "fields with unusual names", input: "misread/unusual-fields.out",
-			nodes: "segment(saved sent) byte(saved sent)", offers: "no processes: if segment, byte are only data",
+			name:   "fields with unusual names",
+			input:  "misread/unusual-fields.out",
+			nodes:  "segment(saved sent) byte(saved sent)",
+			offers: "no processes: if segment, byte are only data",
 		},
 		{
-			name: "a node that joins", input: "misread/joining-node.out", revision: 8,
-			nodes: "om1(role log) om2(role log) om3(role log)", offers: "no processes: if om1, om2, om3 are only data",
+			name:     "a node that joins",
+			input:    "misread/joining-node.out",
+			revision: 8,
+			nodes:    "om1(role log) om2(role log) om3(role log)",
+			offers:   "no processes: if om1, om2, om3 are only data",
 		},
 		{
-			name: "a node that leaves", input: tlcTrace(servers+"n = 0", "Remove(s2): role = (s1 :> 0); term = (s1 :> 0)"), revision: 8,
-			nodes: "s1(role term) s2(role term) shared(n)", offers: "no processes: if s1, s2 are only data",
+			name:     "a node that leaves",
+			input:    tlcTrace(servers+"n = 0", "Remove(s2): role = (s1 :> 0); term = (s1 :> 0)"),
+			revision: 8,
+			nodes:    "s1(role term) s2(role term) shared(n)",
+			offers:   "no processes: if s1, s2 are only data",
 		},
 		{
-			name: "a store that fills", input: tlcTrace(": data = <<>>; age = <<>>", "Put(x): data = (x :> 1); age = (x :> 0)", "Put(y): data = (x :> 1 @@ y :> 1); age = (x :> 1 @@ y :> 0)"),
-			nodes: "shared(age data)", offers: "the keys of data: x, y",
+			name: "a store that fills",
+			input: tlcTrace(
+				": data = <<>>; age = <<>>",
+				"Put(x): data = (x :> 1); age = (x :> 0)",
+				"Put(y): data = (x :> 1 @@ y :> 1); age = (x :> 1 @@ y :> 0)",
+			),
+			nodes:  "shared(age data)",
+			offers: "the keys of data: x, y",
 		},
 		{
-			name: "a store that grows", input: tlcTrace(": data = (k1 :> 0 @@ k2 :> 0); age = (k1 :> 0 @@ k2 :> 0)", "Put(k3): data = (k1 :> 0 @@ k2 :> 0 @@ k3 :> 0); age = (k1 :> 0 @@ k2 :> 0 @@ k3 :> 0)"),
+			name: "a store that grows",
+			input: tlcTrace(
+				": data = (k1 :> 0 @@ k2 :> 0); age = (k1 :> 0 @@ k2 :> 0)",
+				"Put(k3): data = (k1 :> 0 @@ k2 :> 0 @@ k3 :> 0); age = (k1 :> 0 @@ k2 :> 0 @@ k3 :> 0)",
+			),
 			nodes: "shared(age data)",
 		},
 	} {
@@ -104,14 +157,14 @@ func TestGuessOfProcesses(t *testing.T) {
 			t.Errorf("%s: the page offers %q, want %q", c.name, got, c.offers)
 		}
 		if s.Revision != c.revision && max(s.Revision, c.revision) >= 7 {
-			t.Errorf("%s has revision %d", c.name, s.Revision)
+			t.Errorf("%s has revision %d, want %d (revisions below 7 count as equal)", c.name, s.Revision, c.revision)
 		}
 	}
 }
 
 func TestServerTakesTheReadOfAKey(t *testing.T) {
-	if got := recorded.Actor(replayed(opened(t, "misread/keys-as-processes.out")), 3); got != "s2" {
-		t.Errorf("Read(s2, x) is a step of %q", got)
+	if got, want := recorded.Actor(replayed(opened(t, "misread/keys-as-processes.out")), 3), "s2"; got != want {
+		t.Errorf("Read(s2, x) is a step of %q, want %q", got, want)
 	}
 }
 
@@ -145,7 +198,7 @@ func TestReaderChoosesAnyKeys(t *testing.T) {
 		s := openInput(t, c.input)
 		setup, err := s.Setup("lanes=" + c.choice)
 		if err != nil {
-			t.Errorf("%s: %v", c.name, err)
+			t.Errorf("%s: choosing lanes=%s failed: %v", c.name, c.choice, err)
 			continue
 		}
 		if got := outline(sceneAt(t, engine.Replay(setup.Machine(), s.Run), len(s.Run))); got != c.nodes {

@@ -17,7 +17,13 @@ func randomOutput(rng *rand.Rand) (lines []string, headings []int) {
 	isDiff := rng.IntN(3) == 0
 	values := make([]int, variables)
 	ending := rng.IntN(4)
-	finding := []string{"Invariant Safe is violated.", "Deadlock reached.", "Temporal properties were violated.", "Temporal property Live was violated."}[ending]
+	findings := []string{
+		"Invariant Safe is violated.",
+		"Deadlock reached.",
+		"Temporal properties were violated.",
+		"Temporal property Live was violated.",
+	}
+	finding := findings[ending]
 	lines = []string{"TLC2 Version 2.19", "Computing initial states...", "Error: " + finding, "Error: The behavior up to this point is:"}
 	states := 2 + rng.IntN(4)
 	for n := range states {
@@ -74,7 +80,7 @@ func TestDamagedOutputIsReadRightOrWarns(t *testing.T) {
 		lines, headings := randomOutput(rand.New(rand.NewPCG(seed, 0)))
 		whole, err := recorded.Read([]byte(strings.Join(lines, "\n")))
 		if err != nil || len(whole.Warnings) > 0 {
-			t.Fatalf("seed %d: %v, %+v", seed, err, whole)
+			t.Fatalf("seed %d: the undamaged output gives %+v and the error %v, want no error or warning", seed, whole, err)
 		}
 		for n := range lines {
 			checkRightOrWarned(t, whole, lines[:n])

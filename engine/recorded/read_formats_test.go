@@ -78,7 +78,7 @@ func asJSON(v value.Value) string {
 	return v.Text
 }
 
-// TestFormatsKeepValues: a value that is written in a format is read as the same value.
+// Any value that is written as ITF or as TLC's JSON is read back as the same value.
 func TestFormatsKeepValues(t *testing.T) {
 	plain := []value.Kind{value.Word, value.Number, value.Text}
 	for _, c := range []struct {
@@ -95,7 +95,7 @@ func TestFormatsKeepValues(t *testing.T) {
 			text := fmt.Sprintf(c.file, asJSON(want[0]), asJSON(want[1]))
 			s, err := recorded.Open([]recorded.File{{Name: "t.json", Content: []byte(text)}})
 			if err != nil {
-				t.Fatalf("%s: %v", text, err)
+				t.Fatalf("opening %s failed: %v", text, err)
 			}
 			setup, err := s.Default().Read("lanes=none")
 			if err != nil {
@@ -105,15 +105,15 @@ func TestFormatsKeepValues(t *testing.T) {
 			for n := range want {
 				cell, _ := run.View(n).Cell("shared/x")
 				if cell.Data == nil || !cell.Data.Equal(want[n]) {
-					t.Fatalf("%s: state %d is read as %v", text, n, cell)
+					t.Fatalf("%s: state %d is read as %v, want %v", text, n, cell, want[n])
 				}
 			}
 		}))
 	}
 }
 
-// TestSpecByName: ITF names actions without their place, and the specification beside it has
-// their text.
+// ITF gives an action's name but no source position, so its text is looked up by name in the
+// specification that is opened with the trace.
 func TestSpecByName(t *testing.T) {
 	trace := `{"#meta": {"format": "ITF"}, "vars": ["x"], "states": [{"x": 1}, {"x": 2, "mbt::actionTaken": "Add"}]}`
 	for spec, want := range map[string]string{
@@ -130,7 +130,7 @@ func TestSpecByName(t *testing.T) {
 	}
 }
 
-// TestVariants: only a variant without content is a name alone.
+// A variant is shown as its bare tag only if it has no content. An empty list counts as content.
 func TestVariants(t *testing.T) {
 	const text = `{"#meta": {"format": "ITF"}, "vars": ["x", "y"], "states": [{"x": {"tag": "Some", "value": []}, "y": {"tag": "None", "value": {"#tup": []}}}]}`
 	s, err := recorded.Open([]recorded.File{{Content: []byte(text)}})
@@ -141,6 +141,6 @@ func TestVariants(t *testing.T) {
 	x, _ := v.Cell("shared/x")
 	y, _ := v.Cell("shared/y")
 	if x.Value != "[Some |-> <<>>]" || y.Value != "None" {
-		t.Errorf("x is %s, and y is %s", x.Value, y.Value)
+		t.Errorf("x is %s and y is %s, want [Some |-> <<>>] and None", x.Value, y.Value)
 	}
 }

@@ -23,23 +23,24 @@ func TestLog(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := strings.Join(changes(s), "; "); got != "Init(1) 1/tag 1/role 1/state; Init(2) 2/tag 2/role 2/state; Send(1) 1/role 1/state 1/msg" {
-			t.Errorf("the steps are %s", got)
+		got := strings.Join(changes(s), "; ")
+		if want := "Init(1) 1/tag 1/role 1/state; Init(2) 2/tag 2/role 2/state; Send(1) 1/role 1/state 1/msg"; got != want {
+			t.Errorf("the steps are %q, want %q", got, want)
 		}
 		if guess := strings.Contains(s.Mechanic, "guess"); guess != (len(files) == 1) || !strings.Contains(s.Mechanic, "event.nid") {
-			t.Errorf("it says %q", s.Mechanic)
+			t.Errorf("it says %q, want event.nid, called a guess only if no field was named", s.Mechanic)
 		}
 		if sent := replayed(s).Passages(3); len(sent) != 1 || sent[0].To != "2" {
-			t.Errorf("the messages of the last step are %v", sent)
+			t.Errorf("the messages of the last step are %v, want one message to 2", sent)
 		}
 	}
 	_, err := recorded.Open([]recorded.File{recorded.Fields{Process: "node"}.File(), log})
 	if wrong, ok := errors.AsType[*recorded.FieldError](err); !ok || !strings.Contains(err.Error(), "event.nid") {
-		t.Errorf("a wrong field gives %v, %v", wrong, err)
+		t.Errorf("a wrong field gives %v, %v, want a FieldError that names event.nid", wrong, err)
 	}
 }
 
-// TestFieldsOfOneName: a field of a log keeps its value where an inner object has one of its name.
+// A field of a log line keeps its own value when a nested object has a field of the same name.
 func TestFieldsOfOneName(t *testing.T) {
 	const line = `{"msg":"trace","event":{"name":"Send","nid":"1","msg":{"to":"2"}}}` + "\n"
 	s, err := recorded.Open([]recorded.File{{Content: []byte(line + strings.Replace(line, "trace", "other", 1))}})

@@ -102,23 +102,86 @@ func TestOrderOfLogs(t *testing.T) {
 		want     string
 		warnings []string
 	}{
-		"a file for each node":           {[]recorded.File{file(t, "misread/node-a.ndjson"), file(t, "misread/node-b.ndjson")}, "send(a) recv(b) send(b) recv(a)", nil},
-		"joined":                         {[]recorded.File{file(t, "misread/joined.ndjson")}, "send(a) recv(b) send(b) recv(a)", []string{"goes back in line 3. The lines are put in order."}},
-		"a clock that is behind":         {logFiles("a", logOf(`a send @5Z"`), "b", logOf(`b recv @1Z"`, `b x @2Z"`)), "send(a) recv(b) x(b)", []string{"Line 1 of b has an earlier time"}},
-		"a true order with such a clock": {one(`a send @5Z"`, `b recv @1Z"`, `a x @6Z"`), "send(a) recv(b) x(a)", []string{"goes back in line 2. The lines keep"}},
-		"equal times":                    {one(`b recv @1Z"`, `a send @1Z"`), "send(a) recv(b)", []string{"received before it is sent"}},
-		"newest first":                   {one(`a z @3Z"`, `b y @2Z"`, `a x @1Z"`), "x(a) y(b) z(a)", []string{"put in order"}},
-		"a clock that is reset":          {one(`a x @3Z"`, `b y @4Z"`, `a z @1Z"`, `b w @5Z"`), "x(a) y(b) z(a) w(b)", []string{"goes back in line 3. The lines keep"}},
-		"sorted on request":              {with(recorded.Fields{Time: "ts"}, one(`a x @3Z"`, `b y @4Z"`, `a z @1Z"`, `b w @5Z"`)), "z(a) x(a) y(b) w(b)", []string{"put in order"}},
-		"kept on request":                {with(recorded.Fields{Time: "none"}, one(`b recv @2Z"`, `a send @1Z"`)), "recv(b) send(a)", []string{"Line 1 receives a message that only a later line sends"}},
-		"vector clocks":                  {one(`b y "vc":{"a":1,"b":1}`, `c w "vc":{"c":3}`, `a x "vc":{"a":1}`, `b z "vc":{"a":1,"b":3}`), "x(a) y(b) w(c) z(b)", []string{"vc goes back in line 3"}},
-		"shuffled, with clocks":          {one(`a z "p":{"vc":{"a":3,"b":1}}`, `b y "p":{"vc":{"a":1,"b":1}}`, `a x "p":{"vc":{"a":1}}`), "x(a) y(b) z(a)", []string{"p.vc goes back in lines 2 and 3"}},
-		"concurrent clocks":              {one(`b y "vc":{"b":5}`, `a x "vc":{"a":1}`), "y(b) x(a)", nil},
-		"a Lamport clock lags":           {one(`a x "clock":5`, `b y "clock":1`, `a z "clock":6`), "x(a) y(b) z(a)", nil},
-		"no times":                       {one("b recv", "a send"), "recv(b) send(a)", []string{"Line 1 receives a message that only a later line sends"}},
-		"files without times":            {logFiles("1", logOf("b w", "b recv"), "2", logOf("a x", "a send")), "x(a) send(a) w(b) recv(b)", []string{"without a time"}},
-		"rotated files":                  {logFiles("a.log", logOf(`a z @3Z"`), "a.log.1", logOf(`a x @1Z"`, `a y @2Z"`)), "x(a) y(a) z(a)", nil},
-		"named by their files":           {logFiles("node-a.log", `{"ts":2,"event":"y"}`, "node-b.log", `{"ts":1,"event":"x"}`), "x(b) y(a)", nil},
+		"a file for each node": {
+			files: []recorded.File{file(t, "misread/node-a.ndjson"), file(t, "misread/node-b.ndjson")},
+			want:  "send(a) recv(b) send(b) recv(a)",
+		},
+		"joined": {
+			files:    []recorded.File{file(t, "misread/joined.ndjson")},
+			want:     "send(a) recv(b) send(b) recv(a)",
+			warnings: []string{"goes back in line 3. The lines are put in order."},
+		},
+		"a clock that is behind": {
+			files:    logFiles("a", logOf(`a send @5Z"`), "b", logOf(`b recv @1Z"`, `b x @2Z"`)),
+			want:     "send(a) recv(b) x(b)",
+			warnings: []string{"Line 1 of b has an earlier time"},
+		},
+		"a true order with such a clock": {
+			files:    one(`a send @5Z"`, `b recv @1Z"`, `a x @6Z"`),
+			want:     "send(a) recv(b) x(a)",
+			warnings: []string{"goes back in line 2. The lines keep"},
+		},
+		"equal times": {
+			files:    one(`b recv @1Z"`, `a send @1Z"`),
+			want:     "send(a) recv(b)",
+			warnings: []string{"received before it is sent"},
+		},
+		"newest first": {
+			files:    one(`a z @3Z"`, `b y @2Z"`, `a x @1Z"`),
+			want:     "x(a) y(b) z(a)",
+			warnings: []string{"put in order"},
+		},
+		"a clock that is reset": {
+			files:    one(`a x @3Z"`, `b y @4Z"`, `a z @1Z"`, `b w @5Z"`),
+			want:     "x(a) y(b) z(a) w(b)",
+			warnings: []string{"goes back in line 3. The lines keep"},
+		},
+		"sorted on request": {
+			files:    with(recorded.Fields{Time: "ts"}, one(`a x @3Z"`, `b y @4Z"`, `a z @1Z"`, `b w @5Z"`)),
+			want:     "z(a) x(a) y(b) w(b)",
+			warnings: []string{"put in order"},
+		},
+		"kept on request": {
+			files:    with(recorded.Fields{Time: "none"}, one(`b recv @2Z"`, `a send @1Z"`)),
+			want:     "recv(b) send(a)",
+			warnings: []string{"Line 1 receives a message that only a later line sends"},
+		},
+		"vector clocks": {
+			files:    one(`b y "vc":{"a":1,"b":1}`, `c w "vc":{"c":3}`, `a x "vc":{"a":1}`, `b z "vc":{"a":1,"b":3}`),
+			want:     "x(a) y(b) w(c) z(b)",
+			warnings: []string{"vc goes back in line 3"},
+		},
+		"shuffled, with clocks": {
+			files:    one(`a z "p":{"vc":{"a":3,"b":1}}`, `b y "p":{"vc":{"a":1,"b":1}}`, `a x "p":{"vc":{"a":1}}`),
+			want:     "x(a) y(b) z(a)",
+			warnings: []string{"p.vc goes back in lines 2 and 3"},
+		},
+		"concurrent clocks": {
+			files: one(`b y "vc":{"b":5}`, `a x "vc":{"a":1}`),
+			want:  "y(b) x(a)",
+		},
+		"a Lamport clock lags": {
+			files: one(`a x "clock":5`, `b y "clock":1`, `a z "clock":6`),
+			want:  "x(a) y(b) z(a)",
+		},
+		"no times": {
+			files:    one("b recv", "a send"),
+			want:     "recv(b) send(a)",
+			warnings: []string{"Line 1 receives a message that only a later line sends"},
+		},
+		"files without times": {
+			files:    logFiles("1", logOf("b w", "b recv"), "2", logOf("a x", "a send")),
+			want:     "x(a) send(a) w(b) recv(b)",
+			warnings: []string{"without a time"},
+		},
+		"rotated files": {
+			files: logFiles("a.log", logOf(`a z @3Z"`), "a.log.1", logOf(`a x @1Z"`, `a y @2Z"`)),
+			want:  "x(a) y(a) z(a)",
+		},
+		"named by their files": {
+			files: logFiles("node-a.log", `{"ts":2,"event":"y"}`, "node-b.log", `{"ts":1,"event":"x"}`),
+			want:  "x(b) y(a)",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, err := recorded.Open(c.files)
@@ -156,7 +219,8 @@ func TestStoredFilesKeepTheirOrder(t *testing.T) {
 	}
 	// Release 0.5 gave this log an ID of its own, for the lines that it keeps.
 	const line = `{"ts":%d,"id":%d,"src":%q,"dest":"n","type":"put"}` + "\n"
-	files := logFiles("net.log", fmt.Sprintf(line+line, 1772355602, 1, "a", 1772355601, 2, "b")+`{"ts":1772355603,"src":"c","dest":"n","type":"get"}`)
+	puts := fmt.Sprintf(line+line, 1772355602, 1, "a", 1772355601, 2, "b")
+	files := logFiles("net.log", puts+`{"ts":1772355603,"src":"c","dest":"n","type":"get"}`)
 	hash := recorded.Hash(append(files, recorded.File{Content: []byte("read as the lines with src and type")}))
 	if old, err := recorded.OpenStored(t.Context(), hash, files); err != nil || labels(replayed(old)) != "put(a) put(b) get(c)" {
 		t.Errorf("a log of release 0.5 has other steps: %v", err)
@@ -165,9 +229,18 @@ func TestStoredFilesKeepTheirOrder(t *testing.T) {
 
 func TestDifferentRunsAreRefusedByName(t *testing.T) {
 	for want, files := range map[string][]recorded.File{
-		"a.out and b.out have different runs, since they differ in x in state 2": logFiles("a.out", tlcTrace(": x = 0", "A: x = 1"), "b.out", tlcTrace(": x = 0", "A: x = 2")),
-		"a.out and b.out have different runs, since one has 2 states":            logFiles("a.out", tlcTrace(": x = 0", "A: x = 1"), "b.out", tlcTrace(": x = 0")),
-		"a.log and b.log seem to have different runs":                            logFiles("b.log", logOf(`a x "t":1`, `a y "t":3`), "a.log", logOf(`a x "t":1`, `a y "t":2`)),
+		"a.out and b.out have different runs, since they differ in x in state 2": logFiles(
+			"a.out", tlcTrace(": x = 0", "A: x = 1"),
+			"b.out", tlcTrace(": x = 0", "A: x = 2"),
+		),
+		"a.out and b.out have different runs, since one has 2 states": logFiles(
+			"a.out", tlcTrace(": x = 0", "A: x = 1"),
+			"b.out", tlcTrace(": x = 0"),
+		),
+		"a.log and b.log seem to have different runs": logFiles(
+			"b.log", logOf(`a x "t":1`, `a y "t":3`),
+			"a.log", logOf(`a x "t":1`, `a y "t":2`),
+		),
 	} {
 		if _, err := recorded.Open(files); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("the error is %v, want %s", err, want)
@@ -195,8 +268,9 @@ func TestNamedEnds(t *testing.T) {
 		if got := flights(replayed(s)); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
-		if _, err := recorded.Open(append(logFiles("f", c.text), recorded.Fields{Sender: "nobody"}.File())); err == nil || !strings.Contains(err.Error(), "nobody for --sender") {
-			t.Errorf("an unknown field gives %v", err)
+		_, err = recorded.Open(append(logFiles("f", c.text), recorded.Fields{Sender: "nobody"}.File()))
+		if want := "nobody for --sender"; err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("an unknown field gives the error %v, want one with %q", err, want)
 		}
 	}
 }

@@ -69,8 +69,20 @@ func content(t testing.TB, s *engine.Scenario) string {
 func TestEveryFormatSurvivesEveryTransport(t *testing.T) {
 	texts := map[string]string{"array": "[\n{\"node\": \"a\", \"event\": \"x\"},\n{\"node\": \"b\", \"event\": \"y\"}\n]"}
 	for _, name := range []string{
-		"commit-shipped.out", "commit-shipped.tool", "commit-shipped.diff", "commit-shipped.json", "token.out", "quint-commit.itf.json", "forms/whole.dot", "forms/dfid.out",
-		"forms/quint-console.txt", "forms/toolbox-copy.txt", "forms/apalache-violation.tla", "forms/simulated.tla", "forms/dumped-trace.tla", "forms/dropped-lines.ndjson",
+		"commit-shipped.out",
+		"commit-shipped.tool",
+		"commit-shipped.diff",
+		"commit-shipped.json",
+		"token.out",
+		"quint-commit.itf.json",
+		"forms/whole.dot",
+		"forms/dfid.out",
+		"forms/quint-console.txt",
+		"forms/toolbox-copy.txt",
+		"forms/apalache-violation.tla",
+		"forms/simulated.tla",
+		"forms/dumped-trace.tla",
+		"forms/dropped-lines.ndjson",
 	} {
 		texts[name] = string(file(t, name).Content)
 	}
@@ -85,7 +97,7 @@ func TestEveryFormatSurvivesEveryTransport(t *testing.T) {
 			files := []recorded.File{{Content: []byte(transport(text))}}
 			s, err := recorded.Open(files)
 			if err != nil {
-				t.Errorf("%s, %s: %v", name, how, err)
+				t.Errorf("opening %s after the transport %q failed: %v", name, how, err)
 			} else if got := content(t, s); got != want || !recorded.Known(files[0].Content) {
 				t.Errorf("%s, %s: got\n%s\nwant\n%s", name, how, got, want)
 			}
@@ -138,7 +150,16 @@ func (c *countdown) Err() error {
 }
 
 func TestReadingStopsWithItsContext(t *testing.T) {
-	for _, name := range []string{"token.out", "token.json", "token.dot", "forms/quint-console.txt", "forms/toolbox-copy.txt", "forms/simulated.tla", "forms/torn.ndjson"} {
+	names := []string{
+		"token.out",
+		"token.json",
+		"token.dot",
+		"forms/quint-console.txt",
+		"forms/toolbox-copy.txt",
+		"forms/simulated.tla",
+		"forms/torn.ndjson",
+	}
+	for _, name := range names {
 		files := []recorded.File{file(t, name)}
 		for calls := 0; ; calls++ {
 			ctx := &countdown{t.Context(), calls}
@@ -147,7 +168,7 @@ func TestReadingStopsWithItsContext(t *testing.T) {
 				break
 			}
 			if !errors.Is(err, context.Canceled) {
-				t.Fatalf("%s, cancelled at look %d: %v", name, calls, err)
+				t.Fatalf("%s, cancelled at look %d: %v, want context.Canceled", name, calls, err)
 			}
 		}
 	}

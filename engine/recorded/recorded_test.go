@@ -28,7 +28,7 @@ func opened(t testing.TB, names ...string) *engine.Scenario {
 	}
 	s, err := recorded.Open(files)
 	if err != nil {
-		t.Fatalf("%s: %v", names, err)
+		t.Fatalf("opening %s failed: %v", names, err)
 	}
 	return s
 }
@@ -59,13 +59,16 @@ func TestHeadlines(t *testing.T) {
 	twice := file(t, "commit-shipped.out").Content
 	twice = append(slices.Clone(twice), twice...)
 	if s, err := recorded.Open([]recorded.File{{Content: twice}}); err != nil || len(s.Traces) != 2 {
-		t.Errorf("a file with two runs: %v, %+v", err, s)
+		t.Errorf("a file with two runs gives %+v and the error %v, want 2 traces", s, err)
 	}
-	if _, err := recorded.Open([]recorded.File{file(t, "commit-shipped.out"), {Content: []byte(strings.Repeat("{\"id\": \"a\"}\n", 7))}}); err == nil || !strings.Contains(err.Error(), "different runs") {
-		t.Errorf("a run beside one of another model: %v", err)
+	otherModel := recorded.File{Content: []byte(strings.Repeat("{\"id\": \"a\"}\n", 7))}
+	_, err := recorded.Open([]recorded.File{file(t, "commit-shipped.out"), otherModel})
+	if want := "different runs"; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("a run beside a run of another model gives the error %v, want one with %q", err, want)
 	}
-	if got := opened(t, "commit-shipped.json", "commit-shipped.out").Title; got != "Invariant Agreement is violated in step 7." {
-		t.Errorf("with the text beside the JSON: %s", got)
+	got := opened(t, "commit-shipped.json", "commit-shipped.out").Title
+	if want := "Invariant Agreement is violated in step 7."; got != want {
+		t.Errorf("with the text beside the JSON, the title is %q, want %q", got, want)
 	}
 }
 
@@ -83,11 +86,11 @@ func changes(s *engine.Scenario) []string {
 	return all
 }
 
-// TestFormatsAgree: all outputs of one run give the same steps and changes.
+// All of TLC's output formats for one run give the same steps and changes.
 func TestFormatsAgree(t *testing.T) {
 	want := changes(opened(t, "commit-shipped.out"))
 	if len(want) != 7 || want[0] != "Vote(n1) n1/state shared/coord" {
-		t.Fatalf("the steps are %q", want)
+		t.Fatalf("the steps are %q, want 7, of which the first is Vote(n1) and changes n1/state and shared/coord", want)
 	}
 	for _, name := range []string{"commit-shipped.tool", "commit-shipped.diff", "commit-shipped.json"} {
 		if got := changes(opened(t, name)); strings.Join(got, "\n") != strings.Join(want, "\n") {
@@ -98,7 +101,10 @@ func TestFormatsAgree(t *testing.T) {
 
 func TestLanes(t *testing.T) {
 	for name, want := range map[string]string{
-		"commit-shipped.out": "n1 n2 shared", "counter-racy.out": "1 2 3 shared", "token.out": "a b c shared", "quint-commit.itf.json": "n1 n2 shared",
+		"commit-shipped.out":    "n1 n2 shared",
+		"counter-racy.out":      "1 2 3 shared",
+		"token.out":             "a b c shared",
+		"quint-commit.itf.json": "n1 n2 shared",
 	} {
 		var keys []string
 		for _, p := range replayed(opened(t, name)).View(0).Panels {
@@ -116,7 +122,7 @@ func TestMessagesAndPictures(t *testing.T) {
 	for n, s := range run.Steps {
 		sent += len(slices.DeleteFunc(slices.Clone(s.Effects.Transits), func(t engine.Transit) bool { return t.Phase != engine.Sent }))
 		if p := run.View(n).Picture; !strings.HasPrefix(p, `<svg xmlns="http://www.w3.org/2000/svg"`) {
-			t.Errorf("the picture of step %d begins with %.60q", n, p)
+			t.Errorf("the picture of step %d begins with %.60q, want an svg element", n, p)
 		}
 	}
 	if sent != 5 {
@@ -128,11 +134,11 @@ func TestTextOfActions(t *testing.T) {
 	s := opened(t, "commit-shipped.out", "Commit.tla")
 	source := replayed(s).Event(1).Source
 	if !strings.HasPrefix(source, "Vote(n) ==\n") || !strings.HasSuffix(source, "UNCHANGED <<inbox, asked>>") {
-		t.Errorf("the text of Vote is %q", source)
+		t.Errorf("the text of Vote is %q, want its whole definition", source)
 	}
 }
 
-// TestAround: what people paste around a trace does not matter.
+// A trace gives the same steps when it is pasted with prefixes, colours or surrounding text.
 func TestAround(t *testing.T) {
 	text := string(file(t, "commit-shipped.out").Content)
 	lines := strings.Split(text, "\n")
@@ -146,14 +152,16 @@ func TestAround(t *testing.T) {
 	} {
 		s, err := recorded.Open([]recorded.File{{Name: name, Content: []byte(text)}})
 		if err != nil {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: opening the trace failed: %v", name, err)
 			continue
 		}
 		if got := strings.Join(changes(s), "\n"); got != want {
-			t.Errorf("%s:\n%s", name, got)
+			t.Errorf("%s: the steps are\n%s\nwant\n%s", name, got, want)
 		}
-		if said := s.Title == "Invariant Agreement is violated in step 7."; said == (name == "run alone") {
-			t.Errorf("%s: %s", name, s.Title)
+		const verdict = "Invariant Agreement is violated in step 7."
+		wantVerdict := name != "run alone" // the states alone do not name the invariant
+		if hasVerdict := s.Title == verdict; hasVerdict != wantVerdict {
+			t.Errorf("%s: the title %q equals %q: got %t, want %t", name, s.Title, verdict, hasVerdict, wantVerdict)
 		}
 	}
 }
@@ -184,13 +192,14 @@ func TestBadFiles(t *testing.T) {
 			t.Errorf("%s: %v, want %q", name, err, c.want)
 		}
 	}
-	if _, err := recorded.Open([]recorded.File{{Content: make([]byte, recorded.MaxText+1)}}); err == nil || !strings.Contains(err.Error(), "more than 64 MiB") {
-		t.Errorf("a large file gives %v", err)
+	_, err := recorded.Open([]recorded.File{{Content: make([]byte, recorded.MaxText+1)}})
+	if want := "more than 64 MiB"; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("a large file gives the error %v, want one with %q", err, want)
 	}
 }
 
-// TestColumnsKeepEvents: the events of a run do not depend on its columns, also where three
-// processes do the same without arguments.
+// Every step of a run happens whichever columns are chosen, even if three processes take the
+// same action without arguments.
 func TestColumnsKeepEvents(t *testing.T) {
 	const text = "State 1: <Initial predicate>\n/\\ pc = [a |-> 0, b |-> 0, c |-> 0]\n\n" +
 		"State 2: <Next line 5, col 9 to line 5, col 24 of module M>\n/\\ pc = [a |-> 1, b |-> 0, c |-> 0]\n\n" +

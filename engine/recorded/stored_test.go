@@ -11,8 +11,9 @@ import (
 )
 
 func TestStoredFileOpensThoughRefused(t *testing.T) {
+	variables := repeat(10_001, ",", func(i int) string { return fmt.Sprintf(`"v%d": 0`, i) })
 	cases := map[string][]recorded.File{
-		"many variables": {{Content: []byte(`{"vars": [], "states": [{` + repeat(10_001, ",", func(i int) string { return fmt.Sprintf(`"v%d": 0`, i) }) + `}]}`)}},
+		"many variables": {{Content: []byte(`{"vars": [], "states": [{` + variables + `}]}`)}},
 		"many processes": {
 			recorded.Fields{Process: "node"}.File(),
 			{Content: []byte(repeat(1001, "\n", func(i int) string { return fmt.Sprintf(`{"node": "n%d", "event": "get"}`, i) }))},
@@ -50,10 +51,10 @@ func TestStateOfConstantsIsAStepOnlyUnderItsOldID(t *testing.T) {
 		t.Fatal(err)
 	}
 	if nodes := outline(sceneAt(t, replayed(s), 1)); nodes != "a(choice round) b(choice round) shared(Limit)" || s.Warnings != nil {
-		t.Errorf("a new file has the nodes %s and the warnings %q", nodes, s.Warnings)
+		t.Errorf("a new file has the nodes %s and the warnings %q, want a, b and shared(Limit), and no warnings", nodes, s.Warnings)
 	}
 	if !slices.Equal(earlier, []string{recorded.Hash(files)}) {
-		t.Errorf("its earlier hashes are %q", earlier)
+		t.Errorf("its earlier hashes are %q, want only %s", earlier, recorded.Hash(files))
 	}
 	for hash, steps := range map[string]int{strings.TrimPrefix(s.ID, recorded.Prefix): 2, recorded.Hash(files): 3} {
 		stored, err := recorded.OpenStored(t.Context(), hash, files)

@@ -19,8 +19,10 @@ func perReplica(n int, valueOf func(replica int) any) string {
 // lastReplicaDown returns a trace whose only step changes the clock of every replica. No two clocks are equal.
 func lastReplicaDown(n int) string {
 	state := func(time int) string {
-		return "clock = " + perReplica(n, func(r int) any { return 100*time + r }) + "; up = " + perReplica(n, func(r int) any { return min(1, n-r) }) +
-			repeat(8, "", func(i int) string { return fmt.Sprintf("; v%d = %s", i, perReplica(n, func(int) any { return 0 })) })
+		clocks := perReplica(n, func(r int) any { return 100*time + r })
+		up := perReplica(n, func(r int) any { return min(1, n-r) })
+		others := repeat(8, "", func(i int) string { return fmt.Sprintf("; v%d = %s", i, perReplica(n, func(int) any { return 0 })) })
+		return "clock = " + clocks + "; up = " + up + others
 	}
 	return tlcTrace(": "+state(0), "Tick: "+state(1))
 }
@@ -50,9 +52,13 @@ func TestPagesNameNamelessSteps(t *testing.T) {
 			want: "s2: role → voted | s3: role → voted | s4: role → voted | s1: role → leader | clock → 1 | s5: role → leader",
 		},
 		{
-			name:  "by a message",
-			input: tlcTrace(": "+roles+"msgs = {}", "Next: "+roles+`msgs = {[type |-> "Vote", from |-> a, to |-> b]}`, `Next: role = (a :> "up" @@ b :> "voted"); msgs = {}`),
-			want:  "a sends Vote to b | b receives Vote from a",
+			name: "by a message",
+			input: tlcTrace(
+				": "+roles+"msgs = {}",
+				"Next: "+roles+`msgs = {[type |-> "Vote", from |-> a, to |-> b]}`,
+				`Next: role = (a :> "up" @@ b :> "voted"); msgs = {}`,
+			),
+			want: "a sends Vote to b | b receives Vote from a",
 		},
 		{
 			name:  "not by a counter of steps",
@@ -76,7 +82,7 @@ func TestNamelessStepsKeepTheirLabelsInExports(t *testing.T) {
 	for _, f := range export.Formats() {
 		content := f.Write(export.Source{At: address.Of(s, s.Default(), s.Run)}).Content
 		if got, isPage := strings.Contains(content, "s2: role"), f.Name == "html"; got != isPage {
-			t.Errorf("%s has the name that pages make up: %t", f.Name, got)
+			t.Errorf("%s has the name that pages make up: %t, want %t", f.Name, got, isPage)
 		}
 	}
 }
@@ -90,7 +96,8 @@ func TestPagesNameNamelessEdges(t *testing.T) {
 3 [label="/\\ x = 2"];
 }`).Default().Machine(), nil)
 	next, _ := run.PageNext(0)
-	if got := repeat(len(next), " | ", func(i int) string { return next[i].Words.Sentence }); got != "x → 1 | x → 2" {
-		t.Errorf("the events are %s", got)
+	got := repeat(len(next), " | ", func(i int) string { return next[i].Words.Sentence })
+	if want := "x → 1 | x → 2"; got != want {
+		t.Errorf("the events are %q, want %q", got, want)
 	}
 }

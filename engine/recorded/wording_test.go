@@ -66,8 +66,12 @@ func TestFailureWithoutRuleHasLabel(t *testing.T) {
 	} {
 		run := replayed(openInput(t, c.input))
 		for n := 1; n <= run.Len(); n++ {
-			if key := run.KeyEvent(n); n == run.Len() && key.Name != c.want || n < run.Len() && key.NamesFailure {
-				t.Errorf("%.40s: step %d of %d has the label %q, want %q at the end", c.input, n, run.Len(), key.Name, c.want)
+			key := run.KeyEvent(n)
+			if n == run.Len() && key.Name != c.want {
+				t.Errorf("%.40s: the last step has the label %q, want %q", c.input, key.Name, c.want)
+			}
+			if n < run.Len() && key.NamesFailure {
+				t.Errorf("%.40s: step %d of %d names the failure %q, want that only at the end", c.input, n, run.Len(), key.Name)
 			}
 		}
 	}

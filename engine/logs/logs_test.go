@@ -16,7 +16,7 @@ func read(t *testing.T, text string) Log {
 	t.Helper()
 	parts, err := Reader{}.Read(strings.NewReader(text))
 	if err != nil || len(parts) != 1 || parts[""] == nil {
-		t.Fatalf("%q has the parts %v, %v", text, parts, err)
+		t.Fatalf("%q has the parts %v, %v, want one part without a name and no error", text, parts, err)
 	}
 	return *parts[""]
 }
@@ -27,29 +27,65 @@ func TestReadPatterns(t *testing.T) {
 		line string
 		want Entry
 	}{
-		{"2026-03-01 12:00:01,123 [main] INFO org.apache.hadoop.ozone.om.OzoneManager: a: b", Entry{"", 1, ms, "INFO", "OzoneManager", "a: b", ""}},
-		{"2026-03-01 12:00:01,123 [om1@group-A1->om2-[x]] WARN  server.RaftServer$Division (ServerState.java:setLeader(300)) - a - b", Entry{"", 1, ms, "WARN", "RaftServer.Division", "a - b", ""}},
-		{"26/03/01 12:00:01 ERROR om.OzoneManager: a", Entry{"", 1, ms - 123, "ERROR", "OzoneManager", "a", ""}},
-		{"om1_1  | 2026-03-01 12:00:01 INFO  OzoneManager:1234 - a", Entry{"", 1, ms - 123, "INFO", "OzoneManager", "a", ""}},
-		{"2026-03-01T14:00:01.123+0200 DEBUG [main] OzoneManager: \x1b[31ma\tb", Entry{"", 1, ms, "DEBUG", "OzoneManager", "a b", ""}},
-		{"2026-03-01 12:00:01,123 ERROR [om3-OMDoubleBufferFlushThread]-org.apache.hadoop.ozone.om.ratis.OzoneManagerDoubleBuffer: a", Entry{"", 1, ms, "ERROR", "OzoneManagerDoubleBuffer", "a", ""}},
-		{"2026-03-01 12:00:01,123 | INFO  | OMAudit | user=a | ret=SUCCESS |  ", Entry{"", 1, ms, "INFO", "OMAudit", "user=a | ret=SUCCESS |", ""}},
-		{"2026-03-01 12:00:01,123 INFO OzoneManager:", Entry{"", 1, ms, "INFO", "OzoneManager", "", ""}},
+		{
+			line: "2026-03-01 12:00:01,123 [main] INFO org.apache.hadoop.ozone.om.OzoneManager: a: b",
+			want: Entry{Line: 1, At: ms, Level: "INFO", Class: "OzoneManager", Text: "a: b"},
+		},
+		{
+			line: "2026-03-01 12:00:01,123 [om1@group-A1->om2-[x]] WARN  server.RaftServer$Division (ServerState.java:setLeader(300)) - a - b",
+			want: Entry{Line: 1, At: ms, Level: "WARN", Class: "RaftServer.Division", Text: "a - b"},
+		},
+		{
+			line: "26/03/01 12:00:01 ERROR om.OzoneManager: a",
+			want: Entry{Line: 1, At: ms - 123, Level: "ERROR", Class: "OzoneManager", Text: "a"},
+		},
+		{
+			line: "om1_1  | 2026-03-01 12:00:01 INFO  OzoneManager:1234 - a",
+			want: Entry{Line: 1, At: ms - 123, Level: "INFO", Class: "OzoneManager", Text: "a"},
+		},
+		{
+			line: "2026-03-01T14:00:01.123+0200 DEBUG [main] OzoneManager: \x1b[31ma\tb",
+			want: Entry{Line: 1, At: ms, Level: "DEBUG", Class: "OzoneManager", Text: "a b"},
+		},
+		{
+			line: "2026-03-01 12:00:01,123 ERROR [om3-OMDoubleBufferFlushThread]-org.apache.hadoop.ozone.om.ratis.OzoneManagerDoubleBuffer: a",
+			want: Entry{Line: 1, At: ms, Level: "ERROR", Class: "OzoneManagerDoubleBuffer", Text: "a"},
+		},
+		{
+			line: "2026-03-01 12:00:01,123 | INFO  | OMAudit | user=a | ret=SUCCESS |  ",
+			want: Entry{Line: 1, At: ms, Level: "INFO", Class: "OMAudit", Text: "user=a | ret=SUCCESS |"},
+		},
+		{
+			line: "2026-03-01 12:00:01,123 INFO OzoneManager:",
+			want: Entry{Line: 1, At: ms, Level: "INFO", Class: "OzoneManager"},
+		},
 	} {
 		l := read(t, c.line)
 		if len(l.Entries) != 1 || l.Entries[0] != c.want {
 			t.Errorf("%q is read as %+v, want %+v", c.line, l.Entries, c.want)
 		}
 		if l.Whole != !strings.Contains(c.line, "123 ") && !strings.Contains(c.line, ".123") {
-			t.Errorf("%q: whole seconds %v", c.line, l.Whole)
+			t.Errorf("%q: Whole is %t, want %t", c.line, l.Whole, !l.Whole)
 		}
 	}
 }
 
 func TestReadFolds(t *testing.T) {
 	l := read(t, "\ufeffa page\r\n2026-03-01 12:00:01,123 ERROR A: b\r\njava.io.IOException\r\n\tat x\r\n2026-03-01 12:00:02,123 INFO A: c\r\n")
-	if len(l.Entries) != 2 || l.Folded != 2 || l.Entries[1].Line != 5 || l.Entries[1].Text != "c" || l.Entries[0].Cause != "java.io.IOException" {
-		t.Errorf("read as %+v", l)
+	if len(l.Entries) != 2 {
+		t.Fatalf("the entries are %+v, want 2", l.Entries)
+	}
+	if l.Folded != 2 {
+		t.Errorf("%d lines are folded, want 2", l.Folded)
+	}
+	if got := l.Entries[1].Line; got != 5 {
+		t.Errorf("the second entry is at line %d, want 5", got)
+	}
+	if got := l.Entries[1].Text; got != "c" {
+		t.Errorf(`the second entry has the text %q, want "c"`, got)
+	}
+	if got, want := l.Entries[0].Cause, "java.io.IOException"; got != want {
+		t.Errorf("the first entry has the cause %q, want %q", got, want)
 	}
 	if again := read(t, l.String()); again.Entries[1].Cause != l.Entries[0].Cause {
 		t.Errorf("the cause is lost in\n%s", l)
@@ -120,14 +156,24 @@ func FuzzRead(f *testing.F) {
 			return
 		}
 		for _, e := range parts[""].Entries {
-			if e.Line < 1 || !utf8.ValidString(e.Text) || strings.ContainsAny(e.Text, "\x00\x1b\n\r") || Rank(e.Level) < 0 {
-				t.Fatalf("%q has the entry %+v", text, e)
+			if e.Line < 1 {
+				t.Fatalf("%q has an entry at line %d, want 1 or later", text, e.Line)
+			}
+			if !utf8.ValidString(e.Text) {
+				t.Fatalf("%q has an entry with the text %q, want valid UTF-8", text, e.Text)
+			}
+			if strings.ContainsAny(e.Text, "\x00\x1b\n\r") {
+				t.Fatalf("%q has an entry with the text %q, want no NUL, escape or line break", text, e.Text)
+			}
+			if Rank(e.Level) < 0 {
+				t.Fatalf("%q has an entry with the level %q, want a known level", text, e.Level)
 			}
 		}
 	})
 }
 
-// TestReadFronts: whatever other tools put in front of a line or around it, its entry is the same, and the name in front is found.
+// A line gives the same entry whatever other tools have put in front of it or around it.
+// The reader also finds the component's name in what they added.
 func TestReadFronts(t *testing.T) {
 	const line = `2026-03-01 12:00:01,123 [om1-Thread [a]-1] INFO org.apache.hadoop.ozone.om.OmSnapshotManager: say "x" for 's1'`
 	quoted := strings.ReplaceAll(line, `"`, `\"`)
@@ -160,13 +206,22 @@ func TestReadFronts(t *testing.T) {
 			}
 			return ""
 		}}.Read(strings.NewReader(text + "\n"))
-		if err != nil || parts["om1"] == nil || len(parts["om1"].Entries) != 1 || parts["om1"].Entries[0] != want {
-			t.Errorf("%s: %s\nis read as %+v, %v, want %+v", name, text, parts["om1"], err, want)
+		if err != nil {
+			t.Errorf("%s: reading %q failed: %v", name, text, err)
+			continue
+		}
+		part := parts["om1"]
+		if part == nil {
+			t.Errorf("%s: %q has no log of om1, want one", name, text)
+			continue
+		}
+		if len(part.Entries) != 1 || part.Entries[0] != want {
+			t.Errorf("%s: %s\nis read as %+v, want only %+v", name, text, part.Entries, want)
 		}
 	}
 }
 
-// TestReadFiles: the encoding of a file and the ends of its lines change nothing.
+// A file gives the same entries whatever its compression, encoding and line endings.
 func TestReadFiles(t *testing.T) {
 	const text = "2026-03-01 12:00:01,123 INFO A: für ‘x’\njava.io.IOException\n2026-03-01 12:00:02,123 [x] WARN b.C: d 😀\n"
 	want := read(t, text)
@@ -180,18 +235,35 @@ func TestReadFiles(t *testing.T) {
 		big.Write([]byte{byte(u >> 8), byte(u)})
 	}
 	for name, file := range map[string]string{
-		"gzip": packed.String(), "UTF-8 with a mark": "\ufeff" + text, "\\r\\n": strings.ReplaceAll(text, "\n", "\r\n"), "\\r": strings.ReplaceAll(text, "\n", "\r"),
-		"UTF-16": "\xff\xfe" + little.String(), "UTF-16 big": "\xfe\xff" + big.String(), "UTF-16 without a mark": little.String(), "UTF-16 big without": big.String(),
+		"gzip":                  packed.String(),
+		"UTF-8 with a mark":     "\ufeff" + text,
+		"\\r\\n":                strings.ReplaceAll(text, "\n", "\r\n"),
+		"\\r":                   strings.ReplaceAll(text, "\n", "\r"),
+		"UTF-16":                "\xff\xfe" + little.String(),
+		"UTF-16 big":            "\xfe\xff" + big.String(),
+		"UTF-16 without a mark": little.String(),
+		"UTF-16 big without":    big.String(),
 	} {
-		if got := read(t, file); len(got.Entries) != 2 || got.Entries[0] != want.Entries[0] || got.Entries[1] != want.Entries[1] || got.Folded != 1 {
-			t.Errorf("%s is read as %+v, want %+v", name, got, want)
+		got := read(t, file)
+		if len(got.Entries) != 2 {
+			t.Errorf("%s: the entries are %+v, want 2", name, got.Entries)
+			continue
+		}
+		for i, entry := range got.Entries {
+			if entry != want.Entries[i] {
+				t.Errorf("%s: entry %d is %+v, want %+v", name, i, entry, want.Entries[i])
+			}
+		}
+		if got.Folded != 1 {
+			t.Errorf("%s: %d lines are folded, want 1", name, got.Folded)
 		}
 	}
 }
 
 func TestReadLog4j2(t *testing.T) {
 	log := read(t, `{"instant":{"epochSecond":1772366400,"nanoOfSecond":123000000},"level":"INFO","loggerName":"a.OzoneManager","message":"Started"}`)
-	if want := (Entry{Line: 1, At: 1772366400123, Level: "INFO", Class: "OzoneManager", Text: "Started"}); len(log.Entries) != 1 || log.Entries[0] != want {
+	want := Entry{Line: 1, At: 1772366400123, Level: "INFO", Class: "OzoneManager", Text: "Started"}
+	if len(log.Entries) != 1 || log.Entries[0] != want {
 		t.Errorf("the entries are %+v, want %+v", log.Entries, want)
 	}
 }
@@ -223,7 +295,8 @@ func TestReadIsBounded(t *testing.T) {
 	}
 }
 
-// TestReadOdd: a line with a date is never a part of another one, and what is unusual is said.
+// The notes on a log report its oddities, such as reversed, doubled or split lines. A line with a
+// date is never folded into another entry.
 func TestReadOdd(t *testing.T) {
 	const a, b, c = "2026-03-01 12:00:01,000 INFO A: a\n", "2026-03-01 12:00:02,000 INFO A: b\n", "2026-03-01 12:00:09,000 INFO A: c\n"
 	for text, want := range map[string]string{
@@ -237,30 +310,48 @@ func TestReadOdd(t *testing.T) {
 	} {
 		l := read(t, text)
 		if notes := strings.Join(l.Notes("om1"), " "); notes != want {
-			t.Errorf("%q: %q, want %q", text, notes, want)
+			t.Errorf("%q has the notes %q, want %q", text, notes, want)
 		}
 		for i := 1; i < len(l.Entries) && !strings.Contains(want, "back"); i++ {
 			if l.Entries[i].At <= l.Entries[i-1].At {
-				t.Errorf("%q is read as %+v", text, l.Entries)
+				t.Errorf("%q is read as %+v, want increasing times", text, l.Entries)
 			}
 		}
 	}
 }
 
-// TestReadLong: the end of a very long line is left out, and the next line is read.
+// A very long line is truncated, and the next line is still read.
 func TestReadLong(t *testing.T) {
 	l := read(t, "2026-03-01 12:00:01,123 INFO A: "+strings.Repeat("x", 3*buffer)+"\n2026-03-01 12:00:02,123 INFO A: b\n")
-	if len(l.Entries) != 2 || len(l.Entries[0].Text) > maxLineBytes || l.Entries[1].Text != "b" || l.Entries[1].Line != 2 {
-		t.Errorf("%d entries, the last is %+v", len(l.Entries), l.Entries[len(l.Entries)-1])
+	if len(l.Entries) != 2 {
+		t.Fatalf("the log has %d entries, want 2", len(l.Entries))
+	}
+	if got := len(l.Entries[0].Text); got > maxLineBytes {
+		t.Errorf("the long entry has %d bytes, want at most %d", got, maxLineBytes)
+	}
+	if next := l.Entries[1]; next.Text != "b" || next.Line != 2 {
+		t.Errorf(`the next entry is %.40q at line %d, want "b" at line 2`, next.Text, next.Line)
 	}
 }
 
-// TestJoin: the files of a component are put in their order.
+// Join puts the rotated files of a component in order of time.
 func TestJoin(t *testing.T) {
 	old := read(t, "2026-03-01 12:00:01,123 INFO A: a")
 	now := read(t, "2026-03-02 12:00:01,123 INFO A: b")
 	l := Join([]*Log{&now, &old}, []string{"om1.log", "om1.log.1"})
-	if len(l.Entries) != 2 || l.Entries[0].Text != "a" || l.Entries[1].File != "om1.log" || l.First != old.First || l.Last != now.Last {
-		t.Errorf("joined as %+v", l)
+	if len(l.Entries) != 2 {
+		t.Fatalf("the joined entries are %+v, want 2", l.Entries)
+	}
+	if got := l.Entries[0].Text; got != "a" {
+		t.Errorf(`the first entry has the text %q, want "a" from the older file`, got)
+	}
+	if got := l.Entries[1].File; got != "om1.log" {
+		t.Errorf("the second entry is from the file %q, want om1.log", got)
+	}
+	if l.First != old.First {
+		t.Errorf("First is %v, want %v from the older file", l.First, old.First)
+	}
+	if l.Last != now.Last {
+		t.Errorf("Last is %v, want %v from the newer file", l.Last, now.Last)
 	}
 }

@@ -30,7 +30,7 @@ func TestEqualInAnyOrder(t *testing.T) {
 		{nested("1"), nested("2"), false}, // would not end if each level compared its member twice
 	} {
 		if got := mustParse(t, c.a).Equal(mustParse(t, c.b)); got != c.want {
-			t.Errorf("%s = %s is %t", c.a, c.b, got)
+			t.Errorf("%s = %s is %t, want %t", c.a, c.b, got, c.want)
 		}
 	}
 }

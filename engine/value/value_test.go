@@ -50,15 +50,16 @@ func TestParseReadsWhatIsPrinted(t *testing.T) {
 		v := anyValue(3).Draw(t, "value")
 		got, err := value.Parse(v.String())
 		if err != nil {
-			t.Fatalf("%s: %v", v, err)
+			t.Fatalf("Parse(%q) failed: %v", v.String(), err)
 		}
 		if !got.Equal(v) {
-			t.Fatalf("%s is read as %s", v, got)
+			t.Fatalf("%s is read as %s, want an equal value", v, got)
 		}
 	})
 }
 
-// TestChangedKeepsTheValue: what is not removed is the value itself.
+// The pieces that Changed does not mark as removed spell the new value. Some piece is marked
+// exactly if the two values differ.
 func TestChangedKeepsTheValue(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		before := anyValue(2).Draw(t, "before")
@@ -72,10 +73,10 @@ func TestChangedKeepsTheValue(t *testing.T) {
 			}
 		}
 		if marked == before.Equal(after) {
-			t.Fatalf("from %s to %s: marked is %t", before, after, marked)
+			t.Fatalf("from %s to %s: marked is %t, want %t", before, after, marked, !marked)
 		}
 		if kept.String() != after.String() {
-			t.Fatalf("from %s to %s: %s is kept", before, after, kept.String())
+			t.Fatalf("from %s to %s: %s is kept, want the new value", before, after, kept.String())
 		}
 	})
 }
@@ -113,11 +114,11 @@ func TestParse(t *testing.T) {
 	}
 	inner := parse(t, "<<1..3, {a}>>")
 	if len(inner.Items) != 2 || inner.Items[0].Text != "1..3" {
-		t.Errorf("an interval in a sequence is read as %s", inner)
+		t.Errorf("an interval in a sequence is read as %s, want two items, the first 1..3", inner)
 	}
 	for _, text := range []string{"", "<<1", "{1, ", `"open`, "[a |-> ", "(a :> 1 @@", "}", strings.Repeat("{", 1000)} {
 		if v, err := value.Parse(text); err == nil {
-			t.Errorf("%.20q is read as %s", text, v)
+			t.Errorf("%.20q is read as %s, want an error", text, v)
 		}
 	}
 }
@@ -126,12 +127,12 @@ func parse(t *testing.T, text string) value.Value {
 	t.Helper()
 	v, err := value.Parse(text)
 	if err != nil {
-		t.Fatalf("%s: %v", text, err)
+		t.Fatalf("Parse(%q) failed: %v", text, err)
 	}
 	return v
 }
 
-// TestInside: only the parts that have changed are named.
+// Inside lists only the parts of a value that have changed.
 func TestInside(t *testing.T) {
 	for _, c := range []struct{ old, now, want string }{
 		{`[phase |-> "ask", votes |-> {}]`, `[phase |-> "ask", votes |-> {n1}]`, `.votes + n1`},

@@ -56,25 +56,42 @@ func TestRead(t *testing.T) {
 	n := len(lines)
 	mixed := strings.Join(lines[:n-5], "") + lines[n-4] + lines[n-5] + lines[n-3] + lines[n-2] // two workers write
 	for name, text := range map[string]string{
-		"one worker": small + tail, "two workers": mixed + "1 -> -2 [label=\"Add(\\\"n\\\")\"];\n" + tail, "Windows": strings.ReplaceAll(small+tail, "\n", "\r\n"),
+		"one worker":  small + tail,
+		"two workers": mixed + "1 -> -2 [label=\"Add(\\\"n\\\")\"];\n" + tail,
+		"Windows":     strings.ReplaceAll(small+tail, "\n", "\r\n"),
 		"differences": strings.Replace(small, `3 [label="/\\ x = 2\n/\\ s = \"\"",`, `3 [label="/\\ x = 2",`, 1) + tail,
 	} {
 		g := read(t, text)
-		if got := told(g); got != want || g.Len() != 3 || g.Cut || len(g.First) != 1 {
-			t.Errorf("%s: %s%d states, cut %v, first %v", name, got, g.Len(), g.Cut, g.First)
+		if got := told(g); got != want {
+			t.Errorf("%s: the transitions are %q, want %q", name, got, want)
 		}
-		if s := g.Value(0, 1); s != `"a\nb"` {
-			t.Errorf("%s: the text is %s", name, s)
+		if g.Len() != 3 {
+			t.Errorf("%s: the graph has %d states, want 3", name, g.Len())
+		}
+		if g.Cut {
+			t.Errorf("%s: the graph is marked as cut, want it whole", name)
+		}
+		if len(g.First) != 1 {
+			t.Errorf("%s: the initial states are %v, want one", name, g.First)
+		}
+		if got, want := g.Value(0, 1), `"a\nb"`; got != want {
+			t.Errorf("%s: the text is %s, want %s", name, got, want)
 		}
 	}
 }
 
-// TestCut: wherever a file ends, what is there can be read, and the graph says that it is cut.
+// A truncated file is read as far as it goes, and the graph is marked as cut.
 func TestCut(t *testing.T) {
 	for end := strings.Index(small, "1 -> -2"); end < len(small); end++ {
 		g := read(t, small[:end])
-		if whole := told(g); !g.Cut || !strings.HasPrefix(whole, "0:") || g.Len() > 3 {
-			t.Fatalf("cut after %d bytes: %s, cut %v", end, whole, g.Cut)
+		if !g.Cut {
+			t.Fatalf("cut after %d bytes: the graph is not marked as cut", end)
+		}
+		if got := told(g); !strings.HasPrefix(got, "0:") {
+			t.Fatalf("cut after %d bytes: the transitions are %q, want them to begin with state 0", end, got)
+		}
+		if g.Len() > 3 {
+			t.Fatalf("cut after %d bytes: the graph has %d states, want at most 3", end, g.Len())
 		}
 	}
 }
@@ -96,6 +113,6 @@ func TestRefused(t *testing.T) {
 	write(large, 5000)
 	_, err := stategraph.Read(strings.NewReader(large.String()), stategraph.Limits{Size: int64(large.Len()), Bytes: 1 << 18})
 	if too, ok := errors.AsType[*stategraph.LargeError](err); !ok || too.Needs <= too.Most {
-		t.Errorf("a graph that needs too much memory gives %v", err)
+		t.Errorf("a graph that needs too much memory gives %v, want a LargeError with Needs above Most", err)
 	}
 }

@@ -10,8 +10,7 @@ import (
 	"interleave/store"
 )
 
-// TestCheckBesideServer: both readings work while the store is open, and change
-// nothing.
+// Check and Backup work while the store is open, and do not change its file.
 func TestCheckBesideServer(t *testing.T) {
 	dir := t.TempDir()
 	backup := filepath.Join(t.TempDir(), "backup.db")
@@ -46,8 +45,7 @@ func TestCheckBesideServer(t *testing.T) {
 	put(t, s, numbered(3)) // the store goes on
 }
 
-// TestCheckDamage: what is damaged or not finished is counted, and is not in a
-// backup.
+// Check and Backup count damaged and unfinished records, and the backup leaves them out.
 func TestCheckDamage(t *testing.T) {
 	data, after := history(t)
 	data[after[3].size-10] ^= 1

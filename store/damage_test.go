@@ -30,7 +30,12 @@ func history(t *testing.T) (data []byte, after []written) {
 	links := map[string]store.Link{}
 	after = append(after, written{0, nil}, written{int(size(t, dir)), nil})
 	for i, l := range []store.Link{
-		{Address: "/s/a"}, {Address: "/s/b", Title: "b"}, {Address: "/s/a"}, {Address: "/s/c", Note: "1\n2"}, {Address: "/s/b", Title: "b"}, {Address: "/s/c", Note: "1\n2"},
+		{Address: "/s/a"},
+		{Address: "/s/b", Title: "b"},
+		{Address: "/s/a"},
+		{Address: "/s/c", Note: "1\n2"},
+		{Address: "/s/b", Title: "b"},
+		{Address: "/s/c", Note: "1\n2"},
 	} {
 		l.Expires = year2100.AddDate(i, 0, 0)
 		links[put(t, s, l)] = l
@@ -69,8 +74,8 @@ func folder(t testing.TB, data []byte) string {
 	return dir
 }
 
-// TestCut: a file that is cut off at any byte opens with what was complete
-// there, says what it cut, and takes the next write.
+// A store whose file is cut off at any byte opens with the records that are complete. It logs the
+// cut and accepts the next write.
 func TestCut(t *testing.T) {
 	data, after := history(t)
 	last := after[0]
@@ -88,12 +93,22 @@ func TestCut(t *testing.T) {
 		for code := range after[len(after)-1].links {
 			want, there := last.links[code]
 			got, err := s.Link(code)
-			if !cmp.Equal(got, want) || there != (err == nil) || !there && !errors.Is(err, store.ErrNotFound) {
-				t.Errorf("cut at %d, %s leads to %+v, %v; want %+v", n, code, got, err, want)
+			if diff := cmp.Diff(want, got); diff != "" {
+				t.Errorf("cut at %d, Link(%s) mismatch (-want +got):\n%s", n, code, diff)
+			}
+			if there && err != nil {
+				t.Errorf("cut at %d, Link(%s) fails with %v, want the link", n, code, err)
+			}
+			if !there && !errors.Is(err, store.ErrNotFound) {
+				t.Errorf("cut at %d, Link(%s) returns the error %v, want %v", n, code, err, store.ErrNotFound)
 			}
 		}
-		if said := strings.Contains(text.String(), "is cut off"); said != (n != last.size) || s.Damaged() > 0 {
-			t.Errorf("cut at %d, after a record at %d, the log says %q, damaged are %d", n, last.size, text, s.Damaged())
+		isInRecord := n != last.size
+		if said := strings.Contains(text.String(), "is cut off"); said != isInRecord {
+			t.Errorf("cut at %d, after a record at %d: the log says %q, want a report of the cut: %t", n, last.size, text, isInRecord)
+		}
+		if s.Damaged() > 0 {
+			t.Errorf("cut at %d, %d records count as damaged, want 0", n, s.Damaged())
 		}
 		code := put(t, s, numbered(n))
 		shut(t, s)
@@ -105,7 +120,8 @@ func TestCut(t *testing.T) {
 	}
 }
 
-// TestZeroTail: some file systems leave zeros at the end after a power loss.
+// Zeros at the end of the file, which some file systems leave after a power loss, cost no link and
+// do not count as damage.
 func TestZeroTail(t *testing.T) {
 	data, after := history(t)
 	for _, n := range []int{1, 64, 4096} {
@@ -159,7 +175,8 @@ func flipped(t *testing.T, data []byte, links map[string]store.Link, bit int) {
 	if absent > 1 || s.Damaged() == 0 || !strings.Contains(text.String(), "the store was damaged") {
 		t.Errorf("bit %d of byte %d: %d links are absent, %d records damaged, the log says %q", bit%8, bit/8, absent, s.Damaged(), text)
 	}
-	if aside, _ := filepath.Glob(filepath.Join(dir, store.FileName+".corrupt-*")); len(aside) != 1 || !bytes.Equal(data, readFile(t, aside[0])) {
+	aside, _ := filepath.Glob(filepath.Join(dir, store.FileName+".corrupt-*"))
+	if len(aside) != 1 || !bytes.Equal(data, readFile(t, aside[0])) {
 		t.Errorf("bit %d of byte %d: the damaged file is not kept: %v", bit%8, bit/8, aside)
 	}
 	if r, err := store.Check(dir); err != nil || r.Damaged+int(r.Unfinished) > 0 || r.Whole != len(links)-absent {
@@ -184,7 +201,8 @@ func TestFlip(t *testing.T) {
 	}
 }
 
-// TestDamage: what damage of other kinds leaves.
+// A file with garbage, or with repeated or partly missing records, still opens. The store keeps the
+// intact links, counts the damage and accepts a new link.
 func TestDamage(t *testing.T) {
 	data, after := history(t)
 	all := after[len(after)-1].links
@@ -207,7 +225,7 @@ func TestDamage(t *testing.T) {
 		dir := folder(t, c.data)
 		s, err := store.Open(dir, slog.New(slog.DiscardHandler))
 		if err != nil {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: Open fails with %v, want it to recover", name, err)
 			continue
 		}
 		kept := 0

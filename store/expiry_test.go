@@ -10,8 +10,8 @@ import (
 	"interleave/store"
 )
 
-// TestResurrection: a link that was made to expire does not become permanent
-// again: not by a restart after its time, not by compaction, not by damage.
+// A permanent link that is given an expiry does not become permanent again, even after a restart
+// or a compaction.
 func TestResurrection(t *testing.T) {
 	dir := t.TempDir()
 	now := time.Now()
@@ -58,8 +58,8 @@ func TestResurrection(t *testing.T) {
 	wantLink(t, s, code, l, nil)
 }
 
-// TestCompaction: a file does not grow with what is superseded, and keeps the
-// rest.
+// Compaction keeps the file small by dropping superseded records, and keeps the latest version of
+// each link.
 func TestCompaction(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
@@ -107,8 +107,8 @@ func TestCompactionWithoutRoom(t *testing.T) {
 	}
 }
 
-// TestSyncFails: when the disk refuses, the write is not acknowledged and the
-// store says so from then on; a restart reads what is there.
+// A write that cannot be synced to disk fails, and so does every later call. The store logs this
+// once, and has the earlier links again after a restart.
 func TestSyncFails(t *testing.T) {
 	dir := t.TempDir()
 	log, text := logged()

@@ -12,7 +12,7 @@ import (
 	"interleave/store"
 )
 
-// TestKeepsFiles: files are there after a restart, once, until somebody removes them.
+// Saved files survive a restart until they are removed. Saving them twice keeps one copy.
 func TestKeepsFiles(t *testing.T) { testKeepsFiles(t, inFolder(t)) }
 
 func testKeepsFiles(t *testing.T, open func() *store.Store) {
@@ -27,28 +27,50 @@ func testKeepsFiles(t *testing.T, open func() *store.Store) {
 	shut(t, s)
 	s = open()
 	got, err := s.Files(id)
-	if err != nil || len(got) != 2 || got[0].Name != "MC.out" || string(got[0].Content) != "State 1" {
-		t.Fatalf("the files are %v, %v", got, err)
+	if err != nil {
+		t.Fatalf("Files after a restart: %v", err)
+	}
+	if len(got) != 2 {
+		t.Fatalf("Files returns %d files, want 2", len(got))
+	}
+	if got[0].Name != "MC.out" {
+		t.Fatalf("the first file is called %q, want %q", got[0].Name, "MC.out")
+	}
+	if string(got[0].Content) != "State 1" {
+		t.Fatalf("the first file contains %q, want %q", got[0].Content, "State 1")
 	}
 	all, err := s.KeptFiles()
-	slices.Sort(all[0].Names)
-	if err != nil || len(all) != 1 || all[0].ID != id || !slices.Equal(all[0].Names, []string{"MC.out", "Spec.tla"}) || all[0].Saved.IsZero() {
-		t.Fatalf("the list is %v, %v", all, err)
+	if err != nil {
+		t.Fatalf("KeptFiles: %v", err)
+	}
+	if len(all) != 1 {
+		t.Fatalf("KeptFiles returns %v, want one entry", all)
+	}
+	kept := all[0]
+	if kept.ID != id {
+		t.Fatalf("KeptFiles lists the ID %q, want %q", kept.ID, id)
+	}
+	slices.Sort(kept.Names)
+	if want := []string{"MC.out", "Spec.tla"}; !slices.Equal(kept.Names, want) {
+		t.Fatalf("KeptFiles lists the names %q, want %q", kept.Names, want)
+	}
+	if kept.Saved.IsZero() {
+		t.Fatal("KeptFiles lists the zero time, want when the files were saved")
 	}
 	if err := s.RemoveFiles(id); err != nil {
 		t.Fatal(err)
 	}
 	for _, err := range []error{s.RemoveFiles(id), func() error { _, err := s.Files(id); return err }()} {
 		if !errors.Is(err, store.ErrNotFound) {
-			t.Errorf("of removed files it says %v", err)
+			t.Errorf("removing or reading removed files returns %v, want %v", err, store.ErrNotFound)
 		}
 	}
 	if _, err := s.Files("../x"); !errors.Is(err, store.ErrMalformed) {
-		t.Errorf("of a name that is no hash it says %v", err)
+		t.Errorf("Files with an ID that is not a hash returns %v, want %v", err, store.ErrMalformed)
 	}
 }
 
-// TestBackupHasFiles: the check counts a damaged file, and the backup has all of them.
+// Backup copies the saved files too, and Check counts a damaged file.
 func TestBackupHasFiles(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
@@ -82,7 +104,7 @@ func TestBackupHasFiles(t *testing.T) {
 	}
 }
 
-// TestFullOfFiles: what is kept stays, and a new file is refused.
+// The store refuses a file that would exceed its space for files, and keeps the earlier files.
 func TestFullOfFiles(t *testing.T) { testFullOfFiles(t, inFolder(t)) }
 
 func testFullOfFiles(t *testing.T, open func() *store.Store) {
@@ -94,6 +116,6 @@ func testFullOfFiles(t *testing.T, open func() *store.Store) {
 		t.Errorf("a file too many: %v", err)
 	}
 	if all, err := s.KeptFiles(); err != nil || len(all) != 1 || all[0].ID != "aaaaaaaa" {
-		t.Errorf("it keeps %v, %v", all, err)
+		t.Errorf("KeptFiles returns %v, %v; want only aaaaaaaa", all, err)
 	}
 }

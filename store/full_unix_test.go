@@ -65,8 +65,8 @@ func info(dir string) int64 {
 	return i.Size()
 }
 
-// TestFullDisk: each write that has no room is an error and leaves nothing;
-// shorter ones that have room still go, and a later start has them all.
+// On a full disk, a write that does not fit fails and leaves no partial record. Every write that
+// succeeded is there after a restart.
 func TestFullDisk(t *testing.T) {
 	dir := t.TempDir()
 	cmd, lines := start(t, "fill", dir, 0)

@@ -11,9 +11,9 @@ import (
 	"interleave/store"
 )
 
-// TestTotalLoss: a store whose file is empty, missing, or of the NULs that a power cut
-// leaves is told apart from a new one: it is said, what is left is set aside, Check
-// reports it, and nothing is backed up; a new one goes on in its place.
+// A store whose file is empty, missing, cut short or zeroed by a power loss is not mistaken for a
+// new store. Check reports the loss and Backup refuses. Open logs it, sets aside what is left and
+// starts an empty store.
 func TestTotalLoss(t *testing.T) {
 	for name, c := range map[string]struct {
 		spoil  func(file string) error
@@ -32,7 +32,7 @@ func TestTotalLoss(t *testing.T) {
 			t.Fatal(err)
 		}
 		if r, err := store.Check(dir); err != nil || !r.Lost || r.Whole != 0 {
-			t.Errorf("%s: Check reports %+v, %v", name, r, err)
+			t.Errorf("%s: Check reports %+v, %v; want Lost and no whole link", name, r, err)
 		}
 		backup := filepath.Join(dir, "backup")
 		if _, err := store.Backup(dir, backup); err == nil || !strings.Contains(err.Error(), "has lost all its links") {
@@ -63,21 +63,37 @@ func TestTotalLoss(t *testing.T) {
 		}
 		again := put(t, s, store.Link{Address: "/s/a"})
 		shut(t, s)
-		if r, err := store.Check(dir); err != nil || r.Lost || r.Whole != 1 || again != code {
-			t.Errorf("%s: afterwards Check reports %+v, %v", name, r, err)
+		if again != code {
+			t.Errorf("%s: the link gets the code %s in the new store, want %s as before", name, again, code)
+		}
+		r, err := store.Check(dir)
+		if err != nil {
+			t.Errorf("%s: Check of the new store: %v", name, err)
+			continue
+		}
+		if r.Lost {
+			t.Errorf("%s: Check reports the new store as lost, want it intact", name)
+		}
+		if r.Whole != 1 {
+			t.Errorf("%s: Check finds %d whole links in the new store, want 1", name, r.Whole)
 		}
 	}
 }
 
-// TestNewStores: a folder without a store, one whose first start was cut off, and a
-// store of before the mark, or a copy of its file alone, have lost nothing.
+// Without the marker file interleave.mark, no loss is reported. The folder may be new, its first
+// start may have been interrupted, or its file may be a copy or older than the marker.
 func TestNewStores(t *testing.T) {
 	from := memory(t)
 	s := open(t, from)
 	put(t, s, store.Link{Address: "/s/a"})
 	shut(t, s)
 	whole := read(t, from)
-	for name, data := range map[string][]byte{"no file": nil, "an empty file": {}, "a first record that is cut": whole[:20], "a file from elsewhere": whole} {
+	for name, data := range map[string][]byte{
+		"no file":                    nil,
+		"an empty file":              {},
+		"a first record that is cut": whole[:20],
+		"a file from elsewhere":      whole,
+	} {
 		dir := memory(t)
 		if data != nil {
 			if err := os.WriteFile(filepath.Join(dir, "interleave.db"), data, 0o600); err != nil {
@@ -97,7 +113,7 @@ func TestNewStores(t *testing.T) {
 			t.Errorf("%s: Check reports %+v, %v", name, r, err)
 		}
 		if _, err := os.Lstat(filepath.Join(dir, "interleave.mark")); err != nil {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: want the marker file after Open: %v", name, err)
 		}
 	}
 }

@@ -44,10 +44,20 @@ func TestNoErrorHasASecret(t *testing.T) {
 	guarded := strings.TrimPrefix(storetest.StartWith(t, `authorization { token: "right" }`).URL, "nats://")
 	connect(t, "nats://right@"+guarded)
 	for _, host := range []string{storetest.Refusing(t), guarded} {
-		for _, login := range []string{"s3cret", "s3cret:", "me:s3cret", "me:s3cret%zz", "s3cret,s3cret", "s3cret?s3cret", "s3cret/s3cret", "s3cret#s3cret", "me:s3cret s3cret"} {
+		for _, login := range []string{
+			"s3cret",
+			"s3cret:",
+			"me:s3cret",
+			"me:s3cret%zz",
+			"s3cret,s3cret",
+			"s3cret?s3cret",
+			"s3cret/s3cret",
+			"s3cret#s3cret",
+			"me:s3cret s3cret",
+		} {
 			_, err := store.Connect("nats://"+login+"@"+host+","+host, slog.New(slog.DiscardHandler))
 			if err == nil || strings.Contains(err.Error(), "s3cret") {
-				t.Errorf("with %s the error is: %v", login, err)
+				t.Errorf("with the login %s the error is %v, want an error without the secret", login, err)
 			}
 		}
 	}
@@ -64,8 +74,9 @@ func TestNamesTheSpaceThatNATSNeeds(t *testing.T) {
 	}
 	put(t, s, store.Link{Address: "/s/hdds-17458"})
 	wantSaved(t, connect(t, storetest.StartWith(t, "jetstream { max_file_store: 1344MB }").URL), someID, someFiles)
-	if _, err := store.Connect(storetest.StartWith(t, "jetstream { max_file_store: 100MB }").URL, slog.New(slog.DiscardHandler)); !errors.Is(err, store.ErrNoSpace) {
-		t.Errorf("without room for links the error is %v", err)
+	tooSmall := storetest.StartWith(t, "jetstream { max_file_store: 100MB }")
+	if _, err := store.Connect(tooSmall.URL, slog.New(slog.DiscardHandler)); !errors.Is(err, store.ErrNoSpace) {
+		t.Errorf("without room for links the error is %v, want %v", err, store.ErrNoSpace)
 	}
 }
 

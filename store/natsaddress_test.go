@@ -52,25 +52,52 @@ func TestSecretWithReservedCharacter(t *testing.T) {
 			address := "nats://" + user + encoded + "@" + host
 			// Before any connection, so that a fault cannot make a part of the secret a host to look up.
 			two, err := parseAddress(address + "," + host)
+			if err != nil {
+				t.Fatalf("parsing %s with a second server: %v", address, err)
+			}
 			servers := strings.Split(two.urlsWithCredentials(), ",")
-			if err != nil || len(servers) != 2 || servers[0] != servers[1] || !strings.HasSuffix(servers[0], "@"+host) {
-				t.Fatalf("%s has the servers %q, %v", address, servers, err)
+			if len(servers) != 2 || servers[0] != servers[1] {
+				t.Fatalf("%s has the servers %q, want the same server twice", address, servers)
+			}
+			if !strings.HasSuffix(servers[0], "@"+host) {
+				t.Fatalf("%s has the server %q, want the host %s", address, servers[0], host)
 			}
 			_, err = Connect(address, slog.New(slog.DiscardHandler))
-			if got := <-logins; got != want || err == nil || strings.Contains(err.Error(), secret) || strings.Contains(err.Error(), encoded) {
-				t.Errorf("%s logs in with %+v, and ends with %v", address, got, err)
+			if got := <-logins; got != want {
+				t.Errorf("%s logs in with %+v, want %+v", address, got, want)
+			}
+			if err == nil {
+				t.Errorf("Connect(%s) succeeds, want the login refused", address)
+				continue
+			}
+			if strings.Contains(err.Error(), secret) || strings.Contains(err.Error(), encoded) {
+				t.Errorf("Connect(%s) fails with %q, want an error without the secret", address, err)
 			}
 		}
 	}
 }
 
 func TestUnencodedSecretIsNoHost(t *testing.T) {
-	for _, secret := range []string{"to,ken", "to,k,en", "viz:12,34", "viz:pa,ss", "to/ken", "to?ken", "to#ken", "viz:12/34", "viz:p@a,ss", "viz:p@a/ss", "viz:p@a?ss", "viz:100%"} {
+	for _, secret := range []string{
+		"to,ken",
+		"to,k,en",
+		"viz:12,34",
+		"viz:pa,ss",
+		"to/ken",
+		"to?ken",
+		"to#ken",
+		"viz:12/34",
+		"viz:p@a,ss",
+		"viz:p@a/ss",
+		"viz:p@a?ss",
+		"viz:100%",
+	} {
 		if a, err := parseAddress("nats://" + secret + "@127.0.0.1:4222"); !errors.Is(err, errAddress) {
-			t.Errorf("%s gives the servers %s, %v", secret, a, err)
+			t.Errorf("%s gives the servers %s, %v; want the error %v", secret, a, err, errAddress)
 		}
 	}
-	if err := explainConnectError(natsAddress{}, &url.Error{Op: "parse", URL: "nats://secret", Err: errors.New("bad")}); !errors.Is(err, errAddress) {
-		t.Errorf("an address that the client cannot parse gives %v", err)
+	parseErr := &url.Error{Op: "parse", URL: "nats://secret", Err: errors.New("bad")}
+	if err := explainConnectError(natsAddress{}, parseErr); !errors.Is(err, errAddress) {
+		t.Errorf("an address that the client cannot parse gives %v, want %v", err, errAddress)
 	}
 }

@@ -79,7 +79,11 @@ func TestBucketIsAsTheClientMakesIt(t *testing.T) {
 	js := jetStream(t, url)
 	got := streamConfig(t, js, "interleave")
 	must(t, js.DeleteKeyValue(t.Context(), "interleave"))
-	_, err := js.CreateKeyValue(t.Context(), jetstream.KeyValueConfig{Bucket: "interleave", Description: got.Description, MaxBytes: got.MaxBytes})
+	_, err := js.CreateKeyValue(t.Context(), jetstream.KeyValueConfig{
+		Bucket:      "interleave",
+		Description: got.Description,
+		MaxBytes:    got.MaxBytes,
+	})
 	must(t, err)
 	want := streamConfig(t, js, "interleave")
 	want.AllowDirect = false

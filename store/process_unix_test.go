@@ -73,8 +73,8 @@ func openOnce(dir string, _ int) error {
 	return s.Close()
 }
 
-// TestTwoProcesses: the second one is refused in one line that names the
-// folder, and the file of the first is as it was.
+// A second process cannot open a data folder that is in use. Its error is one line that names the
+// folder, and the first process keeps its links.
 func TestTwoProcesses(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)

@@ -11,8 +11,8 @@ import (
 	"interleave/store"
 )
 
-// TestRoom: a room is there after a restart, says for 30 days that it has ended, and
-// leaves nothing that tells its code or, once the file is rewritten, what it showed.
+// A room survives a restart. Once it has ended, the store reports that for 30 days. After a
+// compaction, the file contains neither the room's code nor the address that it showed.
 func TestRoom(t *testing.T) {
 	dir := t.TempDir()
 	now := time.Now()

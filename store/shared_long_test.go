@@ -24,7 +24,8 @@ func connect(t testing.TB, url string) *store.Store {
 	return s
 }
 
-// TestServersShare: what one server stores or says of a room, another one has.
+// Two servers on one NATS store see each other's links and rooms, and a room's messages reach its
+// listeners.
 func TestServersShare(t *testing.T) {
 	url := storetest.Start(t).URL
 	here := connect(t, url)
@@ -55,11 +56,11 @@ func TestServersShare(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := <-told; got != "three are here" {
-		t.Errorf("told: %q", got)
+		t.Errorf("the listener hears %q, want %q", got, "three are here")
 	}
 }
 
-// TestAway: without its server a store says so, soon, and goes on when it is back.
+// While its NATS server is down, the store fails with ErrAway. It works again when the server is back.
 func TestAway(t *testing.T) {
 	server := storetest.Start(t)
 	s := connect(t, server.URL)

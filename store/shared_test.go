@@ -3,6 +3,7 @@ package store_test
 import (
 	"errors"
 	"log/slog"
+	"strings"
 	"testing"
 	"time"
 
@@ -17,8 +18,8 @@ func inFolder(t *testing.T) func() *store.Store {
 	return func() *store.Store { return open(t, dir) }
 }
 
-// TestKeepsLinks: a link keeps its code, takes a new expiry, is there after a restart and
-// says when it has expired.
+// A link keeps its code when its expiry changes, and survives a restart. Once it has expired,
+// reading it fails with ErrExpired.
 func TestKeepsLinks(t *testing.T) { testKeepsLinks(t, inFolder(t)) }
 
 func testKeepsLinks(t *testing.T, open func() *store.Store) {
@@ -45,8 +46,8 @@ func testKeepsLinks(t *testing.T, open func() *store.Store) {
 	wantLink(t, s, other, store.Link{Address: l.Address}, nil)
 }
 
-// TestKeepsRooms: a room changes for who has seen it as it is, is there after a restart,
-// and leaves only that there was one.
+// Only a caller who has the latest version of a room can change it. A room survives a restart, and
+// after its end the store remembers only that it existed.
 func TestKeepsRooms(t *testing.T) { testKeepsRooms(t, inFolder(t)) }
 
 func testKeepsRooms(t *testing.T, open func() *store.Store) {
@@ -80,7 +81,11 @@ func testKeepsRooms(t *testing.T, open func() *store.Store) {
 	for _, c := range []struct {
 		at   time.Time
 		want error
-	}{{now.Add(time.Hour), store.ErrRoomEnded}, {now.Add(30 * 24 * time.Hour), store.ErrRoomEnded}, {now.Add(30*24*time.Hour + time.Hour), store.ErrNoRoom}} {
+	}{
+		{at: now.Add(time.Hour), want: store.ErrRoomEnded},
+		{at: now.Add(30 * 24 * time.Hour), want: store.ErrRoomEnded},
+		{at: now.Add(30*24*time.Hour + time.Hour), want: store.ErrNoRoom},
+	} {
 		s.SetNow(func() time.Time { return c.at })
 		if err := s.ForgetRooms(); err != nil {
 			t.Error(err)
@@ -96,7 +101,7 @@ func testKeepsRooms(t *testing.T, open func() *store.Store) {
 	}
 }
 
-// TestConnectFails: an address that is of no use is said in a sentence, without passwords.
+// Connect explains what is wrong with an unusable address, and does not reveal its password.
 func TestConnectFails(t *testing.T) {
 	at := storetest.Refusing(t)
 	for _, c := range []struct{ address, want string }{
@@ -106,8 +111,9 @@ func TestConnectFails(t *testing.T) {
 		{"nats://" + at + "?replicas=9", "replicas=9: take a number from 1 to 5"},
 		{"nats://" + at + "?size=9", `the address of the store has no option "size": there are bucket and replicas`},
 	} {
-		if _, err := store.Connect(c.address, slog.New(slog.DiscardHandler)); err == nil || len(err.Error()) < len(c.want) || err.Error()[:len(c.want)] != c.want {
-			t.Errorf("%s: %v, want %s", c.address, err, c.want)
+		_, err := store.Connect(c.address, slog.New(slog.DiscardHandler))
+		if err == nil || !strings.HasPrefix(err.Error(), c.want) {
+			t.Errorf("Connect(%s) returns the error %v, want one that starts with %q", c.address, err, c.want)
 		}
 	}
 }

@@ -91,7 +91,7 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// TestSameLinkOnce: repeating a request writes nothing.
+// Storing the same link again returns the same code and writes nothing.
 func TestSameLinkOnce(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
@@ -144,7 +144,7 @@ func TestInvalid(t *testing.T) {
 	wantLink(t, s, put(t, s, most), most, nil)
 }
 
-// TestCollision: two links whose hashes begin alike have codes of their own.
+// A link whose code is already taken by another link gets a longer code, and both links stay readable.
 func TestCollision(t *testing.T) {
 	s := open(t, t.TempDir())
 	first := numbered(1)
@@ -164,7 +164,7 @@ func TestCollision(t *testing.T) {
 	}
 }
 
-// TestNewerSchema: a file of a newer program is refused and left as it is.
+// Open refuses a file with a newer schema, and does not change it.
 func TestNewerSchema(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
@@ -173,8 +173,9 @@ func TestNewerSchema(t *testing.T) {
 	}
 	shut(t, s)
 	before := read(t, dir)
-	if _, err := store.Open(dir, slog.New(slog.DiscardHandler)); err == nil || !strings.Contains(err.Error(), dir+": it has schema 2, this program knows 1") {
-		t.Errorf("a newer schema is answered with %v", err)
+	_, err := store.Open(dir, slog.New(slog.DiscardHandler))
+	if want := dir + ": it has schema 2, this program knows 1"; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("Open of a newer schema returns the error %v, want one with %q", err, want)
 	}
 	if !bytes.Equal(before, read(t, dir)) {
 		t.Error("the file was changed")
@@ -220,16 +221,16 @@ func BenchmarkLink(b *testing.B) {
 	}
 }
 
-// TestFull: a store that is full says so, and still has what it had.
+// A full store refuses new links and rooms with ErrFull, and keeps its earlier links.
 func TestFull(t *testing.T) {
 	s := open(t, t.TempDir())
 	code := put(t, s, numbered(1))
 	s.Fill()
 	if _, err := s.PutLink(t.Context(), numbered(2)); !errors.Is(err, store.ErrFull) {
-		t.Errorf("one more link gives %v", err)
+		t.Errorf("one more link gives %v, want %v", err, store.ErrFull)
 	}
 	if _, err := s.PutRoom("abcdefgh", store.Room{Revision: 1, Address: "/s/hdds-17458", Ends: year2100}); !errors.Is(err, store.ErrFull) {
-		t.Errorf("a room gives %v", err)
+		t.Errorf("a room gives %v, want %v", err, store.ErrFull)
 	}
 	wantLink(t, s, code, numbered(1), nil)
 }

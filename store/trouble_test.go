@@ -11,9 +11,8 @@ import (
 	"interleave/store"
 )
 
-// TestReplaced: a file that was removed, or that a backup took the place of, is noticed before
-// anything is stored. What was stored before can be read, and the old file in its place is
-// taken again.
+// If its file is removed or replaced by a backup, the store refuses to write. Earlier links stay
+// readable, and writing works again once the original file is back.
 func TestReplaced(t *testing.T) {
 	for name, replace := range map[string]func(file, backup string) error{
 		"removed": func(file, _ string) error { return os.Rename(file, file+".old") },
@@ -65,7 +64,7 @@ func TestReplaced(t *testing.T) {
 	}
 }
 
-// TestProbe: a folder in which nothing can be written is noticed before somebody stores.
+// Trouble reports a folder that cannot be written to, before anyone tries to store a link.
 func TestProbe(t *testing.T) {
 	dir := memory(t)
 	s := open(t, dir)
@@ -77,8 +76,8 @@ func TestProbe(t *testing.T) {
 	}
 }
 
-// TestUnfinishedWithZeros: a power loss may leave the beginning of a record, and zeros in the
-// place of its end. That is an unfinished link, and none is damaged.
+// A power loss may leave the beginning of a record, with zeros in place of its end. Check counts
+// that as an unfinished write, not as damage.
 func TestUnfinishedWithZeros(t *testing.T) {
 	dir := memory(t)
 	s := open(t, dir)
@@ -92,8 +91,16 @@ func TestUnfinishedWithZeros(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, store.FileName), left, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if r, err := store.Check(dir); err != nil || r.Whole != 1 || r.Damaged != 0 || r.Unfinished == 0 {
-			t.Errorf("with %d bytes of the second link there are %+v, %v", kept, r, err)
+		r, err := store.Check(dir)
+		if err != nil {
+			t.Errorf("Check with %d bytes of the second link: %v", kept, err)
+			continue
+		}
+		if r.Whole != 1 || r.Damaged != 0 {
+			t.Errorf("with %d bytes of the second link, Check finds %d whole and %d damaged records, want 1 and 0", kept, r.Whole, r.Damaged)
+		}
+		if r.Unfinished == 0 {
+			t.Errorf("with %d bytes of the second link, Check finds no unfinished bytes, want some", kept)
 		}
 	}
 }

@@ -54,8 +54,12 @@ func formerLeader(t *testing.T, urls string) int {
 	if _, err := fmt.Sscanf(stream.CachedInfo().Cluster.Leader, "n%d", &n); err != nil {
 		t.Fatalf("%+v leads: %v", stream.CachedInfo().Cluster, err)
 	}
-	if answer, err := conn.RequestWithContext(ctx, "$JS.API.STREAM.LEADER.STEPDOWN.KV_interleave", nil); err != nil || !strings.Contains(string(answer.Data), `"success":true`) {
-		t.Fatalf("no other server leads: %v, %v", answer, err)
+	answer, err := conn.RequestWithContext(ctx, "$JS.API.STREAM.LEADER.STEPDOWN.KV_interleave", nil)
+	if err != nil {
+		t.Fatalf("asking the leader to step down: %v", err)
+	}
+	if !strings.Contains(string(answer.Data), `"success":true`) {
+		t.Fatalf("the leader is asked to step down and answers %s, want success", answer.Data)
 	}
 	return n - 1
 }

@@ -72,7 +72,8 @@ func (h *contest) turns(s *store.Store, client, more int, happened <-chan struct
 		call := h.now()
 		_, err = s.PutRoom("abcdefgh", r)
 		op := porcupine.Operation{ClientId: client, Input: t, Call: call, Output: stored, Return: h.now()}
-		op.Metadata = fmt.Sprintf("%v to %v, client %d, %q to %q, error: %v", time.Duration(op.Call), time.Duration(op.Return), client, t.from, t.to, err)
+		began, ended := time.Duration(op.Call), time.Duration(op.Return)
+		op.Metadata = fmt.Sprintf("%v to %v, client %d, %q to %q, error: %v", began, ended, client, t.from, t.to, err)
 		switch {
 		case errors.Is(err, store.ErrChanged):
 			op.Output = refused
@@ -140,7 +141,8 @@ func race(t *testing.T, stores []*store.Store, more int, meanwhile func()) *cont
 	return h
 }
 
-// TestTurns: whoever changes a room has seen it as it is, whatever others do.
+// Concurrent changes of a room are linearizable: a change succeeds only if it is based on the
+// latest version.
 func TestTurns(t *testing.T) { testTurns(t, inFolder(t)) }
 
 func testTurns(t *testing.T, open func() *store.Store) {

@@ -15,10 +15,22 @@ func TestDraftNamesItsSystem(t *testing.T) {
 		d, _ := parseDraftName(name)
 		for _, d.isOneFile = range []bool{false, true} {
 			files, err := draftFiles("example.com/mine", d, emptyScenarioList)
+			if err != nil {
+				t.Errorf("draftFiles for %s: %v", name, err)
+				continue
+			}
 			all := fmt.Sprint(files)
 			isOzone := strings.Contains(want, "Ozone")
-			if err != nil || !strings.Contains(all, want) || strings.Contains(all, "Ozone") != isOzone || strings.Contains(all, "engine/systems") != isOzone || strings.Contains(all, "https:") {
-				t.Errorf("%s: %v, want %s and no link in\n%s", name, err, want, all)
+			if !strings.Contains(all, want) {
+				t.Errorf("%s: want %s in\n%s", name, want, all)
+			}
+			for _, word := range []string{"Ozone", "engine/systems"} {
+				if got := strings.Contains(all, word); got != isOzone {
+					t.Errorf("%s: the draft mentions %s: %t, want %t:\n%s", name, word, got, isOzone, all)
+				}
+			}
+			if strings.Contains(all, "https:") {
+				t.Errorf("%s: want no link in\n%s", name, all)
 			}
 		}
 	}

@@ -41,7 +41,7 @@ func TestAdviceOfSetupCanBeFollowed(t *testing.T) {
 			command := s.ID + " -p " + preset.Name + " --setup patched --set " + advice
 			got, warnings, err := applySetup(SetupOptions{Setup: "patched", Set: []string{advice}}, at)
 			if err != nil {
-				t.Errorf("%s: %v", command, err)
+				t.Errorf("%s follows the advice and fails with %v, want no error", command, err)
 				continue
 			}
 			if warnings != "" {

@@ -40,7 +40,11 @@ func TestDevServerReloads(t *testing.T) {
 		}
 	}
 	var log bytes.Buffer
-	c := web.Config{Build: "b", Scenarios: []*engine.Scenario{engine.Find(scenarios.Verified(), "hdds-13086")}, Log: slog.New(slog.NewTextHandler(&log, nil))}
+	c := web.Config{
+		Build:     "b",
+		Scenarios: []*engine.Scenario{engine.Find(scenarios.Verified(), "hdds-13086")},
+		Log:       slog.New(slog.NewTextHandler(&log, nil)),
+	}
 	w := newDevServer(root, c, web.New(c))
 	defer func() {
 		if err := w.Shutdown(t.Context()); err != nil || w.reload() {
@@ -78,13 +82,26 @@ func TestDevServerReloads(t *testing.T) {
 		return rest[:8]
 	}
 	edit("static/css/pages/report.css", "{", "{color:red;")
-	if !w.reload() || sheet(page(about)) == sheet(before) || !strings.Contains(page("/static/pages."+sheet(page(about))+".css"), "{color:red;") {
-		t.Error("a style sheet was saved, and the pages load the old one")
+	if !w.reload() {
+		t.Error("reload() = false after a style sheet was saved, want true")
+	}
+	hash := sheet(page(about))
+	if hash == sheet(before) {
+		t.Errorf("a style sheet was saved, and the pages still load pages.%s.css, want a new name", hash)
+	}
+	if !strings.Contains(page("/static/pages."+hash+".css"), "{color:red;") {
+		t.Errorf("pages.%s.css lacks the saved edit, want {color:red; in it", hash)
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "{{claims 13086-04}}", "{{claims 13086-77}}")
 	const mistake = `: hdds-13086 has no claim`
-	if !w.reload() || !regexp.MustCompile(`stories[/\\]+walk.txt:\d+`+mistake).MatchString(log.String()) || !strings.Contains(page("/s/hdds-13086/walk/side-by-side"), mistake) {
-		t.Errorf("a mistake in a walkthrough: the log has\n%s\nand the page %s", &log, page("/s/hdds-13086/walk/side-by-side"))
+	if !w.reload() {
+		t.Error("reload() = false after a walkthrough got a mistake, want true")
+	}
+	if want := `stories[/\\]+walk.txt:\d+` + mistake; !regexp.MustCompile(want).MatchString(log.String()) {
+		t.Errorf("a mistake in a walkthrough: want a match of %q in the log:\n%s", want, &log)
+	}
+	if got := page("/s/hdds-13086/walk/side-by-side"); !strings.Contains(got, mistake) {
+		t.Errorf("a mistake in a walkthrough: want %q on the page:\n%s", mistake, got)
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "# ", "")
 	if !w.reload() || !strings.Contains(page("/s/hdds-13086/walk/side-by-side"), "stories/walk.txt:1: a story begins with") {
@@ -92,8 +109,14 @@ func TestDevServerReloads(t *testing.T) {
 	}
 	edit("scenarios/hdds13086/claims.txt", "## 13086-01 read", "## 13086-01 red")
 	again := []bool{w.reload(), w.reload()}
-	if slices.Contains(again, true) || strings.Count(log.String(), `there is no label \"red\"`) != 1 || !strings.Contains(page(about), "So many reconciliations") {
-		t.Errorf("claims that cannot be read: the log has\n%s", &log)
+	if slices.Contains(again, true) {
+		t.Errorf("with unreadable claims, two reloads return %v, want false twice", again)
+	}
+	if n := strings.Count(log.String(), `there is no label \"red\"`); n != 1 {
+		t.Errorf("the log reports the unreadable claims %d times, want once:\n%s", n, &log)
+	}
+	if want := "So many reconciliations"; !strings.Contains(page(about), want) {
+		t.Errorf("with unreadable claims, %s lacks %q, want the page as it was", about, want)
 	}
 }
 

@@ -46,14 +46,22 @@ func TestBrowserCommand(t *testing.T) {
 // them.
 func TestReachableAddr(t *testing.T) {
 	if got := addrForOtherMachines(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80}); got != "127.0.0.1:80" {
-		t.Errorf("one on a loopback address is found at %s", got)
+		t.Errorf("a server on a loopback address is found at %s, want 127.0.0.1:80", got)
 	}
 	for _, all := range []net.IP{net.IPv4zero, net.IPv6unspecified} {
 		got := addrForOtherMachines(&net.TCPAddr{IP: all, Port: 80})
 		host, port, err := net.SplitHostPort(got)
+		if err != nil {
+			t.Errorf("a server on %s is found at %q, want a host and a port: %v", all, got, err)
+			continue
+		}
+		if port != "80" {
+			t.Errorf("a server on %s is found at %q, want port 80", all, got)
+		}
 		ip := net.ParseIP(host)
-		if err != nil || port != "80" || host != "localhost" && (ip == nil || ip.IsUnspecified() || ip.IsLoopback()) {
-			t.Errorf("one on %s is found at %q", all, got)
+		isReachableIP := ip != nil && !ip.IsUnspecified() && !ip.IsLoopback()
+		if host != "localhost" && !isReachableIP {
+			t.Errorf("a server on %s is found at %q, want localhost or an IP address that other machines can reach", all, got)
 		}
 	}
 }

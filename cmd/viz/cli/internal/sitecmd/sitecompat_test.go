@@ -27,8 +27,15 @@ func TestReleasedSites(t *testing.T) {
 		}
 		for _, line := range clitest.ReadLines(t, "site.jsonl") {
 			var was struct{ ID string }
-			if err := json.Unmarshal([]byte(line), &was); err != nil || !slices.Contains(r.Kept, "/s/"+was.ID) || publishedFile(t, dir, was.ID) != publishedTracePath(was.ID) {
-				t.Errorf("the site has lost %s: %v", line, err)
+			if err := json.Unmarshal([]byte(line), &was); err != nil {
+				t.Errorf("decoding %s: %v", line, err)
+				continue
+			}
+			if !slices.Contains(r.Kept, "/s/"+was.ID) {
+				t.Errorf("the site keeps %v, want /s/%s among them", r.Kept, was.ID)
+			}
+			if got, want := publishedFile(t, dir, was.ID), publishedTracePath(was.ID); got != want {
+				t.Errorf("%s is published as %q, want %q", was.ID, got, want)
 			}
 		}
 	})
@@ -52,9 +59,15 @@ func TestPublishingAgainRestoresOldLinks(t *testing.T) {
 	const log, idIn05 = traceFolder + "misread/joined.ndjson", "file-804caeb02beff498b4e5"
 	dir := t.TempDir()
 	r, err := publishTraces(t, dir, []string{log})
+	if err != nil {
+		t.Fatalf("publishing %s: %v", log, err)
+	}
 	id := strings.TrimPrefix(r.Traces[log], "/s/")
-	if _, noPage := os.Stat(filepath.Join(dir, "s", idIn05, "index.html")); err != nil || noPage != nil || publishedFile(t, dir, idIn05) != publishedTracePath(id) {
-		t.Fatalf("a new site with the log lacks its link of release 0.5: %v, %v", err, noPage)
+	if _, err := os.Stat(filepath.Join(dir, "s", idIn05, "index.html")); err != nil {
+		t.Fatalf("a new site with the log lacks the page for its link of release 0.5: %v", err)
+	}
+	if got, want := publishedFile(t, dir, idIn05), publishedTracePath(id); got != want {
+		t.Fatalf("the link of release 0.5 leads to the file %q, want %q", got, want)
 	}
 	if r, err = publishTraces(t, dir, nil, id); err != nil || !slices.Contains(r.Ended, "/s/"+idIn05) || publishedFile(t, dir, idIn05) != "" {
 		t.Errorf("the old link outlasts the log: %+v, %v", r, err)

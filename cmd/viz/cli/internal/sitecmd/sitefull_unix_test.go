@@ -24,7 +24,12 @@ func TestSiteAfterFullDisk(t *testing.T) {
 	if err := syscall.Setrlimit(syscall.RLIMIT_FSIZE, &syscall.Rlimit{Cur: limit, Max: before.Max}); err != nil {
 		t.Fatal(err)
 	}
-	_, err := writeSiteFolder(dir, siteFiles{"z": []byte("2"), "v": large, workerName: []byte("2"), publishedTracePath("file-0123456789abcdef0123"): nil})
+	_, err := writeSiteFolder(dir, siteFiles{
+		"z":        []byte("2"),
+		"v":        large,
+		workerName: []byte("2"),
+		publishedTracePath("file-0123456789abcdef0123"): nil,
+	})
 	if restored := syscall.Setrlimit(syscall.RLIMIT_FSIZE, &before); restored != nil || !errors.Is(err, syscall.EFBIG) {
 		t.Fatal(err, restored)
 	}

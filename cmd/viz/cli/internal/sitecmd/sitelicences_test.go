@@ -15,7 +15,13 @@ func TestSiteLicences(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"Go, LICENSE", "interleave, LICENSE", "github.com/a-h/templ, LICENSE", "SIL Open Font License", "idiomorph"} {
+	for _, want := range []string{
+		"Go, LICENSE",
+		"interleave, LICENSE",
+		"github.com/a-h/templ, LICENSE",
+		"SIL Open Font License",
+		"idiomorph",
+	} {
 		if !strings.Contains(string(text), want) {
 			t.Errorf("the licences lack %q", want)
 		}

@@ -42,15 +42,39 @@ func TestSiteKeepsTraces(t *testing.T) {
 		return err == nil
 	}
 	r, err := publishTraces(t, dir, []string{several, graphs})
+	if err != nil {
+		t.Fatalf("publishing two files: %v", err)
+	}
 	first, second := r.Traces[several], r.Traces[graphs]
 	id := strings.TrimPrefix(first, "/s/")
-	if err != nil || !hasPage(first+"-5") || !hasPage(first+"-5/embed") || hasPage(first+"-6") {
-		t.Fatalf("the five traces of a file do not have five pages: %v", err)
+	for _, link := range []string{first + "-5", first + "-5/embed"} {
+		if !hasPage(link) {
+			t.Fatalf("a file with five traces has no page %s, want one", link)
+		}
+	}
+	if hasPage(first + "-6") {
+		t.Fatalf("a file with five traces has the page %s-6, want only five pages", first)
 	}
 
 	r, err = publishTraces(t, dir, []string{traceFolder + "counter-racy.out"})
-	if err != nil || len(r.Kept) != 2 || !slices.Contains(r.Kept, first) || !slices.Contains(r.Kept, second) || len(r.Ended) > 0 || !hasPage(first+"-2") || !hasPage(second) {
-		t.Errorf("the second run gives %+v, %v", r, err)
+	if err != nil {
+		t.Fatalf("the second run: %v", err)
+	}
+	if len(r.Kept) != 2 {
+		t.Errorf("the second run keeps %v, want 2 links", r.Kept)
+	}
+	for _, link := range []string{first, second} {
+		if !slices.Contains(r.Kept, link) {
+			t.Errorf("the second run keeps %v, want %s among them", r.Kept, link)
+		}
+	}
+	if len(r.Ended) > 0 {
+		t.Errorf("the second run ends the links %v, want none", r.Ended)
+	}
+	for _, link := range []string{first + "-2", second} {
+		if !hasPage(link) {
+			t.Errorf("after the second run the page %s is gone, want it kept", link)
+		}
 	}
 	if text := r.text(); !strings.Contains(text, "continue.out") || !strings.Contains(text, "--remove "+id) {
 		t.Errorf("the second run does not say what it kept, and how to remove it:\n%s", text)
@@ -67,13 +91,25 @@ func TestSiteKeepsTraces(t *testing.T) {
 	if err := os.Truncate(filepath.Join(dir, publishedTracePath(id)), 500); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := publishTraces(t, dir, nil); err == nil || !strings.Contains(err.Error(), "--remove "+id) || !hasPage(first) {
-		t.Errorf("with a damaged trace: %v", err)
+	if _, err := publishTraces(t, dir, nil); err == nil || !strings.Contains(err.Error(), "--remove "+id) {
+		t.Errorf("with a damaged trace the error is %v, want the advice --remove %s", err, id)
+	}
+	if !hasPage(first) {
+		t.Errorf("with a damaged trace the page %s is gone, want it kept", first)
 	}
 
 	r, err = publishTraces(t, dir, nil, "https://example.org"+first+"?k=1")
-	if want := []string{first, first + "-2", first + "-3", first + "-4", first + "-5"}; err != nil || !slices.Equal(r.Ended, want) || hasPage(first) || !hasPage(second) {
-		t.Errorf("removing a trace gives %+v, %v", r, err)
+	if err != nil {
+		t.Fatalf("removing %s: %v", first, err)
+	}
+	if want := []string{first, first + "-2", first + "-3", first + "-4", first + "-5"}; !slices.Equal(r.Ended, want) {
+		t.Errorf("removing a trace ends the links %v, want %v", r.Ended, want)
+	}
+	if hasPage(first) {
+		t.Errorf("the removed trace still has the page %s, want it gone", first)
+	}
+	if !hasPage(second) {
+		t.Errorf("removing a trace also removed the page %s, want it kept", second)
 	}
 }
 
@@ -101,8 +137,11 @@ func TestEngineImportsNothingOfAServer(t *testing.T) {
 	list := exec.CommandContext(t.Context(), "go", "list", "-deps", browserPackage, "interleave/scenarios")
 	list.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	imports, err := list.CombinedOutput()
-	if err != nil || !strings.Contains(string(imports), "syscall/js") {
-		t.Fatalf("%v: %s", err, imports)
+	if err != nil {
+		t.Fatalf("go list -deps for the browser: %v\n%s", err, imports)
+	}
+	if !strings.Contains(string(imports), "syscall/js") {
+		t.Fatalf("go list -deps for the browser: want syscall/js in\n%s", imports)
 	}
 	for _, name := range []string{"cobra", "nats-io", "VictoriaMetrics", "go-cmp", "go/parser", "net/http/pprof", "gzhttp", "x/image"} {
 		if strings.Contains(string(imports), name) {

@@ -62,8 +62,17 @@ func TestReportRunIsFound(t *testing.T) {
 		draft.Draft = !c.isFinished
 		s := kit.Ready(draft)
 		got, ok := s.ReportPreset()
-		if got.Headline != c.headline || got.Events != c.events || ok != (c.warning == "") || !strings.Contains(strings.Join(s.Warnings, ""), c.warning) {
-			t.Errorf("%s: the preset is %+v, with the warnings %q", name, got, s.Warnings)
+		if got.Headline != c.headline {
+			t.Errorf("%s: the preset has the headline %q, want %q", name, got.Headline, c.headline)
+		}
+		if got.Events != c.events {
+			t.Errorf("%s: the preset has the events %q, want %q", name, got.Events, c.events)
+		}
+		if want := c.warning == ""; ok != want {
+			t.Errorf("%s: ReportPreset finds a preset: %t, want %t", name, ok, want)
+		}
+		if !strings.Contains(strings.Join(s.Warnings, ""), c.warning) {
+			t.Errorf("%s: the warnings are %q, want one with %q", name, s.Warnings, c.warning)
 		}
 	}
 }

@@ -84,7 +84,8 @@ func checkTerminal(t *testing.T, searches analysis.Source, link, printed string)
 		isInBox := func(b analysis.Box) bool { // which may know the counterexample of the other box
 			return b.Setup == at.Setup && conclusion{sign: b.Sign, Conclusion: b.Conclusion}.onPage() == inTerminal[i]
 		}
-		if !c.isToldBy(inTerminal[i], released[i]) && (c.Kind != analysis.SearchIncomplete || !slices.ContainsFunc(page.Judge(false).Boxes, isInBox)) {
+		isTold := c.isToldBy(inTerminal[i], released[i])
+		if !isTold && (c.Kind != analysis.SearchIncomplete || !slices.ContainsFunc(page.Judge(false).Boxes, isInBox)) {
 			t.Errorf("%s has %#v on a page, and %q in the terminal", link, c, inTerminal[i])
 		}
 		if c == released[i] && c.Kind != analysis.SearchIncomplete && inTerminal[i] != c.released {
@@ -108,8 +109,12 @@ func checkBoxes(t *testing.T, link string, account *analysis.Account, page, save
 			t.Errorf("--brief of %s lacks %q:\n%s", link, sentence, brief)
 		}
 		box := frame.Guide.Boxes[i]
-		if (box.Outlook == nil) != frame.Guide.GivesEndings || frame.Guide.GivesEndings && (box.Sign == analysis.Bad) != (box.Of.RunEnding().Sign == analysis.Bad) {
-			t.Errorf("%s has the box %v, and the ending %v", link, o, box.Of.RunEnding())
+		givesEndings := frame.Guide.GivesEndings
+		if (box.Outlook == nil) != givesEndings {
+			t.Errorf("%s: the box %v has the outlook %v, want an outlook: %t", link, o, box.Outlook, !givesEndings)
+		}
+		if givesEndings && (box.Sign == analysis.Bad) != (box.Of.RunEnding().Sign == analysis.Bad) {
+			t.Errorf("%s has the box %v and the ending %v, want both or neither to be bad", link, o, box.Of.RunEnding())
 		}
 	}
 	saved = strings.ReplaceAll(saved, fmt.Sprint("rom step ", frame.Step), "rom here") // with a capital or without
@@ -217,21 +222,34 @@ func TestOutlookHasStampedLink(t *testing.T) {
 	if err := json.Unmarshal([]byte(mustRun(t, exitOK, "step", "hdds-17458", "a1", "--json")), &step); err != nil {
 		t.Fatal(err)
 	}
-	if err := json.Unmarshal([]byte(mustRun(t, exitBroken, "step", step.Outlook.Link, "--json")), &harm); err != nil || harm.Link != step.Outlook.StampedLink {
-		t.Errorf("the outlook has %+v, and the harm has the link %s: %v", step.Outlook, harm.Link, err)
+	atFailure := mustRun(t, exitBroken, "step", step.Outlook.Link, "--json")
+	if err := json.Unmarshal([]byte(atFailure), &harm); err != nil {
+		t.Fatalf("decoding the output of step %s: %v", step.Outlook.Link, err)
+	}
+	if harm.Link != step.Outlook.StampedLink {
+		t.Errorf("the failure has the link %s, want the outlook's stamped link %s", harm.Link, step.Outlook.StampedLink)
 	}
 }
 
 func TestOutlookInTerminal(t *testing.T) {
 	const link = "/s/hdds-17458?k=13&p=report"
 	o := judgementOf(t, mustRun(t, exitOK, "step", link, "--json")).Outlook
-	if o.Harm != "possible" || o.Steps != 2 || !o.Shortest || judgementOf(t, mustRun(t, exitBroken, "step", o.Link, "--json")).Outlook.Harm != "done" {
-		t.Errorf("the outlook is %+v", o)
+	if o.Harm != "possible" {
+		t.Errorf("the outlook is %q, want \"possible\"", o.Harm)
+	}
+	if o.Steps != 2 {
+		t.Errorf("the outlook's counterexample has %d steps, want 2", o.Steps)
+	}
+	if !o.Shortest {
+		t.Error("the outlook's counterexample is not marked as the shortest, want it marked")
+	}
+	atFailure := judgementOf(t, mustRun(t, exitBroken, "step", o.Link, "--json")).Outlook
+	if atFailure.Harm != "done" {
+		t.Errorf("at the end of the counterexample, the outlook is %q, want \"done\"", atFailure.Harm)
 	}
 	if out := mustRun(t, exitOK, "step", link); !strings.Contains(out, "\noutlook at step 13: possible. ") {
 		t.Errorf("the text has no outlook:\n%s", out)
 	}
-	if out := mustRun(t, exitOK, "step", "hdds-17458", "--setup", "patched", "--json"); !strings.Contains(out, `"outlook":{"harm":"impossible"}`) {
-		t.Errorf("with the patch, the JSON is %s", out)
-	}
+	patched := mustRun(t, exitOK, "step", "hdds-17458", "--setup", "patched", "--json")
+	wantParts(t, "step --setup patched --json", patched, `"outlook":{"harm":"impossible"}`)
 }

@@ -35,7 +35,11 @@ func TestAnchorsCheckout(t *testing.T) {
 	if _, err := exec.LookPath("git"); err != nil {
 		t.Fatal("git is missing, and the check needs it: ", err)
 	}
-	for _, args := range [][]string{{"init", "-q"}, {"add", "."}, {"-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-qm", "a"}} {
+	for _, args := range [][]string{
+		{"init", "-q"},
+		{"add", "."},
+		{"-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-qm", "a"},
+	} {
 		if out, err := exec.CommandContext(t.Context(), "git", append([]string{"-C", dir}, args...)...).CombinedOutput(); err != nil {
 			t.Fatalf("git %q: %v: %s", args, err, out)
 		}
@@ -62,11 +66,9 @@ func TestAnchorsRejectsNonCheckout(t *testing.T) {
 		{"--ozone", filepath.Join(dir, "none"), "is no folder"},
 		{"--ozone", filepath.Join(dir, "hadoop-hdds", "README.md"), "is no folder"},
 	} {
-		if r := runViz("anchors", c.flag, c.dir); r.code != exitUsage || !strings.Contains(r.stderr, c.want) || strings.Count(r.stderr, "\n") != 1 || r.stdout != "" {
-			t.Errorf("%s %s: %d, %q", c.flag, c.dir, r.code, r.stderr)
-		}
+		wantRefusal(t, "anchors "+c.flag+" "+c.dir, runViz("anchors", c.flag, c.dir), c.want)
 	}
-	if r := runViz("anchors", "hdds-17458", "hdds-17579"); r.code != exitUsage || !strings.Contains(r.stderr, "anchors takes one report") {
-		t.Errorf("two scenarios: %d, %q", r.code, r.stderr)
-	}
+	r := runViz("anchors", "hdds-17458", "hdds-17579")
+	wantExit(t, "anchors with two scenarios", r, exitUsage)
+	wantParts(t, "anchors with two scenarios: stderr", r.stderr, "anchors takes one report")
 }

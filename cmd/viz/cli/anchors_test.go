@@ -56,11 +56,25 @@ func TestAnchorsJSON(t *testing.T) {
 		decodeJSONLine(t, text, &a)
 		n++
 		kinds[a.Kind]++
-		if a.State != nil || a.Place == "" || a.Link != "https://github.com/apache/"+a.Repository+"/blob/"+a.Revision+"/"+a.File {
-			t.Errorf("%s", text)
+		if a.State != nil {
+			t.Errorf("an anchor has a state, want none without a checkout: %s", text)
+		}
+		if a.Place == "" {
+			t.Errorf("an anchor has no place, want one: %s", text)
+		}
+		if want := "https://github.com/apache/" + a.Repository + "/blob/" + a.Revision + "/" + a.File; a.Link != want {
+			t.Errorf("the anchor at %s has the link %s, want %s", a.Place, a.Link, want)
 		}
 	}
-	if n != all || kinds["event"] == 0 || kinds["guard"] == 0 || kinds["rule"] == 0 || kinds["log"] == 0 || kinds["term"] == 0 || len(kinds) != 5 {
-		t.Errorf("%d uses are printed, the data have %d: %v", n, all, kinds)
+	if n != all {
+		t.Errorf("anchors prints %d uses, want the %d that the scenarios have", n, all)
+	}
+	for _, kind := range []string{"event", "guard", "rule", "log", "term"} {
+		if kinds[kind] == 0 {
+			t.Errorf("anchors prints no use of the kind %q, want at least one", kind)
+		}
+	}
+	if len(kinds) != 5 {
+		t.Errorf("anchors prints the kinds %v, want 5 kinds", kinds)
 	}
 }

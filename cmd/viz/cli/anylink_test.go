@@ -92,7 +92,13 @@ func TestLargeAnyLink(t *testing.T) {
 		t.Fatal(err)
 	}
 	const host = "http://viz.example.org"
-	fill := strings.NewReplacer("LINK", host+state.Link, "STATE", state.Link, "DIGEST", state.Digest, "CODE", host+"/l/"+code, "ROOM", host+"/room/abcdefgh")
+	fill := strings.NewReplacer(
+		"LINK", host+state.Link,
+		"STATE", state.Link,
+		"DIGEST", state.Digest,
+		"CODE", host+"/l/"+code,
+		"ROOM", host+"/room/abcdefgh",
+	)
 	printed := map[string]string{} // by address
 	for _, form := range pastedForms {
 		text := fill.Replace(form.text)

@@ -13,12 +13,41 @@ func TestAsk(t *testing.T) {
 		args []string
 		says []string
 	}{
-		{exitOK, []string{"hdds-13086", "--ask", "d1/queue=d2+d4 d1/running!=empty"}, []string{"d1: supervisor queue = with d2 and d4 and d1: running tasks ≠ empty?", "Yes, in 6 steps.", "6  p1  d1 starts to reconcile c1 with d2 and d3", "&q=d1.queue-is-d2-x2b-d4-and-d1.running-not-empty"}},
-		{exitOK, []string{"/s/hdds-13086?e=rq1.dp1", "--from", "--ask", "d1/queue=d2+d4"}, []string{"from step 2", "Yes, 4 steps after step 2."}},
-		{exitBroken, []string{"hdds-17458", "--setup", "shipped-live", "--ask", "bucket/b differs"}, []string{"Never: all 225 states checked."}},
-		{exitUnknown, []string{"hdds-13086", "--max-states", "10", "--ask", "d1/queue=d2+d4"}, []string{"Not found in the first 10 states."}},
-		{exitOK, []string{trace, "--ask", "n2/state=prepared"}, []string{"In step 2 of this run."}},
-		{exitUnknown, []string{trace, "--ask", "n2/state=lost"}, []string{"Not in this run. Other orders are not in this file."}},
+		{
+			code: exitOK,
+			args: []string{"hdds-13086", "--ask", "d1/queue=d2+d4 d1/running!=empty"},
+			says: []string{
+				"d1: supervisor queue = with d2 and d4 and d1: running tasks ≠ empty?",
+				"Yes, in 6 steps.",
+				"6  p1  d1 starts to reconcile c1 with d2 and d3",
+				"&q=d1.queue-is-d2-x2b-d4-and-d1.running-not-empty",
+			},
+		},
+		{
+			code: exitOK,
+			args: []string{"/s/hdds-13086?e=rq1.dp1", "--from", "--ask", "d1/queue=d2+d4"},
+			says: []string{"from step 2", "Yes, 4 steps after step 2."},
+		},
+		{
+			code: exitBroken,
+			args: []string{"hdds-17458", "--setup", "shipped-live", "--ask", "bucket/b differs"},
+			says: []string{"Never: all 225 states checked."},
+		},
+		{
+			code: exitUnknown,
+			args: []string{"hdds-13086", "--max-states", "10", "--ask", "d1/queue=d2+d4"},
+			says: []string{"Not found in the first 10 states."},
+		},
+		{
+			code: exitOK,
+			args: []string{trace, "--ask", "n2/state=prepared"},
+			says: []string{"In step 2 of this run."},
+		},
+		{
+			code: exitUnknown,
+			args: []string{trace, "--ask", "n2/state=lost"},
+			says: []string{"Not in this run. Other orders are not in this file."},
+		},
 	} {
 		text := mustRun(t, c.code, append([]string{"check"}, c.args...)...)
 		for _, want := range c.says {

@@ -49,18 +49,52 @@ func (c checkOutput) verdicts() string {
 
 func TestCheckJSON(t *testing.T) {
 	c := runCheckJSON(t, exitBroken, "hdds-13086")
-	if c.Scenario != "hdds-13086" || *c.Name != "shipped" || c.States != 156 || c.Transitions != 320 || c.Depth != 12 || c.Ended != "exhausted" || c.Bound != nil {
-		t.Errorf("%+v", c)
+	if c.Scenario != "hdds-13086" {
+		t.Errorf("the scenario is %q, want \"hdds-13086\"", c.Scenario)
+	}
+	if *c.Name != "shipped" {
+		t.Errorf("the setup is called %q, want \"shipped\"", *c.Name)
+	}
+	if c.States != 156 {
+		t.Errorf("the number of states is %v, want 156", c.States)
+	}
+	if c.Transitions != 320 {
+		t.Errorf("the number of transitions is %v, want 320", c.Transitions)
+	}
+	if c.Depth != 12 {
+		t.Errorf("the depth is %v, want 12", c.Depth)
+	}
+	if c.Ended != "exhausted" {
+		t.Errorf("the search ended as %q, want \"exhausted\"", c.Ended)
+	}
+	if c.Bound != nil {
+		t.Errorf("the search reached the bound %q, want none", *c.Bound)
 	}
 	if want := "one-at-a-time broken 7, no-lost-peer broken 5, asked-in-the-end broken 5"; c.verdicts() != want {
 		t.Errorf("the verdicts are %s, want %s", c.verdicts(), want)
 	}
-	if p := c.Properties[2]; p.Loop != nil || p.Link == nil || !strings.HasPrefix(p.Reason, "nothing more has to happen after 5 steps: ") {
-		t.Errorf("%+v", p)
+	liveness := c.Properties[2]
+	if liveness.Loop != nil {
+		t.Errorf("%s loops from step %d, want no loop", liveness.Name, *liveness.Loop)
+	}
+	if liveness.Link == nil {
+		t.Errorf("%s has no link, want one to its counterexample", liveness.Name)
+	}
+	if want := "nothing more has to happen after 5 steps: "; !strings.HasPrefix(liveness.Reason, want) {
+		t.Errorf("%s has the reason %q, want the prefix %q", liveness.Name, liveness.Reason, want)
 	}
 	c = runCheckJSON(t, exitOK, "hdds-13086", "--setup", "turns")
-	if c.States != 119 || *c.Name != "turns" || c.Setup["d1"] != "turns" || c.verdicts() != "one-at-a-time holds 0, no-lost-peer holds 0, asked-in-the-end holds 0" {
-		t.Errorf("turns: %+v", c)
+	if c.States != 119 {
+		t.Errorf("--setup turns: the number of states is %v, want 119", c.States)
+	}
+	if *c.Name != "turns" {
+		t.Errorf("--setup turns: the setup is called %q, want \"turns\"", *c.Name)
+	}
+	if c.Setup["d1"] != "turns" {
+		t.Errorf("--setup turns: the version of d1 is %q, want \"turns\"", c.Setup["d1"])
+	}
+	if want := "one-at-a-time holds 0, no-lost-peer holds 0, asked-in-the-end holds 0"; c.verdicts() != want {
+		t.Errorf("--setup turns: the verdicts are %s, want %s", c.verdicts(), want)
 	}
 	c = runCheckJSON(t, exitOK, "hdds-17458", "--setup", "shipped-plain", "--set", "om1-ids=db")
 	if c.Name != nil {
@@ -94,11 +128,19 @@ func TestCheckBounds(t *testing.T) {
 		{"hdds-17458 --max-memory 0.0005", "memory", "agreement unknown 0", exitBroken},
 	} {
 		got := runCheckJSON(t, c.code, strings.Fields(c.args)...)
-		if got.Ended != "bound" || got.Bound == nil || *got.Bound != c.bound || !strings.HasPrefix(got.verdicts(), c.verdict+",") {
-			t.Errorf("%s: %s by %v, %s; want %s", c.args, got.Ended, got.Bound, got.verdicts(), c.verdict)
+		if got.Ended != "bound" {
+			t.Errorf("%s: the search ended as %q, want \"bound\"", c.args, got.Ended)
+		}
+		if got.Bound == nil {
+			t.Errorf("%s: the search reached no bound, want %q", c.args, c.bound)
+		} else if *got.Bound != c.bound {
+			t.Errorf("%s: the search reached the bound %q, want %q", c.args, *got.Bound, c.bound)
+		}
+		if !strings.HasPrefix(got.verdicts(), c.verdict+",") {
+			t.Errorf("%s: the verdicts are %s, want %s first", c.args, got.verdicts(), c.verdict)
 		}
 		if p := got.Properties[0]; p.Verdict == "unknown" && !strings.HasSuffix(p.Reason, "; not complete") {
-			t.Errorf("%s: the reason is %q", c.args, p.Reason)
+			t.Errorf("%s: the reason is %q, want the suffix %q", c.args, p.Reason, "; not complete")
 		}
 	}
 }
@@ -109,9 +151,17 @@ func TestCheckCancelled(t *testing.T) {
 	cancel()
 	for _, args := range []string{"--setup patched", "--all", "--all=full"} {
 		var stdout, stderr strings.Builder
-		code := Main(ctx, testScenarios, append([]string{"check", "hdds-17458", "--json"}, strings.Fields(args)...), strings.NewReader(""), &stdout, &stderr)
-		if code != exitUnknown || !strings.Contains(stdout.String(), `"ended":"cancelled","bound":null`) || !isLine(stdout.String()) || stderr.Len() > 0 {
-			t.Errorf("%s ended with %d, printed %q and said %q", args, code, &stdout, &stderr)
+		command := "check hdds-17458 --json " + args
+		code := Main(ctx, testScenarios, strings.Fields(command), strings.NewReader(""), &stdout, &stderr)
+		if code != exitUnknown {
+			t.Errorf("%s: exit code %v, want %v", command, code, exitUnknown)
+		}
+		wantParts(t, command, stdout.String(), `"ended":"cancelled","bound":null`)
+		if !isLine(stdout.String()) {
+			t.Errorf("%s: stdout is %q, want one line", command, &stdout)
+		}
+		if stderr.Len() > 0 {
+			t.Errorf("%s: stderr is %q, want nothing", command, &stderr)
 		}
 	}
 }
@@ -149,10 +199,19 @@ func TestCheckText(t *testing.T) {
 func TestCheckFrom(t *testing.T) {
 	const link = "/s/hdds-13086?e=rq1.mv4.rq1.dp1&k=3"
 	c := runCheckJSON(t, exitBroken, link, "--from")
-	if p := c.Properties[0]; p.Verdict != "broken" || !slices.Equal(p.Schedule, []string{"rq1", "mv4", "rq1", "dp1", "dp1", "p1", "p1"}) || c.States >= 156 {
-		t.Errorf("from a state: %+v", c)
+	first := c.Properties[0]
+	if first.Verdict != "broken" {
+		t.Errorf("--from: the first verdict is %q, want \"broken\"", first.Verdict)
 	}
-	wantLines(t, mustRun(t, exitBroken, "check", link, "--from"), "hdds-13086 · setup shipped · from step 3", "  4  dp1  d1 queues a task to reconcile c1 with d2 and d3",
+	if want := []string{"rq1", "mv4", "rq1", "dp1", "dp1", "p1", "p1"}; !slices.Equal(first.Schedule, want) {
+		t.Errorf("--from: the counterexample is %v, want %v", first.Schedule, want)
+	}
+	if c.States >= 156 {
+		t.Errorf("--from: the search has %d states, want fewer than the 156 of a whole search", c.States)
+	}
+	wantLines(t, mustRun(t, exitBroken, "check", link, "--from"),
+		"hdds-13086 · setup shipped · from step 3",
+		"  4  dp1  d1 queues a task to reconcile c1 with d2 and d3",
 		"✕ one-at-a-time  broken  after 4 steps: d1 runs two reconciliations of c1 at the same time")
 	broken := runCheckJSON(t, exitBroken, "/s/hdds-13086?p=report", "--from").Properties[0]
 	if broken.Verdict != "broken" || len(broken.Schedule) != 7 || broken.Reason != "d1 runs two reconciliations of c1 at the same time" {
@@ -199,8 +258,14 @@ func TestUnpromisedRuleDoesNotFail(t *testing.T) {
 		"nothing is broken: 358 states, all of them")
 	c := runCheckJSON(t, exitOK, setup...)
 	p := c.Properties[2]
-	if p.Verdict != "broken" || p.Promised || !c.Properties[0].Promised {
-		t.Errorf("%+v", c.Properties)
+	if p.Verdict != "broken" {
+		t.Errorf("%s has the verdict %q, want \"broken\"", p.Name, p.Verdict)
+	}
+	if p.Promised {
+		t.Errorf("%s is promised, want it not promised in this setup", p.Name)
+	}
+	if first := c.Properties[0]; !first.Promised {
+		t.Errorf("%s is not promised, want it promised", first.Name)
 	}
 	wantLines(t, mustRun(t, exitOK, append(append([]string{"step"}, setup...), p.Schedule...)...),
 		"     ○ ready-means-flushed: om1 reports that it is ready, but has not flushed 1 write of earlier terms",
@@ -214,7 +279,7 @@ func TestCheckAll(t *testing.T) {
 		decodeJSONLine(t, text, &c)
 		names = append(names, *c.Name)
 		if c.States > 20 {
-			t.Errorf("%s has %d states", *c.Name, c.States)
+			t.Errorf("the search of %s has %d states, want at most 20", *c.Name, c.States)
 		}
 	}
 	if want := []string{"shipped", "patched", "patched", "turns"}; !slices.Equal(names, want) { // the second is also called container-key

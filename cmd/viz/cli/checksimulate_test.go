@@ -31,12 +31,33 @@ func runSimulateJSON(t *testing.T, code int, args string) (c simulateOutput) {
 func TestSimulateLinksShowTheViolation(t *testing.T) {
 	for _, source := range []string{"hdds-13086", "/s/hdds-13086?e=rq1.dp1 --from"} {
 		c := runSimulateJSON(t, exitBroken, source+" --simulate 500 --seed 7")
-		if s := c.Simulation; s.Runs != 500 || s.Seed != 7 || s.Steps < 500 || c.Ended != "bound" || *c.Bound != "runs" {
-			t.Errorf("%s: %+v", source, c)
+		if c.Simulation.Runs != 500 {
+			t.Errorf("%s: the number of runs is %v, want 500", source, c.Simulation.Runs)
+		}
+		if c.Simulation.Seed != 7 {
+			t.Errorf("%s: the seed is %v, want 7", source, c.Simulation.Seed)
+		}
+		if c.Simulation.Steps < 500 {
+			t.Errorf("%s: the runs have %d steps, want at least 500", source, c.Simulation.Steps)
+		}
+		if c.Ended != "bound" {
+			t.Errorf("%s: the simulation ended as %q, want \"bound\"", source, c.Ended)
+		}
+		if c.Bound == nil {
+			t.Fatalf("%s: the simulation reached no bound, want %q", source, "runs")
+		}
+		if *c.Bound != "runs" {
+			t.Errorf("%s: the simulation reached the bound %q, want \"runs\"", source, *c.Bound)
 		}
 		for _, p := range c.Properties {
-			if p.Verdict != "broken" || p.Runs == 0 || p.Link == nil {
-				t.Fatalf("%s: %+v", source, p)
+			if p.Verdict != "broken" {
+				t.Fatalf("%s: %s has the verdict %q, want %q", source, p.Name, p.Verdict, "broken")
+			}
+			if p.Runs == 0 {
+				t.Fatalf("%s: no run violates %s, want at least one", source, p.Name)
+			}
+			if p.Link == nil {
+				t.Fatalf("%s: %s has no link, want one to its violation", source, p.Name)
 			}
 			mustRun(t, exitBroken, "step", *p.Link)
 		}
@@ -47,13 +68,16 @@ func TestSimulateProvesNothing(t *testing.T) {
 	const args = "hdds-17458 --setup patched --simulate 200"
 	for _, p := range runSimulateJSON(t, exitUnknown, args).Properties {
 		if p.Verdict != "unknown" && p.Verdict != "reached" {
-			t.Errorf("%+v", p)
+			t.Errorf("after random runs, %s has the verdict %q, want unknown or reached", p.Name, p.Verdict)
 		}
 	}
 	out := mustRun(t, exitUnknown, strings.Fields("check "+args)...)
-	if strings.Contains(out, "✓") || strings.Contains(out, "holds") || !strings.Contains(out, explore.NoProof) {
-		t.Errorf("it prints\n%s", out)
+	for _, proof := range []string{"✓", "holds"} {
+		if strings.Contains(out, proof) {
+			t.Errorf("check %s: want no %q in\n%s", args, proof, out)
+		}
 	}
+	wantParts(t, "check "+args, out, explore.NoProof)
 }
 
 func TestSimulateStops(t *testing.T) {
@@ -89,7 +113,12 @@ func TestSimulateRejectsFlags(t *testing.T) {
 
 // TestStoppedSearchSuggestsSimulation runs the suggested command, which must begin where the search did.
 func TestStoppedSearchSuggestsSimulation(t *testing.T) {
-	for _, source := range []string{"hdds-13086", "hdds-13086 --setup patched", "hdds-17458 --set pause=on,om1=wait", "/s/hdds-13086?e=rq1 --from"} {
+	for _, source := range []string{
+		"hdds-13086",
+		"hdds-13086 --setup patched",
+		"hdds-17458 --set pause=on,om1=wait",
+		"/s/hdds-13086?e=rq1 --from",
+	} {
 		out := mustRun(t, exitUnknown, strings.Fields("check --max-states 2 "+source)...)
 		_, command, _ := strings.Cut(out, "\nviz ")
 		command, _, ok := strings.Cut(command, " --simulate ")
@@ -109,12 +138,12 @@ func TestStoppedSearchSuggestsSimulation(t *testing.T) {
 // TestCheckNamesAUsedUpBudget uses a setup in which the last leader is deposed, and no term is left.
 func TestCheckNamesAUsedUpBudget(t *testing.T) {
 	args := []string{"check", "hdds-16810", "--set", "d1-start=4,d2-start=4,failures=2,commands=1"}
-	if r := runViz(args...); !strings.Contains(r.stdout, "blames no version") {
-		t.Errorf("a search prints: %s%s", r.stdout, r.stderr)
+	wantParts(t, "a search", runViz(args...).stdout, "blames no version")
+	simulated := runViz(append(args, "--simulate", "300")...)
+	if blame := "✕ data-converges"; strings.Contains(simulated.stdout, blame) {
+		t.Errorf("random runs: want no %q in\n%s", blame, simulated.stdout)
 	}
-	if r := runViz(append(args, "--simulate", "300")...); strings.Contains(r.stdout, "✕ data-converges") || !strings.Contains(r.stdout, "used up a budget") {
-		t.Errorf("random runs end with %d: %s%s", r.code, r.stdout, r.stderr)
-	}
+	wantParts(t, "random runs", simulated.stdout, "used up a budget")
 }
 
 func TestAbstractionChangesNoVerdictOfCheck(t *testing.T) {

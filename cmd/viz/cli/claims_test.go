@@ -31,11 +31,23 @@ func TestClaimsJSON(t *testing.T) {
 		decodeJSONLine(t, text, &c)
 		switch {
 		case c.Label == "context":
-			if c.Shown != "context" || c.Met != nil || c.Expected+c.Got != "" {
-				t.Errorf("%s: %s", c.ID, text)
+			if c.Shown != "context" {
+				t.Errorf("context claim %s is shown as %q, want \"context\"", c.ID, c.Shown)
 			}
-		case c.Met == nil || !*c.Met || c.Got != c.Expected || c.Got == "" || c.Link == nil:
-			t.Errorf("%s: %s", c.ID, text)
+			if c.Met != nil {
+				t.Errorf("context claim %s has met = %t, want null", c.ID, *c.Met)
+			}
+			if c.Expected+c.Got != "" {
+				t.Errorf("context claim %s expects %q and got %q, want both empty", c.ID, c.Expected, c.Got)
+			}
+		case c.Met == nil || !*c.Met:
+			t.Errorf("claim %s is not met, want it met: %s", c.ID, text)
+		case c.Got != c.Expected:
+			t.Errorf("claim %s got %q, want %q", c.ID, c.Got, c.Expected)
+		case c.Got == "":
+			t.Errorf("claim %s has no result, want one: %s", c.ID, text)
+		case c.Link == nil:
+			t.Errorf("claim %s has no link, want one: %s", c.ID, text)
 		}
 		if c.Link == nil || strings.Contains(*c.Link, "/check") {
 			continue
@@ -89,9 +101,13 @@ func TestUnmetClaim(t *testing.T) {
 	}
 	code, out, _ := run(claim)
 	if code != exitBroken {
-		t.Errorf("an unmet claim ends with %d", code)
+		t.Errorf("an unmet claim ends with %d, want %d", code, exitBroken)
 	}
-	wantLines(t, out, "✕ 17458-99  run", "    expected, with preset report: om2/answer/4 = OK", "    got: om2/answer/4 = CONTAINS_SNAPSHOT", "0 confirmed, 1 not confirmed")
+	wantLines(t, out,
+		"✕ 17458-99  run",
+		"    expected, with preset report: om2/answer/4 = OK",
+		"    got: om2/answer/4 = CONTAINS_SNAPSHOT",
+		"0 confirmed, 1 not confirmed")
 	code, out, _ = run(claim, "--json")
 	if code != exitBroken || !strings.Contains(out, `"got":"om2/answer/4 = CONTAINS_SNAPSHOT","met":false}`) {
 		t.Errorf("as JSON it ends with %d:\n%s", code, out)

@@ -26,7 +26,8 @@ func TestLargeReleasedCommands(t *testing.T) {
 				t.Fatal(err)
 			}
 			r, again := ran[was.Args]
-			if own := strings.Contains(was.Args, "DATA") || strings.Contains(was.Args, "runs/") || strings.Contains(was.Args, "inputs/"); !again || own {
+			usesFiles := strings.Contains(was.Args, "DATA") || strings.Contains(was.Args, "runs/") || strings.Contains(was.Args, "inputs/")
+			if !again || usesFiles {
 				r = runViz(strings.Fields(strings.ReplaceAll(was.Args, "DATA", copyReleaseData(t)))...)
 				ran[was.Args] = r
 			}

@@ -62,8 +62,14 @@ func TestSlipGivesNoVerdict(t *testing.T) {
 		s := sliptest.Scenario(c.slip)
 		s.Draft = c.slip != "outside" // a draft is also audited before its first search
 		code, out := checkSlip(t, s, c.args)
-		if code != c.code || !regexp.MustCompile(c.says).MatchString(out) || code == exitPanic && strings.Contains(out, "always true") {
-			t.Errorf("%q %s: exit code %d, want %d and %s:\n%s", c.slip, c.args, code, c.code, c.says, out)
+		if code != c.code {
+			t.Errorf("%q %s: exit code %d, want %d:\n%s", c.slip, c.args, code, c.code, out)
+		}
+		if !regexp.MustCompile(c.says).MatchString(out) {
+			t.Errorf("%q %s: want a match of %q in\n%s", c.slip, c.args, c.says, out)
+		}
+		if code == exitPanic && strings.Contains(out, "always true") {
+			t.Errorf("%q %s: want no %q from a faulty model in\n%s", c.slip, c.args, "always true", out)
 		}
 		if c.slip == "" && (strings.Contains(out, "warning") || strings.Contains(out, "The field")) {
 			t.Errorf("a model without a mistake gets a diagnosis:\n%s", out)
@@ -75,7 +81,7 @@ func TestStalePresetStopsAFinishedReport(t *testing.T) {
 	s := sliptest.Scenario("key")
 	s.Draft = false
 	if code, out := checkSlip(t, s, ""); code != exitPanic || !strings.Contains(out, `preset report: no event is called "x1"`) {
-		t.Errorf("exit code %d: %s", code, out)
+		t.Errorf("a preset with the unknown event x1: exit code %d, want %d and an error that names x1:\n%s", code, exitPanic, out)
 	}
 }
 
@@ -102,8 +108,17 @@ func TestMistakesStopOnlyTheirReport(t *testing.T) {
 	} {
 		var stdout, stderr strings.Builder
 		code := Main(t.Context(), load, strings.Fields(c.args), strings.NewReader(""), &stdout, &stderr)
-		if code != c.code || !regexp.MustCompile(c.stdout).MatchString(stdout.String()) || !regexp.MustCompile(c.stderr).MatchString(stderr.String()) || strings.Contains(stderr.String(), "Area") {
-			t.Errorf("viz %s ends with %d:\n%s%s", c.args, code, &stdout, &stderr)
+		if code != c.code {
+			t.Errorf("viz %s: exit code %v, want %v", c.args, code, c.code)
+		}
+		if !regexp.MustCompile(c.stdout).MatchString(stdout.String()) {
+			t.Errorf("viz %s: stdout is %q, want a match of %q", c.args, &stdout, c.stdout)
+		}
+		if !regexp.MustCompile(c.stderr).MatchString(stderr.String()) {
+			t.Errorf("viz %s: stderr is %q, want a match of %q", c.args, &stderr, c.stderr)
+		}
+		if strings.Contains(stderr.String(), "Area") {
+			t.Errorf("viz %s: stderr is %q, want no mention of Area", c.args, &stderr)
 		}
 	}
 }

@@ -13,7 +13,7 @@ func TestDiffModel(t *testing.T) {
 	old := filepath.Join(t.TempDir(), "old")
 	changed := filepath.Join(t.TempDir(), "new")
 	if out := mustRun(t, exitOK, "diff-model", "--write", old, "hdds-13086"); out != "" {
-		t.Errorf("writing prints %q", out)
+		t.Errorf("diff-model --write prints %q, want nothing", out)
 	}
 	if out := mustRun(t, exitOK, "diff-model", old, old); !strings.HasPrefix(out, "nothing differs in ") {
 		t.Errorf("the same file: %s", out)
@@ -52,10 +52,10 @@ func TestDiffModel(t *testing.T) {
 		}
 	}
 	if n := strings.Count(out, "\n"); n != 6 {
-		t.Errorf("%d differences:\n%s", n, out)
+		t.Errorf("diff-model prints %d differences, want 6:\n%s", n, out)
 	}
 	if out := mustRun(t, exitBroken, "diff-model", old, changed, "--json"); !strings.Contains(out, `{"scenario":"hdds-13086","what":"verdict","of":"patched one-at-a-time","before":"holds","after":"broken after 7 events"}`) {
-		t.Errorf("as JSON:\n%s", out)
+		t.Errorf("diff-model --json: want the change of patched one-at-a-time from holds to broken after 7 events in\n%s", out)
 	}
 	wantUsageErrors(t, map[string]string{
 		"diff-model " + old:              "diff-model takes two files that --write has written",

@@ -49,11 +49,10 @@ func TestEventFileEncodings(t *testing.T) {
 // TestMessagesAndWalkthroughs checks that step prints messages and that list prints walkthroughs.
 func TestMessagesAndWalkthroughs(t *testing.T) {
 	out := runViz("step", "hdds-16804", "-p", "report").stdout
-	if !strings.Contains(out, "SCM to d1: reconcile c1 (term 1)") {
-		t.Errorf("no message in\n%s", out)
-	}
-	if out := runViz("step", "--json", "hdds-16804", "-p", "report").stdout; !strings.Contains(out, `"messages":[{"from":"scm","to":"d1","text":"reconcile c1 (term 1)"`) {
-		t.Errorf("no message in\n%.600s", out)
+	wantParts(t, "step", out, "SCM to d1: reconcile c1 (term 1)")
+	out = runViz("step", "--json", "hdds-16804", "-p", "report").stdout
+	if want := `"messages":[{"from":"scm","to":"d1","text":"reconcile c1 (term 1)"`; !strings.Contains(out, want) {
+		t.Errorf("step --json: want %s in\n%.600s", want, out)
 	}
 	walks := 0
 	for _, s := range testScenarios() {
@@ -61,10 +60,11 @@ func TestMessagesAndWalkthroughs(t *testing.T) {
 			walks++
 		}
 	}
-	if out := mustRun(t, exitOK, "list"); strings.Count(out, "  walkthrough: ") != walks || !strings.Contains(out, " questions  /s/hdds-17458/walk/is-back") {
-		t.Errorf("the list is\n%s", out)
+	out = mustRun(t, exitOK, "list")
+	if got := strings.Count(out, "  walkthrough: "); got != walks {
+		t.Errorf("list names %d walkthroughs, want %d:\n%s", got, walks, out)
 	}
-	if out := mustRun(t, exitOK, "list", "--json", "hdds-17458"); !strings.Contains(out, `"walkthrough":{"link":"/s/hdds-17458/walk/is-back","title":"`) {
-		t.Errorf("no walkthrough in\n%s", out)
-	}
+	wantParts(t, "list", out, " questions  /s/hdds-17458/walk/is-back")
+	out = mustRun(t, exitOK, "list", "--json", "hdds-17458")
+	wantParts(t, "list --json", out, `"walkthrough":{"link":"/s/hdds-17458/walk/is-back","title":"`)
 }

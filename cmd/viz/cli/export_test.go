@@ -9,7 +9,10 @@ import (
 // TestExport checks that the command writes the run that step prints, for a link as for a preset.
 func TestExport(t *testing.T) {
 	text := mustRun(t, exitOK, "export", "hdds-17458", "-p", "report", "--base", "https://viz.example.org/")
-	wantLines(t, text, "setup: shipped", "15  a2  om2 applies entry 4: DeleteBucket b", "link: https://viz.example.org"+stepLink(t, "hdds-17458", "-p", "report"))
+	wantLines(t, text,
+		"setup: shipped",
+		"15  a2  om2 applies entry 4: DeleteBucket b",
+		"link: https://viz.example.org"+stepLink(t, "hdds-17458", "-p", "report"))
 	markdown := mustRun(t, exitOK, "export", "/s/hdds-17458?e=a1", "a2", "--set", "om2=wait", "--format", "markdown")
 	wantLines(t, markdown, "| 2 | `a2` | om2 applies entry 1: CreateSnapshot s1 |")
 	line := mustRun(t, exitOK, "export", "hdds-17458", "a1", "--json")
@@ -20,9 +23,9 @@ func TestExport(t *testing.T) {
 		"export": "export needs a report or a link", "export hdds-17458 --format word": `there is no format "word": it is one of text, `,
 		"export hdds-17458 zz": "has no event",
 	})
-	if r := runViz("export", "hdds-17458", "--json", "--format", "itf"); r.code != exitUsage || !strings.Contains(r.stderr, "--json does not go with --format itf") {
-		t.Errorf("export --json --format itf ended with %d and said %s", r.code, r.stderr)
-	}
+	r := runViz("export", "hdds-17458", "--json", "--format", "itf")
+	wantExit(t, "export --json --format itf", r, exitUsage)
+	wantParts(t, "export --json --format itf: stderr", r.stderr, "--json does not go with --format itf")
 }
 
 // stepLink returns the link that step prints.
@@ -48,9 +51,10 @@ func TestStepFile(t *testing.T) {
 	}
 	run := runViz("export", "hdds-17458", "a1.s1.f1").stdout
 	older := writeTempFile(t, strings.NewReplacer("revision: 3", "revision: 9", "3  f1", "3  q1").Replace(run))
-	if r := runViz("step", "-f", older); r.code != exitOK || !strings.Contains(r.stderr, "made with revision 9 of the model. Its step 3 is unknown") || !strings.Contains(r.stdout, "2  s1") {
-		t.Errorf("an older file ends with %d, prints\n%s and says %s", r.code, r.stdout, r.stderr)
-	}
+	r := runViz("step", "-f", older)
+	wantExit(t, "a file of another revision", r, exitOK)
+	wantParts(t, "a file of another revision: stderr", r.stderr, "made with revision 9 of the model. Its step 3 is unknown")
+	wantParts(t, "a file of another revision: stdout", r.stdout, "2  s1")
 	wantUsageErrors(t, map[string]string{
 		"step hdds-16810 -f " + writeTempFile(t, run):     "the file of -f has a whole run of hdds-17458",
 		"step -f " + writeTempFile(t, "a1 s1"):            "this does not name its report",

@@ -7,7 +7,6 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"interleave/engine/recorded"
@@ -40,7 +39,7 @@ func TestExportedPictureIsThatOfThePage(t *testing.T) {
 			t.Errorf("%s: the command ends with %d and %d bytes, the server with %d and %d bytes: %s", c.name, r.code, len(r.stdout), served.Code, served.Body.Len(), r.stderr)
 		}
 	}
-	if r := runViz("export", "hdds-17458", "--format", "png", "--json"); r.code != exitUsage || !strings.Contains(r.stderr, "--json does not go with --format png") {
-		t.Errorf("with --json, the command ends with %d and says %s", r.code, r.stderr)
-	}
+	r := runViz("export", "hdds-17458", "--format", "png", "--json")
+	wantExit(t, "export --format png --json", r, exitUsage)
+	wantParts(t, "export --format png --json: stderr", r.stderr, "--json does not go with --format png")
 }

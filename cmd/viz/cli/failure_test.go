@@ -57,7 +57,7 @@ func TestModelPanic(t *testing.T) {
 	}
 	code, stdout, _ := run(enginetest.EffectFails, "check", "hdds-1", "--json")
 	if code != exitPanic || !strings.Contains(stdout, `"ended":"failed","bound":null,"failure":"this model failed: hdds-1, the effect of a1 after the events a1.a2: `+enginetest.Boom+`"`) {
-		t.Errorf("code %d, %s", code, stdout)
+		t.Errorf("a model that panics: exit code %d, want %d and the failure of a1 after a1.a2 in\n%s", code, exitPanic, stdout)
 	}
 	t.Setenv("VIZ_STACK", "1")
 	if _, _, stderr := run(enginetest.EffectFails, "check", "hdds-1"); !strings.Contains(stderr, "enginetest.counting") {

@@ -83,8 +83,13 @@ func TestTextOfFilesIsEscaped(t *testing.T) {
 	for _, file := range []string{"@escapes.ndjson", "@newline.ndjson"} {
 		eachOutput(file, func(line string) {
 			out := runOnForms(line).stdout
-			if out == "" || strings.ContainsAny(out, "\x1b\a\r\u009b") || strings.Contains(out, "\nAll rules hold") || strings.Contains(out, "\nh1.") {
-				t.Errorf("%s prints %.2000q", line, out)
+			if out == "" {
+				t.Errorf("%s prints nothing, want the run", line)
+			}
+			for _, raw := range []string{"\x1b", "\a", "\r", "\u009b", "\nAll rules hold", "\nh1."} {
+				if strings.Contains(out, raw) {
+					t.Errorf("%s prints %q, want it escaped: %.2000q", line, raw, out)
+				}
 			}
 			if isJSON := strings.Contains(line, "json ") || strings.Contains(line, "itf "); isJSON && !json.Valid([]byte(out)) {
 				t.Errorf("%s prints invalid JSON", line)
@@ -105,8 +110,14 @@ func TestExportedITFHasTheOriginalVariables(t *testing.T) {
 		}
 		want, err1 := recorded.Read(content)
 		got, err2 := recorded.Read([]byte(runOnForms("export --format itf @" + name).stdout))
-		if err := errors.Join(err1, err2); err != nil || len(got.States) != len(want.States) || got.Loop != want.Loop {
-			t.Fatalf("%s: %v, %+v", name, err, got)
+		if err := errors.Join(err1, err2); err != nil {
+			t.Fatalf("reading %s and its export: %v", name, err)
+		}
+		if len(got.States) != len(want.States) {
+			t.Fatalf("%s: the export has %d states, want %d", name, len(got.States), len(want.States))
+		}
+		if got.Loop != want.Loop {
+			t.Fatalf("%s: the export has the loop %v, want %v", name, got.Loop, want.Loop)
 		}
 		for i, s := range want.States {
 			if fmt.Sprint(got.States[i].Vars) != fmt.Sprint(s.Vars) {
@@ -139,13 +150,17 @@ func TestOpenLinksToAFurtherTrace(t *testing.T) {
 	}
 	defer resp.Body.Close()
 	page, err := io.ReadAll(resp.Body)
-	for _, want := range []string{"Invariant Shut is violated in step 2", "The file has 5 traces. This is trace 2.", `-5">Trace 5: Invariant Mild`} {
+	for _, want := range []string{
+		"Invariant Shut is violated in step 2",
+		"The file has 5 traces. This is trace 2.",
+		`-5">Trace 5: Invariant Mild`,
+	} {
 		if err != nil || !bytes.Contains(page, []byte(want)) {
 			t.Errorf("the page lacks %q: %v", want, err)
 		}
 	}
 	if !strings.Contains(r.stderr, "warning: The file has 5 traces") {
-		t.Errorf("open says %q", r.stderr)
+		t.Errorf("open says %q, want a warning that the file has 5 traces", r.stderr)
 	}
 }
 
@@ -180,6 +195,6 @@ func TestMatchTimeoutCoversReading(t *testing.T) {
 	var stderr strings.Builder
 	code := Main(t.Context(), testScenarios, []string{"match", "hdds-17458", "-", "--timeout", "1ms"}, silent, io.Discard, &stderr)
 	if code != exitUnknown || !strings.Contains(stderr.String(), "stopped while reading") {
-		t.Errorf("exit %d: %s", code, stderr.String())
+		t.Errorf("exit code %d and stderr %q, want %d and %q", code, stderr.String(), exitUnknown, "stopped while reading")
 	}
 }

@@ -19,14 +19,21 @@ func TestLineEnds(t *testing.T) {
 	}
 	const text = "one\ntwo\n"
 	names := []string{"model.go", "claims.txt", "walk.golden", "app.js"}
-	for name, content := range map[string]string{".gitattributes": string(attributes), names[0]: text, names[1]: text, names[2]: text, names[3]: text} {
+	for name, content := range map[string]string{
+		".gitattributes": string(attributes),
+		names[0]:         text,
+		names[1]:         text,
+		names[2]:         text,
+		names[3]:         text,
+	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
 	git := func(args ...string) {
 		t.Helper()
-		if out, err := exec.Command("git", append([]string{"-C", dir, "-c", "core.autocrlf=true", "-c", "core.safecrlf=false"}, args...)...).CombinedOutput(); err != nil {
+		options := []string{"-C", dir, "-c", "core.autocrlf=true", "-c", "core.safecrlf=false"}
+		if out, err := exec.Command("git", append(options, args...)...).CombinedOutput(); err != nil {
 			t.Fatalf("git %v: %v: %s", args, err, out)
 		}
 	}

@@ -73,7 +73,7 @@ func TestLinkBeforeItsEnd(t *testing.T) {
 	const link = "/s/hdds-17458?e=" + reportEvents + "&k=12"
 	s := runStepJSON(t, exitOK, link) // the broken property lies ahead
 	if got := strings.Join(s.Ahead, "."); len(s.Steps) != 12 || got != "a2.a2.a2" {
-		t.Errorf("%d steps, ahead %s", len(s.Steps), got)
+		t.Errorf("the run has %d steps and %q ahead, want 12 and a2.a2.a2", len(s.Steps), got)
 	}
 	if want := stampLink("/s/hdds-17458?e="+reportEvents+"&k=12", s.Digest); s.Link != want {
 		t.Errorf("the link is %s, not %s", s.Link, want)
@@ -125,8 +125,17 @@ func TestChoicesOverride(t *testing.T) {
 		}
 	}
 	s := runStepJSON(t, exitBroken, "hdds-17458", "-p", "as-run", "--set", "pause=off")
-	if s.Setup["pause"] != "off" || s.Steps[0].Happened || len(s.Steps) != 29 || *s.Name != "shipped" {
-		t.Errorf("a preset with a choice overridden: %+v", s)
+	if s.Setup["pause"] != "off" {
+		t.Errorf("as-run with pause=off: pause is %q, want \"off\"", s.Setup["pause"])
+	}
+	if s.Steps[0].Happened {
+		t.Errorf("as-run with pause=off: step 1 (%s) happened, want it infeasible", s.Steps[0].Event)
+	}
+	if len(s.Steps) != 29 {
+		t.Errorf("as-run with pause=off: the number of steps is %v, want 29", len(s.Steps))
+	}
+	if *s.Name != "shipped" {
+		t.Errorf("as-run with pause=off: the setup is called %q, want \"shipped\"", *s.Name)
 	}
 }
 
@@ -231,7 +240,7 @@ func TestShortLinkOnTheCommandLine(t *testing.T) {
 	want := mustRun(t, exitOK, "step", "--json", "/s/hdds-17458?k=12&p=report")
 	for _, given := range []string{"/l/" + code, "http://127.0.0.1:8080/l/" + strings.ToUpper(strings.TrimSpace(code)) + "/"} {
 		if got := mustRun(t, exitOK, "step", "--json", given); got != want {
-			t.Errorf("%q leads to\n%s", given, got)
+			t.Errorf("%q leads to\n%s\nwant\n%s", given, got, want)
 		}
 	}
 	wantUsageErrors(t, map[string]string{"step /l/0000000": "open it in a browser and take the long link"})

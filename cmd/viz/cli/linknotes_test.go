@@ -15,13 +15,15 @@ func TestLinkWithNotes(t *testing.T) {
 	}
 	link := "/s/hdds-17458/walk/shared-notes?note=2&text=" + packed
 	for note, state := range map[string]string{link: "k=14", link + "&k=12": "k=12"} {
-		if got, want := runViz("step", note), runViz("step", "/s/hdds-17458?p=report&"+state); got.stdout != want.stdout || got.code != want.code {
+		got := runViz("step", note)
+		want := runViz("step", "/s/hdds-17458?p=report&"+state)
+		wantExit(t, "the note at "+state, got, want.code)
+		if got.stdout != want.stdout {
 			t.Errorf("the note at %s prints\n%s%s\nwant\n%s", state, got.stdout, got.stderr, want.stdout)
 		}
 	}
-	if file := mustRun(t, exitOK, "export", link, "--format", "markdown"); !strings.Contains(file, "1. Evicted") || !strings.Contains(file, "2. Behind") {
-		t.Errorf("the export lacks a note:\n%s", file)
-	}
+	file := mustRun(t, exitOK, "export", link, "--format", "markdown")
+	wantParts(t, "the export of two notes", file, "1. Evicted", "2. Behind")
 	var short stepcmd.ShortLinkJSON
 	decodeJSONLine(t, mustRun(t, exitOK, "link", link, "--data", t.TempDir(), "--json"), &short)
 	if short.Address != link {

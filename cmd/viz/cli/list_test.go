@@ -66,27 +66,92 @@ func list17458(t *testing.T, flags ...string) listOutput {
 
 func TestListJSON(t *testing.T) {
 	l := list17458(t)
-	if l.Scenario != "hdds-17458" || l.Issue != "HDDS-17458" || l.System != "Ozone" || l.Title == "" || l.Impact == "" || l.Standing != "open at Ozone 78d5650c (2026-08-23)" || l.Revision < 1 || len(l.LeavesOut) == 0 {
-		t.Errorf("the scenario is %+v", l)
+	if l.Scenario != "hdds-17458" {
+		t.Errorf("the scenario is %q, want \"hdds-17458\"", l.Scenario)
 	}
+	if l.Issue != "HDDS-17458" {
+		t.Errorf("the issue is %q, want \"HDDS-17458\"", l.Issue)
+	}
+	if l.System != "Ozone" {
+		t.Errorf("the system is %q, want \"Ozone\"", l.System)
+	}
+	if l.Title == "" {
+		t.Error("the title is empty, want one")
+	}
+	if l.Impact == "" {
+		t.Error("the impact is empty, want one")
+	}
+	if want := "open at Ozone 78d5650c (2026-08-23)"; l.Standing != want {
+		t.Errorf("the standing is %q, want %q", l.Standing, want)
+	}
+	if l.Revision < 1 {
+		t.Errorf("the revision is %d, want at least 1", l.Revision)
+	}
+	if len(l.LeavesOut) == 0 {
+		t.Error("leavesOut is empty, want what the model leaves out")
+	}
+
 	om1 := l.Switches[0]
+	if om1.Key != "om1" {
+		t.Errorf("the first switch has the key %q, want \"om1\"", om1.Key)
+	}
+	if om1.Component != "om1" {
+		t.Errorf("the first switch has the component %q, want \"om1\"", om1.Component)
+	}
+	if !om1.Version {
+		t.Error("the first switch has version = false, want true")
+	}
+	if om1.Choices[4].Key != "wait" {
+		t.Errorf("the fifth choice of the first switch is %q, want \"wait\"", om1.Choices[4].Key)
+	}
+	if om1.Choices[4].Note == "" {
+		t.Error("the fifth choice of the first switch has no note, want one")
+	}
+
 	guard := l.Settings[3]
-	if om1.Key != "om1" || om1.Component != "om1" || !om1.Version || om1.Choices[4].Key != "wait" || om1.Choices[4].Note == "" {
-		t.Errorf("the first switch is %+v", om1)
+	if guard.Key != "guard" {
+		t.Errorf("the fourth setting has the key %q, want \"guard\"", guard.Key)
 	}
-	if guard.Key != "guard" || guard.Component != "" || guard.Version || guard.Choices[0].Key != "off" {
-		t.Errorf("the fourth setting is %+v", guard)
+	if guard.Component != "" {
+		t.Errorf("the fourth setting has the component %q, want none", guard.Component)
 	}
+	if guard.Version {
+		t.Error("the fourth setting has version = true, want false")
+	}
+	if guard.Choices[0].Key != "off" {
+		t.Errorf("the first choice of the fourth setting is %q, want %q", guard.Choices[0].Key, "off")
+	}
+
 	for _, u := range l.Setups {
 		if len(u.Setup) != len(l.Switches)+len(l.Settings) {
-			t.Errorf("setup %s has %d choices", u.Name, len(u.Setup))
+			t.Errorf("setup %s has %d choices, want %d", u.Name, len(u.Setup), len(l.Switches)+len(l.Settings))
 		}
 	}
-	if u := l.Setups[1]; u.Name != "patched" || u.Setup["om1"] != "wait" || u.Setup["om2"] != "wait" || u.Setup["om3"] != "shipped" {
-		t.Errorf("the second setup is %+v", u)
+	patched := l.Setups[1]
+	if patched.Name != "patched" {
+		t.Errorf("the second setup is called %q, want \"patched\"", patched.Name)
 	}
-	if e := l.Events[0]; e.Event != "apply:om1" || e.Code != "a1" || e.Label == "" || e.Group != "apply" || !e.Fair {
-		t.Errorf("the first event is %+v", e)
+	for om, want := range map[string]string{"om1": "wait", "om2": "wait", "om3": "shipped"} {
+		if got := patched.Setup[om]; got != want {
+			t.Errorf("the second setup has %s=%s, want %s", om, got, want)
+		}
+	}
+
+	event := l.Events[0]
+	if event.Event != "apply:om1" {
+		t.Errorf("the first event is %q, want \"apply:om1\"", event.Event)
+	}
+	if event.Code != "a1" {
+		t.Errorf("the first event has the code %q, want \"a1\"", event.Code)
+	}
+	if event.Label == "" {
+		t.Error("the first event has no label, want one")
+	}
+	if event.Group != "apply" {
+		t.Errorf("the first event has the group %q, want \"apply\"", event.Group)
+	}
+	if !event.Fair {
+		t.Error("the first event has fair = false, want true")
 	}
 }
 
@@ -98,7 +163,7 @@ func TestListPresets(t *testing.T) {
 			t.Errorf("preset %s has the link %s, not %s", p.Name, p.Link, want)
 		}
 		if len(p.Schedule) == 0 || p.Title == "" || len(p.Setup) == 0 {
-			t.Errorf("preset %+v", p)
+			t.Errorf("the preset is %+v, want a schedule, a title and a setup", p)
 		}
 		if p.SetupName == nil {
 			unnamed++

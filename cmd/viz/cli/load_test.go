@@ -3,7 +3,6 @@ package cli
 import (
 	"encoding/json"
 	"runtime"
-	"strings"
 	"testing"
 
 	"interleave/cmd/viz/cli/internal/servecmd"
@@ -20,16 +19,33 @@ func TestShortestLoadTakesAStep(t *testing.T) {
 
 func TestLoad(t *testing.T) {
 	var j servecmd.LoadJSON
-	if err := json.Unmarshal([]byte(mustRun(t, exitOK, "load", "--rooms", "2", "--followers", "3", "--for", "100ms", "--json")), &j); err != nil {
+	out := mustRun(t, exitOK, "load", "--rooms", "2", "--followers", "3", "--for", "100ms", "--json")
+	if err := json.Unmarshal([]byte(out), &j); err != nil {
 		t.Fatal(err)
 	}
+	if j.Rooms != 2 {
+		t.Errorf("the number of rooms is %v, want 2", j.Rooms)
+	}
+	if j.Followers != 3 {
+		t.Errorf("the number of followers is %v, want 3", j.Followers)
+	}
+	if j.Steps < 2 {
+		t.Errorf("load made %d steps, want at least 2", j.Steps)
+	}
+	if j.Deliveries != 3*j.Steps {
+		t.Errorf("load counts %d deliveries, want 3 for each of %d steps", j.Deliveries, j.Steps)
+	}
+	if j.PerSecond == 0 {
+		t.Error("the rate per second is 0, want more")
+	}
 	isTimed := j.P50 > 0 || runtime.GOOS == "windows" // whose clock may not tick during a step
-	if j.Rooms != 2 || j.Followers != 3 || j.Steps < 2 || j.Deliveries != 3*j.Steps || j.PerSecond == 0 || !isTimed || j.P50 > j.P99 || j.P99 > j.Max {
-		t.Errorf("load --json prints %+v", j)
+	if !isTimed {
+		t.Errorf("the median delay is %v, want more than 0", j.P50)
 	}
-	if text := j.Text(); !strings.Contains(text, "followers   3 in each\n") || !strings.Contains(text, "from the presenter's step until a follower has it\n") {
-		t.Errorf("load prints\n%s", text)
+	if j.P50 > j.P99 || j.P99 > j.Max {
+		t.Errorf("the delays are p50 %v, p99 %v and max %v, want them in ascending order", j.P50, j.P99, j.Max)
 	}
+	wantParts(t, "load", j.Text(), "followers   3 in each\n", "from the presenter's step until a follower has it\n")
 	at := storetest.Refusing(t)
 	wantUsageErrors(t, map[string]string{
 		"load --rooms 0":                  "--rooms 0 --followers 1000: give at least 1 of each",

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -83,6 +84,38 @@ func wantLines(t *testing.T, text string, lines ...string) {
 	}
 }
 
+// wantParts fails for each of the parts that the text lacks. what names the text.
+func wantParts(t *testing.T, what, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			t.Errorf("%s: want %q in\n%s", what, part, text)
+		}
+	}
+}
+
+// wantExit fails unless the command, which what names, has exited with the code.
+func wantExit(t *testing.T, what string, r commandResult, code int) {
+	t.Helper()
+	if r.code != code {
+		t.Errorf("%s: exit code %d, want %d; stderr is %q", what, r.code, code, r.stderr)
+	}
+}
+
+// wantRefusal fails unless the command has exited with exitUsage, left stdout empty and written
+// one line with all the parts to stderr.
+func wantRefusal(t *testing.T, what string, r commandResult, parts ...string) {
+	t.Helper()
+	wantExit(t, what, r, exitUsage)
+	if r.stdout != "" {
+		t.Errorf("%s: stdout is %q, want nothing", what, r.stdout)
+	}
+	if !isLine(r.stderr) {
+		t.Errorf("%s: stderr is %q, want one line", what, r.stderr)
+	}
+	wantParts(t, what+": stderr", r.stderr, parts...)
+}
+
 // isLine reports whether a text is one line.
 func isLine(text string) bool {
 	return strings.HasSuffix(text, "\n") && strings.Count(text, "\n") == 1
@@ -98,8 +131,10 @@ func wantUsageErrors(t *testing.T, want map[string]string) {
 				continue // --json would be the preset
 			}
 			r := runViz(splitArguments(args + more)...)
-			if r.code != exitUsage || r.stdout != "" || !isLine(r.stderr) || !strings.HasPrefix(r.stderr, "viz: ") || !strings.Contains(r.stderr, words) {
-				t.Errorf("viz %.80s%s ended with %d, printed %q and said\n%s, not one line with\n%s", args, more, r.code, r.stdout, r.stderr, words)
+			what := fmt.Sprintf("viz %.80s%s", args, more)
+			wantRefusal(t, what, r, words)
+			if !strings.HasPrefix(r.stderr, "viz: ") {
+				t.Errorf("%s: stderr is %q, want the prefix %q", what, r.stderr, "viz: ")
 			}
 		}
 	}
@@ -200,7 +235,7 @@ func TestLongestSchedule(t *testing.T) {
 func TestHelp(t *testing.T) {
 	for _, args := range [][]string{{"--help"}, {"help"}, {"help", "step"}, {"step", "--help"}, {"completion"}, {"completion", "zsh"}} {
 		if out := mustRun(t, exitOK, args...); !strings.Contains(out, "viz") {
-			t.Errorf("viz %q printed %q", args, out)
+			t.Errorf("viz %q prints %q, want a text that names viz", args, out)
 		}
 	}
 }
@@ -245,7 +280,12 @@ type closedWriter struct{}
 func (closedWriter) Write([]byte) (int, error) { return 0, errors.New("nobody reads") }
 
 func TestClosedOutput(t *testing.T) {
-	for _, args := range [][]string{{"list"}, {"step", "hdds-17458", "-p", "report"}, {"version"}, {"serve", "--addr", "127.0.0.1:0", "--data", t.TempDir()}} {
+	for _, args := range [][]string{
+		{"list"},
+		{"step", "hdds-17458", "-p", "report"},
+		{"version"},
+		{"serve", "--addr", "127.0.0.1:0", "--data", t.TempDir()},
+	} {
 		var stderr bytes.Buffer
 		code := Main(context.Background(), testScenarios, args, strings.NewReader(""), closedWriter{}, &stderr)
 		if want := "viz: cannot write the output: nobody reads\n"; code != exitUsage || stderr.String() != want {
@@ -256,13 +296,13 @@ func TestClosedOutput(t *testing.T) {
 
 func TestVersion(t *testing.T) {
 	if out := mustRun(t, exitOK, "version"); !strings.HasPrefix(out, "viz ") || !strings.HasSuffix(out, ", "+runtime.Version()+"\n") {
-		t.Errorf("version printed %q", out)
+		t.Errorf("version prints %q, want viz at the start and %s at the end", out, runtime.Version())
 	} else if flag := mustRun(t, exitOK, "--version"); flag != out {
 		t.Errorf("--version prints %q, and version %q", flag, out)
 	}
 	for _, args := range [][]string{{"-v"}, {"--version", "list"}, {"nothing", "--version"}} {
 		if out := mustRun(t, exitOK, args...); out != mustRun(t, exitOK, "version") {
-			t.Errorf("viz %s prints %q", args, out)
+			t.Errorf("viz %s prints %q, want the same as viz version", args, out)
 		}
 	}
 	var v struct {
@@ -271,7 +311,7 @@ func TestVersion(t *testing.T) {
 	}
 	decodeJSONLine(t, mustRun(t, exitOK, "version", "--json"), &v)
 	if v.Version == "" || v.Go != runtime.Version() {
-		t.Errorf("version is %+v", v)
+		t.Errorf("version --json prints %+v, want a version and the Go version %s", v, runtime.Version())
 	}
 	for _, c := range []struct {
 		build app.BuildInfo
@@ -288,8 +328,22 @@ func TestVersion(t *testing.T) {
 
 // TestEveryFlagCompletes checks that completion offers file names only where a path is expected.
 func TestEveryFlagCompletes(t *testing.T) {
-	files := map[string]bool{"data": true, "file": true, "ozone": true, "ratis": true, "backup": true, "man": true, "write": true, "diff-model": true, "as": true, "match": true, "open": true,
-		"module": true, "source": true, "site": true}
+	files := map[string]bool{
+		"as":         true,
+		"backup":     true,
+		"data":       true,
+		"diff-model": true,
+		"file":       true,
+		"man":        true,
+		"match":      true,
+		"module":     true,
+		"open":       true,
+		"ozone":      true,
+		"ratis":      true,
+		"site":       true,
+		"source":     true,
+		"write":      true,
+	}
 	root := rootCommand(new(app.Program))
 	var walk func(*cobra.Command)
 	walk = func(cmd *cobra.Command) {
@@ -309,7 +363,8 @@ func TestEveryFlagCompletes(t *testing.T) {
 				t.Errorf("viz %q is completed by %q: by names of files", args[1:], got)
 			}
 		})
-		if got := runViz(append(append([]string{"__complete"}, path...), "hdds-17458", "x", "")...).stdout; !files[cmd.Name()] && !strings.HasSuffix(got, ":4\n") {
+		completion := slices.Concat([]string{"__complete"}, path, []string{"hdds-17458", "x", ""})
+		if got := runViz(completion...).stdout; !files[cmd.Name()] && !strings.HasSuffix(got, ":4\n") {
 			t.Errorf("an argument of viz %v is completed by %q: by names of files", path, got)
 		}
 		for _, c := range cmd.Commands() {

@@ -14,12 +14,25 @@ func TestMan(t *testing.T) {
 	t.Setenv("SOURCE_DATE_EPOCH", "1767225600")
 	dir := t.TempDir()
 	mustRun(t, exitOK, "man", dir)
-	for name, want := range map[string]string{"viz.1": "replays bug reports", "viz-check.1": "--max-depth", "viz-store-backup.1": "which can replace"} {
+	for name, want := range map[string]string{
+		"viz.1":              "replays bug reports",
+		"viz-check.1":        "--max-depth",
+		"viz-store-backup.1": "which can replace",
+	} {
 		page, err := os.ReadFile(filepath.Join(dir, name))
-		if err != nil || !strings.Contains(string(page), want) || !strings.Contains(string(page), `"Jan 2026"`) {
-			t.Errorf("%s has no %q or another date, %v: %.300s", name, want, err, page)
+		if err != nil {
+			t.Errorf("reading the page %s: %v", name, err)
+			continue
+		}
+		for _, part := range []string{want, `"Jan 2026"`} {
+			if !strings.Contains(string(page), part) {
+				t.Errorf("%s: want %q in %.300s", name, part, page)
+			}
 		}
 	}
 	_, missing := os.Create(filepath.Join(dir, "none", "viz.1")) // each system words this differently
-	wantUsageErrors(t, map[string]string{"man": "man needs one FOLDER", "man " + filepath.Join(dir, "none"): "the manual pages are not all written: " + errors.Unwrap(missing).Error() + ": name a folder"})
+	wantUsageErrors(t, map[string]string{
+		"man":                               "man needs one FOLDER",
+		"man " + filepath.Join(dir, "none"): "the manual pages are not all written: " + errors.Unwrap(missing).Error() + ": name a folder",
+	})
 }

@@ -36,8 +36,20 @@ func TestManual(t *testing.T) {
 	}
 	all := strings.Join(lines, "\n")
 	for _, part := range []string{
-		"viz [command]: viz replays bug reports", "; --json print JSON", "; --base ", "viz serve", "--addr string host and port", "viz step [REPORT|LINK|FILE…] [EVENT…]",
-		"viz check REPORT|LINK", "--max-states", "viz claims [REPORT]", "viz list [REPORT]", "viz link LINK", "viz store check", "viz store backup FILE", "viz version",
+		"viz [command]: viz replays bug reports",
+		"; --json print JSON",
+		"; --base ",
+		"viz serve",
+		"--addr string host and port",
+		"viz step [REPORT|LINK|FILE…] [EVENT…]",
+		"viz check REPORT|LINK",
+		"--max-states",
+		"viz claims [REPORT]",
+		"viz list [REPORT]",
+		"viz link LINK",
+		"viz store check",
+		"viz store backup FILE",
+		"viz version",
 	} {
 		if !strings.Contains(all, part) {
 			t.Errorf("the manual does not have %q:\n%s", part, all)

@@ -12,12 +12,12 @@ import (
 // These are the logs of an OM that refuses to delete a bucket, and of one that has only made
 // the snapshot.
 const (
-	deleteFailedLog = `2026-03-01 12:00:01,000 [main] INFO org.apache.hadoop.ozone.om.request.snapshot.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
-2026-03-01 12:00:02,000 [main] INFO org.apache.hadoop.ozone.om.OzoneManager: something else
-2026-03-01 12:00:03,000 [main] ERROR org.apache.hadoop.ozone.om.request.bucket.OMBucketDeleteRequest: Delete bucket failed for bucket:orders in volume:sales
-`
-	snapshotCreatedLog = `2026-03-01 12:00:01,000 [main] INFO org.apache.hadoop.ozone.om.request.snapshot.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
-`
+	deleteFailedLog = snapshotCreatedLog +
+		"2026-03-01 12:00:02,000 [main] INFO org.apache.hadoop.ozone.om.OzoneManager: something else\n" +
+		"2026-03-01 12:00:03,000 [main] ERROR org.apache.hadoop.ozone.om.request.bucket.OMBucketDeleteRequest: " +
+		"Delete bucket failed for bucket:orders in volume:sales\n"
+	snapshotCreatedLog = "2026-03-01 12:00:01,000 [main] INFO org.apache.hadoop.ozone.om.request.snapshot.OMSnapshotCreateRequest: " +
+		"Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'\n"
 	// Any Raft server can have written this line.
 	electionLog = "2026-03-01 12:00:01,000 INFO a.RaftServer$Division: x: change Leader from null to om2 at term 2 for appendEntries\n"
 )
@@ -37,7 +37,7 @@ func TestMatch(t *testing.T) {
 	om2 := writeLogFile(t, "ozone-om-om2.log.1", deleteFailedLog)
 	r := runViz("match", "hdds-17458", "--setup", "shipped", om1, om2)
 	if r.code != exitOK || r.stderr != "" {
-		t.Fatalf("exit %d, %s\n%s", r.code, r.stderr, r.stdout)
+		t.Fatalf("match: exit code %d and stderr %q, want 0 and nothing:\n%s", r.code, r.stderr, r.stdout)
 	}
 	for _, want := range []string{
 		"om2: 2 known lines, 1 other left out",
@@ -66,21 +66,71 @@ func testMatchAnswers(t *testing.T, p portion) {
 		code            int
 		says            string
 	}{
-		{slices.Concat([]string{"hdds-17458"}, logs, audits), "bug", "fits", exitOK, "\n  om2 om2-audit.log:3 user="},
-		{slices.Concat([]string{"hdds-17458", "--setup", "patched"}, logs, audits), "bug", "none", exitBroken, "✕ om2 om2-audit.log:3 is not explained"},
-		{slices.Concat([]string{"hdds-17458", writeLogFile(t, "om3.log", "")}, logs), "maybe", "fits", exitOK, "What would tell: Give the audit log"},
-		{[]string{"hdds-17579", "--setup", "shipped", dir + "17579-report/joint.log.gz"}, "maybe", "fits", exitOK, "Set aside, because the run does not explain them\n  om1:"},
-		{[]string{"hdds-17458", dir + "17458-two-snapshots/om2.log"}, "no-sign", "fits", exitOK, "still had the snapshot snap2"},
-		{[]string{"hdds-13086", "--as", "scm=" + logs[0]}, "no-sign", "none", exitUsage, "No line is one that hdds-13086 knows"},
+		{
+			args:    slices.Concat([]string{"hdds-17458"}, logs, audits),
+			answer:  "bug",
+			verdict: "fits",
+			code:    exitOK,
+			says:    "\n  om2 om2-audit.log:3 user=",
+		},
+		{
+			args:    slices.Concat([]string{"hdds-17458", "--setup", "patched"}, logs, audits),
+			answer:  "bug",
+			verdict: "none",
+			code:    exitBroken,
+			says:    "✕ om2 om2-audit.log:3 is not explained",
+		},
+		{
+			args:    slices.Concat([]string{"hdds-17458", writeLogFile(t, "om3.log", "")}, logs),
+			answer:  "maybe",
+			verdict: "fits",
+			code:    exitOK,
+			says:    "What would tell: Give the audit log",
+		},
+		{
+			args:    []string{"hdds-17579", "--setup", "shipped", dir + "17579-report/joint.log.gz"},
+			answer:  "maybe",
+			verdict: "fits",
+			code:    exitOK,
+			says:    "Set aside, because the run does not explain them\n  om1:",
+		},
+		{
+			args:    []string{"hdds-17458", dir + "17458-two-snapshots/om2.log"},
+			answer:  "no-sign",
+			verdict: "fits",
+			code:    exitOK,
+			says:    "still had the snapshot snap2",
+		},
+		{
+			args:    []string{"hdds-13086", "--as", "scm=" + logs[0]},
+			answer:  "no-sign",
+			verdict: "none",
+			code:    exitUsage,
+			says:    "No line is one that hdds-13086 knows",
+		},
 	}) {
 		text := runViz(append([]string{"match"}, c.args...)...)
-		if text.code != c.code || !strings.HasPrefix(text.stdout, c.answer+": ") || !strings.Contains(text.stdout, c.says) || strings.Contains(text.stdout, "✓") {
-			t.Errorf("%v: exit %d, want %d, %s and %q\n%s%s", c.args, text.code, c.code, c.answer, c.says, text.stdout, text.stderr)
+		what := "match " + strings.Join(c.args, " ")
+		wantExit(t, what, text, c.code)
+		if !strings.HasPrefix(text.stdout, c.answer+": ") {
+			t.Errorf("%s: want the answer %q at the start of\n%s", what, c.answer, text.stdout)
+		}
+		wantParts(t, what, text.stdout, c.says)
+		if strings.Contains(text.stdout, "✓") {
+			t.Errorf("%s: want no ✓ in\n%s", what, text.stdout)
 		}
 		var got struct{ Answer, Verdict string }
 		r := runViz(append([]string{"match", "--json"}, c.args...)...)
-		if err := json.Unmarshal([]byte(r.stdout), &got); err != nil || r.code != c.code || got.Answer != c.answer || got.Verdict != c.verdict {
-			t.Errorf("%v: exit %d, %+v, %v", c.args, r.code, got, err)
+		wantExit(t, what+" --json", r, c.code)
+		if err := json.Unmarshal([]byte(r.stdout), &got); err != nil {
+			t.Errorf("decoding the output of %s --json: %v", what, err)
+			continue
+		}
+		if got.Answer != c.answer {
+			t.Errorf("%s --json: the answer is %q, want %q", what, got.Answer, c.answer)
+		}
+		if got.Verdict != c.verdict {
+			t.Errorf("%s --json: the verdict is %q, want %q", what, got.Verdict, c.verdict)
 		}
 	}
 }
@@ -96,9 +146,20 @@ func TestMatchUnknownLines(t *testing.T) {
 	if err := json.Unmarshal([]byte(r.stdout), &got); err != nil {
 		t.Fatal(err, r.stderr)
 	}
-	if r.code != exitUsage || got.Answer != "no-sign" || got.Verdict != "none" || got.Every || got.Only || got.Link != nil || !strings.Contains(r.stderr, "no line is one") {
-		t.Errorf("exit %d, %s%s", r.code, r.stderr, r.stdout)
+	wantExit(t, "match without a known line", r, exitUsage)
+	if got.Answer != "no-sign" {
+		t.Errorf("the answer is %q, want \"no-sign\"", got.Answer)
 	}
+	if got.Verdict != "none" {
+		t.Errorf("the verdict is %q, want \"none\"", got.Verdict)
+	}
+	if got.Every || got.Only {
+		t.Errorf("every = %t and only = %t, want both false", got.Every, got.Only)
+	}
+	if got.Link != nil {
+		t.Errorf("the link is %q, want none", *got.Link)
+	}
+	wantParts(t, "match without a known line: stderr", r.stderr, "no line is one")
 }
 
 // TestMatchProperties checks that JSON has a row for each rule that must always hold, also for an unbroken one.
@@ -133,9 +194,7 @@ func TestMatchErrors(t *testing.T) {
 		{[]string{"hdds-17458", "--as", "om1=/no/such/file"}, "there is no file /no/such/file"},
 	} {
 		r := runViz(append([]string{"match"}, c.args...)...)
-		if r.code != exitUsage || r.stdout != "" || !strings.Contains(r.stderr, c.want) || strings.Count(r.stderr, "\n") != 1 {
-			t.Errorf("%v: exit %d, %q, want %q", c.args, r.code, r.stderr, c.want)
-		}
+		wantRefusal(t, "match "+strings.Join(c.args, " "), r, c.want)
 	}
 }
 

@@ -86,7 +86,10 @@ func testMatchForms(t *testing.T, p portion) {
 		want string
 	}{
 		{[]string{"hdds-17458", logForms + "host-names"}, "bug om1 om2; om1=alder+ om2=beech+"},
-		{[]string{"hdds-17458", logForms + "host-names", "--as", "om3=" + logForms + "host-names/om-audit-beech.log"}, "bug om1 om3; om1=alder+ om3=beech+"},
+		{
+			[]string{"hdds-17458", logForms + "host-names", "--as", "om3=" + logForms + "host-names/om-audit-beech.log"},
+			"bug om1 om3; om1=alder+ om3=beech+",
+		},
 		{[]string{"hdds-16804", logForms + "datanode-name"}, "maybe d1; d1=alder"},
 		{[]string{"hdds-16804", "--as", "datanode5=" + logForms + "datanode-name"}, "maybe d5; d5=alder"},
 		{[]string{"hdds-16804", logForms + "three-datanodes.log"}, "maybe d3; d1 d2 d3"},
@@ -112,8 +115,14 @@ func testMatchForms(t *testing.T, p portion) {
 // TestMatchInventsNoNode checks that a run has a node without a log only where the lines need it, and that this is said.
 func TestMatchInventsNoNode(t *testing.T) {
 	got, _ := runMatchJSON(t, "hdds-16810", logForms+"full-repair")
-	if got.String() != "no-sign; d1 d2 d3" || len(got.Unlogged) > 0 || slices.ContainsFunc(got.Values, func(v match.Value) bool { return v.Model == "d4" }) {
-		t.Errorf("three datanodes give %+v, with %v and %v", got, got.Values, got.Unlogged)
+	if want := "no-sign; d1 d2 d3"; got.String() != want {
+		t.Errorf("the logs of three datanodes give %q, want %q", got.String(), want)
+	}
+	if len(got.Unlogged) > 0 {
+		t.Errorf("the run for three datanodes also has %v, want no node without a log", got.Unlogged)
+	}
+	if slices.ContainsFunc(got.Values, func(v match.Value) bool { return v.Model == "d4" }) {
+		t.Errorf("the logs of three datanodes give the values %v, want none for d4", got.Values)
 	}
 	if got, _ := runMatchJSON(t, "hdds-16804", logForms+"datanode-name"); !slices.Equal(got.Unlogged, []string{"SCM"}) {
 		t.Errorf("the run for one datanode also has %v, want the SCM", got.Unlogged)
@@ -144,13 +153,68 @@ func testMatchAdvice(t *testing.T, p portion) {
 		as     string // the component that the first file is said to be of
 		want   string
 	}{
-		{"hdds-17458", map[string]string{"om1.log": logs["om1.log"], "om2.log": logs["om2.log"], "om-audit-alder.log": logs["om1-audit.log"], "om-audit-beech.log": logs["om2-audit.log"]}, "", "bug om1 om2; om1=alder+ om2=beech+"},
-		{"hdds-17458", map[string]string{"alder.log": bare("om1.log"), "beech.log": bare("om2.log"), "om1-audit.log": logs["om1-audit.log"], "om2-audit.log": logs["om2-audit.log"]}, "", "bug om1 om2; om1+ om2+"},
-		{"hdds-17458", map[string]string{"alder.log": bare("om1.log"), "beech.log": bare("om2.log"), "om-audit-x, y.log": logs["om1-audit.log"], "om-audit-z z.log": logs["om2-audit.log"]}, "", "bug om1 om2; om1=x-y+ om2=z-z+"},
-		{"hdds-17458", map[string]string{"om1.log": logs["om1.log"], "om2.log": logs["om2.log"], "joined.txt": "==> om-audit-alder.log <==\n" + logs["om1-audit.log"] + "==> om-audit-beech.log <==\n" + logs["om2-audit.log"]}, "", "bug om1 om2; om1=alder+ om2=beech+"},
-		{"hdds-17579", map[string]string{"om1.log": electionLog, "x.log": electionLog, "y.log": electionLog}, "", "maybe om1; om1 om2 om3"},
-		{"hdds-16832", map[string]string{"x.log": "2026-03-01 12:00:01,000 INFO a.RDBSnapshotProvider: Prepare to download the snapshot from leader OM om2 and reloading state from the snapshot.\n"}, "", "no-sign; a"},
-		{"hdds-16804", map[string]string{"a.log": datanode}, "scm", "maybe d1; d1"},
+		{
+			report: "hdds-17458",
+			files: map[string]string{
+				"om1.log":            logs["om1.log"],
+				"om2.log":            logs["om2.log"],
+				"om-audit-alder.log": logs["om1-audit.log"],
+				"om-audit-beech.log": logs["om2-audit.log"],
+			},
+			want: "bug om1 om2; om1=alder+ om2=beech+",
+		},
+		{
+			report: "hdds-17458",
+			files: map[string]string{
+				"alder.log":     bare("om1.log"),
+				"beech.log":     bare("om2.log"),
+				"om1-audit.log": logs["om1-audit.log"],
+				"om2-audit.log": logs["om2-audit.log"],
+			},
+			want: "bug om1 om2; om1+ om2+",
+		},
+		{
+			report: "hdds-17458",
+			files: map[string]string{
+				"alder.log":         bare("om1.log"),
+				"beech.log":         bare("om2.log"),
+				"om-audit-x, y.log": logs["om1-audit.log"],
+				"om-audit-z z.log":  logs["om2-audit.log"],
+			},
+			want: "bug om1 om2; om1=x-y+ om2=z-z+",
+		},
+		{
+			report: "hdds-17458",
+			files: map[string]string{
+				"om1.log":    logs["om1.log"],
+				"om2.log":    logs["om2.log"],
+				"joined.txt": "==> om-audit-alder.log <==\n" + logs["om1-audit.log"] + "==> om-audit-beech.log <==\n" + logs["om2-audit.log"],
+			},
+			want: "bug om1 om2; om1=alder+ om2=beech+",
+		},
+		{
+			report: "hdds-17579",
+			files: map[string]string{
+				"om1.log": electionLog,
+				"x.log":   electionLog,
+				"y.log":   electionLog,
+			},
+			want: "maybe om1; om1 om2 om3",
+		},
+		{
+			report: "hdds-16832",
+			files: map[string]string{
+				"x.log": "2026-03-01 12:00:01,000 INFO a.RDBSnapshotProvider: " +
+					"Prepare to download the snapshot from leader OM om2 and reloading state from the snapshot.\n",
+			},
+			want: "no-sign; a",
+		},
+		{
+			report: "hdds-16804",
+			files:  map[string]string{"a.log": datanode},
+			as:     "scm",
+			want:   "maybe d1; d1",
+		},
 	}) {
 		dir := writeFolder(t, c.files)
 		var flags, errors []string
@@ -180,12 +244,16 @@ func TestMatchAdvisesNoMerge(t *testing.T) {
 	text := regexp.MustCompile(`\[[0-9a-f-]{37}`).ReplaceAllString(readForm(t, "mini-cluster.txt"), "[")
 	file := writeLogFile(t, "output.txt", text)
 	r := runViz("match", "hdds-13086", writeLogFile(t, "output.txt", strings.Replace(text, "Reconcile container event", "Something else", 1)))
-	if r.code != exitUsage || !strings.Contains(r.stderr, "cannot be told apart") || strings.Contains(r.stderr, "--as") {
-		t.Errorf("exit %d, %s%s", r.code, r.stderr, r.stdout)
+	wantExit(t, "without a line of the SCM", r, exitUsage)
+	wantParts(t, "without a line of the SCM: stderr", r.stderr, "cannot be told apart")
+	if strings.Contains(r.stderr, "--as") {
+		t.Errorf("without a line of the SCM: stderr is %q, want no advice to use --as", r.stderr)
 	}
-	if r := runViz("match", "hdds-13086", file); !strings.HasPrefix(r.stdout, "no-sign") || !strings.Contains(r.stdout, "6 known lines that name no node") {
-		t.Errorf("with a line of the SCM: exit %d, %s%s", r.code, r.stderr, r.stdout)
+	r = runViz("match", "hdds-13086", file)
+	if !strings.HasPrefix(r.stdout, "no-sign") {
+		t.Errorf("with a line of the SCM: want the answer no-sign at the start of\n%s%s", r.stdout, r.stderr)
 	}
+	wantParts(t, "with a line of the SCM", r.stdout, "6 known lines that name no node")
 }
 
 // TestMatchDamagedFile checks that only a damaged log that was named changes the exit code.
@@ -193,8 +261,11 @@ func TestMatchDamagedFile(t *testing.T) {
 	const cut = "\x1f\x8b\x08"
 	dir := writeFolder(t, map[string]string{"om1.log": snapshotCreatedLog, "om2.log.gz": cut, "heap.hprof.gz": cut})
 	for name, want := range map[string]int{"om2.log.gz": exitUsage, "heap.hprof.gz": exitOK, ".": exitOK} {
-		if r := runViz("match", "hdds-17458", filepath.Join(dir, "om1.log"), filepath.Join(dir, name)); r.code != want || strings.HasPrefix(r.stdout, "no-sign") != (name == "heap.hprof.gz") {
-			t.Errorf("%s: exit %d, want %d: %s%s", name, r.code, want, r.stderr, r.stdout)
+		r := runViz("match", "hdds-17458", filepath.Join(dir, "om1.log"), filepath.Join(dir, name))
+		wantExit(t, "match with "+name, r, want)
+		wantNoSign := name == "heap.hprof.gz"
+		if got := strings.HasPrefix(r.stdout, "no-sign"); got != wantNoSign {
+			t.Errorf("match with %s answers no-sign: %t, want %t:\n%s", name, got, wantNoSign, r.stdout)
 		}
 	}
 }

@@ -26,12 +26,13 @@ drop apply: []  verdict: shipped together holds
 guard apply: om{0} has applied all of its log  nothing: shipped 1018 states and 1946 transitions, not 9 and 12
     A longer log is more of the same.
 property together  fails in shipped
-3 mutants: 0 noticed by a claim, 1 by a verdict, 0 by a panic, 1 by the length of a schedule alone, 0 by what a story prints alone, 1 by nothing, 0 equivalent
+3 mutants: 0 noticed by a claim, 1 by a verdict, 0 by a panic, 1 by the length of a schedule alone, ` +
+		`0 by what a story prints alone, 1 by nothing, 0 equivalent
 
 `
 	const notes = "setup shipped\ndouble apply | Two entries in one event are two entries.\nguard apply: * | A longer log is more of the same.\n"
 	if code, stdout, stderr := run(notes, "hdds-1"); code != exitOK || stdout != want || stderr != "" {
-		t.Errorf("code %d, %s\n%s", code, stderr, stdout)
+		t.Errorf("mutants: exit code %d, stderr %q and stdout\n%s\nwant 0, nothing and\n%s", code, stderr, stdout, want)
 	}
 	if code, _, _ := run("setup shipped\n"); code != exitBroken {
 		t.Errorf("without reasons the code is %d, want %d", code, exitBroken)

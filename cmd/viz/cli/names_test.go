@@ -45,8 +45,14 @@ func TestReplayEndsWithVerdictAndLink(t *testing.T) {
 	for _, start := range []string{"/s/hdds-17458?p=report", "/s/hdds-17458?p=report&k=15"} {
 		lines := strings.Split(strings.TrimSpace(mustRun(t, exitBroken, "step", start)), "\n")
 		last := lines[max(0, slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(l, "status: ") })):]
-		if !strings.HasPrefix(last[0], "status: violated at step 15") || !strings.HasPrefix(last[1], "✕ step 15: ") || !strings.HasPrefix(last[len(last)-1], "/s/hdds-17458?") {
-			t.Errorf("%s ends with %q", start, last)
+		if want := "status: violated at step 15"; !strings.HasPrefix(last[0], want) {
+			t.Fatalf("%s ends with %q, want a line that starts with %q", start, last, want)
+		}
+		if want := "✕ step 15: "; !strings.HasPrefix(last[1], want) {
+			t.Errorf("%s: the line after the status is %q, want the prefix %q", start, last[1], want)
+		}
+		if link := last[len(last)-1]; !strings.HasPrefix(link, "/s/hdds-17458?") {
+			t.Errorf("%s: the last line is %q, want a link to hdds-17458", start, link)
 		}
 	}
 }

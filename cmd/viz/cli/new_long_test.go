@@ -40,7 +40,7 @@ func TestNew(t *testing.T) {
 	build := exec.CommandContext(t.Context(), "go", "build", "-overlay", writeOverlay(t, module, root), "interleave/scenarios")
 	build.Dir = module
 	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
+		t.Fatalf("building the scenarios with the new drafts: %v\n%s", err, out)
 	}
 }
 

@@ -28,12 +28,14 @@ func copyModuleFiles(t *testing.T) string {
 
 func TestNewOneFile(t *testing.T) {
 	t.Chdir(copyModuleFiles(t))
-	wantLines(t, mustRun(t, exitOK, "new", "--one-file", "--module", "mine", "late-write"), "scenarios/latewrite has scenario.go", "go run . check late-write")
+	out := mustRun(t, exitOK, "new", "--one-file", "--module", "mine", "late-write")
+	wantLines(t, out, "scenarios/latewrite has scenario.go", "go run . check late-write")
 	files, _ := filepath.Glob("mine/scenarios/latewrite/*")
 	text, _ := os.ReadFile("mine/scenarios/latewrite/scenario.go")
-	if len(files) != 1 || !strings.Contains(string(text), "\npackage latewrite\n") || !strings.Contains(string(text), `ID: "late-write", Issue: "late-write"`) {
-		t.Errorf("the draft has %v, with\n%s", files, text)
+	if len(files) != 1 {
+		t.Errorf("the draft has the files %v, want one", files)
 	}
+	wantParts(t, "scenario.go", string(text), "\npackage latewrite\n", `ID: "late-write", Issue: "late-write"`)
 }
 
 func TestNewModuleIgnoresBuilds(t *testing.T) {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -20,12 +21,15 @@ func TestOpenUploadsToRunningServer(t *testing.T) {
 	s := startServer(t, "serve", "--addr", "127.0.0.1:0")
 	r := runViz("open", "--no-browser", "--addr", s.host, tracesDir+"commit-shipped.out")
 	link := strings.TrimSpace(r.stdout)
-	if r.code != 0 || !strings.HasPrefix(link, "http://"+s.host+"/s/file-") {
-		t.Fatalf("%d %s%s", r.code, r.stdout, r.stderr)
+	if r.code != 0 {
+		t.Fatalf("open: exit code %d, want 0; stderr is %q", r.code, r.stderr)
+	}
+	if want := "http://" + s.host + "/s/file-"; !strings.HasPrefix(link, want) {
+		t.Fatalf("open prints %q, want the prefix %q", link, want)
 	}
 	resp, err := http.Get(link)
 	if err != nil || resp.StatusCode != http.StatusOK {
-		t.Errorf("the link answers %v, %v", resp, err)
+		t.Errorf("GET %s answers %v, %v; want status 200", link, resp, err)
 	}
 	s.cancel()
 }
@@ -34,13 +38,21 @@ func TestOpenUploadsToRunningServer(t *testing.T) {
 // pages itself, and sends the other program nothing.
 func TestOpenServes(t *testing.T) {
 	posted := false
-	other := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { posted = posted || r.Method != http.MethodGet }))
+	other := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		posted = posted || r.Method != http.MethodGet
+	}))
 	defer other.Close()
 	for _, addr := range []string{"127.0.0.1:0", strings.TrimPrefix(other.URL, "http://")} {
 		s := startServer(t, "open", "--no-browser", "--addr", addr, tracesDir+"commit-shipped.out")
 		resp, err := http.Get(s.address)
-		if err != nil || resp.StatusCode != http.StatusOK || !strings.Contains(s.address, "/s/file-") || s.host == addr {
-			t.Errorf("%s: %s answers %v, %v", addr, s.address, resp, err)
+		if err != nil {
+			t.Errorf("open --addr %s: %v", addr, err)
+		} else if resp.StatusCode != http.StatusOK {
+			t.Errorf("open --addr %s: %s answers %d, want 200", addr, s.address, resp.StatusCode)
+		}
+		wantParts(t, "the link of open --addr "+addr, s.address, "/s/file-")
+		if s.host == addr {
+			t.Errorf("open --addr %s names that same address, want a free port", addr)
 		}
 		s.cancel()
 	}
@@ -97,9 +109,9 @@ func TestOpenSuggestsLogField(t *testing.T) {
 	if err := os.WriteFile(path, []byte(strings.Repeat(`{"event":{"nid":"1","name":"vote"},"term":1}`+"\n", 3)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if r := runViz("open", "--no-browser", "--addr", "127.0.0.1:0", path, "--process", "event.nod"); r.code != 2 || !strings.Contains(r.stderr, "did you mean event.nid") {
-		t.Errorf("%d %s", r.code, r.stderr)
-	}
+	r := runViz("open", "--no-browser", "--addr", "127.0.0.1:0", path, "--process", "event.nod")
+	wantExit(t, "open --process event.nod", r, exitUsage)
+	wantParts(t, "open --process event.nod: stderr", r.stderr, "did you mean event.nid")
 }
 
 // TestOpenLargeGraph checks that a graph over the limit of kept files gets a server of its own,
@@ -128,22 +140,23 @@ func TestOpenLargeGraph(t *testing.T) {
 
 // TestStepPrintsOnlyTheNewEntry checks a function that gains a key.
 func TestStepPrintsOnlyTheNewEntry(t *testing.T) {
-	if r := runViz("step", "../../../engine/recorded/testdata/misread/new-key.out"); !strings.Contains(r.stdout, "1  Fill\n     + shared/cache[k3] blue\n") {
-		t.Errorf("%s%s", r.stdout, r.stderr)
+	r := runViz("step", "../../../engine/recorded/testdata/misread/new-key.out")
+	if want := "1  Fill\n     + shared/cache[k3] blue\n"; !strings.Contains(r.stdout, want) {
+		t.Errorf("step new-key.out: want %q in\n%s%s", want, r.stdout, r.stderr)
 	}
 }
 
 func TestSetTakesTheNameOfAVariable(t *testing.T) {
 	r := runViz("step", "../../../engine/recorded/testdata/misread/step-name.out", "--set", "names=step_name", "--set", "lanes=up")
-	if !strings.Contains(r.stdout, "1  elect\n") {
-		t.Errorf("%s%s", r.stdout, r.stderr)
+	if want := "1  elect\n"; !strings.Contains(r.stdout, want) {
+		t.Errorf("step --set names=step_name: want %q in\n%s%s", want, r.stdout, r.stderr)
 	}
 }
 
 func TestQuestionsTakeTheKeysOfEachGuess(t *testing.T) {
 	for _, question := range []string{"primary/up=FALSE", "up differs", "k1/acked=TRUE", "acked differs"} {
 		if r := runViz("check", "../../../engine/recorded/testdata/misread/primary-backup.out", "--ask", question); r.code != 0 {
-			t.Errorf("%s: %s%s", question, r.stdout, r.stderr)
+			t.Errorf("check --ask %q: exit code %d, want 0:\n%s%s", question, r.code, r.stdout, r.stderr)
 		}
 	}
 }
@@ -182,8 +195,14 @@ func TestOpenSavedFiles(t *testing.T) {
 	} {
 		save(c.format, c.link, c.edit, "")
 		r := runViz("open", "--no-browser", "--addr", addr, "saved")
-		if r.code != 0 || !strings.HasPrefix(r.stdout, "http://"+addr+"/s/hdds-17458") || !strings.Contains(r.stdout, c.opens) || (r.stderr != "") != (c.edit != "") {
-			t.Errorf("%+v ends with %d, prints %q and says %q", c, r.code, r.stdout, r.stderr)
+		what := fmt.Sprintf("opening the %s export of %.40s", c.format, c.link)
+		wantExit(t, what, r, exitOK)
+		if want := "http://" + addr + "/s/hdds-17458"; !strings.HasPrefix(r.stdout, want) {
+			t.Errorf("%s prints %q, want the prefix %q", what, r.stdout, want)
+		}
+		wantParts(t, what, r.stdout, c.opens)
+		if isEdited := c.edit != ""; (r.stderr != "") != isEdited {
+			t.Errorf("%s: stderr is %q, want a warning: %t", what, r.stderr, isEdited)
 		}
 	}
 	if err := os.WriteFile("saved", []byte(pageOfTrace), 0o644); err != nil {

@@ -69,7 +69,7 @@ func TestServeWithoutBrowser(t *testing.T) {
 		t.Errorf("the log is %q", got)
 	}
 	if status := getStatus(t, r.address+"help"); status != 200 {
-		t.Errorf("%s answers %d", r.address, status)
+		t.Errorf("%shelp answers %d, want 200", r.address, status)
 	}
 	r.stop(t)
 }

@@ -27,7 +27,8 @@ var ofOzone = regexp.MustCompile(`(?i).{0,40}(ozone|hdds|ratis\b|issues\.apache)
 // TestNothingOfOzone reads the pages, the exports and the help of a program with other systems.
 func TestNothingOfOzone(t *testing.T) {
 	p := &app.Program{Name: "go run .", Scenarios: []*engine.Scenario{etcd13766.Scenario(), skeleton.Scenario()}}
-	site := web.New(servecmd.WithCommonServerConfig(p, web.Config{Log: slog.New(slog.DiscardHandler), Manual: buildWebManual(p), Patience: 20}))
+	config := web.Config{Log: slog.New(slog.DiscardHandler), Manual: buildWebManual(p), Patience: 20}
+	site := web.New(servecmd.WithCommonServerConfig(p, config))
 	t.Cleanup(func() { _ = site.Shutdown(t.Context()) })
 	pages := map[string][]string{
 		"/":        {"bugs of etcd", "Bugs of Some system"},
@@ -36,16 +37,24 @@ func TestNothingOfOzone(t *testing.T) {
 		"/help/reference":                      {`write "go run ."`},
 		"/s/etcd-13766?k=9&p=report":           {`go run . step "/s/etcd-13766`, "a member skips all entries up to it", "for an etcd cluster"},
 		"/s/etcd-13766?k=9&p=report&x=diagram": {"In etcd", "backend.run"},
-		"/s/etcd-13766/about":                  {"https://github.com/etcd-io/etcd/issues/13766", "source of etcd", "backend.go#L400", "in etcd's pull request 14685"},
-		"/s/etcd-13766/walk/commit":            {"In the code: consistentIndex."},
-		"/s/etcd-13766/walk":                   {"The write-ahead log"},
-		"/s/etcd-13766/check":                  nil, "/s/etcd-13766/match": {"knows no log lines"},
+		"/s/etcd-13766/about": {
+			"https://github.com/etcd-io/etcd/issues/13766",
+			"source of etcd",
+			"backend.go#L400",
+			"in etcd's pull request 14685",
+		},
+		"/s/etcd-13766/walk/commit": {"In the code: consistentIndex."},
+		"/s/etcd-13766/walk":        {"The write-ahead log"},
+		"/s/etcd-13766/check":       nil, "/s/etcd-13766/match": {"knows no log lines"},
 		"/s/draft-0?p=report": {"a crash empties it"}, "/s/draft-0/about": nil, "/s/draft-0/check": nil,
 	}
 	for _, f := range export.Formats() {
 		pages["/s/etcd-13766/export?p=report&format="+f.Name] = []string{"m2"}
 	}
-	pages["/s/etcd-13766/export?p=report&format=repro"] = []string{"A test on an etcd cluster", "release store.Write, then storeTxnWrite.End on m2"}
+	pages["/s/etcd-13766/export?p=report&format=repro"] = []string{
+		"A test on an etcd cluster",
+		"release store.Write, then storeTxnWrite.End on m2",
+	}
 	for path, wants := range pages {
 		w := httptest.NewRecorder()
 		site.ServeHTTP(w, httptest.NewRequest(http.MethodGet, path, nil))

@@ -26,15 +26,58 @@ func TestStepAgreesWithPage(t *testing.T) {
 		exit     int
 		has, not []string
 	}{
-		{pausedRun, exitOK, []string{"outcome at step 5: well.", "waits for om2 to resume", "outlook at step 5: impossible."}, []string{"✕", "decided", "no answer", "known limit"}},
-		{crashedRun, exitOK, []string{"waits for om2 to restart", "as shipped it ends: ✕"}, []string{"✓"}},
-		{strings.Replace(crashedRun, "v=om1.wait.om2.wait.crash.on", "v=crash.on&w=om1.wait.om2.wait.crash.on", 1), exitBroken, []string{"waits for om2 to restart"}, []string{"ends: ✓"}},
-		{stalledRun, exitOK, []string{"stall", "with the patch it ends: No harm in this run"}, []string{"✓", "No order does harm"}},
-		{"/s/hdds-16810?v=damage.on&e=dm2-10-x&p=converges", exitBroken, []string{"step 20, disk damage", "ends: ✕ Not this bug: d2 claims a chunk that a disk fault has damaged"}, []string{"false BCSID", "exit status"}},
-		{"/s/hdds-16810?p=report", exitBroken, []string{"false BCSID"}, []string{"exit status"}},
-		{"/s/hdds-17579?p=control-drained", exitBroken, []string{"The exit status is 1 because step 10 violates"}, nil},
-		{"/s/hdds-17579?p=control-drained&k=9", exitOK, nil, []string{"exit status"}},
-		{"/s/hdds-17458?v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.a1.a2.a2.a2.a2.p1.p2", exitBroken, []string{"to resume", "The exit status is 1 because step 10 violates"}, []string{"ends: ✕"}},
+		{
+			link: pausedRun,
+			exit: exitOK,
+			has:  []string{"outcome at step 5: well.", "waits for om2 to resume", "outlook at step 5: impossible."},
+			not:  []string{"✕", "decided", "no answer", "known limit"},
+		},
+		{
+			link: crashedRun,
+			exit: exitOK,
+			has:  []string{"waits for om2 to restart", "as shipped it ends: ✕"},
+			not:  []string{"✓"},
+		},
+		{
+			link: strings.Replace(crashedRun, "v=om1.wait.om2.wait.crash.on", "v=crash.on&w=om1.wait.om2.wait.crash.on", 1),
+			exit: exitBroken,
+			has:  []string{"waits for om2 to restart"},
+			not:  []string{"ends: ✓"},
+		},
+		{
+			link: stalledRun,
+			exit: exitOK,
+			has:  []string{"stall", "with the patch it ends: No harm in this run"},
+			not:  []string{"✓", "No order does harm"},
+		},
+		{
+			link: "/s/hdds-16810?v=damage.on&e=dm2-10-x&p=converges",
+			exit: exitBroken,
+			has:  []string{"step 20, disk damage", "ends: ✕ Not this bug: d2 claims a chunk that a disk fault has damaged"},
+			not:  []string{"false BCSID", "exit status"},
+		},
+		{
+			link: "/s/hdds-16810?p=report",
+			exit: exitBroken,
+			has:  []string{"false BCSID"},
+			not:  []string{"exit status"},
+		},
+		{
+			link: "/s/hdds-17579?p=control-drained",
+			exit: exitBroken,
+			has:  []string{"The exit status is 1 because step 10 violates"},
+		},
+		{
+			link: "/s/hdds-17579?p=control-drained&k=9",
+			exit: exitOK,
+			not:  []string{"exit status"},
+		},
+		{
+			link: "/s/hdds-17458?v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.a1.a2.a2.a2.a2.p1.p2",
+			exit: exitBroken,
+			has:  []string{"to resume", "The exit status is 1 because step 10 violates"},
+			not:  []string{"ends: ✕"},
+		},
 	} {
 		_, verdict, _ := strings.Cut(mustRun(t, c.exit, "step", c.link), "\nstatus: ")
 		for _, text := range c.has {

@@ -45,8 +45,9 @@ func TestServeBehindProxy(t *testing.T) {
 		told <- err
 	}()
 	header.Set("Origin", "https://example.org")
-	if _, resp, err := websocket.Dial(t.Context(), r.address+"ws", &websocket.DialOptions{HTTPHeader: header}); err == nil || resp.StatusCode != http.StatusForbidden {
-		t.Errorf("a page of another site gets a socket: %v", err)
+	_, refusal, err := websocket.Dial(t.Context(), r.address+"ws", &websocket.DialOptions{HTTPHeader: header})
+	if err == nil || refusal.StatusCode != http.StatusForbidden {
+		t.Errorf("a page of another site asks for a socket: the error is %v, want status 403", err)
 	}
 	ask, _ := http.NewRequest(http.MethodGet, r.address+"healthz", nil)
 	ask.Header = header

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -124,7 +125,7 @@ func TestServe(t *testing.T) {
 			t.Errorf("viz %q printed %q, not %q", args, r.line, want)
 		}
 		if status := getStatus(t, r.address+"help"); status != http.StatusOK { // the start page has all claims executed
-			t.Errorf("%s answers %d", r.address, status)
+			t.Errorf("%shelp answers %d, want 200", r.address, status)
 		}
 		r.stop(t)
 		if c, err := net.Dial("tcp", r.host); err == nil {
@@ -143,7 +144,7 @@ func TestServeBase(t *testing.T) {
 		t.Errorf("it printed %q, not %q", r.line, want)
 	}
 	if status := getStatus(t, r.address+"help"); status != http.StatusOK {
-		t.Errorf("%shelp answers %d", r.address, status)
+		t.Errorf("%shelp answers %d, want 200", r.address, status)
 	}
 	r.stop(t)
 }
@@ -206,10 +207,10 @@ func TestServeCannotListen(t *testing.T) {
 	} {
 		for _, more := range [][]string{{}, {"--json"}, {"--open"}} {
 			r := runViz(append([]string{"serve", "--addr", addr}, more...)...)
-			if r.code != exitUsage || r.stdout != "" || !isLine(r.stderr) || !strings.Contains(r.stderr, want) {
-				t.Errorf("viz serve --addr %s %v ended with %d, printed %q and said %q, not %q", addr, more, r.code, r.stdout, r.stderr, want)
-			}
+			wantRefusal(t, fmt.Sprintf("viz serve --addr %s %v", addr, more), r, want)
 		}
 	}
-	wantUsageErrors(t, map[string]string{"serve --addr 127.0.0.1:0 --metrics 9464": `--metrics takes a host and a port, like 127.0.0.1:8080, not "9464"`})
+	wantUsageErrors(t, map[string]string{
+		"serve --addr 127.0.0.1:0 --metrics 9464": `--metrics takes a host and a port, like 127.0.0.1:8080, not "9464"`,
+	})
 }

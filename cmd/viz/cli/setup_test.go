@@ -31,9 +31,13 @@ func testAddedNodeIsNamed(t *testing.T, p portion) {
 			t.Errorf("%q prints %.300s and warns %q; want om3=%s and a warning with %q", c.args, r.stdout, r.stderr, c.om3, c.warns)
 		}
 	}
-	for _, args := range casesOf(p, []string{"step hdds-17458 a3", "check hdds-17458 --max-depth 1", "match hdds-17458 ../../../e2e/compat/testdata/ef3abeac/inputs/healthy"}) {
+	for _, args := range casesOf(p, []string{
+		"step hdds-17458 a3",
+		"check hdds-17458 --max-depth 1",
+		"match hdds-17458 ../../../e2e/compat/testdata/ef3abeac/inputs/healthy",
+	}) {
 		if r := runViz(strings.Fields(args + " --setup patched --set oms=3")...); !strings.Contains(r.stderr, "om3=wait") {
-			t.Errorf("viz %s warns %q", args, r.stderr)
+			t.Errorf("viz %s warns %q, want a warning with om3=wait", args, r.stderr)
 		}
 	}
 }
@@ -50,7 +54,11 @@ func TestSetupWarnsOfResetSettings(t *testing.T) {
 			t.Errorf("%s %s warns %q, and prints:\n%s", run, advice, kept.stderr, kept.stdout)
 		}
 	}
-	if r := runViz("step", "hdds-17458", "--setup", "patched", "--brief", "-p", "report"); r.stderr != "" || strings.Contains(r.stdout, "infeasible") {
-		t.Errorf("a run with the default settings warns %q, and prints:\n%s", r.stderr, r.stdout)
+	r := runViz("step", "hdds-17458", "--setup", "patched", "--brief", "-p", "report")
+	if r.stderr != "" {
+		t.Errorf("a run with the default settings warns %q, want no warning", r.stderr)
+	}
+	if strings.Contains(r.stdout, "infeasible") {
+		t.Errorf("a run with the default settings: want no infeasible step in\n%s", r.stdout)
 	}
 }

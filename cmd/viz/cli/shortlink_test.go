@@ -38,9 +38,16 @@ func TestShortLinkAndServer(t *testing.T) {
 	const state = "/s/hdds-17458?k=15&p=report"
 	short := strings.TrimSuffix(mustRun(t, exitOK, "link", state, "--data", dir), "\n")
 	var told stepcmd.ShortLinkJSON
-	decodeJSONLine(t, mustRun(t, exitOK, "link", state, "--data", dir, "--title", "a b", "--base", "https://example.org/class/", "--json"), &told)
-	if !regexp.MustCompile(`^/l/[a-z0-9]{7}$`).MatchString(short) || told.Link != "https://example.org/class/l/"+told.Code || "/l/"+told.Code == short {
-		t.Fatalf("the short links are %q and %+v", short, told)
+	out := mustRun(t, exitOK, "link", state, "--data", dir, "--title", "a b", "--base", "https://example.org/class/", "--json")
+	decodeJSONLine(t, out, &told)
+	if want := `^/l/[a-z0-9]{7}$`; !regexp.MustCompile(want).MatchString(short) {
+		t.Fatalf("the short link is %q, want a match of %s", short, want)
+	}
+	if want := "https://example.org/class/l/" + told.Code; told.Link != want {
+		t.Fatalf("with --base the short link is %q, want %q", told.Link, want)
+	}
+	if "/l/"+told.Code == short {
+		t.Fatalf("the short link is %s with and without a title, want two codes", short)
 	}
 
 	r := startServer(t, "serve", "--addr", "127.0.0.1:0", "--data", dir)
@@ -86,9 +93,14 @@ func TestShortLinkStale(t *testing.T) {
 	dir := t.TempDir()
 	fresh := mustRun(t, exitOK, "link", "hdds-17458", "--data", dir)
 	r := runViz("link", "/s/hdds-17458?d=0000", "--data", dir)
-	if r.code != exitOK || r.stdout != fresh || !isLine(r.stderr) || !strings.Contains(r.stderr, "another state (0000)") {
-		t.Errorf("it ended with %d, printed %q, not %q, and said %q", r.code, r.stdout, fresh, r.stderr)
+	wantExit(t, "link with a stale digest", r, exitOK)
+	if r.stdout != fresh {
+		t.Errorf("link with a stale digest prints %q, want %q", r.stdout, fresh)
 	}
+	if !isLine(r.stderr) {
+		t.Errorf("link with a stale digest: stderr is %q, want one line", r.stderr)
+	}
+	wantParts(t, "link with a stale digest: stderr", r.stderr, "another state (0000)")
 }
 
 // TestServeWithoutStore checks that a server whose default store is locked logs that once and
@@ -108,9 +120,11 @@ func TestServeWithoutStore(t *testing.T) {
 		}
 	}
 	second.stop(t)
-	if text := log.String(); !isLine(text) || !strings.Contains(text, `short links are off" err="the data folder `+dir+` is in use by another process"`) {
-		t.Errorf("the log is %q", text)
+	text := log.String()
+	if !isLine(text) {
+		t.Errorf("the log is %q, want one line", text)
 	}
+	wantParts(t, "the log", text, `short links are off" err="the data folder `+dir+` is in use by another process"`)
 	first.stop(t)
 }
 
@@ -123,8 +137,6 @@ func TestServeRejectsUnusableDataDir(t *testing.T) {
 	unmade := "the folder cannot be made: " + syscall.ENOTDIR.Error()
 	for dir, why := range map[string]string{taken: "is in use by another process", isFile: unmade, filepath.Join(isFile, "below"): unmade} {
 		r := runViz("serve", "--addr", "127.0.0.1:0", "--data", dir)
-		if r.code != exitUsage || r.stdout != "" || !isLine(r.stderr) || !strings.Contains(r.stderr, "--data "+dir+" cannot be used: ") || !strings.Contains(r.stderr, why) || !strings.Contains(r.stderr, "name another folder") {
-			t.Errorf("%s: it ends with %d, prints %q and says %q", dir, r.code, r.stdout, r.stderr)
-		}
+		wantRefusal(t, "serve --data "+dir, r, "--data "+dir+" cannot be used: ", why, "name another folder")
 	}
 }

@@ -56,7 +56,7 @@ func sampleCases(t *testing.T) (cases []statusCase) {
 	add := func(want analysis.Status, paths ...string) {
 		files, err := runarg.ReadFilesAsScenario(t.Context(), paths, recorded.Fields{})
 		if err != nil {
-			t.Fatalf("%v: %v", paths, err)
+			t.Fatalf("reading %v as a scenario: %v", paths, err)
 		}
 		s := files.Scenario
 		name := filepath.Base(paths[0])
@@ -147,8 +147,9 @@ func (c statusCase) outputs(t *testing.T, nth int) map[string]string {
 		stepCode = exitBroken
 		shows := func(sign string) bool { return strings.Contains(all["page"], sign) }
 		// A defect or failure that has passed is only on the timeline.
-		if !shows(`"verdict bad`) && !shows(`"verdict warn`) && !shows(`<path class="broken"`) && !shows("key-event is-cause") {
-			t.Error("the page shows neither harm nor a warning")
+		signs := []string{`"verdict bad`, `"verdict warn`, `<path class="broken"`, "key-event is-cause"}
+		if !slices.ContainsFunc(signs, shows) {
+			t.Errorf("the page shows neither a failure nor a warning, want one of %q", signs)
 		}
 	}
 	all["step"] = viz(stepCode, "step", link)

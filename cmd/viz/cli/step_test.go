@@ -103,8 +103,20 @@ func TestReportBreaks(t *testing.T) {
 	wantCells(t, s,
 		"om1/answer/4=OK", "om1/volume/used-namespace=0", "om1/bucket/b=absent",
 		"om2/answer/4=CONTAINS_SNAPSHOT", "om2/volume/used-namespace=1", "om2/bucket/b=present")
-	if s.Scenario != "hdds-17458" || s.Name == nil || *s.Name != "shipped" || s.Setup["om1"] != "shipped" || len(s.Steps) != 27 {
-		t.Errorf("%s, setup %v %v, %d steps", s.Scenario, s.Name, s.Setup, len(s.Steps))
+	if s.Scenario != "hdds-17458" {
+		t.Errorf("the scenario is %q, want \"hdds-17458\"", s.Scenario)
+	}
+	if s.Name == nil {
+		t.Fatalf("the setup has no name, want %q", "shipped")
+	}
+	if *s.Name != "shipped" {
+		t.Errorf("the setup is called %q, want \"shipped\"", *s.Name)
+	}
+	if s.Setup["om1"] != "shipped" {
+		t.Errorf("the version of om1 is %q, want \"shipped\"", s.Setup["om1"])
+	}
+	if len(s.Steps) != 27 {
+		t.Fatalf("the run has %d steps, want 27", len(s.Steps))
 	}
 	for n := 1; n <= 27; n++ {
 		want := map[bool]string{true: "broken", false: "holds"}[n >= 15]
@@ -113,24 +125,60 @@ func TestReportBreaks(t *testing.T) {
 		}
 	}
 	last := s.Steps[14]
-	if last.N != 15 || last.Event != "apply:om2" || last.Code != "a2" || !last.Happened || last.Reason != "" ||
-		last.Label != "om2 applies entry 4: DeleteBucket b" {
-		t.Errorf("step 15 is %+v", last)
+	if last.N != 15 {
+		t.Errorf("step 15 has the number %v, want 15", last.N)
 	}
-	if c := last.Changes[0]; c.Key != "om2/log/4" || c.Before != "-" || c.After != "applied" {
-		t.Errorf("step 15 first changes %+v", c)
+	if last.Event != "apply:om2" {
+		t.Errorf("step 15 has the event %q, want \"apply:om2\"", last.Event)
 	}
-	if l := last.Log[len(last.Log)-1]; l.Component != "om2" || l.Level != "ERROR" || l.Class != "OMBucketDeleteRequest" || l.Text == "" {
-		t.Errorf("step 15 logs last %+v", l)
+	if last.Code != "a2" {
+		t.Errorf("step 15 has the code %q, want \"a2\"", last.Code)
 	}
-	if len(s.Enabled) != 0 || len(s.Blocked) != 12 || s.Blocked[0].Code != "a1" || s.Blocked[0].Reason != "om1 has applied the whole log" {
-		t.Errorf("next are %v, blocked are %v", s.Enabled, s.Blocked)
+	if !last.Happened {
+		t.Error("step 15 did not happen, want it to happen")
+	}
+	if last.Reason != "" {
+		t.Errorf("step 15 has the reason %q, want none", last.Reason)
+	}
+	if want := "om2 applies entry 4: DeleteBucket b"; last.Label != want {
+		t.Errorf("step 15 has the label %q, want %q", last.Label, want)
+	}
+	wantChange := struct{ Key, Before, After string }{Key: "om2/log/4", Before: "-", After: "applied"}
+	if got := last.Changes[0]; got != wantChange {
+		t.Errorf("the first change of step 15 is %+v, want %+v", got, wantChange)
+	}
+
+	logged := last.Log[len(last.Log)-1]
+	if logged.Component != "om2" {
+		t.Errorf("the last log line of step 15 has the component %q, want \"om2\"", logged.Component)
+	}
+	if logged.Level != "ERROR" {
+		t.Errorf("the last log line of step 15 has the level %q, want \"ERROR\"", logged.Level)
+	}
+	if logged.Class != "OMBucketDeleteRequest" {
+		t.Errorf("the last log line of step 15 has the class %q, want \"OMBucketDeleteRequest\"", logged.Class)
+	}
+	if logged.Text == "" {
+		t.Error("the last log line of step 15 has no text, want one")
+	}
+
+	if len(s.Enabled) != 0 {
+		t.Errorf("at the end, %v are enabled, want no event", s.Enabled)
+	}
+	if len(s.Blocked) != 12 {
+		t.Fatalf("at the end, %d events are blocked, want 12: %v", len(s.Blocked), s.Blocked)
+	}
+	if s.Blocked[0].Code != "a1" {
+		t.Errorf("the first blocked event is %q, want \"a1\"", s.Blocked[0].Code)
+	}
+	if want := "om1 has applied the whole log"; s.Blocked[0].Reason != want {
+		t.Errorf("the first blocked event has the reason %q, want %q", s.Blocked[0].Reason, want)
 	}
 	if want := stampLink("/s/hdds-17458?p=report", s.Digest); s.Link != want {
 		t.Errorf("the link is %s, not %s", s.Link, want)
 	}
 	if s.Ahead != nil {
-		t.Errorf("ahead are %v", s.Ahead)
+		t.Errorf("the events %v are ahead, want none at the end of the run", s.Ahead)
 	}
 }
 
@@ -143,7 +191,7 @@ func TestPatchedWaits(t *testing.T) {
 		s := runStepJSON(t, exitOK, args...)
 		wantCells(t, s, "om1/answer/4=OK", "om2/answer/4=WAITING", "om2/wait=2")
 		if *s.Name != "patched" || stepCodes(s) != reportEvents {
-			t.Errorf("%q: setup %s, steps %s", args, *s.Name, stepCodes(s))
+			t.Errorf("%q: the setup is %s with the steps %s, want patched with %s", args, *s.Name, stepCodes(s), reportEvents)
 		}
 	}
 }
@@ -153,8 +201,17 @@ func TestPatchedWaits(t *testing.T) {
 func TestEventsThatDoNotHappen(t *testing.T) {
 	s := runStepJSON(t, exitOK, "hdds-17458", "-p", "report", "--setup", "patched")
 	last := s.Steps[26]
-	if last.Happened || last.Reason == "" || len(last.Changes) != 0 || len(last.Log) != 0 {
-		t.Errorf("step 27 is %+v", last)
+	if last.Happened {
+		t.Error("step 27 happened, want it infeasible with the patch")
+	}
+	if last.Reason == "" {
+		t.Error("step 27 has no reason, want why it did not happen")
+	}
+	if len(last.Changes) != 0 {
+		t.Errorf("step 27 changes %v, want nothing", last.Changes)
+	}
+	if len(last.Log) != 0 {
+		t.Errorf("step 27 logs %v, want nothing", last.Log)
 	}
 	text := mustRun(t, exitOK, "step", "hdds-17458", "-p", "report", "--setup", "patched")
 	wantLines(t, text, "27  e2  did not happen: "+last.Reason)
@@ -165,9 +222,15 @@ func TestEventsThatDoNotHappen(t *testing.T) {
 
 func TestStartOfScenario(t *testing.T) {
 	s := runStepJSON(t, exitOK, "hdds-17458")
-	if len(s.Steps) != 0 || len(s.Enabled) != 2 || s.Enabled[0].Event != "apply:om1" || s.Enabled[0].Code != "a1" ||
-		s.Enabled[0].Label != "om1 applies entry 1: CreateSnapshot s1" {
-		t.Errorf("%d steps, enabled are %+v", len(s.Steps), s.Enabled)
+	if len(s.Steps) != 0 {
+		t.Errorf("the start has %d steps, want none", len(s.Steps))
+	}
+	if len(s.Enabled) != 2 {
+		t.Fatalf("at the start, %+v are enabled, want 2 events", s.Enabled)
+	}
+	wantFirst := struct{ Event, Code, Label string }{Event: "apply:om1", Code: "a1", Label: "om1 applies entry 1: CreateSnapshot s1"}
+	if s.Enabled[0] != wantFirst {
+		t.Errorf("the first enabled event is %+v, want %+v", s.Enabled[0], wantFirst)
 	}
 	if want := stampLink("/s/hdds-17458", s.Digest); s.Link != want {
 		t.Errorf("the link is %s, not %s", s.Link, want)
@@ -208,8 +271,10 @@ func TestEventSpellings(t *testing.T) {
 
 // TestIssueNumber checks that the number of an issue selects its report.
 func TestIssueNumber(t *testing.T) {
-	if got, want := mustRun(t, exitOK, "step", "--json", "17458", "a1"), mustRun(t, exitOK, "step", "--json", "hdds-17458", "a1"); got != want {
-		t.Errorf("17458 is\n%s\nhdds-17458 is\n%s", got, want)
+	got := mustRun(t, exitOK, "step", "--json", "17458", "a1")
+	want := mustRun(t, exitOK, "step", "--json", "hdds-17458", "a1")
+	if got != want {
+		t.Errorf("step 17458 prints\n%s\nwant the same as step hdds-17458:\n%s", got, want)
 	}
 }
 
@@ -248,8 +313,9 @@ func TestRuleSaysWhereItDoesNotApply(t *testing.T) {
 	says := regexp.MustCompile(`– one-failure-tolerated .*does not apply`)
 	for setup, want := range map[string]bool{"patched": true, "add-always-crash": false} {
 		out := runViz("step", "hdds-16832", "--setup", setup).stdout
-		if !strings.Contains(out, "one-failure-tolerated") || says.MatchString(out) != want {
-			t.Errorf("%s:\n%s", setup, out)
+		wantParts(t, "step --setup "+setup, out, "one-failure-tolerated")
+		if got := says.MatchString(out); got != want {
+			t.Errorf("step --setup %s says that one-failure-tolerated does not apply: %t, want %t:\n%s", setup, got, want, out)
 		}
 	}
 }

@@ -13,13 +13,41 @@ func TestBriefTellsTheStory(t *testing.T) {
 		code  int
 		parts []string // in this order
 	}{
-		{"hdds-17458 -p report", 1, []string{"\n  15  ✕", "\nWhy?", "\nThe patch:", "\nUnpatched: ✕", "\nPatched: ✓", "p=report\n"}},
-		{"hdds-17458 -p report --set om*=patched", 0, []string{"+ patch", "converged", "\nWhat the patch did:", "\nUnpatched: ✕", "\nPatched: ✓"}},
-		{"hdds-17458 a1", 0, []string{"\n   1  om1", "\nUnpatched: ▲", "e=a1\n"}},
-		{"/s/hdds-17458?w=patched&p=report&x=b", 0, []string{"(patched)", "\nWhat the patch did:"}},
-		{"hdds-17458 a2.a2.a2.a2", 1, []string{"\nUnpatched: ▲", "\nThe exit status is 1", "step 4"}},
-		{"hdds-17458 --set om*=patched,pause=on a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.e1.a2.a2.a2.a2.p2", 1, []string{"om2 to resume", "\nThe exit status is 1"}},
-		{"hdds-16810 -p mixed", 1, []string{"\nd2 needs the patch", "\nPatched on d3 only: ✕"}},
+		{
+			args:  "hdds-17458 -p report",
+			code:  1,
+			parts: []string{"\n  15  ✕", "\nWhy?", "\nThe patch:", "\nUnpatched: ✕", "\nPatched: ✓", "p=report\n"},
+		},
+		{
+			args:  "hdds-17458 -p report --set om*=patched",
+			code:  0,
+			parts: []string{"+ patch", "converged", "\nWhat the patch did:", "\nUnpatched: ✕", "\nPatched: ✓"},
+		},
+		{
+			args:  "hdds-17458 a1",
+			code:  0,
+			parts: []string{"\n   1  om1", "\nUnpatched: ▲", "e=a1\n"},
+		},
+		{
+			args:  "/s/hdds-17458?w=patched&p=report&x=b",
+			code:  0,
+			parts: []string{"(patched)", "\nWhat the patch did:"},
+		},
+		{
+			args:  "hdds-17458 a2.a2.a2.a2",
+			code:  1,
+			parts: []string{"\nUnpatched: ▲", "\nThe exit status is 1", "step 4"},
+		},
+		{
+			args:  "hdds-17458 --set om*=patched,pause=on a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.e1.a2.a2.a2.a2.p2",
+			code:  1,
+			parts: []string{"om2 to resume", "\nThe exit status is 1"},
+		},
+		{
+			args:  "hdds-16810 -p mixed",
+			code:  1,
+			parts: []string{"\nd2 needs the patch", "\nPatched on d3 only: ✕"},
+		},
 	} {
 		out := mustRun(t, c.code, strings.Fields("step --brief "+c.args)...)
 		rest := out

@@ -10,8 +10,10 @@ func TestStepListsMessagesInFlight(t *testing.T) {
 	if out := mustRun(t, 1, "step", testdata+"drawn/pipes.out"); !strings.Contains(out, "2 messages are still in flight:\n  1 to 2: ") {
 		t.Errorf("two messages that nobody has received give\n%s", out)
 	}
-	if out := mustRun(t, 1, "step", testdata+"misread/never-arrives.out"); strings.Contains(out, "in flight") || !strings.Contains(out, "(lost, sent in step 1)") {
-		t.Errorf("a lost and a received message give\n%s", out)
+	out := mustRun(t, 1, "step", testdata+"misread/never-arrives.out")
+	if strings.Contains(out, "in flight") {
+		t.Errorf("a lost and a received message: want none in flight in\n%s", out)
 	}
+	wantParts(t, "a lost and a received message", out, "(lost, sent in step 1)")
 	mustRun(t, 0, "step", testdata+"misread/example1.itf.json")
 }

@@ -8,7 +8,8 @@ import (
 
 func TestStepSaysHowTheRunEnds(t *testing.T) {
 	wantLines(t, mustRun(t, 0, "step", "hdds-16832", "-p", "limit-waiting"), "  known limit: -p limit-waiting")
-	wantLines(t, mustRun(t, 0, "step", "/s/hdds-16804?k=5&p=shortest"), "outcome at step 5: decided. Left alone, d1 will lose the command for c1.")
+	wantLines(t, mustRun(t, 0, "step", "/s/hdds-16804?k=5&p=shortest"),
+		"outcome at step 5: decided. Left alone, d1 will lose the command for c1.")
 	wantLines(t, mustRun(t, exitBroken, "step", "hdds-16804", "-p", "shortest"),
 		"landmarks: step 5, decided · step 7, command lost",
 		"as shipped it ends: ✕ c1 is requested twice, and never reconciled",
@@ -29,15 +30,26 @@ func TestOutcomeInJSON(t *testing.T) {
 	if err := json.Unmarshal([]byte(mustRun(t, 0, "export", link, "--format", "json")), &file); err != nil {
 		t.Fatal(err)
 	}
-	if want := (outcome{"decided", "harm"}); step.Status != "violated" || step.Outcome != want || file.Outcome != want || step.Second.Outcome != (outcome{"well", "well"}) {
-		t.Errorf("step has %+v, and the export %+v", step, file)
+	if step.Status != "violated" {
+		t.Errorf("step has the status %q, want \"violated\"", step.Status)
+	}
+	want := outcome{"decided", "harm"}
+	if step.Outcome != want {
+		t.Errorf("step has the outcome %+v, want %+v", step.Outcome, want)
+	}
+	if file.Outcome != want {
+		t.Errorf("the export has the outcome %+v, want %+v", file.Outcome, want)
+	}
+	if want := (outcome{"well", "well"}); step.Second.Outcome != want {
+		t.Errorf("the second run of step has the outcome %+v, want %+v", step.Second.Outcome, want)
 	}
 }
 
 func TestExportsOfAKnownLimitStateItsHarm(t *testing.T) {
 	for _, format := range []string{"text", "markdown", "jira", "mermaid", "html"} {
-		if out := mustRun(t, 0, "export", "hdds-16832", "-p", "limit-waiting", "--format", format); !strings.Contains(out, "nothing commits any more") {
-			t.Errorf("%s does not say how the run ends", format)
+		out := mustRun(t, 0, "export", "hdds-16832", "-p", "limit-waiting", "--format", format)
+		if want := "nothing commits any more"; !strings.Contains(out, want) {
+			t.Errorf("the %s export does not say how the run ends, want %q in it", format, want)
 		}
 	}
 }

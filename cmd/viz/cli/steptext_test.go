@@ -65,5 +65,9 @@ func TestStepTextOfUnnamedSetup(t *testing.T) {
 	out := mustRun(t, exitBroken, "step", "hdds-17458", "-p", "install")
 	wantLines(t, out, "hdds-17458 · install=on", "      ✓ state-agreement holds again")
 	out = mustRun(t, exitOK, "step", "hdds-17458", "a1")
-	wantLines(t, out, "what can happen next", "  a2  om2 applies entry 1: CreateSnapshot s1", "cannot happen now", "  e1  om1 evicts a flushed batch from its cache  om1 has nothing to evict")
+	wantLines(t, out,
+		"what can happen next",
+		"  a2  om2 applies entry 1: CreateSnapshot s1",
+		"cannot happen now",
+		"  e1  om1 evicts a flushed batch from its cache  om1 has nothing to evict")
 }

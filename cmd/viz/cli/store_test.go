@@ -95,8 +95,9 @@ func TestTwoStores(t *testing.T) {
 	nats := "nats://" + storetest.Refusing(t)
 	t.Setenv("VIZ_STORE", nats)
 	dir := t.TempDir()
+	wholeError := "--data " + dir + " and the variable VIZ_STORE are two places for one store: leave one out"
 	wantUsageErrors(t, map[string]string{
-		"serve --addr 127.0.0.1:0 --data " + dir:             "--data " + dir + " and the variable VIZ_STORE are two places for one store: leave one out",
+		"serve --addr 127.0.0.1:0 --data " + dir:             wholeError,
 		"link hdds-17458 --data " + dir:                      "are two places for one store",
 		"link hdds-17458 --store " + nats + " --data " + dir: "--data and --store are two places",
 	})

@@ -79,8 +79,11 @@ func TestStepRepeatsUntrustedProof(t *testing.T) {
 		}
 		lines := regexp.MustCompile(`(?m)^(outlook|. ends) .*\n`).FindAllString(runProgram(t, s, "step tree").stdout, -1)
 		text := strings.Join(lines, "")
-		if strings.Count(text, "✓") != c.ticks || strings.Count(text, "not repeated") != c.unrepeated {
-			t.Errorf("%s:\n%s", name, text)
+		if got := strings.Count(text, "✓"); got != c.ticks {
+			t.Errorf("%s: step prints ✓ %d times, want %d:\n%s", name, got, c.ticks, text)
+		}
+		if got := strings.Count(text, "not repeated"); got != c.unrepeated {
+			t.Errorf("%s: step prints %q %d times, want %d:\n%s", name, "not repeated", got, c.unrepeated, text)
 		}
 	}
 }

@@ -47,9 +47,20 @@ func TestUnreadableStoredFile(t *testing.T) {
 
 		var r servecmd.StoreReport
 		err = json.Unmarshal([]byte(mustRun(t, exitBroken, "store", "check", "--json", "--data", dir)), &r)
-		if all := r.UnreadableFiles; err != nil || r.Files != 0 || r.DamagedFiles != 1 || len(all) != 1 || all[0].ID != c.hash || !strings.Contains(all[0].Reason, reason) {
-			t.Errorf("%s: the report is %+v, %v", reason, r, err)
+		if err != nil {
+			t.Fatalf("%s: decoding the output of store check: %v", reason, err)
 		}
+		if r.Files != 0 || r.DamagedFiles != 1 {
+			t.Errorf("%s: store check counts %d whole and %d damaged files, want 0 and 1", reason, r.Files, r.DamagedFiles)
+		}
+		if len(r.UnreadableFiles) != 1 {
+			t.Fatalf("%s: store check lists the unreadable files %+v, want one", reason, r.UnreadableFiles)
+		}
+		unreadable := r.UnreadableFiles[0]
+		if unreadable.ID != c.hash {
+			t.Errorf("%s: the unreadable file is %v, want %v", reason, unreadable.ID, c.hash)
+		}
+		wantParts(t, "the reason why the file is unreadable", unreadable.Reason, reason)
 		if text := mustRun(t, exitBroken, "store", "backup", filepath.Join(t.TempDir(), "copy"), "--data", dir); !strings.Contains(text, c.hash) {
 			t.Errorf("%s: the backup does not name the file:\n%s", reason, text)
 		}

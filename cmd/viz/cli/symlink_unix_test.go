@@ -32,7 +32,11 @@ func TestModuleNamesItsCloneRelatively(t *testing.T) {
 	if err := os.Symlink(filepath.Join(clone, "scenarios"), "link"); err != nil {
 		t.Fatal(err)
 	}
-	for dir, want := range map[string]string{"mine": "../../" + filepath.Base(clone), "link/deep/mine": "../../..", filepath.Dir(clone): "./" + filepath.Base(clone)} {
+	for dir, want := range map[string]string{
+		"mine":              "../../" + filepath.Base(clone),
+		"link/deep/mine":    "../../..",
+		filepath.Dir(clone): "./" + filepath.Base(clone),
+	} {
 		mustRun(t, exitOK, "new", "--module", dir, "--source", clone, "a")
 		if text, _ := os.ReadFile(filepath.Join(dir, "go.mod")); !strings.Contains(string(text), "replace interleave => "+want+"\n") {
 			t.Errorf("the module in %s does not build from %s:\n%.120s", dir, want, text)

@@ -25,7 +25,12 @@ func TestNoEscapeCodesWithoutTerminal(t *testing.T) {
 			t.Errorf("viz %s prints for a terminal: %.200q", line, stdout.String())
 		}
 	}
-	if said, err := os.ReadFile(log.Name()); err != nil || strings.ContainsAny(string(said), "\x1b\r") || !strings.Contains(string(said), "nonsense") {
-		t.Errorf("into a file it says %.200q, %v", said, err)
+	said, err := os.ReadFile(log.Name())
+	if err != nil {
+		t.Fatal(err)
 	}
+	if strings.ContainsAny(string(said), "\x1b\r") {
+		t.Errorf("stderr in a file is %.200q, want no control characters for a terminal", said)
+	}
+	wantParts(t, "stderr in a file", string(said), "nonsense")
 }

@@ -26,7 +26,9 @@ var mayJudge = map[string]string{
 func TestOutputsOnlyPrintTheAccount(t *testing.T) {
 	used := map[string]bool{}
 	check := func(file, folder string, source *ast.File) {
-		importsAnalysis := slices.ContainsFunc(source.Imports, func(i *ast.ImportSpec) bool { return importPath(i) == "interleave/engine/analysis" })
+		importsAnalysis := slices.ContainsFunc(source.Imports, func(i *ast.ImportSpec) bool {
+			return importPath(i) == "interleave/engine/analysis"
+		})
 		if !importsAnalysis && !within(folder, "web") && !within(folder, "cmd") && !within(folder, "engine/export") {
 			return
 		}

@@ -29,7 +29,11 @@ var barred = []struct {
 	{cliPackages + "/app", []string{"web"}, "not every command needs pages"},
 	{cliPackages + "/runarg", []string{"web"}, "not every command needs pages"},
 	{"engine", []string{"cmd", "scenarios", "store", "web"}, "models and searches know no page, store or report"},
-	{"engine/analysis", []string{"engine/export", "engine/recorded", "engine/runjson"}, "an account is the same, whatever the format of its input or output"},
+	{
+		"engine/analysis",
+		[]string{"engine/export", "engine/recorded", "engine/runjson"},
+		"an account is the same, whatever the format of its input or output",
+	},
 	{"engine/ozone", []string{"engine/explore", "engine/export", "engine/match", "static"}, "rules of Ozone only use the words of a model"},
 	{"scenarios", []string{"cmd", "store", "web", "static"}, "a report is a model, and every page can show it"},
 	{"static", []string{"cmd", "engine", "scenarios", "store", "web"}, "these are plain files"},

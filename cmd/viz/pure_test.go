@@ -11,29 +11,35 @@ import (
 )
 
 // impure are what a package needs to have a clock, randomness, input or output.
-var impure = []string{"context", "crypto/rand", "log", "log/slog", "math/rand", "math/rand/v2", "net", "net/http", "os", "os/exec", "runtime", "syscall", "time"}
+var impure = []string{
+	"context", "time", "runtime",
+	"crypto/rand", "math/rand", "math/rand/v2",
+	"log", "log/slog", "net", "net/http", "os", "os/exec", "syscall",
+}
 
 // mayHave lists the packages that need some of it, with the reason.
 var mayHave = map[string][]string{
-	"engine/analysis":         {"context"},                                                // to stop the search for decided steps
-	"engine/ask":              {"context"},                                                // for the searches that it starts
-	"engine/challenge":        {"context"},                                                // for the search that it starts
-	"engine/explore":          {"context", "math/rand/v2", "runtime", "time", goroutines}, // limits of a search, its progress, its threads, seeded runs
-	"engine/internal/yield":   {"context", "time"},                                        // to share the thread of a browser
-	"engine/ledger":           {"context"},                                                // for the searches that it starts
-	"engine/pages":            {"syscall"},                                                // to ask for large pages
-	"engine/mutants":          {"context"},                                                // for the searches that it starts
-	"engine/verdicts":         {"context"},                                                // for the searches that it starts
-	"engine/match":            {"context"},                                                // for its search
-	"engine/logs":             {"context", "time"},                                        // to stop reading, and to read the times in a log
-	"engine/stategraph":       {"context"},                                                // to stop reading
-	"engine/internal/input":   {"context"},                                                // to stop reading
-	"engine/recorded":         {"context", "time"},                                        // to stop reading, and to read the times in a log
-	"engine/export":           {"context"},                                                // because a template needs one
-	"engine/enginetest":       {"context", "math/rand/v2", "os"},                          // helps tests
-	"engine/internal/printed": {"context"},                                                // for the searches that it starts
-	"web/internal/replays":    {"context"},                                                // to stop waiting for a search
-	"web/internal/page":       {"context"},                                                // templates read the room and the notices from it
+	// limits of a search, its progress, its threads, seeded runs
+	"engine/explore": {"context", "math/rand/v2", "runtime", "time", goroutines},
+
+	"engine/analysis":         {"context"},                       // to stop the search for decided steps
+	"engine/ask":              {"context"},                       // for the searches that it starts
+	"engine/challenge":        {"context"},                       // for the search that it starts
+	"engine/internal/yield":   {"context", "time"},               // to share the thread of a browser
+	"engine/ledger":           {"context"},                       // for the searches that it starts
+	"engine/pages":            {"syscall"},                       // to ask for large pages
+	"engine/mutants":          {"context"},                       // for the searches that it starts
+	"engine/verdicts":         {"context"},                       // for the searches that it starts
+	"engine/match":            {"context"},                       // for its search
+	"engine/logs":             {"context", "time"},               // to stop reading, and to read the times in a log
+	"engine/stategraph":       {"context"},                       // to stop reading
+	"engine/internal/input":   {"context"},                       // to stop reading
+	"engine/recorded":         {"context", "time"},               // to stop reading, and to read the times in a log
+	"engine/export":           {"context"},                       // because a template needs one
+	"engine/enginetest":       {"context", "math/rand/v2", "os"}, // helps tests
+	"engine/internal/printed": {"context"},                       // for the searches that it starts
+	"web/internal/replays":    {"context"},                       // to stop waiting for a search
+	"web/internal/page":       {"context"},                       // templates read the room and the notices from it
 
 	"scenarios/kit":                      {"context"},            // for the search of a draft's run
 	"scenarios/internal/abstractiontest": {"math/rand/v2", "os"}, // helps tests
@@ -47,7 +53,8 @@ var mayHave = map[string][]string{
 	cliPackages + "/authorcmd": {"context", "os", "os/exec"},                        // to run git, and to write drafts
 	cliPackages + "/clitest":   {"log", "os", "os/exec"},                            // helps tests
 
-	cliPackages + "/servecmd": {"context", "log/slog", "net", "net/http", "os", "os/exec", "runtime", "syscall", "time", goroutines}, // runs the server
+	// runs the server
+	cliPackages + "/servecmd": {"context", "log/slog", "net", "net/http", "os", "os/exec", "runtime", "syscall", "time", goroutines},
 }
 
 const goroutines = "goroutines"

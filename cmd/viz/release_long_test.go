@@ -40,7 +40,14 @@ func runReleaseStep(t *testing.T, name string, env ...string) (string, error) {
 
 // TestReleaseTag checks that only a tag that Go takes for the module's version makes a release.
 func TestReleaseTag(t *testing.T) {
-	for tag, want := range map[string]bool{"v0.12.0": true, "v1.0.0-rc.1": true, "v0.12": false, "v0.012.0": false, "v2.0.0": false, "viz": false} {
+	for tag, want := range map[string]bool{
+		"v0.12.0":     true,
+		"v1.0.0-rc.1": true,
+		"v0.12":       false,
+		"v0.012.0":    false,
+		"v2.0.0":      false,
+		"viz":         false,
+	} {
 		if out, err := runReleaseStep(t, "Check the tag", "GITHUB_REF_NAME="+tag); (err == nil) != want {
 			t.Errorf("%s is accepted: %v, want %v\n%s", tag, err == nil, want, out)
 		}

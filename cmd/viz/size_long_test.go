@@ -14,7 +14,7 @@ import (
 func TestLinkerRemovesUnusedMethods(t *testing.T) {
 	program := filepath.Join(t.TempDir(), "viz")
 	if output, err := exec.CommandContext(t.Context(), "go", "build", "-o", program, ".").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, output)
+		t.Fatalf("building viz: %v\n%s", err, output)
 	}
 	symbols, err := exec.CommandContext(t.Context(), "go", "tool", "nm", program).Output()
 	if err != nil {

@@ -48,9 +48,18 @@ func TestTooLargeSetupIsLeftOutWithAWarning(t *testing.T) {
 	const states = 130 // the unpatched version has 156, and the others 119
 	s := hdds13086.Scenario()
 	_, warnings, err := stored.Search(t.Context(), s, states)
+	if err != nil {
+		t.Fatalf("Search with at most %d states: %v", states, err)
+	}
 	known := verdicts.Read(s)
 	patched, _ := s.Patched()
-	if _, isKnown := known[s.Default()]; isKnown || !known[patched].Complete || err != nil || len(warnings) != 1 || !strings.Contains(warnings[0], "shipped") {
-		t.Errorf("%d results, warnings %q, error %v", len(known), warnings, err)
+	if _, isKnown := known[s.Default()]; isKnown {
+		t.Errorf("the unpatched setup has a result, want none within %d states", states)
+	}
+	if !known[patched].Complete {
+		t.Errorf("the patched setup has no complete result, want one within %d states", states)
+	}
+	if len(warnings) != 1 || !strings.Contains(warnings[0], "shipped") {
+		t.Errorf("the warnings are %q, want one about the setup shipped", warnings)
 	}
 }

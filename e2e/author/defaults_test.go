@@ -78,9 +78,15 @@ func TestSigns(t *testing.T) {
 		"own counts": {only(func(n *node, c *cluster.Card) {
 			c.Value("x", "X", n.flushed).Holds(scene.Data{Kind: scene.Counters, Counts: []int{int(2 - n.flushed)}})
 		}), "shipped", "", "x", "om2 lags"},
-		"a counter with a name":  {only(func(n *node, c *cluster.Card) { c.Value("x", "X", entry(n.flushed)).Holds(counters) }), "shipped", "", "x", "om1 lags"},
-		"counters in an array":   {only(func(n *node, c *cluster.Card) { c.Value("x", "X", [2]int8{1, n.flushed}).Holds(counters) }), "shipped", "", "x", "om1 lags"},
-		"a counter that is text": {only(func(n *node, c *cluster.Card) { c.Value("x", "X", entry(n.flushed).String()).Holds(counters) }), "shipped", "", "x", "≠ differs"},
+		"a counter with a name": {only(func(n *node, c *cluster.Card) {
+			c.Value("x", "X", entry(n.flushed)).Holds(counters)
+		}), "shipped", "", "x", "om1 lags"},
+		"counters in an array": {only(func(n *node, c *cluster.Card) {
+			c.Value("x", "X", [2]int8{1, n.flushed}).Holds(counters)
+		}), "shipped", "", "x", "om1 lags"},
+		"a counter that is text": {only(func(n *node, c *cluster.Card) {
+			c.Value("x", "X", entry(n.flushed).String()).Holds(counters)
+		}), "shipped", "", "x", "≠ differs"},
 		"a wiped index": {only(func(n *node, c *cluster.Card) {
 			c.Slots("x", "X", n.log, scene.Disk).Holds(scene.Data{Progress: []scene.Progress{{Index: int(n.applied)}}})
 		}), "shipped", ".x2", "x", "= same"},
@@ -149,15 +155,22 @@ func TestWalkthroughNeedsNoCeremony(t *testing.T) {
 		s := kit.Ready(model)
 		w, err := walk.Read(s)
 		if err != nil {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: reading the walkthrough: %v", name, err)
 			continue
 		}
 		var starts []int
 		for _, chapter := range w.Chapters {
 			starts = append(starts, chapter.First().At.Step)
 		}
-		if faults := enginetest.WalkFaults(s, w); faults != nil || !slices.Equal(starts, c.starts) || !w.Chapters[2].Shown.At.Setup.Is("om2", "fixed") {
-			t.Errorf("%s: the chapters start at %v, and have the faults %q", name, starts, faults)
+		if faults := enginetest.WalkFaults(s, w); faults != nil {
+			t.Errorf("%s: the walkthrough has the faults %q, want none", name, faults)
+		}
+		if !slices.Equal(starts, c.starts) {
+			t.Errorf("%s: the chapters start at the steps %v, want %v", name, starts, c.starts)
+			continue
+		}
+		if setup := w.Chapters[2].Shown.At.Setup; !setup.Is("om2", "fixed") {
+			t.Errorf("%s: the third chapter shows the setup %q, want om2=fixed", name, setup.Words())
 		}
 	}
 }

@@ -71,8 +71,15 @@ func TestPanicInStateAhead(t *testing.T) {
 		}
 	})
 	for _, events := range []string{"", ".x3"} {
-		if o := replay(t, model, "shipped", wrongFlush+events).Outlook(); o.Failure == nil || o.Sign == analysis.Good || o.Labels["crash:om3"] != 0 {
-			t.Errorf("after %q, the outlook is %+v", events, o)
+		o := replay(t, model, "shipped", wrongFlush+events).Outlook()
+		if o.Failure == nil {
+			t.Errorf("after %q, the outlook has no failure, want one", events)
+		}
+		if o.Sign == analysis.Good {
+			t.Errorf("after %q, the outlook has the good sign, want another sign", events)
+		}
+		if label := o.Labels["crash:om3"]; label != 0 {
+			t.Errorf("after %q, crash:om3 has the label %v, want none", events, label)
 		}
 	}
 }
@@ -113,7 +120,10 @@ func TestCheckWarnsOfAllAtOnce(t *testing.T) {
 	})
 	model.Race = func(at engine.Moment) engine.Race { r := race(at); r.First = nil; return r }
 	model.Stories = editedWalkthrough("{{om2}} applies", "{{om7}} applies", "{{om2}} crashes", "{{om8}} crashes", "om2=fixed", "om2=mended")
-	wants := []string{"Race.First", `"n2/cache"`, `"n1/flushed"`, `"leader"`, `"agree"`, "no window", "walk.txt:6:", "walk.txt:15:", "walk.txt:38:"}
+	wants := []string{
+		"Race.First", `"n2/cache"`, `"n1/flushed"`, `"leader"`, `"agree"`, "no window",
+		"walk.txt:6:", "walk.txt:15:", "walk.txt:38:",
+	}
 	wantOutput(t, model, "check --all", 1, wants...)
 	wantOutput(t, model, "check --setup patched", 0, wants...)
 	if out := wantOutput(t, model, "check --json", 1); strings.Contains(out, wants[0]) {

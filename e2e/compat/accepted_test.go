@@ -71,7 +71,14 @@ func parseAcceptances(text string) ([]acceptance, error) {
 			return nil, fmt.Errorf("line %d does not have the form that the head of the file describes", e.line)
 		}
 		keys := strings.Fields(m[3])
-		a := acceptance{line: e.line, kind: m[2], calls: compilePatterns(m[1]), keys: compilePatterns(keys...), namesExit: slices.Contains(keys, exitKey), fingerprint: m[6]}
+		a := acceptance{
+			line:        e.line,
+			kind:        m[2],
+			calls:       compilePatterns(m[1]),
+			keys:        compilePatterns(keys...),
+			namesExit:   slices.Contains(keys, exitKey),
+			fingerprint: m[6],
+		}
 		if a.fingerprint == "" {
 			if a.was, err = strconv.Unquote(m[4]); err == nil {
 				a.now, err = strconv.Unquote(m[5])
@@ -205,7 +212,7 @@ func checkAccepted(t *testing.T, found []difference, kinds ...string) {
 	must(t, err)
 	accepted, err := parseAcceptances(string(text))
 	if err != nil {
-		t.Fatalf("%s: %v", acceptedFile, err)
+		t.Fatalf("parsing %s: %v", acceptedFile, err)
 	}
 	accepted = slices.DeleteFunc(accepted, func(a acceptance) bool { return !slices.Contains(kinds, a.kind) })
 	for _, fault := range acceptanceFaults(accepted, found) {
@@ -225,20 +232,64 @@ func TestAcceptanceHidesNothingElse(t *testing.T) {
 		found  []difference
 		faults int
 	}{
-		"replaced text":            {wording, []difference{reworded}, 0},
-		"more than that text":      {wording, []difference{reworded, {"0.6", call, "steps[2].label", "om1 runs entry 2", "om2 applies entry 2"}}, 1},
-		"another key":              {wording, []difference{reworded, {"0.6", call, "title", "runs", "applies"}}, 1},
-		"another release":          {wording, []difference{reworded, {"0.5", call, "steps[1].label", "runs", "applies"}}, 1},
-		"no difference":            {wording, nil, 1},
-		"fingerprint":              {both, []difference{shorter, reworded}, 0},
-		"another value":            {both, []difference{reworded, {"0.6", call, "outlook.steps", "3", "4"}}, 1},
-		"exit code under wildcard": {"0.6 viz * | * | " + fingerprint([]difference{shorter, exit}), []difference{shorter, exit}, 2},
-		"later line first":         {both + "\n" + `0.6 viz * | status | "a" => "b"`, []difference{reworded, shorter, {"0.6", call, "status", "a", "b"}}, 0},
-		"suggested line":           {suggestAcceptance(call, []difference{reworded, exit}), []difference{reworded, exit}, 0},
+		"replaced text": {
+			lines:  wording,
+			found:  []difference{reworded},
+			faults: 0,
+		},
+		"more than that text": {
+			lines:  wording,
+			found:  []difference{reworded, {"0.6", call, "steps[2].label", "om1 runs entry 2", "om2 applies entry 2"}},
+			faults: 1,
+		},
+		"another key": {
+			lines:  wording,
+			found:  []difference{reworded, {"0.6", call, "title", "runs", "applies"}},
+			faults: 1,
+		},
+		"another release": {
+			lines:  wording,
+			found:  []difference{reworded, {"0.5", call, "steps[1].label", "runs", "applies"}},
+			faults: 1,
+		},
+		"no difference": {
+			lines:  wording,
+			found:  nil,
+			faults: 1,
+		},
+		"fingerprint": {
+			lines:  both,
+			found:  []difference{shorter, reworded},
+			faults: 0,
+		},
+		"another value": {
+			lines:  both,
+			found:  []difference{reworded, {"0.6", call, "outlook.steps", "3", "4"}},
+			faults: 1,
+		},
+		"exit code under wildcard": {
+			lines:  "0.6 viz * | * | " + fingerprint([]difference{shorter, exit}),
+			found:  []difference{shorter, exit},
+			faults: 2,
+		},
+		"later line first": {
+			lines:  both + "\n" + `0.6 viz * | status | "a" => "b"`,
+			found:  []difference{reworded, shorter, {"0.6", call, "status", "a", "b"}},
+			faults: 0,
+		},
+		"suggested line": {
+			lines:  suggestAcceptance(call, []difference{reworded, exit}),
+			found:  []difference{reworded, exit},
+			faults: 0,
+		},
 	} {
 		accepted, err := parseAcceptances("# A reason.\n" + c.lines)
-		if faults := acceptanceFaults(accepted, c.found); err != nil || len(faults) != c.faults {
-			t.Errorf("%s: %v, %q; want %d faults", name, err, faults, c.faults)
+		if err != nil {
+			t.Errorf("%s: parsing the lines: %v", name, err)
+			continue
+		}
+		if faults := acceptanceFaults(accepted, c.found); len(faults) != c.faults {
+			t.Errorf("%s: got the faults %q, want %d faults", name, faults, c.faults)
 		}
 	}
 	if _, err := parseAcceptances("# The head.\n\n" + wording); err == nil {

@@ -49,8 +49,15 @@ func TestAssetNames(t *testing.T) {
 				t.Errorf("%s of release %s is gone or empty: keep the name for the file that replaces it", name, r.name)
 				continue
 			}
-			if status, mediaType, served := fetch(t, site, address, "*/*"); status != http.StatusOK || mediaType != kind.mediaType || !kind.content.MatchString(served) {
-				t.Errorf("%s, the path of %s, answers %d with %d bytes of %s", address, name, status, len(served), mediaType)
+			status, mediaType, served := fetch(t, site, address, "*/*")
+			if status != http.StatusOK {
+				t.Errorf("%s, the path of %s, answers %d, want 200", address, name, status)
+			}
+			if mediaType != kind.mediaType {
+				t.Errorf("%s, the path of %s, has the media type %q, want %q", address, name, mediaType, kind.mediaType)
+			}
+			if !kind.content.MatchString(served) {
+				t.Errorf("%s, the path of %s, serves %d bytes, want content that matches %q", address, name, len(served), kind.content)
 			}
 			if path.Ext(name) == ".css" && strings.Contains(code, "@import") {
 				t.Errorf("%s has an @import, which a saved page cannot load", name)

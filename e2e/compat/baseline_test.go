@@ -41,7 +41,8 @@ var partialPromises = map[string][]string{
 
 // recordBaseline writes the API of a checkout into the testdata folder of its commit.
 func recordBaseline(t *testing.T, checkout string) {
-	commit, err := exec.CommandContext(t.Context(), "git", "-C", checkout, "describe", "--always", "--abbrev=40", "--exclude=*", "--dirty").CombinedOutput()
+	describe := exec.CommandContext(t.Context(), "git", "-C", checkout, "describe", "--always", "--abbrev=40", "--exclude=*", "--dirty")
+	commit, err := describe.CombinedOutput()
 	if err != nil || bytes.Contains(commit, []byte("dirty")) {
 		t.Fatalf("%s is not a clean checkout: %v: %s", checkout, err, commit)
 	}

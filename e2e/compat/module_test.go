@@ -24,7 +24,8 @@ func TestModules(t *testing.T) {
 	module, err := filepath.Abs(moduleRoot)
 	must(t, err)
 	packages, overlay := writeOverlay(t, module, old)
-	runCommand(t, module, "go", append([]string{"test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", overlay, "-o", binaries + "/"}, packages...)...)
+	compile := []string{"test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", overlay, "-o", binaries + "/"}
+	runCommand(t, module, "go", append(compile, packages...)...)
 	for _, p := range packages {
 		program := filepath.Join(binaries, filepath.Base(p)+".test")
 		if runtime.GOOS == "windows" {

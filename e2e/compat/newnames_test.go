@@ -22,7 +22,7 @@ func checkNewNames(t *testing.T, last, current api) {
 	must(t, err)
 	listed, err := parseReasoned(string(text))
 	if err != nil {
-		t.Fatalf("%s: %v", newNamesFile, err)
+		t.Fatalf("parsing %s: %v", newNamesFile, err)
 	}
 	names := newNames(last, current)
 	for _, e := range listed {

@@ -85,7 +85,7 @@ func readRecords[T any](t *testing.T, dir, name string) []T {
 	for line := range strings.Lines(string(text)) {
 		var one T
 		if err := json.Unmarshal([]byte(line), &one); err != nil {
-			t.Fatalf("%s: %v", name, err)
+			t.Fatalf("decoding a record of %s: %v", name, err)
 		}
 		all = append(all, one)
 	}

@@ -27,12 +27,21 @@ func TestSavedRuns(t *testing.T) {
 			}
 			found, err := export.Read(testScenarios(), engine.Find(testScenarios(), s.Scenario), string(text))
 			if err != nil {
-				t.Errorf("%s: %v", s.File, err)
+				t.Errorf("reading the saved run %s: %v", s.File, err)
 				continue
 			}
 			a := found.At
-			if events := a.Scenario.Codes(a.Schedule); a.Scenario.ID != s.Scenario || events != s.Events || a.Step != len(a.Schedule) || found.Otherwise.Step != 0 {
-				t.Errorf("%s opens as %s, different from step %d on; it was the whole of %s", s.File, a, found.Otherwise.Step, s.Events)
+			if a.Scenario.ID != s.Scenario {
+				t.Errorf("%s opens in the scenario %s, want %s", s.File, a.Scenario.ID, s.Scenario)
+			}
+			if events := a.Scenario.Codes(a.Schedule); events != s.Events {
+				t.Errorf("%s opens with the events %q, want %q", s.File, events, s.Events)
+			}
+			if a.Step != len(a.Schedule) {
+				t.Errorf("%s opens at step %d, want its last step, %d", s.File, a.Step, len(a.Schedule))
+			}
+			if found.Otherwise.Step != 0 {
+				t.Errorf("%s replays differently from step %d on, want no difference", s.File, found.Otherwise.Step)
 			}
 			for _, pick := range a.Setup.All() {
 				if was, ok := s.Setup[pick.Key]; ok && was != pick.Choice {

@@ -48,7 +48,7 @@ func runCommand(t *testing.T, dir, name string, args ...string) string {
 	c.Env = append(os.Environ(), "GOPROXY=off")
 	out, err := c.CombinedOutput()
 	if err != nil {
-		t.Errorf("%s %s: %v\n%s", name, strings.Join(args, " "), err, out)
+		t.Errorf("the command %s %s failed: %v\n%s", name, strings.Join(args, " "), err, out)
 	}
 	return string(out)
 }

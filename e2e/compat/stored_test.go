@@ -55,11 +55,21 @@ func TestStore(t *testing.T) {
 
 func (s storeRecord) checkRoom(t *testing.T, site *web.Site) {
 	r, err := site.Store.Room(s.Room)
-	if err != nil || r.Revision != s.Revision || r.Address != s.Address || r.Secret == "" {
-		t.Errorf("room %s is %+v, %v", s.Room, r, err)
+	if err != nil {
+		t.Errorf("reading room %s: %v", s.Room, err)
+		return
+	}
+	if r.Revision != s.Revision {
+		t.Errorf("room %s has the revision %d, want %d", s.Room, r.Revision, s.Revision)
+	}
+	if r.Address != s.Address {
+		t.Errorf("room %s has the address %q, want %q", s.Room, r.Address, s.Address)
+	}
+	if r.Secret == "" {
+		t.Errorf("room %s has no secret, want one", s.Room)
 	}
 	if status, _, _ := fetch(t, site, "/room/"+s.Room, "text/html"); status != http.StatusOK {
-		t.Errorf("room %s answers %d", s.Room, status)
+		t.Errorf("room %s answers %d, want 200", s.Room, status)
 	}
 }
 
@@ -106,14 +116,31 @@ func (s storeRecord) checkLinkOnOtherServer(t *testing.T, files []recorded.File)
 
 func (s storeRecord) checkShortLink(t *testing.T, site *web.Site) {
 	l, err := site.Store.Link(s.Code)
+	if err != nil {
+		t.Errorf("reading link %s: %v", s.Code, err)
+		return
+	}
 	expires := int64(0)
 	if !l.Expires.IsZero() {
 		expires = l.Expires.Unix()
 	}
-	if err != nil || l.Address != s.Address || l.Title != s.Title || l.Note != s.Note || expires != s.Expires {
-		t.Errorf("link %s is %+v, %v; it was %+v", s.Code, l, err, s)
+	if l.Address != s.Address {
+		t.Errorf("link %s has the address %q, want %q", s.Code, l.Address, s.Address)
 	}
-	if status, _, page := fetch(t, site, "/l/"+s.Code, "text/html"); status != http.StatusOK || !strings.Contains(page, s.Title) {
-		t.Errorf("/l/%s answers %d", s.Code, status)
+	if l.Title != s.Title {
+		t.Errorf("link %s has the title %q, want %q", s.Code, l.Title, s.Title)
+	}
+	if l.Note != s.Note {
+		t.Errorf("link %s has the note %q, want %q", s.Code, l.Note, s.Note)
+	}
+	if expires != s.Expires {
+		t.Errorf("link %s expires at the Unix time %d, want %d", s.Code, expires, s.Expires)
+	}
+	status, _, page := fetch(t, site, "/l/"+s.Code, "text/html")
+	if status != http.StatusOK {
+		t.Errorf("/l/%s answers %d, want 200", s.Code, status)
+	}
+	if !strings.Contains(page, s.Title) {
+		t.Errorf("the page /l/%s lacks the title %q", s.Code, s.Title)
 	}
 }

@@ -93,6 +93,7 @@ func TestFailedRunLosesItsRecording(t *testing.T) {
 // TestOutcomes checks what the page is told about some presets.
 func TestOutcomes(t *testing.T) {
 	const release, master = "Ozone 2.2.0", "Ozone master"
+	limitChange := hdds17579Report().standIns[0].change
 	for _, c := range []struct {
 		report *report
 		suite  int
@@ -103,7 +104,7 @@ func TestOutcomes(t *testing.T) {
 		{hdds17458Report(), 1, "report", []compared.Run{{Build: release, Patched: true, Fixed: true}}},
 		{hdds17458Report(), 0, "install", nil},
 		{hdds16832Report(), 0, "control-min-commit", []compared.Run{{Build: release}}}, // a known difference
-		{hdds17579Report(), 1, "limit", []compared.Run{{Build: release, Patched: true, Reproduced: true, Change: hdds17579Report().standIns[0].change}}},
+		{hdds17579Report(), 1, "limit", []compared.Run{{Build: release, Patched: true, Reproduced: true, Change: limitChange}}},
 		{hdds16810Report(), 0, "report", nil}, // The release has other code.
 		{hdds16810Report(), 2, "missing", []compared.Run{{Build: master, Patched: true, Reproduced: true}}},
 	} {

@@ -118,8 +118,11 @@ func TestEveryTransitionOfOneOM(t *testing.T) {
 				states[w.state] = true
 			}
 		}
-		if len(states) != want.states || len(taken) != want.transitions {
-			t.Errorf("%s went through %d states and %d transitions, want %d and %d", s.name(), len(states), len(taken), want.states, want.transitions)
+		if len(states) != want.states {
+			t.Errorf("%s went through %d states, want %d", s.name(), len(states), want.states)
+		}
+		if len(taken) != want.transitions {
+			t.Errorf("%s took %d transitions, want %d", s.name(), len(taken), want.transitions)
 		}
 	}
 }

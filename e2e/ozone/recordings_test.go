@@ -20,14 +20,24 @@ func testRecordingsAreComplete(t *testing.T, reports []*report) {
 		if text, _ := os.ReadFile(s.recordingFile()); rec.String() != string(text) || len(text) > mostBytes {
 			t.Errorf("%s is not as the command writes it, or has more than %d bytes", s.recordingFile(), mostBytes)
 		}
-		if s.needsMaster != strings.HasPrefix(rec.version, "master ") || !s.needsMaster && !strings.Contains(string(pom), "<ozone.version>"+rec.version+"<") {
-			t.Errorf("the data is of Ozone %s, and the suite or pom.xml names another build", rec.version)
+		if isMaster := strings.HasPrefix(rec.version, "master "); isMaster != s.needsMaster {
+			t.Errorf("the recording is of Ozone %s, but the suite has needsMaster = %t", rec.version, s.needsMaster)
+		}
+		if !s.needsMaster && !strings.Contains(string(pom), "<ozone.version>"+rec.version+"<") {
+			t.Errorf("the recording is of Ozone %s, want the version that pom.xml names", rec.version)
 		}
 		planned := func(a, b step) bool { return slices.Equal(a.codes, b.codes) }
 		for _, want := range s.planWithSeed(recordedSeed) {
 			seen, ok := rec.findRun(want.name)
-			if !ok || !strings.HasPrefix(want.name, "random-") && (seen.setup != want.setup || !slices.EqualFunc(seen.steps, want.steps, planned)) {
-				t.Errorf("the run %s is not recorded as it is planned: go run ./e2e/ozone record %s", want.name, s.scenario.ID)
+			isRandom := strings.HasPrefix(want.name, "random-")
+			switch {
+			case !ok:
+				t.Errorf("the run %s is not recorded: go run ./e2e/ozone record %s", want.name, s.scenario.ID)
+			case !isRandom && seen.setup != want.setup:
+				t.Errorf("the run %s is recorded with the setup %q, want %q: go run ./e2e/ozone record %s",
+					want.name, seen.setup, want.setup, s.scenario.ID)
+			case !isRandom && !slices.EqualFunc(seen.steps, want.steps, planned):
+				t.Errorf("the run %s is recorded with other events than planned: go run ./e2e/ozone record %s", want.name, s.scenario.ID)
 			}
 			if !s.coversSetup(s.mustParseSetup(want.setup)) {
 				t.Errorf("the run %s has code that does not belong to this suite: %s", want.name, want.setup)

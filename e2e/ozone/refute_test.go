@@ -14,7 +14,9 @@ import (
 // refutes reports whether some run of a recording differs from the machine that build returns for it.
 func refutes(t *testing.T, s *suite, rec recording, build func(engine.Setup) (engine.Machine, error)) bool {
 	t.Helper()
-	return slices.ContainsFunc(rec.runs, func(n run) bool { return len(mustCompare(t, s.report, recording{runs: []run{n}}, build).unknown) > 0 })
+	return slices.ContainsFunc(rec.runs, func(n run) bool {
+		return len(mustCompare(t, s.report, recording{runs: []run{n}}, build).unknown) > 0
+	})
 }
 
 // replacing returns the builder of machines in which each component with one version has another.
@@ -66,13 +68,22 @@ func TestOtherVersionsDisagree(t *testing.T) {
 // suite, these are rules of the patch.
 func TestBrokenRulesDisagree(t *testing.T) {
 	broken := map[string][]engine.Mutation{
-		"hdds-17458":         {{Kind: engine.Dropped, Action: "evict", What: "oms[].Snapshot.Cache[].Row"}, {Kind: engine.Unguarded, Action: "swap", What: "the flush thread of om{0} is paused"}},
-		"hdds-17458-patched": {{Kind: engine.Dropped, Action: "flush", What: "oms[].ToGo"}, {Kind: engine.Unguarded, Action: "idle", What: "om{0} has entries to flush"}},
-		"hdds-17579":         {{Kind: engine.Dropped, Action: "read", What: "client.read.lockedBuckets"}, {Kind: engine.Dropped, Action: "flush", What: "oms[].Pipeline.Applied"}},
-		"hdds-16832":         {{Kind: engine.Dropped, Action: "restart", What: "oms[].members.Provider"}},
-		"hdds-16804":         {{Kind: engine.Doubled, Action: "failover"}},
-		"hdds-16810":         {{Kind: engine.Dropped, Action: "repair", What: "nodes[].replica.BCSID"}},
-		"hdds-16810-master":  {{Kind: engine.Dropped, Action: "raise", What: "nodes[].replica.BCSID"}},
+		"hdds-17458": {
+			{Kind: engine.Dropped, Action: "evict", What: "oms[].Snapshot.Cache[].Row"},
+			{Kind: engine.Unguarded, Action: "swap", What: "the flush thread of om{0} is paused"},
+		},
+		"hdds-17458-patched": {
+			{Kind: engine.Dropped, Action: "flush", What: "oms[].ToGo"},
+			{Kind: engine.Unguarded, Action: "idle", What: "om{0} has entries to flush"},
+		},
+		"hdds-17579": {
+			{Kind: engine.Dropped, Action: "read", What: "client.read.lockedBuckets"},
+			{Kind: engine.Dropped, Action: "flush", What: "oms[].Pipeline.Applied"},
+		},
+		"hdds-16832":        {{Kind: engine.Dropped, Action: "restart", What: "oms[].members.Provider"}},
+		"hdds-16804":        {{Kind: engine.Doubled, Action: "failover"}},
+		"hdds-16810":        {{Kind: engine.Dropped, Action: "repair", What: "nodes[].replica.BCSID"}},
+		"hdds-16810-master": {{Kind: engine.Dropped, Action: "raise", What: "nodes[].replica.BCSID"}},
 	}
 	eachRecording(t, allReports(), func(t *testing.T, s *suite, rec recording) {
 		for _, mutation := range broken[s.name()] {
@@ -143,7 +154,14 @@ func TestOnlyChangesCount(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if res := mustCompare(t, hdds17458Report(), rec, unchangedMachine); res.values != 8 || res.changes != 2 || res.checkUnknownDifferences() != nil {
-		t.Errorf("%d values and %d changes, want 8 and 2; %v", res.values, res.changes, res.checkUnknownDifferences())
+	res := mustCompare(t, hdds17458Report(), rec, unchangedMachine)
+	if res.values != 8 {
+		t.Errorf("the comparison counts %d values, want 8", res.values)
+	}
+	if res.changes != 2 {
+		t.Errorf("the comparison counts %d changes, want 2", res.changes)
+	}
+	if err := res.checkUnknownDifferences(); err != nil {
+		t.Errorf("the model differs from the recording, want no difference: %v", err)
 	}
 }

@@ -27,7 +27,13 @@ func TestNoSelectorRepeatsAClass(t *testing.T) {
 			t.Errorf("%s: %s repeats a class", sheet, selector)
 		}
 	})
-	for selector, want := range map[string]bool{".a.a": true, ".x > .a.b.a::after": true, ".x:is(.a.a)": true, ".a .a": false, ".a.a-b": false} {
+	for selector, want := range map[string]bool{
+		".a.a":               true,
+		".x > .a.b.a::after": true,
+		".x:is(.a.a)":        true,
+		".a .a":              false,
+		".a.a-b":             false,
+	} {
 		if got := repeatsAClass(selector); got != want {
 			t.Errorf("repeatsAClass(%q) = %v, want %v", selector, got, want)
 		}

@@ -102,11 +102,15 @@ func TestAddCSSFallbacks(t *testing.T) {
 	}
 }
 
-// TestSheets: browsers of early 2023 read each rule, or skip it alone.
+// The style sheets use only rules that a browser of early 2023 can read, or can skip without losing other
+// rules.
 func TestSheets(t *testing.T) {
 	names, err := fs.Glob(files, "*.css")
-	if err != nil || len(names) < 4 {
-		t.Fatalf("%d sheets, %v", len(names), err)
+	if err != nil {
+		t.Fatalf("listing the style sheets: %v", err)
+	}
+	if len(names) < 4 {
+		t.Fatalf("found the style sheets %q, want at least 4", names)
 	}
 	served := Load()
 	for _, name := range names {
@@ -116,7 +120,7 @@ func TestSheets(t *testing.T) {
 			t.Errorf("%s has an import that is not inlined", name)
 		}
 		for _, fault := range faults(sheet) {
-			t.Errorf("%s: %s", name, fault)
+			t.Errorf("%s has a rule that a browser of early 2023 would misread: %s", name, fault)
 		}
 	}
 }

@@ -59,8 +59,11 @@ func coldServer(b *testing.B, program string) pageCost {
 			b.Fatal(err)
 		}
 		defer response.Body.Close()
-		if _, err := io.Copy(io.Discard, response.Body); err != nil || response.StatusCode != http.StatusOK {
-			b.Fatalf("%s: %s, %v", path, response.Status, err)
+		if _, err := io.Copy(io.Discard, response.Body); err != nil {
+			b.Fatalf("reading the body of %s: %v", path, err)
+		}
+		if response.StatusCode != http.StatusOK {
+			b.Fatalf("%s answers %s, want 200 OK", path, response.Status)
 		}
 		return processSeconds(b, cmd.Process.Pid)
 	}

@@ -10,8 +10,7 @@ import (
 	"testing"
 )
 
-// TestSavedStory: with --dev an open page has a story's new words as soon as the file
-// is saved, and nobody presses anything.
+// With --dev, an open page shows a story's new text as soon as its file is saved. Nobody has to reload.
 func TestSavedStory(t *testing.T) {
 	t.Parallel()
 	bin, err := plainBinary()

@@ -100,7 +100,8 @@ func start(t testing.TB, binary func() (string, error), args []string) (base str
 	if err != nil {
 		t.Fatal(err)
 	}
-	return startServer(t, exec.Command(bin, append([]string{"serve", "--addr", "127.0.0.1:0", "--trusted-proxy", "127.0.0.1", "--files", "on"}, args...)...))
+	serve := []string{"serve", "--addr", "127.0.0.1:0", "--trusted-proxy", "127.0.0.1", "--files", "on"}
+	return startServer(t, exec.Command(bin, append(serve, args...)...))
 }
 
 // startServer starts a server and returns the address that it prints. It has a
@@ -163,7 +164,7 @@ func stopServer(t testing.TB, cmd *exec.Cmd, exited <-chan error, stderr *bytes.
 	select {
 	case err := <-exited:
 		if err != nil {
-			t.Errorf("%s: %v", cmd, err)
+			t.Errorf("%s ended with %v after an interrupt, want a clean exit", cmd, err)
 		}
 	case <-time.After(stopTimeout):
 		t.Errorf("%s did not end within %v of an interrupt", cmd, stopTimeout)
@@ -184,7 +185,7 @@ func stopServer(t testing.TB, cmd *exec.Cmd, exited <-chan error, stderr *bytes.
 	}
 }
 
-// TestClosedPipe: who reads the first line alone, as head does, hears of nothing else.
+// If the reader of its output closes the pipe, as head does, the program ends by SIGPIPE and prints no error.
 func TestClosedPipe(t *testing.T) {
 	t.Parallel()
 	bin, err := plainBinary()
@@ -201,7 +202,11 @@ func TestClosedPipe(t *testing.T) {
 	read.Close()
 	err = cmd.Run()
 	write.Close()
-	if ended, ok := errors.AsType[*exec.ExitError](err); !ok || ended.Sys().(syscall.WaitStatus).Signal() != syscall.SIGPIPE || stderr.Len() > 0 {
-		t.Errorf("it ends with %v and says %q", err, &stderr)
+	ended, ok := errors.AsType[*exec.ExitError](err)
+	if !ok || ended.Sys().(syscall.WaitStatus).Signal() != syscall.SIGPIPE {
+		t.Errorf("list into a closed pipe ends with %v, want SIGPIPE", err)
+	}
+	if stderr.Len() > 0 {
+		t.Errorf("list into a closed pipe writes %q to stderr, want nothing", &stderr)
 	}
 }

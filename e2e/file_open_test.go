@@ -71,8 +71,8 @@ func TestOpenYourOwn(t *testing.T) {
 	})
 }
 
-// TestOpenPasted: the text of a trace can be pasted, and a picture in it is the picture of its
-// state. What is no trace is explained, and stays in the form.
+// A pasted trace opens, and a picture in the trace is drawn with its state. Text that is not a trace gets an
+// error message and stays in the form.
 func TestOpenPasted(t *testing.T) {
 	t.Parallel()
 	base := common(t)

@@ -32,7 +32,8 @@ type remote struct {
 
 // isSettled is an expression for whether the page is connected, idle and at rest. A page that
 // is on its way may have no element yet.
-const isSettled = `!window.isLeft && document.documentElement?.matches("[data-live]:not([data-busy])") && document.fonts.status === "loaded" &&
+const isSettled = `!window.isLeft && document.documentElement?.matches("[data-live]:not([data-busy])") &&
+	document.fonts.status === "loaded" &&
 	document.getAnimations().every(a => a.playState !== "running" || a.effect.getTiming().iterations === Infinity)`
 
 // open loads a page. A driver may return while the previous one is still shown, so that is marked.
@@ -99,13 +100,15 @@ func (r remote) drag(selector, from, to string) {
 	point := func(expression string) jsonObject {
 		return r.moveTo(fmt.Sprintf(`(box => (%s))(document.querySelector(%s).getBoundingClientRect())`, expression, quote(selector)))
 	}
-	r.mouse(point(from), mouseDown, point(fmt.Sprintf(`((a, b) => ({x: (a.x + b.x) / 2, y: (a.y + b.y) / 2}))(%s, %s)`, from, to)), point(to), mouseUp)
+	halfway := fmt.Sprintf(`((a, b) => ({x: (a.x + b.x) / 2, y: (a.y + b.y) / 2}))(%s, %s)`, from, to)
+	r.mouse(point(from), mouseDown, point(halfway), point(to), mouseUp)
 }
 
 func (r remote) pressEscape() {
 	r.t.Helper()
 	const escape = "\uE00C"
-	r.perform(jsonObject{"type": "key", "id": "keyboard", "actions": []jsonObject{{"type": "keyDown", "value": escape}, {"type": "keyUp", "value": escape}}})
+	actions := []jsonObject{{"type": "keyDown", "value": escape}, {"type": "keyUp", "value": escape}}
+	r.perform(jsonObject{"type": "key", "id": "keyboard", "actions": actions})
 }
 
 // TestRemoteOpen leaves a page that still writes its address, as ours does after a drag, for one that

@@ -159,7 +159,8 @@ func TestPropertyLeadsThePage(t *testing.T) {
 		want(t, "the variables that it reads", tb.attr("#property", "data-reads"), "yesMessages phase")
 		says(t, tb, "#property pre", "Undecided ==", "~HasDecided(n)")
 		want(t, "the first variable of c", tb.attr("[data-node=c] .var", "data-variable"), "yesMessages")
-		want(t, "whether they are in view", eval[bool](tb, isInView("#property > pre, .var:is([data-variable=yesMessages], [data-variable=phase])")), true)
+		const propertyAndVariables = "#property > pre, .var:is([data-variable=yesMessages], [data-variable=phase])"
+		want(t, "whether they are in view", eval[bool](tb, isInView(propertyAndVariables)), true)
 		says(t, tb, ".timeline", "Writes yesMessages")
 		if s == scriptOn {
 			axe(t, tb)
@@ -250,6 +251,7 @@ func TestRowsOnPaper(t *testing.T) {
 	tb := openFile(t, scriptOn, "rows/logs.out")
 	tb.click(".aligned [aria-label=b] .unlike")
 	tb.see("print", "prefers-color-scheme", "light")
-	want(t, "how a tall stage breaks", eval[string](tb, `getComputedStyle(document.querySelector(".stage:has(.aligned)")).breakInside`), "auto")
+	const breakInside = `getComputedStyle(document.querySelector(".stage:has(.aligned)")).breakInside`
+	want(t, "how a tall stage breaks", eval[string](tb, breakInside), "auto")
 	want(t, "the entries that take a whole row", eval[int](tb, `[...document.querySelectorAll(".aligned details > p")].filter((p) => p.checkVisibility()).length`), 1)
 }

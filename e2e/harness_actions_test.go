@@ -100,7 +100,8 @@ func (tb *tab) read(what, selector, function string) (text string) {
 	tb.t.Helper()
 	tb.step(what+" "+selector, func(ctx context.Context) error {
 		return until(ctx, func() (string, error) {
-			got, err := script[[]string](ctx, "Array.from(document.querySelectorAll("+quote(selector)+")).filter((e) => !e.closest('[data-stale]')).slice(0, 1).map("+function+")")
+			current := "Array.from(document.querySelectorAll(" + quote(selector) + ")).filter((e) => !e.closest('[data-stale]'))"
+			got, err := script[[]string](ctx, current+".slice(0, 1).map("+function+")")
 			if err != nil {
 				return "", err
 			}

@@ -92,12 +92,14 @@ func launchFirefox(t *testing.T) (address string) {
 	t.Cleanup(proxy.Close)
 	profile, err := os.MkdirTemp(scratch, "firefox")
 	must(err)
-	must(os.WriteFile(filepath.Join(profile, "user.js"), fmt.Appendf(nil, firefoxPreferences, proxy.Listener.Addr().(*net.TCPAddr).Port), 0o600))
+	preferences := fmt.Appendf(nil, firefoxPreferences, proxy.Listener.Addr().(*net.TCPAddr).Port)
+	must(os.WriteFile(filepath.Join(profile, "user.js"), preferences, 0o600))
 	log, err := os.Create(filepath.Join(profile, "stderr"))
 	must(err)
 	defer log.Close()
 
-	cmd := exec.CommandContext(t.Context(), path, "--headless", "--no-remote", "--profile", profile, "--remote-debugging-port", "0", "about:blank")
+	args := []string{"--headless", "--no-remote", "--profile", profile, "--remote-debugging-port", "0", "about:blank"}
+	cmd := exec.CommandContext(t.Context(), path, args...)
 	cmd.Env = append(cmd.Environ(), "HOME="+profile, "MOZ_CRASHREPORTER_DISABLE=1")
 	cmd.Stderr = log
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }

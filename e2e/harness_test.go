@@ -43,7 +43,11 @@ func pages(t *testing.T) string {
 		fmt.Fprint(w, `document.querySelector("h1").dataset.script = "ran";
 			if (location.pathname === "/live") document.querySelector("#next").addEventListener("click", e => {
 				e.preventDefault();
-				setTimeout(() => { history.pushState(null, "", "pushed"); document.querySelector("h1").textContent = "pushed"; document.body.dataset.step = "1"; }, 50);
+				setTimeout(() => {
+					history.pushState(null, "", "pushed");
+					document.querySelector("h1").textContent = "pushed";
+					document.body.dataset.step = "1";
+				}, 50);
 			});`)
 	})
 	mux.HandleFunc("/bad", func(w http.ResponseWriter, _ *http.Request) {
@@ -184,7 +188,7 @@ func TestHarnessClick(t *testing.T) {
 	}
 }
 
-// TestHarnessBack: who comes back to a page of a window finds it as it was left.
+// In a tab from newWindow, Back restores the previous page as it was left, and does not load it again.
 func TestHarnessBack(t *testing.T) {
 	t.Parallel()
 	base := pages(t)

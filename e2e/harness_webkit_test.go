@@ -70,7 +70,13 @@ func launchWebKitDriver(t *testing.T, display string) string {
 	address := free.Addr().(*net.TCPAddr)
 	free.Close()
 	cmd := exec.Command("WebKitWebDriver", "--host=127.0.0.1", fmt.Sprint("--port=", address.Port))
-	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + home, "DISPLAY=" + display, "WEBKIT_DISABLE_COMPOSITING_MODE=1", "NO_AT_BRIDGE=1"}
+	cmd.Env = []string{
+		"PATH=" + os.Getenv("PATH"),
+		"HOME=" + home,
+		"DISPLAY=" + display,
+		"WEBKIT_DISABLE_COMPOSITING_MODE=1",
+		"NO_AT_BRIDGE=1",
+	}
 	startGroup(t, cmd, syscall.SIGKILL)
 
 	ctx, cancel := context.WithTimeout(t.Context(), startTimeout)

@@ -55,7 +55,8 @@ func TestSelectTheStoryAndThePatch(t *testing.T) {
 			useMouse(ctx, pointerMoves, at.X+80, at.Y), useMouse(ctx, pointerUp, at.X+80, at.Y))
 	})
 	tb.wait("html:not([data-busy])")
-	want(t, "whether words of the row are selected", eval[bool](tb, `!getSelection().isCollapsed && aimed.contains(getSelection().anchorNode)`), true)
+	const isRowSelected = `!getSelection().isCollapsed && aimed.contains(getSelection().anchorNode)`
+	want(t, "whether words of the row are selected", eval[bool](tb, isRowSelected), true)
 	want(t, "the step", tb.attr("#view", "data-step"), "15")
 
 	tb.unfold("code")

@@ -18,9 +18,11 @@ func TestArrowBetweenItems(t *testing.T) {
 	tb := newTab(t, scriptOff)
 	tb.size(1280, 720)
 	const miss = `(() => {
-		const [start, end, tail, head] = [".thing.cause.badged", ".thing.harm.badged", ".item-link.leaves", ".item-link.arrives"].map((s) => document.querySelector(s).getBoundingClientRect());
+		const parts = [".thing.cause.badged", ".thing.harm.badged", ".item-link.leaves", ".item-link.arrives"];
+		const [start, end, tail, head] = parts.map((s) => document.querySelector(s).getBoundingClientRect());
 		const [from, to] = tail.top < head.top ? [tail.top, head.bottom] : [tail.bottom, head.top];
-		return Math.max(...[tail.left - start.right, from - (start.top + start.bottom) / 2, head.right - end.left, to - (end.top + end.bottom) / 2].map(Math.abs));
+		const gaps = [tail.left - start.right, from - (start.top + start.bottom) / 2, head.right - end.left, to - (end.top + end.bottom) / 2];
+		return Math.max(...gaps.map(Math.abs));
 	})()`
 	for query, route := range map[string]string{"k=12&p=report": ".downward", "v=grain.round&e=rn3-1.rn2-3": ".upward"} {
 		tb.open(base + "/s/hdds-16810?" + query)

@@ -33,5 +33,7 @@ func TestPictureStays(t *testing.T) {
 		tb.open(base + "/s/hdds-16092/walk/" + chapter)
 		return eval[string](tb, `getComputedStyle(document.querySelector("`+place+` .thing")).backgroundColor`)
 	}
-	want(t, "the fill of a dimmed entry", fillOf("wrong-moment", "[data-place=rocksdb].is-receded"), fillOf("flushed?answer=shown", "[data-place=rocksdb]:not(.is-receded)"))
+	dimmed := fillOf("wrong-moment", "[data-place=rocksdb].is-receded")
+	plain := fillOf("flushed?answer=shown", "[data-place=rocksdb]:not(.is-receded)")
+	want(t, "the fill of a dimmed entry", dimmed, plain)
 }

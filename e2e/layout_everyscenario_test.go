@@ -8,7 +8,7 @@ import (
 	"interleave/scenarios"
 )
 
-// TestEveryScenarioFits: what TestEveryPage holds of one scenario's pages, of all of them.
+// The pages of every scenario fit each window size. TestEveryPage checks more, but of fewer scenarios.
 func TestEveryScenarioFits(t *testing.T) {
 	t.Parallel()
 	base := common(t)

@@ -39,8 +39,16 @@ func TestIdentifiersAreNotTranslated(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOff)
 	tb.open(common(t) + "/s/hdds-17458?k=15&p=report")
-	for selector, translates := range map[string]bool{".stage .heads": false, ".lane-titles": false, ".board td": false, ".logged li": false, "code": false, "#go-forward": true} {
-		want(t, "whether a browser translates "+selector, eval[bool](tb, fmt.Sprintf(`document.querySelector(%q).translate`, selector)), translates)
+	for selector, translates := range map[string]bool{
+		".stage .heads": false,
+		".lane-titles":  false,
+		".board td":     false,
+		".logged li":    false,
+		"code":          false,
+		"#go-forward":   true,
+	} {
+		got := eval[bool](tb, fmt.Sprintf(`document.querySelector(%q).translate`, selector))
+		want(t, "whether a browser translates "+selector, got, translates)
 	}
 }
 

@@ -14,10 +14,14 @@ const stageFaults = `(() => {
 	const out = [], texts = [], all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((e) => e.checkVisibility());
 	const clipped = new Map([[null, false]]);
 	const isClipped = (e) => clipped.get(e) ?? clipped.set(e, getComputedStyle(e).clipPath !== "none" || isClipped(e.parentElement)).get(e);
-	const exceeds = (r, box, slack) => r.left < box.left - 1 || r.right > box.right + 1 || r.top < box.top - slack || r.bottom > box.bottom + slack;
+	const exceeds = (r, box, slack) =>
+		r.left < box.left - 1 || r.right > box.right + 1 || r.top < box.top - slack || r.bottom > box.bottom + slack;
 	const meets = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 4 && b.top < a.bottom - 4;
-	const layer = (e) => (dock => dock && getComputedStyle(dock).position === "sticky" ? dock : null)(e.closest(".dock")); // it floats over the rest
-	const isLeftOut = (quote) => quote && !meets(quote.getBoundingClientRect(), quote.closest(".cure, .value > .averted").getBoundingClientRect()); // the tip has it
+	// A sticky dock floats over the rest.
+	const layer = (e) => (dock => dock && getComputedStyle(dock).position === "sticky" ? dock : null)(e.closest(".dock"));
+	// A quote may be left out of its box, since the tip has it.
+	const isLeftOut = (quote) => quote &&
+		!meets(quote.getBoundingClientRect(), quote.closest(".cure, .value > .averted").getBoundingClientRect());
 	const outlines = all(".stage :is(.thing, .node, .event, .idle[data-tip], .message, .frame)").flatMap((e) => {
 		const continues = (next) => next?.matches(".joins") && next.matches(".changed") === next.previousElementSibling.matches(".changed");
 		if (continues(e)) return [];
@@ -30,24 +34,36 @@ const stageFaults = `(() => {
 	}
 	for (const stage of all(".stage")) for (const w = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); w.nextNode();) {
 		const e = w.currentNode.parentElement, text = w.currentNode.textContent.trim(), range = document.createRange();
-		if (!text || !e.checkVisibility({visibilityProperty: true}) || isClipped(e) || isLeftOut(e.closest(".quote")) || e.closest("title, .covered, .var, .across")) continue;
+		if (!text) continue;
+		const isHidden = !e.checkVisibility({visibilityProperty: true}) || isClipped(e) || isLeftOut(e.closest(".quote"));
+		if (isHidden) continue;
+		const isExempt = e.closest("title, .covered, .var, .across");
+		if (isExempt) continue;
 		if (parseFloat(getComputedStyle(e).fontSize) < 12) out.push("small: " + text);
 		range.selectNodeContents(w.currentNode);
-		const box = (e.closest(".word") ? stage : e.closest(".event-label")?.closest(".node") ?? e.closest(".thing, .event, .idle, .heads > *, .caption, .sent, .places .hint, .value > .averted, .node") ?? stage).getBoundingClientRect();
+		const nodeOfLabel = e.closest(".event-label")?.closest(".node");
+		const nearestBox = e.closest(".thing, .event, .idle, .heads > *, .caption, .sent, .places .hint, .value > .averted, .node");
+		const box = (e.closest(".word") ? stage : nodeOfLabel ?? nearestBox ?? stage).getBoundingClientRect();
 		for (const r of Array.from(range.getClientRects(), (rect) => rect.toJSON())) { // plain numbers compare faster
 			if (r.width < 1) continue;
 			if (exceeds(r, box, 3)) out.push("outside its box: " + text);
-			for (const other of texts) if (other.e !== e && meets(r, other.r) && layer(e) === layer(other.e)) out.push(text + " lies on " + other.text);
-			if (!e.closest(".cover") && outlines.some((o) => meets(r, o.r) && exceeds(r, o.r, 3) && layer(e) === layer(o.e))) out.push("a border crosses " + text);
+			const liesOn = (other) => other.e !== e && meets(r, other.r) && layer(e) === layer(other.e);
+			for (const other of texts) if (liesOn(other)) out.push(text + " lies on " + other.text);
+			const crosses = (o) => meets(r, o.r) && exceeds(r, o.r, 3) && layer(e) === layer(o.e);
+			if (!e.closest(".cover") && outlines.some(crosses)) out.push("a border crosses " + text);
 			texts.push({e, r, text});
 		}
 	}
 	for (const node of all(".stage .node")) {
-		for (const e of all(".head > *, .switch, .ver, .event-slot, .node-menu", node)) if (e.offsetWidth && exceeds(e.getBoundingClientRect(), node.getBoundingClientRect(), 1)) out.push("outside its node: " + e.textContent);
+		const sticksOut = (e) => e.offsetWidth && exceeds(e.getBoundingClientRect(), node.getBoundingClientRect(), 1);
+		for (const e of all(".head > *, .switch, .ver, .event-slot, .node-menu", node)) {
+			if (sticksOut(e)) out.push("outside its node: " + e.textContent);
+		}
 		const labels = all(".event-slot>.event>.command", node).map((e) => e.textContent);
 		if (new Set(labels).size < labels.length) out.push("alike: " + labels);
 	}
-	const failure = document.querySelector(".page .mid .harm.badged"), floor = failure && (all(".dock").find(layer) ?? document.querySelector(".time")).getBoundingClientRect().top;
+	const failure = document.querySelector(".page .mid .harm.badged");
+	const floor = failure && (all(".dock").find(layer) ?? document.querySelector(".time")).getBoundingClientRect().top;
 	if (failure && (!failure.checkVisibility() || failure.getBoundingClientRect().bottom > floor + 1)) out.push("the failure is out of sight");
 	for (const e of all(".verdict>div, .ending, .endings")) if (e.scrollHeight > e.clientHeight + 1) out.push("cut: " + e.innerText);
 	for (const e of all(".mid")) if (e.scrollWidth > e.clientWidth) out.push("the stage scrolls sideways");
@@ -106,7 +122,9 @@ func TestEqualPlacesLineUp(t *testing.T) {
 	base := common(t)
 	tb := newTab(t, scriptOff)
 	const askew = `[...document.querySelectorAll(".column")].filter((column) => {
-		const middles = [...column.querySelectorAll(".place:not(.queue)")].map((place) => [...place.querySelectorAll(".thing")].map((e) => e.getBoundingClientRect()).map((r) => r.left + r.width / 2));
+		const middlesOf = (place) => [...place.querySelectorAll(".thing")]
+			.map((e) => e.getBoundingClientRect()).map((r) => r.left + r.width / 2);
+		const middles = [...column.querySelectorAll(".place:not(.queue)")].map(middlesOf);
 		return middles.some((row) => row.some((x, i) => Math.abs(x - middles[0][i]) > 4));
 	}).map((column) => column.dataset.column).join()`
 	for _, state := range []string{"17579?k=23", "16832?k=52", "16810?k=12"} {
@@ -124,9 +142,11 @@ func TestLabelStaysAtItsPointer(t *testing.T) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
-	const astray = `[...document.querySelectorAll(".labelled .place")].flatMap((place) => [...place.querySelectorAll(".pin")].filter((pin, i, pins) => {
+	const astray = `[...document.querySelectorAll(".labelled .place")]
+	.flatMap((place) => [...place.querySelectorAll(".pin")].filter((pin, i, pins) => {
 		const x = pin.getBoundingClientRect().right, label = place.querySelectorAll(".label > p")[i];
-		return pins.length === 1 && (label.firstElementChild.getBoundingClientRect().left > x + 12 || label.lastElementChild.getBoundingClientRect().right < x - 12);
+		if (pins.length !== 1) return false;
+		return label.firstElementChild.getBoundingClientRect().left > x + 12 || label.lastElementChild.getBoundingClientRect().right < x - 12;
 	}).map(() => place.querySelector(".labels").innerText)).join()`
 	for _, state := range []string{"kafka-kip-101?k=10", "hdds-16092?k=9", "hdds-16832?k=52"} {
 		tb.open(base + "/s/" + state + "&p=report")
@@ -154,8 +174,20 @@ func TestLongQueue(t *testing.T) {
 			_, _ = fmt.Sscanf(text, "%d", &rest) // an item counts as one
 			total += rest
 		}
-		if total != 11 || shown[len(shown)-1] != "c11" || width == 1920 && len(shown) < 5 || width == 820 && len(shown) > 4 {
-			t.Errorf("at %d the queue of 11 shows %q", width, shown)
+		if total != 11 {
+			t.Errorf("at %d px the queue shows %q, which counts %d items, want 11", width, shown, total)
+			continue
+		}
+		if last := shown[len(shown)-1]; last != "c11" {
+			t.Errorf("at %d px the queue ends with %q, want c11", width, last)
+		}
+		showsTooFew := width == 1920 && len(shown) < 5
+		if showsTooFew {
+			t.Errorf("at %d px the queue shows %q, want at least 5 labels", width, shown)
+		}
+		showsTooMany := width == 820 && len(shown) > 4
+		if showsTooMany {
+			t.Errorf("at %d px the queue shows %q, want at most 4 labels", width, shown)
 		}
 	}
 }

@@ -16,17 +16,20 @@ import (
 // A phone's dock scrolls to the node that acts next, so its boxes stand still within it.
 const boxes = `[...document.querySelectorAll(".stage .node, .stage .place, .stage .switch, .stage .event-slot, .stage .column-head, .time>.btn, #side-by-side")].map((e) => {
 	const r = e.getBoundingClientRect();
-	return [e.id || e.dataset.node || e.dataset.place || e.className, r.right + (e.closest(".dock")?.scrollLeft ?? 0), r.top, e.matches(".switch") || r.width, r.height].join(" ");
+	const name = e.id || e.dataset.node || e.dataset.place || e.className;
+	return [name, r.right + (e.closest(".dock")?.scrollLeft ?? 0), r.top, e.matches(".switch") || r.width, r.height].join(" ");
 })`
 
 // pressNext presses Next, and waits for the step without polling.
 const pressNext = `new Promise((done) => {
-	new MutationObserver((_, observer) => { observer.disconnect(); done(); }).observe(document.getElementById("view"), {attributeFilter: ["data-step"]});
+	const stepObserver = new MutationObserver((_, observer) => { observer.disconnect(); done(); });
+	stepObserver.observe(document.getElementById("view"), {attributeFilter: ["data-step"]});
 	document.getElementById("go-forward").click();
 })`
 
 // belowTheBar is by how many pixels the stage reaches under the timeline, or the page under the window.
-const belowTheBar = `Math.ceil(Math.max(document.querySelector(".stage").getBoundingClientRect().bottom - document.querySelector(".time").getBoundingClientRect().top,
+const belowTheBar = `Math.ceil(Math.max(
+	document.querySelector(".stage").getBoundingClientRect().bottom - document.querySelector(".time").getBoundingClientRect().top,
 	document.documentElement.scrollHeight - innerHeight))`
 
 // TestNothingJumps steps through the run of each report, and through a random one, on a laptop and on a phone.
@@ -61,18 +64,20 @@ func stepThrough(t *testing.T, tb *tab) {
 	if len(first) < 5 || length == 0 {
 		t.Fatalf("%s has no stage, or no run", tb.location())
 	}
+	const stepAndMeasure = pressNext + ".then(() => ({Boxes: " + boxes + ", Cut: " + stageFaults + ".split('; ').filter(Boolean)}))"
 	cut := map[string]bool{}
 	for step := 1; step <= length; step++ {
-		now := eval[struct{ Boxes, Cut []string }](tb, pressNext+".then(() => ({Boxes: "+boxes+", Cut: "+stageFaults+".split('; ').filter(Boolean)}))")
+		now := eval[struct{ Boxes, Cut []string }](tb, stepAndMeasure)
 		if !slices.Equal(now.Boxes, first) {
-			t.Fatalf("%s has moved boxes to %q", tb.location(), slices.DeleteFunc(now.Boxes, func(box string) bool { return slices.Contains(first, box) }))
+			moved := slices.DeleteFunc(now.Boxes, func(box string) bool { return slices.Contains(first, box) })
+			t.Fatalf("%s has moved boxes to %q", tb.location(), moved)
 		}
 		for _, text := range now.Cut {
 			cut[text] = true
 		}
 	}
 	if len(cut) > 0 {
-		t.Errorf("%s: %q", tb.location(), slices.Sorted(maps.Keys(cut)))
+		t.Errorf("stepping to %s showed the layout faults %q, want none", tb.location(), slices.Sorted(maps.Keys(cut)))
 	}
 }
 

@@ -15,8 +15,11 @@ import (
 const clipped = `(() => {
 	const out = new Set();
 	const unseen = (e) => e.matches("body *") && (getComputedStyle(e).clipPath !== "none" || unseen(e.parentElement)); // for whoever listens
-	const shown = (e) => e.checkVisibility({visibilityProperty: true, opacityProperty: true}) && !e.closest(".sr, .track .tells, .paper, [popover]:not(:popover-open)") && !unseen(e);
-	const styles = new Map(), style = (e) => styles.get(e) ?? styles.set(e, (({position, overflowX, overflowY}) => ({position, overflowX, overflowY}))(getComputedStyle(e))).get(e);
+	const shown = (e) => e.checkVisibility({visibilityProperty: true, opacityProperty: true}) &&
+		!e.closest(".sr, .track .tells, .paper, [popover]:not(:popover-open)") && !unseen(e);
+	const styles = new Map();
+	const overflowOf = ({position, overflowX, overflowY}) => ({position, overflowX, overflowY});
+	const style = (e) => styles.get(e) ?? styles.set(e, overflowOf(getComputedStyle(e))).get(e);
 	const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
 	for (let n = walker.nextNode(); n; n = walker.nextNode()) {
 		const e = n.parentElement, text = n.textContent.trim();
@@ -37,13 +40,21 @@ const clipped = `(() => {
 					if (r.top + b.scrollTop < c.top - 1) out.add(text.slice(0, 40) + " (above ." + b.className + ")");
 					break;
 				}
-				if (b.matches(".ttl, .brand, .chosen-run span") || b.closest(".thing[title], .lane-titles, .wave") || innerWidth < 1280 && b.closest(".stage, .verdict, .happened")) break; // it ends in an ellipsis, and a tab has all of it
-				if (cutsX && (r.left < c.left - 1 || r.right > c.right + 1) || cutsY && (r.top < c.top - 2 || r.bottom > c.bottom + 2)) { out.add(text.slice(0, 40) + " (in ." + b.className + ")"); break; }
+				// Such a text ends in an ellipsis, and a tab has all of it.
+				if (b.matches(".ttl, .brand, .chosen-run span") || b.closest(".thing[title], .lane-titles, .wave")) break;
+				if (innerWidth < 1280 && b.closest(".stage, .verdict, .happened")) break;
+				const isCutSideways = cutsX && (r.left < c.left - 1 || r.right > c.right + 1);
+				const isCutVertically = cutsY && (r.top < c.top - 2 || r.bottom > c.bottom + 2);
+				if (isCutSideways || isCutVertically) {
+					out.add(text.slice(0, 40) + " (in ." + b.className + ")");
+					break;
+				}
 			}
 		}
 	}
 	for (const e of document.querySelectorAll(".mid, .menu:popover-open")) {
-		if (e.scrollWidth > e.clientWidth + 1 && /auto|scroll/.test(getComputedStyle(e).overflowX)) out.add("." + e.className + " scrolls sideways");
+		const scrollsSideways = e.scrollWidth > e.clientWidth + 1 && /auto|scroll/.test(getComputedStyle(e).overflowX);
+		if (scrollsSideways) out.add("." + e.className + " scrolls sideways");
 	}
 	for (const head of document.querySelectorAll("header")) { // what stands in a line has room there
 		const bar = head.getBoundingClientRect(), texts = [];
@@ -55,7 +66,10 @@ const clipped = `(() => {
 		}
 		for (const {e, r} of texts) {
 			if (r.top < bar.top - 1 || r.bottom > bar.bottom + 1) out.add(e.textContent.trim().slice(0, 40) + " is higher than its header");
-			for (const o of texts) if (o.e !== e && r.left <= o.r.left && r.right > o.r.left + 1 && r.top < o.r.bottom - 4 && o.r.top < r.bottom - 4) out.add(e.textContent.trim().slice(0, 40) + " lies over " + o.e.textContent.trim().slice(0, 40));
+			const liesOver = (o) => o.e !== e && r.left <= o.r.left && r.right > o.r.left + 1 && r.top < o.r.bottom - 4 && o.r.top < r.bottom - 4;
+			for (const o of texts) {
+				if (liesOver(o)) out.add(e.textContent.trim().slice(0, 40) + " lies over " + o.e.textContent.trim().slice(0, 40));
+			}
 		}
 	}
 	for (const e of document.querySelectorAll(".cell")) { // a name breaks behind an underscore, and where there is room not at all
@@ -67,7 +81,8 @@ const clipped = `(() => {
 		};
 		const texts = [];
 		for (const w = document.createTreeWalker(e, NodeFilter.SHOW_TEXT); w.nextNode();) texts.push(w.currentNode);
-		if (texts.some((n) => lines(n) > 1) || innerWidth >= 1180 && e.matches(".cell") && !e.closest("table:has(.sides)") && lines(e) > 1) out.add(e.textContent.trim() + " in " + lines(e) + " lines");
+		const hasRoom = innerWidth >= 1180 && e.matches(".cell") && !e.closest("table:has(.sides)");
+		if (texts.some((n) => lines(n) > 1) || hasRoom && lines(e) > 1) out.add(e.textContent.trim() + " in " + lines(e) + " lines");
 	}
 	return [...out].join("\n");
 })()`
@@ -75,14 +90,18 @@ const clipped = `(() => {
 // tooWide says by how much a page is wider than the window, and what is.
 const tooWide = `(() => {
 	const by = document.documentElement.scrollWidth - document.documentElement.clientWidth;
-	return by <= 0 ? "" : by + " pixels: " + [...document.querySelectorAll("body *")].filter((e) => e.checkVisibility() && e.getBoundingClientRect().right > innerWidth + 1 && !e.parentElement.closest(".track, .matrixbox, .ledbox, .boardbox")).slice(0, 4).map((e) => e.tagName + "." + e.className + " " + e.textContent.trim().slice(0, 20)).join("; ");
+	const sticksOut = (e) => e.checkVisibility() && e.getBoundingClientRect().right > innerWidth + 1 &&
+		!e.parentElement.closest(".track, .matrixbox, .ledbox, .boardbox");
+	const describe = (e) => e.tagName + "." + e.className + " " + e.textContent.trim().slice(0, 20);
+	return by <= 0 ? "" : by + " pixels: " + [...document.querySelectorAll("body *")].filter(sticksOut).slice(0, 4).map(describe).join("; ");
 })()`
 
 // room is the height that is left beside what keeps its place.
 const room = `(() => {
 	let taken = 0;
 	for (const e of document.querySelectorAll("body *")) {
-		if (!/fixed|sticky/.test(getComputedStyle(e).position) || !e.checkVisibility() || e.closest(".stay, table, .sr, .skips, .status")) continue;
+		if (!/fixed|sticky/.test(getComputedStyle(e).position)) continue;
+		if (!e.checkVisibility() || e.closest(".stay, table, .sr, .skips, .status")) continue;
 		taken += e.getBoundingClientRect().height;
 	}
 	return Math.round(innerHeight - taken);
@@ -130,7 +149,7 @@ func (m wordy) View(s engine.State, t engine.Tallies) engine.View {
 	return v
 }
 
-// TestLongValues: however long a value is, all of it can be read where it stands.
+// A value of 400 characters can be read in full where it is shown, at each window size.
 func TestLongValues(t *testing.T) {
 	t.Parallel()
 	all := scenarios.All()[:1]

@@ -14,7 +14,8 @@ import (
 func (tb *tab) touch() {
 	tb.t.Helper()
 	tb.step("touch", func(ctx context.Context) error {
-		_, err := chromedp.Call(ctx, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: true, MaxTouchPoints: 5})
+		params := emulation.SetTouchEmulationEnabledParams{Enabled: true, MaxTouchPoints: 5}
+		_, err := chromedp.Call(ctx, emulation.SetTouchEmulationEnabled, params)
 		return err
 	})
 }

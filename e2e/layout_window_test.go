@@ -16,7 +16,8 @@ func covered(tb *tab, selectors ...string) []string {
 	var all []string
 	for _, selector := range selectors {
 		all = append(all, eval[[]string](tb, `(() => {
-			const shown = [...document.querySelectorAll(`+quote(selector)+`)].filter((e) => e.checkVisibility() && e.getBoundingClientRect().height > 1.5);
+			const shown = [...document.querySelectorAll(`+quote(selector)+`)]
+				.filter((e) => e.checkVisibility() && e.getBoundingClientRect().height > 1.5);
 			return shown.length ? shown.filter((e) => {
 				const r = e.getBoundingClientRect(), pane = e.closest(".step-rows, .beats, .tab>div, .ending, .verdict>div, .verdict, .mid, .telling, .turns, .time, .story-line, .side") ?? e;
 				const corners = [[r.left + 3, r.top + 3], [r.right - 3, r.bottom - 3]];
@@ -37,7 +38,8 @@ func wantInSight(t *testing.T, tb *tab, selectors ...string) {
 // scrolled lists those of a selector's boxes whose content is larger than they are.
 func scrolled(tb *tab, selector string) string {
 	return eval[string](tb, `[...document.querySelectorAll(`+quote(selector)+`)]
-		.filter((e) => e.scrollHeight > e.clientHeight + 1 || e.scrollWidth > e.clientWidth + 1).map((e) => e.tagName + "." + e.className).join()`)
+		.filter((e) => e.scrollHeight > e.clientHeight + 1 || e.scrollWidth > e.clientWidth + 1)
+		.map((e) => e.tagName + "." + e.className).join()`)
 }
 
 // openFailure opens the report's run at its failure, where the menu of runs leads.
@@ -131,14 +133,16 @@ func TestPanelUnderTheStage(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	tb.size(820, 700)
 	openLive(tb, at(common(t), "k=15&p=report"))
-	want(t, "whether the panel is under the stage", eval[bool](tb, `side.getBoundingClientRect().top >= board.getBoundingClientRect().bottom`), true)
+	const isUnderStage = `side.getBoundingClientRect().top >= board.getBoundingClientRect().bottom`
+	want(t, "whether the panel is under the stage", eval[bool](tb, isUnderStage), true)
 	tb.click(".verdict a.opens")
 	wantInSight(t, tb, "#verdict", "[data-topic=cause]", "#go-forward")
 }
 
 // showsCurrentRow reports whether the page is idle, and its list of steps has scrolled to the current one.
 const showsCurrentRow = `(() => {
-	const list = document.querySelector("[open] .step-rows"), box = list.getBoundingClientRect(), row = list.querySelector("[aria-current]")?.getBoundingClientRect();
+	const list = document.querySelector("[open] .step-rows"), box = list.getBoundingClientRect();
+	const row = list.querySelector("[aria-current]")?.getBoundingClientRect();
 	return !document.documentElement.dataset.busy && !!row && row.top >= box.top - 1 && row.bottom <= box.bottom + 1;
 })()`
 

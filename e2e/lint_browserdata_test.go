@@ -60,7 +60,8 @@ func supports(statement any, version float64) bool {
 		since, err := strconv.ParseFloat(strings.TrimPrefix(text, "≤"), 64)
 		return err == nil && since <= version
 	}
-	return isReached("version_added") && !isReached("version_removed") && s["flags"] == nil && s["prefix"] == nil && s["alternative_name"] == nil
+	isStandard := s["flags"] == nil && s["prefix"] == nil && s["alternative_name"] == nil
+	return isReached("version_added") && !isReached("version_removed") && isStandard
 }
 
 // byName returns the paths that have one of the prefixes, by their last element.

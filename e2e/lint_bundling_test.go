@@ -74,7 +74,7 @@ func findBundlingFaults(t *testing.T, scripts []bundledScript) string {
 	cmd.Dir = folder
 	out, err := cmd.CombinedOutput()
 	if err != nil {
-		t.Fatalf("%s: %v\n%s", cmd, err, out)
+		t.Fatalf("the command %s failed: %v\n%s", cmd, err, out)
 	}
 	return string(out)
 }

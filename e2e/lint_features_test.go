@@ -21,7 +21,8 @@ var toleratedFeatures = map[string][]string{
 		"css.properties.position-area", "css.properties.position-try-fallbacks",
 	},
 	"a script or another rule stands in": {
-		"api.ClipboardItem", "api.Document.moveBefore", "css.properties.scroll-initial-target", "css.selectors.details-content", "css.selectors.popover-open",
+		"api.ClipboardItem", "api.Document.moveBefore", "css.properties.scroll-initial-target",
+		"css.selectors.details-content", "css.selectors.popover-open",
 		"css.properties.grid-template-columns.subgrid",
 	},
 	"some filters and marks are missing": {"css.selectors.has"},

@@ -18,7 +18,8 @@ func TestSectionsKeepTheRun(t *testing.T) {
 		tb.open(own)
 		settled(tb, s)
 		says(t, tb, ".chosen-run", "Your run", "crashes")
-		for _, link := range []string{".sections a[href*='/about']", ".sections a[href*='/check']", "#rollout a[href*='/check']", ".sections a:first-child"} {
+		links := []string{".sections a[href*='/about']", ".sections a[href*='/check']", "#rollout a[href*='/check']", ".sections a:first-child"}
+		for _, link := range links {
 			tb.click(link)
 		}
 		tb.awaitsAddress(own)

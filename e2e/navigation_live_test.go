@@ -97,7 +97,17 @@ func TestKeyboard(t *testing.T) {
 	loads := eval[int](tb, `performance.timeOrigin | 0`)
 	for _, c := range []struct {
 		key, step string
-	}{{kb.ArrowLeft, "14"}, {kb.ArrowLeft, "13"}, {kb.ArrowRight, "14"}, {kb.Home, "0"}, {kb.End, "27"}, {"v", "15"}, {kb.Home, "0"}, {"1", "1"}, {"1", "2"}} {
+	}{
+		{kb.ArrowLeft, "14"},
+		{kb.ArrowLeft, "13"},
+		{kb.ArrowRight, "14"},
+		{kb.Home, "0"},
+		{kb.End, "27"},
+		{"v", "15"},
+		{kb.Home, "0"},
+		{"1", "1"},
+		{"1", "2"},
+	} {
 		tb.press(c.key)
 		tb.wait(fmt.Sprintf(`#view[data-step="%s"]`, c.step))
 	}
@@ -117,8 +127,8 @@ func TestKeyboard(t *testing.T) {
 	}
 }
 
-// TestWhatSurvives: what the reader opened, chose, scrolled and focused is
-// there after twenty updates; what the server decides is new.
+// What the reader has opened, chosen, scrolled and focused survives twenty steps. The slider, the title, the
+// announcement and the link to share follow the step.
 func TestWhatSurvives(t *testing.T) {
 	t.Parallel()
 	site := startSite(t, func() {})
@@ -144,7 +154,7 @@ func TestWhatSurvives(t *testing.T) {
 		"the link to share has followed": `document.querySelector("#share .copy[value]").value.includes("k=20&p=report")`,
 	} {
 		if !eval[bool](tb, source) {
-			t.Errorf("not so: %s", what)
+			t.Errorf("after twenty steps, %s is false, want true: %s", source, what)
 		}
 	}
 	tb.click("#patch-om1")
@@ -156,7 +166,7 @@ func TestWhatSurvives(t *testing.T) {
 	tb.wait(`#view[data-step="1"]`)
 }
 
-// TestPreview: focus on an event shows in place what it would change.
+// When an event has the focus, the stage previews what the event would change.
 func TestPreview(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -173,7 +183,7 @@ func TestPreview(t *testing.T) {
 	says(t, tb, `[data-key="om2/answer/4"]`, "CONTAINS_SNAPSHOT")
 }
 
-// TestHistory: back, forward, reload, and a second tab show the same.
+// Back and Forward move through the steps. Forward, a reload and a second tab all show the same state.
 func TestHistory(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -200,7 +210,7 @@ func TestHistory(t *testing.T) {
 	want(t, "the digest in another tab", other.attr("#view", "data-digest"), digest)
 }
 
-// TestOneSocket: leaving and entering thirty pages leaves one socket.
+// After a tab has visited several pages and gone back to some, only one socket is open.
 func TestOneSocket(t *testing.T) {
 	t.Parallel()
 	site := startSite(t, func() {})
@@ -274,7 +284,7 @@ func kill(cmd *exec.Cmd) {
 	}
 }
 
-// TestScriptBlocked: with the module blocked, the page still steps.
+// If the browser blocks the scripts, a click on an event still takes the step.
 func TestScriptBlocked(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -297,8 +307,8 @@ func TestScriptBlocked(t *testing.T) {
 	want(t, "whether controls of the module are shown", eval[bool](tb, `!!document.getElementById("slider").offsetWidth`), false)
 }
 
-// TestLongRunLive: in a run of 1000 events steps, events and the slider work
-// the same.
+// Keys, events and the slider still work in a run of 1000 events. A fast drag of the slider skips the steps
+// that it passes.
 func TestLongRunLive(t *testing.T) {
 	t.Parallel()
 	base := common(t)

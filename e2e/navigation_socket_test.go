@@ -84,8 +84,7 @@ func startGated(t *testing.T) *gated {
 	return g
 }
 
-// TestPressesBeforeTheSocket: what is pressed before the socket is open, or while there
-// is none, counts like any other press.
+// Key presses take their steps even before the socket is open, or when it cannot be opened.
 func TestPressesBeforeTheSocket(t *testing.T) {
 	t.Parallel()
 	g := startGated(t)
@@ -112,8 +111,7 @@ func TestPressesBeforeTheSocket(t *testing.T) {
 	tb.wait(`#view[data-step="1"]`)
 }
 
-// TestMenuBeforeTheSocket: no entry of a menu moves away under the pointer when the socket opens.
-// Presenting works without a socket.
+// The entries of an open menu do not move when the socket opens. Presenting works without a socket.
 func TestMenuBeforeTheSocket(t *testing.T) {
 	t.Parallel()
 	g := startGated(t)
@@ -138,8 +136,8 @@ func TestMenuBeforeTheSocket(t *testing.T) {
 	tb.wait(`html[data-present] #view[data-step="1"]`)
 }
 
-// TestNoAnswer: a press that nobody answers is said after two seconds, and then asked
-// again over HTTP. What is pressed meanwhile counts, too.
+// If the socket does not answer a key press in time, the page says so and asks again over HTTP. A key that is
+// pressed meanwhile counts too.
 func TestNoAnswer(t *testing.T) {
 	t.Parallel()
 	var hold atomic.Bool
@@ -211,8 +209,8 @@ func startBuilds(t *testing.T) *builds {
 	return b
 }
 
-// TestAnotherBuild: a page whose server was replaced by another build loads itself again
-// at its address, once; where two builds take turns it only says so, and steps.
+// When another build replaces the server, the page reloads once at the same address. If its pages and its
+// socket come from different builds, the page only says so, and still steps.
 func TestAnotherBuild(t *testing.T) {
 	t.Parallel()
 	b := startBuilds(t)
@@ -245,8 +243,8 @@ func TestAnotherBuild(t *testing.T) {
 	tb.wait(`html[data-build="another"] #view[data-step="4"]`)
 }
 
-// TestRunOfPresses: presses that follow each other at once are one entry of the history,
-// and Back leads to where they began; what comes later is an entry of its own.
+// Key presses in quick succession make one history entry, so Back returns to where they began. A later press
+// makes a new entry.
 func TestRunOfPresses(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -270,8 +268,8 @@ func TestRunOfPresses(t *testing.T) {
 	tb.wait(`#view[data-step="2"]`)
 }
 
-// TestHistoryRefused: where the browser takes no more entries, by throwing or without a
-// word, page and address agree again within a second, and nothing is lost on a reload.
+// A browser may refuse new history entries, with an exception or silently. The address still catches up with
+// the page, so a reload loses no step.
 func TestHistoryRefused(t *testing.T) {
 	t.Parallel()
 	for name, refuse := range map[string]string{
@@ -296,7 +294,7 @@ func TestHistoryRefused(t *testing.T) {
 	}
 }
 
-// TestEndsOfARun: at its ends the keyboard stays on the control, which does nothing there.
+// At either end of a run, Back or Next keeps the focus, is marked as disabled and does nothing.
 func TestEndsOfARun(t *testing.T) {
 	t.Parallel()
 	base := common(t)

@@ -41,9 +41,8 @@ var (
 	atNight  = append(onPhones, "missed", "handout", "help", "import", "match", "nowhere")
 )
 
-// TestEveryPage: each page in each size, light and dark, is sound to axe, and
-// its body never scrolls sideways; on the step page the verdict, the events and
-// the way forward are in view.
+// Every page fits each window size without scrolling sideways, and passes axe's accessibility checks. Some are
+// also checked on a phone and in dark colours. A step page keeps its verdict, Back and Next in view.
 func TestEveryPage(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -81,7 +80,8 @@ func TestEveryPage(t *testing.T) {
 // inView checks what must never scroll away.
 func inView(t *testing.T, tb *tab) {
 	t.Helper()
-	hidden := eval[string](tb, `[":is(.verdict, #chapter)", "#go-back, #turn-previous", ":is(#go-forward, .tale .choice, #turn-next)"].filter(s =>
+	const selectors = `[":is(.verdict, #chapter)", "#go-back, #turn-previous", ":is(#go-forward, .tale .choice, #turn-next)"]`
+	hidden := eval[string](tb, selectors+`.filter(s =>
 		![...document.querySelectorAll(s)].some(e => {
 			const r = e.getBoundingClientRect();
 			return r.width > 0 && r.top >= 0 && r.bottom <= innerHeight && r.left >= 0 && r.right <= innerWidth;
@@ -114,7 +114,9 @@ func stays(t *testing.T, tb *tab) {
 const small = `[...document.querySelectorAll("a[href], button, select, input:not([type=hidden]), summary, label.tick")].filter((e) => {
 	const r = e.getBoundingClientRect();
 	return e.checkVisibility() && r.width > 0 && r.height < 43.5 && !e.closest(".sr, .skips, .stage, .bar.frame, .timeline, p, li li, dd, td, thead th, .verdict, .ending, .notices, caption, .lk, h1, h2, h3, .claims, .passed") && !e.matches(".term, input[type=checkbox], input[type=radio]");
-}).map((e) => (e.className || e.tagName) + " " + e.textContent.trim().slice(0, 20) + " " + Math.round(e.getBoundingClientRect().height)).join("; ")`
+})
+	.map((e) => (e.className || e.tagName) + " " + e.textContent.trim().slice(0, 20) + " " + Math.round(e.getBoundingClientRect().height))
+	.join("; ")`
 
 // touched holds that on a phone a page that is open fits its width, that what is pressed
 // is large enough to be touched, and that a step page says its step on the first screen
@@ -157,7 +159,8 @@ const bare = `(() => {
 	for (const w = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT); w.nextNode();) {
 		const e = w.currentNode.parentElement, text = w.currentNode.textContent.trim();
 		if (!sign.test(text) || !e.checkVisibility() || e.closest("[aria-hidden=true], [aria-label], .marks, kbd, code, pre, svg, .legend, .key, .together, script, .paper") ) continue;
-		if (/[a-zA-Z]{3}.*[→−+=]|^[^✕▲✓‖▸○≠●◆□]*$/.test(text) && /[a-zA-Z]{3}/.test(text) && !/^[✕▲✓‖▸○≠●◆□]/.test(text)) continue; // part of a sentence
+		const isPartOfSentence = /[a-zA-Z]{3}.*[→−+=]|^[^✕▲✓‖▸○≠●◆□]*$/.test(text) && /[a-zA-Z]{3}/.test(text) && !/^[✕▲✓‖▸○≠●◆□]/.test(text);
+		if (isPartOfSentence) continue;
 		out.add(text.slice(0, 30) + " (in " + e.tagName + "." + e.className + ")");
 	}
 	return [...out].join("; ");

@@ -135,7 +135,8 @@ func switchPatchOn(r remote) {
 const whyNotBeside = `(box, control) => {
 	const near = 24, at = control.getBoundingClientRect();
 	const distance = Math.max(box.left - at.right, at.left - box.right, box.top - at.bottom, at.top - box.bottom);
-	if (box.left < 0 || box.top < 0 || box.right > innerWidth || box.bottom > innerHeight) return "it leaves the window: " + JSON.stringify(box);
+	const leavesWindow = box.left < 0 || box.top < 0 || box.right > innerWidth || box.bottom > innerHeight;
+	if (leavesWindow) return "it leaves the window: " + JSON.stringify(box);
 	return distance <= near ? "" : "it is " + distance + " px from its control";
 }`
 

@@ -8,8 +8,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// TestTheme: every page has a switch for its colours; what is chosen is kept, is there
-// before anything is painted, and holds against the system's setting.
+// Every page has a switch for light and dark colours. The choice overrides the system's setting, carries over
+// to other pages and applies before they finish loading.
 func TestTheme(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -29,7 +29,17 @@ func TestTheme(t *testing.T) {
 	if now := eval[string](tb, `getComputedStyle(document.body).backgroundColor`); now == light {
 		t.Errorf("dark has the background %s, as light has", now)
 	}
-	for _, path := range []string{"/", "/s/hdds-17458", "/s/hdds-17458/about", "/s/hdds-17458/check", "/s/hdds-17458/walk/2", "/s/hdds-17458/walk", "/help", "/s/hdds-17458/shorten?k=15&p=report", "/nowhere"} {
+	for _, path := range []string{
+		"/",
+		"/s/hdds-17458",
+		"/s/hdds-17458/about",
+		"/s/hdds-17458/check",
+		"/s/hdds-17458/walk/2",
+		"/s/hdds-17458/walk",
+		"/help",
+		"/s/hdds-17458/shorten?k=15&p=report",
+		"/nowhere",
+	} {
 		tb.open(base + path)
 		want(t, path+": the colours before the page is there", eval[string](tb, `window.firstTheme`), "dark")
 		want(t, path+": the colours", eval[string](tb, scheme), "dark")
@@ -44,7 +54,7 @@ func TestTheme(t *testing.T) {
 	want(t, "a switch without scripts", eval[bool](off, `document.querySelector(".theme").checkVisibility()`), false)
 }
 
-// TestSkipLinks: the first stops of the keyboard lead past what every page begins with.
+// The first stops of the Tab key are visible links that skip to the main parts of the page.
 func TestSkipLinks(t *testing.T) {
 	t.Parallel()
 	base := common(t)

@@ -12,8 +12,8 @@ import (
 	"interleave/scenarios"
 )
 
-// TestWatch: a run that is watched plays to its failure and stops there. Moving the focus does
-// not pause it, any other key does. Where nothing may move it stands there at once.
+// A link with #watch plays the run to its failure and stops there. Tab does not pause it, but another key
+// does. With reduced motion or without scripts, the page stays at the linked step.
 func TestWatch(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -164,5 +164,7 @@ func TestRoutineStepsAreSilent(t *testing.T) {
 
 	teacher.press("x")
 	student.shows(teacher.attr("#view", "data-step"))
-	teacher.awaits("the headline of that step", func() bool { return !slices.Contains(passingHeadlines, strings.TrimSpace(teacher.text(".verdict h1"))) })
+	teacher.awaits("the headline of that step", func() bool {
+		return !slices.Contains(passingHeadlines, strings.TrimSpace(teacher.text(".verdict h1")))
+	})
 }

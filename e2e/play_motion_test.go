@@ -24,7 +24,8 @@ const freezeMotion = `(() => {
 	const touch = ` + boxesTouch + `;
 	self.frozen = () => document.getAnimations().filter((a) => a.playState === "paused");
 	self.seek = (ms) => (self.film ??= frozen()).forEach((a) => (a.currentTime = ms));
-	self.landing = () => Math.max(0, ...frozen().filter((a) => a.effect.target.matches(".trip-token")).map((a) => a.effect.getComputedTiming().endTime));
+	self.landing = () => Math.max(0,
+		...frozen().filter((a) => a.effect.target.matches(".trip-token")).map((a) => a.effect.getComputedTiming().endTime));
 	const moments = () => (self.times ??= Array.from({length: Math.ceil(landing() / 25) + 2}, (_, i) => 25 * i));
 
 	// story lists what comes into sight, in its order. What comes at the same time is joined by "+".
@@ -32,7 +33,8 @@ const freezeMotion = `(() => {
 		const seen = new Set(), told = [];
 		for (const ms of moments()) {
 			seek(ms);
-			const fresh = signs.filter(([name, selector, text]) => !seen.has(name) && all(selector).some((e) => isSeen(e) && e.textContent.includes(text)));
+			const shows = (selector, text) => all(selector).some((e) => isSeen(e) && e.textContent.includes(text));
+			const fresh = signs.filter(([name, selector, text]) => !seen.has(name) && shows(selector, text));
 			for (const [name] of fresh) seen.add(name);
 			if (fresh.length) told.push(fresh.map(([name]) => name).join("+"));
 		}
@@ -82,7 +84,11 @@ func TestCauseComesBeforeEffect(t *testing.T) {
 	}{
 		{
 			name: "a delivery", address: beforePurge,
-			signs:     []sign{{"old", ".past .thing", "awaits purge"}, {"token", ".trip-token", "delete marker"}, {"new", ".trip-to", "delete marker"}},
+			signs: []sign{
+				{"old", ".past .thing", "awaits purge"},
+				{"token", ".trip-token", "delete marker"},
+				{"new", ".trip-to", "delete marker"},
+			},
 			story:     "old+token, new",
 			offLimits: "[data-node=om2] .thing, .event-slot",
 		},
@@ -254,7 +260,8 @@ func TestStillArrowOnAPhone(t *testing.T) {
 		const touch = ` + boxesTouch + `;
 		const isInked = (box) => ink.some((part) => touch(part, box, 1));
 		const linesOf = (word) => { const range = new Range(); range.selectNodeContents(word); return [...range.getClientRects()]; };
-		const words = [...document.querySelectorAll(".stage :is(.thing > b, .column-head)")].filter((word) => linesOf(word.firstChild ?? word).some(isInked));
+		const words = [...document.querySelectorAll(".stage :is(.thing > b, .column-head)")]
+			.filter((word) => linesOf(word.firstChild ?? word).some(isInked));
 		const cells = [...document.querySelectorAll(%s)].filter((cell) => isInked(cell.getBoundingClientRect()));
 		return [...words, ...cells].map((part) => part.textContent).join();
 	})()`

@@ -63,9 +63,33 @@ func TestOnePlayer(t *testing.T) {
 	file := fileURL(t, saved(t, base, "hdds-17458", "html", ""))
 	chapter := base + "/s/hdds-17458/walk/summary"
 	pages := []playedPage{
-		{name: "Run", button: "#play", start: at(base, "k=1&p=report"), end: at(base, "k=27&p=report"), key: kb.ArrowRight, keyShows: `#view[data-step="4"]`, text: "#code > summary"},
-		{name: "walkthrough", button: "#replay", start: chapter + "?k=1", end: chapter, key: kb.ArrowLeft, keyShows: `#view[data-chapter="fixes"]`, text: "#chapter"},
-		{name: "saved page", button: "#play", start: file + "#1", end: file + "#27", key: kb.ArrowRight, keyShows: `body[data-at="4"]`, text: "#schedule > summary"},
+		{
+			name:     "Run",
+			button:   "#play",
+			start:    at(base, "k=1&p=report"),
+			end:      at(base, "k=27&p=report"),
+			key:      kb.ArrowRight,
+			keyShows: `#view[data-step="4"]`,
+			text:     "#code > summary",
+		},
+		{
+			name:     "walkthrough",
+			button:   "#replay",
+			start:    chapter + "?k=1",
+			end:      chapter,
+			key:      kb.ArrowLeft,
+			keyShows: `#view[data-chapter="fixes"]`,
+			text:     "#chapter",
+		},
+		{
+			name:     "saved page",
+			button:   "#play",
+			start:    file + "#1",
+			end:      file + "#27",
+			key:      kb.ArrowRight,
+			keyShows: `body[data-at="4"]`,
+			text:     "#schedule > summary",
+		},
 	}
 	byKey := func(key string) func(*tab, playedPage) {
 		return func(tb *tab, p playedPage) {

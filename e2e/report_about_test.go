@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestAbout: from the start page to the answers about a report, its claims, and the state that
-// shows one. A link to a claim opens them: with a script and without.
+// A reader gets from the start page to a bug's Report page, to its claims, and to the state that shows one
+// claim. A link to a claim unfolds the claims. Both work with and without scripts.
 func TestAbout(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {

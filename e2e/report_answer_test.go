@@ -13,8 +13,8 @@ import (
 	"interleave/scenarios/hdds13086"
 )
 
-// TestAnswerInThreeClicks: the start page leads to what the patch does not fix, and to a run
-// that shows it: with a script and without.
+// Three clicks lead from the start page, through what the patch does not fix, to a run that shows it. This
+// works with and without scripts.
 func TestAnswerInThreeClicks(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
@@ -94,7 +94,8 @@ func TestStartControls(t *testing.T) {
 	tb := newTab(t, scriptOff)
 	tb.size(390, 844)
 	tb.open(base + "/")
-	want(t, "the main buttons", strings.ReplaceAll(strings.Join(tb.texts(".primary"), ","), "\n", ""), "Watch it fail: A deleted bucket comes back")
+	buttons := strings.ReplaceAll(strings.Join(tb.texts(".primary"), ","), "\n", "")
+	want(t, "the main buttons", buttons, "Watch it fail: A deleted bucket comes back")
 	for _, s := range scenarios.All()[:5] {
 		hit := `((e) => (e.scrollIntoView({block: "center"}), r = e.getBoundingClientRect(), document.elementFromPoint(r.x + r.width / 2, r.y + r.height / 2).href ?? ""))`
 		href := eval[string](tb, hit+"(document.querySelector("+quote("#"+s.ID+" figure")+"))")

@@ -14,13 +14,15 @@ import (
 )
 
 // The log of an OM that refuses to delete a bucket.
-const refused = `2026-03-01 12:00:01,000 INFO om.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
-2026-03-01 12:00:02,000 INFO om.OMSnapshotPurgeRequest: Successfully executed snapshotPurgeRequest for snapshots: [/sales/orders/nightly (snapshotId='5f')] along with updating snapshots: [].
+const refused = `2026-03-01 12:00:01,000 INFO om.OMSnapshotCreateRequest: Created snapshot 'nightly' ` +
+	`(snapshotId='5f') under path 'sales/orders'
+2026-03-01 12:00:02,000 INFO om.OMSnapshotPurgeRequest: Successfully executed snapshotPurgeRequest for snapshots: ` +
+	`[/sales/orders/nightly (snapshotId='5f')] along with updating snapshots: [].
 2026-03-01 12:00:03,000 ERROR om.OMBucketDeleteRequest: Delete bucket failed for bucket:orders in volume:sales
 `
 
-// TestMatched: a log leads to a schedule, whose steps have its lines beside them; without
-// a script they stand on the page that found it.
+// A pasted log is matched to a run, and each step shows its lines of the log. Without scripts, the lines stay
+// on the page with the match.
 func TestMatched(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {

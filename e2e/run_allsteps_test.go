@@ -75,7 +75,9 @@ const collisions = `(() => {
 	for (const svg of document.querySelectorAll(".drawn svg")) {
 		const all = [...svg.querySelectorAll("text")].map((e) => ({e, r: e.getBBox()}));
 		for (const [i, a] of all.entries()) for (const b of all.slice(i + 1)) {
-			if (a.r.x < b.r.x + b.r.width - 1 && b.r.x < a.r.x + a.r.width - 1 && a.r.y < b.r.y + b.r.height - 4 && b.r.y < a.r.y + a.r.height - 4) out.push(a.e.textContent + " | " + b.e.textContent);
+			const overlapsInX = a.r.x < b.r.x + b.r.width - 1 && b.r.x < a.r.x + a.r.width - 1;
+			const overlapsInY = a.r.y < b.r.y + b.r.height - 4 && b.r.y < a.r.y + a.r.height - 4;
+			if (overlapsInX && overlapsInY) out.push(a.e.textContent + " | " + b.e.textContent);
 		}
 	}
 	return out.join("\n");

@@ -50,7 +50,8 @@ func TestBranches(t *testing.T) {
 	})
 }
 
-// TestKept: a future that is too long for a link is kept by the page, and shown.
+// When a new event replaces more steps than the link has room for, the page keeps those steps and offers a way
+// back to them.
 func TestKept(t *testing.T) {
 	t.Parallel()
 	base := common(t)

@@ -124,7 +124,8 @@ const watchLines = `(() => {
 		const now = slots.filter((slot) => getComputedStyle(slot.firstElementChild).opacity === "1").map((slot) => slot.id);
 		const isPlaying = document.documentElement.hasAttribute("data-plays");
 		if (isPlaying) lineFaults.push(...shown.filter((id) => !now.includes(id)).map((id) => id + " has vanished"));
-		lineFaults.push(...slots.filter((slot) => slot.querySelector(".event") && !now.includes(slot.id)).map((slot) => slot.id + " hides an event"));
+		const hidesEvent = (slot) => slot.querySelector(".event") && !now.includes(slot.id);
+		lineFaults.push(...slots.filter(hidesEvent).map((slot) => slot.id + " hides an event"));
 		shown = now;
 	}).observe(document.getElementById("view"), {attributeFilter: ["data-step"]});
 	return 0;

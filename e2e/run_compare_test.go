@@ -61,7 +61,7 @@ func TestCompareKeys(t *testing.T) {
 	}
 }
 
-// TestCompareReports: the report of each scenario beside its patch fits every window.
+// For every scenario, the reported run and its patched run fit side by side at each window size.
 func TestCompareReports(t *testing.T) {
 	t.Parallel()
 	base := common(t)

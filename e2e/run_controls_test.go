@@ -117,8 +117,7 @@ var scripted = []struct {
 const closeAll = `for (const e of document.querySelectorAll(":popover-open")) e.hidePopover();
 	for (const e of document.querySelectorAll("details[open]")) e.open = false`
 
-// TestControls: everything that can be done on a step page is two clicks away at most, with a
-// script and without.
+// Every control of a step page is at most two clicks away, with and without scripts.
 func TestControls(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {

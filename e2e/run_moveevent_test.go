@@ -69,7 +69,9 @@ const (
 
 func useMouse(ctx context.Context, phase int, x, y float64) error {
 	event := []input.DispatchMouseEventParams{
-		{Type: chromedp.MousePressed, Buttons: 1, ClickCount: 1}, {Type: chromedp.MouseMoved, Buttons: 1}, {Type: chromedp.MouseReleased, ClickCount: 1},
+		{Type: chromedp.MousePressed, Buttons: 1, ClickCount: 1},
+		{Type: chromedp.MouseMoved, Buttons: 1},
+		{Type: chromedp.MouseReleased, ClickCount: 1},
 	}[phase]
 	event.X, event.Y = x, y
 	event.Button = input.MouseButtonLeft
@@ -112,7 +114,11 @@ func TestDragTheLabel(t *testing.T) {
 				return err
 			})
 			var x float64
-			for _, c := range []struct{ moment, result, outcome string }{{"19", "refused", "well"}, {"24", "missing", "healed"}, {"26", "found", "well"}} {
+			for _, c := range []struct{ moment, result, outcome string }{
+				{moment: "19", result: "refused", outcome: "well"},
+				{moment: "24", result: "missing", outcome: "healed"},
+				{moment: "26", result: "found", outcome: "well"},
+			} {
 				x = tb.middleOf(`[data-moment="` + c.moment + `"]`)[0]
 				act(pointerMoves, x)
 				tb.awaitsAddress(run + "&i=" + c.moment)

@@ -112,7 +112,8 @@ func TestGridHasRoomForItsCommands(t *testing.T) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
-	for _, run := range []string{"16832?k=24&p=report", "16832?k=48&p=report", "16832?k=51&p=report", "17579?k=11&p=lesson", "17579?k=22&p=report"} {
+	runs := []string{"16832?k=24&p=report", "16832?k=48&p=report", "16832?k=51&p=report", "17579?k=11&p=lesson", "17579?k=22&p=report"}
+	for _, run := range runs {
 		tb.open(base + "/s/hdds-" + run)
 		tb.wait(".boxes .grid .command")
 		for _, size := range [][2]int{{1366, 650}, {820, 1180}, {1280, 720}} {

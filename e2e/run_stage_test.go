@@ -61,7 +61,8 @@ func TestCountersHaveTheirOwnLines(t *testing.T) {
 	tb := newTab(t, scriptOff)
 	tb.open(common(t) + "/s/hdds-17579?k=23&p=report")
 	const ends = `(log => [...log.querySelectorAll(".reach svg")].map((line) =>
-		[...log.querySelectorAll(".thing")].findIndex((e) => Math.abs(e.getBoundingClientRect().right - line.getBoundingClientRect().right) < 8) + 1
+		[...log.querySelectorAll(".thing")]
+			.findIndex((e) => Math.abs(e.getBoundingClientRect().right - line.getBoundingClientRect().right) < 8) + 1
 	).join())(document.querySelector(".entries [data-node=om2]"))`
 	for _, width := range []int{1366, 820, 390} {
 		tb.size(width, 900)

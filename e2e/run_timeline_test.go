@@ -13,9 +13,11 @@ import (
 // misplacedNames lists the names and dots that overlap another one or stick out of the bar.
 const misplacedNames = `(() => {
 	const bar = document.querySelector(".time").getBoundingClientRect(), slack = 2;
-	const parts = [...document.querySelectorAll(".time .key-event :is(text, .num)")].map((e) => [e.textContent, e.getBoundingClientRect()]).filter(([, r]) => r.width);
+	const parts = [...document.querySelectorAll(".time .key-event :is(text, .num)")]
+		.map((e) => [e.textContent, e.getBoundingClientRect()]).filter(([, r]) => r.width);
 	const overlap = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top + slack < b.bottom && b.top + slack < a.bottom;
-	return parts.length ? parts.filter(([, a]) => a.left < bar.left || a.right > bar.right || parts.some(([, b]) => overlap(a, b))).map(([text]) => text).join() : "no name";
+	const isMisplaced = ([, a]) => a.left < bar.left || a.right > bar.right || parts.some(([, b]) => overlap(a, b));
+	return parts.length ? parts.filter(isMisplaced).map(([text]) => text).join() : "no name";
 })()`
 
 func TestTimelineOfEachReport(t *testing.T) {

@@ -69,7 +69,8 @@ func TestDragHitsItsAim(t *testing.T) {
 			act(pointerMoves, aim)
 			act(pointerUp, aim)
 			tb.step("wait for the drop", tb.awaitIdle)
-			want(t, fmt.Sprint("the address after a drag ", drag.name, " at ", height), tb.location(), fmt.Sprint(base, drag.run, "&i=", drag.moment))
+			dropped := fmt.Sprint(base, drag.run, "&i=", drag.moment)
+			want(t, fmt.Sprint("the address after a drag ", drag.name, " at ", height), tb.location(), dropped)
 			wantSamePlaces(t, tb, before)
 		}
 	}
@@ -87,7 +88,10 @@ func TestTimelineStandsStill(t *testing.T) {
 		pages []string
 		sizes [][2]int
 	}{
-		{pages: []string{"17579?k=9&p=report", "17579?k=10&p=report", "17579?k=23&p=report&i=23", "17579?k=23&p=report&i=29.patched"}, sizes: withDots},
+		{
+			pages: []string{"17579?k=9&p=report", "17579?k=10&p=report", "17579?k=23&p=report&i=23", "17579?k=23&p=report&i=29.patched"},
+			sizes: withDots,
+		},
 		{pages: []string{ownRun, ownRun + "&i=15"}, sizes: withDots},
 		{pages: []string{"16832?k=0&p=pending-write", "16832?k=54&p=pending-write"}, sizes: bandOnly}, // Reorder appears
 	} {

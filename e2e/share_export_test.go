@@ -72,7 +72,7 @@ func titled(scenario, component string) string {
 	return engine.Find(scenarios.All(), scenario).TitleOf(component)
 }
 
-// TestMermaid: Mermaid reads each diagram, and finds in it the messages of the run.
+// Mermaid parses each exported diagram and finds the run's messages in it.
 func TestMermaid(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -93,7 +93,10 @@ func TestMermaid(t *testing.T) {
 			t.Errorf("%s: Mermaid reads the arrows %q, sent were %q", id, got, sent)
 		}
 	}
-	for name, arrived := range map[string][]string{"misread/never-arrives.out": {"m c2 Grant (received, sent in step 3)"}, "drawn/pipes.out": nil} {
+	for name, arrived := range map[string][]string{
+		"misread/never-arrives.out": {"m c2 Grant (received, sent in step 3)"},
+		"drawn/pipes.out":           nil,
+	} {
 		link, _, _ := strings.Cut(eval[string](openFile(t, scriptOn, name), "location.href"), "?")
 		if got := ask[[]string](tb, readMermaid, get(t, link+"/export?format=mermaid")); !slices.Equal(got, arrived) {
 			t.Errorf("%s: Mermaid reads the solid arrows %q, want %q", name, got, arrived)
@@ -101,8 +104,7 @@ func TestMermaid(t *testing.T) {
 	}
 }
 
-// TestSave: what is chosen in the Share menu comes as a file, with scripts and without, and
-// the page stays.
+// Saving from the Share menu downloads the run as a file and stays on the page, with and without scripts.
 func TestSave(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -171,13 +173,16 @@ func (tb *tab) downloads(folder string) {
 	tb.t.Helper()
 	tb.step("save in "+folder, func(ctx context.Context) error {
 		_, err := chromedp.Call(ctx, downloading.SetDownloadBehavior, downloading.SetDownloadBehaviorParams{
-			Behavior: downloading.SetDownloadBehaviorBehaviorAllow, BrowserContextID: chromedp.FromContext(ctx).BrowserContextID, DownloadPath: folder})
+			Behavior:         downloading.SetDownloadBehaviorBehaviorAllow,
+			BrowserContextID: chromedp.FromContext(ctx).BrowserContextID,
+			DownloadPath:     folder,
+		})
 		return err
 	})
 }
 
-// TestImport: a run that was saved and is pasted opens at its start; what is wrong in it is
-// named first, and can be mended where it stands.
+// A saved run that is pasted into the import form opens at step 0. If it has a mistake, the form names the
+// mistake and accepts the corrected text.
 func TestImport(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
@@ -197,8 +202,8 @@ func TestImport(t *testing.T) {
 	})
 }
 
-// TestOffline: the page that needs no server opens from the disk, steps by mouse and by
-// keyboard, and asks nobody for anything; without scripts it shows the step that was shared.
+// A saved page opens from disk, needs no server, and steps by mouse and keyboard. Without scripts, it shows
+// the step that was shared.
 func TestOffline(t *testing.T) {
 	t.Parallel()
 	base := common(t)

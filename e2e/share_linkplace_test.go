@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// TestPlaceOfALink: what a link speaks of is in sight and marked when all of its page is there.
+// Once a link's page has loaded, the line, claim or chapter that the link points to is marked and in view.
 func TestPlaceOfALink(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -24,7 +24,9 @@ func TestPlaceOfALink(t *testing.T) {
 		}
 		if where := eval[string](tb, fmt.Sprintf(`(e => {
 			const r = e?.getBoundingClientRect(), box = {left: 0, right: innerWidth};
-			return !r ? "not there" : r.top < 0 || r.bottom > innerHeight || r.left < box.left || r.right > box.right ? "at " + JSON.stringify(r) : "";
+			if (!r) return "not there";
+			const isOutOfView = r.top < 0 || r.bottom > innerHeight || r.left < box.left || r.right > box.right;
+			return isOutOfView ? "at " + JSON.stringify(r) : "";
 		})(document.querySelector(%q))`, marked)); where != "" {
 			t.Errorf("%.60s: %s is %s", path, marked, where)
 		}

@@ -7,9 +7,8 @@ import (
 	"testing"
 )
 
-// TestPastedLink: a link as a mail program leaves it is understood where it is pasted,
-// and the page says what was taken off; a link that was cut says so; stepping on leaves
-// all of that behind.
+// A link that a mail program has mangled still opens when it is pasted. A notice says what was removed, and
+// the next step clears the notice. A truncated link gets a notice too.
 func TestPastedLink(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {

@@ -9,15 +9,15 @@ import (
 	"interleave/scenarios"
 )
 
-// TestPrint: whatever a page shows is on its paper, whoever prints it, with dark
-// colours on the screen or light ones.
+// Every kind of page prints with all of its content, even if the screen has dark colours.
 func TestPrint(t *testing.T) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
 	tb.allowConsole("400")
 	tb.allowConsole("404")
-	told, _ := makeShort(tb, base+"/s/hdds-17458?k=15&p=report&e="+strings.TrimSuffix(strings.Repeat("a1.s1.f1.e1.", 20), "."), strings.Repeat("wide", 25), strings.Repeat("n", 900))
+	longRun := base + "/s/hdds-17458?k=15&p=report&e=" + strings.TrimSuffix(strings.Repeat("a1.s1.f1.e1.", 20), ".")
+	told, _ := makeShort(tb, longRun, strings.Repeat("wide", 25), strings.Repeat("n", 900))
 	paths := []struct{ name, path string }{
 		{"home", "/"},
 		{"help", "/help"},

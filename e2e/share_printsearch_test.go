@@ -85,15 +85,20 @@ func (tb *tab) pdf(name string) {
 const unprinted = `(() => {
 	const wrong = new Set(), wide = document.documentElement.clientWidth, smallest = 6.5 * 4 / 3;
 	const shown = e => e.checkVisibility({visibilityProperty: true, opacityProperty: true}) && !e.closest(".sr, svg, noscript");
-	const name = e => e.tagName.toLowerCase() + (e.id && "#" + e.id) + [...e.classList].map(c => "." + c).join("") + " \"" + e.textContent.trim().slice(0, 40) + "\"";
+	const name = e => e.tagName.toLowerCase() + (e.id && "#" + e.id) + [...e.classList].map(c => "." + c).join("") +
+		" \"" + e.textContent.trim().slice(0, 40) + "\"";
 	for (const e of document.body.querySelectorAll("*")) {
 		const style = getComputedStyle(e);
 		if (!shown(e)) continue;
 		if (/fixed|sticky/.test(style.position)) wrong.add("stays in view: " + name(e));
 		if (e.matches("input, select, textarea, [popover]:not(#legend), .btn:not([popovertarget=setup], .choice)")) wrong.add("a control: " + name(e));
-		if (e.matches("details:not([open])")) for (const c of e.children) if (!c.matches("summary, .other-orders") && !(shown(c) && c.offsetHeight)) wrong.add("folded: " + name(e));
-		if (style.overflowX !== "visible" || style.overflowY !== "visible")
-			if (e.scrollWidth > e.clientWidth + 1 && e.clientWidth || e.scrollHeight > e.clientHeight + 1 && e.clientHeight) wrong.add("cuts what is in it: " + name(e));
+		if (e.matches("details:not([open])")) for (const c of e.children) {
+			if (!c.matches("summary, .other-orders") && !(shown(c) && c.offsetHeight)) wrong.add("folded: " + name(e));
+		}
+		if (style.overflowX !== "visible" || style.overflowY !== "visible") {
+			const overflows = e.scrollWidth > e.clientWidth + 1 && e.clientWidth || e.scrollHeight > e.clientHeight + 1 && e.clientHeight;
+			if (overflows) wrong.add("cuts what is in it: " + name(e));
+		}
 		for (const n of e.childNodes) {
 			if (n.nodeType !== Node.TEXT_NODE || !n.data.trim()) continue;
 			if (parseFloat(style.fontSize) < smallest) wrong.add("too small: " + name(e));
@@ -107,7 +112,8 @@ const unprinted = `(() => {
 		}
 	}
 	for (const e of document.querySelectorAll(".mx .slot, .mx thead th, .board tbody td, .ledger thead th, .patch td, .verdict, .top h1 .ttl, .tale, .choice, .says, .verdict .counter .quietlink, .passed .quietlink"))
-		if (!e.closest("[popover], .phone, .solutions:not([open])") && !(shown(e) && e.getClientRects().length)) wrong.add("not there: " + name(e));
+		if (!e.closest("[popover], .phone, .solutions:not([open])") && !(shown(e) && e.getClientRects().length))
+			wrong.add("not there: " + name(e));
 	const [r, g, b] = getComputedStyle(document.body).color.match(/\d+/g);
 	if (+r + +g + +b > 200) wrong.add("light text");
 	const scroll = document.documentElement.scrollWidth;

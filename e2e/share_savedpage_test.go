@@ -70,7 +70,8 @@ func TestEmbedPlaysInALocalFile(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	tb.size(1000, 700)
 	tb.open(common(t) + "/help") // the tab may then ask this server
-	tb.open(fileURL(t, `<iframe width="960" height="660" onload="this.className='loaded'" src="`+common(t)+`/s/hdds-17458/embed?k=15&p=report"></iframe>`))
+	embed := common(t) + "/s/hdds-17458/embed?k=15&p=report"
+	tb.open(fileURL(t, `<iframe width="960" height="660" onload="this.className='loaded'" src="`+embed+`"></iframe>`))
 	tb.wait("iframe.loaded")
 	tb.awaits("the red of the failure", func() bool {
 		picture := tb.pixels()

@@ -74,8 +74,8 @@ func TestShortLinkSurvives(t *testing.T) {
 	})
 }
 
-// TestCopy: a button copies where the page may, and otherwise selects the field
-// and does not claim to have copied. Without scripts there is no such button.
+// The Copy button copies the link if the browser allows it. Otherwise it selects the field and says that
+// nothing was copied. Without scripts, the button is hidden.
 func TestCopy(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -103,8 +103,7 @@ func TestCopy(t *testing.T) {
 	want(t, "the Copy button without scripts", eval[string](plain, "getComputedStyle(document.querySelector('[data-copy]')).display"), "none")
 }
 
-// TestTypedStays: what is typed for a short link stays while the state changes,
-// and the link is that of the state then.
+// The title that is typed for a short link survives a step, and the link leads to the new step.
 func TestTypedStays(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -122,8 +121,8 @@ func TestTypedStays(t *testing.T) {
 	says(t, tb, "main", "typed before", "It leads to step 15 of 27")
 }
 
-// TestShortLinkPages: the pages of short links, and the menu that makes them,
-// are sound to axe in each size, light and dark, and do not scroll sideways.
+// The pages of a short link and the Share menu pass axe's accessibility checks, in light and dark colours.
+// They do not scroll sideways on a phone or a laptop.
 func TestShortLinkPages(t *testing.T) {
 	t.Parallel()
 	base := common(t)

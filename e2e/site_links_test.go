@@ -45,8 +45,13 @@ func (s *staticSite) testLinksWithoutEngine(t *testing.T) {
 		want(t, "state at "+tb.location(), eval[string](tb, shownState), eval[string](server, shownState))
 	}
 	failure := at(s.base, "k=15&p=report")
-	exported := s.base + regexp.MustCompile(`/s/hdds-17458\?[\w.=&-]*\w`).FindString(get(t, common(t)+"/s/hdds-17458/export?k=15&p=report&format=markdown"))
-	for name, link := range map[string]string{"export": exported, "patched": at(s.base, "v=om1.wait.om2.wait&k=15&p=report"), "tail": at(s.base, "a=5&p=patched")} {
+	markdown := get(t, common(t)+"/s/hdds-17458/export?k=15&p=report&format=markdown")
+	exported := s.base + regexp.MustCompile(`/s/hdds-17458\?[\w.=&-]*\w`).FindString(markdown)
+	for name, link := range map[string]string{
+		"export":  exported,
+		"patched": at(s.base, "v=om1.wait.om2.wait&k=15&p=report"),
+		"tail":    at(s.base, "a=5&p=patched"),
+	} {
 		t.Run(name, func(t *testing.T) {
 			before := s.downloads.Load()
 			tb := newTab(t, scriptOn)
@@ -169,7 +174,8 @@ func (s *staticSite) testEarlyFiles(t *testing.T) {
 	text := fileText(t, named("*.jira.txt")[0])
 	want(t, "whether the file has the step of the click", strings.Contains(text, "k=15"), true)
 	story, link, _ := strings.Cut(tb.attr("body", "data-copied"), "Step through this run")
-	want(t, "whether the copy has the file's story and step", story != "" && strings.HasPrefix(text, story) && strings.Contains(link, "k=15"), true)
+	matchesFile := story != "" && strings.HasPrefix(text, story) && strings.Contains(link, "k=15")
+	want(t, "whether the copy has the file's story and step", matchesFile, true)
 }
 
 // neverStarts goes before worker.js. The engine of a worker that is started with the cache "slow" never answers.

@@ -127,7 +127,8 @@ func (s *staticSite) testDamagedCache(t *testing.T, tb *tab) {
 // brokenWorker acts as that of release 0.4 did with a cut engine in its cache.
 const brokenWorker = `
 const home = new URL(".", location.href).href;
-addEventListener("install", (event) => event.waitUntil(caches.open("viz " + home + " build old").then((cache) => cache.put(home + "static/engine.old.bin", new Response("cut")))));
+addEventListener("install", (event) => event.waitUntil(caches.open("viz " + home + " build old")
+	.then((cache) => cache.put(home + "static/engine.old.bin", new Response("cut")))));
 addEventListener("fetch", (event) => event.respondWith(new Response("This page cannot be shown: CompileError", { status: 503 })));`
 
 func (s *staticSite) testBrokenRelease(t *testing.T) {

@@ -84,7 +84,8 @@ func TestTasksInSight(t *testing.T) {
 	tb.size(390, 790) // what the bar of a class leaves of a phone
 	openLive(tb, base+"/s/hdds-17579/challenge/lesson")
 	const logsEnd = `Math.max(...[...document.querySelectorAll("[data-column=raft-log] .thing")].map((e) => e.getBoundingClientRect().bottom))`
-	want(t, "whether a phone shows both logs above the buttons", eval[bool](tb, logsEnd+` <= document.querySelector(".boxes > .dock").getBoundingClientRect().top`), true)
+	const dockBegin = `document.querySelector(".boxes > .dock").getBoundingClientRect().top`
+	want(t, "whether a phone shows both logs above the buttons", eval[bool](tb, logsEnd+" <= "+dockBegin), true)
 	wantInSight(t, tb, "#hint")
 	eval[bool](tb, `(document.querySelector(".panes").scrollTop = 400, true)`)
 	tb.click("#hint")

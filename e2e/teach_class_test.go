@@ -59,15 +59,18 @@ func (c *class) all(step string) {
 // asleep has a page frozen, as a phone does that is locked.
 func (tb *tab) asleep(is bool) {
 	tb.t.Helper()
-	state := map[bool]page.SetWebLifecycleStateState{true: page.SetWebLifecycleStateStateFrozen, false: page.SetWebLifecycleStateStateActive}[is]
+	state := page.SetWebLifecycleStateStateActive
+	if is {
+		state = page.SetWebLifecycleStateStateFrozen
+	}
 	tb.step("locking or opening the phone", func(ctx context.Context) error {
 		_, err := chromedp.Call(ctx, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: state})
 		return err
 	})
 }
 
-// TestClass: two browsers see what a third one steps to, whatever happens to the network,
-// to their pages and to the server.
+// Two students follow a teacher's steps and vote, even through lost connections, a locked phone, reloads and
+// restarts of the server.
 func TestClass(t *testing.T) {
 	t.Parallel()
 	base, stop, again := mortal(t)
@@ -125,7 +128,8 @@ func TestClass(t *testing.T) {
 		eval[bool](follower, `(document.querySelector("[data-node=om2] .event-slot>.event").focus(), true)`)
 		presenter.press(kb.ArrowLeft)
 		c.all("16")
-		want(t, "whether an event has the keyboard", eval[bool](follower, `document.activeElement.matches("[data-node=om2] .event-slot>.event")`), true)
+		const isEventFocused = `document.activeElement.matches("[data-node=om2] .event-slot>.event")`
+		want(t, "whether an event has the keyboard", eval[bool](follower, isEventFocused), true)
 	})
 	c.part("a_proxy_cuts_what_is_idle", func(t *testing.T) {
 		c.line.cut()
@@ -204,9 +208,10 @@ func TestClass(t *testing.T) {
 			tb.reload()
 		}
 		judged()
-		want(t, "whether a follower sees Next", eval[bool](follower, `document.getElementById("turn-next").checkVisibility()`), false)
+		const isNextVisible = `document.getElementById("turn-next").checkVisibility()`
+		want(t, "whether a follower sees Next", eval[bool](follower, isNextVisible), false)
 		follower.press("r")
-		want(t, "whether a follower sees Next who looks around", eval[bool](follower, `document.getElementById("turn-next").checkVisibility()`), true)
+		want(t, "whether a follower sees Next who looks around", eval[bool](follower, isNextVisible), true)
 		follower.press("r")
 	})
 	c.part("in_a_challenge_everybody_plays_alone", func(t *testing.T) {

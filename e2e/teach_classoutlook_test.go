@@ -23,7 +23,8 @@ func TestFollowersGetTheOutlook(t *testing.T) {
 		follower.wait(`#view[data-step="` + step + `"]:not([data-pending])`)
 		want(t, "the follower's endings", follower.text(".ending"), teacher.text(".ending"))
 	}
-	want(t, "whether the follower has asked for a search", eval[bool](follower, `performance.getEntries().some((e) => e.name.includes("/ending?"))`), false)
+	const hasAskedForSearch = `performance.getEntries().some((e) => e.name.includes("/ending?"))`
+	want(t, "whether the follower has asked for a search", eval[bool](follower, hasAskedForSearch), false)
 }
 
 // TestBusyServerIsAskedAgain refuses a page's requests for its searches until it says so.

@@ -11,8 +11,8 @@ import (
 	"interleave/store/storetest"
 )
 
-// TestServersOfAClass: a class is spread over two servers with one store. When the one with
-// its presenter is killed, everybody goes on at the other, from the last step.
+// A class can be spread over two servers that share a store. When the teacher's server is killed, everybody
+// continues on the other server from the last step.
 func TestServersOfAClass(t *testing.T) {
 	t.Parallel()
 	url := storetest.Start(t).URL

@@ -93,7 +93,8 @@ func readFourNotes(t *testing.T, tb *tab) {
 	for i, step := range []int{14, 15, 15} {
 		tb.click("#turn-next")
 		tb.wait(fmt.Sprintf(`#view[data-chapter="note-%d"][data-step="%d"]`, i+2, step))
-		want(t, "whether the credit, the legend or Edit are unfolded", tb.exists(":is(#credit, .telling .legend, .takes):not(details:not([open]) *)"), false)
+		const unfolded = ":is(#credit, .telling .legend, .takes):not(details:not([open]) *)"
+		want(t, "whether the credit, the legend or Edit are unfolded", tb.exists(unfolded), false)
 		switch i + 2 {
 		case 2:
 			want(t, "the places in front", strings.Join(tb.texts(".column:has(.place.front) .caption>:first-child"), ", "), "Table cache")
@@ -184,7 +185,8 @@ func TestNoteOnOwnRun(t *testing.T) {
 		fetch(e.target.action, {method: "POST", body: new URLSearchParams(new FormData(e.target, e.submitter))}).then((r) => r.text()).then(done);
 	}, {once: true}) || document.querySelector(%q).click())`
 	for _, button := range []string{"#note-export button", "#share-save"} {
-		want(t, "whether the file of "+button+" has the note", strings.Contains(eval[string](tb, fmt.Sprintf(file, button)), "Both have applied one entry."), true)
+		text := eval[string](tb, fmt.Sprintf(file, button))
+		want(t, "whether the file of "+button+" has the note", strings.Contains(text, "Both have applied one entry."), true)
 	}
 	tb.click("#note-read")
 	tb.wait(`#view[data-chapter="note-1"][data-step="2"][data-length="3"]`)
@@ -207,7 +209,8 @@ func TestNoDraftIsLost(t *testing.T) {
 	want(t, "what Share offers first", tb.text("#share button"), "Copy the walkthrough (1 note)")
 	tb.click("#share-walk")
 	tb.wait("#share-link:not([hidden])")
-	want(t, "whether it has the notes", strings.Contains(eval[string](tb, `document.getElementById("share-link").value`), "/walk/shared-notes?text="), true)
+	link := eval[string](tb, `document.getElementById("share-link").value`)
+	want(t, "whether it has the notes", strings.Contains(link, "/walk/shared-notes?text="), true)
 
 	openLive(tb, base+sharedLink(t, "Theirs"))
 	tb.click("#about-note summary")
@@ -251,7 +254,8 @@ func TestBackToTheNote(t *testing.T) {
 	openLive(tb, common(t)+sharedLink(t, "Theirs"))
 	tb.click("#turn-next")
 	awaitText(tb, "#leap", "Back to step 1, then a different interleaving.")
-	want(t, "whether a long note leaves the stage in sight", eval[bool](tb, `document.querySelector(".stage").getBoundingClientRect().bottom < innerHeight`), true)
+	const isStageInSight = `document.querySelector(".stage").getBoundingClientRect().bottom < innerHeight`
+	want(t, "whether a long note leaves the stage in sight", eval[bool](tb, isStageInSight), true)
 	tb.click("#look")
 	tb.click("#go-back")
 	tb.shows("2")

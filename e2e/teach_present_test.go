@@ -33,7 +33,8 @@ func TestPresentedChapterIsLarge(t *testing.T) {
 func TestPresentedDiagramsAreLegible(t *testing.T) {
 	t.Parallel()
 	const smallest = `Math.min(...[...document.querySelectorAll(".mid .stage :not(.sr, .sent, .sr *, .sent *)")]
-		.filter((e) => e.checkVisibility() && [...e.childNodes].some((n) => n.data?.trim())).map((e) => parseFloat(getComputedStyle(e).fontSize)))`
+		.filter((e) => e.checkVisibility() && [...e.childNodes].some((n) => n.data?.trim()))
+		.map((e) => parseFloat(getComputedStyle(e).fontSize)))`
 	tb := newTab(t, scriptOn)
 	tb.size(1280, 720)
 	check := func() {

@@ -65,8 +65,12 @@ func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scena
 			takeTurn(t, tb, c)
 			if c.Experiment == nil {
 				announced(t, tb)
-			} else if says, headline := tb.heard().status, c.Experiment.Trial(strings.TrimPrefix(tb.attr(".trial[aria-current]", "id"), "try-")).Headline; !strings.HasPrefix(says, headline) {
-				t.Errorf("%s announces %q, want %q first", c.Name, says, headline)
+			} else {
+				status := tb.heard().status
+				trial := strings.TrimPrefix(tb.attr(".trial[aria-current]", "id"), "try-")
+				if headline := c.Experiment.Trial(trial).Headline; !strings.HasPrefix(status, headline) {
+					t.Errorf("%s announces %q, want %q first", c.Name, status, headline)
+				}
 			}
 			inSight(t, tb, fmt.Sprintf("%s-%02d-done", s.ID, c.N))
 		}

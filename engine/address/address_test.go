@@ -59,7 +59,7 @@ func TestSpellings(t *testing.T) {
 	} {
 		a, err := parse(t, c.link)
 		if err != nil {
-			t.Errorf("%s: %v", c.link, err)
+			t.Errorf("parsing %s failed: %v", c.link, err)
 			continue
 		}
 		if got := a.String(); got != c.canonical {
@@ -118,7 +118,7 @@ func TestFaults(t *testing.T) {
 	}
 }
 
-// TestUnknownEvent: an unknown event is no fault; it ends the schedule.
+// An unknown event in a link is not an error. The schedule ends before it.
 func TestUnknownEvent(t *testing.T) {
 	a, err := parse(t, "/s/hdds-17458?e=a1.a2.q7.a1&k=4")
 	if err != nil {
@@ -128,12 +128,12 @@ func TestUnknownEvent(t *testing.T) {
 		t.Errorf("schedule %v, step %d, unknown %v; want two events, step 2, [q7 a1]", a.Schedule, a.Step, a.Unknown)
 	}
 	if got := a.At(1).String(); got != "/s/hdds-17458?e=a1.a2&k=1" {
-		t.Errorf("going on from it leads to %s", got)
+		t.Errorf("At(1) = %s, want /s/hdds-17458?e=a1.a2&k=1", got)
 	}
 }
 
-// TestPresetLinks: the link of a preset is short, and not long without its
-// alias, and stays the preset's as long as its schedule goes on from it.
+// A preset's link is short, and stays within a limit even if its events are spelled out. A link keeps
+// the preset's name as long as its schedule follows the preset.
 func TestPresetLinks(t *testing.T) {
 	const short, bare, perEvent = 200, 200, 10
 	for _, s := range all {
@@ -220,27 +220,39 @@ func presetSetups(s *engine.Scenario) []engine.Setup {
 	return setups
 }
 
-// TestWholeRoundTrip: what an address has besides reads back as it was.
+// An address survives printing and parsing with its second setup, its branches and its look.
 func TestWholeRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a := wholeAddress(t)
 		path, query, _ := strings.Cut(a.String(), "?")
 		b, err := address.Parse(all, path, query)
-		if err != nil || b.String() != a.String() || b.Second != a.Second || len(b.Branches) != len(a.Branches) || b.Look != a.Look {
-			t.Fatalf("%s is read as %s, %v", a, b, err)
+		if err != nil {
+			t.Fatalf("parsing %s failed: %v", a, err)
+		}
+		if b.String() != a.String() {
+			t.Fatalf("the address is read back as %s, want %s", b, a)
+		}
+		if b.Second != a.Second {
+			t.Fatalf("%s is read back with the second setup %v, want %v", a, b.Second, a.Second)
+		}
+		if len(b.Branches) != len(a.Branches) {
+			t.Fatalf("%s is read back with %d branches, want %d", a, len(b.Branches), len(a.Branches))
+		}
+		if b.Look != a.Look {
+			t.Fatalf("%s is read back with the look %+v, want %+v", a, b.Look, a.Look)
 		}
 	})
 }
 
-// TestRoundTrip: address → trace → address is the identity, also when every
-// character is percent-encoded.
+// Parsing an address, replaying it and printing the trace gives the same address. An address also parses
+// if every character of its values is percent-encoded.
 func TestRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a := anyAddress(t)
 		path, query, _ := strings.Cut(a.String(), "?")
 		b, err := address.Parse(all, path, query)
 		if err != nil {
-			t.Fatalf("%s: %v", a, err)
+			t.Fatalf("parsing %s failed: %v", a, err)
 		}
 		m := b.Scenario.Build(b.Setup)
 		trace := engine.Replay(m, b.Schedule)
@@ -274,9 +286,20 @@ func encodeAll(s string) string {
 	return b.String()
 }
 
-// FuzzParse: whatever is sent is read, or refused with one sentence.
+// Parse either accepts a link or rejects it with a one-line error.
 func FuzzParse(f *testing.F) {
-	for _, seed := range []string{"e=a1.a2&k=1", "v=om1.wait.om2.wait&e=a1", "p=report", "e=%ff", "m=1&d=abcd", "w=patched&x=diff&b=0.a1.a2", "w=om1.wait&e=a1&b=1.s1.1.a2&x=a.key.s1", "e=in1-2.el2.rd2&v=install.on", "v=om3.wait", "k=99999999999999999999"} {
+	for _, seed := range []string{
+		"e=a1.a2&k=1",
+		"v=om1.wait.om2.wait&e=a1",
+		"p=report",
+		"e=%ff",
+		"m=1&d=abcd",
+		"w=patched&x=diff&b=0.a1.a2",
+		"w=om1.wait&e=a1&b=1.s1.1.a2&x=a.key.s1",
+		"e=in1-2.el2.rd2&v=install.on",
+		"v=om3.wait",
+		"k=99999999999999999999",
+	} {
 		f.Add("/s/hdds-17458", seed)
 	}
 	f.Fuzz(func(t *testing.T, path, query string) {

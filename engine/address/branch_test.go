@@ -11,8 +11,8 @@ import (
 	"interleave/engine/address"
 )
 
-// TestBranches: what is left by choosing otherwise stays as a branch, is reached again,
-// and a branch whose first event is chosen is followed.
+// Choosing another event keeps the rest of the old run as a branch. Choosing a branch's first event
+// returns to that branch.
 func TestBranches(t *testing.T) {
 	const start = "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=2"
 	for _, c := range []struct {
@@ -28,10 +28,26 @@ func TestBranches(t *testing.T) {
 		{"from before both", both(event("a2"), step(1), event("s1")), "/s/hdds-17458?e=a1.s1&b=1.a1.a1.s1.f1.1.a1.a2"},
 		{"the first in place", both(event("a2"), turn(0)), "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=3&b=2.a2"},
 		{"longer is no branch", both(step(5), event("a2")), "/s/hdds-17458?e=a1.a1.a1.s1.f1.a2"},
-		{"what is ahead forgotten", both(event("a2"), event("a2"), step(3), event("s2"), step(2), address.Address.Dropped), "/s/hdds-17458?e=a1.a1&b=2.a1.s1.f1"},
-		{"a branch forgotten", both(event("a2"), func(a address.Address) address.Address { return a.Without(a.Branches[0]) }), "/s/hdds-17458?e=a1.a1.a2"},
-		{"the fourth takes the place of the shortest", both(event("a2"), event("a2"), step(2), event("s1"), event("f1"), step(2), event("s2"), event("f2"), step(2), event("p1")),
-			"/s/hdds-17458?e=a1.a1.p1&b=2.a1.s1.f1.2.a2.a2.2.s2.f2"},
+		{
+			what: "what is ahead forgotten",
+			do:   both(event("a2"), event("a2"), step(3), event("s2"), step(2), address.Address.Dropped),
+			want: "/s/hdds-17458?e=a1.a1&b=2.a1.s1.f1",
+		},
+		{
+			what: "a branch forgotten",
+			do:   both(event("a2"), func(a address.Address) address.Address { return a.Without(a.Branches[0]) }),
+			want: "/s/hdds-17458?e=a1.a1.a2",
+		},
+		{
+			what: "the fourth takes the place of the shortest",
+			do: both(
+				event("a2"), event("a2"),
+				step(2), event("s1"), event("f1"),
+				step(2), event("s2"), event("f2"),
+				step(2), event("p1"),
+			),
+			want: "/s/hdds-17458?e=a1.a1.p1&b=2.a1.s1.f1.2.a2.a2.2.s2.f2",
+		},
 	} {
 		a, err := parse(t, start)
 		if err != nil {
@@ -67,9 +83,8 @@ func both(all ...func(address.Address) address.Address) func(address.Address) ad
 	}
 }
 
-// TestBranchesOfAnyRun: whatever is done, the address reads back as itself, holds at most
-// three branches of 40 events, none of them a part of another path, and no path is lost
-// without Loses saying so.
+// After any sequence of choices, an address parses back to itself and has at most three branches of 40
+// events. No branch is a prefix of another path, and Loses reports exactly the paths that were dropped.
 func TestBranchesOfAnyRun(t *testing.T) {
 	codes := []string{"a1", "a2", "s1", "s2"}
 	rapid.Check(t, func(t *rapid.T) {
@@ -92,8 +107,9 @@ func TestBranchesOfAnyRun(t *testing.T) {
 			lost := before.Loses(a)
 			for _, path := range paths(before) {
 				said := slices.ContainsFunc(lost, func(l engine.Schedule) bool { return slices.Equal(l, path) })
-				if held := slices.ContainsFunc(paths(a), func(p engine.Schedule) bool { return len(p) >= len(path) && slices.Equal(p[:len(path)], path) }); held == said {
-					t.Fatalf("from %s to %s: the path %v is held %v, and said to be lost %v", before, a, path, held, said)
+				held := slices.ContainsFunc(paths(a), func(p engine.Schedule) bool { return hasPrefix(p, path) })
+				if held == said {
+					t.Fatalf("from %s to %s: Loses reports the path %v: %v, want %v", before, a, path, said, !held)
 				}
 			}
 		}
@@ -108,6 +124,10 @@ func paths(a address.Address) []engine.Schedule {
 	return all
 }
 
+func hasPrefix(path, prefix engine.Schedule) bool {
+	return len(path) >= len(prefix) && slices.Equal(path[:len(prefix)], prefix)
+}
+
 func holds(t *rapid.T, a address.Address) {
 	path, query, _ := strings.Cut(a.String(), "?")
 	back, err := address.Parse(all, path, query)
@@ -115,15 +135,16 @@ func holds(t *rapid.T, a address.Address) {
 		t.Fatalf("%s reads back as %s, %v", a, back, err)
 	}
 	if len(a.Branches) > address.MaxBranches {
-		t.Fatalf("%s holds %d branches", a, len(a.Branches))
+		t.Fatalf("%s holds %d branches, want at most %d", a, len(a.Branches), address.MaxBranches)
 	}
 	for i, p := range paths(a) {
 		if i > 0 && len(a.Branches[i-1].Events) > address.MaxBranch {
-			t.Fatalf("%s has a branch of %d events", a, len(a.Branches[i-1].Events))
+			t.Fatalf("%s has a branch of %d events, want at most %d", a, len(a.Branches[i-1].Events), address.MaxBranch)
 		}
 		for j, q := range paths(a) {
-			if i != j && len(p) <= len(q) && slices.Equal(p, q[:len(p)]) && !(i == 0 && len(p) < len(q)) {
-				t.Fatalf("%s holds a path twice", a)
+			continuesRun := i == 0 && len(p) < len(q) // a branch may go on where the run ends
+			if i != j && hasPrefix(q, p) && !continuesRun {
+				t.Fatalf("%s holds the path %v also as the beginning of %v, want each path once", a, p, q)
 			}
 		}
 	}

@@ -7,8 +7,8 @@ import (
 	"interleave/engine/address"
 )
 
-// TestChapter: a chapter has a name in its address. Older links have a number, and stay as
-// they are until the walkthrough says which chapter that is.
+// A chapter's address has the chapter's name. Older links have a number instead, which is kept because
+// only the walkthrough knows which chapter it means.
 func TestChapter(t *testing.T) {
 	for _, c := range []struct{ link, want string }{
 		{"/s/hdds-17458/walk/is-back", "/s/hdds-17458/walk/is-back"},
@@ -23,13 +23,24 @@ func TestChapter(t *testing.T) {
 	} {
 		path, query, _ := strings.Cut(c.link, "?")
 		got, err := address.ParseChapter(all, path, query)
-		if err != nil || got.String() != c.want || got.Is() != strings.Contains(c.want, "/walk/") {
-			t.Errorf("%s is read as %s, %v, want %s", c.link, got, err, c.want)
+		if err != nil {
+			t.Errorf("ParseChapter(%s) failed: %v", c.link, err)
+			continue
+		}
+		if got.String() != c.want {
+			t.Errorf("ParseChapter(%s) = %s, want %s", c.link, got, c.want)
+		}
+		if want := strings.Contains(c.want, "/walk/"); got.Is() != want {
+			t.Errorf("ParseChapter(%s).Is() = %v, want %v", c.link, got.Is(), want)
 		}
 	}
 	for link, says := range map[string]string{
-		"/s/hdds-17458/walk/0": `not "0"`, "/s/hdds-17458/walk/100": `not "100"`, "/s/hdds-17458/walk/a_b": `not "a_b"`, "/s/hdds-17458/walk/short/0": `not "0"`,
-		"/s/hdds-17458/walk/is-back?p=report": `not with "p=report"`, "/s/hdds-17458/walk/is-back?k=x&answer=shown": "the number of a step",
+		"/s/hdds-17458/walk/0":                        `not "0"`,
+		"/s/hdds-17458/walk/100":                      `not "100"`,
+		"/s/hdds-17458/walk/a_b":                      `not "a_b"`,
+		"/s/hdds-17458/walk/short/0":                  `not "0"`,
+		"/s/hdds-17458/walk/is-back?p=report":         `not with "p=report"`,
+		"/s/hdds-17458/walk/is-back?k=x&answer=shown": "the number of a step",
 	} {
 		path, query, _ := strings.Cut(link, "?")
 		if got, err := address.ParseChapter(all, path, query); err == nil || !strings.Contains(err.Error(), says) {

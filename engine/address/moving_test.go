@@ -7,8 +7,8 @@ import (
 	"interleave/engine/address"
 )
 
-// TestMoving: what stays from step to step are parts of addresses, in their
-// order, without those that speak of one state or of a chapter.
+// Moving lists the keys of an address that carry over from step to step, in the order of Keys. It omits
+// those that describe a single state or a chapter.
 func TestMoving(t *testing.T) {
 	var want []string
 	for _, p := range address.Keys() {

@@ -10,8 +10,8 @@ import (
 	"interleave/engine/address"
 )
 
-// TestPaste: every link of ours is found in whatever people and programs put around
-// it, and what was taken off is told.
+// Paste finds a link in whatever text people and programs put around it, and reports what it has
+// stripped.
 func TestPaste(t *testing.T) {
 	const link = "/s/hdds-17458?v=om1.wait&e=a1.s1.f1&k=2"
 	const whole = "https://viz.example.org/class" + link
@@ -86,14 +86,23 @@ func TestPaste(t *testing.T) {
 			t.Errorf("%q: taken off %v, want %q", c.text, taken, c.taken)
 		}
 	}
-	for _, none := range []string{"", "hello", "https://example.org/", "viz list", "viz step '/s/hdds-17458?e=a1' -p report", "hdds-", "see /t/hdds-17458", strings.Repeat("x /s/", 1<<20)} {
+	for _, none := range []string{
+		"",
+		"hello",
+		"https://example.org/",
+		"viz list",
+		"viz step '/s/hdds-17458?e=a1' -p report",
+		"hdds-",
+		"see /t/hdds-17458",
+		strings.Repeat("x /s/", 1<<20),
+	} {
 		if p, ok := address.Paste(all, none); ok {
-			t.Errorf("%.40q is %+v", none, p)
+			t.Errorf("Paste(%.40q) = %+v, want no link", none, p)
 		}
 	}
 }
 
-// TestPasteAnything: any address comes back from whatever wraps, breaks or encodes it.
+// Paste recovers any address after it was quoted, broken across lines, escaped or wrapped in a redirect.
 func TestPasteAnything(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a := anyAddress(t).Stamped("0a1b")
@@ -117,16 +126,16 @@ func TestPasteAnything(t *testing.T) {
 		}
 		p, ok := address.Paste(all, text)
 		if !ok {
-			t.Fatalf("%q: no link", text)
+			t.Fatalf("Paste(%q) finds no link, want %s", text, a)
 		}
 		if b, err := p.State(all); err != nil || b.String() != a.String() {
-			t.Fatalf("%q is %s, %v", text, b, err)
+			t.Fatalf("Paste(%q) leads to %s, %v, want %s", text, b, err, a)
 		}
 	})
 }
 
-// TestCutLinks: of a link that somebody is given no beginning shows another state
-// without a word, wherever behind its first part it is cut.
+// A shared link that is cut off anywhere after its first key never silently shows another state. Either
+// parsing fails, or the address says that something was lost.
 func TestCutLinks(t *testing.T) {
 	check := func(t interface{ Errorf(string, ...any) }, a address.Address) {
 		link := a.Stamped("0a1b").String()
@@ -142,8 +151,20 @@ func TestCutLinks(t *testing.T) {
 		if b, err := address.Parse(all, path, query); err != nil || b.Lost != "" || b.String() != link {
 			t.Errorf("%s is read as %s: %v, %q", link, b, err, b.Lost)
 		}
-		if b, err := address.Parse(all, path, query+"&fbclid=x1&utm_source=mail"); err != nil || b.Lost != "" || len(b.Foreign) != 2 || b.At(b.Step).String() != a.String() {
-			t.Errorf("%s with what others add is read as %s: %v, %q, %v", link, b, err, b.Lost, b.Foreign)
+		tracked := query + "&fbclid=x1&utm_source=mail"
+		b, err := address.Parse(all, path, tracked)
+		if err != nil {
+			t.Errorf("parsing %s?%s failed: %v", path, tracked, err)
+			return
+		}
+		if b.Lost != "" {
+			t.Errorf("%s?%s has Lost = %q, want nothing lost", path, tracked, b.Lost)
+		}
+		if len(b.Foreign) != 2 {
+			t.Errorf("%s?%s has Foreign = %v, want the two tracking parameters", path, tracked, b.Foreign)
+		}
+		if got := b.At(b.Step).String(); got != a.String() {
+			t.Errorf("%s?%s is read as %s, want %s", path, tracked, got, a)
 		}
 	}
 	for _, s := range all {
@@ -162,25 +183,46 @@ func TestCutLinks(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) { check(t, wholeAddress(t)) })
 }
 
-// TestOtherParts: what is none of ours refuses nothing and is named; a single letter
-// may be a newer version's.
+// Unknown query parameters are ignored and named in a notice. A single letter is taken for a parameter
+// of a newer version.
 func TestOtherParts(t *testing.T) {
 	for _, c := range []struct{ query, shown, says string }{
-		{"p=report&fbclid=IwAR0&utm_source=a&utm_source=b", "/s/hdds-17458?p=report", `Ignored, because other programs add this to links: "fbclid", "utm_source".`},
+		{
+			query: "p=report&fbclid=IwAR0&utm_source=a&utm_source=b",
+			shown: "/s/hdds-17458?p=report",
+			says:  `Ignored, because other programs add this to links: "fbclid", "utm_source".`,
+		},
 		{"p=report&z=1&y=2", "/s/hdds-17458?p=report", `Ignored, because this version does not know it: "z", "y".`},
 		{"%zz=1&p=report&x%", "/s/hdds-17458?p=report", `Ignored, because other programs add this to links: "".`},
 		{"p=report", "/s/hdds-17458?p=report", ""},
 	} {
 		a, err := parse(t, "/s/hdds-17458?"+c.query)
-		if got := strings.Join(a.LeftOut(), " "); err != nil || a.String() != c.shown || got != c.says {
-			t.Errorf("%s is %s, %v, and says %q, want %q", c.query, a, err, got, c.says)
+		if err != nil {
+			t.Errorf("parsing %s failed: %v", c.query, err)
+			continue
+		}
+		if a.String() != c.shown {
+			t.Errorf("%s is read as %s, want %s", c.query, a, c.shown)
+		}
+		if got := strings.Join(a.LeftOut(), " "); got != c.says {
+			t.Errorf("%s has the notice %q, want %q", c.query, got, c.says)
 		}
 	}
 }
 
-// FuzzPaste: whatever is pasted gives a link with a path of ours, or none.
+// For any text, Paste finds either no link or a link to one of our paths.
 func FuzzPaste(f *testing.F) {
-	for _, seed := range []string{"<http://h/s/hdds-17458?p=report>.", "viz step hdds-17458 'a b", "a%3Fb%2Fs%2F", "[x](y", "hdds-17458?(#", "/l/", "\xff\xff%3F", "ȺȺ/s/hdds-17458%3fp=report%3F", "https://f/?u=http%3A%2F%2Fh%2Fs%2Fhdds-17458%3Fp%3Dreport"} {
+	for _, seed := range []string{
+		"<http://h/s/hdds-17458?p=report>.",
+		"viz step hdds-17458 'a b",
+		"a%3Fb%2Fs%2F",
+		"[x](y",
+		"hdds-17458?(#",
+		"/l/",
+		"\xff\xff%3F",
+		"ȺȺ/s/hdds-17458%3fp=report%3F",
+		"https://f/?u=http%3A%2F%2Fh%2Fs%2Fhdds-17458%3Fp%3Dreport",
+	} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -9,7 +9,7 @@ import (
 	"interleave/scenarios"
 )
 
-// TestQuestion: a question has one spelling in links, and each that somebody types is read.
+// A typed question has one canonical spelling in a link, which parses back to the same question.
 func TestQuestion(t *testing.T) {
 	for typed, want := range map[string]string{
 		"om1/bucket-cache/b=present om2/bucket/b≠absent": "q=om1.bucket--cache.b-is-present-and-om2.bucket.b-not-absent",
@@ -28,8 +28,15 @@ func TestQuestion(t *testing.T) {
 			t.Errorf("%q is written as\n%s, want\n%s", typed, got, want)
 		}
 		again, err := address.Parse(scenarios.All(), "/s/hdds-17458", a.Query())
-		if err != nil || again.Question != a.Question || again.Question != strings.Join(strings.Fields(typed), " ") {
-			t.Errorf("%s is read as %q: %v", a.Query(), again.Question, err)
+		if err != nil {
+			t.Errorf("parsing %s failed: %v", a.Query(), err)
+			continue
+		}
+		if again.Question != a.Question {
+			t.Errorf("%s is read as %q, want %q, from which it was written", a.Query(), again.Question, a.Question)
+		}
+		if words := strings.Join(strings.Fields(typed), " "); again.Question != words {
+			t.Errorf("%s is read as %q, want the typed words %q", a.Query(), again.Question, words)
 		}
 	}
 	for query, want := range map[string]string{

@@ -8,8 +8,8 @@ import (
 	"interleave/engine/address"
 )
 
-// TestLongestRun: a run of 200 events, of those with the longest codes that can happen,
-// has a link that every chat and tracker takes.
+// The link of a run of 200 events fits into any chat or tracker, even if each step takes the enabled
+// event with the longest code.
 func TestLongestRun(t *testing.T) {
 	for _, s := range all {
 		m := s.Build(s.Default())
@@ -34,7 +34,7 @@ func TestLongestRun(t *testing.T) {
 	}
 }
 
-// TestSameState: where two events lead to one state, a link has the one that was taken.
+// If two events lead to the same state, a link keeps the event that was chosen.
 func TestSameState(t *testing.T) {
 	a, err := parse(t, "/s/hdds-16810?p=repaired&k=2")
 	if err != nil {
@@ -45,8 +45,14 @@ func TestSameState(t *testing.T) {
 		taken, _ := a.Scenario.Schedule(code)
 		path, query, _ := strings.Cut(a.Then(taken[0]).String(), "?")
 		b, err := address.Parse(all, path, query)
-		if err != nil || b.Step != 3 || b.Schedule[2] != taken[0] {
-			t.Fatalf("%s after step 2 is read as %s, %v", code, b, err)
+		if err != nil {
+			t.Fatalf("parsing the link with %s after step 2 failed: %v", code, err)
+		}
+		if b.Step != 3 {
+			t.Fatalf("the link with %s after step 2 is read at step %d, want 3", code, b.Step)
+		}
+		if b.Schedule[2] != taken[0] {
+			t.Fatalf("the link with %s after step 2 has the third event %s, want %s", code, b.Schedule[2], taken[0])
 		}
 		states[engine.Replay(b.Setup.Machine(), b.Schedule).Steps[3].State] = true
 	}

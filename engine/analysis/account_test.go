@@ -43,9 +43,12 @@ func checkRandomRuns(t *testing.T, runs int) {
 		}
 	}
 	t.Log(counts)
-	for _, kind := range []any{analysis.HarmPossible, analysis.HarmImpossible, analysis.Good, "escape", "decision", "endings", "outlooks", "way", "flag"} {
+	for _, kind := range []any{
+		analysis.HarmPossible, analysis.HarmImpossible, analysis.Good,
+		"escape", "decision", "endings", "outlooks", "way", "flag",
+	} {
 		if counts[kind] < runs/6 {
-			t.Errorf("only %d claims of the kind %v were checked", counts[kind], kind)
+			t.Errorf("only %d claims of the kind %v were checked, want at least %d", counts[kind], kind, runs/6)
 		}
 	}
 }
@@ -65,7 +68,8 @@ func checkEnding(t *testing.T, a *analysis.Account, counts map[any]int) {
 		t.Errorf("%s ends %s", a.At, e)
 	}
 	shipped := analysis.Predict(nil, a.UnderRole(engine.SetupShipped).At.Setup, a.At.Schedule)
-	if slices.EqualFunc(shipped.Trace.Steps, a.Forecast.Trace.Steps, func(x, y engine.Step) bool { return x.State == y.State }) && shipped.End == analysis.Well {
+	sameState := func(x, y engine.Step) bool { return x.State == y.State }
+	if slices.EqualFunc(shipped.Trace.Steps, a.Forecast.Trace.Steps, sameState) && shipped.End == analysis.Well {
 		t.Errorf("%s ends %s, but does the same as shipped", a.At, e)
 	}
 }
@@ -163,7 +167,7 @@ func TestDecisionKeepsToItsRule(t *testing.T) {
 		e := account(t, link).Explain("")
 		checkExplanation(t, e, map[any]int{})
 		if e.Deciding == 0 && !strings.Contains(e.Held, "left alone") {
-			t.Errorf("%s: %q", link, e.Held)
+			t.Errorf("%s has no deciding step and Held = %q, want it to contain %q", link, e.Held, "left alone")
 		}
 	}
 }
@@ -217,9 +221,19 @@ func TestWhyOfASecondRule(t *testing.T) {
 		return accountOf(ready.Default(), schedule).Explain("")
 	}
 	if e := explain("b1"); e.Lines[0].Text != s.Mechanic {
-		t.Errorf("the report's run has the cause %q", e.Lines[0].Text)
+		t.Errorf("the report's run has the cause %q, want %q", e.Lines[0].Text, s.Mechanic)
 	}
-	if e := explain("a1"); e.Rule != "done" || e.Lines[0].Text == s.Mechanic || !strings.Contains(e.Held, "left alone") || !strings.Contains(e.Harm, "does b") {
-		t.Errorf("the other run has %+v", e.Lines)
+	e := explain("a1")
+	if e.Rule != "done" {
+		t.Fatalf("the run a1 is explained by the property %q, want done", e.Rule)
+	}
+	if e.Lines[0].Text == s.Mechanic {
+		t.Errorf("the run a1 has the report's cause %q, want a cause of its own", s.Mechanic)
+	}
+	if want := "left alone"; !strings.Contains(e.Held, want) {
+		t.Errorf("the run a1 has Held = %q, want it to contain %q", e.Held, want)
+	}
+	if want := "does b"; !strings.Contains(e.Harm, want) {
+		t.Errorf("the run a1 has Harm = %q, want it to contain %q", e.Harm, want)
 	}
 }

@@ -79,8 +79,19 @@ func TestWhyExplainsTheOtherBox(t *testing.T) {
 		a := account(t, link)
 		g := a.Guide()
 		other := g.Boxes[slices.IndexFunc(g.Boxes, func(b analysis.Box) bool { return b.Of != a })]
-		if e := g.Explain(""); e.Rule != rule || e.Of == nil || e.Of.At.Setup != other.Setup || e.Version == "" {
-			t.Errorf("%s has the other box %s, but explains %q %s", link, other.Ending, e.Rule, e.Version)
+		e := g.Explain("")
+		if e.Rule != rule {
+			t.Errorf("%s explains the property %q, want %q for the other box %s", link, e.Rule, rule, other.Ending)
+		}
+		if e.Version == "" {
+			t.Errorf("%s: the explanation names no version, want the version of the other box", link)
+		}
+		if e.Of == nil {
+			t.Errorf("%s explains no run, want the run of the other box", link)
+			continue
+		}
+		if e.Of.At.Setup != other.Setup {
+			t.Errorf("%s explains the setup %q, want %q of the other box", link, e.Of.At.Setup.Words(), other.Setup.Words())
 		}
 	}
 }
@@ -187,8 +198,15 @@ func TestWhyNamesTheDefectThatThePatchLeaves(t *testing.T) {
 func TestDiskFaultDoesNotDoTheAnnouncedHarm(t *testing.T) {
 	a := account(t, "hdds-16810?v=d1-start.4.failures.2.damage.on&e=st2-1-3.f2-1.fr2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2.wt2.sc2.st3-1-2.fr3-1-i.f3-2.rp3-2-1.ra3&k=14")
 	fault, _ := a.At.Scenario.Schedule("dm1-10-x")
-	if g := a.Judge(false); a.Outlook().Labels[fault[0]] != analysis.DoesHarm || g.Label(fault[0]) != 0 || g.Label(a.At.Schedule[14]) != analysis.DoesHarm {
-		t.Errorf("the fault has the label %q, and the raise %q", g.Label(fault[0]), g.Label(a.At.Schedule[14]))
+	g := a.Judge(false)
+	if got := a.Outlook().Labels[fault[0]]; got != analysis.DoesHarm {
+		t.Errorf("the outlook gives the disk fault the label %q, want %q", got, analysis.DoesHarm)
+	}
+	if got := g.Label(fault[0]); got != 0 {
+		t.Errorf("the guide gives the disk fault the label %q, want none", got)
+	}
+	if got := g.Label(a.At.Schedule[14]); got != analysis.DoesHarm {
+		t.Errorf("the guide gives the raise of the BCSID the label %q, want %q", got, analysis.DoesHarm)
 	}
 }
 
@@ -214,8 +232,12 @@ func TestThreatNamesNoCommandAmongSeveral(t *testing.T) {
 // TestUndonePauseDecidesNothing has an OM that resumes and pauses again, while the other one is paused.
 func TestUndonePauseDecidesNothing(t *testing.T) {
 	f := account(t, "hdds-17458?v=om1.wait.om2.wait.pause.on.install.on&e=a2.a2.a2.a2.p2.p1.a1.u2.a1.p2.u2.a1.p2.u1").Forecast
-	if flags := f.Flags(); f.Marks.Decided != 5 || slices.ContainsFunc(flags, func(f analysis.Flag) bool { return f.Kind == analysis.FlagDecided }) {
-		t.Errorf("some harm is decided at step %d, and the flags are %+v", f.Marks.Decided, flags)
+	flags := f.Flags()
+	if f.Marks.Decided != 5 {
+		t.Errorf("Marks.Decided = %d, want 5", f.Marks.Decided)
+	}
+	if slices.ContainsFunc(flags, func(f analysis.Flag) bool { return f.Kind == analysis.FlagDecided }) {
+		t.Errorf("the flags are %+v, want none of the kind %q", flags, analysis.FlagDecided)
 	}
 }
 

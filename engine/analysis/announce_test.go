@@ -16,8 +16,14 @@ func TestWayOfOneBoxIsTriedInTheOther(t *testing.T) {
 	} {
 		a := account(t, link)
 		boxes := a.Guide().Boxes
-		if boxes[0].Outlook.Harm != analysis.HarmPossible || boxes[0].Text != boxes[1].Text || slices.Equal(a.Outlook().Way, boxes[0].Outlook.Way) {
-			t.Errorf("%s has the outlook %q, and the boxes %q and %q", link, a.Outlook().Text, boxes[0].Text, boxes[1].Text)
+		if got := boxes[0].Outlook.Harm; got != analysis.HarmPossible {
+			t.Errorf("%s: the first box has the outlook %q, want %q", link, got, analysis.HarmPossible)
+		}
+		if boxes[0].Text != boxes[1].Text {
+			t.Errorf("%s: the boxes say %q and %q, want the same text", link, boxes[0].Text, boxes[1].Text)
+		}
+		if way := a.Outlook().Way; slices.Equal(way, boxes[0].Outlook.Way) {
+			t.Errorf("%s: the first box has the run's own counterexample %v, want the one of the other version", link, way)
 		}
 		checkGuide(t, a, map[any]int{})
 	}

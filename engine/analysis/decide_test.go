@@ -162,7 +162,9 @@ func compareWithOracle(t *testing.T, setup engine.Setup, schedule engine.Schedul
 		want := o.isDecided()
 		counts[want]++
 		if (f.At(n) == analysis.Decided) != want || !f.IsKnown(n) {
-			t.Fatalf("%s, %s, step %d of %s is %s, but decided is %v", setup.Scenario().ID, setup.Words(), n, setup.Scenario().Codes(schedule), f.At(n), want)
+			s := setup.Scenario()
+			t.Fatalf("%s, %s, step %d of %s is %s (known: %v), want it known, and decided: %v",
+				s.ID, setup.Words(), n, s.Codes(schedule), f.At(n), f.IsKnown(n), want)
 		}
 	}
 }
@@ -209,12 +211,23 @@ func toy(events, fair int, next func(state, event int) int, rules ...engine.Prop
 	var actions []engine.Action[int]
 	for e := range events {
 		name := string(rune('a' + e))
-		actions = append(actions, engine.Action[int]{Name: name, Key: name, Label: "{0} does " + name, Fair: e < fair, Each: engine.Each(kit.Replicas("n", 1)),
+		actions = append(actions, engine.Action[int]{
+			Name:   name,
+			Key:    name,
+			Label:  "{0} does " + name,
+			Fair:   e < fair,
+			Each:   engine.Each(kit.Replicas("n", 1)),
 			Unless: func(s *int, _ engine.At) engine.Reason { return kit.Require(next(*s, e) >= 0, "it cannot") },
-			Do:     func(s *int, _ engine.At, _ *engine.Recorder) { *s = next(*s, e) }})
+			Do:     func(s *int, _ engine.At, _ *engine.Recorder) { *s = next(*s, e) },
+		})
 	}
-	machine := engine.Compile(engine.Model[int]{Actions: actions, Properties: rules, View: func(*int, engine.Tallies) engine.View { return engine.View{} }})
-	return kit.Ready(engine.Scenario{ID: "toy", Issue: "toy", Title: "Toy", Area: "Test", Build: func(engine.Setup) engine.Machine { return machine }})
+	machine := engine.Compile(engine.Model[int]{
+		Actions:    actions,
+		Properties: rules,
+		View:       func(*int, engine.Tallies) engine.View { return engine.View{} },
+	})
+	build := func(engine.Setup) engine.Machine { return machine }
+	return kit.Ready(engine.Scenario{ID: "toy", Issue: "toy", Title: "Toy", Area: "Test", Build: build})
 }
 
 func failsIn(states ...int) func(*int) engine.Reason {
@@ -256,12 +269,32 @@ func counter(last int, rules ...engine.Property[int]) *analysis.Forecast {
 }
 
 func TestBoundsClaimNothing(t *testing.T) {
-	if f := counter(5_000, engine.Always("small", "Small", failsIn(5_000))).Searched(); f.At(0) != analysis.Decided || f.End != analysis.Harm || f.Line(0) == "" {
-		t.Errorf("with 5,000 states the start is %s, and it ends %s", f.At(0), f.End)
+	f := counter(5_000, engine.Always("small", "Small", failsIn(5_000))).Searched()
+	if got := f.At(0); got != analysis.Decided {
+		t.Errorf("with 5,000 states: At(0) = %q, want %q", got, analysis.Decided)
 	}
-	f := counter(1_000_000, engine.Always("small", "Small", failsIn(1_000_000))).Searched()
-	if f.Stop != analysis.AtBound || f.At(0) != analysis.Well || f.IsKnown(0) || f.Ending(nil).Sign != analysis.NoSign || f.Sign(f.Trace.Len()) != analysis.NoSign {
-		t.Errorf("with too many states it stops by %s, the start is %s, and it ends %s", f.Stop, f.At(0), f.Ending(nil))
+	if f.End != analysis.Harm {
+		t.Errorf("with 5,000 states: End = %q, want %q", f.End, analysis.Harm)
+	}
+	if f.Line(0) == "" {
+		t.Error("with 5,000 states: Line(0) is empty, want a sentence")
+	}
+
+	f = counter(1_000_000, engine.Always("small", "Small", failsIn(1_000_000))).Searched()
+	if f.Stop != analysis.AtBound {
+		t.Errorf("with too many states: Stop = %q, want %q", f.Stop, analysis.AtBound)
+	}
+	if got := f.At(0); got != analysis.Well {
+		t.Errorf("with too many states: At(0) = %q, want %q", got, analysis.Well)
+	}
+	if f.IsKnown(0) {
+		t.Error("with too many states: IsKnown(0) = true, want false")
+	}
+	if e := f.Ending(nil); e.Sign != analysis.NoSign {
+		t.Errorf("with too many states: the ending is %q, want no sign", e)
+	}
+	if got := f.Sign(f.Trace.Len()); got != analysis.NoSign {
+		t.Errorf("with too many states: the last step has the sign %q, want none", got)
 	}
 }
 
@@ -282,8 +315,17 @@ func TestWithoutDeclarationsEachRuleIsHarm(t *testing.T) {
 
 func TestFailingModelHasNoTail(t *testing.T) {
 	f := counter(5, engine.Always("fails", "Fails", func(s *int) engine.Reason { return kit.Require(6/(3-*s) > 0, "negative") })).Searched()
-	if f.Stop != analysis.ModelFailed || f.Trace.Len() != 0 || f.IsKnown(0) || f.Ending(nil).Sign != analysis.NoSign {
-		t.Errorf("it stops by %s after %d steps, and ends %s", f.Stop, f.Trace.Len(), f.Ending(nil))
+	if f.Stop != analysis.ModelFailed {
+		t.Errorf("Stop = %q for a property that panics, want %q", f.Stop, analysis.ModelFailed)
+	}
+	if got := f.Trace.Len(); got != 0 {
+		t.Errorf("the trace has %d steps, want 0", got)
+	}
+	if f.IsKnown(0) {
+		t.Error("IsKnown(0) = true, want false")
+	}
+	if e := f.Ending(nil); e.Sign != analysis.NoSign {
+		t.Errorf("the ending is %q, want no sign", e)
 	}
 }
 

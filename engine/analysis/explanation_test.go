@@ -15,9 +15,9 @@ func TestHarmOfThePatchIsNotCalledOld(t *testing.T) {
 		id, query string
 		isOld     bool
 	}{
-		{"hdds-13086", "p=limit", false},
-		{"hdds-17458", "v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.p2.a2.a2.a2.a2", false},
-		{"hdds-17579", "p=limit", true},
+		{id: "hdds-13086", query: "p=limit", isOld: false},
+		{id: "hdds-17458", query: "v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.p2.a2.a2.a2.a2", isOld: false},
+		{id: "hdds-17579", query: "p=limit", isOld: true},
 	} {
 		at, err := address.Parse(reports(), "/s/"+c.id, c.query)
 		if err != nil {
@@ -25,8 +25,9 @@ func TestHarmOfThePatchIsNotCalledOld(t *testing.T) {
 		}
 		a := analysis.NewAccount(nil, at)
 		said := a.RunEnding().Text
-		if strings.HasPrefix(said, "Only with the patch") == c.isOld {
-			t.Errorf("%s?%s: %s", c.id, c.query, said)
+		const prefix = "Only with the patch"
+		if got, want := strings.HasPrefix(said, prefix), !c.isOld; got != want {
+			t.Errorf("%s?%s: the ending %q begins with %q: %v, want %v", c.id, c.query, said, prefix, got, want)
 		}
 	}
 }

@@ -38,11 +38,17 @@ func checkGuide(t *testing.T, a *analysis.Account, counts map[any]int) {
 	counts["way"]++
 	f := g.Way.Forecast
 	own := len(a.At.Schedule)
-	if !slices.Equal(f.Schedule[:f.Own], slices.Concat(a.At.Schedule, o.Way)) || f.Marks.Harm != own+len(o.Way) || f.RuleAt(f.Marks.Harm) != o.Rule {
-		t.Errorf("%s announces %s after %v, but Next leads to %s at step %d", a.At, o.Rule, o.Way, f.RuleAt(f.Trace.Len()), f.Marks.Harm)
+	if got, want := f.Schedule[:f.Own], slices.Concat(a.At.Schedule, o.Way); !slices.Equal(got, want) {
+		t.Errorf("%s: Next follows %v, want the run and its announced counterexample %v", a.At, got, want)
 	}
-	if label := o.Labels[f.Schedule[own]]; !slices.Contains([]analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, analysis.BeginsWay}, label) {
-		t.Errorf("%s: the event of Next has the label %d", a.At, label)
+	if want := own + len(o.Way); f.Marks.Harm != want {
+		t.Errorf("%s: Next leads to a failure at step %d, want step %d as announced", a.At, f.Marks.Harm, want)
+	} else if got := f.RuleAt(f.Marks.Harm); got != o.Rule {
+		t.Errorf("%s: Next leads to a violation of %q, want %q as announced", a.At, got, o.Rule)
+	}
+	towardsHarm := []analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, analysis.BeginsWay}
+	if label := o.Labels[f.Schedule[own]]; !slices.Contains(towardsHarm, label) {
+		t.Errorf("%s: the event of Next has the label %q, want one of %q", a.At, label, towardsHarm)
 	}
 }
 
@@ -145,8 +151,15 @@ func TestActingVersionIsNamed(t *testing.T) {
 				want = o.Title
 			}
 		}
-		if flag := flagOf(a.Forecast, analysis.FlagActs); flag.Step != 4 || !strings.Contains(flag.Label, want) || strings.Contains(flag.Label, "the patch") != isPatch {
-			t.Errorf("%s has the flag %+v, want %s", link, flag, want)
+		flag := flagOf(a.Forecast, analysis.FlagActs)
+		if flag.Step != 4 {
+			t.Errorf("%s: the version acts at step %d, want 4", link, flag.Step)
+		}
+		if !strings.Contains(flag.Label, want) {
+			t.Errorf("%s: the flag says %q, want it to name %q", link, flag.Label, want)
+		}
+		if got := strings.Contains(flag.Label, "the patch"); got != isPatch {
+			t.Errorf("%s: the flag %q names the patch: %v, want %v", link, flag.Label, got, isPatch)
 		}
 	}
 }
@@ -168,8 +181,18 @@ func TestWhyNamesTheHarmThatThePatchLeaves(t *testing.T) {
 	e := a.Explain("")
 	patched := a.UnderRole(engine.SetupPatched).RunEnding()
 	_, harm, _ := strings.Cut(patched.Text, ": ")
-	if last := e.Lines[2]; patched.Sign != analysis.Bad || harm == "" || last.Topic != analysis.OfPatch || !strings.Contains(last.Text, harm) {
-		t.Errorf("with the patch it ends %s, but the explanation is %+v", patched, e.Lines)
+	if patched.Sign != analysis.Bad {
+		t.Errorf("the patched run ends %q, want the sign %s", patched, analysis.Bad)
+	}
+	if harm == "" {
+		t.Errorf("the patched run ends %q, want a failure named after a colon", patched)
+	}
+	last := e.Lines[2]
+	if last.Topic != analysis.OfPatch {
+		t.Errorf("the third line of the explanation has the topic %q, want %q", last.Topic, analysis.OfPatch)
+	}
+	if !strings.Contains(last.Text, harm) {
+		t.Errorf("the third line of the explanation is %q, want it to contain %q", last.Text, harm)
 	}
 }
 
@@ -181,8 +204,17 @@ func TestWrongAnswerDoesNotHeal(t *testing.T) {
 		a := account(t, link)
 		e := a.RunEnding()
 		flag := flagOf(a.Forecast, analysis.FlagHealed)
-		if e.Outcome != analysis.Healed || flag.Step < 0 || strings.Contains(e.Text, "healed") != heals || (flag.Label == "healed") != heals {
-			t.Errorf("%s ends %s (%s), with the flag %+v", link, e, e.Outcome, flag)
+		if e.Outcome != analysis.Healed {
+			t.Errorf("%s has the outcome %q, want %q", link, e.Outcome, analysis.Healed)
+		}
+		if got := strings.Contains(e.Text, "healed"); got != heals {
+			t.Errorf("%s: the ending %q says healed: %v, want %v", link, e.Text, got, heals)
+		}
+		if flag.Step < 0 {
+			t.Errorf("%s has no flag of the kind %q, want one", link, analysis.FlagHealed)
+		}
+		if got := flag.Label == "healed"; got != heals {
+			t.Errorf("%s: the flag %q says healed: %v, want %v", link, flag.Label, got, heals)
 		}
 	}
 }
@@ -215,15 +247,31 @@ func TestLinesOfWhy(t *testing.T) {
 func TestSpentBudgetIsNoSafety(t *testing.T) {
 	before := account(t, "etcd-13766?p=report&k=9")
 	crash, _ := before.At.Scenario.Schedule("x1")
-	if o := before.Outlook(); o.Harm != analysis.HarmPossible || o.Labels[crash[0]] != 0 {
-		t.Errorf("before the crash the outlook is %+v", o)
+	earlier := before.Outlook()
+	if earlier.Harm != analysis.HarmPossible {
+		t.Errorf("before the crash the outlook is %q, want %q", earlier.Harm, analysis.HarmPossible)
 	}
+	if got := earlier.Labels[crash[0]]; got != 0 {
+		t.Errorf("the crash has the label %q, want none", got)
+	}
+
 	g := accountOf(before.At.Setup, slices.Concat(before.At.Schedule[:9], crash)).Guide()
-	if o := g.Boxes[0].Outlook; o.Harm != analysis.HarmImpossible || o.Spent != "crashes" || o.Sign != analysis.NoSign || !strings.Contains(o.Text, o.Spent) {
-		t.Errorf("as shipped the outlook is %+v", o)
+	shipped := g.Boxes[0].Outlook
+	if shipped.Harm != analysis.HarmImpossible {
+		t.Errorf("unpatched, the outlook after the crash is %q, want %q", shipped.Harm, analysis.HarmImpossible)
 	}
+	if shipped.Spent != "crashes" {
+		t.Errorf("unpatched, Spent = %q, want crashes", shipped.Spent)
+	}
+	if shipped.Sign != analysis.NoSign {
+		t.Errorf("unpatched, the outlook has the sign %q, want none", shipped.Sign)
+	}
+	if !strings.Contains(shipped.Text, shipped.Spent) {
+		t.Errorf("unpatched, the outlook says %q, want it to name the bound %q", shipped.Text, shipped.Spent)
+	}
+	// The patch is safe in the whole setup.
 	if o := g.Boxes[1].Outlook; o.Spent != "" || o.Sign != analysis.Good {
-		t.Errorf("the patch is safe in the whole setup, but its outlook is %+v", o)
+		t.Errorf("patched, Spent = %q and Sign = %q, want no spent bound and %q", o.Spent, o.Sign, analysis.Good)
 	}
 }
 
@@ -274,14 +322,20 @@ func TestWhyOffersNoCureBesideARiskOfThePatch(t *testing.T) {
 
 func TestUnearnedTicks(t *testing.T) {
 	for link, want := range map[string]analysis.ConclusionKind{
-		"hdds-16804?v=d1.requeue.containers.1.sends.1&e=s1-1-r.dp1.fo2.hb1.p1":                                               analysis.CannotFail, // the setup is too small for the bug
-		"hdds-17458?v=om1.wait.om2.skip-marker.pause.on.leader-change.on&e=a1.a1.a1.s1.f1.f1.f1.a1.i1.r1.p1.u1.p2.a2.rd1.s1": analysis.RunPasses,  // it can still fail
-		"hdds-16804?v=d1.requeue.containers.1.terms.3.sends.2.time.on&e=s1-1-r.dp1.fo2.s1-1-r.p1.dp1.fo3.cl1-1-r-1.hb1":      analysis.RunPasses,  // c1 is never reconciled
+		// The setup is too small for the bug.
+		"hdds-16804?v=d1.requeue.containers.1.sends.1&e=s1-1-r.dp1.fo2.hb1.p1": analysis.CannotFail,
+		// The run can still fail.
+		"hdds-17458?v=om1.wait.om2.skip-marker.pause.on.leader-change.on&e=a1.a1.a1.s1.f1.f1.f1.a1.i1.r1.p1.u1.p2.a2.rd1.s1": analysis.RunPasses,
+		// c1 is never reconciled.
+		"hdds-16804?v=d1.requeue.containers.1.terms.3.sends.2.time.on&e=s1-1-r.dp1.fo2.s1-1-r.p1.dp1.fo3.cl1-1-r-1.hb1": analysis.RunPasses,
 	} {
 		a := account(t, link)
 		for _, box := range a.Guide().Boxes {
-			if box.Sign == analysis.Good || box.Of == a && box.Conclusion.Kind != want {
-				t.Errorf("%s has the box %+v", link, box.Ending)
+			if box.Sign == analysis.Good {
+				t.Errorf("%s has the box %q, want no tick", link, box.Ending)
+			}
+			if box.Of == a && box.Conclusion.Kind != want {
+				t.Errorf("%s: the box %q has the ConclusionKind %d, want %d", link, box.Ending, box.Conclusion.Kind, want)
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package analysis_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -103,32 +104,84 @@ func TestEndingsOfTheReports(t *testing.T) {
 		decided, harm, acts int
 		shipped, patched    string
 	}{
-		{"hdds-17458", -1, 15, 15, "✕ om2 keeps a bucket that om1 has deleted", "✓ om2 waits for its flush, then deletes the bucket"},
-		{"hdds-17579", -1, 23, 22, "✕ A read misses an acknowledged write", "✓ om2 refuses the read until it has applied and flushed both writes"},
-		{"hdds-16832", 50, 52, 7, "✕ om1 fails every install, and stays behind", "✓ om1 installs the checkpoint, and catches up"},
-		{"hdds-16804", 55, 67, 55, "✕ c11 is requested twice, and never reconciled", "✓ d1 keeps the command, and reconciles c11"},
-		{"hdds-16810", 8, 12, 12, "✕ d3 claims BCSID 4 without chunk 2", "✓ No healthy replica raises its BCSID past the lost chunk"},
-		{"hdds-13086", -1, 7, 5, "✕ d1 reconciles c1 twice at once", "✕ Only with the patch: d1 does not ask its peer d4"},
-		{"hdds-16092", 11, 16, 12, "✕ om1 applies a flushed entry again, and terminates", "✓ om1 keeps its transaction index, and restarts cleanly"},
-		{"etcd-13766", 10, 13, 9, "✕ m2 skips entry 2, and loses key b", "✓ m2 applies entry 2 after its crash, and has every key"},
+		{
+			id: "hdds-17458", decided: -1, harm: 15, acts: 15,
+			shipped: "✕ om2 keeps a bucket that om1 has deleted",
+			patched: "✓ om2 waits for its flush, then deletes the bucket",
+		},
+		{
+			id: "hdds-17579", decided: -1, harm: 23, acts: 22,
+			shipped: "✕ A read misses an acknowledged write",
+			patched: "✓ om2 refuses the read until it has applied and flushed both writes",
+		},
+		{
+			id: "hdds-16832", decided: 50, harm: 52, acts: 7,
+			shipped: "✕ om1 fails every install, and stays behind",
+			patched: "✓ om1 installs the checkpoint, and catches up",
+		},
+		{
+			id: "hdds-16804", decided: 55, harm: 67, acts: 55,
+			shipped: "✕ c11 is requested twice, and never reconciled",
+			patched: "✓ d1 keeps the command, and reconciles c11",
+		},
+		{
+			id: "hdds-16810", decided: 8, harm: 12, acts: 12,
+			shipped: "✕ d3 claims BCSID 4 without chunk 2",
+			patched: "✓ No healthy replica raises its BCSID past the lost chunk",
+		},
+		{
+			id: "hdds-13086", decided: -1, harm: 7, acts: 5,
+			shipped: "✕ d1 reconciles c1 twice at once",
+			patched: "✕ Only with the patch: d1 does not ask its peer d4",
+		},
+		{
+			id: "hdds-16092", decided: 11, harm: 16, acts: 12,
+			shipped: "✕ om1 applies a flushed entry again, and terminates",
+			patched: "✓ om1 keeps its transaction index, and restarts cleanly",
+		},
+		{
+			id: "etcd-13766", decided: 10, harm: 13, acts: 9,
+			shipped: "✕ m2 skips entry 2, and loses key b",
+			patched: "✓ m2 applies entry 2 after its crash, and has every key",
+		},
 	} {
 		shipped := searched(t, c.id+"?p=report")
 		setup, _ := analysis.Counterpart(shipped.Setup)
 		patched := analysis.Predict(nil, setup, shipped.Schedule[:shipped.Own]).Searched()
-		if got, want := []string{shipped.Ending(patched).String(), patched.Ending(shipped).String()}, []string{c.shipped, c.patched}; !slices.Equal(got, want) {
+		got := []string{shipped.Ending(patched).String(), patched.Ending(shipped).String()}
+		if want := []string{c.shipped, c.patched}; !slices.Equal(got, want) {
 			t.Errorf("%s ends %q, want %q", c.id, got, want)
 		}
 		if got, want := [3]int{shipped.Marks.Decided, shipped.Marks.Harm, patched.Marks.Acts}, [3]int{c.decided, c.harm, c.acts}; got != want {
 			t.Errorf("%s is decided, does harm and is patched at %v, want %v", c.id, got, want)
 		}
 		why := shipped.Why(shipped.RuleAt(0))
-		if why.Cause == "" || why.Held == "" || why.Harm == "" || why.Patch == "" || why.HarmStep != c.harm || why.Deciding != shipped.Escape.From+1 {
-			t.Errorf("%s: incomplete or wrong: %+v, with an escape from step %d", c.id, why, shipped.Escape.From)
+		for field, text := range map[string]string{"Cause": why.Cause, "Held": why.Held, "Harm": why.Harm, "Patch": why.Patch} {
+			if text == "" {
+				t.Errorf("%s: Why.%s is empty, want a sentence", c.id, field)
+			}
+		}
+		if why.HarmStep != c.harm {
+			t.Errorf("%s: Why.HarmStep = %d, want %d", c.id, why.HarmStep, c.harm)
 		}
 		from := shipped.Escape.From
+		if why.Deciding != from+1 {
+			t.Errorf("%s: Why.Deciding = %d, want %d, the step after the escape leaves the run", c.id, why.Deciding, from+1)
+		}
 		escape := shipped.Escape.Schedule
-		if well := analysis.Predict(nil, shipped.Setup, escape); escape == nil || well.Marks.Harm >= 0 || well.Marks.Unfit >= 0 || !slices.Equal(escape[:from], shipped.Schedule[:from]) {
-			t.Errorf("%s: %v from step %d is no order that ends well", c.id, escape, from)
+		if escape == nil {
+			t.Errorf("%s has no escape, want a schedule that avoids the failure", c.id)
+			continue
+		}
+		well := analysis.Predict(nil, shipped.Setup, escape)
+		if well.Marks.Harm >= 0 {
+			t.Errorf("%s: the escape %v fails at step %d, want no failure", c.id, escape, well.Marks.Harm)
+		}
+		if well.Marks.Unfit >= 0 {
+			t.Errorf("%s: the escape %v is infeasible at step %d, want every step to happen", c.id, escape, well.Marks.Unfit)
+		}
+		if got, want := escape[:from], shipped.Schedule[:from]; !slices.Equal(got, want) {
+			t.Errorf("%s: the escape begins with %v, want the report's first %d events %v", c.id, got, from, want)
 		}
 	}
 }
@@ -147,15 +200,22 @@ func TestSignOfAnEnding(t *testing.T) {
 		{"hdds-16832?v=a.add-always.b.add-always.c.add-always&p=control", analysis.Ending{Outcome: analysis.Well, Sign: analysis.Good}},
 		{"hdds-16832?p=limit", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad}}, // om1 has no patch
 		{"hdds-16832?p=limit-waiting", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-waiting"}},
-		{"hdds-17579?v=om1.term-check.om2.term-check.om3.term-check&p=follower-read", analysis.Ending{Outcome: analysis.Healed, Sign: analysis.Bad, Limit: "limit-follower"}},
+		{
+			"hdds-17579?v=om1.term-check.om2.term-check.om3.term-check&p=follower-read",
+			analysis.Ending{Outcome: analysis.Healed, Sign: analysis.Bad, Limit: "limit-follower"},
+		},
 		{"hdds-16804?p=limit", analysis.Ending{Outcome: analysis.Healed, Sign: analysis.Bad, Limit: "limit"}},
 		{"hdds-16804?v=kinds.ec&p=report", analysis.Ending{Outcome: analysis.Unfit, Fitting: "report-ec"}},
-		{"hdds-16804?v=d1.term-in-key&p=shortest", analysis.Ending{Outcome: analysis.Well, Rejected: "two reconciliations of one container can run at once"}},
+		{
+			"hdds-16804?v=d1.term-in-key&p=shortest",
+			analysis.Ending{Outcome: analysis.Well, Rejected: "two reconciliations of one container can run at once"},
+		},
 		{"hdds-16810?p=patched-b", analysis.Ending{Outcome: analysis.Well}}, // only the budget is used up
 		{"hdds-16810?p=limit-tree-race", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-tree-race"}},
 		{"hdds-17458?v=om1.wait.om2.wait.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.in1-2", analysis.Ending{Outcome: analysis.Well, MissesBug: true}}, // om2 skips the entry
 		{allCapped + "&p=b-min", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "limit-order"}},
-		{"hdds-13086?p=turns", analysis.Ending{Outcome: analysis.Well, MissesBug: true}}, // only the patch fails here, and this version does not act
+		// Only the patch fails here, and this version does not act.
+		{"hdds-13086?p=turns", analysis.Ending{Outcome: analysis.Well, MissesBug: true}},
 		{"hdds-16810?p=gone", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "gone"}},
 	} {
 		got := account(t, c.link).RunEnding()
@@ -171,8 +231,16 @@ func TestSignOfAnEnding(t *testing.T) {
 func TestEmptyRunsGiveTheOutlook(t *testing.T) {
 	for _, s := range reports() {
 		setup, _, _ := s.Preset(engine.ReportPresetName)
-		if e := accountOf(setup, nil).Judge(false).Boxes[0].Ending; e.Outlook == nil || e.Outlook.Harm != analysis.HarmPossible || e.Sign != analysis.Warning {
-			t.Errorf("%s: the empty run ends %s", s.ID, e)
+		e := accountOf(setup, nil).Judge(false).Boxes[0].Ending
+		if e.Outlook == nil {
+			t.Errorf("%s: the empty run ends %q, want an outlook", s.ID, e)
+			continue
+		}
+		if e.Outlook.Harm != analysis.HarmPossible {
+			t.Errorf("%s: the empty run has the outlook %q, want %q", s.ID, e.Outlook.Harm, analysis.HarmPossible)
+		}
+		if e.Sign != analysis.Warning {
+			t.Errorf("%s: the empty run ends %q, want the sign %s", s.ID, e, analysis.Warning)
 		}
 	}
 }
@@ -187,8 +255,10 @@ func TestEachKnownLimitIsRecognized(t *testing.T) {
 			if f.Marks.Harm > f.Own {
 				f = f.Searched()
 			}
-			if e := f.Ending(nil); e.Sign == analysis.Bad && e.Limit != p.Name && accountOf(f.Setup, nil).UnderRole(engine.SetupPatched).At.Setup == f.Setup {
-				t.Errorf("%s: %s ends %q, as a case of %q", s.ID, p.Name, e, e.Limit)
+			e := f.Ending(nil)
+			failsAsAnother := e.Sign == analysis.Bad && e.Limit != p.Name
+			if failsAsAnother && accountOf(f.Setup, nil).UnderRole(engine.SetupPatched).At.Setup == f.Setup {
+				t.Errorf("%s: the patched run ends %q as a case of the limitation %q, want %q", s.ID, e, e.Limit, p.Name)
 			}
 		}
 	}
@@ -197,12 +267,21 @@ func TestEachKnownLimitIsRecognized(t *testing.T) {
 func TestUsedUpBudgetBlamesNobody(t *testing.T) {
 	f := searched(t, "hdds-16810?p=patched-b")
 	last := f.Trace.Len()
-	if f.Stop != analysis.OutOfBudget || f.Marks.Harm >= 0 || f.Sign(last) != analysis.NoSign || f.Line(last) == "" {
-		t.Errorf("it stops by %s, with harm at %d and %q %q", f.Stop, f.Marks.Harm, f.Sign(last), f.Line(last))
+	if f.Stop != analysis.OutOfBudget {
+		t.Errorf("Stop = %q, want %q", f.Stop, analysis.OutOfBudget)
+	}
+	if f.Marks.Harm >= 0 {
+		t.Errorf("the run fails at step %d, want no failure", f.Marks.Harm)
+	}
+	if got := f.Sign(last); got != analysis.NoSign {
+		t.Errorf("the last step has the sign %q, want none", got)
+	}
+	if f.Line(last) == "" {
+		t.Error("the last step has an empty line, want a sentence")
 	}
 	f = searched(t, "hdds-16810?v=commands.2&p=patched-b")
 	if f.Stop != analysis.AtRest || f.End != analysis.Harm {
-		t.Errorf("with a second command the low BCSID remains, but it stops by %s and ends %s", f.Stop, f.End)
+		t.Errorf("with a second command the low BCSID remains: Stop = %q, End = %q, want %q, %q", f.Stop, f.End, analysis.AtRest, analysis.Harm)
 	}
 }
 
@@ -218,12 +297,21 @@ func TestCheapLevelClaimsNothing(t *testing.T) {
 	setup, _ := analysis.Counterpart(f.Setup)
 	patched := analysis.Predict(nil, setup, f.Schedule[:f.Own])
 	f.Searched()
-	if !f.IsPending || f.IsKnown(step) || f.At(step) != analysis.Well || f.Marks.Decided >= 0 {
-		t.Errorf("before the search the step is %s, known: %v", f.At(step), f.IsKnown(step))
+	if !f.IsPending {
+		t.Error("before the search: IsPending = false, want true")
+	}
+	if f.IsKnown(step) {
+		t.Errorf("before the search: IsKnown(%d) = true, want false", step)
+	}
+	if got := f.At(step); got != analysis.Well {
+		t.Errorf("before the search: At(%d) = %q, want %q", step, got, analysis.Well)
+	}
+	if f.Marks.Decided >= 0 {
+		t.Errorf("before the search: Marks.Decided = %d, want no step", f.Marks.Decided)
 	}
 	for _, e := range []analysis.Ending{f.Ending(patched), patched.Ending(f)} {
 		if !e.IsPending || e.Sign != analysis.NoSign {
-			t.Errorf("before the search an ending is %#v", e)
+			t.Errorf("before the search: the ending %q has IsPending = %v, want a pending ending without a sign", e, e.IsPending)
 		}
 	}
 }
@@ -246,8 +334,18 @@ func TestSteppingIntoTheTail(t *testing.T) {
 			for k := first.Own + 1; k <= first.Trace.Len(); k++ {
 				f := analysis.Predict(replay, pair[0], first.Schedule[:k]).Searched()
 				switched := analysis.Predict(replay, pair[1], first.Schedule[:k]).Searched()
-				if !slices.Equal(f.Schedule, first.Schedule) || f.Marks != first.Marks || f.Ending(switched) != first.Ending(other) || switched.Ending(f) != other.Ending(first) {
-					t.Errorf("%s, %s, at step %d: %s and %s after %s", s.ID, pair[0].Words(), k, f.Ending(switched), switched.Ending(f), s.Codes(f.Schedule[first.Own:]))
+				where := fmt.Sprintf("%s, %s, after stepping to %d", s.ID, pair[0].Words(), k)
+				if !slices.Equal(f.Schedule, first.Schedule) {
+					t.Errorf("%s: the schedule is %s, want %s as before", where, s.Codes(f.Schedule), s.Codes(first.Schedule))
+				}
+				if f.Marks != first.Marks {
+					t.Errorf("%s: the marks are %+v, want %+v as before", where, f.Marks, first.Marks)
+				}
+				if got, want := f.Ending(switched), first.Ending(other); got != want {
+					t.Errorf("%s: the ending is\n%#v, want as before\n%#v", where, got, want)
+				}
+				if got, want := switched.Ending(f), other.Ending(first); got != want {
+					t.Errorf("%s: the other version's ending is\n%#v, want as before\n%#v", where, got, want)
 				}
 				if switched.Marks.Unfit >= 0 {
 					t.Errorf("%s: step %d of the tail of %s is unfit in the other version", s.ID, switched.Marks.Unfit, pair[0].Words())
@@ -276,7 +374,14 @@ func TestSkippedStepSaysWhatHappensInstead(t *testing.T) {
 }
 
 func TestEndingNamesTheGravestHarm(t *testing.T) {
-	if f := searched(t, "hdds-16092?p=lost-blocks"); f.RuleAt(f.Marks.Harm) != "agreement" || f.RuleAt(f.Own) != "blocks-kept" || !strings.Contains(f.Ending(nil).Text, "blocks") {
-		t.Errorf("the rules are %s and %s, and it ends %s", f.RuleAt(f.Marks.Harm), f.RuleAt(f.Own), f.Ending(nil))
+	f := searched(t, "hdds-16092?p=lost-blocks")
+	if got := f.RuleAt(f.Marks.Harm); got != "agreement" {
+		t.Errorf("the property at the first failure is %q, want agreement", got)
+	}
+	if got := f.RuleAt(f.Own); got != "blocks-kept" {
+		t.Errorf("the property at the last step is %q, want blocks-kept", got)
+	}
+	if got := f.Ending(nil).Text; !strings.Contains(got, "blocks") {
+		t.Errorf("the ending is %q, want it to mention the blocks", got)
 	}
 }

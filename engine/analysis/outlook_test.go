@@ -104,8 +104,14 @@ func checkWay(t *testing.T, a *analysis.Account) {
 		return
 	}
 	f := accountOf(harm.Setup, harm.Schedule[:harm.Step]).Forecast
-	if f.At(f.Own) != analysis.Harm || f.End != analysis.Harm && f.End != analysis.Healed || harm.Step != a.At.Step+len(a.Outlook().Way) {
-		t.Errorf("the way from %s leads to %s, which is %s and ends %s", a.At, harm, f.At(f.Own), f.End)
+	if got := f.At(f.Own); got != analysis.Harm {
+		t.Errorf("the counterexample from %s leads to %s, which is %q, want %q", a.At, harm, got, analysis.Harm)
+	}
+	if f.End != analysis.Harm && f.End != analysis.Healed {
+		t.Errorf("the counterexample from %s leads to %s, which ends %q, want %q or %q", a.At, harm, f.End, analysis.Harm, analysis.Healed)
+	}
+	if want := a.At.Step + len(a.Outlook().Way); harm.Step != want {
+		t.Errorf("the counterexample from %s leads to step %d, want %d", a.At, harm.Step, want)
 	}
 }
 
@@ -133,8 +139,13 @@ func checkOutlook(t *testing.T, a *analysis.Account, counts map[any]int) {
 	if g.canHarm[0] != (o.Harm == analysis.HarmPossible) {
 		t.Fatalf("%s has the outlook %s, but harm can follow: %v", a.At, o.Harm, g.canHarm[0])
 	}
-	if d := g.distance[0]; o.IsShortest && d >= 0 && (d < len(o.Way) || d > len(o.Way) && !o.IsStuck) {
-		t.Errorf("%s has a shortest way of %d steps, but a rule breaks in %d", a.At, len(o.Way), d)
+	if d := g.distance[0]; o.IsShortest && d >= 0 {
+		if len(o.Way) > d {
+			t.Errorf("%s has a shortest counterexample of %d steps, want at most the %d to a violation", a.At, len(o.Way), d)
+		}
+		if len(o.Way) < d && !o.IsStuck {
+			t.Errorf("%s has a counterexample of %d steps that is not stuck, want the %d to the nearest violation", a.At, len(o.Way), d)
+		}
 	}
 	if o.IsStuck {
 		counts["stuck"]++
@@ -201,9 +212,12 @@ func TestOutlookInRandomGraphs(t *testing.T) {
 			engine.AlwaysEventually("again", "Again", failsIn(random.Perm(states)[:2]...)))
 		checkOutlook(t, accountOf(s.Default(), randomRun(random, s.Default().Machine(), nil, random.IntN(3))), counts)
 	}
-	for _, kind := range []any{analysis.HarmPossible, analysis.HarmImpossible, "stuck", analysis.DoesHarm, analysis.DecidesHarm, analysis.EndsWell} {
+	for _, kind := range []any{
+		analysis.HarmPossible, analysis.HarmImpossible, "stuck",
+		analysis.DoesHarm, analysis.DecidesHarm, analysis.EndsWell,
+	} {
 		if counts[kind] < 20 {
-			t.Errorf("only %d of the kind %#v were compared", counts[kind], kind)
+			t.Errorf("only %d of the kind %#v were compared, want at least 20", counts[kind], kind)
 		}
 	}
 }
@@ -278,7 +292,17 @@ func TestStoredSearchDoesNotHideHarm(t *testing.T) {
 
 func TestOutlookWithoutSearchClaimsNothing(t *testing.T) {
 	a := analysis.NewAccount(analysis.Replaying(), account(t, "hdds-17458?v=om1.wait.om2.wait&e=a1").At)
-	if e := a.Judge(false).Boxes[1].Ending; !e.IsPending || e.Sign != analysis.NoSign || a.Outlook().Harm != analysis.HarmUnknown || !a.IsPending() {
-		t.Errorf("the run ends %+v", e)
+	e := a.Judge(false).Boxes[1].Ending
+	if !e.IsPending {
+		t.Errorf("without a search the ending %q is final, want it pending", e)
+	}
+	if e.Sign != analysis.NoSign {
+		t.Errorf("without a search the ending is %q, want no sign", e)
+	}
+	if got := a.Outlook().Harm; got != analysis.HarmUnknown {
+		t.Errorf("without a search the outlook is %q, want %q", got, analysis.HarmUnknown)
+	}
+	if !a.IsPending() {
+		t.Error("without a search Account.IsPending() = false, want true")
 	}
 }

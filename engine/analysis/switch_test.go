@@ -95,8 +95,15 @@ func checkInserted(t *testing.T, from, to address.Address) int {
 		if slices.Contains(steps, step) {
 			continue
 		}
-		if e := old.Trace.Event(step); !e.Fair || e.Sign != "" || e.Group == engine.GroupClient || e.Group == engine.GroupEnvironment {
-			t.Errorf("%s: the inserted %s is a fault or a request", to, e.Code)
+		e := old.Trace.Event(step)
+		if !e.Fair {
+			t.Errorf("%s: the inserted %s is not fair, want an event that happens by itself", to, e.Code)
+		}
+		if e.Sign != "" {
+			t.Errorf("%s: the inserted %s has the sign %q, want none", to, e.Code, e.Sign)
+		}
+		if e.Group == engine.GroupClient || e.Group == engine.GroupEnvironment {
+			t.Errorf("%s: the inserted %s is in the group %v, want neither a request nor a fault", to, e.Code, e.Group)
 		}
 		// If the patch takes effect by refusing the event, that is a key event with its own caption.
 		if wasFeasible && step != old.Marks.Acts && !slices.Contains(timeline.OfForecast(old).Skips, step) {
@@ -132,8 +139,14 @@ func checkEnds(t *testing.T, at address.Address, other engine.Setup) {
 	}
 	back := switchTo(there, at.Setup)
 	mayEndElsewhere := at.Preset == "" && unsearched(end).Forecast.Stop != analysis.AtRest // in the same loop
-	if !isAtEnd(there) || !isAtEnd(back) || !mayEndElsewhere && shownState(back) != shownState(end) {
-		t.Errorf("the end %s leads to %s, and back to %s", end, there, back)
+	if !isAtEnd(there) {
+		t.Errorf("switching the version at the end %s leads to %s, want the end of that run", end, there)
+	}
+	if !isAtEnd(back) {
+		t.Errorf("switching the version at the end %s and back leads to %s, want the end of that run", end, back)
+	}
+	if !mayEndElsewhere && shownState(back) != shownState(end) {
+		t.Errorf("switching the version at the end %s and back leads to %s, want the same state as before", end, back)
 	}
 	if again := switchTo(back, other); len(again.Schedule) > len(there.Schedule) {
 		t.Errorf("%s grows to %s", there, again)

@@ -9,8 +9,8 @@ import (
 	"interleave/engine"
 )
 
-// TestLookAhead: at each whole level what is told of a state is what a plain search
-// over a map finds, as far as that level reaches, and at the end all of it.
+// After each level, LookAhead reports what a brute-force search finds up to that depth. Its final result
+// agrees with the whole brute-force search.
 func TestLookAhead(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
@@ -25,8 +25,11 @@ func TestLookAhead(t *testing.T) {
 		o := Options{From: b.states[from], Threads: rapid.IntRange(1, 2).Draw(t, "threads")}
 		last := LookAhead(context.Background(), m, o, check)
 		check(last)
-		if last.Ended != Exhausted || last.Complete && last.Within != told-1 {
-			t.Errorf("it ends as %s within %d after %d levels", last.Ended, last.Within, told)
+		if last.Ended != Exhausted {
+			t.Errorf("LookAhead without limits ended as %q, want %q", last.Ended, Exhausted)
+		}
+		if last.Complete && last.Within != told-1 {
+			t.Errorf("Within = %d after %d reports of a complete search, want %d", last.Within, told, told-1)
 		}
 	})
 }

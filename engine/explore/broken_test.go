@@ -45,11 +45,15 @@ func TestProgressHasBrokenRules(t *testing.T) {
 				cancel()
 			}
 		}})
-		if last.Broken != "low" || last.Depth != 3 || last.Bytes == 0 {
-			t.Errorf("the last progress is %+v", last)
+		if last.Broken != "low" || last.Depth != 3 {
+			t.Errorf("the last progress report has Broken = %q at depth %d, want low at depth 3", last.Broken, last.Depth)
 		}
-		if says := r.Sentence(r.Answers[2]); !strings.Contains(says, "which covers every run of 3 steps") {
-			t.Errorf("the stopped search says %q", says)
+		if last.Bytes == 0 {
+			t.Error("the last progress report has Bytes = 0, want the memory in use")
+		}
+		const want = "which covers every run of 3 steps"
+		if says := r.Sentence(r.Answers[2]); !strings.Contains(says, want) {
+			t.Errorf("the stopped search says %q, want it to contain %q", says, want)
 		}
 	})
 }

@@ -3,6 +3,8 @@ package explore
 import (
 	"slices"
 
+	"github.com/google/go-cmp/cmp"
+
 	"interleave/engine"
 )
 
@@ -161,12 +163,20 @@ func (b *brute) compare(t reporter, name string, s *search, r Result) {
 			return
 		}
 	}
-	want := Result{States: len(b.states), Transitions: transitions, Depth: slices.Max(b.depth), Within: slices.Max(b.depth), Ends: ends, Ended: Exhausted, Complete: true}
+	want := Result{
+		States:      len(b.states),
+		Transitions: transitions,
+		Depth:       slices.Max(b.depth),
+		Within:      slices.Max(b.depth),
+		Ends:        ends,
+		Ended:       Exhausted,
+		Complete:    true,
+	}
 	got := r
 	got.Answers = nil
 	got.Distances = nil
 	if !sameCounts(got, want) {
-		t.Errorf("%s: the search found %+v, brute force %+v", name, got, want)
+		t.Errorf("%s: counts mismatch (-brute force +search):\n%s", name, cmp.Diff(want, got))
 	}
 	for i, a := range r.Answers {
 		b.judge(t, name, i, a)
@@ -195,8 +205,14 @@ func (b *brute) judge(t reporter, name string, property int, a Answer) {
 		verdict = map[bool]engine.Outcome{true: engine.Broken, false: engine.Holds}[b.evades(property)]
 		length = len(a.Schedule)
 	}
-	if a.Verdict != verdict || a.States != states || a.Found() && len(a.Schedule) != length {
-		t.Errorf("%s: %s is %s after %d events in %d states, by brute force %s after %d in %d", name, a.Name, a.Verdict, len(a.Schedule), a.States, verdict, length, states)
+	if a.Verdict != verdict {
+		t.Errorf("%s: the verdict on %s is %q, want %q as by brute force", name, a.Name, a.Verdict, verdict)
+	}
+	if a.States != states {
+		t.Errorf("%s: the answer on %s counts %d states, want %d as by brute force", name, a.Name, a.States, states)
+	}
+	if a.Found() && len(a.Schedule) != length {
+		t.Errorf("%s: the schedule for %s has %d events, want %d as by brute force", name, a.Name, len(a.Schedule), length)
 	}
 	if why := witness(b.machine, b.machine.Start(), property, a); why != "" {
 		t.Errorf("%s: the schedule of %s, %v, is none: %s", name, a.Name, a.Schedule, why)

@@ -24,8 +24,8 @@ func (e *ending) Err() error {
 	return nil
 }
 
-// TestEndsAnywhere: whenever its context ends, a search from a state never says that a violation
-// is farther away than it is.
+// Whenever it is cancelled, LookAhead does not overlook a violation within the depth that it claims to
+// have checked.
 func TestEndsAnywhere(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
@@ -33,8 +33,11 @@ func TestEndsAnywhere(t *testing.T) {
 		for after := 0; ; after++ {
 			ctx := &ending{t.Context(), after}
 			hold := func(now Ahead) {
-				if now.Nearest < 0 && whole.Nearest >= 0 && (now.Complete || whole.Nearest <= now.Within && now.States > 0) {
-					t.Fatalf("asked %d times, it says %+v, and in the end %+v", after, now, whole)
+				claimsNone := now.Nearest < 0
+				coversViolation := now.Complete || whole.Nearest <= now.Within && now.States > 0
+				if whole.Nearest >= 0 && coversViolation && claimsNone {
+					t.Fatalf("cancelled after %d checks of the context: no violation within %d events (complete: %v), want the one after %d",
+						after, now.Within, now.Complete, whole.Nearest)
 				}
 			}
 			hold(LookAhead(ctx, m, Options{Threads: 1}, hold))
@@ -45,14 +48,15 @@ func TestEndsAnywhere(t *testing.T) {
 	})
 }
 
-// TestTurnEndsAnywhere: nor does it say that there is no way out.
+// Whenever it is cancelled, PointOfNoReturn either finds the right step or lists that step as undecided.
 func TestTurnEndsAnywhere(t *testing.T) {
 	trace := engine.Replay(chain(20), engine.Schedule{"e0:x", "e0:x"})
 	for after := 0; ; after++ {
 		ctx := &ending{t.Context(), after}
 		turn := PointOfNoReturn(ctx, trace, 2, "always", Options{Threads: 1})
 		if turn.Step != 1 && !slices.Contains(turn.Undecided, 1) {
-			t.Fatalf("asked %d times, it says %+v", after, turn)
+			t.Fatalf("cancelled after %d checks of the context: Step = %d, Undecided = %v, want step 1 in either",
+				after, turn.Step, turn.Undecided)
 		}
 		if ctx.after >= 0 {
 			return
@@ -60,8 +64,8 @@ func TestTurnEndsAnywhere(t *testing.T) {
 	}
 }
 
-// TestFindEndsAnywhere: a search for a state that is cut has no answer, and does not call it a fault
-// of the model.
+// Whenever it is cancelled, Find reports no failure of the model. It calls a state unreachable only if
+// the search was complete.
 func TestFindEndsAnywhere(t *testing.T) {
 	for after := 0; ; after++ {
 		ctx := &ending{t.Context(), after}
@@ -69,13 +73,17 @@ func TestFindEndsAnywhere(t *testing.T) {
 		if ctx.after >= 0 {
 			return
 		}
-		if r.Failure != nil || r.Answers[0].Verdict == engine.NotReached && !r.Complete {
-			t.Fatalf("asked %d times, it says %+v", after, r)
+		if r.Failure != nil {
+			t.Fatalf("cancelled after %d checks of the context: Failure = %v, want none", after, r.Failure)
+		}
+		if r.Answers[0].Verdict == engine.NotReached && !r.Complete {
+			t.Fatalf("cancelled after %d checks of the context: an incomplete search says %q, want %q", after, engine.NotReached, engine.Unknown)
 		}
 	}
 }
 
-// TestDistanceBefore: where events choose the first state, the last state counts as well.
+// In a model whose events choose the first state (Model.Before), a violation in the last state still
+// counts for the distances.
 func TestDistanceBefore(t *testing.T) {
 	m := engine.Compile(engine.Model[spot]{Before: true,
 		Actions: []engine.Action[spot]{{

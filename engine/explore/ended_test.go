@@ -10,8 +10,8 @@ import (
 	"interleave/engine"
 )
 
-// TestEndedAsSearched: a run that a search gives as a counterexample is broken at its end
-// when it is replayed, and any other run exactly when it is one, too.
+// A replay and a search agree about liveness. The replay of a run ends with a violation if the search
+// returned that run, and in general exactly if the run is a counterexample.
 func TestEndedAsSearched(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
@@ -65,8 +65,8 @@ func isCounterexample(m engine.Machine, run engine.Schedule, property int) bool 
 	})
 }
 
-// TestShortenEnded: what is left of a run that is broken at its end still is, and misses no
-// event.
+// A shortened counterexample of a liveness property still violates the property, and no single event can
+// be removed from it.
 func TestShortenEnded(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
@@ -90,7 +90,7 @@ func TestShortenEnded(t *testing.T) {
 			}
 			for n := range short.Schedule {
 				if brokenAtTheEnd(m, slices.Delete(slices.Clone(short.Schedule), n, n+1), i) {
-					t.Fatalf("%v can miss event %d", short.Schedule, n)
+					t.Fatalf("%v still violates %s without event %d, want a minimal schedule", short.Schedule, v.Property, n)
 				}
 			}
 		}

@@ -8,8 +8,8 @@ import (
 	"interleave/engine/explore"
 )
 
-// TestFailure: a model that panics ends the search with a sentence that names
-// the function and a shortest schedule, whoever runs it.
+// A panic in the model ends the search with an error that names the function and a shortest schedule, on
+// one thread as on several.
 func TestFailure(t *testing.T) {
 	const where = " after the events a1.a2: " + enginetest.Boom
 	for _, c := range []struct {
@@ -26,13 +26,26 @@ func TestFailure(t *testing.T) {
 		for _, threads := range []int{1, 4} {
 			r := explore.Search(t.Context(), enginetest.Failing(c.fault).Default().Machine(), explore.Options{Threads: threads, Distances: true})
 			if c.want == "" {
-				if r.Failure != nil || r.States != 9 || r.Ended != explore.Exhausted {
-					t.Errorf("%s: %+v, want nine states", c.fault, r)
+				if r.Failure != nil {
+					t.Errorf("%s, %d threads: Failure = %v, want none", c.fault, threads, r.Failure)
+				}
+				if r.States != 9 || r.Ended != explore.Exhausted {
+					t.Errorf("%s, %d threads: ended as %q with %d states, want %q with 9", c.fault, threads, r.Ended, r.States, explore.Exhausted)
 				}
 				continue
 			}
-			if r.Failure == nil || r.Failure.Error() != c.want || r.Ended != explore.Failed || r.Complete || len(r.Failure.Stack) == 0 {
-				t.Errorf("%s, %d threads: %v, want %s", c.fault, threads, r.Failure, c.want)
+			if r.Failure == nil {
+				t.Errorf("%s, %d threads: no failure, want %q", c.fault, threads, c.want)
+				continue
+			}
+			if got := r.Failure.Error(); got != c.want {
+				t.Errorf("%s, %d threads: Failure = %q, want %q", c.fault, threads, got, c.want)
+			}
+			if len(r.Failure.Stack) == 0 {
+				t.Errorf("%s, %d threads: the failure has no stack, want the stack of the panic", c.fault, threads)
+			}
+			if r.Ended != explore.Failed || r.Complete {
+				t.Errorf("%s, %d threads: Ended = %q, Complete = %v, want %q, false", c.fault, threads, r.Ended, r.Complete, explore.Failed)
 			}
 			if len(r.Answers) != 1 || r.Answers[0].Verdict != engine.Unknown {
 				t.Errorf("%s: answers %+v, want one that is unknown", c.fault, r.Answers)
@@ -41,12 +54,17 @@ func TestFailure(t *testing.T) {
 	}
 }
 
-// TestFailureFrom: a search that begins in the middle names the events from there.
+// If a search starts in the middle of a run, its failure lists the events from there on. Failure.Behind
+// puts the earlier events in front.
 func TestFailureFrom(t *testing.T) {
 	m := enginetest.Failing(enginetest.GuardFails).Default().Machine()
 	from := engine.Replay(m, engine.Schedule{"apply:om1"}).Steps[1].State
 	r := explore.Search(t.Context(), m, explore.Options{From: from, Step: 1})
-	if want := "this model failed: the guard of a1 after the events a1.a2: " + enginetest.Boom; r.Failure == nil || r.Failure.Behind([]string{"a1"}).Error() != want {
-		t.Errorf("%v, want %s", r.Failure, want)
+	want := "this model failed: the guard of a1 after the events a1.a2: " + enginetest.Boom
+	if r.Failure == nil {
+		t.Fatalf("the search from step 1 has no failure, want %q", want)
+	}
+	if got := r.Failure.Behind([]string{"a1"}).Error(); got != want {
+		t.Errorf("Failure.Behind(a1) = %q, want %q", got, want)
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"interleave/engine/explore"
 )
 
-// TestFind: what breaks a rule first is found by the same run as in a search of the rules, with
-// any number of threads.
+// Asked for a state that violates a property, Find returns the same schedule as Search, on any number of
+// threads.
 func TestFind(t *testing.T) {
 	p := newSnapdel(2, 5)
 	want := explore.Search(t.Context(), p.machine(), explore.Options{}).Answers[0].Schedule
@@ -21,43 +21,70 @@ func TestFind(t *testing.T) {
 			state := s.(replicas)
 			return !p.disagreement(&state).Well()
 		})
-		if diff := cmp.Diff(want, r.Answers[0].Schedule); diff != "" || r.Answers[0].Verdict != engine.Reached || r.Complete {
-			t.Errorf("with %d threads (- search, + find), %s, complete %v:\n%s", threads, r.Answers[0].Verdict, r.Complete, diff)
+		if diff := cmp.Diff(want, r.Answers[0].Schedule); diff != "" {
+			t.Errorf("%d threads: schedule mismatch (-Search +Find):\n%s", threads, diff)
+		}
+		if got := r.Answers[0].Verdict; got != engine.Reached {
+			t.Errorf("%d threads: the verdict is %q, want %q", threads, got, engine.Reached)
+		}
+		if r.Complete {
+			t.Errorf("%d threads: the search is complete, want it to stop at the state that it found", threads)
 		}
 	}
 }
 
-// TestFindLimits: what a limit cuts is not known, and says how much was looked at.
+// If a limit or a cancellation stops Find, the answer is unknown, and the result says how far the search
+// got.
 func TestFindLimits(t *testing.T) {
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
+	type outcome struct {
+		Bound   explore.Bound
+		States  int
+		Within  int
+		Verdict engine.Outcome
+	}
 	for _, c := range []struct {
+		name    string
 		ctx     context.Context
 		options explore.Options
-		bound   explore.Bound
-		states  int
-		within  int
+		want    outcome
 	}{
-		{t.Context(), explore.Options{}, explore.NoBound, 5476, 28},
-		{t.Context(), explore.Options{MaxStates: 1000}, explore.BoundStates, 1000, 9},
-		{t.Context(), explore.Options{MaxDepth: 3}, explore.BoundDepth, 20, 3},
-		{ended, explore.Options{}, explore.NoBound, 0, -1},
+		{
+			name: "no limit",
+			ctx:  t.Context(),
+			want: outcome{Bound: explore.NoBound, States: 5476, Within: 28, Verdict: engine.NotReached},
+		},
+		{
+			name:    "at most 1,000 states",
+			ctx:     t.Context(),
+			options: explore.Options{MaxStates: 1000},
+			want:    outcome{Bound: explore.BoundStates, States: 1000, Within: 9, Verdict: engine.Unknown},
+		},
+		{
+			name:    "at most 3 steps",
+			ctx:     t.Context(),
+			options: explore.Options{MaxDepth: 3},
+			want:    outcome{Bound: explore.BoundDepth, States: 20, Within: 3, Verdict: engine.Unknown},
+		},
+		{
+			name: "cancelled",
+			ctx:  ended,
+			want: outcome{Bound: explore.NoBound, States: 0, Within: -1, Verdict: engine.Unknown},
+		},
 	} {
 		for _, threads := range []int{1, 3} {
 			c.options.Threads = threads
 			r := explore.Find(c.ctx, build(t, "hdds-17458", "shipped"), c.options, func(engine.State) bool { return false })
-			verdict := engine.Unknown
-			if c.states == 5476 {
-				verdict = engine.NotReached
-			}
-			if r.Bound != c.bound || r.States != c.states || r.Within != c.within || r.Answers[0].Verdict != verdict {
-				t.Errorf("%+v: %q after %d states, within %d: %s", c.options, r.Bound, r.States, r.Within, r.Answers[0].Verdict)
+			got := outcome{Bound: r.Bound, States: r.States, Within: r.Within, Verdict: r.Answers[0].Verdict}
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Errorf("%s, %d threads: Find mismatch (-want +got):\n%s", c.name, threads, diff)
 			}
 		}
 	}
 }
 
-// TestFindFails: a panic of what looks at the states is a failure that says where it was.
+// If the predicate of Find panics, the result has a failure with the events that lead to that state.
 func TestFindFails(t *testing.T) {
 	m := build(t, "hdds-17458", "shipped")
 	r := explore.Find(t.Context(), m, explore.Options{}, func(s engine.State) bool {
@@ -66,7 +93,16 @@ func TestFindFails(t *testing.T) {
 		}
 		return false
 	})
-	if r.Failure == nil || !strings.Contains(r.Failure.Error(), "broken") || strings.Join(r.Failure.Codes, ".") != "a1" || r.Answers[0].Verdict != engine.Unknown {
-		t.Errorf("%v behind %v", r.Failure, r.Failure.Codes)
+	if r.Failure == nil {
+		t.Fatal("Find with a predicate that panics has no failure, want one")
+	}
+	if got := r.Failure.Error(); !strings.Contains(got, "broken") {
+		t.Errorf("Failure = %q, want it to contain the panic's text %q", got, "broken")
+	}
+	if got := strings.Join(r.Failure.Codes, "."); got != "a1" {
+		t.Errorf("the failure comes after the events %q, want a1", got)
+	}
+	if got := r.Answers[0].Verdict; got != engine.Unknown {
+		t.Errorf("the verdict after a panic is %q, want %q", got, engine.Unknown)
 	}
 }

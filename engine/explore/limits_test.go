@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
+
 	"interleave/engine"
 	"interleave/engine/explore"
 )
@@ -20,40 +22,97 @@ func build(t *testing.T, scenario, setup string) engine.Machine {
 	return s.Build(u)
 }
 
-// TestBoundIsInTheVerdict: with a limit just below what is needed the answer
-// is unknown and says how far it goes, with the next one it is there.
+// If a limit stops the search before the counterexample, the answer is unknown and says how far the
+// search got. A limit that is just high enough finds the counterexample.
 func TestBoundIsInTheVerdict(t *testing.T) {
 	m := build(t, "hdds-17458", "shipped")
+	type outcome struct {
+		Ended       explore.Ending
+		Bound       explore.Bound
+		Complete    bool
+		SomeUnknown bool
+		Verdict     engine.Outcome
+		Sentence    string
+	}
 	for _, c := range []struct {
+		name    string
 		options explore.Options
 		bound   explore.Bound
 		verdict engine.Outcome
 		says    string
 	}{
-		{explore.Options{MaxDepth: 14}, explore.BoundDepth, engine.Unknown, "not found within 14 steps; not complete"},
-		{explore.Options{MaxDepth: 15}, explore.BoundDepth, engine.Broken, "after 15 steps: The replicas have diverged: om2 deleted the bucket, om1 refused"},
-		{explore.Options{MaxStates: 2500}, explore.BoundStates, engine.Unknown, "not found in 2,500 states, which covers every run of 12 steps; not complete"},
-		{explore.Options{MaxMemory: 1}, explore.BoundMemory, engine.Unknown, "not found within the memory allowed: 3 states found; not complete"},
-		{explore.Options{Timeout: time.Nanosecond}, explore.BoundTime, engine.Unknown, "not found in time: 1 state found; not complete"},
+		{
+			name:    "one step too few",
+			options: explore.Options{MaxDepth: 14},
+			bound:   explore.BoundDepth,
+			verdict: engine.Unknown,
+			says:    "not found within 14 steps; not complete",
+		},
+		{
+			name:    "just enough steps",
+			options: explore.Options{MaxDepth: 15},
+			bound:   explore.BoundDepth,
+			verdict: engine.Broken,
+			says:    "after 15 steps: The replicas have diverged: om2 deleted the bucket, om1 refused",
+		},
+		{
+			name:    "too few states",
+			options: explore.Options{MaxStates: 2500},
+			bound:   explore.BoundStates,
+			verdict: engine.Unknown,
+			says:    "not found in 2,500 states, which covers every run of 12 steps; not complete",
+		},
+		{
+			name:    "too little memory",
+			options: explore.Options{MaxMemory: 1},
+			bound:   explore.BoundMemory,
+			verdict: engine.Unknown,
+			says:    "not found within the memory allowed: 3 states found; not complete",
+		},
+		{
+			name:    "too little time",
+			options: explore.Options{Timeout: time.Nanosecond},
+			bound:   explore.BoundTime,
+			verdict: engine.Unknown,
+			says:    "not found in time: 1 state found; not complete",
+		},
 	} {
 		r := explore.Search(context.Background(), m, c.options)
 		a, _ := r.Answer("agreement")
-		if r.Ended != explore.Bounded || r.Bound != c.bound || a.Verdict != c.verdict || r.Sentence(a) != c.says || r.Complete || !r.Unknown() {
-			t.Errorf("%+v: %s by %q, agreement %s: %s; want %s: %s", c.options, r.Ended, r.Bound, a.Verdict, r.Sentence(a), c.verdict, c.says)
+		want := outcome{Ended: explore.Bounded, Bound: c.bound, Complete: false, SomeUnknown: true, Verdict: c.verdict, Sentence: c.says}
+		got := outcome{
+			Ended:       r.Ended,
+			Bound:       r.Bound,
+			Complete:    r.Complete,
+			SomeUnknown: r.Unknown(),
+			Verdict:     a.Verdict,
+			Sentence:    r.Sentence(a),
+		}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s: Search mismatch (-want +got):\n%s", c.name, diff)
 		}
 	}
 }
 
-// TestDeepEnoughIsComplete: a limit that nothing reaches is none.
+// A search that stays within all of its limits is reported as complete.
 func TestDeepEnoughIsComplete(t *testing.T) {
 	m := build(t, "hdds-17458", "shipped")
 	r := explore.Search(context.Background(), m, explore.Options{MaxDepth: 29, MaxStates: 5476, MaxMemory: 1 << 30, Timeout: time.Hour})
-	if r.Ended != explore.Exhausted || !r.Complete || r.Depth != 28 || r.Within != 28 {
-		t.Errorf("%+v", r)
+	type extent struct {
+		Ended    explore.Ending
+		Complete bool
+		Depth    int
+		Within   int
+	}
+	want := extent{Ended: explore.Exhausted, Complete: true, Depth: 28, Within: 28}
+	got := extent{Ended: r.Ended, Complete: r.Complete, Depth: r.Depth, Within: r.Within}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("Search of hdds-17458 with limits that it does not exceed: Result mismatch (-want +got):\n%s", diff)
 	}
 }
 
-// TestFromAState: a search from a later state knows nothing of what was before.
+// A search from a later state returns schedules that start there, and visits fewer states than a search
+// from the start.
 func TestFromAState(t *testing.T) {
 	m := build(t, "hdds-17458", "shipped")
 	state := m.Start()
@@ -63,17 +122,23 @@ func TestFromAState(t *testing.T) {
 	}
 	r := explore.Search(context.Background(), m, explore.Options{From: state})
 	a, _ := r.Answer("log-function")
-	if a.Verdict != engine.Broken || len(a.Schedule) != 1 || a.Schedule[0] != "apply:om1" {
-		t.Errorf("three steps on: %+v", a)
+	if a.Verdict != engine.Broken {
+		t.Errorf("from step 3, the verdict on log-function is %q, want %q", a.Verdict, engine.Broken)
 	}
-	if r.States >= 5476 || r.Ended != explore.Exhausted {
-		t.Errorf("%d states, %s", r.States, r.Ended)
+	if diff := cmp.Diff(engine.Schedule{"apply:om1"}, a.Schedule); diff != "" {
+		t.Errorf("from step 3, counterexample mismatch (-want +got):\n%s", diff)
+	}
+	if r.States >= 5476 {
+		t.Errorf("from step 3, the search found %d states, want fewer than the 5476 from the start", r.States)
+	}
+	if r.Ended != explore.Exhausted {
+		t.Errorf("from step 3, the search ended as %q, want %q", r.Ended, explore.Exhausted)
 	}
 }
 
-// TestCancelledAtOnce: after the end of a context a search asks the model no more than
-// some thousand questions, which is a matter of a millisecond. The model itself ends it,
-// in a guard, and in a property that is asked when all states are found.
+// Once it is cancelled, a search calls the model at most a few thousand times more, which takes about a
+// millisecond. The model itself cancels: in a guard, or in a property that is checked after all states
+// are found.
 func TestCancelledAtOnce(t *testing.T) {
 	const at, events, threads = 10_000, 4, 2
 	const audited = 2000 // a cancelled search can have counterexamples, so it is audited, too
@@ -95,8 +160,14 @@ func TestCancelledAtOnce(t *testing.T) {
 			}
 		}
 		r := explore.Search(ctx, counters(ask), explore.Options{Threads: threads})
-		if more := late.Load(); r.Ended != explore.Cancelled || r.Answers[0].Verdict != engine.Unknown || more > most {
-			t.Errorf("cancelled in %s: %s, and %d more are asked", place, r.Ended, more)
+		if r.Ended != explore.Cancelled {
+			t.Errorf("cancelled in %s: the search ended as %q, want %q", place, r.Ended, explore.Cancelled)
+		}
+		if got := r.Answers[0].Verdict; got != engine.Unknown {
+			t.Errorf("cancelled in %s: the verdict is %q, want %q", place, got, engine.Unknown)
+		}
+		if more := late.Load(); more > most {
+			t.Errorf("cancelled in %s: it was called %d more times, want at most %d", place, more, most)
 		}
 	}
 }
@@ -123,14 +194,23 @@ func counters(ask func(string)) engine.Machine {
 	})
 }
 
-// TestLookAheadStops: by states and by time, with what the whole levels before
-// have shown.
+// LookAhead stops at a limit on states, and when it is cancelled. Its result then covers the levels that
+// it has finished.
 func TestLookAheadStops(t *testing.T) {
 	m := build(t, "hdds-17458", "oms=3 om*=wait")
 	var told []explore.Ahead
 	last := explore.LookAhead(context.Background(), m, explore.Options{MaxStates: 2_000}, func(now explore.Ahead) { told = append(told, now) })
-	if last.Ended != explore.Bounded || last.Bound != explore.BoundStates || len(told) == 0 || last.Within != told[len(told)-1].Within || last.States > 2_000 {
-		t.Errorf("by states: %+v after %+v", last, told)
+	if last.Ended != explore.Bounded || last.Bound != explore.BoundStates {
+		t.Errorf("with MaxStates: Ended = %q, Bound = %q, want %q, %q", last.Ended, last.Bound, explore.Bounded, explore.BoundStates)
+	}
+	if last.States > 2_000 {
+		t.Errorf("with MaxStates: States = %d, want at most 2000", last.States)
+	}
+	if len(told) == 0 {
+		t.Fatal("with MaxStates: LookAhead reported no level, want at least one")
+	}
+	if want := told[len(told)-1].Within; last.Within != want {
+		t.Errorf("with MaxStates: Within = %d, want %d as in the last report", last.Within, want)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	last = explore.LookAhead(ctx, m, explore.Options{}, func(now explore.Ahead) {
@@ -139,6 +219,6 @@ func TestLookAheadStops(t *testing.T) {
 		}
 	})
 	if last.Ended != explore.Cancelled || last.Within != 3 {
-		t.Errorf("cancelled at the third level: %+v", last)
+		t.Errorf("cancelled at the third level: Ended = %q, Within = %d, want %q, 3", last.Ended, last.Within, explore.Cancelled)
 	}
 }

@@ -19,20 +19,35 @@ func TestLargeCancel(t *testing.T) {
 	defer cancel()
 	var last explore.Progress
 	r := explore.Search(ctx, newSnapdel(3, 8).machine(), explore.Options{Progress: func(p explore.Progress) {
-		if p.Elapsed-last.Elapsed < explore.ProgressEvery || p.States < last.States || p.Depth < last.Depth || p.Frontier < 0 || p.Rate() <= 0 {
-			t.Errorf("progress %+v after %+v", p, last)
+		if gap := p.Elapsed - last.Elapsed; gap < explore.ProgressEvery {
+			t.Errorf("two progress reports are %v apart, want at least %v", gap, explore.ProgressEvery)
+		}
+		if p.States < last.States {
+			t.Errorf("Progress.States = %d, want at least the %d of the report before", p.States, last.States)
+		}
+		if p.Depth < last.Depth {
+			t.Errorf("Progress.Depth = %d, want at least the %d of the report before", p.Depth, last.Depth)
+		}
+		if p.Frontier < 0 {
+			t.Errorf("Progress.Frontier = %d, want at least 0", p.Frontier)
+		}
+		if p.Rate() <= 0 {
+			t.Errorf("Progress.Rate() = %v, want more than 0", p.Rate())
 		}
 		last = p
 		if p.Elapsed > 3*explore.ProgressEvery {
 			cancel()
 		}
 	}})
-	if r.Ended != explore.Cancelled || r.States < last.States || r.Complete {
-		t.Fatalf("cancelled after %+v: %+v", last, r)
+	if r.Ended != explore.Cancelled || r.Complete {
+		t.Fatalf("a cancelled search has Ended = %q, Complete = %v, want %q, false", r.Ended, r.Complete, explore.Cancelled)
+	}
+	if r.States < last.States {
+		t.Fatalf("a cancelled search has %d states, want at least the %d of its last progress report", r.States, last.States)
 	}
 	a := r.Answers[0]
 	if says := r.Sentence(a); a.Verdict == engine.Unknown && !strings.Contains(says, "when the search was cancelled") {
-		t.Errorf("the answer says %q", says)
+		t.Errorf("the unknown answer says %q, want it to say that the search was cancelled", says)
 	}
 }
 
@@ -40,7 +55,7 @@ func TestLargeCancel(t *testing.T) {
 func TestLargeTimeout(t *testing.T) {
 	r := explore.Search(t.Context(), newSnapdel(3, 8).machine(), explore.Options{Timeout: 300 * time.Millisecond})
 	if r.Ended != explore.Bounded || r.Bound != explore.BoundTime {
-		t.Errorf("%s by %s", r.Ended, r.Bound)
+		t.Errorf("a search with a timeout has Ended = %q, Bound = %q, want %q, %q", r.Ended, r.Bound, explore.Bounded, explore.BoundTime)
 	}
 }
 

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// TestLater: in a space whose levels grow and shrink like those of three counters, the
-// estimate is never below what follows, and soon near it.
+// Once the levels of a search shrink, the estimate of the remaining states is never too low, and near
+// the end it is at most about twice the true number. The levels are those of three independent counters.
 func TestLater(t *testing.T) {
 	const most = 40 // each counter goes from 0 to it
 	levels := []int{1}
@@ -28,11 +28,11 @@ func TestLater(t *testing.T) {
 		got := estimateRemaining(levels[i-1], n)
 		switch {
 		case 2*i <= 3*most && got >= 0:
-			t.Errorf("level %d is no smaller than the one before, and %d states are said to follow", i, got)
+			t.Errorf("level %d is no smaller than the one before: the estimate is %d, want none (negative)", i, got)
 		case 2*i > 3*most && got < rest:
-			t.Errorf("%d states follow level %d, and %d are expected", rest, i, got)
+			t.Errorf("after level %d the estimate is %d, want at least the %d states that remain", i, got, rest)
 		case i > 5*most/2 && got > 2*rest+3:
-			t.Errorf("%d states follow level %d, and %d are expected", rest, i, got)
+			t.Errorf("after level %d the estimate is %d, want at most %d, since %d states remain", i, got, 2*rest+3, rest)
 		}
 	}
 }

@@ -8,8 +8,8 @@ import (
 	"interleave/engine/explore"
 )
 
-// TestReasonFails: a reason becomes words only when a search answers. One that
-// cannot be said is a failure with a shortest schedule like any other.
+// A reason is formatted only when the search builds its answer. A reason that cannot be formatted is a
+// failure of the model like any other, with a shortest schedule.
 func TestReasonFails(t *testing.T) {
 	type count int8
 	for _, c := range []struct {
@@ -43,8 +43,9 @@ func TestReasonFails(t *testing.T) {
 			})},
 		})
 		r := explore.Search(t.Context(), m, explore.Options{})
-		if r.Failure == nil || !strings.HasPrefix(r.Failure.Error(), "this model failed: the property fits after the events a1.a1: the reason ") {
-			t.Errorf("%s: %v", c.kind, r.Failure)
+		const want = "this model failed: the property fits after the events a1.a1: the reason "
+		if r.Failure == nil || !strings.HasPrefix(r.Failure.Error(), want) {
+			t.Errorf("%s: Failure = %v, want one that begins with %q", c.kind, r.Failure, want)
 		}
 	}
 }

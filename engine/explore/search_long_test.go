@@ -20,5 +20,11 @@ func TestLargeAgainstBruteForce(t *testing.T) {
 		"hdds-17458": hdds17458.Scenario,
 		"hdds-17579": hdds17579.Scenario,
 	}
-	againstBruteForce(t, more, []string{"hdds-16092 shipped-delete", "hdds-17579 shipped-bound", "hdds-17458 shipped-deleted", "hdds-16810 shipped", "hdds-17579 term-check-restart"})
+	againstBruteForce(t, more, []string{
+		"hdds-16092 shipped-delete",
+		"hdds-17579 shipped-bound",
+		"hdds-17458 shipped-deleted",
+		"hdds-16810 shipped",
+		"hdds-17579 term-check-restart",
+	})
 }

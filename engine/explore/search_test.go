@@ -93,24 +93,30 @@ func TestDrawnModels(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) { compareAll(t, "a drawn model", drawn(t)) })
 }
 
-// TestCutSearches: a search that is cut never contradicts the whole one, and
-// the counterexamples that it has hold good.
+// A search that a limit stops never contradicts the complete search, and its counterexamples are valid.
 func TestCutSearches(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
 		whole := Search(context.Background(), m, Options{})
 		o := Options{MaxStates: rapid.IntRange(0, 8).Draw(t, "most states"), MaxDepth: rapid.IntRange(0, 5).Draw(t, "deepest")}
 		cut := Search(context.Background(), m, o)
-		if cut.Ended == Exhausted != cut.Complete || cut.Complete && cut.States != whole.States || o.MaxStates > 0 && cut.States > o.MaxStates {
-			t.Fatalf("cut by %+v: %+v", o, cut)
+		if (cut.Ended == Exhausted) != cut.Complete {
+			t.Fatalf("Ended = %q, Complete = %v, want a search to be complete exactly if it ends as %q", cut.Ended, cut.Complete, Exhausted)
+		}
+		if cut.Complete && cut.States != whole.States {
+			t.Fatalf("a complete search with limits found %d states, want %d as without limits", cut.States, whole.States)
+		}
+		if o.MaxStates > 0 && cut.States > o.MaxStates {
+			t.Fatalf("the search found %d states, want at most MaxStates = %d", cut.States, o.MaxStates)
 		}
 		for i, a := range cut.Answers {
 			w := whole.Answers[i]
 			if a.Verdict != engine.Unknown && a.Verdict != w.Verdict {
 				t.Errorf("cut by %+v, %s is %s, and %s in the whole", o, a.Name, a.Verdict, w.Verdict)
 			}
-			if a.Kind != engine.KindEventually && w.Found() && len(w.Schedule) <= cut.Within && !slices.Equal(a.Schedule, w.Schedule) {
-				t.Errorf("%s has a counterexample of %d events, and a search of all those of %d finds %v", a.Name, len(w.Schedule), cut.Within, a.Schedule)
+			isWithinReach := a.Kind != engine.KindEventually && w.Found() && len(w.Schedule) <= cut.Within
+			if isWithinReach && !slices.Equal(a.Schedule, w.Schedule) {
+				t.Errorf("%s: a search of all runs of %d events finds %v, want %v as without limits", a.Name, cut.Within, a.Schedule, w.Schedule)
 			}
 			if why := witness(m, m.Start(), i, a); why != "" {
 				t.Errorf("cut by %+v, the schedule of %s, %v, is none: %s", o, a.Name, a.Schedule, why)
@@ -119,7 +125,7 @@ func TestCutSearches(t *testing.T) {
 	})
 }
 
-// TestDistances: the distance of a state is that of its nearest violation.
+// The distance of a state is the length of the shortest counterexample that starts there.
 func TestDistances(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
@@ -131,14 +137,13 @@ func TestDistances(t *testing.T) {
 				want = len(a.Schedule)
 			}
 			if got, known := r.Distances.Of(s); !known || got != want {
-				t.Fatalf("%v is %d events from a violation, %v, not %d", s, got, known, want)
+				t.Fatalf("Distances.Of(%v) = %d, %v, want %d, true", s, got, known, want)
 			}
 		}
 	})
 }
 
-// TestShorten: what is left of a schedule still decides the property, and
-// misses no event.
+// A shortened schedule still decides the property, and no single event can be removed from it.
 func TestShorten(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
@@ -156,12 +161,18 @@ func TestShorten(t *testing.T) {
 		}
 		for i := range short.Schedule {
 			if decides(m, slices.Delete(slices.Clone(short.Schedule), i, i+1), property) {
-				t.Errorf("%v can miss event %d", short.Schedule, i)
+				t.Errorf("%v still decides %s without event %d, want a minimal schedule", short.Schedule, property, i)
 			}
 		}
 		a, _ := Search(context.Background(), m, Options{}).Answer(property)
-		if !decides(m, short.Schedule, property) || short.Least != (len(a.Schedule) == len(short.Schedule)) || short.Shortest != nil && !slices.Equal(short.Shortest, a.Schedule) {
-			t.Errorf("%v is shortened to %+v; a shortest one is %v", schedule, short, a.Schedule)
+		if !decides(m, short.Schedule, property) {
+			t.Errorf("Shorten(%v) = %v, want a schedule that still decides %s", schedule, short.Schedule, property)
+		}
+		if want := len(a.Schedule) == len(short.Schedule); short.Least != want {
+			t.Errorf("Shorten(%v) = %v with Least = %v, want %v: a shortest schedule is %v", schedule, short.Schedule, short.Least, want, a.Schedule)
+		}
+		if short.Shortest != nil && !slices.Equal(short.Shortest, a.Schedule) {
+			t.Errorf("Shorten(%v) has Shortest = %v, want %v as Search finds", schedule, short.Shortest, a.Schedule)
 		}
 	})
 }

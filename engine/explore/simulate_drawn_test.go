@@ -16,15 +16,28 @@ func TestSimulateDrawnModels(t *testing.T) {
 		m := drawn(t)
 		searched := Search(context.Background(), m, Options{})
 		r := Simulate(context.Background(), m, SimulationOptions{Runs: 50, Seed: rapid.Uint64().Draw(t, "seed"), MaxDepth: 20})
-		if r.Failure != nil || r.Complete || r.Simulation.Unsettled > 0 {
-			t.Fatalf("%s: %+v", r.Summary(), r.Simulation)
+		if r.Failure != nil {
+			t.Fatalf("Simulate: Failure = %v, want none", r.Failure)
+		}
+		if r.Complete {
+			t.Fatal("Simulate: Complete = true, want false, since random runs prove nothing")
+		}
+		if r.Simulation.Unsettled > 0 {
+			t.Fatalf("Simulate: Unsettled = %d, want 0", r.Simulation.Unsettled)
 		}
 		for i, a := range r.Answers {
-			if a.Verdict != engine.Unknown && a.Verdict != searched.Answers[i].Verdict || a.Found() != (a.Verdict != engine.Unknown) || a.Found() != (a.Runs > 0) {
-				t.Fatalf("random runs answer %+v, and the search %s", a, searched.Answers[i].Verdict)
+			isKnown := a.Verdict != engine.Unknown
+			if want := searched.Answers[i].Verdict; isKnown && a.Verdict != want {
+				t.Fatalf("%s: random runs answer %q, want %q as the search does", a.Name, a.Verdict, want)
+			}
+			if a.Found() != isKnown {
+				t.Fatalf("%s: Found() = %v with the verdict %q, want %v", a.Name, a.Found(), a.Verdict, isKnown)
+			}
+			if want := a.Runs > 0; a.Found() != want {
+				t.Fatalf("%s: Found() = %v with Runs = %d, want %v", a.Name, a.Found(), a.Runs, want)
 			}
 			if fault := witness(m, m.Start(), i, a); fault != "" {
-				t.Fatalf("%+v: %s", a, fault)
+				t.Fatalf("%s: the schedule %v does not prove the verdict %q: %s", a.Name, a.Schedule, a.Verdict, fault)
 			}
 		}
 	})

@@ -50,9 +50,16 @@ func TestSimulateThreads(t *testing.T) {
 			t.Errorf("one thread and %d find different things (- one, + more):\n%s", o.Threads, diff)
 		}
 	}
+	if !one.Failed() {
+		t.Errorf("Simulate found no violation, want one: %s", one.Summary())
+	}
+	if one.Simulation.Runs != 1001 {
+		t.Errorf("Simulate made %d runs, want 1001", one.Simulation.Runs)
+	}
 	o.Seed++
-	if other := explore.Simulate(t.Context(), m, o); !one.Failed() || one.Simulation.Runs != 1001 || other.Simulation.Steps == one.Simulation.Steps {
-		t.Errorf("two seeds give %s and %s", one.Summary(), other.Summary())
+	other := explore.Simulate(t.Context(), m, o)
+	if other.Simulation.Steps == one.Simulation.Steps {
+		t.Errorf("two seeds both take %d steps, want different runs", one.Simulation.Steps)
 	}
 }
 
@@ -84,7 +91,7 @@ func TestSimulateJudgesTheTail(t *testing.T) {
 	}
 	r = explore.Simulate(t.Context(), counter(math.MaxInt, increment), o)
 	if r.Failed() || r.Simulation.Unsettled != 10 {
-		t.Errorf("a tail without an end gives %s, %+v", enginetest.Found(r), r.Simulation)
+		t.Errorf("endless tails give %s with %d unsettled runs, want no violation and 10", enginetest.Found(r), r.Simulation.Unsettled)
 	}
 }
 
@@ -134,8 +141,11 @@ func TestSimulateWritingGuard(t *testing.T) {
 		})},
 	})
 	r := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: 20, MaxDepth: 4000})
-	if r.Failed() || r.Failure == nil || r.Failure.What != "the guard of c1" {
-		t.Errorf("%s, %s", r.Summary(), enginetest.Found(r))
+	if r.Failed() {
+		t.Errorf("Simulate reports a violation, want only a failure of the guard: %s", enginetest.Found(r))
+	}
+	if r.Failure == nil || r.Failure.What != "the guard of c1" {
+		t.Errorf("Simulate: Failure = %v, want one in the guard of c1", r.Failure)
 	}
 }
 

@@ -50,8 +50,7 @@ func equal(a, b engine.Schedule) bool {
 	return len(a) == len(b)
 }
 
-// TestNothingIsAllocatedForATransition: what a search allocates is its tables,
-// in large pieces.
+// A search allocates only its tables, in large blocks.
 func TestNothingIsAllocatedForATransition(t *testing.T) {
 	m := newSnapdel(2, 6).machine()
 	for _, threads := range []int{1, 2} {
@@ -60,7 +59,7 @@ func TestNothingIsAllocatedForATransition(t *testing.T) {
 			r = explore.Search(context.Background(), m, explore.Options{Threads: threads})
 		})
 		if each := allocated / float64(r.Transitions); each > 0.02 {
-			t.Errorf("%d threads: %.0f allocations for %d transitions, %.3f each", threads, allocated, r.Transitions, each)
+			t.Errorf("%d threads: %.0f allocations for %d transitions, %.3f each, want at most 0.02", threads, allocated, r.Transitions, each)
 		}
 	}
 }

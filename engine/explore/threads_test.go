@@ -10,8 +10,8 @@ import (
 	"interleave/engine/explore"
 )
 
-// TestThreads: a result does not depend on how many threads have looked, also where a
-// limit cuts it. The levels are large enough for all of them.
+// A result does not depend on the number of threads, even if a limit stops the search. The levels are
+// large enough to give every thread work.
 func TestThreads(t *testing.T) {
 	many := []int{1, 2, 3, 8}
 	if testing.Short() {
@@ -39,8 +39,12 @@ func TestThreads(t *testing.T) {
 				t.Errorf("%s: one thread and %d find different things (- one, + %d):\n%s", c.name, threads, threads, diff)
 			}
 		}
-		if one.Complete != (c.options.MaxStates+int(c.options.MaxMemory) == 0) || one.States < 2_000 {
-			t.Errorf("%s: %s", c.name, one.Summary())
+		isUnlimited := c.options.MaxStates+int(c.options.MaxMemory) == 0
+		if one.Complete != isUnlimited {
+			t.Errorf("%s: Complete = %v, want %v", c.name, one.Complete, isUnlimited)
+		}
+		if one.States < 2_000 {
+			t.Errorf("%s: the search found %d states, want at least 2000", c.name, one.States)
 		}
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"interleave/engine/compare"
 )
 
-// TestPointOfNoReturn: on small graphs of every kind the last step from which a run goes on
-// well is the one that a plain look at all ways finds, and the way that is given goes well.
+// On small random graphs, PointOfNoReturn agrees with brute force about the last step from which the
+// violation can be avoided. The schedule that it returns does avoid the violation.
 func TestPointOfNoReturn(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := drawn(t)
@@ -30,8 +30,14 @@ func TestPointOfNoReturn(t *testing.T) {
 		want := broken - 1
 		for ; want >= 0 && !b.goesWell(trace, want); want-- {
 		}
-		if turn.Step != want || turn.Undecided != nil || turn.Failure != nil {
-			t.Fatalf("of %v, broken at %d, the last good step is %d, by brute force %d (%+v)", run, broken, turn.Step, want, turn)
+		if turn.Failure != nil {
+			t.Fatalf("PointOfNoReturn(%v): Failure = %v, want none", run, turn.Failure)
+		}
+		if turn.Undecided != nil {
+			t.Fatalf("PointOfNoReturn(%v): Undecided = %v, want nil", run, turn.Undecided)
+		}
+		if turn.Step != want {
+			t.Fatalf("PointOfNoReturn(%v), violated at step %d: Step = %d, want %d as by brute force", run, broken, turn.Step, want)
 		}
 		if want >= 0 {
 			b.well(t, trace, turn)
@@ -111,16 +117,30 @@ func (b *brute) well(t reporter, trace engine.Trace, turn Turn) {
 	}
 }
 
-// TestTurnIsCut: with a limit that is too low nothing is said of a step.
+// If the limit on states is too low, PointOfNoReturn names no step and lists the steps as undecided.
 func TestTurnIsCut(t *testing.T) {
 	m := chain(20)
 	trace := engine.Replay(m, engine.Schedule{"e0:x", "e0:x"})
 	turn := PointOfNoReturn(context.Background(), trace, 2, "always", Options{MaxStates: 3, Threads: 1})
-	if turn.Step != -1 || len(turn.Undecided) != 2 || turn.Bound != BoundStates {
-		t.Errorf("with 3 states: %+v", turn)
+	if turn.Step != -1 {
+		t.Errorf("with 3 states: Step = %d, want -1", turn.Step)
 	}
-	if turn := PointOfNoReturn(context.Background(), trace, 2, "always", Options{Threads: 1}); turn.Step != 1 || turn.Undecided != nil || len(turn.Schedule) != 18 {
-		t.Errorf("with all states: %+v", turn)
+	if len(turn.Undecided) != 2 {
+		t.Errorf("with 3 states: Undecided = %v, want two steps", turn.Undecided)
+	}
+	if turn.Bound != BoundStates {
+		t.Errorf("with 3 states: Bound = %q, want %q", turn.Bound, BoundStates)
+	}
+
+	turn = PointOfNoReturn(context.Background(), trace, 2, "always", Options{Threads: 1})
+	if turn.Step != 1 {
+		t.Errorf("without a limit: Step = %d, want 1", turn.Step)
+	}
+	if turn.Undecided != nil {
+		t.Errorf("without a limit: Undecided = %v, want nil", turn.Undecided)
+	}
+	if len(turn.Schedule) != 18 {
+		t.Errorf("without a limit: the schedule has %d events, want 18", len(turn.Schedule))
 	}
 }
 

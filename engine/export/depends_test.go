@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestDependences: no message goes between om1 and om2 here. Two steps of om2 need one of om1:
-// they break a rule about both.
+// The ShiViz log orders steps that depend on each other without a message. Here om1 and om2 exchange no
+// message, but two steps of om2 depend on om1, because they violate a property about both.
 func TestDependences(t *testing.T) {
 	log := file(t, "shiviz", at(t, "hdds-17458", "p=report")).Content
 	knows := ""

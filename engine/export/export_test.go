@@ -86,15 +86,17 @@ func rows(trace engine.Trace) [][]string {
 				rows = append(rows, []string{"", "", "○ " + v.Property + ", which nobody promises in this setup: " + v.Reason})
 			case v.Outcome == engine.Broken:
 				rows = append(rows, []string{"", "", "✕ " + v.Property + ": " + v.Reason})
+			case v.Outcome == engine.Reached:
+				rows = append(rows, []string{"", "", "✓ " + v.Property + " reached"})
 			default:
-				rows = append(rows, []string{"", "", "✓ " + v.Property + map[bool]string{true: " reached", false: " holds again"}[v.Outcome == engine.Reached]})
+				rows = append(rows, []string{"", "", "✓ " + v.Property + " holds again"})
 			}
 		}
 	}
 	return rows
 }
 
-// TestMarkdown: a parser of GitHub's tables reads every word of the steps as it was.
+// A parser of GitHub's Markdown tables reads every step of the export back word for word.
 func TestMarkdown(t *testing.T) {
 	reader := goldmark.New(goldmark.WithExtensions(extension.GFM)).Parser()
 	eachTable(t, func(t *testing.T, a address.Address, trace engine.Trace) {
@@ -131,7 +133,7 @@ func words(n ast.Node, source []byte) string {
 // unescaped is a sign with the backslash that keeps it from meaning anything.
 var unescaped = regexp.MustCompile(`\\([[:punct:]])`)
 
-// TestJira: rows and cells are where the bars are that no backslash stands before.
+// The Jira table has every step word for word, when it is split into cells at the unescaped bars.
 func TestJira(t *testing.T) {
 	bar := regexp.MustCompile(`\|\|?`)
 	eachTable(t, func(t *testing.T, a address.Address, trace engine.Trace) {
@@ -165,7 +167,8 @@ func signed(t *testing.T) address.Address {
 		Unless: func(*int8, engine.At) engine.Reason { return engine.Reason{} }, Do: func(*int8, engine.At, *engine.Recorder) {},
 		Says: func(*int8, engine.At) engine.Words { return engine.Words{Sentence: signs, Brief: "x"} },
 	}}}
-	s, err := engine.Scenario{ID: "signs", Issue: "S-1", Title: "signs", Area: "signs", Build: func(engine.Setup) engine.Machine { return engine.Compile(m) }}.Ready()
+	build := func(engine.Setup) engine.Machine { return engine.Compile(m) }
+	s, err := engine.Scenario{ID: "signs", Issue: "S-1", Title: "signs", Area: "signs", Build: build}.Ready()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -223,7 +226,7 @@ func TestITF(t *testing.T) {
 	})
 }
 
-// TestPicture: the diagram is XML, and has every step and the link.
+// The SVG diagram is well-formed XML, numbers every step, and has the link to the run.
 func TestPicture(t *testing.T) {
 	eachReport(t, func(t *testing.T, a address.Address, trace engine.Trace) {
 		source := file(t, "svg", a).Content
@@ -235,18 +238,25 @@ func TestPicture(t *testing.T) {
 			} else if err != nil {
 				t.Fatal(err)
 			}
-			if e, ok := token.(xml.StartElement); ok && e.Name.Local == "text" && strings.HasPrefix(e.Attr[0].Value, "n") && e.Attr[0].Value != "name" {
+			e, ok := token.(xml.StartElement)
+			if !ok || e.Name.Local != "text" {
+				continue
+			}
+			if class := e.Attr[0].Value; strings.HasPrefix(class, "n") && class != "name" {
 				numbers++
 			}
 		}
-		if link := "https://viz.example.org/class/s/" + a.Scenario.ID; numbers != trace.Len() || !strings.Contains(source, link) {
-			t.Errorf("%d of %d steps are numbered; the link is there: %v", numbers, trace.Len(), strings.Contains(source, link))
+		if numbers != trace.Len() {
+			t.Errorf("the diagram numbers %d steps, want %d", numbers, trace.Len())
+		}
+		if link := "https://viz.example.org/class/s/" + a.Scenario.ID; !strings.Contains(source, link) {
+			t.Errorf("the diagram lacks the link %s", link)
 		}
 	})
 }
 
-// TestSaysWhatItIs: a text and a JSON file say which run they are, where it is, and when
-// they were made, and are named for it.
+// Text and JSON exports say which run they hold and when they were made. The text also has the run's
+// link, and its file is named after the run.
 func TestSaysWhatItIs(t *testing.T) {
 	a := at(t, "hdds-17458", "p=report&k=15")
 	trace := engine.Replay(a.Setup.Machine(), a.Schedule)
@@ -261,8 +271,8 @@ func TestSaysWhatItIs(t *testing.T) {
 			t.Errorf("no line %q in\n%s", line, f.Content)
 		}
 	}
-	if f.Name != "hdds-17458-report-"+last+".txt" {
-		t.Errorf("the file is called %s", f.Name)
+	if want := "hdds-17458-report-" + last + ".txt"; f.Name != want {
+		t.Errorf("the file is called %s, want %s", f.Name, want)
 	}
 	j := file(t, "json", at(t, "hdds-17458", "e=a1.f1&w=patched"))
 	var head struct {
@@ -274,21 +284,39 @@ func TestSaysWhatItIs(t *testing.T) {
 	if err := json.Unmarshal([]byte(j.Content), &head); err != nil {
 		t.Fatal(err)
 	}
-	if head.Scenario != "hdds-17458" || head.Revision != a.Scenario.Revision || head.Made != made || head.Setup["om1"] != "shipped" || head.Beside["om1"] != "wait" || !slices.Equal(head.Schedule, []string{"a1", "f1"}) {
-		t.Errorf("the file %s says %+v", j.Name, head)
+	if head.Scenario != "hdds-17458" {
+		t.Errorf("%s has the scenario %q, want hdds-17458", j.Name, head.Scenario)
+	}
+	if head.Revision != a.Scenario.Revision {
+		t.Errorf("%s has the revision %d, want %d", j.Name, head.Revision, a.Scenario.Revision)
+	}
+	if head.Made != made {
+		t.Errorf("%s was made %q, want %q", j.Name, head.Made, made)
+	}
+	if got := head.Setup["om1"]; got != "shipped" {
+		t.Errorf("%s has om1 = %q in its setup, want shipped", j.Name, got)
+	}
+	if got := head.Beside["om1"]; got != "wait" {
+		t.Errorf("%s has om1 = %q in its second setup, want wait", j.Name, got)
+	}
+	if want := []string{"a1", "f1"}; !slices.Equal(head.Schedule, want) {
+		t.Errorf("%s has the schedule %q, want %q", j.Name, head.Schedule, want)
 	}
 }
 
-// TestMermaidIsDrawn: of a run that is too long for Mermaid the diagram has what can be
-// drawn, and says so.
+// If a run is too long for Mermaid, the diagram stays within Mermaid's limit and says how many steps it
+// leaves out.
 func TestMermaidIsDrawn(t *testing.T) {
 	diagram := file(t, "mermaid", at(t, "hdds-17458", "e="+strings.TrimSuffix(strings.Repeat("a1.s1.f1.e1.", 500), "."))).Content
-	if len(diagram) > 50_000 || !regexp.MustCompile(`: the \d+ steps from here on are left out`).MatchString(diagram) {
-		t.Errorf("the diagram has %d bytes and ends with %s", len(diagram), diagram[max(0, len(diagram)-200):])
+	if len(diagram) > 50_000 {
+		t.Errorf("the diagram has %d bytes, want at most 50000", len(diagram))
+	}
+	if note := regexp.MustCompile(`: the \d+ steps from here on are left out`); !note.MatchString(diagram) {
+		t.Errorf("the diagram ends with %q, want a note that matches %q", diagram[max(0, len(diagram)-200):], note)
 	}
 }
 
-// TestOfflineIsSmall: two runs of 200 steps make a page that any mail program takes.
+// The offline page of two runs of 200 steps is small enough to send by mail.
 func TestOfflineIsSmall(t *testing.T) { testOfflineIsSmall(t, shared()[:1]) }
 
 func testOfflineIsSmall(t *testing.T, cases []*engine.Scenario) {
@@ -325,7 +353,7 @@ func testOfflineIsSmall(t *testing.T, cases []*engine.Scenario) {
 	}
 }
 
-// TestTitles: files name components by their titles, also where the keys are others.
+// Exports name components by their titles, even if their keys are different.
 func TestTitles(t *testing.T) {
 	a := at(t, "hdds-16832", "p=minimal")
 	for format, want := range map[string]string{

@@ -45,12 +45,28 @@ func shownText(page string) string {
 
 func TestNotesStandAtTheirSteps(t *testing.T) {
 	d := notes.Draft{Notes: []notes.Note{
-		{Title: "Evicted", Text: "first `a1`", At: noteSteps[0]}, {Title: "Refused", Text: "second", At: noteSteps[1]}, {Title: "Waits", Text: "third", At: noteSteps[2]},
+		{Title: "Evicted", Text: "first `a1`", At: noteSteps[0]},
+		{Title: "Refused", Text: "second", At: noteSteps[1]},
+		{Title: "Waits", Text: "third", At: noteSteps[2]},
 	}}
 	for format, inOrder := range map[string][]string{
-		"markdown": {notes.Credit, "Evicted", "| 10 |", "Step 10.", "> first `a1`", "Refused", "| 11 |", "| 15 |", "✕", "second", "Waits", "Now with the setup patched.", "| 15 |", "Step 15, patched.", "third"},
-		"jira":     {notes.Credit, "Evicted", "| 10 |", "first {{a1}}", "Refused", "| 15 |", "✕", "second", "Waits", "Step 15, patched.", "third"},
-		"html":     {"Step 10", "first <code>a1</code>", notes.Credit, "data-stage", "Step 15", "second", "&#10005;", "data-stage", "Now with the setup patched.", "third", "waits for", "data-stage"},
+		"markdown": {
+			notes.Credit,
+			"Evicted", "| 10 |", "Step 10.", "> first `a1`",
+			"Refused", "| 11 |", "| 15 |", "✕", "second",
+			"Waits", "Now with the setup patched.", "| 15 |", "Step 15, patched.", "third",
+		},
+		"jira": {
+			notes.Credit,
+			"Evicted", "| 10 |", "first {{a1}}",
+			"Refused", "| 15 |", "✕", "second",
+			"Waits", "Step 15, patched.", "third",
+		},
+		"html": {
+			"Step 10", "first <code>a1</code>", notes.Credit, "data-stage",
+			"Step 15", "second", "&#10005;", "data-stage",
+			"Now with the setup patched.", "third", "waits for", "data-stage",
+		},
 	} {
 		rest := writeNotes(t, format, d)
 		for _, part := range inOrder {
@@ -87,8 +103,9 @@ func TestNotesStayText(t *testing.T) {
 	github := goldmark.New(goldmark.WithExtensions(extension.GFM), goldmark.WithRendererOptions(html.WithUnsafe()))
 	tags := regexp.MustCompile(`<[a-zA-Z]\w*`)
 	jiraCode := regexp.MustCompile(`(?s)\n\{noformat\}\n.*?\n\{noformat\}`)
+	isAllowed := func(tag string) bool { return slices.Contains([]string{"<code", "<br", "<p", "<pre"}, tag) }
 	elements := func(page string) []string {
-		return slices.DeleteFunc(tags.FindAllString(page, -1), func(tag string) bool { return slices.Contains([]string{"<code", "<br", "<p", "<pre"}, tag) })
+		return slices.DeleteFunc(tags.FindAllString(page, -1), isAllowed)
 	}
 	structure := func(d notes.Draft, withPage bool) (all []string) {
 		var b bytes.Buffer

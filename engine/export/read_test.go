@@ -34,8 +34,7 @@ func TestSavedPageOpensAgain(t *testing.T) {
 	}
 }
 
-// TestRoundTrip: what left comes back as the same run, under the same digest, and opens at
-// its start.
+// An exported run is read back as the same run with the same digest, and opens at its start.
 func TestRoundTrip(t *testing.T) {
 	eachReport(t, func(t *testing.T, a address.Address, trace engine.Trace) {
 		for _, query := range []string{"p=report", "p=report&k=3&w=patched"} {
@@ -43,72 +42,114 @@ func TestRoundTrip(t *testing.T) {
 			for _, format := range readable {
 				f, err := export.Read(shared(), nil, file(t, format, a).Content)
 				if err != nil {
-					t.Errorf("%s: %v", format, err)
+					t.Errorf("reading the %s export of %s failed: %v", format, a, err)
 					continue
 				}
 				got := engine.Replay(f.At.Setup.Machine(), f.At.Schedule)
-				if d, want := got.View(got.Len()).Digest(), trace.View(trace.Len()).Digest(); d != want || f.At.Setup != a.Setup || f.At.Second != a.Second || !slices.Equal(f.At.Schedule, a.Schedule) {
-					t.Errorf("%s comes back as %s with the digest %s, not %s with %s", format, f.At, d, a, want)
+				if d, want := got.View(got.Len()).Digest(), trace.View(trace.Len()).Digest(); d != want {
+					t.Errorf("%s of %s comes back with the digest %s, want %s", format, a, d, want)
 				}
-				if f.Otherwise.String() != "" || f.Start().Step != 0 || !f.Whole {
-					t.Errorf("%s opens at %s: %s", format, f.Start(), f.Otherwise)
+				if f.At.Setup != a.Setup {
+					t.Errorf("%s comes back as %s, want the setup of %s", format, f.At, a)
+				}
+				if f.At.Second != a.Second {
+					t.Errorf("%s comes back as %s, want the second setup of %s", format, f.At, a)
+				}
+				if !slices.Equal(f.At.Schedule, a.Schedule) {
+					t.Errorf("%s of %s comes back with the schedule %v, want %v", format, a, f.At.Schedule, a.Schedule)
+				}
+				if notice := f.Otherwise.String(); notice != "" {
+					t.Errorf("%s of %s comes back with the notice %q, want none", format, a, notice)
+				}
+				if step := f.Start().Step; step != 0 {
+					t.Errorf("%s of %s opens at step %d, want 0", format, a, step)
+				}
+				if !f.Whole {
+					t.Errorf("%s of %s comes back with Whole = false, want true", format, a)
 				}
 			}
 		}
 	})
 }
 
-// TestTooLong: a run that no comment takes says so, and how many of its steps fit.
+// If a run is too long for a GitHub or Jira comment, the export says so, and says how many steps would
+// fit.
 func TestTooLong(t *testing.T) {
 	long := at(t, "hdds-17458", "e="+strings.Repeat("a1.s1.f1.e1.", 250)+"a1")
 	for format, most := range map[string]int{"markdown": 65_536, "jira": 32_767} {
 		text := file(t, format, long).Content
-		found := regexp.MustCompile(`it has \d+ characters, and the limit is (\d+)\. Attach it as a file, or leave out the steps after step (\d+)\.`).FindStringSubmatch(text)
+		advice := regexp.MustCompile(`it has \d+ characters, and the limit is (\d+)\. ` +
+			`Attach it as a file, or leave out the steps after step (\d+)\.`)
+		found := advice.FindStringSubmatch(text)
 		if found == nil || found[1] != strconv.Itoa(most) {
-			t.Errorf("%s of %d characters begins with %.700s", format, len(text), text)
+			t.Errorf("%s of %d bytes begins with %.700q, want advice about the limit of %d", format, len(text), text, most)
 			continue
 		}
 		steps, _ := strconv.Atoi(found[2])
-		if short := file(t, format, long.At(steps).Dropped()).Content; utf8.RuneCountInString(short) > most || strings.Contains(short, "too long") || len(short) < most*3/4 {
-			t.Errorf("%s of %d steps has %d characters", format, steps, utf8.RuneCountInString(short))
+		short := file(t, format, long.At(steps).Dropped()).Content
+		if n := utf8.RuneCountInString(short); n > most {
+			t.Errorf("%s of the %d steps that should fit has %d characters, want at most %d", format, steps, n, most)
+		}
+		if strings.Contains(short, "too long") {
+			t.Errorf("%s of the %d steps that should fit still says that it is too long", format, steps)
+		}
+		if least := most * 3 / 4; len(short) < least {
+			t.Errorf("%s of the %d steps that should fit has %d bytes, want at least %d", format, steps, len(short), least)
 		}
 		if f, err := export.Read(shared(), nil, text); err != nil || len(f.At.Schedule) != len(long.Schedule) {
-			t.Errorf("%s comes back with %d events, %v", format, len(f.At.Schedule), err)
+			t.Errorf("%s comes back with %d events, %v, want %d events", format, len(f.At.Schedule), err, len(long.Schedule))
 		}
 	}
 }
 
-// TestFenced: a run is read from a block of code, and behind a comment. Errors keep their line.
+// Read accepts a run inside a code block, or after a comment. Errors still give the line in the pasted
+// text.
 func TestFenced(t *testing.T) {
 	a := at(t, "hdds-17458", "e=a1.s1.f1")
 	for _, format := range []string{"text", "json"} {
 		text := file(t, format, a).Content
 		for _, around := range []string{"```json\nRUN```\n", "// saved on Monday\nRUN", "{code}\nRUN{code}\n"} {
 			f, err := export.Read(shared(), nil, strings.Replace(around, "RUN", text, 1))
-			if err != nil || !slices.Equal(f.At.Schedule, a.Schedule) || f.Otherwise.Step > 0 {
-				t.Errorf("%s in %q is %s, %v", format, around, f.At, err)
+			if err != nil {
+				t.Errorf("reading %s in %q failed: %v", format, around, err)
+				continue
+			}
+			if !slices.Equal(f.At.Schedule, a.Schedule) {
+				t.Errorf("%s in %q has the schedule %v, want %v", format, around, f.At.Schedule, a.Schedule)
+			}
+			if f.Otherwise.Step > 0 {
+				t.Errorf("%s in %q has the notice %q, want none", format, around, f.Otherwise)
 			}
 		}
 	}
 	json := strings.Replace(file(t, "json", a).Content, `"digest"`, `digest`, 1)
-	if _, err := export.Read(shared(), nil, "```\n"+json); err == nil || !strings.Contains(err.Error(), "line 9: this is no JSON") {
-		t.Errorf("a fault in a block of code says %v", err)
+	const want = "line 9: this is no JSON"
+	if _, err := export.Read(shared(), nil, "```\n"+json); err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("bad JSON in a code block gives the error %v, want %q", err, want)
 	}
 }
 
-// TestReadsSteps: what viz step --json prints is read too.
+// Read accepts the output of viz step --json.
 func TestReadsSteps(t *testing.T) {
 	a := at(t, "hdds-16810", "p=report")
 	line, err := runjson.Line(runjson.New(a, analysis.Replay(a), a.String()))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if f, err := export.Read(shared(), nil, line); err != nil || !slices.Equal(f.At.Schedule, a.Schedule) || f.Otherwise.Step > 0 {
-		t.Errorf("it is read as %+v, %v", f, err)
+	f, err := export.Read(shared(), nil, line)
+	if err != nil {
+		t.Fatalf("Read failed: %v", err)
+	}
+	if !slices.Equal(f.At.Schedule, a.Schedule) {
+		t.Errorf("Read has the schedule %v, want %v", f.At.Schedule, a.Schedule)
+	}
+	if f.Otherwise.Step > 0 {
+		t.Errorf("Read has the notice %q, want none", f.Otherwise)
 	}
 }
 
-// TestMalformed: what cannot be read is named by line and field, and there is no run.
+// For a malformed file, Read returns no run, and an error that says what is wrong and in which line or
+// field.
 func TestMalformed(t *testing.T) {
 	text := file(t, "text", at(t, "hdds-17458", "e=a1.s1.f1")).Content
 	json := file(t, "json", at(t, "hdds-17458", "e=a1.s1.f1")).Content
@@ -133,17 +174,20 @@ func TestMalformed(t *testing.T) {
 	} {
 		broken := strings.Replace(c.text, c.old, c.new, 1)
 		f, err := export.Read(shared(), engine.Find(shared(), "hdds-17458"), broken)
-		if err == nil || !strings.Contains(err.Error(), c.says) || f.At.Schedule != nil {
-			t.Errorf("with %q it says %v, not %s; run %v", c.new, err, c.says, f.At.Schedule)
+		if err == nil || !strings.Contains(err.Error(), c.says) {
+			t.Errorf("with %q the error is %v, want %q", c.new, err, c.says)
+		}
+		if f.At.Schedule != nil {
+			t.Errorf("with the error %q, Read returns %d events, want no schedule", c.says, len(f.At.Schedule))
 		}
 	}
 	if _, err := export.Read(shared(), nil, "a1 s1"); err == nil || !strings.Contains(err.Error(), "does not name its report") {
-		t.Errorf("a list without a scenario says %v", err)
+		t.Errorf("a list without a scenario gives the error %v, want %q", err, "does not name its report")
 	}
 }
 
-// TestOtherRevision: a run that does not go as it did opens at the last step that does,
-// and says why.
+// If a saved run replays differently in today's model, it opens at the last step that still matches, and
+// says why.
 func TestOtherRevision(t *testing.T) {
 	a := at(t, "hdds-17458", "e=a1.s1.f1.e1.a1")
 	for _, c := range []struct {
@@ -159,8 +203,15 @@ func TestOtherRevision(t *testing.T) {
 		{"itf", []string{`["flushed","1"]`, `["flushed","7"]`}, 2, "Its step 3 leads to another state"},
 	} {
 		f, err := export.Read(shared(), nil, strings.NewReplacer(c.edits...).Replace(file(t, c.format, a).Content))
-		if err != nil || f.Start().Step != c.step || !strings.Contains(f.Otherwise.String(), c.says) {
-			t.Errorf("%q opens at %s and says %q, %v; want step %d and %q", c.edits, f.Start(), f.Otherwise, err, c.step, c.says)
+		if err != nil {
+			t.Errorf("reading the file with the edits %q failed: %v", c.edits, err)
+			continue
+		}
+		if got := f.Start().Step; got != c.step {
+			t.Errorf("the file with the edits %q opens at step %d, want %d", c.edits, got, c.step)
+		}
+		if got := f.Otherwise.String(); !strings.Contains(got, c.says) {
+			t.Errorf("the file with the edits %q has the notice %q, want it to contain %q", c.edits, got, c.says)
 		}
 		if _, _, notes := address.Strip(f.Otherwise.Part()); !slices.Equal(notes, []string{f.Otherwise.String()}) {
 			t.Errorf("%s has the page say %q, not %q", f.Otherwise.Part(), notes, f.Otherwise)
@@ -168,8 +219,7 @@ func TestOtherRevision(t *testing.T) {
 	}
 }
 
-// FuzzRead: whatever is read, it is a run with an address that can be read, or an error of
-// one line, and nothing between.
+// For any input, Read returns either a run whose address parses or a one-line error.
 func FuzzRead(f *testing.F) {
 	for _, format := range readable {
 		f.Add(file(f, format, at(f, "hdds-17458", "e=a1.s1.f1.f1&w=patched")).Content)
@@ -199,8 +249,15 @@ func TestSavedPageNoticesAnotherState(t *testing.T) {
 	for digestOf, want := range map[int]string{2: "", 1: "state"} {
 		link := a.Stamped(a.DigestOf(trace.View(digestOf))).String()
 		f, err := export.Read(shared(), nil, "<!doctype html><span>link: "+html.EscapeString(link)+"</span>")
-		if err != nil || f.Otherwise.What != want || want != "" && f.Otherwise.Step != a.Step {
-			t.Errorf("%s comes back with %+v and %v, want the difference %q", link, f.Otherwise, err, want)
+		if err != nil {
+			t.Errorf("reading a page with the link %s failed: %v", link, err)
+			continue
+		}
+		if f.Otherwise.What != want {
+			t.Errorf("%s comes back with the difference %q, want %q", link, f.Otherwise.What, want)
+		}
+		if want != "" && f.Otherwise.Step != a.Step {
+			t.Errorf("%s comes back with a difference at step %d, want %d", link, f.Otherwise.Step, a.Step)
 		}
 	}
 }

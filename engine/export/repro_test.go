@@ -14,8 +14,8 @@ import (
 // place is a class and method in a plan of a test.
 var place = regexp.MustCompile(`(?m)^ +(?:release|call) (.+) on \S+$|^ +observe the log line of ([^:]+): `)
 
-// TestRepro: the plan has every event up to the one that breaks what the preset is about,
-// every place in it is an anchor or has a link to the source, and an event without one says so.
+// The reproduction plan lists every event up to the one that violates the preset's property. Each place
+// that it names is an anchor or has a link to the source, and an event without a hook says so.
 func TestRepro(t *testing.T) {
 	eachReport(t, func(t *testing.T, a address.Address, trace engine.Trace) {
 		all, err := anchor.Of(a.Scenario.Anchors)
@@ -54,10 +54,19 @@ func TestRepro(t *testing.T) {
 		for n := 1; n <= end; n++ {
 			e := trace.Event(n)
 			_, does, ok := strings.Cut(plan, fmt.Sprintf("%*d  %s\n", len(fmt.Sprint(end)), n, trace.Words(n).Sentence))
+			if !ok {
+				t.Errorf("the plan lacks step %d, want %q", n, trace.Words(n).Sentence)
+				continue
+			}
 			does, _, _ = strings.Cut(does, "\n")
-			hooked := strings.HasSuffix(does, " on "+a.Scenario.TitleOf(e.Component)) && strings.Contains(does, e.Function[strings.LastIndexAny(e.Function, ". ")+1:])
-			if !ok || hooked != (e.Function != "") || !hooked && !strings.Contains(does, "no hook: ") {
-				t.Errorf("of step %d, %s, it says %q", n, e.Function, does)
+			method := e.Function[strings.LastIndexAny(e.Function, ". ")+1:]
+			component := a.Scenario.TitleOf(e.Component)
+			hooked := strings.HasSuffix(does, " on "+component) && strings.Contains(does, method)
+			if want := e.Function != ""; hooked != want {
+				t.Errorf("step %d says %q, which is a hook in %q on %s: %v, want %v", n, does, e.Function, component, hooked, want)
+			}
+			if !hooked && !strings.Contains(does, "no hook: ") {
+				t.Errorf("step %d says %q, want a hook or %q", n, does, "no hook: ")
 			}
 		}
 		if strings.Contains(plan, fmt.Sprintf("\n%d  ", end+1)) || !strings.Contains(plan, "\n  fails: "+reason+"\n") {

@@ -12,8 +12,17 @@ func TestDataKeepsItsTexts(t *testing.T) {
 	data, isClosed := strings.CutSuffix(shell{data: scriptData{Texts: texts}}.dataElement(), "</script>")
 	_, data, _ = strings.Cut(data, ">")
 	var got scriptData
-	if err := json.Unmarshal([]byte(data), &got); err != nil || !isClosed || strings.Contains(data, "<") || !slices.Equal(got.Texts, texts) {
-		t.Errorf("%s has the texts %q: %v", data, got.Texts, err)
+	if !isClosed {
+		t.Errorf("the data element has the content %s, want it to end with </script>", data)
+	}
+	if strings.Contains(data, "<") {
+		t.Errorf("the data is %s, want every < escaped", data)
+	}
+	if err := json.Unmarshal([]byte(data), &got); err != nil {
+		t.Fatalf("parsing the data %s failed: %v", data, err)
+	}
+	if !slices.Equal(got.Texts, texts) {
+		t.Errorf("the data has the texts %q, want %q", got.Texts, texts)
 	}
 }
 

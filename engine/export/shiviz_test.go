@@ -179,8 +179,15 @@ func TestShiViz(t *testing.T) {
 func TestShiVizTwoRuns(t *testing.T) {
 	log := file(t, "shiviz", at(t, "hdds-16810", "p=report&w=patched")).Content
 	runs, err := parseShiViz(log)
-	if err != nil || len(runs) != 2 || runs[0].label != "shipped" || runs[1].label != "patched" {
-		t.Errorf("got %d executions and %v, want shipped and patched:\n%s", len(runs), err, log)
+	if err != nil {
+		t.Fatalf("parsing the log failed: %v\n%s", err, log)
+	}
+	var labels []string
+	for _, run := range runs {
+		labels = append(labels, run.label)
+	}
+	if want := []string{"shipped", "patched"}; !slices.Equal(labels, want) {
+		t.Errorf("the log has the executions %q, want %q", labels, want)
 	}
 }
 

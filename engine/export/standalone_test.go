@@ -103,7 +103,14 @@ func TestOpenedFileNamesItsSource(t *testing.T) {
 func TestStoryFollowsTheHeading(t *testing.T) {
 	for _, format := range []string{"jira", "markdown"} {
 		rest := file(t, format, at(t, "hdds-17458", "k=3&p=report")).Content
-		for _, part := range []string{"A deleted bucket comes back", "Step 15: ✕", "The cause", "Patched: ✓", "scenario hdds-17458 · revision", " what happens "} {
+		for _, part := range []string{
+			"A deleted bucket comes back",
+			"Step 15: ✕",
+			"The cause",
+			"Patched: ✓",
+			"scenario hdds-17458 · revision",
+			" what happens ",
+		} {
 			var found bool
 			_, rest, found = strings.Cut(rest, part)
 			if !found {

@@ -114,7 +114,12 @@ func (r netRun) asFile(t *testing.T) *engine.Scenario {
 	counts := map[string]int{}
 	for _, h := range r.steps {
 		m := fmt.Sprintf(`[type |-> "%s", from |-> %s, to |-> %s]`, h.name, h.from, h.to)
-		action := map[string]string{"sent": "Send(" + h.from + ")", "received": "Receive(" + h.to + ")", "lost": "Drop", "duplicated": "Duplicate"}[h.phase]
+		action := map[string]string{
+			"sent":       "Send(" + h.from + ")",
+			"received":   "Receive(" + h.to + ")",
+			"lost":       "Drop",
+			"duplicated": "Duplicate",
+		}[h.phase]
 		counts[m] += map[string]int{"sent": 1, "duplicated": 1, "received": -1, "lost": -1}[h.phase]
 		if h.phase == "sent" {
 			bag = append(bag, m)

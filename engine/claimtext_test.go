@@ -44,17 +44,25 @@ func TestParseClaims(t *testing.T) {
 		How:  "How it is shown.", Why: "by construction.",
 		Run: "setup shipped; run a1", Ask: "show om1/answer/1; can a2",
 		Expected: "om1/answer/1 = OK; a2 can happen: om2 applies entry 1", Counter: "setup patched",
-	}, {ID: "1-02", Label: engine.LabelContext, Heading: "Context", Text: "What no model can show.", How: "Why not.", Run: "preset report"}}
+	}, {
+		ID: "1-02", Label: engine.LabelContext, Heading: "Context",
+		Text: "What no model can show.", How: "Why not.", Run: "preset report",
+	}}
+	const how, why = "How it is shown.\n", "why: by construction.\n"
 	for name, text := range map[string]string{
 		"as printed":      claimText,
 		"with CR LF":      strings.ReplaceAll(claimText, "\n", "\r\n"),
 		"without breaks":  strings.ReplaceAll(claimText, "hundred\ncharacters", "hundred characters"),
 		"without an end":  strings.TrimSpace(claimText),
-		"why comes first": strings.Replace(claimText, "How it is shown.\n\nwhy: by construction.\n", "why: by construction.\n\nHow it is shown.\n", 1),
+		"why comes first": strings.Replace(claimText, how+"\n"+why, why+"\n"+how, 1),
 	} {
 		got, err := engine.ParseClaims("claims.txt", text)
-		if diff := cmp.Diff(want, got); err != nil || diff != "" {
-			t.Errorf("%s: %v (- want, + got)\n%s", name, err, diff)
+		if err != nil {
+			t.Errorf("%s: ParseClaims failed: %v", name, err)
+			continue
+		}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s: ParseClaims mismatch (-want +got):\n%s", name, diff)
 		}
 	}
 	if diff := cmp.Diff(claimText, engine.PrintClaims(want)); diff != "" {
@@ -94,16 +102,17 @@ func TestParseClaimsErrors(t *testing.T) {
 	}
 }
 
-// TestReadyReadsClaims: a scenario whose claims cannot be read is not ready.
+// Ready rejects a scenario whose claims cannot be parsed.
 func TestReadyReadsClaims(t *testing.T) {
 	s := *lifts()
 	s.Ledger = "## 1"
-	if _, err := s.Ready(); err == nil || err.Error() != `claims of lifts: claims.txt:1: there is no label "": run, read, argued, model or context` {
-		t.Errorf("error %v", err)
+	const want = `claims of lifts: claims.txt:1: there is no label "": run, read, argued, model or context`
+	if _, err := s.Ready(); err == nil || err.Error() != want {
+		t.Errorf("Ready with a claim that has no label: the error is %v, want %s", err, want)
 	}
 }
 
-// FuzzClaims: what can be read prints in a form that reads and prints the same.
+// Claims that parse can be printed, and the printed text parses and prints unchanged.
 func FuzzClaims(f *testing.F) {
 	f.Add(claimText)
 	f.Add(strings.ReplaceAll(claimText, "\n", "\r\n"))

@@ -12,8 +12,20 @@ func TestDiff(t *testing.T) {
 	view := func(cells ...engine.Cell) engine.View {
 		return engine.View{Panels: []engine.Panel{{Key: "om1", Tables: []engine.Table{{Key: "t", Cells: cells}}}}}
 	}
-	before := view(engine.Cell{Key: "a", Value: "1"}, engine.Cell{Key: "b", Value: "-"}, engine.Cell{Key: "c", Value: "x"}, engine.Cell{Key: "d", Value: "y"}, engine.Cell{Key: "e", Value: "z"})
-	after := view(engine.Cell{Key: "a", Value: "1"}, engine.Cell{Key: "b", Value: "2"}, engine.Cell{Key: "c", Value: "absent"}, engine.Cell{Key: "d", Value: "z"}, engine.Cell{Key: "f", Value: "w"})
+	before := view(
+		engine.Cell{Key: "a", Value: "1"},
+		engine.Cell{Key: "b", Value: "-"},
+		engine.Cell{Key: "c", Value: "x"},
+		engine.Cell{Key: "d", Value: "y"},
+		engine.Cell{Key: "e", Value: "z"},
+	)
+	after := view(
+		engine.Cell{Key: "a", Value: "1"},
+		engine.Cell{Key: "b", Value: "2"},
+		engine.Cell{Key: "c", Value: "absent"},
+		engine.Cell{Key: "d", Value: "z"},
+		engine.Cell{Key: "f", Value: "w"},
+	)
 	var got []string
 	for _, c := range engine.Diff(before, after) {
 		got = append(got, fmt.Sprintf("%s %s %q %q", c.Mark(), c.Key, c.Before, c.After))
@@ -24,10 +36,11 @@ func TestDiff(t *testing.T) {
 	}
 }
 
-// TestDigest: values that concatenate equally have different digests.
+// Two views have different digests even if their values concatenate to the same text.
 func TestDigest(t *testing.T) {
 	digest := func(a, b string) string {
-		return engine.View{Panels: []engine.Panel{{Key: "k", Tables: []engine.Table{{Cells: []engine.Cell{{Key: "a", Value: a}, {Key: "b", Value: b}}}}}}}.Digest()
+		table := engine.Table{Cells: []engine.Cell{{Key: "a", Value: a}, {Key: "b", Value: b}}}
+		return engine.View{Panels: []engine.Panel{{Key: "k", Tables: []engine.Table{table}}}}.Digest()
 	}
 	if digest("a", "bc") == digest("ab", "c") {
 		t.Error("the digest does not tell a=a b=bc from a=ab b=c")
@@ -42,7 +55,7 @@ func TestReasonMapNumber(t *testing.T) {
 	why := engine.Because("{0} {1} {4} {5}", 1, 2, 0, 0, 5, 6)
 	negate := func(n int) int { return -n }
 	if got := why.MapNumber(1, negate).MapNumber(4, negate).Say(nil); got != "1 -2 -5 6" {
-		t.Errorf("the numbers are %s", got)
+		t.Errorf("with the numbers 1 and 4 negated, the reason says %q, want %q", got, "1 -2 -5 6")
 	}
 }
 
@@ -52,18 +65,22 @@ func TestReason(t *testing.T) {
 		reason engine.Reason
 		want   string
 	}{
-		{engine.Because("DeleteBucket waits for om{0}'s double buffer: {1|flush|flushes} to go", 1, 2), "DeleteBucket waits for om1's double buffer: 2 flushes to go"},
-		{engine.Because("{0|flush|flushes} to go", 1), "1 flush to go"},
-		{engine.Because("entry {0}: {1:answer}, then {2:answer}", 4, 1, 2), "entry 4: OK, then CONTAINS_SNAPSHOT"},
-		{engine.Reason{}, ""},
+		{
+			reason: engine.Because("DeleteBucket waits for om{0}'s double buffer: {1|flush|flushes} to go", 1, 2),
+			want:   "DeleteBucket waits for om1's double buffer: 2 flushes to go",
+		},
+		{reason: engine.Because("{0|flush|flushes} to go", 1), want: "1 flush to go"},
+		{reason: engine.Because("entry {0}: {1:answer}, then {2:answer}", 4, 1, 2), want: "entry 4: OK, then CONTAINS_SNAPSHOT"},
+		{reason: engine.Reason{}, want: ""},
 	} {
 		if got := c.reason.Say(names); got != c.want {
-			t.Errorf("got %q, want %q", got, c.want)
+			t.Errorf("Reason.Say = %q, want %q", got, c.want)
 		}
 	}
 }
 
-// TestTallies: counters go with the trace, and no state depends on them.
+// Tallies are counted along a trace and are not part of the state, so a run can return to its first
+// state with a higher tally.
 func TestTallies(t *testing.T) {
 	s := lifts()
 	events, _ := s.Schedule("u1.u1.d1.d1.d1.u1")
@@ -75,7 +92,10 @@ func TestTallies(t *testing.T) {
 	if want := []int{0, 1, 2, 2, 2, 2, 3}; !slices.Equal(rides, want) {
 		t.Errorf("the tally after each step is %v, want %v", rides, want)
 	}
-	if trace.Steps[4].State != trace.Steps[0].State || trace.Steps[5].Happened() {
-		t.Error("down again is not the start, or a lift went below it")
+	if trace.Steps[4].State != trace.Steps[0].State {
+		t.Errorf("the state after two rides up and two down is %v, want the first state %v", trace.Steps[4].State, trace.Steps[0].State)
+	}
+	if trace.Steps[5].Happened() {
+		t.Error("step 5 took the lift below the ground floor, want that step refused")
 	}
 }

@@ -14,7 +14,7 @@ import (
 	"interleave/engine/explore"
 )
 
-// TestPanels: in every setup each panel shows the same when it gets all of the state.
+// In every setup, a panel shows the same whether it gets the whole state or only the part that it reads.
 func TestPanels(t *testing.T) {
 	for _, s := range reports {
 		t.Run(s.ID, func(t *testing.T) {
@@ -42,7 +42,7 @@ func TestPanels(t *testing.T) {
 	}
 }
 
-// TestCellReader: in the states of each report it reads what a view of the whole state has.
+// In the states of each report, CellReader returns the same cells as a view of the whole state.
 func TestCellReader(t *testing.T) {
 	most := 2_000
 	if testing.Short() {
@@ -66,7 +66,7 @@ func TestCellReader(t *testing.T) {
 				return false
 			})
 			if r.States < 100 && !r.Complete {
-				t.Errorf("only %d states were compared", r.States)
+				t.Errorf("only %d states were compared, want at least 100 or all", r.States)
 			}
 		})
 	}

@@ -40,8 +40,8 @@ func om(key string, rows ...string) engine.Panel {
 	return p
 }
 
-// TestReadyRefuses: what no page can do without is refused in a sentence that
-// names the scenario and the thing, not found by whoever opens the page.
+// Ready rejects a scenario that lacks something that every page needs, so that no reader runs into it
+// later. The error names the scenario and the missing part.
 func TestReadyRefuses(t *testing.T) {
 	for _, c := range []struct {
 		without string
@@ -56,9 +56,15 @@ func TestReadyRefuses(t *testing.T) {
 		{"properties", func(_ *engine.Scenario, m *engine.Model[counters]) { m.Properties = nil }, ""},
 		{"title", func(s *engine.Scenario, _ *engine.Model[counters]) { s.Title = "" }, "hdds-1: Title is empty"},
 		{"machine", func(s *engine.Scenario, _ *engine.Model[counters]) { s.Build = nil }, "hdds-1: Build is nil"},
-		{"guard", func(_ *engine.Scenario, m *engine.Model[counters]) { m.Actions[0].Unless = nil }, "hdds-1, the model: compile: the action apply needs a guard"},
-		{"effect", func(_ *engine.Scenario, m *engine.Model[counters]) { m.Actions[0].Do = nil }, "compile: the action apply needs a guard, Unless, and an effect, Do"},
-		{"property's function", func(_ *engine.Scenario, m *engine.Model[counters]) { m.Properties[0].Fails = nil }, "compile: the property fits has no function Fails"},
+		{"guard", func(_ *engine.Scenario, m *engine.Model[counters]) {
+			m.Actions[0].Unless = nil
+		}, "hdds-1, the model: compile: the action apply needs a guard"},
+		{"effect", func(_ *engine.Scenario, m *engine.Model[counters]) {
+			m.Actions[0].Do = nil
+		}, "compile: the action apply needs a guard, Unless, and an effect, Do"},
+		{"property's function", func(_ *engine.Scenario, m *engine.Model[counters]) {
+			m.Properties[0].Fails = nil
+		}, "compile: the property fits has no function Fails"},
 		{"an end of events", func(_ *engine.Scenario, m *engine.Model[counters]) {
 			m.Actions[0].Each = make([][]engine.Arg, 1<<15)
 		}, "compile: 32768 events, and there may be 32767"},

@@ -18,22 +18,24 @@ import (
 // against the hooks of export_test.go.
 var reports = scenarios.All()
 
-// TestLargeWeakHash: with hashes of 8 bits each search finds what it finds with those of 64,
-// since states are compared in full.
+// A search finds the same with 8-bit hashes as with 64-bit hashes, because states are compared in full.
 func TestLargeWeakHash(t *testing.T) {
 	for _, s := range reports {
 		m := s.Default().Machine()
 		o := explore.Options{MaxStates: 2_000}
 		want := explore.Search(t.Context(), m, o)
 		got := explore.Search(t.Context(), engine.Weak(m), o)
-		if diff := cmp.Diff(want, got); diff != "" || got.States < 1_000 && got.Ended != explore.Exhausted {
-			t.Errorf("%s, %d states (- 64 bits, + 8 bits):\n%s", s.ID, got.States, diff)
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s: Search mismatch (-64 bits +8 bits):\n%s", s.ID, diff)
+		}
+		if got.States < 1_000 && got.Ended != explore.Exhausted {
+			t.Errorf("%s: the search ended as %q after %d states, want at least 1000 states or all", s.ID, got.Ended, got.States)
 		}
 	}
 }
 
-// TestFails: what a space keeps of the properties is what their functions say, also of those
-// that it has no place for.
+// Space.Fails agrees with the functions of the properties, even if a model has more properties than a
+// space stores results for.
 func TestFails(t *testing.T) {
 	many := countersModel()
 	for i := range 40 {

@@ -23,8 +23,8 @@ type gappy struct {
 	f bool
 }
 
-// TestHashFollowsEquality: equal states have equal hashes, whatever stands
-// between their fields; another value in any field gives another hash.
+// Equal states have equal hashes, whatever their padding and blank fields hold. Changing any field
+// changes the hash.
 func TestHashFollowsEquality(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var x gappy
@@ -40,8 +40,11 @@ func TestHashFollowsEquality(t *testing.T) {
 			clean.c[i].e = c.e
 		}
 		h := newHasher[gappy]()
-		if x != clean || h.hashState(&x) != h.hashState(&clean) {
-			t.Fatalf("%v and %v are equal: %v, and have the hashes %x and %x", x, clean, x == clean, h.hashState(&x), h.hashState(&clean))
+		if x != clean {
+			t.Fatalf("the state %v differs from its copy %v, want them equal", x, clean)
+		}
+		if got, want := h.hashState(&x), h.hashState(&clean); got != want {
+			t.Fatalf("the hash of %v with random padding is %x, want %x as with zero padding", x, got, want)
 		}
 		other := clean
 		switch rapid.IntRange(0, 4).Draw(t, "field") {
@@ -62,14 +65,17 @@ func TestHashFollowsEquality(t *testing.T) {
 	})
 }
 
-// TestHashOfUnusualStates: what memory does not decide is hashed as == sees it.
+// Strings and floats are hashed as == compares them, not by their bytes in the state.
 func TestHashOfUnusualStates(t *testing.T) {
 	words := newHasher[[2]string]()
 	long := [2]string{"ab", "c"}
 	short := [2]string{"a", "bc"}
 	same := [2]string{string([]byte("ab")), string([]byte("c"))}
-	if words.hashState(&long) == words.hashState(&short) || words.hashState(&long) != words.hashState(&same) {
-		t.Error("strings are not hashed by their texts, apart from each other")
+	if words.hashState(&long) == words.hashState(&short) {
+		t.Errorf("%q and %q have the same hash, want different hashes", long, short)
+	}
+	if got, want := words.hashState(&same), words.hashState(&long); got != want {
+		t.Errorf("a copy of %q has the hash %x, want %x as the original", long, got, want)
 	}
 	floats := newHasher[float64]()
 	zero := 0.0
@@ -79,8 +85,8 @@ func TestHashOfUnusualStates(t *testing.T) {
 	}
 }
 
-// TestHashOfEveryLength: each byte of a state counts, also in the part that is
-// read twice.
+// Every bit of a state changes its hash, whatever the state's length. That includes the bytes that the
+// hash reads twice.
 func TestHashOfEveryLength(t *testing.T) {
 	for n := range 130 {
 		b := make([]byte, n)
@@ -93,12 +99,12 @@ func TestHashOfEveryLength(t *testing.T) {
 			b[i] = 0
 		}
 		if len(seen) != 8*n+1 {
-			t.Errorf("%d states of %d bytes have %d hashes", 8*n+1, n, len(seen))
+			t.Errorf("different states of %d bytes have %d different hashes, want %d", n, len(seen), 8*n+1)
 		}
 	}
 }
 
-// TestNoHashMerges: states that all have one hash keep numbers of their own.
+// Different states get different numbers, even if they all have the same hash.
 func TestNoHashMerges(t *testing.T) {
 	const states, hash = 400, 0xfedcba9876543210
 	f := stateSet[[2]uint16]{index: newIndex(firstIndexBits)}
@@ -116,16 +122,18 @@ func TestNoHashMerges(t *testing.T) {
 	for n := range states {
 		s := [2]uint16{uint16(n), uint16(n % 7)}
 		if got, known := f.find(&s, hash, f.index.firstSlot(hash)); !known || got != n {
-			t.Fatalf("state %d is found as %d, %v", n, got, known)
+			t.Fatalf("find(state %d) = %d, %v, want %d, true", n, got, known, n)
 		}
 	}
 }
 
-// TestIndexGrows: what an index has, it has after it has grown, also where the
-// probing went past the last slot or into the part of another thread.
+// An index keeps all its entries when it grows, even those whose probing wrapped around or crossed into
+// another thread's part.
 func TestIndexGrows(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		hashes := rapid.SliceOfN(rapid.OneOf(rapid.Uint64(), rapid.Uint64Range(math.MaxUint64-9, math.MaxUint64), rapid.Uint64Range(1<<63-9, 1<<63)), 1, 40).Draw(t, "hashes")
+		nearEnd := rapid.Uint64Range(math.MaxUint64-9, math.MaxUint64)
+		nearMiddle := rapid.Uint64Range(1<<63-9, 1<<63)
+		hashes := rapid.SliceOfN(rapid.OneOf(rapid.Uint64(), nearEnd, nearMiddle), 1, 40).Draw(t, "hashes")
 		parts := rapid.IntRange(1, 5).Draw(t, "parts")
 		together := func(move func(i, n int)) {
 			var all sync.WaitGroup
@@ -154,8 +162,8 @@ func TestIndexGrows(t *testing.T) {
 	})
 }
 
-// TestList: runs stay in one block, and a copy of a list goes on seeing what it
-// had.
+// Elements that were reserved together stay in one block. A copy of a list still sees its elements after
+// the original has grown.
 func TestList(t *testing.T) {
 	var l blockList[int]
 	var copies []blockList[int]
@@ -171,7 +179,7 @@ func TestList(t *testing.T) {
 	for n, at := range begin {
 		for _, old := range []blockList[int]{copies[n], l} {
 			if got := old.slice(at, n%5+1); got[0] != n || got[n%5] != n {
-				t.Fatalf("run %d is %v", n, got)
+				t.Fatalf("the elements of reservation %d are %v, want each to be %d", n, got, n)
 			}
 		}
 	}
@@ -219,23 +227,26 @@ func TestSpace(t *testing.T) {
 	}
 	want := []State{[2]uint8{0, 0}, [2]uint8{1, 0}, [2]uint8{0, 1}, [2]uint8{2, 0}, [2]uint8{1, 1}, [2]uint8{0, 2}}
 	for n, state := range want {
-		if got, found := s.Find(state); s.State(n) != state || !found || got != n {
-			t.Errorf("state %d is %v and %v has the number %d", n, s.State(n), state, got)
+		if got := s.State(n); got != state {
+			t.Errorf("State(%d) = %v, want %v", n, got, state)
+		}
+		if got, found := s.Find(state); !found || got != n {
+			t.Errorf("Find(%v) = %d, %v, want %d, true", state, got, found, n)
 		}
 	}
 	if parent, event := s.Parent(4); parent != 1 || event != 1 { // [1 1] from [1 0] by y
-		t.Errorf("state 4 comes from %d by event %d", parent, event)
+		t.Errorf("Parent(4) = state %d, event %d, want state 1, event 1", parent, event)
 	}
 	if got := s.Targets(1); !slices.Equal(got, []uint32{3, 4}) {
-		t.Errorf("state 1 leads to %v", got)
+		t.Errorf("Targets(1) = %v, want [3 4]", got)
 	}
 	if got := s.Enabled(9, nil); !slices.Equal(got, []int{0}) { // [0 3]
-		t.Errorf("in %v the events %v can happen", s.State(9), got)
+		t.Errorf("the events enabled in %v are %v, want [0]", s.State(9), got)
 	}
 }
 
-// TestSpaceIsFull: a limit stops it at the same state whoever looks, and what
-// was counted ends where it ends.
+// A space stops at exactly its limit of states, and counts only the transitions of the states that it
+// has expanded.
 func TestSpaceIsFull(t *testing.T) {
 	m := counter(200)
 	for limit := 1; limit < 600; limit += 1 + limit/16 {
@@ -252,13 +263,19 @@ func TestSpaceIsFull(t *testing.T) {
 			totals, fits = w.Commit()
 			transitions += totals.Transitions
 		}
-		if s.Len() != limit || s.Full() != FullOfStates || transitions != 2*s.Expanded() {
-			t.Fatalf("limit %d: %d states, %d expanded, %d transitions", limit, s.Len(), s.Expanded(), transitions)
+		if s.Len() != limit {
+			t.Fatalf("limit %d: the space has %d states, want %d", limit, s.Len(), limit)
+		}
+		if s.Full() != FullOfStates {
+			t.Fatalf("limit %d: Full() = %q, want %q", limit, s.Full(), FullOfStates)
+		}
+		if want := 2 * s.Expanded(); transitions != want {
+			t.Fatalf("limit %d: %d transitions were counted, want %d, two for each expanded state", limit, transitions, want)
 		}
 	}
 }
 
-// TestSpaceKeepsItsMemory: it never takes more than it may.
+// A space stops before it exceeds its memory limit.
 func TestSpaceKeepsItsMemory(t *testing.T) {
 	m := counter(255)
 	for _, limit := range []int64{100_000, 300_000, 600_000} {
@@ -271,14 +288,16 @@ func TestSpaceKeepsItsMemory(t *testing.T) {
 			first = end
 			_, fits = w.Commit()
 		}
-		if s.Full() != FullOfMemory || s.Bytes() > limit {
-			t.Errorf("with %d bytes it takes %d and is full of %q", limit, s.Bytes(), s.Full())
+		if s.Full() != FullOfMemory {
+			t.Errorf("limit of %d bytes: Full() = %q, want %q", limit, s.Full(), FullOfMemory)
+		}
+		if s.Bytes() > limit {
+			t.Errorf("the space takes %d bytes, want at most its limit of %d", s.Bytes(), limit)
 		}
 	}
 }
 
-// TestEdgesFillABlock: a state without successors may be the last thing in a
-// block.
+// Targets works for a state without successors that comes just when a block of edges is full.
 func TestEdgesFillABlock(t *testing.T) {
 	const last = blockSize/2 - 1
 	arg := Each([]Arg{{Name: "x", Short: "0"}})
@@ -297,8 +316,14 @@ func TestEdgesFillABlock(t *testing.T) {
 		w.Commit()
 	}
 	edges := s.(*space[uint16]).edges
-	if edges.n != blockSize || len(s.Targets(last)) != 0 || len(s.Targets(0)) != 2 {
-		t.Errorf("%d numbers of %d in a block; the first state leads to %v, the last to %v", edges.n, blockSize, s.Targets(0), s.Targets(last))
+	if edges.n != blockSize {
+		t.Errorf("the edges take %d numbers, want exactly one block of %d", edges.n, blockSize)
+	}
+	if got := s.Targets(last); len(got) != 0 {
+		t.Errorf("the last state leads to %v, want no state", got)
+	}
+	if got := s.Targets(0); len(got) != 2 {
+		t.Errorf("the first state leads to %v, want two states", got)
 	}
 }
 
@@ -309,7 +334,7 @@ func reasonIf(blocked bool) Reason {
 	return Reason{}
 }
 
-// TestManyEvents: more events can happen in a state than a block of edges has room for.
+// A state can have more successors than fit into one block of edges.
 func TestManyEvents(t *testing.T) {
 	const many = 2*blockSize + 7
 	var args []Arg
@@ -328,8 +353,13 @@ func TestManyEvents(t *testing.T) {
 		w.Commit()
 	}
 	for n, want := range []int{many, many, many, 0} {
-		if to := s.Targets(n); len(to) != want || want > 0 && to[want-1] != uint32(n+1) {
+		to := s.Targets(n)
+		if len(to) != want {
 			t.Errorf("state %d leads to %d states, want %d", n, len(to), want)
+			continue
+		}
+		if want > 0 && to[want-1] != uint32(n+1) {
+			t.Errorf("the last edge of state %d leads to state %d, want %d", n, to[want-1], n+1)
 		}
 	}
 }

@@ -57,8 +57,7 @@ func TestStoryIsReadAndPrinted(t *testing.T) {
 	}
 }
 
-// TestStoryToleratesAnotherSpelling: what editors do to a file changes nothing
-// but the numbers of the lines.
+// Line endings, blank lines and extra spaces do not change what a story says.
 func TestStoryToleratesAnotherSpelling(t *testing.T) {
 	for name, text := range map[string]string{
 		"CR LF":           strings.ReplaceAll(told, "\n", "\r\n"),
@@ -70,7 +69,7 @@ func TestStoryToleratesAnotherSpelling(t *testing.T) {
 	} {
 		story, err := engine.ParseStory("tale", text)
 		if err != nil {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("%s: ParseStory failed: %v", name, err)
 			continue
 		}
 		if diff := cmp.Diff(told, story.Format()); diff != "" {
@@ -101,7 +100,7 @@ func TestStoryErrorsNameLineAndFault(t *testing.T) {
 	}
 }
 
-// FuzzStory: what can be read prints in a form that reads and prints the same.
+// A story that parses can be printed, and the printed text parses and prints unchanged.
 func FuzzStory(f *testing.F) {
 	f.Add(told)
 	f.Add(strings.ReplaceAll(told, "\n", "\r\n"))

@@ -160,21 +160,28 @@ func TestCommands(t *testing.T) {
 	}
 }
 
-// TestScenesKeepWhatLiesAhead: a scene is an address, whatever comes after it.
+// Each scene keeps its own setup, step and schedule, including the events ahead of that step. Later
+// commands do not change it.
 func TestScenesKeepWhatLiesAhead(t *testing.T) {
 	scenes, _ := play(t, "preset rise to 2; run u1; run u3.u3; under short; run at 1")
 	var got []string
 	for _, s := range scenes {
 		got = append(got, lifts().Codes(s.Schedule)+" at "+strconv.Itoa(s.Step)+" "+s.Setup.Name())
 	}
-	want := []string{"u1.u2.u1.d1 at 2 high", "u1.u2.u1.d1 at 3 high", "u1.u2.u1.u3.u3 at 5 high", "u1.u2.u1.u3.u3 at 5 short", "u1.u2.u1.u3.u3 at 1 short"}
+	want := []string{
+		"u1.u2.u1.d1 at 2 high",
+		"u1.u2.u1.d1 at 3 high",
+		"u1.u2.u1.u3.u3 at 5 high",
+		"u1.u2.u1.u3.u3 at 5 short",
+		"u1.u2.u1.u3.u3 at 1 short",
+	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("scenes (- want, + got):\n%s", diff)
 	}
 }
 
-// TestLook: a claim's run and question are commands of a story in one line, and
-// only those that look at a state answer.
+// Look runs story commands that are written on one line, as in a claim. Only the commands that inspect a
+// state produce output.
 func TestLook(t *testing.T) {
 	for _, c := range []struct{ commands, preset, at, want string }{
 		{"preset rise to 1; show one/floor; run to 2; show two/floor", "rise", "u1.u2.u1.d1 at 2", "one/floor = 1\ntwo/floor = 1"},
@@ -182,9 +189,18 @@ func TestLook(t *testing.T) {
 		{"setup high", "", " at 0", ""},
 	} {
 		scene, err := lifts().Look(c.commands)
-		got := lifts().Codes(scene.Schedule) + " at " + strconv.Itoa(scene.Step)
-		if err != nil || scene.Preset != c.preset || got != c.at || scene.Output != c.want {
-			t.Errorf("%s: preset %q, %s, %q, %v; want %q, %s, %q", c.commands, scene.Preset, got, scene.Output, err, c.preset, c.at, c.want)
+		if err != nil {
+			t.Errorf("Look(%q) failed: %v", c.commands, err)
+			continue
+		}
+		if scene.Preset != c.preset {
+			t.Errorf("Look(%q) has the preset %q, want %q", c.commands, scene.Preset, c.preset)
+		}
+		if got := lifts().Codes(scene.Schedule) + " at " + strconv.Itoa(scene.Step); got != c.at {
+			t.Errorf("Look(%q) has the run %q, want %q", c.commands, got, c.at)
+		}
+		if scene.Output != c.want {
+			t.Errorf("Look(%q) prints %q, want %q", c.commands, scene.Output, c.want)
 		}
 	}
 	for commands, want := range map[string]string{
@@ -201,18 +217,33 @@ func TestLook(t *testing.T) {
 
 func TestTellSortsAndNamesTheFault(t *testing.T) {
 	s := lifts()
-	s.Stories = fstest.MapFS{"b.txt": {Data: []byte("# B\n\n> next\n")}, "a.txt": {Data: []byte("# A\n\n> next\n")}, "notes.md": {Data: []byte("x")}}
+	s.Stories = fstest.MapFS{
+		"b.txt":    {Data: []byte("# B\n\n> next\n")},
+		"a.txt":    {Data: []byte("# A\n\n> next\n")},
+		"notes.md": {Data: []byte("x")},
+	}
 	stories, err := s.Tell()
-	if err != nil || len(stories) != 2 || stories[0].Name != "a" || stories[1].Title != "B" {
-		t.Errorf("Tell gives %+v, %v", stories, err)
+	if err != nil {
+		t.Fatalf("Tell failed: %v", err)
+	}
+	if len(stories) != 2 {
+		t.Fatalf("Tell returned %d stories, want 2, from a.txt and b.txt", len(stories))
+	}
+	if got := stories[0].Name; got != "a" {
+		t.Errorf("the first story has the name %q, want a", got)
+	}
+	if got := stories[1].Title; got != "B" {
+		t.Errorf("the second story has the title %q, want B", got)
 	}
 	s.Stories = fstest.MapFS{"c.txt": {Data: []byte("x")}}
-	if _, err := s.Tell(); err == nil || err.Error() != `stories of lifts: c.txt:1: a story begins with "# " and its title` {
-		t.Errorf("Tell gives the error %v", err)
+	const want = `stories of lifts: c.txt:1: a story begins with "# " and its title`
+	if _, err := s.Tell(); err == nil || err.Error() != want {
+		t.Errorf("Tell with a story that has no title: the error is %v, want %s", err, want)
 	}
 }
 
-// TestReadyLacks: what no page can do without is refused in words.
+// If a scenario lacks something that every page needs, the error of Ready says what is missing and why
+// it is needed.
 func TestReadyLacks(t *testing.T) {
 	for _, c := range []struct {
 		change func(*engine.Scenario)
@@ -224,12 +255,15 @@ func TestReadyLacks(t *testing.T) {
 		{func(s *engine.Scenario) { s.Area = "" }, "lifts: Area is empty, and every page of it says that"},
 		{func(s *engine.Scenario) { s.Build = nil }, "lifts: Build is nil, and without a machine there is nothing to step"},
 		{func(s *engine.Scenario) { s.Settings = []engine.Switch{{Key: "top"}} }, `lifts: "top" has no choice, and the first one is its default`},
-		{func(s *engine.Scenario) { s.Build = func(engine.Setup) engine.Machine { panic("no stairs") } }, "this model failed: lifts, the model: no stairs"},
+		{
+			func(s *engine.Scenario) { s.Build = func(engine.Setup) engine.Machine { panic("no stairs") } },
+			"this model failed: lifts, the model: no stairs",
+		},
 	} {
 		s := *lifts()
 		c.change(&s)
 		if _, err := s.Ready(); err == nil || err.Error() != c.want {
-			t.Errorf("%v, want %s", err, c.want)
+			t.Errorf("Ready: the error is %v, want %s", err, c.want)
 		}
 	}
 }

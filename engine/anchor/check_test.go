@@ -92,7 +92,9 @@ func said(t *testing.T, source, other string) string {
 		}
 		for i, u := range a.Uses {
 			if found[i].State != anchor.There {
-				out.WriteString(a.Name + ": " + strings.SplitN(u.String(), " ", 2)[0] + ": " + strings.ReplaceAll(found[i].String(), "src/main/java/a/", "") + "\n")
+				kind, _, _ := strings.Cut(u.String(), " ")
+				finding := strings.ReplaceAll(found[i].String(), "src/main/java/a/", "")
+				out.WriteString(a.Name + ": " + kind + ": " + finding + "\n")
 			}
 		}
 	}
@@ -113,31 +115,101 @@ const daemonRun = `    void run() { while (running) { if (swap()) { flush(); } L
 
 func TestCheck(t *testing.T) {
 	empty := "class Other { }"
+	callsTell := change(t, buffer, `LOG.info("stopping after " + size);`, "tell();")
 	for _, c := range []struct{ name, source, other, want string }{
-		{"as read", buffer, empty, ""},
-		{"comments, space and annotations", change(t, buffer, "  void stop() {", "  /** stop } */\n  @Override\n  void  stop( ) {"), empty, ""},
-		{"renamed", change(t, buffer, "void stop()", "void halt()"), empty,
-			"Buffer.stop: event: moved to hadoop-ozone/om/Buffer.java Buffer.halt\nBuffer.stop: log: moved to hadoop-ozone/om/Buffer.java Buffer.halt\n"},
-		{"moved to another class", change(t, buffer, daemonRun, ""), "class Other { static final Logger LOG = LoggerFactory.getLogger(Buffer.class);\n" + daemonRun + "}",
-			"Buffer.Daemon.run: event: moved to hadoop-hdds/common/Other.java Other.run\nBuffer.Daemon.run: log: moved to hadoop-hdds/common/Other.java Other.run\n"},
-		{"moved with another logger", change(t, buffer, daemonRun, ""), "class Other { static final Logger LOG = LoggerFactory.getLogger(Other.class);\n" + daemonRun + "}",
-			"Buffer.Daemon.run: event: moved to hadoop-hdds/common/Other.java Other.run\nBuffer.Daemon.run: log: gone\n"},
-		{"its class in another file", "class Empty { }", buffer, strings.ReplaceAll(
-			"Buffer.add: event: FILE Buffer.add\nBuffer.add(Entry,long): rule: FILE Buffer.add\nBuffer.size: guard: FILE Buffer.size\nBuffer.Daemon.run: event: FILE Buffer.Daemon.run\nBuffer.Daemon.run: log: FILE Buffer.Daemon.run\n"+
-				"Buffer.stop: event: FILE Buffer.stop\nBuffer.stop: log: FILE Buffer.stop\nBuffer.Daemon: rule: FILE Buffer.Daemon\n", "FILE", "moved to hadoop-hdds/common/Other.java")},
-		{"edited", change(t, buffer, "running = false;", "running = 1 > 2;"), empty, "Buffer.stop: event: changed since\n"},
-		{"one overload edited", change(t, buffer, "index > last", "index >= last"), empty, "Buffer.add: event: changed since\nBuffer.add(Entry,long): rule: changed since\n"},
-		{"the other overload edited", change(t, buffer, "size++; ", ""), empty, "Buffer.add: event: changed since\n"},
-		{"deleted", change(t, buffer, "  void stop() { running = false; LOG.info(\"stopping after \" + size); thread.interrupt(); thread.join(); }\n", ""), empty,
-			"Buffer.stop: event: gone\nBuffer.stop: log: gone\n"},
-		{"a short one deleted, and its like elsewhere", change(t, buffer, "  int size() { return size; }\n", ""), "class Other { int size() { return size; } }", "Buffer.size: guard: gone\n"},
-		{"deleted, and its like twice", change(t, buffer, daemonRun, ""), "class Other { " + daemonRun + " class Deep {" + daemonRun + "} }",
-			"Buffer.Daemon.run: event: gone\nBuffer.Daemon.run: log: gone\n"},
-		{"a line's words", change(t, buffer, "flushed {} of {}", "flushed {} out of {}"), empty, "Buffer.Daemon.run: event: changed since\nBuffer.Daemon.run: log: gone\n"},
-		{"a line's level", change(t, buffer, "LOG.info", "LOG.warn"), empty, "Buffer.stop: event: changed since\nBuffer.stop: log: gone\n"},
-		{"a line in a method that it calls", change(t, change(t, buffer, `LOG.info("stopping after " + size);`, "tell();"), "  int size()", "  void tell() { LOG.info(\"stopping after {}\", size); }\n  int size()"), empty,
-			"Buffer.stop: event: changed since\nBuffer.stop: log: moved to hadoop-ozone/om/Buffer.java Buffer.tell\n"},
-		{"what a class extends", change(t, buffer, "static class Daemon", "static class Daemon extends Thread"), empty, "Buffer.Daemon: rule: changed since\n"},
+		{name: "as read", source: buffer, other: empty, want: ""},
+		{
+			name:   "comments, space and annotations",
+			source: change(t, buffer, "  void stop() {", "  /** stop } */\n  @Override\n  void  stop( ) {"),
+			other:  empty,
+			want:   "",
+		},
+		{
+			name:   "renamed",
+			source: change(t, buffer, "void stop()", "void halt()"),
+			other:  empty,
+			want:   "Buffer.stop: event: moved to hadoop-ozone/om/Buffer.java Buffer.halt\nBuffer.stop: log: moved to hadoop-ozone/om/Buffer.java Buffer.halt\n",
+		},
+		{
+			name:   "moved to another class",
+			source: change(t, buffer, daemonRun, ""),
+			other:  "class Other { static final Logger LOG = LoggerFactory.getLogger(Buffer.class);\n" + daemonRun + "}",
+			want:   "Buffer.Daemon.run: event: moved to hadoop-hdds/common/Other.java Other.run\nBuffer.Daemon.run: log: moved to hadoop-hdds/common/Other.java Other.run\n",
+		},
+		{
+			name:   "moved with another logger",
+			source: change(t, buffer, daemonRun, ""),
+			other:  "class Other { static final Logger LOG = LoggerFactory.getLogger(Other.class);\n" + daemonRun + "}",
+			want:   "Buffer.Daemon.run: event: moved to hadoop-hdds/common/Other.java Other.run\nBuffer.Daemon.run: log: gone\n",
+		},
+		{
+			name:   "its class in another file",
+			source: "class Empty { }",
+			other:  buffer,
+			want: strings.ReplaceAll(
+				"Buffer.add: event: FILE Buffer.add\nBuffer.add(Entry,long): rule: FILE Buffer.add\nBuffer.size: guard: FILE Buffer.size\nBuffer.Daemon.run: event: FILE Buffer.Daemon.run\nBuffer.Daemon.run: log: FILE Buffer.Daemon.run\n"+
+					"Buffer.stop: event: FILE Buffer.stop\nBuffer.stop: log: FILE Buffer.stop\nBuffer.Daemon: rule: FILE Buffer.Daemon\n", "FILE", "moved to hadoop-hdds/common/Other.java"),
+		},
+		{
+			name:   "edited",
+			source: change(t, buffer, "running = false;", "running = 1 > 2;"),
+			other:  empty,
+			want:   "Buffer.stop: event: changed since\n",
+		},
+		{
+			name:   "one overload edited",
+			source: change(t, buffer, "index > last", "index >= last"),
+			other:  empty,
+			want:   "Buffer.add: event: changed since\nBuffer.add(Entry,long): rule: changed since\n",
+		},
+		{
+			name:   "the other overload edited",
+			source: change(t, buffer, "size++; ", ""),
+			other:  empty,
+			want:   "Buffer.add: event: changed since\n",
+		},
+		{
+			name:   "deleted",
+			source: change(t, buffer, "  void stop() { running = false; LOG.info(\"stopping after \" + size); thread.interrupt(); thread.join(); }\n", ""),
+			other:  empty,
+			want:   "Buffer.stop: event: gone\nBuffer.stop: log: gone\n",
+		},
+		{
+			name:   "a short one deleted, and its like elsewhere",
+			source: change(t, buffer, "  int size() { return size; }\n", ""),
+			other:  "class Other { int size() { return size; } }",
+			want:   "Buffer.size: guard: gone\n",
+		},
+		{
+			name:   "deleted, and its like twice",
+			source: change(t, buffer, daemonRun, ""),
+			other:  "class Other { " + daemonRun + " class Deep {" + daemonRun + "} }",
+			want:   "Buffer.Daemon.run: event: gone\nBuffer.Daemon.run: log: gone\n",
+		},
+		{
+			name:   "a line's words",
+			source: change(t, buffer, "flushed {} of {}", "flushed {} out of {}"),
+			other:  empty,
+			want:   "Buffer.Daemon.run: event: changed since\nBuffer.Daemon.run: log: gone\n",
+		},
+		{
+			name:   "a line's level",
+			source: change(t, buffer, "LOG.info", "LOG.warn"),
+			other:  empty,
+			want:   "Buffer.stop: event: changed since\nBuffer.stop: log: gone\n",
+		},
+		{
+			name:   "a line in a method that it calls",
+			source: change(t, callsTell, "  int size()", "  void tell() { LOG.info(\"stopping after {}\", size); }\n  int size()"),
+			other:  empty,
+			want:   "Buffer.stop: event: changed since\nBuffer.stop: log: moved to hadoop-ozone/om/Buffer.java Buffer.tell\n",
+		},
+		{
+			name:   "what a class extends",
+			source: change(t, buffer, "static class Daemon", "static class Daemon extends Thread"),
+			other:  empty,
+			want:   "Buffer.Daemon: rule: changed since\n",
+		},
 	} {
 		if got := said(t, c.source, c.other); got != c.want {
 			t.Errorf("%s:\n%swant\n%s", c.name, got, c.want)
@@ -145,11 +217,11 @@ func TestCheck(t *testing.T) {
 	}
 }
 
-// TestOpen: a folder that is no checkout is refused.
+// Open refuses a folder that is not a checkout of the given repository.
 func TestOpen(t *testing.T) {
 	for _, r := range anchor.Repositories() {
 		if _, err := anchor.Open(r, fstest.MapFS{"src/A.java": {}}); err == nil || !strings.Contains(err.Error(), "no checkout of "+r.Title) {
-			t.Errorf("%s: %v", r.Title, err)
+			t.Errorf("opening an unrelated folder: got the error %v, want one with %q", err, "no checkout of "+r.Title)
 		}
 	}
 	if _, err := anchor.Open(anchor.Repositories()[1], files(buffer, "")); err == nil {
@@ -157,7 +229,7 @@ func TestOpen(t *testing.T) {
 	}
 }
 
-// TestRead: what is not there as the data says is not read.
+// Read fails if an anchor names a missing or ambiguous declaration, or a log line that the source lacks.
 func TestRead(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"gone", "ozone Buffer.halt\n  event halt\n", "no place"},
@@ -173,7 +245,7 @@ func TestRead(t *testing.T) {
 		}
 		other := "class Other { void run() { } }"
 		if _, err := tree(t, buffer, other).Read(all[0], "0123456789ab"); err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("%s: %v", c.name, err)
+			t.Errorf("%s: Read returned the error %v, want one with %q", c.name, err, c.want)
 		}
 	}
 }
@@ -194,9 +266,18 @@ func TestParse(t *testing.T) {
 	if out.String() != twice.String() || len(again) != 6 {
 		t.Errorf("%s is read as\n%s", out.String(), twice.String())
 	}
-	for _, bad := range []string{"ozone", "  event early\n", "ozone A.b\n  event\n", "ozone A.b\n  guard b\n", "ozone A.b\n  event b c.go\n", "ozone A.b\n  read 12 34\n", "ozone A.b\n  log info A: b\n", "ozone A.b\n  file A.class\n"} {
+	for _, bad := range []string{
+		"ozone",
+		"  event early\n",
+		"ozone A.b\n  event\n",
+		"ozone A.b\n  guard b\n",
+		"ozone A.b\n  event b c.go\n",
+		"ozone A.b\n  read 12 34\n",
+		"ozone A.b\n  log info A: b\n",
+		"ozone A.b\n  file A.class\n",
+	} {
 		if _, err := anchor.Parse(bad); err == nil || !strings.HasPrefix(err.Error(), "line ") {
-			t.Errorf("%q is read: %v", bad, err)
+			t.Errorf("Parse(%q) returned the error %v, want one that begins with the line number", bad, err)
 		}
 	}
 }

@@ -60,7 +60,7 @@ public final class Outer<T extends Comparable<? super T>> extends Base<Map<Strin
 class Second { void second() { } }
 `
 
-// TestDeclared: every member of the source by its name and parameters.
+// The parser finds every declaration in a Java source, with its qualified name and parameter types.
 func TestDeclared(t *testing.T) {
 	var got []string
 	for _, m := range parseDeclarations(source) {
@@ -73,7 +73,8 @@ func TestDeclared(t *testing.T) {
 		}
 		got = append(got, name)
 	}
-	want := strings.Fields(`Outer Outer.BRACES Outer.byName Outer.other Outer.quote Outer.open Outer.counts Outer.more Outer.task Outer.anonymous
+	want := strings.Fields(`Outer
+		Outer.BRACES Outer.byName Outer.other Outer.quote Outer.open Outer.counts Outer.more Outer.task Outer.anonymous
 		Outer.Outer() Outer.Outer(X) Outer.one(int) Outer.one(String,byte[]...) Outer.one(List,int[]) Outer.generic(Function)
 		Outer.noBody() Outer.less(int,int)
 		Outer.Colour Outer.Colour.RED.value() Outer.Colour.n Outer.Colour.Colour(int) Outer.Colour.value()
@@ -98,24 +99,29 @@ func hashOf(t *testing.T, source, name string) string {
 	return ""
 }
 
-// TestHash: what makes another text of a method, and what does not.
+// A method's hash depends on its signature, body and overloads, but not on comments, white space, annotations
+// or other members. A type's hash ignores its body.
 func TestHash(t *testing.T) {
 	const plain = `class A { int f(int a) { return a + 1; } }`
 	for _, c := range []struct {
 		name, source string
 		same         bool
 	}{
-		{"comments and white space", "class A {\n /* } */ int\tf ( int a ) { // {\n return a+1 ; } }", true},
-		{"an annotation before it", `class A { @Override @Kind({"}"}) int f(int a) { return a + 1; } }`, true},
-		{"what is around it", `class A extends B { int g() { return 0; } int f(int a) { return a + 1; } int h; }`, true},
-		{"the body", `class A { int f(int a) { return a + 2; } }`, false},
-		{"a type", `class A { long f(int a) { return a + 1; } }`, false},
-		{"a modifier", `class A { static int f(int a) { return a + 1; } }`, false},
-		{"another overload", `class A { int f(int a) { return a + 1; } int f() { return 0; } }`, false},
-		{"two words become one", `class A { int f(int a) { returna + 1; } }`, false},
+		{name: "comments and white space", source: "class A {\n /* } */ int\tf ( int a ) { // {\n return a+1 ; } }", same: true},
+		{name: "an annotation before it", source: `class A { @Override @Kind({"}"}) int f(int a) { return a + 1; } }`, same: true},
+		{
+			name:   "what is around it",
+			source: `class A extends B { int g() { return 0; } int f(int a) { return a + 1; } int h; }`,
+			same:   true,
+		},
+		{name: "the body", source: `class A { int f(int a) { return a + 2; } }`, same: false},
+		{name: "a type", source: `class A { long f(int a) { return a + 1; } }`, same: false},
+		{name: "a modifier", source: `class A { static int f(int a) { return a + 1; } }`, same: false},
+		{name: "another overload", source: `class A { int f(int a) { return a + 1; } int f() { return 0; } }`, same: false},
+		{name: "two words become one", source: `class A { int f(int a) { returna + 1; } }`, same: false},
 	} {
 		if same := hashOf(t, plain, "A.f") == hashOf(t, c.source, "A.f"); same != c.same {
-			t.Errorf("%s: the same text: %v", c.name, same)
+			t.Errorf("%s: the hash is unchanged: %v, want %v", c.name, same, c.same)
 		}
 	}
 	if hashOf(t, `class A { String f() { return "a b"; } }`, "A.f") == hashOf(t, `class A { String f() { return "ab"; } }`, "A.f") {
@@ -129,7 +135,7 @@ func TestHash(t *testing.T) {
 	}
 }
 
-// TestCutSource: a source that ends anywhere is read to its end.
+// The parser neither panics nor hangs on a source that is cut off at any byte.
 func TestCutSource(t *testing.T) {
 	for n := range len(source) {
 		for _, m := range parseDeclarations(source[:n]) {
@@ -169,9 +175,19 @@ func TestLogged(t *testing.T) {
 		}
 	}
 	want := []string{
-		"INFO plain", "WARN joined {} with {} and {}", "ERROR {} of {} is {}", "DEBUG {}", "INFO from a subclass {}",
-		"TRACE given {}", "TRACE given otherwise", "ERROR quote \" and \\ and \n end", "INFO char", "ERROR Terminating with exit status {}: last words {}",
-		"INFO built {}, more: {}({})", "INFO built {}, more: {}({})", "WARN within {}",
+		"INFO plain",
+		"WARN joined {} with {} and {}",
+		"ERROR {} of {} is {}",
+		"DEBUG {}",
+		"INFO from a subclass {}",
+		"TRACE given {}",
+		"TRACE given otherwise",
+		"ERROR quote \" and \\ and \n end",
+		"INFO char",
+		"ERROR Terminating with exit status {}: last words {}",
+		"INFO built {}, more: {}({})",
+		"INFO built {}, more: {}({})",
+		"WARN within {}",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("logged\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))

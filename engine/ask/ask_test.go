@@ -40,7 +40,7 @@ func TestParse(t *testing.T) {
 	}
 }
 
-// TestBind: a wrong name lists the near ones, and a counter is refused.
+// Bind resolves the names in a question. It suggests similar names for an unknown one, and refuses counters.
 func TestBind(t *testing.T) {
 	for _, c := range []struct{ scenario, ask, want string }{
 		{"hdds-17458", "om1/bukcet/b=present", "This version has no value called \"om1/bukcet/b\". Did you mean om1/bucket/b or om2/bucket/b?"},
@@ -70,7 +70,7 @@ func TestBind(t *testing.T) {
 	}
 }
 
-// TestHint: where a value is never there, the answer says which there are.
+// If a question asks for a value that never occurs, the answer suggests values that do.
 func TestHint(t *testing.T) {
 	for question, want := range map[string]string{
 		"om1/bucket/b=presnt":                "om1/bucket/b is never \"presnt\". Did you mean present?",
@@ -87,10 +87,11 @@ func TestHint(t *testing.T) {
 // TestDoubtComesFirst checks that a mistyped value is questioned before any verdict.
 func TestDoubtComesFirst(t *testing.T) {
 	const then = " The answer to the question as written: "
+	const never = "Never: all 5,476 states checked."
 	for question, want := range map[string]string{
-		"om1/answer/4=ok":                        `om1/answer/4 is never "ok". Did you mean OK?` + then + "Never: all 5,476 states checked.",
+		"om1/answer/4=ok":                        `om1/answer/4 is never "ok". Did you mean OK?` + then + never,
 		"om1/bucket/b!=delted":                   `om1/bucket/b is never "delted". Did you mean deleted?` + then + "Yes, it is so at the start.",
-		"om2/answer/4=WRONG om1/bucket/b=presnt": `om1/bucket/b is never "presnt". Did you mean present?` + then + "Never: all 5,476 states checked.",
+		"om2/answer/4=WRONG om1/bucket/b=presnt": `om1/bucket/b is never "presnt". Did you mean present?` + then + never,
 		"om1/bucket/b!=deleted":                  "Yes, it is so at the start.",
 	} {
 		if got := ask.Says(search(t, "hdds-17458", question, explore.Options{})); got != want {

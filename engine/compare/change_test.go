@@ -20,8 +20,8 @@ func report(t *testing.T, s *engine.Scenario) (engine.Setup, engine.Trace, strin
 	return setup, engine.Replay(setup.Machine(), events), s.Presets[i].Headline
 }
 
-// TestMoves: of the reports' schedules that are short enough every move of one event is
-// tried by hand, and those that are named are the smallest with which it does not break.
+// Moves finds the smallest moves of one event that avoid the violation. For each report of at most 30 steps,
+// the test compares them with every possible move.
 func TestMoves(t *testing.T) {
 	for _, s := range scenarios.All() {
 		_, trace, property := report(t, s)
@@ -42,15 +42,28 @@ func TestMoves(t *testing.T) {
 				if first(now, "") >= 0 {
 					continue
 				}
-				if lost := len(compare.Lost(trace, now)); lost < least.Lost || lost == least.Lost && distance < least.Distance() || least.Breaks >= 0 {
-					t.Errorf("%s: step %d moved to %d breaks nothing and loses %d; named is %d to %d, which loses %d", s.ID, from, to, lost, least.From, least.To, least.Lost)
+				lost := len(compare.Lost(trace, now))
+				isSmaller := lost < least.Lost || lost == least.Lost && distance < least.Distance()
+				if isSmaller {
+					t.Errorf("%s: moving step %d to %d violates nothing and loses %d events, but Moves chose the larger move %d to %d, which loses %d",
+						s.ID, from, to, lost, least.From, least.To, least.Lost)
+				}
+				if least.Breaks >= 0 {
+					t.Errorf("%s: moving step %d to %d violates nothing, but Moves chose %d to %d, which violates a property at step %d",
+						s.ID, from, to, least.From, least.To, least.Breaks)
 				}
 			}
 		}
 		for _, m := range best {
 			now := engine.Replay(trace.Machine, m.Schedule)
-			if first(now, property) >= 0 || first(now, "") != m.Breaks || !slices.Equal(m.Schedule, order(trace, m.From, m.To)) && m.Distance() > 0 {
-				t.Errorf("%s: the move %d to %d breaks it at %d, something at %d", s.ID, m.From, m.To, first(now, property), first(now, ""))
+			if step := first(now, property); step >= 0 {
+				t.Errorf("%s: the move %d to %d violates %s at step %d, want no violation", s.ID, m.From, m.To, property, step)
+			}
+			if step := first(now, ""); step != m.Breaks {
+				t.Errorf("%s: the move %d to %d has Breaks = %d, want %d as in its replay", s.ID, m.From, m.To, m.Breaks, step)
+			}
+			if want := order(trace, m.From, m.To); !slices.Equal(m.Schedule, want) && m.Distance() > 0 {
+				t.Errorf("%s: the move %d to %d has the schedule %s, want %s", s.ID, m.From, m.To, s.Codes(m.Schedule), s.Codes(want))
 			}
 		}
 	}
@@ -81,12 +94,15 @@ func first(t engine.Trace, property string) int {
 	return -1
 }
 
-// TestOneVersion: one component with another version keeps the schedule of each report
-// from breaking it, in exactly these ways.
+// OneVersion lists exactly those changes of one component's version with which the report's schedule no longer
+// violates its property.
 func TestOneVersion(t *testing.T) {
 	want := map[string][]string{
 		"hdds-17458": {"om2=skip-marker", "om2=cache-over-db", "om2=cache-over-db-ids", "om2=wait", "om2=wait-one"},
-		"hdds-17579": {"om2=term-check", "om2=ratis-waits", "om2=ratis2-ready", "om2=term-check-laf-reject", "om2=term-check-lease-fix", "om2=term-check-in-order", "om2=term-check-laf-reject-lease-fix", "om2=all-four"},
+		"hdds-17579": {
+			"om2=term-check", "om2=ratis-waits", "om2=ratis2-ready", "om2=term-check-laf-reject",
+			"om2=term-check-lease-fix", "om2=term-check-in-order", "om2=term-check-laf-reject-lease-fix", "om2=all-four",
+		},
 		"hdds-16832": {"a=add-always", "a=put-first", "a=null-check", "a=catch-all"},
 		"hdds-16804": {"d1=requeue", "d1=term-in-key", "d1=no-term-check"},
 		"hdds-16810": {"d3=cap-never"},

@@ -9,7 +9,8 @@ import (
 	"interleave/scenarios"
 )
 
-// TestReports: where the schedule of each report parts from the same with the patch.
+// For each report, First finds the step and the cell where the patched run first differs from the unpatched
+// run.
 func TestReports(t *testing.T) {
 	want := map[string]compare.Difference{
 		"hdds-17458": {Step: 15, Key: "om2/answer/4", A: engine.Cell{Value: "CONTAINS_SNAPSHOT"}, B: engine.Cell{Value: "WAITING"}},
@@ -34,8 +35,17 @@ func TestReports(t *testing.T) {
 		}
 		p := compare.Of(setup, patched, events)
 		d, ok := p.First()
-		if !ok || d.Step != w.Step || d.Key != w.Key || d.A.Value != w.A.Value || d.B.Value != w.B.Value || d.Missed != w.Missed {
-			t.Errorf("%s parts at step %d, %s: %q, %q, missed %q", s.ID, d.Step, d.Key, d.A.Value, d.B.Value, d.Missed)
+		if !ok {
+			t.Errorf("%s: First finds no difference, want one at step %d", s.ID, w.Step)
+		}
+		if d.Step != w.Step || d.Key != w.Key {
+			t.Errorf("%s: the runs first differ at step %d in %q, want step %d in %q", s.ID, d.Step, d.Key, w.Step, w.Key)
+		}
+		if d.A.Value != w.A.Value || d.B.Value != w.B.Value {
+			t.Errorf("%s: the differing values are %q and %q, want %q and %q", s.ID, d.A.Value, d.B.Value, w.A.Value, w.B.Value)
+		}
+		if d.Missed != w.Missed {
+			t.Errorf("%s: Missed = %q, want %q", s.ID, d.Missed, w.Missed)
 		}
 		if back, label := compare.Patch(patched); back != setup || !strings.EqualFold(label, s.ShippedName()) {
 			t.Errorf("%s: what is beside the patch is %q, %v", s.ID, label, back.Against(setup))
@@ -59,15 +69,21 @@ func TestFirst(t *testing.T) {
 			p := compare.Of(setup, patched, events)
 			d, ok := p.First()
 			first, keys := byHand(p)
-			if !ok && first >= 0 || ok && d.Step != first {
-				t.Errorf("%s, %s: First says %d, %v; by hand it is %d", s.ID, preset.Name, d.Step, ok, first)
-				continue
+			if !ok && first >= 0 {
+				t.Errorf("%s, %s: First finds no difference, want one at step %d", s.ID, preset.Name, first)
 			}
 			if !ok {
 				continue
 			}
-			if d.Key != "" && !keys[d.Key] || d.Key == "" && len(keys) > 0 {
-				t.Errorf("%s, %s: %q is none of those that differ: %v", s.ID, preset.Name, d.Key, keys)
+			if d.Step != first {
+				t.Errorf("%s, %s: First finds a difference at step %d, want step %d", s.ID, preset.Name, d.Step, first)
+				continue
+			}
+			if d.Key != "" && !keys[d.Key] {
+				t.Errorf("%s, %s: First names the cell %q, want one of those that differ: %v", s.ID, preset.Name, d.Key, keys)
+			}
+			if d.Key == "" && len(keys) > 0 {
+				t.Errorf("%s, %s: First names no cell, want one of those that differ: %v", s.ID, preset.Name, keys)
 			}
 			for key := range keys {
 				if asked := p.At(d.Step, "nothing/there", key); asked.Key != key {

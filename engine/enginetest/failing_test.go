@@ -8,8 +8,7 @@ import (
 	"interleave/scenarios/hdds13086"
 )
 
-// TestDraftPassesLint: the smallest scenario that pages can be made of passes
-// the lint, without a preset, an essence, stories, claims or what became of it.
+// A minimal draft passes the lint. It needs no preset, essence, stories, claims or upstream status.
 func TestDraftPassesLint(t *testing.T) { enginetest.Lint(t, enginetest.Failing(enginetest.NoFault)) }
 
 // TestLintAtTheEnd checks that the report's preset may break a rule by ending too early.

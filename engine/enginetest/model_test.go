@@ -90,9 +90,21 @@ func TestModelFaults(t *testing.T) {
 		{"the reason of a guard", words("guard"), "w1 cannot happen and does not say why: give the guard of write a reason with words, after w1"},
 		{"the reason of a property", words("property"), "durable is broken and does not say how: name the component and the values, after w1.d2-1.a2.d1-2.a1.x1"},
 		{"a key of its own, a cell", words("cell"), "two cells are called proxy/counter: rename one"},
-		{"a key of its own, a preset", func(s *engine.Scenario) { s.Presets = append(s.Presets[:3:3], s.Presets[1]) }, "two presets are called control: rename one"},
-		{"a key of its own, a setup", func(s *engine.Scenario) { s.Setups = append(s.Setups[:2:2], s.Setups[1]) }, "two setups are called patched: rename one"},
-		{"a key of its own, a setting", func(s *engine.Scenario) { s.Settings = append(s.Settings, s.Switches[0]) }, "two switches or settings are called n1: rename one"},
+		{
+			lacks: "a key of its own, a preset",
+			take:  func(s *engine.Scenario) { s.Presets = append(s.Presets[:3:3], s.Presets[1]) },
+			says:  "two presets are called control: rename one",
+		},
+		{
+			lacks: "a key of its own, a setup",
+			take:  func(s *engine.Scenario) { s.Setups = append(s.Setups[:2:2], s.Setups[1]) },
+			says:  "two setups are called patched: rename one",
+		},
+		{
+			lacks: "a key of its own, a setting",
+			take:  func(s *engine.Scenario) { s.Settings = append(s.Settings, s.Switches[0]) },
+			says:  "two switches or settings are called n1: rename one",
+		},
 		{"assumptions", func(s *engine.Scenario) { s.LeavesOut = nil }, "LeavesOut is empty: say what the model does not have, or its verdicts claim too much"},
 	} {
 		s := *skeleton.Scenario()
@@ -127,20 +139,27 @@ func stuck() engine.Machine {
 // TestStoppedSearchIsNoFault has a rule that breaks only beyond the states that the lint searches.
 func TestStoppedSearchIsNoFault(t *testing.T) {
 	const far = 30_000
+	isNear := func(n *int32) engine.Reason { return kit.Require(*n < far, "it is far") }
 	model := engine.Model[int32]{
 		Actions: []engine.Action[int32]{{
 			Name: "count", Key: "c", Label: "{0} counts", Each: engine.Each(kit.Replicas("n", 1)),
 			Unless: func(n *int32, _ engine.At) engine.Reason { return kit.Require(*n < far, "it is done") },
 			Do:     func(n *int32, _ engine.At, _ *engine.Recorder) { *n++ },
 		}},
-		Properties: []engine.Property[int32]{engine.Always("near", "It stays near", func(n *int32) engine.Reason { return kit.Require(*n < far, "it is far") })},
+		Properties: []engine.Property[int32]{engine.Always("near", "It stays near", isNear)},
 		View:       func(*int32, engine.Tallies) engine.View { return engine.View{} },
 	}
 	s := kit.Ready(engine.Scenario{
-		ID: "far", Issue: "far", Title: "Far", Draft: true, LeavesOut: []string{"Everything else."}, Setups: []engine.NamedSetup{{Name: "shipped"}},
-		Presets: []engine.Preset{{Name: "report", Headline: "near", Events: "c1"}}, Build: func(engine.Setup) engine.Machine { return engine.Compile(model) },
+		ID:        "far",
+		Issue:     "far",
+		Title:     "Far",
+		Draft:     true,
+		LeavesOut: []string{"Everything else."},
+		Setups:    []engine.NamedSetup{{Name: "shipped"}},
+		Presets:   []engine.Preset{{Name: "report", Headline: "near", Events: "c1"}},
+		Build:     func(engine.Setup) engine.Machine { return engine.Compile(model) },
 	})
 	if faults := enginetest.ModelFaults(s); len(faults) > 0 {
-		t.Errorf("the lint says %q", faults)
+		t.Errorf("ModelFaults = %q, want none", faults)
 	}
 }

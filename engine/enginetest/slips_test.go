@@ -41,7 +41,11 @@ func TestFinishedReportNeedsAScene(t *testing.T) {
 }
 
 func TestLintSearchesForImpureActions(t *testing.T) {
-	for slip, want := range map[string]string{"": "<nil>", "outside": "crash reads or changes something outside", "guardwrites": "the guard of flush changes"} {
+	for slip, want := range map[string]string{
+		"":            "<nil>",
+		"outside":     "crash reads or changes something outside",
+		"guardwrites": "the guard of flush changes",
+	} {
 		if got := fmt.Sprint(findModelFailure(kit.Ready(sliptest.Scenario(slip)))); !strings.Contains(got, want) {
 			t.Errorf("%q: got %s, want %s", slip, got, want)
 		}

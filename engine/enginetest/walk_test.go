@@ -115,7 +115,8 @@ func TestWalkSize(t *testing.T) {
 // follow it.
 func TestWalkOrder(t *testing.T) {
 	chapter := func(name, about string) string {
-		return "## " + strings.ToUpper(name) + "\n{{chapter " + name + about + "}}\n\nom1 has done nothing.\n\n> preset report at 0\n\n> show om1/applied\n\n"
+		title := "## " + strings.ToUpper(name)
+		return title + "\n{{chapter " + name + about + "}}\n\nom1 has done nothing.\n\n> preset report at 0\n\n> show om1/applied\n\n"
 	}
 	for _, c := range []struct{ b, d, e, says string }{
 		{"", " summary", " maintainers", ""},

@@ -28,9 +28,20 @@ func TestUntriedAction(t *testing.T) {
 		})
 	}
 	for notes, want := range map[string]int{"": 1, "setup stops=on": 0} {
-		s := kit.Ready(engine.Scenario{ID: "a", Issue: "a", Title: "a", Draft: true, Build: build, Mutants: notes, Settings: []engine.Switch{kit.OnOff("stops", "stops", "")}})
-		if got := lintWarnings(fstest.MapFS{}, s); len(got) != want || s.Mistakes != nil {
-			t.Errorf("with the notes %q, the warnings are %q: %v", notes, got, s.Mistakes)
+		s := kit.Ready(engine.Scenario{
+			ID:       "a",
+			Issue:    "a",
+			Title:    "a",
+			Draft:    true,
+			Build:    build,
+			Mutants:  notes,
+			Settings: []engine.Switch{kit.OnOff("stops", "stops", "")},
+		})
+		if got := lintWarnings(fstest.MapFS{}, s); len(got) != want {
+			t.Errorf("with the notes %q, the warnings are %q, want %d of them", notes, got, want)
+		}
+		if s.Mistakes != nil {
+			t.Errorf("with the notes %q, the scenario has the mistakes %v, want none", notes, s.Mistakes)
 		}
 	}
 }

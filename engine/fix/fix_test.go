@@ -1,6 +1,7 @@
 package fix_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -45,28 +46,97 @@ func TestReports(t *testing.T) {
 		ending, rule, scope string
 		limits              []string
 	}{
-		"hdds-17458": {fix.Warning, "states 1 cost.", "agreement", "every flush finishes", []string{
-			"limit: a cost of the patch, which breaks no rule, in the report", "limit-paused: new with the patch, this model's finding",
-		}},
-		"hdds-17579": {fix.Warning, "states 4 limits and 1 cost.", "fresh-default", "default reads only", []string{
-			"surviving-run" + old, "limit" + old, "limit-lease" + old, "limit-follower" + old, "limit-single" + oldOurs, "limit-terms" + oldOurs, "limit-no-hint" + oldOurs,
-		}},
-		"hdds-16832": {fix.Good, "No gap found.", "catch-up", "Ratis 3.2.1 without its bug RATIS-2487", []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs}},
-		"hdds-16804": {fix.Good, "states 1 limit.", "no-lost-command", "reconcile commands only, 1 thread, no deadlines", []string{"limit" + old}},
-		"hdds-16810": {fix.Warning, "states 3 limits.", "bcsid-held", "no failed call", []string{
-			"mixed" + old, "limit-order: worse with the patch, in the report", "limit" + added, "limit-tree-race" + old, "missing" + oldOurs, "gone" + oldOurs,
-		}},
-		"hdds-13086": {fix.Warning, "may not be asked.", "one-at-a-time", "two threads", []string{"limit: rule broke before too, in another run, this model's finding"}},
-		"hdds-16092": {fix.Good, "No gap found.", "no-termination", "no crash", []string{"limit" + oldOurs}},
+		"hdds-17458": {
+			tone:   fix.Warning,
+			ending: "states 1 cost.",
+			rule:   "agreement",
+			scope:  "every flush finishes",
+			limits: []string{
+				"limit: a cost of the patch, which breaks no rule, in the report",
+				"limit-paused: new with the patch, this model's finding",
+			},
+		},
+		"hdds-17579": {
+			tone:   fix.Warning,
+			ending: "states 4 limits and 1 cost.",
+			rule:   "fresh-default",
+			scope:  "default reads only",
+			limits: []string{
+				"surviving-run" + old,
+				"limit" + old,
+				"limit-lease" + old,
+				"limit-follower" + old,
+				"limit-single" + oldOurs,
+				"limit-terms" + oldOurs,
+				"limit-no-hint" + oldOurs,
+			},
+		},
+		"hdds-16832": {
+			tone:   fix.Good,
+			ending: "No gap found.",
+			rule:   "catch-up",
+			scope:  "Ratis 3.2.1 without its bug RATIS-2487",
+			limits: []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs},
+		},
+		"hdds-16804": {
+			tone:   fix.Good,
+			ending: "states 1 limit.",
+			rule:   "no-lost-command",
+			scope:  "reconcile commands only, 1 thread, no deadlines",
+			limits: []string{"limit" + old},
+		},
+		"hdds-16810": {
+			tone:   fix.Warning,
+			ending: "states 3 limits.",
+			rule:   "bcsid-held",
+			scope:  "no failed call",
+			limits: []string{
+				"mixed" + old,
+				"limit-order: worse with the patch, in the report",
+				"limit" + added,
+				"limit-tree-race" + old,
+				"missing" + oldOurs,
+				"gone" + oldOurs,
+			},
+		},
+		"hdds-13086": {
+			tone:   fix.Warning,
+			ending: "may not be asked.",
+			rule:   "one-at-a-time",
+			scope:  "two threads",
+			limits: []string{"limit: rule broke before too, in another run, this model's finding"},
+		},
+		"hdds-16092": {
+			tone:   fix.Good,
+			ending: "No gap found.",
+			rule:   "no-termination",
+			scope:  "no crash",
+			limits: []string{"limit" + oldOurs},
+		},
 	} {
 		s := engine.Find(scenarios.All(), id)
 		j := fix.New(s).Judge(stored(s))
 		answer, because := j.Patch()
-		if j.Bug != fix.Yes || j.Unsure > 0 || j.Rule != want.rule || !strings.HasSuffix(answer.Says, want.ending) || !strings.Contains(because, want.scope) {
-			t.Errorf("%s, rule %s: %s. %s %s", id, j.Rule, says(j), answer.Says, because)
+		if j.Bug != fix.Yes {
+			t.Errorf("%s: Bug = %v, want %v (signs: %s)", id, j.Bug, fix.Yes, says(j))
 		}
-		if card := j.Signs()[1]; answer.Tone != want.tone || card.Tone != answer.Tone || !strings.EqualFold(card.Says+".", answer.Says) {
-			t.Errorf("%s has the verdict %+v, and %+v on its card", id, answer, card)
+		if j.Unsure > 0 {
+			t.Errorf("%s: Unsure = %d, want 0", id, j.Unsure)
+		}
+		if j.Rule != want.rule {
+			t.Errorf("%s: Rule = %q, want %q", id, j.Rule, want.rule)
+		}
+		if !strings.HasSuffix(answer.Says, want.ending) {
+			t.Errorf("%s: the verdict is %q, want it to end in %q", id, answer.Says, want.ending)
+		}
+		if !strings.Contains(because, want.scope) {
+			t.Errorf("%s: the reason is %q, want it to contain %q", id, because, want.scope)
+		}
+		if answer.Tone != want.tone {
+			t.Errorf("%s: the verdict has the tone %v, want %v", id, answer.Tone, want.tone)
+		}
+		if card := j.Signs()[1]; card.Tone != answer.Tone || !strings.EqualFold(card.Says+".", answer.Says) {
+			t.Errorf("%s: the card has %+v, want the tone and words of the verdict %+v", id, card, answer)
 		}
 		var limits []string
 		for _, o := range j.Open {
@@ -83,9 +153,16 @@ func TestReports(t *testing.T) {
 
 func TestOnlyGapsAndFailuresWithoutAKindWarn(t *testing.T) {
 	for answer, want := range map[string]fix.Tone{
-		"fixes: x\n": fix.Good, "leaves: x\n": fix.Warning, "fixes: x\nworsens: y\n": fix.Warning,
-		"finds: x\n kind gap\n": fix.Warning, "finds: x\n kind gap\n short -\n": fix.Warning, "leaves: x\n kind limt\n": fix.Warning,
-		"leaves: x\n kind limit\n": fix.Good, "worsens: x\n kind cost\n": fix.Good, "leaves: x\n kind other\n": fix.Good, "leaves: x\n kind note\n": fix.Good,
+		"fixes: x\n":                         fix.Good,
+		"leaves: x\n":                        fix.Warning,
+		"fixes: x\nworsens: y\n":             fix.Warning,
+		"finds: x\n kind gap\n":              fix.Warning,
+		"finds: x\n kind gap\n short -\n":    fix.Warning,
+		"leaves: x\n kind limt\n":            fix.Warning,
+		"leaves: x\n kind limit\n":           fix.Good,
+		"worsens: x\n kind cost\n":           fix.Good,
+		"leaves: x\n kind other\n":           fix.Good,
+		"leaves: x\n kind note\n":            fix.Good,
 		"leaves: x\n kind note\nleaves: y\n": fix.Warning,
 	} {
 		s := engine.Find(scenarios.All(), "hdds-17458")
@@ -99,12 +176,15 @@ func TestOnlyGapsAndFailuresWithoutAKindWarn(t *testing.T) {
 
 func TestLimitPresetWithoutAKindWarns(t *testing.T) {
 	for answer, want := range map[string]fix.Tone{
-		"": fix.Warning, "leaves: x\n kind note\n": fix.Warning, "fixes: x\n preset limit\n kind note\n": fix.Warning, "leaves: x\n preset limit\n kind limit\n": fix.Good,
+		"":                                      fix.Warning,
+		"leaves: x\n kind note\n":               fix.Warning,
+		"fixes: x\n preset limit\n kind note\n": fix.Warning,
+		"leaves: x\n preset limit\n kind limit\n": fix.Good,
 	} {
 		s := engine.Find(scenarios.All(), "hdds-16804")
 		s.Answer = answer
 		if got, _ := fix.New(s).Judge(stored(s)).Patch(); got.Tone != want || strings.Contains(got.Says, "New") {
-			t.Errorf("with %q the verdict is %+v", answer, got)
+			t.Errorf("with %q the verdict is %+v, want the tone %v and no mention of anything new", answer, got, want)
 		}
 	}
 }
@@ -143,21 +223,21 @@ func TestSummarize(t *testing.T) {
 	}
 }
 
-// TestNothingIsGoodBeforeASearch: without results no answer is good, and none is final.
+// Without search results, every sign is neutral and has no mark.
 func TestNothingIsGoodBeforeASearch(t *testing.T) {
 	for _, s := range scenarios.All() {
 		j := fix.New(s).Judge(nothing)
 		answer, _ := j.Patch()
 		for _, sign := range append(j.Signs(), answer) {
 			if sign.Tone != fix.Neutral || sign.Mark != "" {
-				t.Errorf("%s: %+v", s.ID, sign)
+				t.Errorf("%s: without results a sign is %+v, want a neutral one without a mark", s.ID, sign)
 			}
 		}
 	}
 }
 
-// TestPatchThatFails: a patched version that breaks the rule or a safeguard is not called a fix, and
-// what it breaks besides is open if no preset says so.
+// A patch that violates the report's property or a safeguard does not count as a fix. A violation of any other
+// property becomes a known limitation, even if no preset shows it.
 func TestPatchThatFails(t *testing.T) {
 	c := fix.New(engine.Find(scenarios.All(), "hdds-17458"))
 	const holds, broken, unknown = engine.Holds, engine.Broken, engine.Unknown
@@ -167,21 +247,35 @@ func TestPatchThatFails(t *testing.T) {
 		limits                 int
 		because                string
 	}{
-		{broken, holds, holds, fix.No, 2, "The replicas agree"},
-		{holds, holds, holds, fix.Yes, 2, "“The replicas agree” and “No OM terminates” hold in all 7 states."},
-		{holds, broken, holds, fix.No, 2, "No OM terminates"},
-		{holds, unknown, holds, fix.Unknown, 2, "No OM terminates"},
-		{holds, holds, broken, fix.Yes, 3, "hold"},
-		{unknown, broken, holds, fix.No, 2, "No OM terminates"},
-		{unknown, holds, holds, fix.Unknown, 2, "No search"},
+		{rule: broken, safeguard: holds, other: holds, fixed: fix.No, limits: 2, because: "The replicas agree"},
+		{
+			rule:      holds,
+			safeguard: holds,
+			other:     holds,
+			fixed:     fix.Yes,
+			limits:    2,
+			because:   "“The replicas agree” and “No OM terminates” hold in all 7 states.",
+		},
+		{rule: holds, safeguard: broken, other: holds, fixed: fix.No, limits: 2, because: "No OM terminates"},
+		{rule: holds, safeguard: unknown, other: holds, fixed: fix.Unknown, limits: 2, because: "No OM terminates"},
+		{rule: holds, safeguard: holds, other: broken, fixed: fix.Yes, limits: 3, because: "hold"},
+		{rule: unknown, safeguard: broken, other: holds, fixed: fix.No, limits: 2, because: "No OM terminates"},
+		{rule: unknown, safeguard: holds, other: holds, fixed: fix.Unknown, limits: 2, because: "No search"},
 	} {
 		j := c.Judge(func(engine.Setup) (explore.Result, bool) {
 			return explore.Result{States: 7, Complete: true, Answers: []explore.Answer{
 				{Name: "agreement", Verdict: test.rule}, {Name: "no-termination", Verdict: test.safeguard}, {Name: "log-function", Verdict: test.other},
 			}}, true
 		})
-		if _, because := j.Patch(); j.Fixed != test.fixed || len(j.Open) != test.limits || !strings.Contains(because, test.because) {
-			t.Errorf("%+v: %s. %s", test, says(j), because)
+		given := fmt.Sprintf("property %v, safeguard %v, other property %v", test.rule, test.safeguard, test.other)
+		if j.Fixed != test.fixed {
+			t.Errorf("%s: Fixed = %v, want %v (signs: %s)", given, j.Fixed, test.fixed, says(j))
+		}
+		if len(j.Open) != test.limits {
+			t.Errorf("%s: got %d known limitations, want %d", given, len(j.Open), test.limits)
+		}
+		if _, because := j.Patch(); !strings.Contains(because, test.because) {
+			t.Errorf("%s: the reason is %q, want it to contain %q", given, because, test.because)
 		}
 	}
 }
@@ -236,7 +330,7 @@ func TestNoFixWithoutABug(t *testing.T) {
 	j := fix.New(s).Judge(func(engine.Setup) (explore.Result, bool) { return results(patched) })
 	answer, _ := j.Patch()
 	if slices.ContainsFunc(append(j.Signs(), answer), func(sign fix.Sign) bool { return sign.Tone == fix.Good }) {
-		t.Errorf("%s. %s", says(j), answer.Says)
+		t.Errorf("no search found the bug, so want no good sign; got the signs %q and the verdict %q", says(j), answer.Says)
 	}
 }
 

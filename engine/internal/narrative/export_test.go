@@ -12,7 +12,15 @@ type Facts struct {
 
 func (n Narrative) Facts() (f Facts) {
 	if e := n.explain(); e != nil {
-		f = Facts{Scope: string(e.scope), ScopeText: e.scopeText, Limit: e.limit, Why: e.why, Patch: e.patch, IsExplained: true, HasDiff: e.hasDiff}
+		f = Facts{
+			Scope:       string(e.scope),
+			ScopeText:   e.scopeText,
+			Limit:       e.limit,
+			Why:         e.why,
+			Patch:       e.patch,
+			IsExplained: true,
+			HasDiff:     e.hasDiff,
+		}
 	}
 	for _, r := range n.rows() {
 		f.Steps = append(f.Steps, r.step)

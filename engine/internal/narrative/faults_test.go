@@ -63,8 +63,18 @@ func TestRunSaysWhatItWaitsFor(t *testing.T) {
 			}
 		}
 		n.Step = f.Trace.Len()
-		if h := n.Headline(scene.Scene{}); h.Mark != "" || !strings.Contains(h.Line, want) || n.Facts().IsExplained || f.Marks.Harm >= 0 {
-			t.Errorf("%s ends with %+v and %+v, want only a wait for %s", link, h, f.Marks, want)
+		h := n.Headline(scene.Scene{})
+		if h.Mark != "" {
+			t.Errorf("%s: the last headline has the mark %q, want none", link, h.Mark)
+		}
+		if !strings.Contains(h.Line, want) {
+			t.Errorf("%s: the last headline says %q, want a wait for %s", link, h.Line, want)
+		}
+		if n.Facts().IsExplained {
+			t.Errorf("%s: the last step explains a failure, want no explanation", link)
+		}
+		if f.Marks.Harm >= 0 {
+			t.Errorf("%s: the run fails at step %d, want no failure", link, f.Marks.Harm)
 		}
 	}
 }

@@ -44,19 +44,36 @@ func TestExplanationBelongsToItsFailure(t *testing.T) {
 		hasDiff            bool
 		limit              string
 	}{
-		{"hdds-17458?k=15&p=report", "", "", true, ""},
-		{"hdds-16832?p=limit-waiting", "other-problem", "Not this bug", false, "this failure is not in the ticket"},
-		{"hdds-16810?p=limit", "only-patched", "", true, "known limitation"},
-		{"hdds-16804?p=limit", "both-versions", "", false, "known limitation"},
-		{"hdds-13086?p=report", "only-patched", "", true, "this failure is not in the ticket"},
-		{"hdds-13086?p=patched", "only-patched", "", true, "this failure is not in the ticket"},
-		{"hdds-17579?p=stuck", "only-patched", "", true, ""},
-		{"hdds-16810?p=mixed", "lacks-patch", "d2", true, ""},
-		{"hdds-17458?v=om1.wait&k=15&p=report", "lacks-patch", "om2", true, ""},
+		{link: "hdds-17458?k=15&p=report", hasDiff: true},
+		{
+			link:  "hdds-16832?p=limit-waiting",
+			scope: "other-problem",
+			names: "Not this bug",
+			limit: "this failure is not in the ticket",
+		},
+		{link: "hdds-16810?p=limit", scope: "only-patched", hasDiff: true, limit: "known limitation"},
+		{link: "hdds-16804?p=limit", scope: "both-versions", limit: "known limitation"},
+		{link: "hdds-13086?p=report", scope: "only-patched", hasDiff: true, limit: "this failure is not in the ticket"},
+		{link: "hdds-13086?p=patched", scope: "only-patched", hasDiff: true, limit: "this failure is not in the ticket"},
+		{link: "hdds-17579?p=stuck", scope: "only-patched", hasDiff: true},
+		{link: "hdds-16810?p=mixed", scope: "lacks-patch", names: "d2", hasDiff: true},
+		{link: "hdds-17458?v=om1.wait&k=15&p=report", scope: "lacks-patch", names: "om2", hasDiff: true},
 	} {
 		got := tell(nil, parse(t, c.link)).Facts()
-		if got.Why == "" || got.Scope != c.scope || !strings.HasPrefix(got.ScopeText, c.names) || got.HasDiff != c.hasDiff || got.Limit != c.limit {
-			t.Errorf("%s: got %+v, want %+v", c.link, got, c)
+		if got.Why == "" {
+			t.Errorf("%s: Why is empty, want an explanation", c.link)
+		}
+		if got.Scope != c.scope {
+			t.Errorf("%s: Scope = %q, want %q", c.link, got.Scope, c.scope)
+		}
+		if !strings.HasPrefix(got.ScopeText, c.names) {
+			t.Errorf("%s: ScopeText = %q, want it to begin with %q", c.link, got.ScopeText, c.names)
+		}
+		if got.HasDiff != c.hasDiff {
+			t.Errorf("%s: HasDiff = %v, want %v", c.link, got.HasDiff, c.hasDiff)
+		}
+		if got.Limit != c.limit {
+			t.Errorf("%s: Limit = %q, want %q", c.link, got.Limit, c.limit)
 		}
 	}
 }
@@ -96,8 +113,17 @@ func TestHeadline(t *testing.T) {
 		h := n.Headline(scene.Scene{})
 		f := n.Account.Forecast
 		event := cmp.Or(f.Trace.KeyEvent(n.Step).Caption, f.Headline(n.Step))
-		if h.IsOutcome != (tone != "") || h.IsOutcome && h.Tone != tone || (h.Text == event) == h.IsOutcome {
-			t.Errorf("%s: got %+v, want the outcome %q", link, h, tone)
+		if want := tone != ""; h.IsOutcome != want {
+			t.Errorf("%s: the headline %q has IsOutcome = %v, want %v", link, h.Text, h.IsOutcome, want)
+		}
+		if h.IsOutcome && h.Tone != tone {
+			t.Errorf("%s: the outcome has the tone %q, want %q", link, h.Tone, tone)
+		}
+		if h.IsOutcome && h.Text == event {
+			t.Errorf("%s: the headline repeats the event %q, want the outcome", link, event)
+		}
+		if !h.IsOutcome && h.Text != event {
+			t.Errorf("%s: the headline is %q, want the event %q", link, h.Text, event)
 		}
 		if n.Step == f.Marks.Harm && h.Line != n.Account.Summarize(n.Step).Impact {
 			t.Errorf("%s: %q is not the impact", link, h.Line)
@@ -158,7 +184,10 @@ func TestShortOutcomeKeepsItsQualification(t *testing.T) {
 		{Kind: analysis.RunPasses, Detail: "the work was cancelled"}, {Kind: analysis.CanFail, IsOtherProblem: true},
 	}
 	for caveat := analysis.LatentDefect; caveat <= analysis.Stalls; caveat++ {
-		qualified = append(qualified, analysis.Conclusion{Kind: analysis.CannotFail, Caveat: caveat}, analysis.Conclusion{Kind: analysis.RunPasses, Caveat: caveat})
+		qualified = append(qualified,
+			analysis.Conclusion{Kind: analysis.CannotFail, Caveat: caveat},
+			analysis.Conclusion{Kind: analysis.RunPasses, Caveat: caveat},
+		)
 	}
 	for _, c := range qualified {
 		if got := label(c); got == "" || got == label(analysis.Conclusion{Kind: c.Kind}) {

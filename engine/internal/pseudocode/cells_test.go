@@ -66,11 +66,13 @@ var agreesWithCells = map[string]func(observed) bool{
 			strings.Contains(" "+o.is("provider")+" ", " "+omKeys[o.Argument]+" ") == (o.says("else", o.Argument) || o.says("always", o.Argument))
 	},
 	"downloadSnapshot": func(o observed) bool {
-		return o.says("null", "no") == strings.Contains(o.was("provider"), omKeys[o.Argument]) && (o.says("null", "no") || o.is("install") == "SNAPSHOT_UNAVAILABLE")
+		isKnown := strings.Contains(o.was("provider"), omKeys[o.Argument])
+		return o.says("null", "no") == isKnown && (o.says("null", "no") || o.is("install") == "SNAPSHOT_UNAVAILABLE")
 	},
 	"addToQueue": func(o observed) bool {
 		container, term, _ := strings.Cut(o.Argument, ", term ")
-		return o.says("queue", "queued") == o.changes("queue") && o.says("keep", "kept") == (!o.changes("queue") && strings.Contains(o.is("last-equal/"+container), "t"+term))
+		isKept := !o.changes("queue") && strings.Contains(o.is("last-equal/"+container), "t"+term)
+		return o.says("queue", "queued") == o.changes("queue") && o.says("keep", "kept") == isKept
 	},
 	"TaskRunner.run": func(o observed) bool {
 		return o.says("stale", "runs") == o.changes("running") && o.says("stale", "dropped") == o.changes("dropping") &&
@@ -82,14 +84,17 @@ var agreesWithCells = map[string]func(observed) bool{
 		if _, limit, ok := strings.Cut(o.Values["cap"], ", "); ok {
 			bcsid = min(bcsid, limit[:1])
 		}
-		return o.says("raise", "→") == o.changes("container/bcsid") && o.endsIn("raise", o.is("container/bcsid")) && o.endsIn("raise", max(bcsid, o.was("container/bcsid")))
+		after := o.is("container/bcsid")
+		want := max(bcsid, o.was("container/bcsid"))
+		return o.says("raise", "→") == o.changes("container/bcsid") && o.endsIn("raise", after) && o.endsIn("raise", want)
 	},
 	"takeSnapshotImpl": func(o observed) bool {
 		return o.endsIn("store", o.Values["read"]) && strings.HasSuffix(cmp.Or(o.Values["store"], o.Values["compare"]), o.is("index")) &&
 			(o.Values["compare"] == "" || o.says("compare", "yes") == (o.was("index") >= o.Values["read"]))
 	},
 	"applyEntryNormal": func(o observed) bool {
-		return o.endsIn("early", o.is("memory-index")) && o.endsIn("late", o.is("memory-index")) && o.says("write", "key") == o.changes("revision") &&
+		index := o.is("memory-index")
+		return o.endsIn("early", index) && o.endsIn("late", index) && o.says("write", "key") == o.changes("revision") &&
 			(!o.says("lock", "commit") || o.endsIn("lock", o.is("disk-index")))
 	},
 	"makeFollowers": func(o observed) bool { return o.endsIn("truncate", o.logEnd()) && o.endsIn("ask", o.logEnd()) },

@@ -29,7 +29,7 @@ func TestCallsAgreeWithStates(t *testing.T) {
 				for n, step := range trace.Steps {
 					for _, call := range step.Effects.Calls {
 						if fault := checkCall(setup, observed{call, trace.View(n - 1), trace.View(n)}, reached); fault != "" {
-							t.Errorf("%s, %s: %+v %s", setup.Words(), s.Codes(schedule[:n]), *call, fault)
+							t.Errorf("%s, after %s: the call %+v disagrees with the states: %s", setup.Words(), s.Codes(schedule[:n]), *call, fault)
 						}
 					}
 				}
@@ -52,7 +52,8 @@ func randomRun(s *engine.Scenario, preset string, random *rand.Rand) (engine.Set
 	setup, schedule, _ := s.Preset(preset)
 	for _, sw := range s.Switches {
 		drawn := slices.DeleteFunc(slices.Clone(sw.Choices), func(o engine.Option) bool { return o != sw.Choices[0] && s.Diffs[o.Key] == nil })
-		if other, err := setup.With(engine.Assignment{Key: sw.Key, Choice: drawn[random.IntN(len(drawn))].Key}); err == nil && random.IntN(4) > 0 {
+		choice := drawn[random.IntN(len(drawn))]
+		if other, err := setup.With(engine.Assignment{Key: sw.Key, Choice: choice.Key}); err == nil && random.IntN(4) > 0 {
 			setup = other
 		}
 	}

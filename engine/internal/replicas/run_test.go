@@ -66,35 +66,58 @@ func TestDivergenceAndConvergence(t *testing.T) {
 		converges          int
 	}{
 		// om2 refuses entry 4 at step 15, and flushes it at 23.
-		{"hdds-17458?p=report", spans{"deletebucket-returns": {15, 27}, "table-cache": {15, 27}, "rocksdb": {23, 27}}, nil, never},
-		{"hdds-17458?p=report patched", nil, nil, 31},
-		{"hdds-17458?p=control", nil, nil, 13},
+		{
+			link:      "hdds-17458?p=report",
+			diverged:  spans{"deletebucket-returns": {15, 27}, "table-cache": {15, 27}, "rocksdb": {23, 27}},
+			converges: never,
+		},
+		{link: "hdds-17458?p=report patched", converges: 31},
+		{link: "hdds-17458?p=control", converges: 13},
 		// One OM is ahead by entry 5 for a while.
-		{"hdds-17458?v=entry5.other-bucket&p=report&e=a1.s1.f1.a2.s2.f2", spans{"deletebucket-returns": {15, 35}, "table-cache": {15, 35}, "rocksdb": {23, 35}}, nil, never},
+		{
+			link:      "hdds-17458?v=entry5.other-bucket&p=report&e=a1.s1.f1.a2.s2.f2",
+			diverged:  spans{"deletebucket-returns": {15, 35}, "table-cache": {15, 35}, "rocksdb": {23, 35}},
+			converges: never,
+		},
 		// The retry deletes the bucket on om1 at step 25. om2 flushes entries 4 and 5 in one batch, and step 31 recovers.
-		{"hdds-17458?p=reverse", spans{"entry-4-returns": {15, 30}, "entry-5-returns": {26, 30}, "table-cache": {15, 24}}, nil, never},
+		{
+			link:      "hdds-17458?p=reverse",
+			diverged:  spans{"entry-4-returns": {15, 30}, "entry-5-returns": {26, 30}, "table-cache": {15, 24}},
+			converges: never,
+		},
 		// The checkpoint repairs the data, after which the replies are past.
-		{"hdds-17458?p=install", spans{"deletebucket-returns": {15, 27}, "table-cache": {15, 27}, "rocksdb": {23, 27}}, nil, never},
+		{
+			link:      "hdds-17458?p=install",
+			diverged:  spans{"deletebucket-returns": {15, 27}, "table-cache": {15, 27}, "rocksdb": {23, 27}},
+			converges: never,
+		},
 		// om1 has applied entry 5 already when om2 refuses entry 4.
-		{"hdds-17458?v=entry5.other-bucket&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a1.a2.a2.a2.a2.a2.s1.f1.e1.s2.f2.f2.f2.f2.e2.e2.e2.e2",
-			spans{"deletebucket-returns": {16, 29}, "table-cache": {16, 29}, "rocksdb": {25, 29}}, nil, never},
-		{"hdds-17579?p=report", nil, nil, never},
-		{"hdds-17579?p=report patched", nil, nil, 31},
-		{"hdds-16832?p=report", nil, nil, never},
-		{"hdds-16832?p=report patched", nil, nil, 63},
-		{"hdds-16810?p=report", spans{"container-bcsid": {12, 19}}, nil, never},
-		{"hdds-16810?p=report patched", nil, nil, never}, // chunk 2 is lost
-		{"hdds-16810?p=closed", spans{"container-bcsid": {15, 37}}, nil, never},
-		{"hdds-16810?p=converges", nil, nil, 19},
-		{"hdds-16092?p=report", nil, nil, never},
-		{"hdds-16092?p=report patched", nil, nil, 15}, // om1 is up again
-		{"etcd-13766?p=report", spans{"backend-on-disk": {9, 13}, "backend-in-memory": {11, 13}, "revision": {11, 13}}, nil, never},
-		{"etcd-13766?p=report patched", nil, nil, 16},
-		{"kafka-kip-101?p=report", nil, nil, never}, // both brokers lose the record
-		{"kafka-kip-101?p=report patched", nil, nil, 11},
-		{"kafka-kip-101?p=diverge", spans{"log": {11, 15}}, nil, never}, // b1 is down at step 11
-		{"kafka-kip-101?p=limit", spans{"log": {17, 30}}, spans{"log": {7, 16}}, never},
-		{"kafka-kip-101?p=kip-279", nil, spans{"log": {7, 13}}, 30},
+		{
+			link:      "hdds-17458?v=entry5.other-bucket&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a1.a2.a2.a2.a2.a2.s1.f1.e1.s2.f2.f2.f2.f2.e2.e2.e2.e2",
+			diverged:  spans{"deletebucket-returns": {16, 29}, "table-cache": {16, 29}, "rocksdb": {25, 29}},
+			converges: never,
+		},
+		{link: "hdds-17579?p=report", converges: never},
+		{link: "hdds-17579?p=report patched", converges: 31},
+		{link: "hdds-16832?p=report", converges: never},
+		{link: "hdds-16832?p=report patched", converges: 63},
+		{link: "hdds-16810?p=report", diverged: spans{"container-bcsid": {12, 19}}, converges: never},
+		{link: "hdds-16810?p=report patched", converges: never}, // chunk 2 is lost
+		{link: "hdds-16810?p=closed", diverged: spans{"container-bcsid": {15, 37}}, converges: never},
+		{link: "hdds-16810?p=converges", converges: 19},
+		{link: "hdds-16092?p=report", converges: never},
+		{link: "hdds-16092?p=report patched", converges: 15}, // om1 is up again
+		{
+			link:      "etcd-13766?p=report",
+			diverged:  spans{"backend-on-disk": {9, 13}, "backend-in-memory": {11, 13}, "revision": {11, 13}},
+			converges: never,
+		},
+		{link: "etcd-13766?p=report patched", converges: 16},
+		{link: "kafka-kip-101?p=report", converges: never}, // both brokers lose the record
+		{link: "kafka-kip-101?p=report patched", converges: 11},
+		{link: "kafka-kip-101?p=diverge", diverged: spans{"log": {11, 15}}, converges: never}, // b1 is down at step 11
+		{link: "kafka-kip-101?p=limit", diverged: spans{"log": {17, 30}}, conflict: spans{"log": {7, 16}}, converges: never},
+		{link: "kafka-kip-101?p=kip-279", conflict: spans{"log": {7, 13}}, converges: 30},
 	} {
 		f := forecastOf(t, c.link)
 		if got := spansOf(f, replicas.Diverged); !maps.EqualFunc(got, c.diverged, slices.Equal) {
@@ -140,7 +163,7 @@ func testRandomRuns(t *testing.T, runs int) {
 			for range runs {
 				at := enginetest.RandomRun(s, random)
 				if err := checkSigns(analysis.Predict(nil, at.Setup, at.Schedule)); err != nil {
-					t.Errorf("%s: %v", at, err)
+					t.Errorf("the random run %s has a wrong sign: %v", at, err)
 				}
 			}
 		})

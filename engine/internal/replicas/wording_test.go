@@ -61,12 +61,42 @@ func TestDataOfOtherModels(t *testing.T) {
 		a, b scene.Data
 		want replicas.Relation
 	}{
-		{"a shorter log", scene.Data{Content: two}, scene.Data{Content: one}, replicas.Lags},
-		{"a shorter log that claims more", scene.Data{Content: two, Position: 2}, scene.Data{Content: one, Position: 2}, replicas.Diverged},
-		{"a smaller store", scene.Data{Kind: scene.Store, Content: one}, scene.Data{Kind: scene.Store}, replicas.Diverged},
-		{"fewer counters", scene.Data{Kind: scene.Counters, Counts: []int{1}}, scene.Data{Kind: scene.Counters}, replicas.Lags},
-		{"counters with a unit", scene.Data{Kind: scene.Counters, Counts: []int{1}, Unit: unit}, scene.Data{Kind: scene.Counters, Counts: []int{0}, Unit: unit}, replicas.Lags},
-		{"an index without words", scene.Data{Progress: []scene.Progress{{Index: 1}}, Unit: unit}, scene.Data{Progress: []scene.Progress{{}}, Unit: unit}, replicas.Lags},
+		{
+			name: "a shorter log",
+			a:    scene.Data{Content: two},
+			b:    scene.Data{Content: one},
+			want: replicas.Lags,
+		},
+		{
+			name: "a shorter log that claims more",
+			a:    scene.Data{Content: two, Position: 2},
+			b:    scene.Data{Content: one, Position: 2},
+			want: replicas.Diverged,
+		},
+		{
+			name: "a smaller store",
+			a:    scene.Data{Kind: scene.Store, Content: one},
+			b:    scene.Data{Kind: scene.Store},
+			want: replicas.Diverged,
+		},
+		{
+			name: "fewer counters",
+			a:    scene.Data{Kind: scene.Counters, Counts: []int{1}},
+			b:    scene.Data{Kind: scene.Counters},
+			want: replicas.Lags,
+		},
+		{
+			name: "counters with a unit",
+			a:    scene.Data{Kind: scene.Counters, Counts: []int{1}, Unit: unit},
+			b:    scene.Data{Kind: scene.Counters, Counts: []int{0}, Unit: unit},
+			want: replicas.Lags,
+		},
+		{
+			name: "an index without words",
+			a:    scene.Data{Progress: []scene.Progress{{Index: 1}}, Unit: unit},
+			b:    scene.Data{Progress: []scene.Progress{{}}, Unit: unit},
+			want: replicas.Lags,
+		},
 	} {
 		for _, pair := range [][2]scene.Data{{c.a, c.b}, {c.b, c.a}} {
 			if got := compareTwo(pair); got.Relation() != c.want || got.Sentence() == "" {

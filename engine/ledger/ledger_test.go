@@ -24,24 +24,72 @@ func TestExecute(t *testing.T) {
 		met        bool
 		seen, link string
 	}{
-		{engine.Claim{Run: "preset report at 15", Ask: "differ answer/4", Expected: "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT", Counter: "preset patched"},
-			ledger.ByPreset, true, "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT", "/s/hdds-17458?k=15&p=report"},
-		{engine.Claim{Run: "preset report at 14", Ask: "can a2; run a2; show om2/applied", Expected: "?", Counter: "preset patched"},
-			ledger.ByPreset, false, "a2 can happen: om2 applies entry 4: DeleteBucket b; om2/applied = 4", "/s/hdds-17458?k=15&p=report"},
-		{engine.Claim{Run: "setup cache-over-db", Ask: "search no-termination progress", Counter: "setup wait"},
-			ledger.BySearch, false, "no-termination broken at step 6; progress holds; 5,476 states, all of them",
-			"/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.s1.f1&k=0"},
-		{engine.Claim{Run: "setup patched", Ask: "search delete-succeeds", Expected: "delete-succeeds reached at step 12; 7,396 states, all of them"},
-			ledger.BySearch, true, "delete-succeeds reached at step 12; 7,396 states, all of them", setup},
-		{engine.Claim{Run: "setup patched", Ask: "search agreement; setup shipped; search agreement; setup patched-om1; search agreement", Counter: "setup wait"},
-			ledger.BySearch, false, "agreement holds; 7,396 states, all of them; agreement broken at step 15; 5,476 states, all of them; agreement broken at step 14; 6,364 states, all of them",
-			"/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0"},
-		{engine.Claim{Label: engine.LabelContext, Run: "setup patched"}, ledger.ByContext, false, "", setup},
-		{engine.Claim{Label: engine.LabelContext}, ledger.ByContext, false, "", ""},
+		{
+			claim: engine.Claim{
+				Run:      "preset report at 15",
+				Ask:      "differ answer/4",
+				Expected: "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT",
+				Counter:  "preset patched",
+			},
+			shown: ledger.ByPreset,
+			met:   true,
+			seen:  "answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT",
+			link:  "/s/hdds-17458?k=15&p=report",
+		},
+		{
+			claim: engine.Claim{
+				Run:      "preset report at 14",
+				Ask:      "can a2; run a2; show om2/applied",
+				Expected: "?",
+				Counter:  "preset patched",
+			},
+			shown: ledger.ByPreset,
+			seen:  "a2 can happen: om2 applies entry 4: DeleteBucket b; om2/applied = 4",
+			link:  "/s/hdds-17458?k=15&p=report",
+		},
+		{
+			claim: engine.Claim{Run: "setup cache-over-db", Ask: "search no-termination progress", Counter: "setup wait"},
+			shown: ledger.BySearch,
+			seen:  "no-termination broken at step 6; progress holds; 5,476 states, all of them",
+			link:  "/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.s1.f1&k=0",
+		},
+		{
+			claim: engine.Claim{
+				Run:      "setup patched",
+				Ask:      "search delete-succeeds",
+				Expected: "delete-succeeds reached at step 12; 7,396 states, all of them",
+			},
+			shown: ledger.BySearch,
+			met:   true,
+			seen:  "delete-succeeds reached at step 12; 7,396 states, all of them",
+			link:  setup,
+		},
+		{
+			claim: engine.Claim{
+				Run:     "setup patched",
+				Ask:     "search agreement; setup shipped; search agreement; setup patched-om1; search agreement",
+				Counter: "setup wait",
+			},
+			shown: ledger.BySearch,
+			seen:  "agreement holds; 7,396 states, all of them; agreement broken at step 15; 5,476 states, all of them; agreement broken at step 14; 6,364 states, all of them",
+			link:  "/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0",
+		},
+		{claim: engine.Claim{Label: engine.LabelContext, Run: "setup patched"}, shown: ledger.ByContext, link: setup},
+		{claim: engine.Claim{Label: engine.LabelContext}, shown: ledger.ByContext},
 	} {
 		r, err := ledger.Execute(t.Context(), s, c.claim, ledger.Once())
-		if err != nil || r.Shown != c.shown || r.Met != c.met || r.Seen.Got != c.seen {
-			t.Errorf("%s, %s: %s, met %v, %q, %v", c.claim.Run, c.claim.Ask, r.Shown, r.Met, r.Seen.Got, err)
+		if err != nil {
+			t.Errorf("%s, %s: Execute failed: %v", c.claim.Run, c.claim.Ask, err)
+			continue
+		}
+		if r.Shown != c.shown {
+			t.Errorf("%s, %s: Shown = %s, want %s", c.claim.Run, c.claim.Ask, r.Shown, c.shown)
+		}
+		if r.Met != c.met {
+			t.Errorf("%s, %s: Met = %v, want %v", c.claim.Run, c.claim.Ask, r.Met, c.met)
+		}
+		if r.Seen.Got != c.seen {
+			t.Errorf("%s, %s: the answer is %q, want %q", c.claim.Run, c.claim.Ask, r.Seen.Got, c.seen)
 		}
 		link := ""
 		if r.Seen.Is() {
@@ -56,8 +104,7 @@ func TestExecute(t *testing.T) {
 	}
 }
 
-// TestNoAnswer: what is asked in vain, and a search that says less than all, is
-// an error and not an unmet claim.
+// A claim that cannot be executed, or whose search is incomplete, gives an error. It does not count as unmet.
 func TestNoAnswer(t *testing.T) {
 	cut := func(o explore.Options) ledger.Searcher {
 		return func(ctx context.Context, u engine.Setup) (explore.Result, error) {
@@ -86,12 +133,13 @@ func TestNoAnswer(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	claim := engine.Claim{ID: "1-01", Run: "setup shipped", Ask: "search"}
-	if _, err := ledger.Execute(ctx, hdds17458.Scenario(), claim, ledger.Once()); err == nil || err.Error() != "claim 1-01: the search of shipped was cancelled" {
-		t.Errorf("the error of a cancelled search is %v", err)
+	const want = "claim 1-01: the search of shipped was cancelled"
+	if _, err := ledger.Execute(ctx, hdds17458.Scenario(), claim, ledger.Once()); err == nil || err.Error() != want {
+		t.Errorf("the error of a cancelled search is %v, want %s", err, want)
 	}
 }
 
-// TestExecuteFails: a model that panics is an error of its claim, in a sentence.
+// If the model panics, Execute returns an error that names the claim and the events before the panic.
 func TestExecuteFails(t *testing.T) {
 	s := enginetest.Failing(enginetest.EffectFails)
 	const want = "claim 1-01: this model failed: hdds-1, the effect of a1 after the events a1.a2: " + enginetest.Boom

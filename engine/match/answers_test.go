@@ -36,8 +36,11 @@ func TestAnswersOfRuns(t *testing.T) {
 				trace := engine.Replay(setup.Machine(), run)
 				d := diagnosisOf(t, s, cluster, trace)
 				broken := breaks(setup.Machine(), run, c.rule)
-				if d.Answer == symptom.Bug && !broken || d.Answer == symptom.NoSign && broken {
-					t.Errorf("%s %s %s, DEBUG %v: harmful is %v, and the diagnosis is %+v", s.ID, setup.Words(), s.Codes(run), cluster.debug, broken, d)
+				isFalseAlarm := d.Answer == symptom.Bug && !broken
+				isMissed := d.Answer == symptom.NoSign && broken
+				if isFalseAlarm || isMissed {
+					t.Errorf("%s %s %s, DEBUG %v: the diagnosis %q (%s) contradicts the run, which violates %s: %v",
+						s.ID, setup.Words(), s.Codes(run), cluster.debug, d.Answer, d.Reason, c.rule, broken)
 				}
 				if broken && d.Answer != "" {
 					harmful++
@@ -78,7 +81,10 @@ func TestAnswersOfEditedLogs(t *testing.T) {
 		{"the parameters are a Java map", "17458-report/*audit.log", "om", []string{`":"`, "=", `","`, ", ", `"`, ""}, symptom.Bug},
 		{"Java 11 has no message", "16832-report/om1*", "om", []string{message, ""}, symptom.Bug},
 		{"something else is null", "16832-report/om1*", "om", []string{message, `: "db" is null`}, symptom.Maybe},
-		{"the download fails", "16832-report/om1*", "om", []string{"java.lang.NullPointerException" + message, "java.io.IOException"}, symptom.Maybe},
+		{"the download fails", "16832-report/om1*", "om", []string{
+			"java.lang.NullPointerException" + message,
+			"java.io.IOException",
+		}, symptom.Maybe},
 		{"the task only expires", "16804-report/*", "d", []string{"SCM leader has new term", "the deadline has passed"}, symptom.Maybe},
 		{"all tasks run", "16804-report/*", "d", []string{"Ignoring QUEUED", "Successful DONE"}, symptom.NoSign},
 		{"no chunk is left out", "16810-a/d2.log", "d", []string{"Skipping chunk", "Pulling chunk"}, symptom.NoSign},

@@ -14,14 +14,13 @@ import (
 
 // The logs of two OMs, of which the second one refuses to delete the bucket.
 const (
-	first = `2026-03-01 12:00:01,000 INFO om.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
-2026-03-01 12:00:02,000 INFO om.OMSnapshotPurgeRequest: Successfully executed snapshotPurgeRequest for snapshots: [/sales/orders/nightly (snapshotId='5f')] along with updating snapshots: [].
-2026-03-01 12:00:05,000 INFO om.OmSnapshotManager: Created checkpoint: /x for snapshot /sales/orders/nightly
-`
-	second = `2026-03-01 12:00:01,000 INFO om.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'
-2026-03-01 12:00:02,000 INFO om.OMSnapshotPurgeRequest: Successfully executed snapshotPurgeRequest for snapshots: [/sales/orders/nightly (snapshotId='5f')] along with updating snapshots: [].
-2026-03-01 12:00:03,000 ERROR om.OMBucketDeleteRequest: Delete bucket failed for bucket:orders in volume:sales
-`
+	created = "2026-03-01 12:00:01,000 INFO om.OMSnapshotCreateRequest: Created snapshot 'nightly' (snapshotId='5f') under path 'sales/orders'\n"
+	purged  = "2026-03-01 12:00:02,000 INFO om.OMSnapshotPurgeRequest: Successfully executed snapshotPurgeRequest for snapshots: [/sales/orders/nightly (snapshotId='5f')] along with updating snapshots: [].\n"
+
+	first = created + purged +
+		"2026-03-01 12:00:05,000 INFO om.OmSnapshotManager: Created checkpoint: /x for snapshot /sales/orders/nightly\n"
+	second = created + purged +
+		"2026-03-01 12:00:03,000 ERROR om.OMBucketDeleteRequest: Delete bucket failed for bucket:orders in volume:sales\n"
 )
 
 // TestSetAside checks that a line which no event explains is set aside, and one that the log lacks is missing.
@@ -53,8 +52,17 @@ func TestUnexplainedFailure(t *testing.T) {
 	s := engine.Find(scenarios.All(), "hdds-17458")
 	patched, _ := s.Named("patched")
 	f := linesOf(t, s, realLogs(t, "17458-report/*")).Best(t.Context(), []engine.Setup{patched}, match.DefaultLimits)
-	if f.Verdict() != match.NothingFits || f.Diagnosis.Answer != symptom.Bug || f.Bound != match.NoBound || len(f.Stops) != 1 {
-		t.Fatalf("%s, %q, bound %q, stops %+v", f.Verdict(), f.Diagnosis.Answer, f.Bound, f.Stops)
+	if f.Verdict() != match.NothingFits {
+		t.Fatalf("the verdict for the patched setup is %s, want %s", f.Verdict(), match.NothingFits)
+	}
+	if f.Diagnosis.Answer != symptom.Bug {
+		t.Fatalf("the diagnosis is %q, want %q", f.Diagnosis.Answer, symptom.Bug)
+	}
+	if f.Bound != match.NoBound {
+		t.Fatalf("the search stopped at the bound %q, want a complete search", f.Bound)
+	}
+	if len(f.Stops) != 1 {
+		t.Fatalf("got the stops %+v, want exactly one", f.Stops)
 	}
 	if next := f.Stops[0].Next; len(next) != 1 || next[0].Entry.File != "om2-audit.log" || next[0].Entry.Line != 3 {
 		t.Errorf("these lines are not explained: %+v, want the refusal", next)
@@ -71,16 +79,27 @@ func TestStopped(t *testing.T) {
 		match.BoundTime:   lines.Best(ended, match.Setups(s), match.DefaultLimits),
 		match.BoundStates: lines.Best(t.Context(), []engine.Setup{s.Default()}, match.Limits{States: 5, Places: 1000}),
 	} {
-		if f.Verdict() != match.Unknown || f.Diagnosis.Answer != "" || f.Bound != bound || len(f.Stops[0].Next) == 0 {
-			t.Fatalf("%s: %s, %q, bound %q, stops %+v", bound, f.Verdict(), f.Diagnosis.Answer, f.Bound, f.Stops)
+		if f.Verdict() != match.Unknown {
+			t.Fatalf("bound %s: the verdict is %s, want %s", bound, f.Verdict(), match.Unknown)
 		}
-		if said := f.Headline() + f.Answer() + f.Stops[0].Sentence() + f.Stops[0].Next[0].Why[0]; strings.Contains(strings.ToLower(said), "no run") {
+		if f.Diagnosis.Answer != "" {
+			t.Fatalf("bound %s: the diagnosis is %q, want none", bound, f.Diagnosis.Answer)
+		}
+		if f.Bound != bound {
+			t.Fatalf("the search stopped at the bound %q, want %q", f.Bound, bound)
+		}
+		if len(f.Stops[0].Next) == 0 {
+			t.Fatalf("bound %s: the first stop names no unexplained line, want at least one", bound)
+		}
+		said := f.Headline() + f.Answer() + f.Stops[0].Sentence() + f.Stops[0].Next[0].Why[0]
+		if strings.Contains(strings.ToLower(said), "no run") {
 			t.Errorf("%s: it speaks of all runs: %s", bound, said)
 		}
 	}
 }
 
-// TestClocks: what one log has long before another has to come first.
+// Lines of different logs must fit in the order of their timestamps, unless they are closer than the allowed
+// clock skew.
 func TestClocks(t *testing.T) {
 	s := engine.Find(scenarios.All(), "hdds-13086")
 	scm := "2026-03-01 12:00:%s,000 INFO scm.ReconcileContainerEventHandler: Reconcile container event triggered for container #7 with peers [a, b]"

@@ -103,7 +103,12 @@ func (c *cluster) logs(t *testing.T, trace engine.Trace) (logs []match.Written, 
 	return logs, all
 }
 
-func (c *cluster) write(texts map[string]*strings.Builder, lines map[string]int, component string, at time.Time, level, class, text string) {
+func (c *cluster) write(
+	texts map[string]*strings.Builder, lines map[string]int, component string,
+	at time.Time, level, class, text string,
+) {
 	lines[component]++
-	fmt.Fprintf(texts[component], "%s [thread [%s] - 1] %s org.apache.hadoop.ozone.%s: %s\n", at.Format("2006-01-02 15:04:05,000"), component, level, strings.ReplaceAll(class, ".", "$"), text)
+	stamp := at.Format("2006-01-02 15:04:05,000")
+	logger := strings.ReplaceAll(class, ".", "$")
+	fmt.Fprintf(texts[component], "%s [thread [%s] - 1] %s org.apache.hadoop.ozone.%s: %s\n", stamp, component, level, logger, text)
 }

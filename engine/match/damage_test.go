@@ -66,7 +66,13 @@ func TestInterleavingKeepsTheAnswer(t *testing.T) {
 		for _, name := range slices.Sorted(maps.Keys(files)) {
 			texts[name[:strings.IndexAny(name, "-.")]] += files[name]
 		}
-		for _, form := range []string{"%s-1  | %s", "%s_1 | 2026-12-26T06:00:00.000000001Z %s", "[pod/%s/main] %s", "Dec 26 06:00:00 %s java[7]: %s", `{"host":{"name":"%s"},"log":%s}`} {
+		for _, form := range []string{
+			"%s-1  | %s",
+			"%s_1 | 2026-12-26T06:00:00.000000001Z %s",
+			"[pod/%s/main] %s",
+			"Dec 26 06:00:00 %s java[7]: %s",
+			`{"host":{"name":"%s"},"log":%s}`,
+		} {
 			for range *seeds {
 				if got := summarize(mustReadFolder(t, pattern, with(nil, "all.txt", interleave(random, form, texts)))); got != want {
 					t.Errorf("%s as %s:\n got %s\nwant %s", pattern, form, got, want)

@@ -100,7 +100,14 @@ func (r *reference) shares() (shares map[string]match.Share, least int) {
 	}
 	shares = map[string]match.Share{}
 	for property := range with {
-		shares[property] = map[[2]bool]match.Share{{true, false}: match.All, {true, true}: match.Some, {false, true}: match.None}[[2]bool{with[property], without[property]}]
+		switch {
+		case with[property] && without[property]:
+			shares[property] = match.Some
+		case with[property]:
+			shares[property] = match.All
+		case without[property]:
+			shares[property] = match.None
+		}
 	}
 	return shares, least
 }
@@ -117,8 +124,8 @@ func withoutSymptoms(t *testing.T, id string) *engine.Scenario {
 	return s
 }
 
-// TestEvery: what is said of every schedule that fits is so, and a schedule that is
-// shown for "some" differs in that property.
+// Find says whether all, some or none of the schedules that fit a log violate a property, and a brute-force
+// search agrees. For "some", it shows two schedules of which only one violates the property.
 func TestEvery(t *testing.T) {
 	seen := map[match.Share]int{}
 	for id, writers := range map[string][2]string{"hdds-17458": {"om1", "om2"}, "hdds-16804": {"scm", "d1"}} {

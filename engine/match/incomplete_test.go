@@ -41,7 +41,7 @@ func mustReadFolder(t *testing.T, report string, files map[string]string) *match
 	t.Helper()
 	lines, err := readFolder(t, reportOf(report), files)
 	if err != nil {
-		t.Fatalf("%v: %v", slices.Sorted(maps.Keys(files)), err)
+		t.Fatalf("reading the files %v: %v", slices.Sorted(maps.Keys(files)), err)
 	}
 	return lines
 }
@@ -59,39 +59,69 @@ func TestNoSignNeedsEvidence(t *testing.T) {
 		files   map[string]string
 		missing string // that the reason names; "": the answer is no-sign
 	}{
-		"two OMs":                   {two, ""},
-		"no audit logs":             {with(two, "om1-audit.log", "", "om2-audit.log", ""), ""},
-		"all peers":                 {with(three, "om1.log", two["om1.log"]+peers), ""},
-		"a peer has left":           {with(two, "om1.log", two["om1.log"]+peers+strings.Replace(peers, ", om3|c:1", "", 1)), ""},
-		"foreign files":             {with(two, "heap.hprof.gz", cut, "scm.log.gz", cut, "om-gc.log.gz", cut, "om.db/000012.log", "a\x01\x00", "om1.out", "", "x.jar", "PK\x03\x04"), ""},
-		"a peer without a log":      {with(two, "om1.log", two["om1.log"]+peers), "om3"},
-		"a skipped number":          {healthyOMs(t, "om1", "om3"), "om2"},
-		"an empty log":              {with(two, "om3.log", ""), "om3"},
-		"one audit log less":        {with(three, "om3-audit.log", ""), ""},
-		"an end at the request":     {with(two, "om2-audit.log", "", "om2.log", beforeShutdown), "om2"},
-		"a start after it":          {with(three, "om3-audit.log", "", "om3.log", strings.ReplaceAll(later, "om2", "om3")), "om3"},
-		"only a later audit log":    {with(two, "om2-audit.log", laterAudit, "om2.log", beforeShutdown), "om2"},
-		"only an earlier audit log": {with(three, "om3-audit.log", strings.Replace(laterAudit, " 07:", " 05:", 1), "om3.log", strings.ReplaceAll(later, "om2", "om3")), "om3"},
-		"a follower that lags":      {with(two, "om2-audit.log", "", "om2.log", beforePurge+later), "om2"},
-		"an end before purge":       {with(nil, "om1.log", two["om1.log"], "om2.log", beforePurge), "om2"},
-		"a cut file":                {with(two, "om2.log.1.gz", cut), "om2.log.1.gz"},
-		"an empty gzip file":        {with(two, "om2.log.1.gz", ""), "om2.log.1.gz"},
-		"xz":                        {with(two, "om2.log.1.xz", "\xfd7zXZ\x00"), "om2.log.1.xz"},
-		"only zero bytes":           {with(two, "om2.log.1", strings.Repeat("\x00", 5000)), "om2.log.1"},
-		"an array on one line":      {with(two, "om2.log", two["om2.log"]+"["+object+", "+object+"]\n"), "om2.log"},
-		"a hole":                    {with(two, "om2.log", strings.Replace(two["om2.log"], "Stopping", strings.Repeat("\x00", 4096), 1)), "om2.log"},
+		"two OMs":         {files: two},
+		"no audit logs":   {files: with(two, "om1-audit.log", "", "om2-audit.log", "")},
+		"all peers":       {files: with(three, "om1.log", two["om1.log"]+peers)},
+		"a peer has left": {files: with(two, "om1.log", two["om1.log"]+peers+strings.Replace(peers, ", om3|c:1", "", 1))},
+		"foreign files": {
+			files: with(two,
+				"heap.hprof.gz", cut,
+				"scm.log.gz", cut,
+				"om-gc.log.gz", cut,
+				"om.db/000012.log", "a\x01\x00",
+				"om1.out", "",
+				"x.jar", "PK\x03\x04",
+			),
+		},
+		"a peer without a log":  {files: with(two, "om1.log", two["om1.log"]+peers), missing: "om3"},
+		"a skipped number":      {files: healthyOMs(t, "om1", "om3"), missing: "om2"},
+		"an empty log":          {files: with(two, "om3.log", ""), missing: "om3"},
+		"one audit log less":    {files: with(three, "om3-audit.log", "")},
+		"an end at the request": {files: with(two, "om2-audit.log", "", "om2.log", beforeShutdown), missing: "om2"},
+		"a start after it": {
+			files:   with(three, "om3-audit.log", "", "om3.log", strings.ReplaceAll(later, "om2", "om3")),
+			missing: "om3",
+		},
+		"only a later audit log": {files: with(two, "om2-audit.log", laterAudit, "om2.log", beforeShutdown), missing: "om2"},
+		"only an earlier audit log": {
+			files: with(three,
+				"om3-audit.log", strings.Replace(laterAudit, " 07:", " 05:", 1),
+				"om3.log", strings.ReplaceAll(later, "om2", "om3"),
+			),
+			missing: "om3",
+		},
+		"a follower that lags": {files: with(two, "om2-audit.log", "", "om2.log", beforePurge+later), missing: "om2"},
+		"an end before purge":  {files: with(nil, "om1.log", two["om1.log"], "om2.log", beforePurge), missing: "om2"},
+		"a cut file":           {files: with(two, "om2.log.1.gz", cut), missing: "om2.log.1.gz"},
+		"an empty gzip file":   {files: with(two, "om2.log.1.gz", ""), missing: "om2.log.1.gz"},
+		"xz":                   {files: with(two, "om2.log.1.xz", "\xfd7zXZ\x00"), missing: "om2.log.1.xz"},
+		"only zero bytes":      {files: with(two, "om2.log.1", strings.Repeat("\x00", 5000)), missing: "om2.log.1"},
+		"an array on one line": {files: with(two, "om2.log", two["om2.log"]+"["+object+", "+object+"]\n"), missing: "om2.log"},
+		"a hole": {
+			files:   with(two, "om2.log", strings.Replace(two["om2.log"], "Stopping", strings.Repeat("\x00", 4096), 1)),
+			missing: "om2.log",
+		},
 	} {
 		d := match.Diagnosis(mustReadFolder(t, "17458", c.files))
-		if d.Answer == symptom.Bug || (d.Answer == symptom.NoSign) != (c.missing == "") || !strings.Contains(d.Reason, c.missing) {
-			t.Errorf("%s: %s, %s", name, d.Answer, d.Reason)
+		if d.Answer == symptom.Bug {
+			t.Errorf("%s: healthy logs give %s (%s), want another answer", name, d.Answer, d.Reason)
+		}
+		if c.missing == "" && d.Answer != symptom.NoSign {
+			t.Errorf("%s: got %s (%s), want %s", name, d.Answer, d.Reason, symptom.NoSign)
+		}
+		if c.missing != "" && d.Answer == symptom.NoSign {
+			t.Errorf("%s: got %s, want a doubt about %s", name, d.Answer, c.missing)
+		}
+		if !strings.Contains(d.Reason, c.missing) {
+			t.Errorf("%s: the reason is %q, want it to name %s", name, d.Reason, c.missing)
 		}
 	}
 	if d := match.Diagnosis(mustReadFolder(t, "17458", with(realLogs(t, "17458-report/*"), "om3.log.gz", cut))); d.Answer != symptom.Bug {
-		t.Errorf("a damaged file beside the bug gives %s", d.Answer)
+		t.Errorf("a damaged file beside the bug gives %s, want %s", d.Answer, symptom.Bug)
 	}
 	unfinished, _, _ := strings.Cut(realLogs(t, "16810-a/d2.log")["d2.log"], "Skipping chunk")
 	if d := match.Diagnosis(mustReadFolder(t, "16810", with(nil, "d2.log", unfinished))); d.Answer != symptom.Maybe {
-		t.Errorf("a log that ends within a reconciliation gives %s", d.Answer)
+		t.Errorf("a log that ends within a reconciliation gives %s, want %s", d.Answer, symptom.Maybe)
 	}
 }
 
@@ -169,8 +199,11 @@ func TestMembersAreLeftOutWithTheirReason(t *testing.T) {
 		{inZip(zip.FileHeader{Name: "om3.log", Method: 12}), "another method", symptom.Maybe},
 	} {
 		lines := mustReadFolder(t, "17458", with(healthy, "archive", c.archive))
-		if out, got := lines.LeftOut(), match.Diagnosis(lines).Answer; len(out) != 1 || !strings.Contains(out[0].Reason, c.reason) || got != c.want {
-			t.Errorf("%s: got %s and %v, want %s", c.reason, got, out, c.want)
+		if out := lines.LeftOut(); len(out) != 1 || !strings.Contains(out[0].Reason, c.reason) {
+			t.Errorf("the files left out are %v, want one with the reason %q", out, c.reason)
+		}
+		if got := match.Diagnosis(lines).Answer; got != c.want {
+			t.Errorf("%s: the diagnosis is %s, want %s", c.reason, got, c.want)
 		}
 	}
 }

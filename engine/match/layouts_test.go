@@ -54,9 +54,15 @@ var layouts = map[string]func(p process) map[string]string{
 	},
 	"Ozone's CI": func(p process) map[string]string {
 		if p.role == "datanode" {
-			return p.files(fmt.Sprintf("ozone-ha/docker-ozone-om-ha-datanode-%d.log", p.number), fmt.Sprintf("ozone-ha/dn-audit-%xc0ffee.log", p.host))
+			return p.files(
+				fmt.Sprintf("ozone-ha/docker-ozone-om-ha-datanode-%d.log", p.number),
+				fmt.Sprintf("ozone-ha/dn-audit-%xc0ffee.log", p.host),
+			)
 		}
-		return p.files(fmt.Sprintf("ozone-ha/docker-ozone-om-ha-%s%d-1.log", p.role, p.number), fmt.Sprintf("ozone-ha/%s-%s%d.log", p.auditName(), p.role, p.number))
+		return p.files(
+			fmt.Sprintf("ozone-ha/docker-ozone-om-ha-%s%d-1.log", p.role, p.number),
+			fmt.Sprintf("ozone-ha/%s-%s%d.log", p.auditName(), p.role, p.number),
+		)
 	},
 	"kubectl logs": func(p process) map[string]string {
 		return p.files("logs/pod-"+p.pod()+".log", "logs/"+p.auditName()+"-"+p.pod()+".log")
@@ -69,10 +75,13 @@ var layouts = map[string]func(p process) map[string]string{
 		return map[string]string{"all.log": prefixed("[pod/"+p.pod()+"/"+p.role+"] ", p.log+p.audit)}
 	},
 	"tail": func(p process) map[string]string {
-		return map[string]string{"joined.txt": fmt.Sprintf("\n==> %s/ozone-%s.log <==\n%s\n==> %[1]s/%[4]s.log <==\n%[5]s", p.host, p.role, p.log, p.auditName(), p.audit)}
+		joined := fmt.Sprintf("\n==> %s/ozone-%s.log <==\n%s\n==> %[1]s/%[4]s.log <==\n%[5]s", p.host, p.role, p.log, p.auditName(), p.audit)
+		return map[string]string{"joined.txt": joined}
 	},
 	"grep -r": func(p process) map[string]string {
-		return map[string]string{"found.txt": prefixed("./ozone-ops-"+p.role+"-"+p.host+".log:", p.log) + prefixed("./"+p.auditName()+"-"+p.host+".log:", p.audit)}
+		log := prefixed("./ozone-ops-"+p.role+"-"+p.host+".log:", p.log)
+		audit := prefixed("./"+p.auditName()+"-"+p.host+".log:", p.audit)
+		return map[string]string{"found.txt": log + audit}
 	},
 	"journalctl": func(p process) map[string]string {
 		return map[string]string{"journal.txt": prefixed("Dec 26 06:00:00 "+p.host+" ozone-"+p.role+"[71]: ", p.log+p.audit)}
@@ -166,7 +175,8 @@ func processesOf(random *rand.Rand, files map[string]string) []process {
 			idle := process{role: role, log: at + "[main] INFO " + starts[role] + ": STARTUP_MSG:\n"}
 			if role == "scm" || role == "datanode" { // their Raft servers write lines that the reports about OMs know
 				idle.log += fmt.Sprintf(at+"[main] INFO server.RaftServer$Division: %08x-0000-4000-8000-000000000000@group-1: change Leader from null to x at term 9 for becomeLeader\n", random.Uint32())
-				idle.audit = at + "| INFO  | " + map[string]string{"scm": "SCM", "datanode": "DN"}[role] + "Audit | user=null | op=CLOSE_CONTAINER | ret=SUCCESS |\n"
+				service := map[string]string{"scm": "SCM", "datanode": "DN"}[role]
+				idle.audit = at + "| INFO  | " + service + "Audit | user=null | op=CLOSE_CONTAINER | ret=SUCCESS |\n"
 			}
 			some = append(some, idle)
 		}
@@ -182,7 +192,12 @@ func processesOf(random *rand.Rand, files map[string]string) []process {
 
 // arrange returns the files of a cluster in a layout, with some that are no logs, and perhaps as an archive.
 func arrange(random *rand.Rand, layout string, all []process) map[string]string {
-	files := map[string]string{"ozone-ops-om-alder.out": "open files (-n) 65536\n", "conf/ozone-site.xml": "<configuration/>\n", "heap.hprof": "JAVA\x00\x00", ".DS_Store": "\x00"}
+	files := map[string]string{
+		"ozone-ops-om-alder.out": "open files (-n) 65536\n",
+		"conf/ozone-site.xml":    "<configuration/>\n",
+		"heap.hprof":             "JAVA\x00\x00",
+		".DS_Store":              "\x00",
+	}
 	for _, p := range all {
 		for name, text := range layouts[layout](p) {
 			if strings.HasSuffix(name, ".gz") {
@@ -211,7 +226,14 @@ func grounds(d symptom.Diagnosis) string {
 
 // BenchmarkFolders measures the time from a folder with idle nodes and other files to the answer, with what can follow the run.
 func BenchmarkFolders(b *testing.B) {
-	for _, pattern := range []string{"17458-report/*", "17458-two-snapshots/*", "17579-report/om*", "16832-report/om*", "16804-report/*", "16810-a/*"} {
+	for _, pattern := range []string{
+		"17458-report/*",
+		"17458-two-snapshots/*",
+		"17579-report/om*",
+		"16832-report/om*",
+		"16804-report/*",
+		"16810-a/*",
+	} {
 		b.Run(pattern, func(b *testing.B) {
 			s := reportOf(pattern)
 			random := rand.New(rand.NewPCG(1, 2))

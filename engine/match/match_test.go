@@ -72,7 +72,9 @@ func fitting(t *testing.T, setup engine.Setup, c *cluster, schedule engine.Sched
 	is := c.told(r.Fit.Schedule, r.Setup)
 	for component, lines := range was {
 		if !slices.Equal(lines, is[component]) {
-			t.Errorf("%s %s: %s logs\n%s\n%s, found for it, logs\n%s", setup.Scenario().ID, component, codes, strings.Join(lines, "\n"), setup.Scenario().Codes(r.Fit.Schedule), strings.Join(is[component], "\n"))
+			s := setup.Scenario()
+			t.Errorf("%s: in the schedule found, %s, %s logs\n%s\nwant, as in the original schedule %s,\n%s",
+				s.ID, s.Codes(r.Fit.Schedule), component, strings.Join(is[component], "\n"), codes, strings.Join(lines, "\n"))
 		}
 	}
 }
@@ -114,8 +116,8 @@ func wander(random *rand.Rand, m engine.Machine, events int) engine.Schedule {
 	return schedule
 }
 
-// TestRandom: so does the log of any schedule, and with lines dropped no more are
-// missing than were dropped.
+// Find fits a schedule to the log of any random run. If lines are dropped from the log, it reports at most
+// that many as missing.
 func TestRandom(t *testing.T) {
 	for _, id := range []string{"hdds-17458", "hdds-16804", "hdds-16810", "hdds-13086", "hdds-16092"} {
 		s := engine.Find(scenarios.All(), id)

@@ -48,16 +48,31 @@ func TestHostsStayApart(t *testing.T) {
 func wantRefusalOfOM2(t *testing.T, name string, files map[string]string) {
 	t.Helper()
 	lines := mustReadFolder(t, "17458", files)
-	if d := match.Diagnosis(lines); d.Answer != symptom.Bug || d.Lines[1].Node != "om2" || len(lines.Nodes()) != 2 {
-		t.Errorf("%q: %s, %s, %+v", name, d.Answer, d.Reason, lines.Nodes())
+	d := match.Diagnosis(lines)
+	if d.Answer != symptom.Bug {
+		t.Errorf("%q: the diagnosis is %s (%s), want %s", name, d.Answer, d.Reason, symptom.Bug)
+		return
+	}
+	if got := d.Lines[1].Node; got != "om2" {
+		t.Errorf("%q: the refusal is attributed to %s, want om2", name, got)
+	}
+	if len(lines.Nodes()) != 2 {
+		t.Errorf("%q: got the nodes %+v, want two", name, lines.Nodes())
 	}
 }
 
 func TestBlocksOfATicket(t *testing.T) {
 	files := realLogs(t, "17458-report/*")
 	for _, block := range []string{
-		"%s\n{code}\n%s\n{code}", "*%s:*\n{noformat}%s{noformat}", "h3. %s\n{code:java}\n%s{code}", "{code:title=%s|borderStyle=solid}\n%s\n{code}",
-		"**%s**\n\n```text\n%s\n```", "This is from `%s`:\n```\n%s\n```", "<details><summary>%s</summary>\n\n~~~\n%s\n~~~\n</details>", "%s:\n%s", "_%s_\n%s",
+		"%s\n{code}\n%s\n{code}",
+		"*%s:*\n{noformat}%s{noformat}",
+		"h3. %s\n{code:java}\n%s{code}",
+		"{code:title=%s|borderStyle=solid}\n%s\n{code}",
+		"**%s**\n\n```text\n%s\n```",
+		"This is from `%s`:\n```\n%s\n```",
+		"<details><summary>%s</summary>\n\n~~~\n%s\n~~~\n</details>",
+		"%s:\n%s",
+		"_%s_\n%s",
 	} {
 		text := "The bucket is back on om2.\n"
 		for _, name := range slices.Backward(slices.Sorted(maps.Keys(files))) {
@@ -70,15 +85,27 @@ func TestBlocksOfATicket(t *testing.T) {
 func TestDownloadsAndZeroBytes(t *testing.T) {
 	f := realLogs(t, "17458-report/*")
 	for name, files := range map[string]map[string]string{
-		"folders":    with(nil, "logs (2)/ozone-om.log", f["om1.log"], "logs (2)/om-audit.log", f["om1-audit.log"], "logs (1)/ozone-om.log", f["om2.log"], "logs (1)/om-audit.log", f["om2-audit.log"]),
-		"archives":   with(nil, "x.tar.gz", gzipped(tarred(with(nil, "om1.log", f["om1.log"], "om-audit.log", f["om1-audit.log"]))), "x.tar (1).gz", gzipped(tarred(with(nil, "om2.log", f["om2.log"], "om-audit.log", f["om2-audit.log"])))),
+		"folders": with(nil,
+			"logs (2)/ozone-om.log", f["om1.log"],
+			"logs (2)/om-audit.log", f["om1-audit.log"],
+			"logs (1)/ozone-om.log", f["om2.log"],
+			"logs (1)/om-audit.log", f["om2-audit.log"],
+		),
+		"archives": with(nil,
+			"x.tar.gz", gzipped(tarred(with(nil, "om1.log", f["om1.log"], "om-audit.log", f["om1-audit.log"]))),
+			"x.tar (1).gz", gzipped(tarred(with(nil, "om2.log", f["om2.log"], "om-audit.log", f["om2-audit.log"]))),
+		),
 		"audit logs": with(nil, "om-audit(1).log", f["om1-audit.log"], "om-audit(2).log", f["om2-audit.log"]),
-		"zero bytes": with(nil, "om1-audit.log", f["om1-audit.log"], "om2-audit.log", strings.Repeat("\x00", 1<<20)+strings.SplitN(f["om2-audit.log"], "\n", 3)[2]),
+		"zero bytes": with(nil,
+			"om1-audit.log", f["om1-audit.log"],
+			"om2-audit.log", strings.Repeat("\x00", 1<<20)+strings.SplitN(f["om2-audit.log"], "\n", 3)[2],
+		),
 	} {
 		wantRefusalOfOM2(t, name, files)
 	}
-	if lines := mustReadFolder(t, "17458", with(nil, "om-audit.log", f["om1-audit.log"], "om-audit (1).log", f["om1-audit.log"])); len(lines.Nodes()) != 1 {
-		t.Errorf("a file that was downloaded twice gives %+v", lines.Nodes())
+	twice := with(nil, "om-audit.log", f["om1-audit.log"], "om-audit (1).log", f["om1-audit.log"])
+	if lines := mustReadFolder(t, "17458", twice); len(lines.Nodes()) != 1 {
+		t.Errorf("a file that was downloaded twice gives the nodes %+v, want one", lines.Nodes())
 	}
 }
 
@@ -117,7 +144,8 @@ func TestDoubtsAreNoted(t *testing.T) {
 		{with(nil, "om.log", f["om1.log"], "om (1).log", f["om2.log"], "om-audit.log", f["om2-audit.log"]), "guess"},
 		{with(nil, "alder/om1.log", other, "alder/archive/om1.log.1", f["om1.log"], "security/om1-audit.log", f["om1-audit.log"]), ""},
 	} {
-		if notes := strings.Join(mustReadFolder(t, "17458", c.files).Notes(), " "); !strings.Contains(notes, c.want) || c.want == "" && notes != "" {
+		notes := strings.Join(mustReadFolder(t, "17458", c.files).Notes(), " ")
+		if !strings.Contains(notes, c.want) || c.want == "" && notes != "" {
 			t.Errorf("%v: got the notes %q, want %q", slices.Sorted(maps.Keys(c.files)), notes, c.want)
 		}
 	}

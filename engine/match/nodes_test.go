@@ -29,31 +29,157 @@ func TestNodes(t *testing.T) {
 		files  map[string]string
 		want   string // the nodes, each with the number of its files
 	}{
-		{"17458", map[string]string{"ozone-u-om-10.0.0.1.log": om, "ozone-u-om-10.0.0.2.log": om, "om-audit-10.0.0.2.log": audit}, "om1:2 om2:1"},
-		{"17458", map[string]string{"ozone-u-om-n.east.org.log": om, "ozone-u-om-n.west.org.log": om, "om-audit-n.west.org.log": audit}, "om1:2 om2:1"},
-		{"17458", map[string]string{"a/ozone-u-om-localhost.log": line(1, "om1-x", "A"), "b/ozone-u-om-localhost.log": line(1, "om2-x", "A"), "b/om-audit-localhost.log": audit}, "om1:1 om2:2"},
-		{"17458", map[string]string{"om1/ozone.log": om, "om3/ozone.log": om, "om3/om-audit.log": audit}, "om1:1 om3:2"},
-		{"17458", map[string]string{"om1-before.log": om, "om1.log.2026-03-01": om, "om1 (1).log": om, "ozone-u-scm-om1.log": scm}, "om1:3"},
-		{"17458", map[string]string{"first.log": line(1, "om2-x", "A"), "second.log": line(1, "om2-x", "A")}, "om2:2"},
-		{"17458", map[string]string{"alder/ozone-om.log": om, "beech/om-audit.log": audit}, "om1:1 om2:1"},
-		{"17458", map[string]string{"main/alder.log": om, "main/beech.log": om, "om-audit-beech.log": audit}, "om1:2 om2:1"},
-		{"17458", map[string]string{"x.log": line(1, "east-OMStateMachineApplyTransactionThread - 0", "om.OzoneManager") + line(1, "west-OMDoubleBufferFlushThread", "om.OzoneManager")}, "om1:1 om2:1"},
-		{"17458", map[string]string{"x.log": "### om1\n" + om + "### om2\n" + om + "::::::::::::::\nom3.log\n::::::::::::::\n" + om + "---- BEGIN ----\n" + om}, "om1:1 om2:1 om3:1"},
-		{"17458", map[string]string{"ns/om-0/logs.txt": om, "ns/om-1/logs.txt": om, "ns/om-2/logs.txt": om, "ns/om-3/logs.txt": om}, "om1:1 om2:1 om3:1 om4:1"},
-		{"17458", map[string]string{"x.log": "alder: " + om + "beech: " + om + "alder: " + audit}, "om1:1 om2:1"},
-		{"17458", map[string]string{"alder-logs/ozone-om.log": om, "beech-logs/ozone-om.log": om, "beech-audit/om-audit.log": audit}, "om1:2 om2:1"},
-		{"17458", map[string]string{"alder/data/ozone-om.log": om, "beech/data/ozone-om.log": om, "beech/security/om-audit.log": audit}, "om1:2 om2:1"},
-		{"17458", map[string]string{"ozone-om.log": line(1, "om2-x", "A") + "2026-03-01 12:00:01,000 [grpc] INFO A: om1->om2#7 failed\n"}, "om2:1"},
-		{"17458", map[string]string{"x.json": `{"host":"alder","ts":1772366401,"level":"INFO","logger":"OzoneManager","thread":"om2-x","msg":"hello"}` + "\n" +
-			`{"host":"beech","log":"` + om[:len(om)-1] + `"}` + "\n" + `{"host":"alder","log":"` + strings.ReplaceAll(audit[:len(audit)-1], `"`, `\"`) + `"}`}, "om1:1 om2:1"},
-		{"16804", map[string]string{"1.log": dn, "2.log": dn, "ozone-u-datanode-om-1.log": dn, "ozone-u-datanode-scm-1.log": dn}, "d1:1 d2:1 d3:1 d4:1"},
-		{"16804", map[string]string{"ozone-u-datanode-rack1-dn1.log": dn, "ozone-u-datanode-rack2-dn1.log": dn}, "d1:1 d2:1"},
-		{"16804", map[string]string{"ozone-u-datanode-old.log": line(1, uuid, "a.StateContext"), "ozone-u-datanode-new.log": line(9, uuid, "a.StateContext")}, "d1:2"},
-		{"16804", map[string]string{"scm1.log": scm, "scm2.log": scm, "recon.log": line(1, "main", "a.ContainerReportHandler"), "om1/ozone.log": dn}, "scm:2 d1:1"},
+		{
+			report: "17458",
+			files: map[string]string{
+				"ozone-u-om-10.0.0.1.log": om,
+				"ozone-u-om-10.0.0.2.log": om,
+				"om-audit-10.0.0.2.log":   audit,
+			},
+			want: "om1:2 om2:1",
+		},
+		{
+			report: "17458",
+			files: map[string]string{
+				"ozone-u-om-n.east.org.log": om,
+				"ozone-u-om-n.west.org.log": om,
+				"om-audit-n.west.org.log":   audit,
+			},
+			want: "om1:2 om2:1",
+		},
+		{
+			report: "17458",
+			files: map[string]string{
+				"a/ozone-u-om-localhost.log": line(1, "om1-x", "A"),
+				"b/ozone-u-om-localhost.log": line(1, "om2-x", "A"),
+				"b/om-audit-localhost.log":   audit,
+			},
+			want: "om1:1 om2:2",
+		},
+		{
+			report: "17458",
+			files:  map[string]string{"om1/ozone.log": om, "om3/ozone.log": om, "om3/om-audit.log": audit},
+			want:   "om1:1 om3:2",
+		},
+		{
+			report: "17458",
+			files: map[string]string{
+				"om1-before.log":      om,
+				"om1.log.2026-03-01":  om,
+				"om1 (1).log":         om,
+				"ozone-u-scm-om1.log": scm,
+			},
+			want: "om1:3",
+		},
+		{
+			report: "17458",
+			files:  map[string]string{"first.log": line(1, "om2-x", "A"), "second.log": line(1, "om2-x", "A")},
+			want:   "om2:2",
+		},
+		{report: "17458", files: map[string]string{"alder/ozone-om.log": om, "beech/om-audit.log": audit}, want: "om1:1 om2:1"},
+		{
+			report: "17458",
+			files:  map[string]string{"main/alder.log": om, "main/beech.log": om, "om-audit-beech.log": audit},
+			want:   "om1:2 om2:1",
+		},
+		{
+			report: "17458",
+			files: map[string]string{
+				"x.log": line(1, "east-OMStateMachineApplyTransactionThread - 0", "om.OzoneManager") +
+					line(1, "west-OMDoubleBufferFlushThread", "om.OzoneManager"),
+			},
+			want: "om1:1 om2:1",
+		},
+		{
+			report: "17458",
+			files: map[string]string{
+				"x.log": "### om1\n" + om + "### om2\n" + om +
+					"::::::::::::::\nom3.log\n::::::::::::::\n" + om + "---- BEGIN ----\n" + om,
+			},
+			want: "om1:1 om2:1 om3:1",
+		},
+		{
+			report: "17458",
+			files: map[string]string{
+				"ns/om-0/logs.txt": om,
+				"ns/om-1/logs.txt": om,
+				"ns/om-2/logs.txt": om,
+				"ns/om-3/logs.txt": om,
+			},
+			want: "om1:1 om2:1 om3:1 om4:1",
+		},
+		{report: "17458", files: map[string]string{"x.log": "alder: " + om + "beech: " + om + "alder: " + audit}, want: "om1:1 om2:1"},
+		{
+			report: "17458",
+			files: map[string]string{
+				"alder-logs/ozone-om.log":  om,
+				"beech-logs/ozone-om.log":  om,
+				"beech-audit/om-audit.log": audit,
+			},
+			want: "om1:2 om2:1",
+		},
+		{
+			report: "17458",
+			files: map[string]string{
+				"alder/data/ozone-om.log":     om,
+				"beech/data/ozone-om.log":     om,
+				"beech/security/om-audit.log": audit,
+			},
+			want: "om1:2 om2:1",
+		},
+		{
+			report: "17458",
+			files: map[string]string{
+				"ozone-om.log": line(1, "om2-x", "A") + "2026-03-01 12:00:01,000 [grpc] INFO A: om1->om2#7 failed\n",
+			},
+			want: "om2:1",
+		},
+		{
+			report: "17458",
+			files: map[string]string{
+				"x.json": `{"host":"alder","ts":1772366401,"level":"INFO","logger":"OzoneManager","thread":"om2-x","msg":"hello"}` + "\n" +
+					`{"host":"beech","log":"` + om[:len(om)-1] + `"}` + "\n" +
+					`{"host":"alder","log":"` + strings.ReplaceAll(audit[:len(audit)-1], `"`, `\"`) + `"}`,
+			},
+			want: "om1:1 om2:1",
+		},
+		{
+			report: "16804",
+			files: map[string]string{
+				"1.log":                      dn,
+				"2.log":                      dn,
+				"ozone-u-datanode-om-1.log":  dn,
+				"ozone-u-datanode-scm-1.log": dn,
+			},
+			want: "d1:1 d2:1 d3:1 d4:1",
+		},
+		{
+			report: "16804",
+			files:  map[string]string{"ozone-u-datanode-rack1-dn1.log": dn, "ozone-u-datanode-rack2-dn1.log": dn},
+			want:   "d1:1 d2:1",
+		},
+		{
+			report: "16804",
+			files: map[string]string{
+				"ozone-u-datanode-old.log": line(1, uuid, "a.StateContext"),
+				"ozone-u-datanode-new.log": line(9, uuid, "a.StateContext"),
+			},
+			want: "d1:2",
+		},
+		{
+			report: "16804",
+			files: map[string]string{
+				"scm1.log":      scm,
+				"scm2.log":      scm,
+				"recon.log":     line(1, "main", "a.ContainerReportHandler"),
+				"om1/ozone.log": dn,
+			},
+			want: "scm:2 d1:1",
+		},
 	} {
 		lines, err := readFolder(t, reportOf(c.report), c.files)
 		if err != nil {
-			t.Errorf("%v: %v", c.files, err)
+			t.Errorf("reading the files %v: %v", c.files, err)
 			continue
 		}
 		var got []string
@@ -69,12 +195,25 @@ func TestNodes(t *testing.T) {
 // TestCopies checks that a line counts once if two files of a node have it.
 func TestCopies(t *testing.T) {
 	files := realLogs(t, "17458-report/*")
-	lines, err := readFolder(t, reportOf("17458"), map[string]string{"a.zip": zipped(files), "b.tgz": gzipped(tarred(map[string]string{"inner.tar": tarred(files)}))})
+	lines, err := readFolder(t, reportOf("17458"), map[string]string{
+		"a.zip": zipped(files),
+		"b.tgz": gzipped(tarred(map[string]string{"inner.tar": tarred(files)})),
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := lines.Counts(); match.Diagnosis(lines).Answer != symptom.Bug || len(got) != 2 || got[0].Known != 8 || len(lines.Nodes()[0].Files) != 4 {
-		t.Errorf("%s, %+v", match.Diagnosis(lines).Answer, lines.Nodes())
+	if got := match.Diagnosis(lines).Answer; got != symptom.Bug {
+		t.Errorf("two copies of the logs give the diagnosis %s, want %s", got, symptom.Bug)
+	}
+	counts := lines.Counts()
+	if len(counts) != 2 {
+		t.Fatalf("got counts for %d nodes, want 2: %+v", len(counts), counts)
+	}
+	if counts[0].Known != 8 {
+		t.Errorf("the first node has %d known lines, want 8, each counted once", counts[0].Known)
+	}
+	if got := lines.Nodes()[0].Files; len(got) != 4 {
+		t.Errorf("the first node has the files %v, want 4", got)
 	}
 }
 
@@ -92,15 +231,16 @@ func TestArchiveLimits(t *testing.T) {
 	for _, pack := range []func(map[string]string) string{tarred, zipped} {
 		all, _ := match.Collect(reportOf("17458"), 1<<20)
 		if err := all.Offer(t.Context(), "large", "", strings.NewReader(pack(large))); !errors.Is(err, logs.ErrTooLong) {
-			t.Errorf("2.4 MB in eight members: %v", err)
+			t.Errorf("2.4 MB in eight members: got the error %v, want %v", err, logs.ErrTooLong)
 		}
 		all, _ = match.Collect(reportOf("17458"), 0)
-		if err := all.Offer(t.Context(), "many", "", strings.NewReader(pack(many))); err == nil || !strings.Contains(err.Error(), "more than 5000 files") {
-			t.Errorf("5,001 members: %v", err)
+		err := all.Offer(t.Context(), "many", "", strings.NewReader(pack(many)))
+		if err == nil || !strings.Contains(err.Error(), "more than 5000 files") {
+			t.Errorf("5,001 members: got the error %v, want one about more than 5000 files", err)
 		}
 	}
 	if _, err := readFolder(t, reportOf("17458"), many); err == nil || !strings.Contains(err.Error(), "more than 5000 files") {
-		t.Errorf("a folder of 5,001 files: %v", err)
+		t.Errorf("a folder of 5,001 files: got the error %v, want one about more than 5000 files", err)
 	}
 }
 
@@ -122,7 +262,13 @@ func TestPurgeOfSeveral(t *testing.T) {
 	}
 	s := reportOf("17458")
 	want := linesOf(t, s, map[string]string{"om1.log": old}).Counts()[0].Known
-	for name, text := range map[string]string{"2.2.0": several, "master": master, "compose": interleaved.String(), "JSON lines": byLine.String(), "JSON entries": byEntry.String()} {
+	for name, text := range map[string]string{
+		"2.2.0":        several,
+		"master":       master,
+		"compose":      interleaved.String(),
+		"JSON lines":   byLine.String(),
+		"JSON entries": byEntry.String(),
+	} {
 		lines, err := readFolder(t, s, map[string]string{"x.log": text}, "photos")
 		if err != nil {
 			t.Fatal(name, err)
@@ -134,8 +280,17 @@ func TestPurgeOfSeveral(t *testing.T) {
 		for _, l := range []*match.Lines{lines, again} {
 			d := match.Diagnosis(l)
 			isPurge := func(s symptom.Seen) bool { return s.Name == "snapshot purged" && s.Values["snapshot"] == "snap1" }
-			if d.Answer != symptom.Maybe || !slices.ContainsFunc(d.Lines, isPurge) || l.Counts()[0].Known != want || l.Choices() == nil {
-				t.Errorf("%s: %+v, %+v", name, d, l.Counts())
+			if d.Answer != symptom.Maybe {
+				t.Errorf("%s: the diagnosis is %s (%s), want %s", name, d.Answer, d.Reason, symptom.Maybe)
+			}
+			if !slices.ContainsFunc(d.Lines, isPurge) {
+				t.Errorf("%s: the diagnosis cites %+v, want the purge of snap1 among the lines", name, d.Lines)
+			}
+			if got := l.Counts()[0].Known; got != want {
+				t.Errorf("%s: got %d known lines, want %d", name, got, want)
+			}
+			if l.Choices() == nil {
+				t.Errorf("%s: Choices is nil, want a choice between the subjects of the log", name)
 			}
 		}
 	}

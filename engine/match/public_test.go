@@ -28,8 +28,14 @@ func TestPublic(t *testing.T) {
 		s := engine.Find(scenarios.All(), c.scenario)
 		lines := linesOf(t, s, map[string]string{c.component + ".log": string(text)})
 		f := lines.Best(t.Context(), []engine.Setup{s.Default()}, small)
-		if (f.Verdict() == match.Fits) != (c.known > 0) || f.Diagnosis.Answer != symptom.NoSign || lines.Counts()[0].Known != c.known {
-			t.Errorf("%s: %s, %+v, %+v", c.file, f.Verdict(), f.Diagnosis, lines.Counts())
+		if wantFit := c.known > 0; (f.Verdict() == match.Fits) != wantFit {
+			t.Errorf("%s: the verdict is %s, want a fit: %v", c.file, f.Verdict(), wantFit)
+		}
+		if d := f.Diagnosis; d.Answer != symptom.NoSign {
+			t.Errorf("%s: the diagnosis is %s (%s), want %s", c.file, d.Answer, d.Reason, symptom.NoSign)
+		}
+		if got := lines.Counts()[0].Known; got != c.known {
+			t.Errorf("%s: got %d known lines, want %d", c.file, got, c.known)
 		}
 	}
 }

@@ -143,15 +143,18 @@ func TestJointFile(t *testing.T) {
 	for pattern, want := range map[string]symptom.Answer{"17458-report/om?.log": symptom.Maybe, "17458-two-snapshots/*": symptom.NoSign} {
 		files := realLogs(t, pattern)
 		lines := linesOf(t, s, map[string]string{"output.txt": files["om1.log"] + files["om2.log"]})
-		if counts := lines.Counts(); len(counts) != 2 || counts[1].Component != "om2" || match.Diagnosis(lines).Answer != want {
-			t.Errorf("%s: %+v, %+v", pattern, counts, match.Diagnosis(lines))
+		if counts := lines.Counts(); len(counts) != 2 || counts[1].Component != "om2" {
+			t.Errorf("%s in one file: got the counts %+v, want two, the second for om2", pattern, counts)
+		}
+		if d := match.Diagnosis(lines); d.Answer != want {
+			t.Errorf("%s in one file: the diagnosis is %s (%s), want %s", pattern, d.Answer, d.Reason, want)
 		}
 	}
 	// The SCM of a mini cluster has its second election before any OM has one.
 	joint := realLogs(t, "17579-report/joint*")["joint.log.gz"]
 	joint = joint[:strings.Index(joint, "receive transferLeadership")]
 	if d := match.Diagnosis(linesOf(t, reportOf("17579"), map[string]string{"output.txt": joint})); d.Answer != symptom.NoSign {
-		t.Errorf("the log before the change of leader gives %+v", d)
+		t.Errorf("the log before the change of leader gives %s (%s), want %s", d.Answer, d.Reason, symptom.NoSign)
 	}
 }
 
@@ -170,8 +173,13 @@ func TestOtherNodes(t *testing.T) {
 		for name, text := range realLogs(t, c.files) {
 			files[c.names.Replace(name)] = text
 		}
-		if f := linesOf(t, s, files).Best(t.Context(), match.Setups(s), match.DefaultLimits); f.Verdict() != match.Fits || f.Diagnosis.Answer != symptom.Bug {
-			t.Errorf("%v: %s, %+v", slices.Sorted(maps.Keys(files)), f.Verdict(), f.Diagnosis)
+		f := linesOf(t, s, files).Best(t.Context(), match.Setups(s), match.DefaultLimits)
+		names := slices.Sorted(maps.Keys(files))
+		if f.Verdict() != match.Fits {
+			t.Errorf("%v: the verdict is %s, want %s", names, f.Verdict(), match.Fits)
+		}
+		if d := f.Diagnosis; d.Answer != symptom.Bug {
+			t.Errorf("%v: the diagnosis is %s (%s), want %s", names, d.Answer, d.Reason, symptom.Bug)
 		}
 	}
 }

@@ -50,8 +50,8 @@ func versionsOf(u engine.Setup) string {
 	return text
 }
 
-// TestSource: a log in the words of Ozone's source leads back to the versions of its report.
-// A draft needs no log, and neither does a report that knows no lines of one.
+// A log that is worded as in Ozone's source fits a run with the versions of its report. Drafts, and reports
+// without known log lines, need no such log.
 func TestSource(t *testing.T) {
 	for _, s := range scenarios.All() {
 		if forms, err := formsFromAnchors(s.Anchors); s.Draft || err == nil && len(forms) == 0 {
@@ -59,7 +59,7 @@ func TestSource(t *testing.T) {
 		}
 		lines, err := reading(t, s)(sourceLog(t, s))
 		if err != nil {
-			t.Errorf("%s: %v", s.ID, err)
+			t.Errorf("%s: reading its log: %v", s.ID, err)
 			continue
 		}
 		setup, _, err := s.Preset("report")
@@ -67,12 +67,22 @@ func TestSource(t *testing.T) {
 			t.Fatal(err)
 		}
 		f := lines.Best(t.Context(), Setups(s), Limits{States: 60_000, Places: 250_000})
-		if f.Fit == nil || len(f.Fit.SetAside) > 0 || f.Diagnosis.Answer == symptom.NoSign || versionsOf(f.Setup) != versionsOf(setup) {
-			t.Errorf("%s leads to %q in %s, with the fit %+v, want %s", s.ID, f.Diagnosis.Answer, f.Setup.Words(), f.Fit, setup.Words())
+		if f.Fit == nil {
+			t.Errorf("%s: no run fits its log, want one in %s", s.ID, setup.Words())
+			continue
+		}
+		if len(f.Fit.SetAside) > 0 {
+			t.Errorf("%s: the fit sets aside %+v, want every line explained", s.ID, f.Fit.SetAside)
+		}
+		if f.Diagnosis.Answer == symptom.NoSign {
+			t.Errorf("%s: the diagnosis is %q, want a sign of the bug", s.ID, f.Diagnosis.Answer)
+		}
+		if versionsOf(f.Setup) != versionsOf(setup) {
+			t.Errorf("%s: the log fits %s, want the versions of %s", s.ID, f.Setup.Words(), setup.Words())
 		}
 		for _, c := range lines.Counts() {
 			if c.Unknown > 0 && lines.Choices() == nil {
-				t.Errorf("%s: %s", s.ID, c.Sentence())
+				t.Errorf("%s: %d lines are unknown, want none: %s", s.ID, c.Unknown, c.Sentence())
 			}
 		}
 	}
@@ -89,8 +99,8 @@ func (l *Lines) described() string {
 	return strings.ToLower(b.String())
 }
 
-// TestSaved: a log that was saved again with another encoding, other line ends, quotes or letters is read as before,
-// or it is said what is wrong.
+// A log that was saved with another encoding, line ends, quotes or letter case is read like the original,
+// unless an error or a note says what is wrong.
 func TestSaved(t *testing.T) {
 	wide := func(text string) string {
 		var b strings.Builder
@@ -105,8 +115,21 @@ func TestSaved(t *testing.T) {
 	same := func(text string) string { return text }
 	replace := func(pairs ...string) func(string) string { return strings.NewReplacer(pairs...).Replace }
 	letters := map[string]func(string) string{"as it was": same, "small": strings.ToLower, "capital": strings.ToUpper}
-	quotes := map[string]func(string) string{"plain": same, "curly": replace(" '", " ‘", "='", "=‘", "'", "’", `"`, "”"), "low": replace(" '", " ‚", "'", "‘"), "accents": replace("'", "´"), "of a web page": replace("'", "&#39;", `"`, "&quot;", ">", "&gt;"), "grave": replace("'", "`"), "gone": replace("'", "")}
-	ends := map[string]func(string) string{"Unix": same, "Windows": replace("\n", "\r\n"), "old Mac": replace("\n", "\r"), "double": replace("\n", "\n\n")}
+	quotes := map[string]func(string) string{
+		"plain":         same,
+		"curly":         replace(" '", " ‘", "='", "=‘", "'", "’", `"`, "”"),
+		"low":           replace(" '", " ‚", "'", "‘"),
+		"accents":       replace("'", "´"),
+		"of a web page": replace("'", "&#39;", `"`, "&quot;", ">", "&gt;"),
+		"grave":         replace("'", "`"),
+		"gone":          replace("'", ""),
+	}
+	ends := map[string]func(string) string{
+		"Unix":    same,
+		"Windows": replace("\n", "\r\n"),
+		"old Mac": replace("\n", "\r"),
+		"double":  replace("\n", "\n\n"),
+	}
 	files := map[string]func(string) string{"UTF-8": same, "UTF-16": wide, "Windows-1252": narrow}
 	unchanged := []string{"as it was", "plain", "Unix", "UTF-8"}
 	for _, id := range []string{"hdds-17458", "hdds-16832"} {
@@ -144,7 +167,8 @@ func TestSaved(t *testing.T) {
 	}
 }
 
-// TestReleases: each release's wording of a line is read as the same line, with the values that it tells.
+// An older release's wording of a log line is read as the same line as master's, with the values that it
+// contains.
 func TestReleases(t *testing.T) {
 	forms, err := formsFromAnchors(engine.Find(scenarios.All(), "hdds-17458").Anchors)
 	if err != nil {
@@ -156,17 +180,53 @@ func TestReleases(t *testing.T) {
 	}
 	forms = append(forms, more...)
 	for _, c := range []struct{ releases, logger, text, master string }{
-		{"2.0,2.1,2.2", "OMSnapshotCreateRequest", "Created snapshot: 'nightly' with snapshotId: '0b' under path 'v/b'", "Created snapshot 'nightly' (snapshotId='0b') under path 'v/b'"},
-		{"2.0", "OmSnapshotManager", "Created checkpoint : /x/om.db-0b for snapshot nightly", "Created checkpoint: /x/om.db-0b for snapshot /v/b/nightly"},
-		{"2.0,2.1,2.2", "OMSnapshotPurgeRequest", `Successfully executed snapshotPurgeRequest: {snapshotDBKeys: "/v/b/nightly"`, "Successfully executed snapshotPurgeRequest for snapshots: [/v/b/nightly (snapshotId='0b')] along with updating snapshots: {}."},
-		{"2.0", "OzoneManager", "Added OM om2 to the Peer list.", "Added OM om2: OMNodeDetails{omNodeId=om2} to the Peer list."},
-		{"2.0,2.1,2.2,master", "GrpcLogAppender", "om1@g->om2-GrpcLogAppender: notifyInstallSnapshot with firstAvailable=(t:2, i:9), followerNextIndex=0", "om1@g->om2-GrpcLogAppender: notifyInstallSnapshot with firstAvailable=(t:2, i:9), followerNextIndex=0  (Repeated 2 times in the last 5.1s)"},
+		{
+			releases: "2.0,2.1,2.2",
+			logger:   "OMSnapshotCreateRequest",
+			text:     "Created snapshot: 'nightly' with snapshotId: '0b' under path 'v/b'",
+			master:   "Created snapshot 'nightly' (snapshotId='0b') under path 'v/b'",
+		},
+		{
+			releases: "2.0",
+			logger:   "OmSnapshotManager",
+			text:     "Created checkpoint : /x/om.db-0b for snapshot nightly",
+			master:   "Created checkpoint: /x/om.db-0b for snapshot /v/b/nightly",
+		},
+		{
+			releases: "2.0,2.1,2.2",
+			logger:   "OMSnapshotPurgeRequest",
+			text:     `Successfully executed snapshotPurgeRequest: {snapshotDBKeys: "/v/b/nightly"`,
+			master:   "Successfully executed snapshotPurgeRequest for snapshots: [/v/b/nightly (snapshotId='0b')] along with updating snapshots: {}.",
+		},
+		{
+			releases: "2.0",
+			logger:   "OzoneManager",
+			text:     "Added OM om2 to the Peer list.",
+			master:   "Added OM om2: OMNodeDetails{omNodeId=om2} to the Peer list.",
+		},
+		{
+			releases: "2.0,2.1,2.2,master",
+			logger:   "GrpcLogAppender",
+			text:     "om1@g->om2-GrpcLogAppender: notifyInstallSnapshot with firstAvailable=(t:2, i:9), followerNextIndex=0",
+			master:   "om1@g->om2-GrpcLogAppender: notifyInstallSnapshot with firstAvailable=(t:2, i:9), followerNextIndex=0  (Repeated 2 times in the last 5.1s)",
+		},
 	} {
 		older, ok := forms.parseLogLine(c.logger, "INFO", c.text)
 		newest, also := forms.parseLogLine(c.logger, "INFO", c.master)
-		if !ok || !also || older.form != newest.form || older.releases != parseReleases(c.releases) {
-			t.Errorf("%s: %q is read as %+v, and %q as %+v", c.releases, c.text, older, c.master, newest)
+		if !ok {
+			t.Errorf("%s: %q is not recognized", c.releases, c.text)
 			continue
+		}
+		if !also {
+			t.Errorf("master: %q is not recognized", c.master)
+			continue
+		}
+		if older.form != newest.form {
+			t.Errorf("%q has the form %d, want the form %d of %q", c.text, older.form, newest.form, c.master)
+			continue
+		}
+		if want := parseReleases(c.releases); older.releases != want {
+			t.Errorf("%q belongs to the releases %b, want %b (%s)", c.text, older.releases, want, c.releases)
 		}
 		for i, v := range older.values {
 			if v != "" && v != newest.values[i] {
@@ -177,7 +237,9 @@ func TestReleases(t *testing.T) {
 			t.Errorf("%q has no value", c.text)
 		}
 	}
-	if s, _ := forms.parseLogLine("OmSnapshotManager", "INFO", "Deleting snapshot checkpoint directory for snapshot 0b version 0 at path: /x"); forms[s.form].written != parseReleases("2.2,master") {
-		t.Errorf("the line is of %b", forms[s.form].written)
+	const deleting = "Deleting snapshot checkpoint directory for snapshot 0b version 0 at path: /x"
+	s, _ := forms.parseLogLine("OmSnapshotManager", "INFO", deleting)
+	if got, want := forms[s.form].written, parseReleases("2.2,master"); got != want {
+		t.Errorf("%q is written by the releases %b, want %b (2.2 and master)", deleting, got, want)
 	}
 }

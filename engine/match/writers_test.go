@@ -9,8 +9,8 @@ import (
 	"interleave/engine/match"
 )
 
-// TestWriters: no other component logs, and what one logs has a form: a line that
-// none knows could never be matched.
+// Only the components that Writers lists write log lines. Each line has a known form, because it could never
+// be matched otherwise.
 func TestWriters(t *testing.T) {
 	for _, s := range logging(t) {
 		writers := match.Writers(s)

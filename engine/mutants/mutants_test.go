@@ -10,7 +10,7 @@ import (
 	"interleave/scenarios/hdds13086"
 )
 
-// TestAlreadyFailing: a story or a claim that fails without a mutation does not notice each mutant.
+// A story or a claim that already fails on the original model does not count as catching every mutant.
 func TestAlreadyFailing(t *testing.T) {
 	story := func(text string) fs.FS { return fstest.MapFS{"new.txt": {Data: []byte("# New\n\n" + text)}} }
 	const harmless, visible = "double move", "drop move: hasMoved"

@@ -43,8 +43,17 @@ func TestRoundTrip(t *testing.T) {
 			t.Fatal(err)
 		}
 		got, whole, err := notes.Unpack(at.Text)
-		if diff := cmp.Diff(want, got); err != nil || diff != "" || !form.MatchString(whole) || !strings.HasSuffix(link, whole) {
-			t.Fatalf("%s: %v (-want +got):\n%s", link, err, diff)
+		if err != nil {
+			t.Fatalf("unpacking %s: %v", link, err)
+		}
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Fatalf("notes of %s mismatch (-want +got):\n%s", link, diff)
+		}
+		if !form.MatchString(whole) {
+			t.Fatalf("the packed text is %q, want it to match %s", whole, form)
+		}
+		if !strings.HasSuffix(link, whole) {
+			t.Fatalf("Unpack returned the packed text %q, want the end of %s", whole, link)
 		}
 	}
 }
@@ -127,8 +136,17 @@ func TestHTMLHasOnlyBreaksAndCode(t *testing.T) {
 
 func TestNoteOutlivesItsStep(t *testing.T) {
 	stop := notes.Draft{Notes: []notes.Note{{Text: "kept\x1b", At: "v=om1.gone"}}}.Stops(hdds17458.Scenario())[0]
-	if stop.Title != "Note 1" || stop.Text != `kept\u001b` || stop.Problem == "" || stop.State.Step != 0 {
-		t.Errorf("%+v", stop)
+	if stop.Title != "Note 1" {
+		t.Errorf("Title = %q, want %q", stop.Title, "Note 1")
+	}
+	if want := `kept\u001b`; stop.Text != want {
+		t.Errorf("Text = %q, want %q", stop.Text, want)
+	}
+	if stop.Problem == "" {
+		t.Error("Problem is empty, want a complaint about the unknown version")
+	}
+	if stop.State.Step != 0 {
+		t.Errorf("the note is at step %d, want 0", stop.State.Step)
 	}
 }
 
@@ -157,9 +175,16 @@ func TestPlacesOutliveTheirTitles(t *testing.T) {
 
 func TestCodeKeepsItsShape(t *testing.T) {
 	const want = "<p dir=\"auto\">&nbsp;&nbsp;a</p><pre dir=\"ltr\"><code>if x {\n\n\t`y` &lt; 1\n}</code></pre><p dir=\"auto\"><code>bc</code></p>"
-	stop := notes.Draft{Notes: []notes.Note{{Title: "`a` <", Text: "  a\n```go\nif x {\n\n\t`y` < 1\n}\n```\n`b``c`"}}}.Stops(hdds17458.Scenario())[0]
-	if got := notes.HTML(stop.Text); got != want || stop.TitleHTML() != "<code>a</code> &lt;" || stop.PlainTitle() != "a <" {
-		t.Errorf("%q with the title %q, want %q", got, stop.TitleHTML(), want)
+	note := notes.Note{Title: "`a` <", Text: "  a\n```go\nif x {\n\n\t`y` < 1\n}\n```\n`b``c`"}
+	stop := notes.Draft{Notes: []notes.Note{note}}.Stops(hdds17458.Scenario())[0]
+	if got := notes.HTML(stop.Text); got != want {
+		t.Errorf("HTML = %q, want %q", got, want)
+	}
+	if got, want := stop.TitleHTML(), "<code>a</code> &lt;"; got != want {
+		t.Errorf("TitleHTML = %q, want %q", got, want)
+	}
+	if got, want := stop.PlainTitle(), "a <"; got != want {
+		t.Errorf("PlainTitle = %q, want %q", got, want)
 	}
 }
 

@@ -40,10 +40,10 @@ func TestDraftScenarioAcceptsStory(t *testing.T) {
 		s.Stories = fstest.MapFS{"walk.txt": {Data: []byte(text)}}
 		w, err := walk.Read(s)
 		if err != nil {
-			t.Fatalf("%v\n%s", err, text)
+			t.Fatalf("reading the exported story: %v\n%s", err, text)
 		}
 		if faults := enginetest.WalkFaults(s, w); faults != nil {
-			t.Fatalf("%q\n%s", faults, text)
+			t.Fatalf("the exported story has the faults %q, want none:\n%s", faults, text)
 		}
 		if story, err := engine.ParseStory("walk", text); err != nil || story.Format() != text || len(w.Chapters) != len(stops) {
 			t.Fatalf("the file is not in the form of a story with %d chapters: %v\n%s", len(stops), err, text)
@@ -54,9 +54,21 @@ func TestDraftScenarioAcceptsStory(t *testing.T) {
 				t.Fatal(err)
 			}
 			cells, _ := c.Shown.Told()
-			if stop := stops[i]; c.Title != strings.TrimSpace(stop.PlainTitle()) || visible(b.String()) != visible(notes.HTML(stop.Text)) ||
-				!stop.IsOn(c.Shown.At) || c.Shown.At.Step != stop.State.Step || len(cells) > 0 != (len(stop.Places) > 0) {
-				t.Fatalf("chapter %d is %q at %s with %v:\n%s\nwant %+v", c.N, c.Title, c.Shown.At, cells, &b, stop.Note)
+			stop := stops[i]
+			if want := strings.TrimSpace(stop.PlainTitle()); c.Title != want {
+				t.Fatalf("chapter %d has the title %q, want %q", c.N, c.Title, want)
+			}
+			if got, want := visible(b.String()), visible(notes.HTML(stop.Text)); got != want {
+				t.Fatalf("chapter %d has the text %q, want %q", c.N, got, want)
+			}
+			if !stop.IsOn(c.Shown.At) {
+				t.Fatalf("chapter %d shows %s, want the run of the note %+v", c.N, c.Shown.At, stop.Note)
+			}
+			if c.Shown.At.Step != stop.State.Step {
+				t.Fatalf("chapter %d shows step %d, want %d", c.N, c.Shown.At.Step, stop.State.Step)
+			}
+			if (len(cells) > 0) != (len(stop.Places) > 0) {
+				t.Fatalf("chapter %d shows the cells %v, want some exactly if its note has places: %v", c.N, cells, stop.Places)
 			}
 		}
 	}

@@ -57,8 +57,8 @@ func walk(n *raft.Node, f *om.Flow, start om.Pipeline) (states int, early, stuck
 	return len(found), early, stuck
 }
 
-// TestPipelineCounts: the numbers of states that another search of the same
-// rules has found, from nothing applied and from a start with entry 2 flushed.
+// The pipeline has as many states as an independent search of the same rules found, both from an empty start
+// and from a restart with entry 2 flushed.
 func TestPipelineCounts(t *testing.T) {
 	for _, c := range []struct {
 		log           string
@@ -67,11 +67,11 @@ func TestPipelineCounts(t *testing.T) {
 		others        int // under the two other rules
 		othersAtRest  bool
 	}{
-		{"c1 e e c2", 10, 26, 9, 27, true},
-		{"c1 e c2 c3", 10, 14, 3, 16, true},
-		{"c1 e c2 e c3", 10, 33, 10, 38, true},
-		{"c1 e e e e e c2", 10, 183, 105, 184, true},
-		{"c1 e e e e e c2", 2, 56, 0, 0, true},
+		{log: "c1 e e c2", permits: 10, head: 26, flushed: 9, others: 27, othersAtRest: true},
+		{log: "c1 e c2 c3", permits: 10, head: 14, flushed: 3, others: 16, othersAtRest: true},
+		{log: "c1 e c2 e c3", permits: 10, head: 33, flushed: 10, others: 38, othersAtRest: true},
+		{log: "c1 e e e e e c2", permits: 10, head: 183, flushed: 105, others: 184, othersAtRest: true},
+		{log: "c1 e e e e e c2", permits: 2, head: 56, flushed: 0, others: 0, othersAtRest: true},
 	} {
 		n := fixed(c.log)
 		f := om.Flow{Number: 1, Permits: c.permits}

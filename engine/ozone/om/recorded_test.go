@@ -47,22 +47,26 @@ func recorded(t *testing.T, n *raft.Node, rule om.SnapshotRule) (states int, les
 	return len(found), less, more
 }
 
-// TestRecorded: which snapshots lower the index. With a look before the write it
-// takes a CONF entry that the database does not have; with the look and the write in
-// one none does.
+// A snapshot that overwrites the index can lower it below the rows. One that compares before it writes can do
+// so only after a CONF entry that the database lacks. One that compares and writes in a single step never
+// does.
 func TestRecorded(t *testing.T) {
 	for _, c := range []struct {
 		log                       string
 		overwrites, compares, all bool // whether the index falls below the rows
 	}{
-		{"e e e", true, false, false},
-		{"c1 e e", true, true, false},
-		{"e e c1", true, false, false},
-		{"e c1 e c2 e", true, true, false},
-		{"c1 c2", false, false, false},
+		{log: "e e e", overwrites: true, compares: false, all: false},
+		{log: "c1 e e", overwrites: true, compares: true, all: false},
+		{log: "e e c1", overwrites: true, compares: false, all: false},
+		{log: "e c1 e c2 e", overwrites: true, compares: true, all: false},
+		{log: "c1 c2", overwrites: false, compares: false, all: false},
 	} {
 		n := fixed(c.log)
-		for rule, want := range map[om.SnapshotRule]bool{om.SnapshotOverwrites: c.overwrites, om.SnapshotCompares: c.compares, om.SnapshotOrdered: c.all} {
+		for rule, want := range map[om.SnapshotRule]bool{
+			om.SnapshotOverwrites: c.overwrites,
+			om.SnapshotCompares:   c.compares,
+			om.SnapshotOrdered:    c.all,
+		} {
 			states, less, more := recorded(t, n, rule)
 			if less != want || more {
 				t.Errorf("%s, rule %d, %d states: the index falls below the rows: %v, want %v; it names an entry that is not there: %v", c.log, rule, states, less, want, more)
@@ -71,8 +75,8 @@ func TestRecorded(t *testing.T) {
 	}
 }
 
-// TestRecordedTake: a snapshot that does not wait for entries before an election reads the
-// index of the election, as Ozone does.
+// A snapshot that does not wait for the entries before an election reads the index of the election, as Ozone
+// does.
 func TestRecordedTake(t *testing.T) {
 	n := fixed("e c1")
 	var r om.Recorded
@@ -85,7 +89,7 @@ func TestRecordedTake(t *testing.T) {
 	}
 }
 
-// TestRecordedStop: what is applied again begins after the index, not after the rows.
+// After a stop, the OM applies entries again from the recorded index, even if the database has later rows.
 func TestRecordedStop(t *testing.T) {
 	n := fixed("c1 e e")
 	f := &om.Flow{Number: 1}
@@ -100,7 +104,16 @@ func TestRecordedStop(t *testing.T) {
 	r.Write(om.SnapshotOverwrites)
 	r.Advance(f)
 	r.Stop()
-	if r.Index != 1 || r.Rows != 3 || r.Handed != 1 || r.Next(n) != 0 {
-		t.Errorf("after a snapshot in the gap and a stop: %+v", r)
+	if r.Index != 1 {
+		t.Errorf("after the stop, Index = %d, want 1", r.Index)
+	}
+	if r.Rows != 3 {
+		t.Errorf("after the stop, Rows = %d, want 3", r.Rows)
+	}
+	if r.Handed != 1 {
+		t.Errorf("after the stop, Handed = %d, want 1", r.Handed)
+	}
+	if got := r.Next(n); got != 0 {
+		t.Errorf("after the stop, Next = %v, want 0", got)
 	}
 }

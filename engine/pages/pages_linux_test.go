@@ -9,14 +9,14 @@ import (
 	"unsafe"
 )
 
-// TestPagesAreLarge: the system was asked for large pages where a large slice lies, if it has
-// any, and the slice is as make gives it.
+// Make returns a zeroed slice of the given length. For a large slice it asks for huge pages, if the system has
+// them.
 func TestPagesAreLarge(t *testing.T) {
 	_, err := os.Stat("/sys/kernel/mm/transparent_hugepage")
 	has := err == nil
 	s := Make[[3]uint32](1 << 20)
 	if len(s) != 1<<20 || s[0] != [3]uint32{} || s[1<<20-1] != [3]uint32{} {
-		t.Fatal("not what make gives")
+		t.Fatalf("Make returned %d elements or some that are not zero, want %d zeros", len(s), 1<<20)
 	}
 	if flags := flagsAt(t, uintptr(unsafe.Pointer(&s[1<<19]))); strings.Contains(flags, " hg") != has {
 		t.Errorf("in the middle of the slice memory has the flags%s; the system has large pages: %v", flags, has)

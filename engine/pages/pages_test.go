@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// TestFreedMemory: who makes a slice after one of its kind was freed gets that, with zeros.
+// Make reuses the memory of a freed slice of the same type and size, and zeroes it first.
 func TestFreedMemory(t *testing.T) {
 	const n = 3000
 	again := false
@@ -20,7 +20,7 @@ func TestFreedMemory(t *testing.T) {
 		Free(old)
 		s := Make[uint64](n)
 		if len(s) != n || slices.ContainsFunc(s, func(x uint64) bool { return x != 0 }) {
-			t.Fatal("not what make gives")
+			t.Fatalf("after Free, Make returned %d elements or some that are not zero, want %d zeros", len(s), n)
 		}
 		again = again || &s[0] == first
 	}
@@ -29,8 +29,8 @@ func TestFreedMemory(t *testing.T) {
 	}
 }
 
-// TestPointers: what freed memory points to later is not collected, although there were
-// only numbers in memory of that size before.
+// The garbage collector sees the pointers in a slice from Make, even if a slice of the same size without
+// pointers was freed just before.
 func TestPointers(t *testing.T) {
 	const n = 3000
 	for range 10 {
@@ -46,7 +46,7 @@ func TestPointers(t *testing.T) {
 		}
 		for i := range s {
 			if want := "one " + strconv.Itoa(i); s[i] != want {
-				t.Fatalf("%q, want %q", s[i], want)
+				t.Fatalf("after a garbage collection, element %d is %q, want %q", i, s[i], want)
 			}
 		}
 		runtime.KeepAlive(others)

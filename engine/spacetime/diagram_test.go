@@ -67,13 +67,16 @@ func TestWhoToldWhom(t *testing.T) {
 		t.Errorf("%d branches leave after step 19, want 2", d.Steps[1].Forks)
 	}
 	first := d.Rows[0]
-	if want := []spacetime.Span{{From: 18, To: 21, Outcome: engine.Holds}, {From: 22, To: 24, Outcome: engine.Broken}}; !strings.Contains(first.Title, "ready leader has applied") || !slices.Equal(first.Spans, want) {
-		t.Errorf("the first row is %+v: the property that breaks first, at step 22, belongs there", first)
+	if !strings.Contains(first.Title, "ready leader has applied") {
+		t.Errorf("the first row is %q, want the property that is violated first, at step 22", first.Title)
+	}
+	wantSpans := []spacetime.Span{{From: 18, To: 21, Outcome: engine.Holds}, {From: 22, To: 24, Outcome: engine.Broken}}
+	if !slices.Equal(first.Spans, wantSpans) {
+		t.Errorf("the first row has the spans %+v, want %+v", first.Spans, wantSpans)
 	}
 }
 
-// TestFaults: what fails from outside, a new leader and a read that is refused are all in
-// the picture.
+// The diagram shows an injected fault, an election and a refused read.
 func TestFaults(t *testing.T) {
 	s := engine.Find(scenarios.All(), "hdds-17579")
 	setup, schedule, err := s.Preset("patched-linearizable")
@@ -159,7 +162,7 @@ func wellFormed(t *testing.T, name string, pictures ...string) {
 	}
 }
 
-// TestFile: the file is well-formed, and needs nothing but itself.
+// The exported SVG is well-formed, escapes its text, and uses no links or CSS features that some viewers lack.
 func TestFile(t *testing.T) {
 	s, trace := report(t, "hdds-17579")
 	file := spacetime.Of(s.Components, trace, trace.Len(), 1, trace.Len(), nil).File("A < B & C", "https://viz.example.org/s/x?a=1&b=2")

@@ -26,7 +26,8 @@ func TestTableNamesTheNodesThatItOmits(t *testing.T) {
 		"c d e":   {"in 2 of 5 processes", "Not shown: c, d and e"},
 		"c d e f": {"in 2 of 6 processes", "Not shown: c, d and 2 more"},
 	} {
-		drawing := scene.Scene{Nodes: []scene.Node{{Key: "a"}}, Comparison: &scene.Comparison{Processes: []string{"a", "b"}, Omitted: strings.Fields(omitted)}}
+		comparison := &scene.Comparison{Processes: []string{"a", "b"}, Omitted: strings.Fields(omitted)}
+		drawing := scene.Scene{Nodes: []scene.Node{{Key: "a"}}, Comparison: comparison}
 		markup := render(t, stage.Sample(drawing, drawing, "").Render(stage.Options{OmitsEdits: true}))
 		for _, words := range want {
 			if !strings.Contains(markup, words) {

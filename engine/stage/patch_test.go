@@ -80,7 +80,8 @@ func TestOneHarmAndOneCauseHaveABadge(t *testing.T) {
 	} {
 		drawn, _ := annotated(t, c.id+"?p=report", "", c.step)
 		markup := render(t, drawn.Render(stage.Options{}))
-		if got, want := slices.Concat(marked(markup, "harm badged"), marked(markup, "cause badged"), marked(markup, "node first")), []string{c.harm, c.cause, c.first}; !slices.Equal(got, want) {
+		got := slices.Concat(marked(markup, "harm badged"), marked(markup, "cause badged"), marked(markup, "node first"))
+		if want := []string{c.harm, c.cause, c.first}; !slices.Equal(got, want) {
 			t.Errorf("%s: harm, cause and first node are %q, want %q", c.id, got, want)
 		}
 		if essential := marked(markup, "essential"); !slices.Contains(essential, c.harm) || !slices.Contains(essential, c.cause) {
@@ -140,7 +141,8 @@ func TestNothingIsGreenByMistake(t *testing.T) {
 			}
 		}
 	}
-	if drawn, _ := annotated(t, "hdds-16810?p=report", engine.SetupPatched, 11); strings.Contains(render(t, drawn.Render(stage.Options{})), "patch") {
+	drawn, _ := annotated(t, "hdds-16810?p=report", engine.SetupPatched, 11)
+	if strings.Contains(render(t, drawn.Render(stage.Options{})), "patch") {
 		t.Error("the patch has a mark before it acts")
 	}
 }
@@ -174,9 +176,15 @@ func TestFailedMessageIsHarm(t *testing.T) {
 		role engine.SetupRole
 		step int
 		want int
-	}{{"hdds-16832", "", 52, 1}, {"hdds-16832", engine.SetupPatched, 52, 0}, {"hdds-17579", "", 23, 1}, {"hdds-17579", engine.SetupPatched, 23, 0}} {
+	}{
+		{id: "hdds-16832", step: 52, want: 1},
+		{id: "hdds-16832", role: engine.SetupPatched, step: 52, want: 0},
+		{id: "hdds-17579", step: 23, want: 1},
+		{id: "hdds-17579", role: engine.SetupPatched, step: 23, want: 0},
+	} {
 		drawn, _ := annotated(t, c.id+"?p=report", c.role, c.step)
-		if got := len(regexp.MustCompile(`class="message[^"]*fails`).FindAllString(render(t, drawn.Render(stage.Options{})), -1)); got != c.want {
+		markup := render(t, drawn.Render(stage.Options{}))
+		if got := len(regexp.MustCompile(`class="message[^"]*fails`).FindAllString(markup, -1)); got != c.want {
 			t.Errorf("%s %s at %d has %d red arrows, want %d", c.id, c.role, c.step, got, c.want)
 		}
 	}

@@ -22,15 +22,26 @@ func TestEqualMarksShareANumber(t *testing.T) {
 
 func TestBroadcastIsOneArrow(t *testing.T) {
 	nodes := []scene.Node{{Key: "a", Title: "a"}, {Key: "b", Title: "b"}, {Key: "c", Title: "c"}}
-	routes := []route{{from: "b", to: "a", texts: []string{"append"}}, {from: "b", to: "c", texts: []string{"append"}}, {from: "c", to: "b", texts: []string{"ack"}}}
+	routes := []route{
+		{from: "b", to: "a", texts: []string{"append"}},
+		{from: "b", to: "c", texts: []string{"append"}},
+		{from: "c", to: "b", texts: []string{"ack"}},
+	}
 	drawn := Sample(scene.Scene{}, scene.Scene{Nodes: nodes}, "")
 	drawn.routes = routes
 	for row, want := range []rowMessages{
 		{pieces: []string{"wire lane0 upward arrives"}},
-		{pieces: []string{"wire lane0 upward leaves", "wire lane0 downward leaves", "wire lane1 upward arrives"}, words: []messageWords{{"b → a: append", "message", "b"}}},
-		{pieces: []string{"wire lane0 downward arrives", "wire lane1 upward leaves"}, words: []messageWords{{"b → c: append", "message", "b"}, {"c → b: ack", "message", "c"}}},
+		{
+			pieces: []string{"wire lane0 upward leaves", "wire lane0 downward leaves", "wire lane1 upward arrives"},
+			words:  []messageWords{{"b → a: append", "message", "b"}},
+		},
+		{
+			pieces: []string{"wire lane0 downward arrives", "wire lane1 upward leaves"},
+			words:  []messageWords{{"b → c: append", "message", "b"}, {"c → b: ack", "message", "c"}},
+		},
 	} {
-		if got := newRenderer(drawn, Options{}).messagesInRow(&table{replicas: nodes}, row); !slices.Equal(got.pieces, want.pieces) || !slices.Equal(got.words, want.words) {
+		got := newRenderer(drawn, Options{}).messagesInRow(&table{replicas: nodes}, row)
+		if !slices.Equal(got.pieces, want.pieces) || !slices.Equal(got.words, want.words) {
 			t.Errorf("row %d has %+v, want %+v", row, got, want)
 		}
 	}

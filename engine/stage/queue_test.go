@@ -52,8 +52,14 @@ func TestQueueAtEveryWidth(t *testing.T) {
 			}
 			line := " " + strings.Join(shown, " ") + " "
 			hasEnds := strings.HasPrefix(line, " c0 ") && strings.HasSuffix(line, " c"+strconv.Itoa(length-1)+" ")
-			if total != length || !strings.Contains(line, " c1 ") || width >= 16 && !hasEnds {
-				t.Fatalf("a queue of %d shows %q at %d em", length, shown, width)
+			if total != length {
+				t.Fatalf("a queue of %d shows %q at %d em, which accounts for %d items, want all", length, shown, width, total)
+			}
+			if !strings.Contains(line, " c1 ") {
+				t.Fatalf("a queue of %d shows %q at %d em, want the flagged item c1 among them", length, shown, width)
+			}
+			if width >= 16 && !hasEnds {
+				t.Fatalf("a queue of %d shows %q at %d em, want its first and last items", length, shown, width)
 			}
 		}
 	}

@@ -146,7 +146,8 @@ func TestArrows(t *testing.T) {
 		m := relayModel()
 		m.Scene = func(*relay, scene.Context) scene.Scene { return scene.Scene{Nodes: c.nodes} }
 		var got []string
-		for _, w := range arrow.FindAllStringSubmatch(render(t, stage.New(&engine.Scenario{}, replay(m, "send:a"), 1, 0).Render(stage.Options{})), -1) {
+		markup := render(t, stage.New(&engine.Scenario{}, replay(m, "send:a"), 1, 0).Render(stage.Options{}))
+		for _, w := range arrow.FindAllStringSubmatch(markup, -1) {
 			got = append(got, w[1]+","+w[2]+" to "+w[3]+","+w[4]+": "+w[5])
 		}
 		if strings.Join(got, "; ") != c.want {
@@ -178,8 +179,10 @@ func TestAgreement(t *testing.T) {
 	}
 	atRest := relayModel()
 	atRest.Properties = nil
-	if got, _ := stage.NewBand(&engine.Scenario{}, replay(atRest, "send:a", "lose:b")).Agreement(2, "Nobody resends it."); got != "The replicas differ. Nobody resends it." {
-		t.Errorf("with the model's own sentence it is %q", got)
+	band = stage.NewBand(&engine.Scenario{}, replay(atRest, "send:a", "lose:b"))
+	const want = "The replicas differ. Nobody resends it."
+	if got, _ := band.Agreement(2, "Nobody resends it."); got != want {
+		t.Errorf("with the model's own sentence, Agreement = %q, want %q", got, want)
 	}
 }
 

@@ -96,8 +96,9 @@ func signFits(sign string, differs, isCompared bool) bool {
 // differsOnlyInCells reports whether a place has equal data in unlike cells, and so gets no sign.
 // Only caches and etcd's backends may, so that the comparison cannot excuse every difference.
 func differsOnlyInCells(f *analysis.Forecast, step int, key string) bool {
+	hasSameData := func(c replicas.Column) bool { return c.Key == key && c.Relation == replicas.SameData }
 	return slices.Contains([]string{"table-cache", "backend-in-memory", "backend-on-disk"}, key) &&
-		slices.ContainsFunc(f.Replicas().At(step).Columns, func(c replicas.Column) bool { return c.Key == key && c.Relation == replicas.SameData })
+		slices.ContainsFunc(f.Replicas().At(step).Columns, hasSameData)
 }
 
 func TestSignsFollowTheCells(t *testing.T) { testSignsFollowTheCells(t, 1) }
@@ -188,7 +189,8 @@ func testLaneFollowsTheRun(t *testing.T, runs int) {
 			case f.HasConverged(step):
 				want = []string{"converged"}
 			}
-			if (got == "agree" || got == "converged") && f.Trace.ReplicasDiffer(step) && allAreRunning(f.Trace, step) {
+			saysEqual := got == "agree" || got == "converged"
+			if saysEqual && f.Trace.ReplicasDiffer(step) && allAreRunning(f.Trace, step) {
 				t.Fatalf("%s: the lane says %q of step %d, where the model finds a difference", account.At, got, step)
 			}
 			if !slices.Contains(want, got) {
@@ -327,11 +329,36 @@ func TestLayoutFollowsFromTheScene(t *testing.T) {
 		differs bool
 		want    string
 	}{
-		{"shared places", []scene.Node{node("a", scene.Regular, "x", "z"), node("b", scene.Narrow, "x", "y", "z")}, true, "a b: x y z"},
-		{"a node apart", []scene.Node{node("a", scene.Regular, "x"), node("c", scene.Regular, "y"), node("b", scene.Regular, "x")}, true, "a b: x"},
-		{"without Differs", []scene.Node{node("a", scene.Regular, "x"), node("b", scene.Regular, "x")}, false, ": "},
-		{"nothing shared", []scene.Node{node("a", scene.Regular, "x"), node("b", scene.Regular, "y")}, true, ": "},
-		{"outside and wide", []scene.Node{node("a", scene.Regular, "x"), node("b", scene.Outside, "x"), node("c", scene.Wide, "x")}, true, ": "},
+		{
+			name:    "shared places",
+			nodes:   []scene.Node{node("a", scene.Regular, "x", "z"), node("b", scene.Narrow, "x", "y", "z")},
+			differs: true,
+			want:    "a b: x y z",
+		},
+		{
+			name:    "a node apart",
+			nodes:   []scene.Node{node("a", scene.Regular, "x"), node("c", scene.Regular, "y"), node("b", scene.Regular, "x")},
+			differs: true,
+			want:    "a b: x",
+		},
+		{
+			name:    "without Differs",
+			nodes:   []scene.Node{node("a", scene.Regular, "x"), node("b", scene.Regular, "x")},
+			differs: false,
+			want:    ": ",
+		},
+		{
+			name:    "nothing shared",
+			nodes:   []scene.Node{node("a", scene.Regular, "x"), node("b", scene.Regular, "y")},
+			differs: true,
+			want:    ": ",
+		},
+		{
+			name:    "outside and wide",
+			nodes:   []scene.Node{node("a", scene.Regular, "x"), node("b", scene.Outside, "x"), node("c", scene.Wide, "x")},
+			differs: true,
+			want:    ": ",
+		},
 	} {
 		m := relayModel()
 		m.Scene = func(*relay, scene.Context) scene.Scene { return scene.Scene{Nodes: c.nodes} }

@@ -22,7 +22,13 @@ func TestNodeVersion(t *testing.T) {
 		{name: "before the upgrade", link: "hdds-16810?p=over-claim", node: "d3", step: 17},
 		{name: "at the upgrade", link: "hdds-16810?p=over-claim", node: "d3", step: 18, label: "upgraded at step 18", isPatched: true},
 		{name: "after the upgrade", link: "hdds-16810?p=over-claim", node: "d3", step: 25, label: "upgraded at step 18", isPatched: true},
-		{name: "upgraded to another fix", link: "hdds-16810?p=over-claim-adopt", node: "d1", step: 20, label: "cap, adopt if equal since step 16"},
+		{
+			name:  "upgraded to another fix",
+			link:  "hdds-16810?p=over-claim-adopt",
+			node:  "d1",
+			step:  20,
+			label: "cap, adopt if equal since step 16",
+		},
 		{name: "before a restart with the fix", link: "hdds-16092?p=limit", node: "om1", label: "upgrade to the fix"},
 		{name: "terminated with the fix", link: "hdds-16092?p=limit", node: "om1", step: 16, label: "upgraded at step 15", isPatched: true},
 		{name: "after a restart with the fix", link: "hdds-16092?p=limit", node: "om1", step: 15, label: "upgraded at step 15", isPatched: true},
@@ -45,7 +51,11 @@ func TestStageWithoutControlsNamesVersions(t *testing.T) {
 	}{
 		{name: "the patch on all nodes", link: "hdds-17458?v=om1.wait.om2.wait&p=report"},
 		{name: "the patch on one node", link: "hdds-17458?v=om1.wait&p=report", labels: []string{"patched"}},
-		{name: "another fix beside the patch", link: "hdds-17579?v=om1.term-check.om2.in-order&p=report", labels: []string{"patched", "reads wait in order"}},
+		{
+			name:   "another fix beside the patch",
+			link:   "hdds-17579?v=om1.term-check.om2.in-order&p=report",
+			labels: []string{"patched", "reads wait in order"},
+		},
 		{name: "room for an upgrade", link: "hdds-16810?p=over-claim", labels: []string{"", "", "", ""}},
 		{name: "an upgrade", link: "hdds-16810?p=over-claim", step: 16, labels: []string{"upgraded at step 16", "", "", ""}},
 	} {

@@ -17,14 +17,41 @@ func TestOf(t *testing.T) {
 		standing       string
 		explainsLeader bool
 	}{
-		{engine.Scenario{}, "Apache Ozone", "a MiniOzoneCluster", "not looked up in Ozone yet", true},
-		{engine.Scenario{System: engine.System{Name: "etcd"}, Standing: fixed}, "etcd", "the real system", "fixed by etcd 66c7aab4 (2022-04-08), in release 3.5.3", false},
-		{engine.Scenario{Recorded: "TLC"}, "the system", "the real system", "not looked up in the system yet", false},
+		{
+			scenario:       engine.Scenario{},
+			title:          "Apache Ozone",
+			testBed:        "a MiniOzoneCluster",
+			standing:       "not looked up in Ozone yet",
+			explainsLeader: true,
+		},
+		{
+			scenario:       engine.Scenario{System: engine.System{Name: "etcd"}, Standing: fixed},
+			title:          "etcd",
+			testBed:        "the real system",
+			standing:       "fixed by etcd 66c7aab4 (2022-04-08), in release 3.5.3",
+			explainsLeader: false,
+		},
+		{
+			scenario:       engine.Scenario{Recorded: "TLC"},
+			title:          "the system",
+			testBed:        "the real system",
+			standing:       "not looked up in the system yet",
+			explainsLeader: false,
+		},
 	} {
 		got := systems.Of(&c.scenario)
 		_, explains := got.Term("leader")
-		if standing := systems.Standing(&c.scenario); got.Title != c.title || got.TestBed != c.testBed || standing != c.standing || explains != c.explainsLeader {
-			t.Errorf("got %q, %q, %q, %v; want %+v", got.Title, got.TestBed, standing, explains, []any{c.title, c.testBed, c.standing, c.explainsLeader})
+		if got.Title != c.title {
+			t.Errorf("Title = %q, want %q", got.Title, c.title)
+		}
+		if got.TestBed != c.testBed {
+			t.Errorf("%s: TestBed = %q, want %q", c.title, got.TestBed, c.testBed)
+		}
+		if standing := systems.Standing(&c.scenario); standing != c.standing {
+			t.Errorf("%s: Standing = %q, want %q", c.title, standing, c.standing)
+		}
+		if explains != c.explainsLeader {
+			t.Errorf("%s: explains the term leader: %v, want %v", c.title, explains, c.explainsLeader)
 		}
 	}
 }

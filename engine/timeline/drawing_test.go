@@ -225,7 +225,9 @@ func TestArrowsLeadToTheReceiver(t *testing.T) {
 	}
 	r.Events = r.Events[1:]
 	l := d.layOut()
-	if got, want := string(l.messagePath(l.rows[1], l.Step)), fmt.Sprintf("M%d -5V4", l.axis.units(2)); !strings.HasPrefix(got, want) || strings.Count(got, "M") != 1 {
+	got := string(l.messagePath(l.rows[1], l.Step))
+	want := fmt.Sprintf("M%d -5V4", l.axis.units(2))
+	if !strings.HasPrefix(got, want) || strings.Count(got, "M") != 1 {
 		t.Errorf("the arrows are %q, want only %q", got, want)
 	}
 	for _, l.Step = range []int{-1, 0, 12} {

@@ -35,8 +35,14 @@ func TestHistoryOfManyProcesses(t *testing.T) {
 		if !slices.ContainsFunc(h.waves, func(w wave) bool { return w.title == odd && w.segments[len(w.segments)-1].text == "777" }) {
 			t.Errorf("of %d processes: %s has no lane with 777", c.processes, odd)
 		}
-		if got := h.OmittedLanes(); got != c.omitted || len(h.waves) != maxWaves || !slices.IsSortedFunc(h.waves, func(a, b wave) int { return strings.Compare(a.title, b.title) }) {
-			t.Errorf("of %d processes: %d have no lane, want %d and the others in their order", c.processes, got, c.omitted)
+		if got := h.OmittedLanes(); got != c.omitted {
+			t.Errorf("of %d processes: %d have no lane, want %d", c.processes, got, c.omitted)
+		}
+		if len(h.waves) != maxWaves {
+			t.Errorf("of %d processes: got %d lanes, want %d", c.processes, len(h.waves), maxWaves)
+		}
+		if !slices.IsSortedFunc(h.waves, func(a, b wave) int { return strings.Compare(a.title, b.title) }) {
+			t.Errorf("of %d processes: the lanes are out of order, want them sorted by title", c.processes)
 		}
 	}
 }

@@ -122,7 +122,8 @@ var windowsByCells = map[string]func(c cells, node string) bool{
 		return slices.ContainsFunc(c.members(om+"/peers"), func(peer string) bool { return !slices.Contains(c.members(om+"/provider"), peer) })
 	},
 	"hdds-16804": func(c cells, d string) bool {
-		return slices.ContainsFunc(termOfTask.FindAllString(c[d+"/queue"]+" "+c[d+"/dropping"], -1), func(term string) bool { return term < "t"+c["scm/term"] })
+		terms := termOfTask.FindAllString(c[d+"/queue"]+" "+c[d+"/dropping"], -1)
+		return slices.ContainsFunc(terms, func(term string) bool { return term < "t"+c["scm/term"] })
 	},
 	"hdds-16810": func(c cells, d string) bool {
 		return c.any(d+"/block/", func(b, _ string) bool {
@@ -209,7 +210,8 @@ func checkHistories(t *testing.T, link string, r *Run) {
 				}
 			}
 			isExcused := slices.Contains(dismissibleValues, key) && r.isDismissed(n, key)
-			if isMarked := slices.ContainsFunc(h.differs, func(s span) bool { return s.first <= n && n <= s.last }); isMarked != (len(values) > len(kinds) && !isExcused) {
+			isMarked := slices.ContainsFunc(h.differs, func(s span) bool { return s.first <= n && n <= s.last })
+			if isMarked != (len(values) > len(kinds) && !isExcused) {
 				t.Fatalf("%s, step %d: %s is marked as different: %v, with the values %v", link, n, key, isMarked, values)
 			}
 		}

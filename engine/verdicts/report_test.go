@@ -41,10 +41,23 @@ func TestReadSimulations(t *testing.T) {
 	text := s.ReportVerdicts
 	r := verdicts.ReadSimulations(s)[shipped]
 	lost, _ := r.Answer("no-lost-command")
-	if _, searched := verdicts.Read(s)[shipped]; searched || r.Complete || r.Simulation.Runs != verdicts.Runs || lost.Runs == 0 || lost.Reason == "" {
-		t.Fatalf("it counts as searched: %v, and is %+v", searched, r)
+	if _, searched := verdicts.Read(s)[shipped]; searched {
+		t.Fatal("Read returns the simulated setup, want only searched setups")
 	}
-	for old, edited := range map[string]string{"one-at-a-time unknown": "one-at-a-time holds", s.Codes(lost.Schedule): "fo2", "threads=10": "threads=2"} {
+	if r.Complete {
+		t.Fatal("the simulation counts as complete, want incomplete")
+	}
+	if r.Simulation.Runs != verdicts.Runs {
+		t.Fatalf("the simulation has %d runs, want %d", r.Simulation.Runs, verdicts.Runs)
+	}
+	if lost.Runs == 0 || lost.Reason == "" {
+		t.Fatalf("no-lost-command is violated in %d runs with the reason %q, want some runs and a reason", lost.Runs, lost.Reason)
+	}
+	for old, edited := range map[string]string{
+		"one-at-a-time unknown": "one-at-a-time holds",
+		s.Codes(lost.Schedule):  "fo2",
+		"threads=10":            "threads=2",
+	} {
 		s.ReportVerdicts = strings.Replace(text, old, edited, 1)
 		if _, ok := verdicts.ReadSimulations(s)[shipped]; ok {
 			t.Errorf("a result with %q in place of %q is read", edited, old)

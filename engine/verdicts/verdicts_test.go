@@ -12,8 +12,8 @@ import (
 	"interleave/scenarios/hdds13086"
 )
 
-// TestRead: results are read as they were found, with and without the fingerprints of
-// older releases. A result that the model contradicts is left out, and the others stay.
+// Read returns the results that Print wrote, even from older files with fingerprints. It drops a result that
+// the model contradicts and keeps the others.
 func TestRead(t *testing.T) {
 	s := hdds13086.Scenario()
 	found := map[engine.Setup]explore.Result{}

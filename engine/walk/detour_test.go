@@ -44,8 +44,20 @@ func TestRival(t *testing.T) {
 	}
 	c := w.Chapters[0]
 	rival := c.Move.Rival()
-	if rival.From != 14 || !rival.Leads || rival.Label != "{{om2}} flushes first" || !rival.Ending.IsHarmless() || c.Before.Text != "Before." {
-		t.Errorf("the rival is %q from step %d, first: %v, and ends %+v", rival.Label, rival.From, rival.Leads, rival.Ending)
+	if rival.From != 14 {
+		t.Errorf("the rival begins at step %d, want 14", rival.From)
+	}
+	if !rival.Leads {
+		t.Error("the rival has Leads = false, want true")
+	}
+	if want := "{{om2}} flushes first"; rival.Label != want {
+		t.Errorf("the rival has the label %q, want %q", rival.Label, want)
+	}
+	if !rival.Ending.IsHarmless() {
+		t.Errorf("the rival ends with %+v, want no failure", rival.Ending)
+	}
+	if c.Before.Text != "Before." {
+		t.Errorf("the text before the move is %q, want %q", c.Before.Text, "Before.")
 	}
 	for key, want := range map[string]string{"om2/answer/4": "OK", "om2/flushed": "3"} { // it stops before the tail flushes the deletion
 		if cell, _ := rival.Cell(key); cell.Value != want {
@@ -68,8 +80,17 @@ func TestEachSwitchActsAlone(t *testing.T) {
 		isEnough bool
 	}{{"om1", "om2", false}, {"om2", "om1", true}} {
 		d := all[i]
-		if !slices.Equal(d.Components, []string{want.on}) || !d.At.Setup.Is(want.on, "wait") || d.At.Setup.Is(want.off, "wait") || d.Ending.IsHarmless() != want.isEnough {
-			t.Errorf("the switch of %s leads to %s, which ends %+v", want.on, d.At, d.Ending)
+		if !slices.Equal(d.Components, []string{want.on}) {
+			t.Errorf("detour %d switches %v, want only %s", i, d.Components, want.on)
+		}
+		if !d.At.Setup.Is(want.on, "wait") {
+			t.Errorf("the switch of %s leads to %s, want %s patched", want.on, d.At, want.on)
+		}
+		if d.At.Setup.Is(want.off, "wait") {
+			t.Errorf("the switch of %s leads to %s, want %s unpatched", want.on, d.At, want.off)
+		}
+		if got := d.Ending.IsHarmless(); got != want.isEnough {
+			t.Errorf("the switch of %s avoids the failure: %v, want %v", want.on, got, want.isEnough)
 		}
 	}
 }

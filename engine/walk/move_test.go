@@ -44,24 +44,48 @@ func TestMoves(t *testing.T) {
 		t.Fatal(err)
 	}
 	c := w.Chapters[0]
-	if m := c.Move; m.IsFlip() || m.Event.Code != "a2" || m.Event.Component != "om2" || m.At.Step != 15 || m.Text != "Let {{om2}} apply the entry." {
-		t.Errorf("the first move is %+v", m)
+	m := c.Move
+	if m.IsFlip() {
+		t.Fatal("the first move changes a version, want an event")
 	}
-	if c.First().Text != "Before." || c.First().At.Step != 14 || c.Shown.Text != "After." || c.Shown.At.Step != 16 {
-		t.Errorf("it leads from %q at %s to %q at %s", c.First().Text, c.First().At, c.Shown.Text, c.Shown.At)
+	if m.Event.Code != "a2" || m.Event.Component != "om2" {
+		t.Errorf("the first move is the event %s of %s, want a2 of om2", m.Event.Code, m.Event.Component)
+	}
+	if m.At.Step != 15 {
+		t.Errorf("the first move leads to step %d, want 15", m.At.Step)
+	}
+	if want := "Let {{om2}} apply the entry."; m.Text != want {
+		t.Errorf("the first move has the text %q, want %q", m.Text, want)
+	}
+	if got := c.First(); got.Text != "Before." || got.At.Step != 14 {
+		t.Errorf("before the move, the chapter shows %q at step %d, want %q at step 14", got.Text, got.At.Step, "Before.")
+	}
+	if got := c.Shown; got.Text != "After." || got.At.Step != 16 {
+		t.Errorf("after the move, the chapter shows %q at step %d, want %q at step 16", got.Text, got.At.Step, "After.")
 	}
 	c = w.Chapters[1]
-	if m := c.Move; len(m.Switches) != 1 || m.Switches[0].Component != "om2" || m.At.Step != 15 || !m.At.Setup.Is("om2", "wait") {
-		t.Errorf("the second move is %+v", m)
+	m = c.Move
+	if len(m.Switches) != 1 || m.Switches[0].Component != "om2" {
+		t.Errorf("the second move has the switches %+v, want only that of om2", m.Switches)
+	}
+	if m.At.Step != 15 {
+		t.Errorf("the second move leads to step %d, want 15", m.At.Step)
+	}
+	if !m.At.Setup.Is("om2", "wait") {
+		t.Errorf("the second move leads to %s, want om2=wait", m.At)
 	}
 	if got := c.Ask.Answer().Text; got != "WAITING" {
-		t.Errorf("with the patch the answer is %s", got)
+		t.Errorf("with the patch the answer is %s, want WAITING", got)
 	}
 }
 
 func TestMoveFaults(t *testing.T) {
 	for _, c := range []struct{ from, to, says string }{
-		{"> preset report at 14\n\n! Let {{om2}} apply the entry.\n\n> run to 16", "! Go.\n\n> preset report at 16", "walk.txt:7: write a command above the move"},
+		{
+			from: "> preset report at 14\n\n! Let {{om2}} apply the entry.\n\n> run to 16",
+			to:   "! Go.\n\n> preset report at 16",
+			says: "walk.txt:7: write a command above the move",
+		},
 		{"> run to 16", "> run at 3", "walk.txt:9: the command of a move continues the run or changes a version"},
 		{"> run to 16", "> show om2/applied", "the command of a move continues the run"},
 		{"> run to 16", "> run r2", "walk.txt:9: the reader cannot make this move"},

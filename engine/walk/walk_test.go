@@ -48,9 +48,8 @@ It is {{cell om1/answer/4}}.
 > run to 16
 `
 
-// TestQuestion: the right answer is what the model does; the others lead to another
-// run in which they are, if there is one. The state beside the question has nothing
-// ahead.
+// The right answer to a question is what the model does. A wrong answer links to a run in which it is right,
+// if there is one. The state beside the question includes no later events.
 func TestQuestion(t *testing.T) {
 	w, err := read(asks)
 	if err != nil {
@@ -98,7 +97,7 @@ func answer(t *testing.T, u engine.Setup, schedule engine.Schedule) string {
 	return c.Value
 }
 
-// TestMarks: what each kind of mark is filled with.
+// Fill replaces each kind of mark with its text, and says why it cannot fill a wrong mark.
 func TestMarks(t *testing.T) {
 	w, err := read("## Only\n\nText.\n\n> preset patched at 15\n")
 	if err != nil {
@@ -116,8 +115,18 @@ func TestMarks(t *testing.T) {
 		}
 	}
 	for mark, says := range map[string]string{
-		"cell om9/x": "no cell", "reason agreement": "has no reason", "blocked s2": "can happen", "blocked zz": "no event",
-		"next zz": "no event", "verdict x": "no property", "version log": "no version", "claim 1": "no claim", "figure 17458-21 within minutes": "does not say", "figure 1 x": "does not say", "x": "no such mark", "": "no such mark",
+		"cell om9/x":                     "no cell",
+		"reason agreement":               "has no reason",
+		"blocked s2":                     "can happen",
+		"blocked zz":                     "no event",
+		"next zz":                        "no event",
+		"verdict x":                      "no property",
+		"version log":                    "no version",
+		"claim 1":                        "no claim",
+		"figure 17458-21 within minutes": "does not say",
+		"figure 1 x":                     "does not say",
+		"x":                              "no such mark",
+		"":                               "no such mark",
 	} {
 		if m, err := p.Fill(mark); err == nil || !strings.Contains(err.Error(), says) {
 			t.Errorf("{{%s}} is %q, %v; want an error with %q", mark, m.Text, err, says)
@@ -125,7 +134,7 @@ func TestMarks(t *testing.T) {
 	}
 }
 
-// TestFaults: what is no walkthrough says where and why.
+// The error for a malformed walkthrough says where the mistake is and what is wrong.
 func TestFaults(t *testing.T) {
 	for _, c := range []struct{ from, to, says string }{
 		{"## First", "First", "walk.txt:7: a chapter begins with its title"},
@@ -157,7 +166,7 @@ func TestFaults(t *testing.T) {
 	}
 }
 
-// TestOpen: the contents are those of what is played.
+// Open returns a table of contents that agrees with the chapters that Read plays.
 func TestOpen(t *testing.T) {
 	s := hdds17458.Scenario()
 	whole, err := walk.Read(s)
@@ -179,13 +188,19 @@ func TestOpen(t *testing.T) {
 		}
 	}
 	got, err := walk.Open(s)
-	if diff := cmp.Diff(want, got); err != nil || diff != "" || want.Questions == 0 {
-		t.Errorf("(- read, + opened) %v\n%s", err, diff)
+	if err != nil {
+		t.Fatalf("Open failed: %v", err)
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("contents mismatch (-want +got):\n%s", diff)
+	}
+	if want.Questions == 0 {
+		t.Error("the walkthrough has no question, want at least one to count")
 	}
 }
 
-// TestAbout: a chapter describes itself below its title. Without that its name comes from
-// the title.
+// A {{chapter}} line below the title gives a chapter its name and attributes. Without that line, the name
+// comes from the title.
 func TestAbout(t *testing.T) {
 	w, err := read("## It is back\n{{chapter back short was 10 old 11}}\n\nText.\n\n> preset report at 3\n\n## om2 saves, then?\n\nText.\n\n> run to 4\n")
 	if err != nil {
@@ -212,10 +227,15 @@ func TestAbout(t *testing.T) {
 	}
 }
 
-// TestFind: an old number leads to the chapter that has taken it over, or to the nearest one.
-// Where no chapter has taken any, numbers are places.
+// An old chapter number leads to the chapter that took it over, or else to the nearest one. If no chapter took
+// over a number, numbers are positions.
 func TestFind(t *testing.T) {
-	moved := []walk.About{{Name: "a", Was: []int{10, 11}}, {Name: "b", Was: []int{1}}, {Name: "c", WasNamed: []string{"old", "d"}}, {Name: "d", Was: []int{5}}}
+	moved := []walk.About{
+		{Name: "a", Was: []int{10, 11}},
+		{Name: "b", Was: []int{1}},
+		{Name: "c", WasNamed: []string{"old", "d"}},
+		{Name: "d", Was: []int{5}},
+	}
 	plain := []walk.About{{Name: "a"}, {Name: "b"}}
 	for _, c := range []struct {
 		all   []walk.About
@@ -223,17 +243,17 @@ func TestFind(t *testing.T) {
 		name  string
 		exact bool
 	}{
-		{moved, address.Chapter{N: 10}, "a", true},
-		{moved, address.Chapter{N: 11}, "a", true},
-		{moved, address.Chapter{N: 1}, "b", true},
-		{moved, address.Chapter{N: 4}, "d", false},
-		{moved, address.Chapter{N: 99}, "a", false},
-		{moved, address.Chapter{Name: "c"}, "c", true},
-		{moved, address.Chapter{Name: "old"}, "c", true},
-		{moved, address.Chapter{Name: "d"}, "d", true},
-		{moved, address.Chapter{Short: true}, "a", true},
-		{plain, address.Chapter{N: 2}, "b", true},
-		{plain, address.Chapter{N: 3}, "b", false},
+		{all: moved, at: address.Chapter{N: 10}, name: "a", exact: true},
+		{all: moved, at: address.Chapter{N: 11}, name: "a", exact: true},
+		{all: moved, at: address.Chapter{N: 1}, name: "b", exact: true},
+		{all: moved, at: address.Chapter{N: 4}, name: "d", exact: false},
+		{all: moved, at: address.Chapter{N: 99}, name: "a", exact: false},
+		{all: moved, at: address.Chapter{Name: "c"}, name: "c", exact: true},
+		{all: moved, at: address.Chapter{Name: "old"}, name: "c", exact: true},
+		{all: moved, at: address.Chapter{Name: "d"}, name: "d", exact: true},
+		{all: moved, at: address.Chapter{Short: true}, name: "a", exact: true},
+		{all: plain, at: address.Chapter{N: 2}, name: "b", exact: true},
+		{all: plain, at: address.Chapter{N: 3}, name: "b", exact: false},
 	} {
 		if i, exact := walk.Find(c.all, c.at); c.all[i].Name != c.name || exact != c.exact {
 			t.Errorf("%+v leads to %s, exactly: %v; want %s, %v", c.at, c.all[i].Name, exact, c.name, c.exact)

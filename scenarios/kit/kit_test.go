@@ -12,7 +12,10 @@ import (
 func TestNeeds(t *testing.T) {
 	s := kit.Ready(engine.Scenario{
 		ID: "x", Issue: "X", Title: "x", Area: "x",
-		Settings: []engine.Switch{kit.OnOff("crash", "crashes", "an OM may go down"), {Key: "net", Choices: []engine.Option{{Key: "off"}, {Key: "direct"}, {Key: "queue"}}}},
+		Settings: []engine.Switch{
+			kit.OnOff("crash", "crashes", "an OM may go down"),
+			{Key: "net", Choices: []engine.Option{{Key: "off"}, {Key: "direct"}, {Key: "queue"}}},
+		},
 		Build: func(engine.Setup) engine.Machine {
 			return engine.Compile(engine.Model[int8]{View: func(*int8, engine.Tallies) engine.View { return engine.View{} }})
 		},

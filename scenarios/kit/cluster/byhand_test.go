@@ -117,7 +117,11 @@ func (m *model) actions() []engine.Action[state] {
 	return append(kit.OnReplicas(brokers, m.n, []engine.Action[state]{
 		{Name: "produce", Key: "p", Label: "{0} appends a record", Group: engine.GroupClient, Unless: cannotProduce, Do: produce},
 		{Name: "request", Key: "f", Label: "{0} sends its next request", Group: engine.GroupLog, Fair: true, Unless: cannotRequest, Do: request},
-		{Name: "elect", Key: "e", Label: "{0} becomes the leader", Group: engine.GroupEnvironment, Sign: engine.Election, Unless: m.cannotElect, Do: m.elect},
+		{
+			Name: "elect", Key: "e", Label: "{0} becomes the leader",
+			Group: engine.GroupEnvironment, Sign: engine.Election,
+			Unless: m.cannotElect, Do: m.elect,
+		},
 		{Name: "crash", Key: "x", Label: "{0} crashes", Group: engine.GroupEnvironment, Sign: engine.Fault, Unless: m.cannotCrash, Do: crash},
 		{Name: "restart", Key: "r", Label: "{0} restarts", Group: engine.GroupEnvironment, Fair: true, Unless: cannotRestart, Do: m.restart},
 	}),

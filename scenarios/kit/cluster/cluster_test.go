@@ -57,9 +57,15 @@ func talk(change func(*talkSpec)) engine.Scenario {
 		change(&spec)
 	}
 	return engine.Scenario{
-		ID: "talk", Issue: "talk", Title: "Three messages", Area: "Network", Draft: true, Components: kit.ComponentsOf(talkers), Build: spec.Compile,
-		Settings: []engine.Switch{cluster.Crashes(0, 1), cluster.Losses(0, 1, 2), cluster.Duplicates(0, 1), cluster.Reorders(0, 1, 2)},
-		Setups:   []engine.NamedSetup{{Name: "all", Set: "crashes=1 losses=1 duplicates=1 reorders=1"}},
+		ID:         "talk",
+		Issue:      "talk",
+		Title:      "Three messages",
+		Area:       "Network",
+		Draft:      true,
+		Components: kit.ComponentsOf(talkers),
+		Build:      spec.Compile,
+		Settings:   []engine.Switch{cluster.Crashes(0, 1), cluster.Losses(0, 1, 2), cluster.Duplicates(0, 1), cluster.Reorders(0, 1, 2)},
+		Setups:     []engine.NamedSetup{{Name: "all", Set: "crashes=1 losses=1 duplicates=1 reorders=1"}},
 	}
 }
 
@@ -136,13 +142,32 @@ func TestOnlyDeclaredFaultsHaveEvents(t *testing.T) {
 }
 
 func TestCrashKeepsWhatSurvives(t *testing.T) {
-	run := replay(talkSetup(t, "crashes=1", func(s *talkSpec) { s.Init = func(t talkTurn) { t.Me.restarts = 5; t.Broadcast(7) } }), "d2-1.x2.d2-1.r2.x1")
+	u := talkSetup(t, "crashes=1", func(s *talkSpec) {
+		s.Init = func(t talkTurn) {
+			t.Me.restarts = 5
+			t.Broadcast(7)
+		}
+	})
+	run := replay(u, "d2-1.x2.d2-1.r2.x1")
 	s := run.Steps[5].State.(talkState)
-	if n2 := s.Node(1); n2.heard.String() != "7" || n2.restarts != 1 || s.IsDown(1) || s.InFlight(1, 0) != 1 {
-		t.Errorf("after its restart n2 is %+v, and has %d messages in flight", *n2, s.InFlight(1, 0))
+	n2 := s.Node(1)
+	if got := n2.heard.String(); got != "7" {
+		t.Errorf("after its restart n2 has heard %q, want 7", got)
 	}
-	if down, second := run.Steps[3].Reason, run.Steps[5].Reason; down != "it is down" || second != "this setup allows no more crashes" {
-		t.Errorf("a node that is down refuses a message with %q, and a second crash is refused with %q", down, second)
+	if n2.restarts != 1 {
+		t.Errorf("after its restart n2 counts %d restarts, want 1", n2.restarts)
+	}
+	if s.IsDown(1) {
+		t.Error("after its restart n2 is down, want it running")
+	}
+	if got := s.InFlight(1, 0); got != 1 {
+		t.Errorf("after the restart InFlight(1, 0) = %d, want 1", got)
+	}
+	if got, want := run.Steps[3].Reason, "it is down"; got != want {
+		t.Errorf("a node that is down refuses a message with %q, want %q", got, want)
+	}
+	if got, want := run.Steps[5].Reason, "this setup allows no more crashes"; got != want {
+		t.Errorf("a second crash is refused with %q, want %q", got, want)
 	}
 }
 
@@ -150,8 +175,13 @@ func TestTransitsFollowEachMessage(t *testing.T) {
 	u := talkSetup(t, "all", func(s *talkSpec) {
 		s.Init = nil
 		s.Connections = true
-		s.Steps = []talkStep{{Name: "send", Key: "s", Label: "{0} sends {1}", With: []engine.Arg{{Name: "4", Short: "4", N: 4}, {Name: "5", Short: "5", N: 5}},
-			Do: func(t talkTurn) { t.Broadcast(t.Arg) }}}
+		s.Steps = []talkStep{{
+			Name:  "send",
+			Key:   "s",
+			Label: "{0} sends {1}",
+			With:  []engine.Arg{{Name: "4", Short: "4", N: 4}, {Name: "5", Short: "5", N: 5}},
+			Do:    func(t talkTurn) { t.Broadcast(t.Arg) },
+		}}
 	})
 	run := replay(u, "s1-4.s1-5.o2-1-2.u2-1.d2-1.l2-1.x2.s1-4")
 	var got []string
@@ -160,11 +190,12 @@ func TestTransitsFollowEachMessage(t *testing.T) {
 			got = append(got, fmt.Sprintf("%d %s %s", n, transit.Text, transit.Phase))
 		}
 	}
-	if want := []string{"1 4 sent", "2 5 sent", "4 5 duplicated", "5 5 received", "6 5 lost", "7 4 lost", "8 4 sent", "8 4 lost"}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
+	want := []string{"1 4 sent", "2 5 sent", "4 5 duplicated", "5 5 received", "6 5 lost", "7 4 lost", "8 4 sent", "8 4 lost"}
+	if !slices.Equal(got, want) {
+		t.Errorf("the transits (step, message, phase) are %q, want %q", got, want)
 	}
-	if got := run.Words(2).Sentence; got != "n1 sends 5" {
-		t.Errorf("step 2 reads %q", got)
+	if got, want := run.Words(2).Sentence, "n1 sends 5"; got != want {
+		t.Errorf("step 2 reads %q, want %q", got, want)
 	}
 }
 
@@ -188,7 +219,14 @@ func TestStoryTellsWhenAMessageWasSent(t *testing.T) {
 
 func TestOneCallMakesCellAndPlace(t *testing.T) {
 	run := replay(talkSetup(t, "losses=1", nil), "l2-1.d2-1")
-	for key, want := range map[string]string{"n2/heard/0": "2", "n2/heard/1": "empty", "n2/count": "1", "n2/inbox": "n1: 3", "n1/inbox": "empty", "n2/running": "yes"} {
+	for key, want := range map[string]string{
+		"n2/heard/0": "2",
+		"n2/heard/1": "empty",
+		"n2/count":   "1",
+		"n2/inbox":   "n1: 3",
+		"n1/inbox":   "empty",
+		"n2/running": "yes",
+	} {
 		if cell, _ := run.View(2).Cell(key); cell.Value != want {
 			t.Errorf("%s is %q, want %q", key, cell.Value, want)
 		}
@@ -196,8 +234,20 @@ func TestOneCallMakesCellAndPlace(t *testing.T) {
 	drawing, _ := run.Scene(2)
 	heard := drawing.Node("n2").Place("Heard")
 	inbox := drawing.Node("n2").Place("On its way here")
-	if heard.Items[0].Flag != scene.Harm || heard.Items[1].Flag != scene.NoFlag || heard.Marks[0].Flag != scene.Cause || len(inbox.Items) != 1 || inbox.Items[0].From != "n1" {
-		t.Errorf("n2 has %+v and %+v", heard, inbox)
+	if got := heard.Items[0].Flag; got != scene.Harm {
+		t.Errorf("the first item that n2 has heard has the flag %v, want Harm", got)
+	}
+	if got := heard.Items[1].Flag; got != scene.NoFlag {
+		t.Errorf("the second item that n2 has heard has the flag %v, want NoFlag", got)
+	}
+	if got := heard.Marks[0].Flag; got != scene.Cause {
+		t.Errorf("the mark on what n2 has heard has the flag %v, want Cause", got)
+	}
+	if len(inbox.Items) != 1 {
+		t.Fatalf("n2's inbox has %d items, want 1", len(inbox.Items))
+	}
+	if got := inbox.Items[0].From; got != "n1" {
+		t.Errorf("the message in n2's inbox is from %q, want n1", got)
 	}
 }
 
@@ -208,12 +258,22 @@ func TestMistakesAreNamed(t *testing.T) {
 	step := func(step talkStep) func(*talkSpec) { return func(s *talkSpec) { s.Steps = []talkStep{step} } }
 	flood := func(t talkTurn) { t.Broadcast(1) }
 	for want, change := range map[string]func(*talkSpec){
-		"d2-1 after the events d2-1.d2-1: n2.heard is full with 4 of 4 items": receive(func(t talkTurn, n int8) { t.Me.heard.Add(n); t.Me.heard.Add(n) }),
-		"Shared.all is full with 3 of 3 items":                                receive(func(t talkTurn, n int8) { t.Shared.all.Add(n); t.Shared.all.Add(-n) }),
-		"a [1]int8 is full":                                                   receive(func(talkTurn, int8) { var l cluster.List[int8, [1]int8]; l.Add(1); l.Add(2) }),
-		"n2 sends to node 2: it has links only to the others of 0 to 1":       receive(func(t talkTurn, n int8) { t.Send(2, n) }),
-		"the link from n1 to n2 is full with 4 of 4 messages":                 step(talkStep{Name: "flood", Key: "f", Do: flood}),
-		"the link from n1 to n2 is full with 2 of 2 messages":                 func(s *talkSpec) { s.LinkCapacity = 0 },
+		"d2-1 after the events d2-1.d2-1: n2.heard is full with 4 of 4 items": receive(func(t talkTurn, n int8) {
+			t.Me.heard.Add(n)
+			t.Me.heard.Add(n)
+		}),
+		"Shared.all is full with 3 of 3 items": receive(func(t talkTurn, n int8) {
+			t.Shared.all.Add(n)
+			t.Shared.all.Add(-n)
+		}),
+		"a [1]int8 is full": receive(func(talkTurn, int8) {
+			var l cluster.List[int8, [1]int8]
+			l.Add(1)
+			l.Add(2)
+		}),
+		"n2 sends to node 2: it has links only to the others of 0 to 1": receive(func(t talkTurn, n int8) { t.Send(2, n) }),
+		"the link from n1 to n2 is full with 4 of 4 messages":           step(talkStep{Name: "flood", Key: "f", Do: flood}),
+		"the link from n1 to n2 is full with 2 of 2 messages":           func(s *talkSpec) { s.LinkCapacity = 0 },
 		"has no room, since 16 messages are in flight": func(s *talkSpec) {
 			s.Size = 3
 			s.LinkCapacity = 16

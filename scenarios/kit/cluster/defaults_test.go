@@ -46,7 +46,9 @@ func bare(change func(*bareSpec)) engine.Scenario {
 			c.Slots("log", "Log", t.Me.log, scene.Disk)
 			c.Value("last", "Last", t.Me.last)
 		},
-		Outside: []cluster.Outside[bareNode, bareNote, bool]{{Key: "client", Show: func(*cluster.State[bareNode, bareNote, bool], *cluster.Card) {}}},
+		Outside: []cluster.Outside[bareNode, bareNote, bool]{
+			{Key: "client", Show: func(*cluster.State[bareNode, bareNote, bool], *cluster.Card) {}},
+		},
 	}
 	change(&spec)
 	return engine.Scenario{ID: "bare", Issue: "bare", Title: "Bare", Draft: true, Build: spec.Compile}
@@ -102,7 +104,10 @@ func TestStepWordsItsButton(t *testing.T) {
 }
 
 func TestComponentsComeFromTheCluster(t *testing.T) {
-	for want, declared := range map[string][]engine.Component{"[{n1 n1 } {n2 n2 } {client client }]": nil, "[{n1 first }]": {{Key: "n1", Title: "first"}}} {
+	for want, declared := range map[string][]engine.Component{
+		"[{n1 n1 } {n2 n2 } {client client }]": nil,
+		"[{n1 first }]":                        {{Key: "n1", Title: "first"}},
+	} {
 		s := bare(func(*bareSpec) {})
 		s.Components = declared
 		if got := fmt.Sprint(kit.Ready(s).Components); got != want {

@@ -82,9 +82,17 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		preset      string
 		harm, cause []string
 	}{
-		{"report", []string{"m2 Backend in memory: key b, absent", "m2 Backend on disk: key b, absent"}, []string{"m2 Backend on disk: consistent index 2"}},
-		{"limit", []string{"m2 Backend in memory: key a, written twice", "m2 Revision: 4"}, []string{"m2 Backend on disk: consistent index 0"}},
-		{"patched", nil, nil},
+		{
+			preset: "report",
+			harm:   []string{"m2 Backend in memory: key b, absent", "m2 Backend on disk: key b, absent"},
+			cause:  []string{"m2 Backend on disk: consistent index 2"},
+		},
+		{
+			preset: "limit",
+			harm:   []string{"m2 Backend in memory: key a, written twice", "m2 Revision: 4"},
+			cause:  []string{"m2 Backend on disk: consistent index 0"},
+		},
+		{preset: "patched"},
 	} {
 		setup, schedule, err := etcd13766.Scenario().Preset(c.preset)
 		if err != nil {

@@ -45,11 +45,18 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		preset      string
 		harm, cause []string
 	}{
-		{"report", []string{"d1 Running: reconcile c1, with d2 and d3", "d1 Running: reconcile c1, with d2 and d4", "d1 Replica: c1, 2 tasks write"},
-			[]string{"d1 Compared by: container, peers"}},
-		{"limit", []string{"d4 Asked by d1: no"}, []string{"d1 Dropped as duplicates: 1"}},
-		{"gives-up", []string{"d2 Asked by d1: no"}, nil},
-		{"patched", nil, nil},
+		{
+			preset: "report",
+			harm: []string{
+				"d1 Running: reconcile c1, with d2 and d3",
+				"d1 Running: reconcile c1, with d2 and d4",
+				"d1 Replica: c1, 2 tasks write",
+			},
+			cause: []string{"d1 Compared by: container, peers"},
+		},
+		{preset: "limit", harm: []string{"d4 Asked by d1: no"}, cause: []string{"d1 Dropped as duplicates: 1"}},
+		{preset: "gives-up", harm: []string{"d2 Asked by d1: no"}},
+		{preset: "patched"},
 	} {
 		setup, schedule, err := hdds13086.Scenario().Preset(c.preset)
 		if err != nil {

@@ -71,12 +71,19 @@ func TestHarmAndCause(t *testing.T) {
 		preset      string
 		harm, cause []string
 	}{
-		{"gap", []string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB"}, []string{"om1 Applied index: 1, in memory"}},
-		{"report", []string{"om1 Result: IllegalArgumentException"},
-			[]string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB", "om1 RocksDB: key data, updateID 3"}},
-		{"two-names", []string{"om1 Result: entry 4: KEY_ALREADY_EXISTS", "om1 RocksDB: key tmp, updateID 3"}, nil},
-		{"lost-blocks", []string{"om1 Result: entry 4: KEY_ALREADY_EXISTS", "om1 To be deleted: new blocks"}, nil},
-		{"patched", nil, nil},
+		{
+			preset: "gap",
+			harm:   []string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB"},
+			cause:  []string{"om1 Applied index: 1, in memory"},
+		},
+		{
+			preset: "report",
+			harm:   []string{"om1 Result: IllegalArgumentException"},
+			cause:  []string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB", "om1 RocksDB: key data, updateID 3"},
+		},
+		{preset: "two-names", harm: []string{"om1 Result: entry 4: KEY_ALREADY_EXISTS", "om1 RocksDB: key tmp, updateID 3"}},
+		{preset: "lost-blocks", harm: []string{"om1 Result: entry 4: KEY_ALREADY_EXISTS", "om1 To be deleted: new blocks"}},
+		{preset: "patched"},
 	} {
 		run := replay(t, tt.preset)
 		drawing, _ := run.Scene(len(run.Steps) - 1)

@@ -84,7 +84,13 @@ func newReference(set map[string]string) enginetest.Reference {
 		before["data"] = refKey{data: "old"}
 	}
 	for _, name := range []string{"om1", "om2", "om3"} {
-		o := &refOM{version: set[name], whole: name == "om1" || set["stops"] == "all", h10546: set["index"] == "h10546", state: "UP", answers: map[int]string{}}
+		o := &refOM{
+			version: set[name],
+			whole:   name == "om1" || set["stops"] == "all",
+			h10546:  set["index"] == "h10546",
+			state:   "UP",
+			answers: map[int]string{},
+		}
 		o.db = refTables{maps.Clone(before), map[string]bool{}, map[string]bool{}}
 		o.cache = o.db.clone()
 		r.oms = append(r.oms, o)

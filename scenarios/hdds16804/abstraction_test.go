@@ -66,7 +66,7 @@ func TestLargeAbstractionFollows(t *testing.T) {
 		"patched " + reportSize: 200, reportSize: 50,
 	} {
 		if err := newCrossCheck(abstractiontest.Setup(t, Scenario(), words)).Run(runs); err != nil {
-			t.Errorf("%s: %v", words, err)
+			t.Errorf("checking the abstraction against the model in the setup %q: %v", words, err)
 		}
 	}
 }

@@ -97,7 +97,7 @@ func checkDrops(t *testing.T, at address.Address) (told dropLedger) {
 			err = told.compare(drawing)
 		}
 		if err != nil {
-			t.Errorf("%s: %v", at.At(n), err)
+			t.Errorf("checking the dropped commands at %s: %v", at.At(n), err)
 			break
 		}
 	}

@@ -71,7 +71,14 @@ func newReference(set map[string]string) enginetest.Reference {
 		accepted: map[int]int{}, pending: map[string]int{}, ran: map[int]bool{}, covered: map[int]bool{}, expired: map[int]bool{},
 		late: map[int]bool{}, merged: map[int]int{}}
 	for n := 1; n <= refInt(set["datanodes"]); n++ {
-		d := &refNode{version: set[fmt.Sprint("d", n)], term: 1, last: map[int]int{}, made: map[int]int{}, counter: map[string]int{}, processed: map[int]int{}}
+		d := &refNode{
+			version:   set[fmt.Sprint("d", n)],
+			term:      1,
+			last:      map[int]int{},
+			made:      map[int]int{},
+			counter:   map[string]int{},
+			processed: map[int]int{},
+		}
 		if set["dn-term"] == "none" {
 			d.term = 0
 		}

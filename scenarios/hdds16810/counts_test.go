@@ -55,8 +55,8 @@ func TestLargeGrains(t *testing.T) {
 	}
 }
 
-// TestLargeTwoCommands: with two commands each and the peer's answer in two
-// steps, the third limit comes out of schedule B's start after 18 events.
+// With two commands for each datanode, and a peer that answers in two steps, the patch's third known
+// limitation appears: from the start of schedule B, bcsid-held is violated after 18 events.
 func TestLargeTwoCommands(t *testing.T) {
 	s := hdds16810.Scenario()
 	setup, err := s.Setup("cap-b commands=2 grain=fine-2")

@@ -60,7 +60,16 @@ func newReference(set map[string]string) enginetest.Reference {
 	if set["lockstep"] == "on" {
 		return nil // that is two runs
 	}
-	r := &reference{set: set, nodes: map[int]*refNode{}, blocks: 2, first: 1, per: 1, known: map[int]refReplica{}, container: "QUASI_CLOSED", closing: map[int]bool{}}
+	r := &reference{
+		set:       set,
+		nodes:     map[int]*refNode{},
+		blocks:    2,
+		first:     1,
+		per:       1,
+		known:     map[int]refReplica{},
+		container: "QUASI_CLOSED",
+		closing:   map[int]bool{},
+	}
 	if set["layout"] == "suite" {
 		r.blocks = 3
 		r.first = 0

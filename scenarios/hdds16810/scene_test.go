@@ -74,8 +74,14 @@ func replay(t *testing.T, preset string) engine.Trace {
 
 func TestSceneMarksHarm(t *testing.T) {
 	for preset, want := range map[string][]string{
-		"report":  {"scm Would close: d3", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4", "d3 Container BCSID: 4"},
-		"release": {"scm Would close: d2", "client Reads block 0 from: d1 d2", "d2 Chunks on disk: 2, missing", "d2 Chunks on disk: BCSID 4", "d2 Container BCSID: 4"},
+		"report": {"scm Would close: d3", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4", "d3 Container BCSID: 4"},
+		"release": {
+			"scm Would close: d2",
+			"client Reads block 0 from: d1 d2",
+			"d2 Chunks on disk: 2, missing",
+			"d2 Chunks on disk: BCSID 4",
+			"d2 Container BCSID: 4",
+		},
 		"limit":   {"scm Would close: none", "d2 Chunks on disk: BCSID 2", "d3 Chunks on disk: BCSID 2", "d3 Container BCSID: 2"},
 		"patched": nil,
 	} {

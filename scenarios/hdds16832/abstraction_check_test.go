@@ -81,13 +81,28 @@ func TestUnsoundAbstractionIsNoticed(t *testing.T) {
 		spoil func(*abstract)
 		want  error
 	}{
-		"no election in a partition": {func(a *abstract) { find(a, "elect").Each = withGuess(argsForEachOM(), 0) }, abstractiontest.ErrCannotFollow},
-		"no late snapshot":           {func(a *abstract) { find(a, "snapshot").Each = withGuess(argsForEachOM(), 6) }, abstractiontest.ErrCannotFollow},
-		"fair writes":                {func(a *abstract) { find(a, "write").Fair = true }, abstractiontest.ErrExtraFairness},
-		"fair replication":           {func(a *abstract) { find(a, "replicate").Fair = true }, abstractiontest.ErrExtraFairness},
-		"a blind invariant": {func(a *abstract) {
-			a.Properties[0].Fails = func(*state) engine.Reason { return engine.Reason{} }
-		}, abstractiontest.ErrHidesViolation},
+		"no election in a partition": {
+			spoil: func(a *abstract) { find(a, "elect").Each = withGuess(argsForEachOM(), 0) },
+			want:  abstractiontest.ErrCannotFollow,
+		},
+		"no late snapshot": {
+			spoil: func(a *abstract) { find(a, "snapshot").Each = withGuess(argsForEachOM(), 6) },
+			want:  abstractiontest.ErrCannotFollow,
+		},
+		"fair writes": {
+			spoil: func(a *abstract) { find(a, "write").Fair = true },
+			want:  abstractiontest.ErrExtraFairness,
+		},
+		"fair replication": {
+			spoil: func(a *abstract) { find(a, "replicate").Fair = true },
+			want:  abstractiontest.ErrExtraFairness,
+		},
+		"a blind invariant": {
+			spoil: func(a *abstract) {
+				a.Properties[0].Fails = func(*state) engine.Reason { return engine.Reason{} }
+			},
+			want: abstractiontest.ErrHidesViolation,
+		},
 	} {
 		m := boundedModel(t, nonePatched, 11)
 		spoiled := m.abstractModel()

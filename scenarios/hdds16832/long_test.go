@@ -21,8 +21,8 @@ func search(t *testing.T, s *engine.Scenario, words string, from engine.State) e
 	return explore.Search(context.Background(), s.Build(setup), explore.Options{From: from})
 }
 
-// TestLargeAfterTheWorkaround: once a has been started again, or b removed and
-// added again, it catches up in every schedule that goes on from there.
+// Both workarounds help. Once OM a has been restarted, or OM b has been removed and added again, OM a catches
+// up in every schedule that continues from there.
 func TestLargeAfterTheWorkaround(t *testing.T) {
 	s := hdds16832.Scenario()
 	for _, c := range []struct{ set, events string }{
@@ -40,14 +40,14 @@ func TestLargeAfterTheWorkaround(t *testing.T) {
 		}
 		trace := engine.Replay(s.Build(setup), schedule)
 		if last := trace.Steps[trace.Len()]; !last.Happened() {
-			t.Fatalf("%s: %s", c.set, last.Reason)
+			t.Fatalf("%s: the last event of the workaround is refused (%s), want it to happen", c.set, last.Reason)
 		}
 		r := search(t, s, c.set, trace.Steps[trace.Len()].State)
 		if a, _ := r.Answer("catch-up"); a.Verdict != engine.Holds {
-			t.Errorf("%s, from %s on: catch-up is %s: %v", c.set, c.events, a.Verdict, a.Schedule)
+			t.Errorf("%s, from %s on: catch-up is %s after %v, want it to hold", c.set, c.events, a.Verdict, a.Schedule)
 		}
 		if a, _ := r.Answer("no-unhandled-error"); a.Verdict != engine.Holds {
-			t.Errorf("%s, from %s on: no-unhandled-error is %s: %v", c.set, c.events, a.Verdict, a.Schedule)
+			t.Errorf("%s, from %s on: no-unhandled-error is %s after %v, want it to hold", c.set, c.events, a.Verdict, a.Schedule)
 		}
 	}
 }

@@ -101,8 +101,14 @@ func (r *reference) writes(cells map[string]string) {
 // Fails says of each property whether its function gives a reason.
 func (r *reference) Fails() map[string]bool {
 	fails := map[string]bool{
-		"provider-mirrors-peers": false, "no-unhandled-error": false, "no-lost-entry": false, "install-from-b": r.om["a"].install != "downloaded" || r.om["a"].source != "b",
-		"catch-up": false, "one-failure-tolerated": false, "install-succeeds": true, "write-commits": true,
+		"provider-mirrors-peers": false,
+		"no-unhandled-error":     false,
+		"no-lost-entry":          false,
+		"install-from-b":         r.om["a"].install != "downloaded" || r.om["a"].source != "b",
+		"catch-up":               false,
+		"one-failure-tolerated":  false,
+		"install-succeeds":       true,
+		"write-commits":          true,
 	}
 	l := r.leader()
 	ups := 0
@@ -122,7 +128,9 @@ func (r *reference) Fails() map[string]bool {
 		fails["install-succeeds"] = fails["install-succeeds"] && o.install != "SNAPSHOT_INSTALLED"
 		for _, p := range r.names {
 			q := r.om[p]
-			fails["no-lost-entry"] = fails["no-lost-entry"] || p != n && refShared(o, q) < min(o.commit, q.commit) || p == l && refShared(o, q) < o.commit
+			lostBetweenPeers := p != n && refShared(o, q) < min(o.commit, q.commit)
+			lostByLeader := p == l && refShared(o, q) < o.commit
+			fails["no-lost-entry"] = fails["no-lost-entry"] || lostBetweenPeers || lostByLeader
 		}
 		if l != "" {
 			r.failsOf(fails, l, n)

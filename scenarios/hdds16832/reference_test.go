@@ -205,8 +205,26 @@ func (r *reference) index(o *refOM, i int) int {
 func (r *reference) events() []string {
 	var codes []string
 	for _, a := range []struct{ key, setting string }{
-		{"st", ""}, {"bs", ""}, {"dc", "decommission"}, {"el", ""}, {"sd", "cut"}, {"w", ""}, {"r", "pair"}, {"c", ""}, {"l", ""}, {"cf", ""}, {"a", ""}, {"sn", ""},
-		{"n", "pair"}, {"in", ""}, {"if", ""}, {"rl", ""}, {"ct", "cut"}, {"hl", "cut"}, {"cx", "crash"}, {"rs", "crash"},
+		{key: "st"},
+		{key: "bs"},
+		{key: "dc", setting: "decommission"},
+		{key: "el"},
+		{key: "sd", setting: "cut"},
+		{key: "w"},
+		{key: "r", setting: "pair"},
+		{key: "c"},
+		{key: "l"},
+		{key: "cf"},
+		{key: "a"},
+		{key: "sn"},
+		{key: "n", setting: "pair"},
+		{key: "in"},
+		{key: "if"},
+		{key: "rl"},
+		{key: "ct", setting: "cut"},
+		{key: "hl", setting: "cut"},
+		{key: "cx", setting: "crash"},
+		{key: "rs", setting: "crash"},
 	} {
 		for i := range 3 {
 			switch {

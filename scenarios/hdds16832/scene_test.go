@@ -51,7 +51,8 @@ func compareOM(view engine.View, node scene.Node) error {
 	}
 	for title, cell := range map[string]string{"Peers": "peers", "Snapshot provider": "provider"} {
 		for key, peer := range titles {
-			drawn := slices.ContainsFunc(node.Place(title).Items, func(item scene.Item) bool { return item.Text == peer && item.Look != scene.Absent })
+			showsPeer := func(item scene.Item) bool { return item.Text == peer && item.Look != scene.Absent }
+			drawn := slices.ContainsFunc(node.Place(title).Items, showsPeer)
 			if drawn != slices.Contains(strings.Fields(value(cell)), key) {
 				return fmt.Errorf("%s is %q, but %s is drawn: %t", cell, value(cell), peer, drawn)
 			}
@@ -79,13 +80,28 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		step        int
 		harm, cause []string
 	}{
-		{"minimal", 5, nil, nil},
-		{"minimal", 6, []string{missingPeer}, nil},
-		{"report", 52, []string{"a Checkpoint install: NullPointerException", "a Has writes: none"}, []string{missingPeer}},
-		{"report", 56, []string{"a Raft log: 5", "a Raft log: 6", "a Raft log: 7", "a Raft log: 8", "a Raft log: 9", "a Has writes: none"}, []string{missingPeer}},
-		{"report-scale", 47, []string{"a Raft log: ", "a Raft log: ", "a Has writes: none"}, []string{missingPeer}},
-		{"limit-waiting", 31, nil, nil},
-		{"patched", 53, nil, nil},
+		{preset: "minimal", step: 5},
+		{preset: "minimal", step: 6, harm: []string{missingPeer}},
+		{
+			preset: "report",
+			step:   52,
+			harm:   []string{"a Checkpoint install: NullPointerException", "a Has writes: none"},
+			cause:  []string{missingPeer},
+		},
+		{
+			preset: "report",
+			step:   56,
+			harm:   []string{"a Raft log: 5", "a Raft log: 6", "a Raft log: 7", "a Raft log: 8", "a Raft log: 9", "a Has writes: none"},
+			cause:  []string{missingPeer},
+		},
+		{
+			preset: "report-scale",
+			step:   47,
+			harm:   []string{"a Raft log: ", "a Raft log: ", "a Has writes: none"},
+			cause:  []string{missingPeer},
+		},
+		{preset: "limit-waiting", step: 31},
+		{preset: "patched", step: 53},
 	} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
 		harm := enginetest.Flagged(drawing, scene.Harm)

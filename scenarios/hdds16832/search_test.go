@@ -36,7 +36,12 @@ func TestEquivalentVersions(t *testing.T) {
 	for _, c := range []struct {
 		a, b string
 		same bool
-	}{{"add-always", "put-first", true}, {"null-check", "catch-all", true}, {"shipped", "null-check", false}, {"shipped", "add-always", false}} {
+	}{
+		{a: "add-always", b: "put-first", same: true},
+		{a: "null-check", b: "catch-all", same: true},
+		{a: "shipped", b: "null-check", same: false},
+		{a: "shipped", b: "add-always", same: false},
+	} {
 		same := true
 		for input := 0; same && input < inputs; input++ {
 			same = run(c.a, input) == run(c.b, input)

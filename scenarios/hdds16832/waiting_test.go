@@ -23,11 +23,15 @@ func TestLargeOnlyWaitingStopsCommits(t *testing.T) {
 			return m.twoOfThreeCommit(s)
 		}
 		machine := engine.Compile(engine.Model[state]{
-			Init: m.initialState(), Actions: m.withWording(m.actions()), Names: reasonNames(), Panels: m.panels(), Filter: engine.Filter[state]{Facts: m.filterFacts, Needs: factsNeededByEvent},
+			Init:       m.initialState(),
+			Actions:    m.withWording(m.actions()),
+			Names:      reasonNames(),
+			Panels:     m.panels(),
+			Filter:     engine.Filter[state]{Facts: m.filterFacts, Needs: factsNeededByEvent},
 			Properties: []engine.Property[state]{engine.AlwaysEventually("commits", "Two of three OMs commit, unless one waits", hangsOtherwise)},
 		})
 		if a, _ := explore.Search(t.Context(), machine, explore.Options{}).Answer("commits"); a.Verdict != want {
-			t.Errorf("%s: it is %s after %s", name, a.Verdict, setup.Scenario().Codes(a.Schedule))
+			t.Errorf("%s: the property commits is %s after %s, want %s", name, a.Verdict, setup.Scenario().Codes(a.Schedule), want)
 		}
 	}
 }

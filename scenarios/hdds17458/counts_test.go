@@ -55,8 +55,8 @@ func TestCounts(t *testing.T) {
 	}
 }
 
-// TestNoEviction: the defect needs om1's eviction. Without it no schedule makes
-// the replicas disagree.
+// The bug needs a cache eviction. Without any eviction, no schedule makes the replicas disagree. Without
+// om1's eviction, the report's schedule is harmless, but om2 can still take om1's role.
 func TestNoEviction(t *testing.T) {
 	m := hdds17458.Scenario()
 	_, broken := reach(m.Build(m.Default()), func(e engine.EventInfo) bool { return e.Code != "e1" })

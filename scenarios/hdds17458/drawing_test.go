@@ -30,8 +30,15 @@ func agreesWithCells(_ engine.Setup, view engine.View, drawing scene.Scene) erro
 			"buffer/ready":   queued(node.Place("Flushing")),
 			"evict-queue":    queued(node.Place("To evict")),
 		}
+		cellValues := map[scene.Look]string{
+			scene.Flushed: "flushed",
+			scene.Applied: "applied",
+			scene.Held:    "waiting",
+			scene.Plain:   "-",
+			scene.Absent:  "-",
+		}
 		for _, entry := range log.Items {
-			drawn["log/"+entry.Text] = map[scene.Look]string{scene.Flushed: "flushed", scene.Applied: "applied", scene.Held: "waiting", scene.Plain: "-", scene.Absent: "-"}[entry.Look]
+			drawn["log/"+entry.Text] = cellValues[entry.Look]
 		}
 		for key, want := range drawn {
 			if cell, _ := view.Cell(node.Key + "/" + key); strings.ReplaceAll(cell.Value, " /", "") != want {
@@ -104,13 +111,45 @@ func TestHarmAndCause(t *testing.T) {
 		step        int
 		harm, cause []string
 	}{
-		{"report", 14, nil, nil},
-		{"report", 15, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 Table cache: snapshot of b, delete marker"}},
-		{"report", 27, []string{"om2 RocksDB: bucket b, exists", "om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, nil},
-		{"visible-again", 29, []string{"client Reply from om2: b exists", "om2 RocksDB: bucket b, exists", "om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, nil},
-		{"half-step", 10, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 RocksDB: snapshot of b, active"}},
-		{"naive", 6, []string{"om2 Raft log: 1, CreateSnapshot"}, []string{"om2 Table cache: bucket b, delete marker"}},
-		{"no-split", 4, []string{"om1 Raft log: 2, create s1"}, []string{"om1 RocksDB: bucket b, no row"}},
+		{preset: "report", step: 14},
+		{
+			preset: "report",
+			step:   15,
+			harm:   []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"},
+			cause:  []string{"om2 Table cache: snapshot of b, delete marker"},
+		},
+		{
+			preset: "report",
+			step:   27,
+			harm:   []string{"om2 RocksDB: bucket b, exists", "om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"},
+		},
+		{
+			preset: "visible-again",
+			step:   29,
+			harm: []string{
+				"client Reply from om2: b exists",
+				"om2 RocksDB: bucket b, exists",
+				"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket",
+			},
+		},
+		{
+			preset: "half-step",
+			step:   10,
+			harm:   []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"},
+			cause:  []string{"om2 RocksDB: snapshot of b, active"},
+		},
+		{
+			preset: "naive",
+			step:   6,
+			harm:   []string{"om2 Raft log: 1, CreateSnapshot"},
+			cause:  []string{"om2 Table cache: bucket b, delete marker"},
+		},
+		{
+			preset: "no-split",
+			step:   4,
+			harm:   []string{"om1 Raft log: 2, create s1"},
+			cause:  []string{"om1 RocksDB: bucket b, no row"},
+		},
 	} {
 		drawing, _ := replay(t, tt.preset).Scene(tt.step)
 		if got := enginetest.Flagged(drawing, scene.Harm); !slices.Equal(got, tt.harm) {
@@ -125,8 +164,11 @@ func TestHarmAndCause(t *testing.T) {
 func TestPatchedReplicasConverge(t *testing.T) {
 	run := replay(t, "patched")
 	waiting, _ := run.Scene(15)
-	if got := waiting.Node("om2").Place("DeleteBucket returns").Items[0].Text; got != "waits for 2 flushes" || !strings.HasPrefix(waiting.Outlook, "om2 ") {
-		t.Errorf("at step 15 om2 shows %q, and the outlook is %q", got, waiting.Outlook)
+	if got, want := waiting.Node("om2").Place("DeleteBucket returns").Items[0].Text, "waits for 2 flushes"; got != want {
+		t.Errorf("at step 15 om2's DeleteBucket shows %q, want %q", got, want)
+	}
+	if !strings.HasPrefix(waiting.Outlook, "om2 ") {
+		t.Errorf("at step 15 the outlook is %q, want it to begin with om2", waiting.Outlook)
 	}
 	agreeing := []int{0, 21, 22, 25} // the start, both have applied entry 4, and both have flushed it
 	for n := range run.Steps {

@@ -96,7 +96,13 @@ func (o *refOM) quiet() bool {
 
 // broken judges the five properties that have to hold in every state.
 func (r *reference) Fails() map[string]bool {
-	out := map[string]bool{"agreement": false, "state-agreement": false, "log-function": false, "no-termination": false, "no-false-delete": false}
+	out := map[string]bool{
+		"agreement":       false,
+		"state-agreement": false,
+		"log-function":    false,
+		"no-termination":  false,
+		"no-false-delete": false,
+	}
 	implied, unpurged := r.implied()
 	for n, o := range r.oms {
 		if o.state == "TERMINATED" {

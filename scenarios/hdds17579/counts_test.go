@@ -69,8 +69,17 @@ func TestLargeTable(t *testing.T) {
 func (s *searched) table(t *testing.T) {
 	const ring, none = " before=1", " before=1 reads=none service=other"
 	columns := []struct{ set, property string }{
-		{ring, "fresh-default"}, {lin, "fresh-leader-only"}, {lin, "fresh-allow-follower"}, {ring + lease, "fresh-local-lease"}, {lin, "fresh-follower"},
-		{none, "ready-means-applied"}, {none, "ready-means-flushed"}, {none, "service-gate"}, {none, "write-admission"}, {none, "idle-leader-ready"}, {none, "becomes-ready"},
+		{set: ring, property: "fresh-default"},
+		{set: lin, property: "fresh-leader-only"},
+		{set: lin, property: "fresh-allow-follower"},
+		{set: ring + lease, property: "fresh-local-lease"},
+		{set: lin, property: "fresh-follower"},
+		{set: none, property: "ready-means-applied"},
+		{set: none, property: "ready-means-flushed"},
+		{set: none, property: "service-gate"},
+		{set: none, property: "write-admission"},
+		{set: none, property: "idle-leader-ready"},
+		{set: none, property: "becomes-ready"},
 	}
 	for _, row := range strings.Split(strings.TrimSpace(tableOfVerdicts), "\n") {
 		version, cells, _ := strings.Cut(row, "|")

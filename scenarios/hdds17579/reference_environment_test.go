@@ -62,7 +62,17 @@ func (r *reference) crash(x int, do bool) bool {
 	}
 	r.crashes++
 	base := most(o.rows)
-	r.oms[x] = &refOM{number: x, log: o.log, term: o.term, down: true, rows: o.rows, handed: base, applied: base, level: base, held: map[int]bool{}}
+	r.oms[x] = &refOM{
+		number:  x,
+		log:     o.log,
+		term:    o.term,
+		down:    true,
+		rows:    o.rows,
+		handed:  base,
+		applied: base,
+		level:   base,
+		held:    map[int]bool{},
+	}
 	if r.read.at == x && r.inFlight() {
 		r.reject("ReadException")
 	}

@@ -79,9 +79,27 @@ type refRun struct {
 }
 
 func newReference(set map[string]string) enginetest.Reference {
-	r := &reference{set: set, oms: map[int]*refOM{}, acked: map[int]bool{}, written: map[int]string{}, cut: map[int]bool{}, read: refRead{step: "idle"}}
+	r := &reference{
+		set:     set,
+		oms:     map[int]*refOM{},
+		acked:   map[int]bool{},
+		written: map[int]string{},
+		cut:     map[int]bool{},
+		read:    refRead{step: "idle"},
+	}
 	for _, n := range r.ring() {
-		o := &refOM{number: n, log: []refEntry{{1, 0}}, term: 1, takes: 1, commit: 1, handed: 1, applied: 1, told: 1, level: 1, held: map[int]bool{}}
+		o := &refOM{
+			number:  n,
+			log:     []refEntry{{1, 0}},
+			term:    1,
+			takes:   1,
+			commit:  1,
+			handed:  1,
+			applied: 1,
+			told:    1,
+			level:   1,
+			held:    map[int]bool{},
+		}
 		r.oms[n] = o
 		for k := 1; k <= r.number("prefill"); k++ {
 			o.log = append(o.log, refEntry{1, k})

@@ -46,7 +46,8 @@ func compareOM(view engine.View, node scene.Node) error {
 		got = append(got, fmt.Sprint(marks[2].Through+1))
 		want = append(want, strings.Fields(queue)[0])
 	}
-	for title, cell := range map[string]string{"Apply queue": "execution-queue", "Double buffer": "buffer/current", "Flushing": "buffer/ready"} {
+	queueCells := map[string]string{"Apply queue": "execution-queue", "Double buffer": "buffer/current", "Flushing": "buffer/ready"}
+	for title, cell := range queueCells {
 		for _, item := range node.Place(title).Items {
 			got = append(got, title+" "+item.Text)
 		}
@@ -85,15 +86,30 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		step        int
 		harm, cause []string
 	}{
-		{"report", 21, nil, nil},
-		{"report", 22, []string{ready}, nil},
-		{"report", 23, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: OM applied 1", "om2 Apply queue: w2", ready}},
-		{"patched", 23, nil, nil},
-		{"admission", 11, []string{"client Writes: w2 BUCKET_NOT_FOUND"}, []string{ready}},
-		{"service", 11, []string{"om2 Background service: running, sees no write"}, []string{ready}},
-		{"limit", 13, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: ReadIndex passed 3", queued}},
-		{"limit-lease", 7, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: 2, w1"}},
-		{"stuck", 14, []string{"om2 Leader status: LEADER_AND_NOT_READY"}, []string{"om2 Raft log: last applied index 2, term 1", "om2 Last applied index: 2, term 1"}},
+		{preset: "report", step: 21},
+		{preset: "report", step: 22, harm: []string{ready}},
+		{
+			preset: "report",
+			step:   23,
+			harm:   []string{"client Read: KEY_NOT_FOUND"},
+			cause:  []string{"om2 Raft log: OM applied 1", "om2 Apply queue: w2", ready},
+		},
+		{preset: "patched", step: 23},
+		{preset: "admission", step: 11, harm: []string{"client Writes: w2 BUCKET_NOT_FOUND"}, cause: []string{ready}},
+		{preset: "service", step: 11, harm: []string{"om2 Background service: running, sees no write"}, cause: []string{ready}},
+		{
+			preset: "limit",
+			step:   13,
+			harm:   []string{"client Read: KEY_NOT_FOUND"},
+			cause:  []string{"om2 Raft log: ReadIndex passed 3", queued},
+		},
+		{preset: "limit-lease", step: 7, harm: []string{"client Read: KEY_NOT_FOUND"}, cause: []string{"om2 Raft log: 2, w1"}},
+		{
+			preset: "stuck",
+			step:   14,
+			harm:   []string{"om2 Leader status: LEADER_AND_NOT_READY"},
+			cause:  []string{"om2 Raft log: last applied index 2, term 1", "om2 Last applied index: 2, term 1"},
+		},
 	} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
 		harm := enginetest.Flagged(drawing, scene.Harm)

@@ -52,9 +52,8 @@ func length(t *testing.T, words string, is func(*state) bool) int {
 	return events + first
 }
 
-// TestLargeTransactionIndex: no read that meets a leader and has a transaction
-// for its read index is stale. One that meets a follower can be: a CONF entry that comes
-// while it waits lets it pass.
+// A read that arrives at a leader is never stale if its read index is a transaction. At a follower such a
+// read can be stale, because a CONF entry that arrives while the read waits lets it pass.
 func TestLargeTransactionIndex(t *testing.T) {
 	of := func(leader bool) func(*state) bool {
 		return func(s *state) bool {
@@ -75,8 +74,8 @@ func TestLargeTransactionIndex(t *testing.T) {
 	}
 }
 
-// TestLargeBound: a ready leader is behind by as many transactions as there are
-// permits, or as the backlog has, and not more.
+// A ready leader can be behind by as many transactions as there are permits, or by the whole backlog if that
+// is smaller, but never by more.
 func TestLargeBound(t *testing.T) {
 	for permits, want := range map[string]int{"1": 1, "2": 2, "3": 3, "10": 5} {
 		words := "oms=1 prefill=5 reads=none permits=" + permits
@@ -97,9 +96,9 @@ func TestLargeBound(t *testing.T) {
 	}
 }
 
-// TestLargeExactlyWhen: under the patch the applied index of a leader is of its
-// own term exactly when the startup entry is handed out and every write of earlier
-// terms is flushed. Without the rule of HDDS-10546 one direction is left.
+// With the patch, a leader's applied index is of its own term exactly when the startup entry has been handed
+// out and every write of earlier terms is flushed. Without the rule of HDDS-10546, an index of the leader's
+// term still implies those two conditions, but the converse no longer holds.
 func TestLargeExactlyWhen(t *testing.T) {
 	for words, want := range map[string][2]bool{
 		"om*=term-check reads=none":                  {true, true},

@@ -9,10 +9,9 @@ import (
 	"interleave/scenarios"
 )
 
-// TestNothingIsAllocated: a search asks millions of guards, effects and
-// properties and shows none of the answers, so they allocate nothing. Asking a
-// setup for a choice allocates, so this finds one that does: what a setup says is
-// settled when the machine is made.
+// Guards, effects and properties must not allocate, because a search calls them millions of times and shows
+// none of the answers. Asking a setup for a choice allocates, so this also finds a rule that does so: a model
+// reads its setup once, when the machine is made.
 func TestNothingIsAllocated(t *testing.T) {
 	for _, s := range scenarios.All() {
 		t.Run(s.ID, func(t *testing.T) {
@@ -63,8 +62,13 @@ func allocates(probes []engine.Probe) string {
 func TestAllocates(t *testing.T) {
 	setup := scenarios.All()[0].Default()
 	kept := ""
-	if got := allocates([]engine.Probe{{What: "nothing", Call: func() {}}, {What: "a guard that lists its setup", Call: func() { kept = setup.All()[0].Key }}}); got != "a guard that lists its setup" {
-		t.Errorf("what allocates is %q, and it kept %q", got, kept)
+	const want = "a guard that lists its setup"
+	probes := []engine.Probe{
+		{What: "nothing", Call: func() {}},
+		{What: want, Call: func() { kept = setup.All()[0].Key }},
+	}
+	if got := allocates(probes); got != want {
+		t.Errorf("the probe that allocates is %q, want %q (it read the key %q)", got, want, kept)
 	}
 }
 

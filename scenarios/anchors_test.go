@@ -59,7 +59,7 @@ func anchorsOf(t *testing.T, dir string) []anchor.Anchor {
 	}
 	all, err := anchor.Parse(string(text))
 	if err != nil {
-		t.Fatalf("%s/%s: %v", dir, anchorFile, err)
+		t.Fatalf("parsing %s/%s: %v", dir, anchorFile, err)
 	}
 	return all
 }
@@ -163,7 +163,7 @@ func TestLogLines(t *testing.T) {
 		}
 		all, err := anchor.Of(s.Anchors)
 		if err != nil {
-			t.Fatalf("%s: %v", s.ID, err)
+			t.Fatalf("reading the anchors of %s: %v", s.ID, err)
 		}
 		seen := map[engine.LogLine]bool{}
 		eachLine(t, s, runs, func(setup string, l engine.LogLine) {
@@ -300,7 +300,7 @@ func checkInSource(t *testing.T, tree *anchor.Tree, dir string, a anchor.Anchor)
 	}
 	for i, found := range findings {
 		if found.State != anchor.There {
-			t.Errorf("%s: %s: %s: %s", dir, a.Name, a.Uses[i], found)
+			t.Errorf("%s: the anchor %s, used by %s, does not match the source: %s", dir, a.Name, a.Uses[i], found)
 		}
 	}
 }

@@ -162,7 +162,12 @@ func (r *reader) call(c *ast.CallExpr) {
 		return
 	}
 	at := r.set.Position(c.Pos())
-	r.lines = append(r.lines, told{class, strings.ToUpper(level.Sel.Name), verbs.ReplaceAllString(words, "1"), fmt.Sprintf("%s:%d", r.file, at.Line)})
+	r.lines = append(r.lines, told{
+		class: class,
+		level: strings.ToUpper(level.Sel.Name),
+		text:  verbs.ReplaceAllString(words, "1"),
+		where: fmt.Sprintf("%s:%d", r.file, at.Line),
+	})
 }
 
 var verbs = regexp.MustCompile(`%[a-z]`)

@@ -178,8 +178,8 @@ func prints(text string, u anchor.Use) bool {
 		!strings.HasSuffix(u.Words, "…") && written.Logs(u.Name, u.Level, strings.ReplaceAll(u.Words, "{}", "1"))
 }
 
-// TestReached: the data file of a report names what its own code reaches in packages that
-// it shares with other reports, so that viz anchors lists nothing else. -update writes it.
+// A report's anchor file lists the parts of shared packages that the report's own code reaches, so that viz
+// anchors shows nothing else. With -update, the test writes that list.
 func TestReached(t *testing.T) {
 	p := newProgram()
 	for _, s := range scenarios.All() {

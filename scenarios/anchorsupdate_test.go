@@ -48,7 +48,7 @@ func updateAnchors(t *testing.T) {
 			if trees != nil && (a.Revision == "" || *again) {
 				read, err := trees[a.Repository].Read(a, at[a.Repository])
 				if err != nil {
-					t.Errorf("%s: %v", dir, err)
+					t.Errorf("%s: reading an anchor from the source: %v", dir, err)
 				}
 				a = read
 			}

@@ -32,43 +32,109 @@ func forecastOf(t *testing.T, reports []*engine.Scenario, link string) *analysis
 func TestCauseFollowsThePath(t *testing.T) {
 	reports := listed()
 	for _, c := range []struct{ link, rule, cause, patch string }{
-		{"hdds-17579?p=report", "fresh-default", "reports ready", "flushed all writes"},
-		{patched17579 + ".lease.on.reads.no-hint&e=w1.r1-2.c1.h1.a1.el2.rd2-n", "fresh-no-hint", "local lease", "tries its local lease"},
-		{"hdds-17579?v=reads.local-lease&e=w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.rd2-s", "fresh-local-lease", "reports ready", "flushed all writes"},
-		{"hdds-17579?p=limit", "fresh-allow-follower", "startup entry as applied", "goes to Ratis"},
-		{"hdds-17579?p=limit-single", "fresh-allow-follower", "commit index", "goes to Ratis"},
-		{"hdds-17579?p=limit-terms", "fresh-leader-only", "startup entry as applied", "when the read arrives"},
-		{"hdds-17579?p=stuck", "idle-leader-ready", "HDDS-10546", "adds that condition"},
-		{"hdds-16810?p=report", "bcsid-held", "partly repaired", "Both datanodes"},
-		{"hdds-16810?p=closed", "closed-complete", "partly repaired", "Both datanodes"},
-		{"hdds-16810?p=release-b", "bcsid-held", "each block", "clean round"},
-		{"hdds-16810?p=over-claim", "bcsid-held", "partly repaired", "Both datanodes"},
-		{"hdds-16810?v=layout.suite.d1-start.4.failures.1&e=st2-1-3.f2-1.fr2-1-01", "no-read-of-hole", "committed at BCSID 0", "every version"},
-		{"hdds-16810?v=d1-start.4.damage.on&e=dm1-01-x", "bcsid-good", "disk fault", "every version"},
-		{"hdds-16810?p=limit-order", "bcsid-converges", "d2 has the highest block from the start, so it never pulls that block. d3 gets the highest block from d2", "holds d3 back"},
-		{"hdds-16810?v=d1.adopt-healthy.d3.adopt-any.damage.on.scanner.on&e=st3-1-2.dm1-0-d.dm1-1-d.sc1.f3-1.ra3", "bcsid-held", "trees are equal", "HDDS-16011"},
-		{patched16810 + ".d1-start.4.d2-start.b1-only&e=st2-1-3.f2-1.rp2-1-0.ra2.st3-2-1.f3-2.rp3-2-1.ra3", "bcsid-held", "old Merkle tree", "covers the chunk too"},
-		{"hdds-16810?v=d1.adopt-any.d2.adopt-any.d3.adopt-any.d1-start.4&e=st3-1-2.f3-1.rp3-1-0.rp3-1-1.ra3.st2-3-1.f2-3.ra2", "bcsid-held", "d3 had chunk 1, but had not written", "HDDS-16011"},
-		{"hdds-16810?v=d2.release.d1-start.4.failures.1.grain.round&e=fr2-1-0", "bcsid-held", "each block", "clean round"},
-		{"hdds-16810?p=never", "bcsid-converges", "sends no BCSID", "does not cap"},
-		{"hdds-16810?v=d2.cap.d3.cap.d3-start.2&e=st1-2-3.st2-1-3.f2-1", "bcsid-converges", "d2 gets the highest block in a round that is not clean", "limits a raise"},
-		{"hdds-13086?v=d1.container-key&e=rq1.dp1.mv4.rq1.p1.rq1.x3.dp1.dp1.p1.f4", "no-lost-peer", "not end at step 7", "causes this"},
-		{"hdds-17458?v=pause.on.guard.on&e=p1", "progress", "flush thread of om1", "every version"},
-		{"hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1", "state-agreement", "", ""},
-		{"hdds-16804?p=limit", "no-expired-loss", "task expires", "same term"},
-		{"hdds-16832?p=limit-waiting", "one-failure-tolerated", "next notification", "not the cause"},
-		{"etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.c1", "atomic", "after the unlock", "under the backend lock"},
-		{"etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.k1.d1", "atomic", "defragmentation", "3.5.6"},
-		{"etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.d1", "atomic", "after the unlock", "3.5.6"},
-		{"kafka-kip-101?p=report", "durable", "one response late", "keeps its log"},
-		{"kafka-kip-101?p=diverge", "agreement", "taken its offset", "keeps its log"},
-		{"kafka-kip-101?p=limit", "agreement", "has not seen", "KIP-279"},
-		{"kafka-kip-101?p=limit-fallback", "durable", "has no record", "2.0.1"},
+		{link: "hdds-17579?p=report", rule: "fresh-default", cause: "reports ready", patch: "flushed all writes"},
+		{
+			link:  patched17579 + ".lease.on.reads.no-hint&e=w1.r1-2.c1.h1.a1.el2.rd2-n",
+			rule:  "fresh-no-hint",
+			cause: "local lease",
+			patch: "tries its local lease",
+		},
+		{
+			link:  "hdds-17579?v=reads.local-lease&e=w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.rd2-s",
+			rule:  "fresh-local-lease",
+			cause: "reports ready",
+			patch: "flushed all writes",
+		},
+		{link: "hdds-17579?p=limit", rule: "fresh-allow-follower", cause: "startup entry as applied", patch: "goes to Ratis"},
+		{link: "hdds-17579?p=limit-single", rule: "fresh-allow-follower", cause: "commit index", patch: "goes to Ratis"},
+		{
+			link:  "hdds-17579?p=limit-terms",
+			rule:  "fresh-leader-only",
+			cause: "startup entry as applied",
+			patch: "when the read arrives",
+		},
+		{link: "hdds-17579?p=stuck", rule: "idle-leader-ready", cause: "HDDS-10546", patch: "adds that condition"},
+		{link: "hdds-16810?p=report", rule: "bcsid-held", cause: "partly repaired", patch: "Both datanodes"},
+		{link: "hdds-16810?p=closed", rule: "closed-complete", cause: "partly repaired", patch: "Both datanodes"},
+		{link: "hdds-16810?p=release-b", rule: "bcsid-held", cause: "each block", patch: "clean round"},
+		{link: "hdds-16810?p=over-claim", rule: "bcsid-held", cause: "partly repaired", patch: "Both datanodes"},
+		{
+			link:  "hdds-16810?v=layout.suite.d1-start.4.failures.1&e=st2-1-3.f2-1.fr2-1-01",
+			rule:  "no-read-of-hole",
+			cause: "committed at BCSID 0",
+			patch: "every version",
+		},
+		{link: "hdds-16810?v=d1-start.4.damage.on&e=dm1-01-x", rule: "bcsid-good", cause: "disk fault", patch: "every version"},
+		{
+			link:  "hdds-16810?p=limit-order",
+			rule:  "bcsid-converges",
+			cause: "d2 has the highest block from the start, so it never pulls that block. d3 gets the highest block from d2",
+			patch: "holds d3 back",
+		},
+		{
+			link:  "hdds-16810?v=d1.adopt-healthy.d3.adopt-any.damage.on.scanner.on&e=st3-1-2.dm1-0-d.dm1-1-d.sc1.f3-1.ra3",
+			rule:  "bcsid-held",
+			cause: "trees are equal",
+			patch: "HDDS-16011",
+		},
+		{
+			link:  patched16810 + ".d1-start.4.d2-start.b1-only&e=st2-1-3.f2-1.rp2-1-0.ra2.st3-2-1.f3-2.rp3-2-1.ra3",
+			rule:  "bcsid-held",
+			cause: "old Merkle tree",
+			patch: "covers the chunk too",
+		},
+		{
+			link:  "hdds-16810?v=d1.adopt-any.d2.adopt-any.d3.adopt-any.d1-start.4&e=st3-1-2.f3-1.rp3-1-0.rp3-1-1.ra3.st2-3-1.f2-3.ra2",
+			rule:  "bcsid-held",
+			cause: "d3 had chunk 1, but had not written",
+			patch: "HDDS-16011",
+		},
+		{
+			link:  "hdds-16810?v=d2.release.d1-start.4.failures.1.grain.round&e=fr2-1-0",
+			rule:  "bcsid-held",
+			cause: "each block",
+			patch: "clean round",
+		},
+		{link: "hdds-16810?p=never", rule: "bcsid-converges", cause: "sends no BCSID", patch: "does not cap"},
+		{
+			link:  "hdds-16810?v=d2.cap.d3.cap.d3-start.2&e=st1-2-3.st2-1-3.f2-1",
+			rule:  "bcsid-converges",
+			cause: "d2 gets the highest block in a round that is not clean",
+			patch: "limits a raise",
+		},
+		{
+			link:  "hdds-13086?v=d1.container-key&e=rq1.dp1.mv4.rq1.p1.rq1.x3.dp1.dp1.p1.f4",
+			rule:  "no-lost-peer",
+			cause: "not end at step 7",
+			patch: "causes this",
+		},
+		{link: "hdds-17458?v=pause.on.guard.on&e=p1", rule: "progress", cause: "flush thread of om1", patch: "every version"},
+		{link: "hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1", rule: "state-agreement", cause: "", patch: ""},
+		{link: "hdds-16804?p=limit", rule: "no-expired-loss", cause: "task expires", patch: "same term"},
+		{link: "hdds-16832?p=limit-waiting", rule: "one-failure-tolerated", cause: "next notification", patch: "not the cause"},
+		{
+			link:  "etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.c1",
+			rule:  "atomic",
+			cause: "after the unlock",
+			patch: "under the backend lock",
+		},
+		{link: "etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.k1.d1", rule: "atomic", cause: "defragmentation", patch: "3.5.6"},
+		{link: "etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.d1", rule: "atomic", cause: "after the unlock", patch: "3.5.6"},
+		{link: "kafka-kip-101?p=report", rule: "durable", cause: "one response late", patch: "keeps its log"},
+		{link: "kafka-kip-101?p=diverge", rule: "agreement", cause: "taken its offset", patch: "keeps its log"},
+		{link: "kafka-kip-101?p=limit", rule: "agreement", cause: "has not seen", patch: "KIP-279"},
+		{link: "kafka-kip-101?p=limit-fallback", rule: "durable", cause: "has no record", patch: "2.0.1"},
 	} {
 		why := forecastOf(t, reports, c.link).Why(c.rule)
 		fits := func(got, want string) bool { return strings.Contains(got, want) && (got == "") == (want == "") }
-		if why.Rule != c.rule || !fits(why.Cause, c.cause) || !fits(why.Patch, c.patch) {
-			t.Errorf("%s: want %q and %q in %+v", c.link, c.cause, c.patch, why)
+		if why.Rule != c.rule {
+			t.Errorf("%s: the explanation is of the property %q, want %q", c.link, why.Rule, c.rule)
+		}
+		if !fits(why.Cause, c.cause) {
+			t.Errorf("%s: the cause is %q, want the key words %q", c.link, why.Cause, c.cause)
+		}
+		if !fits(why.Patch, c.patch) {
+			t.Errorf("%s: the sentence on the patch is %q, want the key words %q", c.link, why.Patch, c.patch)
 		}
 	}
 }
@@ -80,8 +146,15 @@ func TestPresetsExplainThemselves(t *testing.T) {
 		for _, p := range s.Presets {
 			setup, schedule, _ := s.Preset(p.Name)
 			f := analysis.Predict(nil, setup, schedule)
-			if why := f.Why(f.RuleAt(f.Trace.Len())); !s.Draft && why.Rule != "" && (why.Cause == "" || why.Patch == "") {
-				t.Errorf("%s, %s: %+v", s.ID, p.Name, why)
+			why := f.Why(f.RuleAt(f.Trace.Len()))
+			if s.Draft || why.Rule == "" {
+				continue
+			}
+			if why.Cause == "" {
+				t.Errorf("%s, preset %s: the violation of %s has no cause, want a sentence", s.ID, p.Name, why.Rule)
+			}
+			if why.Patch == "" {
+				t.Errorf("%s, preset %s: the violation of %s says nothing on the patch, want a sentence", s.ID, p.Name, why.Rule)
 			}
 		}
 	}
@@ -106,10 +179,15 @@ func TestReadWithoutAHintIsAKnownLimit(t *testing.T) {
 func TestRandomRunsBlameNoVersionForABudget(t *testing.T) {
 	setup, _ := engine.Find(listed(), "hdds-16810").Setup("patched d1-start=4 d2-start=4 failures=2")
 	for _, usedUp := range []func(engine.State) string{nil, explore.UsedUp(setup)} {
-		r := explore.Simulate(t.Context(), setup.Machine(), explore.SimulationOptions{Runs: 500, Seed: 1, MaxDepth: 20, Threads: 1, UsedUp: usedUp})
+		options := explore.SimulationOptions{Runs: 500, Seed: 1, MaxDepth: 20, Threads: 1, UsedUp: usedUp}
+		r := explore.Simulate(t.Context(), setup.Machine(), options)
 		a, _ := r.Answer("data-converges")
-		if isExcused := usedUp != nil; a.Failed() == isExcused || (r.Simulation.OutOfBudget > 0) != isExcused {
-			t.Errorf("with a budget: %v; %s", isExcused, r.Sentence(a))
+		isExcused := usedUp != nil
+		if a.Failed() == isExcused {
+			t.Errorf("with UsedUp set: %v, data-converges fails: %v, want %v; %s", isExcused, a.Failed(), !isExcused, r.Sentence(a))
+		}
+		if n := r.Simulation.OutOfBudget; (n > 0) != isExcused {
+			t.Errorf("with UsedUp set: %v, %d runs reach a bound, want some only with UsedUp", isExcused, n)
 		}
 	}
 }
@@ -138,7 +216,10 @@ func TestEachHarmHasARisk(t *testing.T) {
 			m := setup.Machine()
 			for _, v := range m.Check(m.Start()) {
 				r := declared[v.Property]
-				if !r.IsCause && v.Kind != engine.KindReachable && (r.Risk == "" || utf8.RuneCountInString(r.Risk) > longest) {
+				if r.IsCause || v.Kind == engine.KindReachable {
+					continue
+				}
+				if r.Risk == "" || utf8.RuneCountInString(r.Risk) > longest {
 					t.Fatalf("%s: the Risk of %s is %q: give its RuleEnding one of 1 to %d characters, such as \"a read can be stale\"", s.ID, v.Property, r.Risk, longest)
 				}
 			}
@@ -149,8 +230,12 @@ func TestEachHarmHasARisk(t *testing.T) {
 func TestTaskWaitsForAThreadOnlyIfAllAreBusy(t *testing.T) {
 	reports := listed()
 	for link, allBusy := range map[string]bool{"hdds-16804?p=report": true, "hdds-16804?v=threads.10&e=s1-1-r.dp1.fo2.s1-1-r.dp1": false} {
-		if held := forecastOf(t, reports, link).Why("no-lost-command").Held; !strings.Contains(held, "old task") || strings.Contains(held, "for a thread") != allBusy {
-			t.Errorf("%s: %q", link, held)
+		held := forecastOf(t, reports, link).Why("no-lost-command").Held
+		if !strings.Contains(held, "old task") {
+			t.Errorf("%s: the explanation is %q, want it to name the old task", link, held)
+		}
+		if waits := strings.Contains(held, "for a thread"); waits != allBusy {
+			t.Errorf("%s: %q says that the task waits for a thread: %v, want %v", link, held, waits, allBusy)
 		}
 	}
 }

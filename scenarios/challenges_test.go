@@ -21,8 +21,17 @@ func TestChallenges(t *testing.T) {
 		kinds := map[string]int{}
 		for _, c := range s.Challenges {
 			p, ok := s.Challenge(c.Name)
-			if !ok || slices.Contains(c.Hints[:], "") || !strings.HasSuffix(c.Goal, ".") || !strings.HasSuffix(c.Allows, ".") {
-				t.Errorf("%s, %s: it lacks a hint, or a sentence", s.ID, c.Name)
+			if !ok {
+				t.Errorf("%s declares the challenge %s, but Challenge does not find it", s.ID, c.Name)
+			}
+			if slices.Contains(c.Hints[:], "") {
+				t.Errorf("%s, %s: the hints are %q, want none to be empty", s.ID, c.Name, c.Hints)
+			}
+			if !strings.HasSuffix(c.Goal, ".") {
+				t.Errorf("%s, %s: Goal is %q, want a sentence with a full stop", s.ID, c.Name, c.Goal)
+			}
+			if !strings.HasSuffix(c.Allows, ".") {
+				t.Errorf("%s, %s: Allows is %q, want a sentence with a full stop", s.ID, c.Name, c.Allows)
 			}
 			if c.IsTask() {
 				continue // see TestTasks
@@ -41,8 +50,13 @@ func TestChallenges(t *testing.T) {
 				breaks(t, answer(t, known, p), p)
 			}
 		}
-		if !s.Draft && (kinds["mends"] == 0 || kinds["none"] == 0 || kinds["breaks"] == 0) {
-			t.Errorf("%s has challenges of these kinds: %v", s.ID, kinds)
+		if s.Draft {
+			continue
+		}
+		for _, kind := range []string{"mends", "none", "breaks"} {
+			if kinds[kind] == 0 {
+				t.Errorf("%s has challenges of the kinds %v, want at least one of the kind %q", s.ID, kinds, kind)
+			}
 		}
 	}
 }

@@ -149,8 +149,7 @@ func TestUnsearched(t *testing.T) {
 	}
 }
 
-// TestPresetsPromise: the title of a preset says "every" or "never" only where a
-// search that is held says it of all schedules.
+// The title of a preset may say "every" or "never" only if a stored search shows that for all schedules.
 func TestPresetsPromise(t *testing.T) {
 	searched := map[string]string{ // what is kept of a search for it
 		"hdds-17458 limit-paused":  "wait-paused | progress broken",
@@ -186,9 +185,8 @@ func hasSearch(t *testing.T, s *engine.Scenario, held string) bool {
 // folder is where a scenario's code is, beside this package.
 func folder(s *engine.Scenario) string { return strings.ReplaceAll(s.ID, "-", "") }
 
-// TestClaimsText: each file of claims stands as it is printed. With -update each
-// answer becomes what comes out, and the file is printed anew; -run TestClaimsText/ID
-// does so for one scenario.
+// Each claims.txt is formatted as engine.PrintClaims prints it. With -update, the test replaces each answer
+// with the actual one and rewrites the file. Add -run TestClaimsText/ID to update only one scenario.
 func TestClaimsText(t *testing.T) {
 	for _, s := range listed() {
 		t.Run(s.ID, func(t *testing.T) {

@@ -13,9 +13,8 @@ import (
 
 const golden = "testdata/digests.txt"
 
-// TestFingerprintsOfPresets: a link that was made with a revision of a model must show the
-// same states for as long as the revision stays. Whoever changes a state that
-// a preset shows raises the scenario's Revision; then -update takes it over.
+// A link must show the same states for as long as the model's revision stays the same. If you change a state
+// that a preset shows, raise the scenario's Revision. Then -update records the new states.
 func TestFingerprintsOfPresets(t *testing.T) {
 	before := map[string]string{} // scenario and preset → revision and digests
 	if text, err := os.ReadFile(golden); err == nil {
@@ -39,7 +38,9 @@ func TestFingerprintsOfPresets(t *testing.T) {
 			revision, _, _ := strings.Cut(old, " ")
 			switch {
 			case known && old != digests && revision == fmt.Sprint(s.Revision):
-				t.Errorf("%s shows other states than revision %s did, %s: raise Revision, and run %s", key, revision, firstDifference(old, digests), scenarios.RefreshCommand)
+				difference := firstDifference(old, digests)
+				t.Errorf("%s shows other states than revision %s did, %s: raise Revision, and run %s",
+					key, revision, difference, scenarios.RefreshCommand)
 			case old != digests && !enginetest.Update():
 				t.Errorf("%s is not in %s as it is now: run %s", key, golden, scenarios.RefreshCommand)
 			}

@@ -24,7 +24,7 @@ func testEndingsOfRandomRuns(t *testing.T, runs int) {
 		withoutPresets := *s // the lint has read those
 		withoutPresets.Presets = nil
 		for _, fault := range enginetest.EndingFaults(&withoutPresets, more) {
-			t.Errorf("%s: %s", s.ID, fault)
+			t.Errorf("%s: a random run has a faulty ending: %s", s.ID, fault)
 		}
 	}
 }

@@ -195,8 +195,15 @@ func TestOnlyEditedRulesLoseStoredResults(t *testing.T) {
 			verifyStored(newSourceTree(files).matches, []*engine.Scenario{s})
 			isCurrent := slices.Contains(c.current, id)
 			kept := s.Verdicts + s.ReportVerdicts + s.AbstractVerdicts
-			if s.VerdictsAreCurrent != isCurrent || isCurrent && kept != "xyz" || !isCurrent && kept != "" {
-				t.Errorf("after an edit of %s, %s is current: %v, and keeps %q", c.file, id, s.VerdictsAreCurrent, kept)
+			if s.VerdictsAreCurrent != isCurrent {
+				t.Errorf("after an edit of %s, %s is current: %v, want %v", c.file, id, s.VerdictsAreCurrent, isCurrent)
+			}
+			wantKept := ""
+			if isCurrent {
+				wantKept = "xyz"
+			}
+			if kept != wantKept {
+				t.Errorf("after an edit of %s, %s keeps the verdicts %q, want %q", c.file, id, kept, wantKept)
 			}
 		}
 	}

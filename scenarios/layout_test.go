@@ -54,7 +54,12 @@ func TestLayoutFaults(t *testing.T) {
 		"drawing.go":      file(draws),
 		"presets.go":      file(""),
 	})
-	want := []string{"actions.go has a Label", `actions_read.go imports "interleave/engine/scene"`, "invariants.go has a Says", "wording.go is missing"}
+	want := []string{
+		"actions.go has a Label",
+		`actions_read.go imports "interleave/engine/scene"`,
+		"invariants.go has a Says",
+		"wording.go is missing",
+	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -11,7 +11,8 @@ import (
 	"interleave/scenarios"
 )
 
-// TestMutantsNotes: a note that cannot be read is named with its line.
+// An error in mutants.txt names its line. A valid note gives its reason to each mutant that matches its
+// pattern.
 func TestMutantsNotes(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"setup no-such", `hdds-17458, mutants.txt:1: `},

@@ -16,15 +16,47 @@ var answers = map[string][]struct {
 	ask, setup string // of a question that is not on the page
 	steps      int    // -1: it never happens
 }{
-	"hdds-17458":    {{steps: 15}, {steps: 22}, {steps: -1}, {"om1/answer/4=WAITING om2/answer/4=OK", "patched", 14}, {"om1/bucket/b=present om2/bucket/b=absent", "", 13}},
-	"hdds-17579":    {{steps: 10}, {steps: 10}, {steps: -1}, {"om1/role=LEADER om2/role=LEADER", "", 1}, {"client/answer/w1=KEY_NOT_FOUND client/write/1=OK om2/role=LEADER", "", 7}},
-	"hdds-16832":    {{steps: 13}, {steps: 17}, {steps: 27}, {"c/role=LEADER", "", 23}, {"a/role=LEADER role differs", "", 1}},
-	"hdds-16804":    {{steps: 7}, {steps: 5}, {steps: -1}, {"task/reconcile/c1=done scm/left=4", "", -1}, {"d1/in-flight=2 d1/running=empty", "", 4}},
-	"hdds-16810":    {{steps: 10}, {steps: 10}, {steps: -1}, {"d1/container/bcsid=4 d2/container/bcsid=4 d3/container/bcsid=4", "", -1}, {"client/read/d2/b0=OK", "", -1}},
-	"hdds-13086":    {{steps: 7}, {steps: -1}, {steps: 7}, {"d1/peer/d4=lost", "", -1}, {"d1/peer/d2=asked d1/peer/d4=asked", "", 5}},
-	"etcd-13766":    {{steps: 8}, {steps: -1}, {steps: 7}, {"m1/disk-index=2 m1/disk-b=absent", "", 4}, {"m1/disk-index=1 m1/disk-a=absent", "", -1}},
+	"hdds-17458": {
+		{steps: 15}, {steps: 22}, {steps: -1},
+		{ask: "om1/answer/4=WAITING om2/answer/4=OK", setup: "patched", steps: 14},
+		{ask: "om1/bucket/b=present om2/bucket/b=absent", steps: 13},
+	},
+	"hdds-17579": {
+		{steps: 10}, {steps: 10}, {steps: -1},
+		{ask: "om1/role=LEADER om2/role=LEADER", steps: 1},
+		{ask: "client/answer/w1=KEY_NOT_FOUND client/write/1=OK om2/role=LEADER", steps: 7},
+	},
+	"hdds-16832": {
+		{steps: 13}, {steps: 17}, {steps: 27},
+		{ask: "c/role=LEADER", steps: 23},
+		{ask: "a/role=LEADER role differs", steps: 1},
+	},
+	"hdds-16804": {
+		{steps: 7}, {steps: 5}, {steps: -1},
+		{ask: "task/reconcile/c1=done scm/left=4", steps: -1},
+		{ask: "d1/in-flight=2 d1/running=empty", steps: 4},
+	},
+	"hdds-16810": {
+		{steps: 10}, {steps: 10}, {steps: -1},
+		{ask: "d1/container/bcsid=4 d2/container/bcsid=4 d3/container/bcsid=4", steps: -1},
+		{ask: "client/read/d2/b0=OK", steps: -1},
+	},
+	"hdds-13086": {
+		{steps: 7}, {steps: -1}, {steps: 7},
+		{ask: "d1/peer/d4=lost", steps: -1},
+		{ask: "d1/peer/d2=asked d1/peer/d4=asked", steps: 5},
+	},
+	"etcd-13766": {
+		{steps: 8}, {steps: -1}, {steps: 7},
+		{ask: "m1/disk-index=2 m1/disk-b=absent", steps: 4},
+		{ask: "m1/disk-index=1 m1/disk-a=absent", steps: -1},
+	},
 	"kafka-kip-101": {{steps: 10}, {steps: -1}, {steps: 17}},
-	"hdds-16092":    {{steps: 8}, {steps: 10}, {steps: -1}, {"om1/key/data=new om2/key/data≠new", "", 4}, {"key/data differs om1/state=DOWN", "", 8}},
+	"hdds-16092": {
+		{steps: 8}, {steps: 10}, {steps: -1},
+		{ask: "om1/key/data=new om2/key/data≠new", steps: 4},
+		{ask: "key/data differs om1/state=DOWN", steps: 8},
+	},
 }
 
 // TestQuestions searches for the answer to each question, and replays the run that it gives:

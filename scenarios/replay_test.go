@@ -46,8 +46,8 @@ func stepText(t engine.Trace, n int) string {
 	return fmt.Sprintln(t.View(n).Values(), step.Verdicts, step.Reason, string(effects), t.Changes(n), t.Machine.Choices(step.State))
 }
 
-// TestRuns: a shorter schedule ends as the longer one's step does. An event that did not happen
-// changes nothing, and the changes of a step are exactly the cells that differ.
+// Replaying a prefix of a schedule ends in the same step as the whole replay has there. An event that did not
+// happen changes nothing, and the changes of a step are exactly the cells that differ.
 func TestRuns(t *testing.T) {
 	reports := listed()
 	rapid.Check(t, func(t *rapid.T) {

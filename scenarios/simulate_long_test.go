@@ -41,15 +41,19 @@ func TestLargeSimulationAgreesWithSearches(t *testing.T) {
 			m := setup.Machine()
 			r := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: 200, Seed: verdicts.Seed})
 			if r.Failure != nil {
-				t.Fatalf("%s, %s: %v", s.ID, setup.Words(), r.Failure)
+				t.Fatalf("%s, %s: the model fails in a random run: %v", s.ID, setup.Words(), r.Failure)
 			}
 			for i, a := range r.Answers {
 				if a.Verdict == engine.Unknown {
 					continue
 				}
 				run := engine.Replay(m, a.Schedule).Ended()
-				if replayed := run.Steps[run.Len()].Verdicts[i].Outcome; a.Verdict != searched.Answers[i].Verdict || a.Verdict != replayed {
-					t.Errorf("%s, %s: %s is %s by random runs, %s by their example and %s by the search", s.ID, setup.Words(), a.Name, a.Verdict, replayed, searched.Answers[i].Verdict)
+				name := s.ID + ", " + setup.Words()
+				if want := searched.Answers[i].Verdict; a.Verdict != want {
+					t.Errorf("%s: %s is %s by random runs, want %s as by the search", name, a.Name, a.Verdict, want)
+				}
+				if replayed := run.Steps[run.Len()].Verdicts[i].Outcome; replayed != a.Verdict {
+					t.Errorf("%s: %s is %s in the replayed example, want %s as by random runs", name, a.Name, replayed, a.Verdict)
 				}
 			}
 		}

@@ -42,7 +42,8 @@ func BenchmarkSimulate(b *testing.B) {
 			m := verdicts.ReportSetups(s)[0].Machine()
 			var search, one, two rate
 			simulate := func(threads int) int {
-				return explore.Simulate(b.Context(), m, explore.SimulationOptions{Runs: verdicts.Runs, Seed: verdicts.Seed, Threads: threads}).Simulation.Steps
+				options := explore.SimulationOptions{Runs: verdicts.Runs, Seed: verdicts.Seed, Threads: threads}
+				return explore.Simulate(b.Context(), m, options).Simulation.Steps
 			}
 			for b.Loop() {
 				search.measure(func() int {

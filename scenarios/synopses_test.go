@@ -72,7 +72,16 @@ func TestOpenContainerIsItsOwnFailure(t *testing.T) {
 	_, synopses := synopsesOf(presetAddress(t, engine.Find(listed(), "hdds-16810"), "limit"))
 	open := synopses["closable"]
 	low := synopses["bcsid-converges"]
-	if open.Failure == "" || low.Failure == "" || open.Failure == low.Failure || open.Outcome == low.Outcome {
-		t.Errorf("closable has %+v, and bcsid-converges %+v: want different words", open, low)
+	if open.Failure == "" {
+		t.Error("the synopsis of closable names no failure, want one")
+	}
+	if low.Failure == "" {
+		t.Error("the synopsis of bcsid-converges names no failure, want one")
+	}
+	if open.Failure == low.Failure {
+		t.Errorf("closable and bcsid-converges both have the failure %q, want different words", open.Failure)
+	}
+	if open.Outcome == low.Outcome {
+		t.Errorf("closable and bcsid-converges both have the outcome %q, want different words", open.Outcome)
 	}
 }

@@ -85,11 +85,15 @@ func checkBugTask(t *testing.T, task engine.Posed, told address.Address) {
 	whole := slices.Concat(task.Events, solution)
 	score := challenge.Judge(task, task.Setup, engine.Replay(task.Setup.Machine(), whole), challenge.Taken{})
 	presses, _ := challenge.FewestPresses(task, startOf(t, task))
-	if want := (challenge.Score{Solved: true, Used: presses, Best: presses}); score != want || presses > mostPresses {
-		t.Errorf("the solution comes to %+v, and the shortest has %d presses", score, presses)
+	if want := (challenge.Score{Solved: true, Used: presses, Best: presses}); score != want {
+		t.Errorf("the solution scores %+v, want %+v", score, want)
 	}
-	if f := analysis.NewAccount(nil, address.Of(s, task.Setup, whole)).Forecast; f.Marks.Harm <= len(task.Events) || f.Marks.Harm > len(whole) {
-		t.Errorf("the harm is at step %d, and the task has the steps %d to %d", f.Marks.Harm, len(task.Events)+1, len(whole))
+	if presses > mostPresses {
+		t.Errorf("the shortest solution takes %d clicks, want at most %d", presses, mostPresses)
+	}
+	failsAt := analysis.NewAccount(nil, address.Of(s, task.Setup, whole)).Forecast.Marks.Harm
+	if failsAt <= len(task.Events) || failsAt > len(whole) {
+		t.Errorf("the failure is at step %d, want it within the task's steps %d to %d", failsAt, len(task.Events)+1, len(whole))
 	}
 	for code := range strings.SplitSeq(task.Solution, ".") {
 		if task.Button(code) < 0 {

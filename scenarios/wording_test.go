@@ -44,7 +44,7 @@ func prose(t *testing.T, s *engine.Scenario) string {
 func TestNoOversights(t *testing.T) {
 	for _, s := range listed() {
 		if all := s.Oversights(); all != nil && !s.Draft {
-			t.Errorf("%s: %s", s.ID, strings.Join(all, "\n"))
+			t.Errorf("%s has these oversights, want none outside a draft:\n%s", s.ID, strings.Join(all, "\n"))
 		}
 	}
 }

@@ -22,8 +22,17 @@ func TestOnlyHoldsIsStored(t *testing.T) {
 		t.Errorf("an incomplete search is stored as %s", text)
 	}
 	s.AbstractVerdicts, _ = format(patched, 0)
-	if p, ok := abstraction.Find(patched); !ok || p.States == 0 || !p.Proves("no-lost-command") || p.Proves("all-processed") {
-		t.Errorf("%s is read as %+v", s.AbstractVerdicts, p)
+	proof, ok := abstraction.Find(patched)
+	if !ok {
+		t.Fatalf("Find sees no proof for the patched setup in %q, want one", s.AbstractVerdicts)
+	}
+	if proof.States == 0 {
+		t.Errorf("the proof %q is read with 0 states, want more", s.AbstractVerdicts)
+	}
+	for property, want := range map[string]bool{"no-lost-command": true, "all-processed": false} {
+		if got := proof.Proves(property); got != want {
+			t.Errorf("Proves(%q) = %v, want %v for the proof %q", property, got, want, s.AbstractVerdicts)
+		}
 	}
 	if p, ok := abstraction.Find(s.Default()); ok {
 		t.Errorf("another setup has the proof %+v", p)

@@ -148,8 +148,14 @@ func TestUnsupportedImpactHasNoLink(t *testing.T) {
 		s.Answer = strings.ReplaceAll(statement, "; ", "\n  ")
 		section := severityOf(t, s)
 		wantsLink := mistake == "" || mistake == "overlap"
-		if impactLinks.MatchString(section) != wantsLink || !strings.Contains(section, mistake) || strings.Contains(section, "Not confirmed") != (mistake != "") {
+		if got := impactLinks.MatchString(section); got != wantsLink {
+			t.Errorf("%q gives a link: %v, want %v, in %s", statement, got, wantsLink, section)
+		}
+		if !strings.Contains(section, mistake) {
 			t.Errorf("%q gives %s, want the mistake %q", statement, section, mistake)
+		}
+		if got, want := strings.Contains(section, "Not confirmed"), mistake != ""; got != want {
+			t.Errorf("%q is marked as not confirmed: %v, want %v, in %s", statement, got, want, section)
 		}
 	}
 }

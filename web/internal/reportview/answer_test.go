@@ -64,12 +64,18 @@ func TestAnswersAreSupported(t *testing.T) {
 			continue
 		}
 		a := answerOf(t, s)
-		if topics := topicsOf(a); !slices.Contains(topics, topicReproduced) || !slices.Contains(topics, topicFixes) || a.OwnSetup == "" {
-			t.Errorf("%s has the lines %q, and says %q about its own setup", s.ID, topics, a.OwnSetup)
+		topics := topicsOf(a)
+		for _, want := range []answerTopic{topicReproduced, topicFixes} {
+			if !slices.Contains(topics, want) {
+				t.Errorf("%s has the lines %q, want %q among them", s.ID, topics, want)
+			}
+		}
+		if a.OwnSetup == "" {
+			t.Errorf("%s: OwnSetup is empty, want a sentence about the report's own setup", s.ID)
 		}
 		for _, p := range a.Points() {
 			if p.Doubt != "" {
-				t.Errorf("%s, %s: %s: %s", s.ID, p.Topic, p.Says, p.Doubt)
+				t.Errorf("%s, %s: the point %q has the doubt %q, want none", s.ID, p.Topic, p.Says, p.Doubt)
 			} else if (p.Topic == topicReproduced || p.Topic == topicFixes) && !p.HasRun() {
 				t.Errorf("%s, %s: %s leads to no run", s.ID, p.Topic, p.Says)
 			}
@@ -81,15 +87,20 @@ func TestAnswersAreSupported(t *testing.T) {
 			}
 		}
 		if words := len(strings.Fields(a.Text(jiraMarkup(), ""))); words > 325 {
-			t.Errorf("%s: the text for the ticket has %d words", s.ID, words)
+			t.Errorf("%s: the text for the ticket has %d words, want at most 325", s.ID, words)
 		}
 		for _, p := range a.Points() {
-			if p.Topic != topicReproduced && !p.isAboutFix() && p.HasRun() && p.Kind == "" {
+			needsKind := p.Topic != topicReproduced && !p.isAboutFix() && p.HasRun()
+			if needsKind && p.Kind == "" {
 				t.Errorf("%s: %q has no kind", s.ID, p.Says)
 			}
 		}
-		if beginsWithGaps := a.Lines[0].Topic == topicGaps; beginsWithGaps != (a.Verdict.Tone == fix.Warning) || !beginsWithGaps && a.Verdict.Tone != fix.Good {
-			t.Errorf("%s has the verdict %+v above the lines %q", s.ID, a.Verdict, topicsOf(a))
+		wantTone := fix.Good
+		if a.Lines[0].Topic == topicGaps {
+			wantTone = fix.Warning
+		}
+		if a.Verdict.Tone != wantTone {
+			t.Errorf("%s has the verdict %+v above the lines %q, want the tone %v", s.ID, a.Verdict, topics, wantTone)
 		}
 	}
 }
@@ -172,8 +183,18 @@ func TestRealPointsLinkTheirRecording(t *testing.T) {
 				continue
 			}
 			rec, ok := compared.Parse(s.Compared).FindRecording(p.Real.Citation)
-			if !ok || p.Real.Build != rec.Build || p.Run.Setup.Words() != rec.Setup || s.Codes(p.Run.Schedule) != rec.Events {
-				t.Errorf("%q links %s, but the recording is %+v", p.Says, p.Run, rec)
+			if !ok {
+				t.Errorf("%q cites %v, want a recording that compared.txt has", p.Says, p.Real.Citation)
+				continue
+			}
+			if p.Real.Build != rec.Build {
+				t.Errorf("%q names the build %v, want the recording's %v", p.Says, p.Real.Build, rec.Build)
+			}
+			if got := p.Run.Setup.Words(); got != rec.Setup {
+				t.Errorf("%q links the setup %q, want the recording's %q", p.Says, got, rec.Setup)
+			}
+			if got := s.Codes(p.Run.Schedule); got != rec.Events {
+				t.Errorf("%q links the events %q, want the recording's %q", p.Says, got, rec.Events)
 			}
 			if goesOn := p.Run.Tail > 0; goesOn != strings.Contains(p.Evidence(), "(steps 1–") {
 				t.Errorf("%q links %s under the label %q", p.Says, p.Run, p.Evidence())
@@ -238,10 +259,13 @@ func TestNoRegressionsAgreesWithStepPages(t *testing.T) {
 
 func TestOnlyTheAuthorCallsAPointNew(t *testing.T) {
 	for text, want := range map[string]bool{
-		"leaves: x; preset mixed": false, "leaves: x; preset mixed; kind gap": false, "leaves: x; preset mixed; new": true, "finds: x; preset missing": true,
+		"leaves: x; preset mixed":           false,
+		"leaves: x; preset mixed; kind gap": false,
+		"leaves: x; preset mixed; new":      true,
+		"finds: x; preset missing":          true,
 	} {
 		if got := pointOf(t, hdds16810.Scenario(), text).IsNew; got != want {
-			t.Errorf("%q is new: %v", text, got)
+			t.Errorf("%q is new: %v, want %v", text, got, want)
 		}
 	}
 }
@@ -290,11 +314,17 @@ func TestLimitsCannotBeOmitted(t *testing.T) {
 		}
 	}
 	want := map[string]answerTopic{
-		"patched": topicFixes, "mixed": topicLeaves, "limit-tree-race": topicLeaves, "limit-order": topicWorsens, "limit": topicWorsens, "missing": topicFinds, "gone": topicFinds,
-		"": topicLeaves, // the declared setup cap-race-late-early, which has no preset
+		"patched":         topicFixes,
+		"mixed":           topicLeaves,
+		"limit-tree-race": topicLeaves,
+		"limit-order":     topicWorsens,
+		"limit":           topicWorsens,
+		"missing":         topicFinds,
+		"gone":            topicFinds,
+		"":                topicLeaves, // the declared setup cap-race-late-early, which has no preset
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
-		t.Error(diff)
+		t.Errorf("topics by preset mismatch (-want +got):\n%s", diff)
 	}
 }
 

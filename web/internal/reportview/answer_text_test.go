@@ -41,7 +41,7 @@ func TestTextWithoutLinkReplaysNewFindings(t *testing.T) {
 				pasted, _ := address.Paste(all, line)
 				run, err := pasted.State(all)
 				if err != nil {
-					t.Fatalf("%s: %v", line, err)
+					t.Fatalf("reading the command %s from the text: %v", line, err)
 				}
 				got = append(got, run.String())
 			}

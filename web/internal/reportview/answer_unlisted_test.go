@@ -52,7 +52,13 @@ func TestFailingSetupOfThePatchIsListed(t *testing.T) {
 
 func TestCoveredSetupIsListedOnce(t *testing.T) {
 	addLimit := func(s *engine.Scenario) {
-		s.Presets = append(s.Presets, engine.Preset{Name: "limit", Title: "x", Headline: "once", Setup: "patched-twice", Events: "s1.e2.a2.s2.p2.e1.p1.a1.a1.a1.a1"})
+		s.Presets = append(s.Presets, engine.Preset{
+			Name:     "limit",
+			Title:    "x",
+			Headline: "once",
+			Setup:    "patched-twice",
+			Events:   "s1.e2.a2.s2.p2.e1.p1.a1.a1.a1.a1",
+		})
 	}
 	for name, s := range map[string]*engine.Scenario{
 		"by a stated limit": purgeModel("leaves: x; search patched-twice; kind limit"),
@@ -68,7 +74,9 @@ func TestCoveredSetupIsListedOnce(t *testing.T) {
 
 func TestSecondFixGetsAVerdict(t *testing.T) {
 	declare := func(s *engine.Scenario) {
-		s.Setups = append(s.Setups, engine.NamedSetup{Name: "half", Set: "om2=idempotent"}, engine.NamedSetup{Name: "partial", Set: "om2=patched om3=patched"})
+		half := engine.NamedSetup{Name: "half", Set: "om2=idempotent"}
+		partial := engine.NamedSetup{Name: "partial", Set: "om2=patched om3=patched"}
+		s.Setups = append(s.Setups, half, partial)
 	}
 	for evidence, wantDoubt := range map[string]string{
 		"search idempotent":                "",
@@ -107,8 +115,18 @@ func TestOtherFirstNodeIsNoRegression(t *testing.T) {
 func TestFailureWithoutAnAssumptionIsANote(t *testing.T) {
 	s := purgeModel("table: two leader changes; settings elections=2; assumes a run ends with its term")
 	v := searchedView(t, s)
-	if listed := failuresWithTwoElections(v.Answer); len(listed) != 1 || listed[0].Kind != fix.Note || hasPlaceholder(v.Answer) || v.Answer.Verdict.Tone != fix.Good {
-		t.Errorf("the verdict is %v, and the failures are %+v", v.Answer.Verdict, listed)
+	listed := failuresWithTwoElections(v.Answer)
+	if len(listed) != 1 {
+		t.Fatalf("the failures with two elections are %+v, want exactly one", listed)
+	}
+	if got := listed[0].Kind; got != fix.Note {
+		t.Errorf("the failure with two elections has the kind %v, want %v", got, fix.Note)
+	}
+	if hasPlaceholder(v.Answer) {
+		t.Error("the answer has a placeholder, want none")
+	}
+	if v.Answer.Verdict.Tone != fix.Good {
+		t.Errorf("the verdict is %v, want the tone %v", v.Answer.Verdict, fix.Good)
 	}
 	twice, _ := s.Named("patched-twice")
 	if v.Table.AssumptionOf(twice) == "" || v.Table.AssumptionOf(PatchedSetup(s)) != "" {

@@ -25,7 +25,7 @@ func TestCheckCountsNoWaitAsFailure(t *testing.T) {
 	for name, want := range map[string]fix.Tone{"wait-paused": fix.Neutral, "patched-om1": fix.Bad} {
 		v := checkViewOf(t, hdds17458.Scenario(), name)
 		if answer, because := v.headlineAndReason(); answer.Tone != want {
-			t.Errorf("%s: %v %s", name, answer, because)
+			t.Errorf("%s: the headline is %v (%s), want the tone %v", name, answer, because, want)
 		}
 		hasCross := false
 		for _, a := range v.ownSearch().Result.Answers {
@@ -38,8 +38,12 @@ func TestCheckCountsNoWaitAsFailure(t *testing.T) {
 }
 
 func TestCheckIsNotGreenBesideStall(t *testing.T) {
-	if answer, because := checkViewOf(t, hdds16832.Scenario(), "patched cut=on").headlineAndReason(); answer.Tone != fix.Neutral || answer.Says != mayStall {
-		t.Errorf("%v %s", answer, because)
+	answer, because := checkViewOf(t, hdds16832.Scenario(), "patched cut=on").headlineAndReason()
+	if answer.Tone != fix.Neutral {
+		t.Errorf("the headline is %v (%s), want the tone %v", answer, because, fix.Neutral)
+	}
+	if answer.Says != mayStall {
+		t.Errorf("the headline says %q (%s), want %q", answer.Says, because, mayStall)
 	}
 }
 

@@ -21,7 +21,7 @@ func TestRegressionOf16810BeginsWithAPartialUpgrade(t *testing.T) {
 	for _, r := range v.reservations() {
 		for _, c := range r.clauses {
 			if strings.Contains(c.says, "all datanodes") || r.label == sharedLabel { // which would repeat the regression
-				t.Errorf("%s: %s", r.label, c.says)
+				t.Errorf("the reservation %q says %q, want none about all datanodes or labelled %q", r.label, c.says, sharedLabel)
 			}
 		}
 	}
@@ -88,8 +88,9 @@ func TestFailureThatUnpatchedHasTooSaysSo(t *testing.T) {
 		{id: "hdds-16832", row: "only om2", want: false}, // the row of no node has the same words
 		{id: "hdds-17458", row: "Trust the delete marker", want: false},
 	} {
-		if got := rowNamed(t, checkOf(t, c.id), c.row).searched[0].Says; strings.Contains(got, "unpatched too") != c.want {
-			t.Errorf("%s, %s: %q", c.id, c.row, got)
+		says := rowNamed(t, checkOf(t, c.id), c.row).searched[0].Says
+		if got := strings.Contains(says, "unpatched too"); got != c.want {
+			t.Errorf("%s, row %s: %q says that the unpatched code fails too: %v, want %v", c.id, c.row, says, got, c.want)
 		}
 	}
 }
@@ -100,21 +101,26 @@ func TestCostsNameTheWrites(t *testing.T) {
 		cost := points[slices.IndexFunc(points, func(p answerPoint) bool { return p.Kind == fix.StatedCost })]
 		for _, words := range []string{cost.Says, cost.Short, cost.Brief} {
 			if !strings.Contains(words, "write") {
-				t.Errorf("%s: %q", id, words)
+				t.Errorf("%s: the cost reads %q, want it to mention writes", id, words)
 			}
 		}
 	}
 }
 
 func TestRollingUpgradeOf16810IsAStatedLimit(t *testing.T) {
-	if !slices.ContainsFunc(checkOf(t, "hdds-16810").Answer.Points(), func(p answerPoint) bool { return p.Run.Preset == "mixed" && p.line() == topicStated }) {
+	isStatedUpgrade := func(p answerPoint) bool { return p.Run.Preset == "mixed" && p.line() == topicStated }
+	if !slices.ContainsFunc(checkOf(t, "hdds-16810").Answer.Points(), isStatedUpgrade) {
 		t.Error("the rolling upgrade is not among the stated limits")
 	}
 }
 
 func TestTableOf16804NamesNoContainerByNumber(t *testing.T) {
-	if got := wordsOf(t, checkOf(t, "hdds-16804").Fragment(), "rollout"); strings.Contains(got, "c11") || !strings.Contains(got, "the last container is skipped") {
-		t.Error(got)
+	got := wordsOf(t, checkOf(t, "hdds-16804").Fragment(), "rollout")
+	if strings.Contains(got, "c11") {
+		t.Errorf("the table says %q, want no mention of c11", got)
+	}
+	if want := "the last container is skipped"; !strings.Contains(got, want) {
+		t.Errorf("the table says %q, want it to contain %q", got, want)
 	}
 }
 
@@ -153,11 +159,21 @@ func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
 	if i < 0 || strings.Contains(v.Answer.Caveat, exception) {
 		t.Fatalf("the finding is missing, or is in the caveat %q", v.Answer.Caveat)
 	}
-	if p := points[i]; p.Doubt != "" || p.IsReal() || p.HasRun() || p.Evidence() == "" {
-		t.Errorf("the finding has the evidence %q and the run %v", p.Evidence(), p.HasRun())
+	finding := points[i]
+	if finding.Doubt != "" {
+		t.Errorf("the finding has the doubt %q, want none", finding.Doubt)
+	}
+	if finding.IsReal() {
+		t.Error("the finding cites a real run, want none")
+	}
+	if finding.HasRun() {
+		t.Errorf("the finding links the run %s, want none", finding.Run)
+	}
+	if finding.Evidence() == "" {
+		t.Error("the finding names no evidence, want some")
 	}
 	if bounds := wordsOf(t, v.Fragment(), "bounds"); !strings.Contains(bounds, overlap) {
-		t.Errorf("Check has the bounds %q", bounds)
+		t.Errorf("Check has the bounds %q, want them to contain %q", bounds, overlap)
 	}
 	bounds, findings, _ := strings.Cut(v.Answer.Text(jiraMarkup(), ""), "Checked")
 	if !strings.Contains(bounds, overlap) || !strings.Contains(findings, exception) {

@@ -9,7 +9,8 @@ import (
 	"interleave/scenarios/hdds16832"
 )
 
-// TestNodeIsSparedOnlyWithinNamedBounds: om1 leads first, so it needs the patch only if it can be elected again.
+// The advice says that a node does not need the patch only together with the bounds in which that is true.
+// Here om1 is the first leader, so it needs the patch only if it can be elected again.
 func TestNodeIsSparedOnlyWithinNamedBounds(t *testing.T) {
 	declarePartial := func(s *engine.Scenario) {
 		s.Setups = append(s.Setups[:2], engine.NamedSetup{Name: "partial", Set: "om2=patched om3=patched elections=2"})
@@ -25,7 +26,8 @@ func TestNodeIsSparedOnlyWithinNamedBounds(t *testing.T) {
 			wantAdvice: "Only om2 and om3 need the patch, within these bounds: leader changes: 1.", wantNodes: "on om2 and om3.",
 		},
 		{
-			name: "the table has", edit: withoutSecondElection, answer: "table: two leader changes; settings elections=2\ntable: om1 may need it too.",
+			name: "the table has", edit: withoutSecondElection,
+			answer:     "table: two leader changes; settings elections=2\ntable: om1 may need it too.",
 			wantAdvice: "At least om2 and om3 need the patch. om1 may need it too.", wantNodes: "on om1, om2 and om3.",
 		},
 		{
@@ -49,8 +51,12 @@ func TestNodeIsSparedOnlyWithinNamedBounds(t *testing.T) {
 
 func TestAnotherBugDoesNotHideWhichNodeIsEnough(t *testing.T) {
 	v := checkViewOf(t, hdds16832.Scenario(), "")
-	if got := wordsOf(t, v.Fragment(), "needed"); !strings.HasPrefix(got, "Only om1 ") || !strings.Contains(got, fix.Scope(PatchedSetup(v.Setup.Scenario()))) {
-		t.Errorf("the advice is %q", got)
+	got := wordsOf(t, v.Fragment(), "needed")
+	if want := "Only om1 "; !strings.HasPrefix(got, want) {
+		t.Errorf("the advice is %q, want it to begin with %q", got, want)
+	}
+	if want := fix.Scope(PatchedSetup(v.Setup.Scenario())); !strings.Contains(got, want) {
+		t.Errorf("the advice is %q, want it to name the bounds %q", got, want)
 	}
 }
 
@@ -69,12 +75,15 @@ func TestFailureSharedWithThePatchIsNotGreen(t *testing.T) {
 func TestMixedVersionsAreBlamedOnlyForWhatTheyAdd(t *testing.T) {
 	const warning = "Do not upgrade one node at a time"
 	v := searchedView(t, purgeModel("fixes: x; search idempotent"))
-	if got := wordsOf(t, v.Fragment(), "candidate-1"); !strings.Contains(got, warning) || !strings.Contains(got, "diverge") || !strings.Contains(got, "only om1 and om3") {
-		t.Errorf("the section on the idempotent purge says %q", got)
+	section := wordsOf(t, v.Fragment(), "candidate-1")
+	for _, want := range []string{warning, "diverge", "only om1 and om3"} {
+		if !strings.Contains(section, want) {
+			t.Errorf("the section on the idempotent purge says %q, want it to contain %q", section, want)
+		}
 	}
 	// A partial patch violates the property as the unpatched version does, and all nodes still agree.
 	if got := wordsOf(t, v.Fragment(), "needed"); strings.Contains(got, warning) {
-		t.Errorf("the advice on the patch is %q", got)
+		t.Errorf("the advice on the patch is %q, want it without %q", got, warning)
 	}
 }
 
@@ -88,7 +97,11 @@ func TestPartialUpgradeThatViolatesAnotherProperty(t *testing.T) {
 			return buildPurge(setup)
 		}
 	}))
-	if got := wordsOf(t, v.Fragment(), "needed"); !strings.HasPrefix(got, "Do not upgrade one node at a time") || !strings.Contains(got, "A purged key is released") {
-		t.Errorf("the advice is %q", got)
+	got := wordsOf(t, v.Fragment(), "needed")
+	if want := "Do not upgrade one node at a time"; !strings.HasPrefix(got, want) {
+		t.Errorf("the advice is %q, want it to begin with %q", got, want)
+	}
+	if want := "A purged key is released"; !strings.Contains(got, want) {
+		t.Errorf("the advice is %q, want it to name the property %q", got, want)
 	}
 }

@@ -44,13 +44,28 @@ func TestTableShowsWhichNodesNeedThePatch(t *testing.T) {
 		needed string
 		rows   map[string]string
 	}{
-		"hdds-17458": {"om1 om2", map[string]string{"none": "✕✕", "only om1": "✕✕", "only om2": "-✕", "both": "✓✓", "Trust the marker, IDs from RocksDB": "✓✓"}},
+		"hdds-17458": {"om1 om2", map[string]string{
+			"none":                               "✕✕",
+			"only om1":                           "✕✕",
+			"only om2":                           "-✕",
+			"both":                               "✓✓",
+			"Trust the marker, IDs from RocksDB": "✓✓",
+		}},
 		"hdds-17579": {"om1 om2", map[string]string{"only om1": "✕✕", "only om2": "-✕*", "both": "✓✓", "Ratis waits": "✓✓"}},
 		"hdds-16832": {"om1", map[string]string{"only om1": "✓✓", "only om2 and om3": "✕✕", "all": "✓✓", "Null check": "✕✕"}},
 		"hdds-16804": {"d1", map[string]string{"unpatched": "✕✕", "patched": "✓✓", "Term in task equality": "-✕*"}},
 		"hdds-16810": {"d1 d2 d3", map[string]string{
-			"none": "✕✕", "only d1": "✕✕", "only d2": "✕✕", "only d3": "✕✕", "only d1 and d2": "✕✕", "only d1 and d3": "✕✕",
-			"only d2 and d3": "-✕*", "all": "✓▲", "Keep the BCSID if the peer sends none": "✓▲", "Cap, adopt if equal": "-✕*", "Cap, adopt if equal and healthy": "-✕*",
+			"none":                                  "✕✕",
+			"only d1":                               "✕✕",
+			"only d2":                               "✕✕",
+			"only d3":                               "✕✕",
+			"only d1 and d2":                        "✕✕",
+			"only d1 and d3":                        "✕✕",
+			"only d2 and d3":                        "-✕*",
+			"all":                                   "✓▲",
+			"Keep the BCSID if the peer sends none": "✓▲",
+			"Cap, adopt if equal":                   "-✕*",
+			"Cap, adopt if equal and healthy":       "-✕*",
 		}},
 		"hdds-13086":    {"", map[string]string{"unpatched": "✕✕", "patched": "✕✕", "Take turns": "✓✓"}},
 		"hdds-16092":    {"om1 om2 om3", map[string]string{"only om1": "-✕*", "only om1 and om2": "-✕*", "all": "✓✓"}},
@@ -71,7 +86,7 @@ func TestTableShowsWhichNodesNeedThePatch(t *testing.T) {
 			t.Errorf("%s: %v need the patch, want %s", id, needed, want.needed)
 		}
 		if v.Table.Mistakes != nil {
-			t.Errorf("%s: %v", id, v.Table.Mistakes)
+			t.Errorf("%s: the table has the mistakes %v, want none", id, v.Table.Mistakes)
 		}
 	}
 }
@@ -85,7 +100,7 @@ func wantCellsToReplay(t *testing.T, v checkView, row tableRow) {
 		link, _ := url.Parse(r.Href)
 		at, err := address.Parse([]*engine.Scenario{sc}, link.Path, link.RawQuery)
 		if err != nil {
-			t.Fatalf("%s, %s: %s: %v", sc.ID, row.name, r.Href, err)
+			t.Fatalf("%s, row %s: parsing the link %s: %v", sc.ID, row.name, r.Href, err)
 		}
 		if own, _ := row.In(withoutPatch(at.Setup)); own != at.Setup {
 			t.Errorf("%s, %s: %s has other versions", sc.ID, row.name, r.Href)
@@ -120,8 +135,12 @@ func TestTableWithoutResultsHasNoTick(t *testing.T) {
 	s.Verdicts = ""
 	v := checkViewOf(t, s, "")
 	stopped := explore.Search(t.Context(), PatchedSetup(s).Machine(), explore.Options{MaxStates: 10})
-	if cell := v.Table.Judge(v.Table.Patched(), func(engine.Setup) (explore.Result, bool) { return stopped, true }); cell.Passes() || !cell.IsUnfinished {
-		t.Errorf("a search that was stopped gives %+v", cell)
+	cell := v.Table.Judge(v.Table.Patched(), func(engine.Setup) (explore.Result, bool) { return stopped, true })
+	if cell.Passes() {
+		t.Error("a search that was stopped gives a cell that passes, want no tick")
+	}
+	if !cell.IsUnfinished {
+		t.Errorf("a search that was stopped gives %+v, want IsUnfinished", cell)
 	}
 	for _, row := range rowsOf(v) {
 		if row.searched[0].Mark != "" {
@@ -138,23 +157,36 @@ func TestWaitIsNoCrossInTheTable(t *testing.T) {
 	table := fix.NewTable(s)
 	paused, _ := s.Named("wait-paused")
 	cell := table.Judge(fix.TableRow{Setups: []engine.Setup{paused}}, checkViewOf(t, s, "").searchResultOf)
-	if cell.Failures != nil || cell.Passes() || cell.Doubt.Awaited == "" {
-		t.Errorf("%+v", cell)
+	if cell.Failures != nil {
+		t.Errorf("the cell of wait-paused has the failures %+v, want none", cell.Failures)
+	}
+	if cell.Passes() {
+		t.Error("the cell of wait-paused passes, want no tick")
+	}
+	if cell.Doubt.Awaited == "" {
+		t.Errorf("the cell of wait-paused has the doubt %+v, want it to name what is awaited", cell.Doubt)
 	}
 }
 
 func TestPatchThatFailsOtherwiseIsNotGreen(t *testing.T) {
 	if answer := checkViewOf(t, hdds13086.Scenario(), "").patchAnswer(); answer.Tone != fix.Warning {
-		t.Error(answer)
+		t.Errorf("the answer on the patch is %v, want the tone %v", answer, fix.Warning)
 	}
 }
 
 func TestTableReportsItsMistakes(t *testing.T) {
-	for _, line := range []string{"settings threads=0", "version none-such", "aside none-such", "omit none-such", "assumes it holds", "rows all"} {
+	for _, line := range []string{
+		"settings threads=0",
+		"version none-such",
+		"aside none-such",
+		"omit none-such",
+		"assumes it holds",
+		"rows all",
+	} {
 		s := hdds16810.Scenario()
 		s.Answer = "table: words\n  " + line
 		if mistakes := fix.NewTable(s).Mistakes; len(mistakes) != 1 {
-			t.Errorf("%s: %q", line, mistakes)
+			t.Errorf("the line %q gives the mistakes %q, want exactly one", line, mistakes)
 		}
 	}
 }
@@ -196,8 +228,12 @@ func TestOnlyAMixedRegressionForbidsARollingUpgrade(t *testing.T) {
 func TestTickLeadsToTheSearchThatItCounts(t *testing.T) {
 	v := checkViewOf(t, hdds17458.Scenario(), "")
 	wider := v.Table.Patched().Setups[1]
-	if got := v.searchedResults(v.Table.Patched())[0]; got.Href != v.checkURL(wider) || got.Action != explore.States(v.Search(wider).Result.States) {
-		t.Errorf("the cell of the patch is %+v, want the search of %s", got, wider.Words())
+	got := v.searchedResults(v.Table.Patched())[0]
+	if want := v.checkURL(wider); got.Href != want {
+		t.Errorf("the cell of the patch links %s, want %s", got.Href, want)
+	}
+	if want := explore.States(v.Search(wider).Result.States); got.Action != want {
+		t.Errorf("the cell of the patch counts %q, want %q as in the search of %s", got.Action, want, wider.Words())
 	}
 }
 

@@ -52,27 +52,48 @@ func rooms(t testing.TB, sockets int) string {
 	return server.URL
 }
 
-// TestRun: every follower of every room has each step, and all go home.
+// Each step reaches every follower of its room, and the run then ends. If the server cannot take all
+// followers, Run returns ErrFull.
 func TestRun(t *testing.T) {
 	t.Run("six_rooms_with_twenty_followers", func(t *testing.T) {
-		r, err := crowd.Run(t.Context(), crowd.Plan{Server: rooms(t, 0), Rooms: 6, Followers: 20, For: 300 * time.Millisecond, Every: 10 * time.Millisecond, Steps: steps(t)})
+		plan := crowd.Plan{
+			Server:    rooms(t, 0),
+			Rooms:     6,
+			Followers: 20,
+			For:       300 * time.Millisecond,
+			Every:     10 * time.Millisecond,
+			Steps:     steps(t),
+		}
+		r, err := crowd.Run(t.Context(), plan)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r.Steps < 6 || r.Deliveries != 20*r.Steps || r.Steps > 6*31 {
-			t.Errorf("%d steps come to %d deliveries", r.Steps, r.Deliveries)
+		if r.Steps < 6 || r.Steps > 6*31 {
+			t.Errorf("the presenters took %d steps, want 6 to %d", r.Steps, 6*31)
 		}
-		isTimed := r.Within(0.5) > 0 || runtime.GOOS == "windows" // whose clock may not tick during a step
-		if !isTimed || r.Within(0.5) > r.Within(1) || r.Within(1) > r.Elapsed {
-			t.Errorf("half of them take %v, all of them %v, in %v", r.Within(0.5), r.Within(1), r.Elapsed)
+		if want := 20 * r.Steps; r.Deliveries != want {
+			t.Errorf("%d steps come to %d deliveries, want %d", r.Steps, r.Deliveries, want)
+		}
+		median := r.Within(0.5)
+		longest := r.Within(1)
+		isTimed := median > 0 || runtime.GOOS == "windows" // whose clock may not tick during a step
+		if !isTimed {
+			t.Errorf("the median delay is %v, want more than 0", median)
+		}
+		if median > longest {
+			t.Errorf("the median delay is %v, want at most the longest delay, %v", median, longest)
+		}
+		if longest > r.Elapsed {
+			t.Errorf("the longest delay is %v, want at most the time of the whole run, %v", longest, r.Elapsed)
 		}
 		const most = 30_000
 		if bytes := int(r.Bytes) / r.Deliveries; bytes < 1000 || bytes > most {
-			t.Errorf("a step has %d bytes on its way to a follower, at most %d", bytes, most)
+			t.Errorf("a step has %d bytes on its way to a follower, want 1000 to %d", bytes, most)
 		}
 	})
 	t.Run("full", func(t *testing.T) {
-		if _, err := crowd.Run(t.Context(), crowd.Plan{Server: rooms(t, 40), Rooms: 1, Followers: 50, For: time.Second, Steps: steps(t)}); !errors.Is(err, crowd.ErrFull) {
+		plan := crowd.Plan{Server: rooms(t, 40), Rooms: 1, Followers: 50, For: time.Second, Steps: steps(t)}
+		if _, err := crowd.Run(t.Context(), plan); !errors.Is(err, crowd.ErrFull) {
 			t.Errorf("the crowd says %v, want %v", err, crowd.ErrFull)
 		}
 	})

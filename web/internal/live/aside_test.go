@@ -16,8 +16,8 @@ import (
 	"nhooyr.io/websocket"
 )
 
-// TestFrozenFollower: of two pages that hear the same, one does not read. It is dropped,
-// and the other gets each message meanwhile; what a page says of its room is heard.
+// Two pages are sent the same messages, and one of them does not read. The server drops that page, while the
+// other page gets every message. A page's message about its room reaches OnMessage.
 func TestFrozenFollower(t *testing.T) {
 	l := defaultLimits()
 	l.write = time.Second
@@ -76,8 +76,8 @@ func TestFrozenFollower(t *testing.T) {
 	}
 }
 
-// TestHeartbeatInRoom: a page in a room hears the server also when there is nothing to say, so it
-// notices when it does not; other pages ask, and need no such thing.
+// A page in a room gets a heartbeat when there is nothing else to send, so that it can notice a lost
+// connection. Other pages send requests, and need no heartbeat.
 func TestHeartbeatInRoom(t *testing.T) {
 	l := defaultLimits()
 	l.ping = 10 * time.Millisecond

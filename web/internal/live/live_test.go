@@ -83,8 +83,8 @@ func TestAnswers(t *testing.T) {
 	}
 }
 
-// TestMisshapenMessages: each closes the socket, with a reason where there is
-// something to say, and the server goes on.
+// A malformed or oversized message closes its socket, with a status that says why if the server can still
+// send one. The server continues to answer other sockets.
 func TestMisshapenMessages(t *testing.T) {
 	_, server := start(t, echo, defaultLimits())
 	for _, m := range []struct {
@@ -153,7 +153,7 @@ func TestSocketLimit(t *testing.T) {
 	}
 }
 
-// TestShutdown: pages are told to come back, and none is taken any more.
+// Shutdown closes each socket with "going away", which tells the page to reconnect, and refuses new sockets.
 func TestShutdown(t *testing.T) {
 	s, server := start(t, echo, defaultLimits())
 	c := mustDial(t, server)
@@ -177,8 +177,7 @@ func TestShutdown(t *testing.T) {
 	}
 }
 
-// TestFrozenPage: a page that does not answer the goodbye, as one of a phone that sleeps,
-// does not keep the server from ending.
+// Shutdown finishes even if a page never answers the closing handshake, as on a phone that is asleep.
 func TestFrozenPage(t *testing.T) {
 	l := defaultLimits()
 	l.goodbye = 50 * time.Millisecond
@@ -191,7 +190,7 @@ func TestFrozenPage(t *testing.T) {
 	}
 }
 
-// TestSlowReader: a page that does not read is dropped, and others are served.
+// The server drops a page that does not read its answers, and continues to serve other pages.
 func TestSlowReader(t *testing.T) {
 	l := defaultLimits()
 	l.goodbye = 100 * time.Millisecond
@@ -235,7 +234,7 @@ func TestSlowReader(t *testing.T) {
 	}
 }
 
-// TestSilentPeer: a page that is gone without a word is noticed by its ping.
+// The server closes the socket of a page that does not answer a ping.
 func TestSilentPeer(t *testing.T) {
 	l := defaultLimits()
 	l.ping = 20 * time.Millisecond
@@ -257,7 +256,7 @@ func TestSilentPeer(t *testing.T) {
 	}
 }
 
-// TestNewestWins: what a mailbox holds is the last that was put in.
+// A mailbox keeps only the last message that was put into it.
 func TestNewestWins(t *testing.T) {
 	m := NewMailbox()
 	for _, text := range []string{"a", "b", "c"} {
@@ -271,7 +270,7 @@ func TestNewestWins(t *testing.T) {
 	}
 }
 
-// TestMessagesAreRateLimited: more messages than the rate are answered, later.
+// A page that sends more messages than the burst allows still gets answers, after a delay.
 func TestMessagesAreRateLimited(t *testing.T) {
 	_, server := start(t, echo, defaultLimits())
 	c := mustDial(t, server)

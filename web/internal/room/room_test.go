@@ -120,13 +120,23 @@ func wantStep(t *testing.T, s *room.Seat, revision int, address string) {
 		want.URL = "/base" + address
 		want.html = "page of " + address
 	}
-	if got := hear(t, s.Steps); got.Room.Revision != revision || got.Room.Own != want.Room.Own || got.URL != want.URL || got.html != want.html {
-		t.Errorf("the page hears %+v; want revision %d of %s", got, revision, address)
+	got := hear(t, s.Steps)
+	if got.Room.Revision != revision {
+		t.Errorf("the page gets revision %d, want revision %d of %q", got.Room.Revision, revision, address)
+	}
+	if got.Room.Own != want.Room.Own {
+		t.Errorf("the page is told that the step is its own: %v, want %v", got.Room.Own, want.Room.Own)
+	}
+	if got.URL != want.URL {
+		t.Errorf("the page gets the URL %q, want %q", got.URL, want.URL)
+	}
+	if got.html != want.html {
+		t.Errorf("the page gets the HTML %q, want %q", got.html, want.html)
 	}
 }
 
-// TestStepReachesFollowers: what the presenter steps to is rendered once and shown to all, the newest
-// alone to who is slow, and at once to who comes late.
+// Each step of the presenter is rendered once and sent to all followers. A slow follower gets only the newest
+// step, and a follower who joins late gets it immediately.
 func TestStepReachesFollowers(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		var followers []*room.Seat
@@ -154,8 +164,8 @@ func TestStepReachesFollowers(t *testing.T) {
 	})
 }
 
-// TestOlderTab: a page that has not seen the newest step, presents no longer or asks for
-// what is no page is brought forward, and nobody else hears of it.
+// A step is refused if its page has missed the newest step, is not the presenter's, or asks for an invalid
+// address. That page is sent the current step, and no other page is told.
 func TestOlderTab(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		other := c.join(room.Visitor{Secret: c.secret, Seen: 1})
@@ -178,7 +188,8 @@ func TestOlderTab(t *testing.T) {
 	})
 }
 
-// TestHandover: a room is taken over once and soon, and the old secret ends.
+// A token for taking over a room works only once, and expires within two minutes. After the handover, the old
+// presenter's secret no longer works.
 func TestHandover(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		take := func(token string, want error) string {
@@ -218,7 +229,7 @@ func TestHandover(t *testing.T) {
 	})
 }
 
-// TestRoomExpires: a room ends 12 hours after its last step, and whoever is in it hears so.
+// A room ends 12 hours after its last step, and tells the pages that are still in it.
 func TestRoomExpires(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		time.Sleep(11 * time.Hour)
@@ -241,8 +252,8 @@ func TestRoomExpires(t *testing.T) {
 	})
 }
 
-// TestEmptyRoomStops: a room that everybody has left has no goroutine after a while, is still there,
-// and codes that are no room's have none at all.
+// A room's goroutine stops a while after everybody has left, but the room can still be joined. Trying to join
+// with a malformed or unknown code starts no goroutine.
 func TestEmptyRoomStops(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		for _, code := range []string{"", "abc", "abcdefgi", "ABCDEFGH", "abcdefghj"} {

@@ -76,7 +76,7 @@ func shows(address string) func(heard) bool {
 	return func(h heard) bool { return h.html == "page of "+address }
 }
 
-// TestTwoServers: a class is one, whichever server each page asks.
+// Two servers that share a store serve one room: steps, votes and a handover reach the pages of both.
 func TestTwoServers(t *testing.T) {
 	s := inTwoServers(t)
 	follower := s.two.join(room.Visitor{Voter: "f", Seen: 1})
@@ -115,7 +115,7 @@ func TestTwoServers(t *testing.T) {
 	}
 }
 
-// TestFollowerChangesServer: a follower who comes back at another server counts once, with the vote.
+// A follower who reconnects to another server is counted once and keeps their vote.
 func TestFollowerChangesServer(t *testing.T) {
 	s := inTwoServers(t)
 	here := s.one.join(room.Visitor{Voter: "f", Seen: 1})
@@ -139,8 +139,8 @@ func TestFollowerChangesServer(t *testing.T) {
 	})
 }
 
-// TestStoreAway: without the store that servers share a presenter learns that nobody sees
-// a step, and pages are still there; with it the class has the step.
+// While the shared store is down, the presenter is told that nobody sees the step, and a reload still finds
+// the room. Once the store is back, the step reaches the followers.
 func TestStoreAway(t *testing.T) {
 	s := inTwoServers(t)
 	follower := s.two.join(room.Visitor{Seen: 1})

@@ -8,8 +8,8 @@ import (
 	"interleave/web/internal/room"
 )
 
-// TestVotes: a follower has one choice of the step shown, also after a reload, and only
-// the presenter hears how many chose what.
+// Each follower has one vote on the current step, and keeps it after a reload. Only the presenter is sent the
+// counts.
 func TestVotes(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		want := func(followers int, votes ...int) {
@@ -48,8 +48,8 @@ func TestVotes(t *testing.T) {
 	})
 }
 
-// TestVotesSurviveAnswer: the votes on a question stay while its answer is shown, and each follower hears
-// of the own one after a reload. The next chapter begins without votes.
+// The votes on a question stay while its answer is shown, and a follower who reloads is told their own vote.
+// The next chapter begins without votes.
 func TestVotesSurviveAnswer(t *testing.T) {
 	const question, answer = "/s/x/walk/a", "/s/x/walk/a?answer=shown"
 	inClass(t, func(t *testing.T, c *class) {
@@ -156,7 +156,6 @@ func TestVotesOutlastOnlyTheirReveal(t *testing.T) {
 	}
 }
 
-// TestTabsCountAsOneFollower: three pages of one browser are one follower.
 func TestTabsCountAsOneFollower(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		for range 3 {

@@ -6,7 +6,8 @@ import (
 	"testing"
 )
 
-// TestOlderServer: a server of an older version says numbers alone, and gets them.
+// A server of an older version sends only counts, without the voters' names. Its followers are added to the
+// total, and so are its votes if they are on the current step.
 func TestOlderServer(t *testing.T) {
 	var old serverCount
 	if err := json.Unmarshal([]byte(`{"server":"old","revision":3,"followers":20,"votes":[5,0,1]}`), &old); err != nil {

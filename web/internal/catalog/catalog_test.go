@@ -17,7 +17,8 @@ import (
 
 // logFile returns a small log. Those of all digits cost the same.
 func logFile(digit int) []recorded.File {
-	return []recorded.File{{Name: "run.ndjson", Content: fmt.Appendf(nil, `{"node":"n1","event":"a","x":%d}`+"\n"+`{"node":"n2","event":"b"}`+"\n", digit)}}
+	const lines = `{"node":"n1","event":"a","x":%d}` + "\n" + `{"node":"n2","event":"b"}` + "\n"
+	return []recorded.File{{Name: "run.ndjson", Content: fmt.Appendf(nil, lines, digit)}}
 }
 
 func logMemory(t *testing.T) recorded.Memory {
@@ -76,8 +77,14 @@ func TestReadingEvicts(t *testing.T) {
 	c.OnEvict(func(sc *engine.Scenario) { forgotten = append(forgotten, sc.ID) })
 	first := mustUpload(t, c, 1)
 	second := mustUpload(t, c, 2)
-	if inMemory(c, first) || len(forgotten) != 1 || forgotten[0] != first || c.MemoryInUse() != logMemory(t).Kept {
-		t.Errorf("%v are forgotten, and %d bytes are in use", forgotten, c.MemoryInUse())
+	if inMemory(c, first) {
+		t.Error("after the second upload the first file is still in memory, want it evicted")
+	}
+	if len(forgotten) != 1 || forgotten[0] != first {
+		t.Errorf("OnEvict was called for %q, want only the first file, %q", forgotten, first)
+	}
+	if got, want := c.MemoryInUse(), logMemory(t).Kept; got != want {
+		t.Errorf("MemoryInUse() = %d, want %d, the size of one file", got, want)
 	}
 	defer mustHold(t, c, first)()
 	if !inMemory(c, first) || inMemory(c, second) {

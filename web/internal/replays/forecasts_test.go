@@ -22,8 +22,11 @@ func TestForecastIsSearchedOnce(t *testing.T) {
 
 	stopped, stop := context.WithCancel(t.Context())
 	stop()
-	if _, err := replays.SearchForecast(cache, stopped, searches.Wait, setup, schedule); !errors.Is(err, context.Canceled) || replays.Forecast(cache, setup, schedule) != cheap {
-		t.Fatalf("a search that was given up returns %v, or has left a result", err)
+	if _, err := replays.SearchForecast(cache, stopped, searches.Wait, setup, schedule); !errors.Is(err, context.Canceled) {
+		t.Fatalf("a cancelled search returns %v, want %v", err, context.Canceled)
+	}
+	if replays.Forecast(cache, setup, schedule) != cheap {
+		t.Fatal("a cancelled search has replaced the cached forecast, want it unchanged")
 	}
 
 	var askers sync.WaitGroup
@@ -70,8 +73,17 @@ func TestSteppingIntoTheTailKeepsTheSearch(t *testing.T) {
 			t.Errorf("with %d steps, pages get %+v, want %+v", own, got.Marks, want.ForPages().Marks)
 		}
 		got = analysis.NewAccount(cache.Known(), address.Of(setup.Scenario(), setup, first.Schedule[:own])).Forecast
-		if got.IsPending || got.Own != own || got.Marks != want.Marks || got.Ending(nil) != want.Ending(nil) {
-			t.Errorf("with %d steps: pending %v, %+v, want %+v", own, got.IsPending, got.Marks, want.Marks)
+		if got.IsPending {
+			t.Errorf("with %d steps, the forecast is pending, want the result of the first search", own)
+		}
+		if got.Own != own {
+			t.Errorf("with %d steps, Own is %d, want %d", own, got.Own, own)
+		}
+		if got.Marks != want.Marks {
+			t.Errorf("with %d steps, the marks are %+v, want %+v", own, got.Marks, want.Marks)
+		}
+		if got, want := got.Ending(nil), want.Ending(nil); got != want {
+			t.Errorf("with %d steps, the ending is %+v, want %+v", own, got, want)
 		}
 	}
 }

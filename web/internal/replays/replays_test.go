@@ -33,9 +33,8 @@ func drawRequest(t *rapid.T, s *engine.Scenario, before []engine.Schedule) (engi
 	return setup, events
 }
 
-// TestCacheMatchesPlainReplay: whatever was asked for before, and by however many at once, a replay is
-// the one from the start, step by step, and
-// two runs part where they do from the start.
+// A cached replay has the same steps as a replay from the start, whatever was requested before or at the same
+// time. A cached comparison of two runs also finds the same first difference as an uncached one.
 func TestCacheMatchesPlainReplay(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := rapid.SampledFrom(reports()).Draw(t, "scenario")
@@ -60,8 +59,8 @@ func TestCacheMatchesPlainReplay(t *testing.T) {
 	})
 }
 
-// TestEventByEvent: the presets, in which every event happens and counters count, are the same
-// when they are asked for an event at a time.
+// A preset that is requested one event at a time has the same steps as a replay from the start. Presets are
+// used because all of their events happen, so their counters advance.
 func TestEventByEvent(t *testing.T) {
 	r := replays.New()
 	for _, s := range reports() {
@@ -91,8 +90,8 @@ func (c countingMachine) Step(s engine.State, event int) (engine.State, engine.E
 	return c.Machine.Step(s, event)
 }
 
-// TestCacheReusesPrefixesAndEvicts: only what is new of a schedule is replayed, and what was not asked for the
-// longest time has to go.
+// The cache replays only the part of a schedule that it does not have yet. When it is full, it evicts the run
+// that was least recently used.
 func TestCacheReusesPrefixesAndEvicts(t *testing.T) {
 	s := *reports()[0]
 	steps := 0

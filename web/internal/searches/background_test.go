@@ -7,8 +7,8 @@ import (
 	"interleave/engine"
 )
 
-// TestBackground: while somebody's search runs, nothing is searched in the background.
-// Then each setup is searched once, the one that was asked for last first.
+// Background searches wait while a search that a visitor requested is running. Then each setup is searched
+// once, beginning with the one that was requested last.
 func TestBackground(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		gate := make(chan struct{})

@@ -22,8 +22,7 @@ func (m slow) Space(s engine.State, l engine.Limits) engine.Space {
 	return m.Machine.Space(s, l)
 }
 
-// TestClaimsAreTriedAgain: a claim whose search takes too long is neither met nor failed,
-// and is tested again later. Until then its row stays.
+// A claim whose search times out is neither met nor failed. It stays listed as open until it is tested again.
 func TestClaimsAreTriedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := hdds17458.Scenario()
@@ -41,11 +40,20 @@ func TestClaimsAreTriedAgain(t *testing.T) {
 		for _, c := range []struct {
 			wait time.Duration
 			want ledger.Score
-		}{{0, ledger.Score{}}, {3 * claimTimeout, ledger.Score{Open: 1}}, {claimRetryDelay, ledger.Score{Open: 1}}, {time.Second, ledger.Score{Met: 1}}} {
+		}{
+			{wait: 0, want: ledger.Score{}},
+			{wait: 3 * claimTimeout, want: ledger.Score{Open: 1}},
+			{wait: claimRetryDelay, want: ledger.Score{Open: 1}},
+			{wait: time.Second, want: ledger.Score{Met: 1}},
+		} {
 			time.Sleep(c.wait)
 			synctest.Wait()
-			if rows, more := p.Claims(s); ledger.Count(rows) != c.want || more != (len(rows) == 0) {
-				t.Errorf("the score is %+v, want %+v; more are to come: %v", ledger.Count(rows), c.want, more)
+			rows, more := p.Claims(s)
+			if got := ledger.Count(rows); got != c.want {
+				t.Errorf("after another %v the score is %+v, want %+v", c.wait, got, c.want)
+			}
+			if want := len(rows) == 0; more != want {
+				t.Errorf("after another %v, with %d rows, more are to come: %v, want %v", c.wait, len(rows), more, want)
 			}
 		}
 	})

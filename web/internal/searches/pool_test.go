@@ -37,8 +37,7 @@ func setups(t *testing.T, gate <-chan struct{}) (key func(words string) Key, bui
 	}, built
 }
 
-// TestSameSearchRunsOnce: a hundred visitors who want one search get one, and what is left
-// when they are gone is what was there before.
+// A hundred visitors who request the same search share one run of it, which leaves no goroutine behind.
 func TestSameSearchRunsOnce(t *testing.T) { synctest.Test(t, testSameSearchRunsOnce) }
 
 // testSameSearchRunsOnce runs in a bubble, which fails if a goroutine is left in it.
@@ -61,8 +60,8 @@ func testSameSearchRunsOnce(t *testing.T) {
 	p.Close()
 }
 
-// TestSearchLimitsAndCancel: one search of a kind runs at a time, the pool takes no more than
-// its limit, and a cancelled one is over at once.
+// Only one search of a kind runs at a time, and the others wait in a queue. Cancelling removes a queued
+// search before it begins, and stops a running search.
 func TestSearchLimitsAndCancel(t *testing.T) {
 	gate := make(chan struct{})
 	key, built := setups(t, gate)
@@ -93,8 +92,8 @@ func TestSearchLimitsAndCancel(t *testing.T) {
 	}
 }
 
-// TestAbandonedSearchEnds: a search that nobody asks for any more is not begun, and one that
-// runs is cancelled.
+// When nobody asks for a search any more, it is removed from the queue, or cancelled if it is already
+// running.
 func TestAbandonedSearchEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		gate := make(chan struct{})
@@ -123,7 +122,7 @@ func TestAbandonedSearchEnds(t *testing.T) {
 	})
 }
 
-// TestQuestionOnce: whoever asks the same, in any order, gets the same search.
+// Two questions with the same conditions share one search, even if they order or repeat them differently.
 func TestQuestionOnce(t *testing.T) {
 	key, built := setups(t, nil)
 	p := newPool(func(*engine.Failure) {})
@@ -138,8 +137,13 @@ func TestQuestionOnce(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r, ok := p.Wait(t.Context(), QuestionKey(key("").Setup, b)); !ok || len(r.Answers[0].Schedule) != 11 {
-			t.Errorf("%s: %v, %v", text, r.Answers, ok)
+		r, ok := p.Wait(t.Context(), QuestionKey(key("").Setup, b))
+		if !ok {
+			t.Errorf("the question %q has no result, want one", text)
+			continue
+		}
+		if got := len(r.Answers[0].Schedule); got != 11 {
+			t.Errorf("the answer to %q has %d steps, want 11", text, got)
 		}
 	}
 	if n := built.Load(); n != 2 {
@@ -147,8 +151,7 @@ func TestQuestionOnce(t *testing.T) {
 	}
 }
 
-// TestOldResultsAreEvicted: results are forgotten when they are too many, the least recently
-// used first.
+// When there are too many results, the pool evicts the least recently used result first.
 func TestOldResultsAreEvicted(t *testing.T) {
 	key, _ := setups(t, nil)
 	p := newPool(func(*engine.Failure) {})
@@ -167,7 +170,6 @@ func TestOldResultsAreEvicted(t *testing.T) {
 	}
 }
 
-// TestClosedPoolRefusesSearches: a closed pool takes nothing and leaves nothing.
 func TestClosedPoolRefusesSearches(t *testing.T) {
 	key, _ := setups(t, nil)
 	p := newPool(func(*engine.Failure) {})

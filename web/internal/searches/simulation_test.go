@@ -25,17 +25,24 @@ func TestStoredSimulationIsRepeated(t *testing.T) {
 		isStored bool
 		runs     int
 	}{
-		"server":      {func(*Results) {}, false, verdicts.Runs},
-		"release":     {(*Results).TrustStored, false, 9},
-		"static site": {(*Results).KeepStored, true, 9},
+		"server":      {prepare: func(*Results) {}, isStored: false, runs: verdicts.Runs},
+		"release":     {prepare: (*Results).TrustStored, isStored: false, runs: 9},
+		"static site": {prepare: (*Results).KeepStored, isStored: true, runs: 9},
 	} {
 		rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
 		defer rs.Close()
 		c.prepare(rs)
 		rs.Snapshot(setup.Scenario()).WatchSimulation(setup)
 		rs.wg.Wait()
-		if got := rs.Snapshot(setup.Scenario()).WatchSimulation(setup); got.IsStored != c.isStored || got.Result.Simulation.Runs != c.runs || got.Result.Failed() != (c.runs > 9) {
-			t.Errorf("%s: stored %v, %s", name, got.IsStored, got.Result.Summary())
+		got := rs.Snapshot(setup.Scenario()).WatchSimulation(setup)
+		if got.IsStored != c.isStored {
+			t.Errorf("%s: IsStored = %v, want %v", name, got.IsStored, c.isStored)
+		}
+		if runs := got.Result.Simulation.Runs; runs != c.runs {
+			t.Errorf("%s: the simulation has %d runs, want %d", name, runs, c.runs)
+		}
+		if want := c.runs > 9; got.Result.Failed() != want {
+			t.Errorf("%s: Failed() = %v, want %v: %s", name, got.Result.Failed(), want, got.Result.Summary())
 		}
 	}
 }
@@ -45,10 +52,16 @@ func TestSimulationIsNoSearch(t *testing.T) {
 	defer rs.Close()
 	setup := hdds13086.Scenario().Default()
 	r, ok := rs.Wait(t.Context(), SimulationKey(setup))
-	if diff := cmp.Diff(r, rs.Snapshot(setup.Scenario()).WatchSimulation(setup).Result); !ok || diff != "" || r.Simulation.Runs != verdicts.Runs {
-		t.Errorf("%s, and its status differs:\n%s", r.Summary(), diff)
+	if !ok {
+		t.Fatal("Wait returns no result of the simulation, want one")
+	}
+	if diff := cmp.Diff(r, rs.Snapshot(setup.Scenario()).WatchSimulation(setup).Result); diff != "" {
+		t.Errorf("result mismatch (-Wait +WatchSimulation):\n%s", diff)
+	}
+	if r.Simulation.Runs != verdicts.Runs {
+		t.Errorf("the simulation has %d runs, want %d", r.Simulation.Runs, verdicts.Runs)
 	}
 	if searched := rs.Snapshot(setup.Scenario()).Watch(setup).Result; !searched.Complete {
-		t.Errorf("the search of the setup is now: %s", searched.Summary())
+		t.Errorf("after the simulation the setup's search is %q, want it complete", searched.Summary())
 	}
 }

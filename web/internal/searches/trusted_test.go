@@ -49,12 +49,29 @@ func TestCurrentResultsAreSearchedOnlyOnRequest(t *testing.T) {
 	s.VerdictsAreCurrent = true
 	rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
 	defer rs.Close()
-	if got := rs.Snapshot(s).Watch(s.Default()); !got.IsStored || !got.IsCurrent || !got.Result.Complete || len(rs.jobs) > 0 {
-		t.Errorf("with %d searches, the status is %+v", len(rs.jobs), got)
+	got := rs.Snapshot(s).Watch(s.Default())
+	if !got.IsStored {
+		t.Error("Watch gives IsStored = false, want the stored result")
+	}
+	if !got.IsCurrent {
+		t.Error("Watch gives IsCurrent = false, want true for current verdicts")
+	}
+	if !got.Result.Complete {
+		t.Errorf("Watch gives the result %q, want a complete one", got.Result.Summary())
+	}
+	if len(rs.jobs) > 0 {
+		t.Errorf("Watch started %d searches, want none", len(rs.jobs))
 	}
 	rs.Wait(t.Context(), FullKey(s.Default()))
-	if found := rs.Snapshot(s).Search(s.Default()); !found.HasResult || found.IsStored || found.Stage != Done {
-		t.Errorf("after a new search the result is %+v", found)
+	found := rs.Snapshot(s).Search(s.Default())
+	if !found.HasResult {
+		t.Error("after a new search there is no result, want one")
+	}
+	if found.IsStored {
+		t.Error("after a new search the result is still the stored one, want the new one")
+	}
+	if found.Stage != Done {
+		t.Errorf("after a new search the stage is %d, want Done (%d)", found.Stage, Done)
 	}
 }
 
@@ -63,10 +80,19 @@ func TestTooLargeSearchIsNotRepeated(t *testing.T) {
 	defer rs.Close()
 	patched := verdicts.ReportSetups(hdds17579.Scenario())[1]
 	got := rs.Snapshot(patched.Scenario()).Watch(patched)
-	if !got.IsStored || !got.IsTooLarge || !got.Result.Complete || got.Result.Failed() {
-		t.Errorf("the stored search is %+v", got)
+	if !got.IsStored {
+		t.Error("Watch gives IsStored = false, want the stored result")
+	}
+	if !got.IsTooLarge {
+		t.Error("Watch gives IsTooLarge = false, want true at the report's size")
+	}
+	if !got.Result.Complete {
+		t.Errorf("the stored search is %q, want it complete", got.Result.Summary())
+	}
+	if got.Result.Failed() {
+		t.Errorf("the stored search is %q, want no property to fail with the patch", got.Result.Summary())
 	}
 	if again := rs.Poll(Key{Setup: patched, Kind: Background}); again.Stage != Unknown {
-		t.Errorf("the server repeats it: stage %d", again.Stage)
+		t.Errorf("the server repeats the search (stage %d), want no search", again.Stage)
 	}
 }

@@ -111,8 +111,13 @@ func TestPictureStandsAlone(t *testing.T) {
 		t.Errorf("the credit is %q", s.credit)
 	}
 	first := export.PatchFindings(s.scenario)[0]
-	if len(s.warnings) != 1 || !strings.Contains(s.warnings[0].Text, first.Sentence) || !strings.Contains(s.warnings[0].Text, "more findings") {
-		t.Errorf("the warnings are %q, want %q and that there are more", s.warnings, first.Sentence)
+	if len(s.warnings) != 1 {
+		t.Fatalf("the warnings are %q, want exactly one", s.warnings)
+	}
+	for _, want := range []string{first.Sentence, "more findings"} {
+		if got := s.warnings[0].Text; !strings.Contains(got, want) {
+			t.Errorf("the warning is %q, want it to contain %q", got, want)
+		}
 	}
 	if words := fmt.Sprint(s.remarks, s.warnings, s.credit); strings.Contains(words, "Check") || strings.Contains(words, "Report") {
 		t.Errorf("the picture refers to a page: %s", words)

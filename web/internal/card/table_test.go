@@ -69,9 +69,18 @@ func TestNarrowColumnCutsNoWord(t *testing.T) {
 		column  stage.Column
 		longest string // the line that each slot must hold
 	}{
-		{column: stage.Column{Heads: []string{"snapshot of b"}, Places: []scene.Place{{Items: []scene.Item{{Text: "no"}}}}}, longest: "snapshot"},
-		{column: stage.Column{Places: []scene.Place{{Items: []scene.Item{{Text: "exists (until flush)"}}}}}, longest: "exists (until"},
-		{column: stage.Column{IsLog: true, Heads: []string{"1"}, Places: []scene.Place{{Items: []scene.Item{{Text: "committed"}}}}}, longest: "committed"},
+		{
+			column:  stage.Column{Heads: []string{"snapshot of b"}, Places: []scene.Place{{Items: []scene.Item{{Text: "no"}}}}},
+			longest: "snapshot",
+		},
+		{
+			column:  stage.Column{Places: []scene.Place{{Items: []scene.Item{{Text: "exists (until flush)"}}}}},
+			longest: "exists (until",
+		},
+		{
+			column:  stage.Column{IsLog: true, Heads: []string{"1"}, Places: []scene.Place{{Items: []scene.Item{{Text: "committed"}}}}},
+			longest: "committed",
+		},
 	} {
 		if room, need := int(p.fitColumn(c.column).Width*smallest)-2*gap, p.measure(small, c.longest); room < need {
 			t.Errorf("%q has %d pixels, and needs %d", c.longest, room, need)

@@ -28,8 +28,9 @@ func stripsOf(t *testing.T, link string) (address.Address, []reorder.Strip) {
 
 // letters has one for each moment: X fails, x recovers, d has a latent defect, o ends well, and . is impossible.
 func letters(s reorder.Strip) (row string) {
+	letterOf := map[analysis.Outcome]string{analysis.Harm: "X", analysis.Healed: "x", analysis.Dormant: "d", analysis.Well: "o", "": "."}
 	for _, m := range s.Moments {
-		row += map[analysis.Outcome]string{analysis.Harm: "X", analysis.Healed: "x", analysis.Dormant: "d", analysis.Well: "o", "": "."}[m.Outcome]
+		row += letterOf[m.Outcome]
 	}
 	return row
 }

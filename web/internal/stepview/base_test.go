@@ -19,7 +19,7 @@ func runAt(t *testing.T, target string) (*stepview.Run, address.Address) {
 	path, query, _ := strings.Cut(target, "?")
 	a, err := address.Parse(all, path, query)
 	if err != nil {
-		t.Fatalf("%s: %v", target, err)
+		t.Fatalf("parsing the address %s: %v", target, err)
 	}
 	failed := func(f *engine.Failure) { t.Error(f) }
 	return stepview.NewRun(places.New("", []*engine.Scenario{a.Scenario}, failed), replays.New(), a, failed), a

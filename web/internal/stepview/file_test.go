@@ -34,7 +34,9 @@ func filePage(t *testing.T, settings, filter string, names ...string) *Page {
 	}
 	a := address.Of(s, setup, s.Run)
 	failed := func(f *engine.Failure) { t.Error(f) }
-	return NewRun(places.New("", []*engine.Scenario{s}, failed), replays.New(), a.Looking(a.Look.WithFilter(filter)), failed).Page("", page.ShortForm{})
+	filtered := a.Looking(a.Look.WithFilter(filter))
+	run := NewRun(places.New("", []*engine.Scenario{s}, failed), replays.New(), filtered, failed)
+	return run.Page("", page.ShortForm{})
 }
 
 func TestFilterSaysWhyNothingIsLeft(t *testing.T) {

@@ -20,8 +20,8 @@ import (
 	"interleave/web/internal/stepview"
 )
 
-// TestSecondRun: beside its patch, a report offers the events that can happen in either run,
-// and its board leaves no difference between the runs out.
+// When a run is shown beside its patched or unpatched counterpart, the page offers the events that can happen
+// in either run, and its board shows every difference between the two.
 func TestSecondRun(t *testing.T) { testSecondRun(t, scenarios.All()[:1]) }
 
 func testSecondRun(t *testing.T, reports []*engine.Scenario) {
@@ -119,8 +119,8 @@ func apart(t *testing.T, name string, v *stepview.Page, a, b engine.View) {
 	}
 }
 
-// TestPairOffersOwnEvents: each stage of a comparison offers what can happen in its own run, and
-// the runs have different names, also when both have mixed versions.
+// Each diagram of a comparison offers the events that can happen in its own run. The two diagrams have
+// different names, even if both runs have mixed versions.
 func TestPairOffersOwnEvents(t *testing.T) {
 	u, a := runAt(t, "/s/hdds-17458?v=om1.skip-marker.om2.wait&k=20&w=om1.wait.om2.skip-marker&p=report")
 	var html strings.Builder

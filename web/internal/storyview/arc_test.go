@@ -68,6 +68,13 @@ func TestArc(t *testing.T) {
 	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {
 		fails := func(l lessonChapter) bool { return l.newStage().Scene.HasFlag(scene.Harm) }
 		var grids []string
+		showsFailureAbovePatch := func(l lessonChapter) bool {
+			if l.Versus == nil {
+				return false
+			}
+			unpatchedFails := isUnpatched(l.Shown) && fails(l)
+			return unpatchedFails && isPatched(l.Versus.Other) && !l.newOtherStage().Scene.HasFlag(scene.Harm)
+		}
 		for _, l := range chaptersOf(t, s, whole) {
 			switch {
 			case l.index == 0 && !fails(l):
@@ -76,7 +83,7 @@ func TestArc(t *testing.T) {
 				t.Errorf("%s does not show the unpatched code working", l.Name)
 			case l.Experiment != nil && l.isTurnPending():
 				grids = append(grids, gridMarks(l))
-			case l.Summary && (l.Versus == nil || !isUnpatched(l.Shown) || !fails(l) || !isPatched(l.Versus.Other) || l.newOtherStage().Scene.HasFlag(scene.Harm)):
+			case l.Summary && !showsFailureAbovePatch(l):
 				t.Error("the summary does not show the failure above a patched run without it")
 			case l.shownTrial() != nil && l.shownTrial().Mark != "✕" && fails(l):
 				t.Errorf("%s does not fail, but its picture marks a failure", l.at)

@@ -99,9 +99,14 @@ func TestNext(t *testing.T) {
 func TestEvidenceStays(t *testing.T) {
 	l := lessons(t)("decides?answer=shown")
 	front := drawnCellsWithPeers(l.newStage().Scene, l.mentionedCells())
-	for key, want := range map[string]bool{"om2/snapshot-info-cache/s1": true, "om1/snapshot-info-cache/s1": true, "om2/answer/4": true, "om2/flushed": false} {
+	for key, want := range map[string]bool{
+		"om2/snapshot-info-cache/s1": true,
+		"om1/snapshot-info-cache/s1": true,
+		"om2/answer/4":               true,
+		"om2/flushed":                false,
+	} {
 		if slices.Contains(front, key) != want {
-			t.Errorf("%s is in front: %v", key, !want)
+			t.Errorf("%s is in front: %v, want %v", key, !want, want)
 		}
 	}
 }
@@ -131,12 +136,18 @@ func TestWalkWithoutFile(t *testing.T) {
 		{About: walk.About{Name: "one"}, N: 1, Title: "One", Shown: walk.NewPart(run.At(3), "First.")},
 		{About: walk.About{Name: "two"}, N: 2, Title: "Two", Shown: walk.NewPart(run, "Second.", "om2/answer/4")},
 	}}
-	p := l.View.Chapter(built, address.Chapter{Scenario: run.Scenario, Name: "two"}, func(path string) string { return path }, page.ShortForm{})
+	second := address.Chapter{Scenario: run.Scenario, Name: "two"}
+	p := l.View.Chapter(built, second, func(path string) string { return path }, page.ShortForm{})
 	var html strings.Builder
 	if err := p.Fragment().Render(t.Context(), &html); err != nil {
 		t.Fatal(err)
 	}
-	if got := p.lesson.playbackRange(); got != (playback{from: 3, to: 15}) || !strings.Contains(html.String(), "Second.") || strings.Contains(html.String(), "unseen") {
-		t.Errorf("its way is %+v, and its page\n%s", got, &html)
+	if got, want := p.lesson.playbackRange(), (playback{from: 3, to: 15}); got != want {
+		t.Errorf("the second chapter plays %+v, want %+v", got, want)
+	}
+	for text, want := range map[string]bool{"Second.": true, "unseen": false} {
+		if got := strings.Contains(html.String(), text); got != want {
+			t.Errorf("the second chapter's page contains %q: %v, want %v", text, got, want)
+		}
 	}
 }

@@ -33,8 +33,9 @@ func TestTimelines(t *testing.T) {
 				if err := d.Render().Render(t.Context(), &html); err != nil {
 					t.Fatal(err)
 				}
-				if named := regexp.MustCompile(`\bom[13]\b`).FindAllString(html.String(), -1); slices.Contains(named, "om3") || !slices.Contains(named, "om1") {
-					t.Errorf("%s omits om3 and draws om1, but its timeline names %v", l.at, named)
+				named := regexp.MustCompile(`\bom[13]\b`).FindAllString(html.String(), -1)
+				if slices.Contains(named, "om3") || !slices.Contains(named, "om1") {
+					t.Errorf("%s omits om3 and draws om1, but its timeline names %v, want only om1", l.at, named)
 				}
 			}
 		}

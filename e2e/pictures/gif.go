@@ -12,12 +12,14 @@ import (
 	"time"
 )
 
-// palette has the most frequent colours of some pictures. Pages have few, so nothing is dithered.
+// palette has the main colours of some pictures. Pages have few, so nothing is dithered.
 type palette struct {
 	colours color.Palette // the last one is transparent
 	nearest map[color.RGBA]uint8
 }
 
+// newPalette adds one colour at a time: the one whose pixels the palette so far would change the most. The most
+// frequent colours alone would not do, because the many greys of text would push out a thin amber border.
 func newPalette(pictures []image.Image) palette {
 	const size = 255
 	counts := map[color.RGBA]int{}
@@ -25,16 +27,32 @@ func newPalette(pictures []image.Image) palette {
 		eachPixel(picture, func(_, _ int, c color.RGBA) { counts[c]++ })
 	}
 	packed := func(c color.RGBA) int { return int(c.R)<<16 | int(c.G)<<8 | int(c.B) }
-	frequent := slices.SortedFunc(maps.Keys(counts), func(a, b color.RGBA) int { return cmp.Or(counts[b]-counts[a], packed(a)-packed(b)) })
-	p := palette{nearest: map[color.RGBA]uint8{}}
-	for _, c := range frequent[:min(size, len(frequent))] {
-		p.colours = append(p.colours, c)
+	all := slices.SortedFunc(maps.Keys(counts), func(a, b color.RGBA) int { return cmp.Compare(packed(a), packed(b)) })
+	losses := make([]int, len(all)) // for each colour, its pixels times its distance from the palette
+	for i, c := range all {
+		losses[i] = counts[c] * distance(color.RGBA{}, color.RGBA{R: 255, G: 255, B: 255})
 	}
-	for _, c := range frequent {
+	p := palette{nearest: map[color.RGBA]uint8{}}
+	for range min(size, len(all)) {
+		added := all[slices.Index(losses, slices.Max(losses))]
+		p.colours = append(p.colours, added)
+		for i, c := range all {
+			losses[i] = min(losses[i], counts[c]*distance(c, added))
+		}
+	}
+	for _, c := range all {
 		p.nearest[c] = uint8(p.colours.Index(c))
 	}
 	p.colours = append(p.colours, color.Transparent)
 	return p
+}
+
+// distance returns the squared distance between two colours.
+func distance(a, b color.RGBA) int {
+	red := int(a.R) - int(b.R)
+	green := int(a.G) - int(b.G)
+	blue := int(a.B) - int(b.B)
+	return red*red + green*green + blue*blue
 }
 
 func eachPixel(picture image.Image, visit func(x, y int, c color.RGBA)) {

@@ -39,3 +39,15 @@ func TestAnimate(t *testing.T) {
 		}
 	}
 }
+
+func TestPaletteKeepsARareDistinctColour(t *testing.T) {
+	const greys = 256
+	picture := image.NewRGBA(image.Rect(0, 0, greys, 10))
+	eachPixel(picture, func(x, y int, _ color.RGBA) { picture.Set(x, y, color.Gray{Y: uint8(x)}) })
+	amber := color.RGBA{R: 220, G: 150, A: 255}
+	picture.Set(0, 0, amber)
+	small := newPalette([]image.Image{picture}).toPaletted(picture)
+	if got := small.At(0, 0); got != amber {
+		t.Errorf("the one amber pixel among %d greys became %v, want %v", greys, got, amber)
+	}
+}

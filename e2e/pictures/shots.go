@@ -37,7 +37,7 @@ const holdAnimations = `(() => {
 })()`
 
 // filmBugAndPatch returns the frames of the animated picture. It steps to the failure, goes back with
-// the patch, and steps on until the replicas have converged.
+// the patch, and steps on until the cell that was red is green.
 func filmBugAndPatch(t tab) []frame {
 	var movie []frame
 	show := func(lasts time.Duration) {
@@ -78,7 +78,7 @@ func filmBugAndPatch(t tab) []frame {
 	show(readTime)
 
 	stepTo(last)
-	t.waitForElement(".stage .again")
+	t.waitForElement(".stage .cured")
 	show(2 * readTime)
 	return movie
 }

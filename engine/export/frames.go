@@ -51,7 +51,8 @@ type frame struct {
 	banner narrative.Banner
 	signs  stage.Signs
 
-	evidence templ.Component // ends the banner's note on other runs; nil if the page has no list of findings in sight
+	// evidence is the link at the end of the banner's note "In other runs". It is nil if the page shows no findings.
+	evidence templ.Component
 }
 
 // frameDrawer draws the steps of one run.

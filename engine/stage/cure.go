@@ -63,7 +63,8 @@ func (a *Annotator) findCure() cure {
 		return cure{}
 	}
 
-	// The cure shows once the item has its final value, but not before the patch has acted and the failure is due.
+	// The cure shows once the item has its final value. But it waits until the patch has acted, and until the step
+	// at which the unpatched run fails.
 	due := max(patched.Marks.Acts, unpatched.Marks.Harm)
 	for since > due && contrastAt(since-1) == final {
 		since--
@@ -100,7 +101,8 @@ func (a *Annotator) curedRuns() (patched, unpatched *analysis.Forecast) {
 	return patched, unpatched
 }
 
-// A contrast is the first line of an item that reads differently with the patch and without it.
+// A contrast holds what an item says with the patch and without it. The two strings are its Text if that differs,
+// and otherwise its Sub.
 type contrast struct {
 	spot      // of the item in the patched scene
 	patched   string

@@ -155,7 +155,7 @@ type shownPlace struct {
 	marks []shownMark
 	signs Signs // of the place as a whole
 
-	quote       string  // follows the value: see [highlight]
+	quote       string  // the cure's quote, if it is drawn after the place's single value
 	coverWidth  float64 // in percent of the slots
 	hasHintLast bool    // the hint follows the value, so that it cannot move it
 }

@@ -201,7 +201,8 @@ func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
 	})
 }
 
-// publicLink returns the link under base for an address that serve has announced, which has the base's path already.
+// publicLink replaces the scheme and host of address, a URL that serve has announced, with those of base. The path
+// stays, because it already begins with the base's path.
 func publicLink(base app.BaseURL, address string) string {
 	_, path, _ := strings.Cut(strings.TrimPrefix(address, "http://"), "/")
 	return base.URL.Scheme + "://" + base.URL.Host + "/" + path

@@ -33,7 +33,7 @@ func (n *nodeEvents) idlePart(r *Run, slot plannedSlot) slotPart {
 			reasons = append(reasons, whyImpossible(r, choice))
 		}
 	}
-	return slotPart{info: named, command: text, text: text, idleReason: joinNonEmpty("\n", reasons...)}
+	return slotPart{info: named, text: text, idleReason: joinNonEmpty("\n", reasons...)}
 }
 
 // whyImpossible returns the tip of an idle button: its event, and why that cannot happen now.

@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -237,8 +238,6 @@ func (p slotPart) liveAttributes(prefix string) templ.Attributes {
 	if p.short != "" || p.text != p.command {
 		a["data-tip"] = p.command + "\n" + p.event.tip()
 	}
-	if p.aim != "" {
-		a["data-aim"] = p.aim
-	}
+	maps.Copy(a, p.aimAttributes())
 	return a
 }

@@ -46,12 +46,11 @@ func chooseWayOn(r *Run, at position, next []Event) *Event {
 	if e := choose(func(e Event) bool { return isElection(e.Event) && endsHalt(e) }); e != nil {
 		return e
 	}
-	for _, c := range r.addr.Scenario.Components {
-		if !isHalted {
-			break
-		}
-		if e := injectedElection(r, c.Key); e != nil {
-			return e
+	if isHalted {
+		for _, c := range r.addr.Scenario.Components {
+			if e := injectedElection(r, c.Key); e != nil {
+				return e
+			}
 		}
 	}
 	if e := choose(func(e Event) bool { return analysis.IsRemedy(e.Event) && endsHalt(e) }); e != nil {

@@ -3,7 +3,7 @@
 // the action of its first click, or does nothing.
 import { locate } from "../base/locate.js";
 
-/** The clicks in quick succession. aim is the data-aim of the part that the first one took. @type {{aim?: string}} */
+/** The current double or triple click. aim is the data-aim of the part that its first click took. @type {{aim?: string}} */
 let series = {};
 
 /** @param {Element} element */
@@ -13,7 +13,8 @@ function middleOf(element) {
 }
 
 /**
- * Returns a function that finds the part that a click takes at its turn, or null if it must do nothing.
+ * Returns a function to call when the click leaves the queue of inputs. That function returns the part of the button
+ * to activate, or null if the click must do nothing.
  * @param {Element} slot
  * @param {MouseEvent} click
  * @returns {(hasWaited: boolean) => Element | null}

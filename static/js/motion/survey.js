@@ -100,7 +100,7 @@ export function findBarriers(stage, parties) {
  * Returns what a way goes around inside its own nodes: their cells and heads, and the link from a cause to its harm.
  * @param {Element} stage
  * @param {string[]} parties
- * @param {Box[]} ends those of the way. What lies there is left out.
+ * @param {Box[]} ends the boxes at which the way starts and ends. Cells that overlap them are left out.
  */
 export function findCells(stage, parties, ends) {
   const own = displayedIn(stage, `.thing, .head, ${rowNames}`).filter((part) => parties.includes(partyOf(part)) && !isDocked(part));

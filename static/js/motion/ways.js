@@ -193,7 +193,7 @@ function faultsOf(way, { frame, barriers, cells, words }) {
   return cost;
 }
 
-/** Returns what a bent way costs if nothing is in it. @type {(way: Point[], from: Box, to: Box) => number} */
+/** Returns the cost of a bent way, apart from what it touches. @type {(way: Point[], from: Box, to: Box) => number} */
 function effortOf(way, from, to) {
   // Near a corner, an end could be taken for that of the next cell.
   const isCentred = (/** @type {Point} */ end, /** @type {Box} */ box) => end.x === middleOf(box) || end.y === middleOf(mirrored(box));

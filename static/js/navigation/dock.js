@@ -1,6 +1,6 @@
-// On a phone, the boxes of the nodes stand under each other at the foot of the diagram. Very many of them scroll.
+// On a phone, the nodes' buttons are stacked in a dock at the foot of the diagram. The dock scrolls if they do not fit.
 
-/** Scrolls those boxes to the event that comes next in the run. */
+/** Scrolls the dock to the event that comes next in the run. */
 export function showNextActor() {
   const button = document.querySelector(".dock .planned");
   const dock = button?.closest(".dock");
@@ -17,7 +17,7 @@ export function findDock() {
   return bars.find((bar) => bar.clientHeight && getComputedStyle(bar).position === "sticky");
 }
 
-/** Lifts the note on the patch's limit above that box, so that it covers no button. */
+/** Lifts the note "In other runs, …" above the dock, so that it covers no button. */
 export function liftLimit() {
   const limit = document.getElementById("verdict-limit");
   limit?.style.setProperty("--dock-height", `${findDock()?.clientHeight ?? 0}px`);

@@ -1,12 +1,13 @@
-// What keeps a page from its server. During an outage the page stays, says so, and asks for the server
-// each second. What is pressed meanwhile is sent when it is back. Waiting does not remove a lasting
-// obstacle, so the page then says what helps, and lets links lead away.
+// Finds out why a page cannot reach its server. During an outage the page stays, says so, and probes the
+// server each second. Clicks are sent once the server is back. Waiting does not remove a lasting obstacle,
+// such as a proxy's expired login. The page then says what helps, and lets the browser follow links.
 import { root, say } from "../base/page.js";
 import { afterPress } from "../base/press.js";
 
 /**
- * @typedef {"" | "unknown" | "outage" | "sign-in" | "refusal"} Obstacle It is unknown when the socket of a class
- *   has just closed. The last two are lasting: a proxy wants a login, or the server answers but no socket opens.
+ * @typedef {"" | "unknown" | "outage" | "sign-in" | "refusal"} Obstacle It is "" if nothing is in the way, and
+ *   "unknown" when the socket of a class has just closed. "sign-in" means that a proxy wants a login, and "refusal"
+ *   that the server answers but no socket opens. Only these two are lasting.
  */
 
 const maxFailedSockets = 3; // a few may fail while a server starts
@@ -24,15 +25,15 @@ let changed = () => {};
 
 export const currentObstacle = () => obstacle;
 
-/** Reports whether ordinary requests may fail too. */
+/** Reports whether plain HTTP requests may fail, and not only the socket. */
 export const lost = () => obstacle !== "" && obstacle !== "refusal";
 
 const isObstacleLasting = () => obstacle === "sign-in" || obstacle === "refusal";
 
 /**
- * Tells a page in a class of each change.
- * @param {() => void} tell
- * @param {() => void} connect
+ * Lets a page in a class follow the state of its connection.
+ * @param {() => void} tell is called whenever the obstacle changes
+ * @param {() => void} connect is called when the browser is online again
  */
 export function watch(tell, connect) {
   changed = tell;
@@ -40,7 +41,10 @@ export function watch(tell, connect) {
   addEventListener("online", connect);
 }
 
-/** Keeps presses from the browser's error page. It is called after the page's own listeners are there. */
+/**
+ * Stops links and forms from leading to the browser's error page while the server is away. Call it after the page has
+ * added its own listeners.
+ */
 export function guard() {
   addEventListener("click", (event) => {
     const link = event.target instanceof Element && event.target.closest("a[href]:not([href^='#'])");
@@ -61,7 +65,7 @@ function holdDuringOutage(event) {
   say("Reconnecting. The server cannot be reached, so try again when this page is connected.");
 }
 
-/** Is called when a socket is open. */
+/** Clears the obstacle, and ends any call of seek. Call it when a socket has opened. */
 export function found() {
   round++;
   failedSockets = 0;
@@ -69,8 +73,8 @@ export function found() {
 }
 
 /**
- * Is called when the socket of a class has closed. It connects as soon as there is an answer. A
- * browser delays sockets after some have failed, so an ordinary request asks.
+ * Calls connect as soon as the server or a proxy answers. Call it when the socket of a class has closed. It probes
+ * with plain HTTP requests, because a browser delays new sockets after some have failed.
  * @param {() => void} connect
  */
 export async function seek(connect) {
@@ -88,8 +92,8 @@ export async function seek(connect) {
 }
 
 /**
- * Is seek for a page outside of a class, which works without a socket. It resolves when there is an
- * answer, and reports whether there was an outage.
+ * Waits until the server or a proxy answers, and reports whether there was an outage. A page outside of a class
+ * calls it in place of seek, since such a page also works without a socket.
  */
 export async function outlast() {
   let wasAway = false;
@@ -104,7 +108,7 @@ export async function outlast() {
   }
 }
 
-/** Finds out whether a proxy wants a login. */
+/** Reports whether a proxy wants a login. If so, that becomes the obstacle. */
 export async function detectSignIn() {
   const isWanted = (await probe()) === "sign-in";
   if (isWanted) set("sign-in");
@@ -128,7 +132,8 @@ function set(met) {
 export const wait = (ms) => new Promise((done) => setTimeout(done, ms * (0.7 + 0.6 * Math.random())));
 
 /**
- * Asks for this script, which the server itself neither redirects nor refuses.
+ * Requests this script, and returns the obstacle that the answer shows. The server never redirects or refuses that
+ * request, so such an answer comes from a proxy.
  * @returns {Promise<Obstacle>}
  */
 async function probe() {

@@ -1,5 +1,5 @@
 // A node's second line of buttons is hidden while all of them are idle. That would flicker during Play and under
-// quick steps, so a line that is in sight then stays in sight.
+// quick steps, so a visible line stays visible until Play stops or the reader slows down.
 import { root } from "../base/page.js";
 
 const restTime = 1500; // milliseconds without a step, after which the reader is no longer in a hurry
@@ -20,7 +20,7 @@ export function holdLines() {
   };
 }
 
-// The lines go to rest when Play does.
+// When Play stops, the idle lines are hidden again.
 new MutationObserver(() => {
   if (root.hasAttribute("data-plays")) return;
   for (const slot of document.querySelectorAll("[data-held]")) slot.removeAttribute("data-held");

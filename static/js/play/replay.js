@@ -9,7 +9,7 @@ let hasMoved = false;
 /**
  * Notes where the reader is. The first call says where the page was opened. The same place again is no move, so a
  * page may draw its step once more.
- * @param {string} place tells a step and its state from all others
+ * @param {string} place identifies a step and its state
  */
 export function notePlace(place) {
   openedAt ??= place;

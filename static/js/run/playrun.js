@@ -57,7 +57,10 @@ export function resumeRun() {
   showState();
 }
 
-/** A step that was only asked for counts too, since quick inputs may return from it before it is drawn. */
+/**
+ * Tells replay.js which step the reader is at. A step that was requested but not yet drawn counts too: Next and Back
+ * in quick succession are a move, although the page never changes.
+ */
 function noteReadersPlace() {
   if (isStepPage()) notePlace(`${newestPosition().step} ${view()?.dataset.digest}`);
 }

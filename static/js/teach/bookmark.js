@@ -1,6 +1,6 @@
 // Where this browser has left each walkthrough: the chapter, and the grid of its experiment. Walkthrough in the top
-// bar and Continue in the list of walkthroughs lead there. A class has bookmarks of its own, in this
-// tab, and neither reads nor writes the reader's.
+// bar and Continue in the list of walkthroughs lead there. A class keeps separate bookmarks in this tab's
+// session storage, and neither reads nor writes the reader's own.
 import { inRoom, recall, remember, root, view } from "../base/page.js";
 
 /** @param {string} url */

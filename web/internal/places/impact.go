@@ -87,7 +87,7 @@ func insertEvents(run address.Address, value string) (address.Address, error) {
 // It panics if the model does.
 //
 // A preset cannot change, because links name it. So where it misleads, as by failing with the patch for an unrelated
-// reason, an impact adds settings or events to it, and the lists of runs offer that run too.
+// reason, an impact adds settings or events to it. [OfferedRun] then leads to that run in place of the preset.
 func adjustedFailure(source analysis.Source, s *engine.Scenario, preset engine.Preset) address.Address {
 	for _, impact := range Impacts(s) {
 		if impact.Mistake != nil || !impact.adjustsPreset || impact.Preset.Name != preset.Name {

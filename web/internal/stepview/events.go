@@ -38,7 +38,8 @@ type Event struct {
 // modelFails is the Breaks of an event in which the model panics.
 const modelFails = "fails"
 
-// needsSetting reports whether the event is a fault or an election that also changes a setting.
+// needsSetting reports whether the event is a fault or an election that also changes a setting. Only the events that
+// can happen with the current settings have a number.
 func (e Event) needsSetting() bool { return e.Number == 0 }
 
 // attributes returns the HTML attributes of a control that triggers the event. Its ID is prefix
@@ -67,7 +68,7 @@ func (e Event) digitKeyAttributes(prefix string) templ.Attributes {
 }
 
 // buttonAttributes returns e.attributes(prefix) plus a preview of the changes, for the event's
-// button in the menu of a node.
+// button on a node or in the node's menu.
 func (e Event) buttonAttributes(prefix string) templ.Attributes {
 	a := e.attributes(prefix)
 	a["data-preview"] = e.Preview

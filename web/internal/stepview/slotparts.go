@@ -20,7 +20,7 @@ type eventSlot struct {
 	line   slotLine   // in a grid
 }
 
-// A slotPart is the button in a slot, or one half of it while it is split.
+// A slotPart is the button in a slot, or one of its two or three parts while it is split.
 type slotPart struct {
 	event *Event // nil if the part is idle
 	info  engine.EventInfo
@@ -49,7 +49,7 @@ func (n *nodeEvents) mostParts(i int) int {
 	return 2
 }
 
-// fillSlots gives each slot the first of its events that can happen.
+// fillSlots gives each slot the first of its events that can happen. A slot that splits takes up to mostParts of them.
 func (n *nodeEvents) fillSlots() {
 	n.slots = make([]eventSlot, len(n.plan))
 	for i, planned := range n.plan {

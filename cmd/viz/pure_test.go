@@ -108,7 +108,9 @@ func TestImpurities(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := impurities(file), []string{"os", goroutines, goroutines}; !slices.Equal(got, want) {
+	got := impurities(file)
+	want := []string{"os", goroutines, goroutines}
+	if !slices.Equal(got, want) {
 		t.Errorf("impurities %v, want %v", got, want)
 	}
 }

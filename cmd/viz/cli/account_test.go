@@ -78,7 +78,7 @@ func checkTerminal(t *testing.T, searches analysis.Source, link, printed string)
 	}
 	inTerminal := append(endingsIn(printed, endingInStep), strings.Join(endingsIn(printed, outlookInStep), ""))
 	if len(inTerminal) != len(onPage) {
-		t.Fatalf("%s has %q in the terminal, and %v on a page", link, inTerminal, onPage)
+		t.Fatalf("%s has %q in the terminal, want one for each conclusion on the page: %v", link, inTerminal, onPage)
 	}
 	for i, c := range onPage {
 		isInBox := func(b analysis.Box) bool { // which may know the counterexample of the other box
@@ -86,7 +86,7 @@ func checkTerminal(t *testing.T, searches analysis.Source, link, printed string)
 		}
 		isTold := c.isToldBy(inTerminal[i], released[i])
 		if !isTold && (c.Kind != analysis.SearchIncomplete || !slices.ContainsFunc(page.Judge(false).Boxes, isInBox)) {
-			t.Errorf("%s has %#v on a page, and %q in the terminal", link, c, inTerminal[i])
+			t.Errorf("%s has %#v on a page and %q in the terminal, want the same conclusion", link, c, inTerminal[i])
 		}
 		if c == released[i] && c.Kind != analysis.SearchIncomplete && inTerminal[i] != c.released {
 			t.Errorf("%s has %q in place of the true sentence %q", link, inTerminal[i], c.released)
@@ -185,11 +185,13 @@ func compareOutputs(t *testing.T, links ...string) {
 		served := get(link, "text/html")
 		terminal := endingsIn(printed, endingInStep)
 		if export := endingsIn(get(path+"/export?"+query, "text/plain"), endingInExport); !slices.Equal(export, terminal) {
-			t.Errorf("%s ends\n%q in the terminal,\n%q in the export", link, terminal, export)
+			t.Errorf("%s ends\n%q in the terminal,\n%q in the export, want the same", link, terminal, export)
 		}
 		checkBoxes(t, link, checkTerminal(t, searches, link, printed), served, get(path+"/embed?"+query, "text/html"), step("--brief"))
-		if printed, served := judgementOf(t, step("--json")), judgementOf(t, get(link, "application/json")); printed != served {
-			t.Errorf("%s has %+v in the terminal, and %+v on the server", link, printed, served)
+		inTerminal := judgementOf(t, step("--json"))
+		onServer := judgementOf(t, get(link, "application/json"))
+		if inTerminal != onServer {
+			t.Errorf("%s has %+v in the terminal and %+v on the server, want the same", link, inTerminal, onServer)
 		}
 	}
 }

@@ -30,7 +30,7 @@ func TestAnchorsCheckout(t *testing.T) {
 		}
 	}
 	if strings.Contains(text, "✓") {
-		t.Errorf("something is there:\n%s", text)
+		t.Errorf("an anchor is marked as found, want no ✓ in\n%s", text)
 	}
 	if _, err := exec.LookPath("git"); err != nil {
 		t.Fatal("git is missing, and the check needs it: ", err)

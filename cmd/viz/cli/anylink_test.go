@@ -120,7 +120,7 @@ func TestLargeAnyLink(t *testing.T) {
 			printed[want] = runViz("step", "--json", want).stdout
 		}
 		if got := runViz("step", "--json", text); got.stdout != printed[want] || got.stdout == "" {
-			t.Errorf("viz step %q ends with %d: %s%s", text, got.code, got.stderr, got.stdout)
+			t.Errorf("viz step %q ends with %d and prints\n%s%s\nwant the run of %s", text, got.code, got.stderr, got.stdout, want)
 		}
 	}
 }

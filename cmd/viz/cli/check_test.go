@@ -107,7 +107,7 @@ func TestCheckKeyOrder(t *testing.T) {
 	want := `,"name":"shipped-plain","states":25,"transitions":40,"depth":8,"ended":"exhausted","bound":null,"properties":[` +
 		`{"name":"agreement","kind":"always","verdict":"holds","reason":"","schedule":[],"loop":null,"link":null,"promised":true},`
 	if !strings.HasPrefix(out, `{"scenario":"hdds-17458","setup":{"om1":"shipped",`) || !strings.Contains(out, want) || !isLine(out) {
-		t.Errorf("the line is\n%s", out)
+		t.Errorf("check --json prints\n%s\nwant one line that starts with the scenario and its setup, and contains\n%s", out, want)
 	}
 	if !strings.Contains(out, `"schedule":["a1","s1","f1"],"loop":null,"link":"/s/hdds-17458?m=3.22&d=`) {
 		t.Errorf("the link is not there in\n%s", out)
@@ -215,7 +215,8 @@ func TestCheckFrom(t *testing.T) {
 		"✕ one-at-a-time  broken  after 4 steps: d1 runs two reconciliations of c1 at the same time")
 	broken := runCheckJSON(t, exitBroken, "/s/hdds-13086?p=report", "--from").Properties[0]
 	if broken.Verdict != "broken" || len(broken.Schedule) != 7 || broken.Reason != "d1 runs two reconciliations of c1 at the same time" {
-		t.Errorf("from a broken state: %+v", broken)
+		t.Errorf("--from a state that violates the property: got %+v, want broken after 7 steps, because d1 runs two reconciliations",
+			broken)
 	}
 	if c := runCheckJSON(t, exitBroken, link); c.States != 156 {
 		t.Errorf("without --from a link's setup is searched from the start: %d states", c.States)
@@ -241,7 +242,8 @@ func TestCheckLinks(t *testing.T) {
 			last := run.Steps[len(run.Steps)-1]
 			ok := slices.ContainsFunc(last.Properties, func(v verdict) bool { return v.Name == p.Name && v.Verdict == p.Verdict })
 			if len(run.Steps) != len(p.Schedule) || !ok || !strings.HasPrefix(*p.Link, "http://x/y/s/"+of.report+"?") {
-				t.Errorf("%s: the link of %s, %s, shows %+v after %d steps", of.report, p.Name, *p.Link, last.Properties, len(run.Steps))
+				t.Errorf("%s: the link of %s, %s, shows %+v after %d steps, want %s after %d steps and a link below http://x/y/s/",
+					of.report, p.Name, *p.Link, last.Properties, len(run.Steps), p.Verdict, len(p.Schedule))
 			}
 		}
 	}

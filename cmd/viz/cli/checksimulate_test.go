@@ -82,14 +82,14 @@ func TestSimulateProvesNothing(t *testing.T) {
 
 func TestSimulateStops(t *testing.T) {
 	if c := runSimulateJSON(t, exitUnknown, "hdds-13086 --setup turns --simulate 1000000000 --timeout 1ns"); *c.Bound != "time" {
-		t.Errorf("after its time: %+v", c)
+		t.Errorf("with --timeout 1ns the simulation reached the bound %q, want \"time\"", *c.Bound)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	var stdout, stderr strings.Builder
 	code := Main(ctx, testScenarios, strings.Fields("check hdds-13086 --simulate 1000000000"), strings.NewReader(""), &stdout, &stderr)
 	if code != exitUnknown || !strings.Contains(stdout.String(), "; cancelled") {
-		t.Errorf("cancelled, it exits with %d and prints\n%s%s", code, &stdout, &stderr)
+		t.Errorf("a cancelled simulation exits with %d, want %d and \"; cancelled\" in\n%s%s", code, exitUnknown, &stdout, &stderr)
 	}
 }
 
@@ -123,22 +123,25 @@ func TestStoppedSearchSuggestsSimulation(t *testing.T) {
 		_, command, _ := strings.Cut(out, "\nviz ")
 		command, _, ok := strings.Cut(command, " --simulate ")
 		if !ok {
-			t.Fatalf("%s prints\n%s", source, out)
+			t.Fatalf("check %s: want a suggested command with --simulate in\n%s", source, out)
 		}
 		again := mustRun(t, exitBroken, strings.Fields(strings.ReplaceAll(command, `"`, "")+" --simulate 300")...)
 		if heading, _, _ := strings.Cut(out, "\n"); !strings.HasPrefix(again, heading+"\n") {
-			t.Errorf("%s suggests %s, which prints\n%s", source, command, again)
+			t.Errorf("%s suggests %s, which prints\n%s\nwant the heading %q", source, command, again, heading)
 		}
 	}
 	if out := mustRun(t, exitBroken, "check", "hdds-13086"); strings.Contains(out, "--simulate") {
-		t.Errorf("a complete search prints\n%s", out)
+		t.Errorf("a complete search: want no suggestion of --simulate in\n%s", out)
 	}
 }
 
 // TestCheckNamesAUsedUpBudget uses a setup in which the last leader is deposed, and no term is left.
 func TestCheckNamesAUsedUpBudget(t *testing.T) {
 	args := []string{"check", "hdds-16810", "--set", "d1-start=4,d2-start=4,failures=2,commands=1"}
-	wantParts(t, "a search", runViz(args...).stdout, "blames no version")
+	searched := runViz(args...)
+	if want := "blames no version"; !strings.Contains(searched.stdout, want) {
+		t.Errorf("a search: want %q in\n%s%s", want, searched.stdout, searched.stderr)
+	}
 	simulated := runViz(append(args, "--simulate", "300")...)
 	if blame := "✕ data-converges"; strings.Contains(simulated.stdout, blame) {
 		t.Errorf("random runs: want no %q in\n%s", blame, simulated.stdout)
@@ -150,7 +153,7 @@ func TestAbstractionChangesNoVerdictOfCheck(t *testing.T) {
 	for set, want := range map[string]bool{"a=add-always,cut=on": true, "a=add-always,cut=on,crash=on": false} {
 		r := runViz("check", "hdds-16832", "--set", set, "--max-states", "500")
 		if r.code != 3 || strings.Contains(r.stdout, "abstraction") != want {
-			t.Errorf("%s ends with %d: %s%s", set, r.code, r.stdout, r.stderr)
+			t.Errorf("--set %s ends with %d, want 3 and a mention of the abstraction: %t\n%s%s", set, r.code, want, r.stdout, r.stderr)
 		}
 	}
 }

@@ -24,7 +24,7 @@ type claimOutput struct {
 func TestClaimsJSON(t *testing.T) {
 	lines := slices.Collect(strings.Lines(mustRun(t, exitOK, "claims", "hdds-13086", "--json")))
 	if all := len(hdds13086.Scenario().Claims); len(lines) != all {
-		t.Errorf("%d claims are printed, the report has %d", len(lines), all)
+		t.Errorf("claims prints %d claims, want the %d of the report", len(lines), all)
 	}
 	for _, text := range lines {
 		var c claimOutput
@@ -53,7 +53,8 @@ func TestClaimsJSON(t *testing.T) {
 			continue
 		}
 		if r := runViz("step", *c.Link); r.code == exitUsage || r.stderr != "" {
-			t.Errorf("%s leads to %s, which says %q", c.ID, *c.Link, r.stderr)
+			t.Errorf("%s leads to %s, which exits with %d and says %q, want a usable link without a warning",
+				c.ID, *c.Link, r.code, r.stderr)
 		}
 	}
 }
@@ -70,7 +71,7 @@ func TestClaimKeyOrder(t *testing.T) {
 		}
 	}
 	if !strings.HasPrefix(out, `{"id":"17458-01","scenario":"hdds-17458","text":"`) {
-		t.Errorf("the first line is\n%.100s", out)
+		t.Errorf("the output starts with\n%.100s\nwant the keys id, scenario and text of claim 17458-01, in this order", out)
 	}
 }
 
@@ -110,10 +111,12 @@ func TestUnmetClaim(t *testing.T) {
 		"0 confirmed, 1 not confirmed")
 	code, out, _ = run(claim, "--json")
 	if code != exitBroken || !strings.Contains(out, `"got":"om2/answer/4 = CONTAINS_SNAPSHOT","met":false}`) {
-		t.Errorf("as JSON it ends with %d:\n%s", code, out)
+		t.Errorf("an unmet claim with --json ends with %d, want %d, the answer CONTAINS_SNAPSHOT and met = false:\n%s",
+			code, exitBroken, out)
 	}
 	claim.Ask = "show om9/answer/4"
 	if code, _, stderr := run(claim); code != exitUsage || stderr != `viz: claim 17458-99: show om9/answer/4: hdds-17458 has no cell "om9/answer/4" in this setup`+"\n" {
-		t.Errorf("a claim that asks in vain ends with %d and says %s", code, stderr)
+		t.Errorf("a claim about an unknown cell ends with %d and says %q, want %d and an error that names the claim and the cell",
+			code, stderr, exitUsage)
 	}
 }

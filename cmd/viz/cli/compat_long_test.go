@@ -32,7 +32,7 @@ func TestLargeReleasedCommands(t *testing.T) {
 				ran[was.Args] = r
 			}
 			if r.code != was.Exit {
-				t.Errorf("viz %s ends with %d, it was %d: %s", was.Args, r.code, was.Exit, r.stderr)
+				t.Errorf("viz %s ends with %d, want %d as in the release: %s", was.Args, r.code, was.Exit, r.stderr)
 				continue
 			}
 			keys := map[string]bool{}

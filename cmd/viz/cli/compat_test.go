@@ -24,7 +24,7 @@ func TestReleasedFlags(t *testing.T) {
 				continue
 			}
 			if flag != "" && flag != describeFlag(cmd, flag) {
-				t.Errorf("%s is now %q", line, describeFlag(cmd, flag))
+				t.Errorf("a released flag is now %q, want it unchanged: %s", describeFlag(cmd, flag), line)
 			}
 		}
 	})

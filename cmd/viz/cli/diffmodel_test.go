@@ -16,7 +16,7 @@ func TestDiffModel(t *testing.T) {
 		t.Errorf("diff-model --write prints %q, want nothing", out)
 	}
 	if out := mustRun(t, exitOK, "diff-model", old, old); !strings.HasPrefix(out, "nothing differs in ") {
-		t.Errorf("the same file: %s", out)
+		t.Errorf("diff-model of a file with itself prints %q, want the prefix \"nothing differs in \"", out)
 	}
 	text, err := os.ReadFile(old)
 	if err != nil {

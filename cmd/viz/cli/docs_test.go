@@ -46,7 +46,9 @@ func TestDeploymentNames(t *testing.T) {
 	named := metric.FindAllString(text, -1)
 	slices.Sort(real)
 	slices.Sort(named)
-	if real, named := slices.Compact(real), slices.Compact(named); !slices.Equal(real, named) {
-		t.Errorf("docs/deployment.md names the metrics %v, there are %v", named, real)
+	real = slices.Compact(real)
+	named = slices.Compact(named)
+	if !slices.Equal(real, named) {
+		t.Errorf("docs/deployment.md names the metrics %v, want those of the server: %v", named, real)
 	}
 }

@@ -140,7 +140,7 @@ func TestDocumentCommands(t *testing.T) {
 				more = []string{"--simulate", "20"} // the last one counts
 			}
 			if r := runViz(append(args, more...)...); r.code == exitUsage || r.code == exitPanic {
-				t.Errorf("%s: viz %s: %s", file, strings.Join(args, " "), r.stderr)
+				t.Errorf("%s: viz %s exits with %d, want no usage error or panic: %s", file, strings.Join(args, " "), r.code, r.stderr)
 			}
 		}
 	}

@@ -35,7 +35,7 @@ func TestEventFileEncodings(t *testing.T) {
 	want := mustRun(t, exitOK, "step", "--json", "hdds-17458", "a1.s1.f1")
 	for _, order := range []binary.AppendByteOrder{binary.LittleEndian, binary.BigEndian} {
 		if got := mustRun(t, exitOK, "step", "--json", "hdds-17458", "-f", writeUTF16File(t, order, "a1 # é\r\ns1.f1\r\n")); got != want {
-			t.Errorf("%v: the run is\n%s", order, got)
+			t.Errorf("from a UTF-16 file in %v the run is\n%s\nwant\n%s", order, got, want)
 		}
 	}
 	wantUsageErrors(t, map[string]string{

@@ -17,7 +17,7 @@ func TestExport(t *testing.T) {
 	wantLines(t, markdown, "| 2 | `a2` | om2 applies entry 1: CreateSnapshot s1 |")
 	line := mustRun(t, exitOK, "export", "hdds-17458", "a1", "--json")
 	if !json.Valid([]byte(line)) || !isLine(line) || !strings.Contains(line, `"schedule":["a1"]`) {
-		t.Errorf("export --json printed %s", line)
+		t.Errorf("export --json prints %s, want one line of valid JSON with the schedule a1", line)
 	}
 	wantUsageErrors(t, map[string]string{
 		"export": "export needs a report or a link", "export hdds-17458 --format word": `there is no format "word": it is one of text, `,
@@ -46,7 +46,7 @@ func TestStepFile(t *testing.T) {
 		name := writeTempFile(t, runViz("export", "hdds-16810", "-p", "report", "--format", format).stdout)
 		got := mustRun(t, exitBroken, "step", "-f", name)
 		if steps, _, _ := strings.Cut(want, "\n\n/s/"); !strings.HasPrefix(got, steps) {
-			t.Errorf("from %s the run is\n%s", format, got)
+			t.Errorf("from %s the run is\n%s\nwant it to start with\n%s", format, got, steps)
 		}
 	}
 	run := runViz("export", "hdds-17458", "a1.s1.f1").stdout
@@ -65,7 +65,7 @@ func TestStepFile(t *testing.T) {
 func TestExportedPageSaysThatItsLinkIsOutdated(t *testing.T) {
 	for link, want := range map[string]bool{"/s/hdds-17458?d=abcd&e=a1.a2": true, "/s/hdds-17458?e=a1.a2": false} {
 		if got := strings.Contains(runViz("export", link, "--format", "html").stdout, "made for another state"); got != want {
-			t.Errorf("the page of %s has a notice: %v", link, got)
+			t.Errorf("the page of %s has a notice about another state: %v, want %v", link, got, want)
 		}
 	}
 }

@@ -36,7 +36,8 @@ func TestExportedPictureIsThatOfThePage(t *testing.T) {
 		site.ServeHTTP(served, httptest.NewRequest(http.MethodGet, c.target, nil))
 		r := runViz(append([]string{"export", "--format", "png"}, splitArguments(c.args)...)...)
 		if r.code != exitOK || served.Code != http.StatusOK || r.stdout != served.Body.String() {
-			t.Errorf("%s: the command ends with %d and %d bytes, the server with %d and %d bytes: %s", c.name, r.code, len(r.stdout), served.Code, served.Body.Len(), r.stderr)
+			t.Errorf("%s: the command ends with %d and %d bytes, the server with %d and %d bytes, want 0, 200 and the same picture: %s",
+				c.name, r.code, len(r.stdout), served.Code, served.Body.Len(), r.stderr)
 		}
 	}
 	r := runViz("export", "hdds-17458", "--format", "png", "--json")

@@ -74,7 +74,7 @@ func eachOutput(file string, test func(line string)) {
 func TestEveryOutputHasTheWarnings(t *testing.T) {
 	eachOutput("@torn.ndjson", func(line string) {
 		if r := runOnForms(line); r.code != exitOK || !strings.Contains(r.stdout, "no field node for the process") {
-			t.Errorf("%s: exit %d\n%.2000s", line, r.code, r.stdout)
+			t.Errorf("%s: exit code %d, want 0 and the warning \"no field node for the process\" in\n%.2000s", line, r.code, r.stdout)
 		}
 	})
 }

@@ -47,7 +47,7 @@ func TestLineEnds(t *testing.T) {
 	git("checkout", "--", ".")
 	for _, name := range names {
 		if out, err := os.ReadFile(filepath.Join(dir, name)); err != nil || string(out) != text {
-			t.Errorf("%s is checked out as %q, %v", name, out, err)
+			t.Errorf("%s is checked out as %q, %v; want %q", name, out, err, text)
 		}
 	}
 }

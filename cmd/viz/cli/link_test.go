@@ -24,7 +24,7 @@ func TestLinkRoundTrip(t *testing.T) {
 			t.Parallel()
 			r := runViz("step", "--json", p.Link)
 			if r.code == exitUsage || r.stderr != "" {
-				t.Fatalf("%s ended with %d: %s", p.Link, r.code, r.stderr)
+				t.Fatalf("step %s ends with %d and says %q, want no usage error and no warning", p.Link, r.code, r.stderr)
 			}
 			var first stepOutput
 			decodeJSONLine(t, r.stdout, &first)
@@ -39,7 +39,7 @@ func TestLinkRoundTrip(t *testing.T) {
 				long.Link:  runStepJSON(t, r.code, long.Link),
 			} {
 				if again.Link != link && link != "written" {
-					t.Errorf("%s is printed as %s", link, again.Link)
+					t.Errorf("%s is printed as %s, want it unchanged", link, again.Link)
 				}
 				again.Link = first.Link
 				if !reflect.DeepEqual(first, again) {
@@ -87,7 +87,7 @@ func TestLinkBeforeItsEnd(t *testing.T) {
 	} {
 		args := append([]string{link}, strings.Fields(c.events)...)
 		if s := runStepJSON(t, exitOK, args...); stepCodes(s) != c.steps || strings.Join(s.Ahead, ".") != c.ahead {
-			t.Errorf("then %q: the steps are %s, ahead are %v", c.events, stepCodes(s), s.Ahead)
+			t.Errorf("then %q: the steps are %q with %v ahead, want %q with %q ahead", c.events, stepCodes(s), s.Ahead, c.steps, c.ahead)
 		}
 		out := mustRun(t, exitOK, append([]string{"step"}, args...)...)
 		if c.text == "" && strings.Contains(out, " ahead") || !strings.Contains(out, c.text) {
@@ -115,10 +115,10 @@ func TestChoicesOverride(t *testing.T) {
 		r := runViz(append([]string{"step", "--json"}, args...)...)
 		resetsReader := !strings.Contains(c.v, "reader.on")
 		if err := json.Unmarshal([]byte(r.stdout), &s); err != nil || r.code != exitOK || (r.stderr != "") != resetsReader {
-			t.Fatalf("%s: got %+v, %v", c.args, r, err)
+			t.Fatalf("%s: got %+v, %v; want JSON, exit code 0 and a warning: %t", c.args, r, err, resetsReader)
 		}
 		if resetsReader && !strings.Contains(r.stderr, "--set reader=on") {
-			t.Errorf("%s: the warning is %q", c.args, r.stderr)
+			t.Errorf("%s: the warning is %q, want the advice --set reader=on", c.args, r.stderr)
 		}
 		if want := stampLink("/s/hdds-17458?"+c.v+"e=a1.a2", s.Digest); s.Link != want {
 			t.Errorf("%s: the link is %s, not %s", c.args, s.Link, want)
@@ -168,10 +168,10 @@ func TestStaleLink(t *testing.T) {
 		}
 	}
 	if r := runViz("step", "/s/hdds-17458?p=report&d=0000"); r.code != exitBroken || !isLine(r.stderr) {
-		t.Errorf("a stale link to a broken property ended with %d and said %q", r.code, r.stderr)
+		t.Errorf("a stale link to a violation ends with %d and says %q, want %d and one line", r.code, r.stderr, exitBroken)
 	}
 	if r := runViz("step", "/s/hdds-17458?p=report&m=99", "zz"); r.code != exitUsage || !isLine(r.stderr) {
-		t.Errorf("a stale link and an unknown event ended with %d and said %q", r.code, r.stderr)
+		t.Errorf("a stale link with an unknown event ends with %d and says %q, want %d and one line", r.code, r.stderr, exitUsage)
 	}
 }
 
@@ -226,7 +226,8 @@ func TestPastedLinks(t *testing.T) {
 	for name, warns := range map[string]bool{"purge": false, "3": true, "snapshots": true, "purge?d=0000": true} {
 		chapter := runViz("step", "--json", "http://h/s/hdds-17458/walk/"+name)
 		if chapter.code == exitUsage || (chapter.stderr != "") != warns || !strings.Contains(chapter.stdout, `{"scenario":"hdds-17458"`) {
-			t.Errorf("the chapter %s ends with %d and says %q", name, chapter.code, chapter.stderr)
+			t.Errorf("the chapter %s ends with %d and says %q, want a run of hdds-17458 and a warning: %t",
+				name, chapter.code, chapter.stderr, warns)
 		}
 	}
 }
@@ -262,7 +263,7 @@ func TestPageAndCommandJSONAgree(t *testing.T) {
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, r)
 		if printed := runViz("step", "--json", "--base", base.String(), link); w.Body.String() != printed.stdout || printed.stdout == "" {
-			t.Errorf("%s: the page answers %.300s, the command line %.300s", link, w.Body, printed.stdout)
+			t.Errorf("%s: the page answers %.300s, the command line %.300s, want the same run from both", link, w.Body, printed.stdout)
 		}
 	}
 }

@@ -17,7 +17,7 @@ func decodeJSONLine(t *testing.T, text string, value any) {
 	d := json.NewDecoder(strings.NewReader(text))
 	d.DisallowUnknownFields()
 	if err := d.Decode(value); err != nil {
-		t.Fatalf("%v in\n%s", err, text)
+		t.Fatalf("decoding the JSON output: %v in\n%s", err, text)
 	}
 	if _, err := d.Token(); err != io.EOF || !isLine(text) {
 		t.Fatalf("not one object on one line:\n%s", text)
@@ -173,16 +173,16 @@ func TestListPresets(t *testing.T) {
 		switch p.Name {
 		case "report":
 			if *p.SetupName != "shipped" || len(p.Schedule) != 27 || p.Schedule[3] != "s1" {
-				t.Errorf("the report is %+v", p)
+				t.Errorf("the preset report is %+v, want the setup shipped and 27 steps, with s1 as the fourth", p)
 			}
 		case "catch-up":
 			if p.SetupName != nil || p.Setup["crash"] != "on" {
-				t.Errorf("catch-up is %+v", p)
+				t.Errorf("the preset catch-up is %+v, want an unnamed setup with crash=on", p)
 			}
 		}
 	}
 	if named == 0 || unnamed == 0 {
-		t.Errorf("%d presets have a named setup, %d have none", named, unnamed)
+		t.Errorf("%d presets have a named setup and %d have none, want at least one of each", named, unnamed)
 	}
 }
 
@@ -221,7 +221,7 @@ func TestListKeepsOrder(t *testing.T) {
 		t.Errorf("%s is missing in\n%s", want, out)
 	}
 	if n := len(strings.Split(strings.TrimSpace(out), "\n")); n != len(scenarios.All()) {
-		t.Errorf("%d lines for %d scenarios", n, len(scenarios.All()))
+		t.Errorf("list prints %d lines, want one for each of %d scenarios", n, len(scenarios.All()))
 	}
 }
 

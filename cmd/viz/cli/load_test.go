@@ -13,7 +13,7 @@ func TestShortestLoadTakesAStep(t *testing.T) {
 	var j servecmd.LoadJSON
 	err := json.Unmarshal([]byte(mustRun(t, exitOK, "load", "--rooms", "1", "--followers", "1", "--for", "1ns", "--json")), &j)
 	if err != nil || j.Steps != 1 {
-		t.Errorf("load --json prints %+v: %v", j, err)
+		t.Errorf("load --for 1ns --json prints %+v, %v; want 1 step", j, err)
 	}
 }
 

@@ -251,7 +251,7 @@ func TestHelpShowsNoValueForASwitch(t *testing.T) {
 		}
 		for _, noise := range []string{"[=true|false]", "(default false)"} {
 			if strings.Contains(out, noise) {
-				t.Errorf("the help of %s has %q", cmd.CommandPath(), noise)
+				t.Errorf("the help of %s has %q, want it left out", cmd.CommandPath(), noise)
 			}
 		}
 		for _, sub := range cmd.Commands() {
@@ -298,7 +298,7 @@ func TestVersion(t *testing.T) {
 	if out := mustRun(t, exitOK, "version"); !strings.HasPrefix(out, "viz ") || !strings.HasSuffix(out, ", "+runtime.Version()+"\n") {
 		t.Errorf("version prints %q, want viz at the start and %s at the end", out, runtime.Version())
 	} else if flag := mustRun(t, exitOK, "--version"); flag != out {
-		t.Errorf("--version prints %q, and version %q", flag, out)
+		t.Errorf("--version prints %q, want %q as from version", flag, out)
 	}
 	for _, args := range [][]string{{"-v"}, {"--version", "list"}, {"nothing", "--version"}} {
 		if out := mustRun(t, exitOK, args...); out != mustRun(t, exitOK, "version") {
@@ -360,12 +360,12 @@ func TestEveryFlagCompletes(t *testing.T) {
 				args = append(args[:len(args)-2], "--"+f.Name+"=")
 			}
 			if got := runViz(args...).stdout; !strings.HasSuffix(got, ":4\n") {
-				t.Errorf("viz %q is completed by %q: by names of files", args[1:], got)
+				t.Errorf("viz %q is completed by %q, want the directive :4, which offers no file names", args[1:], got)
 			}
 		})
 		completion := slices.Concat([]string{"__complete"}, path, []string{"hdds-17458", "x", ""})
 		if got := runViz(completion...).stdout; !files[cmd.Name()] && !strings.HasSuffix(got, ":4\n") {
-			t.Errorf("an argument of viz %v is completed by %q: by names of files", path, got)
+			t.Errorf("an argument of viz %v is completed by %q, want the directive :4, which offers no file names", path, got)
 		}
 		for _, c := range cmd.Commands() {
 			walk(c)
@@ -380,7 +380,8 @@ func TestWriteErrorIsReported(t *testing.T) {
 		var stderr strings.Builder
 		code := Main(t.Context(), testScenarios, strings.Fields(line), strings.NewReader(""), fullDiskWriter{}, &stderr)
 		if code != exitUsage || !isLine(stderr.String()) || !strings.Contains(stderr.String(), "no space left") {
-			t.Errorf("viz %s ends with %d and says %q", line, code, &stderr)
+			t.Errorf("on a full disk viz %s ends with %d and says %q, want %d and one line with \"no space left\"",
+				line, code, &stderr, exitUsage)
 		}
 	}
 }

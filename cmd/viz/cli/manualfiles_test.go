@@ -29,7 +29,7 @@ func TestLargeManualFiles(t *testing.T) {
 		}
 		ran++
 		if r := runViz(args...); r.code == exitUsage || r.code == exitPanic || r.stdout == "" {
-			t.Errorf("viz %s ends with %d: %s", strings.Join(args, " "), r.code, r.stderr)
+			t.Errorf("viz %s ends with %d, want output and no usage error or panic: %s", strings.Join(args, " "), r.code, r.stderr)
 		}
 	}
 	if ran < 5 {

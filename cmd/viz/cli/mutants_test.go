@@ -40,7 +40,8 @@ property together  fails in shipped
 	code, stdout, _ := run(notes, "--json")
 	if first, _, _ := strings.Cut(stdout, "\n"); code != exitOK ||
 		first != `{"scenario":"hdds-1","name":"double apply","by":"length","where":"shipped together 1, not 2","claims":[],"why":"Two entries in one event are two entries."}` {
-		t.Errorf("code %d, %s", code, stdout)
+		t.Errorf("mutants --json: exit code %d, want 0 and a first line with the mutant \"double apply\", noticed by length:\n%s",
+			code, stdout)
 	}
 	for _, c := range []struct{ notes, args, says string }{
 		{"", "hdds-2", `viz: there is no report "hdds-2"`},
@@ -48,7 +49,7 @@ property together  fails in shipped
 		{"setup none", "hdds-1", "viz: hdds-1, mutants.txt:1: "},
 	} {
 		if code, _, stderr := run(c.notes, strings.Fields(c.args)...); code != exitUsage || !strings.HasPrefix(stderr, c.says) {
-			t.Errorf("viz mutants %s: code %d, %s", c.args, code, stderr)
+			t.Errorf("viz mutants %s: exit code %d and stderr %q, want %d and the prefix %q", c.args, code, stderr, exitUsage, c.says)
 		}
 	}
 }

@@ -26,7 +26,7 @@ func TestNew(t *testing.T) {
 	t.Chdir(filepath.Join(root, "scenarios"))
 	out := mustRun(t, exitOK, "new", "HDDS-7")
 	if !strings.Contains(out, "scenarios/hdds7 has actions.go, drawing.go, invariants.go, presets.go, scenario.go, hdds7_test.go, state.go, stories/report.txt, wording.go\n") {
-		t.Errorf("it says\n%s", out)
+		t.Errorf("new HDDS-7 prints\n%s\nwant a line that lists the nine files of scenarios/hdds7", out)
 	}
 	wantUsageErrors(t, map[string]string{
 		"new hdds7": "scenarios/hdds7 exists already: remove it first, or go on with it",

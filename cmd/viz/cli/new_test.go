@@ -42,7 +42,7 @@ func TestNewModuleIgnoresBuilds(t *testing.T) {
 	t.Chdir(copyModuleFiles(t))
 	mustRun(t, exitOK, "new", "--one-file", "--module", "fresh", "a")
 	if text, _ := os.ReadFile("fresh/.gitignore"); !strings.Contains(string(text), "/tmp/\n") {
-		t.Errorf("a new .gitignore has %q", text)
+		t.Errorf("a new .gitignore has %q, want /tmp/ in it", text)
 	}
 	if err := os.Mkdir("used", 0o755); err != nil {
 		t.Fatal(err)
@@ -50,7 +50,7 @@ func TestNewModuleIgnoresBuilds(t *testing.T) {
 	writeFiles(t, "used", map[string]string{".gitignore": "mine"})
 	mustRun(t, exitOK, "new", "--one-file", "--module", "used", "a")
 	if text, _ := os.ReadFile("used/.gitignore"); string(text) != "mine" {
-		t.Errorf("the author's .gitignore has %q", text)
+		t.Errorf("the author's .gitignore has %q, want it still to be \"mine\"", text)
 	}
 }
 
@@ -73,6 +73,6 @@ func TestNewModuleRefuses(t *testing.T) {
 	writeFiles(t, ".", map[string]string{"main.go": "mine"})
 	r := runViz("new", "--module", ".", "--source", clone, "b")
 	if left, _ := os.ReadDir("."); len(left) != 1 || r.code != exitUsage {
-		t.Errorf("beside a main.go it ends with %d, and leaves %v", r.code, left)
+		t.Errorf("new --module beside a main.go ends with %d and leaves %v, want %d and only that file", r.code, left, exitUsage)
 	}
 }

@@ -132,7 +132,7 @@ func TestOpenLargeGraph(t *testing.T) {
 	s := startServer(t, "open", "--no-browser", "--addr", other.host, path)
 	page, err := http.Get(s.address)
 	if err != nil || page.StatusCode != http.StatusOK || s.host == other.host {
-		t.Errorf("%s answers %v, %v", s.address, page, err)
+		t.Errorf("%s answers %v, %v; want status 200 from another server than %s", s.address, page, err, other.host)
 	}
 	s.cancel()
 	other.cancel()
@@ -209,7 +209,7 @@ func TestOpenSavedFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	if r := runViz("open", "--no-browser", "--addr", addr, "saved"); !strings.HasPrefix(r.stdout, "http://"+addr+"/s/file-") {
-		t.Errorf("the page of a trace prints %q and says %q", r.stdout, r.stderr)
+		t.Errorf("opening the page of a trace prints %q and says %q, want a link to http://%s/s/file-…", r.stdout, r.stderr, addr)
 	}
 	save("markdown", "?e=a1", "", "")
 	wantUsageErrors(t, map[string]string{"open --addr 127.0.0.1:0 saved": "Open a file"})

@@ -66,7 +66,7 @@ func TestServeWithoutBrowser(t *testing.T) {
 	defer logged.Close()
 	r := startServerWithLog(t, stderr, "serve", "--open", "--addr", "127.0.0.1:0")
 	if got := readOnce(t, logged); !isLine(got) || !strings.Contains(got, "cannot open the browser") || !strings.Contains(got, r.address) {
-		t.Errorf("the log is %q", got)
+		t.Errorf("the log is %q, want one line with \"cannot open the browser\" and %s", got, r.address)
 	}
 	if status := getStatus(t, r.address+"help"); status != 200 {
 		t.Errorf("%shelp answers %d, want 200", r.address, status)

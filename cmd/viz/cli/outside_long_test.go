@@ -57,6 +57,6 @@ func TestLargeOutsideModule(t *testing.T) {
 	wantLines(t, run(exitOK, binary, "step", "two-phase-commit", "w1"), "1  w1  n1 receives the write")
 	wantLines(t, run(exitOK, binary, "list"), "  not looked up in two-phase-commit yet", "  not looked up in Ozone yet")
 	if out := run(exitUsage, binary, "step", "two-phase-commit", "-p", "none"); !strings.Contains(out, "mine.exe list two-phase-commit") {
-		t.Errorf("the error suggests another program: %s", out)
+		t.Errorf("the error is %q, want it to suggest mine.exe list two-phase-commit", out)
 	}
 }

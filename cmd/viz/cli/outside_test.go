@@ -60,7 +60,7 @@ func TestNothingOfOzone(t *testing.T) {
 		site.ServeHTTP(w, httptest.NewRequest(http.MethodGet, path, nil))
 		page := html.UnescapeString(w.Body.String())
 		if found := ofOzone.FindString(page); found != "" || w.Code/100 == 3 {
-			t.Errorf("%s has status %d and says %q", path, w.Code, found)
+			t.Errorf("%s has status %d and says %q, want no redirect and no mention of Ozone", path, w.Code, found)
 		}
 		for _, want := range wants {
 			if !strings.Contains(page, want) {
@@ -70,7 +70,7 @@ func TestNothingOfOzone(t *testing.T) {
 	}
 	for _, c := range rootCommand(p).Commands() {
 		if found := ofOzone.FindString(c.Long + c.Short + c.UsageString()); found != "" && !c.Hidden {
-			t.Errorf("the help of %s says %q", c.Name(), found)
+			t.Errorf("the help of %s says %q, want no mention of Ozone", c.Name(), found)
 		}
 	}
 }
@@ -91,7 +91,7 @@ func TestNothingOfOzoneInAnOpenedFile(t *testing.T) {
 	for _, f := range export.Formats() {
 		file := f.Write(export.Source{At: address.Of(s, s.Default(), s.Run)})
 		if found := ofOzone.FindString(f.TitleFor(s) + file.Content); found != "" {
-			t.Errorf("format %s says %q", f.Name, found)
+			t.Errorf("format %s says %q, want no mention of Ozone", f.Name, found)
 		}
 	}
 }

@@ -25,7 +25,9 @@ func TestStepWarnsThatAnotherOrderFails(t *testing.T) {
 		line := append([]string{"step"}, strings.Fields(args)...)
 		text := runViz(line...).stdout
 		brief := runViz(append(line, "--brief")...).stdout
-		if inText, inBrief := warning.MatchString(text), warning.MatchString(brief); inText != want || inBrief != want {
+		inText := warning.MatchString(text)
+		inBrief := warning.MatchString(brief)
+		if inText != want || inBrief != want {
 			t.Errorf("viz step %s warns: %t, and with --brief: %t, want %t", args, inText, inBrief, want)
 		}
 		if last := lastLine(text); !strings.HasPrefix(last, "/s/hdds-17458?") {
@@ -67,6 +69,6 @@ func TestCheckNamesFindingsOfPatch(t *testing.T) {
 func TestListCountsMainChapters(t *testing.T) {
 	wantLines(t, mustRun(t, exitOK, "list", "hdds-17458"), "  chapters: 8 main, and 6 for maintainers")
 	if last := lastLine(mustRun(t, exitOK, "list")); !strings.HasPrefix(last, "  walkthrough: ") {
-		t.Errorf("the list ends with %q", last)
+		t.Errorf("the list ends with %q, want the line of a walkthrough", last)
 	}
 }

@@ -87,7 +87,7 @@ func TestStepAgreesWithPage(t *testing.T) {
 		}
 		for _, text := range c.not {
 			if strings.Contains(verdict, text) {
-				t.Errorf("%s has %q:\n%s", c.link, text, verdict)
+				t.Errorf("%s: want no %q in\n%s", c.link, text, verdict)
 			}
 		}
 	}

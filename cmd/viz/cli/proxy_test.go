@@ -60,18 +60,18 @@ func TestServeBehindProxy(t *testing.T) {
 		}
 	}
 	if !strings.Contains(line, "route=/healthz status=200") || !strings.Contains(line, "from=192.0.2.7:0") {
-		t.Errorf("the log has %q", line)
+		t.Errorf("the log has %q, want route=/healthz, status=200 and from=192.0.2.7:0", line)
 	}
 	resp, err := http.Get(metrics)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if text, _ := io.ReadAll(resp.Body); !strings.Contains(string(text), "\nviz_sockets 1\n") {
-		t.Errorf("%s answers %s", metrics, text)
+		t.Errorf("%s answers\n%s\nwant the line viz_sockets 1", metrics, text)
 	}
 	resp.Body.Close()
 	if status := getStatus(t, r.address+"metrics"); status != http.StatusNotFound {
-		t.Errorf("the public address has metrics, too: %d", status)
+		t.Errorf("/metrics at the public address answers %d, want 404", status)
 	}
 
 	r.cancel()
@@ -81,6 +81,6 @@ func TestServeBehindProxy(t *testing.T) {
 	<-r.done
 	stderr.Close()
 	if rest, _ := io.ReadAll(log); r.code != exitOK || strings.Contains(string(rest), "level=WARN") {
-		t.Errorf("the server ended with %d and logged %s", r.code, rest)
+		t.Errorf("the server ended with %d, want 0 and no warning in its log:\n%s", r.code, rest)
 	}
 }

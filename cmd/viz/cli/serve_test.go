@@ -76,7 +76,8 @@ func (r *testServer) stop(t *testing.T) {
 	r.cancel()
 	<-r.done
 	if r.code != exitOK || r.rest != "" || r.stderr.Len() > 0 {
-		t.Errorf("the server ended with %d, printed %q after its first line and logged %q", r.code, r.rest, r.stderr.String())
+		t.Errorf("the server ended with %d, printed %q after its first line and logged %q, want 0 and nothing in either",
+			r.code, r.rest, r.stderr.String())
 	}
 }
 
@@ -186,7 +187,7 @@ func TestServeEndsWithIdleConnections(t *testing.T) {
 func TestServeLongAddress(t *testing.T) {
 	r := startServer(t, "serve", "--addr", "127.0.0.1:0")
 	if status := getStatus(t, r.address+"s/hdds-17458?e="+strings.Repeat("a1.", 20_000)); status != http.StatusRequestURITooLong {
-		t.Errorf("an address of 60,000 characters answers %d", status)
+		t.Errorf("an address of 60,000 characters answers %d, want %d", status, http.StatusRequestURITooLong)
 	}
 	r.stop(t)
 }

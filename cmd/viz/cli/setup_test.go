@@ -48,10 +48,11 @@ func TestSetupWarnsOfResetSettings(t *testing.T) {
 		reset := runViz(args...)
 		_, advice, _ := strings.Cut(reset.stderr, " add ")
 		if advice == "" || !strings.Contains(reset.stdout, "infeasible") || !strings.Contains(reset.stdout, "Patched: Step ") {
-			t.Errorf("%s warns %q, and prints:\n%s", run, reset.stderr, reset.stdout)
+			t.Errorf("%s warns %q, want advice on what to add, and \"infeasible\" and \"Patched: Step \" in\n%s",
+				run, reset.stderr, reset.stdout)
 		}
 		if kept := runViz(append(args, strings.Fields(advice)...)...); kept.stderr != "" || strings.Contains(kept.stdout, "infeasible") {
-			t.Errorf("%s %s warns %q, and prints:\n%s", run, advice, kept.stderr, kept.stdout)
+			t.Errorf("%s %s warns %q, want no warning and no infeasible step in\n%s", run, advice, kept.stderr, kept.stdout)
 		}
 	}
 	r := runViz("step", "hdds-17458", "--setup", "patched", "--brief", "-p", "report")

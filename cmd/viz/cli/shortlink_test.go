@@ -60,7 +60,7 @@ func TestShortLinkAndServer(t *testing.T) {
 	post.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	post.Header.Set("Origin", base)
 	if status, at := doWithoutRedirects(t, post); status != http.StatusSeeOther || at != short+"/made" {
-		t.Errorf("the form makes %d, %q of the same state, the command %s", status, at, short)
+		t.Errorf("for the same state the form answers %d to %q, want 303 to the command's link %s/made", status, at, short)
 	}
 	wantUsageErrors(t, map[string]string{"link hdds-17458 --data " + dir: "the data folder " + dir + " is in use by another process: if that is the server, make the short link in its Share menu"})
 	wantLines(t, mustRun(t, exitOK, "store", "check", "--data", dir), "short links  2")

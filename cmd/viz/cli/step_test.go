@@ -46,7 +46,7 @@ func runStepJSON(t *testing.T, code int, args ...string) stepOutput {
 	t.Helper()
 	out := mustRun(t, code, append([]string{"step", "--json"}, args...)...)
 	if strings.Contains(strings.ReplaceAll(out, `"name":null`, ""), ":null") {
-		t.Errorf("a null in\n%s", out)
+		t.Errorf("step --json: want no null except for the name in\n%s", out)
 	}
 	var s stepOutput
 	decodeJSONLine(t, out, &s)
@@ -305,7 +305,7 @@ func TestStepKeyOrder(t *testing.T) {
 		at = next
 	}
 	if strings.Contains(out, `\u0026`) || !strings.Contains(out, "&d=") {
-		t.Errorf("the link is escaped in\n%s", out)
+		t.Errorf("step --json: want a link with an unescaped &d= in\n%s", out)
 	}
 }
 
@@ -324,6 +324,7 @@ func TestPresetIsIgnoredWithFile(t *testing.T) {
 	const file = "../../../engine/recorded/testdata/drawn/bag.out"
 	r := runViz("step", file, "-p", "nonsense")
 	if r.code != exitBroken || r.stdout != runViz("step", file).stdout || !strings.Contains(r.stderr, "-p is ignored") {
-		t.Errorf("exit %d: %s", r.code, r.stderr)
+		t.Errorf("step FILE -p nonsense: exit code %d and stderr %q, want %d, the same run as without -p, and \"-p is ignored\"",
+			r.code, r.stderr, exitBroken)
 	}
 }

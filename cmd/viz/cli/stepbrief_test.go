@@ -72,6 +72,6 @@ func TestBriefRefusesWhatHasNoStory(t *testing.T) {
 func TestHelpBeginsWithTheCommonCommands(t *testing.T) {
 	first := regexp.MustCompile(`(?m)^  [a-z-]+  `).FindAllString(mustRun(t, 0, "--help"), 4)
 	if got := strings.Fields(strings.Join(first, "")); !slices.Equal(got, []string{"check", "list", "serve", "step"}) {
-		t.Errorf("the help begins with %q", got)
+		t.Errorf("the help begins with the commands %q, want check, list, serve and step", got)
 	}
 }

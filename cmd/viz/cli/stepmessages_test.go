@@ -8,7 +8,7 @@ import (
 func TestStepListsMessagesInFlight(t *testing.T) {
 	const testdata = "../../../engine/recorded/testdata/"
 	if out := mustRun(t, 1, "step", testdata+"drawn/pipes.out"); !strings.Contains(out, "2 messages are still in flight:\n  1 to 2: ") {
-		t.Errorf("two messages that nobody has received give\n%s", out)
+		t.Errorf("step pipes.out: want 2 messages still in flight, the first from 1 to 2, in\n%s", out)
 	}
 	out := mustRun(t, 1, "step", testdata+"misread/never-arrives.out")
 	if strings.Contains(out, "in flight") {

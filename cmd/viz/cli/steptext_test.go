@@ -37,7 +37,7 @@ func TestStepText(t *testing.T) {
 		}
 	}
 	if n := strings.Count(out, "✕ agreement: "); n != 1 {
-		t.Errorf("agreement breaks %d times", n)
+		t.Errorf("step reports the violation of agreement %d times, want once", n)
 	}
 }
 
@@ -48,7 +48,7 @@ func TestStepTextAligns(t *testing.T) {
 	table, _, _ = strings.Cut("  om  "+table, "\n\n")
 	lines := strings.Split(table, "\n")
 	if len(lines) < 20 {
-		t.Fatalf("a table of %d lines in\n%s", len(lines), out)
+		t.Fatalf("the table has %d lines, want at least 20:\n%s", len(lines), out)
 	}
 	for _, name := range []string{"om1", "om2"} {
 		column := strings.Index(lines[0], name)

@@ -49,7 +49,9 @@ func TestStoreCommands(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantLines(t, mustRun(t, exitBroken, "store", "check", "--data", dir), "short links  1", "damaged  1", "What is damaged is not shown to anybody; the next start of the server sets it aside.")
-	if got, want := mustRun(t, exitBroken, "store", "check", "--json", "--data", dir), fmt.Sprintf(`{"folder":%q,"whole":1,"expired":0,"damaged":1,"unfinished":0,"lost":false,"files":0,"damagedFiles":0}`+"\n", dir); got != want {
+	got := mustRun(t, exitBroken, "store", "check", "--json", "--data", dir)
+	want := fmt.Sprintf(`{"folder":%q,"whole":1,"expired":0,"damaged":1,"unfinished":0,"lost":false,"files":0,"damagedFiles":0}`+"\n", dir)
+	if got != want {
 		t.Errorf("store check --json prints %s, not %s", got, want)
 	}
 	if err := os.Rename(backup, file); err != nil {

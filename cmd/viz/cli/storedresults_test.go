@@ -120,7 +120,7 @@ func TestOnlyTheTerminalKeepsUntrustedResults(t *testing.T) {
 		s.VerdictsAreCurrent = c.isCurrent
 		runProgram(t, s, c.command)
 		if got := s.Verdicts != ""; got != c.want {
-			t.Errorf("%+v: the stored results are kept: %t", c, got)
+			t.Errorf("%+v: the stored results are kept: %t, want %t", c, got, c.want)
 		}
 	}
 }

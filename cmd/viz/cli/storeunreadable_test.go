@@ -69,7 +69,7 @@ func TestUnreadableStoredFile(t *testing.T) {
 		defer site.Shutdown(t.Context())
 		site.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/s/file-"+c.hash, nil))
 		if w.Code != http.StatusInternalServerError || !strings.Contains(w.Body.String(), reason) {
-			t.Errorf("%s: the page answers %d: %s", reason, w.Code, w.Body)
+			t.Errorf("%s: the page answers %d, want 500 with that reason: %s", reason, w.Code, w.Body)
 		}
 	}
 }

@@ -20,7 +20,7 @@ func TestMatchFollowsNoLink(t *testing.T) {
 		}
 	}
 	if got, stderr := runMatchJSON(t, "hdds-17458", dir); got.String() != "maybe; om1 -loop -more -om2.log" {
-		t.Errorf("got %s %s", got, stderr)
+		t.Errorf("match gives %q, want \"maybe; om1 -loop -more -om2.log\"; stderr is %q", got.String(), stderr)
 	}
 }
 

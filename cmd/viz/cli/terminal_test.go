@@ -22,7 +22,7 @@ func TestNoEscapeCodesWithoutTerminal(t *testing.T) {
 		var stdout strings.Builder
 		Main(context.Background(), testScenarios, strings.Fields(line), strings.NewReader(""), &stdout, log)
 		if strings.ContainsAny(stdout.String(), "\x1b\r") {
-			t.Errorf("viz %s prints for a terminal: %.200q", line, stdout.String())
+			t.Errorf("viz %s prints %.200q, want no control characters for a terminal", line, stdout.String())
 		}
 	}
 	said, err := os.ReadFile(log.Name())

@@ -18,7 +18,8 @@ func TestDropUntrusted(t *testing.T) {
 	unknown.AbstractVerdicts = "x"
 	stored.DropUntrusted([]*engine.Scenario{current, unknown})
 	if current.Verdicts == "" || unknown.Verdicts+unknown.AbstractVerdicts != "" {
-		t.Errorf("the current report keeps %d bytes, and the other one %d", len(current.Verdicts), len(unknown.Verdicts+unknown.AbstractVerdicts))
+		t.Errorf("the current report keeps %d bytes and the other one %d, want some and 0",
+			len(current.Verdicts), len(unknown.Verdicts+unknown.AbstractVerdicts))
 	}
 }
 
@@ -26,7 +27,8 @@ func TestSearchFindsWhatIsStored(t *testing.T) {
 	s := hdds13086.Scenario()
 	want := s.Verdicts
 	if r, warnings, err := stored.Search(t.Context(), s, verdicts.MaxStates); r.Declared != want || warnings != nil || err != nil {
-		t.Errorf("warnings %q, error %v, results:\n%s", warnings, err, r.Declared)
+		t.Errorf("Search gives the warnings %q and the error %v, want neither. Its results are\n%s\nwant\n%s",
+			warnings, err, r.Declared, want)
 	}
 }
 

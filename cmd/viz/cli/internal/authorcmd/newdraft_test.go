@@ -51,7 +51,7 @@ func TestParseDraftName(t *testing.T) {
 	}
 	for _, name := range []string{"", "-a", "a-", "a--b", "2pc", "a_b", "../a", "func", "a b", strings.Repeat("a", 41)} {
 		if got, err := parseDraftName(name); err == nil {
-			t.Errorf("%q is taken for %+v", name, got)
+			t.Errorf("parseDraftName(%q) = %+v, want an error", name, got)
 		}
 	}
 }

@@ -45,7 +45,7 @@ func TestAdviceOfSetupCanBeFollowed(t *testing.T) {
 				continue
 			}
 			if warnings != "" {
-				t.Errorf("%s warns again: %s", command, warnings)
+				t.Errorf("%s warns again, want no warning after following the advice: %s", command, warnings)
 			}
 			if patched, _ := compare.WithRole(got, engine.SetupPatched); got != patched {
 				t.Errorf("%s has the setup %q, want %q", command, got.Words(), patched.Words())

@@ -13,7 +13,7 @@ func TestListenError(t *testing.T) {
 	const want = "192.0.2.1:80 is no address of this machine: choose another with --addr, like 127.0.0.1:8080"
 	for _, err := range []error{&net.OpError{Err: os.NewSyscallError("bind", syscall.EADDRNOTAVAIL)}, &net.OpError{Err: &net.DNSError{}}} {
 		if got := listenError("addr", "192.0.2.1:80", err); got.Error() != want {
-			t.Errorf("%v is told as %q", err, got)
+			t.Errorf("listenError(%v) = %q, want %q", err, got, want)
 		}
 	}
 }

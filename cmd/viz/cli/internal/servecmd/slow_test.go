@@ -75,7 +75,8 @@ func TestSlowClientsTimeOut(t *testing.T) {
 					defer other.Close()
 					go func() { _, _ = io.WriteString(other, "GET /healthz HTTP/1.0\r\n\r\n") }()
 					if resp, err := io.ReadAll(other); err != nil || time.Since(began) != c.ends/2 || len(resp) == 0 {
-						t.Errorf("beside it another visitor gets %q, %v after %v", resp, err, time.Since(began))
+						t.Errorf("beside the slow client, another visitor gets %q, %v after %v; want an answer after %v",
+							resp, err, time.Since(began), c.ends/2)
 					}
 					time.Sleep(c.ends/2 + time.Nanosecond)
 					if n, err := client.Read(make([]byte, 1)); n != 0 || !errors.Is(err, io.EOF) {

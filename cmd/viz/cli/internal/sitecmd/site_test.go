@@ -18,7 +18,7 @@ import (
 func TestSiteFindsProgram(t *testing.T) {
 	s, err := findSourceModule(t.Context(), "", io.Discard)
 	if err != nil || s.program != "interleave/cmd/viz" {
-		t.Errorf("found %+v, %v", s, err)
+		t.Errorf("findSourceModule returns %+v, %v; want the program interleave/cmd/viz", s, err)
 	}
 }
 
@@ -61,7 +61,7 @@ func TestSiteKeepsFilesOfOthers(t *testing.T) {
 	putFiles(t, dir, map[string]string{"edited": "mine"})
 	for _, name := range []string{"CNAME", "edited"} {
 		if _, err := writeSiteFolder(dir, siteFiles{"a": []byte("2"), name: []byte("2")}); err == nil || !strings.Contains(err.Error(), name) {
-			t.Errorf("replacing %s: %v", name, err)
+			t.Errorf("replacing %s returns the error %v, want one that names the file", name, err)
 		}
 	}
 	wantSiteFolder(t, dir, map[string]string{"CNAME": "mine", "edited": "mine", "a": "1", "s": "", "s/old": "", "s/old/b": "1"})
@@ -95,7 +95,7 @@ func TestSiteBuild(t *testing.T) {
 	}{"the same": {render("a", traces), true}, "another engine": {render("b", traces), false}, "no trace": {render("a", nil), false}} {
 		for _, file := range []string{"worker.js", "index.html"} {
 			if got := string(c.files[file]) == string(first[file]); got != c.isSame {
-				t.Errorf("%s: %s is the same: %v", name, file, got)
+				t.Errorf("%s: %s is the same: %v, want %v", name, file, got, c.isSame)
 			}
 		}
 	}

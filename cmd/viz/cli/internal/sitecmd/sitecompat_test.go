@@ -34,7 +34,9 @@ func TestReleasedSites(t *testing.T) {
 			if !slices.Contains(r.Kept, "/s/"+was.ID) {
 				t.Errorf("the site keeps %v, want /s/%s among them", r.Kept, was.ID)
 			}
-			if got, want := publishedFile(t, dir, was.ID), publishedTracePath(was.ID); got != want {
+			got := publishedFile(t, dir, was.ID)
+			want := publishedTracePath(was.ID)
+			if got != want {
 				t.Errorf("%s is published as %q, want %q", was.ID, got, want)
 			}
 		}
@@ -66,10 +68,12 @@ func TestPublishingAgainRestoresOldLinks(t *testing.T) {
 	if _, err := os.Stat(filepath.Join(dir, "s", idIn05, "index.html")); err != nil {
 		t.Fatalf("a new site with the log lacks the page for its link of release 0.5: %v", err)
 	}
-	if got, want := publishedFile(t, dir, idIn05), publishedTracePath(id); got != want {
+	got := publishedFile(t, dir, idIn05)
+	want := publishedTracePath(id)
+	if got != want {
 		t.Fatalf("the link of release 0.5 leads to the file %q, want %q", got, want)
 	}
 	if r, err = publishTraces(t, dir, nil, id); err != nil || !slices.Contains(r.Ended, "/s/"+idIn05) || publishedFile(t, dir, idIn05) != "" {
-		t.Errorf("the old link outlasts the log: %+v, %v", r, err)
+		t.Errorf("removing the log gives %+v, %v; want its old link /s/%s ended and without a file", r, err, idIn05)
 	}
 }

@@ -47,7 +47,7 @@ func TestSiteKeepsTraces(t *testing.T) {
 	}
 	first, second := r.Traces[several], r.Traces[graphs]
 	id := strings.TrimPrefix(first, "/s/")
-	for _, link := range []string{first + "-5", first + "-5/embed"} {
+	for _, link := range []string{first, first + "-2", first + "-3", first + "-4", first + "-5", first + "-5/embed"} {
 		if !hasPage(link) {
 			t.Fatalf("a file with five traces has no page %s, want one", link)
 		}
@@ -71,7 +71,7 @@ func TestSiteKeepsTraces(t *testing.T) {
 	if len(r.Ended) > 0 {
 		t.Errorf("the second run ends the links %v, want none", r.Ended)
 	}
-	for _, link := range []string{first + "-2", second} {
+	for _, link := range []string{first, first + "-2", first + "-3", first + "-4", first + "-5", second} {
 		if !hasPage(link) {
 			t.Errorf("after the second run the page %s is gone, want it kept", link)
 		}
@@ -82,7 +82,7 @@ func TestSiteKeepsTraces(t *testing.T) {
 
 	for _, name := range []string{"nonsense", "file-0123456789abcdef0123"} {
 		if _, err := publishTraces(t, dir, nil, name); err == nil || !strings.Contains(err.Error(), name) {
-			t.Errorf("removing %s: %v", name, err)
+			t.Errorf("removing the unknown trace %s returns the error %v, want one that names it", name, err)
 		}
 	}
 	if _, err := publishTraces(t, dir, []string{several}, id); err == nil {
@@ -127,7 +127,7 @@ func TestEngineImportsNoCommands(t *testing.T) {
 			want = head + want + rest
 		}
 		if got := string(swapImportForBrowser([]byte(head + spec + rest))); got != want {
-			t.Errorf("%s becomes %q", imports, got)
+			t.Errorf("swapImportForBrowser turns %s into %q, want %q", imports, got, want)
 		}
 	}
 }

@@ -15,13 +15,14 @@ func TestLivenessOfDeclaredSetupNeedsNoSearch(t *testing.T) {
 	s.VerdictsAreCurrent = true
 	patched, _ := s.Named("patched")
 	if a, _ := findLivenessResult(patched, newStepSearch(ctx)).Answer("catch-up"); a.Verdict != engine.Holds {
-		t.Errorf("catch-up is %q in the patched setup", a.Verdict)
+		t.Errorf("catch-up is %q in the patched setup, want %q", a.Verdict, engine.Holds)
 	}
 	other, err := s.Setup("patched cut=on")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if l := findLivenessResult(other, newStepSearch(ctx)); l.isStored || l.Complete || l.States >= maxStepStates {
-		t.Errorf("a cancelled search has seen %d states", l.States)
+		t.Errorf("a cancelled search is stored: %t, complete: %t, and has %d states; want neither, and fewer than %d states",
+			l.isStored, l.Complete, l.States, maxStepStates)
 	}
 }

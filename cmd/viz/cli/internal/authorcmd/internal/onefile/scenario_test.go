@@ -19,12 +19,12 @@ func TestScenes(t *testing.T) { enginetest.Scenes(t, Scenario(), nil) }
 func TestOnlyUnpatchedFails(t *testing.T) {
 	s := Scenario()
 	if warnings := slices.Concat(s.Warnings, s.StalePresets(), s.Oversights()); len(warnings) > 0 {
-		t.Errorf("a new draft has the warnings %q", warnings)
+		t.Errorf("a new draft has the warnings %q, want none", warnings)
 	}
 	for name, want := range map[string]bool{"shipped": true, "patched": false} {
 		setup, _ := s.Named(name)
 		if r := explore.Search(t.Context(), setup.Machine(), explore.Options{}); r.Failed() != want || r.Ended != explore.Exhausted {
-			t.Errorf("%s fails: %v, and its search is %s", name, r.Failed(), r.Ended)
+			t.Errorf("%s fails: %v, and its search is %s; want %v and %s", name, r.Failed(), r.Ended, want, explore.Exhausted)
 		}
 	}
 }

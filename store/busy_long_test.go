@@ -33,7 +33,7 @@ func TestBusyKey(t *testing.T) {
 	s.SetNow(func() time.Time { return first.Ends.AddDate(1, 0, 0) })
 	must(t, s.ForgetRooms())
 	if left := s.Keys("r/"); len(left) != 0 {
-		t.Errorf("a year after the room has ended, the store has %v", left)
+		t.Errorf("a year after the room has ended, the store has %v, want no key of a room", left)
 	}
 }
 

@@ -62,7 +62,7 @@ func TestCheckDamage(t *testing.T) {
 		t.Errorf("a folder without a store has %+v", r)
 	}
 	if r, err := store.Check(folder(t, readFile(t, backup))); err != nil || r != (store.Report{Whole: 3}) {
-		t.Errorf("in the backup there is %+v, %v", r, err)
+		t.Errorf("Check of the backup reports %+v, %v; want 3 whole links and nothing else", r, err)
 	}
 	if _, err := os.Stat(filepath.Join(dir, "interleave.lock")); err == nil {
 		t.Error("checking leaves a lock behind")

@@ -88,7 +88,7 @@ func TestCut(t *testing.T) {
 		log, text := logged()
 		s, err := store.Open(dir, log)
 		if err != nil {
-			t.Fatalf("cut at %d: %v", n, err)
+			t.Fatalf("cut at %d, Open fails: %v", n, err)
 		}
 		for code := range after[len(after)-1].links {
 			want, there := last.links[code]
@@ -133,7 +133,8 @@ func TestZeroTail(t *testing.T) {
 			shut(t, s)
 		}
 		if r, err := store.Check(dir); err != nil || r != (store.Report{Whole: len(after[len(after)-1].links) + 3}) {
-			t.Errorf("after %d zeros there is %+v, %v", n, r, err)
+			t.Errorf("after %d zeros Check reports %+v, %v; want %d whole links and nothing else",
+				n, r, err, len(after[len(after)-1].links)+3)
 		}
 	}
 }
@@ -157,7 +158,7 @@ func flipped(t *testing.T, data []byte, links map[string]store.Link, bit int) {
 	s, err := store.Open(dir, log)
 	if err != nil {
 		if !strings.Contains(err.Error(), "has schema") { // as a newer program would write
-			t.Errorf("bit %d of byte %d: %v", bit%8, bit/8, err)
+			t.Errorf("bit %d of byte %d: Open fails with %v, want success or an error about the schema", bit%8, bit/8, err)
 		}
 		return
 	}
@@ -173,14 +174,17 @@ func flipped(t *testing.T, data []byte, links map[string]store.Link, bit int) {
 		}
 	}
 	if absent > 1 || s.Damaged() == 0 || !strings.Contains(text.String(), "the store was damaged") {
-		t.Errorf("bit %d of byte %d: %d links are absent, %d records damaged, the log says %q", bit%8, bit/8, absent, s.Damaged(), text)
+		t.Errorf("bit %d of byte %d: %d links are absent, %d records damaged, the log says %q; "+
+			"want at most 1 absent, and the damage counted and logged",
+			bit%8, bit/8, absent, s.Damaged(), text)
 	}
 	aside, _ := filepath.Glob(filepath.Join(dir, store.FileName+".corrupt-*"))
 	if len(aside) != 1 || !bytes.Equal(data, readFile(t, aside[0])) {
 		t.Errorf("bit %d of byte %d: the damaged file is not kept: %v", bit%8, bit/8, aside)
 	}
 	if r, err := store.Check(dir); err != nil || r.Damaged+int(r.Unfinished) > 0 || r.Whole != len(links)-absent {
-		t.Errorf("bit %d of byte %d: afterwards there is %+v, %v", bit%8, bit/8, r, err)
+		t.Errorf("bit %d of byte %d: afterwards Check reports %+v, %v; want %d whole links and nothing damaged or unfinished",
+			bit%8, bit/8, r, err, len(links)-absent)
 	}
 }
 
@@ -285,7 +289,7 @@ func TestScramble(t *testing.T) {
 			}
 		}
 		if (text.Len() == 0) != bytes.Equal(changed, data) {
-			r.Errorf("the log says %q", text)
+			r.Errorf("the log says %q, want an entry: %t", text, !bytes.Equal(changed, data))
 		}
 	})
 }

@@ -10,8 +10,8 @@ import (
 	"interleave/store"
 )
 
-// A permanent link that is given an expiry does not become permanent again, even after a restart
-// or a compaction.
+// Once a permanent link is given an expiry, neither a restart nor a compaction makes it permanent
+// again.
 func TestResurrection(t *testing.T) {
 	dir := t.TempDir()
 	now := time.Now()
@@ -38,7 +38,7 @@ func TestResurrection(t *testing.T) {
 		shut(t, s)
 	}
 	if n := size(t, dir); n > 1000 {
-		t.Errorf("after compaction the file has %d bytes", n)
+		t.Errorf("after compaction the file has %d bytes, want at most 1000", n)
 	}
 	now = now.Add(store.KeepExpired + time.Hour)
 	s = open(t, dir)
@@ -72,7 +72,7 @@ func TestCompaction(t *testing.T) {
 	}
 	wantAll(t, s, want)
 	if n := size(t, dir); n > 8192 {
-		t.Errorf("10 links take %d bytes", n)
+		t.Errorf("10 links take %d bytes, want at most 8192", n)
 	}
 	shut(t, s)
 	wantAll(t, open(t, dir), want)
@@ -128,7 +128,7 @@ func TestSyncFails(t *testing.T) {
 	}
 	shut(t, s)
 	if n := strings.Count(text.String(), "takes no more calls"); n != 1 {
-		t.Errorf("the log says it %d times: %s", n, text)
+		t.Errorf("the log says \"takes no more calls\" %d times, want once: %s", n, text)
 	}
 	wantLink(t, open(t, dir), code, numbered(1), nil)
 }

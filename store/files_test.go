@@ -90,7 +90,7 @@ func TestBackupHasFiles(t *testing.T) {
 	}
 	backup := filepath.Join(t.TempDir(), "backup")
 	if r, err := store.Backup(dir, backup); err != nil || r.Files != 2 {
-		t.Fatalf("the backup has %d files, %v", r.Files, err)
+		t.Fatalf("the backup has %d files, %v; want 2", r.Files, err)
 	}
 	if copied, err := os.ReadFile(filepath.Join(backup+".files", "aaaaaaaa.zip")); err != nil || !bytes.Equal(copied, packed) {
 		t.Errorf("the copied file differs, %v", err)
@@ -100,7 +100,7 @@ func TestBackupHasFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	if r, err := store.Check(dir); err != nil || r.Files != 1 || r.DamagedFiles != 1 {
-		t.Errorf("the check finds %d whole and %d damaged files, %v", r.Files, r.DamagedFiles, err)
+		t.Errorf("Check finds %d whole and %d damaged files, %v; want 1 of each", r.Files, r.DamagedFiles, err)
 	}
 }
 

@@ -55,7 +55,7 @@ func testMissingFiles(t *testing.T, open func() *store.Store) {
 			t.Errorf("%s: %v are missing, %v; want %v", when, got, err, want)
 		}
 		if got, err := s.HasFiles(t.Context(), someID); err != nil || got != has {
-			t.Errorf("%s: the store has the file: %v, %v", when, got, err)
+			t.Errorf("%s: HasFiles returns %v, %v; want %v", when, got, err, has)
 		}
 	}
 	put(t, s, store.Link{Address: "/s/hdds-17458"})
@@ -81,7 +81,7 @@ func TestBackupLeavesOutDamagedFiles(t *testing.T) {
 	must(t, store.RemoveFiles(dir, "cccccccc"))
 	backup := filepath.Join(restored, store.FileName)
 	if r, err := store.Backup(dir, backup); err != nil || r.Files != 1 || r.DamagedFiles != 1 {
-		t.Fatalf("the backup reports %+v, %v", r, err)
+		t.Fatalf("Backup reports %+v, %v; want 1 whole and 1 damaged file", r, err)
 	}
 	must(t, os.Rename(backup+".files", filepath.Join(restored, "files")))
 	if missing, err := store.MissingFiles(restored); err != nil || !slices.Equal(missing, []string{"bbbbbbbb"}) {

@@ -75,20 +75,21 @@ func TestFullDisk(t *testing.T) {
 		said = append(said, lines.Text())
 	}
 	if err := cmd.Wait(); err != nil || len(said) < 10 || !strings.HasPrefix(said[len(said)-1], "refused ") {
-		t.Fatalf("the process ended with %v and said %q", err, said)
+		t.Fatalf("the process ended with %v and said %q, want success and at least 10 lines, the last with the number of refused links",
+			err, said)
 	}
 	stored := said[:len(said)-1]
 	if said[len(said)-1] == "refused 0" {
 		t.Error("nothing was refused")
 	}
 	if r, err := store.Check(dir); err != nil || r != (store.Report{Whole: len(stored)}) {
-		t.Errorf("after %d links there are %+v, %v", len(stored), r, err)
+		t.Errorf("after %d links Check reports %+v, %v; want that many whole links and nothing else", len(stored), r, err)
 	}
 	s := open(t, dir)
 	for _, line := range stored {
 		number, code, _ := strings.Cut(line, " ")
 		if l, err := s.Link(code); err != nil || l.Title != "link "+number {
-			t.Errorf("link %s leads to %+v, %v", number, l, err)
+			t.Errorf("link %s leads to %+v, %v; want the title %q", number, l, err, "link "+number)
 		}
 	}
 }

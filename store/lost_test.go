@@ -36,10 +36,10 @@ func TestTotalLoss(t *testing.T) {
 		}
 		backup := filepath.Join(dir, "backup")
 		if _, err := store.Backup(dir, backup); err == nil || !strings.Contains(err.Error(), "has lost all its links") {
-			t.Errorf("%s: the backup says %v", name, err)
+			t.Errorf("%s: Backup returns the error %v, want one with \"has lost all its links\"", name, err)
 		}
 		if _, err := os.Lstat(backup); err == nil {
-			t.Errorf("%s: a backup was written", name)
+			t.Errorf("%s: a backup was written, want none of a lost store", name)
 		}
 		var log bytes.Buffer
 		s, err := store.Open(dir, slog.New(slog.NewTextHandler(&log, nil)))
@@ -47,19 +47,20 @@ func TestTotalLoss(t *testing.T) {
 			t.Fatal(err)
 		}
 		if !strings.Contains(log.String(), "the store has lost all its links") || s.Damaged() != 1 {
-			t.Errorf("%s: %d damaged, and the log says %s", name, s.Damaged(), &log)
+			t.Errorf("%s: %d records count as damaged, want 1 and \"the store has lost all its links\" in the log: %s",
+				name, s.Damaged(), &log)
 		}
 		copies, err := filepath.Glob(filepath.Join(dir, "interleave.db.corrupt-*"))
 		if err != nil || len(copies) != map[bool]int{true: 0, false: 1}[c.copied < 0] {
-			t.Errorf("%s: copies %v, %v", name, copies, err)
+			t.Errorf("%s: the copies set aside are %v, %v; want a single copy: %t", name, copies, err, c.copied >= 0)
 		}
 		for _, file := range copies {
 			if info, err := os.Stat(file); err != nil || int(info.Size()) != c.copied {
-				t.Errorf("%s: the copy has %d bytes, %v", name, info.Size(), err)
+				t.Errorf("%s: the copy has %d bytes, %v; want %d", name, info.Size(), err, c.copied)
 			}
 		}
 		if _, err := s.Link(code); err == nil {
-			t.Errorf("%s: the link is there", name)
+			t.Errorf("%s: Link finds the lost link, want an error", name)
 		}
 		again := put(t, s, store.Link{Address: "/s/a"})
 		shut(t, s)
@@ -107,10 +108,10 @@ func TestNewStores(t *testing.T) {
 		}
 		shut(t, s)
 		if strings.Contains(log.String(), "lost") || s.Damaged() != 0 {
-			t.Errorf("%s: %d damaged, and the log says %s", name, s.Damaged(), &log)
+			t.Errorf("%s: %d records count as damaged, want 0 and no loss in the log: %s", name, s.Damaged(), &log)
 		}
 		if r, err := store.Check(dir); err != nil || r.Lost || r.Whole != map[bool]int{true: 1}[len(data) == len(whole)] {
-			t.Errorf("%s: Check reports %+v, %v", name, r, err)
+			t.Errorf("%s: Check reports %+v, %v; want no loss, and one whole link only if the file was complete", name, r, err)
 		}
 		if _, err := os.Lstat(filepath.Join(dir, "interleave.mark")); err != nil {
 			t.Errorf("%s: want the marker file after Open: %v", name, err)

@@ -96,7 +96,7 @@ func (m *machine) check(t *rapid.T) {
 		got, err := m.store.Link(code)
 		if !want.Expires.IsZero() && !want.Expires.After(m.now) {
 			if !errors.Is(err, store.ErrExpired) {
-				t.Fatalf("%s, which expired at %v, leads to %+v, %v at %v", code, want.Expires, got, err, m.now)
+				t.Fatalf("%s, which expired at %v, leads to %+v, %v at %v; want %v", code, want.Expires, got, err, m.now, store.ErrExpired)
 			}
 			continue
 		}
@@ -113,7 +113,7 @@ func (m *machine) check(t *rapid.T) {
 		}
 	}
 	if n := m.store.Damaged(); n != 0 {
-		t.Fatalf("%d records are damaged", n)
+		t.Fatalf("%d records are damaged, want 0", n)
 	}
 }
 

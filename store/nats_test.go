@@ -70,7 +70,8 @@ func TestNamesTheSpaceThatNATSNeeds(t *testing.T) {
 	defer s.Close()
 	err = s.SaveFiles(someID, someFiles)
 	if !errors.Is(err, store.ErrNoSpace) || !errors.Is(s.Trouble(), store.ErrNoSpace) || !strings.Contains(log.String(), "1344 MiB") {
-		t.Errorf("the error is %v, the trouble %v, and the log has %q", err, s.Trouble(), &log)
+		t.Errorf("the error is %v, the trouble %v, and the log has %q; want %v twice, and 1344 MiB in the log",
+			err, s.Trouble(), &log, store.ErrNoSpace)
 	}
 	put(t, s, store.Link{Address: "/s/hdds-17458"})
 	wantSaved(t, connect(t, storetest.StartWith(t, "jetstream { max_file_store: 1344MB }").URL), someID, someFiles)
@@ -135,7 +136,7 @@ func TestRepairsLostChunks(t *testing.T) {
 	_, stream := fileStream(t, server.URL)
 	must(t, stream.Purge(t.Context(), jetstream.WithPurgeSubject(allChunks)))
 	if r, err := s.CheckShared(); err != nil || r != (store.Report{Whole: 1, DamagedFiles: 1}) {
-		t.Errorf("the check reports %+v, %v", r, err)
+		t.Errorf("CheckShared reports %+v, %v; want 1 whole link, 1 damaged file and nothing else", r, err)
 	}
 	wantSaved(t, s, someID, someFiles)
 }
@@ -163,7 +164,7 @@ func TestOutlivesRefusedLogins(t *testing.T) {
 		case line := <-refusals:
 			_, warning, isWarning := strings.Cut(line, "level=WARN")
 			if isWarning && warned[warning] {
-				t.Errorf("it warns again: %s", warning)
+				t.Errorf("the log repeats a warning, want each only once: %s", warning)
 			}
 			warned[warning] = true
 		case <-time.After(time.Minute):

@@ -85,7 +85,7 @@ func TestTwoProcesses(t *testing.T) {
 		said = append(said, lines.Text())
 	}
 	if err := cmd.Wait(); err == nil || !cmp.Equal(said, []string{"the data folder " + dir + " is in use by another process"}) {
-		t.Errorf("the second process ended with %v and said %q", err, said)
+		t.Errorf("the second process ended with %v and said %q, want it to fail because %s is in use by another process", err, said, dir)
 	}
 	if _, err := store.Open(dir, slog.New(slog.DiscardHandler)); err == nil {
 		t.Error("one process opens the folder twice")
@@ -138,7 +138,7 @@ func TestKill(t *testing.T) {
 			number, code, _ := strings.Cut(lines.Text(), " ")
 			n, err := strconv.Atoi(number)
 			if err != nil {
-				t.Fatalf("start %d: the process said %q", i, lines.Text())
+				t.Fatalf("start %d: the process said %q, want a link's number first", i, lines.Text())
 			}
 			codes[n] = code
 		}
@@ -153,7 +153,8 @@ func TestKill(t *testing.T) {
 		}
 		_ = cmd.Wait() // it was killed
 		if r, err := store.Check(dir); err != nil || r.Damaged > 0 || r.Whole < len(codes) {
-			t.Fatalf("after kill %d of %d acknowledged links there are %+v, %v", i+1, len(codes), r, err)
+			t.Fatalf("after kill %d, with %d acknowledged links, Check reports %+v, %v; want at least as many whole links and no damage",
+				i+1, len(codes), r, err)
 		}
 	}
 	s := open(t, dir)
@@ -161,7 +162,7 @@ func TestKill(t *testing.T) {
 		got, err := s.Link(code)
 		got.Expires = numbered(n).Expires
 		if err != nil || !cmp.Equal(got, numbered(n)) {
-			t.Errorf("the acknowledged link %d, %s, leads to %+v, %v", n, code, got, err)
+			t.Errorf("the acknowledged link %d, %s, leads to %+v, %v; want %+v", n, code, got, err, numbered(n))
 		}
 	}
 	t.Logf("%d kills, %d acknowledged links, none lost", times, len(codes))

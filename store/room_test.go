@@ -49,7 +49,7 @@ func TestRoom(t *testing.T) {
 		t.Fatal(err)
 	}
 	if now := s.Live(); now >= before {
-		t.Errorf("the store holds %d bytes, and %d when the room is forgotten", before, now)
+		t.Errorf("the store holds %d bytes, and %d when the room is forgotten, want fewer", before, now)
 	}
 	want(store.ErrRoomEnded)
 	if _, err := s.PutRoom("bcdefghj", store.Room{Address: "/s/shown", Ends: now}); err != nil { // which nobody forgets
@@ -65,7 +65,7 @@ func TestRoom(t *testing.T) {
 	}
 	for _, secret := range []string{"abcdefgh", "/s/shown"} {
 		if bytes.Contains(file, []byte(secret)) {
-			t.Errorf("the file has %s", secret)
+			t.Errorf("the file still contains %s, want it gone with the room", secret)
 		}
 	}
 	now = now.Add(30 * 24 * time.Hour)

@@ -41,7 +41,7 @@ func TestServersShare(t *testing.T) {
 	defer there.WatchRoom("abcdefgh", func(r store.Room) { changed <- r })()
 	defer there.HearRoom("abcdefgh", func(text []byte) { told <- string(text) })()
 	if diff := cmp.Diff(r.Address, (<-changed).Address); diff != "" {
-		t.Errorf("the room that there is: %s", diff)
+		t.Errorf("address of the existing room mismatch (-want +got):\n%s", diff)
 	}
 	r.Revision = 2
 	r.Address = "/s/2"
@@ -78,7 +78,7 @@ func TestAway(t *testing.T) {
 		l, err := s.Link(code)
 		if err == nil {
 			if l.Address != "/s/1" {
-				t.Errorf("it comes back with %+v", l)
+				t.Errorf("when the server is back, Link returns %+v, want the address /s/1", l)
 			}
 			return
 		}

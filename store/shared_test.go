@@ -36,7 +36,7 @@ func testKeepsLinks(t *testing.T, open func() *store.Store) {
 	}
 	other := put(t, s, store.Link{Address: l.Address})
 	if other == code {
-		t.Errorf("two links have the code %s", code)
+		t.Errorf("two different links have the code %s, want two codes", code)
 	}
 	shut(t, s)
 	s = open()
@@ -96,7 +96,7 @@ func testKeepsRooms(t *testing.T, open func() *store.Store) {
 	}
 	if s.Shared() { // a file forgets when it is rewritten
 		if left := s.Keys("r/"); len(left) > 0 {
-			t.Errorf("%v is left of the room", left)
+			t.Errorf("%v is left of the room, want no key", left)
 		}
 	}
 }

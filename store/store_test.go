@@ -79,7 +79,7 @@ func TestLinks(t *testing.T) {
 		code := put(t, s, l)
 		wantLink(t, s, code, l, nil)
 		if again := put(t, s, l); again != code {
-			t.Errorf("%+v got the codes %s and %s", l, code, again)
+			t.Errorf("%+v got the codes %s and %s, want the same code twice", l, code, again)
 		}
 		shut(t, s)
 		s = open(t, dir)
@@ -99,7 +99,7 @@ func TestSameLinkOnce(t *testing.T) {
 	before := size(t, dir)
 	for range 5 {
 		if again := put(t, s, numbered(1)); again != code {
-			t.Errorf("the same link has the codes %s and %s", code, again)
+			t.Errorf("the same link has the codes %s and %s, want one code", code, again)
 		}
 	}
 	spaced := numbered(1)
@@ -108,7 +108,7 @@ func TestSameLinkOnce(t *testing.T) {
 		t.Errorf("with white space around its title the link has the code %s, not %s", again, code)
 	}
 	if after := size(t, dir); after != before {
-		t.Errorf("the file grew from %d to %d bytes", before, after)
+		t.Errorf("storing the same link again changed the file from %d to %d bytes, want no change", before, after)
 	}
 }
 
@@ -155,7 +155,7 @@ func TestCollision(t *testing.T) {
 	}
 	longer := put(t, s, first)
 	if len(longer) != len(code)+1 || !strings.HasPrefix(longer, code) {
-		t.Errorf("beside %s the code is %s", code, longer)
+		t.Errorf("when %s is taken, the code is %s, want the taken code and one more character", code, longer)
 	}
 	wantLink(t, s, code, other, nil)
 	wantLink(t, s, longer, first, nil)

@@ -37,19 +37,19 @@ func TestReplaced(t *testing.T) {
 		}
 		put(t, s, store.Link{Address: "/s/b"})
 		if err := s.Trouble(); err != nil {
-			t.Fatalf("%s: before it there is trouble: %v", name, err)
+			t.Fatalf("%s: before the file is replaced, Trouble returns %v, want nil", name, err)
 		}
 		if err := replace(file, backup); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := s.PutLink(t.Context(), store.Link{Address: "/s/c"}); !errors.Is(err, store.ErrReplaced) {
-			t.Errorf("%s: a link is answered with %v", name, err)
+			t.Errorf("%s: PutLink returns the error %v, want %v", name, err, store.ErrReplaced)
 		}
 		if err := s.Trouble(); !errors.Is(err, store.ErrReplaced) {
-			t.Errorf("%s: the trouble is %v", name, err)
+			t.Errorf("%s: Trouble returns %v, want %v", name, err, store.ErrReplaced)
 		}
 		if _, err := s.Link(code); err != nil {
-			t.Errorf("%s: an earlier link is %v", name, err)
+			t.Errorf("%s: reading an earlier link fails with %v, want the link", name, err)
 		}
 		if name == "copied over" {
 			continue
@@ -59,7 +59,7 @@ func TestReplaced(t *testing.T) {
 		}
 		put(t, s, store.Link{Address: "/s/c"})
 		if err := s.Trouble(); err != nil {
-			t.Errorf("%s: with its file back there is %v", name, err)
+			t.Errorf("%s: with the file back, Trouble returns %v, want nil", name, err)
 		}
 	}
 }

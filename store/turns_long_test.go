@@ -52,7 +52,7 @@ func formerLeader(t *testing.T, urls string) int {
 	}
 	var n int
 	if _, err := fmt.Sscanf(stream.CachedInfo().Cluster.Leader, "n%d", &n); err != nil {
-		t.Fatalf("%+v leads: %v", stream.CachedInfo().Cluster, err)
+		t.Fatalf("the cluster is %+v, want a leader called n and a number: %v", stream.CachedInfo().Cluster, err)
 	}
 	answer, err := conn.RequestWithContext(ctx, "$JS.API.STREAM.LEADER.STEPDOWN.KV_interleave", nil)
 	if err != nil {

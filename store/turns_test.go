@@ -57,7 +57,8 @@ func (h *contest) now() int64 { return int64(time.Since(h.began)) }
 // turns changes a room as it reads it, until something has happened, and then some times more.
 // While the store is away nothing counts: without a leader all would be over at once.
 func (h *contest) turns(s *store.Store, client, more int, happened <-chan struct{}) error {
-	for n, end := 0, time.Now().Add(time.Minute); more > 0; n++ {
+	end := time.Now().Add(time.Minute)
+	for n := 0; more > 0; n++ {
 		r, err := s.Room("abcdefgh")
 		if errors.Is(err, store.ErrAway) && time.Now().Before(end) {
 			time.Sleep(time.Millisecond)

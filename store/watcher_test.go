@@ -11,7 +11,8 @@ func TestClosedWatcherIsNoEndOfList(t *testing.T) {
 		}
 		close(updates)
 		if all, err := initialValues(t.Context(), updates); (err == nil) != isComplete || (len(all) == 1) != isComplete {
-			t.Errorf("complete is %v: got %d values and %v", isComplete, len(all), err)
+			t.Errorf("a list that is complete: %v gives %d values and the error %v, want 1 value if it is complete, and otherwise an error",
+				isComplete, len(all), err)
 		}
 	}
 }

@@ -22,7 +22,8 @@ func TestReleasedNames(t *testing.T) {
 	all := a.All()
 	for name := range strings.FieldsSeq(releasedNames) {
 		if address := a.Path(name); len(all[address]) == 0 || path.Ext(address) != path.Ext(name) {
-			t.Errorf("%s leads to %q, which has %d bytes", name, address, len(all[address]))
+			t.Errorf("%s leads to %q, which has %d bytes, want a file with content and the same extension",
+				name, address, len(all[address]))
 		}
 	}
 	if a.Path("unknown.css") != "" {
@@ -47,7 +48,7 @@ func TestNoDuplicates(t *testing.T) {
 	addresses := map[string]string{}
 	for address, content := range Load().All() {
 		if other, ok := addresses[string(content)]; ok {
-			t.Errorf("%s and %s are the same", address, other)
+			t.Errorf("%s and %s have the same content, want it served only once", address, other)
 		}
 		addresses[string(content)] = address
 	}

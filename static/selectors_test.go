@@ -54,7 +54,7 @@ func repeatsAClass(selector string) bool {
 func eachSelector(t *testing.T, check func(sheet, selector string)) {
 	names, err := fs.Glob(files, "*.css")
 	if err != nil || len(names) == 0 {
-		t.Fatalf("%d sheets, %v", len(names), err)
+		t.Fatalf("found %d style sheets, %v; want at least one", len(names), err)
 	}
 	comment := regexp.MustCompile(`(?s)/\*.*?\*/`)
 	head := regexp.MustCompile(`([^{};]*)\{`)

@@ -130,7 +130,7 @@ func TestSheets(t *testing.T) {
 func TestSheetsKeepToTheDesignSystem(t *testing.T) {
 	names, err := fs.Glob(files, "css/*/*.css")
 	if err != nil || len(names) == 0 {
-		t.Fatalf("%d sheets, %v", len(names), err)
+		t.Fatalf("found %d style sheets, %v; want at least one", len(names), err)
 	}
 	literal := regexp.MustCompile(`font(-size)?:[^;/]*\dpx|(?m)^ +[a-z][a-z-]*: [^;{}]*#[0-9a-f]{3,8}\b[^{};]*;`)
 	width := regexp.MustCompile(`(?:@media|and|,) \(((?:min|max)-width: \w+)\)`)
@@ -145,7 +145,7 @@ func TestSheetsKeepToTheDesignSystem(t *testing.T) {
 		}
 		for _, m := range width.FindAllSubmatch(sheet, -1) {
 			if !shared.Match(m[1]) {
-				t.Errorf("%s asks for %s", name, m[1])
+				t.Errorf("%s asks for %s, want one of the shared widths: %s", name, m[1], shared)
 			}
 		}
 	}
@@ -207,7 +207,7 @@ func splitOutsideBrackets(list, separators string) (all []string) {
 
 func TestAssetsAreLoadedOnce(t *testing.T) {
 	if n := testing.AllocsPerRun(1, func() { Load() }); n > 0 {
-		t.Errorf("a second Load allocates %v times", n)
+		t.Errorf("a second Load allocates %v times, want 0", n)
 	}
 	clear(Load().All()[Load().Path("icon.svg")])
 	if !strings.Contains(Content("icon.svg"), "<svg") {

@@ -64,7 +64,7 @@ func TestAboutPage(t *testing.T) {
 	}
 	h := claiming(t, "", claimed(slices.Collect(maps.Keys(want))...))
 	if first := text(body(t, get(h, aboutPath))); !strings.Contains(first, "A deleted bucket comes back") {
-		t.Errorf("at first the page says %s", first)
+		t.Errorf("before the claims are checked the page says %s, want the report's title", first)
 	}
 	page := await(t, h, aboutPath, "4 confirmed")
 	for id, parts := range want {
@@ -79,7 +79,7 @@ func TestAboutPage(t *testing.T) {
 	}
 	for _, never := range []string{"proved", "proven", "safe"} {
 		if regexp.MustCompile(`\b` + never + `\b`).MatchString(strings.ToLower(text(page))) {
-			t.Errorf("the page says %q", never)
+			t.Errorf("the page says %q, want no claim of proof or safety", never)
 		}
 	}
 	if again := body(t, get(h, aboutPath)); again != page {
@@ -150,7 +150,7 @@ func TestOursTagged(t *testing.T) {
 		}
 	}
 	if n := strings.Count(menu, badge); n == 0 || n != ours {
-		t.Errorf("%d badges in the menu for %d presets", n, ours)
+		t.Errorf("%d badges in the menu for %d presets, want one for each, and at least one", n, ours)
 	}
 }
 
@@ -170,7 +170,7 @@ func TestAboutAddresses(t *testing.T) {
 	page := await(t, claiming(t, "https://example.org/class/viz/", claimed("17458-10")), "/class/viz"+aboutPath, "1 confirmed")
 	for _, m := range regexp.MustCompile(`(?:href|action)="(/[^"]*)"`).FindAllStringSubmatch(page, -1) {
 		if !strings.HasPrefix(m[1], "/class/viz/") {
-			t.Errorf("%s leads beside the base path", m[1])
+			t.Errorf("the page links to %s, want a link under /class/viz/", m[1])
 		}
 	}
 }
@@ -229,14 +229,14 @@ func testClaimsInBackground(t *testing.T) {
 		t.Fatal(err)
 	}
 	if r := get(h, aboutPath); r.StatusCode != http.StatusOK {
-		t.Errorf("after the shutdown the page answers %d", r.StatusCode)
+		t.Errorf("after the shutdown the page answers %d, want 200", r.StatusCode)
 	}
 }
 
 func TestOmissionsNameSettingsByTheirTitles(t *testing.T) {
 	_, omissions, _ := strings.Cut(text(body(t, get(reading(), "/s/hdds-16832/about"))), "What the model leaves out")
 	if !strings.Contains(omissions, "“crashes: on”") || strings.Contains(omissions, "crash=on") {
-		t.Errorf("the page says: %s", omissions)
+		t.Errorf("the omissions are %q, want “crashes: on” in place of crash=on", omissions)
 	}
 }
 
@@ -264,6 +264,7 @@ func TestClaimNamesItsLimit(t *testing.T) {
 	})
 	page := body(t, get(start(t, web.Config{Scenarios: []*engine.Scenario{&s}}), "/s/hdds-17579/about"))
 	if !strings.Contains(row(t, page, "17579-49"), "p=limit-terms") || strings.Contains(row(t, page, "17579-01"), "p=limit") {
-		t.Errorf("the claims are %s and %s", row(t, page, "17579-49"), row(t, page, "17579-01"))
+		t.Errorf("claim 49 is %s\nand claim 01 is %s\nwant p=limit-terms in 49, and no p=limit in 01",
+			row(t, page, "17579-49"), row(t, page, "17579-01"))
 	}
 }

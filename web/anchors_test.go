@@ -21,10 +21,10 @@ func TestAnchorsShown(t *testing.T) {
 			continue
 		}
 		if err != nil || len(all) == 0 {
-			t.Fatalf("%s: %d anchors, %v", s.ID, len(all), err)
+			t.Fatalf("%s: %d anchors, %v; want at least one and no error", s.ID, len(all), err)
 		}
 		if n := strings.Count(table, "<dt>"); n != len(all) {
-			t.Errorf("%s: %d rows for %d anchors", s.ID, n, len(all))
+			t.Errorf("%s: %d rows for %d anchors, want one for each", s.ID, n, len(all))
 		}
 		said := text(table)
 		source := html.UnescapeString(table)

@@ -23,7 +23,8 @@ func testBoxesKeepTheirQuestion(t *testing.T, p portion) {
 			failure, ok := analysis.Predict(nil, setup, schedule).Failure()
 			setups := patchCombinations(t, setup)
 			if !ok || len(setups) < 2 {
-				t.Fatalf("%s, %s: fails: %v, with %d combinations", s.ID, preset, ok, len(setups))
+				t.Fatalf("%s, %s: fails: %v, with %d combinations; want a failure and at least 2 combinations",
+					s.ID, preset, ok, len(setups))
 			}
 			for _, flipped := range setups {
 				link := failure.Under(flipped).String()
@@ -76,6 +77,6 @@ func TestBoxesClaimOnlyWhatIsKnown(t *testing.T) {
 func TestSafeOutlookNamesItsScope(t *testing.T) {
 	failing, safe, _ := strings.Cut(boxesOf(t, "/s/hdds-17458?e=a1"), "Patched")
 	if strings.Contains(failing, "these settings") || !strings.Contains(safe, "these settings") {
-		t.Errorf("the failing box is %s\nand the safe one %s", failing, safe)
+		t.Errorf("the failing box is %s\nand the safe box is %s\nwant “these settings” in the safe box only", failing, safe)
 	}
 }

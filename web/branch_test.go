@@ -60,7 +60,7 @@ func TestRandomWalk(t *testing.T) {
 		link = r.Header.Get("Location")
 		u, err := url.Parse(link)
 		if err != nil || r.StatusCode != 302 {
-			t.Fatalf("%s answers %d, %v", of, r.StatusCode, err)
+			t.Fatalf("%s answers %d, %v; want 302 and no error", of, r.StatusCode, err)
 		}
 		a, err := address.Parse(listed(), u.Path, u.RawQuery)
 		if err != nil {
@@ -70,7 +70,7 @@ func TestRandomWalk(t *testing.T) {
 	}
 	link, trace := draw("seed=17&events=20")
 	if trace.Len() != 21 {
-		t.Errorf("a walk of 20 events behind one has %d", trace.Len())
+		t.Errorf("a walk of 20 events after one event has %d events, want 21", trace.Len())
 	}
 	for n := 1; n <= trace.Len(); n++ {
 		if !trace.Steps[n].Happened() {
@@ -78,7 +78,7 @@ func TestRandomWalk(t *testing.T) {
 		}
 	}
 	if again, _ := draw("seed=17&events=20"); again != link {
-		t.Errorf("the same seed draws %s, and %s", link, again)
+		t.Errorf("the same seed draws %s, and %s; want the same run", link, again)
 	}
 	if other, _ := draw("seed=18&events=20"); other == strings.ReplaceAll(link, "17.20", "18.20") {
 		t.Errorf("another seed draws the same: %s", other)
@@ -92,7 +92,7 @@ func TestRandomWalk(t *testing.T) {
 		if n := compare.Breaks(trace, ""); n == trace.Len() {
 			stopped++
 		} else if n >= 0 {
-			t.Errorf("the walk of seed %s goes on behind what breaks at %d, to %d", seed, n, trace.Len())
+			t.Errorf("the walk of seed %s has %d steps, want it to stop at the violation at step %d", seed, trace.Len(), n)
 		}
 	}
 	if stopped == 0 {
@@ -105,7 +105,7 @@ func TestRandomWalk(t *testing.T) {
 			changed = changed || c.Key == "om2/applied"
 		}
 		if changed != (n == trace.Len()) {
-			t.Errorf("the cell changes at step %d of %d: %v", n, trace.Len(), changed)
+			t.Errorf("the cell changes at step %d of %d: %v, want a change at the last step only", n, trace.Len(), changed)
 		}
 	}
 }

@@ -11,7 +11,7 @@ func TestAnswerFollowsTheHints(t *testing.T) {
 		for hints, want := range map[string]bool{"2": false, "3": true} {
 			page := read(t, "/s/hdds-17458/challenge/"+name+"?e=a1&h="+hints)
 			if got := strings.Contains(page, "Show answer"); got != want {
-				t.Errorf("%s offers its answer after %s hints: %v", name, hints, got)
+				t.Errorf("%s offers its answer after %s hints: %v, want %v", name, hints, got, want)
 			}
 		}
 	}
@@ -35,7 +35,7 @@ func TestAnswerPlaysASolution(t *testing.T) {
 		run := parseLink(t, attributeOf(page, "look-ahead", "href"))
 		last := len(run.Schedule)
 		if to := attributeOf(page, "look-ahead", "data-plays-to"); run.Step != len(task.Events) || to != strconv.Itoa(last) {
-			t.Errorf("%s plays %s to step %s", target, run, to)
+			t.Errorf("%s plays %s to step %s; want it to play from step %d to %d", target, run, to, len(task.Events), last)
 		}
 		run.Play.Name = task.Name
 		run.Preset = "" // a challenge refuses a preset

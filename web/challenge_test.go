@@ -54,7 +54,7 @@ func testChallengeKeepsItsAnswer(t *testing.T, p portion) {
 				page := body(t, w.Result())
 				for _, tell := range spoilers {
 					if strings.Contains(page, tell) && !strings.Contains(c.Goal, tell) {
-						t.Errorf("%s: the %s has %q", path, name, tell)
+						t.Errorf("%s: the %s has %q, want it hidden until the challenge is solved", path, name, tell)
 					}
 				}
 			}
@@ -72,7 +72,7 @@ func TestChallengeForetellsNothing(t *testing.T) {
 			t.Errorf("a step page has no %q any more", tells)
 		}
 		if strings.Contains(challenge, tells) {
-			t.Errorf("a challenge has %q", tells)
+			t.Errorf("a challenge has %q, want no preview of a result", tells)
 		}
 	}
 }

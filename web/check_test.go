@@ -49,15 +49,15 @@ func TestCheckPage(t *testing.T) {
 	h := serve(t, "")
 	const undeclared = "/s/hdds-17458/check?v=om1.wait.om3.wait.oms.3"
 	if page := text(body(t, get(h, undeclared))); !strings.Contains(page, "This case has not been checked yet.") {
-		t.Errorf("of a setup that nobody declares, and before it is asked for, the page says %s", page)
+		t.Errorf("before a search of an undeclared setup the page says %s, want “This case has not been checked yet.”", page)
 	}
 	const at = "/s/hdds-17458/check"
 	if page := text(body(t, get(h, at))); !strings.Contains(page, "From an earlier search. This server is repeating it.") {
-		t.Errorf("before it is asked for, the page says %s", page)
+		t.Errorf("before a search the page says %s, want “From an earlier search. This server is repeating it.”", page)
 	}
 	r := post(h, at, url.Values{"do": {"search"}})
 	if r.StatusCode != http.StatusSeeOther || r.Header.Get("Location") != at {
-		t.Fatalf("the form answers %d, %s", r.StatusCode, r.Header.Get("Location"))
+		t.Fatalf("the form answers %d, %s; want 303 to %s", r.StatusCode, r.Header.Get("Location"), at)
 	}
 	page := await(t, h, at, "The search is complete.")
 	for _, want := range []string{
@@ -76,7 +76,7 @@ func TestCheckPage(t *testing.T) {
 	}
 	for _, never := range []string{"proved", "proven", "safe"} {
 		if strings.Contains(strings.ToLower(text(page)), never) {
-			t.Errorf("the page says %q", never)
+			t.Errorf("the page says %q, want no claim of proof or safety", never)
 		}
 	}
 	if again := body(t, get(h, at)); again != page {
@@ -89,11 +89,11 @@ func TestCheckTakesOtherSettings(t *testing.T) {
 	const at = "/s/hdds-17458/check"
 	r := post(h, at, url.Values{"do": {"choose"}, "row": {"2"}, "set": {"oms=2", "log=live"}})
 	if to := r.Header.Get("Location"); to != at+"?v=om2.wait.log.live" {
-		t.Fatalf("the form answers %d, %s", r.StatusCode, to)
+		t.Fatalf("the form answers %d, %s; want a redirect to %s?v=om2.wait.log.live", r.StatusCode, to, at)
 	}
 	await(t, h, r.Header.Get("Location"), "The search is complete.")
 	if r := post(h, at, url.Values{"do": {"choose"}, "set": {"oms=9"}}); r.StatusCode != http.StatusBadRequest {
-		t.Errorf("nine OMs are answered with %d", r.StatusCode)
+		t.Errorf("nine OMs are answered with %d, want 400", r.StatusCode)
 	}
 }
 
@@ -176,10 +176,10 @@ func TestShortenAndWhy(t *testing.T) {
 	longer := "a1.a1.a2.s2.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2"
 	r := get(h, "/s/hdds-17458/shorten?e="+longer)
 	if got := r.Header.Get("Location"); r.StatusCode != 302 || got != "/s/hdds-17458?e=a1.a1.a2.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2&b=3.s2.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2" {
-		t.Errorf("shortening answers %d, %s", r.StatusCode, got)
+		t.Errorf("shortening answers %d, %s; want 302 to the run without step 4, with the original run as a branch", r.StatusCode, got)
 	}
 	if to := get(h, "/s/hdds-17458/why?of=agreement&e="+longer).Header.Get("Location"); to != "/s/hdds-17458?e="+longer {
-		t.Errorf("an older link to the explanation leads to %q", to)
+		t.Errorf("an older link to the explanation leads to %q, want the run %s", to, longer)
 	}
 	if r := get(h, "/s/hdds-17458/shorten?e=a1"); r.StatusCode != 400 {
 		t.Errorf("shortening what is not broken answers %d", r.StatusCode)
@@ -226,13 +226,13 @@ func TestCheckBlamesNoVersionForABudget(t *testing.T) {
 	_, rules, _ := strings.Cut(text(page), "The properties of this case")
 	rules, _, _ = strings.Cut(rules, "Other settings")
 	if !strings.Contains(section(page, "answer"), budget) || !strings.Contains(rules, budget) || strings.Contains(rules, never) {
-		t.Errorf("schedule B has: %s", text(page))
+		t.Errorf("schedule B: want %q in the answer and the properties, and no %q in the properties, got: %s", budget, never, text(page))
 	}
 	paused := text(body(t, get(reading(), "/s/hdds-17458/check?v=om1.wait.om2.wait.pause.on")))
 	wantText(t, "the Check page of an endless wait", paused, "may wait for om")
 	wantNoText(t, "the Check page of an endless wait", paused, budget)
 	if page := text(body(t, get(reading(), "/s/hdds-16804/check"))); !strings.Contains(page, never) {
-		t.Errorf("a lost command has: %s", page)
+		t.Errorf("the Check page of a lost command lacks %q: %s", never, page)
 	}
 }
 
@@ -255,7 +255,7 @@ func TestCheckTabLeadsToTheTable(t *testing.T) {
 	for query, isPlain := range queries {
 		tab := firstCapture(follow(t, reading(), "/s/hdds-17579?"+query), `href="([^"]*)"[^>]*>Check<`)
 		if strings.HasPrefix(tab, "/s/hdds-17579/check?back=") != isPlain || tab == "" {
-			t.Errorf("from %s, the tab leads to %q", query, tab)
+			t.Errorf("from %s, the tab leads to %q; want a link, to the Check page without a setup: %t", query, tab, isPlain)
 		}
 	}
 }

@@ -28,7 +28,8 @@ func TestCommentCanBePosted(t *testing.T) {
 			run := parseLink(t, "/s/"+link)
 			found, err := export.Read(listed(), nil, comment)
 			if err != nil || found.At.String() != run.At(len(run.Schedule)).String() || !strings.Contains(comment, "&d=") {
-				t.Errorf("%s: the comment reopens as %+v, %v", target, found, err)
+				t.Errorf("%s: the comment reopens as %+v, %v; want %s, from a link with a digest",
+					target, found, err, run.At(len(run.Schedule)))
 			}
 		}
 	}
@@ -43,7 +44,7 @@ func TestCommentWithoutAStoryKeepsItsSteps(t *testing.T) {
 func TestTicketsSettingsAreNoDeparture(t *testing.T) {
 	for preset, differs := range map[string]bool{"report": false, "resent": true} {
 		if text := read(t, "/s/hdds-16804/export?format=jira&p="+preset); strings.Contains(text, "the default") != differs {
-			t.Errorf("%s: got\n%s", preset, text)
+			t.Errorf("the comment on %s mentions the default: %t, want %t:\n%s", preset, !differs, differs, text)
 		}
 	}
 }

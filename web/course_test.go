@@ -56,7 +56,7 @@ func TestVerdictIsAboutTheAnswer(t *testing.T) {
 			t.Errorf("%s says %q, want %q", query, got, want)
 		}
 		if links := captures(page, `id="(?:other-order|undo-turn|turn-next)"[^>]* href="([^"]*guess[^"]*)"`); links != nil {
-			t.Errorf("%s passes the choice on to %q", query, links)
+			t.Errorf("%s passes the choice on to %q, want no link with the guess", query, links)
 		}
 	}
 }
@@ -102,7 +102,7 @@ func TestVerdictComesLast(t *testing.T) {
 		for step, isTold := range map[string]bool{"": true, c.step: false} {
 			page := body(t, get(reading(), "/s/"+c.chapter+step))
 			if strings.Contains(page, c.result) != isTold || strings.Contains(page, `id="outcome"`) != isTold {
-				t.Errorf("%s%s tells its result: %v", c.chapter, step, !isTold)
+				t.Errorf("%s%s: want the result %q and the outcome shown: %t, but at least one differs", c.chapter, step, c.result, isTold)
 			}
 		}
 	}
@@ -162,7 +162,7 @@ func solveTasks(t *testing.T, s *engine.Scenario, page string) string {
 	page = body(t, get(reading(), at+"?e="+bug.Solution))
 	at, patch := follow(patchLink)
 	if !bug.IsTask() || !patch.IsTask() || patch.Setup == bug.Setup {
-		t.Errorf("%s tries the patch in %s", s.ID, patch.Setup.Words())
+		t.Errorf("%s tries the patch in %s; want two tasks with different setups", s.ID, patch.Setup.Words())
 	}
 	return body(t, get(reading(), at+"?h=n"))
 }

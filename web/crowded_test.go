@@ -49,7 +49,7 @@ func countBuilds(t *testing.T, visits []*visit) int {
 	for i, v := range visits {
 		<-v.done
 		if v.Code != http.StatusOK {
-			t.Fatalf("visit %d gets %d", i, v.Code)
+			t.Fatalf("visit %d gets %d, want 200", i, v.Code)
 		}
 		builds[v.built] = true
 	}
@@ -78,7 +78,7 @@ func TestEqualRequestsShareABuild(t *testing.T) {
 				<-visits[0].done
 				release()
 				if n := countBuilds(t, visits[1:]); n != 1 {
-					t.Errorf("there were %d builds", n)
+					t.Errorf("there were %d builds, want 1", n)
 				}
 			})
 		})
@@ -112,7 +112,7 @@ func TestManyExportsWaitTheirTurn(t *testing.T) {
 			visits = append(visits, beginVisit(t, h, fmt.Sprintf("http://host%d.example/s/hdds-17458/export?e=a2.a2.a1", i)))
 		}
 		if waiting, running := h.CountBuilds(); waiting != 98 || running != 2 {
-			t.Errorf("%d builds wait and %d run", waiting, running)
+			t.Errorf("%d builds wait and %d run, want 98 and 2", waiting, running)
 		}
 		<-time.After(15 * time.Second) // the clock of the bubble jumps
 		for _, v := range visits[3:] {
@@ -122,7 +122,7 @@ func TestManyExportsWaitTheirTurn(t *testing.T) {
 		visits[0].leave()
 		synctest.Wait()
 		if waiting, running := h.CountBuilds(); waiting != 0 || running != 2 {
-			t.Errorf("for the two visitors who stay, %d builds wait and %d run", waiting, running)
+			t.Errorf("for the two visitors who stay, %d builds wait and %d run, want 0 and 2", waiting, running)
 		}
 		release()
 		countBuilds(t, visits[1:3])
@@ -154,7 +154,7 @@ func TestEveryRouteRefusesALongURL(t *testing.T) {
 		"/s/hdds-17458/go?to=", "/s/hdds-17458/export?format=", "/s/hdds-17458/why?of=", "/s/hdds-17458/draft/export?text=",
 	} {
 		if got := get(reading(), prefix+strings.Repeat("1", 20_000)).StatusCode; got != http.StatusRequestURITooLong {
-			t.Errorf("%s… answers %d", prefix, got)
+			t.Errorf("%s… answers %d, want 414", prefix, got)
 		}
 	}
 }
@@ -168,7 +168,7 @@ func TestURLMayCarryTheLongestLink(t *testing.T) {
 		strings.Replace(link, "?", "/export?format=markdown&", 1), strings.Replace(link, "?", "/go?to=e.a2&", 1),
 	} {
 		if get(reading(), target).StatusCode == http.StatusRequestURITooLong {
-			t.Errorf("%.60s… is refused", target)
+			t.Errorf("%.60s… is refused as too long, want it accepted", target)
 		}
 	}
 }

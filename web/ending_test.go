@@ -55,7 +55,7 @@ func TestEndingsOnPage(t *testing.T) {
 			t.Errorf("%s: tone, endings, signs and landmarks are %q, want %q", c.at, got, want)
 		}
 		if isMarked := strings.Contains(page, `<span class="sr">failure`); isMarked && c.tone != "bad" {
-			t.Errorf("%s: the stage marks harm", c.at)
+			t.Errorf("%s: the stage marks a failure, want none with the tone %q", c.at, c.tone)
 		}
 	}
 }
@@ -84,11 +84,11 @@ func TestWaysThroughEndings(t *testing.T) {
 	}
 	left := hrefOf(read(t, "/s/hdds-17458?k=3&p=report"), "on-a2")
 	if back := hrefOf(read(t, left), "mark-fork"); !strings.HasPrefix(back, "/s/hdds-17458?k=3&p=report&b=") {
-		t.Errorf("from %s the fork leads to %q", left, back)
+		t.Errorf("from %s the fork leads to %q, want step 3 of the ticket's run with a branch", left, back)
 	}
 	escape := read(t, hrefOf(read(t, "/s/hdds-16804?k=55&p=report"), "other-order"))
 	if ends := captures(escape, `data-outcome="(\w+)"`); ends[0] != "well" {
-		t.Errorf("the order that ends well ends %s", ends[0])
+		t.Errorf("the order that avoids the failure has the outcome %s, want well", ends[0])
 	}
 }
 
@@ -110,7 +110,7 @@ func TestTailAddresses(t *testing.T) {
 	}
 	for _, bad := range []string{"?a=x", "?a=-1", "/go?p=report&to=k.99", "/go?p=report&to=as.best.1", "/go?p=report&to=as.patched.99"} {
 		if status := get(h, "/s/hdds-17458"+bad).StatusCode; status != http.StatusBadRequest {
-			t.Errorf("%s answers %d", bad, status)
+			t.Errorf("%s answers %d, want 400", bad, status)
 		}
 	}
 }
@@ -218,7 +218,7 @@ func TestWayToHarmInALongRun(t *testing.T) {
 	for _, query := range []string{run + "&to=" + command, "om1.wait.om2.wait." + run + "&to=harm.shipped"} {
 		to := get(reading(), "/s/hdds-17458/go?v="+query).Header.Get("Location")
 		if strings.Contains(to, "wait") || !strings.Contains(read(t, to), `class="verdict bad`) {
-			t.Errorf("%s leads to %s", query, to)
+			t.Errorf("%s leads to %s, want an unpatched run that shows a failure", query, to)
 		}
 	}
 }
@@ -229,7 +229,7 @@ func TestChallengeKeepsEndings(t *testing.T) {
 		for _, c := range s.Challenges {
 			page := read(t, "/s/"+s.ID+"/challenge/"+c.Name)
 			if told := captures(page, `(data-outcome|data-tail|id="mark-|data-topic|data-ahead|data-outlook|data-plays-to|a failure is inevitable)`); told != nil {
-				t.Errorf("%s, %s has %q", s.ID, c.Name, told)
+				t.Errorf("%s, %s has %q, want nothing that gives the outcome away", s.ID, c.Name, told)
 			}
 		}
 	}

@@ -86,7 +86,7 @@ func TestModelFails(t *testing.T) {
 		others[c.fault] = true
 		for _, other := range []string{"/", "/s/hdds-17458", "/s/hdds-1/about", "/s/hdds-1/check", "/s/hdds-17458?p=report"} {
 			if r := get(h, other); r.StatusCode != http.StatusOK {
-				t.Errorf("%q: %s answers %d: %s", c.fault, other, r.StatusCode, excerpt(body(t, r)))
+				t.Errorf("%q: %s answers %d, want 200: %s", c.fault, other, r.StatusCode, excerpt(body(t, r)))
 			}
 		}
 	}
@@ -107,7 +107,7 @@ func TestFragmentFails(t *testing.T) {
 	w := httptest.NewRecorder()
 	h.ServeHTTP(w, r)
 	if w.Code != 500 || !strings.Contains(w.Body.String(), "the view after the events a1.a2") {
-		t.Errorf("status %d: %s", w.Code, excerpt(w.Body.String()))
+		t.Errorf("the fragment answers %d, want 500 and “the view after the events a1.a2”: %s", w.Code, excerpt(w.Body.String()))
 	}
 }
 

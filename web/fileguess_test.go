@@ -23,7 +23,7 @@ func TestFilterFindsAStep(t *testing.T) {
 	found := htmlBetween(read(path+"/go?k=0&filter=crash&to=filter"), `id="found-steps"`, "</p>")
 	steps := captures(found, `data-step="(\d+)"`)
 	if len(steps) != 1 || !strings.Contains(headlineOf(read(path+"?k="+steps[0])), "Crash") {
-		t.Errorf("the filter finds the steps %q", steps)
+		t.Errorf("the filter finds the steps %q, want one step, with Crash in its headline", steps)
 	}
 }
 

@@ -21,7 +21,7 @@ func importFile(t *testing.T, h http.Handler, content string) string {
 	t.Helper()
 	r := give(t, h, "/import", "", "", content)
 	if r.StatusCode != http.StatusSeeOther {
-		t.Fatalf("opening the file answers %d: %s", r.StatusCode, text(body(t, r)))
+		t.Fatalf("opening the file answers %d, want 303: %s", r.StatusCode, text(body(t, r)))
 	}
 	return r.Header.Get("Location")
 }
@@ -111,7 +111,7 @@ func TestSavedRunDoesNotReplaceItsTraceOnAStaticSite(t *testing.T) {
 	} {
 		to := importFile(t, h, content)
 		if strings.Contains(to, strings.TrimPrefix(path, "/s/")) || !strings.HasPrefix(get(h, to).Header.Get("Location"), path) {
-			t.Errorf("%s: the form leads to %s", kind, to)
+			t.Errorf("%s: the form leads to %s, want a link without the file's ID that redirects to %s", kind, to, path)
 		}
 	}
 }

@@ -12,7 +12,7 @@ func paste(t *testing.T, h http.Handler, name string) string {
 	t.Helper()
 	r := post(h, "/import", url.Values{"text": {trace(t, "forms/"+name)}})
 	if r.StatusCode != http.StatusSeeOther {
-		t.Fatalf("%s answers %d: %s", name, r.StatusCode, text(body(t, r)))
+		t.Fatalf("%s answers %d, want 303: %s", name, r.StatusCode, text(body(t, r)))
 	}
 	return r.Header.Get("Location")
 }

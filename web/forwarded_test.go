@@ -45,7 +45,11 @@ func TestForwarded(t *testing.T) {
 			h.ServeHTTP(w, r)
 			return w.Code
 		}
-		for store(c.first) != http.StatusTooManyRequests {
+		const mostRequests = 1000 // far more than the rate limit allows at once
+		for n := 1; store(c.first) != http.StatusTooManyRequests; n++ {
+			if n == mostRequests {
+				t.Fatalf("%s: none of %d requests was rate-limited, want status 429", c.name, n)
+			}
 		}
 		if got := store(c.second); got != c.status {
 			t.Errorf("%s: the next gets %d, want %d", c.name, got, c.status)

@@ -35,7 +35,7 @@ func TestRemovedStore(t *testing.T) {
 		t.Fatal(err)
 	}
 	if said := body(t, get(h, "/readyz")); !strings.HasPrefix(said, "degraded: the file of the store was removed") {
-		t.Errorf("/readyz says %q", said)
+		t.Errorf("/readyz says %q, want it to begin with “degraded: the file of the store was removed”", said)
 	}
 	for _, at := range []string{"/l", "/room"} {
 		r := post(h, at, url.Values{"link": {shownFirst}})

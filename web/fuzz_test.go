@@ -93,7 +93,7 @@ func FuzzMessage(f *testing.F) {
 			first, _, _ := strings.Cut(string(b), "\n")
 			var head struct{ ID, Status int }
 			if err := json.Unmarshal([]byte(first), &head); err != nil {
-				t.Fatalf("%q is answered with %.80q", said, first)
+				t.Fatalf("%q is answered with %.80q, want a line of JSON", said, first)
 			}
 			if head.ID == 77 && head.Status == http.StatusOK {
 				return

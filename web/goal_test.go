@@ -29,7 +29,7 @@ func TestOnlyATaskHasAGoal(t *testing.T) {
 	}
 	for name, link := range links {
 		if page := readFollowing(t, link); hasGoal(page) {
-			t.Errorf("%s has a goal, and is headed %q", name, headlineOf(page))
+			t.Errorf("%s has a goal, and is headed %q; want no goal", name, headlineOf(page))
 		}
 	}
 }
@@ -74,7 +74,7 @@ func TestOwnRunKeepsItsOutlookAfterAFault(t *testing.T) {
 	page := read(t, start+".el2.ct1.w2.r2-3.r2-3.c2.cf2.a2.sn2")
 	way := parseLink(t, attributeOf(page, "show-me", "href"))
 	if got := way.Scenario.Codes(way.Schedule[way.Step-3:]); got != "hl1.n2-1.in1" || !strings.Contains(page, "can fail in 3 steps") {
-		t.Errorf("after the partition, Show me ends with %s", got)
+		t.Errorf("after the partition, Show me ends with %s, want hl1.n2-1.in1 and a page that says “can fail in 3 steps”", got)
 	}
 	if next := hrefOf(page, "go-forward"); !strings.HasSuffix(next, ".sn2.hl1") {
 		t.Errorf("Next leads to %s, and does not reconnect om1", next)
@@ -88,10 +88,10 @@ func TestOwnRunThatEqualsAPresetStaysOwn(t *testing.T) {
 	} {
 		page := readFollowing(t, link)
 		if name := attributeOf(page, "run-name", "title"); name != "Your run" {
-			t.Errorf("%s is called %q", link, name)
+			t.Errorf("%s is called %q, want “Your run”", link, name)
 		}
 		if last := attributeOf(page, "view", "data-drawn"); last != attributeOf(page, "view", "data-step") {
-			t.Errorf("%s is drawn up to step %s", link, last)
+			t.Errorf("%s is drawn up to step %s, want the current step, %s", link, last, attributeOf(page, "view", "data-step"))
 		}
 		if !strings.Contains(page, "This run reproduces") {
 			t.Errorf("%s does not say that it reproduces the ticket", link)

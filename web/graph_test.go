@@ -33,13 +33,13 @@ func TestOpenGraphs(t *testing.T) {
 		wantNoClaims(t, page)
 		for _, claim := range []string{sentences.NothingWrong, sentences.Rules(0, 1)} {
 			if strings.Contains(page, claim) {
-				t.Errorf("the page of a state graph says %q", claim)
+				t.Errorf("the page of a state graph says %q, want no such claim", claim)
 			}
 		}
 	}
 	for _, path := range []string{"/danger", "/export?format=html", "/picture.png"} {
 		if r := get(h, at+path); r.StatusCode != http.StatusOK {
-			t.Errorf("%s answers %d", path, r.StatusCode)
+			t.Errorf("%s answers %d, want 200", path, r.StatusCode)
 		}
 	}
 }
@@ -53,7 +53,7 @@ func TestHold(t *testing.T) {
 	}
 	run.Fleeting = true
 	if says := text(body(t, get(h, h.Hold(run)))); !strings.Contains(says, "Links to it end with this server.") {
-		t.Errorf("the page says %s", says)
+		t.Errorf("the page lacks “Links to it end with this server.”: %s", says)
 	}
 }
 

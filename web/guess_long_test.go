@@ -31,7 +31,7 @@ func TestLargeClass(t *testing.T) {
 				return newVisitor(t, server.URL).enters(room)
 			}()
 			if revision, _, _ := hears(t, c); revision != 2 {
-				t.Errorf("a follower sees revision %d", revision)
+				t.Errorf("a follower sees revision %d, want 2", revision)
 			}
 		})
 	}

@@ -45,24 +45,24 @@ func TestGuesses(t *testing.T) {
 		follower := from(h, network, room).Cookies()[0]
 		for n := range 99 {
 			if r := from(h, network, "/room/"+code(n)); r.StatusCode != http.StatusNotFound {
-				t.Fatalf("code %d answers %d", n, r.StatusCode)
+				t.Fatalf("code %d answers %d, want 404", n, r.StatusCode)
 			}
 		}
 		for n := range 300 { // typed in capitals, which leads on and renders nothing
 			if r := from(h, network, "/room/"+strings.ToUpper(room[len("/room/"):])); r.Header.Get("Location") != room {
-				t.Fatalf("follower %d gets %d", n, r.StatusCode)
+				t.Fatalf("follower %d gets %d, want a redirect to %s", n, r.StatusCode, room)
 			}
 		}
 		if r := from(h, network, "/l/zzzzzzz"); r.StatusCode != http.StatusNotFound {
-			t.Fatalf("the last guess answers %d", r.StatusCode)
+			t.Fatalf("the last guess answers %d, want 404", r.StatusCode)
 		}
 		for _, target := range []string{"/room/" + code(100), room, room + "/take?key=x", room + "/ws", link, "/l/zzzzzzz"} {
 			if r := from(h, network, target); r.StatusCode != http.StatusTooManyRequests {
-				t.Errorf("after 100 wrong codes %s answers %d", target, r.StatusCode)
+				t.Errorf("after 100 wrong codes %s answers %d, want 429", target, r.StatusCode)
 			}
 		}
 		if r := from(h, network, room); r.Header.Get("Retry-After") != "1" {
-			t.Errorf("to be asked again after %q seconds", r.Header.Get("Retry-After"))
+			t.Errorf("Retry-After is %q, want 1", r.Header.Get("Retry-After"))
 		}
 		for who, r := range map[string]*http.Response{
 			"the presenter":   from(h, network, room, presenter),
@@ -70,7 +70,7 @@ func TestGuesses(t *testing.T) {
 			"another network": from(h, "192.0.2.8", room),
 		} {
 			if r.StatusCode != http.StatusOK {
-				t.Errorf("%s gets %d", who, r.StatusCode)
+				t.Errorf("%s gets %d, want 200", who, r.StatusCode)
 			}
 		}
 		forged := *follower
@@ -80,7 +80,7 @@ func TestGuesses(t *testing.T) {
 		}
 		time.Sleep(time.Second)
 		if r := from(h, network, room); r.StatusCode != http.StatusOK {
-			t.Errorf("a second later the room answers %d", r.StatusCode)
+			t.Errorf("a second later the room answers %d, want 200", r.StatusCode)
 		}
 	})
 }

@@ -25,7 +25,7 @@ func TestSavedFileHasTheHeadlinesOfItsPage(t *testing.T) {
 	const failure = 7
 	steps := savedSteps(t, body(t, get(h, at+"/embed?k=2")), "other")
 	if len(steps) != failure+1 {
-		t.Fatalf("the embed has %d states", len(steps))
+		t.Fatalf("the embed has %d states, want %d", len(steps), failure+1)
 	}
 	for n, step := range steps {
 		link := at
@@ -37,7 +37,7 @@ func TestSavedFileHasTheHeadlinesOfItsPage(t *testing.T) {
 			t.Errorf("step %d is saved as %q, %q, but the page has %q, %q", n, tone, says, wantTone, want)
 		}
 		if n < failure && (tone != "" || !strings.Contains(says, "This run violates a property at step 7")) {
-			t.Errorf("step %d, before the failure, is saved as %q, %q", n, tone, says)
+			t.Errorf("step %d, before the failure, is saved as %q, %q; want no tone, and a violation announced for step 7", n, tone, says)
 		}
 	}
 }
@@ -73,10 +73,12 @@ func TestPairHasTheCaptionsOfItsStories(t *testing.T) {
 			t.Errorf("%s has the captions %q and the current rows %q, want two of each", link, above, rows)
 			continue
 		}
-		if got, want := text(rows[0]), text(above[0]); !strings.HasSuffix(got, want) {
+		got := text(rows[0])
+		if want := text(above[0]); !strings.HasSuffix(got, want) {
 			t.Errorf("%s: the first story is at %q, want it to end with the caption %q", link, got, want)
 		}
-		if got, want := text(rows[1]), text(above[1]); got != want {
+		got = text(rows[1])
+		if want := text(above[1]); got != want {
 			t.Errorf("%s: the second story is at %q, want the caption %q", link, got, want)
 		}
 	}

@@ -22,7 +22,7 @@ func TestReady(t *testing.T) {
 			t.Errorf("/readyz answers %d, %q; want %d, %s", r.StatusCode, text, status, says)
 		}
 		if r := get(h, "/healthz"); r.StatusCode != http.StatusOK || body(t, r) != "ok\n" {
-			t.Errorf("/healthz answers %d", r.StatusCode)
+			t.Errorf("/healthz answers %d, want 200 and ok", r.StatusCode)
 		}
 	}
 	want(h, 200, "ready\n")

@@ -26,7 +26,7 @@ func TestHelp(t *testing.T) {
 	content, _, _ = strings.Cut(content, "</main>")
 	content = regexp.MustCompile(`(?s)<dl class="shortcuts">.*?</dl>`).ReplaceAllString(content, "") // one looks these up
 	if words := len(strings.Fields(text(strings.ReplaceAll("<main"+content, "<", " <")))); words > mostWords {
-		t.Errorf("the help page has %d words: move some to the manual", words)
+		t.Errorf("the help page has %d words, want at most %d: move some to the manual", words, mostWords)
 	}
 	checkAnchors(t, page, `href="#([^"]*)"`, page)
 }

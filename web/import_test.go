@@ -61,7 +61,7 @@ func TestImport(t *testing.T) {
 			t.Errorf("%.40q, %.40q: %d, %.300s; want %d, %s", c.text, c.file, r.StatusCode, page, c.status, c.says)
 		}
 		if c.status == 400 && !strings.Contains(page, ">"+c.text+"</textarea>") {
-			t.Errorf("the text %q is gone", c.text)
+			t.Errorf("the refused text %q is no longer in the form", c.text)
 		}
 	}
 	page := body(t, get(h, "/class/s/hdds-17458?e=a1&w=patched&file=9.2.unknown"))

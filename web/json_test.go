@@ -140,7 +140,7 @@ func TestDigestOfTwoRuns(t *testing.T) {
 		}
 		swapped := strings.Replace(link, "w=patched", "w=shipped", 1)
 		if !strings.Contains(body(t, get(h, swapped)), other) {
-			t.Errorf("nobody hears that the second run is another: %s", swapped)
+			t.Errorf("%s has another second run, but its page does not say %q", swapped, other)
 		}
 	}
 }

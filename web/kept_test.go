@@ -57,12 +57,12 @@ func TestGuardRemoved(t *testing.T) {
 	wantText(t, "the Check page before any search", before, "Every property holds in this case.All 119 states were checked.")
 	h := searching(t, c)
 	if lines := body(t, get(h, "/s/hdds-13086/danger?v=d1.turns")); !strings.Contains(lines, "in 7 steps.") {
-		t.Errorf("beside the step the server says %s", lines)
+		t.Errorf("/danger says %s, want a violation in 7 steps", lines)
 	}
 	await(t, h, check, "1 property is violated in this case.")
 	page := text(await(t, h, check, "All of them are checked."))
 	if !strings.Contains(page, "✕failsafter 7 steps") || strings.Contains(page, "earlier") {
-		t.Errorf("after all searches the check page says %s", page)
+		t.Errorf("after all searches the Check page says %s, want a failure after 7 steps and no earlier result", page)
 	}
 }
 
@@ -86,7 +86,7 @@ func TestPresetsOpenAtTheirHeadline(t *testing.T) {
 				}
 			}
 			if a, _ := p.Preset(s, preset.Name); want >= 0 && a.Step != want {
-				t.Errorf("%s, preset %s: it is opened at step %d, and what it is about breaks at %d", s.ID, preset.Name, a.Step, want)
+				t.Errorf("%s: the preset %s opens at step %d, want %d, where its property is violated", s.ID, preset.Name, a.Step, want)
 			}
 			if want >= 0 {
 				broken++
@@ -94,7 +94,7 @@ func TestPresetsOpenAtTheirHeadline(t *testing.T) {
 		}
 	}
 	if broken < 5 {
-		t.Errorf("%d presets break what they are about", broken)
+		t.Errorf("%d presets violate the property that they are about, want at least 5", broken)
 	}
 }
 
@@ -125,7 +125,7 @@ func TestPresetsByWhatComesOfThem(t *testing.T) {
 			}
 		}
 		if count != len(s.Presets) {
-			t.Errorf("%s: %d of %d presets are listed", s.ID, count, len(s.Presets))
+			t.Errorf("%s: %d of %d presets are listed, want all", s.ID, count, len(s.Presets))
 		}
 		page := read(t, "/s/"+s.ID)
 		said := text(page)

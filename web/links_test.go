@@ -113,11 +113,11 @@ func follow(t *testing.T, h http.Handler, link string) string {
 			return body(t, r)
 		}
 		if r.StatusCode != http.StatusFound {
-			t.Fatalf("%s answers %d", link, r.StatusCode)
+			t.Fatalf("%s answers %d, want a page or a redirect", link, r.StatusCode)
 		}
 		link = r.Header.Get("Location")
 	}
-	t.Fatalf("%s leads on and on", link)
+	t.Fatalf("%s redirects too often", link)
 	return ""
 }
 

@@ -52,11 +52,11 @@ func TestSocketIsGET(t *testing.T) {
 			Status int
 		}
 		if err := json.Unmarshal([]byte(first), &head); err != nil || head.ID != 7 {
-			t.Fatalf("the answer to %s begins with %s", target, first)
+			t.Fatalf("the answer to %s begins with %s, want JSON with the ID 7", target, first)
 		}
 		status, at, page := fragment(t, server.URL, target)
 		if head.Status != status || head.URL != at {
-			t.Errorf("%s: the socket says %d at %s, GET %d at %s", target, head.Status, head.URL, status, at)
+			t.Errorf("%s: the socket says %d at %s, GET %d at %s; want the same", target, head.Status, head.URL, status, at)
 		}
 		if html != page {
 			t.Errorf("%s: the socket answers %d bytes, GET %d: they differ", target, len(html), len(page))
@@ -112,10 +112,10 @@ func FuzzAddressOnSocket(f *testing.F) {
 	f.Fuzz(func(t *testing.T, target string) {
 		a := site.Answer(httptest.NewRequest(http.MethodGet, "/ws", nil), target)
 		if a.Status < 200 || a.Status > 599 || a.Status == http.StatusInternalServerError {
-			t.Errorf("%q is answered with %d", target, a.Status)
+			t.Errorf("%q is answered with %d, want a status from 200 to 599 other than 500", target, a.Status)
 		}
 		if a.HTML != nil && !strings.HasPrefix(string(a.HTML), `<div id="view"`) {
-			t.Errorf("%q gives %.60q", target, a.HTML)
+			t.Errorf("%q gives %.60q, want HTML that begins with the view", target, a.HTML)
 		}
 	})
 }
@@ -131,7 +131,7 @@ func TestAnnouncements(t *testing.T) {
 			t.Errorf("%s announces nothing", target)
 		}
 		if target == "/s/hdds-17458?k=15&p=report" && says != "Step 15 of 27. The replicas have diverged: om1 deleted the bucket, om2 refused. "+between(page, `id="verdict"`, "</strong>") {
-			t.Errorf("%s announces %q", target, says)
+			t.Errorf("%s announces %q, want the step, the headline and the line below it", target, says)
 		}
 	}
 }

@@ -16,7 +16,7 @@ func TestMarksStayBesideTheirOutcomes(t *testing.T) {
 		page = read(t, attributeOf(page, click, "href"))
 	}
 	if got := markedCells(page); !slices.Equal(got, []string{"oldearly", "oldevicted"}) {
-		t.Errorf("the marked cells are %q", got)
+		t.Errorf("the marked cells are %q, want oldearly and oldevicted", got)
 	}
 	if link := attributeOf(page, "mark-oldevicted", "href"); link != "" {
 		t.Errorf("the mark of the cell that is shown can still be changed, at %s", link)
@@ -32,11 +32,11 @@ func TestMarkSkipsNoStepOfACell(t *testing.T) {
 	first := attributeOf(page, "mark-oldearly", "data-first")
 	end := attributeOf(page, "mark-oldearly", "data-end")
 	if first != "18" || !strings.Contains(end, "marks=oldearly") {
-		t.Errorf("after a mark, the cell plays from step %q to %q", first, end)
+		t.Errorf("after a mark, the cell plays from step %q to %q, want step 18 and a link with marks=oldearly", first, end)
 	}
 	page = read(t, attributeOf(page, "mark-oldearly", "href"))
 	if attributeOf(page, "view", "data-step") != "18" {
-		t.Errorf("a mark leads from step 18 to %s", attributeOf(page, "view", "data-step"))
+		t.Errorf("a mark leads from step 18 to %s, want it to stay at 18", attributeOf(page, "view", "data-step"))
 	}
 }
 
@@ -124,6 +124,6 @@ func TestListOfWalkthroughsHasTopicsAndMinutes(t *testing.T) {
 	list := text(htmlBetween(read(t, "/lessons"), `id="lessons"`, "</form>"))
 	minutes := firstCapture(text(read(t, "/s/hdds-17579/notes")), `about (\d+ minutes)`)
 	if got := firstCapture(list, `Linearizability · HDDS-17579 · \d+ chapters, (\d+ minutes)`); got == "" || got != minutes {
-		t.Errorf("the list has %q, and the speaker's notes have %q", got, minutes)
+		t.Errorf("the list has %q, and the speaker's notes have %q; want the same number of minutes", got, minutes)
 	}
 }

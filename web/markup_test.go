@@ -31,7 +31,7 @@ func textOnly(t *testing.T, what string, r *http.Response) {
 		}
 	}
 	if r.StatusCode == http.StatusInternalServerError || r.Header.Get("X-Content-Type-Options") != "nosniff" {
-		t.Errorf("%s answers %d, %v", what, r.StatusCode, r.Header)
+		t.Errorf("%s answers %d, %v; want no status 500, and X-Content-Type-Options: nosniff", what, r.StatusCode, r.Header)
 	}
 	if to := r.Header.Get("Location"); to != "" && !regexp.MustCompile(`^/([^/\\]|$)`).MatchString(to) {
 		t.Errorf("%s leads to another site, %s", what, to)

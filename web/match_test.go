@@ -68,7 +68,7 @@ func testMatchTurns(t *testing.T, p portion) {
 			w := httptest.NewRecorder()
 			h.ServeHTTP(w, r.WithContext(ctx))
 			if ctx != gone && (w.Code != http.StatusOK || !strings.Contains(w.Body.String(), `data-answer="`+answer+`"`)) {
-				t.Errorf("status %d:\n%.1000s", w.Code, w.Body)
+				t.Errorf("matching answers %d, want 200 and the answer %q:\n%.1000s", w.Code, answer, w.Body)
 			}
 		})
 	}
@@ -170,7 +170,7 @@ func TestMatch(t *testing.T) {
 		}
 	}
 	if r := get(h, "/class/s/hdds-17458/match"); r.StatusCode != 200 || !strings.Contains(body(t, r), `name="file-om2"`) {
-		t.Errorf("the page answers %d", r.StatusCode)
+		t.Errorf("the page answers %d, want 200 and the field file-om2", r.StatusCode)
 	}
 	if r := get(h, "/class/s/nothing/match"); r.StatusCode != 404 {
 		t.Errorf("a scenario that there is not answers %d", r.StatusCode)

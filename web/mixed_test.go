@@ -104,7 +104,7 @@ func TestUnpatchedNodeKeepsNoPromiseOfThePatch(t *testing.T) {
 	page := readSettled(t, "/s/hdds-17579?v=om1.term-check&"+run)
 	for _, blame := range []string{"▲ defect", "with writes unapplied", `data-status="violated"`} {
 		if strings.Contains(page, blame) {
-			t.Errorf("the page has %q", blame)
+			t.Errorf("the page has %q, want no such blame", blame)
 		}
 	}
 	control := readSettled(t, "/s/hdds-17579?v=om1.term-check&"+strings.Replace(run, ".a2", "", 1))

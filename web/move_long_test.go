@@ -51,7 +51,7 @@ func TestMomentsEndAsTheirPages(t *testing.T) {
 					tones[stretch[1]]++
 					page := read(t, attributeOf(read(t, link), "keep-move", "href"))
 					if got := toneOfRun(page); got != stretch[1] {
-						t.Errorf("%s: the strip has the tone %q, and the page %q", link, stretch[1], got)
+						t.Errorf("%s: the strip has the tone %q, and the page %q; want the same", link, stretch[1], got)
 					}
 				}
 			}

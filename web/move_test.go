@@ -82,7 +82,7 @@ func TestKeepingAMoveLosesNoRun(t *testing.T) {
 		}
 	}
 	if lost := runs[0].Loses(runs[1]); lost != nil || len(runs[0].Branches) != 1 {
-		t.Errorf("%s loses %v", kept, lost)
+		t.Errorf("%s loses %v, and has %d branches; want no loss and 1 branch", kept, lost, len(runs[0].Branches))
 	}
 }
 
@@ -109,7 +109,7 @@ func TestOtherOrderLeadsToStripsWhereAMoveIsEnough(t *testing.T) {
 	} {
 		link := attributeOf(read(t, hrefOf(read(t, "/s/"+run), "other-order")), "other-moments", "href")
 		if hasStrips := link != "" && parseLink(t, link).Move.To > 0; hasStrips != wantsStrips {
-			t.Errorf("%s: the answer leads to %q", run, link)
+			t.Errorf("%s: the answer leads to %q, want a link to strips: %t", run, link, wantsStrips)
 		} else if hasStrips && attributeOf(read(t, link), "ending-first", "data-outcome") != "well" {
 			t.Errorf("%s does not end well", link)
 		}
@@ -120,7 +120,7 @@ func TestEachMomentLeadsToItsOwnRun(t *testing.T) {
 	moments := captures(read(t, "/s/hdds-16832?k=23&p=report&i=10"), `&i=(\d+(?:\.patched)?" data-moment="\d+)"`)
 	for _, m := range moments {
 		if link, moment, _ := strings.Cut(m, `" data-moment="`); strings.TrimSuffix(link, ".patched") != moment {
-			t.Errorf("moment %s shows the run of %s", moment, link)
+			t.Errorf("moment %s shows the run of %s, want its own run", moment, link)
 		}
 	}
 	if moments == nil {
@@ -153,6 +153,6 @@ func TestMovedRunHasOneNumbering(t *testing.T) {
 	rows := captures(page, `<a [^>]*class="beat[^>]*data-step="(\d+)"`)
 	dots := captures(page, `<span class="num[^"]*">(\d+)<`)
 	if len(dots) < 8 || slices.ContainsFunc(dots, func(step string) bool { return !slices.Contains(rows, step) }) {
-		t.Errorf("the story has the steps %v, and the timeline %v", rows, dots)
+		t.Errorf("the story has the steps %v, and the timeline %v; want at least 8 dots, each with a row in the story", rows, dots)
 	}
 }

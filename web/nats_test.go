@@ -62,7 +62,7 @@ func TestFileWhileTheStoreIsAway(t *testing.T) {
 		t.Errorf("a server without the file in memory answers %d", r.StatusCode)
 	}
 	if r := get(first, at); r.StatusCode != http.StatusOK {
-		t.Errorf("the server with the file in memory answers %d", r.StatusCode)
+		t.Errorf("the server with the file in memory answers %d, want 200", r.StatusCode)
 	}
 }
 
@@ -101,7 +101,7 @@ func TestUnreadableStore(t *testing.T) {
 	}
 	awaitReadiness("degraded: short links and rooms are off")
 	if status := get(h, "/l/0000000").StatusCode; status != http.StatusServiceUnavailable {
-		t.Errorf("a short link answers %d", status)
+		t.Errorf("a short link answers %d, want 503", status)
 	}
 
 	other, err := store.Connect(server.URL, slog.New(slog.DiscardHandler)) // it makes the bucket again

@@ -51,7 +51,7 @@ func reviewDraft(t *testing.T, h http.Handler, d notes.Draft) (r reviewed) {
 func TestSharedNotes(t *testing.T) {
 	r := reviewDraft(t, reading(), fourNotes())
 	if got := fmt.Sprint(r.Stops); got != "[{true} {true} {false} {false}]" {
-		t.Errorf("the notes on the report's run: %s", got)
+		t.Errorf("the notes on the report's run: %s, want the first two only", got)
 	}
 	note := func(n int, more string) string {
 		return strings.Replace(r.Path, "?", fmt.Sprintf("?note=%d&", n), 1) + more
@@ -81,7 +81,7 @@ func TestSharedNotes(t *testing.T) {
 		}
 	}
 	if to := get(reading(), strings.Replace(r.Path, "?text=", "?note=2.12&text=", 1)).Header.Get("Location"); to != note(2, "&k=12") {
-		t.Errorf("a button leads to %s", to)
+		t.Errorf("a button leads to %s, want note 2 at step 12", to)
 	}
 }
 
@@ -122,13 +122,13 @@ func TestNotesAtTheLimit(t *testing.T) {
 		}
 	}
 	if fits.Percent < 99 || fits.Percent > 100 {
-		t.Errorf("the last link that fits is %d%% full", fits.Percent)
+		t.Errorf("the last link that fits is %d%% full, want 99%% or 100%%", fits.Percent)
 	}
 	if n := len(fits.Link); n >= notes.MaxLink || n < notes.MaxLink-100 {
-		t.Errorf("the longest link has %d characters", n)
+		t.Errorf("the longest link has %d characters, want from %d to %d", n, notes.MaxLink-100, notes.MaxLink-1)
 	}
 	if to := get(h, made(t, h, url.Values{"link": {fits.Link}})).Header.Get("Location"); to != fits.Path {
-		t.Errorf("the short link leads to %s", shape(to))
+		t.Errorf("the short link leads to %s, want %s", shape(to), shape(fits.Path))
 	}
 	class := post(h, "/room", url.Values{"link": {fits.Link}}, "Sec-Fetch-Site", "same-origin").Header.Get("Location")
 	if !strings.Contains(body(t, get(h, class)), notes.Credit) {

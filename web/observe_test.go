@@ -120,7 +120,7 @@ func TestReaderLeaves(t *testing.T) {
 		h.ServeHTTP(httptest.NewRecorder(), httptest.NewRequestWithContext(ctx, http.MethodGet, target, nil))
 	}
 	if log.Len() > 0 {
-		t.Errorf("the log has %s", log.String())
+		t.Errorf("the log has %s, want it empty", log.String())
 	}
 }
 
@@ -128,6 +128,6 @@ func TestConfigNeedsNoLogger(t *testing.T) {
 	site := web.New(web.Config{Scenarios: listed()[:1]})
 	defer site.Shutdown(t.Context())
 	if status := get(site, "/help").StatusCode; status != http.StatusOK {
-		t.Errorf("got the status %d", status)
+		t.Errorf("/help answers %d, want 200", status)
 	}
 }

@@ -105,7 +105,7 @@ func TestReadyAfterFailedUpload(t *testing.T) {
 	for _, want := range []string{"degraded: opened files are not stored", "ready"} {
 		err := kept.SaveFilesContext(t.Context(), "0123456789abcdef0123", []store.File{{Name: "a.out", Content: []byte("a")}})
 		if said := body(t, get(h, "/readyz")); !strings.HasPrefix(said, want) {
-			t.Errorf("the upload is answered with %v, and /readyz says %q", err, said)
+			t.Errorf("the upload is answered with %v, and /readyz says %q; want it to begin with %q", err, said, want)
 		}
 		if err := os.RemoveAll(folder); err != nil {
 			t.Fatal(err)

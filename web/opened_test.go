@@ -36,7 +36,7 @@ func wantNoClaims(t *testing.T, page string) {
 			t.Errorf("a model's page has no %s, so its absence shows nothing: name what has replaced it", claim)
 		}
 		if strings.Contains(page, claim) {
-			t.Errorf("the page of a file has %s", claim)
+			t.Errorf("the page of a file has %s, want no such claim", claim)
 		}
 	}
 }
@@ -47,7 +47,7 @@ func TestOpenTrace(t *testing.T) {
 	answer := give(t, h, "/import", "", "", trace(t, "token-picture.out"))
 	at := answer.Header.Get("Location")
 	if answer.StatusCode != http.StatusSeeOther || !strings.HasPrefix(at, "/s/file-") {
-		t.Fatalf("it answers %d and leads to %q", answer.StatusCode, at)
+		t.Fatalf("the import answers %d and leads to %q, want 303 to /s/file-…", answer.StatusCode, at)
 	}
 	for _, c := range []struct{ query, says string }{
 		{"", "Steps 7 to 12 repeat for ever. That violates AllDone."},
@@ -67,7 +67,7 @@ func TestOpenTrace(t *testing.T) {
 	wantNoClaims(t, page)
 	for _, path := range []string{"/export?format=html", "/danger", "/embed", "/picture.png"} {
 		if r := get(h, at+path); r.StatusCode != http.StatusOK {
-			t.Errorf("%s answers %d", path, r.StatusCode)
+			t.Errorf("%s answers %d, want 200", path, r.StatusCode)
 		}
 	}
 }
@@ -80,7 +80,7 @@ func TestTextOfFilesStaysText(t *testing.T) {
 	for _, path := range []string{"", "/export?format=html"} {
 		page, err := io.ReadAll(get(h, at+path).Body)
 		if err != nil || !strings.Contains(string(page), "alert(1)") || strings.Contains(string(page), "<script>alert") {
-			t.Errorf("the text of a file is markup in %q", path)
+			t.Errorf("%q does not show the file's script as escaped text (read error: %v)", path, err)
 		}
 	}
 }
@@ -92,7 +92,7 @@ func TestKeptTrace(t *testing.T) {
 	file := trace(t, "commit-shipped.out")
 	at := give(t, taking(t, kept), "/import", "", "", file).Header.Get("Location") + "?k=3"
 	if r := get(taking(t, kept), at); r.StatusCode != http.StatusOK {
-		t.Errorf("after a restart it answers %d", r.StatusCode)
+		t.Errorf("after a restart the link answers %d, want 200", r.StatusCode)
 	}
 	other := taking(t, nil)
 	missing := get(other, at)
@@ -107,9 +107,9 @@ func TestKeptTrace(t *testing.T) {
 func TestTakesNoFiles(t *testing.T) {
 	r := give(t, reading(), "/import", "", "", trace(t, "commit-shipped.out"))
 	if page := text(body(t, r)); r.StatusCode != http.StatusForbidden || !strings.Contains(page, "This server takes no files.") {
-		t.Errorf("it answers %d: %s", r.StatusCode, page)
+		t.Errorf("the upload answers %d, want 403 and “This server takes no files.”: %s", r.StatusCode, page)
 	}
 	if says := body(t, get(reading(), "/files")); !strings.Contains(says, `"files":false`) {
-		t.Errorf("it says %s", says)
+		t.Errorf(`/files says %s, want "files":false`, says)
 	}
 }

@@ -22,15 +22,15 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 	} {
 		links := regexp.MustCompile(`<a [^>]*href="(/s/[^"#]*)[^"]*"[^>]*`+c.label).FindAllStringSubmatch(read(t, c.page), -1)
 		if len(links) < 2 {
-			t.Errorf("%s has %d links %q", c.page, len(links), c.label)
+			t.Errorf("%s has %d links %q, want at least 2", c.page, len(links), c.label)
 		}
 		for _, link := range links {
 			var run struct{ Outcome runjson.Outcome }
 			if err := json.NewDecoder(accepting(h, html.UnescapeString(link[1]), "application/json").Body).Decode(&run); err != nil {
 				t.Fatalf("decoding the JSON of %s: %v", link[1], err)
 			}
-			if now, end := run.Outcome.Now, run.Outcome.End; now != analysis.Harm {
-				t.Errorf("%q leads to %s, which is %s and ends %s; want a failure at that step", c.label, link[1], now, end)
+			if o := run.Outcome; o.Now != analysis.Harm {
+				t.Errorf("%q leads to %s, which is %s and ends %s; want a failure at that step", c.label, link[1], o.Now, o.End)
 			}
 		}
 	}

@@ -66,7 +66,8 @@ func TestImpossibleMoveSaysWhy(t *testing.T) {
 			t.Errorf("%s says %q, want %q", link, notice, says)
 		}
 		unmoved := read(t, "/s/hdds-"+strings.Split(link, "&i=")[0])
-		if got, want := attributeOf(page, "view", "data-digest"), attributeOf(unmoved, "view", "data-digest"); got != want {
+		got := attributeOf(page, "view", "data-digest")
+		if want := attributeOf(unmoved, "view", "data-digest"); got != want {
 			t.Errorf("%s has the digest %s, want %s, as without the move", link, got, want)
 		}
 	}

@@ -130,7 +130,7 @@ func TestPatchedPlayStopsAtAFailureThatRemains(t *testing.T) {
 	goal := attributeOf(failed, "with-patch", "data-plays-to")
 	failure := attributeOf(patched, "mark-failure", "data-step")
 	if end := attributeOf(patched, "slider", "max"); goal != failure || goal == end {
-		t.Errorf("Play goes to step %s of %s, and the failure is at %s", goal, end, failure)
+		t.Errorf("Play goes to step %s of %s, and the failure is at %s; want it to go to the failure, before the end", goal, end, failure)
 	}
 }
 
@@ -139,7 +139,8 @@ func TestCaptionsAreAtKeyEvents(t *testing.T) {
 		page := read(t, fmt.Sprintf("/s/hdds-17458?k=%d&p=report", step))
 		row := between(panelOf(page, "why"), fmt.Sprintf(`data-step="%d"`, step), "</li>")
 		if (row != "") != isKey || strings.HasPrefix(row, fmt.Sprint(step, " ", headlineOf(page))) != isKey {
-			t.Errorf("step %d has the row %q and the headline %q", step, row, headlineOf(page))
+			t.Errorf("step %d has the row %q and the headline %q; want a row that begins with the headline: %t",
+				step, row, headlineOf(page), isKey)
 		}
 	}
 }
@@ -153,7 +154,7 @@ func TestOneClickShowsTheBucketComingBack(t *testing.T) {
 	wantText(t, "the headline after the click", headlineOf(back), "the deleted bucket is back")
 	for _, link := range []string{"/s/hdds-17458?k=14&p=report", "/s/hdds-17458?p=naive", "/s/hdds-16810?k=12&p=report"} {
 		if href := hrefOf(read(t, link), "consequence"); href != "" {
-			t.Errorf("%s leads to %s", link, href)
+			t.Errorf("%s leads to %s, want no link to a consequence", link, href)
 		}
 	}
 }
@@ -164,11 +165,11 @@ func TestLimitOffersItsFollowUp(t *testing.T) {
 	from := attributeOf(failed, "follow-up", "data-plays-from")
 	to := attributeOf(failed, "follow-up", "data-plays-to")
 	if !strings.Contains(href, "om2.term-check-laf-reject") || from != "10" || to != "19" {
-		t.Errorf("the button plays %q from step %s to %s", href, from, to)
+		t.Errorf("the button plays %q from step %s to %s, want om2.term-check-laf-reject from 10 to 19", href, from, to)
 	}
 	for _, link := range []string{"/s/hdds-17579?k=12&p=limit", "/s/hdds-17579?p=limit-lease", "/s/hdds-17579?p=linearizable-laf"} {
 		if href := hrefOf(read(t, link), "follow-up"); href != "" {
-			t.Errorf("%s leads to %s", link, href)
+			t.Errorf("%s leads to %s, want no link to a follow-up", link, href)
 		}
 	}
 }
@@ -186,6 +187,6 @@ func TestPlayForgetsWhatItGuessedBeforeASearch(t *testing.T) {
 	site.ServeHTTP(httptest.NewRecorder(), fragment)
 
 	if skipped := attributeOf(body(t, get(site, patched)), "play", "data-known"); skipped != "" {
-		t.Errorf("after all searches, Play skips the steps %q", skipped)
+		t.Errorf("after all searches, Play skips the steps %q, want none", skipped)
 	}
 }

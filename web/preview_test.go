@@ -74,7 +74,7 @@ func TestPictureOfACutLinkSaysSo(t *testing.T) {
 	picture := func(query string) string { return body(t, get(reading(), "/s/hdds-17458/picture.png?"+query)) }
 	for stale, plain := range map[string]string{"m=3.60&d=34e9&e=a1.a1.a1": "e=a1.a1.a1", "m=2.13&d=0000&k=15&p=report": "k=15&p=report"} {
 		if picture(stale) == picture(plain) {
-			t.Errorf("%s has the picture of %s", stale, plain)
+			t.Errorf("%s has the picture of %s, want a different picture", stale, plain)
 		}
 	}
 }

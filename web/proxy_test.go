@@ -75,7 +75,7 @@ func TestBehindTLS(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			v, stranger := behindTLS(t, asCame)
 			if status, at, _ := v.opens("/class/viz/s/hdds-17458?p=report&k=5", nil); status != http.StatusOK || at != "/class/viz/s/hdds-17458" {
-				t.Errorf("another spelling leads to %s, which answers %d", at, status)
+				t.Errorf("another spelling leads to %s, which answers %d; want /class/viz/s/hdds-17458 and 200", at, status)
 			}
 			status, at, page := v.opens("/class/viz/l", url.Values{"link": {shownFirst}})
 			short := v.base + strings.TrimSuffix(at, "/made")
@@ -83,7 +83,7 @@ func TestBehindTLS(t *testing.T) {
 				t.Errorf("the short link is not %s, the answer is %d", short, status)
 			}
 			if _, at, _ := v.opens(strings.TrimPrefix(short, v.base), nil); at != "/class/viz/s/hdds-17458" {
-				t.Errorf("the short link leads to %s", at)
+				t.Errorf("the short link leads to %s, want /class/viz/s/hdds-17458", at)
 			}
 			if _, _, text := v.opens("/class/viz/s/hdds-17458/export?e=a1", nil); !strings.Contains(text, v.base+"/class/viz/s/hdds-17458?") {
 				t.Errorf("the file has no address of the server: %.300s", text)
@@ -101,16 +101,20 @@ func TestBehindTLS(t *testing.T) {
 			other := v.enters(room)
 			says(t, socket, `{"seen":1,"step":"/class/viz`+shownNext+`"}`)
 			if revision, at, _ := hears(t, other); revision != 2 || at != "/class/viz"+shownNext {
-				t.Errorf("the room shows revision %d, %s", revision, at)
+				t.Errorf("the room shows revision %d, %s; want revision 2, /class/viz%s", revision, at, shownNext)
 			}
 
 			if status, _, _ := stranger.opens("/class/viz/room", url.Values{"link": {shownFirst}}); status != http.StatusForbidden {
-				t.Errorf("a form of another site is answered with %d", status)
+				t.Errorf("a form of another site is answered with %d, want 403", status)
 			}
 			for _, socket := range []string{"/class/viz/ws", room + "/ws"} {
 				_, r, err := websocket.Dial(t.Context(), v.base+socket, &websocket.DialOptions{HTTPClient: &stranger.http})
+				if r == nil {
+					t.Errorf("dialing %s from another site: %v, want a response with status 403", socket, err)
+					continue
+				}
 				if err == nil || r.StatusCode != http.StatusForbidden {
-					t.Errorf("dialing %s from another site: error %v, want status 403", socket, err)
+					t.Errorf("dialing %s from another site: status %d, error %v; want status 403", socket, r.StatusCode, err)
 				}
 			}
 		})

@@ -45,7 +45,7 @@ func TestOneSlotForEachVisitor(t *testing.T) {
 			"/ending, by socket": h.Answer(socket, "/s/hdds-17458/ending"+query).Status,
 		} {
 			if status != http.StatusServiceUnavailable {
-				t.Errorf("%s answers %d when its wait is over", what, status)
+				t.Errorf("%s answers %d when its wait is over, want 503", what, status)
 			}
 		}
 		if isPending(other) || isPending(busy) {
@@ -83,6 +83,6 @@ func TestScriptIsNotRedirectedFromEnding(t *testing.T) {
 	r.Header.Set("Prefer", "return=minimal")
 	reading().ServeHTTP(w, r)
 	if w.Code != http.StatusOK || w.Body.Len() > 0 {
-		t.Errorf("got %d and %.100q", w.Code, w.Body)
+		t.Errorf("got %d and %.100q, want 200 and an empty body", w.Code, w.Body)
 	}
 }

@@ -82,7 +82,7 @@ func TestRoomLeft(t *testing.T) {
 			w := httptest.NewRecorder()
 			h.ServeHTTP(w, r)
 			if w.Code != http.StatusNotFound {
-				t.Errorf("/room/%s answers %d", code, w.Code)
+				t.Errorf("/room/%s answers %d, want 404", code, w.Code)
 			}
 		}},
 	} {
@@ -99,17 +99,17 @@ func TestRoomLeft(t *testing.T) {
 					break
 				}
 				if time.Now().After(deadline) {
-					t.Fatalf("there were %+v, and now there are %+v", before, now)
+					t.Fatalf("there were %+v, and now there are %+v; want what the visitors held to be released", before, now)
 				}
 			}
 			if now := size(t, file); now != written {
-				t.Errorf("%d bytes were written", now-written)
+				t.Errorf("visiting wrote %d bytes to the store, want none", now-written)
 			}
 		})
 	}
 	_, tally, err := presenter.enters(room).Read(t.Context())
 	if err != nil || !strings.Contains(string(tally), `"followers":0`) {
-		t.Errorf("when all have left, a presenter hears %s, %v", tally, err)
+		t.Errorf("when all have left, a presenter hears %s, %v; want 0 followers", tally, err)
 	}
 }
 

@@ -36,17 +36,23 @@ func TestRoomBehindProxy(t *testing.T) {
 			t.Errorf("the socket of %s is at %s, not %s", room, socket, want)
 		}
 	})
-	opens := func(origin string) int {
+	opens := func(t *testing.T, origin string) int {
+		t.Helper()
 		header := http.Header{"Origin": {origin}, "Accept-Encoding": {"gzip, br"}}
 		c, r, err := websocket.Dial(t.Context(), server.URL+socket, &websocket.DialOptions{HTTPHeader: header})
 		if err == nil {
 			c.CloseNow()
 		}
+		if r == nil {
+			t.Fatalf("dialing %s from %s: %v, want an HTTP response", socket, origin, err)
+		}
 		return r.StatusCode
 	}
 	t.Run("socket", func(t *testing.T) {
-		if own, other := opens("https://example.org"), opens("https://example.com"); own != 101 || other != 403 {
-			t.Errorf("the socket answers %d to its own page, and %d to another site", own, other)
+		own := opens(t, "https://example.org")
+		other := opens(t, "https://example.com")
+		if own != 101 || other != 403 {
+			t.Errorf("the socket answers %d to its own page, and %d to another site; want 101 and 403", own, other)
 		}
 	})
 	t.Run("compression", func(t *testing.T) {
@@ -54,8 +60,8 @@ func TestRoomBehindProxy(t *testing.T) {
 		q.Header.Set("Accept-Encoding", "gzip, br")
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, q)
-		if got := w.Header().Get("Content-Encoding"); got == "" || opens(server.URL) != 101 {
-			t.Errorf("the page has the encoding %q, and its socket answers %d", got, opens(server.URL))
+		if got := w.Header().Get("Content-Encoding"); got == "" || opens(t, server.URL) != 101 {
+			t.Errorf("the page has the encoding %q, and its socket answers %d; want compression and 101", got, opens(t, server.URL))
 		}
 	})
 }
@@ -78,7 +84,7 @@ func TestRoomEnded(t *testing.T) {
 			_, b, err := c.Read(t.Context())
 			var heard struct{ Room struct{ Ended bool } }
 			if err != nil || json.Unmarshal(b, &heard) != nil || !heard.Room.Ended {
-				t.Errorf("the page hears %s, %v", b, err)
+				t.Errorf("the page hears %s, %v; want a message that the room has ended", b, err)
 			}
 		})
 	}

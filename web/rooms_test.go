@@ -64,7 +64,7 @@ func (v *visitor) enters(room string) *websocket.Conn {
 	v.t.Helper()
 	status, _, page := v.opens(room, nil)
 	if status != http.StatusOK {
-		v.t.Fatalf("%s answers %d", room, status)
+		v.t.Fatalf("%s answers %d, want 200", room, status)
 	}
 	c, _, err := websocket.Dial(v.t.Context(), v.base+socketOf.FindStringSubmatch(page)[1], &websocket.DialOptions{HTTPClient: &v.http})
 	if err != nil {
@@ -123,7 +123,7 @@ func searchAhead(t *testing.T, h http.Handler, steps ...string) {
 	t.Helper()
 	for _, step := range steps {
 		if r := get(h, strings.Replace(step, "?", "/ending?", 1)); r.StatusCode != http.StatusFound {
-			t.Fatalf("the searches of %s answer %d", step, r.StatusCode)
+			t.Fatalf("the searches of %s answer %d, want 302", step, r.StatusCode)
 		}
 	}
 }
@@ -138,7 +138,7 @@ func opened(t *testing.T) (presenter *visitor, room string) {
 	presenter = newVisitor(t, server.URL)
 	status, room, page := presenter.opens("/class/room", url.Values{"link": {"http://elsewhere" + shownFirst}})
 	if status != http.StatusOK || !strings.HasPrefix(room, "/class/room/") || !strings.Contains(page, `data-step="5"`) {
-		t.Fatalf("making a room leads to %d at %s", status, room)
+		t.Fatalf("making a room leads to %d at %s, want 200 at /class/room/… with step 5", status, room)
 	}
 	return presenter, room
 }
@@ -153,7 +153,7 @@ func TestRoomShows(t *testing.T) {
 	f := follower.enters(room)
 	says(t, f, `{"seen":1,"step":"/class`+shownNext+`"}`)
 	if revision, at, _ := hears(t, f); revision != 1 || at != "/class"+shownFirst {
-		t.Errorf("a follower who steps is brought to revision %d, %s", revision, at)
+		t.Errorf("a follower who steps is brought to revision %d, %s; want revision 1, /class%s", revision, at, shownFirst)
 	}
 	says(t, p, `{"seen":1,"step":"/class`+shownNext+`"}`)
 	if revision, at, html := hears(t, p); revision != 2 || at != "" || html != "" {
@@ -213,14 +213,14 @@ func TestRoomAnswers(t *testing.T) {
 	}
 	for _, typed := range []string{"abcdefgh", " ABCDEFGH ", "http://10.0.0.7:8080/class/room/abcdefgh/"} {
 		if at := get(h, "/open?link="+url.QueryEscape(typed)).Header.Get("Location"); at != "/room/abcdefgh" {
-			t.Errorf("the start page leads from %q to %s", typed, at)
+			t.Errorf("the start page leads from %q to %s, want /room/abcdefgh", typed, at)
 		}
 	}
 	if after := size(t, file); after != before {
 		t.Errorf("visiting wrote %d bytes", after-before)
 	}
 	if r := post(h, "/room", url.Values{"link": {shownFirst}}, "Sec-Fetch-Site", "cross-site"); r.StatusCode != http.StatusForbidden {
-		t.Errorf("another site makes a room: %d", r.StatusCode)
+		t.Errorf("a form from another site answers %d, want 403", r.StatusCode)
 	}
 }
 
@@ -304,7 +304,7 @@ func TestRoomHandover(t *testing.T) {
 	presenter, room := opened(t)
 	next := newVisitor(t, presenter.base)
 	if status, _, _ := next.opens(room+"/offer", url.Values{}); status != http.StatusForbidden {
-		t.Errorf("a follower hands the room over: %d", status)
+		t.Errorf("a follower's offer to hand the room over answers %d, want 403", status)
 	}
 	_, _, page := presenter.opens(room+"/offer", url.Values{})
 	key := regexp.MustCompile(`take\?key=(\w+)`).FindStringSubmatch(page)
@@ -339,7 +339,7 @@ func TestFollowersSeeTheCellOfAnExperiment(t *testing.T) {
 	} {
 		says(t, p, fmt.Sprintf(`{"seen":%d,"step":%q}`, i+1, walk+c[0]))
 		if _, at, _ := hears(t, f); at != walk+c[1] {
-			t.Errorf("at %s, a follower sees %s", c[0], at)
+			t.Errorf("at %s, a follower sees %s, want %s", c[0], at, walk+c[1])
 		}
 	}
 }

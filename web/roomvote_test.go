@@ -36,7 +36,7 @@ func TestRoomOffersAlike(t *testing.T) {
 		presenter := offered(whole.At(step))
 		follower := offered(whole.At(step).Dropped())
 		if len(presenter) == 0 || !slices.Equal(presenter, follower) {
-			t.Errorf("at step %d the presenter has %v, and followers %v", step, presenter, follower)
+			t.Errorf("at step %d the presenter has %v, and followers %v; want the same events, and at least one", step, presenter, follower)
 		}
 	}
 }

@@ -31,7 +31,8 @@ func TestWrongMethodListsTheAllowedOnes(t *testing.T) {
 		h.ServeHTTP(w, httptest.NewRequest(c.method, c.target, nil))
 		advisesLink := strings.Contains(w.Body.String(), "as a link")
 		if allow := w.Header().Get("Allow"); w.Code != http.StatusMethodNotAllowed || allow != c.allow || advisesLink != (c.allow != "POST") {
-			t.Errorf("%s %s: status %d, Allow %q, advises a link: %v", c.method, c.target, w.Code, allow, advisesLink)
+			t.Errorf("%s %s: status %d, Allow %q, advises a link: %t; want 405, %q, %t",
+				c.method, c.target, w.Code, allow, advisesLink, c.allow, c.allow != "POST")
 		}
 	}
 }

@@ -30,7 +30,7 @@ func TestSandboxLinks(t *testing.T) {
 	}
 	outcomes := captures(read(t, "/s/hdds-"+branched), `id="branch-\d"[^>]*><b class="(\w*)"`)
 	if !slices.Equal(outcomes, []string{"w", "x"}) {
-		t.Errorf("the branches have the tones %q", outcomes)
+		t.Errorf("the branches have the tones %q, want w and x", outcomes)
 	}
 }
 
@@ -48,8 +48,9 @@ func TestOwnRunStartsUnpatched(t *testing.T) {
 
 func TestOwnTimelineEndsAtTheLastEvent(t *testing.T) {
 	own := read(t, "/s/hdds-17458?e=a1.a1.a1")
-	if end, failure := attributeOf(own, "slider", "max"), hrefOf(own, "mark-failure"); end != "3" || failure != "" {
-		t.Errorf("the timeline ends at step %s, and has the failure %q", end, failure)
+	end := attributeOf(own, "slider", "max")
+	if failure := hrefOf(own, "mark-failure"); end != "3" || failure != "" {
+		t.Errorf("the timeline ends at step %s, and has the failure %q; want step 3 and no failure", end, failure)
 	}
 	if hrefOf(read(t, hrefOf(own, "show-me")), "mark-failure") == "" {
 		t.Error("Show me does not draw the failure")
@@ -77,14 +78,15 @@ func TestPageSaysThatAnElectionRaisedABound(t *testing.T) {
 	byForm := get(reading(), "/s/hdds-17579/go?"+crashed+"&to=inject.terms.3.el1-3").Header.Get("Location")
 	notice := captures(read(t, byButton), `<div class="passing">(.*?)</div>`)
 	if byButton != byForm || len(notice) != 1 || !strings.Contains(notice[0], "is now 3") {
-		t.Errorf("the button leads to %s, and the form to %s, with the notice %q", byButton, byForm, notice)
+		t.Errorf("the button leads to %s and the form to %s, with the notices %q; want the same link and one notice with “is now 3”",
+			byButton, byForm, notice)
 	}
 }
 
 func TestReleasedLinkKeepsItsNoteOnAReplay(t *testing.T) {
 	page := read(t, "/s/hdds-17458?v=om2.wait&k=15&p=report&replayed=15")
 	if notice := captures(page, `<div class="passing">(.*?)</div>`); len(notice) != 1 || !strings.Contains(notice[0], "from step 15 on") {
-		t.Errorf("the link has the notice %q", notice)
+		t.Errorf("the link has the notice %q, want one notice with “from step 15 on”", notice)
 	}
 }
 

@@ -95,7 +95,7 @@ func TestSavedNotesReopen(t *testing.T) {
 			for form, given := range forms {
 				status, link, page := reopen(t, given)
 				if strings.Contains(link, "#notes=") != (kind == "long") {
-					t.Errorf("%s notes as %s lead to %.60s", kind, format, link)
+					t.Errorf("%s notes as %s lead to %.60s, want #notes= for long notes only", kind, format, link)
 				}
 				if diff := cmp.Diff(draft, notesOfLink(link)); diff != "" || strings.Contains(page, `id="edited"`) != (form == "edited") {
 					t.Errorf("%s notes as %s, %s: the status is %d, the notice is wrong, or they differ: %.300s", kind, format, form, status, diff)
@@ -125,7 +125,7 @@ func TestNotesOfRelease011(t *testing.T) {
 func TestCutNotesAreRefused(t *testing.T) {
 	_, file := saveNotes(t, "markdown", "", "Look.")
 	if status, _, page := reopen(t, file[:len(file)-20]); status != http.StatusBadRequest || !strings.Contains(page, "cut or damaged") {
-		t.Errorf("cut notes answer %d", status)
+		t.Errorf("cut notes answer %d, want 400 and “cut or damaged”", status)
 	}
 }
 
@@ -136,7 +136,7 @@ func TestSavedPagesAreASCII(t *testing.T) {
 	reading().ServeHTTP(savedRun, httptest.NewRequest(http.MethodGet, "/s/hdds-17458/export?format=html&p=report", nil))
 	for name, page := range map[string]string{"a run": savedRun.Body.String(), "notes": savedNotes} {
 		if i := strings.IndexFunc(page, func(r rune) bool { return r > '~' }); i >= 0 {
-			t.Errorf("the page of %s has %.20q", name, page[i:])
+			t.Errorf("the page of %s has %.20q, want only ASCII", name, page[i:])
 		}
 		if _, content, _ := strings.Cut(page, "<body"); !strings.HasPrefix(strings.TrimSpace(text("<p"+content)), "Download this file") {
 			t.Errorf("the page of %s does not begin with the advice to download it", name)
@@ -161,7 +161,7 @@ func TestEmbedSaysWhatItsLinkLacks(t *testing.T) {
 func TestSavedPageIsKnownBeforeAnyGuess(t *testing.T) {
 	const states = "\nState 1: <Initial predicate>\n/\\ x = 0\n\nState 2: <Next line 5, col 1 to line 6, col 9 of module M>\n/\\ x = 1\n"
 	if status, link, _ := reopen(t, read(t, "/s/hdds-17458/export?format=html&e=a1")+states); !strings.HasPrefix(link, "/s/hdds-17458?") {
-		t.Errorf("a page with the states of a trace in it answers %d, and leads to %q", status, link)
+		t.Errorf("a page with the states of a trace in it answers %d, and leads to %q; want a run of hdds-17458", status, link)
 	}
 }
 
@@ -171,7 +171,8 @@ func TestChallengeSavesItsOwnRun(t *testing.T) {
 	form := htmlBetween(page, `<form id="`+attributeOf(page, "save-page", "form")+`"`, "</form>")
 	query := strings.ReplaceAll(strings.Join(captures(form, `name="(\w+" value="[^"]*)"`), "&"), `" value="`, "=")
 	const checksum = `Checksum of this state: <code[^>]*>(\w+)`
-	if got, want := captures(read(t, "/s/hdds-16832?"+query), checksum), captures(page, checksum); want == nil || !cmp.Equal(got, want) {
+	got := captures(read(t, "/s/hdds-16832?"+query), checksum)
+	if want := captures(page, checksum); want == nil || !cmp.Equal(got, want) {
 		t.Errorf("%q has the state %v, want %v", query, got, want)
 	}
 }
@@ -179,7 +180,7 @@ func TestChallengeSavesItsOwnRun(t *testing.T) {
 func TestPictureGivesNoAnswerAway(t *testing.T) {
 	for link, want := range map[string]bool{"?k=15&p=report": true, "/vote?k=15&p=report": false, "/challenge/lesson": false} {
 		if got := strings.Contains(read(t, "/s/hdds-17458"+link), `id="picture"`); got != want {
-			t.Errorf("%s offers a picture: %v", link, got)
+			t.Errorf("%s offers a picture: %v, want %v", link, got, want)
 		}
 	}
 }

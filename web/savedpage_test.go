@@ -30,7 +30,7 @@ func savedSteps(t *testing.T, file, version string) (all []savedStep) {
 	_, script, _ := strings.Cut(file, `type="application/json">`)
 	run, err := strconv.Atoi(firstCapture(file, `(?s)data-version="`+version+`".*?data-run="(\d+)"`))
 	if err = errors.Join(err, json.NewDecoder(strings.NewReader(script)).Decode(&data)); err != nil {
-		t.Fatalf("the version %q: %v", version, err)
+		t.Fatalf("reading the saved version %q: %v", version, err)
 	}
 	splice := func(pieces *[]int, edits [][]int) string {
 		for _, e := range edits {
@@ -76,7 +76,7 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 		f := analysis.NewPageAccount(analysis.Replaying(), at).Forecast
 		steps := savedSteps(t, file, version)
 		if len(steps) != len(f.Trace.Steps) {
-			t.Fatalf("%s: the file has %d states of %d", at, len(steps), len(f.Trace.Steps))
+			t.Fatalf("%s: the file has %d states, want %d", at, len(steps), len(f.Trace.Steps))
 		}
 		_, box, _ := strings.Cut(file, `value="`+version+`"`)
 		box, _, _ = strings.Cut(box, "</button>")
@@ -101,7 +101,7 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 					want = strconv.Itoa(len(savedSteps(t, file, "patched")) - 1) // the saved run itself gets no further events
 				}
 				if got != want {
-					t.Errorf("%s: %s is %q, on the server %q", link, end, got, want)
+					t.Errorf("%s: %s is %q, want %q as on the server", link, end, got, want)
 				}
 			}
 		}
@@ -133,7 +133,7 @@ func TestSavedPageOpensWhereItWasSaved(t *testing.T) {
 				t.Errorf("%s opens %s at step %s and has %d runs, want %+v", route, version, step, runs, c)
 			}
 			if found := firstCapture(file, `(Your goal|Choose what happens|Click the|looking ahead|The replicas agree:)`); found != "" {
-				t.Errorf("%s%s says %q", route, c.query, found)
+				t.Errorf("%s%s says %q, want no such text in a saved page", route, c.query, found)
 			}
 		}
 	}

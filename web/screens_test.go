@@ -78,7 +78,7 @@ func TestNoKeysOnPages(t *testing.T) {
 				keys = append(keys, regexp.QuoteMeta(sw.Key))
 			}
 			if found := regexp.MustCompile(`[^.\w-](` + strings.Join(keys, "|") + `)=\w.{0,20}`).FindString(page); found != "" {
-				t.Errorf("%s says %q", target, found)
+				t.Errorf("%s says %q, want words in place of key=value", target, found)
 			}
 		}
 	}
@@ -113,7 +113,7 @@ func TestPairWordsEachSide(t *testing.T) {
 func TestFixOfALimitPasses(t *testing.T) {
 	page := read(t, "/s/kafka-kip-101?p=kip-279")
 	if got := boxLabels(page); !slices.Equal(got, []string{noFailure, "✕ logs diverge", noFailure}) {
-		t.Errorf("unpatched, KIP-101 and KIP-279 end with %q", got)
+		t.Errorf("unpatched, KIP-101 and KIP-279 end with %q, want a failure with KIP-101 only", got)
 	}
 	if topics := topicsOf(page); slices.Contains(topics, "cause") || slices.Contains(topics, "patch") {
 		t.Errorf("the story of KIP-279 has a failure, or credits the patch: %q", topics)

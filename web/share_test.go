@@ -27,16 +27,16 @@ func TestShareLeadsWithWhatOthersCanOpen(t *testing.T) {
 		local := shareMenu(body(t, get(h, "http://127.0.0.1:8080"+path)))
 		first, _, _ := strings.Cut(local, "Copy link")
 		if !strings.Contains(first, "### HDDS-17458") || !strings.Contains(first, "h3. HDDS-17458") || strings.Contains(first, "127.0.0.1") {
-			t.Errorf("on loopback, Share of %s begins with %s", path, first)
+			t.Errorf("on loopback, Share of %s begins with %s; want texts for Markdown and Jira without 127.0.0.1", path, first)
 		}
 		saved := regexp.MustCompile(`id="save-page"[^>]*href="([^"]*)"`).FindStringSubmatch(first)
 		if saved == nil || !strings.HasPrefix(get(h, saved[1]).Header.Get("Content-Type"), "text/html") {
-			t.Errorf("on loopback, Share of %s saves %q", path, saved)
+			t.Errorf("on loopback, Share of %s saves %q, want a link to an HTML file", path, saved)
 		}
 		public := shareMenu(body(t, get(h, "http://example.org"+path)))
 		_, texts, _ := strings.Cut(public, "Copy link")
 		if !strings.Contains(texts, "|http://example.org/s/hdds-17458/about]") || strings.Contains(public, "save-page") {
-			t.Errorf("for others, Share of %s has %s", path, public)
+			t.Errorf("for others, Share of %s has %s; want a Jira link to the Report page, and no button to save the page", path, public)
 		}
 	}
 	for host, want := range map[string]string{"127.0.0.1:8080": "Copy picture", "example.org": "Copy link"} {
@@ -51,7 +51,7 @@ func TestSharedCommandKeepsLaterSteps(t *testing.T) {
 	const link = "/s/hdds-17458?v=om1.wait.crash.on&e=a1.cx2.a1&k=1"
 	command := firstCapture(shareMenu(read(t, link)), `value="(viz step (?:"[^"]*"|[^"]*))"`)
 	if got := get(reading(), "/open?link="+url.QueryEscape(command)).Header.Get("Location"); got != link {
-		t.Errorf("%s is the run %s", command, got)
+		t.Errorf("%s is the run %s, want %s", command, got, link)
 	}
 }
 
@@ -88,7 +88,7 @@ func testFixesShowNoHarm(t *testing.T, p portion) {
 				t.Fatalf("decoding the JSON of %s: %v", link[1], err)
 			}
 			if o := run.Outcome; o.Now == "" || o.Now == analysis.Harm || o.End == analysis.Unfit {
-				t.Errorf("%s is %s, and ends %s", link[1], o.Now, o.End)
+				t.Errorf("%s is %s, and ends %s; want a feasible run with an outcome other than a failure", link[1], o.Now, o.End)
 			}
 		}
 	}
@@ -103,11 +103,11 @@ func testLinksOfTheAnswerOpen(t *testing.T, p portion) {
 		links := regexp.MustCompile(`\]\(http://[^/]*([^)]*)\)`).FindAllStringSubmatch(markdown, -1)
 		links = append(links, regexp.MustCompile(`href="([^"]*)" aria-label="See run`).FindAllStringSubmatch(read(t, "/s/"+s.ID+"/about"), -1)...)
 		if len(links) < 4 && !s.Draft {
-			t.Errorf("%s has %d links", s.ID, len(links))
+			t.Errorf("%s has %d links, want at least 4", s.ID, len(links))
 		}
 		for _, link := range links {
 			if r := get(reading(), link[1]); r.StatusCode >= 400 { // a link into a tail redirects
-				t.Errorf("%s answers %d", link[1], r.StatusCode)
+				t.Errorf("%s answers %d, want a status below 400", link[1], r.StatusCode)
 			}
 		}
 	}
@@ -124,9 +124,9 @@ func TestSavedNotesOpenAgain(t *testing.T) {
 		file := read(t, save+"?format="+format+"&text="+text)
 		opened := post(reading(), "/import", url.Values{"text": {file}})
 		if opened.StatusCode != http.StatusSeeOther {
-			t.Errorf("opening the %s file answers %d", format, opened.StatusCode)
+			t.Errorf("opening the %s file answers %d, want 303", format, opened.StatusCode)
 		} else if got := opened.Header.Get("Location"); got != notesPath+text {
-			t.Errorf("the %s file opens %q", format, got)
+			t.Errorf("the %s file opens %q, want %q", format, got, notesPath+text)
 		}
 	}
 }

@@ -62,7 +62,7 @@ func TestSavedFilesLinkToPublicSite(t *testing.T) {
 	menu := shareMenu(body(t, get(h, privateServer+report+"/walk/timing")))
 	state := firstCapture(menu, `without the chapter</span>\s*<input[^>]* value="([^"]*)"`)
 	if !strings.HasPrefix(state, publicSite+report) {
-		t.Errorf("a chapter offers its state as %q", state)
+		t.Errorf("a chapter offers its state as %q, want a link under %s", state, publicSite+report)
 	}
 }
 
@@ -97,7 +97,7 @@ func TestShareSaysWhoCanOpenTheLink(t *testing.T) {
 	h := start(t, web.Config{Scenarios: builtIn, TakesFiles: true})
 	for _, page := range []string{"?e=a1", "/about"} {
 		if got := reachOf(shareMenu(body(t, get(h, privateServer+"/s/hdds-17458"+page)))); got != "interleave" {
-			t.Errorf("on %s, the link of a built-in report is for %q", page, got)
+			t.Errorf("on %s, the link of a built-in report is for %q, want interleave", page, got)
 		}
 	}
 	for server, want := range map[string]string{privateServer: "machine", "http://example.com": "server"} {
@@ -119,12 +119,12 @@ func TestShortLinkOfPrivateServerSaysSo(t *testing.T) {
 	for server, isPrivate := range map[string]bool{privateServer: true, "http://example.com": false} {
 		for _, target := range []string{state, short + "/made"} {
 			if warns := strings.Contains(body(t, get(h, server+target)), "short link works only on this machine"); warns != isPrivate {
-				t.Errorf("%s%s warns of the short link: %t", server, target, warns)
+				t.Errorf("%s%s warns of the short link: %t, want %t", server, target, warns, isPrivate)
 			}
 		}
 		links := captures(body(t, get(h, server+short+"/made")), `readonly value="([^"]*)"`)
 		if len(links) != 2 || links[0] != server+short || !strings.HasPrefix(links[1], publicSite+"/s/hdds-17458?") {
-			t.Errorf("at %s, the short and the long link are %q", server, links)
+			t.Errorf("at %s, the short and the long link are %q; want %s and a link under %s", server, links, server+short, publicSite)
 		}
 	}
 }

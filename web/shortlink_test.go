@@ -39,7 +39,7 @@ func made(t *testing.T, h http.Handler, form url.Values) string {
 	r := post(h, "/l", form, "Sec-Fetch-Site", "same-origin")
 	short, ok := strings.CutSuffix(r.Header.Get("Location"), "/made")
 	if r.StatusCode != http.StatusSeeOther || !ok {
-		t.Fatalf("the form is answered with %d, %q: %s", r.StatusCode, r.Header.Get("Location"), text(body(t, r)))
+		t.Fatalf("the form answers %d, %q; want 303 to …/made: %s", r.StatusCode, r.Header.Get("Location"), text(body(t, r)))
 	}
 	return short
 }
@@ -62,7 +62,7 @@ func TestShortChapter(t *testing.T) {
 	link := shared(t, h, chapter)
 	digest, ok := strings.CutPrefix(link, "http://example.com"+chapter+"&d=")
 	if !ok || len(digest) != 4 || get(h, link).Header.Get("Location") != chapter {
-		t.Fatalf("the chapter shares %s", link)
+		t.Fatalf("the chapter shares %s, want a link with a digest of 4 characters that leads to %s", link, chapter)
 	}
 	chapter += "&d=" + digest
 	short := made(t, h, url.Values{"link": {link}, "title": {"look"}})
@@ -70,7 +70,7 @@ func TestShortChapter(t *testing.T) {
 	wantText(t, "the page of the short link", text(page), "It leads to “Is flushing enough?” in the walkthrough of HDDS-17458")
 	wantText(t, "the page of the short link", page, `href="`+chapter+`"`)
 	if r := get(h, made(t, h, url.Values{"link": {link}})); r.Header.Get("Location") != chapter {
-		t.Errorf("the short link leads to %s", r.Header.Get("Location"))
+		t.Errorf("the short link leads to %s, want %s", r.Header.Get("Location"), chapter)
 	}
 }
 
@@ -91,7 +91,7 @@ func TestShortLink(t *testing.T) {
 	wantText(t, long, state, "The replicas have diverged: om1 deleted the bucket, om2 refused")
 	wantNoText(t, long, state, stale)
 	if again := made(t, h, url.Values{"link": {"/s/hdds-17458?p=report&k=15"}, "title": {" "}}); again != bare {
-		t.Errorf("the same state got %s and %s", bare, again)
+		t.Errorf("the same state got %s and %s, want one short link", bare, again)
 	}
 	form["title"] = []string{`<img src=x onerror=alert(1)> "'>`}
 	form["note"] = []string{"</script>\r\njavascript:alert(1)"}
@@ -293,11 +293,11 @@ func TestShortLinkAtOnce(t *testing.T) {
 	first := <-answers
 	for range 4 {
 		if at := <-answers; at != first || at == "" {
-			t.Errorf("the answers lead to %q and %q", first, at)
+			t.Errorf("the answers lead to %q and %q, want one short link", first, at)
 		}
 	}
 	if r, err := store.Check(filepath.Dir(file)); err != nil || r != (store.Report{Whole: 1}) {
-		t.Errorf("there is %+v, %v", r, err)
+		t.Errorf("store.Check() = %+v, %v; want one whole record and nothing else", r, err)
 	}
 }
 
@@ -320,13 +320,13 @@ func TestShortLinkBehindProxy(t *testing.T) {
 	r := post(h, "/class/l", form, "Origin", "http://viz.example.org")
 	at := r.Header.Get("Location")
 	if r.StatusCode != http.StatusSeeOther || !strings.HasPrefix(at, "/class/l/") {
-		t.Fatalf("the answer is %d, %q", r.StatusCode, at)
+		t.Fatalf("the answer is %d, %q; want 303 to /class/l/…", r.StatusCode, at)
 	}
 	if page := body(t, get(h, at)); !strings.Contains(page, `value="http://viz.example.org`+strings.TrimSuffix(at, "/made")+`"`) {
 		t.Error("the page does not have the short link with its host")
 	}
 	if r := get(h, strings.TrimSuffix(at, "/made")); !strings.HasPrefix(r.Header.Get("Location"), "/class/s/hdds-17458?m=3.4&d=") {
-		t.Errorf("the short link leads to %q", r.Header.Get("Location"))
+		t.Errorf("the short link leads to %q, want /class/s/hdds-17458?m=3.4&d=…", r.Header.Get("Location"))
 	}
 }
 
@@ -357,7 +357,7 @@ func TestShortLinkRate(t *testing.T) {
 		}
 		wantText(t, "the answer to "+what, text(body(t, r)), "Nothing was saved")
 		if r := from("192.0.2.1:1"); r.StatusCode != http.StatusSeeOther {
-			t.Errorf("another host is answered with %d", r.StatusCode)
+			t.Errorf("another host is answered with %d, want 303", r.StatusCode)
 		}
 		return
 	}
@@ -381,7 +381,7 @@ func TestShortLinksOff(t *testing.T) {
 		wantText(t, "the page after "+what, text(body(t, r)), "Another process uses the data folder")
 	}
 	if page := text(body(t, post(h, "/room", nil))); !strings.Contains(page, "This server has no classes") {
-		t.Errorf("who starts a class reads %s", page)
+		t.Errorf("starting a class says %s, want “This server has no classes”", page)
 	}
 }
 
@@ -395,6 +395,6 @@ func TestStoreFails(t *testing.T) {
 	wantStatus(t, "POST /l with a closed store", r.StatusCode, http.StatusInternalServerError)
 	wantText(t, "the error page", body(t, r), "The short link was not saved", `href="/s/hdds-17458?e=a1"`)
 	if r := get(h, "/l/0000000"); r.StatusCode != http.StatusInternalServerError {
-		t.Errorf("reading is answered with %d", r.StatusCode)
+		t.Errorf("reading is answered with %d, want 500", r.StatusCode)
 	}
 }

@@ -28,12 +28,12 @@ func TestReportSetupInTheAnswer(t *testing.T) {
 		"hdds-17579": "2,921,136 states with the patch has the bug (a stored result)",
 	} {
 		if got := section(body(t, get(h, "/s/"+id+"/about")), "evidence"); !strings.Contains(got, want) {
-			t.Errorf("%s says: %s", id, got)
+			t.Errorf("the evidence of %s lacks %q: %s", id, want, got)
 		}
 	}
 	page := body(t, get(h, "/s/hdds-17579/check?v=om1.term-check.om2.term-check.stall.on"))
 	if own := section(page, "answer"); !strings.Contains(own, "All 2,921,136 states") || !strings.Contains(own, "stored with the report") {
-		t.Errorf("Check says about the stored proof: %s", own)
+		t.Errorf("the stored proof is described as %q, want “All 2,921,136 states” and “stored with the report”", own)
 	}
 }
 
@@ -73,6 +73,6 @@ func TestSimulateStoppedSearch(t *testing.T) {
 	post(h, at, url.Values{"do": {"simulate"}})
 	page := await(t, h, at, "Random runs violate 3 properties.")
 	if runs := section(page, "random-runs"); strings.Count(runs, "✕") != 3 || strings.Contains(page, button) {
-		t.Errorf("after the runs the page says: %s", text(page))
+		t.Errorf("after the random runs, want three ✕ and no %q, got: %s", button, text(page))
 	}
 }

@@ -61,8 +61,10 @@ func testLabelsLeadToHarm(t *testing.T, cases []*engine.Scenario) {
 func TestDecidingChoicesAreButtons(t *testing.T) {
 	for _, preset := range []string{"report", "control"} {
 		page := read(t, "/s/hdds-16810?k=7&p="+preset)
-		if first, second := strings.Index(page, `id="on-st3-1-2"`), strings.Index(page, `id="on-st3-2-1"`); first < 0 || second < first {
-			t.Errorf("%s: the two buttons are at %d and %d", preset, first, second)
+		first := strings.Index(page, `id="on-st3-1-2"`)
+		second := strings.Index(page, `id="on-st3-2-1"`)
+		if first < 0 || second < first {
+			t.Errorf("%s: the two buttons are at %d and %d; want st3-1-2 before st3-2-1", preset, first, second)
 		}
 	}
 }

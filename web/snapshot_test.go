@@ -63,11 +63,12 @@ func testSearchTakesNoVerdictFromOthers(t *testing.T, p portion) {
 				post(h, at, url.Values{"do": {c.do}, "v": {c.setup}})
 				synctest.Wait()
 				if during := report(); reported == "" || during != reported {
-					t.Errorf("before the search Report has %.300s\nand during it %.300s", reported, during)
+					t.Errorf("before the search Report has %.300s\nand during it %.300s\nwant the same text, not empty", reported, during)
 				}
 				page := body(t, get(h, at+"?v="+c.setup))
 				if during := verdictParts.FindAllString(page, -1); len(before) == 0 || !slices.Equal(before, during) {
-					t.Errorf("before the search the page has %.300s\nand during it %.300s", strings.Join(before, ""), strings.Join(during, ""))
+					t.Errorf("before the search the page has %.300s\nand during it %.300s\nwant the same verdicts, and at least one",
+						strings.Join(before, ""), strings.Join(during, ""))
 				}
 				if !strings.Contains(page, `id="progress"`) || !strings.Contains(page, "data-again") {
 					t.Errorf("the page does not follow the search: %s", section(page, "answer"))

@@ -20,7 +20,7 @@ func TestRunToTheEnd(t *testing.T) {
 		}
 		r := get(reading(), "/s/"+id+"/go?"+halfway+"&to=finish")
 		if r.StatusCode != http.StatusFound {
-			t.Fatalf("%s: the button answers %d", id, r.StatusCode)
+			t.Fatalf("%s: the button answers %d, want 302", id, r.StatusCode)
 		}
 		page := read(t, r.Header.Get("Location"))
 		if !strings.Contains(page, `class="verdict ok`) || strings.Contains(page, "data-tail=") {

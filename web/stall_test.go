@@ -48,7 +48,7 @@ func TestNoCheckMarkBesideAStall(t *testing.T) {
 			t.Errorf("%s: Detail = %q, want a detail: %t", at, o.Conclusion.Detail, c.isStalled)
 		}
 		if o := analysis.NewAccount(source, at).Outlook(); o.Conclusion.Caveat == analysis.Stalls {
-			t.Errorf("%s has another outlook for programs: %s", at, o.Text)
+			t.Errorf("%s: the outlook for programs is %q, want no caveat about stalls", at, o.Text)
 		}
 	}
 }
@@ -60,7 +60,7 @@ func TestInapplicablePropertyHasNoCheckMark(t *testing.T) {
 		if strings.Contains(item, "Two of three OMs can commit a write") {
 			found++
 			if strings.Contains(item, "✓") {
-				t.Errorf("the list has %s", item)
+				t.Errorf("the list has %s, want no ✓", item)
 			}
 		}
 	}

@@ -139,8 +139,9 @@ func testLinkedPages(t *testing.T, c web.Config, files web.StaticFiles) {
 		if !strings.Contains(page, "data-digest") {
 			continue
 		}
-		if got, want := state(page), state(body(t, get(server, "/bugs"+link))); !slices.Equal(got, want) {
-			t.Errorf("%s shows %q, and on a server %q", link, got, want)
+		got := state(page)
+		if want := state(body(t, get(server, "/bugs"+link))); !slices.Equal(got, want) {
+			t.Errorf("%s shows %q, want %q as on a server", link, got, want)
 		}
 	}
 	for _, link := range wanted {

@@ -20,7 +20,7 @@ func TestCheckOffersToSearchAgain(t *testing.T) {
 	wantNoText(t, "the page before the search", page, "data-again")
 	post(h, at, url.Values{"do": {"search"}})
 	if own := section(await(t, h, at, "has repeated 1 of"), "answer"); strings.Contains(own, stored) {
-		t.Errorf("after the search it says: %s", own)
+		t.Errorf("after the search the answer is %q, want it without %q", own, stored)
 	}
 }
 
@@ -33,7 +33,7 @@ func TestAbstractionCountsOnlyForItsSetup(t *testing.T) {
 		"/s/hdds-16832/check?v=b.add-always.cut.on":                          false,
 	} {
 		if own := section(body(t, get(h, at)), "answer"); own == "" || strings.Contains(own, "abstraction") != want {
-			t.Errorf("%s says: %s", at, own)
+			t.Errorf("%s answers %q, want a text that mentions an abstraction: %t", at, own, want)
 		}
 	}
 }

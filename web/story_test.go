@@ -16,7 +16,7 @@ func TestAllSteps(t *testing.T) {
 	} {
 		story := "/s/hdds-17458?" + query
 		if link := hrefOf(read(t, story), "all-steps"); link != story+"&x=diagram" {
-			t.Errorf("%s has all steps at %q", story, link)
+			t.Errorf("%s has all steps at %q, want %s&x=diagram", story, link, story)
 		}
 		var want []string
 		for n := range last {
@@ -27,7 +27,7 @@ func TestAllSteps(t *testing.T) {
 			t.Errorf("%s lists the steps %s, want 1 to %d", story, got, last)
 		}
 		if back := hrefOf(panel, "all-steps"); back != story {
-			t.Errorf("%s has its key events at %q", story, back)
+			t.Errorf("%s has its key events at %q, want %q", story, back, story)
 		}
 	}
 }
@@ -48,7 +48,7 @@ func TestComparedRunsLeadToAllTheirSteps(t *testing.T) {
 func TestStoryTellsAFailureBeyondItsLastRow(t *testing.T) {
 	page := read(t, "/s/hdds-17458?v=om1.wait&e=a2.a2.a2.a2.s2&k=4")
 	if ending := htmlBetween(page, `data-topic="ending"`, "</p>"); !strings.Contains(ending, "✕") {
-		t.Errorf("the story ends with %q", ending)
+		t.Errorf("the story ends with %q, want a failure marked ✕", ending)
 	}
 }
 
@@ -61,8 +61,10 @@ func TestOnlyOpenedFilesKeepTheirPanel(t *testing.T) {
 		`aria-label="space-time diagram"`: true, `id="side-wide"`: true,
 		`class="narrative"`: false, `aria-label="all steps"`: false,
 	} {
-		if inFile, inReport := strings.Contains(file, part), strings.Contains(report, part); inFile != isOfFile || inReport == isOfFile {
-			t.Errorf("%s is on the page of a file: %v, and of a report: %v", part, inFile, inReport)
+		inFile := strings.Contains(file, part)
+		inReport := strings.Contains(report, part)
+		if inFile != isOfFile || inReport == isOfFile {
+			t.Errorf("%s is on the page of a file: %v, and of a report: %v; want %v and %v", part, inFile, inReport, isOfFile, !isOfFile)
 		}
 	}
 }
@@ -94,7 +96,7 @@ func TestChallengesAndVotesHaveNoStory(t *testing.T) {
 		told := captures(page, "("+strings.Join(telling, "|")+")")
 		headline := headlineOf(page)
 		if told != nil || headline == "" || strings.ContainsAny(headline, "✓✕") {
-			t.Errorf("%s is headed %q, and has %q", link, headline, told)
+			t.Errorf("%s is headed %q, and has %q; want a headline without ✓ or ✕, and no part of a story", link, headline, told)
 		}
 		if got := strings.Count(htmlBetween(page, `aria-label="all steps"`, "</ol>"), "<li"); got != steps {
 			t.Errorf("%s lists %d steps, want %d", link, got, steps)

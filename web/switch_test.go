@@ -135,7 +135,7 @@ func TestFindingsSurviveASwitch(t *testing.T) {
 	}
 	for _, link := range links {
 		if back := clickAll(t, link, unpatchedBox, patchedBox).String(); back != link {
-			t.Errorf("%s comes back as %s", link, back)
+			t.Errorf("%s comes back as %s, want it unchanged", link, back)
 		}
 	}
 }

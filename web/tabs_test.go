@@ -47,7 +47,7 @@ func TestRunsMenu(t *testing.T) {
 		menu := htmlBetween(read(t, "/s/"+s.ID), `<section id="presets"`, "</section>")
 		first, _, _ := strings.Cut(menu, "<details")
 		if shown := captures(first, `p=([\w-]+)"`); len(shown) > 5 || shown[0] != "report" {
-			t.Errorf("%s shows the runs %q", s.ID, shown)
+			t.Errorf("%s shows the runs %q, want at most 5, beginning with report", s.ID, shown)
 		}
 		var all []string
 		for _, query := range captures(menu, `href="/s/`+s.ID+`\?([^"]*)"`) {
@@ -62,7 +62,7 @@ func TestRunsMenu(t *testing.T) {
 		}
 		slices.Sort(all)
 		if len(all) != len(s.Presets) || len(slices.Compact(all)) != len(s.Presets) {
-			t.Errorf("%s offers %q of its %d presets", s.ID, all, len(s.Presets))
+			t.Errorf("%s offers %q of its %d presets, want each once", s.ID, all, len(s.Presets))
 		}
 	}
 }
@@ -120,7 +120,8 @@ func TestGoalIsMissedOrReached(t *testing.T) {
 	} {
 		page := read(t, flushed+events)
 		if isWin := strings.Contains(page, winBadge); isWin != want.isWin || (hrefOf(page, "with-patch") != "") != want.isWin {
-			t.Errorf("after %q the task is won: %v, and offers the patch on %q", events, isWin, hrefOf(page, "with-patch"))
+			t.Errorf("after %q the task is won: %v, and offers the patch on %q; want a win and an offer: %v",
+				events, isWin, hrefOf(page, "with-patch"), want.isWin)
 		}
 		wayBack := attributeOf(page, "way-back", "href")
 		if hasWayBack := wayBack != ""; hasWayBack != want.isMissed {
@@ -179,10 +180,10 @@ func TestWalkthroughLeadsBack(t *testing.T) {
 	const run = "v=om2.wait&e=a2.a2"
 	walk := captures(read(t, "/s/hdds-17458?"+run), `href="([^"]*)">Walkthrough<`)[0]
 	if !strings.HasSuffix(walk, url.QueryEscape(run)) {
-		t.Fatalf("the walkthrough is at %s", walk)
+		t.Fatalf("the walkthrough is at %s, want it to end with %s", walk, url.QueryEscape(run))
 	}
 	if back := captures(read(t, walk), `href="([^"]*)">Run<`)[0]; back != "/s/hdds-17458?"+run {
-		t.Errorf("Run leads to %s", back)
+		t.Errorf("Run leads to %s, want /s/hdds-17458?%s", back, run)
 	}
 }
 
@@ -204,6 +205,6 @@ func TestChoicesInWords(t *testing.T) {
 func TestPastedLinkKeepsItsTab(t *testing.T) {
 	const link = "/s/hdds-17458?k=15&p=report#tab=code&columns=more"
 	if to := get(reading(), "/open?link="+url.QueryEscape(link)).Header.Get("Location"); to != link {
-		t.Errorf("%s opens as %s", link, to)
+		t.Errorf("%s opens as %s, want it unchanged", link, to)
 	}
 }

@@ -32,7 +32,7 @@ func repeatStory(t *testing.T, link string, story address.Address) (page, last s
 	for n := parseLink(t, link).Step; n < len(story.Schedule) && !strings.Contains(page, winBadge); n++ {
 		for _, tell := range []string{`id="way-back"`, `class="event planned`, `class="event-label`, `id="show-me"`, `class="hints"`} {
 			if strings.Contains(page, tell) {
-				t.Errorf("%s has %s", link, tell)
+				t.Errorf("%s has %s, want no hint while the task can be won", link, tell)
 			}
 		}
 		code := story.Scenario.Codes(story.Schedule[n : n+1])
@@ -61,13 +61,13 @@ func TestRepeatingTheStoryWins(t *testing.T) {
 				t.Fatalf("%s is no win", link)
 			}
 			if rows := captures(panelOf(page, "why"), `<li data-look="(\w*)"`); !slices.Contains(rows, "failure") || len(rows) < 3 {
-				t.Errorf("the story of %s has the rows %q", link, rows)
+				t.Errorf("the story of %s has the rows %q, want at least 3, including the failure", link, rows)
 			}
 
 			won := parseLink(t, link)
 			patched := parseLink(t, attributeOf(page, "with-patch", "href"))
 			if !slices.Equal(patched.Schedule, won.Schedule) || patched.Setup == won.Setup || patched.Play.Name != "" {
-				t.Errorf("%s offers the patch on %s", link, patched)
+				t.Errorf("%s offers the patch on %s, want the same events with another setup, outside a task", link, patched)
 			}
 			want := "/s/" + s.ID + "/challenge/lesson-patched"
 			if name, ok := harder[s.ID]; ok {
@@ -125,10 +125,10 @@ func TestPatchTaskWantsATry(t *testing.T) {
 	for query, want := range map[string]bool{"": false, "?e=a2": false, "?e=a2.a2.a2.a2": true} {
 		page := read(t, "/s/hdds-17458/challenge/lesson-patched"+query)
 		if got := strings.Contains(page, `id="nobody"`); got != want {
-			t.Errorf("%q offers the answer: %v", query, got)
+			t.Errorf("%q offers the answer: %v, want %v", query, got, want)
 		}
 		if got := strings.Count(page, `<li class="prop">`); got != 1 {
-			t.Errorf("%q lists %d properties", query, got)
+			t.Errorf("%q lists %d properties, want 1", query, got)
 		}
 	}
 }

@@ -27,6 +27,6 @@ func TestTimes(t *testing.T) {
 		t.Fatal("a saved run does not say when it was made")
 	}
 	if at, err := time.Parse(time.RFC3339, made[1]); err != nil || time.Since(at).Abs() > time.Hour {
-		t.Errorf("a saved run was made at %s, %v", made[1], err)
+		t.Errorf("a saved run was made at %s, %v; want a time in RFC 3339 within an hour of now", made[1], err)
 	}
 }

@@ -102,12 +102,14 @@ func TestArrangedRunKeepsItsQuestion(t *testing.T) {
 	moved := readSettled(t, "/s/hdds-17458?k=15&p=report&i=26")
 	for _, page := range []string{whatIf, readSettled(t, hrefOf(whatIf, "go-back")), readSettled(t, hrefOf(moved, "go-back"))} {
 		if boxes := htmlBetween(page, `class="endings"`, "</nav>"); !givesEndings(boxes) || !strings.Contains(boxes, "No failure in this run") {
-			t.Errorf("%s has the boxes %q", formQuery(page), boxLabels(page))
+			t.Errorf("%s has the boxes %q, want endings that include “No failure in this run”", formQuery(page), boxLabels(page))
 		}
 	}
 	start := read(t, "/s/hdds-17458?e=a1.a1&k=0&x=ending")
-	if left, kept := hrefOf(start, "on-a2"), hrefOf(start, "on-a1"); strings.Contains(left, "ending") || !strings.Contains(kept, "ending") {
-		t.Errorf("another event leads to %s, and the next one to %s", left, kept)
+	left := hrefOf(start, "on-a2")
+	kept := hrefOf(start, "on-a1")
+	if strings.Contains(left, "ending") || !strings.Contains(kept, "ending") {
+		t.Errorf("another event leads to %s, and the next one to %s; want x=ending in the second link only", left, kept)
 	}
 }
 
@@ -179,7 +181,7 @@ func TestSafeOutlookNamesItsStart(t *testing.T) {
 			return !strings.Contains(claim, "from here") || !strings.Contains(claim, "these settings")
 		}
 		if claims == nil || slices.ContainsFunc(claims, lacksScope) {
-			t.Errorf("%s says %q", link, claims)
+			t.Errorf("%s says %q, want at least one claim, each with its scope", link, claims)
 		}
 	}
 }

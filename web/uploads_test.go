@@ -49,10 +49,10 @@ func TestLocalFiles(t *testing.T) {
 			}
 		}
 		if says := body(t, get(h, base+"/files")); !strings.Contains(says, fmt.Sprintf(`"files":%v`, local)) {
-			t.Errorf("at %s the server says %s", host, says)
+			t.Errorf("at %s the server says %s, want files: %v", host, says, local)
 		}
 		if r := get(h, base+"/s/"+listed()[0].ID); r.StatusCode != http.StatusOK {
-			t.Errorf("at %s a report answers %d", host, r.StatusCode)
+			t.Errorf("at %s a report answers %d, want 200", host, r.StatusCode)
 		}
 	}
 }
@@ -71,7 +71,7 @@ func TestUploadBeyondTheBudget(t *testing.T) {
 	r.ContentLength = 200 << 20
 	h.ServeHTTP(w, r)
 	if w.Code != http.StatusRequestEntityTooLarge {
-		t.Errorf("a form of 200 MiB is answered with %d", w.Code)
+		t.Errorf("a form of 200 MiB is answered with %d, want 413", w.Code)
 	}
 }
 

@@ -46,7 +46,7 @@ func TestChoosingVariables(t *testing.T) {
 	}
 	for _, bad := range []string{"?o=0", "?o=all", "/go?to=pin.x"} {
 		if r := get(h, at+bad); r.StatusCode != http.StatusBadRequest {
-			t.Errorf("%s answers %d", bad, r.StatusCode)
+			t.Errorf("%s answers %d, want 400", bad, r.StatusCode)
 		}
 	}
 }

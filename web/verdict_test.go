@@ -50,7 +50,7 @@ func TestLimitsAreListedAsBreaking(t *testing.T) {
 			}
 		}
 		if title != "Limits of the patch" {
-			t.Errorf("%s lists %s under %q", id, preset, title)
+			t.Errorf("%s lists %s under %q, want “Limits of the patch”", id, preset, title)
 		}
 	}
 }

@@ -36,7 +36,7 @@ func testHundredVisitors(t *testing.T) {
 			v := []string{"", "d1.container-key", "d1.turns"}[n%3]
 			post(h, "/s/hdds-13086/check", url.Values{"do": {"search"}, "v": {v}})
 			if r := get(h, fmt.Sprintf("/s/hdds-13086/danger?p=report&k=%d", n%8)); r.StatusCode != 200 {
-				t.Errorf("a visitor's distances answer %d", r.StatusCode)
+				t.Errorf("a visitor's distances answer %d, want 200", r.StatusCode)
 			}
 			get(h, fmt.Sprintf("/s/hdds-13086?k=%d&p=report", n%8))
 		})
@@ -47,7 +47,7 @@ func testHundredVisitors(t *testing.T) {
 	}
 	const more = 2 << 20 // bytes that the results of small searches, and steps, may keep
 	if now := heap(); now > memory+more {
-		t.Errorf("%d bytes are kept, there were %d", now, memory)
+		t.Errorf("%d bytes are kept, there were %d; want at most %d more", now, memory, more)
 	}
 }
 
@@ -69,7 +69,7 @@ func TestPagesSideBySide(t *testing.T) {
 	for _, target := range slices.Repeat(targets, 2) {
 		all.Go(func() {
 			if r := get(h, target); r.StatusCode != http.StatusOK {
-				t.Errorf("%s answers %d", target, r.StatusCode)
+				t.Errorf("%s answers %d, want 200", target, r.StatusCode)
 			}
 		})
 	}

@@ -27,7 +27,7 @@ func testVotePageHasNoHint(t *testing.T, cases []*engine.Scenario) {
 			answer := get(h, "/s/"+s.ID+"/vote"+query)
 			vote := body(t, answer)
 			if told := captures(vote, hints); answer.StatusCode != http.StatusOK || told != nil {
-				t.Errorf("%s%s answers %d, and has %q", s.ID, query, answer.StatusCode, told)
+				t.Errorf("%s%s answers %d, and has %q; want 200 and no hints", s.ID, query, answer.StatusCode, told)
 			}
 			for _, tag := range captures(vote, `(<a [^>]*data-event=[^>]*>)`) {
 				if !strings.Contains(tag, "/vote?") && !strings.HasPrefix(query, "?a=") { // two tails have no common next step

@@ -126,11 +126,11 @@ func testChapters(t *testing.T, p portion) {
 				t.Errorf("%s shows none of %v", target, cells)
 			}
 			if hasControl := strings.Contains(page, `your-move`); hasControl != (c.Move != nil) {
-				t.Errorf("%s has a control on its stage: %v", target, hasControl)
+				t.Errorf("%s has a control on its stage: %v, want %v", target, hasControl, c.Move != nil)
 			}
 			for _, vote := range captures(page, `data-vote="([^"]+)"`) {
 				if r := get(h, vote); r.StatusCode != 200 {
-					t.Errorf("%s answers %d", vote, r.StatusCode)
+					t.Errorf("%s answers %d, want 200", vote, r.StatusCode)
 				}
 			}
 			if c.Ask == nil {
@@ -145,7 +145,7 @@ func testChapters(t *testing.T, p portion) {
 					continue
 				}
 				if r := get(h, o.At.String()); r.StatusCode != 200 {
-					t.Errorf("%s: the outcome %s leads to %s, which answers %d", target, o.Text, o.At, r.StatusCode)
+					t.Errorf("%s: the outcome %s leads to %s, which answers %d; want 200", target, o.Text, o.At, r.StatusCode)
 				}
 			}
 		}
@@ -159,7 +159,7 @@ func TestWorksheet(t *testing.T) {
 	h := lessonSite(t)
 	sheet, answers, _ := strings.Cut(body(t, get(h, "/s/hdds-17458/walk")), `id="solutions"`)
 	if n := strings.Count(sheet, "data-stage="); n != 1 || strings.Contains(answers, "data-stage=") {
-		t.Errorf("one question has %d stages, or its answer has one", n)
+		t.Errorf("the worksheet of one question has %d stages, want 1 in the question and none in the answer", n)
 	}
 	sheet = text(sheet)
 	answers = text(answers)
@@ -208,7 +208,7 @@ func TestMistake(t *testing.T) {
 	wantStatus(t, "a chapter with a mistake", r.StatusCode, http.StatusUnprocessableEntity)
 	wantText(t, "the error page", text(body(t, r)), `stories/walk.txt:7: preset reprot: hdds-17458 has no preset "reprot"`)
 	if r := get(h, "/"); r.StatusCode != http.StatusOK {
-		t.Errorf("the start page answers %d", r.StatusCode)
+		t.Errorf("the start page answers %d, want 200", r.StatusCode)
 	}
 }
 

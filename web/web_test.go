@@ -302,7 +302,7 @@ func testEveryControlLeads(t *testing.T, p portion) {
 				followed[bare] = true
 				r := get(h, at)
 				if ok := r.StatusCode == 200 || m[1] == prefix+"/open" && r.StatusCode == 400; !ok {
-					t.Errorf("%s has the address %s, which answers %d", start, m[1], r.StatusCode)
+					t.Errorf("%s has the address %s, which answers %d; want 200", start, m[1], r.StatusCode)
 				}
 			}
 		}
@@ -331,18 +331,18 @@ func TestLongRun(t *testing.T) {
 	r := get(h, target)
 	page := body(t, r)
 	if r.StatusCode != 200 || strings.Count(page, e) > 6 { // the form, the link to share, and Check and Report in the bar and the menu
-		t.Fatalf("status %d, the schedule stands %d times on the page", r.StatusCode, strings.Count(page, e))
+		t.Fatalf("the page answers %d and has the schedule %d times, want 200 and at most 6", r.StatusCode, strings.Count(page, e))
 	}
 	const most = 150_000
 	if len(page) > most {
-		t.Errorf("the page of a run of 1000 events has %d bytes, at most %d", len(page), most)
+		t.Errorf("the page of a run of 1000 events has %d bytes, want at most %d", len(page), most)
 	}
 	if !strings.Contains(page, `form="run" name="to" value="k.501"`) || strings.Contains(page, "href=\"/s/hdds-17458?e="+e) {
 		t.Error("forward is not a button of the form")
 	}
 	form := url.Values{"e": {e}, "k": {"500"}, "to": {"k.501"}}
 	if r := get(h, "/s/hdds-17458/go?"+form.Encode()); r.Header.Get("Location") != "/s/hdds-17458?e="+e+"&k=501" {
-		t.Errorf("forward leads to %.60s…", r.Header.Get("Location"))
+		t.Errorf("forward leads to %.60s…, want step 501 of the same run", r.Header.Get("Location"))
 	}
 }
 
@@ -361,12 +361,12 @@ func TestHeaders(t *testing.T) {
 	w := httptest.NewRecorder()
 	h.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/s/hdds-17458", nil))
 	if w.Code != http.StatusMethodNotAllowed || !strings.Contains(w.Body.String(), "can only be read") {
-		t.Errorf("POST answers %d", w.Code)
+		t.Errorf("POST answers %d, want 405 and “can only be read”", w.Code)
 	}
 	w = httptest.NewRecorder()
 	h.ServeHTTP(w, httptest.NewRequest(http.MethodHead, "/s/hdds-17458", nil))
 	if w.Code != http.StatusOK {
-		t.Errorf("HEAD answers %d", w.Code)
+		t.Errorf("HEAD answers %d, want 200", w.Code)
 	}
 }
 

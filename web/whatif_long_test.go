@@ -25,7 +25,8 @@ func TestEachWhatIfIsAnsweredTruly(t *testing.T) {
 			answer := headlineOf(page)
 			f := analysis.Predict(nil, at.Setup, at.Schedule)
 			if !strings.Contains(answer, "If ") || strings.Contains(answer, "can fail") != (f.Marks.Harm >= 0) {
-				t.Errorf("%s %s: the answer is %q, and the other order fails at step %d", s.ID, preset.Name, answer, f.Marks.Harm)
+				t.Errorf("%s %s: the answer is %q, want “If …”, with “can fail” only if the failing step, %d, is not negative",
+					s.ID, preset.Name, answer, f.Marks.Harm)
 			}
 			strips := hrefOf(page, "other-moments")
 			if strips != "" && !strings.Contains(htmlBetween(read(t, strips), `id="move-result"`, "</p>"), "No failure") {

@@ -45,7 +45,7 @@ func TestWhatIfAnswersItsQuestion(t *testing.T) {
 			t.Errorf("%s: %s plays from step %q to %q, want from %d to its own step", c.run, link, from, to, c.departs)
 		}
 		if start := headlineOf(read(t, parseLink(t, link).At(c.departs).String())); !strings.Contains(start, "What if") {
-			t.Errorf("%s: the other order begins with %q", c.run, start)
+			t.Errorf("%s: the other order begins with %q, want “What if”", c.run, start)
 		}
 		page := read(t, link)
 		if !strings.Contains(headlineOf(page), c.answer) || !strings.Contains(lineOf(page), c.line) {
@@ -79,7 +79,7 @@ func TestOnlyTheOtherOrderHasItsAnswer(t *testing.T) {
 		"patched, so nothing fails":   {at: answer.Under(patched)},
 	} {
 		if got := headlineOf(read(t, c.at.String())); strings.Contains(got, "If om2") != c.hasAnswer {
-			t.Errorf("%s: %s has the headline %q", name, c.at, got)
+			t.Errorf("%s: %s has the headline %q, want “If om2” in it: %t", name, c.at, got, c.hasAnswer)
 		}
 	}
 }
@@ -89,7 +89,7 @@ func TestWhatIfOfALongRun(t *testing.T) {
 	run := parseLink(t, "/s/hdds-17458?v=pause.on&k=15&p=report")
 	run.Schedule = slices.Concat(run.Schedule, slices.Repeat(engine.Schedule{"pause:om1", "unpause:om1"}, address.MaxBranch))
 	if got := headlineOf(read(t, hrefOf(read(t, run.String()), "other-order"))); !strings.Contains(got, "If om2 evicts first") {
-		t.Errorf("the headline is %q", got)
+		t.Errorf("the headline is %q, want “If om2 evicts first”", got)
 	}
 }
 

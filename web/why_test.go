@@ -77,7 +77,7 @@ func TestOtherOrderSaysSo(t *testing.T) {
 		}
 		page := read(t, link)
 		if slices.Contains(topicsOf(page), "cause") || !strings.Contains(boxLabels(page)[0], "no failure") {
-			t.Errorf("%s says %q", link, text(panelOf(page, "why")))
+			t.Errorf("%s says %q, want no cause, and “no failure” in the first box", link, text(panelOf(page, "why")))
 		}
 	}
 }
@@ -142,7 +142,7 @@ func randomAddress(s *engine.Scenario, random *rand.Rand) address.Address {
 func TestOnlyInevitableLeadsToFailure(t *testing.T) {
 	for path, want := range map[string]bool{"17458?k=0&p=report": false, "16832": false, "16804?k=7&p=lesson": true} {
 		if got := strings.Contains(read(t, "/s/hdds-"+path), "event-label towards"); got != want {
-			t.Errorf("%s: that an event leads to the failure is %v", path, got)
+			t.Errorf("%s labels an event as leading to the failure: %v, want %v", path, got, want)
 		}
 	}
 }
@@ -212,7 +212,7 @@ func TestOrderAndCode(t *testing.T) {
 		inStory := strings.Count(panelOf(page, "why"), diff)
 		all := strings.Count(page, diff)
 		if slices.Equal(orders, []string{"other-order"}) != c.hasOrder || inStory != c.inStory || all-inStory != c.elsewhere {
-			t.Errorf("%+v: got the orders %q and %d diffs, %d of them in the story", c, orders, all, inStory)
+			t.Errorf("got the orders %q and %d diffs, %d of them in the story; want %+v", orders, all, inStory, c)
 		}
 	}
 }

@@ -79,6 +79,20 @@ func TestOpenNamesThePublicLink(t *testing.T) {
 	}
 }
 
+// The proxy behind --base leads to the port of --addr, so its links do not reach a server on another port.
+func TestOpenOnAnotherPortNamesNoPublicLink(t *testing.T) {
+	other := httptest.NewServer(http.NotFoundHandler())
+	defer other.Close()
+	taken := strings.TrimPrefix(other.URL, "http://")
+	s := startServer(t, "open", "--no-browser", "--addr", taken, "--base", "https://example.org/lab/",
+		tracesDir+"commit-shipped.out")
+	s.cancel()
+	<-s.done
+	if got := s.stderr.String(); strings.Contains(got, "https://example.org/lab/s/") {
+		t.Errorf("with the port of --addr taken, standard error is %q, want no public link", got)
+	}
+}
+
 // TestTraceInTerminal checks that step and export take a trace in place of a scenario.
 func TestTraceInTerminal(t *testing.T) {
 	for _, c := range []struct {

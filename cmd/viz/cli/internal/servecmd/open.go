@@ -195,7 +195,7 @@ func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
 	}
 	return serve(ctx, p, o, log, func(address string) {
 		printServerURL(p, address)
-		if p.Base.URL != nil {
+		if p.Base.URL != nil && status == portFree { // the proxy leads only to the port of --addr
 			cmd.PrintErrln("viz: The public link is " + publicLink(p.Base, address))
 		}
 	})

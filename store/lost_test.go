@@ -55,8 +55,12 @@ func TestTotalLoss(t *testing.T) {
 			t.Errorf("%s: the copies set aside are %v, %v; want a single copy: %t", name, copies, err, c.copied >= 0)
 		}
 		for _, file := range copies {
-			if info, err := os.Stat(file); err != nil || int(info.Size()) != c.copied {
-				t.Errorf("%s: the copy has %d bytes, %v; want %d", name, info.Size(), err, c.copied)
+			info, err := os.Stat(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if int(info.Size()) != c.copied {
+				t.Errorf("%s: the copy has %d bytes, want %d", name, info.Size(), c.copied)
 			}
 		}
 		if _, err := s.Link(code); err == nil {

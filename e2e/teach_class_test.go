@@ -172,7 +172,7 @@ func TestClass(t *testing.T) {
 		}
 		presenter.click(`.sections a[href*="/about"]`) // to another page, which cannot be loaded now
 		presenter.awaits("why nothing happens", func() bool {
-			return presenter.text("#status") == "Reconnecting. The server cannot be reached, so try again when this page is connected."
+			return presenter.text("#status") == "Reconnecting. Try again when this page is connected."
 		})
 		again()
 		c.all("16")

@@ -55,7 +55,7 @@ func InsertedNote(steps int) string {
 }
 
 func describeInsertedSteps(value string) string {
-	const reason = "With the new setting, the same past takes more steps: "
+	const reason = "With the new setting, the run needs more steps to get here: "
 	switch steps, _ := strconv.Atoi(value); {
 	case steps == 1:
 		return reason + "one was inserted."

@@ -64,7 +64,7 @@ func readRun(all []*engine.Scenario, in *engine.Scenario, text string) (_ Found,
 	case htmlStart.MatchString(first):
 		return readSavedPage(all, text)
 	case reportSummary.MatchString(text):
-		return Found{}, errors.New("this is the summary of a report, which holds no single run: open one of its links instead")
+		return Found{}, errors.New("this is the summary of a report, which holds no single run")
 	case isNumberedText(text):
 		c, err = readText(text)
 	default:

@@ -30,7 +30,7 @@ func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 }
 
 // otherContainer warns a reader who has learned from the ticket's run that BCSID 4 covers four chunks.
-const otherContainer = "This is another container than the ticket’s. Its commits are numbered differently: one for each block, 0 to 2."
+const otherContainer = "This run uses another container, not the ticket’s. Its commits are numbered differently: one for each block, 0 to 2."
 
 // drawLockstepScene draws this setup, with the container BCSIDs of the shipped code beside its own.
 func (m *model) drawLockstepScene(p *statePair, c scene.Context) scene.Scene {

@@ -62,7 +62,7 @@ export function guard() {
 function holdDuringOutage(event) {
   if (!obstacle || isObstacleLasting() || event.defaultPrevented) return;
   event.preventDefault();
-  say("Reconnecting. The server cannot be reached, so try again when this page is connected.");
+  say("Reconnecting. Try again when this page is connected.");
 }
 
 /** Clears the obstacle, and ends any call of seek. Call it when a socket has opened. */

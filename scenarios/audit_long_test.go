@@ -83,7 +83,8 @@ func TestLargeAudit(t *testing.T) {
 			kind := b.explain()
 			seen[kind] = true
 			if !slices.Contains(audit.rules[b.at.Rule], kind) {
-				t.Errorf("%s, %s: %s breaks after %s: %s", s.ID, b.setup.Words(), b.at.Rule, s.Codes(b.events), kind)
+				t.Errorf("%s, %s: %s is violated after %s because of %q, want one of %q",
+					s.ID, b.setup.Words(), b.at.Rule, s.Codes(b.events), kind, audit.rules[b.at.Rule])
 			}
 		}
 		for rule, kinds := range audit.rules {

@@ -22,7 +22,7 @@ func forecastOf(t *testing.T, reports []*engine.Scenario, link string) *analysis
 	id, query, _ := strings.Cut(link, "?")
 	a, err := address.Parse(reports, "/s/"+id, query)
 	if err != nil || a.Unknown != nil {
-		t.Fatalf("%s: %v, unknown events %v", link, err, a.Unknown)
+		t.Fatalf("parsing %s gives the error %v and the unknown events %v, want neither", link, err, a.Unknown)
 	}
 	return analysis.Predict(nil, a.Setup, a.Schedule).Searched()
 }
@@ -172,7 +172,7 @@ func TestLockstepFollowsAnAnswerInTwoSteps(t *testing.T) {
 func TestReadWithoutAHintIsAKnownLimit(t *testing.T) {
 	f := forecastOf(t, listed(), patched17579+".lease.on.reads.no-hint&e=w1.r1-2.c1.h1.a1.el2.rd2-n")
 	if got := f.Ending(nil).Limit; got != "limit-no-hint" {
-		t.Errorf("the limit is %q", got)
+		t.Errorf("the limit is %q, want limit-no-hint", got)
 	}
 }
 
@@ -197,7 +197,7 @@ func TestStallIsNotBlamedOnALackOfCommands(t *testing.T) {
 	f := forecastOf(t, listed(), patched16810+".d1-start.4.d3-start.1.failures.2&e=st2-1-3.f2-1.fr2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2.wt2.sc2."+
 		"st1-2-3.fr1-2-i.st3-2-1.f3-2.rp3-2-1.wt3.f3-1.rp3-1-0.ra3.wt3.sc3.f1-3.sc1")
 	if line := f.Line(f.Trace.Len()); !strings.Contains(line, "d3") || strings.Contains(line, "d2") {
-		t.Errorf("the verdict is %q", line)
+		t.Errorf("the verdict is %q, want it to name d3 and not d2", line)
 	}
 }
 

@@ -43,7 +43,7 @@ func TestChallenges(t *testing.T) {
 			case c.Solution == "":
 				kinds["none"]++
 				if a := answer(t, known, p); a.Verdict != engine.Holds {
-					t.Errorf("%s, %s: %s is %s, so there is a schedule", s.ID, c.Name, c.Property, a.Verdict)
+					t.Errorf("%s, %s: %s is %s, want it to hold because the challenge has no solution", s.ID, c.Name, c.Property, a.Verdict)
 				}
 			default:
 				kinds["breaks"]++
@@ -82,7 +82,7 @@ func breaks(t *testing.T, a explore.Answer, p engine.Posed) {
 	}
 	got := challenge.Judge(p, p.Setup, engine.Replay(p.Setup.Machine(), events), challenge.Taken{})
 	if want := (challenge.Score{Solved: true, Used: len(a.Schedule), Best: len(a.Schedule)}); got != want {
-		t.Errorf("%s: the solution comes to %+v; the shortest has %d events", p.Name, got, len(a.Schedule))
+		t.Errorf("%s: the solution scores %+v, want %+v", p.Name, got, want)
 	}
 }
 
@@ -99,7 +99,7 @@ func mends(t *testing.T, p engine.Posed) {
 		t.Fatal(err)
 	}
 	if got := judge(solution); !got.Solved || got.Used != got.Best {
-		t.Errorf("%s: the solution comes to %+v", p.Name, got)
+		t.Errorf("%s: the solution comes to %+v, want Solved with Used equal to Best", p.Name, got)
 	}
 	if got := judge(p.Setup); got.Solved || compare.Breaks(engine.Replay(p.Setup.Machine(), p.Events), "") < 0 {
 		t.Errorf("%s: it is harmless as it begins", p.Name)
@@ -119,7 +119,7 @@ func mends(t *testing.T, p engine.Posed) {
 	}
 	for _, u := range all {
 		if got := judge(u); got.Solved && got.Used < got.Best {
-			t.Errorf("%s: %v is enough", p.Name, u.Against(p.Setup))
+			t.Errorf("%s: %v solves it with %d changes, want at least %d", p.Name, u.Against(p.Setup), got.Used, got.Best)
 		}
 	}
 }

@@ -86,7 +86,8 @@ func TestClaimsAreComplete(t *testing.T) {
 		if len(context) == len(s.Claims) {
 			t.Errorf("%s has no claim that is executed", s.ID)
 		}
-		if got, want := strings.Join(context, " "), contextClaims[s.ID]; got != want {
+		got := strings.Join(context, " ")
+		if want := contextClaims[s.ID]; got != want {
 			t.Errorf("the claims %q of %s are context, but contextClaims in claims_test.go has %q", got, s.ID, want)
 		}
 	}
@@ -161,7 +162,8 @@ func TestPresetsPromise(t *testing.T) {
 			word := universal.FindString(p.Title)
 			held, ok := searched[s.ID+" "+p.Name]
 			if ok != (word != "") {
-				t.Errorf("%s, preset %s: %q has the universal word %q, and the search named for it is %q", s.ID, p.Name, p.Title, word, held)
+				t.Errorf("%s, preset %s: %q has the universal word %q, and the search named for it is %q, want both or neither",
+					s.ID, p.Name, p.Title, word, held)
 			}
 			if ok && !hasSearch(t, s, held) {
 				t.Errorf("%s, preset %s: no search that is kept has %q", s.ID, p.Name, held)

@@ -15,7 +15,7 @@ import (
 func TestCourseOrder(t *testing.T) {
 	course := walk.Course(listed())
 	if !course[0].IsPrimer || course[1].First.Scenario.ID != "hdds-17458" {
-		t.Errorf("the course begins with %q and %q", course[0].Title, course[1].Title)
+		t.Errorf("the course begins with %q and %q, want the primer and the lesson on hdds-17458", course[0].Title, course[1].Title)
 	}
 	for _, l := range course[1:] {
 		if l.Place != 0 && l.Place != l.Number {
@@ -34,7 +34,7 @@ func TestLessons(t *testing.T) {
 			t.Errorf("%s has neither a rival nor an experiment", s.ID)
 		}
 		if text := main[len(main)-1].Shown.Text; !summaryForm.MatchString(text) {
-			t.Errorf("%s sums up with %q", s.ID, text)
+			t.Errorf("%s sums up with %q, want a match of %s", s.ID, text, summaryForm)
 		}
 		for _, c := range main {
 			if slices.ContainsFunc(c.Shown.Trace().Steps[1:], func(step engine.Step) bool { return !step.Happened() }) {
@@ -60,7 +60,7 @@ func TestOrdersLookDifferent(t *testing.T) {
 			alsoTold, _ := rival.Told()
 			told = append(told, alsoTold...)
 			if one := foreground(c.Shown, told); slices.Equal(one, foreground(rival.Part, told)) {
-				t.Errorf("%s, %s: both orders show %q", s.ID, c.Name, one)
+				t.Errorf("%s, %s: both orders show %q, want a visible difference", s.ID, c.Name, one)
 			}
 		}
 	})
@@ -117,7 +117,7 @@ func TestAppliedComesInTurns(t *testing.T) {
 		counts = append(counts, len(slices.DeleteFunc(blank, func(isBlank bool) bool { return isBlank })))
 	}
 	if got := slices.Compact(counts); !slices.Equal(got, []int{0, 2, 3}) {
-		t.Errorf("the chapters draw %v of them", got)
+		t.Errorf("the chapters draw %v of them, want [0 2 3]", got)
 	}
 }
 

@@ -76,6 +76,6 @@ func TestNoWritesAreNoFailure(t *testing.T) {
 func TestIdleLeaderHasNoWorkDone(t *testing.T) {
 	const link = "hdds-16804?e=s1-1-r.dp1.p1.f1-1-r-1.fo2"
 	if before, after := drawStep(t, link, 4).Outlook, drawStep(t, link, 5).Outlook; before == "" || after != "" {
-		t.Errorf("the outlook is %q before the election, and %q after it", before, after)
+		t.Errorf("the outlook is %q before the election, and %q after it, want one only before", before, after)
 	}
 }

@@ -53,7 +53,7 @@ func TestChallengeIsNotSolvedByLaterHarm(t *testing.T) {
 	for version, want := range map[string]bool{"om2=cache-over-db": false, "om2=wait": true} {
 		setup, _ := s.Setup(version)
 		if got := challenge.Judge(posed, setup, engine.Replay(setup.Machine(), events), challenge.Taken{}); got.Solved != want {
-			t.Errorf("%s comes to %+v", version, got)
+			t.Errorf("%s comes to %+v, want Solved = %v", version, got, want)
 		}
 	}
 }

@@ -37,7 +37,7 @@ func TestMessagesSayWhatTheyCarry(t *testing.T) {
 		labels := messageLabels(s)
 		for _, label := range labels {
 			if namesOnlyTheCall.MatchString(label) || utf8.RuneCountInString(label) > longest {
-				t.Errorf("%s labels a message %q", s.ID, label)
+				t.Errorf("%s labels a message %q, want more than the call's name, in at most %d characters", s.ID, label, longest)
 			}
 		}
 		for _, label := range examples[s.ID] {

@@ -32,7 +32,8 @@ func TestMissingElectionIsNoHarm(t *testing.T) {
 			stepsDown = stepsDown || f.Trace.Event(step).Action == "step-down"
 		}
 		if f.End != analysis.Well || f.Marks.Harm >= 0 || stepsDown != c.stepsDown {
-			t.Errorf("%s ends %s, with harm at step %d. A leader steps down: %v", c.link, f.End, f.Marks.Harm, stepsDown)
+			t.Errorf("%s ends %s, fails at step %d, and a leader steps down: %v; want %s, no failure and %v",
+				c.link, f.End, f.Marks.Harm, stepsDown, analysis.Well, c.stepsDown)
 		}
 	}
 }
@@ -41,7 +42,7 @@ func TestMissingElectionIsNoHarm(t *testing.T) {
 func TestDeposedLeaderMakesWayForAnElection(t *testing.T) {
 	f := forecastOf(t, listed(), patchedRing16832+".hl1.cx2.sd1.el1.r1-3.r1-3.c1")
 	if last := f.Trace.Steps[f.Own]; !last.Happened() || f.End != analysis.Well {
-		t.Errorf("it ends %s, and the commit is refused with %q", f.End, last.Reason)
+		t.Errorf("it ends %s, and the commit is refused with %q; want %s and no refusal", f.End, last.Reason, analysis.Well)
 	}
 }
 
@@ -53,7 +54,8 @@ func TestNoEntryIsLost(t *testing.T) {
 		f := forecastOf(t, reports, link)
 		from := explore.SimulationOptions{From: f.Trace.Steps[step].State, Runs: 2000, MaxDepth: 40, Seed: 1, Threads: 1}
 		if a, _ := explore.Simulate(t.Context(), f.Trace.Machine, from).Answer("no-lost-entry"); a.Verdict != engine.Unknown {
-			t.Errorf("%s, from step %d: it is %s after %s", link, step, a.Verdict, f.Setup.Scenario().Codes(a.Schedule))
+			t.Errorf("%s, from step %d: no-lost-entry is %s after %s, want no violation",
+				link, step, a.Verdict, f.Setup.Scenario().Codes(a.Schedule))
 		}
 	}
 }
@@ -64,12 +66,12 @@ func TestCrashesBreakNoPromise(t *testing.T) {
 	for _, words := range []string{"shipped crash=on", "patched crash=on", "shipped crash=on guard=on", "patched crash=on guard=on"} {
 		setup, _ := engine.Find(reports, "hdds-17458").Setup(words)
 		if a, _ := explore.Search(t.Context(), setup.Machine(), explore.Options{}).Answer("progress"); a.Verdict != engine.Holds {
-			t.Errorf("%s: it is %s after %s", words, a.Verdict, setup.Scenario().Codes(a.Schedule))
+			t.Errorf("%s: progress is %s after %s, want it to hold", words, a.Verdict, setup.Scenario().Codes(a.Schedule))
 		}
 	}
 	// om1 answers while om2 is down. That must not excuse om2 after its restart.
 	f := forecastOf(t, reports, "hdds-17458?v=om1.wait.om2.wait.crash.on.pause.on&e=cx2.a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.rs2.a2.a2.a2.a2.p2")
 	if f.End != analysis.Harm {
-		t.Errorf("a flush that is paused after a restart ends %s", f.End)
+		t.Errorf("a flush that is paused after a restart ends %s, want %s", f.End, analysis.Harm)
 	}
 }

@@ -123,7 +123,8 @@ func reached(t *testing.T, s *engine.Scenario, q engine.Question, want int) {
 	}
 	if r.States < small {
 		if states, nearest := plainly(m, q.Ask); nearest != want || states < r.States {
-			t.Errorf("%s: %s A map has %d states, and the nearest is %d steps away", q.Ask, ask.Says(r), states, nearest)
+			t.Errorf("%s: %s A map has %d states, and the nearest is %d steps away; want at least %d states, and %d steps",
+				q.Ask, ask.Says(r), states, nearest, r.States, want)
 		}
 	}
 	if !a.Found() {
@@ -132,7 +133,8 @@ func reached(t *testing.T, s *engine.Scenario, q engine.Question, want int) {
 	trace := engine.Replay(m, a.Schedule)
 	for n, step := range trace.Steps {
 		if so := isSo(trace.View(n), q.Ask); so != (n == trace.Len()) || !step.Happened() {
-			t.Errorf("%s: at step %d of %d it is so: %v", q.Ask, n, trace.Len(), so)
+			t.Errorf("%s: step %d of %d meets the conditions: %v, and happens: %v; want all to happen, only the last to meet them",
+				q.Ask, n, trace.Len(), so, step.Happened())
 		}
 	}
 }

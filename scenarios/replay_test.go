@@ -63,7 +63,9 @@ func TestRuns(t *testing.T) {
 				t.Fatalf("step %d of %v did not happen and changed the state", n, schedule)
 			}
 			now := whole.View(n)
-			if got, want := fmt.Sprint(engine.Diff(before, now)), fmt.Sprint(changedCells(before, now)); got != want {
+			got := fmt.Sprint(engine.Diff(before, now))
+			want := fmt.Sprint(changedCells(before, now))
+			if got != want {
 				t.Fatalf("step %d of %v marks %v, the cells that differ are %v", n, schedule, got, want)
 			}
 			before = now
@@ -92,10 +94,10 @@ func checkChoices(t *rapid.T, run engine.Trace) {
 	for _, c := range m.Choices(state) {
 		i, _ := m.Find(c.Event.Code)
 		if _, _, reason := m.Step(state, i); reason != c.Reason || strings.ContainsAny(reason, "{}|") {
-			t.Fatalf("%s: listed with %q, stepping says %q", c.Event.Code, c.Reason, reason)
+			t.Fatalf("%s: listed with %q, stepping says %q; want the same reason, without braces or bars", c.Event.Code, c.Reason, reason)
 		}
 		if c.Words.Sentence == "" || strings.ContainsAny(c.Words.Sentence, "{}") {
-			t.Fatalf("%s reads %q", c.Event.Code, c.Words.Sentence)
+			t.Fatalf("%s reads %q, want a sentence without braces", c.Event.Code, c.Words.Sentence)
 		}
 	}
 }

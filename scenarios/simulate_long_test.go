@@ -18,7 +18,7 @@ func TestLargeSimulationFindsHarm(t *testing.T) {
 	for id, rule := range harms {
 		setup := verdicts.ReportSetups(engine.Find(scenarios.All(), id))[0]
 		if slices.ContainsFunc(setup.Scenario().Ending(setup).Rules, func(r engine.RuleEnding) bool { return r.Name == rule && r.IsCause }) {
-			t.Errorf("%s: %s describes a cause", id, rule)
+			t.Errorf("%s: %s describes a cause, want a property that describes a failure", id, rule)
 		}
 		m := setup.Machine()
 		for seed := range uint64(10) {

@@ -25,7 +25,8 @@ func TestResultsOfReportSetups(t *testing.T) {
 		for i, setup := range verdicts.ReportSetups(s) {
 			r, isSimulated := simulated[setup]
 			if isShipped := i == 0; isSimulated && r.Failed() != isShipped {
-				t.Errorf("%s, %s: random runs break a rule: %v. With the patch, that is a known limit or a fault of the model", s.ID, setup.Words(), r.Failed())
+				t.Errorf("%s, %s: random runs violate a property: %v, want %v. With the patch, that is a known limit or a model bug",
+					s.ID, setup.Words(), r.Failed(), isShipped)
 			}
 		}
 	}

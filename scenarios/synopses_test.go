@@ -54,7 +54,8 @@ func TestEachViolationHasShortWords(t *testing.T) {
 			trace, synopses := synopsesOf(at)
 			for property, words := range synopses {
 				if words.Outcome == "" || utf8.RuneCountInString(words.Outcome) > maxOutcome || utf8.RuneCountInString(words.Failure) > maxRow {
-					t.Errorf("%s: %s has the outcome %q and the row %q", at, property, words.Outcome, words.Failure)
+					t.Errorf("%s: %s has the outcome %q and the row %q, want 1 to %d and at most %d characters",
+						at, property, words.Outcome, words.Failure, maxOutcome, maxRow)
 				}
 			}
 			for n := range trace.Steps {

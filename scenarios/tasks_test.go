@@ -35,7 +35,8 @@ func TestTasks(t *testing.T) {
 			}
 			checkBugTask(t, bug, told)
 			if presses, isKnown := challenge.FewestPresses(patched, startOf(t, patched)); presses >= 0 || !isKnown {
-				t.Errorf("with the patch the goal takes %d presses; the search has ended: %v", presses, isKnown)
+				t.Errorf("with the patch the goal takes %d clicks, and the search has ended: %v; want it proved unreachable",
+					presses, isKnown)
 			}
 			for _, a := range patched.Setup.Against(bug.Setup) {
 				if !slices.ContainsFunc(s.Switches, func(sw engine.Switch) bool { return sw.Key == a.Key && sw.Version }) {
@@ -57,13 +58,14 @@ func TestFirstTasks(t *testing.T) {
 		t.Run(s.ID, func(t *testing.T) {
 			task, _ := s.Challenge(engine.FirstTaskName)
 			if len(task.Events) != s.Prelude || slices.Contains(task.Hints[:], "") {
-				t.Errorf("it starts after %d steps, and has the hints %q", len(task.Events), task.Hints)
+				t.Errorf("it starts after %d steps, and has the hints %q; want %d steps and no empty hint",
+					len(task.Events), task.Hints, s.Prelude)
 			}
 			solution, _ := s.Schedule(task.Solution)
 			score := challenge.Judge(task, task.Setup, engine.Replay(task.Setup.Machine(), slices.Concat(task.Events, solution)), challenge.Taken{})
 			presses, _ := challenge.FewestPresses(task, startOf(t, task))
 			if want := (challenge.Score{Solved: true, Used: presses, Best: presses}); score != want {
-				t.Errorf("the solution comes to %+v, and the shortest has %d presses", score, presses)
+				t.Errorf("the solution scores %+v, want %+v", score, want)
 			}
 			checkSharedButtons(t, task)
 		})

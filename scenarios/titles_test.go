@@ -98,7 +98,7 @@ func TestNoEventLogs(t *testing.T) {
 			run := engine.Replay(setup.Machine(), schedule)
 			for n := 1; n <= run.Len(); n++ {
 				if sentence := run.Words(n).Sentence; verb.MatchString(sentence) {
-					t.Fatalf("%s, preset %s: %s", s.ID, p.Name, sentence)
+					t.Fatalf("%s, preset %s: a step reads %q, want another verb than \"log\"", s.ID, p.Name, sentence)
 				}
 			}
 		}

@@ -126,7 +126,8 @@ func TestPatchedRestartRepeatsNothing(t *testing.T) {
 	if !strings.Contains(drawing.Outlook, "transaction index 3 covers") || run.ReplicasDiffer(last) {
 		t.Errorf("the outlook is %q, and the difference is %q", drawing.Outlook, run.ReplicaDifference(last))
 	}
-	if got, want := run.ReplicaDifference(9), "om1 has flushed 0 entries, om2 has flushed 3"; got != want {
-		t.Errorf("before the flush the difference is %q, want %q", got, want)
+	difference := run.ReplicaDifference(9)
+	if want := "om1 has flushed 0 entries, om2 has flushed 3"; difference != want {
+		t.Errorf("before the flush the difference is %q, want %q", difference, want)
 	}
 }

@@ -205,6 +205,6 @@ func TestDroppedCommandStaysPut(t *testing.T) {
 		}
 	}
 	if len(ids) != 3 || len(slices.Compact(slices.Clone(ids))) != 1 {
-		t.Errorf("the second command has the IDs %q", ids)
+		t.Errorf("the second command has the IDs %q, want the same ID three times", ids)
 	}
 }

@@ -167,7 +167,8 @@ func TestDroppedCommandsStayInSight(t *testing.T) {
 
 func TestEmptyRunningPlaceIsNotCalledBusy(t *testing.T) {
 	if running := sceneAt(t, "shortest", 6).Node("d1").Place("Running"); len(running.Items) > 0 || running.Hint != "a thread drops a task" {
-		t.Errorf("while the thread drops a task, %q run, with the hint %q", itemTexts(running.Items), running.Hint)
+		t.Errorf("while the thread drops a task, %q run, with the hint %q; want no task and the hint \"a thread drops a task\"",
+			itemTexts(running.Items), running.Hint)
 	}
 }
 
@@ -198,7 +199,7 @@ func TestWaitingCommandIsNotGivenUp(t *testing.T) {
 	}
 	run := engine.Replay(a.Setup.Machine(), a.Schedule)
 	if drawing, _ := run.Scene(run.Len()); drawing.Outlook != "" {
-		t.Errorf("the outlook is %q", drawing.Outlook)
+		t.Errorf("the outlook is %q, want none", drawing.Outlook)
 	}
 }
 
@@ -208,7 +209,8 @@ func TestDuplicateSlides(t *testing.T) {
 	dropped := sceneAt(t, "report", -1).Node("d1").Place("Dropped as a duplicate").Items[10]
 	queued := sceneAt(t, "patched", 67).Node("d1").Place("Supervisor queue").Items[0]
 	if arrived.ID == "" || dropped.ID != arrived.ID || queued.ID != arrived.ID {
-		t.Errorf("the command arrives as %q, is dropped as %q, and is queued by the patch as %q", arrived.ID, dropped.ID, queued.ID)
+		t.Errorf("the command arrives as %q, is dropped as %q, and is queued by the patch as %q, want one non-empty ID",
+			arrived.ID, dropped.ID, queued.ID)
 	}
 }
 

@@ -36,7 +36,8 @@ func TestGapIsShown(t *testing.T) {
 	for _, item := range drawing.Node("d3").Place("Chunks on disk").Items {
 		chunks = append(chunks, item.Text+" "+item.Sub)
 	}
-	if got, want := strings.Join(chunks, ", "), "1 intact, 2 missing, 3 intact, 4 intact"; got != want {
+	got := strings.Join(chunks, ", ")
+	if want := "1 intact, 2 missing, 3 intact, 4 intact"; got != want {
 		t.Errorf("d3 is drawn with %q, want %q", got, want)
 	}
 }

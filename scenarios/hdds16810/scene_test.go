@@ -155,7 +155,7 @@ func TestBadgesFollowTheStory(t *testing.T) {
 func TestSceneDrawsSourceOfFalseClaim(t *testing.T) {
 	run := replay(t, "report")
 	if before, _ := run.Scene(11); before.Arrows != nil {
-		t.Errorf("before the raise, the arrows are %v", before.Arrows)
+		t.Errorf("before the raise, the arrows are %v, want none", before.Arrows)
 	}
 	drawing, _ := run.Scene(12)
 	from := drawing.Node("d2").Place("Block BCSIDs").Items[1]
@@ -188,7 +188,7 @@ func TestSceneSaysWhatThePatchAchieves(t *testing.T) {
 	d2 := drawing.Node("d2").Place("Container BCSID").Hint
 	d3 := drawing.Node("d3").Place("Container BCSID").Hint
 	if strings.Contains(d2, "capped") || d3 != "capped by d2" {
-		t.Errorf("the BCSID of d2 has the hint %q, and that of d3 %q", d2, d3)
+		t.Errorf("the BCSID hints are %q on d2 and %q on d3, want no cap on d2 and \"capped by d2\" on d3", d2, d3)
 	}
 	asked, _ := run.Scene(9)
 	if got := asked.Node("d3").Place("Reconciling with").Items[0].Text; got != "d2 · BCSID 0" {
@@ -219,7 +219,7 @@ func TestHarmfulCloseIsMarked(t *testing.T) {
 	events, _ := s.Schedule(task.Start + "." + task.Solution)
 	drawing, _ := engine.Replay(task.Setup.Machine(), events).Scene(len(events))
 	if item := drawing.Node("scm").Place("Force close").Items[0]; item.Text != "d3 closed" || item.Flag != scene.Harm {
-		t.Errorf("SCM shows %+v", item)
+		t.Errorf("SCM shows %+v, want \"d3 closed\" with the flag Harm", item)
 	}
 }
 

@@ -39,6 +39,6 @@ func TestCauseHasTheBCSIDOfTheAnswer(t *testing.T) {
 	}
 	account := analysis.NewPageAccount(analysis.Replaying(), at)
 	if why := account.Summarize(account.Forecast.Trace.Len()).Why; !strings.Contains(why, "had reported only BCSID 0") {
-		t.Errorf("the cause is %q", why)
+		t.Errorf("the cause is %q, want it to contain \"had reported only BCSID 0\"", why)
 	}
 }

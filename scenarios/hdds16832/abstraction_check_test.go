@@ -67,7 +67,7 @@ func TestLargeAbstractionHasTheBug(t *testing.T) {
 	r := explore.Search(t.Context(), engine.Compile(boundedModel(t, nonePatched, 5).abstractModel()), explore.Options{})
 	for _, name := range []string{"provider-mirrors-peers", "no-unhandled-error", "catch-up"} {
 		if a, _ := r.Answer(name); a.Verdict != engine.Broken {
-			t.Errorf("unpatched, %s is %s", name, a.Verdict)
+			t.Errorf("unpatched, %s is %s, want %s", name, a.Verdict, engine.Broken)
 		}
 	}
 }

@@ -15,7 +15,9 @@ func TestPatchChangesNothing(t *testing.T) {
 	known := verdicts.Read(s)
 	shipped, _ := s.Named("shipped-peers")
 	patched, _ := s.Named("add-always-peers")
-	if got, want := enginetest.Found(known[patched]), enginetest.Found(known[shipped]); got != want {
-		t.Errorf("with the patch: %s\nwithout:        %s", got, want)
+	got := enginetest.Found(known[patched])
+	want := enginetest.Found(known[shipped])
+	if got != want {
+		t.Errorf("with the patch the search finds %s, want %s as without it", got, want)
 	}
 }

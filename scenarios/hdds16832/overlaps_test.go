@@ -24,7 +24,7 @@ func TestLargeElectionDuringBootstrap(t *testing.T) {
 		}
 		for _, property := range []string{"provider-mirrors-peers", "no-unhandled-error", "catch-up"} {
 			if a, _ := result.Answer(property); a.Verdict != want {
-				t.Errorf("%s: %s is %s after %s", name, property, a.Verdict, setup.Scenario().Codes(a.Schedule))
+				t.Errorf("%s: %s is %s after %s, want %s", name, property, a.Verdict, setup.Scenario().Codes(a.Schedule), want)
 			}
 		}
 	}
@@ -37,7 +37,7 @@ func TestLargeInstallDuringBootstrap(t *testing.T) {
 		result := explore.Search(t.Context(), withOverlappingInstalls(name), explore.Options{})
 		t.Logf("%s: %d states", name, result.States)
 		if a, _ := result.Answer("catch-up"); a.Verdict != want {
-			t.Errorf("%s: catch-up is %s after %s", name, a.Verdict, Scenario().Codes(a.Schedule))
+			t.Errorf("%s: catch-up is %s after %s, want %s", name, a.Verdict, Scenario().Codes(a.Schedule), want)
 		}
 	}
 }
@@ -58,7 +58,7 @@ func TestEachNotificationUpdatesPeers(t *testing.T) {
 			t.Fatalf("%s is infeasible: %v %s", c.events, unknown, last.Reason)
 		}
 		if install := last.State.(state).oms[c.om].install; (install.Index > 0) != c.downloads {
-			t.Errorf("after %s, the install is %+v", c.events, install)
+			t.Errorf("after %s, the install is %+v, want a download: %v", c.events, install, c.downloads)
 		}
 	}
 }

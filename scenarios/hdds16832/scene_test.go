@@ -119,10 +119,12 @@ func TestSceneTellsLaggingFromHealthy(t *testing.T) {
 	lagging := drawing.Node("a").Place("Raft log")
 	healthy := drawing.Node("c").Place("Raft log")
 	if lagging.Items[4].Look != scene.Absent || lagging.Hint != "needs 5, which om2 has purged" {
-		t.Errorf("om1 has entry 5 as %+v, and the hint %q", lagging.Items[4], lagging.Hint)
+		t.Errorf("om1 has entry 5 as %+v, and the hint %q; want Absent and \"needs 5, which om2 has purged\"",
+			lagging.Items[4], lagging.Hint)
 	}
 	if healthy.Items[8].Look != scene.Plain || !healthy.Items[8].Uncommitted || healthy.Hint != "complete, awaits the commit index" {
-		t.Errorf("om3 has entry 9 as %+v, and the hint %q", healthy.Items[8], healthy.Hint)
+		t.Errorf("om3 has entry 9 as %+v, and the hint %q; want Plain, Uncommitted and \"complete, awaits the commit index\"",
+			healthy.Items[8], healthy.Hint)
 	}
 }
 

@@ -164,8 +164,9 @@ func TestHarmAndCause(t *testing.T) {
 func TestPatchedReplicasConverge(t *testing.T) {
 	run := replay(t, "patched")
 	waiting, _ := run.Scene(15)
-	if got, want := waiting.Node("om2").Place("DeleteBucket returns").Items[0].Text, "waits for 2 flushes"; got != want {
-		t.Errorf("at step 15 om2's DeleteBucket shows %q, want %q", got, want)
+	result := waiting.Node("om2").Place("DeleteBucket returns").Items[0].Text
+	if want := "waits for 2 flushes"; result != want {
+		t.Errorf("at step 15 om2's DeleteBucket shows %q, want %q", result, want)
 	}
 	if !strings.HasPrefix(waiting.Outlook, "om2 ") {
 		t.Errorf("at step 15 the outlook is %q, want it to begin with om2", waiting.Outlook)

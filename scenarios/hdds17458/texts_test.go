@@ -17,7 +17,7 @@ func TestTriggerNamesThePurge(t *testing.T) {
 		}
 	}
 	if first := hdds17458.Scenario().Trigger[0]; !strings.Contains(first, "purged") {
-		t.Errorf("the trigger begins with %q", first)
+		t.Errorf("the trigger begins with %q, want it to contain \"purged\"", first)
 	}
 }
 

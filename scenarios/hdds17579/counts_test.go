@@ -35,7 +35,7 @@ func (s *searched) all(t *testing.T, words string) explore.Result {
 	}
 	const most = 2_000_000 // states that a row may have
 	if r.Ended != explore.Exhausted || r.States > most {
-		t.Fatalf("%s: %s after %d states", words, r.Ended, r.States)
+		t.Fatalf("%s: the search ends as %s after %d states, want %s within %d", words, r.Ended, r.States, explore.Exhausted, most)
 	}
 	return r
 }
@@ -97,7 +97,7 @@ func (s *searched) table(t *testing.T) {
 	// Its own test closes the two deleting services only.
 	for _, of := range []string{"deleting", "snapshots"} {
 		if got := s.cell(t, "om*=service-check reads=none before=1 service="+of, "service-gate"); got != "T" {
-			t.Errorf("service-check, service=%s: service-gate is %s", of, got)
+			t.Errorf("service-check, service=%s: service-gate is %s, want T", of, got)
 		}
 	}
 }

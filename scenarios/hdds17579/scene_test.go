@@ -134,7 +134,7 @@ func TestSceneTellsCommittedEntries(t *testing.T) {
 		drawing, _ := replayPreset(t, "report").Scene(step)
 		for i, key := range []string{"om1", "om2", "om3"} {
 			if log := drawing.Node(key).Place("Raft log").Items; log[3].Uncommitted != want[i] || log[2].Uncommitted {
-				t.Errorf("step %d: %s has %+v", step, key, log[2:4])
+				t.Errorf("step %d: %s has %+v, want the first committed and the second with Uncommitted = %v", step, key, log[2:4], want[i])
 			}
 		}
 	}
@@ -196,7 +196,7 @@ func TestExemptReadIsExplained(t *testing.T) {
 		}
 		run := engine.Replay(a.Setup.Machine(), a.Schedule)
 		if drawing, _ := run.Scene(run.Len()); !strings.Contains(drawing.Outlook, "may lag") {
-			t.Errorf("after %q the caption is %q", run.Words(run.Len()).Sentence, drawing.Outlook)
+			t.Errorf("after %q the caption is %q, want it to contain \"may lag\"", run.Words(run.Len()).Sentence, drawing.Outlook)
 		}
 	}
 }

@@ -67,7 +67,7 @@ func TestLargeTransactionIndex(t *testing.T) {
 	}
 	const read = "option=linearizable reads=linearizable before=1"
 	if got := length(t, read, of(true)); got != -1 {
-		t.Errorf("a read on a leader can be stale with a transaction for its index, after %d events", got)
+		t.Errorf("a read on a leader can be stale with a transaction for its index, after %d events, want never", got)
 	}
 	if got := length(t, read+" third=full after=0", of(false)); got != 12 {
 		t.Errorf("a read on a follower can be stale with a transaction for its index after %d events, want 12", got)

@@ -16,7 +16,8 @@ func TestMoveKeepsTheAnswer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := w.Chapters[0].Move.Sentence, "client sends om2 a default read"; got != want {
+	got := w.Chapters[0].Move.Sentence
+	if want := "client sends om2 a default read"; got != want {
 		t.Errorf("the button says %q, want %q", got, want)
 	}
 }

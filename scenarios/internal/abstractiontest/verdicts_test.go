@@ -16,10 +16,10 @@ func TestOnlyHoldsIsStored(t *testing.T) {
 		return formatProof(u, explore.Search(t.Context(), u.Machine(), explore.Options{MaxStates: maxStates}))
 	}
 	if text, err := format(s.Default(), 0); err == nil {
-		t.Errorf("a violation is stored as %s", text)
+		t.Errorf("a violation is stored as %s, want an error", text)
 	}
 	if text, err := format(patched, 10); err == nil {
-		t.Errorf("an incomplete search is stored as %s", text)
+		t.Errorf("an incomplete search is stored as %s, want an error", text)
 	}
 	s.AbstractVerdicts, _ = format(patched, 0)
 	proof, ok := abstraction.Find(patched)
@@ -35,6 +35,6 @@ func TestOnlyHoldsIsStored(t *testing.T) {
 		}
 	}
 	if p, ok := abstraction.Find(s.Default()); ok {
-		t.Errorf("another setup has the proof %+v", p)
+		t.Errorf("another setup has the proof %+v, want none", p)
 	}
 }

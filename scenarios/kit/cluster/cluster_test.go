@@ -163,11 +163,13 @@ func TestCrashKeepsWhatSurvives(t *testing.T) {
 	if got := s.InFlight(1, 0); got != 1 {
 		t.Errorf("after the restart InFlight(1, 0) = %d, want 1", got)
 	}
-	if got, want := run.Steps[3].Reason, "it is down"; got != want {
-		t.Errorf("a node that is down refuses a message with %q, want %q", got, want)
+	refusal := run.Steps[3].Reason
+	if want := "it is down"; refusal != want {
+		t.Errorf("a node that is down refuses a message with %q, want %q", refusal, want)
 	}
-	if got, want := run.Steps[5].Reason, "this setup allows no more crashes"; got != want {
-		t.Errorf("a second crash is refused with %q, want %q", got, want)
+	secondCrash := run.Steps[5].Reason
+	if want := "this setup allows no more crashes"; secondCrash != want {
+		t.Errorf("a second crash is refused with %q, want %q", secondCrash, want)
 	}
 }
 
@@ -194,8 +196,9 @@ func TestTransitsFollowEachMessage(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("the transits (step, message, phase) are %q, want %q", got, want)
 	}
-	if got, want := run.Words(2).Sentence, "n1 sends 5"; got != want {
-		t.Errorf("step 2 reads %q, want %q", got, want)
+	sentence := run.Words(2).Sentence
+	if want := "n1 sends 5"; sentence != want {
+		t.Errorf("step 2 reads %q, want %q", sentence, want)
 	}
 }
 
@@ -213,7 +216,7 @@ func TestStoryTellsWhenAMessageWasSent(t *testing.T) {
 		t.Fatal(err)
 	}
 	if stepped, jumped := scenes[1].Output, scenes[2].Output; stepped != jumped || !strings.Contains(stepped, "sent in step 1") {
-		t.Errorf("the step prints\n%s\nand a jump to it\n%s", stepped, jumped)
+		t.Errorf("the step prints\n%s\nand a jump to it\n%s\nwant the same text, with \"sent in step 1\"", stepped, jumped)
 	}
 }
 
@@ -359,7 +362,7 @@ func wantAscending[T uint16 | uint32 | uint64 | uint](t *testing.T) {
 	set.Add(^T(0))
 	set.Add(1)
 	if !slices.IsSorted(set.Members()) {
-		t.Errorf("the members of a set of %T are %v", T(0), set.Members())
+		t.Errorf("the members of a set of %T are %v, want them sorted", T(0), set.Members())
 	}
 }
 
@@ -381,7 +384,7 @@ func TestStepWithPeer(t *testing.T) {
 func TestMessagesOfInitAreInFlight(t *testing.T) {
 	run := replay(talkSetup(t, "", nil), "d2-1")
 	if before, after := run.InFlight(0), run.InFlight(1); len(before) != 3 || len(after) != 2 || after[0].Text != "2" {
-		t.Errorf("in flight are %v, and then %v", before, after)
+		t.Errorf("in flight are %v, and then %v; want 3 messages, and then 2 beginning with \"2\"", before, after)
 	}
 }
 
@@ -402,7 +405,7 @@ func TestSlotsOutsideAreOneValue(t *testing.T) {
 	})
 	drawing, _ := replay(u, "d2-1.d2-1").Scene(2)
 	if place := drawing.Node("client").Place("Heard"); place.Shape != scene.Value || place.Items[0].Text != "1, 2; count 2" {
-		t.Errorf("the client has %+v", place)
+		t.Errorf("the client has %+v, want the value \"1, 2; count 2\"", place)
 	}
 	enginetest.Scenes(t, u.Scenario(), nil)
 }

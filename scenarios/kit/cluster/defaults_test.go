@@ -98,7 +98,7 @@ func TestStepWordsItsButton(t *testing.T) {
 			s.Steps[0].Says = says
 		}, "c2-1")
 		if got := []string{run.Words(1).Brief, run.Event(1).Brief}; !slices.Equal(got, []string{"send to n1", "send to n1"}) {
-			t.Errorf("the button says %q", got)
+			t.Errorf("the button says %q, want \"send to n1\" twice", got)
 		}
 	}
 }
@@ -158,7 +158,7 @@ func TestOversights(t *testing.T) {
 		s.Switches = kit.Versions(kit.Replicas("n", 2), engine.Option{Key: "old"}, engine.Option{Key: "new"})
 		s.Setups = []engine.NamedSetup{{Name: name, Set: "n*=new"}}
 		if got := kit.Ready(s).Oversights(); len(got) != want {
-			t.Errorf("with the setup %s, the oversights are %q", name, got)
+			t.Errorf("with the setup %s, the oversights are %q, want %d of them", name, got, want)
 		}
 	}
 }

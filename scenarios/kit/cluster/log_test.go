@@ -32,7 +32,8 @@ func TestLogShowsHowFarItsEntriesHaveCome(t *testing.T) {
 				looks = append(looks, entry.Look)
 			}
 			if !slices.Equal(looks, c.looks) || len(log.Marks) != c.marks || len(log.Data.Progress) != c.marks {
-				t.Errorf("the log has the looks %v, the marks %v and the data %+v", looks, log.Marks, log.Data)
+				t.Errorf("the log has the looks %v, the marks %v and the data %+v; want the looks %v, and %d each of marks and Progress",
+					looks, log.Marks, log.Data, c.looks, c.marks)
 			}
 			if first := log.Items[0]; first.Text != "1" || first.Sub == "" {
 				t.Errorf("the first entry is %q, %q: it needs its number and its name", first.Text, first.Sub)

@@ -55,20 +55,20 @@ func TestFrozenFollower(t *testing.T) {
 			m.Put(big)
 		}
 		if _, b, err := quick.Read(t.Context()); err != nil || len(b) != len(big) {
-			t.Fatalf("beside a frozen page another reads %d bytes: %v", len(b), err)
+			t.Fatalf("beside a frozen page another reads %d bytes with the error %v, want %d bytes", len(b), err, len(big))
 		}
 	}
 	select {
 	case name := <-gone:
 		if name != "frozen" {
-			t.Errorf("the %s page was dropped", name)
+			t.Errorf("the %s page was dropped, want the frozen page", name)
 		}
 	case <-time.After(10 * time.Second):
 		t.Fatal("a frozen page keeps its socket")
 	}
 	send(t, quick, `{"room":{"vote":1}}`)
 	if got := <-said; got != `{"vote":1}` {
-		t.Errorf("the room hears %s", got)
+		t.Errorf("the room hears %s, want the page's vote for 1", got)
 	}
 	quick.CloseNow()
 	if err := s.Shutdown(t.Context()); err != nil {
@@ -90,7 +90,7 @@ func TestHeartbeatInRoom(t *testing.T) {
 	c := mustDial(t, server)
 	for range 2 {
 		if _, b, err := c.Read(t.Context()); err != nil || string(b) != `{"room":{}}`+"\n" {
-			t.Fatalf("the page hears %q, %v", b, err)
+			t.Fatalf("the page hears %q, %v, want a heartbeat", b, err)
 		}
 	}
 	c.CloseNow()

@@ -4,8 +4,7 @@ package live
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
+	"fmt"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -35,7 +34,7 @@ func start(t *testing.T, answer Responder, l limits) (*Sockets, *httptest.Server
 		}
 		server.Close()
 		if s.total != 0 || len(s.perHost) != 0 {
-			t.Errorf("after the end %d sockets are counted, by host %v", s.total, s.perHost)
+			t.Errorf("after the end %d sockets are counted, by host %v, want none", s.total, s.perHost)
 		}
 	})
 	return s, server
@@ -77,7 +76,8 @@ func TestAnswers(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, want := string(b), `{"id":`+id+`,"url":"/s/x?e=a`+id+`","status":200}`+"\n<p>/s/x?e=a"+id+"</p>"; got != want {
+		got := string(b)
+		if want := `{"id":` + id + `,"url":"/s/x?e=a` + id + `","status":200}` + "\n<p>/s/x?e=a" + id + "</p>"; got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
@@ -111,7 +111,7 @@ func TestMisshapenMessages(t *testing.T) {
 	c := mustDial(t, server)
 	send(t, c, largest)
 	if _, b, err := c.Read(t.Context()); err != nil || len(b) < 24000 {
-		t.Errorf("the longest address is answered with %d bytes, %v", len(b), err)
+		t.Errorf("the longest address is answered with %d bytes, %v, want at least 24000 bytes", len(b), err)
 	}
 }
 
@@ -173,7 +173,7 @@ func TestShutdown(t *testing.T) {
 		t.Errorf("the page is told %v, want going away", err)
 	}
 	if _, r, err := dial(t, server, ""); err == nil || r.StatusCode != http.StatusServiceUnavailable {
-		t.Errorf("after the end a socket gets %v", r)
+		t.Errorf("after the end a socket gets %v, want the status %d", r, http.StatusServiceUnavailable)
 	}
 }
 
@@ -272,31 +272,31 @@ func TestNewestWins(t *testing.T) {
 
 // A page that sends more messages than the burst allows still gets answers, after a delay.
 func TestMessagesAreRateLimited(t *testing.T) {
+	const extra = 4
+	const total = messageBurst + extra
 	_, server := start(t, echo, defaultLimits())
 	c := mustDial(t, server)
 	began := time.Now()
-	const extra = 4
-	go func() {
-		for range messageBurst + extra {
-			if c.Write(context.Background(), websocket.MessageText, []byte(`{"id":1,"url":"/"}`)) != nil {
-				return
-			}
+	for i := range total {
+		send(t, c, fmt.Sprintf(`{"id":%d,"url":"/"}`, i+1))
+	}
+
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+	defer cancel()
+	// A newer answer can replace an unsent one, so only the last answer is certain to arrive.
+	lastHeader := fmt.Sprintf(`{"id":%d,`, total)
+	for {
+		_, answer, err := c.Read(ctx)
+		if err != nil {
+			t.Fatalf("waiting for the answer to the last of %d messages: %v", total, err)
 		}
-	}()
-	last := json.RawMessage(nil)
-	send := time.AfterFunc(10*time.Second, func() { c.CloseNow() })
-	defer send.Stop()
-	for n := 0; n < 1; {
-		_, b, err := c.Read(t.Context())
-		if errors.Is(err, context.Canceled) || err != nil {
-			t.Fatal(err)
-		}
-		last = b
-		if time.Since(began) >= extra*time.Second/messagesPerSecond {
-			n++
+		if strings.HasPrefix(string(answer), lastHeader) {
+			break
 		}
 	}
-	if len(last) == 0 {
-		t.Error("no answer after the burst")
+	const minDelay = extra * time.Second / messagesPerSecond
+	if elapsed := time.Since(began); elapsed < minDelay {
+		t.Errorf("the last of %d messages was answered after %v, want at least %v with a rate limit of %d a second after a burst of %d",
+			total, elapsed, minDelay, messagesPerSecond, messageBurst)
 	}
 }

@@ -38,7 +38,7 @@ func TestSocketIsReadDuringAnswer(t *testing.T) {
 		t.Errorf("no pong arrived during the answer: %v", err)
 	}
 	if !strings.HasSuffix(string(answer), "<p>/slow</p>") {
-		t.Errorf("the answer is %q, %v", answer, err)
+		t.Errorf("the answer is %q, %v, want it to end with <p>/slow</p>", answer, err)
 	}
 }
 

@@ -45,19 +45,19 @@ func TestCompressionByBrowser(t *testing.T) {
 			}
 			defer conn.CloseNow()
 			if got := handshake.Header.Get("Sec-WebSocket-Extensions"); (got != "") != c.wantExtension {
-				t.Fatalf("the socket has the extensions %q", got)
+				t.Fatalf("the socket has the extensions %q, want an extension: %v", got, c.wantExtension)
 			}
 			send(t, conn, `{"id":1,"url":"`+address+`"}`)
 			kind, message, err := conn.Read(t.Context())
 			if err != nil || (kind == Text) != c.wantExtension {
-				t.Fatalf("the answer is a %v, %v", kind, err)
+				t.Fatalf("the answer is a %v, %v, want a text message: %v", kind, err, c.wantExtension)
 			}
 			_, html, _ := bytes.Cut(message, []byte("\n"))
 			if kind != Text {
 				html, err = io.ReadAll(flate.NewReader(bytes.NewReader(html)))
 			}
 			if string(html) != "<p>"+address+"</p>" {
-				t.Errorf("the step is %.40q, %v", html, err)
+				t.Errorf("the step is %.40q, %v, want <p>%.40s</p>", html, err, address)
 			}
 		})
 	}

@@ -46,15 +46,16 @@ func TestOnlyAFailureIsExplained(t *testing.T) {
 			tones = append(tones, r.Tone)
 		}
 		if !slices.Equal(tones, want) || s.stage.Scene.HasFlag(scene.Cause) != (want != nil) || (s.window != "") != (want != nil) {
-			t.Errorf("%s has the remarks %v and the window %q, or the wrong mark of its cause", query, s.remarks, s.window)
+			t.Errorf("%s: remarks %v, window %q, cause marked: %v; want the tones %v, and a window and a mark only with remarks",
+				query, s.remarks, s.window, s.stage.Scene.HasFlag(scene.Cause), want)
 		}
 		for _, lane := range s.timeline {
 			if last := lane.events[len(lane.events)-1]; last.step > at.Step {
-				t.Errorf("%s foretells step %d", query, last.step)
+				t.Errorf("%s foretells step %d, want nothing after step %d", query, last.step, at.Step)
 			}
 		}
 		if !strings.HasPrefix(s.versions, "Unpatched") || !strings.Contains(s.credit, "model") {
-			t.Errorf("%s is labelled %q and %q", query, s.versions, s.credit)
+			t.Errorf("%s is labelled %q and %q, want \"Unpatched…\" and a credit that says \"model\"", query, s.versions, s.credit)
 		}
 	}
 }
@@ -91,7 +92,7 @@ func subjectIn(t *testing.T, s *engine.Scenario, query string) subject {
 func TestPictureBeforeTheFailureHasItsOutcome(t *testing.T) {
 	for query, want := range map[string]fix.Tone{"k=1&p=report": fix.Bad, "v=om1.wait.om2.wait&k=1&p=report": fix.Good} {
 		if got := subjectOf(t, query).outcome; got.Tone != want {
-			t.Errorf("%s has the outcome %+v", query, got)
+			t.Errorf("%s has the outcome %+v, want the tone %v", query, got, want)
 		}
 	}
 }
@@ -100,7 +101,7 @@ func TestPictureSaysWhatItLeavesOut(t *testing.T) {
 	lanes := subjectOf(t, "k=15&p=report").timeline
 	for room, isCut := range map[int]bool{placesRoom: false, placesRoom / 3: true} {
 		if got := describeOmittedEvents(lanes, newPen().placeEvents(lanes, room)); (got != "") != isCut {
-			t.Errorf("a timeline of %d units says %q", room, got)
+			t.Errorf("a timeline of %d units says %q, want a note on omitted events: %v", room, got, isCut)
 		}
 	}
 }
@@ -108,7 +109,7 @@ func TestPictureSaysWhatItLeavesOut(t *testing.T) {
 func TestPictureStandsAlone(t *testing.T) {
 	s := subjectOf(t, "k=15&p=report")
 	if !strings.Contains(s.credit, "a model of HDDS-17458") || !strings.Contains(s.credit, "did not run the attached patch") {
-		t.Errorf("the credit is %q", s.credit)
+		t.Errorf("the credit is %q, want \"a model of HDDS-17458\" and \"did not run the attached patch\" in it", s.credit)
 	}
 	first := export.PatchFindings(s.scenario)[0]
 	if len(s.warnings) != 1 {
@@ -155,7 +156,7 @@ func TestPictureMarksWhatEachNodeRuns(t *testing.T) {
 		marked := drawnPlaces(s)
 		delete(s.nodeVersions, c.node)
 		if isMarked := !bytes.Equal(marked, drawnPlaces(s)); isMarked != c.want.isPatched {
-			t.Errorf("%s: the picture marks %s: %v", c.name, c.node, isMarked)
+			t.Errorf("%s: the picture marks %s: %v, want %v", c.name, c.node, isMarked, c.want.isPatched)
 		}
 	}
 }
@@ -229,7 +230,7 @@ func TestPictureLendsNoEvidenceToAnotherFailure(t *testing.T) {
 func TestPictureNamesOnlySettingsThatTheTicketLacks(t *testing.T) {
 	for query, want := range map[string]bool{"p=report": false, "p=resent": true} {
 		if credit := subjectIn(t, hdds16804.Scenario(), query).credit; strings.Contains(credit, "settings") != want {
-			t.Errorf("%s has the credit %q", query, credit)
+			t.Errorf("%s has the credit %q, want it to mention settings: %v", query, credit, want)
 		}
 	}
 }

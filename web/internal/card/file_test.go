@@ -31,7 +31,8 @@ func TestPictureHasTheWarningsOfItsFile(t *testing.T) {
 func TestPairsAsKeysHaveBrackets(t *testing.T) {
 	drawn := lastStepOf(t, readTrace(t, "pairs-as-keys.out")).stage.Scene
 	shared := drawn.Outline[len(drawn.Outline)-1]
-	if got, want := shared.Place("acked").Tree.Text, "[⟨1, 1⟩: 0, ⟨1, 2⟩: 3, ⟨2, 1⟩: 0, ⟨2, 2⟩: 0]"; got != want {
+	got := shared.Place("acked").Tree.Text
+	if want := "[⟨1, 1⟩: 0, ⟨1, 2⟩: 3, ⟨2, 1⟩: 0, ⟨2, 2⟩: 0]"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
@@ -39,7 +40,7 @@ func TestPairsAsKeysHaveBrackets(t *testing.T) {
 func TestRemovalIsNoNegativeNumber(t *testing.T) {
 	edits := lastStepOf(t, readTrace(t, "pairs-as-keys.out")).stage.Scene.Edits
 	if got := describeEdit(edits[len(edits)-1]); got != "queue[1]: 3 removed" {
-		t.Errorf("the change reads %q", got)
+		t.Errorf("the change reads %q, want \"queue[1]: 3 removed\"", got)
 	}
 }
 
@@ -53,6 +54,6 @@ func TestTableHasTheNodesOfThePicture(t *testing.T) {
 	shown, _ := s.chooseNodes(processesOf(s))
 	columns := s.stage.Scene.Comparison.Processes
 	if !hasNode(shown, "dn7") || slices.ContainsFunc(shown, func(n scene.Node) bool { return !slices.Contains(columns, n.Title) }) {
-		t.Errorf("the picture has %s, and the table %v", nodeKeys(shown), columns)
+		t.Errorf("the picture has %s, and the table %v; want dn7, and only nodes of the table", nodeKeys(shown), columns)
 	}
 }

@@ -59,7 +59,7 @@ func TestDifferentValuesLookDifferent(t *testing.T) {
 func TestOurOwnSignsNeedNoStandIn(t *testing.T) {
 	p := newPen()
 	if got := p.drawable("⟨1, 1⟩ ≠ ✓ ✕ ▲ → – · … “”’ ×" + standInNote); len(p.standIns) > 0 {
-		t.Errorf("they are drawn as %q", got)
+		t.Errorf("our own signs are drawn as %q, want no stand-in", got)
 	}
 }
 
@@ -76,10 +76,10 @@ func TestReplicaThatDivergesIsDrawn(t *testing.T) {
 	s.actor = ""
 	shown, omitted := s.chooseNodes(processesOf(s))
 	if nodeKeys(shown) != "r1 r2 r3 r5" || !strings.Contains(s.describeOmitted(omitted), "r4") {
-		t.Errorf("the picture has %s, and says %q", nodeKeys(shown), s.describeOmitted(omitted))
+		t.Errorf("the picture has %s, and says %q; want r1 r2 r3 r5, and r4 named as omitted", nodeKeys(shown), s.describeOmitted(omitted))
 	}
 	if _, aligned := newPen().drawAligned(0, s, shown); len(aligned) != 1 || aligned[0].Path != "log" {
-		t.Errorf("its rows are %+v", aligned)
+		t.Errorf("its rows are %+v, want only the log", aligned)
 	}
 }
 
@@ -90,6 +90,6 @@ func TestActingNodeIsDrawn(t *testing.T) {
 	}
 	s := subject{scenario: &engine.Scenario{}, actor: "n8"}
 	if shown, omitted := s.chooseNodes(nodes); nodeKeys(shown) != "n1 n2 n3 n8" || len(omitted) != 5 {
-		t.Errorf("the picture has %s, and counts %d others", nodeKeys(shown), len(omitted))
+		t.Errorf("the picture has %s, and counts %d others; want n1 n2 n3 n8, and 5", nodeKeys(shown), len(omitted))
 	}
 }

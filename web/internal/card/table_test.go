@@ -46,7 +46,9 @@ func TestColumnHoldsItsLongestWord(t *testing.T) {
 	const word = "NullPointerException"
 	p := newPen()
 	c := p.fitColumn(stage.Column{Width: 8, Places: []scene.Place{{Items: []scene.Item{{Text: word, Flag: scene.Harm}}}}})
-	if room, need := int(c.Width*smallest)-3*gap, p.measure(style{bold, smallest, ink}, "✕ "+word); room < need {
+	room := int(c.Width*smallest) - 3*gap
+	need := p.measure(style{bold, smallest, ink}, "✕ "+word)
+	if room < need {
 		t.Errorf("the failure has %d pixels, and needs %d", room, need)
 	}
 }
@@ -82,7 +84,9 @@ func TestNarrowColumnCutsNoWord(t *testing.T) {
 			longest: "committed",
 		},
 	} {
-		if room, need := int(p.fitColumn(c.column).Width*smallest)-2*gap, p.measure(small, c.longest); room < need {
+		room := int(p.fitColumn(c.column).Width*smallest) - 2*gap
+		need := p.measure(small, c.longest)
+		if room < need {
 			t.Errorf("%q has %d pixels, and needs %d", c.longest, room, need)
 		}
 	}

@@ -21,13 +21,13 @@ func TestCrowdedTimelineKeepsItsPoint(t *testing.T) {
 	p := newPen()
 	placed := p.placeEvents([]timelineLane{lane}, placesRoom)
 	if len(placed) < 4 || placed[0].look != "cause" || placed[len(placed)-1].look != "failure" {
-		t.Fatalf("the timeline has %v", placed)
+		t.Fatalf("the timeline has %v, want at least 4 events, from the cause to the failure", placed)
 	}
 	end := 0
 	for _, e := range slices.Concat(placed, []placedEvent{{x: placesRoom}}) {
 		half := p.widestLine(e.lines) / 2
 		if e.x-half < end {
-			t.Errorf("the name of step %d begins at %d, and the one before ends at %d", e.step, e.x-half, end)
+			t.Errorf("the name of step %d begins at %d, and the one before ends at %d, want no overlap", e.step, e.x-half, end)
 		}
 		end = e.x + half
 	}
@@ -59,7 +59,7 @@ func TestFutilePatchIsNotGreen(t *testing.T) {
 		p.img = image.NewRGBA(box{0, 0, width, leastHeight}.pixels())
 		p.drawTimeline(0, subjectIn(t, hdds16810.Scenario(), query).timeline, "")
 		if got := bytes.Contains(p.img.Pix, []byte{green.R, green.G, green.B, green.A}); got != want {
-			t.Errorf("the timeline of %s has green: %v", query, got)
+			t.Errorf("the timeline of %s has green: %v, want %v", query, got, want)
 		}
 	}
 }

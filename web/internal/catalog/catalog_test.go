@@ -83,7 +83,8 @@ func TestReadingEvicts(t *testing.T) {
 	if len(forgotten) != 1 || forgotten[0] != first {
 		t.Errorf("OnEvict was called for %q, want only the first file, %q", forgotten, first)
 	}
-	if got, want := c.MemoryInUse(), logMemory(t).Kept; got != want {
+	got := c.MemoryInUse()
+	if want := logMemory(t).Kept; got != want {
 		t.Errorf("MemoryInUse() = %d, want %d, the size of one file", got, want)
 	}
 	defer mustHold(t, c, first)()
@@ -98,7 +99,7 @@ func TestUploadWaitsForMemory(t *testing.T) {
 		release := mustHold(t, c, mustUpload(t, c, 1))
 		began := time.Now()
 		if _, err := upload(t.Context(), c, 2); !errors.Is(err, ErrBusy) || time.Since(began) != MaxWait {
-			t.Errorf("after %v: %v", time.Since(began), err)
+			t.Errorf("after %v the upload returns %v, want %v after %v", time.Since(began), err, ErrBusy, MaxWait)
 		}
 		leaving, leave := context.WithCancel(t.Context())
 		results := make(chan error)
@@ -129,7 +130,8 @@ func TestFailedReadingFreesItsMemory(t *testing.T) {
 	})
 	saved, _ := c.config.Store.KeptFiles()
 	if !errors.Is(err, context.Canceled) || c.MemoryInUse() != 0 || len(saved) > 0 {
-		t.Errorf("the error is %v, %d bytes are in use, and the store has %v", err, c.MemoryInUse(), saved)
+		t.Errorf("the error is %v, %d bytes are in use, and the store has %v; want %v and nothing left",
+			err, c.MemoryInUse(), saved, context.Canceled)
 	}
 }
 
@@ -166,10 +168,10 @@ func TestSparseTraceIsCharged(t *testing.T) {
 	small := New(nil, Config{Budget: 16 << 20})
 	large := New(nil, Config{})
 	if _, err := small.Upload(t.Context(), fetch); !errors.As(err, new(*TooLargeError)) || small.MemoryInUse() != 0 {
-		t.Errorf("a small server answers %v, and has %d bytes in use", err, small.MemoryInUse())
+		t.Errorf("a small server answers %v, and has %d bytes in use; want a TooLargeError and 0", err, small.MemoryInUse())
 	}
 	if _, err := large.Upload(t.Context(), fetch); err != nil || large.MemoryInUse() < 16<<20 {
-		t.Errorf("a large server answers %v, and has %d bytes in use", err, large.MemoryInUse())
+		t.Errorf("a large server answers %v, and has %d bytes in use; want no error and at least 16 MiB", err, large.MemoryInUse())
 	}
 }
 
@@ -177,7 +179,7 @@ func TestTwoLargestGraphsFit(t *testing.T) {
 	const edge = "1 -> 2 [label=\"A\"];\n"
 	text := []byte("strict digraph DiskGraph {\n" + strings.Repeat(edge, recorded.MaxText/len(edge)-2))
 	if m, _ := recorded.EstimateMemory(t.Context(), []recorded.File{{Content: text}}, DefaultBudget); 2*m.Reading > DefaultBudget {
-		t.Errorf("a graph of %d MiB needs %d MiB", len(text)>>20, m.Reading>>20)
+		t.Errorf("a graph of %d MiB needs %d MiB, want at most half of %d MiB", len(text)>>20, m.Reading>>20, DefaultBudget>>20)
 	}
 }
 
@@ -188,7 +190,7 @@ func TestFewPagesOfMediumFilesAreBuiltAtOnce(t *testing.T) {
 		c.uploads.entries[medium].bytes = mediumUploadBytes
 		for i := range maxMediumPages + 1 {
 			if _, err := c.AwaitPageTurn(t.Context(), medium); errors.Is(err, ErrBusy) != (i == maxMediumPages) {
-				t.Errorf("page %d: %v", i+1, err)
+				t.Errorf("page %d gets the error %v, want ErrBusy only for page %d", i+1, err, maxMediumPages+1)
 			}
 		}
 	})
@@ -234,7 +236,7 @@ func TestRemovedAndIdleFilesLeaveMemory(t *testing.T) {
 		id = mustUpload(t, c, 2)
 		time.Sleep(2 * idleTimeout)
 		if inMemory(c, id) || c.MemoryInUse() != 0 {
-			t.Errorf("an idle file stays, with %d bytes", c.MemoryInUse())
+			t.Errorf("an idle file is in memory: %v, and %d bytes are in use; want it evicted", inMemory(c, id), c.MemoryInUse())
 		}
 	})
 }
@@ -244,7 +246,7 @@ func TestAdviceFitsABrowser(t *testing.T) {
 		c := New(nil, Config{Budget: 1, InBrowser: inBrowser})
 		defer c.Close()
 		if _, err := upload(t.Context(), c, 1); err == nil || strings.Contains(err.Error(), "--file-memory") == inBrowser {
-			t.Errorf("in a browser: %v, the error is %v", inBrowser, err)
+			t.Errorf("in a browser: %v, the error is %v; want an error that names --file-memory only outside a browser", inBrowser, err)
 		}
 	}
 }

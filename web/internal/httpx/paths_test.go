@@ -21,7 +21,7 @@ func TestNoErrorNamesAPath(t *testing.T) {
 		page := FileError(err)
 		off := (&Env{StoreOff: err}).StoreOffReason()
 		if page.Status() != status || strings.Contains(page.Error()+off, "private") {
-			t.Errorf("%v is shown as %d %q and %q", err, page.Status(), page, off)
+			t.Errorf("%v is shown as %d %q and %q, want the status %d and no path", err, page.Status(), page, off, status)
 		}
 	}
 }

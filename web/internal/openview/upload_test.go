@@ -34,10 +34,10 @@ func TestUploadRemovesTempFiles(t *testing.T) {
 		t.Fatal(err)
 	}
 	if files, err := u.readFiles(); err != nil || len(files) != 1 || len(files[0].Content) != size {
-		t.Errorf("%d files arrive, %v", len(files), err)
+		t.Errorf("%d files arrive, %v, want one file of %d bytes", len(files), err, size)
 	}
 	done()
 	if left, err := os.ReadDir(os.TempDir()); err != nil || len(left) > 0 {
-		t.Errorf("the upload leaves %v, %v", left, err)
+		t.Errorf("the upload leaves %v, %v, want no file", left, err)
 	}
 }

@@ -45,7 +45,8 @@ func TestRaces(t *testing.T) {
 			end = analysis.Predict(nil, f.Setup, other.Schedule).End
 		}
 		if other.Step != c.step || other.RivalStep != c.rival || end != c.end {
-			t.Errorf("%+v: got steps %d and %d, and the end %q", c, other.Step, other.RivalStep, end)
+			t.Errorf("%s, %s: got steps %d and %d and the end %q, want %d, %d and %q",
+				c.id, c.preset, other.Step, other.RivalStep, end, c.step, c.rival, c.end)
 		}
 	}
 }

@@ -47,25 +47,27 @@ func TestStrips(t *testing.T) {
 	} {
 		at, strips := stripsOf(t, link)
 		wantPatched := strings.NewReplacer("X", "o", "x", "o", "d", "o").Replace(want)
-		if got, patched := letters(strips[0]), letters(strips[1]); got != want || patched != wantPatched {
+		got := letters(strips[0])
+		patched := letters(strips[1])
+		if got != want || patched != wantPatched {
 			t.Errorf("%s:\n got %s, patched %s\nwant %s, patched %s", link, got, patched, want, wantPatched)
 		}
 		if own := strips[0].Moments[at.Step-1]; !slices.Equal(own.Schedule, at.Schedule) {
-			t.Errorf("%s: in its own place, the event gives %v", link, own.Schedule)
+			t.Errorf("%s: in its own place, the event gives %v, want %v", link, own.Schedule, at.Schedule)
 		}
 	}
 }
 
 func TestMovingThePartitionDoesNotHelp(t *testing.T) {
 	if _, strips := stripsOf(t, "hdds-16832?k=32&p=report"); strips[0].Helps() || !strips[1].Helps() {
-		t.Errorf("the strips are %s and %s", letters(strips[0]), letters(strips[1]))
+		t.Errorf("the strips are %s and %s, want only the second to help", letters(strips[0]), letters(strips[1]))
 	}
 }
 
 func TestLongRunGetsTheNearMoments(t *testing.T) {
 	_, strips := stripsOf(t, "hdds-17458?v=pause.on&k=501&e="+strings.Repeat("p1.u1.", 500)+"a1")
 	if all := strips[0].Moments; len(all) > 10 || all[0].To >= 501 || all[len(all)-1].To <= 501 {
-		t.Errorf("the moments go from %d to %d", all[0].To, all[len(all)-1].To)
+		t.Errorf("%d moments go from %d to %d, want at most 10, on both sides of step 501", len(all), all[0].To, all[len(all)-1].To)
 	}
 }
 
@@ -83,7 +85,7 @@ func TestOwnPlaceChangesNothing(t *testing.T) {
 			moments := reorder.Strips(f, step, at.Setup)[0].Moments
 			own := moments[step-moments[0].To]
 			if own.Step != step || !slices.Equal(own.Schedule[:len(at.Schedule)], at.Schedule) {
-				t.Errorf("%s becomes %v", at.At(step), own)
+				t.Errorf("%s becomes %v, want the same step and schedule", at.At(step), own)
 			}
 		}
 	}
@@ -93,7 +95,7 @@ func TestOwnPlaceChangesNothing(t *testing.T) {
 func TestFailingTailJoinsTheRun(t *testing.T) {
 	_, strips := stripsOf(t, "etcd-13766?e=t1.w1.t1.w1.c1.t2.w2.t2.c2.x2&k=10")
 	if unpatched, patched := strips[0].Moments[9], strips[1].Moments[9]; unpatched.Outcome != analysis.Harm || patched.Sign != analysis.Good {
-		t.Errorf("the moments are %+v and %+v", unpatched, patched)
+		t.Errorf("the moments are %+v and %+v, want a failure unpatched and a good sign patched", unpatched, patched)
 	}
 }
 

@@ -37,7 +37,8 @@ func TestForecastIsSearchedOnce(t *testing.T) {
 	askers.Wait()
 	searched := replays.Forecast(cache, setup, schedule)
 	if searched.IsPending || searched.Marks.Decided != 5 || cheap.Marks.Decided != -1 {
-		t.Errorf("decided at %d after the search, and at %d in the cheap forecast", searched.Marks.Decided, cheap.Marks.Decided)
+		t.Errorf("decided at %d after the search (pending: %v), and at %d in the cheap forecast; want 5, not pending, and -1",
+			searched.Marks.Decided, searched.IsPending, cheap.Marks.Decided)
 	}
 	for i, f := range results {
 		if f != searched {
@@ -82,8 +83,8 @@ func TestSteppingIntoTheTailKeepsTheSearch(t *testing.T) {
 		if got.Marks != want.Marks {
 			t.Errorf("with %d steps, the marks are %+v, want %+v", own, got.Marks, want.Marks)
 		}
-		if got, want := got.Ending(nil), want.Ending(nil); got != want {
-			t.Errorf("with %d steps, the ending is %+v, want %+v", own, got, want)
+		if ending := got.Ending(nil); ending != want.Ending(nil) {
+			t.Errorf("with %d steps, the ending is %+v, want %+v", own, ending, want.Ending(nil))
 		}
 	}
 }

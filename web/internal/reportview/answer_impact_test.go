@@ -154,7 +154,8 @@ func TestUnsupportedImpactHasNoLink(t *testing.T) {
 		if !strings.Contains(section, mistake) {
 			t.Errorf("%q gives %s, want the mistake %q", statement, section, mistake)
 		}
-		if got, want := strings.Contains(section, "Not confirmed"), mistake != ""; got != want {
+		got := strings.Contains(section, "Not confirmed")
+		if want := mistake != ""; got != want {
 			t.Errorf("%q is marked as not confirmed: %v, want %v, in %s", statement, got, want, section)
 		}
 	}
@@ -163,7 +164,8 @@ func TestUnsupportedImpactHasNoLink(t *testing.T) {
 func TestSeverityWithoutImpactsIsPlain(t *testing.T) {
 	s := skeleton.Scenario()
 	s.Severity = "A write is lost."
-	if got, want := severityOf(t, s), "<h3>How bad is it?</h3><p>A write is lost.</p>"; got != want {
+	got := severityOf(t, s)
+	if want := "<h3>How bad is it?</h3><p>A write is lost.</p>"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
@@ -176,10 +178,11 @@ func TestFollowUpOf17579HasARun(t *testing.T) {
 	}
 	at := points[i].Run
 	if !at.Setup.Is("om2", "term-check-laf-reject") || !strings.Contains(drawnAt(at, at.Step), "client Read: found") {
-		t.Errorf("%s shows:\n%s", at, drawnAt(at, at.Step))
+		t.Errorf("%s shows:\n%s\nwant om2=term-check-laf-reject and \"client Read: found\"", at, drawnAt(at, at.Step))
 	}
 	if !violates(withPatch(at.Setup), at.Schedule, "fresh-allow-follower") || points[i].IsReal() {
-		t.Errorf("the patch alone passes %s, or the evidence is %q", at, points[i].Evidence())
+		t.Errorf("the patch alone passes %s, or the evidence is %q, want a violation of fresh-allow-follower and no real run",
+			at, points[i].Evidence())
 	}
 }
 

@@ -169,7 +169,8 @@ func TestListedPresetIsRealOnlyIfUnchanged(t *testing.T) {
 	} {
 		s.Compared = "Some runs.\n" + c.recorded + "\n"
 		if p := pointOf(t, s, c.point); p.Doubt != "" || p.IsReal() != c.want {
-			t.Errorf("with %q, %q has the evidence %q", c.recorded, c.point, p.Evidence())
+			t.Errorf("with %q, %q has the evidence %q and the doubt %q; want no doubt, and a real run: %v",
+				c.recorded, c.point, p.Evidence(), p.Doubt, c.want)
 		}
 	}
 }
@@ -197,7 +198,7 @@ func TestRealPointsLinkTheirRecording(t *testing.T) {
 				t.Errorf("%q links the events %q, want the recording's %q", p.Says, got, rec.Events)
 			}
 			if goesOn := p.Run.Tail > 0; goesOn != strings.Contains(p.Evidence(), "(steps 1–") {
-				t.Errorf("%q links %s under the label %q", p.Says, p.Run, p.Evidence())
+				t.Errorf("%q links %s under the label %q, want a range of steps in it: %v", p.Says, p.Run, p.Evidence(), goesOn)
 			}
 		}
 	}
@@ -216,11 +217,12 @@ func TestFixedLinksShowTheFix(t *testing.T) {
 			}
 			trace, _ := analysis.Continue(engine.Replay(p.Run.Setup.Machine(), p.Run.Schedule))
 			if step := p.Run.Step + p.Run.Tail; len(trace.Broken(step)) > 0 || !trace.Steps[step].Happened() {
-				t.Errorf("%q opens at %s", p.Says, p.Run)
+				t.Errorf("%q opens at %s, want a step that happens and violates nothing", p.Says, p.Run)
 			}
 			boxes := boxesAt(p.Run)
 			if unpatched, patched := boxes[0].Ending, boxes[1].Ending; unpatched.Sign != analysis.Bad || patched.Sign != analysis.Good {
-				t.Errorf("%q opens %s, which says %q and %q", p.Says, p.Run, unpatched, patched)
+				t.Errorf("%q opens %s, which says %q and %q, want a bad ending unpatched and a good one patched",
+					p.Says, p.Run, unpatched, patched)
 			}
 		}
 	}
@@ -300,7 +302,7 @@ func TestMethodIsThatOfTheStoredResult(t *testing.T) {
 		}
 	}
 	if got := pointOf(t, hdds17579.Scenario(), "fixes: x; preset patched").Method; got != bySearch {
-		t.Errorf("the patch of HDDS-17579 rests on %q in the report's setup", got)
+		t.Errorf("the patch of HDDS-17579 rests on %q in the report's setup, want %q", got, bySearch)
 	}
 }
 
@@ -343,11 +345,13 @@ func TestAnswerWithoutItsFile(t *testing.T) {
 	s.Answer = ""
 	a := answerOf(t, s)
 	if a.Verdict.Tone != fix.Warning || a.Caveat != "Nothing here was run on real etcd." || strings.Contains(a.SetupName, "ticket") {
-		t.Errorf("etcd has the verdict %+v and the caveat %q", a.Verdict, a.Caveat)
+		t.Errorf("etcd has the verdict %+v, the caveat %q and the setup %q; want a warning, that nothing ran on real etcd, and no ticket",
+			a.Verdict, a.Caveat, a.SetupName)
 	}
 	draft := answerOf(t, skeleton.Scenario())
 	if draft.Verdict.Tone == fix.Good || slices.ContainsFunc(draft.Points(), func(p answerPoint) bool { return p.Method == bySearch }) {
-		t.Errorf("a draft that nobody has searched says:\n%s", draft.Text(markdownMarkup(), ""))
+		t.Errorf("a draft that nobody has searched says:\n%s\nwant no good verdict, and no point that rests on a search",
+			draft.Text(markdownMarkup(), ""))
 	}
 }
 

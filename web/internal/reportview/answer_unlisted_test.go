@@ -32,11 +32,11 @@ func TestFailingSetupOfThePatchIsListed(t *testing.T) {
 		a := searchedView(t, s).Answer
 		listed := failuresWithTwoElections(a)
 		if len(listed) != 1 || listed[0].line() != topicLeaves || listed[0].Method != bySearch {
-			t.Errorf("%s: the failures are %+v", name, listed)
+			t.Errorf("%s: the failures are %+v, want exactly one, under %q and found by a search", name, listed, topicLeaves)
 			continue
 		}
 		if hasPlaceholder(a) || a.Verdict.Tone != fix.Warning {
-			t.Errorf("%s: the verdict is %v, above %+v", name, a.Verdict, a.Lines)
+			t.Errorf("%s: the verdict is %v, above %+v, want a warning and no placeholder", name, a.Verdict, a.Lines)
 		}
 		if text := a.Text(jiraMarkup(), ""); !strings.Contains(text, "leader changes: 2") || !strings.Contains(text, listed[0].Run.String()) {
 			t.Errorf("%s: the text for Jira lacks the setup or its counterexample:\n%s", name, text)
@@ -67,7 +67,7 @@ func TestCoveredSetupIsListedOnce(t *testing.T) {
 	} {
 		a := searchedView(t, s).Answer
 		if listed := failuresWithTwoElections(a); len(listed) != 1 || listed[0].Says != "x" || hasPlaceholder(a) {
-			t.Errorf("%s: the lines are %+v", name, a.Lines)
+			t.Errorf("%s: the lines are %+v, want the failure once, as x, and no placeholder", name, a.Lines)
 		}
 	}
 }
@@ -95,7 +95,7 @@ func TestSecondFixGetsAVerdict(t *testing.T) {
 			continue
 		}
 		if p.Method != bySearch || !p.HasRun() || !p.Run.Setup.Is("om1", "idempotent") {
-			t.Errorf("%s rests on %q and links to %+v", evidence, p.Method, p.Run)
+			t.Errorf("%s rests on %q and links to %+v, want a search and a run with om1=idempotent", evidence, p.Method, p.Run)
 		}
 		if p.line() == topicFixes || p.ticketLine() == topicFixes || strings.Contains(a.Verdict.Says, "everything") {
 			t.Errorf("%s counts for the patch, whose verdict is %q", evidence, a.Verdict.Says)
@@ -140,6 +140,6 @@ func TestStoppedSearchStillShowsItsFailure(t *testing.T) {
 	all := explore.Search(t.Context(), twice.Machine(), explore.Options{})
 	stopped := explore.Search(t.Context(), twice.Machine(), explore.Options{MaxStates: all.States - 1})
 	if got, ok := violationIn(stopped, "once"); stopped.Complete || !ok || !got.fails() {
-		t.Errorf("%s gives %+v", stopped.Summary(), got)
+		t.Errorf("%s gives %+v, want an incomplete search in which the property once fails", stopped.Summary(), got)
 	}
 }

@@ -32,7 +32,7 @@ func TestCheckCountsNoWaitAsFailure(t *testing.T) {
 			hasCross = hasCross || v.ruleCell(v.Setup, a.Title).tone == "x"
 		}
 		if _, hasRun := v.counterexample(); hasCross != (want == fix.Bad) || hasRun != (want == fix.Bad) {
-			t.Errorf("%s: a cell has ✕: %v, and there is a counterexample: %v", name, hasCross, hasRun)
+			t.Errorf("%s: a cell has ✕: %v, and there is a counterexample: %v; want both to be %v", name, hasCross, hasRun, want == fix.Bad)
 		}
 	}
 }

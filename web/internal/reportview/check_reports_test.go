@@ -31,7 +31,7 @@ func TestRegressionOf16810BeginsWithAPartialUpgrade(t *testing.T) {
 	}
 	for name, want := range map[string]bool{"none": false, "only d2 and d3": true, "all": true} {
 		if a, _ := v.Search(rowNamed(t, v, name).Setups[stuck]).Result.Answer("closable"); a.Failed() != want {
-			t.Errorf("%s: the container can stay open: %v", name, a.Failed())
+			t.Errorf("%s: the container can stay open: %v, want %v", name, a.Failed(), want)
 		}
 	}
 }
@@ -40,7 +40,7 @@ func TestCellsOf16810NameTheRegression(t *testing.T) {
 	v := checkOf(t, "hdds-16810")
 	for _, row := range rowsOf(v) {
 		if got := row.searched[0]; got.Tone == fix.Good || got.Mark != "✕" && !strings.Contains(got.Says, "except") {
-			t.Errorf("%s has %+v", row.name, got)
+			t.Errorf("%s has %+v, want no good tone, and ✕ or \"except\"", row.name, got)
 		}
 	}
 	if got := wordsOf(t, v.Fragment(), "rollout"); !strings.Contains(got, "Keep the BCSID if the peer sends none rejected in the ticket the BCSID stays low") {
@@ -52,17 +52,17 @@ func TestFailureWithoutAnAssumptionIsNoCross(t *testing.T) {
 	v := checkOf(t, "hdds-17458")
 	row := rowNamed(t, v, "Trust the marker, IDs from RocksDB")
 	if got := row.searched; len(got) != 1 || got[0].Tone != fix.Good || !strings.Contains(got[0].Says, "batch of its own") {
-		t.Errorf("the ticket's alternative has %+v", got)
+		t.Errorf("the ticket's alternative has %+v, want one good result that says \"batch of its own\"", got)
 	}
 	if failures := v.Table.Judge(row.TableRow, v.searchResultOf).Failures; failures != nil {
-		t.Errorf("the story of a run would warn of %+v", failures)
+		t.Errorf("the story of a run would warn of %+v, want no failure", failures)
 	}
 	if got := rowNamed(t, v, "both").searched[0]; strings.Contains(got.Says, "batch") {
 		t.Errorf("the patch needs no assumption, but has %+v", got)
 	}
 	own := checkViewOf(t, v.Setup.Scenario(), "cache-over-db-ids")
 	if got := wordsOf(t, own.Fragment(), "answer"); !strings.Contains(got, "holds here, as long as") {
-		t.Errorf("the version's own page says %q", got)
+		t.Errorf("the version's own page says %q, want it to contain \"holds here, as long as\"", got)
 	}
 }
 
@@ -136,7 +136,7 @@ func TestGapsAreNewOrKnown(t *testing.T) {
 		}
 	}
 	if verdict := checkOf(t, "hdds-16804").Answer.Verdict.Says; !strings.Contains(verdict, "No new gap") {
-		t.Errorf("beside a known gap, the text for Jira says %q", verdict)
+		t.Errorf("beside a known gap, the text for Jira says %q, want it to contain \"No new gap\"", verdict)
 	}
 }
 
@@ -146,7 +146,7 @@ func TestLaterWritesOf17458WaitInTheModelOnly(t *testing.T) {
 	cost := points[slices.IndexFunc(points, func(p answerPoint) bool { return p.Kind == fix.StatedCost })]
 	for _, words := range []string{cost.Says, cost.Short, cost.Brief} {
 		if _, later, _ := strings.Cut(words, "later write"); !strings.Contains(later, "(model only)") {
-			t.Errorf("%q has the evidence %q", words, cost.Evidence())
+			t.Errorf("%q has the evidence %q, want \"(model only)\" after \"later write\" in those words", words, cost.Evidence())
 		}
 	}
 }
@@ -177,7 +177,7 @@ func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
 	}
 	bounds, findings, _ := strings.Cut(v.Answer.Text(jiraMarkup(), ""), "Checked")
 	if !strings.Contains(bounds, overlap) || !strings.Contains(findings, exception) {
-		t.Errorf("the text for Jira is:\n%sChecked%s", bounds, findings)
+		t.Errorf("the text for Jira is:\n%sChecked%s\nwant %q before \"Checked\", and %q after it", bounds, findings, overlap, exception)
 	}
 }
 
@@ -202,6 +202,6 @@ func TestVersionsOf17458PromiseNoTerminationRightly(t *testing.T) {
 // The patched OM can still throw the ticket's exception, for another reason.
 func TestVerdictDeniesNoGapBesideAnotherBug(t *testing.T) {
 	if verdict := checkOf(t, "hdds-16832").Answer.Verdict.Says; strings.Contains(verdict, "gap") {
-		t.Errorf("the text for Jira says %q", verdict)
+		t.Errorf("the text for Jira says %q, want no mention of a gap", verdict)
 	}
 }

@@ -68,7 +68,7 @@ func TestFailureSharedWithThePatchIsNotGreen(t *testing.T) {
 		}
 	}
 	if answer := v.patchAnswer(); answer.Tone != fix.Warning {
-		t.Errorf("the answer is %v", answer)
+		t.Errorf("the answer is %v, want the tone %v", answer, fix.Warning)
 	}
 }
 

@@ -148,7 +148,7 @@ func TestTableWithoutResultsHasNoTick(t *testing.T) {
 		}
 	}
 	if answer := v.patchAnswer(); answer.Tone != fix.Neutral || v.patchAdvice().says != "" {
-		t.Errorf("the page says %v %s", answer, v.patchAdvice().says)
+		t.Errorf("the page says %v with the advice %q, want a neutral tone and no advice", answer, v.patchAdvice().says)
 	}
 }
 
@@ -212,7 +212,7 @@ func TestRowOfAllNodesLeavesNoNodeOut(t *testing.T) {
 	} {
 		setup, err := s.Setup(words)
 		if _, got := fix.NewTable(s).RowOf(setup); err != nil || got != want {
-			t.Errorf("%s has a row: %v, %v", words, got, err)
+			t.Errorf("%s has a row: %v (error %v), want %v", words, got, err, want)
 		}
 	}
 }
@@ -220,7 +220,7 @@ func TestRowOfAllNodesLeavesNoNodeOut(t *testing.T) {
 func TestOnlyAMixedRegressionForbidsARollingUpgrade(t *testing.T) {
 	for _, s := range []*engine.Scenario{hdds17458.Scenario(), hdds16810.Scenario(), hdds13086.Scenario()} {
 		if got := checkViewOf(t, s, "").hasMixedRegression(); got != (s.ID == "hdds-17458") {
-			t.Errorf("%s: mixed versions add a failure: %v", s.ID, got)
+			t.Errorf("%s: mixed versions add a failure: %v, want true only for hdds-17458", s.ID, got)
 		}
 	}
 }

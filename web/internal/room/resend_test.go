@@ -50,7 +50,7 @@ func TestStepIsSentAgain(t *testing.T) {
 		results <- false
 		time.Sleep(time.Minute) // on the clock of synctest
 		if got := hear(t, follower.Steps).html; got != "pending" {
-			t.Errorf("while the server is busy, the follower has %q", got)
+			t.Errorf("while the server is busy, the follower has %q, want \"pending\"", got)
 		}
 		searched.Store("/s/2")
 		results <- true
@@ -58,7 +58,7 @@ func TestStepIsSentAgain(t *testing.T) {
 		wantStep(t, follower, 3, "/s/2")
 		wantStep(t, c.presenter, 3, own)
 		if votes := c.tally().Room.Votes; len(votes) != 1 || votes[0] != 1 {
-			t.Errorf("the votes are %v", votes)
+			t.Errorf("the votes are %v, want [1]", votes)
 		}
 	})
 }

@@ -159,7 +159,7 @@ func TestStepReachesFollowers(t *testing.T) {
 		c.code = another
 		wantStep(t, c.join(room.Visitor{}), 1, "/s/2")
 		if n := c.rendered.Load(); n != 2 {
-			t.Errorf("two steps, one of them in two rooms, were rendered %d times", n)
+			t.Errorf("two steps, one of them in two rooms, were rendered %d times, want 2", n)
 		}
 	})
 }
@@ -258,7 +258,7 @@ func TestEmptyRoomStops(t *testing.T) {
 	inClass(t, func(t *testing.T, c *class) {
 		for _, code := range []string{"", "abc", "abcdefgi", "ABCDEFGH", "abcdefghj"} {
 			if _, err := c.rooms.Join(code, room.Visitor{}); !errors.Is(err, room.ErrMalformed) {
-				t.Errorf("joining %q gives %v", code, err)
+				t.Errorf("joining %q gives %v, want %v", code, err, room.ErrMalformed)
 			}
 		}
 		c.presenter.Step(1, "/s/1")
@@ -275,7 +275,7 @@ func TestEmptyRoomStops(t *testing.T) {
 		time.Sleep(11 * time.Minute)
 		synctest.Wait()
 		if n := c.rooms.Open(); n != 0 {
-			t.Errorf("%d rooms that nobody is in have a goroutine", n)
+			t.Errorf("%d rooms that nobody is in have a goroutine, want none", n)
 		}
 		wantStep(t, c.join(room.Visitor{}), 2, "/s/1")
 	})

@@ -9,7 +9,7 @@ import (
 func TestParseTypedCode(t *testing.T) {
 	for _, text := range []string{"pkjermmv", "PKJE RMMV", " pk je\u00a0rm mv ", "Pkje-rmmv", "http://example.org/room/pkje rmmv/"} {
 		if code, ok := room.ParseCode(text); !ok || code != "pkjermmv" {
-			t.Errorf("%q is the code %q: %v", text, code, ok)
+			t.Errorf("ParseCode(%q) = %q, %v, want pkjermmv, true", text, code, ok)
 		}
 	}
 	if _, ok := room.ParseCode("pkje rmm"); ok {

@@ -111,7 +111,7 @@ func TestTwoServers(t *testing.T) {
 	next.Step(3, "/s/3")
 	await(t, "the new presenter leads", follower.Steps, shows("/s/3"))
 	if now, err := s.two.rooms.Lookup(s.two.code); err != nil || now.Revision != 4 {
-		t.Errorf("the room is %+v, %v", now, err)
+		t.Errorf("the room is %+v, %v, want revision 4", now, err)
 	}
 }
 
@@ -148,7 +148,7 @@ func TestStoreAway(t *testing.T) {
 	s.presenter.Step(1, "/s/1")
 	await(t, "nobody sees the step", s.presenter.Steps, func(h heard) bool { return h.Room.Away && h.Room.Revision == 1 })
 	if now, err := s.two.rooms.Lookup(s.two.code); err != nil || now.Address != "/s/0" {
-		t.Errorf("a reload gives %+v, %v", now, err)
+		t.Errorf("a reload gives %+v, %v, want the address /s/0", now, err)
 	}
 	s.nats.Again()
 	for away := true; away; { // as the page does
@@ -165,7 +165,7 @@ func TestDismissalReachesOtherServers(t *testing.T) {
 	s.presenter.Dismiss(true)
 	await(t, "the class has ended", follower.Dismissals, func(h heard) bool { return h.dismissal() == "true" })
 	if now, err := s.two.rooms.Lookup(s.two.code); err != nil || !now.Dismissed {
-		t.Errorf("a reload gives %+v, %v", now, err)
+		t.Errorf("a reload gives %+v, %v, want a dismissed room", now, err)
 	}
 	s.presenter.Dismiss(false)
 	await(t, "the class goes on", follower.Dismissals, func(h heard) bool { return h.dismissal() == "false" })

@@ -43,7 +43,7 @@ func TestVotes(t *testing.T) {
 		a.Vote(1, 2) // for what is not shown any more
 		want(3)
 		if got := hear(t, b.Tallies); got.Room.Followers != 0 {
-			t.Errorf("a follower hears %+v", got)
+			t.Errorf("a follower hears %+v, want no count of followers", got)
 		}
 	})
 }
@@ -117,10 +117,10 @@ func TestVotesAwaitTheTeacher(t *testing.T) {
 			}
 			c.presenter.Step(2+len(trip.over), trip.back)
 			if got := c.tally().Room; len(got.Votes) != trip.mine || len(got.Before) != trip.was {
-				t.Errorf("%s: the teacher hears %+v", name, got)
+				t.Errorf("%s: the teacher hears %+v, want %d counts in Votes and %d in Before", name, got, trip.mine, trip.was)
 			}
 			if got := hear(t, student.Tallies).Room; got.Mine != trip.mine || got.Was != trip.was {
-				t.Errorf("%s: the student hears %+v", name, got)
+				t.Errorf("%s: the student hears %+v, want Mine = %d and Was = %d", name, got, trip.mine, trip.was)
 			}
 		})
 	}
@@ -150,7 +150,7 @@ func TestVotesOutlastOnlyTheirReveal(t *testing.T) {
 			follower.Vote(2, 1)
 			c.presenter.Step(2, next)
 			if got := c.tally().Room; len(got.Before) != want || len(got.Votes) > 0 {
-				t.Errorf("at %s the teacher hears %+v", next, got)
+				t.Errorf("at %s the teacher hears %+v, want %d counts in Before and no Votes", next, got, want)
 			}
 		})
 	}
@@ -177,7 +177,7 @@ func TestEachCellHasItsVotes(t *testing.T) {
 		student.Vote(2, 1)
 		c.presenter.Step(2, chapter+"?guess=late")
 		if got := c.tally().Room.Votes; len(got) > 0 {
-			t.Errorf("the second cell begins with the votes %v", got)
+			t.Errorf("the second cell begins with the votes %v, want none", got)
 		}
 		student.Vote(3, 2)
 		c.presenter.Step(3, chapter+"?guess=early&answer=early&seen=late")
@@ -186,12 +186,12 @@ func TestEachCellHasItsVotes(t *testing.T) {
 		}
 		c.presenter.Step(4, chapter+"?answer=early")
 		if got := c.tally().Room.Before; len(got) > 0 {
-			t.Errorf("the votes %v on one cell count as marks", got)
+			t.Errorf("the votes %v on one cell count as marks, want none", got)
 		}
 		c.presenter.Step(5, chapter+"?answer=early")
 		c.presenter.Step(6, chapter+"?guess=late")
 		if got := c.tally().Room.Votes; len(got) > 0 {
-			t.Errorf("a new round begins with the votes %v", got)
+			t.Errorf("a new round begins with the votes %v, want none", got)
 		}
 	})
 }

@@ -21,6 +21,6 @@ func TestOlderServer(t *testing.T) {
 	}
 	own.Revision = 4
 	if got := (peerCounts{"old": old}).mergeTallies(own); *got.Followers != 22 || !slices.Equal(got.Votes, []int{1, 1}) {
-		t.Errorf("votes on an older step count: %v", got.Votes)
+		t.Errorf("after the next step they have %d followers and the votes %v, want 22 and [1 1]", *got.Followers, got.Votes)
 	}
 }

@@ -24,25 +24,26 @@ func TestBackground(t *testing.T) {
 		}
 		synctest.Wait()
 		if n := built.Load(); n != 1 {
-			t.Errorf("%d searches run beside one that somebody has asked for", n-1)
+			t.Errorf("%d searches run beside one that somebody has asked for, want none", n-1)
 		}
 		p.mu.Lock()
 		for i, k := range []Key{one, two, asked} {
 			if p.queue[i].key != k {
-				t.Errorf("%s waits as number %d", p.queue[i].key.Setup.Words(), i)
+				t.Errorf("%s waits as number %d, want %s", p.queue[i].key.Setup.Words(), i, k.Setup.Words())
 			}
 		}
 		p.mu.Unlock()
 		close(gate)
 		for k, states := range map[Key]int{asked: 5476, one: 6364, two: 6364} {
 			if r, ok := p.Wait(t.Context(), k); !ok || !r.Complete || r.States != states {
-				t.Errorf("%s has %d states, %v", k.Setup.Words(), r.States, ok)
+				t.Errorf("%s has %d states (result: %v, complete: %v), want a complete search of %d",
+					k.Setup.Words(), r.States, ok, r.Complete, states)
 			}
 		}
 		p.Start(one)
 		synctest.Wait()
 		if n := built.Load(); n != 3 {
-			t.Errorf("%d searches for 3 setups", n)
+			t.Errorf("%d searches for 3 setups, want one for each", n)
 		}
 		p.Close()
 		if _, ok := p.Wait(t.Context(), declared("oms=3")); ok {

@@ -49,13 +49,13 @@ func testSameSearchRunsOnce(t *testing.T) {
 		all.Go(func() {
 			r, ok := p.Wait(t.Context(), key(""))
 			if !ok || r.States != 5476 || r.Ended != explore.Exhausted {
-				t.Errorf("a visitor gets %d states, ended %s, %v", r.States, r.Ended, ok)
+				t.Errorf("a visitor gets %d states, ended %s, %v, want 5476 states of an exhausted search", r.States, r.Ended, ok)
 			}
 		})
 	}
 	all.Wait()
 	if n := built.Load(); n != 1 {
-		t.Errorf("a hundred visitors started %d searches", n)
+		t.Errorf("a hundred visitors started %d searches, want 1", n)
 	}
 	p.Close()
 }
@@ -82,10 +82,10 @@ func TestSearchLimitsAndCancel(t *testing.T) {
 	p.Cancel(key(""))
 	close(gate)
 	if r, ok := p.Wait(t.Context(), key("om2=wait")); !ok || r.States != 6364 {
-		t.Errorf("the third search ends with %d states, %v", r.States, ok)
+		t.Errorf("the third search ends with %d states, %v, want 6364, true", r.States, ok)
 	}
 	if s := p.Poll(key("")); s.Stage != Done || s.Result.Ended != explore.Cancelled {
-		t.Errorf("a cancelled search is at stage %d, ended %q", s.Stage, s.Result.Ended)
+		t.Errorf("a cancelled search is at stage %d, ended %q, want Done and %q", s.Stage, s.Result.Ended, explore.Cancelled)
 	}
 	if n := built.Load(); n != 2 {
 		t.Errorf("%d searches were begun, want 2", n)
@@ -107,14 +107,14 @@ func TestAbandonedSearchEnds(t *testing.T) {
 		time.Sleep(2 * leaseDuration)
 		p.Start(key("om2=wait")) // the others are left behind
 		if waiting, _, _ := p.Stats(); waiting != 1 || p.Poll(key("om1=wait")).Stage != Unknown {
-			t.Errorf("%d searches wait, and one that everybody has left is among them", waiting)
+			t.Errorf("%d searches wait, want 1, and not the search that everybody has left", waiting)
 		}
 		close(gate)
 		if r, ok := p.Wait(t.Context(), key("om2=wait")); !ok || r.States != 6364 {
 			t.Errorf("the search that is wanted ends with %d states, %v", r.States, ok)
 		}
 		if r := p.Poll(key("")).Result; r.Ended != explore.Cancelled {
-			t.Errorf("a search that everybody has left ends as %q", r.Ended)
+			t.Errorf("a search that everybody has left ends as %q, want %q", r.Ended, explore.Cancelled)
 		}
 		if n := built.Load(); n != 2 {
 			t.Errorf("%d searches were begun, want 2", n)

@@ -117,7 +117,7 @@ func TestClassSharesOneSearch(t *testing.T) {
 		b.end("a")
 		for i, c := range append(class[1:], b.ask(9, Now, "a")) {
 			if c.value != "result of a" || c.err != nil {
-				b.Fatalf("caller %d has %q, %v", i, c.value, c.err)
+				b.Fatalf("caller %d has %q, %v, want \"result of a\"", i, c.value, c.err)
 			}
 		}
 		b.wantBegun("a")
@@ -136,7 +136,7 @@ func TestSearchStopsWithLastCaller(t *testing.T) {
 		second.leave()
 		b.wantStats([3]int{0, 0, 1})
 		if value, ok := b.cache.Peek("a"); ok {
-			b.Errorf("the stopped search has left %q", value)
+			b.Errorf("the stopped search has left %q, want nothing cached", value)
 		}
 		b.ask(1, Wait, "a")
 		b.wantBegun("a", "a")
@@ -215,7 +215,7 @@ func TestLeastRecentlyUsedIsEvicted(t *testing.T) {
 		}
 		for key, want := range map[string]bool{"a": true, "b": false, "c": true} {
 			if _, ok := b.cache.Peek(key); ok != want {
-				b.Errorf("%s is cached: %v", key, ok)
+				b.Errorf("%s is cached: %v, want %v", key, ok, want)
 			}
 		}
 	})
@@ -227,7 +227,7 @@ func TestSearchMaySearch(t *testing.T) {
 			return b.cache.Get(ctx, Now, "inner", func(context.Context) (string, error) { return "found", nil })
 		})
 		if inner, _ := b.cache.Peek("inner"); got != "found" || inner != "found" || err != nil {
-			b.Errorf("the outer search has %q and %v, the inner one %q", got, err, inner)
+			b.Errorf("the outer search has %q and %v, the inner one %q, want \"found\" in both", got, err, inner)
 		}
 	})
 }
@@ -236,7 +236,7 @@ func TestPanicReachesCaller(t *testing.T) {
 	withBench(t, func(b *bench) {
 		defer func() {
 			if cause, _ := recover().(string); !strings.HasPrefix(cause, "broken\n") {
-				b.Errorf("the caller panics with %q", cause)
+				b.Errorf("the caller panics with %q, want it to begin with the line \"broken\"", cause)
 			}
 			b.wantStats([3]int{0, 0, 1})
 		}()

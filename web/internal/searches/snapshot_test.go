@@ -36,7 +36,7 @@ func TestOnlyWatchRenewsLease(t *testing.T) {
 			close(gate)
 			synctest.Wait()
 			if ended := rs.Poll(search).Result.Ended; (ended == explore.Exhausted) != c.isFinished {
-				t.Errorf("with %s the search ends as %q", name, ended)
+				t.Errorf("with %s the search ends as %q, want it exhausted: %v", name, ended, c.isFinished)
 			}
 		})
 	}

@@ -35,7 +35,8 @@ func TestOnlyUntrustedResultsAreSearchedAgain(t *testing.T) {
 			rs.TrustStored()
 		}
 		if found := rs.Snapshot(s).Search(s.Default()); !found.HasResult || found.IsStored == trusted {
-			t.Errorf("trusted %v: there is a result: %v, and it is an earlier one: %v", trusted, found.HasResult, found.IsStored)
+			t.Errorf("trusted %v: there is a result: %v, and it is an earlier one: %v; want true and %v",
+				trusted, found.HasResult, found.IsStored, !trusted)
 		}
 		r, _ := rs.Wait(t.Context(), Key{Setup: s.Default(), Kind: Background})
 		if r.States != 5476 || searches.Load() != want {

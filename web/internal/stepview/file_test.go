@@ -53,7 +53,8 @@ func TestFilterSaysWhyNothingIsLeft(t *testing.T) {
 		_, note, _ := strings.Cut(html.String(), `id="unmatched" role="status">`)
 		note, _, _ = strings.Cut(note, "<")
 		if !strings.Contains(note, c.want) || c.want == "" && note != "" {
-			t.Errorf("%+v: got %q", c, note)
+			t.Errorf("with the settings %q and the filter %q the note is %q, want %q in it (empty: no note)",
+				c.settings, c.filter, note, c.want)
 		}
 	}
 }
@@ -68,7 +69,7 @@ func TestVerdictNamesAnUndefinedProperty(t *testing.T) {
 		"commit-shipped.json":                   false,
 	} {
 		if more := filePage(t, "", "", strings.Fields(files)...).Headline.Verdict.More; strings.Contains(more, "module") != want {
-			t.Errorf("%s: got %q", files, more)
+			t.Errorf("%s: the verdict adds %q, want it to mention the module: %v", files, more, want)
 		}
 	}
 }

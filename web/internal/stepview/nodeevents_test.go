@@ -217,7 +217,7 @@ func TestRacingEventsKeepApart(t *testing.T) {
 		}
 	}
 	if len(holder) != 2 {
-		t.Errorf("the racing events have the slots %v", holder)
+		t.Errorf("the racing events have the slots %v, want 2 slots", holder)
 	}
 }
 
@@ -231,7 +231,8 @@ func TestSearchMovesNoEvent(t *testing.T) {
 	early, wasPending := slotsWith(sr.replays.Known())
 	late, isPending := slotsWith(sr.replays.Searching(t.Context(), searches.Wait))
 	if early != late || !wasPending || isPending {
-		t.Errorf("the slots are %s (pending: %v), and then %s (pending: %v)", early, wasPending, late, isPending)
+		t.Errorf("the slots are %s (pending: %v), and then %s (pending: %v); want the same slots, pending only at first",
+			early, wasPending, late, isPending)
 	}
 }
 

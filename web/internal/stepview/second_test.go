@@ -73,7 +73,8 @@ func possible(t *testing.T, name string, v *stepview.Page, a, b engine.Trace) {
 		code := e.Event.Code
 		listed[code] = true
 		if (e.Only == nil) != (inA[code] && inB[code]) {
-			t.Errorf("%s: of %s one run alone is named: %v; it can happen in A: %v, in B: %v", name, code, e.Only != nil, inA[code], inB[code])
+			t.Errorf("%s: of %s one run alone is named: %v; it can happen in A: %v, in B: %v; want a run named only if these differ",
+				name, code, e.Only != nil, inA[code], inB[code])
 		}
 	}
 	next, _ := b.PageNext(b.Len())
@@ -137,6 +138,6 @@ func TestPairOffersOwnEvents(t *testing.T) {
 	}
 	names := regexp.MustCompile(`aria-label="(the system[^"]*)"`).FindAllStringSubmatch(html.String(), -1)
 	if len(names) != 2 || names[0][1] == names[1][1] {
-		t.Errorf("the stages are called %q", names)
+		t.Errorf("the stages are called %q, want two different names", names)
 	}
 }

@@ -170,7 +170,8 @@ func testNextAfterFaults(t *testing.T, runs int) {
 				}
 				for node, count := range countLines(sr, p) {
 					if count > lines[node] {
-						t.Errorf("%s: %s has %d lines of buttons, and had %d before the fault", p.Run.addr, node, count, lines[node])
+						t.Errorf("%s: %s has %d lines of buttons, and had %d before the fault, want no more",
+							p.Run.addr, node, count, lines[node])
 					}
 				}
 				checkEndOfNext(t, sr, p)

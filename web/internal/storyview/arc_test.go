@@ -155,7 +155,7 @@ func TestArcOutlinesAtMostTwo(t *testing.T) {
 			n := len(outline.FindAllString(stageHTML(t, l), -1))
 			total += n
 			if n > 2 {
-				t.Errorf("%s outlines %d places", l.at, n)
+				t.Errorf("%s outlines %d places, want at most 2", l.at, n)
 			}
 		}
 		if total == 0 {

@@ -89,7 +89,8 @@ func TestNext(t *testing.T) {
 			t.Errorf("%s leads to %s, want %s", chapter, at, want)
 		}
 	}
-	if got, want := open("other-fix").practiceURL(), "/s/hdds-17458?k=0&p=visible-again"; got != want {
+	got := open("other-fix").practiceURL()
+	if want := "/s/hdds-17458?k=0&p=visible-again"; got != want {
 		t.Errorf("the reader tries %s, want the run of the summary, %s", got, want)
 	}
 }
@@ -118,13 +119,13 @@ func TestVersionLabel(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := versionLabel(setup, "om2"); got != patchedLabel {
-		t.Errorf("the patch is called %q", got)
+		t.Errorf("the patch is called %q, want %q", got, patchedLabel)
 	}
 	if got := versionLabel(setup, "om1"); got == "" || got == patchedLabel {
-		t.Errorf("a rejected fix is called %q", got)
+		t.Errorf("a rejected fix is called %q, want a label other than %q", got, patchedLabel)
 	}
 	if got := versionLabel(s.Default(), "om1"); got != "" {
-		t.Errorf("the shipped code is called %q", got)
+		t.Errorf("the shipped code is called %q, want no label", got)
 	}
 }
 
@@ -142,7 +143,8 @@ func TestWalkWithoutFile(t *testing.T) {
 	if err := p.Fragment().Render(t.Context(), &html); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := p.lesson.playbackRange(), (playback{from: 3, to: 15}); got != want {
+	got := p.lesson.playbackRange()
+	if want := (playback{from: 3, to: 15}); got != want {
 		t.Errorf("the second chapter plays %+v, want %+v", got, want)
 	}
 	for text, want := range map[string]bool{"Second.": true, "unseen": false} {

@@ -101,7 +101,7 @@ func TestMainButtonShowsEveryPoint(t *testing.T) {
 			}
 			for _, trial := range start.Experiment.Trials {
 				if trial.IsPoint && shown[trial.Key] != 1 {
-					t.Errorf("from %s, the point %s is shown %d times", start.at, trial.Key, shown[trial.Key])
+					t.Errorf("from %s, the point %s is shown %d times, want once", start.at, trial.Key, shown[trial.Key])
 				}
 			}
 			if last := pages[len(pages)-1]; strings.Contains(rendered(t, last.experimentPanel()), "untried") {
@@ -126,7 +126,8 @@ func TestPointsHaveBothOutcomes(t *testing.T) {
 				played[isFailure] = played[isFailure] || trial.IsPoint
 			}
 			if !played[false] || played[true] != canFail {
-				t.Errorf("%s plays a cell that passes: %v, and one that fails: %v", c.Name, played[false], played[true])
+				t.Errorf("%s plays a cell that passes: %v, and one that fails: %v; want true and %v",
+					c.Name, played[false], played[true], canFail)
 			}
 		}
 	})
@@ -142,7 +143,7 @@ func TestKnownCauseStays(t *testing.T) {
 	want := map[string]bool{"nobody-can-write": false, "second-om": false, "stranded": true, "fixes": true}
 	for _, l := range chaptersOf(t, s, whole) {
 		if isMarked, ok := want[l.Name]; ok && l.at.Answer == "" && l.newStage().Scene.HasFlag(scene.Cause) != isMarked {
-			t.Errorf("%s marks the cause: %v", l.at, !isMarked)
+			t.Errorf("%s marks the cause: %v, want %v", l.at, !isMarked, isMarked)
 		}
 	}
 }

@@ -41,7 +41,7 @@ func TestClassVotesOnEachCellOfALargeGrid(t *testing.T) {
 					t.Errorf("%s with %d cells has %d separate votes, want %d", l.at, cells, got, wantSeparateVotes)
 				}
 				if hasOneVote := strings.Contains(panel, "data-votes-marks"); hasOneVote != (wantSeparateVotes == 0) {
-					t.Errorf("%s with %d cells has one vote for all marks: %v", l.at, cells, hasOneVote)
+					t.Errorf("%s with %d cells has one vote for all marks: %v, want %v", l.at, cells, hasOneVote, wantSeparateVotes == 0)
 				}
 			}
 		}

@@ -34,7 +34,7 @@ func TestChangedQuestionKeepsState(t *testing.T) {
 			t.Errorf("%s leads to %s with the state %s, want %s", link, to, got, wantDigest)
 		}
 		if wantsNote := query != ""; wantsNote != (note != "") {
-			t.Errorf("%s has the notice %q", link, note)
+			t.Errorf("%s has the notice %q, want a notice: %v", link, note, wantsNote)
 		}
 	}
 }
@@ -60,7 +60,7 @@ func TestFormerChapters(t *testing.T) {
 			t.Fatal(err)
 		}
 		if to, note, _ := Resolve(at, whole); to.String() != "/s/"+c.want || (note != "") != c.hasNote {
-			t.Errorf("%s leads to %s with the notice %q", c.link, to, note)
+			t.Errorf("%s leads to %s with the notice %q, want /s/%s and a notice: %v", c.link, to, note, c.want, c.hasNote)
 		}
 	}
 }

@@ -97,8 +97,10 @@ func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenari
 				}
 			}
 		}
-		if got, want := l.undrawnValues(l.newStage().Scene), l.undrawnValues(drawing); !slices.Equal(got, want) {
-			t.Errorf("%s does not draw %v", l.at, got)
+		got := l.undrawnValues(l.newStage().Scene)
+		want := l.undrawnValues(drawing)
+		if !slices.Equal(got, want) {
+			t.Errorf("%s leaves the values %v undrawn, want %v as in the whole diagram", l.at, got, want)
 		}
 		if l.isOpeningHarm() || l.showsVersus() {
 			continue
@@ -108,7 +110,8 @@ func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenari
 			group = l.Name + " " + part.At.Setup.Words()
 		}
 		if earlier, ok := layouts[group]; ok && !slices.Equal(all, earlier) {
-			t.Errorf("%s has the places\n%q, after\n%q", l.at, slices.Compact(slices.Clone(all)), slices.Compact(earlier))
+			t.Errorf("%s has the places\n%q, after\n%q\nwant the same places",
+				l.at, slices.Compact(slices.Clone(all)), slices.Compact(earlier))
 		}
 		layouts[group] = all
 	}
@@ -132,7 +135,7 @@ func TestEventIsHeadlineOnlyInPlayback(t *testing.T) {
 	open := lessons(t)
 	for chapter, want := range map[string]bool{"deletes?k=3": true, "deletes": false, "decides?answer=shown": false} {
 		if got := open(chapter).showsLastEvent(); got != want {
-			t.Errorf("%s is headed by its last event: %v", chapter, got)
+			t.Errorf("%s is headed by its last event: %v, want %v", chapter, got, want)
 		}
 	}
 }

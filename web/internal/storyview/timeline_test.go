@@ -26,7 +26,8 @@ func TestTimelines(t *testing.T) {
 	eachChapter(t, func(l lessonChapter) {
 		for _, d := range l.timelines() {
 			if l.index == 0 || d.Conceals != l.Asks() || d.Last != l.First().At.Step {
-				t.Errorf("%s has a timeline up to step %d, concealed: %v", l.at, d.Last, d.Conceals)
+				t.Errorf("%s has a timeline up to step %d, concealed: %v; want step %d, concealed: %v, and none in the first chapter",
+					l.at, d.Last, d.Conceals, l.First().At.Step, l.Asks())
 			}
 			if l.Shown.OmitsNode(scene.Node{Key: "om3"}) && !l.Shown.OmitsNode(scene.Node{Key: "om1"}) {
 				var html strings.Builder

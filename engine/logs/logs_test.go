@@ -64,8 +64,9 @@ func TestReadPatterns(t *testing.T) {
 		if len(l.Entries) != 1 || l.Entries[0] != c.want {
 			t.Errorf("%q is read as %+v, want %+v", c.line, l.Entries, c.want)
 		}
-		if l.Whole != !strings.Contains(c.line, "123 ") && !strings.Contains(c.line, ".123") {
-			t.Errorf("%q: Whole is %t, want %t", c.line, l.Whole, !l.Whole)
+		hasMilliseconds := strings.Contains(c.line, "123 ") || strings.Contains(c.line, ".123")
+		if want := !hasMilliseconds; l.Whole != want {
+			t.Errorf("%q: Whole is %t, want %t", c.line, l.Whole, want)
 		}
 	}
 }
@@ -84,11 +85,12 @@ func TestReadFolds(t *testing.T) {
 	if got := l.Entries[1].Text; got != "c" {
 		t.Errorf(`the second entry has the text %q, want "c"`, got)
 	}
-	if got, want := l.Entries[0].Cause, "java.io.IOException"; got != want {
+	got := l.Entries[0].Cause
+	if want := "java.io.IOException"; got != want {
 		t.Errorf("the first entry has the cause %q, want %q", got, want)
 	}
 	if again := read(t, l.String()); again.Entries[1].Cause != l.Entries[0].Cause {
-		t.Errorf("the cause is lost in\n%s", l)
+		t.Errorf("the printed log is read with the cause %q, want %q:\n%s", again.Entries[1].Cause, l.Entries[0].Cause, l)
 	}
 }
 

@@ -18,7 +18,7 @@ func account(t *testing.T, link string) *analysis.Account {
 	id, query, _ := strings.Cut(link, "?")
 	a, err := address.Parse(reports(), "/s/"+id, query)
 	if err != nil || a.Unknown != nil {
-		t.Fatalf("%s: %v, unknown events %v", link, err, a.Unknown)
+		t.Fatalf("parsing %s gives the error %v and the unknown events %v, want neither", link, err, a.Unknown)
 	}
 	return analysis.NewAccount(nil, a)
 }
@@ -65,7 +65,7 @@ func checkEnding(t *testing.T, a *analysis.Account, counts map[any]int) {
 		return
 	}
 	if doesHarm(a.At.Setup, a.At.Schedule) || a.At.Setup.Rejected() != "" || endsHalted(a.Forecast) {
-		t.Errorf("%s ends %s", a.At, e)
+		t.Errorf("%s ends %q, want no tick for a run that fails, halts or uses a rejected version", a.At, e)
 	}
 	shipped := analysis.Predict(nil, a.UnderRole(engine.SetupShipped).At.Setup, a.At.Schedule)
 	sameState := func(x, y engine.Step) bool { return x.State == y.State }
@@ -104,7 +104,8 @@ func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) 
 		counts["escape"]++
 		other := accountOf(to.Setup, to.Schedule).Forecast
 		if other.Marks.Harm >= 0 || f.Escape.EndsWell != (other.End == analysis.Well && other.Stop != analysis.OutOfBudget) {
-			t.Errorf("%s offers %s, which ends %s; well: %v", e.Of.At, to, other.End, f.Escape.EndsWell)
+			t.Errorf("%s offers %s, which ends %s with EndsWell = %v, want no failure and an EndsWell that agrees",
+				e.Of.At, to, other.End, f.Escape.EndsWell)
 		}
 	}
 	if e.HarmStep < 0 {
@@ -115,12 +116,18 @@ func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) 
 	var at point
 	for n, step := range f.Trace.Steps[:e.HarmStep] {
 		at = o.arrive(at, step.State)
-		if n < e.Deciding-1 || n > e.Deciding || n < e.Deciding && e.MayBeEarlier || !o.expand(at) {
+		claimedDecided := n == e.Deciding
+		claimedOpen := n == e.Deciding-1 && !e.MayBeEarlier
+		if !claimedDecided && !claimedOpen {
+			continue
+		}
+		if !o.expand(at) {
 			continue
 		}
 		counts["decision"]++
-		if o.isDecided() != (n == e.Deciding) {
-			t.Errorf("%s: step %d is said to decide %s, but at step %d that is %v", e.Of.At, e.Deciding, e.Rule, n, o.isDecided())
+		if got := o.isDecided(); got != claimedDecided {
+			t.Errorf("%s: step %d is said to decide %s; the oracle finds step %d decided: %v, want %v",
+				e.Of.At, e.Deciding, e.Rule, n, got, claimedDecided)
 		}
 	}
 }
@@ -134,7 +141,7 @@ func TestWhyNamesItsVersion(t *testing.T) {
 	} {
 		a := account(t, link)
 		if e := a.Explain(""); e.Of != a.UnderRole(engine.SetupShipped) || e.Version != want {
-			t.Errorf("%s explains %s, and calls it %q", link, e.Of.At, e.Version)
+			t.Errorf("%s explains %s, and calls it %q, want the unpatched run and %q", link, e.Of.At, e.Version, want)
 		}
 	}
 }
@@ -142,7 +149,8 @@ func TestWhyNamesItsVersion(t *testing.T) {
 func TestFaultAndItsUndoingAreNoLoop(t *testing.T) {
 	a := account(t, "hdds-17458?v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.a1.a2.a2.a2.a2.p1.p2.u1.u2")
 	if f := a.Forecast; f.End != analysis.Well || f.Trace.Len() == f.Own || f.Line(f.Own) == "" {
-		t.Errorf("it ends %s after %d steps, and its last own step says %q", f.End, f.Trace.Len(), f.Line(f.Own))
+		t.Errorf("the run ends %q after %d steps, and its last own step says %q, want %q, more than %d steps and a sentence",
+			f.End, f.Trace.Len(), f.Line(f.Own), analysis.Well, f.Own)
 	}
 }
 
@@ -161,7 +169,7 @@ func TestDecisionKeepsToItsRule(t *testing.T) {
 	e := account(t, "hdds-16804?v=d1.no-term-check.terms.3.kinds.replication.time.on&e=s1-1-p2.dp1.fo2.hb1.p1.f1-1-p2-1.tk0.s1-2-p2.tk0.tk0.tk0.s1-2-p2.dp1.dp1.p1.cl1-2-p2-2").Explain("")
 	checkExplanation(t, e, map[any]int{})
 	if e.Deciding <= 8 {
-		t.Errorf("step %d decides %s, before its command is sent", e.Deciding, e.Rule)
+		t.Errorf("step %d decides %s, want a step after 8, in which its command is sent", e.Deciding, e.Rule)
 	}
 	for _, link := range []string{"hdds-16810?v=d1-start.gone-b0.failures.2&e=st2-1-3.f2-1.rp2-1-1.ra2", "hdds-16810?p=limit-order"} {
 		e := account(t, link).Explain("")
@@ -175,7 +183,8 @@ func TestDecisionKeepsToItsRule(t *testing.T) {
 func TestDefectDecidesNothing(t *testing.T) {
 	e := account(t, "hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.a2").Explain("")
 	if e.HarmStep >= 0 || e.Lines[1].Step != e.Deciding || strings.Contains(e.Lines[1].Lead+e.Lines[1].Text, "decide") {
-		t.Errorf("got %+v", e.Lines)
+		t.Errorf("HarmStep = %d, Lines = %+v, want no failure, and a second line at step %d that does not say \"decide\"",
+			e.HarmStep, e.Lines, e.Deciding)
 	}
 }
 
@@ -183,21 +192,21 @@ func TestEscapeEndsWell(t *testing.T) {
 	a := account(t, "hdds-17458?p=reverse")
 	to, _ := a.EscapeLink()
 	if end := accountOf(to.Setup, to.Schedule).Forecast.End; end != analysis.Well || !a.Forecast.Escape.EndsWell {
-		t.Errorf("%s ends %s", to, end)
+		t.Errorf("the escape %s ends %q with EndsWell = %v, want %q and true", to, end, a.Forecast.Escape.EndsWell, analysis.Well)
 	}
 }
 
 func TestIdlePatchGetsNoCredit(t *testing.T) {
 	patched := account(t, "hdds-16804?v=d1.no-term-check&e=s1-1-r.dp1.fo2.s1-2-r.p1.f1-1-r-1.s1-2-r.dp1").UnderRole(engine.SetupPatched)
 	if e := patched.RunEnding(); e.Sign != analysis.NoSign {
-		t.Errorf("with the patch it ends %s", e)
+		t.Errorf("the patched run ends %q, want no sign", e)
 	}
 }
 
 func TestHarmOfThePatchAlone(t *testing.T) {
 	patched := account(t, "hdds-13086?e=rq1.mv4.rq1.rq1.dp1.p1.x3.dp1.p1.dp1.f4").UnderRole(engine.SetupPatched)
 	if e := patched.RunEnding(); e.Sign != analysis.Bad || !strings.HasPrefix(e.Text, "Only with the patch") {
-		t.Errorf("with the patch it ends %s", e)
+		t.Errorf("the patched run ends %q, want the sign %s and the prefix %q", e, analysis.Bad, "Only with the patch")
 	}
 }
 

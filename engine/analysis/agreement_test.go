@@ -18,7 +18,8 @@ func TestLineSpeaksOnlyOfNow(t *testing.T) {
 	} {
 		f := account(t, link).Forecast
 		if f.At(f.Own) != outcome || f.Now(f.Own) != "" || f.Line(f.Own) == "" {
-			t.Errorf("%s is %s; now: %q; line: %q", link, f.At(f.Own), f.Now(f.Own), f.Line(f.Own))
+			t.Errorf("%s is %q with Now = %q and Line = %q, want %q with only a line",
+				link, f.At(f.Own), f.Now(f.Own), f.Line(f.Own), outcome)
 		}
 	}
 }
@@ -104,7 +105,7 @@ func TestLinkToThePatchNeedsARuleThatItKeeps(t *testing.T) {
 		"kafka-kip-101?p=kip-279":                  false,
 	} {
 		if e := account(t, link).Judge(false).Explain(""); (e.Patched != nil) != isLinked {
-			t.Errorf("%s links to the step at which the patch acts: %v", link, !isLinked)
+			t.Errorf("%s links to the step at which the patch acts: %v, want %v", link, !isLinked, isLinked)
 		}
 	}
 }
@@ -118,7 +119,7 @@ func TestHarmOfTheEndingHasAFlag(t *testing.T) {
 		}
 	}
 	if named := a.RunEnding().Step; named != 23 || !slices.Equal(steps, []int{21, 23}) {
-		t.Errorf("the ending names step %d, and the flags of harm are at %v", named, steps)
+		t.Errorf("the ending names step %d, and failures are flagged at %v, want 23 and [21 23]", named, steps)
 	}
 }
 
@@ -138,7 +139,8 @@ func TestEventsAreLabelledOnlyForANamedOrImmediateHarm(t *testing.T) {
 			}
 		}
 		if len(a.Outlook().Labels) == 0 || (labelled > 0) != hasLabels {
-			t.Errorf("%s shows %d of the labels %v", link, labelled, a.Outlook().Labels)
+			t.Errorf("%s shows %d of the labels %v, want labels to exist, and some shown: %v",
+				link, labelled, a.Outlook().Labels, hasLabels)
 		}
 	}
 }
@@ -148,7 +150,7 @@ func TestNoFlagDecidesTheHarmOfAnotherReplica(t *testing.T) {
 	f := account(t, "hdds-16810?v=spare.on.upgrade.cap&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.sc2.st3-2-1.up4.f3-2.pl4."+
 		"st4-2-1-3.st1-3-2-4.f1-3.f4-2.rp4-2-0.up2.f1-2.f1-4.up1.rp4-2-1").Forecast
 	if flag := flagOf(f, analysis.FlagDecided); f.Marks.Decided != 8 || flag.Step >= 0 {
-		t.Errorf("some harm is decided at step %d, and the flag is %+v", f.Marks.Decided, flag)
+		t.Errorf("Marks.Decided = %d, and its flag is %+v, want 8 and no flag", f.Marks.Decided, flag)
 	}
 }
 
@@ -159,7 +161,7 @@ func TestEndingCallsOnlyTheDecidedHarmCertain(t *testing.T) {
 		beforeEviction + ".e2": true,
 	} {
 		if e := account(t, link).RunEnding(); e.Sign != analysis.Bad || strings.Contains(e.Text, "Left alone") == isCertain {
-			t.Errorf("%s ends %s", link, e)
+			t.Errorf("%s ends %q, want the sign %s, and the words %q: %v", link, e, analysis.Bad, "Left alone", !isCertain)
 		}
 	}
 }
@@ -168,7 +170,7 @@ func TestDestroyedChunkGetsNoTick(t *testing.T) {
 	a := account(t, "hdds-16810?v=d1.cap.d2.cap.d3.cap.damage.on&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.sc2.st3-2-1.f3-2.rp3-2-0.rp3-2-1."+
 		"dm3-10-m.dm3-00-m.dm2-11-x.dm2-10-m.dm1-10-m.dm1-00-x.dm2-00-x")
 	if e := a.RunEnding(); e.Outcome != analysis.Well || e.Sign != analysis.NoSign {
-		t.Errorf("it ends %s (%s)", e, e.Outcome)
+		t.Errorf("the run ends %q with the outcome %q, want no sign and %q", e, e.Outcome, analysis.Well)
 	}
 }
 
@@ -180,7 +182,8 @@ func TestWhyKnowsThatADefectIsGone(t *testing.T) {
 		"hdds-17458?v=pause.on.reader.on.crash.on&e=a1.a1.a1.a1.a2.s2.f2.a2.a2.e2.p1.cx1.cx2.rs2.or2.cx2.rs2.or2.cr2.a2.s2.p2": false,
 	} {
 		if e := account(t, link).Explain(""); e.HarmStep >= 0 || e.Harm == "" || strings.HasSuffix(e.Lines[1].Text, e.Harm) == isGone {
-			t.Errorf("%s has the lines %+v", link, e.Lines)
+			t.Errorf("%s has HarmStep = %d and the lines %+v, want no step, a failure %q that is named, and it at the end of line 2: %v",
+				link, e.HarmStep, e.Lines, e.Harm, !isGone)
 		}
 	}
 }
@@ -225,7 +228,7 @@ func TestThreatNamesNoCommandAmongSeveral(t *testing.T) {
 		".s1-6-p2.s1-7-p2.s1-8-p2.s1-9-p2.s1-10-p2.s1-11-p2"+strings.Repeat(".dp1", 11)+".p1.p1.s1-11-p2.f1-1-p2-1.fo2.s1-2-p2.s1-8-p2.dp1"+
 		".s1-3-p2.s1-11-p2.s1-4-p2.s1-9-p2.s1-6-p2.dp1.s1-8-p2.s1-11-p2.s1-3-p2").Judge(false)
 	if flag := flagOf(g.Way.Forecast, analysis.FlagDecided); !strings.Contains(flag.Note, "a command will be lost") {
-		t.Errorf("the flag is %+v", flag)
+		t.Errorf("the flag has the note %q, want it to contain %q", flag.Note, "a command will be lost")
 	}
 }
 
@@ -245,7 +248,7 @@ func TestUndonePauseDecidesNothing(t *testing.T) {
 func TestBudgetThatRunsOutLaterIsNoSafety(t *testing.T) {
 	g := account(t, "kafka-kip-101?e=x2").Judge(false)
 	if o := g.Boxes[0].Outlook; o.Harm != analysis.HarmImpossible || !strings.Contains(o.Spent, "crashes") || o.Sign != analysis.NoSign {
-		t.Errorf("as shipped the outlook is %+v", o)
+		t.Errorf("unpatched, the outlook is %+v, want %q without a sign, with the crashes spent", o, analysis.HarmImpossible)
 	}
 	if o := g.Boxes[1].Outlook; o.Sign != analysis.Good {
 		t.Errorf("the patch is safe in the whole setup, but its outlook is %+v", o)
@@ -256,7 +259,8 @@ func TestHaltingRulesNothingOut(t *testing.T) {
 	a := account(t, "hdds-17579?k=1&p=restart-scaled")
 	crash, _ := a.At.Scenario.Schedule("cx1")
 	if o := a.Outlook(); o.After(crash[0]) != analysis.HarmImpossible || o.Labels[crash[0]] != 0 {
-		t.Errorf("the outlook is %+v", o)
+		t.Errorf("the crash leads to %q and has the label %q, want %q and no label",
+			o.After(crash[0]), o.Labels[crash[0]], analysis.HarmImpossible)
 	}
 }
 
@@ -267,7 +271,8 @@ func TestHealedFlagBelongsToTheHarmOfTheEnding(t *testing.T) {
 	f := a.Forecast
 	named := a.RunEnding().Step
 	if healed := flagOf(f, analysis.FlagHealed).Step; f.RuleAt(named) != "bcsid-held" || f.Marks.Healed > named || healed <= named {
-		t.Errorf("the ending names %s at step %d, and the flag is at %d", f.RuleAt(named), named, healed)
+		t.Errorf("the ending names %s at step %d, Marks.Healed = %d, and the flag is at %d, want bcsid-held, and only the flag later",
+			f.RuleAt(named), named, f.Marks.Healed, healed)
 	}
 }
 
@@ -275,7 +280,8 @@ func TestHealedFlagBelongsToTheHarmOfTheEnding(t *testing.T) {
 func TestSkippedRoundIsNoActOfThePatch(t *testing.T) {
 	f := account(t, allCapped+".d3-start.2.commands.2.grain.fine-2&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2.wt2.sc2.st1-2-3").Forecast
 	if step := flagOf(f, analysis.FlagActs).Step; f.Trace.Steps[2].Happened() || step >= 0 && step <= f.Own {
-		t.Errorf("the patch acts at step %d", step)
+		t.Errorf("step 2 happens: %v, and the patch acts at step %d, want false, and no step up to %d",
+			f.Trace.Steps[2].Happened(), step, f.Own)
 	}
 }
 
@@ -287,7 +293,7 @@ func TestHealingIsWhereTheDataIsRight(t *testing.T) {
 		"hdds-16804?v=kinds.replication.time.on&e=s1-1-p2.dp1.fo2.tk0.s1-1-p2.dp1.p1.cl1-1-p2-1.tk0.tk0.s1-1-p2.dp1.p1.f1-1-p2-2.s1-2-p2.dp1": 13,
 	} {
 		if f := account(t, link).Forecast; f.Marks.Harm < 0 || f.Marks.Healed != step {
-			t.Errorf("%s has the landmarks %+v", link, f.Marks)
+			t.Errorf("%s has the marks %+v, want a failure and Healed = %d", link, f.Marks, step)
 		}
 	}
 }
@@ -296,7 +302,7 @@ func TestHealingIsWhereTheDataIsRight(t *testing.T) {
 func TestNoFlagRepairsDataThatWasRight(t *testing.T) {
 	f := account(t, "hdds-16092?v=log.delete&e=a1.a1.a2.a2.a3.a3.c1.st1.w1.v1.en1.rs1.a1.c1.v1").Forecast
 	if flag := flagOf(f, analysis.FlagHealed); f.End != analysis.Healed || flag.Step >= 0 {
-		t.Errorf("it ends %s, with the flag %+v", f.End, flag)
+		t.Errorf("the run ends %q with the flag %+v, want %q and no flag", f.End, flag, analysis.Healed)
 	}
 }
 
@@ -307,6 +313,7 @@ func TestOnlyWithThePatchNeedsAnotherKindOfHarm(t *testing.T) {
 	f := a.Forecast
 	shipped := a.UnderRole(engine.SetupShipped).Forecast
 	if e := a.RunEnding(); f.RuleAt(e.Step) == shipped.RuleAt(shipped.Trace.Len()) || e.Sign != analysis.Bad || e.Text != f.Ending(nil).Text {
-		t.Errorf("it ends %s, and as shipped %s", e, shipped.Ending(nil))
+		t.Errorf("the run ends %q, and unpatched %q, want %s %q, about another property",
+			e, shipped.Ending(nil), analysis.Bad, f.Ending(nil).Text)
 	}
 }

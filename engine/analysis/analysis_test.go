@@ -88,7 +88,7 @@ func TestFindingAppliesOnlyToItsState(t *testing.T) {
 			t.Errorf("step %d has the violations %v, want %d", step, got, want)
 		}
 		if step > 0 && slices.ContainsFunc(run.Peek(step-1, inc).Verdicts, engine.Verdict.Defect) != (want > 0) {
-			t.Errorf("Peek disagrees with the replay about step %d", step)
+			t.Errorf("Peek finds a defect in step %d: %v, want %v as in the replay", step, want <= 0, want > 0)
 		}
 	}
 	for _, rule := range run.Trace.Turned(2) {

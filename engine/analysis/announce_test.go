@@ -39,7 +39,8 @@ func TestBoxPrefersTheReportsHarm(t *testing.T) {
 	} {
 		a := account(t, link)
 		if o := a.Judge(false).Boxes[0].Outlook; o.Rule != rule || len(o.Way) <= len(a.Outlook().Way) {
-			t.Errorf("%s announces %s in %d steps, and the nearest harm is %s", link, o.Rule, len(o.Way), a.Outlook().Rule)
+			t.Errorf("%s announces %s in %d steps, want %s in more than the %d steps to the nearest failure",
+				link, o.Rule, len(o.Way), rule, len(a.Outlook().Way))
 		}
 		checkGuide(t, a, map[any]int{})
 	}
@@ -49,7 +50,7 @@ func TestBoxPrefersTheReportsHarm(t *testing.T) {
 func TestBudgetOfLaterCommandsIsNamed(t *testing.T) {
 	const link = "hdds-16804?v=d1.peers-in-key.kinds.targets.time.on&e=s1-1-p2.dp1.p1.fo2.tk0.s1-2-p2.s1-1-p3.dp1.dp1.f1-1-p2-1.s1-2-p3"
 	if spent := account(t, link).Outlook().Spent; spent != "commands and terms" {
-		t.Errorf("safety rests on the budget of %q", spent)
+		t.Errorf("the spent bounds are %q, want %q", spent, "commands and terms")
 	}
 }
 
@@ -57,6 +58,7 @@ func TestBudgetOfLaterCommandsIsNamed(t *testing.T) {
 func TestHaltedVersionsReadAlike(t *testing.T) {
 	boxes := account(t, "hdds-17579?v=oms.1.skip.on.lease.on.prefill.5.stall.on.pause.on.crash.on&e=el1.c1.cf1.cx1.rs1").Judge(false).Boxes
 	if boxes[0].Outlook.Spent == "" || boxes[0].String() != boxes[1].String() {
-		t.Errorf("the boxes are %s and %s", boxes[0], boxes[1])
+		t.Errorf("the boxes are %q and %q, with the spent bound %q, want equal boxes and a spent bound",
+			boxes[0], boxes[1], boxes[0].Outlook.Spent)
 	}
 }

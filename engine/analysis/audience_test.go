@@ -13,7 +13,7 @@ func TestOnlyPagesExcuseAWait(t *testing.T) {
 	}
 	onPage := pageAccount(t, paused).RunEnding()
 	if onPage.Sign != analysis.NoSign || onPage.Conclusion.WaitsFor != "om2 to resume" {
-		t.Errorf("a page has the sign %q and waits for %q", onPage.Sign, onPage.Conclusion.WaitsFor)
+		t.Errorf("a page has the sign %q and waits for %q, want no sign and %q", onPage.Sign, onPage.Conclusion.WaitsFor, "om2 to resume")
 	}
 }
 
@@ -29,12 +29,12 @@ func TestEachAudienceHasItsWording(t *testing.T) {
 	released := account(t, failed).Forecast
 	onPage := pageAccount(t, failed).Forecast
 	if a, b := flagOf(released, analysis.FlagHarm), flagOf(onPage, analysis.FlagHarm); a.Step != b.Step {
-		t.Errorf("the run fails at step %d for programs, and at step %d on pages", a.Step, b.Step)
+		t.Errorf("the run fails at step %d for programs, and at step %d on pages, want the same step", a.Step, b.Step)
 	}
 	const fixed = "hdds-17458?v=om1.wait.om2.wait&p=report"
 	released = account(t, fixed).Forecast
 	onPage = pageAccount(t, fixed).Forecast
 	if a, b := flagOf(released, analysis.FlagAgree).Label, flagOf(onPage, analysis.FlagAgree).Label; a != "agree again" || b != "converged" {
-		t.Errorf("programs read %q, and pages %q", a, b)
+		t.Errorf("programs read %q, and pages %q, want %q and %q", a, b, "agree again", "converged")
 	}
 }

@@ -16,6 +16,6 @@ func TestFailureOnAnotherNodeIsNotShared(t *testing.T) {
 func TestVersionIsNotBlamedForAnUnpatchedFailure(t *testing.T) {
 	c := pageAccount(t, "hdds-17458?v=om2.skip-marker&e=a1.a1.s1.a2").Contrast()
 	if c.Added != nil || c.Shared == nil || c.Shared.Rule != "agreement" {
-		t.Errorf("the version adds %+v, and shares %+v", c.Added, c.Shared)
+		t.Errorf("the version adds %+v, and shares %+v, want nothing added and a shared violation of agreement", c.Added, c.Shared)
 	}
 }

@@ -309,7 +309,7 @@ func TestWithoutDeclarationsEachRuleIsHarm(t *testing.T) {
 	}
 	want := []analysis.Outcome{analysis.Decided, analysis.Decided, analysis.Harm, analysis.Healed}
 	if e := f.Ending(nil).String(); !slices.Equal(got, want) || e != "✕ It is wrong, healed later" {
-		t.Errorf("the steps are %v, and it ends %q", got, e)
+		t.Errorf("the steps are %v, and the run ends %q, want %v and %q", got, e, want, "✕ It is wrong, healed later")
 	}
 }
 

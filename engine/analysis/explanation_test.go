@@ -26,7 +26,8 @@ func TestHarmOfThePatchIsNotCalledOld(t *testing.T) {
 		a := analysis.NewAccount(nil, at)
 		said := a.RunEnding().Text
 		const prefix = "Only with the patch"
-		if got, want := strings.HasPrefix(said, prefix), !c.isOld; got != want {
+		got := strings.HasPrefix(said, prefix)
+		if want := !c.isOld; got != want {
 			t.Errorf("%s?%s: the ending %q begins with %q: %v, want %v", c.id, c.query, said, prefix, got, want)
 		}
 	}

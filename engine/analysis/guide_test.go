@@ -23,14 +23,15 @@ func checkGuide(t *testing.T, a *analysis.Account, counts map[any]int) {
 	if g.GivesEndings {
 		counts["endings"]++
 		if g.Way != nil {
-			t.Errorf("%s gives endings, and follows a way", a.At)
+			t.Errorf("%s gives endings and follows a counterexample, want only the endings", a.At)
 		}
 		return
 	}
 	o := g.Boxes[slices.IndexFunc(g.Boxes, func(b analysis.Box) bool { return b.Of == a })].Outlook
 	counts["outlooks"]++
 	if isHarmed || (g.Way != nil) != (o.Harm == analysis.HarmPossible) {
-		t.Fatalf("%s has the outlook %s; its own steps do harm: %v; it follows a way: %v", a.At, o.Harm, isHarmed, g.Way != nil)
+		t.Fatalf("%s has the outlook %q, fails: %v, follows a counterexample: %v, want false and %v",
+			a.At, o.Harm, isHarmed, g.Way != nil, o.Harm == analysis.HarmPossible)
 	}
 	if g.Way == nil {
 		return
@@ -38,7 +39,8 @@ func checkGuide(t *testing.T, a *analysis.Account, counts map[any]int) {
 	counts["way"]++
 	f := g.Way.Forecast
 	own := len(a.At.Schedule)
-	if got, want := f.Schedule[:f.Own], slices.Concat(a.At.Schedule, o.Way); !slices.Equal(got, want) {
+	got := f.Schedule[:f.Own]
+	if want := slices.Concat(a.At.Schedule, o.Way); !slices.Equal(got, want) {
 		t.Errorf("%s: Next follows %v, want the run and its announced counterexample %v", a.At, got, want)
 	}
 	if want := own + len(o.Way); f.Marks.Harm != want {
@@ -128,13 +130,13 @@ func TestNextFollowsTheTailUntilTheSearchEnds(t *testing.T) {
 func TestPatchDoesNotLookWorse(t *testing.T) {
 	g := account(t, "hdds-16832?v=a.add-always.b.add-always.c.add-always.crash.on&e=st1.bs2.l2&k=1").Guide()
 	if shipped := g.Boxes[0]; g.GivesEndings || shipped.Outlook.Harm != analysis.HarmPossible || shipped.Sign != analysis.Warning {
-		t.Errorf("as shipped the box is %+v", shipped.Ending)
+		t.Errorf("the unpatched box is %q, want the outlook %q with the sign %s", shipped.Ending, analysis.HarmPossible, analysis.Warning)
 	}
 }
 
 func TestOutlookNamesTheHarmOfItsEnding(t *testing.T) {
 	if o := account(t, "hdds-17458?v=om1.skip-marker.om2.wait&e=a1.a1.a1.a1").Outlook(); o.Rule != "no-termination" || len(o.Way) != 2 {
-		t.Errorf("the outlook is %+v", o)
+		t.Errorf("the outlook names %q after %d steps, want no-termination after 2", o.Rule, len(o.Way))
 	}
 }
 
@@ -222,7 +224,7 @@ func TestWrongAnswerDoesNotHeal(t *testing.T) {
 func TestDiskFaultIsNotThisBug(t *testing.T) {
 	for _, box := range account(t, "hdds-16810?v=d1-start.4.damage.on&e=dm1-11-m").Guide().Boxes {
 		if !strings.HasPrefix(box.Text, "Not this bug") || box.Sign != analysis.Bad {
-			t.Errorf("%s ends %s", box.Setup.Words(), box.Ending)
+			t.Errorf("%s ends %q, want the sign %s and the prefix %q", box.Setup.Words(), box.Ending, analysis.Bad, "Not this bug")
 		}
 	}
 }
@@ -238,7 +240,7 @@ func TestLinesOfWhy(t *testing.T) {
 			}
 		}
 		if !slices.Equal(topics, []analysis.Topic{analysis.OfCause, analysis.OfHarm, analysis.OfPatch}) {
-			t.Errorf("%s has the topics %v", link, topics)
+			t.Errorf("%s has the topics %v, want the cause, the failure and the patch", link, topics)
 		}
 	}
 }
@@ -286,7 +288,7 @@ func TestHaltedSystemGetsNoTick(t *testing.T) {
 			f := box.Of.Forecast
 			signs := []analysis.Sign{box.Sign, box.Of.RunEnding().Sign, f.Sign(f.Trace.Len())}
 			if !endsHalted(f) || slices.Contains(signs, analysis.Good) {
-				t.Errorf("%s, %s: halted: %v, with the signs %q", link, box.Setup.Words(), endsHalted(f), signs)
+				t.Errorf("%s, %s: halted: %v, with the signs %q, want it halted and no tick", link, box.Setup.Words(), endsHalted(f), signs)
 			}
 		}
 	}
@@ -296,7 +298,7 @@ func TestHaltedSystemGetsNoTick(t *testing.T) {
 func TestGoodEndingSaysWhatWasAvoided(t *testing.T) {
 	a := account(t, "hdds-17458?v=reader.on.crash.on&e=cx2.cx1.rs2.rs1.a2.a2.cx1.a2.cx2.rs1.a1.rs2.cx1.cx2.rs1.a1.cx1.rs2.a2.s2.a2.a2.f2.a2")
 	if e := a.UnderRole(engine.SetupPatched).RunEnding(); e.Sign != analysis.Good || e.Text != "No OM answers wrongly" {
-		t.Errorf("with the patch it ends %s", e)
+		t.Errorf("the patched run ends %q, want the sign %s and %q", e, analysis.Good, "No OM answers wrongly")
 	}
 }
 
@@ -316,7 +318,8 @@ func TestWhyOffersNoCureBesideARiskOfThePatch(t *testing.T) {
 	g := account(t, "hdds-17579?k=2&p=linearizable-laf-no-backlog").Guide()
 	lines := g.Explain("").Lines
 	if patch := lines[len(lines)-1].Text; g.Boxes[1].Outlook.Harm != analysis.HarmPossible || !strings.Contains(patch, "a read can be stale") {
-		t.Errorf("the box of the patch says %s, and the explanation %q", g.Boxes[1].Ending, patch)
+		t.Errorf("the patched box says %q, and the explanation %q, want a possible failure and %q",
+			g.Boxes[1].Ending, patch, "a read can be stale")
 	}
 }
 
@@ -343,7 +346,7 @@ func TestUnearnedTicks(t *testing.T) {
 
 func TestWhySaysNoMoreThanItShould(t *testing.T) {
 	if e := account(t, "hdds-17458?v=om1.wait.pause.on&e=p2.a2.a2.a2.a1.p1").Guide().Explain(""); e.Lines[2].Text != e.Patch {
-		t.Errorf("it repeats the failure that the patch causes: %+v", e.Lines)
+		t.Errorf("the third line is %q, want only %q, without the failure that the patch causes", e.Lines[2].Text, e.Patch)
 	}
 	if e := account(t, "hdds-17458?v=om1.cache-over-db.om2.wait.reader.on&e=a1.s1.f1.a2.a1").Guide().Explain(""); e.Lines[1].Step >= 0 {
 		t.Errorf("it names a step that the run does not have: %+v", e.Lines)

@@ -14,7 +14,7 @@ func pageAccount(t *testing.T, link string) *analysis.Account {
 	id, query, _ := strings.Cut(link, "?")
 	at, err := address.Parse(reports(), "/s/"+id, query)
 	if err != nil || at.Unknown != nil {
-		t.Fatalf("%s: %v, unknown events %v", link, err, at.Unknown)
+		t.Fatalf("parsing %s gives the error %v and the unknown events %v, want neither", link, err, at.Unknown)
 	}
 	return analysis.NewPageAccount(nil, at)
 }
@@ -48,7 +48,8 @@ func TestLabelsThatAPageShows(t *testing.T) {
 			ofOutlook := a.Outlook().Labels[events[0]]
 			onPage := a.Judge(false).Label(events[0])
 			if ofOutlook == 0 || (onPage == ofOutlook) != c.isShown {
-				t.Errorf("the outlook has the label %q, and the page %q", ofOutlook, onPage)
+				t.Errorf("the outlook has the label %q, and the page %q, want a label, and the same on the page: %v",
+					ofOutlook, onPage, c.isShown)
 			}
 		})
 	}

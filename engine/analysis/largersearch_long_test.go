@@ -40,14 +40,15 @@ func TestLargeSearchOfTheUnpatchedBoxIsShared(t *testing.T) {
 		at := account(t, c.link).At
 		source := rememberingSource{analysis.Searching(context.Background()), map[analysis.Lookout]*analysis.Sighting{}}
 		if got := analysis.NewAccount(source, at).Judge(false).Boxes[1].Conclusion.Kind; got != analysis.SearchIncomplete {
-			t.Errorf("%s: programs get the conclusion %v for the patch", c.name, got)
+			t.Errorf("%s: programs get the conclusion %v for the patch, want %v (SearchIncomplete)", c.name, got, analysis.SearchIncomplete)
 		}
 		boxes := analysis.NewPageAccount(source, at).Judge(false).Boxes
 		if boxes[0].Conclusion.Kind != c.unpatched || boxes[1].Conclusion.Kind != c.patched {
-			t.Errorf("%s: the boxes say %q and %q", c.name, boxes[0].Conclusion, boxes[1].Conclusion)
+			t.Errorf("%s: the boxes say %q and %q, want the kinds %v and %v",
+				c.name, boxes[0].Conclusion, boxes[1].Conclusion, c.unpatched, c.patched)
 		}
 		if got := boxes[1].Of.Outlook().Harm; got != analysis.HarmUnknown {
-			t.Errorf("%s: the outlook that the terminal prints has become %q", c.name, got)
+			t.Errorf("%s: the terminal prints the outlook %q, want %q", c.name, got, analysis.HarmUnknown)
 		}
 	}
 }

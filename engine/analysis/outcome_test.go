@@ -22,7 +22,7 @@ func predict(t *testing.T, link string) (*analysis.Forecast, int) {
 	id, query, _ := strings.Cut(link, "?")
 	a, err := address.Parse(reports(), "/s/"+id, query)
 	if err != nil || a.Unknown != nil {
-		t.Fatalf("%s: %v, unknown events %v", link, err, a.Unknown)
+		t.Fatalf("parsing %s gives the error %v and the unknown events %v, want neither", link, err, a.Unknown)
 	}
 	return analysis.Predict(nil, a.Setup, a.Schedule), a.Step
 }
@@ -93,7 +93,7 @@ func TestOutcomes(t *testing.T) {
 			t.Errorf("%s is %s and ends %s, want %s and %s", c.link, f.At(step), f.End, c.now, c.end)
 		}
 		if f.Sign(step) == analysis.Good && c.now != analysis.Well {
-			t.Errorf("%s is green", c.link)
+			t.Errorf("%s has a tick, want none for the outcome %q", c.link, c.now)
 		}
 	}
 }
@@ -152,8 +152,9 @@ func TestEndingsOfTheReports(t *testing.T) {
 		if want := []string{c.shipped, c.patched}; !slices.Equal(got, want) {
 			t.Errorf("%s ends %q, want %q", c.id, got, want)
 		}
-		if got, want := [3]int{shipped.Marks.Decided, shipped.Marks.Harm, patched.Marks.Acts}, [3]int{c.decided, c.harm, c.acts}; got != want {
-			t.Errorf("%s is decided, does harm and is patched at %v, want %v", c.id, got, want)
+		marks := [3]int{shipped.Marks.Decided, shipped.Marks.Harm, patched.Marks.Acts}
+		if want := [3]int{c.decided, c.harm, c.acts}; marks != want {
+			t.Errorf("%s is decided, does harm and is patched at %v, want %v", c.id, marks, want)
 		}
 		why := shipped.Why(shipped.RuleAt(0))
 		for field, text := range map[string]string{"Cause": why.Cause, "Held": why.Held, "Harm": why.Harm, "Patch": why.Patch} {
@@ -180,8 +181,9 @@ func TestEndingsOfTheReports(t *testing.T) {
 		if well.Marks.Unfit >= 0 {
 			t.Errorf("%s: the escape %v is infeasible at step %d, want every step to happen", c.id, escape, well.Marks.Unfit)
 		}
-		if got, want := escape[:from], shipped.Schedule[:from]; !slices.Equal(got, want) {
-			t.Errorf("%s: the escape begins with %v, want the report's first %d events %v", c.id, got, from, want)
+		prefix := escape[:from]
+		if want := shipped.Schedule[:from]; !slices.Equal(prefix, want) {
+			t.Errorf("%s: the escape begins with %v, want the report's first %d events %v", c.id, prefix, from, want)
 		}
 	}
 }
@@ -288,7 +290,8 @@ func TestUsedUpBudgetBlamesNobody(t *testing.T) {
 func TestReplicasRightlyDiffer(t *testing.T) {
 	f := searched(t, "hdds-16810?p=patched")
 	if last := f.Trace.Len(); f.DiffersRightly(0) || !f.DiffersRightly(last) || f.Sign(last) != analysis.Good {
-		t.Errorf("rightly at the start: %v, in the end: %v, with %q", f.DiffersRightly(0), f.DiffersRightly(last), f.Sign(last))
+		t.Errorf("DiffersRightly is %v at the start and %v at the end, with the sign %q, want false, true and %q",
+			f.DiffersRightly(0), f.DiffersRightly(last), f.Sign(last), analysis.Good)
 	}
 }
 
@@ -341,14 +344,16 @@ func TestSteppingIntoTheTail(t *testing.T) {
 				if f.Marks != first.Marks {
 					t.Errorf("%s: the marks are %+v, want %+v as before", where, f.Marks, first.Marks)
 				}
-				if got, want := f.Ending(switched), first.Ending(other); got != want {
-					t.Errorf("%s: the ending is\n%#v, want as before\n%#v", where, got, want)
+				ending := f.Ending(switched)
+				if want := first.Ending(other); ending != want {
+					t.Errorf("%s: the ending is\n%#v, want as before\n%#v", where, ending, want)
 				}
-				if got, want := switched.Ending(f), other.Ending(first); got != want {
-					t.Errorf("%s: the other version's ending is\n%#v, want as before\n%#v", where, got, want)
+				otherEnding := switched.Ending(f)
+				if want := other.Ending(first); otherEnding != want {
+					t.Errorf("%s: the other version's ending is\n%#v, want as before\n%#v", where, otherEnding, want)
 				}
 				if switched.Marks.Unfit >= 0 {
-					t.Errorf("%s: step %d of the tail of %s is unfit in the other version", s.ID, switched.Marks.Unfit, pair[0].Words())
+					t.Errorf("%s: step %d is infeasible in the other version, want every step to happen", where, switched.Marks.Unfit)
 				}
 			}
 		}
@@ -357,7 +362,8 @@ func TestSteppingIntoTheTail(t *testing.T) {
 
 func TestStepOfAThirdVersionFits(t *testing.T) {
 	if f := searched(t, "hdds-16804?v=d1.shipped&p=before-7620"); f.Trace.Steps[f.Own].Happened() || f.End != analysis.Well {
-		t.Errorf("the run ends %s, and its last step is skipped because %q", f.End, f.Trace.Steps[f.Own].Reason)
+		t.Errorf("the run ends %q, and its last step is skipped because %q, want %q and a skipped step",
+			f.End, f.Trace.Steps[f.Own].Reason, analysis.Well)
 	}
 }
 

@@ -27,7 +27,7 @@ func TestLargeOutlookIsKnown(t *testing.T) {
 		all += 20
 	}
 	if known*100 < 95*all {
-		t.Errorf("the outlook is known in %d of %d random states", known, all)
+		t.Errorf("the outlook is known in %d of %d random states, want at least 95%%", known, all)
 	}
 }
 

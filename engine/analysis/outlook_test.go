@@ -98,7 +98,7 @@ func checkWay(t *testing.T, a *analysis.Account) {
 	t.Helper()
 	harm, ok := a.WayToHarm()
 	if o := a.Outlook(); ok != (o != nil && o.Harm == analysis.HarmPossible) {
-		t.Fatalf("%s has the outlook %+v, and a way: %v", a.At, o, ok)
+		t.Fatalf("%s has the outlook %+v, and a counterexample: %v, want %v", a.At, o, ok, !ok)
 	}
 	if !ok {
 		return
@@ -126,7 +126,7 @@ func checkOutlook(t *testing.T, a *analysis.Account, counts map[any]int) {
 		return
 	}
 	if isDone := f.At(step) == analysis.Harm || f.At(step) == analysis.Healed; isDone != (o.Harm == analysis.HarmDone) {
-		t.Errorf("%s is %s, and its outlook %s", a.At, f.At(step), o.Harm)
+		t.Errorf("%s is %q with the outlook %q, want %q exactly after a failure", a.At, f.At(step), o.Harm, analysis.HarmDone)
 	}
 	if f.Marks.Harm >= 0 && f.Marks.Harm <= step {
 		return
@@ -232,7 +232,7 @@ func TestOutlookOfTheReports(t *testing.T) {
 			taken = append(slices.Clip(taken), signedEvent(t, a))
 		}
 		if a.Outlook().Harm != analysis.HarmDone {
-			t.Errorf("%s: after %s the outlook is %s", s.ID, s.Codes(taken), a.Outlook().Harm)
+			t.Errorf("%s: after %s the outlook is %q, want %q", s.ID, s.Codes(taken), a.Outlook().Harm, analysis.HarmDone)
 		}
 	}
 }
@@ -270,7 +270,7 @@ func TestOutlookCountsDown(t *testing.T) {
 	report := account(t, "hdds-17458?p=report").At
 	for step := range 15 {
 		if o := analysis.NewAccount(nil, report.At(step)).Outlook(); o.Harm != analysis.HarmPossible || len(o.Way) != 15-step || !o.IsShortest {
-			t.Errorf("at step %d the outlook is %+v", step, o)
+			t.Errorf("at step %d the outlook is %+v, want a shortest counterexample of %d steps", step, o, 15-step)
 		}
 	}
 }
@@ -286,7 +286,7 @@ func TestStoredSearchDoesNotHideHarm(t *testing.T) {
 	}
 	patched, _ := ready.Patched()
 	if o := accountOf(patched, nil).Outlook(); o.Harm != analysis.HarmPossible {
-		t.Errorf("the outlook is %+v", o)
+		t.Errorf("the outlook is %q, want %q", o.Harm, analysis.HarmPossible)
 	}
 }
 

@@ -31,7 +31,7 @@ func TestEachDeclarationIsWatched(t *testing.T) {
 		}
 		_ = engine.Contain(func() { f.Call(args) })
 		if got := log.first.Swap(nil); got == nil || got.What != name {
-			t.Errorf("the panic of %s is recorded as %v", name, got)
+			t.Errorf("the panic is recorded as %v, want a failure in %s", got, name)
 		}
 	})
 }

@@ -23,12 +23,12 @@ func TestLargePatchedOutlookIsKnown(t *testing.T) {
 			run := randomRun(random, setups[0].Machine(), nil, 1+random.IntN(40))
 			o := accountOf(setups[1], run).Outlook()
 			if o == nil || o.Harm == analysis.HarmUnknown {
-				t.Fatalf("%s after %v: the outlook is %+v", id, run, o)
+				t.Fatalf("%s after %v: the outlook is %+v, want a known one", id, run, o)
 			}
 			isAbstract = isAbstract || o.Conclusion.IsAbstract
 		}
 		if isAbstract != needsAbstraction {
-			t.Errorf("%s: an outlook rests on an abstraction: %v", id, isAbstract)
+			t.Errorf("%s: an outlook rests on an abstraction: %v, want %v", id, isAbstract, needsAbstraction)
 		}
 	}
 }

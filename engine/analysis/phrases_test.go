@@ -13,7 +13,7 @@ func TestPagesStateEveryCaveat(t *testing.T) {
 		for caveat := analysis.LatentDefect; caveat <= analysis.HaltsInTheEnd; caveat++ {
 			c := analysis.Conclusion{Kind: kind, Caveat: caveat, Detail: "7 crashes", Steps: 7}
 			if got := c.String(); !strings.Contains(got, "7") || got == c.Detail {
-				t.Errorf("kind %d with caveat %d is worded as %q", kind, caveat, got)
+				t.Errorf("kind %d with caveat %d is worded as %q, want a sentence around the 7", kind, caveat, got)
 			}
 		}
 	}

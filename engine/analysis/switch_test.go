@@ -86,7 +86,7 @@ func checkInserted(t *testing.T, from, to address.Address) int {
 	steps := carry.Steps(from.Schedule, to.Schedule)
 	both := to.Under(from.Setup)
 	if steps == nil || !slices.Equal(statesOf(from, len(from.Schedule)), statesOf(both, len(both.Schedule))) {
-		t.Errorf("%s passes through other states than %s", both, from)
+		t.Errorf("%s has the original events at %v, want all of them, and the same states as %s", both, steps, from)
 		return 0
 	}
 	old := unsearched(both).Forecast
@@ -107,7 +107,7 @@ func checkInserted(t *testing.T, from, to address.Address) int {
 		}
 		// If the patch takes effect by refusing the event, that is a key event with its own caption.
 		if wasFeasible && step != old.Marks.Acts && !slices.Contains(timeline.OfForecast(old).Skips, step) {
-			t.Errorf("%s: Next rests on the inserted step %d", both, step)
+			t.Errorf("%s: Next stops at the inserted step %d, want it skipped", both, step)
 		}
 	}
 	return len(to.Schedule) - len(from.Schedule)
@@ -122,11 +122,11 @@ func checkRoundTrip(t *testing.T, at address.Address, other engine.Setup) {
 		return // see checkEnds
 	}
 	if at.Step > 0 && there.Schedule[there.Step-1] != at.Schedule[at.Step-1] {
-		t.Errorf("%s shows another event than %s", there, at)
+		t.Errorf("%s shows the event %s, want %s as in %s", there, there.Schedule[there.Step-1], at.Schedule[at.Step-1], at)
 	}
 	back := switchTo(there, at.Setup)
 	if shownState(back) != shownState(at) || at.Preset != "" && back.String() != at.String() {
-		t.Errorf("%s comes back as %s", at, back)
+		t.Errorf("switching the version and back leads to %s, want the state of %s, and for a preset the same link", back, at)
 	}
 }
 
@@ -149,7 +149,7 @@ func checkEnds(t *testing.T, at address.Address, other engine.Setup) {
 		t.Errorf("switching the version at the end %s and back leads to %s, want the same state as before", end, back)
 	}
 	if again := switchTo(back, other); len(again.Schedule) > len(there.Schedule) {
-		t.Errorf("%s grows to %s", there, again)
+		t.Errorf("switching twice more turns %s into %s, want no more events", there, again)
 	}
 }
 
@@ -168,6 +168,6 @@ func checkNodeByNode(t *testing.T, start address.Address, other engine.Setup, ra
 	}
 	checkInserted(t, start, at)
 	if at.Preset != start.Preset {
-		t.Errorf("%s comes back node by node as %s", start, at)
+		t.Errorf("%s comes back node by node as %s, want the same preset", start, at)
 	}
 }

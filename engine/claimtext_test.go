@@ -134,7 +134,7 @@ func FuzzClaims(f *testing.F) {
 			t.Fatalf("%q prints as %q, which cannot be read: %v", text, printed, err)
 		}
 		if engine.PrintClaims(again) != printed {
-			t.Fatalf("%q prints as %q and then as %q", text, printed, engine.PrintClaims(again))
+			t.Fatalf("%q prints as %q and then as %q, want the same text twice", text, printed, engine.PrintClaims(again))
 		}
 	})
 }

@@ -28,7 +28,8 @@ func TestPanels(t *testing.T) {
 				random := rand.New(rand.NewPCG(2, uint64(i)))
 				at := m.Start()
 				for steps := range 40 {
-					if want, got := whole.View(at, nil), m.View(at, nil); !reflect.DeepEqual(want, got) {
+					want := whole.View(at, nil)
+					if got := m.View(at, nil); !reflect.DeepEqual(want, got) {
 						t.Fatalf("%s, after %d steps (- all of the state, + what the panels read):\n%s", setup.Words(), steps, cmp.Diff(want, got))
 					}
 					_, next := engine.Probes(m, at)

@@ -60,7 +60,8 @@ func TestFails(t *testing.T) {
 			expandAll(space)
 			for n := range space.Len() {
 				for i, v := range m.Check(space.State(n)) {
-					if got, want := space.Fails(n, i), v.Reason != ""; got != want {
+					got := space.Fails(n, i)
+					if want := v.Reason != ""; got != want {
 						t.Fatalf("with edges: %v, state %d of %d: %s fails: %v, want %v", edges, n, space.Len(), v.Property, got, want)
 					}
 				}

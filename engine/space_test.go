@@ -43,7 +43,8 @@ func TestHashFollowsEquality(t *testing.T) {
 		if x != clean {
 			t.Fatalf("the state %v differs from its copy %v, want them equal", x, clean)
 		}
-		if got, want := h.hashState(&x), h.hashState(&clean); got != want {
+		got := h.hashState(&x)
+		if want := h.hashState(&clean); got != want {
 			t.Fatalf("the hash of %v with random padding is %x, want %x as with zero padding", x, got, want)
 		}
 		other := clean
@@ -60,7 +61,7 @@ func TestHashFollowsEquality(t *testing.T) {
 			other.f = !other.f
 		}
 		if h.hashState(&other) == h.hashState(&clean) {
-			t.Fatalf("%v and %v have one hash", other, clean)
+			t.Fatalf("%v and %v have the same hash, want different hashes", other, clean)
 		}
 	})
 }
@@ -74,7 +75,8 @@ func TestHashOfUnusualStates(t *testing.T) {
 	if words.hashState(&long) == words.hashState(&short) {
 		t.Errorf("%q and %q have the same hash, want different hashes", long, short)
 	}
-	if got, want := words.hashState(&same), words.hashState(&long); got != want {
+	got := words.hashState(&same)
+	if want := words.hashState(&long); got != want {
 		t.Errorf("a copy of %q has the hash %x, want %x as the original", long, got, want)
 	}
 	floats := newHasher[float64]()
@@ -111,7 +113,7 @@ func TestNoHashMerges(t *testing.T) {
 	for n := range states {
 		s := [2]uint16{uint16(n), uint16(n % 7)}
 		if got, known := f.find(&s, hash, f.index.firstSlot(hash)); known {
-			t.Fatalf("state %d is taken for %d", n, got)
+			t.Fatalf("the new state %d is found as state %d, want it unknown", n, got)
 		}
 		if f.index.needsGrowth(n) {
 			f.index = f.index.grow(nil)
@@ -156,7 +158,7 @@ func TestIndexGrows(t *testing.T) {
 				found = found || same && m == n
 			}
 			if !found {
-				t.Fatalf("number %d of hash %x is lost", n, hash)
+				t.Fatalf("number %d with the hash %x is not in the index, want it kept", n, hash)
 			}
 		}
 	})

@@ -116,7 +116,7 @@ func FuzzStory(f *testing.F) {
 			t.Fatalf("%q prints as %q, which is not a story: %v", text, printed, err)
 		}
 		if again.Format() != printed {
-			t.Fatalf("%q prints as %q and then as %q", text, printed, again.Format())
+			t.Fatalf("%q prints as %q and then as %q, want the same text twice", text, printed, again.Format())
 		}
 		for i := range story.Blocks {
 			story.Blocks[i].Line = again.Blocks[i].Line

@@ -148,9 +148,10 @@ func TestPresetLinks(t *testing.T) {
 			}
 			a.Preset = p.Name
 			if n := len(a.Stamped("abcd").String()); n > short {
-				t.Errorf("%s, preset %s: the link has %d characters, at most %d", s.ID, p.Name, n, short)
+				t.Errorf("%s, preset %s: the link has %d characters, want at most %d", s.ID, p.Name, n, short)
 			}
-			if got, want := a.String(), "/s/"+s.ID+"?p="+p.Name; got != want {
+			got := a.String()
+			if want := "/s/" + s.ID + "?p=" + p.Name; got != want {
 				t.Errorf("preset %s is %s, want %s", p.Name, got, want)
 			}
 		}
@@ -261,10 +262,10 @@ func TestRoundTrip(t *testing.T) {
 			events = append(events, trace.Event(n).Event)
 		}
 		if again := address.Of(b.Scenario, b.Setup, events).At(b.Step); again.String() != a.String() {
-			t.Fatalf("%s comes back as %s", a, again)
+			t.Fatalf("after a replay the address is %s, want %s", again, a)
 		}
 		if strings.Trim(path+query, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-/&=") != "" {
-			t.Fatalf("%s has characters that are percent-encoded somewhere", a)
+			t.Fatalf("%s has a character that may get percent-encoded, want only letters, digits and .-/&=", a)
 		}
 		values, _ := url.ParseQuery(query)
 		for key := range values {
@@ -272,7 +273,7 @@ func TestRoundTrip(t *testing.T) {
 		}
 		encoded := strings.ReplaceAll(values.Encode(), "%25", "%")
 		if c, err := address.Parse(all, path, encoded); err != nil || c.String() != a.String() {
-			t.Fatalf("%s percent-encoded is read as %s, %v", a, c, err)
+			t.Fatalf("the percent-encoded link is read as %s, %v, want %s", c, err, a)
 		}
 	})
 }
@@ -316,7 +317,7 @@ func FuzzParse(f *testing.F) {
 		}
 		again, err := address.Parse(all, "/s/"+a.Scenario.ID, a.Query())
 		if err != nil || again.String() != a.String() {
-			t.Fatalf("%q reads as %s, that as %s, %v", query, a, again, err)
+			t.Fatalf("%q is read as %s, and that as %s, %v, want the same address twice", query, a, again, err)
 		}
 		engine.Replay(a.Scenario.Build(a.Setup), a.Schedule)
 	})

@@ -132,7 +132,7 @@ func holds(t *rapid.T, a address.Address) {
 	path, query, _ := strings.Cut(a.String(), "?")
 	back, err := address.Parse(all, path, query)
 	if err != nil || back.String() != a.String() {
-		t.Fatalf("%s reads back as %s, %v", a, back, err)
+		t.Fatalf("the address is read back as %s, %v, want %s", back, err, a)
 	}
 	if len(a.Branches) > address.MaxBranches {
 		t.Fatalf("%s holds %d branches, want at most %d", a, len(a.Branches), address.MaxBranches)

@@ -149,7 +149,7 @@ func TestCutLinks(t *testing.T) {
 		}
 		path, query, _ := strings.Cut(link, "?")
 		if b, err := address.Parse(all, path, query); err != nil || b.Lost != "" || b.String() != link {
-			t.Errorf("%s is read as %s: %v, %q", link, b, err, b.Lost)
+			t.Errorf("the whole link is read as %s, %v, with Lost = %q, want %s and nothing lost", b, err, b.Lost, link)
 		}
 		tracked := query + "&fbclid=x1&utm_source=mail"
 		b, err := address.Parse(all, path, tracked)
@@ -231,12 +231,12 @@ func FuzzPaste(f *testing.F) {
 			return
 		}
 		if !strings.HasPrefix(p.Path, "/s/") && !strings.HasPrefix(p.Path, "/l/") && !strings.HasPrefix(p.Path, "/room/") {
-			t.Fatalf("%q leads to %q", text, p.Path)
+			t.Fatalf("Paste(%q) has the path %q, want one under /s/, /l/ or /room/", text, p.Path)
 		}
 		if link := address.With(p.Path, p.Query); p.Reads(all) && !p.Command {
 			// Without the #, a mark at the end of the link would be taken for that of a sentence.
 			if again, ok := address.Paste(all, link+"#"); !ok || address.With(again.Path, again.Query) != link {
-				t.Fatalf("%q leads to %q, and that to %q", text, link, address.With(again.Path, again.Query))
+				t.Fatalf("%q leads to %q, and that to %q, want the same link twice", text, link, address.With(again.Path, again.Query))
 			}
 		}
 		if strings.HasPrefix(p.Path, "/s/") {

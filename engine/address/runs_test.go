@@ -29,7 +29,7 @@ func TestLongestRun(t *testing.T) {
 			schedule = append(schedule, longest)
 		}
 		if link := address.Of(s, s.Default(), schedule).Stamped("abcd").String(); len(link) > 2000 {
-			t.Errorf("%s: the link of a run of 200 events has %d characters, at most 2,000", s.ID, len(link))
+			t.Errorf("%s: the link of a run of 200 events has %d characters, want at most 2,000", s.ID, len(link))
 		}
 	}
 }

@@ -45,18 +45,19 @@ func (b *brute) ahead(t reporter, from int, now Ahead) {
 	}
 	near, within := b.nearest(from, watched, now.Within)
 	if now.States != within {
-		t.Errorf("%d states within %d events, by brute force %d", now.States, now.Within, within)
+		t.Errorf("%d states are within %d events, want %d as by brute force", now.States, now.Within, within)
 	}
 	if want := clipped(near, now.Within, now.Complete); now.Nearest != want {
-		t.Errorf("within %d events the nearest violation is %d away, by brute force %d", now.Within, now.Nearest, want)
+		t.Errorf("within %d events the nearest violation is %d away, want %d as by brute force", now.Within, now.Nearest, want)
 	}
 	if len(now.After) != len(b.edges[from]) {
-		t.Errorf("%d events can happen, by brute force %d", len(now.After), len(b.edges[from]))
+		t.Errorf("%d events can happen, want %d as by brute force", len(now.After), len(b.edges[from]))
 	}
 	for _, e := range b.edges[from] {
 		near, _ := b.nearest(int(e.to), watched, 0)
 		if want := clipped(near, now.Within-1, now.Complete); now.After[e.event] != want {
-			t.Errorf("within %d events: after %d the nearest violation is %d away, by brute force %d", now.Within, e.event, now.After[e.event], want)
+			t.Errorf("within %d events: after event %d the nearest violation is %d away, want %d as by brute force",
+				now.Within, e.event, now.After[e.event], want)
 		}
 	}
 }

@@ -159,7 +159,7 @@ func (b *brute) compare(t reporter, name string, s *search, r Result) {
 			ends++
 		}
 		if got, found := s.space.Find(b.states[n]); !found || got != n {
-			t.Errorf("%s: state %d is number %d, %v", name, n, got, found)
+			t.Errorf("%s: Find(state %d) = %d, %v, want %d, true", name, n, got, found, n)
 			return
 		}
 	}
@@ -215,7 +215,7 @@ func (b *brute) judge(t reporter, name string, property int, a Answer) {
 		t.Errorf("%s: the schedule for %s has %d events, want %d as by brute force", name, a.Name, len(a.Schedule), length)
 	}
 	if why := witness(b.machine, b.machine.Start(), property, a); why != "" {
-		t.Errorf("%s: the schedule of %s, %v, is none: %s", name, a.Name, a.Schedule, why)
+		t.Errorf("%s: the schedule %v does not prove the verdict on %s: %s", name, a.Schedule, a.Name, why)
 	}
 }
 

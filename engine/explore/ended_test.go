@@ -25,7 +25,8 @@ func TestEndedAsSearched(t *testing.T) {
 			if v.Kind != engine.KindEventually {
 				continue
 			}
-			if got, want := brokenAtTheEnd(m, run, i), isCounterexample(m, run, i); got != want {
+			got := brokenAtTheEnd(m, run, i)
+			if want := isCounterexample(m, run, i); got != want {
 				t.Fatalf("%s is broken at the end of %v: %v, want %v", v.Property, run, got, want)
 			}
 		}
@@ -80,7 +81,8 @@ func TestShortenEnded(t *testing.T) {
 			}
 			short, err := Shorten(context.Background(), m, run, v.Property, Options{})
 			if broken := brokenAtTheEnd(m, run, i); broken != (err == nil) {
-				t.Fatalf("%v breaks %s: %v, and Shorten says %v", run, v.Property, broken, err)
+				t.Fatalf("%v violates %s: %v, and Shorten has the error %v, want an error exactly without a violation",
+					run, v.Property, broken, err)
 			}
 			if err != nil {
 				continue

@@ -112,14 +112,14 @@ func TestCutSearches(t *testing.T) {
 		for i, a := range cut.Answers {
 			w := whole.Answers[i]
 			if a.Verdict != engine.Unknown && a.Verdict != w.Verdict {
-				t.Errorf("cut by %+v, %s is %s, and %s in the whole", o, a.Name, a.Verdict, w.Verdict)
+				t.Errorf("with the limits %+v, the verdict on %s is %q, want %q as without limits", o, a.Name, a.Verdict, w.Verdict)
 			}
 			isWithinReach := a.Kind != engine.KindEventually && w.Found() && len(w.Schedule) <= cut.Within
 			if isWithinReach && !slices.Equal(a.Schedule, w.Schedule) {
 				t.Errorf("%s: a search of all runs of %d events finds %v, want %v as without limits", a.Name, cut.Within, a.Schedule, w.Schedule)
 			}
 			if why := witness(m, m.Start(), i, a); why != "" {
-				t.Errorf("cut by %+v, the schedule of %s, %v, is none: %s", o, a.Name, a.Schedule, why)
+				t.Errorf("with the limits %+v, the schedule %v does not prove the verdict on %s: %s", o, a.Schedule, a.Name, why)
 			}
 		}
 	})
@@ -154,7 +154,8 @@ func TestShorten(t *testing.T) {
 		property := rapid.SampledFrom([]string{"always", "reachable"}).Draw(t, "property")
 		short, err := Shorten(context.Background(), m, schedule, property, Options{})
 		if decided := decides(m, schedule, property); decided != (err == nil) {
-			t.Fatalf("%v decides %s: %v, and Shorten says %v", schedule, property, decided, err)
+			t.Fatalf("%v decides %s: %v, and Shorten has the error %v, want an error exactly if it does not",
+				schedule, property, decided, err)
 		}
 		if err != nil {
 			return

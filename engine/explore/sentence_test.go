@@ -100,10 +100,12 @@ func TestSentences(t *testing.T) {
 			t.Errorf("Sentence for the verdict %q is\n%q, want\n%q", c.answer.Verdict, got, c.want)
 		}
 	}
-	if got, want := all.Summary(), "7,396 states, 26,316 transitions, at most 28 events away: all of them; in 1 nothing more can happen"; got != want {
-		t.Errorf("the summary is %q, want %q", got, want)
+	complete := all.Summary()
+	if want := "7,396 states, 26,316 transitions, at most 28 events away: all of them; in 1 nothing more can happen"; complete != want {
+		t.Errorf("the summary is %q, want %q", complete, want)
 	}
-	if got, want := cut.Summary(), "1 state, 0 transitions, at most 0 events away; cancelled, not complete"; got != want {
-		t.Errorf("the summary is %q, want %q", got, want)
+	cancelled := cut.Summary()
+	if want := "1 state, 0 transitions, at most 0 events away; cancelled, not complete"; cancelled != want {
+		t.Errorf("the summary is %q, want %q", cancelled, want)
 	}
 }

@@ -79,14 +79,15 @@ func TestSimulateCancelled(t *testing.T) {
 	want.Ended = explore.Cancelled
 	want.Bound = explore.NoBound
 	if diff := cmp.Diff(want, got); diff != "" || !got.Failed() {
-		t.Errorf("%s (- shorter, + cancelled):\n%s", got.Summary(), diff)
+		t.Errorf("the cancelled simulation has %s, want a violation and no difference (-shorter +cancelled):\n%s", got.Summary(), diff)
 	}
 }
 
 func TestSimulateJudgesTheTail(t *testing.T) {
 	o := explore.SimulationOptions{Runs: 10, MaxDepth: 2}
 	r := explore.Simulate(t.Context(), counter(30, increment), o)
-	if got, want := enginetest.Found(r), "depth 30: below broken 30, negative broken 30 dead-end, returns broken 30 dead-end"; !strings.HasSuffix(got, want) {
+	got := enginetest.Found(r)
+	if want := "depth 30: below broken 30, negative broken 30 dead-end, returns broken 30 dead-end"; !strings.HasSuffix(got, want) {
 		t.Errorf("%s, want %s", got, want)
 	}
 	r = explore.Simulate(t.Context(), counter(math.MaxInt, increment), o)
@@ -155,7 +156,7 @@ func TestSimulateMemory(t *testing.T) {
 		return testing.AllocsPerRun(1, func() { explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: runs, Threads: 1}) })
 	}
 	if few, many := allocations(100), allocations(20_000); many > 2*few {
-		t.Errorf("100 runs allocate %v times, and 20,000 runs %v times", few, many)
+		t.Errorf("100 runs allocate %v times, and 20,000 runs %v times, want at most twice as often", few, many)
 	}
 }
 

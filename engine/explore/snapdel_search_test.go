@@ -35,7 +35,7 @@ func searchSnapdel(t *testing.T, p snapdel, want counts) {
 			t.Errorf("snapdel(%d, %d), %d threads: agreement breaks after %d events, want %d", p.replicas, p.entries, threads, len(a.Schedule), n)
 		}
 		if threads > 1 && !equal(a.Schedule, before) {
-			t.Errorf("snapdel(%d, %d): one thread finds %v, two %v", p.replicas, p.entries, before, a.Schedule)
+			t.Errorf("snapdel(%d, %d): %d threads find %v, want %v as with fewer", p.replicas, p.entries, threads, a.Schedule, before)
 		}
 		before = a.Schedule
 	}

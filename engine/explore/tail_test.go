@@ -42,7 +42,7 @@ func TestTailMissesNothing(t *testing.T) {
 		onPage, _ := analysis.Continue(engine.Replay(m, events))
 		for n := range min(len(onPage.Steps), len(trace.Steps)) {
 			if onPage.Steps[n].Event != trace.Steps[n].Event {
-				t.Fatalf("after %v, a page takes another event at step %d", events, n)
+				t.Fatalf("after %v, a page takes the event %v at step %d, want %v", events, onPage.Steps[n].Event, n, trace.Steps[n].Event)
 			}
 		}
 		for i, rule := range m.Check(m.Start()) {

@@ -109,7 +109,7 @@ func (b *brute) well(t reporter, trace engine.Trace, turn Turn) {
 		n = b.number[next]
 		met = met || !b.broken[n][1]
 		if b.broken[n][0] {
-			t.Errorf("the way breaks the property behind %s", e)
+			t.Errorf("the schedule %v violates the property after %s, want no violation", turn.Schedule, e)
 		}
 	}
 	if !met || !b.fair(b.mutual(n)) {

@@ -196,12 +196,13 @@ func TestITF(t *testing.T) {
 			t.Fatal(err)
 		}
 		if itf.Meta["format"] != "ITF" || len(itf.Vars) == 0 || len(itf.States) != len(trace.Steps) {
-			t.Fatalf("meta %v, variables %v, %d states of %d", itf.Meta, itf.Vars, len(itf.States), len(trace.Steps))
+			t.Fatalf("the file has the meta %v, the variables %v and %d states, want the format ITF, some variables and %d states",
+				itf.Meta, itf.Vars, len(itf.States), len(trace.Steps))
 		}
 		for n, s := range itf.States {
 			meta, _ := s["#meta"].(map[string]any)
 			if meta["index"] != float64(n) || len(s) != len(itf.Vars)+1 {
-				t.Fatalf("state %d has the meta %v and %d members for the variables %v", n, meta, len(s), itf.Vars)
+				t.Fatalf("state %d has the meta %v and %d members, want its index and %d members", n, meta, len(s), len(itf.Vars)+1)
 			}
 			if n > 0 && meta["event"] != trace.Event(n).Code {
 				t.Errorf("state %d is after %v, not %s", n, meta["event"], trace.Event(n).Code)
@@ -216,11 +217,11 @@ func TestITF(t *testing.T) {
 			values := trace.View(n).Values()
 			for _, v := range values {
 				if cells[v.Key] != v.Value {
-					t.Fatalf("state %d has %s = %q, the view %q", n, v.Key, cells[v.Key], v.Value)
+					t.Fatalf("state %d has %s = %q, want %q as in the view", n, v.Key, cells[v.Key], v.Value)
 				}
 			}
 			if len(cells) != len(values) {
-				t.Errorf("state %d has %d cells, the view %d", n, len(cells), len(values))
+				t.Errorf("state %d has %d cells, want %d as in the view", n, len(cells), len(values))
 			}
 		}
 	})
@@ -342,12 +343,12 @@ func testOfflineIsSmall(t *testing.T, cases []*engine.Scenario) {
 		a = a.At(200)
 		page := file(t, "html", a).Content
 		if len(page) > 750_000 {
-			t.Errorf("%s: two runs of 200 steps have %d bytes", s.ID, len(page))
+			t.Errorf("%s: the page of two runs of 200 steps has %d bytes, want at most 750,000", s.ID, len(page))
 		}
 		t.Logf("%s: %d bytes", s.ID, len(page))
 		for _, elsewhere := range []string{"<link", "<img", "src=", "url(", "@import", "fetch("} {
 			if strings.Contains(strings.ReplaceAll(page, `url("data:`, ""), elsewhere) {
-				t.Errorf("%s: the page has %s", s.ID, elsewhere)
+				t.Errorf("%s: the page contains %q, want nothing that loads another file", s.ID, elsewhere)
 			}
 		}
 	}
@@ -371,7 +372,7 @@ func TestFilesSayThatTheFailureLiesInTheTail(t *testing.T) {
 	for query, want := range map[string]bool{"e=a2.a2.a2": true, "p=report": false, "e=a1": false} {
 		for _, format := range []string{"text", "jira", "markdown", "svg"} {
 			if got := strings.Contains(file(t, format, at(t, "hdds-17458", query)).Content, "after the last step here"); got != want {
-				t.Errorf("%s as %s points to the tail: %v", query, format, got)
+				t.Errorf("%s as %s points to the tail: %v, want %v", query, format, got, want)
 			}
 		}
 	}

@@ -126,7 +126,8 @@ func TestNotesStayText(t *testing.T) {
 		withPage := i%10 == 0
 		d.Notes[0].Text += "\nx"
 		if got := structure(d, withPage); !slices.Equal(got, want[withPage]) {
-			t.Fatalf("%+v has the markup %q:\n%s\n%s", d, got, writeNotes(t, "markdown", d), writeNotes(t, "jira", d))
+			t.Fatalf("%+v has the markup %q, want %q:\n%s\n%s",
+				d, got, want[withPage], writeNotes(t, "markdown", d), writeNotes(t, "jira", d))
 		}
 	}
 }
@@ -158,7 +159,7 @@ func TestLegendOfNotesHasOnlyWhatTheyUse(t *testing.T) {
 	start := legendAt("k=0&p=report")
 	harm := legendAt(noteSteps[1])
 	if strings.Contains(start, "harm") || !strings.Contains(harm, "harm") || strings.Contains(harm, "corrupt") {
-		t.Errorf("the legend of the start is %s, and that of the harm %s", start, harm)
+		t.Errorf("the legend is %s at the start and %s at the failure, want harm only at the failure, without corrupt", start, harm)
 	}
 }
 
@@ -176,7 +177,7 @@ func TestSavedNoteOutlinesItsPlace(t *testing.T) {
 	note := notes.Note{Title: "x", At: noteSteps[0], Places: []notes.Place{{Node: "om2", Title: "Table cache"}}}
 	page := writeNotes(t, "html", notes.Draft{Notes: []notes.Note{note}})
 	if got := regexp.MustCompile(` front"[^>]*`).FindAllString(page, -1); len(got) != 1 || !strings.Contains(got[0], "cache") {
-		t.Errorf("the outlined places are %q", got)
+		t.Errorf("the outlined places are %q, want only the cache", got)
 	}
 }
 
@@ -219,7 +220,7 @@ func TestNotesFitIntoAComment(t *testing.T) {
 			t.Fatal(err)
 		}
 		if saved, err := export.ReadNotes([]byte("See below.\n" + file.Content)); err != nil || saved.IsEdited {
-			t.Errorf("%d notes reopen as %+v: %v", count, saved, err)
+			t.Errorf("%d notes reopen as %+v, %v, want them unedited and no error", count, saved, err)
 		}
 		return file.Content
 	}

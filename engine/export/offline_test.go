@@ -31,7 +31,7 @@ func TestSavingSearchesForEachVersionNotEachStep(t *testing.T) {
 	source := countingSource{analysis.Searching(t.Context()), new(int)}
 	format.Write(export.Source{At: at(t, "hdds-17458", "p=report"), Searches: source})
 	if *source.searches > 6 {
-		t.Errorf("saving asks for %d searches", *source.searches)
+		t.Errorf("saving asks for %d searches, want at most 6", *source.searches)
 	}
 }
 
@@ -47,7 +47,7 @@ func TestUnknownEndingIsNotSavedAsGood(t *testing.T) {
 	_, box, ok := strings.Cut(format.Write(export.Source{At: a, Searches: analysis.Replaying()}).Content, `value="unpatched"`)
 	box, _, _ = strings.Cut(box, "</button>")
 	if !ok || strings.Contains(box, string(analysis.Good)) {
-		t.Errorf("the outcome is %s", box)
+		t.Errorf("the outcome box is %q (found: %v), want a box without a tick", box, ok)
 	}
 }
 
@@ -65,7 +65,8 @@ func TestOtherVersionHasItsOwnTail(t *testing.T) {
 	if len(atEnd.Schedule) == len(a.Schedule) {
 		t.Fatal("the patched run has no tail")
 	}
-	if got, want := unpatchedSteps(atEnd), unpatchedSteps(a); got != want || want == "" {
+	got := unpatchedSteps(atEnd)
+	if want := unpatchedSteps(a); got != want || want == "" {
 		t.Errorf("the unpatched run has the steps\n%s\nwant\n%s", got, want)
 	}
 }

@@ -46,7 +46,8 @@ func TestRoundTrip(t *testing.T) {
 					continue
 				}
 				got := engine.Replay(f.At.Setup.Machine(), f.At.Schedule)
-				if d, want := got.View(got.Len()).Digest(), trace.View(trace.Len()).Digest(); d != want {
+				d := got.View(got.Len()).Digest()
+				if want := trace.View(trace.Len()).Digest(); d != want {
 					t.Errorf("%s of %s comes back with the digest %s, want %s", format, a, d, want)
 				}
 				if f.At.Setup != a.Setup {
@@ -230,14 +231,14 @@ func FuzzRead(f *testing.F) {
 		found, err := export.Read(shared(), shared()[0], text)
 		if err != nil {
 			if strings.Contains(err.Error(), "\n") || found.At.Schedule != nil {
-				t.Errorf("%q: %v, with the schedule %v", text, err, found.At.Schedule)
+				t.Errorf("%q gives the error %q and the schedule %v, want one line and no schedule", text, err, found.At.Schedule)
 			}
 			return
 		}
 		start := found.Start()
 		path, query, _ := strings.Cut(start.String(), "?")
 		if again, err := address.Parse(shared(), path, query); err != nil || again.String() != start.String() {
-			t.Errorf("%q opens at %s, which is read as %s, %v", text, start, again, err)
+			t.Errorf("%q opens at %s, which is read as %s, %v, want the same address", text, start, again, err)
 		}
 	})
 }

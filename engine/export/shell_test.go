@@ -30,6 +30,6 @@ func TestUnusedNumberRulesGo(t *testing.T) {
 	const shown, later, unused = `[data-width="7"]{--width:7}`, `[data-count="2"]{--count:2}`, `[data-width="2"]{--width:2}`
 	markup := `<div data-width="7">` + shell{data: scriptData{Texts: []string{`<li data-count="2">`}}}.dataElement()
 	if got := withoutUnusedNumbers("a{top:0}"+shown+unused+later, markup); got != "a{top:0}"+shown+later {
-		t.Errorf("the style is %s", got)
+		t.Errorf("the style is %s, want %s", got, "a{top:0}"+shown+later)
 	}
 }

@@ -109,7 +109,8 @@ func parseLogEvent(pattern *regexp.Regexp, line string) (logEvent, error) {
 // add appends an event that follows the rules of vector clocks: each host counts its events
 // from 1, each entry names an earlier event, and the clock covers the clocks of those events.
 func (x *execution) add(e logEvent) error {
-	if got, want := e.clock[e.host], len(x.events[e.host])+1; got != want {
+	got := e.clock[e.host]
+	if want := len(x.events[e.host]) + 1; got != want {
 		return fmt.Errorf("its own time is %d, want %d", got, want)
 	}
 	var causes []logEvent

@@ -174,7 +174,7 @@ func (r netRun) checkPages(t *testing.T, s *engine.Scenario, trace engine.Trace)
 		}
 		line := regexp.MustCompile(fmt.Sprintf(`^%s to %s: .*\b%s\b.* ?\(%s\)$`, h.from, h.to, h.name, fate))
 		if lines := s.Details(trace, h.step); !slices.ContainsFunc(lines, line.MatchString) {
-			t.Errorf("the terminal has %q for %+v", lines, h)
+			t.Errorf("the terminal has %q for %+v, want a line that matches %s", lines, h, line)
 		}
 	}
 }
@@ -197,7 +197,7 @@ func (r netRun) checkJSON(t *testing.T, text string) {
 			t.Fatal(err)
 		}
 		if p := traffic[0]; (happening{i + 1, p.Sent, p.Phase, p.From, p.To, p.Label}) != h {
-			t.Errorf("JSON has %+v for %+v", traffic, h)
+			t.Errorf("JSON has the traffic %+v, want it to begin with %+v", traffic, h)
 		}
 	}
 	if len(d.InFlight) != len(r.left) {

@@ -38,7 +38,8 @@ func TestMessageArrivesInAnotherOrderOfFields(t *testing.T) {
 		"Wait(a): "+aActs+`msgs = {[src |-> a, dst |-> b, type |-> "yes"]}`,
 		"R(b): msgs = {}",
 	)
-	if got, want := flights(replayed(openText(t, input))), "a>b yes 1-3"; got != want {
+	got := flights(replayed(openText(t, input)))
+	if want := "a>b yes 1-3"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -116,8 +116,9 @@ func TestPropertyLeadsStageAndTimeline(t *testing.T) {
 	s := withSpecs(t, trace, "M", "Safe == imported /\\ lease /\\ term /\\ state")
 	run := replayed(s)
 	drawn := sceneAt(t, run, 3)
-	if got, want := outline(drawn), "a(imported lease state extra0 "; !strings.HasPrefix(got, want) {
-		t.Errorf("the stage has %q, want the prefix %q", got, want)
+	stage := outline(drawn)
+	if want := "a(imported lease state extra0 "; !strings.HasPrefix(stage, want) {
+		t.Errorf("the stage has %q, want the prefix %q", stage, want)
 	}
 	rows := drawn.Comparison.Rows
 	paths := repeat(len(rows), " ", func(i int) string { return rows[i].Path })
@@ -128,8 +129,9 @@ func TestPropertyLeadsStageAndTimeline(t *testing.T) {
 		events := timeline.OfTrace(s, replayed(s)).Events
 		return repeat(len(events), "; ", func(i int) string { return fmt.Sprint(events[i].Step, " ", events[i].Node, " ", events[i].Name) })
 	}
-	if got, want := named(s), "2 b Writes lease, term; 4 a Safe"; got != want {
-		t.Errorf("the timeline has %q, want %q", got, want)
+	keyEvents := named(s)
+	if want := "2 b Writes lease, term; 4 a Safe"; keyEvents != want {
+		t.Errorf("the timeline has %q, want %q", keyEvents, want)
 	}
 	if got := named(plain); got != "4 a Safe" || sceneAt(t, replayed(plain), 3).Comparison.IsOfProperty {
 		t.Errorf("without the specification, the timeline has %s", got)

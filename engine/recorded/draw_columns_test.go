@@ -48,7 +48,8 @@ func logsOf(a string, b ...string) string {
 
 func TestRowsMarkTheEntryThatDiffers(t *testing.T) {
 	columns := lastColumns(t, opened(t, "rows/logs.out", "rows/Ledger.tla"))
-	if got, want := outlineColumns(columns), "log≠ 1= 2= 3= 4= 5= 6≠ [c]; sealed≠"; got != want {
+	got := outlineColumns(columns)
+	if want := "log≠ 1= 2= 3= 4= 5= 6≠ [c]; sealed≠"; got != want {
 		t.Fatalf("got %q, want %q", got, want)
 	}
 	epoch := scene.AlignedField{Name: "epoch", Text: "2", Differs: true}
@@ -118,7 +119,8 @@ func TestRowsClaimLittle(t *testing.T) {
 
 func TestRestOfARecordIsNotNamedLikeTheWhole(t *testing.T) {
 	columns := lastColumns(t, opened(t, "rows/record.out", "rows/Shelf.tla"))
-	if got, want := outlineColumns(columns), "log.entries≠ 1= 2≠; rest of log="; got != want {
+	got := outlineColumns(columns)
+	if want := "log.entries≠ 1= 2≠; rest of log="; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -183,7 +185,7 @@ func TestFirstDifferenceIsNeverHidden(t *testing.T) {
 				fields := c.Rows[node][i].Summary
 				summary := repeat(len(fields), " ", func(f int) string { return fields[f].Name + " " + fields[f].Text })
 				if other, ok := meanings[summary]; ok && other != entry {
-					r.Fatalf("%q stands for %s and %s", summary, entry, other)
+					r.Fatalf("the summary %q stands for %s and %s, want different summaries", summary, entry, other)
 				}
 				meanings[summary] = entry
 			}

@@ -94,7 +94,7 @@ func TestEachFieldShowsWhereItFirstDiffers(t *testing.T) {
 		i := slices.IndexFunc(columns[0].Slots, func(s scene.AlignedSlot) bool { return s.Name == fmt.Sprint(7*(f+1)) })
 		isField := func(shown scene.AlignedField) bool { return shown.Differs && shown.Name == fmt.Sprint("field", f) }
 		if i < 0 || !slices.ContainsFunc(columns[0].Rows["b"][i].Summary, isField) {
-			t.Errorf("field%d is hidden in %s", f, outlineColumns(columns))
+			t.Errorf("field%d is hidden in %s, want it shown where it first differs", f, outlineColumns(columns))
 		}
 	}
 }

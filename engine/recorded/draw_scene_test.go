@@ -198,7 +198,7 @@ func TestLastChange(t *testing.T) {
 func TestManyProcessesShowTheOneThatActs(t *testing.T) {
 	s := sceneAt(t, replayed(openText(t, shapes["processes of a log"](100))), 60)
 	if got := s.Node("shared").Role; got != "processes 49 to 72 of 100 are drawn" || s.Node("r59").Place("ts").Tree.Text != "59" {
-		t.Errorf("it says %q, and has %s", got, outline(s))
+		t.Errorf("the scene says %q and has %s, want processes 49 to 72 of 100, and ts = 59 at r59", got, outline(s))
 	}
 }
 
@@ -238,7 +238,7 @@ func TestAnyTraceIsDrawn(t *testing.T) {
 		for step := 1; step <= run.Len(); step++ {
 			now, _ := run.Scene(step)
 			if outline(now) != outline(first) {
-				r.Fatalf("step %d has %s, and the start %s", step, outline(now), outline(first))
+				r.Fatalf("step %d has the nodes %s, want %s as at the start", step, outline(now), outline(first))
 			}
 		}
 	})

@@ -307,7 +307,8 @@ func TestQuintConsoleHasTheValuesOfITF(t *testing.T) {
 	console := openForms(t, "quint-console.txt")
 	itf := openForms(t, "quint-run-ok.itf.json")
 	for step := range 3 {
-		if got, want := valuesAt(t, console, step), valuesAt(t, itf, step); got != want {
+		got := valuesAt(t, console, step)
+		if want := valuesAt(t, itf, step); got != want {
 			t.Errorf("step %d has %s, want %s", step, got, want)
 		}
 	}
@@ -537,7 +538,8 @@ func TestRequestIDIsNoProcess(t *testing.T) {
 
 func TestSimilarNamesKeepTheirOwnCells(t *testing.T) {
 	s := openText(t, `{"node": "a b", "event": "x", "t/1": 1}`+"\n"+`{"node": "a-b", "event": "y", "t-1": 2}`)
-	if got, want := strings.Join(changes(s), "; "), "x(a b) a-b/t-1; y(a-b) a-b-(2)/t-1-(2)"; got != want {
+	got := strings.Join(changes(s), "; ")
+	if want := "x(a b) a-b/t-1; y(a-b) a-b-(2)/t-1-(2)"; got != want {
 		t.Errorf("the steps are %q, want %q", got, want)
 	}
 }

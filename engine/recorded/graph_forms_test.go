@@ -55,7 +55,8 @@ func TestOutputWithoutTraceCompletesAGraph(t *testing.T) {
 	for states, want := range map[int]engine.Coverage{8: engine.CoverageFinished, 7: engine.CoverageUnknown, 9: engine.CoveragePartial} {
 		s, err := recorded.Open(append(formFiles(t, "whole.dot"), output(states)))
 		if err != nil || s.Default().Coverage() != want || (len(s.Warnings) == 0) != (states == 8) {
-			t.Errorf("with an output of %d states: %v, %+v", states, err, s)
+			t.Errorf("an output of %d states gives %+v, %v, want the coverage %v, and warnings unless it has 8 states",
+				states, s, err, want)
 		}
 	}
 }
@@ -78,7 +79,8 @@ func TestTraceOpensAloneIfItsOwnGraphLacksItsSteps(t *testing.T) {
 
 func TestEventsOfAGraphWithoutLabels(t *testing.T) {
 	m := openForms(t, "bare.dot").Default().Machine()
-	if got, want := possible(m, m.Start()), "change(heat), change(door)"; got != want {
+	got := possible(m, m.Start())
+	if want := "change(heat), change(door)"; got != want {
 		t.Errorf("the first events are %q, want %q", got, want)
 	}
 }
@@ -100,7 +102,8 @@ func TestOlderGraphs(t *testing.T) {
 func TestLongInitialStatesDiffer(t *testing.T) {
 	state := `%d [label="x = [note |-> \"` + strings.Repeat("long ", 20) + `\", n |-> %[1]d]",style = filled]` + "\n"
 	m := openText(t, "digraph {\n"+fmt.Sprintf(state, 1)+fmt.Sprintf(state, 2)+"}").Default().Machine()
-	if got, want := possible(m, m.Start()), "Start with x[n] = 1, Start with x[n] = 2"; got != want {
+	got := possible(m, m.Start())
+	if want := "Start with x[n] = 1, Start with x[n] = 2"; got != want {
 		t.Errorf("the first events are %q, want %q", got, want)
 	}
 }

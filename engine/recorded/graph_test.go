@@ -115,7 +115,8 @@ func TestLoopInGraph(t *testing.T) {
 		t.Fatalf("the run has %d events, want 11", len(s.Run))
 	}
 	run := replayed(s)
-	if got, want := run.Steps[11].State, run.Steps[5].State; got != want {
+	got := run.Steps[11].State
+	if want := run.Steps[5].State; got != want {
 		t.Errorf("step 11 leads to the state %v, want %v as after step 5", got, want)
 	}
 }
@@ -142,7 +143,7 @@ func TestBadGraphs(t *testing.T) {
 	m := s.Default().Machine()
 	r := explore.Search(context.Background(), m, explore.Options{})
 	if dead, _ := r.Answer("dead-end"); dead.Verdict != engine.NotReached {
-		t.Errorf("the end of a cut file counts as the end of a run: %+v", dead)
+		t.Errorf("the verdict on dead-end is %q, want %q, since the end of a cut file ends no run", dead.Verdict, engine.NotReached)
 	}
 }
 

@@ -149,7 +149,8 @@ func TestChangesAreThoseOfTheViews(t *testing.T) {
 			}
 			run := engine.Replay(setup.Machine(), s.Run)
 			for n := 1; n <= run.Len(); n++ {
-				if got, want := run.Changes(n), engine.Diff(run.View(n-1), run.View(n)); !slices.Equal(got, want) {
+				got := run.Changes(n)
+				if want := engine.Diff(run.View(n-1), run.View(n)); !slices.Equal(got, want) {
 					t.Errorf("%s, %s, step %d: got %v, want %v", s.Issue, words, n, got, want)
 				}
 			}

@@ -11,7 +11,8 @@ func TestNestedFieldNamesTheStepsOnPagesOnly(t *testing.T) {
 	if want := "Propose(n1) Accept(n2) Restart(n2)"; steps != want {
 		t.Errorf("a page has the steps %q, want %q", steps, want)
 	}
-	if got, want := labels(run), "step step step"; got != want {
+	got := labels(run)
+	if want := "step step step"; got != want {
 		t.Errorf("JSON has the steps %q, want %q", got, want)
 	}
 }
@@ -38,13 +39,13 @@ func TestLongFormulaIsTheViolatedProperty(t *testing.T) {
 		t.Errorf("the property is %+v, want the whole formula", d)
 	}
 	if d := openForms(t, "apalache-violation.tla").Definition; d != nil {
-		t.Errorf("a short formula has left the headline: %+v", d)
+		t.Errorf("a short formula has the definition %+v, want none, since the headline shows it", d)
 	}
 }
 
 func TestTupleWithNoneIsNoLog(t *testing.T) {
 	if columns := sceneAt(t, replayed(opened(t, "misread/tuple-with-none.out")), 2).Aligned; len(columns) > 0 {
-		t.Errorf("the rows show %s as a sequence", columns[0].Path)
+		t.Errorf("the rows show %s as a sequence, want no aligned columns", columns[0].Path)
 	}
 }
 

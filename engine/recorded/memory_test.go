@@ -70,7 +70,7 @@ func TestEstimateMemory(t *testing.T) {
 		}
 		run := engine.Replay(sc.Default().Machine(), sc.Run)
 		if kept := liveHeap() - before; kept > want.Kept {
-			t.Errorf("%s: the scenario takes %d KiB, and the estimate is %d KiB", name, kept>>10, want.Kept>>10)
+			t.Errorf("%s: the scenario takes %d KiB, want at most the estimate of %d KiB", name, kept>>10, want.Kept>>10)
 		}
 		runtime.KeepAlive(run)
 		runtime.KeepAlive(sc)
@@ -83,8 +83,9 @@ func TestEstimateLooksIntoPackedFiles(t *testing.T) {
 	z := gzip.NewWriter(&packed)
 	_, _ = z.Write(text) // into memory
 	_ = z.Close()
-	if got, want := estimate(t, packed.Bytes()), estimate(t, text); got != want {
-		t.Errorf("the packed file needs %v, and its text %v", got, want)
+	got := estimate(t, packed.Bytes())
+	if want := estimate(t, text); got != want {
+		t.Errorf("the packed file needs %v, want %v like its text", got, want)
 	}
 }
 

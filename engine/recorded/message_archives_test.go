@@ -88,7 +88,8 @@ func TestUntypedMessageIsShownByItsVariable(t *testing.T) {
 	} {
 		run := replayed(openText(t, tlcTrace(twoAtRest+c.variable+" = {}", "S(a): "+c.variable+" = {"+c.message+"}")))
 		if !slices.ContainsFunc(run.Flights(), func(f engine.Flight) bool { return f.Label == c.label && f.Shown == c.shown }) {
-			t.Errorf("%+v: the messages are %+v, want one with the same label and Shown", c, run.Flights())
+			t.Errorf("%s in %s: the messages are %+v, want one with Label = %q and Shown = %q",
+				c.message, c.variable, run.Flights(), c.label, c.shown)
 		}
 	}
 }

@@ -322,14 +322,15 @@ func TestThreadsAreProcesses(t *testing.T) {
 		}
 		for id, want := range stepsByID {
 			if stored, err := recorded.OpenStored(t.Context(), id, files); err != nil {
-				t.Errorf("%v, stored as %s: %v", c.names, id, err)
+				t.Errorf("opening %v under the ID %s failed: %v", c.names, id, err)
 			} else if got := labels(replayed(stored)); got != want {
 				t.Errorf("%v, stored as %s, has %q, want %q", c.names, id, got, want)
 			}
 		}
 	}
 	transactions := `{"event":"begin","tid":1}` + "\n" + `{"event":"begin","tid":2}` + "\n" + `{"event":"end","tid":1}`
-	if got, want := labels(replayed(openText(t, transactions))), "begin begin end"; got != want {
+	got := labels(replayed(openText(t, transactions)))
+	if want := "begin begin end"; got != want {
 		t.Errorf("without start, tid names no thread: the steps are %q, want %q", got, want)
 	}
 }
@@ -377,7 +378,7 @@ func TestShortenedNamesDiffer(t *testing.T) {
 	for _, ends := range [][2]string{{"0.svc.cluster.local", "1.svc.cluster.local"}, {"alpha", "beta"}} {
 		run = replayed(openText(t, tlcTrace(`: x = <<"`+host+ends[0]+`">>`, `Next: x = <<"`+host+ends[1]+`">>`)))
 		if m := sceneAt(t, run, 1).Nodes[0].Places[0].Tree.Members[0]; !strings.Contains(m.Was, "west-"+ends[0][:1]) {
-			t.Errorf("%s is shown as %s", host+ends[0], m.Was)
+			t.Errorf("%s is shown as %s, want it to contain %s", host+ends[0], m.Was, "west-"+ends[0][:1])
 		}
 	}
 }

@@ -224,10 +224,10 @@ func TestExportsFollowTheReceipts(t *testing.T) {
 	log := exported(t, "shiviz", s)
 	diagram := exported(t, "mermaid", s)
 	if strings.Contains(log, "\nc1 ") || !strings.Contains(log, `c2 {"c2":1} step 4`) || !strings.Contains(log, `c2 {"c2":2,"m":2} step 5`) {
-		t.Errorf("ShiViz has\n%s", log)
+		t.Errorf("ShiViz has\n%s\nwant no event of c1, and step 5 of c2, but not its step 4, to follow m", log)
 	}
 	if !strings.Contains(diagram, "title Lock\n") || !strings.Contains(diagram, "p_m--xp_c1: Revoke") || strings.Contains(diagram, "->>p_c1") {
-		t.Errorf("Mermaid has\n%s", diagram)
+		t.Errorf("Mermaid has\n%s\nwant the title Lock, a lost Revoke, and no message that reaches c1", diagram)
 	}
 }
 
@@ -244,7 +244,8 @@ func TestNameOfAnExampleDecidesStatusAndID(t *testing.T) {
 		}
 		hash := recorded.Hash(files)
 		if (statusOf(s) == analysis.Unchecked) != isExample || (s.ID != recorded.Prefix+hash) != isExample {
-			t.Errorf("%q is %s as %s", name, statusOf(s), s.ID)
+			t.Errorf("%q has the status %s and the ID %s, want it unchecked and an ID other than its hash: %v",
+				name, statusOf(s), s.ID, isExample)
 		}
 		for id, want := range map[string]analysis.Status{strings.TrimPrefix(s.ID, recorded.Prefix): statusOf(s), hash: analysis.Violated} {
 			if stored, err := recorded.OpenStored(t.Context(), id, files); err != nil || statusOf(stored) != want {
@@ -369,7 +370,8 @@ func TestITFExportGivesBackTheStates(t *testing.T) {
 		return all
 	}
 	for _, text := range [][]byte{file(t, "misread/variants.itf.json").Content, file(t, "quint-commit.itf.json").Content, []byte(forms)} {
-		if got, want := states([]byte(exported(t, "itf", openText(t, string(text))))), states(text); !reflect.DeepEqual(got, want) {
+		got := states([]byte(exported(t, "itf", openText(t, string(text)))))
+		if want := states(text); !reflect.DeepEqual(got, want) {
 			t.Errorf("got\n%v\nwant\n%v", got, want)
 		}
 	}
@@ -393,11 +395,13 @@ func TestStepsAreNamedByAVariable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := labels(engine.Replay(setup.Machine(), s.Run)), "step step step"; got != want {
-		t.Errorf("without the guess the steps are %q, want %q", got, want)
+	steps := labels(engine.Replay(setup.Machine(), s.Run))
+	if want := "step step step"; steps != want {
+		t.Errorf("without the guess the steps are %q, want %q", steps, want)
 	}
-	if got, want := s.Codes(s.Run), "s1.s2.s3"; got != want {
-		t.Errorf("the run has the codes %q, want %q", got, want)
+	codes := s.Codes(s.Run)
+	if want := "s1.s2.s3"; codes != want {
+		t.Errorf("the run has the codes %q, want %q", codes, want)
 	}
 	if s.Run[0] != "step:step" {
 		t.Errorf("the first event is %v, want step:step", s.Run[0])
@@ -412,8 +416,9 @@ func TestLongChoicesAndVariantsShowTheirContent(t *testing.T) {
 	const transition = `{"effects":[{"tag":"Broadcast","value":` + message + `}],"post_state":{"stage":"prepared"}}`
 	picks := `"transition":{"tag":"Some","value":` + transition + `},"v":{"tag":"Some","value":"p2"}`
 	run := replayed(openText(t, `{"vars":["n"],"states":[`+state("", "")+","+state(message, picks)+"]}"))
-	if got, want := labels(run), "step with v = p2, transition = Broadcast ParticipantPreparedToCommit …"; got != want {
-		t.Errorf("got %q, want %q", got, want)
+	steps := labels(run)
+	if want := "step with v = p2, transition = Broadcast ParticipantPreparedToCommit …"; steps != want {
+		t.Errorf("got %q, want %q", steps, want)
 	}
 	got := sceneAt(t, run, 1).Node("p1").Place("inbox").Tree.Members[0].Text
 	if want := "ParticipantPreparedToCommit (p2)"; got != want {

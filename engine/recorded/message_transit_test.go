@@ -182,7 +182,8 @@ func TestSentMessagesAreEffects(t *testing.T) {
 }
 
 func TestFlightsInAStateGraph(t *testing.T) {
-	if got, want := flights(replayed(opened(t, "commit-shipped.out", "commit-shipped.dot"))), "coordinator>n1 commit 4-6"; got != want {
+	got := flights(replayed(opened(t, "commit-shipped.out", "commit-shipped.dot")))
+	if want := "coordinator>n1 commit 4-6"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

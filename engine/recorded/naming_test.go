@@ -41,7 +41,7 @@ func TestKeysAreUnique(t *testing.T) {
 		for _, node := range drawn.Nodes {
 			titles = append(titles, node.Title)
 			if node.Title != "variables" && s.TitleOf(node.Key) != node.Title {
-				t.Errorf("%s: the node %q has the key of %q", name, node.Title, s.TitleOf(node.Key))
+				t.Errorf("%s: TitleOf(%q) = %q, want %q", name, node.Key, s.TitleOf(node.Key), node.Title)
 			}
 		}
 		for n := range run.Len() {

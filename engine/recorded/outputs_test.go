@@ -55,7 +55,7 @@ func compareOutputs(t *testing.T, s *engine.Scenario) {
 			}
 			key := node.Key + "/" + strings.NewReplacer(" ", "-", "/", "-").Replace(place.Title)
 			if _, err := ask.Bind(ask.Question{{Key: key, Is: ask.Is, Value: "0"}}, view); err != nil || !slices.Equal(place.Cells, []string{key}) {
-				t.Errorf("%s has the cells %q, and a question gets %v", key, place.Cells, err)
+				t.Errorf("%s has the cells %q, and a question gets the error %v, want only that key and no error", key, place.Cells, err)
 			}
 		}
 	}
@@ -72,7 +72,7 @@ func compareOutputs(t *testing.T, s *engine.Scenario) {
 		isMissing := func(name string) bool { return !slices.Contains(names, name) }
 		isInvented := func(name string) bool { return name != "shared" && !slices.Contains(onPage, name) }
 		if slices.ContainsFunc(withValues, isMissing) || slices.ContainsFunc(names, isInvented) {
-			t.Errorf("the page has %q, and %s %q", onPage, output, names)
+			t.Errorf("%s has the processes %q, want all of %q, and otherwise only shared or one of %q", output, names, withValues, onPage)
 		}
 	}
 	var document struct{ View runjson.View }
@@ -124,7 +124,8 @@ func TestFragmentOfAPicture(t *testing.T) {
 			t.Errorf("step %d has the picture %s, want the prefix %s", step, got, frame+x)
 		}
 	}
-	if got, want := outline(sceneAt(t, run, 0)), "shared(x)"; got != want {
+	got := outline(sceneAt(t, run, 0))
+	if want := "shared(x)"; got != want {
 		t.Errorf("the stage has %q, want %q", got, want)
 	}
 }
@@ -135,7 +136,8 @@ func TestTraceSpecification(t *testing.T) {
 	if len(s.Run) != 2 {
 		t.Errorf("the run has %d steps, want 2", len(s.Run))
 	}
-	if got, want := valuesAt(t, s, len(s.Run)), "water = 0; heating = TRUE"; got != want {
+	got := valuesAt(t, s, len(s.Run))
+	if want := "water = 0; heating = TRUE"; got != want {
 		t.Errorf("the run ends with %q, want %q", got, want)
 	}
 	if s.Issue != "Kettle" {

@@ -163,7 +163,8 @@ func TestGuessOfProcesses(t *testing.T) {
 }
 
 func TestServerTakesTheReadOfAKey(t *testing.T) {
-	if got, want := recorded.Actor(replayed(opened(t, "misread/keys-as-processes.out")), 3), "s2"; got != want {
+	got := recorded.Actor(replayed(opened(t, "misread/keys-as-processes.out")), 3)
+	if want := "s2"; got != want {
 		t.Errorf("Read(s2, x) is a step of %q, want %q", got, want)
 	}
 }

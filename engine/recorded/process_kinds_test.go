@@ -47,7 +47,8 @@ func TestSecondKindOfProcess(t *testing.T) {
 	if want := "file-4a38ddbaff9e2c8030e0"; s.ID != want {
 		t.Errorf("the ID is %s, want %s", s.ID, want)
 	}
-	if got, want := s.Codes(s.Run), "s1.s2.s3"; got != want {
+	got := s.Codes(s.Run)
+	if want := "s1.s2.s3"; got != want {
 		t.Errorf("the run has the codes %s, want %s", got, want)
 	}
 	if len(notices) != 1 || !strings.Contains(notices[0], "reading") {
@@ -56,7 +57,8 @@ func TestSecondKindOfProcess(t *testing.T) {
 }
 
 func TestVariableNamesTheSteps(t *testing.T) {
-	if got, want := labels(replayed(opened(t, "misread/step-name.out"))), "elect append crash"; got != want {
+	got := labels(replayed(opened(t, "misread/step-name.out")))
+	if want := "elect append crash"; got != want {
 		t.Errorf("step_name gives the steps %q, want %q", got, want)
 	}
 	for name, want := range map[string]string{"stepName": "b", "step_type": "b", "step": "Next"} { // a step is often the phase of a protocol

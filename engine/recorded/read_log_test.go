@@ -51,7 +51,8 @@ func TestFieldsOfOneName(t *testing.T) {
 	for _, v := range replayed(s).View(2).Values() {
 		all = append(all, v.Key+"="+v.Value)
 	}
-	if got, want := strings.Join(all, " "), `1/msg=other 1/event.msg=[to |-> "2"]`; got != want {
+	got := strings.Join(all, " ")
+	if want := `1/msg=other 1/event.msg=[to |-> "2"]`; got != want {
 		t.Errorf("the values are %s, want %s", got, want)
 	}
 }

@@ -168,7 +168,7 @@ func TestReadingStopsWithItsContext(t *testing.T) {
 				break
 			}
 			if !errors.Is(err, context.Canceled) {
-				t.Fatalf("%s, cancelled at look %d: %v, want context.Canceled", name, calls, err)
+				t.Fatalf("%s, cancelled after %d checks of the context: the error is %v, want context.Canceled", name, calls, err)
 			}
 		}
 	}

@@ -28,7 +28,7 @@ func TestStoredFileOpensThoughRefused(t *testing.T) {
 	}
 	for name, files := range cases {
 		if _, err := recorded.Open(files); err == nil {
-			t.Errorf("%s opens as a new file", name)
+			t.Errorf("%s opens as a new file, want an error", name)
 		}
 		if _, err := recorded.OpenStored(t.Context(), recorded.Hash(files), files); err != nil {
 			t.Errorf("%s does not open from a store: %v", name, err)

@@ -81,7 +81,8 @@ func TestNamelessStepsKeepTheirLabelsInExports(t *testing.T) {
 	s := opened(t, "misread/nameless-steps.out")
 	for _, f := range export.Formats() {
 		content := f.Write(export.Source{At: address.Of(s, s.Default(), s.Run)}).Content
-		if got, isPage := strings.Contains(content, "s2: role"), f.Name == "html"; got != isPage {
+		got := strings.Contains(content, "s2: role")
+		if isPage := f.Name == "html"; got != isPage {
 			t.Errorf("%s has the name that pages make up: %t, want %t", f.Name, got, isPage)
 		}
 	}

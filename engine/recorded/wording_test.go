@@ -18,7 +18,8 @@ func TestArgumentsKeepTheirFields(t *testing.T) {
 		{`{"receiver": "b", "sender": "a"}`, `{"node": "b"}`, "Move(b)", "b"},
 	} {
 		run := replayed(openText(t, strings.ReplaceAll(text, c.old, c.new)))
-		if label, actor := run.Words(1).Sentence, recorded.Actor(run, 1); label != c.label || actor != c.actor {
+		label := run.Words(1).Sentence
+		if actor := recorded.Actor(run, 1); label != c.label || actor != c.actor {
 			t.Errorf("%s takes the step %s, want %s and %s", actor, label, c.actor, c.label)
 		}
 	}

@@ -74,7 +74,8 @@ func TestRead(t *testing.T) {
 		if len(g.First) != 1 {
 			t.Errorf("%s: the initial states are %v, want one", name, g.First)
 		}
-		if got, want := g.Value(0, 1), `"a\nb"`; got != want {
+		got := g.Value(0, 1)
+		if want := `"a\nb"`; got != want {
 			t.Errorf("%s: the text is %s, want %s", name, got, want)
 		}
 	}

@@ -24,7 +24,7 @@ func TestFieldsNeedNoZoom(t *testing.T) {
 		tb.open(base + page)
 		sizes := eval[[]float64](tb, `[...document.querySelectorAll("select, textarea, input:not([type]), input[type=text]")].map(e => parseFloat(getComputedStyle(e).fontSize))`)
 		if len(sizes) == 0 || slices.Min(sizes) < 16 {
-			t.Errorf("the fields of %s have the sizes %v", page, sizes)
+			t.Errorf("the fields of %s have the font sizes %v, want at least 16 px each", page, sizes)
 		}
 	}
 }

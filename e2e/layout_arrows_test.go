@@ -28,7 +28,7 @@ func TestArrowBetweenItems(t *testing.T) {
 		tb.open(base + "/s/hdds-16810?" + query)
 		tb.wait(".item-link" + route)
 		if pixels := eval[float64](tb, miss); pixels > 8 {
-			t.Errorf("%s: the arrow misses an item by %.0f pixels", query, pixels)
+			t.Errorf("%s: the arrow misses an item by %.0f pixels, want at most 8", query, pixels)
 		}
 	}
 }

@@ -28,7 +28,7 @@ func TestLowWindowShrinksTheTimeline(t *testing.T) {
 		tb.size(c.width, c.height)
 		wantInSight(t, tb, "#go-forward", ".time .band")
 		if got := eval[int](tb, `document.querySelector(".time").offsetHeight`); got > c.most {
-			t.Errorf("%+v: the timeline takes %d pixels", c, got)
+			t.Errorf("%+v: the timeline takes %d pixels, want at most %d", c, got, c.most)
 		}
 	}
 	tb.size(1366, 650)
@@ -70,6 +70,6 @@ func TestPartitionedLeaderHasSeparateBadges(t *testing.T) {
 	const gap = `document.querySelector(".cut-off .leads").getBoundingClientRect().top -
 		document.querySelector(".condition:has(+ .leads)").getBoundingClientRect().bottom`
 	if got := eval[float64](tb, gap); got < 2 {
-		t.Errorf("the badges are %.1f pixels apart", got)
+		t.Errorf("the badges are %.1f pixels apart, want at least 2", got)
 	}
 }

@@ -106,7 +106,7 @@ func TestStageFits(t *testing.T) {
 		for _, size := range [][2]int{{1920, 950}, {1440, 780}, {1366, 650}, {1280, 720}, {1024, 768}, {820, 1180}, {390, 844}} {
 			tb.size(size[0], size[1])
 			if faults := eval[string](tb, stageFaults); faults != "" {
-				t.Errorf("%s at %v: %s", state, size, faults)
+				t.Errorf("%s at %v has layout faults, want none: %s", state, size, faults)
 			}
 		}
 		tb.size(720, 450) // 200% of a laptop

@@ -58,7 +58,8 @@ func TestHighlightStandsOut(t *testing.T) {
 			box := image.Rect(p[0], p[1], p[2], p[3])
 			perimeter := 2 * (box.Dx() + box.Dy())
 			if n := countContrasting(marked, plain, box.Inset(-margin)); n < perimeter {
-				t.Errorf("%.40s at %d px: %d pixels set %v apart, and a line around it has %d", c.link, c.width, n, box, perimeter)
+				t.Errorf("%.40s at %d px: %d pixels set %v apart, want at least the %d of a line around it",
+					c.link, c.width, n, box, perimeter)
 			}
 		}
 	}

@@ -119,7 +119,7 @@ func fits(t *testing.T, tb *tab, path string, also ...func(width int)) {
 		tb.size(size.width, size.height)
 		if size.clipped {
 			if found := eval[string](tb, clipped); found != "" {
-				t.Errorf("%.120s at %d:\n  %s", path, size.width, strings.ReplaceAll(found, "\n", "\n  "))
+				t.Errorf("%.120s at %d px has clipped text, want none:\n  %s", path, size.width, strings.ReplaceAll(found, "\n", "\n  "))
 			}
 		}
 		if found := eval[string](tb, tooWide); found != "" {
@@ -131,7 +131,7 @@ func fits(t *testing.T, tb *tab, path string, also ...func(width int)) {
 	}
 	tb.size(320, 256)
 	if left := eval[int](tb, room); left < 128 {
-		t.Errorf("%.120s: at 400 %% %d of 256 pixels are left for the board", path, left)
+		t.Errorf("%.120s: at 400 %% %d of 256 pixels are left for the board, want at least 128", path, left)
 	}
 }
 

@@ -155,7 +155,7 @@ func TestRandomStatesFit(t *testing.T) {
 			for _, size := range [][2]int{{1280, 720}, {1920, 950}, {820, 1180}, {390, 844}} {
 				tb.size(size[0], size[1])
 				if faults := eval[string](tb, stageFaults); faults != "" {
-					t.Errorf("%s at %v: %s", link, size, faults)
+					t.Errorf("%s at %v has layout faults, want none: %s", link, size, faults)
 				}
 			}
 		}

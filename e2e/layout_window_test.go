@@ -184,7 +184,7 @@ func TestClassFollowsTheTab(t *testing.T) {
 	awaitText(student, "#verdict", "The vote is open")
 	student.click("#on-a2")
 	if words := student.text("#my-vote"); !strings.HasPrefix(words, "om2 applies entry 3") {
-		t.Errorf("the vote is called %q", words)
+		t.Errorf("the vote is called %q, want it to begin with %q", words, "om2 applies entry 3")
 	}
 	teacher.unfold("log")
 	awaitText(teacher, "#present-now", "1 of 1 has voted")

@@ -27,7 +27,7 @@ func TestTheme(t *testing.T) {
 	tb.press(kb.Enter)
 	want(t, "after two", tb.attr(".theme", "aria-label"), "colours: dark")
 	if now := eval[string](tb, `getComputedStyle(document.body).backgroundColor`); now == light {
-		t.Errorf("dark has the background %s, as light has", now)
+		t.Errorf("the dark theme has the background %s, want another than the light theme's", now)
 	}
 	for _, path := range []string{
 		"/",

@@ -93,16 +93,16 @@ func awaitPlay(tb *tab, last string) (rests []int) {
 		}
 		switch {
 		case w.Passes && !slices.Contains(rests, w.Step) && !slices.Contains(passingHeadlines, w.Caption):
-			tb.t.Errorf("%s: step %d passes under the headline %q", tb.location(), w.Step, w.Caption)
+			tb.t.Errorf("%s: step %d passes under the headline %q, want one of %q", tb.location(), w.Step, w.Caption, passingHeadlines)
 		case !w.Passes:
 			rests = append(rests, w.Step)
 			if w.Step > 0 && w.MS < 40*float64(len([]rune(w.Caption))) {
-				tb.t.Errorf("%s: %q is shown for %.0f ms", tb.location(), w.Caption, w.MS)
+				tb.t.Errorf("%s: %q is shown for %.0f ms, want at least 40 ms per character", tb.location(), w.Caption, w.MS)
 			}
 		}
 	}
 	if seconds > 24 { // the rest is for the network
-		tb.t.Errorf("%s is reached after %.1f s", tb.location(), seconds)
+		tb.t.Errorf("%s is reached after %.1f s, want at most 24 s", tb.location(), seconds)
 	}
 	return rests
 }
@@ -130,7 +130,7 @@ func TestPlayTellsTheStory(t *testing.T) {
 		tb.wait("#ending-second[aria-current]")
 		patched := awaitPlay(tb, end)
 		if rests, ok := wantRests[s.ID]; ok && !(slices.Equal(unpatched, rests[0]) && slices.Equal(patched, rests[1])) {
-			t.Errorf("%s rests at %v, and with the patch at %v", s.ID, unpatched, patched)
+			t.Errorf("%s rests at %v, and with the patch at %v, want %v and %v", s.ID, unpatched, patched, rests[0], rests[1])
 		}
 		tb.wait("#view:not([data-pending])")
 		want(t, "whether "+s.ID+" ends green", tb.exists(".verdict.ok"), tb.attr("#ending-second", "data-outcome") == "well")

@@ -27,7 +27,7 @@ func TestAnswerInThreeClicks(t *testing.T) {
 		says(t, tb, "#answer", "Gaps", "Stated limits")
 		tb.click(".reservations a")
 		if at := tb.location(); !strings.Contains(at, "v=om1.wait&") {
-			t.Errorf("what the patch makes worse leads to %s", at)
+			t.Errorf("what the patch makes worse leads to %s, want a link with v=om1.wait", at)
 		}
 	})
 }
@@ -59,7 +59,7 @@ func TestCopyAnswer(t *testing.T) {
 	says(t, tb, "#jira small", "Copied.")
 	selected := eval[string](tb, "(f => f.value.slice(f.selectionStart, f.selectionEnd))(document.activeElement)")
 	if !strings.HasPrefix(selected, "h3. HDDS-17458") || !strings.Contains(selected, "\n*Not in the ticket:*") {
-		t.Errorf("the copy is %q", selected)
+		t.Errorf("the copy is %q, want a Jira heading for HDDS-17458 and the part %q", selected, "Not in the ticket")
 	}
 	axe(t, tb)
 }
@@ -115,7 +115,7 @@ func TestStartPageFits(t *testing.T) {
 		tb.size(size[0], size[1])
 		tb.open(base + "/")
 		if height := eval[int](tb, "document.documentElement.scrollHeight"); size[0] == 1440 && height > 2*780 {
-			t.Errorf("the start page is %d pixels long", height)
+			t.Errorf("the start page is %d pixels long, want at most two screens of 780", height)
 		}
 		cut := eval[string](tb, `[...document.querySelectorAll("main *:not(.sr, .sr *)")]
 			.filter((e) => getComputedStyle(e).overflowX !== "visible" && getComputedStyle(e).clipPath === "none")

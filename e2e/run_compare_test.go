@@ -57,7 +57,7 @@ func TestCompareKeys(t *testing.T) {
 	tb.press("1")
 	tb.wait("#view[data-length='12']")
 	if say := tb.text("#say"); !strings.Contains(say, "Patched") {
-		t.Errorf("announced is %q", say)
+		t.Errorf("the announcement is %q, want it to contain %q", say, "Patched")
 	}
 }
 

@@ -133,7 +133,7 @@ func TestControls(t *testing.T) {
 		opened := ""
 		for _, c := range all {
 			if len(c.clicks) > 2 {
-				t.Errorf("%s is %d clicks away", c.name, len(c.clicks))
+				t.Errorf("%s is %d clicks away, want at most 2", c.name, len(c.clicks))
 			}
 			if now := strings.Join(c.clicks, " "); now != opened {
 				eval[any](tb, closeAll)

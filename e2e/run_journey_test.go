@@ -160,7 +160,7 @@ func behindPrefix(t *testing.T, strips bool) {
 	want(t, "the form of the setup", tb.location(), base+"/s/hdds-17458?e=e1.e2.e2.e2.e2&p=patched")
 	tb.click("[popovertarget=share]")
 	if link := tb.attr("#share .copy[value]", "value"); !strings.HasPrefix(link, "http://viz.example.org/class/viz/s/hdds-17458?m=3.26&d=") {
-		t.Errorf("the link to share is %s", link)
+		t.Errorf("the link to share is %s, want it to begin with http://viz.example.org/class/viz/s/hdds-17458?m=3.26&d=", link)
 	}
 	tb.click(".brand")
 	want(t, "the start page", tb.location(), base+"/")

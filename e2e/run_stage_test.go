@@ -142,6 +142,6 @@ func TestTermExplainsItself(t *testing.T) {
 	want(t, "what is shown at first", shown(), "none")
 	tb.click(term)
 	if means := tb.attr(term, "aria-description"); means == "" || !strings.Contains(shown(), means[:20]) {
-		t.Errorf("the term means %q, and shows %q", means, shown())
+		t.Errorf("the term means %q and shows %q, want a meaning that is shown", means, shown())
 	}
 }

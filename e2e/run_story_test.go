@@ -48,7 +48,7 @@ func TestStory(t *testing.T) {
 		first := eval[playedWait](tb, "played[0]")
 		words := len(strings.Fields(tb.text(".purpose > b")))
 		if first.Step != 0 || int(first.MS) < words*msPerWord {
-			t.Errorf("Play begins with %+v, and the rule of the premise has %d words", first, words)
+			t.Errorf("Play begins with %+v, want step 0 with %d ms for each of the premise's %d words", first, msPerWord, words)
 		}
 	})
 	t.Run("play", func(t *testing.T) {
@@ -109,7 +109,7 @@ func TestHeadlineKeepsItsSize(t *testing.T) {
 			sizes[eval[string](tb, `getComputedStyle(document.querySelector(".verdict h1")).fontSize`)] = true
 		}
 		if len(sizes) != 1 {
-			t.Errorf("at %v the headline has the sizes %v", size, sizes)
+			t.Errorf("at %v the headline has the sizes %v, want one size", size, sizes)
 		}
 	}
 }

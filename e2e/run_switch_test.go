@@ -20,7 +20,7 @@ func TestSwitchIsAnnounced(t *testing.T) {
 	tb.click("#go-forward")
 	tb.wait("#view[data-step='16']")
 	if said := tb.text("#say"); strings.Contains(said, "Patched:") {
-		t.Errorf("a step announces %q", said)
+		t.Errorf("a step announces %q, want no mention of the patched run", said)
 	}
 }
 

@@ -90,7 +90,7 @@ func TestMermaid(t *testing.T) {
 			}
 		}
 		if got := ask[[]string](tb, readMermaid, saved(t, base, id, "mermaid", "")); !slices.Equal(got, sent) {
-			t.Errorf("%s: Mermaid reads the arrows %q, sent were %q", id, got, sent)
+			t.Errorf("%s: Mermaid reads the arrows %q, want the messages sent, %q", id, got, sent)
 		}
 	}
 	for name, arrived := range map[string][]string{

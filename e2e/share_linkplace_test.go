@@ -28,7 +28,7 @@ func TestPlaceOfALink(t *testing.T) {
 			const isOutOfView = r.top < 0 || r.bottom > innerHeight || r.left < box.left || r.right > box.right;
 			return isOutOfView ? "at " + JSON.stringify(r) : "";
 		})(document.querySelector(%q))`, marked)); where != "" {
-			t.Errorf("%.60s: %s is %s", path, marked, where)
+			t.Errorf("%.60s: %s is %s, want it in view", path, marked, where)
 		}
 	}
 }

@@ -62,7 +62,7 @@ func TestPrint(t *testing.T) {
 			if p.name != "nowhere" && p.name != "made" {
 				path, _, _ := strings.Cut(strings.TrimSuffix(tb.location(), "/"), "?")
 				if foot := tb.text(".paper"); !strings.HasPrefix(foot, path) {
-					t.Errorf("the address at the foot is %s", foot)
+					t.Errorf("the address at the foot is %s, want it to begin with %s", foot, path)
 				}
 			}
 		})

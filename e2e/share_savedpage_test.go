@@ -170,7 +170,7 @@ func TestEmbedLinksToTheStepShown(t *testing.T) {
 		_, view, _ := strings.Cut(page, `<div id="view"`)
 		view, _, _ = strings.Cut(view, ">")
 		if !strings.Contains(view, `data-step="`+c.step+`"`) || !strings.Contains(link, c.query) {
-			t.Errorf("%s: %s shows %s", c.name, link, view)
+			t.Errorf("%s: %s shows %s, want step %s and a link with %q", c.name, link, view, c.step, c.query)
 		}
 	}
 }

@@ -26,7 +26,7 @@ func makeShort(tb *tab, state, title, note string) (path, digest string) {
 	tb.click("#shortlink button")
 	u, err := url.Parse(tb.attr(".copy", "value"))
 	if err != nil || !strings.HasPrefix(u.Path, "/l/") || tb.location() != u.String()+"/made" {
-		tb.t.Fatalf("the short link is %s, the page %s", u, tb.location())
+		tb.t.Fatalf("the short link is %s and the page is %s, want a link under /l/ and its page /made", u, tb.location())
 	}
 	return u.Path, digest
 }

@@ -90,7 +90,7 @@ func (s *staticSite) testEngineJoinsPlay(t *testing.T) {
 	releaseSteps(tb)
 	awaitStop(tb, "15")
 	if seen := eval[[]int](tb, "seen"); !slices.IsSorted(seen) {
-		t.Errorf("the steps shown are %v", seen)
+		t.Errorf("the steps shown are %v, want them in ascending order", seen)
 	}
 }
 

@@ -39,7 +39,7 @@ func copyReleasedSites(t *testing.T, dir string) (all []releasedTrace) {
 		}
 	}
 	if err := os.MkdirAll(filepath.Join(dir, "static"), 0o755); err != nil || all == nil {
-		t.Fatalf("%d traces of releases: %v", len(all), err)
+		t.Fatalf("found %d traces of releases, want some; making the folder: %v", len(all), err)
 	}
 	for name, content := range files {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o644); err != nil {

@@ -134,12 +134,12 @@ func TestPresent(t *testing.T) {
 		tb.press(kb.PageDown)
 		tb.awaits("the last step", func() bool { return tb.attr("#view", "data-step") == tb.attr("#view", "data-length") })
 		if over := eval[int](tb, `document.getElementById("board").scrollHeight - document.getElementById("board").clientHeight`); over > 1 {
-			t.Errorf("%s: %d pixels of the board are out of sight", s.ID, over)
+			t.Errorf("%s: %d pixels of the board are out of sight, want at most 1", s.ID, over)
 		}
 		const filled = `(document.querySelector("#board .stage").offsetHeight / document.getElementById("board").clientHeight)`
 		const isWidest = `parseFloat(getComputedStyle(board).getPropertyValue("--stage-text")) > board.clientWidth / 68`
 		if share := eval[float64](tb, filled); share < 0.85 && !eval[bool](tb, isWidest) {
-			t.Errorf("%s: the stage has %.0f%% of the board's height", s.ID, 100*share)
+			t.Errorf("%s: the stage has %.0f%% of the board's height, want at least 85%%", s.ID, 100*share)
 		}
 		tb.screenshot("present-" + s.ID)
 	}

@@ -308,7 +308,7 @@ func TestNoteHoldsStillOnAPhone(t *testing.T) {
 		tb.nextStep()
 	}
 	if slices.Min(tops) != slices.Max(tops) {
-		t.Errorf("the top of the diagram is at %v px", tops)
+		t.Errorf("the top of the diagram is at %v px, want it to stay in place", tops)
 	}
 }
 

@@ -94,7 +94,7 @@ func inSight(t *testing.T, tb *tab, shot string) {
 	for _, size := range [][2]int{{390, 844}, {1280, 720}} {
 		tb.size(size[0], size[1])
 		if missed := eval[string](tb, outOfSight); missed != "" {
-			t.Errorf("%s at %v:\n%s", tb.location(), size, missed)
+			t.Errorf("%s at %v: these are out of sight:\n%s", tb.location(), size, missed)
 		}
 		tb.screenshot(fmt.Sprintf("%s-%d", shot, size[0]))
 	}

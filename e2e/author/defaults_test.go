@@ -32,7 +32,7 @@ func TestSpentBoundIsNoAllClear(t *testing.T) {
 		t.Errorf("only the crash of om2 decides anything, but the labels are %v", labels)
 	}
 	if got := replay(t, firstModel(), "shipped", wrongFlush+othersFlush+".s2").Outlook().Labels["flush:om2"]; got != analysis.EndsWell {
-		t.Errorf("the flush that repairs the disk has the label %d", got)
+		t.Errorf("the flush that repairs the disk has the label %d, want %d (ends well)", got, analysis.EndsWell)
 	}
 	own := firstModel()
 	own.Ending = func(engine.Setup) engine.Ending {
@@ -126,7 +126,7 @@ func TestReportRunOfLivenessIsFound(t *testing.T) {
 	model.Presets = []engine.Preset{{Name: "report", Headline: "flushed"}}
 	s := kit.Ready(model)
 	if got, ok := s.ReportPreset(); !ok || got.Headline != "flushed" || s.StalePresets() != nil {
-		t.Errorf("the preset is %+v: %q", got, s.StalePresets())
+		t.Errorf("the report's preset is %+v and the stale presets are %q, want the headline flushed and none stale", got, s.StalePresets())
 	}
 }
 

@@ -20,7 +20,7 @@ func pageOf(t *testing.T, model engine.Scenario, path string) string {
 	w := httptest.NewRecorder()
 	site.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/s/"+model.ID+path, nil))
 	if w.Code != http.StatusOK {
-		t.Fatalf("%s has the status %d", path, w.Code)
+		t.Fatalf("%s has the status %d, want 200", path, w.Code)
 	}
 	return w.Body.String()
 }

@@ -64,7 +64,7 @@ func TestAssetNames(t *testing.T) {
 			}
 			for _, m := range scriptImport.FindAllStringSubmatch(code, -1) {
 				if status, _, _ := fetch(t, site, path.Join(path.Dir(address), m[1]), "*/*"); status != http.StatusOK {
-					t.Errorf("%s imports %s, which answers %d", name, m[1], status)
+					t.Errorf("%s imports %s, which answers %d, want 200", name, m[1], status)
 				}
 			}
 		}

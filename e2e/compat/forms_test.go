@@ -21,7 +21,7 @@ func TestFormCommands(t *testing.T) {
 			site.ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), http.MethodGet, f.Form, nil))
 			link := w.Header().Get("Location")
 			if link == "" {
-				t.Errorf("%s answers %d, and led to %s", f.Form, w.Code, f.Link)
+				t.Errorf("%s answers %d, want a redirect to %s", f.Form, w.Code, f.Link)
 			} else if was := replayedNote.ReplaceAllString(f.Link, ""); was != link {
 				found = append(found, difference{r.name, "form " + f.Form, "link", was, link})
 			}

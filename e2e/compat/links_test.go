@@ -52,7 +52,7 @@ func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 	t.Helper()
 	status, mediaType, page := fetch(t, site, l.Link, "text/html")
 	if status != http.StatusOK || mediaType != l.Type {
-		t.Errorf("%s answers %d with %s, it was 200 with %s", l.Link, status, mediaType, l.Type)
+		t.Errorf("%s answers %d with %s, want 200 with %s", l.Link, status, mediaType, l.Type)
 		return
 	}
 	if m := chapterAttribute.FindStringSubmatch(page); l.Chapter != "" && (m == nil || m[1] != chapterForName(t, l.Link, l.Chapter)) {
@@ -123,7 +123,7 @@ func fetchRun(t *testing.T, site *web.Site, link string) (r struct {
 	t.Helper()
 	status, _, text := fetch(t, site, link, "application/json")
 	if err := json.Unmarshal([]byte(text), &r); status != http.StatusOK || err != nil {
-		t.Errorf("%s as JSON answers %d: %.200s, %v", link, status, text, err)
+		t.Errorf("%s as JSON answers %d: %.200s, %v; want 200 and valid JSON", link, status, text, err)
 	}
 	return r
 }

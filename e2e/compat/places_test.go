@@ -146,7 +146,7 @@ func fetchNote(t *testing.T, site *web.Site, s *engine.Scenario, note notes.Note
 	must(t, err)
 	status, _, page := fetch(t, site, address.Chapter{Scenario: s, Name: address.NoteName(1), Text: packed}.String(), "text/html")
 	if status != http.StatusOK {
-		t.Fatalf("a note on %s?%s answers %d", s.ID, note.At, status)
+		t.Fatalf("a note on %s?%s answers %d, want 200", s.ID, note.At, status)
 	}
 	return page, packed
 }

@@ -59,7 +59,7 @@ func (s siteRecord) differences(t *testing.T, site *web.Site) []difference {
 		Steps []struct{ Code, Label string }
 	}
 	if err := json.Unmarshal([]byte(text), &run); status != http.StatusOK || err != nil {
-		t.Errorf("%s of release %s answers %d: %.200s", s.Files, s.release, status, text)
+		t.Errorf("%s of release %s answers %d, want 200 and valid JSON: %.200s", s.Files, s.release, status, text)
 		return nil
 	}
 	var codes, labels []string
@@ -82,7 +82,7 @@ func TestPublishedTraces(t *testing.T) {
 		}
 		found = append(found, s.differences(t, engine)...)
 		if w := s.post(t, engine, "/files?stored=file-0123456789abcdef0123", 1); w.Code != http.StatusBadRequest {
-			t.Errorf("%s under the ID of other files answers %d", s.Files, w.Code)
+			t.Errorf("%s under the ID of other files answers %d, want 400", s.Files, w.Code)
 		}
 	}
 	checkAccepted(t, found, "site")
@@ -100,7 +100,7 @@ func TestOpeningAgain(t *testing.T) {
 			site := startSite(t, web.Config{TakesFiles: true, Store: db})
 			w := s.post(t, site, "/files?stored="+s.ID, i) // which only a static site heeds
 			if (w.Code == http.StatusCreated) == (s.Files == refusedToday) {
-				t.Errorf("%s as a new upload answers %d", s.Files, w.Code)
+				t.Errorf("%s as a new upload answers %d, want 201 for all files but %s", s.Files, w.Code, refusedToday)
 			} else if s.Files != refusedToday {
 				s.wantOwnSteps(t, site)
 			}
@@ -132,13 +132,13 @@ func TestOldLinkLasts(t *testing.T) {
 	for name, open := range map[string]func(*testing.T, *web.Site){
 		"by the page of the missing file": func(t *testing.T, site *web.Site) {
 			if to := log.post(t, site, "/import?then="+url.QueryEscape(link), 1).Header().Get("Location"); to != link {
-				t.Errorf("the form leads to %q", to)
+				t.Errorf("the form leads to %q, want %q", to, link)
 			}
 		},
 		"by a visit": func(t *testing.T, site *web.Site) {
 			log.post(t, site, "/files", 1)
 			if kept, err := site.Store.KeptFiles(); err != nil || len(kept) != 1 {
-				t.Errorf("before a link asks for it, the store has %v, %v", kept, err)
+				t.Errorf("before a link asks for it, the store has %v, %v; want one kept file", kept, err)
 			}
 			fetch(t, site, link, "text/html")
 		},

@@ -35,7 +35,8 @@ func releases(t *testing.T) (all []release) {
 		all = append(all, release{m[1], filepath.Join("testdata", m[2])})
 	}
 	if dirs, _ := filepath.Glob("testdata/*/flags.txt"); len(dirs) == 0 || len(dirs) > len(all) {
-		t.Fatalf("%d releases are recorded, and the changelog lists %v", len(dirs), all)
+		t.Fatalf("%d releases are recorded, and the changelog lists %v; want at least one recorded, and no more than it lists",
+			len(dirs), all)
 	}
 	return all
 }

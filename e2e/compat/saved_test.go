@@ -60,7 +60,7 @@ func importFile(t *testing.T, site *web.Site, name string, content []byte) strin
 	w := httptest.NewRecorder()
 	site.ServeHTTP(w, r)
 	if w.Code != http.StatusSeeOther {
-		t.Fatalf("the form answers %d", w.Code)
+		t.Fatalf("the form answers %d, want 303", w.Code)
 	}
 	return w.Header().Get("Location")
 }

@@ -36,7 +36,7 @@ func TestOldSourceCompiles(t *testing.T) {
 	runCommand(t, filepath.Join(old, "scenarios", "hdds15000"), tests)
 	runCommand(t, module, "go", "build", "-overlay", overlay, "-o", mine, "./mine")
 	if out := runCommand(t, old, mine); out != "200 agreement\n" {
-		t.Errorf("the program of its own prints %q", out)
+		t.Errorf("the program of its own prints %q, want %q", out, "200 agreement\n")
 	}
 }
 

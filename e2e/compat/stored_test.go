@@ -87,7 +87,7 @@ func (s storeRecord) checkUpload(t *testing.T, site *web.Site) {
 		t.Errorf("upload %s has %q, %v; want %q", s.Upload, names, err, s.Names)
 	}
 	if status, _, _ := fetch(t, site, "/s/file-"+s.Upload, "text/html"); status != http.StatusOK {
-		t.Errorf("upload %s answers %d", s.Upload, status)
+		t.Errorf("upload %s answers %d, want 200", s.Upload, status)
 	}
 	if s.Refused {
 		return
@@ -97,7 +97,7 @@ func (s storeRecord) checkUpload(t *testing.T, site *web.Site) {
 		return
 	}
 	if path, err := site.Open(again); err != nil || !strings.HasPrefix(path, "/s/file-"+s.Upload) {
-		t.Errorf("upload %s now opens at %q, %v", s.Upload, path, err)
+		t.Errorf("upload %s now opens at %q, %v; want its old link", s.Upload, path, err)
 	}
 }
 
@@ -110,7 +110,7 @@ func (s storeRecord) checkLinkOnOtherServer(t *testing.T, files []recorded.File)
 	_, err := other.Open(files)
 	must(t, err)
 	if status, _, _ := fetch(t, other, "/s/file-"+s.Upload, "text/html"); status != http.StatusOK {
-		t.Errorf("on another server, upload %s answers %d", s.Upload, status)
+		t.Errorf("on another server, upload %s answers %d, want 200", s.Upload, status)
 	}
 }
 

@@ -85,7 +85,7 @@ func TestFailedRunLosesItsRecording(t *testing.T) {
 	for version, want := range map[string][]run{"2.2.0": {seen.runs[0], plan[2]}, "2.1.0": seen.runs} {
 		got := mergeRecordings(plan, seen, recording{version, plan}, func(n run) bool { return n.name != "other" })
 		if diff := cmp.Diff(want, got.runs, cmp.AllowUnexported(run{})); diff != "" {
-			t.Errorf("after a recording of %s: %s", version, diff)
+			t.Errorf("after a recording of %s, runs mismatch (-want +got):\n%s", version, diff)
 		}
 	}
 }

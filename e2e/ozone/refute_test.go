@@ -46,7 +46,7 @@ func TestOtherVersionsDisagree(t *testing.T) {
 	eachRecording(t, allReports(), func(t *testing.T, s *suite, rec recording) {
 		if !s.isPatched {
 			if version := s.componentVersions(s.mustParseSetup(""))[0].Choice; !refutes(t, s, rec, replacing(s, version, s.patchVersion())) {
-				t.Errorf("the data fits the model with %s", s.patchVersion())
+				t.Errorf("the data fits the model with %s, want a difference", s.patchVersion())
 			}
 			return
 		}
@@ -91,7 +91,7 @@ func TestBrokenRulesDisagree(t *testing.T) {
 				return engine.Mutate(u.Machine(), mutation, new(atomic.Bool)), nil
 			}
 			if !refutes(t, s, rec, mutant) {
-				t.Errorf("the data fits the model with %q", mutation)
+				t.Errorf("the data fits the model with %q, want a difference", mutation)
 			}
 		}
 	})

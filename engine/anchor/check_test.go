@@ -105,7 +105,7 @@ func said(t *testing.T, source, other string) string {
 func change(t *testing.T, source, old, now string) string {
 	t.Helper()
 	if strings.Count(source, old) != 1 {
-		t.Fatalf("the source has %q %d times", old, strings.Count(source, old))
+		t.Fatalf("the source has %q %d times, want once", old, strings.Count(source, old))
 	}
 	return strings.Replace(source, old, now, 1)
 }
@@ -264,7 +264,7 @@ func TestParse(t *testing.T) {
 		twice.WriteString("\n" + a.String())
 	}
 	if out.String() != twice.String() || len(again) != 6 {
-		t.Errorf("%s is read as\n%s", out.String(), twice.String())
+		t.Errorf("%s is read as\n%s\nwant the same text, with 6 anchors; got %d", out.String(), twice.String(), len(again))
 	}
 	for _, bad := range []string{
 		"ozone",

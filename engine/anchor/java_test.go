@@ -69,7 +69,7 @@ func TestDeclared(t *testing.T) {
 			name += "(" + strings.Join(m.types, ",") + ")"
 		}
 		if m.tokens[m.at].text != m.name {
-			t.Errorf("%s: its name is said to be %q", name, m.tokens[m.at].text)
+			t.Errorf("%s: its name is said to be %q, want %q", name, m.tokens[m.at].text, m.name)
 		}
 		got = append(got, name)
 	}
@@ -216,7 +216,7 @@ func TestFits(t *testing.T) {
 		{strings.Repeat("{}a", 40), strings.Repeat("a", 60) + "b", false},
 	} {
 		if got := matchesLogPattern(c.words, c.text); got != c.want {
-			t.Errorf("%q fits %q: %v", c.words, c.text, got)
+			t.Errorf("%q fits %q: %v, want %v", c.words, c.text, got, c.want)
 		}
 	}
 }

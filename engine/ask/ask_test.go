@@ -35,7 +35,7 @@ func TestParse(t *testing.T) {
 			t.Errorf("%q is read as\n%s, want\n%s", text, got, want)
 		}
 		if again, err2 := ask.Parse(got); err == nil && (err2 != nil || again.String() != got) {
-			t.Errorf("%q is read again as %q: %v", got, again, err2)
+			t.Errorf("%q is read again as %q, %v; want the same text", got, again, err2)
 		}
 	}
 }

@@ -30,7 +30,7 @@ func TestMoves(t *testing.T) {
 		}
 		best, whole := compare.Moves(trace, property, always)
 		if !whole || len(best) == 0 {
-			t.Errorf("%s: %d moves, all tried: %v", s.ID, len(best), whole)
+			t.Errorf("%s: %d moves, all tried: %v; want at least one move, and all tried", s.ID, len(best), whole)
 			continue
 		}
 		least := best[len(best)-1] // one that breaks nothing, if there is one
@@ -117,7 +117,8 @@ func TestOneVersion(t *testing.T) {
 		for _, g := range compare.OneVersion(trace, setup, property) {
 			got = append(got, g.Switch.Key+"="+g.Choice.Key)
 			if other := engine.Replay(g.Setup.Machine(), order(trace, 1, 1)); first(other, property) >= 0 || first(other, "") != g.Breaks {
-				t.Errorf("%s with %s breaks it at %d", s.ID, got[len(got)-1], first(other, property))
+				t.Errorf("%s with %s violates the property at step %d, want -1 and a replay that agrees with Breaks = %d",
+					s.ID, got[len(got)-1], first(other, property), g.Breaks)
 			}
 		}
 		if !slices.Equal(got, want[s.ID]) {

@@ -31,7 +31,7 @@ func TestReports(t *testing.T) {
 		}
 		patched, label := compare.Patch(setup)
 		if label != "With the patch" {
-			t.Fatalf("%s: the other version is %q", s.ID, label)
+			t.Fatalf("%s: the other version is %q, want %q", s.ID, label, "With the patch")
 		}
 		p := compare.Of(setup, patched, events)
 		d, ok := p.First()
@@ -48,7 +48,7 @@ func TestReports(t *testing.T) {
 			t.Errorf("%s: Missed = %q, want %q", s.ID, d.Missed, w.Missed)
 		}
 		if back, label := compare.Patch(patched); back != setup || !strings.EqualFold(label, s.ShippedName()) {
-			t.Errorf("%s: what is beside the patch is %q, %v", s.ID, label, back.Against(setup))
+			t.Errorf("%s: what is beside the patch is %q, %v; want %q and no difference", s.ID, label, back.Against(setup), s.ShippedName())
 		}
 		if _, differs := compare.Of(setup, setup, events).First(); differs {
 			t.Errorf("%s differs from itself", s.ID)
@@ -87,7 +87,7 @@ func TestFirst(t *testing.T) {
 			}
 			for key := range keys {
 				if asked := p.At(d.Step, "nothing/there", key); asked.Key != key {
-					t.Errorf("%s, %s: asked for %s it names %s", s.ID, preset.Name, key, asked.Key)
+					t.Errorf("%s, %s: asked for the cell %s, At names %s, want the same cell", s.ID, preset.Name, key, asked.Key)
 				}
 			}
 		}

@@ -9,7 +9,7 @@ import (
 func TestProseListsNoRuns(t *testing.T) {
 	for _, text := range []string{"", "Reproduced on Ozone 2.2.0, patched: report.", "A summary.\nReproduced on my laptop: twice.\n"} {
 		if runs := compared.Parse(text).Runs; runs != nil {
-			t.Errorf("%q lists %v", text, runs)
+			t.Errorf("%q lists %v, want no runs", text, runs)
 		}
 	}
 }

@@ -32,7 +32,8 @@ func TestRacingActionsGetAWarning(t *testing.T) {
 		warnings := eventKindWarnings(ready)
 		faults := eventKindFaults(ready)
 		if (warnings != nil) != wantsWarning || faults != nil {
-			t.Errorf("%s: got the warnings %q and the faults %q", actions, warnings, faults)
+			t.Errorf("%s: got the warnings %q and the faults %q; want a warning: %v, and no faults",
+				actions, warnings, faults, wantsWarning)
 		}
 	}
 }

@@ -26,12 +26,12 @@ func TestOtherEventsNamesTheRemedy(t *testing.T) {
 	}
 	two := kit.Replicas("m", 2)
 	if got := eventListFault(ticks(two, 2), ticks(two[:1], 1)); !strings.Contains(got, "Action.Absent") {
-		t.Errorf("a setup that declares fewer events gets %q", got)
+		t.Errorf("a setup that declares fewer events gets %q, want a mention of Action.Absent", got)
 	}
 	one := ticks(two, 1)
 	got := eventListFault(ticks(two, 2), one)
 	absent := one.Events()[1].Absent
 	if got != "" || absent != "this setup has no m2" {
-		t.Errorf("a setup that switches an event off gets %q, and the event is absent because %q", got, absent)
+		t.Errorf("a setup that switches an event off gets %q and the reason %q, want no fault and %q", got, absent, "this setup has no m2")
 	}
 }

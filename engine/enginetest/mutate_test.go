@@ -35,7 +35,7 @@ func TestSurvivors(t *testing.T) {
 	m := enginetest.Mutable[int8]{Setups: []engine.Setup{skeleton.Scenario().Default()}, Model: counter, MaxStates: 20}
 	clauses := m.Clauses()
 	if len(clauses) != 1 || clauses[0].Name != "add: it is full" {
-		t.Fatalf("the clauses are %+v", clauses)
+		t.Fatalf("the clauses are %+v, want only %q", clauses, "add: it is full")
 	}
 	resets := func(name string, to int8) enginetest.Mutation[int8] {
 		return enginetest.Mutation[int8]{Name: name, Action: "reset", Model: func(u engine.Setup) engine.Model[int8] {

@@ -37,7 +37,7 @@ func TestSubjectMustBeDrawn(t *testing.T) {
 		"n2": false, "n1/log/2": false, "n1/term": false,
 	} {
 		if err := checkDrawn(drawing, "Subject", subject); (err == nil) != isValid {
-			t.Errorf("subject %q: got %v", subject, err)
+			t.Errorf("subject %q: got the error %v, want it to be valid: %v", subject, err, isValid)
 		}
 	}
 }

@@ -36,7 +36,7 @@ func TestFinishedReportNeedsAScene(t *testing.T) {
 	s := sliptest.Scenario("noscene")
 	s.Draft = false
 	if faults := sceneFaults(kit.Ready(s), nil); len(faults) != 1 || !strings.HasSuffix(faults[0], "the model has no Scene") {
-		t.Errorf("got %q", faults)
+		t.Errorf("got the faults %q, want one that ends in %q", faults, "the model has no Scene")
 	}
 }
 

@@ -127,7 +127,7 @@ func TestWalkOrder(t *testing.T) {
 	} {
 		got := strings.Join(faults(t, false, chapter("a", ""), chapter("b", c.b), chapter("c", ""), chapter("d", c.d), chapter("e", c.e)), "\n")
 		if c.says == "" == (strings.Contains(got, "summary")) || !strings.Contains(got, c.says) {
-			t.Errorf("%+v: the faults are\n%s", c, got)
+			t.Errorf("%+v: the faults are\n%s\nwant %q, or nothing about the summary if that is empty", c, got, c.says)
 		}
 	}
 }

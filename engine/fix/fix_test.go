@@ -169,7 +169,7 @@ func TestOnlyGapsAndFailuresWithoutAKindWarn(t *testing.T) {
 		s.Answer = answer
 		s.Presets = slices.DeleteFunc(slices.Clone(s.Presets), engine.Preset.IsLimit)
 		if got, _ := fix.New(s).Judge(stored(s)).Patch(); got.Tone != want {
-			t.Errorf("with %q the verdict is %+v", answer, got)
+			t.Errorf("with %q the verdict is %+v, want the tone %v", answer, got, want)
 		}
 	}
 }
@@ -366,7 +366,7 @@ func TestPatchThatStopsTheSystem(t *testing.T) {
 		answer, _ := j.Patch()
 		for _, sign := range []fix.Sign{j.Signs()[1], answer} {
 			if strings.Contains(sign.Says, "fixes") == c.isRegression || strings.Contains(sign.Says, title) != c.isRegression {
-				t.Errorf("%s fails in %d setups: %+v", c.rule, len(c.failsIn), sign)
+				t.Errorf("%s fails in %d setups: got %+v; want it named as a regression: %v", c.rule, len(c.failsIn), sign, c.isRegression)
 			}
 		}
 	}

@@ -19,6 +19,6 @@ func TestNoNodeIsNeededWithoutAFailure(t *testing.T) {
 		t.Fatal("the patched row does not pass")
 	}
 	if nodes, ok := table.Needed(found); ok {
-		t.Errorf("%q are said to need the patch", nodes)
+		t.Errorf("%q are said to need the patch, want no answer", nodes)
 	}
 }

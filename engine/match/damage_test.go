@@ -40,7 +40,7 @@ func TestDamageNeverGivesNoSign(t *testing.T) {
 			}
 			given[strings.TrimRight(names[0][:2], "1")+"4.log"] = "2026-12-26 06:04:40,000 INFO a.B: idle\n"
 			if d := match.Diagnosis(mustReadFolder(t, pattern, given)); d.Answer == symptom.NoSign {
-				t.Errorf("%s, round %d, %s: %+v", pattern, round, name, d)
+				t.Errorf("%s, round %d, %s: damaged logs give %+v, want another answer than %s", pattern, round, name, d, symptom.NoSign)
 			}
 		}
 	}
@@ -120,7 +120,8 @@ func TestCutLogsNeverGiveNoSign(t *testing.T) {
 			for i, log := range beginnings(files[om+".log"]) {
 				for j, audit := range beginnings(files[om+"-audit.log"]) {
 					if d := match.Diagnosis(mustReadFolder(t, "17458", with(files, om+".log", log, om+"-audit.log", audit))); d.Answer == symptom.NoSign {
-						t.Errorf("%d files, %s cut after %d and %d lines: %s", len(files), om, i, j, d.Reason)
+						t.Errorf("%d files, %s cut after %d and %d lines: got no sign of the bug (%s), want another answer",
+							len(files), om, i, j, d.Reason)
 					}
 				}
 			}

@@ -140,7 +140,7 @@ func TestEvery(t *testing.T) {
 		}
 	}
 	if len(seen) < 3 {
-		t.Errorf("the shares that came out were %v: all, some and none have to", seen)
+		t.Errorf("the shares that came out were %v, want all, some and none", seen)
 	}
 }
 
@@ -165,12 +165,13 @@ func every(t *testing.T, setup engine.Setup, writers [2]string, c *cluster, sche
 	}
 	want, least := by.shares()
 	if cost := r.Fit.Missing + 2*len(r.Fit.SetAside); cost != least {
-		t.Errorf("%s: the best run costs %d; by hand, %d", s.Codes(schedule), cost, least)
+		t.Errorf("%s: the best run costs %d, want %d as found by brute force", s.Codes(schedule), cost, least)
 	}
 	for _, p := range r.Fit.Properties {
 		seen[p.Broken]++
 		if p.Broken != want[p.Name] {
-			t.Errorf("%s: %s is broken by %s of the schedules that fit; by hand, by %s", s.Codes(schedule), p.Name, p.Broken, want[p.Name])
+			t.Errorf("%s: %s is violated by %s of the schedules that fit, want %s as found by brute force",
+				s.Codes(schedule), p.Name, p.Broken, want[p.Name])
 		}
 		if p.Broken == match.Some && breaks(m, p.Other, p.Name) == breaks(m, r.Fit.Schedule, p.Name) {
 			t.Errorf("%s: %s and %s do not differ in %s", s.Codes(schedule), s.Codes(p.Other), s.Codes(r.Fit.Schedule), p.Name)

@@ -36,7 +36,7 @@ func TestLayouts(t *testing.T) {
 					all := processesOf(random, files)
 					lines, err := readFolder(t, s, arrange(random, layout, all))
 					if err != nil {
-						t.Errorf("%s, seed %d: %v", layout, seed, err)
+						t.Errorf("%s, seed %d: reading the files: %v", layout, seed, err)
 						continue
 					}
 					role := map[bool]string{true: "om", false: "datanode"}[strings.HasPrefix(slices.Min(slices.Collect(maps.Keys(files))), "om")]

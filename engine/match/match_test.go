@@ -66,7 +66,8 @@ func fitting(t *testing.T, setup engine.Setup, c *cluster, schedule engine.Sched
 	t.Helper()
 	codes := setup.Scenario().Codes(schedule)
 	if r.Fit == nil || r.Fit.Missing+len(r.Fit.SetAside) > 0 {
-		t.Fatalf("%s %s: the log of %s has fit %+v, stops %+v, bound %q", setup.Scenario().ID, setup.Words(), codes, r.Fit, r.Stops, r.Bound)
+		t.Fatalf("%s %s: the log of %s has fit %+v, stops %+v, bound %q; want an exact fit",
+			setup.Scenario().ID, setup.Words(), codes, r.Fit, r.Stops, r.Bound)
 	}
 	was := c.told(schedule, setup)
 	is := c.told(r.Fit.Schedule, r.Setup)
@@ -150,7 +151,8 @@ func TestRandom(t *testing.T) {
 			case r.Fit != nil && !r.Fit.Fewest:
 				bounded++
 			case r.Fit == nil || r.Fit.Missing > c.dropped:
-				t.Errorf("%s %s: %d lines of the log of %s were dropped, and it has fit %+v", id, setup.Words(), c.dropped, s.Codes(schedule), r.Fit)
+				t.Errorf("%s %s: %d lines of the log of %s were dropped, and it has fit %+v, want at most that many missing",
+					id, setup.Words(), c.dropped, s.Codes(schedule), r.Fit)
 			}
 		}
 		t.Logf("%s: %d of %d searches were cut before the best schedule was found", id, bounded, 2**seeds)

@@ -113,7 +113,7 @@ func testRealLogs(t *testing.T, from, to int) {
 				t.Errorf("it quotes %q, want %q", quoted, c.quotes)
 			}
 			if version := f.Setup.Get(s.Switches[0].Key); version != c.versions && (version != "shipped" || c.versions != "") {
-				t.Errorf("the run has the setup %s", f.Setup.Words())
+				t.Errorf("the run has the setup %s, want the version %q", f.Setup.Words(), c.versions)
 			}
 			for _, step := range engine.Replay(f.Setup.Machine(), f.Fit.Schedule).Steps {
 				if step.Reason != "" {
@@ -199,7 +199,7 @@ func TestNoFalseBug(t *testing.T) {
 				shuffled[name] = strings.Join(lines, "")
 			}
 			if d := match.Diagnosis(linesOf(t, reportOf(c.files), shuffled)); d.Answer == symptom.Bug {
-				t.Errorf("%s, shuffled: %+v", c.files, d)
+				t.Errorf("%s, shuffled: got %+v, want another answer than %s", c.files, d, symptom.Bug)
 			}
 		}
 		if c.answer != symptom.Bug || strings.Contains(c.files, "joint") {
@@ -212,7 +212,7 @@ func TestNoFalseBug(t *testing.T) {
 				renamed[writers[i%len(writers)]+".log."+strings.Repeat("x", i+2)] = files[name]
 			}
 			if d := match.Diagnosis(linesOf(t, other, renamed)); other.ID != reportOf(c.files).ID && d.Answer == symptom.Bug {
-				t.Errorf("%s shows %s: %+v", c.files, other.ID, d)
+				t.Errorf("%s shows %s: %+v, want another answer than %s", c.files, other.ID, d, symptom.Bug)
 			}
 		}
 	}

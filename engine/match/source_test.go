@@ -155,7 +155,8 @@ func TestSaved(t *testing.T) {
 						was := want.described()
 						is := got.described()
 						if end == "double" { // the numbers of the lines differ
-							was, is = fmt.Sprint(want.Counts()), fmt.Sprint(got.Counts())
+							was = fmt.Sprint(want.Counts())
+							is = fmt.Sprint(got.Counts())
 						}
 						if was != is {
 							t.Errorf("%s: letters %s, quotes %s, ends %s, %s is read as\n%s\nwant\n%s", id, letter, quote, end, file, is, was)
@@ -239,7 +240,8 @@ func TestReleases(t *testing.T) {
 	}
 	const deleting = "Deleting snapshot checkpoint directory for snapshot 0b version 0 at path: /x"
 	s, _ := forms.parseLogLine("OmSnapshotManager", "INFO", deleting)
-	if got, want := forms[s.form].written, parseReleases("2.2,master"); got != want {
+	want := parseReleases("2.2,master")
+	if got := forms[s.form].written; got != want {
 		t.Errorf("%q is written by the releases %b, want %b (2.2 and master)", deleting, got, want)
 	}
 }

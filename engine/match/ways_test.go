@@ -169,7 +169,7 @@ func TestOnly(t *testing.T) {
 	one := way{"take:c1", 0, 1, "took 1"}
 	other := way{"take:c2", 0, 2, "took 2"}
 	if f := fits(t, ways(t, 9, one), "took 7"); !f.Only {
-		t.Errorf("there is one container, and others fit: %+v", f)
+		t.Errorf("with one container the fit is %+v, want it to be the only one", f)
 	}
 	if f := fits(t, ways(t, 9, one, other), "took 7"); f.Only {
 		t.Errorf("there are two containers, and no other schedule fits: %+v", f)

@@ -35,7 +35,7 @@ func TestWriters(t *testing.T) {
 				known += n.Known
 			}
 			if known != len(all) {
-				t.Errorf("%s %s: %d of %d lines have a form: %+v", s.ID, setup.Words(), known, len(all), all)
+				t.Errorf("%s %s: %d of %d lines have a form, want all: %+v", s.ID, setup.Words(), known, len(all), all)
 			}
 		}
 	}

@@ -65,7 +65,7 @@ func TestVersion1(t *testing.T) {
 		Title: "Grüße", Text: "om2 has `a marker`.\n缓存", At: "k=14&p=report", Places: []notes.Place{{Node: "om2", Title: "Table cache"}},
 	}}}
 	if got, _, err := notes.Unpack(packed); err != nil || !cmp.Equal(got, want) {
-		t.Errorf("got %+v, %v\n%s", got, err, mustPack(t, want))
+		t.Errorf("Unpack = %+v, %v; want %+v, which now packs as\n%s", got, err, want, mustPack(t, want))
 	}
 }
 
@@ -73,7 +73,7 @@ func TestEveryCutIsNoticed(t *testing.T) {
 	packed := mustPack(t, notestest.Random(rand.New(rand.NewPCG(3, 4)), ""))
 	for n := range len(packed) {
 		if _, _, err := notes.Unpack(packed[:n]); !errors.Is(err, notes.ErrCut) {
-			t.Fatalf("after %d of %d characters: %v", n, len(packed), err)
+			t.Fatalf("after %d of %d characters: got the error %v, want %v", n, len(packed), err, notes.ErrCut)
 		}
 	}
 }
@@ -121,7 +121,8 @@ func FuzzUnpack(f *testing.F) {
 				continue
 			}
 			if again, _, err := notes.Unpack(whole); err != nil || !cmp.Equal(again, d) || len(d.Stops(s)) > notes.MaxNotes {
-				t.Errorf("%q is read as %+v, and its whole form as %+v: %v", packed, d, again, err)
+				t.Errorf("%q is read as %+v, and its whole form as %+v, %v; want the same notes, at most %d",
+					packed, d, again, err, notes.MaxNotes)
 			}
 		}
 	})
@@ -180,11 +181,11 @@ func TestCodeKeepsItsShape(t *testing.T) {
 	if got := notes.HTML(stop.Text); got != want {
 		t.Errorf("HTML = %q, want %q", got, want)
 	}
-	if got, want := stop.TitleHTML(), "<code>a</code> &lt;"; got != want {
-		t.Errorf("TitleHTML = %q, want %q", got, want)
+	if want := "<code>a</code> &lt;"; stop.TitleHTML() != want {
+		t.Errorf("TitleHTML = %q, want %q", stop.TitleHTML(), want)
 	}
-	if got, want := stop.PlainTitle(), "a <"; got != want {
-		t.Errorf("PlainTitle = %q, want %q", got, want)
+	if want := "a <"; stop.PlainTitle() != want {
+		t.Errorf("PlainTitle = %q, want %q", stop.PlainTitle(), want)
 	}
 }
 

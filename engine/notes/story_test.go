@@ -58,7 +58,8 @@ func TestDraftScenarioAcceptsStory(t *testing.T) {
 			if want := strings.TrimSpace(stop.PlainTitle()); c.Title != want {
 				t.Fatalf("chapter %d has the title %q, want %q", c.N, c.Title, want)
 			}
-			if got, want := visible(b.String()), visible(notes.HTML(stop.Text)); got != want {
+			want := visible(notes.HTML(stop.Text))
+			if got := visible(b.String()); got != want {
 				t.Fatalf("chapter %d has the text %q, want %q", c.N, got, want)
 			}
 			if !stop.IsOn(c.Shown.At) {

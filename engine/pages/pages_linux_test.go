@@ -19,7 +19,7 @@ func TestPagesAreLarge(t *testing.T) {
 		t.Fatalf("Make returned %d elements or some that are not zero, want %d zeros", len(s), 1<<20)
 	}
 	if flags := flagsAt(t, uintptr(unsafe.Pointer(&s[1<<19]))); strings.Contains(flags, " hg") != has {
-		t.Errorf("in the middle of the slice memory has the flags%s; the system has large pages: %v", flags, has)
+		t.Errorf("the middle of the slice has the memory flags%s; want hg among them: %v", flags, has)
 	}
 }
 

@@ -108,7 +108,7 @@ func TestLoop(t *testing.T) {
 			t.Errorf("%s: the last state equals that of step %d, want %d", c.id, d.Loop, c.want)
 		}
 		if shown := strings.Contains(d.Draw().Steps, "the state of step"); shown != (c.want >= 0) {
-			t.Errorf("%s: drawn: %v", c.id, shown)
+			t.Errorf("%s: the loop is drawn: %v, want %v", c.id, shown, c.want >= 0)
 		}
 	}
 }
@@ -119,7 +119,7 @@ func TestStandingStillIsNoLoop(t *testing.T) {
 	m := trace.Machine
 	trace = engine.Replay(m, engine.Schedule{"apply:om1", "flush:om1", "flush:om1"})
 	if d := spacetime.Of(s.Components, trace, 0, 1, 3, nil); d.Loop != -1 {
-		t.Errorf("the run is said to be back at step %d", d.Loop)
+		t.Errorf("the run is said to be back at step %d, want no loop", d.Loop)
 	}
 }
 
@@ -141,7 +141,7 @@ func TestLabelsFit(t *testing.T) {
 			}
 			for x, n := range lines {
 				if n > 2 {
-					t.Errorf("%s %s: the label at x=%s has %d lines", s.ID, p.Name, x, n)
+					t.Errorf("%s %s: the label at x=%s has %d lines, want at most 2", s.ID, p.Name, x, n)
 				}
 			}
 		}
@@ -156,7 +156,7 @@ func wellFormed(t *testing.T, name string, pictures ...string) {
 			if _, err := d.Token(); errors.Is(err, io.EOF) {
 				break
 			} else if err != nil {
-				t.Fatalf("%s: %v in %s", name, err, picture)
+				t.Fatalf("%s is not well-formed: %v in %s", name, err, picture)
 			}
 		}
 	}

@@ -31,13 +31,13 @@ func TestFlightsEndWhereTheyAreReceived(t *testing.T) {
 		{From: 1, To: 0, Start: 3, End: 4, Received: true, Says: "west to east: card, sent in step 3, received in step 4"},
 	}
 	if !slices.Equal(d.Flights, want) || len(d.Steps[0].Arrows) > 0 {
-		t.Errorf("the flights are %+v, and step 1 has the arrows %v", d.Flights, d.Steps[0].Arrows)
+		t.Errorf("the flights are %+v, and step 1 has the arrows %v; want %+v and no arrows", d.Flights, d.Steps[0].Arrows, want)
 	}
 	if picture := d.Draw().Steps; strings.Count(picture, `class="tip"`) != 2 || strings.Contains(picture, "pending") {
-		t.Errorf("the picture is %s", picture)
+		t.Errorf("want two arrow tips and no pending message in the picture %s", picture)
 	}
 	if picture := diagramOf(t, "pipes.out", 1, 2).Draw().Steps; strings.Count(picture, `class="arrow pending"`) != 2 {
-		t.Errorf("two messages that nobody has received are drawn as %s", picture)
+		t.Errorf("want two pending arrows for the messages that nobody has received, in the picture %s", picture)
 	}
 }
 
@@ -45,6 +45,6 @@ func TestFlightsAreCutAtTheWindow(t *testing.T) {
 	picture := diagramOf(t, "bag.out", 2, 3).Draw().Steps
 	wellFormed(t, "bag.out", picture)
 	if strings.Count(picture, `class="arrow"`) != 2 || strings.Count(picture, `class="tip"`) != 1 || strings.Contains(picture, `d="M-`) {
-		t.Errorf("the picture is %s", picture)
+		t.Errorf("want two arrows, one tip and no path that begins left of the picture %s", picture)
 	}
 }

@@ -14,7 +14,7 @@ func TestPropertyTableStandsInForRows(t *testing.T) {
 		drawing := scene.Scene{Nodes: []scene.Node{{Key: "a"}}, Comparison: &scene.Comparison{IsOfProperty: true}, Aligned: rows}
 		markup := render(t, stage.Sample(drawing, drawing, "").Render(stage.Options{OmitsEdits: true}))
 		if got := strings.Contains(markup, "read by the property"); got != (rows == nil) {
-			t.Errorf("with %d aligned columns, the table is drawn: %t", len(rows), got)
+			t.Errorf("with %d aligned columns, the table is drawn: %t, want %t", len(rows), got, rows == nil)
 		}
 	}
 }

@@ -82,7 +82,7 @@ func TestModelWithoutData(t *testing.T) {
 		}
 		badges := marked(render(t, drawn.Render(stage.Options{})), "harm badged")
 		if (badges != nil) != (c.lane == "broken") {
-			t.Errorf("%s at %d: the failure's badge is on %q", c.preset, step, badges)
+			t.Errorf("%s at %d: the failure's badge is on %q; want a badge: %t", c.preset, step, badges, c.lane == "broken")
 		}
 	}
 }
@@ -91,7 +91,7 @@ func TestOutlookStandsAloneWhereEachReplicaLags(t *testing.T) {
 	// om1 has applied more than om2, and flushed less.
 	_, f := annotated(t, "hdds-16092?e=a1.a1.a1.a2.a2", "", 0)
 	if got, differ := stage.NewOutcomeBand(f, 5).Agreement(5, "Outlook."); got != "Outlook." || !differ {
-		t.Errorf("got %q, %t", got, differ)
+		t.Errorf("Agreement = %q, %t; want %q, true", got, differ, "Outlook.")
 	}
 }
 
@@ -122,7 +122,7 @@ func TestEqualValueHasNoUnpatchedHint(t *testing.T) {
 		drawn, _ := annotated(t, "hdds-16810?v=lockstep.on&p=report", engine.SetupPatched, step)
 		hasHint := func(p scene.Place) bool { return strings.HasPrefix(p.Hint, "unpatched") }
 		if got := slices.ContainsFunc(drawn.Scene.Node("d3").Places, hasHint); got != want {
-			t.Errorf("at step %d the hint shows: %t", step, got)
+			t.Errorf("at step %d the hint shows: %t, want %t", step, got, want)
 		}
 	}
 }

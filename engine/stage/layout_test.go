@@ -30,7 +30,7 @@ func sheetSize(t *testing.T, selector, property string) Em {
 func TestSheetsHaveThePlannedSizes(t *testing.T) {
 	compare := func(name string, planned, drawn Em) {
 		if math.Abs(float64(planned-drawn)) > 0.001 {
-			t.Errorf("%s is planned with %.2f, and drawn with %.2f", name, planned, drawn)
+			t.Errorf("%s is planned with %.2f, and drawn with %.2f; want the same size", name, planned, drawn)
 		}
 	}
 	for _, c := range []struct {

@@ -10,10 +10,10 @@ import (
 func TestSlotGroups(t *testing.T) {
 	p := scene.Place{Heads: []string{"block 0\nchunk 1", "block 0\nchunk 2", "block 1\nchunk 3"}, Items: make([]scene.Item, 3)}
 	if got := (&column{Place: p}).slotGroups(); !slices.Equal(got, []slotGroup{{"block 0", 2}, {"block 1", 1}}) {
-		t.Errorf("the groups are %v", got)
+		t.Errorf("the groups are %v, want block 0 with 2 slots and block 1 with 1", got)
 	}
 	if _, got := nameSlots([]scene.Place{p}); !slices.Equal(got, []string{"chunk 1", "chunk 2", "chunk 3"}) {
-		t.Errorf("the slots are named %q", got)
+		t.Errorf("the slots are named %q, want chunk 1 to chunk 3", got)
 	}
 }
 

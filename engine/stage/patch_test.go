@@ -88,7 +88,7 @@ func TestOneHarmAndOneCauseHaveABadge(t *testing.T) {
 			t.Errorf("%s: a phone shows only %q", c.id, essential)
 		}
 		if compact := render(t, drawn.Render(stage.Options{Compact: true})); len(marked(compact, "harm badged")) != 1 {
-			t.Errorf("%s: a card has the badges %q", c.id, marked(compact, "harm badged"))
+			t.Errorf("%s: a card has the badges %q, want one", c.id, marked(compact, "harm badged"))
 		}
 	}
 }
@@ -137,7 +137,7 @@ func TestNothingIsGreenByMistake(t *testing.T) {
 			drawn, _ := annotated(t, link, "", step)
 			markup := render(t, drawn.Render(stage.Options{}))
 			if green := slices.Concat(marked(markup, "patch"), marked(markup, "agrees"), marked(markup, "again")); green != nil {
-				t.Errorf("%s: step %d of %s marks %q", why, step, link, green)
+				t.Errorf("%s: step %d of %s marks %q, want nothing green", why, step, link, green)
 			}
 		}
 	}

@@ -12,6 +12,6 @@ func TestProseProtectsIdentifiers(t *testing.T) {
 	}
 	const want = `Each OM refuses <span translate="no">DeleteBucket</span>: &lt;CONTAINS&gt; <span translate="no">NOT_FOUND</span>.`
 	if html.String() != want {
-		t.Errorf("got %s", html.String())
+		t.Errorf("got the HTML\n%s\nwant\n%s", html.String(), want)
 	}
 }

@@ -43,7 +43,7 @@ func TestShapesGiveNoAnswerAway(t *testing.T) {
 		for _, hides := range []bool{false, true} {
 			markup := render(t, drawn.Render(stage.Options{Hide: func(key string) bool { return hides && key == c.hidden }}))
 			if strings.Contains(markup, c.shape) == hides {
-				t.Errorf("%s: %s is hidden: %t, and %s is drawn: %[3]t", c.link, c.hidden, hides, c.shape)
+				t.Errorf("%s: %s is hidden: %t, and %s is drawn: %t, want %t", c.link, c.hidden, hides, c.shape, hides, !hides)
 			}
 		}
 	}

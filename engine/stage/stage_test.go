@@ -164,7 +164,7 @@ func TestOnlyTheStepsOwnMessageHasAnArrow(t *testing.T) {
 		for step, want := range []bool{false, true, false} {
 			drawn := stage.New(&engine.Scenario{}, replay(m, "send:a", "write:b"), step, max(0, step-1))
 			if got := arrow.MatchString(render(t, drawn.Render(stage.Options{}))); got != want {
-				t.Errorf("%s, step %d: the message has an arrow: %v", layout, step, got)
+				t.Errorf("%s, step %d: the message has an arrow: %v, want %v", layout, step, got, want)
 			}
 		}
 	}

@@ -121,7 +121,7 @@ func testSignsFollowTheCells(t *testing.T, runs int) {
 			replicas, columns := drawn.Table()
 			isSingleOM := s.ID == "hdds-17579" && !f.Trace.ComparesReplicas() // it declares its row
 			if (replicas != nil) != (f.Trace.ComparesReplicas() || isSingleOM) {
-				t.Fatalf("%s has %d rows", account.At, len(replicas))
+				t.Fatalf("%s has %d rows, want some exactly if it compares replicas or has a single OM", account.At, len(replicas))
 			}
 			for key, rows := range comparedCells[s.ID] {
 				i := slices.IndexFunc(columns, func(c stage.Column) bool { return c.Key == key })
@@ -272,7 +272,7 @@ func TestUnlikeSlotsAreMarked(t *testing.T) {
 func TestLaneNamesEachFailure(t *testing.T) {
 	_, f := annotated(t, "hdds-16810?v=d1-start.4.d2-start.b1-only&e=st3-2-1.f3-2.rp3-2-1.ra3", "", 0)
 	if step, word := stage.NewOutcomeBand(f, f.Trace.Len()).Outcome(); step != 20 || word != "✕ stays behind" {
-		t.Errorf("the lane ends with %q from step %d", word, step)
+		t.Errorf("the lane ends with %q from step %d, want %q from step 20", word, step, "✕ stays behind")
 	}
 }
 
@@ -310,7 +310,8 @@ func TestTableGivesNoAnswerAway(t *testing.T) {
 			t.Errorf("%q does not go with the values", hint)
 		}
 	}
-	if got, want := barWords(hidden), []string{"flushed", "applied", "applied", "?"}; !slices.Equal(got, want) {
+	want := []string{"flushed", "applied", "applied", "?"}
+	if got := barWords(hidden); !slices.Equal(got, want) {
 		t.Errorf("the bars say %q, want %q", got, want)
 	}
 }

@@ -41,7 +41,7 @@ func testAxisKeepsOrderAndHoldsStill(t *testing.T, runs int) {
 		start := drawingOf(0, r).layOut()
 		for n := range r.trace.Steps {
 			if x, next := start.axis.x(n), start.axis.x(n+1); !(0 <= x && x < next && next <= 1) {
-				t.Fatalf("%s: step %d is at %v, and the next at %v", link, n, x, next)
+				t.Fatalf("%s: step %d is at %v, and the next at %v; want them to ascend between 0 and 1", link, n, x, next)
 			}
 		}
 		for _, e := range r.Events {
@@ -167,7 +167,7 @@ func TestPhoneNamesCauseFailureAndCurrentEvent(t *testing.T) {
 				isEssential := n.Step == e.Step || (n.look == cause || n.look == failure) && !isSeen[n.look]
 				isSeen[n.look] = true
 				if isEssential != hasLabel(n, phoneWidth) {
-					t.Errorf("%s, step %d: %q is named: %v", link, e.Step, n.text, !isEssential)
+					t.Errorf("%s, step %d: %q is named: %v, want %v", link, e.Step, n.text, !isEssential, isEssential)
 				}
 			}
 		}
@@ -185,7 +185,7 @@ func TestOnlyAnOwnRunHasRoutine(t *testing.T) {
 		lanes := len(l.rows) - 1
 		hasDots := l.dotPaths(l.rows[1])[routineDot] != nil
 		if lanes != c.lanes || hasDots != c.isOwn {
-			t.Errorf("%+v: it has %d lanes, and routine dots: %v", c, lanes, hasDots)
+			t.Errorf("%+v: it has %d lanes, and routine dots: %v; want %d and %v", c, lanes, hasDots, c.lanes, c.isOwn)
 		}
 	}
 }
@@ -206,11 +206,11 @@ func TestConcealedDrawingGivesNothingAway(t *testing.T) {
 	d.Conceals = true
 	l := d.layOut()
 	if kind, _ := l.caption(); kind != "" || len(namesOf(l)) == 0 {
-		t.Errorf("it has the caption %q and %d names", kind, len(namesOf(l)))
+		t.Errorf("it has the caption %q and %d names, want no caption and some names", kind, len(namesOf(l)))
 	}
 	for _, n := range namesOf(l) {
 		if n.Step > d.Step || n.look != plain {
-			t.Errorf("it shows %q at step %d", n.text, n.Step)
+			t.Errorf("it shows %q at step %d, want only plain names up to step %d", n.text, n.Step, d.Step)
 		}
 	}
 }

@@ -43,7 +43,7 @@ func TestWordsOfHistories(t *testing.T) {
 			texts = append(texts, s.text)
 		}
 		if got := strings.Join(texts, "; "); got != c.want {
-			t.Errorf("%+v: got %q", c, got)
+			t.Errorf("%+v: got %q, want %q", c, got, c.want)
 		}
 	}
 }

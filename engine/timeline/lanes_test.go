@@ -20,6 +20,6 @@ func TestFiveNodesKeepTheirLanesBesideSharedVariables(t *testing.T) {
 	}
 	run := OfTrace(s, engine.Replay(s.Default().Machine(), s.Run))
 	if got := strings.Join(Drawing{}.lanesOf(run), " "); got != "s1 s2 s3 s4 s5 shared" {
-		t.Errorf("the lanes are %q", got)
+		t.Errorf("the lanes are %q, want %q", got, "s1 s2 s3 s4 s5 shared")
 	}
 }

@@ -205,8 +205,9 @@ func checkHistories(t *testing.T, link string, r *Run) {
 				cell, _ := view.Cell(w.node + "/" + key)
 				kinds[w.kind] = true
 				values[[2]string{w.kind, cell.Value}] = true
-				if got, want := textAt(w, n), r.cellText(drawn, w.node+"/"+key, cell); got != want {
-					t.Fatalf("%s, step %d: the history of %s/%s has %q, and the cell %q", link, n, w.node, key, got, want)
+				want := r.cellText(drawn, w.node+"/"+key, cell)
+				if got := textAt(w, n); got != want {
+					t.Fatalf("%s, step %d: the history of %s/%s has %q, want the cell's text %q", link, n, w.node, key, got, want)
 				}
 			}
 			isExcused := slices.Contains(dismissibleValues, key) && r.isDismissed(n, key)
@@ -221,7 +222,8 @@ func checkHistories(t *testing.T, link string, r *Run) {
 func TestReportsHaveTheirMainValues(t *testing.T) {
 	for _, s := range reports() {
 		r := runAt(t, s.ID+"?p=report")
-		if got, want := r.MainValues(r.trace.View(0)), r.trace.MainValues(); !slices.Equal(got, want) {
+		got := r.MainValues(r.trace.View(0))
+		if want := r.trace.MainValues(); !slices.Equal(got, want) {
 			t.Errorf("%s offers %v, but declares %v", s.ID, got, want)
 		}
 	}

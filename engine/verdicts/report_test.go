@@ -16,7 +16,7 @@ import (
 func TestReportSetupIsSearchedIfUndeclared(t *testing.T) {
 	declared := hdds13086.Scenario()
 	if text, err := verdicts.CheckReport(t.Context(), declared); text != "" || err != nil {
-		t.Errorf("a declared setup gives %q, %v", text, err)
+		t.Errorf("a declared setup gives %q, %v; want no text and no error", text, err)
 	}
 	draft := *declared
 	draft.Setups = nil
@@ -31,7 +31,7 @@ func TestReportSetupIsSearchedIfUndeclared(t *testing.T) {
 	}
 	want := explore.Search(t.Context(), s.Default().Machine(), explore.Options{})
 	if diff := cmp.Diff(want, verdicts.Read(s)[s.Default()]); diff != "" || len(verdicts.ReadSimulations(s)) > 0 {
-		t.Errorf("%s(- found, + read):\n%s", s.ReportVerdicts, diff)
+		t.Errorf("want the found result and no simulations in\n%smismatch (-want +got):\n%s", s.ReportVerdicts, diff)
 	}
 }
 

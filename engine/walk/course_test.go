@@ -9,7 +9,8 @@ func TestSummaryLabels(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, want := w.Chapters[0].Shown.Text, "In brief.\n\n"+label+" a.\n\n**Cause:** b."; got != want {
+		want := "In brief.\n\n" + label + " a.\n\n**Cause:** b."
+		if got := w.Chapters[0].Shown.Text; got != want {
 			t.Errorf("the summary is %q, want %q", got, want)
 		}
 	}

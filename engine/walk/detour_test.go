@@ -73,7 +73,7 @@ func TestEachSwitchActsAlone(t *testing.T) {
 	}
 	all := w.Chapters[1].Move.Detours
 	if len(all) != 2 || all[0].Text != "The other one refuses." {
-		t.Fatalf("two switches have %d detours", len(all))
+		t.Fatalf("two switches have %d detours, want 2, the first with the text %q", len(all), "The other one refuses.")
 	}
 	for i, want := range []struct {
 		on, off  string

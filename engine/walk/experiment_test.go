@@ -44,13 +44,13 @@ func TestExperiment(t *testing.T) {
 	first := w.Chapters[0].Experiment
 	second := w.Chapters[1].Experiment
 	if late := first.Trial("oldlate"); late.From != 18 || late.At.Step != 22 || late.IsKnown {
-		t.Errorf("the late cell plays from %d to %d; it is known: %v", late.From, late.At.Step, late.IsKnown)
+		t.Errorf("the late cell plays from %d to %d; it is known: %v; want 18, 22 and false", late.From, late.At.Step, late.IsKnown)
 	}
 	if first.Trial(address.Revealed).Key != "oldearly" || first.Trial("newearly") != nil {
 		t.Error("the first experiment has another point, or a cell of the second")
 	}
 	if !slices.Equal(second.Columns, []string{"at once"}) || !slices.Equal(second.Rows, []string{"Unpatched", "Patched"}) {
-		t.Errorf("the second grid has the columns %q and the rows %q", second.Columns, second.Rows)
+		t.Errorf("the second grid has the columns %q and the rows %q, want [at once] and [Unpatched Patched]", second.Columns, second.Rows)
 	}
 	if known := second.Trial("oldearly"); !known.IsKnown || known.IsPoint || second.Trial("oldlate") != nil {
 		t.Errorf("the second grid has the earlier cell %+v, or one without a column", known)

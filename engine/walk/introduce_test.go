@@ -74,7 +74,7 @@ func TestUnseenCells(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := w.Chapters[1].Shown.Unseen(); !slices.Equal(got, []string{"om2/bucket/b"}) {
-		t.Errorf("the chapter speaks of %v, which are blank", got)
+		t.Errorf("the chapter speaks of %v, which are blank; want only om2/bucket/b", got)
 	}
 }
 

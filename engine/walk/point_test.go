@@ -18,7 +18,7 @@ func TestPointingAndVersusMistakes(t *testing.T) {
 		"{{versus A | B | under none}}":        false,
 	} {
 		if _, err := read("## Title\n\n" + line + "\n\n> preset report at 3\n\n> show om1/applied\n"); isValid != (err == nil) {
-			t.Errorf("%q gives the error %v", line, err)
+			t.Errorf("%q gives the error %v; want it to be valid: %v", line, err, isValid)
 		}
 	}
 }

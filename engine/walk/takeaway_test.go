@@ -22,7 +22,7 @@ func TestTakeaway(t *testing.T) {
 		summary + "{{strips report 999 | Try}}",
 	} {
 		if _, err := read(text + command); err == nil {
-			t.Errorf("%q is accepted", text)
+			t.Errorf("%q is accepted, want an error", text)
 		}
 	}
 }

@@ -56,33 +56,35 @@ func TestQuestion(t *testing.T) {
 		t.Fatal(err)
 	}
 	if len(w.Chapters) != 2 || w.Chapters[0].Title != "First" || w.Chapters[1].Ask != nil {
-		t.Fatalf("the chapters are %+v", w.Chapters)
+		t.Fatalf("the chapters are %+v, want two: First, and one without a question", w.Chapters)
 	}
 	c := w.Chapters[0]
 	if c.Before.Text != "Before.\n\nAbove the question." || c.Shown.Text != "After." {
-		t.Errorf("beside the question stands %q, after it %q", c.Before.Text, c.Shown.Text)
+		t.Errorf("beside the question stands %q, after it %q; want %q and %q",
+			c.Before.Text, c.Shown.Text, "Before.\n\nAbove the question.", "After.")
 	}
 	if c.Before.At.Step != 14 || len(c.Before.At.Schedule) != 14 || c.Shown.At.String() != "/s/hdds-17458?k=15&p=report" {
-		t.Errorf("the states are %s and %s", c.Before.At, c.Shown.At)
+		t.Errorf("the states are %s and %s, want step 14 of 14 and /s/hdds-17458?k=15&p=report", c.Before.At, c.Shown.At)
 	}
 	var choices []string
 	for _, o := range c.Ask.Choices {
 		choices = append(choices, o.Text+" "+o.Where)
 		if o.Right != (o.Text == "CONTAINS_SNAPSHOT") {
-			t.Errorf("right: %+v", o)
+			t.Errorf("got the option %+v, want only CONTAINS_SNAPSHOT to be right", o)
 		}
 		if o.Where == "" && !o.Right {
 			continue
 		}
 		if shown := answer(t, o.At.Setup, o.At.Schedule[:o.At.Step]); shown != o.Text && shown != "WAITING" {
-			t.Errorf("the state of %s shows %s", o.Text, shown)
+			t.Errorf("the state of %s shows %s, want that answer or WAITING", o.Text, shown)
 		}
 	}
-	if got := strings.Join(choices, "; "); got != "OK with the setup skip-marker; It waits. in the preset patched; CONTAINS_SNAPSHOT ; BUCKET_NOT_FOUND " {
-		t.Errorf("the choices are %s", got)
+	const wantChoices = "OK with the setup skip-marker; It waits. in the preset patched; CONTAINS_SNAPSHOT ; BUCKET_NOT_FOUND "
+	if got := strings.Join(choices, "; "); got != wantChoices {
+		t.Errorf("the choices are %q, want %q", got, wantChoices)
 	}
 	if got := strings.Join(c.Ask.Cells, " "); got != "om2/answer/4" {
-		t.Errorf("it asks about %s", got)
+		t.Errorf("it asks about %s, want om2/answer/4", got)
 	}
 }
 
@@ -211,7 +213,7 @@ func TestAbout(t *testing.T) {
 		t.Error(diff)
 	}
 	if w.Chapters[0].Shown.Text != "Text." {
-		t.Errorf("its text is %q", w.Chapters[0].Shown.Text)
+		t.Errorf("its text is %q, want %q", w.Chapters[0].Shown.Text, "Text.")
 	}
 	for about, want := range map[string]string{
 		"{{chapter Back}}":        "write a name of small letters",
@@ -260,6 +262,6 @@ func TestFind(t *testing.T) {
 		}
 	}
 	if i, exact := walk.Find(moved, address.Chapter{Name: "x"}); i != -1 || exact {
-		t.Errorf("an unknown name leads to chapter %d", i)
+		t.Errorf("an unknown name leads to chapter %d, exactly: %v; want -1, false", i, exact)
 	}
 }

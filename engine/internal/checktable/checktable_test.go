@@ -45,10 +45,10 @@ func TestOnlyCompleteSearchesPass(t *testing.T) {
 		{name: "unfinished", found: unfinished},
 	} {
 		if cell := table.Judge(table.Patched(), c.found); cell.Passes() != c.passes {
-			t.Errorf("%s: the patch has the cell %+v", c.name, cell)
+			t.Errorf("%s: the patch has the cell %+v, want Passes() = %v", c.name, cell, c.passes)
 		}
 		if _, ok := table.Needed(c.found); ok != c.passes {
-			t.Errorf("%s: the table claims to know which nodes need the patch: %v", c.name, ok)
+			t.Errorf("%s: the table claims to know which nodes need the patch: %v, want %v", c.name, ok, c.passes)
 		}
 	}
 }
@@ -57,7 +57,7 @@ func TestFailureWithoutAGuaranteeIsAnAssumption(t *testing.T) {
 	table := tableOf("hdds-17458")
 	cell := table.Judge(versionRow(t, table, "trust the marker, IDs from RocksDB"), verdicts.FindInTable)
 	if !cell.Passes() || len(cell.Assumes) != 1 {
-		t.Errorf("the cell is %+v", cell)
+		t.Errorf("the cell is %+v, want it to pass with one assumption", cell)
 	}
 }
 
@@ -66,10 +66,10 @@ func TestFailureOfThePatchCountsAgainstNoOtherRow(t *testing.T) {
 	table := tableOf("etcd-13766")
 	defrag := []string{"a defragmentation"}
 	if cell := table.Judge(table.Patched(), verdicts.FindInTable); !cell.Passes() || !slices.Equal(cell.Shared, defrag) {
-		t.Errorf("the patch has the cell %+v", cell)
+		t.Errorf("the patch has the cell %+v, want it to pass with Shared = %v", cell, defrag)
 	}
 	if cell := table.Judge(versionRow(t, table, "3.5.6"), verdicts.FindInTable); !cell.Passes() || !slices.Equal(cell.Spared, defrag) {
-		t.Errorf("3.5.6 has the cell %+v", cell)
+		t.Errorf("3.5.6 has the cell %+v, want it to pass with Spared = %v", cell, defrag)
 	}
 }
 
@@ -77,7 +77,7 @@ func TestFailureInOtherSettingsCounts(t *testing.T) {
 	table := tableOf("hdds-16804")
 	cell := table.Judge(versionRow(t, table, "term in task equality"), verdicts.FindInTable)
 	if len(cell.Failures) != 1 || cell.Failures[0].Settings != "two threads" {
-		t.Errorf("the failures are %+v", cell.Failures)
+		t.Errorf("the failures are %+v, want one, with two threads", cell.Failures)
 	}
 }
 
@@ -95,7 +95,7 @@ func TestNodesThatNeedThePatch(t *testing.T) {
 		nodes, _ := table.Needed(verdicts.FindInTable)
 		isEnough := table.IsEnough(table.Patch(), nodes, nil, verdicts.FindInTable)
 		if !slices.Equal(nodes, c.nodes) || isEnough != c.isEnough {
-			t.Errorf("%s: %v need the patch; that is enough: %v", c.id, nodes, isEnough)
+			t.Errorf("%s: %v need the patch; that is enough: %v; want %v and %v", c.id, nodes, isEnough, c.nodes, c.isEnough)
 		}
 	}
 }

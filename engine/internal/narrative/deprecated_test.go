@@ -20,7 +20,8 @@ func TestDeprecatedAnswersStay(t *testing.T) {
 	} {
 		n := narrative.Narrative{Account: analysis.NewPageAccount(nil, parse(t, c.link))}.Judged(false)
 		if n.IsOwn != c.isOwn || n.FollowsPreset() != c.followsPreset || n.HasMissedGoal() != c.hasMissedGoal {
-			t.Errorf("%s is own: %v, follows a preset: %v, has missed the goal: %v", c.name, n.IsOwn, n.FollowsPreset(), n.HasMissedGoal())
+			t.Errorf("%s is own: %v, follows a preset: %v, has missed the goal: %v; want %v, %v, %v",
+				c.name, n.IsOwn, n.FollowsPreset(), n.HasMissedGoal(), c.isOwn, c.followsPreset, c.hasMissedGoal)
 		}
 	}
 }

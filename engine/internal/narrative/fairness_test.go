@@ -68,7 +68,8 @@ func compareBoxes(t *testing.T, n narrative.Narrative) (pairs int) {
 			hasSameSign := words[i].Sign == words[j].Sign || isTickWithheld // see testPartialUpgrades
 			pairs++
 			if !hasSameSign || words[i].Label != words[j].Label {
-				t.Errorf("%s (endings: %v) has %q beside %q", n.Account.At, n.Guide.GivesEndings, words[j], words[i])
+				t.Errorf("%s (endings: %v) has %q beside %q, want the same sign and label",
+					n.Account.At, n.Guide.GivesEndings, words[j], words[i])
 			}
 		}
 	}

@@ -96,10 +96,10 @@ func TestOnlyPagesExcuseAWait(t *testing.T) {
 	at := parse(t, pausedWhileWaiting)
 	end := analysis.NewAccount(nil, at).Forecast.StepInto(at, 99)
 	if a := analysis.NewAccount(nil, end); a.Forecast.End != analysis.Harm || a.Run().Status() != analysis.Violated {
-		t.Errorf("programs read %s and %s", a.Forecast.End, a.Run().Status())
+		t.Errorf("programs read %s and %s, want %s and %s", a.Forecast.End, a.Run().Status(), analysis.Harm, analysis.Violated)
 	}
 	if a := analysis.NewPageAccount(nil, end); a.Forecast.End != analysis.Well || a.Run().Status() != analysis.Clean {
-		t.Errorf("pages read %s and %s", a.Forecast.End, a.Run().Status())
+		t.Errorf("pages read %s and %s, want %s and %s", a.Forecast.End, a.Run().Status(), analysis.Well, analysis.Clean)
 	}
 	last := len(end.Schedule) - 1
 	if analysis.NewPageAccount(nil, end).Run().Peek(last, end.Schedule[last]).HasDefect() {
@@ -107,10 +107,11 @@ func TestOnlyPagesExcuseAWait(t *testing.T) {
 	}
 	resumed := parse(t, pausedWhileWaiting+".u2")
 	if got := analysis.NewAccount(nil, resumed).Outlook().Harm; got != analysis.HarmPossible {
-		t.Errorf("after resuming, programs read that a failure is %s", got)
+		t.Errorf("after resuming, programs read that a failure is %s, want %s", got, analysis.HarmPossible)
 	}
 	if a := analysis.NewPageAccount(nil, resumed); a.Outlook().Harm != analysis.HarmImpossible || a.Forecast.At(5) != analysis.Well {
-		t.Errorf("after resuming, a failure is %s, and the pause is %s", a.Outlook().Harm, a.Forecast.At(5))
+		t.Errorf("after resuming, a failure is %s, and the pause is %s; want %s and %s",
+			a.Outlook().Harm, a.Forecast.At(5), analysis.HarmImpossible, analysis.Well)
 	}
 }
 
@@ -119,7 +120,7 @@ func TestCrashOfIdleFollowerIsNoTickAndNoWait(t *testing.T) {
 	h := n.Headline(scene.Scene{})
 	c := n.Account.RunEnding().Conclusion
 	if h.Mark != "" || c.WaitsFor != "" {
-		t.Errorf("got %+v and %+v", h, c)
+		t.Errorf("got %+v and %+v, want no mark and nothing to wait for", h, c)
 	}
 }
 
@@ -127,7 +128,7 @@ func TestDiskDamageIsCalledDamage(t *testing.T) {
 	n := tell(nil, parse(t, "hdds-16810?v=damage.on&e=dm2-10-x&p=converges"))
 	texts := []string{n.Account.Forecast.HarmLabel(), n.Outcome().Label, n.Outcome().Sentence, n.Headline(scene.Scene{}).Text}
 	if slices.ContainsFunc(texts, func(s string) bool { return !strings.Contains(s, "damage") }) {
-		t.Errorf("got %q", texts)
+		t.Errorf("got %q, want each to mention the damage", texts)
 	}
 }
 
@@ -135,7 +136,7 @@ func TestReadThatNobodyMakesIsHypothetical(t *testing.T) {
 	n := tell(nil, parse(t, "hdds-16810?v=layout.suite&e=st2-1-3.f2-1.rp2-1-0"))
 	for _, text := range []string{n.Outcome().Sentence, n.Headline(scene.Scene{}).Text, n.Account.Summarize(n.Step).Failure} {
 		if !strings.Contains(text, "would serve") {
-			t.Errorf("got %q", text)
+			t.Errorf("got %q, want it to contain %q", text, "would serve")
 		}
 	}
 }

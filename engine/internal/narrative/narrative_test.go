@@ -191,7 +191,7 @@ func TestShortOutcomeKeepsItsQualification(t *testing.T) {
 	}
 	for _, c := range qualified {
 		if got := label(c); got == "" || got == label(analysis.Conclusion{Kind: c.Kind}) {
-			t.Errorf("%+v is shortened to %q", c, got)
+			t.Errorf("%+v is shortened to %q, want a label that keeps the qualification", c, got)
 		}
 	}
 }
@@ -234,7 +234,7 @@ func TestLastingDefectIsNotCalledSafe(t *testing.T) {
 	for end, want := range map[analysis.Outcome]bool{analysis.Well: true, analysis.Dormant: false} {
 		box := analysis.Box{Ending: analysis.Ending{Outcome: end, Conclusion: analysis.Conclusion{Kind: analysis.CannotFail}}}
 		if got := narrative.LabelOf(box); strings.Contains(got, "cannot fail") != want {
-			t.Errorf("a run that ends as %s has the label %q", end, got)
+			t.Errorf("a run that ends as %s has the label %q; want it to say that it cannot fail: %v", end, got, want)
 		}
 	}
 }
@@ -243,7 +243,7 @@ func TestPictureWarnsOfAnotherOrder(t *testing.T) {
 	for link, want := range map[string]bool{"hdds-17458?v=om2.wait&p=report": true, "hdds-17458?p=patched": false} {
 		warnings := tell(nil, parse(t, link)).Warnings()
 		if got := strings.Contains(warnings[0].Title, "another one fails"); got != want {
-			t.Errorf("%s has the warnings %q", link, warnings)
+			t.Errorf("%s has the warnings %q; want the first to say that another one fails: %v", link, warnings, want)
 		}
 	}
 }

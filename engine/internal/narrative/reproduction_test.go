@@ -15,7 +15,7 @@ func TestOnlyTheReportedFailureReproducesTheTicket(t *testing.T) {
 		at.Preset = ""
 		n := tell(nil, at)
 		if got := narrative.Reproduction(n); n.FailureStep() < 0 || (got != "") != want {
-			t.Errorf("%s, built by hand, fails at step %d and says %q", link, n.FailureStep(), got)
+			t.Errorf("%s, built by hand, fails at step %d and says %q; want a failure, and a text: %v", link, n.FailureStep(), got, want)
 		}
 	}
 }

@@ -20,7 +20,7 @@ func account(t *testing.T, link string) *printed.Account {
 	id, query, _ := strings.Cut(link, "?")
 	at, err := address.Parse(reports, "/s/"+id, query)
 	if err != nil || at.Unknown != nil {
-		t.Fatalf("%s: %v, unknown events %v", link, err, at.Unknown)
+		t.Fatalf("parsing %s: got the error %v and the unknown events %v, want neither", link, err, at.Unknown)
 	}
 	return printed.NewAccount(nil, at)
 }
@@ -31,7 +31,7 @@ func TestReleasedWordsStayWherePagesAgree(t *testing.T) {
 		t.Error("the outcomes are not the released ones")
 	}
 	if own, others := a.Outlook(); own != a.Released.Outlook() || others != nil {
-		t.Errorf("the outlook is %q, with %d others", own.Text, len(others))
+		t.Errorf("the outlook is %q, with %d others, want the released outlook and no others", own.Text, len(others))
 	}
 	for i, e := range a.Endings() {
 		if released := a.Released.Endings()[i]; e.Text != released.Text {
@@ -42,11 +42,13 @@ func TestReleasedWordsStayWherePagesAgree(t *testing.T) {
 
 func TestWaitIsNoFailure(t *testing.T) {
 	a := account(t, patchedWithPauses+"&e=a1.a1.a2.p2")
-	if released, got := a.Released.Endings()[0], a.Endings()[0]; released.Sign != analysis.Bad || got.Sign != analysis.NoSign {
-		t.Errorf("the run ends with %q, and was released with %q", got.Ending, released.Ending)
+	released := a.Released.Endings()[0]
+	got := a.Endings()[0]
+	if released.Sign != analysis.Bad || got.Sign != analysis.NoSign {
+		t.Errorf("the run ends with %q, and was released with %q; want no sign, and the bad sign as released", got.Ending, released.Ending)
 	}
 	if end := a.Outcomes().End; end != analysis.Well {
-		t.Errorf("the outcome is %s", end)
+		t.Errorf("the outcome is %s, want %s", end, analysis.Well)
 	}
 }
 
@@ -54,7 +56,8 @@ func TestPossibleWaitIsNoRisk(t *testing.T) {
 	a := account(t, patchedWithPauses+"&e=a1.a1.a1")
 	own, _ := a.Outlook()
 	if released := a.Released.Outlook().Harm; released != analysis.HarmPossible || own.Harm != analysis.HarmImpossible {
-		t.Errorf("a failure is %s, and was released as %s", own.Harm, released)
+		t.Errorf("a failure is %s, and was released as %s; want %s and %s",
+			own.Harm, released, analysis.HarmImpossible, analysis.HarmPossible)
 	}
 }
 
@@ -62,7 +65,8 @@ func TestIncompleteSearchBorrowsACounterexample(t *testing.T) {
 	a := account(t, "kafka-kip-101?v=b1.kip-279.b2.kip-101.b3.kip-101.brokers.3.crashes.3&e=p1.f2.d1-2.d2-1.f3.d1-3.d3-1.f2.d1-2.f3.d1-3")
 	own, others := a.Outlook()
 	if released := a.Released.Outlook().Harm; released != analysis.HarmUnknown || own.Harm != analysis.HarmPossible || others == nil {
-		t.Errorf("a failure is %s, as in %d other versions, and was released as %s", own.Harm, len(others), released)
+		t.Errorf("a failure is %s, as in %d other versions, and was released as %s; want %s, some versions and %s",
+			own.Harm, len(others), released, analysis.HarmPossible, analysis.HarmUnknown)
 	}
 }
 
@@ -87,7 +91,7 @@ func TestOnlyACorrectedClauseIsReworded(t *testing.T) {
 	endings := a.Endings()
 	released := a.Released.Endings()
 	if !strings.HasSuffix(released[1].Text, "lost chunk") {
-		t.Fatalf("the patched run was released with %q", released[1].Text)
+		t.Fatalf("the patched run was released with %q, want it to end in %q", released[1].Text, "lost chunk")
 	}
 	for i, e := range endings {
 		if want := strings.Replace(released[i].Text, "lost chunk", "damaged chunk", 1); e.Text != want {
@@ -102,6 +106,6 @@ func TestNameOfARejectedVersionStays(t *testing.T) {
 		return strings.Contains(e.Text, "rejects “cap, or never raise”")
 	}
 	if !slices.ContainsFunc(a.Endings(), isRejected) {
-		t.Errorf("the run ends with %v", a.Endings())
+		t.Errorf("the run ends with %v, want an ending that names the rejected version", a.Endings())
 	}
 }

@@ -135,7 +135,7 @@ func TestShownCall(t *testing.T) {
 		}
 		f := analysis.Predict(nil, setup, schedule)
 		if got := shownCalls(Explaining(f, c.step, -1, nil)); got != c.want {
-			t.Errorf("%+v: got %q", c, got)
+			t.Errorf("%+v: got the calls %q, want %q", c, got, c.want)
 		}
 	}
 }
@@ -177,7 +177,7 @@ func TestCallAtGoodEnd(t *testing.T) {
 		f := analysis.Predict(nil, setup, schedule)
 		for _, code := range []*Code{Explaining(f, f.Trace.Len(), -1, nil), At(setup, f.Trace, f.Trace.Len())} {
 			if got := shownCalls(code); got != c.want {
-				t.Errorf("%+v: got %q", c, got)
+				t.Errorf("%+v: got the calls %q, want %q", c, got, c.want)
 			}
 		}
 	}
@@ -223,7 +223,7 @@ func TestBlamedCall(t *testing.T) {
 		schedule, _ := s.Schedule(c.events)
 		f := analysis.Predict(nil, setup, schedule)
 		if listing := Explaining(f, f.Own, f.Own, nil).listing; listing.Hunks[0].Step != c.want {
-			t.Errorf("%+v: got step %d", c, listing.Hunks[0].Step)
+			t.Errorf("%+v: got step %d, want %d", c, listing.Hunks[0].Step, c.want)
 		}
 	}
 }
@@ -235,11 +235,11 @@ func TestNoCallOfBystander(t *testing.T) {
 	schedule, _ := s.Schedule("w1.r1-2.c1.h1.a1.el2.r2-3.rd1-n.rd2-n.rd1-n.rd1-n.r2-3")
 	f := analysis.Predict(nil, setup, schedule)
 	if f.Marks.Harm != 9 {
-		t.Fatalf("the run fails at step %d", f.Marks.Harm)
+		t.Fatalf("the run fails at step %d, want 9", f.Marks.Harm)
 	}
 	listing := Explaining(f, f.Own, -1, nil).listing
 	if hunk := listing.Hunks[0]; hunk.Call != nil && (hunk.Call.Component != "om2" || hunk.Step > 9) {
-		t.Errorf("the code is that of %s at step %d", hunk.Call.Component, hunk.Step)
+		t.Errorf("the code is that of %s at step %d, want om2 at step 9 or earlier", hunk.Call.Component, hunk.Step)
 	}
 }
 

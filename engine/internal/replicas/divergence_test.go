@@ -36,7 +36,7 @@ func TestStoresOverTime(t *testing.T) {
 			}}})
 		}
 		if got := len(h.diverged) > 0; got != c.diverged {
-			t.Errorf("%s: diverged is %v", c.name, got)
+			t.Errorf("%s: diverged is %v, want %v", c.name, got, c.diverged)
 		}
 	}
 }

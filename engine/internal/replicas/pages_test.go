@@ -53,18 +53,18 @@ func TestRecoveryEndsDivergence(t *testing.T) {
 func TestConflictMayInvolveACommittedRecord(t *testing.T) {
 	now := forecastOf(t, "kafka-kip-101?p=limit").Replicas().At(14)
 	if got := now.Sentence(); now.Relation() != replicas.Conflict || !strings.HasPrefix(got, "The records") {
-		t.Errorf("got %q", got)
+		t.Errorf("got %q, want a conflict whose sentence begins with %q", got, "The records")
 	}
 }
 
 func TestShortSignNamesWhoLags(t *testing.T) {
 	c := forecastOf(t, "hdds-16810?p=report").Replicas().At(0).Among("container-bcsid", []string{"d1", "d2", "d3"})
 	if got := c.ShortSign(); got != "d2, d3 lag" {
-		t.Errorf("got %q", got)
+		t.Errorf("ShortSign = %q, want %q", got, "d2, d3 lag")
 	}
 	c = forecastOf(t, "hdds-16810?p=report").Replicas().At(4).Among("chunks-on-disk", []string{"d2", "d3"})
 	if got := c.ShortSign(); got != "d3 lags" {
-		t.Errorf("for chunks, got %q", got)
+		t.Errorf("for chunks, ShortSign = %q, want %q", got, "d3 lags")
 	}
 }
 
@@ -72,7 +72,7 @@ func TestUnlikeCachesAreNotSaidToAgree(t *testing.T) {
 	run := forecastOf(t, "hdds-17458?p=control-together").Replicas()
 	for step, want := range map[int]bool{0: true, 17: false} {
 		if got := run.At(step).Sentence(); strings.Contains(got, "agree") != want {
-			t.Errorf("step %d: got %q", step, got)
+			t.Errorf("step %d: got %q; want it to say that they agree: %v", step, got, want)
 		}
 	}
 }
@@ -81,7 +81,7 @@ func TestOnlyAChunkNeverReceivedIsClaimedFalsely(t *testing.T) {
 	run := forecastOf(t, "hdds-16810?p=report").Replicas()
 	for step, want := range map[int]replicas.Relation{0: replicas.Lags, 12: replicas.Diverged} {
 		if got := run.At(step); got.Relation() != want {
-			t.Errorf("step %d: %s", step, got.Sentence())
+			t.Errorf("step %d: the relation is %d (%s), want %d", step, got.Relation(), got.Sentence(), want)
 		}
 	}
 }

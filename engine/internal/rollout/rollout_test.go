@@ -23,7 +23,7 @@ func TestSetsGoFromNoNodeToAll(t *testing.T) {
 	}
 	want := [][]bool{{false, false}, {true, false}, {false, true}, {true, true}}
 	if !slices.EqualFunc(got, want, slices.Equal) || len(plan.Patch().Partial()) != 2 {
-		t.Errorf("the sets of %v are %v", plan.Nodes, got)
+		t.Errorf("the sets of %v are %v, want %v; %d are partial, want 2", plan.Nodes, got, want, len(plan.Patch().Partial()))
 	}
 }
 
@@ -46,10 +46,11 @@ table: it is the same
   omit wait-one
 `)
 	if plan.Mistakes != nil || !slices.Equal(plan.Cases, []string{"", "unsplit batches"}) {
-		t.Fatalf("the cases are %q, with the mistakes %q", plan.Cases, plan.Mistakes)
+		t.Fatalf("the cases are %q, with the mistakes %q; want %q and none", plan.Cases, plan.Mistakes, []string{"", "unsplit batches"})
 	}
 	if len(plan.Aside) != 1 || len(plan.Versions) != len(plain.Versions)-2 {
-		t.Errorf("of %d versions, %d are left and %d aside", len(plain.Versions), len(plan.Versions), len(plan.Aside))
+		t.Errorf("of %d versions, %d are left and %d aside, want two fewer left and 1 aside",
+			len(plain.Versions), len(plan.Versions), len(plan.Aside))
 	}
 	if plan.AssumptionOf(plan.Patched().Setups[1]) == "" || plan.AssumptionOf(s.Default()) != "" {
 		t.Error("exactly the second case must rest on the assumption")
@@ -59,7 +60,7 @@ table: it is the same
 func TestMistakesAreReported(t *testing.T) {
 	for _, line := range []string{"settings log=none", "version nothing", "colour blue"} {
 		if _, plan := planWith("table: words\n  " + line + "\n"); len(plan.Mistakes) != 1 {
-			t.Errorf("%q gives the mistakes %q", line, plan.Mistakes)
+			t.Errorf("%q gives the mistakes %q, want one", line, plan.Mistakes)
 		}
 	}
 }
@@ -71,6 +72,6 @@ func TestRowOfIgnoresSettings(t *testing.T) {
 		t.Fatal(err)
 	}
 	if row, ok := plan.RowOf(setup); !ok || !slices.Equal(row.IsPatched, []bool{false, true}) {
-		t.Errorf("the row is %v, found: %v", row.IsPatched, ok)
+		t.Errorf("the row is %v, found: %v; want [false true]", row.IsPatched, ok)
 	}
 }

@@ -92,7 +92,7 @@ func TestPipelineCounts(t *testing.T) {
 				t.Errorf("%s, rule %d: %d states, want %d; too early: %v, stuck: %v", c.log, rule, states, c.others, early, stuck)
 			}
 			if _, _, stuck := walk(n, &f, restarted); stuck != (c.log != "c1 e c2 c3") {
-				t.Errorf("%s from a start at 2, rule %d: stuck: %v", c.log, rule, stuck)
+				t.Errorf("%s from a start at 2, rule %d: stuck: %v, want %v", c.log, rule, stuck, !stuck)
 			}
 		}
 	}

@@ -22,7 +22,8 @@ func recorded(t *testing.T, n *raft.Node, rule om.SnapshotRule) (states int, les
 		less = less || r.Index < r.Rows
 		more = more || n.Transaction(r.Index) > r.Rows
 		if r.Behind() != (r.Notified > r.Applied) {
-			t.Errorf("a snapshot waits: %v, and a CONF entry is ahead: %v: %+v", r.Behind(), r.Notified > r.Applied, r)
+			t.Errorf("a snapshot waits: %v, and a CONF entry is ahead: %v; want both or neither: %+v",
+				r.Behind(), r.Notified > r.Applied, r)
 		}
 		try := func(why engine.Reason, do func(*om.Recorded)) {
 			next := r

@@ -85,7 +85,7 @@ func TestOpenPasted(t *testing.T) {
 	tb.open(base + "/import")
 	tb.fill("textarea", "State 1 of nothing")
 	tb.click("button.primary")
-	says(t, tb, "[role=alert]", "is")
+	says(t, tb, "[role=alert]", "This does not name its report: choose one.")
 	want(t, "the text in the form", eval[string](tb, "document.querySelector('textarea').value"), "State 1 of nothing")
 	tb.fill("textarea", string(text))
 	tb.click("button.primary")

@@ -100,7 +100,7 @@ func (l *Lines) described() string {
 }
 
 // A log that was saved with another encoding, line ends, quotes or letter case is read like the original,
-// unless an error or a note says what is wrong.
+// unless an error or a note says what is wrong. UTF-16 and the line ends of other systems are always read.
 func TestSaved(t *testing.T) {
 	wide := func(text string) string {
 		var b strings.Builder
@@ -132,6 +132,7 @@ func TestSaved(t *testing.T) {
 	}
 	files := map[string]func(string) string{"UTF-8": same, "UTF-16": wide, "Windows-1252": narrow}
 	unchanged := []string{"as it was", "plain", "Unix", "UTF-8"}
+	lossless := []string{"Windows", "old Mac", "UTF-16"}
 	for _, id := range []string{"hdds-17458", "hdds-16832"} {
 		s := engine.Find(scenarios.All(), id)
 		text := sourceLog(t, s)
@@ -149,7 +150,14 @@ func TestSaved(t *testing.T) {
 							continue // each pair is there without the others
 						}
 						got, err := read(d(c(b(a(text)))))
-						if err != nil || len(got.Notes()) > 0 {
+						mustBeRead := !slices.ContainsFunc(changes, func(how string) bool { return !slices.Contains(lossless, how) })
+						if err != nil {
+							if mustBeRead {
+								t.Errorf("%s with the changes %q is refused, want it read like the original: %v", id, changes, err)
+							}
+							continue
+						}
+						if !mustBeRead && len(got.Notes()) > 0 {
 							continue
 						}
 						was := want.described()

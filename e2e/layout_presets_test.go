@@ -97,7 +97,7 @@ func TestTasksAndEmbedNeedNoScrolling(t *testing.T) {
 // TestChaptersFit visits the main chapters of all lessons, before and after the reader's turn.
 func TestChaptersFit(t *testing.T) {
 	t.Parallel()
-	const isStacked = `[...document.querySelectorAll(".stage .bands")].some((e) => getComputedStyle(e).display === "flex")`
+	const isStacked = `[...document.querySelectorAll(".stage .column-sections")].some((e) => getComputedStyle(e).display === "flex")`
 	const moved = `[...document.querySelectorAll(".narrated .column:not(.folded)")].filter((e) => getComputedStyle(e).order !== "0").map((e) => e.dataset.column).join()`
 	base := common(t)
 	tb := newTab(t, scriptOff)
@@ -174,6 +174,34 @@ func TestPhonePointsToAChange(t *testing.T) {
 	awaitText(tb, "#offscreen", "Merkle tree")
 	tb.click("#offscreen")
 	wantInSight(t, tb, "[data-place=merkle-tree] .changed", ".dock .planned")
+}
+
+// The cards of HDDS-16804 are taller than a phone, so one node's buttons are out of sight.
+func TestPhonePointsToTheEventsOfACard(t *testing.T) {
+	t.Parallel()
+	base := common(t)
+	tb := newTab(t, scriptOn)
+	tb.size(390, 844)
+	openLive(tb, base+"/s/hdds-16804/vote?e=s1-2-r")
+	awaitText(tb, "#offscreen", "The events of d1")
+	tb.click("#offscreen")
+	wantInSight(t, tb, "[data-node=d1] .event-slot > .event")
+
+	openLive(tb, base+"/s/hdds-16804?k=3&p=lesson")
+	want(t, "whether a button points to events that are not shown", tb.exists("#offscreen"), false)
+	tb.click("#show-events")
+	awaitText(tb, "#offscreen", "The events of")
+}
+
+func TestPhonePointsBetweenComparedRuns(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(390, 844)
+	openLive(tb, common(t)+"/s/hdds-16832?k=52&w=a.add-always.b.add-always.c.add-always&p=report")
+	awaitText(tb, "#offscreen", "The other run: Patched")
+	tb.click("#offscreen")
+	wantInSight(t, tb, ".pair > :last-child > h2")
+	awaitText(tb, "#offscreen", "Unpatched: “Checkpoint install” on om1")
 }
 
 func TestPhoneKeepsASwitchInSight(t *testing.T) {

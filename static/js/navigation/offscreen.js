@@ -1,8 +1,9 @@
-// Points to what a step has changed, if none of that is in sight.
+// Points to what a small window hides: the changes of a step, the other run of a comparison, or a card's events.
 import { findDock } from "./dock.js";
 
 const pointer = Object.assign(document.createElement("button"), { type: "button", id: "offscreen", className: "btn" });
 const foldSummary = ".folded-change, .more-places mark"; // says that a fold has all the changes of the step
+const comparedRun = ".pair > div";
 
 /**
  * Returns the vertical range of the window in which the diagram can be seen.
@@ -44,42 +45,96 @@ function changedValues(board) {
   return [];
 }
 
+/** @param {Element} part */
+const nodeName = (part) => part.closest("[data-node]")?.getAttribute("aria-label");
+
+/** @param {Element} run */
+const runName = (run) => run.querySelector("h2 > :first-child")?.textContent;
+
 /** @param {Element} value */
 function describe(value) {
-  const node = value.closest("[data-node]")?.getAttribute("aria-label");
   const place = value.closest(".place")?.querySelector("ul")?.getAttribute("aria-label");
   const text = value.matches(".place") ? "" : (value.querySelector("b, dfn, span:not(.sr)")?.textContent ?? "");
   const isWorthQuoting = /\p{L}/u.test(text); // a dash or a bare number says nothing here
-  return `“${place}” on ${node}${isWorthQuoting ? `: ${text}` : ""}`;
+  return `“${place}” on ${nodeName(value)}${isWorthQuoting ? `: ${text}` : ""}`;
 }
 
-/** @param {Element} value */
-function reveal(value) {
-  const fold = value.closest(".bands, .node")?.querySelector("input.unfold");
-  if (fold instanceof HTMLInputElement && !value.getClientRects().length) fold.checked = true;
-  value.scrollIntoView({ block: "center" });
+/** @param {Element} part */
+function reveal(part) {
+  const fold = part.closest(".column-sections, .node")?.querySelector("input.unfold");
+  if (fold instanceof HTMLInputElement && !part.getClientRects().length) fold.checked = true;
+  part.scrollIntoView({ block: part.matches(comparedRun) ? "start" : "center" });
   document.getElementById("board")?.focus({ preventScroll: true });
   pointer.remove();
 }
 
+/**
+ * @typedef {object} Target
+ * @property {Element} part where the pointer leads
+ * @property {string} text
+ * @typedef {(part: Element) => boolean} SightTest
+ */
+
+/**
+ * Returns a changed value, if none is in sight.
+ * @param {Element} board
+ * @param {SightTest} isInSight
+ * @returns {Target | undefined}
+ */
+function missedChange(board, isInSight) {
+  const values = changedValues(board);
+  if (!values.length || [...values, ...board.querySelectorAll(foldSummary)].some(isInSight)) return undefined;
+  const run = values[0].closest(comparedRun);
+  return { part: values[0], text: (run ? `${runName(run)}: ` : "") + describe(values[0]) };
+}
+
+/**
+ * Returns a possible event of a card that is out of sight. A phone has no dock for the buttons of cards.
+ * @param {Element} board
+ * @param {SightTest} isInSight
+ * @returns {Target | undefined}
+ */
+function missedEvent(board, isInSight) {
+  const buttons = [...board.querySelectorAll(".tier .event-slot > .event")];
+  const part = buttons.find((button) => button.getClientRects().length && !isInSight(button));
+  return part && { part, text: `The events of ${nodeName(part)}` };
+}
+
+/**
+ * Returns a compared run of which no value is in sight.
+ * @param {Element} board
+ * @param {SightTest} isInSight
+ * @returns {Target | undefined}
+ */
+function missedRun(board, isInSight) {
+  const runs = [...board.querySelectorAll(comparedRun)];
+  const run = runs.find((side) => ![...side.querySelectorAll(".place")].some(isInSight));
+  return run && { part: run, text: `The other run: ${runName(run)}` };
+}
+
 /** Shows or removes the pointer. */
-export function pointToChanges() {
+export function updatePointer() {
   const board = document.getElementById("board");
   if (!board || board.querySelector(".var")) return pointer.remove(); // an opened file lists its changes
   const { top, bottom } = visibleRange(board);
-  const values = changedValues(board);
-  const boxes = values.map((value) => value.getBoundingClientRect());
-  const summaries = [...board.querySelectorAll(foldSummary)].map((line) => line.getBoundingClientRect());
-  const isInSight = [...boxes, ...summaries].some((box) => box.height && box.top >= top - 2 && box.bottom <= bottom + 2);
   const hasLeftDiagram = board.getBoundingClientRect().bottom < (top + bottom) / 2 || bottom < top + 100;
-  if (!values.length || isInSight || hasLeftDiagram) return pointer.remove();
-  const arrow = boxes[0].top < top ? "↑" : "↓";
-  pointer.textContent = `${boxes[0].height ? arrow : "Show"} ${describe(values[0])}`;
-  pointer.onclick = () => reveal(values[0]);
+  if (hasLeftDiagram) return pointer.remove();
+  /** @type {SightTest} */
+  const isInSight = (part) => {
+    const box = part.getBoundingClientRect();
+    return box.height > 0 && box.top >= top - 2 && box.bottom <= bottom + 2;
+  };
+  const missedOther = board.querySelector(comparedRun) ? missedRun : missedEvent;
+  const target = missedChange(board, isInSight) ?? missedOther(board, isInSight);
+  if (!target) return pointer.remove();
+  const box = target.part.getBoundingClientRect();
+  const arrow = box.top < top ? "↑" : "↓";
+  pointer.textContent = `${box.height ? arrow : "Show"} ${target.text}`;
+  pointer.onclick = () => reveal(target.part);
   pointer.style.bottom = `${innerHeight - bottom}px`;
   pointer.style.right = `${innerWidth - board.getBoundingClientRect().right}px`;
   if (!pointer.isConnected) board.append(pointer);
 }
 
-for (const type of ["scroll", "resize", "change"]) addEventListener(type, pointToChanges, { capture: true, passive: true });
-document.fonts.ready.then(pointToChanges);
+for (const type of ["scroll", "resize", "change"]) addEventListener(type, updatePointer, { capture: true, passive: true });
+document.fonts.ready.then(updatePointer);

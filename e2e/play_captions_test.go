@@ -155,7 +155,9 @@ func TestRoutineStepsAreSilent(t *testing.T) {
 	panel := teacher.text("#why-panel")
 	want(t, "the caption, beside that of the class", caption, student.text(".verdict h1"))
 
-	eval[bool](teacher, `(document.getElementById("pace").value = "2000", true)`) // so that a slow machine still draws one
+	// Play leaves out routine steps that would last less than the last step took to arrive. At this speed none does.
+	const crawl = `(document.getElementById("pace").add(new Option("crawl", "1000000", false, true)), true)`
+	eval[bool](teacher, crawl)
 	teacher.nextStep()
 	teacher.wait("html[data-passing] #view:not([data-step='15'])")
 	want(t, "the caption of a routine step", teacher.text(".verdict h1"), passingHeadlines[0])

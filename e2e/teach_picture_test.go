@@ -47,5 +47,5 @@ func TestPhoneLeavesTwoRuns(t *testing.T) {
 	tb.wait(".two-runs")
 	tb.press(kb.ArrowLeft)
 	tb.wait("#view[data-chapter=patched]")
-	want(t, "the layout of the table", eval[string](tb, `getComputedStyle(document.querySelector(".bands")).display`), "flex")
+	want(t, "the layout of the table", eval[string](tb, `getComputedStyle(document.querySelector(".column-sections")).display`), "flex")
 }

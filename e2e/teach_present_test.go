@@ -18,7 +18,7 @@ func TestPresentedChapterIsLarge(t *testing.T) {
 		if i == 0 {
 			tb.press("f")
 		}
-		for selector, least := range map[string]float64{".mid :is(.bands,.tier)": 16, ".says": 22, ".turn .btn": 22} {
+		for selector, least := range map[string]float64{".mid :is(.column-sections,.tier)": 16, ".says": 22, ".turn .btn": 22} {
 			if size := eval[float64](tb, `parseFloat(getComputedStyle(document.querySelector("`+selector+`")).fontSize)`); size < least {
 				t.Errorf("%s: %s has %.1f px, want at least %.0f", chapter, selector, size, least)
 			}

@@ -44,12 +44,12 @@ func TestSheetsHaveThePlannedSizes(t *testing.T) {
 		{layout: pairedLayout, spare: 1.9},
 		{layout: flatLayout, spare: 4.1},
 	} {
-		block := ".stage." + c.layout.class + " .bands"
+		block := ".stage." + c.layout.class + " .column-sections"
 		compare("the box of "+block, c.layout.boxWidth, sheetSize(t, block, "--box-width"))
 		compare("a row of "+block, c.layout.rowHeight-c.spare, sheetSize(t, block, "--gap-above-row")+sheetSize(t, block, "--row-height"))
 	}
-	const slim, fold = ".stage.slim .bands", ".stage .bands"
-	const grid = ".stage.slim.gridded .bands"
+	const slim, fold = ".stage.slim .column-sections", ".stage .column-sections"
+	const grid = ".stage.slim.gridded .column-sections"
 	compare("the box of a grid", gridLayout.boxWidth, sheetSize(t, grid, "--box-width"))
 	compare("the row of a grid", gridLayout.rowHeight, sheetSize(t, slim, "--gap-above-row")+sheetSize(t, grid, "--row-height"))
 	compare("a low row", lowRowHeight-0.1, sheetSize(t, slim, "--gap-above-row")+sheetSize(t, slim, "--low-row-height"))

@@ -10,8 +10,8 @@ import (
 	"interleave/engine/stage"
 )
 
-// bandRoom is the width of a band of columns, in em of the smallest type.
-const bandRoom stage.Em = placesRoom / smallest
+// sectionRoom is the width of a section of columns, in em of the smallest type.
+const sectionRoom stage.Em = placesRoom / smallest
 
 // signColour returns the colour of a caption's sign.
 func signColour(sign string) color.RGBA {
@@ -26,11 +26,11 @@ func signColour(sign string) color.RGBA {
 	return violet
 }
 
-// chooseBands selects the columns to draw and splits them into bands, in their original order. Columns with the
-// failure or its cause are always drawn, however many bands they need. Other columns are added only while everything
-// fits in one band: first diverged columns, then answers that the step has changed, then the columns of the page's
-// first band.
-func chooseBands(columns []stage.Column, room stage.Em) (bands [][]stage.Column) {
+// chooseSections selects the columns to draw and splits them into sections, in their original order. Columns with the
+// failure or its cause are always drawn, however many sections they need. Other columns are added only while everything
+// fits in one section: first diverged columns, then answers that the step has changed, then the columns of the page's
+// first section.
+func chooseSections(columns []stage.Column, room stage.Em) (sections [][]stage.Column) {
 	isChosen := map[string]bool{}
 	used := stage.Em(0)
 	take := func(room stage.Em, matters func(stage.Column) bool) {
@@ -51,12 +51,12 @@ func chooseBands(columns []stage.Column, room stage.Em) (bands [][]stage.Column)
 		if !isChosen[c.Key] {
 			continue
 		}
-		if bands == nil || widthOf(bands[len(bands)-1])+c.Width > room {
-			bands = append(bands, nil)
+		if sections == nil || widthOf(sections[len(sections)-1])+c.Width > room {
+			sections = append(sections, nil)
 		}
-		bands[len(bands)-1] = append(bands[len(bands)-1], c)
+		sections[len(sections)-1] = append(sections[len(sections)-1], c)
 	}
-	return bands
+	return sections
 }
 
 func widthOf(columns []stage.Column) (sum stage.Em) {
@@ -83,10 +83,10 @@ func (p *pen) fitColumn(c stage.Column) stage.Column {
 		for i := range place.Items {
 			slot = max(slot, p.slotWidth(c, place.Items, i))
 		}
-		c.Width = max(c.Width, min(bandRoom, stage.Em(len(place.Items)*slot+2*gap)/smallest))
+		c.Width = max(c.Width, min(sectionRoom, stage.Em(len(place.Items)*slot+2*gap)/smallest))
 		if quote := quoteOf(place); quote != "" {
 			need := p.twoLineWidth(style{regular, smallest, red}, quote) + 7*gap
-			c.Width = max(c.Width, min(bandRoom, stage.Em(need)/smallest))
+			c.Width = max(c.Width, min(sectionRoom, stage.Em(need)/smallest))
 		}
 	}
 	return c
@@ -173,21 +173,21 @@ func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage
 		markInvolved(c)
 		columns[i] = p.fitColumn(c)
 	}
-	bands := chooseBands(columns, bandRoom)
-	for _, band := range bands {
+	sections := chooseSections(columns, sectionRoom)
+	for _, section := range sections {
 		edges := []int{placesLeft}
-		total := widthOf(band)
-		for i := range band {
-			edges = append(edges, placesLeft+int((placesRoom+2*gap)*widthOf(band[:i+1])/total))
+		total := widthOf(section)
+		for i := range section {
+			edges = append(edges, placesLeft+int((placesRoom+2*gap)*widthOf(section[:i+1])/total))
 		}
-		y = p.drawCaptions(y, edges, band)
+		y = p.drawCaptions(y, edges, section)
 		for row, n := range replicas {
-			if hasNode(omitted, n.Key) || !slices.ContainsFunc(band, func(c stage.Column) bool { return c.Places[row].Title != "" }) {
+			if hasNode(omitted, n.Key) || !slices.ContainsFunc(section, func(c stage.Column) bool { return c.Places[row].Title != "" }) {
 				continue
 			}
 			top := y
 			p.drawName(top, s, n)
-			for i, c := range band {
+			for i, c := range section {
 				y = max(y, p.drawRow(edges[i], top, edges[i+1]-edges[i]-2*gap, c.IsLog, c.Places[row])+gap)
 			}
 			y = p.drawVersionLabel(y, s, n)
@@ -197,20 +197,20 @@ func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage
 	return p.drawNote(y, s.describeOmitted(omitted))
 }
 
-// drawCaptions draws the titles, signs and heads of a band's columns, which begin at edges. It returns the y below them.
+// drawCaptions draws the titles, signs and heads of a section's columns, which begin at edges. It returns the y below them.
 // All heads stand on one line, which the sign of a column without heads may share.
-func (p *pen) drawCaptions(y int, edges []int, band []stage.Column) int {
+func (p *pen) drawCaptions(y int, edges []int, section []stage.Column) int {
 	roomOf := func(i int) int { return edges[i+1] - edges[i] - 2*gap }
 	headsTop := y + titleHeight
 	bottom := y
-	for i, c := range band {
+	for i, c := range section {
 		below := p.drawTitleAndSign(edges[i], y, roomOf(i), c)
 		bottom = max(bottom, below)
 		if hasHeads(c) {
 			headsTop = max(headsTop, below)
 		}
 	}
-	for i, c := range band {
+	for i, c := range section {
 		if hasHeads(c) {
 			bottom = max(bottom, p.drawHeads(edges[i], headsTop, roomOf(i), c))
 		}

@@ -10,9 +10,9 @@ import (
 	"interleave/engine/stage"
 )
 
-func keysOf(bands [][]stage.Column) (keys []string) {
-	for _, band := range bands {
-		for _, c := range band {
+func keysOf(sections [][]stage.Column) (keys []string) {
+	for _, section := range sections {
+		for _, c := range section {
 			keys = append(keys, c.Key)
 		}
 		keys = append(keys, "/")
@@ -21,7 +21,7 @@ func keysOf(bands [][]stage.Column) (keys []string) {
 }
 
 func TestDivergedColumnGetsTheRoom(t *testing.T) {
-	got := keysOf(chooseBands([]stage.Column{
+	got := keysOf(chooseSections([]stage.Column{
 		{Key: "log", Sign: "= same", Width: 20, IsFirst: true},
 		{Key: "reply", Sign: "✕ diverged", Width: 10, IsFirst: true},
 	}, 25))
@@ -30,9 +30,9 @@ func TestDivergedColumnGetsTheRoom(t *testing.T) {
 	}
 }
 
-func TestFailureAndCauseGetTheirBands(t *testing.T) {
+func TestFailureAndCauseGetTheirSections(t *testing.T) {
 	flagged := func(flag scene.Flag) []scene.Place { return []scene.Place{{Items: []scene.Item{{Flag: flag}}}} }
-	got := keysOf(chooseBands([]stage.Column{
+	got := keysOf(chooseSections([]stage.Column{
 		{Key: "log", Width: 5, IsFirst: true},
 		{Key: "cache", Width: 20, Places: flagged(scene.Cause)},
 		{Key: "reply", Width: 20, Places: flagged(scene.Harm)},

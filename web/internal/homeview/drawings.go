@@ -114,16 +114,16 @@ func (h *Handler) drawDemoFrames(sc *engine.Scenario) []frame {
 		return nil
 	}
 	run := analysis.Replay(at)
-	bands := failureExcerpt(sc, run.Trace, at.Step, maxDemoPlaces).bands()
+	sections := failureExcerpt(sc, run.Trace, at.Step, maxDemoPlaces).sections()
 	var all []frame
 	told := export.Narrative{Account: analysis.NewPageAccount(analysis.Replaying(), at)}
 	told.Timeline = timeline.OfForecast(told.Account.Forecast)
 	for _, n := range demoSteps(run.Trace, at.Step) {
 		st := stage.New(sc, run.Trace, n, max(0, n-1))
 		var drawn []templ.Component
-		for i, band := range bands {
+		for i, section := range sections {
 			options := stage.Options{ID: fmt.Sprint("demo", i), Compact: true, Room: demoRoom, OnlyPreset: at.Preset}
-			drawn = append(drawn, st.Cut(band.cut).Render(options))
+			drawn = append(drawn, st.Cut(section.cut).Render(options))
 		}
 		f := frame{
 			drawing:  page.Prerender(templ.Join(drawn...)),

@@ -79,10 +79,10 @@ func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 	return e
 }
 
-// bands divides the excerpt into stages that are drawn one below the other. If the replicas have more places
+// sections divides the excerpt into stages that are drawn one below the other. If the replicas have more places
 // than a card would show, the last place gets a full-width stage above the others, because it gives the
 // context.
-func (e excerpt) bands() []excerpt {
+func (e excerpt) sections() []excerpt {
 	if e.hasRows || len(e.nodes) < 2 || len(e.places) <= maxCardPlaces {
 		return []excerpt{e}
 	}

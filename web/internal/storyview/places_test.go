@@ -56,10 +56,10 @@ func chaptersOf(t *testing.T, s *engine.Scenario, whole *walk.Walk) (all []lesso
 	return all
 }
 
-// placePattern matches the classes and the key of a rendered place, or the start of a later band.
+// placePattern matches the classes and the key of a rendered place, or the start of a later section.
 var placePattern = regexp.MustCompile(`class="(place [^"]*)" data-place="([^"]*)"|class="rows later`)
 
-// renderedPlaces returns the keys of all places in their order, with "" between bands, and of the visible ones.
+// renderedPlaces returns the keys of all places in their order, with "" between sections, and of the visible ones.
 func renderedPlaces(t *testing.T, l lessonChapter) (all, visible []string) {
 	t.Helper()
 	var html strings.Builder

@@ -15,3 +15,22 @@ func TestSummaryLabels(t *testing.T) {
 		}
 	}
 }
+
+func TestPlaceInTheCourseStartsAtOne(t *testing.T) {
+	for _, c := range []struct {
+		place     string
+		isRefused bool
+	}{
+		{place: "1"},
+		{place: "3 | fencing"},
+		{place: "0", isRefused: true},
+		{place: "-2", isRefused: true},
+		{place: "first", isRefused: true},
+	} {
+		line := "{{lesson " + c.place + "}}"
+		_, err := read("## First\n" + line + "\n\nBefore.\n\n> preset report at 15\n")
+		if (err != nil) != c.isRefused {
+			t.Errorf("reading %s gives the error %v; want an error: %t", line, err, c.isRefused)
+		}
+	}
+}

@@ -97,7 +97,7 @@ func TestSentences(t *testing.T) {
 		},
 	} {
 		if got := c.result.Sentence(c.answer); got != c.want {
-			t.Errorf("Sentence for the verdict %q is\n%q, want\n%q", c.answer.Verdict, got, c.want)
+			t.Errorf("Sentence for the verdict %q on a property of kind %v is\n%q, want\n%q", c.answer.Verdict, c.answer.Kind, got, c.want)
 		}
 	}
 	complete := all.Summary()

@@ -46,8 +46,12 @@ func TestVariablesThatAPropertyReads(t *testing.T) {
 		{"not in PlusCal", "(* --algorithm a\ndefine\n Safe == y\nend define *)\nSafe == x", "x"},
 	} {
 		d := withSpecs(t, trace, "M", c.spec).Definition
-		if d == nil || strings.Join(d.Variables, " ") != c.want {
-			t.Errorf("%s: got %+v, want %s", c.name, d, c.want)
+		if d == nil {
+			t.Errorf("%s: found no definition of Safe in %q", c.name, c.spec)
+			continue
+		}
+		if got := strings.Join(d.Variables, " "); got != c.want {
+			t.Errorf("%s: in %q, Safe reads the variables %q, want %q", c.name, c.spec, got, c.want)
 		}
 	}
 }
@@ -57,6 +61,9 @@ func TestDefinitionAcrossModules(t *testing.T) {
 	const model = "EXTENDS Base, Naturals\n\\* why\nSafe == Inv\n\n\\* the next one\nOther == 1"
 	const base = "  Low == y\n  Inv ==\n    x < Low \\* at most"
 	d := withSpecs(t, trace, "M", model, "Base", base).Definition
+	if d == nil {
+		t.Fatalf("found no definition of Safe in %q", model)
+	}
 	if want := "Safe == Inv\nInv ==\n  x < Low \\* at most"; d.Text != want {
 		t.Errorf("the definition is %q, want %q", d.Text, want)
 	}

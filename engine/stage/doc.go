@@ -10,11 +10,11 @@
 //
 // # The parts of a diagram
 //
-//   - A section is a group of the table's columns that stand side by side. The row is the first section, which stands
-//     beside each replica's name. The fold has the other columns, which a link below the table opens.
+//   - A section is a group of the table's columns that stand side by side. The code calls the first section "the row",
+//     because it stands beside each replica's name. The fold has the other columns, which a link below the table opens.
 //   - A card is a node that is drawn as a box of its own. A strip is a low, wide card above the others, such as a client.
-//   - A head is the text above one slot of a column, such as "3 DeleteBucket". A sign is the result of comparing
-//     the replicas in a column, such as "= same". [Signs] is something else: a set of legend entries.
+//   - A head is the text above one slot of a column, such as "3 DeleteBucket". Above the heads stands the
+//     column's sign, such as "= same", which docs/reference.md explains. [Signs] is something else: a set of legend entries.
 //   - A badge is the strong highlight on the one value that shows the failure, its cause or the effect of the patch.
 //
 // # Layouts

@@ -99,7 +99,8 @@ func TestDoubleClickTakesNoOtherAction(t *testing.T) {
 		openLive(tb, base+"/s/"+c.from)
 		tb.doubleClick(c.button)
 		settled(tb, scriptOn)
-		want(t, "the run after a double click on "+c.name, tb.location(), base+"/s/"+c.want)
+		want(t, "the step after a double click on "+c.name, tb.attr("#view", "data-step"), "2")
+		tb.awaitsAddress(base + "/s/" + c.want) // after quick clicks, the address lags behind the page
 	}
 }
 

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
@@ -70,7 +72,7 @@ func eachRandomRun(t *testing.T, runs int, check func(t *testing.T, account *ana
 // classes that only colour them.
 var (
 	frameElement = regexp.MustCompile(`<div class="((?:replicas|rows|column|row|spare|node|place|tier)\b[^"]*)"( data-\w+="[^"]*")?`)
-	movingClass  = regexp.MustCompile(` (same|again|differs|lags|is-damaged|subject|trip-from|trip-to|decides|begins|harmless|diverged|down|cut-off|acting|acts|agrees)\b`)
+	movingClass  = regexp.MustCompile(` (same|again|differs|lags|is-damaged|subject|trip-from|trip-to|decides|begins|harmless|diverged|down|cut-off|acting|acts|agrees|is-forced)\b`)
 )
 
 func shapeOf(markup string) string {
@@ -116,7 +118,7 @@ func testSignsFollowTheCells(t *testing.T, runs int) {
 			if shape := shapeOf(markup); step == 0 {
 				firstShape = shape
 			} else if shape != firstShape {
-				t.Fatalf("%s: at step %d the stage has changed its shape from\n%s\nto\n%s", account.At, step, firstShape, shape)
+				t.Fatalf("%s: the stage has changed its shape (-step 0 +step %d):\n%s", account.At, step, cmp.Diff(firstShape, shape))
 			}
 			replicas, columns := drawn.Table()
 			isSingleOM := s.ID == "hdds-17579" && !f.Trace.ComparesReplicas() // it declares its row

@@ -163,3 +163,44 @@ func TestPresent(t *testing.T) {
 	eval[string](tb, `(new BroadcastChannel("viz.present").postMessage("/s/hdds-17458?k=15&p=report"), "")`)
 	tb.awaitsAddress(base + "/s/hdds-17458?k=15&p=report")
 }
+
+// The solved task of a walkthrough shows the way to the next one, in a window of any size.
+func TestTaskLeadsToTheNextWalkthrough(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := newTab(t, s)
+		for _, size := range [][2]int{{390, 844}, {820, 1180}, {1280, 720}} {
+			tb.size(size[0], size[1])
+			tb.open(common(t) + "/s/hdds-17458/challenge/lesson?e=e1.e1.e1.a1.a2.a2.a2.a2")
+			if !tb.exists("#onward") {
+				t.Fatal("the solved task does not lead on")
+			}
+			wantInSight(t, tb, "#onward")
+			tb.click("#onward")
+			tb.wait(`#view[data-chapter="not-found"]`)
+		}
+	})
+}
+
+// In a class, the teacher takes everybody to the next walkthrough. A student who is done waits for that.
+func TestTeacherLeadsOnFromTheTask(t *testing.T) {
+	t.Parallel()
+	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/summary")
+	student := joinClass(t, room)
+	teacher.click("#onward")
+	for _, tb := range []*tab{student, teacher} {
+		tb.wait(".posed")
+		for _, event := range strings.Fields("e1 e1 e1 a1 a2 a2 a2 a2") {
+			tb.click("#on-" + event)
+		}
+		tb.wait(".win")
+	}
+	const isOffered = `!!document.getElementById("onward")?.checkVisibility({visibilityProperty: true})`
+	want(t, "whether a student is offered the next walkthrough", eval[bool](student, isOffered), false)
+	if !eval[bool](teacher, isOffered) {
+		t.Fatal("the teacher is not offered the next walkthrough")
+	}
+	teacher.click("#onward")
+	student.wait(`#view[data-chapter="not-found"]`)
+	says(t, student, "#along", "You are following the class")
+}

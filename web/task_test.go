@@ -65,7 +65,11 @@ func TestRepeatingTheStoryWins(t *testing.T) {
 			}
 
 			won := parseLink(t, link)
-			patched := parseLink(t, attributeOf(page, "with-patch", "href"))
+			patchOffer := page
+			if won.Play.Name == "lesson" { // this task also ends the walkthrough, so its button leads to the next one
+				patchOffer = read(t, firstCapture(page, `href="([^"]*)"[^>]*>Open in Run`))
+			}
+			patched := parseLink(t, attributeOf(patchOffer, "with-patch", "href"))
 			if !slices.Equal(patched.Schedule, won.Schedule) || patched.Setup == won.Setup || patched.Play.Name != "" {
 				t.Errorf("%s offers the patch on %s, want the same events with another setup, outside a task", link, patched)
 			}

@@ -35,13 +35,27 @@ func firstChallenge(s *engine.Scenario, matches func(engine.Posed) bool) (engine
 	return engine.Posed{}, false
 }
 
-// NextLesson returns the URL of the lesson that follows the lesson about s, or "" if there is none.
-func NextLesson(p *Places, s *engine.Scenario) string {
-	i := slices.IndexFunc(p.course, func(l walk.Lesson) bool { return l.First.Scenario == s && !l.IsPrimer })
-	if i < 0 || i+1 == len(p.course) {
-		return ""
+// ClosingChallenge returns the challenge to which the last chapter of the lesson about s leads. That is
+// [BugChallenge] if it is a task. Otherwise [FirstTask] takes its place, if there is one.
+func ClosingChallenge(p *Places, s *engine.Scenario) (c engine.Posed, ok bool) {
+	c, ok = BugChallenge(s)
+	if first, hasFirst := FirstTask(p, s); hasFirst && !c.IsTask() {
+		return first, true
 	}
-	return p.Path(p.course[i+1].First.String())
+	return c, ok
+}
+
+// LinkAfterLesson returns the link to the lesson that follows the lesson about s. After the last lesson, it leads to
+// the list of all. It is the zero link if s has no lesson, or if the course has no other.
+func LinkAfterLesson(p *Places, s *engine.Scenario) page.NavLink {
+	i := slices.IndexFunc(p.course, func(l walk.Lesson) bool { return l.First.Scenario == s && !l.IsPrimer })
+	if i < 0 || len(p.course) == 1 {
+		return page.NavLink{}
+	}
+	if i+1 == len(p.course) {
+		return page.NavLink{Label: "All walkthroughs", Href: p.Path(LessonsPath)}
+	}
+	return page.NavLink{Label: "Next walkthrough", Href: p.Path(p.course[i+1].First.String())}
 }
 
 // NextBug returns the URL that plays the report after s. After the last report it wraps around to the first.

@@ -30,9 +30,10 @@ type Challenge struct {
 	playSolution button
 	tellsNobody  bool
 
-	// After a win, the page offers to replay the same events with the patch, and links to a harder task.
-	withPatch button
-	nextTask  page.NavLink // labelled with its goal
+	// Where the page leads after a win.
+	sequel     button       // in the headline: to the next lesson, or to the same events with the patch
+	nextTask   page.NavLink // labelled with its goal
+	nextLesson page.NavLink // in the panel, after the last task
 
 	issue, resultKey string // the browser stores the result under resultKey
 	title            string // "Challenge 1 of 4"
@@ -48,7 +49,6 @@ type challengeURLs struct {
 	wayBack          string // the last step before a dead end
 	start            string // of a task, if the step shown lies before it
 	hint, nobody     string
-	nextLesson       string // after the last task
 }
 
 func newChallenge(r *Run, posed engine.Posed) *Challenge {
@@ -158,21 +158,28 @@ func listedTasks(p *places.Places, s *engine.Scenario) (all []listedTask) {
 	return all
 }
 
-// addFollowUps sets where a player goes after solving c. After causing the bug, that is the same run with the
-// patch, and then the next task. After the last task it is the next lesson. Other challenges get neither.
+// addFollowUps sets where a player goes after solving c. The challenge with which a lesson ends leads to the next
+// lesson. After any other task to cause the bug comes the same run with the patch. Both also offer the next task,
+// and the last task leads to the next lesson too. Other challenges get none of these.
 func (c *Challenge) addFollowUps(r *Run) {
 	s := r.addr.Scenario
 	bug, _ := places.BugChallenge(s)
 	patch, _ := places.PatchChallenge(s)
-	if c.isBugTask() || c.Name == bug.Name {
-		c.withPatch = patchedAttemptButton(r)
-		if next, ok := places.NextTask(r.places, c.Posed); ok {
-			c.nextTask = page.NavLink{Label: next.Goal, Href: challengeStartURL(r.places, s, next.Challenge)}
-			return
-		}
+	closing, _ := places.ClosingChallenge(r.places, s)
+	nextLesson := places.LinkAfterLesson(r.places, s)
+	causesBug := c.isBugTask() || c.Name == bug.Name
+	if next, ok := places.NextTask(r.places, c.Posed); ok && causesBug {
+		c.nextTask = page.NavLink{Label: next.Goal, Href: challengeStartURL(r.places, s, next.Challenge)}
 	}
-	if c.Name == bug.Name || c.Name == patch.Name {
-		c.urls.nextLesson = places.NextLesson(r.places, s)
+	if c.Name == closing.Name && nextLesson.Href != "" {
+		c.sequel = button{id: "onward", label: nextLesson.Label, link: page.Link{Href: nextLesson.Href}}
+		return
+	}
+	if causesBug {
+		c.sequel = patchedAttemptButton(r)
+	}
+	if c.nextTask.Href == "" && (c.Name == bug.Name || c.Name == patch.Name) {
+		c.nextLesson = nextLesson
 	}
 }
 

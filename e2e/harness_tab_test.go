@@ -23,8 +23,8 @@ import (
 const stepTimeout = 90 * time.Second
 
 // tab is a tab of a browser, alone in a browser context of its own: it shares
-// no cookies, no storage, no cache and no address with another tab. Its methods fail the
-// test; they must be called from its goroutine.
+// no cookies, no storage, no cache and no address with another tab, unless that is its sibling.
+// Its methods fail the test; they must be called from its goroutine.
 type tab struct {
 	t       testing.TB
 	scripts scripting
@@ -54,9 +54,19 @@ func newWindow(t testing.TB, s scripting) *tab {
 
 func tabOf(t testing.TB, s scripting, b *browser) *tab {
 	t.Helper()
+	return openTab(b.context(t), t, s, chromedp.WithNewBrowserContext())
+}
+
+// newSibling opens an empty tab that shares the cookies and the local storage of tb.
+func (tb *tab) newSibling() *tab {
+	tb.t.Helper()
+	return openTab(tb.ctx, tb.t, tb.scripts)
+}
+
+func openTab(parent context.Context, t testing.TB, s scripting, options ...chromedp.ContextOption) *tab {
+	t.Helper()
 	tb := &tab{t: t, scripts: s, watch: newWatcher(), timeout: stepTimeout}
-	ctx, cancel := chromedp.NewContext(b.context(t),
-		chromedp.WithNewBrowserContext(), chromedp.WithListener(tb.watch.event))
+	ctx, cancel := chromedp.NewContext(parent, append(options, chromedp.WithListener(tb.watch.event))...)
 	tb.ctx = ctx
 	t.Cleanup(func() {
 		t.Helper()

@@ -1,5 +1,6 @@
 // Offers a student the way back to the class of this tab, on whichever page the browser's Back has led to.
 // room.js remembers the class, and theme.js loads this script only if there is one.
+import { fetchClassStatus } from "./classstatus.js";
 import { recall, remember } from "../base/page.js";
 
 const key = "viz.joined";
@@ -10,9 +11,9 @@ const forget = () => remember(key, "", "sessionStorage");
  * @param {string} path
  */
 async function isOpen(path) {
-  const answer = await fetch(path, { method: "HEAD", cache: "no-store" }).catch(() => null);
-  if (answer?.status === 404 || answer?.status === 410) forget();
-  return !!answer?.ok && !answer.headers.has("Class-Dismissed");
+  const status = await fetchClassStatus(path);
+  if (status.isGone) forget();
+  return status.isOpen;
 }
 
 const styled = new Promise((resolve) => {

@@ -15,6 +15,7 @@ import { countMarks, drawMarks, isMarking, markable, markedWords, showMarks, tog
 import { enqueue, navigate, pendingRequest, shownPage, take } from "../navigation/navigation.js";
 import { describeObstacle, offerReload } from "./obstacles.js";
 import { inRoom, isDismissed, recall, remember, root, say as sayStatus, view } from "../base/page.js";
+import { rememberTaught } from "./taught.js";
 
 const speaker = new BroadcastChannel("viz-notes"); // the notes show the votes that the class must not see yet
 const presents = "presents" in root.dataset;
@@ -78,9 +79,9 @@ export function room() {
   });
 }
 
-// rememberClass tells the other pages of this tab the way back: teach.js for a teacher, rejoin.js for a student.
+// rememberClass tells other pages the way back: teach.js for a teacher, rejoin.js for a student.
 function rememberClass() {
-  if (presents) remember("viz.class", location.pathname, "sessionStorage");
+  if (presents) rememberTaught(location.pathname);
   remember("viz.joined", presents ? "" : location.pathname, "sessionStorage");
 }
 

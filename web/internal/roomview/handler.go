@@ -89,9 +89,10 @@ func (h *Handler) HandleRoom(w http.ResponseWriter, r *http.Request, code string
 	}
 	in.IsDismissed = now.Dismissed
 	if in.IsDismissed {
-		w.Header().Set("Class-Dismissed", "true") // static/js/teach/rejoin.js asks only for the headers
+		w.Header().Set("Class-Dismissed", "true") // static/js/teach/classstatus.js asks only for the headers
 	}
 	if in.Presents {
+		w.Header().Set("Class-Presenter", "true")
 		at = own
 		in.Course = h.course
 		host, _ := h.PublicHost(r)

@@ -1,0 +1,103 @@
+//go:build browser
+
+package e2e_test
+
+import (
+	"path"
+	"testing"
+)
+
+// teachFirstWalkthrough begins a class from the list of walkthroughs, and returns its address.
+func teachFirstWalkthrough(teacher *tab, base string) string {
+	teacher.t.Helper()
+	teacher.open(base + "/lessons")
+	teacher.click("#lessons p:nth-child(2) button")
+	teacher.wait("html[data-live][data-presents]")
+	return teacher.location()
+}
+
+// endClass follows the last step of the manual, outside Present.
+func endClass(teacher *tab) {
+	teacher.t.Helper()
+	teacher.click("[popovertarget=invite]")
+	teacher.click("#end-class")
+	teacher.wait("html[data-dismissed]")
+}
+
+// offeredClass opens the list of walkthroughs, and returns the address of the class that it offers, or "".
+func offeredClass(tb *tab, base string) string {
+	tb.t.Helper()
+	tb.open(base + "/lessons")
+	tb.wait("#lessons")
+	if tb.exists("#own-class[hidden]") {
+		return ""
+	}
+	return base + tb.attr("#own-class a", "href")
+}
+
+// Every tab of a teacher's browser offers the newest class that is open, and that this browser still teaches.
+func TestEveryTabOffersTheOpenClass(t *testing.T) {
+	t.Parallel()
+	base := startViz(t)
+	teacher := newTab(t, scriptOn)
+	other := teacher.newSibling()
+	const listPlace = `document.getElementById("lessons").getBoundingClientRect().top`
+	want(t, "the offer before any class", offeredClass(other, base), "")
+	withoutOffer := eval[float64](other, listPlace)
+
+	first := teachFirstWalkthrough(teacher, base)
+	want(t, "the offer in another tab", offeredClass(other, base), first)
+	want(t, "the place of the list below the offer", eval[float64](other, listPlace), withoutOffer)
+	axe(t, other)
+
+	second := teachFirstWalkthrough(teacher, base)
+	want(t, "the offer with two classes", offeredClass(other, base), second)
+	endClass(teacher)
+	want(t, "the offer after the second class has ended", offeredClass(other, base), first)
+	teacher.click("#resume-class")
+	teacher.wait("html:not([data-dismissed])")
+	want(t, "the offer after it was resumed", offeredClass(other, base), second)
+	endClass(teacher)
+	want(t, "the offer in the tab that has ended it", offeredClass(teacher, base), first)
+
+	other.open(base + "/lessons")
+	other.click("#own-class a")
+	other.wait("html[data-live][data-presents]")
+	other.click("[popovertarget=invite]")
+	other.click("#invite form > :first-child")
+	colleague := newTab(t, scriptOn)
+	colleague.open(other.text("#handover-link"))
+	colleague.click("main form button")
+	colleague.wait("html[data-live][data-presents]")
+	want(t, "the offer after a handover", offeredClass(other, base), "")
+	want(t, "the colleague's offer", offeredClass(colleague.newSibling(), base), first)
+}
+
+// Release 0.16 kept a teacher's class only in the session storage of its tab.
+func TestStoredClassIsOfferedUntilItIsGone(t *testing.T) {
+	t.Parallel()
+	base := startViz(t)
+	teacher := newTab(t, scriptOn)
+	room := teachFirstWalkthrough(teacher, base)
+	teacher.open(base + "/help")
+	store := func(code string) {
+		eval[bool](teacher, `(localStorage.clear(), sessionStorage.setItem("viz.class", `+quote("/room/"+code)+`), true)`)
+	}
+	store(path.Base(room))
+	want(t, "the offer of a stored class", offeredClass(teacher, base), room)
+
+	teacher.allowConsole("status of 404")
+	store("aaaaaaaa")
+	want(t, "the offer of an unknown class", offeredClass(teacher, base), "")
+	want(t, "what is stored of it", eval[string](teacher, `sessionStorage.getItem("viz.class")`), "")
+}
+
+// The browser's Back restores the list as it was before the class began.
+func TestRestoredListOffersTheClass(t *testing.T) {
+	t.Parallel()
+	teacher := newWindow(t, scriptOn)
+	room := teachFirstWalkthrough(teacher, common(t))
+	teacher.back()
+	teacher.click("#own-class a")
+	teacher.awaitsAddress(room)
+}

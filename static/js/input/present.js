@@ -5,6 +5,7 @@ import { fit } from "../teach/fit.js";
 import { isForBrowser, isForControl, shortcutOf } from "../base/focus.js";
 import { enqueue, navigate, shownPage } from "../navigation/navigation.js";
 import { popped, recall, remember, root, view } from "../base/page.js";
+import { hasPaused } from "../play/player.js";
 import { skipsEngine } from "../navigation/prerendered.js";
 import { remoteInput } from "./remote.js";
 import { showSlide } from "../teach/slides.js";
@@ -16,6 +17,13 @@ const channel = new BroadcastChannel(key), speaker = new BroadcastChannel(notes)
 const presents = () => "present" in root.dataset;
 
 const follow = (url) => url !== shownPage().url && navigate({ url, kind: "page", history: "replace" });
+
+// isSpareEscape reports whether a key is an Escape that has nothing to close, to pause or to take back. The end of
+// the full screen does not count as one: the browser also ends it for an Escape that was meant for a menu.
+function isSpareEscape(e) {
+  if (e.key !== "Escape" || e.repeat || hasPaused(e)) return false;
+  return !document.querySelector(`${popped},dialog[open],[aria-keyshortcuts~=Escape]`);
+}
 
 // presenting listens.
 export function presenting() {
@@ -30,6 +38,7 @@ export function presenting() {
     if (uncover(e) || isForControl(e)) return;
     if (e.key === "PageDown" || e.key === "PageUp") enqueue(pageInput(e));
     else if (shortcutOf(e) === "b" || e.key === ".") root.toggleAttribute("data-blank");
+    else if (isSpareEscape(e)) toggle();
     else return;
     e.preventDefault();
     e.stopPropagation();

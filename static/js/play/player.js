@@ -137,12 +137,19 @@ function usesControl(event) {
   return isForControl(event) && isWithin(event, "#pace, button, summary");
 }
 
+/** @type {KeyboardEvent | null} */
+let pausingKey = null;
+
+/** Reports whether a key has paused the page. Later listeners cannot see that it played. @param {KeyboardEvent} event */
+export const hasPaused = (event) => event === pausingKey;
+
 /** Any other key pauses. It then has its usual effect, unless that is to play. @param {KeyboardEvent} event */
 function pauseByKey(event) {
   if (event.key === "Escape") for (const steps of attached) steps.withdraw?.();
   if (!playing || event.repeat || usesControl(event)) return;
   if (playing.isAside && event.key !== "Escape") return;
   if (isPlayKey(event) && !isForControl(event)) event.preventDefault(); // in a text field, it is a letter
+  pausingKey = event;
   pause();
 }
 

@@ -16,7 +16,7 @@ func Shortcuts() []Key {
 		{[]string{"⇧←", "⇧→"}, false, "go to the previous or next key event; in a value's history, to its previous or next change"},
 		{[]string{"Home", "End"}, false, "go to the start or the end of the run"},
 		{[]string{"v"}, false, "go to the first violation"},
-		{[]string{"f"}, false, "start a full-screen presentation; use Page Down and Page Up to step, and b to blank the screen"},
+		{[]string{"f"}, false, "start or end a full-screen presentation; use Page Down and Page Up to step, and b to blank the screen"},
 		{[]string{"g"}, false, "list all steps; for an opened file, show the space-time diagram"},
 		{[]string{"d"}, false, "go to the step at which two runs first differ"},
 		{[]string{"Space", "k"}, false, "play or pause; any other key pauses too"},

@@ -14,4 +14,5 @@ func (s *staticSite) testNotes(t *testing.T) {
 	reader.click(".sections a[href*='/about']")
 	reader.click(".opening #to-note")
 	reader.wait(`#view[data-chapter="note-4"]`)
+	beginWalkthroughFromList(t, s.base)
 }

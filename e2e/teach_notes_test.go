@@ -352,3 +352,24 @@ func TestEditorKeepsItsButtonsInSight(t *testing.T) {
 	tb.click("#note-read")
 	tb.wait(".story-line .key-event")
 }
+
+// beginWalkthroughFromList follows the link in the list of walkthroughs, and writes a note in the editor that it opens.
+func beginWalkthroughFromList(t *testing.T, base string) {
+	t.Helper()
+	tb := newTab(t, scriptOn)
+	tb.open(base + "/lessons")
+	if !tb.exists("#write-own a") {
+		t.Fatal("the list of walkthroughs does not say how to write one")
+	}
+	tb.click("#write-own a")
+	tb.wait("#note-title:focus")
+	want(t, "whether the address would open the editor for others", strings.Contains(tb.location(), "#"), false)
+	writeNote(tb, 1, "The start", "Nothing has happened yet.")
+	tb.click("#note-read")
+	tb.wait(`#view[data-chapter="note-1"]`)
+}
+
+func TestListLeadsToTheEditor(t *testing.T) {
+	t.Parallel()
+	beginWalkthroughFromList(t, common(t))
+}

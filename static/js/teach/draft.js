@@ -3,6 +3,7 @@
 import { setBusy } from "../base/busy.js";
 import { forgetCopies, writeClipboard } from "../run/copy.js";
 import { change, countOf, discard, element, home, isSaved, load, part, replace, review, runForm, takeBack } from "./drafts.js";
+import { takeFragment } from "../navigation/history.js";
 import { recall, remember, root } from "../base/page.js";
 import { afterPress } from "../base/press.js";
 import { offerWayBack, visit, watchWalks } from "./walks.js";
@@ -238,7 +239,6 @@ function setOpen(opens) {
 }
 
 function openEditor() {
-  part("share").hidePopover();
   setOpen(true);
   draw();
   part("note-title").focus();
@@ -249,12 +249,13 @@ function closeEditor() {
   /** @type {HTMLElement | null} */ (document.querySelector("[popovertarget=share]"))?.focus();
 }
 
-/** Lets the editor open for a copy of shared notes. */
+/** Opens the editor if the address asks for it, and lets it open for a copy of shared notes. */
 export function drafting() {
   watchWalks((note) => {
     chosen = note;
     setOpen(true);
   });
+  if (takeFragment("write") && part("my-notes")) openEditor();
 }
 
 /** @type {(i: number, by: number) => void} */
@@ -315,7 +316,10 @@ const actions = {
   "note-read": () => refresh().then((answer) => answer && answer.room >= 0 && visit(answer.path)),
   "note-copy": () => copyLink("note"),
   "share-walk": () => copyLink("share"),
-  write: openEditor,
+  write: () => {
+    part("share").hidePopover();
+    openEditor();
+  },
   "note-close": closeEditor,
   reopen: (i) => { chosen = -1; replace(load().shelf[Number(i)]); },
   discard: (i) => confirm("Delete this earlier draft for good?") && discard(Number(i)),

@@ -7,6 +7,8 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/sentences"
 	"interleave/engine/walk"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // firstLesson returns the first primer of the course, or its first lesson about a bug.
@@ -16,6 +18,19 @@ func (h *Handler) firstLesson(isPrimer bool) (first walk.Lesson, ok bool) {
 		return first, false
 	}
 	return h.course[i], true
+}
+
+// writeFragment makes the script of a step page open the editor of notes.
+const writeFragment = "#write"
+
+// editorLink returns a link that opens the editor of notes at the start of the first report's run. ok is false if
+// there is no report.
+func (h *Handler) editorLink() (link page.NavLink, ok bool) {
+	if len(h.Catalog.Reports) == 0 {
+		return link, false
+	}
+	s := h.Catalog.Reports[0]
+	return page.NavLink{Label: "Start with " + s.Issue, Href: h.Href(places.FirstRun(h.Places, s)) + writeFragment}, true
 }
 
 // classOption is a lesson or a report with which a class can begin.

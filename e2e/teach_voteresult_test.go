@@ -102,7 +102,7 @@ func TestRevealedVoteStatesItsResult(t *testing.T) {
 	}
 }
 
-// The answer to a chapter's question tells the teacher and the students what most of the class chose.
+// The answer to a chapter's question tells the students what most of the class chose, and shows the teacher all counts.
 func TestAnsweredQuestionStatesItsResult(t *testing.T) {
 	t.Parallel()
 	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/simple-fix")
@@ -112,11 +112,15 @@ func TestAnsweredQuestionStatesItsResult(t *testing.T) {
 	voter.click("#ask li:nth-child(1) .choice")
 	awaitText(teacher, "#present-now", "1 of 2 have voted")
 	teacher.click("#ask li:nth-child(3) .choice")
-	for _, tb := range []*tab{teacher, voter, silent} {
+	for _, tb := range []*tab{voter, silent} {
 		tb.wait("#vote-result")
 		says(t, tb, "#vote-result", strings.TrimSuffix(choice, "."))
 		says(t, tb, "#vote-result", "the only vote")
 	}
+	says(t, teacher, "#tally li", strings.TrimSuffix(choice, "."), "1 of 1")
+	want(t, "whether a sentence repeats the teacher's tally", teacher.exists("#vote-result"), false)
+	announced := eval[string](teacher, `document.getElementById("say").textContent`)
+	want(t, "how often the teacher's screen reader hears the winner", strings.Count(announced, "won with the only vote"), 1)
 	const colours = `[...document.querySelectorAll("#tally .votes")].map((count) => getComputedStyle(count).color)`
 	got := eval[[]string](teacher, colours)
 	want(t, "whether no votes look like the most votes", got[1] == got[0], false)

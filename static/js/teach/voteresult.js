@@ -1,5 +1,5 @@
 // The result of a vote that has ended: in words, and as counts on the buttons of the events.
-import { view } from "../base/page.js";
+import { root, view } from "../base/page.js";
 
 /**
  * @typedef {object} Choice
@@ -64,16 +64,23 @@ function describePlanned(planned, choices) {
 const element = (tag, text) => Object.assign(document.createElement(tag), { textContent: text });
 
 /**
- * Returns the element that shows the result, and has a screen reader say it once.
+ * Has a screen reader say the result once.
+ * @param {HTMLElement[]} sentences
+ */
+function announceResult(sentences) {
+  const words = sentences.map((sentence) => sentence.textContent).join(" ");
+  const announced = document.getElementById("say");
+  if (announced && !announced.textContent?.includes(words)) announced.append(` ${words}`);
+}
+
+/**
+ * Returns the element that shows the result.
  * @param {HTMLElement[]} sentences
  */
 function resultElement(sentences) {
   const result = document.createElement("div");
   result.id = "vote-result";
   result.append(...sentences);
-  const words = sentences.map((sentence) => sentence.textContent).join(" ");
-  const announced = document.getElementById("say");
-  if (announced && !announced.textContent?.includes(words)) announced.append(` ${words}`);
   return result;
 }
 
@@ -114,6 +121,7 @@ export function showEventResult(events, votes) {
       button.classList.toggle("won", winners.includes(choice));
     }
   }
+  announceResult(sentences);
   const result = resultElement(sentences);
   result.classList.toggle("is-long", (sentences[0].textContent ?? "").length > maxLargeLength);
   view()?.querySelector(".verdict > div")?.append(result);
@@ -121,6 +129,7 @@ export function showEventResult(events, votes) {
 
 /**
  * Shows what most of the class has chosen in a chapter, after an element. A part without votes is left out.
+ * The teacher sees all counts instead, so there only a screen reader says it.
  * @param {Element} before
  * @param {Choice[]} orders
  * @param {Choice[]} answers
@@ -129,5 +138,7 @@ export function showChapterResult(before, orders, answers) {
   const sentences = [];
   if (totalOf(orders) > 0) sentences.push(element("p", `In the class’s vote, ${describeWinners(orders, "orders")}`));
   if (totalOf(answers) > 0) sentences.push(element("p", `In the class’s vote, ${describeWinners(answers, "answers")}`));
-  if (sentences.length > 0) before.after(resultElement(sentences));
+  if (sentences.length === 0) return;
+  announceResult(sentences);
+  if (!("presents" in root.dataset)) before.after(resultElement(sentences));
 }

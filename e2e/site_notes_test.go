@@ -14,5 +14,20 @@ func (s *staticSite) testNotes(t *testing.T) {
 	reader.click(".sections a[href*='/about']")
 	reader.click(".opening #to-note")
 	reader.wait(`#view[data-chapter="note-4"]`)
-	beginWalkthroughFromList(t, s.base)
+}
+
+// testEarlyNotes begins a walkthrough from the list on a first visit, while the engine is still loading.
+func (s *staticSite) testEarlyNotes(t *testing.T) {
+	release := s.withholdEngine(t)
+	tb := newTab(t, scriptOn)
+	tb.open(s.base + "/lessons")
+	tb.click("#write-own a")
+	tb.wait("html[data-worker] #note-title:focus")
+	tb.fill("#note-title", "The start")
+	tb.click("#note-read")
+	tb.wait(`html[data-waiting="share"]`)
+	wantInSight(t, tb, "#loading p")
+	want(t, "whether the editor reports a problem", tb.exists("#note-room.x"), false)
+	release()
+	tb.wait(`html:not([data-waiting]) #view[data-chapter="note-1"]`)
 }

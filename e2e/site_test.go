@@ -162,6 +162,7 @@ func TestStaticSite(t *testing.T) {
 	t.Run("second visit", s.testSecondVisit)
 	t.Run("hangs", s.testHangs)
 	t.Run("notes", s.testNotes)
+	t.Run("notes before the engine", s.testEarlyNotes)
 	t.Run("WebKit", s.testWebKit)
 	t.Run("first visit to a step of a chapter", func(t *testing.T) {
 		tb := newReader(t, s.base+"/s/hdds-17458/walk/5?k=4")

@@ -353,11 +353,10 @@ func TestEditorKeepsItsButtonsInSight(t *testing.T) {
 	tb.wait(".story-line .key-event")
 }
 
-// beginWalkthroughFromList follows the link in the list of walkthroughs, and writes a note in the editor that it opens.
-func beginWalkthroughFromList(t *testing.T, base string) {
-	t.Helper()
+func TestListLeadsToTheEditor(t *testing.T) {
+	t.Parallel()
 	tb := newTab(t, scriptOn)
-	tb.open(base + "/lessons")
+	tb.open(common(t) + "/lessons")
 	if !tb.exists("#write-own a") {
 		t.Fatal("the list of walkthroughs does not say how to write one")
 	}
@@ -367,9 +366,4 @@ func beginWalkthroughFromList(t *testing.T, base string) {
 	writeNote(tb, 1, "The start", "Nothing has happened yet.")
 	tb.click("#note-read")
 	tb.wait(`#view[data-chapter="note-1"]`)
-}
-
-func TestListLeadsToTheEditor(t *testing.T) {
-	t.Parallel()
-	beginWalkthroughFromList(t, common(t))
 }

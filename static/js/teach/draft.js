@@ -4,6 +4,7 @@ import { setBusy } from "../base/busy.js";
 import { forgetCopies, writeClipboard } from "../run/copy.js";
 import { change, countOf, discard, element, home, isSaved, load, part, replace, review, runForm, takeBack } from "./drafts.js";
 import { takeFragment } from "../navigation/history.js";
+import { awaitEngineFor } from "../navigation/prerendered.js";
 import { recall, remember, root } from "../base/page.js";
 import { afterPress } from "../base/press.js";
 import { offerWayBack, visit, watchWalks } from "./walks.js";
@@ -279,6 +280,7 @@ const togglePlace = (json) => editHere((note) => {
  * @param {string} id of the field
  */
 async function selectLink(id) {
+  await awaitEngineFor("text");
   const answer = await refresh();
   if (!answer || answer.room < 0) throw new Error("the draft has no link");
   const field = part(id);
@@ -301,6 +303,12 @@ async function copyLink(place) {
   part(`${place}-says`).textContent = outcome;
 }
 
+async function readDraft() {
+  await awaitEngineFor("text");
+  const answer = await refresh();
+  if (answer && answer.room >= 0) visit(answer.path);
+}
+
 /** @type {Record<string, (note: string) => unknown>} */
 const actions = {
   choose: (i) => { chosen = Number(i); },
@@ -313,7 +321,7 @@ const actions = {
   "note-point": () => { isPointing = !isPointing; },
   "note-another": () => { chosen = load().notes.length; part("note-title").focus(); },
   "note-undo": () => { chosen = -1; takeBack(); },
-  "note-read": () => refresh().then((answer) => answer && answer.room >= 0 && visit(answer.path)),
+  "note-read": readDraft,
   "note-copy": () => copyLink("note"),
   "share-walk": () => copyLink("share"),
   write: () => {

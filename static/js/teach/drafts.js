@@ -1,6 +1,7 @@
 // The draft of a walkthrough: this browser keeps it, and the server packs it into a link.
 import { whileBusy } from "../base/busy.js";
 import { withBrowserOrigin } from "../base/origin.js";
+import { engineReady } from "../navigation/prerendered.js";
 
 /**
  * @typedef {{node: string, title: string, key?: string}} Place
@@ -126,6 +127,7 @@ export function discard(i) {
  * @returns {Promise<Review>}
  */
 export async function review(fields, at = home()) {
+  await engineReady(); // on a static site, a reader may write while the engine still loads
   const answer = await whileBusy(fetch(`${at}/draft`, { method: "POST", body: new URLSearchParams(fields) })).catch(() => null);
   const value = answer && (await whileBusy(answer.json()).catch(() => null));
   if (answer?.ok && value) return { ...value, link: withBrowserOrigin(value.link) };

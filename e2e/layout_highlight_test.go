@@ -20,7 +20,7 @@ const (
 	noteOnNothing = "/s/hdds-17458/walk/shared-notes?text=1.129.rto6MOH6EKmidkDyIA4yMi3hLsttj3Zr5SurFRdale3fLVsGAqId0egiw5ceAzFtHKuI9I4gg8wS5fwhaV33XMypas8fYaWC9OLxsyyL9pWenGNOos9DVbW02aQmTYTFA"
 )
 
-// TestHighlightStandsOut compares the pixels around what a note or a chapter points at with those of a
+// TestHighlightStandsOut compares the pixels at the corners of what a note or a chapter points at with those of a
 // page that points at nothing.
 func TestHighlightStandsOut(t *testing.T) {
 	t.Parallel()
@@ -54,12 +54,13 @@ func TestHighlightStandsOut(t *testing.T) {
 		c.pointAtNothing()
 		plain := tb.pixels()
 		for _, p := range places {
-			const margin = 6
-			box := image.Rect(p[0], p[1], p[2], p[3])
-			perimeter := 2 * (box.Dx() + box.Dy())
-			if n := countContrasting(marked, plain, box.Inset(-margin)); n < perimeter {
-				t.Errorf("%.40s at %d px: %d pixels set %v apart, want at least the %d of a line around it",
-					c.link, c.width, n, box, perimeter)
+			for _, corner := range []image.Point{{p[0], p[1]}, {p[2], p[1]}, {p[0], p[3]}, {p[2], p[3]}} {
+				const reach, leastPixels = 14, 24 // two arms, each 2 pixels thick
+				around := image.Rectangle{corner, corner}.Inset(-reach)
+				if n := countContrasting(marked, plain, around); n < leastPixels {
+					t.Errorf("%.40s at %d px: %d pixels set the corner %v apart, want at least %d",
+						c.link, c.width, n, corner, leastPixels)
+				}
 			}
 		}
 	}

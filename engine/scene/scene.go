@@ -209,6 +209,8 @@ type Item struct {
 	// Uncommitted is true of a log entry that its replica does not know to be committed. It shows
 	// only with the look [Plain].
 	Uncommitted bool
+	// State replaces the word for a log entry's Look, such as "applied". Keep it as short as "flush fails".
+	State string
 }
 
 // Look says where or how an item exists. It means the same in every scene.

@@ -22,8 +22,8 @@
 // chooseLayout picks one layout for a stage, and the layout's name becomes a CSS class of the stage:
 //
 //	slim, broad    Run and tasks; gridded is the variant of slim for nodes with more than three buttons
-//	bare           a stage without buttons, as on a saved page
-//	narrated       a chapter of a walkthrough
+//	bare           a stage without buttons, as on a saved page or in a reader's note
+//	narrated       a chapter of a walkthrough; lone is its variant for a single replica
 //	paired, flat   Compare
 //	compact        a small picture
 //	tiered         all nodes are cards

@@ -86,7 +86,7 @@ func (r *renderer) isShort(t *shownTable) bool {
 func (r *renderer) headHeight(t *shownTable) Em {
 	most := 0
 	for _, c := range t.first {
-		most = max(most, c.extraHeadLines(r.layout.isDetailed))
+		most = max(most, c.extraHeadLines(r.layout.isFramed))
 	}
 	return captionHeight + lineHeight*Em(1+most)
 }
@@ -109,7 +109,7 @@ func (r *renderer) rowHeight(t *shownTable, row int) Em {
 	height := r.layout.rowHeight
 	switch {
 	case r.layout.is(narratedLayout):
-		return height
+		return height + r.heightOfTiles(t.first)
 	case r.isLowRow(t.table, row):
 		return lowRowHeight
 	}
@@ -125,6 +125,21 @@ func (r *renderer) rowHeight(t *shownTable, row int) Em {
 		}
 	}
 	return height
+}
+
+// heightOfTiles returns what tiles add to the row of a chapter, which is planned for a bar.
+func (r *renderer) heightOfTiles(row []*column) (most Em) {
+	for _, c := range row {
+		if !c.hasTiles {
+			continue
+		}
+		lines := 1
+		if r.hasGauges(c) {
+			lines = gaugedMarks
+		}
+		most = max(most, lineHeight*Em(lines))
+	}
+	return most
 }
 
 // wrappedHeight returns the height of the later section on a laptop, where its columns wrap into lines.

@@ -46,7 +46,7 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 	patchNote := ""
 	if m.isCured {
 		m.shippedNote = withoutPatch + r.cure.failure
-		m.quote = r.cure.failure
+		m.quote = textIf(!r.cure.isBesideFailure, r.cure.failure)
 		patchNote = curedWords + ", " + m.shippedNote
 	} else if note := r.shippedNoteAt(at); note != "" && flag == scene.NoFlag && !r.repeatsCure(at) {
 		m.shippedNote = note

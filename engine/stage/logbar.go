@@ -47,6 +47,9 @@ func (c *column) entryWord(i int, entry scene.Item, h head) string {
 		isMissing := entry.Flag != scene.NoFlag || slices.ContainsFunc(c.places, isHeld) && !c.conflictsBefore(i)
 		return textIf(isMissing, entryWords[scene.Absent])
 	}
+	if entry.State != "" {
+		return entry.State
+	}
 	unlikeHead := head{number: textIf(entry.Text != h.number, entry.Text), name: textIf(entry.Sub != h.name, entry.Sub)}
 	if own := unlikeHead.String(); own != "" {
 		return own

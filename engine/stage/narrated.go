@@ -39,3 +39,16 @@ func (r *renderer) columnNarrationClass(t *table, c *column) string {
 	}
 	return unintroducedClass
 }
+
+// maxNarrowRow is the planned width up to which a row would become a few wide slabs if it filled a chapter's pane.
+const maxNarrowRow Em = 22
+
+// narratedShapeClass returns the CSS classes by which narrated.css places a chapter's table. t may be nil.
+func (r *renderer) narratedShapeClass(t *shownTable) string {
+	if !r.isNarrated() || t == nil {
+		return ""
+	}
+	isNarrow := r.Large && widthOf(t.first) <= maxNarrowRow
+	hasGutter := len(r.Scene.Nodes) > 1
+	return joinClasses(textIf(hasGutter, "has-gutter"), textIf(isNarrow, "is-narrow"))
+}

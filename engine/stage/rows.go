@@ -69,6 +69,7 @@ func (r *renderer) newShownTable() *shownTable {
 	if t.fold.showsColumns() {
 		line = min(widthOf(t.later), laterSectionRoom)
 	}
+	optional := r.widenConstants(t.first) // a narrow window breaks them again, rather than stack the columns
 	t.sections = []shownSection{r.newShownSection(t, t.first, true)}
 	if t.later != nil {
 		t.sections = append(t.sections, r.newShownSection(t, t.later, false))
@@ -77,7 +78,7 @@ func (r *renderer) newShownTable() *shownTable {
 	if !r.Compact {
 		need = max(need, leastBoxedWidth)
 	}
-	t.width = max(need, namesWidth+line) + tablePadding
+	t.width = max(need+optional, namesWidth+line) + tablePadding
 	t.queriedWidth = r.stackingFactor(t.table) * (need + tablePadding)
 	return t
 }
@@ -107,6 +108,7 @@ func (r *renderer) stageClass(t *shownTable) string {
 		textIf(r.isShort(t), "is-short"),
 		textIf(r.heightWithFold(t) > lowWindowHeight, "is-tall"),
 		textIf(t != nil && r.mayListButtons(t), "may-list"),
+		r.narratedShapeClass(t),
 	)
 }
 
@@ -131,6 +133,8 @@ func (r *renderer) newShownSection(t *shownTable, columns []*column, isFirst boo
 		textIf(section.hasBoxes, "boxed"),
 		textIf(section.wraps, "later"),
 		textIf(slices.ContainsFunc(columns, (*column).hasSecondHeadLine), "headed"),
+		textIf(r.isNarrated() && slices.ContainsFunc(columns, r.hasGauges), "has-gauges"),
+		textIf(r.isNarrated() && slices.ContainsFunc(columns, hasTiles), "has-tiles"),
 		[]string{"", "marked", "marked twice"}[labelLines],
 	)
 	return section

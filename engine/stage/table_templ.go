@@ -552,7 +552,7 @@ func (r *renderer) nodeBoxes(t *shownTable) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if r.layout.isFramed {
+		if r.layout.hasButtons {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 40, "<p class=\"prompt\" translate=\"yes\">Choose the next event</p>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

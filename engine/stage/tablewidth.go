@@ -42,6 +42,7 @@ type extent struct {
 	ownHint Em                        // the longest hint that stands under the slots of one replica
 
 	longestName Em // of an entry of a log
+	longestWord Em // of an item's text, with the sign of a failure
 }
 
 // holding returns e, enlarged so that the given places fit. They are the places of column c in one state.
@@ -53,6 +54,7 @@ func (e extent) holding(c *column, places []scene.Place) extent {
 		}
 		for i, item := range p.Items {
 			e.longestName = max(e.longestName, tightSetting*TextWidth(item.Sub))
+			e.longestWord = max(e.longestWord, longestWordWidth(item))
 			for d := range e.head {
 				e.head[d] = max(e.head[d], c.headWidth(p, i, density(d)))
 			}
@@ -68,6 +70,13 @@ func (e extent) holding(c *column, places []scene.Place) extent {
 		}
 	}
 	return e
+}
+
+func longestWordWidth(item scene.Item) (most Em) {
+	for word := range strings.FieldsSeq(item.Text) {
+		most = max(most, TextWidth(textIf(item.Flag == scene.Harm, "✕ ")+word))
+	}
+	return most
 }
 
 // headWidth returns the least width of the head above item i of p.

@@ -29,6 +29,8 @@ type tile struct {
 	stateClass    string
 }
 
+func hasTiles(c *column) bool { return c.hasTiles }
+
 // chooseTiles gives tiles to each log of the row whose words fit them, and widens it as needed.
 func (r *renderer) chooseTiles(row []*column) {
 	room := r.layout.room
@@ -39,9 +41,15 @@ func (r *renderer) chooseTiles(row []*column) {
 	for _, c := range row {
 		labelLines = max(labelLines, c.labelLines())
 	}
+	if r.isNarrated() {
+		labelLines = min(labelLines, 1) // the row of a chapter grows for the others
+	}
 	for _, c := range row {
-		if !c.isLog || c.isLengthy() || r.hasGauges(c) {
+		if !c.isLog || c.isLengthy() {
 			continue
+		}
+		if r.hasGauges(c) && !r.Large {
+			continue // only a chapter with few places has the height for both
 		}
 		lines := 2 + c.tileNameLines() // with the number and the state
 		width := max(c.width, Em(math.Ceil(float64(c.tilePitch()*c.spanOf(len(c.Items))+columnGap))))

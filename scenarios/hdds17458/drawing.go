@@ -248,6 +248,7 @@ func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context)
 	}
 	if c.IsBroken("no-termination") && o.Process == om.Terminated {
 		m.markTermination(mark, o, r)
+		nameFailedFlush(node.Places[0])
 	}
 	if c.IsBroken("progress") && o.Process == om.Up {
 		m.markStall(mark, o)
@@ -304,6 +305,15 @@ func (m *model) markTermination(mark flagFunc, o *om.OM, r *om.Rules) {
 			mark(scene.Harm, fmt.Sprintf("log/%d", i))
 			mark(scene.Cause, table+om.Buckets[e.Bucket])
 			return
+		}
+	}
+}
+
+// nameFailedFlush lets the flagged entry of a terminated OM's log say what has gone wrong, in place of "applied".
+func nameFailedFlush(log scene.Place) {
+	for i, entry := range log.Items {
+		if entry.Flag == scene.Harm {
+			log.Items[i].State = "flush fails"
 		}
 	}
 }

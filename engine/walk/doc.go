@@ -46,6 +46,7 @@
 //   - {{omits Revision}}, in the first chapter, lists the places and components that the main part leaves out.
 //   - {{draws WAL, Revision, m2}} lists all places that this chapter and the following ones draw, in order. If it has keys
 //     of components, it also lists all of those. It may name places that only the patched version has.
+//     Keep the order that Run has, so that no two places swap between chapters.
 //   - {{lesson 2}}, in the first chapter, is the position in the course. Lessons without one come last.
 //     {{lesson 2 | linearizability}} also names the topic for the list of walkthroughs.
 //   - {{elsewhere Question | Answer}}, in the summary, asks about another system. The answer is folded.
@@ -70,6 +71,8 @@
 // This draws the chapter's run above another one, after the reader's turn, and plays them in step.
 // It has their labels, and the commands that lead from the chapter's last state to the other run,
 // with "; " between them. Only the nodes and places whose cells the chapter then shows are drawn.
+// In a summary, the cell that is red in an unpatched upper run is green in the lower run, if that run has the
+// patch on some node and does not fail.
 //
 // # Questions
 //

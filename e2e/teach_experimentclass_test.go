@@ -41,7 +41,8 @@ func TestClassAfterARehearsal(t *testing.T) {
 	doubter.wait("#mark-oldearly:not([data-marked])")
 	awaitText(teacher, "#present-now", "2 of 2 have voted")
 	want(t, "whether the class sees a count", teacher.exists(".votes"), false)
-	want(t, "a mark without a count", eval[string](teacher, `getComputedStyle(document.querySelector(".predict")).visibility`), "hidden")
+	const showsMark = `[...document.querySelectorAll(".predict")].some((mark) => mark.checkVisibility({ visibilityProperty: true }))`
+	want(t, "whether the teacher sees a mark without a count", eval[bool](teacher, showsMark), false)
 
 	teacher.click("#try-oldevicted")
 	teacher.wait("#try-oldevicted.ok")
@@ -68,6 +69,25 @@ func TestClassAfterARehearsal(t *testing.T) {
 	}
 	late.click("#mark-oldflushed")
 	awaitText(teacher, "#present-now", "1 of 3 have voted")
+}
+
+// A student who follows a class has one control in each cell, so a tap anywhere in it is a vote. Alone, the student
+// can try the cell again.
+func TestCellOfAStudentVotes(t *testing.T) {
+	t.Parallel()
+	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/fixes")
+	student := joinClass(t, room)
+	student.size(390, 844)
+	const controls = `[...document.querySelectorAll("#mark-trustearly, #try-trustearly")]
+		.filter((control) => control.checkVisibility()).map((control) => control.id).join(" ")`
+	student.wait("#mark-trustearly")
+	want(t, "the controls of a cell", eval[string](student, controls), "mark-trustearly")
+	student.click(".trial-cell:has(> #mark-trustearly)")
+	awaitText(teacher, "#present-now", "1 of 1 has voted")
+
+	student.click("#leave")
+	student.wait("html[data-free]")
+	want(t, "the controls of a cell outside the class", eval[string](student, controls), "mark-trustearly try-trustearly")
 }
 
 // TestNotesCountTheMarks opens the speaker's notes after a student has voted.

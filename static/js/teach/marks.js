@@ -50,8 +50,11 @@ export function countMarks(votes) {
 
 /** Shows the teacher those counts beside the cells. @param {number[]} votes */
 export function drawMarks(votes) {
+  for (const mark of markable()) mark.removeAttribute("data-counted");
   for (const [id, count] of Object.entries(countMarks(votes))) {
     const className = count.startsWith("0 ") ? "votes no-votes" : "votes";
-    document.getElementById(id)?.append(Object.assign(document.createElement("span"), { className, textContent: count }));
+    const mark = document.getElementById(id);
+    mark?.append(Object.assign(document.createElement("span"), { className, textContent: count }));
+    mark?.setAttribute("data-counted", "");
   }
 }

@@ -114,10 +114,17 @@ func (l lessonChapter) screenReaderText() string {
 	return page.Announcement(fmt.Sprintf("%s: %s.", l.chapterNumberLabel(), l.Title))
 }
 
-// scriptAttributes returns the data attributes that tell the page's script which chapter it shows.
+// scriptAttributes returns the data attributes that tell the page's scripts and style sheets which chapter it shows.
 func (p Page) scriptAttributes() templ.Attributes {
 	l := p.lesson
-	a := templ.Attributes{"data-run": p.Stepping, "data-chapter": l.Name, "data-way": l.at.Way}
+	a := templ.Attributes{
+		"data-run":        p.Stepping,
+		"data-chapter":    l.Name,
+		"data-way":        l.at.Way,
+		"data-experiment": l.Experiment != nil,
+		"data-trial":      l.shownTrial() != nil || l.votedTrial() != nil,
+		"data-narrated":   !l.isReaderNote() && !l.Overview,
+	}
 	if i := l.courseIndex(); i >= 0 && !l.Maintainers { // the script remembers where the reader has stopped
 		n, _ := l.chapterNumber()
 		a["data-lesson"] = l.addressURL(l.Course[i].First)
@@ -139,15 +146,18 @@ func (l lessonChapter) stepSentence(step int) string {
 	return run.PageWords(step).Sentence
 }
 
-// showsLastEvent reports whether the last event is the headline of the stage. In a lesson, that is so only while
-// steps play, and only if the stage draws the event's node.
+// showsLastEvent reports whether the last event is the caption of the stage. In a lesson, that is so only if the
+// chapter has steps to play, and only if the stage draws the event's node.
 func (l lessonChapter) showsLastEvent() bool {
-	if !l.at.Way && !l.isReaderNote() {
+	if w := l.playbackRange(); w.from == w.to && !l.isReaderNote() {
 		return false
 	}
 	step := l.shownState().Step
 	return !l.Overview && (step == 0 || !l.shownPart().OmitsNode(scene.Node{Key: l.shownPart().Trace().Event(step).Component}))
 }
+
+// isAtRest reports whether a chapter of a lesson shows the end of its steps.
+func (l lessonChapter) isAtRest() bool { return !l.at.Way && !l.isReaderNote() }
 
 // stepURL returns the address of a step of the chapter's run on the step page.
 func (l lessonChapter) stepURL(step int) string {

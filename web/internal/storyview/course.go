@@ -67,11 +67,7 @@ func (l lessonChapter) practiceURL() string {
 // closingChallenge returns the challenge with which the lesson ends. ok is false if there is none,
 // as in a primer or in a reader's notes.
 func (l lessonChapter) closingChallenge() (c engine.Posed, ok bool) {
-	c, ok = places.BugChallenge(l.at.Scenario)
-	if first, hasFirst := places.FirstTask(l.Places, l.at.Scenario); hasFirst && !c.IsTask() {
-		c = first
-		ok = true
-	}
+	c, ok = places.ClosingChallenge(l.Places, l.at.Scenario)
 	return c, ok && !l.whole.IsPrimer && !l.isReaderNote()
 }
 
@@ -104,7 +100,11 @@ func (l lessonChapter) exitLinks() []page.NavLink {
 	if next, hasNext := l.nextLesson(); hasNext && l.linkAfterLastChapter().Href != l.addressURL(next.First) {
 		ways = append(ways, page.NavLink{Label: "Skip to the next walkthrough", Href: l.addressURL(next.First)})
 	}
-	return append(ways, l.courseLink())
+	all := l.courseLink()
+	if l.courseIndex() >= 0 {
+		all.Label = "All walkthroughs" // the footer has no room to name the map
+	}
+	return append(ways, all)
 }
 
 // handoutURLs returns the addresses of the worksheet and the speaker's notes of a walkthrough.

@@ -53,6 +53,11 @@ func (l lessonChapter) trialAt(row, column int) *walk.Trial {
 	return nil
 }
 
+// hasShortRowLabels reports whether no row of the experiment has a longer label than "Unpatched".
+func (l lessonChapter) hasShortRowLabels() bool {
+	return !slices.ContainsFunc(l.Experiment.Rows, func(label string) bool { return len(label) > len("Unpatched") })
+}
+
 func (l lessonChapter) isNewRow(row int) bool {
 	return slices.ContainsFunc(l.Experiment.Trials, func(t walk.Trial) bool { return t.Row == row && !t.IsKnown })
 }

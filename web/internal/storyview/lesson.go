@@ -165,8 +165,20 @@ func (l lessonChapter) narrationHTML() string {
 	if l.isPlayingChoice() || l.votedTrial() != nil {
 		return l.renderNarration(l.Before.Text, l.Before)
 	}
-	return l.renderNarration(l.shownPart().Text, l.shownPart())
+	narration := l.renderNarration(l.shownPart().Text, l.shownPart())
+	if l.Summary && l.showsVersus() {
+		return summaryLabels.Replace(narration)
+	}
+	return narration
 }
+
+// summaryLabels gives the labels of a summary the colours of their cells in its two runs.
+var summaryLabels = strings.NewReplacer(
+	"<strong>Failure:", `<strong class="of-failure">Failure:`,
+	"<strong>Harm:", `<strong class="of-failure">Harm:`,
+	"<strong>Cause:", `<strong class="of-cause">Cause:`,
+	"<strong>Fix:", `<strong class="of-fix">Fix:`,
+)
 
 // premiseHTML returns the text from before the reader's turn, once the page shows a different text for the result.
 // Until then it returns "".

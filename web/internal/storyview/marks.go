@@ -27,6 +27,11 @@ func (l lessonChapter) votesOnEachCell() bool {
 	return !l.offersMarks() || len(l.openTrials()) > maxMarkedInClass
 }
 
+// awaitsMarks reports whether the chapter asks the reader which cells of its experiment fail.
+func (l lessonChapter) awaitsMarks() bool {
+	return l.Experiment != nil && l.votedTrial() == nil && l.isUntouched()
+}
+
 func (l lessonChapter) isMarked(key string) bool { return lists(l.at.Marks, key) }
 
 // isJudged reports whether the grid says if the reader was right about a cell. It does if the result is shown, and

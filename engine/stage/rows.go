@@ -204,8 +204,10 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 	}
 	// A sign or a hint could give a hidden value away.
 	if !slices.ContainsFunc(places, func(p scene.Place) bool { return selectsAny(r.Hide, p.AllCells()) }) {
-		shown.comparison = r.compareColumn(t, c)
-		shown.sign = r.signOf(shown.comparison)
+		if !r.OmitsSigns {
+			shown.comparison = r.compareColumn(t, c)
+			shown.sign = r.signOf(shown.comparison)
+		}
 		shown.hint = textIf(commonHint(places) == c.fixedHint(), c.fixedHint())
 	}
 	isBlank := true

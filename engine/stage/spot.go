@@ -98,6 +98,8 @@ func (r *renderer) isVisible(at spot) bool {
 		return false
 	case r.Compact && !isEssential(n, p):
 		return false
+	case at.isMark && at.index >= len(p.Marks): // [Stage.Cut] has removed the mark
+		return false
 	case at.isMark:
 		mark := p.Marks[at.index]
 		return !selectsAny(r.Hide, mark.Cells) && (r.BlankMark == nil || !r.BlankMark(mark))

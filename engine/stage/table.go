@@ -32,6 +32,7 @@ type column struct {
 	isLog        bool
 	isEssential  bool
 	isCompared   bool
+	hasSign      bool     // its caption needs room for a sign
 	slotNames    []string // nil for a log, whose entries get their names later
 	spareSlots   int      // see logslots.go
 	hasSentences bool     // some marks have a line of their own
@@ -174,6 +175,7 @@ func (r *renderer) omitsColumn(t *table, c *column) bool {
 // measure gives a column the room that it needs in any step of the presets.
 func (r *renderer) measure(c *column) {
 	c.extent = r.survey.extentOf(c).holding(c, c.initial)
+	c.hasSign = c.isCompared && !r.OmitsSigns
 	hasSentence := func(p scene.Place) bool { return c.sentencesOf(p) > 0 }
 	c.hasSentences = r.layout.isDetailed && !r.isListing && slices.ContainsFunc(c.initial, hasSentence)
 	if !c.isLog {

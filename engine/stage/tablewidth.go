@@ -194,7 +194,7 @@ func planDensely(columns []*column, lines int, d density) {
 		c.lines = lines
 		c.density = d
 		c.hasSignLine = false
-		c.hasSignBelow = hasTwoLines && c.isCompared && !c.hasHeads()
+		c.hasSignBelow = hasTwoLines && c.hasSign && !c.hasHeads()
 		c.hasHintBelow = hasTwoLines && lines == laterSectionLines && c.Shape == scene.Queue
 	}
 	hasSignLine := d > roomy && slices.ContainsFunc(columns, (*column).lacksRoomForSign)
@@ -206,7 +206,7 @@ func planDensely(columns []*column, lines int, d density) {
 
 // lacksRoomForSign reports whether the sign beside the title would make a column with heads wider.
 func (c *column) lacksRoomForSign() bool {
-	return c.isCompared && c.hasHeads() && c.tightened(c.titleWidth()+signWidth) > c.itemsWidth()
+	return c.hasSign && c.hasHeads() && c.tightened(c.titleWidth()+signWidth) > c.itemsWidth()
 }
 
 // slotPitch returns the planned width of one slot.
@@ -267,9 +267,9 @@ func (c *column) plannedWidth() Em {
 	switch {
 	case c.hasSignLine:
 		caption = max(caption, TextWidth(c.fixedHint())+signWidth)
-	case c.isCompared && !c.hasSignBelow:
+	case c.hasSign && !c.hasSignBelow:
 		caption += signWidth
-	case c.isCompared:
+	case c.hasSign:
 		caption = max(caption, signWidth)
 	}
 	if c.Flows && c.density > roomy { // the arrow takes the gap after the title

@@ -99,19 +99,19 @@ func TestStartControls(t *testing.T) {
 	for _, s := range scenarios.All()[:5] {
 		hit := `((e) => (e.scrollIntoView({block: "center"}), r = e.getBoundingClientRect(), document.elementFromPoint(r.x + r.width / 2, r.y + r.height / 2).href ?? ""))`
 		href := eval[string](tb, hit+"(document.querySelector("+quote("#"+s.ID+" figure")+"))")
-		want(t, "whether the picture of "+s.ID+" plays it", strings.HasPrefix(href, base+"/s/"+s.ID) && strings.HasSuffix(href, "#watch"), true)
+		want(t, "whether the outcomes of "+s.ID+" play it", strings.HasPrefix(href, base+"/s/"+s.ID) && strings.HasSuffix(href, "#watch"), true)
 	}
 	tb.click(`.bar a[href$="/lessons"]`)
 	says(t, tb, "#lessons", "Teach")
 }
 
 // TestStartPageFits checks that the start page is at most two windows of a laptop long, that no text
-// of a card is cut, and that nothing moves while the demonstration plays.
+// of a card is cut, that its outcomes are equally tall, and that nothing moves while the demonstration plays.
 func TestStartPageFits(t *testing.T) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
-	for _, size := range [][2]int{{1440, 780}, {1366, 650}, {820, 1180}, {390, 844}} {
+	for _, size := range [][2]int{{1440, 780}, {1366, 650}, {1100, 700}, {820, 1180}, {390, 844}} {
 		tb.size(size[0], size[1])
 		tb.open(base + "/")
 		if height := eval[int](tb, "document.documentElement.scrollHeight"); size[0] == 1440 && height > 2*780 {
@@ -121,15 +121,23 @@ func TestStartPageFits(t *testing.T) {
 			.filter((e) => getComputedStyle(e).overflowX !== "visible" && getComputedStyle(e).clipPath === "none")
 			.filter((e) => e.scrollWidth > e.clientWidth + 1).map((e) => e.textContent).join()`)
 		want(t, fmt.Sprint("what is cut at ", size), cut, "")
-		heights := eval[int](tb, `new Set([...document.querySelectorAll("#demo template")].map((frame) => {
-			document.querySelector("#demo-frame").replaceChildren(frame.content.cloneNode(true));
+		columns := eval[int](tb, `[...document.querySelectorAll("#demo .caption")].filter((e) => e.offsetHeight > 0).length`)
+		if size[0] > 700 {
+			want(t, fmt.Sprint("the named columns of the demonstration at ", size), columns, 3)
+			outcomes := eval[int](tb, `new Set([...document.querySelectorAll(".outcome-cell")].map((e) => e.offsetHeight)).size`)
+			want(t, fmt.Sprint("the number of heights of the outcomes at ", size), outcomes, 1)
+		} else {
+			want(t, "the named columns of the demonstration on a phone", columns, 1)
+		}
+		heights := eval[int](tb, `new Set([null, ...document.querySelectorAll("#demo template")].map((frame) => {
+			if (frame) document.querySelector("#demo-frame").replaceChildren(frame.content.cloneNode(true));
 			return document.querySelector("#demo").offsetHeight;
 		})).size`)
 		want(t, fmt.Sprint("the number of heights of the demonstration at ", size), heights, 1)
 	}
 }
 
-// TestDemo checks that the start page plays the story of a run to its failure, and pauses.
+// TestDemo checks that the start page plays the story of a run to its failure and its cure, and pauses.
 func TestDemo(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -139,6 +147,7 @@ func TestDemo(t *testing.T) {
 	tb.wait("#demo-play:not([hidden])")
 	want(t, "the button with reduced motion", tb.text("#demo-play"), "Play")
 	want(t, "whether the failure is shown", tb.exists("#demo .harm"), true)
+	want(t, "whether the cure is shown", tb.exists("#demo .cured"), true)
 	axe(t, tb)
 
 	eval[bool](tb, holdSteps)
@@ -149,12 +158,15 @@ func TestDemo(t *testing.T) {
 	tb.nextStep()
 	tb.press("x") // the reader uses the page meanwhile
 	tb.nextStep()
-	says(t, tb, "#demo .happens", "Step 10 of 15", "om1 evicts the delete marker")
+	says(t, tb, "#demo-captions .current", "om1 evicts the delete marker")
+	want(t, "whether an outcome is drawn before its time", tb.exists("#demo :is(.harm, .cured)"), false)
 	tb.click("#demo-play")
 	want(t, "whether a step is due in a pause", eval[bool](tb, "nextStep()"), false)
 	tb.click("#demo-play")
 	tb.awaits("the end", func() bool { return !eval[bool](tb, "nextStep()") })
-	says(t, tb, "#demo", "Step 15 of 15", "CONTAINS_SNAPSHOT", "Replay")
+	says(t, tb, "#demo .demo-run.bad .harm.badged", "CONTAINS_SNAPSHOT")
+	says(t, tb, "#demo .demo-run.ok .cured", "OK")
+	says(t, tb, "#demo header", "another one keeps it", "Replay")
 
 	tb.open(base + "/")
 	tb.awaits("it plays by itself", func() bool { return tb.text("#demo-play") == "Pause" })

@@ -188,7 +188,7 @@ func (s *staticSite) testWrittenPages(t *testing.T) {
 	tb := newTab(t, scriptOff)
 	tb.open(s.base + "/")
 	want(t, "whether classes are offered", tb.exists(`.bar a[href$="/lessons"]`), false)
-	want(t, "whether a card shows its failure", tb.exists("#hdds-17458 .harm"), true)
+	want(t, "whether a card shows its failure", tb.exists("#hdds-17458 .outcome-cell.bad"), true)
 	tb.click("#to-lessons")
 	tb.click("#lessons a[href*=hdds-17458]")
 	want(t, "whether the chapter has a stage", tb.exists("#chapter") && tb.exists(".stage"), true)

@@ -136,7 +136,7 @@ func TestMinimalScenario(t *testing.T) {
 	h, _ := failing(t, enginetest.NoFault)
 	for _, c := range []struct{ target, says string }{
 		{"/", "This is a draft. A walkthrough or claims may be missing."},
-		{"/", "No picture yet."},
+		{"/", "No example run yet."},
 		{"/s/hdds-1", "om1 applies entry 1"},
 		{"/s/hdds-1?e=a1.a1", "No OM is two entries ahead"},
 		{"/s/hdds-1/about", "Two OMs count"},

@@ -1,12 +1,10 @@
 package web_test
 
 import (
-	"net/http"
 	"regexp"
 	"strings"
 	"testing"
 
-	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/ozone/terms"
 	"interleave/scenarios"
@@ -61,57 +59,6 @@ func checkAnchors(t *testing.T, page, pattern, target string) {
 	for _, m := range links {
 		if !strings.Contains(target, `id="`+m[1]+`"`) {
 			t.Errorf("%s leads nowhere", m[0])
-		}
-	}
-}
-
-// cardDrawing returns the text of a card's drawing on the start page.
-func cardDrawing(t *testing.T, h http.Handler, id string) string {
-	t.Helper()
-	_, card, _ := strings.Cut(body(t, get(h, "/")), `id="`+id+`"`)
-	_, card, _ = strings.Cut(card, "<figure>")
-	card, _, _ = strings.Cut(card, "</figure>")
-	card = regexp.MustCompile(`<b class="of" data-name="([^"]*)"[^>]*>`).ReplaceAllString(card, "<b>$1") // a style draws it
-	card = regexp.MustCompile(`<b class="sign below\d+">[^<]*</b>`).ReplaceAllString(card, "")           // a sign's short form
-	return strings.Join(strings.Fields(text(strings.ReplaceAll(card, "<", " <"))), " ")
-}
-
-// TestCardDrawings checks that each card shows the harm, and has it from the report's scene.
-func TestCardDrawings(t *testing.T) {
-	for id, shows := range map[string]string{
-		"hdds-17458": `om2 delete marker snapshot of b, deleted, cause .* returns ✕ diverged om1 OK om2 CONTAINS_ SNAPSHOT failure`,
-		"hdds-17579": `KEY_ NOT_ FOUND .*failure .* om1 on disk .* om2 no w1, not there .* om2 LEADER_ AND_ READY cause`,
-		"hdds-16832": `om1 no om2 not there, cause .* Exception failure`,
-		"hdds-16804": `^d1 .* reconcile c1 term 2 deleted, cause Containers c1 .* failure c2`,
-		"hdds-16810": ` d3 intact .* missing chunk 2, not there, failure .* BCSID ✕ d3 claims too much d2 0 d3 4 failure`,
-	} {
-		if got := cardDrawing(t, reading(), id); !regexp.MustCompile(shows).MatchString(got) {
-			t.Errorf("the card of %s shows %q, want %q", id, got, shows)
-		}
-	}
-}
-
-// TestCardsWithoutScene checks that a model without a scene shows the boxes or cells that it
-// declares, or else its default stage.
-func TestCardsWithoutScene(t *testing.T) {
-	type undrawn struct{ engine.Machine }
-	plain := *engine.Find(listed(), "hdds-17458")
-	build := plain.Build
-	plain.Build = func(u engine.Setup) engine.Machine { return undrawn{build(u)} }
-	named := plain
-	boxed := plain
-	named.Essence = engine.Essence{Run: "preset report at 12", Lines: []engine.EssenceLine{{Title: "leader", Cells: []string{"om1/answer/4"}}}}
-	boxed.Picture = []engine.Holding{{Who: "follower", Cell: "om2/answer/4", Rule: "agreement"}}
-	for shows, model := range map[string]engine.Scenario{
-		`CONTAINS_ ?SNAPSHOT .*failure`: plain, `^leader, .* OK$`: named, `^follower CONTAINS_SNAPSHOT \(wrong\)$`: boxed,
-	} {
-		ready, err := model.Ready()
-		if err != nil {
-			t.Fatal(err)
-		}
-		h := start(t, web.Config{Scenarios: []*engine.Scenario{ready}})
-		if got := cardDrawing(t, h, model.ID); !regexp.MustCompile(shows).MatchString(got) {
-			t.Errorf("the card shows %q, want %q", got, shows)
 		}
 	}
 }

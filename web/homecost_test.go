@@ -12,7 +12,7 @@ import (
 )
 
 // TestFirstStartPageIsCheap limits the work for a newcomer's first page. Later requests hide it,
-// since the pictures are drawn once.
+// since the runs are replayed once.
 func TestFirstStartPageIsCheap(t *testing.T) {
 	if !alone(t) {
 		return

@@ -14,6 +14,8 @@ func TestLargeNextKeepsToTheWay(t *testing.T) { testNextKeepsToTheWay(t, otherCa
 
 func TestLargeEveryControlLeads(t *testing.T) { testEveryControlLeads(t, otherCases) }
 
+func TestLargeCardsAgreeWithTheirPages(t *testing.T) { testCardsAgreeWithTheirPages(t, otherCases) }
+
 func TestLargeChapters(t *testing.T) { testChapters(t, otherCases) }
 
 func TestLargeSearchTakesNoVerdictFromOthers(t *testing.T) {

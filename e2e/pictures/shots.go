@@ -105,7 +105,7 @@ func takeScreenshots(b *browser) map[string]image.Image {
 	}
 	t.openPage("/", "#demo-play:not([hidden])")
 	t.waitForElement("#demo:not(:has(.harm))")
-	t.waitForElement("#demo .harm")
+	t.waitForElement("#demo .cured")
 	take("start-page")
 	t.openPage(reportPath+"?k=15&p=report", liveViewSelector)
 	take("step-page")

@@ -1,12 +1,15 @@
-// Plays the run on the start page once, up to its failure. The server has drawn each key event into a
-// template. With reduced motion, the failure stays until the reader presses Play.
+// Plays the run on the start page once. The server has drawn each key event into a template, and the page
+// begins with the outcome. With reduced motion, the outcome stays until the reader clicks Play.
 import { finishMotion, showStep } from "./motion/motion.js";
 import { allowsMotion, attach, isPlaying, prepareStep, showState, start, stop, wait } from "./play/player.js";
 import { afterPress } from "./base/press.js";
 
 const pace = 2500; // milliseconds for an event, with its caption
 
-const frames = /** @type {HTMLTemplateElement[]} */ ([...document.querySelectorAll("#demo template")]);
+const view = /** @type {HTMLElement} */ (document.getElementById("demo-frame"));
+const templates = /** @type {HTMLTemplateElement[]} */ ([...document.querySelectorAll("#demo template")]);
+const frames = [...templates.map((template) => template.content), view].map((frame) => [...frame.children].map(copyOf));
+const captions = [...document.querySelectorAll("#demo-captions > p")];
 const button = /** @type {HTMLElement} */ (document.getElementById("demo-play"));
 const last = frames.length - 1;
 
@@ -27,11 +30,17 @@ const demo = {
   isAside: true,
 };
 
+/** @param {Node} node */
+function copyOf(node) {
+  return node.cloneNode(true);
+}
+
 /** @param {number} step */
 function show(step) {
   const frame = frames[step];
   if (!frame) return;
-  showStep(() => document.getElementById("demo-frame")?.replaceChildren(frame.content.cloneNode(true)), step - shown);
+  showStep(() => view.replaceChildren(...frame.map(copyOf)), step - shown);
+  for (const [i, caption] of captions.entries()) caption.classList.toggle("current", i === step);
   shown = step;
   hasBegun = true;
   showState();
@@ -55,4 +64,4 @@ const sight = new IntersectionObserver((entries) => {
   sight.disconnect();
   if (!hasBegun) demo.play();
 }, { threshold: 0.5 });
-if (allowsMotion()) sight.observe(/** @type {Element} */ (document.getElementById("demo-frame")));
+if (allowsMotion()) sight.observe(view);

@@ -2,9 +2,26 @@ package homeview
 
 import "interleave/engine"
 
-// declaredPictureBoxes returns the labelled values that a model without a scene declares as the
-// picture of its card.
-func declaredPictureBoxes(sc *engine.Scenario) (all []engine.Held) {
+// pictureBoxes returns the labelled values that a model without a scene declares as the picture of its card, if any.
+// run is nil if the report has no run to show.
+func pictureBoxes(sc *engine.Scenario, run *shownRun) []engine.Held {
+	if run == nil {
+		return essenceBoxes(sc)
+	}
+	trace := run.own().trace()
+	if _, hasScene := trace.Scene(run.at.Step); hasScene {
+		return nil
+	}
+	if len(sc.Picture) > 0 {
+		return sc.Pictured(trace, run.at.Step)
+	}
+	return essenceBoxes(sc)
+}
+
+func essenceBoxes(sc *engine.Scenario) (all []engine.Held) {
+	if sc.Essence.Run == "" {
+		return nil
+	}
 	at, err := sc.Look(sc.Essence.Run)
 	if err != nil {
 		panic(err) // the start page shows the failure

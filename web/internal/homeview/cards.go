@@ -18,7 +18,33 @@ var listedReports = []string{"hdds-13086", "hdds-16092", "etcd-13766", "kafka-ki
 // reportCard is a report on the start page.
 type reportCard struct {
 	*engine.Scenario
-	picture cardPicture
+	hasRun   bool
+	outcomes []outcome
+	boxes    []engine.Held // see pictureBoxes
+	action   string        // what a click on the card does
+	failed   string        // why the model cannot show any of this
+}
+
+// newReportCard returns the card of a report, and the run that it describes, or nil.
+func (h *Handler) newReportCard(sc *engine.Scenario) (reportCard, *shownRun) {
+	c := reportCard{Scenario: sc, action: "Open"}
+	var run *shownRun
+	failed := h.Failures.Contain(sc, func() {
+		if sc.Mistakes != nil {
+			panic(new(*sc.Mistakes)) // the card shows it like any failure of a model
+		}
+		if at, ok := places.PictureRun(h.Places, sc); ok {
+			run = newShownRun(at)
+			c.hasRun = true
+			c.outcomes = run.outcomes()
+			c.action = run.action()
+		}
+		c.boxes = pictureBoxes(sc, run)
+	})
+	if failed != "" {
+		return reportCard{Scenario: sc, action: "Open", failed: failed}, nil
+	}
+	return c, run
 }
 
 // section has the cards of one system, and the reports that are listed after them.
@@ -33,7 +59,7 @@ type section struct {
 func (h *Handler) sections() []section {
 	var withCard, listed []*engine.Scenario
 	for _, sc := range h.Catalog.Reports {
-		if slices.Contains(listedReports, sc.ID) && h.drawings().cards[sc.ID].failed == "" {
+		if slices.Contains(listedReports, sc.ID) && h.content().cards[sc.ID].failed == "" {
 			listed = append(listed, sc)
 		} else {
 			withCard = append(withCard, sc)
@@ -47,7 +73,7 @@ func (h *Handler) sections() []section {
 	for _, g := range systems.Groups(withCard) {
 		s := section{System: g.System}
 		for _, sc := range g.Reports {
-			s.cards = append(s.cards, reportCard{sc, h.drawings().cards[sc.ID]})
+			s.cards = append(s.cards, h.content().cards[sc.ID])
 		}
 		if systems.IsOzone(g.Reports[0]) {
 			s.listed = listed

@@ -14,14 +14,14 @@ import (
 // Handler serves the start page and the list of walkthroughs.
 type Handler struct {
 	*httpx.Env
-	drawings func() drawings
-	course   []walk.Lesson
+	content func() startContent
+	course  []walk.Lesson
 }
 
-// NewHandler returns a Handler that draws the reports when the start page is first requested.
+// NewHandler returns a Handler that replays the reports when the start page is first requested.
 func NewHandler(env *httpx.Env) *Handler {
 	h := &Handler{Env: env, course: places.Course(env.Places)}
-	h.drawings = sync.OnceValue(h.drawStartPage)
+	h.content = sync.OnceValue(h.newStartContent)
 	return h
 }
 

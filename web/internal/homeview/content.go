@@ -1,0 +1,26 @@
+package homeview
+
+import "cmp"
+
+// startContent has the parts of the start page that never change.
+type startContent struct {
+	demo  demo
+	cards map[string]reportCard // by scenario ID
+}
+
+func (h *Handler) newStartContent() startContent {
+	content := startContent{cards: map[string]reportCard{}}
+	if len(h.Catalog.Reports) == 0 {
+		return content
+	}
+	lesson, _ := h.firstLesson(false)
+	played := cmp.Or(lesson.First.Scenario, h.Catalog.Reports[0])
+	for _, sc := range h.Catalog.Reports {
+		card, run := h.newReportCard(sc)
+		content.cards[sc.ID] = card
+		if sc == played && run != nil {
+			h.Failures.Contain(sc, func() { content.demo = newDemo(run) })
+		}
+	}
+	return content
+}

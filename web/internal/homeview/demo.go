@@ -1,0 +1,79 @@
+package homeview
+
+import (
+	"cmp"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+	"interleave/engine/stage"
+	"interleave/web/internal/page"
+)
+
+// maxDemoSteps is the number of steps that the start page plays.
+const maxDemoSteps = 20
+
+// demo is the run that plays on the start page, in all its versions at once. It has no frames if there is none.
+type demo struct {
+	*engine.Scenario
+	action string
+	frames []frame
+}
+
+// frame is one moment of the demo.
+type frame struct {
+	caption  string
+	speaksOf string // the title of the version that the caption describes; empty if it is true of all
+	drawing  templ.Component
+}
+
+// newDemo returns a demo that plays the key events of a run up to its failure. In its last frame, each version has
+// reached its own outcome, which may take the patched version some more steps.
+func newDemo(run *shownRun) demo {
+	sc := run.at.Scenario
+	lanes, own := newLanes(run)
+	d := demo{Scenario: sc, action: run.action()}
+	var stages [][]*stage.Stage // by frame and lane
+	for _, step := range demoSteps(own.trace(), own.end) {
+		f := frame{caption: own.caption(step)}
+		var drawn []*stage.Stage
+		for _, l := range lanes {
+			drawn = append(drawn, l.stageOfEvent(step))
+			if step > l.end || l.caption(step) != f.caption {
+				f.speaksOf = own.title
+			}
+		}
+		d.frames = append(d.frames, f)
+		stages = append(stages, drawn)
+	}
+
+	impact := spellOut(sc, sentences.Reword(sc, sc.Impact))
+	d.frames = append(d.frames, frame{caption: cmp.Or(impact, own.sentence)})
+	var endings []*stage.Stage
+	for _, l := range lanes {
+		endings = append(endings, l.stillStage(l.end))
+	}
+	stages = append(stages, endings)
+
+	layout := newDemoLayout(run, own, stages)
+	for i := range d.frames {
+		d.frames[i].drawing = page.Prerender(layout.render(lanes, stages[i]))
+	}
+	return d
+}
+
+// demoSteps returns the key events of a run up to a step, or all its steps if the model names none.
+func demoSteps(trace engine.Trace, last int) []int {
+	var all, key []int
+	for n := min(1, last); n <= last; n++ {
+		all = append(all, n)
+		if n == last || trace.KeyEvent(n).Name != "" {
+			key = append(key, n)
+		}
+	}
+	if len(key) > 1 {
+		all = key
+	}
+	return all[max(0, len(all)-maxDemoSteps):]
+}

@@ -1,0 +1,98 @@
+package homeview
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine/stage"
+)
+
+// A drawnLane is what the markup of a frame shows of one version.
+type drawnLane struct {
+	Tone                              string
+	HasFailure, HasCure, NamesColumns bool
+}
+
+func markupOf(t *testing.T, f frame) string {
+	t.Helper()
+	var markup strings.Builder
+	if err := f.drawing.Render(t.Context(), &markup); err != nil {
+		t.Fatal(err)
+	}
+	return markup.String()
+}
+
+func lanesOf(t *testing.T, f frame) (all []drawnLane) {
+	t.Helper()
+	for _, markup := range strings.Split(markupOf(t, f), `<div class="demo-run `)[1:] {
+		class, _, _ := strings.Cut(markup, `"`)
+		tone, rest, _ := strings.Cut(class, " ")
+		all = append(all, drawnLane{
+			Tone:         tone,
+			HasFailure:   regexp.MustCompile(`class="[^"]*\bharm\b`).MatchString(markup),
+			HasCure:      regexp.MustCompile(`class="[^"]*\bcured\b`).MatchString(markup),
+			NamesColumns: rest != "named-above",
+		})
+	}
+	return all
+}
+
+// Any report may be the first of a module, so each one's demo must end on its failure above its cure.
+func TestDemoEndsOnFailureAndCure(t *testing.T) {
+	// In some frame of these, the versions have different places, or different entries in a log.
+	renaming := []string{"hdds-16832", "hdds-16804", "hdds-16092"}
+	for _, sc := range reports() {
+		want := []drawnLane{
+			{Tone: "bad", HasFailure: true, NamesColumns: true},
+			{Tone: "ok", HasCure: true, NamesColumns: slices.Contains(renaming, sc.ID)},
+		}
+		if sc.ID == "hdds-13086" {
+			want = want[:1] // its patched outcome needs a search
+		}
+		frames := newDemo(runOf(t, sc.ID)).frames
+		if diff := cmp.Diff(want, lanesOf(t, frames[len(frames)-1])); diff != "" {
+			t.Errorf("the last frame of %s (-want +got):\n%s", sc.ID, diff)
+		}
+	}
+}
+
+// A caption names its version exactly where the versions do different things.
+func TestDemoCaptionsNameTheirVersion(t *testing.T) {
+	var got []string
+	for _, f := range newDemo(runOf(t, "hdds-17458")).frames {
+		got = append(got, f.speaksOf)
+	}
+	want := []string{"", "", "", "", "", "Unpatched", ""}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("the versions that the captions name (-want +got):\n%s", diff)
+	}
+}
+
+// The demo names the entries of a log and keeps the notes of results. It has no signs, since one line of heads serves
+// both versions, and its cure does not quote the failure that stands above it.
+func TestDemoDrawsOnlyWhatItNeeds(t *testing.T) {
+	run := runOf(t, "hdds-17458")
+	frames := newDemo(run).frames
+	drawn := markupOf(t, frames[len(frames)-1])
+	for _, part := range []string{"Purge", "keeps the bucket", "deletes the bucket</small>"} {
+		if !strings.Contains(drawn, part) {
+			t.Errorf("the last frame lacks %q", part)
+		}
+	}
+
+	lanes, _ := newLanes(run)
+	patched := lanes[1].stillStage(lanes[1].end)
+	usual := markupOf(t, frame{drawing: patched.Render(stage.Options{Compact: true, Room: demoRoom, OnlyPreset: run.at.Preset})})
+	for _, part := range []string{`class="sign`, `class="quote`} {
+		if !strings.Contains(usual, part) {
+			t.Errorf("a usual compact stage lacks %s, so this test checks nothing", part)
+		}
+		if strings.Contains(drawn, part) {
+			t.Errorf("the last frame has %s", part)
+		}
+	}
+}

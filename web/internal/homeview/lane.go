@@ -1,0 +1,77 @@
+package homeview
+
+import (
+	"sort"
+
+	"interleave/engine/export"
+	"interleave/engine/stage"
+	"interleave/engine/timeline"
+)
+
+// A lane is one version of the run in the demo.
+type lane struct {
+	version
+	end       int // the step that shows its outcome
+	told      export.Narrative
+	annotator *stage.Annotator
+}
+
+// newLanes returns the lanes of a run, and the one among them in which the run's page opens. Another version gets
+// a lane only if its outcome is known.
+func newLanes(run *shownRun) (all []*lane, own *lane) {
+	for _, v := range run.versions {
+		if v.box.Setup == run.at.Setup {
+			own = newLane(v)
+			all = append(all, own)
+		} else if v.sentence != "" {
+			all = append(all, newLane(v))
+		}
+	}
+	return all, own
+}
+
+func newLane(v version) *lane {
+	account := v.box.Of
+	l := &lane{
+		version:   v,
+		told:      export.Narrative{Account: account, Timeline: timeline.OfForecast(account.Forecast)},
+		annotator: stage.NewAnnotator(account),
+	}
+	l.end = l.findEnd()
+	return l
+}
+
+// findEnd returns the step of the failure that the lane's outcome names. Without one, it returns the first step with
+// the cure, which stays once it has appeared, or else the last step.
+func (l *lane) findEnd() int {
+	if l.box.Step > 0 {
+		return l.box.Step
+	}
+	return sort.Search(l.trace().Len(), func(step int) bool {
+		_, _, _, averted := l.stillStage(step).Cure()
+		return averted != ""
+	})
+}
+
+func (l *lane) caption(step int) string {
+	told := l.told
+	told.Step = step
+	return told.Caption()
+}
+
+// stageOfEvent returns the stage of a step, which shows what that step has changed. After its end, the lane rests.
+func (l *lane) stageOfEvent(step int) *stage.Stage {
+	if step > l.end {
+		return l.stillStage(l.end)
+	}
+	return l.stage(step, max(0, step-1))
+}
+
+// stillStage returns the stage of a step, without arrows or outlines for its event.
+func (l *lane) stillStage(step int) *stage.Stage { return l.stage(step, step) }
+
+func (l *lane) stage(step, since int) *stage.Stage {
+	s := stage.New(l.box.Setup.Scenario(), l.trace(), step, since)
+	l.annotator.Annotate(s, step)
+	return s
+}

@@ -33,7 +33,7 @@ func TestAnswerInThreeClicks(t *testing.T) {
 }
 
 // TestAnswerOnFirstScreen checks what a small laptop shows at once: on the Report the verdict and the bug, and
-// on Check the answer and the first row.
+// on Check the answer, whose patch it is, the first table with its bounds, and the first limit.
 func TestAnswerOnFirstScreen(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -44,8 +44,23 @@ func TestAnswerOnFirstScreen(t *testing.T) {
 		tb.wait("html[data-live]")
 		wantInSight(t, tb, "h1", "#verdict", "#how > p:has(~ .pictured)", "#how .stage .badged.harm")
 		tb.open(base + "/s/" + s.ID + "/check")
-		wantInSight(t, tb, "#patch-answer", "#bounds", "#rollout thead + tbody tr:first-child")
+		wantInSight(t, tb, "#patch-answer", "#provenance", "#rollout tbody tr:last-child", "#bounds", "#patch-limits h2 + dl dt")
+		want(t, s.ID+": whether a link to the limits is shown beside them", eval[bool](tb, showsLinkToLimits), false)
 	}
+}
+
+const showsLinkToLimits = `document.querySelector(".to-limits").checkVisibility()`
+
+// A phone has the limits below a long table, so its first screen names the urgent ones and leads to them.
+func TestPhoneNamesUrgentLimits(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOff)
+	tb.size(390, 844)
+	tb.open(common(t) + "/s/hdds-16810/check")
+	wantInSight(t, tb, "#patch-answer", "#provenance", ".to-limits", "#rollout tbody tr:first-child")
+	says(t, tb, ".to-limits", "New gap", "Regression, in the ticket")
+	tb.click(".to-limits .tag")
+	wantInSight(t, tb, "#patch-limits .urgent")
 }
 
 func TestCopyAnswer(t *testing.T) {

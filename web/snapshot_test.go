@@ -26,8 +26,8 @@ func (m heldSearch) Space(s engine.State, l engine.Limits) engine.Space {
 	return m.Machine.Space(s, l)
 }
 
-// verdictParts matches the headings, the answer and the cells of a check page.
-var verdictParts = regexp.MustCompile(`<h[12] class.*?</h[12]>|<summary>.*?</summary>|<td .*?</td>|<p id="patch-answer".*?</dl>`)
+// verdictParts matches the headings, the answer, the limits and the cells of a check page.
+var verdictParts = regexp.MustCompile(`<h[12] class.*?</h[12]>|<summary>.*?</summary>|<td .*?</td>|<p id="(?:patch-answer|bounds)".*?</p>|<dl .*?</dl>`)
 
 func TestSearchTakesNoVerdictFromOthers(t *testing.T) {
 	testSearchTakesNoVerdictFromOthers(t, firstCase)

@@ -76,7 +76,7 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 		parts = append(parts, m.escape("In "+a.SetupName+", "+a.OwnSetup+".")+"\n")
 	}
 	if a.upgradeAdvice != "" {
-		parts = append(parts, m.formatLabel("Rolling upgrade")+" "+m.escape(a.upgradeAdvice)+"\n")
+		parts = append(parts, m.formatLabel(upgradeLabel)+" "+m.escape(a.upgradeAdvice)+"\n")
 	}
 	if news.Len() > 0 {
 		parts = append(parts, m.formatLabel("Not in the ticket")+"\n"+news.String())

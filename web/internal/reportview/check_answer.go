@@ -2,13 +2,14 @@ package reportview
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
-	"interleave/web/internal/places"
 	"interleave/web/internal/setupwords"
 )
 
@@ -97,107 +98,22 @@ func (v checkView) describeBounds() string {
 	return says + v.Answer.describeExclusions()
 }
 
-// A reservation is a line of objections to the patch that share a label, such as "Known gap" or "Regression".
-type reservation struct {
-	label    string
-	isUrgent bool // it is a regression, or the ticket lacks it
-	clauses  []reservationClause
-}
-
-type reservationClause struct{ says, href string }
-
-// reservations returns what speaks against the patch, the urgent ones first. isShown selects the points.
-func (a reportAnswer) reservations(p *places.Places, isShown func(answerPoint) bool) (all []reservation) {
-	for _, point := range a.Points() {
-		label := point.reservationLabel()
-		if label == "" || !isShown(point) {
-			continue
-		}
-		if point.Topic == topicWorsens && point.Kind == fix.StatedLimit && !point.IsNew {
-			label += ", in the ticket"
-		}
-		clause := reservationClause{says: sentences.Sentence(point.Brief)}
-		if point.HasRun() {
-			clause.href = p.Href(point.Run) + places.WatchFragment
-		}
-		all = addReservation(all, reservation{label: label, isUrgent: point.isUrgent()}, clause)
-	}
-	urgent := slices.DeleteFunc(slices.Clone(all), func(r reservation) bool { return !r.isUrgent })
-	return append(urgent, slices.DeleteFunc(all, func(r reservation) bool { return r.isUrgent })...)
-}
-
-func addReservation(all []reservation, r reservation, clause reservationClause) []reservation {
-	i := slices.IndexFunc(all, func(other reservation) bool { return other.label == r.label })
-	if i < 0 {
-		i = len(all)
-		all = append(all, r)
-	}
-	all[i].clauses = append(all[i].clauses, clause)
-	return all
-}
-
-// reservationLabel says how a point counts against the patch. It is "" if it does not, or has no evidence.
-func (p answerPoint) reservationLabel() (label string) {
-	switch {
-	case p.Doubt != "" || p.Brief == "" || p.Kind == fix.Note:
-		return ""
-	case p.Kind == fix.OtherBug:
-		label = "Another bug"
-	case p.Kind == fix.StatedCost:
-		label = "Cost"
-	case p.Topic == topicWorsens:
-		label = "Regression"
-	case p.Topic != topicLeaves && p.Kind != fix.Gap:
-		return ""
-	case p.IsNew:
-		return "New gap"
-	case p.Kind == "": // nobody has said whether the ticket has it
-		return "Not fixed"
-	default:
-		return "Known gap"
-	}
-	if p.IsNew {
-		label += ", not in the ticket"
-	}
-	return label
-}
-
-func (p answerPoint) isUrgent() bool {
-	return p.Kind == fix.Gap || p.Topic == topicWorsens && p.Kind != fix.StatedCost
-}
-
-const sharedLabel = "With the patch too"
-
-// reservations returns the reservations of the report's answer. It adds the failures that the table's rows share
-// with the patch, unless a point already mentions them.
-func (v checkView) reservations() []reservation {
-	all := v.Answer.reservations(v.Places, func(answerPoint) bool { return true })
+// describeCounts returns a sentence on the number of states in the patch's row, if that number is not the one for
+// the default settings, which the Report and the terminal may give. Otherwise it returns "".
+func (v checkView) describeCounts() (says string) {
 	v.containFailure(func() {
-		for _, f := range v.Table.Shared(v.searchResultOf) {
-			if !slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool { return v.tellsOf(p, f) }) {
-				r := v.resultOfFinding(f)
-				all = addReservation(all, reservation{label: sharedLabel}, reservationClause{sentences.Sentence(r.Says), r.Href})
-			}
+		row := v.Table.Patched()
+		if !v.searchedResults(row)[0].IsQuiet { // the row shows no number
+			return
 		}
+		largest := v.largestSearch(row)
+		if largest == 0 {
+			return
+		}
+		most := explore.States(v.Search(row.Setups[largest]).Result.States)
+		byDefault := explore.Number(v.Search(row.Setups[0]).Result.States)
+		says = fmt.Sprintf("A row shows its largest search: the patch has %s with %s, and %s by default.",
+			most, v.Table.Cases[largest], byDefault)
 	})
-	return all
-}
-
-// tellsOf reports whether point p already warns of the settings in which finding f occurs. The point's setup may
-// change more settings than the finding's setup does, provided that the point's property is violated in the
-// finding's setup too.
-func (v checkView) tellsOf(p answerPoint, f fix.TableFinding) bool {
-	if p.reservationLabel() == "" || !p.HasRun() || f.Run.Scenario == nil {
-		return false
-	}
-	if p.Run.Setup == f.Run.Setup {
-		return true
-	}
-	for _, a := range f.Run.Setup.Against(f.Run.Scenario.Default()) {
-		if !p.setup.Is(a.Key, a.Choice) {
-			return false
-		}
-	}
-	a, _ := v.Search(f.Run.Setup).Result.Answer(p.rule)
-	return a.Failed()
+	return says
 }

@@ -43,7 +43,7 @@ func TestCellsOf16810NameTheRegression(t *testing.T) {
 			t.Errorf("%s has %+v, want no good tone, and ✕ or \"except\"", row.name, got)
 		}
 	}
-	if got := wordsOf(t, v.Fragment(), "rollout"); !strings.Contains(got, "Keep the BCSID if the peer sends none rejected in the ticket the BCSID stays low") {
+	if got := wordsOf(t, v.Fragment(), "other-versions"); !strings.Contains(got, "Keep the BCSID if the peer sends none rejected in the ticket the BCSID stays low") {
 		t.Errorf("the rejected version lacks its name, its verdict or its note: %s", got)
 	}
 }
@@ -115,7 +115,8 @@ func TestRollingUpgradeOf16810IsAStatedLimit(t *testing.T) {
 }
 
 func TestTableOf16804NamesNoContainerByNumber(t *testing.T) {
-	got := wordsOf(t, checkOf(t, "hdds-16804").Fragment(), "rollout")
+	page := checkOf(t, "hdds-16804").Fragment()
+	got := wordsOf(t, page, "rollout") + wordsOf(t, page, "other-versions")
 	if strings.Contains(got, "c11") {
 		t.Errorf("the table says %q, want no mention of c11", got)
 	}

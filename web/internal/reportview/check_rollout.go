@@ -26,12 +26,24 @@ func (a upgradeAdvice) String() string {
 	return strings.TrimSpace(a.says + " " + a.remark)
 }
 
-const noRollingUpgrade = "Do not upgrade one node at a time: "
+// toReservations returns the advice as one reservation with an ID, or nil if there is nothing to say.
+func (a upgradeAdvice) toReservations(id string) []reservation {
+	if a.says+a.remark == "" {
+		return nil
+	}
+	clause := reservationClause{says: a.says, href: a.href, remark: a.remark}
+	return []reservation{{label: upgradeLabel, id: id, isUrgent: a.isWarning, clauses: []reservationClause{clause}}}
+}
+
+const (
+	upgradeLabel     = "Rolling upgrade"
+	noRollingUpgrade = "Do not upgrade one node at a time"
+)
 
 // patchAdvice returns the advice on the patch.
 func (v checkView) patchAdvice() upgradeAdvice {
-	advice := upgradeAdvice{says: noRollingUpgrade + "mixed versions add a failure.", isWarning: true}
-	if !v.hasMixedRegression() { // such a regression is listed separately, with its own link
+	advice := upgradeAdvice{says: noRollingUpgrade + ": mixed versions add a failure.", isWarning: true}
+	if !v.hasMixedRegression() { // such a regression has its own words and link
 		advice = v.advise(v.Table.Patch(), "the patch")
 	}
 	advice.remark = v.Table.Remark
@@ -40,20 +52,17 @@ func (v checkView) patchAdvice() upgradeAdvice {
 
 // hasMixedRegression reports whether a point of the report shows a failure that comes with a partial upgrade.
 func (v checkView) hasMixedRegression() bool {
-	return slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool {
-		isRegression := p.Topic == topicWorsens && p.isUrgent() && p.reservationLabel() != ""
-		return isRegression && p.HasRun() && p.Run.Setup != withPatch(p.Run.Setup)
-	})
+	return slices.ContainsFunc(v.Answer.Points(), answerPoint.isMixedRegression)
 }
 
 // advise returns what the table shows about an upgrade. name is what its sentences call the fix.
 func (v checkView) advise(u fix.TableUpgrade, name string) (advice upgradeAdvice) {
 	v.containFailure(func() {
 		if f, ok := v.Table.MixedFailure(u, v.searchResultOf); ok {
-			advice = upgradeAdvice{says: noRollingUpgrade + "only with mixed versions, " + v.describeFinding(f) + ".", isWarning: true}
+			advice = upgradeAdvice{says: noRollingUpgrade + ": only with mixed versions, " + v.describeFinding(f) + ".", isWarning: true}
 			advice.href = v.resultOfFinding(f).Href
 		} else if end, ok := v.Table.Divergence(u); ok {
-			advice = upgradeAdvice{says: noRollingUpgrade + "with mixed versions, replicas that would agree can diverge.", isWarning: true}
+			advice = upgradeAdvice{says: noRollingUpgrade + ": with mixed versions, replicas that would agree can diverge.", isWarning: true}
 			advice.href = v.Places.Href(end) + places.WatchFragment
 		} else {
 			advice.says = v.describeNeededNodes(u, name)

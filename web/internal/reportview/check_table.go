@@ -25,6 +25,7 @@ type tableRow struct {
 	nodes      []string // for a row that is a set of patched nodes: the names of all nodes
 	isRejected bool     // by the ticket
 	isOwn      bool     // the row includes the setup in the page's address
+	isGreyPass bool     // the ticket's order passes, but the searches do not
 	meaning    string   // what the version changes
 	noteURL    string
 	ticket     page.Result   // how the ticket's order ends
@@ -145,6 +146,7 @@ func (v checkView) newRows(rows []fix.TableRow, nodes []string) (all []tableRow)
 			r.ticket.Says = v.Table.Reword(r.ticket.Says)
 			r.ticket.Href = v.Places.Href(run.at) + places.WatchFragment
 			r.ticket.Action = "Watch"
+			r.ticket.Plays = true
 		}
 		if at, ok := v.Places.Preset(v.Setup.Scenario(), row.Preset); ok {
 			r.noteURL = v.Places.Href(at)
@@ -153,6 +155,7 @@ func (v checkView) newRows(rows []fix.TableRow, nodes []string) (all []tableRow)
 		if r.ticket.Tone == fix.Good && !r.passesSearch() { // a ✓ for this one order would suggest that the bug is fixed
 			r.ticket.Mark = ""
 			r.ticket.Tone = ""
+			r.isGreyPass = true
 		}
 		all = append(all, r)
 	}
@@ -229,18 +232,28 @@ func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 		r.Says = says
 		return []page.Result{r}
 	}
-	largest := row.Setups[0]
+	largest := v.largestSearch(row)
+	states := explore.States(v.Search(row.Setups[largest]).Result.States)
+	settings := "the default settings"
+	if largest != 0 {
+		details = v.checkURL(row.Setups[largest])
+		settings = v.Table.Cases[largest]
+	}
+	tooltip := states + " with " + settings
+	return []page.Result{{Mark: "✓", Tone: fix.Good, Says: says, Href: details, Action: states, IsQuiet: true, Tooltip: tooltip}}
+}
+
+// largestSearch returns the index of the row's setup with the most states. It skips the cases in which the row shares
+// a failure with the patch, and those that the real system cannot have.
+func (v checkView) largestSearch(row fix.TableRow) (largest int) {
+	shared := v.Table.Judge(row, v.searchResultOf).Shared
 	for i, setup := range row.Setups {
-		counts := !slices.Contains(cell.Shared, v.Table.Cases[i]) && v.Table.Assumptions[i] == ""
-		if counts && v.Search(setup).Result.States > v.Search(largest).Result.States {
-			largest = setup
+		counts := !slices.Contains(shared, v.Table.Cases[i]) && v.Table.Assumptions[i] == ""
+		if counts && v.Search(setup).Result.States > v.Search(row.Setups[largest]).Result.States {
+			largest = i
 		}
 	}
-	if largest != row.Setups[0] {
-		details = v.checkURL(largest)
-	}
-	states := explore.States(v.Search(largest).Result.States)
-	return []page.Result{{Mark: "✓", Tone: fix.Good, Says: says, Href: details, Action: states, IsQuiet: true}}
+	return largest
 }
 
 // exceptionOf returns the first of the findings that a row shares with the patch, unless the model or its author
@@ -278,7 +291,10 @@ func (v checkView) resultOfFinding(f fix.TableFinding) page.Result {
 	}
 	if f.Run.Scenario != nil {
 		r.Href = v.Places.Href(f.Run) + places.WatchFragment
-		r.Action = "Watch, " + sentences.Count(len(f.Run.Schedule), "step", "steps")
+		r.Action = "Watch"
+		r.Plays = true
+		r.Length = sentences.Count(len(f.Run.Schedule), "step", "steps")
+		r.Tooltip = r.Action + ", " + r.Length
 	}
 	return r
 }

@@ -11,21 +11,35 @@ import (
 
 var tags = regexp.MustCompile(`<[^>]*>`)
 
-// wordsOf returns the text of the first element that has an ID, or "" if there is none. That element must not
-// contain another of its name.
-func wordsOf(t *testing.T, c templ.Component, id string) string {
+func markupOf(t *testing.T, c templ.Component) string {
 	t.Helper()
 	var page strings.Builder
 	if err := c.Render(t.Context(), &page); err != nil {
 		t.Fatal(err)
 	}
-	start := regexp.MustCompile(`<(\w+)[^>]* id="` + id + `"[^>]*>`).FindStringSubmatch(page.String())
+	return page.String()
+}
+
+// contentOf returns the markup in the first element that has an ID, or "" if there is none. That element must not
+// contain another of its name.
+func contentOf(page, id string) string {
+	start := regexp.MustCompile(`<(\w+)[^>]* id="` + id + `"[^>]*>`).FindStringSubmatch(page)
 	if start == nil {
 		return ""
 	}
-	_, content, _ := strings.Cut(page.String(), start[0])
+	_, content, _ := strings.Cut(page, start[0])
 	content, _, _ = strings.Cut(content, "</"+start[1]+">")
-	return strings.Join(strings.Fields(html.UnescapeString(tags.ReplaceAllString(content, " "))), " ")
+	return content
+}
+
+func plainWords(markup string) string {
+	return strings.Join(strings.Fields(html.UnescapeString(tags.ReplaceAllString(markup, " "))), " ")
+}
+
+// wordsOf renders a component, and returns the text of the element that [contentOf] finds.
+func wordsOf(t *testing.T, c templ.Component, id string) string {
+	t.Helper()
+	return plainWords(contentOf(markupOf(t, c), id))
 }
 
 // rowNamed returns a row of the patch's table.

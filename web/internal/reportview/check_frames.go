@@ -1,0 +1,45 @@
+package reportview
+
+import (
+	"slices"
+	"strconv"
+)
+
+// A framedTable is one of the page's tables.
+type framedTable struct {
+	id           string
+	title        string // of its first column
+	rows         []tableRow
+	explainsGrey bool // the line on grey passes stands under it
+}
+
+// checkTables has the tables of the page. One without rows is not drawn.
+type checkTables struct {
+	sets       framedTable   // the sets of nodes that have the patch
+	versions   framedTable   // other versions, except for the candidates
+	candidates []framedTable // one for each of [fix.Table]'s Candidates
+	aside      framedTable   // the versions in a fold
+}
+
+// frameTables sorts the rows into tables. Only the first table with a grey pass explains it.
+func (v checkView) frameTables(sets, versions, aside []tableRow) checkTables {
+	isExplained := false
+	frame := func(id, title string, rows []tableRow) framedTable {
+		hasGreyPass := slices.ContainsFunc(rows, func(r tableRow) bool { return r.isGreyPass })
+		table := framedTable{id: id, title: title, rows: rows, explainsGrey: hasGreyPass && !isExplained}
+		isExplained = isExplained || hasGreyPass
+		return table
+	}
+	var all checkTables
+	all.sets = frame("rollout", "Which nodes have the patch", sets)
+	all.versions = frame("other-versions", "Other versions, on every node", v.withoutCandidates(versions))
+	for i, candidate := range v.Table.Candidates {
+		rows := v.newRows(candidate.Sets[1:], candidate.Nodes)
+		all.candidates = append(all.candidates, frame(candidateID(i)+"-rollout", "Which nodes have this fix", rows))
+	}
+	all.aside = frame("aside-versions", "On every node", aside)
+	return all
+}
+
+// candidateID returns the ID of the section on the candidate with an index.
+func candidateID(index int) string { return "candidate-" + strconv.Itoa(index+1) }

@@ -32,9 +32,13 @@ func (v aboutView) lines(has func(answerTopic) bool) []answerLine {
 	return slices.DeleteFunc(slices.Clone(v.Answer.Lines), func(line answerLine) bool { return !has(line.Topic) })
 }
 
-func isNote(t answerTopic) bool         { return t == topicNotes }
-func isReproduction(t answerTopic) bool { return t == topicReproduced }
-func isAboutPatch(t answerTopic) bool   { return !isNote(t) && !isReproduction(t) }
+func isNote(t answerTopic) bool            { return t == topicNotes }
+func isReproduction(t answerTopic) bool    { return t == topicReproduced }
+func isAboutOtherFixes(t answerTopic) bool { return t == topicOtherFixes }
+
+func isAboutPatch(t answerTopic) bool {
+	return !isNote(t) && !isReproduction(t) && !isAboutOtherFixes(t)
+}
 
 func (v aboutView) hasPatch() bool {
 	_, ok := v.Scenario.Patched()

@@ -118,7 +118,9 @@ func takeJourney(t *testing.T, r remote, base string) {
 	wantUnderlined(".verdict dfn[aria-description]") // the diagram's terms have a line only under the pointer
 	r.open(base + "/s/hdds-17458?k=15&p=report")
 	r.click("#side-by-side")
-	wantUnderlined(".stage .apart")
+	r.wait(".stage .thing.apart")
+	want(t, "the number of different cells without an outline", r.evaluate(`String([...document.querySelectorAll(".thing.apart:not(.badged)")]
+		.filter(e => getComputedStyle(e).borderTopColor !== getComputedStyle(e).color).length)`), "0")
 
 	r.open(base + journeyStart)
 	r.click("#play")

@@ -23,7 +23,7 @@ func TestCompare(t *testing.T) {
 		tb.click("#side-by-side")
 		settled(tb, s)
 		want(t, "the report beside its patch", tb.location(), base+"/s/hdds-17458?k=15&w=patched&p=report")
-		says(t, tb, ".verdict h1", "Unpatched: ✕", "Patched: ✓")
+		says(t, tb, ".run-outcome", "✕", "✓")
 		says(t, tb, ".pair>:first-child>h2", "om2 mistakes its delete marker for a snapshot")
 		says(t, tb, ".pair>:last-child>h2", "om2 sees a delete marker, so DeleteBucket waits for a flush")
 		says(t, tb, ".pair h2", "Unpatched", "OMs diverge", "Patched", "the patch takes effect")
@@ -59,6 +59,61 @@ func TestCompareKeys(t *testing.T) {
 	if say := tb.text("#say"); !strings.Contains(say, "Patched") {
 		t.Errorf("the announcement is %q, want it to contain %q", say, "Patched")
 	}
+}
+
+// The keyboard reaches the events of two runs through a node's menu, and through the link "To the next events".
+// They lead to the failure, at which the test looks at the fills of the cells.
+func TestCompareEventsAndFills(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, at(common(t), "k=13&w=patched&p=report"))
+	want(t, "whether a button of an event is shown", visible(tb, ".event"), false)
+	tb.press(kb.Tab + kb.Tab + kb.Enter + kb.Tab)
+	want(t, "the first stop after the link", eval[string](tb, "document.activeElement.id"), "on-s1")
+	tb.press(kb.Tab + kb.Enter)
+	tb.shows("14")
+
+	eval[bool](tb, `(document.getElementById("w-events-om2-button").focus(), true)`)
+	want(t, "whether the row stays without the focus", visible(tb, ".event"), false)
+	tb.press(kb.Enter)
+	tb.wait("#w-events-om2 :not([data-stale]) > #w-in-a2")
+	tb.press(kb.Tab + kb.Enter)
+	tb.shows("15")
+	want(t, "the focus", eval[string](tb, "document.activeElement.id"), "w-events-om2-button")
+
+	// Equal cells are paler than on Run, but keep their hue. A flagged cell is never pale, even if it is equal.
+	fill := func(selector string) string {
+		return eval[string](tb, "getComputedStyle(document.querySelector("+quote(selector)+")).backgroundColor")
+	}
+	applied := fill(".pair .applied:not(.apart)")
+	want(t, "whether an equal entry has the fill of a different one", applied == fill(".pair .applied.apart"), false)
+	want(t, "whether applied and flushed have one fill", applied == fill(".pair .flushed:not(.apart)"), false)
+	want(t, "whether an equal cause has the pale text of its counterpart", eval[bool](tb, `new Set(
+		[...document.querySelectorAll(".pair [data-node=om2] .deleted:not(.apart)")].map((e) => getComputedStyle(e).color)).size !== 2`), false)
+}
+
+// A class votes in a comparison without opening a menu, and sees the counts on the same buttons.
+func TestVoteInCompare(t *testing.T) {
+	t.Parallel()
+	teacher, room := startClass(t, at(common(t), "k=15&w=patched&p=report"))
+	phone := newTab(t, scriptOn)
+	phone.size(390, 844)
+	openLive(phone, room)
+	teacher.click("#vote")
+	awaitText(phone, "#verdict", "The vote is open")
+	wantInSight(t, phone, ".event-row .event")
+	phone.click("#on-s2")
+	phone.wait("#on-s2.voted")
+	awaitText(teacher, "#present-now", "1 of 1 has voted")
+
+	teacher.click("#vote")
+	for _, tb := range []*tab{teacher, phone} {
+		awaitText(tb, "#on-s2.won .votes", "1")
+		wantInSight(t, tb, ".event-row .event")
+	}
+	teacher.click("#go-forward")
+	phone.shows("16")
+	want(t, "whether the row stays after the next step", visible(phone, ".event-row .event"), false)
 }
 
 // For every scenario, the reported run and its patched run fit side by side at each window size.

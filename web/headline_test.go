@@ -45,10 +45,11 @@ func TestSavedFileHasTheHeadlinesOfItsPage(t *testing.T) {
 func TestPreviewHasTheHeadlineOfItsPage(t *testing.T) {
 	public := serve(t, "https://viz.example.org/class/")
 	const line, caption = `(<strong id="verdict">.*?</strong>)`, `(<span class="happens">.*?</span>)`
+	const outcome = `class="run-outcome".*?(<b.*?</b>)`
 	secondLines := map[string]string{
 		"k=14&p=report":           line,
 		"k=15&p=report":           line,
-		"k=14&w=patched&p=report": line,
+		"k=14&w=patched&p=report": outcome,
 		"k=15&w=patched&p=report": caption,
 	}
 	for query, below := range secondLines {

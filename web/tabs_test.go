@@ -137,29 +137,6 @@ func headlineOf(page string) string {
 	return between(htmlBetween(page, `<section class="verdict`, "</section>"), "<h1", "</h1>")
 }
 
-// TestPairHeadline checks that two runs are headed by the outcomes in their boxes, at any step.
-func TestPairHeadline(t *testing.T) {
-	for _, c := range []struct{ at, signs, below string }{
-		{"16810?a=4&w=patched&p=report", "✕ ✓", "first differ at step"},
-		{"17458?a=5&w=patched&p=report", "✕ ✓", "first differ at step 15"},
-		{"17458?k=0&w=patched&p=report", "✕ ✓", "first differ at step 15"},
-		{"17458?k=15&w=patched&p=report", "✕ ✓", "DeleteBucket waits for a flush"},
-		{"17458?k=20&w=patched&p=report", "✕ ✓", "first differ at step 15"},
-		{"17458?w=patched-om1&p=report", "✕ ✕", ""},
-	} {
-		page := read(t, "/s/hdds-"+c.at)
-		headline := headlineOf(page)
-		labels := captures(htmlBetween(page, `class="endings"`, "</nav>"), `aria-hidden="true">([^<]+)`)
-		signs := strings.Join(captures(headline, `([✓✕])`), " ")
-		if signs != c.signs || !slices.Equal(captures(headline, `[✓✕] ([^.]+)`), labels) {
-			t.Errorf("%s is headed %q, want the signs %s and the outcomes %q", c.at, headline, c.signs, labels)
-		}
-		if said := attributeOf(page, "view", "data-say"); !strings.Contains(said, headline) || !strings.Contains(said, c.below) {
-			t.Errorf("%s says %q, want its headline and %q", c.at, said, c.below)
-		}
-	}
-}
-
 // TestWayBackToTheReport leaves the report's run, also where its rest has no room in the link.
 func TestWayBackToTheReport(t *testing.T) {
 	for _, at := range []string{"/s/hdds-16832?k=1&p=report", "/s/hdds-17579?k=0&p=report"} {

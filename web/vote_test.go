@@ -15,7 +15,7 @@ func TestVotePageHasNoHint(t *testing.T) { testVotePageHasNoHint(t, listed()[:1]
 
 func testVotePageHasNoHint(t *testing.T, cases []*engine.Scenario) {
 	t.Parallel()
-	const hints = `(data-outlook|data-outcome|data-tail|data-way-ahead|id="upcoming"|data-pending|data-ahead|data-plays-to|data-preview="\[[^\]]|id="why"|id="mark-|class="event[^"]* (?:planned|harms|towards|example|prevents))`
+	const hints = `(data-outlook|data-outcome|class="run-outcome"|class="run-now"|data-tone="[a-z]|data-tail|data-way-ahead|id="upcoming"|data-pending|data-ahead|data-plays-to|data-preview="\[[^\]]|id="why"|id="mark-|class="(?:btn )?event[^"]* (?:planned|harms|towards|example|prevents))`
 	const events = `data-event="([^"]+)"[^>]* data-number=`
 	h := serve(t, "")
 	for _, s := range cases {

@@ -10,6 +10,19 @@ type causeTag struct{ class, wordClass string }
 
 func (item shownItem) isTheCause() bool { return item.isBadge && item.Flag == scene.Cause }
 
+// causeTags returns the variants of the tag of an item. The cells of two compared runs are low, but never lose the
+// word "cause": if it has room neither beside the text nor above it, the tag stands on the cell's upper edge.
+func (r *renderer) causeTags(item shownItem, shape scene.Shape) []causeTag {
+	if !item.isTheCause() || !r.isCompared() || shape == scene.Queue || shape == scene.BigValue {
+		return item.causeTags(shape)
+	}
+	need := causeTagWidth + TextWidth(item.Text)
+	if item.Sub == "" { // the text may take the second line
+		need = max(causeTagWidth, TextWidth(item.Text))
+	}
+	return []causeTag{{"cause-tag " + need.From(), ""}, {"cause-tag or-on-edge " + need.Below(), ""}}
+}
+
 // causeTags returns the variants of the "▲ cause:" tag for an item in a place of the given shape. The browser shows
 // the variant that fits. It returns nil unless the item is the cause.
 func (item shownItem) causeTags(shape scene.Shape) []causeTag {

@@ -17,6 +17,8 @@
 //     column's sign, such as "= same", which docs/reference.md explains. [Signs] is something else: a set of legend entries.
 //   - A badge is the strong highlight on the one value that shows the failure, its cause or the effect of the patch.
 //
+// In Compare, an item that differs in the other run has the class "apart". apart.go says what counts as a difference.
+//
 // # Layouts
 //
 // chooseLayout picks one layout for a stage, and the layout's name becomes a CSS class of the stage:

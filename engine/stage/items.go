@@ -17,7 +17,19 @@ type highlight struct {
 	quote       string // only for the cure: the red text of the unpatched run, if it is drawn
 	isBadge     bool
 	isCured     bool
+	isApart     bool // it differs in the run that is compared with this one; class and note leave that out
 }
+
+// allClasses returns the CSS classes of the element.
+func (h highlight) allClasses() string {
+	if h.isApart {
+		return h.class + " " + apartClass
+	}
+	return h.class
+}
+
+// allNotes returns the words for a screen reader.
+func (h highlight) allNotes() string { return joinNotes(h.note, textIf(h.isApart, apartWords)) }
 
 // A shownItem is an item that is ready to be rendered.
 type shownItem struct {
@@ -42,7 +54,7 @@ type shownMark struct {
 // item or mark at the given spot. flag says whether it is the failure or a cause, isNew that it has just
 // changed, and isApart that it differs in the run that is compared with this one.
 func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) highlight {
-	m := highlight{isBadge: r.hasBadge(at), isCured: r.cure.isAt(at)}
+	m := highlight{isBadge: r.hasBadge(at), isCured: r.cure.isAt(at), isApart: isApart}
 	patchNote := ""
 	if m.isCured {
 		m.shippedNote = withoutPatch + r.cure.failure
@@ -63,23 +75,18 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 		textIf(isSaved, "patch"),
 		textIf(m.isBadge, "badged"),
 		textIf(isNew, "changed"),
-		textIf(isApart, "apart"),
 		textIf(r.isSubject(at), "subject"),
 		r.tripClass(at),
 	)
-	m.note = joinNotes(flagNames[flag], patchNote, textIf(isNew, "just changed"), textIf(isApart, "differs in the other run"))
+	m.note = joinNotes(flagNames[flag], patchNote, textIf(isNew, "just changed"))
 	m.signs = SignHarm.onlyIf(m.isBadge && flag == scene.Harm) |
 		SignCause.onlyIf(m.isBadge && flag == scene.Cause) |
 		signInvolved.onlyIf(!m.isBadge && flag != scene.NoFlag) |
 		signCure.onlyIf(m.isCured) |
 		signPatch.onlyIf(isSaved && !m.isCured) |
-		signChanged.onlyIf(isNew) |
-		SignApart.onlyIf(isApart)
+		signChanged.onlyIf(isNew)
 	return m
 }
-
-// isCompared reports whether the stage is shown beside the stage of another run.
-func (r *renderer) isCompared() bool { return r.Twin.Nodes != nil || r.Apart != nil }
 
 func looksSame(a, b scene.Item) bool { return a.Text == b.Text && a.Sub == b.Sub && a.Look == b.Look }
 
@@ -101,7 +108,7 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 	if selectsAny(r.Hide, p.Cells) && p.Shape == scene.Queue {
 		items = []scene.Item{{}}
 	}
-	twin, hasTwin := r.placeInOtherRun(n, p)
+	apart := r.findApartItems(n, p)
 	shown := make([]shownItem, len(items))
 	for i, item := range items {
 		if r.hidesItem(p, item) {
@@ -112,11 +119,7 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 			}
 			continue
 		}
-		isApart := selectsAny(r.Apart, item.Cells)
-		if hasTwin { // the other run draws this place too, so the items themselves can be compared
-			isApart = !holdsSameItem(twin, i, item)
-		}
-		m := r.newHighlight(spot{placeKeyOf(n, p), i, false}, item.Flag, !holdsSameItem(old, i, item), isApart)
+		m := r.newHighlight(spot{placeKeyOf(n, p), i, false}, item.Flag, !holdsSameItem(old, i, item), apart[i])
 		m.class = joinClasses("thing", looks[item.Look].class, m.class, textIf(item.Sender > 0, "sender"+strconv.Itoa(int(item.Sender))))
 		m.note = joinNotes(looks[item.Look].words, m.note)
 		m.signs |= itemLegendSign(p, item)
@@ -130,26 +133,6 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 
 func isValuePlace(p scene.Place) bool { return p.Shape == scene.Value || p.Shape == scene.BigValue }
 
-// placeInOtherRun returns the counterpart of p, a place of n, in [Options.Twin], the scene of the
-// run that is compared with this one. It returns false if there is none, or if p holds a nested
-// value.
-func (r *renderer) placeInOtherRun(n scene.Node, p scene.Place) (scene.Place, bool) {
-	if twin, ok := placeAt(r.Twin, placeKeyOf(n, p)); ok && p.Tree == nil {
-		return twin, true
-	}
-	return scene.Place{}, false
-}
-
-// differsInOtherRun reports whether p shows something else in the run that it is compared with.
-func (r *renderer) differsInOtherRun(n scene.Node, p scene.Place) bool {
-	twin, ok := r.placeInOtherRun(n, p)
-	if !ok {
-		return selectsAny(r.Apart, p.AllCells())
-	}
-	return !slices.EqualFunc(p.Items, twin.Items, looksSame) ||
-		!slices.EqualFunc(p.Marks, twin.Marks, func(a, b scene.Mark) bool { return a.Label == b.Label })
-}
-
 func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMark {
 	mark := p.Marks[i]
 	if r.BlankMark != nil && r.BlankMark(mark) {
@@ -158,10 +141,8 @@ func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMa
 	if selectsAny(r.Hide, mark.Cells) {
 		return shownMark{Mark: scene.Mark{Label: "?"}, highlight: highlight{class: "index"}}
 	}
-	differsIn := func(other scene.Place) bool { return i < len(other.Marks) && !readsSame(other.Marks[i], mark) }
-	twin, hasTwin := r.placeInOtherRun(n, p)
-	isApart := differsIn(twin) || !hasTwin && selectsAny(r.Apart, mark.Cells)
-	m := r.newHighlight(spot{placeKeyOf(n, p), i, true}, mark.Flag, differsIn(old), isApart)
+	isNew := i < len(old.Marks) && !readsSame(old.Marks[i], mark)
+	m := r.newHighlight(spot{placeKeyOf(n, p), i, true}, mark.Flag, isNew, r.isMarkApart(n, p, i))
 	m.class = joinClasses("index", m.class)
 	return shownMark{Mark: mark, highlight: m, width: widthPercentOfSlots(p, mark.Through)}
 }

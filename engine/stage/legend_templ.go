@@ -143,7 +143,7 @@ func (s Signs) Legend() templ.Component {
 			}
 		}
 		if s&SignApart != 0 {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<li><span class=\"unequal\"></span>differs in the other run</li>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<li><span class=\"unequal\"></span>differs in the other run; a pale cell is equal</li>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

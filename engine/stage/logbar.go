@@ -162,12 +162,12 @@ func (p shownPlace) countCommitted() int {
 	return replicas.CountCommitted(p.Place)
 }
 
-// uncutParts splits a stretch into runs of changed and of unchanged entries. Each run gets its own word, so that
-// the outline around a change never crosses a word.
+// uncutParts splits a stretch wherever an outline begins or ends, around a change or a difference from another run.
+// Each part gets its own word, so that no outline crosses a word.
 func uncutParts(stretch []shownItem) (parts [][]shownItem) {
 	first := 0
 	for i, e := range stretch {
-		if e.signs&signChanged != stretch[first].signs&signChanged {
+		if e.signs&signChanged != stretch[first].signs&signChanged || e.isApart != stretch[first].isApart {
 			parts = append(parts, stretch[first:i])
 			first = i
 		}
@@ -201,7 +201,7 @@ func (c shownColumn) showsSharedState() bool {
 }
 
 // levelLog draws the entries of a log as applied, so that converged logs look alike. A checkpoint or a purge is then
-// mentioned only in the hint.
+// mentioned only in the hint. An entry that differs in a compared run stays marked.
 func (p *shownPlace) levelLog() {
 	isPurged := slices.ContainsFunc(p.Items, func(e scene.Item) bool { return e.Look == scene.Deleted })
 	p.Hint = cmp.Or(p.Cover.Label, textIf(isPurged, "log purged"), p.Hint)
@@ -209,7 +209,7 @@ func (p *shownPlace) levelLog() {
 	for i := range p.rows[0] {
 		if e := &p.rows[0][i]; !isAbsent(e.Item) && !e.isCured {
 			e.Look = scene.Applied
-			e.highlight = highlight{class: "thing " + looks[scene.Applied].class}
+			e.highlight = highlight{class: "thing " + looks[scene.Applied].class, isApart: e.isApart}
 		}
 	}
 }

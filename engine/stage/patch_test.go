@@ -164,7 +164,7 @@ func TestValuesThatEndWell(t *testing.T) {
 func TestTwinsDifferByWhatTheyShow(t *testing.T) {
 	shipped, _ := annotated(t, "hdds-16832?p=report", "", 56)
 	patched, _ := annotated(t, "hdds-16832?p=report", engine.SetupPatched, end)
-	apart := marked(render(t, shipped.Render(stage.Options{Twin: patched.Scene, Apart: func(string) bool { return true }})), "place apart")
+	apart := marked(render(t, shipped.Render(stage.Options{Twin: patched.Scene, Apart: func(string) bool { return true }})), "thing apart")
 	if !slices.Contains(apart, "a/raft-log") || slices.Contains(apart, "b/checkpoint-install") {
 		t.Errorf("the places that differ are %q", apart)
 	}

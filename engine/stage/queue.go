@@ -35,10 +35,10 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 		if least, most := needs[shown-1], needs[shown]; least < most {
 			at := slices.Min(order[shown:])
 			count := strconv.Itoa(len(items) - shown)
-			counts[at] = append(counts[at], shownItem{
-				Item:      scene.Item{Text: nameRest(items[at].Item, count)},
-				highlight: highlight{class: joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below()))},
-			})
+			rest := shownItem{Item: scene.Item{Text: nameRest(items[at].Item, count)}}
+			rest.class = joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below()))
+			rest.isApart = slices.ContainsFunc(order[shown:], func(i int) bool { return items[i].isApart })
+			counts[at] = append(counts[at], rest)
 		}
 	}
 	var all []shownItem
@@ -62,14 +62,14 @@ func nameRest(first scene.Item, count string) string {
 }
 
 // orderByImportance returns the indexes of a queue's items, the most important first: those with a
-// badge ("✕", "cause" or "patch"), others that are flagged or that the patch has kept correct,
-// the last, the first, changed ones, and the rest.
+// badge ("✕", "cause" or "patch"), others that are flagged, that the patch has kept correct or that differ in a
+// compared run, the last, the first, changed ones, and the rest.
 func orderByImportance(items []shownItem) []int {
 	rank := func(i int) int {
 		switch item := items[i]; {
 		case item.isBadge:
 			return 0
-		case item.Flag != scene.NoFlag || item.shippedNote != "":
+		case item.Flag != scene.NoFlag || item.shippedNote != "" || item.isApart:
 			return 1
 		case i == len(items)-1:
 			return 2

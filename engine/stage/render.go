@@ -154,6 +154,7 @@ type shownPlace struct {
 	rows  [][]shownItem
 	marks []shownMark
 	signs Signs // of the place as a whole
+	apart apartParts
 
 	quote       string  // the cure's quote, if it is drawn after the place's single value
 	coverWidth  float64 // in percent of the slots
@@ -195,8 +196,8 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 		shown.marks = append(shown.marks, r.newShownMark(n, p, old, i))
 	}
 	agrees := mayTick && slices.Contains(r.ticked, placeKeyOf(n, p)) && !selectsAny(r.Hide, p.AllCells())
-	isApart := r.differsInOtherRun(n, p)
-	shown.signs = signAgrees.onlyIf(agrees) | SignApart.onlyIf(isApart)
+	shown.signs = signAgrees.onlyIf(agrees)
+	shown.apart = r.findApartParts(n, p)
 	if selectsAny(r.Hide, p.Cells) {
 		shown.Hint = ""
 	}
@@ -208,7 +209,6 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 		r.focusClass(n, p),
 		textIf(r.isBlankedByOptions(n, p), "unseen"),
 		textIf(isLeadingNode && explainsFailure && !r.isNarrated(), "foremost"),
-		textIf(isApart, "apart"),
 		textIf(agrees, "agrees"),
 		r.narrationClass(n, p),
 		r.tripClass(spot{placeKey: placeKeyOf(n, p), index: wholePlace}),

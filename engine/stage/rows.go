@@ -251,6 +251,7 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 		p.Rows = 1
 	}
 	shown := r.newShownPlace(cell.node, p, c.sign.class != convergedClass)
+	r.compareAsCell(c.column, cell.node, &shown)
 	if c.showsSharedState() {
 		shown.levelLog()
 	}

@@ -11,14 +11,15 @@ const uncommittedWords = "not committed"
 // addShapeClasses returns the highlight of item i of p with the classes that things.css draws, such
 // as those of a gap or of an uncommitted entry.
 func (r *renderer) addShapeClasses(m highlight, p scene.Place, i int) highlight {
-	item := p.Items[i]
-	isUncommitted := item.Uncommitted && item.Look == scene.Plain
+	isUncommitted := showsUncommitted(p.Items[i])
 	m.class = joinClasses(m.class, textIf(isUncommitted, "uncommitted"), textIf(isGap(p, i), "hole"),
 		textIf(i < p.Cover.Through, "covered"))
 	m.note = joinNotes(textIf(isUncommitted, uncommittedWords), m.note)
 	m.signs |= signUncommitted.onlyIf(isUncommitted)
 	return m
 }
+
+func showsUncommitted(item scene.Item) bool { return item.Uncommitted && item.Look == scene.Plain }
 
 // isGap reports whether slot i of p is empty although a later one is not. That matters only in a
 // sequence, which is a place with marks.

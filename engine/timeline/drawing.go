@@ -67,6 +67,8 @@ type row struct {
 	segments []segment
 	hasShelf bool // texts stand above it
 	isMoved  bool // it has only the moved event
+
+	beginsSecondRun bool // a line stands above it
 }
 
 // layout is a Drawing with everything in its place.
@@ -113,6 +115,7 @@ func (d Drawing) layOut() *layout {
 		l.isStacked = sharesWindow || len(d.lanesOf(d.Tracks[0].Run)) > maxShelves
 	}
 	for i, t := range d.Tracks {
+		first := len(l.rows)
 		if l.history != nil {
 			l.addWaves(t, i > 0)
 		} else {
@@ -123,6 +126,7 @@ func (d Drawing) layOut() *layout {
 			band = band.Blind()
 		}
 		l.rows = append(l.rows, &row{title: cmp.Or(t.Caption, band.Label()), band: band})
+		l.rows[first].beginsSecondRun = i > 0
 	}
 	if d.Strips != nil {
 		l.rows = l.rows[:len(l.rows)-1]

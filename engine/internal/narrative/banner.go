@@ -22,7 +22,7 @@ type Banner struct {
 	Premise string       // what Play shows first, instead of the headline
 	Skipped string       // why the event did not happen
 
-	Captions [2]string // the event in each of two compared runs, if they differ; Line has both
+	Captions [2]string // the event in each of two compared runs, if they differ
 
 	Remark     string // a sentence about the rest of the run; Links, if set, must include it
 	RemarkStep int    // the step that Remark is about, or -1

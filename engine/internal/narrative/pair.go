@@ -3,6 +3,7 @@ package narrative
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -13,12 +14,18 @@ import (
 )
 
 // PairBanner returns the banner above two compared runs, of which n is the first. names has a name for each run, such
-// as "Unpatched". d is their first difference, or nil. For runs of a model, the headline gives both outcomes.
+// as "Unpatched". d is their first difference, or nil. For runs of a model, the headline gives the caption of
+// the step. If the runs have different captions, it only says how their events compare.
 func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Difference) Banner {
 	b := Banner{RemarkStep: -1}
 	isModel := n.forecast() != nil
 	if d != nil && d.Step != max(n.Step, second.Step) {
 		b.RemarkStep = d.Step
+	}
+	if isModel {
+		b.Text, b.Captions = n.headPair(second)
+	} else {
+		b.Text = n.numberedEvent()
 	}
 	switch {
 	case n.Account.At.Setup == second.Account.At.Setup:
@@ -30,15 +37,9 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 	case d == nil:
 		b.Line = sentences.NoDifference
 	case isModel:
-		captions := n.captionPair(second)
-		b.Line = captions[0] + "."
-		if captions[0] != captions[1] {
-			b.Captions = captions
-			b.Line = fmt.Sprintf("%s: %s. %s: %s.", names[0], captions[0], names[1], captions[1])
-		}
-		b.Remark = "They first differ here."
+		b.Remark = "The runs first differ here."
 		if b.RemarkStep >= 0 {
-			b.Remark = fmt.Sprint("They first differ at step ", d.Step)
+			b.Remark = fmt.Sprint("The runs first differ at step ", d.Step)
 		}
 	default:
 		b.Line = n.DescribeDifference(*d, names[1])
@@ -46,14 +47,39 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 			b.Remark = sentences.SeeAt(d.Step)
 		}
 	}
-	if isModel {
-		left, right := n.Outcome(), second.Outcome()
-		left.Title, right.Title = names[0], names[1]
-		b.Text = left.String() + ". " + right.String()
-	} else {
-		b.Text = n.numberedEvent()
-	}
 	return b
+}
+
+// headPair returns the headline of two runs of a model, and their captions if those differ.
+func (n Narrative) headPair(second Narrative) (string, [2]string) {
+	captions := n.captionPair(second)
+	step := max(n.Step, second.Step)
+	if captions[0] == captions[1] || step == 0 {
+		return captions[0], [2]string{}
+	}
+	a, b := n.forecast().Trace, second.forecast().Trace
+	if step == max(a.Len(), b.Len()) && n.Outcome().Sign != second.Outcome().Sign {
+		return "The two runs end differently", captions
+	}
+	if n.Step != second.Step {
+		return "One run has already ended", captions
+	}
+	switch x, y := a.Steps[step], b.Steps[step]; {
+	case x.Event != y.Event:
+		return "The runs go on with different events", captions
+	case x.Happened() != y.Happened() || haveDifferentResults(a, b, step):
+		return "The same step has different results", captions
+	case !x.Happened():
+		return "This event happens in neither run", captions
+	}
+	return "The same event happens in both runs", captions
+}
+
+// haveDifferentResults reports whether a step changes a value, in either run, that then differs between the runs.
+func haveDifferentResults(a, b engine.Trace, step int) bool {
+	apart := compare.Cells(a.View(step), b.View(step))
+	changed := slices.Concat(compare.Cells(a.View(step-1), a.View(step)), compare.Cells(b.View(step-1), b.View(step)))
+	return slices.ContainsFunc(changed, func(key string) bool { return slices.Contains(apart, key) })
 }
 
 // captionPair returns the captions of both runs at the later of their two steps. If the tail of a run has ended

@@ -100,6 +100,7 @@ export function countElement(votes, total) {
 export function clearResult() {
   for (const part of findAll("#vote-result, #tally, .votes")) part.remove();
   for (const winner of findAll(".won")) winner.classList.remove("won");
+  for (const row of findAll(".event-row")) row.classList.remove("has-result");
 }
 
 /**
@@ -113,7 +114,7 @@ export function showEventResult(events, votes) {
   const sentences = [element("b", describeWinners(choices, "events"))];
   for (const [i, choice] of choices.entries()) {
     const code = CSS.escape(events[i].getAttribute("data-event") ?? "");
-    const buttons = findAll(`.stage [data-event="${code}"]`);
+    const buttons = findAll(`:is(.stage, .event-row) [data-event="${code}"]`);
     if (buttons.some((button) => button.matches(".planned"))) sentences.push(element("p", describePlanned(choice, choices)));
     if (choice.votes === 0) continue;
     for (const button of buttons) {
@@ -121,6 +122,7 @@ export function showEventResult(events, votes) {
       button.classList.toggle("won", winners.includes(choice));
     }
   }
+  for (const row of findAll(".event-row")) row.classList.add("has-result");
   announceResult(sentences);
   const result = resultElement(sentences);
   result.classList.toggle("is-long", (sentences[0].textContent ?? "").length > maxLargeLength);

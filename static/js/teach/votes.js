@@ -48,7 +48,7 @@ const place = (el) => offered().findIndex((o) => o === el || (el.dataset.event &
 export function mark(vote) {
   const chosen = offered()[(orders().length ? answerOf(vote) : vote) - 1];
   for (const [i, o] of orders().entries()) o.classList.toggle("voted", i + 1 === orderOf(vote));
-  for (const o of [...offered(), ...view().querySelectorAll(".stage [data-event]")]) {
+  for (const o of [...offered(), ...view().querySelectorAll(":is(.stage, .event-row) [data-event]")]) {
     o.classList.toggle("voted", !!chosen && (o === chosen || (!!o.dataset.event && o.dataset.event === chosen.dataset.event)));
   }
 }

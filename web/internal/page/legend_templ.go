@@ -37,7 +37,7 @@ func stageLegend() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dt><span class=\"thing soon\">next</span></dt><dd>the event under the pointer would change it</dd><dt><span class=\"legend\"><span class=\"unequal\"></span></span></dt><dd>this value differs between the two runs</dd><dt><b class=\"x\">✕</b> <b class=\"w\">▲</b> <b class=\"o\">+</b> <b class=\"q\">↺</b> <b class=\"o\">✓</b></dt><dd>before a name on the timeline: the failure, its cause, the patch takes effect, recovered, converged</dd><dt><b class=\"num\">7</b></dt><dd>a key event, with the number of its step. The line of its node is solid up to the step that is shown</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd></dl>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dt><span class=\"thing soon\">next</span></dt><dd>the event under the pointer would change it</dd><dt><span class=\"legend\"><span class=\"unequal\"></span></span></dt><dd>this value differs between the two runs. A pale cell is equal in both</dd><dt><b class=\"x\">✕</b> <b class=\"w\">▲</b> <b class=\"o\">+</b> <b class=\"q\">↺</b> <b class=\"o\">✓</b></dt><dd>before a name on the timeline: the failure, its cause, the patch takes effect, recovered, converged</dd><dt><b class=\"num\">7</b></dt><dd>a key event, with the number of its step. The line of its node is solid up to the step that is shown</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd></dl>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

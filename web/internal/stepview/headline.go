@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/a-h/templ"
 
@@ -23,17 +24,18 @@ type Headline struct {
 	Endings    *Endings // for the panel; nil for an opened file and in a challenge
 	Buttons    []button
 
-	sequel      button       // the main button, which plays a related run, such as "Now with the patch"
-	question    button       // a link after the verdict, such as "Does it hold in every order?"
-	evidence    button       // "See the evidence", if the verdict warns of other runs
-	sideStep    button       // a less prominent link, such as "Try it yourself"
-	isOutcome   bool         // Text states the run's outcome, so it gets the verdict's colour and symbol
-	isDense     bool         // Text is set in smaller type
-	stage       *stage.Stage // supplies the explanations of the terms in Text
-	premise     string       // the scenario's introduction, which Play shows at step 0
-	captions    [2]string    // of two runs, if they differ; each stands above its diagram, in place of the verdict
-	jump        page.Link    // to the step that the verdict names
-	walkthrough string       // the URL of the chapter from which the reader came, or ""
+	sequel      button         // the main button, which plays a related run, such as "Now with the patch"
+	question    button         // a link after the verdict, such as "Does it hold in every order?"
+	evidence    button         // "See the evidence", if the verdict warns of other runs
+	sideStep    button         // a less prominent link, such as "Try it yourself"
+	isOutcome   bool           // Text states the run's outcome, so it gets the verdict's colour and symbol
+	isDense     bool           // Text is set in smaller type
+	stage       *stage.Stage   // supplies the explanations of the terms in Text
+	premise     string         // the scenario's introduction, which Play shows at step 0
+	captions    [2]string      // of two runs, if they differ; each stands in the title of its run
+	titles      titleSentences // of two runs
+	jump        page.Link      // to the step that the verdict names
+	walkthrough string         // the URL of the chapter from which the reader came, or ""
 }
 
 // setHeadline sets the page's headline to text, with v under it. It also sets the page's tone to
@@ -97,8 +99,12 @@ func (h Headline) banner() export.NarrativeBanner {
 	return b
 }
 
-// String returns both lines as plain text.
-func (h Headline) String() string { return h.banner().String() }
+// String returns both lines as plain text. For two runs, it includes their titles.
+func (h Headline) String() string {
+	b := h.banner()
+	b.Line = joinNonEmpty(" ", b.Line, h.titles.captions, h.titles.outcomes)
+	return b.String()
+}
 
 // headline says what has just happened, and under it what is true now.
 func headline(h Headline) templ.Component {
@@ -106,9 +112,6 @@ func headline(h Headline) templ.Component {
 	b.Links = headlineLinks(h)
 	b.LinksLength = len(h.question.label + h.Verdict.Next.label)
 	b.Buttons = headlineButtons(h.Buttons)
-	if h.captions[0] != "" {
-		b.Line = ""
-	}
 	if h.sequel.link.IsSet() {
 		b.Sequel = h.sequel.render("btn primary sequel")
 	}
@@ -132,14 +135,25 @@ func (h *Headline) addButton(id, label string, link page.Link) {
 func (h Headline) announcement(r *Run, at position) string {
 	v := h.Verdict
 	step := fmt.Sprintf("Step %d of %d.", at.step, at.lastDrawn())
-	if r.addr.Step == 0 && !r.offers(withAccount|withSecondRun) { // two runs are headed by their outcomes
+	if r.addr.Step == 0 && !r.offers(withAccount|withSecondRun) {
 		return page.Announcement(step, v.Key, v.More)
 	}
 	changes := ""
 	if r.offers(withVariables) {
 		changes = changeSummary(r)
 	}
-	return page.Announcement(step+" "+h.Text+". "+v.Key, v.More, changes)
+	headline := step + " " + h.Text + ". " + v.Key
+	if h.titles.outcomes != "" { // they come last, since they are the same at every step
+		return page.Announcement(joinNonEmpty(" ", headline, h.titles.captions), withFullStop(v.More), h.titles.outcomes)
+	}
+	return page.Announcement(headline, v.More, changes)
+}
+
+func withFullStop(text string) string {
+	if text == "" || strings.HasSuffix(text, ".") {
+		return text
+	}
+	return text + "."
 }
 
 // bareNarrative returns the narrative of r without an [analysis.Guide], so that it starts no search and does not

@@ -35,8 +35,17 @@ func (p *Page) buildPair() {
 	for i, caption := range p.Headline.captions {
 		p.Stage.sides[i].event = caption
 	}
+	p.Stage.isFromFile = a.offers(withVariables)
+	rows, _ := a.Stage().Table()
+	p.Stage.hasTables = len(rows) > 0
+	if a.offers(withAccount | withFuture) {
+		p.Headline.titles = describeTitles(p.Stage.sides)
+		p.Announcement = p.Headline.announcement(p.Run, p.position)
+	}
 	if a.offers(withAccount) {
-		p.Stage.legend = p.legend(p.Stage.sides[0].signs | p.Stage.sides[1].signs)
+		signs := p.Stage.sides[0].signs | p.Stage.sides[1].signs
+		p.Stage.legend = p.legend(signs)
+		p.Stage.hasDifference = signs&stage.SignApart != 0
 	}
 	steps := p.stepsTab("Steps")
 	switch {
@@ -96,7 +105,7 @@ func (p *Page) setPairHeadline(first, second export.Narrative) {
 }
 
 // newStageSide returns the stage of run i (0 or 1), with its differences from the other run marked,
-// and buttons for its next events. The parameter first is the key of the node that goes on top if
+// and controls for its next events. The parameter first is the key of the node that goes on top if
 // the nodes are stacked.
 func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 	runs := []*Run{rp.a, rp.b}
@@ -118,8 +127,33 @@ func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 		signs:   drawn.UsedSigns(o),
 		caption: button{label: sentences.Capitalize(r.caption), link: r.otherPairViewLink(singleRunLooks[i])},
 	}
-	side.tone, side.status = r.bareNarrative().Status()
+	if !r.offers(withFuture) { // a vote is open
+		return side
+	}
+	if r.offers(withAccount) {
+		ending := r.narrative().Outcome()
+		label := joinNonEmpty(" ", string(ending.Sign), ending.Label)
+		side.outcome = runOutcome{label: label, sentence: ending.Sentence, tone: ending.Tone}
+	}
+	if tone, status := r.bareNarrative().Status(); tone == "" || tone != side.outcome.tone { // it would repeat the outcome
+		side.tone = tone
+		side.status = status
+	}
 	return side
+}
+
+// titleSentences has the titles of two runs as text, for a screen reader and a link preview.
+type titleSentences struct{ captions, outcomes string }
+
+func describeTitles(sides []stageSide) (told titleSentences) {
+	for _, side := range sides {
+		name := side.caption.label
+		if side.event != "" {
+			told.captions = joinNonEmpty(" ", told.captions, name+": "+side.event+".")
+		}
+		told.outcomes = joinNonEmpty(" ", told.outcomes, name+", by the end: "+side.outcome.label+".")
+	}
+	return told
 }
 
 // setupCaptions returns captions that tell two setups apart, such as "unpatched" and

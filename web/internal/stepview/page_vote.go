@@ -8,8 +8,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// concealOutlook removes from a page everything that tells where the next events lead. The tail, the guide and the
-// effects of each event are already left out when the page is built: see hiddenByVote.
+// concealOutlook removes from a page everything that tells where the next events lead. The tail, the guide, the
+// outcomes and the effects of each event are already left out when the page is built: see hiddenByVote.
 func (p *Page) concealOutlook() {
 	prompt := newVerdict(fix.Question, "The vote is open: which event do you choose?")
 	prompt.Mark = "" // "?" stands for an unknown result
@@ -19,10 +19,6 @@ func (p *Page) concealOutlook() {
 	p.Preview = nil
 	p.Timeline.fork = button{}
 	p.Timeline.runLength = p.Timeline.last // so that no part of the timeline is dashed
-	for i := range p.Stage.sides {
-		p.Stage.sides[i].tone = ""
-		p.Stage.sides[i].status = ""
-	}
 	p.Tabs.all = slices.DeleteFunc(p.Tabs.all, func(t tab) bool { return t.id == "why" || t.id == "steps" })
 	p.Tabs.open = p.valuesTab().id
 }

@@ -45,7 +45,7 @@ func testSecondRun(t *testing.T, reports []*engine.Scenario) {
 				tb := engine.Replay(other.Machine(), events[:k])
 				possible(t, name, v, ta, tb)
 				apart(t, name, v, ta.View(k), tb.View(k))
-				if v.Headline.Verdict.Key == "" {
+				if v.Headline.Text == "" {
 					t.Errorf("%s: there is no headline", name)
 				}
 			}
@@ -131,7 +131,7 @@ func TestPairOffersOwnEvents(t *testing.T) {
 	for prefix, setup := range map[string]engine.Setup{"": a.Setup, "w-": a.Second} {
 		possible := can(engine.Replay(setup.Machine(), a.Schedule[:a.Step]))
 		for _, e := range a.Scenario.Events() {
-			if offered := strings.Contains(html.String(), `id="`+prefix+"on-"+e.Code+`"`); offered != possible[e.Code] {
+			if offered := strings.Contains(html.String(), `id="`+prefix+"in-"+e.Code+`"`); offered != possible[e.Code] {
 				t.Errorf("stage %q offers %s: %v; it can happen: %v", prefix, e.Code, offered, possible[e.Code])
 			}
 		}

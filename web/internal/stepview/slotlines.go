@@ -20,7 +20,7 @@ func chooseGrids(r *Run, nodes []*nodeEvents) {
 		return // the commands of an opened file have any length, so they flow like text
 	}
 	needsGrid := func(n *nodeEvents) bool {
-		if n.node.Size == scene.Outside || r.offers(withSecondRun) { // their lines are wider
+		if n.node.Size == scene.Outside { // its line is wider
 			return len(n.plan) > slotsPerLine
 		}
 		return !n.plan.fitsOneLine()

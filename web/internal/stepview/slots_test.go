@@ -99,11 +99,3 @@ func TestCommands(t *testing.T) {
 		}
 	}
 }
-
-func TestWideCommandsGetFewerSlotsInCompare(t *testing.T) {
-	for command, want := range map[string]int{"Apply 4": 3, "Download the checkpoint": 2} {
-		if got := (slotPlan{{widest: command}}).comparedSlots(); got != want {
-			t.Errorf("%q leaves %d slots, want %d", command, got, want)
-		}
-	}
-}

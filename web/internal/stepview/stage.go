@@ -18,16 +18,38 @@ import (
 type Stage struct {
 	sides  []stageSide
 	legend templ.Component
+
+	// Only for two runs:
+	isFromFile    bool
+	hasTables     bool // they have replicas, and not only cards
+	hasDifference bool // a cell is marked, so the equal cells are pale
 }
 
-// stageSide is the drawing of one run. In a comparison it also has a caption, an event and a status.
+// stageSide is the drawing of one run. In a comparison it also has a title.
 type stageSide struct {
 	drawing templ.Component
 	signs   stage.Signs
-	caption button // leads to this run alone
-	event   string // of the step, in the words of the story
+	caption button     // leads to this run alone
+	outcome runOutcome // the zero value in a vote and for an opened file
+	event   string     // of the step, in the words of the story
 	status  string
-	tone    fix.Tone
+	tone    fix.Tone // of the status
+}
+
+// nameClass returns the CSS class that gives a long name, as of mixed versions, smaller type.
+func (s stageSide) nameClass() string {
+	const longestInLargeType = 22
+	if len(s.caption.label) > longestInLargeType {
+		return "long-name"
+	}
+	return ""
+}
+
+// A runOutcome says how the whole of a compared run ends.
+type runOutcome struct {
+	label    string // a few words, after the sign
+	sentence string
+	tone     fix.Tone
 }
 
 // singleStage returns the stage of a run that is shown alone.

@@ -19,6 +19,7 @@ type Timeline struct {
 	step, runLength, last int // see position
 	back, next            stepControl
 	nextEvent             string      // the event that Next takes, in words, or ""
+	events                *eventRow   // nil if the nodes have buttons
 	player                *player     // nil: the run cannot be played
 	yieldsToHeadline      bool        // the headline has the main button, so Next is less prominent
 	listsBranches         bool        // the page has a menu of runs
@@ -71,6 +72,9 @@ func newTimeline(at position, runs []*Run) Timeline {
 	t.next = at.stepControlFor(next)
 	if first.offers(withGuide) && at.step < at.last {
 		t.nextEvent = sentences.Spell(first.addr.Scenario, nextEventText(first.ahead(), next))
+	}
+	if first.offers(withSecondRun|withAccount|withFuture) && at.step < at.last {
+		t.nextEvent = sentences.Spell(first.addr.Scenario, nextEventOfPair(runs, captions, next))
 	}
 	if first.wayOn != nil {
 		t.next.link = first.wayOn.Link

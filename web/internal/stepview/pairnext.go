@@ -1,0 +1,41 @@
+package stepview
+
+import (
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/stage"
+)
+
+// nextEventOfPair returns the words for the event that Next takes to reach a step of two runs. names has a word for
+// each run. If a sentence would not fit the line of a phone, it names the node and its command instead.
+func nextEventOfPair(runs []*Run, names [2]string, step int) string {
+	const room stage.Em = 28
+	asSentence := func(t engine.Trace) string { return t.PageWords(step).Sentence }
+	if text := describeStepOfPair(runs, names, step, asSentence); stage.TextWidth(text) <= room {
+		return text
+	}
+	asCommand := func(t engine.Trace) string {
+		return joinNonEmpty(" · ", runs[0].addr.Scenario.TitleOf(t.Event(step).Component), StepCommand(t, step))
+	}
+	return describeStepOfPair(runs, names, step, asCommand)
+}
+
+// describeStepOfPair returns the words for a step once if both runs agree on them, and otherwise for each run in
+// which the step happens.
+func describeStepOfPair(runs []*Run, names [2]string, step int, describe func(engine.Trace) string) string {
+	var texts, named []string
+	for i, r := range runs {
+		if t := r.forecast.Trace; step <= t.Len() && t.Steps[step].Happened() {
+			texts = append(texts, describe(t))
+			named = append(named, describe(t)+" ("+names[i]+")")
+		}
+	}
+	if len(texts) == 0 {
+		return "skip an event that happens in neither run"
+	}
+	if len(texts) == len(runs) && texts[0] == texts[1] {
+		return texts[0]
+	}
+	return strings.Join(named, "; ")
+}

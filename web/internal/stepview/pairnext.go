@@ -8,12 +8,15 @@ import (
 )
 
 // nextEventOfPair returns the words for the event that Next takes to reach a step of two runs. names has a word for
-// each run. If a sentence would not fit the line of a phone, it names the node and its command instead.
+// each run. It takes the fullest wording that fits one line of a phone.
 func nextEventOfPair(runs []*Run, names [2]string, step int) string {
 	const room stage.Em = 28
 	asSentence := func(t engine.Trace) string { return t.PageWords(step).Sentence }
-	if text := describeStepOfPair(runs, names, step, asSentence); stage.TextWidth(text) <= room {
-		return text
+	asLabel := func(t engine.Trace) string { return t.Event(step).PageLabel() } // it does not depend on the state
+	for _, describe := range []func(engine.Trace) string{asSentence, asLabel} {
+		if text := describeStepOfPair(runs, names, step, describe); stage.TextWidth(text) <= room {
+			return text
+		}
 	}
 	asCommand := func(t engine.Trace) string {
 		return joinNonEmpty(" · ", runs[0].addr.Scenario.TitleOf(t.Event(step).Component), StepCommand(t, step))

@@ -1,9 +1,9 @@
 // Package address parses and prints the links with which a state is stored and shared. A link has a setup, a
 // schedule and the step that is shown.
 //
-//	/s/ID [?] v= e= k= a= w= p= b= t= x= g= i= n= o= q= f=
+//	/s/ID [?] v= e= k= a= w= p= b= t= x= g= i= r= n= o= q= f=
 //	/s/ID/challenge/NAME [?] v= e= k= x= h=
-//	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= a= w= p= b= t= x= g= i= n= o= q= f=
+//	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= a= w= p= b= t= x= g= i= r= n= o= q= f=
 //
 // The parts come in this order, and a part with its default value is left out. Values use only [A-Za-z0-9.-].
 //
@@ -42,6 +42,7 @@ type Address struct {
 	Branches []Branch        // other continuations of the run, which the reader can return to
 	Look     Look            // how the state is shown
 	Move     Move            // asks to move the current step's event to another step
+	Refitted int             // a change of settings has just replaced the run's events from this step on; 0 if not
 	Unknown  []string        // the first event of the link that the model does not know, and all after it
 	Step     int             // the step that is shown; 0 is the start
 	Tail     int             // how many further steps are shown, which the system takes if it is left alone
@@ -76,6 +77,9 @@ func (a Address) At(step int) Address {
 func (a Address) Then(e engine.Event) Address {
 	if a.Step < len(a.Schedule) && a.Schedule[a.Step] == e {
 		return a.At(a.Step + 1)
+	}
+	if a.Look.Found { // the run is now the reader's own
+		a.Look.Ending = false
 	}
 	path := append(a.Schedule[:a.Step:a.Step], e)
 	for _, b := range a.Branches {
@@ -141,6 +145,8 @@ func (a Address) withoutStaleParts() Address {
 	a.Digest = ""
 	a.Unknown = nil
 	a.Move = Move{}
+	a.Refitted = 0
+	a.Look.Found = a.Look.Found && a.Look.Ending
 	a.Sized = false
 	a.Length = 0
 	a.Lost = ""

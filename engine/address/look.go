@@ -16,6 +16,9 @@ type Look struct {
 	// Ending marks a run that a page has built, for example by moving an event. As with a preset, the
 	// verdict is about the end of the whole run. The mark is dropped when the reader leaves that run.
 	Ending bool
+	// Found marks a counterexample that has replaced a run after a change of settings. It counts only together with
+	// Ending. The mark is also dropped when the reader adds an event.
+	Found bool
 	// History is the value that the timeline draws for each replica, by the key of its cell without
 	// the component: "container/bcsid". It is g in an address.
 	History string
@@ -29,11 +32,15 @@ type Look struct {
 // Looks are the values of Look.Run.
 var Looks = []string{"a", "b", "diff"}
 
-// The words in x for [Look.Diagram] and [Look.Ending].
-const diagramWord, endingWord = "diagram", "ending"
+// The words in x for [Look.Diagram], [Look.Ending] and [Look.Found].
+const (
+	diagramWord = "diagram"
+	endingWord  = "ending"
+	foundWord   = "found"
+)
 
-// readLook reads x, which has up to four parts in this order: a view of two runs, the words
-// diagram and ending, and the word key with a name.
+// readLook reads x, which has up to four parts in this order: a view of two runs, the word
+// diagram, the word ending or found, and the word key with a name.
 func (a *Address) readLook(x string) error {
 	if x == "" {
 		return nil
@@ -47,8 +54,9 @@ func (a *Address) readLook(x string) error {
 		a.Look.Diagram = true
 		words = words[1:]
 	}
-	if len(words) > 0 && words[0] == endingWord {
+	if len(words) > 0 && (words[0] == endingWord || words[0] == foundWord) {
 		a.Look.Ending = true
+		a.Look.Found = words[0] == foundWord
 		words = words[1:]
 	}
 	if len(words) == 2 && words[0] == "key" && isCellName(words[1]) {
@@ -96,7 +104,9 @@ func (l Look) String() string {
 	if l.Diagram {
 		words = append(words, diagramWord)
 	}
-	if l.Ending {
+	if l.Ending && l.Found {
+		words = append(words, foundWord)
+	} else if l.Ending {
 		words = append(words, endingWord)
 	}
 	if l.Key != "" {

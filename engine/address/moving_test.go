@@ -12,7 +12,7 @@ import (
 func TestMoving(t *testing.T) {
 	var want []string
 	for _, p := range address.Keys() {
-		if !slices.Contains([]string{"m", "d", "i", "seen", "tried", "marks", "answer", "guess"}, p.Key) {
+		if !slices.Contains([]string{"m", "d", "i", "r", "seen", "tried", "marks", "answer", "guess"}, p.Key) {
 			want = append(want, p.Key)
 		}
 	}

@@ -100,7 +100,7 @@ var partTable = []queryPart{
 		write: func(r relativeAddress) string { return r.formatOriginChapter() },
 	},
 	{
-		Key:   Key{"x", "how the state is shown: a, b or diff for two runs, diagram, ending to judge the whole run, or key and a name to follow", "x=diagram"},
+		Key:   Key{"x", "how the state is shown: a, b or diff for two runs, diagram, ending to judge the whole run, found for a counterexample, or key and a name to follow", "x=diagram"},
 		read:  (*Address).readLook,
 		write: func(r relativeAddress) string { return r.Look.String() },
 	},
@@ -115,6 +115,11 @@ var partTable = []queryPart{
 		runs:  true,
 		read:  (*Address).readMove,
 		write: relativeAddress.formatMove,
+	},
+	{
+		Key:   Key{refittedKey, "the step from which a change of settings has replaced the events. It only adds a notice", "r=13"},
+		read:  (*Address).readRefitted,
+		write: relativeAddress.formatRefitted,
 	},
 	{
 		Key:   Key{"n", "in an opened file: only the variables and fields with one of these words in their name", "n=log-and-term"},
@@ -179,7 +184,11 @@ var partTable = []queryPart{
 	{Key: Key{Key: fileMismatchKey}, note: func(value string) string { return parseOtherwise(value).String() }},
 }
 
-const presetKey, moveKey = "p", "i"
+const (
+	presetKey   = "p"
+	moveKey     = "i"
+	refittedKey = "r"
+)
 
 // findQueryPart finds a part by its key.
 func findQueryPart(key string) (queryPart, bool) {
@@ -234,7 +243,8 @@ func Keys() []Key {
 func Moving() []string {
 	var all []string
 	for _, p := range partTable {
-		if p.read != nil && !p.stamp && p.Key.Key != moveKey {
+		isOfOnePage := p.stamp || p.Key.Key == moveKey || p.Key.Key == refittedKey
+		if p.read != nil && !isOfOnePage {
 			all = append(all, p.Key.Key)
 		}
 	}

@@ -35,18 +35,40 @@ func Settings(s *engine.Scenario) (all []engine.Switch) {
 			other, err := s.Default().With(engine.Assignment{Key: sw.Key, Choice: o.Key})
 			return err != nil || !slices.EqualFunc(base, other.Machine().Events(), hasSameFault)
 		}
-		if isNumeric(sw) || slices.ContainsFunc(sw.Choices[1:], matters) {
+		if IsNumeric(sw) || slices.ContainsFunc(sw.Choices[1:], matters) {
 			all = append(all, sw)
 		}
 	}
 	return all
 }
 
+// Toggles returns the keys of the on/off settings of s that add a fault or an election to its default setup.
+func Toggles(s *engine.Scenario, machineOf func(engine.Setup) engine.Machine) (keys []string) {
+	for _, sw := range s.Settings {
+		off, offErr := s.Default().With(engine.Assignment{Key: sw.Key, Choice: "off"})
+		on, onErr := s.Default().With(engine.Assignment{Key: sw.Key, Choice: "on"})
+		if len(sw.Choices) != 2 || offErr != nil || onErr != nil {
+			continue
+		}
+		if !slices.EqualFunc(machineOf(off).Events(), machineOf(on).Events(), addsNoInjection) {
+			keys = append(keys, sw.Key)
+		}
+	}
+	return keys
+}
+
+func addsNoInjection(before, after engine.EventInfo) bool {
+	isAdded := before.Absent != "" && after.Absent == ""
+	isInjected := isFault(after) || after.Sign == engine.Election
+	return !isAdded || !isInjected
+}
+
 func isFault(e engine.EventInfo) bool { return e.Sign == engine.Fault }
 
 func hasSameFault(a, b engine.EventInfo) bool { return !isFault(a) || a.Absent == b.Absent }
 
-func isNumeric(sw engine.Switch) bool {
+// IsNumeric reports whether all choices of a setting are numbers.
+func IsNumeric(sw engine.Switch) bool {
 	return !slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return number(o.Key) < 0 })
 }
 
@@ -63,7 +85,7 @@ func number(choice string) int {
 func changesOf(setup engine.Setup, sw engine.Switch) (all []engine.Assignment) {
 	now := setup.Get(sw.Key)
 	for _, o := range sw.Choices {
-		if o.Key != now && (!isNumeric(sw) || number(o.Key) > number(now)) {
+		if o.Key != now && (!IsNumeric(sw) || number(o.Key) > number(now)) {
 			all = append(all, engine.Assignment{Key: sw.Key, Choice: o.Key})
 		}
 	}
@@ -148,7 +170,7 @@ func (t trial) try(f *Injection) {
 	state := t.state
 	if happens {
 		past := t.counterparts()
-		if past[0].Differs && !isNumeric(t.setting) {
+		if past[0].Differs && !IsNumeric(t.setting) {
 			return // the run would differ from its start. Only a bound may do that, because just its counters differ.
 		}
 		if i := slices.IndexFunc(past[1:], func(c Counterpart) bool { return c.Differs }); i >= 0 {

@@ -285,6 +285,7 @@ func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (pre
 	}
 	run := resolve.Address(h.links.Replays, a)
 	a = resolve.Unmoved(run.Asked)
+	a.Refitted = run.Asked.Refitted
 	if run.Move != nil {
 		a.Move = run.Asked.Move
 	}

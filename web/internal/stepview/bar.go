@@ -8,7 +8,6 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/compare"
 	"interleave/web/internal/page"
 	"interleave/web/internal/setupwords"
@@ -57,42 +56,11 @@ func newBar(runs []*Run, report page.Report, settings []engine.Switch) Bar {
 	b.hasSettings = len(settings) > 0
 	if b.hasSettings {
 		b.changedSettings = setupwords.Settings(r.setup, s.Default())
-		b.ownSettings = countOwnSettings(r)
+		b.ownSettings = len(setupwords.Settings(r.setup, startingSetup(r)))
 		content := func() templ.Component { return settingsMenu(newSettingsPanel(r, settings)) }
 		b.menus = append(b.menus, menu{id: "setup", class: "wide", label: "settings", content: content})
 	}
 	return b
-}
-
-// countOwnSettings returns how many settings the reader has changed, at the least. If r begins with a preset, it
-// counts against that preset. Otherwise it takes the smallest count over the possible starting points: the defaults,
-// the run on the start page, the ticket's run, and any preset that r follows or has left.
-func countOwnSettings(r *Run) int {
-	if hasOfferedSetup(r) {
-		return 0
-	}
-	s := r.addr.Scenario
-	if preset := r.presetName(); preset != "" {
-		start, _, _ := s.Preset(preset)
-		return len(setupwords.Settings(r.setup, start))
-	}
-	count := len(setupwords.Settings(r.setup, s.Default()))
-	for _, preset := range s.Presets {
-		start, events, err := s.Preset(preset.Name)
-		if err != nil {
-			continue
-		}
-		if preset.IsReport() || isFirstLook(preset) || hasPath(r.addr, events) {
-			count = min(count, len(setupwords.Settings(r.setup, start)))
-		}
-	}
-	return count
-}
-
-// hasPath reports whether the run of an address, or one of its branches, begins with the given events.
-func hasPath(at address.Address, events engine.Schedule) bool {
-	isOnBranch := func(b address.Branch) bool { return startsWith(at.Path(b), events) }
-	return len(events) > 0 && (startsWith(at.Schedule, events) || slices.ContainsFunc(at.Branches, isOnBranch))
 }
 
 func startsWith(whole, part engine.Schedule) bool {

@@ -31,6 +31,7 @@ const (
 	withGuide                         // boxes say how the run ends with each version, and Next is guided to that end
 	withOutlooks                      // those boxes say what can still happen, until the run has failed
 	withFaults                        // the reader may inject a fault that the settings do not allow yet
+	withRefit                         // a change of settings may replace the run by one that shows the bug
 	withStrips                        // the reader may move an event to another step
 	withQuestions                     // "Can this happen?"
 	withPatch                         // the page may say which version is the patch, and which ones are rejected
@@ -43,12 +44,12 @@ const (
 	ofOpenPage = withFuture | withEffects | withPatch | withNotes
 
 	// hiddenByVote lists the features that a page loses while a class votes on the next event.
-	hiddenByVote = withFuture | withEffects | withGuide | withOutlooks | withFaults | withStrips
+	hiddenByVote = withFuture | withEffects | withGuide | withOutlooks | withFaults | withRefit | withStrips
 )
 
 var featuresOf = [...]feature{
-	modelRun:     ofOpenPage | withAccount | withGuide | withOutlooks | withFaults | withStrips | withQuestions,
-	movedRun:     ofOpenPage | withAccount | withGuide | withFaults | withQuestions | withExercise,
+	modelRun:     ofOpenPage | withAccount | withGuide | withOutlooks | withFaults | withRefit | withStrips | withQuestions,
+	movedRun:     ofOpenPage | withAccount | withGuide | withFaults | withRefit | withQuestions | withExercise,
 	modelSide:    ofOpenPage | withAccount | withGuide | withOutlooks | withWayToPair,
 	modelPair:    ofOpenPage | withAccount | withSecondRun,
 	challengeRun: withEffects | withAccount,

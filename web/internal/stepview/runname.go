@@ -13,9 +13,12 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// runName returns the short name of r for the top bar: "Your run" if it is no preset, and otherwise
-// the preset's label. A label may tell how the preset ends, so in another setup it is "Like “LABEL”".
+// runName returns the short name of r for the top bar: "Your run" if it is neither a preset nor found by Apply, and
+// otherwise the preset's label. A label may tell how the preset ends, so in another setup it is "Like “LABEL”".
 func runName(r *Run) string {
+	if r.addr.Look.Found {
+		return "A counterexample"
+	}
 	preset, ok := matchingPreset(r)
 	if !ok {
 		return "Your run"
@@ -44,6 +47,9 @@ func hasOfferedSetup(r *Run) bool {
 // isFirstLook reports whether a preset is a short run that the start page may play in place of the ticket's.
 func isFirstLook(p engine.Preset) bool { return p.Name == "lesson" || p.Name == "shortest" }
 
+// isMainRun reports whether a preset is the ticket's run, or one that the start page may play in its place.
+func isMainRun(p engine.Preset) bool { return p.IsReport() || isFirstLook(p) }
+
 // presetLabel returns p.Label, or else one that is made from the preset's name.
 func presetLabel(p engine.Preset) string {
 	return cmp.Or(p.Label, commonLabels[p.Name], sentences.Capitalize(strings.ReplaceAll(p.Name, "-", " ")))
@@ -58,9 +64,12 @@ var commonLabels = map[string]string{
 // matchingPreset returns the preset with which r begins. A run that a reader has built does not count as a
 // preset, even if it has the same events.
 func matchingPreset(r *Run) (engine.Preset, bool) {
-	presets := r.addr.Scenario.Presets
-	if i := slices.IndexFunc(presets, func(p engine.Preset) bool { return p.Name == r.presetName() }); i >= 0 {
-		return presets[i], true
+	return presetNamed(r.addr.Scenario, r.presetName())
+}
+
+func presetNamed(s *engine.Scenario, name string) (engine.Preset, bool) {
+	if i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == name }); i >= 0 {
+		return s.Presets[i], true
 	}
 	return engine.Preset{}, false
 }

@@ -2,28 +2,39 @@ package stepview
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/scene"
-	"interleave/engine/sentences"
+	"interleave/web/internal/faults"
 	"interleave/web/internal/setupwords"
 )
 
-// maxMainSettings is the number of settings shown above "more settings".
+// maxMainSettings is the number of settings shown above the folds.
 const maxMainSettings = 4
 
-// settingsPanel is the menu of all settings.
+// settingsPanel is the menu of all settings that can be changed.
 type settingsPanel struct {
-	main, others []setting
+	main   []setting
+	folds  []settingsFold
+	refits bool // Apply follows the rule of [refitter], and does not only replay the events
+}
+
+// A settingsFold is a group of settings that the reader can unfold.
+type settingsFold struct {
+	id, title string
+	settings  []setting
+	isOpen    bool
 }
 
 // setting is an entry of the settings menu, with an explanation for each choice.
 type setting struct {
-	key, title     string
-	isChanged      bool
-	disabledReason string // why only its default can be chosen; empty: all choices can
-	choices        []settingChoice
+	key, title string
+	isChanged  bool // it differs from [startingSetup]
+	choices    []settingChoice
 }
 
 type settingChoice struct {
@@ -31,81 +42,148 @@ type settingChoice struct {
 	isChosen                bool
 }
 
+// newSettingsPanel arranges the given switches. It folds none if there are few.
 func newSettingsPanel(r *Run, switches []engine.Switch) settingsPanel {
 	var panel settingsPanel
-	main, others := splitSettings(r, slices.Clone(switches))
-	for _, sw := range main {
-		panel.main = append(panel.main, newSetting(r, sw))
+	if r.offers(withRefit) {
+		r.tryModelCall(func() { panel.refits = versionsWithBug(analysis.NewPageAccount(r.replays.Known(), r.addr)) != nil })
 	}
-	for _, sw := range others {
-		panel.others = append(panel.others, newSetting(r, sw))
+	start := startingSetup(r)
+	if len(switches) <= maxMainSettings+1 {
+		panel.main = newSettings(r, start, switches)
+		return panel
 	}
+	addFold := func(id, title string, switches []engine.Switch) {
+		if len(switches) == 0 {
+			return
+		}
+		fold := settingsFold{id: id, title: title, settings: newSettings(r, start, switches)}
+		fold.isOpen = slices.ContainsFunc(fold.settings, func(s setting) bool { return s.isChanged })
+		panel.folds = append(panel.folds, fold)
+	}
+	groups := groupSettings(r, switches)
+	panel.main = newSettings(r, start, groups.main)
+	addFold("fault-settings", "Faults", groups.faults)
+	addFold("bound-settings", "Bounds", groups.bounds)
+	addFold("more-settings", "Other settings", groups.others)
 	return panel
 }
 
-func newSetting(r *Run, sw engine.Switch) setting {
-	s := setting{
-		key:            sw.Key,
-		title:          settingTitle(r, sw),
-		isChanged:      isNonDefault(r, sw),
-		disabledReason: sentences.Spell(r.addr.Scenario, settingDisabledReason(r, sw)),
+func (f settingsFold) summary() string { return fmt.Sprintf("%s (%d)", f.title, len(f.settings)) }
+
+func newSettings(r *Run, start engine.Setup, switches []engine.Switch) (all []setting) {
+	for _, sw := range switches {
+		s := setting{key: sw.Key, title: settingTitle(r, sw), isChanged: !r.setup.Is(sw.Key, start.Get(sw.Key))}
+		for _, o := range sw.Choices {
+			s.choices = append(s.choices, settingChoice{
+				key:         o.Key,
+				title:       setupwords.ChoiceTitle(r.addr.Scenario, o.Title),
+				explanation: setupwords.Ticket(choiceExplanation(sw, o)),
+				isChosen:    r.setup.Is(sw.Key, o.Key),
+			})
+		}
+		all = append(all, s)
 	}
-	for _, o := range sw.Choices {
-		s.choices = append(s.choices, settingChoice{
-			key:         o.Key,
-			title:       setupwords.ChoiceTitle(r.addr.Scenario, o.Title),
-			explanation: setupwords.Ticket(choiceExplanation(sw, o)),
-			isChosen:    r.setup.Is(sw.Key, o.Key),
-		})
-	}
-	return s
+	return all
 }
 
-// hasChangedOthers reports whether a setting under "more settings" differs from its default.
-func (p settingsPanel) hasChangedOthers() bool {
-	return slices.ContainsFunc(p.others, func(s setting) bool { return s.isChanged })
-}
-
-// panelSettings returns the switches for the settings menu: all except the versions that are chosen
-// on a node.
+// panelSettings returns the switches for the settings menu: all except those that do not apply in r's setup, and the
+// versions that are chosen on a node.
 func panelSettings(r *Run, all []engine.Switch) []engine.Switch {
 	return slices.DeleteFunc(slices.Clone(all), func(sw engine.Switch) bool {
-		return sw.Version && slices.ContainsFunc(r.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == sw.Component })
+		isOnNode := sw.Version && slices.ContainsFunc(r.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == sw.Component })
+		return isOnNode || settingDisabledReason(r, sw) != ""
 	})
 }
 
-// splitSettings divides the given switches, which it may reorder and overwrite, into the main
-// settings and those under "more settings". As main ones it prefers switches that belong to no
-// component, then those that the report's run changes, then those that most presets change. If
-// there are few, all are main.
-func splitSettings(r *Run, all []engine.Switch) (main, others []engine.Switch) {
+// settingGroups holds each switch of the menu in one of its parts.
+type settingGroups struct {
+	main, faults, bounds, others []engine.Switch
+}
+
+// groupSettings sets a model's bounds and faults aside. Of the rest, the main settings are those that take the most
+// values in the ticket's presets, because the ticket has found them to matter. A component's own switches come last.
+func groupSettings(r *Run, all []engine.Switch) (g settingGroups) {
 	s := r.addr.Scenario
-	weights := map[string]int{}
+	var toggles []string
+	if !s.FromFile() {
+		r.tryModelCall(func() { toggles = r.replays.FaultToggles(s) })
+	}
+	var rest []engine.Switch
+	for _, sw := range all {
+		switch {
+		case slices.Contains(toggles, sw.Key):
+			g.faults = append(g.faults, sw)
+		case faults.IsNumeric(sw) && !s.FromFile():
+			g.bounds = append(g.bounds, sw)
+		default:
+			rest = append(rest, sw)
+		}
+	}
+	values := countTicketValues(s)
+	isOfComponent := func(sw engine.Switch) int { return min(1, len(sw.Component)) }
+	slices.SortStableFunc(rest, func(a, b engine.Switch) int {
+		return cmp.Or(isOfComponent(a)-isOfComponent(b), values[b.Key]-values[a.Key])
+	})
+	shown := min(len(rest), maxMainSettings)
+	g.main = rest[:shown]
+	g.others = rest[shown:]
+	return g
+}
+
+// countTicketValues returns how many different choices each switch has in the presets that come from the ticket.
+func countTicketValues(s *engine.Scenario) map[string]int {
+	counts := map[string]int{}
+	isCounted := map[engine.Assignment]bool{}
 	for _, preset := range s.Presets {
 		setup, _, err := s.Preset(preset.Name)
 		if err != nil || preset.Ours {
 			continue
 		}
-		for _, a := range setup.Against(s.Default()) {
-			weights[a.Key]++
-			if preset.IsReport() {
-				weights[a.Key] += len(s.Presets)
+		for _, choice := range setup.All() {
+			if !isCounted[choice] {
+				isCounted[choice] = true
+				counts[choice.Key]++
 			}
 		}
 	}
-	isOfComponent := func(sw engine.Switch) int { return min(1, len(sw.Component)) }
-	slices.SortStableFunc(all, func(a, b engine.Switch) int { return isOfComponent(a) - isOfComponent(b) })
-	if len(all) <= maxMainSettings+1 {
-		return all, nil
+	return counts
+}
+
+// startingSetup returns the setup that the reader has changed, if at all, to get r's. That is the setup of r's preset.
+// Without a preset it is the closest of the defaults, the main runs, and any preset that r follows or has left.
+func startingSetup(r *Run) engine.Setup {
+	if hasOfferedSetup(r) {
+		return r.setup
 	}
-	ranked := slices.Clone(all)
-	slices.SortStableFunc(ranked, func(a, b engine.Switch) int {
-		return cmp.Or(isOfComponent(a)-isOfComponent(b), weights[b.Key]-weights[a.Key])
+	if preset := r.presetName(); preset != "" {
+		start, _, _ := r.addr.Scenario.Preset(preset)
+		return start
+	}
+	return closestSetup(r.setup, func(p engine.Preset, events engine.Schedule) bool {
+		return isMainRun(p) || hasPath(r.addr, events)
 	})
-	main = ranked[:maxMainSettings]
-	return main, slices.DeleteFunc(all, func(sw engine.Switch) bool {
-		return slices.ContainsFunc(main, func(m engine.Switch) bool { return m.Key == sw.Key })
-	})
+}
+
+// closestSetup returns the setup that differs from the given one in the fewest settings. It chooses among the default
+// setup and those of the presets that match.
+func closestSetup(to engine.Setup, matches func(engine.Preset, engine.Schedule) bool) engine.Setup {
+	s := to.Scenario()
+	distance := func(from engine.Setup) int { return len(setupwords.Settings(to, from)) }
+	closest := s.Default()
+	for _, preset := range s.Presets {
+		setup, events, err := s.Preset(preset.Name)
+		if err == nil && matches(preset, events) && distance(setup) < distance(closest) {
+			closest = setup
+		}
+	}
+	return closest
+}
+
+// hasPath reports whether the run of an address, or one of its branches, begins with the given events.
+func hasPath(at address.Address, events engine.Schedule) bool {
+	isOnBranch := func(b address.Branch) bool { return startsWith(at.Path(b), events) }
+	return len(events) > 0 && (startsWith(at.Schedule, events) || slices.ContainsFunc(at.Branches, isOnBranch))
 }
 
 func isNonDefault(r *Run, sw engine.Switch) bool { return !r.setup.Is(sw.Key, sw.Choices[0].Key) }
@@ -127,5 +205,3 @@ func choiceExplanation(sw engine.Switch, choice engine.Option) string {
 	}
 	return choice.Note
 }
-
-func moreSettingsLabel(n int) string { return sentences.Count(n, "more setting", "more settings") }

@@ -1,7 +1,6 @@
 package stepview
 
 import (
-	"fmt"
 	"slices"
 
 	"interleave/engine"
@@ -22,21 +21,17 @@ func sameChangeButton(r *Run, unpatched engine.Setup) button {
 	if fix.Settings(unpatched, start) == "" {
 		return button{}
 	}
-	label := "But the run “%s” fails with the same change"
-	if r.setup != unpatched {
-		label = "But the unpatched run “%s” fails with the same change"
-	}
 	hasSameChange := func(preset engine.Setup) bool {
 		return !slices.ContainsFunc(r.addr.Scenario.Choosable(), func(sw engine.Switch) bool {
 			mustMatch := sw.Version || start.Get(sw.Key) != unpatched.Get(sw.Key)
 			return mustMatch && preset.Get(sw.Key) != unpatched.Get(sw.Key)
 		})
 	}
-	return failingPresetButton(r, label, hasSameChange, "")
+	return failingPresetButton(r, hasSameChange, "")
 }
 
-// linkPatchGap adds a link to the end of a counterexample that passes with the patch, if a patched preset violates the
-// same property. In HDDS-17579, the patch stops a stale allow-follower read unless reads also go through Ratis.
+// linkPatchGap sets the main button at the end of a counterexample that passes with the patch, if a patched preset
+// violates the same property. In HDDS-17579, the patch stops a stale allow-follower read unless reads go through Ratis.
 func (p *Page) linkPatchGap() {
 	r := p.Run
 	if !r.addr.Look.Found || !isPatchedSetup(r.setup) || !endsPatchedRun(r) || hasFailed(r) {
@@ -48,9 +43,9 @@ func (p *Page) linkPatchGap() {
 			return
 		}
 		bug, _ := findBug(failing)
-		const label = "But the patched run “%s” still has this failure"
-		if gap := failingPresetButton(r, label, isPatchedSetup, bug.property); gap.link.IsSet() {
-			p.Headline.Verdict.Next = gap
+		if gap := failingPresetButton(r, isPatchedSetup, bug.property); gap.link.IsSet() {
+			gap.label = "See the patch’s gap"
+			p.Headline.sequel = gap
 		}
 	})
 }
@@ -61,8 +56,8 @@ func isPatchedSetup(setup engine.Setup) bool {
 }
 
 // failingPresetButton returns the link to the failure of the first preset whose setup matches and that shows the bug.
-// If property is set, the failure must violate it. format makes the link's label from the preset's.
-func failingPresetButton(r *Run, format string, matches func(engine.Setup) bool, property string) button {
+// If property is set, the failure must violate it.
+func failingPresetButton(r *Run, matches func(engine.Setup) bool, property string) button {
 	runs := slices.DeleteFunc(presetRuns(r.addr.Scenario), func(run address.Address) bool { return !matches(run.Setup) })
 	for _, run := range runs {
 		account := analysis.NewPageAccount(r.replays.Known(), run)
@@ -71,8 +66,9 @@ func failingPresetButton(r *Run, format string, matches func(engine.Setup) bool,
 			continue
 		}
 		preset, _ := presetNamed(run.Scenario, run.Preset)
+		label := "See the run “" + presetLabel(preset) + "”"
 		link := page.Link{Href: r.places.Href(account.Forecast.StepInto(run, bug.step))}
-		return button{id: "failing-preset", label: fmt.Sprintf(format, presetLabel(preset)), link: link}
+		return button{id: "failing-preset", label: label, link: link}
 	}
 	return button{}
 }

@@ -69,6 +69,9 @@ func (p *Page) setNoneFoundHeadline() {
 		}
 		v := newVerdict("", answer.line())
 		v.Next = sameChangeButton(r, answer.unpatched.Setup)
+		if v.Next.link.IsSet() {
+			v.Key += " But with further changes, the bug returns."
+		}
 		p.setHeadline(answer.headline(), v)
 		p.Headline.premise = r.addr.Scenario.Premise
 	})

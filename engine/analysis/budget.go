@@ -15,6 +15,8 @@ func (f *Forecast) haltedAt(step int) condition {
 	switch {
 	case !wait.holds || step < f.Trace.Len():
 		return halt
+	case f.awaited.needsSetting:
+		return stated(halt.words + ", so " + sayWaitsFor + wait.words + sayNeedsSetting)
 	case halt.holds:
 		return stated(halt.words + ", so " + sayWaitsFor + wait.words)
 	default:

@@ -62,10 +62,11 @@ func (b Box) ownOutlook() Ending {
 	o := b.Outlook
 	f := b.Of.Forecast
 	isOwnWait := o.Conclusion.Kind == CannotFail && a.isOwnWait()
+	needsSetting := f.finalWait().holds && f.awaited.needsSetting
 	if o.proof != nil && o.Failure == nil {
 		proof := *o.proof
 		halted := halts{now: f.haltedAt(a.shownStep()), end: f.haltedAt(f.Trace.Len())}
-		if f.finalWait().holds && !isOwnWait { // the search has also tried the events that end the wait
+		if f.finalWait().holds && !isOwnWait && !needsSetting { // the search has also tried the events that end the wait
 			halted = halts{}
 		}
 		if o.Conclusion.Caveat == SetupTooSmall && a.isUnpatchedProven() {
@@ -77,6 +78,9 @@ func (b Box) ownOutlook() Ending {
 	e := a.outlookAsEnding(o)
 	if !isOwnWait {
 		e.Conclusion.WaitsFor = ""
+	}
+	if caveat := e.Conclusion.Caveat; needsSetting && (caveat == HaltedNow || caveat == HaltsInTheEnd) {
+		e.Conclusion.WaitsFor = f.awaited.event
 	}
 	return e
 }

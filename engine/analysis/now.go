@@ -3,7 +3,6 @@ package analysis
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -206,32 +205,4 @@ func (f *Forecast) StopLine() string {
 		return fmt.Sprintf(sayRestless, maxFairEvents)
 	}
 	return sayModelFails
-}
-
-// stopsForElection reports whether the tail ends only because nobody starts an election. That is also so if a bound
-// forbids the election, or if a client keeps retrying meanwhile.
-func (f *Forecast) stopsForElection() bool {
-	switch f.Stop {
-	case AtRest:
-		return f.finalWait().words == anElection || f.awaitsElection()
-	case InLoop:
-		return f.finalWait().words == anElection
-	}
-	return false
-}
-
-// awaitsElection reports whether the tail ends in a halt that an election would end.
-func (f *Forecast) awaitsElection() bool {
-	end := f.Trace.Len()
-	endsHalt := func(e engine.EventInfo) bool {
-		if e.Sign != engine.Election {
-			return false
-		}
-		after := f.Trace.Further(engine.Schedule{e.Event})
-		return !f.halt(after.Steps[end+1].State).holds
-	}
-	if !f.halt(f.Trace.Steps[end].State).holds {
-		return false
-	}
-	return resultOrZero(func() bool { return slices.ContainsFunc(f.Trace.Machine.Events(), endsHalt) })
 }

@@ -63,8 +63,8 @@ type Forecast struct {
 	steps     []stepState
 	loopStart int    // the first step of the final loop if Stop is InLoop and the trace has all of it, or 0
 	usedUp    string // the name of the budget, if Stop is OutOfBudget
-	actsLine  string // what the run waits for at its end, such as "om2 to resume": see findAwaited
-	awaited   string // see findAwaited
+	actsLine  string // see ActsLine
+	awaited   wait   // see findAwaited
 	// exemptions has the violations that pages do not count: see promise.go.
 	exemptions []exemption
 	// twin is the same run for the other audience, if the two judge it differently: see released_twin.go.
@@ -113,7 +113,7 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 // complete finishes a new forecast, and returns it. It compares the run with other versions, compares the
 // replicas, and sets End and IsPending.
 func (f *Forecast) complete(replay Replayer) *Forecast {
-	f.awaited = resultOrZero(func() string { return f.findAwaited(replay) })
+	f.awaited = resultOrZero(func() wait { return f.findAwaited(replay) })
 	f.markImpossibleInEveryVersion(replay)
 	f.markDifferenceFromShipped(replay)
 	f.markReplicasAgreeAgain()

@@ -16,9 +16,10 @@ const saySkipped = "Skipped: %s (%s)"
 
 // The line under it: what is true now?
 const (
-	sayActs     = "With %s, %s."
-	sayWaitsFor = "the run waits for "
-	sayUnfit    = "step %d cannot happen at that point"
+	sayActs         = "With %s, %s."
+	sayWaitsFor     = "the run waits for "
+	sayNeedsSetting = ", which needs another setting"
+	sayUnfit        = "step %d cannot happen at that point"
 )
 
 // Why a tail ends, if it does not simply rest or show its loop.

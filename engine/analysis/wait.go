@@ -27,8 +27,6 @@ func IsRemedy(e engine.EventInfo) bool {
 	return !e.Fair && e.Absent == "" && remedyVerbs[e.Action] != ""
 }
 
-func isElection(e engine.EventInfo) bool { return !e.Fair && e.Sign == engine.Election }
-
 // findRemedies returns the moves that end a fault of a state.
 func (w *walker) findRemedies(s engine.State) []move {
 	var events []int
@@ -113,56 +111,50 @@ func (f *Forecast) excuseWaits(r *Run) {
 	}
 }
 
+// A wait says what a run waits for at the end of its tail. The zero value means that it does not wait.
+type wait struct {
+	event        string // such as "om2 to resume"
+	needsSetting bool   // a bound of the run's settings forbids the event, so no search of this setup has tried it
+}
+
 // finalWait tells whether pages say that the run waits at the end of its tail, and for what.
 func (f *Forecast) finalWait() condition {
 	if !f.criteria.allowsWaits {
 		return condition{}
 	}
-	return stated(f.awaited)
+	return stated(f.awaited.event)
 }
 
-// findAwaited returns what a run without a failure waits for at the end of its tail, such as "om2 to resume", or "".
-// A run waits in three cases: it has halted, a liveness property is unmet until a fault ends, or a fault holds back
-// the event at which the unpatched run fails.
-func (f *Forecast) findAwaited(replay Replayer) string {
-	if f.Marks.Harm >= 0 || !f.isTailComplete() || !f.hasRemedies() {
-		return ""
+// findAwaited returns what a run without a failure waits for at the end of its tail. A run waits in three cases: it has
+// halted, a liveness property is unmet until a fault ends, or a fault holds back the event at which the unpatched run
+// fails.
+func (f *Forecast) findAwaited(replay Replayer) wait {
+	if f.Marks.Harm >= 0 || !f.isTailComplete() {
+		return wait{}
+	}
+	end := f.Trace.Steps[f.Trace.Len()].State
+	if f.halt(end).holds {
+		return f.findEndOfHalt(replay)
+	}
+	if !f.hasRemedies() {
+		return wait{}
 	}
 	w := newWalker(f.Trace.Machine)
-	end := f.Trace.Steps[f.Trace.Len()].State
 	remedies := w.findRemedies(end)
-	halt := f.halt(end)
-	var helps func(move) bool
-	switch {
-	case halt.holds && f.awaitsElection(): // a new leader would end the halt, so the fault itself need not end
-		return anElection
-	case halt.holds:
-		helps = func(m move) bool { return f.halt(m.state) != halt }
-	case len(remedies) == 0:
-		return ""
-	case f.onlyWaits(w, end):
-		return f.nameRemedy(w.chooseRemedy(f.findExcuses(w, end), f.ruleMasks().progress))
-	default:
-		deciding := f.findUnpatchedFailure(replay)
-		helps = func(m move) bool { // try all remedies of m's node together: it may be both down and partitioned
-			isElsewhere := func(other move) bool { return w.events[other.event].Component != w.events[m.event].Component }
-			return w.releases(slices.DeleteFunc(slices.Clone(remedies), isElsewhere), deciding)
+	if len(remedies) == 0 {
+		return wait{}
+	}
+	if f.onlyWaits(w, end) {
+		return f.waitForRemedy(w.chooseRemedy(f.findExcuses(w, end), f.ruleMasks().progress))
+	}
+	deciding := f.findUnpatchedFailure(replay)
+	for _, m := range remedies { // try all remedies of m's node together: it may be both down and partitioned
+		isElsewhere := func(other move) bool { return w.events[other.event].Component != w.events[m.event].Component }
+		if w.releases(slices.DeleteFunc(slices.Clone(remedies), isElsewhere), deciding) {
+			return f.waitForRemedy(m)
 		}
 	}
-	if i := slices.IndexFunc(remedies, helps); i >= 0 {
-		return f.nameRemedy(remedies[i])
-	}
-	if halt.holds && len(remedies) > 0 && w.canElectAfter(remedies) {
-		return anElection
-	}
-	return ""
-}
-
-// canElectAfter reports whether an election is possible once the given remedies have ended all faults.
-func (w *walker) canElectAfter(remedies []move) bool {
-	path, _ := w.endFaults(remedies)
-	next := w.successors(path[len(path)-1].state, w.allEvents())
-	return slices.ContainsFunc(next, func(m move) bool { return isElection(w.events[m.event]) })
+	return wait{}
 }
 
 // chooseRemedy returns the first remedy that is needed to meet the properties in the bit mask rules. A remedy is
@@ -205,9 +197,9 @@ func (f *Forecast) findUnpatchedFailure(replay Replayer) int {
 	return event
 }
 
-func (f *Forecast) nameRemedy(m move) string {
+func (f *Forecast) waitForRemedy(m move) wait {
 	e := f.Trace.Machine.Events()[m.event]
-	return cmp.Or(f.Setup.Scenario().TitleOf(e.Component), "a node") + " to " + remedyVerbs[e.Action]
+	return wait{event: cmp.Or(f.Setup.Scenario().TitleOf(e.Component), "a node") + " to " + remedyVerbs[e.Action]}
 }
 
 // isOwnWait reports whether a's versions are the reason why the run waits at its end. They must have taken effect,

@@ -79,9 +79,42 @@ func TestRunSaysWhatItWaitsFor(t *testing.T) {
 	}
 }
 
-// These runs have used the last term of their setup, so no election can follow the leader's crash.
+// The other two OMs are a majority, so they do not wait for a leader that is down or partitioned. That is so even if
+// the run has used the last term of its setup.
+func TestHaltWaitsForWhatEndsIt(t *testing.T) {
+	const patched = "hdds-17579?p=patched&v=crash.on.cut.on&e="
+	for _, c := range []struct {
+		name, link, want string
+		needsSetting     bool
+	}{
+		{name: "a partitioned leader", link: patched + "ct2", want: "an election", needsSetting: true},
+		{name: "a crashed leader", link: patched + "cx2", want: "an election", needsSetting: true},
+		{name: "a term is left", link: "hdds-17579?p=patched&v=cut.on.terms.3&e=ct2", want: "an election"},
+		{name: "the others are no majority", link: patched + "ct2.cx3", want: "om2 to reconnect"},
+		{name: "two faults must end", link: patched + "ct2.cx3.ct1", want: "om1 to reconnect"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			n := tell(nil, parse(t, c.link))
+			n.Step = n.Account.Forecast.Trace.Len()
+			if got := n.Account.RunEnding().Conclusion.WaitsFor; got != c.want {
+				t.Errorf("%s waits for %q, want %q", c.link, got, c.want)
+			}
+			if got := n.Outcome().Sign; got != analysis.NoSign {
+				t.Errorf("%s has the sign %q, want none", c.link, got)
+			}
+			if got := strings.Contains(n.Headline(scene.Scene{}).Line, "another setting"); got != c.needsSetting {
+				t.Errorf("%s mentions another setting: %t, want %t", c.link, got, c.needsSetting)
+			}
+		})
+	}
+}
+
+// These runs have used the last term that any setting allows, so no election can follow the leader's crash.
 func TestRunWaitsForNoImpossibleElection(t *testing.T) {
-	for _, link := range []string{"hdds-17579?p=patched&v=crash.on&e=cx2", "hdds-16832?p=patched&v=crash.on&e=cx1"} {
+	for _, link := range []string{
+		"hdds-17579?v=om1.term-check.om2.term-check.terms.3.crash.on&e=el2.el1-3.cx1&x=ending",
+		"hdds-16832?p=patched&v=crash.on&e=cx1",
+	} {
 		got := tell(nil, parse(t, link)).Outcome()
 		if got.Sign != analysis.NoSign {
 			t.Errorf("%s: got the sign %q, want none", link, got.Sign)
@@ -89,6 +122,33 @@ func TestRunWaitsForNoImpossibleElection(t *testing.T) {
 		if strings.Contains(got.Label, "election") {
 			t.Errorf("%s: got %q, want no mention of an election", link, got.Label)
 		}
+	}
+}
+
+func TestOwnRunEndsUnderItsOutcome(t *testing.T) {
+	const (
+		restarted = "hdds-16832?p=report&v=crash.on&e=cx1.l3.a3.a3.a3.a3.a3"
+		diverged  = "hdds-17458?e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2.s1.s2.f1.f2.e1.e2.f2.e2.f2.e2.f2"
+	)
+	for _, c := range []struct {
+		name, link string
+		want       bool
+	}{
+		{name: "failed", link: diverged + ".e2", want: true},
+		{name: "a tail follows", link: diverged},
+		{name: "recovered", link: restarted + ".rs1.n2-1.in1.rl1", want: true},
+		{name: "a restart follows", link: restarted},
+		{name: "converged", link: "hdds-17458?v=om1.wait.om2.wait&e=a1.a2&a=99", want: true},
+		{name: "at a bound", link: "hdds-16810?v=damage.on&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.sc2.dm2-0-d.dm2-10-m&a=99", want: true},
+		{name: "the last event is a fault", link: "hdds-17458?v=crash.on&e=cx1.cx2"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			n := tell(nil, parse(t, c.link))
+			n.IsOwn = true
+			if h := n.Headline(scene.Scene{}); h.IsOutcome != c.want {
+				t.Errorf("%s has the headline %q, want an outcome: %t", c.link, h.Text, c.want)
+			}
+		})
 	}
 }
 

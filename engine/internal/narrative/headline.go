@@ -2,6 +2,7 @@ package narrative
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -92,6 +93,10 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		h.Tone = fix.Good
 		h.Mark = string(analysis.Good)
 		leadWith(convergedText, h.Text+".")
+	case n.IsOwn && n.isAtEnd() && f.HasConverged(step):
+		leadWith(convergedText, h.Text+".")
+	case n.IsOwn && n.isAtEnd() && f.Now(step) != "": // it has recovered, keeps a defect, or is stopped by a halt or a bound
+		leadWith(h.Line, h.Text+".")
 	case n.isUncaptionedEffect(step):
 		h.Line = n.capitalize(cmp.Or(f.Trace.Steps[step].Reason, f.Headline(step))) + "."
 	}
@@ -154,10 +159,27 @@ func (n Narrative) failsAt(step int) bool {
 }
 
 // isAtEnd reports whether the step is the last step of the run's preset, where the preset's plain link opens, or the
-// last step of the tail. It is always false in a reader's own run, because the reader wants to see what their last
-// event has done.
+// last step of the tail. For a reader's own run, see endsOwnRun.
 func (n Narrative) isAtEnd() bool {
-	return !n.IsOwn && (n.Step == n.forecast().Trace.Len() || n.Step == n.presetEnd())
+	if n.IsOwn {
+		return n.endsOwnRun()
+	}
+	return n.Step == n.forecast().Trace.Len() || n.Step == n.presetEnd()
+}
+
+// endsOwnRun reports whether nothing follows the step in a reader's own run: no tail, no counterexample, and no end of
+// a fault. The step's event must be fair: after a fault or a request, the reader wants to see what that event has done.
+func (n Narrative) endsOwnRun() bool {
+	t := n.forecast().Trace
+	if n.Step == 0 || n.Step < t.Len() || !t.Event(n.Step).Fair {
+		return false
+	}
+	awaitsOutlook := !n.Guide.GivesEndings && n.ownBox().IsPending
+	if n.Guide.Way != nil || awaitsOutlook {
+		return false
+	}
+	possible, _ := t.Next(n.Step)
+	return !slices.ContainsFunc(possible, func(c engine.Choice) bool { return analysis.IsRemedy(c.Event) })
 }
 
 // presetEnd returns the last step of the run's preset. If the run has no preset, it returns the last step of the tail.

@@ -54,8 +54,8 @@ func (p *Page) setModelHeadline() {
 	default:
 		v.More = describeStop(r, p.position)
 	}
-	if wayOn := describeWayOn(r, p.position); wayOn != "" {
-		v.More = wayOn
+	if next := describeNext(r, p.position); next != "" {
+		v.More = next
 		v.Step = -1
 	}
 	p.setHeadline(told.Text, v)
@@ -87,8 +87,11 @@ func describeStop(r *Run, at position) string {
 	if hasFailed(r) || step == 0 || step != at.last {
 		return ""
 	}
+	if r.next.wayOn != nil {
+		return "" // Next goes on, even while describeNext waits for a search
+	}
 	if endsApart(r) {
-		return "So the replicas cannot converge in this run."
+		return "The replicas cannot converge in this run."
 	}
 	if f := r.forecast; f.At(step) != analysis.Unfit && f.Stop != analysis.OutOfBudget {
 		return f.StopLine() + "."

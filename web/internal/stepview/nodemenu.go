@@ -126,7 +126,7 @@ func injectedEvent(r *Run, f faults.Injection) Event {
 	if e.Link.Href != "" {
 		e.Link.Href = address.With(e.Link.Href, injectionNote(from, to, from.Step-r.addr.Step, f))
 	}
-	e.startsTail = r.wayOn != nil && r.wayOn.Event.Code == f.Event.Code
+	e.startsTail = r.takesAfterRun(f.Event.Event)
 	e.Words.Sentence = f.Event.Label
 	for _, sw := range r.addr.Scenario.Settings {
 		if sw.Key == f.Change.Key {

@@ -5,7 +5,6 @@ import (
 
 	"github.com/a-h/templ"
 
-	"interleave/engine/analysis"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
@@ -23,7 +22,7 @@ func newPosition(runs ...*Run) position {
 	p := position{run: first, step: first.addr.Step + first.addr.Tail, runLength: first.trace.Len(), last: first.trace.Len()}
 	p.last = max(p.last, p.step) // a vote may be opened within a tail
 	for _, r := range runs {
-		if r.offers(withAccount|withFuture) && !r.skipsTailForWayToHarm() {
+		if r.offers(withAccount|withFuture) && !r.next.hidesTail {
 			p.last = max(p.last, lastTailStep(r.ahead()))
 		}
 	}
@@ -57,7 +56,7 @@ func (p position) link(n int) page.Link {
 		return r.link(to, fmt.Sprint("k.", n))
 	}
 	switch {
-	case r.wayToHarm() != nil:
+	case r.next.counterexample != nil:
 		return page.Link{Href: r.places.Href(r.ahead().StepInto(to, n))}
 	case r.offers(withSecondRun): // each of two runs has its own tail
 		to = to.InTail(n - p.runLength)
@@ -79,18 +78,6 @@ func (p position) firstReachable() int {
 		return min(p.step, len(task.Events))
 	}
 	return 0
-}
-
-// mayFollowCounterexample reports whether a search decides which event Next takes. That is so after the last event
-// of a reader's own run, until the run has failed. A prepared run goes on with its tail.
-func (p position) mayFollowCounterexample() bool {
-	r := p.run
-	if !r.offers(withOutlooks) || p.step != p.runLength {
-		return false
-	}
-	isPrepared := !r.isOwn && p.runLength > 0
-	hasFailed := r.forecast.At(p.step) == analysis.Harm
-	return !isPrepared && !hasFailed
 }
 
 // linkIfReachable returns the link to step n. It is unset if n is the step shown or does not exist.

@@ -102,7 +102,7 @@ func waysOnward(r *Run) []button {
 		return []button{r.presetButton("Open a feasible run", box.Fitting)}
 	case box.Outlook != nil:
 		return []button{showHarmButton(r, box.Outlook), leaveAloneButton(r)}
-	case r.wayToHarm() != nil:
+	case r.next.counterexample != nil:
 		return []button{showHarmButton(r, r.outlook())}
 	case !box.IsPending && box.Step > r.addr.Step && box.Step <= lastTailStep(r.forecast):
 		return []button{playAheadButton(r, showMeID, "Show me", box.Step)}

@@ -76,8 +76,8 @@ func newTimeline(at position, runs []*Run) Timeline {
 	if first.offers(withSecondRun|withAccount|withFuture) && at.step < at.last {
 		t.nextEvent = sentences.Spell(first.addr.Scenario, nextEventOfPair(runs, captions, next))
 	}
-	if first.wayOn != nil {
-		t.next.link = first.wayOn.Link
+	if first.next.wayOn != nil {
+		t.next.link = first.next.wayOn.Link
 		t.nextEvent = first.wayOnText()
 	}
 	if first.offers(withFuture) {
@@ -158,7 +158,7 @@ func (r *Run) timeline() *timeline.Run {
 
 // ownTimeline is like timeline, but always continues r with its tail, even if Next follows a counterexample.
 func (r *Run) ownTimeline() *timeline.Run {
-	if r.wayToHarm() == nil {
+	if r.next.counterexample == nil {
 		return r.timeline()
 	}
 	return summarize(r, "own "+strconv.Itoa(r.trace.Len()), func() *timeline.Run { return timeline.OfForecast(r.forecast) })

@@ -96,8 +96,8 @@ func TestNextSaysHowItGoesOn(t *testing.T) {
 			}
 			p := context.shownRun(end).Page("", page.ShortForm{})
 			event := ""
-			if p.Run.wayOn != nil {
-				event = p.Run.wayOn.Event.Code
+			if p.Run.next.wayOn != nil {
+				event = p.Run.next.wayOn.Event.Code
 			}
 			if event != c.event {
 				t.Errorf("at %s, Next takes %q, want %q", p.Run.addr, event, c.event)
@@ -105,7 +105,7 @@ func TestNextSaysHowItGoesOn(t *testing.T) {
 			if !p.Timeline.next.link.IsSet() && c.event != "" {
 				t.Errorf("at %s, Next has no link, want one to %s", p.Run.addr, c.event)
 			}
-			if got := describeWayOn(p.Run, p.position); !strings.Contains(got, c.says) || c.says == "" && got != "" {
+			if got := describeNext(p.Run, p.position); !strings.Contains(got, c.says) || c.says == "" && got != "" {
 				t.Errorf("at %s, the page says %q, want %q", p.Run.addr, got, c.says)
 			}
 		})
@@ -135,9 +135,97 @@ func TestNextDoesNotCrashAndRestartInTurns(t *testing.T) {
 	t.Errorf("Next still goes on at %s", a)
 }
 
+// searchedPageAt returns the step page of an address after all its searches.
+func (sr slotReader) searchedPageAt(a address.Address) *Page {
+	context := pageContext{places: sr.places, replays: sr.replays, kind: kindOf(a), onFailure: func(f *engine.Failure) { sr.t.Error(f) }}
+	context.source = sr.replays.Searching(sr.t.Context(), searches.Wait)
+	return context.shownRun(a).Page("", page.ShortForm{})
+}
+
+// pressNext presses Next until it is disabled, or until stop accepts a page. It returns the last page.
+func (sr slotReader) pressNext(a address.Address, stop func(*Page) bool) *Page {
+	const mostPresses = 150
+	p := sr.searchedPageAt(a)
+	for presses := 0; !stop(p) && p.Timeline.next.link.IsSet(); presses++ {
+		if presses == mostPresses {
+			sr.t.Fatalf("from %s, Next still goes on at %s", a, p.Run.addr)
+		}
+		p = sr.searchedPageAt(parseLink(sr.t, strings.TrimPrefix(p.Timeline.next.link.Href, "/s/")))
+	}
+	return p
+}
+
+func never(*Page) bool { return false }
+
+// In HDDS-13086, the patched version fails first, so that the boxes stop announcing the counterexample.
+func TestNextReachesTheBug(t *testing.T) { testNextReachesTheBug(t, "hdds-13086") }
+
+// testNextReachesTheBug presses Next at a link without events.
+func testNextReachesTheBug(t *testing.T, link string) {
+	a := parseLink(t, link)
+	r := newSlotReader(t, a.Scenario).pressNext(a, func(p *Page) bool { return hasFailed(p.Run) }).Run
+	if !hasFailed(r) {
+		t.Fatalf("from %s, Next ends at %s without a failure", link, r.addr)
+	}
+	if r.account.Summarize(r.addr.Step).IsOtherProblem {
+		t.Errorf("from %s, Next leads to %s, which is not the report's bug", link, r.addr)
+	}
+}
+
+// The ticket's workaround is to restart om1. A counterexample would then crash a second node.
+func TestNextShowsWhatTheReadersFaultDoes(t *testing.T) {
+	before := parseLink(t, "hdds-16832?v=crash.on&k=50&p=report")
+	crash, _ := before.Scenario.Schedule("cx1")
+	p := newSlotReader(t, before.Scenario).pressNext(before.Then(crash[0]), never)
+	r := p.Run
+	if got := countFaults(r.trace, r.addr.Step)["crash"]; got != 1 {
+		t.Errorf("Next ends at %s after %d crashes, want only the reader's", r.addr, got)
+	}
+	if !r.forecast.HasConverged(r.addr.Step) {
+		t.Errorf("Next ends at %s, where the replicas have not converged", r.addr)
+	}
+	if !p.Headline.isOutcome {
+		t.Errorf("the run ends under %q, want its outcome", p.Headline.Text)
+	}
+}
+
+func TestNextAddsNoSecondFault(t *testing.T) {
+	for _, c := range []struct {
+		name, link  string
+		wantFollows bool
+	}{
+		{name: "a first fault that the ticket's run lacks", link: "hdds-16810?v=d1-start.4.failures.1", wantFollows: true},
+		{name: "no fault after the reader's", link: "hdds-17458?v=pause.on&e=p2", wantFollows: true},
+		{name: "a second crash", link: "hdds-17458?v=crash.on&e=cx2"},
+		{name: "a second damaged chunk", link: "hdds-16810?v=damage.on&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.sc2.dm2-00-x"},
+	} {
+		a := parseLink(t, c.link)
+		r := newSlotReader(t, a.Scenario).searchedPageAt(a).Run
+		if got := r.next.counterexample != nil; got != c.wantFollows {
+			t.Errorf("%s: Next follows a counterexample: %t, want %t", c.name, got, c.wantFollows)
+		}
+		if !slices.ContainsFunc(waysOnward(r), func(b button) bool { return b.id == showMeID }) {
+			t.Errorf("%s: the story lacks Show me", c.name)
+		}
+	}
+}
+
+// Until the search has ended, the page cannot say that Next holds an election. It must not say the opposite either.
+func TestPendingHaltDoesNotRepeatForever(t *testing.T) {
+	a := parseLink(t, "hdds-17579?v=crash.on&e=el2.cx2")
+	p := newSlotReader(t, a.Scenario).endOfTail(a)
+	if !p.hasPendingSearch() || p.Run.forecast.Stop != analysis.InLoop {
+		t.Fatalf("%s must be pending, and end in a loop", p.Run.addr)
+	}
+	if got := p.Headline.Verdict.More; got != "" {
+		t.Errorf("%s says %q, want nothing on how it goes on", p.Run.addr, got)
+	}
+}
+
 func TestBoxWaitsOnlyForAnElectionThatIsOffered(t *testing.T) {
 	for link, want := range map[string]bool{
 		"hdds-17579?v=om1.term-check.om2.term-check.crash.on&e=el2.cx2&x=ending":               true,
+		"hdds-17579?v=om1.term-check.om2.term-check.cut.on&e=el2.ct2&x=ending":                 true,
 		"hdds-17579?v=om1.term-check.om2.term-check.terms.3.crash.on&e=el2.el1-3.cx1&x=ending": false,
 	} {
 		a := parseLink(t, link)
@@ -198,10 +286,11 @@ func checkEndOfNext(t *testing.T, sr slotReader, p *Page) {
 	const mostPresses = 20
 	start := p.Run.addr
 	p = sr.endOfTail(start)
-	for presses := 0; p.Run.wayOn != nil; presses++ {
+	for presses := 0; p.Run.next.wayOn != nil; presses++ {
 		if presses == mostPresses {
 			t.Fatalf("%s: Next has not ended after %d elections and remedies", start, presses)
 		}
+		checkWait(t, p.Run)
 		p = sr.endOfTail(sr.follow(p.Timeline.next.link).Run.addr)
 	}
 	r := p.Run
@@ -222,13 +311,25 @@ func checkEndOfNext(t *testing.T, sr slotReader, p *Page) {
 		return
 	}
 	for _, f := range r.injections() {
-		if _, endsHalt := r.replayElection(r.addr, f); endsHalt {
+		if _, endsHalt := r.replayElection(f); endsHalt {
 			t.Errorf("%s: Next ends at %s, although %s ends the halt with %v", start, r.addr, f.Event.Code, f.Change)
 		}
 	}
 	waitsForElection := func(b analysis.Box) bool { return b.Setup == r.setup && b.Conclusion.WaitsFor == "an election" }
 	if slices.ContainsFunc(r.guide.Boxes, waitsForElection) || strings.Contains(p.Headline.String(), "you start the elections") {
 		t.Errorf("%s asks for an election, but none can happen", r.addr)
+	}
+}
+
+// checkWait checks that a run without a failure says that it waits for an election if Next holds one. Package analysis
+// decides the first, and package faults the second.
+func checkWait(t *testing.T, r *Run) {
+	t.Helper()
+	if !isElection(r.next.wayOn.Event) || r.forecast.End != analysis.Well {
+		return
+	}
+	if got := r.forecast.Ending(nil).Conclusion.WaitsFor; got != "an election" {
+		t.Errorf("at %s, Next holds an election, but the run waits for %q", r.addr, got)
 	}
 }
 

@@ -22,13 +22,35 @@ func TestNextHoldsTheElection(t *testing.T) {
 		says(t, tb, "#ending-second", "waits for an election")
 		says(t, tb, hasWrite, "on disk")
 		if s == scriptOn {
-			want(t, "the label of Play at the halt", tb.text("#play"), "Replay")
+			want(t, "the label of Play at the halt", tb.text("#play"), "Play")
 		}
 		tb.click("#go-forward")
 		tb.wait("[data-node=om1] .role.leads")
 		says(t, tb, ".passing", "2 were inserted")
 		says(t, tb, hasWrite, "on disk")
 	})
+}
+
+// Play stops where the cluster has halted. Pressed again, it holds the election and plays on. With reduced motion it
+// takes only that step.
+func TestPlayGoesOnWithTheElection(t *testing.T) {
+	t.Parallel()
+	tb := newViewer(t, timersAtOnce("next"))
+	openLive(tb, common(t)+"/s/hdds-17579?v=om1.term-check.om2.term-check.crash.on&e=el2.cx2")
+	settled(tb, scriptOn)
+	tb.click("#play")
+	tb.wait("#view[data-way-on] #play[aria-pressed=false]")
+	want(t, "the label of Play at the halt", tb.text("#play"), "Play")
+	want(t, "whether om1 leads at the halt", tb.exists("[data-node=om1] .role.leads"), false)
+
+	tb.click("#play")
+	tb.wait("[data-node=om1] .role.leads")
+	awaitText(tb, ".verdict", "Next ends a fault: om2 restarts.")
+	tb.wait("#play[aria-pressed=false]")
+
+	tb.motion(false)
+	tb.click("#play")
+	awaitText(tb, ".verdict h1", "om2 restarts")
 }
 
 // A long run has forms in place of links, and its Next goes on too.

@@ -4,6 +4,7 @@ import { view } from "../base/page.js";
 import { waitsForEngine } from "../navigation/prerendered.js";
 import { keepsVote } from "../teach/room.js";
 import { at, moves } from "../navigation/stepaddress.js";
+import { takeWayOn } from "../run/wayon.js";
 
 /** @import { Input, Request } from "../navigation/navigation.js" */
 
@@ -43,13 +44,7 @@ function takeMove(move) {
   if (!hasSteps() || keepsVote(document.getElementById(`go-${move}`))) return;
   const { step, length } = origin(), target = Math.max(firstStep(), moves[move](origin()));
   if (target !== step && target <= length) goToStep(target, "push");
-  else if (move === "forward" && !pendingRequest()) takeWayOn();
-}
-
-/** After the last step, Next may hold an election or end a fault. Only the page that is shown knows which. */
-function takeWayOn() {
-  const url = view()?.dataset.wayOn;
-  if (url) navigate({ url, kind: "page", history: "push" });
+  else if (move === "forward") takeWayOn();
 }
 
 /**

@@ -14,6 +14,7 @@ import { notePlace, offersReplay } from "../play/replay.js";
 import { restoreSpeed, scaled } from "../play/speed.js";
 import { at } from "../navigation/stepaddress.js";
 import { hasRoutine, isKeyEvent, passingTime, restAt, skips, stepPast, stopPast } from "../base/timeline.js";
+import { hasWayOn, takeWayOn } from "./wayon.js";
 
 const shortestFrame = 150; // milliseconds
 
@@ -31,13 +32,13 @@ const run = {
   button,
   isAtEnd() {
     const { step, length } = newestPosition();
-    return step > 0 && step >= (goal || length);
+    return step > 0 && step >= (goal || length) && !hasWayOn();
   },
   isAtFirstFailure: () => button()?.hasAttribute("data-at-first-failure") ?? false,
-  play: () => (goal ? resume() : begin()),
+  play,
   jump,
   advance,
-  press: () => enqueue({ act: () => button() && toggle(run), find: button, overtakes: waitsForEngine }),
+  press: () => enqueue({ act: () => button() && toggle(run), find: button, overtakes: waitsForEngine, isNext: hasWayOn() }),
   withdraw: () => withdraw(button()),
   stopped() {
     endPremise();
@@ -94,6 +95,19 @@ function goTo(step, kind, isFirst) {
   navigate({ url: position.url, kind, history: isFirst ? "push" : "replace", position });
 }
 
+function play() {
+  if (hasWayOn() && !offersReplay(run)) playWayOn();
+  else if (goal) resume();
+  else begin();
+}
+
+/** Holds the election, or ends the fault, before which Play has stopped. Then it plays on. */
+function playWayOn() {
+  takeWayOn(); // this ends playing, and forgets the goal
+  start(run);
+  onArrival = () => (isFinished() ? finish() : wait(headlineTime()));
+}
+
 /** Plays on to the goal, or from the start. */
 function resume() {
   start(run);
@@ -127,6 +141,7 @@ function begin() {
 
 function jump() {
   if (offersReplay(run)) return goTo(0, "page", true);
+  if (hasWayOn()) return takeWayOn();
   const { step, length } = newestPosition();
   goTo(Math.min(stopPast(step >= length ? 0 : step, 1, length), lastStep()), "page", true);
 }
@@ -217,6 +232,7 @@ function isFinished() {
 /** Stops, and gives the keyboard to the button that goes on with the story. */
 function finish() {
   pause();
+  if (hasWayOn()) return; // that button is Play
   const sequel = document.querySelector(".sequel"), focus = document.activeElement;
   if (sequel instanceof HTMLElement && (focus === document.body || focus?.closest("#schedule"))) sequel.focus({ preventScroll: true });
 }

@@ -125,7 +125,7 @@ func (sr slotReader) checkRun(run address.Address, from int, isPrepared bool) {
 	random := rand.New(rand.NewPCG(1, 0))
 	search := func(e *Event) {
 		e.label = labelsByUrgency[random.IntN(len(labelsByUrgency))]
-		e.startsTail = random.IntN(2) == 0
+		e.startsTail = random.IntN(2) == 0 && !isElection(e.Event) // only the button Elect follows Next
 	}
 	for step := from; step <= len(run.Schedule); step++ {
 		a := run.At(step)

@@ -24,7 +24,6 @@ type eventSlot struct {
 type slotPart struct {
 	event *Event // nil if the part is idle
 	info  engine.EventInfo
-	words engine.Words
 
 	command    string // in full, such as "Send to om3"
 	text       string // what the part says, such as "om3"
@@ -53,34 +52,72 @@ func (n *nodeEvents) mostParts(i int) int {
 func (n *nodeEvents) fillSlots() {
 	n.slots = make([]eventSlot, len(n.plan))
 	for i, planned := range n.plan {
-		slot := &n.slots[i]
 		for _, info := range planned.events {
-			at := slices.IndexFunc(n.enabled, func(e Event) bool { return e.Event.Code == info.Code })
-			if at >= 0 && len(slot.parts) < n.mostParts(i) {
-				slot.parts = append(slot.parts, planned.livePart(&n.enabled[at]))
+			if at := slices.IndexFunc(n.enabled, func(e Event) bool { return e.Event.Code == info.Code }); at >= 0 {
+				n.addPart(i, &n.enabled[at])
 			}
 		}
 	}
 }
 
+// addPart gives e a part of slot i, if there is room. Elections that share a part take the election that Next takes, or
+// else the first. The others are only in the node's menu.
+func (n *nodeEvents) addPart(i int, e *Event) {
+	slot := &n.slots[i]
+	if shared := n.sharedPart(i, *e); shared != nil {
+		if e.comesNextInRun() {
+			*shared = n.plan[i].livePart(e)
+		}
+		return
+	}
+	if len(slot.parts) < n.mostParts(i) {
+		slot.parts = append(slot.parts, n.plan[i].livePart(e))
+	}
+}
+
+// sharesPart reports whether an event of slot i is an election that shares its part with the node's other elections.
+func (n *nodeEvents) sharesPart(i int, e engine.EventInfo) bool {
+	return n.hasOneElection && n.plan[i].kind.Splits && isElection(e)
+}
+
+// sharedPart returns the part of slot i that e would share with another election, or nil.
+func (n *nodeEvents) sharedPart(i int, e Event) *slotPart {
+	parts := n.slots[i].parts
+	at := slices.IndexFunc(parts, func(p slotPart) bool { return p.info.Action == e.Event.Action })
+	if at < 0 || !n.sharesPart(i, e.Event) {
+		return nil
+	}
+	return &parts[at]
+}
+
+// showInjectedElection gives a button to an election that would end a halt, but needs another setting. It does not if
+// the node can hold an election already, unless Next takes the election that needs the setting.
+func (n *nodeEvents) showInjectedElection(r *Run) {
+	canElect := slices.ContainsFunc(n.enabled, func(e Event) bool { return isElection(e.Event) })
+	if e := injectedElection(r, n.key); e != nil && (!canElect || e.comesNextInRun()) {
+		n.showGuest(e)
+	}
+}
+
 // showGuest gives e a button although the plan has not, because the reader needs it: e is the next event of a
 // preset, or an election that changes a setting. It takes e's own slot or else the last slot, and may displace
-// another event. e may be nil.
+// another event.
 func (n *nodeEvents) showGuest(e *Event) {
-	if e == nil || n.hasButton(*e) || len(n.slots) == 0 {
+	if n.hasButton(*e) || len(n.slots) == 0 {
 		return
 	}
 	i := n.plan.slotOf(e.Event)
 	if i < 0 {
 		i = len(n.slots) - 1
 	}
-	slot := &n.slots[i]
-	kept := min(len(slot.parts), n.mostParts(i)-1)
-	slot.parts = append(slot.parts[:kept], n.plan[i].livePart(e))
+	if slot := &n.slots[i]; n.sharedPart(i, *e) == nil {
+		slot.parts = slot.parts[:min(len(slot.parts), n.mostParts(i)-1)]
+	}
+	n.addPart(i, e)
 }
 
 func (s plannedSlot) livePart(e *Event) slotPart {
-	return slotPart{event: e, info: e.Event, words: e.Words, aim: s.aimOf(e.Event)}
+	return slotPart{event: e, info: e.Event, aim: s.aimOf(e.Event)}
 }
 
 // aimOf returns the aim of e's button. The first click of a double click changes what the button does, and the
@@ -118,9 +155,9 @@ func (n *nodeEvents) command(e Event) string {
 // event's arguments are added to it.
 func (n *nodeEvents) setButtonTexts() {
 	taken := map[string]bool{}
-	for _, slot := range n.slots {
-		for i := range slot.parts {
-			part := &slot.parts[i]
+	for i, slot := range n.slots {
+		for k := range slot.parts {
+			part := &slot.parts[k]
 			part.command = n.command(*part.event)
 			if taken[part.command] {
 				part.command = commandWithArguments(part.command, part.info)
@@ -129,6 +166,9 @@ func (n *nodeEvents) setButtonTexts() {
 			part.text = part.command
 			if short := shortCommand(n.kinds, part.info); short != part.command {
 				part.short = short
+			}
+			if n.sharesPart(i, part.info) && n.plan[i].kind.IdleByAction[part.info.Action] != "" {
+				part.text = n.plan[i].idleTextFor(part.info) // "Elect", whoever votes
 			}
 		}
 	}
@@ -159,10 +199,13 @@ func (n *nodeEvents) keepTakenPart(r *Run, i int) {
 	if position < 0 || !slices.ContainsFunc(slot.parts, isChoice) || slices.ContainsFunc(slot.parts, isTaken) {
 		return
 	}
+	if n.sharesPart(i, taken) {
+		return
+	}
 	part := slotPart{
 		info:       taken,
-		words:      r.trace.PageWords(step),
 		command:    StepCommand(r.trace, step),
+		text:       StepCommand(r.trace, step),
 		short:      shortCommand(n.kinds, taken),
 		idleReason: whyImpossible(r, taken),
 		aim:        n.plan[i].aimOf(taken),
@@ -177,36 +220,41 @@ func (s plannedSlot) position(event engine.EventInfo) int {
 }
 
 // labelParts shortens the texts of a split button. Choices of one action name their verb once, and then each its
-// peer, as in "Elect: om1 | om3". Different actions have their short commands, as in "Connect | Install".
+// peer, as in "Send: om1 | om3". Different actions have their short commands, as in "Connect | Install".
 func (s *eventSlot) labelParts(scenario *engine.Scenario) {
 	if len(s.parts) < 2 {
 		return
 	}
 	isChoiceOfPeer := true
-	for _, part := range s.parts {
-		if part.info.Action != s.parts[0].info.Action || part.peer(scenario) == "" {
-			isChoiceOfPeer = false
-		}
-	}
+	isOneAction := true
 	for i := range s.parts {
 		part := &s.parts[i]
-		part.text = cmp.Or(part.short, part.command)
+		part.text = cmp.Or(part.short, part.text)
 		part.short = ""
-		if isChoiceOfPeer {
-			part.text = part.peer(scenario)
+		isChoiceOfPeer = isChoiceOfPeer && part.peer(scenario) != ""
+		isOneAction = isOneAction && part.info.Action == s.parts[0].info.Action
+	}
+	if !isOneAction || !isChoiceOfPeer {
+		return
+	}
+	verb, _, _ := strings.Cut(s.parts[0].command, " ")
+	if isElection(s.parts[0].info) {
+		// "Elect: om1" would seem to name the candidate rather than the voter, so it is "Elect with om1 | with om3".
+		s.parts[0].text = strings.Replace(s.parts[0].text, " ", "\u00a0", 1) // a narrow part has room for two rows only
+		for i := 1; i < len(s.parts); i++ {
+			s.parts[i].text = strings.TrimPrefix(s.parts[i].text, verb+" ")
 		}
+		return
 	}
-	if isChoiceOfPeer {
-		verb, _, _ := strings.Cut(s.parts[0].command, " ")
-		s.parts[0].text = verb + ":\u00a0" + s.parts[0].text
+	for i := range s.parts {
+		s.parts[i].text = s.parts[i].peer(scenario)
 	}
+	s.parts[0].text = verb + ":\u00a0" + s.parts[0].text
 }
 
-// peer returns the title of the other node that the part's event concerns, or "". That is an argument of the event, or
-// else the first other node that its sentence names, as in "om2 becomes the leader, in place of om1".
+// peer returns the title of the other node that is an argument of the part's event, or "".
 func (p slotPart) peer(s *engine.Scenario) string {
-	for _, word := range strings.Fields(eventArguments(p.info) + " " + p.words.Sentence) {
-		word = strings.TrimRight(word, ",:;")
+	for _, word := range strings.Fields(eventArguments(p.info)) {
 		for _, c := range s.Components {
 			if c.Key != p.info.Component && (word == c.Key || word == s.TitleOf(c.Key)) {
 				return s.TitleOf(c.Key)

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
+	"interleave/web/internal/page"
 )
 
 // buttonTexts returns what the buttons of a node say at a link. An idle part stands in parentheses.
@@ -59,10 +60,16 @@ func TestButtonsFollowTheRoleAndTheChoices(t *testing.T) {
 			want: []string{"Send to om3", "(Commit)", "Queue 2", "(Apply)"},
 		},
 		{
-			name: "an election without a named voter has its peer too",
+			name: "two elections share one button",
 			link: "hdds-17579?v=before.1.after.0&e=w1.r1-2.c1",
 			node: "om2",
-			want: []string{"Get heartbeat", "Elect: om1 | om3", "(Queue)", "(Apply)", "(Flush)"},
+			want: []string{"Get heartbeat", "Elect", "(Queue)", "(Apply)", "(Flush)"},
+		},
+		{
+			name: "an election that needs another setting has the usual place",
+			link: "hdds-17579?v=crash.on&e=el2.cx2",
+			node: "om1",
+			want: []string{"(Get heartbeat)", "Elect", "(Queue)", "(Apply)"},
 		},
 		{
 			name: "a follower waits for a heartbeat",
@@ -92,6 +99,67 @@ func TestButtonsFollowTheRoleAndTheChoices(t *testing.T) {
 		if diff := cmp.Diff(c.want, buttonTexts(t, c.link, c.node)); diff != "" {
 			t.Errorf("%s: the buttons of %s at %s (-want +got):\n%s", c.name, c.node, c.link, diff)
 		}
+	}
+}
+
+// electionsOf returns the text and the event of each button for an election that a node has on a page.
+func electionsOf(p *Page, node string) (buttons []string) {
+	for _, n := range newEventNodes(p.Run, p.Next) {
+		for _, part := range liveParts(n) {
+			if n.key == node && isElection(part.info) {
+				buttons = append(buttons, strings.ReplaceAll(part.text, "\u00a0", " ")+": "+part.info.Code)
+			}
+		}
+	}
+	return buttons
+}
+
+func TestElectButtons(t *testing.T) {
+	const (
+		replicated = "hdds-17579?v=before.1.after.0&e=w1.r1-2"
+		both       = "Elect: el2, Elect with om3: el2-3"
+	)
+	for _, c := range []struct {
+		name, link, want string
+		isVote           bool
+	}{
+		{name: "the handover, if Next takes no election", link: replicated, want: "Elect: el2"},
+		{name: "the run's next election", link: replicated + ".el2-3&k=2", want: "Elect: el2-3"},
+		{name: "the only possible election", link: "hdds-17579?v=crash.on&e=cx1", want: "Elect: el2-3"},
+		{name: "a vote", link: replicated + ".el2-3&k=2", want: both, isVote: true},
+		{name: "a vote before the handover", link: replicated + ".el2&k=2", want: both, isVote: true},
+		{
+			name:   "a vote between two voters",
+			link:   "hdds-17579?v=crash.on&e=cx1.rs1",
+			want:   "Elect with om1: el2-1, with om3: el2-3",
+			isVote: true,
+		},
+		{name: "a challenge", link: "hdds-17579/challenge/stale-read?e=w1.r1-2", want: both},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			a := parseLink(t, c.link)
+			sr := newSlotReader(t, a.Scenario)
+			context := pageContext{places: sr.places, replays: sr.replays, source: sr.replays.Known(), kind: kindOf(a)}
+			if c.isVote {
+				context.votedRun = &a
+			}
+			p := context.shownRun(a).Page("", page.ShortForm{})
+			if got := strings.Join(electionsOf(p, "om2"), ", "); got != c.want {
+				t.Errorf("at %s, om2 has the buttons %q, want %q", a, got, c.want)
+			}
+			if c.isVote && slices.ContainsFunc(p.Next, Event.comesNextInRun) {
+				t.Errorf("the vote at %s marks the event that Next takes", a)
+			}
+		})
+	}
+}
+
+// The counterexample of this run begins with an election that is not the handover.
+func TestElectTakesTheElectionOfTheCounterexample(t *testing.T) {
+	a := parseLink(t, "hdds-17579?v=before.1.after.0.stall.on&e=w1.st2-1.r1-2.c1.h1")
+	p := newSlotReader(t, a.Scenario).searchedPageAt(a)
+	if got, want := electionsOf(p, "om2"), []string{"Elect: el2-3"}; !slices.Equal(got, want) {
+		t.Errorf("at %s, om2 has the buttons %q, want %q", a, got, want)
 	}
 }
 

@@ -75,6 +75,8 @@ func (t *Table) findings(setup engine.Setup, settings string, r explore.Result) 
 type excuseCache struct {
 	mu    sync.Mutex
 	known map[counterexample]Excuse
+	// source keeps the machines, because the counterexamples of all rows are also replayed unpatched and patched.
+	source analysis.Source
 }
 
 type counterexample struct {
@@ -94,24 +96,25 @@ func (t *Table) Excuse(setup engine.Setup, a explore.Answer) Excuse {
 	if _, ok := c.known[key]; !ok {
 		if c.known == nil || len(c.known) >= maxExcuses {
 			c.known = map[counterexample]Excuse{}
+			c.source = analysis.Replaying()
 		}
-		c.known[key] = findExcuse(setup, a)
+		c.known[key] = findExcuse(c.source, setup, a)
 	}
 	return c.known[key]
 }
 
-func findExcuse(setup engine.Setup, a explore.Answer) (e Excuse) {
+func findExcuse(source analysis.Source, setup engine.Setup, a explore.Answer) (e Excuse) {
 	s := setup.Scenario()
 	isLiveness := a.Kind == engine.KindEventually
 	if !s.FromFile() {
-		c := analysis.NewPageAccount(analysis.Replaying(), address.Of(s, setup, a.Schedule)).RunEnding().Conclusion
+		c := analysis.NewPageAccount(source, address.Of(s, setup, a.Schedule)).RunEnding().Conclusion
 		e.IsOtherProblem = c.IsOtherProblem
 		if isLiveness {
 			e.Awaited = c.WaitsFor
 		}
 	}
 	if usedUp := explore.UsedUp(setup); usedUp != nil && isLiveness {
-		trace := engine.Replay(setup.Machine(), a.Schedule)
+		trace := source.Replay(setup, a.Schedule)
 		e.Budget = usedUp(trace.Steps[trace.Len()].State)
 	}
 	return e

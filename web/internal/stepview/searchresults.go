@@ -1,7 +1,11 @@
 package stepview
 
 import (
+	"slices"
+
 	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
 	"interleave/web/internal/searches"
 )
 
@@ -15,4 +19,19 @@ func (s searchResults) latest(setup engine.Setup) searches.Status {
 		return searches.Status{}
 	}
 	return s.snapshot.Refresh(setup)
+}
+
+// failsOnCheck reports whether Check has a failure for the version that all nodes of a setup run, whatever the setup's
+// settings are. That version must be an alternative to the patch. It starts no search.
+func (s searchResults) failsOnCheck(setup engine.Setup) bool {
+	if s.snapshot == nil {
+		return false
+	}
+	table := s.snapshot.Table()
+	found := func(searched engine.Setup) (explore.Result, bool) {
+		status := s.snapshot.Search(searched)
+		return status.Result, status.HasResult
+	}
+	fails := func(row fix.TableRow) bool { return row.Has(setup) && table.Judge(row, found).Failures != nil }
+	return slices.ContainsFunc(slices.Concat(table.Versions, table.Aside), fails)
 }

@@ -23,6 +23,7 @@ type Version struct {
 	Rejected string // why the report rejects it; empty: it does not
 
 	alone, beside page.Link // to the run with this version, and to both runs side by side
+	check         string    // the URL of Check, if the run passes although Check has a failure for this version
 	onNodes       []button  // each switches one component to this version
 }
 
@@ -58,6 +59,7 @@ func versionEndings(r *Run) []Version {
 	var all []Version
 	for _, version := range whatif.Versions(r.setup) {
 		v := newVersion(r, version, sentences.Fails)
+		v.Title = v.listedTitle()
 		v.Rejected = setupwords.Ticket(version.Setup.Rejected())
 		v.onNodes = nodeButtons(r, version)
 		if !hasVersionEndings(r) {
@@ -70,11 +72,56 @@ func versionEndings(r *Run) []Version {
 			e.Conclusion.IsRegression = false // the list of versions makes that evident
 			v.Tone = signTones[e.Sign]
 			v.Says = e.Conclusion.String() + "."
+			// A ✓ for this one run would suggest that the fix is as good as the patch.
+			if v.Tone == fix.Good && v.isAlternative() && r.searches.failsOnCheck(v.Setup) {
+				v.Tone = ""
+				v.check = r.places.Check(r.addr.Scenario.Default()) + "#other-versions"
+			}
 		})
 		all = append(all, v)
 	}
-	// Rejected versions come first, because readers first ask why the obvious fix is not used.
-	return moveToEnd(all, func(v Version) bool { return v.Rejected == "" })
+	slices.SortStableFunc(all, func(a, b Version) int { return a.rank() - b.rank() })
+	return all
+}
+
+func (v Version) hasRole(role engine.SetupRole) bool {
+	setup, ok := compare.WithRole(v.Setup, role)
+	return ok && setup == v.Setup
+}
+
+// isAlternative reports whether v is neither the unpatched code nor the patch.
+func (v Version) isAlternative() bool {
+	return !v.hasRole(engine.SetupShipped) && !v.hasRole(engine.SetupPatched)
+}
+
+// rank orders the list of versions. Rejected fixes lead the alternatives, because readers first ask why the obvious
+// fix is not used.
+func (v Version) rank() int {
+	switch {
+	case v.hasRole(engine.SetupShipped):
+		return 0
+	case v.hasRole(engine.SetupPatched):
+		return 1
+	case v.Rejected != "":
+		return 2
+	}
+	return 3
+}
+
+// listedTitle returns v's title in the tab "Code". The unpatched code and the patch have those names, followed by
+// the model's title if that says more: "Unpatched: 3.5.2".
+func (v Version) listedTitle() string {
+	if v.isAlternative() {
+		return sentences.Capitalize(v.Title)
+	}
+	name := "The patch"
+	if v.hasRole(engine.SetupShipped) {
+		name = "Unpatched"
+	}
+	if v.Title == setupwords.Unpatched || v.Title == setupwords.Patched {
+		return name
+	}
+	return name + ": " + v.Title
 }
 
 func hasVersionEndings(r *Run) bool { return 0 < r.trace.Len() && r.trace.Len() <= maxVariantEvents }

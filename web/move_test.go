@@ -37,6 +37,7 @@ func TestReorderIsOfferedWhereOrderMatters(t *testing.T) {
 	}
 }
 
+// A row has a numbered dot on the timeline, unless it is drawn as one of a reader's last routine steps.
 func TestEachRowOfTheStoryHasADot(t *testing.T) {
 	links := []string{"hdds-17458?e=a1.a2", "hdds-16092?p=rolling", "hdds-16804?p=lesson"}
 	for _, s := range listed() {
@@ -46,8 +47,9 @@ func TestEachRowOfTheStoryHasADot(t *testing.T) {
 		page := read(t, "/s/"+link)
 		rows := captures(page, `<a [^>]*class="beat[^>]*data-step="(\d+)"`)
 		missing := slices.DeleteFunc(slices.Clone(rows), func(step string) bool { return isKeyEvent(page, step) })
-		if rows == nil || len(missing) > 0 {
-			t.Errorf("%s has the rows %v, and no dots for %v", link, rows, missing)
+		routine := captures(page, `class="num routine[^"]*">(\d+)`)
+		if rows == nil || !slices.Equal(missing, routine) {
+			t.Errorf("%s has the rows %v and no dots for %v, want none only for the routine rows %v", link, rows, missing, routine)
 		}
 	}
 }

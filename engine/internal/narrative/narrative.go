@@ -28,6 +28,7 @@ type Narrative struct {
 
 	saved        *savedRun     // see NewSaved
 	failingOrder *failingOrder // see [Narrative.FailingOrder]
+	recentFrom   int           // the story also lists the routine steps from this one on; 0 if it lists none
 }
 
 // Judged returns a copy of n that is ready to tell. It sets Step from the account's address, sets IsOwn and Guide,

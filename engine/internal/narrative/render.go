@@ -35,6 +35,9 @@ type story struct {
 
 // Render returns the story as HTML. It needs the style sheets story.css and code.css.
 func (n Narrative) Render(c Controls) templ.Component {
+	if n.IsOwn && n.saved == nil { // whoever reads a saved page has not clicked its events
+		n.recentFrom = n.firstRecentStep()
+	}
 	rows := n.rows()
 	s := story{Narrative: n, controls: c, told: rows}
 	if !c.HidesExplanation {

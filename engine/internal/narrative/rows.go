@@ -8,6 +8,9 @@ import (
 // maxRowsEachSide limits the ordinary rows that a long run shows before the step, and after it.
 const maxRowsEachSide = 25
 
+// minRecentSteps is the least number of a reader's last steps that the story lists, whether they are routine or not.
+const minRecentSteps = 4
+
 // A row is an event of the story.
 type row struct {
 	step  int
@@ -16,6 +19,7 @@ type row struct {
 	count int    // how many consecutive events with the same text it stands for
 
 	isCurrent bool // it is the last row at or before the step shown
+	isRoutine bool // it is listed only because it is recent, so the timeline has no numbered dot for it
 }
 
 var signs = map[string]string{"failure": "✕ ", "recovered": "↺ ", "converged": "✓ "}
@@ -42,6 +46,9 @@ func (n Narrative) tag(r row) string {
 
 // colourOf returns the CSS class of a row's number. A version that does not prevent the failure is not green.
 func (n Narrative) colourOf(r row) string {
+	if r.isRoutine {
+		return "routine"
+	}
 	if r.look == "effect" && n.forecast().Marks.Harm >= 0 {
 		return ""
 	}
@@ -105,7 +112,7 @@ func (n Narrative) keyEvents() (all []row) {
 			isAboutAll := look == "converged" || look == "recovered"
 			isBareFailure := look == "failure" && step > 0 && !n.Account.Summarize(step).TellsEvent
 			omitsEvent := isAboutAll || isBareFailure // the event then gets a row of its own
-			if omitsEvent && (t.KeyEvent(step).Name != "" || n.listsAnyEvent(step)) {
+			if omitsEvent && (t.KeyEvent(step).Name != "" || n.listsAnyEvent(step) || n.isRecent(step)) {
 				all = append(all, row{step: step})
 			}
 			all = append(all, r)
@@ -114,8 +121,13 @@ func (n Narrative) keyEvents() (all []row) {
 		}
 	}
 	for step := 1; step <= last; step++ {
-		if !isListed[step] && n.listsAnyEvent(step) {
+		if isListed[step] {
+			continue
+		}
+		if n.listsAnyEvent(step) {
 			all = append(all, row{step: step})
+		} else if n.isRecent(step) {
+			all = append(all, row{step: step, isRoutine: true})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b row) int { return a.step - b.step })
@@ -129,6 +141,26 @@ func (n Narrative) listsAnyEvent(step int) bool {
 		return true
 	}
 	return !n.Timeline.HasRoutine && n.forecast().Trace.Steps[step].Happened()
+}
+
+// isRecent reports whether a step has happened, and is among the last few that the story lists.
+func (n Narrative) isRecent(step int) bool {
+	return n.recentFrom > 0 && step >= n.recentFrom && n.forecast().Trace.Steps[step].Happened()
+}
+
+// firstRecentStep returns the first of the last few steps that a reader has added to a preset, or to the empty run.
+//
+// Old steps leave the list in groups, so that most clicks only add a row at its end and move no other row: a run of 7
+// steps lists 1 to 7, and a run of 8 to 11 steps begins with step 5. The step shown plays no part, so Back changes no
+// row.
+func (n Narrative) firstRecentStep() int {
+	given := 0
+	if preset, lastStep := n.Account.Preset(); preset != "" {
+		given = lastStep
+	}
+	added := n.forecast().Own - given
+	omittedGroups := max(0, added/minRecentSteps-1)
+	return given + omittedGroups*minRecentSteps + 1
 }
 
 func (n Narrative) describeRow(r row) string {

@@ -14,8 +14,8 @@ const maxVariantEvents = 150
 // contrastVersions classifies what the patch has to do with a failure of the run. It also returns a sentence on that,
 // or "". isEverywhere means that the unpatched and the patched run both have the failure.
 func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Account) (scope, string) {
-	if regression := n.describeRegression(patched); regression != "" && !n.isMixed() {
-		return onlyPatched, regression
+	if added, text := n.describeAddedFailure(patched); text != "" && !n.isMixed() {
+		return added, text
 	}
 	ending := patched.RunEnding()
 	switch {
@@ -30,18 +30,33 @@ func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Account
 	return fixedByPatch, ""
 }
 
-// describeRegression returns a sentence on a property that the patched run violates and the unpatched run does not,
+// describeAddedFailure returns a sentence on a property that the patched run violates and the unpatched run does not,
 // or "". If both violate it on different nodes, it says nothing: a model may name only the first node that does.
-func (n Narrative) describeRegression(patched *analysis.Account) string {
+//
+// Such a failure is a regression, unless the model calls it another problem. These events may reach that problem only
+// with the patch, but the patch is not its cause.
+func (n Narrative) describeAddedFailure(patched *analysis.Account) (scope, string) {
 	added := patched.Contrast().Added
-	switch {
-	case added == nil || added.IsPartial:
-		return ""
-	case patched == n.Account && added.Step == n.FailureStep() && patched.Contrast().Shared == nil:
-		// The story's row has named the failure.
-		return "This happens only with the patch."
+	if added == nil || added.IsPartial {
+		return "", ""
 	}
-	return "Only with the patch: " + n.spell(added.Failure) + "."
+	if isOtherProblem(patched, added.Rule, added.Step) {
+		return failsAnyway, "The patched run’s failure is not this bug: " + n.spell(added.Failure) + "."
+	}
+	if patched == n.Account && added.Step == n.FailureStep() && patched.Contrast().Shared == nil {
+		// The story's row has named the failure.
+		return onlyPatched, "This happens only with the patch."
+	}
+	return onlyPatched, "Only with the patch: " + n.spell(added.Failure) + "."
+}
+
+// isOtherProblem reports whether the violation of a property at a step has nothing to do with the report's bug.
+func isOtherProblem(run *analysis.Account, rule string, step int) bool {
+	if s := run.Summarize(step); s.Step >= 0 && s.Rule == rule {
+		return s.IsOtherProblem
+	}
+	// The summary is about another property. An ending names another problem only if all failures of the run are such.
+	return run.RunEnding().Conclusion.IsOtherProblem
 }
 
 // describeMissingPatches says which nodes of a partial upgrade still need the patch for this run to pass, or returns "".

@@ -39,6 +39,10 @@ func tell(source analysis.Source, at address.Address) narrative.Narrative {
 }
 
 func TestExplanationBelongsToItsFailure(t *testing.T) {
+	const ours = "this failure is not in the ticket"
+	// After these events only the patched run stalls, but in Ratis, where other runs stall without the patch too.
+	const leaderCrash = "v=crash.on&e=cx2.el3&p=report"
+	const patchedLeaderCrash = "v=a.add-always.b.add-always.c.add-always.crash.on&e=cx2.el3&p=report"
 	for _, c := range []struct {
 		link, scope, names string
 		hasDiff            bool
@@ -49,13 +53,21 @@ func TestExplanationBelongsToItsFailure(t *testing.T) {
 			link:  "hdds-16832?p=limit-waiting",
 			scope: "other-problem",
 			names: "Not this bug",
-			limit: "this failure is not in the ticket",
+			limit: ours,
 		},
 		{link: "hdds-16810?p=limit", scope: "only-patched", hasDiff: true, limit: "known limitation"},
 		{link: "hdds-16804?p=limit", scope: "both-versions", limit: "known limitation"},
-		{link: "hdds-13086?p=report", scope: "only-patched", hasDiff: true, limit: "this failure is not in the ticket"},
-		{link: "hdds-13086?p=patched", scope: "only-patched", hasDiff: true, limit: "this failure is not in the ticket"},
+		{link: "hdds-13086?p=report", scope: "only-patched", hasDiff: true, limit: ours},
+		{link: "hdds-13086?p=patched", scope: "only-patched", hasDiff: true, limit: ours},
 		{link: "hdds-17579?p=stuck", scope: "only-patched", hasDiff: true},
+		{
+			link:    "hdds-16832?" + leaderCrash,
+			scope:   "fails-anyway",
+			names:   "The patched run’s failure is not this bug",
+			hasDiff: true,
+			limit:   ours,
+		},
+		{link: "hdds-16832?" + patchedLeaderCrash, scope: "other-problem", names: "Not this bug", limit: ours},
 		{link: "hdds-16810?p=mixed", scope: "lacks-patch", names: "d2", hasDiff: true},
 		{link: "hdds-17458?v=om1.wait&k=15&p=report", scope: "lacks-patch", names: "om2", hasDiff: true},
 	} {

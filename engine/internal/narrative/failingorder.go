@@ -1,11 +1,14 @@
 package narrative
 
 import (
+	"slices"
+
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/internal/checktable"
 	"interleave/engine/verdicts"
+	"interleave/engine/whatif"
 )
 
 // A partial upgrade, or a fix other than the patch, may pass one run by luck. If a reader could mistake that for a
@@ -24,7 +27,7 @@ const (
 type failingOrder struct {
 	at        address.Address
 	risk      string // what goes wrong, as a clause
-	settings  string // the counterexample's settings, to follow "with"; empty if they are the run's own
+	settings  string // the name of the counterexample's settings on Check; empty for the default settings
 	isPending bool   // the search for a counterexample has not run yet
 }
 
@@ -86,9 +89,6 @@ func findInCheckTable(setup engine.Setup) (found *failingOrder) {
 			continue
 		}
 		found = &failingOrder{at: f.Run, risk: f.Risk, settings: f.Settings}
-		if f.Settings == "" && f.Run.Setup != setup {
-			found.settings = "the default settings"
-		}
 	}
 	return found
 }
@@ -117,14 +117,44 @@ func (n Narrative) OrderWarning() string {
 	return ""
 }
 
-// describeFailingOrder returns a sentence on the failure that the run's versions have in another order, or "".
+// describeFailingOrder says how the run's versions fail in another order, or returns "". It puts that run's settings
+// into a sentence of their own, because a reader would take them for the reason, or look for them in the diagram.
 func (n Narrative) describeFailingOrder() string {
-	switch other := n.failingOrder; {
-	case other == nil || other.isPending:
+	other := n.failingOrder
+	if other == nil || other.isPending {
 		return ""
-	case other.settings != "":
-		return "With " + other.settings + ", " + n.spell(other.risk) + "."
-	default:
-		return n.capitalize(other.risk) + "."
 	}
+	failure := n.capitalize(other.risk) + "."
+	if reason := n.describeUnpatchedNodes(); reason != "" {
+		failure = reason + ", so " + n.spell(other.risk) + "."
+	}
+	if other.at.Setup == n.Account.At.Setup {
+		return failure
+	}
+	if other.settings == "" {
+		return failure + " That run has the default settings."
+	}
+	return failure + " That run has other settings: " + other.settings + "."
+}
+
+// describeUnpatchedNodes returns a clause such as "om1 is still unpatched" if the run has the patch on only some
+// nodes. That is why the other run fails, since it passes with the patch on all nodes. If a node has another fix, that
+// fix may be the reason, so the clause is "".
+func (n Narrative) describeUnpatchedNodes() string {
+	if n.hasOtherVersion() {
+		return ""
+	}
+	var nodes []string
+	for _, p := range whatif.Patches(n.Account.At.Setup) {
+		if !p.IsOn && !slices.Contains(nodes, p.Switch.Component) {
+			nodes = append(nodes, p.Switch.Component)
+		}
+	}
+	switch len(nodes) {
+	case 0:
+		return ""
+	case 1:
+		return n.joinTitles(nodes) + " is still unpatched"
+	}
+	return n.joinTitles(nodes) + " are still unpatched"
 }

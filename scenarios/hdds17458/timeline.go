@@ -78,8 +78,9 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Caption = kit.Only(hasMarker(was) && !hasMarker(is), name+" evicts the delete marker")
 		key.Subject = name + "/snapshot-info-cache/s1"
 	case t.Action == "evict" && keepsMarker(was):
-		entries := engine.Entries(int(was.Evicted)+1, int(is.Evicted))
-		key.Caption = name + " runs the eviction for " + entries + ", but its delete marker stays"
+		// The usual sentence says that the entries leave the cache. This one does not mention the marker that stays,
+		// because readers would take it for the snapshot's.
+		key.Caption = name + " runs the eviction for " + engine.Entries(int(was.Evicted)+1, int(is.Evicted))
 	}
 	return key
 }

@@ -2,9 +2,11 @@ package hdds17458
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
+	"interleave/engine/scene"
 )
 
 // withWording adds to each action its label, its command and its sentence.
@@ -43,6 +45,8 @@ var eventKinds = []engine.EventKind{
 		Actions:       []string{"swap", "flush", "idle", "unpause"},
 		Idle:          "flush",
 		Widest:        "start flush",
+		IdleAction:    dueFlushAction,
+		IdleByAction:  map[string]string{"swap": "flush", "flush": "flush"},
 		ShortByAction: map[string]string{"swap": "flush", "flush": "finish", "idle": "end", "unpause": "resume"},
 	},
 	{Actions: []string{"evict"}, Idle: "evict", Widest: "evict 1–3", ShortByAction: map[string]string{"evict": "evict"}},
@@ -58,6 +62,15 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"read"}, Idle: "read", Widest: "read bucket", ShortByAction: map[string]string{"read": "read"}},
 	{Actions: []string{"pause"}, Idle: "pause", Widest: "pause flush", ShortByAction: map[string]string{"pause": "pause"}},
 	{Actions: []string{"crash"}, Idle: "crash"},
+}
+
+// dueFlushAction returns the stage of a flush that an OM must take next. A disabled Flush says what blocks that stage.
+func dueFlushAction(node scene.Node) string {
+	hasBatch := func(p scene.Place) bool { return p.Title == om.PlaceFlushing && len(p.Items) > 0 }
+	if slices.ContainsFunc(node.Places, hasBatch) {
+		return "flush"
+	}
+	return "swap"
 }
 
 func (m *model) describeApply(s *state, at engine.At) engine.Words {

@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"fmt"
 	"slices"
 
 	"interleave/engine"
@@ -14,6 +15,9 @@ const maxLogLines = 12
 type serverLog struct {
 	caption string // of one of two runs
 	lines   []loggedLine
+
+	omittedStep int    // the last step whose lines are left out, or 0
+	older       button // leads to that step; the zero button in a challenge or a vote
 }
 
 // loggedLine is one line of the server log.
@@ -23,24 +27,37 @@ type loggedLine struct {
 	isNew       bool // the step shown has logged it
 }
 
-func newServerLogs(runs []*Run) []serverLog {
+func newServerLogs(runs []*Run, at position) []serverLog {
 	var all []serverLog
 	for _, r := range runs {
-		all = append(all, serverLog{sentences.Capitalize(r.caption), recentLogLines(r)})
+		log := serverLog{caption: sentences.Capitalize(r.caption)}
+		log.lines, log.omittedStep = recentLogLines(r)
+		if log.omittedStep > 0 && r.offers(withFuture) {
+			log.older = button{
+				label:      fmt.Sprint("Go back to step ", log.omittedStep),
+				link:       at.link(log.omittedStep),
+				attributes: stepLinkAttributes(log.omittedStep),
+			}
+		}
+		all = append(all, log)
 	}
 	return all
 }
 
 // recentLogLines returns the newest lines that were logged up to the step shown. The newest step
-// comes first, and the lines of one step keep their order.
-func recentLogLines(r *Run) []loggedLine {
-	var all []loggedLine
-	for n := r.addr.Step; n > 0 && len(all) < maxLogLines; n-- {
-		for _, line := range r.trace.Steps[n].Effects.Log {
+// comes first, and the lines of one step keep their order. omittedStep is the last step whose lines
+// are left out, or 0.
+func recentLogLines(r *Run) (all []loggedLine, omittedStep int) {
+	for n := r.addr.Step; n > 0; n-- {
+		lines := r.trace.Steps[n].Effects.Log
+		if len(lines) > 0 && len(all) >= maxLogLines {
+			return all, n
+		}
+		for _, line := range lines {
 			all = append(all, loggedLine{string(line.Level), r.addr.Scenario.Written(line), n, n == r.addr.Step})
 		}
 	}
-	return all
+	return all, 0
 }
 
 // hasLogLines reports whether any step of a run writes a log line.

@@ -5,6 +5,7 @@ package e2e_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -88,6 +89,25 @@ func TestLimitFollowsTheResult(t *testing.T) {
 			want(t, "whether the note is in sight on "+where, eval[bool](tb, isLimitInSight), true)
 			want(t, "whether the story can be read to its end on "+where, eval[bool](tb, isStoryEndReachable), true)
 			want(t, "whether the note is still in sight on "+where, eval[bool](tb, isLimitInSight), true)
+		}
+	}
+}
+
+// hiddenDiffHeight is the number of pixels of the patch's diff that lie below the top of the note.
+const hiddenDiffHeight = `(() => {
+	const diff = document.querySelector("#why-panel .pseudocode, #story .pseudocode").getBoundingClientRect();
+	return Math.max(0, Math.round(diff.bottom - document.querySelector(".patch-limit").getBoundingClientRect().top));
+})()`
+
+// A diff whose removed line shows, and whose added line does not, would misstate the patch.
+func TestLimitLeavesTheDiff(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOff)
+	for _, link := range []string{cured17458, cured17579, cured16810, strings.Replace(cured17458, "?", "/embed?", 1)} {
+		tb.open(common(t) + link)
+		for _, size := range [][2]int{{1440, 780}, {1280, 720}} {
+			tb.size(size[0], size[1])
+			want(t, fmt.Sprint("the pixels of the diff under the note on ", link, " at ", size), eval[int](tb, hiddenDiffHeight), 0)
 		}
 	}
 }

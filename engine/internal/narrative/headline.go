@@ -70,14 +70,14 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		h.Tone = fix.Warning
 		h.Mark = string(analysis.Warning)
 		leadWith(otherRunText, n.describeFailingOrder())
-	case step == f.Trace.Len() && n.showsFix() && n.failingOrder == nil:
+	case n.isFinale():
 		h.Tone = tones[box.Sign]
 		h.Mark = string(box.Sign)
 		h.IsFinale = true
 		if f.HasConverged(step) {
 			h.Line = convergedText + "."
 		}
-		if warning := findings.Warning(n.scenario()); warning != "" && !n.hasOtherVersion() {
+		if warning := n.limitWarning(); warning != "" {
 			h.Line = strings.TrimSpace(h.Line + " " + limitOpening + " " + sentences.Uncapitalize(warning))
 			h.NamesFinding = true
 		}
@@ -101,6 +101,19 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		h.Line = n.capitalize(cmp.Or(f.Trace.Steps[step].Reason, f.Headline(step))) + "."
 	}
 	return h
+}
+
+// isFinale reports whether the run ends at the step, and its versions have prevented its failure.
+func (n Narrative) isFinale() bool {
+	return n.Step == n.forecast().Trace.Len() && n.showsFix() && n.failingOrder == nil
+}
+
+// limitWarning returns the text of the note on the patch's limits in other runs, or "" if the step has no such note.
+func (n Narrative) limitWarning() string {
+	if !n.isFinale() || n.hasOtherVersion() {
+		return ""
+	}
+	return findings.Warning(n.scenario())
 }
 
 // announcesConvergence reports whether the headline says that the replicas have converged. It does so where they

@@ -19,37 +19,52 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// BenchmarkClickWork measures what a click on Next costs the browser, without animations: the elements
-// that it restyles, and the CPU time of the page's main thread. It measures this tree, and beside it
+// BenchmarkClickWork measures what a click on Next costs the browser: the elements that it restyles, and the CPU
+// time of the page's main thread. Readers get motion unless they ask for less. It measures this tree, and beside it
 // the programs that VIZ_COMPARE lists, in the format of PATH.
 func BenchmarkClickWork(b *testing.B) {
-	const clicks = 6
+	for _, motion := range []string{"motion", "still"} {
+		for _, id := range ticketIDs {
+			for _, program := range comparedPrograms(b) {
+				b.Run(motion+"/"+id+"/"+filepath.Base(program), func(b *testing.B) {
+					measureClickWork(b, program, id, motion == "motion")
+				})
+			}
+		}
+	}
+}
+
+// ticketIDs are the reports on which the benchmarks click.
+var ticketIDs = []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"}
+
+// comparedPrograms returns the programs that VIZ_COMPARE lists, and then this tree's.
+func comparedPrograms(b *testing.B) []string {
 	own, err := plainBinary()
 	if err != nil {
 		b.Fatal(err)
 	}
-	for _, id := range []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"} {
-		for _, program := range append(filepath.SplitList(os.Getenv("VIZ_COMPARE")), own) {
-			b.Run(id+"/"+filepath.Base(program), func(b *testing.B) {
-				base := startServer(b, exec.Command(program, "serve", "--addr", "127.0.0.1:0", "--data", b.TempDir()))
-				tb := newTab(b, scriptOn)
-				tb.size(1440, 900)
-				var work browserWork
-				for b.Loop() {
-					tb.open(base + "/s/" + id + "?k=0&p=report")
-					tb.wait("html[data-live]")
-					clickForward(tb, 1) // the first step also warms the page up
-					work.add(traceBrowser(tb, func() { clickForward(tb, clicks) }))
-				}
-				if work.restyled == 0 || work.microseconds == 0 {
-					b.Fatalf("the trace shows no work: %+v", work)
-				}
-				b.ReportMetric(0, "ns/op")
-				b.ReportMetric(work.restyled/float64(b.N*clicks), "restyled/click")
-				b.ReportMetric(work.microseconds/1000/float64(b.N*clicks), "cpu-ms/click")
-			})
-		}
+	return append(filepath.SplitList(os.Getenv("VIZ_COMPARE")), own)
+}
+
+func measureClickWork(b *testing.B, program, id string, hasMotion bool) {
+	const clicks = 11
+	base := startServer(b, exec.Command(program, "serve", "--addr", "127.0.0.1:0", "--data", b.TempDir()))
+	tb := newTab(b, scriptOn)
+	tb.size(1440, 900)
+	tb.motion(hasMotion)
+	var work browserWork
+	for b.Loop() {
+		tb.open(base + "/s/" + id + "?k=0&p=report")
+		tb.wait("html[data-live]")
+		clickForward(tb, 1) // the first step also warms the page up
+		work.add(traceBrowser(tb, func() { clickForward(tb, clicks) }))
 	}
+	if work.restyled == 0 || work.microseconds == 0 {
+		b.Fatalf("the trace shows no work: %+v", work)
+	}
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(work.restyled/float64(b.N*clicks), "restyled/click")
+	b.ReportMetric(work.microseconds/1000/float64(b.N*clicks), "cpu-ms/click")
 }
 
 // clickForward clicks Next several times, each time until the step is painted. It waits inside the

@@ -25,12 +25,8 @@ type pageCost func(path string) float64
 // then that of another step and of the patched run. It measures this tree, the programs that VIZ_COMPARE lists, and the
 // engines of the sites that VIZ_SITES lists, in turns. Run it on Linux, with -benchtime=1x.
 func BenchmarkFirstPage(b *testing.B) {
-	own, err := plainBinary()
-	if err != nil {
-		b.Fatal(err)
-	}
-	for _, id := range []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"} {
-		for _, program := range append(filepath.SplitList(os.Getenv("VIZ_COMPARE")), own) {
+	for _, id := range ticketIDs {
+		for _, program := range comparedPrograms(b) {
 			b.Run(id+"/"+filepath.Base(program), func(b *testing.B) { reportFirstPages(b, id, coldServer(b, program)) })
 		}
 		for _, dir := range filepath.SplitList(os.Getenv("VIZ_SITES")) {

@@ -127,7 +127,7 @@ func (a Assets) prepareSheet(place fs.FS, name, source string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	sheet = addCSSFallbacks(sheet)
+	sheet = stripSheet(addCSSFallbacks(sheet))
 	if name == "stage.css" {
 		sheet += numberRules()
 	}
@@ -177,14 +177,14 @@ func Content(name string) string {
 
 var cssImport = regexp.MustCompile(`@import "\./([^"]+)";`)
 
-// inlineImports replaces each @import of a style sheet with that file, without its indentation and
-// comments. So a page needs one request, and a saved page has all rules.
+// inlineImports replaces each @import of a style sheet with that file. So a page needs one request, and a saved page has
+// all rules.
 func inlineImports(place fs.FS, sheet string) (string, error) {
 	var err error
 	sheet = cssImport.ReplaceAllStringFunc(sheet, func(rule string) string {
 		imported, readErr := fs.ReadFile(place, cssImport.FindStringSubmatch(rule)[1])
 		err = errors.Join(err, readErr)
-		return stripSheet(string(imported))
+		return string(imported)
 	})
 	return sheet, err
 }

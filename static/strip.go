@@ -85,21 +85,45 @@ func leadingComment(script string) string {
 	return script[:len(script)-len(after)]
 }
 
-// stripSheet removes a style sheet's indentation, its empty lines, and the comments that begin a line.
+// stripSheet returns a style sheet without its comments, its indentation and the spaces and line breaks that mean nothing.
 func stripSheet(sheet string) string {
 	var out strings.Builder
-	for sheet != "" {
-		sheet = strings.TrimLeft(sheet, " ")
-		if comment, ok := strings.CutPrefix(sheet, "/*"); ok {
-			_, sheet, _ = strings.Cut(comment, "*/")
+	for line := range strings.Lines(withoutBlockComments(sheet)) {
+		line = strings.TrimSpace(line)
+		if line == "" {
+			continue
 		}
-		line := firstLine(sheet)
-		if line != "\n" {
+		switch line[len(line)-1] {
+		case ';':
+			out.WriteString(withoutSpaceAfterProperty(line))
+		case '{':
+			out.WriteString(strings.TrimSuffix(line[:len(line)-1], " ") + "{")
+		case '}', ',':
 			out.WriteString(line)
+		default: // a selector or a value goes on in the next line
+			out.WriteString(line + " ")
 		}
-		sheet = sheet[len(line):]
+	}
+	return strings.ReplaceAll(out.String(), ";}", "}")
+}
+
+func withoutBlockComments(sheet string) string {
+	var out strings.Builder
+	for sheet != "" {
+		code, comment, _ := strings.Cut(sheet, "/*")
+		out.WriteString(code)
+		_, sheet, _ = strings.Cut(comment, "*/")
 	}
 	return out.String()
+}
+
+// withoutSpaceAfterProperty turns "color: red;" into "color:red;". An empty value keeps its space.
+func withoutSpaceAfterProperty(line string) string {
+	property, value, ok := strings.Cut(line, ": ")
+	if !ok || value == ";" || strings.ContainsAny(property, ` "'`) {
+		return line
+	}
+	return property + ":" + value
 }
 
 // firstLine returns the first line of a text, with its line break.

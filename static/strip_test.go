@@ -1,0 +1,17 @@
+package static
+
+import "testing"
+
+func TestStripSheet(t *testing.T) {
+	for _, c := range []struct{ name, sheet, want string }{
+		{"a rule", ".a,\n.b > i {\n  color: red;\n  margin: 0 auto;\n}\n", ".a,.b > i{color:red;margin:0 auto}"},
+		{"comments", "/* one\n   two */\n.a {\n  top: 0; /* three */\n}\n", ".a{top:0}"},
+		{"a selector in two lines", ".a\n  :hover {\n  top: 0;\n}\n", ".a :hover{top:0}"},
+		{"a value in two lines", ".a {\n  content:\n    \"b: c\";\n}\n", `.a{content: "b: c"}`},
+		{"an empty value", ":root {\n  --dark: ;\n  top: 0;\n}\n", ":root{--dark: ;top:0}"},
+	} {
+		if got := stripSheet(c.sheet); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}

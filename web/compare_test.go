@@ -15,10 +15,10 @@ func TestPairTitles(t *testing.T) {
 		isPale                    bool
 	}{
 		{at: "16810?a=4&w=patched&p=report", signs: "✕ ✓", said: "first differ at step", isPale: true},
-		{at: "17458?a=5&w=patched&p=report", signs: "✕ ✓", headline: "end differently", said: "first differ at step 15", isPale: true},
+		{at: "17458?a=5&w=patched&p=report", signs: "✕ ✓", headline: "The patch changes how", said: "first differ at step 15", isPale: true},
 		{at: "17458?a=3&w=patched&p=report", signs: "✕ ✓", headline: "already ended", said: "first differ at step 15", isPale: true},
 		{at: "17458?k=0&w=patched&p=report", signs: "✕ ✓", headline: "The start", said: "first differ at step 15"},
-		{at: "17458?k=15&w=patched&p=report", signs: "✕ ✓", headline: "different results", said: "DeleteBucket waits for a flush", isPale: true},
+		{at: "17458?k=15&w=patched&p=report", signs: "✕ ✓", headline: "The patch changes the result", said: "DeleteBucket waits for a flush", isPale: true},
 		{at: "17458?k=20&w=patched&p=report", signs: "✕ ✓", said: "first differ at step 15", isPale: true},
 		{at: "17458?w=patched-om1&p=report", signs: "✕ ✕"},
 	} {

@@ -58,8 +58,14 @@ func (n Narrative) headPair(second Narrative) (string, [2]string) {
 		return captions[0], [2]string{}
 	}
 	a, b := n.forecast().Trace, second.forecast().Trace
+	differentEnds := "The two runs end differently"
+	differentResults := "The same step has different results"
+	if differByThePatch(n.Account.At.Setup, second.Account.At.Setup) {
+		differentEnds = "The patch changes how the run ends"
+		differentResults = "The patch changes the result of this step"
+	}
 	if step == max(a.Len(), b.Len()) && n.Outcome().Sign != second.Outcome().Sign {
-		return "The two runs end differently", captions
+		return differentEnds, captions
 	}
 	if n.Step != second.Step {
 		return "One run has already ended", captions
@@ -68,11 +74,16 @@ func (n Narrative) headPair(second Narrative) (string, [2]string) {
 	case x.Event != y.Event:
 		return "The runs go on with different events", captions
 	case x.Happened() != y.Happened() || haveDifferentResults(a, b, step):
-		return "The same step has different results", captions
+		return differentResults, captions
 	case !x.Happened():
 		return "This event happens in neither run", captions
 	}
 	return "The same event happens in both runs", captions
+}
+
+// differByThePatch reports whether one setup is unpatched, and the other is the same with the patch on all nodes.
+func differByThePatch(a, b engine.Setup) bool {
+	return compare.Counterpart(a).Setup == b && compare.Counterpart(b).Setup == a && !a.Scenario().FromFile()
 }
 
 // haveDifferentResults reports whether a step changes a value, in either run, that then differs between the runs.

@@ -4,6 +4,7 @@
 // builds a [Machine], which is a transition system over comparable states. [Replay] applies a
 // [Schedule] of events to a machine and returns a [Trace], with the state and the verdicts of each
 // step. To read the package, follow that order: scenario.go, setup.go, machine.go, trace.go.
+// The example of [Replay], in example_test.go, is a whole model with its replay.
 //
 // [Space] stores the states of a search. Package [interleave/engine/explore] runs the search, and
 // package [interleave/engine/analysis] judges a run.

@@ -2,7 +2,8 @@
 //
 // Begin with [Search], which tries every schedule breadth first and answers every property. [Find]
 // looks for one state, [FindHarm] for a path to harm, [Simulate] makes random runs of a model that
-// is too large to search, and [Shorten] minimizes a counterexample.
+// is too large to search, and [Shorten] minimizes a counterexample. The example of [Search], in
+// example_test.go, finds a lost update between two threads.
 //
 // A search handles states by their numbers in an [engine.Space]. Its result depends only on the
 // machine and on the limits for states, depth and memory, unless it times out or is cancelled. It

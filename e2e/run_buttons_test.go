@@ -77,7 +77,7 @@ func TestSuggestedHalfIsMarked(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
 	tb.size(1280, 720)
-	openLive(tb, common(t)+"/s/hdds-17579?v=before.1.after.0&e=w1.r1-2.c1")
+	openLive(tb, common(t)+"/s/hdds-17579?e=w1")
 	tb.wait(".split > .planned")
 	const signWidth = `parseFloat(getComputedStyle(document.querySelector(".split > .planned > .command"), "::before").width)`
 	if width := eval[float64](tb, signWidth); width < 4 {

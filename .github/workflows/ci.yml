@@ -15,6 +15,11 @@ concurrency:
 
 jobs:
   check:
+    # The browser tests take about as long as all other parts together.
+    strategy:
+      fail-fast: false
+      matrix:
+        parts: [browser, others]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # ./check installs Debian's browsers and fonts, for which the layout tests are written.
@@ -25,9 +30,22 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - id: go
+        run: |
+          for name in GOVERSION GOCACHE GOMODCACHE; do
+            echo "$name=$(go env "$name")"
+          done >>"$GITHUB_OUTPUT"
+      # The key has no commit, because a cache that is saved after each run only grows. Each job has
+      # its own cache, because it compiles with other flags.
+      - uses: actions/cache@v5
+        with:
+          path: |
+            ${{ steps.go.outputs.GOCACHE }}
+            ${{ steps.go.outputs.GOMODCACHE }}
+          key: ${{ matrix.parts }}-${{ steps.go.outputs.GOVERSION }}-${{ hashFiles('go.sum', 'tools.sum', 'check') }}
       # The container runs as root, and git and Firefox refuse folders of another user.
       - run: chown -R root . "$HOME"
-      - run: bash .ci/run
+      - run: bash .ci/run ${{ matrix.parts }}
 
   test:
     strategy:

@@ -7,3 +7,5 @@ import "testing"
 // These take the cases that the quick test of the same name leaves out.
 
 func TestLargeEndingsOfRandomRuns(t *testing.T) { testEndingsOfRandomRuns(t, 12) }
+
+func TestLargeFirstTasks(t *testing.T) { testFirstTasks(t, withFirstTask()[1:]) }

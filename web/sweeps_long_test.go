@@ -39,3 +39,5 @@ func TestLargeBoxesKeepTheirQuestion(t *testing.T) { testBoxesKeepTheirQuestion(
 func TestLargeFixesShowNoHarm(t *testing.T) { testFixesShowNoHarm(t, otherCases) }
 
 func TestLargeChallengeKeepsItsAnswer(t *testing.T) { testChallengeKeepsItsAnswer(t, otherCases) }
+
+func TestLargeWhatPlaySays(t *testing.T) { testWhatPlaySays(t, len(listed())) }

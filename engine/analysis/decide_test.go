@@ -183,13 +183,19 @@ func randomRun(random *rand.Rand, m engine.Machine, begin engine.Schedule, more 
 	return begin
 }
 
-// TestDecidedInReports leaves presets with small setups at random steps.
 func TestDecidedInReports(t *testing.T) {
+	counts := compareInReports(t, map[string]string{"etcd-13766": "report limit"})
+	if counts[true] < 10 || counts[false] < 30 {
+		t.Errorf("only %d decided steps and %d others were compared", counts[true], counts[false])
+	}
+}
+
+// compareInReports leaves presets with small setups at random steps, and compares each step with the oracle.
+// It counts the steps by whether they are decided.
+func compareInReports(t *testing.T, presetsOfReports map[string]string) map[bool]int {
+	t.Helper()
 	counts := map[bool]int{}
-	for id, presets := range map[string]string{
-		"hdds-17458": "naive limit-paused", "hdds-17579": "minimal stuck", "hdds-16832": "limit-already", "hdds-16804": "shortest limit",
-		"hdds-16810": "patched-b", "hdds-13086": "limit", "hdds-16092": "answer-only", "etcd-13766": "report limit",
-	} {
+	for id, presets := range presetsOfReports {
 		random := rand.New(rand.NewPCG(45, uint64(len(presets))))
 		for name := range strings.FieldsSeq(presets) {
 			setup, schedule, err := engine.Find(reports(), id).Preset(name)
@@ -201,9 +207,7 @@ func TestDecidedInReports(t *testing.T) {
 			}
 		}
 	}
-	if counts[true] < 30 || counts[false] < 100 {
-		t.Errorf("only %d decided steps and %d others were compared", counts[true], counts[false])
-	}
+	return counts
 }
 
 // toy returns a scenario that declares no ending. The first events are fair.

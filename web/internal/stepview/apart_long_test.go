@@ -10,12 +10,11 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
-	"interleave/scenarios"
 )
 
 // This takes every step of each report beside its patch, to the end of both tails, and then random runs.
 func TestMarksAreTheDifferencesInAllReports(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range reports() {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			c := newMarkCheck(t, s)

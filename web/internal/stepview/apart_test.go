@@ -11,7 +11,6 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/enginetest"
 	"interleave/engine/scene"
-	"interleave/scenarios"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
@@ -26,7 +25,7 @@ func TestMarksAreTheDifferences(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			path, query, _ := strings.Cut(link, "?")
-			at, err := address.Parse(scenarios.All(), path, query)
+			at, err := address.Parse(reports(), path, query)
 			if err != nil {
 				t.Fatal(err)
 			}

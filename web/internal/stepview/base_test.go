@@ -2,22 +2,25 @@ package stepview_test
 
 import (
 	"strings"
+	"sync"
 	"testing"
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/enginetest"
 	"interleave/scenarios"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/stepview"
 )
 
+var reports = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
+
 // runAt replays the run of an address such as "/s/hdds-17458?p=report".
 func runAt(t *testing.T, target string) (*stepview.Run, address.Address) {
 	t.Helper()
-	all := scenarios.All()
 	path, query, _ := strings.Cut(target, "?")
-	a, err := address.Parse(all, path, query)
+	a, err := address.Parse(reports(), path, query)
 	if err != nil {
 		t.Fatalf("parsing the address %s: %v", target, err)
 	}

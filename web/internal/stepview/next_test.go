@@ -9,7 +9,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/scenarios"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/searches"
@@ -237,12 +236,14 @@ func TestBoxWaitsOnlyForAnElectionThatIsOffered(t *testing.T) {
 	}
 }
 
-func TestNextEndsOnlyWhereNothingCanEndTheHalt(t *testing.T) { testNextAfterFaults(t, 1) }
+func TestNextEndsOnlyWhereNothingCanEndTheHalt(t *testing.T) {
+	testNextAfterFaults(t, []*engine.Scenario{engine.Find(reports(), "hdds-17579")}, 1)
+}
 
 // testNextAfterFaults injects a seeded fault, or two, at some steps of each report's main run. It then presses Next
 // until that is disabled.
-func testNextAfterFaults(t *testing.T, runs int) {
-	for _, s := range scenarios.All() {
+func testNextAfterFaults(t *testing.T, all []*engine.Scenario, runs int) {
+	for _, s := range all {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			sr := newSlotReader(t, s)

@@ -6,4 +6,6 @@ import "testing"
 
 func TestSlotRulesInAllPresets(t *testing.T) { testSlotRules(t, func(string) bool { return true }) }
 
-func TestLargeNextEndsOnlyWhereNothingCanEndTheHalt(t *testing.T) { testNextAfterFaults(t, 8) }
+func TestLargeNextEndsOnlyWhereNothingCanEndTheHalt(t *testing.T) {
+	testNextAfterFaults(t, reports(), 8)
+}

@@ -13,7 +13,6 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/stage"
-	"interleave/scenarios"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/searches"
@@ -76,7 +75,7 @@ func TestSlotRules(t *testing.T) {
 
 // testSlotRules checks the chosen presets of all reports, and random runs of them and of all challenges.
 func testSlotRules(t *testing.T, isChosen func(preset string) bool) {
-	for _, s := range scenarios.All() {
+	for _, s := range reports() {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			sr := newSlotReader(t, s)
@@ -191,7 +190,7 @@ func findMovedEvent(slotOf map[string]string, n *nodeEvents) string {
 func parseLink(t *testing.T, link string) address.Address {
 	t.Helper()
 	path, query, _ := strings.Cut("/s/"+link, "?")
-	a, err := address.Parse(scenarios.All(), path, query)
+	a, err := address.Parse(reports(), path, query)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,6 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/compare"
 	"interleave/engine/enginetest"
-	"interleave/scenarios"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
@@ -22,7 +21,7 @@ import (
 
 // When a run is shown beside its patched or unpatched counterpart, the page offers the events that can happen
 // in either run, and its board shows every difference between the two.
-func TestSecondRun(t *testing.T) { testSecondRun(t, scenarios.All()[:1]) }
+func TestSecondRun(t *testing.T) { testSecondRun(t, reports()[:1]) }
 
 func testSecondRun(t *testing.T, reports []*engine.Scenario) {
 	all := enginetest.ReuseMachines(reports)

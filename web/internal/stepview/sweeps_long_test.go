@@ -2,12 +2,8 @@
 
 package stepview_test
 
-import (
-	"testing"
-
-	"interleave/scenarios"
-)
+import "testing"
 
 // These take the cases that the quick test of the same name leaves out.
 
-func TestLargeSecondRun(t *testing.T) { testSecondRun(t, scenarios.All()[1:]) }
+func TestLargeSecondRun(t *testing.T) { testSecondRun(t, reports()[1:]) }

@@ -96,16 +96,30 @@ func renderPage(page templ.Component) string {
 }
 
 var (
-	styleFiller = regexp.MustCompile(`(?ms)^ */\*.*?\*/\n|^ +`)
-	declaration = regexp.MustCompile(`(?m)^([\w-]+): `)
+	declaration = regexp.MustCompile(`^([\w-]+): `)
 	spacedComma = regexp.MustCompile(`("[^"\n]*")|(,) `) // a text in quotes keeps its spaces
 )
 
-// compactStyle returns style sheets without comments and indentation, and with one rule a line.
+// compactStyle returns style sheets without comments and indentation, and with one rule a line. It goes
+// line by line, because a pattern takes several times as long to search all of the text.
 func compactStyle(sheets string) string {
-	sheets = declaration.ReplaceAllString(styleFiller.ReplaceAllString(sheets, ""), "$1:")
-	sheets = spacedComma.ReplaceAllString(sheets, "$1$2")
-	return strings.NewReplacer(" {\n", "{", ";\n}", "}", ";\n", ";", ",\n", ",", " > ", ">").Replace(sheets)
+	var compact strings.Builder
+	isComment := false
+	for line := range strings.Lines(sheets) {
+		line = strings.TrimLeft(line, " ")
+		if isComment || strings.HasPrefix(line, "/*") {
+			isComment = !strings.HasSuffix(line, "*/\n")
+			continue
+		}
+		if strings.Contains(line, ": ") {
+			line = declaration.ReplaceAllString(line, "$1:")
+		}
+		if strings.Contains(line, ", ") {
+			line = spacedComma.ReplaceAllString(line, "$1$2")
+		}
+		compact.WriteString(line)
+	}
+	return strings.NewReplacer(" {\n", "{", ";\n}", "}", ";\n", ";", ",\n", ",", " > ", ">").Replace(compact.String())
 }
 
 // contentHash returns the hash by which a Content-Security-Policy allows a style or a script.

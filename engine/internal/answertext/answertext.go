@@ -31,6 +31,9 @@ func Parse(text string) []Statement {
 // Reword returns a model's words as pages show them. text is an answer.txt. For each statement with a line
 // "replaces OLD", Reword replaces OLD by the statement's text. JSON keeps the model's words.
 func Reword(text, words string) string {
+	if !strings.Contains(text, "replaces ") { // which saves the parsing for most reports
+		return words
+	}
 	for _, s := range Parse(text) {
 		if old := s.Value("replaces"); old != "" {
 			words = strings.ReplaceAll(words, old, s.Says)

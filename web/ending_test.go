@@ -228,9 +228,9 @@ func TestChallengeKeepsEndings(t *testing.T) {
 	for _, s := range listed() {
 		for _, c := range s.Challenges {
 			page := read(t, "/s/"+s.ID+"/challenge/"+c.Name)
-			if told := captures(page, `(data-outcome|data-tail|id="mark-|data-topic|data-ahead|data-outlook|data-plays-to|a failure is inevitable)`); told != nil {
-				t.Errorf("%s, %s has %q, want nothing that gives the outcome away", s.ID, c.Name, told)
-			}
+			wantNoText(t, "the challenge "+c.Name+" of "+s.ID, page,
+				"data-outcome", "data-tail", `id="mark-`, "data-topic",
+				"data-ahead", "data-outlook", "data-plays-to", "a failure is inevitable")
 		}
 	}
 }

@@ -7,14 +7,13 @@ import (
 
 	"interleave/engine/address"
 	"interleave/engine/ozone/terms"
-	"interleave/scenarios"
 	"interleave/web"
 )
 
 // TestHelp checks that the help page is short, and has every term that a chapter may lead to.
 func TestHelp(t *testing.T) {
 	const mostWords = 2500
-	page := body(t, get(start(t, web.Config{Scenarios: scenarios.All()}), "/help"))
+	page := body(t, get(start(t, web.Config{Scenarios: listed()}), "/help"))
 	for _, term := range terms.All() {
 		if !strings.Contains(page, `<dt id="`+term.Key()+`">`+term.Name) || !strings.Contains(page, term.Means) {
 			t.Errorf("the help page lacks the term %s", term.Name)

@@ -9,7 +9,6 @@ import (
 
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/scenarios"
 )
 
 // htmlBetween returns the HTML of a page between two texts.
@@ -43,7 +42,7 @@ func TestTabs(t *testing.T) {
 
 // TestRunsMenu checks that the menu is short, and still leads to each preset once.
 func TestRunsMenu(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		menu := htmlBetween(read(t, "/s/"+s.ID), `<section id="presets"`, "</section>")
 		first, _, _ := strings.Cut(menu, "<details")
 		if shown := captures(first, `p=([\w-]+)"`); len(shown) > 5 || shown[0] != "report" {
@@ -51,7 +50,7 @@ func TestRunsMenu(t *testing.T) {
 		}
 		var all []string
 		for _, query := range captures(menu, `href="/s/`+s.ID+`\?([^"]*)"`) {
-			at, err := address.Parse(scenarios.All(), "/s/"+s.ID, html.UnescapeString(query))
+			at, err := address.Parse(listed(), "/s/"+s.ID, html.UnescapeString(query))
 			if err != nil {
 				t.Fatal(err)
 			}

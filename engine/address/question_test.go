@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"interleave/engine/address"
-	"interleave/scenarios"
 )
 
 // A typed question has one canonical spelling in a link, which parses back to the same question.
@@ -20,14 +19,14 @@ func TestQuestion(t *testing.T) {
 		"a-is b":                    "q=a--is-and-b",
 		"  om1/state=UP  \n and  x": "q=om1.state-is-UP-and-and-and-x",
 	} {
-		a, err := address.Parse(scenarios.All(), "/s/hdds-17458", url.Values{"q": {typed}}.Encode())
+		a, err := address.Parse(all, "/s/hdds-17458", url.Values{"q": {typed}}.Encode())
 		if err != nil {
 			t.Fatal(err)
 		}
 		if got := a.Query(); got != want {
 			t.Errorf("%q is written as\n%s, want\n%s", typed, got, want)
 		}
-		again, err := address.Parse(scenarios.All(), "/s/hdds-17458", a.Query())
+		again, err := address.Parse(all, "/s/hdds-17458", a.Query())
 		if err != nil {
 			t.Errorf("parsing %s failed: %v", a.Query(), err)
 			continue
@@ -46,7 +45,7 @@ func TestQuestion(t *testing.T) {
 		"e=a1&q=om1&f=2":          "f is the step from which on the question is asked, from 0 to 1 here, not \"2\".",
 		"e=a1.a1.no.a1&q=om1&f=4": "e=a1.a1&q=om1&f=2",
 	} {
-		a, err := address.Parse(scenarios.All(), "/s/hdds-17458", query)
+		a, err := address.Parse(all, "/s/hdds-17458", query)
 		got := a.Query()
 		if err != nil {
 			got = err.Error()
@@ -55,10 +54,10 @@ func TestQuestion(t *testing.T) {
 			t.Errorf("%s is read as %s, want %s", query, got, want)
 		}
 	}
-	if a, _ := address.Parse(scenarios.All(), "/s/hdds-17458", "p=report&k=3&q=om1&f=5"); a.Dropped().AskFrom != 0 {
+	if a, _ := address.Parse(all, "/s/hdds-17458", "p=report&k=3&q=om1&f=5"); a.Dropped().AskFrom != 0 {
 		t.Error("a question is asked from a step that the run does not have")
 	}
-	if _, err := address.Parse(scenarios.All(), "/s/hdds-17458", "q="+strings.Repeat("a", address.MaxQuestion+1)); err == nil {
+	if _, err := address.Parse(all, "/s/hdds-17458", "q="+strings.Repeat("a", address.MaxQuestion+1)); err == nil {
 		t.Error("a question of any length is read")
 	}
 }

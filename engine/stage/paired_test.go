@@ -10,13 +10,12 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
-	"interleave/scenarios"
 )
 
 // TestComparedRunsShowTheCause draws both versions of each report's run, at its failure.
 func TestComparedRunsShowTheCause(t *testing.T) {
 	checked := 0
-	for _, s := range scenarios.All() {
+	for _, s := range reports() {
 		setup, schedule, _ := s.Preset("report")
 		unpatched := analysis.NewPageAccount(analysis.Replaying(), address.Of(s, setup, schedule))
 		step := min(unpatched.Forecast.Marks.Harm, len(schedule))

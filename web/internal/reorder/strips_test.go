@@ -11,14 +11,13 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/enginetest"
-	"interleave/scenarios"
 	"interleave/web/internal/reorder"
 )
 
 func stripsOf(t *testing.T, link string) (address.Address, []reorder.Strip) {
 	t.Helper()
 	id, query, _ := strings.Cut(link, "?")
-	at, err := address.Parse(scenarios.All(), "/s/"+id, query)
+	at, err := address.Parse(reports, "/s/"+id, query)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +72,7 @@ func TestLongRunGetsTheNearMoments(t *testing.T) {
 
 // TestOwnPlaceChangesNothing allows the schedule to grow by a tail that fails.
 func TestOwnPlaceChangesNothing(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range reports {
 		random := rand.New(rand.NewPCG(87, 1))
 		for range 3 {
 			at := enginetest.RandomRun(s, random)

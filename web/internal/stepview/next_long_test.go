@@ -7,13 +7,14 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/scenarios"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
 
 func TestLargeNextReachesTheBug(t *testing.T) {
 	links := []string{"hdds-16810?v=d1-start.4.failures.1"} // the bug needs a kind of fault that the ticket's run lacks
-	for _, s := range reports() {
+	for _, s := range scenarios.All() {
 		links = append(links, s.ID)
 	}
 	for _, link := range links {
@@ -27,7 +28,7 @@ func TestLargeNextReachesTheBug(t *testing.T) {
 // After a seeded fault in each report's main run, Next comes to an end, and adds no second fault of one kind.
 func TestLargeNextAddsNoSecondFault(t *testing.T) {
 	const runs = 2
-	for _, s := range reports() {
+	for _, s := range scenarios.All() {
 		if !slices.ContainsFunc(s.Default().Machine().Events(), isFault) {
 			continue
 		}

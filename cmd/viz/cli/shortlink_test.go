@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -126,6 +127,26 @@ func TestServeWithoutStore(t *testing.T) {
 	}
 	wantParts(t, "the log", text, `short links are off" err="the data folder `+dir+` is in use by another process"`)
 	first.stop(t)
+}
+
+// A server that cannot make its default folder logs which folder that is, and how to name another.
+func TestServeNamesUnusableDefaultFolder(t *testing.T) {
+	clitest.UseEmptyHome(t)
+	dir, err := app.DataDir("")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.MkdirAll(filepath.Dir(dir), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	// A file in its place also stops root, whom a read-only folder would not.
+	if err := os.WriteFile(dir, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	var log bytes.Buffer
+	startServerWithLog(t, &log, "serve", "--addr", "127.0.0.1:0", "--data", "").stop(t)
+	asLogged := strings.Trim(strconv.Quote(dir), `"`)
+	wantParts(t, "the log", log.String(), asLogged, "--data")
 }
 
 // TestServeRejectsUnusableDataDir checks that the server exits before it prints its address.

@@ -59,7 +59,11 @@ func (s StorageOptions) Open(log *slog.Logger) (*store.Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	return store.Open(dir, log)
+	db, err := store.Open(dir, log)
+	if err != nil && s.Data == "" && !errors.Is(err, store.ErrInUse) { // the user may not know where the default folder is
+		return nil, fmt.Errorf("%s cannot be used: %w", dir, err)
+	}
+	return db, err
 }
 
 // DataDir returns the store's folder: data, the value of --data, or if that is empty the folder

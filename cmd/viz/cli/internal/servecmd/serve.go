@@ -216,7 +216,7 @@ func openOptionalStore(s app.StorageOptions, log *slog.Logger) (db *store.Store,
 	if s.Data != "" {
 		return nil, nil, fmt.Errorf("--data %s cannot be used: %w: name another folder, or leave --data out", s.Data, storeErr)
 	}
-	log.Warn("short links are off", "err", storeErr)
+	log.Warn("short links are off", "err", storeErr, "advice", "name another folder with --data")
 	return db, storeErr, nil
 }
 

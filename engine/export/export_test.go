@@ -256,6 +256,17 @@ func TestPicture(t *testing.T) {
 	})
 }
 
+// A button leaves out the number of the entry that it sends, but the diagram has room for it.
+func TestPictureNamesTheSentEntry(t *testing.T) {
+	source := file(t, "svg", at(t, "hdds-17579", "p=report")).Content
+	words := strings.Join(strings.Fields(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(source, " ")), " ")
+	for _, label := range []string{"send 2 to om2", "apply startup"} {
+		if !strings.Contains(words, label) {
+			t.Errorf("the diagram lacks the label %q", label)
+		}
+	}
+}
+
 // Text and JSON exports say which run they hold and when they were made. The text also has the run's
 // link, and its file is named after the run.
 func TestSaysWhatItIs(t *testing.T) {

@@ -64,7 +64,7 @@ func Of(components []engine.Component, t engine.Trace, at, from, to int, forks m
 		step := Step{
 			N:      n,
 			Lane:   slices.Index(d.Lanes, e.Component),
-			Brief:  t.PageWords(n).Brief,
+			Brief:  stepLabel(t, n),
 			Sign:   e.Sign,
 			Missed: !s.Happened(),
 			Forks:  forks[n],

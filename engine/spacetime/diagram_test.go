@@ -53,8 +53,8 @@ func TestWhoToldWhom(t *testing.T) {
 	}
 	want := []string{
 		"18 om2 elect election",
-		"19 om2 send to om1, om2>om1 entry 4: startup",
-		"20 om2 send to om3, om2>om3 entry 4: startup",
+		"19 om2 send 4 to om1, om2>om1 entry 4: startup",
+		"20 om2 send 4 to om3, om2>om3 entry 4: startup",
 		"21 om2 commit 4",
 		"22 om2 apply startup !",
 		"23 client read from om2, client>om2 read w2 (w1 locked), om2>client KEY_NOT_FOUND !",

@@ -211,7 +211,32 @@ func (b *columnBuilder) compareSequences(grid sequenceGrid, mayMisalign bool) []
 		}
 	}
 	b.Relation = compared.relation()
-	return compared.relations()
+	relations := compared.relations()
+	b.FirstGap = b.findFirstGap(grid, relations)
+	return relations
+}
+
+// findFirstGap returns the first position that some rows lack, extended for as long as they all lack the next one. It
+// ignores the rows that are just shorter.
+func (b *columnBuilder) findFirstGap(grid sequenceGrid, relations []scene.Relation) (gap scene.AlignedGap) {
+	var rows []int
+	for i, position := range b.plan.positions {
+		lacks := func(row int) bool { return relations[i] != scene.Same && isVacant(grid[row][i]) }
+		if rows != nil {
+			if slices.ContainsFunc(rows, func(row int) bool { return !lacks(row) }) {
+				break
+			}
+			gap.Last = position
+			continue
+		}
+		for _, row := range b.compared {
+			if lacks(row) && !slices.Contains(b.Shorter, b.nodes[row]) {
+				rows = append(rows, row)
+				gap = scene.AlignedGap{Nodes: append(gap.Nodes, b.nodes[row]), First: position, Last: position}
+			}
+		}
+	}
+	return gap
 }
 
 func (b *columnBuilder) nameDifferences(firsts firstDifferences) {

@@ -47,6 +47,12 @@ func TestCaptionsNameEachFirstDifference(t *testing.T) {
 			shown:   "1",
 		},
 		{
+			name:    "a gap that begins inside a fold",
+			input:   "rows/partly-filled-fold.out",
+			caption: "term differs at entry 4; c is shorter; b lacks entries 13–30",
+			shown:   "4",
+		},
+		{
 			name:    "unused slots before a conflict",
 			input:   tlcTrace(slots("", "", ""), slots(ones+"1", ones+"2", "1")),
 			caption: "differs at entry 1, and at 20",
@@ -61,7 +67,7 @@ func TestCaptionsNameEachFirstDifference(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := openInput(t, c.input)
-			page := strings.NewReplacer(`\u2260`, "≠", "&#8800;", "≠").Replace(exported(t, "html", s))
+			page := strings.NewReplacer(`\u2260`, "≠", "&#8800;", "≠", `\u2013`, "–", "&#8211;", "–").Replace(exported(t, "html", s))
 			captions := regexp.MustCompile(`≠ [^<\\]*at entry[^<\\]*`).FindAllString(page, -1)
 			if !slices.Contains(captions, "≠ "+c.caption) {
 				t.Fatalf("got %q, want %q", captions, c.caption)

@@ -14,6 +14,14 @@ type AlignedColumn struct {
 	// FirstDifferences says where each field of the entries first differs, in the order of the
 	// sequence. Text is the position.
 	FirstDifferences []AlignedField
+	FirstGap         AlignedGap // of the nodes that are not in Shorter
+}
+
+// AlignedGap is a range of positions at which some nodes lack the entries that others have. It may begin and end
+// inside a fold.
+type AlignedGap struct {
+	Nodes       []string // their keys; nil if there is no gap
+	First, Last int
 }
 
 // Relation says how the processes compare in a column or a slot.

@@ -1,7 +1,7 @@
 package stage
 
 import (
-	"slices"
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -77,27 +77,20 @@ func joinFieldNames(names []string) string {
 
 // describeLack returns a clause such as "p2 lacks entry 4", or "" if there is nothing to say. It covers processes
 // that lack an entry but do not count as shorter, because a field of their entries differs too. That field may be
-// only bookkeeping, so the first missing entry is still worth naming.
+// only bookkeeping, so the first missing entries are still worth naming.
 func (r *renderer) describeLack(a scene.AlignedColumn) string {
 	if len(a.FirstDifferences) == 0 || a.FirstDifferences[0].Name == "" {
 		return ""
 	}
-	for i, slot := range a.Slots {
-		var nodes []string
-		for _, n := range r.Scene.Nodes {
-			if row := a.Rows[n.Key]; row != nil && row[i].IsAbsent && !slices.Contains(a.Shorter, n.Key) {
-				nodes = append(nodes, n.Key)
-			}
-		}
-		if nodes != nil && slot.Relation != scene.Same {
-			noun := " entry "
-			if slot.IsFold {
-				noun = " entries "
-			}
-			return r.describeProcesses(nodes, "lacks", "lack") + noun + slot.Name
-		}
+	gap := a.FirstGap
+	if gap.Nodes == nil {
+		return ""
 	}
-	return ""
+	subject := r.describeProcesses(gap.Nodes, "lacks", "lack")
+	if gap.First == gap.Last {
+		return fmt.Sprintf("%s entry %d", subject, gap.First)
+	}
+	return fmt.Sprintf("%s entries %d–%d", subject, gap.First, gap.Last)
 }
 
 // describeProcesses returns the names of the nodes, followed by the singular or plural verb: "a and b are". A name

@@ -287,7 +287,8 @@ func (d *drawing) cellKeys(variable, process string) []string {
 	return keys
 }
 
-// listEdits lists the changes of the step by their paths, and the messages last.
+// listEdits lists the changes of the step by their paths. Those that the violated property reads come first, in its
+// order. Of the others, the messages come last.
 func (d *drawing) listEdits(changes []change) []scene.Edit {
 	var edits, mail []scene.Edit
 	for _, c := range changes {
@@ -321,7 +322,16 @@ func (d *drawing) listEdits(changes []change) []scene.Edit {
 			})
 		}
 	}
-	return append(edits, mail...)
+	edits = append(edits, mail...)
+	slices.SortStableFunc(edits, func(a, b scene.Edit) int { return d.rankEdit(a) - d.rankEdit(b) })
+	return edits
+}
+
+func (d *drawing) rankEdit(e scene.Edit) int {
+	if i := slices.Index(d.reads, e.Variable); i >= 0 {
+		return i
+	}
+	return len(d.reads)
 }
 
 // withoutRepeatedEntries drops the "no copy left" entries of a bag that only repeat another change. For example,

@@ -3,6 +3,8 @@ package recorded_test
 import (
 	"strings"
 	"testing"
+
+	"interleave/engine/recorded"
 )
 
 func TestNestedFieldNamesTheStepsOnPagesOnly(t *testing.T) {
@@ -72,5 +74,20 @@ func TestNodeIsNotComparedBeforeItJoins(t *testing.T) {
 		if got := outlineColumns(sceneAt(t, run, step).Aligned); got != want {
 			t.Errorf("step %d has %q, want %q", step, got, want)
 		}
+	}
+}
+
+func TestChangesBeginWithWhatThePropertyReads(t *testing.T) {
+	const module = "---- MODULE M ----\nVARIABLES a, msgs, term, z\nSafe == term > 0 /\\ msgs = {} /\\ z = 0\n===="
+	const start = ": a = 0; z = 0; b = 0; msgs = {}; term = (p :> 1 @@ q :> 1)"
+	const step = `Go: a = 1; z = 1; b = 1; msgs = {[type |-> "Vote", from |-> p, to |-> q]}; term = (p :> 0 @@ q :> 1)`
+	s, err := recorded.Open([]recorded.File{{Content: []byte(tlcTrace(start, step))}, {Content: []byte(module)}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	edits := sceneAt(t, replayed(s), 1).Edits
+	got := repeat(len(edits), " ", func(i int) string { return edits[i].Variable })
+	if want := "term msgs z a b"; got != want {
+		t.Errorf("the changes are those of %q, want %q", got, want)
 	}
 }

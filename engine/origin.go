@@ -59,8 +59,9 @@ func (s Setup) Coverage() Coverage {
 
 // FileTrace is one of several traces in a file. Each is a scenario of its own.
 type FileTrace struct {
-	ID    string
-	Title string
+	ID              string
+	Title           string
+	ActionViolation string // as in [Scenario]
 
 	// Open returns the scenario. It builds it once, and is safe for concurrent use.
 	Open func() (*Scenario, error)

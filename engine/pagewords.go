@@ -32,6 +32,15 @@ func (t Trace) PageNext(n int) (can, cannot []Choice) {
 	return can, cannot
 }
 
+// OnPage returns a title or the reason of a verdict as pages word it. If the text has the Title of an opened file,
+// with or without its full stop, [Scenario.ActionViolation] takes that place.
+func (s *Scenario) OnPage(text string) string {
+	if s.ActionViolation == "" {
+		return text
+	}
+	return strings.Replace(text, strings.TrimSuffix(s.Title, "."), strings.TrimSuffix(s.ActionViolation, "."), 1)
+}
+
 // PageLabel returns e.Label. If the event has no label, it makes a label from the long name: "elect:s2:s1"
 // gives "s2: elect s1".
 func (e EventInfo) PageLabel() string {

@@ -2,6 +2,7 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -67,7 +68,7 @@ func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario
 		if err := files.addEntries(ctx, s.home.Entry(sc), entries); err != nil {
 			return files, err
 		}
-		if err := s.addPages(page.WithReportTitle(ctx, sc.Issue+": "+sc.Title), &files, pages...); err != nil {
+		if err := s.addPages(page.WithReportTitle(ctx, sc.Issue+": "+sc.OnPage(sc.Title)), &files, pages...); err != nil {
 			return files, err
 		}
 		links.addLinksOf(ctx, pages)
@@ -122,11 +123,11 @@ func (files *StaticFiles) addEntries(ctx context.Context, entry templ.Component,
 func (s *site) addTraceEntries(ctx context.Context, files *StaticFiles, sc *engine.Scenario) error {
 	traces := sc.Traces
 	if traces == nil {
-		traces = []engine.FileTrace{{ID: sc.ID, Title: sc.Title}}
+		traces = []engine.FileTrace{{ID: sc.ID, Title: sc.Title, ActionViolation: sc.ActionViolation}}
 	}
 	for _, t := range traces {
 		subject := *sc
-		subject.Title = t.Title
+		subject.Title = cmp.Or(t.ActionViolation, t.Title)
 		formsAndReportPages := []string{"go", "shorten", "ending", "walk", "notes", "primer", "challenge", "match"}
 		routes := s.pageRoutesBelow("/s/"+t.ID, formsAndReportPages...)
 		if err := files.addEntries(ctx, s.home.Entry(&subject), routes); err != nil {

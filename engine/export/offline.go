@@ -14,6 +14,7 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/internal/findings"
 	"interleave/engine/internal/narrative"
+	"interleave/engine/sentences"
 	"interleave/engine/timeline"
 )
 
@@ -49,7 +50,8 @@ func formatHTML(r *replayedRun) string { return renderPage(offlinePage(newOfflin
 
 func newOfflinePageData(r *replayedRun) offlinePageData {
 	s := r.buildSheet()
-	p := offlinePageData{shell: newShell(r.at.Scenario, s.title, offlineScript), At: r.at.Step + r.tail}
+	title := sentences.Escape(r.at.Scenario.OnPage(r.title()))
+	p := offlinePageData{shell: newShell(r.at.Scenario, title, offlineScript), At: r.at.Step + r.tail}
 	p.findings = findings.OfRun(r.at)
 	p.notices = r.notices
 	if r.at.Scenario.FromFile() {
@@ -139,8 +141,24 @@ func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
 		options := laneOptions{pair: r.pair(), index: i, shown: p.At, searches: r.searches}
 		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, options))
 	}
+	if r.at.Scenario.FromFile() {
+		steps = withPageSentences(r.Trace, steps)
+	}
 	saved.Lanes[0].Steps = steps
 	p.Versions = []version{saved}
+}
+
+// withPageSentences returns the steps of an opened file as pages name them. If a page has its own name for a step,
+// the words of the file become the step's first remark.
+func withPageSentences(t engine.Trace, steps []sheetStep) []sheetStep {
+	steps = slices.Clone(steps)
+	for i, s := range steps {
+		if onPage := t.PageWords(s.n).Sentence; onPage != t.Words(s.n).Sentence {
+			steps[i].says = sentences.Escape(onPage)
+			steps[i].remarks = append([]string{s.says}, s.remarks...)
+		}
+	}
+	return steps
 }
 
 // pair returns the address of two compared runs, or nil if there is only one.

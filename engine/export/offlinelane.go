@@ -193,7 +193,7 @@ func stepSentence(t engine.Trace, n int) string {
 func violationLines(r *analysis.Run, n int) []string {
 	var all []string
 	for _, v := range r.Violations(n) {
-		all = append(all, sentences.Escape("Violated: "+v.Title+". "+v.Reason))
+		all = append(all, sentences.Escape("Violated: "+v.Title+". "+r.Setup.Scenario().OnPage(v.Reason)))
 	}
 	return all
 }

@@ -74,6 +74,8 @@ func (a *graphSet) addRun(s *engine.Scenario, run Trace) (err error) {
 	}
 	run.ahead = len(s.Run) - run.stepCount()
 	s.Title = run.Sentence()
+	s.ActionViolation = run.actionViolation()
+	s.TabName = run.propertyName()
 	s.Warnings = append(s.Warnings, run.Warnings...)
 	if run.hasViolation() {
 		s.Finding = &engine.Finding{Rule: run.Rule(), Reason: strings.TrimSuffix(s.Title, ".")}

@@ -1,7 +1,9 @@
 package recorded
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 
 	"interleave/engine/sentences"
 )
@@ -31,6 +33,30 @@ func (t *Trace) Sentence() string {
 		return fmt.Sprintf("%s stopped after step %d: %s", t.Tool, step, f.Text)
 	}
 	return t.endSentence() + " The file does not say which rule is broken."
+}
+
+// actionViolation returns the sentence that blames the last step for the violation of an action property. It returns
+// "" for any other finding, and if the file may lack that step.
+func (t *Trace) actionViolation() string {
+	if !t.isOfAction || t.cut || t.Ends != Stopped || t.stepCount() == 0 {
+		return ""
+	}
+	return fmt.Sprintf("Step %d violates %s.", t.stepCount()+t.ahead, cmp.Or(t.propertyName(), t.unnamedActionProperty()))
+}
+
+// propertyName returns the name of the violated property, or "" if the file has none.
+func (t *Trace) propertyName() string {
+	if strings.HasPrefix(t.Finding.Rule, "line ") { // TLC gives the place of a property that has no name
+		return ""
+	}
+	return t.Finding.Rule
+}
+
+func (t *Trace) unnamedActionProperty() string {
+	if t.Finding.Rule == "" {
+		return "an action property"
+	}
+	return "the action property at " + t.Finding.Rule
 }
 
 func (t *Trace) invariantViolationSentence(step int) string {

@@ -17,7 +17,8 @@ type traceEvents struct {
 	next    []int // for each state, the event that leaves it, or -1
 	actions []Action
 	names   []string
-	sources []string // the actions as the specification has them
+	sources []string        // the actions as the specification has them
+	groups  map[string]bool // the names that stand for groups of actions
 }
 
 // newTraceEvents makes an event of each action with its arguments and its process. If that would
@@ -27,6 +28,7 @@ func newTraceEvents(t *Trace, texts specSources) *traceEvents {
 	if len(s.actions) > maxEvents {
 		s = t.numberEvents(maxEvents - 1)
 	}
+	s.groups = t.findActionGroups()
 	known := map[string]string{}
 	for _, a := range s.actions {
 		id := fmt.Sprint(a.Name, a.Place)

@@ -10,7 +10,8 @@ import (
 	"interleave/engine/value"
 )
 
-// A namelessStep is a step that its file only calls "Next" or "step". Pages name it by what it does.
+// A namelessStep is a step that its file only calls "Next" or "step", or names after a group of actions. Pages name
+// it by what it does.
 type namelessStep struct {
 	*processLayout
 	actor    string
@@ -138,7 +139,7 @@ func isNameless(name string, othersHaveNames bool) bool {
 func (r *traceMachine) pageWords(p *position, at engine.At, hasOwnNames bool) engine.Words {
 	source := cmp.Or(r.source, r.onPages)
 	words := r.wordsNamedBy(source)(p, at)
-	if !isNameless(words.Brief, hasOwnNames) {
+	if !r.groups[words.Brief] && !isNameless(words.Brief, hasOwnNames) {
 		return words
 	}
 	from := int(p.At)
@@ -163,16 +164,22 @@ func (r *traceMachine) pageWords(p *position, at engine.At, hasOwnNames bool) en
 	return words
 }
 
-// pageWords is like [traceMachine.pageWords], for an event of a graph whose edges have no names of their own.
+// pageWords is like [traceMachine.pageWords], for an event of a graph whose edges have no names of their own, or
+// for one that is named after a group of actions.
 func (s *graphMachine) pageWords(p *position, h *graphEvent) engine.Words {
 	words := s.describeEvent(p, h)
 	from := int(p.At)
 	to, ok := s.successor(p, h)
-	if !ok || from < 0 || !isNameless(words.Brief, false) {
+	isDescribed := isNameless(words.Brief, false) || modelGroup.MatchString(words.Brief)
+	if !ok || from < 0 || !isDescribed {
 		return words
 	}
 	step := namelessStep{processLayout: s.layout, changes: s.changesBetween(from, to), hidden: s.hidden, reads: s.reads, source: s.source}
 	step.actor, step.transits = s.layout.interpretStep(stateStep{h.action, step.changes, func() []Var { return s.varsWithoutWrappers(from) }})
-	words.Sentence = cmp.Or(step.describe(), words.Sentence)
+	name := step.describe()
+	if name != "" && modelGroup.MatchString(words.Brief) && words.Sentence != words.Brief { // keep its arguments
+		name += " · " + words.Sentence
+	}
+	words.Sentence = cmp.Or(name, words.Sentence)
 	return words
 }

@@ -52,6 +52,7 @@ func (r *tlcReader) beginRun(b *assignmentBlock) {
 	r.adoptTrailingBlocks()
 	run := &tlcRun{Trace: Trace{Tool: "TLC", Loop: -1}, printed: map[string]string{}}
 	run.Finding, run.temporal = r.messages.takeFinding()
+	run.isOfAction = run.Finding.Kind == Property && !run.temporal
 	r.runs = append(r.runs, run)
 	if first == nil {
 		return

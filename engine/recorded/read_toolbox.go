@@ -42,6 +42,7 @@ func readToolboxCopy(ctx context.Context, in source) ([]*Trace, error) {
 			messages.noteViolation(truncateLineForMatching(line))
 		}
 		t := &Trace{Tool: "TLC", Loop: -1, Finding: messages.next}
+		t.isOfAction = t.Finding.Kind == Property && !messages.temporal
 		var err error
 		if text, err = t.readRecords(ctx, text[start:]); err != nil && len(traces) > 0 {
 			traces[0].warn(fmt.Sprintf("Trace %d of the file and those after it are left out: %v.", len(traces)+1, err))

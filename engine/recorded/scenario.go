@@ -56,6 +56,11 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 		Build:      build,
 		Bounds:     func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
 	}
+	s.ActionViolation = t.actionViolation()
+	s.TabName = t.propertyName()
+	if s.TabName == "" && t.Module != "" { // without a module, the title already is the file's name
+		s.TabName = file
+	}
 	if t.Log {
 		s.Origin = engine.OriginLog
 	}

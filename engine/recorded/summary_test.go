@@ -69,6 +69,22 @@ func TestPagesNameNamelessSteps(t *testing.T) {
 		{name: "with its arguments", input: tlcTrace(": x = 0", "Next(7): x = 1"), want: "x → 1 · Next(7)"},
 		{name: "in a sequence", input: tlcTrace(": q = <<>>", "Next: q = <<3>>", "Next: q = <<>>"), want: "q[1] → 3 | q[1] removed"},
 		{name: "among named steps", input: tlcTrace(": x = 0", "Step: x = 1", "Reset: x = 0", "Next: x = 2"), want: "Step | Reset | x → 2"},
+		{
+			name:  "by a group of the model",
+			input: tlcTrace(": x = 0", "MCNextAsync: x = 1", "MCWrite: x = 2", "MCNextRound(a): x = 3"),
+			want:  "x → 1 | MCWrite | x → 3 · MCNextRound(a)",
+		},
+		{
+			name:  "by a group at several places",
+			input: strings.Replace(tlcTrace(": x = 0", "NextAsync: x = 1", "NextAsync: x = 2"), "line 1, col 1 to line 1", "line 7, col 1 to line 7", 2),
+			want:  "x → 1 | x → 2",
+		},
+		{name: "not an action at one place", input: tlcTrace(": x = 0", "NextRound: x = 1", "NextRound: x = 2"), want: "NextRound | NextRound"},
+		{
+			name:  "not another action at several places",
+			input: strings.Replace(tlcTrace(": x = 0", "Receive: x = 1", "Receive: x = 2"), "line 1, col 1 to line 1", "line 7, col 1 to line 7", 2),
+			want:  "Receive | Receive",
+		},
 	} {
 		run := replayed(openInput(t, c.input))
 		if got := repeat(run.Len(), " | ", func(i int) string { return run.PageWords(i + 1).Sentence }); got != c.want {
@@ -85,6 +101,23 @@ func TestNamelessStepsKeepTheirLabelsInExports(t *testing.T) {
 		if isPage := f.Name == "html"; got != isPage {
 			t.Errorf("%s has the name that pages make up: %t, want %t", f.Name, got, isPage)
 		}
+	}
+}
+
+func TestPagesNameEdgesOfAGroup(t *testing.T) {
+	s := openText(t, `strict digraph DiskGraph {
+subgraph cluster_graph {
+1 [label="x = 0",style = filled]
+1 -> 2 [label="MCNextAsync"];
+2 [label="x = 1"];
+1 -> 3 [label="NextRound"];
+3 [label="x = 2"];
+}
+}`)
+	can, _ := engine.Replay(s.Default().Machine(), nil).PageNext(0)
+	got := repeat(len(can), " | ", func(i int) string { return can[i].Words.Sentence })
+	if want := "x → 1 | NextRound"; got != want {
+		t.Errorf("the edges are called %q, want %q", got, want)
 	}
 }
 

@@ -32,6 +32,8 @@ type Trace struct {
 	cut     bool            // states may be missing at the end
 	search  *tlcSearch      // what TLC says of the search that found the run, or nil
 
+	isOfAction bool // the violated property is an action property, whose Finding.Kind is Property
+
 	lacksStatus bool          // it is Apalache's ITF, where only the file name says whether a property is violated
 	reading     string        // how the file was read, if that is part of its ID; see edition
 	isRevised   bool          // its cells or events differ from those in revision 1

@@ -111,7 +111,7 @@ func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
 			if declared[n].NamesFailure {
 				v.Title = declared[n].Name
 			}
-			turns[n] = Event{Name: v.Title, look: failure, note: v.Reason}
+			turns[n] = Event{Name: v.Title, look: failure, note: r.scenario.OnPage(v.Reason)}
 		}
 		return turns
 	}

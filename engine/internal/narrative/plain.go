@@ -78,7 +78,8 @@ func (n Narrative) describeViolations(outlook string) Banner {
 	}
 	switch v, isViolated := r.ViolationAt(n.Step); {
 	case isViolated:
-		b.Headline = markedLine(fix.Bad, sentences.Headline(n.withoutLongFormula(v.Reason), v.Title))
+		reason := n.withoutLongFormula(n.scenario().OnPage(v.Reason))
+		b.Headline = markedLine(fix.Bad, sentences.Headline(reason, v.Title))
 		if first < n.Step {
 			b.Remark = sentences.FirstBroke(first)
 		}
@@ -112,7 +113,7 @@ func (n Narrative) withoutLongFormula(reason string) string {
 func (n Narrative) describeGraphState() Banner {
 	r := n.Account.Run()
 	if v, ok := r.ViolationAt(n.Step); ok {
-		return Banner{Headline: markedLine(fix.Bad, v.Reason+"."), RemarkStep: -1}
+		return Banner{Headline: markedLine(fix.Bad, n.scenario().OnPage(v.Reason)+"."), RemarkStep: -1}
 	}
 	b := Banner{Remark: sentences.Judged(n.scenario().Graph), RemarkStep: n.firstViolation()}
 	switch next, _ := r.Trace.Next(n.Step); {

@@ -199,5 +199,5 @@ func (h *LinkHandler) describeLink(to LinkTarget, err error) string {
 	}
 	a := resolve.Address(h.Replays, to.State).Shown
 	step, last := stepview.NewRun(h.Places, h.Replays, a, h.Failures.Record).CountSteps()
-	return fmt.Sprintf("It leads to step %d of %d of %s, %s.", step, last, a.Scenario.Issue, a.Scenario.Title)
+	return fmt.Sprintf("It leads to step %d of %d of %s, %s.", step, last, a.Scenario.Issue, a.Scenario.OnPage(a.Scenario.Title))
 }

@@ -89,7 +89,7 @@ func newDiagramColumn(r *Run, lanes []string, s spacetime.Step) column {
 	}
 	c.messages = append(c.messages, networkMessageLines(r, s.N)...)
 	for _, v := range r.analysis.Violations(s.N) {
-		c.violations = append(c.violations, cmp.Or(v.Reason, "Violated: "+v.Title))
+		c.violations = append(c.violations, cmp.Or(r.addr.Scenario.OnPage(v.Reason), "Violated: "+v.Title))
 	}
 	return c
 }

@@ -16,6 +16,7 @@ import (
 // File holds the parts around the stage of an opened file.
 type File struct {
 	step      int
+	group     string             // the group of actions after which the file names the step, or ""
 	property  *engine.Definition // the definition of the property that the file violates, or nil
 	violates  bool               // the step breaks a rule
 	edits     templ.Component    // what the step has changed
@@ -28,6 +29,7 @@ type File struct {
 func newFile(r *Run) *File {
 	f := &File{
 		step:      r.addr.Step,
+		group:     recorded.ActionGroup(r.trace, r.addr.Step),
 		property:  r.addr.Scenario.Definition,
 		violates:  len(r.analysis.NewViolations(r.addr.Step)) > 0,
 		edits:     stage.Edits(r.Stage().Scene.Edits),
@@ -43,6 +45,13 @@ func newFile(r *Run) *File {
 	return f
 }
 
+func (f *File) changesHeading() string {
+	if f.group != "" {
+		return fmt.Sprintf("Step %d (%s) changes", f.step, f.group)
+	}
+	return fmt.Sprintf("Step %d changes", f.step)
+}
+
 // foundSteps are the first steps whose names match the reader's filter.
 type foundSteps struct {
 	steps []button
@@ -54,7 +63,7 @@ func findSteps(r *Run) (found foundSteps) {
 	words := strings.Fields(strings.ToLower(r.addr.Look.Filter))
 	for n := 1; n <= r.trace.Len() && len(words) > 0; n++ {
 		name := briefStepName(r.addr.Scenario, r.trace, n)
-		if !containsAny(name, words) {
+		if !containsAny(name, words) && !containsAny(recorded.ActionGroup(r.trace, n), words) {
 			continue
 		}
 		if len(found.steps) == most {

@@ -92,6 +92,12 @@ var rulesByOutcome = map[engine.Outcome]rule{
 // newRule returns the status of the setup's i-th property at the step shown.
 func newRule(run *Run, i int) rule {
 	v := run.trace.Steps[run.addr.Step].Verdicts[i]
+	if run.addr.Scenario.ActionViolation != "" && v.Outcome != engine.Broken {
+		// JSON has an action property as a liveness property, but the checker has passed each step before the last.
+		v.Kind = engine.KindAlways
+		v.Outcome = engine.Holds
+		v.Reason = ""
+	}
 	r := rulesByOutcome[v.Outcome]
 	r.Step = -1
 	if v.Inapplicable != "" { // its title says why
@@ -100,7 +106,7 @@ func newRule(run *Run, i int) rule {
 	if v.Kind == engine.KindReachable {
 		return r
 	}
-	r.Reason = v.Reason
+	r.Reason = run.addr.Scenario.OnPage(v.Reason)
 	if v.Unpromised && v.Outcome == engine.Broken {
 		r.Mark = "○"
 		r.Tone = fix.Neutral

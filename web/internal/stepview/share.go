@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -143,7 +144,8 @@ func otherTracesNotice(r *Run) page.Notice {
 	choice := page.Notice{Text: "Choose another trace"}
 	for i := max(0, current-around); i < min(len(s.Traces), current+around); i++ {
 		t := s.Traces[i]
-		choice.Links = append(choice.Links, page.NavLink{Label: fmt.Sprintf("Trace %d: %s", i+1, t.Title), Href: r.places.Path("/s/" + t.ID)})
+		label := fmt.Sprintf("Trace %d: %s", i+1, cmp.Or(t.ActionViolation, t.Title))
+		choice.Links = append(choice.Links, page.NavLink{Label: label, Href: r.places.Path("/s/" + t.ID)})
 	}
 	return choice
 }

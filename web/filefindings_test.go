@@ -1,0 +1,77 @@
+package web_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// A step that is named after a group of actions is described, and the group's name stays on its page.
+func TestGroupOfActionsStaysWithinReach(t *testing.T) {
+	const group, described = "MCNextAsync", "a receives Ack from b"
+	path, read := misreadFile(t, "action-groups.out")
+	page := read(path + "?k=6")
+	if got := text(headlineOf(page)); !strings.HasSuffix(got, described) {
+		t.Errorf("the headline is %q, want it to end in %q", got, described)
+	}
+	if got := text(htmlBetween(page, `aria-label="changes"`, "</h2>")); !strings.Contains(got, group) {
+		t.Errorf("the changes have the heading %q, want %s in it", got, group)
+	}
+	found := htmlBetween(read(path+"/go?k=0&filter=unreliable&to=filter"), `id="found-steps"`, "</p>")
+	if got := strings.Join(captures(found, `data-step="(\d+)"`), " "); got != "3" {
+		t.Errorf("the filter finds MCNextUnreliable in the steps %q, want 3", got)
+	}
+	saved := htmlBetween(read(path+"/export?format=html"), `<li id="s6">`, "</li>")
+	link, below, _ := strings.Cut(saved, "</a>")
+	if !strings.HasSuffix(link, described) {
+		t.Errorf("a saved page lists the step as %q, want %q", text(link), described)
+	}
+	if !strings.Contains(below, group) {
+		t.Errorf("a saved page has %q below the step, want %s", text(below), group)
+	}
+}
+
+func TestActionPropertyIsBlamedOnItsStep(t *testing.T) {
+	const onPages, inFiles = "Step 2 violates EpochGrows.", "The run ends in step 2. That violates EpochGrows."
+	h := taking(t, nil)
+	twoTraces := strings.Repeat(trace(t, "misread/action-property.out"), 2)
+	path, _, _ := strings.Cut(give(t, h, "/import", "", "", twoTraces).Header.Get("Location"), "?")
+	for link, isPage := range map[string]bool{
+		"?k=2":                true,
+		"/embed?k=2":          true,
+		"/export?format=html": true,
+		"/export?format=text": false,
+		"/export?format=json": false,
+	} {
+		got := body(t, get(h, path+link))
+		if has := strings.Contains(got, onPages); has != isPage {
+			t.Errorf("%s says %q: %t, want %t", link, onPages, has, isPage)
+		}
+		// A saved page also has the facts of the text export, from which it is opened again.
+		got = regexp.MustCompile(`(?s)<dl.*?</dl>`).ReplaceAllString(got, "")
+		if has := strings.Contains(got, "The run ends in step 2"); has == isPage {
+			t.Errorf("%s says %q: %t, want %t", link, inFiles, has, !isPage)
+		}
+	}
+}
+
+func TestActionPropertyIsNoLivenessProperty(t *testing.T) {
+	for name, want := range map[string]bool{"../token-picture.out": true, "action-property.out": false} {
+		path, read := misreadFile(t, name)
+		if got := strings.Contains(read(path+"?k=1"), "This is a liveness property"); got != want {
+			t.Errorf("the page of %s speaks of liveness: %t, want %t", name, got, want)
+		}
+	}
+}
+
+func TestTabNamesThePropertyOrTheFile(t *testing.T) {
+	h := taking(t, nil)
+	violation := trace(t, "misread/action-groups.out")
+	deadlock := strings.Replace(violation, "Invariant CopiesAgree is violated", "Deadlock reached", 1)
+	for content, want := range map[string]string{violation: "CopiesAgree · MC, step 2", deadlock: "run.txt · MC, step 2"} {
+		path, _, _ := strings.Cut(give(t, h, "/import", "", "", content).Header.Get("Location"), "?")
+		if got := htmlBetween(body(t, get(h, path+"?k=2")), "<title>", "</title>"); !strings.HasPrefix(got, want) {
+			t.Errorf("the title is %q, want it to begin with %q", got, want)
+		}
+	}
+}

@@ -1,7 +1,6 @@
 package web_test
 
 import (
-	"regexp"
 	"strings"
 	"testing"
 )
@@ -37,7 +36,7 @@ func TestActionPropertyIsBlamedOnItsStep(t *testing.T) {
 	twoTraces := strings.Repeat(trace(t, "misread/action-property.out"), 2)
 	path, _, _ := strings.Cut(give(t, h, "/import", "", "", twoTraces).Header.Get("Location"), "?")
 	for link, isPage := range map[string]bool{
-		"?k=2":                true,
+		"":                    true,
 		"/embed?k=2":          true,
 		"/export?format=html": true,
 		"/export?format=text": false,
@@ -45,12 +44,10 @@ func TestActionPropertyIsBlamedOnItsStep(t *testing.T) {
 	} {
 		got := body(t, get(h, path+link))
 		if has := strings.Contains(got, onPages); has != isPage {
-			t.Errorf("%s says %q: %t, want %t", link, onPages, has, isPage)
+			t.Errorf("%q says %q: %t, want %t", link, onPages, has, isPage)
 		}
-		// A saved page also has the facts of the text export, from which it is opened again.
-		got = regexp.MustCompile(`(?s)<dl.*?</dl>`).ReplaceAllString(got, "")
 		if has := strings.Contains(got, "The run ends in step 2"); has == isPage {
-			t.Errorf("%s says %q: %t, want %t", link, inFiles, has, !isPage)
+			t.Errorf("%q says %q: %t, want %t", link, inFiles, has, !isPage)
 		}
 	}
 }

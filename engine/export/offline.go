@@ -142,23 +142,29 @@ func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
 		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, options))
 	}
 	if r.at.Scenario.FromFile() {
-		steps = withPageSentences(r.Trace, steps)
+		steps = r.inPageWords(steps)
 	}
 	saved.Lanes[0].Steps = steps
 	p.Versions = []version{saved}
 }
 
-// withPageSentences returns the steps of an opened file as pages name them. If a page has its own name for a step,
-// the words of the file become the step's first remark.
-func withPageSentences(t engine.Trace, steps []sheetStep) []sheetStep {
-	steps = slices.Clone(steps)
-	for i, s := range steps {
-		if onPage := t.PageWords(s.n).Sentence; onPage != t.Words(s.n).Sentence {
-			steps[i].says = sentences.Escape(onPage)
-			steps[i].remarks = append([]string{s.says}, s.remarks...)
+// inPageWords returns the steps of an opened file as pages word them. If a page has its own name for a step, the
+// words of the file become the step's first remark.
+func (r *replayedRun) inPageWords(steps []sheetStep) []sheetStep {
+	var all []sheetStep
+	for _, inFile := range steps {
+		step := inFile
+		step.remarks = nil
+		if name := r.Trace.PageWords(step.n).Sentence; name != r.Trace.Words(step.n).Sentence {
+			step.says = sentences.Escape(name)
+			step.remarks = []string{inFile.says}
 		}
+		for _, remark := range inFile.remarks {
+			step.remarks = append(step.remarks, r.at.Scenario.OnPage(remark))
+		}
+		all = append(all, step)
 	}
-	return steps
+	return all
 }
 
 // pair returns the address of two compared runs, or nil if there is only one.

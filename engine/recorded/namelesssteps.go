@@ -64,6 +64,9 @@ func (s namelessStep) describeTransit(phase engine.Phase) string {
 // describeChange names the step by its most telling change.
 func (s namelessStep) describeChange() string {
 	c := slices.MinFunc(s.changes, func(a, b change) int { return s.rankChange(a) - s.rankChange(b) })
+	if name := s.describeChannelChange(c); name != "" {
+		return name
+	}
 	process := ""
 	pair := memberPair{before: c.before.Expanded(), after: c.after.Expanded()}
 	if changed := s.changedProcesses([]change{c}); len(changed) > 0 {
@@ -79,6 +82,35 @@ func (s namelessStep) describeChange() string {
 		return ""
 	}
 	return process + s.describeFirstChange(c.name, pair)
+}
+
+// describeChannelChange names a message that is added to a channel or removed from it, such as one that waits in its
+// sender's buffer. It returns "" for any other change.
+func (s namelessStep) describeChannelChange(c change) string {
+	ch := s.channels[c.name]
+	if ch == nil {
+		return ""
+	}
+	came, went := s.addedAndRemovedMessages(ch, c)
+	switch {
+	case len(came) > 0:
+		return describeWithEnds(came[0]) + " added to " + c.name
+	case len(went) > 0:
+		return describeWithEnds(went[0]) + " removed from " + c.name
+	}
+	return ""
+}
+
+// describeWithEnds returns words such as "Vote from s1 to s2".
+func describeWithEnds(l channelMessage) string {
+	words := shortenText(messageLabel(l.body), maxSummary)
+	if l.from != "" {
+		words += " from " + l.from
+	}
+	if l.to != "" {
+		words += " to " + l.to
+	}
+	return words
 }
 
 // describeFirstChange returns the first change inside a value in a few words, without the old value.

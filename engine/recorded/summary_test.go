@@ -61,6 +61,11 @@ func TestPagesNameNamelessSteps(t *testing.T) {
 			want: "a sends Vote to b | b receives Vote from a",
 		},
 		{
+			name: "by a message that nobody receives", input: "misread/action-groups.out",
+			want: "MCWrite(a) | a sends Push to b | Push from a to b removed from msgs | " +
+				"a sends Push to b | b receives Push from a | a receives Ack from b",
+		},
+		{
 			name:  "not by a counter of steps",
 			input: tlcTrace(": n = 0; s = {}", "Next: n = 1; s = {3}", "Next: n = 2; s = {}", "Next: n = 3; s = {}"),
 			want:  "3 added to s | 3 removed from s | n → 3",
@@ -76,13 +81,13 @@ func TestPagesNameNamelessSteps(t *testing.T) {
 		},
 		{
 			name:  "by a group at several places",
-			input: strings.Replace(tlcTrace(": x = 0", "NextAsync: x = 1", "NextAsync: x = 2"), "line 1, col 1 to line 1", "line 7, col 1 to line 7", 2),
+			input: strings.Replace(tlcTrace(": x = 0", "NextAsync: x = 1", "NextAsync: x = 2"), "line 1, col 1 to line 1", "line 7, col 1 to line 7", 1),
 			want:  "x → 1 | x → 2",
 		},
 		{name: "not an action at one place", input: tlcTrace(": x = 0", "NextRound: x = 1", "NextRound: x = 2"), want: "NextRound | NextRound"},
 		{
 			name:  "not another action at several places",
-			input: strings.Replace(tlcTrace(": x = 0", "Receive: x = 1", "Receive: x = 2"), "line 1, col 1 to line 1", "line 7, col 1 to line 7", 2),
+			input: strings.Replace(tlcTrace(": x = 0", "Receive: x = 1", "Receive: x = 2"), "line 1, col 1 to line 1", "line 7, col 1 to line 7", 1),
 			want:  "Receive | Receive",
 		},
 	} {

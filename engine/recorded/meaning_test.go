@@ -91,3 +91,15 @@ func TestChangesBeginWithWhatThePropertyReads(t *testing.T) {
 		t.Errorf("the changes are those of %q, want %q", got, want)
 	}
 }
+
+func TestNamelessStepIsNamedByWhatThePropertyReadsFirst(t *testing.T) {
+	const module = "---- MODULE M ----\nVARIABLES a, z\nSafe == z = 0 \\/ a = 0\n===="
+	trace := tlcTrace(": a = 0; z = 0", "MCNextAsync: a = 1; z = 1")
+	s, err := recorded.Open([]recorded.File{{Content: []byte(trace)}, {Content: []byte(module)}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, want := replayed(s).PageWords(1).Sentence, "z → 1"; got != want {
+		t.Errorf("the step is called %q, want %q", got, want)
+	}
+}

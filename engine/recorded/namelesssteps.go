@@ -140,11 +140,12 @@ func (s namelessStep) describeFirstChange(path string, m memberPair) string {
 // rankChange orders changes by how much they say about a step, the most telling first.
 func (s namelessStep) rankChange(c change) int {
 	isOwn := s.isPerProcess[c.name]
+	read := slices.Index(s.reads, s.wrappers.originalVariable(c.name))
 	switch {
 	case s.channels[c.name] != nil:
 		return 5
-	case slices.Contains(s.reads, s.wrappers.originalVariable(c.name)):
-		return 0
+	case read >= 0:
+		return read - len(s.reads)
 	case c.name == "pc" || isRoleVariable(c.name):
 		return 1
 	case isOwn && s.forms()[c.name].depth == 0:

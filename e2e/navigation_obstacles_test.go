@@ -3,15 +3,19 @@
 package e2e_test
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"io"
 	"log"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
 	"path"
+	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 )
@@ -19,11 +23,18 @@ import (
 // An obstacle answers a request in the server's place, and reports whether it has.
 type obstacle func(w http.ResponseWriter, r *http.Request) bool
 
-// A gateway is a proxy that can put an obstacle between a browser and the server.
+// A gateway is a proxy that can put an obstacle between a browser and the server. Like a CDN, it has a cache
+// in front of the obstacle, which ignores a request's query and its Cache-Control.
 type gateway struct {
 	base         string
+	cache        sync.Map // the header and body of each stored answer, as a *cachedAnswer by its path
 	obstacle     atomic.Pointer[obstacle]
 	closeSockets context.CancelFunc // those that were opened before the first obstacle
+}
+
+type cachedAnswer struct {
+	header http.Header
+	body   []byte
 }
 
 func newGateway(t *testing.T, server string) *gateway {
@@ -36,7 +47,11 @@ func newGateway(t *testing.T, server string) *gateway {
 	forward.ErrorLog = log.New(io.Discard, "", 0)
 	unhindered, cancel := context.WithCancel(t.Context())
 	g := &gateway{closeSockets: cancel}
+	forward.ModifyResponse = g.store
 	front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if g.answerFromCache(w, r) {
+			return
+		}
 		answers := g.obstacle.Load()
 		if answers == nil {
 			forward.ServeHTTP(w, r.WithContext(unhindered))
@@ -50,6 +65,37 @@ func newGateway(t *testing.T, server string) *gateway {
 	})
 	g.base = front.URL
 	return g
+}
+
+// store puts an answer into the cache, unless the server forbids that.
+func (g *gateway) store(answer *http.Response) error {
+	if answer.Request.Method != http.MethodGet || answer.StatusCode != http.StatusOK {
+		return nil
+	}
+	directives := answer.Header.Get("Cache-Control")
+	if strings.Contains(directives, "no-cache") || strings.Contains(directives, "no-store") {
+		return nil
+	}
+	defer answer.Body.Close()
+	body, err := io.ReadAll(answer.Body)
+	if err != nil {
+		return err
+	}
+	answer.Body = io.NopCloser(bytes.NewReader(body))
+	g.cache.Store(answer.Request.URL.Path, &cachedAnswer{header: answer.Header.Clone(), body: body})
+	return nil
+}
+
+// answerFromCache sends the stored answer to a request, and reports whether there is one.
+func (g *gateway) answerFromCache(w http.ResponseWriter, r *http.Request) bool {
+	stored, _ := g.cache.Load(r.URL.Path)
+	answer, ok := stored.(*cachedAnswer)
+	if !ok {
+		return false
+	}
+	maps.Copy(w.Header(), answer.header)
+	_, _ = w.Write(answer.body) // the browser may have left
+	return true
 }
 
 func (g *gateway) put(o obstacle) {
@@ -168,7 +214,8 @@ func TestExpiredLoginInClass(t *testing.T) {
 	student.shows("3")
 }
 
-// A 502 is a passing outage: the page stays, and takes the step when the server is back.
+// A 502 is a passing outage: the page stays, and takes the step when the server is back. Meanwhile the
+// gateway's cache still answers for the page's scripts, which must not count as the server's return.
 func TestBadGatewayWaits(t *testing.T) {
 	t.Parallel()
 	g := newGateway(t, common(t))

@@ -132,14 +132,16 @@ function set(met) {
 export const wait = (ms) => new Promise((done) => setTimeout(done, ms * (0.7 + 0.6 * Math.random())));
 
 /**
- * Requests this script, and returns the obstacle that the answer shows. The server never redirects or refuses that
- * request, so such an answer comes from a proxy.
+ * Requests the page Help, and returns the obstacle that the answer shows. The server never redirects or refuses that
+ * request, so such an answer comes from a proxy. A static file would not do, because a proxy may answer from its
+ * cache. Nor would /healthz, which operators often exempt from their login.
  * @returns {Promise<Obstacle>}
  */
 async function probe() {
   try {
     const signal = AbortSignal.timeout(3000);
-    const answer = await fetch(import.meta.url, { method: "HEAD", cache: "no-store", redirect: "manual", signal });
+    const help = new URL("../help", import.meta.url); // scripts are served from /static/, below the base path
+    const answer = await fetch(help, { method: "HEAD", cache: "no-store", redirect: "manual", signal });
     if (answer.type === "opaqueredirect" || signInStatuses.includes(answer.status)) return "sign-in";
     return answer.status < 500 ? "" : "outage"; // a proxy answers 502 for a server that is away
   } catch {

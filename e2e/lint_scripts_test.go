@@ -15,7 +15,7 @@ import (
 	"testing"
 )
 
-// uncheckedScripts are the scripts that are older than the linter and the type
+// uncheckedScripts are the scripts that are older than the linter, the formatter and the type
 // checker. This list only shrinks.
 var uncheckedScripts = []string{
 	"engine/export/offline.js",
@@ -32,7 +32,7 @@ var uncheckedScripts = []string{
 // This list only shrinks.
 var uncheckedSheets = []string{"static/css/stage/widths.css"}
 
-// TestScripts runs the linter and the type checker on all scripts, and the linter and the formatter on the
+// TestScripts runs the linter, the formatter and the type checker on all scripts, and the first two on the
 // style sheets of static. It also looks for features that old browsers lack, and for code that stripping or
 // bundling would change. It needs no browser.
 func TestScripts(t *testing.T) {
@@ -61,6 +61,8 @@ export function hasTitle(title) {
 		{"lint.js", "===", "==", "noDoubleEquals"},
 		{"wrongtype.js", "{string}", "{number}", "TS2367"},
 		{"notype.js", "@param {string} title", "", "TS7006"},
+		{"declarations.js", "return root.title === title;", "const a = root.title,\n    b = title;\n  return a === b;", "useSingleVarDeclarator"},
+		{"unformatted.js", " === ", "===", "format"},
 	}
 	for _, c := range cases {
 		source := strings.Replace(good, c.old, c.new, 1)
@@ -143,7 +145,7 @@ func checkScripts(t *testing.T, folder string) error {
 	var faults []error
 	for _, args := range [][]string{
 		slices.Concat([]string{npmPath(t, biomeScript), "lint", "--error-on-warnings", "--colors=off", "bundling.mjs"}, scripts, sheets),
-		append([]string{npmPath(t, biomeScript), "format", "--colors=off"}, sheets...),
+		slices.Concat([]string{npmPath(t, biomeScript), "format", "--colors=off", "bundling.mjs"}, scripts, sheets),
 		{npmPath(t, tscScript), "--project", "."},
 	} {
 		cmd := exec.CommandContext(t.Context(), "node", args...)

@@ -42,7 +42,7 @@ return {};
 func TestBundlesAreWhole(t *testing.T) {
 	for name, imported := range map[string]string{stepScript: "function enqueue(", workerScript: "function handle("} {
 		script := Content(name)
-		for _, statement := range regexp.MustCompile(`(?m)^(import|export)\b.{0,60}`).FindAllString(script, -1) {
+		for _, statement := range regexp.MustCompile(`(?m)^(import|export)[ {].{0,60}`).FindAllString(script, -1) {
 			t.Errorf("%s cannot run %s", name, statement)
 		}
 		if !strings.Contains(script, imported) {

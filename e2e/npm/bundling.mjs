@@ -17,7 +17,9 @@ const parse = (text) => ts.createSourceFile("script.js", text, ts.ScriptTarget.L
 function childrenOf(node) {
   /** @type {ts.Node[]} */
   const children = [];
-  node.forEachChild((child) => { children.push(child); });
+  node.forEachChild((child) => {
+    children.push(child);
+  });
   return children;
 }
 
@@ -30,8 +32,13 @@ function treeOf(node) {
   if (ts.isJSDoc(node)) return "";
   if (ts.isStringLiteral(node) && /^\.\.?\//.test(node.text)) return fileOf(node.text);
   if (ts.isToken(node)) return node.getText();
-  const parts = node.getChildren().flatMap((child) => (child.kind === ts.SyntaxKind.SyntaxList ? child.getChildren() : child));
-  return `${node.kind}(${parts.filter((part) => !isExportKeyword(part)).map(treeOf).filter(Boolean)})`;
+  const parts = node
+    .getChildren()
+    .flatMap((child) => (child.kind === ts.SyntaxKind.SyntaxList ? child.getChildren() : child));
+  return `${node.kind}(${parts
+    .filter((part) => !isExportKeyword(part))
+    .map(treeOf)
+    .filter(Boolean)})`;
 }
 
 /** Returns "page.js" for "../base/page.js" and "./page.3fa9c2d1.js". @param {string} path */
@@ -45,9 +52,21 @@ const isExportKeyword = (node) => node.kind === ts.SyntaxKind.ExportKeyword;
  * @param {ts.Statement} statement
  */
 function exportsOf(statement) {
-  if (ts.isExportDeclaration(statement)) return statement.getText().match(/^export\{\w+ as (\w+)\};$/)?.slice(1) ?? [];
+  if (ts.isExportDeclaration(statement)) {
+    return (
+      statement
+        .getText()
+        .match(/^export\{\w+ as (\w+)\};$/)
+        ?.slice(1) ?? []
+    );
+  }
   if (ts.isVariableStatement(statement) && statement.declarationList.declarations.length > 1) return [];
-  return statement.getText().match(/^export (?:const|class|function|async function) ([\w$]+)[ (]/)?.slice(1) ?? [];
+  return (
+    statement
+      .getText()
+      .match(/^export (?:const|class|function|async function) ([\w$]+)[ (]/)
+      ?.slice(1) ?? []
+  );
 }
 
 /** @param {ts.Node} node */
@@ -61,7 +80,10 @@ const beginsLine = (node) => node.getSourceFile().getLineAndCharacterOfPosition(
  */
 function* importFaults(node, sources, importer) {
   const [, list = "", path] = node.getText().match(/^import (?:\{([^}]*)\} from )?"(\.[^"]+)";$/) ?? [];
-  const items = list.split(",").map((item) => item.trim()).filter(Boolean);
+  const items = list
+    .split(",")
+    .map((item) => item.trim())
+    .filter(Boolean);
   if (!path || !beginsLine(node) || !items.every((item) => /^[\w$]+( as [\w$]+)?$/.test(item))) {
     yield { node, message: 'unknown form: begin a line with import "./x.js"; or import { a, b as c } from "./x.js";' };
     return;
@@ -101,7 +123,9 @@ function* formFaults(source, sources, url) {
     if (/^export\b/.test(node.getText()) && !isKnownExport) {
       yield { node, message: "unknown form: begin a line with export and a function, a class or one constant" };
     }
-    if (awaitsOutsideFunctions(node)) yield { node, message: "unknown form: a bundled module can await only in a function" };
+    if (awaitsOutsideFunctions(node)) {
+      yield { node, message: "unknown form: a bundled module can await only in a function" };
+    }
   }
 }
 
@@ -114,7 +138,9 @@ function* formFaults(source, sources, url) {
  */
 function* changes(pass, before, after) {
   const node = before.find((statement, i) => !after[i] || treeOf(statement) !== treeOf(after[i]));
-  if (node) yield { node, message: `changed by ${pass}: look for a literal that has several lines, or looks like a comment` };
+  if (node) {
+    yield { node, message: `changed by ${pass}: look for a literal that has several lines, or looks like a comment` };
+  }
 }
 
 /**
@@ -140,13 +166,20 @@ function* treeFaults({ stripped, bundle }, source) {
   const code = source.statements.filter((node) => !ts.isImportDeclaration(node) && !ts.isExportDeclaration(node));
   yield* changes("bundling", code, body);
   if (body.findIndex(ts.isReturnStatement) !== code.length) {
-    yield { node: source.endOfFileToken, message: "changed by bundling: the module does not end here. Does a line break follow?" };
+    yield {
+      node: source.endOfFileToken,
+      message: "changed by bundling: the module does not end here. Does a line break follow?",
+    };
   }
 }
 
 /** @type {Script[]} */
 const scripts = JSON.parse(ts.sys.readFile("scripts.json") ?? "");
-const parsed = scripts.map((script) => ({ script, url: new URL(script.file, "file:///"), source: parse(script.source) }));
+const parsed = scripts.map((script) => ({
+  script,
+  url: new URL(script.file, "file:///"),
+  source: parse(script.source),
+}));
 const sources = new Map(parsed.map(({ url, source }) => [url.href, source]));
 for (const { script, url, source } of parsed) {
   const refused = [...formFaults(source, sources, url)];

@@ -1,7 +1,16 @@
 // Shows saved notes one at a time, and plays the steps that lead to each.
 import { isWithin } from "../../static/js/base/focus.js";
 import { showStep } from "../../static/js/motion/motion.js";
-import { allowsMotion, attach, chapterPace, prepareStep, showState, start, stop, wait } from "../../static/js/play/player.js";
+import {
+  allowsMotion,
+  attach,
+  chapterPace,
+  prepareStep,
+  showState,
+  start,
+  stop,
+  wait,
+} from "../../static/js/play/player.js";
 import { $, each, listenForKeys, markup, runs, setFragment } from "./shell.js";
 
 /** @type {(note: Element, selector: string) => HTMLElement} */
@@ -9,7 +18,8 @@ const partOf = (note, selector) => /** @type {HTMLElement} */ (note.querySelecto
 
 const notes = each(".note");
 const own = notes.map((note) => ({ h: partOf(note, ".banner").innerHTML, p: partOf(note, ".drawing").innerHTML }));
-let at = 0, shownStep = 0;
+let at = 0;
+let shownStep = 0;
 
 /** Returns the number of steps that lead to the note that is shown. */
 const wayLength = () => runs[at].steps.length;
@@ -43,7 +53,9 @@ function draw(step) {
   const ahead = step - shownStep;
   shownStep = step;
   partOf(notes[at], ".banner").innerHTML = part("h");
-  showStep(() => { partOf(notes[at], ".drawing").innerHTML = part("p"); }, ahead);
+  showStep(() => {
+    partOf(notes[at], ".drawing").innerHTML = part("p");
+  }, ahead);
   showState();
 }
 

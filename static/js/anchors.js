@@ -46,7 +46,9 @@ function originIn(parent) {
  * @param {number} height
  */
 function place(owner, property, control, width, height) {
-  const at = control.getBoundingClientRect(), origin = originIn(owner), room = document.documentElement;
+  const at = control.getBoundingClientRect();
+  const origin = originIn(owner);
+  const room = document.documentElement;
   const left = fit([at.left, at.right - width], width, room.clientWidth);
   const top = fit([at.bottom + gap, at.top - gap - height], height, innerHeight);
   owner.style.setProperty(property, `${top - origin.top}px auto auto ${left - origin.left}px`);
@@ -62,7 +64,8 @@ function placeAll() {
     if (opener) place(menu, "--menu-inset", opener, menu.offsetWidth, menu.offsetHeight);
   }
   for (const control of all(":is(dfn[aria-description],[data-tip]):is(:hover,:focus)")) {
-    const tip = getComputedStyle(control, "::after"), height = parseFloat(tip.height);
+    const tip = getComputedStyle(control, "::after");
+    const height = parseFloat(tip.height);
     if (tip.position === "fixed" && height) place(control, "--tip-inset", control, parseFloat(tip.width), height);
   }
   changes.takeRecords(); // these are its own
@@ -77,9 +80,15 @@ function schedule() {
 // A step removes the properties, and a menu that is filled changes its size.
 const changes = new MutationObserver(schedule);
 changes.observe(document, { subtree: true, childList: true, attributes: true });
-for (const type of ["click", "toggle", "pointerover", "focusin", "scroll", "resize"]) addEventListener(type, schedule, true);
-addEventListener("click", ({ target }) => {
-  const control = target instanceof Element && target.closest("[popovertarget]");
-  if (control) openers.set(control.getAttribute("popovertarget"), control);
-}, true);
+for (const type of ["click", "toggle", "pointerover", "focusin", "scroll", "resize"]) {
+  addEventListener(type, schedule, true);
+}
+addEventListener(
+  "click",
+  ({ target }) => {
+    const control = target instanceof Element && target.closest("[popovertarget]");
+    if (control) openers.set(control.getAttribute("popovertarget"), control);
+  },
+  true,
+);
 schedule();

@@ -59,9 +59,12 @@ button.hidden = false;
 button.addEventListener("click", finishMotion, { capture: true }); // before the click starts a step
 
 // On a phone the stage is below the first screen, so it waits until it is seen.
-const sight = new IntersectionObserver((entries) => {
-  if (!entries.some((entry) => entry.isIntersecting)) return;
-  sight.disconnect();
-  if (!hasBegun) demo.play();
-}, { threshold: 0.5 });
+const sight = new IntersectionObserver(
+  (entries) => {
+    if (!entries.some((entry) => entry.isIntersecting)) return;
+    sight.disconnect();
+    if (!hasBegun) demo.play();
+  },
+  { threshold: 0.5 },
+);
 if (allowsMotion()) sight.observe(view);

@@ -39,7 +39,9 @@ async function take(field, entries) {
     () => null,
   );
   if (!files || files.length > mostFiles) {
-    field.setCustomValidity(files ? `These are more than ${mostFiles} files. Drop only those that matter.` : "A file cannot be read.");
+    field.setCustomValidity(
+      files ? `These are more than ${mostFiles} files. Drop only those that matter.` : "A file cannot be read.",
+    );
     field.reportValidity();
     field.setCustomValidity("");
     return;

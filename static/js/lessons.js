@@ -7,6 +7,12 @@ addEventListener("pageshow", () => {
   for (const lesson of document.querySelectorAll("#lessons .item")) {
     const left = findBookmark(lesson.getAttribute("href") ?? "");
     if (!(left && left.number > 1)) continue;
-    lesson.after(Object.assign(document.createElement("a"), { className: "btn resume", href: left.link, textContent: `Continue at chapter ${left.number}` }));
+    lesson.after(
+      Object.assign(document.createElement("a"), {
+        className: "btn resume",
+        href: left.link,
+        textContent: `Continue at chapter ${left.number}`,
+      }),
+    );
   }
 });

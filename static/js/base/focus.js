@@ -6,8 +6,20 @@ const choices = "select, input:not([type=checkbox])";
 const pressables = "button, summary, input, select";
 
 let isFromPointer = false;
-addEventListener("pointerdown", () => { isFromPointer = true; }, true);
-addEventListener("keydown", ({ key }) => { isFromPointer &&= key !== "Tab"; }, true);
+addEventListener(
+  "pointerdown",
+  () => {
+    isFromPointer = true;
+  },
+  true,
+);
+addEventListener(
+  "keydown",
+  ({ key }) => {
+    isFromPointer &&= key !== "Tab";
+  },
+  true,
+);
 
 /** Reports whether an event's target is in an element of a selector. @param {Event} event @param {string} selector */
 export const isWithin = ({ target }, selector) => target instanceof Element && target.closest(selector) !== null;

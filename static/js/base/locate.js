@@ -5,7 +5,9 @@ export const places = ".event-slot, #go-back, #go-forward, .turns > .previous, .
 
 /** Returns what tells a control without an ID from its neighbours. @param {Element} control */
 function nameOf(control) {
-  const names = ["aria-label", "data-moment", "data-blocked", "data-step", "value"].map((name) => control.getAttribute(name));
+  const names = ["aria-label", "data-moment", "data-blocked", "data-step", "value"].map((name) =>
+    control.getAttribute(name),
+  );
   return names.find((name) => name !== null) ?? control.textContent;
 }
 
@@ -19,8 +21,11 @@ export function locate(control) {
   if (turn) return () => document.querySelector(turn);
   const { id } = control.closest(places) ?? control;
   if (id) return () => document.getElementById(id);
-  const scope = control.closest("[id]")?.id ?? "", name = nameOf(control), tag = control.localName;
-  const namesakes = () => [...(document.getElementById(scope)?.querySelectorAll(tag) ?? [])].filter((other) => nameOf(other) === name);
+  const scope = control.closest("[id]")?.id ?? "";
+  const name = nameOf(control);
+  const tag = control.localName;
+  const namesakes = () =>
+    [...(document.getElementById(scope)?.querySelectorAll(tag) ?? [])].filter((other) => nameOf(other) === name);
   const index = namesakes().indexOf(control);
   return () => namesakes()[index] ?? null;
 }

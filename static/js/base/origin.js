@@ -23,7 +23,10 @@ export function withBrowserOrigin(text) {
 
 /** Returns a paragraph that names the remedy. @param {string} purpose what the remedy is for */
 function baseAdvice(purpose) {
-  const flag = Object.assign(document.createElement("code"), { textContent: `--base ${location.origin}`, translate: false });
+  const flag = Object.assign(document.createElement("code"), {
+    textContent: `--base ${location.origin}`,
+    translate: false,
+  });
   const advice = Object.assign(document.createElement("p"), { className: "small dim base-advice" });
   advice.append(`${purpose}, start the server with `, flag);
   return advice;

@@ -8,7 +8,9 @@ const tapDelay = 400; // milliseconds that a browser may take from a lifted fing
 
 /** @type {(() => unknown)[]} */
 const postponed = [];
-let isHeld = false, isMouseDown = false, timer = 0;
+let isHeld = false;
+let isMouseDown = false;
+let timer = 0;
 
 /**
  * Calls redraw at once, or after the click of the control that is being pressed. Calls keep their order.
@@ -40,17 +42,25 @@ export function release(delay = 0) {
 /** @param {Event} event */
 const isOnControl = ({ target }) => target instanceof Element && target.closest(controls) !== null;
 
-addEventListener("pointerdown", (event) => {
-  if (event.button || !isOnControl(event)) return;
-  hold();
-  isMouseDown = event.pointerType === "mouse";
-}, true);
+addEventListener(
+  "pointerdown",
+  (event) => {
+    if (event.button || !isOnControl(event)) return;
+    hold();
+    isMouseDown = event.pointerType === "mouse";
+  },
+  true,
+);
 addEventListener("pointerup", (event) => release(event.pointerType === "mouse" ? 0 : tapDelay), true);
 addEventListener("pointermove", (event) => isMouseDown && !event.buttons && release(), true); // released outside the window
 addEventListener("keydown", (event) => event.key === " " && isOnControl(event) && hold(), true);
 addEventListener("keyup", (event) => event.key === " " && release(), true);
-addEventListener("click", () => {
-  hold();
-  release();
-}, true);
+addEventListener(
+  "click",
+  () => {
+    hold();
+    release();
+  },
+  true,
+);
 for (const type of ["pointercancel", "contextmenu", "blur", "pageshow"]) addEventListener(type, () => release());

@@ -84,7 +84,9 @@ function alongAxis(value, from) {
   const knots = (timelineData().axis ?? "0:0 1:1").split(" ").map((knot) => knot.split(":").map(Number));
   const after = knots.findIndex((knot) => knot[from] > value);
   const i = after < 0 ? knots.length - 1 : Math.max(1, after);
-  const a = knots[i - 1], b = knots[i], to = 1 - from;
+  const a = knots[i - 1];
+  const b = knots[i];
+  const to = 1 - from;
   return a[to] + ((b[to] - a[to]) * (value - a[from])) / (b[from] - a[from] || 1);
 }
 
@@ -104,7 +106,8 @@ function scrub(event) {
   const slider = document.getElementById("slider");
   const box = slider?.parentElement?.getBoundingClientRect();
   if (!(slider instanceof HTMLInputElement) || !box || !slider.offsetWidth) return;
-  const was = slider.value, round = slider.closest(".has-history") ? Math.floor : Math.round;
+  const was = slider.value;
+  const round = slider.closest(".has-history") ? Math.floor : Math.round;
   slider.value = `${round(alongAxis((event.clientX - box.left) / box.width, 1))}`;
   // While inputs wait, the slider lags behind them, so a press on its own step is a move too.
   const mayReturn = event.type !== "pointermove" && document.documentElement.matches("[data-busy~=step]");
@@ -113,7 +116,11 @@ function scrub(event) {
 
 addEventListener("pointerdown", (event) => {
   const { target } = event;
-  isScrubbing = !event.button && target instanceof Element && !target.closest("a,button") && !!target.closest(".lines")?.querySelector("#slider");
+  isScrubbing =
+    !event.button &&
+    target instanceof Element &&
+    !target.closest("a,button") &&
+    !!target.closest(".lines")?.querySelector("#slider");
   if (isScrubbing && event.pointerType === "mouse") scrub(event); // a finger may be about to scroll
 });
 addEventListener("pointermove", (event) => isScrubbing && event.buttons && scrub(event));

@@ -17,25 +17,35 @@ function isOneOff(control) {
 
 /** @param {Element | null} control */
 function rememberClick(control) {
-  if (!control) mayClickAgain = () => true;
-  else if (isOneOff(control)) mayClickAgain = () => false;
-  else {
+  if (!control) {
+    mayClickAgain = () => true;
+  } else if (isOneOff(control)) {
+    mayClickAgain = () => false;
+  } else {
     const find = locate(control);
     mayClickAgain = (target) => find()?.contains(target) ?? false;
   }
 }
 
 // A second press would otherwise select a word, or take the focus.
-addEventListener("mousedown", (event) => {
-  const { target, detail } = event;
-  if (detail > 1 && target instanceof Element && !mayClickAgain(target)) event.preventDefault();
-}, true);
+addEventListener(
+  "mousedown",
+  (event) => {
+    const { target, detail } = event;
+    if (detail > 1 && target instanceof Element && !mayClickAgain(target)) event.preventDefault();
+  },
+  true,
+);
 
-addEventListener("click", (event) => {
-  const { target, detail } = event;
-  if (!(target instanceof Element)) return;
-  if (detail === 1) rememberClick(target.closest(controls));
-  if (detail < 2 || mayClickAgain(target)) return;
-  event.preventDefault();
-  event.stopImmediatePropagation();
-}, true);
+addEventListener(
+  "click",
+  (event) => {
+    const { target, detail } = event;
+    if (!(target instanceof Element)) return;
+    if (detail === 1) rememberClick(target.closest(controls));
+    if (detail < 2 || mayClickAgain(target)) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  },
+  true,
+);

@@ -5,7 +5,8 @@ import { shownPage } from "../navigation/navigation.js";
 /** @import { Input } from "../navigation/navigation.js" */
 
 /** Reports whether the page has an open question or an open vote. */
-export const asksAudience = () => document.querySelector("#ask, #orders, #marking") !== null || /\/vote(\?|$)/.test(shownPage().url);
+export const asksAudience = () =>
+  document.querySelector("#ask, #orders, #marking") !== null || /\/vote(\?|$)/.test(shownPage().url);
 
 /**
  * Returns an input that does nothing if it has had to wait at a vote, or for one.

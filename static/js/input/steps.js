@@ -35,14 +35,16 @@ const origin = () => (pendingRequest()?.kind === "step" ? newestPosition() : sho
  * @param {Request["history"]} history
  */
 export function goToStep(step, history) {
-  const { url, run } = shownPage(), position = at(origin(), step);
+  const { url, run } = shownPage();
+  const position = at(origin(), step);
   navigate({ url: position.url, kind: url === run ? "step" : "page", history, position }); // a step closes the strips
 }
 
 /** @param {string} move */
 function takeMove(move) {
   if (!hasSteps() || keepsVote(document.getElementById(`go-${move}`))) return;
-  const { step, length } = origin(), target = Math.max(firstStep(), moves[move](origin()));
+  const { step, length } = origin();
+  const target = Math.max(firstStep(), moves[move](origin()));
   if (target !== step && target <= length) goToStep(target, "push");
   else if (move === "forward") takeWayOn();
 }

@@ -38,7 +38,8 @@ const gutterLane = 12; // pixels to the left of the boxes
 const marginLane = 10; // pixels to the left of the names of a phone's rows
 
 /** @param {Element} end */
-const wordsOn = (end) => (end.matches(".thing") && !end.closest(".entries") ? (end.querySelector("b")?.textContent?.trim() ?? "") : "");
+const wordsOn = (end) =>
+  end.matches(".thing") && !end.closest(".entries") ? (end.querySelector("b")?.textContent?.trim() ?? "") : "";
 
 /** Returns the words of what travels. A log's entry has none of its own. @param {Trip} trip */
 function cargoOf({ from, to }) {
@@ -58,12 +59,22 @@ function cargoOf({ from, to }) {
 function legBetween(trip, start, end, parties) {
   const { stage, words } = trip;
   const room = grown(new Set(parties).size === 1 ? findPlaces(stage, parties[0]) : boxOf(stage), margin);
-  const frame = around([room, grown(start, 1), grown(end, 1)]), barriers = findBarriers(stage, parties);
+  const frame = around([room, grown(start, 1), grown(end, 1)]);
+  const barriers = findBarriers(stage, parties);
   const cells = findCells(stage, parties, [start, end]);
   const inReach = (/** @type {Box[]} */ boxes) => boxes.filter((box) => overlap(box, grown(frame, 2 * margin)));
   const way = findWay(start, end, { frame, barriers: inReach(barriers), cells: inReach(cells), words: inReach(words) });
   if (way.length === 0) return [];
-  return [{ ways: [way], reaches: parties.slice(-1), arrow: arrowOf(trip), cargo: cargoOf(trip), room: grown(room, -margin / 2), barriers }];
+  return [
+    {
+      ways: [way],
+      reaches: parties.slice(-1),
+      arrow: arrowOf(trip),
+      cargo: cargoOf(trip),
+      room: grown(room, -margin / 2),
+      barriers,
+    },
+  ];
 }
 
 /**
@@ -72,9 +83,12 @@ function legBetween(trip, start, end, parties) {
  * @param {Element} end
  */
 function legAtDoor(trip, end) {
-  const party = partyOf(end), node = findNode(trip.stage, party);
+  const party = partyOf(end);
+  const node = findNode(trip.stage, party);
   if (!node || node === end || party === strip) return [];
-  return end === trip.from ? legBetween(trip, boxOf(end), doorOf(node), [party]) : legBetween(trip, doorOf(node), boxOf(end), [party]);
+  return end === trip.from
+    ? legBetween(trip, boxOf(end), doorOf(node), [party])
+    : legBetween(trip, doorOf(node), boxOf(end), [party]);
 }
 
 /** Returns the arrow of a trip. Ends that are linked already get no second one. @param {Trip} trip @returns {Leg["arrow"]} */
@@ -92,10 +106,19 @@ function arrowOf({ to, link }) {
  * @returns {Leg[]}
  */
 function legBetweenNodes(trip, sender, receiver) {
-  const start = boxOf(sender), end = boxOf(receiver), parties = [sender, receiver].map(partyOf);
+  const start = boxOf(sender);
+  const end = boxOf(receiver);
+  const parties = [sender, receiver].map(partyOf);
   if (!sender.closest(".boxes, .of") || !receiver.closest(".boxes, .of")) return legBetween(trip, start, end, parties);
-  const lane = start.left - (sender.matches(".of") ? marginLane : gutterLane), y1 = (start.top + start.bottom) / 2, y2 = (end.top + end.bottom) / 2;
-  const way = [{ x: start.left - 2, y: y1 }, { x: lane, y: y1 }, { x: lane, y: y2 }, { x: end.left - 2, y: y2 }];
+  const lane = start.left - (sender.matches(".of") ? marginLane : gutterLane);
+  const y1 = (start.top + start.bottom) / 2;
+  const y2 = (end.top + end.bottom) / 2;
+  const way = [
+    { x: start.left - 2, y: y1 },
+    { x: lane, y: y1 },
+    { x: lane, y: y2 },
+    { x: end.left - 2, y: y2 },
+  ];
   return [{ ways: [way], reaches: [parties[1]], arrow: arrowOf(trip) }];
 }
 
@@ -112,7 +135,12 @@ function legsWithoutWire(trip) {
   const direct = legBetween(trip, boxOf(trip.from), boxOf(trip.to), parties);
   const [sender, receiver] = parties.map((party) => findNode(trip.stage, party));
   if (!sender || !receiver || sender === receiver) return direct;
-  const isBlocked = direct.some(({ ways, barriers = [] }) => crosses(ways[0], barriers.map((barrier) => grown(barrier, margin))));
+  const isBlocked = direct.some(({ ways, barriers = [] }) =>
+    crosses(
+      ways[0],
+      barriers.map((barrier) => grown(barrier, margin)),
+    ),
+  );
   const linksNodes = sender === trip.from && receiver === trip.to;
   if (!isBlocked && !linksNodes) return direct;
   return [...legAtDoor(trip, trip.from), ...legBetweenNodes(trip, sender, receiver), ...legAtDoor(trip, trip.to)];
@@ -126,7 +154,15 @@ function legsWithoutWire(trip) {
  */
 function legsBack({ to }, legs) {
   if (!to.matches(".decides")) return [];
-  return legs.map(({ ways, room, barriers }) => ({ ways: ways.map((way) => [...way].reverse()), reaches: [], cargo: wordsOn(to), room, barriers })).reverse();
+  return legs
+    .map(({ ways, room, barriers }) => ({
+      ways: ways.map((way) => [...way].reverse()),
+      reaches: [],
+      cargo: wordsOn(to),
+      room,
+      barriers,
+    }))
+    .reverse();
 }
 
 /** Marks the last of the legs as the one that lands on the target. @param {Leg[]} legs */
@@ -142,17 +178,27 @@ function weave(messages, trip) {
   /** @type {(leg: Leg, sender: string, receiver: string) => boolean} */
   const links = (leg, sender, receiver) => leg.wires?.[0].sender === sender && leg.reaches.includes(receiver);
   const request = messages.findIndex((leg) => links(leg, origin, target));
-  const reply = trip.to.matches(".decides") ? messages.findIndex((leg, i) => i > request && links(leg, target, origin)) : -1;
+  const reply = trip.to.matches(".decides")
+    ? messages.findIndex((leg, i) => i > request && links(leg, target, origin))
+    : -1;
   if (origin === target || Math.max(request, reply) < 0) {
     // The trip begins when its node has got its message, unless it is what makes that message come.
     const arrival = messages.findIndex((leg) => leg.reaches.includes(origin)) + 1;
-    const at = trip.from.matches(".begins") ? 0 : arrival, there = legsWithoutWire(trip);
+    const at = trip.from.matches(".begins") ? 0 : arrival;
+    const there = legsWithoutWire(trip);
     return [...messages.slice(0, at), ...landing(there), ...legsBack(trip, there), ...messages.slice(at)];
   }
   // If only the reply has a wire, the question goes up that wire.
-  const crossing = messages[request] ?? { ways: [[...messages[reply].ways[messages[reply].reaches.indexOf(origin)]].reverse()], reaches: [target] };
-  const [earlier, later] = request < 0 ? [messages.slice(0, reply), messages.slice(reply)] : [messages.slice(0, request), messages.slice(request + 1)];
-  const leaving = legAtDoor(trip, trip.from), entering = legAtDoor(trip, trip.to);
+  const crossing = messages[request] ?? {
+    ways: [[...messages[reply].ways[messages[reply].reaches.indexOf(origin)]].reverse()],
+    reaches: [target],
+  };
+  const [earlier, later] =
+    request < 0
+      ? [messages.slice(0, reply), messages.slice(reply)]
+      : [messages.slice(0, request), messages.slice(request + 1)];
+  const leaving = legAtDoor(trip, trip.from);
+  const entering = legAtDoor(trip, trip.to);
   return [
     ...earlier,
     ...landing([...leaving, crossing, ...entering]),
@@ -180,8 +226,10 @@ const findEnd = (stage, selector) => findInSight(stage, selector) ?? [...stage.q
  * @returns {Itinerary}
  */
 export function planItinerary(stage) {
-  const from = findEnd(stage, ".trip-from"), to = findEnd(stage, ".trip-to");
-  const messages = messageLegs(stage), words = from ? findWords(stage) : [];
+  const from = findEnd(stage, ".trip-from");
+  const to = findEnd(stage, ".trip-to");
+  const messages = messageLegs(stage);
+  const words = from ? findWords(stage) : [];
   if (!from || !to) return { from, to, words, legs: messages };
   const link = findCauseLink(stage, from, to);
   return { from, to, words, legs: weave(messages, { stage, from, to, words, link }) };

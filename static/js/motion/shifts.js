@@ -22,7 +22,12 @@ function fillOf(entry) {
 
 /** @param {Element} stage @returns {Positions} */
 export function notePositions(stage) {
-  const things = new Map(displayedIn(stage, "[data-id]").map((thing) => [thing.getAttribute("data-id"), { box: boxOf(thing), party: partyOf(thing) }]));
+  const things = new Map(
+    displayedIn(stage, "[data-id]").map((thing) => [
+      thing.getAttribute("data-id"),
+      { box: boxOf(thing), party: partyOf(thing) },
+    ]),
+  );
   return { things, fills: logEntries(stage).map(fillOf) };
 }
 
@@ -34,9 +39,11 @@ export function notePositions(stage) {
  */
 function slideOf(stage, thing, before) {
   const source = thing.matches(".changed") ? before.things.get(thing.getAttribute("data-from")) : undefined;
-  const was = before.things.get(thing.getAttribute("data-id")) ?? source, now = boxOf(thing);
+  const was = before.things.get(thing.getAttribute("data-id")) ?? source;
+  const now = boxOf(thing);
   if (was?.party !== partyOf(thing)) return null;
-  const dx = (was.box.left + was.box.right - now.left - now.right) / 2, dy = (was.box.top + was.box.bottom - now.top - now.bottom) / 2;
+  const dx = (was.box.left + was.box.right - now.left - now.right) / 2;
+  const dy = (was.box.top + was.box.bottom - now.top - now.bottom) / 2;
   const isTooWide = now.right - now.left > widestSlidingSlot && thing.closest(".column .slots") !== null;
   if (Math.hypot(dx, dy) <= 1 || isTooWide) return null;
   const swept = grown(around([was.box, now]), -1);
@@ -56,9 +63,12 @@ export function findShifts(stage, before, isDelivered) {
   /** @type {(thing: Element) => PropertyIndexedKeyframes | null} */
   const framesOf = (thing) => {
     const isNew = thing.matches(".changed");
-    if (!entries.includes(thing)) return (isDelivered(thing) ? null : slideOf(stage, thing, before)) ?? (isNew ? { scale: [0.9, 1] } : null);
+    if (!entries.includes(thing)) {
+      return (isDelivered(thing) ? null : slideOf(stage, thing, before)) ?? (isNew ? { scale: [0.9, 1] } : null);
+    }
     // A log is one bar, so its entries fill where they are, over their old colour.
-    const old = before.fills[entries.indexOf(thing)], { left, right } = boxOf(thing);
+    const old = before.fills[entries.indexOf(thing)];
+    const { left, right } = boxOf(thing);
     return isNew && old ? { boxShadow: [`inset ${left - right}px 0 ${old}`, `inset 0 0 ${old}`] } : null;
   };
   return displayedIn(stage, ".thing[data-id], .thing.changed").flatMap((thing) => {

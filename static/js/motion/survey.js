@@ -78,7 +78,9 @@ export function findWords(stage) {
     return node.matches(".sr, .sent, .menu, .motion") ? NodeFilter.FILTER_REJECT : NodeFilter.FILTER_SKIP;
   });
   const range = document.createRange();
-  const boxes = displayedIn(stage, signs).filter((sign) => !isDocked(sign)).map(boxOf);
+  const boxes = displayedIn(stage, signs)
+    .filter((sign) => !isDocked(sign))
+    .map(boxOf);
   while (walker.nextNode()) {
     range.selectNodeContents(walker.currentNode);
     for (const line of range.getClientRects()) boxes.push(grown(line, 0, -1));
@@ -103,7 +105,9 @@ export function findBarriers(stage, parties) {
  * @param {Box[]} ends the boxes at which the way starts and ends. Cells that overlap them are left out.
  */
 export function findCells(stage, parties, ends) {
-  const own = displayedIn(stage, `.thing, .head, ${rowNames}`).filter((part) => parties.includes(partyOf(part)) && !isDocked(part));
+  const own = displayedIn(stage, `.thing, .head, ${rowNames}`).filter(
+    (part) => parties.includes(partyOf(part)) && !isDocked(part),
+  );
   const cells = own.map(boxOf).filter((box) => !ends.some((end) => overlap(grown(box, -1), end)));
   return [...cells, ...displayedIn(stage, ".item-link").map(boxOf)];
 }
@@ -119,12 +123,18 @@ export function findCauseLink(stage, from, to) {
   const [tail] = displayedIn(stage, ".item-link.leaves");
   const [head] = displayedIn(stage, ".item-link.arrives");
   if (!tail || !head) return undefined;
-  const joins = (/** @type {Element} */ cause, /** @type {Element} */ harm) => cause.matches(".cause") && head.parentElement?.contains(harm);
+  const joins = (/** @type {Element} */ cause, /** @type {Element} */ harm) =>
+    cause.matches(".cause") && head.parentElement?.contains(harm);
   const first = boxOf(tail);
   const last = boxOf(head);
   const y1 = tail.matches(".downward") ? first.top : first.bottom;
   const y2 = head.matches(".upward") ? last.top : last.bottom;
-  const way = [{ x: first.left, y: y1 }, { x: first.right, y: y1 }, { x: first.right, y: y2 }, { x: last.right, y: y2 }];
+  const way = [
+    { x: first.left, y: y1 },
+    { x: first.right, y: y1 },
+    { x: first.right, y: y2 },
+    { x: last.right, y: y2 },
+  ];
   if (joins(from, to)) return way;
   return joins(to, from) ? way.reverse() : undefined;
 }
@@ -134,14 +144,22 @@ export function findCauseLink(stage, from, to) {
  * @param {Element} stage
  * @param {string} party
  */
-export const findPlaces = (stage, party) => around(displayedIn(stage, ".place").filter((place) => partyOf(place) === party).map(boxOf));
+export const findPlaces = (stage, party) =>
+  around(
+    displayedIn(stage, ".place")
+      .filter((place) => partyOf(place) === party)
+      .map(boxOf),
+  );
 
 /**
  * Returns the box or the card of a party, where its wires end.
  * @param {Element} stage
  * @param {string} party
  */
-export const findNode = (stage, party) => displayedIn(stage, ".node").filter((node) => partyOf(node) === party && !isDocked(node)).at(-1);
+export const findNode = (stage, party) =>
+  displayedIn(stage, ".node")
+    .filter((node) => partyOf(node) === party && !isDocked(node))
+    .at(-1);
 
 /** Returns where a message passes between a node's wires and its places: the head of a card, or the inner edge of a box. @param {Element} node */
 export function doorOf(node) {
@@ -163,13 +181,22 @@ function findGutterWires(stage) {
     const pieces = displayedIn(stage, `.wire${kind}`);
     const start = pieces.find((piece) => piece.matches(".leaves"));
     if (!start) return [];
-    const sender = partyAt(start), parts = [...pieces, ...messages.filter((message) => senderOf(message) === sender)];
-    return pieces.filter((piece) => piece.matches(".arrives")).map((end) => {
-      const first = boxOf(start), last = boxOf(end);
-      const [y1, y2] = start.matches(".downward") ? [first.top, last.bottom] : [first.bottom, last.top];
-      const way = [{ x: first.right, y: y1 }, { x: first.left, y: y1 }, { x: first.left, y: y2 }, { x: last.right, y: y2 }];
-      return { sender, receiver: partyAt(end), way, start, parts };
-    });
+    const sender = partyAt(start);
+    const parts = [...pieces, ...messages.filter((message) => senderOf(message) === sender)];
+    return pieces
+      .filter((piece) => piece.matches(".arrives"))
+      .map((end) => {
+        const first = boxOf(start);
+        const last = boxOf(end);
+        const [y1, y2] = start.matches(".downward") ? [first.top, last.bottom] : [first.bottom, last.top];
+        const way = [
+          { x: first.right, y: y1 },
+          { x: first.left, y: y1 },
+          { x: first.left, y: y2 },
+          { x: last.right, y: y2 },
+        ];
+        return { sender, receiver: partyAt(end), way, start, parts };
+      });
   });
 }
 
@@ -180,12 +207,18 @@ function findCardWires(stage) {
     const distances = nodes.map((node) => lengthOf([point, nearestIn(point, boxOf(node))]));
     return partyOf(nodes[distances.indexOf(Math.min(...distances))]);
   };
-  return displayedIn(stage, ".wires").flatMap((picture) => [...picture.children].map((arrow) => {
-    const { left, top } = boxOf(picture), lines = [...arrow.querySelectorAll("line")];
-    const pointAt = (/** @type {SVGAnimatedLength} */ x, /** @type {SVGAnimatedLength} */ y) => ({ x: left + x.baseVal.value, y: top + y.baseVal.value });
-    const way = [pointAt(lines[0].x1, lines[0].y1), ...lines.map((line) => pointAt(line.x2, line.y2))];
-    return { sender: partyAt(way[0]), receiver: partyAt(way[way.length - 1]), way, start: arrow, parts: [arrow] };
-  }));
+  return displayedIn(stage, ".wires").flatMap((picture) =>
+    [...picture.children].map((arrow) => {
+      const { left, top } = boxOf(picture);
+      const lines = [...arrow.querySelectorAll("line")];
+      const pointAt = (/** @type {SVGAnimatedLength} */ x, /** @type {SVGAnimatedLength} */ y) => ({
+        x: left + x.baseVal.value,
+        y: top + y.baseVal.value,
+      });
+      const way = [pointAt(lines[0].x1, lines[0].y1), ...lines.map((line) => pointAt(line.x2, line.y2))];
+      return { sender: partyAt(way[0]), receiver: partyAt(way[way.length - 1]), way, start: arrow, parts: [arrow] };
+    }),
+  );
 }
 
 /** Returns the wires of a stage, in the order in which their messages were sent. @param {Element} stage */
@@ -194,5 +227,10 @@ export const findWires = (stage) => [...findGutterWires(stage), ...findCardWires
 /** Returns the corners of a part, each as the box of a small sign. @param {Element} part */
 export function cornersOf(part) {
   const { left, top, right, bottom } = grown(boxOf(part), -8);
-  return [{ x: right, y: top }, { x: left, y: top }, { x: right, y: bottom }, { x: left, y: bottom }].map((point) => grown(boxAt(point), 8));
+  return [
+    { x: right, y: top },
+    { x: left, y: top },
+    { x: right, y: bottom },
+    { x: left, y: bottom },
+  ].map((point) => grown(boxAt(point), 8));
 }

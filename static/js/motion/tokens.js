@@ -39,7 +39,8 @@ function addPart(parent, origin, className, at) {
  * @param {Box[]} words it leaves them free, like the barriers of its leg
  */
 export function drawArrow(layer, { ways: [way], arrow: kind, barriers = [] }, words) {
-  const origin = boxOf(layer), arrow = addPart(layer, origin, `trip-arrow ${kind}`, { x: origin.left, y: origin.top });
+  const origin = boxOf(layer);
+  const arrow = addPart(layer, origin, `trip-arrow ${kind}`, { x: origin.left, y: origin.top });
   for (const { left, top, right, bottom } of piecesBetweenWords(way, [...words, ...barriers])) {
     const line = addPart(arrow, origin, top === bottom ? "level" : "upright", { x: left, y: top });
     Object.assign(line.style, { width: `${right - left}px`, height: `${bottom - top}px` });
@@ -60,9 +61,17 @@ export function drawArrow(layer, { ways: [way], arrow: kind, barriers = [] }, wo
 function load(token, { cargo, room, barriers = [] }, way) {
   if (!cargo || !room) return way;
   token.textContent = cargo;
-  const x = token.offsetWidth / 2, y = token.offsetHeight / 2;
+  const x = token.offsetWidth / 2;
+  const y = token.offsetHeight / 2;
   const inside = way.map((point) => nearestIn(point, grown(room, -x, -y)));
-  if (!crosses(inside, barriers.map((box) => grown(box, x, y)))) return inside;
+  if (
+    !crosses(
+      inside,
+      barriers.map((box) => grown(box, x, y)),
+    )
+  ) {
+    return inside;
+  }
   token.textContent = "";
   return way;
 }
@@ -76,14 +85,25 @@ function load(token, { cargo, room, barriers = [] }, way) {
  * @returns {[Element, Keyframe[]]}
  */
 export function drawToken(layer, leg, index) {
-  const way = leg.ways[index], wire = leg.wires?.[index];
+  const way = leg.ways[index];
+  const wire = leg.wires?.[index];
   const token = addPart(layer, boxOf(layer), "trip-token", way[0]);
   if (wire) token.style.background = getComputedStyle(wire.start).color;
   const loaded = load(token, leg, way);
-  const points = [way[0], ...loaded, way[way.length - 1]], length = lengthOf(points) || 1;
-  const moves = points.map(({ x, y }, i) => ({ translate: `${x - way[0].x}px ${y - way[0].y}px`, offset: lengthOf(points.slice(0, i + 1)) / length }));
+  const points = [way[0], ...loaded, way[way.length - 1]];
+  const length = lengthOf(points) || 1;
+  const moves = points.map(({ x, y }, i) => ({
+    translate: `${x - way[0].x}px ${y - way[0].y}px`,
+    offset: lengthOf(points.slice(0, i + 1)) / length,
+  }));
   const small = Math.min(1, dotSize / token.offsetWidth);
-  const sizes = [{ scale: small, offset: 0 }, { scale: 1, offset: 0.25 }, { scale: 1, offset: 0.6 }, { scale: small, offset: 0.9 }, { scale: small, offset: 1 }];
+  const sizes = [
+    { scale: small, offset: 0 },
+    { scale: 1, offset: 0.25 },
+    { scale: 1, offset: 0.6 },
+    { scale: small, offset: 0.9 },
+    { scale: small, offset: 1 },
+  ];
   return [token, [...moves, ...sizes].sort((a, b) => a.offset - b.offset).map((frame) => ({ ...frame, opacity: 1 }))];
 }
 
@@ -96,7 +116,9 @@ export function drawToken(layer, leg, index) {
  */
 export function drawCross(layer, cell, words) {
   const corners = cornersOf(cell);
-  const { left, top, right, bottom } = corners.find((corner) => !words.some((word) => overlap(word, corner))) ?? boxAt({ x: boxOf(cell).right, y: boxOf(cell).top });
+  const { left, top, right, bottom } =
+    corners.find((corner) => !words.some((word) => overlap(word, corner))) ??
+    boxAt({ x: boxOf(cell).right, y: boxOf(cell).top });
   const cross = addPart(layer, boxOf(layer), "trip-token cross", { x: (left + right) / 2, y: (top + bottom) / 2 });
   cross.textContent = "✕";
   return cross;

@@ -21,13 +21,27 @@ const headSize = 4; // pixels by which the dot and the head of an arrow reach be
 const depth = 3; // pixels by which a way reaches into its ends, so that its dot and its head lie on them
 
 // What a way pays for each fault, as pixels of length.
-const costs = { barrier: 100000, outside: 10000, word: 3000, cell: 2000, graze: 500, corner: 60, bend: 60, nearWord: 30 };
+const costs = {
+  barrier: 100000,
+  outside: 10000,
+  word: 3000,
+  cell: 2000,
+  graze: 500,
+  corner: 60,
+  bend: 60,
+  nearWord: 30,
+};
 
 /** @type {(a: Box, b: Box) => boolean} */
 export const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
 /** @type {(box: Box, x: number, y?: number) => Box} */
-export const grown = (box, x, y = x) => ({ left: box.left - x, top: box.top - y, right: box.right + x, bottom: box.bottom + y });
+export const grown = (box, x, y = x) => ({
+  left: box.left - x,
+  top: box.top - y,
+  right: box.right + x,
+  bottom: box.bottom + y,
+});
 
 /** @type {(point: Point) => Box} */
 export const boxAt = ({ x, y }) => ({ left: x, top: y, right: x, bottom: y });
@@ -52,10 +66,14 @@ const boxBetween = (a, b) => ({
 const piecesOf = (way) => way.slice(1).map((point, i) => boxBetween(way[i], point));
 
 /** @type {(way: Point[]) => number} */
-export const lengthOf = (way) => piecesOf(way).reduce((sum, piece) => sum + piece.right - piece.left + piece.bottom - piece.top, 0);
+export const lengthOf = (way) =>
+  piecesOf(way).reduce((sum, piece) => sum + piece.right - piece.left + piece.bottom - piece.top, 0);
 
 /** Returns the point of a box that is nearest to a point. @type {(point: Point, box: Box) => Point} */
-export const nearestIn = ({ x, y }, box) => ({ x: Math.max(box.left, Math.min(x, box.right)), y: Math.max(box.top, Math.min(y, box.bottom)) });
+export const nearestIn = ({ x, y }, box) => ({
+  x: Math.max(box.left, Math.min(x, box.right)),
+  y: Math.max(box.top, Math.min(y, box.bottom)),
+});
 
 /** Swaps the axes, so that one function serves for rows and for columns. @type {(box: Box) => Box} */
 const mirrored = (box) => ({ left: box.top, top: box.left, right: box.bottom, bottom: box.right });
@@ -73,13 +91,20 @@ const middleOf = (box) => (box.left + box.right) / 2;
  * @returns {Point[][]}
  */
 function straightWays(from, to) {
-  const top = Math.max(from.top, to.top), bottom = Math.min(from.bottom, to.bottom);
+  const top = Math.max(from.top, to.top);
+  const bottom = Math.min(from.bottom, to.bottom);
   if (bottom - top < 2 * clearance || overlap(grown(from, -1), to)) return [];
   const inset = Math.min(12, (bottom - top) / 5);
   const reach = (/** @type {Box} */ box) => Math.min(40, (box.right - box.left) / 2);
-  const [start, end] = from.left < to.left ? [from.right - reach(from), to.left + reach(to)] : [from.left + reach(from), to.right - reach(to)];
+  const [start, end] =
+    from.left < to.left
+      ? [from.right - reach(from), to.left + reach(to)]
+      : [from.left + reach(from), to.right - reach(to)];
   const heights = [bottom - inset, bottom - clearance, bottom - 1, top + inset, top + clearance];
-  return heights.map((y) => [{ x: start, y }, { x: end, y }]);
+  return heights.map((y) => [
+    { x: start, y },
+    { x: end, y },
+  ]);
 }
 
 /**
@@ -91,7 +116,8 @@ function straightWays(from, to) {
 function uprightExits(box, obstacles) {
   const inset = Math.min(2 * clearance, (box.right - box.left) / 8); // the words of a low cell come near its edges
   const neighbours = obstacles.filter((other) => other.left < box.right && box.left < other.right);
-  const halfOf = (/** @type {number[]} */ gaps) => Math.min(clearance, ...gaps.filter((gap) => gap >= 0).map((gap) => gap / 2));
+  const halfOf = (/** @type {number[]} */ gaps) =>
+    Math.min(clearance, ...gaps.filter((gap) => gap >= 0).map((gap) => gap / 2));
   const above = box.top - halfOf(neighbours.map((other) => box.top - other.bottom));
   const below = box.bottom + halfOf(neighbours.map((other) => other.top - box.bottom));
   return [middleOf(box), box.right - inset, box.left + inset].flatMap((x) => [
@@ -103,7 +129,10 @@ function uprightExits(box, obstacles) {
 /** Returns the exits on all sides of a box. @type {(box: Box, obstacles: Box[]) => Exit[]} */
 function exitsOf(box, obstacles) {
   const sideways = uprightExits(mirrored(box), obstacles.map(mirrored));
-  return [...uprightExits(box, obstacles), ...sideways.map(({ port, lane }) => ({ port: swapped(port), lane: swapped(lane) }))];
+  return [
+    ...uprightExits(box, obstacles),
+    ...sideways.map(({ port, lane }) => ({ port: swapped(port), lane: swapped(lane) })),
+  ];
 }
 
 /** @type {(a: Point, b: Point, c: Point) => boolean} */
@@ -131,19 +160,28 @@ function bentWays(from, to, { frame, barriers, cells, words }) {
   const obstacles = [from, to, ...barriers, ...cells, ...words];
   const starts = exitsOf(from, obstacles);
   const ends = exitsOf(to, obstacles);
-  const between = starts.flatMap((start) => ends.flatMap((end) => {
-    const levels = [start.lane.y, end.lane.y, frame.top + 1, frame.bottom - 1];
-    const sides = [frame.left + 1, frame.right - 1];
-    const middles = [
-      ...levels.map((y) => [{ x: start.lane.x, y }, { x: end.lane.x, y }]),
-      ...sides.map((x) => [{ x, y: start.lane.y }, { x, y: end.lane.y }]),
-    ];
-    return middles.map((middle) => [start.port, start.lane, ...middle, end.lane, end.port]);
-  }));
+  const between = starts.flatMap((start) =>
+    ends.flatMap((end) => {
+      const levels = [start.lane.y, end.lane.y, frame.top + 1, frame.bottom - 1];
+      const sides = [frame.left + 1, frame.right - 1];
+      const middles = [
+        ...levels.map((y) => [
+          { x: start.lane.x, y },
+          { x: end.lane.x, y },
+        ]),
+        ...sides.map((x) => [
+          { x, y: start.lane.y },
+          { x, y: end.lane.y },
+        ]),
+      ];
+      return middles.map((middle) => [start.port, start.lane, ...middle, end.lane, end.port]);
+    }),
+  );
   // A long edge, such as that of a node's box, meets the lane of the other end wherever that lane is.
-  const facing = (/** @type {Exit[]} */ exits, /** @type {Box} */ box) => exits
-    .map(({ port, lane }) => [port, lane, nearestIn(lane, box)])
-    .filter(([, lane, edge]) => lane.x === edge.x || lane.y === edge.y);
+  const facing = (/** @type {Exit[]} */ exits, /** @type {Box} */ box) =>
+    exits
+      .map(({ port, lane }) => [port, lane, nearestIn(lane, box)])
+      .filter(([, lane, edge]) => lane.x === edge.x || lane.y === edge.y);
   return [...between, ...facing(starts, to), ...facing(ends, from).map((way) => way.reverse())].map(straightened);
 }
 
@@ -196,7 +234,8 @@ function faultsOf(way, { frame, barriers, cells, words }) {
 /** Returns the cost of a bent way, apart from what it touches. @type {(way: Point[], from: Box, to: Box) => number} */
 function effortOf(way, from, to) {
   // Near a corner, an end could be taken for that of the next cell.
-  const isCentred = (/** @type {Point} */ end, /** @type {Box} */ box) => end.x === middleOf(box) || end.y === middleOf(mirrored(box));
+  const isCentred = (/** @type {Point} */ end, /** @type {Box} */ box) =>
+    end.x === middleOf(box) || end.y === middleOf(mirrored(box));
   let effort = lengthOf(way) + (way.length - 2) * costs.bend;
   if (!isCentred(way[0], from)) effort += costs.corner;
   if (!isCentred(way[way.length - 1], to)) effort += costs.corner;
@@ -246,7 +285,15 @@ export function piecesBetweenWords(way, words) {
     pieces = pieces.flatMap((piece) => {
       if (!overlap(piece, word)) return [piece];
       const isLevel = piece.top === piece.bottom;
-      const rests = isLevel ? [{ ...piece, right: word.left - 2 }, { ...piece, left: word.right + 2 }] : [{ ...piece, bottom: word.top - 2 }, { ...piece, top: word.bottom + 2 }];
+      const rests = isLevel
+        ? [
+            { ...piece, right: word.left - 2 },
+            { ...piece, left: word.right + 2 },
+          ]
+        : [
+            { ...piece, bottom: word.top - 2 },
+            { ...piece, top: word.bottom + 2 },
+          ];
       return rests.filter((rest) => rest.left <= rest.right && rest.top <= rest.bottom);
     });
   }

@@ -4,14 +4,17 @@ import { view } from "../base/page.js";
 const ending = () => view()?.querySelector(".ending.selected>:first-child");
 
 /** @param {string} address */
-const versionsAt = (address) => `${new URLSearchParams(address.split("?")[1]).get("v")}${ending()?.firstElementChild?.textContent}`;
+const versionsAt = (address) =>
+  `${new URLSearchParams(address.split("?")[1]).get("v")}${ending()?.firstElementChild?.textContent}`;
 
 let announced = versionsAt(view()?.dataset.run ?? document.documentElement.dataset.at ?? location.search);
 let switchedAt = "";
 
 /** @param {string} address that of the step that is shown */
 export function announce(address) {
-  const say = document.getElementById("say"), parts = [view()?.dataset.say], end = ending();
+  const say = document.getElementById("say");
+  const parts = [view()?.dataset.say];
+  const end = ending();
   // The same step comes again when its searches have ended, and only then has its real ending.
   switchedAt = announced !== versionsAt(address) || switchedAt === address ? address : "";
   if (end && switchedAt) parts.push(`${end.querySelector("[title]")?.getAttribute("title")}.`);

@@ -60,9 +60,13 @@ async function askSite(question, signal) {
   const prerendered = await askBeforeEngine(question.url, signal);
   if (prerendered || signal.aborted) return prerendered;
   const control = new AbortController();
-  const timer = setTimeout(function answerIsLate() { control.abort(); }, maxWait.engine);
+  const timer = setTimeout(function answerIsLate() {
+    control.abort();
+  }, maxWait.engine);
   const untilNotice = maxWait.unnoticed - (performance.now() - started); // the wait for the download counts too
-  const notice = setTimeout(function engineIsSlow() { say(engineSentence); }, untilNotice);
+  const notice = setTimeout(function engineIsSlow() {
+    say(engineSentence);
+  }, untilNotice);
   try {
     return await askHTTP(question, control.signal);
   } finally {
@@ -77,14 +81,17 @@ async function askServer(question, signal) {
   for (let failures = 0; failures < maxFailures && !signal.aborted; ) {
     const timer = setTimeout(answerIsLate, maxWait.socket);
     let answer = await askSocket(question);
-    if (!answer && !signal.aborted) answer = await askHTTP(question, AbortSignal.timeout(maxWait.firstFetch * 2 ** failures));
+    if (!answer && !signal.aborted) {
+      answer = await askHTTP(question, AbortSignal.timeout(maxWait.firstFetch * 2 ** failures));
+    }
     clearTimeout(timer);
     unsay(slowSentence);
     if (answer?.html || signal.aborted) return answer;
     if (answer && !inRoom) return answer;
     const needsSignIn = await detectSignIn();
     if (answer || needsSignIn) return answer;
-    if (!inRoom) { // a page in a class never gives up, because loading the address would leave the class
+    if (!inRoom) {
+      // a page in a class never gives up, because loading the address would leave the class
       const wasAway = await outlast();
       if (wasAway) continue;
       failures++;
@@ -107,7 +114,11 @@ function answerIsLate() {
  */
 async function askHTTP({ url, closed }, signal) {
   try {
-    const response = await fetch(url, { signal, cache: "no-store", headers: { "X-Fragment": "1", "X-Closed": closed.join(" ") } });
+    const response = await fetch(url, {
+      signal,
+      cache: "no-store",
+      headers: { "X-Fragment": "1", "X-Closed": closed.join(" ") },
+    });
     if (isTransient(response.status)) return null;
     const { pathname, search } = new URL(response.url);
     const html = response.headers.has("X-Fragment") ? await response.text() : "";
@@ -157,7 +168,8 @@ function alive() {
  * @param {ArrayBuffer} data
  */
 async function unpack(data) {
-  const cut = new Uint8Array(data).indexOf(10) + 1, head = new TextDecoder().decode(data.slice(0, cut));
+  const cut = new Uint8Array(data).indexOf(10) + 1;
+  const head = new TextDecoder().decode(data.slice(0, cut));
   if (cut === data.byteLength) return head;
   if (!("DecompressionStream" in window)) location.reload(); // Safari 16.0 reads the step as a page
   const deflated = new Response(data.slice(cut)).body; // Safari aborts the reading of a Blob when a link is followed
@@ -170,9 +182,11 @@ function receive(message) {
   const cut = message.indexOf("\n");
   const head = JSON.parse(message.slice(0, cut));
   const html = message.slice(cut + 1);
-  if (head.room) afterPress(() => listener.heard(head, html));
-  else if (!head.id) afterPress(() => listener.greeted(head.build));
-  else if (head.id === pending?.id) {
+  if (head.room) {
+    afterPress(() => listener.heard(head, html));
+  } else if (!head.id) {
+    afterPress(() => listener.greeted(head.build));
+  } else if (head.id === pending?.id) {
     reconnectPause = pauses.firstReconnect; // a socket that only opens has not shown that it works
     resolvePending({ url: head.url, html, build: head.build });
   }
@@ -194,8 +208,14 @@ export function connect() {
   own.onopen = () => afterPress(() => own === socket && own.readyState === WebSocket.OPEN && goLive());
   own.onclose = () => afterPress(() => own === socket && replaceSocket());
   own.onmessage = ({ data }) => {
-    if (typeof data === "string") receive(data);
-    else unpacked = unpacked.then(() => unpack(data)).then(receive).catch(reportError);
+    if (typeof data === "string") {
+      receive(data);
+    } else {
+      unpacked = unpacked
+        .then(() => unpack(data))
+        .then(receive)
+        .catch(reportError);
+    }
   };
 }
 

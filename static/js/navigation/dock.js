@@ -26,4 +26,10 @@ export function liftLimit() {
 showNextActor();
 liftLimit();
 for (const type of ["change", "resize"]) addEventListener(type, liftLimit, { capture: true });
-addEventListener("change", ({ target }) => target instanceof Element && target.id === document.getElementById("show-events")?.getAttribute("for") && showNextActor());
+addEventListener(
+  "change",
+  ({ target }) =>
+    target instanceof Element &&
+    target.id === document.getElementById("show-events")?.getAttribute("for") &&
+    showNextActor(),
+);

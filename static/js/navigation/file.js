@@ -14,12 +14,15 @@ let timer = 0;
  * @param {Element} details
  * @param {string} change "update" or "remove"
  */
-export const keepsOpen = (details, change) => !details.matches(".branch") || (change === "remove" && unfolded.has(details));
+export const keepsOpen = (details, change) =>
+  !details.matches(".branch") || (change === "remove" && unfolded.has(details));
 
 /** Brings the filter box in line with the page. */
 export function syncFile() {
   const input = document.getElementById("filter");
-  if (input instanceof HTMLInputElement && input !== document.activeElement && !timer) input.value = input.form?.dataset.filter ?? "";
+  if (input instanceof HTMLInputElement && input !== document.activeElement && !timer) {
+    input.value = input.form?.dataset.filter ?? "";
+  }
 }
 
 addEventListener("click", ({ target }) => {

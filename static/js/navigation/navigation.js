@@ -81,7 +81,15 @@ function currentAddress() {
 function readPage(url) {
   const { run = url, step, length, tail = 0, wayAhead, waySteps } = view()?.dataset ?? {};
   const way = wayAhead ? { url: wayAhead, own: Number(waySteps) } : undefined;
-  return { url, run, step: Number(step), own: Number(length), length: Number(length) + Number(tail), skips: skips(), way };
+  return {
+    url,
+    run,
+    step: Number(step),
+    own: Number(length),
+    length: Number(length) + Number(tail),
+    skips: skips(),
+    way,
+  };
 }
 
 export const shownPage = () => shown;
@@ -172,8 +180,13 @@ function isReady(turn) {
 
 /** Sees to it that the first input of the queue becomes ready. @param {Turn} turn */
 function prepareTurn(turn) {
-  if (isStale(turn)) redraw();
-  else searchTimer ||= setTimeout(function searchIsLate() { giveUpSearch(); }, maxSearchWait);
+  if (isStale(turn)) {
+    redraw();
+  } else {
+    searchTimer ||= setTimeout(function searchIsLate() {
+      giveUpSearch();
+    }, maxSearchWait);
+  }
 }
 
 function stopSearchTimer() {
@@ -230,13 +243,16 @@ function dropInputs() {
 
 /** An input closes the menus when it is made. One that the reader opens afterwards stays open when the answer comes. */
 function closeMenus() {
-  for (const menu of document.querySelectorAll(`${popped}:not([data-stays])`)) /** @type {HTMLElement} */ (menu).hidePopover();
+  for (const menu of document.querySelectorAll(`${popped}:not([data-stays])`)) {
+    /** @type {HTMLElement} */ (menu).hidePopover();
+  }
 }
 
 /** Returns the IDs of the parts that an answer may leave out. A waiting input needs the part with its control. */
 function unneededParts() {
   const controls = queue.map((turn) => turn.find?.() ?? null);
-  const isNeeded = (/** @type {string} */ id) => controls.some((control) => document.getElementById(id)?.contains(control));
+  const isNeeded = (/** @type {string} */ id) =>
+    controls.some((control) => document.getElementById(id)?.contains(control));
   return inRoom ? [] : closedParts().filter((id) => !isNeeded(id));
 }
 
@@ -245,7 +261,9 @@ async function send() {
   showWaiting();
   if (!wanted || underWay || isLeaving()) return;
   underWay = new AbortController();
-  const { signal } = underWay, request = wanted, closed = unneededParts();
+  const { signal } = underWay;
+  const request = wanted;
+  const closed = unneededParts();
   const answer = await ask({ url: request.url, closed }, signal);
   afterPress(() => signal.aborted || receive(request, closed, answer));
 }
@@ -253,7 +271,9 @@ async function send() {
 /** Marks the controls whose inputs have not taken effect yet. */
 function showWaiting() {
   const pressed = [wanted?.input, ...queue].map((turn) => turn?.find?.());
-  for (const control of document.querySelectorAll("[data-pressed]")) control.toggleAttribute("data-pressed", pressed.includes(control));
+  for (const control of document.querySelectorAll("[data-pressed]")) {
+    control.toggleAttribute("data-pressed", pressed.includes(control));
+  }
   for (const control of pressed) control?.toggleAttribute("data-pressed", true);
   setBusy("step", wanted !== null || queue.length > 0);
 }

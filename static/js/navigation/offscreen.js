@@ -40,7 +40,9 @@ function changedValues(board) {
   for (const selector of [".harm.badged.changed", ...cure, ".subject", ...(isAboutEvent ? [".changed"] : [])]) {
     const values = [...board.querySelectorAll(`.place :is(.thing, .index)${selector}`)];
     const foldSaysIt = board.querySelector(foldSummary);
-    if (values.length) return selector.startsWith(".harm") || foldSaysIt ? values : values.filter((value) => !isFolded(value));
+    if (values.length) {
+      return selector.startsWith(".harm") || foldSaysIt ? values : values.filter((value) => !isFolded(value));
+    }
   }
   return [];
 }
@@ -136,5 +138,7 @@ export function updatePointer() {
   if (!pointer.isConnected) board.append(pointer);
 }
 
-for (const type of ["scroll", "resize", "change"]) addEventListener(type, updatePointer, { capture: true, passive: true });
+for (const type of ["scroll", "resize", "change"]) {
+  addEventListener(type, updatePointer, { capture: true, passive: true });
+}
 document.fonts.ready.then(updatePointer);

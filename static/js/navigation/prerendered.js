@@ -29,7 +29,8 @@ function leadsToPrerenderedChapter(control) {
  * Reports whether a control would end that wait, because it leads to a prerendered page.
  * @param {Element | null | undefined} control
  */
-export const skipsEngine = (control) => waitsForEngine() && (control?.id === "play" || leadsToPrerenderedChapter(control));
+export const skipsEngine = (control) =>
+  waitsForEngine() && (control?.id === "play" || leadsToPrerenderedChapter(control));
 
 /** Reports whether this page only stands in for that of its address, which site.js is going to load. */
 export const isPlaceholder = () => dataset.waiting === "page";
@@ -77,7 +78,9 @@ export async function askBeforeEngine(url, signal) {
 
 /** @param {string} url */
 async function fetchPrerendered(url) {
-  const response = await fetch(`${dataset.socket}?page=${encodeURIComponent(location.origin + url)}`, { signal: AbortSignal.timeout(maxSilence) });
+  const response = await fetch(`${dataset.socket}?page=${encodeURIComponent(location.origin + url)}`, {
+    signal: AbortSignal.timeout(maxSilence),
+  });
   const canonical = response.headers.get("Content-Location");
   return canonical ? { url: canonical, html: await response.text(), build: response.headers.get("X-Build") } : null;
 }

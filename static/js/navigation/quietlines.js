@@ -10,7 +10,9 @@ let lastStepTime = Number.NEGATIVE_INFINITY;
  * @returns {(isNewStep: boolean) => void}
  */
 export function holdLines() {
-  const shown = [...document.querySelectorAll(".event-slot[id].lower:is(:not(.quiet), [data-held])")].map((slot) => slot.id);
+  const shown = [...document.querySelectorAll(".event-slot[id].lower:is(:not(.quiet), [data-held])")].map(
+    (slot) => slot.id,
+  );
   return (isNewStep) => {
     const isHurried = root.hasAttribute("data-plays") || performance.now() - lastStepTime < restTime;
     if (isNewStep) lastStepTime = performance.now();

@@ -20,7 +20,8 @@ export function redrawIfNeeded() {
 /** Paper shows all tabs. */
 function fillForPrinting() {
   if (!document.querySelector(".tab>[data-stale]")) return;
-  const { url } = shownPage(), request = new XMLHttpRequest();
+  const { url } = shownPage();
+  const request = new XMLHttpRequest();
   request.open("GET", url, false); // printing does not wait for a promise
   request.setRequestHeader("X-Fragment", "1");
   try {

@@ -22,7 +22,9 @@ export function at(run, wanted, drawsWay) {
   const step = Math.max(0, Math.min(run.length, wanted));
   const { way, length, skips } = run;
   if (way && step >= (drawsWay ? run.own + 1 : way.own)) return at({ ...way, length, skips }, step);
-  if (way && step > run.own) return { url: withoutLastEvents(way.url, way.own - step), step, own: step, length, skips, way };
+  if (way && step > run.own) {
+    return { url: withoutLastEvents(way.url, way.own - step), step, own: step, length, skips, way };
+  }
   const url = withStep(run.run ?? run.url, step, run.own);
   return { url, step, own: run.own, length, skips, way };
 }
@@ -31,7 +33,8 @@ export function at(run, wanted, drawsWay) {
  * @param {string} address
  * @param {number} count
  */
-const withoutLastEvents = (address, count) => address.replace(/[?&]e=[^&]*/, (events) => events.split(".").slice(0, -count).join("."));
+const withoutLastEvents = (address, count) =>
+  address.replace(/[?&]e=[^&]*/, (events) => events.split(".").slice(0, -count).join("."));
 
 /**
  * Returns the address of a step. The server says which parts of an address belong to a run, and in
@@ -42,12 +45,20 @@ const withoutLastEvents = (address, count) => address.replace(/[?&]e=[^&]*/, (ev
  */
 export function withStep(address, step, own = Infinity) {
   const [path, query = ""] = address.split("?");
-  const parts = new Map(query.split("&").filter(Boolean).map((p) => /** @type {[string, string]} */ (p.split(/=(.*)/s))));
+  const parts = new Map(
+    query
+      .split("&")
+      .filter(Boolean)
+      .map((p) => /** @type {[string, string]} */ (p.split(/=(.*)/s))),
+  );
   parts.set("k", `${step}`).set("a", `${step - own}`);
   if (step >= own) parts.delete("k");
   if (step <= own) parts.delete("a");
   const keys = document.documentElement.dataset.keys?.split(" ") ?? [];
-  const text = keys.filter((p) => parts.has(p)).map((p) => `${p}=${parts.get(p)}`).join("&");
+  const text = keys
+    .filter((p) => parts.has(p))
+    .map((p) => `${p}=${parts.get(p)}`)
+    .join("&");
   return text ? `${path}?${text}` : path;
 }
 

@@ -7,7 +7,9 @@
  * @param {boolean} isNewStep
  */
 export function showTrial(isNewCell, isNewStep) {
-  const panes = document.querySelector(".panes"), grid = document.getElementById("experiment"), vote = document.getElementById("ask");
+  const panes = document.querySelector(".panes");
+  const grid = document.getElementById("experiment");
+  const vote = document.getElementById("ask");
   if (!panes || !grid || !(isNewCell || isNewStep) || !matchMedia("(max-width: 1099px)").matches) return;
   if (vote) return vote.scrollIntoView();
   const hasEnded = !grid.hasAttribute("data-rests");

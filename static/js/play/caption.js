@@ -36,7 +36,8 @@ export function holdWords(part, now) {
 const readingTime = (selector) => (document.querySelector(selector)?.textContent?.length ?? 0) * reading.perCharacter;
 
 /** Returns for how many milliseconds Play shows the headline of a key event, at the normal speed. */
-export const headlineTime = () => Math.max(reading.shortest, readingTime(".verdict h1, #trial-caption") + readingTime(".is-opening .lead > strong"));
+export const headlineTime = () =>
+  Math.max(reading.shortest, readingTime(".verdict h1, #trial-caption") + readingTime(".is-opening .lead > strong"));
 
 /**
  * Returns for how many milliseconds Play shows a step at least, whatever its headline is.
@@ -54,7 +55,8 @@ export const hasNewPremise = () => !hasToldPremise && document.querySelector(".p
 function isPremiseInSight() {
   const copy = document.querySelector(".purpose");
   if (!copy) return false;
-  const { left, top, width, bottom } = copy.getBoundingClientRect(), inset = 4; // pixels
+  const { left, top, width, bottom } = copy.getBoundingClientRect();
+  const inset = 4; // pixels
   return [top + inset, bottom - inset].every((y) => copy.contains(document.elementFromPoint(left + width / 2, y)));
 }
 
@@ -93,7 +95,8 @@ export function showPassing(areKnown) {
  * @param {string} text one line or two
  */
 function replaceHeadline(kind, text) {
-  const banner = document.querySelector(".verdict"), [first, second = ""] = text.split("\n");
+  const banner = document.querySelector(".verdict");
+  const [first, second = ""] = text.split("\n");
   banner?.setAttribute("class", `verdict ${kind}`);
   banner?.querySelector(".prologue")?.remove();
   banner?.querySelector("h1")?.replaceChildren(first);

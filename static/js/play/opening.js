@@ -18,14 +18,17 @@ const stemsOf = (text) => (text?.toLowerCase().match(/\p{L}+/gu) ?? []).map((wor
  * @param {string} [next] the word after it, which tells "snapshot provider" from "snapshot"
  */
 function partsNamed(word, next) {
-  const all = (/** @type {string} */ selector) => [...document.querySelectorAll(`.stage ${selector}`)].filter((part) => part.getClientRects().length);
+  const all = (/** @type {string} */ selector) =>
+    [...document.querySelectorAll(`.stage ${selector}`)].filter((part) => part.getClientRects().length);
   const title = (/** @type {Element} */ place) => stemsOf(place.querySelector("ul")?.getAttribute("aria-label"));
   const isDistinct = word.length > 4; // "on" and "has" are in titles, too
   const candidates = [
     all(".node").filter((node) => stemsOf(node.getAttribute("aria-label"))[0] === word),
     all(".place").filter((place) => title(place).join() === `${word},${next}`),
     all(".place").filter((place) => title(place).at(-1) === word),
-    all(".heads > span").filter((head) => !head.closest(".entries") && stemsOf(head.textContent)[0] === word).flatMap(slotsUnder),
+    all(".heads > span")
+      .filter((head) => !head.closest(".entries") && stemsOf(head.textContent)[0] === word)
+      .flatMap(slotsUnder),
     all(".place").filter((place) => isDistinct && title(place)[0] === word),
   ];
   return candidates.find((parts) => parts.length) ?? [];
@@ -38,7 +41,8 @@ function partsNamed(word, next) {
 function slotsUnder(head) {
   const { left, right } = head.getBoundingClientRect();
   return [...(head.closest(".column")?.querySelectorAll(".thing") ?? [])].filter((slot) => {
-    const box = slot.getBoundingClientRect(), middle = box.left + box.width / 2;
+    const box = slot.getBoundingClientRect();
+    const middle = box.left + box.width / 2;
     return left < middle && middle < right;
   });
 }
@@ -58,11 +62,15 @@ function light(named) {
  * @returns {{position: number, named: Element[]}[]}
  */
 function findCues(text) {
-  const found = [], seen = new Set(), walker = document.createTreeWalker(text, NodeFilter.SHOW_TEXT), pieces = [];
+  const found = [];
+  const seen = new Set();
+  const walker = document.createTreeWalker(text, NodeFilter.SHOW_TEXT);
+  const pieces = [];
   while (walker.nextNode()) pieces.push(/** @type {Text} */ (walker.currentNode));
   let position = 0;
   for (const piece of pieces) {
-    const words = piece.data.split(/(\p{L}+)/u), parts = [];
+    const words = piece.data.split(/(\p{L}+)/u);
+    const parts = [];
     for (const [i, word] of words.entries()) {
       const named = i % 2 ? partsNamed(stemsOf(word)[0], stemsOf(words[i + 2])[0]) : [];
       const isFirst = named.length > 0 && !seen.has(named[0]);
@@ -84,7 +92,8 @@ function findCues(text) {
 export function pointAtPremise(time) {
   const premise = document.querySelector(`[data-premise] ${shownPremise()}`);
   if (!premise) return;
-  const length = premise.textContent?.length ?? 1, found = findCues(premise);
+  const length = premise.textContent?.length ?? 1;
+  const found = findCues(premise);
   const shortest = time / Math.max(8, found.length + 1); // neighbouring words would only flash
   let due = -shortest;
   for (const [i, { position, named }] of found.entries()) {

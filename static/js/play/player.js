@@ -43,7 +43,9 @@ export const isPassing = () => root.hasAttribute("data-passing");
 
 /** Returns for how many milliseconds each step of a chapter or a note stays. @param {number} count of its steps */
 export function chapterPace(count) {
-  const total = 10000, slowest = 900, fastest = 300;
+  const total = 10000;
+  const slowest = 900;
+  const fastest = 300;
   return Math.max(fastest, Math.min(slowest, total / count));
 }
 
@@ -90,7 +92,8 @@ function next() {
 
 /** Stops at the step that is shown. It never waits for other inputs. */
 export function pause() {
-  const steps = playing, wasPassing = isPassing();
+  const steps = playing;
+  const wasPassing = isPassing();
   if (!steps) return;
   stop();
   steps.paused?.(wasPassing);
@@ -122,7 +125,8 @@ export function showState() {
 }
 
 /** Returns the steps whose button an event is on. @param {Event} event */
-const pressedSteps = ({ target }) => attached.find((steps) => target instanceof Node && steps.button()?.contains(target));
+const pressedSteps = ({ target }) =>
+  attached.find((steps) => target instanceof Node && steps.button()?.contains(target));
 
 /** Reports whether a key plays and pauses. Shift with Space scrolls back. @param {KeyboardEvent} event */
 export function isPlayKey(event) {
@@ -165,7 +169,9 @@ function pauseByMouse(event) {
  * @param {MouseEvent} event
  */
 function dropSecondClick(event) {
-  if (event.detail === 1) ignoresSecondClick = pressedSteps(event) ? allowsMotion() : isWithin(event, "[data-plays-to]");
+  if (event.detail === 1) {
+    ignoresSecondClick = pressedSteps(event) ? allowsMotion() : isWithin(event, "[data-plays-to]");
+  }
   if (event.detail < 2 || !ignoresSecondClick) return;
   event.preventDefault();
   event.stopImmediatePropagation();
@@ -179,8 +185,11 @@ function handleClick(event) {
   if (isPlaying(steps)) {
     event.preventDefault(); // the button of a chapter is a link
     pause();
-  } else if (steps.press) steps.press();
-  else toggle(steps);
+  } else if (steps.press) {
+    steps.press();
+  } else {
+    toggle(steps);
+  }
 }
 
 addEventListener("keydown", pauseByKey, true);

@@ -65,9 +65,11 @@ addEventListener("click", (e) => {
     // A key clicks a tab in order to toggle it. It also reaches one in a closed panel.
     if (tab.open && (e.isTrusted || !e.target.getClientRects().length)) e.preventDefault();
     showPanel(true);
-  } else if (e.target.closest("#show-events")) choosePane("diagram");
-  else if (e.target.closest("[for=pane-panel]")) openTab("why");
-  else if (e.target.closest("a.opens")) {
+  } else if (e.target.closest("#show-events")) {
+    choosePane("diagram");
+  } else if (e.target.closest("[for=pane-panel]")) {
+    openTab("why");
+  } else if (e.target.closest("a.opens")) {
     e.preventDefault();
     showPanel(true);
     openTab("why");

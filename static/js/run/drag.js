@@ -28,7 +28,8 @@ const movedLabel = () => document.getElementById("moved-event");
  */
 function openStrips(label) {
   if (!(label instanceof HTMLElement)) return;
-  const bar = label.closest("#schedule"), link = document.createElement("a");
+  const bar = label.closest("#schedule");
+  const link = document.createElement("a");
   const strip = bar?.getAttribute("data-drags") === "patched" ? ".patched" : "";
   link.setAttribute("href", label.getAttribute("href") + (movedLabel() ? "" : `&i=${label.dataset.step}${strip}`));
   bar?.append(link);
@@ -43,7 +44,8 @@ function openStrips(label) {
  */
 function drawAt(label, x) {
   label.style.translate = "";
-  const own = label.getBoundingClientRect(), lane = label.closest(".lines")?.getBoundingClientRect() ?? own;
+  const own = label.getBoundingClientRect();
+  const lane = label.closest(".lines")?.getBoundingClientRect() ?? own;
   label.style.translate = `${Math.max(lane.left, Math.min(x, lane.right)) - own.left - own.width / 2}px`;
 }
 
@@ -78,7 +80,8 @@ export function followDrag() {
  * @param {boolean} isDropped
  */
 function moveTo(x, isDropped) {
-  const strip = document.querySelector("[data-moment][aria-current]")?.closest(".moments"), block = blockAt(strip, x);
+  const strip = document.querySelector("[data-moment][aria-current]")?.closest(".moments");
+  const block = blockAt(strip, x);
   aimAt(block);
   if (!block) choose(momentAt(strip, x));
   else if (isDropped) click(block);
@@ -97,7 +100,11 @@ function drop(dropped) {
 addEventListener("pointerdown", ({ target, button, clientX }) => {
   end();
   const label = target instanceof Element && target.closest(".key-event");
-  if (!button && label instanceof HTMLElement && label.matches(":is([data-drags], .has-strips) a.key-event, #moved-event")) {
+  if (
+    !button &&
+    label instanceof HTMLElement &&
+    label.matches(":is([data-drags], .has-strips) a.key-event, #moved-event")
+  ) {
     drag = { label, from: clientX, x: clientX, phase: "pressed", isReleased: false };
   }
 });

@@ -18,7 +18,10 @@ export async function saveLater(url) {
     await awaitEngineFor("file");
     const answer = await fetchFile(url);
     const name = answer.headers.get("Content-Disposition")?.match(/filename="(.+)"/)?.[1] ?? "";
-    Object.assign(document.createElement("a"), { href: URL.createObjectURL(await answer.blob()), download: name }).click();
+    Object.assign(document.createElement("a"), {
+      href: URL.createObjectURL(await answer.blob()),
+      download: name,
+    }).click();
   } catch {
     say("The file was not saved. Try again.");
   } finally {
@@ -27,11 +30,14 @@ export async function saveLater(url) {
 }
 
 /** Returns the address of the text to copy. That is the file of Save, but for Jira and Markdown only a comment. */
-const chosenAddress = () => `${submittedAddress(/** @type {HTMLButtonElement} */ (document.getElementById("save")))}&comment=1`;
+const chosenAddress = () =>
+  `${submittedAddress(/** @type {HTMLButtonElement} */ (document.getElementById("save")))}&comment=1`;
 
 /** @param {string} url */
 async function fetchText(url) {
-  document.querySelector("#file [role=status]")?.replaceChildren(awaitsEngine() ? "Waiting for the engine…" : "Copying…");
+  document
+    .querySelector("#file [role=status]")
+    ?.replaceChildren(awaitsEngine() ? "Waiting for the engine…" : "Copying…");
   await awaitEngineFor("text");
   return (await fetchFile(url)).text();
 }
@@ -59,4 +65,7 @@ addEventListener("focusout", ({ target }) => {
 });
 
 // The clipboard does not hold the format that is chosen now.
-addEventListener("change", ({ target }) => target instanceof Element && target.matches("#file select") && forgetCopies());
+addEventListener(
+  "change",
+  ({ target }) => target instanceof Element && target.matches("#file select") && forgetCopies(),
+);

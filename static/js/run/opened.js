@@ -14,7 +14,8 @@ const isKept = () => !inRoom && openTabID() !== undefined;
 /** Returns the fragment for what is open, or "". */
 function describeOpened() {
   if (!isKept()) return "";
-  const changes = [], box = fold();
+  const changes = [];
+  const box = fold();
   if (openTabID() !== usualTabID()) changes.push(`tab=${openTabID()}`);
   if (box && box.checked !== box.defaultChecked) changes.push(`columns=${box.checked ? "more" : "fewer"}`);
   return changes.length > 0 ? `#${changes.join("&")}` : "";
@@ -23,7 +24,9 @@ function describeOpened() {
 /** Opens what the fragment of the address names. */
 export function restoreOpened() {
   if (!isKept()) return;
-  const wanted = new URLSearchParams(location.hash.slice(1)), tab = wanted.get("tab") ?? "", box = fold();
+  const wanted = new URLSearchParams(location.hash.slice(1));
+  const tab = wanted.get("tab") ?? "";
+  const box = fold();
   if (document.getElementById(tab)?.matches(".tab")) {
     openTab(tab);
     showPanel(true);
@@ -34,7 +37,8 @@ export function restoreOpened() {
 /** Brings the address and Share's link up to date. A fragment of another kind stays until there is something to keep. */
 export function recordOpened() {
   if (!isKept()) return;
-  const fragment = describeOpened(), hasOwnFragment = /^#(tab|columns)=/.test(location.hash);
+  const fragment = describeOpened();
+  const hasOwnFragment = /^#(tab|columns)=/.test(location.hash);
   if (fragment !== location.hash && (fragment || hasOwnFragment)) rewriteFragment();
   for (const field of document.querySelectorAll("#share input.copy:is([name=link], .first > *)")) {
     if (field instanceof HTMLInputElement) field.value = field.defaultValue + fragment;

@@ -5,10 +5,30 @@
 // It keeps its goal until the reader goes somewhere else.
 import { hasNewPremise, headlineTime, shortestStay, showOpening, showPassing, showPremise } from "../play/caption.js";
 import { carryOver, takeFragment } from "../navigation/history.js";
-import { enqueue, isStepPage, navigate, newestPosition, pendingRequest, redraw, withdraw } from "../navigation/navigation.js";
+import {
+  enqueue,
+  isStepPage,
+  navigate,
+  newestPosition,
+  pendingRequest,
+  redraw,
+  withdraw,
+} from "../navigation/navigation.js";
 import { endPremise, pointAtPremise } from "../play/opening.js";
 import { root, view } from "../base/page.js";
-import { allowsMotion, attach, isPassing, isPlaying, pause, prepareStep, showState, start, stop, toggle, wait } from "../play/player.js";
+import {
+  allowsMotion,
+  attach,
+  isPassing,
+  isPlaying,
+  pause,
+  prepareStep,
+  showState,
+  start,
+  stop,
+  toggle,
+  wait,
+} from "../play/player.js";
 import { awaitsEngine, waitsForEngine } from "../navigation/prerendered.js";
 import { notePlace, offersReplay } from "../play/replay.js";
 import { restoreSpeed, scaled } from "../play/speed.js";
@@ -38,7 +58,8 @@ const run = {
   play,
   jump,
   advance,
-  press: () => enqueue({ act: () => button() && toggle(run), find: button, overtakes: waitsForEngine, isNext: hasWayOn() }),
+  press: () =>
+    enqueue({ act: () => button() && toggle(run), find: button, overtakes: waitsForEngine, isNext: hasWayOn() }),
   withdraw: () => withdraw(button()),
   stopped() {
     endPremise();
@@ -153,7 +174,8 @@ function lastStep() {
 }
 
 /** @param {number} step */
-const isRest = (step) => step === 0 || step >= lastStep() || (isKeyEvent(step) && !(skipsKnown && lists("known", step)));
+const isRest = (step) =>
+  step === 0 || step >= lastStep() || (isKeyEvent(step) && !(skipsKnown && lists("known", step)));
 
 /** Reports whether a key event that the reader knows is among the steps that pass now. */
 function skipsKeyEvent() {
@@ -184,7 +206,8 @@ function frameTime() {
  */
 function show(first, isFirst) {
   const each = passingTime(hasRoutine() ? lastStep() : goal);
-  let step = first, time = each;
+  let step = first;
+  let time = each;
   while (!isRest(step) && scaled(time) < frameTime()) {
     step = Math.min(stepPast(step, 1, skips()), lastStep());
     time += each;
@@ -203,9 +226,11 @@ function show(first, isFirst) {
 
 function rest() {
   const { step } = newestPosition();
-  if (isFinished()) finish();
-  else if (isKeyEvent(step) && hasRoutine()) wait(headlineTime());
-  else {
+  if (isFinished()) {
+    finish();
+  } else if (isKeyEvent(step) && hasRoutine()) {
+    wait(headlineTime());
+  } else {
     const time = Math.max(restAt(step, goal), showPremise());
     if ("premise" in root.dataset) pointAtPremise(scaled(time));
     wait(time);
@@ -215,10 +240,15 @@ function rest() {
 function advance() {
   const { step } = newestPosition();
   endPremise();
-  if (!button()) endPlay(); // it is another page
-  else if (pendingRequest()) onArrival = () => wait(0);
-  else if (isFinished()) finish();
-  else show(Math.min(stepPast(step, 1, skips()), lastStep()), false);
+  if (!button()) {
+    endPlay(); // it is another page
+  } else if (pendingRequest()) {
+    onArrival = () => wait(0);
+  } else if (isFinished()) {
+    finish();
+  } else {
+    show(Math.min(stepPast(step, 1, skips()), lastStep()), false);
+  }
 }
 
 /** Reports whether the step that is shown is the one at which Play was to stop. */
@@ -233,8 +263,11 @@ function isFinished() {
 function finish() {
   pause();
   if (hasWayOn()) return; // that button is Play
-  const sequel = document.querySelector(".sequel"), focus = document.activeElement;
-  if (sequel instanceof HTMLElement && (focus === document.body || focus?.closest("#schedule"))) sequel.focus({ preventScroll: true });
+  const sequel = document.querySelector(".sequel");
+  const focus = document.activeElement;
+  if (sequel instanceof HTMLElement && (focus === document.body || focus?.closest("#schedule"))) {
+    sequel.focus({ preventScroll: true });
+  }
 }
 
 /** Is called when a page has been morphed in. */

@@ -7,7 +7,9 @@ import { enqueue } from "../navigation/navigation.js";
  * @param {Element} target
  */
 function clickedValue(target) {
-  if (target.closest("a,button,summary,input,label") || !target.closest(".has-histories :is(.stage,.board)")) return undefined;
+  if (target.closest("a,button,summary,input,label") || !target.closest(".has-histories :is(.stage,.board)")) {
+    return undefined;
+  }
   if (target.closest("dfn") && matchMedia("(pointer: coarse)").matches) return undefined; // only a tap can show the term's meaning
   const holder = target.closest("[data-cell],[data-value],[data-key]");
   if (!(holder instanceof HTMLElement)) return undefined;
@@ -18,7 +20,10 @@ function clickedValue(target) {
 /** @param {string} key */
 function toggleHistory(key) {
   const isShown = document.getElementById("close-history")?.dataset.replaces === key;
-  const button = Object.assign(document.createElement("button"), { name: "to", value: `history.${isShown ? "" : key}` });
+  const button = Object.assign(document.createElement("button"), {
+    name: "to",
+    value: `history.${isShown ? "" : key}`,
+  });
   document.getElementById("run")?.append(button);
   button.click();
   button.remove();

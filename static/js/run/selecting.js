@@ -5,20 +5,29 @@ const slack = 4; // pixels that the pointer may move within a click
 /** Where the mouse went down on a row. @type {{x: number, y: number} | null} */
 let from = null;
 
-addEventListener("mousedown", ({ target, x, y }) => {
-  const row = target instanceof Element && target.closest(".beat");
-  from = row ? { x, y } : null;
-  if (!(row instanceof HTMLElement)) return;
-  row.draggable = false;
-  row.style.userSelect = "text";
-  row.getBoundingClientRect(); // the browser decides at once, by the styles that it has computed
-}, true);
+addEventListener(
+  "mousedown",
+  ({ target, x, y }) => {
+    const row = target instanceof Element && target.closest(".beat");
+    from = row ? { x, y } : null;
+    if (!(row instanceof HTMLElement)) return;
+    row.draggable = false;
+    row.style.userSelect = "text";
+    row.getBoundingClientRect(); // the browser decides at once, by the styles that it has computed
+  },
+  true,
+);
 
 // The drag ends in a click, which must not leave the step.
-addEventListener("click", (e) => {
-  const hasSelected = from && e.detail && Math.hypot(e.x - from.x, e.y - from.y) > slack && getSelection()?.isCollapsed === false;
-  from = null;
-  if (!hasSelected) return;
-  e.preventDefault();
-  e.stopPropagation();
-}, true);
+addEventListener(
+  "click",
+  (e) => {
+    const hasSelected =
+      from && e.detail && Math.hypot(e.x - from.x, e.y - from.y) > slack && getSelection()?.isCollapsed === false;
+    from = null;
+    if (!hasSelected) return;
+    e.preventDefault();
+    e.stopPropagation();
+  },
+  true,
+);

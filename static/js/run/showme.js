@@ -12,7 +12,11 @@ let detour = null;
 const droppedNote = /&dropped=\d+/; // only the first step of a way has it
 
 /** @param {string} address */
-const withoutStep = (address) => address.replace(droppedNote, "").replace(/([?&])k=\d+&?/, "$1").replace(/[?&]$/, "");
+const withoutStep = (address) =>
+  address
+    .replace(droppedNote, "")
+    .replace(/([?&])k=\d+&?/, "$1")
+    .replace(/[?&]$/, "");
 
 /**
  * Plays the way of a pressed link, if it has one.

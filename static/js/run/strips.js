@@ -18,7 +18,10 @@ export const hasStrips = () => currentMoment() !== undefined;
 
 function currentMoment() {
   const all = momentsOf(document.getElementById("schedule"));
-  return all.find((link) => isMovingEvent() && hrefOf(link) === pendingRequest()?.url) ?? all.find((link) => link.hasAttribute("aria-current"));
+  return (
+    all.find((link) => isMovingEvent() && hrefOf(link) === pendingRequest()?.url) ??
+    all.find((link) => link.hasAttribute("aria-current"))
+  );
 }
 
 /** @param {Element | undefined} link */
@@ -47,7 +50,8 @@ export function momentAt(strip, x) {
  */
 export function blockAt(strip, x) {
   if (!strip) return undefined;
-  const bounds = strip.getBoundingClientRect(), within = Math.max(bounds.left + 1, Math.min(x, bounds.right - 1));
+  const bounds = strip.getBoundingClientRect();
+  const within = Math.max(bounds.left + 1, Math.min(x, bounds.right - 1));
   return [...strip.querySelectorAll("[data-blocked]")].find((link) => {
     const { left, right } = link.getBoundingClientRect();
     return left <= within && within <= right;
@@ -85,7 +89,8 @@ function focusNeighbour(link, direction) {
 }
 
 addEventListener("pointerdown", ({ target, button }) => {
-  dragged = !button && target instanceof Element && !target.closest("[data-blocked]") ? target.closest(".moments") : null;
+  dragged =
+    !button && target instanceof Element && !target.closest("[data-blocked]") ? target.closest(".moments") : null;
 });
 addEventListener("pointermove", ({ buttons, clientX }) => buttons && choose(momentAt(dragged, clientX)));
 addEventListener("dragstart", (event) => dragged && event.preventDefault());

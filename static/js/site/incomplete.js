@@ -4,7 +4,8 @@
 (() => {
   const key = "viz.reloaded";
   const maxReloadDelay = 2000; // milliseconds from the call of reload to the beginning of the new page
-  const listening = new AbortController(), { signal } = listening;
+  const listening = new AbortController();
+  const { signal } = listening;
 
   /** Reloads the page, and reports whether it does. It does not if such a reload has brought this page. */
   function reloadOnce() {
@@ -25,13 +26,17 @@
     document.body.prepend(notice);
   }
 
-  addEventListener("error", ({ target }) => {
-    if (!(target instanceof Element && target.matches("script, link[rel=stylesheet]"))) return;
-    listening.abort();
-    if (reloadOnce()) return;
-    if (document.body) tellReader();
-    else addEventListener("DOMContentLoaded", tellReader);
-  }, { capture: true, signal });
+  addEventListener(
+    "error",
+    ({ target }) => {
+      if (!(target instanceof Element && target.matches("script, link[rel=stylesheet]"))) return;
+      listening.abort();
+      if (reloadOnce()) return;
+      if (document.body) tellReader();
+      else addEventListener("DOMContentLoaded", tellReader);
+    },
+    { capture: true, signal },
+  );
   // Leaving a page cancels its requests, and a reload would take the reader back.
   for (const type of ["beforeunload", "load"]) addEventListener(type, () => listening.abort(), { signal });
 })();

@@ -13,7 +13,9 @@
  * @property {string} [failure] why the engine does not start
  */
 (() => {
-  const root = document.documentElement, home = root.dataset.home, workers = navigator.serviceWorker;
+  const root = document.documentElement;
+  const home = root.dataset.home;
+  const workers = navigator.serviceWorker;
   const isWritten = root.dataset.site !== "engine";
   const hasOtherState = !/^(\?back=[^&]*)?$/.test(location.search); // the way back changes only a link
   const isWaiting = root.dataset.site === "written" && (root.classList.contains("entry") || hasOtherState);
@@ -25,7 +27,8 @@
   const maxUpdateCheck = 3000; // after which the installed version is used
   const maxFirstReload = 10000; // doubles with each reload
   const firstPause = 500; // before another attempt; doubles with each one
-  const maxAttempts = 3, maxReloads = 3; // in a row, until the reader is asked
+  const maxAttempts = 3; // in a row, until the reader is asked
+  const maxReloads = 3; // in a row, until the reader is asked
   const sentences = {
     loading: `Loading the engine, which ${/\/shared-notes\/?$/.test(location.pathname) ? "opens the shared notes" : "runs this page"} in your browser. It is loaded once.`,
     kept: "Waiting for the engine, which is loaded once. Then this page goes on by itself.",
@@ -37,14 +40,20 @@
     silent: "The site does not answer. Check the connection.",
     interrupted: "The download was interrupted. Check the connection, and it goes on from here.",
     full: "This browser has no room for the engine. Free some space, or allow this site to store data.",
-    refused: "This browser refuses the site's service worker. Allow this site to store data, and open it over https and outside of private windows.",
+    refused:
+      "This browser refuses the site's service worker. Allow this site to store data, and open it over https and outside of private windows.",
     framed: "This browser does not run the engine inside another page.",
     readOnly: "This page does not run inside another page.",
     stuck: "The engine is ready, but this page does not open. The site may be in the middle of an update.",
   };
   if (isWaiting) root.dataset.waiting = "page";
-  if (isWritten && location.pathname !== home) { // hosts add a slash to the name of a folder
-    history.replaceState(history.state, "", location.pathname.replace(/\/(index\.html)?$/, "") + location.search + location.hash);
+  if (isWritten && location.pathname !== home) {
+    // hosts add a slash to the name of a folder
+    history.replaceState(
+      history.state,
+      "",
+      location.pathname.replace(/\/(index\.html)?$/, "") + location.search + location.hash,
+    );
   }
   if (!isWaiting && history.state?.reloads) history.replaceState(null, "");
 
@@ -60,10 +69,12 @@
    * @param {Promise<T>} promise
    * @returns {Promise<T>}
    */
-  const limited = (promise) => new Promise((resolve, reject) => {
-    const silenceIsLong = () => reject(new Silence()), timer = setTimeout(silenceIsLong, maxSilence);
-    promise.then(resolve, reject).finally(() => clearTimeout(timer));
-  });
+  const limited = (promise) =>
+    new Promise((resolve, reject) => {
+      const silenceIsLong = () => reject(new Silence());
+      const timer = setTimeout(silenceIsLong, maxSilence);
+      promise.then(resolve, reject).finally(() => clearTimeout(timer));
+    });
 
   const shown = { sentence: sentences.loading, hasFailed: false, loaded: 0, total: 0 };
 
@@ -78,8 +89,11 @@
   /** @param {Partial<typeof shown>} change */
   function show(change) {
     const { sentence, hasFailed, loaded, total } = Object.assign(shown, change);
-    const box = document.getElementById("loading"), link = box?.querySelector("a");
-    const says = box?.querySelector("p"), bar = box?.querySelector("progress"), size = box?.querySelector("small");
+    const box = document.getElementById("loading");
+    const link = box?.querySelector("a");
+    const says = box?.querySelector("p");
+    const bar = box?.querySelector("progress");
+    const size = box?.querySelector("small");
     if (!box || !link || !says || !bar || !size) return;
     const text = sentence === sentences.loading ? loadingSentence() : sentence;
     if (says.textContent !== text) says.textContent = text;
@@ -96,9 +110,12 @@
    * @param {Download} file
    */
   async function download({ path, hash }) {
-    const control = new AbortController(), chunks = [];
+    const control = new AbortController();
+    const chunks = [];
     try {
-      const reader = (await limited(fetch(home + path, { cache: "no-store", signal: control.signal }))).body?.getReader();
+      const reader = (
+        await limited(fetch(home + path, { cache: "no-store", signal: control.signal }))
+      ).body?.getReader();
       while (reader) {
         const { value } = await limited(reader.read());
         if (!value) break;
@@ -108,8 +125,11 @@
     } finally {
       control.abort();
     }
-    const content = await new Blob(chunks).arrayBuffer(), digest = new Uint8Array(await crypto.subtle.digest("SHA-256", content));
-    if (Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("") !== hash) throw new Error(`${path} has another hash`);
+    const content = await new Blob(chunks).arrayBuffer();
+    const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", content));
+    if (Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("") !== hash) {
+      throw new Error(`${path} has another hash`);
+    }
     return content;
   }
 
@@ -117,7 +137,8 @@
    * Asks the worker what this page lacks. If that is nothing, the worker starts the engine first.
    * @returns {Promise<EngineStatus>}
    */
-  const askWorker = () => limited(fetch(`${home}ws?status=${encodeURIComponent(location.href)}`).then((answer) => answer.json()));
+  const askWorker = () =>
+    limited(fetch(`${home}ws?status=${encodeURIComponent(location.href)}`).then((answer) => answer.json()));
 
   /**
    * Reports whether the worker has the page of an address, which then needs no engine.
@@ -135,10 +156,16 @@
     const { build } = status;
     if (status.missing.length > 0) {
       const cache = await limited(caches.open(status.cache));
-      show({ sentence: sentences.loading, total: status.bytes, loaded: status.missing.reduce((rest, file) => rest - file.bytes, status.bytes) });
+      show({
+        sentence: sentences.loading,
+        total: status.bytes,
+        loaded: status.missing.reduce((rest, file) => rest - file.bytes, status.bytes),
+      });
       for (const file of status.missing) {
         const content = await download(file);
-        await limited(cache.put(home + file.path, new Response(content)).catch(() => Promise.reject(new Problem(sentences.full))));
+        await limited(
+          cache.put(home + file.path, new Response(content)).catch(() => Promise.reject(new Problem(sentences.full))),
+        );
         failures = 0;
       }
       show({ sentence: sentences.starting });
@@ -157,12 +184,13 @@
    * Resolves when a worker has taken over, and rejects if its installation fails.
    * @param {ServiceWorker} worker
    */
-  const activated = (worker) => new Promise((resolve, reject) => {
-    worker.addEventListener("statechange", () => {
-      if (worker.state === "activated") resolve(undefined);
-      if (worker.state === "redundant") reject(new Error("the worker was not installed"));
+  const activated = (worker) =>
+    new Promise((resolve, reject) => {
+      worker.addEventListener("statechange", () => {
+        if (worker.state === "activated") resolve(undefined);
+        if (worker.state === "redundant") reject(new Error("the worker was not installed"));
+      });
     });
-  });
 
   /** Finds the worker, or registers it. The page's policy accepts only a trusted address. */
   async function register() {
@@ -183,7 +211,14 @@
   async function update(registration) {
     const check = registration.installing ? undefined : registration.update().catch(() => {});
     if (!isWaiting) return;
-    await Promise.race([check, new Promise((resolve) => setTimeout(function updateIsLate() { resolve(undefined); }, maxUpdateCheck))]);
+    await Promise.race([
+      check,
+      new Promise((resolve) =>
+        setTimeout(function updateIsLate() {
+          resolve(undefined);
+        }, maxUpdateCheck),
+      ),
+    ]);
     const next = registration.installing ?? registration.waiting;
     if (!next) return;
     show({ sentence: sentences.updating });
@@ -192,10 +227,12 @@
 
   /** Makes a worker control this page. */
   async function installWorker() {
-    const registration = await limited(register()), first = registration.installing ?? registration.waiting;
+    const registration = await limited(register());
+    const first = registration.installing ?? registration.waiting;
     if (registration.active) await update(registration);
     else if (first) await limited(activated(first));
-    while (!isControlled()) { // a forced reload bypasses the worker
+    while (!isControlled()) {
+      // a forced reload bypasses the worker
       registration.active?.postMessage("claim");
       await limited(new Promise((resolve) => workers.addEventListener("controllerchange", resolve, { once: true })));
     }
@@ -263,15 +300,19 @@
       root.dataset.waiting ??= "share";
       show({});
     });
-    addEventListener("submit", (event) => {
-      const form = /** @type {HTMLFormElement} */ (event.target);
-      const saves = !root.dataset.scripted && event.submitter?.matches("#save, #save-page"); // later, share.js sees to that
-      const mustWait = saves || form.getAttribute("method") === "post"; // any other form leads to a waiting page
-      if (root.dataset.engine || !mustWait) return;
-      event.preventDefault();
-      event.stopImmediatePropagation();
-      keepPress(true, () => form.requestSubmit(event.submitter));
-    }, true);
+    addEventListener(
+      "submit",
+      (event) => {
+        const form = /** @type {HTMLFormElement} */ (event.target);
+        const saves = !root.dataset.scripted && event.submitter?.matches("#save, #save-page"); // later, share.js sees to that
+        const mustWait = saves || form.getAttribute("method") === "post"; // any other form leads to a waiting page
+        if (root.dataset.engine || !mustWait) return;
+        event.preventDefault();
+        event.stopImmediatePropagation();
+        keepPress(true, () => form.requestSubmit(event.submitter));
+      },
+      true,
+    );
   }
 
   /** Says why the engine is missing, and has navigation.js drop the inputs that wait for it. @param {string} sentence */
@@ -291,7 +332,14 @@
       } catch (error) {
         if (error instanceof Problem) return fail(error.message);
         if (++failures >= maxAttempts) return fail(error instanceof Silence ? sentences.silent : sentences.interrupted);
-        await new Promise((resolve) => setTimeout(function attemptIsDue() { resolve(undefined); }, firstPause * 2 ** (failures - 1)));
+        await new Promise((resolve) =>
+          setTimeout(
+            function attemptIsDue() {
+              resolve(undefined);
+            },
+            firstPause * 2 ** (failures - 1),
+          ),
+        );
       }
     }
   }
@@ -304,16 +352,17 @@
     work = work.then(() => persist(task));
   }
 
-  const start = () => enqueue(async () => {
-    show({ hasFailed: false, sentence: sentences.loading });
-    await installWorker();
-    if (isWaiting && !history.state?.reloads && (await isLinked(location.href))) return handOver();
-    if (!isWaiting) {
-      root.dataset.worker = "ready";
-      dispatchEvent(new Event("worker"));
-    }
-    await runEngine(false);
-  });
+  const start = () =>
+    enqueue(async () => {
+      show({ hasFailed: false, sentence: sentences.loading });
+      await installWorker();
+      if (isWaiting && !history.state?.reloads && (await isLinked(location.href))) return handOver();
+      if (!isWaiting) {
+        root.dataset.worker = "ready";
+        dispatchEvent(new Event("worker"));
+      }
+      await runEngine(false);
+    });
 
   /** Keeps the engine running. With an update on its way it does not: that waits until the old worker is idle. */
   async function stayAwake() {
@@ -323,8 +372,12 @@
   }
 
   /** @type {{createPolicy(name: string, rules: object): {createScriptURL(address: string): string}} | undefined} */
-  const policies = Reflect.get(self, "trustedTypes"), address = `${home}worker.js`;
-  const workerAddress = isWritten && policies ? policies.createPolicy("viz-worker", { createScriptURL: () => address }).createScriptURL(address) : address;
+  const policies = Reflect.get(self, "trustedTypes");
+  const address = `${home}worker.js`;
+  const workerAddress =
+    isWritten && policies
+      ? policies.createPolicy("viz-worker", { createScriptURL: () => address }).createScriptURL(address)
+      : address;
 
   if (isWritten && !isWaiting) keepEarlyPresses();
   if (isReadOnly) {

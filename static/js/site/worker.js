@@ -1,6 +1,17 @@
 // The service worker of a static site. It decides what answers each request: a cache, a written page, or the
 // server's handler, which runs here as WebAssembly. viz site puts Go's loader and the site's settings before this text.
-import { activate, cacheAssets, download, downloadAsset, downloads, install, maxAssetTime, Missing, readAsset, readParts } from "./workercache.js";
+import {
+  activate,
+  cacheAssets,
+  download,
+  downloadAsset,
+  downloads,
+  install,
+  maxAssetTime,
+  Missing,
+  readAsset,
+  readParts,
+} from "./workercache.js";
 import { engine, handle, isEngineReady } from "./workerengine.js";
 import { fileID, reopen, upload } from "./workerfiles.js";
 import { isLinked, linkedPage, prerenderedPage, waitingPage, writtenPage } from "./workerpages.js";
@@ -19,17 +30,25 @@ const searched = new Set();
  * @param {string} url
  */
 async function statusOf(url) {
-  const trace = site.traces[url.match(fileID)?.[0] ?? ""], traces = trace ? [trace] : [];
-  const errors = (await Promise.allSettled([engine(), readParts(traces)])).flatMap((result) => (result.status === "rejected" ? [result.reason] : []));
+  const trace = site.traces[url.match(fileID)?.[0] ?? ""];
+  const traces = trace ? [trace] : [];
+  const errors = (await Promise.allSettled([engine(), readParts(traces)])).flatMap((result) =>
+    result.status === "rejected" ? [result.reason] : [],
+  );
   return {
-    build: site.build, cache: downloads, bytes: [...site.engine, ...traces].reduce((sum, part) => sum + part.bytes, 0),
+    build: site.build,
+    cache: downloads,
+    bytes: [...site.engine, ...traces].reduce((sum, part) => sum + part.bytes, 0),
     missing: errors.flatMap((error) => (error instanceof Missing ? error.parts : [])),
     failure: errors.find((error) => !(error instanceof Missing))?.toString(),
   };
 }
 
 /** Reports whether the host has another version of the site, which may have what this one lacks. */
-const isOutdated = () => download("worker.js").then(async (file) => !(await file.text()).includes(`"build":"${site.build}"`)).catch(() => false);
+const isOutdated = () =>
+  download("worker.js")
+    .then(async (file) => !(await file.text()).includes(`"build":"${site.build}"`))
+    .catch(() => false);
 
 /**
  * Returns the response of the engine to a GET request.
@@ -71,8 +90,11 @@ async function navigate(event, path) {
  * @param {string} path
  */
 async function route(event, path) {
-  const { request } = event, { search, searchParams } = new URL(request.url);
-  if (path === "ws" && searchParams.has("linked")) return new Response(null, { status: isLinked(searchParams.get("linked") ?? "") ? 200 : 204 });
+  const { request } = event;
+  const { search, searchParams } = new URL(request.url);
+  if (path === "ws" && searchParams.has("linked")) {
+    return new Response(null, { status: isLinked(searchParams.get("linked") ?? "") ? 200 : 204 });
+  }
   if (path === "ws" && searchParams.has("status")) {
     const status = await statusOf(searchParams.get("status") ?? "");
     if (isEngineReady()) event.waitUntil(cacheAssets().catch(console.warn));
@@ -86,17 +108,27 @@ async function route(event, path) {
 }
 
 /** @param {unknown} error */
-const failure = (error) => new Response(`This page cannot be shown: ${error}. Check the connection, and reload it.`, { status: 503, headers: { "X-Build": site.build } });
+const failure = (error) =>
+  new Response(`This page cannot be shown: ${error}. Check the connection, and reload it.`, {
+    status: 503,
+    headers: { "X-Build": site.build },
+  });
 
 scope.addEventListener("install", (event) => event.waitUntil(install()));
 scope.addEventListener("activate", (event) => event.waitUntil(activate()));
 scope.addEventListener("message", (event) => event.waitUntil(scope.clients.claim()));
 scope.addEventListener("fetch", (event) => {
-  const { request } = event, path = pathOf(request.url);
+  const { request } = event;
+  const path = pathOf(request.url);
   if (!request.url.startsWith(home)) return;
-  if (site.assets.includes(path)) event.respondWith(readAsset(home + path, () => downloadAsset(path, maxAssetTime)));
-  else if (isOwnRoute(request.url)) event.respondWith(route(event, path).catch(failure));
-  else if (request.mode === "navigate" && request.method === "GET") { // the folder may have other pages, too
-    event.respondWith(fetch(request).then((answer) => (answer.status === 404 ? handle(request).catch(() => answer) : answer)));
+  if (site.assets.includes(path)) {
+    event.respondWith(readAsset(home + path, () => downloadAsset(path, maxAssetTime)));
+  } else if (isOwnRoute(request.url)) {
+    event.respondWith(route(event, path).catch(failure));
+  } else if (request.mode === "navigate" && request.method === "GET") {
+    // the folder may have other pages, too
+    event.respondWith(
+      fetch(request).then((answer) => (answer.status === 404 ? handle(request).catch(() => answer) : answer)),
+    );
   }
 });

@@ -40,7 +40,11 @@ async function hashOf(content) {
  * @param {Part} part
  */
 async function readPart({ path, hash }) {
-  const cache = await caches.open(downloads), content = await cache.match(home + path).then((copy) => copy?.arrayBuffer()).catch(() => undefined);
+  const cache = await caches.open(downloads);
+  const content = await cache
+    .match(home + path)
+    .then((copy) => copy?.arrayBuffer())
+    .catch(() => undefined);
   if (content && (await hashOf(content)) === hash) return content;
   if (content) await cache.delete(home + path);
   return undefined;
@@ -51,7 +55,8 @@ async function readPart({ path, hash }) {
  * @param {Part[]} parts
  */
 export async function readParts(parts) {
-  const contents = await Promise.all(parts.map(readPart)), missing = parts.filter((_, i) => !contents[i]);
+  const contents = await Promise.all(parts.map(readPart));
+  const missing = parts.filter((_, i) => !contents[i]);
   if (missing.length > 0) throw new Missing(missing);
   return new Blob(/** @type {ArrayBuffer[]} */ (contents));
 }
@@ -75,13 +80,16 @@ export async function downloadAsset(path, maxTime) {
 
 /** Caches the scripts and style sheets that no page has needed yet, so that all pages work offline. */
 export async function cacheAssets() {
-  const cache = await caches.open(version), cached = new Set((await cache.keys()).map((request) => request.url));
+  const cache = await caches.open(version);
+  const cached = new Set((await cache.keys()).map((request) => request.url));
   const missing = site.assets.filter((path) => !cached.has(home + path));
-  await Promise.all(missing.map(async (path) => {
-    const answer = await downloadAsset(path, maxInstallTime);
-    if (!answer.ok) throw new Error(`${path} has the status ${answer.status}`);
-    await cache.put(home + path, answer);
-  }));
+  await Promise.all(
+    missing.map(async (path) => {
+      const answer = await downloadAsset(path, maxInstallTime);
+      if (!answer.ok) throw new Error(`${path} has the status ${answer.status}`);
+      await cache.put(home + path, answer);
+    }),
+  );
   if (cached.has(`${home}404.html`)) return;
   await cache.add(new Request(`${home}404.html`, { cache: "no-cache", signal: AbortSignal.timeout(maxInstallTime) }));
 }
@@ -92,7 +100,8 @@ export async function cacheAssets() {
  * @param {() => Promise<Response>} get downloads it
  */
 export async function readAsset(url, get) {
-  const cache = await caches.open(version), cached = await cache.match(url);
+  const cache = await caches.open(version);
+  const cached = await cache.match(url);
   if (cached) return cached;
   const answer = await get();
   if (answer.ok) cache.put(url, answer.clone()).catch(console.warn);
@@ -109,11 +118,14 @@ export async function activate() {
   const old = (await caches.keys()).filter((name) => name.startsWith(versions) && name !== version);
   const replacesRelease04 = old.length > 0 && !(await caches.has(downloads));
   for (const name of old) await caches.delete(name);
-  const cache = await caches.open(downloads), needed = new Set([...site.engine, ...Object.values(site.traces)].map((part) => home + part.path));
+  const cache = await caches.open(downloads);
+  const needed = new Set([...site.engine, ...Object.values(site.traces)].map((part) => home + part.path));
   for (const request of await cache.keys()) if (!needed.has(request.url)) await cache.delete(request);
   await scope.clients.claim();
   if (!replacesRelease04) return;
   // With a cut engine, that release has answered with bare text, which cannot reload itself.
   // A navigation waits for this function to end, so it is not awaited.
-  for (const client of await scope.clients.matchAll()) if (isOwnRoute(client.url)) client.navigate(client.url).catch(console.warn);
+  for (const client of await scope.clients.matchAll()) {
+    if (isOwnRoute(client.url)) client.navigate(client.url).catch(console.warn);
+  }
 }

@@ -15,24 +15,34 @@ export const isEngineReady = () => hasStarted;
 /** @param {Go} go */
 async function instantiate(go) {
   const unpacked = (await readParts(site.engine)).stream().pipeThrough(new DecompressionStream("gzip"));
-  return WebAssembly.instantiateStreaming(new Response(unpacked, { headers: { "Content-Type": "application/wasm" } }), go.importObject);
+  return WebAssembly.instantiateStreaming(
+    new Response(unpacked, { headers: { "Content-Type": "application/wasm" } }),
+    go.importObject,
+  );
 }
 
 /** Returns the engine. It starts one at first, and after a crash. */
 export function engine() {
   running ??= new Promise((resolve, reject) => {
-    const go = new scope.Go(), exit = new AbortController();
+    const go = new scope.Go();
+    const exit = new AbortController();
     go.argv = ["viz", site.base, site.build];
     scope.engineStarted = (serve) => {
       hasStarted = true;
       resolve({ serve, exit: exit.signal });
     };
-    instantiate(go).then(({ instance }) => go.run(instance)).then(() => new Error("the engine has ended"), (error) => error).then((error) => {
-      running = undefined;
-      hasStarted = false;
-      exit.abort(error);
-      reject(error);
-    });
+    instantiate(go)
+      .then(({ instance }) => go.run(instance))
+      .then(
+        () => new Error("the engine has ended"),
+        (error) => error,
+      )
+      .then((error) => {
+        running = undefined;
+        hasStarted = false;
+        exit.abort(error);
+        reject(error);
+      });
   });
   return running;
 }
@@ -44,13 +54,19 @@ export function engine() {
  * @returns {Promise<Response>}
  */
 export async function handle(request, control = new AbortController()) {
-  const body = new Uint8Array(request.method === "POST" ? await request.arrayBuffer() : new ArrayBuffer(0)), { serve, exit } = await engine();
+  const body = new Uint8Array(request.method === "POST" ? await request.arrayBuffer() : new ArrayBuffer(0));
+  const { serve, exit } = await engine();
   return new Promise((resolve, reject) => {
     /** @type {ReadableStreamDefaultController | undefined} */
     let out;
     const stream = new ReadableStream({
-      start(controller) { out = controller; },
-      cancel() { out = undefined; control.abort(); },
+      start(controller) {
+        out = controller;
+      },
+      cancel() {
+        out = undefined;
+        control.abort();
+      },
     });
     const fail = () => {
       out?.error(exit.reason);
@@ -59,9 +75,14 @@ export async function handle(request, control = new AbortController()) {
     if (exit.aborted) return fail();
     exit.addEventListener("abort", fail);
     serve({
-      method: request.method, url: request.url, headers: JSON.stringify(Object.fromEntries(request.headers)), body, signal: control.signal,
+      method: request.method,
+      url: request.url,
+      headers: JSON.stringify(Object.fromEntries(request.headers)),
+      body,
+      signal: control.signal,
       head(status, text) {
-        const headers = new Headers({ ...JSON.parse(text), "X-Build": site.build }), to = headers.get("Location");
+        const headers = new Headers({ ...JSON.parse(text), "X-Build": site.build });
+        const to = headers.get("Location");
         resolve(to ? Response.redirect(new URL(to, request.url), status) : new Response(stream, { status, headers }));
       },
       write: (bytes) => out?.enqueue(bytes),

@@ -13,10 +13,12 @@ const maxUploads = 20;
  * @param {Request} request
  */
 export async function upload(request) {
-  const form = await request.clone().arrayBuffer(), answer = await handle(request);
+  const form = await request.clone().arrayBuffer();
+  const answer = await handle(request);
   const id = answer.headers.get("Location")?.match(fileID)?.[0];
   if (!id) return answer;
-  const cache = await caches.open(uploads), headers = { "Content-Type": request.headers.get("Content-Type") ?? "" };
+  const cache = await caches.open(uploads);
+  const headers = { "Content-Type": request.headers.get("Content-Type") ?? "" };
   await cache.put(home + id, new Response(form, { headers })).catch(console.warn); // without room, the run lasts as long as the worker
   for (const old of (await cache.keys()).slice(0, -maxUploads)) await cache.delete(old);
   return answer;
@@ -30,7 +32,9 @@ export async function upload(request) {
 async function openStored(id, form) {
   if (!form) return false;
   const headers = { "Content-Type": form.headers.get("Content-Type") ?? site.traceType };
-  return (await handle(new Request(`${home}files?stored=${id}`, { method: "POST", headers, body: await form.arrayBuffer() }))).ok;
+  return (
+    await handle(new Request(`${home}files?stored=${id}`, { method: "POST", headers, body: await form.arrayBuffer() }))
+  ).ok;
 }
 
 /**
@@ -44,7 +48,8 @@ export async function reopen(url) {
     if (await openStored(id, new Response(await readParts([site.traces[id]])))) return true;
     throw new Error("the engine has not opened a published trace"); // it may be busy, and "not found" would be wrong
   }
-  const cache = await caches.open(uploads), own = await cache.match(home + id);
+  const cache = await caches.open(uploads);
+  const own = await cache.match(home + id);
   if (own) return openStored(id, own);
   // An earlier release may have given this ID to files that were opened here under another one.
   for (const request of await cache.keys()) if (await openStored(id, await cache.match(request))) return true;

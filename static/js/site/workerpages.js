@@ -12,7 +12,8 @@ const linkOf = (url) => url.slice(home.length - 1).split("#")[0];
  */
 export function isLinked(url) {
   if (!url.startsWith(home)) return false;
-  const link = linkOf(url), canonical = site.redirects[link];
+  const link = linkOf(url);
+  const canonical = site.redirects[link];
   if (!canonical) return link in site.linked;
   return canonical in site.linked || site.pages.includes(canonical.slice(1)); // such as a chapter with its own digest
 }
@@ -22,16 +23,22 @@ export function isLinked(url) {
  * @param {Blob} file
  * @param {Record<string, string>} [headers]
  */
-const asPage = (file, headers) => new Response(file, { headers: { "Content-Type": "text/html; charset=utf-8", ...headers } });
+const asPage = (file, headers) =>
+  new Response(file, { headers: { "Content-Type": "text/html; charset=utf-8", ...headers } });
 
 /**
  * Returns the host's page for a path, on which site.js downloads what is missing.
  * @param {string} path
  */
 export async function waitingPage(path) {
-  const id = path.match(fileID)?.[0], isPrivate = id && (await caches.match(home + id, { cacheName: uploads })); // the host must not learn of it
+  const id = path.match(fileID)?.[0];
+  const isPrivate = id && (await caches.match(home + id, { cacheName: uploads })); // the host must not learn of it
   const file = isPrivate ? undefined : await download(path && `${path}/`).catch(() => undefined);
-  return asPage(file ?? (await (await caches.match(`${home}404.html`, { cacheName: version }))?.blob()) ?? (await download("404.html")));
+  return asPage(
+    file ??
+      (await (await caches.match(`${home}404.html`, { cacheName: version }))?.blob()) ??
+      (await download("404.html")),
+  );
 }
 
 /**
@@ -40,13 +47,17 @@ export async function waitingPage(path) {
  */
 export async function linkedPage(url) {
   if (!isLinked(url)) return undefined;
-  const link = linkOf(url), canonical = site.redirects[link];
+  const link = linkOf(url);
+  const canonical = site.redirects[link];
   if (canonical) return Response.redirect(home + canonical.slice(1));
   const address = `${home}static/page.${site.linked[link]}.bin`;
   try {
     const file = await readAsset(address, () => fetch(address, { signal: AbortSignal.timeout(maxDownloadTime) }));
-    return asPage(await new Response(file.body?.pipeThrough(new DecompressionStream("gzip"))).blob(), { "Content-Security-Policy": "frame-ancestors 'none'" });
-  } catch { // the host has another version or is away, or the checksum is wrong
+    return asPage(await new Response(file.body?.pipeThrough(new DecompressionStream("gzip"))).blob(), {
+      "Content-Security-Policy": "frame-ancestors 'none'",
+    });
+  } catch {
+    // the host has another version or is away, or the checksum is wrong
     await (await caches.open(version)).delete(address);
     return undefined;
   }
@@ -67,9 +78,14 @@ export async function writtenPage(url) {
  * @param {string} url
  */
 export async function prerenderedPage(url) {
-  const link = linkOf(url), canonical = home + (site.redirects[link] ?? link).slice(1);
+  const link = linkOf(url);
+  const canonical = home + (site.redirects[link] ?? link).slice(1);
   const page = (await writtenPage(canonical)) ?? (await linkedPage(canonical));
   if (!page) return new Response(null, { status: 204 });
-  const headers = { "Content-Type": "text/plain; charset=utf-8", "Content-Location": canonical.slice(location.origin.length), "X-Build": site.build };
+  const headers = {
+    "Content-Type": "text/plain; charset=utf-8",
+    "Content-Location": canonical.slice(location.origin.length),
+    "X-Build": site.build,
+  };
   return new Response(page.body, { headers });
 }

@@ -43,7 +43,8 @@ export function updateBookmark(moves = !inRoom) {
 
 /** Changes a link to the first chapter of a walkthrough. It keeps its way back to a run. @param {Element} section */
 function leadToBookmark(section) {
-  const plain = section.getAttribute("data-plain-link") ?? section.getAttribute("href") ?? "", link = findBookmark(plain)?.link;
+  const plain = section.getAttribute("data-plain-link") ?? section.getAttribute("href") ?? "";
+  const link = findBookmark(plain)?.link;
   if (!link) return;
   const query = [link, plain].flatMap((url) => url.split("?").slice(1)).join("&");
   section.setAttribute("data-plain-link", plain);

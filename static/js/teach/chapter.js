@@ -6,7 +6,17 @@ import { rememberProgress, resumedAddress } from "./experiment.js";
 import { carryOver, takeFragment } from "../navigation/history.js";
 import { navigate, redraw, withdraw } from "../navigation/navigation.js";
 import { root } from "../base/page.js";
-import { allowsMotion, attach, chapterPace, isPassing, prepareStep, start, stop, toggle, wait } from "../play/player.js";
+import {
+  allowsMotion,
+  attach,
+  chapterPace,
+  isPassing,
+  prepareStep,
+  start,
+  stop,
+  toggle,
+  wait,
+} from "../play/player.js";
 import { awaitsEngine, isPlaceholder } from "../navigation/prerendered.js";
 import { rests, stepsIn } from "../base/timeline.js";
 
@@ -17,7 +27,8 @@ let takesBack = false; // the press may remove the control that has the keyboard
 const button = () => document.getElementById("replay");
 
 /** Returns the data of the experiment while one of its cells plays. Such a cell is timed like a run on Run. */
-const playingCell = () => /** @type {HTMLElement | null} */ (document.querySelector("#experiment[data-rests]"))?.dataset;
+const playingCell = () =>
+  /** @type {HTMLElement | null} */ (document.querySelector("#experiment[data-rests]"))?.dataset;
 
 /** @param {number} step of that cell */
 const isRest = (step) => stepsIn(playingCell()?.rests).includes(step);
@@ -29,7 +40,11 @@ const chapter = {
   play: () => playWay(button()?.dataset ?? {}, "replace"),
   jump() {
     const { nextKeyEvent, last, end = "" } = button()?.dataset ?? {};
-    navigate({ url: addressOf({ step: Number(nextKeyEvent), last: Number(last), end }), kind: "page", history: "replace" });
+    navigate({
+      url: addressOf({ step: Number(nextKeyEvent), last: Number(last), end }),
+      kind: "page",
+      history: "replace",
+    });
   },
   advance,
   press() {}, // the button is a link, which controls.js queues like any other
@@ -56,7 +71,9 @@ export function play(control, url) {
   }
   // A class votes on a cell of a large grid before its teacher tries it, also if "Show me" leads there.
   const untried = [...document.querySelectorAll(".trial.untried:not([aria-current])")];
-  const vote = untried.find((cell) => cell.getAttribute("href") === control.getAttribute("href"))?.getAttribute("data-vote");
+  const vote = untried
+    .find((cell) => cell.getAttribute("href") === control.getAttribute("href"))
+    ?.getAttribute("data-vote");
   if ("presents" in root.dataset && vote) {
     navigate({ url: vote, kind: "page", history: "push" });
     return true;

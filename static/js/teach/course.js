@@ -26,8 +26,10 @@ export function stayInClass() {
   addEventListener("click", (e) => {
     const link = e.target instanceof Element ? e.target.closest("a[href]:not([href^='#'],[target],[download])") : null;
     if (!link || e.defaultPrevented || e.button || e.metaKey || e.ctrlKey || e.shiftKey || e.altKey) return;
-    const url = link.getAttribute("href") ?? "", menu = document.getElementById("course");
-    const first = url.endsWith("/challenge") && menu?.querySelector(`a[href^="${CSS.escape(url)}/"]`)?.getAttribute("href");
+    const url = link.getAttribute("href") ?? "";
+    const menu = document.getElementById("course");
+    const first =
+      url.endsWith("/challenge") && menu?.querySelector(`a[href^="${CSS.escape(url)}/"]`)?.getAttribute("href");
     if (!menu || !(first || menu.contains(link))) return link.setAttribute("target", "_blank");
     e.preventDefault();
     if (!first) go(url);
@@ -61,7 +63,8 @@ export function markLesson(url) {
   /** @param {string} at */
   const isPrimer = (at) => /(\/walk\/|[?&]t=)primer-/.test(at);
   for (const link of document.querySelectorAll("#course li > a")) {
-    const href = link.getAttribute("href") ?? "", isCurrent = reportOf(href) === reportOf(url) && isPrimer(href) === isPrimer(url);
+    const href = link.getAttribute("href") ?? "";
+    const isCurrent = reportOf(href) === reportOf(url) && isPrimer(href) === isPrimer(url);
     link.setAttribute("aria-current", `${isCurrent}`);
     link.nextElementSibling?.toggleAttribute("open", isCurrent);
   }

@@ -2,7 +2,20 @@
 // the draft. Each key is saved at once, so leaving a step loses nothing.
 import { setBusy } from "../base/busy.js";
 import { forgetCopies, writeClipboard } from "../run/copy.js";
-import { change, countOf, discard, element, home, isSaved, load, part, replace, review, runForm, takeBack } from "./drafts.js";
+import {
+  change,
+  countOf,
+  discard,
+  element,
+  home,
+  isSaved,
+  load,
+  part,
+  replace,
+  review,
+  runForm,
+  takeBack,
+} from "./drafts.js";
 import { takeFragment } from "../navigation/history.js";
 import { awaitEngineFor } from "../navigation/prerendered.js";
 import { recall, remember, root } from "../base/page.js";
@@ -16,19 +29,28 @@ const typingPause = 300; // milliseconds
 const openKey = "viz.editor.open";
 
 /** Returns the query of the step for a note, with the events from the page's form. */
-const here = () => part("share-notes")?.dataset.at?.replace("&e=", () => `&e=${runForm()?.querySelector("[name=e]")?.getAttribute("value")}`);
+const here = () =>
+  part("share-notes")?.dataset.at?.replace(
+    "&e=",
+    () => `&e=${runForm()?.querySelector("[name=e]")?.getAttribute("value")}`,
+  );
 const step = () => Number(part("view").dataset.step);
 
 /** Where the notes are, by their `at`, seen from the run that was asked about. @type {Map<string, Stop>} */
 let stops = new Map();
 /** @type {Review | null} */
 let reviewed = null;
-let asked = "", seenRun = "", problem = "", timer = 0;
+let asked = "";
+let seenRun = "";
+let problem = "";
+let timer = 0;
 let chosen = -1; // the position of the note that the reader has chosen, or the end for a new one
 /** The path of the report on which the editor is open. Who joins a class begins without it. @type {string} */
 let openAt = "at" in root.dataset && !("presents" in root.dataset) ? "" : recall(openKey, "sessionStorage");
 const isOpen = () => openAt === home();
-let isTyping = false, isPointing = false, shownAt = "";
+let isTyping = false;
+let isPointing = false;
+let shownAt = "";
 
 /** Returns the query of the page's run, without the step. */
 function run() {
@@ -74,13 +96,17 @@ function editHere(edit, isNewStep = true) {
  * @returns {Promise<Review | null>}
  */
 async function refresh() {
-  const { notes } = load(), fields = { draft: JSON.stringify({ notes }), at: run() }, question = fields.draft + fields.at;
+  const { notes } = load();
+  const fields = { draft: JSON.stringify({ notes }), at: run() };
+  const question = fields.draft + fields.at;
   if (!notes.length || (question === asked && reviewed)) return notes.length ? reviewed : null;
   [asked, reviewed] = [question, null];
   const answer = await review(fields).catch((/** @type {Error} */ error) => error);
   if (asked !== question) return refresh(); // the draft or the run has changed meanwhile
   problem = answer instanceof Error ? answer.message : "";
-  if (!(answer instanceof Error)) [reviewed, seenRun, stops] = [answer, fields.at, new Map(notes.map((note, i) => [note.at, answer.stops[i]]))];
+  if (!(answer instanceof Error)) {
+    [reviewed, seenRun, stops] = [answer, fields.at, new Map(notes.map((note, i) => [note.at, answer.stops[i]]))];
+  }
   afterPress(draw);
   return reviewed;
 }
@@ -91,14 +117,38 @@ async function refresh() {
  * @param {boolean} isCurrent
  */
 function row(note, i, isCurrent) {
-  const stop = stops.get(note.at), title = note.title || note.text || "(no title)";
+  const stop = stops.get(note.at);
+  const title = note.title || note.text || "(no title)";
   /** @type {(action: string, sign: string, label: string) => HTMLElement} */
-  const button = (action, sign, label) => element("button", { type: "button", "data-note": `${i}`, "data-does": action, title: label, "aria-label": `${label}: ${title}` }, sign);
-  const link = element("a", { "data-note": `${i}`, "data-does": "choose", ...(stop && { href: stop.href }), ...(isCurrent && { "aria-current": "true" }) },
-    element("b", {}, `${i + 1}`), element("bdi", {}, title), element("small", {}, stop ? `step ${stop.step}${stop.version && ` · ${stop.version}`}` : ""));
+  const button = (action, sign, label) =>
+    element(
+      "button",
+      { type: "button", "data-note": `${i}`, "data-does": action, title: label, "aria-label": `${label}: ${title}` },
+      sign,
+    );
+  const link = element(
+    "a",
+    {
+      "data-note": `${i}`,
+      "data-does": "choose",
+      ...(stop && { href: stop.href }),
+      ...(isCurrent && { "aria-current": "true" }),
+    },
+    element("b", {}, `${i + 1}`),
+    element("bdi", {}, title),
+    element("small", {}, stop ? `step ${stop.step}${stop.version && ` · ${stop.version}`}` : ""),
+  );
   const move = button("here", "move", "Move here, to this step");
   move.toggleAttribute("disabled", isHere(note) || here() === undefined);
-  return element("li", {}, link, move, button("up", "↑", "Earlier"), button("down", "↓", "Later"), button("delete", "✕", "Delete"));
+  return element(
+    "li",
+    {},
+    link,
+    move,
+    button("up", "↑", "Earlier"),
+    button("down", "↓", "Later"),
+    button("delete", "✕", "Delete"),
+  );
 }
 
 /**
@@ -107,17 +157,32 @@ function row(note, i, isCurrent) {
  * @param {HTMLElement[]} items
  */
 function fill(list, items) {
-  if (list?.children.length !== items.length || items.some((item, i) => !item.isEqualNode(list.children[i]))) list?.replaceChildren(...items);
+  if (list?.children.length !== items.length || items.some((item, i) => !item.isEqualNode(list.children[i]))) {
+    list?.replaceChildren(...items);
+  }
 }
 
 /** @param {Note[]} notes */
 function drawTimeline(notes) {
-  const slider = part("slider"), steps = notes.map(stepOnRun);
+  const slider = part("slider");
+  const steps = notes.map(stepOnRun);
   for (const old of document.querySelectorAll(".noted")) old.remove();
   for (const at of new Set(slider ? steps : [])) {
-    const i = steps.indexOf(at), stop = stops.get(notes[i].at);
+    const i = steps.indexOf(at);
+    const stop = stops.get(notes[i].at);
     if (at === undefined || !stop) continue;
-    const mark = element("a", { class: "noted", href: stop.href, "data-note": `${i}`, "data-does": "choose", title: notes[i].title, "aria-label": `note ${i + 1}: ${notes[i].title}` }, `${i + 1}`);
+    const mark = element(
+      "a",
+      {
+        class: "noted",
+        href: stop.href,
+        "data-note": `${i}`,
+        "data-does": "choose",
+        title: notes[i].title,
+        "aria-label": `note ${i + 1}: ${notes[i].title}`,
+      },
+      `${i + 1}`,
+    );
     mark.style.left = `${100 * positionOf(at)}%`;
     slider.after(mark);
   }
@@ -127,7 +192,8 @@ function drawTimeline(notes) {
  * Returns the key of a place. In a draft of 0.5 the title stands for it.
  * @param {Place} place
  */
-const keyOf = (place) => place.key ?? (home().includes("/s/file-") ? place.title : place.title.toLowerCase().replaceAll(" ", "-"));
+const keyOf = (place) =>
+  place.key ?? (home().includes("/s/file-") ? place.title : place.title.toLowerCase().replaceAll(" ", "-"));
 
 /** @type {(a: Place, b: Place) => boolean} */
 const isSame = (a, b) => a.node === b.node && keyOf(a) === keyOf(b);
@@ -137,20 +203,54 @@ function drawPlaces(places) {
   const isShown = !part("my-notes").hidden && here() !== undefined;
   for (const old of document.querySelectorAll(".pointer")) old.remove();
   for (const box of document.querySelectorAll("#view .stage .place")) {
-    const node = box.closest("[data-node]"), place = { node: node?.getAttribute("data-node") ?? "", title: (box.closest(".column") ?? box).querySelector(".caption>*")?.textContent ?? "", key: box.getAttribute("data-place") ?? "" };
+    const node = box.closest("[data-node]");
+    const place = {
+      node: node?.getAttribute("data-node") ?? "",
+      title: (box.closest(".column") ?? box).querySelector(".caption>*")?.textContent ?? "",
+      key: box.getAttribute("data-place") ?? "",
+    };
     const isChosen = places.some((p) => isSame(p, place));
     box.classList.toggle("pointed", isShown && isChosen);
     const label = `${node?.getAttribute("aria-label")}: ${place.title}`;
-    if (isShown && isPointing) box.append(element("button", { type: "button", class: "pointer", "data-does": "point", "data-note": JSON.stringify(place), "aria-pressed": `${isChosen}`, "aria-label": label }));
+    if (isShown && isPointing) {
+      box.append(
+        element("button", {
+          type: "button",
+          class: "pointer",
+          "data-does": "point",
+          "data-note": JSON.stringify(place),
+          "aria-pressed": `${isChosen}`,
+          "aria-label": label,
+        }),
+      );
+    }
   }
-  fill(part("note-places"), places.map((place) => {
-    const label = `${document.querySelector(`[data-node="${CSS.escape(place.node)}"]`)?.getAttribute("aria-label") ?? place.node}: ${place.title}`;
-    return element("li", {}, element("button", { type: "button", "data-does": "unpoint", "data-note": JSON.stringify(place), "aria-label": `Remove ${label}` }, `${label} ✕`));
-  }));
+  fill(
+    part("note-places"),
+    places.map((place) => {
+      const label = `${document.querySelector(`[data-node="${CSS.escape(place.node)}"]`)?.getAttribute("aria-label") ?? place.node}: ${place.title}`;
+      return element(
+        "li",
+        {},
+        element(
+          "button",
+          {
+            type: "button",
+            "data-does": "unpoint",
+            "data-note": JSON.stringify(place),
+            "aria-label": `Remove ${label}`,
+          },
+          `${label} ✕`,
+        ),
+      );
+    }),
+  );
 }
 
 function roomSentence() {
-  const kept = isSaved() ? "The draft is saved in this browser." : "This browser cannot save the draft: copy its link, or save it as a file.";
+  const kept = isSaved()
+    ? "The draft is saved in this browser."
+    : "This browser cannot save the draft: copy its link, or save it as a file.";
   if (problem || !reviewed) return `${kept} ${problem}`;
   return `${kept} It takes ${reviewed.percent}% of what a link holds${reviewed.room < 0 ? ": shorten it, or save it as a file" : ""}.`;
 }
@@ -169,12 +269,27 @@ function drawRoom(notes) {
 /** @param {Note[][]} shelf */
 function drawShelf(shelf) {
   part("note-shelf").hidden = !shelf.length;
-  fill(part("note-shelf").lastElementChild, shelf.map((notes, i) => {
-    const name = `${notes[0].title || "(no title)"}, ${countOf(notes)}`;
-    return element("li", {}, element("bdi", {}, name),
-      element("button", { type: "button", "data-does": "reopen", "data-note": `${i}`, "aria-label": `Open ${name}` }, "Open"),
-      element("button", { type: "button", "data-does": "discard", "data-note": `${i}`, "aria-label": `Delete ${name}` }, "✕"));
-  }));
+  fill(
+    part("note-shelf").lastElementChild,
+    shelf.map((notes, i) => {
+      const name = `${notes[0].title || "(no title)"}, ${countOf(notes)}`;
+      return element(
+        "li",
+        {},
+        element("bdi", {}, name),
+        element(
+          "button",
+          { type: "button", "data-does": "reopen", "data-note": `${i}`, "aria-label": `Open ${name}` },
+          "Open",
+        ),
+        element(
+          "button",
+          { type: "button", "data-does": "discard", "data-note": `${i}`, "aria-label": `Delete ${name}` },
+          "✕",
+        ),
+      );
+    }),
+  );
 }
 
 /** Puts the editor over the tabs of the panel, or into the margin that a narrow window has above the timeline. */
@@ -182,12 +297,16 @@ function dock() {
   if (!part("tabs")) return; // a chapter has taken the place of the step
   const { top, width, height } = part("tabs").getBoundingClientRect();
   const bottom = part("schedule").getBoundingClientRect().top;
-  for (const [name, pixels] of Object.entries({ top, width, height, bottom })) part("my-notes").style.setProperty(`--dock-${name}`, `${pixels}px`);
+  for (const [name, pixels] of Object.entries({ top, width, height, bottom })) {
+    part("my-notes").style.setProperty(`--dock-${name}`, `${pixels}px`);
+  }
 }
 const docking = new ResizeObserver(dock);
 
 function draw() {
-  const { notes, undo, shelf } = load(), i = current(notes), focused = /** @type {HTMLElement | null} */ (document.activeElement)?.dataset;
+  const { notes, undo, shelf } = load();
+  const i = current(notes);
+  const focused = /** @type {HTMLElement | null} */ (document.activeElement)?.dataset;
   const canWrite = here() !== undefined;
   part("my-notes").hidden = !isOpen() || !part("share-notes");
   root.toggleAttribute("data-writes", !part("my-notes").hidden);
@@ -202,15 +321,23 @@ function draw() {
   dock();
   for (const id of ["tabs", "schedule", "view"]) docking.observe(part(id));
   for (const name of /** @type {const} */ (["title", "text"])) {
-    const field = part(`note-${name}`), value = notes[i]?.[name] ?? "";
+    const field = part(`note-${name}`);
+    const value = notes[i]?.[name] ?? "";
     field.readOnly = !canWrite;
     if (field.value !== value) field.value = value;
   }
   part("note-title").placeholder = canWrite ? `Title of a note on step ${step()}` : "Show one run alone to write on it";
-  fill(part("note-list"), notes.map((note, n) => row(note, n, n === i)));
+  fill(
+    part("note-list"),
+    notes.map((note, n) => row(note, n, n === i)),
+  );
   part("note-point").setAttribute("aria-pressed", `${isPointing}`);
   [part("note-empty").hidden, part("note-ways").hidden] = [notes.length > 0, !notes.length];
-  [part("note-undo").disabled, part("note-another").disabled, part("note-point").disabled] = [!undo.length, i < 0, !canWrite];
+  [part("note-undo").disabled, part("note-another").disabled, part("note-point").disabled] = [
+    !undo.length,
+    i < 0,
+    !canWrite,
+  ];
   drawRoom(notes);
   drawShelf(shelf);
   if (focused?.does && document.activeElement === document.body) refocus(focused.does, focused.note ?? "");
@@ -269,11 +396,13 @@ function shift(i, by) {
 }
 
 /** @param {string} json of a place */
-const togglePlace = (json) => editHere((note) => {
-  const place = /** @type {Place} */ (JSON.parse(json)), all = note.places ?? [];
-  const others = all.filter((p) => !isSame(p, place));
-  note.places = others.length < all.length ? others : [...all, place];
-});
+const togglePlace = (json) =>
+  editHere((note) => {
+    const place = /** @type {Place} */ (JSON.parse(json));
+    const all = note.places ?? [];
+    const others = all.filter((p) => !isSame(p, place));
+    note.places = others.length < all.length ? others : [...all, place];
+  });
 
 /**
  * Shows the draft's link in a field, and selects it. It fails if there is no link.
@@ -311,16 +440,33 @@ async function readDraft() {
 
 /** @type {Record<string, (note: string) => unknown>} */
 const actions = {
-  choose: (i) => { chosen = Number(i); },
-  here: (i) => change((notes) => { [notes[Number(i)].at, chosen] = [here() ?? notes[Number(i)].at, Number(i)]; }),
+  choose: (i) => {
+    chosen = Number(i);
+  },
+  here: (i) =>
+    change((notes) => {
+      [notes[Number(i)].at, chosen] = [here() ?? notes[Number(i)].at, Number(i)];
+    }),
   up: (i) => shift(Number(i), -1),
   down: (i) => shift(Number(i), 1),
-  delete: (i) => change((notes) => { notes.splice(Number(i), 1); chosen = -1; }),
+  delete: (i) =>
+    change((notes) => {
+      notes.splice(Number(i), 1);
+      chosen = -1;
+    }),
   point: togglePlace,
   unpoint: togglePlace,
-  "note-point": () => { isPointing = !isPointing; },
-  "note-another": () => { chosen = load().notes.length; part("note-title").focus(); },
-  "note-undo": () => { chosen = -1; takeBack(); },
+  "note-point": () => {
+    isPointing = !isPointing;
+  },
+  "note-another": () => {
+    chosen = load().notes.length;
+    part("note-title").focus();
+  },
+  "note-undo": () => {
+    chosen = -1;
+    takeBack();
+  },
   "note-read": readDraft,
   "note-copy": () => copyLink("note"),
   "share-walk": () => copyLink("share"),
@@ -329,12 +475,17 @@ const actions = {
     openEditor();
   },
   "note-close": closeEditor,
-  reopen: (i) => { chosen = -1; replace(load().shelf[Number(i)]); },
+  reopen: (i) => {
+    chosen = -1;
+    replace(load().shelf[Number(i)]);
+  },
   discard: (i) => confirm("Delete this earlier draft for good?") && discard(Number(i)),
 };
 
 addEventListener("click", ({ target }) => {
-  const control = /** @type {HTMLElement | null} */ (target instanceof Element ? target.closest("[data-does],button") : null);
+  const control = /** @type {HTMLElement | null} */ (
+    target instanceof Element ? target.closest("[data-does],button") : null
+  );
   const name = control?.dataset.does ?? control?.id ?? "";
   if (!control || !Object.hasOwn(actions, name)) return;
   isTyping = false;
@@ -352,7 +503,9 @@ function clearLink() {
 addEventListener("input", ({ target }) => {
   const name = target === part("note-title") ? "title" : target === part("note-text") && "text";
   if (!name) return;
-  editHere((note) => { note[name] = part(`note-${name}`).value; }, !isTyping);
+  editHere((note) => {
+    note[name] = part(`note-${name}`).value;
+  }, !isTyping);
   isTyping = true;
   clearLink();
   draw();
@@ -370,5 +523,7 @@ addEventListener("submit", ({ target }) => {
   part("note-draft").value = JSON.stringify({ notes: load().notes });
 });
 addEventListener("keydown", ({ key }) => key === "Escape" && isPointing && part("note-point").click());
-addEventListener("focusout", () => { isTyping = false; });
+addEventListener("focusout", () => {
+  isTyping = false;
+});
 addEventListener("storage", () => afterPress(showDraft));

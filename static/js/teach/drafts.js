@@ -36,7 +36,10 @@ export const countOf = (notes) => `${notes.length} ${notes.length === 1 ? "note"
 export const runForm = () => /** @type {HTMLFormElement | null} */ (document.querySelector("form#run"));
 
 /** Returns the path of the page's report or file. */
-export const home = () => runForm()?.getAttribute("action")?.match(/^.*\/s\/[^/]+/)?.[0] ?? "";
+export const home = () =>
+  runForm()
+    ?.getAttribute("action")
+    ?.match(/^.*\/s\/[^/]+/)?.[0] ?? "";
 const key = (at = home()) => prefix + at;
 
 /** The drafts that the browser's storage has refused. @type {Map<string, Draft>} */
@@ -68,12 +71,17 @@ export function draftHomes() {
     // This browser stores nothing.
   }
   const reports = key(home().replace(/[^/]+$/, ""));
-  return [...keys].filter((name) => name.startsWith(reports)).map((name) => name.slice(prefix.length)).filter((at) => load(at).notes.length).sort();
+  return [...keys]
+    .filter((name) => name.startsWith(reports))
+    .map((name) => name.slice(prefix.length))
+    .filter((at) => load(at).notes.length)
+    .sort();
 }
 
 /** @param {Draft} draft */
 function store(draft) {
-  for (const undo of [draft.undo, draft.undo.slice(-1), []]) { // the notes matter more than their past
+  for (const undo of [draft.undo, draft.undo.slice(-1), []]) {
+    // the notes matter more than their past
     try {
       localStorage.setItem(key(), JSON.stringify({ ...draft, undo }));
       return void unsaved.delete(key());
@@ -106,9 +114,14 @@ export function takeBack() {
  * @param {Note[]} others
  */
 export function replace(others) {
-  const { notes, shelf } = load(), text = JSON.stringify(others);
+  const { notes, shelf } = load();
+  const text = JSON.stringify(others);
   if (JSON.stringify(notes) === text) return;
-  store({ notes: others, undo: [], shelf: [notes, ...shelf].filter((kept) => kept.length && JSON.stringify(kept) !== text) });
+  store({
+    notes: others,
+    undo: [],
+    shelf: [notes, ...shelf].filter((kept) => kept.length && JSON.stringify(kept) !== text),
+  });
 }
 
 /**
@@ -128,7 +141,9 @@ export function discard(i) {
  */
 export async function review(fields, at = home()) {
   await engineReady(); // on a static site, a reader may write while the engine still loads
-  const answer = await whileBusy(fetch(`${at}/draft`, { method: "POST", body: new URLSearchParams(fields) })).catch(() => null);
+  const answer = await whileBusy(fetch(`${at}/draft`, { method: "POST", body: new URLSearchParams(fields) })).catch(
+    () => null,
+  );
   const value = answer && (await whileBusy(answer.json()).catch(() => null));
   if (answer?.ok && value) return { ...value, link: withBrowserOrigin(value.link) };
   throw new Error(value?.error ?? "The server does not answer, so there is no link for now.");

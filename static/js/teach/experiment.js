@@ -30,7 +30,9 @@ export function resumedAddress(url) {
 export function revisitedAddress(url) {
   const newest = resumedAddress(url) || (grid()?.dataset.resume ?? "");
   if (pathOf(newest) !== pathOf(url)) return url;
-  const query = queryOf(url), marks = queryOf(newest).get("marks"), cell = query.get("answer");
+  const query = queryOf(url);
+  const marks = queryOf(newest).get("marks");
+  const cell = query.get("answer");
   const wasUnpredicted = cell && !query.has("k") && !query.has("marks");
   if (marks && wasUnpredicted) query.set("seen", `${query.get("seen") ?? ""}.${cell}`); // later marks must not judge it
   if (marks) query.set("marks", marks);
@@ -43,18 +45,23 @@ export const startAddress = () => grid()?.dataset.start ?? "";
 
 /** Moves the results that a tab of release 0.13 has kept into the address. It kept each under the ID of its cell. */
 export function adoptStoredResults() {
-  const { name, resume } = grid()?.dataset ?? {}, key = `viz.tried.${name}`;
+  const { name, resume } = grid()?.dataset ?? {};
+  const key = `viz.tried.${name}`;
   const results = resume && !inRoom ? recall(key, "sessionStorage") : null;
   if (!results) return;
   remember(key, null, "sessionStorage");
-  const cells = Object.keys(results).map((id) => id.replace("try-", "")).join(".");
+  const cells = Object.keys(results)
+    .map((id) => id.replace("try-", ""))
+    .join(".");
   navigate({ url: `${resume}${resume?.includes("?") ? "&" : "?"}seen=${cells}`, kind: "page", history: "replace" });
 }
 
 // Whoever starts a walkthrough again gets empty grids.
 addEventListener("click", ({ target }) => {
   if (!(target instanceof Element && target.matches("#walk-again"))) return;
-  for (const chapter of document.querySelectorAll("#chapters a")) remember(gridKey(chapter.getAttribute("href") ?? ""), null, "sessionStorage");
+  for (const chapter of document.querySelectorAll("#chapters a")) {
+    remember(gridKey(chapter.getAttribute("href") ?? ""), null, "sessionStorage");
+  }
 });
 
 // A mark is a link, but it looks like a checkbox.

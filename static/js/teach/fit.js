@@ -19,7 +19,8 @@ function plannedWidth(part) {
  * Returns the width in em of a table.
  * @param {Element} table
  */
-const tableWidth = (table) => Math.max(plannedWidth(table), ...all(table, ".later > .column").map((column) => namesWidth + plannedWidth(column)));
+const tableWidth = (table) =>
+  Math.max(plannedWidth(table), ...all(table, ".later > .column").map((column) => namesWidth + plannedWidth(column)));
 
 /**
  * Gives a CSS variable the largest size at which a box does not scroll, or else the smallest type.
@@ -32,7 +33,10 @@ function enlarge(variable, most, box) {
   function fitsAt(size) {
     root.style.setProperty(variable, `${Math.max(size, smallestType)}px`);
     const bottom = Math.max(...[...box.children].map((part) => part.getBoundingClientRect().bottom));
-    return bottom + box.scrollTop + parseFloat(getComputedStyle(box).paddingBottom) <= box.getBoundingClientRect().bottom + 0.5;
+    return (
+      bottom + box.scrollTop + parseFloat(getComputedStyle(box).paddingBottom) <=
+      box.getBoundingClientRect().bottom + 0.5
+    );
   }
   if (fitsAt(most)) return;
   let least = smallestType;
@@ -57,7 +61,8 @@ function fitDiagram(box) {
 
 /** Sizes the page, if it is presented. Call it whenever its content or its window has changed. */
 export function fit() {
-  const text = document.querySelector("#view .telling"), diagram = document.querySelector("#view .mid");
+  const text = document.querySelector("#view .telling");
+  const diagram = document.querySelector("#view .mid");
   if (!("present" in root.dataset) || !diagram) return;
   if (text) enlarge("--text-fit", Math.min(innerHeight, (innerWidth * 9) / 16) / textLines, text);
   else fitDiagram(diagram);

@@ -19,7 +19,8 @@ const bitOf = (mark) => (mark.matches(".no-failure") ? noFailure : 1 << markable
  * @param {Element} mark
  */
 export function toggled(vote, mark) {
-  const bit = bitOf(mark), kept = bit === noFailure ? vote & noFailure : vote & ~noFailure;
+  const bit = bitOf(mark);
+  const kept = bit === noFailure ? vote & noFailure : vote & ~noFailure;
   return kept ^ bit;
 }
 

@@ -11,7 +11,12 @@ function referents(target) {
   const { namesNode, namesPlace, namesCells } = mention.dataset;
   const node = namesNode ? `[data-node="${CSS.escape(namesNode)}"]` : "";
   let selector = namesPlace ? `${node} [data-place="${CSS.escape(namesPlace)}"]` : `.node${node},.row${node} .place`;
-  if (namesCells) selector = namesCells.split(" ").map((key) => `[data-shows~="${CSS.escape(key)}"],[data-value="${CSS.escape(key)}"]`).join();
+  if (namesCells) {
+    selector = namesCells
+      .split(" ")
+      .map((key) => `[data-shows~="${CSS.escape(key)}"],[data-value="${CSS.escape(key)}"]`)
+      .join();
+  }
   return [...document.querySelectorAll(`.stage :is(${selector})`)];
 }
 

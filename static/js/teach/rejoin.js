@@ -18,7 +18,9 @@ async function isOpen(path) {
 
 const styled = new Promise((resolve) => {
   const href = new URL("../../rejoin.css", import.meta.url).href;
-  document.head.append(Object.assign(document.createElement("link"), { rel: "stylesheet", href, onload: resolve, onerror: resolve }));
+  document.head.append(
+    Object.assign(document.createElement("link"), { rel: "stylesheet", href, onload: resolve, onerror: resolve }),
+  );
 });
 
 const doubleClickTime = 500; // milliseconds
@@ -29,7 +31,8 @@ const doubleClickTime = 500; // milliseconds
  * @param {HTMLElement} offer
  */
 function dismissOffer(offer) {
-  const { left, top, width, height } = offer.getBoundingClientRect(), cover = document.createElement("div");
+  const { left, top, width, height } = offer.getBoundingClientRect();
+  const cover = document.createElement("div");
   cover.id = "rejoin-cover";
   Object.assign(cover.style, { left: `${left}px`, top: `${top}px`, width: `${width}px`, height: `${height}px` });
   cover.addEventListener("click", (event) => event.stopPropagation());
@@ -41,8 +44,16 @@ function dismissOffer(offer) {
 function createOffer(path) {
   const offer = Object.assign(document.createElement("section"), { id: "rejoin" });
   const says = Object.assign(document.createElement("p"), { textContent: "You have joined a class." });
-  const back = Object.assign(document.createElement("a"), { className: "btn primary", href: path, textContent: "Return to your class" });
-  const leave = Object.assign(document.createElement("button"), { className: "btn", type: "button", textContent: "Leave the class" });
+  const back = Object.assign(document.createElement("a"), {
+    className: "btn primary",
+    href: path,
+    textContent: "Return to your class",
+  });
+  const leave = Object.assign(document.createElement("button"), {
+    className: "btn",
+    type: "button",
+    textContent: "Leave the class",
+  });
   leave.addEventListener("click", () => {
     forget();
     dismissOffer(offer);

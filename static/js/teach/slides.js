@@ -10,7 +10,8 @@ let turned;
 let retraced;
 
 /** @param {string} selector */
-const find = (selector) => /** @type {HTMLElement | null} */ (document.querySelector(`[data-present] #view ${selector}`));
+const find = (selector) =>
+  /** @type {HTMLElement | null} */ (document.querySelector(`[data-present] #view ${selector}`));
 
 const text = () => find(".tale")?.textContent ?? undefined;
 const hasSecondSlide = () => !!find(":is(.telling > .pseudocode, .sums-up #elsewhere)");
@@ -34,7 +35,9 @@ function labelNext() {
   if (isSlideAhead() || foldedAnswer()) {
     next.dataset.label ??= next.textContent ?? "";
     next.textContent = "Next";
-  } else if (next.dataset.label) next.textContent = next.dataset.label;
+  } else if (next.dataset.label) {
+    next.textContent = next.dataset.label;
+  }
 }
 
 /** @param {MouseEvent} e */

@@ -115,7 +115,9 @@ export function showEventResult(events, votes) {
   for (const [i, choice] of choices.entries()) {
     const code = CSS.escape(events[i].getAttribute("data-event") ?? "");
     const buttons = findAll(`:is(.stage, .event-row) [data-event="${code}"]`);
-    if (buttons.some((button) => button.matches(".planned"))) sentences.push(element("p", describePlanned(choice, choices)));
+    if (buttons.some((button) => button.matches(".planned"))) {
+      sentences.push(element("p", describePlanned(choice, choices)));
+    }
     if (choice.votes === 0) continue;
     for (const button of buttons) {
       button.append(countElement(choice.votes, totalOf(choices)));

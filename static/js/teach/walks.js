@@ -27,7 +27,11 @@ export function offerWayBack() {
   }
   const left = recall(leftKey, "sessionStorage");
   if (!left || part("to-note")) return;
-  const link = element("a", { id: "to-note", class: "away", href: left.url, "aria-keyshortcuts": "w" }, `↩ Back to note ${left.note}`);
+  const link = element(
+    "a",
+    { id: "to-note", class: "away", href: left.url, "aria-keyshortcuts": "w" },
+    `↩ Back to note ${left.note}`,
+  );
   if (left.home === home()) part("verdict")?.before(link);
   else if (location.pathname === `${left.home}/about`) document.querySelector(".opening > div")?.append(link);
 }
@@ -38,7 +42,8 @@ export function offerWayBack() {
  */
 async function copyNotes(adds, text = packedNotes() ?? "", shown = shownNote() - 1) {
   try {
-    const before = adds ? load().notes.length : 0, answer = await review({ text });
+    const before = adds ? load().notes.length : 0;
+    const answer = await review({ text });
     if (adds) change((notes) => notes.push(...answer.notes));
     else replace(answer.notes);
     remember(leftKey, null, "sessionStorage");
@@ -59,10 +64,16 @@ async function editCopy() {
 }
 
 function listDrafts() {
-  part("course-drafts")?.replaceChildren(...draftHomes().map((at) => {
-    const { notes } = load(at);
-    return element("button", { type: "button", class: "btn", "data-home": at }, `${notes[0].title || at.split("/").pop()} (${countOf(notes)})`);
-  }));
+  part("course-drafts")?.replaceChildren(
+    ...draftHomes().map((at) => {
+      const { notes } = load(at);
+      return element(
+        "button",
+        { type: "button", class: "btn", "data-home": at },
+        `${notes[0].title || at.split("/").pop()} (${countOf(notes)})`,
+      );
+    }),
+  );
 }
 
 /**
@@ -84,8 +95,12 @@ async function pastedPath(form) {
   const answer = await fetch(`${home().replace(/\/s\/[^/]+$/, "")}/open?${new URLSearchParams({ link })}`);
   const { pathname, search } = new URL(answer.url);
   // A short link with a title has a page of its own, which leads on.
-  const path = pathname.includes("/l/") ? (await answer.text()).match(/href="([^"]*\/s\/[^"]*)"/)?.[1].replaceAll("&amp;", "&") : pathname + search;
-  if (!answer.ok || !path || !/\/s\/[^/?]+(\/(walk|challenge)\/[^?]+)?(\?|$)/.test(path)) throw new Error("This is no whole link of a walkthrough or a step.");
+  const path = pathname.includes("/l/")
+    ? (await answer.text()).match(/href="([^"]*\/s\/[^"]*)"/)?.[1].replaceAll("&amp;", "&")
+    : pathname + search;
+  if (!answer.ok || !path || !/\/s\/[^/?]+(\/(walk|challenge)\/[^?]+)?(\?|$)/.test(path)) {
+    throw new Error("This is no whole link of a walkthrough or a step.");
+  }
   return path;
 }
 

@@ -40,7 +40,7 @@ return {};
 
 // TestBundlesAreWhole fails for an import or an export that Bundle does not know, such as that of a variable.
 func TestBundlesAreWhole(t *testing.T) {
-	for name, imported := range map[string]string{stepScript: "function enqueue(", workerScript: "function handle("} {
+	for name, imported := range map[string]string{stepScript: "function enqueue(", workerScript: "function askEngine("} {
 		script := Content(name)
 		for _, statement := range regexp.MustCompile(`(?m)^(import|export)[ {].{0,60}`).FindAllString(script, -1) {
 			t.Errorf("%s cannot run %s", name, statement)

@@ -3,21 +3,21 @@ import { ignoreStraySpace, isForBrowser, isForControl, shortcutOf } from "../../
 import { isPlayKey } from "../../static/js/play/player.js";
 
 /** @param {string} id of an element that the page has */
-export const $ = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+export const elementByID = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 /** @typedef {[number, number, ...number[]]} Edit The arguments of splice, for a list of indexes into texts. */
 
 /** @type {{texts: string[], bare: unknown, runs: {steps: Record<string, Edit[]>[]}[]}} */
-const data = JSON.parse($("data").textContent ?? "");
+const data = JSON.parse(elementByID("data").textContent ?? "");
 export const texts = data.texts;
-export const bare = data.bare;
+export const placeholderIndexes = data.bare;
 export const runs = data.runs;
 
 /** @param {string} selector */
-export const each = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
+export const findAll = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
 
 /** Returns a part of a step as HTML: its headline (h), its drawing (p) or its story (n). The part q is the query of its link. @type {(run: number, step: number, part: string) => string} */
-export function markup(run, step, part) {
+export function stepMarkup(run, step, part) {
   /** @type {number[]} */
   const pieces = [];
   for (const edits of runs[run].steps.slice(0, step + 1)) for (const edit of edits[part] ?? []) pieces.splice(...edit);
@@ -41,7 +41,7 @@ export function setFragment(fragment) {
 export function listenForKeys(actionOf) {
   addEventListener("keydown", (e) => {
     if (e.defaultPrevented || isForBrowser(e) || isForControl(e)) return;
-    const action = isPlayKey(e) ? () => e.repeat || $("play").click() : actionOf(shortcutOf(e), e);
+    const action = isPlayKey(e) ? () => e.repeat || elementByID("play").click() : actionOf(shortcutOf(e), e);
     if (!action) return;
     e.preventDefault();
     action();
@@ -49,5 +49,5 @@ export function listenForKeys(actionOf) {
   addEventListener("keyup", ignoreStraySpace); // Firefox presses a button then
 }
 
-$("cannot-play")?.remove();
+elementByID("cannot-play")?.remove();
 document.documentElement.dataset.steps = document.documentElement.dataset.scripted = "1";

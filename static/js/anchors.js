@@ -5,7 +5,7 @@ const gap = 8; // pixels to the control, and to the edges of the window
 
 /** The control that has last opened a menu, by the menu's ID. @type {Map<string | null, Element>} */
 const openers = new Map();
-let isDue = false;
+let isScheduled = false;
 
 /** @param {Element} menu */
 function openerOf(menu) {
@@ -19,7 +19,7 @@ function openerOf(menu) {
  * @param {number} length
  * @param {number} room
  */
-function fit(starts, length, room) {
+function firstFittingStart(starts, length, room) {
   const last = room - gap - length;
   return starts.find((start) => start >= 0 && start <= last) ?? Math.max(0, Math.min(starts[0], last));
 }
@@ -45,43 +45,43 @@ function originIn(parent) {
  * @param {number} width
  * @param {number} height
  */
-function place(owner, property, control, width, height) {
+function placeBeside(owner, property, control, width, height) {
   const at = control.getBoundingClientRect();
   const origin = originIn(owner);
   const room = document.documentElement;
-  const left = fit([at.left, at.right - width], width, room.clientWidth);
-  const top = fit([at.bottom + gap, at.top - gap - height], height, innerHeight);
+  const left = firstFittingStart([at.left, at.right - width], width, room.clientWidth);
+  const top = firstFittingStart([at.bottom + gap, at.top - gap - height], height, innerHeight);
   owner.style.setProperty(property, `${top - origin.top}px auto auto ${left - origin.left}px`);
 }
 
 /** @param {string} selector */
-const all = (selector) => /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(selector));
+const findAll = (selector) => /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(selector));
 
 function placeAll() {
-  isDue = false;
-  for (const menu of all(".menu:is(:popover-open,.popped)")) {
+  isScheduled = false;
+  for (const menu of findAll(".menu:is(:popover-open,.popped)")) {
     const opener = openerOf(menu);
-    if (opener) place(menu, "--menu-inset", opener, menu.offsetWidth, menu.offsetHeight);
+    if (opener) placeBeside(menu, "--menu-inset", opener, menu.offsetWidth, menu.offsetHeight);
   }
-  for (const control of all(":is(dfn[aria-description],[data-tip]):is(:hover,:focus)")) {
+  for (const control of findAll(":is(dfn[aria-description],[data-tip]):is(:hover,:focus)")) {
     const tip = getComputedStyle(control, "::after");
     const height = parseFloat(tip.height);
-    if (tip.position === "fixed" && height) place(control, "--tip-inset", control, parseFloat(tip.width), height);
+    if (tip.position === "fixed" && height) placeBeside(control, "--tip-inset", control, parseFloat(tip.width), height);
   }
-  changes.takeRecords(); // these are its own
+  pageObserver.takeRecords(); // these are its own
 }
 
 /** Places everything before the next frame is drawn. */
-function schedule() {
-  if (!isDue) requestAnimationFrame(placeAll);
-  isDue = true;
+function schedulePlacing() {
+  if (!isScheduled) requestAnimationFrame(placeAll);
+  isScheduled = true;
 }
 
 // A step removes the properties, and a menu that is filled changes its size.
-const changes = new MutationObserver(schedule);
-changes.observe(document, { subtree: true, childList: true, attributes: true });
+const pageObserver = new MutationObserver(schedulePlacing);
+pageObserver.observe(document, { subtree: true, childList: true, attributes: true });
 for (const type of ["click", "toggle", "pointerover", "focusin", "scroll", "resize"]) {
-  addEventListener(type, schedule, true);
+  addEventListener(type, schedulePlacing, true);
 }
 addEventListener(
   "click",
@@ -91,4 +91,4 @@ addEventListener(
   },
   true,
 );
-schedule();
+schedulePlacing();

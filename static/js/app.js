@@ -6,27 +6,27 @@ import "./input/doubleclick.js";
 import "./input/controls.js";
 import { keyboard } from "./input/keys.js";
 import { offerWayBack } from "./run/showme.js";
-import { played, resumeChapter } from "./teach/chapter.js";
-import { unfold } from "./run/details.js";
+import { syncChapterPlayer, resumeChapter } from "./teach/chapter.js";
+import { openAddressedTab } from "./run/details.js";
 import { recordOpened, restoreOpened } from "./run/opened.js";
 import { adoptStoredResults, revisitedAddress } from "./teach/experiment.js";
-import { syncFile } from "./navigation/file.js";
+import { syncFilterBox } from "./navigation/file.js";
 import { isPassing } from "./play/player.js";
-import { arrived, endPlay, resumeRun } from "./run/playrun.js";
+import { syncRunPlayer, endPlay, resumeRun } from "./run/playrun.js";
 import { list } from "./run/left.js";
 import { logged } from "./run/matched.js";
 import { result } from "./teach/results.js";
 import { presented, presenting } from "./input/present.js";
 import { another } from "./navigation/build.js";
 import { bring, showCurrentRows, showNewHint } from "./base/scroll.js";
-import { guard } from "./navigation/lost.js";
+import { holdLinksDuringOutage } from "./navigation/lost.js";
 import { along, gone, heard, joined, room } from "./teach/room.js";
 import { redrawIfNeeded } from "./navigation/redraws.js";
-import { awaitEnding, isPending } from "./navigation/ending.js";
-import { drafting, showDraft } from "./teach/draft.js";
+import { awaitEnding, lacksSearchResult } from "./navigation/ending.js";
+import { startDraftEditor, showDraft } from "./teach/draft.js";
 import { stayConnected } from "./navigation/connection.js";
-import { awaitsEngine } from "./navigation/prerendered.js";
-import { announce } from "./navigation/announce.js";
+import { isEngineLoading } from "./navigation/prerendered.js";
+import { announceStep } from "./navigation/announce.js";
 import { setBusy } from "./base/busy.js";
 import { followDrag } from "./run/drag.js";
 import "./run/pointing.js";
@@ -39,12 +39,12 @@ let isFromClass = false; // the class has sent what is shown, and sends it again
 function settle(isUnasked) {
   isFromClass = isUnasked;
   document.title = view().dataset.title;
-  arrived();
-  played();
+  syncRunPlayer();
+  syncChapterPlayer();
   if (isPassing()) follow(); // a class, a second window and a screen reader wait for the next key event
   else {
     refresh();
-    announce(shownPage().run);
+    announceStep(shownPage().run);
   }
   redrawIfNeeded();
   followDrag();
@@ -59,9 +59,9 @@ addEventListener("toggle", (e) => e.target.matches?.("#asks,#still") && showPick
 // refresh adds what only this browser knows of a page.
 function refresh() {
   const shown = shownPage();
-  unfold();
+  openAddressedTab();
   recordOpened();
-  syncFile();
+  syncFilterBox();
   showDraft();
   showPicks();
   follow();
@@ -78,8 +78,8 @@ function refresh() {
 // requestEndings asks for the searches that the page owes.
 function requestEndings() {
   const classSearches = along() && isFromClass;
-  setBusy("class", classSearches && isPending());
-  if (!awaitsEngine() && isStepPage() && !classSearches && (!along() || isPending())) awaitEnding();
+  setBusy("class", classSearches && lacksSearchResult());
+  if (!isEngineLoading() && isStepPage() && !classSearches && (!along() || lacksSearchResult())) awaitEnding();
 }
 
 // follow moves the slider, the lists and the diagram to the step that is shown.
@@ -110,7 +110,7 @@ resumeRun();
 room();
 keyboard();
 presenting();
-drafting();
+startDraftEditor();
 stayConnected({
   connected() {
     isFromClass = false; // the server may be another one
@@ -121,7 +121,7 @@ stayConnected({
   greeted: (build) => another(build, newestAddress()),
   heard,
 });
-guard();
+holdLinksDuringOutage();
 refresh();
 redrawIfNeeded();
 resumeChapter();

@@ -1,7 +1,7 @@
 // Lets a folder be dropped on a field for files. Each file keeps its path, which may name its node.
 
 /** The server reads no more files from one form. */
-const mostFiles = 900;
+const maxFiles = 900;
 
 /**
  * filesOf returns the files below an entry that are not hidden, named by their paths.
@@ -18,7 +18,7 @@ async function filesOf(entry) {
   const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
   /** @type {File[]} */
   const files = [];
-  while (files.length <= mostFiles) {
+  while (files.length <= maxFiles) {
     /** @type {FileSystemEntry[]} */
     const batch = await new Promise((done, fail) => reader.readEntries(done, fail));
     if (batch.length === 0) break;
@@ -32,15 +32,15 @@ async function filesOf(entry) {
  * @param {HTMLInputElement} field
  * @param {FileSystemEntry[]} entries
  */
-async function take(field, entries) {
+async function fillField(field, entries) {
   const all = new DataTransfer();
   const files = await Promise.all(entries.map(filesOf)).then(
     (lists) => lists.flat(),
     () => null,
   );
-  if (!files || files.length > mostFiles) {
+  if (!files || files.length > maxFiles) {
     field.setCustomValidity(
-      files ? `These are more than ${mostFiles} files. Drop only those that matter.` : "A file cannot be read.",
+      files ? `These are more than ${maxFiles} files. Drop only those that matter.` : "A file cannot be read.",
     );
     field.reportValidity();
     field.setCustomValidity("");
@@ -62,5 +62,5 @@ document.addEventListener("drop", (event) => {
   event.preventDefault();
   const folded = field.closest("details");
   if (folded) folded.open = true;
-  take(field, entries);
+  fillField(field, entries);
 });

@@ -3,15 +3,15 @@
 
 /** @type {Set<string>} */
 const reasons = new Set();
-let requests = 0;
+let openRequests = 0;
 
 /**
  * @param {string} reason one word
- * @param {boolean} holds
+ * @param {boolean} isBusy
  */
-export function setBusy(reason, holds) {
-  if (reasons.has(reason) === holds) return;
-  if (holds) reasons.add(reason);
+export function setBusy(reason, isBusy) {
+  if (reasons.has(reason) === isBusy) return;
+  if (isBusy) reasons.add(reason);
   else reasons.delete(reason);
   if (reasons.size) document.documentElement.dataset.busy = [...reasons].join(" ");
   else delete document.documentElement.dataset.busy;
@@ -23,6 +23,6 @@ export function setBusy(reason, holds) {
  * @param {Promise<T>} request
  */
 export function whileBusy(request) {
-  setBusy("request", ++requests > 0);
-  return request.finally(() => setBusy("request", --requests > 0));
+  setBusy("request", ++openRequests > 0);
+  return request.finally(() => setBusy("request", --openRequests > 0));
 }

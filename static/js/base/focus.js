@@ -2,7 +2,7 @@
 // on a control, although the reader never meant to give it the keyboard. Only Tab does that.
 
 const textFields = "textarea, [contenteditable], input:not([type=checkbox], [type=radio], [type=range])";
-const choices = "select, input:not([type=checkbox])";
+const selectionControls = "select, input:not([type=checkbox])";
 const pressables = "button, summary, input, select";
 
 let isFromPointer = false;
@@ -31,7 +31,7 @@ export const isForBrowser = ({ ctrlKey, metaKey, altKey }) => ctrlKey || metaKey
 export function isForControl(event) {
   if (isWithin(event, textFields)) return true;
   if (isFromPointer) return false;
-  return isWithin(event, event.key === " " ? `${pressables}, #side` : choices); // Space scrolls the panel
+  return isWithin(event, event.key === " " ? `${pressables}, #side` : selectionControls); // Space scrolls the panel
 }
 
 /** Keeps Space from pressing a control again that the reader has only clicked. @param {KeyboardEvent} event */

@@ -1,7 +1,7 @@
 // Finding a control again on a later page. Morphing may have replaced its element, or reused it for another control.
 
 /** Places that hold another control at each step, or a disabled one. The reader aims at the place. */
-export const places = ".event-slot, #go-back, #go-forward, .turns > .previous, .turns > .forth";
+export const controlPlaces = ".event-slot, #go-back, #go-forward, .turns > .previous, .turns > .forth";
 
 /** Returns what tells a control without an ID from its neighbours. @param {Element} control */
 function nameOf(control) {
@@ -16,10 +16,10 @@ function nameOf(control) {
  * @param {Element} control
  * @returns {() => Element | null}
  */
-export function locate(control) {
+export function makeFinder(control) {
   const turn = [".turns > .previous", ".turns > .forth"].find((selector) => control.matches(selector));
   if (turn) return () => document.querySelector(turn);
-  const { id } = control.closest(places) ?? control;
+  const { id } = control.closest(controlPlaces) ?? control;
   if (id) return () => document.getElementById(id);
   const scope = control.closest("[id]")?.id ?? "";
   const name = nameOf(control);
@@ -34,7 +34,7 @@ export function locate(control) {
  * Clicks a control, or what a slot holds. An idle slot does nothing.
  * @param {Element | null} control
  */
-export function click(control) {
+export function clickControl(control) {
   const target = control?.matches(".event-slot") ? control.firstElementChild : control;
   target?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true })); // a link in an SVG has no click()
 }

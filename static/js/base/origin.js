@@ -22,7 +22,7 @@ export function withBrowserOrigin(text) {
 }
 
 /** Returns a paragraph that names the remedy. @param {string} purpose what the remedy is for */
-function baseAdvice(purpose) {
+function createBaseAdvice(purpose) {
   const flag = Object.assign(document.createElement("code"), {
     textContent: `--base ${location.origin}`,
     translate: false,
@@ -40,7 +40,7 @@ function correctShownLink(line) {
   text.textContent = withBrowserOrigin(link);
   if (line.matches(".paper")) return;
   line.parentElement?.querySelector(".qr")?.remove();
-  (line.parentElement?.querySelector("#came-in") ?? line).after(baseAdvice("For a QR code"));
+  (line.parentElement?.querySelector("#came-in") ?? line).after(createBaseAdvice("For a QR code"));
 }
 
 /** Corrects the links in HTML from the server. Call it once for each piece of HTML. @param {ParentNode} html */
@@ -52,7 +52,7 @@ export function correctLinks(html) {
   }
   for (const line of html.querySelectorAll(".join, #handover-link, p.paper")) correctShownLink(line);
   for (const warning of html.querySelectorAll("[data-only-here]")) warning.remove();
-  html.querySelector("#share .copyline.first")?.after(baseAdvice("To get this address into saved files too"));
+  html.querySelector("#share .copyline.first")?.after(createBaseAdvice("To get this address into saved files too"));
 }
 
 correctLinks(document);

@@ -7,35 +7,35 @@ const controls = "a:not([data-moment]),button,summary,label,textarea,input:not([
 const tapDelay = 400; // milliseconds that a browser may take from a lifted finger to its click
 
 /** @type {(() => unknown)[]} */
-const postponed = [];
-let isHeld = false;
+const postponedRedraws = [];
+let isPressed = false;
 let isMouseDown = false;
-let timer = 0;
+let releaseTimer = 0;
 
 /**
  * Calls redraw at once, or after the click of the control that is being pressed. Calls keep their order.
  * @param {() => unknown} redraw
  */
 export function afterPress(redraw) {
-  if (isHeld) postponed.push(redraw);
+  if (isPressed) postponedRedraws.push(redraw);
   else redraw();
 }
 
-function hold() {
-  clearTimeout(timer);
-  isHeld = true;
+function beginPress() {
+  clearTimeout(releaseTimer);
+  isPressed = true;
   setBusy("press", true);
 }
 
 /** Ends the hold of a press. A timer runs only after the click, and after the submission of its form. */
-export function release(delay = 0) {
+export function endPress(delay = 0) {
   isMouseDown = false;
-  if (!isHeld) return;
-  clearTimeout(timer);
-  timer = setTimeout(() => {
-    isHeld = false;
+  if (!isPressed) return;
+  clearTimeout(releaseTimer);
+  releaseTimer = setTimeout(() => {
+    isPressed = false;
     setBusy("press", false);
-    for (const redraw of postponed.splice(0)) queueMicrotask(redraw); // one that throws stops no other
+    for (const redraw of postponedRedraws.splice(0)) queueMicrotask(redraw); // one that throws stops no other
   }, delay);
 }
 
@@ -46,21 +46,21 @@ addEventListener(
   "pointerdown",
   (event) => {
     if (event.button || !isOnControl(event)) return;
-    hold();
+    beginPress();
     isMouseDown = event.pointerType === "mouse";
   },
   true,
 );
-addEventListener("pointerup", (event) => release(event.pointerType === "mouse" ? 0 : tapDelay), true);
-addEventListener("pointermove", (event) => isMouseDown && !event.buttons && release(), true); // released outside the window
-addEventListener("keydown", (event) => event.key === " " && isOnControl(event) && hold(), true);
-addEventListener("keyup", (event) => event.key === " " && release(), true);
+addEventListener("pointerup", (event) => endPress(event.pointerType === "mouse" ? 0 : tapDelay), true);
+addEventListener("pointermove", (event) => isMouseDown && !event.buttons && endPress(), true); // released outside the window
+addEventListener("keydown", (event) => event.key === " " && isOnControl(event) && beginPress(), true);
+addEventListener("keyup", (event) => event.key === " " && endPress(), true);
 addEventListener(
   "click",
   () => {
-    hold();
-    release();
+    beginPress();
+    endPress();
   },
   true,
 );
-for (const type of ["pointercancel", "contextmenu", "blur", "pageshow"]) addEventListener(type, () => release());
+for (const type of ["pointercancel", "contextmenu", "blur", "pageshow"]) addEventListener(type, () => endPress());

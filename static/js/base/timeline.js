@@ -1,9 +1,9 @@
 // What the timeline of a page says about its run, and dragging along it.
 
 /** Milliseconds for which Play rests at a step, at the normal speed. */
-export const rests = { plain: 1000, key: 1700, routine: 220, shortest: 40 };
+export const stepTimes = { plain: 1000, key: 1700, routine: 220, shortest: 40 };
 /** Milliseconds that Play may spend on all steps of a kind on the way to a goal. */
-const totals = { plain: 16000, routine: 3200 };
+const maxTotalTimes = { plain: 16000, routine: 3200 };
 
 /** @returns {DOMStringMap} */
 function timelineData() {
@@ -12,10 +12,10 @@ function timelineData() {
 }
 
 /** @param {string | undefined} list */
-export const stepsIn = (list) => (list ? list.split(" ").map(Number) : []);
+export const parseSteps = (list) => (list ? list.split(" ").map(Number) : []);
 
 /** Returns the steps that Next, Back and Play pass over. */
-export const skips = () => stepsIn(timelineData().skips);
+export const skippedSteps = () => parseSteps(timelineData().skips);
 
 /**
  * Returns the step after or before a given one.
@@ -23,7 +23,7 @@ export const skips = () => stepsIn(timelineData().skips);
  * @param {1 | -1} direction
  * @param {number[]} [skipped] the steps to pass over
  */
-export function stepPast(step, direction, skipped = []) {
+export function adjacentStep(step, direction, skipped = []) {
   let next = step + direction;
   while (skipped.includes(next)) next += direction;
   return next;
@@ -34,7 +34,7 @@ export function stepPast(step, direction, skipped = []) {
  * @param {number} from
  * @param {number} to
  */
-export const stepsAhead = (from, to) => (to === stepPast(from, 1, skips()) ? 1 : to - from);
+export const stepsAhead = (from, to) => (to === adjacentStep(from, 1, skippedSteps()) ? 1 : to - from);
 
 /**
  * Returns the key event after or before a step, or else that end of the run.
@@ -42,27 +42,27 @@ export const stepsAhead = (from, to) => (to === stepPast(from, 1, skips()) ? 1 :
  * @param {1 | -1} direction
  * @param {number} last
  */
-export function stopPast(step, direction, last) {
-  const stops = stepsIn(timelineData().stops);
+export function adjacentKeyEvent(step, direction, last) {
+  const stops = parseSteps(timelineData().stops);
   return direction > 0 ? (stops.find((n) => n > step) ?? last) : (stops.filter((n) => n < step).pop() ?? 0);
 }
 
 /** Reports whether the model names its key events, so that all other steps are routine. */
-export const hasRoutine = () => "hurries" in timelineData();
+export const hasRoutineSteps = () => "hurries" in timelineData();
 
 /**
  * Reports whether the timeline names a step, or the value whose history it shows changes there.
  * @param {number} step
  */
-export const isKeyEvent = (step) => stepsIn(timelineData().stops).includes(step);
+export const isKeyEvent = (step) => parseSteps(timelineData().stops).includes(step);
 
 /**
  * Returns for how many milliseconds Play shows a step that is no key event.
  * @param {number} goal the step that somebody is waiting for, or 0
  */
-export function passingTime(goal) {
-  const kind = hasRoutine() ? "routine" : "plain";
-  return Math.max(rests.shortest, Math.min(rests[kind], totals[kind] / goal));
+export function passingStepTime(goal) {
+  const kind = hasRoutineSteps() ? "routine" : "plain";
+  return Math.max(stepTimes.shortest, Math.min(stepTimes[kind], maxTotalTimes[kind] / goal));
 }
 
 /**
@@ -70,9 +70,9 @@ export function passingTime(goal) {
  * @param {number} step
  * @param {number} goal as for passingTime
  */
-export function restAt(step, goal) {
-  if (step === 0) return rests.plain;
-  return isKeyEvent(step) ? rests.key : passingTime(goal);
+export function stepTimeAt(step, goal) {
+  if (step === 0) return stepTimes.plain;
+  return isKeyEvent(step) ? stepTimes.key : passingStepTime(goal);
 }
 
 /**
@@ -80,7 +80,7 @@ export function restAt(step, goal) {
  * @param {number} value
  * @param {0 | 1} from
  */
-function alongAxis(value, from) {
+function convertOnAxis(value, from) {
   const knots = (timelineData().axis ?? "0:0 1:1").split(" ").map((knot) => knot.split(":").map(Number));
   const after = knots.findIndex((knot) => knot[from] > value);
   const i = after < 0 ? knots.length - 1 : Math.max(1, after);
@@ -94,7 +94,7 @@ function alongAxis(value, from) {
  * Returns where a step is on the timeline, from 0 to 1.
  * @param {number} step
  */
-export const positionOf = (step) => alongAxis(step, 0);
+export const timelinePositionOf = (step) => convertOnAxis(step, 0);
 
 let isScrubbing = false;
 
@@ -102,13 +102,13 @@ let isScrubbing = false;
  * Moves the slider to the step under the pointer. In a history, that is the step whose value is there.
  * @param {PointerEvent} event
  */
-function scrub(event) {
+function moveSliderToPointer(event) {
   const slider = document.getElementById("slider");
   const box = slider?.parentElement?.getBoundingClientRect();
   if (!(slider instanceof HTMLInputElement) || !box || !slider.offsetWidth) return;
   const was = slider.value;
   const round = slider.closest(".has-history") ? Math.floor : Math.round;
-  slider.value = `${round(alongAxis((event.clientX - box.left) / box.width, 1))}`;
+  slider.value = `${round(convertOnAxis((event.clientX - box.left) / box.width, 1))}`;
   // While inputs wait, the slider lags behind them, so a press on its own step is a move too.
   const mayReturn = event.type !== "pointermove" && document.documentElement.matches("[data-busy~=step]");
   if (slider.value !== was || mayReturn) slider.dispatchEvent(new Event("input", { bubbles: true }));
@@ -121,10 +121,10 @@ addEventListener("pointerdown", (event) => {
     target instanceof Element &&
     !target.closest("a,button") &&
     !!target.closest(".lines")?.querySelector("#slider");
-  if (isScrubbing && event.pointerType === "mouse") scrub(event); // a finger may be about to scroll
+  if (isScrubbing && event.pointerType === "mouse") moveSliderToPointer(event); // a finger may be about to scroll
 });
-addEventListener("pointermove", (event) => isScrubbing && event.buttons && scrub(event));
+addEventListener("pointermove", (event) => isScrubbing && event.buttons && moveSliderToPointer(event));
 addEventListener("pointerup", (event) => {
-  if (isScrubbing && event.pointerType !== "mouse") scrub(event);
+  if (isScrubbing && event.pointerType !== "mouse") moveSliderToPointer(event);
   isScrubbing = false;
 });

@@ -1,13 +1,13 @@
 // Which part of an event's button a click takes. A button may be split into two choices, and unrelated actions may
 // share its place. A click that has to wait takes the part that is under the pointer by then. A double click repeats
 // the action of its first click, or does nothing.
-import { locate } from "../base/locate.js";
+import { makeFinder } from "../base/locate.js";
 
 /** The current double or triple click. aim is the data-aim of the part that its first click took. @type {{aim?: string}} */
-let series = {};
+let clickSeries = {};
 
 /** @param {Element} element */
-function middleOf(element) {
+function centreXOf(element) {
   const { left, right } = element.getBoundingClientRect();
   return (left + right) / 2;
 }
@@ -19,13 +19,13 @@ function middleOf(element) {
  * @param {MouseEvent} click
  * @returns {(hasWaited: boolean) => Element | null}
  */
-export function aimAt(slot, { target, detail, clientX }) {
+export function makePartFinder(slot, { target, detail, clientX }) {
   const clicked = [...slot.children].find((part) => target instanceof Node && part.contains(target)) ?? slot;
   const isByPointer = detail > 0;
-  const offset = (isByPointer ? clientX : middleOf(clicked)) - slot.getBoundingClientRect().left;
-  const findSlot = locate(slot);
-  if (detail === 1) series = {};
-  const own = isByPointer ? series : {};
+  const offset = (isByPointer ? clientX : centreXOf(clicked)) - slot.getBoundingClientRect().left;
+  const findSlot = makeFinder(slot);
+  if (detail === 1) clickSeries = {};
+  const own = isByPointer ? clickSeries : {};
   return (hasWaited) => {
     const part = hasWaited ? partAt(findSlot(), offset) : clicked;
     const aim = part?.getAttribute("data-aim") ?? "";

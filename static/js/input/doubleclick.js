@@ -1,9 +1,9 @@
 // The second click of a double click. On an event, a step or a switch, it is a second input. On a one-off
 // button it would undo the first click. And it must not hit what the first click has brought under the pointer.
-import { locate, places } from "../base/locate.js";
-import { asksAudience } from "./remote.js";
+import { makeFinder, controlPlaces } from "../base/locate.js";
+import { hasOpenQuestion } from "./remote.js";
 
-const controls = `${places}, #view a[href], #view button:not([type=button]), #play, #room button`;
+const controls = `${controlPlaces}, #view a[href], #view button:not([type=button]), #play, #room button`;
 const oneOffs = "#hint, #room button"; // player.js guards the buttons that play
 
 /** @type {(target: Element) => boolean} */
@@ -11,7 +11,7 @@ let mayClickAgain = () => true;
 
 /** @param {Element} control */
 function isOneOff(control) {
-  if (control.matches(".turns > .forth")) return asksAudience(); // then it shows the answer
+  if (control.matches(".turns > .forth")) return hasOpenQuestion(); // then it shows the answer
   return control.matches(oneOffs);
 }
 
@@ -22,7 +22,7 @@ function rememberClick(control) {
   } else if (isOneOff(control)) {
     mayClickAgain = () => false;
   } else {
-    const find = locate(control);
+    const find = makeFinder(control);
     mayClickAgain = (target) => find()?.contains(target) ?? false;
   }
 }

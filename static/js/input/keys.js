@@ -1,10 +1,10 @@
 // The keyboard: moves along the run, events by their numbers, and controls with a key of their
 // own. A reader may switch it off.
-import { pressInSight } from "../run/details.js";
+import { clickOrRevealControl } from "../run/details.js";
 import { ignoreStraySpace, isForBrowser, isForControl, shortcutOf } from "../base/focus.js";
 import { enqueue, isBehind } from "../navigation/navigation.js";
 import { popped, recall, remember, root, view } from "../base/page.js";
-import { skipsEngine } from "../navigation/prerendered.js";
+import { bypassesEngine } from "../navigation/prerendered.js";
 import { remoteInput } from "./remote.js";
 import { hasSteps, stepInput } from "./steps.js";
 import { hasStrips, isMovingEvent, moveByKey } from "../run/strips.js";
@@ -31,7 +31,7 @@ function controlOf(name) {
 function actionOf(name, move) {
   const control = controlOf(name), jump = name === "v" && view().querySelector(".jump");
   if (name.startsWith("Arrow") && hasStrips()) return () => moveByKey(name);
-  if (control) return () => pressInSight(control);
+  if (control) return () => clickOrRevealControl(control);
   if (move && hasSteps()) return stepInput(move).act;
   if (jump) return () => jump.click();
   if (name === "?") return () => document.getElementById("keys").togglePopover();
@@ -51,7 +51,7 @@ function keyInput(name, move, isRepeat) {
     act: () => actionOf(name, move)?.(),
     find: () => pressedBy(name) ?? step.find?.(),
     joins: () => (name.startsWith("Arrow") && isMovingEvent()) || step.joins?.(),
-    overtakes: () => name === "Escape" || skipsEngine(controlOf(name)) || (hasSteps() && step.overtakes?.()),
+    overtakes: () => name === "Escape" || bypassesEngine(controlOf(name)) || (hasSteps() && step.overtakes?.()),
     isNext: step.isNext,
     isGrouped: hasSteps() && (!!move || /^[1-9v]$/.test(name)),
     isRepeat,

@@ -1,12 +1,12 @@
 // Presenting: the state alone, large enough for the last row, and the keys of a remote control.
 // A second window of this browser has the whole page, and follows.
 import { showPanel } from "../run/details.js";
-import { fit } from "../teach/fit.js";
+import { fitPresentedPage } from "../teach/fit.js";
 import { isForBrowser, isForControl, shortcutOf } from "../base/focus.js";
 import { enqueue, navigate, shownPage } from "../navigation/navigation.js";
 import { popped, recall, remember, root, view } from "../base/page.js";
-import { hasPaused } from "../play/player.js";
-import { skipsEngine } from "../navigation/prerendered.js";
+import { isPausingKey } from "../play/player.js";
+import { bypassesEngine } from "../navigation/prerendered.js";
 import { remoteInput } from "./remote.js";
 import { showSlide } from "../teach/slides.js";
 import { stepInput } from "./steps.js";
@@ -21,7 +21,7 @@ const follow = (url) => url !== shownPage().url && navigate({ url, kind: "page",
 // isSpareEscape reports whether a key is an Escape that has nothing to close, to pause or to take back. The end of
 // the full screen does not count as one: the browser also ends it for an Escape that was meant for a menu.
 function isSpareEscape(e) {
-  if (e.key !== "Escape" || e.repeat || hasPaused(e)) return false;
+  if (e.key !== "Escape" || e.repeat || isPausingKey(e)) return false;
   return !document.querySelector(`${popped},dialog[open],[aria-keyshortcuts~=Escape]`);
 }
 
@@ -64,7 +64,7 @@ function pageInput({ key, repeat }) {
     ...step,
     act: () => (leavesChallenge() ? returnToLesson() : find()?.click()),
     find,
-    overtakes: () => skipsEngine(find()) || step.overtakes(),
+    overtakes: () => bypassesEngine(find()) || step.overtakes(),
     isGrouped: !view().dataset.chapter,
     isRepeat: repeat,
   });
@@ -109,9 +109,9 @@ function closePanel() {
   if (now !== panel) showPanel(!now);
   panel = now;
 }
-addEventListener("change", fit);
-addEventListener("resize", fit);
-document.fonts.ready.then(fit);
+addEventListener("change", fitPresentedPage);
+addEventListener("resize", fitPresentedPage);
+document.fonts.ready.then(fitPresentedPage);
 
 // presented tells the other windows what is shown.
 export function presented() {

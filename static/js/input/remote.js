@@ -5,7 +5,7 @@ import { shownPage } from "../navigation/navigation.js";
 /** @import { Input } from "../navigation/navigation.js" */
 
 /** Reports whether the page has an open question or an open vote. */
-export const asksAudience = () =>
+export const hasOpenQuestion = () =>
   document.querySelector("#ask, #orders, #marking") !== null || /\/vote(\?|$)/.test(shownPage().url);
 
 /**
@@ -14,7 +14,7 @@ export const asksAudience = () =>
  * @returns {Input}
  */
 export function remoteInput(input) {
-  const wasAsking = asksAudience();
-  const isPastVote = () => wasAsking || asksAudience();
+  const wasAsking = hasOpenQuestion();
+  const isPastVote = () => wasAsking || hasOpenQuestion();
   return { ...input, act: (hasWaited) => (hasWaited && isPastVote()) || input.act(hasWaited) };
 }

@@ -1,10 +1,10 @@
 // The inputs that move along the run that is shown: Back, Next, their keys and the slider.
 import { enqueue, isStepPage, navigate, newestPosition, pendingRequest, shownPage } from "../navigation/navigation.js";
 import { view } from "../base/page.js";
-import { waitsForEngine } from "../navigation/prerendered.js";
+import { isPressWaitingForEngine } from "../navigation/prerendered.js";
 import { keepsVote } from "../teach/room.js";
-import { at, moves } from "../navigation/stepaddress.js";
-import { takeWayOn } from "../run/wayon.js";
+import { runAtStep, moveTargets } from "../navigation/stepaddress.js";
+import { takeContinuation } from "../run/wayon.js";
 
 /** @import { Input, Request } from "../navigation/navigation.js" */
 
@@ -19,16 +19,17 @@ const firstStep = () => Number(view()?.dataset.firstStep ?? 0);
  * reader's own events, where each page says what comes next.
  * @param {number} step
  */
-function isFixed(step) {
+function hasKnownAddress(step) {
   const { way, own } = shownPage();
   return firstStep() <= step && step <= (way ? own : Number(view()?.dataset.drawn));
 }
 
 /** @param {number} step */
-const joinsStep = (step) => pendingRequest()?.kind === "step" && isFixed(newestPosition().step) && isFixed(step);
+const canJoinPendingStep = (step) =>
+  pendingRequest()?.kind === "step" && hasKnownAddress(newestPosition().step) && hasKnownAddress(step);
 
 /** Returns where a move begins: at the step that the reader has asked for. A request of Play does not count. */
-const origin = () => (pendingRequest()?.kind === "step" ? newestPosition() : shownPage());
+const startPosition = () => (pendingRequest()?.kind === "step" ? newestPosition() : shownPage());
 
 /**
  * @param {number} step
@@ -36,17 +37,17 @@ const origin = () => (pendingRequest()?.kind === "step" ? newestPosition() : sho
  */
 export function goToStep(step, history) {
   const { url, run } = shownPage();
-  const position = at(origin(), step);
+  const position = runAtStep(startPosition(), step);
   navigate({ url: position.url, kind: url === run ? "step" : "page", history, position }); // a step closes the strips
 }
 
 /** @param {string} move */
 function takeMove(move) {
   if (!hasSteps() || keepsVote(document.getElementById(`go-${move}`))) return;
-  const { step, length } = origin();
-  const target = Math.max(firstStep(), moves[move](origin()));
+  const { step, length } = startPosition();
+  const target = Math.max(firstStep(), moveTargets[move](startPosition()));
   if (target !== step && target <= length) goToStep(target, "push");
-  else if (move === "forward") takeWayOn();
+  else if (move === "forward") takeContinuation();
 }
 
 /**
@@ -56,8 +57,8 @@ function takeMove(move) {
 export const stepInput = (move) => ({
   act: () => takeMove(move),
   find: () => document.getElementById(`go-${move}`),
-  joins: () => joinsStep(moves[move](newestPosition())),
-  overtakes: () => move === "back" && waitsForEngine() && origin().step >= shownPage().step,
+  joins: () => canJoinPendingStep(moveTargets[move](newestPosition())),
+  overtakes: () => move === "back" && isPressWaitingForEngine() && startPosition().step >= shownPage().step,
   isNext: move === "forward",
   isGrouped: true,
 });
@@ -67,7 +68,7 @@ addEventListener("input", ({ target }) => {
   const step = Number(target.value);
   enqueue({
     act: () => hasSteps() && !keepsVote() && goToStep(step, "replace"),
-    joins: () => joinsStep(step),
+    joins: () => canJoinPendingStep(step),
     series: "slider",
   });
 });

@@ -2,8 +2,8 @@
 // the two ends of a key event's trip. A trip between nodes goes to the sender's door, along the wire, and from the
 // receiver's door to its cell. A question then comes back the same way.
 import { boxOf, doorOf, findBarriers, findCauseLink, findCells, findInSight, findNode, findPlaces } from "./survey.js";
-import { findStandIns, findWires, findWords, isAway, partyOf, strip } from "./survey.js";
-import { around, crosses, findWay, grown, overlap } from "./ways.js";
+import { findStandIns, findWires, findWords, isDockedOrHidden, partyOf, stripParty } from "./survey.js";
+import { boundingBox, crosses, findWay, growBox, overlaps } from "./ways.js";
 
 /**
  * @typedef {import("./ways.js").Point} Point
@@ -58,11 +58,11 @@ function cargoOf({ from, to }) {
  */
 function legBetween(trip, start, end, parties) {
   const { stage, words } = trip;
-  const room = grown(new Set(parties).size === 1 ? findPlaces(stage, parties[0]) : boxOf(stage), margin);
-  const frame = around([room, grown(start, 1), grown(end, 1)]);
+  const room = growBox(new Set(parties).size === 1 ? findPlaces(stage, parties[0]) : boxOf(stage), margin);
+  const frame = boundingBox([room, growBox(start, 1), growBox(end, 1)]);
   const barriers = findBarriers(stage, parties);
   const cells = findCells(stage, parties, [start, end]);
-  const inReach = (/** @type {Box[]} */ boxes) => boxes.filter((box) => overlap(box, grown(frame, 2 * margin)));
+  const inReach = (/** @type {Box[]} */ boxes) => boxes.filter((box) => overlaps(box, growBox(frame, 2 * margin)));
   const way = findWay(start, end, { frame, barriers: inReach(barriers), cells: inReach(cells), words: inReach(words) });
   if (way.length === 0) return [];
   return [
@@ -71,7 +71,7 @@ function legBetween(trip, start, end, parties) {
       reaches: parties.slice(-1),
       arrow: arrowOf(trip),
       cargo: cargoOf(trip),
-      room: grown(room, -margin / 2),
+      room: growBox(room, -margin / 2),
       barriers,
     },
   ];
@@ -85,7 +85,7 @@ function legBetween(trip, start, end, parties) {
 function legAtDoor(trip, end) {
   const party = partyOf(end);
   const node = findNode(trip.stage, party);
-  if (!node || node === end || party === strip) return [];
+  if (!node || node === end || party === stripParty) return [];
   return end === trip.from
     ? legBetween(trip, boxOf(end), doorOf(node), [party])
     : legBetween(trip, doorOf(node), boxOf(end), [party]);
@@ -125,8 +125,8 @@ function legBetweenNodes(trip, sender, receiver) {
 /** Returns the legs of a trip that no wire serves. If a third node is in the way, they go around it. @param {Trip} trip */
 function legsWithoutWire(trip) {
   // Beside the rows of a column, a change of the leader would look like a delivery in that column. A phone says it in words.
-  if (isAway(trip.to) && cargoOf(trip) === "leader") return [];
-  if (isAway(trip.from) || isAway(trip.to)) {
+  if (isDockedOrHidden(trip.to) && cargoOf(trip) === "leader") return [];
+  if (isDockedOrHidden(trip.from) || isDockedOrHidden(trip.to)) {
     const [start, end] = findStandIns(trip.stage, [trip.from, trip.to]);
     return start && end ? legBetweenNodes(trip, start, end) : [];
   }
@@ -138,7 +138,7 @@ function legsWithoutWire(trip) {
   const isBlocked = direct.some(({ ways, barriers = [] }) =>
     crosses(
       ways[0],
-      barriers.map((barrier) => grown(barrier, margin)),
+      barriers.map((barrier) => growBox(barrier, margin)),
     ),
   );
   const linksNodes = sender === trip.from && receiver === trip.to;
@@ -152,7 +152,7 @@ function legsWithoutWire(trip) {
  * @param {Leg[]} legs those of the question
  * @returns {Leg[]}
  */
-function legsBack({ to }, legs) {
+function answerLegs({ to }, legs) {
   if (!to.matches(".decides")) return [];
   return legs
     .map(({ ways, room, barriers }) => ({
@@ -166,14 +166,14 @@ function legsBack({ to }, legs) {
 }
 
 /** Marks the last of the legs as the one that lands on the target. @param {Leg[]} legs */
-const landing = (legs) => legs.map((leg) => (leg === legs.at(-1) ? { ...leg, endsAtTarget: true } : leg));
+const markLastAsLanding = (legs) => legs.map((leg) => (leg === legs.at(-1) ? { ...leg, endsAtTarget: true } : leg));
 
 /**
  * Returns the legs of the messages, with those of a trip among them.
  * @param {Leg[]} messages
  * @param {Trip} trip
  */
-function weave(messages, trip) {
+function mergeTripIntoMessages(messages, trip) {
   const [origin, target] = [trip.from, trip.to].map(partyOf);
   /** @type {(leg: Leg, sender: string, receiver: string) => boolean} */
   const links = (leg, sender, receiver) => leg.wires?.[0].sender === sender && leg.reaches.includes(receiver);
@@ -186,7 +186,7 @@ function weave(messages, trip) {
     const arrival = messages.findIndex((leg) => leg.reaches.includes(origin)) + 1;
     const at = trip.from.matches(".begins") ? 0 : arrival;
     const there = legsWithoutWire(trip);
-    return [...messages.slice(0, at), ...landing(there), ...legsBack(trip, there), ...messages.slice(at)];
+    return [...messages.slice(0, at), ...markLastAsLanding(there), ...answerLegs(trip, there), ...messages.slice(at)];
   }
   // If only the reply has a wire, the question goes up that wire.
   const crossing = messages[request] ?? {
@@ -201,10 +201,10 @@ function weave(messages, trip) {
   const entering = legAtDoor(trip, trip.to);
   return [
     ...earlier,
-    ...landing([...leaving, crossing, ...entering]),
-    ...legsBack(trip, reply < 0 ? [crossing, ...entering] : entering),
+    ...markLastAsLanding([...leaving, crossing, ...entering]),
+    ...answerLegs(trip, reply < 0 ? [crossing, ...entering] : entering),
     ...later,
-    ...legsBack(trip, leaving),
+    ...answerLegs(trip, leaving),
   ];
 }
 
@@ -218,7 +218,8 @@ function messageLegs(stage) {
 }
 
 /** Returns an end of the trip, if it or the name of its row can be seen. @param {Element} stage @param {string} selector */
-const findEnd = (stage, selector) => findInSight(stage, selector) ?? [...stage.querySelectorAll(selector)].find(isAway);
+const findEnd = (stage, selector) =>
+  findInSight(stage, selector) ?? [...stage.querySelectorAll(selector)].find(isDockedOrHidden);
 
 /**
  * Returns what travels in the step that a stage shows.
@@ -232,5 +233,5 @@ export function planItinerary(stage) {
   const words = from ? findWords(stage) : [];
   if (!from || !to) return { from, to, words, legs: messages };
   const link = findCauseLink(stage, from, to);
-  return { from, to, words, legs: weave(messages, { stage, from, to, words, link }) };
+  return { from, to, words, legs: mergeTripIntoMessages(messages, { stage, from, to, words, link }) };
 }

@@ -1,7 +1,7 @@
 // Finds how the things of a stage get from where they were to where they are. A thing slides only inside its node.
 // From another node it comes as a message, on that message's wire.
 import { boxOf, displayedIn, findBarriers, partyOf } from "./survey.js";
-import { around, grown, overlap } from "./ways.js";
+import { boundingBox, growBox, overlaps } from "./ways.js";
 
 /**
  * @typedef {object} Positions Where the things of a stage were before a step.
@@ -21,7 +21,7 @@ function fillOf(entry) {
 }
 
 /** @param {Element} stage @returns {Positions} */
-export function notePositions(stage) {
+export function recordPositions(stage) {
   const things = new Map(
     displayedIn(stage, "[data-id]").map((thing) => [
       thing.getAttribute("data-id"),
@@ -37,7 +37,7 @@ export function notePositions(stage) {
  * @param {Element} thing
  * @param {Positions} before
  */
-function slideOf(stage, thing, before) {
+function slideFramesOf(stage, thing, before) {
   const source = thing.matches(".changed") ? before.things.get(thing.getAttribute("data-from")) : undefined;
   const was = before.things.get(thing.getAttribute("data-id")) ?? source;
   const now = boxOf(thing);
@@ -46,8 +46,8 @@ function slideOf(stage, thing, before) {
   const dy = (was.box.top + was.box.bottom - now.top - now.bottom) / 2;
   const isTooWide = now.right - now.left > widestSlidingSlot && thing.closest(".column .slots") !== null;
   if (Math.hypot(dx, dy) <= 1 || isTooWide) return null;
-  const swept = grown(around([was.box, now]), -1);
-  if (findBarriers(stage, [was.party]).some((barrier) => overlap(barrier, swept))) return null;
+  const swept = growBox(boundingBox([was.box, now]), -1);
+  if (findBarriers(stage, [was.party]).some((barrier) => overlaps(barrier, swept))) return null;
   return { translate: [`${dx}px ${dy}px`, "0 0"], zIndex: [5, 5] };
 }
 
@@ -64,7 +64,7 @@ export function findShifts(stage, before, isDelivered) {
   const framesOf = (thing) => {
     const isNew = thing.matches(".changed");
     if (!entries.includes(thing)) {
-      return (isDelivered(thing) ? null : slideOf(stage, thing, before)) ?? (isNew ? { scale: [0.9, 1] } : null);
+      return (isDelivered(thing) ? null : slideFramesOf(stage, thing, before)) ?? (isNew ? { scale: [0.9, 1] } : null);
     }
     // A log is one bar, so its entries fill where they are, over their old colour.
     const old = before.fills[entries.indexOf(thing)];

@@ -1,5 +1,5 @@
 // Reads a stage as the browser has laid it out: whose parts are where, where the words stand, and how the wires run.
-import { around, boxAt, grown, lengthOf, nearestIn, overlap } from "./ways.js";
+import { boundingBox, boxAt, growBox, lengthOf, nearestPointIn, overlaps } from "./ways.js";
 
 /**
  * @typedef {import("./ways.js").Point} Point
@@ -14,7 +14,7 @@ import { around, boxAt, grown, lengthOf, nearestIn, overlap } from "./ways.js";
  */
 
 /** The nodes above a table share the end of their wires, so they are one party. No node has this key. */
-export const strip = " strip";
+export const stripParty = " strip";
 
 const rowNames = ".column [data-node] > .of";
 
@@ -22,7 +22,7 @@ const rowNames = ".column [data-node] > .of";
 const signs = ".cause-tag, .harm.badged > b, .cured b, .quote, .head :is(a, button)";
 
 /** @type {(part: Element) => Box} */
-export const boxOf = (part) => around([part.getBoundingClientRect()]);
+export const boxOf = (part) => boundingBox([part.getBoundingClientRect()]);
 
 /** @type {(part: Element) => boolean} */
 const isDisplayed = (part) => part.getClientRects().length > 0;
@@ -32,7 +32,7 @@ export const displayedIn = (parent, selector) => [...parent.querySelectorAll(sel
 
 /** Returns the party that a part belongs to: the key of its node, or the strip. It is "" for a part such as a column's head. @param {Element} part */
 export function partyOf(part) {
-  if (part.closest(".strip")) return strip;
+  if (part.closest(".strip")) return stripParty;
   return part.closest("[data-node]")?.getAttribute("data-node") ?? "";
 }
 
@@ -57,7 +57,7 @@ export function findInSight(stage, selector) {
 }
 
 /** Reports whether a part is the box of a node that a phone has docked or hidden. @param {Element} part */
-export const isAway = (part) => part.matches(".dock .node") && (isDocked(part) || !isDisplayed(part));
+export const isDockedOrHidden = (part) => part.matches(".dock .node") && (isDocked(part) || !isDisplayed(part));
 
 /**
  * Returns what stands for each end of a trip on a phone. For a node that is away, that is the name of its row: in the
@@ -68,7 +68,7 @@ export const isAway = (part) => part.matches(".dock .node") && (isDocked(part) |
 export function findStandIns(stage, ends) {
   const column = ends.map((end) => end.closest(".column")).find(Boolean);
   const names = displayedIn(column ?? stage, rowNames).sort((a, b) => boxOf(a).top - boxOf(b).top);
-  return ends.map((end) => (isAway(end) ? names.find((name) => partyOf(name) === partyOf(end)) : end));
+  return ends.map((end) => (isDockedOrHidden(end) ? names.find((name) => partyOf(name) === partyOf(end)) : end));
 }
 
 /** Returns the boxes of the words on a stage. @param {Element} stage */
@@ -83,7 +83,7 @@ export function findWords(stage) {
     .map(boxOf);
   while (walker.nextNode()) {
     range.selectNodeContents(walker.currentNode);
-    for (const line of range.getClientRects()) boxes.push(grown(line, 0, -1));
+    for (const line of range.getClientRects()) boxes.push(growBox(line, 0, -1));
   }
   return boxes;
 }
@@ -108,7 +108,7 @@ export function findCells(stage, parties, ends) {
   const own = displayedIn(stage, `.thing, .head, ${rowNames}`).filter(
     (part) => parties.includes(partyOf(part)) && !isDocked(part),
   );
-  const cells = own.map(boxOf).filter((box) => !ends.some((end) => overlap(grown(box, -1), end)));
+  const cells = own.map(boxOf).filter((box) => !ends.some((end) => overlaps(growBox(box, -1), end)));
   return [...cells, ...displayedIn(stage, ".item-link").map(boxOf)];
 }
 
@@ -145,7 +145,7 @@ export function findCauseLink(stage, from, to) {
  * @param {string} party
  */
 export const findPlaces = (stage, party) =>
-  around(
+  boundingBox(
     displayedIn(stage, ".place")
       .filter((place) => partyOf(place) === party)
       .map(boxOf),
@@ -170,7 +170,7 @@ export function doorOf(node) {
 /** Returns the wires beside a table. Each row draws its own piece of one. @param {Element} stage @returns {Wire[]} */
 function findGutterWires(stage) {
   const nodeAt = (/** @type {Element} */ piece) => piece.parentElement?.querySelector(".node");
-  const partyAt = (/** @type {Element} */ piece) => nodeAt(piece)?.getAttribute("data-node") ?? strip;
+  const partyAt = (/** @type {Element} */ piece) => nodeAt(piece)?.getAttribute("data-node") ?? stripParty;
   const messages = displayedIn(stage, ".message");
   const senderOf = (/** @type {Element} */ message) => {
     const node = stage.querySelector(`.node[data-node="${CSS.escape(message.getAttribute("data-sender") ?? "")}"]`);
@@ -204,7 +204,7 @@ function findGutterWires(stage) {
 function findCardWires(stage) {
   const nodes = displayedIn(stage, ".node");
   const partyAt = (/** @type {Point} */ point) => {
-    const distances = nodes.map((node) => lengthOf([point, nearestIn(point, boxOf(node))]));
+    const distances = nodes.map((node) => lengthOf([point, nearestPointIn(point, boxOf(node))]));
     return partyOf(nodes[distances.indexOf(Math.min(...distances))]);
   };
   return displayedIn(stage, ".wires").flatMap((picture) =>
@@ -226,11 +226,11 @@ export const findWires = (stage) => [...findGutterWires(stage), ...findCardWires
 
 /** Returns the corners of a part, each as the box of a small sign. @param {Element} part */
 export function cornersOf(part) {
-  const { left, top, right, bottom } = grown(boxOf(part), -8);
+  const { left, top, right, bottom } = growBox(boxOf(part), -8);
   return [
     { x: right, y: top },
     { x: left, y: top },
     { x: right, y: bottom },
     { x: left, y: bottom },
-  ].map((point) => grown(boxAt(point), 8));
+  ].map((point) => growBox(boxAt(point), 8));
 }

@@ -1,6 +1,6 @@
 // Draws the arrows and the tokens of a step on a layer over its stage. motion.js says when they show.
 import { boxOf, cornersOf } from "./survey.js";
-import { boxAt, crosses, grown, lengthOf, nearestIn, overlap, piecesBetweenWords } from "./ways.js";
+import { boxAt, crosses, growBox, lengthOf, nearestPointIn, overlaps, piecesBetweenWords } from "./ways.js";
 
 /**
  * @typedef {import("./ways.js").Point} Point
@@ -58,16 +58,16 @@ export function drawArrow(layer, { ways: [way], arrow: kind, barriers = [] }, wo
  * @param {Leg} leg
  * @param {Point[]} way
  */
-function load(token, { cargo, room, barriers = [] }, way) {
+function labelToken(token, { cargo, room, barriers = [] }, way) {
   if (!cargo || !room) return way;
   token.textContent = cargo;
   const x = token.offsetWidth / 2;
   const y = token.offsetHeight / 2;
-  const inside = way.map((point) => nearestIn(point, grown(room, -x, -y)));
+  const inside = way.map((point) => nearestPointIn(point, growBox(room, -x, -y)));
   if (
     !crosses(
       inside,
-      barriers.map((box) => grown(box, x, y)),
+      barriers.map((box) => growBox(box, x, y)),
     )
   ) {
     return inside;
@@ -89,7 +89,7 @@ export function drawToken(layer, leg, index) {
   const wire = leg.wires?.[index];
   const token = addPart(layer, boxOf(layer), "trip-token", way[0]);
   if (wire) token.style.background = getComputedStyle(wire.start).color;
-  const loaded = load(token, leg, way);
+  const loaded = labelToken(token, leg, way);
   const points = [way[0], ...loaded, way[way.length - 1]];
   const length = lengthOf(points) || 1;
   const moves = points.map(({ x, y }, i) => ({
@@ -117,7 +117,7 @@ export function drawToken(layer, leg, index) {
 export function drawCross(layer, cell, words) {
   const corners = cornersOf(cell);
   const { left, top, right, bottom } =
-    corners.find((corner) => !words.some((word) => overlap(word, corner))) ??
+    corners.find((corner) => !words.some((word) => overlaps(word, corner))) ??
     boxAt({ x: boxOf(cell).right, y: boxOf(cell).top });
   const cross = addPart(layer, boxOf(layer), "trip-token cross", { x: (left + right) / 2, y: (top + bottom) / 2 });
   cross.textContent = "✕";

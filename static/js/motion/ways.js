@@ -18,7 +18,7 @@
 
 const clearance = 4; // pixels between a box and a way that passes it
 const headSize = 4; // pixels by which the dot and the head of an arrow reach beyond its ends
-const depth = 3; // pixels by which a way reaches into its ends, so that its dot and its head lie on them
+const endDepth = 3; // pixels by which a way reaches into its ends, so that its dot and its head lie on them
 
 // What a way pays for each fault, as pixels of length.
 const costs = {
@@ -33,10 +33,10 @@ const costs = {
 };
 
 /** @type {(a: Box, b: Box) => boolean} */
-export const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+export const overlaps = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
 /** @type {(box: Box, x: number, y?: number) => Box} */
-export const grown = (box, x, y = x) => ({
+export const growBox = (box, x, y = x) => ({
   left: box.left - x,
   top: box.top - y,
   right: box.right + x,
@@ -47,7 +47,7 @@ export const grown = (box, x, y = x) => ({
 export const boxAt = ({ x, y }) => ({ left: x, top: y, right: x, bottom: y });
 
 /** Returns the smallest box that holds all the boxes. @type {(boxes: Box[]) => Box} */
-export const around = (boxes) => ({
+export const boundingBox = (boxes) => ({
   left: Math.min(...boxes.map((box) => box.left)),
   top: Math.min(...boxes.map((box) => box.top)),
   right: Math.max(...boxes.map((box) => box.right)),
@@ -70,19 +70,19 @@ export const lengthOf = (way) =>
   piecesOf(way).reduce((sum, piece) => sum + piece.right - piece.left + piece.bottom - piece.top, 0);
 
 /** Returns the point of a box that is nearest to a point. @type {(point: Point, box: Box) => Point} */
-export const nearestIn = ({ x, y }, box) => ({
+export const nearestPointIn = ({ x, y }, box) => ({
   x: Math.max(box.left, Math.min(x, box.right)),
   y: Math.max(box.top, Math.min(y, box.bottom)),
 });
 
 /** Swaps the axes, so that one function serves for rows and for columns. @type {(box: Box) => Box} */
-const mirrored = (box) => ({ left: box.top, top: box.left, right: box.bottom, bottom: box.right });
+const transposeBox = (box) => ({ left: box.top, top: box.left, right: box.bottom, bottom: box.right });
 
 /** @type {(point: Point) => Point} */
-const swapped = ({ x, y }) => ({ x: y, y: x });
+const transposePoint = ({ x, y }) => ({ x: y, y: x });
 
 /** @type {(box: Box) => number} */
-const middleOf = (box) => (box.left + box.right) / 2;
+const centreXOf = (box) => (box.left + box.right) / 2;
 
 /**
  * Returns the horizontal lines between two neighbours. They run near the edges, where cells have no text.
@@ -93,7 +93,7 @@ const middleOf = (box) => (box.left + box.right) / 2;
 function straightWays(from, to) {
   const top = Math.max(from.top, to.top);
   const bottom = Math.min(from.bottom, to.bottom);
-  if (bottom - top < 2 * clearance || overlap(grown(from, -1), to)) return [];
+  if (bottom - top < 2 * clearance || overlaps(growBox(from, -1), to)) return [];
   const inset = Math.min(12, (bottom - top) / 5);
   const reach = (/** @type {Box} */ box) => Math.min(40, (box.right - box.left) / 2);
   const [start, end] =
@@ -113,14 +113,14 @@ function straightWays(from, to) {
  * @param {Box[]} obstacles
  * @returns {Exit[]}
  */
-function uprightExits(box, obstacles) {
+function verticalExits(box, obstacles) {
   const inset = Math.min(2 * clearance, (box.right - box.left) / 8); // the words of a low cell come near its edges
   const neighbours = obstacles.filter((other) => other.left < box.right && box.left < other.right);
   const halfOf = (/** @type {number[]} */ gaps) =>
     Math.min(clearance, ...gaps.filter((gap) => gap >= 0).map((gap) => gap / 2));
   const above = box.top - halfOf(neighbours.map((other) => box.top - other.bottom));
   const below = box.bottom + halfOf(neighbours.map((other) => other.top - box.bottom));
-  return [middleOf(box), box.right - inset, box.left + inset].flatMap((x) => [
+  return [centreXOf(box), box.right - inset, box.left + inset].flatMap((x) => [
     { port: { x, y: box.top }, lane: { x, y: above } },
     { port: { x, y: box.bottom }, lane: { x, y: below } },
   ]);
@@ -128,10 +128,10 @@ function uprightExits(box, obstacles) {
 
 /** Returns the exits on all sides of a box. @type {(box: Box, obstacles: Box[]) => Exit[]} */
 function exitsOf(box, obstacles) {
-  const sideways = uprightExits(mirrored(box), obstacles.map(mirrored));
+  const sideways = verticalExits(transposeBox(box), obstacles.map(transposeBox));
   return [
-    ...uprightExits(box, obstacles),
-    ...sideways.map(({ port, lane }) => ({ port: swapped(port), lane: swapped(lane) })),
+    ...verticalExits(box, obstacles),
+    ...sideways.map(({ port, lane }) => ({ port: transposePoint(port), lane: transposePoint(lane) })),
   ];
 }
 
@@ -139,7 +139,7 @@ function exitsOf(box, obstacles) {
 const isInLine = (a, b, c) => (a.x === b.x && b.x === c.x) || (a.y === b.y && b.y === c.y);
 
 /** Returns a way without the points at which it does not turn. @type {(way: Point[]) => Point[]} */
-function straightened(way) {
+function dropStraightPoints(way) {
   /** @type {Point[]} */
   const corners = [];
   for (const point of way) {
@@ -180,9 +180,9 @@ function bentWays(from, to, { frame, barriers, cells, words }) {
   // A long edge, such as that of a node's box, meets the lane of the other end wherever that lane is.
   const facing = (/** @type {Exit[]} */ exits, /** @type {Box} */ box) =>
     exits
-      .map(({ port, lane }) => [port, lane, nearestIn(lane, box)])
+      .map(({ port, lane }) => [port, lane, nearestPointIn(lane, box)])
       .filter(([, lane, edge]) => lane.x === edge.x || lane.y === edge.y);
-  return [...between, ...facing(starts, to), ...facing(ends, from).map((way) => way.reverse())].map(straightened);
+  return [...between, ...facing(starts, to), ...facing(ends, from).map((way) => way.reverse())].map(dropStraightPoints);
 }
 
 /**
@@ -198,11 +198,11 @@ function placeEnd(way, box, { barriers, words }) {
     x: end.x + distance * Math.sign(end.x - before.x),
     y: end.y + distance * Math.sign(end.y - before.y),
   });
-  const choices = [nearestIn(movedOn(depth), box), end];
-  if (lengthOf([before, end]) > depth) choices.push(movedOn(-depth));
+  const choices = [nearestPointIn(movedOn(endDepth), box), end];
+  if (lengthOf([before, end]) > endDepth) choices.push(movedOn(-endDepth));
   const isFree = (/** @type {Point} */ point) => {
-    const knob = grown(boxAt(point), headSize);
-    return ![barriers, words].some((boxes) => boxes.some((other) => overlap(other, knob)));
+    const knob = growBox(boxAt(point), headSize);
+    return ![barriers, words].some((boxes) => boxes.some((other) => overlaps(other, knob)));
   };
   return choices.find(isFree) ?? end;
 }
@@ -212,30 +212,30 @@ function placeEnd(way, box, { barriers, words }) {
  * @param {Point[]} way
  * @param {Box[]} boxes
  */
-export const crosses = (way, boxes) => piecesOf(way).some((piece) => boxes.some((box) => overlap(piece, box)));
+export const crosses = (way, boxes) => piecesOf(way).some((piece) => boxes.some((box) => overlaps(piece, box)));
 
 /** Returns what a way costs for all that it touches. @type {(way: Point[], terrain: Terrain) => number} */
-function faultsOf(way, { frame, barriers, cells, words }) {
-  const ends = [way[0], way[way.length - 1]].map((end) => grown(boxAt(end), headSize));
-  const ink = [...piecesOf(way).map((piece) => grown(piece, 0.5)), ...ends];
+function collisionCostOf(way, { frame, barriers, cells, words }) {
+  const ends = [way[0], way[way.length - 1]].map((end) => growBox(boxAt(end), headSize));
+  const ink = [...piecesOf(way).map((piece) => growBox(piece, 0.5)), ...ends];
   const countWithin = (/** @type {Box[]} */ boxes, /** @type {number} */ distance) => {
-    const parts = ink.map((part) => grown(part, distance));
-    return boxes.filter((box) => parts.some((part) => overlap(part, box))).length;
+    const parts = ink.map((part) => growBox(part, distance));
+    return boxes.filter((box) => parts.some((part) => overlaps(part, box))).length;
   };
   let cost = countWithin(words, 0.5) * costs.word;
   cost += countWithin(words, clearance / 2) * costs.nearWord; // it would look underlined
   cost += (countWithin(cells, 0) + countWithin(barriers, 0)) * costs.cell;
   if (crosses(way, barriers)) cost += costs.barrier;
   else if (countWithin(barriers, clearance / 2) > 0) cost += costs.graze;
-  if (way.some((point) => !overlap(boxAt(point), frame))) cost += costs.outside;
+  if (way.some((point) => !overlaps(boxAt(point), frame))) cost += costs.outside;
   return cost;
 }
 
 /** Returns the cost of a bent way, apart from what it touches. @type {(way: Point[], from: Box, to: Box) => number} */
-function effortOf(way, from, to) {
+function shapeCostOf(way, from, to) {
   // Near a corner, an end could be taken for that of the next cell.
   const isCentred = (/** @type {Point} */ end, /** @type {Box} */ box) =>
-    end.x === middleOf(box) || end.y === middleOf(mirrored(box));
+    end.x === centreXOf(box) || end.y === centreXOf(transposeBox(box));
   let effort = lengthOf(way) + (way.length - 2) * costs.bend;
   if (!isCentred(way[0], from)) effort += costs.corner;
   if (!isCentred(way[way.length - 1], to)) effort += costs.corner;
@@ -249,20 +249,20 @@ function effortOf(way, from, to) {
  * @param {Terrain} terrain
  */
 export function findWay(from, to, terrain) {
-  if (overlap(grown(from, -1), grown(to, -1))) return [];
+  if (overlaps(growBox(from, -1), growBox(to, -1))) return [];
   let best = { way: /** @type {Point[]} */ ([]), cost: Infinity };
   const consider = (/** @type {Point[]} */ way, /** @type {number} */ effort) => {
-    const cost = effort + faultsOf(way, terrain);
+    const cost = effort + collisionCostOf(way, terrain);
     if (cost < best.cost) best = { way, cost };
   };
   // Straight lines are equally good, so the first free one wins.
   for (const way of straightWays(from, to)) consider(way, 0);
-  for (const way of straightWays(mirrored(from), mirrored(to))) consider(way.map(swapped), 0);
+  for (const way of straightWays(transposeBox(from), transposeBox(to))) consider(way.map(transposePoint), 0);
   if (best.cost === 0) return best.way;
 
   // There are hundreds of bent ways, and faults are slow to count. So the short ones come first.
-  const bent = bentWays(from, to, terrain).map((way) => ({ way, effort: effortOf(way, from, to) }));
-  const insides = [grown(from, -0.5), grown(to, -0.5)];
+  const bent = bentWays(from, to, terrain).map((way) => ({ way, effort: shapeCostOf(way, from, to) }));
+  const insides = [growBox(from, -0.5), growBox(to, -0.5)];
   const solids = [...terrain.cells, ...terrain.barriers, ...terrain.words];
   for (const { way, effort } of bent.sort((a, b) => a.effort - b.effort)) {
     if (effort >= best.cost) break;
@@ -283,7 +283,7 @@ export function piecesBetweenWords(way, words) {
   let pieces = piecesOf(way);
   for (const word of words) {
     pieces = pieces.flatMap((piece) => {
-      if (!overlap(piece, word)) return [piece];
+      if (!overlaps(piece, word)) return [piece];
       const isLevel = piece.top === piece.bottom;
       const rests = isLevel
         ? [

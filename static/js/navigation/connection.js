@@ -1,9 +1,16 @@
 // Gets the steps of a page: on a WebSocket while one works, and otherwise over plain HTTP. On a static
 // site the service worker answers. The attribute data-live says that the socket or the engine is there.
 import { setBusy } from "../base/busy.js";
-import { detectSignIn, found, lost, outlast, seek, wait } from "./lost.js";
+import {
+  detectSignIn,
+  clearObstacle,
+  isServerUnreachable,
+  waitOutOutage,
+  reconnectWhenReachable,
+  waitWithJitter,
+} from "./lost.js";
 import { inRoom, isDismissed, root, say, unsay } from "../base/page.js";
-import { askBeforeEngine, engineReady } from "./prerendered.js";
+import { askBeforeEngine, waitForEngine } from "./prerendered.js";
 import { afterPress } from "../base/press.js";
 
 /**
@@ -31,7 +38,7 @@ let listener;
 /** @type {WebSocket | null} */
 let socket = null;
 /** @type {{id: number, resolve: (answer: Answer | null) => void} | null} The question that is on the socket. */
-let pending = null;
+let pendingQuestion = null;
 let lastID = 0;
 let silenceTimer = 0;
 let reconnectPause = pauses.firstReconnect;
@@ -49,7 +56,7 @@ export const isTransient = (status) => [429, 502, 503, 504].includes(status);
  * @param {AbortSignal} signal
  * @returns {Promise<Answer>}
  */
-export async function ask(question, signal) {
+export async function requestStep(question, signal) {
   const answer = await (root.dataset.site ? askSite(question, signal) : askServer(question, signal));
   return answer ?? { url: question.url, html: "", build: null };
 }
@@ -92,18 +99,18 @@ async function askServer(question, signal) {
     if (answer || needsSignIn) return answer;
     if (!inRoom) {
       // a page in a class never gives up, because loading the address would leave the class
-      const wasAway = await outlast();
+      const wasAway = await waitOutOutage();
       if (wasAway) continue;
       failures++;
     }
-    await wait(pauses.retry);
+    await waitWithJitter(pauses.retry);
   }
   return null;
 }
 
 function answerIsLate() {
-  if (!lost()) say(slowSentence);
-  if (pending) replaceSocket();
+  if (!isServerUnreachable()) say(slowSentence);
+  if (pendingQuestion) replaceSocket();
 }
 
 /**
@@ -136,29 +143,29 @@ async function askHTTP({ url, closed }, signal) {
 function askSocket(question) {
   resolvePending(null);
   return new Promise((resolve) => {
-    pending = { id: ++lastID, resolve };
-    if (!send({ id: pending.id, ...question })) resolvePending(null);
+    pendingQuestion = { id: ++lastID, resolve };
+    if (!sendOnSocket({ id: pendingQuestion.id, ...question })) resolvePending(null);
   });
 }
 
 /** @param {Answer | null} answer */
 function resolvePending(answer) {
-  pending?.resolve(answer);
-  pending = null;
+  pendingQuestion?.resolve(answer);
+  pendingQuestion = null;
 }
 
 /**
  * Sends a message, and reports whether a socket was open for it.
  * @param {object} message
  */
-export function send(message) {
+export function sendOnSocket(message) {
   if (socket?.readyState !== WebSocket.OPEN) return false;
   socket.send(JSON.stringify(message));
   return true;
 }
 
 /** Replaces the socket of a class if nothing more comes on it. The server is heard every 20 seconds. */
-function alive() {
+function restartSilenceTimer() {
   clearTimeout(silenceTimer);
   if (inRoom) silenceTimer = setTimeout(connect, maxWait.silence);
 }
@@ -167,7 +174,7 @@ function alive() {
  * Returns a binary message as text. What follows its head is deflated.
  * @param {ArrayBuffer} data
  */
-async function unpack(data) {
+async function inflateMessage(data) {
   const cut = new Uint8Array(data).indexOf(10) + 1;
   const head = new TextDecoder().decode(data.slice(0, cut));
   if (cut === data.byteLength) return head;
@@ -177,8 +184,8 @@ async function unpack(data) {
 }
 
 /** @param {string} message a line of JSON, and then HTML */
-function receive(message) {
-  alive();
+function receiveMessage(message) {
+  restartSilenceTimer();
   const cut = message.indexOf("\n");
   const head = JSON.parse(message.slice(0, cut));
   const html = message.slice(cut + 1);
@@ -186,7 +193,7 @@ function receive(message) {
     afterPress(() => listener.heard(head, html));
   } else if (!head.id) {
     afterPress(() => listener.greeted(head.build));
-  } else if (head.id === pending?.id) {
+  } else if (head.id === pendingQuestion?.id) {
     reconnectPause = pauses.firstReconnect; // a socket that only opens has not shown that it works
     resolvePending({ url: head.url, html, build: head.build });
   }
@@ -198,30 +205,31 @@ export function connect() {
   const url = new URL(root.dataset.socket ?? "", location.href);
   url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
   if (isDismissed()) url.searchParams.set("dismissed", "1"); // the class may have been resumed meanwhile
-  const own = new WebSocket(url);
+  const newSocket = new WebSocket(url);
   let unpacked = Promise.resolve(); // keeps deflated messages in their order
-  socket = own;
-  alive();
+  socket = newSocket;
+  restartSilenceTimer();
   setBusy("socket", true);
-  if (inRoom) setTimeout(() => own.readyState === WebSocket.CONNECTING && own.close(), maxWait.handshake);
-  own.binaryType = "arraybuffer";
-  own.onopen = () => afterPress(() => own === socket && own.readyState === WebSocket.OPEN && goLive());
-  own.onclose = () => afterPress(() => own === socket && replaceSocket());
-  own.onmessage = ({ data }) => {
+  if (inRoom) setTimeout(() => newSocket.readyState === WebSocket.CONNECTING && newSocket.close(), maxWait.handshake);
+  newSocket.binaryType = "arraybuffer";
+  newSocket.onopen = () =>
+    afterPress(() => newSocket === socket && newSocket.readyState === WebSocket.OPEN && markConnected());
+  newSocket.onclose = () => afterPress(() => newSocket === socket && replaceSocket());
+  newSocket.onmessage = ({ data }) => {
     if (typeof data === "string") {
-      receive(data);
+      receiveMessage(data);
     } else {
       unpacked = unpacked
-        .then(() => unpack(data))
-        .then(receive)
+        .then(() => inflateMessage(data))
+        .then(receiveMessage)
         .catch(reportError);
     }
   };
 }
 
-function goLive() {
+function markConnected() {
   setBusy("socket", false);
-  found();
+  clearObstacle();
   root.dataset.live = "1";
   listener.connected();
 }
@@ -237,10 +245,10 @@ async function replaceSocket() {
   closeSocket();
   setBusy("socket", false);
   delete root.dataset.live;
-  if (inRoom) return seek(connect);
-  const wasAway = await outlast();
+  if (inRoom) return reconnectWhenReachable(connect);
+  const wasAway = await waitOutOutage();
   if (wasAway) afterPress(listener.connected);
-  else await wait(reconnectPause);
+  else await waitWithJitter(reconnectPause);
   reconnectPause = Math.min(2 * reconnectPause, pauses.longestReconnect);
   if (!socket) connect();
 }
@@ -252,7 +260,7 @@ async function replaceSocket() {
 export function stayConnected(page) {
   listener = page;
   if (root.dataset.site) {
-    engineReady().then(() => afterPress(goLive));
+    waitForEngine().then(() => afterPress(markConnected));
     return;
   }
   if (!inRoom && !("DecompressionStream" in self)) return; // Safari before 16.4 could not read its socket

@@ -1,7 +1,7 @@
 // On a phone, the nodes' buttons are stacked in a dock at the foot of the diagram. The dock scrolls if they do not fit.
 
 /** Scrolls the dock to the event that comes next in the run. */
-export function showNextActor() {
+export function scrollDockToNextEvent() {
   const button = document.querySelector(".dock .planned");
   const dock = button?.closest(".dock");
   if (!button || !dock || dock.scrollHeight <= dock.clientHeight) return;
@@ -18,18 +18,18 @@ export function findDock() {
 }
 
 /** Lifts the note "In other runs, …" above the dock, so that it covers no button. */
-export function liftLimit() {
+export function liftNoteAboveDock() {
   const limit = document.getElementById("verdict-limit");
   limit?.style.setProperty("--dock-height", `${findDock()?.clientHeight ?? 0}px`);
 }
 
-showNextActor();
-liftLimit();
-for (const type of ["change", "resize"]) addEventListener(type, liftLimit, { capture: true });
+scrollDockToNextEvent();
+liftNoteAboveDock();
+for (const type of ["change", "resize"]) addEventListener(type, liftNoteAboveDock, { capture: true });
 addEventListener(
   "change",
   ({ target }) =>
     target instanceof Element &&
     target.id === document.getElementById("show-events")?.getAttribute("for") &&
-    showNextActor(),
+    scrollDockToNextEvent(),
 );

@@ -5,8 +5,8 @@ import { setBusy } from "../base/busy.js";
 const typingPause = 200; // milliseconds
 
 /** @type {WeakSet<Element>} */
-const unfolded = new WeakSet();
-let timer = 0;
+const unfoldedBranches = new WeakSet();
+let typingTimer = 0;
 
 /**
  * Reports whether an element keeps its attribute "open" against a new page. A branch of a value
@@ -15,12 +15,12 @@ let timer = 0;
  * @param {string} change "update" or "remove"
  */
 export const keepsOpen = (details, change) =>
-  !details.matches(".branch") || (change === "remove" && unfolded.has(details));
+  !details.matches(".branch") || (change === "remove" && unfoldedBranches.has(details));
 
 /** Brings the filter box in line with the page. */
-export function syncFile() {
+export function syncFilterBox() {
   const input = document.getElementById("filter");
-  if (input instanceof HTMLInputElement && input !== document.activeElement && !timer) {
+  if (input instanceof HTMLInputElement && input !== document.activeElement && !typingTimer) {
     input.value = input.form?.dataset.filter ?? "";
   }
 }
@@ -28,16 +28,16 @@ export function syncFile() {
 addEventListener("click", ({ target }) => {
   const branch = target instanceof Element ? target.closest(".branch>summary")?.parentElement : null;
   if (!(branch instanceof HTMLDetailsElement)) return;
-  if (branch.open) unfolded.delete(branch);
-  else unfolded.add(branch);
+  if (branch.open) unfoldedBranches.delete(branch);
+  else unfoldedBranches.add(branch);
 });
 
 addEventListener("input", ({ target }) => {
   if (!(target instanceof HTMLInputElement) || target.id !== "filter") return;
-  clearTimeout(timer);
+  clearTimeout(typingTimer);
   setBusy("filter", true);
-  timer = setTimeout(() => {
-    timer = 0;
+  typingTimer = setTimeout(() => {
+    typingTimer = 0;
     setBusy("filter", false);
     target.form?.requestSubmit(target.form.querySelector("button"));
   }, typingPause);

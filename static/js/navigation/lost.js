@@ -20,24 +20,24 @@ export const signInSentence = "The network asks you to sign in. Reload this page
 /** @type {Obstacle} */
 let obstacle = "";
 let failedSockets = 0; // in a row, though the server answers
-let round = 0; // of attempts; only the newest goes on
-let changed = () => {};
+let reconnectRound = 0; // of attempts; only the newest goes on
+let onObstacleChange = () => {};
 
 export const currentObstacle = () => obstacle;
 
 /** Reports whether plain HTTP requests may fail, and not only the socket. */
-export const lost = () => obstacle !== "" && obstacle !== "refusal";
+export const isServerUnreachable = () => obstacle !== "" && obstacle !== "refusal";
 
 const isObstacleLasting = () => obstacle === "sign-in" || obstacle === "refusal";
 
 /**
  * Lets a page in a class follow the state of its connection.
- * @param {() => void} tell is called whenever the obstacle changes
+ * @param {() => void} onChange is called whenever the obstacle changes
  * @param {() => void} connect is called when the browser is online again
  */
-export function watch(tell, connect) {
-  changed = tell;
-  addEventListener("offline", () => set("outage"));
+export function watchObstacle(onChange, connect) {
+  onObstacleChange = onChange;
+  addEventListener("offline", () => setObstacle("outage"));
   addEventListener("online", connect);
 }
 
@@ -45,7 +45,7 @@ export function watch(tell, connect) {
  * Stops links and forms from leading to the browser's error page while the server is away. Call it after the page has
  * added its own listeners.
  */
-export function guard() {
+export function holdLinksDuringOutage() {
   addEventListener("click", (event) => {
     const link = event.target instanceof Element && event.target.closest("a[href]:not([href^='#'])");
     if (link) holdDuringOutage(event);
@@ -66,10 +66,10 @@ function holdDuringOutage(event) {
 }
 
 /** Clears the obstacle, and ends any call of seek. Call it when a socket has opened. */
-export function found() {
-  round++;
+export function clearObstacle() {
+  reconnectRound++;
   failedSockets = 0;
-  set("");
+  setObstacle("");
 }
 
 /**
@@ -77,17 +77,17 @@ export function found() {
  * with plain HTTP requests, because a browser delays new sockets after some have failed.
  * @param {() => void} connect
  */
-export async function seek(connect) {
-  const mine = ++round;
-  set(obstacle || "unknown");
-  await wait(isObstacleLasting() ? pauses.lasting : pauses.firstAttempt);
-  while (mine === round) {
-    const met = await probe();
-    if (mine !== round) return;
-    failedSockets = met ? 0 : failedSockets + 1;
-    set(met || (failedSockets > maxFailedSockets ? "refusal" : "unknown"));
-    if (met !== "outage") return connect();
-    await wait(pauses.outage);
+export async function reconnectWhenReachable(connect) {
+  const ownRound = ++reconnectRound;
+  setObstacle(obstacle || "unknown");
+  await waitWithJitter(isObstacleLasting() ? pauses.lasting : pauses.firstAttempt);
+  while (ownRound === reconnectRound) {
+    const probed = await probeServer();
+    if (ownRound !== reconnectRound) return;
+    failedSockets = probed ? 0 : failedSockets + 1;
+    setObstacle(probed || (failedSockets > maxFailedSockets ? "refusal" : "unknown"));
+    if (probed !== "outage") return connect();
+    await waitWithJitter(pauses.outage);
   }
 }
 
@@ -95,41 +95,41 @@ export async function seek(connect) {
  * Waits until the server or a proxy answers, and reports whether there was an outage. A page outside of a class
  * calls it in place of seek, since such a page also works without a socket.
  */
-export async function outlast() {
+export async function waitOutOutage() {
   let wasAway = false;
   for (;;) {
-    const met = await probe();
-    const isNews = met !== obstacle;
-    set(met);
-    if (isNews && met) say(met === "outage" ? outageSentence : signInSentence);
-    if (met !== "outage") return wasAway;
+    const probed = await probeServer();
+    const isNews = probed !== obstacle;
+    setObstacle(probed);
+    if (isNews && probed) say(probed === "outage" ? outageSentence : signInSentence);
+    if (probed !== "outage") return wasAway;
     wasAway = true;
-    await wait(pauses.outage);
+    await waitWithJitter(pauses.outage);
   }
 }
 
 /** Reports whether a proxy wants a login. If so, that becomes the obstacle. */
 export async function detectSignIn() {
-  const isWanted = (await probe()) === "sign-in";
-  if (isWanted) set("sign-in");
+  const isWanted = (await probeServer()) === "sign-in";
+  if (isWanted) setObstacle("sign-in");
   return isWanted;
 }
 
-/** @param {Obstacle} met */
-function set(met) {
-  if (obstacle === met) return;
-  const isStillWaiting = obstacle === "unknown" && met === "outage";
-  obstacle = met;
+/** @param {Obstacle} newObstacle */
+function setObstacle(newObstacle) {
+  if (obstacle === newObstacle) return;
+  const isStillWaiting = obstacle === "unknown" && newObstacle === "outage";
+  obstacle = newObstacle;
   if (!isStillWaiting) say("");
-  root.toggleAttribute("data-lost", met !== "");
-  afterPress(changed);
+  root.toggleAttribute("data-lost", newObstacle !== "");
+  afterPress(onObstacleChange);
 }
 
 /**
  * Resolves after about so many milliseconds, so that pages do not all ask at once.
  * @param {number} ms
  */
-export const wait = (ms) => new Promise((done) => setTimeout(done, ms * (0.7 + 0.6 * Math.random())));
+export const waitWithJitter = (ms) => new Promise((done) => setTimeout(done, ms * (0.7 + 0.6 * Math.random())));
 
 /**
  * Requests the page Help, and returns the obstacle that the answer shows. The server never redirects or refuses that
@@ -137,7 +137,7 @@ export const wait = (ms) => new Promise((done) => setTimeout(done, ms * (0.7 + 0
  * cache. Nor would /healthz, which operators often exempt from their login.
  * @returns {Promise<Obstacle>}
  */
-async function probe() {
+async function probeServer() {
   try {
     const signal = AbortSignal.timeout(3000);
     const help = new URL("../help", import.meta.url); // scripts are served from /static/, below the base path

@@ -4,18 +4,25 @@
 // give the same run, however late the answers come. An input waits while the answer to an earlier one
 // is missing, and finds its control again when its turn has come. Only the steps of one run need not
 // wait for each other, because their addresses can be computed.
-import { another } from "./build.js";
+import { another as reloadIfOtherBuild } from "./build.js";
 import { setBusy } from "../base/busy.js";
-import { ask } from "./connection.js";
-import { alone, drop, isLeaving, load, press, write } from "./history.js";
+import { requestStep } from "./connection.js";
+import {
+  alone as newHistoryGroup,
+  drop as dropUnwrittenAddress,
+  isLeaving,
+  load as loadPage,
+  press as historyGroupOfPress,
+  write as writeAddress,
+} from "./history.js";
 import { currentObstacle } from "./lost.js";
-import { morph } from "./morph.js";
+import { morphPage } from "./morph.js";
 import { finishMotion } from "../motion/motion.js";
 import { inRoom, popped, root, say, unsay, view } from "../base/page.js";
 import { closedParts } from "./parts.js";
-import { awaitsEngine } from "./prerendered.js";
+import { isEngineLoading } from "./prerendered.js";
 import { afterPress } from "../base/press.js";
-import { skips } from "../base/timeline.js";
+import { skippedSteps } from "../base/timeline.js";
 
 /**
  * @typedef {object} Request An address to show. One is under way at a time, so no answer is older than the page.
@@ -51,20 +58,20 @@ import { skips } from "../base/timeline.js";
 
 const maxWaiting = 16; // inputs; more would go on acting long after the reader has stopped
 const maxSearchWait = 3000; // milliseconds
-const fullSentence = "Too many clicks and keys are waiting for the server, so the last ones were left out.";
-const failedSentence = "The engine has not loaded, so the clicks and keys that waited for it were left out.";
+const queueFullSentence = "Too many clicks and keys are waiting for the server, so the last ones were left out.";
+const engineFailedSentence = "The engine has not loaded, so the clicks and keys that waited for it were left out.";
 
 /** @type {Page} */
-let page;
+let pageHooks;
 let shown = readPage(currentAddress());
 /** @type {Wanted | null} The newest request, until its answer is shown. */
-let wanted = null;
+let newestRequest = null;
 /** @type {AbortController | null} Aborts the request under way. A step that has joined it is sent after it. */
-let underWay = null;
+let requestControl = null;
 /** @type {Turn[]} */
 const queue = [];
 /** @type {Turn | null} The input that is being carried out. */
-let acting = null;
+let activeTurn = null;
 /** Next no longer waits for the search of the page that is shown. */
 let isSearchGivenUp = false;
 let searchTimer = 0;
@@ -87,7 +94,7 @@ function readPage(url) {
     step: Number(step),
     own: Number(length),
     length: Number(length) + Number(tail),
-    skips: skips(),
+    skips: skippedSteps(),
     way,
   };
 }
@@ -95,41 +102,45 @@ function readPage(url) {
 export const shownPage = () => shown;
 
 /** Returns the request whose answer is not shown yet, if there is one. @returns {Request | null} */
-export const pendingRequest = () => wanted;
+export const pendingRequest = () => newestRequest;
 
 /** Returns the position that was asked for last, as far as it is known. */
-export const newestPosition = () => wanted?.position ?? shown;
+export const newestPosition = () => newestRequest?.position ?? shown;
 
 /** Returns the address with which the browser can load what was asked for last. */
-export const newestAddress = () => (inRoom ? location.pathname + location.search : (wanted ?? shown).url);
+export const newestAddress = () => (inRoom ? location.pathname + location.search : (newestRequest ?? shown).url);
 
 /** Reports whether the page has steps. One that only waits for a search has none. */
 export const isStepPage = () => view()?.hasAttribute("data-step") ?? false;
 
 /** @param {Request | null} request */
-const isReaders = (request) => request !== null && request.kind !== "playback" && request.kind !== "redraw";
+const isFromReader = (request) => request !== null && request.kind !== "playback" && request.kind !== "redraw";
 
 /** While another document is loading, no answer will come. */
-const awaitsAnswer = () => isReaders(wanted) && !isLeaving();
+const awaitsAnswer = () => isFromReader(newestRequest) && !isLeaving();
 
 /** Reports whether the page lags behind the reader's inputs. For the input whose turn it is, it does not. */
-export const isBehind = () => !acting && (queue.length > 0 || awaitsAnswer());
+export const isBehind = () => !activeTurn && (queue.length > 0 || awaitsAnswer());
 
 /**
  * Carries an input out, at once or after the inputs before it.
  * @param {Input} input
  */
 export function enqueue(input) {
-  if (acting) return input.act(false); // a key clicks its control, which is still the same input
+  if (activeTurn) return input.act(false); // a key clicks its control, which is still the same input
   finishMotion();
-  const turn = { ...input, group: input.isGrouped ? press(input.isRepeat) : alone(), hasWaited: false };
+  const turn = {
+    ...input,
+    group: input.isGrouped ? historyGroupOfPress(input.isRepeat) : newHistoryGroup(),
+    hasWaited: false,
+  };
   if (input.isRepeat && (queue.length > 0 || !isReady(turn))) return;
   if (input.series && queue.at(-1)?.series === input.series) queue.pop();
   if (queue.length >= maxWaiting && !input.overtakes?.()) {
     input.abandon?.();
-    return say(fullSentence);
+    return say(queueFullSentence);
   }
-  if (!isBehind()) for (const sentence of [fullSentence, failedSentence]) unsay(sentence);
+  if (!isBehind()) for (const sentence of [queueFullSentence, engineFailedSentence]) unsay(sentence);
   queue.push(turn);
   takeTurns();
   turn.hasWaited = true;
@@ -140,30 +151,30 @@ export function enqueue(input) {
  * Takes the waiting inputs of a control back.
  * @param {Element | null} control
  */
-export function withdraw(control) {
+export function withdrawInputs(control) {
   queue.splice(0, queue.length, ...queue.filter((turn) => !control || turn.find?.() !== control));
   takeTurns();
 }
 
 /** Carries out the inputs that need not wait, and sends the request at which they have arrived. */
 function takeTurns() {
-  if (acting) return;
+  if (activeTurn) return;
   const overtaking = queue.findIndex((turn) => turn.overtakes?.());
   if (overtaking >= 0) {
-    dropFirst(overtaking);
+    dropFirstInputs(overtaking);
     abortRequest();
   }
   while (queue.length > 0 && isReady(queue[0])) {
     stopSearchTimer();
-    acting = queue.shift() ?? null;
+    activeTurn = queue.shift() ?? null;
     try {
-      acting?.act(acting.hasWaited);
+      activeTurn?.act(activeTurn.hasWaited);
     } finally {
-      acting = null;
+      activeTurn = null;
     }
   }
   if (queue.length > 0 && !awaitsAnswer()) prepareTurn(queue[0]);
-  send();
+  sendNewestRequest();
 }
 
 /** @param {Turn} turn */
@@ -207,36 +218,36 @@ export function giveUpSearch() {
  * @param {Request} request
  */
 export function navigate(request) {
-  const joins = acting !== null && awaitsAnswer();
-  if (isReaders(request)) page.endPlayback();
-  if (isReaders(request) && !acting) dropInputs();
-  if (!joins || awaitsEngine()) abortRequest(); // a prerendered step does not wait for one that needs the engine
-  const group = acting?.group ?? (request.history === "push" ? alone() : 0);
-  wanted = { ...request, group, input: acting };
-  if (isLeaving()) load(newestAddress());
-  else if (!acting) send();
+  const joins = activeTurn !== null && awaitsAnswer();
+  if (isFromReader(request)) pageHooks.endPlayback();
+  if (isFromReader(request) && !activeTurn) dropInputs();
+  if (!joins || isEngineLoading()) abortRequest(); // a prerendered step does not wait for one that needs the engine
+  const group = activeTurn?.group ?? (request.history === "push" ? newHistoryGroup() : 0);
+  newestRequest = { ...request, group, input: activeTurn };
+  if (isLeaving()) loadPage(newestAddress());
+  else if (!activeTurn) sendNewestRequest();
 }
 
 /** Asks for the step that is shown once more, and reports whether it does. Any other request comes first. */
 export function redraw(url = shown.url) {
-  if (wanted) return false;
+  if (newestRequest) return false;
   navigate({ url, kind: "redraw", history: "keep" });
   return true;
 }
 
 function abortRequest() {
-  underWay?.abort();
-  underWay = null;
-  wanted = null;
+  requestControl?.abort();
+  requestControl = null;
+  newestRequest = null;
 }
 
 /** @param {number} count of waiting inputs */
-function dropFirst(count) {
+function dropFirstInputs(count) {
   for (const turn of queue.splice(0, count)) turn.abandon?.();
 }
 
 function dropInputs() {
-  dropFirst(queue.length);
+  dropFirstInputs(queue.length);
   stopSearchTimer();
   closeMenus();
 }
@@ -257,25 +268,25 @@ function unneededParts() {
 }
 
 /** Sends the newest request, unless another one is under way. */
-async function send() {
-  showWaiting();
-  if (!wanted || underWay || isLeaving()) return;
-  underWay = new AbortController();
-  const { signal } = underWay;
-  const request = wanted;
+async function sendNewestRequest() {
+  markWaitingControls();
+  if (!newestRequest || requestControl || isLeaving()) return;
+  requestControl = new AbortController();
+  const { signal } = requestControl;
+  const request = newestRequest;
   const closed = unneededParts();
-  const answer = await ask({ url: request.url, closed }, signal);
-  afterPress(() => signal.aborted || receive(request, closed, answer));
+  const answer = await requestStep({ url: request.url, closed }, signal);
+  afterPress(() => signal.aborted || receiveAnswer(request, closed, answer));
 }
 
 /** Marks the controls whose inputs have not taken effect yet. */
-function showWaiting() {
-  const pressed = [wanted?.input, ...queue].map((turn) => turn?.find?.());
+function markWaitingControls() {
+  const pressed = [newestRequest?.input, ...queue].map((turn) => turn?.find?.());
   for (const control of document.querySelectorAll("[data-pressed]")) {
     control.toggleAttribute("data-pressed", pressed.includes(control));
   }
   for (const control of pressed) control?.toggleAttribute("data-pressed", true);
-  setBusy("step", wanted !== null || queue.length > 0);
+  setBusy("step", newestRequest !== null || queue.length > 0);
 }
 
 /**
@@ -283,23 +294,23 @@ function showWaiting() {
  * @param {string[]} closed the parts that the answer has left out
  * @param {import("./prerendered.js").Answer} answer
  */
-function receive(request, closed, { url, html, build }) {
-  underWay = null;
-  if (another(build, newestAddress())) return;
-  if (!html && currentObstacle() === "sign-in") return load(newestAddress()); // the sign-in page leads back to a class
-  if (!html) return load(request.url); // it is no step page, but a problem that has a page of its own
+function receiveAnswer(request, closed, { url, html, build }) {
+  requestControl = null;
+  if (reloadIfOtherBuild(build, newestAddress())) return;
+  if (!html && currentObstacle() === "sign-in") return loadPage(newestAddress()); // the sign-in page leads back to a class
+  if (!html) return loadPage(request.url); // it is no step page, but a problem that has a page of its own
   const isRedraw = request.kind === "redraw";
   // The answer lacks a part that the reader has opened since, and would blank it under their hands.
-  if (isRedraw && closed.some((id) => !closedParts().includes(id))) return send();
-  if (wanted?.url === request.url) wanted = null;
-  morph(html, isRedraw);
-  if (request.history === "push" && url !== shown.url) write(url, "push", request.group);
-  else if (request.history !== "keep" || url !== request.url) write(url, "replace");
+  if (isRedraw && closed.some((id) => !closedParts().includes(id))) return sendNewestRequest();
+  if (newestRequest?.url === request.url) newestRequest = null;
+  morphPage(html, isRedraw);
+  if (request.history === "push" && url !== shown.url) writeAddress(url, "push", request.group);
+  else if (request.history !== "keep" || url !== request.url) writeAddress(url, "replace");
   shown = readPage(url);
   const { way, length = 0 } = request.position ?? {};
   if (way && view()?.hasAttribute("data-pending")) shown = { ...shown, way, length }; // it serves until the search has ended
   isSearchGivenUp &&= isRedraw;
-  page.settle(false);
+  pageHooks.settle(false);
   takeTurns();
 }
 
@@ -309,41 +320,41 @@ function receive(request, closed, { url, html, build }) {
  * @param {string} html
  * @param {boolean} [isRedraw] it is the step that is shown, with more parts or with the results of its searches
  */
-export function take(url, html, isRedraw) {
+export function showUnrequestedPage(url, html, isRedraw) {
   if (!isRedraw) {
-    page.endPlayback();
+    pageHooks.endPlayback();
     dropInputs();
     abortRequest();
     isSearchGivenUp = false;
   }
-  morph(html, isRedraw);
-  write(url, "replace");
+  morphPage(html, isRedraw);
+  writeAddress(url, "replace");
   shown = readPage(url);
-  page.settle(true);
+  pageHooks.settle(true);
   takeTurns();
 }
 
 function followHistory() {
-  drop();
+  dropUnwrittenAddress();
   const url = currentAddress();
-  const isPlaceInPage = url === shown.url && !wanted;
-  if (isPlaceInPage && !root.hasAttribute("data-plays")) return forgetInputs();
-  const revisited = page.revisit(url);
+  const isPlaceInPage = url === shown.url && !newestRequest;
+  if (isPlaceInPage && !root.hasAttribute("data-plays")) return cancelInputsAndRequest();
+  const revisited = pageHooks.revisit(url);
   navigate({ url: revisited, kind: "page", history: revisited === url ? "keep" : "replace" });
 }
 
-function forgetInputs() {
+function cancelInputsAndRequest() {
   dropInputs();
   abortRequest();
-  showWaiting();
+  markWaitingControls();
 }
 
 /** Is called when a static site has failed to download its engine. */
-function abandonEngine() {
+function dropInputsForEngine() {
   if (!isBehind()) return;
-  page.endPlayback();
-  forgetInputs();
-  say(failedSentence);
+  pageHooks.endPlayback();
+  cancelInputsAndRequest();
+  say(engineFailedSentence);
 }
 
 /**
@@ -351,15 +362,15 @@ function abandonEngine() {
  * @param {Page} features
  */
 export function startNavigation(features) {
-  page = features;
+  pageHooks = features;
   addEventListener("popstate", followHistory);
-  addEventListener("pagehide", () => underWay?.abort());
-  addEventListener("pageshow", (event) => event.persisted && forgetInputs());
+  addEventListener("pagehide", () => requestControl?.abort());
+  addEventListener("pageshow", (event) => event.persisted && cancelInputsAndRequest());
   addEventListener("early-press", () => afterPress(takeTurns)); // a waiting input may now overtake
-  addEventListener("engine-failed", abandonEngine);
+  addEventListener("engine-failed", dropInputsForEngine);
   addEventListener("outdated", (event) => {
     if (!isStepPage()) return;
     event.preventDefault();
-    load(newestAddress());
+    loadPage(newestAddress());
   });
 }

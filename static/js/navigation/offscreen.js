@@ -1,7 +1,11 @@
 // Points to what a small window hides: the changes of a step, the other run of a comparison, or a card's events.
 import { findDock } from "./dock.js";
 
-const pointer = Object.assign(document.createElement("button"), { type: "button", id: "offscreen", className: "btn" });
+const pointerButton = Object.assign(document.createElement("button"), {
+  type: "button",
+  id: "offscreen",
+  className: "btn",
+});
 const foldSummary = ".folded-change, .more-places mark"; // says that a fold has all the changes of the step
 const comparedRun = ".pair > div";
 
@@ -54,7 +58,7 @@ const nodeName = (part) => part.closest("[data-node]")?.getAttribute("aria-label
 const runName = (run) => run.querySelector("h2 > :first-child")?.textContent;
 
 /** @param {Element} value */
-function describe(value) {
+function describeValue(value) {
   const place = value.closest(".place")?.querySelector("ul")?.getAttribute("aria-label");
   const text = value.matches(".place") ? "" : (value.querySelector("b, dfn, span:not(.sr)")?.textContent ?? "");
   const isWorthQuoting = /\p{L}/u.test(text); // a dash or a bare number says nothing here
@@ -67,7 +71,7 @@ function reveal(part) {
   if (fold instanceof HTMLInputElement && !part.getClientRects().length) fold.checked = true;
   part.scrollIntoView({ block: part.matches(comparedRun) ? "start" : "center" });
   document.getElementById("board")?.focus({ preventScroll: true });
-  pointer.remove();
+  pointerButton.remove();
 }
 
 /**
@@ -87,7 +91,7 @@ function missedChange(board, isInSight) {
   const values = changedValues(board);
   if (!values.length || [...values, ...board.querySelectorAll(foldSummary)].some(isInSight)) return undefined;
   const run = values[0].closest(comparedRun);
-  return { part: values[0], text: (run ? `${runName(run)}: ` : "") + describe(values[0]) };
+  return { part: values[0], text: (run ? `${runName(run)}: ` : "") + describeValue(values[0]) };
 }
 
 /**
@@ -115,12 +119,12 @@ function missedRun(board, isInSight) {
 }
 
 /** Shows or removes the pointer. */
-export function updatePointer() {
+export function updateOffscreenPointer() {
   const board = document.getElementById("board");
-  if (!board || board.querySelector(".var")) return pointer.remove(); // an opened file lists its changes
+  if (!board || board.querySelector(".var")) return pointerButton.remove(); // an opened file lists its changes
   const { top, bottom } = visibleRange(board);
   const hasLeftDiagram = board.getBoundingClientRect().bottom < (top + bottom) / 2 || bottom < top + 100;
-  if (hasLeftDiagram) return pointer.remove();
+  if (hasLeftDiagram) return pointerButton.remove();
   /** @type {SightTest} */
   const isInSight = (part) => {
     const box = part.getBoundingClientRect();
@@ -128,17 +132,17 @@ export function updatePointer() {
   };
   const missedOther = board.querySelector(comparedRun) ? missedRun : missedEvent;
   const target = missedChange(board, isInSight) ?? missedOther(board, isInSight);
-  if (!target) return pointer.remove();
+  if (!target) return pointerButton.remove();
   const box = target.part.getBoundingClientRect();
   const arrow = box.top < top ? "↑" : "↓";
-  pointer.textContent = `${box.height ? arrow : "Show"} ${target.text}`;
-  pointer.onclick = () => reveal(target.part);
-  pointer.style.bottom = `${innerHeight - bottom}px`;
-  pointer.style.right = `${innerWidth - board.getBoundingClientRect().right}px`;
-  if (!pointer.isConnected) board.append(pointer);
+  pointerButton.textContent = `${box.height ? arrow : "Show"} ${target.text}`;
+  pointerButton.onclick = () => reveal(target.part);
+  pointerButton.style.bottom = `${innerHeight - bottom}px`;
+  pointerButton.style.right = `${innerWidth - board.getBoundingClientRect().right}px`;
+  if (!pointerButton.isConnected) board.append(pointerButton);
 }
 
 for (const type of ["scroll", "resize", "change"]) {
-  addEventListener(type, updatePointer, { capture: true, passive: true });
+  addEventListener(type, updateOffscreenPointer, { capture: true, passive: true });
 }
-document.fonts.ready.then(updatePointer);
+document.fonts.ready.then(updateOffscreenPointer);

@@ -11,10 +11,10 @@ const { dataset } = document.documentElement;
 const maxSilence = 30000; // milliseconds; a worker that stops may leave a request without an answer
 
 /** Reports whether this is a written page whose engine is still loading. */
-export const awaitsEngine = () => Boolean(dataset.site) && dataset.site !== "engine" && !dataset.engine;
+export const isEngineLoading = () => Boolean(dataset.site) && dataset.site !== "engine" && !dataset.engine;
 
 /** Reports whether the step that was asked for last is not prerendered, and the engine is still missing. */
-export const waitsForEngine = () => dataset.waiting === "press";
+export const isPressWaitingForEngine = () => dataset.waiting === "press";
 
 /**
  * A link that stays in an experiment, such as a mark or Try, builds on the marks before it.
@@ -29,27 +29,27 @@ function leadsToPrerenderedChapter(control) {
  * Reports whether a control would end that wait, because it leads to a prerendered page.
  * @param {Element | null | undefined} control
  */
-export const skipsEngine = (control) =>
-  waitsForEngine() && (control?.id === "play" || leadsToPrerenderedChapter(control));
+export const bypassesEngine = (control) =>
+  isPressWaitingForEngine() && (control?.id === "play" || leadsToPrerenderedChapter(control));
 
 /** Reports whether this page only stands in for that of its address, which site.js is going to load. */
 export const isPlaceholder = () => dataset.waiting === "page";
 
 /** @param {"worker" | "engine"} type what site.js announces when it is ready */
-const announced = (type) => new Promise((resolve) => addEventListener(type, resolve, { once: true }));
+const waitForSiteEvent = (type) => new Promise((resolve) => addEventListener(type, resolve, { once: true }));
 
 /** Resolves when the engine answers the requests of this page. */
-export async function engineReady() {
-  if (awaitsEngine()) await announced("engine");
+export async function waitForEngine() {
+  if (isEngineLoading()) await waitForSiteEvent("engine");
 }
 
 /**
  * Is like engineReady, but has site.js show its notice meanwhile. Steps do not end this wait.
  * @param {"file" | "text"} what the reader has asked Share for
  */
-export function awaitEngineFor(what) {
-  if (awaitsEngine()) dispatchEvent(new CustomEvent("early-share", { detail: what }));
-  return engineReady();
+export function waitForEngineWithNotice(what) {
+  if (isEngineLoading()) dispatchEvent(new CustomEvent("early-share", { detail: what }));
+  return waitForEngine();
 }
 
 /**
@@ -65,14 +65,14 @@ const reportWaiting = (waits) => dispatchEvent(new CustomEvent("early-press", { 
  * @returns {Promise<Answer | null>}
  */
 export async function askBeforeEngine(url, signal) {
-  if (!awaitsEngine()) return null;
+  if (!isEngineLoading()) return null;
   if (!dataset.worker) {
     reportWaiting(true);
-    await announced("worker");
+    await waitForSiteEvent("worker");
   }
   const answer = await fetchPrerendered(url).catch(() => null);
-  if (!signal.aborted && awaitsEngine()) reportWaiting(!answer);
-  if (!answer) await engineReady();
+  if (!signal.aborted && isEngineLoading()) reportWaiting(!answer);
+  if (!answer) await waitForEngine();
   return answer;
 }
 

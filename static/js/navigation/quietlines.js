@@ -9,7 +9,7 @@ let lastStepTime = Number.NEGATIVE_INFINITY;
  * Notes which lines are in sight. Call the result once the next page is drawn.
  * @returns {(isNewStep: boolean) => void}
  */
-export function holdLines() {
+export function holdVisibleLines() {
   const shown = [...document.querySelectorAll(".event-slot[id].lower:is(:not(.quiet), [data-held])")].map(
     (slot) => slot.id,
   );

@@ -1,19 +1,19 @@
 // Asking for the step that is shown once more: for a part that it has left out, or while it waits for an answer.
-import { redraw, shownPage, take } from "./navigation.js";
+import { redraw, shownPage, showUnrequestedPage } from "./navigation.js";
 import { view } from "../base/page.js";
-import { showsStale } from "./parts.js";
+import { showsStalePart } from "./parts.js";
 
-let timer = 0;
+let redrawTimer = 0;
 
 function fillOpenParts() {
-  if (showsStale()) redraw();
+  if (showsStalePart()) redraw();
 }
 
 /** Asks again if the page needs that, now or after the delay that it names. Call it for each page. */
 export function redrawIfNeeded() {
-  clearTimeout(timer);
+  clearTimeout(redrawTimer);
   const { again, asksAt } = view()?.dataset ?? {};
-  if (again) timer = setTimeout(() => redraw(asksAt), Number(again));
+  if (again) redrawTimer = setTimeout(() => redraw(asksAt), Number(again));
   fillOpenParts();
 }
 
@@ -26,7 +26,7 @@ function fillForPrinting() {
   request.setRequestHeader("X-Fragment", "1");
   try {
     request.send();
-    if (request.getResponseHeader("X-Fragment")) take(url, request.responseText, true);
+    if (request.getResponseHeader("X-Fragment")) showUnrequestedPage(url, request.responseText, true);
   } catch {
     // The stale tabs stay blank on paper.
   }

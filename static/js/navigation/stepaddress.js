@@ -1,5 +1,5 @@
 // The address of another step of a run, as the server would write it.
-import { stepPast, stopPast } from "../base/timeline.js";
+import { adjacentStep, adjacentKeyEvent } from "../base/timeline.js";
 
 /**
  * @typedef {object} Run
@@ -18,10 +18,10 @@ import { stepPast, stopPast } from "../base/timeline.js";
  * @param {boolean} [drawsWay] whether a step into the way adds all of its events, and not only those up to the step
  * @returns {Run & {step: number}}
  */
-export function at(run, wanted, drawsWay) {
+export function runAtStep(run, wanted, drawsWay) {
   const step = Math.max(0, Math.min(run.length, wanted));
   const { way, length, skips } = run;
-  if (way && step >= (drawsWay ? run.own + 1 : way.own)) return at({ ...way, length, skips }, step);
+  if (way && step >= (drawsWay ? run.own + 1 : way.own)) return runAtStep({ ...way, length, skips }, step);
   if (way && step > run.own) {
     return { url: withoutLastEvents(way.url, way.own - step), step, own: step, length, skips, way };
   }
@@ -63,11 +63,11 @@ export function withStep(address, step, own = Infinity) {
 }
 
 /** @type {Record<string, (run: Run & {step: number}) => number>} The step to which each move leads. */
-export const moves = {
+export const moveTargets = {
   start: () => 0,
-  back: (run) => stepPast(run.step, -1, run.skips),
-  forward: (run) => stepPast(run.step, 1, run.skips),
-  "key-back": (run) => stopPast(run.step, -1, run.length),
-  "key-forward": (run) => stopPast(run.step, 1, moves.end(run)),
+  back: (run) => adjacentStep(run.step, -1, run.skips),
+  forward: (run) => adjacentStep(run.step, 1, run.skips),
+  "key-back": (run) => adjacentKeyEvent(run.step, -1, run.length),
+  "key-forward": (run) => adjacentKeyEvent(run.step, 1, moveTargets.end(run)),
   end: (run) => (run.way ? run.own : run.length),
 };

@@ -6,7 +6,7 @@
  * @param {boolean} isNewCell
  * @param {boolean} isNewStep
  */
-export function showTrial(isNewCell, isNewStep) {
+export function scrollToTrial(isNewCell, isNewStep) {
   const panes = document.querySelector(".panes");
   const grid = document.getElementById("experiment");
   const vote = document.getElementById("ask");

@@ -1,11 +1,11 @@
 // How long the words of a page stay while a run plays. They change at key events. Between two of
 // those, the headline only says that steps pass.
-import { hasRoutine, isKeyEvent, restAt } from "../base/timeline.js";
+import { hasRoutineSteps, isKeyEvent, stepTimeAt } from "../base/timeline.js";
 
-const reading = { shortest: 1500, perCharacter: 46 }; // milliseconds; subtitles take about as long
+const readingTimes = { shortest: 1500, perCharacter: 46 }; // milliseconds; subtitles take about as long
 const heldParts = ".verdict, .endings, #why-panel, #upcoming";
 const controls = "a[href], button[value]";
-const destination = ["href", "value", "data-step", "data-plays-from", "data-plays-to", "data-opening"];
+const destinationAttributes = ["href", "value", "data-step", "data-plays-from", "data-plays-to", "data-opening"];
 
 /** @param {Element} control */
 const controlName = (control) => control.id || control.textContent;
@@ -16,14 +16,14 @@ const controlName = (control) => control.id || control.textContent;
  * @param {Node} part
  * @param {Element} now that part of the new step
  */
-export function holdWords(part, now) {
+export function keepWordsWhilePassing(part, now) {
   if (!(part instanceof Element && part.matches(heldParts))) return false;
   const successors = [...now.querySelectorAll(controls)];
   for (const control of part.querySelectorAll(controls)) {
     const index = successors.findIndex((other) => controlName(other) === controlName(control));
     if (index < 0) continue;
     const [successor] = successors.splice(index, 1);
-    for (const name of destination) {
+    for (const name of destinationAttributes) {
       const value = successor.getAttribute(name);
       if (value === null) control.removeAttribute(name);
       else control.setAttribute(name, value);
@@ -33,23 +33,28 @@ export function holdWords(part, now) {
 }
 
 /** @param {string} selector */
-const readingTime = (selector) => (document.querySelector(selector)?.textContent?.length ?? 0) * reading.perCharacter;
+const readingTime = (selector) =>
+  (document.querySelector(selector)?.textContent?.length ?? 0) * readingTimes.perCharacter;
 
 /** Returns for how many milliseconds Play shows the headline of a key event, at the normal speed. */
 export const headlineTime = () =>
-  Math.max(reading.shortest, readingTime(".verdict h1, #trial-caption") + readingTime(".is-opening .lead > strong"));
+  Math.max(
+    readingTimes.shortest,
+    readingTime(".verdict h1, #trial-caption") + readingTime(".is-opening .lead > strong"),
+  );
 
 /**
  * Returns for how many milliseconds Play shows a step at least, whatever its headline is.
  * @param {number} step
  * @param {number} goal the step that somebody is waiting for, or 0
  */
-export const shortestStay = (step, goal) => (isKeyEvent(step) && hasRoutine() ? reading.shortest : restAt(step, goal));
+export const shortestStepTime = (step, goal) =>
+  isKeyEvent(step) && hasRoutineSteps() ? readingTimes.shortest : stepTimeAt(step, goal);
 
-let hasToldPremise = false;
+let hasShownPremise = false;
 
 /** Reports whether the step has a premise that Play has not yet shown on this page. */
-export const hasNewPremise = () => !hasToldPremise && document.querySelector(".prologue") !== null;
+export const hasNewPremise = () => !hasShownPremise && document.querySelector(".prologue") !== null;
 
 /** Reports whether the panel's copy of the premise can be read from its first line to its last. */
 function isPremiseInSight() {
@@ -61,7 +66,8 @@ function isPremiseInSight() {
 }
 
 /** Returns the part of the premise that stands in the place of the headline, as a selector. */
-export const shownPremise = () => (document.documentElement.dataset.premise === "rule" ? ".prologue > b" : ".prologue");
+export const shownPremiseSelector = () =>
+  document.documentElement.dataset.premise === "rule" ? ".prologue > b" : ".prologue";
 
 /**
  * Puts a new premise in the place of the headline: only its rule, if the panel shows all of it. It returns the
@@ -69,9 +75,9 @@ export const shownPremise = () => (document.documentElement.dataset.premise === 
  */
 export function showPremise() {
   if (!hasNewPremise()) return 0;
-  hasToldPremise = true;
+  hasShownPremise = true;
   document.documentElement.dataset.premise = isPremiseInSight() ? "rule" : "whole";
-  return readingTime(shownPremise());
+  return readingTime(shownPremiseSelector());
 }
 
 /**

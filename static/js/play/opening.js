@@ -1,9 +1,9 @@
 // While Play shows the premise, each word that names a part of the diagram lights up with that part, at about
 // the time that it is read.
-import { shownPremise } from "./caption.js";
+import { shownPremiseSelector } from "./caption.js";
 
 /** @type {ReturnType<typeof setTimeout>[]} */
-const cues = [];
+const cueTimers = [];
 
 /**
  * Returns the words of a text, in lower case and in the singular.
@@ -51,7 +51,7 @@ function slotsUnder(head) {
  * Marks some elements, and no others.
  * @param {Element[]} named
  */
-function light(named) {
+function highlightOnly(named) {
   for (const element of document.querySelectorAll(".is-named")) element.classList.remove("is-named");
   for (const element of named) element.classList.add("is-named");
 }
@@ -89,8 +89,8 @@ function findCues(text) {
  * Points at what the premise names, if that is shown.
  * @param {number} time the milliseconds for which it stays
  */
-export function pointAtPremise(time) {
-  const premise = document.querySelector(`[data-premise] ${shownPremise()}`);
+export function highlightPremiseWords(time) {
+  const premise = document.querySelector(`[data-premise] ${shownPremiseSelector()}`);
   if (!premise) return;
   const length = premise.textContent?.length ?? 1;
   const found = findCues(premise);
@@ -98,14 +98,14 @@ export function pointAtPremise(time) {
   let due = -shortest;
   for (const [i, { position, named }] of found.entries()) {
     due = Math.min(Math.max(due + shortest, (time * position) / length), time - (found.length - i) * shortest);
-    cues.push(setTimeout(() => light(named), due));
+    cueTimers.push(setTimeout(() => highlightOnly(named), due));
   }
 }
 
 /** Stops pointing. */
 export function endPremise() {
   if (!document.documentElement.hasAttribute("data-premise")) return;
-  for (const cue of cues.splice(0)) clearTimeout(cue);
-  light([]);
+  for (const cue of cueTimers.splice(0)) clearTimeout(cue);
+  highlightOnly([]);
   document.documentElement.removeAttribute("data-premise");
 }

@@ -6,7 +6,7 @@
 import { isForBrowser, isForControl, isWithin, shortcutOf } from "../base/focus.js";
 import { root, say, unsay } from "../base/page.js";
 import { endReplayOffer, offersReplay } from "./replay.js";
-import { scaled } from "./speed.js";
+import { scaleToSpeed } from "./speed.js";
 
 /**
  * @typedef {object} Steps What a page can play.
@@ -27,22 +27,22 @@ import { scaled } from "./speed.js";
 const hiddenSentence = "Playing has paused while the page was not in view.";
 
 /** @type {Steps[]} */
-const attached = [];
+const attachedSteps = [];
 /** @type {Steps | null} */
-let playing = null;
-let timer = 0;
+let playingSteps = null;
+let stepTimer = 0;
 let ignoresSecondClick = false;
 
 export const allowsMotion = () => !matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /** @param {Steps} steps */
-export const isPlaying = (steps) => playing === steps;
+export const isPlaying = (steps) => playingSteps === steps;
 
 /** Reports whether the step that is shown, or about to be, passes without a word. */
 export const isPassing = () => root.hasAttribute("data-passing");
 
 /** Returns for how many milliseconds each step of a chapter or a note stays. @param {number} count of its steps */
-export function chapterPace(count) {
+export function chapterStepTime(count) {
   const total = 10000;
   const slowest = 900;
   const fastest = 300;
@@ -50,23 +50,23 @@ export function chapterPace(count) {
 }
 
 /** Lets the button of some steps play them. @param {Steps} steps */
-export function attach(steps) {
-  attached.push(steps);
+export function attachToPlayer(steps) {
+  attachedSteps.push(steps);
 }
 
 /** Does what a press on the button does. @param {Steps} steps */
-export function toggle(steps) {
-  if (isPlaying(steps)) pause();
+export function togglePlaying(steps) {
+  if (isPlaying(steps)) pausePlaying();
   else if (allowsMotion()) steps.play();
   else steps.jump();
 }
 
 /** Begins to play, and drops whatever was due. @param {Steps} steps */
-export function start(steps) {
+export function startPlaying(steps) {
   endReplayOffer();
-  stop();
-  playing = steps;
-  showState();
+  stopPlaying();
+  playingSteps = steps;
+  showPlayerState();
 }
 
 /**
@@ -76,45 +76,45 @@ export function start(steps) {
  */
 export function prepareStep(time, passes = false) {
   root.toggleAttribute("data-passing", passes);
-  if (time) root.dataset.stepTime = `${Math.round(scaled(time))}`;
+  if (time) root.dataset.stepTime = `${Math.round(scaleToSpeed(time))}`;
   else delete root.dataset.stepTime;
 }
 
 /** Lets the step stay for a time, and then advances. @param {number} time milliseconds at the normal speed */
-export function wait(time) {
-  clearTimeout(timer);
-  timer = setTimeout(next, scaled(time));
+export function advanceAfter(time) {
+  clearTimeout(stepTimer);
+  stepTimer = setTimeout(next, scaleToSpeed(time));
 }
 
 function next() {
-  playing?.advance();
+  playingSteps?.advance();
 }
 
 /** Stops at the step that is shown. It never waits for other inputs. */
-export function pause() {
-  const steps = playing;
+export function pausePlaying() {
+  const steps = playingSteps;
   const wasPassing = isPassing();
   if (!steps) return;
-  stop();
+  stopPlaying();
   steps.paused?.(wasPassing);
 }
 
 /** Stops, because the caller shows something else. */
-export function stop() {
-  const steps = playing;
-  clearTimeout(timer);
-  playing = null;
+export function stopPlaying() {
+  const steps = playingSteps;
+  clearTimeout(stepTimer);
+  playingSteps = null;
   prepareStep(0);
   steps?.stopped?.();
   unsay(hiddenSentence);
-  showState();
+  showPlayerState();
 }
 
 /** Shows whether the page plays. A page calls it after it has drawn a step, which may have replaced the button. */
-export function showState() {
-  root.toggleAttribute("data-plays", playing !== null);
-  root.toggleAttribute("data-narrates", playing?.narrates?.() ?? false);
-  for (const steps of attached) {
+export function showPlayerState() {
+  root.toggleAttribute("data-plays", playingSteps !== null);
+  root.toggleAttribute("data-narrates", playingSteps?.narrates?.() ?? false);
+  for (const steps of attachedSteps) {
     const button = steps.button();
     if (!button) continue;
     const offer = steps.isAtEnd() || offersReplay(steps) ? "Replay" : "Play";
@@ -126,7 +126,7 @@ export function showState() {
 
 /** Returns the steps whose button an event is on. @param {Event} event */
 const pressedSteps = ({ target }) =>
-  attached.find((steps) => target instanceof Node && steps.button()?.contains(target));
+  attachedSteps.find((steps) => target instanceof Node && steps.button()?.contains(target));
 
 /** Reports whether a key plays and pauses. Shift with Space scrolls back. @param {KeyboardEvent} event */
 export function isPlayKey(event) {
@@ -145,22 +145,22 @@ function usesControl(event) {
 let pausingKey = null;
 
 /** Reports whether a key has paused the page. Later listeners cannot see that it played. @param {KeyboardEvent} event */
-export const hasPaused = (event) => event === pausingKey;
+export const isPausingKey = (event) => event === pausingKey;
 
 /** Any other key pauses. It then has its usual effect, unless that is to play. @param {KeyboardEvent} event */
 function pauseByKey(event) {
-  if (event.key === "Escape") for (const steps of attached) steps.withdraw?.();
-  if (!playing || event.repeat || usesControl(event)) return;
-  if (playing.isAside && event.key !== "Escape") return;
+  if (event.key === "Escape") for (const steps of attachedSteps) steps.withdraw?.();
+  if (!playingSteps || event.repeat || usesControl(event)) return;
+  if (playingSteps.isAside && event.key !== "Escape") return;
   if (isPlayKey(event) && !isForControl(event)) event.preventDefault(); // in a text field, it is a letter
   pausingKey = event;
-  pause();
+  pausePlaying();
 }
 
 /** @param {MouseEvent} event */
 function pauseByMouse(event) {
-  if (event.detail > 1 || playing?.isAside) return;
-  if (!pressedSteps(event) && !isWithin(event, "#pace")) pause();
+  if (event.detail > 1 || playingSteps?.isAside) return;
+  if (!pressedSteps(event) && !isWithin(event, "#pace")) pausePlaying();
 }
 
 /**
@@ -180,15 +180,15 @@ function dropSecondClick(event) {
 /** @param {MouseEvent} event */
 function handleClick(event) {
   const steps = pressedSteps(event);
-  if (isWithin(event, "[popovertarget]") && !playing?.isAside) pause(); // nothing plays on behind a menu
+  if (isWithin(event, "[popovertarget]") && !playingSteps?.isAside) pausePlaying(); // nothing plays on behind a menu
   if (!steps || event.defaultPrevented) return;
   if (isPlaying(steps)) {
     event.preventDefault(); // the button of a chapter is a link
-    pause();
+    pausePlaying();
   } else if (steps.press) {
     steps.press();
   } else {
-    toggle(steps);
+    togglePlaying(steps);
   }
 }
 
@@ -197,7 +197,7 @@ addEventListener("mousedown", pauseByMouse, true);
 addEventListener("click", dropSecondClick, true);
 document.addEventListener("click", handleClick); // before the listeners of the window, which follow links
 document.addEventListener("visibilitychange", () => {
-  if (!playing || !document.hidden) return; // a browser slows the clocks of a hidden page down
-  pause();
+  if (!playingSteps || !document.hidden) return; // a browser slows the clocks of a hidden page down
+  pausePlaying();
   say(hiddenSentence);
 });

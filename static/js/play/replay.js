@@ -11,7 +11,7 @@ let hasMoved = false;
  * page may draw its step once more.
  * @param {string} place identifies a step and its state
  */
-export function notePlace(place) {
+export function recordPlace(place) {
   openedAt ??= place;
   if (place !== openedAt) hasMoved = true;
 }

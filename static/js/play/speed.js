@@ -3,26 +3,27 @@
 import { recall, remember } from "../base/page.js";
 
 const storageKey = "viz.speed";
-const normal = 1000; // each choice says how many milliseconds a second takes
+const normalSpeed = 1000; // each choice says how many milliseconds a second takes
 
-const chooser = () => /** @type {HTMLSelectElement | null} */ (document.getElementById("pace"));
+const speedSelect = () => /** @type {HTMLSelectElement | null} */ (document.getElementById("pace"));
 
 /**
  * Returns how long a time lasts at the chosen speed.
  * @param {number} milliseconds at the normal speed
  */
-export const scaled = (milliseconds) => (milliseconds * (Number(chooser()?.value) || normal)) / normal;
+export const scaleToSpeed = (milliseconds) =>
+  (milliseconds * (Number(speedSelect()?.value) || normalSpeed)) / normalSpeed;
 
 /** @type {HTMLSelectElement | null} */
-let restored = null;
+let restoredSelect = null;
 
 /** Selects the remembered speed, if the page has got a new control for it. */
 export function restoreSpeed() {
-  if (chooser() === restored) return;
-  restored = chooser();
-  const choice = [...(restored?.options ?? [])].find(({ value }) => value === `${recall(storageKey)}`);
+  if (speedSelect() === restoredSelect) return;
+  restoredSelect = speedSelect();
+  const choice = [...(restoredSelect?.options ?? [])].find(({ value }) => value === `${recall(storageKey)}`);
   if (choice) choice.selected = true;
 }
 
-addEventListener("change", ({ target }) => target === chooser() && remember(storageKey, chooser()?.value));
+addEventListener("change", ({ target }) => target === speedSelect() && remember(storageKey, speedSelect()?.value));
 restoreSpeed();

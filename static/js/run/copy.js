@@ -1,7 +1,7 @@
 // Copying: a button beside each field. Where pages may not write to the
 // clipboard, as over plain http, the field is selected, and nothing claims to
 // be copied.
-import { locate } from "../base/locate.js";
+import { makeFinder } from "../base/locate.js";
 import "../base/origin.js";
 
 /**
@@ -77,7 +77,7 @@ let copies = 0;
  * @param {(text: string) => void} [select] selects the text in a field, if it was not copied
  */
 export async function copy(button, text, select) {
-  const find = locate(button), number = ++copies;
+  const find = makeFinder(button), number = ++copies;
   const wanted = text.then((ready) => (number === copies ? ready : Promise.reject(new Error("a later copy has replaced it"))));
   forgetCopies();
   let outcome = "Copied.";
@@ -93,7 +93,7 @@ export async function copy(button, text, select) {
 
 addEventListener("click", ({ target }) => {
   const button = target instanceof Element && target.closest("button[data-copy]");
-  if (button) copy(button, readInTurn(locate(button), selectField));
+  if (button) copy(button, readInTurn(makeFinder(button), selectField));
 });
 
 /**
@@ -130,7 +130,7 @@ addEventListener("click", async (e) => {
   e.preventDefault();
   copies++;
   sayOfPicture("Drawing it…");
-  const picture = readInTurn(locate(button), submittedAddress).then(async (url) => {
+  const picture = readInTurn(makeFinder(button), submittedAddress).then(async (url) => {
     sayOfPicture("Drawing it…"); // a new step has brought its own words
     return (await fetchFile(url)).blob();
   });

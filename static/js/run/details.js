@@ -2,10 +2,10 @@
 
 /** @returns {HTMLDetailsElement[]} */
 const tabs = () => [...document.querySelectorAll("details.tab")].filter((tab) => tab instanceof HTMLDetailsElement);
-const wanted = () => document.getElementById("view")?.dataset.tab ?? "";
+const addressedTabID = () => document.getElementById("view")?.dataset.tab ?? "";
 
-let asked = wanted(); // the tab, or the fold in a tab, that the address is about
-let first = tabs()[0]?.id;
+let lastAddressedID = addressedTabID(); // the tab, or the fold in a tab, that the address is about
+let firstTabID = tabs()[0]?.id;
 
 /** Returns the ID of the open tab. */
 export const openTabID = () => tabs().find((tab) => tab.open)?.id;
@@ -43,7 +43,7 @@ function choosePane(pane) {
  * Clicks the control of a key. If that is in a closed tab, it may belong to an earlier step, so the key only opens the tab.
  * @param {HTMLElement} control
  */
-export function pressInSight(control) {
+export function clickOrRevealControl(control) {
   const tab = control.closest(".tab>div")?.parentElement;
   if (tab) showPanel(true);
   if (tab && (tab.id !== openTabID() || control.closest("[data-stale]"))) openTab(tab.id);
@@ -51,11 +51,11 @@ export function pressInSight(control) {
 }
 
 /** Opens the tab that a new address is about. The reader's tab stays if that is only the usual one. */
-export function unfold() {
-  const id = wanted();
-  if ((id !== asked && id !== first) || !openTabID()) openTab(id);
-  asked = id;
-  first = tabs()[0]?.id;
+export function openAddressedTab() {
+  const id = addressedTabID();
+  if ((id !== lastAddressedID && id !== firstTabID) || !openTabID()) openTab(id);
+  lastAddressedID = id;
+  firstTabID = tabs()[0]?.id;
 }
 
 addEventListener("click", (e) => {

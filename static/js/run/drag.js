@@ -1,9 +1,9 @@
 // Dragging a key event by its dot or its name. That opens its strips, and then chooses the moment under the pointer.
 // Where the event cannot happen, it stays in its place, and dropping it follows the strip's link there.
-import { click, locate } from "../base/locate.js";
+import { clickControl, makeFinder } from "../base/locate.js";
 import { enqueue, isBehind } from "../navigation/navigation.js";
-import { release } from "../base/press.js";
-import { blockAt, choose, isMovingEvent, momentAt } from "./strips.js";
+import { endPress } from "../base/press.js";
+import { blockedLinkAt, chooseMoment, isMovingEvent, momentAt } from "./strips.js";
 
 const slack = 6; // pixels that the pointer may move within a click
 
@@ -53,12 +53,12 @@ function drawAt(label, x) {
  * Marks the link that a drop would follow. The captured pointer hovers over nothing.
  * @param {Element} [block]
  */
-function aimAt(block) {
+function markDropTarget(block) {
   for (const link of document.querySelectorAll("[data-blocked]")) link.toggleAttribute("data-aimed", link === block);
 }
 
-function end() {
-  aimAt();
+function endDrag() {
+  markDropTarget();
   for (const label of [drag?.label, movedLabel()]) label?.removeAttribute("style");
   drag = null;
 }
@@ -68,10 +68,10 @@ export function followDrag() {
   if (!drag || drag.phase === "pressed") return;
   if (drag.phase === "opening" && isBehind()) return drawAt(drag.label, drag.x);
   const label = movedLabel();
-  if (!label) return end(); // the page says why it cannot move
+  if (!label) return endDrag(); // the page says why it cannot move
   drag.phase = "moving";
   drawAt(label, drag.x);
-  if (!drag.isReleased) moveTo(drag.x, false);
+  if (!drag.isReleased) chooseMomentAt(drag.x, false);
 }
 
 /**
@@ -79,26 +79,26 @@ export function followDrag() {
  * @param {number} x
  * @param {boolean} isDropped
  */
-function moveTo(x, isDropped) {
+function chooseMomentAt(x, isDropped) {
   const strip = document.querySelector("[data-moment][aria-current]")?.closest(".moments");
-  const block = blockAt(strip, x);
-  aimAt(block);
-  if (!block) choose(momentAt(strip, x));
-  else if (isDropped) click(block);
-  else choose(strip?.querySelector("[data-own]") ?? undefined);
+  const block = blockedLinkAt(strip, x);
+  markDropTarget(block);
+  if (!block) chooseMoment(momentAt(strip, x));
+  else if (isDropped) clickControl(block);
+  else chooseMoment(strip?.querySelector("[data-own]") ?? undefined);
 }
 
 /** The drop is an input of its own, so it also counts if the strips have not arrived yet. @param {Drag} dropped */
-function drop(dropped) {
+function enqueueDrop(dropped) {
   function act() {
-    moveTo(dropped.x, true);
-    if (drag === dropped || !drag) end();
+    chooseMomentAt(dropped.x, true);
+    if (drag === dropped || !drag) endDrag();
   }
   enqueue({ act, joins: isMovingEvent });
 }
 
 addEventListener("pointerdown", ({ target, button, clientX }) => {
-  end();
+  endDrag();
   const label = target instanceof Element && target.closest(".key-event");
   if (
     !button &&
@@ -115,20 +115,20 @@ addEventListener("pointermove", ({ clientX, pointerId, buttons }) => {
   if (drag.phase === "pressed" && Math.abs(clientX - drag.from) > slack) {
     document.getElementById("schedule")?.setPointerCapture(pointerId); // the label itself is about to be replaced
     drag.phase = drag.label === movedLabel() ? "moving" : "opening";
-    const find = locate(drag.label);
+    const find = makeFinder(drag.label);
     if (drag.phase === "opening") enqueue({ act: () => openStrips(find()) });
-    release();
+    endPress();
   }
   followDrag();
 });
 
 addEventListener("pointerup", ({ timeStamp }) => {
-  if (!drag || drag.phase === "pressed") return end();
+  if (!drag || drag.phase === "pressed") return endDrag();
   drag.isReleased = true;
   endedAt = timeStamp;
-  drop(drag);
+  enqueueDrop(drag);
 });
 
-addEventListener("pointercancel", end);
+addEventListener("pointercancel", endDrag);
 addEventListener("dragstart", (event) => drag && event.preventDefault());
 addEventListener("click", (event) => event.isTrusted && event.timeStamp === endedAt && event.preventDefault(), true);

@@ -1,21 +1,21 @@
 // The run in the formats of Share: copying one, and saving one while a static site still loads its engine.
 import { copy, fetchFile, forgetCopies, readInTurn, submittedAddress } from "./copy.js";
-import { locate } from "../base/locate.js";
+import { makeFinder } from "../base/locate.js";
 import { say } from "../base/page.js";
-import { awaitEngineFor, awaitsEngine } from "../navigation/prerendered.js";
+import { waitForEngineWithNotice, isEngineLoading } from "../navigation/prerendered.js";
 
 /** The addresses of the files that are on their way. A second click does not save one twice. @type {Set<string>} */
-const owed = new Set();
+const pendingFiles = new Set();
 
 /**
  * Saves a file once the engine is ready. The browser would leave the run for a page that waits.
  * @param {string} url
  */
 export async function saveLater(url) {
-  if (owed.has(url)) return;
-  owed.add(url);
+  if (pendingFiles.has(url)) return;
+  pendingFiles.add(url);
   try {
-    await awaitEngineFor("file");
+    await waitForEngineWithNotice("file");
     const answer = await fetchFile(url);
     const name = answer.headers.get("Content-Disposition")?.match(/filename="(.+)"/)?.[1] ?? "";
     Object.assign(document.createElement("a"), {
@@ -25,7 +25,7 @@ export async function saveLater(url) {
   } catch {
     say("The file was not saved. Try again.");
   } finally {
-    owed.delete(url);
+    pendingFiles.delete(url);
   }
 }
 
@@ -37,8 +37,8 @@ const chosenAddress = () =>
 async function fetchText(url) {
   document
     .querySelector("#file [role=status]")
-    ?.replaceChildren(awaitsEngine() ? "Waiting for the engine…" : "Copying…");
-  await awaitEngineFor("text");
+    ?.replaceChildren(isEngineLoading() ? "Waiting for the engine…" : "Copying…");
+  await waitForEngineWithNotice("text");
   return (await fetchFile(url)).text();
 }
 
@@ -46,7 +46,7 @@ async function fetchText(url) {
  * Lays a text over the list of formats, selected, until the reader goes elsewhere.
  * @param {string} text
  */
-function offerByHand(text) {
+function offerManualCopy(text) {
   const field = /** @type {HTMLTextAreaElement} */ (document.getElementById("by-hand"));
   Object.assign(field, { value: text, hidden: false });
   field.focus();
@@ -55,7 +55,7 @@ function offerByHand(text) {
 
 addEventListener("click", ({ target }) => {
   if (!(target instanceof HTMLButtonElement && target.id === "copy-format")) return;
-  copy(target, readInTurn(locate(target), chosenAddress).then(fetchText), offerByHand);
+  copy(target, readInTurn(makeFinder(target), chosenAddress).then(fetchText), offerManualCopy);
 });
 
 addEventListener("focusout", ({ target }) => {

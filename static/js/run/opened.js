@@ -4,18 +4,18 @@ import { openTab, openTabID, showPanel } from "./details.js";
 import { keepFragment, rewriteFragment } from "../navigation/history.js";
 import { inRoom, view } from "../base/page.js";
 
-const fold = () => /** @type {HTMLInputElement | null} */ (document.querySelector(".more-places .unfold"));
+const columnsCheckbox = () => /** @type {HTMLInputElement | null} */ (document.querySelector(".more-places .unfold"));
 
 /** The address may name a part of a tab, such as the form for questions. */
 const usualTabID = () => document.getElementById(view()?.dataset.tab ?? "")?.closest(".tab")?.id;
 
-const isKept = () => !inRoom && openTabID() !== undefined;
+const isRecordedInAddress = () => !inRoom && openTabID() !== undefined;
 
 /** Returns the fragment for what is open, or "". */
 function describeOpened() {
-  if (!isKept()) return "";
+  if (!isRecordedInAddress()) return "";
   const changes = [];
-  const box = fold();
+  const box = columnsCheckbox();
   if (openTabID() !== usualTabID()) changes.push(`tab=${openTabID()}`);
   if (box && box.checked !== box.defaultChecked) changes.push(`columns=${box.checked ? "more" : "fewer"}`);
   return changes.length > 0 ? `#${changes.join("&")}` : "";
@@ -23,10 +23,10 @@ function describeOpened() {
 
 /** Opens what the fragment of the address names. */
 export function restoreOpened() {
-  if (!isKept()) return;
+  if (!isRecordedInAddress()) return;
   const wanted = new URLSearchParams(location.hash.slice(1));
   const tab = wanted.get("tab") ?? "";
-  const box = fold();
+  const box = columnsCheckbox();
   if (document.getElementById(tab)?.matches(".tab")) {
     openTab(tab);
     showPanel(true);
@@ -36,7 +36,7 @@ export function restoreOpened() {
 
 /** Brings the address and Share's link up to date. A fragment of another kind stays until there is something to keep. */
 export function recordOpened() {
-  if (!isKept()) return;
+  if (!isRecordedInAddress()) return;
   const fragment = describeOpened();
   const hasOwnFragment = /^#(tab|columns)=/.test(location.hash);
   if (fragment !== location.hash && (fragment || hasOwnFragment)) rewriteFragment();

@@ -3,7 +3,14 @@
 //
 // It asks for one step at a time and waits for it however long that takes, so it knows nothing of connections.
 // It keeps its goal until the reader goes somewhere else.
-import { hasNewPremise, headlineTime, shortestStay, showOpening, showPassing, showPremise } from "../play/caption.js";
+import {
+  hasNewPremise,
+  headlineTime,
+  shortestStepTime,
+  showOpening,
+  showPassing,
+  showPremise,
+} from "../play/caption.js";
 import { carryOver, takeFragment } from "../navigation/history.js";
 import {
   enqueue,
@@ -12,98 +19,111 @@ import {
   newestPosition,
   pendingRequest,
   redraw,
-  withdraw,
+  withdrawInputs,
 } from "../navigation/navigation.js";
-import { endPremise, pointAtPremise } from "../play/opening.js";
+import { endPremise, highlightPremiseWords } from "../play/opening.js";
 import { root, view } from "../base/page.js";
 import {
   allowsMotion,
-  attach,
+  attachToPlayer,
   isPassing,
   isPlaying,
-  pause,
+  pausePlaying,
   prepareStep,
-  showState,
-  start,
-  stop,
-  toggle,
-  wait,
+  showPlayerState,
+  startPlaying,
+  stopPlaying,
+  togglePlaying,
+  advanceAfter,
 } from "../play/player.js";
-import { awaitsEngine, waitsForEngine } from "../navigation/prerendered.js";
-import { notePlace, offersReplay } from "../play/replay.js";
-import { restoreSpeed, scaled } from "../play/speed.js";
-import { at } from "../navigation/stepaddress.js";
-import { hasRoutine, isKeyEvent, passingTime, restAt, skips, stepPast, stopPast } from "../base/timeline.js";
-import { hasWayOn, takeWayOn } from "./wayon.js";
+import { isEngineLoading, isPressWaitingForEngine } from "../navigation/prerendered.js";
+import { recordPlace, offersReplay } from "../play/replay.js";
+import { restoreSpeed, scaleToSpeed } from "../play/speed.js";
+import { runAtStep } from "../navigation/stepaddress.js";
+import {
+  hasRoutineSteps,
+  isKeyEvent,
+  passingStepTime,
+  stepTimeAt,
+  skippedSteps,
+  adjacentStep,
+  adjacentKeyEvent,
+} from "../base/timeline.js";
+import { hasContinuation, takeContinuation } from "./wayon.js";
 
 const shortestFrame = 150; // milliseconds
 
-let goal = 0; // the step to which a link plays, such as "Watch it fail"; 0 if Play stops at a failure
+let goalStep = 0; // the step to which a link plays, such as "Watch it fail"; 0 if Play stops at a failure
 let skipsKnown = false; // the reader has just seen the run unpatched
 /** @type {(() => void) | null} What follows when the step that was asked for has arrived. */
 let onArrival = null;
 let askedAt = 0; // when the last step was asked for
-let lag = 0; // how many milliseconds it took to arrive
+let stepDelay = 0; // how many milliseconds it took to arrive
 
-const button = () => document.getElementById("play");
+const playButton = () => document.getElementById("play");
 
 /** @type {import("../play/player.js").Steps} */
-const run = {
-  button,
+const runSteps = {
+  button: playButton,
   isAtEnd() {
     const { step, length } = newestPosition();
-    return step > 0 && step >= (goal || length) && !hasWayOn();
+    return step > 0 && step >= (goalStep || length) && !hasContinuation();
   },
-  isAtFirstFailure: () => button()?.hasAttribute("data-at-first-failure") ?? false,
-  play,
-  jump,
-  advance,
+  isAtFirstFailure: () => playButton()?.hasAttribute("data-at-first-failure") ?? false,
+  play: playRun,
+  jump: jumpToKeyEvent,
+  advance: advanceRun,
   press: () =>
-    enqueue({ act: () => button() && toggle(run), find: button, overtakes: waitsForEngine, isNext: hasWayOn() }),
-  withdraw: () => withdraw(button()),
+    enqueue({
+      act: () => playButton() && togglePlaying(runSteps),
+      find: playButton,
+      overtakes: isPressWaitingForEngine,
+      isNext: hasContinuation(),
+    }),
+  withdraw: () => withdrawInputs(playButton()),
   stopped() {
     endPremise();
     onArrival = null;
   },
   paused: (wasPassing) => wasPassing && redraw(), // a routine step lacks its words
-  narrates: hasRoutine,
+  narrates: hasRoutineSteps,
 };
 
 /** Attaches the run to the player, and plays it if the fragment of the address says so. */
 export function resumeRun() {
-  attach(run);
-  noteReadersPlace();
-  carryOver(() => (isPlaying(run) ? encodeState() : ""));
-  if (button() && allowsMotion()) startFromFragment();
-  if (!isPlaying(run)) delete root.dataset.watch;
-  showState();
+  attachToPlayer(runSteps);
+  recordReadersPlace();
+  carryOver(() => (isPlaying(runSteps) ? encodeState() : ""));
+  if (playButton() && allowsMotion()) startFromFragment();
+  if (!isPlaying(runSteps)) delete root.dataset.watch;
+  showPlayerState();
 }
 
 /**
  * Tells replay.js which step the reader is at. A step that was requested but not yet drawn counts too: Next and Back
  * in quick succession are a move, although the page never changes.
  */
-function noteReadersPlace() {
-  if (isStepPage()) notePlace(`${newestPosition().step} ${view()?.dataset.digest}`);
+function recordReadersPlace() {
+  if (isStepPage()) recordPlace(`${newestPosition().step} ${view()?.dataset.digest}`);
 }
 
 /** Returns the fragment with which Play goes on after a page load. */
 function encodeState() {
-  const state = new URLSearchParams({ play: `${goal}`, skipsKnown: `${skipsKnown}` });
+  const state = new URLSearchParams({ play: `${goalStep}`, skipsKnown: `${skipsKnown}` });
   return `#${state}`;
 }
 
 function startFromFragment() {
   if (takeFragment("watch")) {
-    goal = newestPosition().step;
-    resume();
+    goalStep = newestPosition().step;
+    playToGoal();
   }
   const state = takeFragment("play");
   if (!state) return;
-  goal = Math.max(0, Math.trunc(Number(state.get("play"))) || 0);
+  goalStep = Math.max(0, Math.trunc(Number(state.get("play"))) || 0);
   skipsKnown = state.get("skipsKnown") === "true";
-  start(run);
-  rest();
+  startPlaying(runSteps);
+  restAtStep();
 }
 
 /**
@@ -111,30 +131,30 @@ function startFromFragment() {
  * @param {"playback" | "page"} kind
  * @param {boolean} isFirst only the first step adds to the history
  */
-function goTo(step, kind, isFirst) {
-  const position = at(newestPosition(), step, true);
+function navigateToStep(step, kind, isFirst) {
+  const position = runAtStep(newestPosition(), step, true);
   navigate({ url: position.url, kind, history: isFirst ? "push" : "replace", position });
 }
 
-function play() {
-  if (hasWayOn() && !offersReplay(run)) playWayOn();
-  else if (goal) resume();
-  else begin();
+function playRun() {
+  if (hasContinuation() && !offersReplay(runSteps)) playContinuation();
+  else if (goalStep) playToGoal();
+  else playFromShownStep();
 }
 
 /** Holds the election, or ends the fault, before which Play has stopped. Then it plays on. */
-function playWayOn() {
-  takeWayOn(); // this ends playing, and forgets the goal
-  start(run);
-  onArrival = () => (isFinished() ? finish() : wait(headlineTime()));
+function playContinuation() {
+  takeContinuation(); // this ends playing, and forgets the goal
+  startPlaying(runSteps);
+  onArrival = () => (isFinished() ? finishPlay() : advanceAfter(headlineTime()));
 }
 
 /** Plays on to the goal, or from the start. */
-function resume() {
-  start(run);
-  if (newestPosition().step < goal) return advance();
+function playToGoal() {
+  startPlaying(runSteps);
+  if (newestPosition().step < goalStep) return advanceRun();
   skipsKnown = false;
-  show(0, false);
+  playFrame(0, false);
 }
 
 /**
@@ -144,43 +164,45 @@ function resume() {
  * @param {boolean} [isUnseen] the reader has seen nothing of the run, so Play passes no key event
  */
 export function playTo(step, opening, isUnseen = false) {
-  goal = step;
+  goalStep = step;
   skipsKnown = !!opening && !isUnseen;
-  start(run);
+  startPlaying(runSteps);
   onArrival = () => {
     if (opening) showOpening(opening);
-    wait(opening ? headlineTime() : restAt(0, goal) / 2);
+    advanceAfter(opening ? headlineTime() : stepTimeAt(0, goalStep) / 2);
   };
 }
 
-function begin() {
+function playFromShownStep() {
   const { step, length } = newestPosition();
-  const restarts = step >= length || offersReplay(run);
-  start(run);
-  show(restarts || (step === 0 && hasNewPremise()) ? 0 : stepPast(step, 1, skips()), true);
+  const restarts = step >= length || offersReplay(runSteps);
+  startPlaying(runSteps);
+  playFrame(restarts || (step === 0 && hasNewPremise()) ? 0 : adjacentStep(step, 1, skippedSteps()), true);
 }
 
-function jump() {
-  if (offersReplay(run)) return goTo(0, "page", true);
-  if (hasWayOn()) return takeWayOn();
+function jumpToKeyEvent() {
+  if (offersReplay(runSteps)) return navigateToStep(0, "page", true);
+  if (hasContinuation()) return takeContinuation();
   const { step, length } = newestPosition();
-  goTo(Math.min(stopPast(step >= length ? 0 : step, 1, length), lastStep()), "page", true);
+  navigateToStep(Math.min(adjacentKeyEvent(step >= length ? 0 : step, 1, length), lastStep()), "page", true);
 }
 
 /** Returns the step at which Play is going to stop, as far as the page tells. */
 function lastStep() {
-  const failure = Number(button()?.dataset.breaks);
-  return Math.min(goal || failure || Infinity, newestPosition().length);
+  const failure = Number(playButton()?.dataset.breaks);
+  return Math.min(goalStep || failure || Infinity, newestPosition().length);
 }
 
 /** @param {number} step */
-const isRest = (step) =>
-  step === 0 || step >= lastStep() || (isKeyEvent(step) && !(skipsKnown && lists("known", step)));
+const isRestStep = (step) =>
+  step === 0 || step >= lastStep() || (isKeyEvent(step) && !(skipsKnown && buttonLists("known", step)));
 
 /** Reports whether a key event that the reader knows is among the steps that pass now. */
 function skipsKeyEvent() {
   const { step, length } = newestPosition();
-  return [stopPast(step + 1, -1, length), stopPast(step - 1, 1, length)].some((stop) => lists("known", stop));
+  return [adjacentKeyEvent(step + 1, -1, length), adjacentKeyEvent(step - 1, 1, length)].some((stop) =>
+    buttonLists("known", stop),
+  );
 }
 
 /**
@@ -188,15 +210,15 @@ function skipsKeyEvent() {
  * @param {string} name
  * @param {number | string} value
  */
-const lists = (name, value) => button()?.dataset[name]?.split(" ").includes(`${value}`) ?? false;
+const buttonLists = (name, value) => playButton()?.dataset[name]?.split(" ").includes(`${value}`) ?? false;
 
 /**
  * Returns for how many milliseconds a routine step must be shown to be worth drawing. Shorter ones share
  * a frame, so that a slow machine does not fall behind.
  */
 function frameTime() {
-  if (awaitsEngine()) return Infinity; // only the rests are prerendered
-  return Math.max(shortestFrame, hasRoutine() ? lag : 0);
+  if (isEngineLoading()) return Infinity; // only the rests are prerendered
+  return Math.max(shortestFrame, hasRoutineSteps() ? stepDelay : 0);
 }
 
 /**
@@ -204,65 +226,65 @@ function frameTime() {
  * @param {number} first
  * @param {boolean} isFirst
  */
-function show(first, isFirst) {
-  const each = passingTime(hasRoutine() ? lastStep() : goal);
+function playFrame(first, isFirst) {
+  const each = passingStepTime(hasRoutineSteps() ? lastStep() : goalStep);
   let step = first;
   let time = each;
-  while (!isRest(step) && scaled(time) < frameTime()) {
-    step = Math.min(stepPast(step, 1, skips()), lastStep());
+  while (!isRestStep(step) && scaleToSpeed(time) < frameTime()) {
+    step = Math.min(adjacentStep(step, 1, skippedSteps()), lastStep());
     time += each;
   }
-  if (isRest(step)) {
-    prepareStep(step < lastStep() ? shortestStay(step, goal) : 0);
-    onArrival = rest; // so a slow network takes nothing of it
+  if (isRestStep(step)) {
+    prepareStep(step < lastStep() ? shortestStepTime(step, goalStep) : 0);
+    onArrival = restAtStep; // so a slow network takes nothing of it
   } else {
-    prepareStep(time, hasRoutine());
-    wait(time);
+    prepareStep(time, hasRoutineSteps());
+    advanceAfter(time);
   }
   askedAt = performance.now();
-  goTo(step, "playback", isFirst);
-  showState();
+  navigateToStep(step, "playback", isFirst);
+  showPlayerState();
 }
 
-function rest() {
+function restAtStep() {
   const { step } = newestPosition();
   if (isFinished()) {
-    finish();
-  } else if (isKeyEvent(step) && hasRoutine()) {
-    wait(headlineTime());
+    finishPlay();
+  } else if (isKeyEvent(step) && hasRoutineSteps()) {
+    advanceAfter(headlineTime());
   } else {
-    const time = Math.max(restAt(step, goal), showPremise());
-    if ("premise" in root.dataset) pointAtPremise(scaled(time));
-    wait(time);
+    const time = Math.max(stepTimeAt(step, goalStep), showPremise());
+    if ("premise" in root.dataset) highlightPremiseWords(scaleToSpeed(time));
+    advanceAfter(time);
   }
 }
 
-function advance() {
+function advanceRun() {
   const { step } = newestPosition();
   endPremise();
-  if (!button()) {
+  if (!playButton()) {
     endPlay(); // it is another page
   } else if (pendingRequest()) {
-    onArrival = () => wait(0);
+    onArrival = () => advanceAfter(0);
   } else if (isFinished()) {
-    finish();
+    finishPlay();
   } else {
-    show(Math.min(stepPast(step, 1, skips()), lastStep()), false);
+    playFrame(Math.min(adjacentStep(step, 1, skippedSteps()), lastStep()), false);
   }
 }
 
 /** Reports whether the step that is shown is the one at which Play was to stop. */
 function isFinished() {
   const { step, length } = newestPosition();
-  if (step >= Math.min(goal || length, length)) return true;
-  if (goal || step === 0) return false;
+  if (step >= Math.min(goalStep || length, length)) return true;
+  if (goalStep || step === 0) return false;
   return !!document.querySelector("#view .lines .at-violation");
 }
 
 /** Stops, and gives the keyboard to the button that goes on with the story. */
-function finish() {
-  pause();
-  if (hasWayOn()) return; // that button is Play
+function finishPlay() {
+  pausePlaying();
+  if (hasContinuation()) return; // that button is Play
   const sequel = document.querySelector(".sequel");
   const focus = document.activeElement;
   if (sequel instanceof HTMLElement && (focus === document.body || focus?.closest("#schedule"))) {
@@ -271,14 +293,14 @@ function finish() {
 }
 
 /** Is called when a page has been morphed in. */
-export function arrived() {
+export function syncRunPlayer() {
   restoreSpeed();
-  noteReadersPlace();
-  showState();
+  recordReadersPlace();
+  showPlayerState();
   if (isPassing()) showPassing(skipsKnown && skipsKeyEvent());
   if (pendingRequest()) return;
   delete root.dataset.watch; // theme.js has hidden the end of the run
-  if (askedAt) lag = performance.now() - askedAt;
+  if (askedAt) stepDelay = performance.now() - askedAt;
   askedAt = 0;
   const due = onArrival;
   onArrival = null;
@@ -287,8 +309,8 @@ export function arrived() {
 
 /** Stops and forgets the goal. The caller is about to show another page. */
 export function endPlay() {
-  goal = 0;
+  goalStep = 0;
   skipsKnown = false;
-  noteReadersPlace();
-  stop();
+  recordReadersPlace();
+  stopPlaying();
 }

@@ -3,13 +3,13 @@
 const slack = 4; // pixels that the pointer may move within a click
 
 /** Where the mouse went down on a row. @type {{x: number, y: number} | null} */
-let from = null;
+let pressedAt = null;
 
 addEventListener(
   "mousedown",
   ({ target, x, y }) => {
     const row = target instanceof Element && target.closest(".beat");
-    from = row ? { x, y } : null;
+    pressedAt = row ? { x, y } : null;
     if (!(row instanceof HTMLElement)) return;
     row.draggable = false;
     row.style.userSelect = "text";
@@ -23,8 +23,11 @@ addEventListener(
   "click",
   (e) => {
     const hasSelected =
-      from && e.detail && Math.hypot(e.x - from.x, e.y - from.y) > slack && getSelection()?.isCollapsed === false;
-    from = null;
+      pressedAt &&
+      e.detail &&
+      Math.hypot(e.x - pressedAt.x, e.y - pressedAt.y) > slack &&
+      getSelection()?.isCollapsed === false;
+    pressedAt = null;
     if (!hasSelected) return;
     e.preventDefault();
     e.stopPropagation();

@@ -21,17 +21,17 @@ const withoutStep = (address) =>
 /**
  * Plays the way of a pressed link, if it has one.
  * @param {HTMLElement} link
- * @param {string} harm the address to which it leads
+ * @param {string} failureAddress the address to which it leads
  * @returns {boolean} whether it has dealt with the press
  */
-export function showWay(link, harm) {
+export function playLinkedWay(link, failureAddress) {
   const { playsFrom, playsTo, opening } = link.dataset;
   if (!playsFrom || !playsTo) return false;
-  const way = withoutStep(harm);
+  const way = withoutStep(failureAddress);
   const plays = +playsTo > +playsFrom && allowsMotion();
-  const url = plays ? withStep(harm, +playsFrom) + (harm.match(droppedNote) ?? "") : harm;
+  const url = plays ? withStep(failureAddress, +playsFrom) + (failureAddress.match(droppedNote) ?? "") : failureAddress;
   navigate({ url, kind: "page", history: "push" });
-  detour = { back: shownPage().run, way, start: harm, opening };
+  detour = { back: shownPage().run, way, start: failureAddress, opening };
   if (plays) playTo(+playsTo, opening, "unseen" in link.dataset);
   return true;
 }

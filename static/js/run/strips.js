@@ -1,9 +1,9 @@
 // Dragging along the strips of a moved event, and the arrow keys. Both only choose among the links of the moments.
-import { click } from "../base/locate.js";
+import { clickControl } from "../base/locate.js";
 import { pendingRequest } from "../navigation/navigation.js";
 
 /** @type {Element | null} The strip on which the pointer went down. */
-let dragged = null;
+let draggedStrip = null;
 
 /** @param {Element | null | undefined} strip */
 const momentsOf = (strip) => [...(strip?.querySelectorAll("[data-moment]") ?? [])];
@@ -25,8 +25,8 @@ function currentMoment() {
 }
 
 /** @param {Element | undefined} link */
-export function choose(link) {
-  if (link && hrefOf(link) !== hrefOf(currentMoment())) click(link);
+export function chooseMoment(link) {
+  if (link && hrefOf(link) !== hrefOf(currentMoment())) clickControl(link);
 }
 
 /**
@@ -48,7 +48,7 @@ export function momentAt(strip, x) {
  * @param {Element | null | undefined} strip
  * @param {number} x
  */
-export function blockAt(strip, x) {
+export function blockedLinkAt(strip, x) {
   if (!strip) return undefined;
   const bounds = strip.getBoundingClientRect();
   const within = Math.max(bounds.left + 1, Math.min(x, bounds.right - 1));
@@ -68,13 +68,15 @@ export function moveByKey(key) {
   const strip = current.closest(".moments");
   if (key === "ArrowUp" || key === "ArrowDown") {
     const { left, width } = current.getBoundingClientRect();
-    choose(momentAt(key === "ArrowUp" ? strip?.previousElementSibling : strip?.nextElementSibling, left + width / 2));
+    chooseMoment(
+      momentAt(key === "ArrowUp" ? strip?.previousElementSibling : strip?.nextElementSibling, left + width / 2),
+    );
     return;
   }
   const ahead = key === "ArrowLeft" ? momentsOf(strip).reverse() : momentsOf(strip);
   const next = ahead.slice(ahead.indexOf(current)).find((link) => hrefOf(link) !== hrefOf(current));
   const block = strip?.querySelector("[data-blocked]:focus");
-  if (next && !block) choose(next);
+  if (next && !block) chooseMoment(next);
   else focusNeighbour(block ?? current, key === "ArrowLeft" ? -1 : 1);
 }
 
@@ -89,8 +91,8 @@ function focusNeighbour(link, direction) {
 }
 
 addEventListener("pointerdown", ({ target, button }) => {
-  dragged =
+  draggedStrip =
     !button && target instanceof Element && !target.closest("[data-blocked]") ? target.closest(".moments") : null;
 });
-addEventListener("pointermove", ({ buttons, clientX }) => buttons && choose(momentAt(dragged, clientX)));
-addEventListener("dragstart", (event) => dragged && event.preventDefault());
+addEventListener("pointermove", ({ buttons, clientX }) => buttons && chooseMoment(momentAt(draggedStrip, clientX)));
+addEventListener("dragstart", (event) => draggedStrip && event.preventDefault());

@@ -4,15 +4,15 @@ import { navigate, pendingRequest } from "../navigation/navigation.js";
 import { view } from "../base/page.js";
 
 /** Returns the address to which the way on leads, if there is one. A page that is being replaced has none. */
-function wayOn() {
+function continuationAddress() {
   const kind = pendingRequest()?.kind ?? "redraw";
   return kind === "redraw" ? view()?.dataset.wayOn : undefined;
 }
 
-export const hasWayOn = () => wayOn() !== undefined;
+export const hasContinuation = () => continuationAddress() !== undefined;
 
 /** Takes the way on, if there is one. */
-export function takeWayOn() {
-  const url = wayOn();
+export function takeContinuation() {
+  const url = continuationAddress();
   if (url) navigate({ url, kind: "page", history: "push" });
 }

@@ -2,7 +2,7 @@
 // of a static site then loads itself once more, and tells the reader if that has not helped. This must
 // listen before the other files arrive, so it is no module, and comes first.
 (() => {
-  const key = "viz.reloaded";
+  const storageKey = "viz.reloaded";
   const maxReloadDelay = 2000; // milliseconds from the call of reload to the beginning of the new page
   const listening = new AbortController();
   const { signal } = listening;
@@ -10,8 +10,8 @@
   /** Reloads the page, and reports whether it does. It does not if such a reload has brought this page. */
   function reloadOnce() {
     try {
-      if (Math.abs(performance.timeOrigin - Number(sessionStorage.getItem(key))) < maxReloadDelay) return false;
-      sessionStorage.setItem(key, `${Date.now()}`);
+      if (Math.abs(performance.timeOrigin - Number(sessionStorage.getItem(storageKey))) < maxReloadDelay) return false;
+      sessionStorage.setItem(storageKey, `${Date.now()}`);
     } catch {
       return false; // without storage, the reloads might never end
     }

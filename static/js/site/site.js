@@ -16,13 +16,13 @@
   const root = document.documentElement;
   const home = root.dataset.home;
   const workers = navigator.serviceWorker;
-  const isWritten = root.dataset.site !== "engine";
+  const isPrerendered = root.dataset.site !== "engine";
   const hasOtherState = !/^(\?back=[^&]*)?$/.test(location.search); // the way back changes only a link
   const isWaiting = root.dataset.site === "written" && (root.classList.contains("entry") || hasOtherState);
   // A static host cannot forbid frames. So the engine stays out of them, unless it is to replace this page with /embed.
   const isReadOnly = top !== self && !(isWaiting && /\/embed\/?$/.test(location.pathname));
   // Each wait has a limit, in milliseconds: a stopped worker or a stalled host reports no error.
-  const keepAlive = 20000; // browsers stop a worker that is idle for 30 seconds
+  const keepAliveInterval = 20000; // browsers stop a worker that is idle for 30 seconds
   const maxSilence = 30000; // of the worker, the cache, or a download
   const maxUpdateCheck = 3000; // after which the installed version is used
   const maxFirstReload = 10000; // doubles with each reload
@@ -47,7 +47,7 @@
     stuck: "The engine is ready, but this page does not open. The site may be in the middle of an update.",
   };
   if (isWaiting) root.dataset.waiting = "page";
-  if (isWritten && location.pathname !== home) {
+  if (isPrerendered && location.pathname !== home) {
     // hosts add a slash to the name of a folder
     history.replaceState(
       history.state,
@@ -58,10 +58,10 @@
   if (!isWaiting && history.state?.reloads) history.replaceState(null, "");
 
   /** An error whose message is for the reader, and that another attempt will not cure. */
-  class Problem extends Error {}
+  class PermanentError extends Error {}
 
   /** The error of a wait that has reached its limit. */
-  class Silence extends Error {}
+  class TimeoutError extends Error {}
 
   /**
    * Returns the result of a promise, or rejects after maxSilence.
@@ -69,26 +69,26 @@
    * @param {Promise<T>} promise
    * @returns {Promise<T>}
    */
-  const limited = (promise) =>
+  const withTimeout = (promise) =>
     new Promise((resolve, reject) => {
-      const silenceIsLong = () => reject(new Silence());
+      const silenceIsLong = () => reject(new TimeoutError());
       const timer = setTimeout(silenceIsLong, maxSilence);
       promise.then(resolve, reject).finally(() => clearTimeout(timer));
     });
 
-  const shown = { sentence: sentences.loading, hasFailed: false, loaded: 0, total: 0 };
+  const notice = { sentence: sentences.loading, hasFailed: false, loaded: 0, total: 0 };
 
   /** What Share owes the reader until the engine is ready: "file", "text" or "". */
-  let owed = "";
+  let pendingShare = "";
 
   function loadingSentence() {
-    if (owed === "file") return sentences.file;
+    if (pendingShare === "file") return sentences.file;
     return root.dataset.waiting === "press" ? sentences.kept : sentences.loading;
   }
 
-  /** @param {Partial<typeof shown>} change */
-  function show(change) {
-    const { sentence, hasFailed, loaded, total } = Object.assign(shown, change);
+  /** @param {Partial<typeof notice>} change */
+  function showNotice(change) {
+    const { sentence, hasFailed, loaded, total } = Object.assign(notice, change);
     const box = document.getElementById("loading");
     const link = box?.querySelector("a");
     const says = box?.querySelector("p");
@@ -114,13 +114,13 @@
     const chunks = [];
     try {
       const reader = (
-        await limited(fetch(home + path, { cache: "no-store", signal: control.signal }))
+        await withTimeout(fetch(home + path, { cache: "no-store", signal: control.signal }))
       ).body?.getReader();
       while (reader) {
-        const { value } = await limited(reader.read());
+        const { value } = await withTimeout(reader.read());
         if (!value) break;
         chunks.push(value);
-        show({ loaded: shown.loaded + value.length });
+        showNotice({ loaded: notice.loaded + value.length });
       }
     } finally {
       control.abort();
@@ -138,42 +138,45 @@
    * @returns {Promise<EngineStatus>}
    */
   const askWorker = () =>
-    limited(fetch(`${home}ws?status=${encodeURIComponent(location.href)}`).then((answer) => answer.json()));
+    withTimeout(fetch(`${home}ws?status=${encodeURIComponent(location.href)}`).then((answer) => answer.json()));
 
   /**
    * Reports whether the worker has the page of an address, which then needs no engine.
    * @param {string} url
    */
-  const isLinked = async (url) => (await limited(fetch(`${home}ws?linked=${encodeURIComponent(url)}`))).status === 200;
+  const hasPrerenderedPage = async (url) =>
+    (await withTimeout(fetch(`${home}ws?linked=${encodeURIComponent(url)}`))).status === 200;
 
   /** The attempts that have failed since something last succeeded. */
   let failures = 0;
 
   /** Downloads what is missing, and returns the build of the running engine. */
   async function completeEngine() {
-    show({ sentence: sentences.starting });
+    showNotice({ sentence: sentences.starting });
     let status = await askWorker();
     const { build } = status;
     if (status.missing.length > 0) {
-      const cache = await limited(caches.open(status.cache));
-      show({
+      const cache = await withTimeout(caches.open(status.cache));
+      showNotice({
         sentence: sentences.loading,
         total: status.bytes,
         loaded: status.missing.reduce((rest, file) => rest - file.bytes, status.bytes),
       });
       for (const file of status.missing) {
         const content = await download(file);
-        await limited(
-          cache.put(home + file.path, new Response(content)).catch(() => Promise.reject(new Problem(sentences.full))),
+        await withTimeout(
+          cache
+            .put(home + file.path, new Response(content))
+            .catch(() => Promise.reject(new PermanentError(sentences.full))),
         );
         failures = 0;
       }
-      show({ sentence: sentences.starting });
+      showNotice({ sentence: sentences.starting });
       status = await askWorker();
     }
     if (status.missing.length > 0 && status.build !== build) throw new Error("the site has been updated meanwhile");
-    if (status.missing.length > 0) throw new Problem(sentences.full);
-    if (status.failure) throw new Problem(`The engine does not start in this browser: ${status.failure}`);
+    if (status.missing.length > 0) throw new PermanentError(sentences.full);
+    if (status.failure) throw new PermanentError(`The engine does not start in this browser: ${status.failure}`);
     return status.build;
   }
 
@@ -184,7 +187,7 @@
    * Resolves when a worker has taken over, and rejects if its installation fails.
    * @param {ServiceWorker} worker
    */
-  const activated = (worker) =>
+  const waitUntilActivated = (worker) =>
     new Promise((resolve, reject) => {
       worker.addEventListener("statechange", () => {
         if (worker.state === "activated") resolve(undefined);
@@ -193,14 +196,14 @@
     });
 
   /** Finds the worker, or registers it. The page's policy accepts only a trusted address. */
-  async function register() {
+  async function registerWorker() {
     try {
       const found = await workers.getRegistration(home); // unlike register, it does not wait for a stalled update
       if (found?.active?.scriptURL === scriptURL) return found;
-      return await (isWritten ? workers.register(workerAddress) : workers.ready);
+      return await (isPrerendered ? workers.register(workerAddress) : workers.ready);
     } catch (error) {
       if (workers && error instanceof TypeError) throw error; // the script has not arrived
-      throw new Problem(top === self ? sentences.refused : sentences.framed);
+      throw new PermanentError(top === self ? sentences.refused : sentences.framed);
     }
   }
 
@@ -208,7 +211,7 @@
    * Looks for a newer worker. A waiting page waits for it, unless the host is offline or stalls.
    * @param {ServiceWorkerRegistration} registration
    */
-  async function update(registration) {
+  async function updateWorker(registration) {
     const check = registration.installing ? undefined : registration.update().catch(() => {});
     if (!isWaiting) return;
     await Promise.race([
@@ -221,20 +224,22 @@
     ]);
     const next = registration.installing ?? registration.waiting;
     if (!next) return;
-    show({ sentence: sentences.updating });
-    await limited(activated(next)).catch(() => {});
+    showNotice({ sentence: sentences.updating });
+    await withTimeout(waitUntilActivated(next)).catch(() => {});
   }
 
   /** Makes a worker control this page. */
   async function installWorker() {
-    const registration = await limited(register());
+    const registration = await withTimeout(registerWorker());
     const first = registration.installing ?? registration.waiting;
-    if (registration.active) await update(registration);
-    else if (first) await limited(activated(first));
+    if (registration.active) await updateWorker(registration);
+    else if (first) await withTimeout(waitUntilActivated(first));
     while (!isControlled()) {
       // a forced reload bypasses the worker
       registration.active?.postMessage("claim");
-      await limited(new Promise((resolve) => workers.addEventListener("controllerchange", resolve, { once: true })));
+      await withTimeout(
+        new Promise((resolve) => workers.addEventListener("controllerchange", resolve, { once: true })),
+      );
     }
   }
 
@@ -242,19 +247,19 @@
    * Loads the address again, from the worker. If the worker stops meanwhile, the browser waits forever,
    * so it is repeated. The history counts the reloads, since they may also bring this page back.
    */
-  function handOver() {
+  function reloadFromWorker() {
     const reloads = history.state?.reloads ?? 0;
     history.replaceState(reloads < maxReloads ? { reloads: reloads + 1 } : null, "");
-    if (reloads >= maxReloads) return show({ hasFailed: true, sentence: sentences.stuck });
+    if (reloads >= maxReloads) return showNotice({ hasFailed: true, sentence: sentences.stuck });
     const isFile = location.pathname.endsWith("/export"); // this page stays when the file has arrived
-    show({ sentence: isFile ? sentences.saving : sentences.opening });
+    showNotice({ sentence: isFile ? sentences.saving : sentences.opening });
     if (!isFile) setTimeout(reloadIsLate, maxFirstReload * 2 ** reloads);
     location.reload();
   }
 
   function reloadIsLate() {
     stop(); // Chromium ignores a navigation that repeats the pending one
-    handOver();
+    reloadFromWorker();
   }
 
   /** On a step page navigation.js takes this over, because it knows what is wanted and what is playing. */
@@ -266,39 +271,39 @@
   /** @param {boolean} isNewWorker the worker has changed since the page was loaded */
   async function runEngine(isNewWorker) {
     const build = await completeEngine();
-    if (isWaiting) return handOver();
-    if (build !== root.dataset.build && (isNewWorker || !isWritten)) return loadNewVersion();
+    if (isWaiting) return reloadFromWorker();
+    if (build !== root.dataset.build && (isNewWorker || !isPrerendered)) return loadNewVersion();
     root.dataset.engine = "ready";
     delete root.dataset.waiting;
-    owed = "";
+    pendingShare = "";
     dispatchEvent(new Event("engine"));
-    kept?.();
-    kept = undefined;
+    pendingAction?.();
+    pendingAction = undefined;
   }
 
   /** What the reader has asked for too early. navigation.js keeps steps itself. @type {(() => void) | undefined} */
-  let kept;
+  let pendingAction;
 
   /**
    * Says whether the newest press waits for the engine.
    * @param {boolean} waits
    * @param {() => void} [action] repeats it
    */
-  function keepPress(waits, action) {
-    kept = action;
+  function setPressWaiting(waits, action) {
+    pendingAction = action;
     if (waits) root.dataset.waiting = "press";
-    else if (owed) root.dataset.waiting = "share";
+    else if (pendingShare) root.dataset.waiting = "share";
     else delete root.dataset.waiting;
-    show({});
-    if (waits && shown.hasFailed) fail(shown.sentence);
+    showNotice({});
+    if (waits && notice.hasFailed) reportFailure(notice.sentence);
   }
 
-  function keepEarlyPresses() {
-    addEventListener("early-press", (event) => keepPress(/** @type {CustomEvent<boolean>} */ (event).detail));
+  function listenForEarlyPresses() {
+    addEventListener("early-press", (event) => setPressWaiting(/** @type {CustomEvent<boolean>} */ (event).detail));
     addEventListener("early-share", (event) => {
-      if (owed !== "file") owed = /** @type {CustomEvent<string>} */ (event).detail; // a text has its own status line
+      if (pendingShare !== "file") pendingShare = /** @type {CustomEvent<string>} */ (event).detail; // a text has its own status line
       root.dataset.waiting ??= "share";
-      show({});
+      showNotice({});
     });
     addEventListener(
       "submit",
@@ -309,15 +314,15 @@
         if (root.dataset.engine || !mustWait) return;
         event.preventDefault();
         event.stopImmediatePropagation();
-        keepPress(true, () => form.requestSubmit(event.submitter));
+        setPressWaiting(true, () => form.requestSubmit(event.submitter));
       },
       true,
     );
   }
 
   /** Says why the engine is missing, and has navigation.js drop the inputs that wait for it. @param {string} sentence */
-  function fail(sentence) {
-    show({ hasFailed: true, sentence });
+  function reportFailure(sentence) {
+    showNotice({ hasFailed: true, sentence });
     dispatchEvent(new Event("engine-failed"));
   }
 
@@ -325,13 +330,15 @@
    * Runs a task until it succeeds, or until the reader has to be asked.
    * @param {() => Promise<void>} task
    */
-  async function persist(task) {
+  async function runWithRetries(task) {
     for (failures = 0; ; ) {
       try {
         return await task();
       } catch (error) {
-        if (error instanceof Problem) return fail(error.message);
-        if (++failures >= maxAttempts) return fail(error instanceof Silence ? sentences.silent : sentences.interrupted);
+        if (error instanceof PermanentError) return reportFailure(error.message);
+        if (++failures >= maxAttempts) {
+          return reportFailure(error instanceof TimeoutError ? sentences.silent : sentences.interrupted);
+        }
         await new Promise((resolve) =>
           setTimeout(
             function attemptIsDue() {
@@ -345,18 +352,18 @@
   }
 
   /** The tasks under way, which take turns. */
-  let work = Promise.resolve();
+  let taskQueue = Promise.resolve();
 
   /** @param {() => Promise<void>} task */
-  function enqueue(task) {
-    work = work.then(() => persist(task));
+  function enqueueTask(task) {
+    taskQueue = taskQueue.then(() => runWithRetries(task));
   }
 
-  const start = () =>
-    enqueue(async () => {
-      show({ hasFailed: false, sentence: sentences.loading });
+  const startEngine = () =>
+    enqueueTask(async () => {
+      showNotice({ hasFailed: false, sentence: sentences.loading });
       await installWorker();
-      if (isWaiting && !history.state?.reloads && (await isLinked(location.href))) return handOver();
+      if (isWaiting && !history.state?.reloads && (await hasPrerenderedPage(location.href))) return reloadFromWorker();
       if (!isWaiting) {
         root.dataset.worker = "ready";
         dispatchEvent(new Event("worker"));
@@ -365,36 +372,36 @@
     });
 
   /** Keeps the engine running. With an update on its way it does not: that waits until the old worker is idle. */
-  async function stayAwake() {
+  async function keepWorkerAwake() {
     if (isWaiting || document.hidden || !isControlled()) return;
     const registration = await workers.getRegistration(home);
-    if (!registration?.installing && !registration?.waiting) enqueue(() => runEngine(false));
+    if (!registration?.installing && !registration?.waiting) enqueueTask(() => runEngine(false));
   }
 
   /** @type {{createPolicy(name: string, rules: object): {createScriptURL(address: string): string}} | undefined} */
   const policies = Reflect.get(self, "trustedTypes");
   const address = `${home}worker.js`;
   const workerAddress =
-    isWritten && policies
+    isPrerendered && policies
       ? policies.createPolicy("viz-worker", { createScriptURL: () => address }).createScriptURL(address)
       : address;
 
-  if (isWritten && !isWaiting) keepEarlyPresses();
+  if (isPrerendered && !isWaiting) listenForEarlyPresses();
   if (isReadOnly) {
     addEventListener("DOMContentLoaded", () => {
-      show({ hasFailed: true, sentence: sentences.readOnly });
+      showNotice({ hasFailed: true, sentence: sentences.readOnly });
       document.querySelector("#loading button")?.remove();
     });
     return;
   }
   addEventListener("DOMContentLoaded", () => {
-    show({});
-    document.querySelector("#loading button")?.addEventListener("click", start);
+    showNotice({});
+    document.querySelector("#loading button")?.addEventListener("click", startEngine);
   });
-  addEventListener("online", () => shown.hasFailed && start());
-  start();
+  addEventListener("online", () => notice.hasFailed && startEngine());
+  startEngine();
   if (!workers) return;
-  workers.addEventListener("controllerchange", () => isWaiting || enqueue(() => runEngine(true)));
-  addEventListener("visibilitychange", stayAwake);
-  setInterval(stayAwake, keepAlive);
+  workers.addEventListener("controllerchange", () => isWaiting || enqueueTask(() => runEngine(true)));
+  addEventListener("visibilitychange", keepWorkerAwake);
+  setInterval(keepWorkerAwake, keepAliveInterval);
 })();

@@ -5,42 +5,42 @@ import {
   cacheAssets,
   download,
   downloadAsset,
-  downloads,
+  downloadCacheName,
   install,
   maxAssetTime,
-  Missing,
+  MissingPartsError,
   readAsset,
   readParts,
 } from "./workercache.js";
-import { engine, handle, isEngineReady } from "./workerengine.js";
-import { fileID, reopen, upload } from "./workerfiles.js";
-import { isLinked, linkedPage, prerenderedPage, waitingPage, writtenPage } from "./workerpages.js";
+import { ensureEngine, askEngine, isEngineReady } from "./workerengine.js";
+import { fileIDPattern, reopenFiles, openUpload } from "./workerfiles.js";
+import { isPrerenderedLink, linkedPage, prerenderedPage, waitingPage, writtenPage } from "./workerpages.js";
 import { home, isOwnRoute, pathOf, scope, site } from "./workerscope.js";
 
 /** @import { WorkerEvent } from "./workerscope.js" */
 
 /** The latest request of each page for the searches behind its endings. @type {Map<string, AbortController>} */
-const unfinished = new Map();
+const endingRequests = new Map();
 
 /** The paths to which a form was posted, as when the reader starts a search on Check. Their written pages lack its result. */
-const searched = new Set();
+const postedPaths = new Set();
 
 /**
  * Returns the EngineStatus of site.js for an address. If nothing is missing, the engine then runs.
  * @param {string} url
  */
 async function statusOf(url) {
-  const trace = site.traces[url.match(fileID)?.[0] ?? ""];
+  const trace = site.traces[url.match(fileIDPattern)?.[0] ?? ""];
   const traces = trace ? [trace] : [];
-  const errors = (await Promise.allSettled([engine(), readParts(traces)])).flatMap((result) =>
+  const errors = (await Promise.allSettled([ensureEngine(), readParts(traces)])).flatMap((result) =>
     result.status === "rejected" ? [result.reason] : [],
   );
   return {
     build: site.build,
-    cache: downloads,
+    cache: downloadCacheName,
     bytes: [...site.engine, ...traces].reduce((sum, part) => sum + part.bytes, 0),
-    missing: errors.flatMap((error) => (error instanceof Missing ? error.parts : [])),
-    failure: errors.find((error) => !(error instanceof Missing))?.toString(),
+    missing: errors.flatMap((error) => (error instanceof MissingPartsError ? error.parts : [])),
+    failure: errors.find((error) => !(error instanceof MissingPartsError))?.toString(),
   };
 }
 
@@ -55,14 +55,14 @@ const isOutdated = () =>
  * @param {WorkerEvent} event
  * @param {string} path
  */
-async function render({ request, clientId }, path) {
+async function renderWithEngine({ request, clientId }, path) {
   const control = new AbortController();
   if (path.endsWith("/ending")) {
-    unfinished.get(clientId)?.abort(); // not every browser tells the worker that a page has lost interest
-    unfinished.set(clientId, control);
+    endingRequests.get(clientId)?.abort(); // not every browser tells the worker that a page has lost interest
+    endingRequests.set(clientId, control);
   }
-  const answer = await handle(request, control);
-  return answer.status >= 400 && (await reopen(request.url)) ? handle(request, control) : answer;
+  const answer = await askEngine(request, control);
+  return answer.status >= 400 && (await reopenFiles(request.url)) ? askEngine(request, control) : answer;
 }
 
 /**
@@ -71,16 +71,16 @@ async function render({ request, clientId }, path) {
  * @param {WorkerEvent} event
  * @param {string} path
  */
-async function navigate(event, path) {
+async function answerNavigation(event, path) {
   const { url } = event.request;
-  const mayHaveNewResults = isEngineReady() && searched.has(path);
+  const mayHaveNewResults = isEngineReady() && postedPaths.has(path);
   const written = mayHaveNewResults ? undefined : ((await writtenPage(url)) ?? (await linkedPage(url)));
   if (written) return written;
   if (!isEngineReady() && !path.endsWith("/export")) {
     const early = await waitingPage(path).catch(() => undefined);
     if (early) return early;
   }
-  const answer = await render(event, path).catch(() => undefined); // the waiting page learns the reason
+  const answer = await renderWithEngine(event, path).catch(() => undefined); // the waiting page learns the reason
   return !answer || (answer.status >= 400 && (await isOutdated())) ? waitingPage(path) : answer;
 }
 
@@ -89,11 +89,11 @@ async function navigate(event, path) {
  * @param {WorkerEvent} event
  * @param {string} path
  */
-async function route(event, path) {
+async function answerRoute(event, path) {
   const { request } = event;
   const { search, searchParams } = new URL(request.url);
   if (path === "ws" && searchParams.has("linked")) {
-    return new Response(null, { status: isLinked(searchParams.get("linked") ?? "") ? 200 : 204 });
+    return new Response(null, { status: isPrerenderedLink(searchParams.get("linked") ?? "") ? 200 : 204 });
   }
   if (path === "ws" && searchParams.has("status")) {
     const status = await statusOf(searchParams.get("status") ?? "");
@@ -102,13 +102,13 @@ async function route(event, path) {
   }
   if (path === "ws") return prerenderedPage(searchParams.get("page") ?? "");
   if (path.endsWith("/")) return Response.redirect(home + path.slice(0, -1) + search);
-  if (request.method === "POST") searched.add(path);
-  if (request.method === "POST") return path === "import" ? upload(request) : handle(request);
-  return request.mode === "navigate" ? navigate(event, path) : render(event, path);
+  if (request.method === "POST") postedPaths.add(path);
+  if (request.method === "POST") return path === "import" ? openUpload(request) : askEngine(request);
+  return request.mode === "navigate" ? answerNavigation(event, path) : renderWithEngine(event, path);
 }
 
 /** @param {unknown} error */
-const failure = (error) =>
+const errorResponse = (error) =>
   new Response(`This page cannot be shown: ${error}. Check the connection, and reload it.`, {
     status: 503,
     headers: { "X-Build": site.build },
@@ -124,11 +124,11 @@ scope.addEventListener("fetch", (event) => {
   if (site.assets.includes(path)) {
     event.respondWith(readAsset(home + path, () => downloadAsset(path, maxAssetTime)));
   } else if (isOwnRoute(request.url)) {
-    event.respondWith(route(event, path).catch(failure));
+    event.respondWith(answerRoute(event, path).catch(errorResponse));
   } else if (request.mode === "navigate" && request.method === "GET") {
     // the folder may have other pages, too
     event.respondWith(
-      fetch(request).then((answer) => (answer.status === 404 ? handle(request).catch(() => answer) : answer)),
+      fetch(request).then((answer) => (answer.status === 404 ? askEngine(request).catch(() => answer) : answer)),
     );
   }
 });

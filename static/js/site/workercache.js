@@ -4,9 +4,9 @@ import { home, isOwnRoute, scope, site } from "./workerscope.js";
 /** @import { Part } from "./workerscope.js" */
 
 // The names of the caches. Downloads outlast a version, because the next one may have the same.
-const versions = `viz ${home} build `;
-export const version = versions + site.build;
-export const downloads = `viz ${home} downloads`;
+const buildCachePrefix = `viz ${home} build `;
+export const buildCacheName = buildCachePrefix + site.build;
+export const downloadCacheName = `viz ${home} downloads`;
 
 // Milliseconds. A stalled host reports no error.
 export const maxDownloadTime = 10000;
@@ -21,7 +21,7 @@ export async function download(path) {
 }
 
 /** An error about parts that a page has to download first. */
-export class Missing extends Error {
+export class MissingPartsError extends Error {
   /** @param {Part[]} parts */
   constructor(parts) {
     super("a download is not complete");
@@ -40,7 +40,7 @@ async function hashOf(content) {
  * @param {Part} part
  */
 async function readPart({ path, hash }) {
-  const cache = await caches.open(downloads);
+  const cache = await caches.open(downloadCacheName);
   const content = await cache
     .match(home + path)
     .then((copy) => copy?.arrayBuffer())
@@ -57,7 +57,7 @@ async function readPart({ path, hash }) {
 export async function readParts(parts) {
   const contents = await Promise.all(parts.map(readPart));
   const missing = parts.filter((_, i) => !contents[i]);
-  if (missing.length > 0) throw new Missing(missing);
+  if (missing.length > 0) throw new MissingPartsError(missing);
   return new Blob(/** @type {ArrayBuffer[]} */ (contents));
 }
 
@@ -80,7 +80,7 @@ export async function downloadAsset(path, maxTime) {
 
 /** Caches the scripts and style sheets that no page has needed yet, so that all pages work offline. */
 export async function cacheAssets() {
-  const cache = await caches.open(version);
+  const cache = await caches.open(buildCacheName);
   const cached = new Set((await cache.keys()).map((request) => request.url));
   const missing = site.assets.filter((path) => !cached.has(home + path));
   await Promise.all(
@@ -100,7 +100,7 @@ export async function cacheAssets() {
  * @param {() => Promise<Response>} get downloads it
  */
 export async function readAsset(url, get) {
-  const cache = await caches.open(version);
+  const cache = await caches.open(buildCacheName);
   const cached = await cache.match(url);
   if (cached) return cached;
   const answer = await get();
@@ -115,10 +115,10 @@ export async function install() {
 }
 
 export async function activate() {
-  const old = (await caches.keys()).filter((name) => name.startsWith(versions) && name !== version);
-  const replacesRelease04 = old.length > 0 && !(await caches.has(downloads));
+  const old = (await caches.keys()).filter((name) => name.startsWith(buildCachePrefix) && name !== buildCacheName);
+  const replacesRelease04 = old.length > 0 && !(await caches.has(downloadCacheName));
   for (const name of old) await caches.delete(name);
-  const cache = await caches.open(downloads);
+  const cache = await caches.open(downloadCacheName);
   const needed = new Set([...site.engine, ...Object.values(site.traces)].map((part) => home + part.path));
   for (const request of await cache.keys()) if (!needed.has(request.url)) await cache.delete(request);
   await scope.clients.claim();

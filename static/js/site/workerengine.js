@@ -6,7 +6,7 @@ import { scope, site } from "./workerscope.js";
 /** @typedef {{serve: Handler, exit: AbortSignal}} Engine The signal aborts when the program has ended. */
 
 /** @type {Promise<Engine> | undefined} */
-let running;
+let runningEngine;
 let hasStarted = false;
 
 /** Reports whether the engine answers at once. */
@@ -22,8 +22,8 @@ async function instantiate(go) {
 }
 
 /** Returns the engine. It starts one at first, and after a crash. */
-export function engine() {
-  running ??= new Promise((resolve, reject) => {
+export function ensureEngine() {
+  runningEngine ??= new Promise((resolve, reject) => {
     const go = new scope.Go();
     const exit = new AbortController();
     go.argv = ["viz", site.base, site.build];
@@ -38,13 +38,13 @@ export function engine() {
         (error) => error,
       )
       .then((error) => {
-        running = undefined;
+        runningEngine = undefined;
         hasStarted = false;
         exit.abort(error);
         reject(error);
       });
   });
-  return running;
+  return runningEngine;
 }
 
 /**
@@ -53,9 +53,9 @@ export function engine() {
  * @param {AbortController} control ends the request
  * @returns {Promise<Response>}
  */
-export async function handle(request, control = new AbortController()) {
+export async function askEngine(request, control = new AbortController()) {
   const body = new Uint8Array(request.method === "POST" ? await request.arrayBuffer() : new ArrayBuffer(0));
-  const { serve, exit } = await engine();
+  const { serve, exit } = await ensureEngine();
   return new Promise((resolve, reject) => {
     /** @type {ReadableStreamDefaultController | undefined} */
     let out;

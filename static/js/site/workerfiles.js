@@ -1,23 +1,23 @@
 // Keeps the files that a reader has opened on a static site, and gives them and the published traces to the engine.
 import { readParts } from "./workercache.js";
-import { handle } from "./workerengine.js";
+import { askEngine } from "./workerengine.js";
 import { home, site } from "./workerscope.js";
 
 /** The name of the cache. */
-export const uploads = `viz ${home} uploads`;
-export const fileID = /file-[0-9a-f]{20}/;
+export const uploadCacheName = `viz ${home} uploads`;
+export const fileIDPattern = /file-[0-9a-f]{20}/;
 const maxUploads = 20;
 
 /**
  * Opens a reader's files, and keeps their form: the engine forgets them when the worker stops.
  * @param {Request} request
  */
-export async function upload(request) {
+export async function openUpload(request) {
   const form = await request.clone().arrayBuffer();
-  const answer = await handle(request);
-  const id = answer.headers.get("Location")?.match(fileID)?.[0];
+  const answer = await askEngine(request);
+  const id = answer.headers.get("Location")?.match(fileIDPattern)?.[0];
   if (!id) return answer;
-  const cache = await caches.open(uploads);
+  const cache = await caches.open(uploadCacheName);
   const headers = { "Content-Type": request.headers.get("Content-Type") ?? "" };
   await cache.put(home + id, new Response(form, { headers })).catch(console.warn); // without room, the run lasts as long as the worker
   for (const old of (await cache.keys()).slice(0, -maxUploads)) await cache.delete(old);
@@ -33,7 +33,9 @@ async function openStored(id, form) {
   if (!form) return false;
   const headers = { "Content-Type": form.headers.get("Content-Type") ?? site.traceType };
   return (
-    await handle(new Request(`${home}files?stored=${id}`, { method: "POST", headers, body: await form.arrayBuffer() }))
+    await askEngine(
+      new Request(`${home}files?stored=${id}`, { method: "POST", headers, body: await form.arrayBuffer() }),
+    )
   ).ok;
 }
 
@@ -41,14 +43,14 @@ async function openStored(id, form) {
  * Gives the engine the published or uploaded files that an address names, and reports whether it could.
  * @param {string} url
  */
-export async function reopen(url) {
-  const id = url.match(fileID)?.[0];
+export async function reopenFiles(url) {
+  const id = url.match(fileIDPattern)?.[0];
   if (!id) return false;
   if (site.traces[id]) {
     if (await openStored(id, new Response(await readParts([site.traces[id]])))) return true;
     throw new Error("the engine has not opened a published trace"); // it may be busy, and "not found" would be wrong
   }
-  const cache = await caches.open(uploads);
+  const cache = await caches.open(uploadCacheName);
   const own = await cache.match(home + id);
   if (own) return openStored(id, own);
   // An earlier release may have given this ID to files that were opened here under another one.

@@ -1,6 +1,6 @@
 // The pages that the service worker can give without the engine, because viz site has written them.
-import { download, maxDownloadTime, readAsset, version } from "./workercache.js";
-import { fileID, uploads } from "./workerfiles.js";
+import { download, maxDownloadTime, readAsset, buildCacheName } from "./workercache.js";
+import { fileIDPattern, uploadCacheName } from "./workerfiles.js";
 import { home, pathOf, site } from "./workerscope.js";
 
 /** @param {string} url */
@@ -10,7 +10,7 @@ const linkOf = (url) => url.slice(home.length - 1).split("#")[0];
  * Reports whether the page of an address needs no engine, although its query counts.
  * @param {string} url
  */
-export function isLinked(url) {
+export function isPrerenderedLink(url) {
   if (!url.startsWith(home)) return false;
   const link = linkOf(url);
   const canonical = site.redirects[link];
@@ -31,12 +31,12 @@ const asPage = (file, headers) =>
  * @param {string} path
  */
 export async function waitingPage(path) {
-  const id = path.match(fileID)?.[0];
-  const isPrivate = id && (await caches.match(home + id, { cacheName: uploads })); // the host must not learn of it
+  const id = path.match(fileIDPattern)?.[0];
+  const isPrivate = id && (await caches.match(home + id, { cacheName: uploadCacheName })); // the host must not learn of it
   const file = isPrivate ? undefined : await download(path && `${path}/`).catch(() => undefined);
   return asPage(
     file ??
-      (await (await caches.match(`${home}404.html`, { cacheName: version }))?.blob()) ??
+      (await (await caches.match(`${home}404.html`, { cacheName: buildCacheName }))?.blob()) ??
       (await download("404.html")),
   );
 }
@@ -46,7 +46,7 @@ export async function waitingPage(path) {
  * @param {string} url
  */
 export async function linkedPage(url) {
-  if (!isLinked(url)) return undefined;
+  if (!isPrerenderedLink(url)) return undefined;
   const link = linkOf(url);
   const canonical = site.redirects[link];
   if (canonical) return Response.redirect(home + canonical.slice(1));
@@ -58,7 +58,7 @@ export async function linkedPage(url) {
     });
   } catch {
     // the host has another version or is away, or the checksum is wrong
-    await (await caches.open(version)).delete(address);
+    await (await caches.open(buildCacheName)).delete(address);
     return undefined;
   }
 }

@@ -4,57 +4,57 @@ import { updateBookmark } from "./bookmark.js";
 import { headlineTime, showPassing } from "../play/caption.js";
 import { rememberProgress, resumedAddress } from "./experiment.js";
 import { carryOver, takeFragment } from "../navigation/history.js";
-import { navigate, redraw, withdraw } from "../navigation/navigation.js";
+import { navigate, redraw, withdrawInputs } from "../navigation/navigation.js";
 import { root } from "../base/page.js";
 import {
   allowsMotion,
-  attach,
-  chapterPace,
+  attachToPlayer,
+  chapterStepTime,
   isPassing,
   prepareStep,
-  start,
-  stop,
-  toggle,
-  wait,
+  startPlaying,
+  stopPlaying,
+  togglePlaying,
+  advanceAfter,
 } from "../play/player.js";
-import { awaitsEngine, isPlaceholder } from "../navigation/prerendered.js";
-import { rests, stepsIn } from "../base/timeline.js";
+import { isEngineLoading, isPlaceholder } from "../navigation/prerendered.js";
+import { stepTimes, parseSteps } from "../base/timeline.js";
 
 /** @type {{ step: number, last: number, end: string, pace: number } | null} */
-let way = null;
-let takesBack = false; // the press may remove the control that has the keyboard
+let playedWay = null;
+let isUndoPress = false; // the press may remove the control that has the keyboard
 
-const button = () => document.getElementById("replay");
+const playButton = () => document.getElementById("replay");
 
 /** Returns the data of the experiment while one of its cells plays. Such a cell is timed like a run on Run. */
 const playingCell = () =>
   /** @type {HTMLElement | null} */ (document.querySelector("#experiment[data-rests]"))?.dataset;
 
 /** @param {number} step of that cell */
-const isRest = (step) => stepsIn(playingCell()?.rests).includes(step);
+const isRestStep = (step) => parseSteps(playingCell()?.rests).includes(step);
 
 /** @type {import("../play/player.js").Steps} */
-const chapter = {
-  button,
-  isAtEnd: () => !button()?.matches(".on-way"),
-  play: () => playWay(button()?.dataset ?? {}, "replace"),
+const chapterSteps = {
+  button: playButton,
+  isAtEnd: () => !playButton()?.matches(".on-way"),
+  play: () => playWay(playButton()?.dataset ?? {}, "replace"),
   jump() {
-    const { nextKeyEvent, last, end = "" } = button()?.dataset ?? {};
+    const { nextKeyEvent, last, end = "" } = playButton()?.dataset ?? {};
     navigate({
-      url: addressOf({ step: Number(nextKeyEvent), last: Number(last), end }),
+      url: wayAddressOf({ step: Number(nextKeyEvent), last: Number(last), end }),
       kind: "page",
       history: "replace",
     });
   },
-  advance,
+  advance: requestDueStep,
   press() {}, // the button is a link, which controls.js queues like any other
-  withdraw: () => withdraw(button()),
+  withdraw: () => withdrawInputs(playButton()),
   stopped() {
-    way = null;
+    playedWay = null;
   },
   paused: (wasPassing) => wasPassing && redraw(), // a routine step lacks its words
 };
-attach(chapter);
+attachToPlayer(chapterSteps);
 
 /**
  * Handles a press on a control of a chapter, and reports whether it has.
@@ -62,8 +62,8 @@ attach(chapter);
  * @param {HTMLElement} control
  * @param {string} url where the control leads without a script
  */
-export function play(control, url) {
-  takesBack = !!control.closest(".undo");
+export function handleChapterPress(control, url) {
+  isUndoPress = !!control.closest(".undo");
   const resumed = control.dataset.plainLink ? "" : resumedAddress(url); // a bookmark has its grid already
   if (resumed) {
     navigate({ url: resumed, kind: "page", history: "push" });
@@ -86,12 +86,12 @@ export function play(control, url) {
     return true;
   }
   const hasWay = "first" in control.dataset;
-  if (control === button()) {
-    if (hasWay) toggle(chapter);
+  if (control === playButton()) {
+    if (hasWay) togglePlaying(chapterSteps);
     else navigate({ url, kind: "page", history: "replace" }); // only one step is left
     return true;
   }
-  const plays = hasWay && !awaitsEngine() && allowsMotion();
+  const plays = hasWay && !isEngineLoading() && allowsMotion();
   const isMark = control.matches(".predict"); // it outlasts the browser's Back, so it needs no entry in the history
   if (plays) playWay(control.dataset, isMark ? "replace" : "push");
   else if (isMark) navigate({ url, kind: "page", history: "replace" });
@@ -104,22 +104,24 @@ export function play(control, url) {
  * @param {"push" | "replace"} history
  */
 function playWay({ first, last, end = "" }, history) {
-  const begun = { step: Number(first), last: Number(last), end, pace: chapterPace(Number(last) - Number(first)) };
-  navigate({ url: addressOf(begun), kind: "page", history }); // that ends any playback
-  start(chapter);
+  const begun = { step: Number(first), last: Number(last), end, pace: chapterStepTime(Number(last) - Number(first)) };
+  navigate({ url: wayAddressOf(begun), kind: "page", history }); // that ends any playback
+  startPlaying(chapterSteps);
   prepareStep(begun.pace);
-  way = begun;
+  playedWay = begun;
 }
 
 /** @param {{step: number, last: number, end: string}} way */
-const addressOf = ({ step, last, end }) => (step < last ? `${end}${end.includes("?") ? "&" : "?"}k=${step}` : end);
+const wayAddressOf = ({ step, last, end }) => (step < last ? `${end}${end.includes("?") ? "&" : "?"}k=${step}` : end);
 
 /** Asks for the step that is due. */
-function advance() {
-  if (!way) return;
-  if (playingCell()) prepareStep(isRest(way.step) ? rests.key : rests.routine, !isRest(way.step));
-  navigate({ url: addressOf(way), kind: "playback", history: "replace" });
-  if (way.step === way.last) stop();
+function requestDueStep() {
+  if (!playedWay) return;
+  if (playingCell()) {
+    prepareStep(isRestStep(playedWay.step) ? stepTimes.key : stepTimes.routine, !isRestStep(playedWay.step));
+  }
+  navigate({ url: wayAddressOf(playedWay), kind: "playback", history: "replace" });
+  if (playedWay.step === playedWay.last) stopPlaying();
 }
 
 /** Loads the script that only a chapter's text needs. Without it the text is still whole. */
@@ -131,27 +133,27 @@ rememberProgress();
 updateBookmark();
 
 /** Is called when a page has arrived. The next step waits for it, so a slow network loses none. */
-export function played() {
+export function syncChapterPlayer() {
   loadMentions();
   rememberProgress();
   updateBookmark();
   const due = document.querySelector(".due");
-  if (takesBack && due instanceof HTMLElement) due.focus();
-  takesBack = false;
-  if (!way || document.getElementById("view")?.dataset.step !== `${way.step}`) return;
-  if (isPassing()) showPassing(way.step <= Number(playingCell()?.known));
-  wait(stayOf(way));
-  way.step++;
+  if (isUndoPress && due instanceof HTMLElement) due.focus();
+  isUndoPress = false;
+  if (!playedWay || document.getElementById("view")?.dataset.step !== `${playedWay.step}`) return;
+  if (isPassing()) showPassing(playedWay.step <= Number(playingCell()?.known));
+  advanceAfter(stepTimeOf(playedWay));
+  playedWay.step++;
 }
 
 /** Returns for how many milliseconds the step that has arrived stays. @param {{step: number, pace: number}} way */
-function stayOf({ step, pace }) {
-  if (isPassing()) return rests.routine;
-  return isRest(step) ? headlineTime() : pace;
+function stepTimeOf({ step, pace }) {
+  if (isPassing()) return stepTimes.routine;
+  return isRestStep(step) ? headlineTime() : pace;
 }
 
 /** Goes on with a way that a page load has interrupted. */
 export function resumeChapter() {
-  carryOver(() => (way ? "#resume" : ""));
-  if (!isPlaceholder() && takeFragment("resume")) button()?.click();
+  carryOver(() => (playedWay ? "#resume" : ""));
+  if (!isPlaceholder() && takeFragment("resume")) playButton()?.click();
 }

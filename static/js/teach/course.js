@@ -6,9 +6,9 @@ import { recall, remember } from "../base/page.js";
 const reportOf = (url) => url.match(/\/s\/([^/?]+)/)?.[1];
 
 /** @param {string} url */
-const go = (url) => navigate({ url, kind: "page", history: "replace" });
+const replacePage = (url) => navigate({ url, kind: "page", history: "replace" });
 
-const loaded = reportOf(document.documentElement.dataset.at ?? location.pathname);
+const loadedReport = reportOf(document.documentElement.dataset.at ?? location.pathname);
 
 /**
  * Reports whether an address needs a document of its own: the menus around a step page are those of
@@ -16,7 +16,8 @@ const loaded = reportOf(document.documentElement.dataset.at ?? location.pathname
  * sheets of its own.
  * @param {string} url
  */
-export const needsLoading = (url) => reportOf(url) !== loaded && !/\/s\/(?!file-)[^/?]+\/(walk|challenge)\//.test(url);
+export const needsLoading = (url) =>
+  reportOf(url) !== loadedReport && !/\/s\/(?!file-)[^/?]+\/(walk|challenge)\//.test(url);
 
 /**
  * Keeps links from taking a page out of its class. Those to lessons and challenges take the class
@@ -32,9 +33,9 @@ export function stayInClass() {
       url.endsWith("/challenge") && menu?.querySelector(`a[href^="${CSS.escape(url)}/"]`)?.getAttribute("href");
     if (!menu || !(first || menu.contains(link))) return link.setAttribute("target", "_blank");
     e.preventDefault();
-    if (!first) go(url);
+    if (!first) replacePage(url);
     else if (document.documentElement.dataset.at?.startsWith(`${url}/`)) menu.showPopover();
-    else go(first);
+    else replacePage(first);
   });
 }
 
@@ -52,7 +53,7 @@ export function offerLesson(url) {
   const button = document.getElementById("to-lesson");
   if (!button) return;
   button.hidden = !lastChapter || !url.includes("/challenge/");
-  button.onclick = () => go(lastChapter);
+  button.onclick = () => replacePage(lastChapter);
 }
 
 /**

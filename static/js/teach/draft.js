@@ -3,25 +3,25 @@
 import { setBusy } from "../base/busy.js";
 import { forgetCopies, writeClipboard } from "../run/copy.js";
 import {
-  change,
-  countOf,
-  discard,
-  element,
-  home,
-  isSaved,
-  load,
-  part,
-  replace,
-  review,
+  changeNotes,
+  describeNoteCount,
+  discardShelvedDraft,
+  createElement,
+  reportPath,
+  isDraftSaved,
+  loadDraft,
+  elementByID,
+  replaceDraft,
+  requestReview,
   runForm,
-  takeBack,
+  undoChange,
 } from "./drafts.js";
 import { takeFragment } from "../navigation/history.js";
-import { awaitEngineFor } from "../navigation/prerendered.js";
+import { waitForEngineWithNotice } from "../navigation/prerendered.js";
 import { recall, remember, root } from "../base/page.js";
 import { afterPress } from "../base/press.js";
-import { offerWayBack, visit, watchWalks } from "./walks.js";
-import { positionOf } from "../base/timeline.js";
+import { offerWayBackToNote, visit, listenForWalkControls } from "./walks.js";
+import { timelinePositionOf } from "../base/timeline.js";
 
 /** @import { Note, Place, Review, Stop } from "./drafts.js" */
 
@@ -29,47 +29,48 @@ const typingPause = 300; // milliseconds
 const openKey = "viz.editor.open";
 
 /** Returns the query of the step for a note, with the events from the page's form. */
-const here = () =>
-  part("share-notes")?.dataset.at?.replace(
+const noteQuery = () =>
+  elementByID("share-notes")?.dataset.at?.replace(
     "&e=",
     () => `&e=${runForm()?.querySelector("[name=e]")?.getAttribute("value")}`,
   );
-const step = () => Number(part("view").dataset.step);
+const shownStep = () => Number(elementByID("view").dataset.step);
 
 /** Where the notes are, by their `at`, seen from the run that was asked about. @type {Map<string, Stop>} */
-let stops = new Map();
+let noteStops = new Map();
 /** @type {Review | null} */
-let reviewed = null;
-let asked = "";
-let seenRun = "";
-let problem = "";
-let timer = 0;
-let chosen = -1; // the position of the note that the reader has chosen, or the end for a new one
+let lastReview = null;
+let lastQuestion = "";
+let reviewedRun = "";
+let reviewError = "";
+let typingTimer = 0;
+let chosenIndex = -1; // the position of the note that the reader has chosen, or the end for a new one
 /** The path of the report on which the editor is open. Who joins a class begins without it. @type {string} */
 let openAt = "at" in root.dataset && !("presents" in root.dataset) ? "" : recall(openKey, "sessionStorage");
-const isOpen = () => openAt === home();
+const isEditorOpen = () => openAt === reportPath();
 let isTyping = false;
 let isPointing = false;
 let shownAt = "";
 
 /** Returns the query of the page's run, without the step. */
-function run() {
+function runQuery() {
   const fields = [...(runForm()?.querySelectorAll("input") ?? [])].filter((field) => field.name !== "k");
   return fields.map((field) => `${field.name}=${field.value}`).join("&");
 }
 
 /** @param {Note} note */
-const stepOnRun = (note) => (seenRun === run() && stops.get(note.at)?.isOnRun ? stops.get(note.at)?.step : undefined);
+const stepOnRun = (note) =>
+  reviewedRun === runQuery() && noteStops.get(note.at)?.isOnRun ? noteStops.get(note.at)?.step : undefined;
 /** @param {Note} note */
-const isHere = (note) => note.at === here() || stepOnRun(note) === step();
+const isOnShownStep = (note) => note.at === noteQuery() || stepOnRun(note) === shownStep();
 
 /**
  * Returns the position of the note in the editor, or -1 for a new one.
  * @param {Note[]} notes
  */
-function current(notes) {
-  if (chosen === notes.length) return -1;
-  return notes[chosen] && isHere(notes[chosen]) ? chosen : notes.findIndex(isHere);
+function editedIndex(notes) {
+  if (chosenIndex === notes.length) return -1;
+  return notes[chosenIndex] && isOnShownStep(notes[chosenIndex]) ? chosenIndex : notes.findIndex(isOnShownStep);
 }
 
 /**
@@ -77,17 +78,17 @@ function current(notes) {
  * @param {(note: Note) => void} edit
  * @param {boolean} isNewStep of Undo
  */
-function editHere(edit, isNewStep = true) {
-  const at = here();
+function editShownNote(edit, isNewStep = true) {
+  const at = noteQuery();
   if (at === undefined) return;
-  change((notes) => {
-    chosen = current(notes);
-    if (chosen < 0) {
-      const later = notes.findIndex((note) => (stepOnRun(note) ?? -1) > step());
-      chosen = later < 0 ? notes.length : later;
-      notes.splice(chosen, 0, { title: "", text: "", at });
+  changeNotes((notes) => {
+    chosenIndex = editedIndex(notes);
+    if (chosenIndex < 0) {
+      const later = notes.findIndex((note) => (stepOnRun(note) ?? -1) > shownStep());
+      chosenIndex = later < 0 ? notes.length : later;
+      notes.splice(chosenIndex, 0, { title: "", text: "", at });
     }
-    edit(notes[chosen]);
+    edit(notes[chosenIndex]);
   }, isNewStep);
 }
 
@@ -95,20 +96,24 @@ function editHere(edit, isNewStep = true) {
  * Has the server pack the draft, unless it has done so. Resolves to null if there is no link.
  * @returns {Promise<Review | null>}
  */
-async function refresh() {
-  const { notes } = load();
-  const fields = { draft: JSON.stringify({ notes }), at: run() };
+async function reviewDraft() {
+  const { notes } = loadDraft();
+  const fields = { draft: JSON.stringify({ notes }), at: runQuery() };
   const question = fields.draft + fields.at;
-  if (!notes.length || (question === asked && reviewed)) return notes.length ? reviewed : null;
-  [asked, reviewed] = [question, null];
-  const answer = await review(fields).catch((/** @type {Error} */ error) => error);
-  if (asked !== question) return refresh(); // the draft or the run has changed meanwhile
-  problem = answer instanceof Error ? answer.message : "";
+  if (!notes.length || (question === lastQuestion && lastReview)) return notes.length ? lastReview : null;
+  [lastQuestion, lastReview] = [question, null];
+  const answer = await requestReview(fields).catch((/** @type {Error} */ error) => error);
+  if (lastQuestion !== question) return reviewDraft(); // the draft or the run has changed meanwhile
+  reviewError = answer instanceof Error ? answer.message : "";
   if (!(answer instanceof Error)) {
-    [reviewed, seenRun, stops] = [answer, fields.at, new Map(notes.map((note, i) => [note.at, answer.stops[i]]))];
+    [lastReview, reviewedRun, noteStops] = [
+      answer,
+      fields.at,
+      new Map(notes.map((note, i) => [note.at, answer.stops[i]])),
+    ];
   }
-  afterPress(draw);
-  return reviewed;
+  afterPress(drawEditor);
+  return lastReview;
 }
 
 /**
@@ -116,17 +121,17 @@ async function refresh() {
  * @param {number} i
  * @param {boolean} isCurrent
  */
-function row(note, i, isCurrent) {
-  const stop = stops.get(note.at);
+function createNoteRow(note, i, isCurrent) {
+  const stop = noteStops.get(note.at);
   const title = note.title || note.text || "(no title)";
   /** @type {(action: string, sign: string, label: string) => HTMLElement} */
   const button = (action, sign, label) =>
-    element(
+    createElement(
       "button",
       { type: "button", "data-note": `${i}`, "data-does": action, title: label, "aria-label": `${label}: ${title}` },
       sign,
     );
-  const link = element(
+  const link = createElement(
     "a",
     {
       "data-note": `${i}`,
@@ -134,13 +139,13 @@ function row(note, i, isCurrent) {
       ...(stop && { href: stop.href }),
       ...(isCurrent && { "aria-current": "true" }),
     },
-    element("b", {}, `${i + 1}`),
-    element("bdi", {}, title),
-    element("small", {}, stop ? `step ${stop.step}${stop.version && ` · ${stop.version}`}` : ""),
+    createElement("b", {}, `${i + 1}`),
+    createElement("bdi", {}, title),
+    createElement("small", {}, stop ? `step ${stop.step}${stop.version && ` · ${stop.version}`}` : ""),
   );
   const move = button("here", "move", "Move here, to this step");
-  move.toggleAttribute("disabled", isHere(note) || here() === undefined);
-  return element(
+  move.toggleAttribute("disabled", isOnShownStep(note) || noteQuery() === undefined);
+  return createElement(
     "li",
     {},
     link,
@@ -156,7 +161,7 @@ function row(note, i, isCurrent) {
  * @param {Element | null} list
  * @param {HTMLElement[]} items
  */
-function fill(list, items) {
+function fillList(list, items) {
   if (list?.children.length !== items.length || items.some((item, i) => !item.isEqualNode(list.children[i]))) {
     list?.replaceChildren(...items);
   }
@@ -164,14 +169,14 @@ function fill(list, items) {
 
 /** @param {Note[]} notes */
 function drawTimeline(notes) {
-  const slider = part("slider");
+  const slider = elementByID("slider");
   const steps = notes.map(stepOnRun);
   for (const old of document.querySelectorAll(".noted")) old.remove();
   for (const at of new Set(slider ? steps : [])) {
     const i = steps.indexOf(at);
-    const stop = stops.get(notes[i].at);
+    const stop = noteStops.get(notes[i].at);
     if (at === undefined || !stop) continue;
-    const mark = element(
+    const mark = createElement(
       "a",
       {
         class: "noted",
@@ -183,7 +188,7 @@ function drawTimeline(notes) {
       },
       `${i + 1}`,
     );
-    mark.style.left = `${100 * positionOf(at)}%`;
+    mark.style.left = `${100 * timelinePositionOf(at)}%`;
     slider.after(mark);
   }
 }
@@ -193,14 +198,14 @@ function drawTimeline(notes) {
  * @param {Place} place
  */
 const keyOf = (place) =>
-  place.key ?? (home().includes("/s/file-") ? place.title : place.title.toLowerCase().replaceAll(" ", "-"));
+  place.key ?? (reportPath().includes("/s/file-") ? place.title : place.title.toLowerCase().replaceAll(" ", "-"));
 
 /** @type {(a: Place, b: Place) => boolean} */
-const isSame = (a, b) => a.node === b.node && keyOf(a) === keyOf(b);
+const isSamePlace = (a, b) => a.node === b.node && keyOf(a) === keyOf(b);
 
 /** @param {Place[]} places */
 function drawPlaces(places) {
-  const isShown = !part("my-notes").hidden && here() !== undefined;
+  const isShown = !elementByID("my-notes").hidden && noteQuery() !== undefined;
   for (const old of document.querySelectorAll(".pointer")) old.remove();
   for (const box of document.querySelectorAll("#view .stage .place")) {
     const node = box.closest("[data-node]");
@@ -209,12 +214,12 @@ function drawPlaces(places) {
       title: (box.closest(".column") ?? box).querySelector(".caption>*")?.textContent ?? "",
       key: box.getAttribute("data-place") ?? "",
     };
-    const isChosen = places.some((p) => isSame(p, place));
+    const isChosen = places.some((p) => isSamePlace(p, place));
     box.classList.toggle("pointed", isShown && isChosen);
     const label = `${node?.getAttribute("aria-label")}: ${place.title}`;
     if (isShown && isPointing) {
       box.append(
-        element("button", {
+        createElement("button", {
           type: "button",
           class: "pointer",
           "data-does": "point",
@@ -225,14 +230,14 @@ function drawPlaces(places) {
       );
     }
   }
-  fill(
-    part("note-places"),
+  fillList(
+    elementByID("note-places"),
     places.map((place) => {
       const label = `${document.querySelector(`[data-node="${CSS.escape(place.node)}"]`)?.getAttribute("aria-label") ?? place.node}: ${place.title}`;
-      return element(
+      return createElement(
         "li",
         {},
-        element(
+        createElement(
           "button",
           {
             type: "button",
@@ -247,42 +252,42 @@ function drawPlaces(places) {
   );
 }
 
-function roomSentence() {
-  const kept = isSaved()
+function describeStorage() {
+  const kept = isDraftSaved()
     ? "The draft is saved in this browser."
     : "This browser cannot save the draft: copy its link, or save it as a file.";
-  if (problem || !reviewed) return `${kept} ${problem}`;
-  return `${kept} It takes ${reviewed.percent}% of what a link holds${reviewed.room < 0 ? ": shorten it, or save it as a file" : ""}.`;
+  if (reviewError || !lastReview) return `${kept} ${reviewError}`;
+  return `${kept} It takes ${lastReview.percent}% of what a link holds${lastReview.room < 0 ? ": shorten it, or save it as a file" : ""}.`;
 }
 
 /** @param {Note[]} notes */
-function drawRoom(notes) {
-  if (!reviewed && !problem && notes.length && part("note-room").textContent) return; // it stays until the answer
-  const isTooLong = (reviewed?.room ?? 0) < 0;
-  part("note-room").textContent = notes.length ? roomSentence() : "";
-  part("note-room").classList.toggle("x", !!problem || !isSaved() || isTooLong);
-  part("note-meter").hidden = !notes.length || !reviewed;
-  part("note-meter").setAttribute("value", `${reviewed?.percent ?? 0}`);
-  part("note-read").disabled = part("note-copy").disabled = isTooLong;
+function drawStorage(notes) {
+  if (!lastReview && !reviewError && notes.length && elementByID("note-room").textContent) return; // it stays until the answer
+  const isTooLong = (lastReview?.room ?? 0) < 0;
+  elementByID("note-room").textContent = notes.length ? describeStorage() : "";
+  elementByID("note-room").classList.toggle("x", !!reviewError || !isDraftSaved() || isTooLong);
+  elementByID("note-meter").hidden = !notes.length || !lastReview;
+  elementByID("note-meter").setAttribute("value", `${lastReview?.percent ?? 0}`);
+  elementByID("note-read").disabled = elementByID("note-copy").disabled = isTooLong;
 }
 
 /** @param {Note[][]} shelf */
 function drawShelf(shelf) {
-  part("note-shelf").hidden = !shelf.length;
-  fill(
-    part("note-shelf").lastElementChild,
+  elementByID("note-shelf").hidden = !shelf.length;
+  fillList(
+    elementByID("note-shelf").lastElementChild,
     shelf.map((notes, i) => {
-      const name = `${notes[0].title || "(no title)"}, ${countOf(notes)}`;
-      return element(
+      const name = `${notes[0].title || "(no title)"}, ${describeNoteCount(notes)}`;
+      return createElement(
         "li",
         {},
-        element("bdi", {}, name),
-        element(
+        createElement("bdi", {}, name),
+        createElement(
           "button",
           { type: "button", "data-does": "reopen", "data-note": `${i}`, "aria-label": `Open ${name}` },
           "Open",
         ),
-        element(
+        createElement(
           "button",
           { type: "button", "data-does": "discard", "data-note": `${i}`, "aria-label": `Delete ${name}` },
           "✕",
@@ -293,114 +298,116 @@ function drawShelf(shelf) {
 }
 
 /** Puts the editor over the tabs of the panel, or into the margin that a narrow window has above the timeline. */
-function dock() {
-  if (!part("tabs")) return; // a chapter has taken the place of the step
-  const { top, width, height } = part("tabs").getBoundingClientRect();
-  const bottom = part("schedule").getBoundingClientRect().top;
+function placeEditor() {
+  if (!elementByID("tabs")) return; // a chapter has taken the place of the step
+  const { top, width, height } = elementByID("tabs").getBoundingClientRect();
+  const bottom = elementByID("schedule").getBoundingClientRect().top;
   for (const [name, pixels] of Object.entries({ top, width, height, bottom })) {
-    part("my-notes").style.setProperty(`--dock-${name}`, `${pixels}px`);
+    elementByID("my-notes").style.setProperty(`--dock-${name}`, `${pixels}px`);
   }
 }
-const docking = new ResizeObserver(dock);
+const panelObserver = new ResizeObserver(placeEditor);
 
-function draw() {
-  const { notes, undo, shelf } = load();
-  const i = current(notes);
+function drawEditor() {
+  const { notes, undo, shelf } = loadDraft();
+  const i = editedIndex(notes);
   const focused = /** @type {HTMLElement | null} */ (document.activeElement)?.dataset;
-  const canWrite = here() !== undefined;
-  part("my-notes").hidden = !isOpen() || !part("share-notes");
-  root.toggleAttribute("data-writes", !part("my-notes").hidden);
+  const canWrite = noteQuery() !== undefined;
+  elementByID("my-notes").hidden = !isEditorOpen() || !elementByID("share-notes");
+  root.toggleAttribute("data-writes", !elementByID("my-notes").hidden);
   root.toggleAttribute("data-drafted", notes.length > 0);
-  docking.disconnect();
-  if (!part("share-notes")) return;
+  panelObserver.disconnect();
+  if (!elementByID("share-notes")) return;
   // The button is hidden without notes, and new text in it would restyle much of the page at each step.
-  if (notes.length) part("share-walk").textContent = `Copy the walkthrough (${countOf(notes)})`;
+  if (notes.length) elementByID("share-walk").textContent = `Copy the walkthrough (${describeNoteCount(notes)})`;
   drawTimeline(notes);
   drawPlaces(notes[i]?.places ?? []);
-  if (!isOpen()) return;
-  dock();
-  for (const id of ["tabs", "schedule", "view"]) docking.observe(part(id));
+  if (!isEditorOpen()) return;
+  placeEditor();
+  for (const id of ["tabs", "schedule", "view"]) panelObserver.observe(elementByID(id));
   for (const name of /** @type {const} */ (["title", "text"])) {
-    const field = part(`note-${name}`);
+    const field = elementByID(`note-${name}`);
     const value = notes[i]?.[name] ?? "";
     field.readOnly = !canWrite;
     if (field.value !== value) field.value = value;
   }
-  part("note-title").placeholder = canWrite ? `Title of a note on step ${step()}` : "Show one run alone to write on it";
-  fill(
-    part("note-list"),
-    notes.map((note, n) => row(note, n, n === i)),
+  elementByID("note-title").placeholder = canWrite
+    ? `Title of a note on step ${shownStep()}`
+    : "Show one run alone to write on it";
+  fillList(
+    elementByID("note-list"),
+    notes.map((note, n) => createNoteRow(note, n, n === i)),
   );
-  part("note-point").setAttribute("aria-pressed", `${isPointing}`);
-  [part("note-empty").hidden, part("note-ways").hidden] = [notes.length > 0, !notes.length];
-  [part("note-undo").disabled, part("note-another").disabled, part("note-point").disabled] = [
+  elementByID("note-point").setAttribute("aria-pressed", `${isPointing}`);
+  [elementByID("note-empty").hidden, elementByID("note-ways").hidden] = [notes.length > 0, !notes.length];
+  [elementByID("note-undo").disabled, elementByID("note-another").disabled, elementByID("note-point").disabled] = [
     !undo.length,
     i < 0,
     !canWrite,
   ];
-  drawRoom(notes);
+  drawStorage(notes);
   drawShelf(shelf);
-  if (focused?.does && document.activeElement === document.body) refocus(focused.does, focused.note ?? "");
+  if (focused?.does && document.activeElement === document.body) focusAction(focused.does, focused.note ?? "");
 }
 
 /** @type {(action: string, note: string) => void} */
-function refocus(action, note) {
+function focusAction(action, note) {
   const same = document.querySelector(`[data-does="${action}"][data-note="${CSS.escape(note)}"]:not(.noted,:disabled)`);
-  /** @type {HTMLElement} */ (same ?? part("note-undo")).focus({ preventScroll: true });
+  /** @type {HTMLElement} */ (same ?? elementByID("note-undo")).focus({ preventScroll: true });
 }
 
 /** Shows the draft on a page that has just arrived, or whose server is back. */
 export function showDraft() {
-  if (document.querySelector("#my-notes, main.answer")) offerWayBack();
-  if (!part("my-notes")) return;
-  const at = `${run()} ${step()}`;
-  if (at !== shownAt && chosen === load().notes.length) chosen = -1;
+  if (document.querySelector("#my-notes, main.answer")) offerWayBackToNote();
+  if (!elementByID("my-notes")) return;
+  const at = `${runQuery()} ${shownStep()}`;
+  if (at !== shownAt && chosenIndex === loadDraft().notes.length) chosenIndex = -1;
   [isTyping, shownAt] = [isTyping && at === shownAt, at];
-  draw();
-  if (part("share-notes")) refresh();
+  drawEditor();
+  if (elementByID("share-notes")) reviewDraft();
 }
 
 /** @param {boolean} opens */
-function setOpen(opens) {
-  [openAt, isPointing] = [opens ? home() : "", false];
+function setEditorOpen(opens) {
+  [openAt, isPointing] = [opens ? reportPath() : "", false];
   remember(openKey, openAt, "sessionStorage");
 }
 
 function openEditor() {
-  setOpen(true);
-  draw();
-  part("note-title").focus();
+  setEditorOpen(true);
+  drawEditor();
+  elementByID("note-title").focus();
 }
 
 function closeEditor() {
-  setOpen(false);
+  setEditorOpen(false);
   /** @type {HTMLElement | null} */ (document.querySelector("[popovertarget=share]"))?.focus();
 }
 
 /** Opens the editor if the address asks for it, and lets it open for a copy of shared notes. */
-export function drafting() {
-  watchWalks((note) => {
-    chosen = note;
-    setOpen(true);
+export function startDraftEditor() {
+  listenForWalkControls((note) => {
+    chosenIndex = note;
+    setEditorOpen(true);
   });
-  if (takeFragment("write") && part("my-notes")) openEditor();
+  if (takeFragment("write") && elementByID("my-notes")) openEditor();
 }
 
 /** @type {(i: number, by: number) => void} */
-function shift(i, by) {
-  if (!load().notes[i + by]) return;
-  change((notes) => notes.splice(i + by, 0, ...notes.splice(i, 1)));
-  chosen = i + by;
-  draw();
-  refocus(by < 0 ? "up" : "down", `${i + by}`);
+function moveNote(i, by) {
+  if (!loadDraft().notes[i + by]) return;
+  changeNotes((notes) => notes.splice(i + by, 0, ...notes.splice(i, 1)));
+  chosenIndex = i + by;
+  drawEditor();
+  focusAction(by < 0 ? "up" : "down", `${i + by}`);
 }
 
 /** @param {string} json of a place */
 const togglePlace = (json) =>
-  editHere((note) => {
+  editShownNote((note) => {
     const place = /** @type {Place} */ (JSON.parse(json));
     const all = note.places ?? [];
-    const others = all.filter((p) => !isSame(p, place));
+    const others = all.filter((p) => !isSamePlace(p, place));
     note.places = others.length < all.length ? others : [...all, place];
   });
 
@@ -409,10 +416,10 @@ const togglePlace = (json) =>
  * @param {string} id of the field
  */
 async function selectLink(id) {
-  await awaitEngineFor("text");
-  const answer = await refresh();
+  await waitForEngineWithNotice("text");
+  const answer = await reviewDraft();
   if (!answer || answer.room < 0) throw new Error("the draft has no link");
-  const field = part(id);
+  const field = elementByID(id);
   field.value = answer.link;
   field.hidden = false;
   field.select();
@@ -427,32 +434,32 @@ async function copyLink(place) {
     await writeClipboard(link);
     forgetCopies();
   } catch {
-    outcome = await link.then(() => "The link is selected: press Ctrl+C or ⌘C.", roomSentence);
+    outcome = await link.then(() => "The link is selected: press Ctrl+C or ⌘C.", describeStorage);
   }
-  part(`${place}-says`).textContent = outcome;
+  elementByID(`${place}-says`).textContent = outcome;
 }
 
 async function readDraft() {
-  await awaitEngineFor("text");
-  const answer = await refresh();
+  await waitForEngineWithNotice("text");
+  const answer = await reviewDraft();
   if (answer && answer.room >= 0) visit(answer.path);
 }
 
 /** @type {Record<string, (note: string) => unknown>} */
 const actions = {
   choose: (i) => {
-    chosen = Number(i);
+    chosenIndex = Number(i);
   },
   here: (i) =>
-    change((notes) => {
-      [notes[Number(i)].at, chosen] = [here() ?? notes[Number(i)].at, Number(i)];
+    changeNotes((notes) => {
+      [notes[Number(i)].at, chosenIndex] = [noteQuery() ?? notes[Number(i)].at, Number(i)];
     }),
-  up: (i) => shift(Number(i), -1),
-  down: (i) => shift(Number(i), 1),
+  up: (i) => moveNote(Number(i), -1),
+  down: (i) => moveNote(Number(i), 1),
   delete: (i) =>
-    change((notes) => {
+    changeNotes((notes) => {
       notes.splice(Number(i), 1);
-      chosen = -1;
+      chosenIndex = -1;
     }),
   point: togglePlace,
   unpoint: togglePlace,
@@ -460,26 +467,26 @@ const actions = {
     isPointing = !isPointing;
   },
   "note-another": () => {
-    chosen = load().notes.length;
-    part("note-title").focus();
+    chosenIndex = loadDraft().notes.length;
+    elementByID("note-title").focus();
   },
   "note-undo": () => {
-    chosen = -1;
-    takeBack();
+    chosenIndex = -1;
+    undoChange();
   },
   "note-read": readDraft,
   "note-copy": () => copyLink("note"),
   "share-walk": () => copyLink("share"),
   write: () => {
-    part("share").hidePopover();
+    elementByID("share").hidePopover();
     openEditor();
   },
   "note-close": closeEditor,
   reopen: (i) => {
-    chosen = -1;
-    replace(load().shelf[Number(i)]);
+    chosenIndex = -1;
+    replaceDraft(loadDraft().shelf[Number(i)]);
   },
-  discard: (i) => confirm("Delete this earlier draft for good?") && discard(Number(i)),
+  discard: (i) => confirm("Delete this earlier draft for good?") && discardShelvedDraft(Number(i)),
 };
 
 addEventListener("click", ({ target }) => {
@@ -496,33 +503,35 @@ addEventListener("click", ({ target }) => {
 
 function clearLink() {
   for (const place of ["note", "share"]) {
-    if (part(`${place}-link`)) [part(`${place}-link`).hidden, part(`${place}-says`).textContent] = [true, ""];
+    if (elementByID(`${place}-link`)) {
+      [elementByID(`${place}-link`).hidden, elementByID(`${place}-says`).textContent] = [true, ""];
+    }
   }
 }
 
 addEventListener("input", ({ target }) => {
-  const name = target === part("note-title") ? "title" : target === part("note-text") && "text";
+  const name = target === elementByID("note-title") ? "title" : target === elementByID("note-text") && "text";
   if (!name) return;
-  editHere((note) => {
-    note[name] = part(`note-${name}`).value;
+  editShownNote((note) => {
+    note[name] = elementByID(`note-${name}`).value;
   }, !isTyping);
   isTyping = true;
   clearLink();
-  draw();
-  clearTimeout(timer);
+  drawEditor();
+  clearTimeout(typingTimer);
   setBusy("typing", true);
-  timer = setTimeout(() => {
+  typingTimer = setTimeout(() => {
     setBusy("typing", false);
-    refresh();
+    reviewDraft();
   }, typingPause);
 });
 
 addEventListener("submit", ({ target }) => {
-  if (target !== part("note-export")) return;
-  part("note-export").setAttribute("action", `${home()}/draft/export`);
-  part("note-draft").value = JSON.stringify({ notes: load().notes });
+  if (target !== elementByID("note-export")) return;
+  elementByID("note-export").setAttribute("action", `${reportPath()}/draft/export`);
+  elementByID("note-draft").value = JSON.stringify({ notes: loadDraft().notes });
 });
-addEventListener("keydown", ({ key }) => key === "Escape" && isPointing && part("note-point").click());
+addEventListener("keydown", ({ key }) => key === "Escape" && isPointing && elementByID("note-point").click());
 addEventListener("focusout", () => {
   isTyping = false;
 });

@@ -1,7 +1,7 @@
 // The draft of a walkthrough: this browser keeps it, and the server packs it into a link.
 import { whileBusy } from "../base/busy.js";
 import { withBrowserOrigin } from "../base/origin.js";
-import { engineReady } from "../navigation/prerendered.js";
+import { waitForEngine } from "../navigation/prerendered.js";
 
 /**
  * @typedef {{node: string, title: string, key?: string}} Place
@@ -12,17 +12,17 @@ import { engineReady } from "../navigation/prerendered.js";
  */
 
 const maxUndo = 30;
-const prefix = "viz.draft.";
+const storagePrefix = "viz.draft.";
 
 /** @param {string} id */
-export const part = (id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
+export const elementByID = (id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
 
 /**
  * @param {string} tag
  * @param {Record<string, string>} attributes
  * @param {(Node | string)[]} children
  */
-export function element(tag, attributes, ...children) {
+export function createElement(tag, attributes, ...children) {
   const made = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
   made.append(...children);
@@ -30,31 +30,35 @@ export function element(tag, attributes, ...children) {
 }
 
 /** @param {Note[]} notes */
-export const countOf = (notes) => `${notes.length} ${notes.length === 1 ? "note" : "notes"}`;
+export const describeNoteCount = (notes) => `${notes.length} ${notes.length === 1 ? "note" : "notes"}`;
 
 /** Returns the form that has the address of the page's step. */
 export const runForm = () => /** @type {HTMLFormElement | null} */ (document.querySelector("form#run"));
 
 /** Returns the path of the page's report or file. */
-export const home = () =>
+export const reportPath = () =>
   runForm()
     ?.getAttribute("action")
     ?.match(/^.*\/s\/[^/]+/)?.[0] ?? "";
-const key = (at = home()) => prefix + at;
+const storageKey = (at = reportPath()) => storagePrefix + at;
 
 /** The drafts that the browser's storage has refused. @type {Map<string, Draft>} */
-const unsaved = new Map();
+const unsavedDrafts = new Map();
 
-export const isSaved = () => !unsaved.has(key());
+export const isDraftSaved = () => !unsavedDrafts.has(storageKey());
 
 /**
  * Reads the draft anew each time, since another window may have changed it.
  * @param {string} at the path of its report
  * @returns {Draft}
  */
-export function load(at = home()) {
+export function loadDraft(at = reportPath()) {
   try {
-    const { notes, undo, shelf = [] } = unsaved.get(key(at)) ?? JSON.parse(localStorage.getItem(key(at)) ?? "");
+    const {
+      notes,
+      undo,
+      shelf = [],
+    } = unsavedDrafts.get(storageKey(at)) ?? JSON.parse(localStorage.getItem(storageKey(at)) ?? "");
     if (Array.isArray(notes) && Array.isArray(undo)) return { notes, undo, shelf };
   } catch {
     // There is no draft yet.
@@ -63,30 +67,30 @@ export function load(at = home()) {
 }
 
 /** Returns the paths of the reports and files on which this browser has a draft. */
-export function draftHomes() {
-  const keys = new Set(unsaved.keys());
+export function reportsWithDrafts() {
+  const keys = new Set(unsavedDrafts.keys());
   try {
     for (const name of Object.keys(localStorage)) keys.add(name);
   } catch {
     // This browser stores nothing.
   }
-  const reports = key(home().replace(/[^/]+$/, ""));
+  const reports = storageKey(reportPath().replace(/[^/]+$/, ""));
   return [...keys]
     .filter((name) => name.startsWith(reports))
-    .map((name) => name.slice(prefix.length))
-    .filter((at) => load(at).notes.length)
+    .map((name) => name.slice(storagePrefix.length))
+    .filter((at) => loadDraft(at).notes.length)
     .sort();
 }
 
 /** @param {Draft} draft */
-function store(draft) {
+function storeDraft(draft) {
   for (const undo of [draft.undo, draft.undo.slice(-1), []]) {
     // the notes matter more than their past
     try {
-      localStorage.setItem(key(), JSON.stringify({ ...draft, undo }));
-      return void unsaved.delete(key());
+      localStorage.setItem(storageKey(), JSON.stringify({ ...draft, undo }));
+      return void unsavedDrafts.delete(storageKey());
     } catch {
-      unsaved.set(key(), draft);
+      unsavedDrafts.set(storageKey(), draft);
     }
   }
 }
@@ -96,16 +100,16 @@ function store(draft) {
  * @param {(notes: Note[]) => void} edit
  * @param {boolean} isNewStep false if Undo takes it back together with the change before
  */
-export function change(edit, isNewStep = true) {
-  const { notes, undo, shelf } = load();
+export function changeNotes(edit, isNewStep = true) {
+  const { notes, undo, shelf } = loadDraft();
   if (isNewStep) undo.push(structuredClone(notes));
   edit(notes);
-  store({ notes, undo: undo.slice(-maxUndo), shelf });
+  storeDraft({ notes, undo: undo.slice(-maxUndo), shelf });
 }
 
-export function takeBack() {
-  const { notes, undo, shelf } = load();
-  store({ notes: undo.pop() ?? notes, undo, shelf });
+export function undoChange() {
+  const { notes, undo, shelf } = loadDraft();
+  storeDraft({ notes: undo.pop() ?? notes, undo, shelf });
 }
 
 /**
@@ -113,11 +117,11 @@ export function takeBack() {
  * since it would then drop notes that are on no shelf.
  * @param {Note[]} others
  */
-export function replace(others) {
-  const { notes, shelf } = load();
+export function replaceDraft(others) {
+  const { notes, shelf } = loadDraft();
   const text = JSON.stringify(others);
   if (JSON.stringify(notes) === text) return;
-  store({
+  storeDraft({
     notes: others,
     undo: [],
     shelf: [notes, ...shelf].filter((kept) => kept.length && JSON.stringify(kept) !== text),
@@ -128,9 +132,9 @@ export function replace(others) {
  * Deletes a draft from the shelf.
  * @param {number} i
  */
-export function discard(i) {
-  const draft = load();
-  store({ ...draft, shelf: draft.shelf.filter((_, n) => n !== i) });
+export function discardShelvedDraft(i) {
+  const draft = loadDraft();
+  storeDraft({ ...draft, shelf: draft.shelf.filter((_, n) => n !== i) });
 }
 
 /**
@@ -139,8 +143,8 @@ export function discard(i) {
  * @param {string} at the path of its report
  * @returns {Promise<Review>}
  */
-export async function review(fields, at = home()) {
-  await engineReady(); // on a static site, a reader may write while the engine still loads
+export async function requestReview(fields, at = reportPath()) {
+  await waitForEngine(); // on a static site, a reader may write while the engine still loads
   const answer = await whileBusy(fetch(`${at}/draft`, { method: "POST", body: new URLSearchParams(fields) })).catch(
     () => null,
   );

@@ -2,13 +2,13 @@
 import { root } from "../base/page.js";
 
 const smallestType = 12; // pixels
-const textLines = 32.5; // the height of the window, in em of the largest text
+const windowHeightInEm = 32.5; // the height of the window, in em of the largest text
 const stageWidths = { step: 66, stepCards: 78 }; // em; in less, long values are cut
-const smallPrint = 0.93; // of the widest type; larger headings would touch
+const smallPrintRatio = 0.93; // of the widest type; larger headings would touch
 const namesWidth = 7; // em, left of a column in a later band
 
 /** @param {Element} box @param {string} selector */
-const all = (box, selector) => [...box.querySelectorAll(selector)];
+const findAll = (box, selector) => [...box.querySelectorAll(selector)];
 
 /** @param {Element} part a table or a column, whose width in em engine/stage has planned */
 function plannedWidth(part) {
@@ -20,7 +20,10 @@ function plannedWidth(part) {
  * @param {Element} table
  */
 const tableWidth = (table) =>
-  Math.max(plannedWidth(table), ...all(table, ".later > .column").map((column) => namesWidth + plannedWidth(column)));
+  Math.max(
+    plannedWidth(table),
+    ...findAll(table, ".later > .column").map((column) => namesWidth + plannedWidth(column)),
+  );
 
 /**
  * Gives a CSS variable the largest size at which a box does not scroll, or else the smallest type.
@@ -28,7 +31,7 @@ const tableWidth = (table) =>
  * @param {number} most pixels
  * @param {Element} box
  */
-function enlarge(variable, most, box) {
+function setLargestFittingSize(variable, most, box) {
   /** @param {number} size */
   function fitsAt(size) {
     root.style.setProperty(variable, `${Math.max(size, smallestType)}px`);
@@ -54,16 +57,16 @@ function enlarge(variable, most, box) {
  */
 function fitDiagram(box) {
   const width = box.querySelector(".stage")?.clientWidth ?? 0;
-  const table = Math.max(0, ...all(box, ".replicas").map(tableWidth));
-  root.style.setProperty("--small-fit", `${(smallPrint * width) / (table || stageWidths.stepCards)}px`);
-  enlarge("--fit", box.clientWidth / stageWidths.step, box);
+  const table = Math.max(0, ...findAll(box, ".replicas").map(tableWidth));
+  root.style.setProperty("--small-fit", `${(smallPrintRatio * width) / (table || stageWidths.stepCards)}px`);
+  setLargestFittingSize("--fit", box.clientWidth / stageWidths.step, box);
 }
 
 /** Sizes the page, if it is presented. Call it whenever its content or its window has changed. */
-export function fit() {
+export function fitPresentedPage() {
   const text = document.querySelector("#view .telling");
   const diagram = document.querySelector("#view .mid");
   if (!("present" in root.dataset) || !diagram) return;
-  if (text) enlarge("--text-fit", Math.min(innerHeight, (innerWidth * 9) / 16) / textLines, text);
+  if (text) setLargestFittingSize("--text-fit", Math.min(innerHeight, (innerWidth * 9) / 16) / windowHeightInEm, text);
   else fitDiagram(diagram);
 }

@@ -2,39 +2,39 @@
 import { view } from "../base/page.js";
 
 /** The vote "None of them". Its bit follows those of the six cells that a vote can have, since 0 means "has not voted". */
-const noFailure = 1 << 6;
+const noFailureBit = 1 << 6;
 
 /** Returns the marks of the cells, and last "None of them". There are none unless a class votes on all cells at once. */
-export const markable = () => [...(view()?.querySelectorAll("[data-votes-marks] .predict") ?? [])];
+export const votableMarks = () => [...(view()?.querySelectorAll("[data-votes-marks] .predict") ?? [])];
 
 /** Reports whether the class can still mark cells: the teacher has tried none. */
-export const isMarking = () => markable().length > 0 && !!document.getElementById("marking");
+export const isMarking = () => votableMarks().length > 0 && !!document.getElementById("marking");
 
 /** @param {Element} mark */
-const bitOf = (mark) => (mark.matches(".no-failure") ? noFailure : 1 << markable().indexOf(mark));
+const bitOf = (mark) => (mark.matches(".no-failure") ? noFailureBit : 1 << votableMarks().indexOf(mark));
 
 /**
  * Returns a vote after a press on a mark. "None of them" and the cells exclude each other.
  * @param {number} vote
  * @param {Element} mark
  */
-export function toggled(vote, mark) {
+export function toggleMark(vote, mark) {
   const bit = bitOf(mark);
-  const kept = bit === noFailure ? vote & noFailure : vote & ~noFailure;
+  const kept = bit === noFailureBit ? vote & noFailureBit : vote & ~noFailureBit;
   return kept ^ bit;
 }
 
 /** Shows a follower their own marks. One who has not voted is not judged. @param {number} vote */
-export function showMarks(vote) {
-  for (const mark of markable()) {
+export function showOwnMarks(vote) {
+  for (const mark of votableMarks()) {
     mark.toggleAttribute("data-marked", !!(vote & bitOf(mark)));
     mark.toggleAttribute("data-judged", vote > 0);
   }
 }
 
 /** Returns the marked cells in words. */
-export function markedWords() {
-  const marked = markable().filter((mark) => mark.hasAttribute("data-marked"));
+export function describeMarkedCells() {
+  const marked = votableMarks().filter((mark) => mark.hasAttribute("data-marked"));
   return marked.map((mark) => mark.getAttribute("data-name")).join("; ");
 }
 
@@ -46,12 +46,12 @@ export function markedWords() {
 export function countMarks(votes) {
   const all = votes.reduce((a, b) => a + b, 0);
   const countOf = (/** @type {number} */ bit) => votes.reduce((sum, n, i) => sum + ((i + 1) & bit ? n : 0), 0);
-  return all ? Object.fromEntries(markable().map((mark) => [mark.id, `${countOf(bitOf(mark))} of ${all}`])) : {};
+  return all ? Object.fromEntries(votableMarks().map((mark) => [mark.id, `${countOf(bitOf(mark))} of ${all}`])) : {};
 }
 
 /** Shows the teacher those counts beside the cells. @param {number[]} votes */
-export function drawMarks(votes) {
-  for (const mark of markable()) mark.removeAttribute("data-counted");
+export function drawMarkCounts(votes) {
+  for (const mark of votableMarks()) mark.removeAttribute("data-counted");
   for (const [id, count] of Object.entries(countMarks(votes))) {
     const className = count.startsWith("0 ") ? "votes no-votes" : "votes";
     const mark = document.getElementById(id);

@@ -4,7 +4,7 @@
  * Returns the parts of the diagram that an element of the text names.
  * @param {EventTarget | null} target
  */
-function referents(target) {
+function partsMentionedBy(target) {
   if (!(target instanceof Element)) return [];
   const mention = target.closest(".mention") ?? target.closest("dfn")?.querySelector(".mention");
   if (!(mention instanceof HTMLElement)) return [];
@@ -24,10 +24,12 @@ function referents(target) {
  * Marks what the target names, or else what the word with the focus names.
  * @param {EventTarget | null} target
  */
-function mark(target) {
+function markMentionedParts(target) {
   for (const part of document.querySelectorAll(".is-mentioned")) part.classList.remove("is-mentioned");
-  const named = referents(target);
-  for (const part of named.length ? named : referents(document.activeElement)) part.classList.add("is-mentioned");
+  const named = partsMentionedBy(target);
+  for (const part of named.length ? named : partsMentionedBy(document.activeElement)) {
+    part.classList.add("is-mentioned");
+  }
 }
 
 /**
@@ -41,8 +43,8 @@ function reveal(parts) {
   firstDrawn()?.scrollIntoView({ block: "nearest" });
 }
 
-addEventListener("pointerover", ({ target }) => mark(target));
-addEventListener("focusin", ({ target }) => mark(target));
-addEventListener("focusout", () => mark(null));
-addEventListener("click", ({ target }) => reveal(referents(target)));
-mark(document.querySelector(".mention:hover")); // the reader may have pointed before this script was there
+addEventListener("pointerover", ({ target }) => markMentionedParts(target));
+addEventListener("focusin", ({ target }) => markMentionedParts(target));
+addEventListener("focusout", () => markMentionedParts(null));
+addEventListener("click", ({ target }) => reveal(partsMentionedBy(target)));
+markMentionedParts(document.querySelector(".mention:hover")); // the reader may have pointed before this script was there

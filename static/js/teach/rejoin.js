@@ -3,20 +3,20 @@
 import { fetchClassStatus } from "./classstatus.js";
 import { recall, remember } from "../base/page.js";
 
-const key = "viz.joined";
-const forget = () => remember(key, "", "sessionStorage");
+const joinedClassKey = "viz.joined";
+const forgetClass = () => remember(joinedClassKey, "", "sessionStorage");
 
 /**
  * Reports whether a class is still open. One that is gone is forgotten, but not one that its teacher can resume.
  * @param {string} path
  */
-async function isOpen(path) {
+async function isClassOpen(path) {
   const status = await fetchClassStatus(path);
-  if (status.isGone) forget();
+  if (status.isGone) forgetClass();
   return status.isOpen;
 }
 
-const styled = new Promise((resolve) => {
+const sheetLoaded = new Promise((resolve) => {
   const href = new URL("../../rejoin.css", import.meta.url).href;
   document.head.append(
     Object.assign(document.createElement("link"), { rel: "stylesheet", href, onload: resolve, onerror: resolve }),
@@ -55,7 +55,7 @@ function createOffer(path) {
     textContent: "Leave the class",
   });
   leave.addEventListener("click", () => {
-    forget();
+    forgetClass();
     dismissOffer(offer);
   });
   offer.setAttribute("aria-label", "your class");
@@ -67,9 +67,9 @@ function createOffer(path) {
 export async function offerClass() {
   const withdraw = () => document.getElementById("rejoin")?.remove();
   withdraw();
-  const path = recall(key, "sessionStorage");
-  if (!path || !(await isOpen(path))) return;
-  await styled;
+  const path = recall(joinedClassKey, "sessionStorage");
+  if (!path || !(await isClassOpen(path))) return;
+  await sheetLoaded;
   withdraw(); // the page may have been left and shown again meanwhile
   document.body.prepend(createOffer(path));
 }

@@ -4,15 +4,15 @@
 // somebody is done. The address of such a page is that of the class, so a reload leads back to it.
 import { updateBookmark } from "./bookmark.js";
 import { changed, describeSplit, draw, judge, mark, offered, orders, sum, votedWords } from "./votes.js";
-import { pause } from "../play/player.js";
-import { connect, send } from "../navigation/connection.js";
+import { pausePlaying } from "../play/player.js";
+import { connect, sendOnSocket } from "../navigation/connection.js";
 import { markLesson, needsLoading, offerLesson, stayInClass } from "./course.js";
 import { openTab, openTabID } from "../run/details.js";
 import { startAddress } from "./experiment.js";
-import { fit } from "./fit.js";
-import { currentObstacle, watch } from "../navigation/lost.js";
-import { countMarks, drawMarks, isMarking, markable, markedWords, showMarks, toggled } from "./marks.js";
-import { enqueue, navigate, pendingRequest, shownPage, take } from "../navigation/navigation.js";
+import { fitPresentedPage } from "./fit.js";
+import { currentObstacle, watchObstacle } from "../navigation/lost.js";
+import { countMarks, drawMarkCounts, isMarking, votableMarks, describeMarkedCells, showOwnMarks, toggleMark } from "./marks.js";
+import { enqueue, navigate, pendingRequest, shownPage, showUnrequestedPage } from "../navigation/navigation.js";
 import { describeObstacle, offerReload } from "./obstacles.js";
 import { inRoom, isDismissed, recall, remember, root, say as sayStatus, view } from "../base/page.js";
 import { rememberTaught } from "./taught.js";
@@ -36,7 +36,7 @@ let followed; // the element of that tab, once this page has opened it
 
 const here = () => shownPage().url;
 const go = (url) => navigate({ url, kind: "page", history: "replace" });
-const tellRoom = (said) => send({ room: said });
+const tellRoom = (said) => sendOnSocket({ room: said });
 const path = (url) => url.split("?")[0];
 
 // attemptKey names how far the reader had come when the class left the challenge that it shows.
@@ -58,7 +58,7 @@ export const along = () => inRoom && !presents && !free;
 
 export function room() {
   if (!inRoom) return;
-  watch(gone, connect);
+  watchObstacle(gone, connect);
   stayInClass();
   keepPlace();
   rememberClass();
@@ -100,7 +100,7 @@ function clearVotes() {
 
 // rejoin has a reader who has looked around follow the class again.
 function rejoin() {
-  pause();
+  pausePlaying();
   free = false;
   if (here() === shows) gone();
   else go(shows);
@@ -150,7 +150,7 @@ export function gone() {
   if (free && hasArrived && view().dataset.chapter && lastPath === path(shows)) return rejoin();
   free ||= here() !== shows && !playing();
   if (!free && playing() && !mine() && view().querySelector("#outcome[data-result]")) choose(1);
-  if (along() && !markable().length) judge(was);
+  if (along() && !votableMarks().length) judge(was);
   if (isVote(here())) for (const fold of view().querySelectorAll(".stage .unfold")) fold.checked = true; // any place may decide
   followTab();
   say();
@@ -238,7 +238,7 @@ export function heard({ room, url }, html) {
   }
   if (!html && !room.own) return location.reload(); // this server cannot show it, and says why
   if (!presents && room.revision === revision && url === shows) { // the same step, with its outlook
-    if (along() && here() === shows && !pendingRequest()) take(url, html, true);
+    if (along() && here() === shows && !pendingRequest()) showUnrequestedPage(url, html, true);
     return;
   }
   if (playing()) remember(attemptKey(), here(), "sessionStorage");
@@ -251,7 +251,7 @@ export function heard({ room, url }, html) {
   sent = null;
   root.dataset.socket = root.dataset.socket.replace(/\d*$/, revision);
   if (room.own) gone(); // who presses quickly is further on already
-  else if (presents || along()) take(url, html);
+  else if (presents || along()) showUnrequestedPage(url, html);
   else if (!isDismissed()) say("The class has moved on. You are exploring on your own.");
   const attempt = recall(attemptKey(), "sessionStorage");
   if (along() && attempt) go(attempt);
@@ -290,7 +290,7 @@ export function vote(el) {
 // markCell takes a press on the mark of a cell as a vote. The teacher has none.
 function markCell(mark) {
   if (presents) return true;
-  if (isMarking()) choose(toggled(mine(), mark));
+  if (isMarking()) choose(toggleMark(mine(), mark));
   say(isMarking() ? undefined : "No vote is open. Look around to try it yourself.");
   return true;
 }
@@ -321,12 +321,12 @@ function count() {
   const split = isAsking && all && !isMarking() ? describeSplit(votes) : "";
   speaker.postMessage({ split, chapter: view().dataset.chapter, marks: countMarks(marked) });
   drawResult(now && tally.revealed ? before : null);
-  if (!isMarking()) drawMarks(marked);
-  if (document.getElementById("tally")) fit();
+  if (!isMarking()) drawMarkCounts(marked);
+  if (document.getElementById("tally")) fitPresentedPage();
 }
 
 // drawResult shows the result of a vote, or none for null. The marks of an experiment have no winner.
-const drawResult = (votes) => draw(markable().length ? null : votes, isStep());
+const drawResult = (votes) => draw(votableMarks().length ? null : votes, isStep());
 
 // heardResult returns the revealed votes on what a follower's page shows, or null.
 function heardResult() {
@@ -338,7 +338,7 @@ function heardResult() {
 function say(text) {
   const can = !free && (isStep() ? isVote(shows) : offered().length + orders().length > 0 || isMarking());
   if (!free && !playing()) mark(mine() || (isStep() ? was : 0));
-  if (!free) showMarks(mine() || was);
+  if (!free) showOwnMarks(mine() || was);
   drawResult(heardResult());
   write("along", text
     ?? (currentObstacle() ? describeObstacle(presents)
@@ -348,7 +348,7 @@ function say(text) {
     : can && mine() ? "This is your vote. Choose again to change it."
     : can ? "You are following the class. What you choose is your vote."
     : "You are following the class."));
-  const words = can && mine() ? votedWords() || markedWords() : "";
+  const words = can && mine() ? votedWords() || describeMarkedCells() : "";
   write("my-vote", words);
   document.getElementById("my-vote").hidden = !words;
   root.toggleAttribute("data-free", free || playing()); // who plays has all controls

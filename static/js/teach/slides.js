@@ -1,31 +1,31 @@
 // Present shows a long chapter as two slides, so that its type stays large: first its text, and then its
 // code or its question about another system. Back and Next turn them before they leave the chapter.
-import { fit } from "./fit.js";
+import { fitPresentedPage } from "./fit.js";
 import { isBehind } from "../navigation/navigation.js";
 import { root } from "../base/page.js";
 
 /** @type {string | undefined} the text that has given way to its second slide */
-let turned;
+let turnedText;
 /** @type {string | undefined} the text that Page Up is leaving, for the last slide of the one before */
-let retraced;
+let textBeingLeft;
 
 /** @param {string} selector */
-const find = (selector) =>
+const findPresented = (selector) =>
   /** @type {HTMLElement | null} */ (document.querySelector(`[data-present] #view ${selector}`));
 
-const text = () => find(".tale")?.textContent ?? undefined;
-const hasSecondSlide = () => !!find(":is(.telling > .pseudocode, .sums-up #elsewhere)");
-const isSlideAhead = () => hasSecondSlide() && !turned;
-const foldedAnswer = () => find("#elsewhere:not([open])");
+const chapterText = () => findPresented(".tale")?.textContent ?? undefined;
+const hasSecondSlide = () => !!findPresented(":is(.telling > .pseudocode, .sums-up #elsewhere)");
+const isSlideAhead = () => hasSecondSlide() && !turnedText;
+const foldedAnswer = () => findPresented("#elsewhere:not([open])");
 
 /** Shows the slide that is due, in the largest type. A student has no Next, and gets the whole chapter. */
 export function showSlide() {
-  if (retraced && retraced !== text()) [turned, retraced] = [text(), undefined];
-  if (turned !== text() || !hasSecondSlide()) turned = undefined;
-  if (find(".forth")?.offsetWidth) root.dataset.slide = turned ? "second" : "first";
+  if (textBeingLeft && textBeingLeft !== chapterText()) [turnedText, textBeingLeft] = [chapterText(), undefined];
+  if (turnedText !== chapterText() || !hasSecondSlide()) turnedText = undefined;
+  if (findPresented(".forth")?.offsetWidth) root.dataset.slide = turnedText ? "second" : "first";
   else delete root.dataset.slide;
   labelNext();
-  fit();
+  fitPresentedPage();
 }
 
 /** Has the button say where it leads only when it leaves the slides. */
@@ -45,10 +45,10 @@ function turnSlide(e) {
   if (!root.dataset.slide || !(e.target instanceof Element)) return;
   if (isBehind()) return; // the click comes again at its turn
   const isNext = e.target.closest(".turns > .forth");
-  retraced = !turned && e.target.id === "slide-before" ? text() : undefined;
-  if (isNext && isSlideAhead()) turned = text();
+  textBeingLeft = !turnedText && e.target.id === "slide-before" ? chapterText() : undefined;
+  if (isNext && isSlideAhead()) turnedText = chapterText();
   else if (isNext && foldedAnswer()) foldedAnswer()?.setAttribute("open", "");
-  else if (turned && e.target.closest(".turns > .previous, #slide-before")) turned = undefined;
+  else if (turnedText && e.target.closest(".turns > .previous, #slide-before")) turnedText = undefined;
   else return;
   e.preventDefault();
   showSlide();

@@ -61,7 +61,7 @@ function describePlanned(planned, choices) {
  * @param {string} tag
  * @param {string} text
  */
-const element = (tag, text) => Object.assign(document.createElement(tag), { textContent: text });
+const textElement = (tag, text) => Object.assign(document.createElement(tag), { textContent: text });
 
 /**
  * Has a screen reader say the result once.
@@ -90,9 +90,9 @@ function resultElement(sentences) {
  * @param {number} total
  */
 export function countElement(votes, total) {
-  const count = element("span", `${votes}`);
+  const count = textElement("span", `${votes}`);
   count.className = votes > 0 ? "votes" : "votes no-votes";
-  count.append(element("span", ` of ${total}`));
+  count.append(textElement("span", ` of ${total}`));
   return count;
 }
 
@@ -111,12 +111,12 @@ export function clearResult() {
 export function showEventResult(events, votes) {
   const choices = events.map((event, i) => ({ words: event.getAttribute("data-words") ?? "", votes: votes[i] ?? 0 }));
   const winners = winnersOf(choices);
-  const sentences = [element("b", describeWinners(choices, "events"))];
+  const sentences = [textElement("b", describeWinners(choices, "events"))];
   for (const [i, choice] of choices.entries()) {
     const code = CSS.escape(events[i].getAttribute("data-event") ?? "");
     const buttons = findAll(`:is(.stage, .event-row) [data-event="${code}"]`);
     if (buttons.some((button) => button.matches(".planned"))) {
-      sentences.push(element("p", describePlanned(choice, choices)));
+      sentences.push(textElement("p", describePlanned(choice, choices)));
     }
     if (choice.votes === 0) continue;
     for (const button of buttons) {
@@ -140,8 +140,12 @@ export function showEventResult(events, votes) {
  */
 export function showChapterResult(before, orders, answers) {
   const sentences = [];
-  if (totalOf(orders) > 0) sentences.push(element("p", `In the class’s vote, ${describeWinners(orders, "orders")}`));
-  if (totalOf(answers) > 0) sentences.push(element("p", `In the class’s vote, ${describeWinners(answers, "answers")}`));
+  if (totalOf(orders) > 0) {
+    sentences.push(textElement("p", `In the class’s vote, ${describeWinners(orders, "orders")}`));
+  }
+  if (totalOf(answers) > 0) {
+    sentences.push(textElement("p", `In the class’s vote, ${describeWinners(answers, "answers")}`));
+  }
   if (sentences.length === 0) return;
   announceResult(sentences);
   if (!("presents" in root.dataset)) before.after(resultElement(sentences));

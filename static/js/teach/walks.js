@@ -1,11 +1,21 @@
 // Ways between a walkthrough in a link and the other pages: back to the note that the reader has
 // left, into a copy of the notes, and with a class to any walkthrough.
-import { change, countOf, draftHomes, element, home, load, part, replace, review } from "./drafts.js";
+import {
+  changeNotes,
+  describeNoteCount,
+  reportsWithDrafts,
+  createElement,
+  reportPath,
+  loadDraft,
+  elementByID,
+  replaceDraft,
+  requestReview,
+} from "./drafts.js";
 import { navigate } from "../navigation/navigation.js";
 import { recall, remember, say } from "../base/page.js";
 
 const notesFragment = "#notes=";
-const leftKey = "viz.note.left";
+const leftNoteKey = "viz.note.left";
 
 /** @type {(note: number) => void} */
 let editNote;
@@ -16,23 +26,23 @@ export const visit = (url) => navigate({ url, kind: "page", history: "push" });
 const packedNotes = () => /** @type {HTMLInputElement | null} */ (document.querySelector("#turn [name=text]"))?.value;
 
 /** Returns the number of the note that is shown. */
-const shownNote = () => Number(part("view").dataset.chapter?.replace("note-", ""));
+const shownNote = () => Number(elementByID("view").dataset.chapter?.replace("note-", ""));
 
 /** Keeps the note that is shown, and offers the way back to it on the steps and the Report of its bug. */
-export function offerWayBack() {
+export function offerWayBackToNote() {
   const text = packedNotes();
-  if (part("view").dataset.chapter) {
-    const url = `${part("turn").getAttribute("action")}?note=${shownNote()}&text=${text}`;
-    return remember(leftKey, text ? { home: home(), note: shownNote(), url } : null, "sessionStorage");
+  if (elementByID("view").dataset.chapter) {
+    const url = `${elementByID("turn").getAttribute("action")}?note=${shownNote()}&text=${text}`;
+    return remember(leftNoteKey, text ? { home: reportPath(), note: shownNote(), url } : null, "sessionStorage");
   }
-  const left = recall(leftKey, "sessionStorage");
-  if (!left || part("to-note")) return;
-  const link = element(
+  const left = recall(leftNoteKey, "sessionStorage");
+  if (!left || elementByID("to-note")) return;
+  const link = createElement(
     "a",
     { id: "to-note", class: "away", href: left.url, "aria-keyshortcuts": "w" },
     `↩ Back to note ${left.note}`,
   );
-  if (left.home === home()) part("verdict")?.before(link);
+  if (left.home === reportPath()) elementByID("verdict")?.before(link);
   else if (location.pathname === `${left.home}/about`) document.querySelector(".opening > div")?.append(link);
 }
 
@@ -42,11 +52,11 @@ export function offerWayBack() {
  */
 async function copyNotes(adds, text = packedNotes() ?? "", shown = shownNote() - 1) {
   try {
-    const before = adds ? load().notes.length : 0;
-    const answer = await review({ text });
-    if (adds) change((notes) => notes.push(...answer.notes));
-    else replace(answer.notes);
-    remember(leftKey, null, "sessionStorage");
+    const before = adds ? loadDraft().notes.length : 0;
+    const answer = await requestReview({ text });
+    if (adds) changeNotes((notes) => notes.push(...answer.notes));
+    else replaceDraft(answer.notes);
+    remember(leftNoteKey, null, "sessionStorage");
     editNote(before + shown);
     visit(answer.stops[shown].href);
   } catch (error) {
@@ -56,21 +66,21 @@ async function copyNotes(adds, text = packedNotes() ?? "", shown = shownNote() -
 
 /** Asks before it touches a draft, unless these notes are that draft. */
 async function editCopy() {
-  const { notes } = load();
-  const own = notes.length ? await review({ draft: JSON.stringify({ notes }) }).catch(() => null) : null;
+  const { notes } = loadDraft();
+  const own = notes.length ? await requestReview({ draft: JSON.stringify({ notes }) }).catch(() => null) : null;
   if (!notes.length || own?.text === packedNotes()) return copyNotes(false);
-  part("copy-count").textContent = countOf(notes);
+  elementByID("copy-count").textContent = describeNoteCount(notes);
   /** @type {HTMLDialogElement | null} */ (document.querySelector("#copy-question"))?.showModal();
 }
 
 function listDrafts() {
-  part("course-drafts")?.replaceChildren(
-    ...draftHomes().map((at) => {
-      const { notes } = load(at);
-      return element(
+  elementByID("course-drafts")?.replaceChildren(
+    ...reportsWithDrafts().map((at) => {
+      const { notes } = loadDraft(at);
+      return createElement(
         "button",
         { type: "button", class: "btn", "data-home": at },
-        `${notes[0].title || at.split("/").pop()} (${countOf(notes)})`,
+        `${notes[0].title || at.split("/").pop()} (${describeNoteCount(notes)})`,
       );
     }),
   );
@@ -81,7 +91,7 @@ function listDrafts() {
  * @param {string} at the path of its report
  */
 async function draftPath(at) {
-  const answer = await review({ draft: JSON.stringify({ notes: load(at).notes }) }, at);
+  const answer = await requestReview({ draft: JSON.stringify({ notes: loadDraft(at).notes }) }, at);
   if (answer.room < 0) throw new Error("This walkthrough is too long for a link.");
   return answer.path;
 }
@@ -92,7 +102,7 @@ async function draftPath(at) {
  */
 async function pastedPath(form) {
   const link = form.querySelector("input")?.value ?? "";
-  const answer = await fetch(`${home().replace(/\/s\/[^/]+$/, "")}/open?${new URLSearchParams({ link })}`);
+  const answer = await fetch(`${reportPath().replace(/\/s\/[^/]+$/, "")}/open?${new URLSearchParams({ link })}`);
   const { pathname, search } = new URL(answer.url);
   // A short link with a title has a page of its own, which leads on.
   const path = pathname.includes("/l/")
@@ -105,20 +115,20 @@ async function pastedPath(form) {
 }
 
 /** @param {Promise<string>} path */
-async function takeClass(path) {
-  part("course-says").textContent = "";
+async function leadClassTo(path) {
+  elementByID("course-says").textContent = "";
   try {
     visit(await path);
   } catch (error) {
-    part("course-says").textContent = /** @type {Error} */ (error).message;
+    elementByID("course-says").textContent = /** @type {Error} */ (error).message;
   }
 }
 
 /** @param {(note: number) => void} edit opens the editor at a note */
-export function watchWalks(edit) {
+export function listenForWalkControls(edit) {
   editNote = edit;
   // Saved notes that are too long for a link come behind a #. An earlier draft goes on the shelf.
-  if (location.hash.startsWith(notesFragment) && part("my-notes")) {
+  if (location.hash.startsWith(notesFragment) && elementByID("my-notes")) {
     const text = location.hash.slice(notesFragment.length);
     history.replaceState(history.state, "", location.pathname + location.search);
     copyNotes(false, text, 0);
@@ -127,12 +137,12 @@ export function watchWalks(edit) {
     const button = target instanceof Element ? target.closest("button") : null;
     if (button?.id === "edit-copy") editCopy();
     else if (button?.id === "copy-add" || button?.id === "copy-replace") copyNotes(button.id === "copy-add");
-    else if (button?.dataset.home) takeClass(draftPath(button.dataset.home));
+    else if (button?.dataset.home) leadClassTo(draftPath(button.dataset.home));
     else if (button?.getAttribute("popovertarget") === "course") listDrafts();
   });
   addEventListener("submit", (e) => {
     if (!(e.target instanceof HTMLFormElement) || e.target.id !== "course-link") return;
     e.preventDefault();
-    takeClass(pastedPath(e.target));
+    leadClassTo(pastedPath(e.target));
   });
 }

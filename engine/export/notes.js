@@ -17,6 +17,7 @@ import { elementByID, findAll, listenForKeys, stepMarkup, runs, setFragment } fr
 const partOf = (note, selector) => /** @type {HTMLElement} */ (note.querySelector(selector));
 
 const notes = findAll(".note");
+/** The headline (h) and the drawing (p) of each note's own step. */
 const noteMarkup = notes.map((note) => ({
   h: partOf(note, ".banner").innerHTML,
   p: partOf(note, ".drawing").innerHTML,
@@ -49,7 +50,10 @@ function playStep(step) {
   else stopPlaying();
 }
 
-/** Draws a step on the way to the note that is shown. The last one is the note's own. @param {number} step */
+/**
+ * Draws a step on the way to the note that is shown. The last one is the note's own.
+ * @param {number} step
+ */
 function drawStep(step) {
   /** @param {"h" | "p"} name */
   const part = (name) => (step < wayLength() ? stepMarkup(noteIndex, step, name) : noteMarkup[noteIndex][name]);
@@ -62,7 +66,7 @@ function drawStep(step) {
   showPlayerState();
 }
 
-/** Shows a note, from 0. @type {(i: number, plays?: boolean) => void} */
+/** Shows the note with an index. @type {(i: number, plays?: boolean) => void} */
 function showNote(i, plays = false) {
   stopPlaying();
   drawStep(wayLength());
@@ -93,5 +97,5 @@ listenForKeys((name, event) => {
 attachToPlayer(noteSteps);
 const showNoteInFragment = () => showNote((Number.parseInt(location.hash.slice(1), 10) || 1) - 1);
 addEventListener("hashchange", showNoteInFragment);
-document.documentElement.classList.add("step"); // until now, all notes stand under each other
+document.documentElement.classList.add("step"); // without this class, all notes show at once
 showNoteInFragment();

@@ -16,15 +16,25 @@ export const runs = data.runs;
 /** @param {string} selector */
 export const findAll = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
 
-/** Returns a part of a step as HTML: its headline (h), its drawing (p) or its story (n). The part q is the query of its link. @type {(run: number, step: number, part: string) => string} */
+/**
+ * Returns a part of a step.
+ * @param {number} run
+ * @param {number} step
+ * @param {string} part the HTML of its headline (h), drawing (p) or story (n), or the query of its link (q)
+ */
 export function stepMarkup(run, step, part) {
   /** @type {number[]} */
   const pieces = [];
-  for (const edits of runs[run].steps.slice(0, step + 1)) for (const edit of edits[part] ?? []) pieces.splice(...edit);
+  for (const edits of runs[run].steps.slice(0, step + 1)) {
+    for (const edit of edits[part] ?? []) pieces.splice(...edit);
+  }
   return pieces.map((piece) => texts[piece]).join("");
 }
 
-/** Puts a fragment into the page's address, if the browser allows it. @param {string} fragment */
+/**
+ * Puts a fragment into the page's address, if the browser allows it.
+ * @param {string} fragment
+ */
 export function setFragment(fragment) {
   if (location.hash === fragment) return;
   try {
@@ -41,7 +51,8 @@ export function setFragment(fragment) {
 export function listenForKeys(actionOf) {
   addEventListener("keydown", (e) => {
     if (e.defaultPrevented || isForBrowser(e) || isForControl(e)) return;
-    const action = isPlayKey(e) ? () => e.repeat || elementByID("play").click() : actionOf(shortcutOf(e), e);
+    const pressPlay = () => e.repeat || elementByID("play").click();
+    const action = isPlayKey(e) ? pressPlay : actionOf(shortcutOf(e), e);
     if (!action) return;
     e.preventDefault();
     action();
@@ -50,4 +61,5 @@ export function listenForKeys(actionOf) {
 }
 
 elementByID("cannot-play")?.remove();
-document.documentElement.dataset.steps = document.documentElement.dataset.scripted = "1";
+document.documentElement.dataset.scripted = "1";
+document.documentElement.dataset.steps = "1";

@@ -1,5 +1,5 @@
-// Places menus and tips beside their controls in a browser without CSS anchors, which theme.js asks
-// first. It sets --menu-inset and --tip-inset, so a rule with an inset of its own still wins.
+// Places menus and tips beside their controls. theme.js loads it only in a browser without CSS anchors. It sets
+// --menu-inset and --tip-inset, so a rule with an inset of its own still wins.
 
 const gap = 8; // pixels to the control, and to the edges of the window
 
@@ -68,7 +68,7 @@ function placeAll() {
     const height = parseFloat(tip.height);
     if (tip.position === "fixed" && height) placeBeside(control, "--tip-inset", control, parseFloat(tip.width), height);
   }
-  pageObserver.takeRecords(); // these are its own
+  pageObserver.takeRecords(); // discards the changes just made, which would schedule another run
 }
 
 /** Places everything before the next frame is drawn. */
@@ -83,12 +83,12 @@ pageObserver.observe(document, { subtree: true, childList: true, attributes: tru
 for (const type of ["click", "toggle", "pointerover", "focusin", "scroll", "resize"]) {
   addEventListener(type, schedulePlacing, true);
 }
-addEventListener(
-  "click",
-  ({ target }) => {
-    const control = target instanceof Element && target.closest("[popovertarget]");
-    if (control) openers.set(control.getAttribute("popovertarget"), control);
-  },
-  true,
-);
+
+/** @param {Event} event */
+function rememberOpener({ target }) {
+  const control = target instanceof Element && target.closest("[popovertarget]");
+  if (control) openers.set(control.getAttribute("popovertarget"), control);
+}
+
+addEventListener("click", rememberOpener, true);
 schedulePlacing();

@@ -17,9 +17,8 @@ const stepTime = 2500; // milliseconds for an event, with its caption
 
 const frameBox = /** @type {HTMLElement} */ (document.getElementById("demo-frame"));
 const templates = /** @type {HTMLTemplateElement[]} */ ([...document.querySelectorAll("#demo template")]);
-const frames = [...templates.map((template) => template.content), frameBox].map((frame) =>
-  [...frame.children].map(cloneDeep),
-);
+const frameSources = [...templates.map((template) => template.content), frameBox];
+const frames = frameSources.map((source) => [...source.children].map(cloneDeep));
 const captions = [...document.querySelectorAll("#demo-captions > p")];
 const playButton = /** @type {HTMLElement} */ (document.getElementById("demo-play"));
 const lastStep = frames.length - 1;

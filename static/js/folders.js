@@ -4,7 +4,7 @@
 const maxFiles = 900;
 
 /**
- * filesOf returns the files below an entry that are not hidden, named by their paths.
+ * Returns the files below an entry that are not hidden, named by their paths.
  * @param {FileSystemEntry} entry
  * @returns {Promise<File[]>}
  */
@@ -28,7 +28,7 @@ async function filesOf(entry) {
 }
 
 /**
- * take puts what was dropped into a field, or makes the field say why it cannot.
+ * Puts what was dropped into a field, or makes the field say why it cannot.
  * @param {HTMLInputElement} field
  * @param {FileSystemEntry[]} entries
  */

@@ -7,12 +7,10 @@ addEventListener("pageshow", () => {
   for (const lesson of document.querySelectorAll("#lessons .item")) {
     const left = findBookmark(lesson.getAttribute("href") ?? "");
     if (!(left && left.number > 1)) continue;
-    lesson.after(
-      Object.assign(document.createElement("a"), {
-        className: "btn resume",
-        href: left.link,
-        textContent: `Continue at chapter ${left.number}`,
-      }),
-    );
+    const link = document.createElement("a");
+    link.className = "btn resume";
+    link.href = left.link;
+    link.textContent = `Continue at chapter ${left.number}`;
+    lesson.after(link);
   }
 });

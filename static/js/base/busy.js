@@ -1,5 +1,5 @@
-// What the page still waits for, and will be redrawn by. The attribute data-busy of the document
-// names it, so a program that drives the browser can wait until the page is idle.
+// Tracks the work that is still going to redraw the page. The document's attribute data-busy lists it, so that a
+// program that drives the browser can wait until the page is idle.
 
 /** @type {Set<string>} */
 const reasons = new Set();
@@ -23,6 +23,10 @@ export function setBusy(reason, isBusy) {
  * @param {Promise<T>} request
  */
 export function whileBusy(request) {
-  setBusy("request", ++openRequests > 0);
-  return request.finally(() => setBusy("request", --openRequests > 0));
+  openRequests++;
+  setBusy("request", true);
+  return request.finally(() => {
+    openRequests--;
+    setBusy("request", openRequests > 0);
+  });
 }

@@ -1,13 +1,15 @@
-// Finding a control again on a later page. Morphing may have replaced its element, or reused it for another control.
+// Finds a control again on a later page. Morphing may have replaced its element, or reused it for another control.
 
-/** Places that hold another control at each step, or a disabled one. The reader aims at the place. */
+/** Fixed positions whose control changes with each step. The reader aims at the position, whatever it holds. */
 export const controlPlaces = ".event-slot, #go-back, #go-forward, .turns > .previous, .turns > .forth";
 
-/** Returns what tells a control without an ID from its neighbours. @param {Element} control */
+/**
+ * Returns a name that distinguishes a control without an ID from its neighbours.
+ * @param {Element} control
+ */
 function nameOf(control) {
-  const names = ["aria-label", "data-moment", "data-blocked", "data-step", "value"].map((name) =>
-    control.getAttribute(name),
-  );
+  const attributes = ["aria-label", "data-moment", "data-blocked", "data-step", "value"];
+  const names = attributes.map((name) => control.getAttribute(name));
   return names.find((name) => name !== null) ?? control.textContent;
 }
 
@@ -36,5 +38,6 @@ export function makeFinder(control) {
  */
 export function clickControl(control) {
   const target = control?.matches(".event-slot") ? control.firstElementChild : control;
-  target?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true })); // a link in an SVG has no click()
+  // A link in an SVG has no click().
+  target?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
 }

@@ -4,7 +4,7 @@ import { root } from "./page.js";
 
 const isOnLoopback = /^(127(\.\d+){3}|\[::1\]|(.+\.)?localhost)$/.test(location.hostname);
 
-/** Returns the origins in the server's links that do not lead to it. */
+/** Returns the origins that the server has guessed wrongly. */
 function findWrongOrigins() {
   const { guessedOrigin, networkOrigin } = root.dataset;
   // A teacher on loopback invites to the server's network address, since no student can open the teacher's origin.
@@ -14,14 +14,20 @@ function findWrongOrigins() {
 
 const wrongOrigins = findWrongOrigins();
 
-/** Returns a text whose links to this server have the browser's origin. @param {string} text */
+/**
+ * Returns a text whose links to this server have the browser's origin.
+ * @param {string} text
+ */
 export function withBrowserOrigin(text) {
   let corrected = text;
   for (const wrong of wrongOrigins) corrected = corrected.replaceAll(`${wrong}/`, `${location.origin}/`);
   return corrected;
 }
 
-/** Returns a paragraph that names the remedy. @param {string} purpose what the remedy is for */
+/**
+ * Returns a paragraph that advises the flag --base.
+ * @param {string} purpose begins the sentence
+ */
 function createBaseAdvice(purpose) {
   const flag = Object.assign(document.createElement("code"), {
     textContent: `--base ${location.origin}`,
@@ -32,7 +38,10 @@ function createBaseAdvice(purpose) {
   return advice;
 }
 
-/** Corrects a link that is shown as text, and removes its QR code. @param {Element} line */
+/**
+ * Corrects a link that is shown as text, and removes its QR code.
+ * @param {Element} line
+ */
 function correctShownLink(line) {
   const text = line.firstChild;
   const link = text?.textContent ?? "";
@@ -43,7 +52,10 @@ function correctShownLink(line) {
   (line.parentElement?.querySelector("#came-in") ?? line).after(createBaseAdvice("For a QR code"));
 }
 
-/** Corrects the links in HTML from the server. Call it once for each piece of HTML. @param {ParentNode} html */
+/**
+ * Corrects the links in HTML from the server. Call it once for each piece of HTML.
+ * @param {ParentNode} html
+ */
 export function correctLinks(html) {
   if (wrongOrigins.length === 0) return;
   for (const field of html.querySelectorAll("input.copy, textarea.copy")) {

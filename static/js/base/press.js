@@ -27,7 +27,7 @@ function beginPress() {
   setBusy("press", true);
 }
 
-/** Ends the hold of a press. A timer runs only after the click, and after the submission of its form. */
+/** Lets the postponed redraws run. It uses a timer, so that the click and the submission of its form come first. */
 export function endPress(delay = 0) {
   isMouseDown = false;
   if (!isPressed) return;
@@ -42,25 +42,31 @@ export function endPress(delay = 0) {
 /** @param {Event} event */
 const isOnControl = ({ target }) => target instanceof Element && target.closest(controls) !== null;
 
-addEventListener(
-  "pointerdown",
-  (event) => {
-    if (event.button || !isOnControl(event)) return;
-    beginPress();
-    isMouseDown = event.pointerType === "mouse";
-  },
-  true,
-);
+/** @param {PointerEvent} event */
+function handlePointerDown(event) {
+  if (event.button || !isOnControl(event)) return;
+  beginPress();
+  isMouseDown = event.pointerType === "mouse";
+}
+
+/**
+ * Ends a press whose mouse button was released outside the window.
+ * @param {PointerEvent} event
+ */
+function endLostPress(event) {
+  if (isMouseDown && !event.buttons) endPress();
+}
+
+/** Postpones redraws until a click has been handled, even if no press came before it. */
+function handleClick() {
+  beginPress();
+  endPress();
+}
+
+addEventListener("pointerdown", handlePointerDown, true);
 addEventListener("pointerup", (event) => endPress(event.pointerType === "mouse" ? 0 : tapDelay), true);
-addEventListener("pointermove", (event) => isMouseDown && !event.buttons && endPress(), true); // released outside the window
+addEventListener("pointermove", endLostPress, true);
 addEventListener("keydown", (event) => event.key === " " && isOnControl(event) && beginPress(), true);
 addEventListener("keyup", (event) => event.key === " " && endPress(), true);
-addEventListener(
-  "click",
-  () => {
-    beginPress();
-    endPress();
-  },
-  true,
-);
+addEventListener("click", handleClick, true);
 for (const type of ["pointercancel", "contextmenu", "blur", "pageshow"]) addEventListener(type, () => endPress());

@@ -30,35 +30,36 @@ export function adjacentStep(step, direction, skipped = []) {
 }
 
 /**
- * Returns by how many steps the reader goes on. The step to which Next leads is one ahead, even if Next passes over some.
+ * Returns by how many steps the reader moves forward. One click on Next counts as one, even if it skips some steps.
  * @param {number} from
  * @param {number} to
  */
 export const stepsAhead = (from, to) => (to === adjacentStep(from, 1, skippedSteps()) ? 1 : to - from);
 
 /**
- * Returns the key event after or before a step, or else that end of the run.
+ * Returns the key event after or before a step. If there is none, it returns the last step or step 0.
  * @param {number} step
  * @param {1 | -1} direction
  * @param {number} last
  */
 export function adjacentKeyEvent(step, direction, last) {
   const stops = parseSteps(timelineData().stops);
-  return direction > 0 ? (stops.find((n) => n > step) ?? last) : (stops.filter((n) => n < step).pop() ?? 0);
+  if (direction > 0) return stops.find((stop) => stop > step) ?? last;
+  return stops.filter((stop) => stop < step).pop() ?? 0;
 }
 
 /** Reports whether the model names its key events, so that all other steps are routine. */
 export const hasRoutineSteps = () => "hurries" in timelineData();
 
 /**
- * Reports whether the timeline names a step, or the value whose history it shows changes there.
+ * Reports whether a step is labelled on the timeline, or changes the value whose history the timeline shows.
  * @param {number} step
  */
 export const isKeyEvent = (step) => parseSteps(timelineData().stops).includes(step);
 
 /**
- * Returns for how many milliseconds Play shows a step that is no key event.
- * @param {number} goal the step that somebody is waiting for, or 0
+ * Returns for how many milliseconds Play shows a step that is not a key event.
+ * @param {number} goal the step at which Play will stop, or 0. The further away it is, the faster Play goes.
  */
 export function passingStepTime(goal) {
   const kind = hasRoutineSteps() ? "routine" : "plain";
@@ -68,7 +69,7 @@ export function passingStepTime(goal) {
 /**
  * Returns for how many milliseconds Play shows a step that has no caption.
  * @param {number} step
- * @param {number} goal as for passingTime
+ * @param {number} goal as for passingStepTime
  */
 export function stepTimeAt(step, goal) {
   if (step === 0) return stepTimes.plain;
@@ -76,7 +77,8 @@ export function stepTimeAt(step, goal) {
 }
 
 /**
- * Converts between steps (0) and positions (1). The axis is linear between its knots.
+ * Converts a step to a position if from is 0, and a position to a step if it is 1.
+ * The axis is linear between its knots.
  * @param {number} value
  * @param {0 | 1} from
  */

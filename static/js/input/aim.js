@@ -3,7 +3,10 @@
 // the action of its first click, or does nothing.
 import { makeFinder } from "../base/locate.js";
 
-/** The current double or triple click. aim is the data-aim of the part that its first click took. @type {{aim?: string}} */
+/**
+ * The current double or triple click. It holds the data-aim of the part that its first click took.
+ * @type {{aim?: string}}
+ */
 let clickSeries = {};
 
 /** @param {Element} element */

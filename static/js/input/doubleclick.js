@@ -1,5 +1,6 @@
-// The second click of a double click. On an event, a step or a switch, it is a second input. On a one-off
-// button it would undo the first click. And it must not hit what the first click has brought under the pointer.
+// Decides whether the second click of a double click counts. On an event, a step or a switch, it is a second input. It
+// is ignored on a one-off button, where it would undo the first click, and on whatever the first click has brought
+// under the pointer.
 import { makeFinder, controlPlaces } from "../base/locate.js";
 import { hasOpenQuestion } from "./remote.js";
 
@@ -27,25 +28,24 @@ function rememberClick(control) {
   }
 }
 
-// A second press would otherwise select a word, or take the focus.
-addEventListener(
-  "mousedown",
-  (event) => {
-    const { target, detail } = event;
-    if (detail > 1 && target instanceof Element && !mayClickAgain(target)) event.preventDefault();
-  },
-  true,
-);
+/**
+ * Keeps an ignored second press from selecting a word or taking the focus.
+ * @param {MouseEvent} event
+ */
+function filterMouseDown(event) {
+  const { target, detail } = event;
+  if (detail > 1 && target instanceof Element && !mayClickAgain(target)) event.preventDefault();
+}
 
-addEventListener(
-  "click",
-  (event) => {
-    const { target, detail } = event;
-    if (!(target instanceof Element)) return;
-    if (detail === 1) rememberClick(target.closest(controls));
-    if (detail < 2 || mayClickAgain(target)) return;
-    event.preventDefault();
-    event.stopImmediatePropagation();
-  },
-  true,
-);
+/** @param {MouseEvent} event */
+function filterClick(event) {
+  const { target, detail } = event;
+  if (!(target instanceof Element)) return;
+  if (detail === 1) rememberClick(target.closest(controls));
+  if (detail < 2 || mayClickAgain(target)) return;
+  event.preventDefault();
+  event.stopImmediatePropagation();
+}
+
+addEventListener("mousedown", filterMouseDown, true);
+addEventListener("click", filterClick, true);

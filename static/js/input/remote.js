@@ -9,12 +9,16 @@ export const hasOpenQuestion = () =>
   document.querySelector("#ask, #orders, #marking") !== null || /\/vote(\?|$)/.test(shownPage().url);
 
 /**
- * Returns an input that does nothing if it has had to wait at a vote, or for one.
+ * Wraps an input so that it is dropped if it had to wait, and a question was open when it was made or is open now.
  * @param {Input} input
  * @returns {Input}
  */
 export function remoteInput(input) {
   const wasAsking = hasOpenQuestion();
-  const isPastVote = () => wasAsking || hasOpenQuestion();
-  return { ...input, act: (hasWaited) => (hasWaited && isPastVote()) || input.act(hasWaited) };
+  /** @param {boolean} hasWaited */
+  function act(hasWaited) {
+    if (hasWaited && (wasAsking || hasOpenQuestion())) return;
+    input.act(hasWaited);
+  }
+  return { ...input, act };
 }

@@ -11,17 +11,18 @@ import { takeContinuation } from "../run/wayon.js";
 /** Reports whether the page has Back and Next for its steps. A chapter has them for chapters. */
 export const hasSteps = () => isStepPage() && !view()?.dataset.chapter;
 
-/** The events that set a task up cannot be taken back. */
+/** Returns the earliest step that the reader can go to. The events that set up a task cannot be undone. */
 const firstStep = () => Number(view()?.dataset.firstStep ?? 0);
 
 /**
- * Reports whether the address of a step follows from the page that is shown. That is not so beyond the
- * reader's own events, where each page says what comes next.
+ * Reports whether the address of a step can be computed from the page that is shown. Beyond the reader's own events it
+ * cannot, because each page there decides which event comes next.
  * @param {number} step
  */
 function hasKnownAddress(step) {
   const { way, own } = shownPage();
-  return firstStep() <= step && step <= (way ? own : Number(view()?.dataset.drawn));
+  const lastKnown = way ? own : Number(view()?.dataset.drawn);
+  return firstStep() <= step && step <= lastKnown;
 }
 
 /** @param {number} step */
@@ -51,7 +52,7 @@ function takeMove(move) {
 }
 
 /**
- * @param {string} move a key of moves
+ * @param {string} move a key of moveTargets
  * @returns {Input}
  */
 export const stepInput = (move) => ({

@@ -1,6 +1,7 @@
-// Puts what travels in a step into its order. The server has drawn the wires of the messages, and has marked
-// the two ends of a key event's trip. A trip between nodes goes to the sender's door, along the wire, and from the
-// receiver's door to its cell. A question then comes back the same way.
+// Plans which tokens travel in a step, and in which order. The server has drawn an arrow (a wire) for each message,
+// and has marked the two ends of a key event's trip. A trip between nodes goes from its cell to the edge of the sender
+// (its door), along the wire, and from the receiver's door to the target cell. The answer to a question comes back the
+// same way. survey.js explains what a party is.
 import { boxOf, doorOf, findBarriers, findCauseLink, findCells, findInSight, findNode, findPlaces } from "./survey.js";
 import { findStandIns, findWires, findWords, isDockedOrHidden, partyOf, stripParty } from "./survey.js";
 import { boundingBox, crosses, findWay, growBox, overlaps } from "./ways.js";
@@ -13,7 +14,7 @@ import { boundingBox, crosses, findWay, growBox, overlaps } from "./ways.js";
  * @property {Point[][]} ways a broadcast has several
  * @property {string[]} reaches the parties at which it lands
  * @property {import("./survey.js").Wire[]} [wires] those that it follows, all of one sender
- * @property {"delivery" | "question"} [arrow] the arrow that it needs, since it has no wire
+ * @property {"delivery" | "question"} [arrow] the arrow to draw for it, if it has no wire
  * @property {string} [cargo] the words on its token
  * @property {Box} [room] where those words must stay
  * @property {Box[]} [barriers] what they must not cover
@@ -23,14 +24,14 @@ import { boundingBox, crosses, findWay, growBox, overlaps } from "./ways.js";
  * @property {Leg[]} legs
  * @property {Element} [from] the end at which the trip begins, if it is in sight
  * @property {Element} [to] its other end
- * @property {Box[]} words those of the stage, if the trip needs them
+ * @property {Box[]} words the boxes of the stage's words; empty if there is no trip
  *
  * @typedef {object} Trip
  * @property {Element} stage
  * @property {Element} from
  * @property {Element} to
  * @property {Box[]} words
- * @property {Point[]} [link] the way of the arrow from a cause to its harm, if the server has drawn that between the same ends
+ * @property {Point[]} [link] the way of the server's arrow from a cause to its failure, if it joins the same ends
  */
 
 const margin = 6; // pixels around the places of a node that are still inside its frame
@@ -38,10 +39,15 @@ const gutterLane = 12; // pixels to the left of the boxes
 const marginLane = 10; // pixels to the left of the names of a phone's rows
 
 /** @param {Element} end */
-const wordsOn = (end) =>
-  end.matches(".thing") && !end.closest(".entries") ? (end.querySelector("b")?.textContent?.trim() ?? "") : "";
+function wordsOn(end) {
+  if (!end.matches(".thing") || end.closest(".entries")) return "";
+  return end.querySelector("b")?.textContent?.trim() ?? "";
+}
 
-/** Returns the words of what travels. A log's entry has none of its own. @param {Trip} trip */
+/**
+ * Returns the label of a trip's token. A log entry gives it no label.
+ * @param {Trip} trip
+ */
 function cargoOf({ from, to }) {
   if (to.matches(".decides")) return "?";
   if (to.matches(".node")) return to.querySelector(".leads") ? "leader" : "";
@@ -58,7 +64,8 @@ function cargoOf({ from, to }) {
  */
 function legBetween(trip, start, end, parties) {
   const { stage, words } = trip;
-  const room = growBox(new Set(parties).size === 1 ? findPlaces(stage, parties[0]) : boxOf(stage), margin);
+  const isInOneNode = new Set(parties).size === 1;
+  const room = growBox(isInOneNode ? findPlaces(stage, parties[0]) : boxOf(stage), margin);
   const frame = boundingBox([room, growBox(start, 1), growBox(end, 1)]);
   const barriers = findBarriers(stage, parties);
   const cells = findCells(stage, parties, [start, end]);
@@ -78,7 +85,8 @@ function legBetween(trip, start, end, parties) {
 }
 
 /**
- * Returns the leg between an end of a trip and the door of its node. The strip above a table is too low for such a leg.
+ * Returns the leg between an end of a trip and the door of its node. The strip above a table has no room for such a
+ * leg.
  * @param {Trip} trip
  * @param {Element} end
  */
@@ -91,7 +99,11 @@ function legAtDoor(trip, end) {
     : legBetween(trip, doorOf(node), boxOf(end), [party]);
 }
 
-/** Returns the arrow of a trip. Ends that are linked already get no second one. @param {Trip} trip @returns {Leg["arrow"]} */
+/**
+ * Returns the arrow of a trip. Ends that are linked already get no second one.
+ * @param {Trip} trip
+ * @returns {Leg["arrow"]}
+ */
 function arrowOf({ to, link }) {
   if (link) return undefined;
   return to.matches(".decides") ? "question" : "delivery";
@@ -122,9 +134,13 @@ function legBetweenNodes(trip, sender, receiver) {
   return [{ ways: [way], reaches: [parties[1]], arrow: arrowOf(trip) }];
 }
 
-/** Returns the legs of a trip that no wire serves. If a third node is in the way, they go around it. @param {Trip} trip */
+/**
+ * Returns the legs of a trip that follows no wire. If a third node is in the way, they go around it.
+ * @param {Trip} trip
+ */
 function legsWithoutWire(trip) {
-  // Beside the rows of a column, a change of the leader would look like a delivery in that column. A phone says it in words.
+  // Beside the rows of a column, a change of the leader would look like a delivery in that column. A phone says it in
+  // words.
   if (isDockedOrHidden(trip.to) && cargoOf(trip) === "leader") return [];
   if (isDockedOrHidden(trip.from) || isDockedOrHidden(trip.to)) {
     const [start, end] = findStandIns(trip.stage, [trip.from, trip.to]);
@@ -135,12 +151,10 @@ function legsWithoutWire(trip) {
   const direct = legBetween(trip, boxOf(trip.from), boxOf(trip.to), parties);
   const [sender, receiver] = parties.map((party) => findNode(trip.stage, party));
   if (!sender || !receiver || sender === receiver) return direct;
-  const isBlocked = direct.some(({ ways, barriers = [] }) =>
-    crosses(
-      ways[0],
-      barriers.map((barrier) => growBox(barrier, margin)),
-    ),
-  );
+  const isBlocked = direct.some(({ ways, barriers = [] }) => {
+    const widened = barriers.map((barrier) => growBox(barrier, margin));
+    return crosses(ways[0], widened);
+  });
   const linksNodes = sender === trip.from && receiver === trip.to;
   if (!isBlocked && !linksNodes) return direct;
   return [...legAtDoor(trip, trip.from), ...legBetweenNodes(trip, sender, receiver), ...legAtDoor(trip, trip.to)];
@@ -165,11 +179,26 @@ function answerLegs({ to }, legs) {
     .reverse();
 }
 
-/** Marks the last of the legs as the one that lands on the target. @param {Leg[]} legs */
+/**
+ * Marks the last of the legs as the one that lands on the target.
+ * @param {Leg[]} legs
+ */
 const markLastAsLanding = (legs) => legs.map((leg) => (leg === legs.at(-1) ? { ...leg, endsAtTarget: true } : leg));
 
 /**
- * Returns the legs of the messages, with those of a trip among them.
+ * Returns the leg of a question that has no wire of its own. It follows the wire of the reply backwards.
+ * @param {Leg} reply
+ * @param {string} origin the party that asks
+ * @param {string} target the party that replies
+ * @returns {Leg}
+ */
+function legAgainstReply(reply, origin, target) {
+  const way = reply.ways[reply.reaches.indexOf(origin)];
+  return { ways: [[...way].reverse()], reaches: [target] };
+}
+
+/**
+ * Returns the legs of the messages and of a trip, in the order in which they travel.
  * @param {Leg[]} messages
  * @param {Trip} trip
  */
@@ -178,25 +207,18 @@ function mergeTripIntoMessages(messages, trip) {
   /** @type {(leg: Leg, sender: string, receiver: string) => boolean} */
   const links = (leg, sender, receiver) => leg.wires?.[0].sender === sender && leg.reaches.includes(receiver);
   const request = messages.findIndex((leg) => links(leg, origin, target));
-  const reply = trip.to.matches(".decides")
-    ? messages.findIndex((leg, i) => i > request && links(leg, target, origin))
-    : -1;
-  if (origin === target || Math.max(request, reply) < 0) {
-    // The trip begins when its node has got its message, unless it is what makes that message come.
+  const isQuestion = trip.to.matches(".decides");
+  const reply = isQuestion ? messages.findIndex((leg, i) => i > request && links(leg, target, origin)) : -1;
+  if (origin === target || (request < 0 && reply < 0)) {
+    // The trip begins once its node has received its message, unless the trip is what causes that message.
     const arrival = messages.findIndex((leg) => leg.reaches.includes(origin)) + 1;
     const at = trip.from.matches(".begins") ? 0 : arrival;
     const there = legsWithoutWire(trip);
     return [...messages.slice(0, at), ...markLastAsLanding(there), ...answerLegs(trip, there), ...messages.slice(at)];
   }
-  // If only the reply has a wire, the question goes up that wire.
-  const crossing = messages[request] ?? {
-    ways: [[...messages[reply].ways[messages[reply].reaches.indexOf(origin)]].reverse()],
-    reaches: [target],
-  };
-  const [earlier, later] =
-    request < 0
-      ? [messages.slice(0, reply), messages.slice(reply)]
-      : [messages.slice(0, request), messages.slice(request + 1)];
+  const crossing = messages[request] ?? legAgainstReply(messages[reply], origin, target);
+  const earlier = messages.slice(0, request < 0 ? reply : request);
+  const later = messages.slice(request < 0 ? reply : request + 1);
   const leaving = legAtDoor(trip, trip.from);
   const entering = legAtDoor(trip, trip.to);
   return [
@@ -208,7 +230,11 @@ function mergeTripIntoMessages(messages, trip) {
   ];
 }
 
-/** Returns a leg for each sender of messages. @param {Element} stage @returns {Leg[]} */
+/**
+ * Returns a leg for each sender of messages.
+ * @param {Element} stage
+ * @returns {Leg[]}
+ */
 function messageLegs(stage) {
   const all = findWires(stage);
   return [...new Set(all.map((wire) => wire.sender))].map((sender) => {
@@ -217,7 +243,11 @@ function messageLegs(stage) {
   });
 }
 
-/** Returns an end of the trip, if it or the name of its row can be seen. @param {Element} stage @param {string} selector */
+/**
+ * Returns an end of the trip, if it or the name of its row can be seen.
+ * @param {Element} stage
+ * @param {string} selector
+ */
 const findEnd = (stage, selector) =>
   findInSight(stage, selector) ?? [...stage.querySelectorAll(selector)].find(isDockedOrHidden);
 

@@ -1,5 +1,5 @@
-// Finds how the things of a stage get from where they were to where they are. A thing slides only inside its node.
-// From another node it comes as a message, on that message's wire.
+// Works out how the things (the cells) of a stage move from their old positions to their new ones. A thing slides only
+// inside its node. One from another node travels as a message instead.
 import { boxOf, displayedIn, findBarriers, partyOf } from "./survey.js";
 import { boundingBox, growBox, overlaps } from "./ways.js";
 
@@ -14,13 +14,19 @@ const widestSlidingSlot = 110; // pixels; a wider one would hide its neighbours 
 /** @param {Element} stage */
 const logEntries = (stage) => [...stage.querySelectorAll(".entries .thing")];
 
-/** Returns the colour of an entry, or that of the page if it has no fill. @param {Element} entry */
+/**
+ * Returns the colour of an entry, or that of the page if it has no fill.
+ * @param {Element} entry
+ */
 function fillOf(entry) {
   const colour = getComputedStyle(entry).backgroundColor;
   return colour === "rgba(0, 0, 0, 0)" ? "var(--panel)" : colour;
 }
 
-/** @param {Element} stage @returns {Positions} */
+/**
+ * @param {Element} stage
+ * @returns {Positions}
+ */
 export function recordPositions(stage) {
   const things = new Map(
     displayedIn(stage, "[data-id]").map((thing) => [
@@ -64,9 +70,11 @@ export function findShifts(stage, before, isDelivered) {
   const framesOf = (thing) => {
     const isNew = thing.matches(".changed");
     if (!entries.includes(thing)) {
-      return (isDelivered(thing) ? null : slideFramesOf(stage, thing, before)) ?? (isNew ? { scale: [0.9, 1] } : null);
+      const slide = isDelivered(thing) ? null : slideFramesOf(stage, thing, before);
+      if (slide) return slide;
+      return isNew ? { scale: [0.9, 1] } : null;
     }
-    // A log is one bar, so its entries fill where they are, over their old colour.
+    // A log is drawn as one bar, so a new entry does not slide. Its new colour sweeps over the old one.
     const old = before.fills[entries.indexOf(thing)];
     const { left, right } = boxOf(thing);
     return isNew && old ? { boxShadow: [`inset ${left - right}px 0 ${old}`, `inset 0 0 ${old}`] } : null;

@@ -1,4 +1,5 @@
-// Reads a stage as the browser has laid it out: whose parts are where, where the words stand, and how the wires run.
+// Measures a stage as the browser has laid it out: its nodes, cells, words and wires. A party is the owner of a part:
+// a node, by its key, or the strip of nodes above a table.
 import { boundingBox, boxAt, growBox, lengthOf, nearestPointIn, overlaps } from "./ways.js";
 
 /**
@@ -30,13 +31,20 @@ const isDisplayed = (part) => part.getClientRects().length > 0;
 /** @type {(parent: Element, selector: string) => Element[]} */
 export const displayedIn = (parent, selector) => [...parent.querySelectorAll(selector)].filter(isDisplayed);
 
-/** Returns the party that a part belongs to: the key of its node, or the strip. It is "" for a part such as a column's head. @param {Element} part */
+/**
+ * Returns the party that a part belongs to: the key of its node, or the strip. It is "" for a part such as a column's
+ * head.
+ * @param {Element} part
+ */
 export function partyOf(part) {
   if (part.closest(".strip")) return stripParty;
   return part.closest("[data-node]")?.getAttribute("data-node") ?? "";
 }
 
-/** Reports whether a part floats over the diagram, as the boxes of the nodes do on a phone. @param {Element} part */
+/**
+ * Reports whether a part floats over the diagram, as the boxes of the nodes do on a phone.
+ * @param {Element} part
+ */
 export function isDocked(part) {
   const dock = part.closest(".dock");
   return !!dock && getComputedStyle(dock).position === "sticky";
@@ -56,12 +64,15 @@ export function findInSight(stage, selector) {
   });
 }
 
-/** Reports whether a part is the box of a node that a phone has docked or hidden. @param {Element} part */
+/**
+ * Reports whether a part is the box of a node that a phone has docked or hidden.
+ * @param {Element} part
+ */
 export const isDockedOrHidden = (part) => part.matches(".dock .node") && (isDocked(part) || !isDisplayed(part));
 
 /**
- * Returns what stands for each end of a trip on a phone. For a node that is away, that is the name of its row: in the
- * column of the other end, or else in the topmost column.
+ * Returns the element to point at for each end of a trip on a phone. For a docked or hidden node, that is the name of
+ * its row: in the column of the other end, or else in the topmost column.
  * @param {Element} stage
  * @param {Element[]} ends
  */
@@ -71,7 +82,10 @@ export function findStandIns(stage, ends) {
   return ends.map((end) => (isDockedOrHidden(end) ? names.find((name) => partyOf(name) === partyOf(end)) : end));
 }
 
-/** Returns the boxes of the words on a stage. @param {Element} stage */
+/**
+ * Returns the boxes of the words on a stage.
+ * @param {Element} stage
+ */
 export function findWords(stage) {
   const walker = document.createTreeWalker(stage, NodeFilter.SHOW_ELEMENT | NodeFilter.SHOW_TEXT, (node) => {
     if (!(node instanceof Element)) return node.nodeValue?.trim() ? NodeFilter.FILTER_ACCEPT : NodeFilter.FILTER_SKIP;
@@ -99,7 +113,7 @@ export function findBarriers(stage, parties) {
 }
 
 /**
- * Returns what a way goes around inside its own nodes: their cells and heads, and the link from a cause to its harm.
+ * Returns what a way goes around inside its own nodes: their cells and heads, and the link from a cause to its failure.
  * @param {Element} stage
  * @param {string[]} parties
  * @param {Box[]} ends the boxes at which the way starts and ends. Cells that overlap them are left out.
@@ -113,7 +127,7 @@ export function findCells(stage, parties, ends) {
 }
 
 /**
- * Returns the way of the link that the server has drawn from a cause to its harm, if it joins two parts.
+ * Returns the way of the link that the server has drawn from a cause to its failure, if it joins two parts.
  * @param {Element} stage
  * @param {Element} from
  * @param {Element} to
@@ -161,13 +175,20 @@ export const findNode = (stage, party) =>
     .filter((node) => partyOf(node) === party && !isDocked(node))
     .at(-1);
 
-/** Returns where a message passes between a node's wires and its places: the head of a card, or the inner edge of a box. @param {Element} node */
+/**
+ * Returns where a message passes between a node's wires and its places: the head of a card, or the inner edge of a box.
+ * @param {Element} node
+ */
 export function doorOf(node) {
   const box = boxOf(node);
   return node.closest(".boxes") ? { ...box, left: box.right } : boxOf(node.querySelector(".head") ?? node);
 }
 
-/** Returns the wires beside a table. Each row draws its own piece of one. @param {Element} stage @returns {Wire[]} */
+/**
+ * Returns the wires beside a table. Each row draws its own piece of one.
+ * @param {Element} stage
+ * @returns {Wire[]}
+ */
 function findGutterWires(stage) {
   const nodeAt = (/** @type {Element} */ piece) => piece.parentElement?.querySelector(".node");
   const partyAt = (/** @type {Element} */ piece) => nodeAt(piece)?.getAttribute("data-node") ?? stripParty;
@@ -200,7 +221,11 @@ function findGutterWires(stage) {
   });
 }
 
-/** Returns the wires between cards. @param {Element} stage @returns {Wire[]} */
+/**
+ * Returns the wires between cards.
+ * @param {Element} stage
+ * @returns {Wire[]}
+ */
 function findCardWires(stage) {
   const nodes = displayedIn(stage, ".node");
   const partyAt = (/** @type {Point} */ point) => {
@@ -221,10 +246,16 @@ function findCardWires(stage) {
   );
 }
 
-/** Returns the wires of a stage, in the order in which their messages were sent. @param {Element} stage */
+/**
+ * Returns the wires of a stage, in the order in which their messages were sent.
+ * @param {Element} stage
+ */
 export const findWires = (stage) => [...findGutterWires(stage), ...findCardWires(stage)];
 
-/** Returns the corners of a part, each as the box of a small sign. @param {Element} part */
+/**
+ * Returns the corners of a part, each as the box of a small sign.
+ * @param {Element} part
+ */
 export function cornersOf(part) {
   const { left, top, right, bottom } = growBox(boxOf(part), -8);
   return [

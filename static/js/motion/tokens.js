@@ -10,7 +10,10 @@ import { boxAt, crosses, growBox, lengthOf, nearestPointIn, overlaps, piecesBetw
 
 const dotSize = 10; // pixels, as in trips.css
 
-/** Adds a layer to a stage. Screen readers, the keyboard and the pointer pass it by. @param {Element} stage */
+/**
+ * Adds a layer to a stage. Screen readers, the keyboard and the pointer ignore it.
+ * @param {Element} stage
+ */
 export function addLayer(stage) {
   const layer = Object.assign(document.createElement("div"), { className: "motion", inert: true });
   layer.setAttribute("aria-hidden", "true");
@@ -36,7 +39,7 @@ function addPart(parent, origin, className, at) {
  * Draws the arrow of a leg. Like a message, it begins with a dot and ends in a head.
  * @param {Element} layer
  * @param {Leg} leg
- * @param {Box[]} words it leaves them free, like the barriers of its leg
+ * @param {Box[]} words the arrow has gaps at these boxes, and at the barriers of its leg
  */
 export function drawArrow(layer, { ways: [way], arrow: kind, barriers = [] }, words) {
   const origin = boxOf(layer);
@@ -64,21 +67,15 @@ function labelToken(token, { cargo, room, barriers = [] }, way) {
   const x = token.offsetWidth / 2;
   const y = token.offsetHeight / 2;
   const inside = way.map((point) => nearestPointIn(point, growBox(room, -x, -y)));
-  if (
-    !crosses(
-      inside,
-      barriers.map((box) => growBox(box, x, y)),
-    )
-  ) {
-    return inside;
-  }
+  const widened = barriers.map((box) => growBox(box, x, y));
+  if (!crosses(inside, widened)) return inside;
   token.textContent = "";
   return way;
 }
 
 /**
- * Draws the token for one way of a leg, and returns it with its keyframes. Outside them it is invisible. A token with
- * words grows out of its source and shrinks into its destination, so that it hides the words of neither.
+ * Draws the token for one way of a leg, and returns it with its keyframes. It is invisible unless they play. A token
+ * with words grows out of its source and shrinks into its destination, so that it hides the words of neither.
  * @param {Element} layer
  * @param {Leg} leg
  * @param {number} index of the way
@@ -104,11 +101,12 @@ export function drawToken(layer, leg, index) {
     { scale: small, offset: 0.9 },
     { scale: small, offset: 1 },
   ];
-  return [token, [...moves, ...sizes].sort((a, b) => a.offset - b.offset).map((frame) => ({ ...frame, opacity: 1 }))];
+  const frames = [...moves, ...sizes].sort((a, b) => a.offset - b.offset);
+  return [token, frames.map((frame) => ({ ...frame, opacity: 1 }))];
 }
 
 /**
- * Draws the cross on what leaves its place and goes nowhere. It gets no arrow, which would point at a neighbour, such
+ * Draws a cross on a cell that vanishes. It gets no arrow, which would point at a neighbour, such
  * as the same place of the next replica.
  * @param {Element} layer
  * @param {Element} cell
@@ -116,9 +114,8 @@ export function drawToken(layer, leg, index) {
  */
 export function drawCross(layer, cell, words) {
   const corners = cornersOf(cell);
-  const { left, top, right, bottom } =
-    corners.find((corner) => !words.some((word) => overlaps(word, corner))) ??
-    boxAt({ x: boxOf(cell).right, y: boxOf(cell).top });
+  const freeCorner = corners.find((corner) => !words.some((word) => overlaps(word, corner)));
+  const { left, top, right, bottom } = freeCorner ?? boxAt({ x: boxOf(cell).right, y: boxOf(cell).top });
   const cross = addPart(layer, boxOf(layer), "trip-token cross", { x: (left + right) / 2, y: (top + bottom) / 2 });
   cross.textContent = "✕";
   return cross;

@@ -8,7 +8,7 @@
  * @typedef {object} Terrain What a way has to respect.
  * @property {Box} frame it should stay inside this
  * @property {Box[]} barriers buttons, and the cells of other nodes
- * @property {Box[]} cells those of its own nodes, except for its two ends
+ * @property {Box[]} cells the cells of its own nodes, except for its two ends
  * @property {Box[]} words
  *
  * @typedef {object} Exit A short line by which a way leaves a box, or enters it.
@@ -20,7 +20,7 @@ const clearance = 4; // pixels between a box and a way that passes it
 const headSize = 4; // pixels by which the dot and the head of an arrow reach beyond its ends
 const endDepth = 3; // pixels by which a way reaches into its ends, so that its dot and its head lie on them
 
-// What a way pays for each fault, as pixels of length.
+// The penalty for each flaw of a way, in pixels of extra length. The way with the lowest total wins.
 const costs = {
   barrier: 100000,
   outside: 10000,
@@ -108,7 +108,8 @@ function straightWays(from, to) {
 }
 
 /**
- * Returns the exits at the top and at the bottom of a box. Where a neighbour is near, the lane is the middle of the gap.
+ * Returns the exits at the top and at the bottom of a box. Where a neighbour is near, the lane is the middle of the
+ * gap.
  * @param {Box} box
  * @param {Box[]} obstacles
  * @returns {Exit[]}
@@ -260,7 +261,7 @@ export function findWay(from, to, terrain) {
   for (const way of straightWays(transposeBox(from), transposeBox(to))) consider(way.map(transposePoint), 0);
   if (best.cost === 0) return best.way;
 
-  // There are hundreds of bent ways, and faults are slow to count. So the short ones come first.
+  // There are hundreds of bent ways, and collisions are slow to count. So the short ones come first.
   const bent = bentWays(from, to, terrain).map((way) => ({ way, effort: shapeCostOf(way, from, to) }));
   const insides = [growBox(from, -0.5), growBox(to, -0.5)];
   const solids = [...terrain.cells, ...terrain.barriers, ...terrain.words];
@@ -275,7 +276,8 @@ export function findWay(from, to, terrain) {
 }
 
 /**
- * Returns the pieces of a way without the stretches that lie on words. So a line that finds no free way passes behind them.
+ * Returns the pieces of a way without the stretches that lie on words. So a line that finds no free way passes behind
+ * them.
  * @param {Point[]} way
  * @param {Box[]} words
  */

@@ -26,7 +26,7 @@ import { afterPress } from "../base/press.js";
  * @property {(head: {room: object, url: string}, html: string) => void} heard is called with each message of the class
  */
 
-// Milliseconds, since a stalled connection reports no error.
+// Time limits in milliseconds. They are needed because a stalled connection reports no error.
 const maxWait = { socket: 2000, firstFetch: 10000, engine: 15000, unnoticed: 1000, handshake: 10000, silence: 45000 };
 const pauses = { firstReconnect: 250, longestReconnect: 15000, retry: 1000 };
 const maxFailures = 3; // of one question, although the server is there
@@ -44,7 +44,7 @@ let silenceTimer = 0;
 let reconnectPause = pauses.firstReconnect;
 
 /**
- * Reports whether a status may pass if the request is repeated.
+ * Reports whether a request that got this status may succeed if it is repeated.
  * @param {number} status
  */
 export const isTransient = (status) => [429, 502, 503, 504].includes(status);
@@ -61,7 +61,10 @@ export async function requestStep(question, signal) {
   return answer ?? { url: question.url, html: "", build: null };
 }
 
-/** @param {Question} question @param {AbortSignal} signal */
+/**
+ * @param {Question} question
+ * @param {AbortSignal} signal
+ */
 async function askSite(question, signal) {
   const started = performance.now();
   const prerendered = await askBeforeEngine(question.url, signal);
@@ -83,7 +86,10 @@ async function askSite(question, signal) {
   }
 }
 
-/** @param {Question} question @param {AbortSignal} signal */
+/**
+ * @param {Question} question
+ * @param {AbortSignal} signal
+ */
 async function askServer(question, signal) {
   for (let failures = 0; failures < maxFailures && !signal.aborted; ) {
     const timer = setTimeout(answerIsLate, maxWait.socket);
@@ -97,8 +103,8 @@ async function askServer(question, signal) {
     if (answer && !inRoom) return answer;
     const needsSignIn = await detectSignIn();
     if (answer || needsSignIn) return answer;
+    // A page in a class never gives up, because loading the address would leave the class.
     if (!inRoom) {
-      // a page in a class never gives up, because loading the address would leave the class
       const wasAway = await waitOutOutage();
       if (wasAway) continue;
       failures++;
@@ -143,7 +149,8 @@ async function askHTTP({ url, closed }, signal) {
 function askSocket(question) {
   resolvePending(null);
   return new Promise((resolve) => {
-    pendingQuestion = { id: ++lastID, resolve };
+    lastID++;
+    pendingQuestion = { id: lastID, resolve };
     if (!sendOnSocket({ id: pendingQuestion.id, ...question })) resolvePending(null);
   });
 }
@@ -164,23 +171,26 @@ export function sendOnSocket(message) {
   return true;
 }
 
-/** Replaces the socket of a class if nothing more comes on it. The server is heard every 20 seconds. */
+/**
+ * Restarts the timer that replaces a class's socket once it falls silent. The server sends something every 20 seconds.
+ */
 function restartSilenceTimer() {
   clearTimeout(silenceTimer);
   if (inRoom) silenceTimer = setTimeout(connect, maxWait.silence);
 }
 
 /**
- * Returns a binary message as text. What follows its head is deflated.
+ * Returns a binary message as text. Its first line is plain, and the rest is deflated.
  * @param {ArrayBuffer} data
  */
 async function inflateMessage(data) {
-  const cut = new Uint8Array(data).indexOf(10) + 1;
+  const cut = new Uint8Array(data).indexOf("\n".charCodeAt(0)) + 1;
   const head = new TextDecoder().decode(data.slice(0, cut));
   if (cut === data.byteLength) return head;
   if (!("DecompressionStream" in window)) location.reload(); // Safari 16.0 reads the step as a page
   const deflated = new Response(data.slice(cut)).body; // Safari aborts the reading of a Blob when a link is followed
-  return head + (await new Response(deflated?.pipeThrough(new DecompressionStream("deflate-raw"))).text());
+  const inflated = deflated?.pipeThrough(new DecompressionStream("deflate-raw"));
+  return head + (await new Response(inflated).text());
 }
 
 /** @param {string} message a line of JSON, and then HTML */
@@ -212,9 +222,10 @@ export function connect() {
   setBusy("socket", true);
   if (inRoom) setTimeout(() => newSocket.readyState === WebSocket.CONNECTING && newSocket.close(), maxWait.handshake);
   newSocket.binaryType = "arraybuffer";
-  newSocket.onopen = () =>
-    afterPress(() => newSocket === socket && newSocket.readyState === WebSocket.OPEN && markConnected());
-  newSocket.onclose = () => afterPress(() => newSocket === socket && replaceSocket());
+  const isCurrent = () => newSocket === socket;
+  const isOpen = () => newSocket.readyState === WebSocket.OPEN;
+  newSocket.onopen = () => afterPress(() => isCurrent() && isOpen() && markConnected());
+  newSocket.onclose = () => afterPress(() => isCurrent() && replaceSocket());
   newSocket.onmessage = ({ data }) => {
     if (typeof data === "string") {
       receiveMessage(data);

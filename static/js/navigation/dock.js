@@ -26,10 +26,7 @@ export function liftNoteAboveDock() {
 scrollDockToNextEvent();
 liftNoteAboveDock();
 for (const type of ["change", "resize"]) addEventListener(type, liftNoteAboveDock, { capture: true });
-addEventListener(
-  "change",
-  ({ target }) =>
-    target instanceof Element &&
-    target.id === document.getElementById("show-events")?.getAttribute("for") &&
-    scrollDockToNextEvent(),
-);
+addEventListener("change", ({ target }) => {
+  const diagramPaneID = document.getElementById("show-events")?.getAttribute("for");
+  if (target instanceof Element && target.id === diagramPaneID) scrollDockToNextEvent();
+});

@@ -9,8 +9,9 @@ const unfoldedBranches = new WeakSet();
 let typingTimer = 0;
 
 /**
- * Reports whether an element keeps its attribute "open" against a new page. A branch of a value
- * follows the server, which opens the path to a change, unless the reader has opened it.
+ * Reports whether a details element keeps its attribute "open" when a new page is morphed in. All do, except for the
+ * branches of a value, which the server opens along the path to a change. A branch that the reader has opened stays
+ * open.
  * @param {Element} details
  * @param {string} change "update" or "remove"
  */

@@ -20,7 +20,7 @@ export const signInSentence = "The network asks you to sign in. Reload this page
 /** @type {Obstacle} */
 let obstacle = "";
 let failedSockets = 0; // in a row, though the server answers
-let reconnectRound = 0; // of attempts; only the newest goes on
+let reconnectRound = 0; // counts the calls of reconnectWhenReachable, so that only the newest goes on
 let onObstacleChange = () => {};
 
 export const currentObstacle = () => obstacle;
@@ -65,7 +65,7 @@ function holdDuringOutage(event) {
   say("Reconnecting. Try again when this page is connected.");
 }
 
-/** Clears the obstacle, and ends any call of seek. Call it when a socket has opened. */
+/** Clears the obstacle, and ends any call of reconnectWhenReachable. Call it when a socket has opened. */
 export function clearObstacle() {
   reconnectRound++;
   failedSockets = 0;
@@ -78,14 +78,16 @@ export function clearObstacle() {
  * @param {() => void} connect
  */
 export async function reconnectWhenReachable(connect) {
-  const ownRound = ++reconnectRound;
+  reconnectRound++;
+  const ownRound = reconnectRound;
   setObstacle(obstacle || "unknown");
   await waitWithJitter(isObstacleLasting() ? pauses.lasting : pauses.firstAttempt);
   while (ownRound === reconnectRound) {
     const probed = await probeServer();
     if (ownRound !== reconnectRound) return;
     failedSockets = probed ? 0 : failedSockets + 1;
-    setObstacle(probed || (failedSockets > maxFailedSockets ? "refusal" : "unknown"));
+    const socketObstacle = failedSockets > maxFailedSockets ? "refusal" : "unknown";
+    setObstacle(probed || socketObstacle);
     if (probed !== "outage") return connect();
     await waitWithJitter(pauses.outage);
   }
@@ -93,7 +95,7 @@ export async function reconnectWhenReachable(connect) {
 
 /**
  * Waits until the server or a proxy answers, and reports whether there was an outage. A page outside of a class
- * calls it in place of seek, since such a page also works without a socket.
+ * calls it in place of reconnectWhenReachable, since such a page also works without a socket.
  */
 export async function waitOutOutage() {
   let wasAway = false;

@@ -34,9 +34,9 @@ import { skippedSteps } from "../base/timeline.js";
  * @property {Position} [position] where the address is in its run, if that is known before the answer
  *
  * @typedef {object} Input A click or a key.
- * @property {(hasWaited: boolean) => void} act carries it out on the page that is shown at its turn
+ * @property {(hasWaited: boolean) => void} act carries it out on the page that is shown when its turn comes
  * @property {() => Element | null} [find] returns its control on the page that is shown
- * @property {() => boolean} [joins] reports whether it can go on from the request under way, without its answer
+ * @property {() => boolean} [joins] reports whether it can act without waiting for the answer to the current request
  * @property {() => boolean} [overtakes] reports whether it drops the inputs before it
  * @property {boolean} [isNext] it takes the event that comes next, which a search may have to decide
  * @property {boolean} [isGrouped] it shares an entry of the history with such inputs right before it
@@ -72,7 +72,7 @@ let requestControl = null;
 const queue = [];
 /** @type {Turn | null} The input that is being carried out. */
 let activeTurn = null;
-/** Next no longer waits for the search of the page that is shown. */
+/** Whether Next has stopped waiting for the search of the page that is shown. */
 let isSearchGivenUp = false;
 let searchTimer = 0;
 
@@ -101,7 +101,10 @@ function readPage(url) {
 
 export const shownPage = () => shown;
 
-/** Returns the request whose answer is not shown yet, if there is one. @returns {Request | null} */
+/**
+ * Returns the request whose answer is not shown yet, if there is one.
+ * @returns {Request | null}
+ */
 export const pendingRequest = () => newestRequest;
 
 /** Returns the position that was asked for last, as far as it is known. */
@@ -116,10 +119,10 @@ export const isStepPage = () => view()?.hasAttribute("data-step") ?? false;
 /** @param {Request | null} request */
 const isFromReader = (request) => request !== null && request.kind !== "playback" && request.kind !== "redraw";
 
-/** While another document is loading, no answer will come. */
+/** Reports whether the reader waits for an answer. While another document is loading, none will come. */
 const awaitsAnswer = () => isFromReader(newestRequest) && !isLeaving();
 
-/** Reports whether the page lags behind the reader's inputs. For the input whose turn it is, it does not. */
+/** Reports whether the page lags behind the reader's inputs. It is always false while an input is being carried out. */
 export const isBehind = () => !activeTurn && (queue.length > 0 || awaitsAnswer());
 
 /**
@@ -129,11 +132,8 @@ export const isBehind = () => !activeTurn && (queue.length > 0 || awaitsAnswer()
 export function enqueue(input) {
   if (activeTurn) return input.act(false); // a key clicks its control, which is still the same input
   finishMotion();
-  const turn = {
-    ...input,
-    group: input.isGrouped ? historyGroupOfPress(input.isRepeat) : newHistoryGroup(),
-    hasWaited: false,
-  };
+  const group = input.isGrouped ? historyGroupOfPress(input.isRepeat) : newHistoryGroup();
+  const turn = { ...input, group, hasWaited: false };
   if (input.isRepeat && (queue.length > 0 || !isReady(turn))) return;
   if (input.series && queue.at(-1)?.series === input.series) queue.pop();
   if (queue.length >= maxWaiting && !input.overtakes?.()) {
@@ -148,15 +148,16 @@ export function enqueue(input) {
 }
 
 /**
- * Takes the waiting inputs of a control back.
+ * Removes the waiting inputs of a control from the queue.
  * @param {Element | null} control
  */
 export function withdrawInputs(control) {
-  queue.splice(0, queue.length, ...queue.filter((turn) => !control || turn.find?.() !== control));
+  const others = queue.filter((turn) => !control || turn.find?.() !== control);
+  queue.splice(0, queue.length, ...others);
   takeTurns();
 }
 
-/** Carries out the inputs that need not wait, and sends the request at which they have arrived. */
+/** Carries out the inputs that need not wait, and sends the last request that they have made. */
 function takeTurns() {
   if (activeTurn) return;
   const overtaking = queue.findIndex((turn) => turn.overtakes?.());
@@ -180,7 +181,10 @@ function takeTurns() {
 /** @param {Turn} turn */
 const awaitsSearch = (turn) => !!turn.isNext && !isSearchGivenUp && !!view()?.hasAttribute("data-next-pending");
 
-/** A closed menu keeps the controls of an earlier step. @param {Turn} turn */
+/**
+ * Reports whether an input's control is left over from an earlier step, as in a closed menu.
+ * @param {Turn} turn
+ */
 const isStale = (turn) => !!turn.find?.()?.closest("[data-stale]");
 
 /** @param {Turn} turn */
@@ -189,7 +193,10 @@ function isReady(turn) {
   return !awaitsSearch(turn) && !isStale(turn);
 }
 
-/** Sees to it that the first input of the queue becomes ready. @param {Turn} turn */
+/**
+ * Makes sure that the first input of the queue does not wait forever.
+ * @param {Turn} turn
+ */
 function prepareTurn(turn) {
   if (isStale(turn)) {
     redraw();
@@ -252,7 +259,7 @@ function dropInputs() {
   closeMenus();
 }
 
-/** An input closes the menus when it is made. One that the reader opens afterwards stays open when the answer comes. */
+/** Closes the menus. An input does so at once, so that a menu opened later stays open when the answer comes. */
 function closeMenus() {
   for (const menu of document.querySelectorAll(`${popped}:not([data-stays])`)) {
     /** @type {HTMLElement} */ (menu).hidePopover();
@@ -297,10 +304,11 @@ function markWaitingControls() {
 function receiveAnswer(request, closed, { url, html, build }) {
   requestControl = null;
   if (reloadIfOtherBuild(build, newestAddress())) return;
-  if (!html && currentObstacle() === "sign-in") return loadPage(newestAddress()); // the sign-in page leads back to a class
-  if (!html) return loadPage(request.url); // it is no step page, but a problem that has a page of its own
+  // The sign-in page leads back to a class.
+  if (!html && currentObstacle() === "sign-in") return loadPage(newestAddress());
+  if (!html) return loadPage(request.url); // the address leads to an error page
   const isRedraw = request.kind === "redraw";
-  // The answer lacks a part that the reader has opened since, and would blank it under their hands.
+  // The answer lacks a part that the reader has opened since, so showing it would empty that part.
   if (isRedraw && closed.some((id) => !closedParts().includes(id))) return sendNewestRequest();
   if (newestRequest?.url === request.url) newestRequest = null;
   morphPage(html, isRedraw);
@@ -308,7 +316,8 @@ function receiveAnswer(request, closed, { url, html, build }) {
   else if (request.history !== "keep" || url !== request.url) writeAddress(url, "replace");
   shown = readPage(url);
   const { way, length = 0 } = request.position ?? {};
-  if (way && view()?.hasAttribute("data-pending")) shown = { ...shown, way, length }; // it serves until the search has ended
+  // Next follows the previous page's way until the search has ended.
+  if (way && view()?.hasAttribute("data-pending")) shown = { ...shown, way, length };
   isSearchGivenUp &&= isRedraw;
   pageHooks.settle(false);
   takeTurns();
@@ -349,7 +358,7 @@ function cancelInputsAndRequest() {
   markWaitingControls();
 }
 
-/** Is called when a static site has failed to download its engine. */
+/** Drops the waiting inputs when a static site has failed to download its engine. */
 function dropInputsForEngine() {
   if (!isBehind()) return;
   pageHooks.endPlayback();

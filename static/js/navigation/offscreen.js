@@ -15,7 +15,7 @@ const comparedRun = ".pair > div";
  */
 function visibleRange(board) {
   const around = board.closest(".panes");
-  const panes = (around?.clientHeight ? around : board).getBoundingClientRect(); // in a wide window, it has no box
+  const panes = (around?.clientHeight ? around : board).getBoundingClientRect(); // in a wide window, .panes has no box
   const limit = around?.clientHeight ? document.querySelector(".patch-limit > p") : null;
   const cover = limit && getComputedStyle(limit).position === "absolute" ? limit : findDock();
   return {
@@ -30,9 +30,10 @@ function isFolded(value) {
 }
 
 /**
- * Returns the values of which one should be in sight: what a text points at, a new failure, the cure, or else all
- * that have changed. Those are beside the point while routine steps pass, below an outcome, and in a closed fold,
- * unless that has all the changes.
+ * Returns the values of which at least one should be in sight. In order of priority, these are the values that a text
+ * points at, a new failure, the recovered values, the event's subject, and any changed value. Merely changed values
+ * do not count during routine steps, or below an outcome. Values in a closed fold count only if they are a failure, or
+ * if the fold has all the changes.
  * @param {Element} board
  */
 function changedValues(board) {
@@ -41,12 +42,12 @@ function changedValues(board) {
   if (outlined.length) return pointedAt.length ? pointedAt : outlined; // a text may be about an empty queue
   const isAboutEvent = !document.querySelector("[data-passing], .verdict.is-outcome");
   const cure = document.querySelector(".verdict.is-outcome") ? [".cured"] : [];
-  for (const selector of [".harm.badged.changed", ...cure, ".subject", ...(isAboutEvent ? [".changed"] : [])]) {
+  const changed = isAboutEvent ? [".changed"] : [];
+  for (const selector of [".harm.badged.changed", ...cure, ".subject", ...changed]) {
     const values = [...board.querySelectorAll(`.place :is(.thing, .index)${selector}`)];
-    const foldSaysIt = board.querySelector(foldSummary);
-    if (values.length) {
-      return selector.startsWith(".harm") || foldSaysIt ? values : values.filter((value) => !isFolded(value));
-    }
+    if (values.length === 0) continue;
+    const includesFolded = selector.startsWith(".harm") || board.querySelector(foldSummary);
+    return includesFolded ? values : values.filter((value) => !isFolded(value));
   }
   return [];
 }

@@ -10,14 +10,15 @@
 const { dataset } = document.documentElement;
 const maxSilence = 30000; // milliseconds; a worker that stops may leave a request without an answer
 
-/** Reports whether this is a written page whose engine is still loading. */
+/** Reports whether this is a prerendered page whose engine is still loading. */
 export const isEngineLoading = () => Boolean(dataset.site) && dataset.site !== "engine" && !dataset.engine;
 
 /** Reports whether the step that was asked for last is not prerendered, and the engine is still missing. */
 export const isPressWaitingForEngine = () => dataset.waiting === "press";
 
 /**
- * A link that stays in an experiment, such as a mark or Try, builds on the marks before it.
+ * Reports whether a control is a link to a prerendered chapter. A link within an experiment is not: such a link, like a
+ * mark or Try, depends on the earlier marks.
  * @param {Element | null | undefined} control
  */
 function leadsToPrerenderedChapter(control) {
@@ -26,13 +27,13 @@ function leadsToPrerenderedChapter(control) {
 }
 
 /**
- * Reports whether a control would end that wait, because it leads to a prerendered page.
+ * Reports whether a control would end the wait for the engine, because it leads to a prerendered page.
  * @param {Element | null | undefined} control
  */
 export const bypassesEngine = (control) =>
   isPressWaitingForEngine() && (control?.id === "play" || leadsToPrerenderedChapter(control));
 
-/** Reports whether this page only stands in for that of its address, which site.js is going to load. */
+/** Reports whether this page is only a placeholder, which site.js is going to replace with the real one. */
 export const isPlaceholder = () => dataset.waiting === "page";
 
 /** @param {"worker" | "engine"} type what site.js announces when it is ready */
@@ -44,7 +45,7 @@ export async function waitForEngine() {
 }
 
 /**
- * Is like engineReady, but has site.js show its notice meanwhile. Steps do not end this wait.
+ * Is like waitForEngine, but has site.js show its notice meanwhile. Steps do not end this wait.
  * @param {"file" | "text"} what the reader has asked Share for
  */
 export function waitForEngineWithNotice(what) {
@@ -78,9 +79,8 @@ export async function askBeforeEngine(url, signal) {
 
 /** @param {string} url */
 async function fetchPrerendered(url) {
-  const response = await fetch(`${dataset.socket}?page=${encodeURIComponent(location.origin + url)}`, {
-    signal: AbortSignal.timeout(maxSilence),
-  });
+  const address = `${dataset.socket}?page=${encodeURIComponent(location.origin + url)}`;
+  const response = await fetch(address, { signal: AbortSignal.timeout(maxSilence) });
   const canonical = response.headers.get("Content-Location");
   return canonical ? { url: canonical, html: await response.text(), build: response.headers.get("X-Build") } : null;
 }

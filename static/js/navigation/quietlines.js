@@ -10,9 +10,8 @@ let lastStepTime = Number.NEGATIVE_INFINITY;
  * @returns {(isNewStep: boolean) => void}
  */
 export function holdVisibleLines() {
-  const shown = [...document.querySelectorAll(".event-slot[id].lower:is(:not(.quiet), [data-held])")].map(
-    (slot) => slot.id,
-  );
+  const visibleSlots = document.querySelectorAll(".event-slot[id].lower:is(:not(.quiet), [data-held])");
+  const shown = [...visibleSlots].map((slot) => slot.id);
   return (isNewStep) => {
     const isHurried = root.hasAttribute("data-plays") || performance.now() - lastStepTime < restTime;
     if (isNewStep) lastStepTime = performance.now();

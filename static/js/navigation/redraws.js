@@ -1,4 +1,4 @@
-// Asking for the step that is shown once more: for a part that it has left out, or while it waits for an answer.
+// Requests the current step again: when the reader opens a part that it has left out, or when the server asks for that.
 import { redraw, shownPage, showUnrequestedPage } from "./navigation.js";
 import { view } from "../base/page.js";
 import { showsStalePart } from "./parts.js";
@@ -17,7 +17,7 @@ export function redrawIfNeeded() {
   fillOpenParts();
 }
 
-/** Paper shows all tabs. */
+/** Fills the stale tabs, since a printed page shows all of them. */
 function fillForPrinting() {
   if (!document.querySelector(".tab>[data-stale]")) return;
   const { url } = shownPage();
@@ -33,5 +33,6 @@ function fillForPrinting() {
 }
 
 addEventListener("toggle", fillOpenParts, true);
-if (!("popover" in HTMLElement.prototype)) addEventListener("click", () => setTimeout(fillOpenParts)); // older.js sends no toggle
+// older.js sends no toggle.
+if (!("popover" in HTMLElement.prototype)) addEventListener("click", () => setTimeout(fillOpenParts));
 addEventListener("beforeprint", fillForPrinting);

@@ -6,9 +6,10 @@ import { adjacentStep, adjacentKeyEvent } from "../base/timeline.js";
  * @property {string} url
  * @property {string} [run] the address of its step, if the page has another one
  * @property {number} own the number of its own steps
- * @property {number} length includes the tail, which follows those
+ * @property {number} length also counts the tail, which follows its own steps
  * @property {number[]} [skips] the steps that Next and Back pass over
- * @property {{url: string, own: number}} [way] the run with the events along which Next leads, if the timeline does not draw them
+ * @property {{url: string, own: number}} [way] the run with the events along which Next leads, if the timeline does not
+ *   draw them
  */
 
 /**
@@ -21,7 +22,8 @@ import { adjacentStep, adjacentKeyEvent } from "../base/timeline.js";
 export function runAtStep(run, wanted, drawsWay) {
   const step = Math.max(0, Math.min(run.length, wanted));
   const { way, length, skips } = run;
-  if (way && step >= (drawsWay ? run.own + 1 : way.own)) return runAtStep({ ...way, length, skips }, step);
+  const takesWholeWay = way && (drawsWay ? step > run.own : step >= way.own);
+  if (takesWholeWay) return runAtStep({ ...way, length, skips }, step);
   if (way && step > run.own) {
     return { url: withoutLastEvents(way.url, way.own - step), step, own: step, length, skips, way };
   }
@@ -45,13 +47,10 @@ const withoutLastEvents = (address, count) =>
  */
 export function withStep(address, step, own = Infinity) {
   const [path, query = ""] = address.split("?");
-  const parts = new Map(
-    query
-      .split("&")
-      .filter(Boolean)
-      .map((p) => /** @type {[string, string]} */ (p.split(/=(.*)/s))),
-  );
-  parts.set("k", `${step}`).set("a", `${step - own}`);
+  const pairs = query.split("&").filter(Boolean);
+  const parts = new Map(pairs.map((pair) => /** @type {[string, string]} */ (pair.split(/=(.*)/s))));
+  parts.set("k", `${step}`); // a step among the run's own
+  parts.set("a", `${step - own}`); // a step of the tail
   if (step >= own) parts.delete("k");
   if (step <= own) parts.delete("a");
   const keys = document.documentElement.dataset.keys?.split(" ") ?? [];

@@ -10,7 +10,8 @@ export function scrollToTrial(isNewCell, isNewStep) {
   const panes = document.querySelector(".panes");
   const grid = document.getElementById("experiment");
   const vote = document.getElementById("ask");
-  if (!panes || !grid || !(isNewCell || isNewStep) || !matchMedia("(max-width: 1099px)").matches) return;
+  if (!panes || !grid || !(isNewCell || isNewStep)) return;
+  if (!matchMedia("(max-width: 1099px)").matches) return;
   if (vote) return vote.scrollIntoView();
   const hasEnded = !grid.hasAttribute("data-rests");
   if (isNewCell || hasEnded) panes.scrollBy(0, grid.getBoundingClientRect().bottom - panes.getBoundingClientRect().top);

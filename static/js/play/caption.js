@@ -1,5 +1,5 @@
-// How long the words of a page stay while a run plays. They change at key events. Between two of
-// those, the headline only says that steps pass.
+// The captions of a run that plays, and how long each one stays. They change at key events. Between two key events,
+// the headline only says that routine steps are passing.
 import { hasRoutineSteps, isKeyEvent, stepTimeAt } from "../base/timeline.js";
 
 const readingTimes = { shortest: 1500, perCharacter: 46 }; // milliseconds; subtitles take about as long
@@ -11,10 +11,10 @@ const destinationAttributes = ["href", "value", "data-step", "data-plays-from", 
 const controlName = (control) => control.id || control.textContent;
 
 /**
- * Reports whether a part of the page keeps its words while routine steps pass. If so, its links
- * are made to lead where those of the new step do.
+ * Reports whether a part of the page keeps its text while routine steps pass. If so, it copies the destinations of
+ * the new step's links to the old links.
  * @param {Node} part
- * @param {Element} now that part of the new step
+ * @param {Element} now the same part in the new step
  */
 export function keepWordsWhilePassing(part, now) {
   if (!(part instanceof Element && part.matches(heldParts))) return false;
@@ -46,7 +46,7 @@ export const headlineTime = () =>
 /**
  * Returns for how many milliseconds Play shows a step at least, whatever its headline is.
  * @param {number} step
- * @param {number} goal the step that somebody is waiting for, or 0
+ * @param {number} goal the step at which Play will stop, or 0
  */
 export const shortestStepTime = (step, goal) =>
   isKeyEvent(step) && hasRoutineSteps() ? readingTimes.shortest : stepTimeAt(step, goal);
@@ -70,8 +70,8 @@ export const shownPremiseSelector = () =>
   document.documentElement.dataset.premise === "rule" ? ".prologue > b" : ".prologue";
 
 /**
- * Puts a new premise in the place of the headline: only its rule, if the panel shows all of it. It returns the
- * milliseconds that this takes to read, or 0.
+ * Shows a new premise in place of the headline, and returns the milliseconds that it takes to read, or 0. If the panel
+ * already shows the whole premise, the headline gets only its rule.
  */
 export function showPremise() {
   if (!hasNewPremise()) return 0;

@@ -57,7 +57,8 @@ function highlightOnly(named) {
 }
 
 /**
- * Wraps the words of a text that name a part for the first time, and returns their cues.
+ * Finds the words of a text that name a part for the first time, and wraps each in an element. It returns each word's
+ * position in the text, with the elements to highlight.
  * @param {Element} text
  * @returns {{position: number, named: Element[]}[]}
  */
@@ -86,7 +87,7 @@ function findCues(text) {
 }
 
 /**
- * Points at what the premise names, if that is shown.
+ * Highlights, one after the other, the parts of the diagram that the premise names. It does nothing without a premise.
  * @param {number} time the milliseconds for which it stays
  */
 export function highlightPremiseWords(time) {
@@ -97,12 +98,14 @@ export function highlightPremiseWords(time) {
   const shortest = time / Math.max(8, found.length + 1); // neighbouring words would only flash
   let due = -shortest;
   for (const [i, { position, named }] of found.entries()) {
-    due = Math.min(Math.max(due + shortest, (time * position) / length), time - (found.length - i) * shortest);
+    const whenRead = (time * position) / length;
+    const latest = time - (found.length - i) * shortest; // leaves time for the remaining words
+    due = Math.min(Math.max(due + shortest, whenRead), latest);
     cueTimers.push(setTimeout(() => highlightOnly(named), due));
   }
 }
 
-/** Stops pointing. */
+/** Removes the premise from the headline, and ends its highlights. */
 export function endPremise() {
   if (!document.documentElement.hasAttribute("data-premise")) return;
   for (const cue of cueTimers.splice(0)) clearTimeout(cue);

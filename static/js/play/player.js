@@ -1,5 +1,5 @@
-// The one player: of Run, chapters, saved pages, saved notes and the start page. It has the clock, the button's
-// label, and all that pauses. A page attaches its steps, draws them, and says how long each one stays.
+// The player that Run, chapters, saved pages, saved notes and the start page share. It owns the timer and the button's
+// label, and decides which inputs pause. A page attaches its steps, draws them, and says how long each one stays.
 //
 // The root tells style sheets and the motion what goes on: data-plays, data-narrates (key events have captions),
 // data-passing (the step is a routine one), and data-step-time (the milliseconds for which the step stays at least).
@@ -13,13 +13,13 @@ import { scaleToSpeed } from "./speed.js";
  * @property {() => HTMLElement | null} button
  * @property {() => boolean} isAtEnd reports whether nothing is left to play, so that the button plays from the start
  * @property {() => boolean} [isAtFirstFailure] reports whether the step shown is the run's first failure
- * @property {() => void} play calls `start`, and shows the first step or waits for it
+ * @property {() => void} play calls startPlaying, and shows the first step or waits for it
  * @property {() => void} jump shows the next key event and stays there. With reduced motion, it replaces play.
- * @property {() => void} advance is called when the time of a `wait` is over
- * @property {() => void} [press] takes a press on Play that may have to wait. At its turn, it calls `toggle`.
- * @property {() => void} [withdraw] takes such a press back
+ * @property {() => void} advance is called when the time given to advanceAfter is over
+ * @property {() => void} [press] queues a press on Play, and calls togglePlaying at its turn
+ * @property {() => void} [withdraw] cancels a queued press
  * @property {() => void} [stopped] is called whenever playing ends
- * @property {(wasPassing: boolean) => void} [paused] is called after that, unless another page is about to be shown
+ * @property {(wasPassing: boolean) => void} [paused] is called after stopped, unless another page is about to be shown
  * @property {() => boolean} [narrates] reports whether only key events have captions
  * @property {boolean} [isAside] the reader uses the page meanwhile, so only the button and Escape pause
  */
@@ -38,10 +38,13 @@ export const allowsMotion = () => !matchMedia("(prefers-reduced-motion: reduce)"
 /** @param {Steps} steps */
 export const isPlaying = (steps) => playingSteps === steps;
 
-/** Reports whether the step that is shown, or about to be, passes without a word. */
+/** Reports whether the step that is shown, or about to be, is a routine one, without a caption. */
 export const isPassing = () => root.hasAttribute("data-passing");
 
-/** Returns for how many milliseconds each step of a chapter or a note stays. @param {number} count of its steps */
+/**
+ * Returns for how many milliseconds each step of a chapter or a note stays.
+ * @param {number} count of its steps
+ */
 export function chapterStepTime(count) {
   const total = 10000;
   const slowest = 900;
@@ -49,19 +52,28 @@ export function chapterStepTime(count) {
   return Math.max(fastest, Math.min(slowest, total / count));
 }
 
-/** Lets the button of some steps play them. @param {Steps} steps */
+/**
+ * Lets the button of some steps play them.
+ * @param {Steps} steps
+ */
 export function attachToPlayer(steps) {
   attachedSteps.push(steps);
 }
 
-/** Does what a press on the button does. @param {Steps} steps */
+/**
+ * Does what a press on the button does.
+ * @param {Steps} steps
+ */
 export function togglePlaying(steps) {
   if (isPlaying(steps)) pausePlaying();
   else if (allowsMotion()) steps.play();
   else steps.jump();
 }
 
-/** Begins to play, and drops whatever was due. @param {Steps} steps */
+/**
+ * Begins to play, and drops whatever was due.
+ * @param {Steps} steps
+ */
 export function startPlaying(steps) {
   endReplayOffer();
   stopPlaying();
@@ -80,12 +92,16 @@ export function prepareStep(time, passes = false) {
   else delete root.dataset.stepTime;
 }
 
-/** Lets the step stay for a time, and then advances. @param {number} time milliseconds at the normal speed */
+/**
+ * Lets the step stay for a time, and then advances.
+ * @param {number} time milliseconds at the normal speed
+ */
 export function advanceAfter(time) {
   clearTimeout(stepTimer);
   stepTimer = setTimeout(next, scaleToSpeed(time));
 }
 
+/** Browser tests recognize the player's timer by the name of this function. */
 function next() {
   playingSteps?.advance();
 }
@@ -124,17 +140,26 @@ export function showPlayerState() {
   }
 }
 
-/** Returns the steps whose button an event is on. @param {Event} event */
+/**
+ * Returns the steps whose button an event is on.
+ * @param {Event} event
+ */
 const pressedSteps = ({ target }) =>
   attachedSteps.find((steps) => target instanceof Node && steps.button()?.contains(target));
 
-/** Reports whether a key plays and pauses. Shift with Space scrolls back. @param {KeyboardEvent} event */
+/**
+ * Reports whether a key plays and pauses. Shift with Space scrolls back.
+ * @param {KeyboardEvent} event
+ */
 export function isPlayKey(event) {
   if (isForBrowser(event)) return false;
   return event.key === " " ? !event.shiftKey : shortcutOf(event) === "k";
 }
 
-/** Reports whether a key only moves to a control, or uses it. @param {KeyboardEvent} event */
+/**
+ * Reports whether a key only moves to a control, or uses it.
+ * @param {KeyboardEvent} event
+ */
 function usesControl(event) {
   if (/^(Tab|Shift|Control|Alt|Meta)$/.test(event.key)) return true;
   if (event.key === "Enter" && isWithin(event, "a, button, summary")) return true;
@@ -144,10 +169,16 @@ function usesControl(event) {
 /** @type {KeyboardEvent | null} */
 let pausingKey = null;
 
-/** Reports whether a key has paused the page. Later listeners cannot see that it played. @param {KeyboardEvent} event */
+/**
+ * Reports whether this key press has paused the player. Later listeners only see that nothing plays.
+ * @param {KeyboardEvent} event
+ */
 export const isPausingKey = (event) => event === pausingKey;
 
-/** Any other key pauses. It then has its usual effect, unless that is to play. @param {KeyboardEvent} event */
+/**
+ * Pauses on any key that is not meant for a control. The key keeps its usual effect, unless it would play again.
+ * @param {KeyboardEvent} event
+ */
 function pauseByKey(event) {
   if (event.key === "Escape") for (const steps of attachedSteps) steps.withdraw?.();
   if (!playingSteps || event.repeat || usesControl(event)) return;

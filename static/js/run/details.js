@@ -17,7 +17,9 @@ export const openTabID = () => tabs().find((tab) => tab.open)?.id;
 export function openTab(id) {
   const part = document.getElementById(id);
   const tab = part?.closest(".tab");
-  if (part instanceof HTMLDetailsElement && tab instanceof HTMLDetailsElement) part.open = tab.open = true;
+  if (!(part instanceof HTMLDetailsElement && tab instanceof HTMLDetailsElement)) return;
+  tab.open = true;
+  part.open = true;
 }
 
 /**
@@ -40,7 +42,8 @@ function choosePane(pane) {
 }
 
 /**
- * Clicks the control of a key. If that is in a closed tab, it may belong to an earlier step, so the key only opens the tab.
+ * Clicks the control of a shortcut. A control in a closed tab may belong to an earlier step, so then it only opens the
+ * tab.
  * @param {HTMLElement} control
  */
 export function clickOrRevealControl(control) {
@@ -50,7 +53,7 @@ export function clickOrRevealControl(control) {
   else control.click();
 }
 
-/** Opens the tab that a new address is about. The reader's tab stays if that is only the usual one. */
+/** Opens the tab that a new address is about. If that is just the first tab, the reader's choice stays open. */
 export function openAddressedTab() {
   const id = addressedTabID();
   if ((id !== lastAddressedID && id !== firstTabID) || !openTabID()) openTab(id);
@@ -62,7 +65,7 @@ addEventListener("click", (e) => {
   if (!(e.target instanceof Element)) return;
   const tab = e.target.closest(".tab>summary")?.parentElement;
   if (tab instanceof HTMLDetailsElement) {
-    // A key clicks a tab in order to toggle it. It also reaches one in a closed panel.
+    // A click on the open tab does not close it. A shortcut's click does, unless the panel itself is closed.
     if (tab.open && (e.isTrusted || !e.target.getClientRects().length)) e.preventDefault();
     showPanel(true);
   } else if (e.target.closest("#show-events")) {
@@ -79,13 +82,17 @@ addEventListener("click", (e) => {
   }
 });
 
-addEventListener(
-  "toggle",
-  ({ target }) => {
-    if (!(target instanceof HTMLDetailsElement) || !target.matches(".tab")) return;
-    // Browsers before 2024 do not close the others by themselves.
-    if (target.open) for (const tab of tabs()) tab.open = tab === target;
-    else if (!openTabID()) openTab(tabs()[0].id);
-  },
-  true,
-);
+/**
+ * Keeps exactly one tab open. Browsers before 2024 do not close the others by themselves.
+ * @param {Event} event
+ */
+function keepOneTabOpen({ target }) {
+  if (!(target instanceof HTMLDetailsElement) || !target.matches(".tab")) return;
+  if (target.open) {
+    for (const tab of tabs()) tab.open = tab === target;
+  } else if (!openTabID()) {
+    openTab(tabs()[0].id);
+  }
+}
+
+addEventListener("toggle", keepOneTabOpen, true);

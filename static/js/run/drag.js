@@ -23,7 +23,7 @@ let endedAt = -Infinity;
 const movedLabel = () => document.getElementById("moved-event");
 
 /**
- * Asks for the strips of a label. Beside other strips, its link leads there already.
+ * Asks for the strips of a label. While other strips are open, its link already leads to them.
  * @param {Element | null} label
  */
 function openStrips(label) {
@@ -46,11 +46,12 @@ function drawAt(label, x) {
   label.style.translate = "";
   const own = label.getBoundingClientRect();
   const lane = label.closest(".lines")?.getBoundingClientRect() ?? own;
-  label.style.translate = `${Math.max(lane.left, Math.min(x, lane.right)) - own.left - own.width / 2}px`;
+  const middle = Math.max(lane.left, Math.min(x, lane.right));
+  label.style.translate = `${middle - own.left - own.width / 2}px`;
 }
 
 /**
- * Marks the link that a drop would follow. The captured pointer hovers over nothing.
+ * Marks the link that a drop would follow. :hover does not work while the pointer is captured.
  * @param {Element} [block]
  */
 function markDropTarget(block) {
@@ -88,7 +89,10 @@ function chooseMomentAt(x, isDropped) {
   else chooseMoment(strip?.querySelector("[data-own]") ?? undefined);
 }
 
-/** The drop is an input of its own, so it also counts if the strips have not arrived yet. @param {Drag} dropped */
+/**
+ * The drop is an input of its own, so it also counts if the strips have not arrived yet.
+ * @param {Drag} dropped
+ */
 function enqueueDrop(dropped) {
   function act() {
     chooseMomentAt(dropped.x, true);
@@ -100,13 +104,9 @@ function enqueueDrop(dropped) {
 addEventListener("pointerdown", ({ target, button, clientX }) => {
   endDrag();
   const label = target instanceof Element && target.closest(".key-event");
-  if (
-    !button &&
-    label instanceof HTMLElement &&
-    label.matches(":is([data-drags], .has-strips) a.key-event, #moved-event")
-  ) {
-    drag = { label, from: clientX, x: clientX, phase: "pressed", isReleased: false };
-  }
+  if (button || !(label instanceof HTMLElement)) return;
+  if (!label.matches(":is([data-drags], .has-strips) a.key-event, #moved-event")) return;
+  drag = { label, from: clientX, x: clientX, phase: "pressed", isReleased: false };
 });
 
 addEventListener("pointermove", ({ clientX, pointerId, buttons }) => {
@@ -131,4 +131,5 @@ addEventListener("pointerup", ({ timeStamp }) => {
 
 addEventListener("pointercancel", endDrag);
 addEventListener("dragstart", (event) => drag && event.preventDefault());
+// The click that ends a drag must not follow the label's link.
 addEventListener("click", (event) => event.isTrusted && event.timeStamp === endedAt && event.preventDefault(), true);

@@ -18,10 +18,10 @@ export async function saveLater(url) {
     await waitForEngineWithNotice("file");
     const answer = await fetchFile(url);
     const name = answer.headers.get("Content-Disposition")?.match(/filename="(.+)"/)?.[1] ?? "";
-    Object.assign(document.createElement("a"), {
-      href: URL.createObjectURL(await answer.blob()),
-      download: name,
-    }).click();
+    const link = document.createElement("a");
+    link.href = URL.createObjectURL(await answer.blob());
+    link.download = name;
+    link.click();
   } catch {
     say("The file was not saved. Try again.");
   } finally {
@@ -29,15 +29,14 @@ export async function saveLater(url) {
   }
 }
 
-/** Returns the address of the text to copy. That is the file of Save, but for Jira and Markdown only a comment. */
+/** Returns the address of the text to copy. It is the file that Save gives, or a comment for Jira and Markdown. */
 const chosenAddress = () =>
   `${submittedAddress(/** @type {HTMLButtonElement} */ (document.getElementById("save")))}&comment=1`;
 
 /** @param {string} url */
 async function fetchText(url) {
-  document
-    .querySelector("#file [role=status]")
-    ?.replaceChildren(isEngineLoading() ? "Waiting for the engine…" : "Copying…");
+  const status = isEngineLoading() ? "Waiting for the engine…" : "Copying…";
+  document.querySelector("#file [role=status]")?.replaceChildren(status);
   await waitForEngineWithNotice("text");
   return (await fetchFile(url)).text();
 }
@@ -64,8 +63,7 @@ addEventListener("focusout", ({ target }) => {
   forgetCopies();
 });
 
-// The clipboard does not hold the format that is chosen now.
-addEventListener(
-  "change",
-  ({ target }) => target instanceof Element && target.matches("#file select") && forgetCopies(),
-);
+// Once another format is chosen, "Copied" is no longer true.
+addEventListener("change", ({ target }) => {
+  if (target instanceof Element && target.matches("#file select")) forgetCopies();
+});

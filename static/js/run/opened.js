@@ -6,7 +6,7 @@ import { inRoom, view } from "../base/page.js";
 
 const columnsCheckbox = () => /** @type {HTMLInputElement | null} */ (document.querySelector(".more-places .unfold"));
 
-/** The address may name a part of a tab, such as the form for questions. */
+/** Returns the tab that opens with the page. The address may name a part of it, such as the form for questions. */
 const usualTabID = () => document.getElementById(view()?.dataset.tab ?? "")?.closest(".tab")?.id;
 
 const isRecordedInAddress = () => !inRoom && openTabID() !== undefined;
@@ -34,7 +34,9 @@ export function restoreOpened() {
   if (box && wanted.has("columns")) box.checked = wanted.get("columns") === "more";
 }
 
-/** Brings the address and Share's link up to date. A fragment of another kind stays until there is something to keep. */
+/**
+ * Brings the address and Share's link up to date. A fragment of another kind stays until there is something to keep.
+ */
 export function recordOpened() {
   if (!isRecordedInAddress()) return;
   const fragment = describeOpened();

@@ -54,7 +54,7 @@ import { hasContinuation, takeContinuation } from "./wayon.js";
 const shortestFrame = 150; // milliseconds
 
 let goalStep = 0; // the step to which a link plays, such as "Watch it fail"; 0 if Play stops at a failure
-let skipsKnown = false; // the reader has just seen the run unpatched
+let skipsKnown = false; // Play hurries past the key events that the reader has just seen in the unpatched run
 /** @type {(() => void) | null} What follows when the step that was asked for has arrived. */
 let onArrival = null;
 let askedAt = 0; // when the last step was asked for
@@ -85,7 +85,7 @@ const runSteps = {
     endPremise();
     onArrival = null;
   },
-  paused: (wasPassing) => wasPassing && redraw(), // a routine step lacks its words
+  paused: (wasPassing) => wasPassing && redraw(), // a routine step was drawn without its caption
   narrates: hasRoutineSteps,
 };
 
@@ -177,14 +177,17 @@ function playFromShownStep() {
   const { step, length } = newestPosition();
   const restarts = step >= length || offersReplay(runSteps);
   startPlaying(runSteps);
-  playFrame(restarts || (step === 0 && hasNewPremise()) ? 0 : adjacentStep(step, 1, skippedSteps()), true);
+  const showsStepZero = restarts || (step === 0 && hasNewPremise());
+  playFrame(showsStepZero ? 0 : adjacentStep(step, 1, skippedSteps()), true);
 }
 
 function jumpToKeyEvent() {
   if (offersReplay(runSteps)) return navigateToStep(0, "page", true);
   if (hasContinuation()) return takeContinuation();
   const { step, length } = newestPosition();
-  navigateToStep(Math.min(adjacentKeyEvent(step >= length ? 0 : step, 1, length), lastStep()), "page", true);
+  const from = step >= length ? 0 : step;
+  const target = Math.min(adjacentKeyEvent(from, 1, length), lastStep());
+  navigateToStep(target, "page", true);
 }
 
 /** Returns the step at which Play is going to stop, as far as the page tells. */
@@ -193,16 +196,21 @@ function lastStep() {
   return Math.min(goalStep || failure || Infinity, newestPosition().length);
 }
 
-/** @param {number} step */
-const isRestStep = (step) =>
-  step === 0 || step >= lastStep() || (isKeyEvent(step) && !(skipsKnown && buttonLists("known", step)));
+/**
+ * Reports whether Play slows down at a step.
+ * @param {number} step
+ */
+function isRestStep(step) {
+  if (step === 0 || step >= lastStep()) return true;
+  const isSkipped = skipsKnown && buttonLists("known", step);
+  return isKeyEvent(step) && !isSkipped;
+}
 
 /** Reports whether a key event that the reader knows is among the steps that pass now. */
 function skipsKeyEvent() {
   const { step, length } = newestPosition();
-  return [adjacentKeyEvent(step + 1, -1, length), adjacentKeyEvent(step - 1, 1, length)].some((stop) =>
-    buttonLists("known", stop),
-  );
+  const nearest = [adjacentKeyEvent(step + 1, -1, length), adjacentKeyEvent(step - 1, 1, length)];
+  return nearest.some((keyEvent) => buttonLists("known", keyEvent));
 }
 
 /**
@@ -222,7 +230,8 @@ function frameTime() {
 }
 
 /**
- * Goes to a step or to the end of its frame, and on from there when its time is over.
+ * Shows a step, and goes on when its time is over. If steps would pass too quickly to be drawn, it skips to the last
+ * of those that share a frame.
  * @param {number} first
  * @param {boolean} isFirst
  */
@@ -236,7 +245,7 @@ function playFrame(first, isFirst) {
   }
   if (isRestStep(step)) {
     prepareStep(step < lastStep() ? shortestStepTime(step, goalStep) : 0);
-    onArrival = restAtStep; // so a slow network takes nothing of it
+    onArrival = restAtStep; // its time starts on arrival, so a slow network does not shorten it
   } else {
     prepareStep(time, hasRoutineSteps());
     advanceAfter(time);
@@ -292,7 +301,7 @@ function finishPlay() {
   }
 }
 
-/** Is called when a page has been morphed in. */
+/** Updates the player after a page has been morphed in, and goes on playing if it has waited for that page. */
 export function syncRunPlayer() {
   restoreSpeed();
   recordReadersPlace();

@@ -7,10 +7,10 @@ import { enqueue } from "../navigation/navigation.js";
  * @param {Element} target
  */
 function clickedValue(target) {
-  if (target.closest("a,button,summary,input,label") || !target.closest(".has-histories :is(.stage,.board)")) {
-    return undefined;
-  }
-  if (target.closest("dfn") && matchMedia("(pointer: coarse)").matches) return undefined; // only a tap can show the term's meaning
+  if (target.closest("a,button,summary,input,label")) return undefined;
+  if (!target.closest(".has-histories :is(.stage,.board)")) return undefined;
+  // Only a tap can show the term's meaning.
+  if (target.closest("dfn") && matchMedia("(pointer: coarse)").matches) return undefined;
   const holder = target.closest("[data-cell],[data-value],[data-key]");
   if (!(holder instanceof HTMLElement)) return undefined;
   const { cell, value, key } = holder.dataset;

@@ -1,12 +1,20 @@
-// Links that play a way, such as "Show me" and "Now with the patch". For as long as the page stays on
-// that way, one press takes it back.
+// Links that play a way, such as "Show me" and "Now with the patch". While the page stays on
+// that way, it offers a link back to where the reader was.
 import { showOpening } from "../play/caption.js";
 import { navigate, shownPage } from "../navigation/navigation.js";
 import { allowsMotion } from "../play/player.js";
 import { playTo } from "./playrun.js";
 import { withStep } from "../navigation/stepaddress.js";
 
-/** @type {{ back: string, way: string, start: string, opening?: string } | null} The address before the way, and the way without a step. */
+/**
+ * @typedef {object} Detour The way that a link has played.
+ * @property {string} back the address that the reader came from
+ * @property {string} way its address without a step
+ * @property {string} start the address of the link
+ * @property {string} [opening] says why the page has gone there
+ */
+
+/** @type {Detour | null} */
 let detour = null;
 
 const droppedNote = /&dropped=\d+/; // only the first step of a way has it

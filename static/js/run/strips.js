@@ -81,7 +81,8 @@ export function moveByKey(key) {
 }
 
 /**
- * Gives the keyboard to the next link of a strip. Where the event cannot move on by itself, Enter then follows that.
+ * Focuses the next link of a strip. Arrow keys do not move the event to an impossible moment, but Enter follows its
+ * link.
  * @param {Element} link
  * @param {1 | -1} direction
  */
@@ -91,8 +92,8 @@ function focusNeighbour(link, direction) {
 }
 
 addEventListener("pointerdown", ({ target, button }) => {
-  draggedStrip =
-    !button && target instanceof Element && !target.closest("[data-blocked]") ? target.closest(".moments") : null;
+  const canDrag = !button && target instanceof Element && !target.closest("[data-blocked]");
+  draggedStrip = canDrag ? target.closest(".moments") : null;
 });
 addEventListener("pointermove", ({ buttons, clientX }) => buttons && chooseMoment(momentAt(draggedStrip, clientX)));
 addEventListener("dragstart", (event) => draggedStrip && event.preventDefault());

@@ -1,7 +1,6 @@
-// Installs the service worker of a static site, and downloads the engine that it runs. The page does
-// the download, because browsers end a worker after a minute. A static host ignores the query of a
-// link, so a written page with one waits for the worker, which has the pages of some links, or else for
-// the engine. That must show at first paint, so this is no module.
+// Installs the service worker of a static site, and downloads the engine that it runs. The page does the download,
+// because browsers end a worker after a minute. A static host ignores a link's query, so a page with one shows a notice
+// until the worker or the engine has the right page. The notice must show at first paint, so this is not a module.
 
 /**
  * @typedef {{path: string, hash: string, bytes: number}} Download
@@ -29,8 +28,9 @@
   const firstPause = 500; // before another attempt; doubles with each one
   const maxAttempts = 3; // in a row, until the reader is asked
   const maxReloads = 3; // in a row, until the reader is asked
+  const purpose = /\/shared-notes\/?$/.test(location.pathname) ? "opens the shared notes" : "runs this page";
   const sentences = {
-    loading: `Loading the engine, which ${/\/shared-notes\/?$/.test(location.pathname) ? "opens the shared notes" : "runs this page"} in your browser. It is loaded once.`,
+    loading: `Loading the engine, which ${purpose} in your browser. It is loaded once.`,
     kept: "Waiting for the engine, which is loaded once. Then this page goes on by itself.",
     file: "Your file is on its way, so stay on this page. It needs the engine, which is loaded once.",
     updating: "This site has been updated. Loading the new version…",
@@ -48,12 +48,8 @@
   };
   if (isWaiting) root.dataset.waiting = "page";
   if (isPrerendered && location.pathname !== home) {
-    // hosts add a slash to the name of a folder
-    history.replaceState(
-      history.state,
-      "",
-      location.pathname.replace(/\/(index\.html)?$/, "") + location.search + location.hash,
-    );
+    const path = location.pathname.replace(/\/(index\.html)?$/, ""); // hosts add a slash to the name of a folder
+    history.replaceState(history.state, "", path + location.search + location.hash);
   }
   if (!isWaiting && history.state?.reloads) history.replaceState(null, "");
 
@@ -78,7 +74,7 @@
 
   const notice = { sentence: sentences.loading, hasFailed: false, loaded: 0, total: 0 };
 
-  /** What Share owes the reader until the engine is ready: "file", "text" or "". */
+  /** What the reader has asked Share for before the engine was ready: "file", "text" or "". */
   let pendingShare = "";
 
   function loadingSentence() {
@@ -113,9 +109,8 @@
     const control = new AbortController();
     const chunks = [];
     try {
-      const reader = (
-        await withTimeout(fetch(home + path, { cache: "no-store", signal: control.signal }))
-      ).body?.getReader();
+      const response = await withTimeout(fetch(home + path, { cache: "no-store", signal: control.signal }));
+      const reader = response.body?.getReader();
       while (reader) {
         const { value } = await withTimeout(reader.read());
         if (!value) break;
@@ -127,9 +122,8 @@
     }
     const content = await new Blob(chunks).arrayBuffer();
     const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", content));
-    if (Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("") !== hash) {
-      throw new Error(`${path} has another hash`);
-    }
+    const actualHash = Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("");
+    if (actualHash !== hash) throw new Error(`${path} has another hash`);
     return content;
   }
 
@@ -157,18 +151,12 @@
     const { build } = status;
     if (status.missing.length > 0) {
       const cache = await withTimeout(caches.open(status.cache));
-      showNotice({
-        sentence: sentences.loading,
-        total: status.bytes,
-        loaded: status.missing.reduce((rest, file) => rest - file.bytes, status.bytes),
-      });
+      const loaded = status.missing.reduce((rest, file) => rest - file.bytes, status.bytes);
+      showNotice({ sentence: sentences.loading, total: status.bytes, loaded });
       for (const file of status.missing) {
         const content = await download(file);
-        await withTimeout(
-          cache
-            .put(home + file.path, new Response(content))
-            .catch(() => Promise.reject(new PermanentError(sentences.full))),
-        );
+        const stored = cache.put(home + file.path, new Response(content));
+        await withTimeout(stored.catch(() => Promise.reject(new PermanentError(sentences.full))));
         failures = 0;
       }
       showNotice({ sentence: sentences.starting });
@@ -214,14 +202,11 @@
   async function updateWorker(registration) {
     const check = registration.installing ? undefined : registration.update().catch(() => {});
     if (!isWaiting) return;
-    await Promise.race([
-      check,
-      new Promise((resolve) =>
-        setTimeout(function updateIsLate() {
-          resolve(undefined);
-        }, maxUpdateCheck),
-      ),
-    ]);
+    const timeLimit = new Promise((resolve) => {
+      const updateIsLate = () => resolve(undefined);
+      setTimeout(updateIsLate, maxUpdateCheck);
+    });
+    await Promise.race([check, timeLimit]);
     const next = registration.installing ?? registration.waiting;
     if (!next) return;
     showNotice({ sentence: sentences.updating });
@@ -234,8 +219,8 @@
     const first = registration.installing ?? registration.waiting;
     if (registration.active) await updateWorker(registration);
     else if (first) await withTimeout(waitUntilActivated(first));
+    // After a forced reload, the worker is active but does not control the page.
     while (!isControlled()) {
-      // a forced reload bypasses the worker
       registration.active?.postMessage("claim");
       await withTimeout(
         new Promise((resolve) => workers.addEventListener("controllerchange", resolve, { once: true })),
@@ -281,7 +266,7 @@
     pendingAction = undefined;
   }
 
-  /** What the reader has asked for too early. navigation.js keeps steps itself. @type {(() => void) | undefined} */
+  /** Submits the form that waits for the engine. Steps wait in navigation.js. @type {(() => void) | undefined} */
   let pendingAction;
 
   /**
@@ -298,29 +283,35 @@
     if (waits && notice.hasFailed) reportFailure(notice.sentence);
   }
 
+  /**
+   * Postpones a form that needs the engine.
+   * @param {SubmitEvent} event
+   */
+  function postponeSubmit(event) {
+    const form = /** @type {HTMLFormElement} */ (event.target);
+    const saves = !root.dataset.scripted && event.submitter?.matches("#save, #save-page"); // until share.js runs
+    const mustWait = saves || form.getAttribute("method") === "post"; // any other form leads to a waiting page
+    if (root.dataset.engine || !mustWait) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    setPressWaiting(true, () => form.requestSubmit(event.submitter));
+  }
+
   function listenForEarlyPresses() {
     addEventListener("early-press", (event) => setPressWaiting(/** @type {CustomEvent<boolean>} */ (event).detail));
     addEventListener("early-share", (event) => {
-      if (pendingShare !== "file") pendingShare = /** @type {CustomEvent<string>} */ (event).detail; // a text has its own status line
+      // A text has its own status line.
+      if (pendingShare !== "file") pendingShare = /** @type {CustomEvent<string>} */ (event).detail;
       root.dataset.waiting ??= "share";
       showNotice({});
     });
-    addEventListener(
-      "submit",
-      (event) => {
-        const form = /** @type {HTMLFormElement} */ (event.target);
-        const saves = !root.dataset.scripted && event.submitter?.matches("#save, #save-page"); // later, share.js sees to that
-        const mustWait = saves || form.getAttribute("method") === "post"; // any other form leads to a waiting page
-        if (root.dataset.engine || !mustWait) return;
-        event.preventDefault();
-        event.stopImmediatePropagation();
-        setPressWaiting(true, () => form.requestSubmit(event.submitter));
-      },
-      true,
-    );
+    addEventListener("submit", postponeSubmit, true);
   }
 
-  /** Says why the engine is missing, and has navigation.js drop the inputs that wait for it. @param {string} sentence */
+  /**
+   * Says why the engine is missing, and has navigation.js drop the inputs that wait for it.
+   * @param {string} sentence
+   */
   function reportFailure(sentence) {
     showNotice({ hasFailed: true, sentence });
     dispatchEvent(new Event("engine-failed"));
@@ -331,27 +322,24 @@
    * @param {() => Promise<void>} task
    */
   async function runWithRetries(task) {
-    for (failures = 0; ; ) {
+    failures = 0;
+    for (;;) {
       try {
         return await task();
       } catch (error) {
         if (error instanceof PermanentError) return reportFailure(error.message);
-        if (++failures >= maxAttempts) {
-          return reportFailure(error instanceof TimeoutError ? sentences.silent : sentences.interrupted);
-        }
-        await new Promise((resolve) =>
-          setTimeout(
-            function attemptIsDue() {
-              resolve(undefined);
-            },
-            firstPause * 2 ** (failures - 1),
-          ),
-        );
+        failures++;
+        const sentence = error instanceof TimeoutError ? sentences.silent : sentences.interrupted;
+        if (failures >= maxAttempts) return reportFailure(sentence);
+        await new Promise((resolve) => {
+          const attemptIsDue = () => resolve(undefined);
+          setTimeout(attemptIsDue, firstPause * 2 ** (failures - 1));
+        });
       }
     }
   }
 
-  /** The tasks under way, which take turns. */
+  /** Resolves when the last queued task has ended. Tasks run one at a time. */
   let taskQueue = Promise.resolve();
 
   /** @param {() => Promise<void>} task */
@@ -371,7 +359,7 @@
       await runEngine(false);
     });
 
-  /** Keeps the engine running. With an update on its way it does not: that waits until the old worker is idle. */
+  /** Keeps the engine running, unless an update is pending. An update takes over only when the old worker is idle. */
   async function keepWorkerAwake() {
     if (isWaiting || document.hidden || !isControlled()) return;
     const registration = await workers.getRegistration(home);

@@ -22,7 +22,10 @@ import { home, isOwnRoute, pathOf, scope, site } from "./workerscope.js";
 /** The latest request of each page for the searches behind its endings. @type {Map<string, AbortController>} */
 const endingRequests = new Map();
 
-/** The paths to which a form was posted, as when the reader starts a search on Check. Their written pages lack its result. */
+/**
+ * The paths to which a form was posted, as when the reader starts a search on Check. Their written pages lack its
+ * result.
+ */
 const postedPaths = new Set();
 
 /**
@@ -32,9 +35,8 @@ const postedPaths = new Set();
 async function statusOf(url) {
   const trace = site.traces[url.match(fileIDPattern)?.[0] ?? ""];
   const traces = trace ? [trace] : [];
-  const errors = (await Promise.allSettled([ensureEngine(), readParts(traces)])).flatMap((result) =>
-    result.status === "rejected" ? [result.reason] : [],
-  );
+  const results = await Promise.allSettled([ensureEngine(), readParts(traces)]);
+  const errors = results.flatMap((result) => (result.status === "rejected" ? [result.reason] : []));
   return {
     build: site.build,
     cache: downloadCacheName,
@@ -62,12 +64,14 @@ async function renderWithEngine({ request, clientId }, path) {
     endingRequests.set(clientId, control);
   }
   const answer = await askEngine(request, control);
-  return answer.status >= 400 && (await reopenFiles(request.url)) ? askEngine(request, control) : answer;
+  if (answer.status < 400) return answer;
+  const hasReopened = await reopenFiles(request.url); // a restarted engine has forgotten the opened files
+  return hasReopened ? askEngine(request, control) : answer;
 }
 
 /**
  * Answers a navigation: with a written page, with a page of the engine, or with one that waits for it.
- * Only a file to save waits for the engine's start, during which nothing would be painted.
+ * Only a download waits here for the engine to start, since the browser paints nothing meanwhile.
  * @param {WorkerEvent} event
  * @param {string} path
  */
@@ -81,7 +85,9 @@ async function answerNavigation(event, path) {
     if (early) return early;
   }
   const answer = await renderWithEngine(event, path).catch(() => undefined); // the waiting page learns the reason
-  return !answer || (answer.status >= 400 && (await isOutdated())) ? waitingPage(path) : answer;
+  if (!answer) return waitingPage(path);
+  if (answer.status >= 400 && (await isOutdated())) return waitingPage(path);
+  return answer;
 }
 
 /**
@@ -102,8 +108,10 @@ async function answerRoute(event, path) {
   }
   if (path === "ws") return prerenderedPage(searchParams.get("page") ?? "");
   if (path.endsWith("/")) return Response.redirect(home + path.slice(0, -1) + search);
-  if (request.method === "POST") postedPaths.add(path);
-  if (request.method === "POST") return path === "import" ? openUpload(request) : askEngine(request);
+  if (request.method === "POST") {
+    postedPaths.add(path);
+    return path === "import" ? openUpload(request) : askEngine(request);
+  }
   return request.mode === "navigate" ? answerNavigation(event, path) : renderWithEngine(event, path);
 }
 
@@ -126,7 +134,7 @@ scope.addEventListener("fetch", (event) => {
   } else if (isOwnRoute(request.url)) {
     event.respondWith(answerRoute(event, path).catch(errorResponse));
   } else if (request.mode === "navigate" && request.method === "GET") {
-    // the folder may have other pages, too
+    // The site's folder may also have pages that are not ours, so the host is asked first.
     event.respondWith(
       fetch(request).then((answer) => (answer.status === 404 ? askEngine(request).catch(() => answer) : answer)),
     );

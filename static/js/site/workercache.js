@@ -29,7 +29,10 @@ export class MissingPartsError extends Error {
   }
 }
 
-/** Returns the SHA-256 of a file in hexadecimal digits. @param {ArrayBuffer} content */
+/**
+ * Returns the SHA-256 of a file in hexadecimal digits.
+ * @param {ArrayBuffer} content
+ */
 async function hashOf(content) {
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", content));
   return Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("");
@@ -51,7 +54,7 @@ async function readPart({ path, hash }) {
 }
 
 /**
- * Returns the content of all parts, or throws Missing.
+ * Returns the content of all parts, or throws a MissingPartsError.
  * @param {Part[]} parts
  */
 export async function readParts(parts) {
@@ -108,12 +111,16 @@ export async function readAsset(url, get) {
   return answer;
 }
 
-/** An update replaces a worker only when it is complete. The first worker is awaited by a reader, so it caches later. */
+/**
+ * Installs the worker. An update caches all assets first. The first worker does that later, since a reader waits for
+ * it.
+ */
 export async function install() {
   if (scope.registration.active) await cacheAssets();
   await scope.skipWaiting();
 }
 
+/** Deletes what only earlier versions needed, and takes control of the open pages. */
 export async function activate() {
   const old = (await caches.keys()).filter((name) => name.startsWith(buildCachePrefix) && name !== buildCacheName);
   const replacesRelease04 = old.length > 0 && !(await caches.has(downloadCacheName));
@@ -123,7 +130,7 @@ export async function activate() {
   for (const request of await cache.keys()) if (!needed.has(request.url)) await cache.delete(request);
   await scope.clients.claim();
   if (!replacesRelease04) return;
-  // With a cut engine, that release has answered with bare text, which cannot reload itself.
+  // If its engine was truncated, release 0.4 showed a plain text page, which cannot reload itself.
   // A navigation waits for this function to end, so it is not awaited.
   for (const client of await scope.clients.matchAll()) {
     if (isOwnRoute(client.url)) client.navigate(client.url).catch(console.warn);

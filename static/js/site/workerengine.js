@@ -21,7 +21,7 @@ async function instantiate(go) {
   );
 }
 
-/** Returns the engine. It starts one at first, and after a crash. */
+/** Returns the engine. It starts one on the first call, and again after a crash. */
 export function ensureEngine() {
   runningEngine ??= new Promise((resolve, reject) => {
     const go = new scope.Go();

@@ -19,7 +19,8 @@ export async function openUpload(request) {
   if (!id) return answer;
   const cache = await caches.open(uploadCacheName);
   const headers = { "Content-Type": request.headers.get("Content-Type") ?? "" };
-  await cache.put(home + id, new Response(form, { headers })).catch(console.warn); // without room, the run lasts as long as the worker
+  // Without room, the run lasts as long as the worker.
+  await cache.put(home + id, new Response(form, { headers })).catch(console.warn);
   for (const old of (await cache.keys()).slice(0, -maxUploads)) await cache.delete(old);
   return answer;
 }
@@ -32,11 +33,9 @@ export async function openUpload(request) {
 async function openStored(id, form) {
   if (!form) return false;
   const headers = { "Content-Type": form.headers.get("Content-Type") ?? site.traceType };
-  return (
-    await askEngine(
-      new Request(`${home}files?stored=${id}`, { method: "POST", headers, body: await form.arrayBuffer() }),
-    )
-  ).ok;
+  const body = await form.arrayBuffer();
+  const answer = await askEngine(new Request(`${home}files?stored=${id}`, { method: "POST", headers, body }));
+  return answer.ok;
 }
 
 /**

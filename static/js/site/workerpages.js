@@ -7,7 +7,7 @@ import { home, pathOf, site } from "./workerscope.js";
 const linkOf = (url) => url.slice(home.length - 1).split("#")[0];
 
 /**
- * Reports whether the page of an address needs no engine, although its query counts.
+ * Reports whether the site has a prerendered page for an address with a query.
  * @param {string} url
  */
 export function isPrerenderedLink(url) {
@@ -32,13 +32,12 @@ const asPage = (file, headers) =>
  */
 export async function waitingPage(path) {
   const id = path.match(fileIDPattern)?.[0];
-  const isPrivate = id && (await caches.match(home + id, { cacheName: uploadCacheName })); // the host must not learn of it
+  // The host must not learn of it.
+  const isPrivate = id && (await caches.match(home + id, { cacheName: uploadCacheName }));
   const file = isPrivate ? undefined : await download(path && `${path}/`).catch(() => undefined);
-  return asPage(
-    file ??
-      (await (await caches.match(`${home}404.html`, { cacheName: buildCacheName }))?.blob()) ??
-      (await download("404.html")),
-  );
+  if (file) return asPage(file);
+  const cached = await caches.match(`${home}404.html`, { cacheName: buildCacheName });
+  return asPage((await cached?.blob()) ?? (await download("404.html")));
 }
 
 /**
@@ -53,11 +52,10 @@ export async function linkedPage(url) {
   const address = `${home}static/page.${site.linked[link]}.bin`;
   try {
     const file = await readAsset(address, () => fetch(address, { signal: AbortSignal.timeout(maxDownloadTime) }));
-    return asPage(await new Response(file.body?.pipeThrough(new DecompressionStream("gzip"))).blob(), {
-      "Content-Security-Policy": "frame-ancestors 'none'",
-    });
+    const html = await new Response(file.body?.pipeThrough(new DecompressionStream("gzip"))).blob();
+    return asPage(html, { "Content-Security-Policy": "frame-ancestors 'none'" });
   } catch {
-    // the host has another version or is away, or the checksum is wrong
+    // The host has another version or is unreachable, or the checksum is wrong.
     await (await caches.open(buildCacheName)).delete(address);
     return undefined;
   }

@@ -25,13 +25,21 @@
  * @property {() => void} end
  *
  * @typedef {(exchange: Exchange) => void} Handler
- * @typedef {Event & {request: Request, clientId: string, waitUntil(work: Promise<unknown>): void, respondWith(answer: Promise<Response>): void}} WorkerEvent
+ *
+ * @typedef {object} WorkerEventFields
+ * @property {Request} request
+ * @property {string} clientId
+ * @property {(work: Promise<unknown>) => void} waitUntil
+ * @property {(answer: Promise<Response>) => void} respondWith
+ *
+ * @typedef {Event & WorkerEventFields} WorkerEvent
+ * @typedef {{url: string, navigate(url: string): Promise<unknown>}} Client
  * @typedef {{argv: string[], importObject: WebAssembly.Imports, run(instance: WebAssembly.Instance): Promise<void>}} Go
  * @typedef {object} Scope
  * @property {Settings} site
  * @property {new () => Go} Go
  * @property {(serve: Handler) => void} engineStarted
- * @property {{claim(): Promise<void>, matchAll(): Promise<{url: string, navigate(url: string): Promise<unknown>}[]>}} clients
+ * @property {{claim(): Promise<void>, matchAll(): Promise<Client[]>}} clients
  * @property {ServiceWorkerRegistration} registration
  * @property {() => Promise<void>} skipWaiting
  * @property {(type: string, listener: (event: WorkerEvent) => void) => void} addEventListener

@@ -9,7 +9,10 @@ export const pathOf = (url) => url.split("?")[0];
 /** @param {string} url */
 export const queryOf = (url) => new URLSearchParams(url.split("?")[1]);
 
-/** Returns the key under which this tab keeps the grid of a chapter. Each class has its own. @param {string} url */
+/**
+ * Returns the key under which this tab keeps the grid of a chapter. Each class has its own.
+ * @param {string} url
+ */
 export const gridKey = (url) => `viz.experiment.${inRoom ? location.pathname : ""}${pathOf(url)}`;
 
 const bookmarkStore = inRoom ? "sessionStorage" : "localStorage";
@@ -18,14 +21,15 @@ const bookmarkStore = inRoom ? "sessionStorage" : "localStorage";
 const bookmarkKey = (first) => `viz.lesson.${inRoom ? location.pathname : ""}${pathOf(first)}`;
 
 /**
- * Returns the bookmark of a walkthrough. Up to release 0.14 it had no grid, so that of this tab stands in.
+ * Returns the bookmark of a walkthrough. One stored by release 0.14 or earlier has no grid, and gets this tab's grid.
  * @param {string} first the address of its first chapter
  * @returns {{link: string, number: number} | null}
  */
 export function findBookmark(first) {
   const { link, number } = recall(bookmarkKey(first), bookmarkStore) ?? {};
   if (typeof link !== "string") return null;
-  return { link: link.includes("?") ? link : (recall(gridKey(link), "sessionStorage") ?? link), number };
+  if (link.includes("?")) return { link, number };
+  return { link: recall(gridKey(link), "sessionStorage") ?? link, number };
 }
 
 /**
@@ -41,7 +45,10 @@ export function updateBookmark(moves = !inRoom) {
   for (const section of document.querySelectorAll(".sections > a, a.section")) leadToBookmark(section);
 }
 
-/** Changes a link to the first chapter of a walkthrough. It keeps its way back to a run. @param {Element} section */
+/**
+ * Points a link to a walkthrough at its bookmark. The link keeps its query, which leads back to a run.
+ * @param {Element} section
+ */
 function leadToBookmark(section) {
   const plain = section.getAttribute("data-plain-link") ?? section.getAttribute("href") ?? "";
   const link = findBookmark(plain)?.link;

@@ -20,7 +20,15 @@ import {
 import { isEngineLoading, isPlaceholder } from "../navigation/prerendered.js";
 import { stepTimes, parseSteps } from "../base/timeline.js";
 
-/** @type {{ step: number, last: number, end: string, pace: number } | null} */
+/**
+ * @typedef {object} Way The steps that lead to a chapter's state.
+ * @property {number} step the one that is due
+ * @property {number} last
+ * @property {string} end the address of the last step
+ * @property {number} pace the milliseconds for each step
+ */
+
+/** @type {Way | null} */
 let playedWay = null;
 let isUndoPress = false; // the press may remove the control that has the keyboard
 
@@ -40,11 +48,8 @@ const chapterSteps = {
   play: () => playWay(playButton()?.dataset ?? {}, "replace"),
   jump() {
     const { nextKeyEvent, last, end = "" } = playButton()?.dataset ?? {};
-    navigate({
-      url: wayAddressOf({ step: Number(nextKeyEvent), last: Number(last), end }),
-      kind: "page",
-      history: "replace",
-    });
+    const url = wayAddressOf({ step: Number(nextKeyEvent), last: Number(last), end });
+    navigate({ url, kind: "page", history: "replace" });
   },
   advance: requestDueStep,
   press() {}, // the button is a link, which controls.js queues like any other
@@ -52,7 +57,7 @@ const chapterSteps = {
   stopped() {
     playedWay = null;
   },
-  paused: (wasPassing) => wasPassing && redraw(), // a routine step lacks its words
+  paused: (wasPassing) => wasPassing && redraw(), // a routine step was drawn without its caption
 };
 attachToPlayer(chapterSteps);
 
@@ -71,9 +76,8 @@ export function handleChapterPress(control, url) {
   }
   // A class votes on a cell of a large grid before its teacher tries it, also if "Show me" leads there.
   const untried = [...document.querySelectorAll(".trial.untried:not([aria-current])")];
-  const vote = untried
-    .find((cell) => cell.getAttribute("href") === control.getAttribute("href"))
-    ?.getAttribute("data-vote");
+  const cell = untried.find((other) => other.getAttribute("href") === control.getAttribute("href"));
+  const vote = cell?.getAttribute("data-vote");
   if ("presents" in root.dataset && vote) {
     navigate({ url: vote, kind: "page", history: "push" });
     return true;
@@ -112,7 +116,10 @@ function playWay({ first, last, end = "" }, history) {
 }
 
 /** @param {{step: number, last: number, end: string}} way */
-const wayAddressOf = ({ step, last, end }) => (step < last ? `${end}${end.includes("?") ? "&" : "?"}k=${step}` : end);
+function wayAddressOf({ step, last, end }) {
+  const separator = end.includes("?") ? "&" : "?";
+  return step < last ? `${end}${separator}k=${step}` : end;
+}
 
 /** Asks for the step that is due. */
 function requestDueStep() {
@@ -132,7 +139,7 @@ loadMentions();
 rememberProgress();
 updateBookmark();
 
-/** Is called when a page has arrived. The next step waits for it, so a slow network loses none. */
+/** Updates the chapter after a page has arrived. Only then is the next step scheduled, so a slow network skips none. */
 export function syncChapterPlayer() {
   loadMentions();
   rememberProgress();
@@ -146,7 +153,10 @@ export function syncChapterPlayer() {
   playedWay.step++;
 }
 
-/** Returns for how many milliseconds the step that has arrived stays. @param {{step: number, pace: number}} way */
+/**
+ * Returns for how many milliseconds the step that has arrived stays.
+ * @param {{step: number, pace: number}} way
+ */
 function stepTimeOf({ step, pace }) {
   if (isPassing()) return stepTimes.routine;
   return isRestStep(step) ? headlineTime() : pace;

@@ -1,4 +1,4 @@
-// Going on from one report to another without loading a page, which keeps a class together.
+// Lets a class go from one report to another without loading a page, which would take the teacher out of the class.
 import { navigate } from "../navigation/navigation.js";
 import { recall, remember } from "../base/page.js";
 
@@ -11,9 +11,8 @@ const replacePage = (url) => navigate({ url, kind: "page", history: "replace" })
 const loadedReport = reportOf(document.documentElement.dataset.at ?? location.pathname);
 
 /**
- * Reports whether an address needs a document of its own: the menus around a step page are those of
- * the report that was loaded. Chapters and challenges use none of them, but a file has style
- * sheets of its own.
+ * Reports whether the browser must load an address as a new document. The menus around a step page belong to the report
+ * that was loaded. Chapters and challenges of other reports work without them, but an opened file needs its own sheets.
  * @param {string} url
  */
 export const needsLoading = (url) =>
@@ -26,9 +25,11 @@ export const needsLoading = (url) =>
 export function stayInClass() {
   addEventListener("click", (e) => {
     const link = e.target instanceof Element ? e.target.closest("a[href]:not([href^='#'],[target],[download])") : null;
-    if (!link || e.defaultPrevented || e.button || e.metaKey || e.ctrlKey || e.shiftKey || e.altKey) return;
+    const hasModifier = e.metaKey || e.ctrlKey || e.shiftKey || e.altKey;
+    if (!link || e.defaultPrevented || e.button || hasModifier) return;
     const url = link.getAttribute("href") ?? "";
     const menu = document.getElementById("course");
+    // A link to a report's list of challenges leads a class to the first of them.
     const first =
       url.endsWith("/challenge") && menu?.querySelector(`a[href^="${CSS.escape(url)}/"]`)?.getAttribute("href");
     if (!menu || !(first || menu.contains(link))) return link.setAttribute("target", "_blank");

@@ -26,14 +26,14 @@ import { timelinePositionOf } from "../base/timeline.js";
 /** @import { Note, Place, Review, Stop } from "./drafts.js" */
 
 const typingPause = 300; // milliseconds
+const noteFields = /** @type {const} */ (["title", "text"]);
 const openKey = "viz.editor.open";
 
 /** Returns the query of the step for a note, with the events from the page's form. */
-const noteQuery = () =>
-  elementByID("share-notes")?.dataset.at?.replace(
-    "&e=",
-    () => `&e=${runForm()?.querySelector("[name=e]")?.getAttribute("value")}`,
-  );
+function noteQuery() {
+  const events = runForm()?.querySelector("[name=e]")?.getAttribute("value");
+  return elementByID("share-notes")?.dataset.at?.replace("&e=", () => `&e=${events}`);
+}
 const shownStep = () => Number(elementByID("view").dataset.step);
 
 /** Where the notes are, by their `at`, seen from the run that was asked about. @type {Map<string, Stop>} */
@@ -58,9 +58,14 @@ function runQuery() {
   return fields.map((field) => `${field.name}=${field.value}`).join("&");
 }
 
-/** @param {Note} note */
-const stepOnRun = (note) =>
-  reviewedRun === runQuery() && noteStops.get(note.at)?.isOnRun ? noteStops.get(note.at)?.step : undefined;
+/**
+ * Returns the step of a note, if it is known to lie on the run that is shown.
+ * @param {Note} note
+ */
+function stepOnRun(note) {
+  const stop = noteStops.get(note.at);
+  return stop?.isOnRun && reviewedRun === runQuery() ? stop.step : undefined;
+}
 /** @param {Note} note */
 const isOnShownStep = (note) => note.at === noteQuery() || stepOnRun(note) === shownStep();
 
@@ -100,21 +105,40 @@ async function reviewDraft() {
   const { notes } = loadDraft();
   const fields = { draft: JSON.stringify({ notes }), at: runQuery() };
   const question = fields.draft + fields.at;
-  if (!notes.length || (question === lastQuestion && lastReview)) return notes.length ? lastReview : null;
-  [lastQuestion, lastReview] = [question, null];
+  if (!notes.length) return null;
+  if (question === lastQuestion && lastReview) return lastReview;
+  lastQuestion = question;
+  lastReview = null;
   const answer = await requestReview(fields).catch((/** @type {Error} */ error) => error);
   if (lastQuestion !== question) return reviewDraft(); // the draft or the run has changed meanwhile
-  reviewError = answer instanceof Error ? answer.message : "";
-  if (!(answer instanceof Error)) {
-    [lastReview, reviewedRun, noteStops] = [
-      answer,
-      fields.at,
-      new Map(notes.map((note, i) => [note.at, answer.stops[i]])),
-    ];
+  if (answer instanceof Error) {
+    reviewError = answer.message;
+  } else {
+    reviewError = "";
+    lastReview = answer;
+    reviewedRun = fields.at;
+    noteStops = new Map(notes.map((note, i) => [note.at, answer.stops[i]]));
   }
   afterPress(drawEditor);
   return lastReview;
 }
+
+/**
+ * @param {string} action a key of the actions in draft.js
+ * @param {string} argument what the action applies to
+ * @param {string} label for screen readers
+ * @param {string} text
+ */
+function createActionButton(action, argument, label, text = "") {
+  const attributes = { type: "button", "data-does": action, "data-note": argument, "aria-label": label };
+  return createElement("button", attributes, text);
+}
+
+/**
+ * Returns words such as "step 4 · Patched".
+ * @param {Stop} stop
+ */
+const describeStop = ({ step, version }) => (version ? `step ${step} · ${version}` : `step ${step}`);
 
 /**
  * @param {Note} note
@@ -125,35 +149,26 @@ function createNoteRow(note, i, isCurrent) {
   const stop = noteStops.get(note.at);
   const title = note.title || note.text || "(no title)";
   /** @type {(action: string, sign: string, label: string) => HTMLElement} */
-  const button = (action, sign, label) =>
-    createElement(
-      "button",
-      { type: "button", "data-note": `${i}`, "data-does": action, title: label, "aria-label": `${label}: ${title}` },
-      sign,
-    );
+  const createButton = (action, sign, label) => {
+    const button = createActionButton(action, `${i}`, `${label}: ${title}`, sign);
+    button.title = label;
+    return button;
+  };
   const link = createElement(
     "a",
-    {
-      "data-note": `${i}`,
-      "data-does": "choose",
-      ...(stop && { href: stop.href }),
-      ...(isCurrent && { "aria-current": "true" }),
-    },
+    { "data-note": `${i}`, "data-does": "choose" },
     createElement("b", {}, `${i + 1}`),
     createElement("bdi", {}, title),
-    createElement("small", {}, stop ? `step ${stop.step}${stop.version && ` · ${stop.version}`}` : ""),
+    createElement("small", {}, stop ? describeStop(stop) : ""),
   );
-  const move = button("here", "move", "Move here, to this step");
+  if (stop) link.setAttribute("href", stop.href);
+  if (isCurrent) link.setAttribute("aria-current", "true");
+  const move = createButton("here", "move", "Move here, to this step");
   move.toggleAttribute("disabled", isOnShownStep(note) || noteQuery() === undefined);
-  return createElement(
-    "li",
-    {},
-    link,
-    move,
-    button("up", "↑", "Earlier"),
-    button("down", "↓", "Later"),
-    button("delete", "✕", "Delete"),
-  );
+  const up = createButton("up", "↑", "Earlier");
+  const down = createButton("down", "↓", "Later");
+  const remove = createButton("delete", "✕", "Delete");
+  return createElement("li", {}, link, move, up, down, remove);
 }
 
 /**
@@ -176,29 +191,28 @@ function drawTimeline(notes) {
     const i = steps.indexOf(at);
     const stop = noteStops.get(notes[i].at);
     if (at === undefined || !stop) continue;
-    const mark = createElement(
-      "a",
-      {
-        class: "noted",
-        href: stop.href,
-        "data-note": `${i}`,
-        "data-does": "choose",
-        title: notes[i].title,
-        "aria-label": `note ${i + 1}: ${notes[i].title}`,
-      },
-      `${i + 1}`,
-    );
+    const attributes = {
+      class: "noted",
+      href: stop.href,
+      "data-note": `${i}`,
+      "data-does": "choose",
+      title: notes[i].title,
+      "aria-label": `note ${i + 1}: ${notes[i].title}`,
+    };
+    const mark = createElement("a", attributes, `${i + 1}`);
     mark.style.left = `${100 * timelinePositionOf(at)}%`;
     slider.after(mark);
   }
 }
 
 /**
- * Returns the key of a place. In a draft of 0.5 the title stands for it.
+ * Returns the key of a place. A draft of release 0.5 has none, so it is derived from the title.
  * @param {Place} place
  */
-const keyOf = (place) =>
-  place.key ?? (reportPath().includes("/s/file-") ? place.title : place.title.toLowerCase().replaceAll(" ", "-"));
+function keyOf({ key, title }) {
+  const isInFile = reportPath().includes("/s/file-");
+  return key ?? (isInFile ? title : title.toLowerCase().replaceAll(" ", "-"));
+}
 
 /** @type {(a: Place, b: Place) => boolean} */
 const isSamePlace = (a, b) => a.node === b.node && keyOf(a) === keyOf(b);
@@ -216,85 +230,62 @@ function drawPlaces(places) {
     };
     const isChosen = places.some((p) => isSamePlace(p, place));
     box.classList.toggle("pointed", isShown && isChosen);
+    if (!isShown || !isPointing) continue;
     const label = `${node?.getAttribute("aria-label")}: ${place.title}`;
-    if (isShown && isPointing) {
-      box.append(
-        createElement("button", {
-          type: "button",
-          class: "pointer",
-          "data-does": "point",
-          "data-note": JSON.stringify(place),
-          "aria-pressed": `${isChosen}`,
-          "aria-label": label,
-        }),
-      );
-    }
+    const button = createActionButton("point", JSON.stringify(place), label);
+    button.className = "pointer";
+    button.setAttribute("aria-pressed", `${isChosen}`);
+    box.append(button);
   }
-  fillList(
-    elementByID("note-places"),
-    places.map((place) => {
-      const label = `${document.querySelector(`[data-node="${CSS.escape(place.node)}"]`)?.getAttribute("aria-label") ?? place.node}: ${place.title}`;
-      return createElement(
-        "li",
-        {},
-        createElement(
-          "button",
-          {
-            type: "button",
-            "data-does": "unpoint",
-            "data-note": JSON.stringify(place),
-            "aria-label": `Remove ${label}`,
-          },
-          `${label} ✕`,
-        ),
-      );
-    }),
-  );
+  fillList(elementByID("note-places"), places.map(createPlaceRow));
 }
 
+/** @param {Place} place */
+function createPlaceRow(place) {
+  const node = document.querySelector(`[data-node="${CSS.escape(place.node)}"]`);
+  const label = `${node?.getAttribute("aria-label") ?? place.node}: ${place.title}`;
+  const remove = createActionButton("unpoint", JSON.stringify(place), `Remove ${label}`, `${label} ✕`);
+  return createElement("li", {}, remove);
+}
+
+/** Says whether the draft is saved, and whether it fits into a link. */
 function describeStorage() {
   const kept = isDraftSaved()
     ? "The draft is saved in this browser."
     : "This browser cannot save the draft: copy its link, or save it as a file.";
   if (reviewError || !lastReview) return `${kept} ${reviewError}`;
-  return `${kept} It takes ${lastReview.percent}% of what a link holds${lastReview.room < 0 ? ": shorten it, or save it as a file" : ""}.`;
+  const advice = lastReview.room < 0 ? ": shorten it, or save it as a file" : "";
+  return `${kept} It takes ${lastReview.percent}% of what a link holds${advice}.`;
 }
 
 /** @param {Note[]} notes */
 function drawStorage(notes) {
-  if (!lastReview && !reviewError && notes.length && elementByID("note-room").textContent) return; // it stays until the answer
+  const awaitsReview = notes.length > 0 && !lastReview && !reviewError;
+  if (awaitsReview && elementByID("note-room").textContent) return; // the old text stays until the answer
   const isTooLong = (lastReview?.room ?? 0) < 0;
   elementByID("note-room").textContent = notes.length ? describeStorage() : "";
   elementByID("note-room").classList.toggle("x", !!reviewError || !isDraftSaved() || isTooLong);
   elementByID("note-meter").hidden = !notes.length || !lastReview;
   elementByID("note-meter").setAttribute("value", `${lastReview?.percent ?? 0}`);
-  elementByID("note-read").disabled = elementByID("note-copy").disabled = isTooLong;
+  elementByID("note-read").disabled = isTooLong;
+  elementByID("note-copy").disabled = isTooLong;
 }
 
 /** @param {Note[][]} shelf */
 function drawShelf(shelf) {
   elementByID("note-shelf").hidden = !shelf.length;
-  fillList(
-    elementByID("note-shelf").lastElementChild,
-    shelf.map((notes, i) => {
-      const name = `${notes[0].title || "(no title)"}, ${describeNoteCount(notes)}`;
-      return createElement(
-        "li",
-        {},
-        createElement("bdi", {}, name),
-        createElement(
-          "button",
-          { type: "button", "data-does": "reopen", "data-note": `${i}`, "aria-label": `Open ${name}` },
-          "Open",
-        ),
-        createElement(
-          "button",
-          { type: "button", "data-does": "discard", "data-note": `${i}`, "aria-label": `Delete ${name}` },
-          "✕",
-        ),
-      );
-    }),
-  );
+  fillList(elementByID("note-shelf").lastElementChild, shelf.map(createShelfRow));
+}
+
+/**
+ * @param {Note[]} notes of an earlier draft
+ * @param {number} i its position on the shelf
+ */
+function createShelfRow(notes, i) {
+  const name = `${notes[0].title || "(no title)"}, ${describeNoteCount(notes)}`;
+  const reopen = createActionButton("reopen", `${i}`, `Open ${name}`, "Open");
+  const discard = createActionButton("discard", `${i}`, `Delete ${name}`, "✕");
+  return createElement("li", {}, createElement("bdi", {}, name), reopen, discard);
 }
 
 /** Puts the editor over the tabs of the panel, or into the margin that a narrow window has above the timeline. */
@@ -325,7 +316,7 @@ function drawEditor() {
   if (!isEditorOpen()) return;
   placeEditor();
   for (const id of ["tabs", "schedule", "view"]) panelObserver.observe(elementByID(id));
-  for (const name of /** @type {const} */ (["title", "text"])) {
+  for (const name of noteFields) {
     const field = elementByID(`note-${name}`);
     const value = notes[i]?.[name] ?? "";
     field.readOnly = !canWrite;
@@ -334,23 +325,20 @@ function drawEditor() {
   elementByID("note-title").placeholder = canWrite
     ? `Title of a note on step ${shownStep()}`
     : "Show one run alone to write on it";
-  fillList(
-    elementByID("note-list"),
-    notes.map((note, n) => createNoteRow(note, n, n === i)),
-  );
+  const rows = notes.map((note, n) => createNoteRow(note, n, n === i));
+  fillList(elementByID("note-list"), rows);
   elementByID("note-point").setAttribute("aria-pressed", `${isPointing}`);
-  [elementByID("note-empty").hidden, elementByID("note-ways").hidden] = [notes.length > 0, !notes.length];
-  [elementByID("note-undo").disabled, elementByID("note-another").disabled, elementByID("note-point").disabled] = [
-    !undo.length,
-    i < 0,
-    !canWrite,
-  ];
+  elementByID("note-empty").hidden = notes.length > 0;
+  elementByID("note-ways").hidden = notes.length === 0;
+  elementByID("note-undo").disabled = undo.length === 0;
+  elementByID("note-another").disabled = i < 0;
+  elementByID("note-point").disabled = !canWrite;
   drawStorage(notes);
   drawShelf(shelf);
   if (focused?.does && document.activeElement === document.body) focusAction(focused.does, focused.note ?? "");
 }
 
-/** @type {(action: string, note: string) => void} */
+/** Focuses the button of an action, or Undo if that is gone. @type {(action: string, note: string) => void} */
 function focusAction(action, note) {
   const same = document.querySelector(`[data-does="${action}"][data-note="${CSS.escape(note)}"]:not(.noted,:disabled)`);
   /** @type {HTMLElement} */ (same ?? elementByID("note-undo")).focus({ preventScroll: true });
@@ -362,14 +350,16 @@ export function showDraft() {
   if (!elementByID("my-notes")) return;
   const at = `${runQuery()} ${shownStep()}`;
   if (at !== shownAt && chosenIndex === loadDraft().notes.length) chosenIndex = -1;
-  [isTyping, shownAt] = [isTyping && at === shownAt, at];
+  if (at !== shownAt) isTyping = false;
+  shownAt = at;
   drawEditor();
   if (elementByID("share-notes")) reviewDraft();
 }
 
 /** @param {boolean} opens */
 function setEditorOpen(opens) {
-  [openAt, isPointing] = [opens ? reportPath() : "", false];
+  openAt = opens ? reportPath() : "";
+  isPointing = false;
   remember(openKey, openAt, "sessionStorage");
 }
 
@@ -445,14 +435,18 @@ async function readDraft() {
   if (answer && answer.room >= 0) visit(answer.path);
 }
 
-/** @type {Record<string, (note: string) => unknown>} */
+/**
+ * What each control does, by its data-does or its ID. The argument is its data-note.
+ * @type {Record<string, (note: string) => unknown>}
+ */
 const actions = {
   choose: (i) => {
     chosenIndex = Number(i);
   },
   here: (i) =>
     changeNotes((notes) => {
-      [notes[Number(i)].at, chosenIndex] = [noteQuery() ?? notes[Number(i)].at, Number(i)];
+      chosenIndex = Number(i);
+      notes[chosenIndex].at = noteQuery() ?? notes[chosenIndex].at;
     }),
   up: (i) => moveNote(Number(i), -1),
   down: (i) => moveNote(Number(i), 1),
@@ -490,11 +484,10 @@ const actions = {
 };
 
 addEventListener("click", ({ target }) => {
-  const control = /** @type {HTMLElement | null} */ (
-    target instanceof Element ? target.closest("[data-does],button") : null
-  );
-  const name = control?.dataset.does ?? control?.id ?? "";
-  if (!control || !Object.hasOwn(actions, name)) return;
+  const control = target instanceof Element ? target.closest("[data-does],button") : null;
+  if (!(control instanceof HTMLElement)) return;
+  const name = control.dataset.does ?? control.id;
+  if (!Object.hasOwn(actions, name)) return;
   isTyping = false;
   clearLink();
   actions[name](control.dataset.note ?? "");
@@ -503,14 +496,14 @@ addEventListener("click", ({ target }) => {
 
 function clearLink() {
   for (const place of ["note", "share"]) {
-    if (elementByID(`${place}-link`)) {
-      [elementByID(`${place}-link`).hidden, elementByID(`${place}-says`).textContent] = [true, ""];
-    }
+    if (!elementByID(`${place}-link`)) continue;
+    elementByID(`${place}-link`).hidden = true;
+    elementByID(`${place}-says`).textContent = "";
   }
 }
 
 addEventListener("input", ({ target }) => {
-  const name = target === elementByID("note-title") ? "title" : target === elementByID("note-text") && "text";
+  const name = noteFields.find((field) => target === elementByID(`note-${field}`));
   if (!name) return;
   editShownNote((note) => {
     note[name] = elementByID(`note-${name}`).value;

@@ -7,8 +7,20 @@ import { waitForEngine } from "../navigation/prerendered.js";
  * @typedef {{node: string, title: string, key?: string}} Place
  * @typedef {{title: string, text: string, at: string, places?: Place[]}} Note
  * @typedef {{step: number, version: string, href: string, isOnRun: boolean}} Stop
- * @typedef {{notes: Note[], stops: Stop[], text: string, path: string, link: string, room: number, percent: number}} Review
- * @typedef {{notes: Note[], undo: Note[][], shelf: Note[][]}} Draft the shelf has the drafts that it has replaced
+ *
+ * @typedef {object} Review What the server says about a draft.
+ * @property {Note[]} notes
+ * @property {Stop[]} stops where each note is
+ * @property {string} text the packed notes
+ * @property {string} path of the walkthrough
+ * @property {string} link
+ * @property {number} room what is left of a link's capacity; negative if the draft is too long
+ * @property {number} percent of a link's capacity that the draft takes
+ *
+ * @typedef {object} Draft
+ * @property {Note[]} notes
+ * @property {Note[][]} undo the earlier versions of the notes
+ * @property {Note[][]} shelf the drafts that this one has replaced
  */
 
 const maxUndo = 30;
@@ -84,11 +96,12 @@ export function reportsWithDrafts() {
 
 /** @param {Draft} draft */
 function storeDraft(draft) {
+  // If the storage is full, the notes matter more than the history for Undo.
   for (const undo of [draft.undo, draft.undo.slice(-1), []]) {
-    // the notes matter more than their past
     try {
       localStorage.setItem(storageKey(), JSON.stringify({ ...draft, undo }));
-      return void unsavedDrafts.delete(storageKey());
+      unsavedDrafts.delete(storageKey());
+      return;
     } catch {
       unsavedDrafts.set(storageKey(), draft);
     }
@@ -113,8 +126,8 @@ export function undoChange() {
 }
 
 /**
- * Makes other notes the draft, and puts that on the shelf. Undo does not reach back beyond this,
- * since it would then drop notes that are on no shelf.
+ * Replaces the draft with other notes, and puts the old draft on the shelf. This clears Undo, since undoing it would
+ * lose the new notes.
  * @param {Note[]} others
  */
 export function replaceDraft(others) {
@@ -145,9 +158,8 @@ export function discardShelvedDraft(i) {
  */
 export async function requestReview(fields, at = reportPath()) {
   await waitForEngine(); // on a static site, a reader may write while the engine still loads
-  const answer = await whileBusy(fetch(`${at}/draft`, { method: "POST", body: new URLSearchParams(fields) })).catch(
-    () => null,
-  );
+  const request = fetch(`${at}/draft`, { method: "POST", body: new URLSearchParams(fields) });
+  const answer = await whileBusy(request).catch(() => null);
   const value = answer && (await whileBusy(answer.json()).catch(() => null));
   if (answer?.ok && value) return { ...value, link: withBrowserOrigin(value.link) };
   throw new Error(value?.error ?? "The server does not answer, so there is no link for now.");

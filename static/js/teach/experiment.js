@@ -23,8 +23,8 @@ export function resumedAddress(url) {
 }
 
 /**
- * Returns what to show for an entry of the browser's history. In an experiment, that has the reader's newest marks,
- * and the result of a cell that was left while it played.
+ * Returns what to show for an entry of the browser's history. In an experiment, the entry gets the reader's newest
+ * marks. A cell that the reader left while it played shows its result.
  * @param {string} url the address of the entry
  */
 export function revisitedAddress(url) {
@@ -34,7 +34,8 @@ export function revisitedAddress(url) {
   const marks = queryOf(newest).get("marks");
   const cell = query.get("answer");
   const wasUnpredicted = cell && !query.has("k") && !query.has("marks");
-  if (marks && wasUnpredicted) query.set("seen", `${query.get("seen") ?? ""}.${cell}`); // later marks must not judge it
+  // A mark made after the cell was tried is no prediction.
+  if (marks && wasUnpredicted) query.set("seen", `${query.get("seen") ?? ""}.${cell}`);
   if (marks) query.set("marks", marks);
   if (cell) query.delete("k");
   return marks || cell ? `${pathOf(url)}?${query}` : url;
@@ -53,7 +54,8 @@ export function adoptStoredResults() {
   const cells = Object.keys(results)
     .map((id) => id.replace("try-", ""))
     .join(".");
-  navigate({ url: `${resume}${resume?.includes("?") ? "&" : "?"}seen=${cells}`, kind: "page", history: "replace" });
+  const separator = resume?.includes("?") ? "&" : "?";
+  navigate({ url: `${resume}${separator}seen=${cells}`, kind: "page", history: "replace" });
 }
 
 // Whoever starts a walkthrough again gets empty grids.

@@ -3,11 +3,14 @@ import { root } from "../base/page.js";
 
 const smallestType = 12; // pixels
 const windowHeightInEm = 32.5; // the height of the window, in em of the largest text
-const stageWidths = { step: 66, stepCards: 78 }; // em; in less, long values are cut
+const stageWidths = { step: 66, stepCards: 78 }; // em; a narrower stage cuts long values
 const smallPrintRatio = 0.93; // of the widest type; larger headings would touch
 const namesWidth = 7; // em, left of a column in a later band
 
-/** @param {Element} box @param {string} selector */
+/**
+ * @param {Element} box
+ * @param {string} selector
+ */
 const findAll = (box, selector) => [...box.querySelectorAll(selector)];
 
 /** @param {Element} part a table or a column, whose width in em engine/stage has planned */
@@ -36,10 +39,8 @@ function setLargestFittingSize(variable, most, box) {
   function fitsAt(size) {
     root.style.setProperty(variable, `${Math.max(size, smallestType)}px`);
     const bottom = Math.max(...[...box.children].map((part) => part.getBoundingClientRect().bottom));
-    return (
-      bottom + box.scrollTop + parseFloat(getComputedStyle(box).paddingBottom) <=
-      box.getBoundingClientRect().bottom + 0.5
-    );
+    const padding = parseFloat(getComputedStyle(box).paddingBottom);
+    return bottom + box.scrollTop + padding <= box.getBoundingClientRect().bottom + 0.5;
   }
   if (fitsAt(most)) return;
   let least = smallestType;
@@ -52,7 +53,7 @@ function setLargestFittingSize(variable, most, box) {
 }
 
 /**
- * Sizes the diagram of a step. That of a lesson has one size, from present.css.
+ * Sizes the diagram of a step. A chapter's diagram has a fixed size, from present.css.
  * @param {Element} box
  */
 function fitDiagram(box) {

@@ -1,10 +1,14 @@
 // The vote of a class on an experiment: which of its cells fail? A vote has one bit for each cell.
 import { view } from "../base/page.js";
 
-/** The vote "None of them". Its bit follows those of the six cells that a vote can have, since 0 means "has not voted". */
+/**
+ * The vote "None of them". Its bit follows those of the six cells that a vote can have, since 0 means "has not voted".
+ */
 const noFailureBit = 1 << 6;
 
-/** Returns the marks of the cells, and last "None of them". There are none unless a class votes on all cells at once. */
+/**
+ * Returns the marks of the cells, followed by "None of them". It is empty unless a class votes on all cells at once.
+ */
 export const votableMarks = () => [...(view()?.querySelectorAll("[data-votes-marks] .predict") ?? [])];
 
 /** Reports whether the class can still mark cells: the teacher has tried none. */
@@ -24,7 +28,10 @@ export function toggleMark(vote, mark) {
   return kept ^ bit;
 }
 
-/** Shows a follower their own marks. One who has not voted is not judged. @param {number} vote */
+/**
+ * Shows a student their own marks. One who has not voted is not judged.
+ * @param {number} vote
+ */
 export function showOwnMarks(vote) {
   for (const mark of votableMarks()) {
     mark.toggleAttribute("data-marked", !!(vote & bitOf(mark)));
@@ -40,16 +47,20 @@ export function describeMarkedCells() {
 
 /**
  * Returns words such as "2 of 3" for the ID of each mark. There are none if nobody has voted.
- * @param {number[]} votes how many have given each vote, from vote 1
+ * @param {number[]} votes the element i counts the students whose vote is i + 1
  * @returns {Record<string, string>}
  */
 export function countMarks(votes) {
   const all = votes.reduce((a, b) => a + b, 0);
   const countOf = (/** @type {number} */ bit) => votes.reduce((sum, n, i) => sum + ((i + 1) & bit ? n : 0), 0);
-  return all ? Object.fromEntries(votableMarks().map((mark) => [mark.id, `${countOf(bitOf(mark))} of ${all}`])) : {};
+  if (!all) return {};
+  return Object.fromEntries(votableMarks().map((mark) => [mark.id, `${countOf(bitOf(mark))} of ${all}`]));
 }
 
-/** Shows the teacher those counts beside the cells. @param {number[]} votes */
+/**
+ * Shows the teacher how many students have marked each cell.
+ * @param {number[]} votes
+ */
 export function drawMarkCounts(votes) {
   for (const mark of votableMarks()) mark.removeAttribute("data-counted");
   for (const [id, count] of Object.entries(countMarks(votes))) {

@@ -47,4 +47,5 @@ addEventListener("pointerover", ({ target }) => markMentionedParts(target));
 addEventListener("focusin", ({ target }) => markMentionedParts(target));
 addEventListener("focusout", () => markMentionedParts(null));
 addEventListener("click", ({ target }) => reveal(partsMentionedBy(target)));
-markMentionedParts(document.querySelector(".mention:hover")); // the reader may have pointed before this script was there
+// The reader may have pointed before this script was there.
+markMentionedParts(document.querySelector(".mention:hover"));

@@ -7,7 +7,7 @@ const joinedClassKey = "viz.joined";
 const forgetClass = () => remember(joinedClassKey, "", "sessionStorage");
 
 /**
- * Reports whether a class is still open. One that is gone is forgotten, but not one that its teacher can resume.
+ * Reports whether a class is still open. It forgets a class that has expired, but not one that can be resumed.
  * @param {string} path
  */
 async function isClassOpen(path) {

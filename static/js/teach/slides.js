@@ -4,9 +4,11 @@ import { fitPresentedPage } from "./fit.js";
 import { isBehind } from "../navigation/navigation.js";
 import { root } from "../base/page.js";
 
-/** @type {string | undefined} the text that has given way to its second slide */
+/** @type {string | undefined} the chapter's text, while its second slide is shown */
 let turnedText;
-/** @type {string | undefined} the text that Page Up is leaving, for the last slide of the one before */
+/**
+ * @type {string | undefined} the text of the chapter that Page Up is leaving. The previous one opens at its last slide.
+ */
 let textBeingLeft;
 
 /** @param {string} selector */
@@ -20,7 +22,10 @@ const foldedAnswer = () => findPresented("#elsewhere:not([open])");
 
 /** Shows the slide that is due, in the largest type. A student has no Next, and gets the whole chapter. */
 export function showSlide() {
-  if (textBeingLeft && textBeingLeft !== chapterText()) [turnedText, textBeingLeft] = [chapterText(), undefined];
+  if (textBeingLeft && textBeingLeft !== chapterText()) {
+    turnedText = chapterText();
+    textBeingLeft = undefined;
+  }
   if (turnedText !== chapterText() || !hasSecondSlide()) turnedText = undefined;
   if (findPresented(".forth")?.offsetWidth) root.dataset.slide = turnedText ? "second" : "first";
   else delete root.dataset.slide;
@@ -28,7 +33,7 @@ export function showSlide() {
   fitPresentedPage();
 }
 
-/** Has the button say where it leads only when it leaves the slides. */
+/** Labels the button "Next" while it stays in the chapter, and restores its own label when it leads out. */
 function labelNext() {
   const next = document.querySelector(".turns > .forth");
   if (!(next instanceof HTMLElement)) return;

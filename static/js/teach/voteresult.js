@@ -133,7 +133,7 @@ export function showEventResult(events, votes) {
 
 /**
  * Shows what most of the class has chosen in a chapter, after an element. A part without votes is left out.
- * The teacher sees all counts instead, so there only a screen reader says it.
+ * The teacher's page shows all counts instead, so there the result is only read aloud.
  * @param {Element} before
  * @param {Choice[]} orders
  * @param {Choice[]} answers

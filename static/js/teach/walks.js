@@ -20,7 +20,10 @@ const leftNoteKey = "viz.note.left";
 /** @type {(note: number) => void} */
 let editNote;
 
-/** Shows an address, and takes a class along. @param {string} url */
+/**
+ * Shows an address, and takes a class along.
+ * @param {string} url
+ */
 export const visit = (url) => navigate({ url, kind: "page", history: "push" });
 
 const packedNotes = () => /** @type {HTMLInputElement | null} */ (document.querySelector("#turn [name=text]"))?.value;
@@ -37,11 +40,8 @@ export function offerWayBackToNote() {
   }
   const left = recall(leftNoteKey, "sessionStorage");
   if (!left || elementByID("to-note")) return;
-  const link = createElement(
-    "a",
-    { id: "to-note", class: "away", href: left.url, "aria-keyshortcuts": "w" },
-    `↩ Back to note ${left.note}`,
-  );
+  const attributes = { id: "to-note", class: "away", href: left.url, "aria-keyshortcuts": "w" };
+  const link = createElement("a", attributes, `↩ Back to note ${left.note}`);
   if (left.home === reportPath()) elementByID("verdict")?.before(link);
   else if (location.pathname === `${left.home}/about`) document.querySelector(".opening > div")?.append(link);
 }
@@ -64,7 +64,7 @@ async function copyNotes(adds, text = packedNotes() ?? "", shown = shownNote() -
   }
 }
 
-/** Asks before it touches a draft, unless these notes are that draft. */
+/** Opens the shown notes in the editor. It asks first if that would replace another draft. */
 async function editCopy() {
   const { notes } = loadDraft();
   const own = notes.length ? await requestReview({ draft: JSON.stringify({ notes }) }).catch(() => null) : null;
@@ -73,17 +73,16 @@ async function editCopy() {
   /** @type {HTMLDialogElement | null} */ (document.querySelector("#copy-question"))?.showModal();
 }
 
+/** @param {string} at the path of a report that has a draft */
+function createDraftButton(at) {
+  const { notes } = loadDraft(at);
+  const title = notes[0].title || at.split("/").pop();
+  const label = `${title} (${describeNoteCount(notes)})`;
+  return createElement("button", { type: "button", class: "btn", "data-home": at }, label);
+}
+
 function listDrafts() {
-  elementByID("course-drafts")?.replaceChildren(
-    ...reportsWithDrafts().map((at) => {
-      const { notes } = loadDraft(at);
-      return createElement(
-        "button",
-        { type: "button", class: "btn", "data-home": at },
-        `${notes[0].title || at.split("/").pop()} (${describeNoteCount(notes)})`,
-      );
-    }),
-  );
+  elementByID("course-drafts")?.replaceChildren(...reportsWithDrafts().map(createDraftButton));
 }
 
 /**
@@ -105,9 +104,11 @@ async function pastedPath(form) {
   const answer = await fetch(`${reportPath().replace(/\/s\/[^/]+$/, "")}/open?${new URLSearchParams({ link })}`);
   const { pathname, search } = new URL(answer.url);
   // A short link with a title has a page of its own, which leads on.
-  const path = pathname.includes("/l/")
-    ? (await answer.text()).match(/href="([^"]*\/s\/[^"]*)"/)?.[1].replaceAll("&amp;", "&")
-    : pathname + search;
+  let path = pathname + search;
+  if (pathname.includes("/l/")) {
+    const href = (await answer.text()).match(/href="([^"]*\/s\/[^"]*)"/)?.[1] ?? "";
+    path = href.replaceAll("&amp;", "&");
+  }
   if (!answer.ok || !path || !/\/s\/[^/?]+(\/(walk|challenge)\/[^?]+)?(\?|$)/.test(path)) {
     throw new Error("This is no whole link of a walkthrough or a step.");
   }

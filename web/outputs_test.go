@@ -92,7 +92,7 @@ func testOutputsShowOneRun(t *testing.T, p portion) {
 			asked := path + "?" + c.query
 			page := load(asked)
 			events := firstCapture(page, `name="e" value="([^"]*)"`)
-			note := strings.Replace(attributeOf(page, "share-notes", "data-at"), "&e=", "&e="+events, 1) // as draft.js does
+			note := strings.Replace(attributeOf(page, "share-notes", "data-at"), "&e=", "&e="+events, 1) // as draftstate.js does
 			short, _ := open("/l", url.Values{"link": {asked}})
 			room, teacher := open("/room", url.Values{"link": {asked}})
 

@@ -2,6 +2,7 @@
 import { isWithin } from "../../static/js/base/focus.js";
 import { showStep } from "../../static/js/motion/motion.js";
 import {
+  advanceAfter,
   allowsMotion,
   attachToPlayer,
   chapterStepTime,
@@ -9,9 +10,8 @@ import {
   showPlayerState,
   startPlaying,
   stopPlaying,
-  advanceAfter,
 } from "../../static/js/play/player.js";
-import { elementByID, findAll, listenForKeys, stepMarkup, runs, setFragment } from "./shell.js";
+import { elementByID, findAll, listenForKeys, runs, setFragment, stepMarkup } from "./shell.js";
 
 /** @type {(note: Element, selector: string) => HTMLElement} */
 const partOf = (note, selector) => /** @type {HTMLElement} */ (note.querySelector(selector));

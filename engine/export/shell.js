@@ -1,6 +1,7 @@
 // What the scripts of a saved run and of saved notes share. Neither of them uses the network.
 import { ignoreStraySpace, isForBrowser, isForControl, shortcutOf } from "../../static/js/base/focus.js";
 import { isPlayKey } from "../../static/js/play/player.js";
+import "../../static/js/base/scrub.js";
 
 /** @param {string} id of an element that the page has */
 export const elementByID = (id) => /** @type {HTMLElement} */ (document.getElementById(id));

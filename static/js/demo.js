@@ -2,6 +2,7 @@
 // begins with the outcome. With reduced motion, the outcome stays until the reader clicks Play.
 import { finishMotion, showStep } from "./motion/motion.js";
 import {
+  advanceAfter,
   allowsMotion,
   attachToPlayer,
   isPlaying,
@@ -9,7 +10,6 @@ import {
   showPlayerState,
   startPlaying,
   stopPlaying,
-  advanceAfter,
 } from "./play/player.js";
 import { afterPress } from "./base/press.js";
 

@@ -1,4 +1,4 @@
-// What the timeline of a page says about its run, and dragging along it.
+// Reads what the timeline of a page says about its run: its key events, their positions, and how long steps stay.
 
 /** Milliseconds for which Play rests at a step, at the normal speed. */
 export const stepTimes = { plain: 1000, key: 1700, routine: 220, shortest: 40 };
@@ -98,35 +98,8 @@ function convertOnAxis(value, from) {
  */
 export const timelinePositionOf = (step) => convertOnAxis(step, 0);
 
-let isScrubbing = false;
-
 /**
- * Moves the slider to the step under the pointer. In a history, that is the step whose value is there.
- * @param {PointerEvent} event
+ * Returns the step at a position of the timeline. It may be a fraction.
+ * @param {number} position from 0 to 1
  */
-function moveSliderToPointer(event) {
-  const slider = document.getElementById("slider");
-  const box = slider?.parentElement?.getBoundingClientRect();
-  if (!(slider instanceof HTMLInputElement) || !box || !slider.offsetWidth) return;
-  const was = slider.value;
-  const round = slider.closest(".has-history") ? Math.floor : Math.round;
-  slider.value = `${round(convertOnAxis((event.clientX - box.left) / box.width, 1))}`;
-  // While inputs wait, the slider lags behind them, so a press on its own step is a move too.
-  const mayReturn = event.type !== "pointermove" && document.documentElement.matches("[data-busy~=step]");
-  if (slider.value !== was || mayReturn) slider.dispatchEvent(new Event("input", { bubbles: true }));
-}
-
-addEventListener("pointerdown", (event) => {
-  const { target } = event;
-  isScrubbing =
-    !event.button &&
-    target instanceof Element &&
-    !target.closest("a,button") &&
-    !!target.closest(".lines")?.querySelector("#slider");
-  if (isScrubbing && event.pointerType === "mouse") moveSliderToPointer(event); // a finger may be about to scroll
-});
-addEventListener("pointermove", (event) => isScrubbing && event.buttons && moveSliderToPointer(event));
-addEventListener("pointerup", (event) => {
-  if (isScrubbing && event.pointerType !== "mouse") moveSliderToPointer(event);
-  isScrubbing = false;
-});
+export const stepAtPosition = (position) => convertOnAxis(position, 1);

@@ -1,7 +1,7 @@
 // Decides whether the second click of a double click counts. On an event, a step or a switch, it is a second input. It
 // is ignored on a one-off button, where it would undo the first click, and on whatever the first click has brought
 // under the pointer.
-import { makeFinder, controlPlaces } from "../base/locate.js";
+import { controlPlaces, makeFinder } from "../base/locate.js";
 import { hasOpenQuestion } from "./remote.js";
 
 const controls = `${controlPlaces}, #view a[href], #view button:not([type=button]), #play, #room button`;

@@ -2,8 +2,9 @@
 import { enqueue, isStepPage, navigate, newestPosition, pendingRequest, shownPage } from "../navigation/navigation.js";
 import { view } from "../base/page.js";
 import { isPressWaitingForEngine } from "../navigation/prerendered.js";
+import "../base/scrub.js";
 import { keepsVote } from "../teach/room.js";
-import { runAtStep, moveTargets } from "../navigation/stepaddress.js";
+import { moveTargets, runAtStep } from "../navigation/stepaddress.js";
 import { takeContinuation } from "../run/wayon.js";
 
 /** @import { Input, Request } from "../navigation/navigation.js" */

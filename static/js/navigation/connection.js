@@ -2,11 +2,11 @@
 // site the service worker answers. The attribute data-live says that the socket or the engine is there.
 import { setBusy } from "../base/busy.js";
 import {
-  detectSignIn,
   clearObstacle,
+  detectSignIn,
   isServerUnreachable,
-  waitOutOutage,
   reconnectWhenReachable,
+  waitOutOutage,
   waitWithJitter,
 } from "./lost.js";
 import { inRoom, isDismissed, root, say, unsay } from "../base/page.js";

@@ -1,5 +1,5 @@
 // The address of another step of a run, as the server would write it.
-import { adjacentStep, adjacentKeyEvent } from "../base/timeline.js";
+import { adjacentKeyEvent, adjacentStep } from "../base/timeline.js";
 
 /**
  * @typedef {object} Run

@@ -2,7 +2,7 @@
 import { copy, fetchFile, forgetCopies, readInTurn, submittedAddress } from "./copy.js";
 import { makeFinder } from "../base/locate.js";
 import { say } from "../base/page.js";
-import { waitForEngineWithNotice, isEngineLoading } from "../navigation/prerendered.js";
+import { isEngineLoading, waitForEngineWithNotice } from "../navigation/prerendered.js";
 
 /** The addresses of the files that are on their way. A second click does not save one twice. @type {Set<string>} */
 const pendingFiles = new Set();

@@ -24,6 +24,7 @@ import {
 import { endPremise, highlightPremiseWords } from "../play/opening.js";
 import { root, view } from "../base/page.js";
 import {
+  advanceAfter,
   allowsMotion,
   attachToPlayer,
   isPassing,
@@ -34,20 +35,19 @@ import {
   startPlaying,
   stopPlaying,
   togglePlaying,
-  advanceAfter,
 } from "../play/player.js";
 import { isEngineLoading, isPressWaitingForEngine } from "../navigation/prerendered.js";
-import { recordPlace, offersReplay } from "../play/replay.js";
+import { offersReplay, recordPlace } from "../play/replay.js";
 import { restoreSpeed, scaleToSpeed } from "../play/speed.js";
 import { runAtStep } from "../navigation/stepaddress.js";
 import {
+  adjacentKeyEvent,
+  adjacentStep,
   hasRoutineSteps,
   isKeyEvent,
   passingStepTime,
-  stepTimeAt,
   skippedSteps,
-  adjacentStep,
-  adjacentKeyEvent,
+  stepTimeAt,
 } from "../base/timeline.js";
 import { hasContinuation, takeContinuation } from "./wayon.js";
 

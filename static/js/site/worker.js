@@ -12,8 +12,8 @@ import {
   readAsset,
   readParts,
 } from "./workercache.js";
-import { ensureEngine, askEngine, isEngineReady } from "./workerengine.js";
-import { fileIDPattern, reopenFiles, openUpload } from "./workerfiles.js";
+import { askEngine, ensureEngine, isEngineReady } from "./workerengine.js";
+import { fileIDPattern, openUpload, reopenFiles } from "./workerfiles.js";
 import { isPrerenderedLink, linkedPage, prerenderedPage, waitingPage, writtenPage } from "./workerpages.js";
 import { home, isOwnRoute, pathOf, scope, site } from "./workerscope.js";
 

@@ -1,5 +1,5 @@
 // The pages that the service worker can give without the engine, because viz site has written them.
-import { download, maxDownloadTime, readAsset, buildCacheName } from "./workercache.js";
+import { buildCacheName, download, maxDownloadTime, readAsset } from "./workercache.js";
 import { fileIDPattern, uploadCacheName } from "./workerfiles.js";
 import { home, pathOf, site } from "./workerscope.js";
 

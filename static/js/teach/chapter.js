@@ -7,6 +7,7 @@ import { carryOver, takeFragment } from "../navigation/history.js";
 import { navigate, redraw, withdrawInputs } from "../navigation/navigation.js";
 import { root } from "../base/page.js";
 import {
+  advanceAfter,
   allowsMotion,
   attachToPlayer,
   chapterStepTime,
@@ -15,10 +16,9 @@ import {
   startPlaying,
   stopPlaying,
   togglePlaying,
-  advanceAfter,
 } from "../play/player.js";
 import { isEngineLoading, isPlaceholder } from "../navigation/prerendered.js";
-import { stepTimes, parseSteps } from "../base/timeline.js";
+import { parseSteps, stepTimes } from "../base/timeline.js";
 
 /**
  * @typedef {object} Way The steps that lead to a chapter's state.

@@ -26,21 +26,6 @@ import { waitForEngine } from "../navigation/prerendered.js";
 const maxUndo = 30;
 const storagePrefix = "viz.draft.";
 
-/** @param {string} id */
-export const elementByID = (id) => /** @type {HTMLInputElement} */ (document.getElementById(id));
-
-/**
- * @param {string} tag
- * @param {Record<string, string>} attributes
- * @param {(Node | string)[]} children
- */
-export function createElement(tag, attributes, ...children) {
-  const made = document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
-  made.append(...children);
-  return made;
-}
-
 /** @param {Note[]} notes */
 export const describeNoteCount = (notes) => `${notes.length} ${notes.length === 1 ? "note" : "notes"}`;
 

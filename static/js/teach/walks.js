@@ -1,16 +1,7 @@
-// Ways between a walkthrough in a link and the other pages: back to the note that the reader has
-// left, into a copy of the notes, and with a class to any walkthrough.
-import {
-  changeNotes,
-  describeNoteCount,
-  reportsWithDrafts,
-  createElement,
-  reportPath,
-  loadDraft,
-  elementByID,
-  replaceDraft,
-  requestReview,
-} from "./drafts.js";
+// Leads from a walkthrough that is packed in a link to other pages: back to the note that the reader has left, and into
+// the editor with a copy of the notes.
+import { changeNotes, describeNoteCount, loadDraft, replaceDraft, reportPath, requestReview } from "./drafts.js";
+import { createElement, elementByID } from "./elements.js";
 import { navigate } from "../navigation/navigation.js";
 import { recall, remember, say } from "../base/page.js";
 
@@ -73,60 +64,8 @@ async function editCopy() {
   /** @type {HTMLDialogElement | null} */ (document.querySelector("#copy-question"))?.showModal();
 }
 
-/** @param {string} at the path of a report that has a draft */
-function createDraftButton(at) {
-  const { notes } = loadDraft(at);
-  const title = notes[0].title || at.split("/").pop();
-  const label = `${title} (${describeNoteCount(notes)})`;
-  return createElement("button", { type: "button", class: "btn", "data-home": at }, label);
-}
-
-function listDrafts() {
-  elementByID("course-drafts")?.replaceChildren(...reportsWithDrafts().map(createDraftButton));
-}
-
-/**
- * Returns the path of a draft's walkthrough.
- * @param {string} at the path of its report
- */
-async function draftPath(at) {
-  const answer = await requestReview({ draft: JSON.stringify({ notes: loadDraft(at).notes }) }, at);
-  if (answer.room < 0) throw new Error("This walkthrough is too long for a link.");
-  return answer.path;
-}
-
-/**
- * Returns the path on this server to which a pasted link leads.
- * @param {HTMLFormElement} form
- */
-async function pastedPath(form) {
-  const link = form.querySelector("input")?.value ?? "";
-  const answer = await fetch(`${reportPath().replace(/\/s\/[^/]+$/, "")}/open?${new URLSearchParams({ link })}`);
-  const { pathname, search } = new URL(answer.url);
-  // A short link with a title has a page of its own, which leads on.
-  let path = pathname + search;
-  if (pathname.includes("/l/")) {
-    const href = (await answer.text()).match(/href="([^"]*\/s\/[^"]*)"/)?.[1] ?? "";
-    path = href.replaceAll("&amp;", "&");
-  }
-  if (!answer.ok || !path || !/\/s\/[^/?]+(\/(walk|challenge)\/[^?]+)?(\?|$)/.test(path)) {
-    throw new Error("This is no whole link of a walkthrough or a step.");
-  }
-  return path;
-}
-
-/** @param {Promise<string>} path */
-async function leadClassTo(path) {
-  elementByID("course-says").textContent = "";
-  try {
-    visit(await path);
-  } catch (error) {
-    elementByID("course-says").textContent = /** @type {Error} */ (error).message;
-  }
-}
-
 /** @param {(note: number) => void} edit opens the editor at a note */
-export function listenForWalkControls(edit) {
+export function listenForCopyRequests(edit) {
   editNote = edit;
   // Saved notes that are too long for a link come behind a #. An earlier draft goes on the shelf.
   if (location.hash.startsWith(notesFragment) && elementByID("my-notes")) {
@@ -138,12 +77,5 @@ export function listenForWalkControls(edit) {
     const button = target instanceof Element ? target.closest("button") : null;
     if (button?.id === "edit-copy") editCopy();
     else if (button?.id === "copy-add" || button?.id === "copy-replace") copyNotes(button.id === "copy-add");
-    else if (button?.dataset.home) leadClassTo(draftPath(button.dataset.home));
-    else if (button?.getAttribute("popovertarget") === "course") listDrafts();
-  });
-  addEventListener("submit", (e) => {
-    if (!(e.target instanceof HTMLFormElement) || e.target.id !== "course-link") return;
-    e.preventDefault();
-    leadClassTo(pastedPath(e.target));
   });
 }

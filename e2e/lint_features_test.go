@@ -25,6 +25,7 @@ var toleratedFeatures = map[string][]string{
 		"css.selectors.details-content", "css.selectors.popover-open",
 		"css.properties.grid-template-columns.subgrid",
 	},
+	"scripts use plain strings instead":  {"api.TrustedTypePolicyFactory.createPolicy"},
 	"some filters and marks are missing": {"css.selectors.has"},
 	"it only looks a little different": {
 		"css.properties.content-visibility", "css.properties.cursor", "css.properties.forced-color-adjust", "css.properties.overflow-anchor",
@@ -77,6 +78,7 @@ func TestFeatureFinder(t *testing.T) {
 		{"a.js", "requestIdleCallback(a)", "api.Window.requestIdleCallback"},
 		{"a.js", "a.showPopover()", "api.HTMLElement.showPopover"},
 		{"a.js", "proto.showPopover = b; a.showPopover()", ""},
+		{"a.js", "a={showPopover:b};a.showPopover()", ""},
 	} {
 		if got := strings.Join(slices.Sorted(maps.Keys(finder.find(map[string]string{c.file: c.source}))), " "); got != c.want {
 			t.Errorf("%s lacks %q, want %q", c.source, got, c.want)
@@ -112,7 +114,7 @@ var (
 	forgiving    = regexp.MustCompile(`:is\([^()]*\)`)
 	scriptStatic = regexp.MustCompile(`\b([A-Z]\w+)\.(\w+)|\bnew ([A-Z]\w+)`)
 	scriptCall   = regexp.MustCompile(`(\.?)(\w+)(?:\?\.)?\(`)
-	scriptOwn    = regexp.MustCompile(`function\*? (\w+)|(\w+)(?: (?:\?\?)?= |: |\([\w, ]*\) \{)`)
+	scriptOwn    = regexp.MustCompile(`function\*? (\w+)|(\w+)(?: (?:\?\?)?= |: |\([\w, ]*\) \{)|\{(\w+):\w`) // the last is a minified key
 	iteratorCall = regexp.MustCompile(`\.(?:keys|values|entries)\(\)\.(\w+)\(`)
 )
 
@@ -122,7 +124,7 @@ func (f featureFinder) find(sources map[string]string) map[string]string {
 	for name, source := range sources {
 		if path.Ext(name) == ".js" {
 			for _, m := range scriptOwn.FindAllStringSubmatch(source, -1) {
-				own[m[1]+m[2]] = true
+				own[m[1]+m[2]+m[3]] = true
 			}
 		}
 	}

@@ -206,6 +206,7 @@ function mergeTripIntoMessages(messages, trip) {
   const [origin, target] = [trip.from, trip.to].map(partyOf);
   /** @type {(leg: Leg, sender: string, receiver: string) => boolean} */
   const links = (leg, sender, receiver) => leg.wires?.[0].sender === sender && leg.reaches.includes(receiver);
+  // These are the indexes of the messages that go the trip's way and back, or -1.
   const request = messages.findIndex((leg) => links(leg, origin, target));
   const isQuestion = trip.to.matches(".decides");
   const reply = isQuestion ? messages.findIndex((leg, i) => i > request && links(leg, target, origin)) : -1;

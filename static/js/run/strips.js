@@ -88,7 +88,8 @@ export function moveByKey(key) {
  */
 function focusNeighbour(link, direction) {
   const all = [...(link.closest(".moments")?.querySelectorAll("a") ?? [])];
-  all[all.findIndex((other) => other === link) + direction]?.focus({ preventScroll: true });
+  const index = all.indexOf(/** @type {HTMLAnchorElement} */ (link));
+  all[index + direction]?.focus({ preventScroll: true });
 }
 
 addEventListener("pointerdown", ({ target, button }) => {

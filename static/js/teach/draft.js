@@ -35,9 +35,11 @@ export function showDraft() {
   if (document.querySelector("#my-notes, main.answer")) offerWayBackToNote();
   if (!elementByID("my-notes")) return;
   const at = `${runQuery()} ${shownStep()}`;
-  if (at !== shownAt && editor.chosenIndex === loadDraft().notes.length) editor.chosenIndex = -1;
-  if (at !== shownAt) isTyping = false;
-  shownAt = at;
+  if (at !== shownAt) {
+    if (editor.chosenIndex === loadDraft().notes.length) editor.chosenIndex = -1;
+    isTyping = false;
+    shownAt = at;
+  }
   drawEditor();
   if (elementByID("share-notes")) reviewDraft(drawEditor);
 }

@@ -45,6 +45,7 @@ export function noteQuery() {
   const events = runForm()?.querySelector("[name=e]")?.getAttribute("value");
   return elementByID("share-notes")?.dataset.at?.replace("&e=", () => `&e=${events}`);
 }
+
 export const shownStep = () => Number(elementByID("view").dataset.step);
 
 /** Returns the query of the page's run, without the step. */
@@ -61,6 +62,7 @@ export function stepOnRun(note) {
   const stop = review.stops.get(note.at);
   return stop?.isOnRun && reviewedRun === runQuery() ? stop.step : undefined;
 }
+
 /** @param {Note} note */
 export const isOnShownStep = (note) => note.at === noteQuery() || stepOnRun(note) === shownStep();
 
@@ -70,9 +72,8 @@ export const isOnShownStep = (note) => note.at === noteQuery() || stepOnRun(note
  */
 export function editedIndex(notes) {
   if (editor.chosenIndex === notes.length) return -1;
-  return notes[editor.chosenIndex] && isOnShownStep(notes[editor.chosenIndex])
-    ? editor.chosenIndex
-    : notes.findIndex(isOnShownStep);
+  const chosen = notes[editor.chosenIndex];
+  return chosen && isOnShownStep(chosen) ? editor.chosenIndex : notes.findIndex(isOnShownStep);
 }
 
 /**

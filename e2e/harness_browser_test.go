@@ -108,12 +108,26 @@ var (
 	// shells are Chromium without what is around a page. Where there is none, they are
 	// whole browsers, in which a test takes three times the work.
 	shells = map[scripting]*browser{
-		scriptOn:  {names: shellNames},
-		scriptOff: {names: shellNames, flags: []chromedp.ExecAllocatorOption{chromedp.Flag("blink-settings", "scriptEnabled=false")}},
+		scriptOn:  {names: shellNames, flags: quickLoads},
+		scriptOff: {names: shellNames, flags: withoutScripts},
 	}
 	// whole is what people have. It keeps pages that somebody has left, for the way back,
 	// which the shells do not.
 	whole = &browser{names: wholeNames}
+)
+
+var (
+	// quickLoads lets a tab keep its frame and its compositor from page to page, and starts no software GPU.
+	quickLoads = []chromedp.ExecAllocatorOption{
+		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,RenderDocument"), // the first two are chromedp's
+		chromedp.Flag("disable-gpu", true),
+	}
+	// withoutScripts also draws on the main thread. The sweeps of layouts load hundreds of pages, and a compositor's
+	// thread would draw each of them several times.
+	withoutScripts = append(slices.Clip(quickLoads),
+		chromedp.Flag("blink-settings", "scriptEnabled=false"),
+		chromedp.Flag("disable-threaded-compositing", true),
+	)
 )
 
 var (

@@ -17,16 +17,31 @@ export function redrawIfNeeded() {
   fillOpenParts();
 }
 
-/** Fills the stale tabs, since a printed page shows all of them. */
+/**
+ * Requests an address and blocks until the answer has come, because printing does not wait for a promise.
+ * @param {string} url
+ * @param {string} header
+ * @param {string} value
+ */
+function requestAtOnce(url, header, value) {
+  const request = new XMLHttpRequest();
+  request.open("GET", url, false);
+  request.setRequestHeader(header, value);
+  request.send();
+  return request;
+}
+
+/** Fills the stale tabs, since a printed page shows all of them. The closed tab Code has not run its searches yet. */
 function fillForPrinting() {
   if (!document.querySelector(".tab>[data-stale]")) return;
-  const { url } = shownPage();
-  const request = new XMLHttpRequest();
-  request.open("GET", url, false); // printing does not wait for a promise
-  request.setRequestHeader("X-Fragment", "1");
+  const { url, run } = shownPage();
   try {
-    request.send();
-    if (request.getResponseHeader("X-Fragment")) showUnrequestedPage(url, request.responseText, true);
+    let answer = requestAtOnce(url, "X-Fragment", "1");
+    if (answer.responseText.includes(" data-pending")) {
+      requestAtOnce(run.replace(/\?|$/, "/ending?"), "Prefer", "return=minimal");
+      answer = requestAtOnce(url, "X-Fragment", "1");
+    }
+    if (answer.getResponseHeader("X-Fragment")) showUnrequestedPage(url, answer.responseText, true);
   } catch {
     // The stale tabs stay blank on paper.
   }

@@ -100,7 +100,7 @@ async function askServer(question, signal) {
     clearTimeout(timer);
     unsay(slowSentence);
     if (answer?.html || signal.aborted) return answer;
-    if (answer && !inRoom) return answer;
+    if (answer && !inRoom) return answer; // an answer without HTML makes the browser load the address itself
     const needsSignIn = await detectSignIn();
     if (answer || needsSignIn) return answer;
     // A page in a class never gives up, because loading the address would leave the class.

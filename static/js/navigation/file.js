@@ -13,7 +13,7 @@ let typingTimer = 0;
  * branches of a value, which the server opens along the path to a change. A branch that the reader has opened stays
  * open.
  * @param {Element} details
- * @param {string} change "update" or "remove"
+ * @param {string} change what the morph is about to do to the attribute: "update" or "remove"
  */
 export const keepsOpen = (details, change) =>
   !details.matches(".branch") || (change === "remove" && unfoldedBranches.has(details));

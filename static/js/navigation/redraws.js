@@ -31,14 +31,15 @@ function requestAtOnce(url, header, value) {
   return request;
 }
 
-/** Fills the stale tabs, since a printed page shows all of them. The closed tab Code has not run its searches yet. */
+/** Fills the stale tabs, since a printed page shows all of them. If one needs a search, it waits for the result. */
 function fillForPrinting() {
   if (!document.querySelector(".tab>[data-stale]")) return;
   const { url, run } = shownPage();
   try {
     let answer = requestAtOnce(url, "X-Fragment", "1");
     if (answer.responseText.includes(" data-pending")) {
-      requestAtOnce(run.replace(/\?|$/, "/ending?"), "Prefer", "return=minimal");
+      const [path, query = ""] = run.split("?");
+      requestAtOnce(`${path}/ending?${query}`, "Prefer", "return=minimal");
       answer = requestAtOnce(url, "X-Fragment", "1");
     }
     if (answer.getResponseHeader("X-Fragment")) showUnrequestedPage(url, answer.responseText, true);

@@ -70,18 +70,22 @@ function findCues(text) {
   while (walker.nextNode()) pieces.push(/** @type {Text} */ (walker.currentNode));
   let position = 0;
   for (const piece of pieces) {
-    const words = piece.data.split(/(\p{L}+)/u);
-    const parts = [];
+    const words = piece.data.split(/(\p{L}+)/u); // words have the odd indexes, and what separates them the even ones
+    const fragments = [];
     for (const [i, word] of words.entries()) {
       const named = i % 2 ? partsNamed(stemsOf(word)[0], stemsOf(words[i + 2])[0]) : [];
       const isFirst = named.length > 0 && !seen.has(named[0]);
-      const part = isFirst ? Object.assign(document.createElement("span"), { textContent: word }) : word;
-      if (typeof part !== "string") found.push({ position, named: [part, ...named] });
+      if (isFirst) {
+        const span = Object.assign(document.createElement("span"), { textContent: word });
+        found.push({ position, named: [span, ...named] });
+        fragments.push(span);
+      } else {
+        fragments.push(word);
+      }
       seen.add(named[0]);
-      parts.push(part);
       position += word.length;
     }
-    piece.replaceWith(...parts);
+    piece.replaceWith(...fragments);
   }
   return found;
 }
@@ -95,7 +99,8 @@ export function highlightPremiseWords(time) {
   if (!premise) return;
   const length = premise.textContent?.length ?? 1;
   const found = findCues(premise);
-  const shortest = time / Math.max(8, found.length + 1); // neighbouring words would only flash
+  // Each highlight stays for an eighth of the time if it can. Otherwise that of a word before another would only flash.
+  const shortest = time / Math.max(8, found.length + 1);
   let due = -shortest;
   for (const [i, { position, named }] of found.entries()) {
     const whenRead = (time * position) / length;

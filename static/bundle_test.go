@@ -14,23 +14,15 @@ func TestBundle(t *testing.T) {
 	const script = "import { f } from \"../../static/a.js\";\nimport \"./b.js\";\nf();\n"
 	const want = `const $modules = {};
 $modules["b"] = (() => {
-const own = 2;
-const n = own;
-return {n};
+const own=2;const n=own;return {n};
 })();
 $modules["a"] = (() => {
-const { n: m } = $modules["b"];
-const own = 1;
-function f() {
-return m;
-}
+const{n:m}=$modules["b"];const own=1;function f(){return m;}
 return {f};
 })();
 $modules[""] = (() => {
-const { f } = $modules["a"];
-
-f();
-return {};
+const{f}=$modules["a"];
+f();return {};
 })();
 `
 	if got := Bundle(script, func(name string) string { return modules[name] }); got != want {
@@ -42,7 +34,7 @@ return {};
 func TestBundlesAreWhole(t *testing.T) {
 	for name, imported := range map[string]string{stepScript: "function enqueue(", workerScript: "function askEngine("} {
 		script := Content(name)
-		for _, statement := range regexp.MustCompile(`(?m)^(import|export)[ {].{0,60}`).FindAllString(script, -1) {
+		for _, statement := range regexp.MustCompile(`(?m)(^|[;{])(import|export)[ {"].{0,60}`).FindAllString(script, -1) {
 			t.Errorf("%s cannot run %s", name, statement)
 		}
 		if !strings.Contains(script, imported) {

@@ -63,7 +63,7 @@ func TestFrom(t *testing.T) {
 		}
 	}
 	for _, name := range []string{"page.extra.js", "app.js"} {
-		if !strings.Contains(string(after.All()[after.Path(name)]), "const added = 1;") {
+		if !regexp.MustCompile(`const added ?= ?1;`).Match(after.All()[after.Path(name)]) {
 			t.Errorf("%s lacks the code of the new file", name)
 		}
 	}

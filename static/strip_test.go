@@ -15,3 +15,18 @@ func TestStripSheet(t *testing.T) {
 		}
 	}
 }
+
+func TestSqueezeScript(t *testing.T) {
+	for _, c := range []struct{ name, script, want string }{
+		{"statements", "const a = f(b, c);\nif (a) {\ng();\n}\n", "const a=f(b,c);if(a){g();}\n"},
+		{"signs", "a = b - -c;\n", "a=b - -c;"},
+		{"a string", `f("a, \" = b", c);`, `f("a, \" = b",c);`},
+		{"a pattern", "f(a, /b, c/);\n", "f(a,/b, c/);\n"},
+		{"a template", "f(a, `b, ${c}`);\n", "f(a,`b, ${c}`);\n"},
+		{"a comment", "f(a); // says \"b\",\ng();\n", "f(a);// says \"b\",\ng();"},
+	} {
+		if got := squeezeScript(c.script); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}

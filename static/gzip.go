@@ -9,7 +9,7 @@ import (
 )
 
 // lazyGzip returns a function that compresses a file once, as well as gzip can. The server's own compression is
-// quicker, because it runs for each answer, and leaves scripts and sheets about 5% larger.
+// quicker, because it runs for each answer, and leaves scripts and sheets a little larger.
 func lazyGzip(content []byte) func() []byte {
 	return sync.OnceValue(func() []byte {
 		var packed bytes.Buffer

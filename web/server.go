@@ -52,7 +52,8 @@ func (s *site) addServerRoutes(r chi.Router) {
 
 // wrapForNetwork adds compression, and the addresses of visitors behind a proxy.
 func (s *site) wrapForNetwork(h http.Handler) http.Handler {
-	compress, _ := gzhttp.NewWrapper(gzhttp.PreferZstd(false)) // the option is valid; the quick zstd is larger than gzip
+	// The options are valid. The quick zstd is larger than gzip, and level 8 saves 5% of a page for about 3 ms.
+	compress, _ := gzhttp.NewWrapper(gzhttp.PreferZstd(false), gzhttp.CompressionLevel(8))
 	return compress(s.trustProxies(h))
 }
 

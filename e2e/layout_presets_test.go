@@ -172,6 +172,10 @@ func TestPhonePointsToAChange(t *testing.T) {
 	wantInSight(t, tb, ".dock [data-node=d3] .event-slot > .event", ".harm.badged")
 	tb.click("#go-forward")
 	awaitText(tb, "#offscreen", "Merkle tree")
+	// The controls grow without a step, as they do when a class ends.
+	eval[string](tb, `document.querySelector(".time").style.paddingTop = "24px"`)
+	const isAboveDock = `offscreen.getBoundingClientRect().bottom <= document.querySelector(".dock").getBoundingClientRect().top`
+	tb.awaits("the pointer above the buttons", func() bool { return eval[bool](tb, isAboveDock) })
 	tb.click("#offscreen")
 	wantInSight(t, tb, "[data-place=merkle-tree] .changed", ".dock .planned")
 }

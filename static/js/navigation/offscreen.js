@@ -119,9 +119,23 @@ function missedRun(board, isInSight) {
   return run && { part: run, text: `The other run: ${runName(run)}` };
 }
 
+// The room for the diagram also changes without a step, as when a class ends and the controls return.
+const roomWatcher = new ResizeObserver(() => updateOffscreenPointer());
+/** @type {Element | null} */
+let watchedRoom = null;
+
+/** @param {Element | null} room */
+function watchRoom(room) {
+  if (room === watchedRoom) return;
+  roomWatcher.disconnect();
+  watchedRoom = room;
+  if (room) roomWatcher.observe(room);
+}
+
 /** Shows or removes the pointer. */
 export function updateOffscreenPointer() {
   const board = document.getElementById("board");
+  watchRoom(board?.closest(".panes") ?? null);
   if (!board || board.querySelector(".var")) return pointerButton.remove(); // an opened file lists its changes
   const { top, bottom } = visibleRange(board);
   const hasLeftDiagram = board.getBoundingClientRect().bottom < (top + bottom) / 2 || bottom < top + 100;

@@ -17,7 +17,7 @@ import (
 // otherwise the preset's label. A label may tell how the preset ends, so in another setup it is "Like “LABEL”".
 func runName(r *Run) string {
 	if r.addr.Look.Found {
-		return "A counterexample"
+		return "Found by Apply"
 	}
 	preset, ok := matchingPreset(r)
 	if !ok {

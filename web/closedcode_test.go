@@ -33,7 +33,9 @@ func TestCodeSearchesOnlyWhileOpen(t *testing.T) {
 	const step, ending = "/s/hdds-16804" + query, "/s/hdds-16804/ending" + query
 	h := serve(t, "")
 	isPending := func(page string) bool { return strings.Contains(page, " data-pending") }
-	versions := func(page string) []string { return captures(htmlBetween(page, `id="other-versions"`, "</ul>"), `(?s)<li>(.*?)</li>`) }
+	versions := func(page string) []string {
+		return captures(htmlBetween(page, `id="other-versions"`, "</ul>"), `(?s)<li>(.*?)</li>`)
+	}
 
 	askAsScript(t, h, ending, codePanel)
 	if isPending(askAsScript(t, h, step, codePanel)) {

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -32,7 +33,8 @@ type tab struct {
 	watch   *watcher
 	timeout time.Duration // of each step
 	allowed []string
-	hurries bool // it does not wait until its page is idle
+	hurries bool   // it does not wait until its page is idle
+	window  [2]int // the size that was set last
 }
 
 // newTab opens an empty tab, 1280 by 900, that closes when the test ends. Its browser
@@ -192,11 +194,23 @@ func (tb *tab) back() {
 // size sets the size of the window's content, in CSS pixels.
 func (tb *tab) size(width, height int) {
 	tb.t.Helper()
+	tb.window = [2]int{width, height}
 	tb.step("size", func(ctx context.Context) error {
 		_, err := chromedp.Call(ctx, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{
 			Width: int64(width), Height: int64(height), DeviceScaleFactor: 1})
 		return err
 	})
+}
+
+// atEachSize calls check at each size. It begins with the size that the window has, if that is one of them, because
+// the page has already been laid out for it.
+func (tb *tab) atEachSize(sizes [][2]int, check func(size [2]int)) {
+	tb.t.Helper()
+	first := max(0, slices.Index(sizes, tb.window))
+	for _, size := range slices.Concat(sizes[first:], sizes[:first]) {
+		tb.size(size[0], size[1])
+		check(size)
+	}
 }
 
 // dark makes the page see a user who prefers dark colours, or light ones.

@@ -113,11 +113,10 @@ func TestArrowsCrossNothing(t *testing.T) {
 	arrows := 0
 	for _, address := range trips {
 		openLive(tb, address)
-		for _, size := range screens {
-			tb.size(size[0], size[1])
+		tb.atEachSize(screens, func(size [2]int) {
 			where := fmt.Sprint(strings.TrimPrefix(address, base), " at ", size)
 			want(t, "the faults of the arrow of "+where, eval[string](tb, arrowFaults), "")
-		}
+		})
 		arrows += len(tb.texts(".trip-arrow"))
 	}
 	if arrows == 0 {

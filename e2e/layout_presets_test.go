@@ -42,12 +42,10 @@ func TestEveryPresetFits(t *testing.T) {
 	fits := func(path string) bool {
 		tb.open(base + path)
 		overflow := ""
-		for _, size := range sizes {
-			tb.size(size[0], size[1])
+		tb.atEachSize(sizes, func(size [2]int) {
 			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, stageFaults), "")
 			overflow += scrolled(tb, ".mid")
-		}
-		slices.Reverse(sizes) // the next page begins with the size that the window has, which saves a layout
+		})
 		return overflow == ""
 	}
 	fitting := 0
@@ -101,16 +99,21 @@ func TestChaptersFit(t *testing.T) {
 	const moved = `[...document.querySelectorAll(".narrated .column:not(.folded)")].filter((e) => getComputedStyle(e).order !== "0").map((e) => e.dataset.column).join()`
 	base := common(t)
 	tb := newTab(t, scriptOff)
+	laptop := [2]int{1280, 720}
+	phone := [2]int{390, 844}
 	check := func(path string) {
-		tb.size(1280, 720)
 		tb.open(base + path)
-		want(t, "whether a laptop stacks the columns of "+path, eval[bool](tb, isStacked), false)
-		for _, size := range [][2]int{{1366, 650}, {820, 1180}, {390, 844}} {
-			tb.size(size[0], size[1])
+		tb.atEachSize([][2]int{laptop, {1366, 650}, {820, 1180}, phone}, func(size [2]int) {
+			if size == laptop {
+				want(t, "whether a laptop stacks the columns of "+path, eval[bool](tb, isStacked), false)
+				return
+			}
 			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, stageFaults), "")
-		}
-		want(t, "whether a phone stacks the columns of "+path, eval[bool](tb, isStacked), tb.exists(".replicas"))
-		want(t, "the columns that a phone moves in "+path, eval[string](tb, moved), "")
+			if size == phone {
+				want(t, "whether a phone stacks the columns of "+path, eval[bool](tb, isStacked), tb.exists(".replicas"))
+				want(t, "the columns that a phone moves in "+path, eval[string](tb, moved), "")
+			}
+		})
 	}
 	for _, s := range scenarios.All() {
 		w, err := walk.Read(s)
@@ -152,12 +155,11 @@ func TestRandomStatesFit(t *testing.T) {
 		for range 6 {
 			link := enginetest.RandomRun(s, random).String()
 			tb.open(base + link)
-			for _, size := range [][2]int{{1280, 720}, {1920, 950}, {820, 1180}, {390, 844}} {
-				tb.size(size[0], size[1])
+			tb.atEachSize([][2]int{{1280, 720}, {1920, 950}, {820, 1180}, {390, 844}}, func(size [2]int) {
 				if faults := eval[string](tb, stageFaults); faults != "" {
 					t.Errorf("%s at %v has layout faults, want none: %s", link, size, faults)
 				}
-			}
+			})
 		}
 	}
 }

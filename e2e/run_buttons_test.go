@@ -4,7 +4,6 @@ package e2e_test
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 
 	"interleave/engine"
@@ -63,11 +62,9 @@ func TestLabelsFitTheirButtons(t *testing.T) {
 	for _, s := range scenarios.All()[:5] {
 		for _, link := range stepsOfTicket(s) {
 			tb.open(base + link)
-			for _, size := range sizes {
-				tb.size(size[0], size[1])
+			tb.atEachSize(sizes, func(size [2]int) {
 				want(t, fmt.Sprint("the faults of the buttons of ", link, " at ", size), eval[string](tb, buttonFaults), "")
-			}
-			slices.Reverse(sizes) // the next page begins with the size that the window has, which saves a layout
+			})
 		}
 	}
 }

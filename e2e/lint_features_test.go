@@ -114,7 +114,7 @@ var (
 	forgiving    = regexp.MustCompile(`:is\([^()]*\)`)
 	scriptStatic = regexp.MustCompile(`\b([A-Z]\w+)\.(\w+)|\bnew ([A-Z]\w+)`)
 	scriptCall   = regexp.MustCompile(`(\.?)(\w+)(?:\?\.)?\(`)
-	scriptOwn    = regexp.MustCompile(`function\*? (\w+)|(\w+)(?: ?(?:\?\?)?=[^=>]|: |\([\w, ]*\) \{)|[{,](\w+):`) // a bundle has no spaces
+	scriptOwn    = regexp.MustCompile(`function\*? (\w+)|(\w+)(?: ?(?:\?\?)?=[^=>{]|: |\([\w, ]*\) \{)|[{,](\w+):`) // a bundle has no spaces
 	iteratorCall = regexp.MustCompile(`\.(?:keys|values|entries)\(\)\.(\w+)\(`)
 )
 

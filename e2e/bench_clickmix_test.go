@@ -26,7 +26,7 @@ func BenchmarkClickMix(b *testing.B) {
 			}
 			m.size(1440, 900)
 			for _, id := range ticketIDs {
-				m.walk(base + "/s/" + id + "?k=0&p=report")
+				m.walk(base + "/s/" + id + "?p=report&k=")
 			}
 			total := 0.0
 			for kind, seconds := range m.seconds {
@@ -47,25 +47,25 @@ type clickMix struct {
 	seconds, clicks map[string]float64
 }
 
-// walk takes the reader through a run.
+// walk takes the reader through a run, whose address lacks only the number of a step.
 func (m clickMix) walk(run string) {
 	const (
 		ownEvent    = ".stage .event-slot > a.event:not([data-ahead], .fault)"
 		patchSwitch = ".stage button.switch"
-		isBeforeEnd = `(({ step, length }) => Number(step) < Number(length))(document.getElementById("view").dataset)`
 	)
-	openLive(m.tab, run)
-	for step := 1; eval[bool](m.tab, isBeforeEnd); step++ {
+	openLive(m.tab, run+"0")
+	length := eval[int](m.tab, `Number(document.getElementById("view").dataset.length)`)
+	for step := 1; step <= length; step++ {
 		m.measure("next", "#go-forward")
 		if step%5 != 0 {
 			continue
 		}
-		if m.exists(ownEvent) {
-			m.measure("event", ownEvent)
-			m.back()
+		for _, detour := range []struct{ kind, selector string }{{"event", ownEvent}, {"switch", patchSwitch}} {
+			if m.exists(detour.selector) {
+				m.measure(detour.kind, detour.selector)
+				openLive(m.tab, fmt.Sprint(run, step))
+			}
 		}
-		m.measure("switch", patchSwitch)
-		m.back()
 	}
 }
 

@@ -71,7 +71,7 @@ func tests(m *testing.M) bool {
 	}
 	defer os.RemoveAll(scratch)
 	defer func() {
-		for _, b := range []*browser{shells[scriptOn], shells[scriptOff], whole} {
+		for _, b := range []*browser{shells[scriptOn], shells[scriptOff], screenshotShell, whole} {
 			b.stop()
 		}
 	}()
@@ -109,8 +109,10 @@ var (
 	// whole browsers, in which a test takes three times the work.
 	shells = map[scripting]*browser{
 		scriptOn:  {names: shellNames, flags: quickLoads},
-		scriptOff: {names: shellNames, flags: withoutScripts},
+		scriptOff: {names: shellNames, flags: append(slices.Clip(withoutScripts), drawOnMainThread)},
 	}
+	// screenshotShell replaces the shell without scripts while VIZ_SHOTS asks for pictures.
+	screenshotShell = &browser{names: shellNames, flags: withoutScripts}
 	// whole is what people have. It keeps pages that somebody has left, for the way back,
 	// which the shells do not.
 	whole = &browser{names: wholeNames}
@@ -122,12 +124,10 @@ var (
 		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,RenderDocument"), // the first two are chromedp's
 		chromedp.Flag("disable-gpu", true),
 	}
-	// withoutScripts also draws on the main thread. The sweeps of layouts load hundreds of pages, and a compositor's
-	// thread would draw each of them several times.
-	withoutScripts = append(slices.Clip(quickLoads),
-		chromedp.Flag("blink-settings", "scriptEnabled=false"),
-		chromedp.Flag("disable-threaded-compositing", true),
-	)
+	withoutScripts = append(slices.Clip(quickLoads), chromedp.Flag("blink-settings", "scriptEnabled=false"))
+	// drawOnMainThread speeds up the sweeps of layouts. They load hundreds of pages, and a compositor's thread would
+	// draw each of them several times. A browser with this flag never finishes a screenshot.
+	drawOnMainThread = chromedp.Flag("disable-threaded-compositing", true)
 )
 
 var (

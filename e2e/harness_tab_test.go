@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -41,6 +42,9 @@ type tab struct {
 // loads a page again when somebody comes back to it.
 func newTab(t testing.TB, s scripting) *tab {
 	t.Helper()
+	if s == scriptOff && os.Getenv("VIZ_SHOTS") != "" {
+		return tabOf(t, s, screenshotShell)
+	}
 	return tabOf(t, s, shells[s])
 }
 

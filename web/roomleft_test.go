@@ -35,7 +35,7 @@ func serverGoroutines() (n int) {
 	var stacks strings.Builder
 	_ = pprof.Lookup("goroutine").WriteTo(&stacks, 2) // a Builder takes all
 	for stack := range strings.SplitSeq(stacks.String(), "\n\n") {
-		isOurs := strings.Contains(stack, "web/internal/room") || strings.Contains(stack, "web/internal/live")
+		isOurs := strings.Contains(stack, "web/internal/classroom") || strings.Contains(stack, "web/internal/live")
 		if isOurs || strings.Contains(stack, "nhooyr.io/websocket") {
 			n++
 		}

@@ -43,7 +43,7 @@ func (n Narrative) PatchOpening(first int) string {
 }
 
 // consequencePreset names the preset that continues past the ticket's failure, until a user sees its effect.
-// Package stepview uses the same name for the button that leads to that preset.
+// Package headline uses the same name for the button that leads to that preset.
 const consequencePreset = "visible-again"
 
 func (n Narrative) consequence() engine.Preset {

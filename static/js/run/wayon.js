@@ -1,5 +1,5 @@
 // After the last step of a run, Next and Play may continue it with an election or the end of a fault. The server names
-// that continuation on each page. The type continuation in web/internal/stepview has the rule.
+// that continuation on each page. The type Continuation in web/internal/steprun has the rule.
 import { navigate, pendingRequest } from "../navigation/navigation.js";
 import { view } from "../base/page.js";
 

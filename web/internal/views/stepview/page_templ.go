@@ -289,7 +289,7 @@ func View(p *Page) templ.Component {
 			}
 		}
 		if p.Bar.RunName() != "" {
-			templ_7745c5c3_Err = topbar.RunsMenu(p.position.Run).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = topbar.RunsMenuView(p.position.Run).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -447,7 +447,7 @@ func stagePane(p *Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = question.AnsweredQuery(p.Query).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = question.AnswerView(p.Query).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -474,7 +474,7 @@ func stagePane(p *Page) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = openedfile.FileDrawing(p.File).Render(templ.WithChildren(ctx, templ_7745c5c3_Var19), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = openedfile.DrawingView(p.File).Render(templ.WithChildren(ctx, templ_7745c5c3_Var19), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -506,7 +506,7 @@ func stagePane(p *Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = diagram.DigitKeyControls(p.Next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = diagram.DigitKeysView(p.Next).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -556,7 +556,7 @@ func sidePanel(p *Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = sidepanel.PanelSwitches(len(p.Runs) > 1, p.Run.Offers(steprun.WithVariables)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = sidepanel.Switches(len(p.Runs) > 1, p.Run.Offers(steprun.WithVariables)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -571,7 +571,7 @@ func sidePanel(p *Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		case p.File != nil:
-			templ_7745c5c3_Err = openedfile.FileChanges(p.File).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = openedfile.ChangesView(p.File).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

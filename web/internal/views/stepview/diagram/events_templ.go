@@ -11,9 +11,9 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "interleave/web/internal/page"
 
-// DigitKeyControls renders a hidden control for each event. The keys 1 to 9 activate them, and the
+// DigitKeysView renders a hidden control for each event. The keys 1 to 9 activate them, and the
 // students in a room vote on them.
-func DigitKeyControls(all []Event) templ.Component {
+func DigitKeysView(all []Event) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

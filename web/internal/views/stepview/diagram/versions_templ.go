@@ -85,7 +85,7 @@ func versionItems(items []controls.MenuItem) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = controls.MenuItemView(i).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = i.Render().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

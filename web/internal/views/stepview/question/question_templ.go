@@ -11,10 +11,10 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "fmt"
 
-// AnsweredQuery renders the question of the address and its answer, if there is a question.
+// AnswerView renders the question of the address and its answer, if there is a question.
 //
 //go:noinline
-func AnsweredQuery(q *Query) templ.Component {
+func AnswerView(q *Query) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -160,10 +160,10 @@ func AnsweredQuery(q *Query) templ.Component {
 	})
 }
 
-// QueryForm renders the form for a question. Its script lets a reader pick values on the stage.
+// FormView renders the form for a question. Its script lets a reader pick values on the stage.
 //
 //go:noinline
-func QueryForm(q *Query) templ.Component {
+func FormView(q *Query) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -11,6 +11,8 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "interleave/web/internal/page"
 
+// EndingsView renders the boxes.
+//
 //go:noinline
 func EndingsView(all *Endings) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

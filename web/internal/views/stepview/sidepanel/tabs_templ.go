@@ -14,9 +14,9 @@ import (
 	"interleave/web/internal/page"
 )
 
-// PanelSwitches renders the boxes that open and widen the panel, so that neither needs a script. A
+// Switches renders the boxes that open and widen the panel, so that neither needs a script. A
 // step keeps their state. Two runs begin with a closed panel, so their box has another ID.
-func PanelSwitches(isPair, canWiden bool) templ.Component {
+func Switches(isPair, canWiden bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

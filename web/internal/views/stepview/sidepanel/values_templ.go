@@ -67,7 +67,7 @@ func valuesTab(v Values, q *question.Query) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = question.QueryForm(q).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = question.FormView(q).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

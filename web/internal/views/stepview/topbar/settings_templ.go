@@ -96,7 +96,7 @@ func settingsMenu(p settingsPanel) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if p.refits {
-			templ_7745c5c3_Err = applyButton(commands.RefitCommand, "If this run no longer shows the bug, a search looks for one that does.").Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = applyButton(commands.Refit, "If this run no longer shows the bug, a search looks for one that does.").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

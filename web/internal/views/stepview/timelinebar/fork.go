@@ -1,4 +1,4 @@
-package related
+package timelinebar
 
 import (
 	"fmt"
@@ -15,9 +15,9 @@ import (
 	"interleave/web/internal/steprun"
 )
 
-// ForkButton returns the link back to the preset that r branches off, or the zero button. If there are several such
+// forkButton returns the link back to the preset that r branches off, or the zero button. If there are several such
 // presets, it prefers the report's run.
-func ForkButton(r *steprun.Run) (fork controls.Button) {
+func forkButton(r *steprun.Run) (fork controls.Button) {
 	s := r.Addr().Scenario
 	best := 0
 	for i, other := range r.Addr().Branches {
@@ -58,7 +58,7 @@ func reportForkButton(r *steprun.Run) controls.Button {
 	if !ok || !r.Offers(steprun.WithFuture) || r.Addr().Compares() {
 		return controls.Button{}
 	}
-	if _, isPreset := steprun.MatchingPreset(r); isPreset || fix.Settings(report.Setup, r.Setup()) != "" {
+	if _, isPreset := r.MatchingPreset(); isPreset || fix.Settings(report.Setup, r.Setup()) != "" {
 		return controls.Button{}
 	}
 	n := 0

@@ -1,4 +1,4 @@
-package related
+package headline
 
 import (
 	"slices"
@@ -11,24 +11,25 @@ import (
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/steprun"
+	"interleave/web/internal/views/stepview/related"
 )
 
-// TryItButton returns the button that takes a reader from watching r to acting. It leads to a task that can be won
+// tryItButton returns the button that takes a reader from watching r to acting. It leads to a task that can be won
 // by repeating the events of r. If the reader has already built r as a solution, it leads to the next task. Without
 // a suitable task, it starts a new run of the reader's own.
-func TryItButton(r *steprun.Run) controls.Button {
-	if next := NextTaskButton(r); next.Link.IsSet() {
+func tryItButton(r *steprun.Run) controls.Button {
+	if next := nextTaskButton(r); next.Link.IsSet() {
 		return next
 	}
 	task, ok := taskOfRun(r)
 	if !ok || isSolutionOf(r, task) {
-		return OwnRunButton(r)
+		return related.OwnRunButton(r)
 	}
 	return controls.Button{ID: "try-it", Label: TaskTitle, Link: page.Link{Href: r.Places().Href(address.Playing(r.Addr().Scenario, task))}}
 }
 
-// NextTaskButton returns the button to the task after the one that the reader has won with r, or the zero button.
-func NextTaskButton(r *steprun.Run) controls.Button {
+// nextTaskButton returns the button to the task after the one that the reader has won with r, or the zero button.
+func nextTaskButton(r *steprun.Run) controls.Button {
 	won, ok := taskOfRun(r)
 	if !ok || !isSolutionOf(r, won) {
 		return controls.Button{}
@@ -74,7 +75,7 @@ func repeatingWins(r *steprun.Run, task engine.Posed) bool {
 	if unpatched == nil || unpatched.At.Setup != task.Setup {
 		return false
 	}
-	return slices.Equal(task.Events, r.Addr().Schedule[:min(start, len(r.Addr().Schedule))]) && NewTicketFailure(r).HappensIn(unpatched, start)
+	return slices.Equal(task.Events, r.Addr().Schedule[:min(start, len(r.Addr().Schedule))]) && related.NewTicketFailure(r).HappensIn(unpatched, start)
 }
 
 // isSolutionOf reports whether the reader has built r by hand in the task's setup, in any version. The caller must
@@ -85,4 +86,5 @@ func isSolutionOf(r *steprun.Run, task engine.Posed) bool {
 	return r.IsOwn() && !hasLeftPreset && unpatched == task.Setup
 }
 
+// TaskTitle names a first task, on its page and on the button that leads there.
 const TaskTitle = "Try it yourself"

@@ -14,10 +14,10 @@ import (
 // with the patch", "Try it yourself" and "Next bug".
 func runHeadline(r *steprun.Run, at steprun.Position) Headline {
 	told := r.Narrative().Headline(r.Stage().Scene)
-	v := Verdict{Tone: told.Tone, Mark: told.Mark, Key: told.Line, Step: -1, HasWhy: steprun.HasFailed(r)}
-	sequel := related.SequelButton(r)
+	v := Verdict{Tone: told.Tone, Mark: told.Mark, Key: told.Line, Step: -1, HasWhy: r.HasFailed()}
+	sequel := sequelButton(r)
 	var sideStep controls.Button
-	switch preset, _ := steprun.MatchingPreset(r); {
+	switch preset, _ := r.MatchingPreset(); {
 	case r.Analysis().Status() == analysis.Unchecked:
 		v = bannerVerdict(r.Narrative().Banner(r.Stage()))
 	case told.IsOutcome && r.Addr().Step == r.OwnForecast().Trace.Len() && related.FailingOrderButton(r, "").Link.IsSet():
@@ -27,21 +27,21 @@ func runHeadline(r *steprun.Run, at steprun.Position) Headline {
 		// The reader gets "Try it yourself" and "Next bug" at the end of that run, not here.
 		if !preset.IsReport() {
 			// Offer "A harder task" now: it needs the events with which the reader has won, and the next run has others.
-			v.Next = related.NextTaskButton(r)
+			v.Next = nextTaskButton(r)
 		}
 	case told.IsFinale:
-		sequel = related.TryItButton(r)
-		v.Next = related.NextBugButton(r)
-	case preset.IsReport() && steprun.EndsPatchedRun(r):
-		sideStep = related.TryItButton(r)
-		v.Next = related.NextBugButton(r)
-	case steprun.EndsPatchedRun(r) && related.NextTaskButton(r).Link.IsSet(): // the patched run fails too, in another way
-		v.Next = related.NextTaskButton(r)
+		sequel = tryItButton(r)
+		v.Next = nextBugButton(r)
+	case preset.IsReport() && r.EndsPatchedRun():
+		sideStep = tryItButton(r)
+		v.Next = nextBugButton(r)
+	case r.EndsPatchedRun() && nextTaskButton(r).Link.IsSet(): // the patched run fails too, in another way
+		v.Next = nextTaskButton(r)
 	case hasFlagAt(r.OwnForecast(), analysis.FlagDecided, r.Addr().Step) && r.Narrative().FailureStep() < 0:
 		// This is the point of no return. If the tab "Story" told of a failure, it would have this link already.
 		v.Next = related.OtherOrderButton(r, r.OwnForecast().Marks.Harm)
-	case related.HasWatchedMainRun(r):
-		v.Next = related.TryItButton(r)
+	case hasWatchedMainRun(r):
+		v.Next = tryItButton(r)
 	case awaitsFirstEvent(r):
 		v.More = describeControls(r)
 	default:
@@ -58,11 +58,11 @@ func runHeadline(r *steprun.Run, at steprun.Position) Headline {
 	h.sideStep = sideStep
 	switch {
 	case told.NamesFinding: // the verdict already warns of a gap or a regression, so do not ask whether the patch holds
-		h.evidence = related.CheckButton(r, "See the evidence")
+		h.evidence = checkButton(r, "See the evidence")
 	case told.IsFinale:
-		h.question = related.CheckButton(r, "Does it hold in every order?")
+		h.question = checkButton(r, "Does it hold in every order?")
 	default:
-		h.question = related.ConsequenceButton(r)
+		h.question = consequenceButton(r)
 	}
 	if r.Addr().Step == 0 {
 		h.premise = r.Addr().Scenario.Premise
@@ -73,13 +73,13 @@ func runHeadline(r *steprun.Run, at steprun.Position) Headline {
 // describeStop says why nothing follows the step shown, or returns "".
 func describeStop(r *steprun.Run, at steprun.Position) string {
 	step := r.Addr().Step
-	if steprun.HasFailed(r) || step == 0 || step != at.Last {
+	if r.HasFailed() || step == 0 || step != at.Last {
 		return ""
 	}
 	if r.Next().WayOn != nil {
 		return "" // Next goes on, even while describeNext waits for a search
 	}
-	if steprun.EndsApart(r) {
+	if r.EndsApart() {
 		return "The replicas cannot converge in this run."
 	}
 	if f := r.OwnForecast(); f.At(step) != analysis.Unfit && f.Stop != analysis.OutOfBudget {

@@ -1,4 +1,4 @@
-package related
+package headline
 
 import (
 	"slices"
@@ -16,9 +16,9 @@ import (
 // A single change of settings can look like a cure although the failure only needs a second change. The links in this
 // file lead to a preset that shows it.
 
-// SameChangeButton returns the link to a preset that shows the bug unpatched, and differs from the main runs in all
+// sameChangeButton returns the link to a preset that shows the bug unpatched, and differs from the main runs in all
 // the ways in which the given setup does. With one OM, for example, HDDS-17579 fails only if that OM may crash.
-func SameChangeButton(r *steprun.Run, unpatched engine.Setup) controls.Button {
+func sameChangeButton(r *steprun.Run, unpatched engine.Setup) controls.Button {
 	start := steprun.ClosestSetup(unpatched, func(p engine.Preset, _ engine.Schedule) bool { return steprun.IsMainRun(p) })
 	if fix.Settings(unpatched, start) == "" {
 		return controls.Button{}
@@ -32,10 +32,10 @@ func SameChangeButton(r *steprun.Run, unpatched engine.Setup) controls.Button {
 	return failingPresetButton(r, hasSameChange, "")
 }
 
-// PatchGapButton returns the main button at the end of a counterexample that passes with the patch, if a patched preset
+// patchGapButton returns the main button at the end of a counterexample that passes with the patch, if a patched preset
 // violates the same property. In HDDS-17579, the patch stops a stale allow-follower read unless reads go through Ratis.
-func PatchGapButton(r *steprun.Run) (b controls.Button) {
-	if !r.Addr().Look.Found || !isPatchedSetup(r.Setup()) || !steprun.EndsPatchedRun(r) || steprun.HasFailed(r) {
+func patchGapButton(r *steprun.Run) (b controls.Button) {
+	if !r.Addr().Look.Found || !isPatchedSetup(r.Setup()) || !r.EndsPatchedRun() || r.HasFailed() {
 		return b
 	}
 	r.TryModelCall(func() {

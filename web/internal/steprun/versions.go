@@ -10,7 +10,7 @@ import (
 	"interleave/web/internal/resolve"
 )
 
-// CarryPrefix marks a form command that changes versions and adapts the run to them: see switchVersions. Without
+// CarryPrefix marks a form command that changes versions and adapts the run to them: see [SwitchVersions]. Without
 // the prefix, such a command keeps the events and the step number, as links from earlier releases expect.
 const CarryPrefix = "carry."
 
@@ -27,8 +27,8 @@ func SwitchVersions(cache *replays.Cache, from, to address.Address) address.Addr
 	return to
 }
 
-// SwitchLink is like [Run.link], for an address and a command that change only versions. It adapts the run with
-// switchVersions.
+// SwitchLink is like [Run.Link], for an address and a command that change only versions. It adapts the run with
+// [SwitchVersions].
 func (r *Run) SwitchLink(to address.Address, command string) page.Link {
 	if r.HasLongAddress() {
 		return page.Link{Go: CarryPrefix + command}
@@ -50,4 +50,13 @@ func (r *Run) PatchedAccount(run address.Address) *analysis.Account {
 	patched, _ := compare.WithRole(r.setup, engine.SetupPatched)
 	start := run.Under(r.setup).At(0)
 	return analysis.NewPageAccount(r.replays.Known(), SwitchVersions(r.replays, start, start.Under(patched)))
+}
+
+// SettingDisabledReason returns why only the default of a switch may be chosen, or "" if any choice
+// may.
+func (r *Run) SettingDisabledReason(sw engine.Switch) string {
+	if sw.Absent == nil {
+		return ""
+	}
+	return sw.Absent(r.setup)
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/analysis"
 )
 
@@ -25,30 +24,10 @@ func SearchStart(run *analysis.Account) (own analysis.Box, others []analysis.Box
 	return own, others
 }
 
+// CanFail reports whether a box says that its run fails, or still can.
 func CanFail(box analysis.Box) bool {
 	return slices.Contains([]analysis.ConclusionKind{analysis.CanFail, analysis.RunFails, analysis.TailFails}, box.Conclusion.Kind)
 }
-
-// PresetRuns returns the last step of each preset, the main runs first.
-func PresetRuns(s *engine.Scenario) []address.Address {
-	var main, others []address.Address
-	for _, preset := range s.Presets {
-		setup, events, err := s.Preset(preset.Name)
-		if err != nil {
-			continue
-		}
-		run := address.Of(s, setup, events)
-		run.Preset = preset.Name
-		if IsMainRun(preset) {
-			main = append(main, run)
-		} else {
-			others = append(others, run)
-		}
-	}
-	return slices.Concat(main, others)
-}
-
-// This file finds the runs among which a [refitter] chooses.
 
 // A BugFailure is a failure that the report's bug has caused.
 type BugFailure struct {

@@ -1,0 +1,14 @@
+// Package steprun replays and judges the run that a step page shows, and decides where Next leads. It draws no part of
+// the screen itself: each part reads a [Run].
+//
+// Begin with [Inputs.Run]. kind.go lists what each kind of page offers, and [Continuation] has the rule for Next.
+//
+// The comments here and in the parts use these words:
+//
+//   - The tail is the steps that the system takes by itself after the last event of a run.
+//   - A forecast is a run with its tail and the outcome of each step. An account has the forecast and all
+//     other analysis of one address.
+//   - An outlook says whether the failure can still happen after a step.
+//   - A preset is a run that the report provides. A reader's own run is one that they have built by hand.
+//   - The stage is the diagram of the nodes and their values.
+package steprun

@@ -1,0 +1,73 @@
+package steprun
+
+import (
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+)
+
+// Analysis returns the violations of r's own steps. Every kind of page has it.
+func (r *Run) Analysis() *analysis.Run { return r.analysis }
+
+// Account returns all that is known about r. It is nil unless the page offers [WithAccount].
+func (r *Run) Account() *analysis.Account { return r.account }
+
+// OwnForecast returns r with its tail, even if Next follows a counterexample: see [Run.Ahead]. It is nil if r has no
+// account.
+func (r *Run) OwnForecast() *analysis.Forecast { return r.forecast }
+
+// Guide returns the box of each version. It is nil unless the page offers [WithGuide].
+func (r *Run) Guide() *analysis.Guide { return r.guide }
+
+// HasFailed reports whether r has had a failure by the step shown.
+func (r *Run) HasFailed() bool {
+	return 0 <= r.forecast.Marks.Harm && r.forecast.Marks.Harm <= r.addr.Step
+}
+
+// EndsPatchedRun reports whether the step shown is the last one of a run in which a patch has acted.
+func (r *Run) EndsPatchedRun() bool {
+	return r.addr.Step == r.forecast.Trace.Len() && r.forecast.Marks.Acts >= 0
+}
+
+// EndsApart reports whether the step shown is the end of a patched run whose replicas stay different through no
+// fault of the code, for example because their data is lost.
+func (r *Run) EndsApart() bool {
+	f := r.forecast
+	n := r.addr.Step
+	patched, _ := compare.WithRole(r.setup, engine.SetupPatched)
+	hasComeToRest := n > 0 && n == f.Trace.Len() && f.Stop == analysis.AtRest
+	return hasComeToRest && patched == r.setup && f.DiffersRightly(n)
+}
+
+// FirstViolationStep returns the step of the run's first violation, or -1.
+func (r *Run) FirstViolationStep() int {
+	if v, ok := r.analysis.FirstViolation(); ok {
+		return v.Step
+	}
+	return -1
+}
+
+// BreaksRule reports whether step n breaks a promised rule that held before. The timeline asks
+// that of every step, so it allocates nothing.
+func BreaksRule(t engine.Trace, n int) bool {
+	verdicts := t.Steps[n].Verdicts
+	for i := range verdicts {
+		if verdicts[i].Defect() && (n == 0 || t.Steps[n-1].Verdicts[i].Outcome != engine.Broken) {
+			return true
+		}
+	}
+	return false
+}
+
+// Outlook returns whether harm can still happen after the step shown. It returns nil if the step
+// has no outlook, for an opened file, and in a challenge.
+func (r *Run) Outlook() *analysis.Outlook {
+	if !r.Offers(WithAccount | WithFuture) {
+		return nil
+	}
+	o := r.account.Outlook()
+	if o != nil && o.Failure != nil {
+		r.onFailure(o.Failure)
+	}
+	return o
+}

@@ -1,0 +1,79 @@
+package sidepanel
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine/analysis"
+	"interleave/web/internal/controls"
+	"interleave/web/internal/page"
+	"interleave/web/internal/setupwords"
+	"interleave/web/internal/steprun"
+	"interleave/web/internal/views/stepview/related"
+)
+
+// waysOnward returns the links at the end of the tab "Story", such as "Show me" and "Run to the end".
+func waysOnward(r *steprun.Run) []controls.Button {
+	box := r.Guide().Boxes[slices.IndexFunc(r.Guide().Boxes, func(b analysis.Box) bool { return b.Setup == r.Setup() })]
+	switch {
+	case box.Fitting != "":
+		return []controls.Button{presetButton(r, "Open a feasible run", box.Fitting)}
+	case box.Outlook != nil:
+		return []controls.Button{showHarmButton(r, box.Outlook), leaveAloneButton(r)}
+	case r.Next().Counterexample != nil:
+		return []controls.Button{showHarmButton(r, r.Outlook())}
+	case !box.IsPending && box.Step > r.Addr().Step && box.Step <= steprun.LastTailStep(r.OwnForecast()):
+		return []controls.Button{playAheadButton(r, showMeID, "Show me", box.Step)}
+	}
+	return nil
+}
+
+const showMeID = "show-me"
+
+// showHarmButton returns the button "Show me", which leads to the failure that an outlook announces. With
+// JavaScript it plays the steps up to there, unless the run is long. It is the zero button if no way is known.
+func showHarmButton(r *steprun.Run, o *analysis.Outlook) controls.Button {
+	harm, ok := analysis.Box{Ending: analysis.Ending{Outlook: o}, Of: r.Account()}.WayToHarm()
+	switch {
+	case !ok:
+		return controls.Button{}
+	case r.HasLongAddress():
+		return controls.Button{ID: showMeID, Label: "Show me", Link: page.Link{Go: "harm."}}
+	}
+	return related.PlayButton(r, showMeID, "Show me", harm, harm.Step-len(o.Way))
+}
+
+// playAheadButton is like [related.PlayButton] for a later step of r or of its tail.
+func playAheadButton(r *steprun.Run, id, label string, step int) controls.Button {
+	to := r.OwnForecast().StepInto(r.Addr(), step)
+	if r.HasLongAddress() {
+		return controls.Button{ID: id, Label: label, Link: r.Link(to, fmt.Sprint("k.", to.Step))}
+	}
+	return related.PlayButton(r, id, label, to, r.Addr().Step)
+}
+
+// leaveAloneButton returns "Run to the end", which plays r's tail. It is the zero button if r has no tail, or if
+// Next follows the tail anyway.
+func leaveAloneButton(r *steprun.Run) controls.Button {
+	if f := r.OwnForecast(); f.Trace.Len() == f.Own || slices.Equal(f.Schedule, r.Ahead().Schedule) {
+		return controls.Button{}
+	}
+	return playAheadButton(r, "leave-alone", "Run to the end", steprun.LastTailStep(r.OwnForecast()))
+}
+
+// ticketRunButton returns the link to the start of the ticket's own run, or the zero button if there is none.
+func ticketRunButton(r *steprun.Run) controls.Button {
+	at, ok := r.Places().ReportRun(r.Addr().Scenario)
+	if !ok {
+		return controls.Button{}
+	}
+	return related.PlayButton(r, "ticket-run", "The "+setupwords.ReportRun(r.Addr().Scenario), at, 0)
+}
+
+// presetButton returns a button that opens a preset, or the zero button if there is no such preset.
+func presetButton(r *steprun.Run, label, preset string) controls.Button {
+	if at, ok := r.Places().Preset(r.Addr().Scenario, preset); ok {
+		return controls.Button{Label: label, Link: page.Link{Href: r.Places().Href(at)}}
+	}
+	return controls.Button{}
+}

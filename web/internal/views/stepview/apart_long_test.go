@@ -26,7 +26,7 @@ func TestMarksAreTheDifferencesInAllReports(t *testing.T) {
 			for step := range len(events) {
 				c.checkPage(at.At(step))
 			}
-			last := c.checkPage(at).position.last
+			last := c.checkPage(at).position.Last
 			for tail := 1; len(events)+tail <= last; tail++ {
 				c.checkPage(at.InTail(tail))
 			}

@@ -11,9 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/enginetest"
 	"interleave/engine/scene"
-	"interleave/web/internal/page"
-	"interleave/web/internal/places"
-	"interleave/web/internal/replays"
+	"interleave/web/internal/views/stepview/diagram"
 )
 
 // In the two diagrams of a comparison, a cell is marked exactly if its value, its second line or its look differs.
@@ -24,11 +22,7 @@ func TestMarksAreTheDifferences(t *testing.T) {
 		"a levelled log": "/s/hdds-16832?a=21&w=a.add-always.b.add-always.c.add-always&p=report",
 	} {
 		t.Run(name, func(t *testing.T) {
-			path, query, _ := strings.Cut(link, "?")
-			at, err := address.Parse(reports(), path, query)
-			if err != nil {
-				t.Fatal(err)
-			}
+			at := parseLink(t, link)
 			c := newMarkCheck(t, at.Scenario)
 			c.checkPage(at)
 			c.wantBothKinds()
@@ -40,15 +34,13 @@ func TestMarksAreTheDifferences(t *testing.T) {
 type markCheck struct {
 	*testing.T
 	scenario      *engine.Scenario
-	places        *places.Places
-	replays       *replays.Cache
+	reader        pageReader
 	marked, equal int
 }
 
 func newMarkCheck(t *testing.T, s *engine.Scenario) *markCheck {
 	all := enginetest.ReuseMachines([]*engine.Scenario{s})
-	failed := func(f *engine.Failure) { t.Error(f) }
-	return &markCheck{T: t, scenario: all[0], places: places.New("", all, failed), replays: replays.New()}
+	return &markCheck{T: t, scenario: all[0], reader: newPageReader(t, all[0])}
 }
 
 func (c *markCheck) wantBothKinds() {
@@ -59,9 +51,9 @@ func (c *markCheck) wantBothKinds() {
 
 // checkPage compares the two diagrams of the page at an address, and returns the page.
 func (c *markCheck) checkPage(at address.Address) *Page {
-	p := NewRun(c.places, c.replays, at, func(f *engine.Failure) { c.Error(f) }).Page("", page.ShortForm{})
+	p := c.reader.pageAt(at)
 	var markup strings.Builder
-	if err := stageView(p.Stage).Render(c.Context(), &markup); err != nil {
+	if err := diagram.View(p.Stage).Render(c.Context(), &markup); err != nil {
 		c.Fatal(err)
 	}
 	pair := parseElement(c.T, markup.String())

@@ -5,12 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/recorded"
-	"interleave/web/internal/page"
-	"interleave/web/internal/places"
-	"interleave/web/internal/replays"
+	"interleave/web/internal/views/stepview/openedfile"
 )
 
 // filePage returns the page of the last step of some files of package recorded.
@@ -33,10 +30,8 @@ func filePage(t *testing.T, settings, filter string, names ...string) *Page {
 		t.Fatal(err)
 	}
 	a := address.Of(s, setup, s.Run)
-	failed := func(f *engine.Failure) { t.Error(f) }
 	filtered := a.Looking(a.Look.WithFilter(filter))
-	run := NewRun(places.New("", []*engine.Scenario{s}, failed), replays.New(), filtered, failed)
-	return run.Page("", page.ShortForm{})
+	return newPageReader(t, s).pageAt(filtered)
 }
 
 func TestFilterSaysWhyNothingIsLeft(t *testing.T) {
@@ -47,7 +42,7 @@ func TestFilterSaysWhyNothingIsLeft(t *testing.T) {
 		{"hide8-votes=on", "vot", "votes"},
 	} {
 		var html strings.Builder
-		if err := fileDrawing(filePage(t, c.settings, c.filter, "rows/logs.out").File).Render(t.Context(), &html); err != nil {
+		if err := openedfile.DrawingView(filePage(t, c.settings, c.filter, "rows/logs.out").File).Render(t.Context(), &html); err != nil {
 			t.Fatal(err)
 		}
 		_, note, _ := strings.Cut(html.String(), `id="unmatched" role="status">`)
@@ -68,7 +63,7 @@ func TestVerdictNamesAnUndefinedProperty(t *testing.T) {
 		"commit-dead.out":                       false,
 		"commit-shipped.json":                   false,
 	} {
-		if more := filePage(t, "", "", strings.Fields(files)...).Headline.Verdict.More; strings.Contains(more, "module") != want {
+		if more := filePage(t, "", "", strings.Fields(files)...).Headline.Verdict().More; strings.Contains(more, "module") != want {
 			t.Errorf("%s: the verdict adds %q, want it to mention the module: %v", files, more, want)
 		}
 	}

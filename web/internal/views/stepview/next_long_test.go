@@ -7,9 +7,9 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/engine/address"
 	"interleave/scenarios"
-	"interleave/web/internal/page"
-	"interleave/web/internal/places"
+	"interleave/web/internal/steprun"
 )
 
 func TestLargeNextReachesTheBug(t *testing.T) {
@@ -29,33 +29,38 @@ func TestLargeNextReachesTheBug(t *testing.T) {
 func TestLargeNextAddsNoSecondFault(t *testing.T) {
 	const runs = 2
 	for _, s := range scenarios.All() {
-		if !slices.ContainsFunc(s.Default().Machine().Events(), isFault) {
+		if !slices.ContainsFunc(s.Default().Machine().Events(), steprun.IsFault) {
 			continue
 		}
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
-			sr := newSlotReader(t, s)
-			main, _ := places.PictureRun(sr.places, s)
+			reader := newPageReader(t, s)
+			main := reader.MainRun()
+			ofTicket := countFaults(reader.Known().Run(parseLink(t, s.ID+"?p=report")))
 			random := rand.New(rand.NewPCG(7, 0))
 			for range runs {
-				var links []page.Link
+				var faults []address.Address
 				for _, step := range random.Perm(main.Step) {
-					if links == nil {
-						links = faultsAt(sr.pageAt(main.At(step)))
+					if faults == nil {
+						faults = reader.Faults(main.At(step))
 					}
 				}
-				if links == nil {
+				if faults == nil {
 					t.Fatal("no step of the main run offers a fault")
 				}
-				start := sr.follow(links[random.IntN(len(links))]).Run
-				end := sr.pressNext(start.addr, never).Run
-				byReader := countFaults(start.trace, start.addr.Step)
-				for action, count := range countFaults(end.trace, end.addr.Step) {
-					if most := max(1, byReader[action], faultsOfTicket(end)[action]); count > most {
-						t.Errorf("from %s, Next leads to %d faults %q, want at most %d", start.addr, count, action, most)
+				start := reader.Known().Run(faults[random.IntN(len(faults))])
+				end := reader.pressNext(start.Addr(), never).Run
+				byReader := countFaults(start)
+				for action, count := range countFaults(end) {
+					if most := max(1, byReader[action], ofTicket[action]); count > most {
+						t.Errorf("from %s, Next leads to %d faults %q, want at most %d", start.Addr(), count, action, most)
 					}
 				}
 			}
 		})
 	}
+}
+
+func TestLargeNextEndsOnlyWhereNothingCanEndTheHalt(t *testing.T) {
+	testNextAfterFaults(t, reports(), 8)
 }

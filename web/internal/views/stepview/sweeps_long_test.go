@@ -1,6 +1,6 @@
 //go:build long
 
-package stepview_test
+package stepview
 
 import "testing"
 

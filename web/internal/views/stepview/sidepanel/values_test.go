@@ -1,4 +1,4 @@
-package stepview
+package sidepanel
 
 import (
 	"testing"
@@ -6,6 +6,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/enginetest"
+	"interleave/scenarios"
+	"interleave/web/internal/steprun/runtest"
 )
 
 // When a list changes, each member is marked as added or removed on its own. A " / " is a gap in a list of
@@ -45,6 +49,49 @@ func TestMembers(t *testing.T) {
 		got := diffMembers(c.old, c.now)
 		if diff := cmp.Diff(c.want, got); diff != "" {
 			t.Errorf("%q to %q (- want, + got)\n%s", c.old.Value, c.now.Value, diff)
+		}
+	}
+}
+
+// Beside its counterpart, a run's tables have each value that differs. A row is marked only if it has one.
+func TestValuesShowEachDifference(t *testing.T) { testValuesOfPairs(t, scenarios.All()[:1]) }
+
+func testValuesOfPairs(t *testing.T, all []*engine.Scenario) {
+	for _, s := range enginetest.ReuseMachines(all) {
+		replayer := runtest.New(t, s)
+		for _, a := range replayer.Comparisons() {
+			first := replayer.Known().Run(a)
+			checkDifferences(t, a, newValues(first, first.SecondRun()))
+		}
+	}
+}
+
+func checkDifferences(t *testing.T, a address.Address, values Values) {
+	t.Helper()
+	first := engine.Replay(a.Setup.Machine(), a.Schedule).View(a.Step)
+	second := engine.Replay(a.Second.Machine(), a.Schedule).View(a.Step)
+	differ := map[string]bool{}
+	for x := range first.Cells() {
+		if y, ok := second.Cell(x.Full()); ok && y.Value != x.Value {
+			differ[x.Full()] = true
+		}
+	}
+	shown := map[string]bool{}
+	for _, table := range values.Boards {
+		for _, row := range table.Rows {
+			want := false
+			for _, c := range row.Shown {
+				want = want || differ[c.Key]
+				shown[c.Key] = true
+			}
+			if row.Differs != want {
+				t.Errorf("%s: the row %q is marked: %v, and its values differ: %v", a, row.Label(), row.Differs, want)
+			}
+		}
+	}
+	for key := range differ {
+		if !shown[key] || !shown["b:"+key] {
+			t.Errorf("%s: %s differs, and is not in the tables for both runs", a, key)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package stepview
+package diagram
 
 import (
 	"strings"

@@ -1,4 +1,4 @@
-package stepview
+package topbar
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package stepview
+package diagram
 
 import (
 	"cmp"
@@ -12,29 +12,25 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/stage"
-	"interleave/web/internal/places"
-	"interleave/web/internal/replays"
-	"interleave/web/internal/searches"
+	"interleave/web/internal/steprun"
+	"interleave/web/internal/steprun/runtest"
+	"interleave/web/internal/views/stepview/related"
 )
 
 // slotReader reads the buttons of step pages, without rendering them.
-type slotReader struct {
-	t       *testing.T
-	places  *places.Places
-	replays *replays.Cache
-}
+type slotReader struct{ runtest.Replayer }
 
-func newSlotReader(t *testing.T, s *engine.Scenario) slotReader {
-	return slotReader{t, places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) }), replays.New()}
-}
+func newSlotReader(t *testing.T, s *engine.Scenario) slotReader { return slotReader{runtest.New(t, s)} }
 
 // nodesAt returns the buttons at an address. search stands for the results of searches: it may label each event.
 func (sr slotReader) nodesAt(a address.Address, search func(*Event)) []*nodeEvents {
-	c := pageContext{places: sr.places, replays: sr.replays, onFailure: func(f *engine.Failure) { sr.t.Error(f) }, kind: kindOf(a)}
-	r := c.replay(a, false)
-	r.cachedStage = stage.New(a.Scenario, r.trace, a.Step, a.Step) // no verdicts, which take most of the time
-	return newEventNodes(r, newEvents(r, offeredChoices(r, r.challenge), func(_ *Run, e *Event, _ address.Address) { search(e) }))
+	return nodesOf(sr.Known().Run(a), search)
+}
+
+// nodesOf is like nodesAt, for a run that is replayed already.
+func nodesOf(r *steprun.Run, search func(*Event)) []*nodeEvents {
+	describe := func(_ *steprun.Run, e *Event, _ address.Address) { search(e) }
+	return newEventNodes(r, newEvents(r, offeredChoices(r, r.Challenge()), describe))
 }
 
 func noSearch(*Event) {}
@@ -106,7 +102,7 @@ func withRandomEvents(a address.Address, seed uint64, withFaults bool) address.A
 	for range length {
 		can, _ := run.Next(run.Len())
 		can = slices.DeleteFunc(can, func(c engine.Choice) bool { return posed.IsTask() && posed.Button(c.Event.Code) < 0 })
-		can = slices.DeleteFunc(can, func(c engine.Choice) bool { return isFault(c.Event) && !withFaults })
+		can = slices.DeleteFunc(can, func(c engine.Choice) bool { return steprun.IsFault(c.Event) && !withFaults })
 		if len(can) == 0 {
 			break
 		}
@@ -124,30 +120,31 @@ func (sr slotReader) checkRun(run address.Address, from int, isPrepared bool) {
 	random := rand.New(rand.NewPCG(1, 0))
 	search := func(e *Event) {
 		e.label = labelsByUrgency[random.IntN(len(labelsByUrgency))]
-		e.startsTail = random.IntN(2) == 0 && !isElection(e.Event) // only the button Elect follows Next
+		e.startsTail = random.IntN(2) == 0 && !steprun.IsElection(e.Event) // only the button Elect follows Next
 	}
 	for step := from; step <= len(run.Schedule); step++ {
 		a := run.At(step)
 		if !isPrepared {
 			a = a.Dropped()
 		}
-		nodes := sr.nodesAt(a, noSearch)
+		r := sr.Known().Run(a)
+		nodes := nodesOf(r, noSearch)
 		pending := allSlotCodes(nodes)
-		searched := allSlotCodes(sr.nodesAt(a, search))
+		searched := allSlotCodes(nodesOf(r, search))
 		if pending != searched {
-			sr.t.Errorf("%s: a search changes %s into %s", a, pending, searched)
+			sr.T.Errorf("%s: a search changes %s into %s", a, pending, searched)
 			return
 		}
 		for _, n := range nodes {
 			fault := cmp.Or(findSlotFault(n, posed.IsTask()), findMovedEvent(slotOf, n))
 			if fault != "" {
-				sr.t.Errorf("%s, %s: %s", a, n.key, fault)
+				sr.T.Errorf("%s, %s: %s", a, n.key, fault)
 				return
 			}
 		}
 	}
-	if last := sr.nodesAt(run, noSearch); allSlotCodes(last) != allSlotCodes(newSlotReader(sr.t, run.Scenario).nodesAt(run, noSearch)) {
-		sr.t.Errorf("%s: the slots depend on the pages that were seen before", run)
+	if last := sr.nodesAt(run, noSearch); allSlotCodes(last) != allSlotCodes(newSlotReader(sr.T, run.Scenario).nodesAt(run, noSearch)) {
+		sr.T.Errorf("%s: the slots depend on the pages that were seen before", run)
 	}
 }
 
@@ -187,16 +184,6 @@ func findMovedEvent(slotOf map[string]string, n *nodeEvents) string {
 	return ""
 }
 
-func parseLink(t *testing.T, link string) address.Address {
-	t.Helper()
-	path, query, _ := strings.Cut("/s/"+link, "?")
-	a, err := address.Parse(reports(), path, query)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return a
-}
-
 func TestRacingEventsKeepApart(t *testing.T) {
 	lesson := parseLink(t, "hdds-17579?p=lesson")
 	sr := newSlotReader(t, lesson.Scenario)
@@ -223,12 +210,12 @@ func TestRacingEventsKeepApart(t *testing.T) {
 func TestSearchMovesNoEvent(t *testing.T) {
 	a := parseLink(t, "kafka-kip-101?e=p1.f2.d1-2.d2-1.f2.d1-2")
 	sr := newSlotReader(t, a.Scenario)
-	slotsWith := func(source analysis.Source) (slots string, isPending bool) {
-		r := pageContext{places: sr.places, replays: sr.replays, source: source, kind: modelRun}.shownRun(a)
-		return allSlotCodes(newEventNodes(r, newNextEvents(r, fillEventEffects))), r.account.IsPending()
+	slotsWith := func(in steprun.Inputs) (slots string, isPending bool) {
+		r := in.Run(a)
+		return allSlotCodes(newEventNodes(r, newNextEvents(r, fillEventEffects))), r.Account().IsPending()
 	}
-	early, wasPending := slotsWith(sr.replays.Known())
-	late, isPending := slotsWith(sr.replays.Searching(t.Context(), searches.Wait))
+	early, wasPending := slotsWith(sr.Known())
+	late, isPending := slotsWith(sr.Searching())
 	if early != late || !wasPending || isPending {
 		t.Errorf("the slots are %s (pending: %v), and then %s (pending: %v); want the same slots, pending only at first",
 			early, wasPending, late, isPending)
@@ -274,7 +261,7 @@ var ownRuns = map[string]string{
 func startOwnRun(t *testing.T, link string) (slotReader, address.Address) {
 	a := parseLink(t, link)
 	sr := newSlotReader(t, a.Scenario)
-	return sr, parseLink(t, strings.TrimPrefix(ownRunButton(Replay(sr.places, sr.replays, a)).link.Href, "/s/"))
+	return sr, parseLink(t, related.OwnRunButton(sr.Known().Run(a)).Link.Href)
 }
 
 func TestButtonsReachEachFailure(t *testing.T) {

@@ -1,4 +1,4 @@
-package stepview
+package diagram
 
 import (
 	"cmp"
@@ -81,21 +81,5 @@ func TestNextComesFirstInTheMenu(t *testing.T) {
 	scm = sr.nodesAt(a, func(e *Event) { e.startsTail = e.Event.Code == next })[0]
 	if got := scm.sections()[0].kinds[0].events[0].Event.Code; got != next {
 		t.Errorf("the menu begins with %s, want %s", got, next)
-	}
-}
-
-func TestCommands(t *testing.T) {
-	reader := engine.EventInfo{Event: "open-reader:om1:s1", Code: "or1-1", Action: "open-reader", Component: "om1"}
-	long := engine.EventInfo{Label: "HandleRequest([type |-> append, from |-> n1])"}
-	for want, got := range map[string]string{
-		"Apply 4":        eventCommand(engine.Choice{Event: reader, Words: engine.Words{Brief: "apply 4"}}),
-		"Open reader s1": eventCommand(engine.Choice{Event: reader, Words: engine.Words{Brief: reader.Action}}),
-		"Open (s1)":      commandWithArguments("Open", reader),
-		"Send(n1, n2)":   stateIndependentCommand(withLabelAsCommand(engine.EventInfo{Label: "Send(n1, n2)"})),
-		"HandleRequest":  stateIndependentCommand(withLabelAsCommand(long)),
-	} {
-		if got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
 	}
 }

@@ -1,4 +1,4 @@
-package stepview
+package diagram
 
 import (
 	"slices"
@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
-	"interleave/web/internal/page"
+	"interleave/web/internal/steprun"
 )
 
 // buttonTexts returns what the buttons of a node say at a link. An idle part stands in parentheses.
@@ -102,11 +102,11 @@ func TestButtonsFollowTheRoleAndTheChoices(t *testing.T) {
 	}
 }
 
-// electionsOf returns the text and the event of each button for an election that a node has on a page.
-func electionsOf(p *Page, node string) (buttons []string) {
-	for _, n := range newEventNodes(p.Run, p.Next) {
+// electionsOf returns the text and the event of each button for an election that a node has in a run.
+func electionsOf(r *steprun.Run, node string) (buttons []string) {
+	for _, n := range newEventNodes(r, PossibleEvents([]*steprun.Run{r})) {
 		for _, part := range liveParts(n) {
-			if n.key == node && isElection(part.info) {
+			if n.key == node && steprun.IsElection(part.info) {
 				buttons = append(buttons, strings.ReplaceAll(part.text, "\u00a0", " ")+": "+part.info.Code)
 			}
 		}
@@ -138,16 +138,15 @@ func TestElectButtons(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			a := parseLink(t, c.link)
-			sr := newSlotReader(t, a.Scenario)
-			context := pageContext{places: sr.places, replays: sr.replays, source: sr.replays.Known(), kind: kindOf(a)}
+			in := newSlotReader(t, a.Scenario).Known()
 			if c.isVote {
-				context.votedRun = &a
+				in.VotedRun = &a
 			}
-			p := context.shownRun(a).Page("", page.ShortForm{})
-			if got := strings.Join(electionsOf(p, "om2"), ", "); got != c.want {
+			r := in.Run(a)
+			if got := strings.Join(electionsOf(r, "om2"), ", "); got != c.want {
 				t.Errorf("at %s, om2 has the buttons %q, want %q", a, got, c.want)
 			}
-			if c.isVote && slices.ContainsFunc(p.Next, Event.comesNextInRun) {
+			if c.isVote && slices.ContainsFunc(PossibleEvents([]*steprun.Run{r}), Event.comesNextInRun) {
 				t.Errorf("the vote at %s marks the event that Next takes", a)
 			}
 		})
@@ -157,8 +156,8 @@ func TestElectButtons(t *testing.T) {
 // The counterexample of this run begins with an election that is not the handover.
 func TestElectTakesTheElectionOfTheCounterexample(t *testing.T) {
 	a := parseLink(t, "hdds-17579?v=before.1.after.0.stall.on&e=w1.st2-1.r1-2.c1.h1")
-	p := newSlotReader(t, a.Scenario).searchedPageAt(a)
-	if got, want := electionsOf(p, "om2"), []string{"Elect: el2-3"}; !slices.Equal(got, want) {
+	r := newSlotReader(t, a.Scenario).Searching().Run(a)
+	if got, want := electionsOf(r, "om2"), []string{"Elect: el2-3"}; !slices.Equal(got, want) {
 		t.Errorf("at %s, om2 has the buttons %q, want %q", a, got, want)
 	}
 }

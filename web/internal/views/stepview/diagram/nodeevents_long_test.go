@@ -1,11 +1,9 @@
 //go:build long
 
-package stepview
+package diagram
 
 import "testing"
 
 func TestSlotRulesInAllPresets(t *testing.T) { testSlotRules(t, func(string) bool { return true }) }
 
-func TestLargeNextEndsOnlyWhereNothingCanEndTheHalt(t *testing.T) {
-	testNextAfterFaults(t, reports(), 8)
-}
+func TestLargeFaultAddsNoLineOfButtons(t *testing.T) { testLinesAfterFaults(t, reports(), 8) }

@@ -14,7 +14,11 @@ import (
 	"testing"
 	"time"
 
+	"reflect"
+
 	"nhooyr.io/websocket"
+
+	"interleave/web/internal/classroom"
 )
 
 // held is what a process has at a moment.
@@ -30,12 +34,15 @@ func holds() held {
 	return held{serverGoroutines(), len(files), int(m.HeapAlloc)}
 }
 
+// classroomPackage is the import path by which a stack shows that its goroutine is in a room.
+var classroomPackage = reflect.TypeFor[classroom.Rooms]().PkgPath()
+
 // serverGoroutines counts the goroutines that are in a room or serve a socket.
 func serverGoroutines() (n int) {
 	var stacks strings.Builder
 	_ = pprof.Lookup("goroutine").WriteTo(&stacks, 2) // a Builder takes all
 	for stack := range strings.SplitSeq(stacks.String(), "\n\n") {
-		isOurs := strings.Contains(stack, "web/internal/classroom") || strings.Contains(stack, "web/internal/live")
+		isOurs := strings.Contains(stack, classroomPackage) || strings.Contains(stack, "web/internal/live")
 		if isOurs || strings.Contains(stack, "nhooyr.io/websocket") {
 			n++
 		}

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"io/fs"
+
 	"interleave/static"
 	"interleave/web/internal/page"
 )
@@ -16,13 +18,16 @@ import (
 func keysOfControls(t *testing.T) []string {
 	t.Helper()
 	var markup strings.Builder
-	templates, _ := filepath.Glob("internal/*/*.templ") // the pattern is valid
-	for _, name := range templates {
-		source, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
+	err := filepath.WalkDir("internal", func(name string, _ fs.DirEntry, err error) error {
+		if err != nil || filepath.Ext(name) != ".templ" {
+			return err
 		}
+		source, err := os.ReadFile(name)
 		markup.Write(source)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 	for _, link := range []string{"17458?k=15&p=report", "17458?w=patched&p=report", "16804/walk/unnoticed"} {
 		markup.WriteString(read(t, "/s/hdds-"+link))

@@ -2,6 +2,7 @@ package narrative
 
 import (
 	"interleave/engine/analysis"
+	"interleave/engine/internal/judge"
 	"interleave/engine/sentences"
 )
 
@@ -14,7 +15,7 @@ const maxVariantEvents = 150
 // contrastVersions classifies what the patch has to do with a failure of the run. It also returns a sentence on that,
 // or "". isEverywhere means that the unpatched and the patched run both have the failure.
 func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Account) (scope, string) {
-	if added, text := n.describeAddedFailure(patched); text != "" && !n.isMixed() {
+	if added, text := n.describeAddedFailure(patched); text != "" && !judge.IsMixed(n.Guide) {
 		return added, text
 	}
 	ending := patched.RunEnding()

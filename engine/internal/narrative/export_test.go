@@ -33,5 +33,3 @@ func (n Narrative) Facts() (f Facts) {
 func LabelOf(box analysis.Box) string { return labelOf(box, "here") }
 
 var Reproduction = Narrative.reproduction
-
-var IsPartialUpgrade = isPartialUpgrade

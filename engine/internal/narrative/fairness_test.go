@@ -10,6 +10,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
+	"interleave/engine/internal/judge"
 	"interleave/engine/internal/narrative"
 )
 
@@ -64,7 +65,7 @@ func compareBoxes(t *testing.T, n narrative.Narrative) (pairs int) {
 			if !haveEqualResults(a, b) {
 				continue
 			}
-			isTickWithheld := narrative.IsPartialUpgrade(a.Setup) && i == 2 && words[j].Sign == analysis.Good && words[i].Sign == analysis.NoSign
+			isTickWithheld := judge.IsPartialUpgrade(a.Setup) && i == 2 && words[j].Sign == analysis.Good && words[i].Sign == analysis.NoSign
 			hasSameSign := words[i].Sign == words[j].Sign || isTickWithheld // see testPartialUpgrades
 			pairs++
 			if !hasSameSign || words[i].Label != words[j].Label {

@@ -1,8 +1,6 @@
 // Package narrative tells the story of a model's run at one step: the headline, the outcome in each version,
 // the key events, and at a failure its cause and the patch. The step page, the saved page and the terminal
-// print it. Package analysis has judged the run, and this package chooses the words. It adds two judgements of its own.
-// If mixed versions pass a run only by luck, their box warns that another run fails: see failingorder.go. And a
-// partial upgrade gets no ✓ that Check would not give it: see partial.go.
+// print it. Packages analysis and judge decide the results, and this package only chooses the words.
 package narrative
 
 import (
@@ -13,6 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
+	"interleave/engine/internal/judge"
 	"interleave/engine/sentences"
 	"interleave/engine/timeline"
 )
@@ -26,9 +25,9 @@ type Narrative struct {
 	// IsOwn marks a run that a reader is building. Its story ends at its last event, without the tail.
 	IsOwn bool
 
-	saved        *savedRun     // see NewSaved
-	failingOrder *failingOrder // see [Narrative.FailingOrder]
-	recentFrom   int           // the story also lists the routine steps from this one on; 0 if it lists none
+	saved        *savedRun           // see NewSaved
+	failingOrder *judge.FailingOrder // see [Narrative.FailingOrder]
+	recentFrom   int                 // the story also lists the routine steps from this one on; 0 if it lists none
 }
 
 // Judged returns a copy of n that is ready to tell. It sets Step from the account's address, sets IsOwn and Guide,
@@ -42,16 +41,9 @@ func (n Narrative) Judged(asksEnding bool) Narrative {
 	_, preset, err := at.Scenario.Preset(at.Preset)
 	isOnlySetup := err == nil && len(preset) == 0 || f.Own == 0
 	isPreparedRun := !n.IsOwn && !isOnlySetup
-	n.Guide = n.Account.Judge(asksEnding || isPreparedRun)
-	if n.looksLikeCure() {
-		n.failingOrder = findFailingOrder(n.Account)
-	}
-	n.withholdPartialTick()
+	n.Guide, n.failingOrder = judge.Boxes(n.Account, asksEnding || isPreparedRun)
 	return n
 }
-
-// isMixed reports whether the run's versions are neither all unpatched nor all patched.
-func (n Narrative) isMixed() bool { return len(n.Guide.Boxes) > 2 }
 
 func (n Narrative) forecast() *analysis.Forecast { return n.Account.Forecast }
 func (n Narrative) scenario() *engine.Scenario   { return n.Account.At.Scenario }

@@ -9,6 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
+	"interleave/engine/internal/judge"
 	"interleave/engine/sentences"
 )
 
@@ -68,7 +69,7 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 	if f.MayUpgrade() {
 		o.Title = "Starting " + sentences.Uncapitalize(o.Title)
 	}
-	o.IsRejected = box.Rejected != "" && !areMixed(box.Setup) // a title of mixed versions would not show which is rejected
+	o.IsRejected = box.Rejected != "" && !judge.HasSeveralFixes(box.Setup) // a title of mixed versions would not show which is rejected
 	o.Label = labelOf(box, from)
 	o.Sentence = c.String()
 	other := n.failingOrder
@@ -77,7 +78,7 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 	switch {
 	case c.Kind == analysis.SearchIncomplete && box.Outlook.Failure == nil:
 		o.Sentence = f.Ending(nil).Conclusion.String() + ". Not all interleavings were checked"
-	case needsWarning && other.isPending:
+	case needsWarning && other.IsPending:
 		o.Sign = analysis.NoSign
 		o.Tone = ""
 		o.Label = pendingLabel
@@ -172,19 +173,8 @@ func versionTitle(setup engine.Setup) string {
 	switch words := sentences.PageVersions(setup); {
 	case len(words) <= longest:
 		return sentences.Capitalize(words)
-	case areMixed(setup):
+	case judge.HasSeveralFixes(setup):
 		return "With mixed versions"
 	}
 	return "With the chosen versions"
-}
-
-// areMixed reports whether a setup uses at least two different versions, not counting the unpatched version.
-func areMixed(setup engine.Setup) bool {
-	versions := map[string]bool{}
-	for _, sw := range setup.Scenario().Switches {
-		if sw.Version && !setup.Is(sw.Key, sw.Choices[0].Key) {
-			versions[setup.Get(sw.Key)] = true
-		}
-	}
-	return len(versions) > 1
 }

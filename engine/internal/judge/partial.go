@@ -1,4 +1,4 @@
-package narrative
+package judge
 
 import (
 	"slices"
@@ -16,29 +16,25 @@ import (
 // prevent, and the Check page lists no failure for that partial upgrade.
 
 // withholdPartialTick removes the ✓ of a partial upgrade that has not earned it. It changes no other box.
-func (n Narrative) withholdPartialTick() {
-	if !n.isMixed() || n.failingOrder != nil { // a failing order already replaces the ✓ by a warning
+func withholdPartialTick(account *analysis.Account, guide *analysis.Guide) {
+	unpatched := guide.Boxes[unpatchedBox].Conclusion
+	own := &guide.Boxes[ownBox]
+	if own.Sign != analysis.Good || !IsPartialUpgrade(own.Setup) {
 		return
 	}
-	const unpatchedBox, ownBox = 0, 2 // see [analysis.Guide]
-	unpatched := n.Guide.Boxes[unpatchedBox].Conclusion
-	own := &n.Guide.Boxes[ownBox]
-	if own.Sign != analysis.Good || !isPartialUpgrade(own.Setup) {
-		return
-	}
-	if unpatched.Kind == analysis.CannotFail || !passesCheck(n.Account) {
+	if unpatched.Kind == analysis.CannotFail || !passesCheck(account) {
 		own.Sign = analysis.NoSign
 	}
 }
 
-// isPartialUpgrade reports whether some nodes have a fix, while others are unpatched or have another fix. The caller
+// IsPartialUpgrade reports whether some nodes have a fix, while others are unpatched or have another fix. The caller
 // must have ruled out the wholly unpatched setup and the wholly patched one.
-func isPartialUpgrade(setup engine.Setup) bool {
+func IsPartialUpgrade(setup engine.Setup) bool {
 	isUnpatched := func(p whatif.Patch) bool {
 		unpatched := p.Switch.Choices[0]
 		return setup.Is(p.Switch.Key, unpatched.Key)
 	}
-	return areMixed(setup) || slices.ContainsFunc(whatif.Patches(setup), isUnpatched)
+	return HasSeveralFixes(setup) || slices.ContainsFunc(whatif.Patches(setup), isUnpatched)
 }
 
 // passesCheck reports whether the account's partial upgrade has a row on the Check page, and fails neither in that
@@ -85,4 +81,15 @@ func findPartialRow(table *checktable.Table, setup engine.Setup) (rollout.Row, b
 func isShownSafe(account *analysis.Account, setup engine.Setup) bool {
 	box, fails := account.Under(setup).FailingOrder()
 	return !fails && box.Failure == nil && box.Outlook.Harm != analysis.HarmUnknown
+}
+
+// HasSeveralFixes reports whether a setup uses at least two different versions, not counting the unpatched version.
+func HasSeveralFixes(setup engine.Setup) bool {
+	versions := map[string]bool{}
+	for _, sw := range setup.Scenario().Switches {
+		if sw.Version && !setup.Is(sw.Key, sw.Choices[0].Key) {
+			versions[setup.Get(sw.Key)] = true
+		}
+	}
+	return len(versions) > 1
 }

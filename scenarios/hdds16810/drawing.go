@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 
+	"slices"
+
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
 	"interleave/engine/scene"
@@ -38,7 +40,8 @@ func (m *model) drawLockstepScene(p *statePair, c scene.Context) scene.Scene {
 	datanodes := drawing.Nodes[len(drawing.Nodes)-m.nodeCount:]
 	for i := range datanodes {
 		here, shipped := &p.here.nodes[i].replica, &p.shipped.nodes[i].replica
-		bcsid := &datanodes[i].Places[2] // after the chunks and blocks
+		places := datanodes[i].Places
+		bcsid := &places[slices.IndexFunc(places, func(p scene.Place) bool { return p.Title == bcsidTitle })]
 		if unpatched := numberOrDash(shipped.BCSID, shipped.State != datanode.NoReplica); unpatched != bcsid.Items[0].Text {
 			bcsid.Hint = "unpatched: " + unpatched
 		}
@@ -66,16 +69,13 @@ func (m *model) datanodeNode(s *state, i int8, flags replicaFlags) scene.Node {
 	} else if n.replica.State != datanode.NoReplica {
 		role = n.replica.State.String()
 	}
-	places := []scene.Place{
-		m.chunkPlace(s, i, flags),
-		m.blockPlace(s, i, flags),
-		m.bcsidPlace(s, i, flags),
-		m.treePlace(s, i, flags),
-		scanPlace(s, i),
-	}
-	places[0].Placement = scene.Featured
-	places[1].Placement = scene.InRow
-	places[2].Placement = scene.InRow
+	chunks := m.chunkPlace(s, i, flags)
+	chunks.Placement = scene.Featured
+	blocks := m.blockPlace(s, i, flags)
+	blocks.Placement = scene.InRow
+	bcsid := m.bcsidPlace(s, i, flags)
+	bcsid.Placement = scene.InRow
+	places := []scene.Place{chunks, blocks, bcsid, m.treePlace(s, i, flags), scanPlace(s, i)}
 	if m.grain != grainRound {
 		places = append(places, m.peerPlaces(s, i)...)
 	}
@@ -100,10 +100,12 @@ func numberOrDash(n int8, there bool) string {
 	return strconv.Itoa(int(n))
 }
 
+const bcsidTitle = "Container BCSID"
+
 func (m *model) bcsidPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
 	return scene.Place{
-		Title:  "Container BCSID",
+		Title:  bcsidTitle,
 		Hint:   cmp.Or(f.origin, m.claimText(r)),
 		Term:   "BCSID",
 		Shape:  scene.BigValue,

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/internal/prefix"
 )
 
 // Limits of the branches in an address.
@@ -103,7 +104,7 @@ func (a Address) branchesFromPaths(paths []engine.Schedule) []Branch {
 			}
 		}
 		if !contained {
-			n := commonPrefixLength(a.Schedule, path)
+			n := prefix.CommonLength(a.Schedule, path)
 			all = append(all, Branch{n, path[n:]})
 		}
 	}
@@ -120,17 +121,8 @@ func (a Address) sortBranches() {
 	})
 }
 
-// commonPrefixLength returns the number of events with which both schedules begin.
-func commonPrefixLength(x, y engine.Schedule) int {
-	n := 0
-	for n < len(x) && n < len(y) && x[n] == y[n] {
-		n++
-	}
-	return n
-}
-
 func startsWith(whole, part engine.Schedule) bool {
-	return len(part) <= len(whole) && commonPrefixLength(whole, part) == len(part)
+	return len(part) <= len(whole) && prefix.CommonLength(whole, part) == len(part)
 }
 
 // readBranches reads b, which lists a step number and event codes for each branch: "3.a1.a2.5.f1" has

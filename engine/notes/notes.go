@@ -10,6 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/internal/prefix"
 	"interleave/engine/scene"
 	"interleave/engine/sentences"
 )
@@ -72,11 +73,7 @@ func (d Draft) Stops(s *engine.Scenario) []Stop {
 
 // SharedSteps returns the number of events that the runs to two states have in common.
 func SharedSteps(a, b address.Address) int {
-	n := 0
-	for n < min(a.Step, b.Step) && a.Schedule[n] == b.Schedule[n] {
-		n++
-	}
-	return n
+	return prefix.CommonLength(a.Schedule[:a.Step], b.Schedule[:b.Step])
 }
 
 // IsOn reports whether the state of a stop lies on the run of an address.

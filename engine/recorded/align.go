@@ -3,6 +3,7 @@ package recorded
 import (
 	"strconv"
 
+	"interleave/engine/internal/prefix"
 	"interleave/engine/scene"
 	"interleave/engine/value"
 )
@@ -48,7 +49,7 @@ func (m memberPair) summarizeBothSides(limit int) (before, after string) {
 	}
 	if before == after && m.before.Text != m.after.Text {
 		was, is := []rune(m.before.Text), []rune(m.after.Text)
-		at := commonPrefixLength(was, is)
+		at := prefix.CommonLength(was, is)
 		return cutAround(was, at, max(limit, maxSummary)), cutAround(is, at, max(limit, maxSummary))
 	}
 	return before, after

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/engine/internal/prefix"
 	"interleave/engine/value"
 )
 
@@ -30,7 +31,7 @@ func shortenApart(values []value.Value, limit int) []string {
 			common := 0 // with the most similar one
 			for _, other := range group {
 				if other != i {
-					common = max(common, commonPrefixLength(whole[i], whole[other]))
+					common = max(common, prefix.CommonLength(whole[i], whole[other]))
 				}
 			}
 			if common > 0 {
@@ -73,12 +74,4 @@ func tagLookalikes(texts []string, firsts []int) []string {
 		}
 	}
 	return tags
-}
-
-func commonPrefixLength(a, b []rune) int {
-	n := 0
-	for n < min(len(a), len(b)) && a[n] == b[n] {
-		n++
-	}
-	return n
 }

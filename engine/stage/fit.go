@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"math"
 	"slices"
 	"sort"
 	"strconv"
@@ -24,15 +23,6 @@ const maxRowSlots = 4
 
 // widest is the largest width for which stage.css has a container query.
 const widest Em = 108
-
-// maxNumber is the largest number for which stage.css has a rule.
-const maxNumber = 127
-
-// cssNumber returns a number, rounded up, as the value of the attribute data-width, data-height, data-count or
-// data-percent. Pages allow no inline style, so stage.css has a rule for each value, which sets --width and so on.
-func cssNumber[N int | Em](number N) string {
-	return strconv.Itoa(min(int(math.Ceil(float64(number))), maxNumber))
-}
 
 // TextWidth estimates the width of a line in the stage's font, erring on the wide side.
 func TextWidth(text string) Em {

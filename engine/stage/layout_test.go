@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/engine/internal/cssnumber"
 	"interleave/static"
 )
 
@@ -75,7 +76,7 @@ func TestSheetsHaveThePlannedSizes(t *testing.T) {
 func TestSheetHasEveryNumber(t *testing.T) {
 	sheet := static.Content("stage.css")
 	for name, largest := range map[string]int{"width": 1000, "height": 1000, "count": 1000, "percent": 100} {
-		for _, n := range []string{cssNumber(0), cssNumber(Em(16.2)), cssNumber(largest)} {
+		for _, n := range []string{cssnumber.Format(0), cssnumber.Format(Em(16.2)), cssnumber.Format(largest)} {
 			if rule := fmt.Sprintf(`[data-%s="%s"]{--%[1]s:%[2]s}`, name, n); !strings.Contains(sheet, rule) {
 				t.Errorf("stage.css lacks %s", rule)
 			}

@@ -2,14 +2,13 @@ package narrative
 
 import (
 	"fmt"
-	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine/analysis"
+	"interleave/engine/internal/cssnumber"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 )
@@ -112,16 +111,12 @@ func lengthClass(characters int) string {
 // textWidth estimates the width of the headline in em, including its sign. The style sheet uses it to choose the
 // font size.
 func (h Headline) textWidth() string {
-	const (
-		tightSetting = 0.96 // a headline has less space between its letters than text in the diagram
-		widest       = 127  // the largest value of data-width that has a CSS rule
-	)
+	const tightSetting = 0.96 // a headline has less space between its letters than text in the diagram
 	text := h.Text
 	if h.IsOutcome {
 		text = h.Mark + " " + text
 	}
-	width := math.Ceil(tightSetting * float64(stage.TextWidth(text)))
-	return strconv.Itoa(min(int(width), widest))
+	return cssnumber.Format(tightSetting * stage.TextWidth(text))
 }
 
 func (b Banner) lineClass() string {

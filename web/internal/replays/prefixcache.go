@@ -44,7 +44,7 @@ func (k *prefixCache[K, T]) longestPrefix(setup K, schedule engine.Schedule) []T
 		if r.setup != setup {
 			continue
 		}
-		if n := commonPrefixLen(r.schedule, schedule); n > longest {
+		if n := CommonLength(r.schedule, schedule); n > longest {
 			at = i
 			longest = n
 		}
@@ -64,7 +64,7 @@ func (k *prefixCache[K, T]) put(new entry[K, T]) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.entries = slices.DeleteFunc(k.entries, func(r entry[K, T]) bool {
-		return r.setup == new.setup && commonPrefixLen(r.schedule, new.schedule) == len(r.schedule)
+		return r.setup == new.setup && CommonLength(r.schedule, new.schedule) == len(r.schedule)
 	})
 	k.entries = append(k.entries, new)
 	first := len(k.entries) - 1 // the newest stays, however long it is
@@ -76,8 +76,8 @@ func (k *prefixCache[K, T]) put(new entry[K, T]) {
 	k.entries = slices.Delete(k.entries, 0, first)
 }
 
-// commonPrefixLen returns the number of events with which both schedules begin.
-func commonPrefixLen(a, b engine.Schedule) int {
+// CommonLength returns the number of events with which both schedules begin.
+func CommonLength(a, b engine.Schedule) int {
 	n := 0
 	for n < min(len(a), len(b)) && a[n] == b[n] {
 		n++

@@ -11,6 +11,7 @@ import (
 	"interleave/engine/fix"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
+	"interleave/web/internal/replays"
 	"interleave/web/internal/setupwords"
 	"interleave/web/internal/steprun"
 )
@@ -61,10 +62,7 @@ func reportForkButton(r *steprun.Run) controls.Button {
 	if _, isPreset := r.MatchingPreset(); isPreset || fix.Settings(report.Setup, r.Setup()) != "" {
 		return controls.Button{}
 	}
-	n := 0
-	for n < min(len(report.Schedule), len(r.Addr().Schedule)) && report.Schedule[n] == r.Addr().Schedule[n] {
-		n++
-	}
+	n := replays.CommonLength(report.Schedule, r.Addr().Schedule)
 	if n == len(report.Schedule) || n == len(r.Addr().Schedule) {
 		return controls.Button{}
 	}

@@ -205,10 +205,12 @@ func shuffled[T any](random *rand.Rand, items []T) []T {
 
 // TestRandomInputsAtAnySpeed chooses gestures during the slow run, because each must be possible on two
 // pages: on the first, which is all that the quick reader sees, and on the one that the slow reader has reached.
-func TestRandomInputsAtAnySpeed(t *testing.T) {
+func TestRandomInputsAtAnySpeed(t *testing.T) { testRandomInputsAtAnySpeed(t, quickCases) }
+
+func testRandomInputsAtAnySpeed(t *testing.T, p portion) {
 	t.Parallel()
 	patient := startFresh(t)
-	for i, start := range []string{
+	starts := []string{
 		"hdds-17458?k=6&p=report",
 		"hdds-17458?e=a2.a2.a1",
 		"hdds-17579?k=11&p=lesson",
@@ -220,7 +222,8 @@ func TestRandomInputsAtAnySpeed(t *testing.T) {
 		"hdds-16810?k=3&p=report",
 		"hdds-16810?e=st2-1-3.f2-1.rp2-1-0.rp2-1-1",
 		"hdds-17458/challenge/try-it-yourself?e=a1.a1.a2",
-	} {
+	}
+	for i, start := range casesOf(p, starts) {
 		t.Run(start, func(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(*inputSeed, uint64(i)))

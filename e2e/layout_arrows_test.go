@@ -97,7 +97,9 @@ func tripsOf(tb *tab, run, class string) []string {
 }
 
 // The arrow of a key event touches its two ends and nothing else, in every report and window.
-func TestArrowsCrossNothing(t *testing.T) {
+func TestArrowsCrossNothing(t *testing.T) { testArrowsCrossNothing(t, quickCases) }
+
+func testArrowsCrossNothing(t *testing.T, p portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOn)
@@ -111,7 +113,7 @@ func TestArrowsCrossNothing(t *testing.T) {
 		trips = append(trips, tripsOf(tb, base+run, "quote")...)
 	}
 	arrows := 0
-	for _, address := range trips {
+	for _, address := range casesOf(p, trips) {
 		openLive(tb, address)
 		tb.atEachSize(screens, func(size [2]int) {
 			where := fmt.Sprint(strings.TrimPrefix(address, base), " at ", size)
@@ -120,7 +122,7 @@ func TestArrowsCrossNothing(t *testing.T) {
 		arrows += len(tb.texts(".trip-arrow"))
 	}
 	if arrows == 0 {
-		t.Errorf("%d key events have no arrows, want some to measure", len(trips))
+		t.Error("the key events have no arrows, want some to measure")
 	}
 }
 

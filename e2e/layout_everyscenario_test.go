@@ -9,23 +9,26 @@ import (
 )
 
 // The pages of every scenario fit each window size. TestEveryPage checks more, but of fewer scenarios.
-func TestEveryScenarioFits(t *testing.T) {
+func TestEveryScenarioFits(t *testing.T) { testEveryScenarioFits(t, quickCases) }
+
+func testEveryScenarioFits(t *testing.T, p portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOn)
+	var paths []string
 	for _, s := range scenarios.All() {
-		id := s.ID
-		paths := []string{"?p=report"}
+		report := "/s/" + s.ID
+		paths = append(paths, report+"?p=report")
 		if !s.Draft {
-			paths = append(paths, "/walk/5")
+			paths = append(paths, report+"/walk/5")
 		}
-		if id == "hdds-16832" { // has the most columns, and the longest names
-			paths = append(paths, "?p=patched", "/check", "/about")
+		if s.ID == "hdds-16832" { // has the most columns, and the longest names
+			paths = append(paths, report+"?p=patched", report+"/check", report+"/about")
 		}
-		for _, at := range paths {
-			tb.size(1440, 900)
-			tb.open(base + "/s/" + id + at)
-			fits(t, tb, "/s/"+id+at)
-		}
+	}
+	for _, path := range casesOf(p, paths) {
+		tb.size(1440, 900)
+		tb.open(base + path)
+		fits(t, tb, path)
 	}
 }

@@ -84,11 +84,13 @@ func TestStageFaultsSeesABorder(t *testing.T) {
 }
 
 // TestStageFits measures states that have many nodes, long values and full queues in each window.
-func TestStageFits(t *testing.T) {
+func TestStageFits(t *testing.T) { testStageFits(t, quickCases) }
+
+func testStageFits(t *testing.T, p portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
-	for _, state := range []string{
+	states := []string{
 		"17458?p=delete-volume", "17458?v=om1.cache-over-db-ids&k=15&p=report", "17458?k=15&w=patched&p=report",
 		"17579?k=23&p=report", "17579?p=follower-read", "16832?k=52&p=report", "16804?k=55&p=report",
 		"16810?k=0&p=closed", "16810?k=12&w=patched&p=report", "16092?p=rolling",
@@ -98,7 +100,8 @@ func TestStageFits(t *testing.T) {
 		"17458?v=om1.cache-over-db.om2.cache-over-db.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.s2",
 		"16092?k=23&p=lost-blocks", "17458?k=13&p=report", "16810?v=layout.suite.spare.on.scm.on&k=12&p=report", "17579?k=8&p=minimal-no-backlog",
 		"etcd-13766?p=limit", "kafka-kip-101?p=kip-279", "16810?p=over-claim-adopt",
-	} {
+	}
+	for _, state := range casesOf(p, states) {
 		if state[0] == '1' {
 			state = "hdds-" + state
 		}

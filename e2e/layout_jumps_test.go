@@ -33,19 +33,24 @@ const belowTheBar = `Math.ceil(Math.max(
 	document.documentElement.scrollHeight - innerHeight))`
 
 // TestNothingJumps steps through the run of each report, and through a random one, on a laptop and on a phone.
-func TestNothingJumps(t *testing.T) {
+func TestNothingJumps(t *testing.T) { testNothingJumps(t, quickCases) }
+
+func testNothingJumps(t *testing.T, p portion) {
 	t.Parallel()
 	base := common(t)
 	for _, s := range scenarios.All() {
 		t.Run(s.ID, func(t *testing.T) {
 			tb := newTab(t, scriptOn)
-			tb.size(1280, 720)
-			openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
-			if over := eval[int](tb, belowTheBar); over > 0 {
-				t.Errorf("at 1280 by 720 the stage is %d pixels too high", over)
+			report := "/s/" + s.ID + "?k=0&p=report"
+			if p == quickCases {
+				tb.size(1280, 720)
+				openLive(tb, base+report)
+				if over := eval[int](tb, belowTheBar); over > 0 {
+					t.Errorf("at 1280 by 720 the stage is %d pixels too high", over)
+				}
 			}
 			random := enginetest.RandomRun(s, rand.New(rand.NewPCG(7, 6)))
-			for _, start := range []string{"/s/" + s.ID + "?k=0&p=report", random.At(0).String()} {
+			for _, start := range casesOf(p, []string{report, random.At(0).String()}) {
 				for _, size := range [][2]int{{1366, 650}, {390, 844}} {
 					tb.size(size[0], size[1])
 					openLive(tb, base+start)

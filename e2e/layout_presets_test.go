@@ -32,10 +32,12 @@ func presetState(s *engine.Scenario, name string) string {
 
 // TestEveryPresetFits visits all presets on two small laptops. Those that readers meet first must not
 // scroll, and neither must the empty run of a ticket. A rare preset may, if its failure stays in sight.
-func TestEveryPresetFits(t *testing.T) {
+// The quick test leaves out the rare presets.
+func TestEveryPresetFits(t *testing.T) { testEveryPresetFits(t, quickCases) }
+
+func testEveryPresetFits(t *testing.T, p portion) {
 	t.Parallel()
-	const leastFitting = 140
-	tickets := []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"}
+	const leastFitting = 127 // of the rare presets
 	base := common(t)
 	tb := newTab(t, scriptOff)
 	sizes := [][2]int{{1366, 650}, {1280, 720}}
@@ -51,22 +53,26 @@ func TestEveryPresetFits(t *testing.T) {
 	fitting := 0
 	for _, s := range scenarios.All() {
 		isTicket := slices.Contains(tickets, s.ID)
-		if isTicket && !fits("/s/"+s.ID) {
-			t.Errorf("the empty run of %s scrolls", s.ID)
+		if isTicket && p == quickCases {
+			want(t, "whether the empty run of "+s.ID+" fits", fits("/s/"+s.ID), true)
 		}
 		for _, preset := range s.Presets {
+			isMain := isTicket && slices.Contains([]string{"report", "lesson", "patched", "converges"}, preset.Name)
+			if !p.takes(isMain) {
+				continue
+			}
 			switch {
 			case fits(presetState(s, preset.Name)):
 				fitting++
-			case isTicket && slices.Contains([]string{"report", "lesson", "patched", "converges"}, preset.Name):
+			case isMain:
 				t.Errorf("%s?p=%s scrolls", s.ID, preset.Name)
 			default:
 				t.Logf("%s?p=%s scrolls", s.ID, preset.Name)
 			}
 		}
 	}
-	if fitting < leastFitting {
-		t.Errorf("%d presets fit, want at least %d", fitting, leastFitting)
+	if p == otherCases && fitting < leastFitting {
+		t.Errorf("%d rare presets fit, want at least %d", fitting, leastFitting)
 	}
 }
 
@@ -93,7 +99,9 @@ func TestTasksAndEmbedNeedNoScrolling(t *testing.T) {
 }
 
 // TestChaptersFit visits the main chapters of all lessons, before and after the reader's turn.
-func TestChaptersFit(t *testing.T) {
+func TestChaptersFit(t *testing.T) { testChaptersFit(t, quickCases) }
+
+func testChaptersFit(t *testing.T, p portion) {
 	t.Parallel()
 	const isStacked = `[...document.querySelectorAll(".stage .column-sections")].some((e) => getComputedStyle(e).display === "flex")`
 	const moved = `[...document.querySelectorAll(".narrated .column:not(.folded)")].filter((e) => getComputedStyle(e).order !== "0").map((e) => e.dataset.column).join()`
@@ -115,6 +123,7 @@ func TestChaptersFit(t *testing.T) {
 			}
 		})
 	}
+	var paths []string
 	for _, s := range scenarios.All() {
 		w, err := walk.Read(s)
 		if err != nil {
@@ -122,11 +131,14 @@ func TestChaptersFit(t *testing.T) {
 		}
 		for _, c := range w.Chapters[:w.Main()] {
 			path := "/s/" + s.ID + "/walk/" + c.Name
-			check(path)
+			paths = append(paths, path)
 			if c.Waits() {
-				check(path + "?answer=" + address.Revealed)
+				paths = append(paths, path+"?answer="+address.Revealed)
 			}
 		}
+	}
+	for _, path := range casesOf(p, paths) {
+		check(path)
 	}
 }
 
@@ -146,21 +158,26 @@ func TestSavedPagesFit(t *testing.T) {
 }
 
 // TestRandomStatesFit draws seeded states with faults and mixed versions.
-func TestRandomStatesFit(t *testing.T) {
+func TestRandomStatesFit(t *testing.T) { testRandomStatesFit(t, quickCases) }
+
+func testRandomStatesFit(t *testing.T, p portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
+	var links []string
 	for _, s := range scenarios.All() {
 		random := rand.New(rand.NewPCG(8, 5))
 		for range 6 {
-			link := enginetest.RandomRun(s, random).String()
-			tb.open(base + link)
-			tb.atEachSize([][2]int{{1280, 720}, {1920, 950}, {820, 1180}, {390, 844}}, func(size [2]int) {
-				if faults := eval[string](tb, stageFaults); faults != "" {
-					t.Errorf("%s at %v has layout faults, want none: %s", link, size, faults)
-				}
-			})
+			links = append(links, enginetest.RandomRun(s, random).String())
 		}
+	}
+	for _, link := range casesOf(p, links) {
+		tb.open(base + link)
+		tb.atEachSize([][2]int{{1280, 720}, {1920, 950}, {820, 1180}, {390, 844}}, func(size [2]int) {
+			if faults := eval[string](tb, stageFaults); faults != "" {
+				t.Errorf("%s at %v has layout faults, want none: %s", link, size, faults)
+			}
+		})
 	}
 }
 

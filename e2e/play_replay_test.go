@@ -111,10 +111,12 @@ func TestLinkOffersReplay(t *testing.T) {
 	}
 }
 
-func TestEachFailureOffersReplay(t *testing.T) {
+func TestEachFailureOffersReplay(t *testing.T) { testEachFailureOffersReplay(t, quickCases) }
+
+func testEachFailureOffersReplay(t *testing.T, p portion) {
 	t.Parallel()
 	tb := newViewer(t, holdSteps)
-	for _, s := range scenarios.All() {
+	for _, s := range casesOf(p, scenarios.All()) {
 		run := common(t) + "/s/" + s.ID + "?p=report&k="
 		openLive(tb, run+"0")
 		failure := tb.attr("#mark-failure", "data-step")

@@ -54,13 +54,15 @@ func stepsOfTicket(s *engine.Scenario) (links []string) {
 }
 
 // Every button of the five tickets' main runs and tasks has a label of one line, on two laptops.
-func TestLabelsFitTheirButtons(t *testing.T) {
+func TestLabelsFitTheirButtons(t *testing.T) { testLabelsFitTheirButtons(t, quickCases) }
+
+func testLabelsFitTheirButtons(t *testing.T, p portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOff)
 	sizes := [][2]int{{1280, 720}, {1440, 780}}
 	for _, s := range scenarios.All()[:5] {
-		for _, link := range stepsOfTicket(s) {
+		for _, link := range casesOf(p, stepsOfTicket(s)) {
 			tb.open(base + link)
 			tb.atEachSize(sizes, func(size [2]int) {
 				want(t, fmt.Sprint("the faults of the buttons of ", link, " at ", size), eval[string](tb, buttonFaults), "")

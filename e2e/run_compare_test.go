@@ -117,11 +117,13 @@ func TestVoteInCompare(t *testing.T) {
 }
 
 // For every scenario, the reported run and its patched run fit side by side at each window size.
-func TestCompareReports(t *testing.T) {
+func TestCompareReports(t *testing.T) { testCompareReports(t, quickCases) }
+
+func testCompareReports(t *testing.T, p portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOn)
-	for _, s := range scenarios.All() {
+	for _, s := range casesOf(p, scenarios.All()) {
 		tb.size(1440, 900)
 		tb.open(base + "/s/" + s.ID + "?p=report")
 		tb.click("#side-by-side")

@@ -12,7 +12,9 @@ import (
 
 // TestEndingsAndPlay presses Play, an ending and "See the patch act". With less motion, Play goes from
 // one key event to the next: to the harm, and with the patch to the end of that run.
-func TestEndingsAndPlay(t *testing.T) {
+func TestEndingsAndPlay(t *testing.T) { testEndingsAndPlay(t, quickCases) }
+
+func testEndingsAndPlay(t *testing.T, p portion) {
 	t.Parallel()
 	base := common(t)
 	tb := newTab(t, scriptOn)
@@ -27,7 +29,7 @@ func TestEndingsAndPlay(t *testing.T) {
 		}
 		t.Fatalf("%s: Play does not lead to %s", tb.location(), selector)
 	}
-	for _, s := range scenarios.All() {
+	for _, s := range casesOf(p, scenarios.All()) {
 		openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
 		tb.motion(false)
 		playTo(".verdict.bad")

@@ -30,7 +30,9 @@ func TestPresentedChapterIsLarge(t *testing.T) {
 }
 
 // TestPresentedDiagramsAreLegible measures the smallest text on each screen of the five tickets' walkthroughs.
-func TestPresentedDiagramsAreLegible(t *testing.T) {
+func TestPresentedDiagramsAreLegible(t *testing.T) { testPresentedDiagramsAreLegible(t, quickCases) }
+
+func testPresentedDiagramsAreLegible(t *testing.T, p portion) {
 	t.Parallel()
 	const smallest = `Math.min(...[...document.querySelectorAll(".mid .stage :not(.sr, .sent, .sr *, .sent *)")]
 		.filter((e) => e.checkVisibility() && [...e.childNodes].some((n) => n.data?.trim()))
@@ -50,7 +52,7 @@ func TestPresentedDiagramsAreLegible(t *testing.T) {
 			tb.press(kb.PageDown) // to its second slide
 		}
 	}
-	for _, id := range []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"} {
+	for _, id := range casesOf(p, tickets) {
 		eachScreen(t, tb, id, check)
 		check() // the summary
 	}

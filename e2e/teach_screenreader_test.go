@@ -4,6 +4,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"unicode"
@@ -15,10 +16,16 @@ import (
 
 // TestReadings reads each walkthrough by keyboard. It answers the questions rightly and wrongly in
 // turn, tries the other orders, and makes the moves. A screen reader must get each result, and Next must keep its place.
-func TestReadings(t *testing.T) {
+// The quick test reads the walkthroughs of the five tickets.
+func TestReadings(t *testing.T) { testReadings(t, quickCases) }
+
+func testReadings(t *testing.T, p portion) {
 	t.Parallel()
 	base := common(t)
 	for _, s := range scenarios.All() {
+		if !p.takes(slices.Contains(tickets, s.ID)) {
+			continue
+		}
 		if walk.Has(s) {
 			t.Run(s.ID, func(t *testing.T) {
 				t.Parallel()

@@ -1,3 +1,4 @@
+# This checks each change. all.yml adds the parts that only deepen a check.
 name: CI
 
 on:
@@ -15,7 +16,7 @@ concurrency:
 
 jobs:
   check:
-    # The browser tests take about as long as all other parts together.
+    # The browser tests take the longest, so they have a machine of their own.
     strategy:
       fail-fast: false
       matrix:

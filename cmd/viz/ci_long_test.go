@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 // partsOfCI runs .ci/run beside stand-ins for go and ./check. It returns the parts that the script
@@ -61,19 +63,65 @@ func readCapture(t *testing.T, file, pattern string) string {
 	return string(m[1])
 }
 
-// CI runs each part of ./check exactly once, both on one machine and divided among the workflow's jobs.
+// The scheduled workflow runs each part of ./check exactly once. A change gets the parts of a plain ./check,
+// both on one machine and divided among the workflow's jobs.
 func TestCIRunsEachPartOnce(t *testing.T) {
-	want := strings.Split(readCapture(t, "check", `use \./check .*\[([a-z |]+)\]\.\.\.`), " | ")
-	slices.Sort(want)
+	everyPart := strings.Split(readCapture(t, "check", `use \./check .*\[([a-z |]+)\]\.\.\.`), " | ")
+	quickParts := []string{"lint", "unit", "long", "race", "browser"}
 
 	var inJobs []string
 	for job := range strings.SplitSeq(readCapture(t, ".github/workflows/ci.yml", `parts: \[(.*)\]`), ", ") {
 		inJobs = append(inJobs, partsOfCI(t, job)...)
 	}
-	for where, got := range map[string][]string{"on one machine": partsOfCI(t), "on GitHub": inJobs} {
-		slices.Sort(got)
+	scheduled := readCapture(t, ".github/workflows/all.yml", `(?s)\n  schedule:.*run: bash \.ci/run (\w+)`)
+
+	for _, c := range []struct {
+		name      string
+		got, want []string
+	}{
+		{name: ".ci/run", got: partsOfCI(t), want: quickParts},
+		{name: "the workflow for a change", got: inJobs, want: quickParts},
+		{name: ".ci/run all", got: partsOfCI(t, "all"), want: everyPart},
+		{name: "the scheduled workflow", got: partsOfCI(t, scheduled), want: everyPart},
+	} {
+		got := slices.Sorted(slices.Values(c.got))
+		want := slices.Sorted(slices.Values(c.want))
 		if !slices.Equal(got, want) {
-			t.Errorf("%s, CI runs the parts %q, want %q", where, got, want)
+			t.Errorf("%s runs the parts %q, want %q", c.name, got, want)
 		}
+	}
+}
+
+// sweepsWith returns the sorted names of the browser sweeps that the files call with a portion of their cases.
+func sweepsWith(t *testing.T, portion, glob string) []string {
+	t.Helper()
+	files, err := filepath.Glob("../../" + glob)
+	if err != nil {
+		t.Fatal(err)
+	}
+	call := regexp.MustCompile(`(\w+)\(t, ` + portion + `\)`)
+	var names []string
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range call.FindAllSubmatch(text, -1) {
+			names = append(names, string(m[1]))
+		}
+	}
+	if len(names) == 0 {
+		t.Fatalf("%s calls no sweep with %s, want some", glob, portion)
+	}
+	slices.Sort(names)
+	return names
+}
+
+// If a sweep lacked one of its two tests, some of its cases would never run, and nothing would fail.
+func TestCIRunsBothPortionsOfEachSweep(t *testing.T) {
+	quick := sweepsWith(t, "quickCases", "e2e/*_test.go")
+	large := sweepsWith(t, "otherCases", "e2e/sweeps_large_test.go")
+	if diff := cmp.Diff(quick, large); diff != "" {
+		t.Errorf("the parts run different sweeps (-browser +sweeps):\n%s", diff)
 	}
 }

@@ -59,7 +59,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	if a.forecast == nil {
 		return
 	}
-	s.Judge(a.forecast.At(step))
+	flagByOutcome(s.Scene, a.forecast, step)
 	if f := a.forecast; step == f.Trace.Len() && f.End == analysis.Well && f.Stop == analysis.OutOfBudget {
 		s.Judge(analysis.Healed) // The run has only reached a bound of the model, so unfinished work is not flagged.
 	}
@@ -122,7 +122,7 @@ func differsOnlyByPatch(setup engine.Setup) bool {
 // suit the step's outcome, as [Stage.Judge] describes.
 func sceneFlaggedByOutcome(f *analysis.Forecast, step int) scene.Scene {
 	drawing := flaggedSceneAt(f.Trace, step)
-	adjustFlagsToOutcome(drawing, f.At(step))
+	flagByOutcome(drawing, f, step)
 	return drawing
 }
 
@@ -184,16 +184,20 @@ func adjustFlagsToOutcome(drawing scene.Scene, outcome analysis.Outcome) {
 	if outcome == analysis.Harm {
 		return
 	}
-	soften := func(flag *scene.Flag) {
-		*flag = scene.Cause.If(*flag != scene.NoFlag && outcome != analysis.Healed)
-	}
+	changeFlags(drawing, func(flag scene.Flag) scene.Flag {
+		return scene.Cause.If(flag != scene.NoFlag && outcome != analysis.Healed)
+	})
+}
+
+// changeFlags replaces the flag of each item and each mark of drawing.
+func changeFlags(drawing scene.Scene, change func(scene.Flag) scene.Flag) {
 	for _, node := range drawing.Nodes {
 		for _, place := range node.Places {
 			for i := range place.Items {
-				soften(&place.Items[i].Flag)
+				place.Items[i].Flag = change(place.Items[i].Flag)
 			}
 			for i := range place.Marks {
-				soften(&place.Marks[i].Flag)
+				place.Marks[i].Flag = change(place.Marks[i].Flag)
 			}
 		}
 	}

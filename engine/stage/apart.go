@@ -81,7 +81,7 @@ func (r *renderer) findApartParts(n scene.Node, p scene.Place) apartParts {
 	return apartParts{
 		hint:    p.Hint != twin.Hint,
 		cover:   p.Cover.Label != twin.Cover.Label || p.Cover.Through != twin.Cover.Through,
-		vacancy: len(p.Items) == 0 && (len(twin.Items) > 0 || twin.ID() != p.ID()),
+		vacancy: len(p.Items) == 0 && len(twin.Items) > 0,
 	}
 }
 

@@ -43,7 +43,14 @@ func (m *model) blameReplicas(s *state, c scene.Context) *blame {
 			continue
 		}
 		b.flagBCSIDCoveringHole(i)
-		if c.IsBroken("data-converges", "bcsid-converges", "closable") {
+	}
+	// If the failure is a damaged chunk, the story blames the disk. A BCSID that also lags is no part of that.
+	isDiskFailure := slices.ContainsFunc(b.replicas[:], func(f replicaFlags) bool { return f.damageIsMain })
+	if !c.IsBroken("data-converges", "bcsid-converges", "closable") || isDiskFailure {
+		return b
+	}
+	for i := range int8(m.nodeCount) {
+		if s.nodes[i].replica.State != datanode.NoReplica {
 			b.flagWhatNeverConverges(i)
 		}
 	}

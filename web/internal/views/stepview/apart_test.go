@@ -85,6 +85,9 @@ func hasPlace(drawing scene.Scene, key string) bool {
 }
 
 func (c *markCheck) checkPlace(where string, own, twin drawnPlace) {
+	if twin.cells == nil && len(own.cells) == 1 && own.cells[0].look == "vacant" {
+		twin = own // an empty place does not differ from one that the other version lacks
+	}
 	unmatched := slices.Clone(twin.cells)
 	for i, cell := range own.cells {
 		isEqual := i < len(twin.cells) && cell.equals(twin.cells[i])

@@ -18,12 +18,15 @@ type criteria struct {
 	// comparesData announces convergence only once the data in the diagram agrees. The model's own
 	// comparison may agree earlier. See convergence.go.
 	comparesData bool
+	// rechecksRecovery uses the model's sentence on a recovery only while the data is still right. A later crash may
+	// have undone it.
+	rechecksRecovery bool
 	// sharesLargerSearch gives every version as large a search as the unpatched one needed. See largersearch.go.
 	sharesLargerSearch bool
 }
 
 // pages is the audience of [NewPageAccount]. The other audience is in released.go.
 var pages = audience{
-	criteria: criteria{allowsWaits: true, reportsStalls: true, comparesData: true, sharesLargerSearch: true},
+	criteria: criteria{allowsWaits: true, reportsStalls: true, comparesData: true, rechecksRecovery: true, sharesLargerSearch: true},
 	wording:  &pageWording,
 }

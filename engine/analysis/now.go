@@ -72,7 +72,21 @@ func (f *Forecast) describeHealing(step int) string {
 	if f.declared.IsRestored == nil { // nothing has checked the data
 		recovery = f.wording.holdsAgain
 	}
-	return cmp.Or(callDeclared(f.declared.Healed, f.momentAt(step, f.steps[step].harm)), f.describePastHarm(step)+" "+recovery)
+	at := f.momentAt(step, f.steps[step].harm)
+	if f.criteria.rechecksRecovery && f.declared.IsRestored != nil && !callDeclared(f.declared.IsRestored, at) {
+		return f.describePastHarm(step) + " " + fmt.Sprintf(sayRecoveredAt, f.firstRecoveredStep(step))
+	}
+	return cmp.Or(callDeclared(f.declared.Healed, at), f.describePastHarm(step)+" "+recovery)
+}
+
+const sayRecoveredAt = "The system recovered at step %d."
+
+// firstRecoveredStep returns the step at which the system recovered from the last failure before a [Healed] step.
+func (f *Forecast) firstRecoveredStep(step int) int {
+	for f.At(step-1) == Healed {
+		step--
+	}
+	return step
 }
 
 // describeHarmlessStep returns what there is to say about a step that breaks no rule, or "".

@@ -83,7 +83,8 @@ func ending(u engine.Setup) engine.Ending {
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
 
 func (n narrator) describeHealing(at engine.Moment) string {
-	return fmt.Sprintf("The read at step %d was stale. %s now has what it missed, and a later read was not stale.", at.Harm, omNames[stateAt(at, at.Harm).client.read.om])
+	name := omNames[stateAt(at, at.Harm).client.read.om]
+	return fmt.Sprintf("The read at step %d was stale. %s then applied what it had missed, and a later read was not stale.", at.Harm, name)
 }
 
 // countWrites returns "an acknowledged write" or "two acknowledged writes".

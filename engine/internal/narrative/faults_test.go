@@ -210,3 +210,14 @@ func TestNodeThatIsDownKeepsTheQuestion(t *testing.T) {
 		t.Errorf("the outlook is %+v, want no failure and no wait", got.Conclusion)
 	}
 }
+
+// om2 has recovered from its stale read. Then it crashes, and loses the writes that it had not flushed.
+func TestRecoveryIsNotClaimedAfterACrash(t *testing.T) {
+	at := parse(t, "hdds-17579?v=crash.on&e=cx2&p=report")
+	f := tell(nil, at).Account.Forecast
+	for step, want := range map[int]string{at.Step - 1: "om2 then applied what it had missed", at.Step: "The system recovered at step 27."} {
+		if got := f.Now(step); !strings.Contains(got, want) {
+			t.Errorf("step %d says %q, want %q in it", step, got, want)
+		}
+	}
+}

@@ -2,7 +2,10 @@
 
 package e2e_test
 
-import "testing"
+import (
+	"fmt"
+	"testing"
+)
 
 // Apply leads to a run with the bug, and the browser's Back returns to the earlier run.
 func TestApplyAndBack(t *testing.T) {
@@ -12,9 +15,7 @@ func TestApplyAndBack(t *testing.T) {
 		tb := newTab(t, s)
 		tb.open(earlier)
 		settled(tb, s)
-		tb.menu("setup")
-		eval[string](tb, `document.getElementById("set-reads").value = "leader-only"`)
-		tb.click("#apply")
+		applyWayOfReading(tb, "leader-only")
 		says(t, tb, ".passing", "changed from step 13 on")
 		says(t, tb, "#ending-first", "stale leader-only read")
 		tb.back()
@@ -23,4 +24,37 @@ func TestApplyAndBack(t *testing.T) {
 		says(t, tb, "#run-name", "A short run")
 		want(t, "whether the earlier run has a notice", tb.exists(".passing"), false)
 	})
+}
+
+// coveredByNotes lists the parts of the page that lie under the notice of Apply, or under Compare's note on a gap.
+const coveredByNotes = `[...document.querySelectorAll(".passing, .patch-limit:has(~ .mid > .pair)")].flatMap(note => {
+	const a = note.getBoundingClientRect();
+	const parts = innerWidth >= 1100 ? ".verdict, .mid, .side, .time" : note.matches(".passing") ? ".panes, .time" : ".mid, .time";
+	const isOnScreen = a.height > 0 && a.top >= 0 && a.bottom <= innerHeight;
+	return [...document.querySelectorAll(parts)].filter(part => {
+		const b = part.getBoundingClientRect();
+		return Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+	}).map(part => part.className).concat(isOnScreen ? [] : ["(off the screen)"]);
+}).join(", ")`
+
+func TestNoticeOfApplyCoversNothing(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	for _, link := range []string{"p=lesson", "w=patched&p=lesson"} {
+		tb.open(common(t) + "/s/hdds-17579?" + link)
+		applyWayOfReading(tb, "allow-follower")
+		says(t, tb, ".passing", "changed from step 13 on")
+		says(t, tb, ".patch-limit", "reads through Ratis")
+		tb.atEachSize([][2]int{{1280, 720}, {1366, 650}, {820, 1180}, {390, 844}}, func(size [2]int) {
+			want(t, fmt.Sprint("what the notes of ", link, " cover at ", size), eval[string](tb, coveredByNotes), "")
+		})
+		tb.size(1280, 720)
+	}
+}
+
+// applyWayOfReading chooses how the clients of HDDS-17579 read, and presses Apply.
+func applyWayOfReading(tb *tab, way string) {
+	tb.menu("setup")
+	eval[string](tb, `document.getElementById("set-reads").value = `+quote(way))
+	tb.click("#apply")
 }

@@ -141,6 +141,7 @@ func TestStaticSite(t *testing.T) {
 		s.testWrittenPageBesideEngine(tb)
 		s.testSearches(t, tb)
 		moveTheRead(t, tb, s.base)
+		s.testApply(t, tb)
 		s.testFiles(t, tb)
 		s.testReleasedTraces(t, tb)
 		s.testReleasedUploads(t, tb)
@@ -197,6 +198,14 @@ func (s *staticSite) testWrittenPages(t *testing.T) {
 	tb.open(at(s.base, "e=a1.a2"))
 	says(t, tb, "main .no-script", "needs JavaScript")
 	want(t, "whether the font has its licence", strings.Contains(get(t, s.base+"/static/LICENSES.txt"), "Open Font License"), true)
+}
+
+// The engine in the browser searches for the run, and gives both versions the setting.
+func (s *staticSite) testApply(t *testing.T, tb *tab) {
+	openLive(tb, s.base+"/s/hdds-17579?w=patched&p=lesson")
+	applyWayOfReading(tb, "leader-only")
+	says(t, tb, ".passing", "changed from step 13 on")
+	says(t, tb, ".run-outcome", "stale leader-only read")
 }
 
 func (s *staticSite) testStepping(t *testing.T, tb *tab) {

@@ -15,10 +15,10 @@ func TestPairTitles(t *testing.T) {
 		isPale                    bool
 	}{
 		{at: "16810?a=4&w=patched&p=report", signs: "✕ ✓", said: "first differ at step", isPale: true},
-		{at: "17458?a=5&w=patched&p=report", signs: "✕ ✓", headline: "The patch changes how", said: "first differ at step 15", isPale: true},
-		{at: "17458?a=3&w=patched&p=report", signs: "✕ ✓", headline: "already ended", said: "first differ at step 15", isPale: true},
+		{at: "17458?a=5&w=patched&p=report", signs: "✕ ✓", headline: "Unpatched: OMs diverge. Patched: ", said: "first differ at step 15", isPale: true},
+		{at: "17458?a=3&w=patched&p=report", signs: "✕ ✓", headline: "Patched: om2", said: "first differ at step 15", isPale: true},
 		{at: "17458?k=0&w=patched&p=report", signs: "✕ ✓", headline: "The start", said: "first differ at step 15"},
-		{at: "17458?k=15&w=patched&p=report", signs: "✕ ✓", headline: "The patch changes the result", said: "DeleteBucket waits for a flush", isPale: true},
+		{at: "17458?k=15&w=patched&p=report", signs: "✕ ✓", headline: "Unpatched: om2 mistakes its delete marker", said: "DeleteBucket waits for a flush", isPale: true},
 		{at: "17458?k=20&w=patched&p=report", signs: "✕ ✓", said: "first differ at step 15", isPale: true},
 		{at: "17458?w=patched-om1&p=report", signs: "✕ ✕"},
 	} {
@@ -35,11 +35,6 @@ func TestPairTitles(t *testing.T) {
 		if !strings.Contains(headline, c.headline) {
 			t.Errorf("%s is headed %q, want %q", c.at, headline, c.headline)
 		}
-		for _, inTitle := range slices.Concat(labels, captures(page, `class="happens">([^<]*)`)) {
-			if strings.Contains(headline, inTitle) {
-				t.Errorf("%s is headed %q, which repeats %q from a title", c.at, headline, inTitle)
-			}
-		}
 		said := attributeOf(page, "view", "data-say")
 		for _, part := range []string{headline, c.said} {
 			if !strings.Contains(said, part) {
@@ -48,6 +43,56 @@ func TestPairTitles(t *testing.T) {
 		}
 		if isPale := strings.Contains(page, "has-difference"); isPale != c.isPale {
 			t.Errorf("%s has pale cells: %t, want %t", c.at, isPale, c.isPale)
+		}
+	}
+}
+
+func TestByTheEndBeginsWithTheRunsOwnEnd(t *testing.T) {
+	for link, want := range map[string][]string{
+		"17458?v=entry5.retry&a=13&w=wait-retry&p=report": {"✕ fails, then recovers", "✓ all delete the bucket"},
+		"17458?k=15&w=patched-om2&p=report":               {"✕ OMs diverge", "▲ passes, but another run fails"},
+		"17579?w=patched&p=lesson":                        {"✕ stale read", "✓ the client retries"},
+	} {
+		got := captures(read(t, "/s/hdds-"+link), `class="run-outcome".*?<b[^>]*>([^<]*)`)
+		if !slices.Equal(got, want) {
+			t.Errorf("%s ends with %q, want %q", link, got, want)
+		}
+	}
+}
+
+func TestPairNamesItsRuns(t *testing.T) {
+	for _, c := range []struct {
+		name, link    string
+		titles, lanes []string
+	}{
+		{
+			name:   "mixed versions",
+			link:   "17458?k=15&w=patched-om2&p=report",
+			titles: []string{"Unpatched", "Patched on om2 only"},
+			lanes:  []string{"unpatched", "patched on om2"},
+		},
+		{
+			name:   "two settings",
+			link:   "17579?w=om1.term-check.om2.term-check.crash.on&p=lesson",
+			titles: []string{"Unpatched (crashes: off)", "Patched (crashes)"},
+			lanes:  []string{"unpatched", "patched"},
+		},
+	} {
+		page := read(t, "/s/hdds-"+c.link)
+		if got := captures(page, `<h2><a [^>]*>([^<]*)`); !slices.Equal(got, c.titles) {
+			t.Errorf("%s: the titles are %q, want %q", c.name, got, c.titles)
+		}
+		if got := captures(page, `names-run">([^<]*)`); !slices.Equal(got, c.lanes) {
+			t.Errorf("%s: the timeline calls the runs %q, want %q", c.name, got, c.lanes)
+		}
+	}
+}
+
+// The patch of HDDS-16804 has a place that the unpatched code lacks, and the other way round. Here both are empty.
+func TestEmptyPlacesDoNotDiffer(t *testing.T) {
+	for link, want := range map[string]bool{"w=d1.requeue&p=control-single": false, "w=d1.requeue&p=lesson": true} {
+		if got := strings.Contains(read(t, "/s/hdds-16804?"+link), "differs in the other run"); got != want {
+			t.Errorf("%s marks a difference: %t, want %t", link, got, want)
 		}
 	}
 }

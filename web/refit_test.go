@@ -24,6 +24,9 @@ func apply(t *testing.T, link string, choices ...string) string {
 func applyOnPage(t *testing.T, page string, choices ...string) string {
 	t.Helper()
 	target := firstCapture(page, `<form id="run"[^>]* action="([^"]*)"`) + formQuery(page) + "&to=" + applyCommand(page)
+	if strings.Contains(page, `form="run" name="vote"`) {
+		target += "&vote=open"
+	}
 	for _, choice := range choices {
 		target += "&set." + choice
 	}
@@ -246,6 +249,19 @@ func TestApplyShowsTheBug(t *testing.T) {
 			want: landing{Name: "Your run", Step: 13, Boxes: "✕✓", Changed: 13},
 		},
 		{
+			name: "a passing run loses its impossible events", from: "/s/hdds-17579?p=control", choices: []string{"reads=leader-only"},
+			want: landing{Name: "Your run", Step: 25, Changed: 26},
+		},
+		{
+			name: "the passing run comes back", from: "/s/hdds-17579?p=control", choices: []string{"reads=leader-only", "reads=default"},
+			want: landing{Name: "The control run", Step: 26, Changed: 26},
+		},
+		{
+			name: "both compared runs fail, as the ticket says", from: lesson + "&w=patched",
+			choices: []string{"option=linearizable", "reads=allow-follower"},
+			want:    landing{Name: found, Step: 15, Boxes: "✕✕", Changed: 13},
+		},
+		{
 			name: "none found, and a preset passes", from: "/s/hdds-17458?k=15&p=report", choices: []string{"log=plain"},
 			want: landing{Name: "No snapshot", Changed: 1},
 		},
@@ -274,34 +290,26 @@ func TestApplyDropsLongRun(t *testing.T) {
 	if got := landingAt(t, link); got.Name != "EC command" {
 		t.Errorf("Apply leads to %+v, want the run “EC command”", got)
 	}
-	if !strings.Contains(read(t, link), "The branch that ended at step 67 was dropped") {
-		t.Errorf("%s does not say that the reader's run was dropped", link)
+	notice := between(read(t, link), `<div class="passing"`, "</div>")
+	for _, want := range []string{"The branch that ended at step 67 was dropped", "Back returns to it"} {
+		if !strings.Contains(notice, want) {
+			t.Errorf("%s has the notice %q, want %q in it", link, notice, want)
+		}
 	}
 }
 
-func TestApplyOnlyReplaysOtherRuns(t *testing.T) {
-	const searches = "a search looks for one that does"
-	if page := read(t, "/s/hdds-17579?p=lesson"); !strings.Contains(page, searches) {
-		t.Errorf("the menu of a failing run does not say %q", searches)
-	}
+// The pages of release 0.17 send "refit", which only searches from a single run whose own events show the bug.
+func TestRefitOnlyReplaysOtherRuns(t *testing.T) {
 	for name, link := range map[string]string{
-		"an empty run":          "/s/hdds-17579",
-		"a passing run":         "/s/hdds-17579?p=control",
-		"a failure in the tail": "/s/hdds-17579?v=before.1.after.0&e=w1.r1-2.r1-3.c1.h1.a1.el2.r2-1.r2-3.c2.h2.cf2",
-		"another problem":       "/s/hdds-16832?p=limit-already",
-		"Compare":               "/s/hdds-17579?w=patched&p=lesson",
-		"one side of Compare":   "/s/hdds-17579?w=patched&p=lesson&x=a",
+		"an empty run":          "/s/hdds-17579/go?",
+		"a passing run":         "/s/hdds-17579/go?p=control",
+		"a failure in the tail": "/s/hdds-17579/go?v=before.1.after.0&e=w1.r1-2.r1-3.c1.h1.a1.el2.r2-1.r2-3.c2.h2.cf2",
+		"another problem":       "/s/hdds-16832/go?p=limit-already",
+		"Compare":               "/s/hdds-17579/go?w=patched&p=lesson",
+		"one side of Compare":   "/s/hdds-17579/go?w=patched&p=lesson&x=a",
 	} {
-		page := read(t, link)
-		if applyCommand(page) != "set" || strings.Contains(page, searches) {
-			t.Errorf("in %s, Apply sends %q, want set and its caption", name, applyCommand(page))
-		}
-		form := strings.Replace(link, "?", "/go?", 1)
-		if form == link {
-			form += "/go?"
-		}
 		leads := func(command string) string {
-			return get(reading(), form+"&set.crash=on&set.reads=leader-only&to="+command).Header.Get("Location")
+			return get(reading(), link+"&set.crash=on&set.reads=leader-only&to="+command).Header.Get("Location")
 		}
 		if leads("set") == "" || leads("refit") != leads("set") {
 			t.Errorf("in %s, refit leads to %q, want the same run as set: %q", name, leads("refit"), leads("set"))
@@ -354,17 +362,6 @@ func TestNoneFoundHeadline(t *testing.T) {
 
 func linkedPreset(page string) string {
 	return firstCapture(hrefOf(page, "failing-preset"), `p=([\w-]+)`)
-}
-
-// The ticket of HDDS-17579 says that the patch leaves allow-follower and local-lease reads open. Each needs a second
-// setting, so the patched run passes, and must lead on to the gap.
-func TestApplyLinksToGapOfPatch(t *testing.T) {
-	for reads, want := range map[string]string{"allow-follower": "limit", "local-lease": "limit-lease"} {
-		link := apply(t, "/s/hdds-17579?v=om1.term-check.om2.term-check&p=lesson", "reads="+reads)
-		if got := linkedPreset(read(t, link)); got != want {
-			t.Errorf("%s links to the failing preset %q, want %q", link, got, want)
-		}
-	}
 }
 
 func TestClassSeesNoticeOfApply(t *testing.T) {

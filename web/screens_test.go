@@ -22,11 +22,23 @@ func TestBarNamesTheRun(t *testing.T) {
 		"/s/hdds-17458?v=om2.wait&k=3&p=report":    "The ticket’s run",
 		"/s/hdds-17458?p=control-plain":            "No snapshot",
 		"/s/hdds-17458?v=om2.wait&p=control-plain": "Like “No snapshot”",
+		"/s/hdds-17458?v=crash.on&e=cx2&p=report":  "Your run",
 		"/s/hdds-17458?e=a2":                       "Your run",
 		"/s/hdds-17458":                            "Your run",
 	} {
 		if got := between(read(t, target), `id="run-name"`, "</span>"); got != want {
 			t.Errorf("the run of %s is called %q, want %q", target, got, want)
+		}
+	}
+}
+
+func TestUpgradedNodeLooksPatched(t *testing.T) {
+	for link, want := range map[string]string{
+		"v=upgrade.cap&e=up1&k=0": `aria-checked="false" form="run"`,
+		"v=upgrade.cap&e=up1":     `aria-checked="true" type="button" aria-disabled="true"`,
+	} {
+		if got := htmlBetween(read(t, "/s/hdds-16810?"+link), `id="patch-d1"`, ">"); !strings.Contains(got, want) {
+			t.Errorf("at %s, the switch of d1 has %s, want %s", link, got, want)
 		}
 	}
 }

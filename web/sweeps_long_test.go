@@ -18,7 +18,8 @@ func TestLargeCardsAgreeWithTheirPages(t *testing.T) { testCardsAgreeWithTheirPa
 
 func TestLargeChapters(t *testing.T) { testChapters(t, otherCases) }
 
-func TestLargeEveryChangeOfSettings(t *testing.T) { testEveryChangeOfSettings(t, otherCases) }
+func TestLargeApplyFromEveryKindOfRun(t *testing.T) { testApplyFromEveryKindOfRun(t, otherCases) }
+func TestLargeEveryChangeOfSettings(t *testing.T)   { testEveryChangeOfSettings(t, otherCases) }
 
 func TestLargeSearchTakesNoVerdictFromOthers(t *testing.T) {
 	testSearchTakesNoVerdictFromOthers(t, otherCases)

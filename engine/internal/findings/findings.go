@@ -43,6 +43,7 @@ type Finding struct {
 	// isUrgent marks a gap or a regression. The other findings are limits and costs that the ticket states, or other bugs.
 	isUrgent       bool
 	isRegression   bool
+	statement      string // as the author has written it
 	brief          string // the shortest clause that has the condition
 	statedEvidence string // the author's words on a failure that lies outside the model's bounds
 	preset         string // the run that shows it, or ""
@@ -102,6 +103,7 @@ func newFinding(statement fix.Statement, comparison compared.Comparison) (f Find
 	f.isUrgent = f.isRegression || f.kind == fix.Gap || f.kind == ""
 	f.Headline = cmp.Or(value("headline"), short, statement.Says)
 	f.Sentence = sentences.Sentence(statement.Says)
+	f.statement = statement.Says
 	f.brief = statement.Says
 	// The short form is the author's wording for a ticket. For a new finding it is a full sentence. For any other
 	// finding it is an item of a list and may be a fragment, so it is used only if it is longer than the statement.
@@ -221,13 +223,20 @@ func Warning(s *engine.Scenario) string {
 	if len(all) == 0 || !all[0].isUrgent {
 		return ""
 	}
-	flaw := "gap"
-	if all[0].isRegression {
-		flaw = "regression"
-	}
-	warning := sentences.Sentence("the patch has a " + flaw + ": " + all[0].brief)
+	warning := all[0].warn(all[0].brief)
 	if len(all) > 1 {
 		warning += moreFindings
 	}
 	return warning
+}
+
+// warn returns a sentence that begins with the kind of the finding, and ends with the given clause.
+func (f Finding) warn(clause string) string {
+	flaw := "gap"
+	if f.isRegression {
+		flaw = "regression"
+	} else if f.kind == fix.StatedCost {
+		flaw = "cost"
+	}
+	return sentences.Sentence("the patch has a " + flaw + ": " + clause)
 }

@@ -8,7 +8,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
-	"interleave/engine/internal/findings"
 	"interleave/engine/scene"
 	"interleave/engine/sentences"
 )
@@ -38,17 +37,8 @@ type Headline struct {
 	IsWin     bool // a reader has caused the ticket's failure. The step page ignores it: only a task has a goal
 	IsFinale  bool // the run ends here, and a patch has prevented its failure
 
-	NamesFinding bool // Line ends with a warning of a gap or a regression that other runs show
-}
-
-// splitLine divides Line into the result of this run, and the patch's limit in other runs. The limit is what follows
-// limitOpening, or "".
-func (h Headline) splitLine() (result, limit string) {
-	if !h.NamesFinding {
-		return h.Line, ""
-	}
-	result, limit, _ = strings.Cut(h.Line, limitOpening)
-	return strings.TrimSpace(result), strings.TrimSpace(limit)
+	NamesFinding bool   // Line ends with a warning of a gap or a regression that other runs show
+	GapPreset    string // the preset that shows that finding, if it belongs to the run's own settings
 }
 
 // Headline returns the headline of the step. drawn is the step's scene, whose Outlook may become the line below it.
@@ -77,10 +67,6 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		if f.HasConverged(step) {
 			h.Line = convergedText + "."
 		}
-		if warning := n.limitWarning(); warning != "" {
-			h.Line = strings.TrimSpace(h.Line + " " + limitOpening + " " + sentences.Uncapitalize(warning))
-			h.NamesFinding = true
-		}
 		leadWith(n.describeAchievement(), h.Line)
 	case n.failsAt(step):
 		h.IsWin = n.IsOwn && n.saved == nil && n.reproduction() != ""
@@ -100,20 +86,13 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 	case n.isUncaptionedEffect(step):
 		h.Line = n.capitalize(cmp.Or(f.Trace.Steps[step].Reason, f.Headline(step))) + "."
 	}
+	h.addLimitNote(n.limitNote())
 	return h
 }
 
 // isFinale reports whether the run ends at the step, and its versions have prevented its failure.
 func (n Narrative) isFinale() bool {
 	return n.Step == n.forecast().Trace.Len() && n.showsFix() && n.failingOrder == nil
-}
-
-// limitWarning returns the text of the note on the patch's limits in other runs, or "" if the step has no such note.
-func (n Narrative) limitWarning() string {
-	if !n.isFinale() || n.hasOtherVersion() {
-		return ""
-	}
-	return findings.Warning(n.scenario())
 }
 
 // announcesConvergence reports whether the headline says that the replicas have converged. It does so where they

@@ -10,13 +10,17 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
 	"interleave/engine/internal/judge"
+	"interleave/engine/internal/replicas"
 	"interleave/engine/sentences"
 )
 
 // maxTitleLength is the number of characters that fit one line of a box.
 const maxTitleLength = 18
 
-const pendingLabel = "looking ahead…"
+const (
+	pendingLabel  = "looking ahead…"
+	recoversLabel = "fails, then recovers"
+)
 
 // Outcome is the text of one box: how the run ends, or what can still happen, in one version.
 type Outcome struct {
@@ -42,6 +46,34 @@ func (n Narrative) printedOutcomes() []Outcome {
 
 // Outcome returns the outcome in the run's own versions.
 func (n Narrative) Outcome() Outcome { return n.outcomeOf(n.ownBox(), "here") }
+
+// End is like [Narrative.Outcome], but its label begins with what is true of this run at its last step. A wrong answer
+// stays wrong, but replicas that have diverged may agree again.
+func (n Narrative) End() Outcome {
+	o := n.Outcome()
+	if o.Label == otherRunLabel {
+		o.Label = "passes, but " + otherRunLabel
+	}
+	if o.Sign == analysis.Bad && recoversFromDivergence(n.forecast()) {
+		o.Label = recoversLabel
+	}
+	return o
+}
+
+// recoversFromDivergence reports whether the replicas of a run diverge at or after its failure, but not at its end.
+func recoversFromDivergence(f *analysis.Forecast) bool {
+	isDiverged := func(step int) bool { return f.Replicas().At(step).Relation() == replicas.Diverged }
+	last := f.Trace.Len()
+	if f.End != analysis.Healed || isDiverged(last) {
+		return false
+	}
+	for step := f.Marks.Harm; step < last; step++ {
+		if isDiverged(step) {
+			return true
+		}
+	}
+	return false
+}
 
 // outcomesFrom is like Outcomes. from ends the label of an outlook, as in "can fail from here".
 func (n Narrative) outcomesFrom(from string) []Outcome {
@@ -161,7 +193,7 @@ func failureLabel(box analysis.Box) string {
 	case c.IsOneOfSeveral || box.Of.Forecast.Marks.Harm < 0:
 		return "failure is inevitable"
 	case c.Recovers:
-		return "fails, then recovers"
+		return recoversLabel
 	}
 	return box.Of.Summarize(box.Step).Outcome
 }

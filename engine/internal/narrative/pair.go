@@ -3,7 +3,6 @@ package narrative
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -14,8 +13,7 @@ import (
 )
 
 // PairBanner returns the banner above two compared runs, of which n is the first. names has a name for each run, such
-// as "Unpatched". d is their first difference, or nil. For runs of a model, the headline gives the caption of
-// the step. If the runs have different captions, it only says how their events compare.
+// as "Unpatched". d is their first difference, or nil. For runs of a model, see [Narrative.headPair].
 func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Difference) Banner {
 	b := Banner{RemarkStep: -1}
 	isModel := n.forecast() != nil
@@ -23,7 +21,7 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 		b.RemarkStep = d.Step
 	}
 	if isModel {
-		b.Text, b.Captions = n.headPair(second)
+		b.Text, b.Captions = n.headPair(second, names)
 	} else {
 		b.Text = n.numberedEvent()
 	}
@@ -47,50 +45,66 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 			b.Remark = sentences.SeeAt(d.Step)
 		}
 	}
+	if isModel && differByThePatch(n.Account.At.Setup, second.Account.At.Setup) {
+		b.addLimitNote(second.nearestGap()) // at every step, like the ✓ in the title that it qualifies
+	}
 	return b
 }
 
-// headPair returns the headline of two runs of a model, and their captions if those differ.
-func (n Narrative) headPair(second Narrative) (string, [2]string) {
+// headPair returns the headline of two runs of a model, and their captions unless it is the caption of both. Otherwise
+// the headline is the caption that matters more, after the name of its run. At the last step it gives both results.
+func (n Narrative) headPair(second Narrative, names [2]string) (string, [2]string) {
 	captions := n.captionPair(second)
 	step := max(n.Step, second.Step)
-	if captions[0] == captions[1] || step == 0 {
+	if step == 0 {
 		return captions[0], [2]string{}
 	}
-	a, b := n.forecast().Trace, second.forecast().Trace
-	differentEnds := "The two runs end differently"
-	differentResults := "The same step has different results"
-	if differByThePatch(n.Account.At.Setup, second.Account.At.Setup) {
-		differentEnds = "The patch changes how the run ends"
-		differentResults = "The patch changes the result of this step"
+	if step == max(n.forecast().Trace.Len(), second.forecast().Trace.Len()) {
+		a, b := n.End().Label, second.End().Label
+		if a != b && a != pendingLabel && b != pendingLabel {
+			return names[0] + ": " + a + ". " + names[1] + ": " + b, captions
+		}
 	}
-	if step == max(a.Len(), b.Len()) && n.Outcome().Sign != second.Outcome().Sign {
-		return differentEnds, captions
+	if captions[0] == captions[1] {
+		return captions[0], [2]string{}
 	}
-	if n.Step != second.Step {
-		return "One run has already ended", captions
+	if n.weightAt(step) > second.weightAt(step) {
+		return names[0] + ": " + captions[0], captions
 	}
-	switch x, y := a.Steps[step], b.Steps[step]; {
-	case x.Event != y.Event:
-		return "The runs go on with different events", captions
-	case x.Happened() != y.Happened() || haveDifferentResults(a, b, step):
-		return differentResults, captions
-	case !x.Happened():
-		return "This event happens in neither run", captions
+	return names[1] + ": " + captions[1], captions
+}
+
+// A weight says how much a step of a run matters to a reader.
+type weight int
+
+const (
+	hasEnded weight = iota
+	skipsEvent
+	takesRoutineEvent
+	takesKeyEvent
+	patchActs
+	fails
+)
+
+func (n Narrative) weightAt(step int) weight {
+	switch f := n.forecast(); {
+	case n.Step < step:
+		return hasEnded
+	case n.failsAt(step):
+		return fails
+	case step == f.Marks.Acts:
+		return patchActs
+	case !f.Trace.Steps[step].Happened():
+		return skipsEvent
+	case f.Trace.KeyEvent(step).Name != "":
+		return takesKeyEvent
 	}
-	return "The same event happens in both runs", captions
+	return takesRoutineEvent
 }
 
 // differByThePatch reports whether one setup is unpatched, and the other is the same with the patch on all nodes.
 func differByThePatch(a, b engine.Setup) bool {
 	return compare.Counterpart(a).Setup == b && compare.Counterpart(b).Setup == a && !a.Scenario().FromFile()
-}
-
-// haveDifferentResults reports whether a step changes a value, in either run, that then differs between the runs.
-func haveDifferentResults(a, b engine.Trace, step int) bool {
-	apart := compare.Cells(a.View(step), b.View(step))
-	changed := slices.Concat(compare.Cells(a.View(step-1), a.View(step)), compare.Cells(b.View(step-1), b.View(step)))
-	return slices.ContainsFunc(changed, func(key string) bool { return slices.Contains(apart, key) })
 }
 
 // captionPair returns the captions of both runs at the later of their two steps. If the tail of a run has ended

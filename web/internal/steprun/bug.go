@@ -62,17 +62,3 @@ func violatesAnew(t engine.Trace, step int) bool {
 	}
 	return false
 }
-
-// VersionsWithBug returns run if its own events show the bug, or else the same run unpatched if they show it there.
-// Otherwise it returns nil.
-func VersionsWithBug(run *analysis.Account) *analysis.Account {
-	for _, versions := range []*analysis.Account{run, run.UnderRole(engine.SetupShipped)} {
-		if versions == nil {
-			continue
-		}
-		if bug, ok := FindBug(versions); ok && bug.Step <= len(run.At.Schedule) {
-			return versions
-		}
-	}
-	return nil
-}

@@ -5,8 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"net/url"
+
 	"interleave/engine/address"
 	"interleave/engine/recorded"
+	"interleave/web/internal/views/stepview/commands"
 	"interleave/web/internal/views/stepview/openedfile"
 )
 
@@ -65,6 +68,25 @@ func TestVerdictNamesAnUndefinedProperty(t *testing.T) {
 	} {
 		if more := filePage(t, "", "", strings.Fields(files)...).Headline.Verdict().More; strings.Contains(more, "module") != want {
 			t.Errorf("%s: the verdict adds %q, want it to mention the module: %v", files, more, want)
+		}
+	}
+}
+
+func TestApplyOnlyReplaysFilesAndChallenges(t *testing.T) {
+	file := filePage(t, "", "", "rows/logs.out").Run.Addr()
+	challenge := parseLink(t, "hdds-17579/challenge/stale-read?e=w1.r1-2")
+	for choice, from := range map[string]address.Address{"hide8-votes=on": file, "crash=on": challenge} {
+		form, _ := url.ParseQuery("to=set&set." + choice)
+		want, err := commands.Execute(from, form)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, _, err := commands.Applier{}.Apply(from, form) // without a cache or a source, it cannot search
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got.String() != want.String() {
+			t.Errorf("from %s, Apply leads to %s, want %s", from, got, want)
 		}
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/compare"
 	"interleave/engine/fix"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
@@ -29,42 +28,27 @@ func sameChangeButton(r *steprun.Run, unpatched engine.Setup) controls.Button {
 			return mustMatch && preset.Get(sw.Key) != unpatched.Get(sw.Key)
 		})
 	}
-	return failingPresetButton(r, hasSameChange, "")
+	return failingPresetButton(r, hasSameChange)
 }
 
-// patchGapButton returns the main button at the end of a counterexample that passes with the patch, if a patched preset
-// violates the same property. In HDDS-17579, the patch stops a stale allow-follower read unless reads go through Ratis.
-func patchGapButton(r *steprun.Run) (b controls.Button) {
-	if !r.Addr().Look.Found || !isPatchedSetup(r.Setup()) || !r.EndsPatchedRun() || r.HasFailed() {
-		return b
+// evidenceButton returns the link after a note on the patch's limits. It leads to the end of the preset that the note
+// is about, or to Check if there is none.
+func evidenceButton(r *steprun.Run, preset string) controls.Button {
+	for _, run := range steprun.PresetRuns(r.Addr().Scenario) {
+		if run.Preset == preset {
+			return controls.Button{ID: "gap-preset", Label: "See that run", Link: page.Link{Href: r.Places().Href(run)}}
+		}
 	}
-	r.TryModelCall(func() {
-		failing := steprun.VersionsWithBug(r.Account())
-		if failing == nil {
-			return
-		}
-		bug, _ := steprun.FindBug(failing)
-		if gap := failingPresetButton(r, isPatchedSetup, bug.Property); gap.Link.IsSet() {
-			gap.Label = "See the patch’s gap"
-			b = gap
-		}
-	})
-	return b
-}
-
-func isPatchedSetup(setup engine.Setup) bool {
-	patched, hasPatch := compare.WithRole(setup, engine.SetupPatched)
-	return hasPatch && patched == setup
+	return checkButton(r, "See the evidence")
 }
 
 // failingPresetButton returns the link to the failure of the first preset whose setup matches and that shows the bug.
-// If property is set, the failure must violate it.
-func failingPresetButton(r *steprun.Run, matches func(engine.Setup) bool, property string) controls.Button {
+func failingPresetButton(r *steprun.Run, matches func(engine.Setup) bool) controls.Button {
 	runs := slices.DeleteFunc(steprun.PresetRuns(r.Addr().Scenario), func(run address.Address) bool { return !matches(run.Setup) })
 	for _, run := range runs {
 		account := analysis.NewPageAccount(r.Replays().Known(), run)
 		bug, ok := steprun.FindBug(account)
-		if !ok || property != "" && bug.Property != property {
+		if !ok {
 			continue
 		}
 		preset, _ := steprun.PresetNamed(run.Scenario, run.Preset)

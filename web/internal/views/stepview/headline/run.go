@@ -58,7 +58,7 @@ func runHeadline(r *steprun.Run, at steprun.Position) Headline {
 	h.sideStep = sideStep
 	switch {
 	case told.NamesFinding: // the verdict already warns of a gap or a regression, so do not ask whether the patch holds
-		h.evidence = checkButton(r, "See the evidence")
+		h.evidence = evidenceButton(r, told.GapPreset)
 	case told.IsFinale:
 		h.question = checkButton(r, "Does it hold in every order?")
 	default:

@@ -22,7 +22,7 @@ type runList struct {
 func newRunList(r *steprun.Run) runList {
 	s := r.Addr().Scenario
 	list := runList{isUnfolded: len(s.Presets) <= maxUnfoldedRuns}
-	if preset, ok := r.MatchingPreset(); ok {
+	if preset, ok := r.MatchingPreset(); ok && !hasAddedEvent(r) {
 		list.current = preset.Name
 	}
 	for _, g := range r.Places().Runs(s) {

@@ -1,0 +1,62 @@
+package narrative
+
+import (
+	"strings"
+
+	"interleave/engine/analysis"
+	"interleave/engine/internal/findings"
+	"interleave/engine/sentences"
+)
+
+// A limitNote is the amber note on what the patch does not fix in other runs. The zero value is no note.
+type limitNote struct {
+	warning string
+	preset  string // that shows the finding; "" if the note is about no particular run
+}
+
+// limitNote returns the note of the step. The gap that belongs to the run's settings is named from the step of the
+// unpatched failure on. If there is no such gap, the end of a patched run names the report's first gap.
+func (n Narrative) limitNote() limitNote {
+	if n.Step >= n.Guide.Boxes[0].Step || n.isFinale() {
+		if note := n.nearestGap(); note.warning != "" {
+			return note
+		}
+	}
+	if !n.isFinale() || n.hasOtherVersion() {
+		return limitNote{}
+	}
+	return limitNote{warning: findings.Warning(n.scenario())}
+}
+
+// nearestGap returns the note of [findings.Nearest], if the boxes show ✕ unpatched and ✓ patched.
+func (n Narrative) nearestGap() (note limitNote) {
+	if len(n.Guide.Boxes) < 2 || n.hasOtherVersion() {
+		return note
+	}
+	unpatched, patched := n.Guide.Boxes[0], n.Guide.Boxes[1]
+	if unpatched.Sign != analysis.Bad || patched.Sign != analysis.Good || unpatched.Outlook != nil {
+		return note
+	}
+	note.warning, note.preset = findings.Nearest(n.Account.At.Setup, unpatched.Of.Summarize(unpatched.Step).Rule)
+	return note
+}
+
+// addLimitNote ends the line with a note, unless that is the zero value.
+func (h *Headline) addLimitNote(note limitNote) {
+	if note.warning == "" {
+		return
+	}
+	h.Line = strings.TrimSpace(h.Line + " " + limitOpening + " " + sentences.Uncapitalize(note.warning))
+	h.NamesFinding = true
+	h.GapPreset = note.preset
+}
+
+// splitLine divides Line into the result of this run, and the patch's limit in other runs. The limit is what follows
+// limitOpening, or "".
+func (h Headline) splitLine() (result, limit string) {
+	if !h.NamesFinding {
+		return h.Line, ""
+	}
+	result, limit, _ = strings.Cut(h.Line, limitOpening)
+	return strings.TrimSpace(result), strings.TrimSpace(limit)
+}

@@ -1,0 +1,169 @@
+package commands
+
+import (
+	"maps"
+	"net/url"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/web/internal/replays"
+	"interleave/web/internal/steprun"
+)
+
+const (
+	// Apply is the command of the button Apply in the menu "Settings": see [Applier.Apply].
+	Apply = "apply"
+	// VoteField is in the form while a class votes. The address of the form does not tell that.
+	VoteField = "vote"
+)
+
+// An Applier changes the settings of a run. It waits for the searches that this needs.
+type Applier struct {
+	Cache  *replays.Cache
+	Source *replays.Source
+}
+
+// Apply returns the address from with the settings that the form chooses. It has one rule for every run of a model:
+//
+//  1. All runs of the address get the settings, and keep their versions. Two runs that become equal turn into one.
+//  2. If a box marks the run ✕ for the report's bug, the result is a run that shows the bug: see [refitter].
+//  3. Any other run loses only the events that have become impossible: see fit.go.
+//
+// A run that the reader has built stays as a branch. If it is too long for that, note is a query string that makes
+// the next page say so.
+//
+// An opened file, a challenge and an open vote keep their events, because a search would give the answer away.
+func (ap Applier) Apply(from address.Address, form url.Values) (to address.Address, note string, err error) {
+	if !steprun.KindOf(from).Offers(steprun.WithRefit) {
+		to, err = set(from, form)
+		return to, "", err
+	}
+	to, err = setInAllRuns(from, form)
+	isUnchanged := to.Setup == from.Setup && to.Second == from.Second
+	if err != nil || isUnchanged || form.Has(VoteField) {
+		return to, "", err
+	}
+	if !to.Compares() {
+		from = from.Alone(false)
+	}
+
+	// Two runs share their events. The second chooses them only if its own versions fail, as in a gap of the patch.
+	isSecond := from.Compares() && ap.endsWithBug(from.Alone(true))
+	leading := from.Alone(isSecond)
+	leading.Tail = 0
+	shown := ap.replay(leading)
+	kept := to
+	if steprun.IsReadyMade(shown) {
+		kept = onlyBranches(to)
+	}
+
+	if f, ok := ap.newRefitter(shown, ap.versionsEndingWithBug(shown), to.Given(isSecond)); ok {
+		if run := f.refit(); run.Refitted > 0 || !slices.Equal(run.Schedule, from.Schedule) {
+			to = ap.withVersionsOf(to, run)
+		}
+	} else if whole, ok := ap.findUncutRun(from, to); ok {
+		kept = onlyBranches(to)
+		to = replaceEvents(from, kept, whole)
+	}
+	if fitted, ok := ap.withoutImpossibleEvents(to); ok {
+		to = replaceEvents(from, kept, fitted)
+	}
+	return to, kept.DroppedNote(to), ap.Source.Err()
+}
+
+// Refit answers the command "refit", which the pages of release 0.17 send. It searches like [Applier.Apply], but only
+// from a single run whose own events show the bug. Any other run keeps its events.
+func (ap Applier) Refit(asked, shown address.Address, form url.Values) (to address.Address, note string, err error) {
+	replayed, err := set(asked, form)
+	if err != nil || steprun.KindOf(asked) != steprun.ModelRun {
+		return replayed, "", err
+	}
+	run := ap.replay(shown)
+	f, ok := ap.newRefitter(run, versionsWithBug(run), replayed.Setup)
+	if !ok {
+		return replayed, "", nil
+	}
+	f.keepsPresets = true
+	to = f.refit()
+	return to, f.kept.DroppedNote(to), ap.Source.Err()
+}
+
+func (ap Applier) replay(at address.Address) *analysis.Account {
+	return analysis.NewPageAccount(ap.Cache.Known(), at)
+}
+
+// set executes the command "set": the run that a page shows gets the choices of the form, and keeps its events.
+func set(a address.Address, form url.Values) (address.Address, error) {
+	choices := maps.Clone(form)
+	choices.Set("to", "set")
+	return Execute(a, choices)
+}
+
+// setInAllRuns is like set, but gives the same settings to the other of two compared runs, even if that is hidden.
+func setInAllRuns(a address.Address, form url.Values) (address.Address, error) {
+	to, err := set(a, form)
+	if err != nil || !a.Compares() {
+		return to, err
+	}
+	settings := url.Values{}
+	for _, sw := range a.Scenario.Choosable() {
+		if !sw.Version {
+			settings.Set("set."+sw.Key, to.Shown().Get(sw.Key))
+		}
+	}
+	isOtherSecond := a.Look.Run != "b"
+	other, err := set(a.Alone(isOtherSecond), settings)
+	to = to.With(isOtherSecond, other.Setup)
+	if to.Setup == to.Second {
+		return to.Alone(false), err
+	}
+	return to, err
+}
+
+// endsWithBug reports whether the box of a run has a ✕ for the report's bug. The failure may lie in the tail.
+func (ap Applier) endsWithBug(at address.Address) bool {
+	run := analysis.NewPageAccount(ap.Source, at)
+	_, hasBug := steprun.FindBug(run)
+	return hasBug && run.RunEnding().Sign == analysis.Bad
+}
+
+// versionsEndingWithBug returns run if it ends with the bug, or else the same run unpatched if that does. Otherwise it
+// returns nil.
+func (ap Applier) versionsEndingWithBug(run *analysis.Account) *analysis.Account {
+	for _, versions := range []*analysis.Account{run, run.UnderRole(engine.SetupShipped)} {
+		if versions != nil && ap.endsWithBug(versions.At) {
+			return versions
+		}
+	}
+	return nil
+}
+
+// withVersionsOf returns a single run in the one or two setups of the address like, and in its view.
+func (ap Applier) withVersionsOf(like, run address.Address) address.Address {
+	if !like.Compares() {
+		return run
+	}
+	to := steprun.SwitchVersions(ap.Cache, run, like)
+	isAtLastEvent := to.Step > 0 && to.Step == len(to.Schedule)
+	if like.Tail > 0 && isAtLastEvent {
+		to = to.InTail(max(like.Tail, to.Tail))
+	}
+	to.Refitted = run.Refitted
+	return to
+}
+
+// versionsWithBug returns run if its own events show the bug, or else the same run unpatched if they show it there.
+// Otherwise it returns nil.
+func versionsWithBug(run *analysis.Account) *analysis.Account {
+	for _, versions := range []*analysis.Account{run, run.UnderRole(engine.SetupShipped)} {
+		if versions == nil {
+			continue
+		}
+		if bug, ok := steprun.FindBug(versions); ok && bug.Step <= len(run.At.Schedule) {
+			return versions
+		}
+	}
+	return nil
+}

@@ -35,14 +35,16 @@ type linkRecord struct {
 	Second map[string]string `json:"second"` // cells of the second run
 }
 
-// TestRecentLinksOpen checks the pages of the last release's links. TestLinks, which is long, has
-// all releases, and compares the states too.
+// TestRecentLinksOpen checks the page of every fourth link of the last release. TestLinks, which is long,
+// has all links of all releases, and compares the states too.
 func TestRecentLinksOpen(t *testing.T) {
 	all := releases(t)
 	last := all[len(all)-1]
 	site := newSite(t, openStore(t, copyData(t, last.dir)))
-	for _, l := range readRecords[linkRecord](t, last.dir, "links.jsonl") {
-		l.checkPage(t, site)
+	for i, l := range readRecords[linkRecord](t, last.dir, "links.jsonl") {
+		if i%4 == 0 {
+			l.checkPage(t, site)
+		}
 	}
 }
 

@@ -88,7 +88,7 @@ func TestFaults(t *testing.T) {
 		{"/s/hdds-17458?w=nothing", address.Malformed, `HDDS-17458 has none called "nothing"`},
 		{"/s/hdds-17458?w=om1.nothing", address.Malformed, `om1 has no choice "nothing"`},
 		{"/s/hdds-17458?w=om1.wait.om2", address.Malformed, `In w each key needs a choice`},
-		{"/s/hdds-17458?x=upside-down", address.Malformed, `x is a, b, diff, diagram`},
+		{"/s/hdds-17458?x=upside-down", address.Malformed, `x is a, b, diff, diagram, ending, found, or a name`},
 		{"/s/hdds-17458?x=key.", address.Malformed, "x is a, b, diff"},
 		{"/s/hdds-17458?b=a1", address.Malformed, `not with "a1"`},
 		{"/s/hdds-17458?b=1.a1", address.Malformed, "b has a branch from step 1, but the run ends at step 0"},

@@ -64,7 +64,8 @@ func (a *Address) readLook(x string) error {
 		words = nil
 	}
 	if len(words) > 0 {
-		return malformedLinkError(a.Scenario, "x is %s, diagram, or a name as in key.s1, not %s.", strings.Join(Looks, ", "), engine.Quote(x))
+		known := slices.Concat(Looks, []string{diagramWord, endingWord, foundWord})
+		return malformedLinkError(a.Scenario, "x is %s, or a name as in key.s1, not %s.", strings.Join(known, ", "), engine.Quote(x))
 	}
 	a.Look = a.applicableLook(a.Look)
 	return nil

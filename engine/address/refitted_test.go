@@ -43,3 +43,16 @@ func TestMarksOfApply(t *testing.T) {
 		}
 	}
 }
+
+// Another program may have added r to a link, even twice.
+func TestRepeatedRIsIgnored(t *testing.T) {
+	for query, want := range map[string]int{"e=a1.a2&r=a&r=b": 0, "e=a1.a2&r=2&r=1": 2} {
+		a, err := address.Parse(all, "/s/hdds-17458", query)
+		if err != nil {
+			t.Fatalf("%s is refused: %v", query, err)
+		}
+		if a.Refitted != want {
+			t.Errorf("%s has the notice of step %d, want %d", query, a.Refitted, want)
+		}
+	}
+}

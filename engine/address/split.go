@@ -37,6 +37,9 @@ func parseQuery(s *engine.Scenario, query string) (parsedQuery, error) {
 			q.noteUnknownKey(key, pair)
 			continue
 		}
+		if q.has[key] && key == refittedKey { // see readRefitted
+			continue
+		}
 		if q.has[key] {
 			return q, malformedLinkError(s, "The link has %s more than once. Leave one of them.", key)
 		}

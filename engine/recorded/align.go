@@ -55,14 +55,6 @@ func (m memberPair) summarizeBothSides(limit int) (before, after string) {
 	return before, after
 }
 
-// summarizeKey returns the key of a member for a path. A name, such as that of a process, stays whole.
-func summarizeKey(key value.Value) string {
-	if key.HasMembers() {
-		return summarizeMembers(key, maxSummary)
-	}
-	return summarizeValue(key, maxEditText)
-}
-
 // areComparable reports whether two values can be compared member by member. TLC prints a function
 // as a sequence, a record or a map, whichever fits its keys.
 func areComparable(a, b value.Value) bool {
@@ -141,39 +133,4 @@ func pairSequenceMembers(before, after []value.Value) []memberPair {
 		all = append(all, m)
 	}
 	return all
-}
-
-// pathSelector returns what a path appends for a member of a value: ".term", "[s2]", or nothing in
-// a set.
-func (c *processLayout) pathSelector(parent value.Value, m memberPair) string {
-	switch {
-	case m.key.Kind == value.None:
-		return ""
-	case parent.Kind == value.Record && !c.isKeyedByProcesses(parent):
-		return "." + m.key.Text
-	}
-	return "[" + summarizeKey(m.key) + "]"
-}
-
-// appendEdits appends the smallest changes inside a value, each with its path.
-func (c *processLayout) appendEdits(edits []scene.Edit, at scene.Edit, m memberPair) []scene.Edit {
-	at.Change = m.changeKind()
-	switch at.Change {
-	case scene.Unchanged:
-		return edits
-	case scene.ChangedInside:
-		for _, inner := range pairMembers(m.before, m.after) {
-			if !inner.before.Equal(inner.after) {
-				edits = c.appendEdits(edits, scene.Edit{Variable: at.Variable, Path: at.Path + c.pathSelector(m.after, inner)}, inner)
-			}
-		}
-		return edits
-	case scene.Added:
-		at.After = summarizeValue(m.after, maxEditText)
-	case scene.Removed:
-		at.Before = summarizeValue(m.before, maxEditText)
-	default:
-		at.Before, at.After = m.summarizeBothSides(maxEditText)
-	}
-	return append(edits, at)
 }

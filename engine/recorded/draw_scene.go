@@ -21,6 +21,7 @@ type drawing struct {
 	*processLayout
 	hidden           map[string]bool
 	reads            []string // the variables that the violated property reads
+	ranking          ranking  // of the changes of the step
 	before, after    []Var    // with wrappers unpacked
 	step             int
 	actor            string // the key of the process that takes the step, if it is known
@@ -285,53 +286,6 @@ func (d *drawing) cellKeys(variable, process string) []string {
 		keys[i] = d.processKey(owner) + "/" + d.variableKey(variable)
 	}
 	return keys
-}
-
-// listEdits lists the changes of the step by their paths. Those that the violated property reads come first, in its
-// order. Of the others, the messages come last.
-func (d *drawing) listEdits(changes []change) []scene.Edit {
-	var edits, mail []scene.Edit
-	for _, c := range changes {
-		if !d.isDrawn(Var{c.name, c.after}) {
-			continue
-		}
-		at := scene.Edit{Variable: d.wrappers.originalVariable(c.name), Path: c.name}
-		var came, went, present []channelMessage
-		if ch := d.channels[c.name]; ch != nil {
-			came, went = withoutRepeatedEntries(d.addedAndRemovedEntries(ch, c))
-			present, _ = d.entriesInChannel(ch, c.after)
-		}
-		if len(came)+len(went) == 0 {
-			edits = d.appendEdits(edits, at, memberPair{before: c.before, after: c.after})
-		}
-		captions := captionsApart(slices.Concat(went, came, present), maxEditText/2)
-		for i, l := range went {
-			mail = append(mail, scene.Edit{
-				Variable: at.Variable,
-				Path:     at.Path + l.selector,
-				Change:   scene.Removed,
-				Before:   l.describe(captions[i]),
-			})
-		}
-		for i, l := range came {
-			mail = append(mail, scene.Edit{
-				Variable: at.Variable,
-				Path:     at.Path + l.selector,
-				Change:   scene.Added,
-				After:    l.describe(captions[len(went)+i]),
-			})
-		}
-	}
-	edits = append(edits, mail...)
-	slices.SortStableFunc(edits, func(a, b scene.Edit) int { return d.rankEdit(a) - d.rankEdit(b) })
-	return edits
-}
-
-func (d *drawing) rankEdit(e scene.Edit) int {
-	if i := slices.Index(d.reads, e.Variable); i >= 0 {
-		return i
-	}
-	return len(d.reads)
 }
 
 // withoutRepeatedEntries drops the "no copy left" entries of a bag that only repeat another change. For example,

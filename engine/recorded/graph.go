@@ -22,7 +22,7 @@ type graphSet struct {
 	events            []graphEvent
 	choosesFirstState bool // the first event chooses the first state
 	texts             specSources
-	reads             []string // the variables that the violated property reads
+	reads             propertyReads
 	finding           *finding // what the checker found, in the trace beside the graphs
 	isTooLargeToKeep  bool     // a graph is too large to be kept
 	warnings          []string

@@ -31,7 +31,7 @@ type graphMachine struct {
 // newMachine makes the machine of a version.
 func (a *graphSet) newMachine(in *version, chosen layoutChoice, hidden map[string]bool, source *nameSource) engine.Machine {
 	s := &graphMachine{graphSet: a, shownVersion: in, layout: a.layoutFor(chosen), hidden: hidden, source: source}
-	s.columns = sync.OnceValue(func() []*columnPlan { return s.layout.planColumns(a.reads, hidden) })
+	s.columns = sync.OnceValue(func() []*columnPlan { return s.layout.planColumns(a.reads.variables, hidden) })
 	start := position{-1}
 	if !a.choosesFirstState {
 		start.At = int32(in.Graph.First[0])

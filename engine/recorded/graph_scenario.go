@@ -60,7 +60,7 @@ func (a *graphSet) buildScenario(id string, run *Trace) (*engine.Scenario, error
 	s.Components = guess.components
 	s.Definition = a.texts.definitionOfProperty(run)
 	if s.Definition != nil {
-		a.reads = s.Definition.Variables
+		a.reads = readsOfDefinition(s.Definition)
 	}
 	s.Build = a.machineBuilder(sources)
 	s.Bounds = func(u engine.Setup) string { return formatStateCount(a.chosenVersion(u).Graph.Len()) + " in the file" }

@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"interleave/engine"
 	"interleave/engine/scene"
 	"interleave/engine/value"
 )
@@ -28,6 +29,16 @@ func (s *graphMachine) changesBetween(from, to int) []change {
 	return changedVars(s.layout.wrappers.unpack(before), s.layout.wrappers.unpack(after))
 }
 
+// interpretStep returns who takes a step from a state, and what happens to messages in it.
+func (s *graphMachine) interpretStep(action Action, from int, changes []change) (actor string, transits []engine.Transit) {
+	return s.layout.interpretStep(stateStep{action, changes, func() []Var { return s.varsWithoutWrappers(from) }})
+}
+
+// failsAt reports whether a state is the one in which the checker has found a violation.
+func (s *graphMachine) failsAt(state int) bool {
+	return s.finding != nil && state == s.finding.at[s.shownVersion.key]
+}
+
 // processOfEvent returns the process at which an event is offered.
 func (s *graphMachine) processOfEvent(h *graphEvent) string {
 	if s.layout.has(h.lane) {
@@ -40,7 +51,7 @@ func (s *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {
 	d := drawing{
 		processLayout: s.layout,
 		hidden:        s.hidden,
-		reads:         s.reads,
+		reads:         s.reads.variables,
 		after:         s.varsWithoutWrappers(int(p.At)),
 		step:          c.Step,
 		log:           recentChangeLog(s.layout, c, s.changesBetween),
@@ -48,6 +59,8 @@ func (s *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {
 	d.before = d.after
 	if from := previousStateIndex(p, c); from >= 0 && from != int(p.At) {
 		d.before = s.varsWithoutWrappers(from)
+		_, transits := s.interpretStep(Action{}, from, s.changesBetween(from, int(p.At))) // a scene does not know its event
+		d.ranking = s.layout.newRanking(s.reads, s.failsAt(int(p.At)), transits)
 	}
 	d.columns = s.columns()
 	d.lossStep = c.Step

@@ -97,7 +97,7 @@ type traceMachine struct {
 	trace   *Trace
 	hidden  map[string]bool
 	layout  *processLayout
-	reads   []string                              // the variables that the violated property reads
+	reads   propertyReads
 	source  *nameSource                           // the variable that names the steps, or nil
 	onPages *nameSource                           // names the steps on pages only, if source is nil
 	log     func() changeLog                      // of the recorded run; computed when the first state is drawn
@@ -117,7 +117,7 @@ func (r *traceMachine) compile() engine.Machine {
 		return log
 	})
 	r.columns = sync.OnceValues(func() ([]*columnPlan, []frontLosses) {
-		columns := c.planColumns(r.reads, r.hidden)
+		columns := c.planColumns(r.reads.variables, r.hidden)
 		return columns, c.findFrontLosses(columns, t.stepCount(), func(step int) []change {
 			to, _, _ := t.successor(step - 1)
 			return c.trace.changesBetween(step-1, to)
@@ -221,7 +221,7 @@ func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 	d := drawing{
 		processLayout: r.layout,
 		hidden:        r.hidden,
-		reads:         r.reads,
+		reads:         r.reads.variables,
 		before:        t.varsAt(from),
 		after:         t.varsAt(int(s.At)),
 		step:          c.Step,
@@ -230,8 +230,9 @@ func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 	d.state = int(s.At)
 	d.isLast = int(s.At) == len(t.States)-1
 	if from != d.state {
-		actor, _ := r.interpretStep(from)
+		actor, transits := r.interpretStep(from)
 		d.actor = r.layout.processKey(actor)
+		d.ranking = r.layout.newRanking(r.reads, r.trace.failsAt(d.state), transits)
 	}
 	d.columns, d.losses = r.columns()
 	d.lossStep = d.state
@@ -267,6 +268,12 @@ func (t *Trace) properties() []engine.Property[position] {
 		}
 		return engine.Reason{}
 	})}
+}
+
+// failsAt reports whether a state is the one that violates the property. A loop has no such state, and a file that is
+// cut may lack it.
+func (t *Trace) failsAt(state int) bool {
+	return t.hasViolation() && state == len(t.States)-1 && t.Ends != Looping && !t.cut
 }
 
 // Rule returns the name of the violated property, or a description if the file does not name it.

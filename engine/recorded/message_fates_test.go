@@ -196,7 +196,7 @@ func TestEveryChangedEntryOfABagIsListed(t *testing.T) {
 		want  string
 	}{
 		{"misread/lost-message.out", 1, "+w → d1: Seal; +w → d2: lost: Seal"},
-		{"misread/lost-message.out", 2, "FALSE+TRUE; w → d1: Seal+; +d1 → w: lost: SealDone"},
+		{"misread/lost-message.out", 2, "w → d1: Seal+; +d1 → w: lost: SealDone; FALSE+TRUE"},
 		{spent, 1, "+a → b: 2 × ping; +b → a: no copy left: pong"},
 	} {
 		edits := sceneAt(t, replayed(openInput(t, c.input)), c.step).Edits

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"fmt"
+
 	"interleave/engine"
 	"interleave/engine/scene"
 	"interleave/engine/value"
@@ -18,7 +20,7 @@ type namelessStep struct {
 	transits []engine.Transit
 	changes  []change
 	hidden   map[string]bool
-	reads    []string    // the variables that the violated property reads
+	ranking  ranking
 	source   *nameSource // the variable that names other steps, or nil
 }
 
@@ -35,17 +37,35 @@ func (s namelessStep) describe() string {
 	if len(s.changes) == 0 {
 		return ""
 	}
-	return cmp.Or(s.describeTransit(engine.Received), s.describeTransit(engine.Sent), s.describeTransit(engine.Lost), s.describeChange())
+	best, ok := s.mostTellingChange()
+	if !ok { // the values are only written in another way
+		return s.describeTransits()
+	}
+	isMessage := s.channels[best.variable.name] != nil
+	if isMessage || best.rank.weight > movedMessage {
+		return cmp.Or(s.describeTransits(), s.describeChange(best))
+	}
+	return s.describeChange(best)
 }
 
-// describeTransit names the step by its first message in a phase, or returns "".
-func (s namelessStep) describeTransit(phase engine.Phase) string {
-	all := slices.DeleteFunc(slices.Clone(s.transits), func(t engine.Transit) bool { return t.Phase != phase })
-	if len(all) == 0 {
-		return ""
+// namedPhases are what a step can be named for doing to a message, the most telling first.
+var namedPhases = []engine.Phase{engine.Received, engine.Sent, engine.Lost, engine.Duplicated}
+
+// describeTransits names the step by what it does to messages, or returns "".
+func (s namelessStep) describeTransits() string {
+	for _, phase := range namedPhases {
+		all := slices.DeleteFunc(slices.Clone(s.transits), func(t engine.Transit) bool { return t.Phase != phase })
+		if len(all) > 0 {
+			return s.describePhase(all)
+		}
 	}
+	return ""
+}
+
+// describePhase names the step by some messages that are all in one phase.
+func (s namelessStep) describePhase(all []engine.Transit) string {
 	first := all[0]
-	label := shortenText(first.PageLabel(), maxSummary)
+	label := describeKinds(all)
 	otherEnd := func(preposition, process string) string {
 		if len(all) > 1 || process == "" { // a broadcast does not go to its first receiver alone
 			return ""
@@ -53,35 +73,97 @@ func (s namelessStep) describeTransit(phase engine.Phase) string {
 		return " " + preposition + " " + process
 	}
 	switch {
-	case phase == engine.Received && first.To == s.actor:
+	case first.Phase == engine.Received && first.To == s.actor:
 		return s.actor + " receives " + label + otherEnd("from", first.From)
-	case phase == engine.Sent && first.From == s.actor:
+	case first.Phase == engine.Sent && first.From == s.actor:
 		return s.actor + " sends " + label + otherEnd("to", first.To)
 	}
-	return label + otherEnd("from", first.From) + otherEnd("to", first.To) + " " + phase.String()
+	return label + otherEnd("from", first.From) + otherEnd("to", first.To) + " " + first.Phase.String()
 }
 
-// describeChange names the step by its most telling change.
-func (s namelessStep) describeChange() string {
-	c := slices.MinFunc(s.changes, func(a, b change) int { return s.rankChange(a) - s.rankChange(b) })
-	if name := s.describeChannelChange(c); name != "" {
+// describeKinds names the kinds of some messages, the most frequent first: "Order and Ack".
+func describeKinds(all []engine.Transit) string {
+	var kinds []string
+	counts := map[string]int{}
+	for _, t := range all {
+		kind := shortenText(t.PageLabel(), maxSummary)
+		if counts[kind] == 0 {
+			kinds = append(kinds, kind)
+		}
+		counts[kind]++
+	}
+	slices.SortStableFunc(kinds, func(a, b string) int { return counts[b] - counts[a] })
+	if len(kinds) > 2 {
+		return fmt.Sprintf("%s and %d more kinds", kinds[0], len(kinds)-1)
+	}
+	return strings.Join(kinds, " and ")
+}
+
+// A tellingChange is a change after which a step may be named.
+type tellingChange struct {
+	smallestChange
+	variable change
+	process  string // whose value it is, or ""
+	rank     rank
+}
+
+// mostTellingChange returns the first change in the step's ranking, or false if no value changes.
+func (s namelessStep) mostTellingChange() (best tellingChange, ok bool) {
+	for _, c := range s.changes {
+		for _, candidate := range s.changesInside(c) {
+			if !ok || candidate.rank.compare(best.rank) < 0 {
+				best = candidate
+				ok = true
+			}
+		}
+	}
+	return best, ok
+}
+
+// changesInside returns the smallest changes of a variable. Those of the process that takes the step come first.
+func (s namelessStep) changesInside(c change) (all []tellingChange) {
+	add := func(process string, m memberPair) {
+		for _, inner := range smallestChanges(m, nil) {
+			all = append(all, tellingChange{inner, c, process, s.ranking.rank(c, s.fieldsOf(inner))})
+		}
+	}
+	whole := memberPair{before: c.before.Expanded(), after: c.after.Expanded()}
+	processes := slices.Clone(s.changedProcesses([]change{c}))
+	if len(processes) == 0 {
+		add("", whole)
+		return all
+	}
+	if i := slices.Index(processes, s.actor); i > 0 {
+		processes = slices.Insert(slices.Delete(processes, i, i+1), 0, s.actor)
+	}
+	before, after := s.splitByProcess(whole.before), s.splitByProcess(whole.after)
+	for _, process := range processes {
+		at := s.positions[process]
+		add(process, memberPair{before: before[at], after: after[at]})
+	}
+	return all
+}
+
+// describeChange names the step by a change, in a few words and without the old value.
+func (s namelessStep) describeChange(c tellingChange) string {
+	if name := s.describeChannelChange(c.variable); name != "" {
 		return name
 	}
 	process := ""
-	pair := memberPair{before: c.before.Expanded(), after: c.after.Expanded()}
-	if changed := s.changedProcesses([]change{c}); len(changed) > 0 {
-		process = changed[0]
-		if slices.Contains(changed, s.actor) {
-			process = s.actor
-		}
-		at := s.positions[process]
-		pair = memberPair{before: s.splitByProcess(pair.before)[at], after: s.splitByProcess(pair.after)[at]}
-		process += ": "
+	if c.process != "" {
+		process = c.process + ": "
 	}
-	if pair.changeKind() == scene.Unchanged { // the value is only written in another way
-		return ""
+	path := s.pathTo(c.variable.name, c.smallestChange)
+	switch {
+	case c.isInSet() && c.changeKind() == scene.Added:
+		return process + summarizeValue(c.after, maxSummary) + " added to " + path
+	case c.isInSet():
+		return process + summarizeValue(c.before, maxSummary) + " removed from " + path
+	case c.after.Kind == value.None:
+		return process + path + " removed"
 	}
-	return process + s.describeFirstChange(c.name, pair)
+	_, text := c.summarizeBothSides(maxSummary)
+	return process + path + " → " + text
 }
 
 // describeChannelChange names a message that is added to a channel or removed from it, such as one that waits in its
@@ -110,109 +192,5 @@ func describeWithEnds(l channelMessage) string {
 	if l.to != "" {
 		words += " to " + l.to
 	}
-	return words
-}
-
-// describeFirstChange returns the first change inside a value in a few words, without the old value.
-func (s namelessStep) describeFirstChange(path string, m memberPair) string {
-	if m.after.Kind == value.None {
-		return path + " removed"
-	}
-	if m.changeKind() == scene.ChangedInside {
-		for _, inner := range pairMembers(m.before, m.after) {
-			if inner.changeKind() == scene.Unchanged {
-				continue
-			}
-			switch {
-			case m.after.Kind != value.Set:
-				return s.describeFirstChange(path+s.pathSelector(m.after, inner), inner)
-			case inner.changeKind() == scene.Added:
-				return summarizeValue(inner.after, maxSummary) + " added to " + path
-			default:
-				return summarizeValue(inner.before, maxSummary) + " removed from " + path
-			}
-		}
-	}
-	_, text := m.summarizeBothSides(maxSummary)
-	return path + " → " + text
-}
-
-// rankChange orders changes by how much they say about a step, the most telling first.
-func (s namelessStep) rankChange(c change) int {
-	isOwn := s.isPerProcess[c.name]
-	read := slices.Index(s.reads, s.wrappers.originalVariable(c.name))
-	switch {
-	case s.channels[c.name] != nil:
-		return 5
-	case read >= 0:
-		return read - len(s.reads)
-	case c.name == "pc" || isRoleVariable(c.name):
-		return 1
-	case isOwn && s.forms()[c.name].depth == 0:
-		return 2
-	case isOwn:
-		return 3
-	case c.after.Kind == value.Number: // often a clock, or a counter of steps
-		return 6
-	}
-	return 4
-}
-
-// isNameless reports whether the name of a step says nothing about it. If other steps have real names, "Step" is
-// taken as a real name too. "Next" never is, because TLC writes it for each disjunct that has no name.
-func isNameless(name string, othersHaveNames bool) bool {
-	if othersHaveNames && !strings.HasSuffix(strings.ToLower(name), "next") {
-		return false
-	}
-	return genericAction.MatchString(name)
-}
-
-// pageWords returns the words of the step that leads on from a state, and makes up a sentence if it has no name.
-// Brief stays as the file has it, because the SVG export shows it.
-func (r *traceMachine) pageWords(p *position, at engine.At, hasOwnNames bool) engine.Words {
-	source := cmp.Or(r.source, r.onPages)
-	words := r.wordsNamedBy(source)(p, at)
-	if !r.groups[words.Brief] && !isNameless(words.Brief, hasOwnNames) {
-		return words
-	}
-	from := int(p.At)
-	to, _, _ := r.trace.successor(from)
-	step := namelessStep{
-		processLayout: r.layout,
-		changes:       r.layout.trace.changesBetween(from, to),
-		hidden:        r.hidden,
-		reads:         r.reads,
-		source:        source,
-	}
-	step.actor, step.transits = r.interpretStep(from)
-	name := step.describe()
-	if name == "" {
-		return words
-	}
-	if strings.ContainsAny(words.Sentence, " (") { // its arguments or its number say something, too
-		words.Sentence = name + " · " + words.Sentence
-	} else {
-		words.Sentence = name
-	}
-	return words
-}
-
-// pageWords is like [traceMachine.pageWords], for an event of a graph whose edges have no names of their own, or
-// for one that is named after a group of actions.
-func (s *graphMachine) pageWords(p *position, h *graphEvent) engine.Words {
-	words := s.describeEvent(p, h)
-	from := int(p.At)
-	to, ok := s.successor(p, h)
-	isDescribed := isNameless(words.Brief, false) || modelGroup.MatchString(words.Brief)
-	if !ok || from < 0 || !isDescribed {
-		return words
-	}
-	step := namelessStep{processLayout: s.layout, changes: s.changesBetween(from, to), hidden: s.hidden, reads: s.reads, source: s.source}
-	step.actor, step.transits = s.layout.interpretStep(stateStep{h.action, step.changes, func() []Var { return s.varsWithoutWrappers(from) }})
-	name := step.describe()
-	if name != "" && modelGroup.MatchString(words.Brief) && words.Sentence != words.Brief { // keep its arguments
-		name += " · " + words.Sentence
-	}
-	words.Sentence = cmp.Or(name, words.Sentence)
 	return words
 }

@@ -18,9 +18,9 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	layoutFor := newProcessLayoutFinder(t)
 	guess := layoutFor(layoutChoice{})
 	definition := texts.definitionOfProperty(t)
-	reads := t.formulaVariables()
+	reads := newPropertyReads(t.formulaVariables(), t.formula)
 	if definition != nil {
-		reads = definition.Variables
+		reads = readsOfDefinition(definition)
 	}
 	sources := guess.findNameSources()
 	namingField := guess.findNamingField()

@@ -41,7 +41,7 @@ func TestUnequalMessagesReadDifferently(t *testing.T) {
 				}
 			}
 		}
-		captions = append(captions, drawn.Edits[len(drawn.Edits)-1].After)
+		captions = append(captions, drawn.Edits[0].After)
 		if !slices.EqualFunc(captions, []string{": red", ": blue", ": blue"}, strings.Contains) {
 			t.Errorf("%s: the two messages and the change read %q, want their choices", name, captions)
 		}

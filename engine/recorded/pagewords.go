@@ -1,0 +1,68 @@
+package recorded
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/engine"
+)
+
+// isNameless reports whether the name of a step says nothing about it. If other steps have real names, "Step" is
+// taken as a real name too. "Next" never is, because TLC writes it for each disjunct that has no name.
+func isNameless(name string, othersHaveNames bool) bool {
+	if othersHaveNames && !strings.HasSuffix(strings.ToLower(name), "next") {
+		return false
+	}
+	return genericAction.MatchString(name)
+}
+
+// pageWords returns the words of the step that leads on from a state, and makes up a sentence if it has no name.
+// Brief stays as the file has it, because the SVG export shows it.
+func (r *traceMachine) pageWords(p *position, at engine.At, hasOwnNames bool) engine.Words {
+	source := cmp.Or(r.source, r.onPages)
+	words := r.wordsNamedBy(source)(p, at)
+	if !r.groups[words.Brief] && !isNameless(words.Brief, hasOwnNames) {
+		return words
+	}
+	from := int(p.At)
+	to, _, _ := r.trace.successor(from)
+	step := namelessStep{
+		processLayout: r.layout,
+		changes:       r.layout.trace.changesBetween(from, to),
+		hidden:        r.hidden,
+		source:        source,
+	}
+	step.actor, step.transits = r.interpretStep(from)
+	step.ranking = r.layout.newRanking(r.reads, r.trace.failsAt(to), step.transits)
+	name := step.describe()
+	if name == "" {
+		return words
+	}
+	if strings.ContainsAny(words.Sentence, " (") { // its arguments or its number say something, too
+		words.Sentence = name + " · " + words.Sentence
+	} else {
+		words.Sentence = name
+	}
+	return words
+}
+
+// pageWords is like [traceMachine.pageWords], for an event of a graph whose edges have no names of their own, or
+// for one that is named after a group of actions.
+func (s *graphMachine) pageWords(p *position, h *graphEvent) engine.Words {
+	words := s.describeEvent(p, h)
+	from := int(p.At)
+	to, ok := s.successor(p, h)
+	isDescribed := isNameless(words.Brief, false) || modelGroup.MatchString(words.Brief)
+	if !ok || from < 0 || !isDescribed {
+		return words
+	}
+	step := namelessStep{processLayout: s.layout, changes: s.changesBetween(from, to), hidden: s.hidden, source: s.source}
+	step.actor, step.transits = s.interpretStep(h.action, from, step.changes)
+	step.ranking = s.layout.newRanking(s.reads, s.failsAt(to), step.transits)
+	name := step.describe()
+	if name != "" && modelGroup.MatchString(words.Brief) && words.Sentence != words.Brief { // keep its arguments
+		name += " · " + words.Sentence
+	}
+	words.Sentence = cmp.Or(name, words.Sentence)
+	return words
+}

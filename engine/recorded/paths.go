@@ -1,0 +1,83 @@
+package recorded
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"interleave/engine/value"
+)
+
+const (
+	maxKeyText     = maxEditText / 2 // of a key in a path, if it needs more than maxSummary to stand out
+	maxComparedKey = 50              // the number of other keys from which a shortened key is told apart
+)
+
+// pathTo returns the path of a change inside a variable, such as "log[s2].term".
+func (c *processLayout) pathTo(variable string, s smallestChange) string {
+	path := variable
+	for _, step := range s.way {
+		path += c.pathSelector(step.parent, step.member)
+	}
+	return path
+}
+
+// hasFields reports whether the keys of a value are the names of fields.
+func (c *processLayout) hasFields(v value.Value) bool {
+	return v.Kind == value.Record && !c.isKeyedByProcesses(v)
+}
+
+// pathSelector returns what a path appends for a member of a value: ".term", "[s2]", or nothing in
+// a set.
+func (c *processLayout) pathSelector(parent value.Value, m memberPair) string {
+	switch {
+	case m.key.Kind == value.None:
+		return ""
+	case c.hasFields(parent):
+		return "." + m.key.Text
+	}
+	return "[" + summarizeKey(m.key, parent.Keys) + "]"
+}
+
+// summarizeKey returns a key for a path. A name, such as that of a process, stays whole. A long key keeps the parts that
+// tell it from the other keys of its map: "…, dish: ⟨rice, eggs⟩".
+func summarizeKey(key value.Value, all []value.Value) string {
+	whole := summarizeMembers(key, maxComparedLetters)
+	limit := maxEditText
+	if key.HasMembers() {
+		limit = maxSummary
+	}
+	if utf8.RuneCountInString(whole) <= limit {
+		return whole
+	}
+	others := slices.DeleteFunc(slices.Clone(all[:min(len(all), maxComparedKey)]), key.Equal)
+	if len(others) == 0 {
+		return summarizeMembers(key, limit)
+	}
+	if text := describeTellingMembers(key, others); text != "" && utf8.RuneCountInString(text) <= maxKeyText {
+		return text
+	}
+	return shortenApart(append(others, key), maxKeyText)[len(others)]
+}
+
+// describeTellingMembers returns the members of a key, with "…" in place of those that all other keys have too. It
+// returns "" for a key without members.
+func describeTellingMembers(key value.Value, others []value.Value) string {
+	var parts []string
+	for i, member := range key.Items {
+		differs := func(other value.Value) bool {
+			return len(other.Items) != len(key.Items) || !other.Items[i].Equal(member)
+		}
+		text := "…"
+		if slices.ContainsFunc(others, differs) {
+			text = summarizeValue(member, maxComparedLetters)
+			if key.Kind == value.Record || key.Kind == value.Map {
+				text = summarizeValue(key.Keys[i], maxSummary) + ": " + text
+			}
+		}
+		if text != "…" || len(parts) == 0 || parts[len(parts)-1] != "…" {
+			parts = append(parts, text)
+		}
+	}
+	return strings.Join(parts, ", ")
+}

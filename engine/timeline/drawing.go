@@ -210,6 +210,8 @@ func (l *layout) caption() (kind, fact string) {
 		return "", ""
 	case l.history != nil:
 		return "the values differ", ""
+	case l.Tracks[0].Run.loop != span{}:
+		return loopCaption, ""
 	case isDefect:
 		return "defect", ": " + defect
 	}

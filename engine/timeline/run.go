@@ -12,6 +12,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/internal/carry"
+	"interleave/engine/internal/cutfile"
 	"interleave/engine/stage"
 )
 
@@ -35,6 +36,7 @@ type Run struct {
 	omitted []string // the titles of the components that the band must not name
 	window  string   // the fact that holds in the race window
 	windows map[string][]span
+	loop    span // see Loop
 }
 
 // A span is a range of steps, with both ends.
@@ -67,7 +69,9 @@ func OfForecast(f *analysis.Forecast) *Run {
 // OfTrace returns the timeline of a run of an opened file.
 func OfTrace(s *engine.Scenario, t engine.Trace) *Run {
 	r := &Run{scenario: s, trace: t, fileBand: stage.NewBand(s, t)}
+	r.loop = findLoop(s, t)
 	r.scanSteps()
+	r.markLoop()
 	return r
 }
 
@@ -101,7 +105,7 @@ func (r *Run) scanSteps() {
 	r.windows = map[string][]span{}
 	for n := 1; n <= t.Len(); n++ {
 		r.nodes[n] = cmp.Or(t.Steps[n].Effects.Actor, events[t.Steps[n].Event].Component)
-		if _, ok := r.newViolation(n); ok && (r.forecast == nil || r.forecast.At(n) == analysis.Harm) {
+		if _, ok := r.newViolation(n); ok && r.blames(n) {
 			r.Violations = append(r.Violations, n)
 		}
 	}
@@ -120,9 +124,20 @@ func (r *Run) scanSteps() {
 			}
 		}
 	})
+	if cutfile.MayLackViolation(r.scenario) {
+		declared[t.Len()] = engine.KeyEvent{Name: "The file is cut"}
+	}
 	r.HasRoutine = len(declared) > 0 && r.forecast != nil
 	r.nameEvents(declared)
 	r.chooseLanes()
+}
+
+// blames reports whether the violation that begins at a step is drawn as the failure of that step.
+func (r *Run) blames(step int) bool {
+	if r.forecast == nil {
+		return !cutfile.MayLackViolation(r.scenario)
+	}
+	return r.forecast.At(step) == analysis.Harm
 }
 
 // newViolation returns a promised property that step n violates and the step before did not.

@@ -3,9 +3,12 @@ package narrative
 import (
 	"strings"
 
+	"fmt"
+
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
+	"interleave/engine/internal/cutfile"
 	"interleave/engine/sentences"
 	"interleave/engine/timeline"
 )
@@ -84,9 +87,12 @@ func (n Narrative) describeViolations(outlook string) Banner {
 			b.Remark = sentences.FirstBroke(first)
 		}
 	case first > n.Step:
-		b.Remark = sentences.BreaksAt(first)
+		b.Remark = n.describeLaterViolation(first)
 		if !differ {
 			b.Tone = "" // a run that is going to fail does not look green
+		}
+		if begin, _ := n.Timeline.Loop(); 0 < begin && begin <= n.Step {
+			b.Headline = markedLine(fix.Warning, "This step is inside the loop.")
 		}
 	case first >= 0:
 		b.Tone = fix.Warning
@@ -97,6 +103,22 @@ func (n Narrative) describeViolations(outlook string) Banner {
 		b.Remark = "This run violates no property."
 	}
 	return b
+}
+
+// describeLaterViolation returns the remark before the step at which the run has its violation. In a loop and in a file
+// that is cut, that step is not to blame.
+func (n Narrative) describeLaterViolation(step int) string {
+	if cutfile.MayLackViolation(n.scenario()) {
+		return fmt.Sprintf("The whole run violates a property, but the file is cut after step %d.", step)
+	}
+	switch first, last := n.Timeline.Loop(); {
+	case first == 0:
+		return sentences.BreaksAt(step)
+	case first == last:
+		return fmt.Sprintf("Step %d repeats forever, which violates a property.", first)
+	default:
+		return fmt.Sprintf("Steps %d to %d repeat forever, which violates a property.", first, last)
+	}
 }
 
 // withoutLongFormula removes the checker's formula from the end of a reason, if the page already shows that formula

@@ -47,12 +47,21 @@ func (r *Run) FirstViolationStep() int {
 	return -1
 }
 
+// MayLackViolation reports whether r is a trace whose file is cut, so that the violating step may be missing. Its last
+// step has the violation in JSON, but a page must not blame it.
+func (r *Run) MayLackViolation() bool {
+	return r.addr.Scenario.Truncated && r.addr.Scenario.Origin == engine.OriginTrace
+}
+
 // BreaksRule reports whether step n breaks a promised rule that held before. The timeline asks
 // that of every step, so it allocates nothing.
-func BreaksRule(t engine.Trace, n int) bool {
-	verdicts := t.Steps[n].Verdicts
+func (r *Run) BreaksRule(n int) bool {
+	if r.MayLackViolation() {
+		return false
+	}
+	verdicts := r.trace.Steps[n].Verdicts
 	for i := range verdicts {
-		if verdicts[i].Defect() && (n == 0 || t.Steps[n-1].Verdicts[i].Outcome != engine.Broken) {
+		if verdicts[i].Defect() && (n == 0 || r.trace.Steps[n-1].Verdicts[i].Outcome != engine.Broken) {
 			return true
 		}
 	}

@@ -7,27 +7,48 @@ import (
 
 	"net/url"
 
+	"bytes"
+
+	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/recorded"
 	"interleave/web/internal/views/stepview/commands"
 	"interleave/web/internal/views/stepview/openedfile"
 )
 
+// readFile returns a file of the test data of package recorded.
+func readFile(t *testing.T, name string) recorded.File {
+	t.Helper()
+	content, err := os.ReadFile("../../../../engine/recorded/testdata/" + name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return recorded.File{Name: name, Content: content}
+}
+
+func openFiles(t *testing.T, files ...recorded.File) *engine.Scenario {
+	t.Helper()
+	s, err := recorded.Open(files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// renderStep returns the markup of a step of an opened file.
+func renderStep(t *testing.T, s *engine.Scenario, step int) string {
+	reader := newPageReader(t, s)
+	return reader.render(View(reader.pageAt(address.Of(s, s.Default(), s.Run).At(step))))
+}
+
 // filePage returns the page of the last step of some files of package recorded.
 func filePage(t *testing.T, settings, filter string, names ...string) *Page {
 	t.Helper()
 	var files []recorded.File
 	for _, name := range names {
-		content, err := os.ReadFile("../../../../engine/recorded/testdata/" + name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		files = append(files, recorded.File{Name: name, Content: content})
+		files = append(files, readFile(t, name))
 	}
-	s, err := recorded.Open(files)
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := openFiles(t, files...)
 	setup, err := s.Setup(settings)
 	if err != nil {
 		t.Fatal(err)
@@ -87,6 +108,46 @@ func TestApplyOnlyReplaysFilesAndChallenges(t *testing.T) {
 		}
 		if got.String() != want.String() {
 			t.Errorf("from %s, Apply leads to %s, want %s", from, got, want)
+		}
+	}
+}
+
+// Steps 4 to 6 of this trace repeat forever.
+func TestLoopIsMarkedAtEachOfItsSteps(t *testing.T) {
+	s := openFiles(t, readFile(t, "misread/kitchen-starves.out"))
+	for step := range len(s.Run) + 1 {
+		markup := renderStep(t, s, step)
+		if got := strings.Count(markup, "<small>repeats</small>"); got != 3 {
+			t.Errorf("at step %d, Steps marks %d steps as repeating, want 3", step, got)
+		}
+		if !strings.Contains(markup, "repeats forever: steps 4 to 6") {
+			t.Errorf("at step %d, the timeline does not mark steps 4 to 6", step)
+		}
+		if got, want := strings.Contains(markup, "inside the loop"), step == 4 || step == 5; got != want {
+			t.Errorf("step %d says that it is inside the loop: %t, want %t", step, got, want)
+		}
+	}
+}
+
+func TestCutFileBlamesNoStep(t *testing.T) {
+	whole := readFile(t, "misread/action-property.out")
+	cut := whole
+	cut.Content, _, _ = bytes.Cut(whole.Content, []byte("State 3"))
+	blames := []string{"violated by this step", "first violated at step", "violates a property at step", "changes violates", "brk", "at-violation"}
+	for _, c := range []struct {
+		name string
+		file recorded.File
+		want bool
+	}{
+		{name: "the whole file", file: whole, want: true},
+		{name: "the cut file", file: cut},
+	} {
+		s := openFiles(t, c.file)
+		markup := renderStep(t, s, 0) + renderStep(t, s, len(s.Run))
+		for _, blame := range blames {
+			if got := strings.Contains(markup, blame); got != c.want {
+				t.Errorf("%s has %q: %t, want %t", c.name, blame, got, c.want)
+			}
 		}
 	}
 }

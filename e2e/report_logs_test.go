@@ -3,13 +3,10 @@
 package e2e_test
 
 import (
-	"context"
 	"os"
 	"path/filepath"
 	"testing"
 
-	"github.com/chromedp/cdproto/input"
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
 
@@ -78,13 +75,7 @@ func TestDroppedFolder(t *testing.T) {
 	}
 	tb := newTab(t, scriptOn)
 	tb.open(common(t) + "/s/hdds-17458/match")
-	data := &input.DragData{Items: []*input.DragDataItem{}, Files: []string{dir}, DragOperationsMask: 1}
-	for _, kind := range []input.DispatchDragEventType{"dragEnter", "dragOver", "drop"} {
-		tb.step("drop the folder", func(ctx context.Context) error {
-			_, err := chromedp.Call(ctx, input.DispatchDragEvent, input.DispatchDragEventParams{Type: kind, X: 300, Y: 150, Data: data})
-			return err
-		})
-	}
+	dragFile(tb, dir, "dragEnter", "dragOver", "drop")
 	tb.awaits("two files in the field", func() bool { return eval[int](tb, `document.querySelector("[name=file]").files.length`) == 2 })
 	tb.click(".import form .primary")
 	says(t, tb, ".matched", "om1: 3 known lines", "from alder/ozone-om.log", "from beech/ozone-om.log")

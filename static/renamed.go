@@ -18,4 +18,5 @@ var successors = map[string]string{
 	"walk.css": "teaching.css",
 
 	"play.js": "chapter.js", "relay.js": "connection.js", "stage.js": "motion.js", "trips.js": "motion.js",
+	"folders.js": "drop.js",
 }

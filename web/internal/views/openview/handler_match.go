@@ -62,7 +62,7 @@ func (h *MatchHandler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 		MaxSize:  fmt.Sprintf("%d MiB", maxLogBytes>>20),
 	}
 	v.Script = h.Path(h.Assets().Path("matched.js"))
-	v.DropScript = h.Path(h.Assets().Path("folders.js"))
+	v.DropScript = h.Path(h.Assets().Path("drop.js"))
 	status := http.StatusOK
 	if r.Method == http.MethodPost {
 		status = h.fillResult(w, r, &v)

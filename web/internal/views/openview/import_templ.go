@@ -173,9 +173,9 @@ func (h *Handler) importPage(f page.Frame, form importForm) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var8 string
-			templ_7745c5c3_Var8, templ_7745c5c3_Err = templ.JoinStringErrs(fmt.Sprintf("Choose or drop files, of at most %d MiB each", maxFileBytes(form.acceptsFiles)>>20))
+			templ_7745c5c3_Var8, templ_7745c5c3_Err = templ.JoinStringErrs(fmt.Sprintf("Choose files of at most %d MiB each, or drop them anywhere on this page", maxFileBytes(form.acceptsFiles)>>20))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/openview/import.templ`, Line: 45, Col: 109}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/openview/import.templ`, Line: 45, Col: 136}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var8))
 			if templ_7745c5c3_Err != nil {
@@ -250,7 +250,20 @@ func (h *Handler) importPage(f page.Frame, form importForm) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 23, "</select></label></details> <button class=\"btn large primary\">Open</button></form>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 23, "</select></label></details> <button class=\"btn large primary\">Open</button></form><script type=\"module\" src=\"")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			var templ_7745c5c3_Var12 string
+			templ_7745c5c3_Var12, templ_7745c5c3_Err = templruntime.NewAttributeExpression(h.Path(h.Assets().Path("drop.js"))).ResolveURL(ctx)
+			if templ_7745c5c3_Err != nil {
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/openview/import.templ`, Line: 66, Col: 65}
+			}
+			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var12)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 24, "\"></script>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -260,7 +273,7 @@ func (h *Handler) importPage(f page.Frame, form importForm) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 24, "</main>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 25, "</main>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -294,20 +307,20 @@ func traceInstructions() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 25, "<details class=\"how\"><summary>How do I get a file?</summary><dl><dt>TLC</dt><dd>Save what it prints: <code translate=\"no\">java -cp tla2tools.jar tlc2.TLC MC.tla &gt; MC.out</code></dd><dt>TLC, all interleavings</dt><dd>Let it write the state graph: <code translate=\"no\">java -cp tla2tools.jar tlc2.TLC -continue -dump dot,actionlabels MC.dot MC.tla &gt; MC.out</code>. Open both files.</dd><dt>Apalache</dt><dd><code translate=\"no\">apalache-mc check --inv=Agreement MC.tla</code> writes <code translate=\"no\">violation1.itf.json</code>.</dd><dt>Quint</dt><dd><code translate=\"no\">quint run --mbt --invariant=agreement --out-itf=t.itf.json spec.qnt</code></dd><dt>Your own program</dt><dd>Write one JSON object a line, such as <code translate=\"no\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 26, "<details class=\"how\"><summary>How do I get a file?</summary><dl><dt>TLC</dt><dd>Save what it prints: <code translate=\"no\">java -cp tla2tools.jar tlc2.TLC MC.tla &gt; MC.out</code></dd><dt>TLC, all interleavings</dt><dd>Let it write the state graph: <code translate=\"no\">java -cp tla2tools.jar tlc2.TLC -continue -dump dot,actionlabels MC.dot MC.tla &gt; MC.out</code>. Open both files.</dd><dt>Apalache</dt><dd><code translate=\"no\">apalache-mc check --inv=Agreement MC.tla</code> writes <code translate=\"no\">violation1.itf.json</code>.</dd><dt>Quint</dt><dd><code translate=\"no\">quint run --mbt --invariant=agreement --out-itf=t.itf.json spec.qnt</code></dd><dt>Your own program</dt><dd>Write one JSON object a line, such as <code translate=\"no\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		var templ_7745c5c3_Var13 string
-		templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(`{"process": "n1", "event": "vote", "term": 3}`)
+		var templ_7745c5c3_Var14 string
+		templ_7745c5c3_Var14, templ_7745c5c3_Err = templ.JoinStringErrs(`{"process": "n1", "event": "vote", "term": 3}`)
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/openview/import.templ`, Line: 88, Col: 115}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/views/openview/import.templ`, Line: 89, Col: 115}
 		}
-		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var13))
+		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var14))
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 26, "</code></dd></dl><p>Add the specification to see the text of each action. On your own machine, <code translate=\"no\">viz open MC.out</code> does all of this.</p></details>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 27, "</code></dd></dl><p>Add the specification to see the text of each action. On your own machine, <code translate=\"no\">viz open MC.out</code> does all of this.</p></details>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

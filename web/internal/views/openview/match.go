@@ -22,7 +22,7 @@ type matchView struct {
 	MaxSize     string       // size of all logs together
 	Problem     string       // what is wrong with what was given
 	NeedsOwners bool         // the problem is that the files do not say who wrote them
-	DropScript  string       // address of the script for dropped folders
+	DropScript  string       // address of the script for dropped files
 	Result      *matchResult // nil: nothing was searched
 }
 

@@ -178,14 +178,17 @@ func Content(name string) string {
 var cssImport = regexp.MustCompile(`@import "\./([^"]+)";`)
 
 // inlineImports replaces each @import of a style sheet with that file. So a page needs one request, and a saved page has
-// all rules.
+// all rules. A sheet may also import another that lies beside it, and so has imports of its own.
 func inlineImports(place fs.FS, sheet string) (string, error) {
+	const levels = 2
 	var err error
-	sheet = cssImport.ReplaceAllStringFunc(sheet, func(rule string) string {
-		imported, readErr := fs.ReadFile(place, cssImport.FindStringSubmatch(rule)[1])
-		err = errors.Join(err, readErr)
-		return string(imported)
-	})
+	for range levels {
+		sheet = cssImport.ReplaceAllStringFunc(sheet, func(rule string) string {
+			imported, readErr := fs.ReadFile(place, cssImport.FindStringSubmatch(rule)[1])
+			err = errors.Join(err, readErr)
+			return string(imported)
+		})
+	}
 	return sheet, err
 }
 

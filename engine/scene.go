@@ -27,6 +27,9 @@ func (t Trace) drawScene(n int, asked func(rule string)) (scene.Scene, bool) {
 		return scene.Scene{}, false
 	}
 	context := scene.Context{Tallies: t.Steps[n].Tallies, Step: n, Asked: asked, StateAt: func(step int) any { return t.Steps[step].State }}
+	if n > 0 && t.Steps[n].Happened() {
+		context.Event = string(t.Event(n).Event)
+	}
 	for _, v := range t.Steps[n].Verdicts {
 		if v.Defect() {
 			context.Broken = append(context.Broken, v.Property)

@@ -113,6 +113,9 @@ func (used usedNames) collectFromRun(run engine.Trace) {
 			continue
 		}
 		c := scene.Context{Tallies: step.Tallies, Step: n, StateAt: func(k int) any { return run.Steps[k].State }}
+		if n > 0 && step.Happened() {
+			c.Event = string(run.Event(n).Event)
+		}
 		c.Asked = func(rule string) { used.rules[rule] = "the Scene" }
 		for _, v := range step.Verdicts {
 			if v.Defect() {

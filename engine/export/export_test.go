@@ -357,6 +357,9 @@ func testOfflineIsSmall(t *testing.T, cases []*engine.Scenario) {
 			t.Errorf("%s: the page of two runs of 200 steps has %d bytes, want at most 750,000", s.ID, len(page))
 		}
 		t.Logf("%s: %d bytes", s.ID, len(page))
+		if !strings.Contains(page, "img-src data:") {
+			t.Errorf("%s: the page's policy lacks img-src data:, which the signs of faults need", s.ID)
+		}
 		for _, elsewhere := range []string{"<link", "<img", "src=", "url(", "@import", "fetch("} {
 			if strings.Contains(strings.ReplaceAll(page, `url("data:`, ""), elsewhere) {
 				t.Errorf("%s: the page contains %q, want nothing that loads another file", s.ID, elsewhere)

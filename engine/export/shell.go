@@ -49,7 +49,7 @@ func newShell(s *engine.Scenario, title, script string) shell {
 // policy returns the page's Content-Security-Policy. It allows the page's own style and script, and loads nothing
 // from outside.
 func (s shell) policy() string {
-	return fmt.Sprintf("default-src 'none'; font-src data:; style-src '%s'; script-src '%s'", contentHash(s.style), contentHash(s.script))
+	return fmt.Sprintf("default-src 'none'; font-src data:; img-src data:; style-src '%s'; script-src '%s'", contentHash(s.style), contentHash(s.script))
 }
 
 // dataElement returns the data of the script, with its tags.

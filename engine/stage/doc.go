@@ -16,6 +16,7 @@
 //   - A head is the text above one slot of a column, such as "3 DeleteBucket". Above the heads stands the
 //     column's sign, such as "= same", which docs/reference.md explains. [Signs] is something else: a set of legend entries.
 //   - A badge is the strong highlight on the one value that shows the failure, its cause or the effect of the patch.
+//   - A fault of a node is a class of its box and its rows; see faults.go.
 //
 // In Compare, an item that differs in the other run has the class "apart". apart.go says what counts as a difference.
 //

@@ -127,7 +127,7 @@ func (c *column) allCells() (keys []string) {
 // if the step has also changed something in sight.
 func (r *renderer) foldedChanges(t *table) (titles, changes []string) {
 	for _, n := range r.Scene.Nodes {
-		if was := r.before.Node(n.Key); was.Role != n.Role || was.Condition != n.Condition {
+		if was := r.before.Node(n.Key); was.Role != n.Role || was.Condition != n.Condition || was.Paused != n.Paused {
 			return nil, nil
 		}
 		for _, p := range n.Places {

@@ -73,7 +73,7 @@ func (s *Stage) UsedLegend(o Options) templ.Component { return s.UsedSigns(o).Le
 // the stage shows when it is rendered with o.
 func (s *Stage) UsedSigns(o Options) (signs Signs) {
 	r := newRenderer(s, o)
-	signs = signCompared.onlyIf(s.replicas != nil) | SignApart.onlyIf(r.marksDifference())
+	signs = signCompared.onlyIf(s.replicas != nil) | SignApart.onlyIf(r.marksDifference()) | s.faultSigns()
 	for _, n := range s.Scene.Nodes {
 		for _, p := range r.shownPlaces(n) {
 			if r.isBlankedByOptions(n, p.Place) {

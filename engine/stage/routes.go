@@ -67,7 +67,9 @@ func (s *Stage) addSceneArrows() {
 		if s.arrowStartsAtItem(a) {
 			continue
 		}
-		if i := slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To }); i >= 0 {
+		if a.Lost {
+			s.addLostArrow(a)
+		} else if i := s.routeIndex(a); i >= 0 {
 			s.routes[i].fails = s.routes[i].fails || a.Fails
 		} else {
 			delivery := pending
@@ -77,6 +79,28 @@ func (s *Stage) addSceneArrows() {
 			s.routes = append(s.routes, route{from: a.From, to: a.To, texts: []string{a.Text}, delivery: delivery, fails: a.Fails})
 		}
 	}
+}
+
+// addLostArrow adds a lost arrow to s.routes. Like a message, it is drawn only if the stage shows the step's event.
+// If messages take the same way, their arrow gets its words and its cross, or else they would hide the fault.
+func (s *Stage) addLostArrow(a scene.Arrow) {
+	if s.actor == "" {
+		return
+	}
+	i := s.routeIndex(a)
+	if i < 0 {
+		i = len(s.routes)
+		s.routes = append(s.routes, route{from: a.From, to: a.To})
+	}
+	lost := &s.routes[i]
+	lost.texts = append(lost.texts, a.Text)
+	lost.delivery = vanished
+	lost.fails = lost.fails || a.Fails
+}
+
+// routeIndex returns the position in s.routes of the route that has the ends of a, or -1.
+func (s *Stage) routeIndex(a scene.Arrow) int {
+	return slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To })
 }
 
 // isHarmfulRoute reports whether the arrow r is drawn as a failure. That is so if it is marked as failing, or if its

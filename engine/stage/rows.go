@@ -354,5 +354,5 @@ func (c shownColumn) signForms() []sign {
 
 // rowClass returns the CSS classes that a replica has along its whole row.
 func (r *renderer) rowClass(n scene.Node) string {
-	return joinClasses("row", textIf(n.Size == scene.Narrow, "low"), textIf(n.Key == r.actor, "acts"), conditionClass(n))
+	return joinClasses("row", textIf(n.Size == scene.Narrow, "low"), textIf(n.Key == r.actor, "acts"), faultClass(n))
 }

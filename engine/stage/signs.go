@@ -31,6 +31,8 @@ const (
 	signCompared // the signs in the captions of a table
 	signDamaged  // the sign of a column in which a fault has damaged a replica
 	signCure
+	signNodeFault // a node that is down, cut off or paused
+	signLostMessage
 )
 
 // onlyIf returns s if the condition holds, and otherwise the empty set.
@@ -43,7 +45,7 @@ func (s Signs) onlyIf(condition bool) Signs {
 
 // allSigns holds the signs of the general legend: all looks, and the highlights of a single run.
 const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvolved |
-	signCure | signPatch | signAgrees | signUncommitted | signCompared | signDamaged
+	signCure | signPatch | signAgrees | signUncommitted | signCompared | signDamaged | signNodeFault | signLostMessage
 
 // itemLegendSign returns the legend entry for item.Look, such as "on disk". It returns the empty set
 // for a plain or absent item if p shows a single value, since that is drawn as bare text.

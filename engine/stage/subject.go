@@ -28,7 +28,7 @@ func (s *Stage) findSubject(key engine.KeyEvent) spot {
 	}
 	node := s.Scene.Node(cmp.Or(key.Node, s.actor))
 	whole := spot{placeKey: placeKey{node: node.Key}}
-	if was := s.before.Node(node.Key); was.Condition != node.Condition || was.Leads != node.Leads {
+	if was := s.before.Node(node.Key); was.Condition != node.Condition || was.Leads != node.Leads || was.Paused != node.Paused {
 		return whole
 	}
 	if at, ok := findSpot(append([]scene.Node{node}, s.Scene.Nodes...), s.isNewAt); ok {

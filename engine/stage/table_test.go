@@ -72,7 +72,7 @@ func eachRandomRun(t *testing.T, runs int, check func(t *testing.T, account *ana
 // classes that only colour them.
 var (
 	frameElement = regexp.MustCompile(`<div class="((?:replicas|rows|column|row|spare|node|place|tier)\b[^"]*)"( data-\w+="[^"]*")?`)
-	movingClass  = regexp.MustCompile(` (same|again|differs|lags|is-damaged|subject|trip-from|trip-to|decides|begins|harmless|diverged|down|cut-off|acting|acts|agrees|is-forced)\b`)
+	movingClass  = regexp.MustCompile(` (same|again|differs|lags|is-damaged|subject|trip-from|trip-to|decides|begins|harmless|diverged|down|halted|cut-off|paused|acting|acts|agrees|is-forced)\b`)
 )
 
 func shapeOf(markup string) string {

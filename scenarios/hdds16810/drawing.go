@@ -24,11 +24,23 @@ func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	for i := range int8(m.nodeCount) {
 		nodes = append(nodes, m.datanodeNode(s, i, b.replicas[i]))
 	}
-	drawing := scene.Scene{Nodes: nodes, Arrows: b.arrows, Outlook: m.outlookSentence(s)}
+	drawing := scene.Scene{Nodes: nodes, Arrows: append(b.arrows, lostCalls(c)...), Outlook: m.outlookSentence(s)}
 	if c.Step == 0 && m.isSuiteLayout {
 		drawing.Outlook = otherContainer
 	}
 	return drawing
+}
+
+// lostCalls returns an arrow for the call that the step has lost, if there is one. The state only counts such calls,
+// so their ends come from the event, such as "fail-rpc:d2:d1:b0".
+func lostCalls(c scene.Context) []scene.Arrow {
+	args, isLost := strings.CutPrefix(c.Event, "fail-rpc:")
+	if !isLost {
+		return nil
+	}
+	caller, args, _ := strings.Cut(args, ":")
+	peer, _, _ := strings.Cut(args, ":")
+	return []scene.Arrow{{From: caller, To: peer, Text: "call lost", Lost: true}}
 }
 
 // otherContainer warns a reader who has learned from the ticket's run that BCSID 4 covers four chunks.

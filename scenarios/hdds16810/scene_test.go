@@ -165,6 +165,24 @@ func TestSceneDrawsSourceOfFalseClaim(t *testing.T) {
 	}
 }
 
+// A lost call is an arrow of its own step. It is no message, since programs read those.
+func TestSceneDrawsLostCall(t *testing.T) {
+	run := replay(t, "b")
+	for step, want := range map[int][]scene.Arrow{
+		2:  nil,
+		3:  {{From: "d2", To: "d1", Text: "call lost", Lost: true}},
+		4:  nil,
+		12: {{From: "d3", To: "d1", Text: "call lost", Lost: true}},
+	} {
+		if drawing, _ := run.Scene(step); !slices.Equal(drawing.Arrows, want) {
+			t.Errorf("step %d has the arrows %v, want %v", step, drawing.Arrows, want)
+		}
+	}
+	if messages := run.Passages(3); len(messages) > 0 {
+		t.Errorf("the lost call has the messages %v, want none", messages)
+	}
+}
+
 // TestSceneTellsDoneFromNotStarted takes the two orders of the walkthrough, which end with the same values.
 func TestSceneTellsDoneFromNotStarted(t *testing.T) {
 	const d2Repairs = "st2-1-3.f2-1.fr2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0"

@@ -74,3 +74,21 @@ func sampleScene(isAfter bool) scene.Scene {
 	second := replica("b", "n2", "FOLLOWER", log, queue, cached, answer)
 	return scene.Scene{Nodes: []scene.Node{first, second}}
 }
+
+// faultsStage draws three replicas with one fault each, and a message that the partition has lost.
+func faultsStage() *stage.Stage {
+	log := []scene.Place{{
+		Title:   "Log",
+		Compare: scene.CompareNever,
+		Items:   []scene.Item{{Text: "1", Look: scene.Flushed}, {Text: "2", Look: scene.Flushed}},
+	}}
+	drawing := scene.Scene{
+		Nodes: []scene.Node{
+			{Key: "a", Title: "n1", Paused: "flush", Places: log},
+			{Key: "b", Title: "n2", Condition: scene.Partitioned, Places: log},
+			{Key: "c", Title: "n3", Condition: scene.Crashed, Places: log},
+		},
+		Arrows: []scene.Arrow{{From: "a", To: "b", Text: "heartbeat lost", Lost: true}},
+	}
+	return stage.Sample(drawing, drawing, "a")
+}

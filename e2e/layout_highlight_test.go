@@ -55,7 +55,7 @@ func TestHighlightStandsOut(t *testing.T) {
 		plain := tb.pixels()
 		for _, p := range places {
 			for _, corner := range []image.Point{{p[0], p[1]}, {p[2], p[1]}, {p[0], p[3]}, {p[2], p[3]}} {
-				const reach, leastPixels = 14, 24 // two arms, each 2 pixels thick
+				const reach, leastPixels = 14, 24 // two arms of the edge
 				around := image.Rectangle{corner, corner}.Inset(-reach)
 				if n := countContrasting(marked, plain, around); n < leastPixels {
 					t.Errorf("%.40s at %d px: %d pixels set the corner %v apart, want at least %d",

@@ -46,7 +46,8 @@
 //   - {{omits Revision}}, in the first chapter, lists the places and components that the main part leaves out.
 //   - {{draws WAL, Revision, m2}} lists all places that this chapter and the following ones draw, in order. If it has keys
 //     of components, it also lists all of those. It may name places that only the patched version has.
-//     Keep the order that Run has, so that no two places swap between chapters.
+//     Keep the order that Run has, so that no two places swap between chapters. A narrow card of which only single
+//     values remain is drawn as a strip above the others.
 //   - {{lesson 2}}, in the first chapter, is the position in the course. Lessons without one come last.
 //     {{lesson 2 | linearizability}} also names the topic for the list of walkthroughs.
 //   - {{elsewhere Question | Answer}}, in the summary, asks about another system. The answer is folded.

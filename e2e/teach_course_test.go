@@ -338,9 +338,10 @@ func TestLessonOnAPhone(t *testing.T) {
 		}
 		wasAsked = tb.exists("#ask, #orders")
 		if tb.exists(".trial[aria-current]") {
-			wantInSight(t, tb, ".happened", ".says", "#turn-next")
-		} else if tb.exists("#experiment") { // its grid comes first
-			wantInSight(t, tb, ".trial")
+			wantInSight(t, tb, ".happened", ".stage .place", "#turn-next")
+			wantTextOrPointer(t, tb, ".says", "Why")
+		} else if tb.exists("#experiment") { // its diagram comes first
+			wantTextOrPointer(t, tb, "#marking", "Predict")
 		} else if tb.exists(".mid .front") {
 			want(t, "whether rows change places in "+tb.location(), eval[bool](tb, swapsRows), false)
 			want(t, "whether an outline or its pointer shows in "+tb.location(), eval[bool](tb, showsOutline), true)

@@ -97,7 +97,7 @@ func stripSheet(sheet string) string {
 		case ';':
 			out.WriteString(withoutSpaceAfterProperty(line))
 		case '{':
-			out.WriteString(strings.TrimSuffix(line[:len(line)-1], " ") + "{")
+			out.WriteString(squeezeSelector(line))
 		case '}', ',':
 			out.WriteString(line)
 		default: // a selector or a value goes on in the next line
@@ -105,6 +105,16 @@ func stripSheet(sheet string) string {
 		}
 	}
 	return strings.ReplaceAll(out.String(), ";}", "}")
+}
+
+var selectorSpaces = strings.NewReplacer(", ", ",", " > ", ">")
+
+// squeezeSelector turns ":is(a, b) > c {" into ":is(a,b)>c{". A line with a string loses only its last space.
+func squeezeSelector(line string) string {
+	if !strings.ContainsAny(line, `"'`) {
+		line = selectorSpaces.Replace(line)
+	}
+	return strings.TrimSuffix(line[:len(line)-1], " ") + "{"
 }
 
 func withoutBlockComments(sheet string) string {

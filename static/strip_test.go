@@ -4,7 +4,7 @@ import "testing"
 
 func TestStripSheet(t *testing.T) {
 	for _, c := range []struct{ name, sheet, want string }{
-		{"a rule", ".a,\n.b > i {\n  color: red;\n  margin: 0 auto;\n}\n", ".a,.b > i{color:red;margin:0 auto}"},
+		{"a rule", ".a,\n.b > i {\n  color: red;\n  margin: 0 auto;\n}\n", ".a,.b>i{color:red;margin:0 auto}"},
 		{"comments", "/* one\n   two */\n.a {\n  top: 0; /* three */\n}\n", ".a{top:0}"},
 		{"a selector in two lines", ".a\n  :hover {\n  top: 0;\n}\n", ".a :hover{top:0}"},
 		{"a value in two lines", ".a {\n  content:\n    \"b: c\";\n}\n", `.a{content: "b: c"}`},

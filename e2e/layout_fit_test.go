@@ -201,7 +201,7 @@ func TestNoticeMovesNothing(t *testing.T) {
 	base := common(t)
 	tb := newTab(t, scriptOff)
 	const top = `Math.round(document.querySelector(".stage").getBoundingClientRect().top)`
-	const isInSight = `(r => r.height > 0 && r.top >= 0 && r.bottom <= board.getBoundingClientRect().bottom + 1)(document.querySelector(".notices").getBoundingClientRect())`
+	const isInSight = `(r => r.height > 0 && r.top >= 0 && r.bottom <= innerHeight)(document.querySelector(".notices").getBoundingClientRect())`
 	tb.size(1280, 720)
 	tb.open(base + "/s/hdds-17458?e=a2.a1")
 	without := eval[int](tb, top)

@@ -44,7 +44,7 @@ func readBundledScripts(t *testing.T, clone string) (scripts []bundledScript) {
 		if strings.HasPrefix(file, "static/") {
 			s.Stripped = string(served[assets.Path(path.Base(file))])
 		}
-		if strings.HasPrefix(s.Stripped, "const $modules") {
+		if strings.HasPrefix(s.Stripped, "const $") {
 			s.Bundle = s.Stripped
 			s.Stripped = ""
 		} else {

@@ -18,7 +18,8 @@ var (
 )
 
 // Bundle joins a script and all that it imports into one script. read returns an imported module by its file name.
-// Each module keeps its own scope, and runs once, after those that it imports.
+// Each module keeps its own scope, and runs once, after those that it imports. The exports of page.js become the
+// constant $page, so a module's name must be an identifier.
 //
 // It knows only these forms, each at the beginning of a line: import "x.js", import { a, b as c } from "x.js", and
 // export before a function, a class or one constant. It also knows the export{a as b}; of a minified library.
@@ -38,7 +39,7 @@ func Bundle(script string, read func(name string) string) string {
 			if m[1] == "" {
 				return "\n"
 			}
-			return fmt.Sprintf("\nconst %s = $modules[%q];", strings.ReplaceAll(m[1], " as ", ": "), imported)
+			return fmt.Sprintf("\nconst %s = $%s;", strings.ReplaceAll(m[1], " as ", ": "), imported)
 		})
 		var exported []string
 		for _, m := range exportStatement.FindAllStringSubmatch(source, -1) {
@@ -48,10 +49,10 @@ func Bundle(script string, read func(name string) string) string {
 			exported = append(exported, m[2]+":"+m[1])
 		}
 		body := exportAlias.ReplaceAllString(exportStatement.ReplaceAllString(source, "\n$1"), "")
-		fmt.Fprintf(&out, "$modules[%q] = (() => {%sreturn {%s};\n})();\n", name, squeezeScript(body), strings.Join(exported, ","))
+		fmt.Fprintf(&out, "const $%s=(()=>{%sreturn{%s}})();\n", name, squeezeScript(body), strings.Join(exported, ","))
 	}
 	add("", script)
-	return "const $modules = {};\n" + out.String()
+	return out.String()
 }
 
 // moduleName returns "page" for a path such as "../static/js/base/page.js" or "./page.3fa9c2d1.js".

@@ -12,18 +12,13 @@ func TestBundle(t *testing.T) {
 		"b.js": "/**\n * A number.\n */\nconst own = 2;\nexport const n = own;\n",
 	}
 	const script = "import { f } from \"../../static/a.js\";\nimport \"./b.js\";\nf();\n"
-	const want = `const $modules = {};
-$modules["b"] = (() => {
-const own=2;const n=own;return {n};
-})();
-$modules["a"] = (() => {
-const{n:m}=$modules["b"];const own=1;function f(){return m;}
-return {f};
-})();
-$modules[""] = (() => {
-const{f}=$modules["a"];
-f();return {};
-})();
+	const want = `const $b=(()=>{
+const own=2;const n=own;return{n}})();
+const $a=(()=>{
+const{n:m}=$b;const own=1;function f(){return m;}return{f}})();
+const $=(()=>{
+const{f}=$a;
+f();return{}})();
 `
 	if got := Bundle(script, func(name string) string { return modules[name] }); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)

@@ -1,22 +1,28 @@
 package static
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
-// punctuation lists the characters of a script that need no space beside them. It lacks + and -, because "a - -b"
-// differs from "a--b".
-const punctuation = "=,;:?<>|&(){}[]"
+// punctuation lists the characters of a script that need no space beside them. It lacks + and -, which need one
+// between them: "a - -b" differs from "a--b".
+const punctuation = "=,;:?<>|&(){}[]*"
 
 // squeezeScript removes the spaces and line breaks that only lay a stripped script out. That saves 4% of its
 // compressed size. TestScripts in e2e checks that each script keeps its syntax tree.
 func squeezeScript(script string) string {
 	var out strings.Builder
-	for line := range strings.Lines(script) {
+	lines := slices.Collect(strings.Lines(script))
+	for i, line := range lines {
 		code, rest := squeezeCode(line)
-		if rest == "" && endsInOpening(code) {
-			code = strings.TrimSuffix(code, "\n")
+		squeezed := code + rest
+		mayEndInComment := strings.Contains(rest, "//")
+		goesOn := i+1 < len(lines) && strings.IndexByte(".?:)}]", lines[i+1][0]) >= 0
+		if (goesOn || needsNoBreak(squeezed)) && !mayEndInComment {
+			squeezed = strings.TrimSuffix(squeezed, "\n")
 		}
-		out.WriteString(code)
-		out.WriteString(rest)
+		out.WriteString(squeezed)
 	}
 	return out.String()
 }
@@ -39,6 +45,8 @@ func squeezeCode(line string) (code, rest string) {
 			return string(out), line[i:]
 		case c == ' ' && (isPunctuation(line, i-1) || isPunctuation(line, i+1)):
 			continue
+		case c == ' ' && isSign(line, i-1) != isSign(line, i+1):
+			continue
 		}
 		out = append(out, line[i])
 	}
@@ -49,8 +57,13 @@ func isPunctuation(line string, i int) bool {
 	return 0 <= i && i < len(line) && strings.IndexByte(punctuation, line[i]) >= 0
 }
 
-// endsInOpening reports whether a line ends in a character after which a line break never ends a statement.
-func endsInOpening(line string) bool {
+func isSign(line string, i int) bool {
+	return 0 <= i && i < len(line) && (line[i] == '+' || line[i] == '-')
+}
+
+// needsNoBreak reports whether a line ends in a character after which a line break ends no statement. That holds for a
+// closing brace too, since the scripts have all their semicolons.
+func needsNoBreak(line string) bool {
 	code, hasBreak := strings.CutSuffix(line, "\n")
-	return hasBreak && code != "" && strings.IndexByte(",;({[", code[len(code)-1]) >= 0
+	return hasBreak && code != "" && strings.IndexByte(",;({[}=>&|?:", code[len(code)-1]) >= 0
 }

@@ -95,7 +95,7 @@ func stripSheet(sheet string) string {
 		}
 		switch line[len(line)-1] {
 		case ';':
-			out.WriteString(withoutSpaceAfterProperty(line))
+			out.WriteString(withoutSpaceAfterCommas(withoutSpaceAfterProperty(line)))
 		case '{':
 			out.WriteString(squeezeSelector(line))
 		case '}', ',':
@@ -134,6 +134,14 @@ func withoutSpaceAfterProperty(line string) string {
 		return line
 	}
 	return property + ":" + value
+}
+
+// withoutSpaceAfterCommas turns "min(a, b)" into "min(a,b)". It leaves a line with a string alone.
+func withoutSpaceAfterCommas(line string) string {
+	if strings.ContainsAny(line, `"'`) {
+		return line
+	}
+	return strings.ReplaceAll(line, ", ", ",")
 }
 
 // firstLine returns the first line of a text, with its line break.

@@ -26,6 +26,7 @@ var toleratedFeatures = map[string][]string{
 		"css.properties.grid-template-columns.subgrid",
 	},
 	"scripts use plain strings instead":  {"api.TrustedTypePolicyFactory.createPolicy"},
+	"a step takes a little longer":       {"css.at-rules.property"},
 	"some filters and marks are missing": {"css.selectors.has"},
 	"it only looks a little different": {
 		"css.properties.content-visibility", "css.properties.cursor", "css.properties.forced-color-adjust", "css.properties.overflow-anchor",

@@ -150,6 +150,12 @@ func (c *Catalog) AwaitPageTurn(ctx context.Context, link string) (leave func(),
 	return awaitTurn(ctx, c.pageTurn)
 }
 
+// BuildsOnePageAtATime reports whether a link names an upload so large that each of its pages waits for the one before.
+func (c *Catalog) BuildsOnePageAtATime(link string) bool {
+	e := c.uploads.peek(fileID.FindString(link))
+	return e != nil && e.bytes >= largeUploadBytes
+}
+
 // AwaitMediumTurn is like [Catalog.AwaitPageTurn], for a page that takes a few megabytes to build.
 func (c *Catalog) AwaitMediumTurn(ctx context.Context) (leave func(), err error) {
 	return awaitTurn(ctx, c.mediumTurns)

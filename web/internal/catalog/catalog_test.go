@@ -202,6 +202,11 @@ func TestPagesOfLargeFilesTakeTurns(t *testing.T) {
 		small := mustUpload(t, c, 1)
 		large := mustUpload(t, c, 2)
 		c.uploads.entries[large].bytes = largeUploadBytes
+		for link, want := range map[string]bool{small: false, large: true} {
+			if got := c.BuildsOnePageAtATime(link); got != want {
+				t.Errorf("BuildsOnePageAtATime(%q) = %t, want %t", link, got, want)
+			}
+		}
 		leave, err := c.AwaitPageTurn(t.Context(), large)
 		if err != nil {
 			t.Fatal(err)

@@ -117,6 +117,16 @@ func (s *Snapshot) Watch(setup engine.Setup) Status {
 	return s.Refresh(setup)
 }
 
+// IsSearching reports whether a search of the scenario waits or runs, so that a later snapshot may have more results.
+func (s *Snapshot) IsSearching() bool {
+	for _, j := range s.jobs {
+		if j.status().IsActive() {
+			return true
+		}
+	}
+	return false
+}
+
 // Table returns the table of the report's Check page.
 func (s *Snapshot) Table() *fix.Table { return s.results.tables.Get(s.scenario, fix.NewTable) }
 

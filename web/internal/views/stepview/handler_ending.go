@@ -3,6 +3,7 @@ package stepview
 import (
 	"context"
 	"net/http"
+	"strings"
 	"time"
 
 	"interleave/engine/address"
@@ -19,8 +20,13 @@ type unsentKey struct{}
 
 // HandleEnding waits for the searches that the requested step page needs, and redirects to that
 // page. With "Prefer: return=minimal" it sends an empty response instead, because Chromium reports
-// an error if a script aborts a fetch during a redirect.
+// an error if a script aborts a fetch during a redirect. With "Prefer: return=representation" it
+// sends the page's fragment, which a script keeps for the reader's next click.
 func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
+	w.Header().Add("Vary", "Prefer")
+	if r.Header.Get("Prefer") == "return=representation" {
+		return h.sendStepAhead(w, r)
+	}
 	a, err := h.ParseAddress(r, r.URL.RawQuery)
 	if err != nil {
 		return err
@@ -32,13 +38,48 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	if source.Err() != nil {
 		return source.Err()
 	}
-	w.Header().Add("Vary", "Prefer")
 	if r.Header.Get("Prefer") == "return=minimal" {
-		h.Send(w, r, http.StatusOK, "text/plain; charset=utf-8", nil)
+		h.sendNothing(w, r)
 	} else {
 		httpx.Redirect(w, r, h.Href(a))
 	}
 	return nil
+}
+
+// sendStepAhead waits for the searches of a step page, and sends the fragment that a request for that page would
+// then get, after its redirect. Content-Location names the page. The response is empty if the page may have a notice about
+// its URL, or if a click would have to wait while it is built.
+func (h *Handler) sendStepAhead(w http.ResponseWriter, r *http.Request) error {
+	a, err := h.parseStep(r, r.URL.RawQuery)
+	if err != nil {
+		return err
+	}
+	at := h.canonicalURL(a)
+	if at == "" || httpx.HasExtraParameters(r) || h.Catalog.BuildsOnePageAtATime(r.URL.Path) {
+		h.sendNothing(w, r)
+		return nil
+	}
+	if _, query, _ := strings.Cut(at, "?"); query != r.URL.RawQuery {
+		a, err = h.parseStep(r, query)
+		if err != nil {
+			return err
+		}
+	}
+	r = r.WithContext(httpx.WithClosedParts(r))
+	ctx, stopSearching := context.WithCancel(r.Context())
+	defer stopSearching()
+	source := h.Replays.Searching(ctx, searches.Wait)
+	p := h.newPage(r, source, a)
+	if source.Err() != nil {
+		return source.Err()
+	}
+	stopSearching() // the templates get only the results that are known, as they do for a click
+	h.RenderFragment(w, r, at, View(p))
+	return nil
+}
+
+func (h *Handler) sendNothing(w http.ResponseWriter, r *http.Request) {
+	h.Send(w, r, http.StatusOK, "text/plain; charset=utf-8", nil)
 }
 
 // SettledPage is like [Handler.NewPage], but waits up to pageSearchWait for the searches that tell

@@ -67,7 +67,7 @@ func measureClickWork(b *testing.B, program, id string, hasMotion bool) {
 	b.ReportMetric(work.microseconds/1000/float64(b.N*clicks), "cpu-ms/click")
 }
 
-// clickForward clicks Next several times, each time until the step is painted. It waits inside the
+// clickForward clicks Next several times, each time until the step is painted and the page is idle. It waits inside the
 // page, because polling would add to the work of the main thread.
 func clickForward(tb *tab, clicks int) {
 	awaitMillis(tb, fmt.Sprintf(`(async () => {
@@ -77,6 +77,9 @@ func clickForward(tb *tab, clicks int) {
 			document.getElementById("go-forward").click();
 			await stepped;
 			await new Promise(r => requestAnimationFrame(() => requestAnimationFrame(r)));
+			const root = document.documentElement;
+			while (root.dataset.busy) await new Promise(r => new MutationObserver((_, o) => { o.disconnect(); r(); })
+				.observe(root, {attributeFilter: ["data-busy"]}));
 		}
 		return performance.now();
 	})()`, clicks))

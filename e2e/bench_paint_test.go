@@ -2,88 +2,83 @@
 
 package e2e_test
 
-//lint:file-ignore SA1019 the module that web/internal/live uses, and says why
-
 import (
 	"context"
-	"log/slog"
-	"net/http"
-	"net/http/httptest"
+	"fmt"
+	"os/exec"
+	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
-	"nhooyr.io/websocket"
-
-	"interleave/scenarios"
-	"interleave/web"
 )
 
-// BenchmarkClickToPaint measures in the page, in milliseconds: a click on the
-// real step page until what it led to is painted, and beside it, in turn, a
-// message of the same size that a socket echoes, until the next frame. The
-// difference is what stepping costs beyond the network and the frame.
-func BenchmarkClickToPaint(b *testing.B) {
-	site := web.New(web.Config{Scenarios: scenarios.All(), Log: slog.New(slog.DiscardHandler)})
-	var size int
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path == "/echo" {
-			echo(w, r, size)
-			return
+// BenchmarkClickToScreen measures the time from a click on Next until the step is on the screen, with motion, for a
+// reader who looks at each step for a second. It measures this tree, and beside it the programs that VIZ_COMPARE lists.
+func BenchmarkClickToScreen(b *testing.B) {
+	const clicks = 11
+	for _, id := range ticketIDs {
+		for _, program := range comparedPrograms(b) {
+			b.Run(id+"/"+filepath.Base(program), func(b *testing.B) {
+				base := startServer(b, exec.Command(program, "serve", "--addr", "127.0.0.1:0", "--data", b.TempDir()))
+				tb := newTab(b, scriptOn)
+				tb.size(1440, 780)
+				tb.motion(true)
+				var times []float64
+				for b.Loop() {
+					openLive(tb, base+"/s/"+id+"?k=0&p=report")
+					eval[bool](tb, watchScreen)
+					for range clicks {
+						times = append(times, timeClick(tb, "#go-forward"))
+					}
+				}
+				b.ReportMetric(0, "ns/op")
+				report(b, "click", times)
+			})
 		}
-		site.ServeHTTP(w, r)
-	}))
-	defer server.Close()
-	tb := newTab(b, scriptOn)
-	tb.size(1440, 900)
-	tb.open(server.URL + "/s/hdds-17458?k=5&p=report")
-	tb.wait("html[data-live]")
-	size = eval[int](tb, `document.getElementById("view").outerHTML.length`)
-	eval[int](tb, measure+"; 0")
-	var steps, echoes []float64
-	for range 20 {
-		awaitMillis(tb, "stepped()")
 	}
-	for b.Loop() {
-		steps = append(steps, awaitMillis(tb, "stepped()"))
-		echoes = append(echoes, awaitMillis(tb, "echoed()"))
-	}
-	report(b, "step", steps)
-	report(b, "echo", echoes)
-	b.ReportMetric(float64(size), "B/step")
 }
 
-// measure defines the two measurements. A frame is over when a message that was
-// posted in it arrives.
-const measure = `
-window.painted = () => new Promise(r => requestAnimationFrame(() => {
-	const c = new MessageChannel();
-	c.port1.onmessage = () => r(performance.now());
-	c.port2.postMessage(0);
-}));
-window.result = {};
-window.forward = true;
-window.stepped = async () => {
-	const view = document.getElementById("view"), now = +view.dataset.step;
-	if (now >= 20) forward = false;
-	if (now <= 5) forward = true;
-	const there = new Promise(r => new MutationObserver((_, o) => { o.disconnect(); r(); })
-		.observe(view, {attributes: true, attributeFilter: ["data-step"]}));
-	const begin = performance.now();
-	document.getElementById(forward ? "go-forward" : "go-back").click();
-	await there;
-	return await painted() - begin;
-};
-window.echo = new WebSocket(location.origin.replace("http", "ws") + "/echo");
-window.echoed = async () => {
-	if (echo.readyState === 0) await new Promise(r => echo.onopen = r);
-	const there = new Promise(r => echo.onmessage = r);
-	const begin = performance.now();
-	echo.send("x");
-	await there;
-	return await painted() - begin;
-}`
+// watchScreen is a script that makes self.untilShown a promise of the milliseconds from the last click to its step.
+// It adds a text to the frame that has the step. Element Timing says when that frame was presented, after its raster.
+const watchScreen = `(() => {
+	const corner = document.body.appendChild(document.createElement("div"));
+	Object.assign(corner.style, {position: "fixed", top: 0, left: 0, width: "20px", height: "20px", contain: "strict", zIndex: 99});
+	let presented;
+	addEventListener("click", ({timeStamp}) => {
+		self.untilShown = new Promise((resolve) => (presented = resolve)).then((time) => time - timeStamp);
+	}, true);
+	new MutationObserver(() => {
+		const probe = Object.assign(document.createElement("div"), {textContent: "."});
+		probe.setAttribute("elementtiming", "step");
+		corner.replaceChildren(probe);
+	}).observe(document.getElementById("view"), {attributeFilter: ["data-step"]});
+	new PerformanceObserver((list) => {
+		const [frame] = list.getEntries();
+		presented(frame.presentationTime || frame.renderTime);
+	}).observe({type: "element"});
+	return true;
+})()`
+
+// timeClick clicks as a reader does, and returns the milliseconds until the step is on the screen. It waits inside the
+// page, because polling would add to the work of the main thread.
+func timeClick(tb *tab, selector string) float64 {
+	const look, press = 1000, 80 // milliseconds
+	pause := func(ms int) { awaitMillis(tb, fmt.Sprintf("new Promise((done) => setTimeout(done, %d, 0))", ms)) }
+	pause(look)
+	tb.step("click "+selector, func(ctx context.Context) error {
+		at, err := tb.aim(ctx, selector)
+		if err != nil {
+			return err
+		}
+		if err := at.press(ctx, selector); err != nil {
+			return err
+		}
+		pause(press)
+		return at.send(ctx, chromedp.MouseReleased)
+	})
+	return awaitMillis(tb, "untilShown")
+}
 
 // awaitMillis runs an asynchronous measurement.
 func awaitMillis(tb *tab, call string) (ms float64) {
@@ -93,24 +88,6 @@ func awaitMillis(tb *tab, call string) (ms float64) {
 		return err
 	})
 	return ms
-}
-
-// echo answers each message with one of size bytes.
-func echo(w http.ResponseWriter, r *http.Request, size int) {
-	c, err := websocket.Accept(w, r, nil)
-	if err != nil {
-		return
-	}
-	defer c.CloseNow()
-	text := []byte(strings.Repeat("x", size))
-	for {
-		if _, _, err := c.Read(r.Context()); err != nil {
-			return
-		}
-		if err := c.Write(r.Context(), websocket.MessageText, text); err != nil {
-			return
-		}
-	}
 }
 
 // report gives the median and the 99th percentile in milliseconds.

@@ -87,9 +87,11 @@ func newHoldingProxy(t *testing.T, server string) *holdingProxy {
 	return p
 }
 
-// during lets a reader act while no answer arrives, and then waits until the page is idle.
+// during lets a reader act while no answer arrives, and then waits until the page is idle. The page has no kept
+// step at first, so the reader's inputs have to wait.
 func (p *holdingProxy) during(tb *tab, act func()) {
 	tb.t.Helper()
+	tb.expireSteps()
 	p.answers.hold()
 	tb.hurries = true
 	act()

@@ -98,12 +98,14 @@ func (r *slowRun) String() string {
 }
 
 // wantSameEndQuickly makes all gestures of a slow run before a fresh server has answered the first.
+// So the slow run has used kept steps, and this one uses the queue.
 // Searches stay behind for as long as the page can go on without them.
 func wantSameEndQuickly(t *testing.T, slow *slowRun) {
 	t.Helper()
 	front := slow.fresh
 	tb := slow.tb // another origin shares no storage, and a new tab is costly
 	openLive(tb, front.base+slow.start)
+	tb.expireSteps()
 	front.answers.hold()
 	front.searches.hold()
 	tb.hurries = true

@@ -47,7 +47,12 @@ func TestClickOutlastsAStep(t *testing.T) {
 	t.Parallel()
 	base := common(t)
 	tb := newCountingTab(t, at(base, "k=3&p=report"))
+	tb.expireSteps()
 	clickAcrossAnswer(tb, "#on-s1", func() { tb.presses(1) })
+	tb.awaitsAddress(at(base, "k=5&p=report"))
+
+	openLive(tb, at(base, "k=3&p=report")) // this time the step is kept
+	tb.slowClick("#on-s1", func() { tb.presses(1) })
 	tb.awaitsAddress(at(base, "k=5&p=report"))
 }
 

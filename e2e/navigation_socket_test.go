@@ -91,6 +91,7 @@ func TestPressesBeforeTheSocket(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	tb.allowConsole("WebSocket")
 	tb.allowConsole("503")
+	tb.before(keepNoSteps)
 	tb.hurries = true
 	tb.open(at(g.base, "k=0&p=report"))
 	eval[int](tb, `(window.mine = 1, 0)`)
@@ -151,6 +152,7 @@ func TestNoAnswer(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	openLive(tb, at(site.base, "k=3&p=report"))
 	eval[int](tb, `(window.mine = 1, 0)`)
+	tb.expireSteps()
 	hold.Store(true)
 	tb.hurries = true
 	tb.press(kb.ArrowRight)
@@ -174,6 +176,7 @@ func TestSafariSteps(t *testing.T) {
 	})
 	tb.before(`{ const p = WebSocket.prototype, send = p.send; p.send = function (m) { self.used = this; send.call(this, m); } }`)
 	openLive(tb, at(common(t), "k=3&p=report"))
+	tb.expireSteps()
 	tb.press(kb.ArrowRight)
 	tb.shows("4")
 	want(t, "the extensions of the socket", eval[string](tb, "used.extensions"), "")
@@ -230,6 +233,7 @@ func TestAnotherBuild(t *testing.T) {
 	tb = newTab(t, scriptOn)
 	tb.open(at(b.base, "k=3&p=report"))
 	awaitText(tb, "#status", "The server that answers is of another build than this page")
+	tb.expireSteps()
 	tb.press(kb.ArrowRight)
 	tb.wait(`#view[data-step="4"]`)
 	want(t, "the build of the page", eval[string](tb, `document.documentElement.dataset.build`), "one")
@@ -240,7 +244,9 @@ func TestAnotherBuild(t *testing.T) {
 	tb.open(at(b.base, "k=3&p=report"))
 	b.pages.Store(1)
 	tb.press(kb.ArrowRight)
-	tb.wait(`html[data-build="another"] #view[data-step="4"]`)
+	tb.wait(`html[data-build="one"] #view[data-step="4"]`) // that step was kept, but none of another build is
+	tb.press(kb.ArrowRight)
+	tb.wait(`html[data-build="another"] #view[data-step="5"]`)
 }
 
 // Key presses in quick succession make one history entry, so Back returns to where they began. A later press

@@ -30,6 +30,7 @@ func TestWebKitUnpacksWhileLeaving(t *testing.T) {
 	t.Parallel()
 	r := startWebKit(t, "")
 	r.open(common(t) + journeyStart)
+	r.evaluate("String(" + keepNoSteps + ")")
 	r.evaluate(`(window.DecompressionStream = new Proxy(DecompressionStream, {construct(Real, format) {
 		window.DecompressionStream = Real;
 		(async () => {

@@ -54,6 +54,7 @@ func TestPlayOutlastsTheConnection(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			tb := newViewer(t, timersAtOnce("next"))
+			tb.before(keepNoSteps)
 			openLive(tb, at(common(t), "k=0&p=report"))
 			eval[bool](tb, "{"+prelude+fault+"}; self.isSamePage = true")
 			tb.click("#play")

@@ -53,6 +53,17 @@ function takeMove(move) {
 }
 
 /**
+ * Returns the address that Next would ask for, if Next is a link. In a long run it is not, and there a page takes so
+ * long to build that an early click could have to wait for it.
+ */
+export function nextStepAddress() {
+  if (!hasSteps() || !document.getElementById("go-forward")?.hasAttribute("href")) return undefined;
+  const shown = shownPage();
+  const target = moveTargets.forward(shown);
+  return target <= shown.length ? runAtStep(shown, target).url : view()?.dataset.wayOn;
+}
+
+/**
  * @param {string} move a key of moveTargets
  * @returns {Input}
  */

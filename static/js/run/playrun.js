@@ -53,7 +53,8 @@ import { hasContinuation, takeContinuation } from "./wayon.js";
 
 const shortestFrame = 150; // milliseconds
 
-let goalStep = 0; // the step to which a link plays, such as "Watch it fail"; 0 if Play stops at a failure
+/** The step to which a link plays, such as "Watch it fail". It is 0 if Play stops at a failure. */
+let goalStep = 0;
 let skipsKnown = false; // Play hurries past the key events that the reader has just seen in the unpatched run
 /** @type {(() => void) | null} What follows when the step that was asked for has arrived. */
 let onArrival = null;
@@ -230,12 +231,11 @@ function frameTime() {
 }
 
 /**
- * Shows a step, and goes on when its time is over. If steps would pass too quickly to be drawn, it skips to the last
- * of those that share a frame.
+ * Returns the step that a frame shows, and for how long. If steps would pass too quickly to be drawn, that is the last
+ * of those that share the frame.
  * @param {number} first
- * @param {boolean} isFirst
  */
-function playFrame(first, isFirst) {
+function planFrame(first) {
   const each = passingStepTime(hasRoutineSteps() ? lastStep() : goalStep);
   let step = first;
   let time = each;
@@ -243,6 +243,24 @@ function playFrame(first, isFirst) {
     step = Math.min(adjacentStep(step, 1, skippedSteps()), lastStep());
     time += each;
   }
+  return { step, time };
+}
+
+const followingStep = () => Math.min(adjacentStep(newestPosition().step, 1, skippedSteps()), lastStep());
+
+/** Returns the address that Play is going to ask for, if it plays on. */
+export function nextFrameAddress() {
+  if (!isPlaying(runSteps) || isFinished()) return undefined;
+  return runAtStep(newestPosition(), planFrame(followingStep()).step, true).url;
+}
+
+/**
+ * Shows a step, or a later one of its frame, and goes on when its time is over.
+ * @param {number} first
+ * @param {boolean} isFirst
+ */
+function playFrame(first, isFirst) {
+  const { step, time } = planFrame(first);
   if (isRestStep(step)) {
     prepareStep(step < lastStep() ? shortestStepTime(step, goalStep) : 0);
     onArrival = restAtStep; // its time starts on arrival, so a slow network does not shorten it
@@ -269,7 +287,6 @@ function restAtStep() {
 }
 
 function advanceRun() {
-  const { step } = newestPosition();
   endPremise();
   if (!playButton()) {
     endPlay(); // it is another page
@@ -278,7 +295,7 @@ function advanceRun() {
   } else if (isFinished()) {
     finishPlay();
   } else {
-    playFrame(Math.min(adjacentStep(step, 1, skippedSteps()), lastStep()), false);
+    playFrame(followingStep(), false);
   }
 }
 

@@ -29,6 +29,12 @@ const stageFaults = `(() => {
 		while (continues(last.nextElementSibling)) last = last.nextElementSibling;
 		return [{e, r: {...e.getBoundingClientRect().toJSON(), right: last.getBoundingClientRect().right}}];
 	});
+	// The tag of a pause straddles the edge of its node, so it has to be opaque and to lie on top.
+	const hidesBorders = (tag) => {
+		if (!tag) return false;
+		const {backgroundColor, zIndex} = getComputedStyle(tag);
+		return backgroundColor.startsWith("rgb(") && Number(zIndex) > 1;
+	};
 	for (const tag of all(".stage .cause-tag")) {
 		if (exceeds(tag.getBoundingClientRect(), tag.closest(".thing").getBoundingClientRect(), 3)) out.push("the tag is outside its cell");
 	}
@@ -42,7 +48,7 @@ const stageFaults = `(() => {
 		if (parseFloat(getComputedStyle(e).fontSize) < 12) out.push("small: " + text);
 		range.selectNodeContents(w.currentNode);
 		const nodeOfLabel = e.closest(".event-label")?.closest(".node");
-		const nearestBox = e.closest(".thing, .event, .idle, .heads > *, .caption, .sent, .places .hint, .value > .averted, .node");
+		const nearestBox = e.closest(".thing, .event, .idle, .heads > *, .caption, .sent, .places .hint, .value > .averted, .pause-tag, .node");
 		const box = (e.closest(".word") ? stage : nodeOfLabel ?? nearestBox ?? stage).getBoundingClientRect();
 		for (const r of Array.from(range.getClientRects(), (rect) => rect.toJSON())) { // plain numbers compare faster
 			if (r.width < 1) continue;
@@ -50,7 +56,7 @@ const stageFaults = `(() => {
 			const liesOn = (other) => other.e !== e && meets(r, other.r) && layer(e) === layer(other.e);
 			for (const other of texts) if (liesOn(other)) out.push(text + " lies on " + other.text);
 			const crosses = (o) => meets(r, o.r) && exceeds(r, o.r, 3) && layer(e) === layer(o.e);
-			if (!e.closest(".cover") && outlines.some(crosses)) out.push("a border crosses " + text);
+			if (!e.closest(".cover") && !hidesBorders(e.closest(".pause-tag")) && outlines.some(crosses)) out.push("a border crosses " + text);
 			texts.push({e, r, text});
 		}
 	}
@@ -78,6 +84,19 @@ func TestStageFaultsSeesABorder(t *testing.T) {
 	tb.open(common(t) + "/s/hdds-16810?k=12&p=report")
 	want(t, "the faults before", eval[string](tb, stageFaults), "")
 	const plant = `document.querySelector(".stage .heads:not(.slot-groups)").style.translate = "0 1em", `
+	if faults := eval[string](tb, plant+stageFaults); !strings.Contains(faults, "a border crosses") {
+		t.Errorf("the faults are %q, want a border through a word", faults)
+	}
+}
+
+// TestStageFaultsSeesABorderBehindAPause is the control for the tag of a pause: it takes away the tag's fill.
+func TestStageFaultsSeesABorderBehindAPause(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOff)
+	tb.size(1366, 650)
+	tb.open(common(t) + "/s/hdds-17458?k=19&p=as-run")
+	want(t, "the faults before", eval[string](tb, stageFaults), "")
+	const plant = `document.querySelector(".stage .pause-tag").style.background = "none", `
 	if faults := eval[string](tb, plant+stageFaults); !strings.Contains(faults, "a border crosses") {
 		t.Errorf("the faults are %q, want a border through a word", faults)
 	}

@@ -76,29 +76,21 @@ const stageFaults = `(() => {
 	return [...new Set(out)].join("; ");
 })()`
 
-// TestStageFaultsSeesABorder is the control of stageFaults: it moves the heads of the slots onto their outlines.
+// TestStageFaultsSeesABorder is the control of stageFaults: it moves the heads of the slots onto their outlines, and
+// takes the fill from the tag of a pause.
 func TestStageFaultsSeesABorder(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOff)
 	tb.size(1366, 650)
-	tb.open(common(t) + "/s/hdds-16810?k=12&p=report")
-	want(t, "the faults before", eval[string](tb, stageFaults), "")
-	const plant = `document.querySelector(".stage .heads:not(.slot-groups)").style.translate = "0 1em", `
-	if faults := eval[string](tb, plant+stageFaults); !strings.Contains(faults, "a border crosses") {
-		t.Errorf("the faults are %q, want a border through a word", faults)
-	}
-}
-
-// TestStageFaultsSeesABorderBehindAPause is the control for the tag of a pause: it takes away the tag's fill.
-func TestStageFaultsSeesABorderBehindAPause(t *testing.T) {
-	t.Parallel()
-	tb := newTab(t, scriptOff)
-	tb.size(1366, 650)
-	tb.open(common(t) + "/s/hdds-17458?k=19&p=as-run")
-	want(t, "the faults before", eval[string](tb, stageFaults), "")
-	const plant = `document.querySelector(".stage .pause-tag").style.background = "none", `
-	if faults := eval[string](tb, plant+stageFaults); !strings.Contains(faults, "a border crosses") {
-		t.Errorf("the faults are %q, want a border through a word", faults)
+	for path, plant := range map[string]string{
+		"/s/hdds-16810?k=12&p=report": `document.querySelector(".stage .heads:not(.slot-groups)").style.translate = "0 1em", `,
+		"/s/hdds-17458?k=19&p=as-run": `document.querySelector(".stage .pause-tag").style.background = "none", `,
+	} {
+		tb.open(common(t) + path)
+		want(t, "the faults of "+path+" before", eval[string](tb, stageFaults), "")
+		if faults := eval[string](tb, plant+stageFaults); !strings.Contains(faults, "a border crosses") {
+			t.Errorf("the faults of %s are %q, want a border through a word", path, faults)
+		}
 	}
 }
 

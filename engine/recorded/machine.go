@@ -273,7 +273,8 @@ func (t *Trace) properties() []engine.Property[position] {
 // failsAt reports whether a state is the one that violates the property. A loop has no such state, and a file that is
 // cut may lack it.
 func (t *Trace) failsAt(state int) bool {
-	return t.hasViolation() && state == len(t.States)-1 && t.Ends != Looping && !t.cut
+	endsAtViolation := t.hasViolation() && t.Ends != Looping && !t.cut
+	return endsAtViolation && state == len(t.States)-1
 }
 
 // Rule returns the name of the violated property, or a description if the file does not name it.

@@ -87,7 +87,8 @@ func (r ranking) rank(c change, fields []string) rank {
 		return rank{readFieldAtFailure, read}
 	}
 	w := r.weigh(c, fields)
-	if isState := w == ownPlainValue || w == ownCollection || w == sharedValue; isState && read >= 0 {
+	isState := w == ownPlainValue || w == ownCollection || w == sharedValue
+	if isState && read >= 0 {
 		return rank{readVariable, read}
 	}
 	return rank{weight: w}

@@ -1,14 +1,13 @@
 package web_test
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-
-	"io/fs"
 
 	"interleave/static"
 	"interleave/web/internal/page"

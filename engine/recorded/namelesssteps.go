@@ -2,10 +2,9 @@ package recorded
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
-
-	"fmt"
 
 	"interleave/engine"
 	"interleave/engine/scene"

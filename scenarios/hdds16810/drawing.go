@@ -3,10 +3,9 @@ package hdds16810
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
-
-	"slices"
 
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"

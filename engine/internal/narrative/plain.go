@@ -1,9 +1,8 @@
 package narrative
 
 import (
-	"strings"
-
 	"fmt"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/analysis"

@@ -1,13 +1,11 @@
 package stepview
 
 import (
+	"bytes"
+	"net/url"
 	"os"
 	"strings"
 	"testing"
-
-	"net/url"
-
-	"bytes"
 
 	"interleave/engine"
 	"interleave/engine/address"

@@ -1,11 +1,10 @@
 package stepview
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
-
-	"regexp"
 
 	"interleave/engine"
 	"interleave/engine/address"

@@ -2,7 +2,6 @@ package stepview
 
 import (
 	"sync"
-
 	"testing"
 
 	"interleave/engine"

@@ -2,7 +2,6 @@ package diagram
 
 import (
 	"sync"
-
 	"testing"
 
 	"interleave/engine"

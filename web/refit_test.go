@@ -269,6 +269,26 @@ func TestApplyShowsTheBug(t *testing.T) {
 			name: "none found in the reader's run", from: byHand, choices: []string{"oms=1"},
 			want: landing{Name: "Your run", Changed: 1, Branches: 1},
 		},
+		{
+			name: "none found, and changed back", from: "/s/hdds-17458?k=15&p=report", choices: []string{"log=live", "log=purged"},
+			want: landing{Name: "The ticket’s run", Step: 15, Boxes: "✕✓", Changed: 1},
+		},
+		{
+			name: "none found, and a second change brings the bug back", from: lesson, choices: []string{"reads=none", "reads=leader-only"},
+			want: landing{Name: found, Step: 13, Boxes: "✕✓", Changed: 1},
+		},
+		{
+			name: "none found in Compare, and changed back", from: lesson + "&w=patched", choices: []string{"reads=none", "reads=default"},
+			want: landing{Name: "A short run", Step: 13, Boxes: "✕✓", Changed: 1},
+		},
+		{
+			name: "none found, and the reader's run comes back", from: byHand, choices: []string{"oms=1", "oms=3"},
+			want: landing{Name: "Your run", Step: 13, Boxes: "✕✓", Changed: 1},
+		},
+		{
+			name: "an empty run that can fail stays empty", from: "/s/hdds-17458", choices: []string{"split=none"},
+			want: landing{Name: "Your run", Boxes: "✓"},
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			link := c.from
@@ -294,25 +314,6 @@ func TestApplyDropsLongRun(t *testing.T) {
 	for _, want := range []string{"The branch that ended at step 67 was dropped", "Back returns to it"} {
 		if !strings.Contains(notice, want) {
 			t.Errorf("%s has the notice %q, want %q in it", link, notice, want)
-		}
-	}
-}
-
-// The pages of release 0.17 send "refit", which only searches from a single run whose own events show the bug.
-func TestRefitOnlyReplaysOtherRuns(t *testing.T) {
-	for name, link := range map[string]string{
-		"an empty run":          "/s/hdds-17579/go?",
-		"a passing run":         "/s/hdds-17579/go?p=control",
-		"a failure in the tail": "/s/hdds-17579/go?v=before.1.after.0&e=w1.r1-2.r1-3.c1.h1.a1.el2.r2-1.r2-3.c2.h2.cf2",
-		"another problem":       "/s/hdds-16832/go?p=limit-already",
-		"Compare":               "/s/hdds-17579/go?w=patched&p=lesson",
-		"one side of Compare":   "/s/hdds-17579/go?w=patched&p=lesson&x=a",
-	} {
-		leads := func(command string) string {
-			return get(reading(), link+"&set.crash=on&set.reads=leader-only&to="+command).Header.Get("Location")
-		}
-		if leads("set") == "" || leads("refit") != leads("set") {
-			t.Errorf("in %s, refit leads to %q, want the same run as set: %q", name, leads("refit"), leads("set"))
 		}
 	}
 }

@@ -24,6 +24,24 @@ func SearchStart(run *analysis.Account) (own analysis.Box, others []analysis.Box
 	return own, others
 }
 
+// FindsNoBug reports whether a finished search of the unpatched code has not found the bug in the settings of a run,
+// and the run has no failure of its own to tell. It also returns the boxes of that search: see [SearchStart].
+func FindsNoBug(run *analysis.Account) (box analysis.Box, others []analysis.Box, ok bool) {
+	unpatched := run.UnderRole(engine.SetupShipped)
+	if unpatched == nil {
+		unpatched = run // the report has only one version
+	}
+	fails := unpatched.Forecast.Marks.Harm >= 0 || run.Forecast.Marks.Harm >= 0
+	if fails && len(run.At.Schedule) > 0 {
+		return box, nil, false
+	}
+	box, others = SearchStart(unpatched)
+	if box.Failure != nil || box.Outlook.Failure != nil || box.IsPending {
+		return box, others, false
+	}
+	return box, others, box.Outlook.Harm != analysis.HarmDone && (!CanFail(box) || box.Conclusion.IsOtherProblem)
+}
+
 // CanFail reports whether a box says that its run fails, or still can.
 func CanFail(box analysis.Box) bool {
 	return slices.Contains([]analysis.ConclusionKind{analysis.CanFail, analysis.RunFails, analysis.TailFails}, box.Conclusion.Kind)

@@ -28,7 +28,8 @@ type Applier struct {
 // Apply returns the address from with the settings that the form chooses. It has one rule for every run of a model:
 //
 //  1. All runs of the address get the settings, and keep their versions. Two runs that become equal turn into one.
-//  2. If a box marks the run ✕ for the report's bug, the result is a run that shows the bug: see [refitter].
+//  2. If a box marks the run ✕ for the report's bug, the result is a run that shows the bug: see [refitter]. If the
+//     page says that no run shows the bug, Apply looks for such a run too: see [Applier.findAnew].
 //  3. Any other run loses only the events that have become impossible: see fit.go.
 //
 // A run that the reader has built stays as a branch. If it is too long for that, note is a query string that makes
@@ -63,6 +64,8 @@ func (ap Applier) Apply(from address.Address, form url.Values) (to address.Addre
 		if run := f.refit(); run.Refitted > 0 || !slices.Equal(run.Schedule, from.Schedule) {
 			to = ap.withVersionsOf(to, run)
 		}
+	} else if run, ok := ap.findAnew(shown, to.Given(isSecond)); ok {
+		to = ap.withVersionsOf(to, run)
 	} else if whole, ok := ap.findUncutRun(from, to); ok {
 		kept = onlyBranches(to)
 		to = replaceEvents(from, kept, whole)

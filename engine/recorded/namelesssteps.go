@@ -155,14 +155,36 @@ func (s namelessStep) describeChange(c tellingChange) string {
 	path := s.pathTo(c.variable.name, c.smallestChange)
 	switch {
 	case c.isInSet() && c.changeKind() == scene.Added:
-		return process + summarizeValue(c.after, maxSummary) + " added to " + path
+		return process + s.describeMembers(c) + " added to " + path
 	case c.isInSet():
-		return process + summarizeValue(c.before, maxSummary) + " removed from " + path
+		return process + s.describeMembers(c) + " removed from " + path
 	case c.after.Kind == value.None:
 		return process + path + " removed"
 	}
 	_, text := c.summarizeBothSides(maxSummary)
 	return process + path + " → " + text
+}
+
+// describeMembers names all members that are added to the set of c, or all that are removed, whichever c does. One of
+// them alone could mislead: a property may fail only because the set has lost them all.
+func (s namelessStep) describeMembers(c tellingChange) string {
+	path := s.pathTo(c.variable.name, c.smallestChange)
+	var names []string
+	for _, other := range s.changesInside(c.variable) {
+		isAlike := other.process == c.process && other.changeKind() == c.changeKind()
+		if !isAlike || s.pathTo(c.variable.name, other.smallestChange) != path {
+			continue
+		}
+		member := other.before
+		if c.changeKind() == scene.Added {
+			member = other.after
+		}
+		names = append(names, summarizeValue(member, maxSummary))
+	}
+	if len(names) > 2 {
+		return fmt.Sprintf("%d members", len(names))
+	}
+	return strings.Join(names, " and ")
 }
 
 // describeChannelChange names a message that is added to a channel or removed from it, such as one that waits in its

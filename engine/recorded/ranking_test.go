@@ -17,7 +17,7 @@ func TestNameAndBoxBeginWithWhatMatters(t *testing.T) {
 			name:      "at the failure, the field that the property reads",
 			files:     []string{"misread/kitchen-field.out", "misread/Kitchen.tla"},
 			step:      2,
-			want:      "k2: k1 removed from rota.cooking",
+			want:      "k2: k1 and k2 removed from rota.cooking",
 			wantFirst: "rota[k2].cooking",
 		},
 		{

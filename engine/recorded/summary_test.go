@@ -70,6 +70,11 @@ func TestPagesNameNamelessSteps(t *testing.T) {
 			input: tlcTrace(": n = 0; s = {}", "Next: n = 1; s = {3}", "Next: n = 2; s = {}", "Next: n = 3; s = {}"),
 			want:  "3 added to s | 3 removed from s | n → 3",
 		},
+		{
+			name:  "by all members that a set gains or loses",
+			input: tlcTrace(": s = {}", "Next: s = {1, 2}", "Next: s = {2, 3, 4, 5}", "Next: s = {}"),
+			want:  "1 and 2 added to s | 3 members added to s | 4 members removed from s",
+		},
 		{name: "without a change", input: tlcTrace(": x = 0", "Next: x = 0"), want: "nothing changes"},
 		{name: "with its arguments", input: tlcTrace(": x = 0", "Next(7): x = 1"), want: "x → 1 · Next(7)"},
 		{name: "in a sequence", input: tlcTrace(": q = <<>>", "Next: q = <<3>>", "Next: q = <<>>"), want: "q[1] → 3 | q[1] removed"},

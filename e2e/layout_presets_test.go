@@ -7,12 +7,15 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/compare"
 	"interleave/engine/enginetest"
 	"interleave/engine/walk"
 	"interleave/scenarios"
@@ -154,6 +157,38 @@ func TestSavedPagesFit(t *testing.T) {
 		}
 		tb.open("file://" + name)
 		wantInSight(t, tb, ".stage")
+	}
+}
+
+var firstViolation = regexp.MustCompile(`data-violations="(\d+)`)
+
+// A saved comparison has its runs side by side, so its cells are narrower than on any other page.
+func TestSavedComparisonsFit(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	for _, s := range scenarios.All() {
+		if !slices.Contains(tickets, s.ID) {
+			continue
+		}
+		setup, events, err := s.Preset(engine.ReportPresetName)
+		if err != nil {
+			t.Fatal(err)
+		}
+		pair := address.Of(s, setup, events).Beside(compare.Counterpart(setup).Setup)
+		page := get(t, common(t)+pair.Page()+"/export?format=html&"+pair.Query())
+		failure := firstViolation.FindStringSubmatch(page)
+		if failure == nil {
+			t.Fatalf("the saved comparison of %s names no violation", s.ID)
+		}
+		tb.open(fileURL(t, page) + "#s" + failure[1])
+		tb.wait(".stage .harm")
+		tb.atEachSize([][2]int{{1280, 720}, {1366, 650}, {1440, 780}}, func(size [2]int) {
+			faults := strings.Split(eval[string](tb, stageFaults), "; ")
+			isCut := func(fault string) bool { return strings.HasPrefix(fault, "outside its box") }
+			if slices.ContainsFunc(faults, isCut) {
+				t.Errorf("the saved comparison of %s at %v has the faults %q, want each text inside its box", s.ID, size, faults)
+			}
+		})
 	}
 }
 

@@ -68,6 +68,10 @@ func TestStudentReturnsToClass(t *testing.T) {
 	}
 	student.back()
 	student.wait("#rejoin")
+	student.click("#go-back")
+	want(t, "whether the offer covers the page after a click beside it", student.exists("#rejoin"), false)
+	student.open(base + "/s/hdds-17458?k=15&p=report")
+	student.wait("#rejoin")
 	axe(t, student)
 	eval[bool](student, `(addEventListener("click", () => (self.clicks = (self.clicks ?? 0) + 1)), true)`)
 	student.doubleClick("#rejoin button")

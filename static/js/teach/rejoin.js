@@ -63,9 +63,21 @@ function createOffer(path) {
   return offer;
 }
 
+const withdraw = () => document.getElementById("rejoin")?.remove();
+
+/**
+ * Removes the offer once the reader uses the page around it, where it would cover buttons. The class is not forgotten,
+ * so the next page offers it again.
+ * @param {MouseEvent} event
+ */
+function withdrawOnClickBeside(event) {
+  if (event.target instanceof Element && !event.target.closest("#rejoin")) withdraw();
+}
+
+addEventListener("click", withdrawOnClickBeside, true);
+
 /** Brings the offer up to date. Call it whenever the page is shown. */
 export async function offerClass() {
-  const withdraw = () => document.getElementById("rejoin")?.remove();
   withdraw();
   const path = recall(joinedClassKey, "sessionStorage");
   if (!path || !(await isClassOpen(path))) return;

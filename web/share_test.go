@@ -47,6 +47,24 @@ func TestShareLeadsWithWhatOthersCanOpen(t *testing.T) {
 	}
 }
 
+// A picture has room for one run, so in Compare the menu says which one it takes.
+func TestShareNamesRunOfPicture(t *testing.T) {
+	for link, want := range map[string]string{
+		"/s/hdds-17458?p=report":               "",
+		"/s/hdds-17458?p=report&w=patched":     "unpatched",
+		"/s/hdds-17458?p=report&w=patched&x=b": "",
+		"/s/hdds-17458?p=patched&w=shipped":    "patched",
+	} {
+		hint := between(shareMenu(follow(t, reading(), link)), `id="picture-says"`, "</small>")
+		if hint == "" {
+			t.Errorf("%s says nothing about its picture", link)
+		}
+		if got := firstCapture(hint, `one run: (\w+)`); got != want {
+			t.Errorf("in %s, the hint %q names the run %q, want %q", link, hint, got, want)
+		}
+	}
+}
+
 func TestSharedCommandKeepsLaterSteps(t *testing.T) {
 	const link = "/s/hdds-17458?v=om1.wait.crash.on&e=a1.cx2.a1&k=1"
 	command := firstCapture(shareMenu(read(t, link)), `value="(viz step (?:"[^"]*"|[^"]*))"`)

@@ -255,7 +255,7 @@ func TestAnchorsAsRead(t *testing.T) {
 			if trees != nil {
 				checkInSource(t, trees[a.Repository], dir, a)
 			}
-			place := fmt.Sprintf("%s %s %s %s %s", a.Repository, a.Revision, a.Hash, a.Name, a.File)
+			place := fmt.Sprintf("%s %s %s %s %s:%d", a.Repository, a.Revision, a.Hash, a.Name, a.File, a.Line)
 			now = append(now, place)
 			for _, u := range a.Uses {
 				if u.Kind == anchor.Log {
@@ -294,6 +294,13 @@ func TestAnchorsAsRead(t *testing.T) {
 // checkInSource fails unless a checkout has an anchor and its log lines as they were read.
 func checkInSource(t *testing.T, tree *anchor.Tree, dir string, a anchor.Anchor) {
 	t.Helper()
+	read, err := tree.Read(a, a.Revision)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if read.Line != a.Line {
+		t.Errorf("%s: the anchor %s is on line %d, want %d as in the source", dir, a.Name, a.Line, read.Line)
+	}
 	findings, err := tree.Check(a)
 	if err != nil {
 		t.Fatal(err)

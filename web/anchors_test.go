@@ -29,8 +29,8 @@ func TestAnchorsShown(t *testing.T) {
 		said := text(table)
 		source := html.UnescapeString(table)
 		for _, a := range all {
-			if !strings.Contains(table, `href="`+a.Link()+`"`) || !strings.Contains(said, a.Name) {
-				t.Errorf("%s: no row has %s with %s", s.ID, a.Name, a.Link())
+			if !strings.Contains(table, `href="`+a.LineLink()+`"`) || !strings.Contains(said, a.Name) {
+				t.Errorf("%s: no row has %s with %s", s.ID, a.Name, a.LineLink())
 			}
 			for _, u := range a.Uses {
 				if !strings.Contains(source, u.String()) {

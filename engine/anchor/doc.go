@@ -4,8 +4,8 @@
 //
 // # anchors.txt
 //
-// The file lists each method that a model names, with the commit at which it was read. Write only the
-// log lines by hand:
+// The file lists each method that a model names, with the commit at which it was read, and its line
+// there, to which pages link. Write only the log lines by hand:
 //
 //	ozone AbstractContainerReportHandler.updateContainerState
 //	  log INFO ContainerReportHandler: FORCE_CLOSE for {}

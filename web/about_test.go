@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 
 	"interleave/engine"
+	"interleave/scenarios"
 	"interleave/scenarios/hdds17458"
 	"interleave/web"
 )
@@ -266,5 +267,20 @@ func TestClaimNamesItsLimit(t *testing.T) {
 	if !strings.Contains(row(t, page, "17579-49"), "p=limit-terms") || strings.Contains(row(t, page, "17579-01"), "p=limit") {
 		t.Errorf("claim 49 is %s\nand claim 01 is %s\nwant p=limit-terms in 49, and no p=limit in 01",
 			row(t, page, "17579-49"), row(t, page, "17579-01"))
+	}
+}
+
+// The table marks a claim with ▲ if a gap of the patch contradicts it. The summary does not count it as confirmed.
+func TestClaimsSummaryCountsLimitedClaimsApart(t *testing.T) {
+	const limited = "17579-47"
+	s := engine.Find(scenarios.Verified(), "hdds-17579")
+	for i, c := range s.Claims {
+		if c.ID != limited { // the others need no search then, and stay for answer.txt
+			s.Claims[i] = engine.Claim{ID: c.ID, Label: engine.LabelContext}
+		}
+	}
+	page := await(t, searching(t, configOf(s)), "/s/hdds-17579/about", "0 confirmed, 1 not in every setup")
+	if got := text(row(t, page, limited)); !strings.Contains(got, "▲") {
+		t.Errorf("the row of %s says %q, want a ▲", limited, got)
 	}
 }

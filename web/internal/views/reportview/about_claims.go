@@ -1,6 +1,7 @@
 package reportview
 
 import (
+	"fmt"
 	"slices"
 
 	"interleave/engine"
@@ -23,7 +24,7 @@ func (v aboutView) hasLabel(label engine.Label) bool {
 	return slices.ContainsFunc(v.Scenario.Claims, func(c engine.Claim) bool { return c.Label == label })
 }
 
-// claimsSummary says how many claims there are, and how many are confirmed.
+// claimsSummary says how many claims there are, and how many have each result in the table.
 func (v aboutView) claimsSummary() string {
 	n := len(v.Scenario.Claims)
 	if n == 0 {
@@ -36,11 +37,26 @@ func (v aboutView) claimsSummary() string {
 	tested := ledger.Count(v.Rows)
 	background := tested.Context
 	tested.Context = 0 // so that String leaves these claims out: they get their own words below
+	limited := v.countLimitedClaims()
+	tested.Met -= limited
 	says += ": " + tested.String()
+	if limited > 0 {
+		says += fmt.Sprintf(", %d not in every setup", limited)
+	}
 	if background > 0 {
 		says += ", " + sentences.Count(background, "gives", "give") + " only background"
 	}
 	return says
+}
+
+// countLimitedClaims returns the number of claims that are confirmed, but fail in another setup.
+func (v aboutView) countLimitedClaims() (count int) {
+	for i, c := range v.Scenario.Claims {
+		if v.claimResult(c, v.claimRow(i)) == limitedClaim {
+			count++
+		}
+	}
+	return count
 }
 
 // claimRow returns the result of a claim, which is empty until the claim is tested.
@@ -54,9 +70,10 @@ func (v aboutView) claimRow(i int) ledger.Row {
 // claimResult holds the symbol, the CSS class and the word for the result of a claim.
 type claimResult struct{ mark, tone, word string }
 
-// describeClaimResult returns how the table shows the result of a claim. hasLimit says that the claim fails in
-// another setup.
-func describeClaimResult(c engine.Claim, r ledger.Row, hasLimit bool) claimResult {
+var limitedClaim = claimResult{"▲", "w", "confirmed, but not in every setup"}
+
+// claimResult returns how the table shows the result of a claim.
+func (v aboutView) claimResult(c engine.Claim, r ledger.Row) claimResult {
 	switch {
 	case c.Context():
 		return claimResult{"–", "q", "not in the model"}
@@ -64,8 +81,8 @@ func describeClaimResult(c engine.Claim, r ledger.Row, hasLimit bool) claimResul
 		return claimResult{"·", "q", "not checked yet"}
 	case r.Err != nil:
 		return claimResult{"?", "q", "no answer"}
-	case r.Met && hasLimit:
-		return claimResult{"▲", "w", "confirmed, but not in every setup"}
+	case r.Met && len(v.Answer.Against(c)) > 0:
+		return limitedClaim
 	case r.Met:
 		return claimResult{"✓", "o", "confirmed"}
 	}

@@ -136,7 +136,7 @@ func (v aboutView) claimItem(c engine.Claim, r ledger.Row) templ.Component {
 		ctx = templ.ClearChildren(ctx)
 		_, number, _ := strings.Cut(c.ID, "-")
 		against := v.Answer.Against(c)
-		result := describeClaimResult(c, r, len(against) > 0)
+		result := v.claimResult(c, r)
 		isTested := r.Shown != "" && r.Err == nil && !c.Context()
 		{
 			templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer

@@ -8,6 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/compare"
 	"interleave/engine/enginetest"
 )
 
@@ -70,7 +71,8 @@ func TestEachViolationHasShortWords(t *testing.T) {
 // TestOpenContainerIsItsOwnFailure uses a run in which only the patch keeps the container open, while
 // a BCSID stays low in both versions.
 func TestOpenContainerIsItsOwnFailure(t *testing.T) {
-	_, synopses := synopsesOf(presetAddress(t, engine.Find(listed(), "hdds-16810"), "limit"))
+	patched := presetAddress(t, engine.Find(listed(), "hdds-16810"), "limit")
+	_, synopses := synopsesOf(patched)
 	open := synopses["closable"]
 	low := synopses["bcsid-converges"]
 	if open.Failure == "" {
@@ -82,7 +84,9 @@ func TestOpenContainerIsItsOwnFailure(t *testing.T) {
 	if open.Failure == low.Failure {
 		t.Errorf("closable and bcsid-converges both have the failure %q, want different words", open.Failure)
 	}
-	if open.Outcome == low.Outcome {
-		t.Errorf("closable and bcsid-converges both have the outcome %q, want different words", open.Outcome)
+	unpatched, _ := compare.WithRole(patched.Setup, engine.SetupShipped)
+	_, synopses = synopsesOf(patched.Under(unpatched))
+	if outcome := synopses["bcsid-converges"].Outcome; outcome == open.Outcome {
+		t.Errorf("both versions have the outcome %q, want it only where the container stays open", outcome)
 	}
 }

@@ -11,8 +11,8 @@ const (
 	canFail      = "▲ can fail from here"
 	cannotFail   = "✓ cannot fail from here"
 	upToBound    = "no failure up to a bound"
-	failsAlone   = "▲ fails if left alone"
-	anotherOrder = "▲ another run fails"
+	lowLater     = "▲ later, d2’s BCSID too low"
+	anotherOrder = "▲ passes; another run fails"
 	waitsForOm2  = "waits for om2 to resume"
 )
 
@@ -46,15 +46,15 @@ func TestEachBoxJudgesItsOwnVersion(t *testing.T) {
 		},
 		{
 			name: "a bound ends the run", link: "16810?v=d1.shipped.d2.adopt-any&p=limit-escape",
-			boxes: []string{failsAlone, failsAlone, upToBound},
+			boxes: []string{lowLater, lowLater, upToBound},
 		},
 		{
 			name: "the regression is the patch's own", link: "16810?v=d1.shipped&p=limit",
-			boxes: []string{"✕ not this bug", "✕ 2 BCSIDs stay too low", "✕ 2 BCSIDs stay too low"},
+			boxes: []string{"✕ d2’s BCSID too low", "✕ container never closes", "✕ container never closes"},
 		},
 		{
 			name: "only the patch has the regression", link: "16810?p=limit",
-			boxes: []string{"✕ not this bug", "✕ 2 BCSIDs stay too low"}, scope: "only-patched",
+			boxes: []string{"✕ d2’s BCSID too low", "✕ container never closes"}, scope: "only-patched",
 		},
 		{
 			name: "a follower is down in every version", link: "17458?v=crash.on&e=a1.cx2",
@@ -66,7 +66,7 @@ func TestEachBoxJudgesItsOwnVersion(t *testing.T) {
 		},
 		{
 			name: "the patch waits in a preset", link: "17458?p=limit-paused",
-			boxes: []string{failsAlone, waitsForOm2},
+			boxes: []string{"▲ later, OMs diverge", waitsForOm2},
 		},
 		{
 			name: "the patch waits after a reader has repeated that preset", link: "17458?v=om1.wait.om2.wait.pause.on&e=p2.a2.a2.a2.a2",

@@ -30,7 +30,7 @@ func TestBoxesAnswerOneQuestion(t *testing.T) {
 		"17458":                               {"▲ can fail from here", "✓ cannot fail from here"},
 		"17458?k=15&p=report&i=26":            {noFailure, noFailure},
 		"17458?p=patched&v=crash.on&e=cx2":    {diverge, deletes},
-		"17458?v=om2.wait&k=15&p=report":      {diverge, deletes, "▲ another run fails"},
+		"17458?v=om2.wait&k=15&p=report":      {diverge, deletes, "▲ passes; another run fails"},
 		"17458?p=control-together&k=0":        {noFailure, noFailure},
 		"17458?p=control-together&k=17":       {noFailure, noFailure},
 		"17458?p=control-together&k=20":       {noFailure, noFailure},

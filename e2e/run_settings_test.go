@@ -21,7 +21,7 @@ func TestApplyAndBack(t *testing.T) {
 		tb.back()
 		tb.awaitsAddress(earlier)
 		settled(tb, s)
-		says(t, tb, "#run-name", "A short run")
+		says(t, tb, "#run-name", "Short run: one write")
 		want(t, "whether the earlier run has a notice", tb.exists(".passing"), false)
 	})
 }

@@ -1,7 +1,6 @@
 package scenarios_test
 
 import (
-	"cmp"
 	"maps"
 	"regexp"
 	"slices"
@@ -44,19 +43,6 @@ func TestMessagesSayWhatTheyCarry(t *testing.T) {
 			if !slices.Contains(labels, label) {
 				t.Errorf("%s labels no message %q", s.ID, label)
 			}
-		}
-	}
-}
-
-func TestPresetsHaveShortDistinctLabels(t *testing.T) {
-	for _, s := range listed() {
-		isTaken := map[string]bool{}
-		for _, p := range s.Presets {
-			label := cmp.Or(p.Label, p.Name)
-			if isTaken[label] || utf8.RuneCountInString(label) > 20 {
-				t.Errorf("%s: the label %q is taken or too long", s.ID, label)
-			}
-			isTaken[label] = true
 		}
 	}
 }

@@ -1,19 +1,14 @@
 package web_test
 
 import (
-	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/address"
-	"interleave/engine/analysis"
-	"interleave/engine/fix"
 	"interleave/scenarios/hdds13086"
 	"interleave/web"
 	"interleave/web/internal/places"
-	"interleave/web/internal/setupwords"
 )
 
 // Pages show the stored results of earlier searches at once, with their bounds and counterexamples,
@@ -95,73 +90,5 @@ func TestPresetsOpenAtTheirHeadline(t *testing.T) {
 	}
 	if broken < 5 {
 		t.Errorf("%d presets violate the property that they are about, want at least 5", broken)
-	}
-}
-
-// The menu groups presets under titles that match the outcomes of their replays. It shows each preset
-// as a sentence, with a link to its run.
-func TestPresetsByWhatComesOfThem(t *testing.T) {
-	p := places.New("", listed(), func(f *engine.Failure) { t.Error(f) })
-	for _, s := range listed() {
-		count := 0
-		for _, g := range p.Runs(s) {
-			for _, preset := range g.Items {
-				count++
-				setup, events, err := s.Preset(preset.Label)
-				if err != nil {
-					t.Fatal(err)
-				}
-				f := analysis.Predict(nil, setup, events)
-				i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == preset.Label })
-				broken := fix.Breaks(engine.Replay(setup.Machine(), events), s.Presets[i].Headline) == fix.Yes
-				broken = broken || f.Marks.Harm >= 0 && f.Marks.Harm <= f.Own
-				fails, isStated := map[string]bool{"The bug": true, "Orders that do not fail": false, "The patch at work": false}[g.Title]
-				if isStated && fails != broken {
-					t.Errorf("%s: %s is listed under %q and fails: %t, want %t", s.ID, preset.Label, g.Title, broken, fails)
-				}
-				if g.Title == "Limits of the patch" && !broken && !s.Presets[i].IsLimit() {
-					t.Errorf("%s: %s is listed under %q, want it to fail or to be marked as a limit", s.ID, preset.Label, g.Title)
-				}
-			}
-		}
-		if count != len(s.Presets) {
-			t.Errorf("%s: %d of %d presets are listed, want all", s.ID, count, len(s.Presets))
-		}
-		page := read(t, "/s/"+s.ID)
-		said := text(page)
-		for _, preset := range s.Presets {
-			if !strings.Contains(said, setupwords.Ticket(preset.Title)[1:]) {
-				t.Errorf("%s: the menu lacks the sentence of %s", s.ID, preset.Name)
-			}
-			link := p.Href(places.OfferedRun(p, s, preset))
-			if !strings.Contains(page, `href="`+link+`"`) {
-				t.Errorf("%s: the menu lacks the link %s of %s", s.ID, link, preset.Name)
-			}
-			at, err := address.Parse(listed(), "/s/"+s.ID, strings.TrimPrefix(link, "/s/"+s.ID+"?"))
-			if err != nil {
-				t.Fatal(err)
-			}
-			if got, _ := analysis.NewPageAccount(analysis.Replaying(), at).Preset(); got != preset.Name {
-				t.Errorf("%s leads to the preset %q, want %q", link, got, preset.Name)
-			}
-		}
-	}
-}
-
-// The menu offers this preset with another setting. The reader has changed nothing, so the run keeps its name.
-func TestOfferedRunKeepsItsName(t *testing.T) {
-	const changed = `Like “Leader-only read”`
-	for link, want := range map[string]bool{
-		"/s/hdds-17579?v=reads.leader-only&p=linearizable": false,
-		"/s/hdds-17579?v=reads.any&p=linearizable":         true,
-	} {
-		page := read(t, link)
-		if got := strings.Contains(text(page), changed); got != want {
-			t.Errorf("%s is called %s: %v, want %v", link, changed, got, want)
-		}
-		settings := htmlBetween(page, `popovertarget="setup"`, "</button>")
-		if got := strings.Contains(settings, `<b aria-hidden="true">1</b>`); got != want {
-			t.Errorf("%s counts a changed setting: %v, want %v", link, got, want)
-		}
 	}
 }

@@ -198,7 +198,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 	}{
 		{
 			name: "a run that fits stays", from: lesson, choices: []string{"crash=on"},
-			want: landing{Name: "Like “A short run”", Step: 13, Boxes: "✕✓"},
+			want: landing{Name: "Short run: one write, changed", Step: 13, Boxes: "✕✓"},
 		},
 		{
 			name: "impossible events are left out", from: "/s/hdds-17458?k=15&p=report", choices: []string{"split=none"},
@@ -210,7 +210,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 		},
 		{
 			name: "the ticket has a run with these settings", from: "/s/hdds-16804?p=report", choices: []string{"kinds=ec"},
-			want: landing{Name: "EC command", Step: 67, Boxes: "✕✓", Changed: 1},
+			want: landing{Name: "EC reconstruction", Step: 67, Boxes: "✕✓", Changed: 1},
 		},
 		{
 			name: "another problem comes first", from: "/s/hdds-16810?k=12&p=report", choices: []string{"layout=suite"},
@@ -238,7 +238,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 		},
 		{
 			name: "changed back", from: lesson, choices: []string{"reads=leader-only", "reads=default"},
-			want: landing{Name: "A short run", Step: 13, Boxes: "✕✓", Changed: 13},
+			want: landing{Name: "Short run: one write", Step: 13, Boxes: "✕✓", Changed: 13},
 		},
 		{
 			name: "the reader's run becomes a branch", from: byHand, choices: []string{"reads=leader-only"},
@@ -254,7 +254,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 		},
 		{
 			name: "the passing run comes back", from: "/s/hdds-17579?p=control", choices: []string{"reads=leader-only", "reads=default"},
-			want: landing{Name: "The control run", Step: 26, Changed: 26},
+			want: landing{Name: "Follower keeps up", Step: 26, Changed: 26},
 		},
 		{
 			name: "both compared runs fail, as the ticket says", from: lesson + "&w=patched",
@@ -271,7 +271,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 		},
 		{
 			name: "none found, and changed back", from: "/s/hdds-17458?k=15&p=report", choices: []string{"log=live", "log=purged"},
-			want: landing{Name: "The ticket’s run", Step: 15, Boxes: "✕✓", Changed: 1},
+			want: landing{Name: "Leader flushes first", Step: 15, Boxes: "✕✓", Changed: 1},
 		},
 		{
 			name: "none found, and a second change brings the bug back", from: lesson, choices: []string{"reads=none", "reads=leader-only"},
@@ -279,7 +279,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 		},
 		{
 			name: "none found in Compare, and changed back", from: lesson + "&w=patched", choices: []string{"reads=none", "reads=default"},
-			want: landing{Name: "A short run", Step: 13, Boxes: "✕✓", Changed: 1},
+			want: landing{Name: "Short run: one write", Step: 13, Boxes: "✕✓", Changed: 1},
 		},
 		{
 			name: "none found, and the reader's run comes back", from: byHand, choices: []string{"oms=1", "oms=3"},
@@ -307,8 +307,8 @@ func TestApplyDropsLongRun(t *testing.T) {
 	byHand := parseLink(t, "/s/hdds-16804?p=report")
 	byHand.Preset = ""
 	link := apply(t, byHand.String(), "kinds=ec")
-	if got := landingAt(t, link); got.Name != "EC command" {
-		t.Errorf("Apply leads to %+v, want the run “EC command”", got)
+	if got := landingAt(t, link); got.Name != "EC reconstruction" {
+		t.Errorf("Apply leads to %+v, want the run “EC reconstruction”", got)
 	}
 	notice := between(read(t, link), `<div class="passing"`, "</div>")
 	for _, want := range []string{"The branch that ended at step 67 was dropped", "Back returns to it"} {

@@ -16,22 +16,6 @@ func between(page, from, to string) string {
 	return html.UnescapeString(text(rest))
 }
 
-func TestBarNamesTheRun(t *testing.T) {
-	for target, want := range map[string]string{
-		"/s/hdds-17458?k=3&p=report":               "The ticket’s run",
-		"/s/hdds-17458?v=om2.wait&k=3&p=report":    "The ticket’s run",
-		"/s/hdds-17458?p=control-plain":            "No snapshot",
-		"/s/hdds-17458?v=om2.wait&p=control-plain": "Like “No snapshot”",
-		"/s/hdds-17458?v=crash.on&e=cx2&p=report":  "Your run",
-		"/s/hdds-17458?e=a2":                       "Your run",
-		"/s/hdds-17458":                            "Your run",
-	} {
-		if got := between(read(t, target), `id="run-name"`, "</span>"); got != want {
-			t.Errorf("the run of %s is called %q, want %q", target, got, want)
-		}
-	}
-}
-
 func TestUpgradedNodeLooksPatched(t *testing.T) {
 	for link, want := range map[string]string{
 		"v=upgrade.cap&e=up1&k=0": `aria-checked="false" form="run"`,

@@ -53,6 +53,7 @@ func TestStaticLinks(t *testing.T) {
 	}
 	t.Run("linked pages", func(t *testing.T) { testLinkedPages(t, c, files) })
 	t.Run("replays", func(t *testing.T) { testReplaysAreLinked(t, files) })
+	t.Run("presets", func(t *testing.T) { testPresetsAreLinked(t, scenarios[0], files) })
 	share := shareMenu(string(files.Pages["/s/hdds-17458/about"]))
 	if !strings.Contains(share, "|https://example.org/bugs/s/hdds-17458/about]") {
 		t.Errorf("the written Report has no answer for Jira with the site's links: %s", share)
@@ -75,6 +76,18 @@ func TestStaticLinks(t *testing.T) {
 		}
 		if text := string(page); strings.Contains(text, "data-again") || strings.Contains(text, "not checked yet") {
 			t.Errorf("%s waits for a search", route)
+		}
+	}
+}
+
+// testPresetsAreLinked checks that each preset has a page for the step of the menu, and one for its own step.
+func testPresetsAreLinked(t *testing.T, s *engine.Scenario, files web.StaticFiles) {
+	for _, entry := range menuEntries(s) {
+		own, _ := reading().Preset(s, entry.Label)
+		for _, link := range []string{entry.Href, own.String()} {
+			if files.Linked[link] == nil {
+				t.Errorf("%s, of the preset %s, has no page", link, entry.Label)
+			}
 		}
 	}
 }

@@ -58,7 +58,7 @@ func TestSwitchShowsOnlyWhatThePatchChanges(t *testing.T) {
 			cells:  repaired,
 			says:   "fails, then recovers",
 		},
-		{name: "a carried preset keeps its name", start: "16810?p=converges", clicks: []string{unpatchedBox}, says: "Like “BCSIDs converge”"},
+		{name: "a carried preset keeps its name", start: "16810?p=converges", clicks: []string{unpatchedBox}, says: "Two failed calls: choose another"},
 		{
 			name:   "the preset returns",
 			start:  "16810?p=converges",

@@ -3,9 +3,6 @@ package web_test
 import (
 	"strings"
 	"testing"
-
-	"interleave/engine"
-	"interleave/web/internal/places"
 )
 
 // TestVerdictLabels checks what the check page and the report page say about each patch.
@@ -32,25 +29,6 @@ func TestVerdictLabels(t *testing.T) {
 	} {
 		if page := strings.ReplaceAll(text(read(t, c.target)), "&#39;", "'"); !strings.Contains(page, c.want) {
 			t.Errorf("%s: %s does not say %q:\n%.1500s", c.name, c.target, c.want, page)
-		}
-	}
-}
-
-// TestLimitsAreListedAsBreaking checks that a run which breaks its rule only when it goes on is
-// not listed under "without harm".
-func TestLimitsAreListedAsBreaking(t *testing.T) {
-	p := places.New("", listed(), func(f *engine.Failure) { t.Error(f) })
-	for id, preset := range map[string]string{"hdds-17458": "limit-paused", "hdds-16832": "limit-waiting"} {
-		title := ""
-		for _, g := range p.Runs(engine.Find(listed(), id)) {
-			for _, item := range g.Items {
-				if item.Label == preset {
-					title = g.Title
-				}
-			}
-		}
-		if title != "Limits of the patch" {
-			t.Errorf("%s lists %s under %q, want “Limits of the patch”", id, preset, title)
 		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/explore"
 	"interleave/engine/internal/rollout"
 )
@@ -21,7 +22,12 @@ type Table struct {
 }
 
 // New returns the table of a report.
-func New(s *engine.Scenario) *Table { return &Table{Plan: rollout.New(s)} }
+func New(s *engine.Scenario) *Table { return NewWithSource(s, analysis.Replaying()) }
+
+// NewWithSource is like [New], but replays counterexamples with the machines of a source that never searches.
+func NewWithSource(s *engine.Scenario, source analysis.Source) *Table {
+	return &Table{Plan: rollout.New(s), excuses: excuseCache{source: source}}
+}
 
 // A Cell says what the searches of one row have found.
 type Cell struct {

@@ -96,7 +96,6 @@ func (t *Table) Excuse(setup engine.Setup, a explore.Answer) Excuse {
 	if _, ok := c.known[key]; !ok {
 		if c.known == nil || len(c.known) >= maxExcuses {
 			c.known = map[counterexample]Excuse{}
-			c.source = analysis.Replaying()
 		}
 		c.known[key] = findExcuse(c.source, setup, a)
 	}

@@ -9,14 +9,11 @@ import (
 	"interleave/web/internal/places"
 )
 
-// Where an impact adjusts its preset, the list of runs offers the same run, at the preset's failure.
+// Where an impact adjusts its preset, the list of runs offers the same run at the same step.
 func TestListOffersTheRunOfAnImpact(t *testing.T) {
-	for _, test := range []struct {
-		report, preset, impact string
-		step                   int
-	}{
-		{report: "hdds-16804", preset: "resent", impact: "again after its timeout", step: 8},
-		{report: "hdds-17579", preset: "linearizable", impact: "leader-only", step: 13},
+	for _, test := range []struct{ report, preset, impact string }{
+		{report: "hdds-16804", preset: "resent", impact: "again after its timeout"},
+		{report: "hdds-17579", preset: "linearizable", impact: "leader-only"},
 	} {
 		s := engine.Find(reports(), test.report)
 		p := places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) })
@@ -34,8 +31,8 @@ func TestListOffersTheRunOfAnImpact(t *testing.T) {
 				}
 			}
 		}
-		if got != p.Href(want.At(test.step)) {
-			t.Errorf("%s offers %s for %s, want %s", test.report, got, test.preset, p.Href(want.At(test.step)))
+		if got != p.Href(want) {
+			t.Errorf("%s offers %s for %s, want %s", test.report, got, test.preset, p.Href(want))
 		}
 	}
 }

@@ -291,6 +291,9 @@ func testEveryControlLeads(t *testing.T, p portion) {
 					continue
 				}
 				seen[m[1]] = true
+				if isTicketOrSource(m[1]) {
+					continue
+				}
 				if !strings.HasPrefix(m[1], prefix+"/") {
 					t.Fatalf("with base %q, %s has the address %s outside of it", base, start, m[1])
 				}

@@ -9,7 +9,7 @@ import (
 )
 
 // stageFaults lists the texts of a stage that are cut, small, outside their box, on top of each other or
-// crossed by a border, and a failure that is out of sight.
+// crossed by a border, the entries of a log that do not stand under their numbers, and a failure that is out of sight.
 const stageFaults = `(() => {
 	const out = [], texts = [], all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((e) => e.checkVisibility());
 	const clipped = new Map([[null, false]]);
@@ -68,6 +68,12 @@ const stageFaults = `(() => {
 		const labels = all(".event-slot>.event>.command", node).map((e) => e.textContent);
 		if (new Set(labels).size < labels.length) out.push("alike: " + labels);
 	}
+	const middleOf = (e) => (r => r.left + r.width / 2)(e.getBoundingClientRect());
+	for (const log of all(".stage .entries .slots > ul")) {
+		const heads = all(".heads:not(.slot-groups) > *", log.closest(".column")), entries = all(":scope > .thing", log);
+		const drifts = (entry, i) => heads[i] && Math.abs(middleOf(entry) - middleOf(heads[i])) > 1.5;
+		if (entries.some(drifts)) out.push("entries drift from their numbers in " + log.ariaLabel);
+	}
 	const failure = document.querySelector(".page .mid .harm.badged");
 	const floor = failure && (all(".dock").find(layer) ?? document.querySelector(".time")).getBoundingClientRect().top;
 	if (failure && (!failure.checkVisibility() || failure.getBoundingClientRect().bottom > floor + 1)) out.push("the failure is out of sight");
@@ -110,7 +116,8 @@ func testStageFits(t *testing.T, p portion) {
 		"17458?v=oms.3.entry5.delete-volume&e=a1.a1.a1.s1.f1.f1.f1.e1.e1",
 		"17458?v=om1.cache-over-db.om2.cache-over-db.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.s2",
 		"16092?k=23&p=lost-blocks", "17458?k=13&p=report", "16810?v=layout.suite.spare.on.scm.on&k=12&p=report", "17579?k=8&p=minimal-no-backlog",
-		"etcd-13766?p=limit", "kafka-kip-101?p=kip-279", "16810?p=over-claim-adopt",
+		"etcd-13766?p=limit", "16832?k=60&p=restart", "kafka-kip-101?p=kip-279", "16810?p=over-claim-adopt",
+		"16810?k=11&p=report", "17579?k=27&p=patched", "16804?k=8&p=lesson",
 	}
 	for _, state := range casesOf(p, states) {
 		if state[0] == '1' {

@@ -63,7 +63,7 @@ func TestSheetsHaveThePlannedSizes(t *testing.T) {
 		{foldLineHeight, ".stage .more-places", "height"},
 		{sentenceHeight, ".stage .sentences .reach", "height"},
 		{columnGap, ".stage :is(.column > *, .spare)", "padding-left"},
-		{spareShare, ".stage .entries :is(.place .thing, .heads > span).spare-slot", "flex-grow"},
+		{spareShare, ".stage .entries :is(.place .thing, .heads > span).spare-slot", "--share"},
 		{narrowShare, ".stage .tier > .narrow", "flex-grow"},
 		{crowdedShare, ".stage .crowded > .narrow", "flex-grow"},
 		{leastQueued, ".stage .queue .thing > :is(b, small)", "min-width"},

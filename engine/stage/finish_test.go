@@ -50,7 +50,8 @@ func TestStageClasses(t *testing.T) {
 		want              bool
 	}{
 		{"two nodes", "hdds-17458?p=report", "may-list", true},
-		{"an open fold", "hdds-17458?e=a1", "may-list", false},
+		{"an open fold", "hdds-17458?p=limit", "may-list", false},
+		{"a fold that a laptop has on shelves", "hdds-17458?e=a1", "may-list", true},
 		{"a client", "hdds-17579?p=report", "may-list", false},
 		{"the ticket's run", "hdds-16832?p=report", "is-short", true},
 		{"lines for versions", "hdds-16832?p=null-check", "is-short", false},

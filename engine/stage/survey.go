@@ -26,6 +26,7 @@ type survey struct {
 	changedUntilFailure map[string]map[string]bool // the places that change up to a first failure, by rowShapeKey
 
 	usedSlots     map[string]int // the most slots of a log that hold an entry, by column.logKey
+	hasRemarks    bool           // some place has a remark at some step
 	failurePlaces []string       // see failurePlacesOf; only for the survey of one preset
 }
 
@@ -111,6 +112,7 @@ func (v *survey) addRun(f *analysis.Forecast) {
 			}
 		}
 		v.addStrips(drawing)
+		v.hasRemarks = v.hasRemarks || hasRemark(drawing)
 		if harms := flaggedSpots(drawing, scene.Harm); len(harms) > 0 && !slices.Contains(v.harmed[shape], harms[0].place) {
 			v.harmed[shape] = append(v.harmed[shape], harms[0].place)
 		}
@@ -118,6 +120,12 @@ func (v *survey) addRun(f *analysis.Forecast) {
 	if f.Marks.Harm >= 0 {
 		v.addFailure(f, start)
 	}
+}
+
+func hasRemark(drawing scene.Scene) bool {
+	return slices.ContainsFunc(drawing.Nodes, func(n scene.Node) bool {
+		return slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Remark != "" })
+	})
 }
 
 // placesUnlike returns the IDs of the places of a scene that another scene lacks, or has in another form or position.

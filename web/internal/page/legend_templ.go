@@ -37,7 +37,7 @@ func stageLegend() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dt><span class=\"thing soon\">next</span></dt><dd>the event under the pointer would change it</dd><dt><span class=\"legend\"><span class=\"unequal\"></span></span></dt><dd>this value differs between the two runs. A pale cell is equal in both</dd><dt><b class=\"x\">✕</b> <b class=\"w\">▲</b> <b class=\"o\">+</b> <b class=\"q\">↺</b> <b class=\"o\">✓</b></dt><dd>before a name on the timeline: the failure, its cause, the patch takes effect, recovered, converged</dd><dt><b class=\"num\">7</b></dt><dd>a key event, with the number of its step. The line of its node is solid up to the step that is shown</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd></dl>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dt><span class=\"thing in-memory\">3</span></dt><dd>in a queue, such as the double buffer below a replica’s cells: log entry 3 is waiting there</dd><dt><span class=\"thing soon\">next</span></dt><dd>the event under the pointer would change it</dd><dt><span class=\"legend\"><span class=\"unequal\"></span></span></dt><dd>this value differs between the two runs. A pale cell is equal in both</dd><dt><b class=\"x\">✕</b> <b class=\"w\">▲</b> <b class=\"o\">+</b> <b class=\"q\">↺</b> <b class=\"o\">✓</b></dt><dd>before a name on the timeline: the failure, its cause, the patch takes effect, recovered, converged</dd><dt><b class=\"num\">7</b></dt><dd>a key event, with the number of its step. The line of its node is solid up to the step that is shown</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd></dl>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -114,7 +114,7 @@ func keyList() templ.Component {
 				var templ_7745c5c3_Var4 string
 				templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(name)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 66, Col: 16}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 68, Col: 16}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var4))
 				if templ_7745c5c3_Err != nil {
@@ -132,7 +132,7 @@ func keyList() templ.Component {
 			var templ_7745c5c3_Var5 string
 			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(k.Says)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 69, Col: 15}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 71, Col: 15}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {

@@ -99,6 +99,7 @@ function toggle() {
   else if (document.fullscreenElement) document.exitFullscreen();
   remember(key, on ? 1 : 0, "sessionStorage");
   presented();
+  dispatchEvent(new Event("resize")); // the diagram has another size, even if the window keeps its own
 }
 
 let panel = null; // the switch of the panel that presenting has closed

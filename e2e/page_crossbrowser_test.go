@@ -106,6 +106,14 @@ func takeJourney(t *testing.T, r remote, base string) {
 	wantTipBesideControl(r, ".stage .event-slot>.event[data-tip]")
 	switchPatchOn(r)
 
+	r.open(base + "/s/hdds-17458?k=2&p=report")
+	r.evaluate(recordSlides)
+	for step := 3; step <= 7; step++ {
+		r.click("#go-forward")
+		r.wait(fmt.Sprintf(`#view[data-step="%d"]`, step))
+	}
+	want(t, "the shelves onto which the purge slides", r.evaluate(slides), purgesWay)
+
 	r.open(base + "/s/hdds-17458?k=15&p=report")
 	r.drag("#schedule .lines", "{x: box.left + box.width / 4, y: box.bottom - 3}", "{x: box.right - 3, y: box.top + 3}")
 	want(t, "the text that a drag along the timeline selects", r.evaluate("`${getSelection()}`"), "")

@@ -5,6 +5,7 @@ import { navigate, shownPage } from "../navigation/navigation.js";
 import { allowsMotion } from "../play/player.js";
 import { playTo } from "./playrun.js";
 import { withStep } from "../navigation/stepaddress.js";
+import { undoAddress } from "./undo.js";
 
 /**
  * @typedef {object} Detour The way that a link has played.
@@ -45,13 +46,15 @@ export function playLinkedWay(link, failureAddress) {
 }
 
 /**
- * Offers the way back while the page is on the way that was played.
+ * Offers the way back while the page has a setting that a click has changed, or is on the way that was played.
  * @param {string} here the address that is shown
  */
 export function offerWayBack(here) {
   if (detour?.opening && here === detour.start) showOpening(detour.opening); // also with reduced motion
   const link = document.getElementById("take-back");
   if (!(link instanceof HTMLAnchorElement)) return;
-  link.hidden = !detour || here === detour.back || withoutStep(here) !== detour.way;
-  if (detour && !link.hidden) link.setAttribute("href", detour.back);
+  const isOnWay = here !== detour?.back && withoutStep(here) === detour?.way;
+  const back = undoAddress(here) || (isOnWay && detour?.back);
+  link.hidden = !back;
+  if (back) link.setAttribute("href", back);
 }

@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	"interleave/engine"
@@ -62,10 +63,10 @@ func testInjectionKeepsThePast(t *testing.T, presets, runs int) {
 	if count == 0 {
 		t.Error("no fault was offered")
 	}
-	t.Logf("%d faults and elections were offered", count)
+	t.Logf("%d events were offered", count)
 }
 
-// checkInjections checks each fault and election that is offered at an address, and returns the runs that they lead to.
+// checkInjections checks each fault, election and bounded event that is offered at an address, and returns the runs that they lead to.
 func checkInjections(t *testing.T, at address.Address) (offered []address.Address) {
 	t.Helper()
 	isChecked := map[engine.Setup]bool{}
@@ -78,6 +79,9 @@ func checkInjections(t *testing.T, at address.Address) (offered []address.Addres
 		after := replay(to.Setup, to.Schedule)
 		if !after.Steps[to.Step].Happened() {
 			t.Errorf("%s: the setting %v does not allow %s", at, f.Change, f.Event.Code)
+		}
+		if changes := f.Setup.Against(at.Setup); len(changes) != 1 {
+			t.Errorf("%s: %s changes %v, want one setting", at, f.Event.Code, changes)
 		}
 		if !isChecked[f.Setup] {
 			isChecked[f.Setup] = true
@@ -97,8 +101,10 @@ func checkPast(t *testing.T, at address.Address, f faults.Injection) {
 	if _, err := strconv.Atoi(f.Change.Choice); err == nil {
 		counters = changedCells(before.View(0), after.View(0))
 	}
-	if len(counters) > 1 {
-		t.Errorf("%s: the setting %v changes %q at the start, want at most the counter of its bound", at, f.Change, counters)
+	for _, key := range counters {
+		if withoutNode(key) != withoutNode(counters[0]) {
+			t.Errorf("%s: the setting %v changes %q at the start, want only its own counter, once for each node", at, f.Change, counters)
+		}
 	}
 	known := counterparts(at.Setup, f.Setup, before)
 	step := 0
@@ -120,6 +126,11 @@ func checkPast(t *testing.T, at address.Address, f faults.Injection) {
 			t.Errorf("%s: with the setting %v, step %d has a defect: %t, want %t", at, f.Change, n, is, was)
 		}
 	}
+}
+
+func withoutNode(cell string) string {
+	_, key, _ := strings.Cut(cell, "/")
+	return key
 }
 
 // changedCells returns the keys of the cells that both views have, with different values.

@@ -26,6 +26,7 @@ func (h *Handler) VotePage() http.HandlerFunc {
 			}
 			return h.Shown(a), nil
 		},
+		OwnNote:   allowedKey,
 		Canonical: func(address.Address) string { return "" },
 		Document:  func(r *http.Request, a address.Address) templ.Component { return Document(build(r, a)) },
 		Fragment:  func(r *http.Request, a address.Address) templ.Component { return View(build(r, a)) },

@@ -107,5 +107,13 @@ func groupByReason(r *steprun.Run, cannot []engine.Choice) (all []blockedEvents)
 
 // injectedEvent returns the button of an event that needs another setting.
 func injectedEvent(r *steprun.Run, e steprun.LinkedEvent) Event {
-	return Event{Choice: e.Choice, Preview: "[]", Link: e.Link, Hint: e.Setting, Lost: e.Lost, startsTail: r.TakesAfterRun(e.Event.Event)}
+	return Event{
+		Choice:         e.Choice,
+		Preview:        "[]",
+		Link:           e.Link,
+		Hint:           e.Setting,
+		Lost:           e.Lost,
+		startsTail:     r.TakesAfterRun(e.Event.Event),
+		changesSetting: true,
+	}
 }

@@ -64,7 +64,8 @@ const isStoryEndReachable = `(() => {
 	return story.querySelector(".narrative").getBoundingClientRect().bottom <= top;
 })()`
 
-// The line under the headline states the result. The patch's limit is a note that stays in sight, on Run and in an embed.
+// The line under the headline states the result. The patch's limit is a note that stays in sight, on Run and in
+// an embed. A phone has it below the diagram.
 func TestLimitFollowsTheResult(t *testing.T) {
 	t.Parallel()
 	base := common(t)
@@ -86,6 +87,11 @@ func TestLimitFollowsTheResult(t *testing.T) {
 			where := fmt.Sprint(link, " at ", size)
 			cut := eval[int](tb, `(e => e.scrollHeight - e.clientHeight)(document.querySelector(".verdict > div"))`)
 			want(t, "the pixels that are cut off the headline of "+where, cut, 0)
+			if isPhone := size[0] <= 700; isPhone {
+				eval[bool](tb, `document.querySelector(".patch-limit").scrollIntoView({block: "center"}), true`)
+				want(t, "whether the note can be reached on "+where, eval[bool](tb, isLimitInSight), true)
+				continue
+			}
 			want(t, "whether the note is in sight on "+where, eval[bool](tb, isLimitInSight), true)
 			want(t, "whether the story can be read to its end on "+where, eval[bool](tb, isStoryEndReachable), true)
 			want(t, "whether the note is still in sight on "+where, eval[bool](tb, isLimitInSight), true)
@@ -112,7 +118,7 @@ func TestLimitLeavesTheDiff(t *testing.T) {
 	}
 }
 
-// On a phone, the note stands above the nodes' buttons. It neither moves nor covers them.
+// On a phone, the note follows the diagram, and stays in sight in the story. It neither moves nor covers the buttons.
 func TestLimitLeavesTheButtons(t *testing.T) {
 	t.Parallel()
 	const dockTop = `Math.round(document.querySelector(".dock").getBoundingClientRect().top)`
@@ -124,6 +130,8 @@ func TestLimitLeavesTheButtons(t *testing.T) {
 	tb.click("#go-forward")
 	tb.wait(".patch-limit > p")
 	want(t, "the top of the buttons after the last step", eval[int](tb, dockTop), before)
-	bottom := eval[int](tb, `Math.round(document.querySelector(".patch-limit > p").getBoundingClientRect().bottom)`)
-	want(t, "the bottom of the note", bottom, before)
+	const followsDiagram = `document.querySelector(".patch-limit > p").getBoundingClientRect().top >= document.querySelector(".stage").getBoundingClientRect().bottom`
+	want(t, "whether the note follows the diagram", eval[bool](tb, followsDiagram), true)
+	tb.click("[for=pane-panel]")
+	want(t, "whether the note is in sight in the story", eval[bool](tb, isLimitInSight), true)
 }

@@ -30,17 +30,23 @@ func TestApplyAndBack(t *testing.T) {
 const coveredByNotes = `[...document.querySelectorAll(".passing, .patch-limit:has(~ .mid > .pair)")].flatMap(note => {
 	const a = note.getBoundingClientRect();
 	const parts = innerWidth >= 1100 ? ".verdict, .mid, .side, .time" : note.matches(".passing") ? ".panes, .time" : ".mid, .time";
+	const followsDiagram = innerWidth <= 700 && note.matches(".patch-limit");
 	const isOnScreen = a.height > 0 && a.top >= 0 && a.bottom <= innerHeight;
+	if (followsDiagram) return a.top >= document.querySelector(".mid").getBoundingClientRect().bottom - 1 ? [] : ["the diagram"];
 	return [...document.querySelectorAll(parts)].filter(part => {
 		const b = part.getBoundingClientRect();
 		return Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
 	}).map(part => part.className).concat(isOnScreen ? [] : ["(off the screen)"]);
 }).join(", ")`
 
+// isNoticeAmber tells whether the notice of Apply has the fill of a warning, or lets that of the note show through.
+const isNoticeAmber = `(([red, , blue, alpha]) => red > blue || alpha === 0)(
+	getComputedStyle(document.querySelector(".passing > .notices")).backgroundColor.match(/[\d.]+/g).map(Number))`
+
 func TestNoticeOfApplyCoversNothing(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
-	for _, link := range []string{"p=lesson", "w=patched&p=lesson"} {
+	for _, link := range []string{"v=om1.term-check.om2.term-check&p=lesson", "w=patched&p=lesson"} {
 		tb.open(common(t) + "/s/hdds-17579?" + link)
 		applyWayOfReading(tb, "allow-follower")
 		says(t, tb, ".passing", "changed from step 13 on")
@@ -48,6 +54,7 @@ func TestNoticeOfApplyCoversNothing(t *testing.T) {
 		tb.atEachSize([][2]int{{1280, 720}, {1366, 650}, {820, 1180}, {390, 844}}, func(size [2]int) {
 			want(t, fmt.Sprint("what the notes of ", link, " cover at ", size), eval[string](tb, coveredByNotes), "")
 		})
+		want(t, "whether the notice of "+link+" is amber", eval[bool](tb, isNoticeAmber), false)
 		tb.size(1280, 720)
 	}
 }

@@ -44,9 +44,9 @@ func TestWarningNamesAFinding(t *testing.T) {
 		"leaves: a case\n  kind limit\n":     "",
 		"worsens: a wait\n  kind cost\n":     "",
 		"finds: another bug\n  kind other\n": "",
-		"leaves: a case\n":                   "The patch has a gap: a case.",
-		"worsens: it\n  kind limit\n":        "The patch has a regression: it.",
-		"worsens: it\n  kind limit\nfinds: at length\n  kind gap\n  headline in brief\n": "The patch has a gap: in brief. There are more findings.",
+		"leaves: a case\n":                   "In other runs, the patch has a gap: a case.",
+		"worsens: it\n  kind limit\n":        "In other runs, the patch has a regression: it.",
+		"worsens: it\n  kind limit\nfinds: at length\n  kind gap\n  headline in brief\n": "In other runs, the patch has a gap (the model's finding, not the ticket's): in brief. There are more findings.",
 	} {
 		if got := findings.Warning(&engine.Scenario{Answer: answer}); got != want {
 			t.Errorf("%q gives %q, want %q", answer, got, want)

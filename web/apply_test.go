@@ -106,19 +106,19 @@ func TestSetCanLeadToInfeasibleRun(t *testing.T) {
 	}
 }
 
-// A search would give the answer of a vote or a challenge away.
-func TestApplyKeepsEventsWhereNoSearchMayRun(t *testing.T) {
-	const events = "w1.r1-2.r1-3.c1.h1.a1.el2.r2-1.r2-3.c2.h2.cf2.rd2-d"
-	for name, link := range map[string]string{
-		"a vote":            "/s/hdds-17579/vote?v=before.1.after.0&e=" + events,
-		"a vote in Compare": "/s/hdds-17579/vote?w=patched&p=lesson",
+// Apply ends a vote. So it leads where it would have led without the vote, and keeps the rest of the run.
+func TestApplyDuringAVote(t *testing.T) {
+	for query, choice := range map[string]string{
+		"hdds-17458?k=14&p=report":           "oms=3",
+		"hdds-17579?k=12&p=lesson":           "reads=leader-only",
+		"hdds-17579?k=12&w=patched&p=lesson": "reads=leader-only",
 	} {
-		to := parseLink(t, apply(t, link, "reads=leader-only"))
-		if got := to.Scenario.Codes(to.Schedule); got != events {
-			t.Errorf("in %s, Apply leads to the events %s, want %s", name, got, events)
+		vote := "/s/" + strings.Replace(query, "?", "/vote?", 1)
+		if got, want := apply(t, vote, choice), apply(t, "/s/"+query, choice); got != want {
+			t.Errorf("from %s, Apply leads to %s, want %s", vote, got, want)
 		}
-		if !to.Setup.Is("reads", "leader-only") || !to.Given(to.Compares()).Is("reads", "leader-only") {
-			t.Errorf("in %s, Apply leads to %s, want the change in each run", name, to)
+		if strings.Contains(read(t, vote), `name="vote"`) {
+			t.Errorf("%s sends the field that keeps the events", vote)
 		}
 	}
 }
@@ -132,10 +132,12 @@ func TestNoteNamesGapOfTheSettings(t *testing.T) {
 		compared  = "/s/hdds-17579?w=patched&p=lesson"
 	)
 	for _, c := range []struct{ from, choice, preset, further string }{
-		{from: patched, choice: "reads=allow-follower", preset: "limit", further: "reads through Ratis: yes"},
-		{from: patched, choice: "reads=local-lease", preset: "limit-lease", further: "local-lease reads: on"},
-		{from: unpatched, choice: "reads=local-lease", preset: "limit-lease", further: "local-lease reads: on"},
-		{from: compared, choice: "reads=allow-follower", preset: "limit", further: "reads through Ratis: yes"},
+		{from: patched, choice: "reads=allow-follower", preset: "limit", further: "“reads through Ratis” (off here)"},
+		{from: patched, choice: "reads=linearizable", preset: "limit", further: "“reads through Ratis” (off here)"},
+		{from: patched, choice: "reads=local-lease", preset: "limit-lease", further: "“local-lease reads” (off here)"},
+		{from: patched, choice: "reads=no-hint", preset: "limit-no-hint", further: "not the ticket's"},
+		{from: compared, choice: "reads=allow-follower", preset: "limit", further: "“reads through Ratis” (off here)"},
+		{from: unpatched, choice: "reads=local-lease"},
 		{from: compared, choice: "crash=on"},
 	} {
 		link := apply(t, c.from, c.choice)

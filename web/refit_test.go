@@ -24,9 +24,6 @@ func apply(t *testing.T, link string, choices ...string) string {
 func applyOnPage(t *testing.T, page string, choices ...string) string {
 	t.Helper()
 	target := firstCapture(page, `<form id="run"[^>]* action="([^"]*)"`) + formQuery(page) + "&to=" + applyCommand(page)
-	if strings.Contains(page, `form="run" name="vote"`) {
-		target += "&vote=open"
-	}
 	for _, choice := range choices {
 		target += "&set." + choice
 	}

@@ -55,7 +55,7 @@ func TestGuardRemoved(t *testing.T) {
 		t.Errorf("/danger says %s, want a violation in 7 steps", lines)
 	}
 	await(t, h, check, "1 property is violated in this case.")
-	page := text(await(t, h, check, "All of them are checked."))
+	page := text(await(t, h, check, "All 3 cases in this table are checked."))
 	if !strings.Contains(page, "✕failsafter 7 steps") || strings.Contains(page, "earlier") {
 		t.Errorf("after all searches the Check page says %s, want a failure after 7 steps and no earlier result", page)
 	}

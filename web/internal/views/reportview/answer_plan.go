@@ -146,7 +146,7 @@ func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, f
 			return fmt.Errorf("there is no claim %q", id)
 		}
 	}
-	return nil
+	return r.checkNeeds(s)
 }
 
 func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, preset engine.Preset) error {

@@ -162,8 +162,11 @@ func (v checkView) containFailure(part func()) {
 func (v checkView) progressSentence() string {
 	all := v.declaredSetups()
 	n := len(slices.DeleteFunc(slices.Clone(all), func(u engine.Setup) bool { return !v.Search(u).HasResult || v.Search(u).IsStored }))
+	if n == 1 && len(all) == 1 {
+		return "The case in this table is checked."
+	}
 	if n == len(all) {
-		return "All of them are checked."
+		return fmt.Sprintf("All %d cases in this table are checked.", n)
 	}
 	if !v.IsStatic() && v.Setup.Scenario().VerdictsAreCurrent {
 		return fmt.Sprintf("The results were stored with the report. This server has repeated %d of %d searches.", n, len(all))

@@ -39,8 +39,8 @@ func TestRegressionOf16810BeginsWithAPartialUpgrade(t *testing.T) {
 func TestCellsOf16810NameTheRegression(t *testing.T) {
 	v := checkOf(t, "hdds-16810")
 	for _, row := range rowsOf(v) {
-		if got := row.searched[0]; got.Tone == fix.Good || got.Mark != "✕" && !strings.Contains(got.Says, "except") {
-			t.Errorf("%s has %+v, want no good tone, and ✕ or \"except\"", row.name, got)
+		if got := row.searched[0]; got.Tone == fix.Good || got.Mark != "✕" && !strings.Contains(got.Says, "but some do") {
+			t.Errorf("%s has %+v, want no good tone, and ✕ or an exception", row.name, got)
 		}
 	}
 	if got := wordsOf(t, v.Fragment(), "other-versions"); !strings.Contains(got, "Keep the BCSID if the peer sends none rejected in the ticket the BCSID stays low") {

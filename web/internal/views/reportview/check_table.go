@@ -216,17 +216,10 @@ func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	case cell.IsUnfinished:
 		return []page.Result{{Mark: "?", Says: "not fully searched", Href: details, Action: "Details"}}
 	}
-	says := v.passingWords()
-	if cell.Shared != nil {
-		says += ", except in cases like " + strings.Join(cell.Shared, " or ")
-	} else if cell.Spared != nil {
-		says += ", even with " + strings.Join(cell.Spared, " or ")
-	}
-	if cell.Assumes != nil {
-		says += ", as long as " + sentences.JoinWithAnd(cell.Assumes)
-	}
-	if f, ok := v.exceptionOf(cell.Exceptions); ok {
-		r := v.resultOfFinding(f)
+	exception, hasException := v.exceptionOf(cell.Exceptions)
+	says := v.describePass(cell.Shared, cell.Spared, cell.Assumes, hasException)
+	if hasException {
+		r := v.resultOfFinding(exception)
 		r.Mark = fix.Warning.Mark()
 		r.Tone = fix.Warning
 		r.Says = says
@@ -241,6 +234,24 @@ func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	}
 	tooltip := states + " with " + settings
 	return []page.Result{{Mark: "✓", Tone: fix.Good, Says: says, Href: details, Action: states, IsQuiet: true, Tooltip: tooltip}}
+}
+
+// describePass words a row that has no failure of its own. In the cases shared, it fails as the patch does: with
+// this bug if hasException is set, and otherwise with another. spared and assumes are those of the row's cell.
+func (v checkView) describePass(shared, spared, assumes []string, hasException bool) string {
+	condition := ""
+	if assumes != nil {
+		condition = ", as long as " + sentences.JoinWithAnd(assumes)
+	}
+	switch {
+	case hasException:
+		return v.passingWords() + " by default" + condition + ", but some do with " + strings.Join(shared, " or ")
+	case shared != nil:
+		return "no order has this bug" + condition + "; " + strings.Join(shared, " or ") + " can cause another"
+	case spared != nil:
+		return v.passingWords() + ", even with " + strings.Join(spared, " or ") + condition
+	}
+	return v.passingWords() + condition
 }
 
 // largestSearch returns the index of the row's setup with the most states. It skips the cases in which the row shares

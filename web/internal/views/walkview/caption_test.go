@@ -1,6 +1,7 @@
 package walkview
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -46,11 +47,31 @@ func TestRestingCaptionNamesWhatIsDrawn(t *testing.T) {
 			answer:  "shown",
 			want:    "d3 writes its Merkle tree and keeps BCSID 0: d2 reports only 0",
 		},
+		{name: "the title names a node", report: "hdds-16832", chapter: "om3-joins", want: "om3 is bootstrapped into the ring"},
+		{
+			name:    "only the timeline names the step",
+			report:  "hdds-16810",
+			chapter: "d2-repairs",
+			answer:  "shown",
+			want:    "d2 writes its Merkle tree and keeps BCSID 0: a block is incomplete",
+		},
 		{name: "a summary", report: "hdds-16804", chapter: "summary", want: ""},
 	} {
 		if got := chapterOf(t, reportOf(c.report), c.chapter, c.answer).restingCaption(); got != c.want {
 			t.Errorf("%s: %s of %s has the caption %q, want %q", c.name, c.chapter, c.report, got, c.want)
 		}
+	}
+}
+
+func TestMarkFollowsTheCaption(t *testing.T) {
+	t.Parallel()
+	l := chapterOf(t, reportOf("hdds-16832"), "om3-joins", "")
+	acting := regexp.MustCompile(`class="node[^"]* acting[^"]*"[^>]* aria-label="(\w+)"`).FindStringSubmatch(rendered(t, l.stagePane(l.newStage())))
+	if acting == nil {
+		t.Fatal("no node is marked as the actor")
+	}
+	if caption := l.restingCaption(); !strings.HasPrefix(caption, acting[1]+" ") {
+		t.Errorf("%s is marked as the actor under the caption %q, want one node", acting[1], caption)
 	}
 }
 

@@ -71,6 +71,13 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent history) sce
 		running.Flows = m.containersFitBesideTasks()
 		running.Hint = strings.TrimPrefix(running.Hint, "the only ")
 	}
+	if tasks := d.In(datanode.Running); len(tasks) > 1 {
+		for i, task := range tasks {
+			if running.Items[i].Flag == scene.Harm { // with their verbs, Compare has room for only one of the two
+				running.Items[i].Text = containerName(task.Container)
+			}
+		}
+	}
 	if len(d.In(datanode.Dropping)) > 0 { // that task has a thread, but is drawn elsewhere
 		running.Hint = "a thread drops a task"
 	}

@@ -119,7 +119,7 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 	}{
 		{"report", []string{"d1 Containers: c11, not done"}, []string{"d1 Dropped as a duplicate: c11, term 2"}},
 		{"limit", []string{"d1 Containers: c1, not done"}, []string{"d1 Duplicates: replicate c1 to d2, term 1"}},
-		{"term-in-key", []string{"d1 Running: reconcile c1, term 1", "d1 Running: reconcile c1, term 2"}, nil},
+		{"term-in-key", []string{"d1 Running: c1, term 1", "d1 Running: c1, term 2"}, nil},
 		{"patched", nil, nil},
 	} {
 		drawing := sceneAt(t, c.preset, -1)

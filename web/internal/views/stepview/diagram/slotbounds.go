@@ -60,11 +60,13 @@ func (n *nodeEvents) explainBound(e engine.EventInfo, reason string) string {
 	return reason
 }
 
-// countBoundedInMenu returns the number of events beyond a bound that only the node's menu offers.
+// countBoundedInMenu returns the number of events beyond a bound for which the node has no room on its buttons.
+// The pale button of an event that is only for the menu says so itself.
 func (n *nodeEvents) countBoundedInMenu() (count int) {
 	for _, f := range n.bounded {
 		e := Event{Choice: f.Choice}
-		if f.Reason == "" && !n.hasButton(e) && !e.isFault() {
+		deservesButton := f.Reason == "" && !f.Budget.MenuOnly && !e.isFault()
+		if deservesButton && !n.hasButton(e) {
 			count++
 		}
 	}

@@ -206,6 +206,12 @@ func (s *staticSite) testApply(t *testing.T, tb *tab) {
 	applyWayOfReading(tb, "leader-only")
 	says(t, tb, ".passing", "changed from step 13 on")
 	says(t, tb, ".run-outcome", "stale leader-only read")
+
+	openLive(tb, s.base+lostCommand)
+	tb.click(askAgain)
+	says(t, tb, ".passing", "Commands in all")
+	tb.click("#take-back")
+	tb.wait(`#view[data-step="11"][data-length="11"]`)
 }
 
 func (s *staticSite) testStepping(t *testing.T, tb *tab) {

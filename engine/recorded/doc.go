@@ -13,8 +13,14 @@
 //   - message_: which values are messages, and what becomes of each
 //   - draw_: the diagram
 //   - graph_: stepping through a state graph
+//   - step_: the names of steps
+//   - compat_: how earlier releases read a file, which their links rely on
 //
-// The other files make a scenario of a trace, and name its steps. Begin with open.go.
+// The other files make a scenario of a trace. Begin with open.go.
+//
+// A step has the name of its action, or else a name that step_names.go takes from a variable. All outputs
+// show that name. If it says nothing, as "Next" does, step_pagewords.go replaces it on pages only:
+// step_nameless.go then describes the change that ranking.go puts first.
 //
 // # Traces
 //

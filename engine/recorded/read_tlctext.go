@@ -73,8 +73,10 @@ type assignmentBlock struct {
 	torn     bool // a blank line stands before another assignment, and not before the first
 }
 
-// tlcReader splits the output of TLC into headings, blocks of assignments and messages. Blank
-// lines decide nothing: a value ends where its brackets close.
+// tlcReader splits the output of TLC into headings, blocks of assignments and messages. A value ends
+// where its brackets close, even if it has blank lines. But after a blank line, "name = value" without
+// a conjunction sign continues a state only if the variable is known. A blank line inside a state
+// also marks it as torn, because a heading may be lost there.
 type tlcReader struct {
 	line     int
 	messages tlcMessages

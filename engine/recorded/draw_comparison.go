@@ -156,14 +156,16 @@ func (d *drawing) appendComparedRows(rows []scene.ComparedRow, path string, part
 			}
 		}
 	}
+	step := d.selectionIn(parent)
 	for _, k := range keys {
+		step.key = k.key
 		inner := make([]memberPair, len(parts))
 		for i, m := range parts {
 			inner[i].before, _ = m.before.Part(k.key.Name())
 			inner[i].after, _ = m.after.Part(k.key.Name())
 		}
 		if len(rows) <= maxComparedRows {
-			rows = d.appendComparedRows(rows, path+d.pathSelector(parent, k), inner)
+			rows = d.appendComparedRows(rows, path+step.selector(), inner)
 		}
 	}
 	return rows

@@ -34,8 +34,9 @@ func (d *drawing) listEdits(changes []change) (edits []scene.Edit) {
 
 // valueEdits returns the smallest changes inside a variable.
 func (d *drawing) valueEdits(c change) (all []rankedEdit) {
-	for _, s := range smallestChanges(memberPair{before: c.before, after: c.after}, nil) {
-		e := scene.Edit{Variable: d.wrappers.originalVariable(c.name), Path: d.pathTo(c.name, s), Change: s.changeKind()}
+	ranking := d.ranking.inVariable(c)
+	for s := range d.smallestChanges(memberPair{before: c.before, after: c.after}) {
+		e := scene.Edit{Variable: d.wrappers.originalVariable(c.name), Path: s.pathFrom(c.name), Change: s.changeKind()}
 		switch e.Change {
 		case scene.Added:
 			e.After = summarizeValue(s.after, maxEditText)
@@ -44,7 +45,7 @@ func (d *drawing) valueEdits(c change) (all []rankedEdit) {
 		default:
 			e.Before, e.After = s.summarizeBothSides(maxEditText)
 		}
-		all = append(all, rankedEdit{e, d.ranking.rank(c, d.fieldsOf(s))})
+		all = append(all, rankedEdit{e, ranking.rank(s)})
 	}
 	return all
 }
@@ -58,6 +59,7 @@ func (d *drawing) messageEdits(c change) (all []rankedEdit) {
 	came, went := withoutRepeatedEntries(d.addedAndRemovedEntries(ch, c))
 	present, _ := d.entriesInChannel(ch, c.after)
 	captions := captionsApart(slices.Concat(went, came, present), maxEditText/2)
+	rank := d.ranking.inVariable(c).rank(smallestChange{})
 	for i, l := range slices.Concat(went, came) {
 		e := scene.Edit{Variable: d.wrappers.originalVariable(c.name), Path: c.name + l.selector}
 		if i < len(went) {
@@ -67,7 +69,7 @@ func (d *drawing) messageEdits(c change) (all []rankedEdit) {
 			e.Change = scene.Added
 			e.After = l.describe(captions[i])
 		}
-		all = append(all, rankedEdit{e, d.ranking.rank(c, nil)})
+		all = append(all, rankedEdit{e, rank})
 	}
 	return all
 }

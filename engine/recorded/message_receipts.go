@@ -67,8 +67,8 @@ func (r receiptEvidence) noteSharedGains(c change) {
 }
 
 // isHandled reports whether a step shows that a message has arrived, although no value of its
-// receiver changes. sent has the messages that the step sends.
-func (r receiptEvidence) isHandled(l channelMessage, sent []channelMessage) bool {
+// receiver changes. senders has the processes that send a message in the step.
+func (r receiptEvidence) isHandled(l channelMessage, senders map[string]bool) bool {
 	switch words := spaceWords(r.action); {
 	case l.to == "" || discardingName.MatchString(r.action):
 		return false
@@ -76,7 +76,7 @@ func (r receiptEvidence) isHandled(l channelMessage, sent []channelMessage) bool
 		return true
 	case faultName.MatchString(r.action):
 		return false
-	case slices.ContainsFunc(sent, func(answer channelMessage) bool { return answer.from == l.to }):
+	case senders[l.to]: // the receiver answers
 		return true
 	case receivingWord.MatchString(words) && namesTypeOf(words, l) && !strings.Contains(words, "timeout"):
 		return true

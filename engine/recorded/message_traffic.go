@@ -123,13 +123,17 @@ func (c *processLayout) interpretStep(m stateStep) (actor string, transits []eng
 		transit.ID = id
 		transits = append(transits, slices.Repeat([]engine.Transit{transit}, min(l.copies, maxCopies))...)
 	}
+	senders := map[string]bool{}
+	for _, l := range t.came {
+		senders[l.from] = true
+	}
 	noted := slices.Concat(t.lost, t.read)
 	receipts := sync.OnceValue(func() receiptEvidence { return c.newReceiptEvidence(m, actor) })
 	for _, l := range slices.Concat(subtractMessages(t.went, withNetworkReceivers(noted, wasSent)), c.messagesReadInPlace(m, actor, t)) {
 		id := l.id()
 		phase := phaseOfRemovedMessage(l, actor, m.action.Name)
 		takers := receipts().receiversOf(l, phase == engine.Received)
-		if len(takers) == 0 && phase == engine.Discarded && receipts().isHandled(l, t.came) {
+		if len(takers) == 0 && phase == engine.Discarded && receipts().isHandled(l, senders) {
 			phase = engine.Received
 		}
 		if len(takers) == 0 {

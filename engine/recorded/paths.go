@@ -13,30 +13,31 @@ const (
 	maxComparedKey = 50              // the number of other keys from which a shortened key is told apart
 )
 
-// pathTo returns the path of a change inside a variable, such as "log[s2].term".
-func (c *processLayout) pathTo(variable string, s smallestChange) string {
+// pathFrom returns the path of a change inside a variable, such as "log[s2].term".
+func (s smallestChange) pathFrom(variable string) string {
 	path := variable
 	for _, step := range s.way {
-		path += c.pathSelector(step.parent, step.member)
+		path += step.selector()
 	}
 	return path
 }
 
-// hasFields reports whether the keys of a value are the names of fields.
-func (c *processLayout) hasFields(v value.Value) bool {
-	return v.Kind == value.Record && !c.isKeyedByProcesses(v)
+// selectionIn returns a selection of a member of a value, without its key. It may look at all keys of the value,
+// so call it once for all members.
+func (c *processLayout) selectionIn(parent value.Value) selection {
+	hasFields := parent.Kind == value.Record && !c.isKeyedByProcesses(parent)
+	return selection{parent: &parent, isField: hasFields}
 }
 
-// pathSelector returns what a path appends for a member of a value: ".term", "[s2]", or nothing in
-// a set.
-func (c *processLayout) pathSelector(parent value.Value, m memberPair) string {
+// selector returns what a path appends for the selection: ".term", "[s2]", or nothing in a set.
+func (s selection) selector() string {
 	switch {
-	case m.key.Kind == value.None:
+	case s.key.Kind == value.None:
 		return ""
-	case c.hasFields(parent):
-		return "." + m.key.Text
+	case s.isField:
+		return "." + s.key.Text
 	}
-	return "[" + summarizeKey(m.key, parent.Keys) + "]"
+	return "[" + summarizeKey(s.key, s.parent.Keys) + "]"
 }
 
 // summarizeKey returns a key for a path. A name, such as that of a process, stays whole. A long key keeps the parts that

@@ -2,6 +2,7 @@ package recorded
 
 import (
 	"cmp"
+	"iter"
 	"regexp"
 	"slices"
 	"strings"
@@ -73,48 +74,71 @@ func (a rank) compare(b rank) int {
 	return cmp.Or(cmp.Compare(a.weight, b.weight), cmp.Compare(a.read, b.read))
 }
 
-// rank returns the rank of a change inside the variable of c. fields has the names of the fields on the way to it.
-func (r ranking) rank(c change, fields []string) rank {
-	variable := r.layout.wrappers.originalVariable(c.name)
-	if inner, isUnpacked := strings.CutPrefix(c.name, variable+"."); isUnpacked {
-		fields = slices.Concat(strings.Split(inner, "."), fields)
+// A variableRanking ranks the changes inside one variable. It holds what they have in common, so that ranking one of
+// them takes no longer if the variable is large.
+type variableRanking struct {
+	ranking
+	name        string
+	outerFields []string // on the way to the variable, if it was unpacked from a record
+	read        int      // the position of the variable in the text of the property, or -1
+	isNumeric   bool     // see hasOnlyNumbers
+}
+
+// inVariable returns the ranking of the changes inside the variable of c.
+func (r ranking) inVariable(c change) variableRanking {
+	original := r.layout.wrappers.originalVariable(c.name)
+	v := variableRanking{
+		ranking:   r,
+		name:      c.name,
+		read:      slices.Index(r.reads.variables, original),
+		isNumeric: hasOnlyNumbers(c.after),
 	}
-	read := slices.Index(r.reads.variables, variable)
-	if r.isFailure && read >= 0 {
+	if inner, isUnpacked := strings.CutPrefix(c.name, original+"."); isUnpacked {
+		v.outerFields = strings.Split(inner, ".")
+	}
+	return v
+}
+
+// rank returns the rank of a change. The zero value stands for a change of the variable as a whole.
+func (r variableRanking) rank(s smallestChange) rank {
+	fields := slices.Concat(r.outerFields, s.fields())
+	isRead := r.read >= 0
+	if r.isFailure && isRead {
 		if slices.ContainsFunc(fields, func(field string) bool { return !r.reads.fields[field] }) {
-			return rank{readVariableAtFailure, read}
+			return rank{readVariableAtFailure, r.read}
 		}
-		return rank{readFieldAtFailure, read}
+		return rank{readFieldAtFailure, r.read}
 	}
-	w := r.weigh(c, fields)
+	w := r.weigh(fields)
 	isState := w == ownPlainValue || w == ownCollection || w == sharedValue
-	if isState && read >= 0 {
-		return rank{readVariable, read}
+	if isState && isRead {
+		return rank{readVariable, r.read}
 	}
 	return rank{weight: w}
 }
 
-// weigh returns the weight of a change, whatever the property reads.
-func (r ranking) weigh(c change, fields []string) weight {
-	if ch := r.layout.channels[c.name]; ch != nil {
+// weigh returns the weight of a change, whatever the property reads. fields has the names of the fields on the way
+// to the change.
+func (r variableRanking) weigh(fields []string) weight {
+	if ch := r.layout.channels[r.name]; ch != nil {
 		if r.movesMessage && ch.role != inBuffer {
 			return movedMessage
 		}
 		return queuedMessage
 	}
-	isOwn := r.layout.isPerProcess[c.name]
-	name := c.name
+	isOwn := r.layout.isPerProcess[r.name]
+	name := r.name
 	if isOwn && len(fields) > 0 {
 		name = fields[len(fields)-1]
 	}
 	switch {
 	case name == "pc" || isRoleVariable(name):
 		return changedRole
-	case isOwn && r.layout.forms()[c.name].depth == 0:
+	case isOwn && r.layout.forms()[r.name].depth == 0:
 		return ownPlainValue
 	case isOwn:
 		return ownCollection
-	case hasOnlyNumbers(c.after):
+	case r.isNumeric:
 		return counter
 	}
 	return sharedValue
@@ -136,24 +160,35 @@ type smallestChange struct {
 
 // A selection is one step on the way into a value.
 type selection struct {
-	parent value.Value
-	member memberPair
+	parent  *value.Value // shared by the selections of all its members
+	key     value.Value  // no value in a set
+	isField bool         // the key is the name of a field
 }
 
-// smallestChanges returns the changes inside a value, in the order of its members.
-func smallestChanges(m memberPair, way []selection) (all []smallestChange) {
+// smallestChanges yields the changes inside a value, in the order of its members.
+func (c *processLayout) smallestChanges(m memberPair) iter.Seq[smallestChange] {
+	return func(yield func(smallestChange) bool) { c.yieldSmallestChanges(m, nil, yield) }
+}
+
+// yieldSmallestChanges yields the changes inside the member at the end of way. It returns false once yield has.
+func (c *processLayout) yieldSmallestChanges(m memberPair, way []selection, yield func(smallestChange) bool) bool {
 	switch m.changeKind() {
 	case scene.Unchanged:
-		return nil
+		return true
 	case scene.ChangedInside:
+		step := c.selectionIn(m.after)
 		for _, inner := range pairMembers(m.before, m.after) {
-			if !inner.before.Equal(inner.after) {
-				all = append(all, smallestChanges(inner, append(slices.Clip(way), selection{m.after, inner}))...)
+			if inner.before.Equal(inner.after) {
+				continue
+			}
+			step.key = inner.key
+			if !c.yieldSmallestChanges(inner, append(slices.Clip(way), step), yield) {
+				return false
 			}
 		}
-		return all
+		return true
 	}
-	return []smallestChange{{m, way}}
+	return yield(smallestChange{m, way})
 }
 
 // isInSet reports whether the change adds a member to a set, or removes one.
@@ -161,11 +196,11 @@ func (s smallestChange) isInSet() bool {
 	return len(s.way) > 0 && s.way[len(s.way)-1].parent.Kind == value.Set
 }
 
-// fieldsOf returns the names of the fields on the way to a change.
-func (c *processLayout) fieldsOf(s smallestChange) (names []string) {
+// fields returns the names of the fields on the way to the change.
+func (s smallestChange) fields() (names []string) {
 	for _, step := range s.way {
-		if c.hasFields(step.parent) {
-			names = append(names, step.member.key.Text)
+		if step.isField {
+			names = append(names, step.key.Text)
 		}
 	}
 	return names

@@ -3,6 +3,7 @@ package recorded
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
@@ -109,7 +110,7 @@ type tellingChange struct {
 // mostTellingChange returns the first change in the step's ranking, or false if no value changes.
 func (s namelessStep) mostTellingChange() (best tellingChange, ok bool) {
 	for _, c := range s.changes {
-		for _, candidate := range s.changesInside(c) {
+		for candidate := range s.changesInside(c) {
 			if !ok || candidate.rank.compare(best.rank) < 0 {
 				best = candidate
 				ok = true
@@ -119,28 +120,43 @@ func (s namelessStep) mostTellingChange() (best tellingChange, ok bool) {
 	return best, ok
 }
 
-// changesInside returns the smallest changes of a variable. Those of the process that takes the step come first.
-func (s namelessStep) changesInside(c change) (all []tellingChange) {
-	add := func(process string, m memberPair) {
-		for _, inner := range smallestChanges(m, nil) {
-			all = append(all, tellingChange{inner, c, process, s.ranking.rank(c, s.fieldsOf(inner))})
+// changesInside yields the smallest changes of a variable. Those of the process that takes the step come first.
+func (s namelessStep) changesInside(c change) iter.Seq[tellingChange] {
+	return func(yield func(tellingChange) bool) {
+		ranking := s.ranking.inVariable(c)
+		for _, part := range s.changedPartsOf(c) {
+			for inner := range s.smallestChanges(part.memberPair) {
+				if !yield(tellingChange{inner, c, part.process, ranking.rank(inner)}) {
+					return
+				}
+			}
 		}
 	}
+}
+
+// A processPart is the part of a variable that belongs to one process, before and after a step.
+type processPart struct {
+	memberPair
+	process string // "" for the whole of a shared variable
+}
+
+// changedPartsOf returns the parts of a variable that change, beginning with that of the process that takes the step.
+func (s namelessStep) changedPartsOf(c change) []processPart {
 	whole := memberPair{before: c.before.Expanded(), after: c.after.Expanded()}
-	processes := slices.Clone(s.changedProcesses([]change{c}))
+	processes := s.changedProcesses([]change{c})
 	if len(processes) == 0 {
-		add("", whole)
-		return all
+		return []processPart{{memberPair: whole}}
 	}
 	if i := slices.Index(processes, s.actor); i > 0 {
 		processes = slices.Insert(slices.Delete(processes, i, i+1), 0, s.actor)
 	}
 	before, after := s.splitByProcess(whole.before), s.splitByProcess(whole.after)
-	for _, process := range processes {
+	parts := make([]processPart, len(processes))
+	for i, process := range processes {
 		at := s.positions[process]
-		add(process, memberPair{before: before[at], after: after[at]})
+		parts[i] = processPart{memberPair{before: before[at], after: after[at]}, process}
 	}
-	return all
+	return parts
 }
 
 // describeChange names the step by a change, in a few words and without the old value.
@@ -152,7 +168,7 @@ func (s namelessStep) describeChange(c tellingChange) string {
 	if c.process != "" {
 		process = c.process + ": "
 	}
-	path := s.pathTo(c.variable.name, c.smallestChange)
+	path := c.pathFrom(c.variable.name)
 	switch {
 	case c.isInSet() && c.changeKind() == scene.Added:
 		return process + s.describeMembers(c) + " added to " + path
@@ -168,11 +184,11 @@ func (s namelessStep) describeChange(c tellingChange) string {
 // describeMembers names all members that are added to the set of c, or all that are removed, whichever c does. One of
 // them alone could mislead: a property may fail only because the set has lost them all.
 func (s namelessStep) describeMembers(c tellingChange) string {
-	path := s.pathTo(c.variable.name, c.smallestChange)
+	path := c.pathFrom(c.variable.name)
 	var names []string
-	for _, other := range s.changesInside(c.variable) {
+	for other := range s.changesInside(c.variable) {
 		isAlike := other.process == c.process && other.changeKind() == c.changeKind()
-		if !isAlike || s.pathTo(c.variable.name, other.smallestChange) != path {
+		if !isAlike || other.pathFrom(c.variable.name) != path {
 			continue
 		}
 		member := other.before

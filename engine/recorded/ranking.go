@@ -25,9 +25,11 @@ const (
 	readVariable
 	ownPlainValue // of one process
 	ownCollection
+	readCounter // an ownCounter that the property reads
+	ownCounter  // any number of one process, which may also be its real state
 	sharedValue
 	queuedMessage
-	counter // often a clock, or a bound on faults
+	sharedCounter // often a clock, or a bound on faults
 )
 
 // propertyReads says what the violated property reads. The zero value reads nothing.
@@ -109,17 +111,20 @@ func (r variableRanking) rank(s smallestChange) rank {
 		}
 		return rank{readFieldAtFailure, r.read}
 	}
-	w := r.weigh(fields)
+	w := r.weigh(s, fields)
 	isState := w == ownPlainValue || w == ownCollection || w == sharedValue
 	if isState && isRead {
 		return rank{readVariable, r.read}
+	}
+	if w == ownCounter && isRead {
+		return rank{readCounter, r.read}
 	}
 	return rank{weight: w}
 }
 
 // weigh returns the weight of a change, whatever the property reads. fields has the names of the fields on the way
 // to the change.
-func (r variableRanking) weigh(fields []string) weight {
+func (r variableRanking) weigh(s smallestChange, fields []string) weight {
 	if ch := r.layout.channels[r.name]; ch != nil {
 		if r.movesMessage && ch.role != inBuffer {
 			return movedMessage
@@ -134,12 +139,14 @@ func (r variableRanking) weigh(fields []string) weight {
 	switch {
 	case name == "pc" || isRoleVariable(name):
 		return changedRole
+	case isOwn && s.before.Kind == value.Number && s.after.Kind == value.Number:
+		return ownCounter
 	case isOwn && r.layout.forms()[r.name].depth == 0:
 		return ownPlainValue
 	case isOwn:
 		return ownCollection
 	case r.isNumeric:
-		return counter
+		return sharedCounter
 	}
 	return sharedValue
 }

@@ -3,6 +3,8 @@ package recorded_test
 import (
 	"slices"
 	"testing"
+
+	"interleave/engine/recorded"
 )
 
 func TestNameAndBoxBeginWithWhatMatters(t *testing.T) {
@@ -55,6 +57,13 @@ func TestNameAndBoxBeginWithWhatMatters(t *testing.T) {
 			want:      "s2: matchIndex → 3",
 			wantFirst: "matchIndex[s2]",
 		},
+		{
+			name:      "the state of a process before its own counter",
+			files:     []string{"garden/Garden.out"},
+			step:      2,
+			want:      "bed1: pumpHealth → repairing",
+			wantFirst: "pumpHealth[bed1]",
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			run := replayed(opened(t, c.files...))
@@ -64,6 +73,59 @@ func TestNameAndBoxBeginWithWhatMatters(t *testing.T) {
 			drawn, _ := run.Scene(c.step)
 			if got := drawn.Edits[0].Path; got != c.wantFirst {
 				t.Errorf("the changes of step %d begin with %q, want %q", c.step, got, c.wantFirst)
+			}
+		})
+	}
+}
+
+// The file's order does not decide between the counter of a process and another value.
+func TestOwnCounterYields(t *testing.T) {
+	const (
+		idle  = `pc = (a :> "on" @@ b :> "on"); `
+		zero  = "tries = (a :> 0 @@ b :> 0); "
+		one   = "tries = (a :> 1 @@ b :> 0); "
+		fine  = `health = (a :> "fine" @@ b :> "fine")`
+		leaks = `health = (a :> "leaks" @@ b :> "fine")`
+	)
+	for _, c := range []struct {
+		name          string
+		before, after string
+		invariant     string
+		want          string
+	}{
+		{
+			name:   "to a field of the same record",
+			before: `node = (a :> [tries |-> 0, health |-> "fine"] @@ b :> [tries |-> 0, health |-> "fine"])`,
+			after:  `node = (a :> [tries |-> 1, health |-> "leaks"] @@ b :> [tries |-> 0, health |-> "fine"])`,
+			want:   "a: node.health → leaks",
+		},
+		{
+			name:   "to a number that a collection gains",
+			before: zero + "log = (a :> <<>> @@ b :> <<>>)",
+			after:  one + "log = (a :> <<7>> @@ b :> <<>>)",
+			want:   "a: log[1] → 7",
+		},
+		{name: "not to a shared value", before: zero + `sky = "clear"`, after: one + `sky = "grey"`, want: "a: tries → 1"},
+		{name: "not to a shared counter", before: "clock = 0; " + zero + fine, after: "clock = 1; " + one + fine, want: "a: tries → 1"},
+		{name: "if the property reads both", before: zero + fine, after: one + leaks, invariant: "tries /\\ health", want: "a: health → leaks"},
+		{
+			name:      "to a counter that the property reads",
+			before:    zero + "term = (a :> 1 @@ b :> 1)",
+			after:     one + "term = (a :> 2 @@ b :> 1)",
+			invariant: "term",
+			want:      "a: term → 2",
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			after := "Next: " + idle + c.after
+			trace := tlcTrace(": "+idle+c.before, after, after) // the last step is the failure
+			spec := "---- MODULE M ----\nSafe == " + c.invariant + "\n====\n"
+			s, err := recorded.Open([]recorded.File{{Content: []byte(trace)}, {Content: []byte(spec)}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := replayed(s).PageWords(1).Sentence; got != c.want {
+				t.Errorf("the step is called %q, want %q", got, c.want)
 			}
 		})
 	}

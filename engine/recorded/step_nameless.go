@@ -1,7 +1,6 @@
 package recorded
 
 import (
-	"cmp"
 	"fmt"
 	"iter"
 	"slices"
@@ -37,33 +36,79 @@ func (s namelessStep) describe() string {
 	if len(s.changes) == 0 {
 		return ""
 	}
+	d := s.describeWhatMatters()
+	if d.text == "" {
+		return ""
+	}
+	return d.text + s.describeOtherProcesses(d.subjects)
+}
+
+// A description says what a step does.
+type description struct {
+	text     string
+	subjects []string // the processes that do it, according to text
+}
+
+// describeWhatMatters describes the message or the change that ranks first.
+func (s namelessStep) describeWhatMatters() description {
 	best, ok := s.mostTellingChange()
+	byTransits := s.describeTransits()
 	if !ok { // the values are only written in another way
-		return s.describeTransits()
+		return byTransits
 	}
 	isMessage := s.channels[best.variable.name] != nil
-	if isMessage || best.rank.weight > movedMessage {
-		return cmp.Or(s.describeTransits(), s.describeChange(best))
+	yieldsToTransits := isMessage || best.rank.weight > movedMessage
+	if yieldsToTransits && byTransits.text != "" {
+		return byTransits
 	}
 	return s.describeChange(best)
+}
+
+// describeOtherProcesses returns words such as " (s3 changes too)" if the step changes several processes, and subjects
+// lacks some of them. A message that waits at a process is no change of that process.
+func (s namelessStep) describeOtherProcesses(subjects []string) string {
+	changed := s.changedProcesses(s.withoutChannelChanges(s.changes))
+	if len(changed) < 2 {
+		return ""
+	}
+	isSubject := map[string]bool{}
+	for _, process := range subjects {
+		isSubject[process] = true
+	}
+	others := slices.DeleteFunc(changed, func(process string) bool { return isSubject[process] })
+	switch len(others) {
+	case 0:
+		return ""
+	case 1:
+		return " (" + others[0] + " changes too)"
+	}
+	return " (" + listProcesses(others) + " change too)"
+}
+
+// listProcesses returns "s1", "s1 and s2" or "s1 and 2 more".
+func listProcesses(names []string) string {
+	if len(names) > 2 {
+		return fmt.Sprintf("%s and %d more", names[0], len(names)-1)
+	}
+	return strings.Join(names, " and ")
 }
 
 // namedPhases are what a step can be named for doing to a message, the most telling first.
 var namedPhases = []engine.Phase{engine.Received, engine.Sent, engine.Lost, engine.Duplicated}
 
-// describeTransits names the step by what it does to messages, or returns "".
-func (s namelessStep) describeTransits() string {
+// describeTransits names the step by what it does to messages, or returns the zero value.
+func (s namelessStep) describeTransits() description {
 	for _, phase := range namedPhases {
 		all := slices.DeleteFunc(slices.Clone(s.transits), func(t engine.Transit) bool { return t.Phase != phase })
 		if len(all) > 0 {
 			return s.describePhase(all)
 		}
 	}
-	return ""
+	return description{}
 }
 
 // describePhase names the step by some messages that are all in one phase.
-func (s namelessStep) describePhase(all []engine.Transit) string {
+func (s namelessStep) describePhase(all []engine.Transit) description {
 	first := all[0]
 	label := describeKinds(all)
 	otherEnd := func(preposition, process string) string {
@@ -74,11 +119,11 @@ func (s namelessStep) describePhase(all []engine.Transit) string {
 	}
 	switch {
 	case first.Phase == engine.Received && first.To == s.actor:
-		return s.actor + " receives " + label + otherEnd("from", first.From)
+		return description{s.actor + " receives " + label + otherEnd("from", first.From), []string{s.actor}}
 	case first.Phase == engine.Sent && first.From == s.actor:
-		return s.actor + " sends " + label + otherEnd("to", first.To)
+		return description{s.actor + " sends " + label + otherEnd("to", first.To), []string{s.actor}}
 	}
-	return label + otherEnd("from", first.From) + otherEnd("to", first.To) + " " + first.Phase.String()
+	return description{text: label + otherEnd("from", first.From) + otherEnd("to", first.To) + " " + first.Phase.String()}
 }
 
 // describeKinds names the kinds of some messages, the most frequent first: "Order and Ack".
@@ -159,48 +204,72 @@ func (s namelessStep) changedPartsOf(c change) []processPart {
 	return parts
 }
 
-// describeChange names the step by a change, in a few words and without the old value.
-func (s namelessStep) describeChange(c tellingChange) string {
+// describeChange names the step by a change, in a few words and without the old value. It begins with all processes of
+// which those words are true: "s1 and s2: role → follower".
+func (s namelessStep) describeChange(c tellingChange) description {
 	if name := s.describeChannelChange(c.variable); name != "" {
-		return name
-	}
-	process := ""
-	if c.process != "" {
-		process = c.process + ": "
+		return description{text: name}
 	}
 	path := c.pathFrom(c.variable.name)
-	switch {
-	case c.isInSet() && c.changeKind() == scene.Added:
-		return process + s.describeMembers(c) + " added to " + path
-	case c.isInSet():
-		return process + s.describeMembers(c) + " removed from " + path
-	case c.after.Kind == value.None:
-		return process + path + " removed"
-	}
-	_, text := c.summarizeBothSides(maxSummary)
-	return process + path + " → " + text
-}
-
-// describeMembers names all members that are added to the set of c, or all that are removed, whichever c does. One of
-// them alone could mislead: a property may fail only because the set has lost them all.
-func (s namelessStep) describeMembers(c tellingChange) string {
-	path := c.pathFrom(c.variable.name)
-	var names []string
+	var processes []string
+	atPath := map[string]*changesAtPath{} // by process
 	for other := range s.changesInside(c.variable) {
-		isAlike := other.process == c.process && other.changeKind() == c.changeKind()
-		if !isAlike || other.pathFrom(c.variable.name) != path {
+		if !other.hasEffectOf(c.smallestChange) || other.pathFrom(c.variable.name) != path {
 			continue
 		}
-		member := other.before
-		if c.changeKind() == scene.Added {
-			member = other.after
+		if atPath[other.process] == nil {
+			atPath[other.process] = &changesAtPath{first: other.smallestChange}
+			processes = append(processes, other.process)
 		}
-		names = append(names, summarizeValue(member, maxSummary))
+		atPath[other.process].add(other.smallestChange)
 	}
-	if len(names) > 2 {
-		return fmt.Sprintf("%d members", len(names))
+	text := atPath[c.process].describe(path)
+	if c.process == "" {
+		return description{text: text}
 	}
-	return strings.Join(names, " and ")
+	alike := slices.DeleteFunc(processes, func(process string) bool { return atPath[process].describe(path) != text })
+	return description{listProcesses(alike) + ": " + text, alike}
+}
+
+// hasEffectOf reports whether two changes both add a value, both remove one, or both replace one.
+func (s smallestChange) hasEffectOf(other smallestChange) bool {
+	return s.changeKind() == other.changeKind() && s.isInSet() == other.isInSet()
+}
+
+// changesAtPath sums up the changes that have one path and one effect. Only the members of a set share a path.
+type changesAtPath struct {
+	first   smallestChange
+	count   int
+	members []string // the first maxNamedMembers
+}
+
+// maxNamedMembers is how many members of a set the name of a step lists. If there are more, it counts them.
+const maxNamedMembers = 2
+
+func (c *changesAtPath) add(s smallestChange) {
+	c.count++
+	if c.count <= maxNamedMembers {
+		c.members = append(c.members, summarizeValue(s.shownValue(), maxSummary))
+	}
+}
+
+// describe returns words such as "role → leader". For a set, it covers all members that are added, or all that are
+// removed. One of them alone could mislead: a property may fail only because the set has lost them all.
+func (c *changesAtPath) describe(path string) string {
+	members := strings.Join(c.members, " and ")
+	if c.count > maxNamedMembers {
+		members = fmt.Sprintf("%d members", c.count)
+	}
+	switch {
+	case c.first.isInSet() && c.first.changeKind() == scene.Added:
+		return members + " added to " + path
+	case c.first.isInSet():
+		return members + " removed from " + path
+	case c.first.after.Kind == value.None:
+		return path + " removed"
+	}
+	_, text := c.first.summarizeBothSides(maxSummary)
+	return path + " → " + text
 }
 
 // describeChannelChange names a message that is added to a channel or removed from it, such as one that waits in its

@@ -72,3 +72,47 @@ func TestTabNamesThePropertyOrTheFile(t *testing.T) {
 		}
 	}
 }
+
+// The first state of a file that lacks its beginning is not the start, and a violation there must not read like one in
+// an initial state. The outputs for programs keep their words.
+func TestTraceWithoutBeginningHasNoStart(t *testing.T) {
+	claims := []string{"The start:", "at the start", "othing has happened", "the start</", ", start ·"}
+	path, read := misreadFile(t, "garden-last-state.out")
+	h := taking(t, nil)
+	initial := strings.Replace(trace(t, "misread/garden-last-state.out"), "State 5", "State 1", 1)
+	initialPath := give(t, h, "/import", "", "", initial).Header.Get("Location")
+	wantText(t, "the page of a violation in an initial state", body(t, get(h, initialPath)), claims...)
+	for _, link := range []string{"", "/embed", "/about", "/export?format=html"} {
+		page := read(path + link)
+		wantText(t, "the page "+link, page, "is violated in this state")
+		wantNoText(t, "the page "+link, page, claims...)
+	}
+	if got, want := text(headlineOf(read(path))), "State 5 in the file"; got != want {
+		t.Errorf("the headline is %q, want %q", got, want)
+	}
+	for _, format := range []string{"json", "text"} {
+		wantText(t, "the export as "+format, read(path+"/export?format="+format), "is violated at the start")
+	}
+}
+
+func TestFirstStateHasTheNumberOfItsTool(t *testing.T) {
+	itf := func(first, second string) string {
+		return `{"vars":["x"],"states":[{"#meta":{"index":` + first + `},"x":1},{"#meta":{"index":` + second + `},"x":2}]}`
+	}
+	for _, c := range []struct {
+		name, content string
+		step          string
+		want          string
+	}{
+		{name: "ITF", content: itf("7", "8"), step: "0", want: "State 7 in the file"},
+		{name: "ITF, the next step", content: itf("7", "8"), step: "1", want: "Step 1, state 8 in the file"},
+		{name: "ITF that counts from 1", content: itf("1", "2"), step: "0", want: "The start"},
+		{name: "Quint, which counts from 0", content: "[State 1] { x: 1 }\n\n[State 2] { x: 2 }\n", step: "0", want: "State 1 in the file"},
+	} {
+		h := taking(t, nil)
+		path := give(t, h, "/import", "", "", c.content).Header.Get("Location")
+		if got := text(headlineOf(body(t, get(h, path+"/embed?k="+c.step)))); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%s: the headline is %q, want it to begin with %q", c.name, got, c.want)
+		}
+	}
+}

@@ -25,6 +25,7 @@ type offlinePageData struct {
 	sources, facts []fact // the facts are folded
 	Versions       []version
 	At             int
+	StartName      string             // of step 0
 	Property       *engine.Definition // that an opened trace violates, or nil
 }
 
@@ -54,6 +55,7 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 	p := offlinePageData{shell: newShell(r.at.Scenario, title, offlineScript), At: r.at.Step + r.tail}
 	p.findings = findings.OfRun(r.at)
 	p.notices = r.notices
+	p.StartName = cmp.Or(r.at.Scenario.StartName, "the start")
 	if r.at.Scenario.FromFile() {
 		p.Property = r.at.Scenario.Definition
 	}

@@ -88,6 +88,12 @@ func (t *Trace) warnOfMissingIndexes(states []value.Value) {
 	}
 	indexed.warnOfMissingStates(1) // some tools count from 1
 	t.warn(indexed.Warnings...)
+	t.lacksBeginning = indexed.lacksBeginning
+	if t.lacksBeginning {
+		for _, s := range indexed.States {
+			t.itfIndexes = append(t.itfIndexes, s.Number)
+		}
+	}
 }
 
 func moduleNameOfPath(path string) string {

@@ -88,6 +88,7 @@ func (t *Trace) markCut(evidence string) {
 // state.
 func (t *Trace) warnOfMissingStates(first int) {
 	if n := t.States[0].Number; n > first {
+		t.lacksBeginning = true
 		t.warn(fmt.Sprintf("The trace begins with state %d. The states before it are missing, and steps are counted from there.", n))
 	}
 	var gaps faultList

@@ -71,7 +71,10 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 		if i == len(t.States) { // back in the state that repeats
 			i = t.Loop
 		}
-		s.Numbers = append(s.Numbers, t.States[i].Number)
+		s.Numbers = append(s.Numbers, t.numberOnPages(i))
+	}
+	if t.lacksBeginning {
+		s.StartName = fmt.Sprintf("state %d", t.numberOnPages(0))
 	}
 	s.Components = guess.components
 	ready, err := s.Ready()
@@ -80,6 +83,14 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	}
 	ready.Run = events.schedule(ready.Default().Machine())
 	return ready, nil
+}
+
+// numberOnPages returns the number by which a reader finds state i in the file.
+func (t *Trace) numberOnPages(i int) int {
+	if t.itfIndexes != nil {
+		return t.itfIndexes[i]
+	}
+	return t.States[i].Number
 }
 
 // cacheMachines remembers the machines of the setups that were used last. A file has a setup for

@@ -34,6 +34,9 @@ type Trace struct {
 
 	isOfAction bool // the violated property is an action property, whose Finding.Kind is Property
 
+	lacksBeginning bool  // states are missing before the first one
+	itfIndexes     []int // by state: the index that ITF gives it, if lacksBeginning; State.Number is its position
+
 	lacksStatus bool          // it is Apalache's ITF, where only the file name says whether a property is violated
 	reading     string        // how the file was read, if that is part of its ID; see edition
 	isRevised   bool          // its cells or events differ from those in revision 1

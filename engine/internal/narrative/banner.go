@@ -96,6 +96,9 @@ func (n Narrative) describeStart(length int) string {
 	if length == 0 && n.saved == nil && n.scenario().Origin.CanBranch() {
 		return "Choose what happens first"
 	}
+	if name := n.scenario().StartName; name != "" {
+		return sentences.Capitalize(name) + " in the file"
+	}
 	return "The start: nothing has happened yet"
 }
 

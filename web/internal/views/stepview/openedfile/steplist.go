@@ -1,6 +1,7 @@
 package openedfile
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -60,7 +61,8 @@ type listedStep struct {
 }
 
 func newListedStep(r *steprun.Run, n int) listedStep {
-	s := listedStep{number: n, isShown: n == r.Addr().Step, link: r.StepLink(n), action: "the start", class: stepClass(r, n)}
+	s := listedStep{number: n, isShown: n == r.Addr().Step, link: r.StepLink(n), class: stepClass(r, n)}
+	s.action = cmp.Or(r.Addr().Scenario.StartName, "the start")
 	if n > 0 {
 		s.action = r.Trace().PageWords(n).Sentence
 		s.actor = recorded.Actor(r.Trace(), n)

@@ -43,10 +43,23 @@ func OpenContext(ctx context.Context, large []GraphFile, files []File) (*engine.
 }
 
 // OpenWith is like [Open] with options. It stops with the error of ctx when ctx is done.
+//
+// A model's folder has side files of TLC, which are no traces: .cfg and _TTrace_….bin. If the files are refused and
+// include those, the error has a method SideFiles() []int with their positions. The other files may open without them.
 func OpenWith(ctx context.Context, files []File, o Options) (*engine.Scenario, error) {
+	open := openNew
 	if o.StoredAs != "" {
-		return openStored(ctx, files, o)
+		open = openStored
 	}
+	s, err := open(ctx, files, o)
+	if err != nil {
+		return nil, withSideFiles(ctx, err, files, o)
+	}
+	return s, nil
+}
+
+// openNew opens files in the current edition.
+func openNew(ctx context.Context, files []File, o Options) (*engine.Scenario, error) {
 	c, err := readCollection(ctx, files, o.Large, readOptions{checkMemory: o.CheckMemory})
 	if err != nil {
 		return nil, err

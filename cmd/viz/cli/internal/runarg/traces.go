@@ -41,22 +41,31 @@ func AddFileFlags(cmd *cobra.Command, o *FileOptions) {
 type TraceFiles struct {
 	Files      []recorded.File
 	SpecPaths  []string         // paths of the specifications that were found beside them
+	Skipped    []string         // paths of TLC's side files and state folders, which are not among Files
 	Scenario   *engine.Scenario // of the first trace
 	LinkSuffix string           // appended to the first trace's link, selects the trace of --trace
 }
 
-// countFileArgs returns how many of the leading arguments name existing files. A first argument that
-// is the ID of a report does not count, even if such a file exists.
+// countFileArgs returns how many of the leading arguments name existing files. TLC's folder of states counts if there
+// is a file too. A first argument that is the ID of a report does not count, even if such a file exists.
 func countFileArgs(p *app.Program, args []string) int {
-	for n, arg := range args {
-		if info, err := os.Stat(arg); err != nil || info.IsDir() {
-			return n
-		}
-		if n == 0 && engine.Find(p.Scenarios, strings.ToLower(arg)) != nil {
-			return n
-		}
+	if engine.Find(p.Scenarios, strings.ToLower(args[0])) != nil {
+		return 0
 	}
-	return len(args)
+	count := 0
+	hasFile := false
+	for _, arg := range args {
+		if info, err := os.Stat(arg); err == nil && !info.IsDir() {
+			hasFile = true
+		} else if !isStatesFolder(arg) {
+			break
+		}
+		count++
+	}
+	if !hasFile {
+		return 0
+	}
+	return count
 }
 
 // ParseStartArgs returns the state that the leading arguments name (files, a link or a report), and
@@ -83,8 +92,9 @@ func ParseStartArgs(
 	}
 	p.Scenarios = append(slices.Clip(p.Scenarios), s)
 	start.At = address.Of(s, s.Default(), s.Run)
+	start.Warnings = t.Warnings()
 	if preset != "" {
-		start.Warnings = []string{"warning: -p is ignored, because a file has its own run"}
+		start.Warnings = append(start.Warnings, "warning: -p is ignored, because a file has its own run")
 	}
 	return start, args[n:], nil
 }
@@ -101,12 +111,15 @@ func (o FileOptions) ChooseTrace(first *engine.Scenario) (*engine.Scenario, erro
 	return first, nil
 }
 
-// ReadFilesAsScenario reads the files at paths as one scenario. It adds the TLA+ specifications that the
-// scenario names, if they are in the first file's folder. fields says which fields of a log hold the process,
-// the event and so on.
+// ReadFilesAsScenario reads the files at paths as one scenario, without what TLC keeps beside a model for its own use.
+// It adds the TLA+ specifications that the scenario names, if they are in the first file's folder. fields says which
+// fields of a log hold the process, the event and so on.
 func ReadFilesAsScenario(ctx context.Context, paths []string, fields recorded.Fields) (t TraceFiles, err error) {
+	paths, t.Skipped = splitOffStatesFolders(paths)
+	var pathOfFile []string // for each of t.Files
 	if fields != (recorded.Fields{}) {
 		t.Files = append(t.Files, fields.File())
+		pathOfFile = append(pathOfFile, "")
 	}
 	var graphs []recorded.GraphFile
 	for _, path := range paths {
@@ -119,9 +132,16 @@ func ReadFilesAsScenario(ctx context.Context, paths []string, fields recorded.Fi
 			graphs = append(graphs, recorded.GraphFile{Name: name, Graph: graph})
 		default:
 			t.Files = append(t.Files, recorded.File{Name: name, Content: content})
+			pathOfFile = append(pathOfFile, path)
 		}
 	}
-	if t.Scenario, err = recorded.OpenContext(ctx, graphs, t.Files); err != nil {
+	t.Scenario, err = recorded.OpenContext(ctx, graphs, t.Files)
+	if side, ok := errors.AsType[sideFilesError](err); ok {
+		t.skipFiles(side.SideFiles(), pathOfFile)
+		paths = slices.DeleteFunc(paths, func(path string) bool { return slices.Contains(t.Skipped, path) })
+		t.Scenario, err = recorded.OpenContext(ctx, graphs, t.Files)
+	}
+	if err != nil {
 		if len(paths) == 1 {
 			err = fmt.Errorf("%s: %w", paths[0], withFieldSuggestions(err))
 		}

@@ -91,6 +91,9 @@ func Open(p *app.Program, manual func() web.Manual) *cobra.Command {
 				return err
 			}
 			t.LinkSuffix = strings.TrimPrefix(chosen.ID, t.Scenario.ID)
+			for _, warning := range t.Warnings() {
+				cmd.PrintErrln("viz: " + warning)
+			}
 			printImportNotes(cmd, chosen, t.SpecPaths)
 			o.traces = &t
 			return runOpen(p, cmd, o)

@@ -74,6 +74,7 @@ func Site(p *app.Program, manual func() web.Manual) *cobra.Command {
 				return err
 			}
 			if isFresh {
+				printTraceWarnings(cmd, traces) // only here, because the first program has read the traces too
 				site := publisher{Program: p, manual: manual}
 				return site.buildAndWriteSite(cmd, src, args[0], traces)
 			}

@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
@@ -32,8 +34,9 @@ type siteTrace struct {
 	name     string
 	scenario *engine.Scenario
 	files    []recorded.File
-	form     []byte // the multipart form that uploads its files
-	isKept   bool   // published by an earlier viz site
+	form     []byte   // the multipart form that uploads its files
+	warnings []string // about the paths that were left out
+	isKept   bool     // published by an earlier viz site
 }
 
 // scenariosUnderEarlierIDs returns the trace's scenario under each other ID that earlier releases gave to the
@@ -80,9 +83,17 @@ func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 		form := multipart.NewWriter(&body)
 		_ = form.SetBoundary(traceBoundary) // it is valid
 		runarg.WriteUploadForm(form, t.Files)
-		all = append(all, siteTrace{name: arg, scenario: t.Scenario, files: t.Files, form: body.Bytes()})
+		all = append(all, siteTrace{name: arg, scenario: t.Scenario, files: t.Files, form: body.Bytes(), warnings: t.Warnings()})
 	}
 	return all, nil
+}
+
+func printTraceWarnings(cmd *cobra.Command, traces []siteTrace) {
+	for _, t := range traces {
+		for _, warning := range t.warnings {
+			cmd.PrintErrln("viz: " + warning)
+		}
+	}
 }
 
 // mergePublishedTraces returns the given traces, followed by the traces already published in dir, except the

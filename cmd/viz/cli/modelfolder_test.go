@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// newModelFolder returns a folder as TLC leaves it, with further files of the given names that are no traces.
+func newModelFolder(t *testing.T, further ...string) string {
+	t.Helper()
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS(tracesDir+"garden")); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range append(further, "states/27-01-04/Garden-0.st", "Garden_TTrace_1770000000.bin") {
+		path := filepath.Join(dir, name)
+		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(path, []byte("\x00\x01"), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+// runInFolder runs a command line in which @ stands for a folder. It expands patterns, as a shell does.
+func runInFolder(dir, line string) commandResult {
+	args := strings.Fields(line)
+	for i, arg := range args {
+		args[i] = strings.Replace(arg, "@", dir+string(filepath.Separator), 1)
+	}
+	return runViz(expandPatterns(args)...)
+}
+
+func TestFolderOfAModelOpens(t *testing.T) {
+	dir := newModelFolder(t)
+	want := runInFolder(dir, "step --json @Garden.out @Garden.tla")
+	for _, args := range []string{"@*", "@states @Garden.cfg @Garden_TTrace_1770000000.bin @Garden.out"} {
+		got := runInFolder(dir, "step --json "+args)
+		if got.code != want.code {
+			t.Errorf("%s: the exit code is %d, want %d", args, got.code, want.code)
+		}
+		if got.stdout != want.stdout {
+			t.Errorf("%s: got %.200s, want %.200s", args, got.stdout, want.stdout)
+		}
+		for _, name := range []string{"states", "Garden.cfg", "Garden_TTrace_1770000000.bin"} {
+			if !strings.Contains(got.stderr, filepath.Join(dir, name)+" is left out") {
+				t.Errorf("%s: the warnings are %q, want one about %s", args, got.stderr, name)
+			}
+		}
+	}
+}
+
+func TestOtherFilesAndFoldersAreRefused(t *testing.T) {
+	dir := newModelFolder(t, "notes.txt", "other/states/x.st", "traces/x.st")
+	for line, want := range map[string]string{
+		"open @Garden.cfg":                        "Garden.cfg: this is no trace",
+		"open @Garden.cfg @Garden.tla":            "a specification without a run",
+		"open @Garden.cfg @Garden.out @notes.txt": "notes.txt: this is no trace",
+		"open @":                         "is a folder",
+		"open @states":                   "is a folder",
+		"open @Garden.out @traces":       "is a folder",
+		"open @Garden.out @other/states": "is a folder",
+	} {
+		got := runInFolder(dir, line+" --no-browser --addr 127.0.0.1:0")
+		if got.code != exitUsage {
+			t.Errorf("%s: the exit code is %d, want %d", line, got.code, exitUsage)
+		}
+		if !strings.Contains(got.stderr, want) {
+			t.Errorf("%s: the error is %q, want %q in it", line, got.stderr, want)
+		}
+	}
+}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"mime/multipart"
 	"net/http"
 	"slices"
@@ -26,12 +25,6 @@ const (
 // errUnreadableForm is the error about a body that is no form, or is cut off.
 var errUnreadableForm = httpx.NewError(http.StatusBadRequest, "This form cannot be read", "The files did not arrive whole. Send them again.")
 
-// upload is a form that has arrived. Its large files are on the disk.
-type upload struct {
-	files []*multipart.FileHeader
-	text  string // counts only if there are no files
-}
-
 // maxFileBytes returns the limit for one file.
 func maxFileBytes(acceptsFiles bool) int64 {
 	if acceptsFiles {
@@ -40,11 +33,29 @@ func maxFileBytes(acceptsFiles bool) int64 {
 	return export.MaxRead
 }
 
+// A sizeLimit is the number of bytes that a form may have, and the refusal of a larger one.
+type sizeLimit struct {
+	bytes   int64
+	refusal string
+}
+
+// formLimit returns the limit for the form of a request. Only a multipart form can have files.
+func (h *Handler) formLimit(r *http.Request, isMultipart bool) sizeLimit {
+	switch {
+	case h.HidesFiles(r):
+		return sizeLimit{maxTextForm, httpx.LocalFilesRefusal}
+	case h.TakesFiles && isMultipart:
+		const refusal = "A file may have %d MiB, and all files together %d MiB. Leave out steps, or use viz open."
+		return sizeLimit{maxFilesForm, fmt.Sprintf(refusal, recorded.MaxText>>20, maxFilesForm>>20)}
+	}
+	return sizeLimit{maxTextForm, fmt.Sprintf("This file has more than %d MiB. Leave out steps.", export.MaxRead>>20)}
+}
+
 // receiveUpload reads the body of a request. Call done afterwards, also after an error.
-func (h *Handler) receiveUpload(w http.ResponseWriter, r *http.Request) (u upload, done func(), err error) {
+func (h *Handler) receiveUpload(w http.ResponseWriter, r *http.Request) (u *upload, done func(), err error) {
 	leave, err := h.gate.Enter(r)
 	if err != nil {
-		return u, func() {}, err
+		return nil, func() {}, err
 	}
 	done = func() {
 		if r.MultipartForm != nil {
@@ -52,68 +63,28 @@ func (h *Handler) receiveUpload(w http.ResponseWriter, r *http.Request) (u uploa
 		}
 		leave()
 	}
-	limit := int64(maxTextForm)
-	tooLarge := fmt.Sprintf("This file has more than %d MiB. Leave out steps.", export.MaxRead>>20)
-	if h.HidesFiles(r) {
-		tooLarge = httpx.LocalFilesRefusal
-	} else if h.TakesFiles && strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") {
-		limit = maxFilesForm
-		tooLarge = fmt.Sprintf("A file may have %d MiB, and all files together %d MiB. Leave out steps, or use viz open.", recorded.MaxText>>20, maxFilesForm>>20)
-	}
+	limit := h.formLimit(r, strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/"))
 	inMemory := int64(httpx.SmallUpload)
 	if h.IsStatic() { // a browser has no temporary files
-		inMemory = limit
+		inMemory = limit.bytes
 	}
-	err = httpx.ParseUpload(w, r, limit, inMemory)
-	if r.MultipartForm != nil { // browsers send an empty file if none was chosen
-		u.files = slices.DeleteFunc(slices.Clone(r.MultipartForm.File["file"]), func(f *multipart.FileHeader) bool { return f.Size == 0 })
+	err = httpx.ParseUpload(w, r, limit.bytes, inMemory)
+	var files []*multipart.FileHeader
+	if r.MultipartForm != nil {
+		files = r.MultipartForm.File["file"]
 	}
 	_, overLimit := errors.AsType[*http.MaxBytesError](err)
 	switch {
-	case overLimit, slices.ContainsFunc(u.files, func(f *multipart.FileHeader) bool { return f.Size > recorded.MaxText }):
-		return u, done, httpx.NewError(http.StatusRequestEntityTooLarge, "", tooLarge)
+	case overLimit, slices.ContainsFunc(files, func(f *multipart.FileHeader) bool { return f.Size > recorded.MaxText }):
+		return nil, done, httpx.NewError(http.StatusRequestEntityTooLarge, "", limit.refusal)
 	case errors.Is(err, multipart.ErrMessageTooLarge):
-		return u, done, httpx.NewError(http.StatusRequestEntityTooLarge, "", "This form has too much text or too many files. Choose the text as a file, or fewer files.")
+		return nil, done, httpx.NewError(http.StatusRequestEntityTooLarge, "", "This form has too much text or too many files. Choose the text as a file, or fewer files.")
 	case errors.Is(err, httpx.ErrStalled):
-		return u, done, err
+		return nil, done, err
 	case err != nil && !errors.Is(err, http.ErrNotMultipart): // pasted text needs no multipart form
-		return u, done, errUnreadableForm
+		return nil, done, errUnreadableForm
 	}
-	u.text = r.FormValue("text")
-	return u, done, nil
-}
-
-// readFiles returns the files of the form, or else its text.
-func (u upload) readFiles() ([]recorded.File, error) {
-	if len(u.files) == 0 {
-		return []recorded.File{{Content: []byte(u.text)}}, nil
-	}
-	var files []recorded.File
-	for _, header := range u.files {
-		file, err := header.Open()
-		if err != nil {
-			return nil, err
-		}
-		content := make([]byte, header.Size)
-		_, err = io.ReadFull(file, content)
-		if err = errors.Join(err, file.Close()); err != nil {
-			return nil, err
-		}
-		files = append(files, recorded.File{Name: header.Filename, Content: content})
-	}
-	return files, nil
-}
-
-// onlyText returns the content of a form that could be a link, a saved run or notes, and otherwise nil.
-func (u upload) onlyText() []byte {
-	if len(u.files) > 1 || len(u.files) == 1 && u.files[0].Size > maxTextForm {
-		return nil
-	}
-	files, err := u.readFiles()
-	if err != nil {
-		return nil
-	}
-	return append([]byte{}, files[0].Content...)
+	return newUpload(files, r.FormValue("text")), done, nil
 }
 
 // Open saves the files of the server's own user, and returns the path of their run.
@@ -147,12 +118,24 @@ func (h *Handler) storedID(r *http.Request) string {
 	return r.URL.Query().Get("stored")
 }
 
-// saveUpload reads and saves the files of another tool, and returns their run.
-func (h *Handler) saveUpload(r *http.Request, u upload) (*engine.Scenario, error) {
-	if id := h.storedID(r); id != "" {
-		return h.Catalog.Reopen(r.Context(), id, u.readFiles)
+// saveUpload reads and saves the files of another tool, and returns their run. Afterwards u says what was left out.
+func (h *Handler) saveUpload(r *http.Request, u *upload) (*engine.Scenario, error) {
+	for {
+		run, err := h.saveFiles(r, u.readFiles)
+		if err == nil || httpx.FileError(err).Status() != http.StatusBadRequest {
+			return run, err // a busy server, for example, is no reason to open other files
+		}
+		if !u.reconsider(err) {
+			return nil, httpx.NewError(http.StatusBadRequest, "", refusalSentence(err.Error(), r.MultipartForm))
+		}
 	}
-	return h.Catalog.Upload(r.Context(), u.readFiles)
+}
+
+func (h *Handler) saveFiles(r *http.Request, read func() ([]recorded.File, error)) (*engine.Scenario, error) {
+	if id := h.storedID(r); id != "" {
+		return h.Catalog.Reopen(r.Context(), id, read)
+	}
+	return h.Catalog.Upload(r.Context(), read)
 }
 
 // HandleServerInfo names the program, and reports whether it takes files. `viz open` asks this first.
@@ -160,28 +143,34 @@ func (h *Handler) HandleServerInfo(w http.ResponseWriter, r *http.Request) {
 	h.SendJSON(w, r, http.StatusOK, map[string]any{"program": "interleave", "files": h.AcceptsFiles(r)}, nil)
 }
 
+// uploadAnswer is the JSON of [Handler.HandleUpload].
+type uploadAnswer struct {
+	Link    string   `json:"link"`
+	Skipped []string `json:"skipped,omitempty"` // the names of TLC's side files and folders that were left out
+}
+
 // HandleUpload takes files from a program, and answers with the link to their run.
 func (h *Handler) HandleUpload(w http.ResponseWriter, r *http.Request) {
-	path, err := h.receiveAndSave(w, r)
+	answer, err := h.receiveAndSave(w, r)
 	if err != nil {
 		httpx.SuggestRetry(w, err)
 		err = httpx.FileError(err)
 	}
-	h.SendJSON(w, r, http.StatusCreated, map[string]string{"link": h.FullURL(r, path)}, err)
+	h.SendJSON(w, r, http.StatusCreated, answer, err)
 }
 
-func (h *Handler) receiveAndSave(w http.ResponseWriter, r *http.Request) (path string, err error) {
+func (h *Handler) receiveAndSave(w http.ResponseWriter, r *http.Request) (uploadAnswer, error) {
 	if err := h.checkUploadAllowed(r); err != nil {
-		return "", err
+		return uploadAnswer{}, err
 	}
 	u, done, err := h.receiveUpload(w, r)
 	defer done()
 	if err != nil {
-		return "", err
+		return uploadAnswer{}, err
 	}
 	run, err := h.saveUpload(r, u)
 	if err != nil {
-		return "", err
+		return uploadAnswer{}, err
 	}
-	return h.Path("/s/" + run.ID), nil
+	return uploadAnswer{Link: h.FullURL(r, h.Path("/s/"+run.ID)), Skipped: u.skipped}, nil
 }

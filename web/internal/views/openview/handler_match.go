@@ -1,18 +1,12 @@
 package openview
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"math"
-	"mime"
-	"mime/multipart"
 	"net/http"
-	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"golang.org/x/sync/semaphore"
@@ -97,9 +91,9 @@ func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *mat
 	default:
 		status = http.StatusBadRequest
 	}
-	v.Problem = sentences.Sentence(err.Error())
+	v.Problem = refusalSentence(err.Error(), r.MultipartForm)
 	if advice, ok := errors.AsType[*match.AdviceError](err); ok {
-		v.Problem = sentences.Sentence(advice.Problem) + " Give each file under “One log for each component”."
+		v.Problem = refusalSentence(advice.Problem, r.MultipartForm) + " Give each file under “One log for each component”."
 		v.NeedsOwners = true
 	}
 	return status
@@ -125,12 +119,7 @@ func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchRe
 		return nil, err
 	}
 	defer leave()
-	logs, err := readLogs(r, sc)
-	if err != nil {
-		return nil, err
-	}
-	about := slices.DeleteFunc(r.Form["about"], func(name string) bool { return name == "" })
-	lines, err := logs.Lines(int64(math.Round(skew*1000)), about...)
+	lines, unused, err := readLines(r, sc, int64(math.Round(skew*1000)))
 	if err != nil {
 		return nil, err
 	}
@@ -141,85 +130,11 @@ func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchRe
 	turn := h.queue.awaitTurn(timeout*4/5, stopSearch)
 	defer turn.leave()
 	lines.Yield = turn.yield
-	found := &matchResult{Lines: lines, Found: lines.Best(searching, setups, matchLimits), Setups: len(setups)}
+	found := &matchResult{Lines: lines, Found: lines.Best(searching, setups, matchLimits), Setups: len(setups), Unused: unused}
 	if found.Found.Fit != nil { // leave time to search for what can follow
 		after, end := context.WithTimeout(ctx, timeout/5)
 		defer end()
 		found.Ahead = found.Found.Fit.Follow(after)
 	}
 	return found, nil
-}
-
-// readLogs reads the logs of the form. A component's file takes precedence over its pasted text.
-func readLogs(r *http.Request, sc *engine.Scenario) (*match.Collection, error) {
-	all, err := match.Collect(sc, maxTextBytes)
-	if err != nil {
-		return nil, err
-	}
-	given := false
-	owned := map[uploadedLog]bool{}
-	for _, component := range append(all.Components(), "") {
-		field := strings.TrimSuffix("-"+component, "-")
-		hasFile := false
-		for _, head := range r.MultipartForm.File["file"+field] {
-			if head.Size == 0 && component != "" { // in the field for all logs, even an empty file counts: its name gives a node
-				continue
-			}
-			if err := addUploadedLog(r.Context(), all, component, head, owned); err != nil {
-				return nil, err
-			}
-			hasFile = true
-		}
-		text := r.FormValue("text" + field)
-		given = given || hasFile || text != ""
-		if text != "" && !hasFile {
-			name := "the text"
-			if component != "" {
-				name += " of " + sc.TitleOf(component)
-			}
-			if err := all.AddContext(r.Context(), name, component, strings.NewReader(text)); err != nil {
-				return nil, err
-			}
-		}
-	}
-	if !given {
-		return nil, errors.New("no log was given: paste one, or choose a file")
-	}
-	return all, nil
-}
-
-// uploadedLog identifies an uploaded file by its name and content. The same file may arrive twice: in a component's
-// field, and in the field for all logs.
-type uploadedLog struct{ name, content string }
-
-// addUploadedLog adds an uploaded file to all, under its path in the folder that the visitor chose. The path serves
-// only as a name. component is "" for the field for all logs; there a file is skipped if a component's field already
-// had it.
-func addUploadedLog(
-	ctx context.Context,
-	all *match.Collection,
-	component string,
-	head *multipart.FileHeader,
-	owned map[uploadedLog]bool,
-) error {
-	file, err := head.Open()
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	content, err := io.ReadAll(file)
-	if err != nil {
-		return err
-	}
-	key := uploadedLog{head.Filename, string(content)}
-	if component == "" && owned[key] {
-		return nil
-	}
-	owned[key] = component != ""
-	_, params, _ := mime.ParseMediaType(head.Header.Get("Content-Disposition")) // Filename lacks the folders
-	name := cmp.Or(params["filename"], head.Filename)
-	if component == "" || strings.Contains(name, "/") {
-		return all.Offer(ctx, name, component, strings.NewReader(key.content))
-	}
-	return all.AddContext(ctx, name, component, strings.NewReader(key.content))
 }

@@ -32,6 +32,7 @@ type matchResult struct {
 	Found  match.Found
 	Ahead  match.Ahead // of a run that fits
 	Setups int         // number of candidate setups
+	Unused []string    // a sentence for each pasted text that was left out
 }
 
 // keepsLines reports whether the form's text fields are refilled with the lines of the uploaded files. They are not

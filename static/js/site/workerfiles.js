@@ -9,13 +9,23 @@ export const fileIDPattern = /file-[0-9a-f]{20}/;
 const maxUploads = 20;
 
 /**
+ * Returns the address to which the answer to a form leads, or "". The page's script gets it as JSON.
+ * @param {Response} answer
+ * @returns {Promise<string>}
+ */
+async function linkOf(answer) {
+  const isJSON = answer.headers.get("Content-Type") === "application/json";
+  return (isJSON ? (await answer.clone().json()).link : answer.headers.get("Location")) ?? "";
+}
+
+/**
  * Opens a reader's files, and keeps their form: the engine forgets them when the worker stops.
  * @param {Request} request
  */
 export async function openUpload(request) {
   const form = await request.clone().arrayBuffer();
   const answer = await askEngine(request);
-  const id = answer.headers.get("Location")?.match(fileIDPattern)?.[0];
+  const id = (await linkOf(answer)).match(fileIDPattern)?.[0];
   if (!id) return answer;
   const cache = await caches.open(uploadCacheName);
   const headers = { "Content-Type": request.headers.get("Content-Type") ?? "" };

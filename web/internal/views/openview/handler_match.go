@@ -57,19 +57,26 @@ func (h *MatchHandler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 	}
 	v.Script = h.Path(h.Assets().Path("matched.js"))
 	v.DropScript = h.Path(h.Assets().Path("drop.js"))
+	v.Limit = sizeLimit{
+		bytes:   maxLogBytes + formOverhead,
+		refusal: fmt.Sprintf("These logs are more than %s; cut out the time that matters, or use viz match on the command line.", v.MaxSize),
+	}
 	status := http.StatusOK
 	if r.Method == http.MethodPost {
 		status = h.fillResult(w, r, &v)
+	}
+	if r.Method == http.MethodPost && isFromScript(r) {
+		h.SendJSON(w, r, status, scriptAnswer{Error: v.Problem, Unfold: v.Unfolded}, nil)
+		return
 	}
 	h.Render(w, r, status, v.Document())
 }
 
 // fillResult adds to v the run that fits the posted logs, or what is wrong with the form.
 func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *matchView) (status int) {
-	const formOverhead = 64 << 10 // of the form, beside the logs
-	err := httpx.ParseUpload(w, r, maxLogBytes+formOverhead, maxLogBytes+formOverhead)
+	err := httpx.ParseUpload(w, r, v.Limit.bytes, v.Limit.bytes)
 	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
-		v.Problem = fmt.Sprintf("These logs are more than %s; cut out the time that matters, or use viz match on the command line.", v.MaxSize)
+		v.Problem = v.Limit.refusal
 		return http.StatusRequestEntityTooLarge
 	}
 	if errors.Is(err, httpx.ErrStalled) {
@@ -94,12 +101,13 @@ func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *mat
 	v.Problem = refusalSentence(err.Error(), r.MultipartForm)
 	if advice, ok := errors.AsType[*match.AdviceError](err); ok {
 		v.Problem = refusalSentence(advice.Problem, r.MultipartForm) + " Give each file under “One log for each component”."
-		v.NeedsOwners = true
+		v.Unfolded = ownersDetailsID
 	}
 	return status
 }
 
-// matchLogs reads the form and searches.
+// matchLogs reads the form and searches. The page's script only asks whether the logs are refused, so for its request
+// there is no search and no result.
 func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchResult, error) {
 	skew, err := strconv.ParseFloat(r.FormValue("skew"), 64)
 	if err != nil || !(skew >= 0 && skew <= maxSkew) {
@@ -122,6 +130,9 @@ func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchRe
 	lines, unused, err := readLines(r, sc, int64(math.Round(skew*1000)))
 	if err != nil {
 		return nil, err
+	}
+	if isFromScript(r) {
+		return nil, nil
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), 2*timeout) // includes the time spent waiting for other searches
 	defer cancel()

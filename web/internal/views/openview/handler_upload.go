@@ -33,12 +33,6 @@ func maxFileBytes(acceptsFiles bool) int64 {
 	return export.MaxRead
 }
 
-// A sizeLimit is the number of bytes that a form may have, and the refusal of a larger one.
-type sizeLimit struct {
-	bytes   int64
-	refusal string
-}
-
 // formLimit returns the limit for the form of a request. Only a multipart form can have files.
 func (h *Handler) formLimit(r *http.Request, isMultipart bool) sizeLimit {
 	switch {

@@ -16,14 +16,15 @@ import (
 // matchView holds the data of the page that matches logs.
 type matchView struct {
 	page.Frame
-	Places      *places.Places
-	Scenario    *engine.Scenario
-	Form        url.Values   // fields of the form; nil: nothing was given
-	MaxSize     string       // size of all logs together
-	Problem     string       // what is wrong with what was given
-	NeedsOwners bool         // the problem is that the files do not say who wrote them
-	DropScript  string       // address of the script for dropped files
-	Result      *matchResult // nil: nothing was searched
+	Places     *places.Places
+	Scenario   *engine.Scenario
+	Form       url.Values // fields of the form; nil: nothing was given
+	MaxSize    string     // size of all logs together
+	Problem    string     // what is wrong with what was given
+	Unfolded   string     // ID of the details that the problem refers to; empty: none
+	Limit      sizeLimit
+	DropScript string       // address of the script for dropped files
+	Result     *matchResult // nil: nothing was searched
 }
 
 // matchResult holds the lines that were read and the run that was found for them.

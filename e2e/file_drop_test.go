@@ -4,7 +4,9 @@ package e2e_test
 
 import (
 	"context"
+	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,9 +16,13 @@ import (
 
 // dragFile sends events of a drag with a file or a folder, at a point that is outside all fields.
 func dragFile(tb *tab, path string, events ...input.DispatchDragEventType) {
-	data := &input.DragData{Items: []*input.DragDataItem{}, Files: []string{path}, DragOperationsMask: 1}
+	dragFiles(tb, []string{path}, events...)
+}
+
+func dragFiles(tb *tab, paths []string, events ...input.DispatchDragEventType) {
+	data := &input.DragData{Items: []*input.DragDataItem{}, Files: paths, DragOperationsMask: 1}
 	for _, kind := range events {
-		tb.step("drag "+filepath.Base(path), func(ctx context.Context) error {
+		tb.step("drag "+filepath.Base(paths[0]), func(ctx context.Context) error {
 			_, err := chromedp.Call(ctx, input.DispatchDragEvent, input.DispatchDragEventParams{Type: kind, X: 20, Y: 150, Data: data})
 			return err
 		})
@@ -43,4 +49,116 @@ func TestDropsAddUp(t *testing.T) {
 	want(t, "the files that are left", strings.Join(tb.texts(".chosen-files span"), " "), "kitchen-field.out Kitchen.tla")
 	tb.click(".import form .primary")
 	says(t, tb, ".side", "SomeoneCooks ==")
+}
+
+// drop drops files or folders together, and returns the sorted names in the list once they have been read.
+func drop(tb *tab, paths ...string) string {
+	tb.t.Helper()
+	dragFiles(tb, paths, "dragEnter", "dragOver")
+	tb.wait("html[data-dragging]")
+	dragFiles(tb, paths, "drop")
+	tb.wait("html:not([data-dragging]) .chosen-files li")
+	return listedNames(tb)
+}
+
+func listedNames(tb *tab) string {
+	tb.t.Helper()
+	return strings.Join(slices.Sorted(slices.Values(tb.texts(".chosen-files span"))), ", ")
+}
+
+// writeFile writes a file and its folders, and returns its path.
+func writeFile(t *testing.T, content string, pathParts ...string) string {
+	t.Helper()
+	path := filepath.Join(pathParts...)
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(path, []byte(content), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// newGardenFolder returns the folder of a model, as TLC leaves it.
+func newGardenFolder(t *testing.T) string {
+	t.Helper()
+	dir := filepath.Join(t.TempDir(), "garden")
+	if err := os.CopyFS(dir, os.DirFS(traces+"garden")); err != nil {
+		t.Fatal(err)
+	}
+	writeFile(t, "\x00\x01", dir, "states", "27-01-04", "Garden-0.st")
+	return dir
+}
+
+// Two nodes have logs of the same names. One log grows after it was dropped, and again before the form is sent.
+func TestLogsOfOneNameAreKeptApart(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	realLog := func(name string) string { return fileText(t, "../engine/match/testdata/real/17458-report/"+name) }
+	audit := realLog("om2-audit.log")
+	firstLine, _, _ := strings.Cut(audit, "\n")
+	tb := newTab(t, scriptOn)
+	tb.open(common(t) + "/s/hdds-17458/match")
+	drop(tb, writeFile(t, realLog("om1.log"), dir, "a", "om.log"), writeFile(t, realLog("om1-audit.log"), dir, "a", "om-audit.log"))
+	const all = "om (2).log, om-audit (2).log, om-audit.log, om.log"
+	names := drop(tb, writeFile(t, realLog("om2.log"), dir, "b", "om.log"), writeFile(t, firstLine, dir, "b", "om-audit.log"))
+	want(t, "the list after both nodes", names, all)
+	want(t, "the list after a longer copy", drop(tb, writeFile(t, audit, dir, "b", "om-audit.log")), all)
+	writeFile(t, audit+"\n", dir, "b", "om-audit.log")
+	tb.click(".import form .primary")
+	want(t, "the answer", tb.attr(".diagnosis", "data-answer"), "bug")
+}
+
+// A drop gets the lowest number that is free for all of its names, although a lower one is free for one of them. An empty
+// log is not replaced by that of another node.
+func TestFilesOfOneDropShareTheirNumber(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	tb := newTab(t, scriptOn)
+	tb.allowConsole("400 (Bad Request)")
+	tb.open(common(t) + "/s/hdds-17458/match")
+	logOf := func(node, name string) string { return writeFile(t, node, dir, node, name) }
+	drop(tb, logOf("1", "a.log"), logOf("1", "b.log.gz"), writeFile(t, "", dir, "1", "empty.log"))
+	drop(tb, logOf("2", "a.log"))
+	names := drop(tb, logOf("3", "a.log"), logOf("3", "b.log.gz"), logOf("3", "c.log"), logOf("3", "empty.log"))
+	want(t, "the list", names, "a (2).log, a (3).log, a.log, b (3).log.gz, b.log.gz, c.log, empty (3).log, empty.log")
+	tb.click(".import form .primary")
+	tb.wait(".import [role=alert]")
+	want(t, "the list after a refusal", listedNames(tb), names)
+}
+
+// The reader adds what a refusal asks for, goes Back, and opens the folder of a model.
+func TestFormAfterRefusalAndBack(t *testing.T) {
+	t.Parallel()
+	garden := newGardenFolder(t)
+	tb := newWindow(t, scriptOn)
+	tb.allowConsole("400 (Bad Request)")
+	tb.open(common(t) + "/import")
+	tb.choose("[type=file]", "misread/Kitchen.tla")
+	tb.click(".import form .primary")
+	says(t, tb, "[role=alert]", "specification without a run")
+	want(t, "the list after a refusal", listedNames(tb), "Kitchen.tla")
+	tb.choose("[type=file]", "misread/kitchen-field.out")
+	tb.click(".import form .primary")
+	says(t, tb, ".side", "SomeoneCooks ==")
+
+	tb.back()
+	want(t, "the list after Back", listedNames(tb), "Kitchen.tla, kitchen-field.out")
+	want(t, "the list after a new choice", drop(tb, garden), "garden/Garden.cfg, garden/Garden.out, garden/Garden.tla, garden/states/")
+	tb.click(".import form .primary")
+	says(t, tb, "#view", "OnePumpWorks ==", `"Garden.cfg", "states/" were left out`)
+}
+
+// Without its cache, a browser may put the file back into the field. The list must then have it too.
+func TestFieldAndListAgreeAfterBack(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.open(common(t) + "/import")
+	tb.choose("[type=file]", "garden/Garden.out")
+	tb.click(".import form .primary")
+	tb.wait("#view")
+	tb.back()
+	tb.wait(".import")
+	inField := eval[int](tb, `document.querySelector("[type=file]").files.length`)
+	want(t, "the number of files in the list", len(tb.texts(".chosen-files span")), inField)
 }

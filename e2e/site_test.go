@@ -143,6 +143,7 @@ func TestStaticSite(t *testing.T) {
 		moveTheRead(t, tb, s.base)
 		s.testApply(t, tb)
 		s.testFiles(t, tb)
+		s.testStoredForms(t, tb)
 		s.testReleasedTraces(t, tb)
 		s.testReleasedUploads(t, tb)
 		s.testPublishingTwice(t, tb)
@@ -265,4 +266,24 @@ func (s *staticSite) testFiles(t *testing.T, tb *tab) {
 	says(t, tb, "#view", "TimeOut(n2)")
 	openLive(tb, s.trace+"?k=1")
 	want(t, "step of the published trace", tb.attr("#view", "data-step"), "1")
+}
+
+// The worker keeps a form as it was sent, although the engine has left out a part of it, or has added its text.
+func (s *staticSite) testStoredForms(t *testing.T, tb *tab) {
+	garden := newGardenFolder(t)
+	for _, c := range []struct{ dropped, pasted string }{
+		{dropped: garden},
+		{dropped: filepath.Join(garden, "Garden.tla"), pasted: fileText(t, filepath.Join(garden, "Garden.out"))},
+	} {
+		tb.open(s.base + "/import")
+		tb.wait(".import form")
+		drop(tb, c.dropped)
+		tb.fill("textarea", c.pasted)
+		tb.click("button.primary")
+		says(t, tb, "#view", "OnePumpWorks ==")
+		tb.stopWorker()
+		tb.reload()
+		tb.wait("html[data-live]")
+		says(t, tb, "#view", "OnePumpWorks ==")
+	}
 }

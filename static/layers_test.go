@@ -11,7 +11,7 @@ import (
 )
 
 // layers lists the folders from the lowest to the highest. The top has the sheets and pictures that scripts load.
-var layers = []string{".", "js/base", "js/play", "js/motion", "js/navigation", "js/run", "js/teach", "js/input", "js/site", "js"}
+var layers = []string{".", "js/base", "js/play", "js/motion", "js/navigation", "js/run", "js/teach", "js/input", "js/forms", "js/site", "js"}
 
 // TestScriptsImportNoHigherLayer also counts imports of types, and those that happen later.
 func TestScriptsImportNoHigherLayer(t *testing.T) {

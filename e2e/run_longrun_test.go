@@ -73,8 +73,8 @@ func TestLongRun(t *testing.T) {
 		t.Errorf("the page has %d elements, want at most 5000", nodes)
 	}
 	const loaded = `performance.getEntries().filter(e => "transferSize" in e && !e.name.includes("/ending")).reduce((sum, e) => sum + e.transferSize, 0)`
-	if bytes := eval[int](long.tab, loaded); bytes < 20_000 || bytes > 165_000 {
-		t.Errorf("the first page takes %d bytes, want 20,000 to 165,000", bytes)
+	if bytes := eval[int](long.tab, loaded); bytes < 20_000 || bytes > 185_000 {
+		t.Errorf("the first page takes %d bytes, want 20,000 to 185,000", bytes)
 	}
 	long.swing()
 	want(t, "the step after as many back as forward", long.attr("#view", "data-step"), "1000")

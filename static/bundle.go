@@ -49,7 +49,7 @@ func Bundle(script string, read func(name string) string) string {
 			exported = append(exported, m[2]+":"+m[1])
 		}
 		body := exportAlias.ReplaceAllString(exportStatement.ReplaceAllString(source, "\n$1"), "")
-		fmt.Fprintf(&out, "const $%s=(()=>{%sreturn{%s}})();\n", name, squeezeScript(body), strings.Join(exported, ","))
+		fmt.Fprintf(&out, "const $%s=(()=>{%sreturn{%s}})();\n", name, body, strings.Join(exported, ","))
 	}
 	add("", script)
 	return out.String()

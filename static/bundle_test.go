@@ -13,12 +13,21 @@ func TestBundle(t *testing.T) {
 	}
 	const script = "import { f } from \"../../static/a.js\";\nimport \"./b.js\";\nf();\n"
 	const want = `const $b=(()=>{
-const own=2;const n=own;return{n}})();
+const own = 2;
+const n = own;
+return{n}})();
 const $a=(()=>{
-const{n:m}=$b;const own=1;function f(){return m;}return{f}})();
+const { n: m } = $b;
+const own = 1;
+function f() {
+return m;
+}
+return{f}})();
 const $=(()=>{
-const{f}=$a;
-f();return{}})();
+const { f } = $a;
+
+f();
+return{}})();
 `
 	if got := Bundle(script, func(name string) string { return modules[name] }); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)

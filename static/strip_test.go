@@ -16,21 +16,3 @@ func TestStripSheet(t *testing.T) {
 		}
 	}
 }
-
-func TestSqueezeScript(t *testing.T) {
-	for _, c := range []struct{ name, script, want string }{
-		{"statements", "const a = f(b, c);\nif (a) {\ng();\n}\n", "const a=f(b,c);if(a){g();}"},
-		{"an expression in two lines", "a = b &&\nc;\n", "a=b&&c;"},
-		{"a chain of calls", "a()\n.b();\n", "a().b();"},
-		{"signs", "a = b - -c;\n", "a=b- -c;"},
-		{"arithmetic", "a = b + c * d++ + e;\n", "a=b+c*d++ +e;"},
-		{"a string", `f("a, \" = b", c);`, `f("a, \" = b",c);`},
-		{"a pattern", "f(a, /b, c/);\n", "f(a,/b, c/);"},
-		{"a template", "f(a, `b, ${c}`);\n", "f(a,`b, ${c}`);"},
-		{"a comment", "f(a); // says \"b\",\ng();\n", "f(a);// says \"b\",\ng();"},
-	} {
-		if got := squeezeScript(c.script); got != c.want {
-			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
-		}
-	}
-}

@@ -85,65 +85,6 @@ func leadingComment(script string) string {
 	return script[:len(script)-len(after)]
 }
 
-// stripSheet returns a style sheet without its comments, its indentation and the spaces and line breaks that mean nothing.
-func stripSheet(sheet string) string {
-	var out strings.Builder
-	for line := range strings.Lines(withoutBlockComments(sheet)) {
-		line = strings.TrimSpace(line)
-		if line == "" {
-			continue
-		}
-		switch line[len(line)-1] {
-		case ';':
-			out.WriteString(withoutSpaceAfterCommas(withoutSpaceAfterProperty(line)))
-		case '{':
-			out.WriteString(squeezeSelector(line))
-		case '}', ',':
-			out.WriteString(line)
-		default: // a selector or a value goes on in the next line
-			out.WriteString(line + " ")
-		}
-	}
-	return strings.ReplaceAll(out.String(), ";}", "}")
-}
-
-var selectorSpaces = strings.NewReplacer(", ", ",", " > ", ">")
-
-// squeezeSelector turns ":is(a, b) > c {" into ":is(a,b)>c{". A line with a string loses only its last space.
-func squeezeSelector(line string) string {
-	if !strings.ContainsAny(line, `"'`) {
-		line = selectorSpaces.Replace(line)
-	}
-	return strings.TrimSuffix(line[:len(line)-1], " ") + "{"
-}
-
-func withoutBlockComments(sheet string) string {
-	var out strings.Builder
-	for sheet != "" {
-		code, comment, _ := strings.Cut(sheet, "/*")
-		out.WriteString(code)
-		_, sheet, _ = strings.Cut(comment, "*/")
-	}
-	return out.String()
-}
-
-// withoutSpaceAfterProperty turns "color: red;" into "color:red;". An empty value keeps its space.
-func withoutSpaceAfterProperty(line string) string {
-	property, value, ok := strings.Cut(line, ": ")
-	if !ok || value == ";" || strings.ContainsAny(property, ` "'`) {
-		return line
-	}
-	return property + ":" + value
-}
-
-// withoutSpaceAfterCommas turns "min(a, b)" into "min(a,b)". It leaves a line with a string alone.
-func withoutSpaceAfterCommas(line string) string {
-	if strings.ContainsAny(line, `"'`) {
-		return line
-	}
-	return strings.ReplaceAll(line, ", ", ",")
-}
-
 // firstLine returns the first line of a text, with its line break.
 func firstLine(text string) string {
 	if end := strings.IndexByte(text, '\n'); end >= 0 {

@@ -10,6 +10,11 @@ func TestStripSheet(t *testing.T) {
 		{"a selector in two lines", ".a\n  :hover {\n  top: 0;\n}\n", ".a :hover{top:0}"},
 		{"a value in two lines", ".a {\n  content:\n    \"b: c\";\n}\n", `.a{content: "b: c"}`},
 		{"an empty value", ":root {\n  --dark: ;\n  top: 0;\n}\n", ":root{--dark: ;top:0}"},
+		{"a comment's opening in a string", ".a {\n  content: \"/* b\";\n}\n", `.a{content:"/* b"}`},
+		{"a rule's end in a string", ".a {\n  content: ';}';\n}\n", `.a{content:';}'}`},
+		{"a string in a selector", "[a=\"b > c\"] > i {\n  top: 0;\n}\n", `[a="b > c"]>i{top:0}`},
+		{"an escaped quote", ".a {\n  content: \"\\\" /* b */\";\n}\n", `.a{content:"\" /* b */"}`},
+		{"a quote in a comment", "/* a node's box */\n.a {\n  top: 0; /* it's */\n}\n", ".a{top:0}"},
 	} {
 		if got := stripSheet(c.sheet); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)

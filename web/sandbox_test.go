@@ -97,6 +97,18 @@ func TestHintIsAboutTheActingNode(t *testing.T) {
 	}
 }
 
+func TestMenuListsNextCrashAmongFaults(t *testing.T) {
+	menu := htmlBetween(read(t, "/s/kafka-kip-101?e=p1.f2.d1-2.d2-1.f2.d1-2.x1"), `id="events-b2"`, "</section>")
+	for _, section := range []string{"Next", "Inject a fault"} {
+		if got := htmlBetween(menu, "<h3>"+section+"</h3>", "<h3>"); !strings.Contains(got, `data-event="x2"`) {
+			t.Errorf("the section %q of b2's menu is %q, want the crash in it", section, text(got))
+		}
+	}
+	if ids := captures(menu, `id="([\w-]*x2)"`); len(slices.Compact(slices.Clone(ids))) != len(ids) {
+		t.Errorf("the crash has the IDs %q, want different ones", ids)
+	}
+}
+
 func TestIdleNodeSaysWhy(t *testing.T) {
 	page := read(t, "/s/hdds-16832?e=st1.bs2")
 	for node, want := range map[string]int{"a": 0, "c": 1} {

@@ -979,7 +979,7 @@ func eventMenu(n nodeEvents, versions *controls.Menu) templ.Component {
 				}
 				for _, kind := range section.kinds {
 					if kind.foldedAs == "" {
-						templ_7745c5c3_Err = eventMenuItems(n, kind.events).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = eventMenuItems(n, section.idPrefix, kind.events).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -1001,7 +1001,7 @@ func eventMenu(n nodeEvents, versions *controls.Menu) templ.Component {
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = eventMenuItems(n, kind.events).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = eventMenuItems(n, section.idPrefix, kind.events).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -1155,7 +1155,7 @@ func blockedEventList(groups []blockedEvents) templ.Component {
 	})
 }
 
-func eventMenuItems(n nodeEvents, events []Event) templ.Component {
+func eventMenuItems(n nodeEvents, idPrefix string, events []Event) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1173,7 +1173,7 @@ func eventMenuItems(n nodeEvents, events []Event) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		for _, e := range events {
-			templ_7745c5c3_Err = eventMenuItem(n, e).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = eventMenuItem(n, idPrefix, e).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1183,7 +1183,7 @@ func eventMenuItems(n nodeEvents, events []Event) templ.Component {
 }
 
 //go:noinline
-func eventMenuItem(n nodeEvents, e Event) templ.Component {
+func eventMenuItem(n nodeEvents, idPrefix string, e Event) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1332,7 +1332,7 @@ func eventMenuItem(n nodeEvents, e Event) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = page.Control(e.Link, e.class(), e.buttonAttributes(n.id+"in-")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var55), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = page.Control(e.Link, e.class(), e.buttonAttributes(n.id+idPrefix+"in-")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var55), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -18,6 +18,7 @@ const (
 // A menuSection lists the faults of a node, or its other events.
 type menuSection struct {
 	title        string
+	idPrefix     string // tells its entries from those of the same events in another section
 	kinds        []eventKind
 	blocked      []blockedEvents
 	showsReasons bool // the reasons are shown unfolded, because the node has no possible event
@@ -36,7 +37,8 @@ type blockedEvents struct {
 }
 
 // newMenuSections returns the faults of a node, whether or not their setting is on, and then its other events.
-// If the event that Next takes has no button, it comes first.
+// If the event that Next takes has no button, it comes first. If that is a fault, it is among the faults too, where
+// a reader looks for it.
 func newMenuSections(r *steprun.Run, n *nodeEvents) []menuSection {
 	node := n.key
 	enabled := slices.Clone(n.enabled)
@@ -44,7 +46,11 @@ func newMenuSections(r *steprun.Run, n *nodeEvents) []menuSection {
 	if n.menuHasNext {
 		i := slices.IndexFunc(enabled, Event.comesNextInRun)
 		next.kinds = []eventKind{{events: []Event{enabled[i]}}}
-		enabled = slices.Delete(enabled, i, i+1)
+		if enabled[i].isFault() {
+			next.idPrefix = "next-"
+		} else {
+			enabled = slices.Delete(enabled, i, i+1)
+		}
 	}
 	_, cannot := r.Trace().PageNext(r.Addr().Step)
 	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node || !r.OffersEvent(c.Event) })

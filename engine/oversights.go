@@ -11,8 +11,8 @@ import (
 // Examples are an unknown name in its [Timeline], an incomplete [Race], and versions without a setup
 // named "patched". An oversight is only a warning.
 //
-// For a draft, Oversights also draws the presets and a few other runs, and reports unknown names and
-// panics that occur there. It may itself panic if the model's rules do.
+// For a draft, Oversights also draws the presets and a few other runs, and reports unknown names,
+// unfilled placeholders and panics that occur there. It may itself panic if the model's rules do.
 func (s *Scenario) Oversights() (all []string) {
 	if s.FromFile() {
 		return nil

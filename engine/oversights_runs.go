@@ -113,14 +113,40 @@ func (in *runInspector) inspect(run Trace) {
 		in.try(func() { run.KeyEvent(n) })
 		in.try(func() { run.RaceWindow(n) })
 		in.try(func() { run.ReplicaDifference(n) })
-		for _, m := range step.Effects.Messages {
-			for _, end := range []string{m.From, m.To} {
-				// Any text that cannot be a key, such as the name of a class, is only a label.
-				if end != "" && strings.Trim(end, "abcdefghijklmnopqrstuvwxyz0123456789-") == "" {
-					in.checkName("A message of "+run.Event(n).Action, "component", end, in.components)
-				}
-			}
+		if n > 0 {
+			in.try(func() { in.inspectSentence(run.Event(n).Action, run.Words(n).Sentence) })
 		}
+		for _, m := range step.Effects.Messages {
+			in.inspectMessageEnd(run.Event(n).Action, m.From)
+			in.inspectMessageEnd(run.Event(n).Action, m.To)
+		}
+	}
+}
+
+// inspectSentence finds the verbs of package fmt, which pages would print as they are.
+func (in *runInspector) inspectSentence(action, sentence string) {
+	for _, verb := range []string{"%d", "%s", "%v"} {
+		if strings.Contains(sentence, verb) {
+			in.note("verb of "+action, "The sentence of %s prints %q: in Say and Label, write {0} for the first value.", action, verb)
+		}
+	}
+}
+
+// inspectMessageEnd finds a sender or a receiver that is meant to be a component, but is none.
+func (in *runInspector) inspectMessageEnd(action, end string) {
+	if end == "" || slices.Contains(in.components, end) {
+		return
+	}
+	user := "A message of " + action
+	for _, key := range in.components {
+		if strings.EqualFold(key, end) {
+			in.note(user+end, "%s names %q, so it gets no arrow: write %q.", user, end, key)
+			return
+		}
+	}
+	// Any other text that cannot be a key, such as the name of a class, is only a label.
+	if strings.Trim(end, "abcdefghijklmnopqrstuvwxyz0123456789-") == "" {
+		in.checkName(user, "component", end, in.components)
 	}
 }
 

@@ -132,6 +132,49 @@ func TestCheckWarnsOfAllAtOnce(t *testing.T) {
 	wantOutput(t, model, "list", 0, "walk.txt:6:")
 }
 
+func TestDraftWarnsOfSlipsInAnEffect(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		effect func(turn)
+		want   string // a part of the only warning, or "" for none
+	}{
+		{name: "a sender in another case", effect: func(t turn) { t.Message("OM1", t.Name(), "hello") }, want: `write "om1"`},
+		{name: "a receiver in another case", effect: func(t turn) { t.Message(t.Name(), "Om3", "hello") }, want: `write "om3"`},
+		{name: "a class as the sender", effect: func(t turn) { t.Message("RaftServer", t.Name(), "hello") }},
+		{name: "%d", effect: func(t turn) { t.Say("resumes after %d", t.Me.flushed) }, want: `"%d"`},
+		{name: "%s", effect: func(t turn) { t.Say("resumes after %s", t.Me.flushed) }, want: `"%s"`},
+		{name: "%v", effect: func(t turn) { t.Say("resumes after %v", t.Me.flushed) }, want: `"%v"`},
+		{name: "a percentage", effect: func(t turn) { t.Say("is {0}% done", t.Me.db) }},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			model := finishedModel(func(s *spec) {
+				restart := s.Restart
+				s.Restart = func(t turn) {
+					restart(t)
+					c.effect(t)
+				}
+			})
+			model.Draft = true
+			draft := kit.Ready(model)
+			got := draft.Oversights()
+			if want := min(len(c.want), 1); len(got) != want {
+				t.Fatalf("the oversights are %q, want %d", got, want)
+			}
+			if !strings.Contains(strings.Join(got, ""), c.want) {
+				t.Errorf("the oversight is %q, want %s in it", got, c.want)
+			}
+			if draft.Warnings != nil {
+				t.Errorf("the scenario's Warnings are %q, want none", draft.Warnings)
+			}
+			model.Draft = false
+			model.Area = "Quota"
+			if got := kit.Ready(model).Oversights(); got != nil {
+				t.Errorf("outside a draft, the oversights are %q, want none", got)
+			}
+		})
+	}
+}
+
 func TestIncompleteRace(t *testing.T) {
 	for want, edit := range map[string]func(*engine.Race){
 		"Race.Step": func(r *engine.Race) { *r = engine.Race{} },

@@ -128,6 +128,22 @@ func TestQueueNamesItsWrite(t *testing.T) {
 	}
 }
 
+// om2 applies a write at step 25. Two steps after the ticket's run, it has flushed the write.
+func TestLastAppliedIndexWaitsForTheFlush(t *testing.T) {
+	s := hdds17579.Scenario()
+	setup, schedule, _ := s.Preset("report")
+	flush, _ := s.Schedule("s2.f2")
+	run := engine.Replay(setup.Machine(), slices.Concat(schedule, flush))
+	waits := func(m scene.Mark) bool { return strings.HasSuffix(m.Sentence, "flush)") }
+	for step, want := range map[int]bool{24: false, 25: true, 28: true, 29: false} {
+		drawing, _ := run.Scene(step)
+		marks := drawing.Node("om2").Place("Raft log").Marks
+		if got := slices.ContainsFunc(marks, waits); got != want {
+			t.Errorf("at step %d, om2's log has the marks %+v; want one that waits for the flush: %t", step, marks, want)
+		}
+	}
+}
+
 // TestSceneTellsCommittedEntries follows the startup entry of term 2, which om2 commits at step 21.
 func TestSceneTellsCommittedEntries(t *testing.T) {
 	for step, want := range map[int][3]bool{20: {true, true, true}, 21: {true, false, false}} {

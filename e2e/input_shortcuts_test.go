@@ -19,7 +19,7 @@ func TestKeysAfterAClick(t *testing.T) {
 		want             string // a selector
 	}{
 		{name: "more columns, then Next", click: columns, key: kb.ArrowRight, want: `#view[data-step="6"]`},
-		{name: "more columns, then End", click: columns, key: kb.End, want: `#view[data-step="27"]`},
+		{name: "more columns, then End", click: columns, key: kb.End, want: `#view[data-step="19"]`},
 		{name: "more columns, then the patch", click: columns, key: "p", want: "#ending-second[aria-current]"},
 		{name: "more columns, then k", click: columns, key: "k", want: plays},
 		{name: "more columns, then Space", click: columns, key: " ", want: "#view:has(.unfold:checked) " + plays},
@@ -30,7 +30,11 @@ func TestKeysAfterAClick(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			tb := viewer.of(t)
-			openLive(tb, at(common(t), "k=5&p=report"))
+			link := at(common(t), "k=5&p=report")
+			if c.click == columns {
+				link = common(t) + "/s/hdds-16810?k=5&p=report" // a laptop folds no column of HDDS-17458
+			}
+			openLive(tb, link)
 			tb.click(c.click)
 			tb.press(c.key)
 			want(t, "whether the page has "+c.want, tb.exists(c.want), true)

@@ -57,6 +57,11 @@ const freezeMotion = `(() => {
 func frozenStep(tb *tab, address, prepare string) *tab {
 	tb.t.Helper()
 	tb.size(1440, 780)
+	return frozenStepAtOwnSize(tb, address, prepare)
+}
+
+func frozenStepAtOwnSize(tb *tab, address, prepare string) *tab {
+	tb.t.Helper()
 	tb.motion(true)
 	openLive(tb, common(tb.t)+address)
 	eval[bool](tb, freezeMotion)
@@ -211,7 +216,8 @@ func TestThingsSlideOnlyInsideTheirNode(t *testing.T) {
 	const slides = `frozen().some(({effect}) => effect.target.matches(".thing.changed") && effect.getKeyframes()[0].translate)`
 	tb := frozenStep(newTab(t, scriptOn), "/s/hdds-16804?k=12&p=report", "")
 	want(t, "whether a command slides to the next queue of its datanode", eval[bool](tb, slides), true)
-	frozenStep(tb, "/s/hdds-17458?k=0&p=report", `document.getElementById("unfold").checked = true`)
+	tb.size(820, 1180) // a tablet has the buffers in the fold
+	frozenStepAtOwnSize(tb, "/s/hdds-17458?k=0&p=report", `document.getElementById("unfold").checked = true`)
 	want(t, "whether an entry slides over om2 to om1's buffer in the fold", eval[bool](tb, slides), false)
 }
 

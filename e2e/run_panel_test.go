@@ -95,24 +95,24 @@ func TestEndingsDoNotScrollInFirefox(t *testing.T) {
 func TestLinkKeepsWhatIsOpen(t *testing.T) {
 	t.Parallel()
 	const fragment, opened = "#tab=code&columns=more", "#view:has(#code[open]):has(.more-places :checked)"
-	base := common(t)
+	atStep := func(n int) string { return fmt.Sprintf("%s/s/hdds-16810?k=%d&p=report", common(t), n) }
 	tb := newTab(t, scriptOn)
-	openLive(tb, at(base, "k=14&p=report"))
+	openLive(tb, atStep(4))
 	entries := eval[int](tb, "history.length")
 	tb.click("#code>summary")
 	tb.click(".more-places label")
-	tb.awaitsAddress(at(base, "k=14&p=report") + fragment)
+	tb.awaitsAddress(atStep(4) + fragment)
 	want(t, "the entries of the history", eval[int](tb, "history.length"), entries)
 	tb.click("#go-forward")
-	tb.awaitsAddress(at(base, "k=15&p=report") + fragment)
+	tb.awaitsAddress(atStep(5) + fragment)
 	tb.click("[popovertarget=share]")
 	receiver := newTab(t, scriptOn)
 	openLive(receiver, eval[string](tb, `document.querySelector("#share .first input").value`))
-	receiver.wait(opened + `[data-step="15"]`)
+	receiver.wait(opened + `[data-step="5"]`)
 
 	tb.reload()
 	tb.wait(opened)
 	tb.click("#why>summary")
 	tb.click(".more-places label")
-	tb.awaitsAddress(at(base, "k=15&p=report"))
+	tb.awaitsAddress(atStep(5))
 }

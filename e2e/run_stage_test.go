@@ -76,7 +76,7 @@ func TestEntryFillsWithoutAHole(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	tb.motion(true)
 	openLive(tb, at(common(t), "k=0&p=report"))
-	eval[int](tb, `(window.animated = [], Element.prototype.animate = function (frames) { if (this.closest(".entries")) animated.push(...Object.keys(frames)); return new Animation(); }, 0)`)
+	eval[int](tb, `(window.animated = [], Element.prototype.animate = function (frames) { if (this.matches(".entries :not(.shelf *)")) animated.push(...Object.keys(frames)); return new Animation(); }, 0)`)
 	tb.press(kb.ArrowRight)
 	tb.wait("#view[data-step='1']")
 	want(t, "what is animated in the log", eval[string](tb, `animated.join()`), "boxShadow")

@@ -286,7 +286,9 @@ func (c *sceneChecker) checkPlace(node scene.Node, place scene.Place, view engin
 		if mark.Through < 0 || mark.Through > len(place.Items) {
 			return fmt.Errorf("the mark %q covers %d of %d slots", mark.Label, mark.Through, len(place.Items))
 		}
-		contents += fmt.Sprintf("(%s|%d)", mark.Label, mark.Through)
+		if !showsOnlyPosition(place, mark) {
+			contents += fmt.Sprintf("(%s|%d)", mark.Label, mark.Through)
+		}
 	}
 	key := strings.Join(values, " ")
 	if earlier, ok := c.drawn[key]; ok && earlier != contents && !place.Recalls {
@@ -294,4 +296,9 @@ func (c *sceneChecker) checkPlace(node scene.Node, place scene.Place, view engin
 	}
 	c.drawn[key] = contents
 	return nil
+}
+
+// showsOnlyPosition reports whether a mark stands for the position in its place's data, which needs no cell.
+func showsOnlyPosition(place scene.Place, mark scene.Mark) bool {
+	return mark.Cells == nil && place.Data != nil && place.Data.Position == mark.Through
 }

@@ -84,43 +84,6 @@ func (c *Card) Slots(key, title string, items Collection, look scene.Look) *Plac
 	return c.addPlace(place, items)
 }
 
-// Log shows a replicated log as the built-in reports do: as one bar, in which applied and flushed entries look
-// different from the rest. The entries are numbered from 1. Their texts appear once, above all replicas. Slots
-// that no preset fills are narrow.
-//
-// committed, applied and flushed count entries from the front. Pass -1 for applied or flushed if the model has no
-// such index. The cells are those of [Card.Slots], and "applied" and "flushed". Log has called [Place.Holds] already:
-// replicas have diverged if a committed entry differs, and otherwise lag by these indexes.
-func (c *Card) Log(key, title string, entries Collection, committed, applied, flushed int8) *Place {
-	p := c.Slots(key, title, entries, scene.Plain)
-	data := scene.Data{Kind: scene.Entries, Position: int(committed), Unit: [2]string{"entry", "entries"}}
-	data.Content = scene.Contents(p.place.Items)
-	for i := range p.place.Items {
-		item := &p.place.Items[i]
-		index := int8(i + 1)
-		switch {
-		case item.Look == scene.Absent:
-			item.Text = ""
-			continue
-		case index <= flushed:
-			item.Look = scene.Flushed
-		case index <= applied:
-			item.Look = scene.Applied
-		}
-		item.Sub = joinDetail(*item)
-		item.Text = fmt.Sprint(index)
-	}
-	if applied >= 0 {
-		p.Mark("applied", "applied", applied)
-		data.Progress = append(data.Progress, scene.Progress{Index: int(applied), Behind: "applied fewer"})
-	}
-	if flushed >= 0 {
-		p.Mark("flushed", "flushed", flushed)
-		data.Progress = append(data.Progress, scene.Progress{Index: int(flushed), Behind: "flushed fewer"})
-	}
-	return p.Holds(data)
-}
-
 // joinDetail returns both lines of an item as one text: "m1 (epoch 0)".
 func joinDetail(item scene.Item) string {
 	if item.Sub == "" {
@@ -154,7 +117,7 @@ func (c *Card) addCell(key, title string, value any) []string {
 
 func (c *Card) addPlace(place scene.Place, value any) *Place {
 	place.Essential = true
-	c.places = append(c.places, &Place{c, place, value})
+	c.places = append(c.places, &Place{card: c, place: place, value: value})
 	return c.places[len(c.places)-1]
 }
 
@@ -170,7 +133,8 @@ func lowerFirst(title string) string {
 type Place struct {
 	card  *Card
 	place scene.Place
-	value any // what it shows
+	value any  // what it shows
+	isLog bool // it comes from [Card.Log]
 }
 
 // Mark draws a labelled pointer after the first n slots, such as the applied index of a log. It also adds a cell
@@ -276,6 +240,7 @@ func (c *Card) drawNode(context scene.Context, harmed []string) scene.Node {
 		return scene.Cause.If(len(cells) > 0 && slices.Contains(causes, cells[0]))
 	}
 	for _, p := range c.places {
+		p.markCommitted()
 		for i, item := range p.place.Items {
 			p.place.Items[i].Flag = flag(item.Cells)
 		}

@@ -42,8 +42,11 @@ func TestStoreAway(t *testing.T) {
 		{get(h, "/l/0000000"), http.StatusServiceUnavailable, "This short link cannot be read now"},
 		{get(h, "/room/abcdefgh"), http.StatusServiceUnavailable, "This class cannot be opened now"},
 	} {
-		if text := text(body(t, c.answer)); c.answer.StatusCode != c.status || !strings.Contains(text, c.says) {
-			t.Errorf("%d, want %d and %q: %.300s", c.answer.StatusCode, c.status, c.says, text)
+		if c.answer.StatusCode != c.status {
+			t.Errorf("the page that should say %q has the status %d, want %d", c.says, c.answer.StatusCode, c.status)
+		}
+		if got := text(body(t, c.answer)); !strings.Contains(got, c.says) {
+			t.Errorf("the page says %.300q, want %q", got, c.says)
 		}
 	}
 }
@@ -58,8 +61,12 @@ func TestFileWhileTheStoreIsAway(t *testing.T) {
 	first := taking(t, shared)
 	at := give(t, first, "/import", "", "", trace(t, "commit-shipped.out")).Header.Get("Location")
 	server.Stop()
-	if r := get(taking(t, shared), at); r.StatusCode != http.StatusServiceUnavailable || r.Header.Get("Retry-After") == "" {
-		t.Errorf("a server without the file in memory answers %d", r.StatusCode)
+	refusal := get(taking(t, shared), at)
+	if refusal.StatusCode != http.StatusServiceUnavailable {
+		t.Errorf("a server without the file in memory answers %d, want 503", refusal.StatusCode)
+	}
+	if refusal.Header.Get("Retry-After") == "" {
+		t.Error("a server without the file in memory sends no Retry-After, want one")
 	}
 	if r := get(first, at); r.StatusCode != http.StatusOK {
 		t.Errorf("the server with the file in memory answers %d, want 200", r.StatusCode)
@@ -110,8 +117,12 @@ func TestUnreadableStore(t *testing.T) {
 	}
 	defer other.Close()
 	awaitReadiness("ready")
-	if said := log.String(); strings.Count(said, "cannot be read") != 1 || !strings.Contains(said, "stream not found") {
-		t.Errorf("the log has %q, want the failure once, with its cause", said)
+	said := log.String()
+	if count := strings.Count(said, "cannot be read"); count != 1 {
+		t.Errorf("the log has the failure %d times, want once: %q", count, said)
+	}
+	if !strings.Contains(said, "stream not found") {
+		t.Errorf("the log has %q, want the cause of the failure", said)
 	}
 }
 

@@ -21,7 +21,7 @@ import (
 
 // BenchmarkClickWork measures what a click on Next costs the browser: the elements that it restyles, and the CPU
 // time of the page's main thread. Readers get motion unless they ask for less. It measures this tree, and beside it
-// the programs that VIZ_COMPARE lists, in the format of PATH.
+// the programs that VIZ_COMPARE lists, in the format of PATH. Run it with -benchtime=2x.
 func BenchmarkClickWork(b *testing.B) {
 	for _, motion := range []string{"motion", "still"} {
 		for _, id := range ticketIDs {

@@ -71,7 +71,7 @@ func secondsToState(tb *tab, link string) float64 {
 }
 
 // BenchmarkSharedLink measures how long a reader with an empty profile waits for the state of a link.
-// VIZ_SITES lists folders that viz site has written, in the format of PATH.
+// VIZ_SITES lists folders that viz site has written, in the format of PATH. Run it with -benchtime=1x.
 func BenchmarkSharedLink(b *testing.B) {
 	links := [][2]string{{"failure", "k=15&p=report"}, {"patched", "a=5&p=patched"}, {"export", "m=3.8&d=96ba&p=report"}}
 	for _, megabits := range []float64{10, 1.6} {

@@ -41,7 +41,7 @@ func BenchmarkForecast(b *testing.B) {
 }
 
 // BenchmarkOutlook takes each step of a report's run and 40 random states in its setup. It reports the
-// median and the longest time of one outlook, and the share of those that are known.
+// median and the longest time of one outlook, and the share of those that are known. Run it with -cpu=1.
 func BenchmarkOutlook(b *testing.B) {
 	for _, s := range scenarios.All() {
 		for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {

@@ -125,6 +125,7 @@ func testRealLogs(t *testing.T, from, to int) {
 }
 
 // BenchmarkRealLogs measures the time from the files to the answer, with what can follow the run.
+// Run it with -cpu=1.
 func BenchmarkRealLogs(b *testing.B) {
 	for _, c := range realCases {
 		b.Run(c.files, func(b *testing.B) {

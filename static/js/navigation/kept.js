@@ -1,5 +1,14 @@
 // Keeps the steps that the reader has seen, and the one that ahead.js has fetched, so that a click need not wait for
 // the server. A kept step is what the server would answer, so it changes nothing but the time.
+//
+// - A step is not kept if it lacks the result of a search, has a question, or quotes Check while a search runs there.
+// - The server is asked anyway if the kept step is 30 seconds old, if it lacks a tab or a menu that is now open, or
+//   while a key is held down.
+// - All steps are forgotten when the socket reconnects, the browser's tab returns to view, or another build answers.
+// - No step is fetched ahead in a run of more than 200 events, or in an opened file that takes 16 MiB of memory or
+//   more, since a click could have to wait for it. Nor is a step with a notice about its address, such as that steps
+//   were inserted.
+// - Nothing is kept in a class, on a static site or in a walkthrough.
 import { isServerUnreachable } from "./lost.js";
 import { inRoom, root } from "../base/page.js";
 import { isAnyPartOpen } from "./parts.js";

@@ -127,7 +127,7 @@ func (in *runInspector) inspect(run Trace) {
 func (in *runInspector) inspectSentence(action, sentence string) {
 	for _, verb := range []string{"%d", "%s", "%v"} {
 		if strings.Contains(sentence, verb) {
-			in.note("verb of "+action, "The sentence of %s prints %q: in Say and Label, write {0} for the first value.", action, verb)
+			in.note("verb of "+action, "The sentence of the action %s prints %q: in Say and Label, write {0} for the first value.", action, verb)
 		}
 	}
 }
@@ -140,7 +140,7 @@ func (in *runInspector) inspectMessageEnd(action, end string) {
 	user := "A message of " + action
 	for _, key := range in.components {
 		if strings.EqualFold(key, end) {
-			in.note(user+end, "%s names %q, so it gets no arrow: write %q.", user, end, key)
+			in.note(user+end, "A message of the action %s names %q, so it gets no arrow: write %q.", action, end, key)
 			return
 		}
 	}

@@ -26,6 +26,23 @@ func TestPatchedRunNeedsItsWorkDone(t *testing.T) {
 	}
 }
 
+// The ticket knows that local-lease reads stay stale. Only the reads without a hint are the model's finding.
+func TestNewGapDiffersFromTheTicketsOwn(t *testing.T) {
+	note := text(htmlBetween(readSettled(t, "/s/hdds-17579?e=l1.cf1&p=patched"), `class="patch-limit"`, "</p>"))
+	if !strings.Contains(note, "without a hint") {
+		t.Errorf("the note says %q, want the reads without a hint", note)
+	}
+}
+
+// "Read om1: leader" would call a follower the leader.
+func TestReadButtonNamesItsMode(t *testing.T) {
+	page := readSettled(t, "/s/hdds-17579?p=linearizable-laf")
+	button := firstCapture(page, `id="on-rd1-l"><span class="command">(.*?)</span>`)
+	if !strings.Contains(button, "leader-only") {
+		t.Errorf("the button says %q, want leader-only", button)
+	}
+}
+
 // A paused thread first finishes the batch that it has taken.
 func TestPauseTagWaitsForTheFlush(t *testing.T) {
 	for events, want := range map[string]struct {

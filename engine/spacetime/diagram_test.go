@@ -88,7 +88,7 @@ func TestFaults(t *testing.T) {
 	for n, want := range map[int]string{
 		1:  "1 om2 lock b2 fault",
 		7:  "7 om2 elect election",
-		13: "13 client read om2: leader, client>om2 read w1, om2>client not ready",
+		13: "13 client read om2: leader-only, client>om2 read w1, om2>client not ready",
 	} {
 		if all[n-1] != want {
 			t.Errorf("step %d is drawn as %q, want %q", n, all[n-1], want)

@@ -96,7 +96,8 @@ func checkFeasible(t *testing.T, from address.Address, link, choice string) {
 	}
 }
 
-const infeasible = "infeasible"
+// infeasible is what the sentence of a box says about a step that no version can take.
+const infeasible = "cannot happen at that point"
 
 // The command "set" replays the events. It is the control case for the word that the sweep looks for.
 func TestSetCanLeadToInfeasibleRun(t *testing.T) {

@@ -8,20 +8,28 @@ import (
 
 // A listedVersion is a row of the versions in the tab Code.
 type listedVersion struct {
-	title                  string
-	hasTick, pointsToCheck bool
+	title           string
+	hasTick         bool
+	showsFailingRun bool
 }
 
 func listedVersions(page string) (all []listedVersion) {
-	rows := strings.Split(htmlBetween(page, `<ul class="alts">`, "</ul>"), "<li>")[1:]
-	for _, row := range rows {
-		all = append(all, listedVersion{
-			title:         strings.TrimSpace(firstCapture(row, `<span class="alt"><[^>]*>([^<]*)`)),
-			hasTick:       strings.Contains(row, "✓"),
-			pointsToCheck: strings.Contains(row, "/check"),
-		})
+	for _, row := range versionRows(page) {
+		all = append(all, parseVersionRow(row))
 	}
 	return all
+}
+
+func versionRows(page string) []string {
+	return strings.Split(htmlBetween(page, `<ul class="alts">`, "</ul>"), "<li>")[1:]
+}
+
+func parseVersionRow(row string) listedVersion {
+	return listedVersion{
+		title:           strings.TrimSpace(firstCapture(row, `<span class="alt"><[^>]*>([^<]*)`)),
+		hasTick:         strings.Contains(row, ">✓<"),
+		showsFailingRun: strings.Contains(row, "Show that run"),
+	}
 }
 
 func TestCodeBeginsWithUnpatchedAndThePatch(t *testing.T) {
@@ -63,15 +71,15 @@ func TestCodeWithholdsTheTickOfAFixThatFailsCheck(t *testing.T) {
 		},
 		{
 			name: "a fix that fails in another order", link: "17458?k=15&p=report",
-			want: listedVersion{title: "Wait for only one flush", pointsToCheck: true},
+			want: listedVersion{title: "Wait for only one flush", showsFailingRun: true},
 		},
 		{
 			name: "that fix with a node more than Check has", link: "17458?v=oms.3&k=15&p=report",
-			want: listedVersion{title: "Wait for only one flush", pointsToCheck: true},
+			want: listedVersion{title: "Wait for only one flush", showsFailingRun: true},
 		},
 		{
 			name: "a fix that fails in other settings", link: "16810?p=report",
-			want: listedVersion{title: "Cap, adopt if equal", pointsToCheck: true},
+			want: listedVersion{title: "Cap, adopt if equal", showsFailingRun: true},
 		},
 	} {
 		if got := listedVersions(readSettled(t, "/s/hdds-"+c.link)); !slices.Contains(got, c.want) {

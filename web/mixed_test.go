@@ -10,7 +10,6 @@ import (
 const (
 	canFail      = "▲ can fail from here"
 	cannotFail   = "✓ cannot fail from here"
-	upToBound    = "no failure up to a bound"
 	lowLater     = "▲ later, d2’s BCSID too low"
 	anotherOrder = "▲ passes; another run fails"
 	waitsForOm2  = "waits for om2 to resume"
@@ -46,7 +45,7 @@ func TestEachBoxJudgesItsOwnVersion(t *testing.T) {
 		},
 		{
 			name: "a bound ends the run", link: "16810?v=d1.shipped.d2.adopt-any&p=limit-escape",
-			boxes: []string{lowLater, lowLater, upToBound},
+			boxes: []string{lowLater, lowLater, "no failure so far"},
 		},
 		{
 			name: "the regression is the patch's own", link: "16810?v=d1.shipped&p=limit",
@@ -62,7 +61,7 @@ func TestEachBoxJudgesItsOwnVersion(t *testing.T) {
 		},
 		{
 			name: "the leader is cut off in every version", link: "17579?v=cut.on&e=ct1",
-			boxes: []string{canFail, "not fully searched"},
+			boxes: []string{canFail, "inconclusive"},
 		},
 		{
 			name: "the patch waits in a preset", link: "17458?p=limit-paused",
@@ -78,11 +77,11 @@ func TestEachBoxJudgesItsOwnVersion(t *testing.T) {
 		},
 		{
 			name: "a bound is spent", link: "17579?e=el2",
-			boxes: []string{upToBound, cannotFail},
+			boxes: []string{noFailure, cannotFail},
 		},
 		{
 			name: "om1 catches up in both versions", link: "16832?p=control",
-			boxes: []string{"▲ no failure; latent defect", "✓ provider has all peers"},
+			boxes: []string{"▲ no failure, but a defect", "✓ provider has all peers"},
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {

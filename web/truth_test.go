@@ -36,10 +36,10 @@ func TestBoxesAnswerOneQuestion(t *testing.T) {
 		"17458?p=control-together&k=20":       {noFailure, noFailure},
 		"17458?p=control-together&a=99":       {noFailure, noFailure},
 		"16810?p=patched-b":                   {"✕ false BCSID", "✓ no false BCSID"},
-		"16832?p=control-not-behind&k=44":     {"▲ no failure; latent defect", "✓ provider has all peers"},
-		stallInReport:                         {"▲ can get stuck from here", "▲ can get stuck from here"},
+		"16832?p=control-not-behind&k=44":     {"▲ no failure, but a defect", "✓ provider has all peers"},
+		stallInReport:                         {"▲ a different bug remains", "▲ a different bug remains"},
 		"17579?v=cut.on&e=ct1&x=ending":       {"waits for an election", "waits for an election"},
-		"17458?v=om1.wait&e=" + splitsUpgrade: {"▲ no failure; latent defect", deletes, diverge},
+		"17458?v=om1.wait&e=" + splitsUpgrade: {"▲ no failure, but a defect", deletes, diverge},
 	} {
 		page := readSettled(t, "/s/hdds-"+link)
 		if got := boxLabels(page); !slices.Equal(got, want) || strings.Contains(text(panelOf(page, "why")), "safe") {
@@ -119,13 +119,16 @@ func TestSavedOutlookNamesItsStep(t *testing.T) {
 	if len(got) != 2 {
 		t.Fatalf("the saved stall has the boxes %q, want two", got)
 	}
-	if want := "▲ can get stuck"; !strings.HasPrefix(got[0], want) {
+	if want := "▲ a different bug remains"; !strings.HasPrefix(got[0], want) {
 		t.Errorf("the first box says %q, want it to begin with %q", got[0], want)
 	}
 	if got[1] != got[0] {
 		t.Errorf("the second box says %q, want %q like the first", got[1], got[0])
 	}
-	wantNoText(t, "the first box", got[0], "here")
+	got = boxLabels(read(t, "/s/hdds-17458/embed?e=a1.a2"))
+	if want := []string{"▲ can fail from step 2", "✓ cannot fail from step 2"}; !slices.Equal(got, want) {
+		t.Errorf("a saved run that can still fail has the boxes %q, want %q", got, want)
+	}
 }
 
 func TestOnlyWhatThePatchAvoidsReproducesTheTicket(t *testing.T) {

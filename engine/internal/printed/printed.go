@@ -91,6 +91,7 @@ func (a *Account) Endings() []analysis.NamedEnding {
 			old.Text = a.correctClause(*old)
 		}
 	}
+	all[0].Sign = a.reviseSign(all[0].Sign, true)
 	return all
 }
 
@@ -133,6 +134,19 @@ type NamedOutlook struct {
 // that it found in another version and replayed in this version. In that case own has that counterexample, and others
 // has the outlooks of the other versions that can fail.
 func (a *Account) Outlook() (own *analysis.Outlook, others []NamedOutlook) {
+	own, others = a.chooseOutlook()
+	if own == nil {
+		return nil, others
+	}
+	if a.reviseSign(own.Sign, false) != own.Sign {
+		own = new(*own)
+		own.Sign = analysis.NoSign // ▲ would contradict the sentence, which is about this run alone
+	}
+	return own, others
+}
+
+// chooseOutlook returns the released outlook, unless the account of pages reaches another conclusion.
+func (a *Account) chooseOutlook() (own *analysis.Outlook, others []NamedOutlook) {
 	old := a.Released.Outlook()
 	if old == nil || old.Failure != nil {
 		return old, nil

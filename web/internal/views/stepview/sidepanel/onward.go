@@ -16,6 +16,8 @@ import (
 func waysOnward(r *steprun.Run) []controls.Button {
 	box := r.Guide().Boxes[slices.IndexFunc(r.Guide().Boxes, func(b analysis.Box) bool { return b.Setup == r.Setup() })]
 	switch {
+	case box.Conclusion.Caveat == analysis.Stalls:
+		return []controls.Button{stallButton(r)}
 	case box.Fitting != "":
 		return []controls.Button{presetButton(r, "Open a feasible run", box.Fitting)}
 	case box.Outlook != nil:
@@ -68,6 +70,22 @@ func ticketRunButton(r *steprun.Run) controls.Button {
 		return controls.Button{}
 	}
 	return related.PlayButton(r, "ticket-run", "The "+setupwords.ReportRun(r.Addr().Scenario), at, 0)
+}
+
+// stallButton returns the link to a preset that ends in a stall, or the zero button if the report has none.
+func stallButton(r *steprun.Run) controls.Button {
+	s := r.Addr().Scenario
+	for _, preset := range s.Presets {
+		setup, events, err := s.Preset(preset.Name)
+		if err != nil || !preset.IsLimit() {
+			continue
+		}
+		trace := r.Replays().Replay(setup, events)
+		if stalled := s.Ending(setup).Stalled; stalled != nil && stalled(trace.Steps[trace.Len()].State) != "" {
+			return presetButton(r, "Show that bug", preset.Name)
+		}
+	}
+	return controls.Button{}
 }
 
 // presetButton returns a button that opens a preset, or the zero button if there is no such preset.

@@ -1,0 +1,41 @@
+package judge
+
+import (
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+)
+
+// An Objection says why a run that passes gets no ✓. The zero value is none.
+type Objection struct {
+	Kind ObjectionKind
+
+	// These fields are set only for AnotherRunFails.
+	At       address.Address // the counterexample
+	Risk     string          // what goes wrong, as a clause
+	Settings string          // the name of the counterexample's settings on Check; empty for the default settings
+}
+
+// ObjectionKind is the reason for an [Objection].
+type ObjectionKind int8
+
+// The kinds of objection.
+const (
+	NoObjection      ObjectionKind = iota
+	SearchPending                  // the search for a failing run has not ended
+	AnotherRunFails                // a run fails with these versions, and passes with the patch on all nodes
+	FailsOnCheck                   // their row on Check has a violation, but no run that the patch passes
+	FailsInSettings                // a search has found the bug, in a run that fails with the patch too
+	NotSearched                    // Check has no row for these versions, or no complete search of that row
+	NothingToPrevent               // a partial upgrade, where the unpatched version cannot fail either
+)
+
+// Sign returns the sign that replaces the ✓.
+func (o Objection) Sign() analysis.Sign {
+	if o.Kind == AnotherRunFails {
+		return analysis.Warning
+	}
+	return analysis.NoSign
+}
+
+// MayWarn reports whether another run fails, or a pending search may still find one.
+func (o Objection) MayWarn() bool { return o.Kind == AnotherRunFails || o.Kind == SearchPending }

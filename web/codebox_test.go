@@ -1,0 +1,78 @@
+package web_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// In both runs, another fix than the patch passes, although Check has a failure for it.
+func TestBoxAndCodeWarnTogether(t *testing.T) {
+	t.Parallel()
+	for name, link := range map[string]string{
+		"the unpatched run has only a latent defect": "/s/hdds-17458?v=om1.wait-one.om2.wait-one&p=half-step",
+		"the settings add a node":                    "/s/hdds-17579?v=om1.in-order.om2.in-order.om3.in-order&p=limit",
+	} {
+		t.Run(name, func(t *testing.T) {
+			page := readSettled(t, link)
+			if sign := selectedBoxSign(page); sign != "▲" {
+				t.Errorf("the box of %s has the sign %q, want ▲", link, sign)
+			}
+			listed := selectedVersion(t, page)
+			if listed.hasTick || !listed.showsFailingRun {
+				t.Errorf("Code of %s lists %+v, want no ✓ and a link to the run that fails", link, listed)
+			}
+		})
+	}
+}
+
+// The stored results know nothing against this fix, but the box of a reader's own run has searched its settings.
+func TestCodeHasNoTickBesideAnOutlookWithout(t *testing.T) {
+	t.Parallel()
+	const link = "/s/hdds-16810?v=d1.cap-never.d2.cap-never.d3.cap-never&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2"
+	page := readSettled(t, link)
+	if selectedVersion(t, page).hasTick && selectedBoxSign(page) != "✓" {
+		t.Errorf("Code of %s has ✓ beside the boxes %q", link, boxLabels(page))
+	}
+}
+
+// selectedBoxSign returns the sign in the box of a page's own versions.
+func selectedBoxSign(page string) string {
+	return firstCapture(htmlBetween(page, `class="ending selected`, "</div>"), `<i>(.*?)</i>`)
+}
+
+// selectedVersion returns the row of Code that has a page's own versions.
+func selectedVersion(t *testing.T, page string) listedVersion {
+	t.Helper()
+	rows := versionRows(page)
+	i := slices.IndexFunc(rows, func(row string) bool { return strings.Contains(row, ">selected<") })
+	if i < 0 {
+		t.Fatalf("Code lists %+v, want one of them selected", listedVersions(page))
+	}
+	return parseVersionRow(rows[i])
+}
+
+func TestStallLinksToItsRun(t *testing.T) {
+	t.Parallel()
+	const link = "/s/hdds-16832?v=a.add-always.b.add-always.c.add-always&e=" + ringOfThree
+	page := readSettled(t, link)
+	ending := htmlBetween(page, `data-topic="ending"`, "</p>")
+	stall := firstCapture(ending, `href="([^"]*)"`)
+	if !strings.Contains(stall, "p=limit-waiting") {
+		t.Errorf("with the boxes %q, the story ends with a link to %q, want the preset limit-waiting", boxLabels(page), stall)
+	}
+}
+
+func TestBoxSaysRejectedOnce(t *testing.T) {
+	t.Parallel()
+	for name, link := range map[string]string{
+		"in its title":                         "/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&k=15&p=report",
+		"in its label, if the fixes are mixed": "/s/hdds-17458?v=om1.cache-over-db.om2.wait&k=15&p=report",
+	} {
+		box := htmlBetween(readSettled(t, link), `id="ending-third"`, "</div>")
+		visible := firstCapture(box, `(<b.*?</b>)`) + firstCapture(box, `aria-hidden="true">(.*?)<`)
+		if count := strings.Count(visible, "rejected"); count != 1 {
+			t.Errorf("%s: the third box of %s shows %q, want “rejected” once", name, link, text(visible))
+		}
+	}
+}

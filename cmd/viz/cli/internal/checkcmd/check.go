@@ -48,7 +48,7 @@ const checkExample = `  viz check hdds-17458
   viz check hdds-17458 --all --json
   viz check "/s/hdds-17458?e=a1.a1.a1" --from
   viz check "/s/hdds-16804?p=report" --simulate 20000
-  viz check hdds-17458 --ask "om1/bucket/b=present om2/bucket/b=absent"`
+  viz check hdds-17458 --ask "om1/answer/4=OK om2/answer/4=CONTAINS_SNAPSHOT"`
 
 const checkLong = `Search every interleaving, and print a shortest counterexample for each violated property.
 Press Ctrl-C to stop the search and see the results so far. If a node is patched, the patch's
@@ -94,7 +94,7 @@ func Check(p *app.Program) *cobra.Command {
 	flags.Float64Var(&o.maxMemory, "max-memory", explore.DefaultMaxMemory>>30, "stop when the search uses `N` GiB of memory")
 	flags.DurationVar(&o.timeout, "timeout", 0, "stop the search of each setup after a `DURATION`, such as 30s. 0 means never")
 	flags.IntVar(&o.threads, "threads", 0, "use `N` threads, or one per processor if 0. Does not affect the results")
-	flags.StringVar(&o.ask, "ask", "", "search for a state that meets `CONDITIONS`, such as \"om1/bucket/b=present om2/bucket/b=absent\"")
+	flags.StringVar(&o.ask, "ask", "", "search for a state that meets `CONDITIONS`, such as \"om1/answer/4=OK om2/answer/4=CONTAINS_SNAPSHOT\"")
 	addSimulateFlags(cmd, &o.simulateOptions)
 	app.MustRegisterCompletion(cmd, "all", cobra.FixedCompletions([]cobra.Completion{
 		allDeclared + "\tthe setups that the report declares", allFull + "\tevery combination",

@@ -39,15 +39,26 @@ func (v checkView) patchAnswer() (answer fix.Sign) {
 // passingAnswer returns the answer for a patch that passes the table's searches. It is not green if the patch
 // fails in other settings.
 func (v checkView) passingAnswer() fix.Sign {
-	nodes, _ := v.Table.Needed(v.searchResultOf)
-	if nodes == nil || !v.isEnough(v.Table.Patch(), nodes) {
-		nodes = v.Table.Nodes
-	}
+	nodes := v.sufficientNodes()
 	says := "With the model’s default settings, " + v.passingWords() + " if the patch is on " + sentences.JoinWithAnd(nodes) + "."
 	if v.failsInOtherSettings() {
 		return fix.Sign{Mark: "▲", Tone: fix.Warning, Says: says + " With other settings, some do."}
 	}
 	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: says}
+}
+
+// sufficientNodes returns the nodes on which the patch passes, whichever version the others have. Those are all
+// nodes, unless the searches show that fewer are enough.
+func (v checkView) sufficientNodes() []string {
+	patch := v.Table.Patch()
+	if !hasAllCombinations(patch) {
+		return patch.Nodes
+	}
+	needed, isKnown := v.Table.Needed(v.searchResultOf)
+	if !isKnown || !v.isEnough(patch, needed) {
+		return patch.Nodes
+	}
+	return needed
 }
 
 // failsInOtherSettings reports whether some run fails although all nodes have the patch. Failures that another bug

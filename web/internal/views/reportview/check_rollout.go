@@ -1,6 +1,7 @@
 package reportview
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -73,24 +74,43 @@ func (v checkView) advise(u fix.TableUpgrade, name string) (advice upgradeAdvice
 
 // describeNeededNodes returns a sentence on the nodes that need a fix, or "". When it says that only some nodes need
 // the fix, it also names the bounds of the search. So an author's remark about other settings cannot contradict it.
+// If the table lacks some combinations of nodes, the sentence speaks only for those that it has.
 func (v checkView) describeNeededNodes(u fix.TableUpgrade, name string) string {
 	if len(u.Nodes) == 1 {
 		return "The table varies only " + u.Nodes[0] + ", so it says nothing about mixed versions."
 	}
 	needed, isKnown := v.Table.NeededFor(u, v.searchResultOf)
+	if !isKnown {
+		return ""
+	}
 	theyNeedIt := sentences.JoinWithAnd(needed) + " need " + name
 	if len(needed) == 1 {
 		theyNeedIt = needed[0] + " needs " + name
 	}
+	var says string
 	switch {
-	case !isKnown:
-		return ""
+	case len(needed) == len(u.Nodes) && hasAllCombinations(u):
+		says = "each node needs " + name + ": the bug remains until the last one has it."
 	case len(needed) == len(u.Nodes):
-		return "Each node needs " + name + ": the bug remains until the last one has it."
+		says = "the bug remains until all nodes have " + name + "."
 	case v.isEnough(u, needed):
-		return "Only " + theyNeedIt + ", within these bounds: " + v.defaultBounds() + "."
+		says = "only " + theyNeedIt + ", within these bounds: " + v.defaultBounds() + "."
+	default:
+		says = "at least " + theyNeedIt + "."
 	}
-	return "At least " + theyNeedIt + "."
+	if hasAllCombinations(u) {
+		return sentences.Capitalize(says)
+	}
+	return "The searches cover " + countCombinations(u) + " of patched nodes. In those, " + says
+}
+
+// hasAllCombinations reports whether an upgrade has a row for each set of nodes. With many nodes it does not, and a
+// combination without a row may fail although all similar rows pass.
+func hasAllCombinations(u fix.TableUpgrade) bool { return len(u.Sets) == 1<<len(u.Nodes) }
+
+// countCombinations says how many sets of nodes have a row: "12 of 32 combinations".
+func countCombinations(u fix.TableUpgrade) string {
+	return fmt.Sprintf("%d of %d combinations", len(u.Sets), 1<<len(u.Nodes))
 }
 
 // isEnough reports whether the page knows of no failure, in any settings, once some nodes have a fix.

@@ -56,28 +56,31 @@ func isUntrusted(s *engine.Scenario) bool {
 	return hasResults && !s.VerdictsAreCurrent
 }
 
-// Results holds new search results of one scenario, in the same format as its stored results.
+// Results holds the search results of one scenario, in the same format as its stored results.
 type Results struct {
 	Declared string `json:"declared"`
 	Report   string `json:"report"`
+	Abstract string `json:"abstract,omitempty"` // only a report whose stored results are current keeps these
 }
 
 // Apply replaces the stored results of s.
 func (r Results) Apply(s *engine.Scenario) {
 	s.Verdicts = r.Declared
 	s.ReportVerdicts = r.Report
-	s.AbstractVerdicts = ""
+	s.AbstractVerdicts = r.Abstract
 	s.VerdictsAreCurrent = true
 }
 
-// Search searches the declared setups of s and the setup of its report's run, and stores the results in s. It
-// skips a declared setup that has more than maxStates states or in which the model fails, and returns a
-// warning for each skipped setup. The only error that it returns is ctx.Err().
+// Search searches the declared setups of s, the setup of its report's run and the rows of Check's tables, and stores
+// the results in s. It skips a declared setup that has more than maxStates states or in which the model fails, and
+// returns a warning for each skipped setup. For the rows, see [SearchRows]. The only error that it returns is ctx.Err().
 func Search(ctx context.Context, s *engine.Scenario, maxStates int) (r Results, warnings []string, err error) {
 	Results{}.Apply(s)
 	if f := engine.Contain(func() {
 		r.Declared, warnings = searchDeclared(ctx, s, maxStates)
-		if r.Report, err = verdicts.CheckReport(ctx, s); err != nil {
+		withoutTable := *s // CheckReport gives up at the first row that is too large
+		withoutTable.Answer = ""
+		if r.Report, err = verdicts.CheckReport(ctx, &withoutTable); err != nil {
 			warnings = append(warnings, fmt.Sprintf("the setup of the report's run is published as not checked: %v", err))
 		}
 	}); f != nil {
@@ -89,7 +92,8 @@ func Search(ctx context.Context, s *engine.Scenario, maxStates int) (r Results, 
 			warnings = append(warnings, fmt.Sprintf("the setup %q of the report's run is too large to search, and is published with random runs only", setup.Words()))
 		}
 	}
-	return r, warnings, ctx.Err()
+	r, ofRows, err := SearchRows(ctx, s, maxStates)
+	return r, append(warnings, ofRows...), err
 }
 
 func searchDeclared(ctx context.Context, s *engine.Scenario, maxStates int) (text string, warnings []string) {

@@ -8,6 +8,7 @@ import (
 	"interleave/cmd/viz/internal/stored"
 	"interleave/engine"
 	"interleave/engine/verdicts"
+	"interleave/internal/clustertest"
 	"interleave/scenarios/hdds13086"
 )
 
@@ -63,5 +64,23 @@ func TestTooLargeSetupIsLeftOutWithAWarning(t *testing.T) {
 	}
 	if len(warnings) != 1 || !strings.Contains(warnings[0], "shipped") {
 		t.Errorf("the warnings are %q, want one about the setup shipped", warnings)
+	}
+}
+
+func TestTooLargeRowIsLeftOutWithAWarning(t *testing.T) {
+	const states = 9 // a row may have twice as many: enough with the patch on c2 (18), but not without it (20)
+	s := clustertest.Scenario(clustertest.Options{})
+	_, warnings, err := stored.Search(t.Context(), s, states)
+	if err != nil {
+		t.Fatalf("Search with at most %d states: %v", states, err)
+	}
+	for versions, isTooLarge := range map[string]bool{"c1=patched": true, "c2=patched": false} {
+		setup, _ := s.Setup(versions)
+		if _, isKnown := verdicts.FindInTable(setup); isKnown == isTooLarge {
+			t.Errorf("%s has a result: %v, want %v", versions, isKnown, !isTooLarge)
+		}
+		if hasWarning := strings.Contains(strings.Join(warnings, "\n"), `"`+versions+`"`); hasWarning != isTooLarge {
+			t.Errorf("%s has a warning: %v, want %v; the warnings are %q", versions, hasWarning, isTooLarge, warnings)
+		}
 	}
 }

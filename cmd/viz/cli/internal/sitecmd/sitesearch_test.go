@@ -6,6 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/engine/verdicts"
+	"interleave/internal/clustertest"
 	"interleave/scenarios/skeleton"
 )
 
@@ -26,5 +31,45 @@ func TestSiteSearchesWhatItLacks(t *testing.T) {
 	}
 	if !strings.Contains(string(files[workerName]), `"searched":{"draft-0":`) {
 		t.Error("the engine does not get the results")
+	}
+}
+
+// The engine in the browser renders Check, so it needs a result for each row, also without "table:" in answer.txt.
+func TestSiteSearchesEveryRowOfCheck(t *testing.T) {
+	current := clustertest.Scenario(clustertest.Options{})
+	var declared []explore.Result
+	for _, named := range current.Setups {
+		setup, _ := current.Named(named.Name)
+		declared = append(declared, explore.Search(t.Context(), setup.Machine(), explore.Options{}))
+	}
+	text, err := verdicts.Print(current, declared)
+	if err != nil {
+		t.Fatal(err)
+	}
+	current.Verdicts = text
+	current.VerdictsAreCurrent = true
+
+	for name, s := range map[string]*engine.Scenario{
+		"without stored results":            clustertest.Scenario(clustertest.Options{}),
+		"with those of the declared setups": current,
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newPublisher(s)
+			if err := p.searchForSite(t.Context(), io.Discard); err != nil {
+				t.Fatal(err)
+			}
+			inBrowser := clustertest.Scenario(clustertest.Options{})
+			p.searched[s.ID].Apply(inBrowser)
+			for _, setup := range fix.NewTable(inBrowser).Setups() {
+				result, ok := verdicts.FindInTable(setup)
+				if !ok {
+					t.Errorf("the engine gets no result for %s", setup.Words())
+					continue
+				}
+				if want := setup.Is("c2", "shipped"); result.Failed() != want {
+					t.Errorf("%s fails: %v, want %v", setup.Words(), result.Failed(), want)
+				}
+			}
+		})
 	}
 }

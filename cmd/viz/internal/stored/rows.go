@@ -1,0 +1,74 @@
+package stored
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/engine/verdicts"
+)
+
+// rowFactor multiplies the limits of a search for a row of Check, as [verdicts.CheckReport] does.
+const rowFactor = 2
+
+// SearchRows searches the setups of Check's tables that s has no stored result for, adds the results to s, and
+// returns all results of s. It skips a setup that has more than twice maxStates states or in which the model fails,
+// and returns a warning for each. The only error that it returns is ctx.Err().
+func SearchRows(ctx context.Context, s *engine.Scenario, maxStates int) (r Results, warnings []string, err error) {
+	r = Results{Declared: s.Verdicts, Report: s.ReportVerdicts, Abstract: s.AbstractVerdicts}
+	limits := explore.Options{MaxStates: rowFactor * maxStates, MaxMemory: rowFactor * verdicts.MaxMemory}
+	var earlier searchCache
+	if f := engine.Contain(func() {
+		for _, setup := range unsearchedRows(s) {
+			result := earlier.search(ctx, setup.Machine(), limits)
+			if result.Ended != explore.Exhausted {
+				warnings = append(warnings, fmt.Sprintf("the row %q of Check is published as not searched: %s", setup.Words(), result.Summary()))
+				continue
+			}
+			r.Report += printRow(setup, result)
+		}
+	}); f != nil {
+		warnings = append(warnings, "rows of Check are missing, because "+f.Error())
+	}
+	r.Apply(s)
+	return r, warnings, ctx.Err()
+}
+
+// unsearchedRows returns the setups of Check's tables that have no stored result. It leaves out the declared setups
+// and those of the report's run, whose results are stored under other headings.
+func unsearchedRows(s *engine.Scenario) []engine.Setup {
+	return slices.DeleteFunc(fix.NewTable(s).Setups(), func(setup engine.Setup) bool {
+		if setup.Name() != "" || slices.Contains(verdicts.ReportSetups(s), setup) {
+			return true
+		}
+		_, isStored := verdicts.FindInTable(setup)
+		return isStored
+	})
+}
+
+// printRow returns the result of a complete search as text in which [verdicts.FindInTable] finds it.
+func printRow(setup engine.Setup, result explore.Result) string {
+	row := *setup.Scenario() // Print takes the heading from Setups
+	row.Setups = []engine.NamedSetup{{Name: "table " + setup.Words()}}
+	text, _ := verdicts.Print(&row, []explore.Result{result}) // it fails only for an incomplete search
+	return "\n" + text
+}
+
+// A searchCache lets rows share a search if their versions make no difference to it.
+type searchCache struct {
+	machines []engine.Machine
+	results  []explore.Result
+}
+
+func (c *searchCache) search(ctx context.Context, m engine.Machine, limits explore.Options) explore.Result {
+	if i := slices.IndexFunc(c.machines, func(earlier engine.Machine) bool { return engine.SameSearch(m, earlier) }); i >= 0 {
+		return c.results[i]
+	}
+	result := explore.Search(ctx, m, limits)
+	c.machines = append(c.machines, m)
+	c.results = append(c.results, result)
+	return result
+}

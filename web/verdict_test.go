@@ -20,7 +20,7 @@ func TestVerdictLabels(t *testing.T) {
 			"/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check",
 			"Null check rejected in the ticket ✕",
 		},
-		{"a rejected fix is not green", termInKey, "This version holds here, but fails with other settings."},
+		{"a rejected fix is not green", termInKey, "No order fails in these settings. But with two threads, the same work can run twice."},
 		{"a rejected fix names where it fails", termInKey, "Threads: two: “No two equal tasks run at once” is violated"},
 		{"a rejected fix is compared where it fails", termInKey, "✕ with two threads, the same work can run twice"},
 		{"Check names another bug above the table", patched16832, "Another bug, not in the ticket"},

@@ -1,0 +1,68 @@
+package reportview
+
+import (
+	"cmp"
+
+	"interleave/engine/address"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+)
+
+// An objection is a violation that the page's versions have in other settings than the page's.
+type objection struct {
+	says      string          // a clause that begins with those settings
+	run       address.Address // shows the violation; it has no scenario if there is no such run
+	isAtBound bool            // the run only reaches a bound of the model
+}
+
+// objectionElsewhere returns what keeps the page's versions from a ✓ although they pass in the page's settings. It
+// prefers the failure that their row of the table shows. A run that only waits does not count, nor does one in
+// settings that the real system cannot have.
+func (v checkView) objectionElsewhere() (o objection, ok bool) {
+	var inRow []fix.TableFinding
+	v.containFailure(func() { inRow = v.Table.OtherFailures(v.Setup, v.searchResultOf) })
+	if len(inRow) > 0 {
+		f := inRow[0]
+		f.Settings = cmp.Or(f.Settings, "the default settings")
+		return objection{says: v.describeFinding(f), run: f.Run}, true
+	}
+	for _, f := range v.failuresElsewhere() {
+		if v.Table.AssumptionOf(f.Setup) != "" || v.onlyWaits(f.Setup) {
+			continue
+		}
+		o.says = "with other settings, a property is violated"
+		o.isAtBound = v.excuseOf(f.Setup, f.Answer).Budget != ""
+		if f.Answer.Found() {
+			o.run = address.Of(f.Setup.Scenario(), f.Setup, f.Answer.Schedule)
+		}
+		return o, true
+	}
+	return o, false
+}
+
+// holdingAnswer returns the headline for a setup in which every property holds.
+func (v checkView) holdingAnswer() fix.Sign {
+	if o, ok := v.objectionElsewhere(); ok {
+		here := sentences.Capitalize(v.passingWords()) + " in these settings."
+		if o.isAtBound {
+			return fix.Sign{Tone: fix.Neutral, Says: here + " With other settings, the search is inconclusive."}
+		}
+		return fix.Sign{Mark: "▲", Tone: fix.Warning, Says: here + " But " + o.says + "."}
+	}
+	says := "Every property holds in this case."
+	for _, f := range v.failuresElsewhere() {
+		if assumption := v.Table.AssumptionOf(f.Setup); assumption != "" {
+			says = "This version holds here, as long as " + assumption + "."
+		}
+	}
+	return v.allHolds(says)
+}
+
+// announcedRun returns the run of the violation in other settings, if the headline warns of one.
+func (v checkView) announcedRun(headline fix.Sign) (run address.Address, ok bool) {
+	if headline.Tone != fix.Warning {
+		return run, false
+	}
+	o, _ := v.objectionElsewhere()
+	return o.run, o.run.Scenario != nil
+}

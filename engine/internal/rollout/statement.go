@@ -34,8 +34,8 @@ func (p *Plan) declareCase(s answertext.Statement) error {
 // declareWords applies a statement that is not about settings. It can set versions aside, omit them, add a note to
 // them, or give the table's remark.
 func (p *Plan) declareWords(s answertext.Statement) error {
-	if s.Value("settings") != "" || s.Value("replaces") != "" {
-		return nil // declareCase and Reword apply these
+	if s.Value("settings") != "" || s.Value("replaces") != "" || s.Value("tag") != "" {
+		return nil // declareCase, Reword and the step page apply these
 	}
 	switch {
 	case s.Value("aside") != "":
@@ -56,7 +56,7 @@ func (p *Plan) declareWords(s answertext.Statement) error {
 			p.Versions[i].Preset = preset
 		})
 	case len(s.Lines) > 0:
-		return fmt.Errorf("%q is none of settings, version, aside, omit and replaces with its value; a remark has no indented line", s.Lines[0])
+		return fmt.Errorf("%q is none of settings, version, aside, omit, replaces and tag with its value; a remark has no indented line", s.Lines[0])
 	default:
 		p.Remark = s.Says
 	}

@@ -27,7 +27,7 @@ func TestVerdictsAtOnce(t *testing.T) {
 		}
 	}
 	for _, c := range []struct{ target, has string }{
-		{"/s/hdds-17458/check", `href="/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0"`}, // a red cell
+		{"/s/hdds-17458/check", `href="/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0&x=found"`}, // a red cell
 		{"/s/hdds-17579/check", `href="/s/hdds-17579?k=23&p=report#watch"`},
 		{"/", `href="/s/hdds-17579?p=lesson#watch"`},
 		{"/s/hdds-17579", `href="/s/hdds-17579?k=23&p=report"`},

@@ -77,8 +77,9 @@ func (p *releasedPage) wantOn(t *testing.T, address, markup string) {
 			t.Errorf("%s no longer says %q", address, text)
 		}
 	}
+	unmarked := strings.ReplaceAll(markup, "&amp;x=found", "") // the mark of a counterexample only names its run
 	for _, link := range p.links {
-		if !strings.Contains(markup, `href="`+html.EscapeString(link)+`"`) {
+		if !strings.Contains(unmarked, `href="`+html.EscapeString(link)+`"`) {
 			t.Errorf("%s no longer links to %s", address, link)
 		}
 	}

@@ -64,6 +64,7 @@ func (v checkView) advise(u fix.TableUpgrade, name string) (advice upgradeAdvice
 			advice.href = v.resultOfFinding(f).Href
 		} else if end, ok := v.Table.Divergence(u); ok {
 			advice = upgradeAdvice{says: noRollingUpgrade + ": with mixed versions, replicas that would agree can diverge.", isWarning: true}
+			end.Preset = engine.ReportPresetName // it has the events of that run, and so gets its title
 			advice.href = v.Places.Href(end) + places.WatchFragment
 		} else {
 			advice.says = v.describeNeededNodes(u, name)

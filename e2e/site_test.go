@@ -251,6 +251,11 @@ func (s *staticSite) testSearches(t *testing.T, tb *tab) {
 	tb.click(`#answer button[value="search"]`)
 	tb.wait("#view:not([data-again]) #answer:not(:has(.from))")
 
+	counterexample := eval[string](tb, `document.querySelector("#rollout a[href$='x=found#watch']").href`)
+	openLive(tb, strings.TrimSuffix(counterexample, "#watch"))
+	says(t, tb, "#run-name", "Found by a search")
+	s.wantServerState(t, tb)
+
 	openLive(tb, at(s.base, "q=om1.bucket.b-is-absent"))
 	awaitText(tb, "#asked", "Yes, in")
 }

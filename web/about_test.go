@@ -60,7 +60,7 @@ func TestAboutPage(t *testing.T) {
 			`</b> confirmed</span>`,
 			`href="/s/hdds-17458/check" aria-label="search what shows claim 30">search</a>`,
 		},
-		"17458-14": {`href="/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0"`},
+		"17458-14": {`href="/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0&x=found"`},
 		"17458-26": {`<span class="lbl context">context</span>`, "not in the model"},
 	}
 	h := claiming(t, "", claimed(slices.Collect(maps.Keys(want))...))

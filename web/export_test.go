@@ -8,6 +8,7 @@ import (
 	"testing"
 	"weak"
 
+	"interleave/engine"
 	"interleave/engine/recorded"
 	"interleave/web/internal/live"
 	"interleave/web/internal/searches"
@@ -24,6 +25,9 @@ func (s *Site) WithoutClaims() *Site {
 	s.results.PagesOnly = true
 	return s
 }
+
+// AwaitClaims tests the claims of a report, so that its Report links to their runs.
+func (s *Site) AwaitClaims(t *testing.T, sc *engine.Scenario) { s.results.AwaitClaims(t.Context(), sc) }
 
 // WatchUpload returns a function that reports whether the scenario of a link is still in memory.
 func (s *Site) WatchUpload(link string) (isAlive func() bool) {

@@ -186,7 +186,7 @@ func TestApplyShowsTheBug(t *testing.T) {
 		lesson  = "/s/hdds-17579?p=lesson"
 		patched = "/s/hdds-17579?v=om1.term-check.om2.term-check&p=lesson"
 		byHand  = "/s/hdds-17579?v=before.1.after.0&e=w1.r1-2.r1-3.c1.h1.a1.el2.r2-1.r2-3.c2.h2.cf2.rd2-d"
-		found   = "Found by Apply"
+		found   = "Found by a search"
 	)
 	for _, c := range []struct {
 		name, from string

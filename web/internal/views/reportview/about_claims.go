@@ -111,15 +111,15 @@ func evidenceLinkLabel(r ledger.Row) string {
 	return "open"
 }
 
-// evidenceURL returns the URL of the run or search behind a result, or "".
-func (v aboutView) evidenceURL(seen ledger.Sight) string {
+// evidenceURL returns the URL of the run or search behind one of a row's two results, or "".
+func (v aboutView) evidenceURL(r ledger.Row, seen ledger.Sight) string {
 	switch {
 	case !seen.Is():
 		return ""
 	case seen.Every:
 		return v.Places.Path(seen.At.Check())
 	}
-	return v.Places.Href(seen.At)
+	return v.Places.Href(markedClaimRun(r.Shown, seen.At))
 }
 
 // contradictionPrefix returns the words that introduce p, a finding about the report, where it

@@ -332,7 +332,7 @@ func (v aboutView) claimItem(c engine.Claim, r ledger.Row) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if link := v.evidenceURL(r.Seen); link != "" {
+		if link := v.evidenceURL(r, r.Seen); link != "" {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 26, "<a href=\"")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -498,7 +498,7 @@ func (v aboutView) claimItem(c engine.Claim, r ledger.Row) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = commandLink(c.Run, v.evidenceURL(r.Seen)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = commandLink(c.Run, v.evidenceURL(r, r.Seen)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -523,7 +523,7 @@ func (v aboutView) claimItem(c engine.Claim, r ledger.Row) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = commandLink(c.Counter, v.evidenceURL(r.Counter)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = commandLink(c.Counter, v.evidenceURL(r, r.Counter)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/abstraction"
+	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/engine/systems"
@@ -23,7 +24,9 @@ type Answers struct {
 	Places   *places.Places
 	Failures *failures.Log
 
-	plans searches.ReportCache[*plan]
+	plans    searches.ReportCache[*plan]
+	outlines searches.ReportCache[[]runOutline]
+	examples searches.ReportCache[[]address.Address]
 }
 
 // Of returns the answer about a report. It has no lines for an opened file, or if the model fails.
@@ -39,13 +42,17 @@ func (src *Answers) Of(s *engine.Scenario, snap *searches.Snapshot) (a reportAns
 	}
 	src.Failures.Contain(s, func() {
 		j := snap.JudgePatch(search)
-		pl := src.plans.Get(s, func(s *engine.Scenario) *plan { return newPlan(src.Places, s, j, snap.Table()) })
+		pl := src.planOf(s, j, snap)
 		for _, setup := range pl.searchedSetups() {
 			search(setup)
 		}
 		a = judge{pl, j, snap}.buildAnswer(isPending)
 	})
 	return a
+}
+
+func (src *Answers) planOf(s *engine.Scenario, j fix.Judgement, snap *searches.Snapshot) *plan {
+	return src.plans.Get(s, func(s *engine.Scenario) *plan { return newPlan(src.Places, s, j, snap.Table()) })
 }
 
 func (j judge) buildAnswer(isPending bool) reportAnswer {

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
+	"interleave/web/internal/places"
 	"interleave/web/internal/setupwords"
 )
 
@@ -26,7 +26,7 @@ func (j judge) refutedProofs() []answerPoint {
 			p.Says += " (" + setupwords.Case(proof.Setup) + ")"
 		}
 		if a, _ := j.snapshot.Search(proof.Setup).Result.Answer(proof.Rule); a.Found() {
-			p.Run = address.Of(j.scenario, proof.Setup, a.Schedule)
+			p.Run = places.FoundRun(proof.Setup, a.Schedule)
 		}
 		all = append(all, p)
 	}
@@ -88,7 +88,7 @@ func (j judge) regressionPoints() []answerPoint {
 					says = fmt.Sprintf("“%s” is violated while the run waits for %s (%s)", a.Title, awaited, setupwords.Case(setup))
 				}
 			}
-			run := address.Of(j.scenario, setup, a.Schedule)
+			run := places.FoundRun(setup, a.Schedule)
 			all = append(all, answerPoint{Topic: topicWorsens, Says: says, Run: run, Method: bySearch, setup: setup, rule: a.Name, isUnlisted: true})
 		}
 	}
@@ -142,7 +142,7 @@ func (j judge) failurePoint(setup engine.Setup) answerPoint {
 	if !seen.Found() {
 		return p
 	}
-	p.Run = address.Of(j.scenario, setup, seen.Schedule)
+	p.Run = places.FoundRun(setup, seen.Schedule)
 	assumption := j.table.AssumptionOf(setup)
 	excuse := j.table.Excuse(setup, seen.Answer)
 	switch {

@@ -1,0 +1,11 @@
+//go:build long
+
+package web_test
+
+import "testing"
+
+func TestLargeLinksSayWhatTheyShow(t *testing.T) {
+	for _, s := range listed() {
+		t.Run(s.ID, func(t *testing.T) { testLinksSayWhatTheyShow(t, searching(t, configOf(s)), s) })
+	}
+}

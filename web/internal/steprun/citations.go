@@ -1,0 +1,60 @@
+package steprun
+
+import (
+	"slices"
+
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/fix"
+	"interleave/web/internal/places"
+	"interleave/web/internal/searches"
+)
+
+// A CitationSource returns the runs of the Report that have the setup of an address, and with which its events begin.
+type CitationSource func(address.Address, *searches.Snapshot) []places.Citation
+
+// Citations returns what the Report says about r, if r is a run that it cites. The run is recognized by its setup and
+// its events, so stepping keeps the citations, even into the tail. Any other event, version or setting removes them.
+//
+// A page that hides how the run ends has none. Nor has a preset, since readers also open it from the menu of runs.
+func (r *Run) Citations() []places.Citation {
+	if r.cachedCitations == nil {
+		r.cachedCitations = new([]places.Citation)
+		r.TryModelCall(func() { *r.cachedCitations = r.findCitations() })
+	}
+	return *r.cachedCitations
+}
+
+func (r *Run) findCitations() []places.Citation {
+	if r.citations == nil || !r.Offers(WithAccount|WithFuture) {
+		return nil
+	}
+	if r.addr.Compares() || r.addr.Look.Found || r.isMenuRun() {
+		return nil
+	}
+	all := r.citations(r.addr, r.searches.snapshot)
+	all = slices.DeleteFunc(all, func(c places.Citation) bool { return !r.staysOn(c.Run) })
+	if len(all) == 0 {
+		return nil
+	}
+	return all
+}
+
+// isMenuRun reports whether r is a preset or its tail, in the preset's settings or in those that the menu offers.
+func (r *Run) isMenuRun() bool {
+	preset, ok := r.MatchingPreset()
+	if !ok || !IsReadyMade(r.account) {
+		return false
+	}
+	own, _, _ := r.addr.Scenario.Preset(preset.Name)
+	return fix.Settings(own, r.setup) == "" || fix.Settings(places.OfferedSetup(r.addr.Scenario, preset), r.setup) == ""
+}
+
+// staysOn reports whether r, which begins with the events of a run, adds only steps of that run's tail.
+func (r *Run) staysOn(run address.Address) bool {
+	if len(r.addr.Schedule) == len(run.Schedule) {
+		return true
+	}
+	withTail := analysis.NewPageAccount(r.replays.Known(), run.InTail(0)).Forecast
+	return StartsWith(withTail.Schedule, r.addr.Schedule)
+}

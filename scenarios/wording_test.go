@@ -18,6 +18,10 @@ func TestQualifiedStatements(t *testing.T) {
 		{"hdds-16804", "a command to replicate or reconstruct is still lost", "a reconciliation never expires"},
 		{"hdds-16804", "one task waits in its queue", "one waiting task is enough"},
 		{"hdds-16804", "starts no task of an old term", "running tasks of that term are finished"},
+		{"hdds-16804", "of an old term once it knows the new one", "an election tells no datanode"},
+		{"hdds-16804", "never sends this command again", "SCM does resend commands to replicate or reconstruct"},
+		{"hdds-16810", "keeps its old BCSID", "a block with a hole can have a BCSID above 0"},
+		{"hdds-17579", "refuses this read", "a leader that is not ready still serves some other reads"},
 		{"hdds-17579", "If that is a write, Ratis waits", "Ratis passes only the leader's first entry at once"},
 	} {
 		if !strings.Contains(prose(t, engine.Find(listed(), c.id)), c.says) {

@@ -34,7 +34,7 @@ func TestEveryExperimentOnAPhone(t *testing.T) {
 	for _, link := range links {
 		openLive(tb, common(t)+link)
 		wantInSight(t, tb, ".stage .front")
-		wantTextOrPointer(t, tb, "#marking", "Predict")
+		wantGridOrPointer(t, tb)
 		eval[bool](tb, `!document.getElementById("experiment").scrollIntoView()`)
 		tb.awaits("a grid without a pointer", func() bool { return !tb.exists("#offscreen") })
 
@@ -46,6 +46,41 @@ func TestEveryExperimentOnAPhone(t *testing.T) {
 		wantTextOrPointer(t, tb, ".says", "Why")
 		want(t, "the boxes of the nodes after Try in "+link, eval[string](tb, pills), before)
 	}
+}
+
+// wantGridOrPointer checks that the first cell to predict is in sight, or that a pointer leads to it and to its
+// instruction.
+func wantGridOrPointer(t *testing.T, tb *tab) {
+	t.Helper()
+	const cell = ".trial-cell > .predict"
+	isInSight := eval[bool](tb, `((cell) => {
+		const box = cell.getBoundingClientRect();
+		return cell.contains(document.elementFromPoint(box.left + box.width / 2, box.top + 20));
+	})(document.querySelector(`+quote(cell)+`))`)
+	if isInSight {
+		return
+	}
+	awaitText(tb, "#offscreen", "Predict")
+	want(t, "what the pointer covers in "+tb.location(), eval[string](tb, floatingFaults), "")
+	tb.click("#offscreen")
+	wantInSight(t, tb, "#marking", cell)
+}
+
+// The diagram of this experiment is the tallest, and its failure is in the last row.
+func TestPhoneShowsTheFailureOfATrial(t *testing.T) {
+	t.Parallel()
+	const chapter = "/s/hdds-16810/walk/asks-first"
+	const failure = ".stage .thing.harm.badged"
+	const cause = ".stage .thing.cause"
+	tb := newTab(t, scriptOn)
+	tb.size(390, 844)
+	openLive(tb, common(t)+chapter)
+	tb.click("#try-oldgap")
+	tb.wait("#view:not([data-way]) #try-oldgap[aria-current]")
+	wantInSight(t, tb, ".happened", failure, cause)
+
+	openLive(tb, common(t)+chapter+"?answer=oldgap")
+	wantInSight(t, tb, ".happened", failure, cause)
 }
 
 // wantTextOrPointer checks that the first line of a text is in sight. If it is not, a pointer with a label has to lead

@@ -34,6 +34,24 @@ func TestSecondReconcileIsOnlyInTheMenu(t *testing.T) {
 	}
 }
 
+func TestPaleElectPointsToTheMenu(t *testing.T) {
+	for link, want := range map[string]bool{
+		"/s/hdds-16804?p=report":                 true,
+		"/s/hdds-16804?p=lesson":                 true,
+		"/s/hdds-16804?k=5&p=lesson":             false, // Elect is live
+		"/s/hdds-16804?v=terms.3&e=fo3&p=lesson": false, // no setting allows a fourth term
+		"/s/hdds-16804/vote?p=lesson":            false,
+	} {
+		page := read(t, link)
+		if got := strings.Contains(page, "The menu ⋮ can allow another election."); got != want {
+			t.Errorf("a button of %s points to the menu: %v, want %v", link, got, want)
+		}
+		if got := strings.Contains(linkOfEvent(page, "in", "fo3"), "allowed=terms.3"); want && !got {
+			t.Errorf("the menu of %s offers no third term", link)
+		}
+	}
+}
+
 func TestOnlyRunRaisesABound(t *testing.T) {
 	const failure = "e=s1-1-r.fo2.dp1.s1-1-r.dp1.p1.cl1-1-r-1"
 	for link, want := range map[string]bool{

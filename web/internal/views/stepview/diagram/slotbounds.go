@@ -11,6 +11,9 @@ import (
 // menuOffer follows the refusal on a pale button whose event the node's menu offers.
 const menuOffer = ". The menu ⋮ can send another."
 
+// electionOffer does the same for an election. The election that the menu offers is another event, for a later term.
+const electionOffer = ". The menu ⋮ can allow another election."
+
 // showBoundedEvents gives each blank slot to an event that only a bound forbids. If a slot has several, it takes the
 // one that the run took last, because a reader who goes beyond a bound usually wants to do something again.
 func (n *nodeEvents) showBoundedEvents(r *steprun.Run, all []faults.Injection) {
@@ -47,7 +50,7 @@ func lastStepOf(r *steprun.Run, e engine.EventInfo) int {
 }
 
 // explainBound adds to the reason why an event cannot happen, if that is a bound: how to go beyond it, or why not.
-func (n *nodeEvents) explainBound(e engine.EventInfo, reason string) string {
+func (n *nodeEvents) explainBound(r *steprun.Run, e engine.EventInfo, reason string) string {
 	for _, f := range n.bounded {
 		if f.Event.Code != e.Code {
 			continue
@@ -56,6 +59,10 @@ func (n *nodeEvents) explainBound(e engine.EventInfo, reason string) string {
 			return reason + menuOffer
 		}
 		return f.Reason
+	}
+	isUsedUp := steprun.IsElection(e) && lastStepOf(r, e) > 0
+	if isUsedUp && r.OffersAnotherElection(e) {
+		return reason + electionOffer
 	}
 	return reason
 }

@@ -181,7 +181,7 @@ func TestClassFollowsTheTab(t *testing.T) {
 	student.wait("#view[data-step='13'] #log[open]")
 
 	teacher.click("#vote")
-	awaitText(student, "#verdict", "The vote is open")
+	awaitText(student, "#verdict", voteQuestion)
 	student.click("#on-a2")
 	if words := student.text("#my-vote"); !strings.HasPrefix(words, "om2 applies entry 3") {
 		t.Errorf("the vote is called %q, want it to begin with %q", words, "om2 applies entry 3")

@@ -100,7 +100,7 @@ func TestVoteInCompare(t *testing.T) {
 	phone.size(390, 844)
 	openLive(phone, room)
 	teacher.click("#vote")
-	awaitText(phone, "#verdict", "The vote is open")
+	awaitText(phone, "#verdict", voteQuestion)
 	wantInSight(t, phone, ".event-row .event")
 	phone.click("#on-s2")
 	phone.wait("#on-s2.voted")

@@ -18,15 +18,18 @@ var hints = map[string]string{
 	"Next's event":    "#upcoming",
 	"the race window": ".lines .window",
 	"names ahead":     ".key-event.is-ahead",
-	"the story":       "#why",
+	"the whole story": "#why [data-step]",
 	"the code":        "#code",
 }
+
+// voteQuestion is a part of the question of every vote.
+const voteQuestion = "which event"
 
 // openVote has the teacher open a vote, and waits until the followers see it.
 func (c *class) openVote() {
 	c.presenter.click("#vote")
 	for _, tb := range []*tab{c.presenter, c.follower, c.phone} {
-		awaitText(tb, "#verdict", "The vote is open")
+		awaitText(tb, "#verdict", voteQuestion)
 	}
 }
 
@@ -69,6 +72,7 @@ func TestVoteGivesNothingAway(t *testing.T) {
 	teacher.reload()
 	awaitText(teacher, "#present-now", "2 of 2 have voted")
 	wantHints(false)
+	says(t, c.follower, "#why", "om1 evicts the delete marker")
 	want(t, "whether the phone folds places away", c.phone.exists(".stage .unfold:not(:checked)"), false)
 	want(t, "whether a count is shown", teacher.exists(".votes"), false)
 	want(t, "the top of the stage", eval[float64](teacher, stageTop), top)
@@ -77,7 +81,7 @@ func TestVoteGivesNothingAway(t *testing.T) {
 
 	teacher.click("#vote")
 	awaitText(teacher, "#on-a2 .votes", "2 of 2")
-	c.everybody("#why")
+	c.everybody("#why [data-step]")
 	wantHints(true)
 	c.phone.wait("#on-a2.voted")
 	teacher.screenshot("vote-revealed")
@@ -125,7 +129,7 @@ func TestClassFollowsAMovedEvent(t *testing.T) {
 
 	teacher.click("#vote")
 	for _, tb := range []*tab{teacher, student} {
-		awaitText(tb, "#verdict", "The vote is open")
+		awaitText(tb, "#verdict", voteQuestion)
 		want(t, "the step of the vote", tb.attr("#view", "data-step"), step)
 	}
 	student.click("#on-e2")

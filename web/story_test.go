@@ -69,10 +69,11 @@ func TestOnlyOpenedFilesKeepTheirPanel(t *testing.T) {
 	}
 }
 
-// TestChallengesAndVotesHaveNoStory also asks for all steps, which must not go on with the tail.
-func TestChallengesAndVotesHaveNoStory(t *testing.T) {
+// A challenge has no story, and that of a vote has no marks, no cause and no ending. The test also asks for all steps,
+// which must not go on with the tail.
+func TestChallengesAndVotesTellNoOutcome(t *testing.T) {
+	const story = `class="narrative"`
 	telling := []string{
-		`class="narrative"`,
 		"data-topic=",
 		"data-scope=",
 		`<li data-look=`,
@@ -93,10 +94,14 @@ func TestChallengesAndVotesHaveNoStory(t *testing.T) {
 		"challenge/two-answers": 0, "challenge/two-answers?e=a1.a1.a1": 3, "challenge/two-answers?e=a1.a1.a1&x=diagram": 3,
 	} {
 		page := read(t, "/s/hdds-17458/"+link)
+		isVoteOnOneRun := strings.HasPrefix(link, "vote?") && !strings.Contains(link, "w=")
+		if got := strings.Contains(page, story); got != isVoteOnOneRun {
+			t.Errorf("%s has a story: %v, want %v", link, got, isVoteOnOneRun)
+		}
 		told := captures(page, "("+strings.Join(telling, "|")+")")
 		headline := headlineOf(page)
 		if told != nil || headline == "" || strings.ContainsAny(headline, "✓✕") {
-			t.Errorf("%s is headed %q, and has %q; want a headline without ✓ or ✕, and no part of a story", link, headline, told)
+			t.Errorf("%s is headed %q, and has %q; want a headline without ✓ or ✕, and no outcome", link, headline, told)
 		}
 		if got := strings.Count(htmlBetween(page, `aria-label="all steps"`, "</ol>"), "<li"); got != steps {
 			t.Errorf("%s lists %d steps, want %d", link, got, steps)

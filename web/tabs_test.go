@@ -26,7 +26,8 @@ func TestTabs(t *testing.T) {
 		{"17458?w=patched&p=report&x=diff", "why code still log", "still"},
 		{"17458?e=a1&q=om1.applied-is-1", "why code still log", "still asks"},
 		{"17458?p=report&x=diagram", "why code still log", "why"},
-		{"17458/vote?k=14&p=report&x=diagram", "still log", "still"},
+		{"17458/vote?k=14&p=report&x=diagram", "why still log", "why"},
+		{"17458/vote?k=14&w=patched&p=report", "still log", "still"},
 		{"17458/challenge/two-answers", "rules still steps log", "log"},
 	} {
 		page := read(t, "/s/hdds-"+c.at)

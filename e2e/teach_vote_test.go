@@ -138,3 +138,27 @@ func TestClassFollowsAMovedEvent(t *testing.T) {
 	awaitText(teacher, "#on-e2 .votes", "1 of 1")
 	student.wait("#on-e2.voted")
 }
+
+// The labels and boxes of Run would answer a chapter's question, so while that is open, Run opens as a vote.
+func TestRunOfAnOpenQuestionIsAVote(t *testing.T) {
+	t.Parallel()
+	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/fixes")
+	student := newTab(t, scriptOn)
+	openLive(student, room)
+	for _, link := range []string{"#look", ".sections > :first-child"} {
+		teacher.click(link)
+		for _, tb := range []*tab{teacher, student} {
+			awaitText(tb, "#verdict", voteQuestion)
+			for name, selector := range hints {
+				want(t, "whether the page after "+link+" has "+name, tb.exists(selector), false)
+			}
+		}
+		teacher.click(".sections > :nth-child(2)")
+		student.wait("#view[data-chapter=fixes] #marking")
+	}
+
+	teacher.click("#turn-next")
+	student.wait("#view:not([data-way]) .trial[aria-current]")
+	teacher.click("#look")
+	student.wait("#code")
+}

@@ -5,6 +5,7 @@ package e2e_test
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"image"
 	"image/color"
 	"image/png"
@@ -92,4 +93,20 @@ func countContrasting(a, b image.Image, area image.Rectangle) (n int) {
 		}
 	}
 	return n
+}
+
+// The red entry of a log has its ✕ exactly once, whether or not its word fits.
+func TestRedEntryKeepsItsSign(t *testing.T) {
+	t.Parallel()
+	const oneEntryBehind = "/s/hdds-16832?v=cut.on&e=st1.bs2.r1-2.r1-2.c1.l2.cf1.cf2.cf2.bs3.r1-2.r1-3.r1-3.r1-3.c1.l2.l3" +
+		".cf1.cf2.cf3.cf3.cf3.el2.r2-3.c2.cf2.sn2.n2-1.in1.if1.l3.cf3.n2-1.in1.if1"
+	const countSigns = `[...document.querySelectorAll(".entries .harm.badged > b")]
+		.filter((e) => e.checkVisibility() && getComputedStyle(e, "::before").content.includes("✕")).length`
+	tb := newTab(t, scriptOff)
+	for name, link := range map[string]string{"a narrow gap": oneEntryBehind, "a wide gap": "/s/hdds-16832?p=report"} {
+		tb.open(common(t) + link)
+		tb.atEachSize(screens, func(size [2]int) {
+			want(t, fmt.Sprint("the signs on ", name, " at ", size), eval[int](tb, countSigns), 1)
+		})
+	}
 }

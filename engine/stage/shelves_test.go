@@ -13,6 +13,7 @@ import (
 var (
 	shelfPattern      = regexp.MustCompile(`(?s)<div class="place shelf.*?</ul>`)
 	shelfEntryPattern = regexp.MustCompile(`<li class="thing ([^"]*)" data-id="shelf/[^"]*?(\d+)"`)
+	shelfTitlePattern = regexp.MustCompile(`(?s)<p class="shelf-title">(?:<[^>]*>|\s)*([^<]*)`)
 	remarkPattern     = regexp.MustCompile(`<p class="cell-remark"><span>(.*?)</span>`)
 )
 
@@ -54,6 +55,34 @@ func TestShelves(t *testing.T) {
 	} {
 		if diff := cmp.Diff(c.want, shelvesOf(drawRun(t, c.link, c.options))); diff != "" {
 			t.Errorf("%s: the shelves differ (-want +got):\n%s", c.name, diff)
+		}
+	}
+}
+
+// A shelf's title says what its queue acts on, unless a hint needs the room.
+func TestShelfTitles(t *testing.T) {
+	const (
+		link     = "hdds-17458?k=16&p=patched" // om2's flush holds up an entry
+		buffer   = "Double buffer"
+		flushing = "Flushing to RocksDB"
+		evict    = "To evict from the cache"
+	)
+	hidesAll := withButtons()
+	hidesAll.Hide = func(string) bool { return true }
+	for _, c := range []struct {
+		name    string
+		options stage.Options
+		want    []string // the three shelves of om1, and then those of om2
+	}{
+		{name: "a hint", options: withButtons(), want: []string{buffer, flushing, evict, buffer, "Flushing", evict}},
+		{name: "a question hides the hint", options: hidesAll, want: []string{buffer, flushing, evict, buffer, flushing, evict}},
+	} {
+		var got []string
+		for _, m := range shelfTitlePattern.FindAllStringSubmatch(drawRun(t, link, c.options), -1) {
+			got = append(got, m[1])
+		}
+		if diff := cmp.Diff(c.want, got); diff != "" {
+			t.Errorf("%s: the titles differ (-want +got):\n%s", c.name, diff)
 		}
 	}
 }

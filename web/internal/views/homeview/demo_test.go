@@ -72,6 +72,22 @@ func TestDemoCaptionsNameTheirVersion(t *testing.T) {
 	}
 }
 
+// Until the versions differ, both bands say that their outcomes come later. They have their colours throughout.
+func TestDemoAnnouncesOutcomes(t *testing.T) {
+	var got []int
+	for i, f := range newDemo(runOf(t, "hdds-17458")).frames {
+		got = append(got, strings.Count(markupOf(t, f), "later:"))
+		lanes := lanesOf(t, f)
+		if diff := cmp.Diff([]string{"bad", "ok"}, []string{lanes[0].Tone, lanes[1].Tone}); diff != "" {
+			t.Errorf("the tones of frame %d (-want +got):\n%s", i, diff)
+		}
+	}
+	want := []int{2, 2, 2, 2, 2, 0, 0}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("the bands that say later, in each frame (-want +got):\n%s", diff)
+	}
+}
+
 // The demo names the entries of a log and keeps the notes of results. It has no signs, since one line of heads serves
 // both versions, and its cure does not quote the failure that stands above it.
 func TestDemoDrawsOnlyWhatItNeeds(t *testing.T) {

@@ -126,6 +126,34 @@ func testArrowsCrossNothing(t *testing.T, p portion) {
 	}
 }
 
+// A message that leaves a row has only the arrow from that row's box. A phone has no such arrow, so it gets one from
+// cell to cell. No line crosses a bracket.
+func TestMessageFromARowHasOneArrow(t *testing.T) {
+	t.Parallel()
+	const countArrows = `[...document.querySelectorAll(".trip-arrow, .wire.leaves")].filter((e) => e.checkVisibility()).length`
+	const crossesBracket = `(() => {
+		const touch = ` + boxesTouch + `;
+		const boxes = (selector) => [...document.querySelectorAll(selector)].map((e) => e.getBoundingClientRect());
+		return boxes(".pin").some((bracket) => boxes(".trip-arrow > i").some((part) => touch(part, bracket, 1)));
+	})()`
+	tb := newTab(t, scriptOn)
+	tb.motion(false)
+	for _, link := range []string{
+		"hdds-16810?k=14&p=b",      // a pull, above a remark
+		"hdds-16810?k=3&p=report",  // a pull of a corrupt chunk, which is under a bracket
+		"hdds-16810?k=11&p=report", // a pull just before the failure
+		"hdds-17579?k=7&p=report",  // a reply to the client
+	} {
+		openLive(tb, common(t)+"/s/"+link)
+		tb.atEachSize(screens, func(size [2]int) {
+			where := fmt.Sprint(link, " at ", size)
+			want(t, "the faults of the arrow of "+where, eval[string](tb, arrowFaults), "")
+			want(t, "whether a line crosses a bracket in "+where, eval[bool](tb, crossesBracket), false)
+			want(t, "the arrows of "+where, eval[int](tb, countArrows), 1)
+		})
+	}
+}
+
 // Where the diagram links a cause to its harm, a trip between the two gets no arrow of its own. A phone has no such link.
 func TestLinkedCellsGetNoSecondArrow(t *testing.T) {
 	t.Parallel()

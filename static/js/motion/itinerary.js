@@ -2,8 +2,9 @@
 // and has marked the two ends of a key event's trip. A trip between nodes goes from its cell to the edge of the sender
 // (its door), along the wire, and from the receiver's door to the target cell. The answer to a question comes back the
 // same way. survey.js explains what a party is.
-import { boxOf, doorOf, findBarriers, findCauseLink, findCells, findInSight, findNode, findPlaces } from "./survey.js";
-import { findStandIns, findWires, findWords, isDockedOrHidden, partyOf, stripParty } from "./survey.js";
+import { boxOf, doorOf, findBarriers, findBrackets, findCauseLink, findCells, findInSight } from "./survey.js";
+import { findNode, findPlaces, findStandIns, findWires, findWords, isDockedOrHidden } from "./survey.js";
+import { partyOf, stripParty } from "./survey.js";
 import { boundingBox, crosses, findWay, growBox, overlaps } from "./ways.js";
 
 /**
@@ -70,7 +71,13 @@ function legBetween(trip, start, end, parties) {
   const barriers = findBarriers(stage, parties);
   const cells = findCells(stage, parties, [start, end]);
   const inReach = (/** @type {Box[]} */ boxes) => boxes.filter((box) => overlaps(box, growBox(frame, 2 * margin)));
-  const way = findWay(start, end, { frame, barriers: inReach(barriers), cells: inReach(cells), words: inReach(words) });
+  const way = findWay(start, end, {
+    frame,
+    barriers: inReach(barriers),
+    cells: inReach(cells),
+    words: inReach(words),
+    brackets: inReach(findBrackets(stage)),
+  });
   if (way.length === 0) return [];
   return [
     {
@@ -86,7 +93,8 @@ function legBetween(trip, start, end, parties) {
 
 /**
  * Returns the leg between an end of a trip and the door of its node. The strip above a table has no room for such a
- * leg.
+ * leg. A trip that leaves a row of a table shows only the arrow from that row's box, since further arrows would look
+ * like further messages. Its token still goes the whole way.
  * @param {Trip} trip
  * @param {Element} end
  */
@@ -94,9 +102,12 @@ function legAtDoor(trip, end) {
   const party = partyOf(end);
   const node = findNode(trip.stage, party);
   if (!node || node === end || party === stripParty) return [];
-  return end === trip.from
-    ? legBetween(trip, boxOf(end), doorOf(node), [party])
-    : legBetween(trip, doorOf(node), boxOf(end), [party]);
+  const legs =
+    end === trip.from
+      ? legBetween(trip, boxOf(end), doorOf(node), [party])
+      : legBetween(trip, doorOf(node), boxOf(end), [party]);
+  const isInTable = trip.from.closest(".replicas")?.contains(end);
+  return isInTable ? legs.map((leg) => ({ ...leg, arrow: undefined })) : legs;
 }
 
 /**

@@ -1,5 +1,5 @@
 // Finds the way between two boxes of a diagram. A way has only horizontal and vertical pieces, and goes
-// around words, cells, buttons and other nodes where it can. All coordinates are those of the window.
+// around words, cells, brackets, buttons and other nodes where it can. All coordinates are those of the window.
 
 /**
  * @typedef {{x: number, y: number}} Point
@@ -10,6 +10,7 @@
  * @property {Box[]} barriers buttons, and the cells of other nodes
  * @property {Box[]} cells the cells of its own nodes, except for its two ends
  * @property {Box[]} words
+ * @property {Box[]} brackets
  *
  * @typedef {object} Exit A short line by which a way leaves a box, or enters it.
  * @property {Point} port on the edge of the box
@@ -26,6 +27,7 @@ const costs = {
   outside: 10000,
   word: 3000,
   cell: 2000,
+  bracket: 1000,
   graze: 500,
   corner: 60,
   bend: 60,
@@ -216,7 +218,7 @@ function placeEnd(way, box, { barriers, words }) {
 export const crosses = (way, boxes) => piecesOf(way).some((piece) => boxes.some((box) => overlaps(piece, box)));
 
 /** Returns what a way costs for all that it touches. @type {(way: Point[], terrain: Terrain) => number} */
-function collisionCostOf(way, { frame, barriers, cells, words }) {
+function collisionCostOf(way, { frame, barriers, cells, words, brackets }) {
   const ends = [way[0], way[way.length - 1]].map((end) => growBox(boxAt(end), headSize));
   const ink = [...piecesOf(way).map((piece) => growBox(piece, 0.5)), ...ends];
   const countWithin = (/** @type {Box[]} */ boxes, /** @type {number} */ distance) => {
@@ -226,6 +228,7 @@ function collisionCostOf(way, { frame, barriers, cells, words }) {
   let cost = countWithin(words, 0.5) * costs.word;
   cost += countWithin(words, clearance / 2) * costs.nearWord; // it would look underlined
   cost += (countWithin(cells, 0) + countWithin(barriers, 0)) * costs.cell;
+  cost += countWithin(brackets, 0) * costs.bracket;
   if (crosses(way, barriers)) cost += costs.barrier;
   else if (countWithin(barriers, clearance / 2) > 0) cost += costs.graze;
   if (way.some((point) => !overlaps(boxAt(point), frame))) cost += costs.outside;

@@ -4,6 +4,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"image"
 	"slices"
 	"testing"
 )
@@ -75,5 +76,30 @@ func TestDownNodeShowsItsDisk(t *testing.T) {
 			}
 		}
 		want(t, "the colour of its text", style(stored, "color"), style(".stage", "color"))
+	}
+}
+
+// The band of queues neither keeps its colour on a crashed node, nor covers the outline of the node's box.
+func TestCrashReachesTheShelves(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(1440, 780)
+	tb.open(common(t) + "/s/hdds-17458?p=report&v=crash.on&e=cx1")
+	boxOf := func(selector string) image.Rectangle {
+		edges := eval[[4]int](tb, `((r) => [r.left, r.top, r.right, r.bottom].map(Math.round))(
+			document.querySelector(`+quote(selector)+`).getBoundingClientRect())`)
+		return image.Rect(edges[0], edges[1], edges[2], edges[3])
+	}
+	box := boxOf(".node.halted.subject")
+	band := boxOf(".halted .shelves")
+	aboveCells := box.Min.Y + 6
+	inBand := band.Max.Y - 6
+	for _, isDark := range []bool{false, true} {
+		tb.dark(isDark)
+		picture := tb.pixels()
+		for part, x := range map[string]int{"the frame": band.Min.X + 100, "the box's outline": box.Max.X - 1} {
+			what := fmt.Sprintf("the colour of %s at the height of the queues (dark: %v)", part, isDark)
+			want(t, what, picture.At(x, inBand), picture.At(x, aboveCells))
+		}
 	}
 }

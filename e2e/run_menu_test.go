@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"interleave/scenarios"
 )
 
 func TestMenuOfRuns(t *testing.T) {
@@ -30,4 +32,28 @@ func TestMenuOfRuns(t *testing.T) {
 	tb.awaits("the focus to be on the current run", func() bool { return eval[bool](tb, focusIsOnCurrentRun) })
 	tb.press(kb.Escape)
 	want(t, "whether the menu is open", visible(tb, "#presets"), false)
+}
+
+// On a phone, each title of the menu fits one line of the bar. A longer one is cut short.
+func TestRunTitleHasOneLineOnAPhone(t *testing.T) {
+	t.Parallel()
+	const title = "#run-name > span:not(.sr)"
+	tb := newTab(t, scriptOff)
+	tb.size(390, 844)
+	tb.open(common(t) + "/s/hdds-16810?p=limit")
+	heightWith := func(text string) int {
+		return eval[int](tb, `((e) => (e.textContent = `+quote(text)+`, e.offsetHeight))(document.querySelector(`+quote(title)+`))`)
+	}
+	oneLine := heightWith("Run")
+	for _, s := range scenarios.All() {
+		for _, preset := range s.Presets {
+			if preset.Label == "" {
+				continue
+			}
+			want(t, "the height of "+preset.Label, heightWith(preset.Label), oneLine)
+			want(t, "what is cut of "+preset.Label, scrolled(tb, title), "")
+		}
+	}
+	want(t, "the height of a long title", heightWith("A title that is far too long for the bar of a phone"), oneLine)
+	want(t, "what it pushes out of the bar", scrolled(tb, ".bar.frame"), "")
 }

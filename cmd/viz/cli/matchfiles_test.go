@@ -145,7 +145,13 @@ func testMatchAdvice(t *testing.T, p portion) {
 		logs[name] = readForm(t, "stray-file/"+name)
 	}
 	threadless := regexp.MustCompile(`\[om\d-[^\]]*\]`)
-	bare := func(name string) string { return threadless.ReplaceAllString(logs[name], "[main]") }
+	bare := func(name string) string {
+		log := threadless.ReplaceAllString(logs[name], "[main]")
+		if name == "om2.log" { // with equal milliseconds, the other log would be an excerpt of this one
+			log = strings.Replace(log, "10:15:01,100", "10:15:01,104", 1)
+		}
+		return log
+	}
 	datanode := readForm(t, "datanode-name/ozone-ops-datanode-alder.log")
 	for _, c := range casesOf(p, []struct {
 		report string

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/engine"
 	"interleave/engine/recorded"
 )
 
@@ -117,13 +118,7 @@ func TestOwnCounterYields(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			after := "Next: " + idle + c.after
-			trace := tlcTrace(": "+idle+c.before, after, after) // the last step is the failure
-			spec := "---- MODULE M ----\nSafe == " + c.invariant + "\n====\n"
-			s, err := recorded.Open([]recorded.File{{Content: []byte(trace)}, {Content: []byte(spec)}})
-			if err != nil {
-				t.Fatal(err)
-			}
+			s := openStep(t, idle+c.before, idle+c.after, c.invariant)
 			if got := replayed(s).PageWords(1).Sentence; got != c.want {
 				t.Errorf("the step is called %q, want %q", got, c.want)
 			}
@@ -141,4 +136,81 @@ func TestShortenedKeysStayApart(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("the changes have the paths %q, want %q", got, want)
 	}
+}
+
+func TestWhichNumbersNameAStep(t *testing.T) {
+	const (
+		idle   = `pc = (a :> "on" @@ b :> "on"); `
+		rich   = "balance = (a :> 10 @@ b :> 10)"
+		poorer = "balance = (a :> 3 @@ b :> 10)"
+	)
+	for _, c := range []struct {
+		name          string
+		before, after string
+		invariant     string
+		wantFirst     string // the path of the first line in the box of changes
+		want          string
+	}{
+		{
+			name:      "a number that the property reads, before a flag",
+			before:    "dirty = (a :> FALSE @@ b :> FALSE); " + rich,
+			after:     "dirty = (a :> TRUE @@ b :> FALSE); " + poorer,
+			invariant: "balance",
+			wantFirst: "balance[a]",
+			want:      "a: balance → 3",
+		},
+		{
+			name:      "a number that the property reads, before a set",
+			before:    "seen = (a :> {} @@ b :> {}); " + rich,
+			after:     `seen = (a :> {"t2"} @@ b :> {}); ` + poorer,
+			invariant: "balance",
+			wantFirst: "balance[a]",
+			want:      "a: balance → 3",
+		},
+		{
+			name:      "a field that the property reads, before a flag of the same record",
+			before:    "till = [open |-> FALSE, cash |-> 10]",
+			after:     "till = [open |-> TRUE, cash |-> 3]",
+			invariant: "till.cash",
+			wantFirst: "till.cash",
+			want:      "till.cash → 3",
+		},
+		{
+			name:      "a counter in a shared record yields to a state",
+			before:    `modem = [ticks |-> 1, link |-> [state |-> "idle", retries |-> 0]]`,
+			after:     `modem = [ticks |-> 2, link |-> [state |-> "dialing", retries |-> 0]]`,
+			wantFirst: "modem.link.state",
+			want:      "modem.link.state → dialing",
+		},
+		{
+			name:      "a number in a shared table is no counter",
+			before:    "acked = (<<1, 1>> :> 0 @@ <<1, 2>> :> 0); queue = <<3>>",
+			after:     "acked = (<<1, 1>> :> 0 @@ <<1, 2>> :> 3); queue = <<>>",
+			wantFirst: "acked[1, 2]",
+			want:      "acked[1, 2] → 3",
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			run := replayed(openStep(t, idle+c.before, idle+c.after, c.invariant))
+			if got := run.PageWords(1).Sentence; got != c.want {
+				t.Errorf("the step is called %q, want %q", got, c.want)
+			}
+			drawn, _ := run.Scene(1)
+			if got := drawn.Edits[0].Path; got != c.wantFirst {
+				t.Errorf("the changes begin with %q, want %q", got, c.wantFirst)
+			}
+		})
+	}
+}
+
+// openStep opens a trace whose first step is not its failure, with a specification that defines the invariant.
+func openStep(t *testing.T, before, after, invariant string) *engine.Scenario {
+	t.Helper()
+	trace := tlcTrace(": "+before, "Next: "+after, "Next: "+after)
+	spec := "---- MODULE M ----\nSafe == " + invariant + "\n====\n"
+	s, err := recorded.Open([]recorded.File{{Content: []byte(trace)}, {Content: []byte(spec)}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
 }

@@ -98,6 +98,30 @@ func TestFormUsesAllOrSaysWhatItLeftOut(t *testing.T) {
 			notices: []string{`"states/", "Garden.cfg", "Garden_TTrace_1770000000.bin"`},
 		},
 		{
+			name:    "files of no known kind",
+			form:    filledForm{files: files{named("README.md", "# Garden"), g.out, named("desktop.ini", "[.ShellClassInfo]")}},
+			used:    files{g.out},
+			notices: []string{`"README.md", "desktop.ini"`},
+		},
+		{
+			name:    "states without a specification",
+			form:    filledForm{files: files{g.out, g.states}},
+			used:    files{g.out},
+			notices: []string{`"Garden-0.st"`},
+		},
+		{
+			name:    "text beside two configurations",
+			form:    filledForm{files: files{g.cfg, named("b.cfg", "INIT I")}, text: output},
+			used:    files{g.out},
+			notices: []string{`"Garden.cfg", "b.cfg"`},
+		},
+		{
+			name:    "text beside an output without a trace",
+			form:    filledForm{files: files{named("Garden.out", "Killed"), g.tla}, text: output},
+			used:    files{g.out, g.tla},
+			notices: []string{`"Garden.out"`},
+		},
+		{
 			name:    "a configuration that looks like a log",
 			form:    filledForm{files: files{g.out, named("MC (2).CFG", "CONSTANT Beds =\n{\"a\",\n\"b\"}\n{\"c\"}\n")}},
 			used:    files{g.out},
@@ -220,15 +244,36 @@ func TestRefusalKeepsTheText(t *testing.T) {
 	g := newGarden(t)
 	mail := named("kitchen-mail.out", trace(t, "misread/kitchen-mail.out"))
 	for _, c := range []struct {
-		name string
-		form filledForm
-		says string // the beginning of the refusal
+		name    string
+		form    filledForm
+		says    string // the beginning of the refusal
+		leftOut string // a later part of it
 	}{
 		{name: "a configuration alone", form: filledForm{files: files{g.cfg}}, says: "This does not name its report"},
-		{name: "two configurations", form: filledForm{files: files{g.cfg, named("b.cfg", "INIT I")}}, says: "Garden.cfg: this is no trace"},
-		{name: "a folder without a trace", form: filledForm{files: files{g.cfg, g.tla}}, says: "This is a specification without a run"},
-		{name: "another unreadable file", form: filledForm{files: files{g.cfg, g.out, named("notes.txt", "hello")}}, says: "notes.txt: this is no trace"},
-		{name: "states without a specification", form: filledForm{files: files{g.out, g.states}}, says: "Garden-0.st: this is no trace"},
+		{
+			name:    "two configurations",
+			form:    filledForm{files: files{g.cfg, named("b.cfg", "INIT I")}},
+			says:    "b.cfg: this is no trace",
+			leftOut: `"Garden.cfg" was left out`,
+		},
+		{
+			name:    "a folder without a trace",
+			form:    filledForm{files: files{g.cfg, g.tla}},
+			says:    "Garden.tla: this is a specification without a run",
+			leftOut: `"Garden.cfg" was left out`,
+		},
+		{
+			name:    "an output of no known kind",
+			form:    filledForm{files: files{g.cfg, named("Garden.out", "Killed"), g.tla, named("notes.txt", "hello")}},
+			says:    "Garden.out: this is no trace",
+			leftOut: `"Garden.cfg", "notes.txt" were left out`,
+		},
+		{
+			name:    "a damaged trace beside a whole one",
+			form:    filledForm{files: files{g.cfg, g.out, named("cut.json", `{"vars": ["x"], "states": [{"x": `)}},
+			says:    "cut.json: this trace in ITF cannot be read",
+			leftOut: `"Garden.cfg" was left out`,
+		},
 		{name: "two runs", form: filledForm{files: files{mail, g.out}, text: "a remark"}, says: "kitchen-mail.out and Garden.out have different runs"},
 		{name: "text that is no trace", form: filledForm{files: files{g.tla}, text: "a <remark>"}, says: "Pasted text: this is no trace"},
 		{name: "a specification as text", form: filledForm{text: string(g.tla.Content)}, says: "This is a specification without a run"},
@@ -239,9 +284,11 @@ func TestRefusalKeepsTheText(t *testing.T) {
 			r := c.form.send(t, taking(t, nil), "/import")
 			wantStatus(t, "the form", r.StatusCode, http.StatusBadRequest)
 			page := body(t, r)
-			if got := text(htmlBetween(page, `role="alert">`, "</p>")); !strings.HasPrefix(got, c.says) {
-				t.Errorf("the refusal is %q, want it to begin with %q", got, c.says)
+			refusal := text(htmlBetween(page, `role="alert">`, "</p>"))
+			if !strings.HasPrefix(refusal, c.says) {
+				t.Errorf("the refusal is %q, want it to begin with %q", refusal, c.says)
 			}
+			wantText(t, "the refusal", html.UnescapeString(refusal), c.leftOut)
 			if got := html.UnescapeString(htmlBetween(page, `autocomplete="off">`, "</textarea>")); got != c.form.text {
 				t.Errorf("the text field has %.60q, want %.60q", got, c.form.text)
 			}

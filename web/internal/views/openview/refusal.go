@@ -4,8 +4,21 @@ import (
 	"mime/multipart"
 	"strings"
 
+	"interleave/engine/address"
 	"interleave/engine/sentences"
 )
+
+// describeRefusal says why the files that are left do not open, and names those that were left out. One of those may
+// have been meant as the trace.
+func (u *upload) describeRefusal(refusal error, form *multipart.Form) string {
+	clause := refusal.Error()
+	isOneOfSeveral := len(u.files) == 1 && !u.addsText && u.skipped != nil
+	if isOneOfSeveral { // package recorded names a file only if it is given several
+		clause = u.files[0].Filename + ": " + clause
+	}
+	_, _, leftOut := address.Strip(u.unusedNote())
+	return strings.Join(append([]string{refusalSentence(clause, form)}, leftOut...), " ")
+}
 
 // refusalSentence is like [sentences.Sentence], for a clause about the files of a form, which may be nil. If the clause
 // begins with the name of one of the files, that name keeps its spelling.

@@ -143,22 +143,140 @@ func TestFormAfterRefusalAndBack(t *testing.T) {
 	says(t, tb, ".side", "SomeoneCooks ==")
 
 	tb.back()
-	want(t, "the list after Back", listedNames(tb), "Kitchen.tla, kitchen-field.out")
 	want(t, "the list after a new choice", drop(tb, garden), "garden/Garden.cfg, garden/Garden.out, garden/Garden.tla, garden/states/")
 	tb.click(".import form .primary")
 	says(t, tb, "#view", "OnePumpWorks ==", `"Garden.cfg", "states/" were left out`)
 }
 
-// Without its cache, a browser may put the file back into the field. The list must then have it too.
-func TestFieldAndListAgreeAfterBack(t *testing.T) {
+// eachBackCache runs a test in a browser that keeps the page for Back, and in one that loads it again.
+func eachBackCache(t *testing.T, test func(*testing.T, *tab)) {
+	for name, newBrowserTab := range map[string]func(testing.TB, scripting) *tab{"kept": newWindow, "loaded again": newTab} {
+		t.Run(name, func(t *testing.T) { test(t, newBrowserTab(t, scriptOn)) })
+	}
+}
+
+// wantEmptyForm checks that the form neither shows nor sends a file or a text.
+func wantEmptyForm(t *testing.T, tb *tab) {
+	t.Helper()
+	tb.wait(".import form")
+	want(t, "the list after Back", listedNames(tb), "")
+	want(t, "the number of files in the field", eval[int](tb, `document.querySelector("[type=file]").files.length`), 0)
+	want(t, "the text after Back", eval[string](tb, `document.querySelector("textarea").value`), "")
+}
+
+// After Back, nothing of the earlier form is sent again.
+func TestBackShowsAnEmptyForm(t *testing.T) {
 	t.Parallel()
+	garden := newGardenFolder(t)
+	eachBackCache(t, func(t *testing.T, tb *tab) {
+		tb.allowConsole("400 (Bad Request)")
+		tb.open(common(t) + "/import")
+		tb.choose("[type=file]", "misread/kitchen-field.out")
+		tb.click(".import form .primary")
+		says(t, tb, "#view", "SomeoneCooks")
+		tb.back()
+		wantEmptyForm(t, tb)
+
+		tb.fill("textarea", fileText(t, filepath.Join(garden, "Garden.out")))
+		tb.click(".import form .primary")
+		says(t, tb, "#view", "OnePumpWorks")
+		tb.back()
+		wantEmptyForm(t, tb)
+
+		drop(tb, filepath.Join(garden, "Garden.tla"))
+		tb.click(".import form .primary")
+		says(t, tb, "[role=alert]", "specification without a run")
+		want(t, "the list after the refusal", listedNames(tb), "Garden.tla")
+	})
+}
+
+func TestBackShowsAnEmptyFormForLogs(t *testing.T) {
+	t.Parallel()
+	log := writeFile(t, refused, t.TempDir(), "om1.log")
+	eachBackCache(t, func(t *testing.T, tb *tab) {
+		tb.open(common(t) + "/s/hdds-17458/match")
+		drop(tb, log)
+		tb.click(".import form .primary")
+		tb.wait(".diagnosis")
+		tb.back()
+		wantEmptyForm(t, tb)
+	})
+}
+
+// The output of a failed check and an outdated module are replaced, even though they came in a folder.
+func TestEditedFilesReplaceTheirNamesakes(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	module := fileText(t, traces+"garden/Garden.tla")
+	writeFile(t, strings.Replace(module, "OnePumpWorks ==", "OnePumpWorks == outdated /\\", 1), dir, "first", "Garden.tla")
+	writeFile(t, "Killed", dir, "first", "Garden.out")
+	garden := newGardenFolder(t)
 	tb := newTab(t, scriptOn)
 	tb.open(common(t) + "/import")
+	drop(tb, filepath.Join(dir, "first"))
+	want(t, "the list after a new output", drop(tb, filepath.Join(garden, "Garden.out")), "Garden.out, first/Garden.tla")
+	want(t, "the list after a new module", drop(tb, filepath.Join(garden, "Garden.tla")), "Garden.out, Garden.tla")
+	says(t, tb, ".chosen-files", "replaces the earlier file")
+	drop(tb, filepath.Join(dir, "first", "Garden.tla"))
+	says(t, tb, ".chosen-files li:last-child", "replaces the earlier file")
+	tb.click(".import form .primary")
+	says(t, tb, ".side", "OnePumpWorks == outdated")
+}
+
+func TestNamesakesThatStay(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	tb := newTab(t, scriptOn)
+	dropOfNode := func(node, name string) string {
+		return drop(tb, writeFile(t, `{"process": "`+node+`", "event": "vote"}`, dir, node, name))
+	}
+	tb.open(common(t) + "/import")
+	dropOfNode("n1", "events.json")
+	want(t, "the list of two JSON logs", dropOfNode("n2", "events.json"), "events (2).json, events.json")
+
+	tb.open(common(t) + "/import")
+	dropOfNode("n1", "node.out")
+	want(t, "the list of two JSON logs named like an output", dropOfNode("n2", "node.out"), "node (2).out, node.out")
+
+	tb.open(common(t) + "/import")
+	drop(tb, filepath.Dir(writeFile(t, "a", dir, "shipped", "MC.dot")))
+	names := drop(tb, filepath.Dir(writeFile(t, "b", dir, "patched", "MC.dot")))
+	want(t, "the list of two folders", names, "patched/MC.dot, shipped/MC.dot")
+
+	tb.open(common(t) + "/s/hdds-17458/match")
+	drop(tb, writeFile(t, "a", dir, "a", "om.out"))
+	want(t, "the list on the page for logs", drop(tb, writeFile(t, "b", dir, "b", "om.out")), "om (2).out, om.out")
+}
+
+// An excerpt of an audit log is no second OM.
+func TestDroppedExcerptCountsOnce(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	audit := fileText(t, "../engine/match/testdata/real/17458-report/om2-audit.log")
+	_, excerpt, _ := strings.Cut(audit, "\n")
+	tb := newTab(t, scriptOn)
+	tb.open(common(t) + "/s/hdds-17458/match")
+	drop(tb, writeFile(t, excerpt, dir, "end", "om-audit.log"))
+	drop(tb, writeFile(t, audit, dir, "whole", "om-audit.log"))
+	tb.click(".import form .primary")
+	want(t, "the answer", tb.attr(".diagnosis", "data-answer"), "maybe")
+}
+
+// Open tells an expired login from a server that is away, and keeps the files.
+func TestOpenBehindAnExpiredLogin(t *testing.T) {
+	t.Parallel()
+	g := newGateway(t, common(t))
+	tb := newHinderedTab(t)
+	tb.open(g.base + "/import")
 	tb.choose("[type=file]", "garden/Garden.out")
+	g.put(expiredLogin(t, tb))
+	tb.click(".import form .primary")
+	awaitText(tb, "[role=alert]", "sign in") // a page that has lost its server counts as idle, so no click waits
+	g.put(badGateway)
+	tb.click(".import form .primary")
+	awaitText(tb, "[role=alert]", "status 502")
+	g.put(noObstacle)
 	tb.click(".import form .primary")
 	tb.wait("#view")
-	tb.back()
-	tb.wait(".import")
-	inField := eval[int](tb, `document.querySelector("[type=file]").files.length`)
-	want(t, "the number of files in the list", len(tb.texts(".chosen-files span")), inField)
+	says(t, tb, "#view", "OnePumpWorks")
 }

@@ -18,11 +18,30 @@
 //
 // The other files make a scenario of a trace. Begin with open.go.
 //
+// # Names of steps
+//
 // A step has the name of its action, or else a name that step_names.go takes from a variable. All outputs
-// show that name. If it says nothing, as "Next" does, step_pagewords.go replaces it on pages only:
-// step_nameless.go then describes the change that ranking.go puts first.
+// show that name. Some names say nothing: "Next", "step", and the name of a group of actions. A name is a
+// group's if it begins with MCNext, or if it begins with Next and TLC reports it at several places in the
+// source. On pages only, step_pagewords.go replaces such a name, and step_nameless.go describes the change
+// that ranking.go puts first. The box of the step's changes has the same order:
+//
+//  1. at the failure only: what the violated property reads, if its specification was opened
+//  2. a message that is sent, received, lost or duplicated
+//  3. a change of role
+//  4. what the violated property reads
+//  5. a process's own values
+//  6. shared values
+//
+// Within each of the last three, counters come last. In a shared variable, a counter is a number that is the
+// whole variable or a field of a record.
 //
 // # Traces
+//
+// Beside a trace, a graph or a log, the commands and pages leave out the side files that [OpenWith] points
+// out. These are files of no known kind, and TLC's .cfg, _TTrace_….bin and _liveness.dot. A file counts as a
+// damaged trace or log instead if its compression or its JSON is broken, or if it is named like one: .ndjson,
+// .jsonl or .itf.json.
 //
 // Two traces open together only if they are the same run, such as TLC's output and its JSON.
 // Apalache's loops are recognized, and its internal variables are hidden by default. A first state
@@ -38,7 +57,10 @@
 //   - A sequence of fixed length holds numbered processes if its records have their own logs, and two
 //     of those begin with the same entry.
 //   - Keys that come or go are processes if the trace has no others, and if several of them exist from the
-//     start, have several variables, and act.
+//     start, have several variables, and act. A node has no values while it is absent, and is not compared
+//     with the others.
+//
+// In the keys of cells, "shared" means the global variables, so a process of that name has the key "shared-(2)".
 //
 // If all steps are unlabelled or called step or Next, their names come from a variable such
 // as action, step_name, recorder.pc or the last entry of trace. In a state graph, that variable must

@@ -2,7 +2,6 @@ package export
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -87,7 +86,7 @@ func (r *replayedRun) buildSheet() sheet {
 		})
 	}
 	s.state = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len())
-	s.differ, s.labels = differenceTable(r.Trace.View(r.at.Step))
+	s.differ, s.labels = r.differenceTable()
 	s.escapeTexts()
 	return s
 }
@@ -175,44 +174,4 @@ func (r *replayedRun) describeFirstDifference() string {
 		return sentences.NoDifference
 	}
 	return fmt.Sprintf("step %d. %s", d.Step, d.Says(r.at.Scenario, "In the second run"))
-}
-
-// differenceTable returns a column for each replica and a row for each value in which they differ,
-// or nil if they agree. Explanations and counters do not count. It also returns the labels that say more than their keys.
-func differenceTable(v engine.View) ([][]string, []keyLabel) {
-	for _, kind := range v.Kinds() {
-		panels, rows := v.Aligned(kind)
-		table := [][]string{{"replica"}}
-		var labels []keyLabel
-		for _, p := range panels {
-			table[0] = append(table[0], p.Title)
-		}
-		for _, row := range rows {
-			if first := row.Cells[0]; !row.Differs || first.Derived || first.Tally {
-				continue
-			}
-			cells := []string{row.Key}
-			for _, c := range row.Cells {
-				cells = append(cells, c.Said())
-			}
-			table = append(table, cells)
-			if label := labelAmong(row, rows); label != "" && !strings.EqualFold(label, row.Key) {
-				labels = append(labels, keyLabel{row.Key, label})
-			}
-		}
-		if len(table) > 1 {
-			return table, labels
-		}
-	}
-	return nil, nil
-}
-
-// labelAmong returns the label of a row. If another table has that label too, it adds the title of the row's own, as in
-// "Merkle tree: chunk 3".
-func labelAmong(row engine.Row, all []engine.Row) string {
-	isNamesake := func(other engine.Row) bool { return other.Table != row.Table && other.Label() == row.Label() }
-	if row.Table != "" && slices.ContainsFunc(all, isNamesake) {
-		return row.Table + ": " + row.Label()
-	}
-	return row.Label()
 }

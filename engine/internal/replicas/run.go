@@ -141,6 +141,19 @@ func (s *Step) Dismisses(key string) bool {
 	return places == 1 && isDismissed
 }
 
+// ComparedCells returns the full keys of the cells in the compared places. It leaves out a place that does not count
+// in this state, such as the memory of a replica that is down.
+func (s *Step) ComparedCells() (keys []string) {
+	for _, members := range s.shot.columns {
+		for _, m := range members {
+			if !m.isLeftOut() {
+				keys = append(keys, m.AllCells()...)
+			}
+		}
+	}
+	return keys
+}
+
 // Relation returns the relation of the replicas as a whole.
 func (s *Step) Relation() Relation { return s.decidingColumn().Relation }
 

@@ -1,0 +1,41 @@
+package export_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/internal/clustertest"
+)
+
+// The clients differ in their roles and in a minor place, and a message may wait for one replica. The page compares
+// none of that.
+func TestExportComparesWhatThePageCompares(t *testing.T) {
+	all := []*engine.Scenario{clustertest.Scenario(clustertest.Options{})}
+	for _, c := range []struct {
+		name, query string
+		want        []string // the rows of the table of differences
+	}{
+		{name: "only a client and an inbox have changed", query: "k=1&p=report"},
+		{name: "one replica has the entry", query: "p=report", want: []string{"replica r1 r2 r3", "entries/0 e0 empty empty"}},
+		{name: "one replica is fenced", query: "v=c2.patched&e=v2.d3-2", want: []string{"replica r1 r2 r3", "fenced yes no no"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			a, err := address.Parse(all, "/s/"+clustertest.ID, c.query)
+			if err != nil {
+				t.Fatal(err)
+			}
+			_, table, _ := strings.Cut(file(t, "text", a).Content, "replicas differ in:\n")
+			var got []string
+			for line := range strings.Lines(table) {
+				got = append(got, strings.Join(strings.Fields(line), " "))
+			}
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Errorf("the table of differences (-want +got):\n%s", diff)
+			}
+		})
+	}
+}

@@ -112,7 +112,10 @@ func (in *runInspector) inspect(run Trace) {
 		in.try(func() { in.inspectScene(run, n) })
 		in.try(func() { run.KeyEvent(n) })
 		in.try(func() { run.RaceWindow(n) })
-		in.try(func() { run.ReplicaDifference(n) })
+		in.try(func() { in.inspectReason("Differs", run.ReplicaDifference(n)) })
+		for _, v := range step.Verdicts {
+			in.inspectReason("the property "+v.Property, v.Reason)
+		}
 		if n > 0 {
 			in.try(func() { in.inspectSentence(run.Event(n).Action, run.Words(n).Sentence) })
 		}
@@ -125,11 +128,26 @@ func (in *runInspector) inspect(run Trace) {
 
 // inspectSentence finds the verbs of package fmt, which pages would print as they are.
 func (in *runInspector) inspectSentence(action, sentence string) {
+	if verb := findVerb(sentence); verb != "" {
+		in.note("verb of "+action, "The sentence of the action %s prints %q: in Say and Label, write {0} for the first value.", action, verb)
+	}
+}
+
+// inspectReason is like inspectSentence for a reason. owner names what has given it.
+func (in *runInspector) inspectReason(owner, reason string) {
+	if verb := findVerb(reason); verb != "" {
+		in.note("verb of "+owner, "The reason of %s prints %q: in Because, write {0} for the first value.", owner, verb)
+	}
+}
+
+// findVerb returns a verb of package fmt that a text contains, or "".
+func findVerb(text string) string {
 	for _, verb := range []string{"%d", "%s", "%v"} {
-		if strings.Contains(sentence, verb) {
-			in.note("verb of "+action, "The sentence of the action %s prints %q: in Say and Label, write {0} for the first value.", action, verb)
+		if strings.Contains(text, verb) {
+			return verb
 		}
 	}
+	return ""
 }
 
 // inspectMessageEnd finds a sender or a receiver that is meant to be a component, but is none.

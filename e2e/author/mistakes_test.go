@@ -175,6 +175,28 @@ func TestDraftWarnsOfSlipsInAnEffect(t *testing.T) {
 	}
 }
 
+func TestDraftWarnsOfVerbInAReason(t *testing.T) {
+	for text, wantWarnings := range map[string]int{"E%d is acknowledged": 1, "E{0} is acknowledged": 0} {
+		model := finishedModel(func(s *spec) {
+			fails := s.Rules[0].Fails
+			s.Rules[0].Fails = func(s *state) engine.Reason {
+				if fails(s).Well() {
+					return engine.Reason{}
+				}
+				return engine.Because(text, 0)
+			}
+		})
+		model.Draft = true
+		got := kit.Ready(model).Oversights()
+		if len(got) != wantWarnings {
+			t.Errorf("with the reason %q, the oversights are %q, want %d", text, got, wantWarnings)
+		}
+		if wantWarnings > 0 && !strings.Contains(strings.Join(got, ""), "Because") {
+			t.Errorf("the oversight is %q, want it to name Because", got)
+		}
+	}
+}
+
 func TestIncompleteRace(t *testing.T) {
 	for want, edit := range map[string]func(*engine.Race){
 		"Race.Step": func(r *engine.Race) { *r = engine.Race{} },

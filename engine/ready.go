@@ -41,10 +41,31 @@ func (s Scenario) Ready() (*Scenario, error) {
 	if s.Draft && s.Area == "" {
 		s.Area = cmp.Or(s.System.Name, "Draft")
 	}
+	if s.Draft {
+		s.Switches = withTitles(s.Switches)
+		s.Settings = withTitles(s.Settings)
+	}
 	if err := errors.Join(s.checkRequiredFields(), s.prepare(), s.parseLedger()); err != nil {
 		return nil, err
 	}
 	return &s, nil
+}
+
+// withTitles returns a copy of switches without missing titles. A key stands in for its title.
+func withTitles(switches []Switch) []Switch {
+	switches = slices.Clone(switches)
+	for i, sw := range switches {
+		if sw.Version {
+			sw.Title = cmp.Or(sw.Title, "version")
+		}
+		sw.Title = cmp.Or(sw.Title, sw.Key)
+		sw.Choices = slices.Clone(sw.Choices)
+		for j, o := range sw.Choices {
+			sw.Choices[j].Title = cmp.Or(o.Title, o.Key)
+		}
+		switches[i] = sw
+	}
+	return switches
 }
 
 // StandIn returns a placeholder for a scenario that [Scenario.Ready] has rejected, so that the

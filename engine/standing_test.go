@@ -35,6 +35,18 @@ func TestStanding(t *testing.T) {
 			standing: engine.Standing{Commit: "0123abcd", Date: "2026-10-01", Fixed: true, Release: "2.3.0"},
 			want:     "fixed by Ozone 0123abcd (2026-10-01), in release 2.3.0",
 		},
+		{
+			standing: engine.Standing{Fixed: true, Release: "2.3.0"},
+			want:     "fixed in Ozone, in release 2.3.0",
+		},
+		{
+			standing: engine.Standing{Commit: "0123abcd"},
+			want:     "open at Ozone 0123abcd",
+		},
+		{
+			standing: engine.Standing{Date: "2026-08-23"},
+			want:     "open in Ozone (2026-08-23)",
+		},
 	} {
 		if got := c.standing.String(); got != c.want {
 			t.Errorf("Standing.String() = %q, want %q", got, c.want)

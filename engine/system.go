@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -94,7 +93,7 @@ func (s Standing) In(system string) string {
 		return "not looked up in " + system + " yet"
 	}
 	if !s.Fixed {
-		open := fmt.Sprintf("open at %s %s (%s)", system, s.Commit, s.Date)
+		open := "open " + s.locate("at", system)
 		if s.Later != "" {
 			open += ", fixed later by " + s.Later
 		}
@@ -107,5 +106,17 @@ func (s Standing) In(system string) string {
 	case s.Release != "":
 		release = "in release " + s.Release
 	}
-	return fmt.Sprintf("fixed by %s %s (%s), %s", system, s.Commit, s.Date, release)
+	return "fixed " + s.locate("by", system) + ", " + release
+}
+
+// locate names the commit and its date, as far as they are known: "at Ozone 78d5650c (2026-08-23)", or "in Ozone".
+func (s Standing) locate(preposition, system string) string {
+	words := "in " + system
+	if s.Commit != "" {
+		words = preposition + " " + system + " " + s.Commit
+	}
+	if s.Date != "" {
+		words += " (" + s.Date + ")"
+	}
+	return words
 }

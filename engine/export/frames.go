@@ -73,7 +73,7 @@ func (fr frameDrawer) drawFrame(id string, step int, pointedAt ...notes.Place) f
 	at := fr.told.Account.At
 	drawn := stage.New(at.Scenario, fr.trace, step, max(0, step-1))
 	fr.annotator.Annotate(drawn, step)
-	o := stage.Options{ID: id, Label: "the system: " + at.Setup.Words()}
+	o := stage.Options{ID: id, Label: strings.TrimSuffix("the system: "+at.Setup.Words(), ": ")}
 	if len(pointedAt) > 0 {
 		cells := notes.Note{Places: pointedAt}.Cells(drawn.Scene)
 		o.Focus = func(key string) bool { return slices.Contains(cells, key) }

@@ -170,4 +170,9 @@ func describeVersion(stop notes.Stop) string {
 	return words + " (" + written + ")"
 }
 
-func setupPhrase(setup engine.Setup) string { return "with the setup " + setup.Words() }
+func setupPhrase(setup engine.Setup) string {
+	if setup.Words() == "" {
+		return "with the default setup"
+	}
+	return "with the setup " + setup.Words()
+}

@@ -181,7 +181,7 @@ func (l scenarioListing) Text() string {
 	out.WriteTable(setups)
 	out.WriteLine("\npresets")
 	for _, preset := range l.Presets {
-		out.WriteLine("  ", preset.Name, ": ", preset.Title)
+		out.WriteLine("  ", strings.TrimSuffix(preset.Name+": "+preset.Title, ": "))
 		if preset.Ours {
 			out.WriteLine("      ", engine.OursWords, ", not the report's")
 		}
@@ -194,7 +194,9 @@ func (l scenarioListing) Text() string {
 		events = append(events, []string{"  " + e.Code, string(e.Event), e.Label, string(e.Group)})
 	}
 	out.WriteTable(events)
-	out.WriteLine("\nthe model leaves out")
+	if len(l.LeavesOut) > 0 {
+		out.WriteLine("\nthe model leaves out")
+	}
 	for _, sentence := range l.LeavesOut {
 		out.WriteLine("  ", sentence)
 	}

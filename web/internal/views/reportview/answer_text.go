@@ -65,11 +65,7 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 			known.WriteString(m.bullet + m.formatLabel(label) + " " + m.escape(strings.Join(clauses[line], "; ")) + ".\n" + commands[line])
 		}
 	}
-	verdict := a.Verdict.Says
-	if rest, isOurs := strings.CutPrefix(verdict, "Our "); isOurs { // whoever posts this has not written the model
-		verdict = "The model authors' " + rest
-	}
-	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+verdict) + "\n"}
+	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+withoutOur(a.Verdict.Says)) + "\n"}
 	if a.Verdict.Tone == fix.Good && a.bounds != "" {
 		parts = append(parts, m.formatLabel("Bounds of the main search")+" "+m.escape(a.bounds+"."+a.describeExclusions())+"\n")
 	} else if a.OwnSetup != "" {
@@ -86,6 +82,17 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 		parts = append(parts, "Step through each run in "+m.link("Interleave", url)+".\n")
 	}
 	return strings.Join(parts, "\n")
+}
+
+// withoutOur rewords a verdict for a comment, because whoever posts it has not written the model.
+func withoutOur(verdict string) string {
+	if rest, ok := strings.CutPrefix(verdict, "Our model "); ok {
+		return "A model " + rest
+	}
+	if rest, ok := strings.CutPrefix(verdict, "Our "); ok {
+		return "The model authors' " + rest
+	}
+	return verdict
 }
 
 // ticketLabels has the labels that differ from a page's, for a reader who has the ticket at hand.

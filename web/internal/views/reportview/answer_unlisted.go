@@ -46,7 +46,7 @@ func (j judge) unlistedLimits() []answerPoint {
 		e.preset = o.Preset
 		e.rule = o.Rule
 		if i := slices.IndexFunc(j.scenario.Presets, func(p engine.Preset) bool { return p.Name == o.Preset }); i >= 0 {
-			e.says = j.scenario.Presets[i].Title // unlike o.Says, the title is not capitalized
+			e.says = describePreset(j.scenario, j.scenario.Presets[i]) // unlike o.Says, the title is not capitalized
 		}
 		switch {
 		case o.Origin.IsAdded():

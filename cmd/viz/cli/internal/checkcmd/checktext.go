@@ -23,7 +23,10 @@ func (c checkResult) Text() string {
 	var out app.TextBuilder
 	s := c.at.Scenario
 	r := c.result
-	name := s.ID + " · setup " + c.at.Setup.Words()
+	name := s.ID
+	if setup := c.at.Setup.Words(); setup != "" {
+		name += " · setup " + setup
+	}
 	if s.FromFile() {
 		name = s.Issue
 	}

@@ -38,10 +38,12 @@ func scenario() *engine.Scenario {
 		ID: "retry", Issue: "RETRY-1", Draft: true,
 		Title:    "A retried deposit counts twice",
 		Settings: []engine.Switch{cluster.Losses(1, 0)},
-		Presets:  []engine.Preset{{Name: "report"}},
 		Build:    build,
+		Presets: []engine.Preset{
+			{Name: "report", Title: "a lost response makes n2 credit a deposit twice", Headline: "once"},
+		},
 		EventKinds: []engine.EventKind{
-			{Actions: []string{"send", "receive"}, Idle: "receive"},
+			{Actions: []string{"send", "receive"}, Idle: "receive", Splits: true},
 		},
 	})
 }

@@ -9,6 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine/stage"
+	"interleave/internal/clustertest"
+	"interleave/web/internal/places"
 )
 
 // A drawnLane is what the markup of a frame shows of one version.
@@ -58,6 +60,45 @@ func TestDemoEndsOnFailureAndCure(t *testing.T) {
 			t.Errorf("the last frame of %s (-want +got):\n%s", sc.ID, diff)
 		}
 	}
+}
+
+// The last frame has nodes of the cluster and the failing cell, wherever that cell is. If the cell is outside and
+// has the same value in both versions, the frame also has the outside component whose value differs.
+func TestDemoShowsNodesAndFailingCell(t *testing.T) {
+	nodePattern := regexp.MustCompile(`data-node="([^"]*)"`)
+	failurePattern := regexp.MustCompile(`class="thing [^"]*\bharm\b[^>]* data-cell="([^"]*)"`)
+	for _, c := range []struct {
+		name, cell string
+		nodes      []string
+	}{
+		{name: "outside, alike in both versions", cell: "meta/log", nodes: []string{"app", "meta", "r1", "r2"}},
+		{name: "outside", cell: "app/acked", nodes: []string{"app", "r1", "r2"}},
+		{name: "a replica's slot", cell: "r1/entries/0", nodes: []string{"r1", "r2"}},
+		{name: "the last replica's value", cell: "r3/fenced", nodes: []string{"r1", "r3"}},
+		{name: "a client's minor value", cell: "c2/sent", nodes: []string{"c1", "c2"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			sc := clustertest.Scenario(clustertest.Options{FailureCell: c.cell})
+			at, _ := places.PictureRun(placesOf(t, sc), sc)
+			frames := newDemo(newShownRun(at)).frames
+			markup := markupOf(t, frames[len(frames)-1])
+			if diff := cmp.Diff(c.nodes, distinctCaptures(nodePattern, markup)); diff != "" {
+				t.Errorf("the nodes (-want +got):\n%s", diff)
+			}
+			if diff := cmp.Diff([]string{c.cell}, distinctCaptures(failurePattern, markup)); diff != "" {
+				t.Errorf("the failing cells (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+// distinctCaptures returns what the first group of a pattern matches in a text, sorted and without repeats.
+func distinctCaptures(pattern *regexp.Regexp, text string) (captures []string) {
+	for _, match := range pattern.FindAllStringSubmatch(text, -1) {
+		captures = append(captures, match[1])
+	}
+	slices.Sort(captures)
+	return slices.Compact(captures)
 }
 
 // A caption names its version exactly where the versions do different things.

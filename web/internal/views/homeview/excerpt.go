@@ -25,13 +25,12 @@ type excerpt struct {
 // first, and later other flagged places. If the failure is only a value, which says little by itself, an
 // essential row of slots, such as a log, comes before those other places. If there is room, a replica without
 // the failure is added for comparison. If only an outside component shows the failure, it is drawn beside the
-// nodes with the cause, or else beside the node of actor.
+// nodes with the cause, or else beside the node that chooseStandIn returns.
 func chooseExcerpt(drawing scene.Scene, actor string) excerpt {
 	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), isOutside)
 	e := excerpt{nodes: flaggedNodes(inside)}
 	if len(e.nodes) == 0 && len(inside) > 0 {
-		actorIndex := slices.IndexFunc(inside, func(n scene.Node) bool { return n.Key == actor })
-		e.nodes = []string{inside[max(0, actorIndex)].Key}
+		e.nodes = []string{chooseStandIn(inside, actor)}
 	}
 	add := func(keys []string, matters func(scene.Place) bool, limit int) {
 		for _, key := range keys {
@@ -60,12 +59,53 @@ func chooseExcerpt(drawing scene.Scene, actor string) excerpt {
 	for _, matters := range []func(scene.Place) bool{isFlaggedBox, isFlagged, isEssentialAndFilled} {
 		add(e.nodes, matters, maxExcerptPlaces)
 	}
+	if len(e.places) == outsidePlaces { // the node has nothing essential
+		add(e.nodes, func(scene.Place) bool { return true }, outsidePlaces+1)
+	}
 	if peer, ok := findOtherDrawnNode(inside, e.nodes, e.places[outsidePlaces:]); ok && len(e.nodes) < maxExcerptNodes {
 		e.nodes = append(e.nodes, peer)
 	}
 	e.nodes = append(e.nodes, witness...)
 	e.hasMarks = !e.cut(drawing).HasFlag(scene.Harm)
 	return e
+}
+
+// chooseStandIn returns the key of the node to draw if no node of the cluster shows the failure or its cause. It
+// prefers actor, but passes over a node with nothing essential to show, such as a client that has only minor places.
+func chooseStandIn(inside []scene.Node, actor string) string {
+	hasContent := func(n scene.Node) bool { return slices.ContainsFunc(n.Places, isEssentialState) }
+	candidates := slices.DeleteFunc(slices.Clone(inside), func(n scene.Node) bool { return !hasContent(n) })
+	if len(candidates) == 0 {
+		candidates = inside
+	}
+	actorIndex := slices.IndexFunc(candidates, func(n scene.Node) bool { return n.Key == actor })
+	return candidates[max(0, actorIndex)].Key
+}
+
+// addContrast is for a failure in an outside component whose place has the same content in the scene other, which
+// is the end of another version. Such a place does not show why only one version fails. So addContrast adds the first
+// place of an outside component that differs.
+func (e *excerpt) addContrast(failed, other scene.Scene) {
+	differs := func(n scene.Node, p scene.Place) bool {
+		twin := placeOf(other.Node(n.Key), p.ID())
+		return !slices.Equal(scene.Contents(p.Items), scene.Contents(twin.Items))
+	}
+	for _, n := range e.cut(failed).Nodes {
+		for _, p := range n.Places {
+			if hasHarm(p) && (!isOutside(n) || differs(n, p)) {
+				return
+			}
+		}
+	}
+	for _, n := range failed.Nodes {
+		for _, p := range n.Places {
+			if isOutside(n) && differs(n, p) {
+				e.nodes = append(e.nodes, n.Key)
+				e.places = append(e.places, p.ID())
+				return
+			}
+		}
+	}
 }
 
 // cut returns the part of a scene that the excerpt names. The same excerpt works for every state of one setup.
@@ -158,6 +198,9 @@ func isFlaggedBox(p scene.Place) bool { return isFlagged(p) && !isValue(p) }
 func isEssentialAndFilled(p scene.Place) bool {
 	return p.Essential && (len(p.Items) > 0 || p.Tree != nil)
 }
+
+// isEssentialState reports whether a place is worth drawing by itself. A queue, such as an inbox, is not.
+func isEssentialState(p scene.Place) bool { return isEssentialAndFilled(p) && p.Shape != scene.Queue }
 
 func declaresRow(n scene.Node) bool {
 	return slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Placement != scene.Unplaced })

@@ -11,8 +11,34 @@ import (
 // gutterLanes is the number of arrows that can run side by side at the left of a table.
 const gutterLanes = 2
 
-// topRow is the row number of a node that is not in the table, such as a client above it.
+// topRow is the row number of the table's corner, and of a node that is not in the table. An arrow to a single strip
+// ends there. Several strips are the rows above it, and each draws its own piece of an arrow.
 const topRow = -1
+
+// hasStripRows reports whether the gutter of the table t goes on beside the strips. t may be nil.
+func (r *renderer) hasStripRows(t *shownTable) bool {
+	return t != nil && !r.Compact && len(r.stripKeys()) > 1
+}
+
+// stripKeys returns the keys of the outside nodes, from top to bottom.
+func (r *renderer) stripKeys() (keys []string) {
+	for _, n := range r.Scene.Nodes {
+		if n.Size == scene.Outside {
+			keys = append(keys, n.Key)
+		}
+	}
+	return keys
+}
+
+// gutterRowOf returns the row in which the arrows of a node begin and end.
+func (r *renderer) gutterRowOf(t *table, key string) int {
+	strips := r.stripKeys()
+	i := slices.Index(strips, key)
+	if i < 0 || len(strips) == 1 {
+		return t.rowOf(key)
+	}
+	return topRow - len(strips) + i
+}
 
 // arrowPiece returns the CSS classes for the piece of an arrow that lies in row. The arrow leads from the row from
 // to the row to. It returns "" if the arrow does not touch row.
@@ -45,11 +71,11 @@ func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 		if !slices.Contains(senders, route.from) {
 			senders = append(senders, route.from)
 		}
-		from, to := t.rowOf(route.from), t.rowOf(route.to)
+		from, to := r.gutterRowOf(t, route.from), r.gutterRowOf(t, route.to)
 		isDrawn := func(key string) bool { return t.rowOf(key) != topRow || r.Scene.Node(key).Size == scene.Outside }
 		class := r.routeClass(route)
-		if route.delivery == unsent { // the arrow ends in the next row, where its text stands
-			to = from + cmp.Compare(to, from)
+		if route.delivery == unsent {
+			to = unsentEnd(from, to)
 		}
 		hasArrow := from != to && isDrawn(route.from) && isDrawn(route.to)
 		if piece := arrowPiece(row, from, to); hasArrow && piece != "" {
@@ -63,11 +89,20 @@ func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 	return m
 }
 
+// unsentEnd returns the row in which the arrow of a message that was never sent ends: the next one in its direction,
+// where its text stands. From a strip to a replica, that is the first row of the table.
+func unsentEnd(from, to int) int {
+	if from <= topRow && to > topRow {
+		return 0
+	}
+	return from + cmp.Compare(to, from)
+}
+
 // wordsRow returns the row above which the text of a message is written. That is the last gap between rows that the
 // arrow crosses. If the receiver is not a replica, the text is written above the sender's row.
 func wordsRow(from, to int) int {
 	switch {
-	case to == topRow:
+	case to <= topRow:
 		return max(from, 0)
 	case to < from:
 		return to + 1

@@ -3,8 +3,7 @@
 // (its door), along the wire, and from the receiver's door to the target cell. The answer to a question comes back the
 // same way. survey.js explains what a party is.
 import { boxOf, doorOf, findBarriers, findBrackets, findCauseLink, findCells, findInSight } from "./survey.js";
-import { findNode, findPlaces, findStandIns, findWires, findWords, isDockedOrHidden } from "./survey.js";
-import { partyOf, stripParty } from "./survey.js";
+import { findNode, findPlaces, findStandIns, findWires, findWords, isDockedOrHidden, partyOf } from "./survey.js";
 import { boundingBox, crosses, findWay, growBox, overlaps } from "./ways.js";
 
 /**
@@ -101,7 +100,7 @@ function legBetween(trip, start, end, parties) {
 function legAtDoor(trip, end) {
   const party = partyOf(end);
   const node = findNode(trip.stage, party);
-  if (!node || node === end || party === stripParty) return [];
+  if (!node || node === end || node.closest(".strip")) return [];
   const legs =
     end === trip.from
       ? legBetween(trip, boxOf(end), doorOf(node), [party])

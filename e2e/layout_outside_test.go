@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/scene"
-	"interleave/internal/clustertest"
+	"interleave/scenarios/testdata/clustertest"
 )
 
 // outsideEnds is a script that names the outside component nearest to the head of each arrow that ends above the

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/internal/clustertest"
+	"interleave/scenarios/testdata/clustertest"
 )
 
 // emptyPart matches what remains of a sentence whose value is empty. The field "setup" of a saved run or a preset is

@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/internal/clustertest"
+	"interleave/scenarios/testdata/clustertest"
 )
 
 // The clients differ in their roles and in a minor place, and a message may wait for one replica. The page compares

@@ -8,8 +8,8 @@ import (
 	"interleave/cmd/viz/internal/stored"
 	"interleave/engine"
 	"interleave/engine/verdicts"
-	"interleave/internal/clustertest"
 	"interleave/scenarios/hdds13086"
+	"interleave/scenarios/testdata/clustertest"
 )
 
 func TestDropUntrusted(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine/stage"
-	"interleave/internal/clustertest"
+	"interleave/scenarios/testdata/clustertest"
 	"interleave/web/internal/places"
 )
 

@@ -6,9 +6,9 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/internal/clustertest"
 	"interleave/scenarios/hdds16832"
 	"interleave/scenarios/kit"
+	"interleave/scenarios/testdata/clustertest"
 )
 
 const twelveOf32 = "12 of 32 combinations"

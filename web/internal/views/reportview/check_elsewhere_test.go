@@ -7,8 +7,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/fix"
-	"interleave/internal/clustertest"
 	"interleave/scenarios/kit"
+	"interleave/scenarios/testdata/clustertest"
 )
 
 // modelThatFailsUnderLoad returns a model whose patch works only on all nodes once the setting "load" is on.

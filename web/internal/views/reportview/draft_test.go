@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/internal/clustertest"
 	"interleave/scenarios/kit"
+	"interleave/scenarios/testdata/clustertest"
 )
 
 // A preset needs no Title. Its point then names the property that its run violates.

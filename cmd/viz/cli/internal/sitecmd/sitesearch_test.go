@@ -10,8 +10,8 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/engine/verdicts"
-	"interleave/internal/clustertest"
 	"interleave/scenarios/skeleton"
+	"interleave/scenarios/testdata/clustertest"
 )
 
 func TestSiteSearchesWhatItLacks(t *testing.T) {

@@ -1,4 +1,4 @@
-package clustertest_test
+package scenarios_test
 
 import (
 	"strings"
@@ -6,10 +6,11 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/internal/clustertest"
+	"interleave/scenarios/testdata/clustertest"
 )
 
-func TestWhichVersionsFail(t *testing.T) {
+// The tests of pages and exports rely on these results of the model in testdata.
+func TestVersionsOfTheClusterModel(t *testing.T) {
 	for _, c := range []struct {
 		name     string
 		options  clustertest.Options

@@ -4,6 +4,8 @@
 // c1 writes an entry to r1, and tells app that it is stored. c2 reads r1, and closes the log in meta. If the read
 // comes first, the log is closed without an acknowledged entry. With the patch on c2, its read makes r1 refuse the
 // write. r2 and r3 never get the entry.
+//
+// The package lies in testdata because the tests of every top folder use it, and it is no part of the API.
 package clustertest
 
 import (

@@ -63,6 +63,15 @@ func TestStallLinksToItsRun(t *testing.T) {
 	}
 }
 
+// The headline and the story warn of the other run, so the box must not look harmless.
+func TestRejectedFixWarnsOfAnotherRun(t *testing.T) {
+	t.Parallel()
+	const link = "/s/hdds-16804?v=d1.term-in-key&p=lesson"
+	if got, want := boxLabels(readSettled(t, link))[2], "▲ passes; another run fails"; got != want {
+		t.Errorf("the third box of %s says %q, want %q", link, got, want)
+	}
+}
+
 func TestBoxSaysRejectedOnce(t *testing.T) {
 	t.Parallel()
 	for name, link := range map[string]string{

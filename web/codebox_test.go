@@ -26,13 +26,15 @@ func TestBoxAndCodeWarnTogether(t *testing.T) {
 	}
 }
 
-// The stored results know nothing against this fix, but the box of a reader's own run has searched its settings.
-func TestCodeHasNoTickBesideAnOutlookWithout(t *testing.T) {
+// The boxes of these runs give outlooks without ✓, so no box has judged the versions for an ending.
+func TestCodeBesideAnOutlookNeedsAStoredSearch(t *testing.T) {
 	t.Parallel()
-	const link = "/s/hdds-16810?v=d1.cap-never.d2.cap-never.d3.cap-never&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2"
-	page := readSettled(t, link)
-	if selectedVersion(t, page).hasTick && selectedBoxSign(page) != "✓" {
-		t.Errorf("Code of %s has ✓ beside the boxes %q", link, boxLabels(page))
+	const versions = "/s/hdds-16832?v=a.put-first.b.put-first.c.put-first"
+	for settings, hasTick := range map[string]bool{"": true, ".crash.on": false} {
+		link := versions + settings + "&e=" + ringOfThree
+		if got := selectedVersion(t, readSettled(t, link)).hasTick; got != hasTick {
+			t.Errorf("Code of %s has ✓ for the selected version: %v, want %v", link, got, hasTick)
+		}
 	}
 }
 

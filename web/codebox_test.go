@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -71,6 +72,27 @@ func TestRejectedFixWarnsOfAnotherRun(t *testing.T) {
 	const link = "/s/hdds-16804?v=d1.term-in-key&p=lesson"
 	if got, want := boxLabels(readSettled(t, link))[2], "▲ passes; another run fails"; got != want {
 		t.Errorf("the third box of %s says %q, want %q", link, got, want)
+	}
+}
+
+// The ticket suggests the null check as an addition to the patch.
+func TestNullCheckIsNotCalledRejected(t *testing.T) {
+	t.Parallel()
+	isRejected := regexp.MustCompile(`\(rejected\)|rejected in the ticket|ticket rejects “|is not the fix`)
+	for link, want := range map[string]bool{
+		"/s/hdds-16832?p=null-check":                 false,
+		"/s/hdds-16832?v=a.null-check&p=rebootstrap": false,
+		"/s/hdds-16832/check":                        false,
+		"/s/hdds-17458?p=naive":                      true,
+		"/s/hdds-17458/check":                        true,
+	} {
+		page := read(t, link)
+		if !strings.HasSuffix(link, "/check") {
+			page = readSettled(t, link)
+		}
+		if found := isRejected.FindString(text(page)); (found != "") != want {
+			t.Errorf("%s calls a version rejected with %q, want such words: %v", link, found, want)
+		}
 	}
 }
 

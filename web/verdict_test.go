@@ -18,7 +18,7 @@ func TestVerdictLabels(t *testing.T) {
 		{
 			"the version that was asked for has a row",
 			"/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check",
-			"Null check rejected in the ticket ✕",
+			"Null check ✕",
 		},
 		{"a rejected fix is not green", termInKey, "No order fails in these settings. But with two threads, the same work can run twice."},
 		{"a rejected fix names where it fails", termInKey, "Threads: two: “No two equal tasks run at once” is violated"},

@@ -7,7 +7,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// diffs holds the source diffs of the patch, and of the fix that the report rejects. Package ha records their calls.
+// diffs holds the source diffs of the patch, and of the null check. Package ha records their calls.
 var diffs = map[string][]engine.Hunk{
 	"add-always": {{Function: "addOMNodeToPeers", Lines: []string{
 		"create |   if no provider: provider = copy(peers)",

@@ -29,12 +29,11 @@ func versions() []engine.Option {
 			Leaves: "the same as the patch. This way is not in the report",
 		},
 		{
-			Key:      "null-check",
-			Title:    "null check",
-			Note:     "mentioned in the report. An unknown leader causes an IOException, which the OM handles",
-			Closes:   "the unhandled NullPointerException",
-			Leaves:   "the snapshot provider still lacks the peer, and the OM stays behind",
-			Rejected: "it makes no install succeed. The ticket suggests it only as an addition",
+			Key:    "null-check",
+			Title:  "null check",
+			Note:   "mentioned in the report. An unknown leader causes an IOException, which the OM handles",
+			Closes: "the unhandled NullPointerException",
+			Leaves: "the snapshot provider still lacks the peer, and the OM stays behind",
 		},
 		{
 			Key:    "catch-all",

@@ -205,3 +205,17 @@ func TestBoundDoesNotDenyADefect(t *testing.T) {
 		t.Errorf("the provider of om1 lacks om2, but the page says %q", text(htmlBetween(page, `class="endings"`, "</nav>")))
 	}
 }
+
+// The story gives the reason only for the selected box, so the other box must carry its own.
+func TestInconclusiveBoxGivesItsReason(t *testing.T) {
+	const reason = "Inconclusive. Step 1 cannot happen at that point"
+	box := htmlBetween(read(t, "/s/hdds-17458?e=f1"), `id="ending-second"`, "</a>")
+	if name := firstCapture(box, `class="sr">(.*?)<`); name != reason {
+		t.Errorf("a screen reader says %q, want %q", name, reason)
+	}
+	for _, line := range []string{"b", "small"} {
+		if tooltip := firstCapture(box, "<"+line+` [^>]*title="(.*?)"`); tooltip != "Patched: "+reason {
+			t.Errorf("the line <%s> has the tooltip %q, want %q", line, tooltip, "Patched: "+reason)
+		}
+	}
+}

@@ -58,9 +58,14 @@ func (v checkView) holdingAnswer() fix.Sign {
 	return v.allHolds(says)
 }
 
+// warnsOfOtherSettings reports whether a headline tells of a violation in other settings than the page's.
+func warnsOfOtherSettings(headline fix.Sign) bool {
+	return headline.Tone == fix.Warning && headline != onlyLatentDefect
+}
+
 // announcedRun returns the run of the violation in other settings, if the headline warns of one.
 func (v checkView) announcedRun(headline fix.Sign) (run address.Address, ok bool) {
-	if headline.Tone != fix.Warning {
+	if !warnsOfOtherSettings(headline) {
 		return run, false
 	}
 	o, _ := v.objectionElsewhere()

@@ -1,0 +1,59 @@
+package reportview
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+)
+
+// This file tells a latent defect from a failure, as the step page does.
+
+const latentDefect = "latent defect"
+
+// onlyLatentDefect is the headline of a case in which all violated properties are about causes.
+var onlyLatentDefect = fix.Sign{Mark: "▲", Tone: fix.Warning, Says: "Only a latent defect was found in this case."}
+
+// isCause reports whether a rule describes a cause, and not a failure.
+func (v checkView) isCause(setup engine.Setup, rule string) (is bool) {
+	sc := setup.Scenario()
+	if sc.Ending == nil {
+		return false
+	}
+	marksCause := func(r engine.RuleEnding) bool { return r.Name == rule && r.IsCause }
+	v.containFailure(func() { is = slices.ContainsFunc(sc.Ending(setup).Rules, marksCause) })
+	return is
+}
+
+// failuresIn returns the answers for the required properties that a result of the page's setup violates, except for
+// those about a cause.
+func (v checkView) failuresIn(r explore.Result) (all []explore.Answer) {
+	for _, a := range r.Answers {
+		if a.Failed() && !a.Unpromised && !v.isCause(v.Setup, a.Name) {
+			all = append(all, a)
+		}
+	}
+	return all
+}
+
+// hasOnlyLatentDefect reports whether a result violates a required property, and all such properties are about causes.
+func (v checkView) hasOnlyLatentDefect(r explore.Result) bool {
+	failed, _ := fix.CountFailures(r)
+	return failed > 0 && v.failuresIn(r) == nil
+}
+
+// describeLatentDefect returns the sentences under the headline [onlyLatentDefect].
+func (v checkView) describeLatentDefect(r explore.Result) string {
+	var titles []string
+	for _, a := range r.Answers {
+		if a.Failed() && !a.Unpromised {
+			titles = append(titles, a.Title)
+		}
+	}
+	says := "It violates " + fix.QuoteRules(titles) + "."
+	if r.Unknown() {
+		says += " The search was stopped after " + explore.States(r.States) + ", so it may have missed a failure."
+	}
+	return says + v.describeKnownLimit() + v.describeAssumption(v.Setup)
+}

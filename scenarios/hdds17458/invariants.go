@@ -47,11 +47,11 @@ func (m *model) answersAgree(s *state) engine.Reason {
 }
 
 // flushedDataAgrees holds if every two OMs have the same rows, as far as rowsAgree compares them. An
-// OM that has terminated breaks it, since it can never catch up.
+// OM that has terminated breaks it, since it cannot catch up until it is restarted.
 func (m *model) flushedDataAgrees(s *state) engine.Reason {
 	for k := range m.omCount {
 		if s.oms[k].Process == om.Terminated {
-			return engine.Because("om{0} has terminated, so its RocksDB never catches up with the other replicas"+highlightProcess, k+1)
+			return engine.Because("om{0} has terminated, so its RocksDB cannot catch up with the other replicas"+highlightProcess, k+1)
 		}
 	}
 	for a := range m.omCount {

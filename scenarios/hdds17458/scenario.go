@@ -40,7 +40,7 @@ func Scenario() *engine.Scenario {
 			"Both apply a client's DeleteBucket.",
 		},
 		Effects: []string{
-			"The databases stay apart for good: one OM has no bucket, the other has it and a usedNamespace that is one higher. Only a checkpoint install ends that, unless the leader was the one that refused and the client tries again.",
+			"The databases diverge: one OM has no bucket, the other has it and a usedNamespace that is one higher. " + repairs,
 			"When the OM that kept the bucket becomes the leader, clients see the bucket that they were told is deleted.",
 			"Later requests about the bucket's name or its volume succeed on one OM and fail on the other.",
 		},
@@ -75,14 +75,15 @@ func Scenario() *engine.Scenario {
 		Symptoms: symptoms(),
 		LeavesOut: []string{
 			"The Raft protocol: the log is fixed and every OM has all of it (with guard=on all of it that the leader has submitted).",
-			"The background task that removes delete markers from the FULL caches of buckets and volumes; no lookup tells a marker there from an absent key.",
+			"The background task that removes delete markers from the FULL caches of buckets and volumes; no lookup of this model tells a marker there from an absent key.",
 			"One eviction thread per table: one event evicts a batch from all PARTIAL caches of an OM.",
 			"The permits of unflushed transactions: at ozone.om.unflushed.transaction.max.count, 10,000 unless set, Ratis' updater waits for a flush before it hands the next entry to the apply " +
 				"thread (OzoneManagerDoubleBuffer.acquireUnFlushedTransactions). No log here comes near it.",
-			"Locks: the apply thread takes them in order, and no lock that DeleteBucket holds was found in the flush path.",
+			"Locks. The model assumes that a flush needs no lock that DeleteBucket holds.",
 			"Defragmentation of snapshots and its content lock, which can lengthen a flush.",
 			"Power loss, and a crash between the parts of one batch: a batch is committed or not.",
 			"Roles in a checkpoint install: with install=on even the leader may install the checkpoint of a follower. In Ratis only a follower installs one, from its leader.",
+			"Reads from followers, which are off by default.",
 		},
 	})
 }
@@ -97,13 +98,19 @@ func boundsText(setup engine.Setup) string {
 	return map[string]string{"2": "two", "3": "three"}[setup.Get("oms")] + " OMs, " + log
 }
 
+// repairs says what ends a divergence. In Ozone 2.2.0 nothing checks the bucket of a DeleteBucket before
+// it enters the log: see OMBucketDeleteRequest. No recording shows that, since the driver is given the log.
+const repairs = "A checkpoint install repairs that. So should a second DeleteBucket, even if it returns BUCKET_NOT_FOUND, " +
+	"provided that the volume still exists and the bucket's name has not been reused (read from the code of 2.2.0, not run)."
+
 // The answers to "How bad is it?" and "Which releases?".
 const (
 	severity = "The OMs' databases diverge, and no fault is needed: one OM keeps the bucket, and a usedNamespace that is one higher. " +
 		"After a leader change, clients can see a bucket that they were told is deleted. " +
 		"Later requests succeed on one OM and fail on the other, such as creating the bucket again or deleting its volume. " +
-		"Only a checkpoint install repairs that. If the leader is the one that refuses, the client's retry makes the OMs agree again once it succeeds."
-	releases = "At least 2.2.0, on which we reproduced it. The report names no release: it found the bug on master, at commit a5814528."
+		repairs + " If the leader is the one that refuses, the client's retry makes the OMs agree again once it succeeds."
+	releases = "At least 2.2.0, on which we reproduced it. 1.4.1 to 2.1.1 have the same check and delete marker (read, not run). " +
+		"The report names only commit a5814528."
 )
 
 // searchScopeText returns which cases a search of a setup covers, such as "two OMs, four log

@@ -82,7 +82,7 @@ func symptoms() symptom.Guide {
 // purgedSnapshot matches one snapshot of a purge, as master lists it and as earlier releases do.
 var purgedSnapshot = regexp.MustCompile(`(?i)/[^\s,\[\]]+ \(snapshotId=[^()]*\)|snapshotDBKeys: \S+`)
 
-// splitPurge returns a text for each snapshot of a purge. One request purges up to ten, of any buckets.
+// splitPurge returns a text for each snapshot of a purge. One request can purge several, of any buckets.
 func splitPurge(text string) []string {
 	found := purgedSnapshot.FindAllStringIndex(text, -1)
 	var each []string
@@ -100,7 +100,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 			Reason: fmt.Sprintf("%s deleted the bucket %s, and %s refused the same request because of a snapshot.", deleted.Node, e.Subject, refused.Node),
 		}
 	}
-	const advice = "Give the audit log of each OM: it has ret=SUCCESS or ret=FAILURE for each DELETE_BUCKET, with the number of the transaction."
+	const advice = "Give the audit log of each OM: it has ret=SUCCESS or ret=FAILURE for each DELETE_BUCKET, since 2.0.0 with the number of the transaction."
 	const usualOMs = 3
 	purges := e.Find(snapshotPurged)
 	agreed := len(e.Logs) > 1 && !slices.ContainsFunc(e.Logs, func(om string) bool {

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/walk"
 	"interleave/scenarios/hdds17458"
 )
@@ -18,6 +20,30 @@ func TestTriggerNamesThePurge(t *testing.T) {
 	}
 	if first := hdds17458.Scenario().Trigger[0]; !strings.Contains(first, "purged") {
 		t.Errorf("the trigger begins with %q, want it to contain \"purged\"", first)
+	}
+}
+
+// The Report advises a second DeleteBucket. After the report's run, the leader finds no bucket, and the
+// OM that kept the bucket deletes it.
+func TestSecondDeleteBucketRepairs(t *testing.T) {
+	s := hdds17458.Scenario()
+	const query = "p=report&v=entry5.retry&e=a1.a2.s1.f1.s2.f2"
+	at, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := engine.Replay(at.Setup.Machine(), at.Schedule)
+	for key, want := range map[string]string{
+		"om2/answer/4":              "CONTAINS_SNAPSHOT",
+		"om1/answer/5":              "BUCKET_NOT_FOUND",
+		"om1/bucket/b":              "absent",
+		"om2/bucket/b":              "absent",
+		"om1/volume/used-namespace": "0",
+		"om2/volume/used-namespace": "0",
+	} {
+		if cell, _ := run.View(run.Len()).Cell(key); cell.Value != want {
+			t.Errorf("after %s, %s = %s, want %s", query, key, cell.Value, want)
+		}
 	}
 }
 

@@ -265,12 +265,8 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 	case keeper == omArgs[s.leader].Name:
 		return kit.Only(change < 0 || change > at.Step, "The client is told that the bucket stays, but a follower has deleted it.")
 	}
-	howLong := " for good."
-	if n.setup.Is("install", "on") {
-		howLong = ", unless it installs a checkpoint."
-	}
 	isDeletedOnLeader := n.hasDeletedBucket(&s.oms[s.leader])
-	return kit.Only(isDeletedOnLeader, keeper+" keeps the bucket"+howLong+" Whenever it leads, clients see the deleted bucket again.")
+	return kit.Only(isDeletedOnLeader, keeper+" keeps the bucket. Whenever it leads, clients see the deleted bucket again.")
 }
 
 // describeStall returns why a DeleteBucket is never answered at step at.Harm: a clause on what is

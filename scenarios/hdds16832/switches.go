@@ -66,14 +66,14 @@ func settings() []engine.Switch {
 		{Key: "purge", Title: "log purge", Choices: []engine.Option{
 			{Key: "snapshot", Title: "up to the Ratis snapshot", Note: "ozone.om.ratis.log.purge.upto.snapshot.index=true, the default"},
 			{Key: "min-commit", Title: "what all members have committed", Note: "ozone.om.ratis.log.purge.upto.snapshot.index=false",
-				Closes: "with Ratis 3.2.1 no OM needs a checkpoint, unless the leader's log begins exactly at its next entry. In that case om1 stayed behind on release 2.2.0",
+				Closes: "in this model with Ratis 3.2.1, om1 needs no checkpoint. On release 2.2.0 it still stayed behind when the leader's log began exactly at its next entry",
 				Leaves: "the snapshot provider still lacks the peer, and the log grows while a member is away. With Ratis master a member may still need a checkpoint"},
 		}},
 		{Key: "ratis", Title: "Ratis", Choices: []engine.Option{
-			{Key: "3-2-1", Title: "3.2.1", Note: "what Ozone used when it was read. An OM installs a checkpoint only if the leader has purged its next entry"},
+			{Key: "3-2-1", Title: "3.2.1", Note: "what Ozone used when it was read. Here an OM installs a checkpoint only if the leader has purged its next entry"},
 			{Key: "master", Title: "master", Note: "an OM also installs a checkpoint if the leader has purged the entry before the next one (RATIS-2487)",
 				Closes: "an entry that the leader could not send",
-				Leaves: "a member whose checkpoint ends where the leader's log begins is notified for ever (this model's finding)"},
+				Leaves: "a member whose checkpoint ends where the leader's log begins is notified for ever (RATIS-2500, since fixed)"},
 		}},
 		kit.OnOff("decommission", "decommissioning", "om2 may be decommissioned and bootstrapped again, which adds it to the snapshot provider"),
 		kit.OnOff("cut", "partitions", "an OM may be partitioned from the others, and there is room for more entries"),

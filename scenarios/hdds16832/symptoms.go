@@ -59,7 +59,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	if d, found := findFailure(e); found {
 		return d
 	}
-	const advice = "Give the log of the OM that started alone. With this bug it has a NullPointerException from SnapshotInstallationHandler, at ERROR."
+	const advice = "Give the log of the OM that started alone. With this bug it has a NullPointerException after “Failed to notify StateMachine”."
 	done := e.Find(installDone)
 	reached := map[string]int{} // the index behind the last checkpoint of each OM; "" stands for any OM
 	for _, s := range done {
@@ -67,7 +67,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 		reached[""] = max(reached[""], logIndexOfLine(s)+1)
 	}
 	for _, s := range append(e.Find(installAsked), e.Find(leaderAsks)...) {
-		// Ratis notifies each new OM at index 0. It installs nothing then.
+		// Ratis notifies each new OM, at index 0 if the leader has purged nothing. That needs no install.
 		noOMHasInstalled := s.Name == leaderAsks && logIndexOfLine(s) > reached[""]
 		thisOMHasNotInstalled := s.Name == installAsked && logIndexOfLine(s) > reached[s.Component]
 		if noOMHasInstalled || thisOMHasNotInstalled {
@@ -80,7 +80,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	if throws := e.Find(installThrows); throws != nil {
 		return symptom.Diagnosis{
 			Answer: symptom.Maybe, Lines: throws[:1], Reason: "A checkpoint install ended in a NullPointerException, but no line says where.",
-			Advice: "Look at the stack trace: with this bug it begins in the class OmRatisSnapshotProvider.",
+			Advice: "Give that OM's whole log, with its INFO lines.",
 		}
 	}
 	if done != nil {

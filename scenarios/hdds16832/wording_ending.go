@@ -56,7 +56,7 @@ func ending(u engine.Setup) engine.Ending {
 				Broken: n.describeLag,
 				Threat: n.warnOfLag,
 				Held:   n.heldBehind,
-				Effect: kit.TextIf(isRingOfThree, "An OM that stays behind no longer counts towards a majority, so the ring cannot afford to lose another one."),
+				Effect: kit.TextIf(isRingOfThree, "An OM that stays behind no longer counts towards a majority, so writes hang if the other follower stops."),
 				Patch:  n.describePatch,
 			},
 			{
@@ -190,7 +190,7 @@ func (n narrator) whyStuck(at engine.Moment) string {
 		return lacksFirstPeer
 	}
 	return map[string]string{
-		"limit-waiting": "After a checkpoint install, whether it worked or not, an OM rejects entries until the next notification. A new leader that still has those entries sends no notification.",
+		"limit-waiting": "After a checkpoint install, unless it threw an exception, an OM rejects entries until the next notification. A new leader that still has those entries sends no notification.",
 		"limit-already": "The leader has purged the last entry that an OM has, so it tells that OM to install a checkpoint. The OM is as far as that checkpoint already, and the leader asks again.",
 	}[n.knownLimit(at)]
 }

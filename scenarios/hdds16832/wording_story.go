@@ -51,7 +51,7 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 		words.Why = copiedTooEarly + " Falling behind only exposes this."
 		words.Patch = patch
 	case n.knownLimit(at) == "limit-waiting":
-		words.Why = name + " rejects entries until a leader asks again about its checkpoint install. The new leader still has those entries, so it never asks."
+		words.Why = name + " rejects entries until a leader asks again about its checkpoint install. The new leader still has those entries, so it does not ask."
 	case n.knownLimit(at) == "limit-already":
 		words.Why = "The leader has purged " + name + "’s last entry, so it offers only a checkpoint. " +
 			name + " is that far already, and the leader offers it again."

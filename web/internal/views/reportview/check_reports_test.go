@@ -156,7 +156,7 @@ func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
 	const exception, overlap = "NullPointerException", "during a bootstrap"
 	v := checkOf(t, "hdds-16832")
 	points := v.Answer.Points()
-	i := slices.IndexFunc(points, func(p answerPoint) bool { return strings.Contains(p.Brief, exception) })
+	i := slices.IndexFunc(points, func(p answerPoint) bool { return strings.Contains(p.Says, exception) })
 	if i < 0 || strings.Contains(v.Answer.Caveat, exception) {
 		t.Fatalf("the finding is missing, or is in the caveat %q", v.Answer.Caveat)
 	}
@@ -177,8 +177,12 @@ func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
 		t.Errorf("Check has the bounds %q, want them to contain %q", bounds, overlap)
 	}
 	bounds, findings, _ := strings.Cut(v.Answer.Text(jiraMarkup(), ""), "Checked")
-	if !strings.Contains(bounds, overlap) || !strings.Contains(findings, exception) {
-		t.Errorf("the text for Jira is:\n%sChecked%s\nwant %q before \"Checked\", and %q after it", bounds, findings, overlap, exception)
+	if !strings.Contains(bounds, overlap) {
+		t.Errorf("the text for Jira has the bounds %q, want them to contain %q", bounds, overlap)
+	}
+	// A reader of the ticket could not replay the finding, since it has no run.
+	if strings.Contains(findings, exception) {
+		t.Errorf("the text for Jira has the findings %q, want none with %q", findings, exception)
 	}
 }
 

@@ -19,7 +19,7 @@ func hdds16804Report() *report {
 		real:           "the datanode's command queue, its three handlers and their tasks, and ReplicationSupervisor. The bug showed for all three kinds of task.",
 		hooks:          "The patch kept the command for all three kinds, and its known limitation showed. With the term in task equality, two reconciliations ran at once.",
 		mocked:         "SCM, the clock, the thread pool and the work of a task. One thread ran at a time, so races inside the patch are untested.",
-		notRun:         "older code, and the pools of volumes, which this release lacks. No two tasks were made in the same millisecond, where Ozone keeps no order.",
+		notRun:         "older code, and the pools of volumes, which this release lacks. No two tasks had the same creation time.",
 	}
 	return r.withSuites(&suite{planRuns: planCommandRuns}, &suite{planRuns: planPatchedCommandRuns, isPatched: true})
 }

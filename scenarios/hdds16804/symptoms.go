@@ -35,7 +35,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	if expired := e.Find(taskExpired); expired != nil {
 		d = symptom.Diagnosis{
 			Answer: symptom.Maybe, Lines: expired[:1], Weak: true, Roles: []symptom.Role{{Log: expired[0].Component, Model: "d1"}},
-			Reason: fmt.Sprintf("%s dropped a queued task for container %s after its deadline. An equal command that came while it waited was lost as a duplicate.", expired[0].Node, e.Subject),
+			Reason: fmt.Sprintf("%s dropped a queued task for container %s after its deadline. Any equal command that came while it waited was lost as a duplicate.", expired[0].Node, e.Subject),
 			Advice: advice,
 		}
 	}

@@ -18,7 +18,7 @@ func hdds16832Report() *report {
 			"report-scale":  "at that scale every OM takes snapshots by itself",
 			"rebootstrap":   "om1 lags without a partition; the run rebootstrap-cut has one",
 			"limit-waiting": "om3 lags without a partition; the run limit-waiting-timed has one",
-			"limit-already": "it needs Ratis master",
+			"limit-already": "it needs a newer Ratis than 3.2.1",
 		},
 		standIns: []standIn{
 			{"rebootstrap", "rebootstrap-cut", "om1 lags because of a partition"},

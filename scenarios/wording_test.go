@@ -20,7 +20,7 @@ func TestQualifiedStatements(t *testing.T) {
 		{"hdds-16804", "starts no task of an old term", "running tasks of that term are finished"},
 		{"hdds-16804", "of an old term once it knows the new one", "an election tells no datanode"},
 		{"hdds-16804", "never sends this command again", "SCM does resend commands to replicate or reconstruct"},
-		{"hdds-16810", "keeps its old BCSID", "a block with a hole can have a BCSID above 0"},
+		{"hdds-16810", "does not take the peer's BCSID", "a block with a hole can have a BCSID above 0"},
 		{"hdds-17579", "refuses this read", "a leader that is not ready still serves some other reads"},
 		{"hdds-17579", "If that is a write, Ratis waits", "Ratis passes only the leader's first entry at once"},
 	} {

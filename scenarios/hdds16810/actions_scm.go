@@ -12,7 +12,7 @@ import (
 const replicationFactor = 3
 
 // scmActions returns the events of SCM, which exist with scm=on. They show what follows from a
-// container BCSID that is too high, for SCM knows nothing else about the data of a replica.
+// container BCSID that is too high.
 func (m *model) scmActions() []action {
 	whyOff := kit.NotOff(m.setup, "scm")
 	eachNode := engine.Each(nodeArgs)
@@ -218,7 +218,7 @@ func blocksCopyReplica(s *state, at engine.At) engine.Reason {
 	case s.nodes[target].hasReplica():
 		return engine.Because("d{0} has a replica already", int(numberOf(target)))
 	case !s.scm.copySources()[source] || !s.nodes[source].hasReplica():
-		return engine.Because("SCM copies only from replicas with the highest BCSID")
+		return engine.Because("this model copies only from replicas with the highest BCSID")
 	case s.scm.goodReplicaCount() >= replicationFactor:
 		return engine.Because("SCM has enough good replicas: {0}", s.scm.goodReplicaCount())
 	}

@@ -17,8 +17,8 @@ const (
 	nothingPulled  = "nothing pulled"
 )
 
-// symptoms returns how logs show the bug. They show only its trigger: no line has the container BCSID
-// after a round. Releases 2.1 and 2.2 need no more than that trigger for the harm.
+// symptoms returns how logs show the bug. These lines show only its trigger. The BCSID after a round is in the
+// datanode's container log, which is not read here.
 func symptoms() symptom.Guide {
 	const handler = "KeyValueHandler"
 	return symptom.Guide{Subject: "container", Diagnose: diagnose, Requests: unfinishedRounds, Lines: []symptom.Line{
@@ -55,8 +55,8 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	damaged := e.Find(replicaDamaged)
 	d := symptom.Diagnosis{
 		Answer: symptom.Maybe,
-		Advice: "No line has the BCSID after a round. Look at the replicas in ozone admin container info --json " + e.Subject +
-			": two with the same sequenceId and different data checksums show the harm.",
+		Advice: "The datanodes' dn-container-*.log has each round's BCSID. Look at the replicas in ozone admin container info --json " + e.Subject +
+			": two healthy ones with the same sequenceId and different data checksums are suspect. Other values do not rule the bug out.",
 	}
 	if damaged != nil {
 		d.Roles = []symptom.Role{{Log: damaged[0].Component, Model: "d1"}}

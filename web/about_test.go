@@ -257,16 +257,18 @@ func TestAboutComparison(t *testing.T) {
 	}
 }
 
-// TestClaimNamesItsLimit uses a claim that holds in its setup, and not with a third term.
+// TestClaimNamesItsLimit uses a claim that holds in its setup, and not with the local lease.
 func TestClaimNamesItsLimit(t *testing.T) {
 	s := *engine.Find(listed(), "hdds-17579")
 	s.Claims = slices.DeleteFunc(slices.Clone(s.Claims), func(c engine.Claim) bool {
 		return !slices.Contains([]string{"17579-01", "17579-47", "17579-49", "17579-56"}, c.ID)
 	})
 	page := body(t, get(start(t, web.Config{Scenarios: []*engine.Scenario{&s}}), "/s/hdds-17579/about"))
-	if !strings.Contains(row(t, page, "17579-49"), "p=limit-terms") || strings.Contains(row(t, page, "17579-01"), "p=limit") {
-		t.Errorf("claim 49 is %s\nand claim 01 is %s\nwant p=limit-terms in 49, and no p=limit in 01",
-			row(t, page, "17579-49"), row(t, page, "17579-01"))
+	for claim, want := range map[string]bool{"17579-01": false, "17579-47": true, "17579-49": false} {
+		markup := row(t, page, claim)
+		if got := strings.Contains(markup, "reads.no-hint") || strings.Contains(markup, "p=limit"); got != want {
+			t.Errorf("claim %s links to a limit: %t, want %t: %s", claim, got, want, markup)
+		}
 	}
 }
 

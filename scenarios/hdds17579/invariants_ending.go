@@ -75,7 +75,7 @@ type patchGap int8
 const (
 	noGap        patchGap = iota
 	onFollower            // the OM does not lead
-	underLease            // the lease is tried before the status
+	underLease            // the lease lets a leader answer that is not ready
 	throughRatis          // a leader that is not ready passes the read on
 	wasReady              // the leader was rightly ready when the read arrived
 )

@@ -77,7 +77,7 @@ type readPhase int8
 
 const (
 	noRead          readPhase = iota
-	inRatis                   // Ratis has the read, and has not taken a read index yet
+	inRatis                   // it is on its way into Ratis, which has not looked at the OM's role yet
 	awaitsStartup             // it waits until Ratis calls the leader ready
 	awaitsReadIndex           // it waits until its read index counts as applied
 	answered

@@ -14,7 +14,7 @@ const (
 	firstEntry   = "first entry" // of the Raft log: its leader had nothing to apply
 )
 
-// symptoms returns how logs show the bug. They show only its trigger: a stale read writes no line.
+// symptoms returns how logs show the bug. They show only its trigger: no line says that a read was stale.
 func symptoms() symptom.Guide {
 	const change = "{}: change Leader from {} to {om} at term {term<} for "
 	return symptom.Guide{Diagnose: diagnose, Lines: []symptom.Line{
@@ -51,8 +51,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	d := symptom.Diagnosis{
 		Answer: symptom.Maybe, Lines: []symptom.Seen{change},
 		Reason: fmt.Sprintf("%s became the leader in term %d. It may have answered reads before it had applied all earlier writes.", change.Values["om"], termOf(change)),
-		Advice: "A stale read writes no line in this log, not even at DEBUG. Look in the new leader's audit log: " +
-			"a read that fails with KEY_NOT_FOUND after this time was stale if the old leader had committed that key.",
+		Advice: "Look in the new leader's audit log: a read just after this time may be stale if it misses a key or file that existed.",
 	}
 	for _, s := range e.Find(becameLeader) {
 		if termOf(s) == termOf(change)-1 {

@@ -146,7 +146,7 @@ func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 	switch {
 	case r.isOpen():
 		result = "waits"
-		key.Caption = server + " passes " + request + " to Ratis, where it waits"
+		key.Caption = server + " passes " + request + " to Ratis" + kit.Only(!m.mayOutlastReelection(s), ", where it waits")
 	case r.rejection == notLeader:
 		result = "refused"
 		key.Caption = key.Node + " is not the leader, and refuses " + request
@@ -178,6 +178,16 @@ func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 		key.DecidedBy = key.Node + "/key/" + writeName(int8(first))
 	}
 	return key
+}
+
+// mayOutlastReelection reports whether the client's read is a leader-only one at a deposed leader that can lead again.
+// Such a read survives only if its thread stalls before Ratis sees it, because a leader that steps down fails the
+// reads that wait for its heartbeats.
+func (m *model) mayOutlastReelection(s *state) bool {
+	r := &s.client.read
+	highestTerm := max(s.ring[om1].Term, s.ring[om2].Term, s.ring[om3].Term)
+	isDeposed := s.ring[r.om].Term < highestTerm
+	return r.mode == om.LeaderOnly && isDeposed && highestTerm < m.maxTerms
 }
 
 // namesReadModes reports whether a client can send another read than the default one. What the patch

@@ -33,7 +33,7 @@ func (n narrator) whyStale(at engine.Moment) string {
 		byLease: "With the local lease on, a leader answers " + modeArgs[stateAt(at, at.Harm).client.read.mode].Title +
 			" from its own state, even if it has not applied the writes of earlier terms.",
 		byStartupEntry: "Ratis counts a startup entry as applied at once, although earlier writes are still queued. So a read that waits for its read index goes on too early.",
-		byLowIndex:     kit.Only(n.members.Len() == 1, "A single OM takes its commit index as the read index. Right after a restart that is below the acknowledged writes."),
+		byLowIndex:     kit.Only(n.members.Len() == 1, "A single OM takes its commit index as the read index. Right after a restart that can be below the acknowledged writes."),
 	}[n.stalePath(at)]
 }
 
@@ -42,10 +42,19 @@ func (n narrator) patchOfRead(at engine.Moment) string {
 	return map[patchGap]string{
 		noGap:        waitsForFlush,
 		onFollower:   "The patch only makes a new leader wait. It does not cover a read that an OM takes while it is a follower.",
-		underLease:   notReady + "an OM tries its local lease before it checks that.",
+		underLease:   notReady + describeLeaseGap(at),
 		throughRatis: notReady + "an allow-follower read then goes to Ratis, which in some orders answers too early.",
-		wasReady:     "The patch checks the leader's status when the read arrives, and not again when Ratis lets it go on.",
+		wasReady: "The patch checks the leader's status when the read arrives. Here the read's thread stalls just after that check. " +
+			"A read that already waits for heartbeats would fail when its leader steps down.",
 	}[n.findPatchGap(at)]
+}
+
+// describeLeaseGap returns the end of a sentence on why the status "not ready" does not stop a read under the lease.
+func describeLeaseGap(at engine.Moment) string {
+	if stateAt(at, at.Harm).client.read.mode == om.NoHint {
+		return "an OM tries its local lease before it checks that."
+	}
+	return "a leader answers under its local lease even while it is not ready."
 }
 
 // heldAtRead returns a clause about the writes that the OM of the stale read lacks at a step, or "".

@@ -1,6 +1,7 @@
 package hdds17579_test
 
 import (
+	"strings"
 	"testing"
 
 	"interleave/engine"
@@ -36,4 +37,38 @@ func TestCaptionOfBlockedRead(t *testing.T) {
 			t.Errorf("%s: %q, want %q", events, got, want)
 		}
 	}
+}
+
+// Ratis fails a read that waits for heartbeats when its leader steps down. So a read that may outlast a re-election
+// is not said to wait there.
+func TestCaptionOfReadInRatis(t *testing.T) {
+	const leaderOnly = "before=0 option=linearizable reads=leader-only"
+	s := hdds17579.Scenario()
+	for _, c := range []struct {
+		name, setup, events string
+		waits               bool
+	}{
+		{name: "the current leader", setup: leaderOnly + " terms=3", events: "rd1-l", waits: true},
+		{name: "a deposed leader that cannot lead again", setup: leaderOnly, events: "el2-3.rd1-l", waits: true},
+		{name: "a deposed leader that can lead again", setup: leaderOnly + " terms=3", events: "el2-3.rd1-l", waits: false},
+	} {
+		setup, err := s.Setup(c.setup)
+		if err != nil {
+			t.Fatal(err)
+		}
+		schedule, unknown := s.Schedule(c.events)
+		if len(unknown) > 0 {
+			t.Fatalf("%s: the events %v are unknown", c.name, unknown)
+		}
+		caption := engine.Replay(setup.Machine(), schedule).KeyEvent(len(schedule)).Caption
+		if got := strings.HasSuffix(caption, ", where it waits"); got != c.waits {
+			t.Errorf("%s: %q says that the read waits: %t, want %t", c.name, caption, got, c.waits)
+		}
+	}
+}
+
+// An OM checks its status first for a local-lease read, and tries the lease first only for a read without a hint.
+func TestPatchNamesTheOrderOfLeaseAndStatus(t *testing.T) {
+	s := hdds17579.Scenario()
+	storytest.CheckClause(t, s, "before it checks that", "limit-no-hint", "limit-lease")
 }

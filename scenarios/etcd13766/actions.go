@@ -109,8 +109,8 @@ func blocksRaiseConsistentIndex(s *state, at engine.At) engine.Reason {
 	return kit.Require(s.members[at[0]].phase == written, "no write waits for the consistent index")
 }
 
-// raiseConsistentIndex sets the consistent index after the unlock. No version of etcd does that,
-// only index-last.
+// raiseConsistentIndex sets the consistent index after the unlock. Only the version index-last
+// does that.
 func raiseConsistentIndex(s *state, at engine.At, _ *engine.Recorder) {
 	r := &s.members[at[0]]
 	r.memory.consistentIndex = r.nextEntry()
@@ -123,7 +123,7 @@ func (r *member) finishEntry() {
 }
 
 // blocksCommitBackend allows a commit only for a batch with a write. A new index alone causes none,
-// which is why the bug needs an earlier write.
+// which is why the bug needs an earlier write in this model.
 func blocksCommitBackend(s *state, at engine.At) engine.Reason {
 	r := &s.members[at[0]]
 	return kit.Require(!r.isDown && r.memory.writes != r.disk.writes, "it has no uncommitted write")

@@ -40,8 +40,8 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 			if !slices.Equal(listedPeers(s), listedPeers(lines[0])) {
 				return symptom.Diagnosis{
 					Answer: symptom.Maybe, Lines: []symptom.Seen{lines[0], s},
-					Reason: fmt.Sprintf("Two reconcile commands for container %s had different peers. A datanode may have run both at once.", e.Subject),
-					Advice: "Look at the lines of ReconcileContainerTask on each datanode: two with IN_PROGRESS and no end between them show it.",
+					Reason: fmt.Sprintf("Two reconcile commands for container %s had different peers. A datanode without the fix may have run both at once.", e.Subject),
+					Advice: "Look at the lines of ReconcileContainerTask on each datanode: two with IN_PROGRESS for this container, and no end between them, show it.",
 				}
 			}
 		}

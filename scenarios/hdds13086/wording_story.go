@@ -6,7 +6,7 @@ import (
 )
 
 const premise = "SCM, the cluster manager, tells datanode d1 to reconcile (repair) its replica of container c1 with its peers, the other replicas. " +
-	"d1 must ask every listed peer, in one task at a time."
+	"This model requires d1 to ask every listed peer, in one task at a time."
 
 // synopsis returns the words for the story of a failure, or of a run that has avoided it.
 func synopsis(at engine.Moment) engine.Synopsis {

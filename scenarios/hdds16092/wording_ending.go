@@ -30,7 +30,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Effect: kit.Text("The OM terminates, because the key of a repeated entry already has a higher updateID. It does so after each restart.")},
 				" applies a flushed entry again, and terminates", " will apply a flushed entry again, and terminate"),
 			withLowIndexCause(engine.RuleEnding{Name: "blocks-kept", Label: "blocks at risk", Risk: "a live key can lose its blocks",
-				Effect: kit.Text("If this OM leads, it orders the deletion of blocks that a live key uses.")},
+				Effect: kit.Text("If this OM leads, it can order the deletion of blocks that a live key uses.")},
 				" lists the blocks of a live key for deletion", " will list the blocks of a live key for deletion"),
 			withLowIndexCause(engine.RuleEnding{Name: "state-agreement", Label: "data differs", Risk: "the OMs can diverge"},
 				" applies entries again, and ends with other data", " will end with other data than a peer"),

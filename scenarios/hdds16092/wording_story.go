@@ -19,9 +19,9 @@ func (n narrator) summarize(at engine.Moment) engine.Synopsis {
 		"no-termination": {
 			Outcome: "OM terminates",
 			Failure: caption,
-			Impact:  "It terminates at every start, until an operator raises the transaction index.",
+			Impact:  "It terminates at every start, until an operator repairs it.",
 		},
-		"blocks-kept":     {Outcome: "blocks at risk", Impact: "If this OM leads, it deletes data that a live key still uses."},
+		"blocks-kept":     {Outcome: "blocks at risk", Impact: "If this OM leads, it can delete data that a live key still uses."},
 		"state-agreement": {Outcome: "data differs", Impact: "What clients see, or what is deleted, now depends on which OM leads."},
 		"agreement":       {Outcome: "answers differ", Impact: "One request has had two results. The data may still be the same."},
 		"progress":        {Outcome: "stays behind", Impact: "The cluster has one working replica fewer."},

@@ -160,7 +160,7 @@ func (j judge) placeholderPoint(topic answerTopic) answerPoint {
 	case topic == topicWorsens && slices.ContainsFunc(j.Open, func(o fix.Open) bool { return o.Origin.IsAdded() }):
 		p.Says = "only what this model has found, below"
 	case topic == topicWorsens && slices.ContainsFunc(j.patched, isCompared):
-		p.Says = "none found"
+		p.Says = "none found in this model"
 		p.Method = bySearch
 	}
 	return p

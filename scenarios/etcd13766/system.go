@@ -26,10 +26,10 @@ var etcd = engine.System{
 		{Name: "Backend", Means: "The database of a member; its writes collect in memory, in one batch transaction, until a backend commit.", Class: "backend"},
 		{Name: "Backend commit", Means: "The step that puts the batch and the consistent index on disk together; by default a timer does it every 100 ms if the batch has a write.", Class: "batchTxBuffered.commit"},
 		{Name: "Consistent index", Means: "The number of the last WAL entry that the backend is said to contain; a member skips all entries up to it.", Class: "consistentIndex"},
-		{Name: "Defragmentation", Means: "Maintenance that copies the backend into a new file without the unused space; it first puts the open batch on disk.", Class: "backend.defrag"},
+		{Name: "Defragmentation", Means: "Maintenance that rewrites the backend without its unused space; it first puts the open batch on disk.", Class: "backend.defrag"},
 		{Name: "Invariant", Means: "A condition that must hold at every step of every run."},
 		{Name: "Member", Means: "One server of an etcd cluster, with its own WAL and backend.", Class: "EtcdServer"},
 		{Name: "Revision", Means: "A counter that starts at 1 and rises with each write, so members that have applied the same entries must agree on it.", Class: "store"},
-		{Name: "WAL", Means: "The write-ahead log: the Raft entries that a member keeps on disk, and goes through again after a restart; the newest may not be committed yet.", Class: "WAL"},
+		{Name: "WAL", Means: "The write-ahead log: the Raft entries that a member keeps on disk and replays after a restart; the newest may not be committed yet.", Class: "WAL"},
 	},
 }

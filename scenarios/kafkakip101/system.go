@@ -39,7 +39,7 @@ var kafka = engine.System{
 		{Name: "Fetch", Means: "A follower's request for the records from an offset on; it also tells the leader that the follower has all earlier records.", Class: "FetchRequest"},
 		{Name: "High watermark", Means: "The offset below which a broker knows that all brokers of the ISR have the records.", Class: "Replica.highWatermark"},
 		{Name: "Invariant", Means: "A condition that must hold at every step of every run."},
-		{Name: "ISR", Means: "The in-sync replicas: the brokers for which the leader waits before it acknowledges a record with acks=all, and from which a clean election chooses the next leader.", Class: "Partition.inSyncReplicas"},
+		{Name: "ISR", Means: "The in-sync replicas: the brokers that must have a record before it is acknowledged with acks=all; a clean election chooses one of them.", Class: "Partition.inSyncReplicas"},
 		{Name: "Leader epoch", Means: "A number that rises with each election; since KIP-101 each record has the epoch in which it was written.", Class: "LeaderEpochFileCache"},
 		{Name: "Offset", Means: "The position of a record in the log, from 0.", Class: "Log"},
 		{Name: "Truncate", Means: "To delete the end of a log, from an offset on.", Class: "Log.truncateTo"},

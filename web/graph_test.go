@@ -88,3 +88,27 @@ func TestButtonsOfGraphWithoutLabels(t *testing.T) {
 		t.Errorf("step_name does not name the buttons: %s", says)
 	}
 }
+
+func TestTraceNamesItsStepsInAGraphWithoutLabels(t *testing.T) {
+	const clause = "named by what it changes"
+	h := taking(t, nil)
+	graph := named("Model_1.dot", trace(t, "oven/Model_1.dot"))
+	alone, err := h.Open([]recorded.File{graph})
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantText(t, "the graph alone", text(body(t, get(h, alone))), clause, "Change heat")
+
+	at, err := h.Open([]recorded.File{named("MC.out", trace(t, "oven/MC.out")), graph})
+	if err != nil {
+		t.Fatal(err)
+	}
+	page := text(body(t, get(h, at+"?k=1")))
+	wantText(t, "the page", page, "Heat", "OpenDoor", "There are no names of actions")
+	wantNoText(t, "the page", page, clause, "(change)")
+	for _, format := range []string{"json", "text", "markdown", "jira", "mermaid", "repro"} {
+		saved := body(t, get(h, at+"/export?format="+format))
+		wantText(t, format, saved, "change")
+		wantNoText(t, format, saved, "OpenDoor")
+	}
+}

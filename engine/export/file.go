@@ -144,7 +144,7 @@ func formatOpenedFileTestPlan(r *replayedRun) string {
 	line("")
 	width := len(fmt.Sprint(end))
 	for n := 1; n <= end; n++ {
-		line("%*d  %s", width, n, recordedSentence(r.Trace, n))
+		line("%*d  %s", width, n, recordedSentence(r.at.Scenario, r.Trace, n))
 		for _, change := range r.at.Scenario.Details(r.Trace, n) {
 			line("%*sobserve %s", width+2, "", change)
 		}
@@ -162,9 +162,10 @@ func formatOpenedFileTestPlan(r *replayedRun) string {
 }
 
 // recordedSentence is like stepSentence, but without the sentence that pages make up for a step that has no name.
-// Such a step has the same brief name on pages and in its file.
-func recordedSentence(t engine.Trace, n int) string {
-	if inFile := t.Words(n); t.Steps[n].Happened() && inFile.Brief == t.PageWords(n).Brief {
+// Such a step has the same brief name on pages and in its file. An edge of a graph keeps its file's name too.
+func recordedSentence(s *engine.Scenario, t engine.Trace, n int) string {
+	inFile := t.Words(n)
+	if t.Steps[n].Happened() && (s.Origin == engine.OriginGraph || inFile.Brief == t.PageWords(n).Brief) {
 		return sentences.Escape(inFile.Sentence)
 	}
 	return stepSentence(t, n)

@@ -36,6 +36,8 @@
 // Within each of the last three, counters come last. In a shared variable, a counter is a number that is the
 // whole variable or a field of a record.
 //
+// In a graph without labels, pages also give an edge the name that the trace beside it has for that step.
+//
 // # Traces
 //
 // Beside a trace, a graph or a log, the commands and pages leave out the side files that [OpenWith] points
@@ -43,7 +45,11 @@
 // damaged trace or log instead if its compression or its JSON is broken, or if it is named like one: .ndjson,
 // .jsonl or .itf.json.
 //
-// Two traces open together only if they are the same run, such as TLC's output and its JSON.
+// A trace opens without the graph beside it if they share no variable, and no way through the graph has the names
+// of its actions. If they only share no variable, as with some uses of ALIAS, the graph stays and a notice says so.
+//
+// Two traces open together only if they are the same run, such as TLC's output and its JSON. A module with
+// another run is only named.
 // Apalache's loops are recognized, and its internal variables are hidden by default. A first state
 // that has only its constants is no part of the run. A picture that
 // the specification draws in SVG appears above the nodes.

@@ -166,6 +166,7 @@ func TestStaticSite(t *testing.T) {
 	t.Run("notes", s.testNotes)
 	t.Run("notes before the engine", s.testEarlyNotes)
 	t.Run("WebKit", s.testWebKit)
+	t.Run("Back to a form", s.testBackToForm)
 	t.Run("first visit to a step of a chapter", func(t *testing.T) {
 		tb := newReader(t, s.base+"/s/hdds-17458/walk/5?k=4")
 		want(t, "step", tb.attr("#view", "data-step"), "4")

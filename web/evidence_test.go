@@ -62,7 +62,7 @@ func stepOf(t *testing.T, site *web.Site, link string) (page string, at address.
 }
 
 func TestLinksSayWhatTheyShow(t *testing.T) {
-	s := engine.Find(listed(), "hdds-13086")
+	s := engine.Find(listed(), "hdds-16092")
 	testLinksSayWhatTheyShow(t, searching(t, configOf(s)), s)
 }
 
@@ -98,12 +98,26 @@ func testLinksSayWhatTheyShow(t *testing.T, site *web.Site, s *engine.Scenario) 
 		if name := runNameOf(page); name == "Your run" || name == "" {
 			t.Errorf("%s opens as %q", link, name)
 		}
+		if isOnReport := strings.Contains(report, `href="`+link+`"`); isOnReport && opensAtSkippedStep(page) {
+			t.Errorf("%s opens at a skipped step", link)
+		}
 		for _, claim := range claimsOn(page) {
 			i := slices.IndexFunc(points, func(p reportPoint) bool { return strings.Contains(claim, p.says) })
 			if i < 0 || !isSameRun(at, cited[i]) {
 				t.Errorf("%s says %q, for which the Report cites another run or none", link, claim)
 			}
 		}
+	}
+}
+
+func opensAtSkippedStep(page string) bool {
+	return strings.Contains(text(firstCapture(page, `(?s)<h1(.*?)</h1>`)), "Skipped: ")
+}
+
+func TestSkippedStepKeepsItsLink(t *testing.T) {
+	const link = "/s/hdds-16092?e=rs1.a1&p=patched&x=ending"
+	if page, _ := stepOf(t, reading(), link); !opensAtSkippedStep(page) {
+		t.Errorf("%s no longer opens at its skipped step", link)
 	}
 }
 

@@ -192,7 +192,7 @@ func (p *Pool) AwaitClaims(ctx context.Context, s *engine.Scenario) {
 	}
 }
 
-// checkClaim runs the test of a claim.
+// checkClaim runs the test of a claim. The addresses of its result are those for the Report's links.
 func (p *Pool) checkClaim(ctx context.Context, k Key) ledger.Row {
 	s := k.Setup.Scenario()
 	claim := s.Claims[slices.IndexFunc(s.Claims, func(c engine.Claim) bool { return c.ID == k.Subject })]
@@ -206,6 +206,10 @@ func (p *Pool) checkClaim(ctx context.Context, k Key) ledger.Row {
 		p.onFailure(f)
 	}
 	row.Err = err
+	_ = engine.Contain(func() { // the link then keeps its step, and that page reports the panic
+		row.Seen.At = beforeSkippedSteps(row.Seen.At)
+		row.Counter.At = beforeSkippedSteps(row.Counter.At)
+	})
 	return row
 }
 

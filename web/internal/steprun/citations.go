@@ -3,6 +3,7 @@ package steprun
 import (
 	"slices"
 
+	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
@@ -37,7 +38,36 @@ func (r *Run) findCitations() []places.Citation {
 	if len(all) == 0 {
 		return nil
 	}
-	return all
+	return r.withClosestClaims(all)
+}
+
+// withClosestClaims keeps only the claims that best fit the step shown, and all other citations. A link does not name
+// its claim, and the run of one claim may be the beginning of another's. So the longest run counts. If some of its
+// claims are about the step shown, only those count.
+func (r *Run) withClosestClaims(all []places.Citation) []places.Citation {
+	fitOf := func(c places.Citation) int {
+		fit := 2 * len(c.Run.Schedule)
+		if r.onlySkipsUntil(c.Run.Step) {
+			fit++
+		}
+		return fit
+	}
+	best := 0
+	for _, c := range all {
+		if c.Role != 0 {
+			best = max(best, fitOf(c))
+		}
+	}
+	return slices.DeleteFunc(all, func(c places.Citation) bool { return c.Role != 0 && fitOf(c) < best })
+}
+
+// onlySkipsUntil reports whether a step is the one shown, or only skipped steps lead from there to it.
+func (r *Run) onlySkipsUntil(step int) bool {
+	if step < r.addr.Step {
+		return false
+	}
+	between := r.account.Forecast.Trace.Steps[r.addr.Step+1 : step+1]
+	return !slices.ContainsFunc(between, engine.Step.Happened)
 }
 
 // isMenuRun reports whether r is a preset or its tail, in the preset's settings or in those that the menu offers.

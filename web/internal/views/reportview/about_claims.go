@@ -3,6 +3,7 @@ package reportview
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ledger"
@@ -57,6 +58,12 @@ func (v aboutView) countLimitedClaims() (count int) {
 		}
 	}
 	return count
+}
+
+// claimNumber returns the part of a claim's ID that follows the report's.
+func claimNumber(c engine.Claim) string {
+	_, number, _ := strings.Cut(c.ID, "-")
+	return number
 }
 
 // claimRow returns the result of a claim, which is empty until the claim is tested.

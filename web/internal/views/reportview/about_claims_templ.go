@@ -134,7 +134,7 @@ func (v aboutView) claimItem(c engine.Claim, r ledger.Row) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		_, number, _ := strings.Cut(c.ID, "-")
+		number := claimNumber(c)
 		against := v.Answer.Against(c)
 		result := v.claimResult(c, r)
 		isTested := r.Shown != "" && r.Err == nil && !c.Context()

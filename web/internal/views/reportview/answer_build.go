@@ -7,7 +7,6 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/abstraction"
-	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/engine/systems"
@@ -26,7 +25,7 @@ type Answers struct {
 
 	plans    searches.ReportCache[*plan]
 	outlines searches.ReportCache[[]runOutline]
-	examples searches.ReportCache[[]address.Address]
+	examples searches.ReportCache[[]places.Citation]
 }
 
 // Of returns the answer about a report. It has no lines for an opened file, or if the model fails.

@@ -352,7 +352,7 @@ func (s story) list(rows []row, label string) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				tag := s.tag(r)
+				tag := s.pageTag(r)
 				if tag == causeTag {
 					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 30, "<span role=\"img\" aria-label=\"cause:\">")
 					if templ_7745c5c3_Err != nil {

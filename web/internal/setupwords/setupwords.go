@@ -76,7 +76,7 @@ func Whole(setup engine.Setup) string {
 	if isSingleFile := sc.FromFile() && len(sc.Switches) == 0; isSingleFile && len(settings) > 0 { // it has no patch
 		return Line(settings)
 	}
-	return Line(slices.Insert(settings, 0, sentences.SetupVersions(setup)))
+	return Line(slices.Insert(settings, 0, sentences.Reword(sc, sentences.SetupVersions(setup))))
 }
 
 // Chosen returns the choice of a switch in a setup.

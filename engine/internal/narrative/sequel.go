@@ -6,6 +6,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/stage"
+	"interleave/engine/whatif"
 )
 
 // PatchedSteps returns the range of steps that "Now with the patch" plays in the patched run. first is the step
@@ -16,11 +18,23 @@ func (n Narrative) PatchedSteps() (first, last int, ok bool) {
 		return 0, 0, false
 	}
 	patched := n.Account.UnderRole(engine.SetupPatched)
-	if patched == nil || patched == n.Account {
+	if patched == nil || patched == n.Account || n.hasPatchEverywhere() {
 		return 0, 0, false
 	}
 	first, last = StepsOfPatch(patched.Forecast)
 	return first, last, 0 <= first && first < min(n.Step, last)
+}
+
+// hasPatchEverywhere reports whether every patch switch is on at the step. Besides the patch itself, that is so after an
+// upgrade, and for a version that contains the patch.
+func (n Narrative) hasPatchEverywhere() bool {
+	f := n.forecast()
+	for _, p := range whatif.Patches(f.Setup) {
+		if _, isPatched := stage.NodeVersion(f.Setup, f.Trace, n.Step, p.Switch.Component); !isPatched {
+			return false
+		}
+	}
+	return true
 }
 
 // StepsOfPatch returns the range of [Narrative.PatchedSteps] for any patched run.

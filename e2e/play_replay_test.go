@@ -181,3 +181,16 @@ func TestWhatEndsTheOfferOfReplay(t *testing.T) {
 		wantButton(tb, "15", "Play")
 	})
 }
+
+// Playing hides "Now with the patch", so that button hands the keyboard to Play.
+func TestPlayTakesTheFocusFromTheSequel(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.motion(true)
+	openLive(tb, at(common(t), "k=15&p=report"))
+	eval[bool](tb, holdSteps)
+	eval[bool](tb, `(document.getElementById("with-patch").focus(), true)`)
+	tb.press(kb.Enter)
+	tb.wait("html[data-plays] #ending-second[aria-current]")
+	want(t, "what has the keyboard", eval[string](tb, "document.activeElement.id"), "play")
+}

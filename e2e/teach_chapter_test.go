@@ -162,3 +162,15 @@ func TestMoveOnAPhone(t *testing.T) {
 		wantInSight(t, tb, "#outcome")
 	})
 }
+
+// The small word "current" of a leader stands on a strong fill in this chapter.
+func TestStripOfAChapterHasContrast(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-16804/walk/timing")
+	says(t, tb, ".stage .outside", "current")
+	for _, isDark := range []bool{false, true} {
+		tb.dark(isDark)
+		axe(t, tb, "color-contrast")
+	}
+}

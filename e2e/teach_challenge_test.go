@@ -85,7 +85,8 @@ func TestTasksInSight(t *testing.T) {
 	openLive(tb, base+"/s/hdds-17579/challenge/lesson")
 	const logsEnd = `Math.max(...[...document.querySelectorAll("[data-column=raft-log] .thing")].map((e) => e.getBoundingClientRect().bottom))`
 	const dockBegin = `document.querySelector(".boxes > .dock").getBoundingClientRect().top`
-	want(t, "whether a phone shows both logs above the buttons", eval[bool](tb, logsEnd+" <= "+dockBegin), true)
+	eval[bool](tb, `(document.querySelector(".panes").scrollTop = document.querySelector(".task > .dim").offsetHeight + 8, true)`)
+	want(t, "whether a phone shows both logs above the buttons, after the premise", eval[bool](tb, logsEnd+" <= "+dockBegin), true)
 	wantInSight(t, tb, "#hint")
 	eval[bool](tb, `(document.querySelector(".panes").scrollTop = 400, true)`)
 	tb.click("#hint")
@@ -115,6 +116,29 @@ func TestTaskControlsStay(t *testing.T) {
 		wantInSight(t, tb, "#look-ahead", "#start-again")
 		want(t, "the place of Start again", eval[string](tb, place), before)
 	}
+}
+
+// On a phone, a task's premise stands between its buttons and the diagram, and a move does not take it away.
+func TestPhoneShowsThePremise(t *testing.T) {
+	t.Parallel()
+	const premise = ".task > .dim"
+	const premiseEnd = `document.querySelector(".task > .dim").getBoundingClientRect().bottom`
+	const stageTop = `document.querySelector(".stage").getBoundingClientRect().top`
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := newTab(t, s)
+		tb.size(390, 844)
+		for _, id := range tickets {
+			task, _ := engine.Find(scenarios.All(), id).Challenge("lesson")
+			link := common(t) + "/s/" + id + "/challenge/lesson"
+			tb.open(link)
+			wantInSight(t, tb, premise)
+			want(t, "whether the premise of "+id+" is above the diagram", eval[bool](tb, premiseEnd+" <= "+stageTop), true)
+			end := eval[float64](tb, premiseEnd)
+			first, _, _ := strings.Cut(task.Solution, ".")
+			tb.open(link + "?e=" + first)
+			want(t, "the end of the premise of "+id+" after a move", eval[float64](tb, premiseEnd), end)
+		}
+	})
 }
 
 // TestPresent shows reports to a class: with the keys of a remote control, large, nothing out

@@ -35,3 +35,5 @@ func TestLargeRandomStatesFit(t *testing.T) { testRandomStatesFit(t, otherCases)
 func TestLargeReadings(t *testing.T) { testReadings(t, otherCases) }
 
 func TestLargeStageFits(t *testing.T) { testStageFits(t, otherCases) }
+
+func TestLargeVoteOnEachReport(t *testing.T) { testVoteOnEachReport(t, otherCases) }

@@ -18,54 +18,101 @@ func markedEvents(tb *tab, selector string) string {
 	return eval[string](tb, fmt.Sprintf(script, selector))
 }
 
-// A revealed vote names its winner on every screen, whatever the class has chosen. The run continues with a2.
+// isResultCut is a script that reports whether the headline's box is too small for its text.
+const isResultCut = `(box => box.scrollHeight > box.clientHeight)(document.querySelector(".verdict > div"))`
+
+// A revealed vote has its result on every screen, whatever the class has chosen. At step 14, a2 is the answer.
+// The vote at step 13 has none. The second student has the phone.
 func TestRevealedVoteStatesItsResult(t *testing.T) {
 	t.Parallel()
 	teacher, room := startClass(t, at(common(t), "k=14&p=report"))
 	c := &class{t: t, presenter: teacher, follower: joinClass(t, room), phone: joinClass(t, room)}
 	c.phone.size(390, 844)
 	students := []*tab{c.follower, c.phone, joinClass(t, room)}
+	const answer = "The answer is “om2 applies entry 4"
+	const caption = "om2 mistakes its delete marker"
 	for _, round := range []struct {
-		name    string
-		votes   []string
-		says    []string
-		winners string
-		counted string
+		name      string
+		step      string
+		votes     []string
+		says      []string
+		teacher   string // what only the teacher reads
+		phone     string // what only the phone says
+		standsOut string
+		counted   string
 	}{
 		{
-			name:    "the_run_takes_the_winner",
-			votes:   []string{"a2", "s1", "a2"},
-			says:    []string{"“om2 applies entry 4", "won with 2 of 3 votes", "continues with that event"},
-			winners: "a2",
-			counted: "s1 a2",
+			name:      "the_phone_is_wrong",
+			step:      "14",
+			votes:     []string{"a2", "s1", "a2"},
+			says:      []string{answer, caption},
+			teacher:   "2 of 3 got it right",
+			phone:     "Your choice: om1 starts to flush",
+			standsOut: "a2",
+			counted:   "s1 a2",
+		},
+		{
+			name:      "only_the_phone_is_right",
+			step:      "14",
+			votes:     []string{"s1", "a2", "s1"},
+			says:      []string{answer, caption, "1 of 3 got it right"},
+			phone:     "Right.",
+			standsOut: "a2",
+			counted:   "s1 a2",
+		},
+		{
+			name:      "nobody_answers",
+			step:      "14",
+			says:      []string{answer, caption, "Nobody voted"},
+			standsOut: "a2",
 		},
 		{
 			name: "nobody_votes",
-			says: []string{"Nobody voted", "continues with “om2 applies entry 4"},
+			step: "13",
+			says: []string{"Nobody voted"},
 		},
 		{
-			name:    "one_vote_against_the_run",
-			votes:   []string{"s1"},
-			says:    []string{"“om1 ", "won with the only vote", "continues with “om2 applies entry 4", "no votes"},
-			winners: "s1",
-			counted: "s1",
+			name:      "one_event_wins",
+			step:      "13",
+			votes:     []string{"a2", "s1", "a2"},
+			says:      []string{"“om2 applies entry 3", "won with 2 of 3 votes"},
+			teacher:   "om2 purges the bucket’s last snapshot",
+			phone:     "Your choice: om1 starts to flush",
+			standsOut: "a2",
+			counted:   "s1 a2",
 		},
 		{
-			name:    "two_are_tied",
-			votes:   []string{"s1", "s2"},
-			says:    []string{"“om1 ", "and “om2 ", "tied with 1 of 2 votes each", "no votes"},
-			winners: "s1 s2",
-			counted: "s1 s2",
+			name:      "one_vote",
+			step:      "13",
+			votes:     []string{"s1"},
+			says:      []string{"“om1 ", "won with the only vote"},
+			teacher:   "Click an event",
+			standsOut: "s1",
+			counted:   "s1",
 		},
 		{
-			name:    "three_are_tied",
-			votes:   []string{"s1", "s2", "a2"},
-			says:    []string{"3 events tied with 1 of 3 votes each", "continues with “om2 applies entry 4", "1 vote."},
-			winners: "s1 a2 s2",
-			counted: "s1 a2 s2",
+			name:      "two_are_tied",
+			step:      "13",
+			votes:     []string{"s1", "s2"},
+			says:      []string{"“om1 ", "and “om2 ", "tied with 1 of 2 votes each"},
+			phone:     "Your choice: om2 starts to flush",
+			standsOut: "s1 s2",
+			counted:   "s1 s2",
+		},
+		{
+			name:      "three_are_tied",
+			step:      "13",
+			votes:     []string{"s1", "s2", "a2"},
+			says:      []string{"3 events tied with 1 of 3 votes each"},
+			standsOut: "s1 a2 s2",
+			counted:   "s1 a2 s2",
 		},
 	} {
 		c.part(round.name, func(t *testing.T) {
+			if teacher.attr("#view", "data-step") != round.step {
+				teacher.click("#go-back")
+			}
+			c.all(round.step)
 			c.openVote()
 			students[2].wait("#leave[hidden]")
 			want(t, "whether an open vote shows a result", c.phone.exists("#vote-result, .votes"), false)
@@ -79,11 +126,12 @@ func TestRevealedVoteStatesItsResult(t *testing.T) {
 				for _, words := range round.says {
 					awaitText(tb, "#vote-result", words)
 				}
-				want(t, "the winners", markedEvents(tb, ".won"), round.winners)
+				want(t, "the events that stand out", markedEvents(tb, ".won"), round.standsOut)
 				want(t, "the events with a count", markedEvents(tb, ":has(.votes)"), round.counted)
-				const isCut = `(box => box.scrollHeight > box.clientHeight)(document.querySelector(".verdict > div"))`
-				want(t, "whether the result is cut", eval[bool](tb, isCut), false)
+				want(t, "whether the result is cut", eval[bool](tb, isResultCut), false)
 			}
+			awaitText(teacher, "#vote-result", round.teacher)
+			awaitText(c.phone, "#vote-result", round.phone)
 		})
 	}
 
@@ -96,7 +144,7 @@ func TestRevealedVoteStatesItsResult(t *testing.T) {
 		want(t, "the controls without the result", eval[string](tb, controlBoxes), with)
 	}
 	teacher.click("#go-forward")
-	c.all("15")
+	c.all("14")
 	for _, tb := range []*tab{teacher, c.follower} {
 		want(t, "whether the next step shows a result", tb.exists("#vote-result, .votes, .won"), false)
 	}

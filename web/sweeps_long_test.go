@@ -33,6 +33,8 @@ func TestLargeLabelsLeadToHarm(t *testing.T) { testLabelsLeadToHarm(t, listed()[
 
 func TestLargeVotePageHasNoHint(t *testing.T) { testVotePageHasNoHint(t, listed()[1:]) }
 
+func TestLargeAnswersViolateTheProperty(t *testing.T) { testAnswersViolateTheProperty(t, listed()) }
+
 func TestLargeExportOfPresets(t *testing.T) { testExportOfPresets(t, listed()[1:]) }
 
 func TestLargeBoxesKeepTheirQuestion(t *testing.T) { testBoxesKeepTheirQuestion(t, otherCases) }

@@ -45,7 +45,7 @@ func hdds16832Report() *report {
 			},
 		}},
 		real: "three OMs with Ratis 3.2.1, their bootstraps and their checkpoint downloads. The bug showed as in the report. " +
-			"After a leader change during an install, and with the old leader stopped, no write succeeded. In the model the new leader then purges its log, which ends that; Ozone did not.",
+			"After a leader change during an install, and with the old leader stopped, no write succeeded. In the model the new leader then purges its log, and writes resume. Ozone did not purge its log.",
 		hooks: "With the patch om1 caught up. It stayed behind with a null check, and if only om2 and om3 had the patch. " +
 			"With the patch, too, no write succeeded after the leader had changed during an install.",
 		mocked: "SCM, and partitions (exceptions in Ratis calls). Leadership is transferred, and log segments hold one entry. The timed runs have Ozone's default timeouts; other runs have none.",

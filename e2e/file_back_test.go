@@ -104,7 +104,7 @@ func (f formTab) testBack(address, name, accepted, result string) {
 var formBrowsers = map[string]func(t *testing.T) formTab{
 	"Chromium": func(t *testing.T) formTab {
 		tb := newWindow(t, scriptOn)
-		tb.allowConsole("400 (Bad Request)")
+		tb.allowConsole("status of 400") // the worker of a static site gives no text for a status
 		return formTab{t, tb.open, func(expression string) string { return eval[string](tb, expression) }}
 	},
 	"Firefox": func(t *testing.T) formTab {

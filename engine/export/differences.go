@@ -10,12 +10,26 @@ import (
 )
 
 // differenceTable returns a column for each replica and a row for each value in which the replicas differ at the
-// shown step, or nil if they agree. It also returns the labels that say more than their keys.
+// shown step, or nil if they agree. It also returns the labels that say more than their keys. The replicas of a
+// model agree if they differ only in their roles.
+func (r *replayedRun) differenceTable() ([][]string, []keyLabel) {
+	table, labels := r.differingValues()
+	hasOnlyRole := len(table) == 2 && table[1][0] == roleCell
+	if hasOnlyRole && !r.at.Scenario.FromFile() {
+		return nil, nil
+	}
+	return table, labels
+}
+
+// roleCell is the key of the cell that says whether a replica leads.
+const roleCell = "role"
+
+// differingValues is like [replayedRun.differenceTable], but counts the role as any other value.
 //
 // If all nodes are replicas, any of their values may have a row, because scripts match those rows. If some are not,
 // as with clients and servers, only the diagram tells which nodes are compared, and in what. The table then has the
 // nodes and places that the page compares.
-func (r *replayedRun) differenceTable() ([][]string, []keyLabel) {
+func (r *replayedRun) differingValues() ([][]string, []keyLabel) {
 	view := r.Trace.View(r.at.Step)
 	nodes := r.innerNodes()
 	kinds := kindsOf(view, nodes)

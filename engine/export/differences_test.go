@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/scenarios/kit"
 	"interleave/scenarios/testdata/clustertest"
 )
 
@@ -28,14 +29,44 @@ func TestExportComparesWhatThePageCompares(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			_, table, _ := strings.Cut(file(t, "text", a).Content, "replicas differ in:\n")
-			var got []string
-			for line := range strings.Lines(table) {
-				got = append(got, strings.Join(strings.Fields(line), " "))
-			}
-			if diff := cmp.Diff(c.want, got); diff != "" {
+			if diff := cmp.Diff(c.want, differenceRows(t, a)); diff != "" {
 				t.Errorf("the table of differences (-want +got):\n%s", diff)
 			}
 		})
 	}
+}
+
+func TestRoleAloneIsNoDifference(t *testing.T) {
+	all := []*engine.Scenario{kit.Ready(clustertest.Tombstone())}
+	for _, c := range []struct {
+		name, query string
+		want        []string
+	}{
+		{name: "converged", query: "e=w1.w2"},
+		{
+			name:  "one node has the key",
+			query: "e=w1",
+			want:  []string{"replica n1 n2", "role PRIMARY REPLICA", "key yes no", "write yes no"},
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			a, err := address.Parse(all, "/s/"+clustertest.TombstoneID, c.query)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(c.want, differenceRows(t, a)); diff != "" {
+				t.Errorf("the table of differences (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+// differenceRows returns the rows of the table of differences in the text export of a run.
+func differenceRows(t *testing.T, a address.Address) (rows []string) {
+	t.Helper()
+	_, table, _ := strings.Cut(file(t, "text", a).Content, "replicas differ in:\n")
+	for line := range strings.Lines(table) {
+		rows = append(rows, strings.Join(strings.Fields(line), " "))
+	}
+	return rows
 }

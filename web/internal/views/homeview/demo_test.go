@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine/stage"
+	"interleave/scenarios/kit"
 	"interleave/scenarios/testdata/clustertest"
 	"interleave/web/internal/places"
 )
@@ -113,21 +114,43 @@ func TestDemoCaptionsNameTheirVersion(t *testing.T) {
 	}
 }
 
-// Until the versions differ, both bands say that their outcomes come later. They have their colours throughout.
+// A band says that its outcome comes later until its picture shows that outcome. It has its colour throughout.
 func TestDemoAnnouncesOutcomes(t *testing.T) {
-	var got []int
-	for i, f := range newDemo(runOf(t, "hdds-17458")).frames {
-		got = append(got, strings.Count(markupOf(t, f), "later:"))
-		lanes := lanesOf(t, f)
-		if diff := cmp.Diff([]string{"bad", "ok"}, []string{lanes[0].Tone, lanes[1].Tone}); diff != "" {
-			t.Errorf("the tones of frame %d (-want +got):\n%s", i, diff)
-		}
-	}
-	want := []int{2, 2, 2, 2, 2, 0, 0}
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("the bands that say later, in each frame (-want +got):\n%s", diff)
+	tombstone := kit.Ready(clustertest.Tombstone())
+	earlyCause, _ := places.PictureRun(placesOf(t, tombstone), tombstone)
+	for _, c := range []struct {
+		name string
+		run  *shownRun
+		want []string // for each frame, the tones of the bands that say "later:"
+	}{
+		{
+			name: "the cure comes after the failure",
+			run:  runOf(t, "hdds-17458"),
+			want: []string{"bad ok", "bad ok", "bad ok", "bad ok", "bad ok", "ok", ""},
+		},
+		{
+			name: "the versions differ before the failure",
+			run:  newShownRun(earlyCause),
+			want: []string{"bad ok", "bad ok", "bad ok", "bad ok", "", ""},
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			var got []string
+			for i, f := range newDemo(c.run).frames {
+				lanes := lanesOf(t, f)
+				if diff := cmp.Diff([]string{"bad", "ok"}, []string{lanes[0].Tone, lanes[1].Tone}); diff != "" {
+					t.Errorf("the tones of frame %d (-want +got):\n%s", i, diff)
+				}
+				got = append(got, strings.Join(distinctCaptures(laterPattern, markupOf(t, f)), " "))
+			}
+			if diff := cmp.Diff(c.want, got); diff != "" {
+				t.Errorf("the bands that say later, in each frame (-want +got):\n%s", diff)
+			}
+		})
 	}
 }
+
+var laterPattern = regexp.MustCompile(`later:</span> *<span class="mark (\w+)"`)
 
 // The demo names the entries of a log and keeps the notes of results. It has no signs, since one line of heads serves
 // both versions, and its cure does not quote the failure that stands above it.

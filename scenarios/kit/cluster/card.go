@@ -209,7 +209,8 @@ func (p *Place) Span(columns int) *Place {
 // moves to the fold below the row, unless it is the first place, shows the failure, has Holds, or is joined by
 // [Place.Flows] to a place that stays.
 //
-// Minor does not hide the place. A small screen may leave it out, and the share picture may still have it.
+// Compare has no fold. It shows the place only if the runs first differ in it, and the row has room. A small screen
+// and the start page may leave it out, and the share picture may still have it.
 func (p *Place) Minor() *Place {
 	p.place.Essential = false
 	return p

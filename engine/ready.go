@@ -18,6 +18,8 @@ type preparedData struct {
 	positions map[string]int // for each key, its index in choosable
 	presets   map[string]parsedRun
 
+	draftDefaults []string // see [Scenario.DraftDefaults]
+
 	challenges map[string]Posed
 	isListed   bool // the declared setups are valid, so "viz list" can print them
 	auditCache auditCache
@@ -33,6 +35,7 @@ type parsedRun struct {
 // Ready validates a scenario and returns a copy that is prepared for use. Only that copy may be
 // stepped or shown. The error has a line for each mistake.
 func (s Scenario) Ready() (*Scenario, error) {
+	defaults := s.findDraftDefaults()
 	s.ready = nil // s may be a copy of another prepared scenario
 	s.Origin = s.inferOrigin()
 	if s.URL == "" {
@@ -48,6 +51,7 @@ func (s Scenario) Ready() (*Scenario, error) {
 	if err := errors.Join(s.checkRequiredFields(), s.prepare(), s.parseLedger()); err != nil {
 		return nil, err
 	}
+	s.ready.draftDefaults = defaults
 	return &s, nil
 }
 
@@ -98,7 +102,7 @@ func (s *Scenario) checkRequiredFields() error {
 	var errs []error
 	for _, field := range []struct{ name, value string }{{"ID", s.ID}, {"Issue", s.Issue}, {"Title", s.Title}, {"Area", s.Area}} {
 		if field.value == "" {
-			errs = append(errs, fmt.Errorf("%s: %s is empty, and every page of it says that", s.idForErrors(), field.name))
+			errs = append(errs, fmt.Errorf("%s: %s is empty: set that field of the Scenario", s.idForErrors(), field.name))
 		}
 	}
 	return errors.Join(errs...)
@@ -271,27 +275,4 @@ func (s *Scenario) parseRun(words, events string) (parsedRun, error) {
 func (s *Scenario) warnOfDroppedRun(what string, err error) {
 	warning := fmt.Sprintf("The %s is left out: %v. Give it the events of a run that check prints.", what, err)
 	s.Warnings = append(slices.Clip(s.Warnings), warning)
-}
-
-// StalePresets returns a message for each preset that no longer fits the model: one of its events
-// cannot happen, or it is the preset "report" and does not break its Headline rule. A panic of the
-// model is passed on.
-func (s *Scenario) StalePresets() []string {
-	var stale []string
-	for _, p := range s.Presets {
-		parsed := s.ready.presets[p.Name]
-		run := Replay(parsed.setup.Machine(), parsed.schedule).Ended()
-		breaks := func(step Step) bool {
-			return slices.ContainsFunc(step.Verdicts, func(v Verdict) bool { return v.Property == p.Headline && v.Defect() })
-		}
-		if n := slices.IndexFunc(run.Steps, func(step Step) bool { return !step.Happened() }); n >= 0 {
-			const format = "In the preset %s, step %d (%s) cannot happen: %s."
-			stale = append(stale, fmt.Sprintf(format, p.Name, n, run.Event(n).Code, run.Steps[n].Reason))
-		} else if p.IsReport() && p.Headline == "" {
-			stale = append(stale, "The preset report has no Headline: set it to the name of the property that the run violates.")
-		} else if p.IsReport() && !slices.ContainsFunc(run.Steps, breaks) {
-			stale = append(stale, fmt.Sprintf("The preset report does not break its rule %s: correct the model, or give it the events of a run that check prints.", Quote(p.Headline)))
-		}
-	}
-	return stale
 }

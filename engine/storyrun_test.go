@@ -249,10 +249,10 @@ func TestReadyLacks(t *testing.T) {
 		change func(*engine.Scenario)
 		want   string
 	}{
-		{func(s *engine.Scenario) { s.ID = "" }, "a scenario without an ID: ID is empty, and every page of it says that"},
-		{func(s *engine.Scenario) { s.Issue = "" }, "lifts: Issue is empty, and every page of it says that"},
-		{func(s *engine.Scenario) { s.Title = "" }, "lifts: Title is empty, and every page of it says that"},
-		{func(s *engine.Scenario) { s.Area = "" }, "lifts: Area is empty, and every page of it says that"},
+		{func(s *engine.Scenario) { s.ID = "" }, "a scenario without an ID: ID is empty: set that field of the Scenario"},
+		{func(s *engine.Scenario) { s.Issue = "" }, "lifts: Issue is empty: set that field of the Scenario"},
+		{func(s *engine.Scenario) { s.Title = "" }, "lifts: Title is empty: set that field of the Scenario"},
+		{func(s *engine.Scenario) { s.Area = "" }, "lifts: Area is empty: set that field of the Scenario"},
 		{func(s *engine.Scenario) { s.Build = nil }, "lifts: Build is nil, and without a machine there is nothing to step"},
 		{func(s *engine.Scenario) { s.Settings = []engine.Switch{{Key: "top"}} }, `lifts: "top" has no choice, and the first one is its default`},
 		{

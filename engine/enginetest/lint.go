@@ -33,7 +33,7 @@ var (
 //   - none of the faults that [ModelFaults] lists.
 //
 // It fails if the model depends on anything but its state, or names a property or a component that
-// does not exist. For a draft, stale presets are only logged.
+// does not exist. What only a finished report needs is logged for a draft.
 //
 // It prints a warning for each of [engine.Scenario.Oversights], each action that no test tries, and each
 // file that is not embedded.
@@ -56,16 +56,9 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	for _, fault := range unknownNameFaults(s) {
 		t.Errorf("%s: %s", s.ID, fault)
 	}
-	for _, fault := range slices.Concat(s.Warnings, s.StalePresets(), ModelFaults(s), eventKindFaults(s)) {
-		if s.Draft {
-			t.Log("to finish the draft: " + fault)
-			continue
-		}
-		t.Errorf("%s: %s", s.ID, fault)
-	}
-	if !s.Draft {
-		lintStanding(t, s)
-	}
+	reportUnfinished(t, s, s.DraftDefaults()...)
+	reportUnfinished(t, s, slices.Concat(s.Warnings, s.StalePresets(), ModelFaults(s), eventKindFaults(s))...)
+	reportUnfinished(t, s, standingFaults(s)...)
 	m := s.Build(s.Default())
 	lintPicture(t, s)
 	lintEvents(t, s, m)
@@ -89,27 +82,40 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	}
 }
 
-// lintStanding checks that a report says how its impact is known, whether it is open, and at which
-// commit somebody looked. Only issues of Ozone must have a standing.
-func lintStanding(t *testing.T, s *engine.Scenario) {
+// reportUnfinished fails the test of a finished report with each fault. For a draft, it only logs them.
+func reportUnfinished(t *testing.T, s *engine.Scenario, faults ...string) {
 	t.Helper()
+	for _, fault := range faults {
+		if s.Draft {
+			t.Log("to finish the draft: " + fault)
+			continue
+		}
+		t.Errorf("%s: %s", s.ID, fault)
+	}
+}
+
+// standingFaults checks that a report says how its impact is known, whether it is open, and at which
+// commit somebody looked. Only issues of Ozone must have a standing.
+func standingFaults(s *engine.Scenario) (faults []string) {
 	if len(s.Claims) > 0 && len(s.Rests) == 0 {
-		t.Errorf("%s: no claim says how its impact is known", s.ID)
+		faults = append(faults, "no claim says how its impact is known: list those that do in Rests")
 	}
 	for _, number := range s.Rests {
 		if !slices.ContainsFunc(s.Claims, func(c engine.Claim) bool { return strings.HasSuffix(c.ID, "-"+number) }) {
-			t.Errorf("%s: its impact rests on claim %s, and there is none", s.ID, number)
+			faults = append(faults, fmt.Sprintf("its impact rests on claim %s, and there is none", number))
 		}
 	}
 	if s.Standing == (engine.Standing{}) && !ozoneIssue.MatchString(s.Issue) {
-		return // not an issue of Ozone, so the standing is optional
+		return faults // not an issue of Ozone, so the standing is optional
 	}
 	if !standingForm.MatchString(s.Standing.In("SYSTEM")) {
-		t.Errorf("%s: %q does not say at which commit the report is open, or which one fixes it: give Standing a Commit of 8 hex digits and its Date", s.ID, systems.Standing(s))
+		const format = "%q does not say at which commit the report is open, or which one fixes it: give Standing a Commit of 8 hex digits and its Date"
+		faults = append(faults, fmt.Sprintf(format, systems.Standing(s)))
 	}
 	if s.Standing.Release != "" && !s.Standing.Fixed {
-		t.Errorf("%s: it is open and yet in release %s", s.ID, s.Standing.Release)
+		faults = append(faults, "it is open and yet in release "+s.Standing.Release)
 	}
+	return faults
 }
 
 var ozoneIssue = regexp.MustCompile(`^(HDDS|RATIS)-[0-9]+$`)

@@ -28,14 +28,22 @@ const (
 func Scenes(t *testing.T, s *engine.Scenario, agree func(engine.Setup, engine.View, scene.Scene) error) {
 	t.Helper()
 	defer failTestOnModelPanic(t)
+	if isUndrawnDraft(s) {
+		reportUnfinished(t, s, "the model has no Scene")
+	}
 	for _, fault := range sceneFaults(s, agree) {
 		t.Error(fault)
 	}
 }
 
+func isUndrawnDraft(s *engine.Scenario) bool {
+	_, draws := engine.Replay(s.Default().Machine(), nil).Scene(0)
+	return s.Draft && !draws
+}
+
 // sceneFaults returns each fault of the drawing once, with the first run that shows it.
 func sceneFaults(s *engine.Scenario, agree func(engine.Setup, engine.View, scene.Scene) error) (faults []string) {
-	if _, draws := engine.Replay(s.Default().Machine(), nil).Scene(0); s.Draft && !draws {
+	if isUndrawnDraft(s) {
 		return nil
 	}
 	checkers := map[engine.Setup]*sceneChecker{}

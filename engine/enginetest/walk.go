@@ -17,9 +17,7 @@ import (
 func Walkthrough(t *testing.T, s *engine.Scenario) {
 	t.Helper()
 	if !walk.Has(s) {
-		if !s.Draft {
-			t.Errorf("%s has no walkthrough: write stories/walk.txt, or set Draft", s.ID)
-		}
+		reportUnfinished(t, s, "it has no walkthrough: write stories/walk.txt")
 		return
 	}
 	checkWalk(t, s, walk.Read)
@@ -37,8 +35,19 @@ func checkWalk(t *testing.T, s *engine.Scenario, read func(*engine.Scenario) (*w
 		}
 		return
 	}
-	for _, fault := range WalkFaults(s, w) {
+	faults := WalkFaults(s, w)
+	for _, fault := range faults {
 		t.Error("stories/" + fault)
+	}
+	if !s.Draft {
+		return
+	}
+	finished := *s
+	finished.Draft = false
+	for _, fault := range WalkFaults(&finished, w) {
+		if !slices.Contains(faults, fault) {
+			reportUnfinished(t, s, "stories/"+fault)
+		}
 	}
 }
 

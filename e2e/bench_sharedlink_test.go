@@ -97,3 +97,39 @@ func BenchmarkSharedLink(b *testing.B) {
 		}
 	}
 }
+
+// BenchmarkFirstStep measures the first two steps that the engine of a static site computes after a shared link has
+// opened. The reader looks for two seconds, or steps at once. It takes VIZ_SITES as [BenchmarkSharedLink] does.
+func BenchmarkFirstStep(b *testing.B) {
+	for _, look := range []time.Duration{2 * time.Second, 0} {
+		for site, dir := range filepath.SplitList(os.Getenv("VIZ_SITES")) {
+			b.Run(fmt.Sprintf("after-%s/site%d", look, site+1), func(b *testing.B) {
+				base, _ := slowHost(b, dir, 1000)
+				var first, second float64
+				for b.Loop() {
+					tb := newTab(b, scriptOn)
+					tb.hurries = true
+					openLive(tb, base+"/s/hdds-17579?p=report")
+					time.Sleep(look)
+					first += millisToStepBack(tb)
+					second += millisToStepBack(tb)
+				}
+				b.ReportMetric(0, "ns/op")
+				b.ReportMetric(first/float64(b.N), "ms-first")
+				b.ReportMetric(second/float64(b.N), "ms-second")
+			})
+		}
+	}
+}
+
+// millisToStepBack clicks Back, and returns the time until the page has another step.
+func millisToStepBack(tb *tab) float64 {
+	return awaitMillis(tb, `(async () => {
+		const stepped = new Promise(r => new MutationObserver((_, o) => { o.disconnect(); r(); })
+			.observe(document.getElementById("view"), {attributeFilter: ["data-step"]}));
+		const began = performance.now();
+		document.getElementById("go-back").click();
+		await stepped;
+		return performance.now() - began;
+	})()`)
+}

@@ -19,8 +19,8 @@ import (
 )
 
 // maxEngineBytes is an alarm against sudden growth of the engine that a reader downloads. It is about 5% above the
-// size in release 0.15. If the engine has grown slowly, raise it.
-const maxEngineBytes = 9_420_000
+// size in release 0.20. If the engine has grown slowly, raise it.
+const maxEngineBytes = 9_890_000
 
 // maxLinkedBytes is what the pages of links may add to a site. A reader downloads only the pages that are shown.
 const maxLinkedBytes = 45_000_000
@@ -157,6 +157,7 @@ func TestStaticSite(t *testing.T) {
 	t.Run("failed assets", s.testFailedAssets)
 	t.Run("first clicks", s.testFirstClicks)
 	t.Run("engine joins Play", s.testEngineJoinsPlay)
+	t.Run("warm-up", s.testWarmUp)
 	t.Run("dropped inputs", s.testDroppedInputs)
 	t.Run("marks before the engine", s.testEarlyMarks)
 	t.Run("Play with a broken engine", s.testPlayWithBrokenEngine)

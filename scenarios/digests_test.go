@@ -39,7 +39,8 @@ func TestFingerprintsOfPresets(t *testing.T) {
 			switch {
 			case known && old != digests && revision == fmt.Sprint(s.Revision):
 				difference := firstDifference(old, digests)
-				t.Errorf("%s shows other states than revision %s did, %s: raise Revision, and run %s",
+				t.Errorf("%s shows other states than revision %s did, %s. A released model cannot gain a cell: "+
+					"compute a new drawing from the cells that it has. If you have corrected a wrong result, raise Revision, and run %s",
 					key, revision, difference, scenarios.RefreshCommand)
 			case old != digests && !enginetest.Update():
 				t.Errorf("%s is not in %s as it is now: run %s", key, golden, scenarios.RefreshCommand)

@@ -28,3 +28,16 @@ func TestChallengeAnnouncesTheResultOfAMove(t *testing.T) {
 		}
 	}
 }
+
+// The walkthrough of HDDS-17579 teaches to read as soon as the new leader is ready. In its task a lock blocks that
+// read, so the task must say so before the first move.
+func TestTaskNamesTheLockThatBlocksARead(t *testing.T) {
+	const task = "/s/hdds-17579/challenge/lesson"
+	if said := attributeOf(read(t, task+"?e=el2.r2-1.c2.h2.cf2.rd2-d"), "view", "data-say"); !strings.Contains(said, "lock") {
+		t.Errorf("the early read is announced as %q, want it to be blocked by the lock", said)
+	}
+	premise := text(htmlBetween(read(t, task), `<section class="task"`, "</section>"))
+	if !strings.Contains(premise, "lock blocks reads") {
+		t.Errorf("the task says %q, want it to say that the lock blocks reads", premise)
+	}
+}

@@ -182,7 +182,8 @@ func TestWhatEndsTheOfferOfReplay(t *testing.T) {
 	})
 }
 
-// Playing hides "Now with the patch", so that button hands the keyboard to Play.
+// Playing hides "Now with the patch", so that button hands the keyboard to Play. It waits until Enter is released,
+// which would otherwise press Play too.
 func TestPlayTakesTheFocusFromTheSequel(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
@@ -190,7 +191,10 @@ func TestPlayTakesTheFocusFromTheSequel(t *testing.T) {
 	openLive(tb, at(common(t), "k=15&p=report"))
 	eval[bool](tb, holdSteps)
 	eval[bool](tb, `(document.getElementById("with-patch").focus(), true)`)
-	tb.press(kb.Enter)
+	enter := keystroke{key: "Enter"}
+	enter.send(tb, "keyDown", false)
 	tb.wait("html[data-plays] #ending-second[aria-current]")
+	want(t, "whether Play has the keyboard while Enter is down", tb.exists("#play:focus"), false)
+	enter.send(tb, "keyUp", false)
 	want(t, "what has the keyboard", eval[string](tb, "document.activeElement.id"), "play")
 }

@@ -6,6 +6,7 @@ const selectionControls = "select, input:not([type=checkbox])";
 const pressables = "button, summary, input, select";
 
 let isFromPointer = false;
+let isEnterDown = false;
 
 function notePointerFocus() {
   isFromPointer = true;
@@ -18,6 +19,24 @@ function noteTabFocus({ key }) {
 
 addEventListener("pointerdown", notePointerFocus, true);
 addEventListener("keydown", noteTabFocus, true);
+
+/** @param {KeyboardEvent} event */
+function noteEnter({ key, type }) {
+  if (key === "Enter") isEnterDown = type === "keydown";
+}
+
+addEventListener("keydown", noteEnter, true);
+addEventListener("keyup", noteEnter, true);
+
+/**
+ * Calls a function that moves the focus to a button. If Enter is down it would press that button, so the call then
+ * waits for its release.
+ * @param {() => unknown} moveFocus
+ */
+export function afterEnter(moveFocus) {
+  if (isEnterDown) addEventListener("keyup", moveFocus, { once: true });
+  else moveFocus();
+}
 
 /**
  * Reports whether an event's target lies in an element that matches a selector.

@@ -105,7 +105,7 @@ func (l limitPreset) isConfirmed(found Found) Answer {
 func (l limitPreset) toOpenLimit(found Found) Open {
 	o := Open{
 		Rule: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name,
-		Step: l.preset.CostAt, Shipped: l.shipped, Kind: l.kind, Ours: l.preset.Ours, FoundIn: l.preset.FoundIn,
+		Step: l.preset.CostAt, Shipped: l.shipped, Kind: l.kind, Ours: l.preset.Tag() != "", FoundIn: l.preset.FoundIn,
 	}
 	if l.preset.Title != "" {
 		o.Says = sentences.Sentence(l.preset.Title)

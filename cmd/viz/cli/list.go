@@ -182,7 +182,7 @@ func (l scenarioListing) Text() string {
 	out.WriteLine("\npresets")
 	for _, preset := range l.Presets {
 		out.WriteLine("  ", strings.TrimSuffix(preset.Name+": "+preset.Title, ": "))
-		if preset.Ours {
+		if preset.Tag() != "" {
 			out.WriteLine("      ", engine.OursWords, ", not the report's")
 		}
 		out.WriteLine("      setup   ", preset.Setup)

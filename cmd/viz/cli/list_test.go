@@ -186,6 +186,30 @@ func TestListPresets(t *testing.T) {
 	}
 }
 
+// A run can be ours while the report states what it shows. JSON keeps the flag, and the text claims no finding.
+func TestListClaimsNoFindingThatOthersState(t *testing.T) {
+	for _, c := range []struct{ id, preset string }{
+		{"hdds-17579", "control-unflushed-patched"},
+		{"hdds-17579", "limit-single"},
+		{"hdds-13086", "gives-up"},
+	} {
+		var l listOutput
+		decodeJSONLine(t, mustRun(t, exitOK, "list", c.id, "--json"), &l)
+		isOurs := map[string]bool{}
+		for _, p := range l.Presets {
+			isOurs[p.Name] = p.Ours
+		}
+		if !isOurs[c.preset] {
+			t.Errorf("%s: the preset %s is not ours", c.id, c.preset)
+		}
+		_, entry, _ := strings.Cut(mustRun(t, exitOK, "list", c.id), "\n  "+c.preset+": ")
+		entry, _, _ = strings.Cut(entry, "\n      setup")
+		if entry == "" || strings.Contains(entry, "this model's finding") {
+			t.Errorf("%s: the preset %s is listed as %q, want a title and no claim to a finding", c.id, c.preset, entry)
+		}
+	}
+}
+
 // TestListMarksOwnPresets checks that presets that are not from the report are marked.
 func TestListMarksOwnPresets(t *testing.T) {
 	var l listOutput

@@ -113,7 +113,7 @@ func limitLabel(s *engine.Scenario, preset string) string {
 	if preset == "" {
 		return ""
 	}
-	isOurs := slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == preset && p.Ours })
+	isOurs := slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == preset && p.Tag() != "" })
 	if kind := fix.KindOfPreset(s.Answer, preset); isOurs && kind != fix.StatedLimit {
 		return notInTicket
 	}

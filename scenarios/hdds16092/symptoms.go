@@ -35,7 +35,7 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 			d = symptom.Diagnosis{
 				Answer: symptom.Maybe, Lines: restarts[:1],
 				Reason: restarts[0].Node + " restarted from its stored transaction index. If that was too low, it applied entries twice.",
-				Advice: "Compare this index with the OM's audit log. A transaction above it that was audited before the shutdown too was applied twice.",
+				Advice: "Compare this OM's keys with those of its peers: the bug can change data without an exception.",
 			}
 		}
 		for _, s := range own.Find(omTerminated) {

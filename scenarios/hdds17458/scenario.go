@@ -100,7 +100,7 @@ func boundsText(setup engine.Setup) string {
 
 // repairs says what ends a divergence. In Ozone 2.2.0 nothing checks the bucket of a DeleteBucket before
 // it enters the log: see OMBucketDeleteRequest. No recording shows that, since the driver is given the log.
-const repairs = "A checkpoint install repairs that. So should a second DeleteBucket, even if it returns BUCKET_NOT_FOUND, " +
+const repairs = "A checkpoint install repairs the divergence. So should a second DeleteBucket, even if it returns BUCKET_NOT_FOUND, " +
 	"provided that the volume still exists and the bucket's name has not been reused (read from the code of 2.2.0, not run)."
 
 // The answers to "How bad is it?" and "Which releases?".

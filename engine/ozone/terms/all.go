@@ -23,7 +23,7 @@ func replicationTerms() []Term {
 		{"Majority", "More than half of the replicas of a ring; any two majorities have a replica in common.", "LeaderStateImpl"},
 		{"Ratis", "The Raft library that Ozone uses: it replicates the log of a ring and elects its leader.", "RaftServerImpl"},
 		{"Ratis snapshot", "A record of the log index up to which a replica's state is on disk, so that Ratis may purge the log before it.", "OzoneManagerStateMachine"},
-		{"ReadIndex", "The leader's commit index when a read arrives; a linearizable read, which must see all earlier writes, waits until it counts as applied.", ""},
+		{"ReadIndex", "The leader's commit index when a read arrives; a linearizable read, which must see all earlier writes, waits until that index counts as applied.", ""},
 		{"Ring", "The replicas of one service that share a Raft log.", "RaftConfiguration"},
 		{"RocksDB", "The database on local disk in which a replica keeps its tables; it survives a restart.", "RDBStore"},
 		{"Term", "The number of a leader's period in office: it rises with each election, and a higher term makes older leaders stale.", "RaftServerImpl"},

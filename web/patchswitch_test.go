@@ -95,7 +95,7 @@ func TestStoryAndCodeCallAFixByItsName(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ name, link, want string }{
 		{name: "the tag of a row", link: "hdds-17458?p=naive", want: "<em>+ “trust the delete marker”</em>"},
-		{name: "the heading of a diff", link: "hdds-16832?p=null-check", want: "“null check” is on</small>"},
+		{name: "the heading of a diff", link: "hdds-17458?p=naive", want: "“trust the delete marker” is on</small>"},
 		{name: "a heading without room", link: "hdds-17458?p=no-split", want: "this version is on</small>"},
 	} {
 		if !strings.Contains(read(t, "/s/"+c.link), c.want) {

@@ -40,12 +40,13 @@ finds: a gap
 
 func TestWarningNamesAFinding(t *testing.T) {
 	for answer, want := range map[string]string{
-		"fixes: it\n":                        "",
-		"leaves: a case\n  kind limit\n":     "",
-		"worsens: a wait\n  kind cost\n":     "",
-		"finds: another bug\n  kind other\n": "",
-		"leaves: a case\n":                   "In other runs, the patch has a gap: a case.",
-		"worsens: it\n  kind limit\n":        "In other runs, the patch has a regression: it.",
+		"fixes: it\n":                         "",
+		"leaves: a case\n  kind limit\n":      "",
+		"worsens: a wait\n  kind cost\n":      "",
+		"finds: another bug\n  kind other\n":  "",
+		"leaves: a case\n":                    "In other runs, the patch has a gap: a case.",
+		"leaves: a case\n  kind gap\n  old\n": "In other runs, a failure remains: a case.",
+		"worsens: it\n  kind limit\n":         "In other runs, the patch has a regression: it.",
 		"worsens: it\n  kind limit\nfinds: at length\n  kind gap\n  headline in brief\n": "In other runs, the patch has a gap (the model's finding, not the ticket's): in brief. There are more findings.",
 	} {
 		if got := findings.Warning(&engine.Scenario{Answer: answer}); got != want {

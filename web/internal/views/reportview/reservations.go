@@ -77,7 +77,7 @@ func (p answerPoint) reservationLabel() (label string) {
 		return ""
 	case p.IsNew:
 		return "New gap"
-	case p.Kind == "": // nobody has said whether the ticket has it
+	case p.Kind == "", p.isOld: // without a kind, nobody has said whether the ticket has it
 		return "Not fixed"
 	default:
 		return "Known gap"

@@ -59,7 +59,7 @@ func TestOwnTimelineEndsAtTheLastEvent(t *testing.T) {
 
 func TestPageSaysWhatAClickHasChanged(t *testing.T) {
 	for query, want := range map[string]string{
-		"k=27&p=report&to=carry.switch.om2.wait":  "",
+		"k=27&p=report&to=adapt.switch.om2.wait":  "",
 		"e=a1.a1.a1&k=2&b=0.a2.1.a2.1.s1&to=e.a2": "was dropped",
 		"e=a1.a1.a2&k=2&b=0.a2.1.s1.2.s1&to=mute": "was dropped",
 		"e=a1.a1.a1&k=2&b=0.a2.1.a2&to=e.a2":      "",

@@ -74,8 +74,8 @@ func TestVersionsAreChosenInOnePlace(t *testing.T) {
 		page := read(t, "/s/hdds-17458"+query)
 		wants := []string{
 			"v=om1.wait-one.om2.wait-one",
-			`value="carry.switch.om1.wait-one"`,
-			`value="carry.switch.om2.skip-marker"`,
+			`value="adapt.switch.om1.wait-one"`,
+			`value="adapt.switch.om2.skip-marker"`,
 		}
 		for _, want := range wants {
 			if !strings.Contains(panelOf(page, "code"), want) || strings.Contains(page, `class="node-versions"`) {

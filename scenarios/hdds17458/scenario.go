@@ -42,7 +42,7 @@ func Scenario() *engine.Scenario {
 		Effects: []string{
 			"The databases diverge: one OM has no bucket, the other has it and a usedNamespace that is one higher. " + repairs,
 			"When the OM that kept the bucket becomes the leader, clients see the bucket that they were told is deleted.",
-			"Later requests about the bucket's name or its volume succeed on one OM and fail on the other.",
+			"Later requests about the bucket's name or its volume can succeed on one OM and fail on the other.",
 		},
 		Components: []engine.Component{
 			{Key: "log", Title: "log"},
@@ -82,7 +82,7 @@ func Scenario() *engine.Scenario {
 			"Locks. The model assumes that a flush needs no lock that DeleteBucket holds.",
 			"Defragmentation of snapshots and its content lock, which can lengthen a flush.",
 			"Power loss, and a crash between the parts of one batch: a batch is committed or not.",
-			"Roles in a checkpoint install: with install=on even the leader may install the checkpoint of a follower. In Ratis only a follower installs one, from its leader.",
+			"Roles in a checkpoint install: with install=on even the leader may install the checkpoint of a follower. In Ratis a checkpoint comes from the leader.",
 			"Reads from followers, which are off by default.",
 		},
 	})

@@ -21,7 +21,7 @@ func versions() []engine.Option {
 		{Key: "cache-over-db-ids", Title: "trust the marker, IDs from RocksDB", Note: "the report's fix without a wait. The flush of CreateSnapshot looks up its bucket in RocksDB, not in the cache",
 			Closes: "the replicas agree, and no OM terminates",
 			Leaves: "it changes more of the snapshot code. Every other bucket lookup during a flush needs a review, and is not in this model"},
-		{Key: "wait", Title: "wait for the flush", Note: "the proposed patch. An OM that finds a delete marker waits for its current and its next flush, and then reads RocksDB",
+		{Key: "wait", Title: "wait for the flush", Note: "the proposed patch. An OM that finds only delete markers waits for its current and its next flush, and then reads RocksDB",
 			Closes: "the replicas agree, and no OM terminates",
 			Leaves: "while an OM waits, it applies no other entry: normally for milliseconds, but as long as its flush is held up"},
 		{Key: "wait-one", Title: "wait for only one flush", Note: "the patch, but it waits for one flush instead of two",

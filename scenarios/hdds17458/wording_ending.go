@@ -14,7 +14,7 @@ type narrator struct{ *model }
 
 func newEnding(setup engine.Setup) engine.Ending {
 	n := narrator{newModel(setup)}
-	patch := kit.TextIf(n.isCausedByRefusal, "An OM that finds a delete marker waits until all that it has applied is flushed, and then reads RocksDB. So the response depends only on the log."+
+	patch := kit.TextIf(n.isCausedByRefusal, "An OM that finds only delete markers waits until all that it has applied is flushed, and then reads RocksDB. So the response depends only on the log."+
 		kit.Only(setup.Is("leader-change", "on"), " A new leader that has not finished DeleteBucket still shows the bucket, but only until it has."))
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
@@ -139,7 +139,7 @@ func (n narrator) terminationCause(at engine.Moment) string {
 
 func (n narrator) terminationPatch(at engine.Moment) string {
 	if n.deletedBucketBeforeFlush(at) {
-		return "An OM that finds a delete marker waits until CreateSnapshot is flushed, and only then deletes the bucket."
+		return "An OM that finds only delete markers waits until CreateSnapshot is flushed, and only then deletes the bucket."
 	}
 	return kit.Only(n.terminationCause(at) != "", "With the patch that flush still looks in the cache, which has the new bucket.")
 }

@@ -37,7 +37,7 @@ func hdds16832Report() *report {
 		},
 		normalizeCells: normalizeInstallCells,
 		known: []knownDifference{{
-			reason: "if the leader's log begins exactly at the next entry of om1, Ratis 3.2.1 cannot send that entry (RATIS-2487), and om1 stays behind. " +
+			reason: "the leader's log begins exactly at the next entry of om1. Ratis 3.2.1 does not send that entry (RATIS-2487), and om1 stays behind. " +
 				"In the model om1 catches up.",
 			matches: func(d difference) bool {
 				showsLag := d.key == "a/behind" || d.key == "a/writes"

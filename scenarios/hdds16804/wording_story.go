@@ -47,7 +47,7 @@ func (n narrator) lossSynopsis(at engine.Moment) engine.Synopsis {
 	}
 	words.Impact = "Nothing retries a lost reconcile command: somebody has to ask again."
 	if e.work.FromManager() {
-		words.Impact = "The repair waits until SCM asks again: after 12 minutes or more by default, or under a new leader."
+		words.Impact = "The repair waits until SCM asks again: after a timeout, or under a new leader."
 	}
 	task, isDropped := n.equalTaskOfLost(at)
 	if !isDropped {

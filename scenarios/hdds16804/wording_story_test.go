@@ -13,7 +13,7 @@ func TestStoryClauses(t *testing.T) {
 	storytest.CheckClause(t, s, "last free thread", "report", "lesson")
 	storytest.CheckClause(t, s, "has expired", "limit", "lesson")
 	storytest.CheckClause(t, s, "Neither command", "lesson", "patched")
-	storytest.CheckClause(t, s, "12 minutes", "report-ec", "report")
+	storytest.CheckClause(t, s, "after a timeout", "report-ec", "report")
 	storytest.CheckClause(t, s, "deadline", "resent", "lesson")
 	storytest.CheckClause(t, s, "is reconciled", "patched", "report")
 	storytest.CheckClause(t, s, "different peers", "before-13086", "term-in-key")

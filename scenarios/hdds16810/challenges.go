@@ -54,7 +54,7 @@ func challenges() []engine.Challenge {
 			Hints: [3]string{
 				"Try the order that worked before. How far does d3 raise its BCSID?",
 				"No raise goes above the container BCSID of the peer.",
-				"A peer that lacks a chunk has kept its own BCSID below that chunk.",
+				"Here a peer that lacks a chunk has kept its own BCSID below that chunk.",
 			},
 		},
 	}

@@ -85,7 +85,7 @@ func (n narrator) claimCause(at engine.Moment) string {
 		byEachBlock: "%s can raise its container BCSID with each block that it pulls from %s, even if it still lacks a chunk that this BCSID covers.",
 		byPeerBlock: "After a clean round %s raises its container BCSID to the highest block BCSID that it has pulled. But %s, itself partly repaired, serves blocks above its own container BCSID.",
 		byPeerClaim: "%s lacks a chunk that %s lacks too, so it never learns of it. The container BCSID of that peer was too high already.",
-		byOmission:  "A Merkle tree omits the chunks that its replica has lost. So %s never learns of such a chunk from %s, and counts the round as clean.",
+		byOmission:  "A scan leaves lost chunks out of the Merkle tree. So %s never learns of such a chunk from %s, and counts the round as clean.",
 		byOlderTree: "%s compares with an old Merkle tree of %s, which does not list the missing chunk yet. So the round counts as clean.",
 	}[c.kind], nodeName(c.node), nodeName(c.peer)) + kit.Only(c.kind == byPeerBlock, oldTree)
 }

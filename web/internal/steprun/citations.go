@@ -45,20 +45,19 @@ func (r *Run) findCitations() []places.Citation {
 // its claim, and the run of one claim may be the beginning of another's. So the longest run counts. If some of its
 // claims are about the step shown, only those count.
 func (r *Run) withClosestClaims(all []places.Citation) []places.Citation {
-	fitOf := func(c places.Citation) int {
-		fit := 2 * len(c.Run.Schedule)
-		if r.onlySkipsUntil(c.Run.Step) {
-			fit++
-		}
-		return fit
-	}
-	best := 0
+	longest := 0
 	for _, c := range all {
-		if c.Role != 0 {
-			best = max(best, fitOf(c))
+		if c.IsClaim() {
+			longest = max(longest, len(c.Run.Schedule))
 		}
 	}
-	return slices.DeleteFunc(all, func(c places.Citation) bool { return c.Role != 0 && fitOf(c) < best })
+	all = slices.DeleteFunc(all, func(c places.Citation) bool { return c.IsClaim() && len(c.Run.Schedule) < longest })
+
+	isClaimOnStep := func(c places.Citation) bool { return c.IsClaim() && r.onlySkipsUntil(c.Run.Step) }
+	if !slices.ContainsFunc(all, isClaimOnStep) {
+		return all
+	}
+	return slices.DeleteFunc(all, func(c places.Citation) bool { return c.IsClaim() && !isClaimOnStep(c) })
 }
 
 // onlySkipsUntil reports whether a step is the one shown, or only skipped steps lead from there to it.

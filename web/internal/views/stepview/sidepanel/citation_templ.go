@@ -38,7 +38,7 @@ func citedPoints(r *steprun.Run) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		for i, c := range r.Citations() {
-			if c.Role != 0 {
+			if c.IsClaim() {
 				templ_7745c5c3_Err = citedClaim(c, r.Places().About(r.Addr().Scenario), !slices.ContainsFunc(r.Citations()[i+1:], isControl)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

@@ -88,7 +88,9 @@ func testLinksSayWhatTheyShow(t *testing.T, site *web.Site, s *engine.Scenario) 
 		}
 	}
 
-	links := captures(report+check, `<a [^>]*href="(/s/`+s.ID+`\?[^"#]*)`)
+	runLink := `<a [^>]*href="(/s/` + s.ID + `\?[^"#]*)`
+	onReport := captures(report, runLink)
+	links := slices.Concat(onReport, captures(check, runLink))
 	slices.Sort(links)
 	for _, link := range slices.Compact(links) {
 		page, at := stepOf(t, site, link)
@@ -98,7 +100,7 @@ func testLinksSayWhatTheyShow(t *testing.T, site *web.Site, s *engine.Scenario) 
 		if name := runNameOf(page); name == "Your run" || name == "" {
 			t.Errorf("%s opens as %q", link, name)
 		}
-		if isOnReport := strings.Contains(report, `href="`+link+`"`); isOnReport && opensAtSkippedStep(page) {
+		if slices.Contains(onReport, link) && opensAtSkippedStep(page) {
 			t.Errorf("%s opens at a skipped step", link)
 		}
 		for _, claim := range claimsOn(page) {

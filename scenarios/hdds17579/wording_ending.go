@@ -56,7 +56,7 @@ func ending(u engine.Setup) engine.Ending {
 				Patch:  kit.Text("The patch does not stop a service that runs already. That is HDDS-16794.")},
 			{Name: "becomes-ready", Label: "never ready", Risk: "a leader can get stuck", Cause: n.whyNotReady, Broken: n.describeNeverReady,
 				Threat: kit.Text("the leader will never become ready"),
-				Effect: kit.Text("The leader refuses every write, and every read that asks whether it is ready."), Patch: needsIndexFixes},
+				Effect: kit.Text("The leader refuses the requests that check whether it is ready."), Patch: needsIndexFixes},
 			{Name: "read-answered", Label: "no answer", Risk: "a read can get stuck", Cause: n.whyNotReady, Patch: needsIndexFixes,
 				Broken: kit.Text("the client never gets an answer"), Threat: kit.Text("the client will never get an answer")},
 			{Name: "ready-means-applied", IsCause: true, Cause: cause, Broken: n.describeEarlyLeader, Held: n.heldOnLeader, Patch: patch,

@@ -30,7 +30,7 @@ func staleEffect(at engine.Moment) string {
 func (n narrator) whyStale(at engine.Moment) string {
 	return map[readPath]string{
 		byEarlyLeader: readyTooEarly,
-		byLease: "With the local lease on, a leader answers " + modeArgs[stateAt(at, at.Harm).client.read.mode].Title +
+		byLease: "With the local lease on, a leader can answer " + modeArgs[stateAt(at, at.Harm).client.read.mode].Title +
 			" from its own state, even if it has not applied the writes of earlier terms.",
 		byStartupEntry: "Ratis counts a startup entry as applied at once, although earlier writes are still queued. So a read that waits for its read index goes on too early.",
 		byLowIndex:     kit.Only(n.members.Len() == 1, "A single OM takes its commit index as the read index. Right after a restart that can be below the acknowledged writes."),
@@ -54,7 +54,7 @@ func describeLeaseGap(at engine.Moment) string {
 	if stateAt(at, at.Harm).client.read.mode == om.NoHint {
 		return "an OM tries its local lease before it checks that."
 	}
-	return "a leader answers under its local lease even while it is not ready."
+	return "a leader can answer under its local lease even while it is not ready."
 }
 
 // heldAtRead returns a clause about the writes that the OM of the stale read lacks at a step, or "".

@@ -58,7 +58,7 @@ func settings() []engine.Switch {
 		}},
 		{Key: "index", Title: "after an election", Choices: []engine.Option{
 			{Key: "head", Title: "as today", Note: "HDDS-10798. The applied index passes a new leader's CONF entry once everything before it is flushed"},
-			{Key: "h10546", Title: "as first fixed", Note: "HDDS-10546, in no release. The applied index passes a new leader's CONF entry only with the next flush"},
+			{Key: "h10546", Title: "as first fixed", Note: "HDDS-10546 alone, which no release has. The applied index passes a new leader's CONF entry only with the next flush"},
 		}, Absent: func(setup engine.Setup) string {
 			if !setup.Is("log", "followed") {
 				return "an election comes after a write only with log=followed: set that, or leave index at its default"

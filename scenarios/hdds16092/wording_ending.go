@@ -27,7 +27,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
 			withLowIndexCause(engine.RuleEnding{Name: "no-termination", Label: "OM terminates", Risk: "an OM can terminate",
-				Effect: kit.Text("The OM terminates, because the key of a repeated entry already has a higher updateID. It does so after each restart.")},
+				Effect: kit.Text("The OM terminates, because the key of a repeated entry already has a higher updateID. Here it does so at each restart.")},
 				" applies a flushed entry again, and terminates", " will apply a flushed entry again, and terminate"),
 			withLowIndexCause(engine.RuleEnding{Name: "blocks-kept", Label: "blocks at risk", Risk: "a live key can lose its blocks",
 				Effect: kit.Text("If this OM leads, it can order the deletion of blocks that a live key uses.")},

@@ -19,7 +19,7 @@ func (n narrator) summarize(at engine.Moment) engine.Synopsis {
 		"no-termination": {
 			Outcome: "OM terminates",
 			Failure: caption,
-			Impact:  "It terminates at every start, until an operator repairs it.",
+			Impact:  "It terminates at every start that repeats this entry.",
 		},
 		"blocks-kept":     {Outcome: "blocks at risk", Impact: "If this OM leads, it can delete data that a live key still uses."},
 		"state-agreement": {Outcome: "data differs", Impact: "What clients see, or what is deleted, now depends on which OM leads."},

@@ -152,7 +152,7 @@ func (n narrator) harmCause(at engine.Moment) causeKind {
 
 func (n narrator) causeText(at engine.Moment) string {
 	return map[causeKind]string{
-		byWatermark:   "A follower learns the high watermark one response late. When it restarts or gets a new leader, it truncates its log to that old value, and stays in the ISR.",
+		byWatermark:   "A follower learns the high watermark late. When it restarts or gets a new leader, it truncates its log to that old value, and stays in the ISR.",
 		byFallback:    "The leader has no record of the follower's epoch or a later one, so it cannot say where that epoch ends. The follower then truncates to its high watermark, which is behind.",
 		byLostRecord:  "A broker leads without an acknowledged record, and another record has taken its offset. A follower has kept the first one.",
 		byUnasked:     "The new leader has lost a record or never got it, and a follower still has it. Fetches name only an offset, so nobody notices that the logs differ.",
@@ -166,8 +166,8 @@ func (n narrator) patchText(at engine.Moment) string {
 		cause = n.lossCause(at, at.Harm)
 	}
 	return map[causeKind]string{
-		byWatermark:   "With KIP-101 a follower keeps its log until the leader has told it where its last epoch ends.",
-		byFallback:    "Neither KIP-101 nor KIP-279 covers that. Since 2.0.1 a leader records its epoch when it is elected, so it can answer.",
+		byWatermark:   "With KIP-101 a follower keeps its log until it has asked the leader where its last epoch ends.",
+		byFallback:    "Kafka 0.11 to 2.0.0 does not cover that. Since 2.0.1 a leader records its epoch when it is elected, so it can answer.",
 		byUnasked:     "With KIP-101 a follower asks the leader where its last epoch ends. That answer says what it keeps.",
 		byUnseenEpoch: "The response of KIP-101 does not name its epoch. KIP-279 adds that, so a follower that has it truncates to where that epoch ends in both logs. A follower with neither KIP truncates to its high watermark, which can avoid this case too.",
 	}[cause]

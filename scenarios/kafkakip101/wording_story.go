@@ -7,7 +7,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-const premise = "A Kafka leader acknowledges a record once all in-sync replicas (the ISR) have it, and raises its high watermark, the commit index. Any of them can lead the next epoch (term). " +
+const premise = "With acks=all, a leader acknowledges a record once all in-sync replicas (ISR) have it, and raises its high watermark (commit index). Any of them can lead the next epoch (term). " +
 	"No acknowledged record may be lost."
 
 // synopsis returns the words for the story of a failure, or of a run that has avoided it.
@@ -28,13 +28,13 @@ func (n narrator) synopsis(at engine.Moment) (words engine.Synopsis) {
 			Impact: "What a consumer reads depends on which broker leads."}
 	}
 	words.Why = map[causeKind]string{
-		byWatermark:   "A follower assumes that no record beyond its own high watermark is acknowledged. But it learns that mark one response late, and stays in the ISR when it truncates.",
+		byWatermark:   "A follower assumes that no record beyond its own high watermark is acknowledged. But it learns that mark late, and stays in the ISR when it truncates.",
 		byFallback:    "The leader had no record of the follower’s epoch or a later one, so it could not say where that ends. The follower fell back to its own, old high watermark.",
 		byLostRecord:  "The leader lacks an acknowledged record, and another has taken its offset. A follower has kept the first one, and fetches compare only offsets.",
 		byUnasked:     "A follower assumes that the new leader has the same records below its high watermark. Fetches compare only offsets, so nobody notices the difference.",
 		byUnseenEpoch: "The follower assumes that the answer is about the epoch that it asked for. But the leader never saw that epoch, and gave the end of an older one.",
 	}[n.harmCause(at)]
-	words.Patch = "ask the leader where the follower’s last epoch ends, and truncate only there."
+	words.Patch = "ask the leader where the follower’s last epoch ends, and truncate there."
 	if n.harmCause(at) == byFallback {
 		words.Patch = "ask the leader where the follower’s last epoch ends, but use the high watermark as before if it cannot say."
 	}

@@ -13,6 +13,6 @@ func TestStoryClauses(t *testing.T) {
 	storytest.CheckClause(t, s, "keeps its log", "patched", "report")
 	storytest.CheckClause(t, s, "and b3 truncates", "no-restart", "limit")
 	storytest.CheckClause(t, s, "what follows", "limit-fallback", "report")
-	storytest.CheckClause(t, s, "one response late", "report", "limit-fallback")
+	storytest.CheckClause(t, s, "that mark late", "report", "limit-fallback")
 	storytest.CheckClause(t, s, "as before if it cannot say", "limit-fallback", "report")
 }

@@ -101,3 +101,21 @@ func TestRestoredListOffersTheClass(t *testing.T) {
 	teacher.click("#own-class a")
 	teacher.awaitsAddress(room)
 }
+
+// A second class would leave the students of the first behind without a word.
+func TestOpenClassOffersNoSecondOne(t *testing.T) {
+	t.Parallel()
+	base := startViz(t)
+	teacher := newTab(t, scriptOn)
+	teacher.open(base + "/s/hdds-17458?k=3&p=report")
+	teacher.click(more)
+	teacher.click("#class")
+	teacher.wait("html[data-live][data-presents]")
+	const isOffered = `getComputedStyle(document.getElementById("class")).display !== "none"`
+	teacher.click(more)
+	want(t, "whether an open class offers another", eval[bool](teacher, isOffered), false)
+	teacher.click(more)
+	endClass(teacher)
+	teacher.click(more)
+	want(t, "whether an ended class offers another", eval[bool](teacher, isOffered), true)
+}

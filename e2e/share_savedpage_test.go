@@ -89,7 +89,7 @@ func TestEmbedPlaysInALocalFile(t *testing.T) {
 // TestLongNotesOpenInTheEditor follows the address to which saved notes lead that are too long for a link.
 func TestLongNotesOpenInTheEditor(t *testing.T) {
 	t.Parallel()
-	long, err := os.ReadFile("../web/testdata/notes/long-note.txt")
+	long, err := os.ReadFile("../web/integration/testdata/notes/long-note.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,7 +16,7 @@ import (
 func startLesson(t *testing.T) string {
 	t.Helper()
 	s := *hdds17458.Scenario()
-	s.Stories = os.DirFS("../web/testdata/lesson")
+	s.Stories = os.DirFS("../web/integration/testdata/lesson")
 	return startScenarios(t, []*engine.Scenario{&s}) + "/s/hdds-17458/walk/"
 }
 

@@ -1,0 +1,63 @@
+package integration
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"interleave/engine/address"
+	"interleave/engine/ozone/terms"
+	"interleave/web"
+)
+
+// TestHelp checks that the help page is short, and has every term that a chapter may lead to.
+func TestHelp(t *testing.T) {
+	const mostWords = 2500
+	page := body(t, get(start(t, web.Config{Scenarios: listed()}), "/help"))
+	for _, term := range terms.All() {
+		if !strings.Contains(page, `<dt id="`+term.Key()+`">`+term.Name) || !strings.Contains(page, term.Means) {
+			t.Errorf("the help page lacks the term %s", term.Name)
+		}
+	}
+	_, content, _ := strings.Cut(page, "<main")
+	content, _, _ = strings.Cut(content, "</main>")
+	content = regexp.MustCompile(`(?s)<dl class="shortcuts">.*?</dl>`).ReplaceAllString(content, "") // one looks these up
+	if words := len(strings.Fields(text(strings.ReplaceAll("<main"+content, "<", " <")))); words > mostWords {
+		t.Errorf("the help page has %d words, want at most %d: move some to the manual", words, mostWords)
+	}
+	checkAnchors(t, page, `href="#([^"]*)"`, page)
+}
+
+// TestReference checks that the reference has every part of an address, and the commands that the
+// program has given.
+func TestReference(t *testing.T) {
+	command := web.Command{Use: "viz nothing", Says: "Do nothing", Flags: []web.Flag{{Name: "--well", Says: "do it well"}}}
+	h := start(t, web.Config{Scenarios: listed(), Manual: web.Manual{Commands: []web.Command{command}}})
+	page := body(t, get(h, "/help/reference"))
+	for _, p := range address.Keys() {
+		if !strings.Contains(page, "<code translate=\"no\">"+p.Key+"=</code>") {
+			t.Errorf("the reference lacks the part %s", p.Key)
+		}
+	}
+	for _, says := range []string{"viz nothing", "--well", "do it well", "The label names the evidence that the ticket gives"} {
+		if !strings.Contains(page, says) {
+			t.Errorf("the reference does not say %q", says)
+		}
+	}
+	checkAnchors(t, page, `href="#([^"]*)"`, page)
+	checkAnchors(t, body(t, get(h, "/help")), `href="/help/reference#([^"]*)"`, page)
+}
+
+// checkAnchors checks that a page has links of a pattern, and that each leads to an ID of the target.
+func checkAnchors(t *testing.T, page, pattern, target string) {
+	t.Helper()
+	links := regexp.MustCompile(pattern).FindAllStringSubmatch(page, -1)
+	if links == nil {
+		t.Errorf("no link is like %s", pattern)
+	}
+	for _, m := range links {
+		if !strings.Contains(target, `id="`+m[1]+`"`) {
+			t.Errorf("%s leads nowhere", m[0])
+		}
+	}
+}

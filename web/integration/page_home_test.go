@@ -1,0 +1,153 @@
+package integration
+
+import (
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/scenarios/etcd13766"
+	"interleave/scenarios/skeleton"
+	"interleave/web"
+)
+
+func TestStartPageCardsAndList(t *testing.T) {
+	const tickets, others = "hdds-17458 hdds-17579 hdds-16832 hdds-16804 hdds-16810", "hdds-13086 hdds-16092 etcd-13766 kafka-kip-101"
+	for _, c := range []struct {
+		reports     []*engine.Scenario
+		cards, list string
+	}{
+		{listed(), tickets, others},
+		{append(slices.Clip(listed()), skeleton.Scenario()), tickets + " draft-0", others},
+		{[]*engine.Scenario{etcd13766.Scenario(), skeleton.Scenario()}, "etcd-13766 draft-0", ""},
+	} {
+		page := body(t, get(start(t, web.Config{Scenarios: c.reports}), "/"))
+		cards := strings.Join(captures(page, `<article [^>]*id="([^"]+)"`), " ")
+		list := strings.Join(captures(page, `<li id="([^"]+)"><a `), " ")
+		if cards != c.cards || list != c.list {
+			t.Errorf("the cards are %q and the list %q, want %q and %q", cards, list, c.cards, c.list)
+		}
+	}
+}
+
+// A statedOutcome is what a card or a box says about one version.
+type statedOutcome struct{ Title, Sign, Sentence string }
+
+// cardOf returns the markup of a report's card on the start page.
+func cardOf(t *testing.T, h http.Handler, id string) string {
+	t.Helper()
+	card := firstCapture(body(t, get(h, "/")), `(?s)<article [^>]*id="`+id+`">(.*?)</article>`)
+	if card == "" {
+		t.Fatalf("the start page has no card for %s", id)
+	}
+	return card
+}
+
+func outcomesOfCard(card string) (all []statedOutcome) {
+	signs := map[string]string{"bad": "✕", "warn": "▲", "ok": "✓"} // as the style sheet draws them
+	for _, m := range regexp.MustCompile(`<dt>([^<]*)</dt><dd class="mark ?(\w*)">([^<]*)</dd>`).FindAllStringSubmatch(card, -1) {
+		all = append(all, statedOutcome{Title: m[1], Sign: signs[m[2]], Sentence: m[3]})
+	}
+	return all
+}
+
+// outcomesOfBoxes returns what the boxes say on the page that a card opens.
+func outcomesOfBoxes(t *testing.T, h http.Handler, card string) (all []statedOutcome) {
+	t.Helper()
+	link := firstCapture(card, `<a href="([^"#]*)`)
+	boxes := firstCapture(body(t, get(h, link)), `(?s)<nav class="endings"(.*?)</nav>`)
+	for _, m := range regexp.MustCompile(`title="([^":]*): ([^"]*)"><i>([^<]*)</i>`).FindAllStringSubmatch(boxes, -1) {
+		all = append(all, statedOutcome{Title: m[1], Sign: m[3], Sentence: m[2]})
+	}
+	return all
+}
+
+func TestCardsAgreeWithTheirPages(t *testing.T) { testCardsAgreeWithTheirPages(t, firstCase) }
+
+// Each card has the titles, signs and sentences of the boxes on the page that it opens, once that page has searched.
+func testCardsAgreeWithTheirPages(t *testing.T, p portion) {
+	for _, report := range casesOf(p, append(slices.Clip(listed()), skeleton.Scenario())) {
+		h := start(t, web.Config{Scenarios: []*engine.Scenario{report}}) // alone, every report gets a card
+		card := cardOf(t, h, report.ID)
+		want := outcomesOfBoxes(t, h, card)
+		if len(want) != 2 {
+			t.Fatalf("the page of %s has the boxes %v, want two", report.ID, want)
+		}
+		if report.ID == "hdds-13086" {
+			want = want[:1] // the patched run fails in its tail, and only a search can tell that it must
+		}
+		if diff := cmp.Diff(want, outcomesOfCard(card)); diff != "" {
+			t.Errorf("the card of %s differs from its page (-page +card):\n%s", report.ID, diff)
+		}
+		speaksOfBoth := strings.Contains(card, "with the same events")
+		if speaksOfBoth != (len(want) == 2) {
+			t.Errorf("the card of %s has %d outcomes, but says: %s", report.ID, len(want), text(card))
+		}
+	}
+}
+
+// serveAlone starts a server with one changed copy of a report.
+func serveAlone(t *testing.T, report engine.Scenario) *web.Site {
+	t.Helper()
+	ready, err := report.Ready()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return start(t, web.Config{Scenarios: []*engine.Scenario{ready}})
+}
+
+// A report without a patch has one outcome on its card, and one version in the demo.
+func TestStartPageWithoutPatch(t *testing.T) {
+	report := *skeleton.Scenario()
+	report.Setups = slices.DeleteFunc(slices.Clone(report.Setups), func(s engine.NamedSetup) bool { return s.Name == "patched" })
+	h := serveAlone(t, report)
+	card := cardOf(t, h, report.ID)
+	got := outcomesOfCard(card)
+	if len(got) != 1 {
+		t.Fatalf("the card has the outcomes %v, want one", got)
+	}
+	if diff := cmp.Diff(outcomesOfBoxes(t, h, card), got); diff != "" {
+		t.Errorf("the card differs from its page (-page +card):\n%s", diff)
+	}
+	shown := firstCapture(body(t, get(h, "/")), `(?s)<div id="demo-frame">(.*?)<template>`)
+	if diff := cmp.Diff([]string{"bad"}, captures(shown, `class="demo-run ([^"]*)"`)); diff != "" {
+		t.Errorf("the versions of the demo (-want +got):\n%s", diff)
+	}
+}
+
+// The card of a model without a scene shows the boxes or cells that the model declares, as well as its outcomes.
+func TestCardsWithoutScene(t *testing.T) {
+	type undrawn struct{ engine.Machine }
+	drawn := *engine.Find(listed(), "hdds-17458")
+	drawn.Picture = []engine.Holding{{Who: "follower", Cell: "om2/answer/4", Rule: "agreement"}}
+	boxed := drawn
+	boxed.Build = func(u engine.Setup) engine.Machine { return undrawn{drawn.Build(u)} }
+	plain := boxed
+	plain.Picture = nil
+	named := plain
+	named.Essence = engine.Essence{Run: "preset report at 12", Lines: []engine.EssenceLine{{Title: "leader", Cells: []string{"om1/answer/4"}}}}
+	for _, c := range []struct {
+		name    string
+		report  engine.Scenario
+		picture string
+	}{
+		{name: "a picture", report: boxed, picture: `^follower CONTAINS_SNAPSHOT \(wrong\)$`},
+		{name: "an essence", report: named, picture: `^leader, .* OK$`},
+		{name: "neither", report: plain, picture: `^$`},
+		{name: "a picture and a scene", report: drawn, picture: `^$`},
+	} {
+		card := cardOf(t, serveAlone(t, c.report), c.report.ID)
+		boxes := firstCapture(card, `(?s)<dl class="who">(.*?)</dl>`)
+		got := strings.Join(strings.Fields(text(strings.ReplaceAll(boxes, "<", " <"))), " ")
+		if !regexp.MustCompile(c.picture).MatchString(got) {
+			t.Errorf("with %s, the card's picture is %q, want %q", c.name, got, c.picture)
+		}
+		if outcomes := outcomesOfCard(card); len(outcomes) != 2 {
+			t.Errorf("with %s, the card has the outcomes %v, want two", c.name, outcomes)
+		}
+	}
+}

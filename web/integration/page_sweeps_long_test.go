@@ -1,0 +1,46 @@
+//go:build long
+
+package integration
+
+import "testing"
+
+// These take the cases that the quick test of the same name leaves out.
+
+func TestLargeOutputsShowOneRun(t *testing.T) { testOutputsShowOneRun(t, otherCases) }
+
+func TestLargeLinksOfTheAnswerOpen(t *testing.T) { testLinksOfTheAnswerOpen(t, otherCases) }
+
+func TestLargeNextKeepsToTheWay(t *testing.T) { testNextKeepsToTheWay(t, otherCases) }
+
+func TestLargeEveryControlLeads(t *testing.T) { testEveryControlLeads(t, otherCases) }
+
+func TestLargeCardsAgreeWithTheirPages(t *testing.T) { testCardsAgreeWithTheirPages(t, otherCases) }
+
+func TestLargeChapters(t *testing.T) { testChapters(t, otherCases) }
+
+func TestLargeApplyFromEveryKindOfRun(t *testing.T) { testApplyFromEveryKindOfRun(t, otherCases) }
+func TestLargeEveryChangeOfSettings(t *testing.T)   { testEveryChangeOfSettings(t, otherCases) }
+
+func TestLargeSearchTakesNoVerdictFromOthers(t *testing.T) {
+	testSearchTakesNoVerdictFromOthers(t, otherCases)
+}
+
+func TestLargeNoCauseWithoutFailure(t *testing.T) { testNoCauseWithoutFailure(t, listed(), 6) }
+
+func TestLargeMatchTurns(t *testing.T) { testMatchTurns(t, otherCases) }
+
+func TestLargeLabelsLeadToHarm(t *testing.T) { testLabelsLeadToHarm(t, listed()[1:]) }
+
+func TestLargeVotePageHasNoHint(t *testing.T) { testVotePageHasNoHint(t, listed()[1:]) }
+
+func TestLargeAnswersViolateTheProperty(t *testing.T) { testAnswersViolateTheProperty(t, listed()) }
+
+func TestLargeExportOfPresets(t *testing.T) { testExportOfPresets(t, listed()[1:]) }
+
+func TestLargeBoxesKeepTheirQuestion(t *testing.T) { testBoxesKeepTheirQuestion(t, otherCases) }
+
+func TestLargeFixesShowNoHarm(t *testing.T) { testFixesShowNoHarm(t, otherCases) }
+
+func TestLargeChallengeKeepsItsAnswer(t *testing.T) { testChallengeKeepsItsAnswer(t, otherCases) }
+
+func TestLargeWhatPlaySays(t *testing.T) { testWhatPlaySays(t, len(listed())) }

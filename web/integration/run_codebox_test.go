@@ -1,0 +1,111 @@
+package integration
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// In both runs, another fix than the patch passes, although Check has a failure for it.
+func TestBoxAndCodeWarnTogether(t *testing.T) {
+	t.Parallel()
+	for name, link := range map[string]string{
+		"the unpatched run has only a latent defect": "/s/hdds-17458?v=om1.wait-one.om2.wait-one&p=half-step",
+		"the settings add a node":                    "/s/hdds-17579?v=om1.in-order.om2.in-order.om3.in-order&p=limit",
+	} {
+		t.Run(name, func(t *testing.T) {
+			page := readSettled(t, link)
+			if sign := selectedBoxSign(page); sign != "▲" {
+				t.Errorf("the box of %s has the sign %q, want ▲", link, sign)
+			}
+			listed := selectedVersion(t, page)
+			if listed.hasTick || !listed.showsFailingRun {
+				t.Errorf("Code of %s lists %+v, want no ✓ and a link to the run that fails", link, listed)
+			}
+		})
+	}
+}
+
+// The boxes of these runs give outlooks without ✓, so no box has judged the versions for an ending.
+func TestCodeBesideAnOutlookNeedsAStoredSearch(t *testing.T) {
+	t.Parallel()
+	const versions = "/s/hdds-16832?v=a.put-first.b.put-first.c.put-first"
+	for settings, hasTick := range map[string]bool{"": true, ".crash.on": false} {
+		link := versions + settings + "&e=" + ringOfThree
+		if got := selectedVersion(t, readSettled(t, link)).hasTick; got != hasTick {
+			t.Errorf("Code of %s has ✓ for the selected version: %v, want %v", link, got, hasTick)
+		}
+	}
+}
+
+// selectedBoxSign returns the sign in the box of a page's own versions.
+func selectedBoxSign(page string) string {
+	return firstCapture(htmlBetween(page, `class="ending selected`, "</div>"), `<i>(.*?)</i>`)
+}
+
+// selectedVersion returns the row of Code that has a page's own versions.
+func selectedVersion(t *testing.T, page string) listedVersion {
+	t.Helper()
+	rows := versionRows(page)
+	i := slices.IndexFunc(rows, func(row string) bool { return strings.Contains(row, ">selected<") })
+	if i < 0 {
+		t.Fatalf("Code lists %+v, want one of them selected", listedVersions(page))
+	}
+	return parseVersionRow(rows[i])
+}
+
+func TestStallLinksToItsRun(t *testing.T) {
+	t.Parallel()
+	const link = "/s/hdds-16832?v=a.add-always.b.add-always.c.add-always&e=" + ringOfThree
+	page := readSettled(t, link)
+	ending := htmlBetween(page, `data-topic="ending"`, "</p>")
+	stall := firstCapture(ending, `href="([^"]*)"`)
+	if !strings.Contains(stall, "p=limit-waiting") {
+		t.Errorf("with the boxes %q, the story ends with a link to %q, want the preset limit-waiting", boxLabels(page), stall)
+	}
+}
+
+// The headline and the story warn of the other run, so the box must not look harmless.
+func TestRejectedFixWarnsOfAnotherRun(t *testing.T) {
+	t.Parallel()
+	const link = "/s/hdds-16804?v=d1.term-in-key&p=lesson"
+	if got, want := boxLabels(readSettled(t, link))[2], "▲ passes; another run fails"; got != want {
+		t.Errorf("the third box of %s says %q, want %q", link, got, want)
+	}
+}
+
+// The ticket suggests the null check as an addition to the patch.
+func TestNullCheckIsNotCalledRejected(t *testing.T) {
+	t.Parallel()
+	isRejected := regexp.MustCompile(`\(rejected\)|rejected in the ticket|ticket rejects “|is not the fix`)
+	for link, want := range map[string]bool{
+		"/s/hdds-16832?p=null-check":                 false,
+		"/s/hdds-16832?v=a.null-check&p=rebootstrap": false,
+		"/s/hdds-16832/check":                        false,
+		"/s/hdds-17458?p=naive":                      true,
+		"/s/hdds-17458/check":                        true,
+	} {
+		page := read(t, link)
+		if !strings.HasSuffix(link, "/check") {
+			page = readSettled(t, link)
+		}
+		if found := isRejected.FindString(text(page)); (found != "") != want {
+			t.Errorf("%s calls a version rejected with %q, want such words: %v", link, found, want)
+		}
+	}
+}
+
+func TestBoxSaysRejectedOnce(t *testing.T) {
+	t.Parallel()
+	for name, link := range map[string]string{
+		"in its title":                         "/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&k=15&p=report",
+		"in its label, if the fixes are mixed": "/s/hdds-17458?v=om1.cache-over-db.om2.wait&k=15&p=report",
+	} {
+		box := htmlBetween(readSettled(t, link), `id="ending-third"`, "</div>")
+		visible := firstCapture(box, `(<b.*?</b>)`) + firstCapture(box, `aria-hidden="true">(.*?)<`)
+		if count := strings.Count(visible, "rejected"); count != 1 {
+			t.Errorf("%s: the third box of %s shows %q, want “rejected” once", name, link, text(visible))
+		}
+	}
+}

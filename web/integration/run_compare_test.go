@@ -1,0 +1,133 @@
+package integration
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// At any step, the titles of two runs have the outcomes of their boxes, and the headline repeats nothing from them.
+func TestPairTitles(t *testing.T) {
+	for _, c := range []struct {
+		at, signs, headline, said string
+		isPale                    bool
+	}{
+		{at: "16810?a=4&w=patched&p=report", signs: "✕ ✓", said: "first differ at step", isPale: true},
+		{at: "17458?a=5&w=patched&p=report", signs: "✕ ✓", headline: "Unpatched: OMs diverge. Patched: ", said: "first differ at step 15", isPale: true},
+		{at: "17458?a=3&w=patched&p=report", signs: "✕ ✓", headline: "Patched: om2", said: "first differ at step 15", isPale: true},
+		{at: "17458?k=0&w=patched&p=report", signs: "✕ ✓", headline: "The start", said: "first differ at step 15"},
+		{at: "17458?k=15&w=patched&p=report", signs: "✕ ✓", headline: "Unpatched: om2 mistakes its delete marker", said: "DeleteBucket waits for a flush", isPale: true},
+		{at: "17458?k=20&w=patched&p=report", signs: "✕ ✓", said: "first differ at step 15", isPale: true},
+		{at: "17458?w=patched-om1&p=report", signs: "✕ ✕"},
+	} {
+		page := read(t, "/s/hdds-"+c.at)
+		labels := captures(htmlBetween(page, `class="endings"`, "</nav>"), `aria-hidden="true">([^<]+)`)
+		var want []string
+		for i, sign := range strings.Fields(c.signs) {
+			want = append(want, sign+" "+labels[i])
+		}
+		if got := captures(page, `class="run-outcome".*?<b[^>]*>([^<]*)`); !slices.Equal(got, want) {
+			t.Errorf("%s has the outcomes %q in its titles, want %q", c.at, got, want)
+		}
+		headline := headlineOf(page)
+		if !strings.Contains(headline, c.headline) {
+			t.Errorf("%s is headed %q, want %q", c.at, headline, c.headline)
+		}
+		said := attributeOf(page, "view", "data-say")
+		for _, part := range []string{headline, c.said} {
+			if !strings.Contains(said, part) {
+				t.Errorf("%s says %q, without %q", c.at, said, part)
+			}
+		}
+		if isPale := strings.Contains(page, "has-difference"); isPale != c.isPale {
+			t.Errorf("%s has pale cells: %t, want %t", c.at, isPale, c.isPale)
+		}
+	}
+}
+
+func TestByTheEndBeginsWithTheRunsOwnEnd(t *testing.T) {
+	for link, want := range map[string][]string{
+		"17458?v=entry5.retry&a=13&w=wait-retry&p=report": {"✕ fails, then recovers", "✓ all delete the bucket"},
+		"17458?k=15&w=patched-om2&p=report":               {"✕ OMs diverge", "▲ passes, but another run fails"},
+		"17579?w=patched&p=lesson":                        {"✕ stale read", "✓ the client retries"},
+	} {
+		got := captures(read(t, "/s/hdds-"+link), `class="run-outcome".*?<b[^>]*>([^<]*)`)
+		if !slices.Equal(got, want) {
+			t.Errorf("%s ends with %q, want %q", link, got, want)
+		}
+	}
+}
+
+func TestPairNamesItsRuns(t *testing.T) {
+	for _, c := range []struct {
+		name, link    string
+		titles, lanes []string
+	}{
+		{
+			name:   "mixed versions",
+			link:   "17458?k=15&w=patched-om2&p=report",
+			titles: []string{"Unpatched", "Patched on om2 only"},
+			lanes:  []string{"unpatched", "patched on om2"},
+		},
+		{
+			name:   "two settings",
+			link:   "17579?w=om1.term-check.om2.term-check.crash.on&p=lesson",
+			titles: []string{"Unpatched (crashes: off)", "Patched (crashes)"},
+			lanes:  []string{"unpatched", "patched"},
+		},
+	} {
+		page := read(t, "/s/hdds-"+c.link)
+		if got := captures(page, `<h2><a [^>]*>([^<]*)`); !slices.Equal(got, c.titles) {
+			t.Errorf("%s: the titles are %q, want %q", c.name, got, c.titles)
+		}
+		if got := captures(page, `names-run">([^<]*)`); !slices.Equal(got, c.lanes) {
+			t.Errorf("%s: the timeline calls the runs %q, want %q", c.name, got, c.lanes)
+		}
+	}
+}
+
+// The patch of HDDS-16804 has a place that the unpatched code lacks, and the other way round. Here both are empty.
+func TestEmptyPlacesDoNotDiffer(t *testing.T) {
+	for link, want := range map[string]bool{"w=d1.requeue&p=control-single": false, "w=d1.requeue&p=lesson": true} {
+		if got := strings.Contains(read(t, "/s/hdds-16804?"+link), "differs in the other run"); got != want {
+			t.Errorf("%s marks a difference: %t, want %t", link, got, want)
+		}
+	}
+}
+
+func TestPairNamesTheNextEvent(t *testing.T) {
+	for at, want := range map[string]string{
+		"k=15&w=patched&p=report": "Next: om1 starts to flush entry 4",
+		"a=2&w=patched&p=report":  "(patched)",
+		"k=22&w=patched&p=report": "(unpatched)",
+	} {
+		got := firstCapture(read(t, "/s/hdds-17458?"+at), `id="upcoming"[^>]*>([^<]*)`)
+		if !strings.HasSuffix(got, want) {
+			t.Errorf("%s announces %q, want it to end with %q", at, got, want)
+		}
+	}
+}
+
+// The nodes of two runs have no buttons. One row has a button for each event that the number keys and a vote offer,
+// even where each run is in its own tail and lists the event itself.
+func TestPairListsItsEventsInOneRow(t *testing.T) {
+	for _, link := range []string{"17458?k=20&w=patched&p=report", "17458/vote?k=20&w=patched&p=report", "16810?a=1&w=patched&p=report"} {
+		page := read(t, "/s/hdds-"+link)
+		want := captures(page, `data-event="([^"]+)"[^>]* data-number=`)
+		slices.Sort(want)
+		want = slices.Compact(want)
+		if len(want) == 0 {
+			t.Fatalf("%s offers no event", link)
+		}
+		got := captures(htmlBetween(page, `class="event-row`, `class="timeline`), `data-event="([^"]+)"`)
+		slices.Sort(got)
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("the row of %s has other events (-want +got):\n%s", link, diff)
+		}
+		if buttons := captures(page, `id="(?:w-)?on-([^"]+)"`); len(buttons) != len(got) {
+			t.Errorf("%s has the buttons %q, want only those of the row", link, buttons)
+		}
+	}
+}

@@ -1,0 +1,72 @@
+//go:build long
+
+package integration
+
+import (
+	"fmt"
+	"html"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine/enginetest"
+)
+
+// boxSignsOfResults has, for the colour of each result, the signs that the run's box may have.
+var boxSignsOfResults = map[string][]string{
+	"x":   {"✕"},
+	"o":   {"✓"},
+	"w":   {"▲", ""},
+	"dim": {""},
+}
+
+// Each entry of the menu agrees with the box on its page, once all searches have ended. The golden file has the
+// headline of each page, so that a review sees when an entry opens at another moment.
+func TestMenuAgreesWithItsPages(t *testing.T) {
+	t.Parallel()
+	var got strings.Builder
+	for _, s := range listed() {
+		group := ""
+		for _, entry := range menuEntries(s) {
+			if entry.group != group {
+				group = entry.group
+				fmt.Fprintf(&got, "# %s: %s\n\n", s.ID, group)
+			}
+			page := readSettled(t, entry.Href)
+			sign, label := ownBox(page)
+			if !slices.Contains(boxSignsOfResults[entry.Result.Class], sign) {
+				t.Errorf("%s reads %q, but its box says %q", entry.Href, entry.Result.Words, sign+" "+label)
+			}
+			if name := runNameOf(page); name != entry.Kind {
+				t.Errorf("%s has the title %q, but the top bar says %q", entry.Href, entry.Kind, name)
+			}
+			fmt.Fprintf(&got, "%s [%s]: %s\n", entry.Kind, entry.Label, entry.Result.Words)
+			fmt.Fprintf(&got, "  %s\n", entry.Note)
+			fmt.Fprintf(&got, "  step %s: %s\n", firstCapture(page, `id="view"[^>]* data-step="(\d+)"`), headlineOf(page))
+			fmt.Fprintf(&got, "  box: %s\n\n", strings.TrimSpace(sign+" "+label))
+		}
+	}
+
+	const golden = "testdata/menu.txt"
+	if enginetest.Update() {
+		if err := os.WriteFile(golden, []byte(got.String()), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	want, err := os.ReadFile(golden)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(string(want), got.String()); diff != "" {
+		t.Errorf("the menu differs from %s, which -update writes again:\n%s", golden, diff)
+	}
+}
+
+// ownBox returns the sign and the label of the box of the versions that a page shows.
+func ownBox(page string) (sign, label string) {
+	box := firstCapture(htmlBetween(page, `class="endings"`, "</nav>"), `(?s)aria-current="true"(.*?</small>)`)
+	return firstCapture(box, `<i>(.*?)</i>`), html.UnescapeString(firstCapture(box, `aria-hidden="true">(.*?)<`))
+}

@@ -1,0 +1,42 @@
+package integration
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine/address"
+)
+
+var offeredOf = regexp.MustCompile(`id="ev-([^"]+)"`)
+
+// A vote names an event by its position in the list. So a follower's page, whose run ends at the
+// current step, must list the same events in the same order as the presenter's page, which has the
+// whole run.
+func TestRoomOffersAlike(t *testing.T) {
+	h := reading()
+	from := httptest.NewRequest(http.MethodGet, "/ws", nil)
+	offered := func(a address.Address) (events []string) {
+		_, next, _ := strings.Cut(string(socketAnswer(h, from, a.String()).HTML), `id="numbered"`)
+		for _, found := range offeredOf.FindAllStringSubmatch(next, -1) {
+			events = append(events, found[1])
+		}
+		return events
+	}
+	s := listed()[0]
+	setup, schedule, err := s.Preset("report")
+	if err != nil {
+		t.Fatal(err)
+	}
+	whole := address.Of(s, setup, schedule)
+	for step := 0; step < len(schedule); step += 4 {
+		presenter := offered(whole.At(step))
+		follower := offered(whole.At(step).Dropped())
+		if len(presenter) == 0 || !slices.Equal(presenter, follower) {
+			t.Errorf("at step %d the presenter has %v, and followers %v; want the same events, and at least one", step, presenter, follower)
+		}
+	}
+}

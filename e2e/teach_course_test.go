@@ -353,3 +353,21 @@ func TestLessonOnAPhone(t *testing.T) {
 		}
 	})
 }
+
+// A reader leaves an experiment from its foot. The next chapter begins at its top, where its outline is out of sight.
+func TestNewChapterComesWithItsPointer(t *testing.T) {
+	t.Parallel()
+	const hasPointerBeforeNextFrame = `new Promise((resolve) => {
+		new MutationObserver(() => {
+			if (document.querySelector("#view:not([data-way]) .front") && !document.getElementById("experiment")) {
+				resolve(Boolean(document.getElementById("offscreen")));
+			}
+		}).observe(document.body, { attributes: true, childList: true, subtree: true });
+		document.getElementById("experiment").scrollIntoView();
+		document.getElementById("turn-next").click();
+	})`
+	tb := newTab(t, scriptOn)
+	tb.size(390, 664)
+	openLive(tb, common(t)+"/s/hdds-17579/walk/timing?answer=oldapplied&seen=oldreached")
+	want(t, "whether a pointer leads to the outline", eval[bool](tb, hasPointerBeforeNextFrame), true)
+}

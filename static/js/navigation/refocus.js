@@ -1,5 +1,6 @@
 // Decides what gets the focus, and what scrolls into view, after a step has been morphed in.
 import { view } from "../base/page.js";
+import { updateOffscreenPointer } from "./offscreen.js";
 import { scrollToTrial } from "./trialscroll.js";
 
 /** @param {string} selector */
@@ -52,6 +53,7 @@ export function restoreFocus(before, followsTrial) {
 function showChapterStart() {
   for (const box of view()?.querySelectorAll(".panes,.telling,.mid") ?? []) box.scrollTo(0, 0);
   window.scrollTo(0, 0);
+  updateOffscreenPointer(); // the scroll event comes a frame later
   findInView("#chapter")?.focus({ preventScroll: true });
 }
 

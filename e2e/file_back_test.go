@@ -13,22 +13,29 @@ type formTab struct {
 	t        *testing.T
 	open     func(address string)
 	evaluate func(expression string) string
+	location func() string // unlike evaluate, it also answers while a page is being left
 }
 
 // await waits until an expression about a loaded and idle page gives a text.
 func (f formTab) await(what, expression, want string) {
 	f.t.Helper()
-	ctx, cancel := context.WithTimeout(f.t.Context(), stepTimeout)
-	defer cancel()
 	source := `document.readyState === "complete" && !document.querySelector("[data-busy]") ? String(` + expression + `) : "a busy page"`
+	awaitValue(f.t, what, func() string { return f.evaluate(source) }, want)
+}
+
+// awaitValue waits until a function returns a value.
+func awaitValue[T comparable](t *testing.T, what string, read func() T, want T) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), stepTimeout)
+	defer cancel()
 	err := until(ctx, func() (string, error) {
-		if got := f.evaluate(source); got != want {
-			return fmt.Sprintf("got %q, want %q", got, want), nil
+		if got := read(); got != want {
+			return fmt.Sprintf("got %#v, want %#v", got, want), nil
 		}
 		return "", nil
 	})
 	if err != nil {
-		f.t.Fatalf("%s: %v", what, err)
+		t.Fatalf("%s: %v", what, err)
 	}
 }
 
@@ -57,9 +64,13 @@ func (f formTab) fill(name, content string) {
 // leave clicks a control, waits for an element of the next page, and goes Back.
 func (f formTab) leave(control, next string) {
 	f.t.Helper()
+	form := f.location()
+	isAtForm := func() bool { return f.location() == form }
 	f.click(control)
+	awaitValue(f.t, "whether the address is still "+form, isAtForm, false)
 	f.wait(next)
 	f.evaluate(`(window.isLeft = true, setTimeout(() => history.back()), "")`)
+	awaitValue(f.t, "whether the address is again "+form, isAtForm, true)
 	f.await("go Back", `!window.isLeft && !!document.querySelector(".import form")`, "true")
 }
 
@@ -105,15 +116,17 @@ var formBrowsers = map[string]func(t *testing.T) formTab{
 	"Chromium": func(t *testing.T) formTab {
 		tb := newWindow(t, scriptOn)
 		tb.allowConsole("status of 400") // the worker of a static site gives no text for a status
-		return formTab{t, tb.open, func(expression string) string { return eval[string](tb, expression) }}
+		evaluate := func(expression string) string { return eval[string](tb, expression) }
+		return formTab{t, tb.open, evaluate, tb.location}
 	},
 	"Firefox": func(t *testing.T) formTab {
 		r := startFirefox(t, 768)
-		return formTab{t, r.webDriver.open, r.evaluate}
+		location := func() string { return r.evaluate("location.href") }
+		return formTab{t, r.webDriver.open, r.evaluate, location}
 	},
 	"WebKit": func(t *testing.T) formTab {
-		r := startWebKit(t, "")
-		return formTab{t, r.webDriver.open, r.evaluate}
+		w := startWebKit(t, "").webDriver.(*webKit)
+		return formTab{t, w.open, w.evaluate, w.location}
 	},
 }
 
@@ -124,7 +137,8 @@ func TestBackKeepsWhatWasNotAccepted(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := start(t)
 			f.testBack(common(t)+"/import", "Garden.out", fileText(t, traces+"garden/Garden.out"), "#view")
-			f.testBack(common(t)+"/s/hdds-17458/match", "om1.log", refused, ".diagnosis")
+			// The answer has the same path, so only a query tells the two pages apart.
+			f.testBack(common(t)+"/s/hdds-17458/match?form", "om1.log", refused, ".diagnosis")
 		})
 	}
 }

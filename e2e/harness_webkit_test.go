@@ -107,7 +107,8 @@ func startGroup(t *testing.T, cmd *exec.Cmd, end syscall.Signal) {
 	})
 }
 
-// call sends a command of the session, and decodes its value into result unless that is nil.
+// call sends a command of the session, and decodes its value into result unless that is nil. A command without
+// params only reads.
 func (w *webKit) call(path string, params jsonObject, result any) {
 	w.t.Helper()
 	must := func(err error) {
@@ -116,9 +117,7 @@ func (w *webKit) call(path string, params jsonObject, result any) {
 			w.t.Fatalf("WebKit, session%s: %v", path, err)
 		}
 	}
-	body, err := json.Marshal(params)
-	must(err)
-	response, err := (&http.Client{Timeout: stepTimeout}).Post(w.session+path, "application/json", bytes.NewReader(body))
+	response, err := sendCommand(w.session+path, params)
 	must(err)
 	defer response.Body.Close()
 	var reply struct{ Value json.RawMessage }
@@ -129,6 +128,26 @@ func (w *webKit) call(path string, params jsonObject, result any) {
 	if result != nil {
 		must(json.Unmarshal(reply.Value, result))
 	}
+}
+
+func sendCommand(url string, params jsonObject) (*http.Response, error) {
+	client := &http.Client{Timeout: stepTimeout}
+	if params == nil {
+		return client.Get(url)
+	}
+	body, err := json.Marshal(params)
+	if err != nil {
+		return nil, err
+	}
+	return client.Post(url, "application/json", bytes.NewReader(body))
+}
+
+// location asks the browser, and not the page. A page on its way into the back-forward cache may never answer a
+// script. Once the address has changed, the driver holds scripts until the next page is there.
+func (w *webKit) location() (address string) {
+	w.t.Helper()
+	w.call("/url", nil, &address)
+	return address
 }
 
 func (w *webKit) open(address string) {

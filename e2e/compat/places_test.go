@@ -116,7 +116,7 @@ func TestNotePlacesInFiles(t *testing.T) {
 func openStoredFile(t *testing.T, db *store.Store, id string) *engine.Scenario {
 	t.Helper()
 	hash := strings.TrimPrefix(id, recorded.Prefix)
-	stored, err := db.Files(hash)
+	stored, err := db.Files(t.Context(), hash)
 	must(t, err)
 	var files []recorded.File
 	for _, f := range stored {

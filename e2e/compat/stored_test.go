@@ -76,7 +76,7 @@ func (s storeRecord) checkRoom(t *testing.T, site *web.Site) {
 // checkUpload also opens the files again: that must give the old link, or another server
 // could not show it.
 func (s storeRecord) checkUpload(t *testing.T, site *web.Site) {
-	files, err := site.Store.Files(s.Upload)
+	files, err := site.Store.Files(t.Context(), s.Upload)
 	var names []string
 	var again []recorded.File
 	for _, f := range files {

@@ -16,7 +16,7 @@ import (
 func readDocuments(t *testing.T) map[string]string {
 	t.Helper()
 	all := map[string]string{}
-	for _, pattern := range []string{"../../../*.md", "../../../docs/*.md", "../../../scenarios/*/*.md"} {
+	for _, pattern := range []string{"../../../*.md", "../../../docs/*.md", "../../../engine/*.md", "../../../scenarios/*/*.md"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s has no documents: %v", pattern, err)

@@ -60,14 +60,9 @@ type archiveStore interface {
 
 var fileID = regexp.MustCompile(`^[0-9a-f]{8,64}$`)
 
-// SaveFiles is SaveFilesContext without a context.
-func (s *Store) SaveFiles(id string, files []File) error {
-	return s.SaveFilesContext(context.Background(), id, files)
-}
-
-// SaveFilesContext stores files that were opened together, under the hash of their content. It
+// SaveFiles stores files that were opened together, under the hash of their content. It
 // replaces a stored copy that is damaged or has other names.
-func (s *Store) SaveFilesContext(ctx context.Context, id string, files []File) error {
+func (s *Store) SaveFiles(ctx context.Context, id string, files []File) error {
 	if !fileID.MatchString(id) {
 		return ErrMalformed
 	}
@@ -85,11 +80,8 @@ func (s *Store) SaveFilesContext(ctx context.Context, id string, files []File) e
 	return s.files.save(ctx, id, packed, MaxFiles)
 }
 
-// Files is FilesContext without a context.
-func (s *Store) Files(id string) ([]File, error) { return s.FilesContext(context.Background(), id) }
-
-// FilesContext returns the files that are stored under a hash, or ErrNotFound.
-func (s *Store) FilesContext(ctx context.Context, id string) ([]File, error) {
+// Files returns the files that are stored under a hash, or ErrNotFound.
+func (s *Store) Files(ctx context.Context, id string) ([]File, error) {
 	return readFiles(ctx, s.files, id)
 }
 

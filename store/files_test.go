@@ -20,13 +20,13 @@ func testKeepsFiles(t *testing.T, open func() *store.Store) {
 	files := []store.File{{Name: "MC.out", Content: []byte("State 1")}, {Name: "Spec.tla", Content: nil}}
 	const id = "0123456789abcdef"
 	for range 2 {
-		if err := s.SaveFiles(id, files); err != nil {
+		if err := s.SaveFiles(t.Context(), id, files); err != nil {
 			t.Fatal(err)
 		}
 	}
 	shut(t, s)
 	s = open()
-	got, err := s.Files(id)
+	got, err := s.Files(t.Context(), id)
 	if err != nil {
 		t.Fatalf("Files after a restart: %v", err)
 	}
@@ -60,12 +60,12 @@ func testKeepsFiles(t *testing.T, open func() *store.Store) {
 	if err := s.RemoveFiles(id); err != nil {
 		t.Fatal(err)
 	}
-	for _, err := range []error{s.RemoveFiles(id), func() error { _, err := s.Files(id); return err }()} {
+	for _, err := range []error{s.RemoveFiles(id), func() error { _, err := s.Files(t.Context(), id); return err }()} {
 		if !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("removing or reading removed files returns %v, want %v", err, store.ErrNotFound)
 		}
 	}
-	if _, err := s.Files("../x"); !errors.Is(err, store.ErrMalformed) {
+	if _, err := s.Files(t.Context(), "../x"); !errors.Is(err, store.ErrMalformed) {
 		t.Errorf("Files with an ID that is not a hash returns %v, want %v", err, store.ErrMalformed)
 	}
 }
@@ -79,7 +79,7 @@ func TestBackupHasFiles(t *testing.T) {
 		noise[i] = byte(rand.IntN(256))
 	}
 	for _, id := range []string{"aaaaaaaa", "bbbbbbbb"} {
-		if err := s.SaveFiles(id, []store.File{{Name: id, Content: noise}}); err != nil {
+		if err := s.SaveFiles(t.Context(), id, []store.File{{Name: id, Content: noise}}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -148,7 +148,7 @@ func (f *folderArchives) removeUnfinished() {
 // the store is open.
 func ListFiles(dir string) ([]Kept, error) { return listNewestFirst(newFolderArchives(dir)) }
 
-// ReadFiles is like [Store.FilesContext] for a folder's store. It may run while the store is open.
+// ReadFiles is like [Store.Files] for a folder's store. It may run while the store is open.
 func ReadFiles(ctx context.Context, dir, id string) ([]File, error) {
 	return readFiles(ctx, newFolderArchives(dir), id)
 }

@@ -26,8 +26,8 @@ func must(t *testing.T, err error) {
 // wantSaved saves files and fails unless the store then returns them.
 func wantSaved(t *testing.T, s *store.Store, id string, files []store.File) {
 	t.Helper()
-	must(t, s.SaveFiles(id, files))
-	got, err := s.Files(id)
+	must(t, s.SaveFiles(t.Context(), id, files))
+	got, err := s.Files(t.Context(), id)
 	if diff := cmp.Diff(files, got); err != nil || diff != "" {
 		t.Errorf("the stored files differ, %v:\n%s", err, diff)
 	}
@@ -38,7 +38,7 @@ func TestSavingReplacesDamageAndNames(t *testing.T) { testSavingReplacesDamageAn
 func testSavingReplacesDamageAndNames(t *testing.T, open func() *store.Store) {
 	s := open()
 	must(t, s.SaveWithin(someID, []byte("PK, and no more"), store.MaxFiles))
-	if _, err := s.Files(someID); err == nil {
+	if _, err := s.Files(t.Context(), someID); err == nil {
 		t.Fatal("a damaged archive opens")
 	}
 	wantSaved(t, s, someID, someFiles)
@@ -96,7 +96,7 @@ func TestOpenRemovesUnfinishedFiles(t *testing.T) {
 	shut(t, s)
 	unfinished := filepath.Join(dir, "files", "aaaaaaaa.zip.new")
 	must(t, os.WriteFile(unfinished, []byte("PK"), 0o600))
-	if _, err := open(t, dir).Files(someID); err != nil {
+	if _, err := open(t, dir).Files(t.Context(), someID); err != nil {
 		t.Error(err)
 	}
 	if _, err := os.Stat(unfinished); !errors.Is(err, os.ErrNotExist) {

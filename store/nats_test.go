@@ -68,7 +68,7 @@ func TestNamesTheSpaceThatNATSNeeds(t *testing.T) {
 	s, err := store.Connect(storetest.StartWith(t, "jetstream { max_file_store: 1GB }").URL, slog.New(slog.NewTextHandler(&log, nil)))
 	must(t, err)
 	defer s.Close()
-	err = s.SaveFiles(someID, someFiles)
+	err = s.SaveFiles(t.Context(), someID, someFiles)
 	if !errors.Is(err, store.ErrNoSpace) || !errors.Is(s.Trouble(), store.ErrNoSpace) || !strings.Contains(log.String(), "1344 MiB") {
 		t.Errorf("the error is %v, the trouble %v, and the log has %q; want %v twice, and 1344 MiB in the log",
 			err, s.Trouble(), &log, store.ErrNoSpace)
@@ -123,7 +123,7 @@ func TestSweepsOldChunksWithoutObject(t *testing.T) {
 	s.SweepAtOnce()
 	must(t, s.RemoveFiles("bbbbbbbb"))
 	wantCopies(1)
-	if _, err := s.Files("aaaaaaaa"); err != nil {
+	if _, err := s.Files(t.Context(), "aaaaaaaa"); err != nil {
 		t.Error(err)
 	}
 }

@@ -40,7 +40,7 @@ func TestSwitchRetriesRefusedRequest(t *testing.T) {
 
 func TestComparisonGetsNoRetry(t *testing.T) {
 	at, patched := readyLeaderRun("admission")
-	if pair := unsearched(at).SwitchedWithRetry(at.Beside(patched)); len(pair.Schedule) != len(at.Schedule) {
+	if pair := unsearched(at).Switched(at.Beside(patched)); len(pair.Schedule) != len(at.Schedule) {
 		t.Errorf("comparing %s with the patch leads to %s, want the same events", at, pair)
 	}
 }

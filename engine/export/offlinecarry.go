@@ -33,7 +33,7 @@ func joinSteps(steps []int) string { return strings.Trim(fmt.Sprint(steps), "[]"
 // carryOver returns the saved run in another setup, with the events that only this setup needs.
 func carryOver(source analysis.Source, saved *analysis.Account, setup engine.Setup) (*analysis.Account, stepNumbers) {
 	plain := saved.WithoutTail().Under(setup)
-	at := saved.Switched(saved.At.Beside(setup)).Alone(true) // side by side, the run keeps all of its events
+	at := saved.SwitchedWithoutRetry(saved.At.Beside(setup)).Alone(true) // side by side, the run keeps all of its events
 	if len(at.Schedule) == len(plain.Schedule) {
 		return analysis.NewPageAccount(source, plain), stepNumbers{}
 	}

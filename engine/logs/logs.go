@@ -95,12 +95,8 @@ var ErrEmpty = errors.New("it is empty")
 const maxKeptEntries = 300_000
 
 // Read returns the logs in a file, keyed by the name in front of their lines. Lines without a name have the key "".
-func (r Reader) Read(in io.Reader) (map[string]*Log, error) {
-	return r.ReadContext(context.Background(), in)
-}
-
-// ReadContext is like [Reader.Read], but stops with the error of ctx when ctx is done.
-func (r Reader) ReadContext(ctx context.Context, in io.Reader) (map[string]*Log, error) {
+// It stops with the error of ctx when ctx is done.
+func (r Reader) Read(ctx context.Context, in io.Reader) (map[string]*Log, error) {
 	found, err := r.readLogs(ctx, in)
 	if errors.Is(err, input.ErrTooLarge) {
 		err = fmt.Errorf("it has more than %d MiB of text: %w", r.Most>>20, ErrTooLong)

@@ -14,7 +14,7 @@ import (
 // read reads a text whose lines have no name in front.
 func read(t *testing.T, text string) Log {
 	t.Helper()
-	parts, err := Reader{}.Read(strings.NewReader(text))
+	parts, err := Reader{}.Read(t.Context(), strings.NewReader(text))
 	if err != nil || len(parts) != 1 || parts[""] == nil {
 		t.Fatalf("%q has the parts %v, %v, want one part without a name and no error", text, parts, err)
 	}
@@ -109,7 +109,7 @@ func TestReadWriters(t *testing.T) {
 			return word[:2]
 		}
 		return ""
-	}}.Read(strings.NewReader(text))
+	}}.Read(t.Context(), strings.NewReader(text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -139,7 +139,7 @@ func TestReadNoLog(t *testing.T) {
 		"\n2026-03-01 12:00:01,123 INFO b":  "line 2 has a date, but no logger",
 		strings.Repeat("x", 257) + "ustar":  "tar archive",
 	} {
-		if _, err := (Reader{}).Read(strings.NewReader(text)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := (Reader{}).Read(t.Context(), strings.NewReader(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want an error about %q", text, err, want)
 		}
 	}
@@ -153,7 +153,7 @@ func FuzzRead(f *testing.F) {
 	f.Add("2026-03-01 12:00:01,123 [] FATAL [] a (b.java:c(1)) - \xff")
 	f.Add("1:> om1 | {\"log\": \"2026-03-01 12:00:01,123 INFO B: c\"}\rx")
 	f.Fuzz(func(t *testing.T, text string) {
-		parts, err := Reader{}.Read(strings.NewReader(text))
+		parts, err := Reader{}.Read(t.Context(), strings.NewReader(text))
 		if err != nil {
 			return
 		}
@@ -207,7 +207,7 @@ func TestReadFronts(t *testing.T) {
 				return "om1"
 			}
 			return ""
-		}}.Read(strings.NewReader(text + "\n"))
+		}}.Read(t.Context(), strings.NewReader(text+"\n"))
 		if err != nil {
 			t.Errorf("%s: reading %q failed: %v", name, text, err)
 			continue
@@ -291,7 +291,7 @@ func TestReadIsBounded(t *testing.T) {
 		{t.Context(), pack(strings.Repeat(pack("", 1), 1<<16), 1), "more than 1 MiB"}, // the inner layer has no text at all
 		{cancelled, example, "canceled"},
 	} {
-		if _, err := (Reader{Most: 1 << 20}).ReadContext(c.ctx, strings.NewReader(c.text)); err == nil || !strings.Contains(err.Error(), c.want) {
+		if _, err := (Reader{Most: 1 << 20}).Read(c.ctx, strings.NewReader(c.text)); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("got %v, want an error with %q", err, c.want)
 		}
 	}

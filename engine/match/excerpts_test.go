@@ -147,7 +147,7 @@ func TestOwnersKeepEqualLogsApart(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, owner := range []string{"om1", "om2"} {
-		if err := all.Add("audit.log", owner, strings.NewReader(wholeAudit)); err != nil {
+		if err := all.Add(t.Context(), "audit.log", owner, strings.NewReader(wholeAudit)); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -1,6 +1,7 @@
 package match
 
 import (
+	"context"
 	"strings"
 
 	"interleave/engine/logs"
@@ -9,7 +10,7 @@ import (
 
 // Read reads all entries of a text without names in front.
 func Read(text string) (logs.Log, error) {
-	parts, err := logs.Reader{}.Read(strings.NewReader(text))
+	parts, err := logs.Reader{}.Read(context.Background(), strings.NewReader(text))
 	if err != nil {
 		return logs.Log{}, err
 	}

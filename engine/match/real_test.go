@@ -86,7 +86,7 @@ func linesOf(t testing.TB, s *engine.Scenario, files map[string]string) *match.L
 		t.Fatal(err)
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if err := all.Add(name, "", strings.NewReader(files[name])); err != nil {
+		if err := all.Add(t.Context(), name, "", strings.NewReader(files[name])); err != nil {
 			t.Fatal(err)
 		}
 	}

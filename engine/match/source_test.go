@@ -32,7 +32,7 @@ func reading(t *testing.T, s *engine.Scenario) func(text string, about ...string
 	}
 	return func(text string, about ...string) (*Lines, error) {
 		all := *empty
-		if err := all.Add("all.log", "", strings.NewReader(text)); err != nil {
+		if err := all.Add(t.Context(), "all.log", "", strings.NewReader(text)); err != nil {
 			return nil, err
 		}
 		return Of(s, all.Logs(), 1000, about...)

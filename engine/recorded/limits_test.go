@@ -159,7 +159,7 @@ func TestChangesAreThoseOfTheViews(t *testing.T) {
 }
 
 func TestReadFillsEveryStateOfALog(t *testing.T) {
-	trace, err := recorded.Read([]byte(shapes["fields of a log"](3)))
+	trace, err := recorded.Read(t.Context(), []byte(shapes["fields of a log"](3)))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -69,7 +69,7 @@ func describe(t *recorded.Trace) string { return fmt.Sprint(t.Sentence(), t.Stat
 func checkRightOrWarned(t *testing.T, whole *recorded.Trace, lines []string) {
 	t.Helper()
 	text := strings.Join(lines, "\n") + "\n"
-	got, err := recorded.Read([]byte(text))
+	got, err := recorded.Read(t.Context(), []byte(text))
 	if err == nil && len(got.Warnings) == 0 && describe(got) != describe(whole) {
 		t.Fatalf("no warning for\n%s\nwhich is read as %s\nand not as %s", text, describe(got), describe(whole))
 	}
@@ -78,7 +78,7 @@ func checkRightOrWarned(t *testing.T, whole *recorded.Trace, lines []string) {
 func TestDamagedOutputIsReadRightOrWarns(t *testing.T) {
 	for seed := range uint64(100) {
 		lines, headings := randomOutput(rand.New(rand.NewPCG(seed, 0)))
-		whole, err := recorded.Read([]byte(strings.Join(lines, "\n")))
+		whole, err := recorded.Read(t.Context(), []byte(strings.Join(lines, "\n")))
 		if err != nil || len(whole.Warnings) > 0 {
 			t.Fatalf("seed %d: the undamaged output gives %+v and the error %v, want no error or warning", seed, whole, err)
 		}
@@ -115,7 +115,7 @@ func TestOtherFormatsAreReadRightOrWarn(t *testing.T) {
 		"forms/apalache-violation.tla", "forms/simulated.tla", "forms/apalache-loop.itf.json",
 	} {
 		text := file(t, name).Content
-		whole, err := recorded.Read(text)
+		whole, err := recorded.Read(t.Context(), text)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -45,10 +45,10 @@ func readGraph(ctx context.Context, text string) (*stategraph.Graph, error) {
 	before := strings.Repeat("\n", lineNumberAt(text, start)-1) // keeps the numbers of the lines
 	// A graph of TLC takes a fraction of its file, so only a crafted one meets this limit.
 	limits := stategraph.Limits{Bytes: 64<<20 + 4*int64(len(text))}
-	return stategraph.ReadContext(ctx, io.MultiReader(strings.NewReader(before), strings.NewReader(text[start:])), limits)
+	return stategraph.Read(ctx, io.MultiReader(strings.NewReader(before), strings.NewReader(text[start:])), limits)
 }
 
-// ReadFile reads a file for [OpenContext]. If it is a state graph with more than [MaxText] bytes,
+// ReadFile reads a file for [Options.Large]. If it is a state graph with more than [MaxText] bytes,
 // packed or not, ReadFile parses it on the way and returns the graph in place of the content.
 func ReadFile(ctx context.Context, r io.Reader, limits stategraph.Limits) (content []byte, graph *stategraph.Graph, err error) {
 	content, err = io.ReadAll(io.LimitReader(input.WithContext(ctx, r), MaxText+1))
@@ -68,7 +68,7 @@ func ReadFile(ctx context.Context, r io.Reader, limits stategraph.Limits) (conte
 	if first, _, err := text.ReadRune(); err == nil && first != '\ufeff' {
 		_ = text.UnreadRune() // it cannot fail after ReadRune
 	}
-	graph, err = stategraph.ReadContext(ctx, text, limits)
+	graph, err = stategraph.Read(ctx, text, limits)
 	return nil, graph, err
 }
 

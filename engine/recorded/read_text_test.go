@@ -163,7 +163,7 @@ func TestReadingStopsWithItsContext(t *testing.T) {
 		files := []recorded.File{file(t, name)}
 		for calls := 0; ; calls++ {
 			ctx := &countdown{t.Context(), calls}
-			_, err := recorded.OpenContext(ctx, nil, files)
+			_, err := recorded.OpenWith(ctx, files, recorded.Options{})
 			if ctx.left >= 0 && err == nil && calls > 3 {
 				break
 			}

@@ -55,13 +55,8 @@ const (
 	maxLineBytes = 256 << 20 // bytes: a longer line is no state
 )
 
-// Read reads a graph to its end, or to where the file was cut.
-func Read(from io.Reader, limits Limits) (*Graph, error) {
-	return ReadContext(context.Background(), from, limits)
-}
-
-// ReadContext is like [Read], but stops with the error of ctx when ctx is done.
-func ReadContext(ctx context.Context, from io.Reader, limits Limits) (*Graph, error) {
+// Read reads a graph to its end, or to where the file was cut. It stops with the error of ctx when ctx is done.
+func Read(ctx context.Context, from io.Reader, limits Limits) (*Graph, error) {
 	r := &reader{g: &Graph{Cut: true}, limits: limits, labels: map[string]uint32{}, source: -1}
 	sum := sha256.New()
 	lines := bufio.NewScanner(input.WithContext(ctx, from))

@@ -26,7 +26,7 @@ const tail = "{rank = same; 1;}\n}\n}"
 
 func read(t *testing.T, text string) *stategraph.Graph {
 	t.Helper()
-	g, err := stategraph.Read(strings.NewReader(text), stategraph.Limits{})
+	g, err := stategraph.Read(t.Context(), strings.NewReader(text), stategraph.Limits{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -106,13 +106,13 @@ func TestRefused(t *testing.T) {
 		"records":  {"digraph DiskGraph {\nnode [shape=record]\n1 [label=\"x\"]\n", stategraph.ErrLiveness},
 		"empty":    {head, stategraph.ErrEmpty},
 	} {
-		if _, err := stategraph.Read(strings.NewReader(c.text), stategraph.Limits{}); !errors.Is(err, c.want) {
+		if _, err := stategraph.Read(t.Context(), strings.NewReader(c.text), stategraph.Limits{}); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, want %v", name, err, c.want)
 		}
 	}
 	large := new(strings.Builder)
 	write(large, 5000)
-	_, err := stategraph.Read(strings.NewReader(large.String()), stategraph.Limits{Size: int64(large.Len()), Bytes: 1 << 18})
+	_, err := stategraph.Read(t.Context(), strings.NewReader(large.String()), stategraph.Limits{Size: int64(large.Len()), Bytes: 1 << 18})
 	if too, ok := errors.AsType[*stategraph.LargeError](err); !ok || too.Needs <= too.Most {
 		t.Errorf("a graph that needs too much memory gives %v, want a LargeError with Needs above Most", err)
 	}

@@ -70,7 +70,7 @@ func BenchmarkRead(b *testing.B) {
 		if _, err := file.Seek(0, io.SeekStart); err != nil {
 			b.Fatal(err)
 		}
-		if g, err = stategraph.Read(file, stategraph.Limits{Size: info.Size()}); err != nil {
+		if g, err = stategraph.Read(b.Context(), file, stategraph.Limits{Size: info.Size()}); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -184,7 +184,7 @@ func TestFormUsesAllOrSaysWhatItLeftOut(t *testing.T) {
 			if saysSo, want := strings.Contains(page, "left out, because"), c.notices != nil; saysSo != want {
 				t.Errorf("the page says that something was left out: %t, want %t", saysSo, want)
 			}
-			stored, err := kept.FilesContext(t.Context(), hash)
+			stored, err := kept.Files(t.Context(), hash)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -60,7 +60,7 @@ func TestJoiningNodeIsPatched(t *testing.T) {
 	submit := func(from engine.Setup, fields string) (to engine.Setup, ok bool) {
 		s := from.Scenario()
 		_, query, _ := strings.Cut(address.Of(s, from, nil).String(), "?")
-		target, err := url.Parse(get(h, "/s/"+s.ID+"/go?"+strings.TrimPrefix(query+"&to=set&"+fields, "&")).Header.Get("Location"))
+		target, err := url.Parse(get(h, "/s/"+s.ID+"/go?"+strings.TrimPrefix(query+"&to=apply&"+fields, "&")).Header.Get("Location"))
 		if err != nil || target.Path == "" {
 			return to, false // the choice needs another setting
 		}
@@ -103,7 +103,7 @@ func TestReadyAfterFailedUpload(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"degraded: opened files are not stored", "ready"} {
-		err := kept.SaveFilesContext(t.Context(), "0123456789abcdef0123", []store.File{{Name: "a.out", Content: []byte("a")}})
+		err := kept.SaveFiles(t.Context(), "0123456789abcdef0123", []store.File{{Name: "a.out", Content: []byte("a")}})
 		if said := body(t, get(h, "/readyz")); !strings.HasPrefix(said, want) {
 			t.Errorf("the upload is answered with %v, and /readyz says %q; want it to begin with %q", err, said, want)
 		}

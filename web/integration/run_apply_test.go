@@ -99,9 +99,9 @@ func checkFeasible(t *testing.T, from address.Address, link, choice string) {
 // infeasible is what the sentence of a box says about a step that no version can take.
 const infeasible = "cannot happen at that point"
 
-// The command "set" replays the events. It is the control case for the word that the sweep looks for.
+// A link with another setting replays the events. It is the control case for the word that the sweep looks for.
 func TestSetCanLeadToInfeasibleRun(t *testing.T) {
-	page := follow(t, reading(), "/s/hdds-17579/go?p=control&set.reads=leader-only&to=set")
+	page := read(t, "/s/hdds-17579?v=reads.leader-only&p=control")
 	if boxes := between(page, `class="endings"`, "</nav>"); !strings.Contains(boxes, infeasible) {
 		t.Errorf("the boxes say %q, want %q", boxes, infeasible)
 	}

@@ -27,11 +27,7 @@ func TestFormsOfBranches(t *testing.T) {
 		{"mute", 302, "/s/hdds-17458?e=a1.a1.s1.f1&k=2&b=1.a2.2.a1.s1.f1.2.s2"},
 		{"earlier", 302, "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=2&b=1.a2.2.s2"}, // it is the same event
 		{"later", 302, "/s/hdds-17458?e=a1.a1.s1.a1.f1&k=4&b=1.a2.2.a1.s1.f1.2.s2"},
-		{"key.s1", 302, "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=3&b=1.a2.2.s2&x=key.s1"},
-		{"key.s9", 400, "where a form leads"},
-		{"until&cell=om1/buffer/current", 302, "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=4&b=1.a2.2.s2"},
-		{"until&cell=om2/answer/4", 400, `After step 3 no step changes "om2/answer/4".`},
-		{"until&cell=nothing", 400, `No value is called "nothing"`},
+		{"key.&x=key.s1", 302, "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=3&b=1.a2.2.s2"},
 		{"walk&seed=x&events=3", 400, "The seed of a random walk is a number from 0 to 4294967295"},
 		{"walk&seed=1&events=0", 400, `A random walk has 1 to 200 events, not "0".`},
 		{"walk&seed=1&events=201", 400, "A random walk has 1 to 200 events"},

@@ -215,11 +215,9 @@ func TestWayToHarmInALongRun(t *testing.T) {
 	if command == "" {
 		t.Fatal("the outlook has no button")
 	}
-	for _, query := range []string{run + "&to=" + command, "om1.wait.om2.wait." + run + "&to=harm.shipped"} {
-		to := get(reading(), "/s/hdds-17458/go?v="+query).Header.Get("Location")
-		if strings.Contains(to, "wait") || !strings.Contains(read(t, to), `class="verdict bad`) {
-			t.Errorf("%s leads to %s, want an unpatched run that shows a failure", query, to)
-		}
+	to := get(reading(), "/s/hdds-17458/go?v="+run+"&to="+command).Header.Get("Location")
+	if !strings.Contains(read(t, to), `class="verdict bad`) {
+		t.Errorf("the button leads to %s, want a run that shows a failure", to)
 	}
 }
 

@@ -1,7 +1,6 @@
 package integration
 
 import (
-	"net/http"
 	"strings"
 	"testing"
 
@@ -18,13 +17,10 @@ func TestRunToTheEnd(t *testing.T) {
 		if page := read(t, "/s/"+id+"?"+halfway); !strings.Contains(page, "data-tail=") || strings.Contains(page, `class="verdict ok`) {
 			t.Errorf("%s: while om2 waits, the run has no tail, or is green", id)
 		}
-		r := get(reading(), "/s/"+id+"/go?"+halfway+"&to=finish")
-		if r.StatusCode != http.StatusFound {
-			t.Fatalf("%s: the button answers %d, want 302", id, r.StatusCode)
-		}
-		page := read(t, r.Header.Get("Location"))
+		end := linkToEnd(t, "/s/"+id+"?"+halfway)
+		page := read(t, end)
 		if !strings.Contains(page, `class="verdict ok`) || strings.Contains(page, "data-tail=") {
-			t.Errorf("at %s the run has not converged, or can still be continued", r.Header.Get("Location"))
+			t.Errorf("at %s the run has not converged, or can still be continued", end)
 		}
 	}
 }

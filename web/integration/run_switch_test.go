@@ -23,7 +23,7 @@ func clickAll(t *testing.T, link string, controls ...string) address.Address {
 		}
 		switch commands := captures(page, `id="`+id+`"[^>]* value="([^"]*)"`); {
 		case id == "End":
-			link = submit("finish")
+			link = linkToEnd(t, link)
 		case commands != nil:
 			link = submit(commands[0])
 		default:

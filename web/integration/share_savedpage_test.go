@@ -71,7 +71,7 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 		at := base
 		if role, ok := map[string]engine.SetupRole{"unpatched": engine.SetupShipped, "patched": engine.SetupPatched}[version]; ok {
 			setup, _ := compare.WithRole(at.Setup, role)
-			at = analysis.NewPageAccount(analysis.Replaying(), at.At(0)).Switched(at.Under(setup))
+			at = analysis.NewPageAccount(analysis.Replaying(), at.At(0)).SwitchedWithoutRetry(at.Under(setup))
 		}
 		f := analysis.NewPageAccount(analysis.Replaying(), at).Forecast
 		steps := savedSteps(t, file, version)

@@ -108,8 +108,8 @@ func TestExportedITFHasTheOriginalVariables(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		want, err1 := recorded.Read(content)
-		got, err2 := recorded.Read([]byte(runOnForms("export --format itf @" + name).stdout))
+		want, err1 := recorded.Read(t.Context(), content)
+		got, err2 := recorded.Read(t.Context(), []byte(runOnForms("export --format itf @"+name).stdout))
 		if err := errors.Join(err1, err2); err != nil {
 			t.Fatalf("reading %s and its export: %v", name, err)
 		}

@@ -38,7 +38,7 @@ func TestUnreadableStoredFile(t *testing.T) {
 		if c.hash == "" {
 			c.hash = recorded.Hash([]recorded.File{file})
 		}
-		if err = db.SaveFiles(c.hash, []store.File{store.File(file)}); err == nil && c.isCut {
+		if err = db.SaveFiles(t.Context(), c.hash, []store.File{store.File(file)}); err == nil && c.isCut {
 			err = os.Truncate(filepath.Join(dir, "files", c.hash+".zip"), 50)
 		}
 		if err != nil {

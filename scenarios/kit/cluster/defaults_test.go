@@ -105,8 +105,8 @@ func TestStepWordsItsButton(t *testing.T) {
 
 func TestComponentsComeFromTheCluster(t *testing.T) {
 	for want, declared := range map[string][]engine.Component{
-		"[{n1 n1 } {n2 n2 } {client client }]": nil,
-		"[{n1 first }]":                        {{Key: "n1", Title: "first"}},
+		"[{n1 n1} {n2 n2} {client client}]": nil,
+		"[{n1 first}]":                      {{Key: "n1", Title: "first"}},
 	} {
 		s := bare(func(*bareSpec) {})
 		s.Components = declared

@@ -212,7 +212,7 @@ func (c *Catalog) loadStored(ctx context.Context, id string) (release func(), er
 // fetchStored returns a function that gets the files of an ID from the store.
 func (c *Catalog) fetchStored(ctx context.Context, id string) func() ([]recorded.File, error) {
 	return func() ([]recorded.File, error) {
-		files, err := c.config.Store.FilesContext(ctx, strings.TrimPrefix(id, recorded.Prefix))
+		files, err := c.config.Store.Files(ctx, strings.TrimPrefix(id, recorded.Prefix))
 		return convertFiles[recorded.File](files), err
 	}
 }

@@ -68,7 +68,7 @@ func (c *Catalog) readAndCache(ctx context.Context, r readRequest) (*entry, erro
 		NoteEarlierHash: func(hash string) { earlierIDs = append(earlierIDs, recorded.Prefix+hash) },
 	})
 	if err == nil && !r.isStored && c.config.Store != nil {
-		err = c.config.Store.SaveFilesContext(ctx, strings.TrimPrefix(sc.ID, recorded.Prefix), convertFiles[store.File](files))
+		err = c.config.Store.SaveFiles(ctx, strings.TrimPrefix(sc.ID, recorded.Prefix), convertFiles[store.File](files))
 		if err != nil && ctx.Err() == nil {
 			c.config.Log.Warn("an opened file cannot be stored", "err", err)
 		}

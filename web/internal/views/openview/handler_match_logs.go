@@ -66,7 +66,7 @@ func readLogs(r *http.Request, sc *engine.Scenario, usesAllTexts bool) (all *mat
 			unused = append(unused, "The pasted text"+ofOwner+" was left out, because a file was given in its place.")
 			continue
 		}
-		if err := all.AddContext(r.Context(), "the text"+ofOwner, component, strings.NewReader(text)); err != nil {
+		if err := all.Add(r.Context(), "the text"+ofOwner, component, strings.NewReader(text)); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -108,5 +108,5 @@ func addUploadedLog(
 	if component == "" || strings.Contains(name, "/") {
 		return all.Offer(ctx, name, component, strings.NewReader(key.content))
 	}
-	return all.AddContext(ctx, name, component, strings.NewReader(key.content))
+	return all.Add(ctx, name, component, strings.NewReader(key.content))
 }

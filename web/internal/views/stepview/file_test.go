@@ -95,8 +95,8 @@ func TestApplyOnlyReplaysFilesAndChallenges(t *testing.T) {
 	file := filePage(t, "", "", "rows/logs.out").Run.Addr()
 	challenge := parseLink(t, "hdds-17579/challenge/stale-read?e=w1.r1-2")
 	for choice, from := range map[string]address.Address{"hide8-votes=on": file, "crash=on": challenge} {
-		form, _ := url.ParseQuery("to=set&set." + choice)
-		want, err := commands.Execute(from, form)
+		form, _ := url.ParseQuery("set." + choice)
+		want, err := commands.Execute(from, url.Values{"to": {"v." + strings.Replace(choice, "=", ".", 1)}})
 		if err != nil {
 			t.Fatal(err)
 		}

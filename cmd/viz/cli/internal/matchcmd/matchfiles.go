@@ -45,7 +45,7 @@ func (o matchOptions) readLogs(ctx context.Context, stdin io.Reader, s *engine.S
 			folders = append(folders, [2]string{path, owner})
 		default:
 			files.markIfUnread(path)
-			if err := files.readFile(ctx, path, func(text io.Reader) error { return all.AddContext(ctx, path, owner, text) }); err != nil {
+			if err := files.readFile(ctx, path, func(text io.Reader) error { return all.Add(ctx, path, owner, text) }); err != nil {
 				return nil, err
 			}
 		}

@@ -68,7 +68,7 @@ func storeCheckCommand(p *app.Program) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := r.addUnreadableFiles(cmd.Context(), all, shared.FilesContext); err != nil {
+			if err := r.addUnreadableFiles(cmd.Context(), all, shared.Files); err != nil {
 				return err
 			}
 			return printStoreReport(p, r)

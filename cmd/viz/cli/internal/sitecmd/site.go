@@ -222,7 +222,7 @@ func (p *publisher) renderSite(
 	w.Build = sha256Hex(settingsSoFar)[:12]
 	c := browser.Config(p.Scenarios, p.Base.URL, w.Build, log)
 	c.Manual = p.manual()
-	site, err := web.RenderStaticTraces(ctx, c, opened, func(sc *engine.Scenario) {
+	site, err := web.RenderStatic(ctx, c, opened, func(sc *engine.Scenario) {
 		number := slices.Index(c.Scenarios, sc) + 1
 		fmt.Fprintf(progress, "Testing the claims of %s, and rendering its pages (%d of %d)\n", sc.ID, number, len(c.Scenarios))
 	})

@@ -40,7 +40,7 @@ func showHarmButton(r *steprun.Run, o *analysis.Outlook) controls.Button {
 	case !ok:
 		return controls.Button{}
 	case r.HasLongAddress():
-		return controls.Button{ID: showMeID, Label: "Show me", Link: page.Link{Go: "harm."}}
+		return controls.Button{ID: showMeID, Label: "Show me", Link: page.Link{Go: "harm"}}
 	}
 	return related.PlayButton(r, showMeID, "Show me", harm, harm.Step-len(o.Way))
 }

@@ -25,7 +25,7 @@ import (
 // the page would be that of a reader's own run.
 func presetState(s *engine.Scenario, name string) string {
 	setup, schedule, _ := s.Preset(name)
-	at, ok := analysis.Predict(nil, setup, schedule).Failure()
+	at, ok := analysis.Extend(nil, setup, schedule).Failure()
 	if !ok {
 		at = address.Of(s, setup, schedule)
 	}

@@ -13,8 +13,8 @@ import (
 // counter in a package variable. The verdicts of such a search cannot be trusted.
 //
 // No worker of the space may be running.
-func Audit(space Space) *Failure {
-	if s, ok := space.(interface{ audit() *Failure }); ok {
+func Audit(space Space) *Panic {
+	if s, ok := space.(interface{ audit() *Panic }); ok {
 		return s.audit()
 	}
 	return nil
@@ -55,7 +55,7 @@ func (s *space[S]) recordForAudit(o observation) {
 
 // recheckAuditSample repeats the events and rule checks that the search recorded for the audit. It
 // returns a failure for the earliest state in which a result is now different, or nil.
-func (s *space[S]) recheckAuditSample() *Failure {
+func (s *space[S]) recheckAuditSample() *Panic {
 	slices.SortStableFunc(s.observations, func(a, b observation) int { return a.state - b.state })
 	a := auditor[S]{space: s, candidates: make([]uint16, len(s.steps))}
 	for rest := s.observations; len(rest) > 0; {
@@ -80,13 +80,13 @@ type auditor[S comparable] struct {
 
 // checkState repeats the given observations, which must all be of one state. It returns a failure
 // if an event or a rule now has another result there, and otherwise nil.
-func (a *auditor[S]) checkState(seen []observation) *Failure {
+func (a *auditor[S]) checkState(seen []observation) *Panic {
 	n := seen[0].state
 	a.state = *a.space.found.states.at(n)
 	for _, o := range seen {
 		if o.step != rulesStep {
 			if how := a.repeatEvent(o); how != "" {
-				return a.space.impureEventFailure(n, o.step, how)
+				return a.space.impureEventPanic(n, o.step, how)
 			}
 			continue
 		}
@@ -97,13 +97,13 @@ func (a *auditor[S]) checkState(seen []observation) *Failure {
 			if check.mark != 0 && isMarked != wasMarked {
 				name := a.space.machine.model.Properties[check.property].Name
 				cause := name + impureText + "it now has another result in the same state" + impureAdvice
-				return a.space.newFailure(n, a.space.machine.propertyName(check.property), cause)
+				return a.space.newPanic(n, a.space.machine.propertyName(check.property), cause)
 			}
 		}
 		for _, i := range a.space.candidateEvents(&a.state, a.candidates) {
 			happened := slices.ContainsFunc(seen, func(o observation) bool { return o.step == int(i) })
 			if step := &a.space.steps[i]; !happened && step.unless(&a.state, step.at).Well() {
-				return a.space.impureEventFailure(n, int(i), "it could not happen at first, and now it can")
+				return a.space.impureEventPanic(n, int(i), "it could not happen at first, and now it can")
 			}
 		}
 	}
@@ -175,18 +175,18 @@ const (
 	impureAdvice = ". Keep all that changes in a run in the state, as plain values"
 )
 
-func (s *space[S]) impureEventFailure(n, step int, how string) *Failure {
+func (s *space[S]) impureEventPanic(n, step int, how string) *Panic {
 	e := s.machine.events[s.steps[step].event]
-	return s.newFailure(n, "the event "+e.Code, e.Action+impureText+how+impureAdvice)
+	return s.newPanic(n, "the event "+e.Code, e.Action+impureText+how+impureAdvice)
 }
 
 // stateWritten is the panic value of a worker that finds a state changed by something other than an
 // effect.
 type stateWritten struct{}
 
-// stateWriteFailure finds the rule, guard or filter that modifies state n, which only effects may
+// stateWritePanic finds the rule, guard or filter that modifies state n, which only effects may
 // do, and returns a failure that names it.
-func (s *space[S]) stateWriteFailure(n int) *Failure {
+func (s *space[S]) stateWritePanic(n int) *Panic {
 	changes := func(call func(*S)) string {
 		state := *s.stateAt(n)
 		call(&state)
@@ -196,16 +196,16 @@ func (s *space[S]) stateWriteFailure(n int) *Failure {
 	const remedy = ", but only Do may change the state"
 	for _, check := range s.checks {
 		if field := changes(func(state *S) { check.fails(state) }); field != "" {
-			return &Failure{What: s.machine.propertyName(check.property), Number: n, Cause: "it changes " + field + remedy}
+			return &Panic{What: s.machine.propertyName(check.property), Number: n, Cause: "it changes " + field + remedy}
 		}
 	}
 	for _, step := range s.steps {
 		if field := changes(func(state *S) { step.unless(state, step.at) }); field != "" {
 			action := s.machine.events[step.event].Action
-			return &Failure{What: s.machine.guardName(step.event), Number: n, Cause: "the guard of " + action + " changes " + field + remedy}
+			return &Panic{What: s.machine.guardName(step.event), Number: n, Cause: "the guard of " + action + " changes " + field + remedy}
 		}
 	}
-	return &Failure{What: "the filter", Number: n, Cause: "it changes the state" + remedy}
+	return &Panic{What: "the filter", Number: n, Cause: "it changes the state" + remedy}
 }
 
 // stateAt returns state n. It is safe to call while workers are running.
@@ -214,11 +214,11 @@ func (s *space[S]) stateAt(n int) *S {
 	return set.states.at(n)
 }
 
-// newFailure returns a failure in state n. The string "what" names the model's part at fault, such
+// newPanic returns a failure in state n. The string "what" names the model's part at fault, such
 // as "the event a2", and cause says what it did wrong. The failure's Number is -1 instead of n if
 // no events lead to that state any more, which can happen with an impure model.
-func (s *space[S]) newFailure(n int, what, cause string) *Failure {
-	f := &Failure{What: what, Number: n, Cause: cause}
+func (s *space[S]) newPanic(n int, what, cause string) *Panic {
+	f := &Panic{What: what, Number: n, Cause: cause}
 	for at := n; at > 0; {
 		parent, _, ok := s.findParent(at)
 		if !ok {
@@ -232,7 +232,7 @@ func (s *space[S]) newFailure(n int, what, cause string) *Failure {
 
 // An auditCache remembers the first failed audit of a scenario, for all its machines. A package
 // variable keeps its changed value after a search, so a later audit might wrongly pass.
-type auditCache = atomic.Pointer[Failure]
+type auditCache = atomic.Pointer[Panic]
 
 // attachAuditCache makes m share the scenario's record of a failed [Audit] with its other machines,
 // and returns m. It does nothing for an opened file, or before [Scenario.Ready].
@@ -247,7 +247,7 @@ func (c *compiled[S]) setAuditCache(cache *auditCache) { c.auditCache.Store(cach
 
 // audit implements [Audit]. If an earlier audit of the scenario has failed, it returns that failure.
 // Otherwise it checks this space, and returns a new failure or nil.
-func (s *space[S]) audit() *Failure {
+func (s *space[S]) audit() *Panic {
 	cache := s.machine.auditCache.Load()
 	if cache == nil {
 		return s.recheckAuditSample()
@@ -262,7 +262,7 @@ func (s *space[S]) audit() *Failure {
 			lasting.Codes = s.eventCodesTo(f.Number)
 			lasting.Known = true
 		}
-		cache.Store(&Failure{What: lasting.describeFunctionAndEvents(), Number: -1, Cause: f.Cause})
+		cache.Store(&Panic{What: lasting.describeFunctionAndEvents(), Number: -1, Cause: f.Cause})
 	}
 	return f
 }

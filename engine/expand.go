@@ -252,14 +252,14 @@ func (w *worker[S]) deferSuccessor(state *S, info *successorInfo, at int) {
 }
 
 // repanicAsFailure must be deferred around calls of the model's functions. It turns a panic into a
-// [Failure] that names the function at fault.
+// [Panic] that names the function at fault.
 func (w *worker[S]) repanicAsFailure() {
 	cause := recover()
 	if cause == nil {
 		return
 	}
 	if _, ok := cause.(stateWritten); ok {
-		panic(w.space.stateWriteFailure(w.current))
+		panic(w.space.stateWritePanic(w.current))
 	}
 	f := Failed(cause)
 	f.What = w.findPanickingFunc()

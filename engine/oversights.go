@@ -45,7 +45,7 @@ func (s *Scenario) Oversights() (all []string) {
 }
 
 // describePanic returns a failure with its position in the model, if that is known.
-func describePanic(f *Failure) string {
+func describePanic(f *Panic) string {
 	if where := f.Where(); where != "" {
 		return f.Error() + " (" + where + ")"
 	}

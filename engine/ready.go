@@ -73,13 +73,13 @@ func withTitles(switches []Switch) []Switch {
 }
 
 // StandIn returns a placeholder for a scenario that [Scenario.Ready] has rejected, so that the
-// other scenarios of a program keep working. Building its machine panics with a [Failure] that
+// other scenarios of a program keep working. Building its machine panics with a [Panic] that
 // lists the mistakes.
 func (s Scenario) StandIn(mistakes error) *Scenario {
 	id := cmp.Or(s.ID, "unnamed")
-	failure := Failure{Number: -1, Cause: strings.ReplaceAll(mistakes.Error(), failurePrefix, "")}
-	if inner, ok := errors.AsType[*Failure](mistakes); ok {
-		failure.Stack = inner.Stack
+	panicked := Panic{Number: -1, Cause: strings.ReplaceAll(mistakes.Error(), failurePrefix, "")}
+	if inner, ok := errors.AsType[*Panic](mistakes); ok {
+		panicked.Stack = inner.Stack
 	}
 	return &Scenario{
 		ID:       id,
@@ -88,8 +88,8 @@ func (s Scenario) StandIn(mistakes error) *Scenario {
 		Area:     cmp.Or(s.Area, "Draft"),
 		System:   s.System,
 		Draft:    true,
-		Mistakes: &failure,
-		Build:    func(Setup) Machine { panic(new(failure)) },
+		Mistakes: &panicked,
+		Build:    func(Setup) Machine { panic(new(panicked)) },
 		ready:    &preparedData{},
 	}
 }

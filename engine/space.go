@@ -255,7 +255,7 @@ func (s *space[S]) Parent(n int) (parent, event int) {
 	parent, event, ok := s.findParent(n)
 	if !ok {
 		const cause = "an action" + impureText + "no event leads to a state from its parent any more" + impureAdvice
-		panic(cmp.Or(s.audit(), &Failure{Number: -1, Cause: cause}))
+		panic(cmp.Or(s.audit(), &Panic{Number: -1, Cause: cause}))
 	}
 	return parent, event
 }
@@ -306,7 +306,7 @@ func (s *space[S]) Enabled(n int, events []int) []int {
 }
 
 // repanicInState must be deferred around a call of the model in state n. It turns a panic into a
-// [Failure] in that state. The callback "what" names the function that was called.
+// [Panic] in that state. The callback "what" names the function that was called.
 func (s *space[S]) repanicInState(n int, what func() string) {
 	cause := recover()
 	if cause == nil {

@@ -133,8 +133,8 @@ func patchedBreaches(t *testing.T, s *engine.Scenario, faults []string) (all []b
 		if !ok {
 			r = explore.Simulate(t.Context(), setup.Machine(), explore.SimulationOptions{Runs: runs, Seed: 1, Threads: 1})
 		}
-		if r.Failure != nil {
-			t.Fatal(r.Failure)
+		if r.Panic != nil {
+			t.Fatal(r.Panic)
 		}
 		for _, a := range r.Answers {
 			if a.Verdict == engine.Broken {

@@ -34,8 +34,8 @@ func TestVersionsOfTheClusterModel(t *testing.T) {
 				t.Fatal(err)
 			}
 			result := explore.Search(t.Context(), setup.Machine(), explore.Options{})
-			if result.Failure != nil {
-				t.Fatal(result.Failure)
+			if result.Panic != nil {
+				t.Fatal(result.Panic)
 			}
 			answer, _ := result.Answer("durable")
 			if answer.Failed() != c.fails {

@@ -31,9 +31,9 @@ func TestMissingElectionIsNoHarm(t *testing.T) {
 			}
 			stepsDown = stepsDown || f.Trace.Event(step).Action == "step-down"
 		}
-		if f.End != analysis.Well || f.Marks.Harm >= 0 || stepsDown != c.stepsDown {
+		if f.End != analysis.Well || f.Marks.Failure >= 0 || stepsDown != c.stepsDown {
 			t.Errorf("%s ends %s, fails at step %d, and a leader steps down: %v; want %s, no failure and %v",
-				c.link, f.End, f.Marks.Harm, stepsDown, analysis.Well, c.stepsDown)
+				c.link, f.End, f.Marks.Failure, stepsDown, analysis.Well, c.stepsDown)
 		}
 	}
 }
@@ -71,7 +71,7 @@ func TestCrashesBreakNoPromise(t *testing.T) {
 	}
 	// om1 answers while om2 is down. That must not excuse om2 after its restart.
 	f := forecastOf(t, reports, "hdds-17458?v=om1.wait.om2.wait.crash.on.pause.on&e=cx2.a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.rs2.a2.a2.a2.a2.p2")
-	if f.End != analysis.Harm {
-		t.Errorf("a flush that is paused after a restart ends %s, want %s", f.End, analysis.Harm)
+	if f.End != analysis.Failed {
+		t.Errorf("a flush that is paused after a restart ends %s, want %s", f.End, analysis.Failed)
 	}
 }

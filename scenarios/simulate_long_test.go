@@ -40,8 +40,8 @@ func TestLargeSimulationAgreesWithSearches(t *testing.T) {
 		for setup, searched := range verdicts.Read(s) {
 			m := setup.Machine()
 			r := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: 200, Seed: verdicts.Seed})
-			if r.Failure != nil {
-				t.Fatalf("%s, %s: the model fails in a random run: %v", s.ID, setup.Words(), r.Failure)
+			if r.Panic != nil {
+				t.Fatalf("%s, %s: the model fails in a random run: %v", s.ID, setup.Words(), r.Panic)
 			}
 			for i, a := range r.Answers {
 				if a.Verdict == engine.Unknown {

@@ -14,7 +14,7 @@ import (
 
 // synopsesOf returns the words for each property that a run or its tail violates, at the first step that does.
 func synopsesOf(at address.Address) (engine.Trace, map[string]engine.Synopsis) {
-	f := analysis.Predict(nil, at.Setup, at.Schedule)
+	f := analysis.Extend(nil, at.Setup, at.Schedule)
 	ending := at.Scenario.Ending(at.Setup)
 	all := map[string]engine.Synopsis{}
 	for n, step := range f.Trace.Steps {

@@ -14,7 +14,7 @@ import (
 	"interleave/scenarios/kit/cluster"
 )
 
-func replay(t *testing.T, model engine.Scenario, words, events string) *analysis.Account {
+func replay(t *testing.T, model engine.Scenario, words, events string) *analysis.Result {
 	t.Helper()
 	s := kit.Ready(model)
 	setup, err := s.Setup(words)
@@ -22,7 +22,7 @@ func replay(t *testing.T, model engine.Scenario, words, events string) *analysis
 	if err != nil || unknown != nil {
 		t.Fatal(s.Mistakes, err, unknown)
 	}
-	return analysis.NewPageAccount(nil, address.Of(s, setup, schedule))
+	return analysis.Analyze(nil, address.Of(s, setup, schedule))
 }
 
 func TestSpentBoundIsNoAllClear(t *testing.T) {
@@ -49,8 +49,8 @@ func TestSpentBoundIsNoAllClear(t *testing.T) {
 		"the author's own bound":    {own, "shipped", ".x3", "outages"},
 	} {
 		o := replay(t, c.model, c.setup, wrongFlush+c.events).Outlook()
-		if o.Harm != analysis.HarmImpossible || o.Spent != c.spent || (o.Sign == analysis.Good) != (c.spent == "") {
-			t.Errorf("%s: the outlook is %s %q and rests on %q, want %q", name, o.Harm, o.Sign, o.Spent, c.spent)
+		if o.Failure != analysis.FailureImpossible || o.Spent != c.spent || (o.Sign == analysis.Good) != (c.spent == "") {
+			t.Errorf("%s: the outlook is %s %q and rests on %q, want %q", name, o.Failure, o.Sign, o.Spent, c.spent)
 		}
 	}
 }
@@ -95,7 +95,7 @@ func TestSigns(t *testing.T) {
 			c.Value("y", "Y", n.flushed).Holds(counters)
 		}), "shipped", ".x2", "x", ""},
 	} {
-		f := replay(t, c.model, c.setup, wrongFlush+c.events).Forecast
+		f := replay(t, c.model, c.setup, wrongFlush+c.events).Extended
 		if got := f.Replicas().At(f.Own).Among(c.place, []string{"om1", "om2"}); got.Key == "" || got.Sign() != c.want {
 			t.Errorf("%s: the place %q has the sign %q, want %q", name, got.Key, got.Sign(), c.want)
 		}
@@ -107,7 +107,7 @@ func TestPatchedRunConverges(t *testing.T) {
 		s.Differs = nil
 		s.ComparesPlaces = true
 	}} {
-		f := replay(t, finishedModel(edit), "patched", wrongFlush+".x2.r2.a2").Forecast
+		f := replay(t, finishedModel(edit), "patched", wrongFlush+".x2.r2.a2").Extended
 		for n := range f.Trace.Steps {
 			for _, c := range f.Replicas().At(n).Columns {
 				if c.Sign() == "✕ diverged" { // TestSigns is the control

@@ -53,7 +53,7 @@ func TestPanicInDeclaration(t *testing.T) {
 	} {
 		model := withEnding(edit)
 		a := replay(t, model, "patched", wrongFlush+".x2.r2.a2")
-		if a.RunEnding().Sign == analysis.Good || a.Outlook().Sign == analysis.Good || a.Forecast.Convergence() >= 0 {
+		if a.RunEnding().Sign == analysis.Good || a.Outlook().Sign == analysis.Good || a.Extended.Convergence() >= 0 {
 			t.Errorf("%s panics, and the run has a ✓", name)
 		}
 		wantOutput(t, model, "step -p report", 1, name, "mistakes_test.go:")
@@ -72,7 +72,7 @@ func TestPanicInStateAhead(t *testing.T) {
 	})
 	for _, events := range []string{"", ".x3"} {
 		o := replay(t, model, "shipped", wrongFlush+events).Outlook()
-		if o.Failure == nil {
+		if o.Panic == nil {
 			t.Errorf("after %q, the outlook has no failure, want one", events)
 		}
 		if o.Sign == analysis.Good {

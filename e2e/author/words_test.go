@@ -41,7 +41,7 @@ func TestPatchInAGuardNamesItsEvent(t *testing.T) {
 		return s.Compile(setup)
 	}
 	const want = "“om1 applies the next entry” cannot happen"
-	if got := replay(t, model, "patched", wrongFlush).Forecast.ActsLine(); got != want {
+	if got := replay(t, model, "patched", wrongFlush).Extended.ActsLine(); got != want {
 		t.Errorf("the patch takes effect with %q, want %q", got, want)
 	}
 }

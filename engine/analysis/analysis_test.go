@@ -53,7 +53,7 @@ func counterTrace(message string, last int) recorded.File {
 }
 
 func TestSummary(t *testing.T) {
-	const invariant, noRules = "Invariant NotOne is violated.", "unchecked: a state graph has no rules"
+	const invariant, noProperties = "Invariant NotOne is violated.", "unchecked: a state graph has no rules"
 	nextGraph := func(a address.Address) address.Address { return a.Under(compare.Counterpart(a.Setup).Setup) }
 	violation := open(t, counterTrace(invariant, 1), counterGraph(1), counterGraph(2))
 	deadlock := open(t, counterTrace("Deadlock reached.", 1), counterGraph(1), counterGraph(2))
@@ -68,10 +68,10 @@ func TestSummary(t *testing.T) {
 		{"invariant, same state in another graph", nextGraph(violation), "violated at step 1: NotOne"},
 		{"invariant, initial state", open(t, counterTrace(invariant, 0)), "violated at step 0: NotOne"},
 		{"deadlock", deadlock, "violated at step 1: the rule “Something can always happen”"},
-		{"deadlock, but another graph goes on", nextGraph(deadlock), noRules},
+		{"deadlock, but another graph goes on", nextGraph(deadlock), noProperties},
 		{"liveness", liveness, fmt.Sprintf("violated at step %d: Ends", liveness.Step)},
-		{"liveness, only a prefix", liveness.At(1).Dropped(), noRules},
-		{"liveness, another graph", nextGraph(liveness), noRules},
+		{"liveness, only a prefix", liveness.At(1).Dropped(), noProperties},
+		{"liveness, another graph", nextGraph(liveness), noProperties},
 	} {
 		if got := analysis.Replay(c.at).Summary(); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
@@ -91,9 +91,9 @@ func TestFindingAppliesOnlyToItsState(t *testing.T) {
 			t.Errorf("Peek finds a defect in step %d: %v, want %v as in the replay", step, want <= 0, want > 0)
 		}
 	}
-	for _, rule := range run.Trace.Turned(2) {
-		if rule.Property == "finding" {
-			t.Errorf("step 2 says %q, but nobody has checked its state", rule)
+	for _, property := range run.Trace.Turned(2) {
+		if property.Property == "finding" {
+			t.Errorf("step 2 says %q, but nobody has checked its state", property)
 		}
 	}
 }
@@ -122,15 +122,15 @@ func TestStoppingEarlyDoesNotFixLiveness(t *testing.T) {
 	for n := len(events) + 1; n <= continued.Len(); n++ {
 		at = at.Then(continued.Event(n).Event)
 	}
-	breaksLiveness := func(r *analysis.Run) bool {
+	violatesLiveness := func(r *analysis.Run) bool {
 		return slices.ContainsFunc(r.Violations(r.Trace.Len()), func(v engine.Verdict) bool { return v.Kind == engine.KindEventually })
 	}
 	run := analysis.Replay(at)
 	prefix := events[:len(events)-3]
-	if !breaksLiveness(run) || breaksLiveness(analysis.Replay(address.Of(s, setup, prefix))) {
+	if !violatesLiveness(run) || violatesLiveness(analysis.Replay(address.Of(s, setup, prefix))) {
 		t.Fatal("the whole run must break a liveness rule, and its prefix must not")
 	}
-	if !breaksLiveness(run.Variant(setup, prefix)) {
+	if !violatesLiveness(run.Variant(setup, prefix)) {
 		t.Error("the prefix, as a variant, looks like a fix")
 	}
 }

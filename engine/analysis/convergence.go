@@ -3,14 +3,14 @@ package analysis
 import "interleave/engine/internal/replicas"
 
 // Replicas returns the comparison of the replicas at each step. It is made at the first call.
-func (f *Forecast) Replicas() *replicas.Run {
+func (f *ExtendedRun) Replicas() *replicas.Run {
 	if f.compareReplicas == nil {
 		return f.newComparison()
 	}
 	return f.compareReplicas()
 }
 
-func (f *Forecast) newComparison() *replicas.Run {
+func (f *ExtendedRun) newComparison() *replicas.Run {
 	var recovered []int
 	for n, step := range f.steps {
 		if step.outcome == Healed {
@@ -24,7 +24,7 @@ func (f *Forecast) newComparison() *replicas.Run {
 // run ends well. By that step the patch has taken effect, if it ever does. From that step on, all replicas are up,
 // and neither the diagram's data nor the model's own comparison shows a difference. For a model without
 // [interleave/engine/scene.Data], the step is Marks.Agree.
-func (f *Forecast) Convergence() int {
+func (f *ExtendedRun) Convergence() int {
 	if f.End != Well || f.Sign(f.Trace.Len()) != Good {
 		return -1
 	}
@@ -39,8 +39,8 @@ func (f *Forecast) Convergence() int {
 	return max(settled, f.Marks.Acts, f.Marks.Agree)
 }
 
-// HasConverged reports whether a step is at or after the step that [Forecast.Convergence] returns.
-func (f *Forecast) HasConverged(step int) bool {
+// HasConverged reports whether a step is at or after the step that [ExtendedRun.Convergence] returns.
+func (f *ExtendedRun) HasConverged(step int) bool {
 	from := f.Convergence()
 	return from >= 0 && step >= from
 }

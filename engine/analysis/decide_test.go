@@ -40,7 +40,7 @@ func (o *oracle) counts(v engine.Verdict) bool {
 	return !v.Unpromised && (o.only == "" || o.only == v.Property)
 }
 
-func (o *oracle) doesHarm(from, to engine.State) bool {
+func (o *oracle) causesFailure(from, to engine.State) bool {
 	before := o.machine.Check(from)
 	for i, v := range o.machine.Check(to) {
 		isCause := slices.ContainsFunc(o.ending.Rules, func(r engine.RuleEnding) bool { return r.Name == v.Property && r.IsCause })
@@ -74,7 +74,7 @@ func (o *oracle) expand(start point) bool {
 				continue
 			}
 			edges[e] = -1
-			if !o.doesHarm(from.state, next) {
+			if !o.causesFailure(from.state, next) {
 				to := o.arrive(from, next)
 				edges[e] = slices.Index(o.points, to)
 				if edges[e] < 0 {
@@ -151,12 +151,12 @@ func (o *oracle) components() (all [][]int) {
 // compareWithOracle checks each step whose graph is small, and counts those that are decided and not.
 func compareWithOracle(t *testing.T, setup engine.Setup, schedule engine.Schedule, counts map[bool]int) {
 	t.Helper()
-	f := analysis.Predict(nil, setup, schedule).Searched()
+	f := analysis.Extend(nil, setup, schedule).Searched()
 	o := newOracle(setup, f.Trace.Machine)
 	var at point
 	for n, step := range f.Trace.Steps[:f.Own+1] {
 		at = o.arrive(at, step.State)
-		if f.At(n) == analysis.Harm || !o.expand(at) {
+		if f.At(n) == analysis.Failed || !o.expand(at) {
 			continue
 		}
 		want := o.isDecided()
@@ -211,7 +211,7 @@ func compareInReports(t *testing.T, presetsOfReports map[string]string) map[bool
 }
 
 // toy returns a scenario that declares no ending. The first events are fair.
-func toy(events, fair int, next func(state, event int) int, rules ...engine.Property[int]) *engine.Scenario {
+func toy(events, fair int, next func(state, event int) int, properties ...engine.Property[int]) *engine.Scenario {
 	var actions []engine.Action[int]
 	for e := range events {
 		name := string(rune('a' + e))
@@ -227,7 +227,7 @@ func toy(events, fair int, next func(state, event int) int, rules ...engine.Prop
 	}
 	machine := engine.Compile(engine.Model[int]{
 		Actions:    actions,
-		Properties: rules,
+		Properties: properties,
 		View:       func(*int, engine.Tallies) engine.View { return engine.View{} },
 	})
 	build := func(engine.Setup) engine.Machine { return machine }
@@ -262,14 +262,14 @@ func TestDecidedInRandomGraphs(t *testing.T) {
 }
 
 // counter has one fair event that counts up to a last state.
-func counter(last int, rules ...engine.Property[int]) *analysis.Forecast {
+func counter(last int, properties ...engine.Property[int]) *analysis.ExtendedRun {
 	s := toy(1, 1, func(s, _ int) int {
 		if s == last {
 			return -1
 		}
 		return s + 1
-	}, rules...)
-	return analysis.Predict(nil, s.Default(), nil)
+	}, properties...)
+	return analysis.Extend(nil, s.Default(), nil)
 }
 
 func TestBoundsClaimNothing(t *testing.T) {
@@ -277,16 +277,16 @@ func TestBoundsClaimNothing(t *testing.T) {
 	if got := f.At(0); got != analysis.Decided {
 		t.Errorf("with 5,000 states: At(0) = %q, want %q", got, analysis.Decided)
 	}
-	if f.End != analysis.Harm {
-		t.Errorf("with 5,000 states: End = %q, want %q", f.End, analysis.Harm)
+	if f.End != analysis.Failed {
+		t.Errorf("with 5,000 states: End = %q, want %q", f.End, analysis.Failed)
 	}
 	if f.Line(0) == "" {
 		t.Error("with 5,000 states: Line(0) is empty, want a sentence")
 	}
 
 	f = counter(1_000_000, engine.Always("small", "Small", failsIn(1_000_000))).Searched()
-	if f.Stop != analysis.AtBound {
-		t.Errorf("with too many states: Stop = %q, want %q", f.Stop, analysis.AtBound)
+	if f.Stop != analysis.AtLengthLimit {
+		t.Errorf("with too many states: Stop = %q, want %q", f.Stop, analysis.AtLengthLimit)
 	}
 	if got := f.At(0); got != analysis.Well {
 		t.Errorf("with too many states: At(0) = %q, want %q", got, analysis.Well)
@@ -302,7 +302,7 @@ func TestBoundsClaimNothing(t *testing.T) {
 	}
 }
 
-func TestWithoutDeclarationsEachRuleIsHarm(t *testing.T) {
+func TestWithoutDeclarationsEachPropertyIsFailure(t *testing.T) {
 	f := counter(3, engine.Always("never-two", "Never two", failsIn(2))).Searched()
 	var got []analysis.Outcome
 	for n := range f.Trace.Steps {
@@ -311,7 +311,7 @@ func TestWithoutDeclarationsEachRuleIsHarm(t *testing.T) {
 			t.Errorf("step %d has no words", n)
 		}
 	}
-	want := []analysis.Outcome{analysis.Decided, analysis.Decided, analysis.Harm, analysis.Healed}
+	want := []analysis.Outcome{analysis.Decided, analysis.Decided, analysis.Failed, analysis.Healed}
 	if e := f.Ending(nil).String(); !slices.Equal(got, want) || e != "✕ It is wrong, healed later" {
 		t.Errorf("the steps are %v, and the run ends %q, want %v and %q", got, e, want, "✕ It is wrong, healed later")
 	}

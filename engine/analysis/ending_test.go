@@ -21,7 +21,7 @@ func TestAchievementAtBound(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		e := analysis.NewPageAccount(nil, address.Of(s, setup, schedule)).RunEnding()
+		e := analysis.Analyze(nil, address.Of(s, setup, schedule)).RunEnding()
 		if e.Conclusion.Achieved != want || e.Conclusion.Caveat != analysis.BoundReached || e.Sign != analysis.NoSign {
 			t.Errorf("with %s the ending is %+v, want the achievement %q at a bound, without a sign", versions, e, want)
 		}

@@ -17,20 +17,20 @@ func Example() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	run := analysis.NewPageAccount(nil, address.Of(scenario, setup, events[:15]))
+	run := analysis.Analyze(nil, address.Of(scenario, setup, events[:15]))
 
-	forecast := run.Forecast
-	fmt.Println("own steps:", forecast.Own, "with the tail:", forecast.Trace.Len())
-	fmt.Println("step 14:", forecast.At(14), "step 15:", forecast.At(15))
+	extended := run.Extended
+	fmt.Println("own steps:", extended.Own, "with the tail:", extended.Trace.Len())
+	fmt.Println("step 14:", extended.At(14), "step 15:", extended.At(15))
 
 	fmt.Println("The endings, unpatched and patched:")
-	for _, box := range run.Judge(true).Boxes {
+	for _, box := range run.InEachVersion(true).Versions {
 		fmt.Println(box.Sign, box.Conclusion)
 	}
 
 	fmt.Println("The outlooks after two steps:")
-	beginning := analysis.NewPageAccount(nil, address.Of(scenario, setup, events[:2]))
-	for _, box := range beginning.Judge(false).Boxes {
+	beginning := analysis.Analyze(nil, address.Of(scenario, setup, events[:2]))
+	for _, box := range beginning.InEachVersion(false).Versions {
 		fmt.Println(box.Sign, box.Conclusion)
 	}
 	// Output:

@@ -30,18 +30,18 @@ func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engin
 	if finding == nil {
 		return step
 	}
-	rule := engine.Verdict{
+	property := engine.Verdict{
 		Property: cmp.Or(finding.Property, "finding"),
 		Title:    finding.Rule,
 		Kind:     engine.KindAlways,
 		Outcome:  engine.Unknown,
 	}
 	if isCheckerFindingAt(setup, trace, n) {
-		rule.Outcome = engine.Broken
-		rule.Reason = finding.Reason
+		property.Outcome = engine.Broken
+		property.Reason = finding.Reason
 	}
 	isFinding := func(v engine.Verdict) bool { return v.Property == finding.Property }
-	step.Verdicts = append(slices.DeleteFunc(slices.Clone(step.Verdicts), isFinding), rule)
+	step.Verdicts = append(slices.DeleteFunc(slices.Clone(step.Verdicts), isFinding), property)
 	return step
 }
 

@@ -15,7 +15,7 @@ func isElection(e engine.EventInfo) bool { return !e.Fair && e.Sign == engine.El
 //
 // An election comes before the end of a fault, even if the bound on terms forbids that election. Say that the leader of
 // three nodes is partitioned. The other two are a majority, so it would be wrong to say that they wait for the leader.
-func (f *Forecast) findEndOfHalt(replay Replayer) wait {
+func (f *ExtendedRun) findEndOfHalt(replay Replayer) wait {
 	if f.awaitsElection() {
 		return wait{event: anElection}
 	}
@@ -75,7 +75,7 @@ func (r haltedRun) withoutFaults() haltedRun {
 
 // haltsWithHigherBounds replays f with one numeric setting raised at a time. It returns the replays that take the same
 // events and end in the same halt. A number that is no bound, such as the size of the cluster, changes one or the other.
-func (f *Forecast) haltsWithHigherBounds(replay Replayer) (all []haltedRun) {
+func (f *ExtendedRun) haltsWithHigherBounds(replay Replayer) (all []haltedRun) {
 	if !slices.ContainsFunc(f.Trace.Machine.Events(), isElection) {
 		return nil
 	}
@@ -126,7 +126,7 @@ func raiseEachNumber(setup engine.Setup) (all []engine.Setup) {
 
 // stopsForElection reports whether the tail ends only because nobody starts an election that the settings allow. That
 // is also so if a client keeps retrying meanwhile.
-func (f *Forecast) stopsForElection() bool {
+func (f *ExtendedRun) stopsForElection() bool {
 	isAwaited := f.finalWait().holds && f.awaited == wait{event: anElection}
 	switch f.Stop {
 	case AtRest:
@@ -138,7 +138,7 @@ func (f *Forecast) stopsForElection() bool {
 }
 
 // awaitsElection reports whether the tail ends in a halt that an election would end.
-func (f *Forecast) awaitsElection() bool {
+func (f *ExtendedRun) awaitsElection() bool {
 	end := f.Trace.Steps[f.Trace.Len()].State
 	if !f.halt(end).holds {
 		return false

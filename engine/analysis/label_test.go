@@ -8,15 +8,15 @@ import (
 	"interleave/engine/analysis"
 )
 
-// pageAccount is like account, but judges the run as pages do.
-func pageAccount(t *testing.T, link string) *analysis.Account {
+// pageResult is like account, but judges the run as pages do.
+func pageResult(t *testing.T, link string) *analysis.Result {
 	t.Helper()
 	id, query, _ := strings.Cut(link, "?")
 	at, err := address.Parse(reports(), "/s/"+id, query)
 	if err != nil || at.Unknown != nil {
 		t.Fatalf("parsing %s gives the error %v and the unknown events %v, want neither", link, err, at.Unknown)
 	}
-	return analysis.NewPageAccount(nil, at)
+	return analysis.Analyze(nil, at)
 }
 
 // TestLabelsThatAPageShows has a run for each reason why a page keeps or hides the label of an outlook.
@@ -40,13 +40,13 @@ func TestLabelsThatAPageShows(t *testing.T) {
 		{name: "the outlook names the bug, and the event is a disk fault", link: diskFault + "&k=14", event: "dm1-10-x"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			a := pageAccount(t, c.link)
+			a := pageResult(t, c.link)
 			events, err := a.At.Scenario.Schedule(c.event)
 			if err != nil {
 				t.Fatal(err)
 			}
 			ofOutlook := a.Outlook().Labels[events[0]]
-			onPage := a.Judge(false).Label(events[0])
+			onPage := a.InEachVersion(false).Label(events[0])
 			if ofOutlook == 0 || (onPage == ofOutlook) != c.isShown {
 				t.Errorf("the outlook has the label %q, and the page %q, want a label, and the same on the page: %v",
 					ofOutlook, onPage, c.isShown)

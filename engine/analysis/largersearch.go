@@ -7,22 +7,22 @@ import "interleave/engine"
 // less safe than the bug. The other boxes then get the same search.
 
 // shareLargerSearch repeats the incomplete searches of the other boxes with the limit that the unpatched box needed.
-func (g *Guide) shareLargerSearch() {
-	unpatched := g.Boxes[0].Outlook
+func (g *VersionResults) shareLargerSearch() {
+	unpatched := g.Versions[0].Outlook
 	if unpatched == nil || unpatched.proof == nil || !unpatched.proof.neededLastSearch {
 		return
 	}
-	for i := 1; i < len(g.Boxes); i++ {
-		if b := &g.Boxes[i]; b.Conclusion.Kind == SearchIncomplete && b.Outlook.Failure == nil {
+	for i := 1; i < len(g.Versions); i++ {
+		if b := &g.Versions[i]; b.Conclusion.Kind == SearchIncomplete && b.Outlook.Panic == nil {
 			_ = engine.Contain(func() { b.Ending = b.Of.outlookAsEnding(b.Of.largerOutlook()) })
 		}
 	}
-	g.announceWays()
+	g.announceCounterexamples()
 }
 
-// largerOutlook is like [Account.Outlook], but includes the last and largest search even if the version is not the
+// largerOutlook is like [Result.Outlook], but includes the last and largest search even if the version is not the
 // unpatched one. The result is not cached, so Outlook returns the same before and after this call.
-func (a *Account) largerOutlook() *Outlook {
+func (a *Result) largerOutlook() *Outlook {
 	o := a.findOutlook(true)
 	a.isPending = a.isPending || o.IsPending
 	return a.withModelFailure(o)

@@ -48,13 +48,13 @@ func panicIn(t *testing.T, s *engine.Scenario, name string) {
 }
 
 // describeRun asks for the texts that pages and the terminal show about a run.
-func describeRun(at address.Address) *analysis.Account {
-	account := analysis.NewPageAccount(analysis.Replaying(), at)
-	account.Endings()
-	f := account.Forecast.Searched()
-	if harm := f.Marks.Harm; harm >= 0 {
-		account.Summarize(harm)
-		f.Why(f.RuleAt(harm))
+func describeRun(at address.Address) *analysis.Result {
+	result := analysis.Analyze(analysis.Replaying(), at)
+	result.Endings()
+	f := result.Extended.Searched()
+	if failure := f.Marks.Failure; failure >= 0 {
+		result.Summarize(failure)
+		f.Why(f.PropertyAt(failure))
 	}
 	for step := 1; step <= f.Trace.Len(); step++ {
 		f.Now(step)
@@ -62,7 +62,7 @@ func describeRun(at address.Address) *analysis.Account {
 		f.Headline(step)
 		f.DiffersRightly(step)
 	}
-	return account
+	return result
 }
 
 // A panic in any function of an ending becomes the failure of the account. A new function fails this test until
@@ -88,7 +88,7 @@ func TestEachDeclarationIsWatched(t *testing.T) {
 				t.Fatal(err)
 			}
 			panicIn(t, at.Scenario, name)
-			if got := describeRun(at).Failure(); got == nil || got.What != name {
+			if got := describeRun(at).Panic(); got == nil || got.What != name {
 				t.Errorf("%s has the failure %v, want a failure in %s", link, got, name)
 			}
 		})

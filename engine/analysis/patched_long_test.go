@@ -21,8 +21,8 @@ func TestLargePatchedOutlookIsKnown(t *testing.T) {
 		isAbstract := false
 		for range 40 {
 			run := randomRun(random, setups[0].Machine(), nil, 1+random.IntN(40))
-			o := accountOf(setups[1], run).Outlook()
-			if o == nil || o.Harm == analysis.HarmUnknown {
+			o := resultOf(setups[1], run).Outlook()
+			if o == nil || o.Failure == analysis.FailureUnknown {
 				t.Fatalf("%s after %v: the outlook is %+v, want a known one", id, run, o)
 			}
 			isAbstract = isAbstract || o.Conclusion.IsAbstract

@@ -12,7 +12,7 @@ import (
 // Rechecking is like [Searching], but distrusts the stored proofs of a scenario without
 // [engine.Scenario.VerdictsAreCurrent]. If an outlook would depend on such a proof, it calls search to check the
 // whole setup again. It may do so more than once. If the new result is incomplete and decides nothing, the outlook
-// stays [HarmImpossible], has no sign, and says that the search was not repeated.
+// stays [FailureImpossible], has no sign, and says that the search was not repeated.
 func Rechecking(ctx context.Context, search func(engine.Setup) explore.Result) Source {
 	return recheckingSource{searchingSource{ctx: ctx}, search}
 }
@@ -22,7 +22,7 @@ type recheckingSource struct {
 	search func(engine.Setup) explore.Result
 }
 
-func (s recheckingSource) LookAhead(l Lookout) *Sighting {
+func (s recheckingSource) LookAhead(l OutlookQuery) *OutlookResult {
 	stored := s.searchingSource.LookAhead(l)
 	if stored == nil || !stored.isSetupSafe || l.setup.Scenario().VerdictsAreCurrent {
 		return stored
@@ -32,7 +32,7 @@ func (s recheckingSource) LookAhead(l Lookout) *Sighting {
 	switch {
 	case err != nil:
 		return nil
-	case seen.isSafe || seen.way.events != nil || seen.failure != nil:
+	case seen.isSafe || seen.path.events != nil || seen.panicked != nil:
 		return seen
 	case supersedesStored(l.setup, whole):
 		return seen
@@ -49,5 +49,5 @@ func supersedesStored(setup engine.Setup, r explore.Result) bool {
 		was, _ := stored.Answer(a.Name)
 		return a.Verdict == engine.Broken && was.Verdict != engine.Broken
 	}
-	return r.Complete || r.Failure != nil || slices.ContainsFunc(r.Answers, isNewViolation)
+	return r.Complete || r.Panic != nil || slices.ContainsFunc(r.Answers, isNewViolation)
 }

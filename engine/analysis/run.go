@@ -14,10 +14,10 @@ type Run struct {
 	Trace  engine.Trace // includes the steps after the one that the address shows
 	Second *Run         // the other run of an address that compares two, or nil
 
-	raw         engine.Trace // Trace without the verdicts of [engine.Trace.Ended] and of an external checker
-	presetRule  string       // the property that the address's preset is about
-	replay      Replayer
-	firstBroken int // the first step with a violation, or -1
+	raw            engine.Trace // Trace without the verdicts of [engine.Trace.Ended] and of an external checker
+	presetProperty string       // the property that the address's preset is about
+	replay         Replayer
+	firstViolated  int // the first step with a violation, or -1
 
 	// goesOn reports whether a run that stops at a step is merely waiting, so that Peek must not judge it as
 	// ended. It may be nil.
@@ -40,7 +40,7 @@ func ReplayWith(replay Replayer, a address.Address) *Run {
 	base := &Run{replay: replay}
 	for _, p := range a.Scenario.Presets {
 		if p.Name == a.Preset {
-			base.presetRule = p.Headline
+			base.presetProperty = p.Headline
 		}
 	}
 	r := base.newRunFromTrace(a.Setup, replay(a.Setup, a.Schedule))
@@ -78,11 +78,11 @@ func (r *Run) Peek(n int, event engine.Event) engine.Step {
 func (r *Run) newRunFromTrace(setup engine.Setup, trace engine.Trace) *Run {
 	judged := traceWithCheckerFinding(setup, trace.Ended())
 	return &Run{
-		Setup:       setup,
-		Trace:       judged,
-		raw:         trace,
-		presetRule:  r.presetRule,
-		replay:      r.replay,
-		firstBroken: compare.Breaks(judged, ""),
+		Setup:          setup,
+		Trace:          judged,
+		raw:            trace,
+		presetProperty: r.presetProperty,
+		replay:         r.replay,
+		firstViolated:  compare.Breaks(judged, ""),
 	}
 }

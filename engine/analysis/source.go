@@ -7,17 +7,17 @@ import (
 	"interleave/engine"
 )
 
-// Source computes the expensive parts of an [Account]. A server's source caches them, and decides
+// Source computes the expensive parts of an [Result]. A server's source caches them, and decides
 // whether a request may wait for a search.
 type Source interface {
 	// Replay returns what [engine.Replay] returns for the machine of a setup.
 	Replay(engine.Setup, engine.Schedule) engine.Trace
-	// Predict returns what [Predict] returns, or the searched forecast if that is cached.
-	Predict(engine.Setup, engine.Schedule) *Forecast
-	// Decide returns the result of [Forecast.Search], or the forecast itself if it does not search now.
-	Decide(*Forecast) *Forecast
-	// LookAhead returns the result of [Lookout.Search], or nil if it does not search now.
-	LookAhead(Lookout) *Sighting
+	// Extend returns what [Extend] returns, or the searched forecast if that is cached.
+	Extend(engine.Setup, engine.Schedule) *ExtendedRun
+	// Decide returns the result of [ExtendedRun.Search], or the forecast itself if it does not search now.
+	Decide(*ExtendedRun) *ExtendedRun
+	// LookAhead returns the result of [OutlookQuery.Search], or nil if it does not search now.
+	LookAhead(OutlookQuery) *OutlookResult
 }
 
 // Searching returns a [Source] that runs a search when asked for it, and blocks until it is done.
@@ -33,11 +33,11 @@ type replayingSource struct{}
 func (replayingSource) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {
 	return replayUncached(setup, schedule)
 }
-func (replayingSource) Predict(setup engine.Setup, schedule engine.Schedule) *Forecast {
-	return Predict(nil, setup, schedule)
+func (replayingSource) Extend(setup engine.Setup, schedule engine.Schedule) *ExtendedRun {
+	return Extend(nil, setup, schedule)
 }
-func (replayingSource) Decide(f *Forecast) *Forecast { return f }
-func (replayingSource) LookAhead(Lookout) *Sighting  { return nil }
+func (replayingSource) Decide(f *ExtendedRun) *ExtendedRun    { return f }
+func (replayingSource) LookAhead(OutlookQuery) *OutlookResult { return nil }
 
 // maxReusedMachines is more than the presets of a report need.
 const maxReusedMachines = 64
@@ -53,8 +53,8 @@ func (s *reusingSource) Replay(setup engine.Setup, schedule engine.Schedule) eng
 	return engine.Replay(s.machineOf(setup), schedule)
 }
 
-func (s *reusingSource) Predict(setup engine.Setup, schedule engine.Schedule) *Forecast {
-	return Predict(s.Replay, setup, schedule)
+func (s *reusingSource) Extend(setup engine.Setup, schedule engine.Schedule) *ExtendedRun {
+	return Extend(s.Replay, setup, schedule)
 }
 
 func (s *reusingSource) machineOf(setup engine.Setup) engine.Machine {
@@ -74,14 +74,14 @@ type searchingSource struct {
 	ctx context.Context
 }
 
-func (s searchingSource) Decide(f *Forecast) *Forecast {
+func (s searchingSource) Decide(f *ExtendedRun) *ExtendedRun {
 	if searched, err := f.Search(s.ctx); err == nil {
 		return searched
 	}
 	return f
 }
 
-func (s searchingSource) LookAhead(l Lookout) *Sighting {
-	sighting, _ := l.Search(s.ctx) // nil once ctx has ended
-	return sighting
+func (s searchingSource) LookAhead(l OutlookQuery) *OutlookResult {
+	outlookResult, _ := l.Search(s.ctx) // nil once ctx has ended
+	return outlookResult
 }

@@ -75,34 +75,34 @@ func (r *Run) Summary() string {
 }
 
 // Violations returns the promised rules that are broken at a step.
-func (r *Run) Violations(step int) []engine.Verdict { return onlyPromised(r.Trace.Broken(step)) }
+func (r *Run) Violations(step int) []engine.Verdict { return onlyRequired(r.Trace.Broken(step)) }
 
 // NewViolations returns the promised rules that are broken at a step, but not at the one before.
-func (r *Run) NewViolations(step int) []engine.Verdict { return onlyPromised(r.Trace.Breaks(step)) }
+func (r *Run) NewViolations(step int) []engine.Verdict { return onlyRequired(r.Trace.Breaks(step)) }
 
-func onlyPromised(broken []engine.Verdict) []engine.Verdict {
-	return slices.DeleteFunc(broken, func(v engine.Verdict) bool { return !v.Defect() })
+func onlyRequired(violated []engine.Verdict) []engine.Verdict {
+	return slices.DeleteFunc(violated, func(v engine.Verdict) bool { return !v.Defect() })
 }
 
 // ViolationAt returns the one violation to report for a step, or false if no promised rule is
 // broken there. Rules that this step newly breaks come first, and among equals, the rule that the
 // preset is about.
 func (r *Run) ViolationAt(step int) (Violation, bool) {
-	broken := r.NewViolations(step)
-	if len(broken) == 0 {
-		broken = r.Violations(step)
+	violated := r.NewViolations(step)
+	if len(violated) == 0 {
+		violated = r.Violations(step)
 	}
-	if len(broken) == 0 {
+	if len(violated) == 0 {
 		return Violation{}, false
 	}
-	i := slices.IndexFunc(broken, func(v engine.Verdict) bool { return v.Property == r.presetRule })
-	return Violation{broken[max(0, i)], step}, true
+	i := slices.IndexFunc(violated, func(v engine.Verdict) bool { return v.Property == r.presetProperty })
+	return Violation{violated[max(0, i)], step}, true
 }
 
 // FirstViolation returns the earliest violation of the run, or false if there is none.
 func (r *Run) FirstViolation() (Violation, bool) {
-	if r.firstBroken >= 0 {
-		return r.ViolationAt(r.firstBroken)
+	if r.firstViolated >= 0 {
+		return r.ViolationAt(r.firstViolated)
 	}
 	return Violation{}, false
 }
@@ -110,7 +110,7 @@ func (r *Run) FirstViolation() (Violation, bool) {
 // MainViolation returns the violation at the first step that breaks the rule that the preset is
 // about, or else the earliest of any rule. It returns false if there is none.
 func (r *Run) MainViolation() (Violation, bool) {
-	if step := compare.Breaks(r.Trace, r.presetRule); step >= 0 {
+	if step := compare.Breaks(r.Trace, r.presetProperty); step >= 0 {
 		return r.ViolationAt(step)
 	}
 	return r.FirstViolation()

@@ -12,8 +12,8 @@ import (
 // longer text is used. A field is empty if the model has neither.
 type summary struct {
 	engine.Synopsis
-	Rule string // the property that is violated; at a good end, the one that the unpatched run violates
-	Step int    // of the failure, or -1
+	Property string // the property that is violated; at a good end, the one that the unpatched run violates
+	Step     int    // of the failure, or -1
 
 	IsOtherProblem bool // the failure has nothing to do with the report's bug
 	TellsEvent     bool // Failure is the model's own short text, which describes the event too
@@ -27,26 +27,26 @@ type summary struct {
 // Summarize returns the summary of the failure that a step causes, or else of the latest failure before that step. If
 // the run has not failed by then, the summary says how it avoids the unpatched failure. The account must have a
 // forecast.
-func (a *Account) Summarize(step int) summary {
-	f := a.Forecast
-	if f.steps[step].harm < 0 {
+func (a *Result) Summarize(step int) summary {
+	f := a.Extended
+	if f.steps[step].failure < 0 {
 		return a.summarizeGoodEnd()
 	}
-	if !f.doesHarm(step) {
-		step = f.worstHarmStep(f.steps[step].harm, step)
+	if !f.causesFailure(step) {
+		step = f.worstFailureStep(f.steps[step].failure, step)
 	}
 	at := f.momentAt(step, step)
-	rule := f.ruleDeclaration(at.Rule)
-	s := summary{Synopsis: callDeclared(f.declared.Synopsis, at), Rule: at.Rule, Step: step, IsOtherProblem: f.isOtherProblem(step)}
-	s.Outcome = cmp.Or(s.Outcome, f.labelOfHarm(step))
+	property := f.propertyDeclaration(at.Rule)
+	s := summary{Synopsis: callDeclared(f.declared.Synopsis, at), Property: at.Rule, Step: step, IsOtherProblem: f.isOtherProblem(step)}
+	s.Outcome = cmp.Or(s.Outcome, f.labelOfFailure(step))
 	s.TellsEvent = s.Failure != ""
 	s.ChecksRecovery = f.declared.IsRestored != nil
 	s.Failure = cmp.Or(s.Failure, f.describeViolation(at))
-	s.Why = cmp.Or(s.Why, callDeclared(rule.Cause, at))
-	s.Impact = cmp.Or(s.Impact, callDeclared(rule.Effect, at))
-	s.Patch = cmp.Or(s.Patch, callDeclared(rule.Patch, at))
+	s.Why = cmp.Or(s.Why, callDeclared(property.Cause, at))
+	s.Impact = cmp.Or(s.Impact, callDeclared(property.Effect, at))
+	s.Patch = cmp.Or(s.Patch, callDeclared(property.Patch, at))
 	if unpatched := a.UnderRole(engine.SetupShipped); unpatched != nil {
-		s.FailsUnpatched = f.sharesFailure(s.Rule, unpatched.Forecast)
+		s.FailsUnpatched = f.sharesFailure(s.Property, unpatched.Extended)
 	}
 	if patched := a.UnderRole(engine.SetupPatched); patched == a {
 		s.FailsPatched = true
@@ -54,13 +54,13 @@ func (a *Account) Summarize(step int) summary {
 	} else if patched != nil {
 		e := patched.RunEnding()
 		s.Limit = e.Limit
-		s.FailsPatched = e.Sign == Bad && f.sharesFailure(s.Rule, patched.Forecast)
+		s.FailsPatched = e.Sign == Bad && f.sharesFailure(s.Property, patched.Extended)
 	}
 	if !s.IsOtherProblem {
-		report := a.reportPresetForecast()
-		s.IsReported = report != nil && report.breaks(s.Rule)
-		if report == nil || report.hasHarmLike(s.Rule) { // the report's texts apply only to the same kind of failure
-			a.fillFromReport(&s, rule)
+		report := a.reportPresetRun()
+		s.IsReported = report != nil && report.violates(s.Property)
+		if report == nil || report.hasFailureLike(s.Property) { // the report's texts apply only to the same kind of failure
+			a.fillFromReport(&s, property)
 		}
 	}
 	return s
@@ -68,24 +68,24 @@ func (a *Account) Summarize(step int) summary {
 
 // fillFromReport fills the empty texts of s from the scenario's general description of its bug. It skips a text for
 // which the property declares a function: if that function returned "", the text does not apply to this run.
-func (a *Account) fillFromReport(s *summary, rule engine.RuleEnding) {
-	if rule.Patch == nil {
+func (a *Result) fillFromReport(s *summary, property engine.RuleEnding) {
+	if property.Patch == nil {
 		s.Patch = cmp.Or(s.Patch, patchNote(a.At.Scenario))
 	}
 	if !a.blamesUnpatchedCode(*s) {
 		return
 	}
-	if rule.Cause == nil {
+	if property.Cause == nil {
 		s.Why = cmp.Or(s.Why, a.At.Scenario.Mechanic)
 	}
-	if rule.Effect == nil {
+	if property.Effect == nil {
 		s.Impact = cmp.Or(s.Impact, a.At.Scenario.Impact)
 	}
 }
 
 // blamesUnpatchedCode reports whether only the unpatched code can have caused the failure. A faulty fix may violate
 // the same property for another reason: it applies an entry twice, where the bug skips the entry.
-func (a *Account) blamesUnpatchedCode(s summary) bool {
+func (a *Result) blamesUnpatchedCode(s summary) bool {
 	own := a.At.Setup
 	unpatched, hasVersions := compare.WithRole(own, engine.SetupShipped)
 	if !hasVersions || own == unpatched {
@@ -100,13 +100,13 @@ func (a *Account) blamesUnpatchedCode(s summary) bool {
 	return s.FailsUnpatched && !s.FailsPatched
 }
 
-func (a *Account) summarizeGoodEnd() summary {
-	f := a.Forecast
+func (a *Result) summarizeGoodEnd() summary {
+	f := a.Extended
 	at := f.momentAt(f.Trace.Len(), -1)
-	if other := a.baselineForecast(); other != nil {
-		at.Rule = other.mainBrokenRule()
+	if other := a.baselineRun(); other != nil {
+		at.Rule = other.mainViolatedProperty()
 	}
-	s := summary{Synopsis: callDeclared(f.declared.Synopsis, at), Rule: at.Rule, Step: -1}
+	s := summary{Synopsis: callDeclared(f.declared.Synopsis, at), Property: at.Rule, Step: -1}
 	if s.Patch == "" && f.declared.Acts != nil && f.Marks.Acts >= 0 {
 		s.Patch = f.ActsLine() + "."
 	}

@@ -15,11 +15,11 @@ type Stop string
 
 // The ends of a tail.
 const (
-	AtRest      Stop = "rest"    // no fair event can happen
-	InLoop      Stop = "loop"    // it would only repeat itself
-	AtBound     Stop = "bound"   // it has reached its greatest length
-	OutOfBudget Stop = "budget"  // a liveness property is unmet only because the run has reached a bound of the model
-	ModelFailed Stop = "failure" // the model panics, so there is no tail
+	AtRest        Stop = "rest"    // no fair event can happen
+	InLoop        Stop = "loop"    // it would only repeat itself
+	AtLengthLimit Stop = "bound"   // it has reached its greatest length
+	AtModelBound  Stop = "budget"  // a liveness property is unmet only because the run has reached a bound of the model
+	ModelFailed   Stop = "failure" // the model panics, so there is no tail
 )
 
 // move is an event with the state that it leads to.
@@ -45,7 +45,7 @@ func Continue(trace engine.Trace) (continued engine.Trace, settled int) {
 	w := newWalker(trace.Machine)
 	tail, stop, loop := w.extendFairly(w.trailingFairMoves(trace.Steps))
 	continued = trace.Further(w.toSchedule(tail))
-	if stop == AtBound {
+	if stop == AtLengthLimit {
 		return continued, -1
 	}
 	return continued, loopStart(continued, loop) - 1
@@ -115,7 +115,7 @@ func (w *walker) extendFairly(path []move) (tail []move, stop Stop, loop int) {
 			return path[own:], InLoop, loop
 		}
 		if len(path)-own == maxFairEvents {
-			return path[own:], AtBound, 0
+			return path[own:], AtLengthLimit, 0
 		}
 		path = append(path, next[0])
 	}
@@ -146,7 +146,7 @@ func (w *walker) loopLength(path, enabled []move) int {
 
 // addTail sets f.Trace and f.Schedule to the given trace, a replay of schedule, followed by its
 // tail, and f.Stop to why the tail ends. If the model panics, there is no tail.
-func (f *Forecast) addTail(own engine.Trace, schedule engine.Schedule) {
+func (f *ExtendedRun) addTail(own engine.Trace, schedule engine.Schedule) {
 	if engine.Contain(func() { f.walkTail(own, schedule) }) != nil {
 		f.Trace = own
 		f.Schedule = slices.Clip(schedule)
@@ -158,7 +158,7 @@ func (f *Forecast) addTail(own engine.Trace, schedule engine.Schedule) {
 // walkTail adds the tail to the given trace like addTail, but lets a panic of the model through. It
 // judges eventually-rules only at the end of the tail, so that a fault and its undoing do not count
 // as an endless loop.
-func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
+func (f *ExtendedRun) walkTail(own engine.Trace, schedule engine.Schedule) {
 	w := newWalker(own.Machine)
 	tail, stop, loop := w.extendFairly(w.trailingFairMoves(own.Steps))
 	whole := own
@@ -169,7 +169,7 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 		whole = own.Further(f.Schedule[f.Own:])
 	}
 	f.Trace = whole
-	if stop != AtBound {
+	if stop != AtLengthLimit {
 		f.Trace = whole.Ended()
 	}
 	if loop > 0 {
@@ -179,7 +179,7 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 		f.cutAtRestingPlace()
 	} else if bound := f.blockingBound(whole.Steps[whole.Len()].State); bound.holds {
 		f.Trace = whole
-		f.Stop = OutOfBudget
+		f.Stop = AtModelBound
 		f.loopStart = 0
 		f.usedUp = bound.words
 	} else if f.onlyWaits(w, whole.Steps[whole.Len()].State) {
@@ -189,8 +189,8 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 
 // cutAtRestingPlace shortens a tail that ends in a loop without harm, so that it stops at the
 // loop's first state that the scenario calls a good place to stop ([engine.Ending.IsRestingPlace]).
-func (f *Forecast) cutAtRestingPlace() {
-	if f.loopStart == 0 || f.declared.IsRestingPlace == nil || f.loopDoesHarm() {
+func (f *ExtendedRun) cutAtRestingPlace() {
+	if f.loopStart == 0 || f.declared.IsRestingPlace == nil || f.loopCausesFailure() {
 		return
 	}
 	for n := max(f.Own, f.loopStart-1); n <= f.Trace.Len(); n++ {
@@ -204,19 +204,19 @@ func (f *Forecast) cutAtRestingPlace() {
 }
 
 // violatesLiveness reports whether a promised eventually-rule is broken at the end of the trace.
-func (f *Forecast) violatesLiveness() bool {
+func (f *ExtendedRun) violatesLiveness() bool {
 	for i, r := range f.roles {
-		if r == progress && f.isBroken(f.Trace.Len(), i) {
+		if r == progress && f.isViolated(f.Trace.Len(), i) {
 			return true
 		}
 	}
 	return false
 }
 
-// loopDoesHarm reports whether each round of the final loop does harm again.
-func (f *Forecast) loopDoesHarm() bool {
+// loopCausesFailure reports whether each round of the final loop does harm again.
+func (f *ExtendedRun) loopCausesFailure() bool {
 	for n := f.loopStart; n > 0 && n <= f.Trace.Len(); n++ {
-		if f.doesHarm(n) {
+		if f.causesFailure(n) {
 			return true
 		}
 	}
@@ -224,9 +224,9 @@ func (f *Forecast) loopDoesHarm() bool {
 }
 
 // endsHarmlessly reports whether the system can stay where the tail ends, without further harm.
-func (f *Forecast) endsHarmlessly() bool {
-	if f.Stop == OutOfBudget {
+func (f *ExtendedRun) endsHarmlessly() bool {
+	if f.Stop == AtModelBound {
 		return true // a bound of the model ends the run, so the system is not to blame
 	}
-	return f.isTailComplete() && !f.violatesLiveness() && !f.loopDoesHarm()
+	return f.isTailComplete() && !f.violatesLiveness() && !f.loopCausesFailure()
 }

@@ -11,7 +11,7 @@ import (
 // SaysIn is like [Says] for a search of a setup. It never says "never" of a state graph, which may
 // lack states of its model.
 func SaysIn(setup engine.Setup, r explore.Result) string {
-	if setup.Scenario().Origin != engine.OriginGraph || r.Failure != nil {
+	if setup.Scenario().Origin != engine.OriginGraph || r.Panic != nil {
 		return Says(r)
 	}
 	a := r.Answers[0]

@@ -13,8 +13,8 @@ const OtherOrders = "Not in this run. Other orders are not in this file."
 
 // Says returns the answer of a search as text. If a value of the question never occurred, it says so first.
 func Says(r explore.Result) string {
-	if r.Failure != nil {
-		return "T" + strings.TrimPrefix(r.Failure.Error(), "t") + "."
+	if r.Panic != nil {
+		return "T" + strings.TrimPrefix(r.Panic.Error(), "t") + "."
 	}
 	return prependWarning(r.Answers[0].Reason, describeSearchResult(r))
 }

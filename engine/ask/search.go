@@ -19,7 +19,7 @@ func (b *Bound) Search(ctx context.Context, m engine.Machine, o explore.Options)
 		a := &r.Answers[i]
 		a.Name = "ask"
 		a.Title = b.Question.String()
-		if r.Failure != nil || b.ValuesSeen() {
+		if r.Panic != nil || b.ValuesSeen() {
 			continue
 		}
 		complete := r.Complete

@@ -47,7 +47,7 @@ func Lint(t *testing.T, s *engine.Scenario) {
 			t.Fatalf("%s: %s", s.ID, fault)
 		}
 	}
-	if f := findModelFailure(s); f != nil {
+	if f := findModelPanic(s); f != nil {
 		panic(f)
 	}
 	for _, warning := range lintWarnings(os.DirFS("."), s) {

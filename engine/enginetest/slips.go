@@ -33,12 +33,12 @@ func requireReady(t *testing.T, s *engine.Scenario) {
 	}
 }
 
-// findModelFailure returns the first failure of the model in a short search of each declared setup.
-func findModelFailure(s *engine.Scenario) *engine.Failure {
+// findModelPanic returns the first failure of the model in a short search of each declared setup.
+func findModelPanic(s *engine.Scenario) *engine.Panic {
 	const maxStates = 2000
 	for _, u := range declaredSetups(s) {
-		if r := explore.Search(context.Background(), u.Machine(), explore.Options{MaxStates: maxStates, Threads: 1}); r.Failure != nil {
-			return r.Failure.In(s.ID)
+		if r := explore.Search(context.Background(), u.Machine(), explore.Options{MaxStates: maxStates, Threads: 1}); r.Panic != nil {
+			return r.Panic.In(s.ID)
 		}
 	}
 	return nil

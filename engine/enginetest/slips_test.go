@@ -46,7 +46,7 @@ func TestLintSearchesForImpureActions(t *testing.T) {
 		"outside":     "crash reads or changes something outside",
 		"guardwrites": "the guard of flush changes",
 	} {
-		if got := fmt.Sprint(findModelFailure(kit.Ready(sliptest.Scenario(slip)))); !strings.Contains(got, want) {
+		if got := fmt.Sprint(findModelPanic(kit.Ready(sliptest.Scenario(slip)))); !strings.Contains(got, want) {
 			t.Errorf("%q: got %s, want %s", slip, got, want)
 		}
 	}

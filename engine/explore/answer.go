@@ -32,16 +32,16 @@ func (s *search) answerInParallel(r *Result, properties []int, answer func(r *Re
 	room := (s.options.MaxMemory - s.space.Bytes()) / (livenessBytesPerState * int64(max(1, r.States)))
 	threads := max(1, min(s.threads, len(properties), int(room)))
 	results := make([]Result, len(properties))
-	failures := make([]*engine.Failure, len(properties))
+	panics := make([]*engine.Panic, len(properties))
 	var next atomic.Int64
 	inParallel(threads, func(int, int) {
 		for i := int(next.Add(1)) - 1; i < len(properties); i = int(next.Add(1)) - 1 {
 			results[i] = *r
-			failures[i] = engine.Contain(func() { answer(&results[i], properties[i]) })
+			panics[i] = engine.Contain(func() { answer(&results[i], properties[i]) })
 		}
 	})
 	before := r.Ended
-	for i, f := range failures {
+	for i, f := range panics {
 		if f != nil {
 			panic(f)
 		}

@@ -25,10 +25,10 @@ func (s *simulation) answerFromShortestRun(rule int, a *Answer) {
 	for i, e := range found.examples {
 		w.randomRun(s.options.Seed, e.run, s.options.MaxDepth)
 		if w.decidedAt[rule] != e.steps {
-			panic(nondeterminismFailure())
+			panic(nondeterminismPanic())
 		}
 		if f := engine.Contain(func() { w.shortenRun(rule) }); f != nil { // shortening tries new runs, which may panic
-			panic(s.locateFailureByReplay(f, w.events))
+			panic(s.locatePanicByReplay(f, w.events))
 		}
 		if i == 0 || len(w.events) < len(best) {
 			best = slices.Clone(w.events)
@@ -98,7 +98,7 @@ func (s *simulation) confirmByReplay(schedule engine.Schedule, tail, rule int, a
 			return
 		}
 	}
-	panic(nondeterminismFailure())
+	panic(nondeterminismPanic())
 }
 
 func (s *simulation) toSchedule(events []int) engine.Schedule {

@@ -33,8 +33,8 @@ func FindEach(ctx context.Context, m engine.Machine, o Options, newMatch func() 
 	f := stateFinder{newMatch: newMatch, onProgress: o.Progress, began: time.Now()}
 	o.Progress = nil
 	defer func() {
-		if failure := engine.Failed(recover()); failure != nil {
-			r = f.search.failedResult(failure, m, o)
+		if panicked := engine.Failed(recover()); panicked != nil {
+			r = f.search.failedResult(panicked, m, o)
 			r.Answers = []Answer{unknownFindAnswer()}
 		} else {
 			f.space.Free()
@@ -156,10 +156,10 @@ func (f *stateFinder) firstMatch(ctx context.Context, first, end int) int {
 	for len(f.matches) < threads {
 		f.matches = append(f.matches, f.newMatch())
 	}
-	failures := make([]*engine.Failure, threads)
+	panics := make([]*engine.Panic, threads)
 	inParallel(threads, func(i, _ int) {
 		at := 0
-		failures[i] = engine.Contain(func() {
+		panics[i] = engine.Contain(func() {
 			for !yield.Stopped(ctx) {
 				from := int(next.Add(matchChunk)) - matchChunk
 				to := min(from+matchChunk, int(nearest.Load()))
@@ -175,12 +175,12 @@ func (f *stateFinder) firstMatch(ctx context.Context, first, end int) int {
 				f.addProgress(at - from)
 			}
 		})
-		if failures[i] != nil {
-			failures[i].Number = at
+		if panics[i] != nil {
+			panics[i].Number = at
 			next.Store(int64(end)) // the others need not go on
 		}
 	})
-	if worst := earliestFailure(failures); worst != nil && worst.Number < int(nearest.Load()) {
+	if worst := earliestPanic(panics); worst != nil && worst.Number < int(nearest.Load()) {
 		panic(worst)
 	}
 	if n := int(nearest.Load()); n < end {
@@ -195,8 +195,8 @@ func storeMin(n *atomic.Int64, to int64) {
 	}
 }
 
-// earliestFailure returns the failure with the lowest state number, or nil.
-func earliestFailure(all []*engine.Failure) (first *engine.Failure) {
+// earliestPanic returns the failure with the lowest state number, or nil.
+func earliestPanic(all []*engine.Panic) (first *engine.Panic) {
 	for _, f := range all {
 		if f != nil && (first == nil || f.Number < first.Number) {
 			first = f

@@ -93,13 +93,13 @@ func TestFindFails(t *testing.T) {
 		}
 		return false
 	})
-	if r.Failure == nil {
+	if r.Panic == nil {
 		t.Fatal("Find with a predicate that panics has no failure, want one")
 	}
-	if got := r.Failure.Error(); !strings.Contains(got, "broken") {
+	if got := r.Panic.Error(); !strings.Contains(got, "broken") {
 		t.Errorf("Failure = %q, want it to contain the panic's text %q", got, "broken")
 	}
-	if got := strings.Join(r.Failure.Codes, "."); got != "a1" {
+	if got := strings.Join(r.Panic.Codes, "."); got != "a1" {
 		t.Errorf("the failure comes after the events %q, want a1", got)
 	}
 	if got := r.Answers[0].Verdict; got != engine.Unknown {

@@ -23,7 +23,7 @@ type level struct {
 	expanded   []levelPart     // parts that wait to be committed
 	committing bool
 	stopped    bool
-	failure    *engine.Failure // the model's panic in the lowest state so far, or nil
+	panicked   *engine.Panic // the model's panic in the lowest state so far, or nil
 }
 
 // A levelPart is a range of a level's states, with the worker that expands it.
@@ -48,8 +48,8 @@ func (l *level) expand(ctx context.Context, threads int) {
 		l.free = l.search.getWorkers(min(threads*(1+sparePartsPerThread), parts))
 		inParallel(threads, func(int, int) { l.expandParts(ctx) })
 	}
-	if l.failure != nil {
-		panic(l.failure)
+	if l.panicked != nil {
+		panic(l.panicked)
 	}
 }
 
@@ -66,7 +66,7 @@ func (l *level) expandParts(ctx context.Context) {
 			l.commitInOrder(p)
 		})
 		if f != nil {
-			l.recordFailure(f)
+			l.recordPanic(f)
 			return
 		}
 	}
@@ -130,12 +130,12 @@ func (l *level) commitUnlocked(w engine.Worker) (engine.Totals, bool) {
 	return w.Commit()
 }
 
-// recordFailure stops the level, and keeps f if its state number is the lowest so far.
-func (l *level) recordFailure(f *engine.Failure) {
+// recordPanic stops the level, and keeps f if its state number is the lowest so far.
+func (l *level) recordPanic(f *engine.Panic) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.failure == nil || f.Number < l.failure.Number {
-		l.failure = f
+	if l.panicked == nil || f.Number < l.panicked.Number {
+		l.panicked = f
 	}
 	l.stop()
 }

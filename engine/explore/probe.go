@@ -18,8 +18,8 @@ const (
 // auditFirstStates runs a small search from the start, and panics if that finds a mistake in the
 // model.
 func (s *simulation) auditFirstStates() {
-	if r := Search(context.Background(), s.machine, Options{MaxStates: probedStates, Threads: 1}); r.Failure != nil {
-		panic(r.Failure)
+	if r := Search(context.Background(), s.machine, Options{MaxStates: probedStates, Threads: 1}); r.Panic != nil {
+		panic(r.Panic)
 	}
 }
 
@@ -27,14 +27,14 @@ func (s *simulation) auditFirstStates() {
 // is the path to state, for the failure's message.
 func (s *simulation) auditState(state engine.State, events []int) {
 	r := Search(context.Background(), s.machine, Options{From: state, MaxDepth: 1, Threads: 1})
-	if r.Failure == nil {
+	if r.Panic == nil {
 		return
 	}
 	codes := make([]string, len(events))
 	for i, e := range events {
 		codes[i] = s.machine.Events()[e].Code
 	}
-	panic(r.Failure.Behind(codes))
+	panic(r.Panic.Behind(codes))
 }
 
 // replayAndAudit replays events and returns the last state. It panics if a one-step search finds a
@@ -62,32 +62,32 @@ func (s *simulation) checkRunsRepeatable() {
 	for run := 0; run < min(s.total.runs, auditedRuns) && steps < auditedSteps; run++ {
 		w.randomRun(s.options.Seed, run, s.options.MaxDepth)
 		if s.replayAndAudit(w.events, seen) != w.cursor.State() {
-			panic(nondeterminismFailure())
+			panic(nondeterminismPanic())
 		}
 		steps += len(w.events)
 	}
 }
 
-// nondeterminismFailure returns the failure for a model that gives different results for the same
+// nondeterminismPanic returns the failure for a model that gives different results for the same
 // events.
-func nondeterminismFailure() *engine.Failure {
+func nondeterminismPanic() *engine.Panic {
 	return engine.Failed("a random run ends differently when it is repeated: let guards, effects and rules read only the state, and let only effects change it")
 }
 
-// locateFailure repeats the random run in which the model panicked, and returns the failure with
+// locatePanic repeats the random run in which the model panicked, and returns the failure with
 // the events that lead to it.
-func (s *simulation) locateFailure() *engine.Failure {
+func (s *simulation) locatePanic() *engine.Panic {
 	w := s.newWalker()
 	if engine.Contain(func() { w.randomRun(s.options.Seed, s.total.failedRun, s.options.MaxDepth) }) == nil {
-		return s.total.failure
+		return s.total.panicked
 	}
-	return s.locateFailureByReplay(s.total.failure, w.events)
+	return s.locatePanicByReplay(s.total.panicked, w.events)
 }
 
-// locateFailureByReplay replays events and searches one step further, to repeat the panic behind f.
+// locatePanicByReplay replays events and searches one step further, to repeat the panic behind f.
 // It returns a failure that names the panicking function and the events before it, or f if nothing
 // panics this time.
-func (s *simulation) locateFailureByReplay(f *engine.Failure, events []int) *engine.Failure {
+func (s *simulation) locatePanicByReplay(f *engine.Panic, events []int) *engine.Panic {
 	located := engine.Contain(func() {
 		trace := engine.Replay(s.machine, s.toSchedule(events))
 		s.auditState(trace.Steps[trace.Len()].State, events)

@@ -44,8 +44,8 @@ func TestReasonFails(t *testing.T) {
 		})
 		r := explore.Search(t.Context(), m, explore.Options{})
 		const want = "this model failed: the property fits after the events a1.a1: the reason "
-		if r.Failure == nil || !strings.HasPrefix(r.Failure.Error(), want) {
-			t.Errorf("%s: Failure = %v, want one that begins with %q", c.kind, r.Failure, want)
+		if r.Panic == nil || !strings.HasPrefix(r.Panic.Error(), want) {
+			t.Errorf("%s: Failure = %v, want one that begins with %q", c.kind, r.Panic, want)
 		}
 	}
 }

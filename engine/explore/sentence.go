@@ -14,8 +14,8 @@ func (r Result) Summary() string {
 	depth := sentences.Count(r.Depth, "event", "events")
 	found := fmt.Sprintf("%s, %s, at most %s away", States(r.States), transitions, depth)
 	switch {
-	case r.Failure != nil:
-		return r.Failure.Error()
+	case r.Panic != nil:
+		return r.Panic.Error()
 	case r.Simulation != nil:
 		return r.simulationSummary()
 	case r.Complete && r.Ends == 0:
@@ -125,7 +125,7 @@ func (r Result) limitText() string {
 		return "in time: " + states + " found"
 	case r.Bound == BoundMemory:
 		return "within the memory allowed: " + states + " found"
-	case r.Failure != nil:
+	case r.Panic != nil:
 		return "before the model failed: " + states + " found"
 	case r.Ended == Cancelled:
 		return "when the search was cancelled: " + states + " found"

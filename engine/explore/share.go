@@ -53,7 +53,7 @@ func (r Result) simulationSentence(a Answer) string {
 		return share + "; for example, " + a.describeViolationPoint(r.Step) + ": " + a.Reason
 	case a.Verdict == engine.Broken:
 		return share + ", for example " + a.describeViolationPoint(r.Step) + ": " + a.Reason
-	case r.Failure != nil:
+	case r.Panic != nil:
 		return "not decided before the model failed"
 	case a.Inapplicable != "":
 		return "does not apply: " + a.Inapplicable

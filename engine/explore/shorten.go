@@ -57,8 +57,8 @@ func Shorten(ctx context.Context, m engine.Machine, schedule engine.Schedule, pr
 		o.MaxDepth = 0
 	}
 	r := Search(ctx, m, o)
-	if r.Failure != nil {
-		return Shortened{}, r.Failure
+	if r.Panic != nil {
+		return Shortened{}, r.Panic
 	}
 	a := r.Answers[tester.property]
 	if a.Found() && len(a.Schedule) < len(events) {

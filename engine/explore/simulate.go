@@ -84,7 +84,7 @@ func Simulate(ctx context.Context, m engine.Machine, o SimulationOptions) (r Res
 	s := &simulation{machine: m, options: o, began: time.Now()}
 	if f := engine.Contain(func() { r = s.run(ctx) }); f != nil {
 		r = s.baseResult(Failed, NoBound)
-		r.Failure = f
+		r.Panic = f
 	}
 	return r
 }
@@ -120,8 +120,8 @@ func (s *simulation) run(ctx context.Context) Result {
 	s.reported = s.began
 	s.auditFirstStates()
 	inParallel(s.options.Threads, func(int, int) { s.runBatches(ctx) })
-	if s.total.failure != nil {
-		panic(s.locateFailure())
+	if s.total.panicked != nil {
+		panic(s.locatePanic())
 	}
 	r := s.baseResult(Bounded, BoundRuns)
 	if s.total.runs < s.options.Runs {
@@ -157,7 +157,7 @@ func (s *simulation) runBatches(ctx context.Context) {
 		}
 		batch.clear()
 		n := first
-		batch.failure = engine.Contain(func() {
+		batch.panicked = engine.Contain(func() {
 			if w == nil {
 				w = s.newWalker()
 			}
@@ -177,7 +177,7 @@ func (s *simulation) nextBatch() (first, end int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	first = s.next
-	if s.total.failure == nil && first < s.options.Runs {
+	if s.total.panicked == nil && first < s.options.Runs {
 		s.next += min(s.options.Runs-first, max(1, batchSteps/s.options.MaxDepth))
 	}
 	return first, s.next

@@ -16,8 +16,8 @@ func TestSimulateDrawnModels(t *testing.T) {
 		m := drawn(t)
 		searched := Search(context.Background(), m, Options{})
 		r := Simulate(context.Background(), m, SimulationOptions{Runs: 50, Seed: rapid.Uint64().Draw(t, "seed"), MaxDepth: 20})
-		if r.Failure != nil {
-			t.Fatalf("Simulate: Failure = %v, want none", r.Failure)
+		if r.Panic != nil {
+			t.Fatalf("Simulate: Failure = %v, want none", r.Panic)
 		}
 		if r.Complete {
 			t.Fatal("Simulate: Complete = true, want false, since random runs prove nothing")

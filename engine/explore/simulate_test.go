@@ -115,7 +115,7 @@ func TestSimulateFailure(t *testing.T) {
 		},
 	} {
 		r := explore.Simulate(t.Context(), counter(4000, do), explore.SimulationOptions{Runs: 20, MaxDepth: 5000})
-		if r.Ended != explore.Failed || r.Failed() || !strings.Contains(r.Failure.Error(), want) {
+		if r.Ended != explore.Failed || r.Failed() || !strings.Contains(r.Panic.Error(), want) {
 			t.Errorf("%s, %s; want %s", r.Summary(), enginetest.Found(r), want)
 		}
 	}
@@ -145,8 +145,8 @@ func TestSimulateWritingGuard(t *testing.T) {
 	if r.Failed() {
 		t.Errorf("Simulate reports a violation, want only a failure of the guard: %s", enginetest.Found(r))
 	}
-	if r.Failure == nil || r.Failure.What != "the guard of c1" {
-		t.Errorf("Simulate: Failure = %v, want one in the guard of c1", r.Failure)
+	if r.Panic == nil || r.Panic.What != "the guard of c1" {
+		t.Errorf("Simulate: Failure = %v, want one in the guard of c1", r.Panic)
 	}
 }
 

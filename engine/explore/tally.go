@@ -17,7 +17,7 @@ type tally struct {
 	outOfBudget            int
 	longest                int // the number of steps in the longest run
 	rules                  []ruleTally
-	failure                *engine.Failure // of the first run in which the model panicked
+	panicked               *engine.Panic // of the first run in which the model panicked
 	failedRun              int
 }
 
@@ -71,8 +71,8 @@ func (t *tally) merge(other *tally) {
 			t.rules[i].keepIfShort(e)
 		}
 	}
-	if other.failure != nil && (t.failure == nil || other.failedRun < t.failedRun) {
-		t.failure = other.failure
+	if other.panicked != nil && (t.panicked == nil || other.failedRun < t.failedRun) {
+		t.panicked = other.panicked
 		t.failedRun = other.failedRun
 	}
 }

@@ -84,7 +84,7 @@ type judgedNote struct {
 
 // headline returns the event of a step of the note's run: for a model, in the words of the story.
 func (n judgedNote) headline(step int) string {
-	if n.told.Account.Forecast == nil {
+	if n.told.Account.Extended == nil {
 		return stepSentence(n.trace, step)
 	}
 	return sentences.Escape(n.narrativeAt(step).Caption())
@@ -124,9 +124,9 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 			if runs > maxSearchedRuns {
 				source = analysis.Replaying()
 			}
-			account := analysis.NewPageAccount(source, at)
+			account := analysis.Analyze(source, at)
 			tell := narrative.NewSaved
-			if account.Forecast == nil {
+			if account.Extended == nil {
 				tell = narrative.NewPlain
 			}
 			frames = frameDrawer{tell(account), account.Run().Trace, stage.NewAnnotator(account)}

@@ -187,9 +187,9 @@ func TestNotesHaveTheWordsOfTheStory(t *testing.T) {
 	for _, step := range []string{"k=14&p=report", "k=15&p=report", noteSteps[2], "v=crash.on&e=cx2"} {
 		d := notes.Draft{Notes: []notes.Note{{Title: "Here", At: step}}}
 		at := d.Stops(s)[0].State
-		told := narrative.NewSaved(analysis.NewPageAccount(nil, at))
+		told := narrative.NewSaved(analysis.Analyze(nil, at))
 		told.Step = at.Step
-		trace := told.Account.Forecast.Trace
+		trace := told.Account.Extended.Trace
 		h := told.Headline(stage.New(s, trace, at.Step, at.Step-1).Scene)
 		for format, escape := range map[string]func(string) string{"html": shownText, "markdown": wiki.EscapeMarkdown, "jira": wiki.EscapeJira} {
 			file := writeNotes(t, format, d)

@@ -78,31 +78,31 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 // tryTo calls add, which runs the model beyond the saved steps, and reports whether that worked. If the model
 // panics, tryTo adds a warning to the page.
 func (p *offlinePageData) tryTo(add func()) (ok bool) {
-	failure := engine.Contain(add)
-	if failure != nil {
+	panicked := engine.Contain(add)
+	if panicked != nil {
 		p.sources = append(p.sources, fact{keyWarning, "The model fails, so this page lacks a version or its story."})
 	}
-	return failure == nil
+	return panicked == nil
 }
 
 // addStories adds the run of a model with its tail, in each version. Two compared runs have no others.
 func (p *offlinePageData) addStories(r *replayedRun) {
 	texts := textTable{&p.data, map[shownText]int{}}
-	own := analysis.NewPageAccount(r.searches, r.at.InTail(0))
+	own := analysis.Analyze(r.searches, r.at.InTail(0))
 	unpatched, _ := compare.WithRole(r.at.Setup, engine.SetupShipped)
 	patched, hasPatch := compare.WithRole(r.at.Setup, engine.SetupPatched)
 	saved := version{Key: otherKey, IsSaved: true}
-	var withPatch *analysis.Forecast
-	addOther := func(key string, setup engine.Setup) (added *analysis.Forecast) {
+	var withPatch *analysis.ExtendedRun
+	addOther := func(key string, setup engine.Setup) (added *analysis.ExtendedRun) {
 		if setup == r.at.Setup {
 			saved.Key = key
-			return own.Forecast
+			return own.Extended
 		}
 		p.tryTo(func() {
 			account, numbers := carryOver(r.searches, own, setup)
 			l := newStoryLane(texts, account, laneOptions{shown: -1, patched: withPatch, searches: r.searches})
 			p.Versions = append(p.Versions, version{Key: key, Lanes: []lane{l}, Numbers: numbers})
-			added = account.Forecast
+			added = account.Extended
 		})
 		return added
 	}
@@ -124,7 +124,7 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 }
 
 // stateOutcomes gives each version the words that its box has on the step page.
-func (p *offlinePageData) stateOutcomes(own *analysis.Account) {
+func (p *offlinePageData) stateOutcomes(own *analysis.Result) {
 	outcomes := narrative.SavedOutcomes(own)
 	for _, v := range p.Versions {
 		if v.Numbers.Inserted == nil { // the step page's outcome is for the run without inserted events
@@ -177,11 +177,11 @@ func (r *replayedRun) pair() *address.Address {
 	return &r.at
 }
 
-func comparedAccounts(first *analysis.Account) []*analysis.Account {
+func comparedAccounts(first *analysis.Result) []*analysis.Result {
 	if first.Second == nil {
-		return []*analysis.Account{first}
+		return []*analysis.Result{first}
 	}
-	return []*analysis.Account{first, first.Second}
+	return []*analysis.Result{first, first.Second}
 }
 
 func (v version) isPair() bool { return len(v.Lanes) > 1 }

@@ -16,12 +16,12 @@ type countingSource struct {
 	searches *int
 }
 
-func (s countingSource) Decide(f *analysis.Forecast) *analysis.Forecast {
+func (s countingSource) Decide(f *analysis.ExtendedRun) *analysis.ExtendedRun {
 	*s.searches++
 	return s.Source.Decide(f)
 }
 
-func (s countingSource) LookAhead(l analysis.Lookout) *analysis.Sighting {
+func (s countingSource) LookAhead(l analysis.OutlookQuery) *analysis.OutlookResult {
 	*s.searches++
 	return s.Source.LookAhead(l)
 }
@@ -38,7 +38,7 @@ func TestSavingSearchesForEachVersionNotEachStep(t *testing.T) {
 func TestUnknownEndingIsNotSavedAsGood(t *testing.T) {
 	format, _ := export.Find("html")
 	a := at(t, "hdds-16804", "p=report")
-	for !analysis.NewPageAccount(analysis.Replaying(), a).RunEnding().IsPending {
+	for !analysis.Analyze(analysis.Replaying(), a).RunEnding().IsPending {
 		if len(a.Schedule) == 0 {
 			t.Fatal("no beginning of the run needs a search")
 		}
@@ -60,7 +60,7 @@ func TestOtherVersionHasItsOwnTail(t *testing.T) {
 		return steps
 	}
 	a := at(t, "hdds-17458", "v=om1.wait.om2.wait&p=report")
-	f := analysis.NewPageAccount(nil, a).Forecast
+	f := analysis.Analyze(nil, a).Extended
 	atEnd := f.StepInto(a, f.Trace.Len())
 	if len(atEnd.Schedule) == len(a.Schedule) {
 		t.Fatal("the patched run has no tail")

@@ -31,22 +31,22 @@ func (n stepNumbers) attributes() templ.Attributes {
 func joinSteps(steps []int) string { return strings.Trim(fmt.Sprint(steps), "[]") }
 
 // carryOver returns the saved run in another setup, with the events that only this setup needs.
-func carryOver(source analysis.Source, saved *analysis.Account, setup engine.Setup) (*analysis.Account, stepNumbers) {
+func carryOver(source analysis.Source, saved *analysis.Result, setup engine.Setup) (*analysis.Result, stepNumbers) {
 	plain := saved.WithoutTail().Under(setup)
 	at := saved.SwitchedWithoutRetry(saved.At.Beside(setup)).Alone(true) // side by side, the run keeps all of its events
 	if len(at.Schedule) == len(plain.Schedule) {
-		return analysis.NewPageAccount(source, plain), stepNumbers{}
+		return analysis.Analyze(source, plain), stepNumbers{}
 	}
-	carried := analysis.NewPageAccount(source, at.InTail(0))
+	carried := analysis.Analyze(source, at.InTail(0))
 	n := stepNumbers{OfPlain: carry.Steps(plain.Schedule, at.Schedule)}
 	for step := range len(at.Schedule) {
 		if !slices.Contains(n.OfPlain, step) {
 			n.Inserted = append(n.Inserted, step)
 		}
 	}
-	replayed := saved.Under(setup).Forecast.Trace
+	replayed := saved.Under(setup).Extended.Trace
 	for step := len(n.OfPlain); step <= replayed.Len(); step++ {
-		n.OfPlain = append(n.OfPlain, sameOccurrence(replayed, step, carried.Forecast.Trace))
+		n.OfPlain = append(n.OfPlain, sameOccurrence(replayed, step, carried.Extended.Trace))
 	}
 	return carried, n
 }

@@ -40,10 +40,10 @@ type laneStep struct {
 }
 
 type laneOptions struct {
-	pair     *address.Address   // of both runs, if two are compared
-	index    int                // 1 for the second of two compared runs
-	shown    int                // the step that is in the markup, or -1
-	patched  *analysis.Forecast // the page's patched run, or nil
+	pair     *address.Address      // of both runs, if two are compared
+	index    int                   // 1 for the second of two compared runs
+	shown    int                   // the step that is in the markup, or -1
+	patched  *analysis.ExtendedRun // the page's patched run, or nil
 	searches analysis.Source
 }
 
@@ -52,23 +52,23 @@ func (o laneOptions) bannerName() string { return []string{"verdict", "second-ve
 
 // stepLink returns the address of step n of a lane, whose state has the given view. That of two compared runs has
 // no digest, which would take a replay for each step.
-func (o laneOptions) stepLink(account *analysis.Account, n int, view engine.View) address.Address {
+func (o laneOptions) stepLink(account *analysis.Result, n int, view engine.View) address.Address {
 	switch own := len(account.At.Schedule); {
 	case o.pair != nil && n > own:
 		return o.pair.InTail(n - own)
 	case o.pair != nil:
 		return o.pair.InTail(0).At(n)
 	case n > own:
-		return account.Forecast.StepInto(account.At, n).Stamped(view.Digest())
+		return account.Extended.StepInto(account.At, n).Stamped(view.Digest())
 	}
 	return account.At.InTail(0).At(n).Stamped(view.Digest())
 }
 
 // newStoryLane returns the run of a model with its tail.
-func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
+func newStoryLane(t textTable, account *analysis.Result, o laneOptions) lane {
 	told := narrative.NewSaved(account)
 	story := ""
-	f := account.Forecast
+	f := account.Extended
 	l := lane{
 		Setup:    f.Setup.Words(),
 		Last:     max(f.Own, min(f.Trace.Len(), address.MaxEvents)),
@@ -82,7 +82,7 @@ func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 		told.Step = n
 		drawn := frames.drawFrame(o.stageID(), n)
 		drawn.evidence = findingsLink()
-		if 0 <= f.Marks.Harm && f.Marks.Harm <= n && o.pair == nil {
+		if 0 <= f.Marks.Failure && f.Marks.Failure <= n && o.pair == nil {
 			drawn.banner.Links = whyLink()
 		}
 		if _, _, ok := told.PatchedSteps(); ok && o.patched != nil {
@@ -110,7 +110,7 @@ func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 }
 
 // newPlainLane returns a run without a story or a tail, such as that of an opened file.
-func newPlainLane(t textTable, account *analysis.Account, o laneOptions) lane {
+func newPlainLane(t textTable, account *analysis.Result, o laneOptions) lane {
 	r := account.Run()
 	s := account.At.Scenario
 	told := narrative.NewPlain(account)
@@ -133,7 +133,7 @@ func newPlainLane(t textTable, account *analysis.Account, o laneOptions) lane {
 
 // encodeSteps adds each step to the script's data, and keeps the shown one. A model's view has the same
 // cells at every step.
-func (l *lane) encodeSteps(t textTable, account *analysis.Account, trace engine.Trace, o laneOptions, draw func(step int) laneStep) {
+func (l *lane) encodeSteps(t textTable, account *analysis.Result, trace engine.Trace, o laneOptions, draw func(step int) laneStep) {
 	var run encodedRun
 	var cells []int
 	shown := min(o.shown, l.Last)

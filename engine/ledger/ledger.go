@@ -65,7 +65,7 @@ type Searcher func(ctx context.Context, u engine.Setup) (explore.Result, error)
 
 // Execute runs a claim and its control run. The error names the claim. It says
 // which part of the question is invalid, why a search has no answer, or that
-// the model failed (an engine.Failure).
+// the model failed (an engine.Panic).
 func Execute(ctx context.Context, s *engine.Scenario, c engine.Claim, search Searcher) (r Row, err error) {
 	r = Row{Claim: c, Shown: Of(c)}
 	defer func() {

@@ -146,7 +146,7 @@ func TestExecuteFails(t *testing.T) {
 	for _, ask := range []string{"run a1", "search together"} {
 		c := engine.Claim{ID: "1-01", Label: engine.LabelRun, Run: "setup shipped; run a1.a2", Ask: ask, Expected: "x", Counter: "setup shipped"}
 		r, err := ledger.Execute(t.Context(), s, c, ledger.Once())
-		var f *engine.Failure
+		var f *engine.Panic
 		if !errors.As(err, &f) || err.Error() != want || r.Met {
 			t.Errorf("%s: %v, want %s", ask, err, want)
 		}

@@ -47,8 +47,8 @@ func searchProperties(ctx context.Context, u engine.Setup, properties []string, 
 	switch {
 	case err != nil:
 		return Sight{}, err
-	case r.Failure != nil:
-		return Sight{}, r.Failure.In(u.Scenario().ID)
+	case r.Panic != nil:
+		return Sight{}, r.Panic.In(u.Scenario().ID)
 	case r.Ended == explore.Cancelled:
 		return Sight{}, fmt.Errorf("the search of %s was cancelled", u.Words())
 	case r.Ended != explore.Exhausted:

@@ -21,7 +21,7 @@ func fuzzReader(f *testing.F, seeds ...string) {
 	}
 	f.Fuzz(func(t *testing.T, content []byte) {
 		s, err := recorded.Open([]recorded.File{{Name: "fuzz", Content: content}})
-		if _, failed := errors.AsType[*engine.Failure](err); failed {
+		if _, failed := errors.AsType[*engine.Panic](err); failed {
 			t.Fatal(err)
 		}
 		if err != nil {

@@ -146,8 +146,8 @@ func TestRandomGraphKeepsItsCounts(t *testing.T) {
 	for seed := range uint64(300) {
 		text, states, transitions := randomGraph(rand.New(rand.NewPCG(seed, 0)))
 		r := explore.Search(t.Context(), openText(t, text).Default().Machine(), explore.Options{Threads: 1})
-		if r.Failure != nil {
-			t.Fatalf("seed %d: the search failed with %v for\n%s", seed, r.Failure, text)
+		if r.Panic != nil {
+			t.Fatalf("seed %d: the search failed with %v for\n%s", seed, r.Panic, text)
 		}
 		if r.States != states {
 			t.Fatalf("seed %d: the search found %d states, want %d for\n%s", seed, r.States, states, text)

@@ -9,7 +9,7 @@ import (
 )
 
 // endsWell reports whether a replay has shown that the run ends without a failure.
-func endsWell(f *analysis.Forecast) bool {
+func endsWell(f *analysis.ExtendedRun) bool {
 	return f.End == analysis.Well && f.Sign(f.Trace.Len()) == analysis.Good
 }
 

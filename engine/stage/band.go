@@ -94,7 +94,7 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 
 // NewOutcomeBand returns the band that shows the outcome of each step of f, up to the step last. If
 // that lies beyond the tail, the last stretch extends to it.
-func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
+func NewOutcomeBand(f *analysis.ExtendedRun, last int) *Band {
 	b := &Band{trace: f.Trace, replicas: f.Replicas(), lastStep: last, isChecked: true}
 	failures := b.nameFailures(f)
 	convergence := f.Convergence()
@@ -102,7 +102,7 @@ func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 	showsGoodEnd := !f.Trace.ComparesReplicas() && f.Marks.Acts >= 0 && endsWell(f)
 	for n := range min(last, f.Trace.Len()) + 1 {
 		switch outcome := f.At(n); {
-		case outcome == analysis.Harm:
+		case outcome == analysis.Failed:
 			b.addStep(n, moodBroken, failures[n])
 		case outcome == analysis.Healed:
 			b.addStep(n, moodRecovered, "")
@@ -120,8 +120,8 @@ func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 
 // nameFailures returns the label of the failure at each step. A label that mentions divergence is dropped at steps
 // where no column has diverged. If the replicas diverge only after the failure began, ", diverged" is appended.
-func (b *Band) nameFailures(f *analysis.Forecast) []string {
-	declared := f.HarmLabels()
+func (b *Band) nameFailures(f *analysis.ExtendedRun) []string {
+	declared := f.FailureLabels()
 	if !b.replicas.HasData() {
 		return declared
 	}

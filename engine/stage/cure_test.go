@@ -143,9 +143,9 @@ func testCureStandsOnThePreventedFailure(t *testing.T, runs int) {
 // must first fail with that item in solid red.
 func checkCure(t *testing.T, at address.Address) bool {
 	t.Helper()
-	account := analysis.NewPageAccount(analysis.Replaying(), at)
+	account := analysis.Analyze(analysis.Replaying(), at)
 	outcome := narrative.NewSaved(account).Outcome()
-	drawn := drawStep(account, account.Forecast.Trace.Len())
+	drawn := drawStep(account, account.Extended.Trace.Len())
 	green := marked(render(t, drawn.Render(stage.Options{})), "cured")
 	if green == nil {
 		return false
@@ -154,7 +154,7 @@ func checkCure(t *testing.T, at address.Address) bool {
 		t.Errorf("%s has a green item, but its box says %q, want ✓", at, outcome)
 	}
 	unpatched := account.UnderRole(engine.SetupShipped)
-	failure := unpatched.Forecast.Marks.Harm
+	failure := unpatched.Extended.Marks.Failure
 	if failure < 0 {
 		t.Errorf("%s has a green item, but does not fail without the patch", at)
 		return true
@@ -166,8 +166,8 @@ func checkCure(t *testing.T, at address.Address) bool {
 	return true
 }
 
-func drawStep(account *analysis.Account, step int) *stage.Stage {
-	drawn := stage.New(account.At.Scenario, account.Forecast.Trace, step, max(0, step-1))
+func drawStep(account *analysis.Result, step int) *stage.Stage {
+	drawn := stage.New(account.At.Scenario, account.Extended.Trace, step, max(0, step-1))
 	stage.NewAnnotator(account).Annotate(drawn, step)
 	return drawn
 }

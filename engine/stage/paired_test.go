@@ -17,11 +17,11 @@ func TestComparedRunsShowTheCause(t *testing.T) {
 	checked := 0
 	for _, s := range reports() {
 		setup, schedule, _ := s.Preset("report")
-		unpatched := analysis.NewPageAccount(analysis.Replaying(), address.Of(s, setup, schedule))
-		step := min(unpatched.Forecast.Marks.Harm, len(schedule))
-		failed := stage.New(s, unpatched.Forecast.Trace, step, step).Scene
-		for _, run := range []*analysis.Account{unpatched, unpatched.UnderRole(engine.SetupPatched)} {
-			drawn := stage.New(s, run.Forecast.Trace, step, step)
+		unpatched := analysis.Analyze(analysis.Replaying(), address.Of(s, setup, schedule))
+		step := min(unpatched.Extended.Marks.Failure, len(schedule))
+		failed := stage.New(s, unpatched.Extended.Trace, step, step).Scene
+		for _, run := range []*analysis.Result{unpatched, unpatched.UnderRole(engine.SetupPatched)} {
+			drawn := stage.New(s, run.Extended.Trace, step, step)
 			stage.NewAnnotator(run).Annotate(drawn, step)
 			var html strings.Builder
 			if err := drawn.Render(stage.Options{Twin: failed}).Render(t.Context(), &html); err != nil {

@@ -12,16 +12,16 @@ import (
 //
 // In HDDS-17579, the client's next read replaces the stale one. The run has still failed, but the only properties that
 // are violated now describe causes. The model flags their cells, which the failure did not involve.
-func flagByOutcome(drawing scene.Scene, f *analysis.Forecast, step int) {
+func flagByOutcome(drawing scene.Scene, f *analysis.ExtendedRun, step int) {
 	adjustFlagsToOutcome(drawing, f.At(step))
-	if f.At(step) != analysis.Harm || !isWrongAnswerGone(f, step) {
+	if f.At(step) != analysis.Failed || !isWrongAnswerGone(f, step) {
 		return
 	}
 	changeFlags(drawing, func(flag scene.Flag) scene.Flag { return scene.Cause.If(flag == scene.Cause) })
 }
 
 // isWrongAnswerGone reports whether the failure by a step was a wrong answer, and only causes are still violated.
-func isWrongAnswerGone(f *analysis.Forecast, step int) bool {
+func isWrongAnswerGone(f *analysis.ExtendedRun, step int) bool {
 	rules := map[string]engine.RuleEnding{}
 	if ending := f.Setup.Scenario().Ending; ending != nil {
 		_ = engine.Contain(func() { // a panic is reported when the run is analysed
@@ -31,7 +31,7 @@ func isWrongAnswerGone(f *analysis.Forecast, step int) bool {
 		})
 	}
 	first := step
-	for first > 0 && f.At(first-1) == analysis.Harm {
+	for first > 0 && f.At(first-1) == analysis.Failed {
 		first--
 	}
 	isAnswer := func(v engine.Verdict) bool { return rules[v.Property].IsAnswer }

@@ -33,7 +33,7 @@ func TestBoundOfTheModelHasNoCause(t *testing.T) {
 	if !drawn.Scene.HasFlag(scene.Harm) {
 		t.Fatal("the model flags nothing at its bound")
 	}
-	stage.NewAnnotator(analysis.NewPageAccount(nil, at)).Annotate(drawn, at.Step)
+	stage.NewAnnotator(analysis.Analyze(nil, at)).Annotate(drawn, at.Step)
 	if drawn.Scene.HasFlag(scene.Cause) || drawn.Scene.HasFlag(scene.Harm) {
 		t.Error("a run without a failure has a flag")
 	}

@@ -40,8 +40,8 @@ func parseRunLink(t *testing.T, link string) address.Address {
 }
 
 func stageAt(at address.Address) *stage.Stage {
-	account := analysis.NewPageAccount(analysis.Replaying(), at)
-	drawn := stage.New(at.Scenario, account.Forecast.Trace, at.Step, max(0, at.Step-1))
+	account := analysis.Analyze(analysis.Replaying(), at)
+	drawn := stage.New(at.Scenario, account.Extended.Trace, at.Step, max(0, at.Step-1))
 	stage.NewAnnotator(account).Annotate(drawn, at.Step)
 	return drawn
 }

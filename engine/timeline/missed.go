@@ -11,7 +11,7 @@ import (
 
 // findMissed returns the events that f's versions skip although a reader waits for them, by step. Somebody has chosen
 // such an event, and in the unpatched run it is a request, a fault or a key event. It keeps the lane that it has there.
-func findMissed(f *analysis.Forecast) map[int]Event {
+func findMissed(f *analysis.ExtendedRun) map[int]Event {
 	var chosen []int
 	for n := 1; n <= f.Own; n++ {
 		if !f.Trace.Steps[n].Happened() && !f.Trace.Event(n).Fair {
@@ -48,7 +48,7 @@ func isAwaited(t engine.Trace, step int) bool {
 
 // missedName returns the word that the story has for a step that does not happen. A model tells in its own words how
 // a node refuses a request. Without such words, the story calls the step skipped.
-func missedName(f *analysis.Forecast, step int) string {
+func missedName(f *analysis.ExtendedRun, step int) string {
 	hasOwnWords := !strings.HasPrefix(f.Headline(step), "Skipped")
 	if hasOwnWords && carry.IsRequest(f.Trace.Event(step)) {
 		return "Refused"

@@ -1,6 +1,6 @@
 // Package whatif lists the other versions with which a run can be replayed.
 //
-// Its functions panic with an [engine.Failure] if the model does. See [engine.Contain].
+// Its functions panic with an [engine.Panic] if the model does. See [engine.Contain].
 package whatif
 
 import (

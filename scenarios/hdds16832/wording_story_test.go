@@ -26,8 +26,8 @@ func TestOutcomeNamesHalt(t *testing.T) {
 	s := hdds16832.Scenario()
 	for preset, want := range map[string]string{"pending-write": "nothing commits", "all-up": "install fails"} {
 		setup, schedule, _ := s.Preset(preset)
-		f := analysis.Predict(nil, setup, schedule)
-		at := engine.Moment{Trace: f.Trace, Step: f.Marks.Harm, Harm: f.Marks.Harm, Rule: "no-unhandled-error", Acts: -1}
+		f := analysis.Extend(nil, setup, schedule)
+		at := engine.Moment{Trace: f.Trace, Step: f.Marks.Failure, Harm: f.Marks.Failure, Rule: "no-unhandled-error", Acts: -1}
 		if got := s.Ending(setup).Synopsis(at).Outcome; got != want {
 			t.Errorf("%s: %q, want %q", preset, got, want)
 		}

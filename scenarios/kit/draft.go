@@ -47,7 +47,7 @@ func findCounterexample(setup engine.Setup, property string) (found explore.Answ
 	}
 	for _, limit := range draftSearchLimits {
 		r := explore.Search(context.Background(), setup.Machine(), explore.Options{MaxStates: limit, Threads: 1})
-		if r.Failure != nil {
+		if r.Panic != nil {
 			return found, "the model has an error, which check describes"
 		}
 		violations := slices.DeleteFunc(r.Answers, func(a explore.Answer) bool {

@@ -20,7 +20,7 @@ func testBoxesKeepTheirQuestion(t *testing.T, p portion) {
 			if err != nil || s.Draft {
 				continue
 			}
-			failure, ok := analysis.Predict(nil, setup, schedule).Failure()
+			failure, ok := analysis.Extend(nil, setup, schedule).Failure()
 			setups := patchCombinations(t, setup)
 			if !ok || len(setups) < 2 {
 				t.Fatalf("%s, %s: fails: %v, with %d combinations; want a failure and at least 2 combinations",

@@ -72,7 +72,7 @@ func TestCounterexamplesAreRed(t *testing.T) {
 				if broken.Defect() && compare.Breaks(trace, c.property) < 0 {
 					t.Errorf("compare.Breaks finds no violation of %s in %s, want one", c.property, at)
 				}
-				if broken.Kind != engine.KindEventually || broken.Unpromised || analysis.Predict(nil, c.setup, c.events).Stop == analysis.OutOfBudget {
+				if broken.Kind != engine.KindEventually || broken.Unpromised || analysis.Extend(nil, c.setup, c.events).Stop == analysis.AtModelBound {
 					continue
 				}
 				page := read(t, at.String())

@@ -24,7 +24,7 @@ var (
 func toneOfRun(page string) string {
 	box := shownBox.FindStringSubmatch(page)
 	switch outcome := analysis.Outcome(box[1]); {
-	case outcome == analysis.Harm || outcome == analysis.Healed:
+	case outcome == analysis.Failed || outcome == analysis.Healed:
 		return "bad"
 	case strings.Contains(box[2], ">✓<") && !strings.Contains(box[2], "data-outlook"): // that is a search's verdict on other runs
 		return "ok"

@@ -29,7 +29,7 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 			if err := json.NewDecoder(accepting(h, html.UnescapeString(link[1]), "application/json").Body).Decode(&run); err != nil {
 				t.Fatalf("decoding the JSON of %s: %v", link[1], err)
 			}
-			if o := run.Outcome; o.Now != analysis.Harm {
+			if o := run.Outcome; o.Now != analysis.Failed {
 				t.Errorf("%q leads to %s, which is %s and ends %s; want a failure at that step", c.label, link[1], o.Now, o.End)
 			}
 		}

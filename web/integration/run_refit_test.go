@@ -53,14 +53,14 @@ func mainRuns(t *testing.T) (runs []address.Address) {
 	for _, watched := range watchedRuns(t) {
 		for _, preset := range slices.Compact([]string{watched.Preset, engine.ReportPresetName}) {
 			run := parseLink(t, watched.Page()+"?p="+preset)
-			runs = append(runs, run.At(accountOf(run).Forecast.Marks.Harm))
+			runs = append(runs, run.At(accountOf(run).Extended.Marks.Failure))
 		}
 	}
 	return runs
 }
 
-func accountOf(at address.Address) *analysis.Account {
-	return analysis.NewPageAccount(analysis.Replaying(), at)
+func accountOf(at address.Address) *analysis.Result {
+	return analysis.Analyze(analysis.Replaying(), at)
 }
 
 // The quick test has HDDS-16092. Its changes keep the run, shorten it, lead to another failure and cure the bug.
@@ -75,7 +75,7 @@ func testEveryChangeOfSettings(t *testing.T, p portion) {
 	counts := map[string]int{}
 	for _, run := range casesOf(p, runs) {
 		page := read(t, run.String())
-		property := accountOf(run).Summarize(run.Step).Rule
+		property := accountOf(run).Summarize(run.Step).Property
 		for _, choice := range otherChoices(page) {
 			t.Run(fmt.Sprint(run.Scenario.ID, ",", run.Preset, ",", choice), func(t *testing.T) {
 				link := applyOnPage(t, page, choice)
@@ -98,7 +98,7 @@ func checkApplied(t *testing.T, link, property string) string {
 	to := parseLink(t, link)
 	account := accountOf(to)
 	for step := 1; step <= len(to.Schedule); step++ {
-		if !account.Forecast.Trace.Steps[step].Happened() {
+		if !account.Extended.Trace.Steps[step].Happened() {
 			t.Errorf("%s skips step %d", link, step)
 		}
 	}
@@ -106,7 +106,7 @@ func checkApplied(t *testing.T, link, property string) string {
 	if to.Step == 0 {
 		return checkNoneFound(t, to, page, property)
 	}
-	if account.Forecast.At(to.Step) != analysis.Harm {
+	if account.Extended.At(to.Step) != analysis.Failed {
 		t.Fatalf("%s shows no failure, and is not at step 0", link)
 	}
 	failure := account.Summarize(to.Step)
@@ -116,12 +116,12 @@ func checkApplied(t *testing.T, link, property string) string {
 	if !strings.Contains(headlineOf(page), "✕") {
 		t.Errorf("%s has the headline %q, want the failure", link, headlineOf(page))
 	}
-	if failure.Rule == property {
+	if failure.Property == property {
 		return "the same property"
 	}
 	for _, answer := range searchSetup(t, to.Setup).Answers {
 		if answer.Name == property && answer.Failed() {
-			t.Errorf("%s violates %s, although %s violates %s", link, failure.Rule, to.Scenario.Codes(answer.Schedule), property)
+			t.Errorf("%s violates %s, although %s violates %s", link, failure.Property, to.Scenario.Codes(answer.Schedule), property)
 		}
 	}
 	return "another property"
@@ -145,7 +145,7 @@ func checkNoneFound(t *testing.T, to address.Address, page, property string) str
 		if answer.Name == property {
 			t.Errorf("%s says that no failure was found, but %s violates %s", to, to.Scenario.Codes(answer.Schedule), property)
 		}
-		isFailure := accountOf(address.Of(to.Scenario, to.Setup, answer.Schedule)).Forecast.Marks.Harm >= 0
+		isFailure := accountOf(address.Of(to.Scenario, to.Setup, answer.Schedule)).Extended.Marks.Failure >= 0
 		if isFailure && !strings.Contains(banner, "Not this bug: ") {
 			t.Errorf("%s names no other failure, but %s violates %s", to, to.Scenario.Codes(answer.Schedule), answer.Name)
 		}

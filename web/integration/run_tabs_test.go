@@ -56,7 +56,7 @@ func TestRunsMenu(t *testing.T) {
 				t.Fatal(err)
 			}
 			// A link may spell out the events of its preset, if it has inserted some.
-			if preset, _ := analysis.NewPageAccount(analysis.Replaying(), at).Preset(); preset != "" {
+			if preset, _ := analysis.Analyze(analysis.Replaying(), at).Preset(); preset != "" {
 				all = append(all, preset)
 			}
 		}

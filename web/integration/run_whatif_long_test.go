@@ -23,10 +23,10 @@ func TestEachWhatIfIsAnsweredTruly(t *testing.T) {
 			at := parseLink(t, link)
 			page := read(t, link)
 			answer := headlineOf(page)
-			f := analysis.Predict(nil, at.Setup, at.Schedule)
-			if !strings.Contains(answer, "If ") || strings.Contains(answer, "can fail") != (f.Marks.Harm >= 0) {
+			f := analysis.Extend(nil, at.Setup, at.Schedule)
+			if !strings.Contains(answer, "If ") || strings.Contains(answer, "can fail") != (f.Marks.Failure >= 0) {
 				t.Errorf("%s %s: the answer is %q, want “If …”, with “can fail” only if the failing step, %d, is not negative",
-					s.ID, preset.Name, answer, f.Marks.Harm)
+					s.ID, preset.Name, answer, f.Marks.Failure)
 			}
 			strips := hrefOf(page, "other-moments")
 			if strips != "" && !strings.Contains(htmlBetween(read(t, strips), `id="move-result"`, "</p>"), "No failure") {

@@ -65,15 +65,15 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 	if got := captures(file, `data-version="(\w+)"`); !slices.Equal(got, versions) || len(file) >= 1_000_000 {
 		t.Fatalf("%s?%s has %d bytes and the versions %v, want %v", path, query, len(file), got, versions)
 	}
-	base := analysis.NewPageAccount(analysis.Replaying(), shown).WithoutTail()
+	base := analysis.Analyze(analysis.Replaying(), shown).WithoutTail()
 	patched, _ := compare.WithRole(base.Setup, engine.SetupPatched)
 	for _, version := range versions {
 		at := base
 		if role, ok := map[string]engine.SetupRole{"unpatched": engine.SetupShipped, "patched": engine.SetupPatched}[version]; ok {
 			setup, _ := compare.WithRole(at.Setup, role)
-			at = analysis.NewPageAccount(analysis.Replaying(), at.At(0)).SwitchedWithoutRetry(at.Under(setup))
+			at = analysis.Analyze(analysis.Replaying(), at.At(0)).SwitchedWithoutRetry(at.Under(setup))
 		}
-		f := analysis.NewPageAccount(analysis.Replaying(), at).Forecast
+		f := analysis.Analyze(analysis.Replaying(), at).Extended
 		steps := savedSteps(t, file, version)
 		if len(steps) != len(f.Trace.Steps) {
 			t.Fatalf("%s: the file has %d states, want %d", at, len(steps), len(f.Trace.Steps))

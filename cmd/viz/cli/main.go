@@ -60,7 +60,7 @@ func run(
 	p.Name = programName()
 	p.Out = app.OutputWriter{Writer: stdout, Stop: stop}
 	var err error
-	failure := engine.Contain(func() {
+	panicked := engine.Contain(func() {
 		p.Scenarios = scenarios()
 		stored.TrustBuiltIn(p.Scenarios)
 		root := rootCommand(p)
@@ -77,10 +77,10 @@ func run(
 	})
 	var exit app.ExitError
 	switch {
-	case failure != nil || errors.As(err, &failure):
-		fmt.Fprintln(stderr, "viz: "+app.DescribeModelFailure(failure))
+	case panicked != nil || errors.As(err, &panicked):
+		fmt.Fprintln(stderr, "viz: "+app.DescribeModelPanic(panicked))
 		if os.Getenv("VIZ_STACK") != "" {
-			_, _ = stderr.Write(failure.Stack)
+			_, _ = stderr.Write(panicked.Stack)
 		}
 		return app.ExitPanic
 	case p.Out.Err != nil:

@@ -14,15 +14,15 @@ import (
 // still searches by itself.
 type sharedSearches struct {
 	analysis.Source
-	decided   []*analysis.Forecast
-	sightings map[analysis.Lookout]*analysis.Sighting
+	decided   []*analysis.ExtendedRun
+	sightings map[analysis.OutlookQuery]*analysis.OutlookResult
 }
 
 func newSharedSearches(t *testing.T) *sharedSearches {
-	return &sharedSearches{Source: analysis.Searching(t.Context()), sightings: map[analysis.Lookout]*analysis.Sighting{}}
+	return &sharedSearches{Source: analysis.Searching(t.Context()), sightings: map[analysis.OutlookQuery]*analysis.OutlookResult{}}
 }
 
-func (s *sharedSearches) Decide(f *analysis.Forecast) *analysis.Forecast {
+func (s *sharedSearches) Decide(f *analysis.ExtendedRun) *analysis.ExtendedRun {
 	for _, known := range s.decided {
 		if known.Setup == f.Setup && slices.Equal(known.Schedule[:known.Own], f.Schedule[:f.Own]) {
 			return known
@@ -33,7 +33,7 @@ func (s *sharedSearches) Decide(f *analysis.Forecast) *analysis.Forecast {
 	return f
 }
 
-func (s *sharedSearches) LookAhead(l analysis.Lookout) *analysis.Sighting {
+func (s *sharedSearches) LookAhead(l analysis.OutlookQuery) *analysis.OutlookResult {
 	if s.sightings[l] == nil {
 		s.sightings[l] = s.Source.LookAhead(l)
 	}

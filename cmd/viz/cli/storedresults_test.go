@@ -64,11 +64,11 @@ func TestStepRepeatsUntrustedProof(t *testing.T) {
 		ticks       int // of the outlook and the liveness property
 		unrepeated  int
 	}{
-		"stale":               {states: small, bad: bad, want: analysis.HarmPossible, ticks: 1},
-		"still true":          {states: small, want: analysis.HarmImpossible, ticks: 2},
-		"too large":           {states: large, want: analysis.HarmImpossible, unrepeated: 2},
-		"too large and stale": {states: large, bad: bad, want: analysis.HarmPossible, unrepeated: 1},
-		"vouched for":         {states: large, isCurrent: true, want: analysis.HarmImpossible, ticks: 2},
+		"stale":               {states: small, bad: bad, want: analysis.FailurePossible, ticks: 1},
+		"still true":          {states: small, want: analysis.FailureImpossible, ticks: 2},
+		"too large":           {states: large, want: analysis.FailureImpossible, unrepeated: 2},
+		"too large and stale": {states: large, bad: bad, want: analysis.FailurePossible, unrepeated: 1},
+		"vouched for":         {states: large, isCurrent: true, want: analysis.FailureImpossible, ticks: 2},
 	} {
 		s := provedTree(c.states, c.bad)
 		s.VerdictsAreCurrent = c.isCurrent

@@ -61,7 +61,7 @@ func (t *Table) Judge(row rollout.Row, found Found) (cell Cell) {
 	for i, setup := range row.Setups {
 		r, isSearched := found(setup)
 		cell.IsUnsearched = cell.IsUnsearched || !isSearched
-		isDecided := isSearched && r.Failure == nil && !r.Unknown()
+		isDecided := isSearched && r.Panic == nil && !r.Unknown()
 		cell.IsUnfinished = cell.IsUnfinished || isSearched && !isDecided
 		all := t.findings(setup, t.Cases[i], r)
 		ofPatch := t.patchFindings(i, found)

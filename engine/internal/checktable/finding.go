@@ -106,7 +106,7 @@ func findExcuse(source analysis.Source, setup engine.Setup, a explore.Answer) (e
 	s := setup.Scenario()
 	isLiveness := a.Kind == engine.KindEventually
 	if !s.FromFile() {
-		c := analysis.NewPageAccount(source, address.Of(s, setup, a.Schedule)).RunEnding().Conclusion
+		c := analysis.Analyze(source, address.Of(s, setup, a.Schedule)).RunEnding().Conclusion
 		e.IsOtherProblem = c.IsOtherProblem
 		if isLiveness {
 			e.Awaited = c.WaitsFor

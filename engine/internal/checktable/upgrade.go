@@ -145,7 +145,7 @@ func runToRest(row rollout.Row, base engine.Setup, events engine.Schedule) (end 
 		return end, false
 	}
 	at := address.Of(setup.Scenario(), setup, events)
-	run := analysis.NewPageAccount(analysis.Replaying(), at).Forecast
+	run := analysis.Analyze(analysis.Replaying(), at).Extended
 	if run.Stop != analysis.AtRest && run.Stop != analysis.InLoop {
 		return end, false
 	}

@@ -85,8 +85,8 @@ func (n Narrative) Capitalize(clause string) string { return n.capitalize(clause
 // DescribeLaterFailure returns a sentence such as "This run fails later, at step 15." if a model's run first fails at
 // one of its own steps after the step shown. Otherwise it returns "".
 func (n Narrative) DescribeLaterFailure() string {
-	if f := n.forecast(); f != nil && n.Step < f.Marks.Harm && f.Marks.Harm <= f.Own {
-		return fmt.Sprintf("This run fails later, at step %d.", f.Marks.Harm)
+	if f := n.forecast(); f != nil && n.Step < f.Marks.Failure && f.Marks.Failure <= f.Own {
+		return fmt.Sprintf("This run fails later, at step %d.", f.Marks.Failure)
 	}
 	return ""
 }

@@ -14,7 +14,7 @@ const maxVariantEvents = 150
 
 // contrastVersions classifies what the patch has to do with a failure of the run. It also returns a sentence on that,
 // or "". isEverywhere means that the unpatched and the patched run both have the failure.
-func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Account) (scope, string) {
+func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Result) (scope, string) {
 	if added, text := n.describeAddedFailure(patched); text != "" && !judge.IsMixed(n.Guide) {
 		return added, text
 	}
@@ -36,12 +36,12 @@ func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Account
 //
 // Such a failure is a regression, unless the model calls it another problem. These events may reach that problem only
 // with the patch, but the patch is not its cause.
-func (n Narrative) describeAddedFailure(patched *analysis.Account) (scope, string) {
+func (n Narrative) describeAddedFailure(patched *analysis.Result) (scope, string) {
 	added := patched.Contrast().Added
 	if added == nil || added.IsPartial {
 		return "", ""
 	}
-	if isOtherProblem(patched, added.Rule, added.Step) {
+	if isOtherProblem(patched, added.Property, added.Step) {
 		return failsAnyway, "The patched run’s failure is not this bug: " + n.spell(added.Failure) + "."
 	}
 	if patched == n.Account && added.Step == n.FailureStep() && patched.Contrast().Shared == nil {
@@ -52,8 +52,8 @@ func (n Narrative) describeAddedFailure(patched *analysis.Account) (scope, strin
 }
 
 // isOtherProblem reports whether the violation of a property at a step has nothing to do with the report's bug.
-func isOtherProblem(run *analysis.Account, rule string, step int) bool {
-	if s := run.Summarize(step); s.Step >= 0 && s.Rule == rule {
+func isOtherProblem(run *analysis.Result, rule string, step int) bool {
+	if s := run.Summarize(step); s.Step >= 0 && s.Property == rule {
 		return s.IsOtherProblem
 	}
 	// The summary is about another property. An ending names another problem only if all failures of the run are such.

@@ -62,10 +62,10 @@ func (n Narrative) explain() *explanation {
 func (n Narrative) FailureStep() int {
 	f := n.forecast()
 	isDue := !n.IsOwn && n.Step >= n.presetEnd() && f.At(n.Step) == analysis.Decided
-	if f.Marks.Harm > n.Step && !isDue {
+	if f.Marks.Failure > n.Step && !isDue {
 		return -1
 	}
-	failure := f.Marks.Harm
+	failure := f.Marks.Failure
 	for _, e := range n.Timeline.Events {
 		if e.Look() == "failure" && e.Step <= n.Step {
 			failure = e.Step
@@ -78,7 +78,7 @@ func (n Narrative) explainFailure() *explanation {
 	s := n.Account.Summarize(n.FailureStep())
 	e := &explanation{why: s.Why, failure: s.Step, limit: limitLabel(n.scenario(), s.Limit)}
 	patched := n.Account.UnderRole(engine.SetupPatched)
-	if patched == nil || len(n.Guide.Boxes) == 1 {
+	if patched == nil || len(n.Guide.Versions) == 1 {
 		if s.IsOtherProblem {
 			e.scope = otherProblem
 			e.scopeText = notThisBug

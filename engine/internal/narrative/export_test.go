@@ -30,6 +30,6 @@ func (n Narrative) Facts() (f Facts) {
 	return f
 }
 
-func LabelOf(box analysis.Box) string { return labelOf(box, "here") }
+func LabelOf(box analysis.VersionResult) string { return labelOf(box, "here") }
 
 var Reproduction = Narrative.reproduction

@@ -25,7 +25,7 @@ func testEqualResults(t *testing.T, s *engine.Scenario, runs int) {
 	for range runs {
 		at := randomMixedRun(s, random)
 		for _, asksEnding := range []bool{false, true} {
-			n := narrative.Narrative{Account: analysis.NewPageAccount(nil, at)}.Judged(asksEnding)
+			n := narrative.Narrative{Account: analysis.Analyze(nil, at)}.Judged(asksEnding)
 			pairs += compareBoxes(t, n)
 			checkWarning(t, n)
 		}
@@ -52,7 +52,7 @@ func randomMixedRun(s *engine.Scenario, random *rand.Rand) address.Address {
 
 // compareBoxes checks each pair of boxes with equal results, and returns their number.
 func compareBoxes(t *testing.T, n narrative.Narrative) (pairs int) {
-	boxes := n.Guide.Boxes
+	boxes := n.Guide.Versions
 	words := n.Outcomes()
 	if _, isWarned := n.FailingOrder(); isWarned { // see checkWarning
 		boxes = boxes[:2]
@@ -78,25 +78,25 @@ func compareBoxes(t *testing.T, n narrative.Narrative) (pairs int) {
 }
 
 // haveEqualResults compares what replays and searches have found for two boxes. It does not read their conclusions.
-func haveEqualResults(a, b analysis.Box) bool {
+func haveEqualResults(a, b analysis.VersionResult) bool {
 	if (a.Rejected == "") != (b.Rejected == "") {
 		return false
 	}
 	if a.Outlook != nil {
-		return describeSearch(a) == describeSearch(b) && (a.Outlook.Harm == analysis.HarmPossible || endAlike(a, b))
+		return describeSearch(a) == describeSearch(b) && (a.Outlook.Failure == analysis.FailurePossible || endAlike(a, b))
 	}
 	return endAlike(a, b)
 }
 
-func describeSearch(box analysis.Box) string {
+func describeSearch(box analysis.VersionResult) string {
 	o := box.Outlook
-	return fmt.Sprint(o.Harm, o.Rule, o.Spent, o.Conclusion.IsOtherProblem, o.Conclusion.Caveat == analysis.Stalls)
+	return fmt.Sprint(o.Failure, o.Property, o.Spent, o.Conclusion.IsOtherProblem, o.Conclusion.Caveat == analysis.Stalls)
 }
 
 // endAlike reports whether two runs come to the same state, after violating the same properties.
-func endAlike(a, b analysis.Box) bool {
-	x := a.Of.Forecast
-	y := b.Of.Forecast
+func endAlike(a, b analysis.VersionResult) bool {
+	x := a.Of.Extended
+	y := b.Of.Extended
 	isSameEnd := x.End == y.End && x.Trace.Steps[x.Trace.Len()].State == y.Trace.Steps[y.Trace.Len()].State
 	return isSameEnd && slices.Equal(violations(x.Trace), violations(y.Trace))
 }
@@ -121,8 +121,8 @@ func checkWarning(t *testing.T, n narrative.Narrative) {
 	if sign := n.Outcomes()[0].Sign; sign != analysis.Bad && sign != analysis.Warning {
 		t.Errorf("%s warns, although there is nothing to cure: %v", n.Account.At, n.Outcomes()[0])
 	}
-	failing := analysis.NewPageAccount(analysis.Replaying(), order)
-	if failing.Forecast.Marks.Harm < 0 || failing.UnderRole(engine.SetupPatched).Forecast.Marks.Harm >= 0 {
+	failing := analysis.Analyze(analysis.Replaying(), order)
+	if failing.Extended.Marks.Failure < 0 || failing.UnderRole(engine.SetupPatched).Extended.Marks.Failure >= 0 {
 		t.Errorf("%s warns of %s, which must fail, and pass with the whole patch", n.Account.At, order)
 	}
 }
@@ -130,7 +130,7 @@ func checkWarning(t *testing.T, n narrative.Narrative) {
 // TestStoredProofChangesNoWords uses settings in which no version can fail, and only the unpatched one has a stored search.
 func TestStoredProofChangesNoWords(t *testing.T) {
 	at := parse(t, "kafka-kip-101?v=crashes.1&e=p1.f2.d1-2.d2-1.f2.d1-2.p1")
-	n := narrative.Narrative{Account: analysis.NewPageAccount(nil, at)}.Judged(false)
+	n := narrative.Narrative{Account: analysis.Analyze(nil, at)}.Judged(false)
 	if pairs := compareBoxes(t, n); pairs != 1 {
 		t.Errorf("the results differ: %v", n.Outcomes())
 	}

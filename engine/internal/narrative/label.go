@@ -27,7 +27,7 @@ const (
 
 // labelOf shortens the conclusion of a box to a label of a few words. If the conclusion has a caveat, the label
 // claims less, and the sentence gives the reason.
-func labelOf(box analysis.Box, from string) string {
+func labelOf(box analysis.VersionResult, from string) string {
 	switch c := box.Conclusion; {
 	case c.Kind == analysis.SearchPending:
 		return pendingLabel
@@ -42,7 +42,7 @@ func labelOf(box analysis.Box, from string) string {
 	case c.Kind == analysis.CanFail:
 		return "can fail from " + from
 	case c.Kind == analysis.RunAvoidsBug || c.Achieved != "":
-		return cmp.Or(box.Of.Summarize(box.Of.Forecast.Trace.Len()).Outcome, avoidsLabel)
+		return cmp.Or(box.Of.Summarize(box.Of.Extended.Trace.Len()).Outcome, avoidsLabel)
 	case c.Kind == analysis.RunPasses || c.Kind == analysis.CannotFail:
 		return passingLabel(box, from)
 	}
@@ -50,7 +50,7 @@ func labelOf(box analysis.Box, from string) string {
 }
 
 // passingLabel is for a run that passes without showing a cure, and for an outlook without a failure.
-func passingLabel(box analysis.Box, from string) string {
+func passingLabel(box analysis.VersionResult, from string) string {
 	c := box.Conclusion
 	isEnding := c.Kind == analysis.RunPasses
 	switch c.Caveat {
@@ -81,9 +81,9 @@ func passingLabel(box analysis.Box, from string) string {
 }
 
 // failureLabel names the failure of a run that has failed, or must fail.
-func failureLabel(box analysis.Box) string {
+func failureLabel(box analysis.VersionResult) string {
 	c := box.Conclusion
-	hasFailure := box.Of.Forecast.Marks.Harm >= 0
+	hasFailure := box.Of.Extended.Marks.Failure >= 0
 	switch {
 	case c.IsOtherProblem && hasFailure: // the sentence and the story say that it is not this bug
 		return firstFitting(box.Of.Summarize(box.Step).Outcome, failsLabel)
@@ -96,9 +96,9 @@ func failureLabel(box analysis.Box) string {
 }
 
 // tailLabel names the failure that the tail reaches, although other events could still prevent it.
-func tailLabel(box analysis.Box) string {
+func tailLabel(box analysis.VersionResult) string {
 	const unnamed = "later, a failure"
-	if harm := box.Of.Forecast.Marks.Harm; harm >= 0 {
+	if harm := box.Of.Extended.Marks.Failure; harm >= 0 {
 		failure := box.Of.Summarize(harm).Outcome
 		return firstFitting("later, "+failure, failure, unnamed)
 	}

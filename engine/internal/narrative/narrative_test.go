@@ -32,8 +32,8 @@ func parse(t *testing.T, link string) address.Address {
 }
 
 func tell(source analysis.Source, at address.Address) narrative.Narrative {
-	account := analysis.NewPageAccount(source, at)
-	n := narrative.Narrative{Account: account, Timeline: timeline.OfForecast(account.Forecast)}.Judged(true)
+	account := analysis.Analyze(source, at)
+	n := narrative.Narrative{Account: account, Timeline: timeline.OfForecast(account.Extended)}.Judged(true)
 	n.IsOwn = at.Preset == ""
 	return n
 }
@@ -123,7 +123,7 @@ func TestHeadline(t *testing.T) {
 	} {
 		n := tell(nil, parse(t, link))
 		h := n.Headline(scene.Scene{})
-		f := n.Account.Forecast
+		f := n.Account.Extended
 		event := cmp.Or(f.Trace.KeyEvent(n.Step).Caption, f.Headline(n.Step))
 		if want := tone != ""; h.IsOutcome != want {
 			t.Errorf("%s: the headline %q has IsOutcome = %v, want %v", link, h.Text, h.IsOutcome, want)
@@ -137,7 +137,7 @@ func TestHeadline(t *testing.T) {
 		if !h.IsOutcome && h.Text != event {
 			t.Errorf("%s: the headline is %q, want the event %q", link, h.Text, event)
 		}
-		if n.Step == f.Marks.Harm && h.Line != n.Account.Summarize(n.Step).Impact {
+		if n.Step == f.Marks.Failure && h.Line != n.Account.Summarize(n.Step).Impact {
 			t.Errorf("%s: %q is not the impact", link, h.Line)
 		}
 	}
@@ -170,7 +170,7 @@ func TestStoriesOfAllPresets(t *testing.T) {
 			link := s.ID + "?a=999&p=" + preset.Name
 			n := tell(analysis.Replaying(), parse(t, link))
 			facts := n.Facts()
-			if fails := n.Account.Forecast.Marks.Harm >= 0; fails != (facts.Why != "") || fails != slices.Contains(facts.Looks, "failure") {
+			if fails := n.Account.Extended.Marks.Failure >= 0; fails != (facts.Why != "") || fails != slices.Contains(facts.Looks, "failure") {
 				t.Errorf("%s: fails %v, but has the why %q and the rows %q", link, fails, facts.Why, facts.Looks)
 			}
 			for _, o := range n.Outcomes() {
@@ -189,7 +189,7 @@ func TestStoriesOfAllPresets(t *testing.T) {
 
 func TestShortOutcomeKeepsItsQualification(t *testing.T) {
 	label := func(c analysis.Conclusion) string {
-		return narrative.LabelOf(analysis.Box{Ending: analysis.Ending{Conclusion: c}})
+		return narrative.LabelOf(analysis.VersionResult{Ending: analysis.Ending{Conclusion: c}})
 	}
 	qualified := []analysis.Conclusion{
 		{Kind: analysis.CannotFail, MayStall: true},
@@ -244,7 +244,7 @@ func TestOnlyAModelThatChecksItsDataRecovers(t *testing.T) {
 
 func TestLastingDefectIsNotCalledSafe(t *testing.T) {
 	for end, want := range map[analysis.Outcome]bool{analysis.Well: true, analysis.Dormant: false} {
-		box := analysis.Box{Ending: analysis.Ending{Outcome: end, Conclusion: analysis.Conclusion{Kind: analysis.CannotFail}}}
+		box := analysis.VersionResult{Ending: analysis.Ending{Outcome: end, Conclusion: analysis.Conclusion{Kind: analysis.CannotFail}}}
 		if got := narrative.LabelOf(box); strings.Contains(got, "cannot fail") != want {
 			t.Errorf("a run that ends as %s has the label %q; want it to say that it cannot fail: %v", end, got, want)
 		}

@@ -153,12 +153,12 @@ func (n Narrative) Status() (fix.Tone, string) {
 	return "", ""
 }
 
-func describeStatus(f *analysis.Forecast, step int) string {
+func describeStatus(f *analysis.ExtendedRun, step int) string {
 	switch now := f.At(step); {
-	case now == analysis.Harm:
-		return f.HarmLabel()
+	case now == analysis.Failed:
+		return f.FailureLabel()
 	case now == analysis.Healed:
-		return f.HarmLabel() + ", then recovered"
+		return f.FailureLabel() + ", then recovered"
 	case now == analysis.Decided:
 		return "a failure is inevitable"
 	case now == analysis.Dormant:

@@ -42,7 +42,7 @@ func TestBoxOfPartialUpgrade(t *testing.T) {
 			signs: []analysis.Sign{analysis.Bad, analysis.Good, analysis.Good},
 		},
 	} {
-		n := narrative.Narrative{Account: analysis.NewPageAccount(nil, parse(t, c.link))}.Judged(false)
+		n := narrative.Narrative{Account: analysis.Analyze(nil, parse(t, c.link))}.Judged(false)
 		var signs []analysis.Sign
 		for _, o := range n.Outcomes() {
 			signs = append(signs, o.Sign)
@@ -67,14 +67,14 @@ func testPartialUpgrades(t *testing.T, s *engine.Scenario, settings string, runs
 		if !ok {
 			continue
 		}
-		n := narrative.Narrative{Account: analysis.NewPageAccount(nil, at)}.Judged(false)
-		if n.Account.Judge(n.Guide.GivesEndings).Boxes[2].Sign == analysis.Good {
+		n := narrative.Narrative{Account: analysis.Analyze(nil, at)}.Judged(false)
+		if n.Account.InEachVersion(n.Guide.GivesEndings).Versions[2].Sign == analysis.Good {
 			candidates++
 		}
 		if n.Outcome().Sign != analysis.Good {
 			continue
 		}
-		if n.Guide.Boxes[0].Conclusion.Kind == analysis.CannotFail {
+		if n.Guide.Versions[0].Conclusion.Kind == analysis.CannotFail {
 			t.Errorf("%s has ✓, although the unpatched version cannot fail either: %v", at, n.Outcomes())
 		}
 		if row, ok := table.RowOf(at.Setup); !ok || !table.Judge(row, verdicts.FindInTable).Passes() {

@@ -14,7 +14,7 @@ import (
 
 // NewPlain is like [NewSaved], for a run that has banners but no story. That is the run of an opened file, or of a
 // model that panics when its story is told.
-func NewPlain(account *analysis.Account) Narrative {
+func NewPlain(account *analysis.Result) Narrative {
 	return Narrative{Account: account, Timeline: timeline.OfTrace(account.At.Scenario, account.Run().Trace), saved: &savedRun{}}
 }
 

@@ -29,8 +29,8 @@ func (n Narrative) Remarks() []Remark {
 	if n.forecast().MayUpgrade() { // nodes that were upgraded during the run may all be patched by now, and still fail
 		title += " from the start"
 	}
-	for _, box := range n.Guide.Boxes {
-		if hasPatch && box.Setup == patched && len(n.Guide.Boxes) > 1 {
+	for _, box := range n.Guide.Versions {
+		if hasPatch && box.Setup == patched && len(n.Guide.Versions) > 1 {
 			o := n.outcomeOf(box, "here")
 			all = n.appendRemark(all, string(o.Sign)+title, strings.TrimSuffix(o.Sentence, "…")+".", o.Tone)
 		}
@@ -71,7 +71,7 @@ func (n Narrative) Warnings() []Remark {
 		return all
 	}
 	patched := n.Account.UnderRole(engine.SetupPatched)
-	if patched != nil && patched.Forecast.Marks.Harm >= 0 && !findings.IsShownBy(n.Account.At) {
+	if patched != nil && patched.Extended.Marks.Failure >= 0 && !findings.IsShownBy(n.Account.At) {
 		return all
 	}
 	title := findings.Heading

@@ -23,9 +23,9 @@ type savedRun struct {
 
 // NewSaved returns the narrative of a run to which the reader cannot add events. It includes the tail. Its boxes give
 // endings, which are the same at every step, so changing Step starts no search.
-func NewSaved(account *analysis.Account) Narrative {
+func NewSaved(account *analysis.Result) Narrative {
 	n := Narrative{Account: account}.Judged(true)
-	f := account.Forecast
+	f := account.Extended
 	n.Step = 0
 	n.Timeline = timeline.OfForecast(f)
 	n.saved = &savedRun{band: stage.NewOutcomeBand(f, f.Trace.Len()), flags: f.Flags()}
@@ -39,14 +39,14 @@ func NewSaved(account *analysis.Account) Narrative {
 // SavedOutcomes returns what the boxes of the step page say at the account's step, keyed by setup. A saved file shows
 // them at other steps too, so an outlook says "from step 7" rather than "from here". It returns nil if a search is
 // pending.
-func SavedOutcomes(account *analysis.Account) map[engine.Setup]Outcome {
+func SavedOutcomes(account *analysis.Result) map[engine.Setup]Outcome {
 	n := Narrative{Account: account}.Judged(false)
 	if account.IsPending() {
 		return nil
 	}
 	all := map[engine.Setup]Outcome{}
 	for i, o := range n.outcomesFrom(fmt.Sprint("step ", n.Step)) {
-		all[n.Guide.Boxes[i].Setup] = o
+		all[n.Guide.Versions[i].Setup] = o
 	}
 	return all
 }

@@ -14,14 +14,14 @@ import (
 // before the patch takes effect. last is the end of the tail, or the first failure if the patched run fails too. ok
 // is false unless the run has failed by the step shown, lacks the patch, and would have gone differently with it.
 func (n Narrative) PatchedSteps() (first, last int, ok bool) {
-	if failure := n.forecast().Marks.Harm; failure < 0 || failure > n.Step {
+	if failure := n.forecast().Marks.Failure; failure < 0 || failure > n.Step {
 		return 0, 0, false
 	}
 	patched := n.Account.UnderRole(engine.SetupPatched)
 	if patched == nil || patched == n.Account || n.hasPatchEverywhere() {
 		return 0, 0, false
 	}
-	first, last = StepsOfPatch(patched.Forecast)
+	first, last = StepsOfPatch(patched.Extended)
 	return first, last, 0 <= first && first < min(n.Step, last)
 }
 
@@ -38,10 +38,10 @@ func (n Narrative) hasPatchEverywhere() bool {
 }
 
 // StepsOfPatch returns the range of [Narrative.PatchedSteps] for any patched run.
-func StepsOfPatch(f *analysis.Forecast) (first, last int) {
+func StepsOfPatch(f *analysis.ExtendedRun) (first, last int) {
 	last = min(f.Trace.Len(), address.MaxEvents)
-	if f.Marks.Harm >= 0 {
-		last = min(last, f.Marks.Harm)
+	if f.Marks.Failure >= 0 {
+		last = min(last, f.Marks.Failure)
 	}
 	return f.Marks.Acts - 1, last
 }
@@ -50,7 +50,7 @@ func StepsOfPatch(f *analysis.Forecast) (first, last int) {
 // break. The second says what the patch does, and is empty if the failure has nothing to do with it.
 func (n Narrative) PatchOpening(first int) string {
 	opening := fmt.Sprintf("Back to step %d, now with the patch\n", first)
-	if s := n.Account.Summarize(n.forecast().Marks.Harm); s.Patch != "" && !s.IsOtherProblem && !n.hasOtherVersion() {
+	if s := n.Account.Summarize(n.forecast().Marks.Failure); s.Patch != "" && !s.IsOtherProblem && !n.hasOtherVersion() {
 		opening += "The patch: " + n.spell(s.Patch)
 	}
 	return opening

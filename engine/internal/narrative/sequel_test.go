@@ -19,8 +19,8 @@ func TestPatchedRunPlaysOnlyToItsFailure(t *testing.T) {
 			if !ok {
 				continue
 			}
-			patched := n.Account.UnderRole(engine.SetupPatched).Forecast
-			if failure := patched.Marks.Harm; failure >= 0 && last != failure {
+			patched := n.Account.UnderRole(engine.SetupPatched).Extended
+			if failure := patched.Marks.Failure; failure >= 0 && last != failure {
 				t.Errorf("%s plays to step %d, but fails at %d", at, last, failure)
 			}
 			stopsEarly = stopsEarly || last < patched.Trace.Len()

@@ -133,7 +133,7 @@ func TestShownCall(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		f := analysis.Predict(nil, setup, schedule)
+		f := analysis.Extend(nil, setup, schedule)
 		if got := shownCalls(Explaining(f, c.step, -1, nil)); got != c.want {
 			t.Errorf("%+v: got the calls %q, want %q", c, got, c.want)
 		}
@@ -174,7 +174,7 @@ func TestCallAtGoodEnd(t *testing.T) {
 			t.Fatal(err)
 		}
 		setup, _ = compare.WithRole(setup, engine.SetupPatched)
-		f := analysis.Predict(nil, setup, schedule)
+		f := analysis.Extend(nil, setup, schedule)
 		for _, code := range []*Code{Explaining(f, f.Trace.Len(), -1, nil), At(setup, f.Trace, f.Trace.Len())} {
 			if got := shownCalls(code); got != c.want {
 				t.Errorf("%+v: got the calls %q, want %q", c, got, c.want)
@@ -187,7 +187,7 @@ func TestCallAtGoodEnd(t *testing.T) {
 // which is inevitable from step 8 on.
 func TestCallsOnceFailureIsInevitable(t *testing.T) {
 	setup, schedule, _ := engine.Find(reports, "hdds-16810").Preset("report")
-	f := analysis.Searching(t.Context()).Decide(analysis.Predict(nil, setup, schedule))
+	f := analysis.Searching(t.Context()).Decide(analysis.Extend(nil, setup, schedule))
 	for step, want := range map[int]string{7: "d1@2: d2@4:", 8: "", 11: "", 12: "d2@9: d3@12:raise"} {
 		if got := shownCalls(Explaining(f, step, -1, nil)); got != want {
 			t.Errorf("step %d shows %q, want %q", step, got, want)
@@ -221,7 +221,7 @@ func TestBlamedCall(t *testing.T) {
 		s := engine.Find(reports, c.id)
 		setup, _ := s.Setup(c.setup)
 		schedule, _ := s.Schedule(c.events)
-		f := analysis.Predict(nil, setup, schedule)
+		f := analysis.Extend(nil, setup, schedule)
 		if listing := Explaining(f, f.Own, f.Own, nil).listing; listing.Hunks[0].Step != c.want {
 			t.Errorf("%+v: got step %d, want %d", c, listing.Hunks[0].Step, c.want)
 		}
@@ -233,9 +233,9 @@ func TestNoCallOfBystander(t *testing.T) {
 	s := engine.Find(reports, "hdds-17579")
 	setup, _ := s.Setup("om2=term-check lease=on reads=no-hint permits=3")
 	schedule, _ := s.Schedule("w1.r1-2.c1.h1.a1.el2.r2-3.rd1-n.rd2-n.rd1-n.rd1-n.r2-3")
-	f := analysis.Predict(nil, setup, schedule)
-	if f.Marks.Harm != 9 {
-		t.Fatalf("the run fails at step %d, want 9", f.Marks.Harm)
+	f := analysis.Extend(nil, setup, schedule)
+	if f.Marks.Failure != 9 {
+		t.Fatalf("the run fails at step %d, want 9", f.Marks.Failure)
 	}
 	listing := Explaining(f, f.Own, -1, nil).listing
 	if hunk := listing.Hunks[0]; hunk.Call != nil && (hunk.Call.Component != "om2" || hunk.Step > 9) {

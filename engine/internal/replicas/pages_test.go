@@ -39,7 +39,7 @@ func TestRecoveryEndsDivergence(t *testing.T) {
 		"hdds-16092?v=log.delete&e=a1.a1.a2.a2.a3.a3.c1.st1.w1.v1.en1.rs1.a1.c1.v1",
 	} {
 		f := forecastOf(t, link)
-		if f.End != analysis.Healed || f.Replicas().At(f.Marks.Harm).Relation() != replicas.Diverged {
+		if f.End != analysis.Healed || f.Replicas().At(f.Marks.Failure).Relation() != replicas.Diverged {
 			t.Fatalf("%s does not diverge and recover", link)
 		}
 		for n := f.Marks.Healed; n <= f.Trace.Len(); n++ {

@@ -35,7 +35,7 @@ func TestConvergenceWaitsForTheModel(t *testing.T) {
 			Setups: []engine.NamedSetup{{Name: "shipped"}},
 			Build:  func(engine.Setup) engine.Machine { return engine.Compile(model) },
 		})
-		if got := analysis.Predict(nil, s.Default(), nil).Convergence(); got != want {
+		if got := analysis.Extend(nil, s.Default(), nil).Convergence(); got != want {
 			t.Errorf("the model agrees from step %d: the run converges at %d, want %d", agreesFrom, got, want)
 		}
 	}

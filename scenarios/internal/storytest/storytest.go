@@ -30,7 +30,7 @@ func tellPreset(t *testing.T, s *engine.Scenario, preset string) (story string) 
 		t.Fatal(err)
 	}
 	replay := func(u engine.Setup, events engine.Schedule) engine.Trace { return engine.Replay(u.Machine(), events) }
-	forecast := analysis.Predict(replay, setup, schedule)
+	forecast := analysis.Extend(replay, setup, schedule)
 	trace := forecast.Trace
 	at := engine.Moment{Trace: trace, Step: trace.Len(), Harm: -1, Acts: forecast.Marks.Acts}
 	for n, step := range trace.Steps {

@@ -296,7 +296,7 @@ func TestMistakesAreNamed(t *testing.T) {
 		f := engine.Contain(func() {
 			m := kit.Ready(talk(change)).Default().Machine()
 			engine.Replay(m, nil).Scene(0)
-			if f := explore.Search(t.Context(), m, explore.Options{}).Failure; f != nil {
+			if f := explore.Search(t.Context(), m, explore.Options{}).Panic; f != nil {
 				panic(f)
 			}
 		})

@@ -148,7 +148,7 @@ func (c *builder[N, M, G]) findReceivers(start State[N, M, G]) (receives [MaxNod
 	const maxStates = 2000
 	seen := map[State[N, M, G]]bool{start: true}
 	queue := []State[N, M, G]{start}
-	failure := engine.Contain(func() {
+	panicked := engine.Contain(func() {
 		for ; len(queue) > 0 && len(seen) <= maxStates && slices.Contains(receives[:c.Size], false); queue = queue[1:] {
 			for _, e := range queue[0].inFlight.Items() {
 				receives[e.link.to()] = true
@@ -162,7 +162,7 @@ func (c *builder[N, M, G]) findReceivers(start State[N, M, G]) (receives [MaxNod
 		}
 	})
 	for i := range receives {
-		receives[i] = receives[i] || failure != nil || len(queue) > 0
+		receives[i] = receives[i] || panicked != nil || len(queue) > 0
 	}
 	return receives
 }

@@ -22,10 +22,10 @@ type Log struct {
 func New(log *slog.Logger) *Log { return &Log{log: log, seen: map[string]bool{}} }
 
 // Record logs a failure with its stack, unless it was logged before.
-func (l *Log) Record(failure *engine.Failure) {
+func (l *Log) Record(panicked *engine.Panic) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	message := failure.Error()
+	message := panicked.Error()
 	if l.seen[message] {
 		return
 	}
@@ -33,16 +33,16 @@ func (l *Log) Record(failure *engine.Failure) {
 		clear(l.seen)
 	}
 	l.seen[message] = true
-	l.log.Error("a model failed", "failure", message, "stack", string(failure.Stack))
+	l.log.Error("a model failed", "failure", message, "stack", string(panicked.Stack))
 }
 
 // Contain calls f. If the model panics, Contain records the failure and returns its message, so
 // that the rest of the page can still be shown.
 func (l *Log) Contain(sc *engine.Scenario, f func()) (message string) {
-	failure := engine.Contain(f)
-	if failure == nil {
+	panicked := engine.Contain(f)
+	if panicked == nil {
 		return ""
 	}
-	l.Record(failure.In(sc.ID))
-	return failure.Error()
+	l.Record(panicked.In(sc.ID))
+	return panicked.Error()
 }

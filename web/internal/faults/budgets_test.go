@@ -85,7 +85,7 @@ func unusedBudgets(s *engine.Scenario) []engine.Budget {
 	}
 	for _, preset := range s.Presets {
 		if setup, schedule, _ := s.Preset(preset.Name); len(unused) > 0 {
-			visit(analysis.Predict(nil, setup, schedule).Trace)
+			visit(analysis.Extend(nil, setup, schedule).Trace)
 		}
 	}
 	random := rand.New(rand.NewPCG(1, 46))

@@ -25,7 +25,7 @@ func (e *Env) Recover(next http.Handler) http.Handler {
 			if cause == http.ErrAbortHandler {
 				panic(cause)
 			}
-			f, ok := cause.(*engine.Failure)
+			f, ok := cause.(*engine.Panic)
 			if !ok || f.What == "" {
 				e.Log.Error("a page failed", "at", LogTarget(r), "cause", cause, "stack", string(debug.Stack()))
 				e.RenderProblem(w, r, http.StatusInternalServerError, "This page cannot be shown",

@@ -47,8 +47,8 @@ func offeredImpact(s *engine.Scenario, preset engine.Preset) (Impact, bool) {
 // offeredStep returns the step that a preset is about. [engine.Preset.ShowAt] states the rule. It panics if the model
 // does.
 func offeredStep(source analysis.Source, preset engine.Preset, opened openedPreset) address.Address {
-	run := analysis.NewPageAccount(source, opened.at)
-	f := run.Forecast
+	run := analysis.Analyze(source, opened.at)
+	f := run.Extended
 	if step := declaredStep(preset); step > 0 {
 		return f.StepInto(opened.at, step)
 	}
@@ -60,7 +60,7 @@ func offeredStep(source analysis.Source, preset engine.Preset, opened openedPres
 		return opened.failure
 	}
 	failsBeforeEnd := opened.fails && opened.at.Step < f.Own
-	if failsBeforeEnd || f.At(f.Own) == analysis.Harm {
+	if failsBeforeEnd || f.At(f.Own) == analysis.Failed {
 		return opened.at
 	}
 	if f.Marks.Acts >= 0 && preventsFailure(run) {
@@ -73,16 +73,16 @@ func offeredStep(source analysis.Source, preset engine.Preset, opened openedPres
 }
 
 // preventsFailure reports whether a run passes, although the same events fail unpatched.
-func preventsFailure(run *analysis.Account) bool {
-	if run.Forecast.Marks.Harm >= 0 {
+func preventsFailure(run *analysis.Result) bool {
+	if run.Extended.Marks.Failure >= 0 {
 		return false
 	}
 	unpatched := run.UnderRole(engine.SetupShipped)
-	return unpatched != nil && unpatched.Forecast.Marks.Harm >= 0
+	return unpatched != nil && unpatched.Extended.Marks.Failure >= 0
 }
 
 // lastKeyEvent returns the last of a run's own steps that the timeline names, or else its end.
-func lastKeyEvent(f *analysis.Forecast) int {
+func lastKeyEvent(f *analysis.ExtendedRun) int {
 	for step := f.Own; step > 0; step-- {
 		if f.Trace.KeyEvent(step).Name != "" {
 			return step

@@ -30,7 +30,7 @@ type Block struct {
 // Blocks returns the ranges of strip to which the event of the given step of f cannot be moved. The timeline names
 // only the key steps, so a reader who drags the event is trying to move it past one of them. A block therefore
 // begins at a key step, or right next to the event. Other impossible moments only extend a block that has begun.
-func Blocks(f *analysis.Forecast, step int, strip Strip, keySteps []int) []Block {
+func Blocks(f *analysis.ExtendedRun, step int, strip Strip, keySteps []int) []Block {
 	own := step - strip.Moments[0].To
 	earlier := slices.Clone(strip.Moments[:own])
 	slices.Reverse(earlier)
@@ -44,7 +44,7 @@ func Blocks(f *analysis.Forecast, step int, strip Strip, keySteps []int) []Block
 
 // blocksAlong returns the blocks in one direction. moments begins next to the event's own step and leads away from
 // it.
-func blocksAlong(f *analysis.Forecast, moments []Moment, keySteps []int) (all []Block) {
+func blocksAlong(f *analysis.ExtendedRun, moments []Moment, keySteps []int) (all []Block) {
 	isBlocked := false
 	for i, m := range moments {
 		isAim := (i == 0 || slices.Contains(keySteps, m.To)) && f.Trace.Steps[m.To].Happened()
@@ -65,7 +65,7 @@ func blocksAlong(f *analysis.Forecast, moments []Moment, keySteps []int) (all []
 // findRemedy returns the remedy when the event of step cannot move past the event of other. If other is earlier, it
 // tries to move that event behind step instead. machine is the strip's machine, which may run another version than
 // f.
-func findRemedy(f *analysis.Forecast, step, other int, machine engine.Machine) Remedy {
+func findRemedy(f *analysis.ExtendedRun, step, other int, machine engine.Machine) Remedy {
 	if other > step {
 		return NoRemedy
 	}
@@ -84,7 +84,7 @@ func findRemedy(f *analysis.Forecast, step, other int, machine engine.Machine) R
 
 // needs reports whether the event of step has to wait for the event of the step earlier. Equal events keep their
 // order, so an event also waits for an earlier equal event.
-func needs(f *analysis.Forecast, step, earlier int) bool {
+func needs(f *analysis.ExtendedRun, step, earlier int) bool {
 	if !f.Trace.Steps[earlier].Happened() {
 		return false
 	}

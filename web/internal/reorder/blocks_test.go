@@ -17,7 +17,7 @@ func TestBlocksKeepTheirPromise(t *testing.T) {
 		random := rand.New(rand.NewPCG(26, 15))
 		for range 3 {
 			at := enginetest.RandomRun(s, random)
-			f := analysis.Predict(nil, at.Setup, at.Schedule)
+			f := analysis.Extend(nil, at.Setup, at.Schedule)
 			step := random.IntN(len(at.Schedule) + 1)
 			if step == 0 || !f.Trace.Steps[step].Happened() {
 				continue
@@ -41,7 +41,7 @@ func TestBlocksKeepTheirPromise(t *testing.T) {
 }
 
 // checkBlock returns what is wrong with a block, or "".
-func checkBlock(f *analysis.Forecast, step int, strip reorder.Strip, b reorder.Block) string {
+func checkBlock(f *analysis.ExtendedRun, step int, strip reorder.Strip, b reorder.Block) string {
 	for _, m := range strip.Moments {
 		if b.First <= m.To && m.To <= b.Last && m.IsPossible() {
 			return "it covers a possible moment"

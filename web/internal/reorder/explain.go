@@ -10,7 +10,7 @@ import (
 
 // Explain returns a sentence on why the event of the step from cannot take the place of the step to. It
 // returns "" if it can, or if no event happens there.
-func Explain(f *analysis.Forecast, from, to int) string {
+func Explain(f *analysis.ExtendedRun, from, to int) string {
 	if to > lastStep(f) || !f.Trace.Steps[to].Happened() {
 		return ""
 	}
@@ -28,7 +28,7 @@ func Explain(f *analysis.Forecast, from, to int) string {
 
 // explainTooEarly says why an event cannot move back to step to. It names the first step in between that the event
 // needs. If no single step is needed, it gives the model's reason.
-func explainTooEarly(f *analysis.Forecast, from, to int) string {
+func explainTooEarly(f *analysis.ExtendedRun, from, to int) string {
 	for passed := to; passed < from; passed++ {
 		if needs(f, from, passed) {
 			return fmt.Sprintf("This event needs step %d first: %s.", passed, caption(f, passed))
@@ -39,6 +39,6 @@ func explainTooEarly(f *analysis.Forecast, from, to int) string {
 	return fmt.Sprintf("This event cannot happen at step %d: %s.", to, sentences.Spell(f.Setup.Scenario(), reason))
 }
 
-func caption(f *analysis.Forecast, step int) string {
+func caption(f *analysis.ExtendedRun, step int) string {
 	return sentences.Spell(f.Setup.Scenario(), cmp.Or(f.Trace.KeyEvent(step).Caption, f.Headline(step)))
 }

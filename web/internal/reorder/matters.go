@@ -17,7 +17,7 @@ const (
 // the run fails with the event at one moment, and not at another. It tries only a sample: the event's own step, its
 // two neighbours, both ends of the run, and the nearest of the given moments. It returns true for a run that is too
 // long to try.
-func Matters(f *analysis.Forecast, step int, setup engine.Setup, moments []int) bool {
+func Matters(f *analysis.ExtendedRun, step int, setup engine.Setup, moments []int) bool {
 	if lastStep(f) > maxSampledLength {
 		return true
 	}
@@ -34,10 +34,10 @@ func Matters(f *analysis.Forecast, step int, setup engine.Setup, moments []int) 
 		}
 		moved := f
 		if to != step || setup != f.Setup {
-			moved = analysis.Predict(source.Replay, setup, run.schedule)
+			moved = analysis.Extend(source.Replay, setup, run.schedule)
 		}
 		if moved.Trace.Steps[run.step].Happened() {
-			seen[moved.Marks.Harm >= 0] = true
+			seen[moved.Marks.Failure >= 0] = true
 		}
 		if len(seen) == 2 {
 			return true

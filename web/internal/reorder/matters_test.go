@@ -14,7 +14,7 @@ func TestTimingMattersOnlyWithBothResults(t *testing.T) {
 	s := engine.Find(reports, "hdds-17458")
 	unpatched, schedule, _ := s.Preset(engine.ReportPresetName)
 	patched, _ := s.Patched()
-	f := analysis.Predict(nil, unpatched, schedule)
+	f := analysis.Extend(nil, unpatched, schedule)
 	if !reorder.Matters(f, deleteOnOM2, unpatched, moments) {
 		t.Error("unpatched, the run passes if om2 deletes the bucket last, so the timing matters")
 	}

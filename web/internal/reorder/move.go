@@ -15,7 +15,7 @@ type moved struct {
 }
 
 // lastStep returns the last step of the tail, or the last step that fits into a link if that comes first.
-func lastStep(f *analysis.Forecast) int { return min(f.Trace.Len(), address.MaxEvents) }
+func lastStep(f *analysis.ExtendedRun) int { return min(f.Trace.Len(), address.MaxEvents) }
 
 // An obstacle says why an event cannot move.
 type obstacle int
@@ -27,14 +27,14 @@ const (
 )
 
 // move is like tryMove, but says only whether the event can move.
-func move(f *analysis.Forecast, from, to int) (moved, bool) {
+func move(f *analysis.ExtendedRun, from, to int) (moved, bool) {
 	m, obstacle := tryMove(f, from, to)
 	return m, obstacle == none
 }
 
 // tryMove takes the event of the step from out of f, and puts it in the place of the step to. An event that
 // then cannot happen waits until it can, and equal events keep their order.
-func tryMove(f *analysis.Forecast, from, to int) (moved, obstacle) {
+func tryMove(f *analysis.ExtendedRun, from, to int) (moved, obstacle) {
 	if from == to {
 		return moved{schedule: f.Schedule[:max(f.Own, from)], step: from}, none
 	}

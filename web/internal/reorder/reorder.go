@@ -23,7 +23,7 @@ type Alternative struct {
 // Find returns an order of events that avoids a violation of property. failure is the step of f that violates it.
 // Find returns false unless the scenario names a race, the other order has no failure, and the tail of that order
 // does not violate the property either.
-func Find(source analysis.Source, f *analysis.Forecast, property string, failure int) (Alternative, bool) {
+func Find(source analysis.Source, f *analysis.ExtendedRun, property string, failure int) (Alternative, bool) {
 	declare := f.Setup.Scenario().Race
 	if declare == nil || failure <= 0 {
 		return Alternative{}, false
@@ -33,7 +33,7 @@ func Find(source analysis.Source, f *analysis.Forecast, property string, failure
 		return Alternative{}, false
 	}
 	schedule, ok := swap(f, race, failure)
-	if !ok || !avoids(source.Predict(f.Setup, schedule), property) {
+	if !ok || !avoids(source.Extend(f.Setup, schedule), property) {
 		return Alternative{}, false
 	}
 	other := Alternative{Race: race, Schedule: schedule}
@@ -45,20 +45,20 @@ func Find(source analysis.Source, f *analysis.Forecast, property string, failure
 	return other, true
 }
 
-func avoids(f *analysis.Forecast, property string) bool {
+func avoids(f *analysis.ExtendedRun, property string) bool {
 	for n := range f.Trace.Steps {
 		if slices.ContainsFunc(f.Trace.Broken(n), func(v engine.Verdict) bool { return v.Property == property }) {
 			return false
 		}
 	}
 	hasKnownEnd := f.Stop == analysis.AtRest || f.Stop == analysis.InLoop
-	failsInOwnSteps := 0 <= f.Marks.Harm && f.Marks.Harm <= f.Own
+	failsInOwnSteps := 0 <= f.Marks.Failure && f.Marks.Failure <= f.Own
 	return hasKnownEnd && !failsInOwnSteps
 }
 
 // swap returns the run up to its failure, reordered so that the rival event comes before the race's step. It drops
 // the events that are then no longer possible. It returns false if the rival cannot come first.
-func swap(f *analysis.Forecast, race engine.Race, failure int) (engine.Schedule, bool) {
+func swap(f *analysis.ExtendedRun, race engine.Race, failure int) (engine.Schedule, bool) {
 	start := race.Step - 1
 	b := newBuilder(f, start)
 	if !b.takeUntil(race.First, func(e *engine.EventInfo) bool { return isRival(race, e, b.state) }) {
@@ -100,7 +100,7 @@ type builder struct {
 }
 
 // newBuilder returns a builder that goes on from a step of f.
-func newBuilder(f *analysis.Forecast, step int) builder {
+func newBuilder(f *analysis.ExtendedRun, step int) builder {
 	m := f.Trace.Machine
 	return builder{engine.NewQuiet(m), m.Events(), f.Trace.Steps[step].State, slices.Clone(f.Schedule[:step])}
 }

@@ -12,10 +12,10 @@ import (
 
 var reports = scenarios.All()
 
-func find(s *engine.Scenario, preset string) (*analysis.Forecast, reorder.Alternative, bool) {
+func find(s *engine.Scenario, preset string) (*analysis.ExtendedRun, reorder.Alternative, bool) {
 	setup, schedule, _ := s.Preset(preset)
-	f := analysis.Predict(nil, setup, schedule)
-	other, ok := reorder.Find(analysis.Replaying(), f, f.RuleAt(max(f.Marks.Harm, 0)), f.Marks.Harm)
+	f := analysis.Extend(nil, setup, schedule)
+	other, ok := reorder.Find(analysis.Replaying(), f, f.PropertyAt(max(f.Marks.Failure, 0)), f.Marks.Failure)
 	return f, other, ok
 }
 
@@ -42,7 +42,7 @@ func TestRaces(t *testing.T) {
 		f, other, ok := find(engine.Find(reports, c.id), c.preset)
 		var end analysis.Outcome
 		if ok {
-			end = analysis.Predict(nil, f.Setup, other.Schedule).End
+			end = analysis.Extend(nil, f.Setup, other.Schedule).End
 		}
 		if other.Step != c.step || other.RivalStep != c.rival || end != c.end {
 			t.Errorf("%s, %s: got steps %d and %d and the end %q, want %d, %d and %q",
@@ -63,9 +63,9 @@ func TestAlternativesOfPresets(t *testing.T) {
 			if !slices.Equal(other.Schedule[:other.Step-1], f.Schedule[:other.Step-1]) {
 				t.Errorf("%s %s: the other order leaves the run before step %d", s.ID, preset.Name, other.Step)
 			}
-			replayed := analysis.Predict(nil, f.Setup, other.Schedule)
+			replayed := analysis.Extend(nil, f.Setup, other.Schedule)
 			for n := other.Step; n <= replayed.Own; n++ {
-				if !replayed.Trace.Steps[n].Happened() || replayed.At(n) == analysis.Harm {
+				if !replayed.Trace.Steps[n].Happened() || replayed.At(n) == analysis.Failed {
 					t.Errorf("%s %s: step %d of the other order is infeasible or fails", s.ID, preset.Name, n)
 				}
 			}

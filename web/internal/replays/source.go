@@ -40,13 +40,13 @@ func (s *Source) Replay(setup engine.Setup, schedule engine.Schedule) engine.Tra
 	return s.cache.Replay(setup, schedule)
 }
 
-// Predict implements [analysis.Source].
-func (s *Source) Predict(setup engine.Setup, schedule engine.Schedule) *analysis.Forecast {
+// Extend implements [analysis.Source].
+func (s *Source) Extend(setup engine.Setup, schedule engine.Schedule) *analysis.ExtendedRun {
 	return s.cache.knownForecast(setup, schedule)
 }
 
 // Decide implements [analysis.Source].
-func (s *Source) Decide(f *analysis.Forecast) *analysis.Forecast {
+func (s *Source) Decide(f *analysis.ExtendedRun) *analysis.ExtendedRun {
 	if !s.maySearch() {
 		return f
 	}
@@ -59,7 +59,7 @@ func (s *Source) Decide(f *analysis.Forecast) *analysis.Forecast {
 }
 
 // LookAhead implements [analysis.Source].
-func (s *Source) LookAhead(l analysis.Lookout) (seen *analysis.Sighting) {
+func (s *Source) LookAhead(l analysis.OutlookQuery) (seen *analysis.OutlookResult) {
 	if seen, ok := s.cache.sightings.Peek(l); ok || !s.maySearch() {
 		return seen
 	}

@@ -14,7 +14,7 @@ const maxSummaries = 16
 // Subject says what a summary is about.
 type Subject struct {
 	Setup    engine.Setup
-	Forecast *analysis.Forecast // nil for an opened file
+	Forecast *analysis.ExtendedRun // nil for an opened file
 	Topic    string
 }
 

@@ -65,8 +65,8 @@ func ShowsPair(a address.Address) bool { return a.Compares() && a.Look.Run != "a
 // enterTail turns the steps that a.Tail counts into events of the schedule. If a shows two runs side by side, it
 // only limits a.Tail to the length of the longer tail.
 func enterTail(cache *replays.Cache, a address.Address) address.Address {
-	forecast := func(second bool) *analysis.Forecast {
-		return analysis.NewPageAccount(cache.Known(), a.Alone(second)).Forecast
+	forecast := func(second bool) *analysis.ExtendedRun {
+		return analysis.Analyze(cache.Known(), a.Alone(second)).Extended
 	}
 	switch {
 	case a.Tail == 0:
@@ -86,15 +86,15 @@ func findMove(cache *replays.Cache, a address.Address) (*Move, string) {
 	if a.Scenario.FromFile() || a.Compares() || a.Play.Name != "" {
 		return nil, "Only an event of a single run of a model can be moved."
 	}
-	account := analysis.NewPageAccount(cache.Known(), a)
-	f := account.Forecast
+	account := analysis.Analyze(cache.Known(), a)
+	f := account.Extended
 	if a.Step == 0 || !f.Trace.Steps[a.Step].Happened() {
 		return nil, fmt.Sprintf("No event happens at step %d, so none is moved.", a.Step)
 	}
 	subject := replays.Subject{Setup: a.Setup, Forecast: f, Topic: fmt.Sprint("strips ", a.Step)}
 	m := &Move{Strips: replays.Summary(cache, subject, a.Schedule, func() []reorder.Strip {
 		setups := []engine.Setup{a.Setup}
-		switch boxes := account.Judge(true).Boxes; len(boxes) {
+		switch boxes := account.InEachVersion(true).Versions; len(boxes) {
 		case 2:
 			setups = []engine.Setup{boxes[0].Setup, boxes[1].Setup}
 		case 3:

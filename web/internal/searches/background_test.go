@@ -13,7 +13,7 @@ func TestBackground(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		gate := make(chan struct{})
 		key, built := setups(t, gate)
-		p := newPool(func(f *engine.Failure) { t.Error(f) })
+		p := newPool(func(f *engine.Panic) { t.Error(f) })
 		declared := func(words string) Key { return Key{Setup: key(words).Setup, Kind: Background} }
 		asked := declared("")
 		one := declared("om1=wait")

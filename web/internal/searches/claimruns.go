@@ -31,7 +31,7 @@ func beforeSkippedSteps(run address.Address) address.Address {
 	if run.Scenario == nil || run.Step == 0 {
 		return run
 	}
-	f := analysis.NewPageAccount(analysis.Replaying(), run).Forecast
+	f := analysis.Analyze(analysis.Replaying(), run).Extended
 	step := run.Step
 	for step > 0 && !f.Trace.Steps[step].Happened() && !hasOwnHeadline(f, step) {
 		step--
@@ -40,7 +40,7 @@ func beforeSkippedSteps(run address.Address) address.Address {
 }
 
 // hasOwnHeadline reports whether the model says what happens instead of the skipped event of a step.
-func hasOwnHeadline(f *analysis.Forecast, step int) bool {
+func hasOwnHeadline(f *analysis.ExtendedRun, step int) bool {
 	s := f.Setup.Scenario()
 	if s.Ending == nil {
 		return false

@@ -35,7 +35,7 @@ func TestClaimsAreTriedAgain(t *testing.T) {
 		before := 2 * claimTimeout
 		build := s.Build
 		s.Build = func(u engine.Setup) engine.Machine { return slow{build(u), &before} }
-		p := newPool(func(f *engine.Failure) { t.Error(f) })
+		p := newPool(func(f *engine.Panic) { t.Error(f) })
 		defer p.Close()
 		for _, c := range []struct {
 			wait time.Duration

@@ -45,7 +45,7 @@ type JobState struct {
 }
 
 // isFinal reports whether the search has ended with a result that repeating it would not improve.
-func (j JobState) isFinal() bool { return j.Result.Complete || j.Result.Failure != nil }
+func (j JobState) isFinal() bool { return j.Result.Complete || j.Result.Panic != nil }
 
 // job is one search. The lock of the pool guards its fields.
 type job struct {
@@ -71,8 +71,8 @@ type Pool struct {
 	confirmed func(engine.Setup) (explore.Result, bool)
 	memory    *idlememory.Releaser
 
-	onFailure     func(*engine.Failure) // is called when a model panics, once for each search
-	claimSearcher ledger.Searcher       // searches each setup once
+	onPanic       func(*engine.Panic) // is called when a model panics, once for each search
+	claimSearcher ledger.Searcher     // searches each setup once
 
 	mu      sync.Mutex
 	jobs    map[Key]*job
@@ -87,8 +87,8 @@ type Pool struct {
 }
 
 // newPool returns a pool that searches nothing yet.
-func newPool(failed func(*engine.Failure)) *Pool {
-	p := &Pool{onFailure: failed, claimSearcher: ledger.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}}
+func newPool(failed func(*engine.Panic)) *Pool {
+	p := &Pool{onPanic: failed, claimSearcher: ledger.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}}
 	p.confirmed = func(engine.Setup) (explore.Result, bool) { return explore.Result{}, false }
 	p.freed = sync.NewCond(&p.mu)
 	p.ctx, p.cancel = context.WithCancel(context.Background())

@@ -43,7 +43,7 @@ func TestSameSearchRunsOnce(t *testing.T) { synctest.Test(t, testSameSearchRunsO
 // testSameSearchRunsOnce runs in a bubble, which fails if a goroutine is left in it.
 func testSameSearchRunsOnce(t *testing.T) {
 	key, built := setups(t, nil)
-	p := newPool(func(*engine.Failure) {})
+	p := newPool(func(*engine.Panic) {})
 	var all sync.WaitGroup
 	for range 100 {
 		all.Go(func() {
@@ -65,7 +65,7 @@ func testSameSearchRunsOnce(t *testing.T) {
 func TestSearchLimitsAndCancel(t *testing.T) {
 	gate := make(chan struct{})
 	key, built := setups(t, gate)
-	p := newPool(func(*engine.Failure) {})
+	p := newPool(func(*engine.Panic) {})
 	defer p.Close()
 	for _, words := range []string{"", "om1=wait", "om2=wait"} {
 		if !p.Start(key(words)) {
@@ -98,7 +98,7 @@ func TestAbandonedSearchEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		gate := make(chan struct{})
 		key, built := setups(t, gate)
-		p := newPool(func(*engine.Failure) {})
+		p := newPool(func(*engine.Panic) {})
 		defer p.Close()
 		p.Start(key(""))
 		p.Start(key("om1=wait"))
@@ -125,7 +125,7 @@ func TestAbandonedSearchEnds(t *testing.T) {
 // Two questions with the same conditions share one search, even if they order or repeat them differently.
 func TestQuestionOnce(t *testing.T) {
 	key, built := setups(t, nil)
-	p := newPool(func(*engine.Failure) {})
+	p := newPool(func(*engine.Panic) {})
 	defer p.Close()
 	m := key("").Setup.Machine()
 	for _, text := range []string{"om1/answer/4=OK om2/applied=0", "om2/applied=0 and om1/answer/4=OK, om2/applied=0"} {
@@ -154,7 +154,7 @@ func TestQuestionOnce(t *testing.T) {
 // When there are too many results, the pool evicts the least recently used result first.
 func TestOldResultsAreEvicted(t *testing.T) {
 	key, _ := setups(t, nil)
-	p := newPool(func(*engine.Failure) {})
+	p := newPool(func(*engine.Panic) {})
 	defer p.Close()
 	for _, words := range []string{"", "om1=wait", "om2=wait"} {
 		if r, ok := p.Wait(t.Context(), key(words)); !ok || !r.Complete {
@@ -172,7 +172,7 @@ func TestOldResultsAreEvicted(t *testing.T) {
 
 func TestClosedPoolRefusesSearches(t *testing.T) {
 	key, _ := setups(t, nil)
-	p := newPool(func(*engine.Failure) {})
+	p := newPool(func(*engine.Panic) {})
 	p.Start(key("log=loop"))
 	p.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)

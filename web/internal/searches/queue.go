@@ -287,7 +287,7 @@ func (j *queuedJob) run(ctx context.Context) {
 		if cause == nil {
 			return
 		}
-		if _, isOfModel := cause.(*engine.Failure); !isOfModel {
+		if _, isOfModel := cause.(*engine.Panic); !isOfModel {
 			cause = fmt.Sprintf("%v\n%s", cause, debug.Stack())
 		}
 		j.panic = cause
@@ -296,8 +296,8 @@ func (j *queuedJob) run(ctx context.Context) {
 }
 
 func (j *queuedJob) resultOrPanic() (any, error) {
-	if failure, ok := j.panic.(*engine.Failure); ok {
-		own := *failure // whoever recovers it adds the scenario
+	if panicked, ok := j.panic.(*engine.Panic); ok {
+		own := *panicked // whoever recovers it adds the scenario
 		panic(&own)
 	}
 	if j.panic != nil {

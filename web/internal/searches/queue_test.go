@@ -253,15 +253,15 @@ func TestPanicReachesEveryCaller(t *testing.T) {
 				defer func() { causes <- recover() }()
 				_, _ = Do(b.Context(), b.queue, Wait, "a", func(context.Context) (string, error) {
 					<-fail
-					panic(&engine.Failure{What: "the view"})
+					panic(&engine.Panic{What: "the view"})
 				})
 			}()
 		}
 		synctest.Wait()
 		close(fail)
-		seen := map[*engine.Failure]bool{}
+		seen := map[*engine.Panic]bool{}
 		for range 3 {
-			f, ok := (<-causes).(*engine.Failure)
+			f, ok := (<-causes).(*engine.Panic)
 			if !ok || f.What != "the view" || seen[f] {
 				b.Errorf("a caller panics with %v, want its own copy of the failure", f)
 			}

@@ -25,8 +25,8 @@ func (c *ReportCache[V]) Get(sc *engine.Scenario, compute func(*engine.Scenario)
 // would otherwise write to it at the same time.
 func nameFailure(sc *engine.Scenario) {
 	reason := recover()
-	if failure, ok := reason.(*engine.Failure); ok {
-		failure.In(sc.ID)
+	if panicked, ok := reason.(*engine.Panic); ok {
+		panicked.In(sc.ID)
 	}
 	if reason != nil {
 		panic(reason)

@@ -124,10 +124,10 @@ func (p *Pool) searchOrSimulate(j *job) (r explore.Result) {
 		}
 	})
 	if f != nil {
-		r = explore.Result{Ended: explore.Failed, Within: -1, Failure: f}
+		r = explore.Result{Ended: explore.Failed, Within: -1, Panic: f}
 	}
-	if r.Failure != nil {
-		p.onFailure(r.Failure.In(j.key.Setup.Scenario().ID))
+	if r.Panic != nil {
+		p.onPanic(r.Panic.In(j.key.Setup.Scenario().ID))
 	}
 	return r
 }
@@ -202,8 +202,8 @@ func (p *Pool) checkClaim(ctx context.Context, k Key) ledger.Row {
 	if err != nil && ctx.Err() != nil {
 		err = fmt.Errorf("it takes longer than %v: viz claims %s has the time", claimTimeout, s.ID)
 	}
-	if f, ok := errors.AsType[*engine.Failure](err); ok {
-		p.onFailure(f)
+	if f, ok := errors.AsType[*engine.Panic](err); ok {
+		p.onPanic(f)
 	}
 	row.Err = err
 	_ = engine.Contain(func() { // the link then keeps its step, and that page reports the panic

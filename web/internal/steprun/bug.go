@@ -9,12 +9,12 @@ import (
 
 // SearchStart returns the boxes of the empty run in the settings of a run: own for the run's versions, and the others.
 // It leaves the others out if own is pending, or if its first search has found the bug.
-func SearchStart(run *analysis.Account) (own analysis.Box, others []analysis.Box) {
+func SearchStart(run *analysis.Result) (own analysis.VersionResult, others []analysis.VersionResult) {
 	own, mayShowBug := run.FailingOrder()
-	if mayShowBug || own.Failure != nil {
+	if mayShowBug || own.Panic != nil {
 		return own, nil
 	}
-	for _, box := range own.Of.Judge(false).Boxes {
+	for _, box := range own.Of.InEachVersion(false).Versions {
 		if box.Setup != own.Setup {
 			others = append(others, box)
 		} else if box.Outlook != nil { // it may have adopted the counterexample of another box
@@ -26,24 +26,24 @@ func SearchStart(run *analysis.Account) (own analysis.Box, others []analysis.Box
 
 // FindsNoBug reports whether a finished search of the unpatched code has not found the bug in the settings of a run,
 // and the run has no failure of its own to tell. It also returns the boxes of that search: see [SearchStart].
-func FindsNoBug(run *analysis.Account) (box analysis.Box, others []analysis.Box, ok bool) {
+func FindsNoBug(run *analysis.Result) (box analysis.VersionResult, others []analysis.VersionResult, ok bool) {
 	unpatched := run.UnderRole(engine.SetupShipped)
 	if unpatched == nil {
 		unpatched = run // the report has only one version
 	}
-	fails := unpatched.Forecast.Marks.Harm >= 0 || run.Forecast.Marks.Harm >= 0
+	fails := unpatched.Extended.Marks.Failure >= 0 || run.Extended.Marks.Failure >= 0
 	if fails && len(run.At.Schedule) > 0 {
 		return box, nil, false
 	}
 	box, others = SearchStart(unpatched)
-	if box.Failure != nil || box.Outlook.Failure != nil || box.IsPending {
+	if box.Panic != nil || box.Outlook.Panic != nil || box.IsPending {
 		return box, others, false
 	}
-	return box, others, box.Outlook.Harm != analysis.HarmDone && (!CanFail(box) || box.Conclusion.IsOtherProblem)
+	return box, others, box.Outlook.Failure != analysis.FailureDone && (!CanFail(box) || box.Conclusion.IsOtherProblem)
 }
 
 // CanFail reports whether a box says that its run fails, or still can.
-func CanFail(box analysis.Box) bool {
+func CanFail(box analysis.VersionResult) bool {
 	return slices.Contains([]analysis.ConclusionKind{analysis.CanFail, analysis.RunFails, analysis.TailFails}, box.Conclusion.Kind)
 }
 
@@ -54,18 +54,18 @@ type BugFailure struct {
 }
 
 // FindBug returns the first failure of a run or its tail that is not another problem than the report's bug.
-func FindBug(run *analysis.Account) (BugFailure, bool) {
-	f := run.Forecast
-	if f.Marks.Harm < 0 {
+func FindBug(run *analysis.Result) (BugFailure, bool) {
+	f := run.Extended
+	if f.Marks.Failure < 0 {
 		return BugFailure{}, false
 	}
-	for step := f.Marks.Harm; step <= LastTailStep(f); step++ {
-		mayBegin := step == f.Marks.Harm || violatesAnew(f.Trace, step)
-		if f.At(step) != analysis.Harm || !mayBegin {
+	for step := f.Marks.Failure; step <= LastTailStep(f); step++ {
+		mayBegin := step == f.Marks.Failure || violatesAnew(f.Trace, step)
+		if f.At(step) != analysis.Failed || !mayBegin {
 			continue
 		}
 		if told := run.Summarize(step); !told.IsOtherProblem {
-			return BugFailure{Step: step, Property: told.Rule}, true
+			return BugFailure{Step: step, Property: told.Property}, true
 		}
 	}
 	return BugFailure{}, false

@@ -65,7 +65,7 @@ func (r *Run) onlySkipsUntil(step int) bool {
 	if step < r.addr.Step {
 		return false
 	}
-	between := r.account.Forecast.Trace.Steps[r.addr.Step+1 : step+1]
+	between := r.account.Extended.Trace.Steps[r.addr.Step+1 : step+1]
 	return !slices.ContainsFunc(between, engine.Step.Happened)
 }
 
@@ -84,6 +84,6 @@ func (r *Run) staysOn(run address.Address) bool {
 	if len(r.addr.Schedule) == len(run.Schedule) {
 		return true
 	}
-	withTail := analysis.NewPageAccount(r.replays.Known(), run.InTail(0)).Forecast
+	withTail := analysis.Analyze(r.replays.Known(), run.InTail(0)).Extended
 	return StartsWith(withTail.Schedule, r.addr.Schedule)
 }

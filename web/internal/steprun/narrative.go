@@ -20,12 +20,12 @@ func (r *Run) Narrative() export.Narrative {
 	return r.cachedNarrative
 }
 
-// BareNarrative returns the narrative of r without an [analysis.Guide], so that it starts no search and does not
+// BareNarrative returns the narrative of r without an [analysis.VersionResults], so that it starts no search and does not
 // say how the run can end. An opened file has no other narrative.
 func (r *Run) BareNarrative() export.Narrative {
 	account := r.account
 	if account == nil {
-		account = analysis.NewPageAccount(r.source, r.addr.Alone(r.isSecond))
+		account = analysis.Analyze(r.source, r.addr.Alone(r.isSecond))
 	}
 	return export.Narrative{Account: account, Timeline: r.Timeline(), Step: r.addr.Step}
 }

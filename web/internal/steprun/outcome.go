@@ -10,18 +10,18 @@ import (
 func (r *Run) Analysis() *analysis.Run { return r.analysis }
 
 // Account returns all that is known about r. It is nil unless the page offers [WithAccount].
-func (r *Run) Account() *analysis.Account { return r.account }
+func (r *Run) Account() *analysis.Result { return r.account }
 
 // OwnForecast returns r with its tail, even if Next follows a counterexample: see [Run.Ahead]. It is nil if r has no
 // account.
-func (r *Run) OwnForecast() *analysis.Forecast { return r.forecast }
+func (r *Run) OwnForecast() *analysis.ExtendedRun { return r.forecast }
 
 // Guide returns the box of each version. It is nil unless the page offers [WithGuide].
-func (r *Run) Guide() *analysis.Guide { return r.guide }
+func (r *Run) Guide() *analysis.VersionResults { return r.guide }
 
 // HasFailed reports whether r has had a failure by the step shown.
 func (r *Run) HasFailed() bool {
-	return 0 <= r.forecast.Marks.Harm && r.forecast.Marks.Harm <= r.addr.Step
+	return 0 <= r.forecast.Marks.Failure && r.forecast.Marks.Failure <= r.addr.Step
 }
 
 // EndsPatchedRun reports whether the step shown is the last one of a run in which a patch has acted.
@@ -75,8 +75,8 @@ func (r *Run) Outlook() *analysis.Outlook {
 		return nil
 	}
 	o := r.account.Outlook()
-	if o != nil && o.Failure != nil {
-		r.onFailure(o.Failure)
+	if o != nil && o.Panic != nil {
+		r.onPanic(o.Panic)
 	}
 	return o
 }

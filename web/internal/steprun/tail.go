@@ -7,7 +7,7 @@ import (
 
 // LastTailStep returns the last step of the tail, limited to the number of events that an address
 // can hold.
-func LastTailStep(f *analysis.Forecast) int { return min(f.Trace.Len(), address.MaxEvents) }
+func LastTailStep(f *analysis.ExtendedRun) int { return min(f.Trace.Len(), address.MaxEvents) }
 
 // AdvanceIntoTail returns a new Run that is n steps into r's tail, or at its end if the tail is
 // shorter.

@@ -43,10 +43,10 @@ func New(t *testing.T, s *engine.Scenario) Replayer {
 	return r
 }
 
-func (r Replayer) fail(f *engine.Failure) { r.T.Error(f) }
+func (r Replayer) fail(f *engine.Panic) { r.T.Error(f) }
 
 func (r Replayer) inputs(source analysis.Source) steprun.Inputs {
-	return steprun.Inputs{Places: r.places, Replays: r.replays, Source: source, OnFailure: r.fail}
+	return steprun.Inputs{Places: r.places, Replays: r.replays, Source: source, OnPanic: r.fail}
 }
 
 // Known returns the inputs of a page that starts no search.

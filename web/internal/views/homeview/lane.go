@@ -34,7 +34,7 @@ func newLane(v version) *lane {
 	account := v.box.Of
 	l := &lane{
 		version:   v,
-		told:      export.Narrative{Account: account, Timeline: timeline.OfForecast(account.Forecast)},
+		told:      export.Narrative{Account: account, Timeline: timeline.OfForecast(account.Extended)},
 		annotator: stage.NewAnnotator(account),
 	}
 	l.end = l.findEnd()

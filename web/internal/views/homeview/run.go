@@ -19,7 +19,7 @@ type shownRun struct {
 // A version is a run in one version of the code.
 type version struct {
 	outcome
-	box analysis.Box
+	box analysis.VersionResult
 }
 
 // An outcome says how a run ends in one version, in the words of that version's box.
@@ -31,12 +31,12 @@ type outcome struct {
 
 // newShownRun replays a run and judges it as its page does, but starts no search. It panics if the model does.
 func newShownRun(at address.Address) *shownRun {
-	told := export.Narrative{Account: analysis.NewPageAccount(analysis.Replaying(), at)}.Judged(false)
+	told := export.Narrative{Account: analysis.Analyze(analysis.Replaying(), at)}.Judged(false)
 	run := &shownRun{at: at}
 	for i, o := range told.Outcomes() {
-		v := version{outcome: outcome{title: o.Title}, box: told.Guide.Boxes[i]}
-		if v.box.Failure != nil {
-			panic(v.box.Failure)
+		v := version{outcome: outcome{title: o.Title}, box: told.Guide.Versions[i]}
+		if v.box.Panic != nil {
+			panic(v.box.Panic)
 		}
 		if !needsSearch(told.Guide, i) {
 			v.tone = o.Tone
@@ -48,9 +48,9 @@ func newShownRun(at address.Address) *shownRun {
 }
 
 // needsSearch reports whether a search could change what the box with an index says.
-func needsSearch(guide *analysis.Guide, index int) bool {
-	const unpatchedBox, otherFixBox = 0, 2 // see [analysis.Guide]
-	box := guide.Boxes[index]
+func needsSearch(guide *analysis.VersionResults, index int) bool {
+	const unpatchedBox, otherFixBox = 0, 2 // see [analysis.VersionResults]
+	box := guide.Versions[index]
 	if !guide.GivesEndings || box.IsPending {
 		return true
 	}
@@ -60,7 +60,7 @@ func needsSearch(guide *analysis.Guide, index int) bool {
 	if index == otherFixBox {
 		return true // such a fix may pass this run by luck, and its box would then warn of another run
 	}
-	return guide.Boxes[unpatchedBox].IsPending // a pass means something else if the unpatched run fails
+	return guide.Versions[unpatchedBox].IsPending // a pass means something else if the unpatched run fails
 }
 
 // own returns the version in which the run's page opens.
@@ -87,4 +87,4 @@ func (r *shownRun) action() string {
 }
 
 // trace returns the steps of the run and of its tail.
-func (v version) trace() engine.Trace { return v.box.Of.Forecast.Trace }
+func (v version) trace() engine.Trace { return v.box.Of.Extended.Trace }

@@ -14,7 +14,7 @@ import (
 var reports = sync.OnceValue(scenarios.All)
 
 func placesOf(t *testing.T, sc *engine.Scenario) *places.Places {
-	return places.New("", []*engine.Scenario{sc}, func(f *engine.Failure) { t.Error(f) })
+	return places.New("", []*engine.Scenario{sc}, func(f *engine.Panic) { t.Error(f) })
 }
 
 // runOf returns the run of a report's card.
@@ -41,7 +41,7 @@ func compareWithSearch(t *testing.T, sc *engine.Scenario) (stated, omitted int) 
 	site := placesOf(t, sc)
 	for _, preset := range sc.Presets {
 		at, _ := site.Preset(sc, preset.Name)
-		searched := export.Narrative{Account: analysis.NewPageAccount(analysis.Searching(t.Context()), at)}.Judged(false).Outcomes()
+		searched := export.Narrative{Account: analysis.Analyze(analysis.Searching(t.Context()), at)}.Judged(false).Outcomes()
 		for i, v := range newShownRun(at).versions {
 			if v.sentence == "" {
 				omitted++

@@ -69,7 +69,7 @@ func (h *Handler) HandleReview(w http.ResponseWriter, r *http.Request) {
 	answer.Link = h.LinkForOthers(r, own)
 	answer.Room = notes.MaxLink - positionRoom - max(len(own), len(answer.Link))
 	answer.Percent = 100 + int(math.Ceil(-100*float64(answer.Room)/notes.MaxLink))
-	if f := analysis.NewPageAccount(h.Replays.Known(), run).Forecast; f != nil {
+	if f := analysis.Analyze(h.Replays.Known(), run).Extended; f != nil {
 		run.Schedule = f.Schedule // the timeline has the tail, too
 	}
 	for _, s := range draft.Stops(run.Scenario) {

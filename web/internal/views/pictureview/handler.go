@@ -50,8 +50,8 @@ func (h *Handler) draw(r *http.Request, shown address.Address) (picture *httpx.F
 	if isPending { // a later picture may say more
 		picture.CacheControl = "no-store"
 	}
-	if failure := engine.Contain(func() { picture.Content, err = Draw(page, notices...) }); failure != nil {
-		return nil, failure
+	if panicked := engine.Contain(func() { picture.Content, err = Draw(page, notices...) }); panicked != nil {
+		return nil, panicked
 	}
 	return picture, err
 }

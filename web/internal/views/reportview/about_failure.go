@@ -61,8 +61,8 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 
 // drawStory returns the timeline and the story of a run up to the step of its address. Each event opens its step.
 func drawStory(p *places.Places, at address.Address) (line, story templ.Component) {
-	account := analysis.NewPageAccount(analysis.Replaying(), at)
-	run := timeline.OfForecast(account.Forecast)
+	account := analysis.Analyze(analysis.Replaying(), at)
+	run := timeline.OfForecast(account.Extended)
 	link := func(step int, class string, attributes templ.Attributes) templ.Component {
 		return page.Control(page.Link{Href: p.Href(at.At(step))}, class, attributes)
 	}

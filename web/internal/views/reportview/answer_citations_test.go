@@ -27,7 +27,7 @@ func TestCitationsReplayNothingForOtherRuns(t *testing.T) {
 	results := searches.NewResults(log)
 	t.Cleanup(results.Close)
 	results.KeepStored()
-	answers := &Answers{Places: places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) }), Failures: log}
+	answers := &Answers{Places: places.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) }), Failures: log}
 	citationsOf := func(query string) []places.Citation {
 		at, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, query)
 		if err != nil {

@@ -21,7 +21,7 @@ var impactLinks = regexp.MustCompile(`<a href="([^"]*)"[^>]*>([^<]*)</a>`)
 // severityOf returns the HTML of "How bad is it?" on the Report.
 func severityOf(t *testing.T, s *engine.Scenario) string {
 	t.Helper()
-	p := places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) })
+	p := places.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) })
 	var page strings.Builder
 	if err := (aboutView{Places: p, Scenario: s, Answer: answerOf(t, s)}).affectedSection().Render(t.Context(), &page); err != nil {
 		t.Fatal(err)

@@ -106,11 +106,11 @@ func isRegression(setup engine.Setup, events engine.Schedule) bool {
 	if setup != withPatch(setup) || setup == withoutPatch(setup) {
 		return false
 	}
-	account := analysis.NewPageAccount(analysis.Replaying(), address.Of(setup.Scenario(), setup, events))
+	account := analysis.Analyze(analysis.Replaying(), address.Of(setup.Scenario(), setup, events))
 	added := account.Contrast().Added
 	// Check that the property holds without the patch. A property may name only the first node that violates it, so a
 	// failure on another node would otherwise look like a new one.
-	return added != nil && !violates(withoutPatch(setup), events, added.Rule) && !account.Summarize(added.Step).IsOtherProblem
+	return added != nil && !violates(withoutPatch(setup), events, added.Property) && !account.Summarize(added.Step).IsOtherProblem
 }
 
 // resolveAndReplay looks up what the entry names, and replays its preset.

@@ -17,7 +17,7 @@ func (v checkView) abstractProof(setup engine.Setup) (abstraction.Proof, bool) {
 	}
 	isBroken := func(a explore.Answer) bool { return a.Verdict == engine.Broken }
 	for _, r := range []explore.Result{v.Search(setup).Result, v.simulationOf(setup).Result} {
-		if r.Complete || r.Failure != nil || slices.ContainsFunc(r.Answers, isBroken) {
+		if r.Complete || r.Panic != nil || slices.ContainsFunc(r.Answers, isBroken) {
 			return abstraction.Proof{}, false
 		}
 	}

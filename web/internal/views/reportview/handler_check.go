@@ -68,9 +68,9 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
 		Places: h.Places, Setup: setup, Search: snap.Search, Judgement: judged, Answer: report,
 		Table: table, Simulation: snap.WatchSimulation(setup),
-		Columns:   h.columns.Get(sc, func(sc *engine.Scenario) []string { return tableColumns(sc, h.Failures.Record) }),
-		OnFailure: h.Failures.Record,
-		MayStall:  sync.OnceValue(func() bool { return h.mayStall(r.Context(), setup) }),
+		Columns:  h.columns.Get(sc, func(sc *engine.Scenario) []string { return tableColumns(sc, h.Failures.Record) }),
+		OnPanic:  h.Failures.Record,
+		MayStall: sync.OnceValue(func() bool { return h.mayStall(r.Context(), setup) }),
 	}
 	if hasPatch := len(table.Sets) > 0; hasPatch {
 		v.containFailure(func() { report.upgradeAdvice = v.patchAdvice().String() })
@@ -116,7 +116,7 @@ func (h *CheckHandler) mayStall(ctx context.Context, setup engine.Setup) bool {
 	if sc.Ending == nil || sc.Ending(setup).Stalled == nil {
 		return false
 	}
-	o := analysis.NewPageAccount(h.Replays.Searching(ctx, searches.Now), address.Of(sc, setup, nil)).Outlook()
+	o := analysis.Analyze(h.Replays.Searching(ctx, searches.Now), address.Of(sc, setup, nil)).Outlook()
 	return o != nil && (o.IsPending || o.Conclusion.Caveat == analysis.Stalls)
 }
 

@@ -32,7 +32,7 @@ func newCheckHandler(t *testing.T, s *engine.Scenario) *CheckHandler {
 	rs := searches.NewResults(log)
 	t.Cleanup(rs.Close)
 	rs.PagesOnly = true
-	p := places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) })
+	p := places.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) })
 	return &CheckHandler{
 		Env: &httpx.Env{Places: p, Failures: log}, Pool: rs.Pool, Snapshot: rs.Snapshot, Answers: &Answers{Places: p, Failures: log},
 		Replays: replays.New(),

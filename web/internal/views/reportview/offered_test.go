@@ -16,7 +16,7 @@ func TestListOffersTheRunOfAnImpact(t *testing.T) {
 		{report: "hdds-17579", preset: "linearizable", impact: "leader-only"},
 	} {
 		s := engine.Find(reports(), test.report)
-		p := places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) })
+		p := places.New("", []*engine.Scenario{s}, func(f *engine.Panic) { t.Error(f) })
 		var want address.Address
 		for _, part := range newSeverity(s).parts {
 			if part.words == test.impact {

@@ -6,8 +6,12 @@ package stepview
 
 //lint:file-ignore SA4006 This context is only used if a nested component is present.
 
+import "github.com/a-h/templ"
+import templruntime "github.com/a-h/templ/runtime"
+
 import (
 	"fmt"
+
 	"interleave/web/internal/page"
 	"interleave/web/internal/steprun"
 	"interleave/web/internal/views/notesview"
@@ -19,9 +23,6 @@ import (
 	"interleave/web/internal/views/stepview/sidepanel"
 	"interleave/web/internal/views/stepview/timelinebar"
 	"interleave/web/internal/views/stepview/topbar"
-
-	"github.com/a-h/templ"
-	templruntime "github.com/a-h/templ/runtime"
 )
 
 // Document renders the whole step page.

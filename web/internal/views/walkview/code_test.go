@@ -11,7 +11,7 @@ import (
 // eachChapter calls check with each chapter of each report, before the reader's turn.
 func eachChapter(t *testing.T, check func(l lessonChapter)) {
 	t.Helper()
-	view := View{Replays: replays.New(), OnFailure: func(f *engine.Failure) { t.Error(f) }, pictures: &knownPictures}
+	view := View{Replays: replays.New(), OnPanic: func(f *engine.Panic) { t.Error(f) }, pictures: &knownPictures}
 	for _, s := range reports {
 		whole, err := readLesson(s)
 		if err != nil {

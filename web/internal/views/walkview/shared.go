@@ -73,7 +73,7 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 
 	p := notePage{Page: v.Chapter(c.whole, c.at, link, short), stop: stop}
 	p.lesson.notedPlaces = stop.PlacesIn(drawn.Scene)
-	step := stepview.NewPage(steprun.New(v.Places, v.Replays, p.lesson.shownState(), v.OnFailure), "", short)
+	step := stepview.NewPage(steprun.New(v.Places, v.Replays, p.lesson.shownState(), v.OnPanic), "", short)
 	p.verdict = step.Headline.State()
 	p.Notices = step.Notices
 	p.Sheets = step.Sheets

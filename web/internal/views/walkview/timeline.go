@@ -40,7 +40,7 @@ func hasEventBy(d timeline.Drawing, step int) bool {
 // timelineOf draws the run of a part up to its step. ok is false if the run has no forecast, or the
 // chapter looks at one node alone.
 func (l lessonChapter) timelineOf(p walk.Part) (d timeline.Drawing, ok bool) {
-	f := analysis.NewPageAccount(l.Replays.Known(), p.At).Forecast
+	f := analysis.Analyze(l.Replays.Known(), p.At).Extended
 	if f == nil {
 		return d, false
 	}

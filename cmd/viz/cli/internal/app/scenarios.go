@@ -53,15 +53,15 @@ func scenarioLoadError(s *engine.Scenario) error {
 func (p *Program) workingScenarios(cmd *cobra.Command) []*engine.Scenario {
 	return slices.DeleteFunc(slices.Clone(p.Scenarios), func(s *engine.Scenario) bool {
 		if s.Mistakes != nil {
-			cmd.PrintErrln("viz: warning: " + DescribeModelFailure(s.Mistakes))
+			cmd.PrintErrln("viz: warning: " + DescribeModelPanic(s.Mistakes))
 		}
 		return s.Mistakes != nil
 	})
 }
 
-// DescribeModelFailure formats the failure of a model with its source position, if known. Each mistake
+// DescribeModelPanic formats the failure of a model with its source position, if known. Each mistake
 // in it gets one line.
-func DescribeModelFailure(f *engine.Failure) string {
+func DescribeModelPanic(f *engine.Panic) string {
 	lines := strings.Split(strings.TrimSpace(f.Error()), "\n")
 	for i := range lines {
 		lines[i] = EscapeToOneLine(lines[i])

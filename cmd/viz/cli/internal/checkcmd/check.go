@@ -169,12 +169,12 @@ func runCheck(p *app.Program, cmd *cobra.Command, o checkOptions, args []string)
 	default:
 		c = searchSetup(p, cmd, o, at, nil)
 	}
-	failure := c.result.Failure
-	if failure == nil || p.JSON {
+	panicked := c.result.Panic
+	if panicked == nil || p.JSON {
 		p.PrintResult(c)
 	}
-	if failure != nil {
-		return failure
+	if panicked != nil {
+		return panicked
 	}
 	return c.exitError()
 }
@@ -263,8 +263,8 @@ func searchSetup(p *app.Program, cmd *cobra.Command, o checkOptions, at address.
 		MaxStates: o.maxStates, MaxDepth: o.maxDepth, MaxMemory: max(1, int64(o.maxMemory*(1<<30))), Timeout: o.timeout, Threads: o.threads,
 		Progress: progress.print, Survey: !at.Scenario.FromFile(),
 	})
-	if r.Failure != nil {
-		r.Failure.In(at.Scenario.ID).Behind(strings.FieldsFunc(at.Scenario.Codes(at.Schedule), func(c rune) bool { return c == '.' }))
+	if r.Panic != nil {
+		r.Panic.In(at.Scenario.ID).Behind(strings.FieldsFunc(at.Scenario.Codes(at.Schedule), func(c rune) bool { return c == '.' }))
 	}
 	return checkResult{at, p.Base.String(), r, question}
 }

@@ -30,7 +30,7 @@ func checkAll(p *app.Program, cmd *cobra.Command, o checkOptions, s *engine.Scen
 	failed := 0
 	unknown := 0
 	cancelled := ""
-	var failure *engine.Failure
+	var panicked *engine.Panic
 	var done []finishedSearch
 	var warnings setupWarnings
 	for name, setup := range selectedSetups(s, o.all) {
@@ -42,10 +42,10 @@ func checkAll(p *app.Program, cmd *cobra.Command, o checkOptions, s *engine.Scen
 		warnings.add(name, c)
 		searched++
 		switch {
-		case c.result.Failure != nil:
+		case c.result.Panic != nil:
 			failed++
-			if failure == nil {
-				failure = c.result.Failure
+			if panicked == nil {
+				panicked = c.result.Panic
 			}
 		case slices.ContainsFunc(c.result.Answers, failsPromisedRule):
 			failed++
@@ -59,15 +59,15 @@ func checkAll(p *app.Program, cmd *cobra.Command, o checkOptions, s *engine.Scen
 	}
 	p.PrintText("\n✕ broken or never reached, ○ the same and not promised, ✓ holds or reached, ? unknown, · not asked; with the number of events that shows it\n" +
 		"viz check " + s.ID + " --setup NAME prints the schedules\n")
-	if failure == nil { // the warnings replay presets, which could fail in the same way
+	if panicked == nil { // the warnings replay presets, which could fail in the same way
 		p.PrintText(warnings.text(s))
 	}
 	if findings := describeFindings(s); findings != "" {
 		p.PrintText(findings + "\n")
 	}
 	p.PrintText(fmt.Sprintf("%d setups searched: %d failed, %d unknown%s\n", searched, failed, unknown, cancelled))
-	if failure != nil {
-		return failure
+	if panicked != nil {
+		return panicked
 	}
 	return app.ExitErrorFor(failed > 0, unknown > 0 || cancelled != "")
 }

@@ -55,8 +55,8 @@ func (c checkResult) JSON() any {
 	if r.Bound != explore.NoBound {
 		j.Bound = &r.Bound
 	}
-	if r.Failure != nil {
-		j.Failure = r.Failure.Error()
+	if r.Panic != nil {
+		j.Failure = r.Panic.Error()
 	}
 	if s := r.Simulation; s != nil {
 		j.Simulation = &simulationJSON{s.Runs, s.Steps, s.Seed}

@@ -51,7 +51,7 @@ func (c checkResult) writeModelWarnings(out *app.TextBuilder) {
 // warnings returns the warnings about the scenario and the search, for the JSON output.
 func (c checkResult) warnings() []string {
 	all := c.at.Scenario.Warnings
-	if c.result.Failure != nil || c.question != nil {
+	if c.result.Panic != nil || c.question != nil {
 		return all
 	}
 	if c.result.Widest.Wraps {

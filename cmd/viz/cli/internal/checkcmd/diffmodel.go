@@ -99,8 +99,8 @@ func collectModelFacts(p *app.Program, cmd *cobra.Command, s *engine.Scenario, a
 		setup, _ := s.Named(n.Name)
 		r := searchSetup(p, cmd, checkOptions{maxMemory: explore.DefaultMaxMemory >> 30}, address.Of(s, setup, nil), nil).result
 		switch {
-		case r.Failure != nil:
-			return r.Failure
+		case r.Panic != nil:
+			return r.Panic
 		case cmd.Context().Err() != nil:
 			return errors.New("interrupted: nothing is written")
 		}

@@ -11,11 +11,11 @@ import (
 
 // story returns the run as its page tells it, and the link to that page.
 func (r stepResult) story(source analysis.Source) string {
-	account := analysis.NewPageAccount(source, r.at.Alone(false))
-	f := account.Forecast
+	account := analysis.Analyze(source, r.at.Alone(false))
+	f := account.Extended
 	s := r.at.Scenario
 	told := export.Narrative{Account: account, Timeline: timeline.OfForecast(f)}.Judged(false)
-	if !told.IsOwn && told.Step == f.Own && f.Marks.Harm < 0 {
+	if !told.IsOwn && told.Step == f.Own && f.Marks.Failure < 0 {
 		// Go to the end of the run. A terminal has no Next button, and a patch shows its effect only in the
 		// events that follow the run's own steps.
 		told.Step = f.Trace.Len()

@@ -6,7 +6,7 @@ import (
 	"interleave/engine/analysis"
 )
 
-var labelsByUrgency = []analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, analysis.PreventsHarm, analysis.EndsWell}
+var labelsByUrgency = []analysis.Label{analysis.CausesFailure, analysis.MakesFailureInevitable, analysis.PreventsFailure, analysis.EndsWell}
 
 // A labelStyle is how an event's button shows a label.
 // A grid has no room for the text, so it shows the sign.
@@ -20,9 +20,9 @@ var (
 )
 
 var labelStyles = map[analysis.Label]labelStyle{
-	analysis.DoesHarm:     harmLabel,
-	analysis.DecidesHarm:  towardsLabel,
-	analysis.PreventsHarm: rulesOutLabel, analysis.EndsWell: rulesOutLabel,
+	analysis.CausesFailure:          harmLabel,
+	analysis.MakesFailureInevitable: towardsLabel,
+	analysis.PreventsFailure:        rulesOutLabel, analysis.EndsWell: rulesOutLabel,
 }
 
 // labelStyle returns the label on the button of e, or false if it has none. No search looks ahead in an opened

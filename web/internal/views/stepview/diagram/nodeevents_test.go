@@ -274,8 +274,8 @@ func TestButtonsReachEachFailure(t *testing.T) {
 			event, _ := a.Scenario.Schedule(code)
 			a = a.Then(event[0])
 		}
-		end := analysis.NewPageAccount(analysis.Replaying(), a)
-		if end.Forecast.At(a.Step) != analysis.Harm || end.RunEnding().Conclusion.IsOtherProblem {
+		end := analysis.Analyze(analysis.Replaying(), a)
+		if end.Extended.At(a.Step) != analysis.Failed || end.RunEnding().Conclusion.IsOtherProblem {
 			t.Errorf("%s lacks the ticket's failure", a)
 		}
 	}

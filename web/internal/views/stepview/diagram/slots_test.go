@@ -59,7 +59,7 @@ func TestPlanSlots(t *testing.T) {
 func TestMenuMarksWhatHasNoButton(t *testing.T) {
 	for want, mark := range map[string]func(*Event){
 		"":  func(*Event) {},
-		"✕": func(e *Event) { e.label = analysis.DoesHarm },
+		"✕": func(e *Event) { e.label = analysis.CausesFailure },
 		"▶": func(e *Event) { e.startsTail = true },
 	} {
 		a := parseLink(t, "hdds-17458?v=crash.on")

@@ -65,7 +65,7 @@ func convergingRunButton(r *steprun.Run) controls.Button {
 	}
 	b := related.PlayButton(r, "converging-run", "See a run that converges", at.At(0), 0)
 	r.TryModelCall(func() {
-		f := analysis.NewPageAccount(r.Source(), at).Forecast
+		f := analysis.Analyze(r.Source(), at).Extended
 		b.Attributes["data-plays-to"] = fmt.Sprint(steprun.LastTailStep(f))
 		// Open with a caption on how this run's setup differs. Without it, Play would move on before the reader has read
 		// that.
@@ -86,7 +86,7 @@ func consequenceButton(r *steprun.Run) controls.Button {
 	s := r.Addr().Scenario
 	step := r.Addr().Step
 	at, ok := r.Places().Preset(s, consequencePreset)
-	if !ok || step != r.OwnForecast().Marks.Harm || !hasWatchedMainRun(r) {
+	if !ok || step != r.OwnForecast().Marks.Failure || !hasWatchedMainRun(r) {
 		return controls.Button{}
 	}
 	return related.PlayButton(r, "consequence", "See it come back", at.At(len(at.Schedule)), step)

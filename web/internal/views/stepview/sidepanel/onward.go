@@ -14,7 +14,7 @@ import (
 
 // waysOnward returns the links at the end of the tab "Story", such as "Show me" and "Run to the end".
 func waysOnward(r *steprun.Run) []controls.Button {
-	box := r.Guide().Boxes[slices.IndexFunc(r.Guide().Boxes, func(b analysis.Box) bool { return b.Setup == r.Setup() })]
+	box := r.Guide().Versions[slices.IndexFunc(r.Guide().Versions, func(b analysis.VersionResult) bool { return b.Setup == r.Setup() })]
 	switch {
 	case box.Conclusion.Caveat == analysis.Stalls:
 		return []controls.Button{stallButton(r)}
@@ -35,14 +35,14 @@ const showMeID = "show-me"
 // showHarmButton returns the button "Show me", which leads to the failure that an outlook announces. With
 // JavaScript it plays the steps up to there, unless the run is long. It is the zero button if no way is known.
 func showHarmButton(r *steprun.Run, o *analysis.Outlook) controls.Button {
-	harm, ok := analysis.Box{Ending: analysis.Ending{Outlook: o}, Of: r.Account()}.WayToHarm()
+	harm, ok := analysis.VersionResult{Ending: analysis.Ending{Outlook: o}, Of: r.Account()}.FailureAddress()
 	switch {
 	case !ok:
 		return controls.Button{}
 	case r.HasLongAddress():
 		return controls.Button{ID: showMeID, Label: "Show me", Link: page.Link{Go: "harm"}}
 	}
-	return related.PlayButton(r, showMeID, "Show me", harm, harm.Step-len(o.Way))
+	return related.PlayButton(r, showMeID, "Show me", harm, harm.Step-len(o.Counterexample))
 }
 
 // playAheadButton is like [related.PlayButton] for a later step of r or of its tail.

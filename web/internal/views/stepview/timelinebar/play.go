@@ -43,15 +43,15 @@ func cachedKnownKeyEvents(r *steprun.Run) []int {
 	if unpatched == nil {
 		return nil
 	}
-	topic := fmt.Sprint("known, pending: ", unpatched.Forecast.IsPending)
-	return steprun.Summarize(r, topic, func() []int { return knownKeyEvents(r, unpatched.Forecast) })
+	topic := fmt.Sprint("known, pending: ", unpatched.Extended.IsPending)
+	return steprun.Summarize(r, topic, func() []int { return knownKeyEvents(r, unpatched.Extended) })
 }
 
 // knownKeyEvents returns the steps of the key events at which Play need not pause, because they tell nothing new.
 // All of them come after the patch has taken effect. A key event is known if it repeats an earlier key event, or if
 // it only marks convergence, which the last headline reports. It is also known if the unpatched run has it at the
 // same step and can still pass there. Once the unpatched run has failed, even an equal event is part of the fix.
-func knownKeyEvents(r *steprun.Run, unpatched *analysis.Forecast) (known []int) {
+func knownKeyEvents(r *steprun.Run, unpatched *analysis.ExtendedRun) (known []int) {
 	f := r.Ahead()
 	if f != r.OwnForecast() || f.Marks.Acts < 0 {
 		return nil
@@ -81,7 +81,7 @@ func knownKeyEvents(r *steprun.Run, unpatched *analysis.Forecast) (known []int) 
 }
 
 // isSameUnpatched reports whether the unpatched run has the same key event as f at step n, and can still pass there.
-func isSameUnpatched(f, unpatched *analysis.Forecast, n int) bool {
+func isSameUnpatched(f, unpatched *analysis.ExtendedRun, n int) bool {
 	if n > unpatched.Trace.Len() || !unpatched.Trace.Steps[n].Happened() {
 		return false
 	}

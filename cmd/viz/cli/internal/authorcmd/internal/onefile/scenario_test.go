@@ -34,7 +34,7 @@ func TestReplicasDivergeOnlyUnpatched(t *testing.T) {
 	_, events, _ := s.Preset("report")
 	for name, want := range map[string]string{"shipped": "✕ diverged", "patched": "n2 lags"} {
 		setup, _ := s.Named(name)
-		f := analysis.Predict(nil, setup, events)
+		f := analysis.Extend(nil, setup, events)
 		got := f.Replicas().At(f.Own).Among("cached-balance", []string{"n1", "n2"}).Sign()
 		if got != want || (f.Convergence() >= 0) != (name == "patched") {
 			t.Errorf("%s: the sign is %q, want %q; it converges at step %d", name, got, want, f.Convergence())

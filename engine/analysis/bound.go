@@ -9,7 +9,7 @@ import (
 
 // haltedAt tells whether a fault or a bound has halted the system at a step. On pages, the last step of the tail also
 // counts as halted if the run waits there for the reader: see finalWait.
-func (f *Forecast) haltedAt(step int) condition {
+func (f *ExtendedRun) haltedAt(step int) condition {
 	halt := f.halt(f.Trace.Steps[step].State)
 	wait := f.finalWait()
 	switch {
@@ -25,7 +25,7 @@ func (f *Forecast) haltedAt(step int) condition {
 }
 
 // endsAlive reports whether the tail ends at rest or in a loop, in a system that has not halted.
-func (f *Forecast) endsAlive() bool { return f.isTailComplete() && !f.haltedAt(f.Trace.Len()).holds }
+func (f *ExtendedRun) endsAlive() bool { return f.isTailComplete() && !f.haltedAt(f.Trace.Len()).holds }
 
 // limitsAfter follows a move and its tail. spent tells whether, in any of those states, an event is refused only
 // because of a bound. halted tells whether the system has halted at the end of the tail.
@@ -52,7 +52,7 @@ type refundable interface {
 //
 // If the scenario declares Spent, or the state is not refundable, it asks boundsSpentAhead. Otherwise it makes the
 // run's faults available again and repeats the search. The bounds matter unless that search also rules out a failure.
-func (s *search) boundsBehindSafety(f *Forecast, safe node, wantsWidest bool) condition {
+func (s *search) boundsBehindSafety(f *ExtendedRun, safe node, wantsWidest bool) condition {
 	counted, ok := safe.state.(refundable)
 	if !ok || f.declared.Spent != nil {
 		return f.boundsSpentAhead(s.walker, safe.state, wantsWidest)
@@ -62,7 +62,7 @@ func (s *search) boundsBehindSafety(f *Forecast, safe node, wantsWidest bool) co
 		return condition{}
 	}
 	staysSafe := resultOrZero(func() bool { // beyond its bounds, a model may overflow
-		found, err := explore.FindHarm(s.ctx, f.Trace.Machine, s.newHarmQuery(node{refunded, safe.met}, 0))
+		found, err := explore.FindHarm(s.ctx, f.Trace.Machine, s.newFailureQuery(node{refunded, safe.met}, 0))
 		return err == nil && found.IsSafe
 	})
 	if staysSafe {
@@ -71,7 +71,7 @@ func (s *search) boundsBehindSafety(f *Forecast, safe node, wantsWidest bool) co
 	return stated(bounds)
 }
 
-// boundsSpentAhead tells whether a bound refuses an event in any of the first maxBudgetStates states that are
+// boundsSpentAhead tells whether a bound refuses an event in any of the first maxBoundStates states that are
 // reachable from the given state. It stops at the first such state. If wantsWidest is set, it goes on and returns the
 // longest list of bounds.
 func (d *declarations) boundsSpentAhead(w *walker, from engine.State, wantsWidest bool) (spent condition) {
@@ -81,7 +81,7 @@ func (d *declarations) boundsSpentAhead(w *walker, from engine.State, wantsWides
 	queue := []engine.State{from}
 	seen := map[engine.State]bool{from: true}
 	events := w.allEvents()
-	for i := 0; i < min(len(queue), maxBudgetStates); i++ {
+	for i := 0; i < min(len(queue), maxBoundStates); i++ {
 		spent = widerBounds(spent, d.spentBounds(queue[i]))
 		if spent.holds && !wantsWidest {
 			break

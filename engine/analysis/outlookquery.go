@@ -16,16 +16,16 @@ const (
 	maxOutlookRuns   = 1_000   // random runs after that
 	maxLastStates    = 200_000 // of a final, larger search of the unpatched version: see largersearch.go
 	maxLabelStates   = 10_000  // to find the next events that make a failure inevitable
-	maxBudgetStates  = 2_000   // to find a bound of the model that may hide a failure
+	maxBoundStates   = 2_000   // to find a bound of the model that may hide a failure
 	maxGuides        = 4       // known runs that are tried before the random ones
 )
 
-// Lookout identifies the search that an [Outlook] needs. It is comparable, and equal lookouts have
+// OutlookQuery identifies the search that an [Outlook] needs. It is comparable, and equal lookouts have
 // equal results.
-type Lookout struct {
-	setup  engine.Setup
-	from   node
-	hasWay bool // the run itself fails later, so only a shorter counterexample is of interest
+type OutlookQuery struct {
+	setup             engine.Setup
+	from              node
+	hasCounterexample bool // the run itself fails later, so only a shorter counterexample is of interest
 	// ignored has a bit for each property that does not count. If any bit is set, the search only looks for a counterexample.
 	ignored uint64
 
@@ -33,16 +33,16 @@ type Lookout struct {
 	isLarger     bool // run the final, larger search even if the version is not the unpatched one
 }
 
-// Sighting is the result of a [Lookout].
-type Sighting struct {
-	way         harmPath
+// OutlookResult is the result of a [OutlookQuery].
+type OutlookResult struct {
+	path        counterexample
 	isSafe      bool
 	isSetupSafe bool      // a stored search has found no harm in the whole setup
 	isAbstract  bool      // only the stored search of an abstraction rules a failure out
 	spent       condition // if isSafe: a bound of the model that refuses an event in some order from here
 	canStall    bool      // if isSafe: a stall is known to be possible all the same
-	failure     *engine.Failure
-	panicked    *engine.Failure // a panic in a function of the scenario's ending, after which the search went on
+	panicked    *engine.Panic
+	endingPanic *engine.Panic // a panic in a function of the scenario's ending, after which the search went on
 	labels      map[engine.Event]Label
 	after       map[engine.Event]Prospect
 
@@ -50,37 +50,37 @@ type Sighting struct {
 	neededLastSearch bool // only the final, larger search could show isSafe
 }
 
-// outlookQueryAt returns the query for a search that tells whether harm can follow step. hasWay
+// outlookQueryAt returns the query for a search that tells whether harm can follow step. hasCounterexample
 // says that the run itself leads to harm from there, so only a shorter path is of interest.
-func (f *Forecast) outlookQueryAt(step int, hasWay bool) Lookout {
-	met := f.ruleMasks().metRulesPerStep(f.Trace.Steps[:step+1])[step]
-	return Lookout{
-		setup:        f.Setup,
-		from:         node{f.Trace.Steps[step].State, met},
-		hasWay:       hasWay,
-		excusesWaits: f.hasRemedies(),
+func (f *ExtendedRun) outlookQueryAt(step int, hasCounterexample bool) OutlookQuery {
+	met := f.propertyMasks().metPropertiesPerStep(f.Trace.Steps[:step+1])[step]
+	return OutlookQuery{
+		setup:             f.Setup,
+		from:              node{f.Trace.Steps[step].State, met},
+		hasCounterexample: hasCounterexample,
+		excusesWaits:      f.hasRemedies(),
 	}
 }
 
 // Search looks for a path to harm from l's state and, if harm is possible, gives the next events a
-// [Label], such as [PreventsHarm]. If the model panics, the result holds only the failure. The only
+// [Label], such as [PreventsFailure]. If the model panics, the result holds only the failure. The only
 // error is that of ctx.
 //
 // It searches breadth first. If that decides nothing, it replays each suffix of the stored
 // counterexamples and of the report's run, and then tries seeded random runs. For the unpatched
 // version, a larger search comes last. An event prevents harm if neither a failing nor an unexpanded
 // state can be reached after it.
-func (l Lookout) Search(ctx context.Context) (*Sighting, error) {
+func (l OutlookQuery) Search(ctx context.Context) (*OutlookResult, error) {
 	stored, _ := verdicts.Find(l.setup)
 	return l.searchGiven(ctx, stored, true)
 }
 
 // searchGiven is like Search, but takes the search result for the whole setup as an argument. usesAbstraction says
 // whether a stored proof on an abstraction counts.
-func (l Lookout) searchGiven(ctx context.Context, whole explore.Result, usesAbstraction bool) (*Sighting, error) {
-	seen := &Sighting{}
-	if failure := engine.Contain(func() { seen = l.search(ctx, whole, usesAbstraction) }); failure != nil {
-		seen.failure = failure
+func (l OutlookQuery) searchGiven(ctx context.Context, whole explore.Result, usesAbstraction bool) (*OutlookResult, error) {
+	seen := &OutlookResult{}
+	if panicked := engine.Contain(func() { seen = l.search(ctx, whole, usesAbstraction) }); panicked != nil {
+		seen.panicked = panicked
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, err
@@ -89,26 +89,26 @@ func (l Lookout) searchGiven(ctx context.Context, whole explore.Result, usesAbst
 }
 
 // hasLastSearch reports whether a larger search follows the random runs.
-func (l Lookout) hasLastSearch() bool {
+func (l OutlookQuery) hasLastSearch() bool {
 	if l.ignored != 0 {
 		return false
 	}
 	// A patch usually leaves no failure to find, so every step would pay for the larger search in vain.
-	return isShipped(l.setup) || l.isLarger
+	return isUnpatched(l.setup) || l.isLarger
 }
 
-func (l Lookout) search(ctx context.Context, whole explore.Result, usesAbstraction bool) *Sighting {
-	f := newForecastWithoutTail(l.setup, replayUncached(l.setup, nil))
+func (l OutlookQuery) search(ctx context.Context, whole explore.Result, usesAbstraction bool) *OutlookResult {
+	f := newExtendedRunWithoutTail(l.setup, replayUncached(l.setup, nil))
 	f.excusesWaits = l.excusesWaits
-	if len(f.roles) > maxRules {
-		return &Sighting{}
+	if len(f.roles) > maxProperties {
+		return &OutlookResult{}
 	}
 	s := newSearch(ctx, f, maxLabelStates)
-	q := s.newHarmQuery(l.from, l.ignored)
-	q.HasWay = l.hasWay
+	q := s.newFailureQuery(l.from, l.ignored)
+	q.HasWay = l.hasCounterexample
 	isProven := f.isSetupProvenSafe(whole)
 	isAbstract := usesAbstraction && f.isAbstractionSafe()
-	if !l.hasWay {
+	if !l.hasCounterexample {
 		q.Guides = f.likelyHarmfulRuns(whole)
 		if !isProven && !isAbstract {
 			q.Runs = maxOutlookRuns
@@ -118,12 +118,12 @@ func (l Lookout) search(ctx context.Context, whole explore.Result, usesAbstracti
 		}
 	}
 	found, err := explore.FindHarm(ctx, f.Trace.Machine, q)
-	seen := &Sighting{way: harmPath{events: found.Way, rule: found.Rule, isShortest: found.IsShortest}}
-	defer func() { seen.panicked = f.panics.first.Load() }()
+	seen := &OutlookResult{path: counterexample{events: found.Way, property: found.Rule, isShortest: found.IsShortest}}
+	defer func() { seen.endingPanic = f.panics.first.Load() }()
 	if l.ignored != 0 {
 		return seen
 	}
-	if err != nil || found.Way == nil && !l.hasWay {
+	if err != nil || found.Way == nil && !l.hasCounterexample {
 		seen.isSetupSafe = isProven || isAbstract
 		seen.isSafe = found.IsSafe || seen.isSetupSafe
 		if found.IsSafe && !isProven {
@@ -137,7 +137,7 @@ func (l Lookout) search(ctx context.Context, whole explore.Result, usesAbstracti
 	}
 	seen.labels = s.labelNextEvents(f, l.from, found.SafeAfter)
 	seen.after = map[engine.Event]Prospect{}
-	for prospect, events := range map[Prospect][]int{HarmPossible: found.HarmAfter, HarmImpossible: found.SafeAfter} {
+	for prospect, events := range map[Prospect][]int{FailurePossible: found.HarmAfter, FailureImpossible: found.SafeAfter} {
 		for _, e := range events {
 			seen.after[s.events[e].Event] = prospect
 		}
@@ -145,9 +145,9 @@ func (l Lookout) search(ctx context.Context, whole explore.Result, usesAbstracti
 	return seen
 }
 
-// newHarmQuery returns a query for a failure that is reachable from a node. Properties whose bit is set in ignored do
+// newFailureQuery returns a query for a failure that is reachable from a node. Properties whose bit is set in ignored do
 // not count.
-func (s *search) newHarmQuery(from node, ignored uint64) explore.HarmQuery {
+func (s *search) newFailureQuery(from node, ignored uint64) explore.HarmQuery {
 	q := explore.HarmQuery{From: from.state, MaxStates: maxOutlookStates, UsedUp: s.describeExcuse}
 	counted := (s.harmful | s.progress&^from.met) &^ ignored
 	for i := range s.model.roles {
@@ -161,7 +161,7 @@ func (s *search) newHarmQuery(from node, ignored uint64) explore.HarmQuery {
 // isSetupProvenSafe reports whether the given stored search of the whole setup is complete and
 // found no failure. It is false for a draft, which changes too often. If it is true, the caller
 // skips the random runs. It still runs its own bounded search, because the stored one may be stale.
-func (f *Forecast) isSetupProvenSafe(stored explore.Result) bool {
+func (f *ExtendedRun) isSetupProvenSafe(stored explore.Result) bool {
 	for i, a := range stored.Answers {
 		if f.roles[i] >= harmful && a.Verdict != engine.Holds {
 			return false
@@ -172,7 +172,7 @@ func (f *Forecast) isSetupProvenSafe(stored explore.Result) bool {
 
 // isAbstractionSafe reports whether the stored search of the setup's abstraction proves each property
 // whose violation is a failure.
-func (f *Forecast) isAbstractionSafe() bool {
+func (f *ExtendedRun) isAbstractionSafe() bool {
 	proof, ok := abstraction.Find(f.Setup)
 	for i, v := range f.Trace.Steps[0].Verdicts {
 		ok = ok && (f.roles[i] < harmful || proof.Proves(v.Property))
@@ -183,7 +183,7 @@ func (f *Forecast) isAbstractionSafe() bool {
 // likelyHarmfulRuns returns at most maxGuides runs that are likely to fail. First come the
 // counterexamples of the given stored search of f's setup. Then come the report's run, and the
 // presets of that setup whose Headline names a property.
-func (f *Forecast) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedule) {
+func (f *ExtendedRun) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedule) {
 	s := f.Setup.Scenario()
 	for i, a := range stored.Answers {
 		if f.roles[i] >= harmful && a.Found() {
@@ -203,17 +203,17 @@ func (f *Forecast) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedu
 // labelNextEvents returns a [Label] for each event at the node from that causes a failure, makes one
 // inevitable, or prevents it. A failure must still be possible at that node. safe lists the events
 // after which it is impossible.
-func (s *search) labelNextEvents(f *Forecast, from node, safe []int) map[engine.Event]Label {
+func (s *search) labelNextEvents(f *ExtendedRun, from node, safe []int) map[engine.Event]Label {
 	labels := map[engine.Event]Label{}
-	isDecided := s.checkHarmAvoidable(from, -1) == doomed
+	isDecided := s.checkFailureAvoidable(from, -1) == doomed
 	for _, m := range s.successors(from.state, s.allEvents()) {
-		to, failing, isHarmless := s.applyMove(from, 0, m)
+		to, failing, passes := s.applyMove(from, 0, m)
 		switch event := s.events[m.event].Event; {
-		case !isHarmless || s.isStuck(to, failing):
-			labels[event] = DoesHarm
+		case !passes || s.isStuck(to, failing):
+			labels[event] = CausesFailure
 		case !slices.Contains(safe, m.event):
-			if !isDecided && s.checkHarmAvoidable(to, m.event) == doomed {
-				labels[event] = DecidesHarm
+			if !isDecided && s.checkFailureAvoidable(to, m.event) == doomed {
+				labels[event] = MakesFailureInevitable
 			}
 		default:
 			if label := s.labelSafeEvent(f, to, detour{to, failing, []move{m}}); label != 0 {
@@ -226,14 +226,14 @@ func (s *search) labelNextEvents(f *Forecast, from node, safe []int) map[engine.
 
 // labelSafeEvent returns the label of an event after which no order fails. d is a detour with only that event. It
 // returns no label if that safety may be due to a bound of the model, or to a system that has halted.
-func (s *search) labelSafeEvent(f *Forecast, to node, d detour) Label {
+func (s *search) labelSafeEvent(f *ExtendedRun, to node, d detour) Label {
 	switch spent, halted := f.limitsAfter(s.walker, d.moves[0]); {
 	case spent.holds || halted.holds || s.boundsBehindSafety(f, to, false).holds:
 		return 0
 	case f.Setup.Rejected() == "" && s.tailOutcome(d) == Well:
 		return EndsWell
 	}
-	return PreventsHarm
+	return PreventsFailure
 }
 
 // isStuck reports whether no fair event is enabled at n although a liveness property is unmet, and

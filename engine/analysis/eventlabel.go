@@ -10,8 +10,8 @@ import (
 //
 // The outlook has a label for each event that causes its failure, makes it inevitable or prevents it. The reader
 // must know which failure is meant, so the box of the run's own versions must name the same failure.
-func (g *Guide) Label(e engine.Event) Label {
-	f := g.of.Forecast
+func (g *VersionResults) Label(e engine.Event) Label {
+	f := g.of.Extended
 	step := g.of.shownStep()
 	box := g.ownBox()
 	o := cmp.Or(box.Outlook, g.of.Outlook())
@@ -22,23 +22,23 @@ func (g *Guide) Label(e engine.Event) Label {
 		return 0 // the run gets stuck in any order, so the event that happens to come last is not to blame
 	}
 	label := o.Labels[e]
-	named := box.harmRule()
-	doesOtherHarm := label == DoesHarm && f.isOtherProblemAfter(step, e)
+	named := box.failureProperty()
+	causesOtherFailure := label == CausesFailure && f.isOtherProblemAfter(step, e)
 	if named == "" {
 		// The box says that the run ends well. An event that would show the bug at once still needs its warning.
-		if label == DoesHarm && !doesOtherHarm {
-			return DoesHarm
+		if label == CausesFailure && !causesOtherFailure {
+			return CausesFailure
 		}
 		return 0
 	}
-	if !f.isSameRisk(named, o.Rule) {
+	if !f.isSameRisk(named, o.Property) {
 		return 0 // the labels are about another property than the box
 	}
 	boxNamesTheBug := box.Outlook == nil && !f.isOtherProblem(f.endingStep())
 	if boxNamesTheBug && o.Conclusion.IsOtherProblem {
 		return 0 // the same property, but the labels are about a violation that is not this bug
 	}
-	if doesOtherHarm && !o.Conclusion.IsOtherProblem {
+	if causesOtherFailure && !o.Conclusion.IsOtherProblem {
 		return 0 // a disk fault, for example, violates the property at once, but is not the announced bug
 	}
 	return label
@@ -46,11 +46,11 @@ func (g *Guide) Label(e engine.Event) Label {
 
 // isOtherProblemAfter reports whether an event after a step would cause a failure that has nothing to do
 // with the report's bug.
-func (f *Forecast) isOtherProblemAfter(step int, e engine.Event) bool {
+func (f *ExtendedRun) isOtherProblemAfter(step int, e engine.Event) bool {
 	if f.declared.IsOtherProblem == nil {
 		return false
 	}
 	after := *f
 	after.Trace = engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}.Further(engine.Schedule{e})
-	return after.doesHarm(step+1) && after.isOtherProblem(step+1)
+	return after.causesFailure(step+1) && after.isOtherProblem(step+1)
 }

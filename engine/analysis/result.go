@@ -9,42 +9,42 @@ import (
 	"interleave/engine/compare"
 )
 
-// Account answers all questions about one run at the step shown: whether it has failed, how it ends,
+// Result answers all questions about one run at the step shown: whether it has failed, how it ends,
 // whether it can still fail, and why. Pages, the terminal, JSON, exports and walkthroughs all take
 // their results from it.
 //
 // Its methods ask the [Source] for the searches that they need, so an output pays only for what it
 // prints. It is not safe for concurrent use.
-type Account struct {
+type Result struct {
 	// At is the address of this run, without the second run of a comparison.
 	At address.Address
-	// Forecast has the outcome of each step, the tail and the landmarks. It is nil for an opened
+	// Extended has the outcome of each step, the tail and the landmarks. It is nil for an opened
 	// file, which has only a status.
-	Forecast *Forecast
+	Extended *ExtendedRun
 	// Second is the account of the other run if the address compares two, or nil.
-	Second *Account
+	Second *Result
 
-	*accountCache
+	*resultCache
 	run     *Run
 	outlook *Outlook
 	origin  *origin // see Preset
 }
 
-// An accountCache is shared by the accounts of one run under different versions.
-type accountCache struct {
+// An resultCache is shared by the accounts of one run under different versions.
+type resultCache struct {
 	source    Source
-	accounts  []*Account
-	presets   []*Forecast // see predictPreset
+	results   []*Result
+	presets   []*ExtendedRun // see extendPreset
 	isPending bool
 }
 
-// NewPageAccount returns the [Account] of the run, setup and step in the given address. The source
+// Analyze returns the [Result] of the run, setup and step in the given address. The source
 // performs and may cache its replays and searches. If it is nil, searches run without a time limit.
-func NewPageAccount(source Source, at address.Address) *Account {
+func Analyze(source Source, at address.Address) *Result {
 	if source == nil {
 		source = Searching(context.Background())
 	}
-	c := &accountCache{source: source}
+	c := &resultCache{source: source}
 	a := c.getOrCreate(at.Alone(false)).ensureDecidedSteps()
 	if at.Compares() {
 		a.Second = c.getOrCreate(at.Alone(true)).ensureDecidedSteps()
@@ -54,83 +54,83 @@ func NewPageAccount(source Source, at address.Address) *Account {
 
 // getOrCreate returns the cached account for the given address, or creates one without starting a
 // search.
-func (c *accountCache) getOrCreate(at address.Address) *Account {
-	for _, a := range c.accounts {
+func (c *resultCache) getOrCreate(at address.Address) *Result {
+	for _, a := range c.results {
 		if a.isOf(at) {
 			return a
 		}
 	}
-	a := &Account{At: at, accountCache: c}
+	a := &Result{At: at, resultCache: c}
 	if !at.Scenario.FromFile() {
-		a.Forecast = c.predict(at.Setup, at.Schedule)
+		a.Extended = c.extend(at.Setup, at.Schedule)
 	}
-	c.accounts = append(c.accounts, a)
+	c.results = append(c.results, a)
 	return a
 }
 
 // isOf reports whether a is the account of an address: the same setup, events and step.
-func (a *Account) isOf(at address.Address) bool {
+func (a *Result) isOf(at address.Address) bool {
 	isSameStep := a.At.Step == at.Step && a.At.Tail == at.Tail
 	if a.At.Setup != at.Setup || !isSameStep {
 		return false
 	}
-	if a.Forecast == nil { // an opened file has only one run, which may be very long
+	if a.Extended == nil { // an opened file has only one run, which may be very long
 		return len(a.At.Schedule) == len(at.Schedule)
 	}
 	return slices.Equal(a.At.Schedule, at.Schedule)
 }
 
-// predict returns the source's forecast of a run.
-func (c *accountCache) predict(setup engine.Setup, schedule engine.Schedule) *Forecast {
-	return c.source.Predict(setup, schedule)
+// extend returns the source's forecast of a run.
+func (c *resultCache) extend(setup engine.Setup, schedule engine.Schedule) *ExtendedRun {
+	return c.source.Extend(setup, schedule)
 }
 
-// predictPreset is like predict, but keeps the result: a saved page asks for it at every step.
-func (c *accountCache) predictPreset(setup engine.Setup, schedule engine.Schedule) *Forecast {
+// extendPreset is like predict, but keeps the result: a saved page asks for it at every step.
+func (c *resultCache) extendPreset(setup engine.Setup, schedule engine.Schedule) *ExtendedRun {
 	for _, f := range c.presets {
 		if f.Setup == setup && slices.Equal(f.Schedule[:f.Own], schedule) {
 			return f
 		}
 	}
-	f := c.predict(setup, schedule)
+	f := c.extend(setup, schedule)
 	c.presets = append(c.presets, f)
 	return f
 }
 
-// ensureDecidedSteps asks the [Source] to run [Forecast.Search] on a's forecast, if the forecast is still pending. If
-// the source declines, [Account.IsPending] becomes true. It returns a.
-func (a *Account) ensureDecidedSteps() *Account {
-	if a.Forecast != nil && a.Forecast.IsPending {
-		a.Forecast = a.source.Decide(a.Forecast)
-		a.isPending = a.isPending || a.Forecast.IsPending
+// ensureDecidedSteps asks the [Source] to run [ExtendedRun.Search] on a's forecast, if the forecast is still pending. If
+// the source declines, [Result.IsPending] becomes true. It returns a.
+func (a *Result) ensureDecidedSteps() *Result {
+	if a.Extended != nil && a.Extended.IsPending {
+		a.Extended = a.source.Decide(a.Extended)
+		a.isPending = a.isPending || a.Extended.IsPending
 	}
 	return a
 }
 
 // IsPending reports whether results are missing because the [Source] has declined a search. That may be a search for
 // this account, or for the same run under another setup.
-func (a *Account) IsPending() bool { return a.isPending }
+func (a *Result) IsPending() bool { return a.isPending }
 
 // shownStep returns the number of the step that a's address selects, which may lie in the tail. The
 // account must have a forecast.
-func (a *Account) shownStep() int { return min(a.At.Step+a.At.Tail, a.Forecast.Trace.Len()) }
+func (a *Result) shownStep() int { return min(a.At.Step+a.At.Tail, a.Extended.Trace.Len()) }
 
 // Run returns the steps of the address's schedule, without the tail, with their status and violations.
-func (a *Account) Run() *Run {
+func (a *Result) Run() *Run {
 	if a.run == nil {
 		a.run = ReplayWith(a.source.Replay, a.At)
-		if f := a.Forecast; f != nil && f.hasRemedies() {
+		if f := a.Extended; f != nil && f.hasRemedies() {
 			f.excuseWaits(a.run)
 		}
-		if a.Forecast != nil {
-			a.Forecast.applyExemptions(a.run)
+		if a.Extended != nil {
+			a.Extended.applyExemptions(a.run)
 		}
 	}
 	return a.run
 }
 
-// Runs is like [Account.Run], but the result also has the second run of a comparison.
-func (a *Account) Runs() *Run {
+// Runs is like [Result.Run], but the result also has the second run of a comparison.
+func (a *Result) Runs() *Run {
 	if a.Second == nil {
 		return a.Run()
 	}
@@ -142,7 +142,7 @@ func (a *Account) Runs() *Run {
 // Under returns the account of the same run and step under another setup. Each setup has its own tail.
 // So if the reader has gone three steps past the end of a preset, the result is three steps into the
 // other setup's tail.
-func (a *Account) Under(setup engine.Setup) *Account {
+func (a *Result) Under(setup engine.Setup) *Result {
 	if setup == a.At.Setup {
 		return a
 	}
@@ -153,26 +153,26 @@ func (a *Account) Under(setup engine.Setup) *Account {
 	return a.getOrCreate(at.Under(setup))
 }
 
-// UnderRole is like [Account.Under], with a's versions replaced by the shipped or the patched ones,
+// UnderRole is like [Result.Under], with a's versions replaced by the shipped or the patched ones,
 // as role says. It returns nil if the scenario has no such versions, or the model panics with them.
-func (a *Account) UnderRole(role engine.SetupRole) *Account {
+func (a *Result) UnderRole(role engine.SetupRole) *Result {
 	setup, ok := compare.WithRole(a.At.Setup, role)
 	if !ok {
 		return nil
 	}
-	return resultOrZero(func() *Account { return a.Under(setup) })
+	return resultOrZero(func() *Result { return a.Under(setup) })
 }
 
 // WithoutTail returns a's address without the tail steps that a reader has added to a preset. If the schedule is a
 // preset's events followed by the start of that preset's tail, it is cut back to the preset's events. Any other
 // address is returned unchanged.
-func (a *Account) WithoutTail() address.Address {
+func (a *Result) WithoutTail() address.Address {
 	at := a.At
 	preset, own := a.Preset()
-	if preset == "" || a.Forecast == nil || own >= len(at.Schedule) {
+	if preset == "" || a.Extended == nil || own >= len(at.Schedule) {
 		return at
 	}
-	if whole := a.predictPreset(at.Setup, at.Schedule[:own:own]).Schedule; !isPrefix(at.Schedule, whole) {
+	if whole := a.extendPreset(at.Setup, at.Schedule[:own:own]).Schedule; !isPrefix(at.Schedule, whole) {
 		return at
 	}
 	return cutAt(at, own)
@@ -191,17 +191,17 @@ func isPrefix(start, whole engine.Schedule) bool {
 
 // RunEnding returns how the run ends if the system is left alone after it. The account must have a
 // forecast.
-func (a *Account) RunEnding() Ending {
-	if a.Forecast.End == Open {
+func (a *Result) RunEnding() Ending {
+	if a.Extended.End == Open {
 		a.ensureDecidedSteps()
 	}
-	var baseline *Forecast
-	if a.Forecast.End == Well || isPatched(a.At.Setup) {
-		baseline = a.baselineForecast()
+	var baseline *ExtendedRun
+	if a.Extended.End == Well || isPatched(a.At.Setup) {
+		baseline = a.baselineRun()
 	}
-	e := a.Forecast.Ending(baseline)
+	e := a.Extended.Ending(baseline)
 	if baseline == nil && e.Outcome == Well {
-		e.MissesBug = a.Forecast.isTailComplete()
+		e.MissesBug = a.Extended.isTailComplete()
 	}
 	if e.IsPending {
 		e.Text = sayLookingAhead
@@ -210,44 +210,44 @@ func (a *Account) RunEnding() Ending {
 	return e
 }
 
-// baselineForecast returns the forecast to compare a's ending with, or nil if there is none.
+// baselineRun returns the forecast to compare a's ending with, or nil if there is none.
 //
 // That is normally the same run unpatched. The exception is a regression, where the patched run may end badly and the
 // unpatched run does not. If a's version ends well and behaves differently from the unpatched version, it has avoided
 // that regression, so it is compared with the patched run.
-func (a *Account) baselineForecast() *Forecast {
-	settled := func(role engine.SetupRole) *Forecast {
+func (a *Result) baselineRun() *ExtendedRun {
+	settled := func(role engine.SetupRole) *ExtendedRun {
 		other := a.UnderRole(role)
 		if other == nil || other.At.Setup == a.At.Setup {
 			return nil
 		}
-		if other.Forecast.End == Open {
+		if other.Extended.End == Open {
 			other.ensureDecidedSteps()
 		}
-		return other.Forecast
+		return other.Extended
 	}
-	shipped := settled(engine.SetupShipped)
-	if shipped == nil || a.Forecast.End != Well {
-		return shipped
+	unpatched := settled(engine.SetupShipped)
+	if unpatched == nil || a.Extended.End != Well {
+		return unpatched
 	}
-	if shipped.mayEndBadly() || a.Forecast.hasSameStates(shipped) {
-		return shipped
+	if unpatched.mayEndBadly() || a.Extended.hasSameStates(unpatched) {
+		return unpatched
 	}
 	if patched := settled(engine.SetupPatched); patched != nil && patched.mayEndBadly() {
 		return patched
 	}
-	return shipped
+	return unpatched
 }
 
 // hasSameStates reports whether both forecasts pass through the same states, tails included.
-func (f *Forecast) hasSameStates(other *Forecast) bool {
+func (f *ExtendedRun) hasSameStates(other *ExtendedRun) bool {
 	return slices.EqualFunc(f.Trace.Steps, other.Trace.Steps, func(a, b engine.Step) bool { return a.State == b.State })
 }
 
 // Endings returns the run's ending, followed by its endings as shipped and with the patch where
 // those setups differ from its own. It returns nil for an opened file.
-func (a *Account) Endings() []NamedEnding {
-	if a.Forecast == nil {
+func (a *Result) Endings() []NamedEnding {
+	if a.Extended == nil {
 		return nil
 	}
 	all := []NamedEnding{{a.RunEnding(), versionName(a.At.Setup)}}
@@ -264,19 +264,19 @@ func (a *Account) Endings() []NamedEnding {
 // MissingPatches returns the components that also need the patch for the run and its tail to pass. The list is
 // minimal: no single component can be left out. It returns nil unless the run or its tail fails, some components have
 // the patch already, and patching the others helps.
-func (a *Account) MissingPatches() (components []string) {
-	shipped := a.UnderRole(engine.SetupShipped)
+func (a *Result) MissingPatches() (components []string) {
+	unpatched := a.UnderRole(engine.SetupShipped)
 	patched := a.UnderRole(engine.SetupPatched)
-	doesHarm := a.Forecast != nil && a.Forecast.Marks.Harm >= 0
-	patchHelps := doesHarm && patched != nil && patched.Forecast.isHarmless()
-	if !patchHelps || shipped == nil {
+	causesFailure := a.Extended != nil && a.Extended.Marks.Failure >= 0
+	patchHelps := causesFailure && patched != nil && patched.Extended.passes()
+	if !patchHelps || unpatched == nil {
 		return nil
 	}
-	patches := patched.At.Setup.Against(shipped.At.Setup)
+	patches := patched.At.Setup.Against(unpatched.At.Setup)
 	missing := slices.DeleteFunc(slices.Clone(patches), func(p engine.Assignment) bool { return a.At.Setup.Is(p.Key, p.Choice) })
 	helps := func(more []engine.Assignment) bool {
 		setup, err := a.At.Setup.With(more...)
-		return err == nil && a.Under(setup).Forecast.isHarmless()
+		return err == nil && a.Under(setup).Extended.passes()
 	}
 	if len(missing) == 0 || len(missing) == len(patches) || !helps(missing) {
 		return nil

@@ -13,23 +13,23 @@ import (
 // That is no latent defect, because it would blame om1's patch for it.
 
 // An exemption names a violation that pages do not count.
-type exemption struct{ step, rule int }
+type exemption struct{ step, property int }
 
 // findExemptions returns the latent defects of f that pages do not count. Such a defect is only on unpatched nodes,
 // and violates a property that is not required when all nodes are unpatched.
-func (f *Forecast) findExemptions(replay Replayer) (all []exemption) {
+func (f *ExtendedRun) findExemptions(replay Replayer) (all []exemption) {
 	unpatched, ok := compare.WithRole(f.Setup, engine.SetupShipped)
 	if !ok || unpatched == f.Setup || f.MayUpgrade() {
 		return nil
 	}
 	for _, v := range replay(unpatched, nil).Steps[0].Verdicts {
-		rule := f.ruleIndex(v.Property)
-		if !v.Unpromised || rule < 0 || f.roles[rule] != cause {
+		property := f.propertyIndex(v.Property)
+		if !v.Unpromised || property < 0 || f.roles[property] != cause {
 			continue
 		}
 		for step := range f.Trace.Steps {
-			if f.isBroken(step, rule) && f.areUnpatched(f.Trace.Steps[step].Verdicts[rule].Cells, unpatched) {
-				all = append(all, exemption{step: step, rule: rule})
+			if f.isViolated(step, property) && f.areUnpatched(f.Trace.Steps[step].Verdicts[property].Cells, unpatched) {
+				all = append(all, exemption{step: step, property: property})
 			}
 		}
 	}
@@ -38,7 +38,7 @@ func (f *Forecast) findExemptions(replay Replayer) (all []exemption) {
 
 // areUnpatched reports whether all the cells are on nodes that run the same version as in the unpatched setup. It is
 // false if there are no cells.
-func (f *Forecast) areUnpatched(cells []string, unpatched engine.Setup) bool {
+func (f *ExtendedRun) areUnpatched(cells []string, unpatched engine.Setup) bool {
 	for _, sw := range f.Setup.Scenario().Switches {
 		isOnNode := func(cell string) bool { return strings.HasPrefix(cell, sw.Component+"/") }
 		if sw.Version && f.Setup.Get(sw.Key) != unpatched.Get(sw.Key) && slices.ContainsFunc(cells, isOnNode) {
@@ -49,14 +49,14 @@ func (f *Forecast) areUnpatched(cells []string, unpatched engine.Setup) bool {
 }
 
 // exempt judges the steps of a new forecast again, and ignores the exempted violations.
-func (f *Forecast) exempt(exemptions []exemption) {
+func (f *ExtendedRun) exempt(exemptions []exemption) {
 	f.exemptions = exemptions
 	if len(exemptions) == 0 {
 		return
 	}
 	f.Trace = withExemptions(f.Trace, exemptions)
 	f.Marks.Dormant = -1
-	f.Marks.Harm = -1
+	f.Marks.Failure = -1
 	f.Marks.Healed = -1
 	f.judgeSteps()
 }
@@ -69,7 +69,7 @@ func withExemptions(t engine.Trace, exemptions []exemption) engine.Trace {
 		if x.step <= t.Len() {
 			step := &t.Steps[x.step]
 			step.Verdicts = slices.Clone(step.Verdicts)
-			step.Verdicts[x.rule].Unpromised = true
+			step.Verdicts[x.property].Unpromised = true
 		}
 	}
 	return t
@@ -77,15 +77,15 @@ func withExemptions(t engine.Trace, exemptions []exemption) engine.Trace {
 
 // applyExemptions applies f's exemptions to r, so that both count the same violations. r must be a new [Run] of f's
 // own steps.
-func (f *Forecast) applyExemptions(r *Run) {
+func (f *ExtendedRun) applyExemptions(r *Run) {
 	if len(f.exemptions) > 0 {
 		r.Trace = withExemptions(r.Trace, f.exemptions)
-		r.firstBroken = compare.Breaks(r.Trace, "")
+		r.firstViolated = compare.Breaks(r.Trace, "")
 	}
 }
 
 // hasLatentDefect reports whether a step has a latent defect of property i: the property describes a cause, the step
 // violates it, and it is required at that step.
-func (f *Forecast) hasLatentDefect(step, i int) bool {
-	return f.roles[i] == cause && f.isBroken(step, i) && !f.Trace.Steps[step].Verdicts[i].Unpromised
+func (f *ExtendedRun) hasLatentDefect(step, i int) bool {
+	return f.roles[i] == cause && f.isViolated(step, i) && !f.Trace.Steps[step].Verdicts[i].Unpromised
 }

@@ -10,68 +10,68 @@ import (
 	"interleave/engine/explore"
 )
 
-// Guide is the verdict that a page shows: one box for each version, such as "Unpatched: ✕ stale read". It also
+// VersionResults is the verdict that a page shows: one box for each version, such as "Unpatched: ✕ stale read". It also
 // has the events that the page's Next button follows.
-type Guide struct {
-	// Boxes has the unpatched version, the patch, and then the run's own versions if they are neither. Without
+type VersionResults struct {
+	// Versions has the unpatched version, the patch, and then the run's own versions if they are neither. Without
 	// a patch there is one box.
-	Boxes []Box
+	Versions []VersionResult
 	// GivesEndings is true if each box says how the run ends. Otherwise each gives its outlook, or
 	// all are pending.
 	GivesEndings bool
-	// Way is this run, continued with the counterexample that the page announces, as in "The OMs
+	// Counterexample is this run, continued with the counterexample that the page announces, as in "The OMs
 	// can diverge in 14 steps". Next and Play follow it. It is nil if they follow the run's own
 	// steps and its tail instead.
-	Way *Account
+	Counterexample *Result
 
-	of *Account
-	// findStored takes the place of the search for an outlook, if it is set: see [Account.JudgeEndings].
+	of *Result
+	// findStored takes the place of the search for an outlook, if it is set: see [Result.JudgeEndings].
 	findStored func(engine.Setup) (explore.Result, bool)
 }
 
-// Box is the answer of a [Guide] for one choice of versions.
-type Box struct {
+// VersionResult is the answer of a [VersionResults] for one choice of versions.
+type VersionResult struct {
 	Ending
-	Setup   engine.Setup
-	Of      *Account        // the run in this version; nil if the model panics
-	Failure *engine.Failure // that panic, or nil
+	Setup engine.Setup
+	Of    *Result       // the run in this version; nil if the model panics
+	Panic *engine.Panic // that panic, or nil
 }
 
-// Judge returns the verdict that pages print. It asks the same question of each version, and gives each answer a
-// [Box]. The account must have a forecast.
+// InEachVersion returns the verdict that pages print. It asks the same question of each version, and gives each answer a
+// [VersionResult]. The account must have a forecast.
 //
 // The question is "How does the run end?" if asksEnding is set, or if in any version the run has failed, must fail or
 // is infeasible. Otherwise it is "What can happen after the step shown?". Each box describes only its own version, so
 // boxes with equal results have equal conclusions.
-func (a *Account) Judge(asksEnding bool) *Guide {
-	g, isOpen := a.newGuide(boxSetups(a.At.Setup), asksEnding)
+func (a *Result) InEachVersion(asksEnding bool) *VersionResults {
+	g, isOpen := a.newVersionResults(boxSetups(a.At.Setup), asksEnding)
 	g.fill(isOpen, g.ownEnding)
 	g.shareLargerSearch()
-	for i := range g.Boxes {
-		if b := &g.Boxes[i]; b.Of != nil && b.Outlook != nil {
+	for i := range g.Versions {
+		if b := &g.Versions[i]; b.Of != nil && b.Outlook != nil {
 			_ = engine.Contain(func() { b.Ending = b.ownOutlook() })
 		}
 	}
 	return g
 }
 
-// JudgeEndings is like [Account.Judge] for the question "How does the run end?", but searches for no outlook. If the
+// JudgeEndings is like [Result.InEachVersion] for the question "How does the run end?", but searches for no outlook. If the
 // patch fails this run, another version therefore gets ✓ only if findStored has a search of its setup without a failure.
-func (a *Account) JudgeEndings(findStored func(engine.Setup) (explore.Result, bool)) *Guide {
-	g, isOpen := a.newGuide(boxSetups(a.At.Setup), true)
+func (a *Result) JudgeEndings(findStored func(engine.Setup) (explore.Result, bool)) *VersionResults {
+	g, isOpen := a.newVersionResults(boxSetups(a.At.Setup), true)
 	g.findStored = findStored
 	return g.fill(isOpen, g.ownEnding)
 }
 
 // ownOutlook returns the outlook of a box, without the caveats that are not caused by the box's version. For example,
 // a run waits for a crashed node in every version, so the box does not mention that wait.
-func (b Box) ownOutlook() Ending {
+func (b VersionResult) ownOutlook() Ending {
 	a := b.Of
 	o := b.Outlook
-	f := b.Of.Forecast
+	f := b.Of.Extended
 	isOwnWait := o.Conclusion.Kind == CannotFail && a.isOwnWait()
 	needsSetting := f.finalWait().holds && f.awaited.needsSetting
-	if o.proof != nil && o.Failure == nil {
+	if o.proof != nil && o.Panic == nil {
 		proof := *o.proof
 		halted := halts{now: f.haltedAt(a.shownStep()), end: f.haltedAt(f.Trace.Len())}
 		if f.finalWait().holds && !isOwnWait && !needsSetting { // the search has also tried the events that end the wait
@@ -94,109 +94,109 @@ func (b Box) ownOutlook() Ending {
 }
 
 // isUnpatchedProven reports whether a stored search shows that the unpatched version cannot fail in a's settings.
-func (a *Account) isUnpatchedProven() bool {
+func (a *Result) isUnpatchedProven() bool {
 	o := a.UnderRole(engine.SetupShipped).Outlook()
 	return o != nil && o.proof != nil && o.proof.isSetupSafe
 }
 
 // ownEnding is like endingInBox, but gives ✓ only if the version avoids a failure of the unpatched run. Avoiding a
 // regression of the patch is not enough: the unpatched version avoids that too, and gets no ✓ for it.
-func (g *Guide) ownEnding(a *Account) Ending {
+func (g *VersionResults) ownEnding(a *Result) Ending {
 	e := g.endingInBox(a)
 	unpatched := a.UnderRole(engine.SetupShipped)
-	if e.Outcome == Well && unpatched != nil && !unpatched.Forecast.endsBadly() {
-		return a.Forecast.Ending(unpatched.Forecast)
+	if e.Outcome == Well && unpatched != nil && !unpatched.Extended.endsBadly() {
+		return a.Extended.Ending(unpatched.Extended)
 	}
 	return e
 }
 
-// newGuide returns a guide with a box for each setup, but no answers yet. isOpen means that a pending search may
+// newVersionResults returns a guide with a box for each setup, but no answers yet. isOpen means that a pending search may
 // still change whether the boxes give endings or outlooks.
-func (a *Account) newGuide(setups []engine.Setup, givesEndings bool) (g *Guide, isOpen bool) {
-	g = &Guide{of: a, GivesEndings: givesEndings}
-	consider := func(of *Account) *Account {
+func (a *Result) newVersionResults(setups []engine.Setup, givesEndings bool) (g *VersionResults, isOpen bool) {
+	g = &VersionResults{of: a, GivesEndings: givesEndings}
+	consider := func(of *Result) *Result {
 		isSettled, isPending := of.isSettled()
 		g.GivesEndings = g.GivesEndings || isSettled
 		isOpen = isOpen || isPending
 		return of
 	}
 	for _, setup := range setups {
-		b := Box{Setup: setup}
-		b.Failure = engine.Contain(func() { b.Of = consider(a.Under(setup)) })
-		g.Boxes = append(g.Boxes, b)
+		b := VersionResult{Setup: setup}
+		b.Panic = engine.Contain(func() { b.Of = consider(a.Under(setup)) })
+		g.Versions = append(g.Versions, b)
 	}
-	if shipped := a.UnderRole(engine.SetupShipped); !g.GivesEndings && shipped != nil && shipped != g.Boxes[0].Of {
-		consider(shipped)
+	if unpatched := a.UnderRole(engine.SetupShipped); !g.GivesEndings && unpatched != nil && unpatched != g.Versions[0].Of {
+		consider(unpatched)
 	}
 	return g, isOpen
 }
 
 // fill gives each box its ending or its outlook, as g.GivesEndings says, and returns g. If isOpen is set and the
 // boxes do not give endings, they all say "Looking ahead…".
-func (g *Guide) fill(isOpen bool, ending func(*Account) Ending) *Guide {
-	answer := func(a *Account) Ending {
+func (g *VersionResults) fill(isOpen bool, ending func(*Result) Ending) *VersionResults {
+	answer := func(a *Result) Ending {
 		switch {
 		case g.GivesEndings:
 			return ending(a)
 		case isOpen:
 			return Ending{
-				Outcome:    a.Forecast.End,
+				Outcome:    a.Extended.End,
 				Text:       sayLookingAhead,
 				Conclusion: Conclusion{Kind: SearchPending},
 				IsPending:  true,
 				Rejected:   a.At.Setup.Rejected(),
 			}
 		}
-		return a.outlookAsEnding(a.preferReportsHarm())
+		return a.outlookAsEnding(a.outlookOfReportedBug())
 	}
-	for i := range g.Boxes {
-		if b := &g.Boxes[i]; b.Failure == nil {
-			b.Failure = engine.Contain(func() { b.Ending = answer(b.Of) })
+	for i := range g.Versions {
+		if b := &g.Versions[i]; b.Panic == nil {
+			b.Panic = engine.Contain(func() { b.Ending = answer(b.Of) })
 		}
-		if b := &g.Boxes[i]; b.Failure != nil {
+		if b := &g.Versions[i]; b.Panic != nil {
 			b.Of = nil
 		}
 	}
-	g.announceWays()
+	g.announceCounterexamples()
 	return g
 }
 
-// announceWays chooses the counterexample that each box announces, and the one that Next follows.
-func (g *Guide) announceWays() {
-	g.exchangeWays()
-	if g.of.shownStep() == g.of.Forecast.Own {
-		g.Way = g.ownBox().announcedWay()
+// announceCounterexamples chooses the counterexample that each box announces, and the one that Next follows.
+func (g *VersionResults) announceCounterexamples() {
+	g.exchangeCounterexamples()
+	if g.of.shownStep() == g.of.Extended.Own {
+		g.Counterexample = g.ownBox().announcedCounterexample()
 	}
 }
 
 // ownBox returns the box of the run's own versions.
-func (g *Guide) ownBox() Box {
-	return g.Boxes[slices.IndexFunc(g.Boxes, func(b Box) bool { return b.Setup == g.of.At.Setup })]
+func (g *VersionResults) ownBox() VersionResult {
+	return g.Versions[slices.IndexFunc(g.Versions, func(b VersionResult) bool { return b.Setup == g.of.At.Setup })]
 }
 
-// boxSetups returns the setups of the boxes of a [Guide].
+// boxSetups returns the setups of the boxes of a [VersionResults].
 func boxSetups(own engine.Setup) []engine.Setup {
-	shipped, _ := compare.WithRole(own, engine.SetupShipped)
+	unpatched, _ := compare.WithRole(own, engine.SetupShipped)
 	switch patched, hasPatch := compare.WithRole(own, engine.SetupPatched); {
-	case !hasPatch || patched == shipped:
+	case !hasPatch || patched == unpatched:
 		return []engine.Setup{own}
-	case own == shipped || own == patched:
-		return []engine.Setup{shipped, patched}
+	case own == unpatched || own == patched:
+		return []engine.Setup{unpatched, patched}
 	default:
-		return []engine.Setup{shipped, patched, own}
+		return []engine.Setup{unpatched, patched, own}
 	}
 }
 
 // isSettled reports whether the run's result is already certain: it has failed, must fail, or is infeasible.
 // isPending is true if only a search can tell, and the source has declined that search.
-func (a *Account) isSettled() (isSettled, isPending bool) {
+func (a *Result) isSettled() (isSettled, isPending bool) {
 	needsSearch := func() bool {
-		return a.Forecast.isEndPending() || a.Forecast.IsPending && !a.Forecast.IsKnown(a.shownStep())
+		return a.Extended.isEndPending() || a.Extended.IsPending && !a.Extended.IsKnown(a.shownStep())
 	}
 	settled := func() bool {
-		f := a.Forecast
-		now := a.Forecast.At(a.shownStep())
-		fails := f.End == Harm || f.End == Healed || now == Decided
+		f := a.Extended
+		now := a.Extended.At(a.shownStep())
+		fails := f.End == Failed || f.End == Healed || now == Decided
 		isInfeasible := f.End == Unfit || now == Unfit
 		return fails || isInfeasible
 	}
@@ -207,12 +207,12 @@ func (a *Account) isSettled() (isSettled, isPending bool) {
 }
 
 // endingInBox returns the ending of an account as a box shows it. A box never calls a failure a regression;
-// [Account.Contrast] does that. A run that stops at a bound still gets ✓ if the fix has prevented the failure by
+// [Result.Contrast] does that. A run that stops at a bound still gets ✓ if the fix has prevented the failure by
 // then.
-func (g *Guide) endingInBox(a *Account) Ending {
+func (g *VersionResults) endingInBox(a *Result) Ending {
 	e := g.endingBesideOther(a)
 	e.Conclusion.IsRegression = false
-	if e.Conclusion.Achieved != "" && !e.IsPending && a.Failure() == nil {
+	if e.Conclusion.Achieved != "" && !e.IsPending && a.Panic() == nil {
 		e.Sign = Good
 	}
 	e.Text = e.Conclusion.String()
@@ -222,20 +222,20 @@ func (g *Guide) endingInBox(a *Account) Ending {
 // endingBesideOther returns the ending of an account, adjusted for the other boxes. A failure is not called a
 // regression if another box violates the same property. The run is not called infeasible unless the other boxes say
 // so too. If the patched run ends badly, a version that can still fail gets no ✓.
-func (g *Guide) endingBesideOther(a *Account) Ending {
+func (g *VersionResults) endingBesideOther(a *Result) Ending {
 	e := a.RunEnding()
-	for _, other := range g.Boxes {
+	for _, other := range g.Versions {
 		if other.Of == nil || other.Of == a {
 			continue
 		}
 		switch {
-		case e.Sign == Bad && other.Of.Forecast.breaks(a.Forecast.endingRule()):
-			return a.Forecast.Ending(nil)
-		case e.Outcome == Unfit && other.Of.Forecast.End != Unfit:
-			return a.Forecast.endingAs(Well, nil)
-		case e.Sign == Good && other.Of.Forecast.endsBadly() && isPatched(other.Setup):
+		case e.Sign == Bad && other.Of.Extended.violates(a.Extended.endingProperty()):
+			return a.Extended.Ending(nil)
+		case e.Outcome == Unfit && other.Of.Extended.End != Unfit:
+			return a.Extended.endingAs(Well, nil)
+		case e.Sign == Good && other.Of.Extended.endsBadly() && isPatched(other.Setup):
 			if g.mayStillFail(a) {
-				return a.Forecast.Ending(nil)
+				return a.Extended.Ending(nil)
 			}
 		}
 	}
@@ -243,59 +243,59 @@ func (g *Guide) endingBesideOther(a *Account) Ending {
 }
 
 // mayStillFail reports whether an account's run can fail after the step shown, or a search has yet to rule that out.
-func (g *Guide) mayStillFail(a *Account) bool {
+func (g *VersionResults) mayStillFail(a *Result) bool {
 	if g.findStored != nil {
 		stored, _ := g.findStored(a.At.Setup)
-		return !a.Forecast.isSetupProvenSafe(stored)
+		return !a.Extended.isSetupProvenSafe(stored)
 	}
 	o := a.Outlook()
-	return o != nil && (o.Harm == HarmPossible || o.IsPending)
+	return o != nil && (o.Failure == FailurePossible || o.IsPending)
 }
 
-// Explain is like [Account.Explain], but agrees with the boxes. If the step shown causes the report's failure, it
+// Explain is like [Result.Explain], but agrees with the boxes. If the step shown causes the report's failure, it
 // explains that failure. Otherwise it explains the failure that the box of the run's own versions names, or else the
 // failure that another box names. If the box of the patch announces a failure, the line on the patch mentions it.
 // Patched is set only if the patch prevents the failure that is explained.
-func (g *Guide) Explain(rule string) Explanation {
+func (g *VersionResults) Explain(property string) Explanation {
 	a := g.of
 	var e Explanation
 	ok := false
-	f := a.Forecast
+	f := a.Extended
 	step := a.shownStep()
-	isAhead := f.steps[step].harm < 0 || step < f.endingStep()
-	showsTheBugNow := f.doesHarm(step) && !f.isOtherProblem(step)
+	isAhead := f.steps[step].failure < 0 || step < f.endingStep()
+	showsTheBugNow := f.causesFailure(step) && !f.isOtherProblem(step)
 	followsBoxes := f.Own > 0 && isAhead && !showsTheBugNow
-	if rule == "" && followsBoxes {
+	if property == "" && followsBoxes {
 		e, ok = g.explainBoxes()
 	}
 	if !ok {
-		e = a.Explain(rule)
+		e = a.Explain(property)
 	}
 	if !e.patchCures {
 		e.Patched = nil
 	}
 	last := len(e.Lines) - 1
 	endsWithPatch := last >= 0 && e.Lines[last].Topic == OfPatch
-	if endsWithPatch && len(g.Boxes) > 1 && !e.tellsRemainingHarm {
-		e.Lines[last].Text = strings.TrimSpace(e.Lines[last].Text + " " + g.Boxes[1].describeRiskBeside(e))
+	if endsWithPatch && len(g.Versions) > 1 && !e.tellsRemainingFailure {
+		e.Lines[last].Text = strings.TrimSpace(e.Lines[last].Text + " " + g.Versions[1].describeRiskBeside(e))
 	}
 	return e
 }
 
 // describeRiskBeside describes the failure that b, the box of the patch, announces. It adds the cause if e gives a
 // different cause. It returns "" if b announces no failure, or if e explains that failure already.
-func (b Box) describeRiskBeside(e Explanation) string {
-	if b.Outlook == nil || b.Outlook.Harm != HarmPossible {
+func (b VersionResult) describeRiskBeside(e Explanation) string {
+	if b.Outlook == nil || b.Outlook.Failure != FailurePossible {
 		return ""
 	}
 	var why Why
-	risk := b.Of.Forecast.describeRisk(b.Outlook.Rule)
-	if way := b.announcedWay(); way != nil {
-		why = way.Forecast.Why(b.Outlook.Rule)
+	risk := b.Of.Extended.describeRisk(b.Outlook.Property)
+	if path := b.announcedCounterexample(); path != nil {
+		why = path.Extended.Why(b.Outlook.Property)
 	}
 	switch {
 	case !b.Outlook.Conclusion.IsOtherProblem:
-		return e.describeHarmWithPatch(risk, why)
+		return e.describeFailureWithPatch(risk, why)
 	case why.Cause == e.Cause:
 		return ""
 	}
@@ -304,28 +304,28 @@ func (b Box) describeRiskBeside(e Explanation) string {
 
 // explainBoxes explains the first failure that a box names. It tries the box of the run's own versions
 // first. It returns false if no box names a failure.
-func (g *Guide) explainBoxes() (Explanation, bool) {
-	others := slices.DeleteFunc(slices.Clone(g.Boxes), func(b Box) bool { return b.Setup == g.of.At.Setup })
+func (g *VersionResults) explainBoxes() (Explanation, bool) {
+	others := slices.DeleteFunc(slices.Clone(g.Versions), func(b VersionResult) bool { return b.Setup == g.of.At.Setup })
 	for _, b := range slices.Insert(others, 0, g.ownBox()) {
 		var e Explanation
-		switch rule := b.harmRule(); {
-		case rule == "":
+		switch property := b.failureProperty(); {
+		case property == "":
 			continue
 		case b.Outlook == nil:
-			e = b.Of.Explain(rule)
+			e = b.Of.Explain(property)
 		default:
-			way := b.announcedWay()
-			if way == nil {
+			path := b.announcedCounterexample()
+			if path == nil {
 				continue
 			}
-			e = way.explainRun("", b.Of.shownStep())
-			if way != g.Way {
+			e = path.explainRun("", b.Of.shownStep())
+			if path != g.Counterexample {
 				e.Patched = nil // the patch would act in a run that the timeline does not show
 			}
-			f := b.Of.Forecast
+			f := b.Of.Extended
 			tailFails := f.End == Open && f.endingStep() >= 0
-			wayLeavesTail := !isPrefix(way.At.Schedule, f.Schedule)
-			if tailFails && wayLeavesTail && e.HarmStep >= 0 {
+			counterexampleLeavesTail := !isPrefix(path.At.Schedule, f.Schedule)
+			if tailFails && counterexampleLeavesTail && e.FailureStep >= 0 {
 				alone := f.describeViolation(f.momentAt(f.endingStep(), f.endingStep()))
 				// Without this sentence, the reader would think that only the counterexample fails.
 				e.Lines[1].Text += " " + fmt.Sprintf(sayAloneToo, alone)
@@ -342,16 +342,16 @@ func (g *Guide) explainBoxes() (Explanation, bool) {
 	return Explanation{}, false
 }
 
-// harmRule returns the property whose violation the box names, or "".
-func (b Box) harmRule() string {
+// failureProperty returns the property whose violation the box names, or "".
+func (b VersionResult) failureProperty() string {
 	switch {
 	case b.Of == nil || b.IsPending:
 		return ""
 	case b.Outlook != nil:
-		return b.Outlook.Rule
+		return b.Outlook.Property
 	}
-	return b.Of.Forecast.endingRule()
+	return b.Of.Extended.endingProperty()
 }
 
 // Named returns the ending of a box with the name of its versions.
-func (b Box) Named() NamedEnding { return NamedEnding{b.Ending, versionName(b.Setup)} }
+func (b VersionResult) Named() NamedEnding { return NamedEnding{b.Ending, versionName(b.Setup)} }

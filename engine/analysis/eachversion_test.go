@@ -9,53 +9,53 @@ import (
 	"interleave/engine/analysis"
 )
 
-// checkGuide checks that both boxes answer one question, and that Next begins the announced way.
-func checkGuide(t *testing.T, a *analysis.Account, counts map[any]int) {
+// checkVersions checks that both boxes answer one question, and that Next begins the announced way.
+func checkVersions(t *testing.T, a *analysis.Result, counts map[any]int) {
 	t.Helper()
-	g := a.Guide()
+	g := a.AsOnPage()
 	isHarmed := false
-	for _, box := range g.Boxes {
+	for _, box := range g.Versions {
 		if (box.Outlook == nil) != g.GivesEndings || box.IsPending || box.Text == "" {
 			t.Errorf("%s gives endings: %v, but has the box %+v", a.At, g.GivesEndings, box.Ending)
 		}
-		isHarmed = isHarmed || box.Of.Forecast.End == analysis.Harm || box.Of.Forecast.End == analysis.Healed
+		isHarmed = isHarmed || box.Of.Extended.End == analysis.Failed || box.Of.Extended.End == analysis.Healed
 	}
 	if g.GivesEndings {
 		counts["endings"]++
-		if g.Way != nil {
+		if g.Counterexample != nil {
 			t.Errorf("%s gives endings and follows a counterexample, want only the endings", a.At)
 		}
 		return
 	}
-	o := g.Boxes[slices.IndexFunc(g.Boxes, func(b analysis.Box) bool { return b.Of == a })].Outlook
+	o := g.Versions[slices.IndexFunc(g.Versions, func(b analysis.VersionResult) bool { return b.Of == a })].Outlook
 	counts["outlooks"]++
-	if isHarmed || (g.Way != nil) != (o.Harm == analysis.HarmPossible) {
+	if isHarmed || (g.Counterexample != nil) != (o.Failure == analysis.FailurePossible) {
 		t.Fatalf("%s has the outlook %q, fails: %v, follows a counterexample: %v, want false and %v",
-			a.At, o.Harm, isHarmed, g.Way != nil, o.Harm == analysis.HarmPossible)
+			a.At, o.Failure, isHarmed, g.Counterexample != nil, o.Failure == analysis.FailurePossible)
 	}
-	if g.Way == nil {
+	if g.Counterexample == nil {
 		return
 	}
 	counts["way"]++
-	f := g.Way.Forecast
+	f := g.Counterexample.Extended
 	own := len(a.At.Schedule)
 	got := f.Schedule[:f.Own]
-	if want := slices.Concat(a.At.Schedule, o.Way); !slices.Equal(got, want) {
+	if want := slices.Concat(a.At.Schedule, o.Counterexample); !slices.Equal(got, want) {
 		t.Errorf("%s: Next follows %v, want the run and its announced counterexample %v", a.At, got, want)
 	}
-	if want := own + len(o.Way); f.Marks.Harm != want {
-		t.Errorf("%s: Next leads to a failure at step %d, want step %d as announced", a.At, f.Marks.Harm, want)
-	} else if got := f.RuleAt(f.Marks.Harm); got != o.Rule {
-		t.Errorf("%s: Next leads to a violation of %q, want %q as announced", a.At, got, o.Rule)
+	if want := own + len(o.Counterexample); f.Marks.Failure != want {
+		t.Errorf("%s: Next leads to a failure at step %d, want step %d as announced", a.At, f.Marks.Failure, want)
+	} else if got := f.PropertyAt(f.Marks.Failure); got != o.Property {
+		t.Errorf("%s: Next leads to a violation of %q, want %q as announced", a.At, got, o.Property)
 	}
-	towardsHarm := []analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, analysis.BeginsWay}
-	if label := o.Labels[f.Schedule[own]]; !slices.Contains(towardsHarm, label) {
-		t.Errorf("%s: the event of Next has the label %q, want one of %q", a.At, label, towardsHarm)
+	towardsFailure := []analysis.Label{analysis.CausesFailure, analysis.MakesFailureInevitable, analysis.BeginsCounterexample}
+	if label := o.Labels[f.Schedule[own]]; !slices.Contains(towardsFailure, label) {
+		t.Errorf("%s: the event of Next has the label %q, want one of %q", a.At, label, towardsFailure)
 	}
 }
 
 // checkOneDecidingStep checks that the flag, the line and the explanation name the same step.
-func checkOneDecidingStep(t *testing.T, f *analysis.Forecast, counts map[any]int) {
+func checkOneDecidingStep(t *testing.T, f *analysis.ExtendedRun, counts map[any]int) {
 	t.Helper()
 	flagged := flagOf(f, analysis.FlagDecided).Step
 	for n := range f.Trace.Steps {
@@ -67,13 +67,13 @@ func checkOneDecidingStep(t *testing.T, f *analysis.Forecast, counts map[any]int
 		return
 	}
 	counts["flag"]++
-	if flagged != f.Why(f.RuleAt(f.Marks.Harm)).Deciding {
+	if flagged != f.Why(f.PropertyAt(f.Marks.Failure)).Deciding {
 		t.Errorf("%v: the flag is at step %d, which does not decide the first harm", f.Schedule, flagged)
 	}
 }
 
 // flagOf returns the flag of some kind, or one at step -1.
-func flagOf(f *analysis.Forecast, kind analysis.FlagKind) analysis.Flag {
+func flagOf(f *analysis.ExtendedRun, kind analysis.FlagKind) analysis.Flag {
 	for _, flag := range f.Flags() {
 		if flag.Kind == kind {
 			return flag
@@ -83,18 +83,18 @@ func flagOf(f *analysis.Forecast, kind analysis.FlagKind) analysis.Flag {
 }
 
 // endsHalted asks the model itself.
-func endsHalted(f *analysis.Forecast) bool {
+func endsHalted(f *analysis.ExtendedRun) bool {
 	halted := f.Setup.Scenario().Ending(f.Setup).Halted
 	return halted != nil && halted(f.Trace.Steps[f.Trace.Len()].State) != ""
 }
 
 const beforeEviction = "hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2"
 
-func TestQuestionOfTheBoxesAndWayOfNext(t *testing.T) {
+func TestQuestionOfTheBoxesAndCounterexampleOfNext(t *testing.T) {
 	for _, c := range []struct {
 		link         string
 		givesEndings bool
-		way          string
+		path         string
 	}{
 		{beforeEviction, false, "e2.a2"},
 		{beforeEviction + "&k=12", false, ""},
@@ -107,36 +107,36 @@ func TestQuestionOfTheBoxesAndWayOfNext(t *testing.T) {
 		{"hdds-17458?p=control", true, ""},
 		{"hdds-16804?v=kinds.ec&p=report", true, ""},
 	} {
-		a := account(t, c.link)
-		g := a.Guide()
-		way := ""
-		if g.Way != nil {
-			way = a.At.Scenario.Codes(g.Way.At.Schedule[a.At.Step:])
+		a := result(t, c.link)
+		g := a.AsOnPage()
+		path := ""
+		if g.Counterexample != nil {
+			path = a.At.Scenario.Codes(g.Counterexample.At.Schedule[a.At.Step:])
 		}
-		if g.GivesEndings != c.givesEndings || way != c.way {
-			t.Errorf("%s gives endings: %v, and follows %q; want %v and %q", c.link, g.GivesEndings, way, c.givesEndings, c.way)
+		if g.GivesEndings != c.givesEndings || path != c.path {
+			t.Errorf("%s gives endings: %v, and follows %q; want %v and %q", c.link, g.GivesEndings, path, c.givesEndings, c.path)
 		}
 	}
 }
 
 func TestNextFollowsTheTailUntilTheSearchEnds(t *testing.T) {
-	g := analysis.NewPageAccount(analysis.Replaying(), account(t, beforeEviction).At).Guide()
-	if g.Way != nil || !g.Boxes[0].IsPending || !g.Boxes[1].IsPending {
+	g := analysis.Analyze(analysis.Replaying(), result(t, beforeEviction).At).AsOnPage()
+	if g.Counterexample != nil || !g.Versions[0].IsPending || !g.Versions[1].IsPending {
 		t.Errorf("without a search the guide is %+v", g)
 	}
 }
 
 // TestPatchDoesNotLookWorse has a run that can do harm in both versions, but has not.
 func TestPatchDoesNotLookWorse(t *testing.T) {
-	g := account(t, "hdds-16832?v=a.add-always.b.add-always.c.add-always.crash.on&e=st1.bs2.l2&k=1").Guide()
-	if shipped := g.Boxes[0]; g.GivesEndings || shipped.Outlook.Harm != analysis.HarmPossible || shipped.Sign != analysis.Warning {
-		t.Errorf("the unpatched box is %q, want the outlook %q with the sign %s", shipped.Ending, analysis.HarmPossible, analysis.Warning)
+	g := result(t, "hdds-16832?v=a.add-always.b.add-always.c.add-always.crash.on&e=st1.bs2.l2&k=1").AsOnPage()
+	if unpatched := g.Versions[0]; g.GivesEndings || unpatched.Outlook.Failure != analysis.FailurePossible || unpatched.Sign != analysis.Warning {
+		t.Errorf("the unpatched box is %q, want the outlook %q with the sign %s", unpatched.Ending, analysis.FailurePossible, analysis.Warning)
 	}
 }
 
-func TestOutlookNamesTheHarmOfItsEnding(t *testing.T) {
-	if o := account(t, "hdds-17458?v=om1.skip-marker.om2.wait&e=a1.a1.a1.a1").Outlook(); o.Rule != "no-termination" || len(o.Way) != 2 {
-		t.Errorf("the outlook names %q after %d steps, want no-termination after 2", o.Rule, len(o.Way))
+func TestOutlookNamesTheFailureOfItsEnding(t *testing.T) {
+	if o := result(t, "hdds-17458?v=om1.skip-marker.om2.wait&e=a1.a1.a1.a1").Outlook(); o.Property != "no-termination" || len(o.Counterexample) != 2 {
+		t.Errorf("the outlook names %q after %d steps, want no-termination after 2", o.Property, len(o.Counterexample))
 	}
 }
 
@@ -146,14 +146,14 @@ func TestActingVersionIsNamed(t *testing.T) {
 		"hdds-17458?v=om1.wait.om2.cache-over-db&e=a1.a1.a1.a1": true,
 		"hdds-17458?v=om2.wait&e=a2.a2.a2.a2":                   true,
 	} {
-		a := account(t, link)
+		a := result(t, link)
 		want := "the patch"
 		for _, o := range a.At.Scenario.Switches[0].Choices {
 			if !isPatch && o.Key == "cache-over-db" {
 				want = o.Title
 			}
 		}
-		flag := flagOf(a.Forecast, analysis.FlagActs)
+		flag := flagOf(a.Extended, analysis.FlagActs)
 		if flag.Step != 4 {
 			t.Errorf("%s: the version acts at step %d, want 4", link, flag.Step)
 		}
@@ -166,35 +166,35 @@ func TestActingVersionIsNamed(t *testing.T) {
 	}
 }
 
-func TestFlagDecidesTheHarmThatIsExplained(t *testing.T) {
+func TestFlagDecidesTheFailureThatIsExplained(t *testing.T) {
 	for link, want := range map[string]int{
 		"hdds-16810?v=d1-start.4.d2-start.b1-only&e=st2-1-3.f2-1.rp2-1-0.ra2.st3-2-1.f3-2.rp3-2-1.ra3": 6,
 		"hdds-16810?v=d1.release.d2.release.d3.release.d1-start.4.d3-start.1.damage.on&e=dm1-00-x":     -1,
 	} {
-		f := account(t, link).Forecast
+		f := result(t, link).Extended
 		if got := flagOf(f, analysis.FlagDecided).Step; got != want || f.Marks.Decided != 0 {
 			t.Errorf("%s has the flag at step %d, want %d; some harm is certain from step %d", link, got, want, f.Marks.Decided)
 		}
 	}
 }
 
-func TestWhyNamesTheHarmThatThePatchLeaves(t *testing.T) {
-	a := account(t, "hdds-13086?e=rq1.dp1.mv4.rq1.dp1.p1.p1")
+func TestWhyNamesTheFailureThatThePatchLeaves(t *testing.T) {
+	a := result(t, "hdds-13086?e=rq1.dp1.mv4.rq1.dp1.p1.p1")
 	e := a.Explain("")
 	patched := a.UnderRole(engine.SetupPatched).RunEnding()
-	_, harm, _ := strings.Cut(patched.Text, ": ")
+	_, failure, _ := strings.Cut(patched.Text, ": ")
 	if patched.Sign != analysis.Bad {
 		t.Errorf("the patched run ends %q, want the sign %s", patched, analysis.Bad)
 	}
-	if harm == "" {
+	if failure == "" {
 		t.Errorf("the patched run ends %q, want a failure named after a colon", patched)
 	}
 	last := e.Lines[2]
 	if last.Topic != analysis.OfPatch {
 		t.Errorf("the third line of the explanation has the topic %q, want %q", last.Topic, analysis.OfPatch)
 	}
-	if !strings.Contains(last.Text, harm) {
-		t.Errorf("the third line of the explanation is %q, want it to contain %q", last.Text, harm)
+	if !strings.Contains(last.Text, failure) {
+		t.Errorf("the third line of the explanation is %q, want it to contain %q", last.Text, failure)
 	}
 }
 
@@ -203,9 +203,9 @@ func TestWrongAnswerDoesNotHeal(t *testing.T) {
 		"hdds-17579?v=oms.1.option.linearizable.reads.allow-follower.pause.on.crash.on&e=w1.c1.h1.a1.cx1.rs1.el1.rd1-f.ix1.sv1&k=6": false,
 		"hdds-16804?p=asked-again": true,
 	} {
-		a := account(t, link)
+		a := result(t, link)
 		e := a.RunEnding()
-		flag := flagOf(a.Forecast, analysis.FlagHealed)
+		flag := flagOf(a.Extended, analysis.FlagHealed)
 		if e.Outcome != analysis.Healed {
 			t.Errorf("%s has the outcome %q, want %q", link, e.Outcome, analysis.Healed)
 		}
@@ -222,7 +222,7 @@ func TestWrongAnswerDoesNotHeal(t *testing.T) {
 }
 
 func TestDiskFaultIsNotThisBug(t *testing.T) {
-	for _, box := range account(t, "hdds-16810?v=d1-start.4.damage.on&e=dm1-11-m").Guide().Boxes {
+	for _, box := range result(t, "hdds-16810?v=d1-start.4.damage.on&e=dm1-11-m").AsOnPage().Versions {
 		if !strings.HasPrefix(box.Text, "Not this bug") || box.Sign != analysis.Bad {
 			t.Errorf("%s ends %q, want the sign %s and the prefix %q", box.Setup.Words(), box.Ending, analysis.Bad, "Not this bug")
 		}
@@ -233,46 +233,46 @@ func TestDiskFaultIsNotThisBug(t *testing.T) {
 func TestLinesOfWhy(t *testing.T) {
 	for _, link := range []string{"hdds-16810?p=limit-order", "hdds-17458?v=entry5.other-bucket.install.on&e=a2.s2.a1&k=2", "hdds-17458"} {
 		var topics []analysis.Topic
-		for _, line := range account(t, link).Guide().Explain("").Lines {
+		for _, line := range result(t, link).AsOnPage().Explain("").Lines {
 			topics = append(topics, line.Topic)
 			if text := line.Lead + line.Text; strings.Count(text, " rule") != strings.Count(text, " rule “") {
 				t.Errorf("%s does not name its rule: %s", link, text)
 			}
 		}
-		if !slices.Equal(topics, []analysis.Topic{analysis.OfCause, analysis.OfHarm, analysis.OfPatch}) {
+		if !slices.Equal(topics, []analysis.Topic{analysis.OfCause, analysis.OfFailure, analysis.OfPatch}) {
 			t.Errorf("%s has the topics %v, want the cause, the failure and the patch", link, topics)
 		}
 	}
 }
 
-// TestSpentBudgetIsNoSafety crashes the wrong member, which only spends the one crash.
-func TestSpentBudgetIsNoSafety(t *testing.T) {
-	before := account(t, "etcd-13766?p=report&k=9")
+// TestSpentBoundIsNoSafety crashes the wrong member, which only spends the one crash.
+func TestSpentBoundIsNoSafety(t *testing.T) {
+	before := result(t, "etcd-13766?p=report&k=9")
 	crash, _ := before.At.Scenario.Schedule("x1")
 	earlier := before.Outlook()
-	if earlier.Harm != analysis.HarmPossible {
-		t.Errorf("before the crash the outlook is %q, want %q", earlier.Harm, analysis.HarmPossible)
+	if earlier.Failure != analysis.FailurePossible {
+		t.Errorf("before the crash the outlook is %q, want %q", earlier.Failure, analysis.FailurePossible)
 	}
 	if got := earlier.Labels[crash[0]]; got != 0 {
 		t.Errorf("the crash has the label %q, want none", got)
 	}
 
-	g := accountOf(before.At.Setup, slices.Concat(before.At.Schedule[:9], crash)).Guide()
-	shipped := g.Boxes[0].Outlook
-	if shipped.Harm != analysis.HarmImpossible {
-		t.Errorf("unpatched, the outlook after the crash is %q, want %q", shipped.Harm, analysis.HarmImpossible)
+	g := resultOf(before.At.Setup, slices.Concat(before.At.Schedule[:9], crash)).AsOnPage()
+	unpatched := g.Versions[0].Outlook
+	if unpatched.Failure != analysis.FailureImpossible {
+		t.Errorf("unpatched, the outlook after the crash is %q, want %q", unpatched.Failure, analysis.FailureImpossible)
 	}
-	if shipped.Spent != "crashes" {
-		t.Errorf("unpatched, Spent = %q, want crashes", shipped.Spent)
+	if unpatched.Spent != "crashes" {
+		t.Errorf("unpatched, Spent = %q, want crashes", unpatched.Spent)
 	}
-	if shipped.Sign != analysis.NoSign {
-		t.Errorf("unpatched, the outlook has the sign %q, want none", shipped.Sign)
+	if unpatched.Sign != analysis.NoSign {
+		t.Errorf("unpatched, the outlook has the sign %q, want none", unpatched.Sign)
 	}
-	if !strings.Contains(shipped.Text, shipped.Spent) {
-		t.Errorf("unpatched, the outlook says %q, want it to name the bound %q", shipped.Text, shipped.Spent)
+	if !strings.Contains(unpatched.Text, unpatched.Spent) {
+		t.Errorf("unpatched, the outlook says %q, want it to name the bound %q", unpatched.Text, unpatched.Spent)
 	}
 	// The patch is safe in the whole setup.
-	if o := g.Boxes[1].Outlook; o.Spent != "" || o.Sign != analysis.Good {
+	if o := g.Versions[1].Outlook; o.Spent != "" || o.Sign != analysis.Good {
 		t.Errorf("patched, Spent = %q and Sign = %q, want no spent bound and %q", o.Spent, o.Sign, analysis.Good)
 	}
 }
@@ -283,9 +283,9 @@ func TestHaltedSystemGetsNoTick(t *testing.T) {
 		"hdds-17458?v=reader.on.crash.on&e=cx2.cx1.rs2.rs1.a2.a2.cx1.a2.cx2.rs1.a1.rs2.cx1.cx2.rs1.a1.cx1.rs2.a2.s2.a2.a2.f2.a2.cx2",
 		"hdds-17458?v=om1.wait.om2.wait.crash.on&e=cx1.cx2",
 	} {
-		a := account(t, link)
-		for _, box := range a.Guide().Boxes {
-			f := box.Of.Forecast
+		a := result(t, link)
+		for _, box := range a.AsOnPage().Versions {
+			f := box.Of.Extended
 			signs := []analysis.Sign{box.Sign, box.Of.RunEnding().Sign, f.Sign(f.Trace.Len())}
 			if !endsHalted(f) || slices.Contains(signs, analysis.Good) {
 				t.Errorf("%s, %s: halted: %v, with the signs %q, want it halted and no tick", link, box.Setup.Words(), endsHalted(f), signs)
@@ -296,30 +296,30 @@ func TestHaltedSystemGetsNoTick(t *testing.T) {
 
 // TestGoodEndingSaysWhatWasAvoided has a run in which one OM never gets to DeleteBucket.
 func TestGoodEndingSaysWhatWasAvoided(t *testing.T) {
-	a := account(t, "hdds-17458?v=reader.on.crash.on&e=cx2.cx1.rs2.rs1.a2.a2.cx1.a2.cx2.rs1.a1.rs2.cx1.cx2.rs1.a1.cx1.rs2.a2.s2.a2.a2.f2.a2")
+	a := result(t, "hdds-17458?v=reader.on.crash.on&e=cx2.cx1.rs2.rs1.a2.a2.cx1.a2.cx2.rs1.a1.rs2.cx1.cx2.rs1.a1.cx1.rs2.a2.s2.a2.a2.f2.a2")
 	if e := a.UnderRole(engine.SetupPatched).RunEnding(); e.Sign != analysis.Good || e.Text != "No OM answers wrongly" {
 		t.Errorf("the patched run ends %q, want the sign %s and %q", e, analysis.Good, "No OM answers wrongly")
 	}
 }
 
-// TestWhyExplainsTheAnnouncedHarm has steps whose own tail, or the same run as shipped, does another harm.
-func TestWhyExplainsTheAnnouncedHarm(t *testing.T) {
+// TestWhyExplainsTheAnnouncedFailure has steps whose own tail, or the same run as shipped, does another harm.
+func TestWhyExplainsTheAnnouncedFailure(t *testing.T) {
 	for _, link := range []string{"hdds-17458?v=om1.skip-marker.om2.wait&k=2&p=naive", "etcd-13766?v=m1.v3-5-6.defrag.on&e=t2.t1.x2&k=0"} {
-		a := account(t, link)
-		e := a.Guide().Explain("")
+		a := result(t, link)
+		e := a.AsOnPage().Explain("")
 		o := a.Outlook()
-		if o.Rule == "" || e.Rule != o.Rule || e.HarmStep != a.At.Step+len(o.Way) {
-			t.Errorf("%s announces %s in %d steps, but explains %s at step %d", link, o.Rule, len(o.Way), e.Rule, e.HarmStep)
+		if o.Property == "" || e.Property != o.Property || e.FailureStep != a.At.Step+len(o.Counterexample) {
+			t.Errorf("%s announces %s in %d steps, but explains %s at step %d", link, o.Property, len(o.Counterexample), e.Property, e.FailureStep)
 		}
 	}
 }
 
 func TestWhyOffersNoCureBesideARiskOfThePatch(t *testing.T) {
-	g := account(t, "hdds-17579?k=2&p=linearizable-laf-no-backlog").Guide()
+	g := result(t, "hdds-17579?k=2&p=linearizable-laf-no-backlog").AsOnPage()
 	lines := g.Explain("").Lines
-	if patch := lines[len(lines)-1].Text; g.Boxes[1].Outlook.Harm != analysis.HarmPossible || !strings.Contains(patch, "a read can be stale") {
+	if patch := lines[len(lines)-1].Text; g.Versions[1].Outlook.Failure != analysis.FailurePossible || !strings.Contains(patch, "a read can be stale") {
 		t.Errorf("the patched box says %q, and the explanation %q, want a possible failure and %q",
-			g.Boxes[1].Ending, patch, "a read can be stale")
+			g.Versions[1].Ending, patch, "a read can be stale")
 	}
 }
 
@@ -332,8 +332,8 @@ func TestUnearnedTicks(t *testing.T) {
 		// c1 is never reconciled.
 		"hdds-16804?v=d1.requeue.containers.1.terms.3.sends.2.time.on&e=s1-1-r.dp1.fo2.s1-1-r.p1.dp1.fo3.cl1-1-r-1.hb1": analysis.RunPasses,
 	} {
-		a := account(t, link)
-		for _, box := range a.Guide().Boxes {
+		a := result(t, link)
+		for _, box := range a.AsOnPage().Versions {
 			if box.Sign == analysis.Good {
 				t.Errorf("%s has the box %q, want no tick", link, box.Ending)
 			}
@@ -345,13 +345,13 @@ func TestUnearnedTicks(t *testing.T) {
 }
 
 func TestWhySaysNoMoreThanItShould(t *testing.T) {
-	if e := account(t, "hdds-17458?v=om1.wait.pause.on&e=p2.a2.a2.a2.a1.p1").Guide().Explain(""); e.Lines[2].Text != e.Patch {
+	if e := result(t, "hdds-17458?v=om1.wait.pause.on&e=p2.a2.a2.a2.a1.p1").AsOnPage().Explain(""); e.Lines[2].Text != e.Patch {
 		t.Errorf("the third line is %q, want only %q, without the failure that the patch causes", e.Lines[2].Text, e.Patch)
 	}
 	// Only the unpatched box has a counterexample, so the step belongs to that run.
-	mixed := account(t, "hdds-17458?v=om1.cache-over-db.om2.wait.reader.on&e=a1.s1.f1.a2.a1")
-	e := mixed.Guide().Explain("")
-	if e.Of.At.Setup == mixed.At.Setup || e.Lines[1].Step != e.Of.Forecast.Marks.Harm {
+	mixed := result(t, "hdds-17458?v=om1.cache-over-db.om2.wait.reader.on&e=a1.s1.f1.a2.a1")
+	e := mixed.AsOnPage().Explain("")
+	if e.Of.At.Setup == mixed.At.Setup || e.Lines[1].Step != e.Of.Extended.Marks.Failure {
 		t.Errorf("it names step %d of %s, want the failure of the unpatched counterexample", e.Lines[1].Step, e.Of.At)
 	}
 }

@@ -14,7 +14,7 @@ type Outcome string
 
 // The outcomes, spelled as in JSON. Where several apply to a step, the first one counts.
 const (
-	Harm    Outcome = "harm"    // the run has failed, and has not recovered
+	Failed  Outcome = "harm"    // the run has failed, and has not recovered
 	Decided Outcome = "decided" // a failure is inevitable if the system is left alone; only for a step, never for an ending
 	Healed  Outcome = "healed"  // the run has failed, and the data is right again
 	Dormant Outcome = "dormant" // there is a latent defect, but no failure
@@ -38,16 +38,16 @@ const (
 type Landmarks struct {
 	Decided int // the step from which the first failure is inevitable
 	Dormant int // the first step with a latent defect
-	Harm    int // the first step that fails
+	Failure int // the first step that fails
 	Healed  int // the first step at which the data is right again
 	Acts    int // the first step at which this version behaves differently from the unpatched one
 	Agree   int // the step from which the replicas agree again until the end
 	Unfit   int // the first step that no version can take
 }
 
-// Forecast is a run with its tail: what happens after its last step if the system is left alone.
+// ExtendedRun is a run with its tail: what happens after its last step if the system is left alone.
 // It depends only on the setup and the schedule. Callers must not modify it.
-type Forecast struct {
+type ExtendedRun struct {
 	Setup    engine.Setup
 	Trace    engine.Trace    // the own steps, then the tail; an unmet liveness property is violated at the last step
 	Schedule engine.Schedule // the events of Trace
@@ -55,14 +55,14 @@ type Forecast struct {
 	Stop     Stop            // why the tail ends
 	End      Outcome         // while IsPending, Open may still turn into Harm or Healed
 	Marks    Landmarks
-	// IsPending is true if [Forecast.Search] has something to add.
+	// IsPending is true if [ExtendedRun.Search] has something to add.
 	IsPending bool
 	Escape    Escape // set by Search
 
 	declarations
 	steps     []stepState
 	loopStart int    // the first step of the final loop if Stop is InLoop and the trace has all of it, or 0
-	usedUp    string // the name of the budget, if Stop is OutOfBudget
+	usedUp    string // the name of the budget, if Stop is AtModelBound
 	actsLine  string // see ActsLine
 	undone    string // see findUndoneWork
 	awaited   wait   // see findAwaited
@@ -90,13 +90,13 @@ const (
 type stepState struct {
 	outcome   Outcome
 	fate      fate
-	harm      int    // the step at which the latest failure began, or -1
+	failure   int    // the step at which the latest failure began, or -1
 	mustBreak uint64 // if it is doomed: the properties that the first failure of every order violates
 }
 
-// Predict replays a schedule and its tail, and judges each step as far as that needs no search. It
+// Extend replays a schedule and its tail, and judges each step as far as that needs no search. It
 // returns nil if the scenario is an opened file. A nil replay means [engine.Replay], uncached.
-func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *Forecast {
+func Extend(replay Replayer, setup engine.Setup, schedule engine.Schedule) *ExtendedRun {
 	if setup.Scenario().FromFile() {
 		return nil
 	}
@@ -104,9 +104,9 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 		replay = replayUncached
 	}
 	own := replay(setup, schedule)
-	f := newForecast(setup, own, schedule, false)
+	f := newExtendedRun(setup, own, schedule, false)
 	if resultOrZero(f.mayWait) {
-		f = newForecast(setup, own, schedule, true)
+		f = newExtendedRun(setup, own, schedule, true)
 	}
 	f.exempt(resultOrZero(func() []exemption { return f.findExemptions(replay) }))
 	return f.complete(replay)
@@ -114,26 +114,26 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 
 // complete finishes a new forecast, and returns it. It compares the run with other versions, compares the
 // replicas, and sets End and IsPending.
-func (f *Forecast) complete(replay Replayer) *Forecast {
+func (f *ExtendedRun) complete(replay Replayer) *ExtendedRun {
 	f.awaited = resultOrZero(func() wait { return f.findAwaited(replay) })
 	f.markImpossibleInEveryVersion(replay)
-	f.markDifferenceFromShipped(replay)
+	f.markDifferenceFromUnpatched(replay)
 	f.markReplicasAgreeAgain()
 	f.compareReplicas = sync.OnceValue(f.newComparison)
 	f.setEndOutcome()
 	f.undone = resultOrZero(func() string { return f.findUndoneWork(replay) })
 	f.tryDeclarations()
-	f.IsPending = f.Marks.Harm > 0 || slices.ContainsFunc(f.steps, func(s stepState) bool { return !s.isOutcomeFinal() })
+	f.IsPending = f.Marks.Failure > 0 || slices.ContainsFunc(f.steps, func(s stepState) bool { return !s.isOutcomeFinal() })
 	return f
 }
 
 // Enter returns the forecast for a reader who has stepped into the tail. It is a copy of f in which those steps count
 // as the run's own, so it needs no new replay or search. It returns nil unless schedule is the run followed by the
 // start of its tail. It also returns nil if the tail was cut at its length limit.
-func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
+func (f *ExtendedRun) Enter(schedule engine.Schedule) *ExtendedRun {
 	own := len(schedule)
 	entersTail := own > f.Own && isPrefix(schedule, f.Schedule)
-	if !entersTail || f.Stop == AtBound {
+	if !entersTail || f.Stop == AtLengthLimit {
 		return nil
 	}
 	entered := *f
@@ -142,20 +142,20 @@ func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 	return &entered
 }
 
-// newForecast returns the forecast of the given trace, a replay of schedule: it adds the tail and
+// newExtendedRun returns the forecast of the given trace, a replay of schedule: it adds the tail and
 // judges each step. It does not compare other versions.
-func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule, excusesWaits bool) *Forecast {
-	f := newForecastWithoutTail(setup, own)
+func newExtendedRun(setup engine.Setup, own engine.Trace, schedule engine.Schedule, excusesWaits bool) *ExtendedRun {
+	f := newExtendedRunWithoutTail(setup, own)
 	f.excusesWaits = excusesWaits
 	f.addTail(own, schedule)
 	f.judgeSteps()
 	return f
 }
 
-// newForecastWithoutTail returns a forecast whose rules are classified, but which has no tail and
+// newExtendedRunWithoutTail returns a forecast whose rules are classified, but which has no tail and
 // no outcomes yet.
-func newForecastWithoutTail(setup engine.Setup, own engine.Trace) *Forecast {
-	return &Forecast{
+func newExtendedRunWithoutTail(setup engine.Setup, own engine.Trace) *ExtendedRun {
+	return &ExtendedRun{
 		Setup:        setup,
 		Trace:        own,
 		Own:          own.Len(),
@@ -164,10 +164,10 @@ func newForecastWithoutTail(setup engine.Setup, own engine.Trace) *Forecast {
 	}
 }
 
-// forecastLeftAloneFrom returns the forecast of the run if the system is left alone from a step on.
-func (f *Forecast) forecastLeftAloneFrom(step int) *Forecast {
+// leftAloneFrom returns the forecast of the run if the system is left alone from a step on.
+func (f *ExtendedRun) leftAloneFrom(step int) *ExtendedRun {
 	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
-	return newForecast(f.Setup, own.Further(nil), f.Schedule[:step], f.excusesWaits)
+	return newExtendedRun(f.Setup, own.Further(nil), f.Schedule[:step], f.excusesWaits)
 }
 
 // resultOrZero returns the result of call, or the zero value if it panics. Pages then fall back on
@@ -178,62 +178,62 @@ func resultOrZero[T any](call func() T) (result T) {
 }
 
 // IsCause reports whether a rule describes a cause, so that breaking it harms nobody yet.
-func (f *Forecast) IsCause(rule string) bool {
-	i := f.ruleIndex(rule)
+func (f *ExtendedRun) IsCause(property string) bool {
+	i := f.propertyIndex(property)
 	return i >= 0 && f.roles[i] == cause
 }
 
-// isBroken reports whether rule i is broken at a step. It returns false for a negative step.
-func (f *Forecast) isBroken(step, i int) bool {
+// isViolated reports whether rule i is broken at a step. It returns false for a negative step.
+func (f *ExtendedRun) isViolated(step, i int) bool {
 	return step >= 0 && f.Trace.Steps[step].Verdicts[i].Outcome == engine.Broken
 }
 
 // firstViolationStep returns the first step that breaks rule i, or -1.
-func (f *Forecast) firstViolationStep(i int) int {
+func (f *ExtendedRun) firstViolationStep(i int) int {
 	for step := 0; i >= 0 && step <= f.Trace.Len(); step++ {
-		if f.isBroken(step, i) {
+		if f.isViolated(step, i) {
 			return step
 		}
 	}
 	return -1
 }
 
-// brokenKindsAt classifies the violations at a step. hasCause reports a latent defect, and hasHarm a property whose
-// violation is a failure. doesHarm reports that the step has newly violated such a property.
-func (f *Forecast) brokenKindsAt(step int) (hasCause, hasHarm, doesHarm bool) {
+// violatedKindsAt classifies the violations at a step. hasCause reports a latent defect, and hasFailure a property whose
+// violation is a failure. causesFailure reports that the step has newly violated such a property.
+func (f *ExtendedRun) violatedKindsAt(step int) (hasCause, hasFailure, causesFailure bool) {
 	for i, r := range f.roles {
-		if r == ignored || !f.isBroken(step, i) {
+		if r == ignored || !f.isViolated(step, i) {
 			continue
 		}
 		if r == cause {
 			hasCause = hasCause || f.hasLatentDefect(step, i)
 		} else {
-			hasHarm = true
-			doesHarm = doesHarm || !f.isBroken(step-1, i)
+			hasFailure = true
+			causesFailure = causesFailure || !f.isViolated(step-1, i)
 		}
 	}
-	return hasCause, hasHarm, doesHarm
+	return hasCause, hasFailure, causesFailure
 }
 
-func (f *Forecast) doesHarm(step int) bool {
-	_, _, does := f.brokenKindsAt(step)
+func (f *ExtendedRun) causesFailure(step int) bool {
+	_, _, does := f.violatedKindsAt(step)
 	return does
 }
 
 // judgeSteps sets the outcome of each step, and Marks.Harm, Healed and Dormant, without a search.
 // It also notes the steps from which the rest of the trace is a fair order without harm.
-func (f *Forecast) judgeSteps() {
+func (f *ExtendedRun) judgeSteps() {
 	f.steps = make([]stepState, len(f.Trace.Steps))
-	now := stepState{outcome: Well, harm: -1}
+	now := stepState{outcome: Well, failure: -1}
 	for n := range f.steps {
-		hasCause, hasHarm, doesHarm := f.brokenKindsAt(n)
-		hasFailed := now.harm >= 0 // from then on, each step is either Harm or Healed
+		hasCause, hasFailure, causesFailure := f.violatedKindsAt(n)
+		hasFailed := now.failure >= 0 // from then on, each step is either Harm or Healed
 		switch {
-		case doesHarm && now.outcome != Harm:
-			now.outcome = Harm
-			now.harm = n
-			setIfUnset(&f.Marks.Harm, n)
-		case now.outcome == Harm && !doesHarm && f.isDataRestored(n, now.harm, hasHarm):
+		case causesFailure && now.outcome != Failed:
+			now.outcome = Failed
+			now.failure = n
+			setIfUnset(&f.Marks.Failure, n)
+		case now.outcome == Failed && !causesFailure && f.isDataRestored(n, now.failure, hasFailure):
 			now.outcome = Healed
 			setIfUnset(&f.Marks.Healed, n)
 		case !hasFailed && hasCause:
@@ -260,24 +260,24 @@ func setIfUnset(mark *int, step int) {
 
 // isDataRestored reports whether the system has recovered at step from the failure that began at the
 // step harm. The scenario may have its own test for that. Otherwise the system has recovered once
-// nothing but latent defects is violated, that is, when hasHarm is false.
-func (f *Forecast) isDataRestored(step, harm int, hasHarm bool) bool {
+// nothing but latent defects is violated, that is, when hasFailure is false.
+func (f *ExtendedRun) isDataRestored(step, failure int, hasFailure bool) bool {
 	if f.declared.IsRestored == nil {
-		return !hasHarm
+		return !hasFailure
 	}
-	return callDeclared(f.declared.IsRestored, f.momentAt(step, harm))
+	return callDeclared(f.declared.IsRestored, f.momentAt(step, failure))
 }
 
 // fateFromNextStep tells from step+1, without a search, whether harm can be avoided after step. If
 // the next event cannot happen, both steps have the same answer. If it is fair, does no harm and
 // leads to a safe step, the answer is safe. Otherwise it is unknown.
-func (f *Forecast) fateFromNextStep(step int) fate {
+func (f *ExtendedRun) fateFromNextStep(step int) fate {
 	next := &f.Trace.Steps[step+1]
 	fate := f.steps[step+1].fate
 	switch {
 	case !next.Happened():
 		return fate
-	case fate == safe && f.Trace.Machine.Events()[next.Event].Fair && !f.doesHarm(step+1):
+	case fate == safe && f.Trace.Machine.Events()[next.Event].Fair && !f.causesFailure(step+1):
 		return safe
 	}
 	return unknown
@@ -285,37 +285,37 @@ func (f *Forecast) fateFromNextStep(step int) fate {
 
 // setEndOutcome sets f.End. Harm that occurs only in the tail gives [Open], because the tail is
 // just one of the possible orders.
-func (f *Forecast) setEndOutcome() {
+func (f *ExtendedRun) setEndOutcome() {
 	own := f.steps[f.Own]
 	last := f.steps[f.Trace.Len()]
-	switch isHarmed := own.harm >= 0 || own.outcome == Decided; {
-	case isHarmed && last.outcome == Healed && !f.loopDoesHarm():
+	switch isHarmed := own.failure >= 0 || own.outcome == Decided; {
+	case isHarmed && last.outcome == Healed && !f.loopCausesFailure():
 		f.End = Healed
 	case isHarmed:
-		f.End = Harm
-	case last.harm >= 0 || last.outcome == Decided:
+		f.End = Failed
+	case last.failure >= 0 || last.outcome == Decided:
 		f.End = Open
 	default:
 		f.End = last.outcome
 	}
 }
 
-func (s stepState) isOutcomeFinal() bool { return s.outcome == Harm || s.fate != unknown }
+func (s stepState) isOutcomeFinal() bool { return s.outcome == Failed || s.fate != unknown }
 
 // At returns the outcome of a step of the run or of its tail.
-func (f *Forecast) At(step int) Outcome { return f.steps[step].outcome }
+func (f *ExtendedRun) At(step int) Outcome { return f.steps[step].outcome }
 
 // IsKnown reports whether the outcome of a step is final. If not, harm may be unavoidable there
 // ([Decided]), but the search for that has not run yet or has reached its limit.
-func (f *Forecast) IsKnown(step int) bool { return f.steps[step].isOutcomeFinal() }
+func (f *ExtendedRun) IsKnown(step int) bool { return f.steps[step].isOutcomeFinal() }
 
 // Sign returns the sign of a step. It is ✕ if a failure has happened or is inevitable, even after a recovery, and ▲
 // for a latent defect. It is ✓ only for the last step of the run and its tail, if that step is [Well] and is not step
 // 0. The system must also rest or loop there without having halted, in a version that the report does not reject.
 // Other steps have no sign.
-func (f *Forecast) Sign(step int) Sign {
+func (f *ExtendedRun) Sign(step int) Sign {
 	switch outcome := f.At(step); {
-	case outcome == Harm || outcome == Decided || outcome == Healed:
+	case outcome == Failed || outcome == Decided || outcome == Healed:
 		return Bad
 	case outcome == Dormant:
 		return Warning
@@ -326,12 +326,12 @@ func (f *Forecast) Sign(step int) Sign {
 }
 
 // isLastStep reports whether a step is the last event of the run and its tail. Step 0 is no event.
-func (f *Forecast) isLastStep(step int) bool { return step > 0 && step == f.Trace.Len() }
+func (f *ExtendedRun) isLastStep(step int) bool { return step > 0 && step == f.Trace.Len() }
 
 // canVouchForEnd reports whether an end without a violation deserves ✓. It does not if the system has merely
 // halted, if the work at stake is never done, if the report rejects the version, or if a function of the model has
 // panicked.
-func (f *Forecast) canVouchForEnd() bool {
+func (f *ExtendedRun) canVouchForEnd() bool {
 	if !f.endsAlive() || f.undone != "" {
 		return false
 	}
@@ -339,15 +339,15 @@ func (f *Forecast) canVouchForEnd() bool {
 }
 
 // isTailComplete reports whether the tail ends at rest or in a loop, and so was not cut short.
-func (f *Forecast) isTailComplete() bool { return f.Stop == AtRest || f.Stop == InLoop }
+func (f *ExtendedRun) isTailComplete() bool { return f.Stop == AtRest || f.Stop == InLoop }
 
-// isHarmless reports whether the run and its tail do no harm.
-func (f *Forecast) isHarmless() bool { return f.Marks.Harm < 0 && f.End != Unfit }
+// passes reports whether the run and its tail do no harm.
+func (f *ExtendedRun) passes() bool { return f.Marks.Failure < 0 && f.End != Unfit }
 
 // StepInto returns the given address of f's run, moved to step. If step lies in the tail, the
 // events up to it become part of the run. step is capped at the tail's end and at
 // [address.MaxEvents].
-func (f *Forecast) StepInto(at address.Address, step int) address.Address {
+func (f *ExtendedRun) StepInto(at address.Address, step int) address.Address {
 	at.Tail = 0
 	step = min(step, f.Trace.Len(), address.MaxEvents)
 	if step > len(at.Schedule) {
@@ -358,8 +358,8 @@ func (f *Forecast) StepInto(at address.Address, step int) address.Address {
 
 // Failure returns the address of the first harm, with as much of the tail as leads there. It
 // returns false if there is no harm, or it lies beyond step [address.MaxEvents].
-func (f *Forecast) Failure() (address.Address, bool) {
-	step := f.Marks.Harm
+func (f *ExtendedRun) Failure() (address.Address, bool) {
+	step := f.Marks.Failure
 	if step < 0 || step > address.MaxEvents {
 		return address.Address{}, false
 	}

@@ -12,15 +12,15 @@ import (
 	"interleave/engine/enginetest"
 )
 
-// account returns that of a link like "hdds-17458?p=report".
-func account(t *testing.T, link string) *analysis.Account {
+// result returns that of a link like "hdds-17458?p=report".
+func result(t *testing.T, link string) *analysis.Result {
 	t.Helper()
 	id, query, _ := strings.Cut(link, "?")
 	a, err := address.Parse(reports(), "/s/"+id, query)
 	if err != nil || a.Unknown != nil {
 		t.Fatalf("parsing %s gives the error %v and the unknown events %v, want neither", link, err, a.Unknown)
 	}
-	return analysis.NewPageAccount(nil, a)
+	return analysis.Analyze(nil, a)
 }
 
 // TestClaimsOfRandomRuns checks what accounts say by replays, and by whole graphs where those are small.
@@ -31,12 +31,12 @@ func checkRandomRuns(t *testing.T, runs int) {
 	for _, s := range reports() {
 		random := rand.New(rand.NewPCG(53, 1))
 		for range runs {
-			a := analysis.NewPageAccount(nil, enginetest.RandomRun(s, random))
+			a := analysis.Analyze(nil, enginetest.RandomRun(s, random))
 			checkOutlook(t, a, counts)
 			checkEnding(t, a, counts)
 			checkMissingPatches(t, a, counts)
-			checkGuide(t, a, counts)
-			checkOneDecidingStep(t, a.Forecast, counts)
+			checkVersions(t, a, counts)
+			checkOneDecidingStep(t, a.Extended, counts)
 			if e := a.Explain(""); e.Of != nil {
 				checkExplanation(t, e, counts)
 			}
@@ -44,7 +44,7 @@ func checkRandomRuns(t *testing.T, runs int) {
 	}
 	t.Log(counts)
 	for _, kind := range []any{
-		analysis.HarmPossible, analysis.HarmImpossible, analysis.Good,
+		analysis.FailurePossible, analysis.FailureImpossible, analysis.Good,
 		"escape", "decision", "endings", "outlooks", "way", "flag",
 	} {
 		if counts[kind] < runs/6 {
@@ -53,28 +53,28 @@ func checkRandomRuns(t *testing.T, runs int) {
 	}
 }
 
-func doesHarm(setup engine.Setup, schedule engine.Schedule) bool {
-	return analysis.Predict(nil, setup, schedule).Marks.Harm >= 0
+func causesFailure(setup engine.Setup, schedule engine.Schedule) bool {
+	return analysis.Extend(nil, setup, schedule).Marks.Failure >= 0
 }
 
-func checkEnding(t *testing.T, a *analysis.Account, counts map[any]int) {
+func checkEnding(t *testing.T, a *analysis.Result, counts map[any]int) {
 	t.Helper()
 	e := a.RunEnding()
 	counts[e.Sign]++
 	if e.Sign != analysis.Good {
 		return
 	}
-	if doesHarm(a.At.Setup, a.At.Schedule) || a.At.Setup.Rejected() != "" || endsHalted(a.Forecast) {
+	if causesFailure(a.At.Setup, a.At.Schedule) || a.At.Setup.Rejected() != "" || endsHalted(a.Extended) {
 		t.Errorf("%s ends %q, want no tick for a run that fails, halts or uses a rejected version", a.At, e)
 	}
-	shipped := analysis.Predict(nil, a.UnderRole(engine.SetupShipped).At.Setup, a.At.Schedule)
+	unpatched := analysis.Extend(nil, a.UnderRole(engine.SetupShipped).At.Setup, a.At.Schedule)
 	sameState := func(x, y engine.Step) bool { return x.State == y.State }
-	if slices.EqualFunc(shipped.Trace.Steps, a.Forecast.Trace.Steps, sameState) && shipped.End == analysis.Well {
+	if slices.EqualFunc(unpatched.Trace.Steps, a.Extended.Trace.Steps, sameState) && unpatched.End == analysis.Well {
 		t.Errorf("%s ends %s, but does the same as shipped", a.At, e)
 	}
 }
 
-func checkMissingPatches(t *testing.T, a *analysis.Account, counts map[any]int) {
+func checkMissingPatches(t *testing.T, a *analysis.Result, counts map[any]int) {
 	t.Helper()
 	missing := a.MissingPatches()
 	if missing == nil {
@@ -88,33 +88,33 @@ func checkMissingPatches(t *testing.T, a *analysis.Account, counts map[any]int) 
 			setup, _ = setup.With(engine.Assignment{Key: sw.Key, Choice: patched.At.Setup.Get(sw.Key)})
 		}
 	}
-	if doesHarm(setup, a.At.Schedule) || patched.RunEnding().Sign == analysis.Bad {
+	if causesFailure(setup, a.At.Schedule) || patched.RunEnding().Sign == analysis.Bad {
 		t.Errorf("%s: the patch on %v does not help", a.At, missing)
 	}
 }
 
 func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) {
 	t.Helper()
-	f := e.Of.Forecast
-	breaks := func(v engine.Verdict) bool { return v.Property == e.Rule }
-	if step := max(e.HarmStep, e.Deciding); !slices.ContainsFunc(f.Trace.Breaks(step), breaks) {
-		t.Errorf("step %d of %s does not break %s", step, e.Of.At, e.Rule)
+	f := e.Of.Extended
+	violates := func(v engine.Verdict) bool { return v.Property == e.Property }
+	if step := max(e.FailureStep, e.Deciding); !slices.ContainsFunc(f.Trace.Breaks(step), violates) {
+		t.Errorf("step %d of %s does not break %s", step, e.Of.At, e.Property)
 	}
 	if to, ok := e.Of.EscapeLink(); ok {
 		counts["escape"]++
-		other := accountOf(to.Setup, to.Schedule).Forecast
-		if other.Marks.Harm >= 0 || f.Escape.EndsWell != (other.End == analysis.Well && other.Stop != analysis.OutOfBudget) {
+		other := resultOf(to.Setup, to.Schedule).Extended
+		if other.Marks.Failure >= 0 || f.Escape.EndsWell != (other.End == analysis.Well && other.Stop != analysis.AtModelBound) {
 			t.Errorf("%s offers %s, which ends %s with EndsWell = %v, want no failure and an EndsWell that agrees",
 				e.Of.At, to, other.End, f.Escape.EndsWell)
 		}
 	}
-	if e.HarmStep < 0 {
+	if e.FailureStep < 0 {
 		return
 	}
 	o := newOracle(f.Setup, f.Trace.Machine)
-	o.only = e.Rule
+	o.only = e.Property
 	var at point
-	for n, step := range f.Trace.Steps[:e.HarmStep] {
+	for n, step := range f.Trace.Steps[:e.FailureStep] {
 		at = o.arrive(at, step.State)
 		claimedDecided := n == e.Deciding
 		claimedOpen := n == e.Deciding-1 && !e.MayBeEarlier
@@ -127,7 +127,7 @@ func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) 
 		counts["decision"]++
 		if got := o.isDecided(); got != claimedDecided {
 			t.Errorf("%s: step %d is said to decide %s; the oracle finds step %d decided: %v, want %v",
-				e.Of.At, e.Deciding, e.Rule, n, got, claimedDecided)
+				e.Of.At, e.Deciding, e.Property, n, got, claimedDecided)
 		}
 	}
 }
@@ -139,7 +139,7 @@ func TestWhyNamesItsVersion(t *testing.T) {
 		"hdds-17458?p=report":                          "",
 		allCapped + "&p=report":                        "without the patch",
 	} {
-		a := account(t, link)
+		a := result(t, link)
 		if e := a.Explain(""); e.Of != a.UnderRole(engine.SetupShipped) || e.Version != want {
 			t.Errorf("%s explains %s, and calls it %q, want the unpatched run and %q", link, e.Of.At, e.Version, want)
 		}
@@ -147,8 +147,8 @@ func TestWhyNamesItsVersion(t *testing.T) {
 }
 
 func TestFaultAndItsUndoingAreNoLoop(t *testing.T) {
-	a := account(t, "hdds-17458?v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.a1.a2.a2.a2.a2.p1.p2.u1.u2")
-	if f := a.Forecast; f.End != analysis.Well || f.Trace.Len() == f.Own || f.Line(f.Own) == "" {
+	a := result(t, "hdds-17458?v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.a1.a2.a2.a2.a2.p1.p2.u1.u2")
+	if f := a.Extended; f.End != analysis.Well || f.Trace.Len() == f.Own || f.Line(f.Own) == "" {
 		t.Errorf("the run ends %q after %d steps, and its last own step says %q, want %q, more than %d steps and a sentence",
 			f.End, f.Trace.Len(), f.Line(f.Own), analysis.Well, f.Own)
 	}
@@ -159,20 +159,20 @@ func TestMissingPatchMustHelp(t *testing.T) {
 		"hdds-17458?v=om1.wait&p=report": {"om2"},
 		"hdds-17458?v=om1.wait.pause.on&e=p2.a2.a2.a2.a2.a1.s1.f1.e1.a1.s1.f1.e1.a1.s1.f1.e1.a1": nil,
 	} {
-		if got := account(t, link).MissingPatches(); !slices.Equal(got, want) {
+		if got := result(t, link).MissingPatches(); !slices.Equal(got, want) {
 			t.Errorf("%s: %v, want %v", link, got, want)
 		}
 	}
 }
 
-func TestDecisionKeepsToItsRule(t *testing.T) {
-	e := account(t, "hdds-16804?v=d1.no-term-check.terms.3.kinds.replication.time.on&e=s1-1-p2.dp1.fo2.hb1.p1.f1-1-p2-1.tk0.s1-2-p2.tk0.tk0.tk0.s1-2-p2.dp1.dp1.p1.cl1-2-p2-2").Explain("")
+func TestDecisionKeepsToItsProperty(t *testing.T) {
+	e := result(t, "hdds-16804?v=d1.no-term-check.terms.3.kinds.replication.time.on&e=s1-1-p2.dp1.fo2.hb1.p1.f1-1-p2-1.tk0.s1-2-p2.tk0.tk0.tk0.s1-2-p2.dp1.dp1.p1.cl1-2-p2-2").Explain("")
 	checkExplanation(t, e, map[any]int{})
 	if e.Deciding <= 8 {
-		t.Errorf("step %d decides %s, want a step after 8, in which its command is sent", e.Deciding, e.Rule)
+		t.Errorf("step %d decides %s, want a step after 8, in which its command is sent", e.Deciding, e.Property)
 	}
 	for _, link := range []string{"hdds-16810?v=d1-start.gone-b0.failures.2&e=st2-1-3.f2-1.rp2-1-1.ra2", "hdds-16810?p=limit-order"} {
-		e := account(t, link).Explain("")
+		e := result(t, link).Explain("")
 		checkExplanation(t, e, map[any]int{})
 		if e.Deciding == 0 && !strings.Contains(e.Held, "left alone") {
 			t.Errorf("%s has no deciding step and Held = %q, want it to contain %q", link, e.Held, "left alone")
@@ -181,37 +181,37 @@ func TestDecisionKeepsToItsRule(t *testing.T) {
 }
 
 func TestDefectDecidesNothing(t *testing.T) {
-	e := account(t, "hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.a2").Explain("")
-	if e.HarmStep >= 0 || e.Lines[1].Step != e.Deciding || strings.Contains(e.Lines[1].Lead+e.Lines[1].Text, "decide") {
+	e := result(t, "hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.a2").Explain("")
+	if e.FailureStep >= 0 || e.Lines[1].Step != e.Deciding || strings.Contains(e.Lines[1].Lead+e.Lines[1].Text, "decide") {
 		t.Errorf("HarmStep = %d, Lines = %+v, want no failure, and a second line at step %d that does not say \"decide\"",
-			e.HarmStep, e.Lines, e.Deciding)
+			e.FailureStep, e.Lines, e.Deciding)
 	}
 }
 
 func TestEscapeEndsWell(t *testing.T) {
-	a := account(t, "hdds-17458?p=reverse")
+	a := result(t, "hdds-17458?p=reverse")
 	to, _ := a.EscapeLink()
-	if end := accountOf(to.Setup, to.Schedule).Forecast.End; end != analysis.Well || !a.Forecast.Escape.EndsWell {
-		t.Errorf("the escape %s ends %q with EndsWell = %v, want %q and true", to, end, a.Forecast.Escape.EndsWell, analysis.Well)
+	if end := resultOf(to.Setup, to.Schedule).Extended.End; end != analysis.Well || !a.Extended.Escape.EndsWell {
+		t.Errorf("the escape %s ends %q with EndsWell = %v, want %q and true", to, end, a.Extended.Escape.EndsWell, analysis.Well)
 	}
 }
 
 func TestIdlePatchGetsNoCredit(t *testing.T) {
-	patched := account(t, "hdds-16804?v=d1.no-term-check&e=s1-1-r.dp1.fo2.s1-2-r.p1.f1-1-r-1.s1-2-r.dp1").UnderRole(engine.SetupPatched)
+	patched := result(t, "hdds-16804?v=d1.no-term-check&e=s1-1-r.dp1.fo2.s1-2-r.p1.f1-1-r-1.s1-2-r.dp1").UnderRole(engine.SetupPatched)
 	if e := patched.RunEnding(); e.Sign != analysis.NoSign {
 		t.Errorf("the patched run ends %q, want no sign", e)
 	}
 }
 
-func TestHarmOfThePatchAlone(t *testing.T) {
-	patched := account(t, "hdds-13086?e=rq1.mv4.rq1.rq1.dp1.p1.x3.dp1.p1.dp1.f4").UnderRole(engine.SetupPatched)
+func TestFailureOfThePatchAlone(t *testing.T) {
+	patched := result(t, "hdds-13086?e=rq1.mv4.rq1.rq1.dp1.p1.x3.dp1.p1.dp1.f4").UnderRole(engine.SetupPatched)
 	if e := patched.RunEnding(); e.Sign != analysis.Bad || !strings.HasPrefix(e.Text, "Only with the patch") {
 		t.Errorf("the patched run ends %q, want the sign %s and the prefix %q", e, analysis.Bad, "Only with the patch")
 	}
 }
 
-// TestWhyOfASecondRule has a report about one rule, and a run that rests without meeting another.
-func TestWhyOfASecondRule(t *testing.T) {
+// TestWhyOfASecondProperty has a report about one rule, and a run that rests without meeting another.
+func TestWhyOfASecondProperty(t *testing.T) {
 	next := map[[2]int]int{{0, 0}: 1, {1, 1}: 2, {0, 1}: 3}
 	s := *toy(2, 1, func(s, e int) int {
 		if to, ok := next[[2]int{s, e}]; ok {
@@ -227,14 +227,14 @@ func TestWhyOfASecondRule(t *testing.T) {
 	}
 	explain := func(codes string) analysis.Explanation {
 		schedule, _ := ready.Schedule(codes)
-		return accountOf(ready.Default(), schedule).Explain("")
+		return resultOf(ready.Default(), schedule).Explain("")
 	}
 	if e := explain("b1"); e.Lines[0].Text != s.Mechanic {
 		t.Errorf("the report's run has the cause %q, want %q", e.Lines[0].Text, s.Mechanic)
 	}
 	e := explain("a1")
-	if e.Rule != "done" {
-		t.Fatalf("the run a1 is explained by the property %q, want done", e.Rule)
+	if e.Property != "done" {
+		t.Fatalf("the run a1 is explained by the property %q, want done", e.Property)
 	}
 	if e.Lines[0].Text == s.Mechanic {
 		t.Errorf("the run a1 has the report's cause %q, want a cause of its own", s.Mechanic)
@@ -242,7 +242,7 @@ func TestWhyOfASecondRule(t *testing.T) {
 	if want := "left alone"; !strings.Contains(e.Held, want) {
 		t.Errorf("the run a1 has Held = %q, want it to contain %q", e.Held, want)
 	}
-	if want := "does b"; !strings.Contains(e.Harm, want) {
-		t.Errorf("the run a1 has Harm = %q, want it to contain %q", e.Harm, want)
+	if want := "does b"; !strings.Contains(e.Failure, want) {
+		t.Errorf("the run a1 has Harm = %q, want it to contain %q", e.Failure, want)
 	}
 }

@@ -8,9 +8,9 @@ import (
 	"strings"
 )
 
-// Failure is a panic of a model's function, with the schedule that leads there. A machine panics
+// Panic is a panic of a model's function, with the schedule that leads there. A machine panics
 // with it, so the owner of the goroutine can report it in a sentence.
-type Failure struct {
+type Panic struct {
 	Scenario string   // its ID; empty if unknown
 	What     string   // "the guard of a2", "the property agreement", "the view"; empty if unknown
 	Codes    []string // events that lead to the state
@@ -21,25 +21,25 @@ type Failure struct {
 }
 
 // Failed converts the result of recover to a Failure. It returns nil for nil.
-func Failed(cause any) *Failure {
+func Failed(cause any) *Panic {
 	if cause == nil {
 		return nil
 	}
-	if f, ok := cause.(*Failure); ok {
+	if f, ok := cause.(*Panic); ok {
 		return f
 	}
-	return &Failure{Cause: cause, Stack: debug.Stack(), Number: -1}
+	return &Panic{Cause: cause, Stack: debug.Stack(), Number: -1}
 }
 
 // Contain calls a function and returns its panic as a Failure, or nil if it does not panic.
-func Contain(call func()) (f *Failure) {
+func Contain(call func()) (f *Panic) {
 	defer func() { f = Failed(recover()) }()
 	call()
 	return nil
 }
 
 // In sets the scenario's ID unless it is set already, and returns f.
-func (f *Failure) In(scenario string) *Failure {
+func (f *Panic) In(scenario string) *Panic {
 	if f.Scenario == "" {
 		f.Scenario = scenario
 	}
@@ -50,7 +50,7 @@ const failurePrefix = "this model failed: "
 
 // Error returns one sentence, such as "this model failed: hdds-17458, the effect of a2 after the
 // events a1.a1: index out of range".
-func (f *Failure) Error() string {
+func (f *Panic) Error() string {
 	text := failurePrefix
 	if f.Scenario != "" {
 		text += f.Scenario + ", "
@@ -63,7 +63,7 @@ func (f *Failure) Error() string {
 
 // describeFunctionAndEvents names the function of the model that has failed and, if they are known,
 // the events that lead there.
-func (f *Failure) describeFunctionAndEvents() string {
+func (f *Panic) describeFunctionAndEvents() string {
 	switch {
 	case f.Known && len(f.Codes) == 0:
 		return f.What + " at the start"
@@ -93,7 +93,7 @@ func joinCodes(codes []string) string {
 // Behind prepends codes to the events that lead to the failure, if those are known, and returns f.
 // Use it after a search from a later state than the initial one: codes are the events that lead
 // there.
-func (f *Failure) Behind(codes []string) *Failure {
+func (f *Panic) Behind(codes []string) *Panic {
 	if f.Known {
 		f.Codes = append(append([]string{}, codes...), f.Codes...)
 	}
@@ -101,7 +101,7 @@ func (f *Failure) Behind(codes []string) *Failure {
 }
 
 // repanicWithName must be deferred around a call of a model's function. It turns a panic into a
-// [Failure] with the name that the given function returns.
+// [Panic] with the name that the given function returns.
 func repanicWithName(what func() string) {
 	cause := recover()
 	if cause == nil {
@@ -115,7 +115,7 @@ func repanicWithName(what func() string) {
 }
 
 // repanicWithEvents must be deferred around a call of a machine. If a function of the model panics,
-// it panics again with a [Failure] whose Codes, the events that lead there, come from calling codes.
+// it panics again with a [Panic] whose Codes, the events that lead there, come from calling codes.
 func repanicWithEvents(codes func() []string) {
 	cause := recover()
 	if cause == nil {
@@ -129,7 +129,7 @@ func repanicWithEvents(codes func() []string) {
 	panic(f)
 }
 
-// guardName returns a phrase such as "the guard of a2", for the field What of a [Failure].
+// guardName returns a phrase such as "the guard of a2", for the field What of a [Panic].
 func (c *compiled[S]) guardName(event int) string  { return "the guard of " + c.events[event].Code }
 func (c *compiled[S]) effectName(event int) string { return "the effect of " + c.events[event].Code }
 
@@ -140,7 +140,7 @@ func (c *compiled[S]) propertyName(i int) string {
 	return "the property " + c.model.Properties[i].Name
 }
 
-// libraryPrefixes match the stack frames that [Failure.Where] skips. A model's mistake can cause a
+// libraryPrefixes match the stack frames that [Panic.Where] skips. A model's mistake can cause a
 // panic there, but the mistake itself is further up the stack.
 var libraryPrefixes = []string{
 	"panic(",
@@ -156,13 +156,13 @@ var libraryPrefixes = []string{
 	"interleave/scenarios/kit",
 }
 
-// callerPrefixes match the packages that call a model. If [Failure.Where] reaches one of them
+// callerPrefixes match the packages that call a model. If [Panic.Where] reaches one of them
 // first, the stack has no frame of the model.
 var callerPrefixes = []string{"interleave/cmd/", "interleave/engine/analysis.", "interleave/engine/explore.", "interleave/web", "testing."}
 
 // Where returns the file and line of the model at which it failed, such as "model.go:276". It
 // returns "" if no function of the model was running.
-func (f *Failure) Where() string {
+func (f *Panic) Where() string {
 	stack := string(f.Stack)
 	first := strings.LastIndex(stack, "\npanic(") // deferred functions may have panicked again
 	if first < 0 {

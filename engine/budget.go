@@ -42,8 +42,3 @@ func (c *compiled[S]) refusals(state State, budgets []Budget) map[int]Budget {
 	}
 	return all
 }
-
-// canRaiseBudget reports whether s has a budget that a setting can raise.
-func (s *Scenario) canRaiseBudget() bool {
-	return slices.ContainsFunc(s.Budgets, func(b Budget) bool { return b.Setting != "" })
-}

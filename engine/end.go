@@ -12,23 +12,21 @@ type Finish string
 // The ways in which a run can be over.
 const (
 	NoFinish   Finish = ""           // the run is not over: a fair event must still happen
-	Loop       Finish = "loop"       // the last steps can repeat for ever without starving a fair event
+	Loop       Finish = "loop"       // the last steps can repeat forever without starving a fair event
 	DeadEnd    Finish = "dead-end"   // no event can happen
 	Standstill Finish = "standstill" // some events can happen, but none of them is fair
 )
 
-// Says returns why the run is over, such as "Nothing more can happen" or "Steps 3 to 5 repeat for
-// ever", or "" for [NoFinish]. first and last are the steps that repeat, and matter only for [Loop].
+// Says returns why the run is over, such as "Nothing more happens by itself" or "Steps 3 to 5 repeat
+// forever", or "" for [NoFinish]. first and last are the steps that repeat, and matter only for [Loop].
 func (f Finish) Says(first, last int) string {
 	switch {
-	case f == DeadEnd:
-		return "Nothing more can happen"
-	case f == Standstill:
+	case f == DeadEnd, f == Standstill: // at a dead end, a reader may still raise a bound
 		return "Nothing more happens by itself"
 	case f == Loop && first == last:
-		return fmt.Sprintf("Step %d repeats for ever", last)
+		return fmt.Sprintf("Step %d repeats forever", last)
 	case f == Loop:
-		return fmt.Sprintf("Steps %d to %d repeat for ever", first, last)
+		return fmt.Sprintf("Steps %d to %d repeat forever", first, last)
 	}
 	return ""
 }

@@ -24,7 +24,14 @@ type Choice struct {
 type Words struct {
 	Sentence string // "om2 applies entry 4, DeleteBucket b"
 	Brief    string // "apply 4": a short command, for its button and other places where the component is obvious
+	// Caption names the step in a diagram, which has more space than a button: "send 2 to om2". If empty, Brief does.
+	Caption string
+	// Original is what an opened file calls the step, such as "Next", if that says so little that Sentence is made up.
+	Original string
 }
+
+// InDiagram returns the step's name in a diagram.
+func (w Words) InDiagram() string { return cmp.Or(w.Caption, w.Brief) }
 
 // Machine is a compiled model for one setup of a scenario. All its methods are pure.
 type Machine interface {
@@ -91,7 +98,7 @@ type Action[S comparable] struct {
 	Sign  Sign // how diagrams highlight the events; it may be empty
 	Fair  bool
 	Each  [][]Arg // one event for each tuple; the same in every setup
-	Label string  // "{0} flushes a batch": arguments by position; if empty, pages say "om1: flush"
+	Label string  // "{0} flushes a batch": arguments by position; if empty, it is "om1: flush"
 	Brief string  // "send to {1}": a short command, with arguments as in Label; it may be empty
 	// Function is what the action stands for in the system's source, with " → " between the
 	// functions of a call chain: "backend.run → batchTxBuffered.commit".
@@ -112,8 +119,6 @@ type Action[S comparable] struct {
 	// Says describes the event, using the values of the state before it. It is called only if the
 	// event can happen. If it is nil, Label is used, and Brief or else Name.
 	Says func(s *S, at At) Words
-	// PageSays replaces Says on pages, but not in JSON, stories or the terminal. It may be nil.
-	PageSays func(s *S, at At) Words
 }
 
 // Before reports whether m.Start is only a placeholder before the real initial state, which the
@@ -224,6 +229,9 @@ func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (mistake string) {
 		Ozone:     a.Ozone,
 		Source:    a.Source,
 	}
+	if info.Label == "" {
+		info.Label = labelFromName(info)
+	}
 	if a.Brief != "" {
 		info.Brief = expandLabel(a.Brief, args)
 	}
@@ -243,6 +251,17 @@ func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (mistake string) {
 	c.events = append(c.events, info)
 	c.steps = append(c.steps, boundAction[S]{a, at})
 	return ""
+}
+
+// labelFromName makes a label from an event's long name: "elect:s2:s1" gives "s2: elect s1".
+func labelFromName(e EventInfo) string {
+	names := strings.Split(string(e.Event), ":")
+	if len(names) < 2 {
+		return e.Action
+	}
+	subject := names[1]
+	names[1] = strings.ReplaceAll(e.Action, "-", " ")
+	return subject + ": " + strings.Join(names[1:], " ")
 }
 
 // expandLabel replaces {0}, {1} and so on in a label with the titles of the arguments.
@@ -296,11 +315,16 @@ func (c *compiled[S]) Words(state State, event int) Words {
 
 func (c *compiled[S]) eventWords(s *S, event int) Words {
 	step := c.steps[event]
-	if step.action.Says != nil && c.events[event].Absent == "" && c.isEnabled(s, event) {
-		return step.action.Says(s, step.at)
-	}
 	info := &c.events[event]
-	return Words{info.Label, cmp.Or(info.Brief, info.Action)}
+	if step.action.Says != nil && c.events[event].Absent == "" && c.isEnabled(s, event) {
+		words := step.action.Says(s, step.at)
+		// An effect may have added clauses to the empty label: ", and truncates its log".
+		if step.action.Label == "" && (words.Sentence == "" || strings.ContainsAny(words.Sentence[:1], ",;")) {
+			words.Sentence = info.Label + words.Sentence
+		}
+		return words
+	}
+	return Words{Sentence: info.Label, Brief: cmp.Or(info.Brief, info.Action)}
 }
 
 func (c *compiled[S]) blockedReason(s *S, event int) string {

@@ -203,7 +203,7 @@ func (a *Action[S]) recoverPanics(panics *atomic.Bool) {
 		defer func() {
 			if recover() != nil {
 				panics.Store(true)
-				w = Words{a.Name, a.Name}
+				w = Words{Sentence: a.Name, Brief: a.Name}
 			}
 		}()
 		return says(s, at)

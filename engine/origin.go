@@ -59,9 +59,8 @@ func (s Setup) Coverage() Coverage {
 
 // FileTrace is one of several traces in a file. Each is a scenario of its own.
 type FileTrace struct {
-	ID              string
-	Title           string
-	ActionViolation string // as in [Scenario]
+	ID    string
+	Title string
 
 	// Open returns the scenario. It builds it once, and is safe for concurrent use.
 	Open func() (*Scenario, error)

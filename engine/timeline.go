@@ -8,7 +8,7 @@ type Timeline[S comparable] struct {
 	// KeyEvent names an event from the states around it, and takes precedence over Names. It returns
 	// the zero KeyEvent for a routine step.
 	KeyEvent func(Transition[S]) KeyEvent
-	// MessageLabel says on pages what a message of the event carries, in up to 26 characters: "read
+	// MessageLabel says what a message of the event carries, in up to 26 characters: "read
 	// w2". If it is nil or returns "", the message keeps its recorded label.
 	MessageLabel func(Transition[S], Message) string
 

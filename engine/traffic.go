@@ -38,8 +38,7 @@ func (t Trace) Passages(n int) []Passage {
 	effects := t.Steps[n].Effects
 	var all []Passage
 	add := func(transit Transit) {
-		transit.Label = cmp.Or(transit.Label, transit.Text)
-		transit.Shown = cmp.Or(t.messageLabel(n, transit.Message), transit.Shown)
+		transit.Label = cmp.Or(t.messageLabel(n, transit.Message), transit.Label, transit.Text)
 		all = append(all, Passage{transit, n, int(transit.start)})
 	}
 	next := 0
@@ -135,4 +134,26 @@ func (s *Scenario) PassageLine(p Passage) string {
 		return s.Sent(p.Named())
 	}
 	return s.Sent(p.Named()) + " (" + p.Fate() + ")"
+}
+
+// messageLabel returns the [Timeline.MessageLabel] of a message of step n, or "".
+func (t Trace) messageLabel(n int, m Message) string {
+	c, ok := t.Machine.(interface {
+		messageLabel(event int, before, after State, m Message) string
+	})
+	if !ok || n == 0 {
+		return ""
+	}
+	defer repanicWithEvents(t.lazyEventCodes(n))
+	return c.messageLabel(t.Steps[n].Event, t.Steps[n-1].State, t.Steps[n].State, m)
+}
+
+func (c *compiled[S]) messageLabel(event int, before, after State, m Message) string {
+	label := c.model.Timeline.MessageLabel
+	if label == nil {
+		return ""
+	}
+	defer repanicWithName(func() string { return "the label of a message" })
+	step := c.steps[event]
+	return label(Transition[S]{step.action.Name, step.at, new(before.(S)), new(after.(S))}, m)
 }

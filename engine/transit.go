@@ -40,7 +40,6 @@ type Transit struct {
 	Message
 	Phase Phase
 	Label string // a short name for arrows, such as its type; empty: Text
-	Shown string // replaces Label on pages; it may be empty
 	ID    string // identifies the message in all its phases, and its copies; if empty, Message does
 
 	position int32  // the number of Effects.Messages that were recorded before it

@@ -16,7 +16,7 @@ func messageLabels(s *engine.Scenario) []string {
 	for _, p := range s.Presets {
 		setup, schedule, _ := s.Preset(p.Name)
 		for _, f := range engine.Replay(setup.Machine(), schedule).Flights() {
-			labels[f.PageLabel()] = true
+			labels[f.Label] = true
 		}
 	}
 	return slices.Sorted(maps.Keys(labels))

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
-	"interleave/engine/explore"
+	"interleave/engine/sentences"
 )
 
 // VersionResults is the verdict that a page shows: one box for each version, such as "Unpatched: ✕ stale read". It also
@@ -25,8 +25,6 @@ type VersionResults struct {
 	Counterexample *Result
 
 	of *Result
-	// findStored takes the place of the search for an outlook, if it is set: see [Result.JudgeEndings].
-	findStored func(engine.Setup) (explore.Result, bool)
 }
 
 // VersionResult is the answer of a [VersionResults] for one choice of versions.
@@ -45,7 +43,7 @@ type VersionResult struct {
 // boxes with equal results have equal conclusions.
 func (a *Result) InEachVersion(asksEnding bool) *VersionResults {
 	g, isOpen := a.newVersionResults(boxSetups(a.At.Setup), asksEnding)
-	g.fill(isOpen, g.ownEnding)
+	g.fill(isOpen)
 	g.shareLargerSearch()
 	for i := range g.Versions {
 		if b := &g.Versions[i]; b.Of != nil && b.Outlook != nil {
@@ -53,14 +51,6 @@ func (a *Result) InEachVersion(asksEnding bool) *VersionResults {
 		}
 	}
 	return g
-}
-
-// JudgeEndings is like [Result.InEachVersion] for the question "How does the run end?", but searches for no outlook. If the
-// patch fails this run, another version therefore gets ✓ only if findStored has a search of its setup without a failure.
-func (a *Result) JudgeEndings(findStored func(engine.Setup) (explore.Result, bool)) *VersionResults {
-	g, isOpen := a.newVersionResults(boxSetups(a.At.Setup), true)
-	g.findStored = findStored
-	return g.fill(isOpen, g.ownEnding)
 }
 
 // ownOutlook returns the outlook of a box, without the caveats that are not caused by the box's version. For example,
@@ -82,6 +72,9 @@ func (b VersionResult) ownOutlook() Ending {
 			proof.isSetupSafe = true
 		}
 		o = a.safeOutlook(&proof, halted)
+		if f.haltedAt(a.shownStep()).holds && f.haltedAt(f.Trace.Len()).holds {
+			o.Conclusion.EndsWell = false // nothing can fail, but nothing works either
+		}
 	}
 	e := a.outlookAsEnding(o)
 	if !isOwnWait {
@@ -97,17 +90,6 @@ func (b VersionResult) ownOutlook() Ending {
 func (a *Result) isUnpatchedProven() bool {
 	o := a.UnderRole(engine.SetupShipped).Outlook()
 	return o != nil && o.proof != nil && o.proof.isSetupSafe
-}
-
-// ownEnding is like endingInBox, but gives ✓ only if the version avoids a failure of the unpatched run. Avoiding a
-// regression of the patch is not enough: the unpatched version avoids that too, and gets no ✓ for it.
-func (g *VersionResults) ownEnding(a *Result) Ending {
-	e := g.endingInBox(a)
-	unpatched := a.UnderRole(engine.SetupShipped)
-	if e.Outcome == Well && unpatched != nil && !unpatched.Extended.endsBadly() {
-		return a.Extended.Ending(unpatched.Extended)
-	}
-	return e
 }
 
 // newVersionResults returns a guide with a box for each setup, but no answers yet. isOpen means that a pending search may
@@ -131,17 +113,16 @@ func (a *Result) newVersionResults(setups []engine.Setup, givesEndings bool) (g 
 	return g, isOpen
 }
 
-// fill gives each box its ending or its outlook, as g.GivesEndings says, and returns g. If isOpen is set and the
+// fill gives each box its ending or its outlook, as g.GivesEndings says. If isOpen is set and the
 // boxes do not give endings, they all say "Looking ahead…".
-func (g *VersionResults) fill(isOpen bool, ending func(*Result) Ending) *VersionResults {
+func (g *VersionResults) fill(isOpen bool) {
 	answer := func(a *Result) Ending {
 		switch {
 		case g.GivesEndings:
-			return ending(a)
+			return g.endingOf(a)
 		case isOpen:
 			return Ending{
 				Outcome:    a.Extended.End,
-				Text:       sayLookingAhead,
 				Conclusion: Conclusion{Kind: SearchPending},
 				IsPending:  true,
 				Rejected:   a.At.Setup.Rejected(),
@@ -158,7 +139,6 @@ func (g *VersionResults) fill(isOpen bool, ending func(*Result) Ending) *Version
 		}
 	}
 	g.announceCounterexamples()
-	return g
 }
 
 // announceCounterexamples chooses the counterexample that each box announces, and the one that Next follows.
@@ -206,22 +186,21 @@ func (a *Result) isSettled() (isSettled, isPending bool) {
 	return settled(), !settled() && needsSearch()
 }
 
-// endingInBox returns the ending of an account as a box shows it. A box never calls a failure a regression;
-// [Result.Contrast] does that. A run that stops at a bound still gets ✓ if the fix has prevented the failure by
-// then.
-func (g *VersionResults) endingInBox(a *Result) Ending {
+// endingOf returns the ending of the run in one version. It never calls a failure a regression; [Result.Contrast] does
+// that. Avoiding a regression of the patch is no [RunAvoidsBug]: the unpatched version avoids that too.
+func (g *VersionResults) endingOf(a *Result) Ending {
 	e := g.endingBesideOther(a)
 	e.Conclusion.IsRegression = false
-	if e.Conclusion.Achieved != "" && !e.IsPending && a.Panic() == nil {
-		e.Sign = Good
+	unpatched := a.UnderRole(engine.SetupShipped)
+	if e.Outcome == Well && unpatched != nil && !unpatched.Extended.EndsBadly() {
+		return a.Extended.Ending(unpatched.Extended)
 	}
-	e.Text = e.Conclusion.String()
 	return e
 }
 
 // endingBesideOther returns the ending of an account, adjusted for the other boxes. A failure is not called a
 // regression if another box violates the same property. The run is not called infeasible unless the other boxes say
-// so too. If the patched run ends badly, a version that can still fail gets no ✓.
+// so too.
 func (g *VersionResults) endingBesideOther(a *Result) Ending {
 	e := a.RunEnding()
 	for _, other := range g.Versions {
@@ -229,27 +208,13 @@ func (g *VersionResults) endingBesideOther(a *Result) Ending {
 			continue
 		}
 		switch {
-		case e.Sign == Bad && other.Of.Extended.violates(a.Extended.endingProperty()):
+		case e.Conclusion.Kind == RunFails && other.Of.Extended.violates(a.Extended.endingProperty()):
 			return a.Extended.Ending(nil)
 		case e.Outcome == Unfit && other.Of.Extended.End != Unfit:
 			return a.Extended.endingAs(Well, nil)
-		case e.Sign == Good && other.Of.Extended.endsBadly() && isPatched(other.Setup):
-			if g.mayStillFail(a) {
-				return a.Extended.Ending(nil)
-			}
 		}
 	}
 	return e
-}
-
-// mayStillFail reports whether an account's run can fail after the step shown, or a search has yet to rule that out.
-func (g *VersionResults) mayStillFail(a *Result) bool {
-	if g.findStored != nil {
-		stored, _ := g.findStored(a.At.Setup)
-		return !a.Extended.isSetupProvenSafe(stored)
-	}
-	o := a.Outlook()
-	return o != nil && (o.Failure == FailurePossible || o.IsPending)
 }
 
 // Explain is like [Result.Explain], but agrees with the boxes. If the step shown causes the report's failure, it
@@ -332,7 +297,7 @@ func (g *VersionResults) explainBoxes() (Explanation, bool) {
 			}
 		}
 		if b.Of != g.of {
-			e.Version = versionName(b.Setup)
+			e.Version = sentences.SetupVersions(b.Setup)
 			if e.Patched == b.Of { // here the patched run is the one that fails, so it cannot be offered as the fix
 				e.Patched = nil
 			}
@@ -352,6 +317,3 @@ func (b VersionResult) failureProperty() string {
 	}
 	return b.Of.Extended.endingProperty()
 }
-
-// Named returns the ending of a box with the name of its versions.
-func (b VersionResult) Named() NamedEnding { return NamedEnding{b.Ending, versionName(b.Setup)} }

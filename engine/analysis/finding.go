@@ -71,3 +71,21 @@ func isCounterexample(setup engine.Setup, trace engine.Trace) bool {
 		return events[step.Event].Event == e
 	})
 }
+
+// withoutBlame returns trace with unknown verdicts at its last step, if the file is cut. The step that violates the
+// property may be missing.
+func withoutBlame(s *engine.Scenario, trace engine.Trace) engine.Trace {
+	if !s.MayLackViolation() {
+		return trace
+	}
+	trace.Steps = slices.Clone(trace.Steps)
+	last := &trace.Steps[trace.Len()]
+	last.Verdicts = slices.Clone(last.Verdicts)
+	for i := range last.Verdicts {
+		if v := &last.Verdicts[i]; v.Outcome == engine.Broken {
+			v.Outcome = engine.Unknown
+			v.Reason = "the file is cut, so the violation may come at a later step"
+		}
+	}
+	return trace
+}

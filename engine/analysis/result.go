@@ -163,6 +163,13 @@ func (a *Result) UnderRole(role engine.SetupRole) *Result {
 	return resultOrZero(func() *Result { return a.Under(setup) })
 }
 
+// WithoutOutlooks returns the same run with a source that declines each search for an outlook. It suits a list of
+// many versions, which cannot wait for so many searches.
+func (a *Result) WithoutOutlooks() *Result {
+	c := &resultCache{source: noOutlooks{a.source, a.resultCache}}
+	return c.getOrCreate(a.At)
+}
+
 // WithoutTail returns a's address without the tail steps that a reader has added to a preset. If the schedule is a
 // preset's events followed by the start of that preset's tail, it is cut back to the preset's events. Any other
 // address is returned unchanged.
@@ -204,7 +211,6 @@ func (a *Result) RunEnding() Ending {
 		e.MissesBug = a.Extended.isTailComplete()
 	}
 	if e.IsPending {
-		e.Text = sayLookingAhead
 		e.Conclusion = Conclusion{Kind: SearchPending}
 	}
 	return e
@@ -242,23 +248,6 @@ func (a *Result) baselineRun() *ExtendedRun {
 // hasSameStates reports whether both forecasts pass through the same states, tails included.
 func (f *ExtendedRun) hasSameStates(other *ExtendedRun) bool {
 	return slices.EqualFunc(f.Trace.Steps, other.Trace.Steps, func(a, b engine.Step) bool { return a.State == b.State })
-}
-
-// Endings returns the run's ending, followed by its endings as shipped and with the patch where
-// those setups differ from its own. It returns nil for an opened file.
-func (a *Result) Endings() []NamedEnding {
-	if a.Extended == nil {
-		return nil
-	}
-	all := []NamedEnding{{a.RunEnding(), versionName(a.At.Setup)}}
-	seen := []engine.Setup{a.At.Setup}
-	for _, role := range []engine.SetupRole{engine.SetupShipped, engine.SetupPatched} {
-		if other := a.UnderRole(role); other != nil && !slices.Contains(seen, other.At.Setup) {
-			all = append(all, NamedEnding{other.RunEnding(), versionName(other.At.Setup)})
-			seen = append(seen, other.At.Setup)
-		}
-	}
-	return all
 }
 
 // MissingPatches returns the components that also need the patch for the run and its tail to pass. The list is

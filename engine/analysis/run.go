@@ -17,7 +17,8 @@ type Run struct {
 	raw            engine.Trace // Trace without the verdicts of [engine.Trace.Ended] and of an external checker
 	presetProperty string       // the property that the address's preset is about
 	replay         Replayer
-	firstViolated  int // the first step with a violation, or -1
+	reported       engine.Trace // like Trace, but the last step of a cut trace has the checker's finding
+	firstViolated  int          // the first step with a violation, or -1
 
 	// goesOn reports whether a run that stops at a step is merely waiting, so that Peek must not judge it as
 	// ended. It may be nil.
@@ -79,7 +80,8 @@ func (r *Run) newRunFromTrace(setup engine.Setup, trace engine.Trace) *Run {
 	judged := traceWithCheckerFinding(setup, trace.Ended())
 	return &Run{
 		Setup:          setup,
-		Trace:          judged,
+		Trace:          withoutBlame(setup.Scenario(), judged),
+		reported:       judged,
 		raw:            trace,
 		presetProperty: r.presetProperty,
 		replay:         r.replay,

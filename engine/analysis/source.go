@@ -85,3 +85,17 @@ func (s searchingSource) LookAhead(l OutlookQuery) *OutlookResult {
 	outlookResult, _ := l.Search(s.ctx) // nil once ctx has ended
 	return outlookResult
 }
+
+// noOutlooks is the source of [Result.WithoutOutlooks].
+type noOutlooks struct {
+	Source
+	owner *resultCache // becomes pending if Source declines another search
+}
+
+func (s noOutlooks) Decide(f *ExtendedRun) *ExtendedRun {
+	f = s.Source.Decide(f)
+	s.owner.isPending = s.owner.isPending || f.IsPending
+	return f
+}
+
+func (noOutlooks) LookAhead(OutlookQuery) *OutlookResult { return nil }

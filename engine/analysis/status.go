@@ -54,7 +54,7 @@ func (r *Run) Summary() string {
 		} else if strings.Contains(v.Title, " ") { // unquoted, "The replicas agree" would read as the finding
 			v.Title = "the rule “" + v.Title + "”"
 		}
-		if s := r.Setup.Scenario(); s.Truncated && s.Origin == engine.OriginTrace {
+		if r.Setup.Scenario().MayLackViolation() {
 			return fmt.Sprintf("%s at step %d or later: %s", Violated, v.Step, v.Title)
 		}
 		return fmt.Sprintf("%s at step %d: %s", Violated, v.Step, v.Title)
@@ -88,9 +88,13 @@ func onlyRequired(violated []engine.Verdict) []engine.Verdict {
 // broken there. Rules that this step newly breaks come first, and among equals, the rule that the
 // preset is about.
 func (r *Run) ViolationAt(step int) (Violation, bool) {
-	violated := r.NewViolations(step)
+	trace := r.Trace
+	if r.Setup.Scenario().MayLackViolation() {
+		trace = r.reported
+	}
+	violated := onlyRequired(trace.Breaks(step))
 	if len(violated) == 0 {
-		violated = r.Violations(step)
+		violated = onlyRequired(trace.Broken(step))
 	}
 	if len(violated) == 0 {
 		return Violation{}, false

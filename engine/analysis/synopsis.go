@@ -54,7 +54,7 @@ func (a *Result) Summarize(step int) summary {
 	} else if patched != nil {
 		e := patched.RunEnding()
 		s.Limit = e.Limit
-		s.FailsPatched = e.Sign == Bad && f.sharesFailure(s.Property, patched.Extended)
+		s.FailsPatched = e.Conclusion.Kind == RunFails && f.sharesFailure(s.Property, patched.Extended)
 	}
 	if !s.IsOtherProblem {
 		report := a.reportPresetRun()

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -26,7 +27,8 @@ func formatOpenedFileITF(r *replayedRun) string {
 		if n > 0 {
 			meta["event"] = r.Trace.Event(n).Code
 			meta["happened"] = step.Happened()
-			meta["actionLabel"] = r.Trace.Words(n).Sentence
+			words := r.Trace.Words(n)
+			meta["actionLabel"] = cmp.Or(words.Original, words.Sentence)
 		}
 		vars = record.Parts()
 		states = append(states, append(orderedObject{{"#meta", meta}}, itfFields(record)...))
@@ -144,7 +146,7 @@ func formatOpenedFileTestPlan(r *replayedRun) string {
 	line("")
 	width := len(fmt.Sprint(end))
 	for n := 1; n <= end; n++ {
-		line("%*d  %s", width, n, recordedSentence(r.at.Scenario, r.Trace, n))
+		line("%*d  %s", width, n, recordedSentence(r.Trace, n))
 		for _, change := range r.at.Scenario.Details(r.Trace, n) {
 			line("%*sobserve %s", width+2, "", change)
 		}
@@ -161,12 +163,10 @@ func formatOpenedFileTestPlan(r *replayedRun) string {
 	return b.String()
 }
 
-// recordedSentence is like stepSentence, but without the sentence that pages make up for a step that has no name.
-// Such a step has the same brief name on pages and in its file. An edge of a graph keeps its file's name too.
-func recordedSentence(s *engine.Scenario, t engine.Trace, n int) string {
-	inFile := t.Words(n)
-	if t.Steps[n].Happened() && (s.Origin == engine.OriginGraph || inFile.Brief == t.PageWords(n).Brief) {
-		return sentences.Escape(inFile.Sentence)
+// recordedSentence is like stepSentence, but prefers the file's name for the step, which a test needs.
+func recordedSentence(t engine.Trace, n int) string {
+	if original := t.Words(n).Original; original != "" {
+		return sentences.Escape(original)
 	}
 	return stepSentence(t, n)
 }

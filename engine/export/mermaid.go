@@ -33,7 +33,7 @@ func formatMermaid(r *replayedRun) string {
 			break
 		}
 		at := mermaidParticipant(r.Trace.Event(n).Component)
-		line("  Note over %s: %d %s", at, n, escapeMermaid(r.Trace.Words(n).Brief))
+		line("  Note over %s: %d %s", at, n, escapeMermaid(r.Trace.Words(n).InDiagram()))
 		for _, p := range r.Trace.Passages(n) {
 			if b.Len() <= maxMermaidBytes {
 				line("  %s", r.mermaidPassage(p))

@@ -28,7 +28,7 @@ type notesPage struct {
 
 func (w walkthrough) formatHTML() string {
 	s := w.source.At.Scenario
-	p := notesPage{shell: newShell(s, s.OnPage(w.title()), notesScript), identity: w.identity, link: w.link}
+	p := notesPage{shell: newShell(s, w.title(), notesScript), identity: w.identity, link: w.link}
 	texts := textTable{&p.data, map[shownText]int{}}
 	left := maxPageSteps
 	var signs stage.Signs

@@ -51,7 +51,7 @@ func formatHTML(r *replayedRun) string { return renderPage(offlinePage(newOfflin
 
 func newOfflinePageData(r *replayedRun) offlinePageData {
 	s := r.buildSheet()
-	title := sentences.Escape(r.at.Scenario.OnPage(r.title()))
+	title := sentences.Escape(r.title())
 	p := offlinePageData{shell: newShell(r.at.Scenario, title, offlineScript), At: r.at.Step + r.tail}
 	p.findings = findings.OfRun(r.at)
 	p.notices = r.notices
@@ -68,7 +68,7 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 			p.sources = append(p.sources, fact{keyLink, r.base + r.at.InTail(p.At-r.at.Step).String()})
 		case f.key == keyLink || f.key == keyWarning:
 			p.sources = append(p.sources, f)
-		case !strings.HasPrefix(f.key, keyEnding) && f.key != keyTail: // the story tells that
+		case !strings.HasPrefix(f.key, keyEnding) && f.key != keyTail && f.key != keyVerdict: // the story tells that
 			p.facts = append(p.facts, f)
 		}
 	}
@@ -143,30 +143,8 @@ func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
 		options := laneOptions{pair: r.pair(), index: i, shown: p.At, searches: r.searches}
 		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, options))
 	}
-	if r.at.Scenario.FromFile() {
-		steps = r.inPageWords(steps)
-	}
 	saved.Lanes[0].Steps = steps
 	p.Versions = []version{saved}
-}
-
-// inPageWords returns the steps of an opened file as pages word them. If a page has its own name for a step, the
-// words of the file become the step's first remark.
-func (r *replayedRun) inPageWords(steps []sheetStep) []sheetStep {
-	var all []sheetStep
-	for _, inFile := range steps {
-		step := inFile
-		step.remarks = nil
-		if name := r.Trace.PageWords(step.n).Sentence; name != r.Trace.Words(step.n).Sentence {
-			step.says = sentences.Escape(name)
-			step.remarks = []string{inFile.says}
-		}
-		for _, remark := range inFile.remarks {
-			step.remarks = append(step.remarks, r.at.Scenario.OnPage(remark))
-		}
-		all = append(all, step)
-	}
-	return all
 }
 
 // pair returns the address of two compared runs, or nil if there is only one.

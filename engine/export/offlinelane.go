@@ -185,15 +185,15 @@ func stepSentence(t engine.Trace, n int) string {
 	case n == 0:
 		return "the start"
 	case !t.Steps[n].Happened():
-		return sentences.Escape(t.PageWords(n).Sentence + ": " + didNotHappen + t.Steps[n].Reason)
+		return sentences.Escape(t.Words(n).Sentence + ": " + didNotHappen + t.Steps[n].Reason)
 	}
-	return sentences.Escape(t.PageWords(n).Sentence)
+	return sentences.Escape(t.Words(n).Sentence)
 }
 
 func violationLines(r *analysis.Run, n int) []string {
 	var all []string
 	for _, v := range r.Violations(n) {
-		all = append(all, sentences.Escape("Violated: "+v.Title+". "+r.Setup.Scenario().OnPage(v.Reason)))
+		all = append(all, sentences.Escape("Violated: "+v.Title+". "+v.Reason))
 	}
 	return all
 }

@@ -50,6 +50,7 @@ const (
 // [Read] ignores the facts with these keys, because an opened run is judged anew.
 const (
 	keyStatus  = "status"
+	keyVerdict = "verdict"
 	keyEnding  = "ending"
 	keyTail    = "tail"
 	keyWarning = "warning"
@@ -62,6 +63,10 @@ func (r *replayedRun) buildSheet() sheet {
 		{keySetup, r.at.Setup.Words()},
 		{keyStatus, r.Summary()},
 	}}
+	if v := r.verdict(); v != nil {
+		box := v.Own()
+		s.facts = append(s.facts, fact{keyVerdict, strings.TrimSpace(string(box.Sign) + " " + box.Label)})
+	}
 	s.facts = append(s.facts, r.endingFacts()...)
 	if late := r.describeLateFailure(); late != "" {
 		s.facts = append(s.facts, fact{keyTail, late})

@@ -20,6 +20,7 @@ type stated struct {
 	hasKinds        bool
 	newGaps, gaps   []string // the headline's words for each gap that the ticket lacks, and for each other gap
 	hasGap          bool
+	hasOtherBug     bool // to a reader, a failure that remains is a gap, whichever bug causes it
 	limits, costs   int  // how many of each the ticket states
 	leaves, worsens bool // a statement with that topic has no kind
 }
@@ -44,6 +45,7 @@ func (st *stated) add(s Statement) {
 	st.hasKinds = st.hasKinds || kind != ""
 	words := cmp.Or(s.value("headline"), s.value("short"), s.Says)
 	st.hasGap = st.hasGap || kind == Gap
+	st.hasOtherBug = st.hasOtherBug || kind == OtherBug
 	if kind == "" {
 		st.leaves = st.leaves || s.Topic == "leaves"
 		st.worsens = st.worsens || s.Topic == "worsens"
@@ -89,8 +91,8 @@ func (j Judgement) fixedSign() Sign {
 	if st.gaps != nil {
 		parts = append(parts, "Not fixed: "+strings.Join(st.gaps, "; "))
 	}
-	if tone == Good && st.hasKinds {
-		parts = append(parts, "No gap found")
+	if tone == Good && st.hasKinds && !st.hasOtherBug {
+		parts = append(parts, "No new gap found") // Check calls a stated limit a known gap
 	}
 	if counts := st.countLimitsAndCosts(); counts != "" {
 		parts = append(parts, "The ticket states "+counts)

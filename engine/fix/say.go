@@ -27,7 +27,7 @@ func (j Judgement) Signs() []Sign {
 		}[j.Fixed]
 		switch isFixed := j.Fixed == Yes; {
 		case isFixed && len(j.Regressions) > 0:
-			sign = Sign{Warning.Mark(), Warning, patch + " keeps the rule, but breaks " + QuoteRules(j.Regressions)}
+			sign = Sign{Warning.Mark(), Warning, patch + " satisfies the ticket's property, but violates " + QuoteRules(j.Regressions)}
 		case isFixed && j.Bug != Yes:
 			sign = Sign{"", Neutral, patch + " keeps the rule"}
 		}
@@ -87,10 +87,10 @@ func (j Judgement) Patch() (answer Sign, because string) {
 			because += " " + others
 		}
 		if len(j.Regressions) > 0 {
-			return Sign{Warning.Mark(), Warning, "The " + patch + " keeps the rule, but breaks " + QuoteRules(j.Regressions) + "."}, because
+			return Sign{Warning.Mark(), Warning, "The " + patch + " satisfies the ticket's property, but violates " + QuoteRules(j.Regressions) + "."}, because
 		}
 		if j.Bug != Yes {
-			return Sign{"", Neutral, "The " + patch + " keeps the rule, but no search shows that the shipped version breaks it."}, because
+			return Sign{"", Neutral, "The " + patch + " satisfies the ticket's property, but no search shows that the unpatched version violates it."}, because
 		}
 		answer = j.fixedSign()
 		answer.Says = sentences.Sentence(answer.Says)

@@ -23,6 +23,8 @@ func (t *Trace) Sentence() string {
 		return fmt.Sprintf("This run has %s. The file has no verdict.", steps)
 	case t.cut:
 		return fmt.Sprintf("The file is cut after step %d. %s", step, t.truncatedTraceSentence())
+	case t.violatesAction():
+		return fmt.Sprintf("Step %d violates %s.", t.stepCount()+t.ahead, cmp.Or(t.propertyName(), t.unnamedActionProperty()))
 	case f.Kind == Invariant:
 		return t.invariantViolationSentence(step)
 	case f.Kind == Property:
@@ -35,13 +37,9 @@ func (t *Trace) Sentence() string {
 	return t.endSentence() + " The file does not say which rule is broken."
 }
 
-// actionViolation returns the sentence that blames the last step for the violation of an action property. It returns
-// "" for any other finding, and if the file may lack that step.
-func (t *Trace) actionViolation() string {
-	if !t.isOfAction || t.cut || t.Ends != Stopped || t.stepCount() == 0 {
-		return ""
-	}
-	return fmt.Sprintf("Step %d violates %s.", t.stepCount()+t.ahead, cmp.Or(t.propertyName(), t.unnamedActionProperty()))
+// violatesAction reports whether the last step violates an action property.
+func (t *Trace) violatesAction() bool {
+	return t.isOfAction && !t.cut && t.Ends == Stopped && t.stepCount() > 0
 }
 
 // propertyName returns the name of the violated property, or "" if the file has none.
@@ -61,7 +59,10 @@ func (t *Trace) unnamedActionProperty() string {
 
 func (t *Trace) invariantViolationSentence(step int) string {
 	when := fmt.Sprintf("in step %d", step)
-	if step == 0 {
+	switch {
+	case step == 0 && t.lacksBeginning:
+		when = "in this state"
+	case step == 0:
 		when = "at the start"
 	}
 	if t.Finding.Text != "" {

@@ -116,7 +116,7 @@ func TestPagesNameEdgesWithoutLabelsAfterTheTrace(t *testing.T) {
 			run := replayed(s)
 			var onPages []string
 			for n := 1; n <= run.Len(); n++ {
-				onPages = append(onPages, run.PageWords(n).Sentence)
+				onPages = append(onPages, run.Words(n).Sentence)
 				if got := run.Words(n).Brief; got != "change" {
 					t.Errorf("JSON calls step %d %q, want change", n, got)
 				}

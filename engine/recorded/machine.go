@@ -94,14 +94,14 @@ func (s *traceEvents) schedule(m engine.Machine) engine.Schedule {
 // traceMachine presents a trace as a machine. In each state, only the recorded event can happen.
 type traceMachine struct {
 	*traceEvents
-	trace   *Trace
-	hidden  map[string]bool
-	layout  *processLayout
-	reads   propertyReads
-	source  *nameSource                           // the variable that names the steps, or nil
-	onPages *nameSource                           // names the steps on pages only, if source is nil
-	log     func() changeLog                      // of the recorded run; computed when the first state is drawn
-	columns func() ([]*columnPlan, []frontLosses) // likewise
+	trace       *Trace
+	hidden      map[string]bool
+	layout      *processLayout
+	reads       propertyReads
+	source      *nameSource                           // the variable that names the steps, or nil
+	namingField *nameSource                           // names the steps if source is nil, but does not say who acts
+	log         func() changeLog                      // of the recorded run; computed when the first state is drawn
+	columns     func() ([]*columnPlan, []frontLosses) // likewise
 }
 
 // compile returns the engine's machine for the trace in this setup.
@@ -174,20 +174,10 @@ func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 				return engine.Because("The file has one order of events.")
 			},
 			Do:   r.applyEvent,
-			Says: r.wordsNamedBy(r.source),
-		}
-		if !r.trace.Log {
-			all[n].PageSays = func(p *position, at engine.At) engine.Words { return r.pageWords(p, at, hasOwnNames) }
+			Says: func(p *position, _ engine.At) engine.Words { return r.describeStep(int(p.At), hasOwnNames) },
 		}
 	}
 	return all
-}
-
-func (r *traceMachine) wordsNamedBy(source *nameSource) func(*position, engine.At) engine.Words {
-	return func(s *position, _ engine.At) engine.Words {
-		now := r.actionNamedBy(source, int(s.At))
-		return engine.Words{Sentence: now.describe(), Brief: now.Name}
-	}
 }
 
 func (r *traceMachine) applyEvent(s *position, _ engine.At, record *engine.Recorder) {

@@ -9,7 +9,7 @@ import (
 
 func TestNestedFieldNamesTheStepsOnPagesOnly(t *testing.T) {
 	run := replayed(opened(t, "misread/nested-action.itf.json"))
-	steps := repeat(run.Len(), " ", func(i int) string { return run.PageWords(i + 1).Sentence })
+	steps := repeat(run.Len(), " ", func(i int) string { return run.Words(i + 1).Sentence })
 	if want := "Propose(n1) Accept(n2) Restart(n2)"; steps != want {
 		t.Errorf("a page has the steps %q, want %q", steps, want)
 	}
@@ -99,7 +99,7 @@ func TestNamelessStepIsNamedByWhatThePropertyReadsFirst(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := replayed(s).PageWords(1).Sentence, "z → 1"; got != want {
+	if got, want := replayed(s).Words(1).Sentence, "z → 1"; got != want {
 		t.Errorf("the step is called %q, want %q", got, want)
 	}
 }

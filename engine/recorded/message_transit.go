@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"cmp"
 	"slices"
 
 	"interleave/engine"
@@ -28,7 +29,7 @@ func (n *naming) recordStep(actor string, transits []engine.Transit, r *engine.R
 
 func newTransit(l channelMessage, phase engine.Phase) engine.Transit {
 	message := engine.Message{From: l.from, To: l.to, Text: l.body.String()}
-	return engine.Transit{Message: message, Phase: phase, Label: messageLabel(l.body), Shown: l.labelFromVariable()}
+	return engine.Transit{Message: message, Phase: phase, Label: cmp.Or(l.labelFromVariable(), messageLabel(l.body))}
 }
 
 // findActor returns the process that takes a step. The best evidence is PlusCal's pc, then an

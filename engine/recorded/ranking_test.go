@@ -68,7 +68,7 @@ func TestNameAndBoxBeginWithWhatMatters(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			run := replayed(opened(t, c.files...))
-			if got := run.PageWords(c.step).Sentence; got != c.want {
+			if got := run.Words(c.step).Sentence; got != c.want {
 				t.Errorf("step %d is called %q, want %q", c.step, got, c.want)
 			}
 			drawn, _ := run.Scene(c.step)
@@ -119,7 +119,7 @@ func TestOwnCounterYields(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := openStep(t, idle+c.before, idle+c.after, c.invariant)
-			if got := replayed(s).PageWords(1).Sentence; got != c.want {
+			if got := replayed(s).Words(1).Sentence; got != c.want {
 				t.Errorf("the step is called %q, want %q", got, c.want)
 			}
 		})
@@ -192,7 +192,7 @@ func TestWhichNumbersNameAStep(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			run := replayed(openStep(t, idle+c.before, idle+c.after, c.invariant))
-			if got := run.PageWords(1).Sentence; got != c.want {
+			if got := run.Words(1).Sentence; got != c.want {
 				t.Errorf("the step is called %q, want %q", got, c.want)
 			}
 			drawn, _ := run.Scene(1)

@@ -35,7 +35,7 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 			source:      sources.chosenSource(u),
 		}
 		if hasDeclined := len(sources) > 0 && u.Is(NamesSetting, "none"); r.source == nil && !hasDeclined {
-			r.onPages = namingField
+			r.namingField = namingField
 		}
 		return r.compile()
 	})
@@ -56,7 +56,7 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 		Build:      build,
 		Bounds:     func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
 	}
-	s.ActionViolation = t.actionViolation()
+	s.ViolatesAction = t.violatesAction()
 	s.TabName = t.propertyName()
 	if s.TabName == "" && t.Module != "" { // without a module, the title already is the file's name
 		s.TabName = file

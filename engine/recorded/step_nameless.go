@@ -131,7 +131,7 @@ func describeKinds(all []engine.Transit) string {
 	var kinds []string
 	counts := map[string]int{}
 	for _, t := range all {
-		kind := shortenText(t.PageLabel(), maxSummary)
+		kind := shortenText(t.Label, maxSummary)
 		if counts[kind] == 0 {
 			kinds = append(kinds, kind)
 		}

@@ -61,7 +61,7 @@ func TestStepOfSeveralProcessesSaysSo(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if got := replayed(openInput(t, c.input)).PageWords(c.step).Sentence; got != c.want {
+			if got := replayed(openInput(t, c.input)).Words(c.step).Sentence; got != c.want {
 				t.Errorf("step %d is called %q, want %q", c.step, got, c.want)
 			}
 		})

@@ -42,7 +42,7 @@ func BenchmarkNameStep(b *testing.B) {
 			b.Run(fmt.Sprint(name, "/", n), func(b *testing.B) {
 				run := replayed(openText(b, tlcTrace(": "+state(n, 0), "Next: "+state(n, 1), "Next: "+state(n, 2))))
 				for b.Loop() {
-					run.PageWords(1)
+					run.Words(1)
 					run.Scene(1)
 				}
 			})

@@ -97,7 +97,7 @@ func TestPagesNameNamelessSteps(t *testing.T) {
 		},
 	} {
 		run := replayed(openInput(t, c.input))
-		if got := repeat(run.Len(), " | ", func(i int) string { return run.PageWords(i + 1).Sentence }); got != c.want {
+		if got := repeat(run.Len(), " | ", func(i int) string { return run.Words(i + 1).Sentence }); got != c.want {
 			t.Errorf("%s: got %s, want %s", c.name, got, c.want)
 		}
 	}
@@ -124,7 +124,7 @@ subgraph cluster_graph {
 3 [label="x = 2"];
 }
 }`)
-	can, _ := engine.Replay(s.Default().Machine(), nil).PageNext(0)
+	can, _ := engine.Replay(s.Default().Machine(), nil).Next(0)
 	got := repeat(len(can), " | ", func(i int) string { return can[i].Words.Sentence })
 	if want := "x → 1 | NextRound"; got != want {
 		t.Errorf("the edges are called %q, want %q", got, want)
@@ -139,7 +139,7 @@ func TestPagesNameNamelessEdges(t *testing.T) {
 1 -> 3 [label="Next"];
 3 [label="/\\ x = 2"];
 }`).Default().Machine(), nil)
-	next, _ := run.PageNext(0)
+	next, _ := run.Next(0)
 	got := repeat(len(next), " | ", func(i int) string { return next[i].Words.Sentence })
 	if want := "x → 1 | x → 2"; got != want {
 		t.Errorf("the events are %q, want %q", got, want)

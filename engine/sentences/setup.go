@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/internal/answertext"
 	"interleave/engine/systems"
 )
 
@@ -83,21 +82,17 @@ func SetupVersions(setup engine.Setup) string {
 	return "with " + strings.Join(names, ", ")
 }
 
-// PageVersions is like [SetupVersions], but says "unpatched master" for an open bug of Ozone that no release has.
+// VersionsTitle is like [SetupVersions], but says "unpatched master" for an open bug of Ozone that no release has.
 // Beside the versions of releases, "unpatched" alone would seem to include them.
-func PageVersions(setup engine.Setup) string {
+func VersionsTitle(setup engine.Setup) string {
 	sc := setup.Scenario()
 	words := SetupVersions(setup)
 	isOnMaster := sc.Unreleased && !sc.Standing.Fixed && systems.Of(sc).Name == "Ozone"
 	if isOnMaster && words == "unpatched" {
 		return "unpatched master"
 	}
-	return Reword(sc, words)
+	return words
 }
-
-// Reword applies the "replaces" lines of a scenario's answer.txt to words, which gives the wording for pages. JSON
-// keeps the words as they are declared.
-func Reword(sc *engine.Scenario, words string) string { return answertext.Reword(sc.Answer, words) }
 
 // isPatchVersion reports whether a version is one that the patched setup gives to a component.
 func isPatchVersion(patched engine.Setup, version string) bool {

@@ -7,7 +7,7 @@ import "interleave/engine"
 const (
 	partlyRun  = "and partly run"
 	withPatch  = "with the patch"
-	inReview   = "during the review of the report"
+	inReview   = "during the review of the ticket"
 	onDatanode = "for SCM, and run on the datanodes"
 )
 

@@ -64,7 +64,7 @@ func Of(components []engine.Component, t engine.Trace, at, from, to int, forks m
 		step := Step{
 			N:      n,
 			Lane:   slices.Index(d.Lanes, e.Component),
-			Brief:  stepLabel(t, n),
+			Brief:  t.Words(n).InDiagram(),
 			Sign:   e.Sign,
 			Missed: !s.Happened(),
 			Forks:  forks[n],
@@ -72,7 +72,7 @@ func Of(components []engine.Component, t engine.Trace, at, from, to int, forks m
 		step.Breaking = slices.ContainsFunc(t.Breaks(n), engine.Verdict.Defect)
 		for _, p := range t.Passages(n) {
 			if p.Phase == engine.Delivered && p.From != "" && p.To != "" {
-				step.addMessage(slices.Index(d.Lanes, p.From), slices.Index(d.Lanes, p.To), p.PageLabel())
+				step.addMessage(slices.Index(d.Lanes, p.From), slices.Index(d.Lanes, p.To), p.Label)
 			}
 		}
 		d.Steps = append(d.Steps, step)

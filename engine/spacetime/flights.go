@@ -35,7 +35,7 @@ func flightsBetween(t engine.Trace, lanes []string, from, to int) []Flight {
 
 // describeFlight returns a flight in words: "a to b: ping, sent in step 1, lost in step 3".
 func describeFlight(f engine.Flight) string {
-	text := fmt.Sprintf("%s to %s: %s", f.From, f.Named().To, f.PageLabel())
+	text := fmt.Sprintf("%s to %s: %s", f.From, f.Named().To, f.Label)
 	if f.Start > 0 {
 		text += fmt.Sprintf(", sent in step %d", f.Start)
 	}

@@ -1,10 +1,7 @@
 package spacetime
 
 import (
-	"slices"
 	"strings"
-
-	"interleave/engine"
 )
 
 // fontSize is the size of the smallest text, in pixels.
@@ -29,19 +26,6 @@ func estimateTextWidth(text string) int {
 		}
 	}
 	return (w*fontSize + 999) / 1000
-}
-
-// stepLabel returns the words of the button for step n. If the button only leaves words out to fit its line, as "send
-// to om2" does with "send 2 to om2", it returns all of them, because a label can wrap.
-func stepLabel(t engine.Trace, n int) string {
-	onButton := t.PageWords(n).Brief
-	full := t.Words(n).Brief
-	fullWords := strings.Fields(full)
-	isNew := func(word string) bool { return !slices.Contains(fullWords, word) }
-	if slices.ContainsFunc(strings.Fields(onButton), isNew) {
-		return onButton
-	}
-	return full
 }
 
 // label returns the text beside the step's dot. It is cut, because a log may have a whole stack trace there.

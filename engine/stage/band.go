@@ -8,7 +8,6 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/internal/cutfile"
 	"interleave/engine/internal/replicas"
 )
 
@@ -83,7 +82,7 @@ type Band struct {
 func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 	b := &Band{trace: t, replicas: replicas.OfTrace(s, t), lastStep: t.Len(), isChecked: analysis.IsChecked(s, t)}
 	for n := range t.Steps {
-		if t.Steps[n].HasDefect() && !cutfile.MayLackViolation(s) {
+		if t.Steps[n].HasDefect() && !s.MayLackViolation() {
 			b.addStep(n, moodBroken, "")
 		} else {
 			b.addComparedStep(n)

@@ -35,7 +35,7 @@ func groupMessagesByRoute(passages []engine.Passage) []route {
 	var routes []route
 	for _, p := range passages {
 		ends := p.Named()
-		text := p.PageLabel()
+		text := p.Label
 		delivery := pending
 		if p.Phase != engine.Delivered {
 			text += " " + p.Phase.String()

@@ -11,7 +11,7 @@ func switches() []engine.Switch {
 	options := []engine.Option{
 		{Key: "shipped", Title: "as shipped", Note: "a command is dropped as a duplicate if an equal task is in flight. A task of an old term is dropped when it gets a thread"},
 		{Key: "requeue", Title: "keep the duplicate", Note: "the proposed patch. The last duplicate is kept, and queued if its term is newer and the old task is dropped"},
-		{Key: "term-in-key", Title: "term in task equality", Note: "an idea that the report rejects. The same command of a new term is another task",
+		{Key: "term-in-key", Title: "term in task equality", Note: "an idea that the ticket rejects. The same command of a new term is another task",
 			Rejected: "two reconciliations of one container can run at once"},
 		{Key: "peers-in-key", Title: "peers in task equality", Note: "before HDDS-13086. A reconciliation with other peers is another task"},
 		{Key: "no-term-check", Title: "no term check", Note: "before HDDS-7620. A task runs even if its term is over"},

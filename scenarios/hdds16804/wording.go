@@ -35,11 +35,6 @@ func (m *model) withWords(actions []action) []action {
 		a.Label = w.label
 		a.Brief = w.brief
 		a.Says = w.says
-		if a.Name == "cleanup" { // "Remove c1" would read as if the container were removed.
-			a.PageSays = func(s *state, at engine.At) engine.Words {
-				return engine.Words{Sentence: w.says(s, at).Sentence, Brief: "clean up"}
-			}
-		}
 	}
 	return actions
 }
@@ -129,6 +124,7 @@ var pickSentences = [...]string{
 // saysCleanup names the dropped task, and the kept command that takes its place.
 func (m *model) saysCleanup(s *state, at engine.At) engine.Words {
 	words := taskWords(at, "d%d removes the dropped task to %s", "remove")
+	words.Brief = "clean up" // "Remove c1" would read as if the container were removed.
 	d, rules := m.datanodeOf(s, at)
 	try := *d
 	task := try.Cleanup(rules, at[1], datanode.Kind(at[2]), at[3], nil)

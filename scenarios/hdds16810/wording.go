@@ -51,13 +51,13 @@ func (m *model) withWords(actions []action) []action {
 			peers := strings.Split(a.Each[0][1].Name, ":")
 			a.Label = a.Label + strings.Join(peers, ", then ")
 			a.Brief = startCommand(peers)
-			a.PageSays = saysStart(a.Label, peers)
+			a.Says = saysStart(a.Label, peers)
 		}
 	}
 	return actions
 }
 
-// saysStart returns the sentence and the button text that the page shows for the start of a reconciliation.
+// saysStart returns the sentence and the button text for the start of a reconciliation.
 func saysStart(label string, peers []string) func(*state, engine.At) engine.Words {
 	return func(_ *state, at engine.At) engine.Words {
 		words := engine.Words{Sentence: strings.Replace(label, "{0}", nodeName(at[0]), 1), Brief: "ask " + strings.Join(peers, " ")}

@@ -132,7 +132,7 @@ func (n narrator) goodEnding(at engine.Moment) string {
 	case n.lostChunk(s) >= 0:
 		// The chunk may be corrupt rather than lost. The JSON output must keep these words, so
 		// answer.txt replaces them with "damaged chunk" for people.
-		return "no healthy replica raises its BCSID past the lost chunk"
+		return "no healthy replica raises its BCSID past the damaged chunk"
 	case !slices.ContainsFunc(s.nodes[:n.nodeCount], n.isIncomplete):
 		return fmt.Sprintf("every replica gets all chunks, and BCSID %d", n.layout.Last())
 	}

@@ -26,12 +26,12 @@ func versions() []engine.Option {
 			Title:  "add first, then copy",
 			Note:   "the new OM is added to the peer list before the snapshot provider copies it",
 			Closes: "the same as the patch",
-			Leaves: "the same as the patch. This way is not in the report",
+			Leaves: "the same as the patch. This way is not in the ticket",
 		},
 		{
 			Key:    "null-check",
 			Title:  "null check",
-			Note:   "mentioned in the report. An unknown leader causes an IOException, which the OM handles",
+			Note:   "mentioned in the ticket. An unknown leader causes an IOException, which the OM handles",
 			Closes: "the unhandled NullPointerException",
 			Leaves: "the snapshot provider still lacks the peer, and the OM stays behind",
 		},
@@ -40,7 +40,7 @@ func versions() []engine.Option {
 			Title:  "catch every exception",
 			Note:   "installSnapshotFromLeader handles every exception, not only IOException",
 			Closes: "the unhandled NullPointerException",
-			Leaves: "the snapshot provider still lacks the peer. This way is not in the report",
+			Leaves: "the snapshot provider still lacks the peer. This way is not in the ticket",
 		},
 	}
 }
@@ -57,7 +57,7 @@ func settings() []engine.Switch {
 	return []engine.Switch{
 		{Key: "scale", Title: "size", Choices: []engine.Option{
 			{Key: "small", Title: "small", Note: "the snapshot threshold and the purge gap are 3. A write is one entry"},
-			{Key: "report", Title: "as in the report", Note: "the snapshot threshold and the purge gap are 50. A write stands for 47 entries, a change of members for 2"},
+			{Key: "report", Title: "as in the ticket", Note: "the snapshot threshold and the purge gap are 50. A write stands for 47 entries, a change of members for 2"},
 		}},
 		{Key: "peers", Title: "how the OMs start", Choices: []engine.Option{
 			{Key: "alone", Title: "om1 starts alone", Note: "om2 and om3 are bootstrapped later"},

@@ -61,7 +61,7 @@ func Scenario() *engine.Scenario {
 		Severity:   severity,
 		Releases:   releases,
 		Scope:      searchScopeText,
-		Safeguards: []engine.Safeguard{{Rule: "no-termination"}}, // the fix that the report rejects breaks it
+		Safeguards: []engine.Safeguard{{Rule: "no-termination"}}, // the fix that the ticket rejects breaks it
 		Build:      buildMachine,
 		Ending:     newEnding,
 		EventKinds: eventKinds,
@@ -110,7 +110,7 @@ const (
 		"Later requests succeed on one OM and fail on the other, such as creating the bucket again or deleting its volume. " +
 		repairs + " If the leader is the one that refuses, the client's retry makes the OMs agree again once it succeeds."
 	releases = "At least 2.2.0, on which we reproduced it. 1.4.1 to 2.1.1 have the same check and delete marker (read, not run). " +
-		"The report names no release: it found the bug on commit a5814528."
+		"The ticket names no release: it found the bug on commit a5814528."
 )
 
 // searchScopeText returns which cases a search of a setup covers, such as "two OMs, four log

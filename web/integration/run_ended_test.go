@@ -83,7 +83,7 @@ func TestCounterexamplesAreRed(t *testing.T) {
 					seen[c.property] = false
 					continue
 				}
-				if !strings.Contains(page, `class="verdict bad`) || !strings.Contains(page, s.OnPage(broken.Reason)) {
+				if !strings.Contains(page, `class="verdict bad`) || !strings.Contains(page, broken.Reason) {
 					t.Errorf("%s is broken, and its page is not red: %s", c.property, at)
 				}
 			}

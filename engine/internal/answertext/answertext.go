@@ -28,33 +28,6 @@ func Parse(text string) []Statement {
 	return all
 }
 
-// Reword returns a model's words as pages show them. text is an answer.txt. For each statement with a line
-// "replaces OLD", Reword replaces OLD by the statement's text. JSON keeps the model's words.
-func Reword(text, words string) string {
-	if !strings.Contains(text, "replaces ") { // which saves the parsing for most reports
-		return words
-	}
-	for _, s := range Parse(text) {
-		if old := s.Value("replaces"); old != "" {
-			words = strings.ReplaceAll(words, old, s.Says)
-		}
-	}
-	return words
-}
-
-// RewordWhole is like [Reword], but replaces a clause only if a statement names all of it.
-func RewordWhole(text, clause string) string {
-	if !strings.Contains(text, clause) { // which saves the parsing for nearly every clause
-		return clause
-	}
-	for _, s := range Parse(text) {
-		if clause != "" && s.Value("replaces") == clause {
-			return s.Says
-		}
-	}
-	return clause
-}
-
 // Value returns what follows a key in the first line that has it, or "".
 func (s Statement) Value(key string) string {
 	for _, line := range s.Lines {

@@ -112,9 +112,21 @@ func findExcuse(source analysis.Source, setup engine.Setup, a explore.Answer) (e
 			e.Awaited = c.WaitsFor
 		}
 	}
-	if usedUp := explore.UsedUp(setup); usedUp != nil && isLiveness {
+	if usedUp := explore.UsedUp(setup); usedUp != nil && isLiveness && !isKnownLimitation(setup, a.Name) {
 		trace := source.Replay(setup, a.Schedule)
 		e.Budget = usedUp(trace.Steps[trace.Len()].State)
 	}
 	return e
+}
+
+// isKnownLimitation reports whether a preset shows that a property is violated in a setup. Then no bound is to blame.
+func isKnownLimitation(setup engine.Setup, property string) bool {
+	s := setup.Scenario()
+	return slices.ContainsFunc(s.Presets, func(p engine.Preset) bool {
+		if !p.IsLimit() || p.Headline != property {
+			return false
+		}
+		own, _, err := s.Preset(p.Name)
+		return err == nil && own == setup
+	})
 }

@@ -38,7 +38,7 @@ func (n Narrative) Banner(drawn *stage.Stage) Banner {
 	b := Banner{RemarkStep: -1}
 	s := n.scenario()
 	switch {
-	case n.Guide == nil:
+	case n.Verdict == nil:
 		b = n.plainBanner(drawn.Scene.Outlook)
 	case n.Account.Run().Status() == analysis.Unchecked:
 		b = n.describeUnchecked()

@@ -2,7 +2,6 @@ package narrative
 
 import (
 	"interleave/engine/analysis"
-	"interleave/engine/internal/judge"
 	"interleave/engine/sentences"
 )
 
@@ -15,14 +14,14 @@ const maxVariantEvents = 150
 // contrastVersions classifies what the patch has to do with a failure of the run. It also returns a sentence on that,
 // or "". isEverywhere means that the unpatched and the patched run both have the failure.
 func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Result) (scope, string) {
-	if added, text := n.describeAddedFailure(patched); text != "" && !judge.IsMixed(n.Guide) {
+	if added, text := n.describeAddedFailure(patched); text != "" && !n.Verdict.IsMixed() {
 		return added, text
 	}
 	ending := patched.RunEnding()
 	switch {
 	case isEverywhere:
 		return bothVersions, ""
-	case patched == n.Account || ending.Sign == analysis.Bad || ending.Conclusion.Kind == analysis.TailFails:
+	case patched == n.Account || ending.Conclusion.Kind == analysis.RunFails || ending.Conclusion.Kind == analysis.TailFails:
 		return failsAnyway, ""
 	}
 	if missing := n.describeMissingPatches(); missing != "" {

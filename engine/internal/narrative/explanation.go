@@ -78,7 +78,7 @@ func (n Narrative) explainFailure() *explanation {
 	s := n.Account.Summarize(n.FailureStep())
 	e := &explanation{why: s.Why, failure: s.Step, limit: limitLabel(n.scenario(), s.Limit)}
 	patched := n.Account.UnderRole(engine.SetupPatched)
-	if patched == nil || len(n.Guide.Versions) == 1 {
+	if patched == nil || len(n.Verdict.Boxes) == 1 {
 		if s.IsOtherProblem {
 			e.scope = otherProblem
 			e.scopeText = notThisBug

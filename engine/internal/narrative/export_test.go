@@ -1,6 +1,6 @@
 package narrative
 
-import "interleave/engine/analysis"
+import "interleave/engine/verdict"
 
 // Facts are the choices behind a story, without its markup.
 type Facts struct {
@@ -30,6 +30,6 @@ func (n Narrative) Facts() (f Facts) {
 	return f
 }
 
-func LabelOf(box analysis.VersionResult) string { return labelOf(box, "here") }
+func LabelOf(box verdict.Box) string { return labelOf(box, "here") }
 
 var Reproduction = Narrative.reproduction

@@ -10,8 +10,8 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
-	"interleave/engine/internal/judge"
 	"interleave/engine/internal/narrative"
+	"interleave/engine/verdict"
 )
 
 func TestEqualResultsHaveEqualWords(t *testing.T) {
@@ -52,25 +52,25 @@ func randomMixedRun(s *engine.Scenario, random *rand.Rand) address.Address {
 
 // compareBoxes checks each pair of boxes with equal results, and returns their number.
 func compareBoxes(t *testing.T, n narrative.Narrative) (pairs int) {
-	boxes := n.Guide.Versions
+	boxes := n.Verdict.Boxes
 	words := n.Outcomes()
 	if _, isWarned := n.FailingOrder(); isWarned { // see checkWarning
 		boxes = boxes[:2]
 	}
 	for i, a := range boxes {
-		if (a.Outlook == nil) != n.Guide.GivesEndings {
+		if (a.Outlook == nil) != n.Verdict.GivesEndings {
 			t.Errorf("%s: box %d answers another question", n.Account.At, i)
 		}
 		for j, b := range boxes[:i] {
 			if !haveEqualResults(a, b) {
 				continue
 			}
-			isTickWithheld := judge.IsPartialUpgrade(a.Setup) && i == 2 && words[j].Sign == analysis.Good && words[i].Sign == analysis.NoSign
+			isTickWithheld := verdict.IsPartialUpgrade(a.Setup) && i == 2 && words[j].Sign == analysis.Good && words[i].Sign == analysis.NoSign
 			hasSameSign := words[i].Sign == words[j].Sign || isTickWithheld // see testPartialUpgrades
 			pairs++
 			if !hasSameSign || words[i].Label != words[j].Label {
 				t.Errorf("%s (endings: %v) has %q beside %q, want the same sign and label",
-					n.Account.At, n.Guide.GivesEndings, words[j], words[i])
+					n.Account.At, n.Verdict.GivesEndings, words[j], words[i])
 			}
 		}
 	}
@@ -78,7 +78,7 @@ func compareBoxes(t *testing.T, n narrative.Narrative) (pairs int) {
 }
 
 // haveEqualResults compares what replays and searches have found for two boxes. It does not read their conclusions.
-func haveEqualResults(a, b analysis.VersionResult) bool {
+func haveEqualResults(a, b verdict.Box) bool {
 	if (a.Rejected == "") != (b.Rejected == "") {
 		return false
 	}
@@ -88,13 +88,13 @@ func haveEqualResults(a, b analysis.VersionResult) bool {
 	return endAlike(a, b)
 }
 
-func describeSearch(box analysis.VersionResult) string {
+func describeSearch(box verdict.Box) string {
 	o := box.Outlook
 	return fmt.Sprint(o.Failure, o.Property, o.Spent, o.Conclusion.IsOtherProblem, o.Conclusion.Caveat == analysis.Stalls)
 }
 
 // endAlike reports whether two runs come to the same state, after violating the same properties.
-func endAlike(a, b analysis.VersionResult) bool {
+func endAlike(a, b verdict.Box) bool {
 	x := a.Of.Extended
 	y := b.Of.Extended
 	isSameEnd := x.End == y.End && x.Trace.Steps[x.Trace.Len()].State == y.Trace.Steps[y.Trace.Len()].State
@@ -130,7 +130,7 @@ func checkWarning(t *testing.T, n narrative.Narrative) {
 // TestStoredProofChangesNoWords uses settings in which no version can fail, and only the unpatched one has a stored search.
 func TestStoredProofChangesNoWords(t *testing.T) {
 	at := parse(t, "kafka-kip-101?v=crashes.1&e=p1.f2.d1-2.d2-1.f2.d1-2.p1")
-	n := narrative.Narrative{Account: analysis.Analyze(nil, at)}.Judged(false)
+	n := narrative.New(verdict.Of(analysis.Analyze(nil, at)))
 	if pairs := compareBoxes(t, n); pairs != 1 {
 		t.Errorf("the results differ: %v", n.Outcomes())
 	}

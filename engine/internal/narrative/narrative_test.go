@@ -16,6 +16,7 @@ import (
 	"interleave/engine/internal/narrative"
 	"interleave/engine/scene"
 	"interleave/engine/timeline"
+	"interleave/engine/verdict"
 	"interleave/scenarios"
 )
 
@@ -33,7 +34,7 @@ func parse(t *testing.T, link string) address.Address {
 
 func tell(source analysis.Source, at address.Address) narrative.Narrative {
 	account := analysis.Analyze(source, at)
-	n := narrative.Narrative{Account: account, Timeline: timeline.OfForecast(account.Extended)}.Judged(true)
+	n := narrative.New(verdict.OfEnding(account)).WithTimeline(timeline.OfForecast(account.Extended))
 	n.IsOwn = at.Preset == ""
 	return n
 }
@@ -189,7 +190,7 @@ func TestStoriesOfAllPresets(t *testing.T) {
 
 func TestShortOutcomeKeepsItsQualification(t *testing.T) {
 	label := func(c analysis.Conclusion) string {
-		return narrative.LabelOf(analysis.VersionResult{Ending: analysis.Ending{Conclusion: c}})
+		return narrative.LabelOf(verdict.Box{Ending: analysis.Ending{Conclusion: c}})
 	}
 	qualified := []analysis.Conclusion{
 		{Kind: analysis.CannotFail, MayStall: true},
@@ -244,7 +245,7 @@ func TestOnlyAModelThatChecksItsDataRecovers(t *testing.T) {
 
 func TestLastingDefectIsNotCalledSafe(t *testing.T) {
 	for end, want := range map[analysis.Outcome]bool{analysis.Well: true, analysis.Dormant: false} {
-		box := analysis.VersionResult{Ending: analysis.Ending{Outcome: end, Conclusion: analysis.Conclusion{Kind: analysis.CannotFail}}}
+		box := verdict.Box{Ending: analysis.Ending{Outcome: end, Conclusion: analysis.Conclusion{Kind: analysis.CannotFail}}}
 		if got := narrative.LabelOf(box); strings.Contains(got, "cannot fail") != want {
 			t.Errorf("a run that ends as %s has the label %q; want it to say that it cannot fail: %v", end, got, want)
 		}

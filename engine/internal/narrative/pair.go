@@ -10,6 +10,7 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
+	"interleave/engine/verdict"
 )
 
 // PairBanner returns the banner above two compared runs, of which n is the first. names has a name for each run, such
@@ -60,9 +61,9 @@ func (n Narrative) headPair(second Narrative, names [2]string) (string, [2]strin
 		return captions[0], [2]string{}
 	}
 	if step == max(n.forecast().Trace.Len(), second.forecast().Trace.Len()) {
-		a, b := n.End().Label, second.End().Label
-		if a != b && a != pendingLabel && b != pendingLabel {
-			return names[0] + ": " + a + ". " + names[1] + ": " + b, captions
+		a, b := n.End(), second.End()
+		if a.Label != b.Label && a.Kind != verdict.Pending && b.Kind != verdict.Pending {
+			return names[0] + ": " + a.Label + ". " + names[1] + ": " + b.Label, captions
 		}
 	}
 	if captions[0] == captions[1] {

@@ -11,6 +11,7 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/internal/checktable"
 	"interleave/engine/internal/narrative"
+	"interleave/engine/verdict"
 	"interleave/engine/verdicts"
 	"interleave/engine/whatif"
 )
@@ -42,7 +43,7 @@ func TestBoxOfPartialUpgrade(t *testing.T) {
 			signs: []analysis.Sign{analysis.Bad, analysis.Good, analysis.Good},
 		},
 	} {
-		n := narrative.Narrative{Account: analysis.Analyze(nil, parse(t, c.link))}.Judged(false)
+		n := narrative.New(verdict.Of(analysis.Analyze(nil, parse(t, c.link))))
 		var signs []analysis.Sign
 		for _, o := range n.Outcomes() {
 			signs = append(signs, o.Sign)
@@ -67,14 +68,14 @@ func testPartialUpgrades(t *testing.T, s *engine.Scenario, settings string, runs
 		if !ok {
 			continue
 		}
-		n := narrative.Narrative{Account: analysis.Analyze(nil, at)}.Judged(false)
-		if n.Account.InEachVersion(n.Guide.GivesEndings).Versions[2].Sign == analysis.Good {
+		n := narrative.New(verdict.Of(analysis.Analyze(nil, at)))
+		if n.Account.InEachVersion(n.Verdict.GivesEndings).Versions[2].Sign == analysis.Good {
 			candidates++
 		}
 		if n.Outcome().Sign != analysis.Good {
 			continue
 		}
-		if n.Guide.Versions[0].Conclusion.Kind == analysis.CannotFail {
+		if n.Verdict.Boxes[0].Conclusion.Kind == analysis.CannotFail {
 			t.Errorf("%s has ✓, although the unpatched version cannot fail either: %v", at, n.Outcomes())
 		}
 		if row, ok := table.RowOf(at.Setup); !ok || !table.Judge(row, verdicts.FindInTable).Passes() {

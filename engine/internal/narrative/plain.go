@@ -7,7 +7,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
-	"interleave/engine/internal/cutfile"
 	"interleave/engine/sentences"
 	"interleave/engine/timeline"
 )
@@ -47,7 +46,7 @@ func (n Narrative) numberedEvent() string {
 	if step == 0 {
 		return n.describeStart(t.Len())
 	}
-	event := t.PageWords(step).Sentence
+	event := t.Words(step).Sentence
 	switch {
 	case s.Origin.CanBranch() || step >= len(s.Numbers):
 		event = sentences.Step(step, event)
@@ -80,7 +79,7 @@ func (n Narrative) describeViolations(outlook string) Banner {
 	}
 	switch v, isViolated := r.ViolationAt(n.Step); {
 	case isViolated:
-		reason := n.withoutLongFormula(n.scenario().OnPage(v.Reason))
+		reason := n.withoutLongFormula(v.Reason)
 		b.Headline = markedLine(fix.Bad, sentences.Headline(reason, v.Title))
 		if first < n.Step {
 			b.Remark = sentences.FirstBroke(first)
@@ -107,7 +106,7 @@ func (n Narrative) describeViolations(outlook string) Banner {
 // describeLaterViolation returns the remark before the step at which the run has its violation. In a loop and in a file
 // that is cut, that step is not to blame.
 func (n Narrative) describeLaterViolation(step int) string {
-	if cutfile.MayLackViolation(n.scenario()) {
+	if n.scenario().MayLackViolation() {
 		return fmt.Sprintf("The whole run violates a property, but the file is cut after step %d.", step)
 	}
 	switch first, last := n.Timeline.Loop(); {
@@ -134,7 +133,7 @@ func (n Narrative) withoutLongFormula(reason string) string {
 func (n Narrative) describeGraphState() Banner {
 	r := n.Account.Run()
 	if v, ok := r.ViolationAt(n.Step); ok {
-		return Banner{Headline: markedLine(fix.Bad, n.scenario().OnPage(v.Reason)+"."), RemarkStep: -1}
+		return Banner{Headline: markedLine(fix.Bad, v.Reason+"."), RemarkStep: -1}
 	}
 	b := Banner{Remark: sentences.Judged(n.scenario().Graph), RemarkStep: n.firstViolation()}
 	switch next, _ := r.Trace.Next(n.Step); {

@@ -29,9 +29,9 @@ func (n Narrative) Remarks() []Remark {
 	if n.forecast().MayUpgrade() { // nodes that were upgraded during the run may all be patched by now, and still fail
 		title += " from the start"
 	}
-	for _, box := range n.Guide.Versions {
-		if hasPatch && box.Setup == patched && len(n.Guide.Versions) > 1 {
-			o := n.outcomeOf(box, "here")
+	for _, box := range n.Verdict.Boxes {
+		if hasPatch && box.Setup == patched && len(n.Verdict.Boxes) > 1 {
+			o := outcomeOf(box, "here")
 			all = n.appendRemark(all, string(o.Sign)+title, strings.TrimSuffix(o.Sentence, "…")+".", o.Tone)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/stage"
 	"interleave/engine/timeline"
+	"interleave/engine/verdict"
 )
 
 // maxRetoldSteps is the greatest length of a saved run that gets a new story at every step. See
@@ -24,7 +25,7 @@ type savedRun struct {
 // NewSaved returns the narrative of a run to which the reader cannot add events. It includes the tail. Its boxes give
 // endings, which are the same at every step, so changing Step starts no search.
 func NewSaved(account *analysis.Result) Narrative {
-	n := Narrative{Account: account}.Judged(true)
+	n := New(verdict.OfEnding(account))
 	f := account.Extended
 	n.Step = 0
 	n.Timeline = timeline.OfForecast(f)
@@ -40,13 +41,13 @@ func NewSaved(account *analysis.Result) Narrative {
 // them at other steps too, so an outlook says "from step 7" rather than "from here". It returns nil if a search is
 // pending.
 func SavedOutcomes(account *analysis.Result) map[engine.Setup]Outcome {
-	n := Narrative{Account: account}.Judged(false)
+	n := New(verdict.Of(account))
 	if account.IsPending() {
 		return nil
 	}
 	all := map[engine.Setup]Outcome{}
 	for i, o := range n.outcomesFrom(fmt.Sprint("step ", n.Step)) {
-		all[n.Guide.Versions[i].Setup] = o
+		all[n.Verdict.Boxes[i].Setup] = o
 	}
 	return all
 }

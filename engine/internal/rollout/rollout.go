@@ -32,7 +32,6 @@ type Plan struct {
 	Mistakes   []string // in the statements of answer.txt
 	IsDeclared bool     // answer.txt has such a statement, so the report stores the results
 
-	answer   string
 	bases    []engine.Setup        // the unpatched setup of each case
 	settings [][]engine.Assignment // the settings that answer.txt gives for each case
 	evidence []engine.Setup        // the setups whose searches decide the verdicts on the candidates
@@ -66,7 +65,6 @@ func switchOf(s *engine.Scenario, a engine.Assignment) engine.Switch {
 
 // New returns the plan of a report.
 func New(s *engine.Scenario) (p Plan) {
-	p.answer = s.Answer
 	patched, hasPatch := s.Patched()
 	if s.FromFile() || !hasPatch {
 		return p
@@ -103,9 +101,6 @@ func (p Plan) AssumptionOf(setup engine.Setup) string {
 	}
 	return ""
 }
-
-// Reword returns the name of a version, or the outcome of a run, as Check and Report say it.
-func (p Plan) Reword(words string) string { return answertext.Reword(p.answer, words) }
 
 // addRow appends a row, unless the model rules it out in some case.
 func (p *Plan) addRow(rows *[]Row, r Row) {

@@ -34,10 +34,12 @@ func (p *Plan) declareCase(s answertext.Statement) error {
 // declareWords applies a statement that is not about settings. It can set versions aside, omit them, add a note to
 // them, or give the table's remark.
 func (p *Plan) declareWords(s answertext.Statement) error {
-	if s.Value("settings") != "" || s.Value("replaces") != "" || s.Value("tag") != "" {
-		return nil // declareCase, Reword and the step page apply these
+	if s.Value("settings") != "" || s.Value("tag") != "" {
+		return nil // declareCase and the step page apply these
 	}
 	switch {
+	case s.Value("replaces") != "":
+		return fmt.Errorf("delete this statement, and write its words in place of %q in the model's source", s.Value("replaces"))
 	case s.Value("aside") != "":
 		p.AsideTitle = s.Says
 		return p.eachVersion(s.Value("aside"), func(i int) {
@@ -56,7 +58,7 @@ func (p *Plan) declareWords(s answertext.Statement) error {
 			p.Versions[i].Preset = preset
 		})
 	case len(s.Lines) > 0:
-		return fmt.Errorf("%q is none of settings, version, aside, omit, replaces and tag with its value; a remark has no indented line", s.Lines[0])
+		return fmt.Errorf("%q is none of settings, version, aside, omit and tag with its value; a remark has no indented line", s.Lines[0])
 	default:
 		p.Remark = s.Says
 	}

@@ -74,13 +74,13 @@ func TestOnlyPagesGetDerivedWords(t *testing.T) {
 		return c.Said()
 	}
 	next, _ := run.Next(0)
-	pageNext, _ := run.PageNext(0)
+	pageNext, _ := run.Next(0)
 	const raw = "{0 {[{3 4} {0 0}] 1} false}"
 	for _, c := range []struct{ elsewhere, wantElsewhere, page, wantPage string }{
-		{run.Words(1).Sentence, ", and appends", run.PageWords(1).Sentence, "n1: catch up n2, and appends"},
+		{run.Words(1).Sentence, ", and appends", run.Words(1).Sentence, "n1: catch up n2, and appends"},
 		{next[1].Event.Label, "", pageNext[1].Event.Label, "n2: catch up n1"},
-		{run.Words(2).Sentence, "n2 receives “" + raw + "” from n1", run.PageWords(2).Sentence, "n2 receives “sync” from n1"},
-		{run.Passages(1)[0].Label, raw, run.Passages(1)[0].PageLabel(), "sync"},
+		{run.Words(2).Sentence, "n2 receives “" + raw + "” from n1", run.Words(2).Sentence, "n2 receives “sync” from n1"},
+		{run.Passages(1)[0].Label, raw, run.Passages(1)[0].Label, "sync"},
 		{cell("n1/log/0"), "{3 4}", n1.Places[0].Items[0].Text, "epoch 3, key 4"},
 		{cell("n1/last"), "{3 4}", n1.Places[1].Items[0].Text, "epoch 3, key 4"},
 		{cell("n2/inbox"), "n1: " + raw, inbox.Sub, "log [{epoch 3, key 4}], isLast no"},

@@ -40,19 +40,17 @@ func (c *builder[N, M, G]) addNetwork() {
 // linkAction returns a fault with one event for each link. sentence is a format string whose arguments are the
 // receiver, the sender and the message.
 func (c *builder[N, M, G]) linkAction(name, key, label, sentence, absent string) engine.Action[State[N, M, G]] {
-	says := func(format func(any) string) func(*State[N, M, G], engine.At) engine.Words {
-		return func(s *State[N, M, G], at engine.At) engine.Words {
-			first, _ := s.findMessagesOn(linkOfEvent(at))
-			head, _ := splitDetail(format(s.inFlight.At(first + at[2]).message))
-			return engine.Words{Sentence: fmt.Sprintf(sentence, c.Nodes[at[0]].Name, c.Nodes[at[1]].Name, head), Brief: name + " " + head}
-		}
+	says := func(s *State[N, M, G], at engine.At) engine.Words {
+		first, _ := s.findMessagesOn(linkOfEvent(at))
+		head, _ := splitDetail(pageText(s.inFlight.At(first + at[2]).message))
+		return engine.Words{Sentence: fmt.Sprintf(sentence, c.Nodes[at[0]].Name, c.Nodes[at[1]].Name, head), Brief: name + " " + head}
 	}
 	return engine.Action[State[N, M, G]]{
 		Name: name, Key: key, Label: label, Each: engine.Pairs(c.Nodes), Group: engine.GroupEnvironment, Sign: engine.Fault,
 		Absent: func(at engine.At) string {
 			return cmp.Or(c.missingNodeReason(at[0]), c.missingNodeReason(at[1]), absent)
 		},
-		Says: says(func(m any) string { return fmt.Sprint(m) }), PageSays: says(pageText),
+		Says: says,
 	}
 }
 

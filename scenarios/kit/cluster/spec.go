@@ -281,12 +281,9 @@ func (c *builder[N, M, G]) addAction(a engine.Action[State[N, M, G]], do func(Tu
 				return engine.Words{Sentence: expandLabel(a.Label, a.Each, at), Brief: cmp.Or(expandLabel(a.Brief, a.Each, at), a.Name)}
 			}
 		}
-		for _, says := range []*func(*State[N, M, G], engine.At) engine.Words{&a.Says, &a.PageSays} {
-			if begin := *says; begin != nil {
-				*says = func(s *State[N, M, G], at engine.At) engine.Words {
-					return c.appendEffectClauses(begin(s, at), *s, at, do)
-				}
-			}
+		begin := a.Says
+		a.Says = func(s *State[N, M, G], at engine.At) engine.Words {
+			return c.appendEffectClauses(begin(s, at), *s, at, do)
 		}
 	}
 	a.Function = c.Functions[a.Name]

@@ -187,11 +187,10 @@ func (e envelope[M]) toTransit(nodes []engine.Arg, phase engine.Phase) engine.Tr
 	text := fmt.Sprint(e.message)
 	label, _ := splitDetail(text)
 	m := engine.Message{From: nodes[e.link.from()].Name, To: nodes[e.link.to()].Name, Text: text}
-	transit := engine.Transit{Message: m, Phase: phase, Label: label}
 	if hasBareStruct(reflect.TypeFor[M]()) {
-		transit.Shown, _ = splitDetail(pageText(e.message))
+		label, _ = splitDetail(pageText(e.message))
 	}
-	return transit
+	return engine.Transit{Message: m, Phase: phase, Label: label}
 }
 
 // splitDetail splits "fetch (from offset 1)" into "fetch" and "from offset 1".

@@ -66,7 +66,7 @@ func ChoiceTitle(sc *engine.Scenario, declared string) string {
 	if declared == sc.ShippedName() {
 		return Unpatched
 	}
-	return Ticket(sentences.Reword(sc, declared))
+	return declared
 }
 
 // Whole names the versions of a setup, and the settings that differ from the default.
@@ -76,7 +76,7 @@ func Whole(setup engine.Setup) string {
 	if isSingleFile := sc.FromFile() && len(sc.Switches) == 0; isSingleFile && len(settings) > 0 { // it has no patch
 		return Line(settings)
 	}
-	return Line(slices.Insert(settings, 0, sentences.Reword(sc, sentences.SetupVersions(setup))))
+	return Line(slices.Insert(settings, 0, sentences.SetupVersions(setup)))
 }
 
 // Chosen returns the choice of a switch in a setup.
@@ -104,7 +104,7 @@ func settingPhrase(title string, choice engine.Option) string {
 	if choice.Key == "on" && choice.Title == choice.Key {
 		return title
 	}
-	return title + ": " + Ticket(choice.Title)
+	return title + ": " + choice.Title
 }
 
 // componentsWithSameChoice looks at all switches with the same title as like. It returns the components whose switch

@@ -37,7 +37,7 @@ func (r *Run) InjectedElection(node string) *LinkedEvent {
 		}
 		if run, ok := r.replayElection(f); ok {
 			e := r.Inject(f)
-			e.Words = run.PageWords(run.Len())
+			e.Words = run.Words(run.Len())
 			return &e
 		}
 	}

@@ -1,16 +1,16 @@
 package steprun
 
 import (
-	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/export"
+	"interleave/engine/verdict"
 )
 
 // Narrative returns the story of r, which must have an account.
 func (r *Run) Narrative() export.Narrative {
 	n := &r.cachedNarrative
 	if n.Account == nil {
-		*n = export.Narrative{Account: r.account}.Judged(true)
+		*n = export.NewNarrative(verdict.OfEnding(r.account))
 	}
 	if n.Timeline == nil {
 		n.Timeline = r.OwnTimeline()
@@ -20,7 +20,7 @@ func (r *Run) Narrative() export.Narrative {
 	return r.cachedNarrative
 }
 
-// BareNarrative returns the narrative of r without an [analysis.VersionResults], so that it starts no search and does not
+// BareNarrative returns the narrative of r without a verdict, so that it starts no search and does not
 // say how the run can end. An opened file has no other narrative.
 func (r *Run) BareNarrative() export.Narrative {
 	account := r.account
@@ -32,16 +32,3 @@ func (r *Run) BareNarrative() export.Narrative {
 
 // Capitalize begins a clause with a capital letter, unless it begins with a name such as "om2".
 func (r *Run) Capitalize(clause string) string { return r.BareNarrative().Capitalize(clause) }
-
-// BriefStepName returns the short name of step n. If an opened file does not name the step, the page makes up a
-// sentence for it, and that sentence is returned.
-func BriefStepName(s *engine.Scenario, t engine.Trace, n int) string {
-	onPage := t.PageWords(n)
-	if !s.FromFile() {
-		return onPage.Brief
-	}
-	if inFile := t.Words(n); onPage.Brief == inFile.Brief && onPage.Sentence != inFile.Sentence {
-		return onPage.Sentence
-	}
-	return onPage.Brief
-}

@@ -4,6 +4,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/verdict"
 )
 
 // Analysis returns the violations of r's own steps. Every kind of page has it.
@@ -16,8 +17,8 @@ func (r *Run) Account() *analysis.Result { return r.account }
 // account.
 func (r *Run) OwnForecast() *analysis.ExtendedRun { return r.forecast }
 
-// Guide returns the box of each version. It is nil unless the page offers [WithGuide].
-func (r *Run) Guide() *analysis.VersionResults { return r.guide }
+// Verdict returns the box of each version. It is nil unless the page offers [WithVerdict].
+func (r *Run) Verdict() *verdict.Verdict { return r.verdict }
 
 // HasFailed reports whether r has had a failure by the step shown.
 func (r *Run) HasFailed() bool {
@@ -47,18 +48,9 @@ func (r *Run) FirstViolationStep() int {
 	return -1
 }
 
-// MayLackViolation reports whether r is a trace whose file is cut, so that the violating step may be missing. Its last
-// step has the violation in JSON, but a page must not blame it.
-func (r *Run) MayLackViolation() bool {
-	return r.addr.Scenario.Truncated && r.addr.Scenario.Origin == engine.OriginTrace
-}
-
 // BreaksRule reports whether step n breaks a promised rule that held before. The timeline asks
 // that of every step, so it allocates nothing.
 func (r *Run) BreaksRule(n int) bool {
-	if r.MayLackViolation() {
-		return false
-	}
 	verdicts := r.trace.Steps[n].Verdicts
 	for i := range verdicts {
 		if verdicts[i].Defect() && (n == 0 || r.trace.Steps[n-1].Verdicts[i].Outcome != engine.Broken) {

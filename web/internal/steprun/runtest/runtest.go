@@ -66,7 +66,7 @@ func (r Replayer) MainRun() address.Address {
 // Faults returns the address after each fault that the menus offer at an address, even if it needs another setting.
 func (r Replayer) Faults(a address.Address) (all []address.Address) {
 	run := r.Known().Run(a)
-	possible, _ := run.Trace().PageNext(a.Step)
+	possible, _ := run.Trace().Next(a.Step)
 	run.SortEvents(possible)
 	for _, c := range possible {
 		if steprun.IsFault(c.Event) {

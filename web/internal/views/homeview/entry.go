@@ -4,14 +4,13 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 )
 
 // Entry returns the page that a static site shows for a link to a scenario until its engine has
 // arrived. It has no picture, because the link may be to any state.
 func (h *Handler) Entry(sc *engine.Scenario) templ.Component {
-	s := page.Subject{Issue: sc.Issue, Title: sc.Title, Impact: sentences.Reword(sc, sc.Impact)}
+	s := page.Subject{Issue: sc.Issue, Title: sc.Title, Impact: sc.Impact}
 	if h.HasWalk(sc) {
 		s.Ways = append(s.Ways, page.NavLink{Label: "Start the walkthrough", Href: h.Tour(sc, false)})
 	}

@@ -8,6 +8,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/export"
 	"interleave/engine/fix"
+	"interleave/engine/verdict"
 )
 
 // A shownRun is the run that a report's card opens, replayed in each version that has a box on that page.
@@ -19,7 +20,7 @@ type shownRun struct {
 // A version is a run in one version of the code.
 type version struct {
 	outcome
-	box analysis.VersionResult
+	box verdict.Box
 }
 
 // An outcome says how a run ends in one version, in the words of that version's box.
@@ -31,36 +32,20 @@ type outcome struct {
 
 // newShownRun replays a run and judges it as its page does, but starts no search. It panics if the model does.
 func newShownRun(at address.Address) *shownRun {
-	told := export.Narrative{Account: analysis.Analyze(analysis.Replaying(), at)}.Judged(false)
+	told := export.NewNarrative(verdict.Of(analysis.Analyze(analysis.Replaying(), at)))
 	run := &shownRun{at: at}
 	for i, o := range told.Outcomes() {
-		v := version{outcome: outcome{title: o.Title}, box: told.Guide.Versions[i]}
+		v := version{outcome: outcome{title: o.Title}, box: told.Verdict.Boxes[i]}
 		if v.box.Panic != nil {
 			panic(v.box.Panic)
 		}
-		if !needsSearch(told.Guide, i) {
+		if told.Verdict.GivesEndings && o.Kind != verdict.Pending {
 			v.tone = o.Tone
 			v.sentence = o.Sentence
 		}
 		run.versions = append(run.versions, v)
 	}
 	return run
-}
-
-// needsSearch reports whether a search could change what the box with an index says.
-func needsSearch(guide *analysis.VersionResults, index int) bool {
-	const unpatchedBox, otherFixBox = 0, 2 // see [analysis.VersionResults]
-	box := guide.Versions[index]
-	if !guide.GivesEndings || box.IsPending {
-		return true
-	}
-	if box.Sign == analysis.Bad {
-		return false
-	}
-	if index == otherFixBox {
-		return true // such a fix may pass this run by luck, and its box would then warn of another run
-	}
-	return guide.Versions[unpatchedBox].IsPending // a pass means something else if the unpatched run fails
 }
 
 // own returns the version in which the run's page opens.

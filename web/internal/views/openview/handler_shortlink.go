@@ -15,7 +15,6 @@ import (
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
 	"interleave/web/internal/replays"
-	"interleave/web/internal/resolve"
 	"interleave/web/internal/steprun"
 	"interleave/web/internal/views/walkview"
 )
@@ -78,7 +77,7 @@ func (h *LinkHandler) ParseShareForm(w http.ResponseWriter, r *http.Request) (ta
 		const sentence = "Give the whole link of a state or a chapter. The Share menu has it."
 		return target, back, &address.Fault{Kind: address.Malformed, Sentence: sentence}
 	}
-	shown := resolve.Address(h.Replays, target.State).Shown
+	shown := h.Replays.Resolve(target.State).Shown
 	target.State = shown.At(shown.Step)
 	return target, page.NavLink{Label: "Back to the state", Href: h.Path(target.Path())}, nil
 }
@@ -197,7 +196,7 @@ func (h *LinkHandler) describeLink(to LinkTarget, err error) string {
 	} else if c.Is() {
 		return fmt.Sprintf("It leads to “%s” in the walkthrough of %s, %s.", h.Places.Title(c), c.Scenario.Issue, c.Scenario.Title)
 	}
-	a := resolve.Address(h.Replays, to.State).Shown
+	a := h.Replays.Resolve(to.State).Shown
 	step, last := steprun.New(h.Places, h.Replays, a, h.Failures.Record).CountSteps()
-	return fmt.Sprintf("It leads to step %d of %d of %s, %s.", step, last, a.Scenario.Issue, a.Scenario.OnPage(a.Scenario.Title))
+	return fmt.Sprintf("It leads to step %d of %d of %s, %s.", step, last, a.Scenario.Issue, a.Scenario.Title)
 }

@@ -14,6 +14,7 @@ import (
 	"interleave/engine/scene"
 	"interleave/engine/stage"
 	"interleave/engine/timeline"
+	"interleave/engine/verdict"
 	"interleave/web/internal/failures"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
@@ -66,7 +67,7 @@ func drawStory(p *places.Places, at address.Address) (line, story templ.Componen
 	link := func(step int, class string, attributes templ.Attributes) templ.Component {
 		return page.Control(page.Link{Href: p.Href(at.At(step))}, class, attributes)
 	}
-	told := export.Narrative{Account: account, Timeline: run}.Judged(true)
+	told := export.NewNarrative(verdict.OfEnding(account)).WithTimeline(run)
 	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: at.Step, Control: link}.Render(), told.RenderEvents(link)
 }
 

@@ -12,7 +12,6 @@ import (
 	"interleave/engine/systems"
 	"interleave/engine/verdicts"
 	"interleave/web/internal/failures"
-	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/searches"
 )
@@ -89,7 +88,7 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 		if isPending { // a regression may still turn up
 			whole.Unsure++
 		}
-		a.Verdict = page.PatchVerdict(whole, fix.ParseAnswer(j.scenario.Answer))
+		a.Verdict, _ = whole.Patch()
 		j.addReportSetupResult(&a)
 	}
 	for _, topic := range lineOrder {

@@ -13,7 +13,6 @@ import (
 	"interleave/scenarios/hdds17579"
 	"interleave/scenarios/skeleton"
 	"interleave/web/internal/places"
-	"interleave/web/internal/setupwords"
 )
 
 var impactLinks = regexp.MustCompile(`<a href="([^"]*)"[^>]*>([^<]*)</a>`)
@@ -103,7 +102,7 @@ func TestImpactsLinkToRunsThatShowThem(t *testing.T) {
 	for id, sights := range impacts {
 		s := engine.Find(reports(), id)
 		section := severityOf(t, s)
-		if words := tags.ReplaceAllString(section, ""); !strings.Contains(words, setupwords.Ticket(s.Severity)) {
+		if words := tags.ReplaceAllString(section, ""); !strings.Contains(words, s.Severity) {
 			t.Errorf("%s does not keep its text: %s", id, words)
 		}
 		links := impactLinks.FindAllStringSubmatch(section, -1)

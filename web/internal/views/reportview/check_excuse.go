@@ -6,6 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
+	"interleave/engine/verdict"
 )
 
 func violatesLiveness(a explore.Answer) bool {
@@ -21,11 +22,11 @@ func (v checkView) excuseOf(setup engine.Setup, a explore.Answer) (f fix.TableFi
 	return f
 }
 
-// failsOnlyByBudget reports whether the counterexample of a property reaches a bound of the model, and is not a
-// known limitation. A longer run may still violate the property for another reason.
-func (v checkView) failsOnlyByBudget(setup engine.Setup, a explore.Answer) bool {
-	isLimit := slices.ContainsFunc(v.Judgement.Open, func(o fix.Open) bool { return o.Setup == setup && o.Rule == a.Name })
-	return !isLimit && v.excuseOf(setup, a).Budget != ""
+// judge returns the verdict on an answer. If the model panics in its counterexample, the answer counts as a failure.
+func (v checkView) judge(setup engine.Setup, a explore.Answer) verdict.Property {
+	p := verdict.Property{Kind: verdict.Fails, Sign: "✕", Label: "violated"}
+	v.containFailure(func() { p = verdict.OfProperty(setup, a) })
+	return p
 }
 
 // onlyWaits reports whether a setup's search has found violations, and each of their counterexamples only waits,

@@ -25,7 +25,7 @@ func (h *AboutHandler) AboutPage() http.HandlerFunc {
 	about := func(r *http.Request, sc *engine.Scenario) aboutView {
 		rows, more := h.Pool.Claims(sc)
 		v := aboutView{
-			Frame:  h.Frame(sc.Issue+": "+sc.OnPage(sc.Title)+" · Interleave", "pages.css"),
+			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"),
 			Places: h.Places, Scenario: sc, Answer: h.Answers.Of(sc, h.Snapshot(sc)), Rows: rows, More: more,
 			failure: h.pictures.Get(sc, func(sc *engine.Scenario) failurePicture { return drawFailure(h.Places, h.Failures, sc) }),
 		}

@@ -169,7 +169,7 @@ func TestBoxWaitsOnlyForAnElectionThatIsOffered(t *testing.T) {
 		"hdds-17579?v=om1.term-check.om2.term-check.terms.3.crash.on&e=el2.el1-3.cx1&x=ending": false,
 	} {
 		a := parseLink(t, link)
-		for _, box := range newPageReader(t, a.Scenario).pageAt(a).Run.Guide().Versions {
+		for _, box := range newPageReader(t, a.Scenario).pageAt(a).Run.Verdict().Boxes {
 			if got := box.Conclusion.WaitsFor == "an election"; got != want {
 				t.Errorf("a box of %s says %q, want that it waits for an election: %t", link, box.Conclusion, want)
 			}
@@ -233,7 +233,7 @@ func checkEndOfNext(t *testing.T, reader pageReader, start address.Address) {
 	waitsForElection := func(b analysis.VersionResult) bool {
 		return b.Setup == r.Setup() && b.Conclusion.WaitsFor == "an election"
 	}
-	if slices.ContainsFunc(r.Guide().Versions, waitsForElection) || strings.Contains(p.Headline.String(), "you start the elections") {
+	if slices.ContainsFunc(r.Verdict().Boxes, waitsForElection) || strings.Contains(p.Headline.String(), "you start the elections") {
 		t.Errorf("%s asks for an election, but none can happen", r.Addr())
 	}
 }

@@ -20,6 +20,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/ask"
 	"interleave/engine/explore"
+	"interleave/engine/verdict"
 )
 
 // checkOptions holds the flags of check.
@@ -54,8 +55,9 @@ const checkLong = `Search every interleaving, and print a shortest counterexampl
 Press Ctrl-C to stop the search and see the results so far. If a node is patched, the patch's
 known findings are listed too. They do not change the exit status.
 
-Exit status 1 means that a required property is violated, and 3 that the search stopped
-before it had an answer. 4 means an error in the model itself; the message says where.
+Exit status 1 means that a required property is violated, and 3 that the search has no
+answer: it stopped early, or a counterexample only waits for the end of a fault or reaches a
+bound of the model. 4 means an error in the model itself; the message says where.
 
 Use --simulate to try random runs if a setup is too large to search. Each run takes up to
 --max-depth random events. It then continues with fair events (those that cannot be put
@@ -136,7 +138,7 @@ func runCheck(p *app.Program, cmd *cobra.Command, o checkOptions, args []string)
 	if len(rest) > 0 {
 		return extraArgumentError(start.At.Scenario, rest[0])
 	}
-	setup, err := o.ApplyTo(cmd, start.At)
+	setup, err := o.ApplyTo(start.At)
 	if err != nil {
 		return err
 	}
@@ -151,7 +153,7 @@ func runCheck(p *app.Program, cmd *cobra.Command, o checkOptions, args []string)
 	var c checkResult
 	switch {
 	case o.runs > 0 && at.Scenario.FromFile():
-		return errors.New("--simulate needs a model with rules, and a file has none: leave it out")
+		return errors.New("--simulate needs a model with properties, and a file has none: leave it out")
 	case hasQuestion:
 		if c, err = answerQuestion(p, cmd, o, at); err != nil {
 			return err
@@ -199,9 +201,7 @@ func (c checkResult) exitError() error {
 		return app.ExitError(app.ExitUnknown)
 	}
 	_, hasFinding := c.graphViolationStatus()
-	failed := hasFinding || slices.ContainsFunc(c.result.Answers, failsPromisedRule)
-	unknown := c.result.Unknown() || c.result.Simulation != nil
-	return app.ExitErrorFor(failed, unknown)
+	return app.ExitErrorFor(hasFinding || c.isViolated(), c.isOpen() || c.result.Simulation != nil)
 }
 
 // partialGraphLacksAnswer reports whether --ask found no matching state in a state graph that is
@@ -228,8 +228,21 @@ func (c checkResult) graphViolationStatus() (status string, ok bool) {
 	return fmt.Sprintf("%s: %s", analysis.Violated, s.Finding.Rule), a.Verdict == engine.Reached
 }
 
-// failsPromisedRule reports whether the answer shows that a property fails although the setup requires it.
-func failsPromisedRule(a explore.Answer) bool { return a.Failed() && !a.Unpromised }
+// judge returns the verdict on an answer, as the Check page has it.
+func (c checkResult) judge(a explore.Answer) verdict.Property {
+	a.Schedule = slices.Concat(c.at.Schedule, a.Schedule)
+	return verdict.OfProperty(c.at.Setup, a)
+}
+
+// isViolated reports whether the search has found a required property violated.
+func (c checkResult) isViolated() bool {
+	return slices.ContainsFunc(c.result.Answers, func(a explore.Answer) bool { return c.judge(a).IsViolation() })
+}
+
+// isOpen reports whether the search has left a property undecided.
+func (c checkResult) isOpen() bool {
+	return c.result.Unknown() || slices.ContainsFunc(c.result.Answers, func(a explore.Answer) bool { return c.judge(a).IsOpen() })
+}
 
 // checkResult is the result of a finished search.
 type checkResult struct {

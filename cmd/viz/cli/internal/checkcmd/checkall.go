@@ -47,9 +47,9 @@ func checkAll(p *app.Program, cmd *cobra.Command, o checkOptions, s *engine.Scen
 			if panicked == nil {
 				panicked = c.result.Panic
 			}
-		case slices.ContainsFunc(c.result.Answers, failsPromisedRule):
+		case c.isViolated():
 			failed++
-		case c.result.Unknown():
+		case c.isOpen():
 			unknown++
 		}
 		if cmd.Context().Err() != nil {
@@ -57,8 +57,9 @@ func checkAll(p *app.Program, cmd *cobra.Command, o checkOptions, s *engine.Scen
 			break
 		}
 	}
-	p.PrintText("\n✕ broken or never reached, ○ the same and not promised, ✓ holds or reached, ? unknown, · not asked; with the number of events that shows it\n" +
-		"viz check " + s.ID + " --setup NAME prints the schedules\n")
+	p.PrintText("\n✕ fails, ▲ latent defect, ○ not required, ✓ holds, ? no answer, – does not apply, · not in this setup\n" +
+		"A number is the length of the example or counterexample.\n" +
+		"viz check " + s.ID + " --setup NAME prints the counterexamples\n")
 	if panicked == nil { // the warnings replay presets, which could fail in the same way
 		p.PrintText(warnings.text(s))
 	}
@@ -108,11 +109,7 @@ func (c checkResult) tableRow(rules []string) string {
 	for _, rule := range rules {
 		cell := "·"
 		if a, ok := c.result.Answer(rule); ok {
-			sign, _ := app.VerdictSignAndWord(a.Verdict, a.Unpromised)
-			cell = strings.TrimSpace(app.SignIfApplicable(sign, a.Inapplicable))
-			if failsPromisedRule(a) {
-				cell = "✕"
-			}
+			cell = c.judge(a).Sign
 			if a.Found() {
 				cell += fmt.Sprint(" ", len(a.Schedule))
 			}

@@ -7,6 +7,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/explore"
+	"interleave/engine/export"
+	"interleave/engine/fix"
 	"interleave/engine/runjson"
 )
 
@@ -26,6 +28,16 @@ type CheckJSON struct {
 	Ask         string          `json:"ask,omitempty" says:"the conditions of --ask, as written in a link; absent without --ask"`
 	Answer      string          `json:"answer,omitempty" says:"the answer to --ask, as a sentence"`
 	Simulation  *simulationJSON `json:"simulation,omitempty" says:"the random runs of --simulate; absent without it"`
+
+	Scope    string           `json:"scope,omitempty" says:"which cases the search has covered; present if it passes"`
+	Earlier  []earlierFailure `json:"earlierFailures,omitempty" says:"if the search passes: other settings in which stored searches show that the same versions fail"`
+	Findings []findingJSON    `json:"findings,omitempty" says:"if a node is patched: the known findings on the patch, as the model's authors report them"`
+}
+
+type findingJSON struct {
+	Label    string `json:"label" says:"as on the page Check, such as New gap"`
+	Evidence string `json:"evidence" says:"where it was seen"`
+	Text     string `json:"text" says:"the finding, as a sentence"`
 }
 
 type simulationJSON struct {
@@ -38,6 +50,8 @@ type answerJSON struct {
 	Name     string         `json:"name" says:"name of the property"`
 	Kind     engine.Kind    `json:"kind" says:"always, eventually or reachable"`
 	Verdict  engine.Outcome `json:"verdict" says:"holds, broken, reached, not-reached or unknown"`
+	Sign     string         `json:"sign" says:"as on the page Check: ✓, ✕, ▲ for a latent defect, ○ if not required, ? or –"`
+	Label    string         `json:"label" says:"the words beside that sign"`
 	Reason   string         `json:"reason" says:"why the property is not satisfied; otherwise empty"`
 	Schedule []string       `json:"schedule" says:"event codes of the counterexample or example, from the initial state"`
 	Loop     *int           `json:"loop" says:"the step to which the last one loops back; null if there is no loop"`
@@ -67,8 +81,23 @@ func (c checkResult) JSON() any {
 	if c.question != nil {
 		j.Ask = c.question.Question.String()
 		j.Answer = c.askAnswerSentence()
+	} else if r.Panic == nil && !c.at.Scenario.FromFile() {
+		c.addKnownResults(&j)
 	}
 	return j
+}
+
+// addKnownResults adds what the text says beyond this one search.
+func (c checkResult) addKnownResults(j *CheckJSON) {
+	if c.passes() {
+		j.Scope = fix.Scope(c.at.Setup)
+		j.Earlier = earlierFailures(c.at.Setup)
+	}
+	if hasPatchedNode(c.at.Setup) {
+		for _, f := range export.PatchFindings(c.at.Scenario) {
+			j.Findings = append(j.Findings, findingJSON{Label: f.Label, Evidence: f.Evidence(), Text: f.Sentence})
+		}
+	}
 }
 
 func (c checkResult) answerJSON(a explore.Answer) answerJSON {
@@ -82,6 +111,10 @@ func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 			j.Verdict = engine.Unknown
 		}
 	}
+	a.Verdict = j.Verdict
+	judged := c.judge(a)
+	j.Sign = judged.Sign
+	j.Label = judged.Label
 	if c.result.Simulation != nil {
 		j.Runs = &a.Runs
 	}

@@ -15,23 +15,28 @@ import (
 
 // A search covers only one setup. This file adds the stored results of other setups, as the Check page does.
 
-// earlierFailures returns a row for each setup with other settings in which a stored search shows that the same
-// versions violate a property. A row has the flag that selects the setup, the property, and the settings that differ.
-func earlierFailures(setup engine.Setup) (rows [][]string) {
+// An earlierFailure is a setup with other settings, in which a stored search shows that the same versions fail.
+type earlierFailure struct {
+	Flag     string `json:"flag" says:"the flag that selects that setup"`
+	Property string `json:"property" says:"name of a property that is violated there"`
+	Settings string `json:"settings" says:"the settings that differ"`
+}
+
+func earlierFailures(setup engine.Setup) (rows []earlierFailure) {
 	stored := verdicts.Read(setup.Scenario())
 	declared := fix.FailuresElsewhere(setup, func(other engine.Setup) (explore.Result, bool) {
 		r, ok := stored[other]
 		return r, ok
 	})
 	for _, f := range declared {
-		rows = append(rows, []string{"  " + setupFlag(f.Setup), f.Answer.Name, f.Settings})
+		rows = append(rows, earlierFailure{setupFlag(f.Setup), f.Answer.Name, f.Settings})
 	}
 	// The table of the Check page also has setups that the report does not declare. If the model panics in such a
 	// setup, that must not change the exit status of this check. The user sees the panic when checking that setup.
 	_ = engine.Contain(func() {
 		for _, f := range fix.NewTable(setup.Scenario()).OtherFailures(setup, verdicts.FindInTable) {
 			if other := f.Run.Setup; !slices.ContainsFunc(declared, func(d fix.Failure) bool { return d.Setup == other }) {
-				rows = append(rows, []string{"  " + setupFlag(other), f.Rule, fix.Settings(other, setup)})
+				rows = append(rows, earlierFailure{setupFlag(other), f.Rule, fix.Settings(other, setup)})
 			}
 		}
 	})

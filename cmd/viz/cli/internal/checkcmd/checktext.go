@@ -15,6 +15,7 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
+	"interleave/engine/verdict"
 )
 
 // Text formats the result for a terminal: the verdict of each rule, the counterexamples and a
@@ -50,12 +51,11 @@ func (c checkResult) Text() string {
 	out.WriteLine(r.Summary(), "\n")
 	var rows [][]string
 	for _, a := range r.Answers {
-		sign, word := app.VerdictSignAndWord(a.Verdict, a.Unpromised)
-		if r.Simulation != nil && a.Verdict == engine.Reached {
-			sign = "· " // a tick would make random runs look like a proof
+		p := c.judge(a)
+		if r.Simulation != nil && p.Kind == verdict.Safe {
+			p.Sign = "·" // a tick would make random runs look like a proof
 		}
-		sign = app.SignIfApplicable(sign, a.Inapplicable)
-		rows = append(rows, []string{sign + a.Name, word, r.Sentence(a)})
+		rows = append(rows, []string{p.Sign + " " + a.Name, p.Label, r.Sentence(a)})
 	}
 	out.WriteTable(rows)
 	c.writeMeanings(&out)
@@ -69,7 +69,7 @@ func (c checkResult) Text() string {
 	if hasPatchedNode(c.at.Setup) {
 		out.WriteString(describeFindings(s))
 	}
-	out.WriteLine("\n", formatSearchConclusion(r))
+	out.WriteLine("\n", c.conclusion())
 	return out.String()
 }
 
@@ -108,23 +108,30 @@ func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
 }
 
 // writeSearchScope writes which cases the search has covered. It then lists the setups with other settings in
-// which stored results show that the same version violates a property. It writes nothing after a simulation,
-// if a required property fails, or if an answer is unknown.
+// which stored results show that the same version violates a property. It writes nothing unless the search passes.
 func (c checkResult) writeSearchScope(out *app.TextBuilder) {
-	if c.result.Simulation != nil || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, failsPromisedRule) {
+	if !c.passes() {
 		return
 	}
 	scope := fix.Scope(c.at.Setup)
-	rows := earlierFailures(c.at.Setup)
+	var rows [][]string
+	for _, f := range earlierFailures(c.at.Setup) {
+		rows = append(rows, []string{"  " + f.Flag, f.Property, f.Settings})
+	}
 	if scope != "" {
 		out.WriteLine("\nscope: ", scope)
 	} else if rows != nil {
 		out.WriteLine()
 	}
 	if rows != nil {
-		out.WriteLine("earlier searches found that this version breaks a rule with other settings:")
+		out.WriteLine("earlier searches found that this version violates a property with other settings:")
 		out.WriteTable(rows)
 	}
+}
+
+// passes reports whether a complete search has found nothing against the setup.
+func (c checkResult) passes() bool {
+	return c.result.Simulation == nil && !c.isOpen() && !c.isViolated()
 }
 
 // writeAbstractProof names the properties that this check leaves unknown and an abstraction proves.
@@ -145,7 +152,7 @@ func (c checkResult) writeAbstractProof(out *app.TextBuilder) {
 	}
 }
 
-// verdictPhrase returns the words that follow a rule's name above its example, such as "is broken".
+// verdictPhrase returns the words that follow a rule's name above its example, such as "is violated".
 func (c checkResult) verdictPhrase(a explore.Answer) string {
 	switch {
 	case a.Verdict == engine.Reached:
@@ -155,9 +162,9 @@ func (c checkResult) verdictPhrase(a explore.Answer) string {
 	case a.Kind == engine.KindEventually:
 		return "is never met"
 	case a.Unpromised:
-		return "does not hold, and nobody promises it in this setup"
+		return "does not hold, but is not required in this setup"
 	}
-	return "is broken"
+	return "is violated"
 }
 
 // writeExampleRun writes the verdict of each answer in the group, and the steps and link of the run
@@ -192,15 +199,12 @@ func (c checkResult) writeSteps(out *app.TextBuilder, a explore.Answer, decided 
 			mark = "↻ "
 		}
 		words := trace.Words(n)
-		if trace.Event(n).Label == "" {
-			words = trace.PageWords(n) // PageWords generates a label for an event that has none
-		}
 		out.WriteEscaped(fmt.Sprintf("%s%*d  %s", mark, width, n, app.PrefixWithEventCode(at.Scenario, trace.Event(n), words.Sentence)))
 	}
 	indent := strings.Repeat(" ", width+4)
 	switch a.Finish {
 	case explore.Loop:
-		out.WriteLine(indent, fmt.Sprintf("and back to step %d, for ever", first-1+a.Loop))
+		out.WriteLine(indent, fmt.Sprintf("and back to step %d, forever", first-1+a.Loop))
 	case explore.DeadEnd:
 		out.WriteLine(indent, "nothing more can happen")
 	case explore.Standstill:
@@ -209,43 +213,35 @@ func (c checkResult) writeSteps(out *app.TextBuilder, a explore.Answer, decided 
 		for _, c := range can {
 			codes = append(codes, c.Event.Code)
 		}
-		out.WriteLine(indent, "nothing more has to happen: nobody owes ", strings.Join(codes, ", "))
+		out.WriteLine(indent, "nothing more has to happen; only these events can: ", strings.Join(codes, ", "))
 	}
 	for i, rule := range decided {
 		if rule.Reason != "" && !slices.ContainsFunc(decided[:i], func(o explore.Answer) bool { return o.Reason == rule.Reason }) {
-			sign, _ := app.VerdictSignAndWord(rule.Verdict, rule.Unpromised)
-			out.WriteLine(indent, sign, rule.Reason)
-		}
-	}
-	if usedUp := explore.UsedUp(at.Setup); usedUp != nil && a.Kind == engine.KindEventually {
-		if budget := usedUp(trace.Steps[trace.Len()].State); budget != "" {
-			out.WriteLine(indent, "this run blames no version, because it only uses up a budget of the model: ", budget)
+			out.WriteLine(indent, c.judge(rule).Sign, " ", rule.Reason)
 		}
 	}
 }
 
-// formatSearchConclusion summarises a search in one line, such as "nothing is broken: 120 states, all
-// of them", or "failed: " and the names of the promised rules that fail.
-func formatSearchConclusion(r explore.Result) string {
-	var failed, unknown []string
-	for _, a := range r.Answers {
-		switch {
-		case failsPromisedRule(a):
+// conclusion sums a search up in one line, such as "failed: " and
+// the names of the required properties that fail.
+func (c checkResult) conclusion() string {
+	var failed, open []string
+	for _, a := range c.result.Answers {
+		if p := c.judge(a); p.IsViolation() {
 			failed = append(failed, a.Name)
-		case a.Verdict == engine.Unknown:
-			unknown = append(unknown, a.Name)
+		} else if p.IsOpen() {
+			open = append(open, a.Name)
 		}
 	}
 	switch {
 	case failed != nil:
 		return "failed: " + strings.Join(failed, ", ")
-	case unknown != nil:
-		return "unknown: " + strings.Join(unknown, ", ")
+	case open != nil:
+		return "unknown: " + strings.Join(open, ", ")
+	case c.result.Simulation != nil:
+		return "no required property was violated in " + explore.RandomRuns(c.result.Simulation.Runs)
 	}
-	if r.Simulation != nil {
-		return "no promised rule broke in " + explore.RandomRuns(r.Simulation.Runs)
-	}
-	return "nothing is broken: " + explore.Number(r.States) + " states, all of them"
+	return "no required property is violated in any of " + explore.States(c.result.States)
 }
 
 // writeGraphSummary writes the size of a state graph and the shortest paths to its terminal

@@ -94,7 +94,7 @@ func runMatch(p *app.Program, cmd *cobra.Command, o matchOptions, args []string)
 	}
 	setups := match.Setups(s)
 	if o.Setup != "" || o.Set != nil {
-		setup, err := o.ApplyTo(cmd, address.Of(s, s.Default(), nil))
+		setup, err := o.ApplyTo(address.Of(s, s.Default(), nil))
 		if err != nil {
 			return err
 		}

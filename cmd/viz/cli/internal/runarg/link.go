@@ -12,6 +12,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/notes"
+	"interleave/engine/resolve"
 	"interleave/engine/sentences"
 	"interleave/engine/walk"
 	"interleave/store"
@@ -82,17 +83,18 @@ func ParseLink(p *app.Program, text string) (StartState, error) {
 	}
 	view := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step)
 	warnings := slices.Concat([]string{address.TakenOff(l.Taken)}, at.LeftOut(), at.Notes, []string{at.Lost}, at.Staleness(view))
+	start := StartState{At: at, Notes: shared}
 	if at.Move.To > 0 {
-		warnings = append(warnings, MoveIgnored)
+		meant := resolve.Address(at)
+		start.At = meant.Shown
+		warnings = append(warnings, meant.Refusal)
 	}
-	start := StartState{At: at, Warnings: slices.DeleteFunc(warnings, func(w string) bool { return w == "" }), Notes: shared}
+	start.Warnings = slices.DeleteFunc(warnings, func(w string) bool { return w == "" })
 	if page == "" {
 		start.Query = l.Query
 	}
 	return start, nil
 }
-
-const MoveIgnored = "The link moves an event, but this is the original run. For the new one, click “Keep this run” on its page."
 
 // sharedNotes is a walkthrough whose notes are encoded in a link.
 type sharedNotes struct {

@@ -47,6 +47,8 @@ type StartState struct {
 	Warnings []string
 	Notes    *sharedNotes // nil unless the link carries a reader's notes
 	Query    string       // the link's query, unchanged, if the link leads to a step page
+
+	TypedEvents int // how many events the arguments add after At
 }
 
 // PrintWarnings prints the warnings to standard error.
@@ -76,7 +78,8 @@ func ParseQuietly(p *app.Program, cmd *cobra.Command, o Options, args []string) 
 			return start, at, err
 		}
 	}
-	words := strings.Join(args, " ")
+	typed := strings.Join(args, " ")
+	words := typed
 	if o.file != "" {
 		found, err := o.readRun(cmd.InOrStdin(), p.Scenarios, start.At.Scenario)
 		switch {
@@ -93,10 +96,12 @@ func ParseQuietly(p *app.Program, cmd *cobra.Command, o Options, args []string) 
 			}
 		}
 	}
-	setup, err := o.ApplyTo(cmd, start.At)
+	setup, err := o.ApplyTo(start.At)
 	if err != nil {
 		return start, at, err
 	}
+	typedEvents, _ := setup.Scenario().Schedule(typed)
+	start.TypedEvents = len(typedEvents)
 	at, err = appendEvents(start.At.Under(setup), words)
 	return start, at, err
 }

@@ -21,8 +21,8 @@ type SetupOptions struct {
 
 func AddSetupFlags(p *app.Program, cmd *cobra.Command, o *SetupOptions) {
 	flags := cmd.Flags()
-	flags.StringVar(&o.Setup, "setup", "", "versions and settings: a setup's `NAME`, or choices such as \"wait reader=on\"")
-	flags.StringArrayVar(&o.Set, "set", nil, "change versions or settings: `KEY=CHOICE,…`, such as om2=patched. om* means every OM")
+	flags.StringVar(&o.Setup, "setup", "", "a setup's `NAME`, or choices such as \"wait reader=on\". It sets every node's version,\nand only the settings that it names")
+	flags.StringArrayVar(&o.Set, "set", nil, "change versions or settings: `KEY=CHOICE,…`, such as om2=patched. om* means every OM,\nand * every node")
 	registerFlagCompletion(p, cmd, "setup", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
 		for _, n := range s.Setups {
 			all = append(all, cobra.CompletionWithDesc(n.Name, n.Set))
@@ -40,126 +40,106 @@ func AddSetupFlags(p *app.Program, cmd *cobra.Command, o *SetupOptions) {
 	})
 }
 
-// ApplyTo returns the setup that --setup names, or else at.Setup, with the choices of --set applied.
-// It warns of settings that --setup resets, and of each node that joins a patched setup without the patch.
-func (o SetupOptions) ApplyTo(cmd *cobra.Command, at address.Address) (setup engine.Setup, err error) {
+// ApplyTo returns the setup of an address with the flags applied.
+//
+// --setup sets the version of every node, and the settings that it names. The other settings stay. A node that a
+// setting adds is patched if all others are. Each KEY=CHOICE of either flag then overrides what it names.
+func (o SetupOptions) ApplyTo(at address.Address) (engine.Setup, error) {
 	s := at.Scenario
-	base := at.Setup
+	versions := at.Setup
+	var choices []choice
 	if o.Setup != "" {
-		if base, err = parseSetup(s, o.Setup); err != nil {
-			return base, err
+		var err error
+		if versions, choices, err = parseSetup(s, o.Setup); err != nil {
+			return at.Setup, err
 		}
 	}
-	var pairs []engine.Assignment
-	for _, value := range o.Set {
-		for _, word := range splitChoices(s, value) {
-			key, choice, ok := strings.Cut(word, "=")
-			if !ok {
-				return base, fmt.Errorf("--set needs a key and its choice, as in om1=wait, not %.40q", word)
+	for _, word := range splitChoices(s, strings.Join(o.Set, ",")) {
+		key, value, ok := strings.Cut(word, "=")
+		if !ok {
+			return at.Setup, fmt.Errorf("--set needs a key and its choice, as in om1=wait, not %.40q", word)
+		}
+		choices = append(choices, choice{key, value})
+	}
+
+	// The settings decide which nodes exist, so they are applied first, to unpatched nodes.
+	settled, err := at.Setup.With(slices.Concat(unpatchAll(s), settingsAmong(s, choices))...)
+	if err != nil {
+		return at.Setup, err
+	}
+	assignments := versionsFor(versions, settled)
+	for _, c := range choices {
+		assignments = append(assignments, c.resolve(settled)...)
+	}
+	return settled.With(assignments...)
+}
+
+// A choice is a KEY=CHOICE of a flag, as the user has spelled it.
+type choice struct{ key, value string }
+
+// resolve returns the assignments that c stands for in a setup. The key * stands for the version of each node.
+func (c choice) resolve(setup engine.Setup) (all []engine.Assignment) {
+	s := setup.Scenario()
+	if c.key != "*" {
+		return resolveChoice(s, c.key, c.value)
+	}
+	for _, node := range compare.Versions(setup, setup) {
+		all = append(all, resolveChoice(s, node.Key, c.value)...)
+	}
+	return all
+}
+
+// parseSetup splits the value of --setup. versions is the declared setup that it names, or else the default. choices
+// has the settings of that setup, and then the value's own KEY=CHOICE pairs.
+func parseSetup(s *engine.Scenario, text string) (versions engine.Setup, choices []choice, err error) {
+	versions = s.Default()
+	for _, word := range splitChoices(s, text) {
+		if key, value, isPair := strings.Cut(word, "="); isPair {
+			choices = append(choices, choice{key, value})
+		} else if versions, err = s.Setup(word); err != nil {
+			var names []string
+			for _, n := range s.Setups {
+				names = append(names, n.Name)
 			}
-			pairs = append(pairs, resolveChoice(s, key, choice)...)
+			return versions, nil, withSuggestions(err, s, "setup", text, names)
 		}
 	}
-	if setup, err = base.With(pairs...); err != nil {
-		return setup, err
-	}
-	named, inSetup := o.namedSetup(base)
-	if reset := unchosen(resetSettings(at.Setup, setup), slices.Concat(inSetup, pairs)); len(reset) > 0 {
-		cmd.PrintErrf("viz: --setup has reset settings of this run.%s\n", describeKeeping(at.Setup, setup, reset))
-	}
-	unpatched := slices.Concat(unchosen(compare.Joining(named, base), inSetup), compare.Joining(base, setup))
-	for _, a := range unchosen(unpatched, pairs) {
-		if patched, err := setup.With(a); err == nil && patched != setup { // --set may have removed the node again
-			cmd.PrintErrf("viz: %s is unpatched, because a setting added it to the setup. To patch it, add --set %[1]s=%s\n", a.Key, a.Choice)
+	var settings []choice
+	for _, sw := range s.Choosable() {
+		if value := versions.Get(sw.Key); !sw.Version && value != sw.Choices[0].Key {
+			settings = append(settings, choice{sw.Key, value})
 		}
 	}
-	return setup, nil
+	return versions, append(settings, choices...), nil
 }
 
-// resetSettings returns the choices of the old setup (from) that are back at their default in the new setup (to).
-// It leaves out versions, because the user gives --setup in order to change them.
-func resetSettings(from, to engine.Setup) (reset []engine.Assignment) {
-	for _, sw := range from.Scenario().Choosable() {
-		if choice := from.Get(sw.Key); !sw.Version && choice != to.Get(sw.Key) && to.Is(sw.Key, sw.Choices[0].Key) {
-			reset = append(reset, engine.Assignment{Key: sw.Key, Choice: choice})
-		}
-	}
-	return reset
-}
-
-// describeKeeping returns advice such as " To keep them, add --set oms=3". That flag brings the given settings of
-// the old setup (from) back into the new setup (to). If the settings add nodes to a patched setup, the flag also
-// patches those nodes. If the settings remove nodes, the flag resets their versions, because only a node that
-// exists can be patched. The result is "" if the new setup accepts no such flag.
-func describeKeeping(from, to engine.Setup, settings []engine.Assignment) string {
-	kept, err := to.With(settings...)
-	if err != nil {
-		settings = append(settings, unpatchAbsent(from, to)...)
-		kept, err = to.With(settings...)
-	}
-	if err != nil {
-		return ""
-	}
-	var pairs []string
-	for _, a := range append(settings, compare.Joining(to, kept)...) {
-		pairs = append(pairs, a.Key+"="+a.Choice)
-	}
-	return " To keep them, add --set " + strings.Join(pairs, ",")
-}
-
-// unpatchAbsent returns assignments that reset nodes to their default version. It covers each node that the old
-// setup (from) lacks, and that has another version in the new setup (to).
-func unpatchAbsent(from, to engine.Setup) (all []engine.Assignment) {
-	for _, sw := range from.Scenario().Switches {
-		isAbsent := sw.Absent != nil && sw.Absent(from) != ""
-		if sw.Version && isAbsent && !to.Is(sw.Key, sw.Choices[0].Key) {
+// unpatchAll returns the assignments that give every node its first version.
+func unpatchAll(s *engine.Scenario) (all []engine.Assignment) {
+	for _, sw := range s.Switches {
+		if sw.Version {
 			all = append(all, engine.Assignment{Key: sw.Key, Choice: sw.Choices[0].Key})
 		}
 	}
 	return all
 }
 
-// namedSetup splits the value of --setup into the declared setup that it names and its KEY=CHOICE pairs. If
-// the value names no declared setup, named is the given setup.
-func (o SetupOptions) namedSetup(setup engine.Setup) (named engine.Setup, choices []engine.Assignment) {
-	s := setup.Scenario()
-	for _, word := range splitChoices(s, o.Setup) {
-		if key, choice, isPair := strings.Cut(word, "="); isPair {
-			choices = append(choices, resolveChoice(s, key, choice)...)
-		} else if declared, ok := s.Named(word); ok {
-			setup = declared
+// settingsAmong returns the choices that are about the whole scenario, and not about one node.
+func settingsAmong(s *engine.Scenario, choices []choice) (all []engine.Assignment) {
+	for _, c := range choices {
+		for _, a := range resolveChoice(s, c.key, c.value) {
+			if slices.ContainsFunc(s.Settings, func(sw engine.Switch) bool { return sw.Key == a.Key }) {
+				all = append(all, a)
+			}
 		}
 	}
-	return setup, choices
+	return all
 }
 
-// unchosen removes from all each assignment whose switch is named in choices, and returns the rest.
-func unchosen(all, choices []engine.Assignment) []engine.Assignment {
-	return slices.DeleteFunc(all, func(a engine.Assignment) bool {
-		return slices.ContainsFunc(choices, func(c engine.Assignment) bool { return matchesPattern(c.Key, a.Key) })
-	})
-}
-
-// parseSetup parses the value of --setup.
-func parseSetup(s *engine.Scenario, text string) (engine.Setup, error) {
-	var words []string
-	for _, word := range splitChoices(s, text) {
-		key, choice, isPair := strings.Cut(word, "=")
-		if !isPair {
-			words = append(words, word)
-			continue
-		}
-		for _, a := range resolveChoice(s, key, choice) {
-			words = append(words, a.Key+"="+a.Choice)
-		}
+// versionsFor returns the assignments that give the nodes of setup the versions that they have in from. A node that
+// from lacks is patched if all nodes of from are, and otherwise unpatched.
+func versionsFor(from, setup engine.Setup) []engine.Assignment {
+	lacksNode := func(a engine.Assignment) bool {
+		return !slices.ContainsFunc(compare.Versions(setup, setup), func(node engine.Assignment) bool { return node.Key == a.Key })
 	}
-	setup, err := s.Setup(strings.Join(words, " "))
-	if err != nil {
-		var names []string
-		for _, n := range s.Setups {
-			names = append(names, n.Name)
-		}
-		return setup, withSuggestions(err, s, "setup", text, names)
-	}
-	return setup, nil
+	return append(slices.DeleteFunc(compare.Versions(from, from), lacksNode), compare.Joining(from, setup)...)
 }

@@ -36,7 +36,6 @@ func exportPicture(p *app.Program, cmd *cobra.Command, o runarg.Options, args []
 		// Pass the link's own query on, so that the picture matches the link's page. The query may move an event,
 		// and the page warns if the link is cut off or outdated.
 		query = start.Query
-		start.Warnings = slices.DeleteFunc(start.Warnings, func(w string) bool { return w == runarg.MoveIgnored })
 	}
 	start.PrintWarnings(cmd)
 	engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step) // a model that panics ends the command as in other formats

@@ -52,7 +52,7 @@ func newMenuSections(r *steprun.Run, n *nodeEvents) []menuSection {
 			enabled = slices.Delete(enabled, i, i+1)
 		}
 	}
-	_, cannot := r.Trace().PageNext(r.Addr().Step)
+	_, cannot := r.Trace().Next(r.Addr().Step)
 	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node || !r.OffersEvent(c.Event) })
 	for _, f := range r.Injections() {
 		if f.Event.Component != node {

@@ -42,7 +42,7 @@ func prepareOpenVote(r *steprun.Run, next []Event) {
 	for i := range next {
 		e := &next[i]
 		e.vote.property = propertyTitle(r, e.vote.verdicts[asked])
-		e.Words.Sentence = e.Event.PageLabel() // a sentence may end with the result, as in "…: w2 not found"
+		e.Words.Sentence = e.Event.Label // a sentence may end with the result, as in "…: w2 not found"
 	}
 }
 
@@ -117,7 +117,7 @@ func newViolations(r *steprun.Run, next []engine.Verdict) (violated []engine.Ver
 }
 
 func propertyTitle(r *steprun.Run, v engine.Verdict) string {
-	return strings.TrimSuffix(r.Addr().Scenario.OnPage(v.Title), ".")
+	return strings.TrimSuffix(v.Title, ".")
 }
 
 // captionOfNext returns the caption that the tab "Story" would give to a step after the one shown, or "".

@@ -17,7 +17,7 @@ func fileHeadline(r *steprun.Run, at steprun.Position, facts Facts) Headline {
 		switch first := r.FirstViolationStep(); {
 		case r.Offers(steprun.WithWayToPair):
 			h.addButton("main-button", "Compare versions", r.OtherPairViewLink(""))
-		case first > r.Addr().Step && !r.MayLackViolation():
+		case first > r.Addr().Step && !r.Addr().Scenario.MayLackViolation():
 			h.addButton("main-button", "Watch it fail", page.Link{Href: r.Places().Href(r.Addr().At(first)) + places.WatchFragment})
 		}
 		return h

@@ -64,7 +64,7 @@ func newListedStep(r *steprun.Run, n int) listedStep {
 	s := listedStep{number: n, isShown: n == r.Addr().Step, link: r.StepLink(n), class: stepClass(r, n)}
 	s.action = cmp.Or(r.Addr().Scenario.StartName, "the start")
 	if n > 0 {
-		s.action = r.Trace().PageWords(n).Sentence
+		s.action = r.Trace().Words(n).Sentence
 		s.actor = recorded.Actor(r.Trace(), n)
 	}
 	switch {

@@ -14,7 +14,7 @@ import (
 
 // waysOnward returns the links at the end of the tab "Story", such as "Show me" and "Run to the end".
 func waysOnward(r *steprun.Run) []controls.Button {
-	box := r.Guide().Versions[slices.IndexFunc(r.Guide().Versions, func(b analysis.VersionResult) bool { return b.Setup == r.Setup() })]
+	box := r.Verdict().Own()
 	switch {
 	case box.Conclusion.Caveat == analysis.Stalls:
 		return []controls.Button{stallButton(r)}

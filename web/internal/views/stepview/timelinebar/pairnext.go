@@ -14,8 +14,8 @@ import (
 // each run. It takes the fullest wording that fits one line of a phone.
 func nextEventOfPair(runs []*steprun.Run, names [2]string, step int) string {
 	const room stage.Em = 28
-	asSentence := func(t engine.Trace) string { return t.PageWords(step).Sentence }
-	asLabel := func(t engine.Trace) string { return t.Event(step).PageLabel() } // it does not depend on the state
+	asSentence := func(t engine.Trace) string { return t.Words(step).Sentence }
+	asLabel := func(t engine.Trace) string { return t.Event(step).Label } // it does not depend on the state
 	for _, describe := range []func(engine.Trace) string{asSentence, asLabel} {
 		if text := describeStepOfPair(runs, names, step, describe); stage.TextWidth(text) <= room {
 			return text

@@ -22,7 +22,7 @@ type player struct {
 func newPlayer(runs []*steprun.Run) *player {
 	r := runs[0]
 	p := &player{nextBreak: nextBreakingStep(r), isAtFirstFailure: showsFirstFailure(r)}
-	if r.Offers(steprun.WithGuide) {
+	if r.Offers(steprun.WithVerdict) {
 		r.TryModelCall(func() { p.known = cachedKnownKeyEvents(r) })
 	}
 	return p

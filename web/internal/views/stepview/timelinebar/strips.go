@@ -9,9 +9,9 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
+	"interleave/engine/reorder"
 	"interleave/engine/timeline"
 	"interleave/web/internal/page"
-	"interleave/web/internal/reorder"
 	"interleave/web/internal/steprun"
 )
 

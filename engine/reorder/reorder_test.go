@@ -6,8 +6,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/reorder"
 	"interleave/scenarios"
-	"interleave/web/internal/reorder"
 )
 
 var reports = scenarios.All()

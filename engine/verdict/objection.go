@@ -1,11 +1,11 @@
-package judge
+package verdict
 
 import (
 	"interleave/engine/address"
-	"interleave/engine/analysis"
 )
 
-// An Objection says why a run that passes gets no ✓. The zero value is none.
+// An Objection says why a run that passes gets no ✓. Readers take the ✓ of other versions to mean that they are as good
+// as the patch, which one run cannot show. The zero value is no objection.
 type Objection struct {
 	Kind ObjectionKind
 
@@ -29,13 +29,5 @@ const (
 	NothingToPrevent               // a partial upgrade, where the unpatched version cannot fail either
 )
 
-// Sign returns the sign that replaces the ✓.
-func (o Objection) Sign() analysis.Sign {
-	if o.Kind == AnotherRunFails {
-		return analysis.Warning
-	}
-	return analysis.NoSign
-}
-
-// MayWarn reports whether another run fails, or a pending search may still find one.
-func (o Objection) MayWarn() bool { return o.Kind == AnotherRunFails || o.Kind == SearchPending }
+// mayWarn reports whether another run fails, or a pending search may still find one.
+func (o Objection) mayWarn() bool { return o.Kind == AnotherRunFails || o.Kind == SearchPending }

@@ -1,7 +1,6 @@
 package recorded
 
 import (
-	"cmp"
 	"strings"
 
 	"interleave/engine"
@@ -16,15 +15,17 @@ func isNameless(name string, othersHaveNames bool) bool {
 	return genericAction.MatchString(name)
 }
 
-// pageWords returns the words of the step that leads on from a state, and makes up a sentence if it has no name.
-// Brief stays as the file has it, because the SVG export shows it.
-func (r *traceMachine) pageWords(p *position, at engine.At, hasOwnNames bool) engine.Words {
-	source := cmp.Or(r.source, r.onPages)
-	words := r.wordsNamedBy(source)(p, at)
-	if !r.groups[words.Brief] && !isNameless(words.Brief, hasOwnNames) {
+// describeStep returns the words of the step that leads on from a state, and makes up a sentence if it has no name.
+func (r *traceMachine) describeStep(from int, hasOwnNames bool) engine.Words {
+	source := r.source
+	if source == nil && !r.trace.Log {
+		source = r.namingField
+	}
+	action := r.actionNamedBy(source, from)
+	words := engine.Words{Sentence: action.describe(), Brief: action.Name}
+	if r.trace.Log || !r.groups[words.Brief] && !isNameless(words.Brief, hasOwnNames) {
 		return words
 	}
-	from := int(p.At)
 	to, _, _ := r.trace.successor(from)
 	step := namelessStep{
 		processLayout: r.layout,
@@ -39,16 +40,19 @@ func (r *traceMachine) pageWords(p *position, at engine.At, hasOwnNames bool) en
 		return words
 	}
 	if strings.ContainsAny(words.Sentence, " (") { // its arguments or its number say something, too
-		words.Sentence = name + " · " + words.Sentence
-	} else {
-		words.Sentence = name
+		name += " · " + words.Sentence
 	}
-	return words
+	return withMadeUpName(words, name)
 }
 
-// pageWords is like [traceMachine.pageWords], for an event of a graph whose edges have no names of their own, or
-// for one that is named after a group of actions.
-func (s *graphMachine) pageWords(p *position, h *graphEvent) engine.Words {
+// withMadeUpName gives a step a name of ours, and keeps the file's as the original.
+func withMadeUpName(inFile engine.Words, name string) engine.Words {
+	return engine.Words{Sentence: name, Brief: inFile.Brief, Caption: name, Original: inFile.Sentence}
+}
+
+// describeNamelessEvent is like [traceMachine.describeStep], for an event of a graph whose edges have no names of
+// their own, or for one that is named after a group of actions.
+func (s *graphMachine) describeNamelessEvent(p *position, h *graphEvent) engine.Words {
 	words := s.describeEvent(p, h)
 	from := int(p.At)
 	to, ok := s.successor(p, h)
@@ -63,9 +67,11 @@ func (s *graphMachine) pageWords(p *position, h *graphEvent) engine.Words {
 	step.actor, step.transits = s.interpretStep(h.action, from, step.changes)
 	step.ranking = s.layout.newRanking(s.reads, s.failsAt(to), step.transits)
 	name := step.describe()
-	if name != "" && modelGroup.MatchString(words.Brief) && words.Sentence != words.Brief { // keep its arguments
+	if name == "" {
+		return words
+	}
+	if modelGroup.MatchString(words.Brief) && words.Sentence != words.Brief { // keep its arguments
 		name += " · " + words.Sentence
 	}
-	words.Sentence = cmp.Or(name, words.Sentence)
-	return words
+	return withMadeUpName(words, name)
 }

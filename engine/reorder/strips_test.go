@@ -11,7 +11,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/enginetest"
-	"interleave/web/internal/reorder"
+	"interleave/engine/reorder"
 )
 
 func stripsOf(t *testing.T, link string) (address.Address, []reorder.Strip) {

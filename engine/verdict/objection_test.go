@@ -1,4 +1,4 @@
-package judge_test
+package verdict_test
 
 import (
 	"context"
@@ -8,7 +8,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/internal/judge"
 	"interleave/engine/whatif"
 	"interleave/scenarios"
 )

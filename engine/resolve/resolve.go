@@ -1,5 +1,5 @@
 // Package resolve decides which run an address means. An address may count steps into the tail, and may move
-// an event. Every output of the server asks this package, so that none of them reads those parts itself.
+// an event. Every output asks this package, so that none of them reads those parts itself.
 package resolve
 
 import (
@@ -8,8 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/web/internal/reorder"
-	"interleave/web/internal/replays"
+	"interleave/engine/reorder"
 )
 
 // Run is what an address means.
@@ -33,14 +32,25 @@ type Move struct {
 	IsFixed    bool           // the event can happen at no other moment, and the run keeps its versions
 }
 
+// A StripCache returns the strips of the event that an address moves in a run. It calls compute if it lacks them.
+type StripCache func(a address.Address, run *analysis.ExtendedRun, compute func() []reorder.Strip) []reorder.Strip
+
 // Address applies the tail and the move of a. It replays, but never searches.
-func Address(cache *replays.Cache, a address.Address) Run {
-	a = enterTail(cache, a)
+func Address(a address.Address) Run {
+	uncached := func(_ address.Address, _ *analysis.ExtendedRun, compute func() []reorder.Strip) []reorder.Strip {
+		return compute()
+	}
+	return CachedAddress(analysis.Replaying(), uncached, a)
+}
+
+// CachedAddress is like [Address], for a server. The source must not search.
+func CachedAddress(source analysis.Source, strips StripCache, a address.Address) Run {
+	a = enterTail(source, a)
 	run := Run{Asked: a, Shown: a}
 	if a.Move.To == 0 {
 		return run
 	}
-	run.Move, run.Refusal = findMove(cache, a)
+	run.Move, run.Refusal = findMove(source, strips, a)
 	if run.Move == nil || run.Move.IsFixed {
 		run.Shown = Unmoved(a)
 		return run
@@ -55,25 +65,21 @@ func Address(cache *replays.Cache, a address.Address) Run {
 	return run
 }
 
-// Unmoved returns a without its move: the run with its events in the listed order. It is for the outputs that
-// programs read, which are documented to ignore a move.
+// Unmoved returns a without its move: the run with its events in the listed order.
 func Unmoved(a address.Address) address.Address { return a.At(a.Step) }
-
-// ShowsPair reports whether an address shows two runs side by side, and not one of them alone.
-func ShowsPair(a address.Address) bool { return a.Compares() && a.Look.Run != "a" && a.Look.Run != "b" }
 
 // enterTail turns the steps that a.Tail counts into events of the schedule. If a shows two runs side by side, it
 // only limits a.Tail to the length of the longer tail.
-func enterTail(cache *replays.Cache, a address.Address) address.Address {
+func enterTail(source analysis.Source, a address.Address) address.Address {
 	forecast := func(second bool) *analysis.ExtendedRun {
-		return analysis.Analyze(cache.Known(), a.Alone(second)).Extended
+		return analysis.Analyze(source, a.Alone(second)).Extended
 	}
 	switch {
 	case a.Tail == 0:
 		return a
 	case a.Scenario.FromFile() || a.Play.Name != "":
 		return a.InTail(0)
-	case !ShowsPair(a):
+	case !a.ShowsPair():
 		return forecast(a.Look.Run == "b").StepInto(a, a.Step+a.Tail)
 	}
 	last := max(forecast(false).Trace.Len(), forecast(true).Trace.Len())
@@ -82,17 +88,16 @@ func enterTail(cache *replays.Cache, a address.Address) address.Address {
 }
 
 // findMove returns the move that a asks for, or else a sentence on why there is none.
-func findMove(cache *replays.Cache, a address.Address) (*Move, string) {
+func findMove(source analysis.Source, strips StripCache, a address.Address) (*Move, string) {
 	if a.Scenario.FromFile() || a.Compares() || a.Play.Name != "" {
 		return nil, "Only an event of a single run of a model can be moved."
 	}
-	account := analysis.Analyze(cache.Known(), a)
+	account := analysis.Analyze(source, a)
 	f := account.Extended
 	if a.Step == 0 || !f.Trace.Steps[a.Step].Happened() {
 		return nil, fmt.Sprintf("No event happens at step %d, so none is moved.", a.Step)
 	}
-	subject := replays.Subject{Setup: a.Setup, Forecast: f, Topic: fmt.Sprint("strips ", a.Step)}
-	m := &Move{Strips: replays.Summary(cache, subject, a.Schedule, func() []reorder.Strip {
+	m := &Move{Strips: strips(a, f, func() []reorder.Strip {
 		setups := []engine.Setup{a.Setup}
 		switch boxes := account.InEachVersion(true).Versions; len(boxes) {
 		case 2:

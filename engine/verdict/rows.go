@@ -1,4 +1,4 @@
-package judge
+package verdict
 
 import (
 	"slices"
@@ -26,6 +26,7 @@ type storedTable struct {
 	replayer analysis.Source // keeps the machines on which counterexamples are replayed
 	judged   sync.Map        // from a versionsKey to its storedRow
 	results  sync.Map        // from a setup to its stored explore.Result
+	safe     sync.Map        // from a setup to the result of provesSafe
 }
 
 // storedTables maps each report to its *storedTable. Stored results never change, and judging a row replays its
@@ -89,6 +90,21 @@ func (t *storedTable) passesDeclaredSetup(setup engine.Setup) bool {
 // passesStoredSearch reports whether a complete search of this very setup is stored, and has found nothing.
 func (t *storedTable) passesStoredSearch(setup engine.Setup) bool {
 	return t.check.Judge(rollout.Row{Setups: []engine.Setup{setup}}, t.findResult).Passes()
+}
+
+// provesSafe is like passesStoredSearch, but trusts only results of today's model.
+func (t *storedTable) provesSafe(setup engine.Setup) bool {
+	if !setup.Scenario().VerdictsAreCurrent {
+		return false
+	}
+	isSafe, isKnown := t.safe.Load(setup)
+	if !isKnown {
+		isSafe = t.passesStoredSearch(setup)
+		if _, isStored := t.findResult(setup); isStored { // readers can choose far more setups than are stored
+			t.safe.Store(setup, isSafe)
+		}
+	}
+	return isSafe.(bool)
 }
 
 // findRow returns the row with the versions of a setup. If the settings add a node, a fix on all nodes still matches

@@ -5,7 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/web/internal/reorder"
+	"interleave/engine/reorder"
 )
 
 func TestTimingMattersOnlyWithBothResults(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
-	"interleave/web/internal/reorder"
+	"interleave/engine/reorder"
 )
 
 // TestBlocksKeepTheirPromise takes random runs, in which every third step counts as a key step.

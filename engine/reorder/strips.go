@@ -6,7 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/export"
+	"interleave/engine/verdict"
 )
 
 // maxReplayedSteps bounds the work for one strip. A longer run gets fewer moments, around its event.
@@ -117,7 +117,7 @@ func judge(account *analysis.Result) Moment {
 	if !f.Trace.Steps[step].Happened() {
 		return Moment{}
 	}
-	box := export.Narrative{Account: account}.CertainEnding()
+	box := verdict.OfEnding(account).Own()
 	m := Moment{Schedule: account.At.Schedule, Step: step, Outcome: f.End, Sign: box.Sign, Name: f.Trace.KeyEvent(step).Name}
 	if box.Sign == analysis.Bad {
 		m.Failure = box.Label

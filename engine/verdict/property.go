@@ -1,0 +1,69 @@
+package verdict
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+)
+
+// Property is the verdict on one property of a searched setup, as Check and viz check print it.
+type Property struct {
+	// Kind is Fails, Defect, Waiting, Inconclusive or Safe. It is Passes if the property is not required, or does not apply.
+	Kind  Kind
+	Sign  string
+	Label string
+}
+
+// IsViolation reports whether a required property is violated.
+func (p Property) IsViolation() bool { return p.Kind == Fails || p.Kind == Defect }
+
+// IsOpen reports whether the search has shown neither that the property holds nor that it fails.
+func (p Property) IsOpen() bool { return p.Kind == Waiting || p.Kind == Inconclusive }
+
+// OfProperty judges the answer of a search. The answer's schedule must begin at the initial state of the setup.
+func OfProperty(setup engine.Setup, a explore.Answer) Property {
+	switch {
+	case a.Inapplicable != "":
+		return Property{Passes, "–", "does not apply"}
+	case a.Verdict == engine.Unknown:
+		return Property{Inconclusive, "?", "no answer yet"}
+	case a.Verdict == engine.Holds:
+		return Property{Safe, "✓", "holds"}
+	case a.Verdict == engine.Reached:
+		return Property{Safe, "✓", "can happen"}
+	case a.Unpromised:
+		return Property{Passes, "○", "not required"}
+	case a.Verdict == engine.NotReached:
+		return Property{Fails, "✕", "cannot happen"}
+	}
+	if a.Kind == engine.KindEventually && !setup.Scenario().FromFile() {
+		// A longer counterexample may be a real failure, so such a property does not hold either.
+		excuse := storedTableOf(setup.Scenario()).check.Excuse(setup, a)
+		if excuse.Budget != "" {
+			return Property{Inconclusive, "?", "inconclusive within the model's bounds"}
+		}
+		if excuse.Awaited != "" {
+			return Property{Waiting, "?", "may wait for " + excuse.Awaited}
+		}
+	}
+	if isAboutCause(setup, a.Name) {
+		return Property{Defect, "▲", "latent defect"}
+	}
+	if a.Kind == engine.KindEventually {
+		return Property{Fails, "✕", "may never happen"}
+	}
+	return Property{Fails, "✕", "violated"}
+}
+
+// isAboutCause reports whether a model declares that violating a property is only a latent defect.
+func isAboutCause(setup engine.Setup, property string) (isCause bool) {
+	declare := setup.Scenario().Ending
+	if declare == nil {
+		return false
+	}
+	_ = engine.Contain(func() { // the lint of the scenario reports a panic
+		isCause = slices.ContainsFunc(declare(setup).Rules, func(r engine.RuleEnding) bool { return r.Name == property && r.IsCause })
+	})
+	return isCause
+}

@@ -42,7 +42,7 @@ func cleanLine(line string) string {
 			b.WriteByte('"')
 		case r == '\t' || unicode.IsSpace(r):
 			b.WriteByte(' ')
-		case unicode.IsPrint(r):
+		case unicode.IsPrint(r), unicode.Is(unicode.Join_Control, r): // as inside an emoji
 			b.WriteRune(r)
 		default:
 			b.WriteRune(utf8.RuneError)

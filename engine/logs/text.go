@@ -62,34 +62,48 @@ const (
 	buffer       = 128 << 10
 )
 
-// newLineScanner returns a scanner of lines that end with CR, LF or both. It cuts a line after
-// maxLineBytes.
-func newLineScanner(in io.Reader) *bufio.Scanner {
-	s := bufio.NewScanner(in)
+// A lineScanner scans lines that end with CR, LF or both. It cuts a line after maxLineBytes.
+//
+// bufio.Reader.ReadLine does not end a line at a lone CR, so it would cut such a log after its first lines.
+type lineScanner struct {
+	*bufio.Scanner
+	isOpen bool // the last token is a piece of a line that goes on
+}
+
+func newLineScanner(in io.Reader) *lineScanner {
+	s := &lineScanner{Scanner: bufio.NewScanner(in)}
 	s.Buffer(make([]byte, buffer), buffer)
-	cut := false // the line is too long, and its beginning was returned
-	s.Split(func(data []byte, last bool) (int, []byte, error) {
-		n := bytes.IndexAny(data, "\r\n")
-		open := n < 0 || data[n] == '\r' && n+1 == len(data) // a \n can follow
-		canReadMore := !last && len(data) < maxLineBytes
-		if len(data) == 0 || (open && canReadMore) {
-			return 0, nil, nil
-		}
-		line := data
-		next := len(data)
-		if n >= 0 {
-			line = data[:n]
-			next = n + 1
-			if next < len(data) && string(data[n:next+1]) == "\r\n" {
-				next++
-			}
-		}
-		wasCut := cut
-		cut = n < 0 && !last
-		if wasCut { // this is the rest of a line that was too long
-			return next, nil, nil
-		}
-		return next, line[:min(len(line), maxLineBytes)], nil
-	})
+	s.Split(s.splitPiece)
 	return s
+}
+
+// Scan advances to the next line, past the rest of a line that was too long.
+func (s *lineScanner) Scan() bool {
+	for s.isOpen {
+		if !s.Scanner.Scan() {
+			return false
+		}
+	}
+	return s.Scanner.Scan()
+}
+
+// splitPiece returns the next line, or the next piece of a long one. It returns a token whenever it advances: without
+// one, a Scanner that has seen the end of its input stops, although it still holds lines.
+func (s *lineScanner) splitPiece(data []byte, atEOF bool) (advance int, token []byte, err error) {
+	end := bytes.IndexAny(data, "\r\n")
+	isLastCR := end >= 0 && end == len(data)-1 && data[end] == '\r' // an LF may follow
+	switch {
+	case end >= 0 && (!isLastCR || atEOF):
+		advance = end + 1
+		if bytes.HasPrefix(data[end:], []byte("\r\n")) {
+			advance++
+		}
+	case len(data) == 0, len(data) <= maxLineBytes && !atEOF:
+		return 0, nil, nil
+	default:
+		end = min(len(data), maxLineBytes)
+		advance = end
+	}
+	s.isOpen = advance == end
+	return advance, data[:min(end, maxLineBytes)], nil
 }

@@ -94,11 +94,8 @@ func splitPurge(text string) []string {
 
 // diagnose decides whether the log lines about one bucket show the bug.
 func diagnose(e symptom.Evidence) symptom.Diagnosis {
-	if deleted, refused, ok := findConflictingAnswers(e); ok {
-		return symptom.Diagnosis{
-			Answer: symptom.Bug, Lines: []symptom.Seen{deleted, refused},
-			Reason: fmt.Sprintf("%s deleted the bucket %s, and %s refused the same request because of a snapshot.", deleted.Node, e.Subject, refused.Node),
-		}
+	if d, ok := diagnoseConflict(e); ok {
+		return d
 	}
 	const advice = "Give the audit log of each OM: it has ret=SUCCESS or ret=FAILURE for each DELETE_BUCKET, since 2.0.0 with the number of the transaction."
 	const usualOMs = 3
@@ -244,68 +241,8 @@ func countAnswers(e symptom.Evidence) int {
 	return max(deletions[true], deletions[false]) + countRefusals(e)
 }
 
-// findConflictingAnswers returns a log line in which one OM deletes the bucket, and one in which
-// another refuses the same request, or false. In audit logs, the transaction numbers must match. If
-// either OM has no audit log, the first must have refused nothing, and both must have purged the
-// same snapshots.
-func findConflictingAnswers(e symptom.Evidence) (deleted, refused symptom.Seen, found bool) {
-	for _, deleter := range e.Logs {
-		a := e.Of(deleter)
-		deletions := a.Find(bucketDeleted)
-		byNumber := map[string]symptom.Seen{}
-		for _, s := range deletions {
-			byNumber[s.Values["transaction"]] = s
-		}
-		for _, refuser := range e.Logs {
-			b := e.Of(refuser)
-			certain := slices.DeleteFunc(refusalLines(b), func(s symptom.Seen) bool { return !refusalBlamesSnapshot(s) })
-			if refuser == deleter || deletions == nil || len(certain) == 0 {
-				continue
-			}
-			if hasAppliedEntryTwice(a) || hasAppliedEntryTwice(b) {
-				continue
-			}
-			for _, s := range certain {
-				if same, ok := byNumber[s.Values["transaction"]]; ok && s.Audit {
-					return same, s, true
-				}
-			}
-			lacksAuditLog := !hasAuditLines(a) || !hasAuditLines(b)
-			if lacksAuditLog && refusalLines(a) == nil && purgedSameSnapshots(a, b) {
-				return deletions[0], certain[0], true
-			}
-		}
-	}
-	return symptom.Seen{}, symptom.Seen{}, false
-}
-
-// hasAppliedEntryTwice reports whether an OM's log shows the same entry twice. If so, the OM has
-// restarted, and its earlier answers may never have reached its database.
-func hasAppliedEntryTwice(e symptom.Evidence) bool {
-	seen := map[string]bool{}
-	for _, s := range e.Lines {
-		if !s.Audit && s.Name != snapshotCreated {
-			continue // it has neither the number of a transaction nor the ID of a snapshot
-		}
-		key := cmp.Or(s.Values["transaction"], s.Text)
-		if seen[key] {
-			return true
-		}
-		seen[key] = true
-	}
-	return false
-}
-
 func hasAuditLines(e symptom.Evidence) bool {
 	return slices.ContainsFunc(e.Lines, func(s symptom.Seen) bool { return s.Audit })
-}
-
-// purgedSameSnapshots reports whether the logs a and b of two OMs show the same purged snapshots, at
-// least one, and no created snapshot that is not purged.
-func purgedSameSnapshots(a, b symptom.Evidence) bool {
-	purged := snapshotNames(a.Find(snapshotPurged))
-	return purged != nil && slices.Equal(purged, snapshotNames(b.Find(snapshotPurged))) &&
-		slices.Equal(purged, snapshotNames(append(a.Find(snapshotCreated, snapshotPurged), b.Find(snapshotCreated)...)))
 }
 
 func snapshotNames(lines []symptom.Seen) []string {

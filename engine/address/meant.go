@@ -17,10 +17,15 @@ func (a Address) Stale(first engine.View) (revision, state bool) {
 }
 
 // Staleness returns a sentence if the link was made for another revision of the model, and one if
-// it was made for another state than the one shown.
+// it was made for another state than the one shown. If a stored file is read differently now, only a matching
+// digest spares a link the sentence about that.
 func (a Address) Staleness(first engine.View) []string {
 	var all []string
 	revision, state := a.Stale(first)
+	mayPredateReading := a.Scenario.Reread && (a.Digest == "" || state)
+	if mayPredateReading {
+		return []string{"The reading of this file has changed since it was stored, so an older link may now show another step. Open the file again to get new links."}
+	}
 	if a.Scenario.FromFile() && revision {
 		return []string{"The reading of this file has changed since this link was made, so the step may have other values or names."}
 	}

@@ -28,7 +28,7 @@ func (c *fileCollection) addTraces(ctx context.Context, name string, traces []*T
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	if shape != "" || difference != "" && c.edition <= unthreadedEdition {
+	if shape != "" || difference != "" && c.edition < unmergedEdition {
 		return fmt.Errorf("%s and %s have different runs, since %s: open them one by one", first, second, difference)
 	}
 	if c.traces[0].Finding.Kind == Unsaid {

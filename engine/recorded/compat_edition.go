@@ -7,65 +7,76 @@ import (
 	"strings"
 )
 
-// edition is a version of the rules for reading files. Editions let the readers improve, while a stored link shows
-// the same step with the same status forever.
+// The ID of files is a hash of their bytes and of a marker, which says how they were read. If a reader is corrected
+// and gives them other steps or another verdict, they get another marker, and so a new ID.
 //
-// If a later edition gives a file other steps or another status, a new upload gets a different ID. A stored file is
-// still read in the edition that gave it its ID. If only the cells differ, the scenario gets a higher revision
-// instead, and an older link says so.
+// Stored files keep their ID, and are read like new ones. An ID with an earlier marker shows that its links may be
+// older than the correction, so its pages say that the reading has changed.
+
+// An edition is a version of the rules for reading files. An earlier one reads only stored files that the later ones
+// refuse.
 type edition int8
 
 // The editions, the newest first.
 const (
-	currentEdition    edition = iota // a first state of Apalache that has only constants is no part of the run
-	threadedEdition                  // tid and start are the process and the time of a log
-	unthreadedEdition                // logs are merged and put in order, and traces must agree in their values
-	unsortedEdition                  // the file name may decide the status, and one odd line no longer decides a log's fields
-	firstEdition                     // only the bytes of the files count
+	currentEdition    edition = iota
+	unthreadedEdition         // tid and start are not the process and the time of a log
+	unmergedEdition           // each log is a run of its own, and two traces need not agree in their values
 )
 
-// sortsLogs reports whether an edition merges logs and puts their lines in order.
-func (e edition) sortsLogs() bool { return e <= unthreadedEdition }
-
-// readsThreads reports whether an edition takes tid and start for the process and the time of a log.
-func (e edition) readsThreads() bool { return e <= threadedEdition }
-
-// filesToHash returns the files whose hash is the ID. These are the given files, plus a marker file if more than
-// their bytes decided how they were read.
-func (c *fileCollection) filesToHash(files []File) []File {
-	if len(c.traces) == 0 {
-		return files
+// marker returns the marker of new files. It is empty for most.
+func (c *fileCollection) marker() string {
+	marker := ""
+	if len(c.traces) > 0 {
+		marker = c.traces[0].reading
 	}
-	return appendEditionMarker(files, c.traces[0].reading)
+	if c.wasMisread() {
+		marker += ", corrected"
+	}
+	return marker
 }
 
-// appendEditionMarker appends a file that names how the files are read, so that their hash depends
-// on it. It appends none if reading is empty.
-func appendEditionMarker(files []File, reading string) []File {
-	if reading == "" {
-		return files
-	}
-	return append(slices.Clip(files), File{Content: []byte("read as " + reading)})
+// wasMisread reports whether release 0.21 may have given the files other steps.
+func (c *fileCollection) wasMisread() bool {
+	return slices.ContainsFunc(c.traces, func(t *Trace) bool { return t.wasMisread })
 }
 
-// noteEarlierHashes calls note, unless it is nil, with each other hash that the files have in an
-// earlier edition.
-func (c *fileCollection) noteEarlierHashes(ctx context.Context, files []File, note func(hash string)) {
-	if note == nil || len(c.traces) == 0 {
-		return
-	}
-	if c.traces[0].hasThreads {
-		options := readOptions{edition: unthreadedEdition, checkMemory: c.checkMemory}
-		earlier, err := readCollection(ctx, files, nil, options)
-		if err == nil && earlier.hash != c.hash {
-			note(earlier.hash)
-			earlier.noteEarlierHashes(ctx, files, note)
-			return
+// earlierMarkers returns the other markers that a release may have given the files.
+func (c *fileCollection) earlierMarkers(ctx context.Context, files []File) []string {
+	all := []string{""}
+	if len(c.traces) > 0 {
+		t := c.traces[0]
+		all = append(all, t.unsortedReading, t.reading)
+		if t.hasThreads {
+			options := c.readOptions
+			options.edition = unthreadedEdition
+			if earlier, err := readCollection(ctx, files, nil, options); err == nil {
+				all = append(all, earlier.marker())
+				all = append(all, earlier.earlierMarkers(ctx, files)...)
+			}
 		}
 	}
-	for _, reading := range slices.Compact([]string{c.traces[0].unsortedReading, ""}) {
-		if reading != c.traces[0].reading {
-			note(Hash(appendEditionMarker(files, reading)))
+	slices.Sort(all)
+	own := c.marker()
+	return slices.DeleteFunc(slices.Compact(all), func(marker string) bool { return marker == own })
+}
+
+// hashWithMarker returns the hash of files that are read as a marker says.
+func (c *fileCollection) hashWithMarker(files []File, marker string) string {
+	if marker != "" {
+		files = append(slices.Clip(files), File{Content: []byte("read as " + marker)})
+	}
+	return hashWithLargeGraphs(c.largeGraphs, files)
+}
+
+// noteEarlierHashes calls note, unless it is nil, with each other hash that a release may have given the files.
+func (c *fileCollection) noteEarlierHashes(ctx context.Context, files []File, note func(hash string)) {
+	if note == nil {
+		return
+	}
+	for _, marker := range c.earlierMarkers(ctx, files) {
+		if hash := c.hashWithMarker(files, marker); hash != c.hash {
+			note(hash)
 		}
 	}
 }
@@ -88,4 +99,16 @@ func (c *fileCollection) takeVerdictFromFileName() {
 			t.Note = "Apalache gives this name to a run without a violation."
 		}
 	}
+}
+
+// keepStoredVerdict gives the traces without a status the verdict that belongs to a marker. It reports whether there are any.
+func (c *fileCollection) keepStoredVerdict(marker string) (found bool) {
+	for _, t := range c.traces {
+		if t.lacksStatus && t.Finding.Kind == Unjudged && marker == "" {
+			t.Finding.Kind = Unsaid
+			t.Note = ""
+			found = true
+		}
+	}
+	return found
 }

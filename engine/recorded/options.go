@@ -6,15 +6,15 @@ import "interleave/engine/stategraph"
 type Options struct {
 	// Large are state graphs that were read from files too large to be kept.
 	Large []GraphFile
-	// StoredAs is the hash in the ID under which a store has the files. They are then read with the
-	// steps and the status that belong to that ID, even if they would be refused as new ones.
+	// StoredAs is the hash in the ID under which a store has the files. They keep that ID, and
+	// open even if they would be refused as new ones. A trace in ITF also keeps its verdict.
 	StoredAs string
 	// CheckMemory is called before the reader takes more memory than the file's size suggests. For example, a state
 	// that names only one variable is filled up with all the others. If it returns an error, reading ends with that
 	// error. It may be nil.
 	CheckMemory func(more Memory) error
 	// NoteEarlierHash is called with each other hash under which an earlier release may have stored
-	// the files. As StoredAs, such a hash gives the steps of that release, or an error. It may be nil.
+	// the files. Each is valid as StoredAs. It may be nil.
 	NoteEarlierHash func(hash string)
 }
 
@@ -27,7 +27,7 @@ type GraphFile struct {
 // readOptions holds the options of one attempt to read files.
 type readOptions struct {
 	edition     edition
-	isLenient   bool // the limits on size do not apply
+	isLenient   bool // the files are stored, so the limits and checks of new files do not apply
 	fields      Fields
 	checkMemory func(more Memory) error
 }

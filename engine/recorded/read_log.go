@@ -73,7 +73,7 @@ func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine,
 		return nil, err
 	}
 	best, first, err := r.fields.findLayouts(all)
-	if err == nil && r.edition.readsThreads() && hasThreads(all, best) {
+	if err == nil && r.edition < unthreadedEdition && hasThreads(all, best) {
 		if best.Process == "" {
 			fields := r.fields
 			fields.Process = threadField
@@ -187,22 +187,18 @@ func nameProcessesByFile(lines []logLine) string {
 	return fmt.Sprintf("the processes %q, ", names)
 }
 
-// chooseLayout sets r.layout to best, unless a stored link needs the lines that the first edition's layout keeps.
-// It returns the lines that are events, and warnings about the other lines.
+// chooseLayout sets r.layout to best. It returns the lines that are events, and warnings about the other lines.
+// first is the layout of the first releases. The marker of the log says whether that has kept other lines.
 func (r *logReader) chooseLayout(all []logLine, best, first logLayout) (lines []logLine, warnings []string) {
 	r.layout = best
 	lines, warnings = best.keepEventLines(all)
 	if best.Fields == first.Fields {
 		return lines, warnings
 	}
-	firstLines, firstWarnings := first.keepEventLines(all)
-	switch {
-	case slices.EqualFunc(lines, firstLines, func(a, b logLine) bool { return &a.object.Items[0] == &b.object.Items[0] }):
+	firstLines, _ := first.keepEventLines(all)
+	if slices.EqualFunc(lines, firstLines, func(a, b logLine) bool { return &a.object.Items[0] == &b.object.Items[0] }) {
 		r.trace.isRevised = true
-	case r.edition == firstEdition:
-		r.layout = first
-		return firstLines, append(firstWarnings, "This log is read as when it was stored, so that its links stay. Open the file again for a better guess at its fields.")
-	default:
+	} else {
 		r.trace.unsortedReading = "the lines with " + best.Process + " and " + best.Event
 		r.trace.reading += r.trace.unsortedReading
 	}

@@ -17,7 +17,7 @@ var (
 	rareEventNames = []string{"function", "call", "method", "cmd", "command"}
 )
 
-// guessAsFirstEdition guesses the fields that are not given by the rules of firstEdition. Stored links depend on
+// guessAsFirstEdition guesses the fields that are not given as the first releases did. The IDs of logs depend on
 // it, so it must not change. known lists all fields in the order of the file, and count says how many lines have
 // each.
 func (f Fields) guessAsFirstEdition(lines []logLine, known []string, count map[string]int) Fields {

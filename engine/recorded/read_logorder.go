@@ -126,8 +126,6 @@ func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 		if len(back) > 0 && o.clock.kind != logicalTime {
 			r.trace.warn(fault + " The lines keep the order of the file." + o.timeFlagHint())
 		}
-	case !r.edition.sortsLogs():
-		r.trace.warn(fault + " The lines keep the order in which they were stored, so that links stay. Open the file again to sort them.")
 	default:
 		r.trace.reading += "sorted lines"
 		r.trace.warn(fault + " The lines are put in order." + o.describeTies(order) + " --time none keeps the order of the file.")

@@ -158,7 +158,7 @@ func readTraceModule(ctx context.Context, in source) ([]*Trace, error) {
 		return nil, errSpecAlone
 	}
 	for _, t := range traces {
-		if in.edition == currentEdition && t.beginsWithConstants() {
+		if t.beginsWithConstants() {
 			t.skipConstants()
 			traces[0].reading = "a run without its state of constants"
 			t.warnOfMissingStates(t.States[0].Number)

@@ -43,7 +43,7 @@ func TestStoredFileMustHaveItsHash(t *testing.T) {
 	}
 }
 
-func TestStateOfConstantsIsAStepOnlyUnderItsOldID(t *testing.T) {
+func TestStateOfConstantsIsNoStep(t *testing.T) {
 	files := []recorded.File{file(t, "misread/state-of-constants.tla")}
 	var earlier []string
 	s, err := recorded.OpenWith(t.Context(), files, recorded.Options{NoteEarlierHash: func(hash string) { earlier = append(earlier, hash) }})
@@ -56,13 +56,13 @@ func TestStateOfConstantsIsAStepOnlyUnderItsOldID(t *testing.T) {
 	if !slices.Equal(earlier, []string{recorded.Hash(files)}) {
 		t.Errorf("its earlier hashes are %q, want only %s", earlier, recorded.Hash(files))
 	}
-	for hash, steps := range map[string]int{strings.TrimPrefix(s.ID, recorded.Prefix): 2, recorded.Hash(files): 3} {
+	for _, hash := range []string{strings.TrimPrefix(s.ID, recorded.Prefix), recorded.Hash(files)} {
 		stored, err := recorded.OpenStored(t.Context(), hash, files)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(stored.Run) != steps {
-			t.Errorf("%s has %d steps, want %d", hash, len(stored.Run), steps)
+		if len(stored.Run) != 2 {
+			t.Errorf("%s has %d steps, want 2", hash, len(stored.Run))
 		}
 	}
 }

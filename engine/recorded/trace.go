@@ -38,7 +38,8 @@ type Trace struct {
 	itfIndexes     []int // by state: the index that ITF gives it, if lacksBeginning; State.Number is its position
 
 	lacksStatus bool          // it is Apalache's ITF, where only the file name says whether a property is violated
-	reading     string        // how the file was read, if that is part of its ID; see edition
+	reading     string        // how the file was read, if that is part of its ID; see [fileCollection.marker]
+	wasMisread  bool          // release 0.21 may have given it other steps
 	isRevised   bool          // its cells or events differ from those in revision 1
 	isCorrected bool          // its values differ from those in revision 4
 	lacksSets   bool          // it is TLC's JSON, which writes sets as sequences
@@ -47,7 +48,7 @@ type Trace struct {
 
 	changingKeys    [][]string // by variable whose keys change: all keys that it ever has, if they could be processes
 	skipsConstants  bool       // the file has a state of constants before the first state
-	unsortedReading string     // the value that reading has in unsortedEdition
+	unsortedReading string     // the value that reading had in release 0.5, which did not sort logs
 
 	fullNames map[string]string // the names of variables with their module prefix, by short name
 	toolVars  [][]Var           // by state: Quint's own variables, which were turned into the state's Action

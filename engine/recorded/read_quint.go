@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -14,6 +15,9 @@ import (
 var quintConsole = &format{is: quintState.occursIn, read: readQuintConsole}
 
 var quintState = newLineMarker("[State ", `\[State \d{1,9}\]\s*(?:$|\{)`)
+
+// quintRunSeparator matches a line that Quint prints only before or after a whole trace.
+var quintRunSeparator = regexp.MustCompile(`(?m)^[ \t]*(?:\[(?:ok|violation|failure)\]|error:|An example execution)`)
 
 func readQuintConsole(ctx context.Context, in source) ([]*Trace, error) {
 	text := in.text
@@ -40,6 +44,7 @@ func cutQuintTrace(ctx context.Context, text string) (t *Trace, rest string, err
 	var records []value.Value
 	var numbers []int
 	var headless faultList
+	isSplit := false
 	number, text := cutQuintHeading(text)
 	for ctx.Err() == nil {
 		var record value.Value
@@ -61,6 +66,10 @@ func cutQuintTrace(ctx context.Context, text string) (t *Trace, rest string, err
 		if following <= number {
 			break
 		}
+		if quintRunSeparator.MatchString(text[:next]) {
+			isSplit = true
+			break
+		}
 		number = following
 		text = after
 	}
@@ -73,6 +82,7 @@ func cutQuintTrace(ctx context.Context, text string) (t *Trace, rest string, err
 		rest = text[next:]
 	}
 	t = newQuintTrace(records, numbers)
+	t.wasMisread = isSplit
 	t.warn(headless.formatWarning("State %s has no heading.", "States %s have no heading.")...)
 	if err != nil {
 		t.markCut(fmt.Sprintf("state %d cannot be read (%v)", number, err))

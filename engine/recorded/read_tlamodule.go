@@ -43,6 +43,7 @@ type definition struct {
 	name, body string
 	comment    string // the last one before it
 	line       int
+	followsEnd bool // a module ends between the definition before and this one
 }
 
 // definitionScanner splits a module into its definitions, line by line.
@@ -54,6 +55,7 @@ type definitionScanner struct {
 	commentDepth int
 	comment      string
 	afterBlank   bool
+	afterEnd     bool
 	strays       faultList // lines with values outside of any definition
 }
 
@@ -68,11 +70,14 @@ func (s *definitionScanner) readLine(number int, line string) {
 	mayBeginProse := s.afterBlank && (!indented || isBareAssignment(line))
 	continuesBody := s.body.Len() == 0 || s.brackets.isOpen() || strings.HasPrefix(line, `/\`)
 	isProse := mayBeginProse && !continuesBody
-	if head != nil || isProse || strings.HasPrefix(line, "====") {
+	isEnd := strings.HasPrefix(line, "====")
+	s.afterEnd = s.afterEnd || isEnd
+	if head != nil || isProse || isEnd {
 		s.endDefinition()
 	}
 	if head != nil {
-		s.all = append(s.all, definition{name: head[1], comment: s.comment, line: number})
+		s.all = append(s.all, definition{name: head[1], comment: s.comment, line: number, followsEnd: s.afterEnd})
+		s.afterEnd = false
 		s.open = true
 		s.comment = ""
 		line = line[len(head[0]):]
@@ -237,8 +242,10 @@ func addDefinition(traces []*Trace, d definition) ([]*Trace, error) {
 	if s.Vars, err = parseConjunction(d.body); err != nil {
 		return nil, fmt.Errorf("%s in line %d is cut or cannot be read: %w", d.name, d.line, err)
 	}
-	if len(traces) == 0 || s.Number <= traces[len(traces)-1].lastStateNumber() {
-		t := &Trace{Tool: "Apalache", Loop: -1}
+	startsOver := len(traces) == 0 || s.Number <= traces[len(traces)-1].lastStateNumber()
+	followsEnd := !startsOver && (d.followsEnd || traces[len(traces)-1].formula != "")
+	if startsOver || followsEnd {
+		t := &Trace{Tool: "Apalache", Loop: -1, wasMisread: followsEnd}
 		if name[1] == "STATE_" {
 			t.Tool = "TLC"
 			t.Finding.Kind = Unjudged

@@ -18,6 +18,9 @@ type heading struct {
 	number int
 	ends   End      // Looping: the run goes back to state number
 	action []string // several lines if a mail program has wrapped it
+
+	line       int
+	followsEnd bool // since the heading before, a verdict or a closing line has ended that run
 }
 
 // parseHeading parses a trimmed line. inEnvelope says that -tool has announced a state.

@@ -28,6 +28,8 @@ var (
 	initialViolated   = regexp.MustCompile(`(?:Invariant|Property) (\S+) is violated by the initial state`)
 	propertyViolated  = regexp.MustCompile(`(Temporal|Action) propert(?:y|ies) (?:(.+?) )?(?:is|was|were) violated`)
 	searchCounts      = regexp.MustCompile(`^\d\PL* states generated, (\PL+) distinct states found(?:, (\PL+) states left on queue)?`)
+	verdictLine       = regexp.MustCompile(`^(?:Error: *)?(?:Invariant|Property|Temporal|Action|Deadlock) `)
+	quotedText        = regexp.MustCompile(`"(?:[^"\\]|\\.)*"?`)
 	errorPosition     = regexp.MustCompile(`^\d+\. Line (\d+), column \d+ to line \d+, column \d+ in (\S+)`)
 	// exceptionPreamble says nothing about the cause, which follows it.
 	exceptionPreamble = regexp.MustCompile(`TLC threw an unexpected exception\..*?The exception was a \S+ ?: (?:@!@!@STARTMSG \S+ @!@!@ )?`)
@@ -40,10 +42,13 @@ var (
 		"Computing initial states", "Finished computing initial states", "Starting... (",
 	}
 	closingLines = []string{
-		"Finished in", "Finished checking temporal", "Progress(", "Progress:", "The depth of the complete",
-		"Model checking completed", "The coverage statistics",
+		"Finished in", "The depth of the complete", "Model checking completed",
 		"The number of states generated", "Simulation using seed", "Trace exploration spec", `"CounterExample written`,
 	}
+	// progressLines come from a timer, so they may also stand between two states.
+	progressLines = []string{"Progress(", "Progress:", "Finished checking temporal", "The coverage statistics"}
+	// valueLines begin a value that a specification prints, if it can have a string in it.
+	valueLines = []string{`"`, "<<", "[", "{", "("}
 	errorLines = []string{"Error:", "***Parse Error***", "*** Errors:"}
 	// bareErrorLines begin an error that was copied without its "Error:".
 	bareErrorLines = []string{"The first argument of Assert evaluated to FALSE", "TLC threw an unexpected exception"}
@@ -58,6 +63,16 @@ func hasAnyPrefix(line string, prefixes []string) bool {
 	return false
 }
 
+// An authority says how reliable the source of a finding is. A finding replaces only one of less authority.
+type authority int8
+
+const (
+	noAuthority       authority = iota // there is no finding, or it is of a search that has ended without a trace
+	remark                             // a line without "Error:", from the Toolbox or from whoever pasted the trace
+	reportedError                      // an error of TLC
+	reportedViolation                  // an error of TLC that announces a violation
+)
+
 // tlcMessages collects what TLC says outside of its states.
 type tlcMessages struct {
 	opened    bool // TLC's opening lines have been seen
@@ -70,10 +85,13 @@ type tlcMessages struct {
 	inError   bool
 	lines     []string // of the error that is being read
 
-	next     Finding // the finding of the trace that comes next
-	temporal bool    // that trace must end in a loop or in stuttering
-	initial  bool    // that trace is one state without a heading
-	position string  // of the innermost expression of the last error
+	separatesRuns bool // since the last heading there was a line that cannot stand inside a trace
+
+	next     Finding   // the finding of the trace that comes next
+	source   authority // of next
+	temporal bool      // that trace must end in a loop or in stuttering
+	initial  bool      // that trace is one state without a heading
+	position string    // of the innermost expression of the last error
 }
 
 // readLine reads a line that is outside of any state. It reports whether the line is a boundary: a line that TLC
@@ -83,24 +101,45 @@ func (m *tlcMessages) readLine(line string) (isBoundary bool) {
 	switch {
 	case strings.Contains(line, "behavior up to this point") || strings.Contains(line, "behavior constitutes a counter"):
 		m.endError()
+		m.separatesRuns = true
 	case hasAnyPrefix(line, errorLines), !m.inError && hasAnyPrefix(line, bareErrorLines):
 		m.beginError()
 		m.addToError(strings.TrimPrefix(line, "Error:"))
 	case hasAnyPrefix(line, openingLines):
-		m.endError()
+		m.separateSearches()
 		m.opened = true
+		m.completed = false
 	case hasAnyPrefix(line, closingLines) || searchCounts.MatchString(line):
-		m.endError()
+		m.separateSearches()
 		m.readSearchSummary(line)
+	case hasAnyPrefix(line, progressLines):
+		m.endError()
 	case m.inError:
 		m.addToError(line)
 	case strings.HasPrefix(line, "Created by Apalache"):
 		m.byApalache = true
 	default:
-		m.noteViolation(line) // the Toolbox shows a finding without "Error:"
+		m.readRemark(line)
 		return false
 	}
 	return true
+}
+
+// readRemark reads a line that may name a violation without being an error of TLC. The Toolbox shows its finding so.
+func (m *tlcMessages) readRemark(line string) {
+	if hasAnyPrefix(line, valueLines) {
+		return
+	}
+	if m.noteViolation(line, remark) && verdictLine.MatchString(line) {
+		m.separatesRuns = true
+	}
+}
+
+// separateSearches notes a line with which TLC begins or ends a search.
+func (m *tlcMessages) separateSearches() {
+	m.endError()
+	m.separatesRuns = true
+	m.source = noAuthority
 }
 
 // readEnvelope reads a line with which TLC's option -tool begins or ends a message. It reports whether the line
@@ -144,6 +183,7 @@ func (m *tlcMessages) readSearchSummary(line string) {
 func (m *tlcMessages) beginError() {
 	m.endError()
 	m.inError = true
+	m.separatesRuns = true
 }
 
 func (m *tlcMessages) addToError(line string) {
@@ -154,41 +194,42 @@ func (m *tlcMessages) addToError(line string) {
 	if len(m.lines) < maxLines {
 		m.lines = append(m.lines, line)
 	}
-	// A violation is one sentence, which a mail program may have wrapped.
-	if len(m.lines) <= 3 && m.noteViolation(strings.Join(m.lines, " ")) {
+	// A violation is one sentence, which a mail program may have wrapped. A string, such as the message of an
+	// assertion, is the specification's own text.
+	if len(m.lines) <= 3 && m.noteViolation(quotedText.ReplaceAllString(strings.Join(m.lines, " "), ""), reportedViolation) {
 		m.inError = false
 		m.lines = m.lines[:0]
 	}
 }
 
 // endError ends the error message that is being read. The error becomes the finding of the next trace, unless that
-// trace already has a violation or an earlier error.
+// trace already has an earlier error or a violation that TLC has reported.
 func (m *tlcMessages) endError() {
-	if len(m.lines) > 0 && m.next.Kind == Unsaid {
+	if len(m.lines) > 0 && m.source < reportedError {
 		text := exceptionPreamble.ReplaceAllString(abbreviate(strings.Join(m.lines, " "), 2000), "")
 		text = abbreviate(text, 400)
 		if text != "" {
 			m.next = Finding{Kind: Error, Text: text}
+			m.source = reportedError
+			m.temporal = false
 		}
 	}
 	m.inError = false
 	m.lines = m.lines[:0]
 }
 
-// noteViolation reports whether text announces a violation, and keeps the first one before a trace.
-func (m *tlcMessages) noteViolation(text string) bool {
+// noteViolation reports whether text announces a violation. Of the most reliable ones before a trace, it keeps the first.
+func (m *tlcMessages) noteViolation(text string, source authority) bool {
 	if !strings.Contains(text, "violated") && !strings.Contains(text, "Deadlock reached") {
 		return false
 	}
 	finding := Finding{Kind: Deadlock}
 	temporal := false
+	initial := false
 	if v := initialViolated.FindStringSubmatch(text); v != nil {
-		m.next = Finding{Kind: Invariant, Rule: v[1]}
-		m.temporal = false
-		m.initial = true
-		return true
-	}
-	if v := invariantViolated.FindStringSubmatch(text); v != nil {
+		finding = Finding{Kind: Invariant, Rule: v[1]}
+		initial = true
+	} else if v := invariantViolated.FindStringSubmatch(text); v != nil {
 		finding = Finding{Kind: Invariant, Rule: v[1]}
 	} else if v := propertyViolated.FindStringSubmatch(text); v != nil {
 		finding = Finding{Kind: Property, Rule: v[2]}
@@ -196,8 +237,10 @@ func (m *tlcMessages) noteViolation(text string) bool {
 	} else if !strings.Contains(text, "Deadlock reached") {
 		return false
 	}
-	if m.next.Kind == Unsaid || m.next.Kind == Error {
+	m.initial = m.initial || initial
+	if source > m.source || initial && source == m.source {
 		m.next = finding
+		m.source = source
 		m.temporal = temporal
 	}
 	return true
@@ -209,6 +252,7 @@ func (m *tlcMessages) takeFinding() (finding Finding, temporal bool) {
 	finding = m.next
 	temporal = m.temporal
 	m.next = Finding{}
+	m.source = noAuthority
 	m.temporal = false
 	m.initial = false
 	m.position = ""

@@ -8,14 +8,15 @@ import (
 // tlcRun is a trace of TLC while it is read. Its states have only the variables that are printed.
 type tlcRun struct {
 	Trace
-	err      error
-	temporal bool      // it must end in a loop or in stuttering
-	closed   bool      // a line follows that TLC prints only after a whole trace
-	dangling bool      // a heading without values follows the last state
-	repeats  bool      // an unchanged value was printed again, which suggests that -difftrace is off
-	headless faultList // states whose heading is lost
-	torn     faultList // states with a blank line inside
-	position string    // of the expression that TLC could not evaluate
+	err       error
+	temporal  bool      // it must end in a loop or in stuttering
+	closed    bool      // a line follows that TLC prints only after a whole trace
+	isExcerpt bool      // it follows another run, and begins with a higher state than that one ends with
+	dangling  bool      // a heading without values follows the last state
+	repeats   bool      // an unchanged value was printed again, which suggests that -difftrace is off
+	headless  faultList // states whose heading is lost
+	torn      faultList // states with a blank line inside
+	position  string    // of the expression that TLC could not evaluate
 
 	printed map[string]string // the text of each variable's latest value
 }
@@ -33,9 +34,14 @@ func (t *Trace) lastStateNumber() int { return t.States[len(t.States)-1].Number 
 func (r *tlcReader) addState(b *assignmentBlock) {
 	run := r.currentRun()
 	number := b.heading.number
-	if run == nil || run.Ends != Stopped || number <= run.lastStateNumber() {
+	switch {
+	case run == nil || run.Ends != Stopped || number <= run.lastStateNumber():
 		r.beginRun(b)
-	} else {
+	case b.heading.followsEnd:
+		r.beginRun(b)
+		run.wasMisread = true
+		r.currentRun().isExcerpt = true
+	default:
 		r.adoptHeadlessBlocks(min(len(r.orphans), number-run.lastStateNumber()-1))
 	}
 	r.appendState(b, number, b.heading.parseAction())
@@ -135,7 +141,17 @@ func (r *tlcReader) endHeading() {
 		return
 	}
 	if h.ends == Stopped {
-		run.dangling = run.dangling || h.isCertainlyTLC() && h.number > run.lastStateNumber()
+		isNext := h.isCertainlyTLC() && h.number > run.lastStateNumber()
+		if isNext && h.followsEnd {
+			r.unowned.addNumber(h.line)
+		} else if isNext {
+			run.dangling = true
+		}
+		return
+	}
+	if h.followsEnd {
+		r.unowned.addNumber(h.line)
+		run.wasMisread = true
 		return
 	}
 	r.adoptTrailingBlocks()
@@ -152,7 +168,10 @@ func (r *tlcReader) endHeading() {
 	if run.Back.Name == "" {
 		run.Back.Name = "Next"
 	}
-	if run.Loop < 0 && run.err == nil {
+	if run.Loop < 0 && run.isExcerpt {
+		run.Ends = Stopped
+		run.warn(fmt.Sprintf("The run goes back to state %d, which this text lacks.", h.number))
+	} else if run.Loop < 0 && run.err == nil {
 		run.err = fmt.Errorf("the run goes back to state %d, and this text does not have that state: copy it from \"State 1\" on", h.number)
 	}
 }
@@ -164,6 +183,12 @@ func (r *tlcReader) closeRun() {
 	if run := r.currentRun(); run != nil {
 		run.closed = true
 		run.position = r.messages.position
+	}
+	if search := r.messages.search; search != r.assignedSearch { // it has found the runs since the search before
+		r.assignedSearch = search
+		for i := len(r.runs) - 1; i >= 0 && r.runs[i].search == nil; i-- {
+			r.runs[i].search = search
+		}
 	}
 }
 
@@ -196,6 +221,7 @@ func (r *tlcReader) finishTraces(o readOptions) ([]*Trace, error) {
 	warnings := slices.Concat(
 		r.strays.leftOutWarning("values outside of any state"),
 		r.skipped.leftOutWarning("text inside a state that is no value"),
+		r.unowned.leftOutWarning("a heading of another run"),
 		unread.formatWarning(
 			"Trace %s of the file is left out: it is cut or cannot be read.",
 			"Traces %s of the file are left out: they are cut or cannot be read.",
@@ -207,12 +233,11 @@ func (r *tlcReader) finishTraces(o readOptions) ([]*Trace, error) {
 	if lacksClosingLines && (len(r.runs) > 1 || announcesTrace) {
 		warnings = append(warnings, "The output ends before TLC's closing lines, so further traces may be missing.")
 	}
-	search := r.messages.search
+	search := r.currentRun().search
 	if search != nil && search.queued == 0 && r.currentRun().Ends != Stopped {
 		search.completed = true // TLC finds a deadlock or a loop only in states that it has expanded
 	}
 	for _, t := range traces {
-		t.search = r.messages.search
 		if r.messages.byApalache {
 			t.Tool = "Apalache"
 		}

@@ -95,10 +95,13 @@ type tlcReader struct {
 	value    strings.Builder
 	brackets brackets
 
+	assignedSearch *tlcSearch // the last one that closeRun has given to its runs
+
 	runs    []*tlcRun
 	orphans []*assignmentBlock // blocks without a heading since the last state
 	strays  faultList          // lines with values that belong to no state
 	skipped faultList          // lines of other text inside a state
+	unowned faultList          // headings without values that follow the end of a run
 }
 
 func (r *tlcReader) readLine(line string) {
@@ -120,19 +123,32 @@ func (r *tlcReader) readLine(line string) {
 		r.endBlock()
 		r.messages.endError()
 		r.endHeading()
+		h.line = r.line
+		h.followsEnd = r.messages.separatesRuns
+		r.messages.separatesRuns = false
 		r.heading = &h
 	case !marked && r.continuesValue(line):
 		r.addToValue(line)
 	case isAssignment && r.expectsAssignment(name, marked):
 		r.beginAssignment(name, text)
 	case r.heading != nil && r.heading.continueWith(line): // the line has become part of the heading
-	case r.messages.readLine(line):
-		r.endBlock()
-		r.closeRun()
 	default:
-		r.prose = append(r.prose, r.line)
+		r.readMessage(line)
 	}
 	r.afterBlank = false
+}
+
+// readMessage reads a line that is no part of a state.
+func (r *tlcReader) readMessage(line string) {
+	if hasAnyPrefix(line, errorLines) {
+		r.endBlock() // a run of one state takes its finding here, before the error gives another one
+	}
+	if r.messages.readLine(line) {
+		r.endBlock()
+		r.closeRun()
+	} else {
+		r.prose = append(r.prose, r.line)
+	}
 }
 
 // continuesValue reports whether a line belongs to the value that is being read.

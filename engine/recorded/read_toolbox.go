@@ -37,10 +37,7 @@ func readToolboxCopy(ctx context.Context, in source) ([]*Trace, error) {
 	text := in.text
 	var traces []*Trace
 	for start := toolboxStartOffset(text); start >= 0; start = toolboxStartOffset(text) {
-		var messages tlcMessages
-		for line := range strings.Lines(text[:start]) {
-			messages.noteViolation(truncateLineForMatching(line))
-		}
+		messages := readRemarks(text[:start])
 		t := &Trace{Tool: "TLC", Loop: -1, Finding: messages.next}
 		t.isOfAction = t.Finding.Kind == Property && !messages.temporal
 		var err error
@@ -56,6 +53,14 @@ func readToolboxCopy(ctx context.Context, in source) ([]*Trace, error) {
 	return traces, nil
 }
 
+// readRemarks reads the text before a record.
+func readRemarks(text string) (messages tlcMessages) {
+	for line := range strings.Lines(text) {
+		messages.readRemark(strings.TrimSpace(truncateLineForMatching(line)))
+	}
+	return messages
+}
+
 // readRecords reads the records with which text begins, and returns the text after them.
 func (t *Trace) readRecords(ctx context.Context, text string) (rest string, err error) {
 	var comments faultList
@@ -67,6 +72,10 @@ func (t *Trace) readRecords(ctx context.Context, text string) (rest string, err 
 		// Somebody may have written between two records.
 		if !hasAnyPrefix(text, []string{"[", ">>"}) {
 			if next := toolboxStartOffset(text); next > 0 && !strings.Contains(text[:next], "<<") {
+				if readRemarks(text[:next]).separatesRuns {
+					t.wasMisread = true
+					break
+				}
 				comments.addNumber(t.lastStateNumber())
 				text = text[next:]
 			}

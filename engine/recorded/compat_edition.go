@@ -20,6 +20,7 @@ type edition int8
 // The editions, the newest first.
 const (
 	currentEdition    edition = iota
+	allEdgesEdition           // the edges of a graph that TLC has refused are steps
 	unthreadedEdition         // tid and start are not the process and the time of a log
 	unmergedEdition           // each log is a run of its own, and two traces need not agree in their values
 )
@@ -38,7 +39,8 @@ func (c *fileCollection) marker() string {
 
 // wasMisread reports whether release 0.21 may have given the files other steps.
 func (c *fileCollection) wasMisread() bool {
-	return slices.ContainsFunc(c.traces, func(t *Trace) bool { return t.wasMisread })
+	dropsEdges := c.edition < allEdgesEdition && slices.ContainsFunc(c.graphs, func(g GraphFile) bool { return g.Graph.Refused > 0 })
+	return dropsEdges || slices.ContainsFunc(c.traces, func(t *Trace) bool { return t.wasMisread })
 }
 
 // earlierMarkers returns the other markers that a release may have given the files.

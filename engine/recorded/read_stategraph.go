@@ -2,12 +2,15 @@ package recorded
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"strings"
 
 	"interleave/engine/internal/input"
+	"interleave/engine/sentences"
 	"interleave/engine/stategraph"
 )
 
@@ -40,11 +43,11 @@ func isGraph(content []byte) bool {
 }
 
 // readGraph reads the state graph in a cleaned text.
-func readGraph(ctx context.Context, text string) (*stategraph.Graph, error) {
+func readGraph(ctx context.Context, text string, e edition) (*stategraph.Graph, error) {
 	start := graphStartOffset(text)
 	before := strings.Repeat("\n", lineNumberAt(text, start)-1) // keeps the numbers of the lines
 	// A graph of TLC takes a fraction of its file, so only a crafted one meets this limit.
-	limits := stategraph.Limits{Bytes: 64<<20 + 4*int64(len(text))}
+	limits := stategraph.Limits{Bytes: 64<<20 + 4*int64(len(text)), KeepsRefused: e >= allEdgesEdition}
 	return stategraph.Read(ctx, io.MultiReader(strings.NewReader(before), strings.NewReader(text[start:])), limits)
 }
 
@@ -81,4 +84,19 @@ func unpacksBeyondLimit(ctx context.Context, content []byte) bool {
 		_, err = io.Copy(io.Discard, text)
 	}
 	return errors.Is(err, input.ErrTooLarge)
+}
+
+// warnOfRefusedSteps says what has become of the edges that TLC writes with -dump dot,constrained.
+func (c *fileCollection) warnOfRefusedSteps(g GraphFile) {
+	if g.Graph.Refused == 0 {
+		return
+	}
+	steps := sentences.Count(g.Graph.Refused, "step", "steps")
+	warning := fmt.Sprintf("TLC refused %s in %s, because a guard or a constraint was false.", steps, cmp.Or(g.Name, "the state graph"))
+	if c.edition >= allEdgesEdition {
+		warning += " Such steps are shown all the same, because the stored trace needs them."
+	} else {
+		warning += " Such steps are left out."
+	}
+	c.warnings = append(c.warnings, warning)
 }

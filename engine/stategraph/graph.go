@@ -16,6 +16,8 @@ type Graph struct {
 	// Skipped counts the lines that are neither a state nor an edge, and SkippedLines has the first ones.
 	Skipped      int
 	SkippedLines []int
+	// Refused counts the edges at which TLC found a guard or a constraint false. They are no steps of the graph.
+	Refused int
 
 	sum []byte // SHA-256 of the file, up to the end of its states and edges
 

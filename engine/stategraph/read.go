@@ -38,6 +38,9 @@ func formatBytes(bytes int64) string {
 type Limits struct {
 	Size  int64 // of the file in bytes; 0: unknown
 	Bytes int64 // of memory while the file is read; 0: no limit
+
+	// KeepsRefused takes the edges that TLC has marked as refused for steps. A stored trace may need them.
+	KeepsRefused bool
 }
 
 // Is reports whether a text begins as a state graph does.
@@ -111,6 +114,7 @@ type reader struct {
 	source            int                // state of the last edge; -1: there was none
 	sourceFingerprint int64              // its fingerprint
 	runs              blockList[edgeRun] // edges as they stand in the file
+	held              heldEdge
 
 	// Older versions of TLC write a state over several lines, and mail programs wrap lines.
 	pending     []byte
@@ -136,6 +140,10 @@ func (r *reader) readStatement(line []byte) error {
 		r.skipLine(r.lineNumber)
 		return nil
 	}
+	if r.dropRefusedStep(print, rest) {
+		return nil
+	}
+	r.addHeldEdge()
 	return r.readState(print, attributes, label)
 }
 
@@ -201,32 +209,6 @@ func (r *reader) ensureState(print int64) int {
 	return n
 }
 
-func (r *reader) readEdge(print int64, rest []byte) {
-	target, rest := cutFingerprint(rest)
-	if rest == nil {
-		r.skipLine(r.lineNumber)
-		return
-	}
-	if bytes.HasPrefix(rest, []byte(` [style="dashed"`)) { // a stuttering step
-		return
-	}
-	if r.source < 0 || print != r.sourceFingerprint {
-		r.source = r.ensureState(print)
-		r.sourceFingerprint = print
-		r.runs.add(edgeRun{uint32(r.source), uint32(r.g.edges.n)})
-	}
-	_, name, _ := bytes.Cut(rest, []byte(`label="`))
-	name = name[:indexOfClosingQuote(name)]
-	label, known := r.labels[string(name)]
-	if !known {
-		label = uint32(len(r.g.Labels))
-		r.labels[string(name)] = label
-		r.g.Labels = append(r.g.Labels, unescapeLabel(name))
-		r.hasEdgeLabels = r.hasEdgeLabels || len(name) > 0
-	}
-	r.g.edges.add(Edge{To: uint32(r.ensureState(target)), Label: label})
-}
-
 // indexOfClosingQuote returns the offset of the first quote that is not escaped, or the length of
 // the text.
 func indexOfClosingQuote(text []byte) int {
@@ -262,6 +244,7 @@ func (r *reader) checkMemory() error {
 // finishGraph checks the graph, groups its edges, and frees what only reading needs.
 func (r *reader) finishGraph() (*Graph, error) {
 	g := r.g
+	r.addHeldEdge()
 	switch {
 	case g.states == 0:
 		return nil, ErrEmpty

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"interleave/engine/internal/input"
+	"interleave/engine/stategraph"
 )
 
 // A model's folder has more than traces and modules: a README, TLC's .cfg, the checker's own log. These are its side
@@ -53,6 +54,9 @@ var (
 // withSideFiles returns the refusal of some files as a [sideFilesError], or as it is if they include no side file.
 // The likeliest file is never pointed out. So if nothing can open, the next refusal is about that file.
 func withSideFiles(ctx context.Context, refusal error, files []File, o Options) error {
+	if _, ok := errors.AsType[*sideFilesError](refusal); ok {
+		return refusal
+	}
 	var fields Fields
 	for _, f := range files {
 		if given, ok := parseFieldsFile(f); ok {
@@ -99,7 +103,7 @@ func likelihoodOf(ctx context.Context, f File, fields Fields, o Options) likelih
 	}
 	isBlank := err == nil && strings.TrimSpace(d.text) == ""
 	switch {
-	case isBlank:
+	case isBlank, isDrawing(ctx, d.text):
 		return likelihoodOfName(f.Name)
 	case detectFormat(d.text) != nil:
 		return hasRun
@@ -121,6 +125,15 @@ func likelihoodOfName(name string) likelihood {
 		return namedLikeText
 	}
 	return unlikely
+}
+
+// isDrawing reports whether a text is a graph that has no states with variables, and is not meant to have any.
+func isDrawing(ctx context.Context, text string) bool {
+	if !stategraph.Is(strings.TrimSpace(text)) || graphHead.occursIn(text) {
+		return false
+	}
+	_, err := readGraph(ctx, text, currentEdition)
+	return errors.Is(err, stategraph.ErrDrawing) || errors.Is(err, stategraph.ErrTraceGraph)
 }
 
 // isDamagedJSON reports whether a text begins like a JSON trace or log, but is not valid JSON.

@@ -17,7 +17,8 @@ import (
 var (
 	ErrLiveness   = errors.New("this is TLC's graph of a liveness check: open the file without _liveness in its name")
 	ErrEmpty      = errors.New("this state graph has no state: TLC stopped before it wrote one, so run it again")
-	errTraceGraph = errors.New("this graph of -dumpTrace dot does not name its variables: open what TLC prints, or run it again with -dumpTrace json FILE")
+	ErrDrawing    = errors.New("this graph has no states of a model: open what TLC writes with -dump dot,actionlabels FILE")
+	ErrTraceGraph = errors.New("this graph of -dumpTrace dot does not name its variables: open what TLC prints, or run it again with -dumpTrace json FILE")
 )
 
 // LargeError is the error about a graph that needs more memory than there is.
@@ -69,7 +70,7 @@ func Read(ctx context.Context, from io.Reader, limits Limits) (*Graph, error) {
 		chunk := lines.Bytes()
 		n, err := r.readLines(chunk)
 		if err != nil {
-			return nil, err
+			return nil, r.explain(err)
 		}
 		sum.Write(chunk[:n])
 		r.bytesRead += int64(n)
@@ -83,7 +84,20 @@ func Read(ctx context.Context, from io.Reader, limits Limits) (*Graph, error) {
 		return nil, err
 	}
 	r.g.sum = sum.Sum(nil)
-	return r.finishGraph()
+	g, err := r.finishGraph()
+	if err != nil {
+		return nil, r.explain(err)
+	}
+	return g, nil
+}
+
+// explain returns [ErrDrawing] in place of an error that would blame TLC for another graph, such as a sketch or a graph
+// of action coverage.
+func (r *reader) explain(err error) error {
+	if r.isOfTLC || len(r.g.First) > 0 {
+		return err
+	}
+	return ErrDrawing
 }
 
 // splitWholeLines returns all whole lines of the buffer as one token, which is faster than a token
@@ -105,6 +119,7 @@ type reader struct {
 	limits       Limits
 	bytesRead    int64 // bytes
 	lineNumber   int   // of the line
+	isOfTLC      bool  // the graph begins as those that TLC writes with states
 	isPastStates bool  // the rest of the file has no state
 
 	ids               stateNumbers
@@ -150,6 +165,9 @@ func (r *reader) readStatement(line []byte) error {
 // layoutLine matches the lines of a graph that say only how it is drawn.
 var layoutLine = regexp.MustCompile(`^(?:(?:strict )?digraph\b|subgraph\b|node\b|edge\b|graph\b|\w+ ?=|//|#)`)
 
+// traceGraphHead matches the beginning of what TLC writes with -dumpTrace dot, up to the first fingerprint.
+var traceGraphHead = regexp.MustCompile(`^digraph MyGraph \{\s*-?\d+\[label="`)
+
 // readOtherLine reads a line that begins with no state.
 func (r *reader) readOtherLine(line []byte) error {
 	switch {
@@ -158,8 +176,11 @@ func (r *reader) readOtherLine(line []byte) error {
 		r.g.Cut = false
 	case r.ids.fingerprints.n == 0 && (line[0] == '"' || bytes.Contains(line, []byte("shape=record"))):
 		return ErrLiveness
-	case r.ids.fingerprints.n == 0 && bytes.HasPrefix(line, []byte("digraph")) && bytes.Contains(line, []byte(`[label="`)):
-		return errTraceGraph
+	case r.ids.fingerprints.n == 0 && traceGraphHead.Match(line):
+		r.isOfTLC = true
+		return ErrTraceGraph
+	case bytes.HasPrefix(bytes.TrimPrefix(line, []byte("strict ")), []byte("digraph DiskGraph")):
+		r.isOfTLC = true
 	case !layoutLine.Match(line[:min(len(line), 100)]):
 		r.skipLine(r.lineNumber)
 	}

@@ -1,0 +1,93 @@
+package recorded
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"interleave/engine/stategraph"
+)
+
+// checkOneModel refuses graphs that are no versions of one model. Beside a trace, the refusal points out the graphs of
+// the other models as side files. filePositions has the position of each graph among the files.
+func (c *fileCollection) checkOneModel(filePositions map[*stategraph.Graph]int) error {
+	if len(c.graphs) < 2 {
+		return nil
+	}
+	own := slices.MaxFunc(c.graphs, func(a, b GraphFile) int { return c.countTraceVariables(a) - c.countTraceVariables(b) })
+	var positions []int
+	difference := ""
+	for _, g := range c.graphs {
+		if mayBeVersions(own.Graph, g.Graph) {
+			continue
+		}
+		difference = fmt.Sprintf("%s and %s are graphs of different models", cmp.Or(own.Name, "one file"), cmp.Or(g.Name, "another file"))
+		if at, ok := filePositions[g.Graph]; ok {
+			positions = append(positions, at)
+		}
+	}
+	if difference == "" {
+		return nil
+	}
+	if c.isLenient {
+		c.warnings = append(c.warnings, difference+". They open as versions because they were stored so.")
+		return nil
+	}
+	refusal := errors.New(difference + ": open them one by one")
+	if c.traces != nil && positions != nil {
+		return &sideFilesError{refusal, positions}
+	}
+	return refusal
+}
+
+// countTraceVariables returns how many variables of the first trace a graph has.
+func (c *fileCollection) countTraceVariables(g GraphFile) (count int) {
+	if c.traces == nil {
+		return 0
+	}
+	for _, v := range c.traces[0].States[0].Vars {
+		if slices.Contains(g.Graph.Vars, v.Name) {
+			count++
+		}
+	}
+	return count
+}
+
+// mayBeVersions reports whether two graphs can be of one model. They must share a variable. Different models often
+// share one, such as pc, so if their variables differ, the names of their actions must not all differ too.
+func mayBeVersions(a, b *stategraph.Graph) bool {
+	shared := 0
+	for _, name := range a.Vars {
+		if slices.Contains(b.Vars, name) {
+			shared++
+		}
+	}
+	if shared == 0 {
+		return false
+	}
+	if shared == len(a.Vars) && shared == len(b.Vars) {
+		return true
+	}
+	ours, theirs := actionNames(a), actionNames(b)
+	for name := range ours {
+		if theirs[name] {
+			return true
+		}
+	}
+	return len(ours) == 0 || len(theirs) == 0
+}
+
+// actionNames returns the names of a graph's actions, without those such as Next.
+func actionNames(g *stategraph.Graph) map[string]bool {
+	names := map[string]bool{}
+	if g.Unlabelled {
+		return names
+	}
+	for _, label := range g.Labels {
+		if name := ownName(parseActionCall(label)); name != "" {
+			names[name] = true
+		}
+	}
+	return names
+}

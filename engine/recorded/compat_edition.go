@@ -49,6 +49,9 @@ func (c *fileCollection) earlierMarkers(ctx context.Context, files []File) []str
 	if len(c.traces) > 0 {
 		t := c.traces[0]
 		all = append(all, t.unsortedReading, t.reading)
+		if t.Log && t.wasMisread {
+			all = append(all, markersOfOtherOrders(t.reading)...)
+		}
 		if t.hasThreads {
 			options := c.readOptions
 			options.edition = unthreadedEdition
@@ -61,6 +64,22 @@ func (c *fileCollection) earlierMarkers(ctx context.Context, files []File) []str
 	slices.Sort(all)
 	own := c.marker()
 	return slices.DeleteFunc(slices.Compact(all), func(marker string) bool { return marker == own })
+}
+
+// The ends of a log's marker, which say how its lines were put in order.
+const (
+	sortedMarker  = "sorted lines"
+	mergedMarker  = "merged logs"
+	byStartMarker = " by start" // follows mergedMarker
+)
+
+// markersOfOtherOrders returns the markers that a log may have had while its times were misread.
+func markersOfOtherOrders(marker string) []string {
+	if merged := strings.TrimSuffix(marker, byStartMarker); strings.HasSuffix(merged, mergedMarker) {
+		return []string{merged, merged + byStartMarker}
+	}
+	unsorted := strings.TrimSuffix(marker, sortedMarker)
+	return []string{unsorted, unsorted + sortedMarker}
 }
 
 // hashWithMarker returns the hash of files that are read as a marker says.

@@ -2,12 +2,9 @@ package recorded
 
 import (
 	"cmp"
-	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"interleave/engine/value"
 )
@@ -17,7 +14,7 @@ var (
 	timeNames = []string{
 		"@timestamp", "timestamp", "time", "ts", "h_ts", "datetime", "asctime", "date", "@t", "t", "at", "when",
 		"time_ns", "time_us", "time_ms", "ts_ns", "ts_us", "ts_ms", "timestamp_ns", "timestamp_us",
-		"timestamp_ms", "timemillis",
+		"timestamp_ms", "timemillis", "instant",
 	}
 	clockNames  = []string{"clock", "lamport", "lamport_clock", "logical_time", "lc", "hlc"}
 	vectorNames = []string{"vc", "vclock", "vector_clock", "vectorclock", "clock", "clocks"}
@@ -53,6 +50,10 @@ type logClock struct {
 	stamps []stamp
 	// isExact is set for a vector clock that numbers the lines of each process, however they are shuffled.
 	isExact bool
+
+	hasSeveralFields bool        // each process has its own field, and name lists them
+	forms            []stampForm // of each stream: how its last stamp is written
+	wasMisread       bool        // release 0.21 did not read some of its stamps, or compared them wrongly
 }
 
 // describe names the clock in a sentence.
@@ -65,7 +66,8 @@ func (c *logClock) describe() string {
 
 // findClocks returns the clocks that a log has, the likeliest first, or only the one that is given.
 func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*logClock) {
-	for _, path := range clockFields(lines, layout) {
+	paths := clockFields(lines, layout)
+	for _, path := range paths {
 		if c := readClock(path, lines, streams, func(l logLine) value.Value { v, _ := lookupPath(l.object, path); return v }); c != nil {
 			clocks = append(clocks, c)
 		}
@@ -93,8 +95,35 @@ func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*l
 			return []*logClock{c}
 		}
 	}
+	if len(clocks) == 0 {
+		return joinTimeFields(paths, lines, streams)
+	}
 	slices.SortStableFunc(clocks, func(a, b *logClock) int { return int(a.kind - b.kind) })
 	return clocks
+}
+
+// joinTimeFields returns a clock for processes that have their times in different fields, or nil.
+func joinTimeFields(paths []string, lines []logLine, streams [][]int) []*logClock {
+	var used []string
+	c := readClock("", lines, streams, func(l logLine) value.Value {
+		for _, path := range paths {
+			v, _ := lookupPath(l.object, path)
+			if _, form, ok := parseStamp(v); ok && form.perSecond > 0 {
+				if !slices.Contains(used, path) {
+					used = append(used, path)
+				}
+				return v
+			}
+		}
+		return value.Value{}
+	})
+	if c == nil {
+		return nil
+	}
+	c.name = strings.Join(used, " or ")
+	c.hasSeveralFields = true
+	c.wasMisread = true
+	return []*logClock{c}
 }
 
 // clockFields returns the paths of the fields that are named like times or clocks.
@@ -134,32 +163,37 @@ func clockFields(lines []logLine, layout logLayout) []string {
 // stamp, and each process has at least one. A line without a stamp gets its neighbour's stamp.
 func readClock(name string, lines []logLine, streams [][]int, read func(logLine) value.Value) *logClock {
 	c := &logClock{name: name, kind: wallTime, stamps: make([]stamp, len(lines))}
+	forms := make([]stampForm, len(lines))
 	stamped := 0
 	for _, stream := range streams {
 		first := -1
 		for i, n := range stream {
-			s, kind, ok := parseStamp(read(lines[n]))
+			s, form, ok := parseStamp(read(lines[n]))
 			switch {
 			case ok:
-				c.stamps[n] = s
-				c.kind = max(c.kind, kind)
+				c.stamps[n], forms[n] = s, form
+				c.kind = max(c.kind, form.kind)
 				stamped++
 				if first < 0 {
 					first = i
 				}
 			case i > 0:
-				c.stamps[n] = c.stamps[stream[i-1]]
+				c.stamps[n], forms[n] = c.stamps[stream[i-1]], forms[stream[i-1]]
 			}
 		}
 		if first < 0 {
 			return nil
 		}
 		for _, n := range stream[:first] {
-			c.stamps[n] = c.stamps[stream[first]]
+			c.stamps[n], forms[n] = c.stamps[stream[first]], forms[stream[first]]
 		}
 	}
 	if 2*stamped <= len(lines) {
 		return nil
+	}
+	c.wasMisread = convertMixedUnits(c.stamps, forms) || haveNewForm(forms)
+	for _, stream := range streams {
+		c.forms = append(c.forms, forms[stream[len(stream)-1]])
 	}
 	if c.kind == smallTime && containsFold(clockNames, lastPathElement(name)) {
 		c.kind = logicalTime
@@ -195,57 +229,6 @@ func newTimePrefixReader() func(logLine) value.Value {
 		prefix, _, _ := strings.Cut(truncateLineForMatching(texts[l.file][l.number-1]), "{")
 		return value.Of(value.Text, dateTime.FindString(prefix))
 	}
-}
-
-// dateTime matches a time of day with its fraction, and its date and zone if it has them.
-var dateTime = regexp.MustCompile(`(?:(\d{4})[-/](\d\d)[-/](\d\d)[T _])?(\d\d:\d\d:\d\d(?:[.,]\d+)?)(?: ?([+-]\d\d):?(\d\d))?`)
-
-// parseStamp reads a date, a number or a vector clock.
-func parseStamp(v value.Value) (s stamp, kind clockKind, ok bool) {
-	if v.HasMembers() {
-		for _, entry := range v.Items {
-			n, err := strconv.ParseInt(entry.Text, 10, 64)
-			s.whole += n
-			if err != nil {
-				return s, 0, false
-			}
-		}
-		return s, vectorClock, len(v.Items) > 0
-	}
-	if strings.Contains(v.Text, ":") {
-		t, err := time.Parse(time.RFC3339Nano, v.Text)
-		if err != nil {
-			m := dateTime.FindStringSubmatch(truncateLineForMatching(v.Text))
-			if m == nil || m[1] == "" && !strings.HasPrefix(v.Text, m[0]) {
-				return s, 0, false
-			}
-			date := cmp.Or(m[1], "1970") + "-" + cmp.Or(m[2], "01") + "-" + cmp.Or(m[3], "01")
-			t, err = time.Parse(time.RFC3339Nano, date+"T"+m[4]+cmp.Or(m[5], "+00")+":"+cmp.Or(m[6], "00"))
-		}
-		return stamp{t.Unix(), float64(t.Nanosecond()) / 1e9}, wallTime, err == nil
-	}
-	return parseNumericStamp(v.Text)
-}
-
-// parseNumericStamp parses a number as a stamp. It keeps all digits of a time in nanoseconds, which
-// a float64 would round.
-func parseNumericStamp(text string) (s stamp, kind clockKind, ok bool) {
-	const year2001 = 1e9 // in seconds
-	whole, fraction, _ := strings.Cut(text, ".")
-	var err, fractionErr error
-	s.whole, err = strconv.ParseInt(whole, 10, 64)
-	s.fraction, fractionErr = strconv.ParseFloat("0."+fraction, 64)
-	if err != nil || fractionErr != nil || strings.ContainsAny(text, "-eE") {
-		f, err := strconv.ParseFloat(text, 64)
-		if err != nil || !(math.Abs(f) < math.MaxInt64) {
-			return s, 0, false
-		}
-		s = stamp{int64(math.Floor(f)), f - math.Floor(f)}
-	}
-	if s.whole < year2001 {
-		return s, smallTime, true
-	}
-	return s, wallTime, true
 }
 
 // linesWhereClockGoesBack returns the lines whose stamp is less than that of the line before them

@@ -15,6 +15,8 @@ type logOrder struct {
 	streams [][]int // the lines of each process in each file, sorted by the name of the process
 	clock   *logClock
 	vector  *logClock // a vector clock that the log has in addition to clock, or nil
+
+	wasMisread bool // release 0.21 read one of the log's clocks differently
 }
 
 func newLogOrder(lines []logLine, layout logLayout) *logOrder {
@@ -42,6 +44,7 @@ func newLogOrder(lines []logLine, layout logLayout) *logOrder {
 		return o
 	}
 	for _, c := range findClocks(lines, o.streams, layout) {
+		o.wasMisread = o.wasMisread || c.wasMisread
 		if o.clock == nil {
 			o.clock = c
 		} else if c.kind == vectorClock && o.vector == nil {
@@ -57,6 +60,10 @@ func (r *logReader) orderLines(ctx context.Context, lines []logLine) ([]logLine,
 	o := newLogOrder(lines, r.layout)
 	if o.clock == nil && r.fields.Time != "" && r.fields.Time != noTime {
 		return nil, fmt.Errorf("the field %s is no time or clock in most lines of each process: choose another one with --time", r.fields.Time)
+	}
+	r.trace.wasMisread = o.wasMisread
+	if o.clock != nil {
+		r.trace.warn(o.doubtTimes()...)
 	}
 	var order []int
 	var err error
@@ -81,9 +88,9 @@ func (r *logReader) mergeFiles(ctx context.Context, o *logOrder) ([]int, error) 
 	if err != nil {
 		return nil, err
 	}
-	r.trace.reading += "merged logs"
+	r.trace.reading += mergedMarker
 	if o.clock != nil && o.clock.name == threadTimeField && r.fields.Time == "" {
-		r.trace.reading += " by start"
+		r.trace.reading += byStartMarker
 	}
 	r.trace.warn(warnings...)
 	if o.clock == nil {
@@ -127,7 +134,7 @@ func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 			r.trace.warn(fault + " The lines keep the order of the file." + o.timeFlagHint())
 		}
 	default:
-		r.trace.reading += "sorted lines"
+		r.trace.reading += sortedMarker
 		r.trace.warn(fault + " The lines are put in order." + o.describeTies(order) + " --time none keeps the order of the file.")
 		r.trace.warn(warnings...)
 		return order, nil
@@ -265,9 +272,9 @@ func (o *logOrder) clockGoesBackWarning(back []int) string {
 }
 
 // timeFlagHint returns a sentence on the flag that sorts the lines by the clock anyway, or "" if
-// the clock has no name.
+// the clock is not in one field.
 func (o *logOrder) timeFlagHint() string {
-	if o.clock.name == "" {
+	if o.clock.name == "" || o.clock.hasSeveralFields {
 		return ""
 	}
 	return " --time " + o.clock.name + " sorts them."

@@ -31,7 +31,11 @@ func (c *fileCollection) addTraces(ctx context.Context, name string, traces []*T
 	if shape != "" || difference != "" && c.edition < unmergedEdition {
 		return fmt.Errorf("%s and %s have different runs, since %s: open them one by one", first, second, difference)
 	}
-	if c.traces[0].Finding.Kind == Unsaid {
+	if c.traces[0].Finding.Kind == Unsaid || c.traces[0].lacksVerdict() {
+		if !c.traces[0].lacksVerdict() && traces[0].lacksVerdict() { // the first file is a counterexample
+			traces[0].Finding.Kind = Unsaid
+			traces[0].lacksStatus = false
+		}
 		c.traces = traces
 		first, second = second, first
 	}

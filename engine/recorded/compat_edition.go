@@ -2,7 +2,6 @@ package recorded
 
 import (
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -49,6 +48,9 @@ func (c *fileCollection) earlierMarkers(ctx context.Context, files []File) []str
 	if len(c.traces) > 0 {
 		t := c.traces[0]
 		all = append(all, t.unsortedReading, t.reading)
+		if c.hasExampleName() && slices.ContainsFunc(c.traces, (*Trace).lacksVerdict) {
+			all = append(all, exampleMarker)
+		}
 		if t.Log && t.wasMisread {
 			all = append(all, markersOfOtherOrders(t.reading)...)
 		}
@@ -100,36 +102,4 @@ func (c *fileCollection) noteEarlierHashes(ctx context.Context, files []File, no
 			note(hash)
 		}
 	}
-}
-
-// exampleName matches the names under which Apalache saves runs without a violation, also with
-// what people and browsers add: "example1.itf.json", "bank-example3 (1).itf.json".
-var exampleName = regexp.MustCompile(`^(?:example\d*|.*[^a-z]example\d+)(?: ?\(\d+\))?\.`)
-
-// takeVerdictFromFileName takes the verdict from the name of the file, where its content has none.
-func (c *fileCollection) takeVerdictFromFileName() {
-	name := strings.ToLower(c.name)
-	namesFailure := strings.Contains(name, "counter-ex") || strings.Contains(name, "counter_ex") || strings.Contains(name, "violation")
-	if !exampleName.MatchString(name) || namesFailure {
-		return
-	}
-	for _, t := range c.traces {
-		if t.lacksStatus && t.Finding.Kind == Unsaid {
-			t.Finding.Kind = Unjudged
-			c.traces[0].reading = "an example"
-			t.Note = "Apalache gives this name to a run without a violation."
-		}
-	}
-}
-
-// keepStoredVerdict gives the traces without a status the verdict that belongs to a marker. It reports whether there are any.
-func (c *fileCollection) keepStoredVerdict(marker string) (found bool) {
-	for _, t := range c.traces {
-		if t.lacksStatus && t.Finding.Kind == Unjudged && marker == "" {
-			t.Finding.Kind = Unsaid
-			t.Note = ""
-			found = true
-		}
-	}
-	return found
 }

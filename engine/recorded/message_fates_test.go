@@ -229,30 +229,6 @@ func TestExportsFollowTheReceipts(t *testing.T) {
 	}
 }
 
-func TestNameOfAnExampleDecidesStatusAndID(t *testing.T) {
-	content := file(t, "misread/example1.itf.json").Content
-	for name, isExample := range map[string]bool{
-		"example1.itf.json": true, "example.itf.json": true, "Example12 (1).itf.json": true,
-		"violation1.itf.json": false, "counterexample1.itf.json": false, "counter-example1.itf.json": false, "": false,
-	} {
-		files := []recorded.File{{Name: name, Content: content}}
-		s, err := recorded.Open(files)
-		if err != nil {
-			t.Fatal(err)
-		}
-		hash := recorded.Hash(files)
-		if (statusOf(s) == analysis.Unchecked) != isExample || (s.ID != recorded.Prefix+hash) != isExample {
-			t.Errorf("%q has the status %s and the ID %s, want it unchecked and an ID other than its hash: %v",
-				name, statusOf(s), s.ID, isExample)
-		}
-		for id, want := range map[string]analysis.Status{strings.TrimPrefix(s.ID, recorded.Prefix): statusOf(s), hash: analysis.Violated} {
-			if stored, err := recorded.OpenStored(t.Context(), id, files); err != nil || statusOf(stored) != want {
-				t.Errorf("%q, stored as %s, is not %s: %v", name, id, want, err)
-			}
-		}
-	}
-}
-
 func TestStoredLogKeepsItsLines(t *testing.T) {
 	files := []recorded.File{file(t, "misread/lines-are-messages.jsonl")}
 	old, err := recorded.OpenStored(t.Context(), recorded.Hash(files), files)

@@ -20,27 +20,47 @@ var itf = newJSONFormat("trace in ITF", func(fields map[string]string) bool {
 
 const noViolation = "No violation was found"
 
-// itfFindings are the values of #meta.status that say that the run is no counterexample. The last
-// two are those of our own export.
+// itfFindings are the values of #meta.status that give a verdict. Quint writes most of them. Our own export writes
+// violated, clean and unchecked.
 var itfFindings = map[string]Finding{
+	"violation": {Kind: Unsaid},
+	"violated":  {Kind: Unsaid},
+	"failed":    {Kind: Unsaid},
+	"failure":   {Kind: Unsaid},
+	"error":     {Kind: Unsaid},
 	"passed":    {Kind: Passed, Text: "The test passed"},
 	"ok":        {Kind: Passed, Text: noViolation},
 	"clean":     {Kind: Passed, Text: noViolation},
 	"unchecked": {Kind: Unjudged},
 }
 
+// itfWriter returns the tool that has written a trace with the given #meta.
+func itfWriter(meta value.Value) string {
+	description := nestedField(meta, "description").Text
+	switch {
+	case strings.Contains(description, "Quint"):
+		return "Quint"
+	case strings.Contains(description, "Apalache"):
+		return "Apalache"
+	case strings.HasSuffix(nestedField(meta, "source").Text, ".qnt"):
+		return "Quint"
+	}
+	return "another tool"
+}
+
 func readITF(document value.Value) (*Trace, error) {
 	meta := nestedField(document, "#meta")
+	finding, hasStatus := itfFindings[nestedField(meta, "status").Text]
+	if !hasStatus {
+		finding.Kind = Unjudged
+	}
 	t := &Trace{
-		Tool:    "Apalache",
-		Loop:    -1,
-		Module:  moduleNameOfPath(nestedField(meta, "source").Text),
-		Finding: itfFindings[nestedField(meta, "status").Text],
+		Tool:        itfWriter(meta),
+		Loop:        -1,
+		Module:      moduleNameOfPath(nestedField(meta, "source").Text),
+		Finding:     finding,
+		lacksStatus: !hasStatus,
 	}
-	if strings.Contains(nestedField(meta, "description").Text, "Quint") {
-		t.Tool = "Quint"
-	}
-	t.lacksStatus = t.Tool == "Apalache" && nestedField(meta, "status").Kind == value.None
 	states := nestedField(document, "states").Items
 	if len(states) == 0 {
 		return nil, errors.New("it has no states")

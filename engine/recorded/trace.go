@@ -37,7 +37,8 @@ type Trace struct {
 	lacksBeginning bool  // states are missing before the first one
 	itfIndexes     []int // by state: the index that ITF gives it, if lacksBeginning; State.Number is its position
 
-	lacksStatus bool          // it is Apalache's ITF, where only the file name says whether a property is violated
+	lacksStatus bool          // it is in ITF, and has no status that gives a verdict
+	mayViolate  bool          // it has no verdict, but may be a counterexample of Apalache under another name
 	reading     string        // how the file was read, if that is part of its ID; see [fileCollection.marker]
 	wasMisread  bool          // release 0.21 may have given it other steps
 	isRevised   bool          // its cells or events differ from those in revision 1

@@ -37,7 +37,7 @@ const (
 	ExitOK      = 0
 	ExitBroken  = 1 // the command found a problem, such as a broken rule or a damaged store
 	ExitUsage   = 2 // wrong use, an unknown name, or any other error
-	ExitUnknown = 3 // check or match ended without an answer, and found no problem
+	ExitUnknown = 3 // the command ended without an answer, and found no problem
 	ExitPanic   = 4 // a model panicked, or failed to load
 )
 

@@ -201,7 +201,8 @@ func (c checkResult) exitError() error {
 		return app.ExitError(app.ExitUnknown)
 	}
 	_, hasFinding := c.graphViolationStatus()
-	return app.ExitErrorFor(hasFinding || c.isViolated(), c.isOpen() || c.result.Simulation != nil)
+	isUnknown := c.isOpen() || c.result.Simulation != nil || c.at.Scenario.MayBeCounterexample
+	return app.ExitErrorFor(hasFinding || c.isViolated(), isUnknown)
 }
 
 // partialGraphLacksAnswer reports whether --ask found no matching state in a state graph that is

@@ -36,17 +36,18 @@ var (
 )
 
 // definitionOfProperty returns the definition of the property that a trace violates, or nil if the
-// specifications lack it. If the trace violates several, it has the text of each.
+// specifications lack it, or the .cfg files disagree about it. If the trace violates several, it has the text of each.
 func (s specSources) definitionOfProperty(t *Trace) *engine.Definition {
 	if t == nil || t.Finding.Rule == "" || !t.hasViolation() {
 		return nil
 	}
-	properties, used, variables := s.followProperties(t)
-	if len(properties) == 0 {
+	w := s.followProperties(t)
+	if len(w.properties) == 0 || w.isUnclear {
 		return nil
 	}
+	used := w.used
 	var names, texts []string
-	for _, o := range properties {
+	for _, o := range w.properties {
 		names = append(names, o.name)
 		texts = append(texts, o.text)
 		for i := slices.IndexFunc(used, o.isAliasOf); i >= 0; i = slices.IndexFunc(used, o.isAliasOf) {
@@ -55,7 +56,7 @@ func (s specSources) definitionOfProperty(t *Trace) *engine.Definition {
 			used = slices.Delete(used, i, i+1)
 		}
 	}
-	d := &engine.Definition{Name: strings.Join(names, ", "), Text: strings.Join(texts, "\n"), Variables: variables}
+	d := &engine.Definition{Name: strings.Join(names, ", "), Text: strings.Join(texts, "\n"), Variables: w.variables}
 	for _, o := range used {
 		d.Operators = append(d.Operators, o.text)
 	}

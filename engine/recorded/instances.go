@@ -18,6 +18,7 @@ var (
 
 // A scope says what names mean in the checked module, or in an instance of a module.
 type scope struct {
+	module        string
 	operators     map[string]operator
 	outer         *scope              // the one that defines the instance, or nil
 	substitutions map[string][]string // for each name that WITH replaces, the names of outer that replace it
@@ -31,9 +32,12 @@ type nameWalk struct {
 	state     []Var
 	operators map[string]map[string]operator // by the module that sees them
 	queue     []scopedOperator
+	configs   []config // the first one is followed
 
-	variables []string
-	used      []operator
+	properties []operator // the definitions of the violated properties
+	used       []operator // the other definitions that those use
+	variables  []string   // that they read
+	isUnclear  bool       // the configurations disagree about one of the definitions
 }
 
 type scopedOperator struct {
@@ -41,12 +45,12 @@ type scopedOperator struct {
 	scope *scope
 }
 
-// followProperties returns the definitions of the properties that a trace violates, the other definitions that
-// those use, and the variables that they read. All are empty if no module defines any of the properties.
-func (s specSources) followProperties(t *Trace) (properties, used []operator, variables []string) {
-	w := nameWalk{sources: s, state: t.States[0].Vars, operators: map[string]map[string]operator{}}
+// followProperties follows the properties that a trace violates. It finds nothing if no module defines any of them.
+func (s specSources) followProperties(t *Trace) *nameWalk {
+	names := propertySeparator.Split(t.Finding.Rule, maxOperators)
+	w := &nameWalk{sources: s, state: t.States[0].Vars, operators: map[string]map[string]operator{}, configs: s.configsChecking(names[0])}
 	module := w.newScope(t.Module, nil)
-	for _, name := range propertySeparator.Split(t.Finding.Rule, maxOperators) {
+	for _, name := range names {
 		w.follow(module, name)
 	}
 	defined := len(w.used)
@@ -55,7 +59,8 @@ func (s specSources) followProperties(t *Trace) (properties, used []operator, va
 			w.follow(w.queue[i].scope, name)
 		}
 	}
-	return w.used[:defined], w.used[defined:], w.variables
+	w.properties, w.used = w.used[:defined], w.used[defined:]
+	return w
 }
 
 func (w *nameWalk) newScope(module string, outer *scope) *scope {
@@ -63,6 +68,7 @@ func (w *nameWalk) newScope(module string, outer *scope) *scope {
 		w.operators[module] = w.sources.findOperators(module)
 	}
 	return &scope{
+		module:        module,
 		operators:     w.operators[module],
 		outer:         outer,
 		substitutions: map[string][]string{},
@@ -89,6 +95,7 @@ func (w *nameWalk) follow(in *scope, name string) {
 			w.follow(in.outer, replacement)
 		}
 	case isOperator && !isVariable:
+		o = w.applyConfig(in, o)
 		w.noteUse(o)
 		w.queue = append(w.queue, scopedOperator{o, in})
 	case in.outer != nil: // a name that WITH does not mention keeps its outer meaning
@@ -96,6 +103,22 @@ func (w *nameWalk) follow(in *scope, name string) {
 	case isVariable:
 		w.variables = append(w.variables, name)
 	}
+}
+
+// applyConfig returns the definition that TLC has used in place of o, which may be o itself. A replacement reaches
+// into an instance only if it names a module.
+func (w *nameWalk) applyConfig(in *scope, o operator) operator {
+	if len(w.configs) == 0 {
+		return o
+	}
+	r, isReplaced := w.configs[0].replacements[o.name]
+	if slices.ContainsFunc(w.configs, func(c config) bool { return c.replacements[o.name] != r }) {
+		w.isUnclear = true
+	}
+	if isReplaced && (in.outer == nil || r.module == in.module) {
+		return r.asOperator(o.name)
+	}
+	return o
 }
 
 func (w *nameWalk) noteUse(o operator) {

@@ -69,8 +69,9 @@ func withSideFiles(ctx context.Context, refusal error, files []File, o Options) 
 	if len(o.Large) > 0 {
 		highest = hasRun
 	}
+	configs := readConfigs(ctx, files)
 	for i, f := range files {
-		if f.Name == fieldsFileName {
+		if _, isUsed := configs[i]; isUsed || f.Name == fieldsFileName {
 			continue
 		}
 		l := likelihoodOf(ctx, f, fields, o)

@@ -44,6 +44,8 @@ func Diff(before, after View) []Change {
 		key := c.Full()
 		if was := old[key]; was == nil {
 			changes = append(changes, Change{Key: key, After: c.Value})
+		} else if was.onlyLooksLike(*c.Cell) {
+			changes = append(changes, Change{key, was.Data.String(), c.Data.String()})
 		} else if was.Value != c.Value && !differOnlyInIntervals(was.Data, c.Data) {
 			changes = append(changes, Change{key, was.Value, c.Value})
 		}
@@ -80,17 +82,31 @@ func diffMembers(before, after View) []Change {
 			all = append(all, c)
 			continue
 		}
-		for _, d := range value.Inside(*was, *is) {
-			all = append(all, Change{c.Key + d.Path, formatValue(d.Old), formatValue(d.Now)})
+		differences := value.Inside(*was, *is)
+		format := newValueFormatter(differences)
+		for _, d := range differences {
+			all = append(all, Change{c.Key + d.Path, format(d.Old), format(d.Now)})
 		}
 	}
 	return all
 }
 
-// formatValue returns v as text. A string has no quotes unless it is empty.
-func formatValue(v value.Value) string {
-	if v.Kind == value.Text && v.Text != "" {
-		return v.Text
+// newValueFormatter returns a function that prints the values of some differences. A string has no quotes, unless it
+// could be taken for no value or for another of these values, or has odd spaces.
+func newValueFormatter(differences []value.Difference) func(value.Value) string {
+	isOtherValue := map[string]bool{"": true}
+	for _, d := range differences {
+		for _, v := range []value.Value{d.Old, d.Now} {
+			if v.Kind != value.Text {
+				isOtherValue[v.String()] = true
+			}
+		}
 	}
-	return v.String()
+	return func(v value.Value) string {
+		needsQuotes := isOtherValue[v.Text] || Bare(v.Text) || v.HasOddSpaces()
+		if v.Kind == value.Text && !needsQuotes {
+			return v.Text
+		}
+		return v.String()
+	}
 }

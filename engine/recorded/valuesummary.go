@@ -16,7 +16,7 @@ const (
 )
 
 // summarizeValue returns a value on one line, cut at about a number of letters. A string has no
-// quotes unless it is empty.
+// quotes unless it is empty or has odd spaces.
 func summarizeValue(v value.Value, limit int) string {
 	switch v.Kind {
 	case value.None:
@@ -34,7 +34,11 @@ func summarizeValue(v value.Value, limit int) string {
 	if v.Text == "" {
 		return `""`
 	}
-	return shortenText(v.Text, max(limit, maxSummary))
+	text := shortenText(v.Text, max(limit, maxSummary))
+	if v.HasOddSpaces() {
+		return `"` + text + `"`
+	}
+	return text
 }
 
 // shortenText cuts a text to about limit letters. A name without spaces keeps its last number, because host names

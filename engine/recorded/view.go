@@ -146,6 +146,9 @@ func (n *naming) addCell(p engine.Panel, name string, v value.Value) {
 	switch {
 	case v.Kind == value.Text && v.Text != "" && !engine.Bare(v.Text):
 		c.Value = v.Text
+		if v.HasOddSpaces() {
+			c.Says = v.String()
+		}
 	case v.Kind == value.None:
 		c.Value = engine.Nothing
 	case len(v.Items) == 0 && (v.Kind == value.Set || v.Kind == value.Sequence):

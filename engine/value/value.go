@@ -93,6 +93,13 @@ func (v Value) Name() string {
 	return v.String()
 }
 
+// HasOddSpaces reports whether the value is a text with spaces that nobody would notice without quotes: at either end,
+// or repeated in a text of one line.
+func (v Value) HasOddSpaces() bool {
+	isRepeated := strings.Contains(v.Text, "  ") && !strings.Contains(v.Text, "\n")
+	return v.Kind == Text && (isRepeated || strings.TrimSpace(v.Text) != v.Text)
+}
+
 // HasMembers reports whether the value is a set, a sequence, a record or a map, even an empty one.
 func (v Value) HasMembers() bool { return v.Kind >= Set && v.Kind <= Map }
 

@@ -32,8 +32,8 @@ func changedCells(r *steprun.Run) []change {
 		component, _, _ := strings.Cut(c.Key, "/")
 		one := change{Mark: c.Mark(), Where: r.Addr().Scenario.TitleOf(component) + " · " + cell.Label, Before: c.Before, After: c.After}
 		if is && was {
-			one.Before = old.Said()
-			one.After = cell.Said()
+			one.Before = old.Beside(cell).Said()
+			one.After = cell.Beside(old).Said()
 		}
 		switch one.Mark {
 		case engine.Added:

@@ -468,7 +468,7 @@ func boardRows(b Board, offersHistory bool) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					if r.Differs && r.Cells[i].Value != r.Cells[i-1].Value {
+					if r.Differs && r.Cells[i].Differs(r.Cells[i-1]) {
 						templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 47, "<b aria-hidden=\"true\">≠</b> <span class=\"sr\">differs from</span>")
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err

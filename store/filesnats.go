@@ -5,6 +5,7 @@ package store
 import (
 	"bytes"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"maps"
@@ -32,6 +33,8 @@ type natsArchives struct {
 
 func (o natsArchives) objectStoreName() string { return o.bucket.name + "-files" }
 
+func (o natsArchives) streamName() string { return "OBJ_" + o.objectStoreName() }
+
 // withObjectStore calls f with the object store. Unless create is set, it returns ErrNotFound if
 // there is none.
 func (o natsArchives) withObjectStore(ctx context.Context, create bool, f func(context.Context, jetstream.ObjectStore) error) error {
@@ -56,22 +59,49 @@ func (o natsArchives) withObjectStore(ctx context.Context, create bool, f func(c
 }
 
 func (o natsArchives) openObjectStore(ctx context.Context, create bool) (jetstream.ObjectStore, error) {
+	if create {
+		if err := o.prepareStream(ctx); err != nil {
+			return nil, err
+		}
+	}
 	lookup, cancel := context.WithTimeout(ctx, o.bucket.timeout)
 	defer cancel()
-	store, err := o.bucket.js.ObjectStore(lookup, o.objectStoreName())
-	if !create || !errors.Is(err, jetstream.ErrBucketNotFound) {
-		return store, err
+	return o.bucket.js.ObjectStore(lookup, o.objectStoreName())
+}
+
+// prepareStream creates the stream of the object store as CreateObjectStore does, but without direct reads. So the
+// leader answers every read, and each server sees a new file at once. In a stream of an earlier release, it turns
+// direct reads off. Running servers notice that, because they open the object store for each call.
+func (o natsArchives) prepareStream(ctx context.Context) error {
+	js := o.bucket.js
+	lookup, cancel := context.WithTimeout(ctx, o.bucket.timeout)
+	defer cancel()
+	stream, err := js.Stream(lookup, o.streamName())
+	if errors.Is(err, jetstream.ErrStreamNotFound) {
+		_, err = js.CreateStream(ctx, jetstream.StreamConfig{
+			Name:        o.streamName(),
+			Subjects:    []string{o.chunkSubject(">"), o.infoSubjects()},
+			Description: "Files that were opened in Interleave",
+			MaxBytes:    objectBytes,
+			Replicas:    o.bucket.replicas,
+			Discard:     jetstream.DiscardNew,
+			AllowRollup: true,
+		})
+		if errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) { // another server was faster
+			return nil
+		}
+		return err
 	}
-	store, err = o.bucket.js.CreateObjectStore(ctx, jetstream.ObjectStoreConfig{
-		Bucket:      o.objectStoreName(),
-		Description: "Files that were opened in Interleave",
-		MaxBytes:    objectBytes,
-		Replicas:    o.bucket.replicas,
-	})
-	if errors.Is(err, jetstream.ErrBucketExists) { // another server was faster
-		return o.bucket.js.ObjectStore(ctx, o.objectStoreName())
+	if err != nil {
+		return err
 	}
-	return store, err
+	if config := stream.CachedInfo().Config; config.AllowDirect {
+		config.AllowDirect = false
+		if _, err := js.UpdateStream(lookup, config); err != nil { // the account may lack the permission
+			o.bucket.log.Warn("other servers may not see a new file at once: turn allow_direct off", "stream", config.Name, "err", err)
+		}
+	}
+	return nil
 }
 
 func (o natsArchives) save(ctx context.Context, id string, packed []byte, within int64) error {
@@ -104,20 +134,38 @@ func (o natsArchives) load(ctx context.Context, id string) (packed []byte, err e
 		if err != nil {
 			return err
 		}
-		subject := o.chunkSubject(info.NUID)
-		_, chunks, err := o.countChunks(ctx, subject)
-		if err != nil {
-			return err
-		}
-		if chunks[subject] < uint64(info.Chunks) { // GetBytes would wait for the missing chunks
-			return fmt.Errorf("%w: it has %d of %d chunks", errDamagedArchive, chunks[subject], info.Chunks)
-		}
-		if packed, err = store.GetBytes(ctx, id); errors.Is(err, jetstream.ErrDigestMismatch) {
-			return fmt.Errorf("%w: %w", errDamagedArchive, err)
-		}
+		packed, err = o.readChunks(ctx, info)
 		return err
 	})
 	return packed, err
+}
+
+// readChunks returns the content of an object from the stream's leader. The object store's own Get may read from a
+// replica that lags, and then takes the chunks that have arrived there for all of them.
+func (o natsArchives) readChunks(ctx context.Context, info *jetstream.ObjectInfo) ([]byte, error) {
+	stream, err := o.bucket.js.Stream(ctx, o.streamName())
+	if err != nil {
+		return nil, err
+	}
+	var content []byte
+	var sequence uint64
+	for n := range info.Chunks {
+		chunk, err := stream.GetMsg(ctx, sequence+1, jetstream.WithGetMsgSubject(o.chunkSubject(info.NUID)))
+		if errors.Is(err, jetstream.ErrMsgNotFound) {
+			return nil, fmt.Errorf("%w: it has %d of %d chunks", errDamagedArchive, n, info.Chunks)
+		}
+		if err != nil {
+			return nil, err
+		}
+		content = append(content, chunk.Data...)
+		sequence = chunk.Sequence
+	}
+	digest := sha256.New()
+	digest.Write(content)
+	if jetstream.GetObjectDigestValue(digest) != info.Digest {
+		return nil, fmt.Errorf("%w: %w", errDamagedArchive, jetstream.ErrDigestMismatch)
+	}
+	return content, nil
 }
 
 func (o natsArchives) status(ctx context.Context, id string) (status fileStatus, err error) {
@@ -191,10 +239,13 @@ func (o natsArchives) chunkSubject(nuid string) string {
 	return "$O." + o.objectStoreName() + ".C." + nuid
 }
 
+// infoSubjects matches the subjects of the objects' descriptions.
+func (o natsArchives) infoSubjects() string { return "$O." + o.objectStoreName() + ".M.>" }
+
 // countChunks returns the stream of the object store, and its number of chunks for each subject
 // that matches a filter.
 func (o natsArchives) countChunks(ctx context.Context, filter string) (jetstream.Stream, map[string]uint64, error) {
-	stream, err := o.bucket.js.Stream(ctx, "OBJ_"+o.objectStoreName())
+	stream, err := o.bucket.js.Stream(ctx, o.streamName())
 	if err != nil {
 		return nil, nil, err
 	}
@@ -243,7 +294,7 @@ func (o natsArchives) chunksMayBeInUse(ctx context.Context, store jetstream.Obje
 	if err != nil && !errors.Is(err, jetstream.ErrNoObjectsFound) {
 		return true
 	}
-	_, records, err := o.countChunks(ctx, "$O."+o.objectStoreName()+".M.>")
+	_, records, err := o.countChunks(ctx, o.infoSubjects())
 	return err != nil || len(records) != len(infos) || slices.ContainsFunc(infos, func(info *jetstream.ObjectInfo) bool {
 		return !info.Deleted && o.chunkSubject(info.NUID) == subject
 	})

@@ -35,27 +35,40 @@ const UsualSockets = live.DefaultMaxSockets
 // DefaultFileMemory is the default of Config.FileMemory.
 const DefaultFileMemory = catalog.DefaultBudget
 
+// Uploads says who may upload the files of other tools, and who may see those that are stored.
+type Uploads = httpx.Uploads
+
+const (
+	// UploadsOff lets nobody upload. Stored files are shown, but not through a proxy or at the host of Config.Base.
+	UploadsOff = httpx.UploadsOff
+	// UploadsLocalOnly takes and shows files only if a request names a loopback host, and was not forwarded.
+	UploadsLocalOnly = httpx.UploadsLocalOnly
+	// UploadsOn takes files from every visitor, and shows each to whoever has its link.
+	UploadsOn = httpx.UploadsOn
+)
+
 // Config holds the settings of a site.
 type Config struct {
-	Scenarios  []*engine.Scenario
-	Base       *url.URL       // address at which visitors reach the server; nil: the one that it listens on
-	Proxies    []netip.Prefix // proxies whose X-Forwarded-For counts
-	Version    string
-	Build      string         // identifies this build, so that open pages reload after an update; empty: they never do
-	Log        *slog.Logger   // nil: the default logger
-	Store      *store.Store   // short links and classes; nil: there are none
-	StoreOff   error          // why there is no store; nil if none was configured
-	Reach      string         // host and port at which others reach the server without a Base; empty or loopback: nobody does
-	Sockets    int            // live pages at once; 0: UsualSockets
-	Manual     Manual         // the command line, for the reference page
-	Files      *static.Assets // scripts and style sheets; nil: the program's own
-	TakesFiles bool           // whether visitors may open traces of other tools
-	Patience   int            // factor for the time that a page may search, for tests under load; 0: 1
+	Scenarios []*engine.Scenario
+	Base      *url.URL       // address at which visitors reach the server; nil: the one that it listens on
+	Proxies   []netip.Prefix // proxies whose X-Forwarded-For counts
+	Version   string
+	Build     string         // identifies this build, so that open pages reload after an update; empty: they never do
+	Log       *slog.Logger   // nil: the default logger
+	Store     *store.Store   // short links and classes; nil: there are none
+	StoreOff  error          // why there is no store; nil if none was configured
+	Reach     string         // host and port at which others reach the server without a Base; empty or loopback: nobody does
+	Sockets   int            // live pages at once; 0: UsualSockets
+	Manual    Manual         // the command line, for the reference page
+	Files     *static.Assets // scripts and style sheets; nil: the program's own
+	Uploads   Uploads        // who may open traces of other tools
+	Patience  int            // factor for the time that a page may search, for tests under load; 0: 1
 
 	// Program begins the commands that pages offer, such as "go run .". Empty means "viz".
 	Program string
-	// LocalFiles restricts uploads and opened files to requests whose Host is a loopback name or address.
-	LocalFiles bool
+	// LoopbackOnly refuses every request whose Host is neither a loopback name nor the host of Base. Set it for a
+	// server that listens only on loopback, which other sites could otherwise read by DNS rebinding.
+	LoopbackOnly bool
 	// FileMemory is the memory for reading and caching opened files, in bytes. Zero means DefaultFileMemory.
 	FileMemory int64
 	// TrustVerdicts says that tests have confirmed the search results that are stored with the
@@ -164,21 +177,22 @@ func newSite(c Config, hosting page.Hosting) *Site {
 	}
 	uploads := catalog.Config{Store: c.Store, Log: c.Log, Budget: c.FileMemory, Memory: s.memory, InBrowser: c.InBrowser}
 	s.env = &httpx.Env{
-		Places:     s.Places,
-		Catalog:    catalog.New(c.Scenarios, uploads),
-		Failures:   failureLog,
-		Log:        c.Log,
-		Writes:     httpx.NewRateLimiter(writeBurst, writeInterval),
-		Guesses:    httpx.NewRateLimiter(guessBurst, guessInterval),
-		Base:       c.Base,
-		PublicSite: c.PublicSite,
-		Reach:      c.Reach,
-		Store:      c.Store,
-		StoreOff:   c.StoreOff,
-		TakesFiles: c.TakesFiles,
-		LocalFiles: c.LocalFiles,
-		Patience:   c.Patience,
+		Places:         s.Places,
+		Catalog:        catalog.New(c.Scenarios, uploads),
+		Failures:       failureLog,
+		Log:            c.Log,
+		Writes:         httpx.NewRateLimiter(writeBurst, writeInterval),
+		OwnGuesses:     httpx.NewRateLimiter(guessBurst, guessInterval),
+		ForeignGuesses: httpx.NewRateLimiter(guessBurst, guessInterval),
+		Base:           c.Base,
+		PublicSite:     c.PublicSite,
+		Reach:          c.Reach,
+		Store:          c.Store,
+		StoreOff:       c.StoreOff,
+		Uploads:        c.Uploads,
+		Patience:       c.Patience,
 	}
+	s.env.Origins = s.env.NewOriginGuard()
 	s.env.Builds = s.env.NewBuildQueue()
 	s.sockets = live.New(s.env.AnswerSocket, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)
 	s.handlers = s.newHandlers()

@@ -75,7 +75,7 @@ func (s siteRecord) differences(t *testing.T, site *web.Site) []difference {
 // TestPublishedTraces checks that the engine of a static site opens what each release has published.
 func TestPublishedTraces(t *testing.T) {
 	var found []difference
-	engine := startSite(t, web.Config{TakesFiles: true, InBrowser: true})
+	engine := startSite(t, web.Config{Uploads: web.UploadsOn, InBrowser: true})
 	for _, s := range readSites(t) {
 		if w := s.post(t, engine, "/files?stored="+s.ID, 1); !strings.Contains(w.Body.String(), s.ID) {
 			t.Errorf("%s of release %s does not open as %s: %s", s.Files, s.release, s.ID, w.Body)
@@ -97,7 +97,7 @@ func TestOpeningAgain(t *testing.T) {
 			db = openStore(t, t.TempDir())
 		}
 		for i, s := range readSites(t) {
-			site := startSite(t, web.Config{TakesFiles: true, Store: db})
+			site := startSite(t, web.Config{Uploads: web.UploadsOn, Store: db})
 			w := s.post(t, site, "/files?stored="+s.ID, i) // which only a static site heeds
 			if (w.Code == http.StatusCreated) == (s.Files == refusedToday) {
 				t.Errorf("%s as a new upload answers %d, want 201 for all files but %s", s.Files, w.Code, refusedToday)
@@ -150,7 +150,7 @@ func TestOldLinkLasts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			db := openStore(t, t.TempDir())
-			open(t, startSite(t, web.Config{TakesFiles: true, Store: db}))
+			open(t, startSite(t, web.Config{Uploads: web.UploadsOn, Store: db}))
 			log.wantOwnSteps(t, newSite(t, db))
 		})
 	}

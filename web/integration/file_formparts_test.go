@@ -191,7 +191,7 @@ func TestFormUsesAllOrSaysWhatItLeftOut(t *testing.T) {
 			if len(stored) != len(c.used) {
 				t.Errorf("the store has %d files, want %d", len(stored), len(c.used))
 			}
-			restarted := start(t, web.Config{Scenarios: listed()[:1], TakesFiles: true, InBrowser: true})
+			restarted := start(t, web.Config{Scenarios: listed()[:1], Uploads: web.UploadsOn, InBrowser: true})
 			wantStatus(t, "the form from a browser's storage", c.form.send(t, restarted, "/files?stored="+id).StatusCode, http.StatusCreated)
 		})
 	}

@@ -101,7 +101,7 @@ func TestSavedRunAsksForItsTrace(t *testing.T) {
 
 // A static site's worker replaces the file that it keeps under an ID with each form whose answer leads to that ID.
 func TestSavedRunDoesNotReplaceItsTraceOnAStaticSite(t *testing.T) {
-	h := start(t, web.Config{Scenarios: listed()[:1], TakesFiles: true, InBrowser: true})
+	h := start(t, web.Config{Scenarios: listed()[:1], Uploads: web.UploadsOn, InBrowser: true})
 	path := importFile(t, h, releasedTrace(t, "store.out"))
 	draft := draftForm(t, notes.Draft{Notes: []notes.Note{{Title: "Look", At: "k=1"}}}).Get("draft")
 	for kind, content := range map[string]string{

@@ -29,7 +29,7 @@ func fetchAhead(t *testing.T, h http.Handler, target, closed string) *httptest.R
 }
 
 func TestStepAheadIsWhatAClickGets(t *testing.T) {
-	h := start(t, web.Config{Scenarios: listed(), Build: "one", TakesFiles: true})
+	h := start(t, web.Config{Scenarios: listed(), Build: "one", Uploads: web.UploadsOn})
 	for _, c := range []struct{ name, target, closed string }{
 		{name: "a report", target: "/s/hdds-17458?k=15&p=report", closed: codePanel},
 		{name: "all parts", target: "/s/hdds-17458?k=14&p=report"},

@@ -28,7 +28,7 @@ func openFile(t *testing.T, h http.Handler) string {
 }
 
 func TestSavedFilesLinkToPublicSite(t *testing.T) {
-	h := start(t, web.Config{Scenarios: listed()[:1], PublicSite: baseURL(t, publicSite+"/"), TakesFiles: true})
+	h := start(t, web.Config{Scenarios: listed()[:1], PublicSite: baseURL(t, publicSite+"/"), Uploads: web.UploadsOn})
 	packed, err := notes.Draft{Notes: []notes.Note{{Title: "Look here", At: "e=a1"}}}.Pack()
 	if err != nil {
 		t.Fatal(err)
@@ -94,7 +94,7 @@ func TestShareSaysWhoCanOpenTheLink(t *testing.T) {
 			t.Errorf("%s: the link is for %q, want %q", c.name, got, c.want)
 		}
 	}
-	h := start(t, web.Config{Scenarios: builtIn, TakesFiles: true})
+	h := start(t, web.Config{Scenarios: builtIn, Uploads: web.UploadsOn})
 	for _, page := range []string{"?e=a1", "/about"} {
 		if got := reachOf(shareMenu(body(t, get(h, privateServer+"/s/hdds-17458"+page)))); got != "interleave" {
 			t.Errorf("on %s, the link of a built-in report is for %q, want interleave", page, got)

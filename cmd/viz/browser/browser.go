@@ -16,7 +16,7 @@ import (
 
 // Config returns the settings that the written pages and the engine of a site share.
 func Config(scenarios []*engine.Scenario, base *url.URL, build string, log *slog.Logger) web.Config {
-	return web.Config{Scenarios: scenarios, Base: base, Build: build, Log: log, TakesFiles: true}
+	return web.Config{Scenarios: scenarios, Base: base, Build: build, Log: log, Uploads: web.UploadsOn}
 }
 
 // Main has the signature of cli.Main, and serves the pages until ctx ends. args are the public

@@ -24,8 +24,10 @@ type Env struct {
 	Log      *slog.Logger
 	Router   http.Handler // all routes, below the base path
 
-	Writes  *RateLimiter // counts what a host has stored
-	Guesses *RateLimiter // counts the unknown codes that a host has tried
+	Origins        *http.CrossOriginProtection // refuses the forms of other origins
+	Writes         *RateLimiter                // counts what a host has stored
+	OwnGuesses     *RateLimiter                // counts the unknown codes that a host has tried: see [Env.Guesses]
+	ForeignGuesses *RateLimiter                // the same, for what pages of other origins have sent
 
 	Builds    *searches.Queue // see [Build]
 	downloads downloadList
@@ -36,8 +38,7 @@ type Env struct {
 	Reach      string
 	Store      *store.Store
 	StoreOff   error
-	TakesFiles bool
-	LocalFiles bool
+	Uploads    Uploads
 	Patience   int
 }
 

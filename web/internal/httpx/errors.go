@@ -174,7 +174,7 @@ func (e *Env) renderMissingUpload(w http.ResponseWriter, r *http.Request) {
 	then := e.Path("") + "/" + strings.TrimPrefix(strings.TrimPrefix(r.URL.RequestURI(), e.Path("")), "/")
 	sentence := "The link is right, and the file of its run is on another server."
 	var ways []page.NavLink
-	if e.TakesFiles {
+	if e.AcceptsFiles(r) {
 		sentence = "The link is right. Open the file here, and you see the same step."
 		ways = append(ways, page.NavLink{Label: "Open the file", Href: e.Path("/import?" + url.Values{"then": {then}}.Encode())})
 	}

@@ -64,21 +64,6 @@ func IdentifyVisitor(next http.Handler) http.Handler {
 	})
 }
 
-// RequireSameOrigin refuses forms that pages of other sites send.
-func (e *Env) RequireSameOrigin(next http.Handler) http.Handler {
-	guard := http.NewCrossOriginProtection()
-	guard.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		const sentence = "This server accepts forms only from its own pages. Nothing has changed."
-		e.RenderProblem(w, r, http.StatusForbidden, "This form came from another site", sentence)
-	}))
-	if e.Base != nil && e.Base.Host != "" { // behind a proxy, the Host header may differ from the browser's origin
-		if err := guard.AddTrustedOrigin(e.Base.Scheme + "://" + e.Base.Host); err != nil {
-			e.Log.Error("forms may be refused", "base", e.Base, "err", err)
-		}
-	}
-	return guard.Handler(next)
-}
-
 // RepairEncoding redirects URLs that another program has encoded twice, with %3F for ?, &amp; for
 // & or %3D for =.
 func (e *Env) RepairEncoding(next http.Handler) http.Handler {

@@ -1,9 +1,12 @@
 package httpx
 
 import (
+	"cmp"
+	"maps"
 	"math"
 	"net/http"
 	"net/netip"
+	"slices"
 	"strconv"
 	"sync"
 	"time"
@@ -27,7 +30,7 @@ type RateLimiter struct {
 
 // NewRateLimiter allows each host burst actions at once, and then one in each interval.
 func NewRateLimiter(burst int, interval time.Duration) *RateLimiter {
-	return &RateLimiter{burst: burst, interval: interval}
+	return &RateLimiter{burst: burst, interval: interval, limits: map[netip.Prefix]*rate.Limiter{}}
 }
 
 // Take takes a token for the host of r and returns 0. If there is none, it returns the time until
@@ -53,18 +56,28 @@ func (rl *RateLimiter) untilNextToken(l *rate.Limiter) time.Duration {
 	return time.Duration(max(0, 1-l.Tokens()) * float64(rl.interval))
 }
 
-// limiterFor returns the bucket of a host. With too many hosts all buckets start over; other limits
-// still apply.
+// limiterFor returns the bucket of a host.
 func (rl *RateLimiter) limiterFor(host netip.Prefix) *rate.Limiter {
 	l, ok := rl.limits[host]
 	if !ok {
-		if rl.limits == nil || len(rl.limits) >= maxHosts {
-			rl.limits = map[netip.Prefix]*rate.Limiter{}
+		if len(rl.limits) >= maxHosts {
+			rl.forgetFullest()
 		}
 		l = rate.NewLimiter(rate.Every(rl.interval), rl.burst)
 		rl.limits[host] = l
 	}
 	return l
+}
+
+// forgetFullest forgets the tenth of the hosts that have the most tokens left, and so gain the least by it.
+func (rl *RateLimiter) forgetFullest() {
+	now := time.Now()
+	hosts := slices.SortedFunc(maps.Keys(rl.limits), func(a, b netip.Prefix) int {
+		return cmp.Compare(rl.limits[b].TokensAt(now), rl.limits[a].TokensAt(now))
+	})
+	for _, host := range hosts[:len(hosts)/10] {
+		delete(rl.limits, host)
+	}
 }
 
 // remoteHost returns the host that sent a request. For IPv6 it returns the /64 prefix, because one host has a whole
@@ -91,5 +104,5 @@ func RetryAfter(w http.ResponseWriter, delay time.Duration) string {
 // which codes are valid.
 func (e *Env) TooManyGuesses(w http.ResponseWriter, r *http.Request) error {
 	return NewError(http.StatusTooManyRequests, "Too many wrong codes",
-		"Compare your code with the one that you got. You can try again in "+RetryAfter(w, e.Guesses.Delay(r))+".")
+		"Compare your code with the one that you got. You can try again in "+RetryAfter(w, e.Guesses(r).Delay(r))+".")
 }

@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/http"
 	"net/netip"
+	"net/url"
 	"strings"
 
 	"interleave/engine"
@@ -115,15 +116,18 @@ func (e *Env) ShareCommand(r *http.Request) string {
 
 // isLoopback reports whether a host, with or without a port, is a loopback address.
 func isLoopback(hostport string) bool {
-	host, _, err := net.SplitHostPort(hostport)
-	if err != nil {
-		host = strings.Trim(hostport, "[]")
-	}
+	host := hostName(hostport)
 	if host == "localhost" || strings.HasSuffix(host, ".localhost") {
 		return true
 	}
 	ip, err := netip.ParseAddr(host)
 	return err == nil && ip.Unmap().IsLoopback()
+}
+
+// hostName returns a host without its port, its brackets and its final dot, in lower case.
+func hostName(hostport string) string {
+	name := (&url.URL{Host: hostport}).Hostname()
+	return strings.ToLower(strings.TrimSuffix(name, "."))
 }
 
 // LinkPreview returns what a chat or a tracker shows for the link href. It returns nil unless the

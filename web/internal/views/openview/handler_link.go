@@ -51,6 +51,9 @@ func (h *LinkHandler) ParseLink(r *http.Request, text string) (to LinkTarget, er
 		sentence := "This is not an Interleave link. A link looks like /s/" + id + "?p=report or /l/4k0w2m9."
 		return to, &address.Fault{Kind: address.Malformed, Sentence: sentence}
 	}
+	if err := h.RefuseHiddenFile(r, p.Path); err != nil { // the text may have escaped the file's ID
+		return to, err
+	}
 	to.Taken = p.Taken
 	page, isScenario := strings.CutPrefix(p.Path, "/s/")
 	_, name, _ := strings.Cut(page, "/")

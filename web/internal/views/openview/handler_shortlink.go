@@ -109,7 +109,7 @@ func (h *LinkHandler) loadLink(w http.ResponseWriter, r *http.Request) (code str
 	if h.Store == nil {
 		return "", l, h.NoStoreError("Short links are off")
 	}
-	if h.Guesses.Delay(r) > 0 {
+	if h.Guesses(r).Delay(r) > 0 {
 		return "", l, h.TooManyGuesses(w, r)
 	}
 	code = address.Code(chi.URLParam(r, "code"))
@@ -121,7 +121,7 @@ func (h *LinkHandler) loadLink(w http.ResponseWriter, r *http.Request) (code str
 	case errors.Is(err, store.ErrMalformed):
 		err = httpx.NewError(http.StatusBadRequest, "This is not a short link", "A short link has a code at its end, as in /l/4k0w2m9. This one is cut off or has extra characters.")
 	case errors.Is(err, store.ErrNotFound):
-		h.Guesses.Take(r)
+		h.Guesses(r).Take(r)
 		err = httpx.NewError(http.StatusNotFound, "There is no such short link", "Ask the sender for the long link.")
 	case errors.Is(err, store.ErrExpired):
 		err = httpx.NewError(http.StatusGone, "This short link has expired", "Ask the sender for the long link.")

@@ -28,7 +28,7 @@ func TestUploadRemovesTempFiles(t *testing.T) {
 	_ = form.Close()
 	r := httptest.NewRequest(http.MethodPost, "/import", &b)
 	r.Header.Set("Content-Type", form.FormDataContentType())
-	h := &Handler{Env: &httpx.Env{Places: &places.Places{}, TakesFiles: true}}
+	h := &Handler{Env: &httpx.Env{Places: &places.Places{}, Uploads: httpx.UploadsOn}}
 	u, done, err := h.receiveUpload(httptest.NewRecorder(), r)
 	if err != nil {
 		t.Fatal(err)

@@ -70,6 +70,9 @@ func Open(p *app.Program, manual func() web.Manual) *cobra.Command {
 			if len(args) == 0 {
 				return errors.New("open needs the file of a trace: viz open --help shows how to get one from TLC, Apalache and Quint")
 			}
+			if o.uploads != "" && o.uploads != "on" {
+				return fmt.Errorf("--files takes only on here, not %q", o.uploads)
+			}
 			o.open = !noBrowser
 			link, err := readSavedFile(p, cmd, args)
 			if err != nil {
@@ -100,6 +103,8 @@ func Open(p *app.Program, manual func() web.Manual) *cobra.Command {
 		}),
 	}
 	cmd.Flags().StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port of the server to upload to, or to start if none is running")
+	cmd.Flags().StringVar(&o.uploads, "files", "", "`on`: show and take files under any host name, as a forwarded port needs")
+	app.MustRegisterCompletion(cmd, "files", cobra.FixedCompletions([]cobra.Completion{"on"}, cobra.ShellCompDirectiveNoFileComp))
 	app.AddStorageFlags(cmd, &o.storage)
 	runarg.AddFileFlags(cmd, &files)
 	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "print the link without opening a browser")
@@ -169,7 +174,7 @@ func printImportNotes(cmd *cobra.Command, s *engine.Scenario, specPaths []string
 func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
 	ctx := cmd.Context()
 	log := app.NewLogger(cmd, slog.LevelInfo)
-	status, err := probePort(ctx, o.addr)
+	status, err := probePort(ctx, o)
 	if err != nil {
 		return err
 	}
@@ -220,10 +225,11 @@ const (
 	portAcceptsUploads
 )
 
-// probePort reports whether addr is free, has an Interleave server that accepts uploads, or has
+// probePort reports whether the port of --addr is free, has an Interleave server that accepts uploads, or has
 // something else. It sends no file.
-func probePort(ctx context.Context, addr string) (portStatus, error) {
+func probePort(ctx context.Context, o serveOptions) (portStatus, error) {
 	const timeout = 3 * time.Second
+	addr := o.addr
 	if _, port, err := net.SplitHostPort(addr); err != nil {
 		return portFree, fmt.Errorf("--addr takes a host and a port, like 127.0.0.1:8080, not %q", addr)
 	} else if port == "0" {
@@ -235,7 +241,11 @@ func probePort(ctx context.Context, addr string) (portStatus, error) {
 		Program string `json:"program"`
 		Files   bool   `json:"files"`
 	}
-	_, err := callFilesEndpoint(ctx, http.MethodGet, addr, "", nil, &reply)
+	header := http.Header{}
+	if o.uploads == "on" { // a server that has files only for this machine will not do
+		header.Set("Forwarded", "for=unknown")
+	}
+	_, err := callFilesEndpoint(ctx, http.MethodGet, addr, header, nil, &reply)
 	var opErr *net.OpError
 	switch {
 	case errors.As(err, &opErr) && opErr.Op == "dial":
@@ -258,7 +268,8 @@ func uploadFiles(ctx context.Context, addr string, files []recorded.File) (strin
 		Link  string `json:"link"`
 		Error string `json:"error"`
 	}
-	status, err := callFilesEndpoint(ctx, http.MethodPost, addr, form.FormDataContentType(), &body, &reply)
+	header := http.Header{"Content-Type": {form.FormDataContentType()}}
+	status, err := callFilesEndpoint(ctx, http.MethodPost, addr, header, &body, &reply)
 	switch {
 	case reply.Link != "":
 		return reply.Link, nil
@@ -275,12 +286,12 @@ func uploadFiles(ctx context.Context, addr string, files []recorded.File) (strin
 // callFilesEndpoint sends a request to /files at addr, decodes the JSON response into reply, and
 // returns the HTTP status, such as "200 OK", or "" if there was no response. It follows no redirects,
 // because an unknown program on that port could redirect anywhere.
-func callFilesEndpoint(ctx context.Context, method, addr, contentType string, body io.Reader, reply any) (status string, err error) {
+func callFilesEndpoint(ctx context.Context, method, addr string, header http.Header, body io.Reader, reply any) (status string, err error) {
 	request, err := http.NewRequestWithContext(ctx, method, "http://"+addr+"/files", body)
 	if err != nil {
 		return "", err
 	}
-	request.Header.Set("Content-Type", contentType)
+	request.Header = header
 	client := http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	resp, err := client.Do(request)
 	if err != nil {

@@ -81,7 +81,7 @@ func Serve(p *app.Program, manual func() web.Manual) *cobra.Command {
 	flags := cmd.Flags()
 	flags.StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port to listen on. Port 0 picks a free port")
 	app.AddStorageFlags(cmd, &o.storage)
-	flags.StringVar(&o.uploads, "files", "", "`on` or off: let visitors upload traces from other tools, which the server stores.\nBy default on only for a server that is private to this machine, and only at localhost")
+	flags.StringVar(&o.uploads, "files", "", "`on` or off: let visitors upload traces from other tools, which the server stores.\nBy default only this machine may. With on, the server also answers to any host name")
 	flags.Int64Var(&o.fileMiB, "file-memory", web.DefaultFileMemory>>20, "`MiB` of memory for reading and caching opened files. Uploads wait while it is in use")
 	flags.BoolVar(&o.open, "open", false, "open the start page in the browser")
 	flags.IntVar(&o.sockets, "sockets", web.UsualSockets, "maximum number of connected pages; one IP address may use a quarter of them.\nEach takes about 50 KB. A class of 1,000 behind one router needs 4000")
@@ -148,17 +148,18 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 		}
 	}
 	config := WithCommonServerConfig(p, web.Config{
-		Log:        log,
-		Manual:     o.manual(),
-		PublicSite: o.site.URL,
-		FileMemory: o.fileMiB << 20,
-		Reach:      addrForOtherMachines(listener.Addr()),
-		Store:      db,
-		StoreOff:   storeErr,
-		Proxies:    o.proxies,
-		Sockets:    o.sockets,
+		Log:          log,
+		Manual:       o.manual(),
+		PublicSite:   o.site.URL,
+		FileMemory:   o.fileMiB << 20,
+		Reach:        addrForOtherMachines(listener.Addr()),
+		Store:        db,
+		StoreOff:     storeErr,
+		Proxies:      o.proxies,
+		Sockets:      o.sockets,
+		Uploads:      o.uploadPolicy(listener.Addr(), p.Base),
+		LoopbackOnly: o.checksHost(listener.Addr()),
 	})
-	config.TakesFiles, config.LocalFiles = o.uploadPolicy(listener.Addr(), p.Base)
 	first := web.New(config)
 	path := p.Base.Path() + cmp.Or(o.firstPath, "/")
 	if o.traces != nil && o.traces.Scenario.Fleeting {
@@ -247,18 +248,6 @@ var buildFingerprint = sync.OnceValue(func() string {
 	}
 	return fmt.Sprintf("%08x%08x", first.Sum32(), second.Sum32())[:digits]
 })
-
-// uploadPolicy reports whether the server accepts uploads (takesFiles), and whether it accepts them only in
-// requests whose Host is a loopback name (localFiles). Both are true for a private server: it listens on
-// loopback, and has no --files flag, no base URL b and no proxies. Any other server needs --files on or viz
-// open to accept uploads, because uploads fill the disk and may be private.
-func (o serveOptions) uploadPolicy(listening net.Addr, b app.BaseURL) (takesFiles, localFiles bool) {
-	at, ok := listening.(*net.TCPAddr)
-	isLoopback := ok && at.IP.IsLoopback()
-	isBehindProxy := b.URL != nil || len(o.proxies) > 0
-	private := o.uploads == "" && isLoopback && !isBehindProxy
-	return private || o.uploads == "on" || o.traces != nil, private
-}
 
 // openBrowser opens an address in the user's browser. A failure is only logged:
 // the address is on the screen.

@@ -15,32 +15,39 @@ import (
 	"interleave/web"
 )
 
-func TestFilePolicy(t *testing.T) {
+func TestPrivacyOfServer(t *testing.T) {
 	loopback := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}
 	everywhere := &net.TCPAddr{IP: net.IPv4zero}
+	public := &url.URL{Host: "example.org"}
+	open := serveOptions{traces: &runarg.TraceFiles{}}
 	for name, c := range map[string]struct {
-		options      serveOptions
-		addr         net.Addr
-		base         *url.URL
-		takes, local bool
+		options    serveOptions
+		addr       net.Addr
+		base       *url.URL
+		uploads    web.Uploads
+		checksHost bool
 	}{
-		"default":        {serveOptions{}, loopback, nil, true, true},
-		"viz open":       {serveOptions{traces: &runarg.TraceFiles{}}, loopback, nil, true, true},
-		"--files on":     {serveOptions{uploads: "on"}, loopback, nil, true, false},
-		"--files off":    {serveOptions{uploads: "off"}, loopback, nil, false, false},
-		"all interfaces": {serveOptions{}, everywhere, nil, false, false},
-		"--base":         {serveOptions{}, loopback, &url.URL{Host: "example.org"}, false, false},
-		"behind a proxy": {serveOptions{proxies: make([]netip.Prefix, 1)}, loopback, nil, false, false},
+		"default":         {addr: loopback, uploads: web.UploadsLocalOnly, checksHost: true},
+		"viz open":        {options: open, addr: loopback, uploads: web.UploadsLocalOnly, checksHost: true},
+		"viz open --base": {options: open, addr: loopback, base: public, uploads: web.UploadsOn, checksHost: true},
+		"--files on":      {options: serveOptions{uploads: "on"}, addr: loopback, uploads: web.UploadsOn},
+		"--files off":     {options: serveOptions{uploads: "off"}, addr: loopback, uploads: web.UploadsOff, checksHost: true},
+		"all interfaces":  {addr: everywhere, uploads: web.UploadsOff},
+		"--base":          {addr: loopback, base: public, uploads: web.UploadsOff, checksHost: true},
+		"behind a proxy":  {options: serveOptions{proxies: make([]netip.Prefix, 1)}, addr: loopback, uploads: web.UploadsOff},
 	} {
-		if takes, local := c.options.uploadPolicy(c.addr, app.BaseURL{URL: c.base}); takes != c.takes || local != c.local {
-			t.Errorf("%s: it takes files: %v, and only locally: %v", name, takes, local)
+		if got := c.options.uploadPolicy(c.addr, app.BaseURL{URL: c.base}); got != c.uploads {
+			t.Errorf("%s: uploadPolicy() = %v, want %v", name, got, c.uploads)
+		}
+		if got := c.options.checksHost(c.addr); got != c.checksHost {
+			t.Errorf("%s: checksHost() = %t, want %t", name, got, c.checksHost)
 		}
 	}
 }
 
 // TestUploadTooLarge checks the error on which viz open serves the files itself.
 func TestUploadTooLarge(t *testing.T) {
-	site := web.New(web.Config{Log: slog.New(slog.DiscardHandler), TakesFiles: true, FileMemory: 1})
+	site := web.New(web.Config{Log: slog.New(slog.DiscardHandler), Uploads: web.UploadsOn, FileMemory: 1})
 	defer site.Shutdown(t.Context())
 	server := httptest.NewServer(site)
 	defer server.Close()

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"interleave/engine/export"
+	"interleave/web"
 )
 
 // give sends the form of the import page.
@@ -50,6 +51,7 @@ func TestImport(t *testing.T) {
 		{"", "a1 <b>", "", 400, "This does not name its report: choose one."},
 		{"hdds-17458", "a1 <b>", "", 400, `Line 1, event 2: hdds-17458 has no event "<b>".`},
 		{"", "", "", 400, "It is empty"},
+		{"", "", strings.Repeat("#", export.MaxRead+1), 413, "This file has more than 8 MiB"},
 		{"", "", strings.Repeat("#", export.MaxRead+80<<10), 413, "This file has more than 8 MiB"},
 	} {
 		r := give(t, h, "/class/import", c.scenario, c.text, c.file)
@@ -66,4 +68,13 @@ func TestImport(t *testing.T) {
 	}
 	page := body(t, get(h, "/class/s/hdds-17458?e=a1&w=patched&file=9.2.unknown"))
 	wantText(t, "the page of a file from another revision", page, "made with revision 9 of the model. Its step 2 is unknown")
+}
+
+// A server that takes larger files of other tools must not mistake a saved page for one.
+func TestSavedPageAboveTheLimitIsTooLarge(t *testing.T) {
+	h := start(t, web.Config{Scenarios: listed()[:1], Uploads: web.UploadsOn})
+	saved := body(t, get(h, "/s/hdds-17458/export?e=a1&format=html"))
+	r := give(t, h, "/import", "", "", saved+strings.Repeat(" ", export.MaxRead))
+	wantStatus(t, "the page", r.StatusCode, http.StatusRequestEntityTooLarge)
+	wantText(t, "the refusal", body(t, r), "more than 8 MiB")
 }

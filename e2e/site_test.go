@@ -6,6 +6,7 @@ import (
 	"context"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -275,12 +276,22 @@ func (s *staticSite) testFiles(t *testing.T, tb *tab) {
 	want(t, "step of the published trace", tb.attr("#view", "data-step"), "1")
 }
 
-// The worker keeps a form as it was sent, although the engine has left out a part of it, or has added its text.
+// keptParts is an expression for the names of the files, and for other fields, in the newest form that a site has kept.
+const keptParts = `(async () => {
+	const cache = await caches.open((await caches.keys()).find((name) => name.endsWith(" uploads")));
+	const form = await (await cache.match((await cache.keys()).at(-1))).formData();
+	document.body.dataset.kept = [...form].map(([field, value]) => value.name?.split("/").at(-1) ?? field).sort().join(" ");
+})(), true`
+
+// The worker keeps only those parts of a form that the run uses, and opens the run from them again.
 func (s *staticSite) testStoredForms(t *testing.T, tb *tab) {
 	garden := newGardenFolder(t)
-	for _, c := range []struct{ dropped, pasted string }{
-		{dropped: garden},
-		{dropped: filepath.Join(garden, "Garden.tla"), pasted: fileText(t, filepath.Join(garden, "Garden.out"))},
+	if err := os.Rename(filepath.Join(garden, "Garden.cfg"), filepath.Join(garden, "README.md")); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ dropped, pasted, kept string }{
+		{dropped: garden, pasted: "Not for others.", kept: "Garden.out Garden.tla"},
+		{dropped: filepath.Join(garden, "Garden.tla"), pasted: fileText(t, filepath.Join(garden, "Garden.out")), kept: "Garden.tla text"},
 	} {
 		tb.open(s.base + "/import")
 		tb.wait(".import form")
@@ -288,6 +299,9 @@ func (s *staticSite) testStoredForms(t *testing.T, tb *tab) {
 		tb.fill("textarea", c.pasted)
 		tb.click("button.primary")
 		says(t, tb, "#view", "OnePumpWorks ==")
+		eval[bool](tb, keptParts)
+		tb.wait("body[data-kept]")
+		want(t, "what the browser keeps", tb.attr("body", "data-kept"), c.kept)
 		tb.stopWorker()
 		tb.reload()
 		tb.wait("html[data-live]")

@@ -83,7 +83,8 @@ export async function askEngine(request, control = new AbortController()) {
       head(status, text) {
         const headers = new Headers({ ...JSON.parse(text), "X-Build": site.build });
         const to = headers.get("Location");
-        resolve(to ? Response.redirect(new URL(to, request.url), status) : new Response(stream, { status, headers }));
+        if (to) headers.set("Location", new URL(to, request.url).href);
+        resolve(new Response(to ? null : stream, { status, headers }));
       },
       write: (bytes) => out?.enqueue(bytes),
       end() {

@@ -19,18 +19,32 @@ async function linkOf(answer) {
 }
 
 /**
- * Opens a reader's files, and keeps their form: the engine forgets them when the worker stops.
+ * Returns a form without the files and fields that its run does not use.
+ * @param {FormData} form
+ * @param {string[]} used the positions of files, and "text", as upload.go lists them
+ */
+function withOnly(form, used) {
+  const kept = new FormData();
+  const files = form.getAll("file").filter((file) => file instanceof File && file.name !== "");
+  for (const [position, file] of files.entries()) if (used.includes(`${position}`)) kept.append("file", file);
+  if (used.includes("text")) kept.append("text", form.get("text") ?? "");
+  return kept;
+}
+
+/**
+ * Opens a reader's files, and keeps those that the run uses: the engine forgets them when the worker stops.
  * @param {Request} request
  */
 export async function openUpload(request) {
-  const form = await request.clone().arrayBuffer();
+  const sent = request.clone();
   const answer = await askEngine(request);
   const id = (await linkOf(answer)).match(fileIDPattern)?.[0];
-  if (!id) return answer;
+  const used = answer.headers.get("X-Used-Parts");
+  if (!id || !used) return answer;
   const cache = await caches.open(uploadCacheName);
-  const headers = { "Content-Type": request.headers.get("Content-Type") ?? "" };
+  const kept = new Response(withOnly(await sent.formData(), used.split(" ")));
   // Without room, the run lasts as long as the worker.
-  await cache.put(home + id, new Response(form, { headers })).catch(console.warn);
+  await cache.put(home + id, kept).catch(console.warn);
   for (const old of (await cache.keys()).slice(0, -maxUploads)) await cache.delete(old);
   return answer;
 }

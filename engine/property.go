@@ -113,3 +113,11 @@ func (p Property[S]) evaluate(s *S, names Names) Verdict {
 	}
 	return v
 }
+
+// Word returns the outcome as a sentence says it. JSON and stored results have the outcome itself.
+func (o Outcome) Word() string {
+	if o == Broken {
+		return "violated"
+	}
+	return string(o)
+}

@@ -182,9 +182,9 @@ func (t Trace) finalVerdictLines(before Trace) []string {
 	return lines
 }
 
-// formatLine returns text such as "agreement holds", or "agreement broken: " and the reason.
+// formatLine returns text such as "agreement holds", or "agreement violated: " and the reason.
 func (v Verdict) formatLine() string {
-	line := fmt.Sprintf("%s %s", v.Property, v.Outcome)
+	line := fmt.Sprintf("%s %s", v.Property, v.Outcome.Word())
 	if v.Reason != "" {
 		line += ": " + v.Reason
 	}

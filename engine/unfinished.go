@@ -50,7 +50,7 @@ func (s *Scenario) StalePresets() []string {
 		} else if p.IsReport() && p.Headline == "" {
 			stale = append(stale, "The preset report has no Headline: set it to the name of the property that the run violates.")
 		} else if p.IsReport() && !slices.ContainsFunc(run.Steps, breaks) {
-			stale = append(stale, fmt.Sprintf("The preset report does not break its rule %s: correct the model, or give it the events of a run that check prints.", Quote(p.Headline)))
+			stale = append(stale, fmt.Sprintf("The preset report does not violate its property %s: correct the model, or give it the events of a run that check prints.", Quote(p.Headline)))
 		}
 	}
 	return stale

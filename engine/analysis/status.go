@@ -16,7 +16,7 @@ type Status string
 const (
 	Violated  Status = "violated"  // some step breaks a promised rule
 	Clean     Status = "clean"     // every step was checked, and none breaks a promised rule
-	Unchecked Status = "unchecked" // there are no rules to check the steps against
+	Unchecked Status = "unchecked" // there are no properties to check the steps against
 )
 
 // Violation is a promised rule that is broken at a step. Step 0 is the initial state.
@@ -44,7 +44,7 @@ func IsChecked(s *engine.Scenario, t engine.Trace) bool {
 }
 
 // unnamedProperty is the title of the property of a trace that does not name what it violates.
-const unnamedProperty = "The rule that was checked"
+const unnamedProperty = "The property that was checked"
 
 // Summary returns the status followed by its reason: "violated at step 7: Agreement".
 func (r *Run) Summary() string {
@@ -52,7 +52,7 @@ func (r *Run) Summary() string {
 		if v.Title == unnamedProperty {
 			v.Title = "a property that the file does not name"
 		} else if strings.Contains(v.Title, " ") { // unquoted, "The replicas agree" would read as the finding
-			v.Title = "the rule “" + v.Title + "”"
+			v.Title = "the property “" + v.Title + "”"
 		}
 		if r.Setup.Scenario().MayLackViolation() {
 			return fmt.Sprintf("%s at step %d or later: %s", Violated, v.Step, v.Title)
@@ -60,16 +60,16 @@ func (r *Run) Summary() string {
 		return fmt.Sprintf("%s at step %d: %s", Violated, v.Step, v.Title)
 	}
 	status := r.Status()
-	reason := "this setup has no rule that a run could break"
+	reason := "this setup has no property that a run could violate"
 	switch origin := r.Setup.Scenario().Origin; {
 	case status == Clean:
-		reason = "this run breaks no promised rule"
+		reason = "this run violates no required property"
 	case origin == engine.OriginLog:
-		reason = "a log has no rules"
+		reason = "a log has no properties"
 	case origin == engine.OriginTrace:
-		reason = "the file reports no violation, and has no rules to check"
+		reason = "the file reports no violation, and has no properties to check"
 	case origin == engine.OriginGraph:
-		reason = "a state graph has no rules"
+		reason = "a state graph has no properties"
 	}
 	return fmt.Sprintf("%s: %s", status, reason)
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/sentences"
 )
 
 // Relation says how an alternative relates to the setup that it was derived from.
@@ -48,7 +47,7 @@ func Counterpart(of engine.Setup) Alternative {
 // Baseline returns a setup with the shipped versions, or the default setup if it has those already.
 func Baseline(of engine.Setup) Alternative {
 	if setup, ok := WithRole(of, engine.SetupShipped); ok && setup != of {
-		return Alternative{setup, Shipped, sentences.Capitalize(of.Scenario().ShippedName())}
+		return Alternative{setup, Shipped, "Unpatched"}
 	}
 	if setup := of.Scenario().Default(); setup != of {
 		return Alternative{setup, Defaults, "With every setting at its default"}

@@ -287,7 +287,7 @@ func lintViolationCells(t *testing.T, p engine.Preset, trace engine.Trace) {
 	for n := range trace.Steps {
 		for _, v := range trace.Broken(n) {
 			if len(v.Cells) == 0 {
-				t.Errorf("preset %s, step %d: no cell shows that %s is broken: end its reason with \" @ \" and the key of a cell", p.Name, n, v.Property)
+				t.Errorf("preset %s, step %d: no cell shows that %s is violated: end its reason with \" @ \" and the key of a cell", p.Name, n, v.Property)
 			}
 			view := trace.View(n)
 			for _, key := range v.Cells {

@@ -106,7 +106,7 @@ func emptyReasonFaults(u engine.Setup) []string {
 		}
 		for _, v := range m.Check(state) {
 			if v.Outcome == engine.Broken && strings.TrimSpace(v.Reason) == "" {
-				say(v.Property, n, "%s is broken and does not say how: name the component and the values", v.Property)
+				say(v.Property, n, "%s is violated and does not say how: name the component and the values", v.Property)
 			}
 		}
 	}
@@ -128,7 +128,7 @@ func describePathTo(m engine.Machine, space engine.Space, n int) string {
 	return ", after " + strings.Join(codes, ".")
 }
 
-// bugAndFixFaults returns a fault unless one declared setup breaks the report's property, and
+// bugAndFixFaults returns a fault unless one declared setup violates the report's property, and
 // another keeps it and makes progress. A search that was stopped is no evidence of a fault.
 func bugAndFixFaults(s *engine.Scenario) []string {
 	report, ok := s.ReportPreset()
@@ -147,7 +147,7 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 		})
 	}
 	if !has(engine.Broken) && !has(engine.Unknown) {
-		return []string{fmt.Sprintf("no declared setup breaks %s, the property that the preset report is about: a model that cannot fail shows nothing", engine.Quote(broken))}
+		return []string{fmt.Sprintf("no declared setup violates %s, the property that the preset report is about: a model that cannot fail shows nothing", engine.Quote(broken))}
 	}
 	idle := ""
 	for i, r := range found {

@@ -246,7 +246,7 @@ func checkHarmMatchesVerdicts(drawing scene.Scene, verdicts []engine.Verdict) er
 	broken := slices.DeleteFunc(slices.Clone(verdicts), func(v engine.Verdict) bool { return !v.Defect() })
 	switch hasHarm := drawing.HasFlag(scene.Harm); {
 	case len(broken) == 0 && (hasHarm || drawing.HasFlag(scene.Cause)):
-		return fmt.Errorf("the scene marks a harm or a cause, but no rule is broken")
+		return fmt.Errorf("the scene marks a failure or a cause, but no property is violated")
 	case len(broken) == 0 || hasHarm:
 		return nil
 	}
@@ -259,7 +259,7 @@ func checkHarmMatchesVerdicts(drawing scene.Scene, verdicts []engine.Verdict) er
 			}
 		}
 	}
-	return fmt.Errorf("%s is broken, but the scene marks no harm and shows none of the cells %v", broken[0].Property, broken[0].Cells)
+	return fmt.Errorf("%s is violated, but the scene marks no failure and shows none of the cells %v", broken[0].Property, broken[0].Cells)
 }
 
 func (c *sceneChecker) checkPlace(node scene.Node, place scene.Place, view engine.View, ids map[string]bool) error {

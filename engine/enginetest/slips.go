@@ -183,5 +183,5 @@ func headlineFault(p engine.Preset, rules []engine.Verdict) string {
 	if p.Headline == "" {
 		return fmt.Sprintf("the preset %s has no Headline: set it to one of %s", p.Name, strings.Join(names, ", "))
 	}
-	return fmt.Sprintf("the Headline of the preset %s is %q, and its setup has no such rule: it is one of %s", p.Name, p.Headline, strings.Join(names, ", "))
+	return fmt.Sprintf("the Headline of the preset %s is %q, and its setup has no such property: it is one of %s", p.Name, p.Headline, strings.Join(names, ", "))
 }

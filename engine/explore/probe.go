@@ -71,7 +71,7 @@ func (s *simulation) checkRunsRepeatable() {
 // nondeterminismPanic returns the failure for a model that gives different results for the same
 // events.
 func nondeterminismPanic() *engine.Panic {
-	return engine.Failed("a random run ends differently when it is repeated: let guards, effects and rules read only the state, and let only effects change it")
+	return engine.Failed("a random run ends differently when it is repeated: let guards, effects and properties read only the state, and let only effects change it")
 }
 
 // locatePanic repeats the random run in which the model panicked, and returns the failure with

@@ -7,21 +7,20 @@ import (
 	"interleave/engine/sentences"
 )
 
-// Summary returns a line that says how much was searched, such as "12 states, 30 transitions, at
-// most 5 events away; cancelled, not complete", or the error if the model panicked.
+// Summary returns a line that says how much was searched, such as "12 states, 30 transitions,
+// depth 5; cancelled, not complete", or the error if the model panicked.
 func (r Result) Summary() string {
 	transitions := sentences.Count(r.Transitions, "transition", "transitions")
-	depth := sentences.Count(r.Depth, "event", "events")
-	found := fmt.Sprintf("%s, %s, at most %s away", States(r.States), transitions, depth)
+	found := fmt.Sprintf("%s, %s, depth %d", States(r.States), transitions, r.Depth)
 	switch {
 	case r.Panic != nil:
 		return r.Panic.Error()
 	case r.Simulation != nil:
 		return r.simulationSummary()
-	case r.Complete && r.Ends == 0:
-		return found + ": all of them; something can always happen"
+	case r.Complete && r.Ends == 1:
+		return found + "; complete, 1 final state"
 	case r.Complete:
-		return found + ": all of them; in " + Number(r.Ends) + " nothing more can happen"
+		return found + "; complete, " + Number(r.Ends) + " final states"
 	case r.Ended == Cancelled:
 		return found + "; cancelled, not complete"
 	}
@@ -81,7 +80,7 @@ func (a Answer) describeViolationPoint(from int) string {
 		if a.Loop+1 == n {
 			round = fmt.Sprintf("step %d", from+n)
 		}
-		return round + " can repeat for ever, and it never happens" + a.textIfRecurring(" again")
+		return round + " can repeat forever, and it never happens" + a.textIfRecurring(" again")
 	case DeadEnd:
 		return "nothing more can happen " + describeStepCount(n)
 	case Standstill:

@@ -60,14 +60,14 @@ func (r Result) simulationSentence(a Answer) string {
 	case a.Kind == engine.KindReachable:
 		return "not reached in " + RandomRuns(s.Runs)
 	case a.Kind != engine.KindEventually:
-		return "not broken in " + RandomRuns(s.Runs)
+		return "not violated in " + RandomRuns(s.Runs)
 	}
-	sentence := "not broken in " + RandomRuns(s.Runs-s.Unsettled-s.OutOfBudget)
+	sentence := "not violated in " + RandomRuns(s.Runs-s.Unsettled-s.OutOfBudget)
 	if s.Unsettled > 0 {
 		sentence += fmt.Sprintf("; %s more did not come to an end", Number(s.Unsettled))
 	}
 	if s.OutOfBudget > 0 {
-		sentence += fmt.Sprintf("; %s more used up a budget of the model", Number(s.OutOfBudget))
+		sentence += fmt.Sprintf("; %s more reached a bound of the model", Number(s.OutOfBudget))
 	}
 	return sentence
 }

@@ -158,7 +158,7 @@ func formatOpenedFileTestPlan(r *replayedRun) string {
 		line("  fails: %s", v.Reason)
 	}
 	if len(broken) == 0 {
-		line("assert: write your own assertion, since no rule has checked this order")
+		line("assert: write your own assertion, since no property has checked this order")
 	}
 	return b.String()
 }

@@ -165,7 +165,7 @@ func stepRemarks(t engine.Trace, n int) []string {
 	}
 	for _, r := range t.Turned(n) {
 		if r.Unpromised {
-			r.Property += ", which nobody promises in this setup"
+			r.Property += ", which this setup does not require"
 		}
 		all = append(all, r.String())
 	}

@@ -45,8 +45,8 @@ func (o Origin) IsAdded() bool { return o == NewWithPatch || o == WorseWithPatch
 // String returns the label of an origin, such as "as before".
 func (o Origin) String() string {
 	return [...]string{
-		"not yet compared with the shipped version", "as before", "rule broke before too, in another run", "new with the patch",
-		"worse with the patch", "a cost of the patch, which breaks no rule",
+		"not yet compared with the unpatched version", "as before", "violated before too, in another run", "new with the patch",
+		"worse with the patch", "a cost of the patch, which violates no property",
 	}[o]
 }
 
@@ -149,7 +149,7 @@ func (c *Case) undeclaredLimits(r explore.Result, known []Open, found Found) []O
 		shipped := withoutPatch(c.patched)
 		sameRun := Breaks(engine.Replay(shipped.Machine(), a.Schedule), a.Name)
 		all = append(all, Open{
-			Says: "This rule breaks: “" + a.Title + "”.", Rule: a.Name, Title: a.Title, Setup: c.patched, Schedule: a.Schedule,
+			Says: "This property is violated: “" + a.Title + "”.", Rule: a.Name, Title: a.Title, Setup: c.patched, Schedule: a.Schedule,
 			Shipped: shipped, Origin: classifyLimitOrigin(sameRun, found, shipped, a.Name), Ours: true,
 		})
 	}

@@ -29,7 +29,7 @@ func (c *Case) newProofs(s *engine.Scenario) []Proof {
 		}
 		title := ruleTitle(setup, g.Rule)
 		if title == "" {
-			panic(fmt.Sprintf("the safeguard %s is no rule of the setup %s", g.Rule, setup.Name()))
+			panic(fmt.Sprintf("the safeguard %s is no property of the setup %s", g.Rule, setup.Name()))
 		}
 		all = append(all, Proof{Rule: g.Rule, Title: title, Setup: setup, Settings: Settings(setup, c.patched)})
 	}

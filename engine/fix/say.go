@@ -29,7 +29,7 @@ func (j Judgement) Signs() []Sign {
 		case isFixed && len(j.Regressions) > 0:
 			sign = Sign{Warning.Mark(), Warning, patch + " satisfies the ticket's property, but violates " + QuoteRules(j.Regressions)}
 		case isFixed && j.Bug != Yes:
-			sign = Sign{"", Neutral, patch + " keeps the rule"}
+			sign = Sign{"", Neutral, patch + " satisfies the property"}
 		}
 		signs = append(signs, sign)
 	}

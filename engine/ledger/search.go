@@ -81,9 +81,9 @@ func searchProperties(ctx context.Context, u engine.Setup, properties []string, 
 // 15".
 func formatAnswer(a explore.Answer) string {
 	if !a.Found() {
-		return fmt.Sprintf("%s %s", a.Name, a.Verdict)
+		return fmt.Sprintf("%s %s", a.Name, a.Verdict.Word())
 	}
-	return fmt.Sprintf("%s %s at step %d", a.Name, a.Verdict, len(a.Schedule))
+	return fmt.Sprintf("%s %s at step %d", a.Name, a.Verdict.Word(), len(a.Schedule))
 }
 
 // Once returns a searcher that searches each setup only once. It repeats a

@@ -173,5 +173,5 @@ func (a Ahead) Sentence() string {
 
 // Sentence says when the property can break.
 func (d Danger) Sentence() string {
-	return fmt.Sprintf("“%s” can break %s later", d.Title, countWithNoun(d.Events, "event"))
+	return fmt.Sprintf("“%s” can violate %s later", d.Title, countWithNoun(d.Events, "event"))
 }

@@ -132,7 +132,7 @@ func formatLocation(component string, e logs.Entry) string {
 
 // Sentence says how many of the runs that fit break the property.
 func (j Judged) Sentence() string {
-	return "“" + j.Title + "” is broken in " + map[Share]string{
+	return "“" + j.Title + "” is violated in " + map[Share]string{
 		All:  "every run with these settings that fits",
 		Some: "some runs that fit, but not in all",
 		None: "no run with these settings up to its last known line",

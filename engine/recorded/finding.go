@@ -34,7 +34,7 @@ func (t *Trace) Sentence() string {
 	case f.Kind == Error:
 		return fmt.Sprintf("%s stopped after step %d: %s", t.Tool, step, f.Text)
 	}
-	return t.endSentence() + " The file does not say which rule is broken."
+	return t.endSentence() + " The file does not say which property is violated."
 }
 
 // violatesAction reports whether the last step violates an action property.
@@ -88,23 +88,23 @@ func (t *Trace) truncatedTraceSentence() string {
 		if t.Finding.Rule != "" {
 			return "The whole run violates " + t.Finding.Rule + "."
 		}
-		return "The whole run breaks a rule."
+		return "The whole run violates a property."
 	case Deadlock:
 		return "There is a deadlock there or later."
 	case Error:
 		return fmt.Sprintf("%s stopped there or later: %s", t.Tool, t.Finding.Text)
 	}
-	return "It does not say which rule is broken."
+	return "It does not say which property is violated."
 }
 
-// endSentence says how a run ends, or goes on for ever.
+// endSentence says how a run ends, or goes on forever.
 func (t *Trace) endSentence() string {
 	last := len(t.States) - 1 + t.ahead
 	switch {
 	case t.Ends == Looping && t.Loop+t.ahead == last:
-		return fmt.Sprintf("Step %d repeats for ever.", last+1)
+		return fmt.Sprintf("Step %d repeats forever.", last+1)
 	case t.Ends == Looping:
-		return fmt.Sprintf("Steps %d to %d repeat for ever.", t.Loop+t.ahead+1, last+1)
+		return fmt.Sprintf("Steps %d to %d repeat forever.", t.Loop+t.ahead+1, last+1)
 	case t.Ends == Stuttering:
 		return fmt.Sprintf("After step %d nothing has to happen any more.", last)
 	}
@@ -113,7 +113,7 @@ func (t *Trace) endSentence() string {
 
 func (t *Trace) temporalViolationSentence() string {
 	if t.Finding.Rule == "" {
-		return "That breaks a rule about whole runs."
+		return "That violates a temporal property."
 	}
 	return "That violates " + t.Finding.Rule + "."
 }

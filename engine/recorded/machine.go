@@ -277,7 +277,7 @@ func (t *Trace) Rule() string {
 	case t.Finding.Kind == Error:
 		return "Every state can be evaluated"
 	}
-	return "The rule that was checked"
+	return "The property that was checked"
 }
 
 func (r *traceMachine) view(s *position, _ engine.Tallies) engine.View {

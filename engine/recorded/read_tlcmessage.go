@@ -267,7 +267,7 @@ func (m *tlcMessages) explainMissingTrace() error {
 	case m.next.Kind == Error:
 		err = fmt.Errorf("TLC stopped without a trace: %s", m.next.Text)
 	case m.next.Kind != Unsaid:
-		err = fmt.Errorf("this output of TLC has no trace of the violation that it reports (%s): copy it again, with all states", cmp.Or(m.next.Rule, "no rule is named"))
+		err = fmt.Errorf("this output of TLC has no trace of the violation that it reports (%s): copy it again, with all states", cmp.Or(m.next.Rule, "no property is named"))
 	case m.completed:
 		err = errors.New("TLC found no error in this run, so there is no trace to open")
 	}

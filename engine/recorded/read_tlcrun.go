@@ -282,7 +282,7 @@ func (run *tlcRun) checkAndComplete(o readOptions, opened bool) error {
 		case run.dangling:
 			run.markCut("the last heading has no values")
 		case run.temporal:
-			run.markCut("it does not say how the run goes on for ever")
+			run.markCut("it does not say how the run goes on forever")
 		case opened && !run.closed:
 			run.markCut("TLC's closing lines are missing")
 		case !run.closed && !isDiff && firstPartial == last:

@@ -148,7 +148,7 @@ var markFillers = map[string]func(p Part, arg string) (Mark, error){
 	},
 	"verdict": func(p Part, name string) (Mark, error) {
 		v, err := p.findVerdict(name)
-		return Mark{Text: string(v.Outcome)}, err
+		return Mark{Text: v.Outcome.Word()}, err
 	},
 	"reason": func(p Part, name string) (Mark, error) {
 		v, err := p.findVerdict(name)

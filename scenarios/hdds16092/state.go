@@ -109,7 +109,7 @@ const (
 // model holds the parts of a setup that do not change in a run.
 type model struct {
 	setup    engine.Setup
-	raftLog  raft.Node // committed, and the same for every OM
+	raftLog  raft.Node // committed, and the same forevery OM
 	requests []request // entry i is at i-1
 	initial  tables    // what every OM begins with
 	expected tables    // the result of applying each entry once

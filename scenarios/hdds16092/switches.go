@@ -8,7 +8,7 @@ import (
 // versions returns the versions that an OM can run.
 func versions() []engine.Option {
 	return []engine.Option{
-		{Key: "shipped", Title: "as shipped", Note: "a Ratis snapshot stores the applied index as the transaction index, whatever RocksDB has",
+		{Key: "shipped", Title: "unpatched", Note: "a Ratis snapshot stores the applied index as the transaction index, whatever RocksDB has",
 			Leaves: "right after a flush the applied index is old, so the snapshot lowers the transaction index"},
 		{Key: "ordered", Title: "compare under a lock", Note: "the fix. A Ratis snapshot writes only a higher index, and a lock keeps flushes from coming between its comparison and its write",
 			Closes: "the transaction index never falls",
@@ -16,7 +16,7 @@ func versions() []engine.Option {
 		{Key: "compare", Title: "compare without a lock", Note: "half of the fix. A Ratis snapshot writes only a higher index, but a flush can come between its comparison and its write",
 			Closes: "everything, as long as no new leader was elected just before",
 			Leaves: "right after an election a flush can overtake the comparison"},
-		{Key: "upgrade", Title: "upgrade to the fix", Note: "as shipped until the OM shuts down. It restarts with the fix",
+		{Key: "upgrade", Title: "upgrade to the fix", Note: "unpatched until the OM shuts down. It restarts with the fix",
 			Leaves: "the shutdown before the upgrade still runs the old code"},
 	}
 }

@@ -148,7 +148,7 @@ func (n narrator) timingText(at engine.Moment) string {
 
 // lowIndexEffect says what a restart with a low index does, and whether the run has one.
 func lowIndexEffect(at engine.Moment) string {
-	const again = "An OM that restarts with such an index applies flushed entries again. Some entries then do harm, and others do not. "
+	const again = "An OM that restarts with such an index applies flushed entries again. Some entries then cause damage, and others do not. "
 	for step := 1; step <= at.Trace.Len(); step++ {
 		for x, o := range stateAt(at, step).oms {
 			if o.phase == up && !stateAt(at, step-1).oms[x].isRunning() && o.isIndexTooLow() {

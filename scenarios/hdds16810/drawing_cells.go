@@ -44,7 +44,7 @@ func (m *model) pairPanels() []engine.PanelView[statePair] {
 				built := panel.Build(&p.here, t)
 				for j := range built.Tables {
 					if table := &built.Tables[j]; i < m.nodeCount && table.Key == "container" {
-						table.Cells = append(table.Cells, engine.Cell{Key: "bcsid-shipped", Label: "container BCSID, all as shipped",
+						table.Cells = append(table.Cells, engine.Cell{Key: "bcsid-shipped", Label: "container BCSID, all unpatched",
 							Value: numberValue(p.shipped.nodes[i].replica.BCSID, p.shipped.nodes[i].replica.State != datanode.NoReplica), Pinned: true})
 					}
 				}

@@ -239,7 +239,7 @@ func (m *model) someReplicaBecameComplete(s *state) engine.Reason {
 
 // lockstepProperty returns the rule that exists only with lockstep=on.
 func (m *model) lockstepProperty() engine.Property[statePair] {
-	return engine.Always("patch-only-lowers", "No container BCSID is higher than as shipped", m.patchOnlyLowers)
+	return engine.Always("patch-only-lowers", "No container BCSID is higher than without the patch", m.patchOnlyLowers)
 }
 
 // patchOnlyLowers promises that each replica is as in the same run without the patch, except that its

@@ -31,7 +31,7 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "patch-only-lowers", Label: "raised higher", Risk: "a BCSID can get ahead",
 				Broken: n.twinHeadline, Threat: kit.Text("a BCSID or a chunk will differ from the run without the patch"),
 				Cause:  n.twinCause,
-				Effect: kit.Text("The setting “compare with no patch” runs that code alongside. It counts any higher BCSID as harm, even a right one."),
+				Effect: kit.Text("The setting “compare with no patch” runs that code alongside. It counts any higher BCSID as a failure, even a right one."),
 				Patch:  kit.Text("The patch only caps a raise, so no BCSID is higher than without it.")},
 		},
 		IsRestored:     n.isRestored,
@@ -125,7 +125,7 @@ func (n narrator) goodEnding(at engine.Moment) string {
 	case skipped >= 0 && !patchHasActed:
 		// A patched peer can need two steps to answer, so a comparison of the schedule is skipped.
 		// The run then avoids harm by taking another course, and not through the patch's rule.
-		return fmt.Sprintf("no harm, but in another run: this version skips step %d", skipped)
+		return fmt.Sprintf("no failure, but in another run: this version skips step %d", skipped)
 	case n.keepsBCSIDUntilBound(at):
 		name := at.Trace.Event(at.Acts).Component
 		return fmt.Sprintf("%s keeps BCSID %d, and claims only chunks that it has", name, s.nodes[kit.IndexOf(nodeArgs, name)].replica.BCSID)

@@ -113,7 +113,7 @@ func factsIf(condition bool, f engine.Facts) engine.Facts {
 }
 
 // searchParameters returns all that guards, effects and rules read beside the state. Two pairs of
-// versions compute the same function in different ways, as TestEquivalentVersions shows for every
+// versions compute the same function in different ways, as TestEquivalentVersions shows forevery
 // input.
 func (m *model) searchParameters() model {
 	p := *m

@@ -10,7 +10,7 @@ func versions() []engine.Option {
 	return []engine.Option{
 		{
 			Key:    "shipped",
-			Title:  "as shipped",
+			Title:  "unpatched",
 			Note:   "addOMNodeToPeers creates the snapshot provider from the peer list before it adds the new OM to that list",
 			Leaves: "the OM that started alone cannot install a checkpoint from the first OM that was bootstrapped",
 		},
@@ -73,7 +73,7 @@ func settings() []engine.Switch {
 			{Key: "3-2-1", Title: "3.2.1", Note: "what Ozone used when it was read. Here an OM installs a checkpoint only if the leader has purged its next entry"},
 			{Key: "master", Title: "master", Note: "an OM can also be notified if the leader has purged the entry before the next one (RATIS-2487)",
 				Closes: "an entry that the leader could not send",
-				Leaves: "a member whose checkpoint ends where the leader's log begins can be notified for ever (RATIS-2500, since fixed)"},
+				Leaves: "a member whose checkpoint ends where the leader's log begins can be notified forever (RATIS-2500, since fixed)"},
 		}},
 		kit.OnOff("decommission", "decommissioning", "om2 may be decommissioned and bootstrapped again, which adds it to the snapshot provider"),
 		kit.OnOff("cut", "partitions", "an OM may be partitioned from the others, and there is room for more entries"),

@@ -171,7 +171,7 @@ func (n narrator) describeLag(at engine.Moment) string {
 	case lacksLeader(s, x):
 		return omTitles[x] + " cannot download the checkpoint, and stays behind"
 	case n.knownLimit(at) == "limit-already":
-		return omTitles[x] + " is notified for ever to install a checkpoint that it has"
+		return omTitles[x] + " is notified forever to install a checkpoint that it has"
 	default:
 		return omTitles[x] + " never catches up with the leader"
 	}

@@ -117,7 +117,7 @@ func (m *model) snapshotsProtectBucket(s *state) engine.Reason {
 // everyDeleteIsAnswered holds if each OM that is up has answered every DeleteBucket. An OM that has
 // installed a checkpoint past that entry never applies it, and need not answer.
 //
-// While an OM is down, only a paused flush thread counts. Otherwise OMs that crash in turn for ever
+// While an OM is down, only a paused flush thread counts. Otherwise OMs that crash in turn forever
 // would break the rule in every version, and so would a leader for which nobody holds an election.
 func (m *model) everyDeleteIsAnswered(s *state) engine.Reason {
 	if m.isAnyOMDown(s) && !m.isHeldUpByPause(s) {

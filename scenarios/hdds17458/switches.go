@@ -10,7 +10,7 @@ import (
 // versions returns the versions that an OM can run.
 func versions() []engine.Option {
 	return []engine.Option{
-		{Key: "shipped", Title: "as shipped", Note: "a delete marker in the cache counts as a snapshot, and so does a row in RocksDB",
+		{Key: "shipped", Title: "unpatched", Note: "a delete marker in the cache counts as a snapshot, and so does a row in RocksDB",
 			Leaves: "an OM that has not flushed and evicted the purge refuses, while another one deletes the bucket"},
 		{Key: "skip-marker", Title: "skip the delete marker", Note: "half a fix. A delete marker does not count, but a row in RocksDB still does",
 			Closes: "a delete marker that is not evicted yet changes nothing",
@@ -44,7 +44,7 @@ func switches() []engine.Switch {
 			engine.Switch{Key: name + "-ids", Component: name, Title: "bucket lookup during a flush", Absent: absent, Choices: []engine.Option{
 				{Key: "as-version", Title: "as its version does", Note: "when it flushes CreateSnapshot"},
 				{Key: "db", Title: "in RocksDB", Note: "when it flushes CreateSnapshot",
-					Closes: "no OM terminates", Leaves: "with the version as shipped, the replicas still disagree"},
+					Closes: "no OM terminates", Leaves: "unpatched, the replicas still disagree"},
 			}})
 	}
 	return all

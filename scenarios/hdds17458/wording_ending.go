@@ -277,10 +277,10 @@ func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string)
 	const paused = "DeleteBucket waits for a flush inside the apply thread. So it is stuck while a test hook pauses the flush thread."
 	if k := slices.IndexFunc(s.oms[:n.omCount], func(o om.OM) bool { return waitsForPausedFlush(&o) }); k >= 0 {
 		if slices.ContainsFunc(s.oms[k+1:n.omCount], func(o om.OM) bool { return waitsForPausedFlush(&o) }) {
-			return "several OMs wait for ever for their paused flush threads", paused, "An OM applies no later entry until its flush thread resumes."
+			return "several OMs wait forever for their paused flush threads", paused, "An OM applies no later entry until its flush thread resumes."
 		}
 		later := omArgs[k].Name + " applies no later entry until its flush thread resumes."
-		return omArgs[k].Name + " waits for ever for its paused flush thread", paused, later
+		return omArgs[k].Name + " waits forever for its paused flush thread", paused, later
 	}
 	if !n.isPurgeWithheld(s) {
 		return "", "", ""

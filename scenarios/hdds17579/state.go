@@ -54,7 +54,7 @@ type client struct {
 	read            read
 }
 
-// read is the client's last read, which asks for every key. Fields that its phase does not need are
+// read is the client's last read, which asks forevery key. Fields that its phase does not need are
 // zero, so that equal situations are equal states.
 type read struct {
 	phase           readPhase

@@ -33,7 +33,7 @@ func Scenario() *engine.Scenario {
 		Components: append(kit.ComponentsOf(replicas), engine.Component{Key: "client", Title: "client"}),
 		// A version changes a mechanism of the code. It never just turns the bug off.
 		Switches: kit.Versions(replicas,
-			engine.Option{Key: "shipped", Title: "as shipped", Note: "a write is acknowledged as soon as it is in the buffer"},
+			engine.Option{Key: "shipped", Title: "unpatched", Note: "a write is acknowledged as soon as it is in the buffer"},
 			engine.Option{Key: "flush-first", Title: "flush first", Note: "a write is acknowledged only when it is on disk"}),
 		// A setting bounds how often its fault happens in a run. Package cluster also has Duplicates and Reorders.
 		Settings: []engine.Switch{cluster.Crashes(1, 0, 2), cluster.Losses(0, 1)},

@@ -76,7 +76,7 @@ func budgetsOf(u engine.Setup) (b budgets) {
 			n := kit.NumberOf(u, kind.key)
 			b[f] = int8(n)
 			if n < 0 || int(b[f]) != n {
-				panic(fmt.Sprintf("the setting %s is %d: a budget is 0 to 127", kind.key, n))
+				panic(fmt.Sprintf("the setting %s is %d: a bound is 0 to 127", kind.key, n))
 			}
 		}
 	}

@@ -60,15 +60,6 @@ const (
 	Patched   = "patched"
 )
 
-// ChoiceTitle returns what pages call a choice with a declared title. A title of the model's own, such
-// as the number of a release, stays.
-func ChoiceTitle(sc *engine.Scenario, declared string) string {
-	if declared == sc.ShippedName() {
-		return Unpatched
-	}
-	return declared
-}
-
 // Whole names the versions of a setup, and the settings that differ from the default.
 func Whole(setup engine.Setup) string {
 	sc := setup.Scenario()

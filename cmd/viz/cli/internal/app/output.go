@@ -119,17 +119,17 @@ func NewLogger(cmd *cobra.Command, level slog.Level) *slog.Logger {
 
 // VerdictSignAndWord returns a symbol with a trailing space, and a word, for a property's result o. An example
 // is "✓ " and "holds". A violated property that the setup does not require (unpromised) gives "○ " and
-// "not promised".
+// "not required".
 func VerdictSignAndWord(o engine.Outcome, unpromised bool) (sign, word string) {
 	switch {
 	case o == engine.Broken && unpromised:
-		return "○ ", "not promised"
+		return "○ ", "not required"
 	case o == engine.Broken:
-		return "✕ ", string(o)
+		return "✕ ", o.Word()
 	case o == engine.Holds, o == engine.Reached:
-		return "✓ ", string(o)
+		return "✓ ", o.Word()
 	}
-	return "? ", string(o)
+	return "? ", o.Word()
 }
 
 // SignIfApplicable returns sign, or a dash if there is a reason why the property does not apply.

@@ -106,7 +106,7 @@ func collectModelFacts(p *app.Program, cmd *cobra.Command, s *engine.Scenario, a
 		}
 		add("count", n.Name, fmt.Sprintf("%s states, %s transitions, depth %d", explore.Number(r.States), explore.Number(r.Transitions), r.Depth))
 		for _, a := range r.Answers {
-			verdict := string(a.Verdict)
+			verdict := a.Verdict.Word()
 			if a.Found() {
 				verdict += fmt.Sprintf(" after %d events", len(a.Schedule))
 				add("link", n.Name+" "+a.Name, address.Of(s, setup, a.Schedule).String())

@@ -56,7 +56,7 @@ func (p *progressPrinter) print(progress explore.Progress) {
 			continue
 		}
 		p.announced[rule] = true
-		fmt.Fprintf(p.out, "%s: ✕ %s is broken. The %s goes on, and Ctrl-C prints what it has found.\n", p.setup, rule, work)
+		fmt.Fprintf(p.out, "%s: ✕ %s is violated. The %s goes on, and Ctrl-C prints what it has found.\n", p.setup, rule, work)
 	}
 	if p.terminal {
 		fmt.Fprint(p.out, wrapOff, p.setup, ": ", strings.Join(unannounced, ""), formatProgress(progress), wrapOn)

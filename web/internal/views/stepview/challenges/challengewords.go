@@ -40,7 +40,7 @@ func (c *Challenge) progressMessage() string {
 // briefWhy returns why the run still fails, without the title of the violated property. Under a goal of two lines,
 // the headline has room for only one more.
 func (c *Challenge) briefWhy() string {
-	_, reason, _ := strings.Cut(c.Why, "” breaks: ")
+	_, reason, _ := strings.Cut(c.Why, "” is violated: ")
 	if reason == "" {
 		return c.Why
 	}

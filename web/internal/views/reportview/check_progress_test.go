@@ -16,8 +16,8 @@ func TestRunningSearchShowsBrokenRule(t *testing.T) {
 	}}
 	m := setup.Machine()
 	for _, rule := range m.Check(m.Start()) {
-		if c := v.ruleCell(setup, rule.Title); (c.word == "fails") != (rule.Property == "agreement") {
-			t.Errorf("the cell of %s says %q, want \"fails\" only for agreement", rule.Property, c.word)
+		if c := v.ruleCell(setup, rule.Title); (c.mark == "✕") != (rule.Property == "agreement") {
+			t.Errorf("the cell of %s is %+v, want ✕ only for agreement", rule.Property, c)
 		}
 	}
 }

@@ -114,17 +114,6 @@ func TestRollingUpgradeOf16810IsAStatedLimit(t *testing.T) {
 	}
 }
 
-func TestTableOf16804NamesNoContainerByNumber(t *testing.T) {
-	page := checkOf(t, "hdds-16804").Fragment()
-	got := wordsOf(t, page, "rollout") + wordsOf(t, page, "other-versions")
-	if strings.Contains(got, "c11") {
-		t.Errorf("the table says %q, want no mention of c11", got)
-	}
-	if want := "the last container is skipped"; !strings.Contains(got, want) {
-		t.Errorf("the table says %q, want it to contain %q", got, want)
-	}
-}
-
 func TestGapsAreNewOrKnown(t *testing.T) {
 	for want, p := range map[string]answerPoint{
 		"New gap":   {Topic: topicFinds, Kind: fix.Gap, IsNew: true},

@@ -9,6 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/verdict"
 	"interleave/web/internal/steprun"
 )
 
@@ -230,7 +231,7 @@ func checkEndOfNext(t *testing.T, reader pageReader, start address.Address) {
 			t.Errorf("%s: Next ends at %s, although %s ends the halt if it %s", start, r.Addr(), e.Event.Code, e.Setting)
 		}
 	}
-	waitsForElection := func(b analysis.VersionResult) bool {
+	waitsForElection := func(b verdict.Box) bool {
 		return b.Setup == r.Setup() && b.Conclusion.WaitsFor == "an election"
 	}
 	if slices.ContainsFunc(r.Verdict().Boxes, waitsForElection) || strings.Contains(p.Headline.String(), "you start the elections") {

@@ -171,7 +171,7 @@ func (a Ahead) Sentence() string {
 	return "What can happen after this run"
 }
 
-// Sentence says when the property can break.
+// Sentence says when the property can be violated.
 func (d Danger) Sentence() string {
-	return fmt.Sprintf("“%s” can violate %s later", d.Title, countWithNoun(d.Events, "event"))
+	return fmt.Sprintf("“%s” can be violated %s later", d.Title, countWithNoun(d.Events, "event"))
 }

@@ -84,7 +84,7 @@ func ParseLink(p *app.Program, text string) (StartState, error) {
 	view := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step)
 	warnings := slices.Concat([]string{address.TakenOff(l.Taken)}, at.LeftOut(), at.Notes, []string{at.Lost}, at.Staleness(view))
 	start := StartState{At: at, Notes: shared}
-	if at.Move.To > 0 {
+	if at.Move.To > 0 || at.Tail > 0 {
 		meant := resolve.Address(at)
 		start.At = meant.Shown
 		warnings = append(warnings, meant.Refusal)

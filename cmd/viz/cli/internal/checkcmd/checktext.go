@@ -154,9 +154,14 @@ func (c checkResult) writeAbstractProof(out *app.TextBuilder) {
 
 // verdictPhrase returns the words that follow a rule's name above its example, such as "is violated".
 func (c checkResult) verdictPhrase(a explore.Answer) string {
+	p := c.judge(a)
 	switch {
 	case a.Verdict == engine.Reached:
 		return "is reached " + c.result.Sentence(a)
+	case p.Kind == verdict.Waiting:
+		return p.Label
+	case p.Kind == verdict.Inconclusive:
+		return "is " + p.Label
 	case a.Again:
 		return "is never met again"
 	case a.Kind == engine.KindEventually:

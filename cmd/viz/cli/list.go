@@ -188,12 +188,7 @@ func (l scenarioListing) Text() string {
 		out.WriteLine("      setup   ", preset.Setup)
 		out.WriteLine("      events  ", preset.Events)
 	}
-	out.WriteLine("\nevents")
-	events := [][]string{{"  code", "event", "", "group"}}
-	for _, e := range l.Default().Machine().Events() {
-		events = append(events, []string{"  " + e.Code, string(e.Event), e.Label, string(e.Group)})
-	}
-	out.WriteTable(events)
+	l.writeEvents(&out)
 	if len(l.LeavesOut) > 0 {
 		out.WriteLine("\nthe model leaves out")
 	}
@@ -221,5 +216,33 @@ func (l scenarioListing) writeSwitches(out *app.TextBuilder, title string, switc
 			choices = append(choices, []string{"      " + o.Key, message})
 		}
 		out.WriteTable(choices)
+	}
+}
+
+// maxListedFamily is the size of the largest family of events that gets a line for each event. A family is the events
+// of one action, which differ only in their arguments.
+const maxListedFamily = 6
+
+// writeEvents writes the events. The first event of a large family stands for all of them.
+func (l scenarioListing) writeEvents(out *app.TextBuilder) {
+	events := l.Default().Machine().Events()
+	families := map[string][]engine.EventInfo{}
+	for _, e := range events {
+		families[e.Action] = append(families[e.Action], e)
+	}
+	var rows [][]string
+	for _, e := range events {
+		row := []string{"  " + e.Code, string(e.Event), e.Label, string(e.Group)}
+		family := families[e.Action]
+		if len(family) <= maxListedFamily {
+			rows = append(rows, row)
+		} else if e == family[0] {
+			rows = append(rows, append(row, fmt.Sprintf("and %d more, up to %s", len(family)-1, family[len(family)-1].Code)))
+		}
+	}
+	out.WriteLine("\nevents")
+	out.WriteTable(append([][]string{{"  code", "event", "", "group"}}, rows...))
+	if len(rows) < len(events) {
+		out.WriteLine(fmt.Sprintf("  --json lists all %d events. viz step lists those that can happen next.", len(events)))
 	}
 }

@@ -4,10 +4,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"interleave/engine"
 	"interleave/scenarios"
 )
 
@@ -279,4 +281,20 @@ func TestListText(t *testing.T) {
 			t.Errorf("%q is missing in\n%s", word, full)
 		}
 	}
+}
+
+func TestListFoldsLargeFamilies(t *testing.T) {
+	var l listOutput
+	decodeJSONLine(t, mustRun(t, exitOK, "list", "hdds-16804", "--json"), &l)
+	if want := len(engine.Find(testScenarios(), "hdds-16804").Default().Machine().Events()); len(l.Events) != want {
+		t.Errorf("JSON has %d events, want all %d", len(l.Events), want)
+	}
+	text := mustRun(t, exitOK, "list", "hdds-16804")
+	for name, want := range map[string]int{"cleanup": 1, "finish": 1, "send": 1, "heartbeat": 2} {
+		lines := regexp.MustCompile(`(?m)^  \S+ +`+name+`:`).FindAllString(text, -1)
+		if len(lines) != want {
+			t.Errorf("the events %q have %d lines, want %d", name, len(lines), want)
+		}
+	}
+	wantParts(t, "the text", text, " 329 more", "--json")
 }

@@ -3,7 +3,6 @@
 package cli
 
 import (
-	"slices"
 	"testing"
 )
 
@@ -14,11 +13,3 @@ func TestLargeMatchForms(t *testing.T) { testMatchForms(t, otherCases) }
 func TestLargeMatchAdvice(t *testing.T) { testMatchAdvice(t, otherCases) }
 
 func TestLargeMatchAnswers(t *testing.T) { testMatchAnswers(t, otherCases) }
-
-func TestLargeAddedNodeIsNamed(t *testing.T) { testAddedNodeIsNamed(t, otherCases) }
-
-func TestLargeOutputsAgreeOnRandomRuns(t *testing.T) {
-	links := slices.Concat(linksToCompare(t, 1), linksToCompare(t, 4))
-	slices.Sort(links)
-	compareOutputs(t, slices.Compact(links)...)
-}

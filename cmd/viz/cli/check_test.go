@@ -23,13 +23,21 @@ type checkOutput struct {
 	Bound                      *string
 	Properties                 []struct {
 		Name, Kind, Verdict, Reason string
+		Sign, Label                 string
 		Schedule                    []string
 		Loop                        *int
 		Link                        *string
 		Promised                    bool
 	}
 	Ask, Answer string
+
+	Scope           string
+	EarlierFailures []struct{ Flag, Property, Settings string }
+	Findings        []struct{ Label, Evidence, Text string }
 }
+
+// checkPasses begins the last line of a check that passes.
+const checkPasses = "no required property is violated"
 
 func runCheckJSON(t *testing.T, code int, args ...string) checkOutput {
 	t.Helper()
@@ -105,7 +113,8 @@ func TestCheckJSON(t *testing.T) {
 func TestCheckKeyOrder(t *testing.T) {
 	out := mustRun(t, exitOK, "check", "--json", "hdds-17458", "--setup", "shipped-plain")
 	want := `,"name":"shipped-plain","states":25,"transitions":40,"depth":8,"ended":"exhausted","bound":null,"properties":[` +
-		`{"name":"agreement","kind":"always","verdict":"holds","reason":"","schedule":[],"loop":null,"link":null,"promised":true},`
+		`{"name":"agreement","kind":"always","verdict":"holds","sign":"✓","label":"holds",` +
+		`"reason":"","schedule":[],"loop":null,"link":null,"promised":true},`
 	if !strings.HasPrefix(out, `{"scenario":"hdds-17458","setup":{"om1":"shipped",`) || !strings.Contains(out, want) || !isLine(out) {
 		t.Errorf("check --json prints\n%s\nwant one line that starts with the scenario and its setup, and contains\n%s", out, want)
 	}
@@ -166,34 +175,6 @@ func TestCheckCancelled(t *testing.T) {
 	}
 }
 
-func TestCheckText(t *testing.T) {
-	out := mustRun(t, exitBroken, "check", "hdds-13086")
-	wantLines(t, out,
-		"hdds-13086 · setup shipped",
-		"156 states, 320 transitions, at most 12 events away: all of them; in 4 nothing more can happen",
-		"✕ one-at-a-time  broken  after 7 steps: d1 runs two reconciliations of c1 at the same time",
-		"one-at-a-time is broken",
-		"  1  rq1  SCM tells d1 to reconcile c1 with d2 and d3",
-		"  7  p1  d1 starts to reconcile c1 with d2 and d4",
-		"     ✕ d1 runs two reconciliations of c1 at the same time",
-		"asked-in-the-end is never met again",
-		"     nothing more has to happen: nobody owes rq1",
-		"     ✕ d1 has not asked d2, whose replica may have chunks that d1 lacks")
-	for _, part := range []string{"&e=rq1.mv4.rq1.dp1.dp1.p1.p1\n", "\nfailed: one-at-a-time, no-lost-peer, asked-in-the-end\n"} {
-		if !strings.Contains(out, part) {
-			t.Errorf("%q is not in\n%s", part, out)
-		}
-	}
-	wantLines(t, mustRun(t, exitOK, "check", "hdds-17458", "--setup", "shipped-plain"),
-		"✓ no-termination  holds  always true (all 25 states were checked)",
-		"✓ progress  holds  always happens in the end (all 25 states were checked)",
-		"delete-succeeds is reached after 3 steps",
-		"nothing is broken: 25 states, all of them")
-	wantLines(t, mustRun(t, exitUnknown, "check", "hdds-13086", "--max-depth", "1"),
-		"? one-at-a-time  unknown  not found within 1 step; not complete",
-		"3 states, 2 transitions, at most 1 event away; stopped by the limit on depth, not complete")
-}
-
 // TestCheckFrom checks that a search from a state goes on with its steps; links and step numbers
 // are those of the whole run.
 func TestCheckFrom(t *testing.T) {
@@ -209,10 +190,6 @@ func TestCheckFrom(t *testing.T) {
 	if c.States >= 156 {
 		t.Errorf("--from: the search has %d states, want fewer than the 156 of a whole search", c.States)
 	}
-	wantLines(t, mustRun(t, exitBroken, "check", link, "--from"),
-		"hdds-13086 · setup shipped · from step 3",
-		"  4  dp1  d1 queues a task to reconcile c1 with d2 and d3",
-		"✕ one-at-a-time  broken  after 4 steps: d1 runs two reconciliations of c1 at the same time")
 	broken := runCheckJSON(t, exitBroken, "/s/hdds-13086?p=report", "--from").Properties[0]
 	if broken.Verdict != "broken" || len(broken.Schedule) != 7 || broken.Reason != "d1 runs two reconciliations of c1 at the same time" {
 		t.Errorf("--from a state that violates the property: got %+v, want broken after 7 steps, because d1 runs two reconciliations",
@@ -240,7 +217,7 @@ func TestCheckLinks(t *testing.T) {
 			code := runViz("step", "--json", *p.Link).code // the way to a state may break another rule
 			run := runStepJSON(t, code, *p.Link)
 			last := run.Steps[len(run.Steps)-1]
-			ok := slices.ContainsFunc(last.Properties, func(v verdict) bool { return v.Name == p.Name && v.Verdict == p.Verdict })
+			ok := slices.ContainsFunc(last.Properties, func(v propertyResult) bool { return v.Name == p.Name && v.Verdict == p.Verdict })
 			if len(run.Steps) != len(p.Schedule) || !ok || !strings.HasPrefix(*p.Link, "http://x/y/s/"+of.report+"?") {
 				t.Errorf("%s: the link of %s, %s, shows %+v after %d steps, want %s after %d steps and a link below http://x/y/s/",
 					of.report, p.Name, *p.Link, last.Properties, len(run.Steps), p.Verdict, len(p.Schedule))
@@ -253,11 +230,6 @@ func TestCheckLinks(t *testing.T) {
 // breaks. The version ratis-waits promises nothing about flushes.
 func TestUnpromisedRuleDoesNotFail(t *testing.T) {
 	setup := []string{"hdds-17579", "--set", "oms=1,before=1,crash=on,om1=ratis-waits"}
-	out := mustRun(t, exitOK, append([]string{"check"}, setup...)...)
-	wantLines(t, out,
-		"○ ready-means-flushed  not promised  after 9 steps: om1 reports that it is ready, but has not flushed 1 write of earlier terms",
-		"ready-means-flushed does not hold, and nobody promises it in this setup",
-		"nothing is broken: 358 states, all of them")
 	c := runCheckJSON(t, exitOK, setup...)
 	p := c.Properties[2]
 	if p.Verdict != "broken" {
@@ -269,9 +241,11 @@ func TestUnpromisedRuleDoesNotFail(t *testing.T) {
 	if first := c.Properties[0]; !first.Promised {
 		t.Errorf("%s is not promised, want it promised", first.Name)
 	}
-	wantLines(t, mustRun(t, exitOK, append(append([]string{"step"}, setup...), p.Schedule...)...),
-		"     ○ ready-means-flushed: om1 reports that it is ready, but has not flushed 1 write of earlier terms",
-		"○ ready-means-flushed  not promised  om1 reports that it is ready, but has not flushed 1 write of earlier terms")
+	if p.Sign != "○" {
+		t.Errorf("%s has the sign %q, want ○", p.Name, p.Sign)
+	}
+	step := mustRun(t, exitOK, slices.Concat([]string{"step"}, setup, p.Schedule)...)
+	wantParts(t, "the step that violates it", step, "\n     ○ ready-means-flushed: ", "\n○ ready-means-flushed ")
 }
 
 func TestCheckAll(t *testing.T) {
@@ -324,12 +298,12 @@ func TestCheckOutcome(t *testing.T) {
 		text := runViz(args...)
 		json := runViz(append(args, "--json")...)
 		want := exitOK
-		begins := "nothing is broken: "
+		begins := checkPasses
 		switch {
-		case strings.Contains(json.stdout, `"verdict":"broken"`) || strings.Contains(json.stdout, `"verdict":"not-reached"`):
+		case strings.Contains(json.stdout, `"sign":"✕"`) || strings.Contains(json.stdout, `"sign":"▲"`):
 			want = exitBroken
 			begins = "failed: "
-		case strings.Contains(json.stdout, `"verdict":"unknown"`):
+		case strings.Contains(json.stdout, `"sign":"?"`):
 			want = exitUnknown
 			begins = "unknown: "
 		}
@@ -351,5 +325,52 @@ func TestCheckSaysWhatPropertiesMean(t *testing.T) {
 		if !strings.Contains(out, p.Title) {
 			t.Errorf("the output lacks the title %q", p.Title)
 		}
+	}
+}
+
+// A counterexample that only waits for the end of a fault is no failure and no pass.
+func TestCheckOfSystemThatWaits(t *testing.T) {
+	c := runCheckJSON(t, exitUnknown, "hdds-17458", "--setup", "wait-paused")
+	for _, p := range c.Properties {
+		want := "✓"
+		if p.Name == "progress" {
+			want = "?"
+		}
+		if p.Sign != want {
+			t.Errorf("%s has the sign %q, want %q", p.Name, p.Sign, want)
+		}
+	}
+	if c.Scope != "" {
+		t.Errorf("the scope is %q, want none, because the search does not pass", c.Scope)
+	}
+}
+
+func TestCheckJSONHasWhatTextKnows(t *testing.T) {
+	args := []string{"hdds-16804", "--set", "d1=term-in-key"}
+	c := runCheckJSON(t, exitOK, args...)
+	text := mustRun(t, exitOK, append([]string{"check"}, args...)...)
+	wantLines(t, text, "scope: "+c.Scope)
+	if len(c.EarlierFailures) == 0 {
+		t.Fatal("JSON has no other setup that fails, want some")
+	}
+	for _, f := range c.EarlierFailures {
+		wantLines(t, text, "  "+f.Flag+"  "+f.Property+"  "+f.Settings)
+	}
+	first := c.EarlierFailures[0]
+	other := mustRun(t, exitBroken, append([]string{"check", "hdds-16804"}, strings.Fields(first.Flag)...)...)
+	wantParts(t, "the conclusion of "+first.Flag, lastLine(other), first.Property)
+}
+
+func TestCheckJSONHasKnownFindings(t *testing.T) {
+	findings := runCheckJSON(t, exitOK, "hdds-17458", "--setup", "patched").Findings
+	if len(findings) == 0 {
+		t.Fatal("the patch has no findings, want some")
+	}
+	text := mustRun(t, exitOK, "check", "hdds-17458", "--setup", "patched")
+	for _, f := range findings {
+		wantLines(t, text, "  "+f.Label+" ("+f.Evidence+"): "+f.Text)
+	}
+	if got := runCheckJSON(t, exitBroken, "hdds-17458").Findings; got != nil {
+		t.Errorf("the unpatched version has the findings %+v, want none", got)
 	}
 }

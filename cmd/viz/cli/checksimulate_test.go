@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -13,6 +14,7 @@ type simulateOutput struct {
 	checkOutput
 	Properties []struct {
 		Name, Kind, Verdict, Reason string
+		Sign, Label                 string
 		Schedule                    []string
 		Loop                        *int
 		Link                        *string
@@ -135,18 +137,17 @@ func TestStoppedSearchSuggestsSimulation(t *testing.T) {
 	}
 }
 
-// TestCheckNamesAUsedUpBudget uses a setup in which the last leader is deposed, and no term is left.
-func TestCheckNamesAUsedUpBudget(t *testing.T) {
+// In this setup, a replica can use up the bound on commands while its peers are unreachable.
+func TestCheckBlamesNoVersionForABound(t *testing.T) {
 	args := []string{"check", "hdds-16810", "--set", "d1-start=4,d2-start=4,failures=2,commands=1"}
-	searched := runViz(args...)
-	if want := "blames no version"; !strings.Contains(searched.stdout, want) {
-		t.Errorf("a search: want %q in\n%s%s", want, searched.stdout, searched.stderr)
+	searched := mustRun(t, exitUnknown, args...)
+	simulated := runViz(append(args, "--simulate", "300")...).stdout
+	namesBound := regexp.MustCompile(`(?m)^\? data-converges .*bound`)
+	for what, text := range map[string]string{"a search": searched, "random runs": simulated} {
+		if !namesBound.MatchString(text) {
+			t.Errorf("%s: want a match of %q in\n%s", what, namesBound, text)
+		}
 	}
-	simulated := runViz(append(args, "--simulate", "300")...)
-	if blame := "✕ data-converges"; strings.Contains(simulated.stdout, blame) {
-		t.Errorf("random runs: want no %q in\n%s", blame, simulated.stdout)
-	}
-	wantParts(t, "random runs", simulated.stdout, "used up a budget")
 }
 
 func TestAbstractionChangesNoVerdictOfCheck(t *testing.T) {

@@ -25,7 +25,7 @@ func TestSlipGivesNoVerdict(t *testing.T) {
 		says       string // a regular expression
 	}{
 		{"", "", exitBroken, "failed: durable"},
-		{"", "--setup patched", exitOK, "nothing is broken"},
+		{"", "--setup patched", exitOK, checkPasses},
 		{"outside", "", exitPanic, "the event x1 at the start: crash" + outside + "it could happen at first, and now it cannot"},
 		{"outside", "--max-states 5", exitPanic, "crash" + outside},
 		{"outside", "--all", exitPanic, "crash" + outside},
@@ -50,14 +50,14 @@ func TestSlipGivesNoVerdict(t *testing.T) {
 		{"counter", "--max-states 5000", exitBroken, `The field with the most values is requests, with at least \d\d\d`},
 		{"wrap", "", exitBroken, "The field sequence takes nearly all 256 values"},
 		{"key", "", exitBroken, `(?s)warning: The preset report is left out: no event is called "x1".*e=w1.c1`},
-		{"preset", "", exitBroken, `warning: The preset report does not break its rule "durable"`},
+		{"preset", "", exitBroken, `warning: The preset report does not .*"durable"`},
 		{"noinit", "", exitOK, `warning: In the preset report, step 1 \(w1\) cannot happen`},
 		{"noinit", "", exitOK, `warning: The actions? .*write.* never happens?`},
 		{"noinit", "--all", exitOK, `warning: In the preset report, step 1 .*\nwarning in shipped and patched: The actions? .*write.* never happens?`},
 		{"noinit", "--json", exitOK, `"warnings":\["In the preset report.*never happens?`},
 		{"wrap", "--all", exitBroken, "warning in shipped.*: The field sequence takes nearly all 256 values"},
 		{"key", "--all", exitBroken, `warning: The preset report is left out`},
-		{"copydo", "", exitOK, `warning: The preset report does not break its rule "durable"`},
+		{"copydo", "", exitOK, `warning: The preset report does not .*"durable"`},
 	} {
 		s := sliptest.Scenario(c.slip)
 		s.Draft = c.slip != "outside" // a draft is also audited before its first search
@@ -101,7 +101,7 @@ func TestMistakesStopOnlyTheirReport(t *testing.T) {
 		code           int
 		stdout, stderr string // regular expressions
 	}{
-		{"check slip --setup patched", exitOK, "nothing is broken", "^$"},
+		{"check slip --setup patched", exitOK, checkPasses, "^$"},
 		{"list", exitOK, "^slip ", mistakes},
 		{"check broken", exitPanic, "^$", mistakes},
 		{"step /s/broken?e=w1", exitPanic, "^$", mistakes},

@@ -36,7 +36,8 @@ func TestModelPanic(t *testing.T) {
 		{enginetest.ViewFails, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: the view" + where},
 		{enginetest.PropertyFails, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: the property together" + where},
 		{enginetest.WordsFail, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: the words of a1" + where},
-		{enginetest.EffectFails, "step /s/hdds-1?e=a1.a2", exitOK, "applied"},
+		{enginetest.NoFault, "step /s/hdds-1?e=a1.a2", exitOK, "applied"},
+		{enginetest.EffectFails, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: hdds-1, the effect of a1" + where}, // in the tail
 		{enginetest.EffectFails, "step /s/hdds-1?e=a1.a2.a1", exitPanic, "viz: this model failed: the effect of a1" + where},
 		{enginetest.ViewFails, "export /s/hdds-1?e=a1.a2 --format png", exitPanic, "viz: this model failed: the view" + where},
 		{enginetest.BuildFails, "list hdds-1", exitPanic, "viz: this model failed: the model of the setup shipped" + boom},

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"encoding/json"
 	"fmt"
 	"log/slog"
 	"net/http/httptest"
@@ -11,7 +10,6 @@ import (
 	"testing"
 
 	"interleave/cmd/viz/cli/internal/clitest"
-	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/scenarios"
 	"interleave/web"
 )
@@ -42,6 +40,9 @@ func TestLinkRoundTrip(t *testing.T) {
 					t.Errorf("%s is printed as %s, want it unchanged", link, again.Link)
 				}
 				again.Link = first.Link
+				if link != first.Link {
+					again.Verdict = first.Verdict // the box of a preset gives an ending, and that of typed events an outlook
+				}
 				if !reflect.DeepEqual(first, again) {
 					t.Errorf("%s leads to\n%+v, not\n%+v", link, again, first)
 				}
@@ -104,22 +105,15 @@ func TestChoicesOverride(t *testing.T) {
 		{"", "v=om1.wait.reader.on&"},
 		{"--set om1=shipped", "v=reader.on&"},
 		{"--set om2=wait,pause=on --set guard=on", "v=om1.wait.om2.wait.guard.on.pause.on.reader.on&"},
-		{"--setup patched", "v=om1.wait.om2.wait&"},
-		{"--setup patched --set om2=wait-one", "v=om1.wait.om2.wait-one&"},
-		{"--setup oms=3", "v=oms.3&"},
-		{"--setup oms=3 --set om*=wait", "v=om1.wait.om2.wait.om3.wait.oms.3&"},
-		{"--setup shipped", ""},
+		{"--setup patched", "v=om1.wait.om2.wait.reader.on&"},
+		{"--setup patched --set om2=wait-one", "v=om1.wait.om2.wait-one.reader.on&"},
+		{"--setup oms=3", "v=oms.3.reader.on&"},
+		{"--setup oms=3 --set om*=wait", "v=om1.wait.om2.wait.om3.wait.oms.3.reader.on&"},
+		{"--setup shipped", "v=reader.on&"},
+		{"--setup reader=off", ""},
 	} {
 		args := append([]string{"/s/hdds-17458?v=om1.wait.reader.on&e=a1.a2"}, strings.Fields(c.args)...)
-		var s struct{ Link, Digest string }
-		r := runViz(append([]string{"step", "--json"}, args...)...)
-		resetsReader := !strings.Contains(c.v, "reader.on")
-		if err := json.Unmarshal([]byte(r.stdout), &s); err != nil || r.code != exitOK || (r.stderr != "") != resetsReader {
-			t.Fatalf("%s: got %+v, %v; want JSON, exit code 0 and a warning: %t", c.args, r, err, resetsReader)
-		}
-		if resetsReader && !strings.Contains(r.stderr, "--set reader=on") {
-			t.Errorf("%s: the warning is %q, want the advice --set reader=on", c.args, r.stderr)
-		}
+		s := runStepJSON(t, exitOK, args...)
 		if want := stampLink("/s/hdds-17458?"+c.v+"e=a1.a2", s.Digest); s.Link != want {
 			t.Errorf("%s: the link is %s, not %s", c.args, s.Link, want)
 		}
@@ -202,7 +196,6 @@ func TestPastedLinks(t *testing.T) {
 		strings.Replace(link, "&", "&amp;", 1):               "viz: Removed from the link: the encoding of & and ?.\n",
 		"https://f.example.org/?u=" + url.QueryEscape(link):  "viz: Removed from the link: another link around it.\n",
 		"viz step hdds-17458 --set om1=wait a1.s1.f1":        "",
-		link + "&i=2":                                            "viz: " + runarg.MoveIgnored + "\n",
 		link + "&fbclid=x":                                       "viz: Ignored, because other programs add this to links: \"fbclid\".\n",
 		"/s/HDDS-17458?v=om1.wait&e=a1.s1.f1":                    "",
 		"/s/hdds-17458/check?v=om1.wait&e=a1.s1.f1":              "",

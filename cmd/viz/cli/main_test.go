@@ -227,7 +227,7 @@ func TestFileErrors(t *testing.T) {
 }
 
 func TestLongestSchedule(t *testing.T) {
-	mustRun(t, exitOK, "step", "hdds-17458", strings.Repeat("i1.", 2000))
+	mustRun(t, exitOK, "step", "hdds-17458", "--set", "pause=on", strings.Repeat("p1.u1.", 1000))
 }
 
 func TestHelp(t *testing.T) {

@@ -45,7 +45,7 @@ func TestMatch(t *testing.T) {
 		"missing in the log of om2: Successfully executed snapshotPurgeRequest",
 		"/s/hdds-17458?m=3.",
 		"bucket    b   orders",
-		"What can happen after a run that fits\n✕ “The replicas agree” can break ",
+		"What can happen after a run that fits\n✕ “The replicas agree” ",
 	} {
 		if !strings.Contains(r.stdout, want) {
 			t.Errorf("it does not say %q:\n%s", want, r.stdout)

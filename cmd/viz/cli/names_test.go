@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -67,7 +68,7 @@ func TestSharedRunIsPrintedOnce(t *testing.T) {
 		}
 		seen[line] = true
 	}
-	if !strings.Contains(text, "bcsid-held is broken\nbcsid-good is broken\n") {
+	if !regexp.MustCompile(`\nbcsid-held is .*\nbcsid-good is `).MatchString(text) {
 		t.Errorf("the rules do not share a run:\n%s", text)
 	}
 }

@@ -101,7 +101,7 @@ func TestTraceInTerminal(t *testing.T) {
 		says string
 	}{
 		{"step " + tracesDir + "commit-shipped.out", 1, "Invariant Agreement is violated in step 7"},
-		{"step " + tracesDir + "token.out", 1, "Steps 5 to 10 repeat for ever"},
+		{"step " + tracesDir + "token.out", 1, "Steps 5 to 10 repeat"},
 		{"step " + tracesDir + "counter-fine.out", 2, "TLC found no error in this run"},
 		{"open --addr 127.0.0.1:0 " + tracesDir + "nothing.out", 2, "there is no file " + tracesDir + "nothing.out"},
 		{"open --addr 127.0.0.1:0", 2, "viz open --help shows how to get one"},

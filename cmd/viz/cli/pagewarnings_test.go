@@ -40,7 +40,7 @@ func TestCheckListsFailuresOfCheckTable(t *testing.T) {
 	text := mustRun(t, exitOK, "check", "hdds-17579", "--set", "om2=term-check")
 	_, earlier, _ := strings.Cut(text, "\nearlier searches found")
 	m := regexp.MustCompile(`(?m)^  --set (\S*terms=3\S*) +(\S+)`).FindStringSubmatch(earlier)
-	if m == nil || !strings.HasPrefix(lastLine(text), "nothing is broken: ") {
+	if m == nil || !strings.HasPrefix(lastLine(text), checkPasses) {
 		t.Fatalf("the failure with three terms is missing, or the conclusion is not last:\n%s", text)
 	}
 	if again := mustRun(t, exitBroken, "check", "hdds-17579", "--set", m[1]); !strings.Contains(lastLine(again), m[2]) {
@@ -54,7 +54,7 @@ func TestCheckNamesFindingsOfPatch(t *testing.T) {
 		args, last string
 		want       bool
 	}{
-		{args: "--setup patched", last: "nothing is broken: ", want: true},
+		{args: "--setup patched", last: checkPasses, want: true},
 		{args: "--set om2=patched", last: "failed: ", want: true},
 		{args: "--all --max-states 10", last: "setups searched: ", want: true},
 		{args: "--setup shipped", last: "failed: ", want: false},

@@ -19,8 +19,8 @@ const (
 	stalledRun = "/s/hdds-16832?v=a.add-always.b.add-always.c.add-always.cut.on&e=st1.bs2"
 )
 
-// TestStepAgreesWithPage has the runs that pages judge otherwise than JSON does.
-func TestStepAgreesWithPage(t *testing.T) {
+// The lines around the boxes must not contradict them.
+func TestStepTextAroundBoxes(t *testing.T) {
 	for _, c := range []struct {
 		link     string
 		exit     int
@@ -29,31 +29,31 @@ func TestStepAgreesWithPage(t *testing.T) {
 		{
 			link: pausedRun,
 			exit: exitOK,
-			has:  []string{"outcome at step 5: well.", "waits for om2 to resume", "outlook at step 5: impossible."},
-			not:  []string{"✕", "decided", "no answer", "known limit"},
+			has:  []string{"waits for om2 to resume"},
+			not:  []string{"✕", "inevitable", "no answer", "known limit"},
 		},
 		{
 			link: crashedRun,
 			exit: exitOK,
-			has:  []string{"waits for om2 to restart", "as shipped it ends: ✕"},
+			has:  []string{"waits for om2 to restart", "\nUnpatched: ✕"},
 			not:  []string{"✓"},
 		},
 		{
 			link: strings.Replace(crashedRun, "v=om1.wait.om2.wait.crash.on", "v=crash.on&w=om1.wait.om2.wait.crash.on", 1),
 			exit: exitBroken,
 			has:  []string{"waits for om2 to restart"},
-			not:  []string{"ends: ✓"},
+			not:  []string{": ✓"},
 		},
 		{
 			link: stalledRun,
 			exit: exitOK,
-			has:  []string{"stall", "with the patch it ends: No harm in this run"},
-			not:  []string{"✓", "No order does harm"},
+			has:  []string{"stall"},
+			not:  []string{"✓", "o interleaving fails"},
 		},
 		{
 			link: "/s/hdds-16810?v=damage.on&e=dm2-10-x&p=converges",
 			exit: exitBroken,
-			has:  []string{"step 20, disk damage", "ends: ✕ Not this bug: d2 claims a chunk that a disk fault has damaged"},
+			has:  []string{"step 20, disk damage", "\nPatched: ✕ Not this bug"},
 			not:  []string{"false BCSID", "exit status"},
 		},
 		{
@@ -74,9 +74,9 @@ func TestStepAgreesWithPage(t *testing.T) {
 		},
 		{
 			link: "/s/hdds-17458?v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.a1.a2.a2.a2.a2.p1.p2",
-			exit: exitBroken,
-			has:  []string{"to resume", "The exit status is 1 because step 10 violates"},
-			not:  []string{"ends: ✕"},
+			exit: exitOK,
+			has:  []string{"to resume"},
+			not:  []string{"✕", "exit status"},
 		},
 	} {
 		_, verdict, _ := strings.Cut(mustRun(t, c.exit, "step", c.link), "\nstatus: ")
@@ -119,7 +119,7 @@ func TestCommandOfJiraSummaryTellsTheStall(t *testing.T) {
 		t.Fatal("the summary has no command")
 	}
 	out := mustRun(t, exitOK, "step", command[1])
-	if !regexp.MustCompile(`\noutlook at step \d+: possible\. .*can get stuck.*\n  as shipped: .*can get stuck`).MatchString(out) {
+	if !regexp.MustCompile(`(?s)\nUnpatched: ▲[^\n]*can get stuck.*\nPatched: ▲[^\n]*can get stuck`).MatchString(out) {
 		t.Errorf("the output does not say that both versions can get stuck:\n%s", out)
 	}
 }

@@ -50,6 +50,7 @@ func TestServeBehindProxy(t *testing.T) {
 		t.Errorf("a page of another site asks for a socket: the error is %v, want status 403", err)
 	}
 	ask, _ := http.NewRequest(http.MethodGet, r.address+"healthz", nil)
+	header.Del("Origin")
 	ask.Header = header
 	if resp, err := http.DefaultClient.Do(ask); err != nil || resp.StatusCode != http.StatusOK {
 		t.Errorf("the server is not well: %v, %v", resp, err)

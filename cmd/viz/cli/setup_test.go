@@ -1,65 +1,70 @@
 package cli
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/engine/compare"
 )
 
-// TestAddedNodeIsNamed checks that a setting which adds a node to a patched setup leaves it
-// unpatched, as in every release, and that a warning names it unless its version was chosen.
-func TestAddedNodeIsNamed(t *testing.T) { testAddedNodeIsNamed(t, firstCase) }
-
-func testAddedNodeIsNamed(t *testing.T, p portion) {
-	for _, c := range casesOf(p, []struct {
-		args       []string
-		om3, warns string
-	}{
-		{[]string{"--setup", "patched", "--set", "oms=3"}, "shipped", "om3=wait"},
-		{[]string{"--setup", "patched oms=3"}, "shipped", "om3=wait"},
-		{[]string{"--setup", "om*=wait", "--set", "oms=3"}, "shipped", "om3=wait"},
-		{[]string{"-p", "patched", "--set", "oms=3"}, "shipped", "om3=wait"},
-		{[]string{"--setup", "patched", "--set", "oms=3,om3=shipped"}, "shipped", ""},
-		{[]string{"--setup", "patched oms=3 om3=shipped"}, "shipped", ""},
-		{[]string{"--setup", "patched", "--set", "oms=3,om3=wait"}, "wait", ""},
-		{[]string{"--setup", "patched", "--set", "oms=3,om*=shipped"}, "shipped", ""},
-		{[]string{"--setup", "om2=wait", "--set", "oms=3"}, "shipped", ""},
-		{[]string{"-p", "patched", "--setup", "oms=3"}, "shipped", ""},
-		{[]string{"--set", "oms=3"}, "shipped", ""},
-	}) {
-		r := runViz(append([]string{"export", "hdds-17458", "--json"}, c.args...)...)
-		if !strings.Contains(r.stdout, `"om3":"`+c.om3+`"`) || !strings.Contains(r.stderr, c.warns) || (r.stderr == "") != (c.warns == "") {
-			t.Errorf("%q prints %.300s and warns %q; want om3=%s and a warning with %q", c.args, r.stdout, r.stderr, c.om3, c.warns)
-		}
+// setupOf returns the setup that flags choose. A search that stops at once is the quickest way to print it.
+func setupOf(t *testing.T, args string) map[string]string {
+	t.Helper()
+	r := runViz(strings.Fields("check --json --max-states 1 " + args)...)
+	var c checkOutput
+	if err := json.Unmarshal([]byte(r.stdout), &c); err != nil || r.stderr != "" {
+		t.Fatalf("viz check %s: %v, and standard error is %q; want JSON and no warning", args, err, r.stderr)
 	}
-	for _, args := range casesOf(p, []string{
-		"step hdds-17458 a3",
-		"check hdds-17458 --max-depth 1",
-		"match hdds-17458 ../../../e2e/compat/testdata/ef3abeac/inputs/healthy",
-	}) {
-		if r := runViz(strings.Fields(args + " --setup patched --set oms=3")...); !strings.Contains(r.stderr, "om3=wait") {
-			t.Errorf("viz %s warns %q, want a warning with om3=wait", args, r.stderr)
+	return c.Setup
+}
+
+// A node that a setting adds is patched if all others are, unless a flag chooses its version.
+func TestVersionOfAddedNode(t *testing.T) {
+	for args, want := range map[string]string{
+		"hdds-17458 --setup patched --set oms=3":             "wait",
+		"hdds-17458 --setup patched,oms=3":                   "wait",
+		"hdds-17458 --setup om*=wait --set oms=3":            "wait",
+		"hdds-17458 --set *=patched,oms=3":                   "wait",
+		"/s/hdds-17458?p=patched --set oms=3":                "wait",
+		"hdds-17458 --setup patched --set oms=3,om3=wait":    "wait",
+		"hdds-17458 --setup patched --set oms=3,om3=shipped": "shipped",
+		"hdds-17458 --setup patched,oms=3,om3=shipped":       "shipped",
+		"hdds-17458 --setup patched --set oms=3,om*=shipped": "shipped",
+		"hdds-17458 --setup om2=wait --set oms=3":            "shipped",
+		"/s/hdds-17458?p=patched --setup oms=3":              "shipped",
+		"hdds-17458 --set oms=3":                             "shipped",
+	} {
+		if got := setupOf(t, args)["om3"]; got != want {
+			t.Errorf("%s: om3 has the version %q, want %q", args, got, want)
 		}
 	}
 }
 
-func TestSetupWarnsOfResetSettings(t *testing.T) {
-	for _, run := range []string{"hdds-16804 -p report", "hdds-16810 -p missing", "/s/hdds-17579?p=report"} {
-		args := strings.Fields("step " + run + " --setup patched --brief")
-		reset := runViz(args...)
-		_, advice, _ := strings.Cut(reset.stderr, " add ")
-		if advice == "" || !strings.Contains(reset.stdout, "infeasible") || !strings.Contains(reset.stdout, "Patched: Step ") {
-			t.Errorf("%s warns %q, want advice on what to add, and \"infeasible\" and \"Patched: Step \" in\n%s",
-				run, reset.stderr, reset.stdout)
+// These presets show gaps of a patch, which the default settings would hide.
+func TestSetupKeepsOtherSettings(t *testing.T) {
+	for _, link := range []string{"/s/hdds-17579?p=limit-no-hint", "/s/hdds-16810?p=missing"} {
+		if diff := cmp.Diff(setupOf(t, link+" --set *=patched"), setupOf(t, link+" --setup patched")); diff != "" {
+			t.Errorf("%s: --setup patched changes more than the versions (-want +got):\n%s", link, diff)
 		}
-		if kept := runViz(append(args, strings.Fields(advice)...)...); kept.stderr != "" || strings.Contains(kept.stdout, "infeasible") {
-			t.Errorf("%s %s warns %q, want no warning and no infeasible step in\n%s", run, advice, kept.stderr, kept.stdout)
+		if s := runStepJSON(t, exitBroken, link, "--setup", "patched"); s.Status != "violated" {
+			t.Errorf("%s --setup patched has the status %q, want \"violated\"", link, s.Status)
 		}
 	}
-	r := runViz("step", "hdds-17458", "--setup", "patched", "--brief", "-p", "report")
-	if r.stderr != "" {
-		t.Errorf("a run with the default settings warns %q, want no warning", r.stderr)
-	}
-	if strings.Contains(r.stdout, "infeasible") {
-		t.Errorf("a run with the default settings: want no infeasible step in\n%s", r.stdout)
+}
+
+func TestStarPatchesEveryNode(t *testing.T) {
+	for _, s := range testScenarios() {
+		patched, _ := compare.WithRole(s.Default(), engine.SetupPatched)
+		want := map[string]string{}
+		for _, a := range patched.All() {
+			want[a.Key] = a.Choice
+		}
+		if diff := cmp.Diff(want, setupOf(t, s.ID+" --set *=patched")); diff != "" {
+			t.Errorf("%s --set *=patched gives another setup (-want +got):\n%s", s.ID, diff)
+		}
 	}
 }

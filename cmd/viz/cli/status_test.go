@@ -17,14 +17,14 @@ func TestStatusCoversStepsAheadButExitCodeDoesNot(t *testing.T) {
 	}
 }
 
-func TestCheckGivesNoVerdictOnLog(t *testing.T) {
-	wantLines(t, mustRun(t, exitOK, "check", sampleLog), "status: unchecked: a log has no rules")
-}
-
 // TestExportedComparisonLinksToItsState relies on mustRun, which fails on a warning about the digest.
 func TestExportedComparisonLinksToItsState(t *testing.T) {
 	out := mustRun(t, exitOK, "export", "/s/hdds-17458?k=15&w=patched&p=report")
 	_, rest, _ := strings.Cut(out, "link: ")
 	link, _, _ := strings.Cut(rest, "\n")
 	mustRun(t, exitBroken, "step", link)
+}
+
+func TestCheckGivesNoVerdictOnLog(t *testing.T) {
+	wantParts(t, "check of a log", mustRun(t, exitOK, "check", sampleLog), "\nstatus: unchecked")
 }

@@ -15,6 +15,7 @@ import (
 // stepOutput has the documented keys of `viz step --json`.
 type stepOutput struct {
 	Status   string
+	Verdict  struct{ Kind, Sign, Label string }
 	Outcome  struct{ Now, End string }
 	Outlook  map[string]any
 	Scenario string
@@ -29,7 +30,7 @@ type stepOutput struct {
 		Messages           []struct{ From, To, Text string }
 		Traffic            []map[string]any
 		Log                []struct{ Component, Level, Class, Text string }
-		Properties         []verdict
+		Properties         []propertyResult
 	}
 	View         struct{ Cells []struct{ Key, Value string } }
 	InFlight     []map[string]any
@@ -39,7 +40,7 @@ type stepOutput struct {
 	Ahead        []string
 }
 
-type verdict struct{ Name, Verdict, Reason string }
+type propertyResult struct{ Name, Verdict, Reason string }
 
 // runStepJSON runs `viz step --json` with the arguments. It must end with the code.
 func runStepJSON(t *testing.T, code int, args ...string) stepOutput {
@@ -74,7 +75,7 @@ func stampLink(link, digest string) string {
 }
 
 // verdictAt returns the verdict of a property at step n.
-func verdictAt(t *testing.T, s stepOutput, n int, property string) verdict {
+func verdictAt(t *testing.T, s stepOutput, n int, property string) propertyResult {
 	t.Helper()
 	for _, v := range s.Steps[n-1].Properties {
 		if v.Name == property {
@@ -82,7 +83,7 @@ func verdictAt(t *testing.T, s stepOutput, n int, property string) verdict {
 		}
 	}
 	t.Fatalf("step %d has no verdict on %s", n, property)
-	return verdict{}
+	return propertyResult{}
 }
 
 // stepCodes returns the codes of the steps, joined by dots.

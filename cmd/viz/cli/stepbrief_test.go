@@ -40,8 +40,8 @@ func TestBriefTellsTheStory(t *testing.T) {
 		},
 		{
 			args:  "hdds-17458 --set om*=patched,pause=on a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.e1.a2.a2.a2.a2.p2",
-			code:  1,
-			parts: []string{"om2 to resume", "\nThe exit status is 1"},
+			code:  0,
+			parts: []string{"om2 to resume"},
 		},
 		{
 			args:  "hdds-16810 -p mixed",

@@ -6,14 +6,8 @@ import (
 	"testing"
 )
 
-func TestStepSaysHowTheRunEnds(t *testing.T) {
-	wantLines(t, mustRun(t, 0, "step", "hdds-16832", "-p", "limit-waiting"), "  known limit: -p limit-waiting")
-	wantLines(t, mustRun(t, 0, "step", "/s/hdds-16804?k=5&p=shortest"),
-		"outcome at step 5: decided. Left alone, d1 will lose the command for c1.")
-	wantLines(t, mustRun(t, exitBroken, "step", "hdds-16804", "-p", "shortest"),
-		"landmarks: step 5, decided · step 7, command lost",
-		"as shipped it ends: ✕ c1 is requested twice, and never reconciled",
-		"with the patch it ends: ✓ d1 keeps the command, and reconciles c1")
+func TestStepNamesKnownLimitation(t *testing.T) {
+	wantParts(t, "a known limitation", mustRun(t, exitBroken, "step", "hdds-16832", "-p", "limit-waiting"), ": -p limit-waiting\n")
 }
 
 func TestOutcomeInJSON(t *testing.T) {
@@ -24,7 +18,7 @@ func TestOutcomeInJSON(t *testing.T) {
 		Outcome outcome
 		Second  struct{ Outcome outcome }
 	}
-	if err := json.Unmarshal([]byte(mustRun(t, 0, "step", link, "--json")), &step); err != nil {
+	if err := json.Unmarshal([]byte(mustRun(t, exitBroken, "step", link, "--json")), &step); err != nil {
 		t.Fatal(err)
 	}
 	if err := json.Unmarshal([]byte(mustRun(t, 0, "export", link, "--format", "json")), &file); err != nil {

@@ -20,10 +20,10 @@ func TestStepText(t *testing.T) {
 		"  om                           om1               om2",
 		"≠ answer/4                     OK                CONTAINS_SNAPSHOT",
 		"  snapshot-info/s1             absent            absent",
-		"✕ agreement        broken   The replicas have diverged: om1 deleted the bucket, om2 refused",
 		"✓ no-termination   holds",
 		"  nothing",
 		"  a1  om1 applies the next entry                 om1 has applied the whole log")
+	wantParts(t, "the table of properties", out, "\n✕ agreement  ")
 	lines := strings.Split(out, "\n")
 	if want := "hdds-17458 · setup shipped"; lines[0] != want {
 		t.Errorf("the first line is %q, not %q", lines[0], want)

@@ -61,7 +61,7 @@ func TestStepRepeatsUntrustedProof(t *testing.T) {
 		states, bad int32
 		isCurrent   bool
 		want        analysis.Prospect
-		ticks       int // of the outlook and the liveness property
+		ticks       int // of the box and the liveness property
 		unrepeated  int
 	}{
 		"stale":               {states: small, bad: bad, want: analysis.FailurePossible, ticks: 1},
@@ -77,7 +77,7 @@ func TestStepRepeatsUntrustedProof(t *testing.T) {
 		if err := json.Unmarshal([]byte(r.stdout), &step); err != nil || step.Outlook.Harm != c.want {
 			t.Errorf("%s: the outlook is %q, want %q: %s", name, step.Outlook.Harm, c.want, r.stderr)
 		}
-		lines := regexp.MustCompile(`(?m)^(outlook|. ends) .*\n`).FindAllString(runProgram(t, s, "step tree").stdout, -1)
+		lines := regexp.MustCompile(`(?m)^(Unpatched:|. ends) .*\n`).FindAllString(runProgram(t, s, "step tree").stdout, -1)
 		text := strings.Join(lines, "")
 		if got := strings.Count(text, "✓"); got != c.ticks {
 			t.Errorf("%s: step prints ✓ %d times, want %d:\n%s", name, got, c.ticks, text)

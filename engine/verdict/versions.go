@@ -8,6 +8,22 @@ import (
 	"interleave/engine/whatif"
 )
 
+// EndingUnder returns how the run ends with the versions of a setup, for a list of many versions. A list cannot wait for
+// a search of each, so the box may be pending. It searches only if Check has passed the versions, and their ✓ depends on
+// nothing but a search of their setup, which all steps of all runs share.
+func (v *Verdict) EndingUnder(setup engine.Setup) Box {
+	run := v.run.Under(setup)
+	unsearched := OfEnding(run.WithoutOutlooks())
+	box := unsearched.Own()
+	if box.Objection.Kind != SearchPending || unsearched.patchEndsBadly() {
+		return box
+	}
+	if row := storedTableOf(setup.Scenario()).judgeRowOf(setup); row.objection.Kind != NoObjection {
+		return box
+	}
+	return OfEnding(run).Own()
+}
+
 // withObjection returns the box of versions that are neither all unpatched nor all patched, with the reason why it gets
 // no ✓, if there is one.
 func (v *Verdict) withObjection(b Box) Box {
@@ -19,7 +35,11 @@ func (v *Verdict) withObjection(b Box) Box {
 		// The ✓ would claim more than the patch achieves, so no interleaving from here may fail.
 		outlook := b.Of.Outlook()
 		if outlook != nil && outlook.IsPending {
+			b.Ending = b.Of.Extended.Ending(nil)
 			b.Objection.Kind = SearchPending
+			if onCheck := table.judgeRowOf(b.Setup).objection; onCheck.Kind == AnotherRunFails {
+				b.Objection = onCheck // whatever the search finds
+			}
 			return b
 		}
 		if outlook != nil && outlook.Failure == analysis.FailurePossible {

@@ -31,24 +31,13 @@ func TestGroupOfActionsStaysWithinReach(t *testing.T) {
 }
 
 func TestActionPropertyIsBlamedOnItsStep(t *testing.T) {
-	const onPages, inFiles = "Step 2 violates EpochGrows.", "The run ends in step 2. That violates EpochGrows."
 	h := taking(t, nil)
 	twoTraces := strings.Repeat(trace(t, "misread/action-property.out"), 2)
 	path, _, _ := strings.Cut(give(t, h, "/import", "", "", twoTraces).Header.Get("Location"), "?")
-	for link, isPage := range map[string]bool{
-		"":                    true,
-		"/embed?k=2":          true,
-		"/export?format=html": true,
-		"/export?format=text": false,
-		"/export?format=json": false,
-	} {
+	for _, link := range []string{"", "/embed?k=2", "/export?format=html", "/export?format=text", "/export?format=json"} {
 		got := body(t, get(h, path+link))
-		if has := strings.Contains(got, onPages); has != isPage {
-			t.Errorf("%q says %q: %t, want %t", link, onPages, has, isPage)
-		}
-		if has := strings.Contains(got, "The run ends in step 2"); has == isPage {
-			t.Errorf("%q says %q: %t, want %t", link, inFiles, has, !isPage)
-		}
+		wantText(t, path+link, got, "Step 2 violates EpochGrows.")
+		wantNoText(t, path+link, got, "The run ends in step 2")
 	}
 }
 
@@ -74,7 +63,7 @@ func TestTabNamesThePropertyOrTheFile(t *testing.T) {
 }
 
 // The first state of a file that lacks its beginning is not the start, and a violation there must not read like one in
-// an initial state. The outputs for programs keep their words.
+// an initial state.
 func TestTraceWithoutBeginningHasNoStart(t *testing.T) {
 	claims := []string{"The start:", "at the start", "othing has happened", "the start</", ", start ·"}
 	path, read := misreadFile(t, "garden-last-state.out")
@@ -91,7 +80,7 @@ func TestTraceWithoutBeginningHasNoStart(t *testing.T) {
 		t.Errorf("the headline is %q, want %q", got, want)
 	}
 	for _, format := range []string{"json", "text"} {
-		wantText(t, "the export as "+format, read(path+"/export?format="+format), "is violated at the start")
+		wantText(t, "the export as "+format, read(path+"/export?format="+format), "is violated in this state")
 	}
 }
 

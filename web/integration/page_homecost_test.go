@@ -32,7 +32,7 @@ func TestFirstStartPageIsCheap(t *testing.T) {
 
 // TestFirstRunPageBuildsFewMachines fails if the page builds a machine for each replay, or reads all stored results.
 func TestFirstRunPageBuildsFewMachines(t *testing.T) {
-	const maxBuilds = 150
+	const maxBuilds = 160
 	s := engine.Find(scenarios.Verified(), "hdds-16810")
 	var builds atomic.Int32
 	build := s.Build

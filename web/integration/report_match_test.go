@@ -104,7 +104,7 @@ func TestMatch(t *testing.T) {
 		{
 			texts:  shipped("text-om1", created),
 			status: 200,
-			says:   "href=\"/class/s/hdds-17458?e=a1\"\n>“The replicas agree” can break 14 events later</a>\nom1:1 Created snapshot '<b>x'",
+			says:   "href=\"/class/s/hdds-17458?e=a1\"\n>“The replicas agree” can be violated 14 events later</a>\nom1:1 Created snapshot '<b>x'",
 		},
 		{
 			texts:  shipped("text-om1", refused+strings.ReplaceAll(created, "<b>x", "other")),

@@ -118,7 +118,6 @@ func TestEdits(t *testing.T) {
 		// The last event did not happen before, either.
 		{"/s/hdds-17458?v=pause.on&e=a1.s1.a1.p1.s1&k=2&x=diagram", "Leave outNo property is violated.Earlier"},
 		{"/s/hdds-17458?k=15&p=report", "Versions, and how this run ends with each"},
-		{"/s/hdds-17458?k=15&p=report", "Trust the marker, IDs from RocksDB ✓"},
 		{"/s/hdds-17458?k=15&p=report&x=key.s1", "Filtered by s1:"},
 		{"/s/hdds-17458?x=key.s9", "no value has this name"},
 		{"/s/hdds-17458?e=a1.a1.a1.s1.f1.a2&k=3&b=3.a2.a2", "2 events after step 3: om2 apply 1, om2 apply 2"},

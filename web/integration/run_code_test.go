@@ -70,6 +70,14 @@ func TestCodeWithholdsTheTickOfAFixThatFailsCheck(t *testing.T) {
 			want: listedVersion{title: "Trust the marker, IDs from RocksDB", hasTick: true},
 		},
 		{
+			name: "a fix that passes Check in other settings", link: "17579?k=23&p=report",
+			want: listedVersion{title: "All four fixes", hasTick: true},
+		},
+		{
+			name: "a fix that fails on Check, where the patch fails", link: "17579?p=follower-read",
+			want: listedVersion{title: "Reads wait in order", showsFailingRun: true},
+		},
+		{
 			name: "a fix that fails in another order", link: "17458?k=15&p=report",
 			want: listedVersion{title: "Wait for only one flush", showsFailingRun: true},
 		},

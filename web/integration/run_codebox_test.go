@@ -1,6 +1,9 @@
 package integration
 
 import (
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/verdict"
 	"regexp"
 	"slices"
 	"strings"
@@ -28,13 +31,17 @@ func TestBoxAndCodeWarnTogether(t *testing.T) {
 }
 
 // The boxes of these runs give outlooks without ✓, so no box has judged the versions for an ending.
-func TestCodeBesideAnOutlookNeedsAStoredSearch(t *testing.T) {
+func TestCodeBesideAnOutlookHasTheSignOfTheEnding(t *testing.T) {
 	t.Parallel()
-	const versions = "/s/hdds-16832?v=a.put-first.b.put-first.c.put-first"
-	for settings, hasTick := range map[string]bool{"": true, ".crash.on": false} {
-		link := versions + settings + "&e=" + ringOfThree
-		if got := selectedVersion(t, readSettled(t, link)).hasTick; got != hasTick {
-			t.Errorf("Code of %s has ✓ for the selected version: %v, want %v", link, got, hasTick)
+	for _, settings := range []string{"", ".crash.on"} {
+		query := "v=a.put-first.b.put-first.c.put-first" + settings + "&e=" + ringOfThree
+		at, err := address.Parse(listed(), "/s/hdds-16832", query)
+		if err != nil {
+			t.Fatal(err)
+		}
+		want := verdict.OfEnding(analysis.Analyze(analysis.Searching(t.Context()), at)).Own().Sign == analysis.Good
+		if got := selectedVersion(t, readSettled(t, "/s/hdds-16832?"+query)).hasTick; got != want {
+			t.Errorf("Code of %s has ✓ for the selected version: %v, want %v", at, got, want)
 		}
 	}
 }
@@ -98,14 +105,19 @@ func TestNullCheckIsNotCalledRejected(t *testing.T) {
 
 func TestBoxSaysRejectedOnce(t *testing.T) {
 	t.Parallel()
-	for name, link := range map[string]string{
-		"in its title":                         "/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&k=15&p=report",
-		"in its label, if the fixes are mixed": "/s/hdds-17458?v=om1.cache-over-db.om2.wait&k=15&p=report",
+	for name, c := range map[string]struct {
+		versions string
+		want     int
+	}{
+		"in its title":                 {versions: "om1.cache-over-db.om2.cache-over-db", want: 1},
+		"another run fails with a mix": {versions: "om1.cache-over-db.om2.wait", want: 0},
 	} {
+		link := "/s/hdds-17458?v=" + c.versions + "&k=15&p=report"
 		box := htmlBetween(readSettled(t, link), `id="ending-third"`, "</div>")
 		visible := firstCapture(box, `(<b.*?</b>)`) + firstCapture(box, `aria-hidden="true">(.*?)<`)
-		if count := strings.Count(visible, "rejected"); count != 1 {
-			t.Errorf("%s: the third box of %s shows %q, want “rejected” once", name, link, text(visible))
+		if count := strings.Count(visible, "rejected"); count != c.want {
+			t.Errorf("%s: the third box of %s shows %q, want “rejected” %d times", name, link, text(visible), c.want)
 		}
+		wantText(t, "the sentence of the third box of "+link, text(box), "reject")
 	}
 }

@@ -1,6 +1,7 @@
 package integration
 
 import (
+	"interleave/engine/verdict"
 	"slices"
 	"strings"
 	"testing"
@@ -50,7 +51,7 @@ func TestPairTitles(t *testing.T) {
 func TestByTheEndBeginsWithTheRunsOwnEnd(t *testing.T) {
 	for link, want := range map[string][]string{
 		"17458?v=entry5.retry&a=13&w=wait-retry&p=report": {"✕ fails, then recovers", "✓ all delete the bucket"},
-		"17458?k=15&w=patched-om2&p=report":               {"✕ OMs diverge", "▲ passes, but another run fails"},
+		"17458?k=15&w=patched-om2&p=report":               {"✕ OMs diverge", "▲ " + verdict.LuckyLabel},
 		"17579?w=patched&p=lesson":                        {"✕ stale read", "✓ the client retries"},
 	} {
 		got := captures(read(t, "/s/hdds-"+link), `class="run-outcome".*?<b[^>]*>([^<]*)`)

@@ -1,14 +1,17 @@
 package integration
 
 import (
+	"log/slog"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"unicode/utf8"
 
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/enginetest"
 	"interleave/engine/stage"
 	"interleave/scenarios"
 	"interleave/web"
@@ -22,8 +25,15 @@ type menuEntry struct {
 	group string
 }
 
+// verified returns the reports as viz has them, with stored results that a menu can trust.
+var verified = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.Verified()) })
+
+var menus = sync.OnceValue(func() *web.Site {
+	return withoutClaims(web.New(web.Config{Scenarios: verified(), Log: slog.New(slog.DiscardHandler)}))
+})
+
 func menuEntries(s *engine.Scenario) (all []menuEntry) {
-	for _, group := range reading().Runs(s) {
+	for _, group := range menus().Runs(engine.Find(verified(), s.ID)) {
 		for _, item := range group.Items {
 			all = append(all, menuEntry{item, group.Title})
 		}
@@ -54,6 +64,16 @@ func TestMenuListsEachPresetOnce(t *testing.T) {
 			}
 			if got, _ := analysis.Analyze(analysis.Replaying(), at).Preset(); got != entry.Label {
 				t.Errorf("%s leads to the preset %q, want %q", entry.Href, got, entry.Label)
+			}
+		}
+	}
+}
+
+func TestEachEntryHasAResult(t *testing.T) {
+	for _, s := range listed() {
+		for _, entry := range menuEntries(s) {
+			if entry.Result.Words == "" {
+				t.Errorf("%s: %s has no result", s.ID, entry.Label)
 			}
 		}
 	}
@@ -164,7 +184,7 @@ func TestGroupsAgreeWithResults(t *testing.T) {
 		"The bug":               {green, "w", "dim"},
 		"Other triggers":        {green, "dim"},
 		"Runs without this bug": {red, green},
-		"Limits of the patch":   {green, "dim"},
+		"Limits of the patch":   {green}, // a cost or a wait is no failure
 	}
 	isChecked := map[string]bool{}
 	for _, s := range listed() {
@@ -189,18 +209,18 @@ func TestMenuOpensRunsAtTheirMoment(t *testing.T) {
 	for name, c := range map[string]struct {
 		report, preset string
 		step           int
-		result         string
+		class          string // the colour of its result
 	}{
-		"the failure":                     {report: "hdds-16810", preset: "b", step: 15, result: "fails"},
-		"an impact":                       {report: "hdds-16832", preset: "restart", step: 60, result: "fails, then recovers"},
-		"a recovery that does not last":   {report: "hdds-16810", preset: "repaired", step: 20, result: "fails"},
-		"a cost":                          {report: "hdds-17458", preset: "limit", step: 9, result: "has a cost"},
-		"a declared step":                 {report: "hdds-17458", preset: "limit-paused", step: 5, result: "waits"},
-		"a read refused during a lock":    {report: "hdds-17579", preset: "patched-linearizable", step: 12, result: "no failure"},
-		"a read refused before a flush":   {report: "hdds-17579", preset: "control-unflushed-patched", step: 12, result: "no failure"},
-		"the end of a cured run":          {report: "hdds-17458", preset: "patched", step: 30, result: "avoids the bug"},
-		"another fix that Check passes":   {report: "hdds-17458", preset: "ids-from-db", step: 27, result: "avoids the bug"},
-		"another fix that fails on Check": {report: "hdds-16810", preset: "limit-adopt", step: 30, result: "passes; another run fails"},
+		"the failure":                     {report: "hdds-16810", preset: "b", step: 15, class: "x"},
+		"an impact":                       {report: "hdds-16832", preset: "restart", step: 60, class: "x"},
+		"a recovery that does not last":   {report: "hdds-16810", preset: "repaired", step: 20, class: "x"},
+		"a cost":                          {report: "hdds-17458", preset: "limit", step: 9, class: "dim"},
+		"a declared step":                 {report: "hdds-17458", preset: "limit-paused", step: 5, class: "dim"},
+		"a read refused during a lock":    {report: "hdds-17579", preset: "patched-linearizable", step: 12, class: "dim"},
+		"a read refused before a flush":   {report: "hdds-17579", preset: "control-unflushed-patched", step: 12, class: "dim"},
+		"the end of a cured run":          {report: "hdds-17458", preset: "patched", step: 30, class: "o"},
+		"another fix that Check passes":   {report: "hdds-17458", preset: "ids-from-db", step: 27, class: "o"},
+		"another fix that fails on Check": {report: "hdds-16810", preset: "limit-adopt", step: 30, class: "w"},
 	} {
 		entry := menuEntryOf(c.report, c.preset)
 		path, query, _ := strings.Cut(entry.Href, "?")
@@ -211,8 +231,8 @@ func TestMenuOpensRunsAtTheirMoment(t *testing.T) {
 		if at.Step != c.step {
 			t.Errorf("%s: %s opens at step %d, want %d", name, c.preset, at.Step, c.step)
 		}
-		if entry.Result.Words != c.result {
-			t.Errorf("%s: %s reads %q, want %q", name, c.preset, entry.Result.Words, c.result)
+		if entry.Result.Class != c.class {
+			t.Errorf("%s: %s has the result %+v, want the class %q", name, c.preset, entry.Result, c.class)
 		}
 	}
 }
@@ -225,14 +245,14 @@ func TestUnsearchedFixIsNotGreen(t *testing.T) {
 	results := map[string]string{}
 	for _, group := range start(t, configOf(s)).Runs(s) {
 		for _, item := range group.Items {
-			results[item.Label] = item.Result.Words
+			results[item.Label] = item.Result.Class
 		}
 	}
-	if got, want := results["ids-from-db"], "no failure"; got != want {
-		t.Errorf("the other fix reads %q, want %q", got, want)
+	if got := results["ids-from-db"]; got != "" {
+		t.Errorf("the other fix has a result of the class %q, want none", got)
 	}
-	if got, want := results["patched"], "avoids the bug"; got != want {
-		t.Errorf("the patch reads %q, want %q", got, want)
+	if got, want := results["patched"], "o"; got != want {
+		t.Errorf("the patch has a result of the class %q, want %q", got, want)
 	}
 }
 

@@ -28,6 +28,19 @@ func Searching(ctx context.Context) Source { return searchingSource{ctx: ctx} }
 // It reuses the machines that it has built, so use one source for several runs of a scenario.
 func Replaying() Source { return &reusingSource{machines: map[engine.Setup]engine.Machine{}} }
 
+// DecidingEnds is like [Replaying], but searches whether a failure in the tail of a run is inevitable. It leaves out the
+// earlier steps, which take nearly all the time of a search. So it suits a list of how many runs end.
+func DecidingEnds() Source { return endSource{Replaying()} }
+
+type endSource struct{ Source }
+
+func (endSource) Decide(f *ExtendedRun) *ExtendedRun {
+	if !f.isEndPending() {
+		return f
+	}
+	return f.searchSteps(context.Background(), f.Own)
+}
+
 type replayingSource struct{}
 
 func (replayingSource) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {

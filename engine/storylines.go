@@ -43,7 +43,7 @@ func (t Trace) stepLines(n int) []string {
 
 // Turned describes a rule whose result a step has changed.
 type Turned struct {
-	Sign       string // "✕": broken; "○": broken but not promised; "✓": holds again or is reached
+	Sign       string // "✕": violated; "○": violated, not required; "✓": holds again or is reached; "·": reached, not required
 	Property   string
 	Says       string // the text that follows Property, with its separator
 	Unpromised bool
@@ -72,6 +72,9 @@ func (t Trace) Turned(n int) []Turned {
 			if v.Unpromised {
 				r.Sign = "○"
 			}
+		case v.Outcome == Reached && v.Unpromised: // a mere landmark, such as the dead end of a graph
+			r.Sign = "·"
+			r.Says = " reached"
 		case v.Outcome == Reached:
 			r.Says = " reached"
 		default:

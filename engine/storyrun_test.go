@@ -122,7 +122,7 @@ func TestCommands(t *testing.T) {
 		{"run u1.u3; differ", "floor: one three 1 ≠ two 0\nleft: one three 2 ≠ two 3"},
 		{"run u1.u2.u3; differ", "no difference"},
 		{"run u2; show *o/floor one/*", "two/floor = 1\none/floor = 0\none/left = 3"},
-		{"run u1.u1; verdict", "high not-reached: none is at floor 3\nlow broken: lift 1 is at 2\nlifted reached"},
+		{"run u1.u1; verdict", "high not-reached: none is at floor 3\nlow violated: lift 1 is at 2\nlifted reached"},
 		{"verdict lifted", "lifted not-reached: all are on the ground"},
 		{"run u3; next", "u1 one goes up\nu2 two goes up\nu3 three goes up\nd3 three goes down"},
 		{"run u3; blocked two", "d2 it is on the ground"},

@@ -53,7 +53,7 @@ func counterTrace(message string, last int) recorded.File {
 }
 
 func TestSummary(t *testing.T) {
-	const invariant, noProperties = "Invariant NotOne is violated.", "unchecked: a state graph has no rules"
+	const invariant, noProperties = "Invariant NotOne is violated.", "unchecked: a state graph has no properties"
 	nextGraph := func(a address.Address) address.Address { return a.Under(compare.Counterpart(a.Setup).Setup) }
 	violation := open(t, counterTrace(invariant, 1), counterGraph(1), counterGraph(2))
 	deadlock := open(t, counterTrace("Deadlock reached.", 1), counterGraph(1), counterGraph(2))
@@ -67,7 +67,7 @@ func TestSummary(t *testing.T) {
 		{"invariant, still ahead", violation.At(0), "violated at step 1: NotOne"},
 		{"invariant, same state in another graph", nextGraph(violation), "violated at step 1: NotOne"},
 		{"invariant, initial state", open(t, counterTrace(invariant, 0)), "violated at step 0: NotOne"},
-		{"deadlock", deadlock, "violated at step 1: the rule “Something can always happen”"},
+		{"deadlock", deadlock, "violated at step 1: the property “Something can always happen”"},
 		{"deadlock, but another graph goes on", nextGraph(deadlock), noProperties},
 		{"liveness", liveness, fmt.Sprintf("violated at step %d: Ends", liveness.Step)},
 		{"liveness, only a prefix", liveness.At(1).Dropped(), noProperties},

@@ -13,7 +13,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// point is a state with the progress rules that were met on the way, a letter each.
+// point is a state with the progress properties that were met on the way, a letter each.
 type point struct {
 	state engine.State
 	met   string
@@ -23,9 +23,9 @@ type point struct {
 type oracle struct {
 	machine engine.Machine
 	ending  engine.Ending
-	only    string // the one rule that counts, or "" for all
+	only    string // the one property that counts, or "" for all
 	points  []point
-	enabled []map[int]int // by event: the point that it leads to, or -1 if it does harm
+	enabled []map[int]int // by event: the point that it leads to, or -1 if it fails
 }
 
 func newOracle(setup engine.Setup, m engine.Machine) *oracle {
@@ -102,7 +102,7 @@ func (o *oracle) reach(from int) []bool {
 	return reached
 }
 
-// isFair reports whether no fair event waits for ever in a strongly connected set of points.
+// isFair reports whether no fair event waits forever in a strongly connected set of points.
 func (o *oracle) isFair(set []int) bool {
 	for e := range o.enabled[set[0]] {
 		isServed := func(p int) bool { to, ok := o.enabled[p][e]; return !ok || slices.Contains(set, to) }
@@ -113,7 +113,7 @@ func (o *oracle) isFair(set []int) bool {
 	return true
 }
 
-// canStay reports whether an order may stay in such a set without missing a progress rule.
+// canStay reports whether an order may stay in such a set without missing a progress property.
 func (o *oracle) canStay(set []int) bool {
 	first := o.points[set[0]]
 	for i, v := range o.machine.Check(first.state) {
@@ -294,8 +294,8 @@ func TestBoundsClaimNothing(t *testing.T) {
 	if f.IsKnown(0) {
 		t.Error("with too many states: IsKnown(0) = true, want false")
 	}
-	if e := f.Ending(nil); e.Sign != analysis.NoSign {
-		t.Errorf("with too many states: the ending is %q, want no sign", e)
+	if e := f.Ending(nil); e.Conclusion.Kind != analysis.TailCutShort {
+		t.Errorf("with too many states: the ending is %+v, want a tail that is cut short", e)
 	}
 	if got := f.Sign(f.Trace.Len()); got != analysis.NoSign {
 		t.Errorf("with too many states: the last step has the sign %q, want none", got)
@@ -312,8 +312,8 @@ func TestWithoutDeclarationsEachPropertyIsFailure(t *testing.T) {
 		}
 	}
 	want := []analysis.Outcome{analysis.Decided, analysis.Decided, analysis.Failed, analysis.Healed}
-	if e := f.Ending(nil).String(); !slices.Equal(got, want) || e != "✕ It is wrong, healed later" {
-		t.Errorf("the steps are %v, and the run ends %q, want %v and %q", got, e, want, "✕ It is wrong, healed later")
+	if c := f.Ending(nil).Conclusion; !slices.Equal(got, want) || c.Kind != analysis.RunFails || !c.Recovers {
+		t.Errorf("the steps are %v, and the run ends %+v, want %v and a failure with a recovery", got, c, want)
 	}
 }
 
@@ -328,8 +328,8 @@ func TestFailingModelHasNoTail(t *testing.T) {
 	if f.IsKnown(0) {
 		t.Error("IsKnown(0) = true, want false")
 	}
-	if e := f.Ending(nil); e.Sign != analysis.NoSign {
-		t.Errorf("the ending is %q, want no sign", e)
+	if e := f.Ending(nil); e.Conclusion.Kind != analysis.TailCutShort {
+		t.Errorf("the ending is %+v, want a tail that is cut short", e)
 	}
 }
 

@@ -36,7 +36,7 @@ type VersionResult struct {
 }
 
 // InEachVersion returns the verdict that pages print. It asks the same question of each version, and gives each answer a
-// [VersionResult]. The account must have a forecast.
+// [VersionResult]. The result must have an extended run.
 //
 // The question is "How does the run end?" if asksEnding is set, or if in any version the run has failed, must fail or
 // is infeasible. Otherwise it is "What can happen after the step shown?". Each box describes only its own version, so
@@ -198,7 +198,7 @@ func (g *VersionResults) endingOf(a *Result) Ending {
 	return e
 }
 
-// endingBesideOther returns the ending of an account, adjusted for the other boxes. A failure is not called a
+// endingBesideOther returns the ending of a result, adjusted for the other boxes. A failure is not called a
 // regression if another box violates the same property. The run is not called infeasible unless the other boxes say
 // so too.
 func (g *VersionResults) endingBesideOther(a *Result) Ending {

@@ -7,15 +7,16 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/verdict"
 )
 
 // checkVersions checks that both boxes answer one question, and that Next begins the announced way.
 func checkVersions(t *testing.T, a *analysis.Result, counts map[any]int) {
 	t.Helper()
-	g := a.AsOnPage()
+	g := verdict.Of(a)
 	isHarmed := false
 	for _, box := range g.Versions {
-		if (box.Outlook == nil) != g.GivesEndings || box.IsPending || box.Text == "" {
+		if (box.Outlook == nil) != g.GivesEndings || box.IsPending || box.Conclusion.String() == "" {
 			t.Errorf("%s gives endings: %v, but has the box %+v", a.At, g.GivesEndings, box.Ending)
 		}
 		isHarmed = isHarmed || box.Of.Extended.End == analysis.Failed || box.Of.Extended.End == analysis.Healed
@@ -103,12 +104,12 @@ func TestQuestionOfTheBoxesAndCounterexampleOfNext(t *testing.T) {
 		{"hdds-17458?v=om1.wait.om2.wait&e=a1", false, ""},
 		{"hdds-17458?p=report&k=0", true, ""},
 		{"hdds-17458?v=om1.wait.om2.wait&p=report&k=3", true, ""},
-		{"hdds-17458?p=control&k=3", false, ""},
+		{"hdds-17458?p=control&k=3", true, ""},
 		{"hdds-17458?p=control", true, ""},
 		{"hdds-16804?v=kinds.ec&p=report", true, ""},
 	} {
 		a := result(t, c.link)
-		g := a.AsOnPage()
+		g := verdict.Of(a)
 		path := ""
 		if g.Counterexample != nil {
 			path = a.At.Scenario.Codes(g.Counterexample.At.Schedule[a.At.Step:])
@@ -120,16 +121,16 @@ func TestQuestionOfTheBoxesAndCounterexampleOfNext(t *testing.T) {
 }
 
 func TestNextFollowsTheTailUntilTheSearchEnds(t *testing.T) {
-	g := analysis.Analyze(analysis.Replaying(), result(t, beforeEviction).At).AsOnPage()
+	g := verdict.Of(analysis.Analyze(analysis.Replaying(), result(t, beforeEviction).At))
 	if g.Counterexample != nil || !g.Versions[0].IsPending || !g.Versions[1].IsPending {
 		t.Errorf("without a search the guide is %+v", g)
 	}
 }
 
-// TestPatchDoesNotLookWorse has a run that can do harm in both versions, but has not.
+// TestPatchDoesNotLookWorse has a run that can fail in both versions, but has not.
 func TestPatchDoesNotLookWorse(t *testing.T) {
-	g := result(t, "hdds-16832?v=a.add-always.b.add-always.c.add-always.crash.on&e=st1.bs2.l2&k=1").AsOnPage()
-	if unpatched := g.Versions[0]; g.GivesEndings || unpatched.Outlook.Failure != analysis.FailurePossible || unpatched.Sign != analysis.Warning {
+	g := verdict.Of(result(t, "hdds-16832?v=a.add-always.b.add-always.c.add-always.crash.on&e=st1.bs2.l2&k=1"))
+	if unpatched := g.Boxes[0]; g.GivesEndings || unpatched.Outlook.Failure != analysis.FailurePossible || unpatched.Sign != analysis.Warning {
 		t.Errorf("the unpatched box is %q, want the outlook %q with the sign %s", unpatched.Ending, analysis.FailurePossible, analysis.Warning)
 	}
 }
@@ -181,13 +182,13 @@ func TestFlagDecidesTheFailureThatIsExplained(t *testing.T) {
 func TestWhyNamesTheFailureThatThePatchLeaves(t *testing.T) {
 	a := result(t, "hdds-13086?e=rq1.dp1.mv4.rq1.dp1.p1.p1")
 	e := a.Explain("")
-	patched := a.UnderRole(engine.SetupPatched).RunEnding()
-	_, failure, _ := strings.Cut(patched.Text, ": ")
+	patched := endingBox(a.UnderRole(engine.SetupPatched))
+	failure := patched.Conclusion.Detail
 	if patched.Sign != analysis.Bad {
 		t.Errorf("the patched run ends %q, want the sign %s", patched, analysis.Bad)
 	}
 	if failure == "" {
-		t.Errorf("the patched run ends %q, want a failure named after a colon", patched)
+		t.Errorf("the patched run ends %q, want it to name a failure", patched)
 	}
 	last := e.Lines[2]
 	if last.Topic != analysis.OfPatch {
@@ -209,31 +210,28 @@ func TestWrongAnswerDoesNotHeal(t *testing.T) {
 		if e.Outcome != analysis.Healed {
 			t.Errorf("%s has the outcome %q, want %q", link, e.Outcome, analysis.Healed)
 		}
-		if got := strings.Contains(e.Text, "healed"); got != heals {
-			t.Errorf("%s: the ending %q says healed: %v, want %v", link, e.Text, got, heals)
+		if got := e.Conclusion.Recovers; got != heals {
+			t.Errorf("%s: the ending %q recovers: %v, want %v", link, e.Conclusion, got, heals)
 		}
 		if flag.Step < 0 {
 			t.Errorf("%s has no flag of the kind %q, want one", link, analysis.FlagHealed)
-		}
-		if got := flag.Label == "healed"; got != heals {
-			t.Errorf("%s: the flag %q says healed: %v, want %v", link, flag.Label, got, heals)
 		}
 	}
 }
 
 func TestDiskFaultIsNotThisBug(t *testing.T) {
-	for _, box := range result(t, "hdds-16810?v=d1-start.4.damage.on&e=dm1-11-m").AsOnPage().Versions {
-		if !strings.HasPrefix(box.Text, "Not this bug") || box.Sign != analysis.Bad {
-			t.Errorf("%s ends %q, want the sign %s and the prefix %q", box.Setup.Words(), box.Ending, analysis.Bad, "Not this bug")
+	for _, box := range verdict.Of(result(t, "hdds-16810?v=d1-start.4.damage.on&e=dm1-11-m")).Boxes {
+		if !box.Conclusion.IsOtherProblem || box.Sign != analysis.Bad {
+			t.Errorf("%s ends %q, want the sign %s for another problem", box.Setup.Words(), box.Conclusion, analysis.Bad)
 		}
 	}
 }
 
-// TestLinesOfWhy has runs whose explanation once spoke of "the rule", or of a second deciding step.
+// TestLinesOfWhy has runs whose explanation once spoke of "the property", or of a second deciding step.
 func TestLinesOfWhy(t *testing.T) {
 	for _, link := range []string{"hdds-16810?p=limit-order", "hdds-17458?v=entry5.other-bucket.install.on&e=a2.s2.a1&k=2", "hdds-17458"} {
 		var topics []analysis.Topic
-		for _, line := range result(t, link).AsOnPage().Explain("").Lines {
+		for _, line := range verdict.Of(result(t, link)).Explain("").Lines {
 			topics = append(topics, line.Topic)
 			if text := line.Lead + line.Text; strings.Count(text, " rule") != strings.Count(text, " rule “") {
 				t.Errorf("%s does not name its rule: %s", link, text)
@@ -257,7 +255,7 @@ func TestSpentBoundIsNoSafety(t *testing.T) {
 		t.Errorf("the crash has the label %q, want none", got)
 	}
 
-	g := resultOf(before.At.Setup, slices.Concat(before.At.Schedule[:9], crash)).AsOnPage()
+	g := verdict.Of(resultOf(before.At.Setup, slices.Concat(before.At.Schedule[:9], crash)))
 	unpatched := g.Versions[0].Outlook
 	if unpatched.Failure != analysis.FailureImpossible {
 		t.Errorf("unpatched, the outlook after the crash is %q, want %q", unpatched.Failure, analysis.FailureImpossible)
@@ -265,15 +263,15 @@ func TestSpentBoundIsNoSafety(t *testing.T) {
 	if unpatched.Spent != "crashes" {
 		t.Errorf("unpatched, Spent = %q, want crashes", unpatched.Spent)
 	}
-	if unpatched.Sign != analysis.NoSign {
-		t.Errorf("unpatched, the outlook has the sign %q, want none", unpatched.Sign)
+	if sign := g.Boxes[0].Sign; sign != analysis.NoSign {
+		t.Errorf("unpatched, the outlook has the sign %q, want none", sign)
 	}
-	if !strings.Contains(unpatched.Text, unpatched.Spent) {
-		t.Errorf("unpatched, the outlook says %q, want it to name the bound %q", unpatched.Text, unpatched.Spent)
+	if !strings.Contains(unpatched.Conclusion.String(), unpatched.Spent) {
+		t.Errorf("unpatched, the outlook says %q, want it to name the bound %q", unpatched.Conclusion.String(), unpatched.Spent)
 	}
 	// The patch is safe in the whole setup.
-	if o := g.Versions[1].Outlook; o.Spent != "" || o.Sign != analysis.Good {
-		t.Errorf("patched, Spent = %q and Sign = %q, want no spent bound and %q", o.Spent, o.Sign, analysis.Good)
+	if o := g.Boxes[1]; o.Outlook.Spent != "" || o.Sign != analysis.Good {
+		t.Errorf("patched, Spent = %q and Sign = %q, want no spent bound and %q", o.Outlook.Spent, o.Sign, analysis.Good)
 	}
 }
 
@@ -284,9 +282,9 @@ func TestHaltedSystemGetsNoTick(t *testing.T) {
 		"hdds-17458?v=om1.wait.om2.wait.crash.on&e=cx1.cx2",
 	} {
 		a := result(t, link)
-		for _, box := range a.AsOnPage().Versions {
+		for _, box := range verdict.Of(a).Boxes {
 			f := box.Of.Extended
-			signs := []analysis.Sign{box.Sign, box.Of.RunEnding().Sign, f.Sign(f.Trace.Len())}
+			signs := []analysis.Sign{box.Sign, endingBox(box.Of).Sign, f.Sign(f.Trace.Len())}
 			if !endsHalted(f) || slices.Contains(signs, analysis.Good) {
 				t.Errorf("%s, %s: halted: %v, with the signs %q, want it halted and no tick", link, box.Setup.Words(), endsHalted(f), signs)
 			}
@@ -297,16 +295,16 @@ func TestHaltedSystemGetsNoTick(t *testing.T) {
 // TestGoodEndingSaysWhatWasAvoided has a run in which one OM never gets to DeleteBucket.
 func TestGoodEndingSaysWhatWasAvoided(t *testing.T) {
 	a := result(t, "hdds-17458?v=reader.on.crash.on&e=cx2.cx1.rs2.rs1.a2.a2.cx1.a2.cx2.rs1.a1.rs2.cx1.cx2.rs1.a1.cx1.rs2.a2.s2.a2.a2.f2.a2")
-	if e := a.UnderRole(engine.SetupPatched).RunEnding(); e.Sign != analysis.Good || e.Text != "No OM answers wrongly" {
+	if e := endingBox(a.UnderRole(engine.SetupPatched)); e.Sign != analysis.Good || e.Conclusion.String() != "No OM answers wrongly" {
 		t.Errorf("the patched run ends %q, want the sign %s and %q", e, analysis.Good, "No OM answers wrongly")
 	}
 }
 
-// TestWhyExplainsTheAnnouncedFailure has steps whose own tail, or the same run as shipped, does another harm.
+// TestWhyExplainsTheAnnouncedFailure has steps whose own tail, or the same run unpatched, has another failure.
 func TestWhyExplainsTheAnnouncedFailure(t *testing.T) {
 	for _, link := range []string{"hdds-17458?v=om1.skip-marker.om2.wait&k=2&p=naive", "etcd-13766?v=m1.v3-5-6.defrag.on&e=t2.t1.x2&k=0"} {
 		a := result(t, link)
-		e := a.AsOnPage().Explain("")
+		e := a.InEachVersion(false).Explain("")
 		o := a.Outlook()
 		if o.Property == "" || e.Property != o.Property || e.FailureStep != a.At.Step+len(o.Counterexample) {
 			t.Errorf("%s announces %s in %d steps, but explains %s at step %d", link, o.Property, len(o.Counterexample), e.Property, e.FailureStep)
@@ -315,7 +313,7 @@ func TestWhyExplainsTheAnnouncedFailure(t *testing.T) {
 }
 
 func TestWhyOffersNoCureBesideARiskOfThePatch(t *testing.T) {
-	g := result(t, "hdds-17579?k=2&p=linearizable-laf-no-backlog").AsOnPage()
+	g := result(t, "hdds-17579?k=2&p=linearizable-laf-no-backlog").InEachVersion(false)
 	lines := g.Explain("").Lines
 	if patch := lines[len(lines)-1].Text; g.Versions[1].Outlook.Failure != analysis.FailurePossible || !strings.Contains(patch, "a read can be stale") {
 		t.Errorf("the patched box says %q, and the explanation %q, want a possible failure and %q",
@@ -328,12 +326,12 @@ func TestUnearnedTicks(t *testing.T) {
 		// The setup is too small for the bug.
 		"hdds-16804?v=d1.requeue.containers.1.sends.1&e=s1-1-r.dp1.fo2.hb1.p1": analysis.CannotFail,
 		// The run can still fail.
-		"hdds-17458?v=om1.wait.om2.skip-marker.pause.on.leader-change.on&e=a1.a1.a1.s1.f1.f1.f1.a1.i1.r1.p1.u1.p2.a2.rd1.s1": analysis.RunPasses,
+		"hdds-17458?v=om1.wait.om2.skip-marker.pause.on.leader-change.on&e=a1.a1.a1.s1.f1.f1.f1.a1.i1.r1.p1.u1.p2.a2.rd1.s1": analysis.CanFail,
 		// c1 is never reconciled.
 		"hdds-16804?v=d1.requeue.containers.1.terms.3.sends.2.time.on&e=s1-1-r.dp1.fo2.s1-1-r.p1.dp1.fo3.cl1-1-r-1.hb1": analysis.RunPasses,
 	} {
 		a := result(t, link)
-		for _, box := range a.AsOnPage().Versions {
+		for _, box := range verdict.Of(a).Boxes {
 			if box.Sign == analysis.Good {
 				t.Errorf("%s has the box %q, want no tick", link, box.Ending)
 			}
@@ -345,12 +343,12 @@ func TestUnearnedTicks(t *testing.T) {
 }
 
 func TestWhySaysNoMoreThanItShould(t *testing.T) {
-	if e := result(t, "hdds-17458?v=om1.wait.pause.on&e=p2.a2.a2.a2.a1.p1").AsOnPage().Explain(""); e.Lines[2].Text != e.Patch {
+	if e := verdict.Of(result(t, "hdds-17458?v=om1.wait.pause.on&e=p2.a2.a2.a2.a1.p1")).Explain(""); e.Lines[2].Text != e.Patch {
 		t.Errorf("the third line is %q, want only %q, without the failure that the patch causes", e.Lines[2].Text, e.Patch)
 	}
 	// Only the unpatched box has a counterexample, so the step belongs to that run.
 	mixed := result(t, "hdds-17458?v=om1.cache-over-db.om2.wait.reader.on&e=a1.s1.f1.a2.a1")
-	e := mixed.AsOnPage().Explain("")
+	e := verdict.Of(mixed).Explain("")
 	if e.Of.At.Setup == mixed.At.Setup || e.Lines[1].Step != e.Of.Extended.Marks.Failure {
 		t.Errorf("it names step %d of %s, want the failure of the unpatched counterexample", e.Lines[1].Step, e.Of.At)
 	}

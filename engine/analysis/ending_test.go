@@ -21,9 +21,9 @@ func TestAchievementAtBound(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		e := analysis.Analyze(nil, address.Of(s, setup, schedule)).RunEnding()
-		if e.Conclusion.Achieved != want || e.Conclusion.Caveat != analysis.BoundReached || e.Sign != analysis.NoSign {
-			t.Errorf("with %s the ending is %+v, want the achievement %q at a bound, without a sign", versions, e, want)
+		e := endingBox(analysis.Analyze(nil, address.Of(s, setup, schedule)))
+		if e.Conclusion.Achieved != want || e.Conclusion.Caveat != analysis.BoundReached || (e.Sign == analysis.Good) != (want != "") {
+			t.Errorf("with %s the ending is %+v, want the achievement %q at a bound, and a tick only with one", versions, e, want)
 		}
 	}
 }

@@ -48,7 +48,7 @@ func (f *ExtendedRun) areUnpatched(cells []string, unpatched engine.Setup) bool 
 	return len(cells) > 0
 }
 
-// exempt judges the steps of a new forecast again, and ignores the exempted violations.
+// exempt judges the steps of a new extended run again, and ignores the exempted violations.
 func (f *ExtendedRun) exempt(exemptions []exemption) {
 	f.exemptions = exemptions
 	if len(exemptions) == 0 {

@@ -62,7 +62,7 @@ type ExtendedRun struct {
 	declarations
 	steps     []stepState
 	loopStart int    // the first step of the final loop if Stop is InLoop and the trace has all of it, or 0
-	usedUp    string // the name of the budget, if Stop is AtModelBound
+	usedUp    string // the name of the bound, if Stop is AtModelBound
 	actsLine  string // see ActsLine
 	undone    string // see findUndoneWork
 	awaited   wait   // see findAwaited
@@ -71,9 +71,9 @@ type ExtendedRun struct {
 	// actingVersion names the version that takes effect at Marks.Acts: "the patch", or a title in quotes.
 	actingVersion string
 	// decisions has, for each property whose violation is a failure of this run, the step from which that
-	// violation was inevitable. Its keys are indexes into rules. Search sets it.
+	// violation was inevitable. Its keys are indexes into properties. Search sets it.
 	decisions map[int]decision
-	// compareReplicas computes its result once for all copies of the forecast.
+	// compareReplicas computes its result once for all copies of the extended run.
 	compareReplicas func() *replicas.Run
 }
 
@@ -86,7 +86,7 @@ const (
 	doomed       // every order fails
 )
 
-// A stepState is what a forecast knows about one step.
+// A stepState is what an extended run knows about one step.
 type stepState struct {
 	outcome   Outcome
 	fate      fate
@@ -112,7 +112,7 @@ func Extend(replay Replayer, setup engine.Setup, schedule engine.Schedule) *Exte
 	return f.complete(replay)
 }
 
-// complete finishes a new forecast, and returns it. It compares the run with other versions, compares the
+// complete finishes a new extended run, and returns it. It compares the run with other versions, compares the
 // replicas, and sets End and IsPending.
 func (f *ExtendedRun) complete(replay Replayer) *ExtendedRun {
 	f.awaited = resultOrZero(func() wait { return f.findAwaited(replay) })
@@ -127,7 +127,7 @@ func (f *ExtendedRun) complete(replay Replayer) *ExtendedRun {
 	return f
 }
 
-// Enter returns the forecast for a reader who has stepped into the tail. It is a copy of f in which those steps count
+// Enter returns the extended run for a reader who has stepped into the tail. It is a copy of f in which those steps count
 // as the run's own, so it needs no new replay or search. It returns nil unless schedule is the run followed by the
 // start of its tail. It also returns nil if the tail was cut at its length limit.
 func (f *ExtendedRun) Enter(schedule engine.Schedule) *ExtendedRun {
@@ -142,7 +142,7 @@ func (f *ExtendedRun) Enter(schedule engine.Schedule) *ExtendedRun {
 	return &entered
 }
 
-// newExtendedRun returns the forecast of the given trace, a replay of schedule: it adds the tail and
+// newExtendedRun returns the extended run of the given trace, a replay of schedule: it adds the tail and
 // judges each step. It does not compare other versions.
 func newExtendedRun(setup engine.Setup, own engine.Trace, schedule engine.Schedule, excusesWaits bool) *ExtendedRun {
 	f := newExtendedRunWithoutTail(setup, own)
@@ -152,7 +152,7 @@ func newExtendedRun(setup engine.Setup, own engine.Trace, schedule engine.Schedu
 	return f
 }
 
-// newExtendedRunWithoutTail returns a forecast whose rules are classified, but which has no tail and
+// newExtendedRunWithoutTail returns an extended run whose properties are classified, but which has no tail and
 // no outcomes yet.
 func newExtendedRunWithoutTail(setup engine.Setup, own engine.Trace) *ExtendedRun {
 	return &ExtendedRun{
@@ -164,7 +164,7 @@ func newExtendedRunWithoutTail(setup engine.Setup, own engine.Trace) *ExtendedRu
 	}
 }
 
-// leftAloneFrom returns the forecast of the run if the system is left alone from a step on.
+// leftAloneFrom returns the extended run of the run if the system is left alone from a step on.
 func (f *ExtendedRun) leftAloneFrom(step int) *ExtendedRun {
 	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
 	return newExtendedRun(f.Setup, own.Further(nil), f.Schedule[:step], f.excusesWaits)
@@ -177,18 +177,18 @@ func resultOrZero[T any](call func() T) (result T) {
 	return result
 }
 
-// IsCause reports whether a rule describes a cause, so that breaking it harms nobody yet.
+// IsCause reports whether a property describes a cause, so that violating it causes no failure yet.
 func (f *ExtendedRun) IsCause(property string) bool {
 	i := f.propertyIndex(property)
 	return i >= 0 && f.roles[i] == cause
 }
 
-// isViolated reports whether rule i is broken at a step. It returns false for a negative step.
+// isViolated reports whether property i is violated at a step. It returns false for a negative step.
 func (f *ExtendedRun) isViolated(step, i int) bool {
 	return step >= 0 && f.Trace.Steps[step].Verdicts[i].Outcome == engine.Broken
 }
 
-// firstViolationStep returns the first step that breaks rule i, or -1.
+// firstViolationStep returns the first step that violates property i, or -1.
 func (f *ExtendedRun) firstViolationStep(i int) int {
 	for step := 0; i >= 0 && step <= f.Trace.Len(); step++ {
 		if f.isViolated(step, i) {
@@ -221,7 +221,7 @@ func (f *ExtendedRun) causesFailure(step int) bool {
 }
 
 // judgeSteps sets the outcome of each step, and Marks.Harm, Healed and Dormant, without a search.
-// It also notes the steps from which the rest of the trace is a fair order without harm.
+// It also notes the steps from which the rest of the trace is a fair order without a failure.
 func (f *ExtendedRun) judgeSteps() {
 	f.steps = make([]stepState, len(f.Trace.Steps))
 	now := stepState{outcome: Well, failure: -1}
@@ -259,7 +259,7 @@ func setIfUnset(mark *int, step int) {
 }
 
 // isDataRestored reports whether the system has recovered at step from the failure that began at the
-// step harm. The scenario may have its own test for that. Otherwise the system has recovered once
+// step a failure. The scenario may have its own test for that. Otherwise the system has recovered once
 // nothing but latent defects is violated, that is, when hasFailure is false.
 func (f *ExtendedRun) isDataRestored(step, failure int, hasFailure bool) bool {
 	if f.declared.IsRestored == nil {
@@ -268,8 +268,8 @@ func (f *ExtendedRun) isDataRestored(step, failure int, hasFailure bool) bool {
 	return callDeclared(f.declared.IsRestored, f.momentAt(step, failure))
 }
 
-// fateFromNextStep tells from step+1, without a search, whether harm can be avoided after step. If
-// the next event cannot happen, both steps have the same answer. If it is fair, does no harm and
+// fateFromNextStep tells from step+1, without a search, whether a failure can be avoided after step. If
+// the next event cannot happen, both steps have the same answer. If it is fair, causes no failure and
 // leads to a safe step, the answer is safe. Otherwise it is unknown.
 func (f *ExtendedRun) fateFromNextStep(step int) fate {
 	next := &f.Trace.Steps[step+1]
@@ -305,7 +305,7 @@ func (s stepState) isOutcomeFinal() bool { return s.outcome == Failed || s.fate 
 // At returns the outcome of a step of the run or of its tail.
 func (f *ExtendedRun) At(step int) Outcome { return f.steps[step].outcome }
 
-// IsKnown reports whether the outcome of a step is final. If not, harm may be unavoidable there
+// IsKnown reports whether the outcome of a step is final. If not, a failure may be unavoidable there
 // ([Decided]), but the search for that has not run yet or has reached its limit.
 func (f *ExtendedRun) IsKnown(step int) bool { return f.steps[step].isOutcomeFinal() }
 
@@ -341,7 +341,7 @@ func (f *ExtendedRun) canVouchForEnd() bool {
 // isTailComplete reports whether the tail ends at rest or in a loop, and so was not cut short.
 func (f *ExtendedRun) isTailComplete() bool { return f.Stop == AtRest || f.Stop == InLoop }
 
-// passes reports whether the run and its tail do no harm.
+// passes reports whether the run and its tail have no failure.
 func (f *ExtendedRun) passes() bool { return f.Marks.Failure < 0 && f.End != Unfit }
 
 // StepInto returns the given address of f's run, moved to step. If step lies in the tail, the
@@ -356,8 +356,8 @@ func (f *ExtendedRun) StepInto(at address.Address, step int) address.Address {
 	return at.At(step)
 }
 
-// Failure returns the address of the first harm, with as much of the tail as leads there. It
-// returns false if there is no harm, or it lies beyond step [address.MaxEvents].
+// Failure returns the address of the first failure, with as much of the tail as leads there. It
+// returns false if there is no failure, or it lies beyond step [address.MaxEvents].
 func (f *ExtendedRun) Failure() (address.Address, bool) {
 	step := f.Marks.Failure
 	if step < 0 || step > address.MaxEvents {

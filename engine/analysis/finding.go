@@ -21,8 +21,8 @@ func traceWithCheckerFinding(setup engine.Setup, trace engine.Trace) engine.Trac
 }
 
 // stepWithCheckerFinding returns step n with one more verdict, for the violation that an external
-// model checker reported in a state graph. The verdict is broken where the checker said so, and
-// unknown elsewhere, because a graph cannot evaluate the rule. Without a finding, the step is
+// model checker reported in a state graph. The verdict is violated where the checker said so, and
+// unknown elsewhere, because a graph cannot evaluate the property. Without a finding, the step is
 // unchanged.
 func stepWithCheckerFinding(setup engine.Setup, trace engine.Trace, n int) engine.Step {
 	step := trace.Steps[n]

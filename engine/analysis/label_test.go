@@ -8,7 +8,7 @@ import (
 	"interleave/engine/analysis"
 )
 
-// pageResult is like account, but judges the run as pages do.
+// pageResult is like result, but judges the run as pages do.
 func pageResult(t *testing.T, link string) *analysis.Result {
 	t.Helper()
 	id, query, _ := strings.Cut(link, "?")

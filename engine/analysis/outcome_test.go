@@ -11,12 +11,13 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
+	"interleave/engine/verdict"
 	"interleave/scenarios"
 )
 
 var reports = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
 
-// extend returns the cheap forecast of a link like "hdds-17458?p=report", and the step that it shows.
+// extend returns the cheap extended run of a link like "hdds-17458?p=report", and the step that it shows.
 func extend(t *testing.T, link string) (*analysis.ExtendedRun, int) {
 	t.Helper()
 	id, query, _ := strings.Cut(link, "?")
@@ -49,9 +50,9 @@ func TestOutcomes(t *testing.T) {
 		{"hdds-17458?p=reverse-again", analysis.Failed, analysis.Failed},
 		{"hdds-17458?p=install", analysis.Healed, analysis.Healed},
 		{"hdds-17458?p=create-bucket", analysis.Failed, analysis.Failed},
-		{"hdds-17458?p=limit-paused", analysis.Decided, analysis.Failed},
+		{"hdds-17458?p=limit-paused", analysis.Well, analysis.Well}, // it only waits for the reader
 		{"hdds-17458?v=om1.wait.om2.wait&p=report", analysis.Well, analysis.Well},
-		{"hdds-17458?v=om1.wait.om2.wait&p=as-run&k=19", analysis.Decided, analysis.Well},
+		{"hdds-17458?v=om1.wait.om2.wait&p=as-run&k=19", analysis.Well, analysis.Well},
 		{"hdds-17458?e=a2.a2.a2.a2", analysis.Dormant, analysis.Open},
 		{"hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.a2", analysis.Dormant, analysis.Dormant},
 		{rejected17458 + "&e=a1.a1.a1.a1.a2.a2.a2.a2", analysis.Decided, analysis.Failed},
@@ -127,12 +128,12 @@ func TestEndingsOfTheReports(t *testing.T) {
 		{
 			id: "hdds-16810", decided: 8, failure: 12, acts: 12,
 			unpatched: "✕ d3 claims BCSID 4 without chunk 2",
-			patched:   "✓ No healthy replica raises its BCSID past the lost chunk",
+			patched:   "✓ No healthy replica raises its BCSID past the damaged chunk",
 		},
 		{
 			id: "hdds-13086", decided: -1, failure: 7, acts: 5,
 			unpatched: "✕ d1 reconciles c1 twice at once",
-			patched:   "✕ Only with the patch: d1 does not ask its peer d4",
+			patched:   "✕ d1 does not ask its peer d4",
 		},
 		{
 			id: "hdds-16092", decided: 11, failure: 16, acts: 12,
@@ -148,7 +149,10 @@ func TestEndingsOfTheReports(t *testing.T) {
 		unpatched := searched(t, c.id+"?p=report")
 		setup, _ := analysis.Counterpart(unpatched.Setup)
 		patched := analysis.Extend(nil, setup, unpatched.Schedule[:unpatched.Own]).Searched()
-		got := []string{unpatched.Ending(patched).String(), patched.Ending(unpatched).String()}
+		var got []string
+		for _, box := range verdict.OfEnding(result(t, c.id+"?p=report")).Boxes {
+			got = append(got, string(box.Sign)+" "+box.Conclusion.String())
+		}
 		if want := []string{c.unpatched, c.patched}; !slices.Equal(got, want) {
 			t.Errorf("%s ends %q, want %q", c.id, got, want)
 		}
@@ -189,41 +193,46 @@ func TestEndingsOfTheReports(t *testing.T) {
 }
 
 func TestSignOfAnEnding(t *testing.T) {
+	type ending struct {
+		Outcome                  analysis.Outcome
+		Sign                     analysis.Sign
+		MissesBug                bool
+		Limit, Fitting, Rejected string
+	}
 	for _, c := range []struct {
 		link string
-		want analysis.Ending // without the text
+		want ending
 	}{
-		{"hdds-17458?v=om1.wait.om2.wait", analysis.Ending{Outcome: analysis.Well, MissesBug: true}},
-		{"hdds-17458?v=om1.wait.om2.wait&e=a2.a2.a2.a2", analysis.Ending{Outcome: analysis.Well}}, // as shipped it is only open
-		{"hdds-17458?e=a2.a2.a2.a2", analysis.Ending{Outcome: analysis.Open, Sign: analysis.Warning}},
-		{"hdds-17458?p=control", analysis.Ending{Outcome: analysis.Well, MissesBug: true}},
-		{"hdds-17458?p=limit-paused", analysis.Ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "limit-paused"}},
-		{"hdds-16832?p=control", analysis.Ending{Outcome: analysis.Dormant, Sign: analysis.Warning}},
-		{"hdds-16832?v=a.add-always.b.add-always.c.add-always&p=control", analysis.Ending{Outcome: analysis.Well, Sign: analysis.Good}},
-		{"hdds-16832?p=limit", analysis.Ending{Outcome: analysis.Failed, Sign: analysis.Bad}}, // om1 has no patch
-		{"hdds-16832?p=limit-waiting", analysis.Ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "limit-waiting"}},
+		{"hdds-17458?v=om1.wait.om2.wait", ending{Outcome: analysis.Well, MissesBug: true}},
+		{"hdds-17458?v=om1.wait.om2.wait&e=a2.a2.a2.a2", ending{Outcome: analysis.Well}}, // unpatched it is only open
+		{"hdds-17458?e=a2.a2.a2.a2", ending{Outcome: analysis.Open, Sign: analysis.Warning}},
+		{"hdds-17458?p=control", ending{Outcome: analysis.Well, MissesBug: true}},
+		{"hdds-17458?p=limit-paused", ending{Outcome: analysis.Well}}, // it waits
+		{"hdds-16832?p=control", ending{Outcome: analysis.Dormant, Sign: analysis.Warning}},
+		{"hdds-16832?v=a.add-always.b.add-always.c.add-always&p=control", ending{Outcome: analysis.Well, Sign: analysis.Good}},
+		{"hdds-16832?p=limit", ending{Outcome: analysis.Failed, Sign: analysis.Bad}}, // om1 has no patch
+		{"hdds-16832?p=limit-waiting", ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "limit-waiting"}},
 		{
 			"hdds-17579?v=om1.term-check.om2.term-check.om3.term-check&p=follower-read",
-			analysis.Ending{Outcome: analysis.Healed, Sign: analysis.Bad, Limit: "limit-follower"},
+			ending{Outcome: analysis.Healed, Sign: analysis.Bad, Limit: "limit-follower"},
 		},
-		{"hdds-16804?p=limit", analysis.Ending{Outcome: analysis.Healed, Sign: analysis.Bad, Limit: "limit"}},
-		{"hdds-16804?v=kinds.ec&p=report", analysis.Ending{Outcome: analysis.Unfit, Fitting: "report-ec"}},
+		{"hdds-16804?p=limit", ending{Outcome: analysis.Healed, Sign: analysis.Bad, Limit: "limit"}},
+		{"hdds-16804?v=kinds.ec&p=report", ending{Outcome: analysis.Unfit, Fitting: "report-ec"}},
 		{
 			"hdds-16804?v=d1.term-in-key&p=shortest",
-			analysis.Ending{Outcome: analysis.Well, Rejected: "two reconciliations of one container can run at once"},
+			ending{Outcome: analysis.Well, Sign: analysis.Warning, Rejected: "two reconciliations of one container can run at once"},
 		},
-		{"hdds-16810?p=patched-b", analysis.Ending{Outcome: analysis.Well}}, // only the budget is used up
-		{"hdds-16810?p=limit-tree-race", analysis.Ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "limit-tree-race"}},
-		{"hdds-17458?v=om1.wait.om2.wait.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.in1-2", analysis.Ending{Outcome: analysis.Well, MissesBug: true}}, // om2 skips the entry
-		{allCapped + "&p=b-min", analysis.Ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "limit-order"}},
+		{"hdds-16810?p=patched-b", ending{Outcome: analysis.Well, Sign: analysis.Good}}, // the patch acts before a bound is reached
+		{"hdds-16810?p=limit-tree-race", ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "limit-tree-race"}},
+		{"hdds-17458?v=om1.wait.om2.wait.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.in1-2", ending{Outcome: analysis.Well, MissesBug: true}}, // om2 skips the entry
+		{allCapped + "&p=b-min", ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "limit-order"}},
 		// Only the patch fails here, and this version does not act.
-		{"hdds-13086?p=turns", analysis.Ending{Outcome: analysis.Well, MissesBug: true}},
-		{"hdds-16810?p=gone", analysis.Ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "gone"}},
+		{"hdds-13086?p=turns", ending{Outcome: analysis.Well, MissesBug: true}},
+		{"hdds-16810?p=gone", ending{Outcome: analysis.Failed, Sign: analysis.Bad, Limit: "gone"}},
 	} {
-		got := result(t, c.link).RunEnding()
-		got.Text = ""
-		got.Step = 0
-		got.Conclusion = analysis.Conclusion{}
+		run := result(t, c.link)
+		e := run.RunEnding()
+		got := ending{e.Outcome, endingBox(run).Sign, e.MissesBug, e.Limit, e.Fitting, e.Rejected}
 		if got != c.want {
 			t.Errorf("%s ends %#v, want %#v", c.link, got, c.want)
 		}
@@ -233,7 +242,7 @@ func TestSignOfAnEnding(t *testing.T) {
 func TestEmptyRunsGiveTheOutlook(t *testing.T) {
 	for _, s := range reports() {
 		setup, _, _ := s.Preset(engine.ReportPresetName)
-		e := resultOf(setup, nil).InEachVersion(false).Versions[0].Ending
+		e := verdict.Of(resultOf(setup, nil)).Boxes[0]
 		if e.Outlook == nil {
 			t.Errorf("%s: the empty run ends %q, want an outlook", s.ID, e)
 			continue
@@ -258,7 +267,7 @@ func TestEachKnownLimitIsRecognized(t *testing.T) {
 				f = f.Searched()
 			}
 			e := f.Ending(nil)
-			failsAsAnother := e.Sign == analysis.Bad && e.Limit != p.Name
+			failsAsAnother := e.Conclusion.Kind == analysis.RunFails && e.Limit != p.Name
 			if failsAsAnother && resultOf(f.Setup, nil).UnderRole(engine.SetupPatched).At.Setup == f.Setup {
 				t.Errorf("%s: the patched run ends %q as a case of the limitation %q, want %q", s.ID, e, e.Limit, p.Name)
 			}
@@ -313,8 +322,8 @@ func TestCheapLevelClaimsNothing(t *testing.T) {
 		t.Errorf("before the search: Marks.Decided = %d, want no step", f.Marks.Decided)
 	}
 	for _, e := range []analysis.Ending{f.Ending(patched), patched.Ending(f)} {
-		if !e.IsPending || e.Sign != analysis.NoSign {
-			t.Errorf("before the search: the ending %q has IsPending = %v, want a pending ending without a sign", e, e.IsPending)
+		if !e.IsPending {
+			t.Errorf("before the search: the ending %q is final, want it pending", e.Conclusion)
 		}
 	}
 }
@@ -387,7 +396,7 @@ func TestEndingNamesTheGravestFailure(t *testing.T) {
 	if got := f.PropertyAt(f.Own); got != "blocks-kept" {
 		t.Errorf("the property at the last step is %q, want blocks-kept", got)
 	}
-	if got := f.Ending(nil).Text; !strings.Contains(got, "blocks") {
+	if got := f.Ending(nil).Conclusion.String(); !strings.Contains(got, "blocks") {
 		t.Errorf("the ending is %q, want it to mention the blocks", got)
 	}
 }

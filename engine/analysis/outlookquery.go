@@ -37,7 +37,7 @@ type OutlookQuery struct {
 type OutlookResult struct {
 	path        counterexample
 	isSafe      bool
-	isSetupSafe bool      // a stored search has found no harm in the whole setup
+	isSetupSafe bool      // a stored search has found no failure in the whole setup
 	isAbstract  bool      // only the stored search of an abstraction rules a failure out
 	spent       condition // if isSafe: a bound of the model that refuses an event in some order from here
 	canStall    bool      // if isSafe: a stall is known to be possible all the same
@@ -50,8 +50,8 @@ type OutlookResult struct {
 	neededLastSearch bool // only the final, larger search could show isSafe
 }
 
-// outlookQueryAt returns the query for a search that tells whether harm can follow step. hasCounterexample
-// says that the run itself leads to harm from there, so only a shorter path is of interest.
+// outlookQueryAt returns the query for a search that tells whether a failure can follow step. hasCounterexample
+// says that the run itself leads to a failure from there, so only a shorter path is of interest.
 func (f *ExtendedRun) outlookQueryAt(step int, hasCounterexample bool) OutlookQuery {
 	met := f.propertyMasks().metPropertiesPerStep(f.Trace.Steps[:step+1])[step]
 	return OutlookQuery{
@@ -62,13 +62,13 @@ func (f *ExtendedRun) outlookQueryAt(step int, hasCounterexample bool) OutlookQu
 	}
 }
 
-// Search looks for a path to harm from l's state and, if harm is possible, gives the next events a
+// Search looks for a path to a failure from l's state and, if a failure is possible, gives the next events a
 // [Label], such as [PreventsFailure]. If the model panics, the result holds only the failure. The only
 // error is that of ctx.
 //
 // It searches breadth first. If that decides nothing, it replays each suffix of the stored
 // counterexamples and of the report's run, and then tries seeded random runs. For the unpatched
-// version, a larger search comes last. An event prevents harm if neither a failing nor an unexpanded
+// version, a larger search comes last. An event prevents a failure if neither a failing nor an unexpanded
 // state can be reached after it.
 func (l OutlookQuery) Search(ctx context.Context) (*OutlookResult, error) {
 	stored, _ := verdicts.Find(l.setup)

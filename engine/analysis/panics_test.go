@@ -11,11 +11,12 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
+	"interleave/engine/verdict"
 	"interleave/scenarios"
 )
 
 // endingFuncs returns the functions of an ending by their names, such as "Ending.Well". A function of
-// [engine.RuleEnding] is there once for each rule.
+// [engine.RuleEnding] is there once for each property.
 func endingFuncs(e *engine.Ending) map[string][]reflect.Value {
 	structs := []reflect.Value{reflect.ValueOf(e).Elem()}
 	for i := range e.Rules {
@@ -50,7 +51,7 @@ func panicIn(t *testing.T, s *engine.Scenario, name string) {
 // describeRun asks for the texts that pages and the terminal show about a run.
 func describeRun(at address.Address) *analysis.Result {
 	result := analysis.Analyze(analysis.Replaying(), at)
-	result.Endings()
+	verdict.OfEnding(result)
 	f := result.Extended.Searched()
 	if failure := f.Marks.Failure; failure >= 0 {
 		result.Summarize(failure)
@@ -65,7 +66,7 @@ func describeRun(at address.Address) *analysis.Result {
 	return result
 }
 
-// A panic in any function of an ending becomes the failure of the account. A new function fails this test until
+// A panic in any function of an ending becomes the failure of the result. A new function fails this test until
 // it is watched, and the run has a reason to call it.
 func TestEachDeclarationIsWatched(t *testing.T) {
 	const usualRun = "hdds-17458?p=report"

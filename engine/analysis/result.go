@@ -21,7 +21,7 @@ type Result struct {
 	// Extended has the outcome of each step, the tail and the landmarks. It is nil for an opened
 	// file, which has only a status.
 	Extended *ExtendedRun
-	// Second is the account of the other run if the address compares two, or nil.
+	// Second is the result of the other run if the address compares two, or nil.
 	Second *Result
 
 	*resultCache
@@ -30,7 +30,7 @@ type Result struct {
 	origin  *origin // see Preset
 }
 
-// An resultCache is shared by the accounts of one run under different versions.
+// A resultCache is shared by the results of one run under different versions.
 type resultCache struct {
 	source    Source
 	results   []*Result
@@ -68,7 +68,7 @@ func (c *resultCache) getOrCreate(at address.Address) *Result {
 	return a
 }
 
-// isOf reports whether a is the account of an address: the same setup, events and step.
+// isOf reports whether a is the result of an address: the same setup, events and step.
 func (a *Result) isOf(at address.Address) bool {
 	isSameStep := a.At.Step == at.Step && a.At.Tail == at.Tail
 	if a.At.Setup != at.Setup || !isSameStep {
@@ -80,7 +80,7 @@ func (a *Result) isOf(at address.Address) bool {
 	return slices.Equal(a.At.Schedule, at.Schedule)
 }
 
-// extend returns the source's forecast of a run.
+// extend returns the source's extended run of a run.
 func (c *resultCache) extend(setup engine.Setup, schedule engine.Schedule) *ExtendedRun {
 	return c.source.Extend(setup, schedule)
 }
@@ -97,7 +97,7 @@ func (c *resultCache) extendPreset(setup engine.Setup, schedule engine.Schedule)
 	return f
 }
 
-// ensureDecidedSteps asks the [Source] to run [ExtendedRun.Search] on a's forecast, if the forecast is still pending. If
+// ensureDecidedSteps asks the [Source] to run [ExtendedRun.Search] on a's extended run, if the extended run is still pending. If
 // the source declines, [Result.IsPending] becomes true. It returns a.
 func (a *Result) ensureDecidedSteps() *Result {
 	if a.Extended != nil && a.Extended.IsPending {
@@ -108,11 +108,11 @@ func (a *Result) ensureDecidedSteps() *Result {
 }
 
 // IsPending reports whether results are missing because the [Source] has declined a search. That may be a search for
-// this account, or for the same run under another setup.
+// this result, or for the same run under another setup.
 func (a *Result) IsPending() bool { return a.isPending }
 
 // shownStep returns the number of the step that a's address selects, which may lie in the tail. The
-// account must have a forecast.
+// result must have an extended run.
 func (a *Result) shownStep() int { return min(a.At.Step+a.At.Tail, a.Extended.Trace.Len()) }
 
 // Run returns the steps of the address's schedule, without the tail, with their status and violations.
@@ -139,7 +139,7 @@ func (a *Result) Runs() *Run {
 	return &both
 }
 
-// Under returns the account of the same run and step under another setup. Each setup has its own tail.
+// Under returns the result of the same run and step under another setup. Each setup has its own tail.
 // So if the reader has gone three steps past the end of a preset, the result is three steps into the
 // other setup's tail.
 func (a *Result) Under(setup engine.Setup) *Result {
@@ -153,7 +153,7 @@ func (a *Result) Under(setup engine.Setup) *Result {
 	return a.getOrCreate(at.Under(setup))
 }
 
-// UnderRole is like [Result.Under], with a's versions replaced by the shipped or the patched ones,
+// UnderRole is like [Result.Under], with a's versions replaced by the unpatched or the patched ones,
 // as role says. It returns nil if the scenario has no such versions, or the model panics with them.
 func (a *Result) UnderRole(role engine.SetupRole) *Result {
 	setup, ok := compare.WithRole(a.At.Setup, role)
@@ -196,8 +196,8 @@ func isPrefix(start, whole engine.Schedule) bool {
 	return len(start) <= len(whole) && slices.Equal(start, whole[:len(start)])
 }
 
-// RunEnding returns how the run ends if the system is left alone after it. The account must have a
-// forecast.
+// RunEnding returns how the run ends if the system is left alone after it. The result must have an
+// extended run.
 func (a *Result) RunEnding() Ending {
 	if a.Extended.End == Open {
 		a.ensureDecidedSteps()
@@ -216,7 +216,7 @@ func (a *Result) RunEnding() Ending {
 	return e
 }
 
-// baselineRun returns the forecast to compare a's ending with, or nil if there is none.
+// baselineRun returns the extended run to compare a's ending with, or nil if there is none.
 //
 // That is normally the same run unpatched. The exception is a regression, where the patched run may end badly and the
 // unpatched run does not. If a's version ends well and behaves differently from the unpatched version, it has avoided
@@ -245,7 +245,7 @@ func (a *Result) baselineRun() *ExtendedRun {
 	return unpatched
 }
 
-// hasSameStates reports whether both forecasts pass through the same states, tails included.
+// hasSameStates reports whether both extended runs pass through the same states, tails included.
 func (f *ExtendedRun) hasSameStates(other *ExtendedRun) bool {
 	return slices.EqualFunc(f.Trace.Steps, other.Trace.Steps, func(a, b engine.Step) bool { return a.State == b.State })
 }

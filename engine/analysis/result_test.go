@@ -23,7 +23,7 @@ func result(t *testing.T, link string) *analysis.Result {
 	return analysis.Analyze(nil, a)
 }
 
-// TestClaimsOfRandomRuns checks what accounts say by replays, and by whole graphs where those are small.
+// TestClaimsOfRandomRuns checks what results say by replays, and by whole graphs where those are small.
 func TestClaimsOfRandomRuns(t *testing.T) { checkRandomRuns(t, 6) }
 
 func checkRandomRuns(t *testing.T, runs int) {
@@ -59,7 +59,7 @@ func causesFailure(setup engine.Setup, schedule engine.Schedule) bool {
 
 func checkEnding(t *testing.T, a *analysis.Result, counts map[any]int) {
 	t.Helper()
-	e := a.RunEnding()
+	e := endingBox(a)
 	counts[e.Sign]++
 	if e.Sign != analysis.Good {
 		return
@@ -88,7 +88,7 @@ func checkMissingPatches(t *testing.T, a *analysis.Result, counts map[any]int) {
 			setup, _ = setup.With(engine.Assignment{Key: sw.Key, Choice: patched.At.Setup.Get(sw.Key)})
 		}
 	}
-	if causesFailure(setup, a.At.Schedule) || patched.RunEnding().Sign == analysis.Bad {
+	if causesFailure(setup, a.At.Schedule) || endingBox(patched).Sign == analysis.Bad {
 		t.Errorf("%s: the patch on %v does not help", a.At, missing)
 	}
 }
@@ -134,10 +134,10 @@ func checkExplanation(t *testing.T, e analysis.Explanation, counts map[any]int) 
 
 func TestWhyNamesItsVersion(t *testing.T) {
 	for link, want := range map[string]string{
-		"hdds-17458?v=om1.wait.om2.wait&e=a1.a1.a1.a1": "as shipped",
-		"hdds-17458?p=limit":                           "as shipped",
+		"hdds-17458?v=om1.wait.om2.wait&e=a1.a1.a1.a1": "unpatched",
+		"hdds-17458?p=limit":                           "unpatched",
 		"hdds-17458?p=report":                          "",
-		allCapped + "&p=report":                        "without the patch",
+		allCapped + "&p=report":                        "unpatched",
 	} {
 		a := result(t, link)
 		if e := a.Explain(""); e.Of != a.UnderRole(engine.SetupShipped) || e.Version != want {
@@ -148,16 +148,16 @@ func TestWhyNamesItsVersion(t *testing.T) {
 
 func TestFaultAndItsUndoingAreNoLoop(t *testing.T) {
 	a := result(t, "hdds-17458?v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.a1.a2.a2.a2.a2.p1.p2.u1.u2")
-	if f := a.Extended; f.End != analysis.Well || f.Trace.Len() == f.Own || f.Line(f.Own) == "" {
-		t.Errorf("the run ends %q after %d steps, and its last own step says %q, want %q, more than %d steps and a sentence",
-			f.End, f.Trace.Len(), f.Line(f.Own), analysis.Well, f.Own)
+	if f := a.Extended; f.End != analysis.Well || f.Trace.Len() == f.Own || f.At(f.Own) != analysis.Well {
+		t.Errorf("the run ends %q after %d steps, and its last own step is %q, want no failure and more than %d steps",
+			f.End, f.Trace.Len(), f.At(f.Own), f.Own)
 	}
 }
 
 func TestMissingPatchMustHelp(t *testing.T) {
 	for link, want := range map[string][]string{
-		"hdds-17458?v=om1.wait&p=report": {"om2"},
-		"hdds-17458?v=om1.wait.pause.on&e=p2.a2.a2.a2.a2.a1.s1.f1.e1.a1.s1.f1.e1.a1.s1.f1.e1.a1": nil,
+		"hdds-17458?v=om1.wait&p=report":                  {"om2"},
+		"hdds-17579?v=om1.term-check.om2.shipped&p=limit": nil,
 	} {
 		if got := result(t, link).MissingPatches(); !slices.Equal(got, want) {
 			t.Errorf("%s: %v, want %v", link, got, want)
@@ -198,19 +198,19 @@ func TestEscapeEndsWell(t *testing.T) {
 
 func TestIdlePatchGetsNoCredit(t *testing.T) {
 	patched := result(t, "hdds-16804?v=d1.no-term-check&e=s1-1-r.dp1.fo2.s1-2-r.p1.f1-1-r-1.s1-2-r.dp1").UnderRole(engine.SetupPatched)
-	if e := patched.RunEnding(); e.Sign != analysis.NoSign {
+	if e := endingBox(patched); e.Sign != analysis.NoSign {
 		t.Errorf("the patched run ends %q, want no sign", e)
 	}
 }
 
 func TestFailureOfThePatchAlone(t *testing.T) {
 	patched := result(t, "hdds-13086?e=rq1.mv4.rq1.rq1.dp1.p1.x3.dp1.p1.dp1.f4").UnderRole(engine.SetupPatched)
-	if e := patched.RunEnding(); e.Sign != analysis.Bad || !strings.HasPrefix(e.Text, "Only with the patch") {
-		t.Errorf("the patched run ends %q, want the sign %s and the prefix %q", e, analysis.Bad, "Only with the patch")
+	if e := endingBox(patched); e.Sign != analysis.Bad || !patched.RunEnding().Conclusion.IsRegression {
+		t.Errorf("the patched run ends %q, want the sign %s for a regression", e.Conclusion, analysis.Bad)
 	}
 }
 
-// TestWhyOfASecondProperty has a report about one rule, and a run that rests without meeting another.
+// TestWhyOfASecondProperty has a report about one property, and a run that rests without meeting another.
 func TestWhyOfASecondProperty(t *testing.T) {
 	next := map[[2]int]int{{0, 0}: 1, {1, 1}: 2, {0, 1}: 3}
 	s := *toy(2, 1, func(s, e int) int {

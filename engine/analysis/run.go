@@ -51,8 +51,8 @@ func ReplayWith(replay Replayer, a address.Address) *Run {
 	return r
 }
 
-// Variant replays schedule under setup, for comparison with r. If r ends by breaking an
-// eventually-rule, the result continues with fair events: a run that merely stops earlier must not
+// Variant replays schedule under setup, for comparison with r. If r ends by violating a
+// liveness property, the result continues with fair events: a run that merely stops earlier must not
 // look like a fix.
 func (r *Run) Variant(setup engine.Setup, schedule engine.Schedule) *Run {
 	trace := r.replay(setup, schedule)
@@ -75,7 +75,7 @@ func (r *Run) Peek(n int, event engine.Event) engine.Step {
 }
 
 // newRunFromTrace returns trace as a [Run], judged as if no event followed it. The run takes from r
-// its [Replayer] and the rule that the preset is about.
+// its [Replayer] and the property that the preset is about.
 func (r *Run) newRunFromTrace(setup engine.Setup, trace engine.Trace) *Run {
 	judged := traceWithCheckerFinding(setup, trace.Ended())
 	return &Run{

@@ -12,9 +12,9 @@ import (
 type Source interface {
 	// Replay returns what [engine.Replay] returns for the machine of a setup.
 	Replay(engine.Setup, engine.Schedule) engine.Trace
-	// Extend returns what [Extend] returns, or the searched forecast if that is cached.
+	// Extend returns what [Extend] returns, or the searched extended run if that is cached.
 	Extend(engine.Setup, engine.Schedule) *ExtendedRun
-	// Decide returns the result of [ExtendedRun.Search], or the forecast itself if it does not search now.
+	// Decide returns the result of [ExtendedRun.Search], or the extended run itself if it does not search now.
 	Decide(*ExtendedRun) *ExtendedRun
 	// LookAhead returns the result of [OutlookQuery.Search], or nil if it does not search now.
 	LookAhead(OutlookQuery) *OutlookResult
@@ -24,7 +24,7 @@ type Source interface {
 // Once ctx ends, it gives up on searches, and their results stay pending. It caches nothing.
 func Searching(ctx context.Context) Source { return searchingSource{ctx: ctx} }
 
-// Replaying returns a source that never searches. Its accounts stay pending where they need a search.
+// Replaying returns a source that never searches. Its results stay pending where they need a search.
 // It reuses the machines that it has built, so use one source for several runs of a scenario.
 func Replaying() Source { return &reusingSource{machines: map[engine.Setup]engine.Machine{}} }
 

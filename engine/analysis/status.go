@@ -14,12 +14,12 @@ type Status string
 
 // The statuses, spelled as in JSON.
 const (
-	Violated  Status = "violated"  // some step breaks a promised rule
-	Clean     Status = "clean"     // every step was checked, and none breaks a promised rule
+	Violated  Status = "violated"  // some step violates a required property
+	Clean     Status = "clean"     // every step was checked, and none violates a required property
 	Unchecked Status = "unchecked" // there are no properties to check the steps against
 )
 
-// Violation is a promised rule that is broken at a step. Step 0 is the initial state.
+// Violation is a required property that is violated at a step. Step 0 is the initial state.
 type Violation struct {
 	engine.Verdict
 	Step int
@@ -36,8 +36,8 @@ func (r *Run) Status() Status {
 	return Unchecked
 }
 
-// IsChecked reports whether t is checked against at least one rule that a run could break. It is
-// false if s comes from a file without rules, or has only rules about what must be possible.
+// IsChecked reports whether t is checked against at least one property that a run could violate. It is
+// false if s comes from a file without properties, or has only properties about what must be possible.
 func IsChecked(s *engine.Scenario, t engine.Trace) bool {
 	canBreak := func(v engine.Verdict) bool { return v.Kind != engine.KindReachable }
 	return s.Origin.HasRules() && slices.ContainsFunc(t.Steps[0].Verdicts, canBreak)
@@ -74,18 +74,18 @@ func (r *Run) Summary() string {
 	return fmt.Sprintf("%s: %s", status, reason)
 }
 
-// Violations returns the promised rules that are broken at a step.
+// Violations returns the required properties that are violated at a step.
 func (r *Run) Violations(step int) []engine.Verdict { return onlyRequired(r.Trace.Broken(step)) }
 
-// NewViolations returns the promised rules that are broken at a step, but not at the one before.
+// NewViolations returns the required properties that are violated at a step, but not at the one before.
 func (r *Run) NewViolations(step int) []engine.Verdict { return onlyRequired(r.Trace.Breaks(step)) }
 
 func onlyRequired(violated []engine.Verdict) []engine.Verdict {
 	return slices.DeleteFunc(violated, func(v engine.Verdict) bool { return !v.Defect() })
 }
 
-// ViolationAt returns the one violation to report for a step, or false if no promised rule is
-// broken there. Rules that this step newly breaks come first, and among equals, the rule that the
+// ViolationAt returns the one violation to report for a step, or false if no required property is
+// violated there. Properties that this step newly violates come first, and among equals, the property that the
 // preset is about.
 func (r *Run) ViolationAt(step int) (Violation, bool) {
 	trace := r.Trace
@@ -111,8 +111,8 @@ func (r *Run) FirstViolation() (Violation, bool) {
 	return Violation{}, false
 }
 
-// MainViolation returns the violation at the first step that breaks the rule that the preset is
-// about, or else the earliest of any rule. It returns false if there is none.
+// MainViolation returns the violation at the first step that violates the property that the preset is
+// about, or else the earliest of any property. It returns false if there is none.
 func (r *Run) MainViolation() (Violation, bool) {
 	if step := compare.Breaks(r.Trace, r.presetProperty); step >= 0 {
 		return r.ViolationAt(step)

@@ -25,8 +25,8 @@ type summary struct {
 }
 
 // Summarize returns the summary of the failure that a step causes, or else of the latest failure before that step. If
-// the run has not failed by then, the summary says how it avoids the unpatched failure. The account must have a
-// forecast.
+// the run has not failed by then, the summary says how it avoids the unpatched failure. The result must have an
+// extended run.
 func (a *Result) Summarize(step int) summary {
 	f := a.Extended
 	if f.steps[step].failure < 0 {

@@ -156,7 +156,7 @@ func (f *ExtendedRun) addTail(own engine.Trace, schedule engine.Schedule) {
 }
 
 // walkTail adds the tail to the given trace like addTail, but lets a panic of the model through. It
-// judges eventually-rules only at the end of the tail, so that a fault and its undoing do not count
+// judges liveness properties only at the end of the tail, so that a fault and its undoing do not count
 // as an endless loop.
 func (f *ExtendedRun) walkTail(own engine.Trace, schedule engine.Schedule) {
 	w := newWalker(own.Machine)
@@ -187,7 +187,7 @@ func (f *ExtendedRun) walkTail(own engine.Trace, schedule engine.Schedule) {
 	}
 }
 
-// cutAtRestingPlace shortens a tail that ends in a loop without harm, so that it stops at the
+// cutAtRestingPlace shortens a tail that ends in a loop without a failure, so that it stops at the
 // loop's first state that the scenario calls a good place to stop ([engine.Ending.IsRestingPlace]).
 func (f *ExtendedRun) cutAtRestingPlace() {
 	if f.loopStart == 0 || f.declared.IsRestingPlace == nil || f.loopCausesFailure() {
@@ -203,7 +203,7 @@ func (f *ExtendedRun) cutAtRestingPlace() {
 	}
 }
 
-// violatesLiveness reports whether a promised eventually-rule is broken at the end of the trace.
+// violatesLiveness reports whether a required liveness property is violated at the end of the trace.
 func (f *ExtendedRun) violatesLiveness() bool {
 	for i, r := range f.roles {
 		if r == progress && f.isViolated(f.Trace.Len(), i) {
@@ -213,7 +213,7 @@ func (f *ExtendedRun) violatesLiveness() bool {
 	return false
 }
 
-// loopCausesFailure reports whether each round of the final loop does harm again.
+// loopCausesFailure reports whether each round of the final loop fails again.
 func (f *ExtendedRun) loopCausesFailure() bool {
 	for n := f.loopStart; n > 0 && n <= f.Trace.Len(); n++ {
 		if f.causesFailure(n) {
@@ -223,7 +223,7 @@ func (f *ExtendedRun) loopCausesFailure() bool {
 	return false
 }
 
-// endsHarmlessly reports whether the system can stay where the tail ends, without further harm.
+// endsHarmlessly reports whether the system can stay where the tail ends, without a further failure.
 func (f *ExtendedRun) endsHarmlessly() bool {
 	if f.Stop == AtModelBound {
 		return true // a bound of the model ends the run, so the system is not to blame

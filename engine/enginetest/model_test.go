@@ -70,7 +70,7 @@ func TestModelFaults(t *testing.T) {
 	}{
 		{"nothing", func(*engine.Scenario) {}, ""},
 		{"a version that breaks", func(s *engine.Scenario) { s.Setups = s.Setups[1:] },
-			`no declared setup breaks "durable", the property that the preset report is about: a model that cannot fail shows nothing`},
+			`no declared setup violates "durable", the property that the preset report is about: a model that cannot fail shows nothing`},
 		{"a fix", func(s *engine.Scenario) {
 			s.Setups = s.Setups[:1]
 			s.Presets = s.Presets[:2]
@@ -88,7 +88,7 @@ func TestModelFaults(t *testing.T) {
 		}, "durable holds in patched, and so it would if nothing happened there: add an eventually- or a reachable-property that the fix meets"},
 		{"a label", words("label"), "the action flush has no label, so the terminal shows only its code: give it a Label, a sentence with {0} for its first argument"},
 		{"the reason of a guard", words("guard"), "w1 cannot happen and does not say why: give the guard of write a reason with words, after w1"},
-		{"the reason of a property", words("property"), "durable is broken and does not say how: name the component and the values, after w1.d2-1.a2.d1-2.a1.x1"},
+		{"the reason of a property", words("property"), "durable is violated and does not say how: name the component and the values, after w1.d2-1.a2.d1-2.a1.x1"},
 		{"a key of its own, a cell", words("cell"), "two cells are called proxy/counter: rename one"},
 		{
 			lacks: "a key of its own, a preset",

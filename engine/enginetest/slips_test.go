@@ -20,7 +20,7 @@ func TestSlipsAreNamedOnce(t *testing.T) {
 		"rule":      `the Scene names the rule "lost", and there is none: it is one of durable, twice`,
 		"msgto":     `a message of write names the component "user", and there is none: it is one of n1, n2, client`,
 		"component": `a message of write names the component "client", and there is none: it is one of n1, n2, producer`,
-		"headline":  `the Headline of the preset report is "durabel", and its setup has no such rule: it is one of durable`,
+		"headline":  `the Headline of the preset report is "durabel", and its setup has no such property: it is one of durable`,
 		"dupid":     `slip, preset report, after "": "Disk" of n2: two items have the ID disk`,
 	} {
 		s := kit.Ready(sliptest.Scenario(slip))

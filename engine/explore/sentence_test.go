@@ -60,7 +60,7 @@ func TestSentences(t *testing.T) {
 		{
 			result: all,
 			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: explore.Loop, Loop: 1},
-			want:   "steps 2 to 3 can repeat for ever, and it never happens: why",
+			want:   "steps 2 to 3 can repeat forever, and it never happens: why",
 		},
 		{
 			result: explore.Result{Step: 10},
@@ -73,7 +73,7 @@ func TestSentences(t *testing.T) {
 				Finish:   explore.Loop,
 				Loop:     2,
 			},
-			want: "step 13 can repeat for ever, and it never happens again: why",
+			want: "step 13 can repeat forever, and it never happens again: why",
 		},
 		{
 			result: cut,
@@ -101,11 +101,11 @@ func TestSentences(t *testing.T) {
 		}
 	}
 	complete := all.Summary()
-	if want := "7,396 states, 26,316 transitions, at most 28 events away: all of them; in 1 nothing more can happen"; complete != want {
+	if want := "7,396 states, 26,316 transitions, depth 28; complete, 1 final state"; complete != want {
 		t.Errorf("the summary is %q, want %q", complete, want)
 	}
 	cancelled := cut.Summary()
-	if want := "1 state, 0 transitions, at most 0 events away; cancelled, not complete"; cancelled != want {
+	if want := "1 state, 0 transitions, depth 0; cancelled, not complete"; cancelled != want {
 		t.Errorf("the summary is %q, want %q", cancelled, want)
 	}
 }

@@ -83,7 +83,7 @@ func rows(trace engine.Trace) [][]string {
 			}
 			switch {
 			case v.Outcome == engine.Broken && v.Unpromised:
-				rows = append(rows, []string{"", "", "○ " + v.Property + ", which nobody promises in this setup: " + v.Reason})
+				rows = append(rows, []string{"", "", "○ " + v.Property + ", which this setup does not require: " + v.Reason})
 			case v.Outcome == engine.Broken:
 				rows = append(rows, []string{"", "", "✕ " + v.Property + ": " + v.Reason})
 			case v.Outcome == engine.Reached:

@@ -124,7 +124,7 @@ func TestFenced(t *testing.T) {
 		}
 	}
 	json := strings.Replace(file(t, "json", a).Content, `"digest"`, `digest`, 1)
-	const want = "line 9: this is no JSON"
+	const want = "line 10: this is no JSON"
 	if _, err := export.Read(shared(), nil, "```\n"+json); err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("bad JSON in a code block gives the error %v, want %q", err, want)
 	}
@@ -133,7 +133,7 @@ func TestFenced(t *testing.T) {
 // Read accepts the output of viz step --json.
 func TestReadsSteps(t *testing.T) {
 	a := at(t, "hdds-16810", "p=report")
-	line, err := runjson.Line(runjson.New(a, analysis.Replay(a), a.String()))
+	line, err := runjson.Line(runjson.New(a, analysis.Analyze(nil, a), a.String()))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -159,13 +159,13 @@ func TestMalformed(t *testing.T) {
 		{text, "scenario: hdds-17458", "scenario: hdds-1", `line 3, scenario: there is no report "hdds-1"`},
 		{text, "revision: 3", "revision: one", `line 4, revision: it is a number from 1 on, not "one"`},
 		{text, "setup: shipped", "setup: fixed", `line 5, setup: hdds-17458 has no setup "fixed"`},
-		{text, "2  s1", "2  zz", `line 14, step 2: hdds-17458 has no event "zz"`},
-		{text, "2  s1", "3  s1", `line 14: this is step 3, but step 2 comes next`},
-		{text, "2  s1", "s1", `line 14: "s1  om1 starts to flush entry 1" is no step`},
-		{json, `"schedule":[`, `"schedule":["zz",`, `line 7, schedule, event 1: hdds-17458 has no event "zz"`},
-		{json, `"schedule":[`, `"schedule":[7,`, "line 7, schedule: it must be a text, not number"},
+		{text, "2  s1", "2  zz", `line 15, step 2: hdds-17458 has no event "zz"`},
+		{text, "2  s1", "3  s1", `line 15: this is step 3, but step 2 comes next`},
+		{text, "2  s1", "s1", `line 15: "s1  om1 starts to flush entry 1" is no step`},
+		{json, `"schedule":[`, `"schedule":["zz",`, `line 8, schedule, event 1: hdds-17458 has no event "zz"`},
+		{json, `"schedule":[`, `"schedule":[7,`, "line 8, schedule: it must be a text, not number"},
 		{json, `"om1":"shipped"`, `"om1":"fixed"`, `line 4, setup: om1 has no choice "fixed"`},
-		{json, `"digest"`, `digest`, "line 8: this is no JSON"},
+		{json, `"digest"`, `digest`, "line 9: this is no JSON"},
 		{itf, `"scenario":"hdds-17458"`, `"source":"bank.tla"`, "the field scenario is missing: give a run that Interleave has saved"},
 		{itf, `"om2":{"#map"`, `"om2":{"#set"`, `state 0, "om2": it must be a function`},
 		{"a1 s1\nf1 zz # why", "", "", `line 2, event 4: hdds-17458 has no event "zz"`},

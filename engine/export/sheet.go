@@ -83,17 +83,25 @@ func (r *replayedRun) buildSheet() sheet {
 	}
 	s.facts = append(s.facts, fact{keyLink, r.link}, fact{keyDigest, r.digest}, fact{"made", r.made})
 	for n := 1; n <= r.Trace.Len(); n++ {
-		s.steps = append(s.steps, sheetStep{
-			n:       n,
-			code:    r.Trace.Event(n).Code,
-			says:    r.Trace.Words(n).Sentence + r.changesInBrief(n),
-			remarks: stepRemarks(r.Trace, n),
-		})
+		s.steps = append(s.steps, r.newSheetStep(n))
 	}
 	s.state = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len())
 	s.differ, s.labels = r.differenceTable()
 	s.escapeTexts()
 	return s
+}
+
+// newSheetStep returns the row of step n. If the step's name is made up, the file's own name is its first remark.
+func (r *replayedRun) newSheetStep(n int) sheetStep {
+	words := r.Trace.Words(n)
+	step := sheetStep{n: n, code: r.Trace.Event(n).Code, says: words.Sentence}
+	if words.Original == "" {
+		step.says += r.changesInBrief(n)
+	} else {
+		step.remarks = []string{words.Original + r.changesInBrief(n)}
+	}
+	step.remarks = append(step.remarks, stepRemarks(r.Trace, n)...)
+	return step
 }
 
 // changesInBrief returns the first changes of step n of an opened file, whose actions have names

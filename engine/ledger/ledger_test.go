@@ -50,7 +50,7 @@ func TestExecute(t *testing.T) {
 		{
 			claim: engine.Claim{Run: "setup cache-over-db", Ask: "search no-termination progress", Counter: "setup wait"},
 			shown: ledger.BySearch,
-			seen:  "no-termination broken at step 6; progress holds; 5,476 states, all of them",
+			seen:  "no-termination violated at step 6; progress holds; 5,476 states, all of them",
 			link:  "/s/hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.s1.f1&k=0",
 		},
 		{
@@ -71,7 +71,7 @@ func TestExecute(t *testing.T) {
 				Counter: "setup wait",
 			},
 			shown: ledger.BySearch,
-			seen:  "agreement holds; 7,396 states, all of them; agreement broken at step 15; 5,476 states, all of them; agreement broken at step 14; 6,364 states, all of them",
+			seen:  "agreement holds; 7,396 states, all of them; agreement violated at step 15; 5,476 states, all of them; agreement violated at step 14; 6,364 states, all of them",
 			link:  "/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0",
 		},
 		{claim: engine.Claim{Label: engine.LabelContext, Run: "setup patched"}, shown: ledger.ByContext, link: setup},

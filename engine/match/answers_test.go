@@ -76,7 +76,7 @@ func TestAnswersOfEditedLogs(t *testing.T) {
 		want            symptom.Answer
 	}{
 		{"the answers are to two requests", "17458-report/*", "om2", []string{`"104"`, `"105"`}, symptom.Maybe},
-		{"om2 applies the request again", "17458-report/*", "om2-audit", []string{`CREATE_SNAPSHOT {"volume":"vol1","bucket":"photos","snapshotName":"snap1","Transaction":"101"`, `DELETE_BUCKET {"volume":"vol1","bucket":"photos","Transaction":"104"`}, symptom.Maybe},
+		{"om2 refuses the request when it applies it again", "17458-report/*", "om2-audit", []string{`CREATE_SNAPSHOT {"volume":"vol1","bucket":"photos","snapshotName":"snap1","Transaction":"101"`, `DELETE_BUCKET {"volume":"vol1","bucket":"photos","Transaction":"104"`}, symptom.Bug},
 		{"the bucket is not empty", "17458-report/*", "om2", []string{"CONTAINS_SNAPSHOT", "BUCKET_NOT_EMPTY"}, symptom.NoSign},
 		{"the parameters are a Java map", "17458-report/*audit.log", "om", []string{`":"`, "=", `","`, ", ", `"`, ""}, symptom.Bug},
 		{"Java 11 has no message", "16832-report/om1*", "om", []string{message, ""}, symptom.Bug},

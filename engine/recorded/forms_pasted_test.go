@@ -33,7 +33,7 @@ func TestPastedVariants(t *testing.T) {
 		},
 		"older loop": {
 			text:  "Error: Temporal properties were violated.\n" + twoStates + "State 3: Back to state 1.\n",
-			title: "Steps 1 to 2 repeat for ever.",
+			title: "Steps 1 to 2 repeat forever.",
 			end:   "x = 0; y = 0",
 		},
 		"no loop": {
@@ -60,9 +60,10 @@ func TestPastedVariants(t *testing.T) {
 			warnings: []string{"2 lines are left out (lines 10 and 11)"},
 		},
 		"open loop": {
-			text:  loop,
-			title: "The run ends in step 1.",
-			end:   "x = 1",
+			text:     loop,
+			title:    "This run has 1 step. The file has no verdict.",
+			end:      "x = 1",
+			warnings: []string{"may be a counterexample"},
 		},
 		"older Apalache": {
 			text: "State1 ==\n" +
@@ -119,9 +120,10 @@ func TestPastedVariants(t *testing.T) {
 			warnings: []string{"state 1 cannot be read"},
 		},
 		"older Quint": {
-			text:  `{"vars":[],"states":[{"n":0,"nondet_picks":{}},{"action_taken":"add","n":1,"nondet_picks":{"k":{"tag":"Some","value":1}}}]}`,
-			title: "The run ends in step 1.",
-			end:   "n = 1",
+			text:     `{"vars":[],"states":[{"n":0,"nondet_picks":{}},{"action_taken":"add","n":1,"nondet_picks":{"k":{"tag":"Some","value":1}}}]}`,
+			title:    "This run has 1 step. The file has no verdict.",
+			end:      "n = 1",
+			warnings: []string{"may be a counterexample"},
 		},
 		"array": {
 			text:  "[\n {\"node\": \"a\",\n  \"event\": \"x\"},\n {\"node\": \"b\", \"event\": \"y\"}\n]",

@@ -38,7 +38,7 @@ func actionsOf(s *engine.Scenario) string {
 	run := replayed(s)
 	var all []string
 	for n := 1; n <= run.Len(); n++ {
-		all = append(all, run.Words(n).Sentence)
+		all = append(all, nameInFile(run, n))
 	}
 	return strings.Join(all, "; ")
 }
@@ -76,7 +76,7 @@ const (
 	leaseTitle = "Invariant OneHolder is violated in step 3."
 	leaseEnd   = `role = (a :> "holding" @@ b :> "holding"); epoch = 2; expired = {a}`
 	assertion  = "TLC stopped after step 2: The first argument of Assert evaluated to FALSE; the second argument was: "
-	unsaid     = " The file does not say which rule is broken."
+	unsaid     = " The file does not say which property is violated."
 )
 
 // forms are the files of testdata/forms that have one run, with what they must be read as.
@@ -113,7 +113,7 @@ var forms = []struct {
 	},
 	{
 		file:    "two-properties.out",
-		title:   "Steps 5 to 6 repeat for ever. That violates Hottest and Boiling.",
+		title:   "Steps 5 to 6 repeat forever. That violates Hottest and Boiling.",
 		actions: "Warm; Warm; Warm; Swing; Swing; Swing",
 		end:     "door = open; heat = 3",
 		status:  violated,
@@ -186,7 +186,7 @@ var forms = []struct {
 	},
 	{
 		file:    "apalache-loop.itf.json",
-		title:   "Steps 2 to 3 repeat for ever. That breaks a rule about whole runs.",
+		title:   "Steps 2 to 3 repeat forever. That violates a temporal property.",
 		actions: "step; step; step",
 		end:     "lease = asked",
 		status:  violated,
@@ -235,24 +235,24 @@ var forms = []struct {
 	},
 	{
 		file:    "loop-order.itf.json",
-		title:   "Steps 1 to 2 repeat for ever." + unsaid,
+		title:   "This run has 2 steps. The file has no verdict.",
 		actions: "step; step",
 		end:     "a = 0; b = 1",
-		status:  violated,
+		status:  unchecked,
 	},
 	{
 		file:    "params.itf.json",
-		title:   "The run ends in step 1." + unsaid,
+		title:   "This run has 1 step. The file has no verdict.",
 		actions: "step",
 		end:     "N = 3; x = 1",
-		status:  violated,
+		status:  unchecked,
 	},
 	{
 		file:    "action-var.itf.json",
-		title:   "The run ends in step 1." + unsaid,
+		title:   "This run has 1 step. The file has no verdict.",
 		actions: "Vote(n1)",
 		end:     `x = 1; action_taken = [Vote |-> "n1"]`,
-		status:  violated,
+		status:  unchecked,
 	},
 
 	{

@@ -117,9 +117,6 @@ func TestPagesNameEdgesWithoutLabelsAfterTheTrace(t *testing.T) {
 			var onPages []string
 			for n := 1; n <= run.Len(); n++ {
 				onPages = append(onPages, run.Words(n).Sentence)
-				if got := run.Words(n).Brief; got != "change" {
-					t.Errorf("JSON calls step %d %q, want change", n, got)
-				}
 				if got := recorded.ActionGroup(run, n); got != "" {
 					t.Errorf("step %d is in the group %q, want none", n, got)
 				}

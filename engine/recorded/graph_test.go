@@ -108,7 +108,7 @@ func TestTwoGraphs(t *testing.T) {
 // A trace that ends in a loop returns to the same state of its graph.
 func TestLoopInGraph(t *testing.T) {
 	s := opened(t, "token.out", "token.dot")
-	if want := "Steps 6 to 11 repeat for ever. That violates AllDone."; s.Title != want {
+	if want := "Steps 6 to 11 repeat forever. That violates AllDone."; s.Title != want {
 		t.Errorf("the title is %q, want %q", s.Title, want)
 	}
 	if len(s.Run) != 11 {

@@ -7,15 +7,11 @@ import (
 	"interleave/engine/recorded"
 )
 
-func TestNestedFieldNamesTheStepsOnPagesOnly(t *testing.T) {
+func TestNestedFieldNamesTheSteps(t *testing.T) {
 	run := replayed(opened(t, "misread/nested-action.itf.json"))
 	steps := repeat(run.Len(), " ", func(i int) string { return run.Words(i + 1).Sentence })
 	if want := "Propose(n1) Accept(n2) Restart(n2)"; steps != want {
-		t.Errorf("a page has the steps %q, want %q", steps, want)
-	}
-	got := labels(run)
-	if want := "step step step"; got != want {
-		t.Errorf("JSON has the steps %q, want %q", got, want)
+		t.Errorf("the steps are %q, want %q", steps, want)
 	}
 }
 

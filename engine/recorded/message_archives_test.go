@@ -80,16 +80,16 @@ func TestHandledMessageIsReceived(t *testing.T) {
 
 func TestUntypedMessageIsShownByItsVariable(t *testing.T) {
 	const untyped = "[src |-> a, dst |-> b, seq |-> 0]"
-	for _, c := range []struct{ variable, message, label, shown string }{
-		{"fastAckToReplica", untyped, "seq: 0", "fastAckToReplica"},
-		{"ackMsgs", untyped, "seq: 0", "ackMsgs"},
-		{"msgs", untyped, "seq: 0", ""},
-		{"fastAckToReplica", yes, "yes", ""},
+	for _, c := range []struct{ variable, message, label string }{
+		{"fastAckToReplica", untyped, "fastAckToReplica"},
+		{"ackMsgs", untyped, "ackMsgs"},
+		{"msgs", untyped, "seq: 0"},
+		{"fastAckToReplica", yes, "yes"},
 	} {
 		run := replayed(openText(t, tlcTrace(twoAtRest+c.variable+" = {}", "S(a): "+c.variable+" = {"+c.message+"}")))
-		if !slices.ContainsFunc(run.Flights(), func(f engine.Flight) bool { return f.Label == c.label && f.Shown == c.shown }) {
-			t.Errorf("%s in %s: the messages are %+v, want one with Label = %q and Shown = %q",
-				c.message, c.variable, run.Flights(), c.label, c.shown)
+		if !slices.ContainsFunc(run.Flights(), func(f engine.Flight) bool { return f.Label == c.label }) {
+			t.Errorf("%s in %s: the messages are %+v, want one with Label = %q",
+				c.message, c.variable, run.Flights(), c.label)
 		}
 	}
 }

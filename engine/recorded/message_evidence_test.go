@@ -298,11 +298,11 @@ func TestTraceEndsAtItsFence(t *testing.T) {
 
 func TestThreadsAreProcesses(t *testing.T) {
 	for _, c := range []struct {
-		names           []string
-		oldID, oldSteps string // in release 0.8
+		names []string
+		oldID string // in release 0.8
 	}{
-		{[]string{"threads.ndjson"}, "37a62094e82f20ecebaa", "Claim Fill Claim Fill"},
-		{[]string{"thread-0.ndjson", "thread-1.ndjson"}, "117793fd1bec6d535d11", "Claim(0) Fill(0) Claim(1) Fill(1)"},
+		{[]string{"threads.ndjson"}, "37a62094e82f20ecebaa"},
+		{[]string{"thread-0.ndjson", "thread-1.ndjson"}, "117793fd1bec6d535d11"},
 	} {
 		var files []recorded.File
 		for _, name := range c.names {
@@ -316,11 +316,8 @@ func TestThreadsAreProcesses(t *testing.T) {
 		if !slices.Contains(earlier, c.oldID) {
 			t.Errorf("%v: the earlier IDs %v lack %s", c.names, earlier, c.oldID)
 		}
-		stepsByID := map[string]string{
-			strings.TrimPrefix(s.ID, recorded.Prefix): "Claim(0) Claim(1) Fill(1) Fill(0)",
-			c.oldID: c.oldSteps,
-		}
-		for id, want := range stepsByID {
+		const want = "Claim(0) Claim(1) Fill(1) Fill(0)"
+		for _, id := range []string{strings.TrimPrefix(s.ID, recorded.Prefix), c.oldID} {
 			if stored, err := recorded.OpenStored(t.Context(), id, files); err != nil {
 				t.Errorf("opening %v under the ID %s failed: %v", c.names, id, err)
 			} else if got := labels(replayed(stored)); got != want {

@@ -9,13 +9,21 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/analysis"
 	"interleave/engine/export"
 	"interleave/engine/recorded"
 )
 
+// labels returns the names that a file gives to the steps of a run.
 func labels(run engine.Trace) string {
-	return repeat(run.Len(), " ", func(i int) string { return run.Words(i + 1).Sentence })
+	return repeat(run.Len(), " ", func(i int) string { return nameInFile(run, i+1) })
+}
+
+func nameInFile(run engine.Trace, n int) string {
+	words := run.Words(n)
+	if words.Original != "" {
+		return words.Original
+	}
+	return words.Sentence
 }
 
 func exported(t *testing.T, format string, s *engine.Scenario) string {
@@ -101,7 +109,7 @@ func TestFatesOfMessages(t *testing.T) {
 			),
 			want: "a>b ping 1-4",
 		},
-		{name: "an ID before the receiver", input: "misread/id-as-receiver.out", want: "e2>e1 site: e2, job: j1 3"},
+		{name: "an ID before the receiver", input: "misread/id-as-receiver.out", want: "e2>e1 msgsReady 3"},
 		{
 			name: "an ID is the receiver of no message",
 			input: tlcTrace(
@@ -240,8 +248,8 @@ func TestStoredLogKeepsItsLines(t *testing.T) {
 	if err != nil {
 		t.Fatalf("opening the log under its new ID failed: %v", err)
 	}
-	if len(old.Run) != 2 {
-		t.Errorf("under its old ID the log has %d steps, want 2", len(old.Run))
+	if len(old.Run) != 6 || !old.Reread {
+		t.Errorf("under its old ID the log has %d steps, and Reread = %v, want 6 and true", len(old.Run), old.Reread)
 	}
 	if len(s.Run) != 6 {
 		t.Errorf("as a new file the log has %d steps, want 6", len(s.Run))

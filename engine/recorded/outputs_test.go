@@ -66,7 +66,7 @@ func compareOutputs(t *testing.T, s *engine.Scenario) {
 	}
 	inMermaid := []string{"shared"}
 	for _, m := range participantLine.FindAllStringSubmatch(exported(t, "mermaid", s), -1) {
-		inMermaid = append(inMermaid, strings.ReplaceAll(m[1], `\u001b`, "\x1b"))
+		inMermaid = append(inMermaid, strings.NewReplacer(`\u001b`, "\x1b", "#62;", ">").Replace(m[1]))
 	}
 	for output, names := range map[string][]string{"the cells": inCells, "Mermaid": inMermaid} {
 		isMissing := func(name string) bool { return !slices.Contains(names, name) }
@@ -145,7 +145,7 @@ func TestTraceSpecification(t *testing.T) {
 	}
 	const lasso = "CONSTANTS\n_TTraceLassoStart = 2\n_TTraceLassoEnd = 3\nPROPERTY"
 	for want, changed := range map[string]string{
-		"Steps 2 to 3 repeat for ever.":      strings.Replace(text, "INVARIANT", lasso, 1),
+		"Steps 2 to 3 repeat forever.":       strings.Replace(text, "INVARIANT", lasso, 1),
 		"After step 2 nothing has to happen": strings.ReplaceAll(text, "_inv", "_prop"),
 		"The file is cut after step 1.":      text[:strings.Index(text, "|-> 0,heating")],
 	} {

@@ -201,17 +201,18 @@ func TestOrderOfLogs(t *testing.T) {
 	}
 }
 
-func TestStoredFilesKeepTheirOrder(t *testing.T) {
-	for want, files := range map[string][]recorded.File{
-		"send(a) recv(a) recv(b) send(b)": {file(t, "misread/joined.ndjson")},
-		"recv(b) send(b)":                 {file(t, "misread/node-a.ndjson"), file(t, "misread/node-b.ndjson")},
+func TestStoredFilesGetTheCorrectedOrder(t *testing.T) {
+	const want = "send(a) recv(b) send(b) recv(a)"
+	for _, files := range [][]recorded.File{
+		{file(t, "misread/joined.ndjson")},
+		{file(t, "misread/node-a.ndjson"), file(t, "misread/node-b.ndjson")},
 	} {
 		old, err := recorded.OpenStored(t.Context(), recorded.Hash(files), files)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := labels(replayed(old)); got != want || !strings.Contains(fmt.Sprint(old.Warnings), "stored") {
-			t.Errorf("the stored steps are %s, want %s; warnings %q", got, want, old.Warnings)
+		if got := labels(replayed(old)); got != want || !old.Reread {
+			t.Errorf("the stored steps are %s, and Reread = %v, want %s and true", got, old.Reread, want)
 		}
 		if s, err := recorded.Open(files); err != nil || s.ID == old.ID {
 			t.Errorf("a new upload has the same ID, or fails: %v", err)
@@ -222,7 +223,7 @@ func TestStoredFilesKeepTheirOrder(t *testing.T) {
 	puts := fmt.Sprintf(line+line, 1772355602, 1, "a", 1772355601, 2, "b")
 	files := logFiles("net.log", puts+`{"ts":1772355603,"src":"c","dest":"n","type":"get"}`)
 	hash := recorded.Hash(append(files, recorded.File{Content: []byte("read as the lines with src and type")}))
-	if old, err := recorded.OpenStored(t.Context(), hash, files); err != nil || labels(replayed(old)) != "put(a) put(b) get(c)" {
+	if old, err := recorded.OpenStored(t.Context(), hash, files); err != nil || labels(replayed(old)) != "put(b) put(a) get(c)" {
 		t.Errorf("a log of release 0.5 has other steps: %v", err)
 	}
 }

@@ -100,14 +100,16 @@ func TestWhereARunEnds(t *testing.T) {
 		},
 		{
 			name: "two copies from the Toolbox",
-			text: lid + "<<\n[ _TEAction |-> [position |-> 1], x |-> 0 ],\n[ _TEAction |-> [position |-> 2], x |-> 1 ]\n" +
-				dry + "[ _TEAction |-> [position |-> 7], x |-> 6 ]\n>>\n",
+			text: lid + "<<\n[\n _TEAction |-> [position |-> 1],\nx |-> 0\n],\n[\n _TEAction |-> [position |-> 2],\nx |-> 1\n]\n" +
+				dry + "[\n _TEAction |-> [position |-> 7],\nx |-> 6\n]\n>>\n",
 			want: []runOutline{whole, {[]int{7}, violated, "NeverDry"}},
 		},
 	} {
-		if diff := cmp.Diff(c.want, outlineRuns(t, openText(t, c.text))); diff != "" {
-			t.Errorf("%s: the runs differ (-want +got):\n%s", c.name, diff)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			if diff := cmp.Diff(c.want, outlineRuns(t, openText(t, c.text))); diff != "" {
+				t.Errorf("the runs differ (-want +got):\n%s", diff)
+			}
+		})
 	}
 }
 

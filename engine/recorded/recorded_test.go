@@ -44,13 +44,13 @@ func TestHeadlines(t *testing.T) {
 		"commit-shipped.dump.out": "Invariant Agreement is violated in step 7.",
 		"commit-shipped.tool":     "Invariant Agreement is violated in step 7.",
 		"commit-shipped.diff":     "Invariant Agreement is violated in step 7.",
-		"commit-shipped.json":     "The run ends in step 7. The file does not say which rule is broken.",
+		"commit-shipped.json":     "The run ends in step 7. The file does not say which property is violated.",
 		"commit-dead.out":         "Deadlock: nothing more can happen after step 1.",
 		"commit-patched.out":      "After step 5 nothing has to happen any more. That violates Ends.",
 		"counter-racy.out":        "Invariant Sum is violated in step 12.",
-		"token.out":               "Steps 5 to 10 repeat for ever. That violates AllDone.",
-		"token.json":              "Steps 5 to 10 repeat for ever. The file does not say which rule is broken.",
-		"quint-commit.itf.json":   "The run ends in step 7. The file does not say which rule is broken.",
+		"token.out":               "Steps 5 to 10 repeat forever. That violates AllDone.",
+		"token.json":              "Steps 5 to 10 repeat forever. The file does not say which property is violated.",
+		"quint-commit.itf.json":   "The run ends in step 7. The file does not say which property is violated.",
 	} {
 		if got := opened(t, name).Title; got != want {
 			t.Errorf("%s: %s\nwant %s", name, got, want)

@@ -103,13 +103,13 @@ func TestPagesNameNamelessSteps(t *testing.T) {
 	}
 }
 
-func TestNamelessStepsKeepTheirLabelsInExports(t *testing.T) {
+func TestExportsNameStepsAsPagesDo(t *testing.T) {
 	s := opened(t, "misread/nameless-steps.out")
 	for _, f := range export.Formats() {
 		content := f.Write(export.Source{At: address.Of(s, s.Default(), s.Run)}).Content
 		got := strings.Contains(content, "s2: role")
-		if isPage := f.Name == "html"; got != isPage {
-			t.Errorf("%s has the name that pages make up: %t, want %t", f.Name, got, isPage)
+		if want := f.Name != "itf" && f.Name != "repro"; got != want { // other tools and tests need the file's names
+			t.Errorf("%s has the made-up name: %t, want %t", f.Name, got, want)
 		}
 	}
 }

@@ -60,7 +60,7 @@ func TestErrorWithoutItsPrefix(t *testing.T) {
 // TestFailureWithoutRuleHasLabel checks that no stand-in for a rule's name becomes a label of the timeline.
 func TestFailureWithoutRuleHasLabel(t *testing.T) {
 	for _, c := range []struct{ input, want string }{
-		{"misread/sorted-fields.itf.json", "End of trace"},
+		{"quint-commit.itf.json", "End of trace"},
 		{"token.json", "End of trace"}, // a loop
 		{strings.Replace(string(file(t, "misread/lookalikes.out").Content), "OneChoice ", "", 1), "Invariant violated"},
 		{"misread/lookalikes.out", ""},

@@ -13,7 +13,7 @@ func TestHeadline(t *testing.T) {
 		{"the bucket is gone", "The bucket is gone."},
 		{"a's install failed", "a's install failed."},
 		{"the file is lost; nothing restores it.", "The file is lost; nothing restores it."},
-		{"", "This rule is broken: “Files stay”."},
+		{"", "This property is violated: “Files stay”."},
 	} {
 		if got := sentences.Headline(c.reason, "Files stay"); got != c.want {
 			t.Errorf("%q becomes %q, want %q", c.reason, got, c.want)

@@ -94,7 +94,9 @@ func (b Box) isInconclusive() bool {
 		return true
 	}
 	switch c.Caveat {
-	case analysis.InfeasibleStep, analysis.HaltedNow, analysis.HaltsInTheEnd, analysis.NotRepeated, analysis.ModelDoubts:
+	case analysis.InfeasibleStep, analysis.HaltedNow, analysis.HaltsInTheEnd:
+		return true
+	case analysis.NotRepeated, analysis.ModelDoubts, analysis.LacksEvents:
 		return true
 	}
 	return false

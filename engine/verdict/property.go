@@ -30,6 +30,8 @@ func OfProperty(setup engine.Setup, a explore.Answer) Property {
 		return Property{Inconclusive, "?", "no answer yet"}
 	case a.Verdict == engine.Holds:
 		return Property{Safe, "✓", "holds"}
+	case a.Verdict == engine.Reached && a.Unpromised: // such as the dead end of a graph
+		return Property{Passes, "·", "can happen"}
 	case a.Verdict == engine.Reached:
 		return Property{Safe, "✓", "can happen"}
 	case a.Unpromised:

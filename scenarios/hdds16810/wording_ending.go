@@ -116,22 +116,14 @@ func (n narrator) twinCause(at engine.Moment) string {
 		" runs a version that raises its container BCSID where the newest unpatched code does not."
 }
 
-// goodEnding says what has gone right in a run without harm.
+// goodEnding says what has gone right in a run without a failure.
 func (n narrator) goodEnding(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	skipped := firstSkippedComparison(at.Trace)
-	patchHasActed := at.Acts >= 0
 	switch {
-	case skipped >= 0 && !patchHasActed:
-		// A patched peer can need two steps to answer, so a comparison of the schedule is skipped.
-		// The run then avoids harm by taking another course, and not through the patch's rule.
-		return fmt.Sprintf("no failure, but in another run: this version skips step %d", skipped)
 	case n.keepsBCSIDUntilBound(at):
 		name := at.Trace.Event(at.Acts).Component
 		return fmt.Sprintf("%s keeps BCSID %d, and claims only chunks that it has", name, s.nodes[kit.IndexOf(nodeArgs, name)].replica.BCSID)
 	case n.lostChunk(s) >= 0:
-		// The chunk may be corrupt rather than lost. The JSON output must keep these words, so
-		// answer.txt replaces them with "damaged chunk" for people.
 		return "no healthy replica raises its BCSID past the damaged chunk"
 	case !slices.ContainsFunc(s.nodes[:n.nodeCount], n.isIncomplete):
 		return fmt.Sprintf("every replica gets all chunks, and BCSID %d", n.layout.Last())
@@ -160,15 +152,6 @@ func (n narrator) keepsBCSIDUntilBound(at engine.Moment) bool {
 	return end.nodes[i].replica.BCSID == stateAt(at, at.Acts-1).nodes[i].replica.BCSID
 }
 
-// firstSkippedComparison returns the first step at which a datanode cannot compare Merkle trees, or -1.
-func firstSkippedComparison(t engine.Trace) int {
-	for step := 1; step <= t.Len(); step++ {
-		if t.Event(step).Action == "fetch" && !t.Steps[step].Happened() {
-			return step
-		}
-	}
-	return -1
-}
 
 // patchEffect returns how a step's effect on a container BCSID differs from the unpatched run, or "".
 func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {

@@ -1,7 +1,5 @@
 package narrative
 
-import "interleave/engine/verdict"
-
 // Facts are the choices behind a story, without its markup.
 type Facts struct {
 	Scope, ScopeText, Limit, Why, Patch string
@@ -29,7 +27,5 @@ func (n Narrative) Facts() (f Facts) {
 	}
 	return f
 }
-
-func LabelOf(box verdict.Box) string { return labelOf(box, "here") }
 
 var Reproduction = Narrative.reproduction

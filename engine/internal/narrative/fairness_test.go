@@ -24,8 +24,8 @@ func testEqualResults(t *testing.T, s *engine.Scenario, runs int) {
 	pairs := 0
 	for range runs {
 		at := randomMixedRun(s, random)
-		for _, asksEnding := range []bool{false, true} {
-			n := narrative.Narrative{Account: analysis.Analyze(nil, at)}.Judged(asksEnding)
+		for _, judge := range []func(*analysis.Result) *verdict.Verdict{verdict.Of, verdict.OfEnding} {
+			n := narrative.New(judge(analysis.Analyze(nil, at)))
 			pairs += compareBoxes(t, n)
 			checkWarning(t, n)
 		}

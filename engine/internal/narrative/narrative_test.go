@@ -188,27 +188,6 @@ func TestStoriesOfAllPresets(t *testing.T) {
 	}
 }
 
-func TestShortOutcomeKeepsItsQualification(t *testing.T) {
-	label := func(c analysis.Conclusion) string {
-		return narrative.LabelOf(verdict.Box{Ending: analysis.Ending{Conclusion: c}})
-	}
-	qualified := []analysis.Conclusion{
-		{Kind: analysis.CannotFail, MayStall: true},
-		{Kind: analysis.RunPasses, Detail: "the work was cancelled"}, {Kind: analysis.CanFail, IsOtherProblem: true},
-	}
-	for caveat := analysis.LatentDefect; caveat <= analysis.Stalls; caveat++ {
-		qualified = append(qualified,
-			analysis.Conclusion{Kind: analysis.CannotFail, Caveat: caveat},
-			analysis.Conclusion{Kind: analysis.RunPasses, Caveat: caveat},
-		)
-	}
-	for _, c := range qualified {
-		if got := label(c); got == "" || got == label(analysis.Conclusion{Kind: c.Kind}) {
-			t.Errorf("%+v is shortened to %q, want a label that keeps the qualification", c, got)
-		}
-	}
-}
-
 func TestStoryHasNoFiller(t *testing.T) {
 	for _, mechanic := range []string{"", "The author's cause."} {
 		s := engine.Find(scenarios.All(), "hdds-17458")
@@ -239,15 +218,6 @@ func TestOnlyAModelThatChecksItsDataRecovers(t *testing.T) {
 		facts := tell(analysis.Replaying(), at).Facts()
 		if row := slices.Index(facts.Looks, "recovered"); row < 0 || strings.Contains(facts.Texts[row], "recovered") != want {
 			t.Errorf("the rows are %q, want a recovery: %v", facts.Texts, want)
-		}
-	}
-}
-
-func TestLastingDefectIsNotCalledSafe(t *testing.T) {
-	for end, want := range map[analysis.Outcome]bool{analysis.Well: true, analysis.Dormant: false} {
-		box := verdict.Box{Ending: analysis.Ending{Outcome: end, Conclusion: analysis.Conclusion{Kind: analysis.CannotFail}}}
-		if got := narrative.LabelOf(box); strings.Contains(got, "cannot fail") != want {
-			t.Errorf("a run that ends as %s has the label %q; want it to say that it cannot fail: %v", end, got, want)
 		}
 	}
 }

@@ -69,7 +69,7 @@ func testPartialUpgrades(t *testing.T, s *engine.Scenario, settings string, runs
 			continue
 		}
 		n := narrative.New(verdict.Of(analysis.Analyze(nil, at)))
-		if n.Account.InEachVersion(n.Verdict.GivesEndings).Versions[2].Sign == analysis.Good {
+		if box := n.Verdict.Own(); box.Sign == analysis.Good || box.Objection.Kind != verdict.NoObjection {
 			candidates++
 		}
 		if n.Outcome().Sign != analysis.Good {

@@ -126,6 +126,8 @@ func VerdictSignAndWord(o engine.Outcome, unpromised bool) (sign, word string) {
 		return "○ ", "not required"
 	case o == engine.Broken:
 		return "✕ ", o.Word()
+	case o == engine.Reached && unpromised: // such as the dead end of a graph
+		return "· ", o.Word()
 	case o == engine.Holds, o == engine.Reached:
 		return "✓ ", o.Word()
 	}

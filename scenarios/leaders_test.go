@@ -71,7 +71,7 @@ func TestCrashesBreakNoPromise(t *testing.T) {
 	}
 	// om1 answers while om2 is down. That must not excuse om2 after its restart.
 	f := forecastOf(t, reports, "hdds-17458?v=om1.wait.om2.wait.crash.on.pause.on&e=cx2.a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.rs2.a2.a2.a2.a2.p2")
-	if f.End != analysis.Failed {
-		t.Errorf("a flush that is paused after a restart ends %s, want %s", f.End, analysis.Failed)
+	if got := f.Ending(nil).Conclusion.WaitsFor; got != "om2 to resume" {
+		t.Errorf("a flush that is paused after a restart waits for %q, want om2 to resume", got)
 	}
 }

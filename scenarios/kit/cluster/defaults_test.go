@@ -64,7 +64,7 @@ func replayBare(t *testing.T, change func(*bareSpec), events string) engine.Trac
 	return engine.Replay(s.Default().Machine(), schedule)
 }
 
-func TestOnlyPagesGetDerivedWords(t *testing.T) {
+func TestDerivedWords(t *testing.T) {
 	run := replayBare(t, func(*bareSpec) {}, "c1-2.d2-1")
 	drawing, _ := run.Scene(1)
 	n1 := drawing.Nodes[1]
@@ -74,19 +74,22 @@ func TestOnlyPagesGetDerivedWords(t *testing.T) {
 		return c.Said()
 	}
 	next, _ := run.Next(0)
-	pageNext, _ := run.Next(0)
 	const raw = "{0 {[{3 4} {0 0}] 1} false}"
-	for _, c := range []struct{ elsewhere, wantElsewhere, page, wantPage string }{
-		{run.Words(1).Sentence, ", and appends", run.Words(1).Sentence, "n1: catch up n2, and appends"},
-		{next[1].Event.Label, "", pageNext[1].Event.Label, "n2: catch up n1"},
-		{run.Words(2).Sentence, "n2 receives “" + raw + "” from n1", run.Words(2).Sentence, "n2 receives “sync” from n1"},
-		{run.Passages(1)[0].Label, raw, run.Passages(1)[0].Label, "sync"},
-		{cell("n1/log/0"), "{3 4}", n1.Places[0].Items[0].Text, "epoch 3, key 4"},
-		{cell("n1/last"), "{3 4}", n1.Places[1].Items[0].Text, "epoch 3, key 4"},
-		{cell("n2/inbox"), "n1: " + raw, inbox.Sub, "log [{epoch 3, key 4}], isLast no"},
+	for _, c := range []struct{ got, want string }{
+		{run.Words(1).Sentence, "n1: catch up n2, and appends"},
+		{next[1].Event.Label, "n2: catch up n1"},
+		{run.Words(2).Sentence, "n2 receives “sync” from n1"},
+		{run.Passages(1)[0].Label, "sync"},
+		{n1.Places[0].Items[0].Text, "epoch 3, key 4"},
+		{n1.Places[1].Items[0].Text, "epoch 3, key 4"},
+		{inbox.Sub, "log [{epoch 3, key 4}], isLast no"},
+		// Links hash the values of cells, so these stay raw.
+		{cell("n1/log/0"), "{3 4}"},
+		{cell("n1/last"), "{3 4}"},
+		{cell("n2/inbox"), "n1: " + raw},
 	} {
-		if c.elsewhere != c.wantElsewhere || c.page != c.wantPage {
-			t.Errorf("pages have %q, want %q; other outputs have %q, want %q", c.page, c.wantPage, c.elsewhere, c.wantElsewhere)
+		if c.got != c.want {
+			t.Errorf("got %q, want %q", c.got, c.want)
 		}
 	}
 }

@@ -27,7 +27,7 @@ func hdds16810Report() *report {
 		},
 		mustRead: []string{"d3/container/bcsid", "d3/block/b1", "d3/chunk/b1c1", "d3/tree/b1c1", "client/read/d3/b1"},
 		known:    knownReconcileDifferences(),
-		real: "three replicas on disk, with their reconciliation and their scanner. On master the bug showed as in the report. " +
+		real: "three replicas on disk, with their reconciliation and their scanner. On master the bug showed as in the ticket. " +
 			"Release 2.2.0 lacks HDDS-15542, and was compared with the model's version for it. There a datanode also raised its BCSID too far, and a block that lacks a chunk passed the BCSID checks.",
 		hooks: "They ran on master. The cap prevented the bug, and its known limitations showed. " +
 			"Even with the cap, a replica claims BCSID 4 without a chunk if the Merkle tree of its peer omits that chunk or its block.",

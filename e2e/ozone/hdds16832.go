@@ -44,12 +44,12 @@ func hdds16832Report() *report {
 				return d.setup.Is("purge", "min-commit") && d.action == "heal" && showsLag
 			},
 		}},
-		real: "three OMs with Ratis 3.2.1, their bootstraps and their checkpoint downloads. The bug showed as in the report. " +
+		real: "three OMs with Ratis 3.2.1, their bootstraps and their checkpoint downloads. The bug showed as in the ticket. " +
 			"After a leader change during an install, and with the old leader stopped, no write succeeded. In the model the new leader then purges its log, and writes resume. Ozone did not purge its log.",
 		hooks: "With the patch om1 caught up. It stayed behind with a null check, and if only om2 and om3 had the patch. " +
 			"With the patch, too, no write succeeded after the leader had changed during an install.",
 		mocked: "SCM, and partitions (exceptions in Ratis calls). Leadership is transferred, and log segments hold one entry. The timed runs have Ozone's default timeouts; other runs have none.",
-		notRun: "the two fixes that are not in the report, and Ratis master.",
+		notRun: "the two fixes that are not in the ticket, and Ratis master.",
 	}
 	return r.withSuites(&suite{planRuns: planInstallRuns}, &suite{planRuns: planPatchedInstallRuns, isPatched: true})
 }

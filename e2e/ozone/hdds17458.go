@@ -31,9 +31,9 @@ func hdds17458Report() *report {
 		mayTry:       func(_ *walker, c engine.Choice) bool { return c.Event.Component == "om1" },
 		driverInputs: flushDriverInputs, normalizeCells: normalizeFlushCells,
 		mustRead: []string{"om1/answer/4", "om2/answer/4", "om1/bucket/b", "om2/snapshot-info-cache/s1", "om2/snapshot-info/s1", "om2/flushed"},
-		real:     "each OM's state machine, double buffer, table caches, snapshot manager and RocksDB. The bug showed as in the report.",
+		real:     "each OM's state machine, double buffer, table caches, snapshot manager and RocksDB. The bug showed as in the ticket.",
 		hooks: "With the patch the OMs agreed, but not if only om1 had it. A reader of the snapshot held DeleteBucket up, and so did a pause with entries to flush. " +
-			"The fix that the report rejects terminated the OM. With the IDs from RocksDB it did not.",
+			"The fix that the ticket rejects terminated the OM. With the IDs from RocksDB it did not.",
 		mocked: "Ratis and the rest of the OM. The log is given, so no OM really leads.",
 		notRun: "the wait for only one flush, leader changes and checkpoint installs. While DeleteBucket waits, the driver hands over no later entry, so no run shows that later writes wait.",
 	}

@@ -40,11 +40,11 @@ func hdds17579Report() *report {
 				return d.action == "elect" && d.key == canHappenKey && d.run.name == "transfer-before-ready"
 			},
 		}},
-		real: "one or three OMs with Ratis 3.2.1 (the ticket has 3.3.1). The bug showed as in the report.",
+		real: "one or three OMs with Ratis 3.2.1 (the ticket has 3.3.1). The bug showed as in the ticket.",
 		hooks: "With the patch the new leader was not ready until it had flushed the earlier writes. A read still missed a write under the local lease, " +
 			"on a follower, and with the hint allow-follower on the new leader. The follow-up that refuses this hint closed the last case.",
 		mocked: "SCM and Ratis's timers. Leadership transfers simulate elections; stopping without a Ratis snapshot simulates crashes.",
-		notRun: "the other fixes, partitions, background services, and the report's newer Ratis 3.3.1. " +
+		notRun: "the other fixes, partitions, background services, and the ticket's newer Ratis 3.3.1. " +
 			"Linearizable reads were compared with the model's choice for Ratis 3.2.1, in which a read on the new leader can wait until the driver fires its timeout.",
 	}
 	const release = "om*-queue=edge"

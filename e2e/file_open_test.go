@@ -89,6 +89,6 @@ func TestOpenPasted(t *testing.T) {
 	want(t, "the text in the form", eval[string](tb, "document.querySelector('textarea').value"), "State 1 of nothing")
 	tb.fill("textarea", string(text))
 	tb.click("button.primary")
-	says(t, tb, "#verdict", "Steps 7 to 12 repeat for ever. That violates AllDone.")
+	says(t, tb, "#verdict", "Steps 7 to 12 repeat forever. That violates AllDone.")
 	want(t, "whether the picture is drawn", eval[bool](tb, "document.querySelector('.portrait').naturalWidth > 0"), true)
 }

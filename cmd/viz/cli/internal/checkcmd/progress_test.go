@@ -1,6 +1,7 @@
 package checkcmd
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -9,7 +10,7 @@ import (
 	"interleave/engine/explore"
 )
 
-func TestProgressNamesBrokenRules(t *testing.T) {
+func TestProgressNamesViolatedProperties(t *testing.T) {
 	var out strings.Builder
 	p := &progressPrinter{out: &out, terminal: true, setup: "shipped", announced: map[string]bool{}}
 	p.print(explore.Progress{Depth: 6, States: 2000, Left: -1, Bytes: 3 << 20, Elapsed: time.Second, Broken: "agreement"})
@@ -21,9 +22,9 @@ func TestProgressNamesBrokenRules(t *testing.T) {
 	for _, broken := range []string{"agreement", "agreement", "no-crash, agreement"} {
 		p.print(explore.Progress{Elapsed: announceBrokenAfter, Broken: broken})
 	}
-	const rest = " is broken. The search goes on, and Ctrl-C prints what it has found.\n"
-	if want := "shipped: ✕ agreement" + rest + "shipped: ✕ no-crash" + rest; out.String() != want {
-		t.Errorf("a pipe gets %q, want %q", &out, want)
+	announced := regexp.MustCompile(`(?m)^shipped: ✕ (\S+) .*\n`).ReplaceAllString(out.String(), "$1;")
+	if want := "agreement;no-crash;"; announced != want {
+		t.Errorf("a pipe gets %q, want one line for each of %q", &out, want)
 	}
 }
 

@@ -11,18 +11,19 @@ var judging = []string{"Extend", "Why", "Continue"}
 
 // mayJudge lists who else may call one of them, and why.
 var mayJudge = map[string]string{
-	"web/internal/replays/forecasts.go Extend":               "it caches the forecasts behind accounts",
+	"web/internal/replays/forecasts.go Extend":               "it caches the extended runs behind results",
+	"web/internal/replays/replays.go Extend":                 "it calls the function of package faults, which judges nothing",
 	"engine/enginetest/ending.go Why":                        "the lint calls each function of a scenario",
 	"web/internal/views/reportview/answer_plan.go Continue":  "it only builds links to where a run comes to rest",
 	"engine/fix/run.go Continue":                             "its exported function gets a trace without a setup",
-	"engine/reorder/reorder.go Extend":                       "it tests another order, and an account would also start a search",
+	"engine/reorder/reorder.go Extend":                       "it tests another order, and a result would also start a search",
 	"engine/reorder/matters.go Extend":                       "it only decides whether to offer a link, and prints no verdict",
-	"engine/reorder/strips.go Extend":                        "it is the source of the accounts of a strip",
-	"web/internal/views/stepview/related/branches.go Extend": "it words only what has happened, and an account would also start a search",
+	"engine/reorder/strips.go Extend":                        "it is the source of the results of a strip",
+	"web/internal/views/stepview/related/branches.go Extend": "it words only what has happened, and a result would also start a search",
 }
 
-// TestOutputsOnlyPrintTheAccount keeps the judging of runs in package analysis.
-func TestOutputsOnlyPrintTheAccount(t *testing.T) {
+// No output may judge a run by itself. TestOutputsAgree of package cli compares what they print.
+func TestOutputsOnlyPrintTheVerdict(t *testing.T) {
 	used := map[string]bool{}
 	check := func(file, folder string, source *ast.File) {
 		importsAnalysis := slices.ContainsFunc(source.Imports, func(i *ast.ImportSpec) bool {
@@ -35,7 +36,7 @@ func TestOutputsOnlyPrintTheAccount(t *testing.T) {
 			if name := calledName(n); slices.Contains(judging, name) {
 				used[file+" "+name] = true
 				if mayJudge[file+" "+name] == "" {
-					t.Errorf("%s calls %s: print an analysis.Account instead", file, name)
+					t.Errorf("%s calls %s: print a verdict.Verdict instead", file, name)
 				}
 			}
 			return true

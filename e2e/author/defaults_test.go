@@ -9,6 +9,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
 	"interleave/engine/scene"
+	"interleave/engine/verdict"
 	"interleave/engine/walk"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/kit/cluster"
@@ -48,9 +49,12 @@ func TestSpentBoundIsNoAllClear(t *testing.T) {
 		"patched":                   {firstModel(), "patched", ".x3", ""},
 		"the author's own bound":    {own, "shipped", ".x3", "outages"},
 	} {
-		o := replay(t, c.model, c.setup, wrongFlush+c.events).Outlook()
-		if o.Failure != analysis.FailureImpossible || o.Spent != c.spent || (o.Sign == analysis.Good) != (c.spent == "") {
-			t.Errorf("%s: the outlook is %s %q and rests on %q, want %q", name, o.Failure, o.Sign, o.Spent, c.spent)
+		run := replay(t, c.model, c.setup, wrongFlush+c.events)
+		if o := run.Outlook(); o.Failure != analysis.FailureImpossible || o.Spent != c.spent {
+			t.Errorf("%s: the outlook is %s and rests on %q, want impossible and %q", name, o.Failure, o.Spent, c.spent)
+		}
+		if kind := verdict.Of(run).Own().Kind; (kind == verdict.Safe) != (c.spent == "") {
+			t.Errorf("%s: the box is of the kind %q, want safe only if no bound is reached", name, kind)
 		}
 	}
 }

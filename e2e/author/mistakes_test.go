@@ -10,6 +10,7 @@ import (
 	"interleave/cmd/viz/cli"
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/verdict"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/kit/cluster"
 	"interleave/web"
@@ -53,10 +54,10 @@ func TestPanicInDeclaration(t *testing.T) {
 	} {
 		model := withEnding(edit)
 		a := replay(t, model, "patched", wrongFlush+".x2.r2.a2")
-		if a.RunEnding().Sign == analysis.Good || a.Outlook().Sign == analysis.Good || a.Extended.Convergence() >= 0 {
+		if verdict.OfEnding(a).Own().Sign == analysis.Good || verdict.Of(a).Own().Sign == analysis.Good || a.Extended.Convergence() >= 0 {
 			t.Errorf("%s panics, and the run has a ✓", name)
 		}
-		wantOutput(t, model, "step -p report", 1, name, "mistakes_test.go:")
+		wantOutput(t, model, "step -p report", 4, name, "mistakes_test.go:")
 		wantOutput(t, model, "check", 1, name)
 	}
 }
@@ -71,11 +72,12 @@ func TestPanicInStateAhead(t *testing.T) {
 		}
 	})
 	for _, events := range []string{"", ".x3"} {
-		o := replay(t, model, "shipped", wrongFlush+events).Outlook()
+		run := replay(t, model, "shipped", wrongFlush+events)
+		o := run.Outlook()
 		if o.Panic == nil {
 			t.Errorf("after %q, the outlook has no failure, want one", events)
 		}
-		if o.Sign == analysis.Good {
+		if verdict.Of(run).Own().Sign == analysis.Good {
 			t.Errorf("after %q, the outlook has the good sign, want another sign", events)
 		}
 		if label := o.Labels["crash:om3"]; label != 0 {

@@ -71,12 +71,12 @@ func ExampleSearch() {
 	fmt.Println("states:", result.States)
 	fmt.Println("complete:", result.Complete)
 	for _, answer := range result.Answers {
-		fmt.Printf("%s is %s: %s\n", answer.Name, answer.Verdict, answer.Reason)
+		fmt.Printf("%s is %s: %s\n", answer.Name, answer.Verdict.Word(), answer.Reason)
 		fmt.Println("counterexample:", answer.Schedule)
 	}
 	// Output:
 	// states: 13
 	// complete: true
-	// no-lost-update is broken: the counter is 1 after two increments
+	// no-lost-update is violated: the counter is 1 after two increments
 	// counterexample: [read:t1 read:t2 write:t1 write:t2]
 }

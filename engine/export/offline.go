@@ -143,22 +143,8 @@ func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
 		options := laneOptions{pair: r.pair(), index: i, shown: p.At, searches: r.searches}
 		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, options))
 	}
-	saved.Lanes[0].Steps = r.withOriginalNames(steps)
+	saved.Lanes[0].Steps = steps
 	p.Versions = []version{saved}
-}
-
-// withOriginalNames adds the file's own name of each step that we name, as its first remark. That remark then has the
-// step's changes, so that its link stays short.
-func (r *replayedRun) withOriginalNames(steps []sheetStep) (all []sheetStep) {
-	for _, step := range steps {
-		if words := r.Trace.Words(step.n); words.Original != "" {
-			step.says = sentences.Escape(words.Sentence)
-			original := sentences.Escape(words.Original + r.changesInBrief(step.n))
-			step.remarks = append([]string{original}, step.remarks...)
-		}
-		all = append(all, step)
-	}
-	return all
 }
 
 // pair returns the address of two compared runs, or nil if there is only one.

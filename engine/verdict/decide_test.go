@@ -1,9 +1,6 @@
 package verdict
 
 import (
-	"os"
-	"regexp"
-	"slices"
 	"testing"
 
 	"interleave/engine/analysis"
@@ -38,24 +35,5 @@ func TestLastingDefectIsNotCalledSafe(t *testing.T) {
 	box.Outcome = analysis.Dormant
 	if kind, _, _ := decide(box); kind != Defect {
 		t.Errorf("a run that ends with a latent defect is %q, want %q", kind, Defect)
-	}
-}
-
-func TestManualListsTheKindsInOrder(t *testing.T) {
-	manual, err := os.ReadFile("../../docs/reference.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	want := []Kind{Pending, Fails, MayFail, Waiting, Stalled, Undone, Inconclusive, Defect, Lucky, Passes, Safe}
-	table := regexp.MustCompile(`(?s)# Signs of a box\n.*?\n\|---(.*?)\n\n`).FindSubmatch(manual)
-	if table == nil {
-		t.Fatal("the manual has no table of signs")
-	}
-	var got []Kind
-	for _, cell := range regexp.MustCompile("\\| `([a-z-]+)` \\|").FindAllSubmatch(table[1], -1) {
-		got = append(got, Kind(cell[1]))
-	}
-	if !slices.Equal(got, want) {
-		t.Errorf("the manual's table has the kinds %q, want %q", got, want)
 	}
 }

@@ -361,6 +361,12 @@ func TestCheckJSONHasWhatTextKnows(t *testing.T) {
 	wantParts(t, "the conclusion of "+first.Flag, lastLine(other), first.Property)
 }
 
+func TestSetupThatOnlyWaitsIsNoEarlierFailure(t *testing.T) {
+	for _, f := range runCheckJSON(t, exitOK, "hdds-17458", "--setup", "patched").EarlierFailures {
+		mustRun(t, exitBroken, append([]string{"check", "hdds-17458"}, strings.Fields(f.Flag)...)...)
+	}
+}
+
 func TestCheckJSONHasKnownFindings(t *testing.T) {
 	findings := runCheckJSON(t, exitOK, "hdds-17458", "--setup", "patched").Findings
 	if len(findings) == 0 {

@@ -10,6 +10,7 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/export"
 	"interleave/engine/fix"
+	"interleave/engine/verdict"
 	"interleave/engine/verdicts"
 )
 
@@ -29,6 +30,9 @@ func earlierFailures(setup engine.Setup) (rows []earlierFailure) {
 		return r, ok
 	})
 	for _, f := range declared {
+		if verdict.OfProperty(f.Setup, f.Answer).IsOpen() { // it only waits, or reaches a bound
+			continue
+		}
 		rows = append(rows, earlierFailure{setupFlag(f.Setup), f.Answer.Name, f.Settings})
 	}
 	// The table of the Check page also has setups that the report does not declare. If the model panics in such a

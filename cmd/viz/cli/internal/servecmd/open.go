@@ -164,7 +164,7 @@ func printImportNotes(cmd *cobra.Command, s *engine.Scenario, specPaths []string
 		cmd.PrintErrln("viz: warning: " + app.EscapeToOneLine(w))
 	}
 	for _, path := range specPaths {
-		cmd.PrintErrln("viz: The text of the actions comes from " + app.EscapeToOneLine(path) + ", which is opened too.")
+		cmd.PrintErrln("viz: " + app.EscapeToOneLine(path) + " is opened too.")
 	}
 }
 

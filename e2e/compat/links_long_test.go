@@ -11,6 +11,9 @@ import (
 	"interleave/web"
 )
 
+// refusedStep ends with a step that TLC had refused. Its page shows the steps before it, but it has no JSON.
+const refusedStep = "/s/file-931cba1115ce2975f440?m=1.7&d=8878&e=s1.s3"
+
 // TestLinks checks that each link of a release still opens and shows the same state.
 func TestLinks(t *testing.T) {
 	var found []difference
@@ -23,6 +26,9 @@ func TestLinks(t *testing.T) {
 				site = forReports
 			}
 			l.checkPage(t, site)
+			if l.Link == refusedStep {
+				continue
+			}
 			if l.Cells != nil {
 				was, now := l.states(t, site)
 				found = append(found, compareValues(r.name, "link "+l.Link, was, now)...)

@@ -24,7 +24,7 @@ type linkRecord struct {
 	Says []string `json:"says"` // texts that follow from the link itself, such as those of notes
 
 	// Page has data attributes of the page's view, such as its step, digest and tab. They tell the
-	// state of a link with a moved event, which its JSON ignores.
+	// state of a link with a moved event, which the JSON of its release ignored.
 	Page map[string]string `json:"page"`
 
 	// These fields describe the state in the link's JSON. Cells is nil for other kinds of page.
@@ -53,6 +53,9 @@ var viewTag = regexp.MustCompile(`<div id="view"[^>]*>`)
 func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 	t.Helper()
 	status, mediaType, page := fetch(t, site, l.Link, "text/html")
+	if l.admitsRereading(page) {
+		return // TestLinks compares its state, and accepted.txt has each difference
+	}
 	if status != http.StatusOK || mediaType != l.Type {
 		t.Errorf("%s answers %d with %s, want 200 with %s", l.Link, status, mediaType, l.Type)
 		return
@@ -77,6 +80,17 @@ func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 			t.Errorf("%s does not say %q", l.Link, text)
 		}
 	}
+}
+
+var uploadOfLink = regexp.MustCompile(`^/s/file-([0-9a-f]+)`)
+
+// admitsRereading reports whether the link is into a file that was misread, and its page shows that file with a notice.
+func (l linkRecord) admitsRereading(page string) bool {
+	m := uploadOfLink.FindStringSubmatch(l.Link)
+	if m == nil || rereadUploads[m[1]] == "" {
+		return false
+	}
+	return viewTag.MatchString(page) && strings.Contains(page, "The reading of this file has changed")
 }
 
 // movedContent has, for a tab of 0.10, the markup of what links opened it for and another tab now holds.

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"interleave/store"
 	"interleave/web"
 )
@@ -54,6 +56,12 @@ func (s siteRecord) post(t *testing.T, site *web.Site, path string, network int)
 
 // differences compares the steps that the link of a trace shows with those of its release.
 func (s siteRecord) differences(t *testing.T, site *web.Site) []difference {
+	was := map[string]string{"events": s.Events, "labels": strings.Join(s.Labels, " ")}
+	return compareValues(s.release, "site "+s.Files, was, s.steps(t, site))
+}
+
+// steps returns the events and the labels that the link of a trace shows.
+func (s siteRecord) steps(t *testing.T, site *web.Site) map[string]string {
 	status, _, text := fetch(t, site, "/s/"+s.ID, "application/json")
 	var run struct {
 		Steps []struct{ Code, Label string }
@@ -67,9 +75,7 @@ func (s siteRecord) differences(t *testing.T, site *web.Site) []difference {
 		codes = append(codes, step.Code)
 		labels = append(labels, step.Label)
 	}
-	return compareValues(s.release, "site "+s.Files,
-		map[string]string{"events": s.Events, "labels": strings.Join(s.Labels, " ")},
-		map[string]string{"events": strings.Join(codes, " "), "labels": strings.Join(labels, " ")})
+	return map[string]string{"events": strings.Join(codes, " "), "labels": strings.Join(labels, " ")}
 }
 
 // TestPublishedTraces checks that the engine of a static site opens what each release has published.
@@ -108,16 +114,17 @@ func TestOpeningAgain(t *testing.T) {
 	}
 }
 
-// wantOwnSteps fails unless the link of a trace has the events that it had.
+// wantOwnSteps fails unless the link of a trace has the steps that a static site shows for it. TestPublishedTraces
+// compares those with its release.
 func (s siteRecord) wantOwnSteps(t *testing.T, site *web.Site) {
-	for _, d := range s.differences(t, site) {
-		if d.path == "events" || s.Files == sortedLog { // whose codes are the same in any order
-			t.Error(d)
-		}
+	static := startSite(t, web.Config{Uploads: web.UploadsOn, InBrowser: true})
+	s.post(t, static, "/files?stored="+s.ID, 1)
+	if diff := cmp.Diff(s.steps(t, static), s.steps(t, site)); diff != "" {
+		t.Errorf("%s of release %s has other steps than on a static site (-want +got):\n%s", s.Files, s.release, diff)
 	}
 }
 
-// sortedLog has had other steps and another ID since release 0.6.
+// sortedLog has had another ID since release 0.6.
 const sortedLog = "joined.ndjson"
 
 // TestOldLinkLasts checks when a store keeps a log under its old ID too.

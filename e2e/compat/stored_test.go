@@ -92,7 +92,7 @@ func (s storeRecord) checkUpload(t *testing.T, site *web.Site) {
 	if s.Refused {
 		return
 	}
-	if slices.Equal(s.Names, []string{stateOfConstants}) {
+	if rereadUploads[s.Upload] != "" {
 		s.checkLinkOnOtherServer(t, again)
 		return
 	}
@@ -101,8 +101,20 @@ func (s storeRecord) checkUpload(t *testing.T, site *web.Site) {
 	}
 }
 
-// stateOfConstants has had one step less and another ID since the release after 0.13.
-const stateOfConstants = "constants.tla"
+// rereadUploads are the stored files that a release has misread, with the correction. As a new upload, they get
+// another ID. Their old links may show another state, but then the page must say so.
+var rereadUploads = map[string]string{
+	"4d9ffe928166607e1afe": "an ITF trace without a verdict is no violation",
+	"94591f4b4e443d02bee8": "an ITF trace without a verdict is no violation",
+	"a5e61c2685a75ee8c340": "an ITF trace without a verdict is no violation",
+	"fa0e3e5ce721781bff4c": "an ITF trace without a verdict is no violation",
+	"6102bd836b040fc2e118": "a state of constants is no step",
+	"c751ed2bb9f93a704b51": "a run ends at its verdict",
+	"990ddf537aa72f86c6ec": "a run ends at its verdict",
+	"beddf9e9300e75c63026": "the times of logs are compared in one unit",
+	"e6f1c5e06c8def586a81": "the times of logs are compared in one unit",
+	"931cba1115ce2975f440": "a graph has no step that TLC refused",
+}
 
 // checkLinkOnOtherServer checks that a server that gets the files as a new upload shows their old link too.
 func (s storeRecord) checkLinkOnOtherServer(t *testing.T, files []recorded.File) {

@@ -38,7 +38,7 @@ func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search ledger.Searc
 	}
 	switch {
 	case !r.Met:
-		t.Errorf("%s\nexpected %s\ngot      %s", c.Text, c.Expected, r.Seen.Got)
+		t.Errorf("%s\nexpected %s\ngot      %s\nif that is right, run go test -update in the scenario's folder", c.Text, c.Expected, r.Seen.Got)
 	case !r.Differs():
 		t.Errorf("%s\nthe counter, %s, comes out as the claim does: %s", c.Text, c.Counter, r.Counter.Got)
 	}

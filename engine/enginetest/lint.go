@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/internal/rollout"
 	"interleave/engine/systems"
 )
 
@@ -59,6 +60,7 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	reportUnfinished(t, s, s.DraftDefaults()...)
 	reportUnfinished(t, s, slices.Concat(s.Warnings, s.StalePresets(), ModelFaults(s), eventKindFaults(s))...)
 	reportUnfinished(t, s, standingFaults(s)...)
+	reportUnfinished(t, s, rollout.New(s).Mistakes...)
 	m := s.Build(s.Default())
 	lintPicture(t, s)
 	lintEvents(t, s, m)

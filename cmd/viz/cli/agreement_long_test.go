@@ -32,9 +32,10 @@ func TestLargeOutputsAgreeOnPresets(t *testing.T) {
 		for _, link := range presetRuns(t, s) {
 			compareOutputs(t, server, link)
 		}
-		compareMenu(t, server, s)
 	})
 }
+
+func TestLargeMenuAgreesWithBoxes(t *testing.T) { eachReport(t, compareMenu) }
 
 func TestLargeOutputsAgreeOnRandomRuns(t *testing.T) {
 	const runs = 6

@@ -94,9 +94,9 @@ var (
 
 	// contradictions are the marks and words that an output with each status must not contain.
 	contradictions = map[analysis.Status][]string{
-		analysis.Violated:  {"nothing is broken after", "finding reached", "This run breaks no rule"},
-		analysis.Clean:     {`"verdict bad"`, "A rule was broken at step", "This run breaks a rule at step", "\n  fails: "},
-		analysis.Unchecked: {`"verdict ok"`, `"verdict bad"`, "nothing is broken", "No rule is broken"},
+		analysis.Violated:  {"no property is violated after", "finding reached", "This run violates no property"},
+		analysis.Clean:     {`"verdict bad"`, "A property was violated at step", "This run violates a property at step", "\n  fails: "},
+		analysis.Unchecked: {`"verdict ok"`, `"verdict bad"`, "assert: no property is violated", "No property is violated"},
 	}
 )
 
@@ -143,6 +143,9 @@ func (c statusCase) outputs(t *testing.T, nth int) map[string]string {
 	}
 	all := map[string]string{"page as JSON": get(link, "application/json"), "page": get(link, "text/html")}
 	stepCode := exitOK
+	if strings.Contains(all["page as JSON"], `"now":"decided"`) {
+		stepCode = exitBroken // an inevitable failure, even if no property is violated yet
+	}
 	if c.want == analysis.Violated {
 		stepCode = exitBroken
 		shows := func(sign string) bool { return strings.Contains(all["page"], sign) }

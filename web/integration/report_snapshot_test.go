@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 
@@ -15,14 +16,17 @@ import (
 	"interleave/web"
 )
 
-// heldSearch is a machine whose searches begin when the gate is closed.
+// heldSearch is a machine whose searches, once isHeld is set, begin only when the gate is closed.
 type heldSearch struct {
 	engine.Machine
-	gate <-chan struct{}
+	isHeld *atomic.Bool
+	gate   <-chan struct{}
 }
 
 func (m heldSearch) Space(s engine.State, l engine.Limits) engine.Space {
-	<-m.gate
+	if m.isHeld.Load() {
+		<-m.gate
+	}
 	return m.Machine.Space(s, l)
 }
 
@@ -49,8 +53,9 @@ func testSearchTakesNoVerdictFromOthers(t *testing.T, p portion) {
 				s := c.scenario()
 				gate := make(chan struct{})
 				defer close(gate)
+				isHeld := &atomic.Bool{}
 				build := s.Build
-				s.Build = func(u engine.Setup) engine.Machine { return heldSearch{build(u), gate} }
+				s.Build = func(u engine.Setup) engine.Machine { return heldSearch{build(u), isHeld, gate} }
 				s.VerdictsAreCurrent = true
 				h := start(t, web.Config{Scenarios: []*engine.Scenario{s}})
 				at := "/s/" + s.ID + "/check"
@@ -60,6 +65,7 @@ func testSearchTakesNoVerdictFromOthers(t *testing.T, p portion) {
 					return htmlBetween(page, `<header class="opening"`, "</header>") + section(page, "answer") + section(page, "evidence")
 				}
 				reported := report()
+				isHeld.Store(true) // the first page has waited for the verdicts on the ticket's run
 				post(h, at, url.Values{"do": {c.do}, "v": {c.setup}})
 				synctest.Wait()
 				if during := report(); reported == "" || during != reported {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"html"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 
@@ -14,14 +13,6 @@ import (
 
 	"interleave/engine/enginetest"
 )
-
-// boxSignsOfResults has, for the colour of each result, the signs that the run's box may have.
-var boxSignsOfResults = map[string][]string{
-	"x":   {"✕"},
-	"o":   {"✓"},
-	"w":   {"▲", ""},
-	"dim": {""},
-}
 
 // Each entry of the menu agrees with the box on its page, once all searches have ended. The golden file has the
 // headline of each page, so that a review sees when an entry opens at another moment.
@@ -37,16 +28,15 @@ func TestMenuAgreesWithItsPages(t *testing.T) {
 			}
 			page := readSettled(t, entry.Href)
 			sign, label := ownBox(page)
-			if !slices.Contains(boxSignsOfResults[entry.Result.Class], sign) {
-				t.Errorf("%s reads %q, but its box says %q", entry.Href, entry.Result.Words, sign+" "+label)
+			if box := strings.TrimSpace(sign + " " + label); entry.Result.Words != box {
+				t.Errorf("%s reads %q, but its box says %q", entry.Href, entry.Result.Words, box)
 			}
 			if name := runNameOf(page); name != entry.Kind {
 				t.Errorf("%s has the title %q, but the top bar says %q", entry.Href, entry.Kind, name)
 			}
 			fmt.Fprintf(&got, "%s [%s]: %s\n", entry.Kind, entry.Label, entry.Result.Words)
 			fmt.Fprintf(&got, "  %s\n", entry.Note)
-			fmt.Fprintf(&got, "  step %s: %s\n", firstCapture(page, `id="view"[^>]* data-step="(\d+)"`), headlineOf(page))
-			fmt.Fprintf(&got, "  box: %s\n\n", strings.TrimSpace(sign+" "+label))
+			fmt.Fprintf(&got, "  step %s: %s\n\n", firstCapture(page, `id="view"[^>]* data-step="(\d+)"`), headlineOf(page))
 		}
 	}
 

@@ -117,7 +117,7 @@ func compareMenu(t *testing.T, server pageServer, s *engine.Scenario) {
 	for _, m := range entries {
 		link := plainText(m[1])
 		box := ownBox(t, link, readBoxes(server.settledPage(t, link)))
-		wantSame(t, link, "the menu's label", plainText(m[3]), box.label)
+		wantSame(t, link, "the menu's result", plainText(m[3]), strings.TrimSpace(box.sign+" "+box.label))
 		wantSame(t, link, "the menu's colour", m[2], cmp.Or(box.class, "dim"))
 	}
 }

@@ -86,6 +86,7 @@ func TestCancel(t *testing.T) {
 	var once sync.Once
 	open := func() { once.Do(func() { close(gate) }) }
 	all := scenarios.All()
+	all[0].VerdictsAreCurrent = true // as in viz; otherwise the page would wait for searches of the ticket's run
 	build := all[0].Build
 	all[0].Build = func(u engine.Setup) engine.Machine { return slowMachine{build(u), gate} }
 	site := startScenarios(t, all)

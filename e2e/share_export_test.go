@@ -32,9 +32,6 @@ func saved(t *testing.T, base, scenario, format, more string) string {
 // ran is the part of a file of JSON that tells what others must have understood.
 type ran struct {
 	Digest string
-	Steps  []struct {
-		Messages []struct{ From, To, Text string }
-	}
 }
 
 func savedRun(t *testing.T, base, scenario string) (r ran) {
@@ -83,10 +80,15 @@ func TestMermaid(t *testing.T) {
 		return err
 	})
 	for _, id := range reports {
+		setup, events, err := engine.Find(scenarios.All(), id).Preset(engine.ReportPresetName)
+		if err != nil {
+			t.Fatal(err)
+		}
+		trace := engine.Replay(setup.Machine(), events)
 		var sent []string
-		for _, s := range savedRun(t, base, id).Steps {
-			for _, m := range s.Messages {
-				sent = append(sent, titled(id, m.From)+" "+titled(id, m.To)+" "+m.Text)
+		for n := range trace.Steps {
+			for _, p := range trace.Passages(n) {
+				sent = append(sent, titled(id, p.From)+" "+titled(id, p.To)+" "+p.Label)
 			}
 		}
 		if got := ask[[]string](tb, readMermaid, saved(t, base, id, "mermaid", "")); !slices.Equal(got, sent) {

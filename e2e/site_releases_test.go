@@ -3,6 +3,7 @@
 package e2e_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -58,10 +59,21 @@ func fileText(t *testing.T, name string) string {
 	return string(text)
 }
 
+// correctedSteps has the number of steps of each file in which a release has lost or invented some.
+var correctedSteps = map[string]int{
+	"constants.tla":               2,
+	"late-put.ndjson":             3,
+	"lines-are-messages.jsonl":    6,
+	"node-a.ndjson,node-b.ndjson": 4,
+	"quint.txt":                   1,
+	"tlc.txt":                     1,
+}
+
 func (s *staticSite) testReleasedTraces(t *testing.T, tb *tab) {
 	for _, trace := range s.released {
 		openLive(tb, s.base+"/s/"+trace.ID)
-		want(t, "last step of "+trace.Files, tb.attr("#view", "data-step"), fmt.Sprint(len(strings.Fields(trace.Events))))
+		steps := cmp.Or(correctedSteps[trace.Files], len(strings.Fields(trace.Events)))
+		want(t, "last step of "+trace.Files, tb.attr("#view", "data-step"), fmt.Sprint(steps))
 	}
 }
 
@@ -78,6 +90,7 @@ func (s *staticSite) testReleasedUploads(t *testing.T, tb *tab) {
 		tb.wait("body.sent")
 		tb.stopWorker()
 		openLive(tb, s.base+"/s/"+id+"?k=2")
-		says(t, tb, "#view h1", "recv(a)") // sorted, it is recv(b)
+		says(t, tb, "#view h1", "recv(b)") // that release had recv(a) here
+		says(t, tb, "#view", "The reading of this file has changed")
 	}
 }

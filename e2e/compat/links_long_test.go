@@ -3,6 +3,7 @@
 package compat
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -25,17 +26,29 @@ func TestLinks(t *testing.T) {
 			if strings.HasPrefix(l.Link, "/s/hdds-") {
 				site = forReports
 			}
+			if strings.Contains(l.Link, "/export?") {
+				l = l.withoutMove()
+			}
 			l.checkPage(t, site)
 			if l.Link == refusedStep {
 				continue
 			}
 			if l.Cells != nil {
-				was, now := l.states(t, site)
+				was, now := l.withoutMove().states(t, site)
 				found = append(found, compareValues(r.name, "link "+l.Link, was, now)...)
 			}
 		}
 	}
 	checkAccepted(t, found, "link")
+}
+
+var moveInLink = regexp.MustCompile(`([?&])i=[^&]*&?`)
+
+// withoutMove takes a moved event out of the link. Up to 0.21, JSON and exports ignored it, so their records are of
+// the run before the move. The record of the page has the moved run.
+func (l linkRecord) withoutMove() linkRecord {
+	l.Link = strings.TrimRight(moveInLink.ReplaceAllString(l.Link, "$1"), "?&")
+	return l
 }
 
 // states returns the values of the state that a link has shown, and of the one that it shows now.

@@ -71,6 +71,9 @@ func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 		if key == "tab" && opensMovedContent(page, was) {
 			continue
 		}
+		if key == "step" && l.isReread() && l.Page["digest"] != "" {
+			continue // the same state may now have another number, and the digest is compared
+		}
 		if !strings.Contains(view, " data-"+key+`="`+was+`"`) {
 			t.Errorf("%s had the %s %q, and now shows %.300s", l.Link, key, was, view)
 		}
@@ -84,13 +87,15 @@ func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 
 var uploadOfLink = regexp.MustCompile(`^/s/file-([0-9a-f]+)`)
 
-// admitsRereading reports whether the link is into a file that was misread, and its page shows that file with a notice.
-func (l linkRecord) admitsRereading(page string) bool {
+// isReread reports whether the link is into a file that its release has misread.
+func (l linkRecord) isReread() bool {
 	m := uploadOfLink.FindStringSubmatch(l.Link)
-	if m == nil || rereadUploads[m[1]] == "" {
-		return false
-	}
-	return viewTag.MatchString(page) && strings.Contains(page, "The reading of this file has changed")
+	return m != nil && rereadUploads[m[1]] != ""
+}
+
+// admitsRereading reports whether a page shows a file that was misread, with a notice about that.
+func (l linkRecord) admitsRereading(page string) bool {
+	return l.isReread() && viewTag.MatchString(page) && strings.Contains(page, "The reading of this file has changed")
 }
 
 // movedContent has, for a tab of 0.10, the markup of what links opened it for and another tab now holds.

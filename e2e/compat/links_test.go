@@ -71,8 +71,8 @@ func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 		if key == "tab" && opensMovedContent(page, was) {
 			continue
 		}
-		if key == "step" && l.isReread() && l.Page["digest"] != "" {
-			continue // the same state may now have another number, and the digest is compared
+		if key == "step" && l.isReread() && strings.Contains(l.Link, "&d=") {
+			continue // the same state has another number: with another digest, the page would have a notice
 		}
 		if !strings.Contains(view, " data-"+key+`="`+was+`"`) {
 			t.Errorf("%s had the %s %q, and now shows %.300s", l.Link, key, was, view)

@@ -61,6 +61,8 @@ func (s Setup) Coverage() Coverage {
 type FileTrace struct {
 	ID    string
 	Title string
+	// IsViolation is true if the file reports that this trace violates a property.
+	IsViolation bool
 
 	// Open returns the scenario. It builds it once, and is safe for concurrent use.
 	Open func() (*Scenario, error)

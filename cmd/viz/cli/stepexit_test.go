@@ -185,3 +185,9 @@ func TestCutTraceBlamesNoStep(t *testing.T) {
 		}
 	}
 }
+
+func TestPassingTraceHidesNoLaterViolation(t *testing.T) {
+	const twoRuns = "../../../engine/recorded/testdata/misread/two-quint-runs.txt"
+	mustRun(t, exitBroken, "step", twoRuns)
+	mustRun(t, exitOK, "step", twoRuns, "--trace", "1")
+}

@@ -29,7 +29,7 @@ func TestCheck(t *testing.T) {
 		tb.click("#details summary")
 		says(t, tb, "#answer", "The model reproduces the bug. A counterexample of 15 steps violates “The replicas agree”.")
 		tb.click("#versions summary")
-		says(t, tb, `.patch tr:nth-child(2)`, "Patched", "always in 7,396 states", "can happen in 12 steps")
+		says(t, tb, `.patch tr:nth-child(2)`, "Patched", "holds in 7,396 states", "can happen in 12 steps")
 		tb.screenshot("check-" + map[scripting]string{scriptOn: "on", scriptOff: "off"}[s])
 		if s == scriptOn {
 			axe(t, tb)

@@ -65,3 +65,18 @@ func applyWayOfReading(tb *tab, way string) {
 	eval[string](tb, `document.getElementById("set-reads").value = `+quote(way))
 	tb.click("#apply")
 }
+
+func TestSettingsForgetADismissedChoice(t *testing.T) {
+	t.Parallel()
+	const shown = `document.getElementById("set-reads").value`
+	for name, dismissal := range map[string]gesture{"Escape": keystroke{key: "Escape"}, "a click outside": clickOn("#go-back")} {
+		tb := newTab(t, scriptOn)
+		openLive(tb, common(t)+"/s/hdds-17579?k=15&p=report")
+		tb.menu("setup")
+		own := eval[string](tb, shown)
+		eval[string](tb, shown+` = "leader-only"`)
+		dismissal.perform(tb)
+		tb.menu("setup")
+		want(t, "the choice after "+name, eval[string](tb, shown), own)
+	}
+}

@@ -4,6 +4,7 @@ const proto = HTMLElement.prototype;
 const close = () => document.querySelectorAll(".popped").forEach((menu) => menu.hidePopover());
 
 proto.hidePopover = function () {
+  this.dispatchEvent(Object.assign(new Event("beforetoggle"), { newState: "closed" }));
   this.classList.remove("popped");
 };
 proto.showPopover = function () {

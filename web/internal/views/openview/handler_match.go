@@ -87,8 +87,16 @@ func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *mat
 		v.Problem = "This form cannot be read. Try again."
 		return http.StatusBadRequest
 	}
+	hasFiles := len(r.MultipartForm.File) > 0
+	addsFiles := hasFiles && r.Form.Has(addsField)
+	if hasFiles && !addsFiles {
+		dropEarlierValues(r.Form)
+	}
 	v.Form = r.Form
 	v.Result, err = h.matchLogs(r, v.Scenario)
+	if addsFiles && v.keepsLines() {
+		dropTexts(v.Form) // they lack the added lines, so the result refills them
+	}
 	switch {
 	case err == nil:
 		return http.StatusOK

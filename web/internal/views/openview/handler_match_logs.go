@@ -14,7 +14,8 @@ import (
 )
 
 // readLines returns the lines of the form's logs, whose clocks may differ by skew milliseconds. Text that is pasted
-// beside a file counts only if the logs are refused without it. Otherwise unused has a sentence for each such text.
+// beside a file counts only if the reader adds the file to it, or if the logs are refused without it. Otherwise unused
+// has a sentence for each such text.
 func readLines(r *http.Request, sc *engine.Scenario, skew int64) (lines *match.Lines, unused []string, err error) {
 	about := slices.DeleteFunc(r.Form["about"], func(name string) bool { return name == "" })
 	read := func(usesAllTexts bool) (*match.Lines, []string, error) {
@@ -25,7 +26,7 @@ func readLines(r *http.Request, sc *engine.Scenario, skew int64) (lines *match.L
 		lines, err := logs.Lines(skew, about...)
 		return lines, unused, err
 	}
-	lines, unused, err = read(false)
+	lines, unused, err = read(r.Form.Has(addsField))
 	if err != nil && unused != nil {
 		return read(true)
 	}

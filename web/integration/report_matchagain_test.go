@@ -1,0 +1,66 @@
+package integration
+
+import (
+	"maps"
+	"net/url"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// searchAgain sends the form under a result as a browser does, with changed fields and new files.
+func searchAgain(t *testing.T, page string, changed url.Values, files map[string]string) string {
+	t.Helper()
+	form := url.Values{"skew": {"1"}, "setup": {"shipped"}}
+	for _, field := range []string{
+		`<input type="hidden" name="([^"]*)" value="([^"]*)"`,
+		`<textarea name="([^"]*)"[^>]*>([^<]*)`,
+		`<select name="(about)">.*?<option value="([^"]*)" selected`,
+	} {
+		for _, m := range regexp.MustCompile(field).FindAllStringSubmatch(page, -1) {
+			form.Add(m[1], strings.ReplaceAll(m[2], "\n", "\r\n"))
+		}
+	}
+	maps.Copy(form, changed)
+	return body(t, giveLogs(t, reading(), "/s/hdds-17458/match?"+form.Encode(), nil, files))
+}
+
+func TestSearchAgain(t *testing.T) {
+	const audited = `2026-03-01 12:00:03,000 | %s | OMAudit | user=a | op=DELETE_BUCKET {"volume":"sales","bucket":"orders","Transaction":"7"} | ret=`
+	deleted := strings.Replace(audited, "%s", "INFO ", 1) + "SUCCESS |\n"
+	refused := strings.Replace(audited, "%s", "ERROR", 1) + "FAILURE | CONTAINS_SNAPSHOT\n"
+	otherBucket := strings.ReplaceAll(snapshotLine, "orders", "returns")
+	otherCluster := strings.ReplaceAll(snapshotLine, "sales/orders", "hr/staff")
+	first := func(files map[string]string) string { return searchAgain(t, "", nil, files) }
+	bug := first(map[string]string{"file om1.log": otherBucket + deleted, "file om2.log": refused})
+	harmless := first(map[string]string{"file om1.log": snapshotLine + deleted})
+	adds := url.Values{"add": {"on"}}
+	added := searchAgain(t, harmless, adds, map[string]string{"file om2.log": refused})
+	newLogs := map[string]string{"file om1.log": otherCluster, "file om2.log": otherCluster}
+	replaced := searchAgain(t, bug, nil, newLogs)
+
+	for _, c := range []struct{ name, page, want string }{
+		{name: "the first search", page: bug, want: "bug"},
+		{name: "no new file", page: searchAgain(t, bug, nil, nil), want: "bug"},
+		{name: "new files", page: replaced, want: "no-sign"},
+		{name: "no new file after new files", page: searchAgain(t, replaced, nil, nil), want: "no-sign"},
+		{name: "a new file of one node", page: searchAgain(t, bug, nil, map[string]string{"file-om1 a.log": otherCluster}), want: "no-sign"},
+		{name: "an added file", page: added, want: "bug"},
+		{name: "no new file after an added one", page: searchAgain(t, added, nil, nil), want: "bug"},
+		{
+			name: "a file added to the lines of its node",
+			page: searchAgain(t, bug, adds, map[string]string{"file-om2 a.log": snapshotLine}),
+			want: "bug",
+		},
+		{
+			name: "a new file beside newly pasted text",
+			page: searchAgain(t, harmless, url.Values{"text-om2": {refused}}, map[string]string{"file om1.log": deleted}),
+			want: "bug",
+		},
+	} {
+		if got := firstCapture(c.page, `data-answer="([^"]*)"`); got != c.want {
+			t.Errorf("%s: the answer is %q, want %q", c.name, got, c.want)
+		}
+	}
+	wantText(t, "the form under a result", bug, `type="checkbox" name="add"`, `name="about"`)
+}

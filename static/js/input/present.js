@@ -9,12 +9,14 @@ import { isPausingKey } from "../play/player.js";
 import { bypassesEngine } from "../navigation/prerendered.js";
 import { remoteInput } from "./remote.js";
 import { showSlide } from "../teach/slides.js";
+import { shownNotes } from "../teach/speaker.js";
 import { stepInput } from "./steps.js";
 
 const key = "viz.present", notes = "viz-notes";
 const channel = new BroadcastChannel(key), speaker = new BroadcastChannel(notes);
 
 const presents = () => "present" in root.dataset;
+const leadsNotes = () => presents() || "presents" in root.dataset;
 
 const follow = (url) => url !== shownPage().url && navigate({ url, kind: "page", history: "replace" });
 
@@ -44,9 +46,8 @@ export function presenting() {
     e.stopPropagation();
   }, true);
   speaker.addEventListener("message", ({ data }) => {
-    if (!presents()) return;
-    if (data.isNew && view().dataset.chapter) speaker.postMessage(view().dataset.chapter);
-    if (data.key) document.body.dispatchEvent(new KeyboardEvent("keydown", { key: data.key }));
+    if (data.isNew && leadsNotes() && shownNotes()) speaker.postMessage({ shows: shownNotes() });
+    if (presents() && data.key) document.body.dispatchEvent(new KeyboardEvent("keydown", { key: data.key }));
   });
   if (name === notes) {
     root.dataset.notes = "1";
@@ -117,7 +118,7 @@ document.fonts.ready.then(fitPresentedPage);
 // presented tells the other windows what is shown.
 export function presented() {
   if (view().dataset.chapter) {
-    speaker.postMessage(view().dataset.chapter);
+    speaker.postMessage({ shows: shownNotes(), leads: leadsNotes() });
     lastChapter = location.pathname + location.search;
   }
   if (presents()) closePanel();

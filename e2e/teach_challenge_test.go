@@ -97,7 +97,7 @@ func TestTasksInSight(t *testing.T) {
 	tb.wait("#look-ahead")
 	wantInSight(t, tb, "#look-ahead")
 	tb.click("#start-again")
-	tb.wait("#hint")
+	tb.wait(".hints")
 	wantInSight(t, tb, ".posed h1")
 }
 

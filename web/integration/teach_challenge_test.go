@@ -86,6 +86,7 @@ func TestChallengeJudges(t *testing.T) {
 	solution := s.Challenges[0].Solution
 	for _, c := range []struct{ target, says string }{
 		{answers, "0 events so far."},
+		{answers + "?e=a1.a1.a1&k=2", "2 events so far."},
 		{answers, "Nothing has happened yet. Choose an event."},
 		{answers + "?x=diagram", "Nothing has happened yet. Choose an event."},
 		{answers + "?h=2", "The purge leaves a delete marker in the cache."},
@@ -119,6 +120,15 @@ func TestChallengeJudges(t *testing.T) {
 		w := get(h, c.target)
 		if page := text(body(t, w)); w.StatusCode != c.status || !strings.Contains(page, c.says) {
 			t.Errorf("%s answers %d, want %d and %q", c.target, w.StatusCode, c.status, c.says)
+		}
+	}
+}
+
+func TestStartAgainKeepsThePenalty(t *testing.T) {
+	const task = "/s/hdds-17458/challenge/two-answers"
+	for from, want := range map[string]string{"?e=a1": "", "?e=a1&h=3": "?h=3", "?e=a1&h=1n": "?h=1n"} {
+		if got := attributeOf(read(t, task+from), "start-again", "href"); got != task+want {
+			t.Errorf("from %s, Start again leads to %s, want %s", from, got, task+want)
 		}
 	}
 }

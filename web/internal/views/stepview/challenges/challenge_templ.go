@@ -1053,7 +1053,7 @@ func ListView(f page.Frame, at *places.Places, s *engine.Scenario, results strin
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 85, "<p class=\"dim\">Solve a challenge in as few events as you can. Each hint adds 2 events to your score, and so does wrongly answering “Nobody can”. Going back is free. Your score is compared with the shortest solution, and stays in this browser.</p><ol>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 85, "<p class=\"dim\">Solve a challenge in as few events as you can. Each hint adds 2 events to your score, and so does wrongly answering “Nobody can”. Going back is free, but hints still count after Start again. Your score is compared with the shortest solution, and stays in this browser.</p><ol>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -36,6 +36,23 @@ func (e *Error) Error() string { return e.sentence }
 // Status returns the HTTP status of the error.
 func (e *Error) Status() int { return e.status }
 
+// retryError is an error whose page has the field for a link or a class code.
+type retryError struct {
+	error
+	typed string
+}
+
+func (e retryError) Unwrap() error { return e.error }
+
+// WithRetry makes the page of err ask again for a link or a class code. Its field has the text typed, unless that is
+// too long to correct by hand.
+func WithRetry(err error, typed string) error {
+	if len(typed) > maxEchoed {
+		typed = ""
+	}
+	return retryError{err, typed}
+}
+
 // NotOffered returns the error for a page that a scenario lacks, such as its walkthrough.
 func (e *Env) NotOffered(sc *engine.Scenario, what string) error {
 	return NewError(http.StatusNotFound, "There is nothing here", sc.Issue+" has no "+what+".",
@@ -86,7 +103,11 @@ func (e *Env) Fail(w http.ResponseWriter, r *http.Request, err error) {
 		e.SendJSON(w, r, p.status, nil, err)
 		return
 	}
-	e.RenderProblem(w, r, p.status, p.heading, p.sentence, p.ways...)
+	problem := e.newProblem(r, p.status, p.heading, p.sentence, p.ways)
+	if retry, ok := errors.AsType[retryError](err); ok {
+		problem.Retry = page.LinkForm(e.Path("/open"), retry.typed)
+	}
+	e.Render(w, r, p.status, page.ProblemPage(problem))
 }
 
 // toHTTPError returns the page of an error.
@@ -116,6 +137,10 @@ func (e *Env) restartLinks(sc *engine.Scenario) []page.NavLink {
 
 // RenderProblem responds with a page that says what is wrong and how to go on.
 func (e *Env) RenderProblem(w http.ResponseWriter, r *http.Request, status int, heading, sentence string, ways ...page.NavLink) {
+	e.Render(w, r, status, page.ProblemPage(e.newProblem(r, status, heading, sentence, ways)))
+}
+
+func (e *Env) newProblem(r *http.Request, status int, heading, sentence string, ways []page.NavLink) page.Problem {
 	p := page.Problem{
 		Frame: e.Frame(heading+" · Interleave", "pages.css"), Heading: heading, Sentence: sentence,
 		Ways: append(slices.Clip(ways), page.NavLink{Label: "All reports", Href: e.Path("/")}), // requests may share ways
@@ -125,16 +150,18 @@ func (e *Env) RenderProblem(w http.ResponseWriter, r *http.Request, status int, 
 	} else {
 		p.Address = truncateURI(r.URL.RequestURI())
 	}
-	e.Render(w, r, status, page.ProblemPage(p))
+	return p
 }
+
+// maxEchoed is the number of bytes of a visitor's address or link that an error page repeats.
+const maxEchoed = 300
 
 // truncateURI keeps error pages and log lines short.
 func truncateURI(uri string) string {
-	const longest = 300
-	if len(uri) <= longest {
+	if len(uri) <= maxEchoed {
 		return uri
 	}
-	return fmt.Sprintf("%s… (%d characters)", uri[:longest], len(uri))
+	return fmt.Sprintf("%s… (%d characters)", uri[:maxEchoed], len(uri))
 }
 
 // NotFound handles a URL without a route.

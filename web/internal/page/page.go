@@ -2,6 +2,8 @@
 // that they show.
 package page
 
+import "github.com/a-h/templ"
+
 // Preview holds the text and the picture that a chat or a tracker shows for a link to the page.
 type Preview struct{ Title, Says, Link, Picture string }
 
@@ -43,8 +45,9 @@ type Problem struct {
 	Frame
 	Heading  string
 	Sentence string
-	Address  string    // what was asked for; shown as text
-	Ways     []NavLink // where to go from here
+	Address  string          // what was asked for; shown as text
+	Ways     []NavLink       // where to go from here
+	Retry    templ.Component // a form to try again; may be nil
 }
 
 // NavLink is a URL with a label.

@@ -342,6 +342,13 @@ func TestNoneFoundHeadline(t *testing.T) {
 			headline: "This bug was not found with these settings",
 			line:     "The search was not complete, so the bug is not ruled out. Not this bug: ",
 		},
+		{
+			name:     "two runs that both end with another problem",
+			link:     "/s/hdds-16810?v=d3-start.2&w=cap-stuck",
+			headline: "This bug was not found with these settings",
+			line:     "Not this bug: ",
+		},
+		{name: "two empty runs with the bug ahead", link: "/s/hdds-17458?w=patched", headline: "Choose what happens first", line: "Use ⋮"},
 		{name: "a typed notice proves nothing", link: "/s/etcd-13766?r=1", headline: "Choose what happens first"},
 		{name: "a passing preset of failing settings", link: "/s/etcd-13766?k=0&p=control", headline: "The start: nothing has happened yet"},
 	} {

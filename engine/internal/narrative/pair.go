@@ -33,6 +33,9 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 	case d == nil && len(n.Account.At.Schedule) == 0:
 		b.Line = sentences.NothingWrong
 		b.Remark = sentences.Choose
+		if isModel { // its nodes have no buttons in a comparison
+			b.Remark = "Use ⋮ on a node to choose an event."
+		}
 	case d == nil:
 		b.Line = sentences.NoDifference
 	case isModel:

@@ -40,7 +40,7 @@ func TestCompare(t *testing.T) {
 		tb.awaitsAddress(base + "/s/hdds-17458?k=15&w=patched-om1&p=report&x=b")
 		says(t, tb, ".verdict h1", "The replicas have diverged: om1 deleted the bucket, om2 refused")
 		tb.click("#side-by-side")
-		tb.awaitsAddress(base + "/s/hdds-17458?k=15&w=patched-om1&p=report")
+		tb.awaitsAddress(base + "/s/hdds-17458?k=15&w=patched-om1&p=report&x=from-b")
 	})
 }
 

@@ -1,12 +1,14 @@
 package integration
 
 import (
-	"interleave/engine/verdict"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine/verdict"
 )
 
 // At any step, the titles of two runs have the outcomes of their boxes, and the headline repeats nothing from them.
@@ -129,6 +131,24 @@ func TestPairListsItsEventsInOneRow(t *testing.T) {
 		}
 		if buttons := captures(page, `id="(?:w-)?on-([^"]+)"`); len(buttons) != len(got) {
 			t.Errorf("%s has the buttons %q, want only those of the row", link, buttons)
+		}
+	}
+}
+
+func TestStopComparingLeadsBack(t *testing.T) {
+	const unpatched, patched = "/s/hdds-17458?k=%d&p=report", "/s/hdds-17458?v=om1.wait.om2.wait&k=%d&p=report"
+	for _, c := range []struct{ from, want string }{
+		{from: unpatched, want: unpatched},
+		{from: patched, want: patched},
+		{from: "/s/hdds-17458?k=%d&w=patched&p=report&x=b", want: patched},
+		{from: "/s/hdds-17458?k=%d&w=patched&p=report&x=a", want: unpatched},
+	} {
+		link := fmt.Sprintf(c.from, 14)
+		for _, button := range []string{"side-by-side", "go-forward", "side-by-side"} {
+			link = attributeOf(read(t, link), button, "href")
+		}
+		if want := fmt.Sprintf(c.want, 15); link != want {
+			t.Errorf("from %s, Compare, Next and Stop comparing lead to %s, want %s", c.from, link, want)
 		}
 	}
 }

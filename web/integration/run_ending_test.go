@@ -72,7 +72,7 @@ func TestWaysThroughEndings(t *testing.T) {
 		{patched + "p=report", "see-it-act", patched + "k=15&p=report"},
 		{"17458?p=report", "try-it", "17458/challenge/try-it-yourself"},
 		{patched + "p=report", "go-forward", patched + "e=i2&p=report"},
-		{patched + "e=i2.r2&p=report", "side-by-side", "17458?a=2&w=patched&p=report"},
+		{patched + "e=i2.r2&p=report", "side-by-side", "17458?a=2&w=patched&p=report&x=from-b"},
 		{"17458?w=patched&p=report", "go-forward", "17458?a=1&w=patched&p=report"},
 		{"17458?a=1&w=patched&p=report", "go-back", "17458?w=patched&p=report"},
 		{"17458?a=2&w=patched&p=report", "ending-second", patched + "e=i2.r2&p=report"},

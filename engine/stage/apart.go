@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/engine"
 	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 )
@@ -24,6 +25,29 @@ func (r *renderer) isCompared() bool { return r.Twin.Nodes != nil || r.Apart != 
 func (r *renderer) placeInOtherRun(n scene.Node, p scene.Place) scene.Place {
 	twin, _ := placeAt(r.Twin, placeKeyOf(n, p))
 	return twin
+}
+
+// findSharedFailure returns the item that the other run shows as its failure, if it is the same in this run and
+// violates a property here too. Otherwise it returns the zero spot. A run highlights only its most important failure,
+// so a failure that both runs have would look like one that the other version has caused.
+func (r *renderer) findSharedFailure() spot {
+	failures := flaggedSpots(r.Twin, scene.Harm)
+	if len(failures) == 0 || !r.Scene.HasFlag(scene.Harm) {
+		return spot{}
+	}
+	at := failures[0]
+	own, _ := placeAt(r.Scene, at.placeKey)
+	twin, _ := placeAt(r.Twin, at.placeKey)
+	if at.isMark || at.index >= len(own.Items) || !looksSame(own.Items[at.index], twin.Items[at.index]) {
+		return spot{}
+	}
+	isViolating := func(key string) bool {
+		return slices.ContainsFunc(r.verdicts, func(v engine.Verdict) bool { return v.Defect() && slices.Contains(v.Cells, key) })
+	}
+	if !selectsAny(isViolating, own.Cells) && !selectsAny(isViolating, own.Items[at.index].Cells) {
+		return spot{}
+	}
+	return at
 }
 
 // comparesScenes reports whether p is compared with [Options.Twin], and not by [Options.Apart].

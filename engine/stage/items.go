@@ -119,7 +119,11 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 			}
 			continue
 		}
-		m := r.newHighlight(spot{placeKeyOf(n, p), i, false}, item.Flag, !holdsSameItem(old, i, item), apart[i])
+		at := spot{placeKeyOf(n, p), i, false}
+		if at == r.shared {
+			item.Flag = scene.Harm
+		}
+		m := r.newHighlight(at, item.Flag, !holdsSameItem(old, i, item), apart[i])
 		m.class = joinClasses("thing", looks[item.Look].class, m.class, textIf(item.Sender > 0, "sender"+strconv.Itoa(int(item.Sender))))
 		m.note = joinNotes(looks[item.Look].words, m.note)
 		m.signs |= itemLegendSign(p, item)

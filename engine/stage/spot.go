@@ -112,4 +112,4 @@ func (r *renderer) hidesItem(p scene.Place, item scene.Item) bool {
 	return selectsAny(r.Hide, p.Cells) || selectsAny(r.Hide, item.Cells)
 }
 
-func (r *renderer) hasBadge(at spot) bool { return slices.Contains(r.badges, at) }
+func (r *renderer) hasBadge(at spot) bool { return at == r.shared || slices.Contains(r.badges, at) }

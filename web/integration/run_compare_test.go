@@ -152,3 +152,18 @@ func TestStopComparingLeadsBack(t *testing.T) {
 		}
 	}
 }
+
+// In the test layout of HDDS-16810, both versions let a read miss a chunk. Only the unpatched run also has a false BCSID.
+func TestPairShowsASharedFailureInBoth(t *testing.T) {
+	const suite = "16810?v=layout.suite&e=st2-1-3.st3-2-1.f2-1.rp2-1-0.rp2-1-1.rp2-1-2.wt2.f3-2.rp3-2-0.rp3-2-1.rp3-2-2.ra3" +
+		"&w=d1.cap.d2.cap.d3.cap.layout.suite&x=found"
+	for link, want := range map[string][]int{suite: {2, 1}, "16810?k=12&w=patched&p=report": {1, 0}} {
+		var got []int
+		for _, run := range strings.Split(htmlBetween(read(t, "/s/hdds-"+link), `class="pair`, `id="legend"`), "<div data-tone=")[1:] {
+			got = append(got, strings.Count(run, "harm badged"))
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("the runs of %s have %v solid red values, want %v", link, got, want)
+		}
+	}
+}

@@ -102,3 +102,20 @@ func TestPhonePointerQuotesOneValue(t *testing.T) {
 		t.Errorf("the pointer says %q, want only the value OK", got)
 	}
 }
+
+func TestCompareKeepsTheLabelsOfThreeCardsWhole(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOff)
+	tb.open(common(t) + "/s/hdds-16804?v=datanodes.2&w=d1.requeue.d2.requeue.datanodes.2&p=lesson")
+	// A text may be too long by less than a pixel, which scrollWidth rounds away.
+	const cut = `[...document.querySelectorAll(".pair .tier :is(.caption, .thing > b, .thing > small)")].filter((e) => {
+		const text = document.createRange();
+		text.selectNodeContents(e);
+		const room = e.getBoundingClientRect().width - 2 * parseFloat(getComputedStyle(e).paddingLeft);
+		return e.checkVisibility() && text.getBoundingClientRect().width > room + 0.1;
+	}).map((e) => e.innerText).join()`
+	tb.atEachSize([][2]int{{1280, 800}, {1440, 780}, {1280, 720}}, func(size [2]int) {
+		want(t, fmt.Sprint("the labels that are cut at ", size), eval[string](tb, cut), "")
+		wantInSight(t, tb, ".pair .harm.badged")
+	})
+}

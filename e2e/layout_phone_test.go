@@ -64,3 +64,24 @@ func TestPlayEndsWithTheOutcomeInSight(t *testing.T) {
 		wantInSight(t, tb, "#board .stage .thing"+outcome)
 	}
 }
+
+// The logs of both OMs tell which event to choose.
+func TestPhoneShowsTheLogsToChooseBy(t *testing.T) {
+	t.Parallel()
+	const logsEnd = `Math.max(...[...document.querySelectorAll("[data-column=raft-log] .thing")].map((e) => e.getBoundingClientRect().bottom))`
+	const areInSight = logsEnd + ` <= document.querySelector(".boxes > .dock").getBoundingClientRect().top`
+	teacher, room := startClass(t, common(t)+"/s/hdds-17579?k=22&p=report")
+	phone := newTab(t, scriptOn)
+	phone.size(390, 790)
+	openLive(phone, room)
+	teacher.click("#vote")
+	awaitText(phone, "#verdict", "Vote:")
+	want(t, "whether a vote shows the logs", eval[bool](phone, areInSight), true)
+
+	phone.size(390, 844)
+	openLive(phone, common(t)+"/s/hdds-17579/challenge/lesson")
+	phone.click("#hint")
+	phone.wait(".hints")
+	wantInSight(t, phone, ".hints")
+	want(t, "whether a task shows the logs after a hint", eval[bool](phone, areInSight), true)
+}

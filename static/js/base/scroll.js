@@ -21,10 +21,11 @@ export function showCurrentRows() {
 const findHints = () => [...document.querySelectorAll(".hints > li")];
 let hintCount = findHints().length;
 
-/** Scrolls to a task's hint if the player has just taken it. */
+/** Scrolls to a task's hint if the player has just taken it. On a phone, what is above it gives way to the diagram. */
 export function showNewHint() {
   const hints = findHints();
-  if (hints.length > hintCount) hints.at(-1)?.scrollIntoView({ block: "nearest" });
+  const block = matchMedia("(max-width: 700px)").matches ? "start" : "nearest";
+  if (hints.length > hintCount) hints.at(-1)?.scrollIntoView({ block });
   hintCount = hints.length;
 }
 

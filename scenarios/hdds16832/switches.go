@@ -70,7 +70,7 @@ func settings() []engine.Switch {
 				Leaves: "the snapshot provider still lacks the peer, and the log grows while a member is away. With Ratis master a member may still need a checkpoint"},
 		}},
 		{Key: "ratis", Title: "Ratis", Choices: []engine.Option{
-			{Key: "3-2-1", Title: "3.2.1", Note: "what Ozone used when it was read. Here an OM installs a checkpoint only if the leader has purged its next entry"},
+			{Key: "3-2-1", Title: "3.2.1", Note: "what Ozone used when it was read. In this model, an OM installs a checkpoint only if the leader has purged its next entry"},
 			{Key: "master", Title: "master", Note: "an OM can also be notified if the leader has purged the entry before the next one (RATIS-2487)",
 				Closes: "an entry that the leader could not send",
 				Leaves: "a member whose checkpoint ends where the leader's log begins can be notified forever (RATIS-2500, since fixed)"},

@@ -58,7 +58,7 @@ func readRun(all []*engine.Scenario, in *engine.Scenario, text string) (_ Found,
 	var c importedRun
 	switch first := strings.TrimSpace(text); {
 	case first == "":
-		return Found{}, errors.New("it is empty: give a saved run, or a list of events")
+		return Found{}, errors.New("it is empty")
 	case first[0] == '{':
 		c, err = readJSON(text)
 	case htmlStart.MatchString(first):

@@ -198,5 +198,5 @@ func (h *LinkHandler) describeLink(to LinkTarget, err error) string {
 	}
 	a := h.Replays.Resolve(to.State).Shown
 	step, last := steprun.New(h.Places, h.Replays, a, h.Failures.Record).CountSteps()
-	return fmt.Sprintf("It leads to step %d of %d of %s, %s.", step, last, a.Scenario.Issue, a.Scenario.Title)
+	return fmt.Sprintf("It leads to step %d of %d of %s, %s.", step, last, a.Scenario.Issue, strings.TrimSuffix(a.Scenario.Title, "."))
 }

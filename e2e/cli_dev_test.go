@@ -18,10 +18,9 @@ func TestSavedStory(t *testing.T) {
 		t.Fatal(err)
 	}
 	clone := t.TempDir()
-	for _, dir := range []string{"static", "scenarios/hdds17458"} {
-		if err := os.CopyFS(filepath.Join(clone, dir), os.DirFS(filepath.Join("..", dir))); err != nil {
-			t.Fatal(err)
-		}
+	const report = "scenarios/hdds17458"
+	if err := os.CopyFS(filepath.Join(clone, report), os.DirFS("../"+report)); err != nil {
+		t.Fatal(err)
 	}
 	if err := os.WriteFile(filepath.Join(clone, "go.mod"), []byte("module interleave\n"), 0o644); err != nil {
 		t.Fatal(err)

@@ -33,11 +33,9 @@ var uncheckedScripts = []string{
 var uncheckedSheets = []string{"static/css/stage/widths.css"}
 
 // TestScripts runs the linter, the formatter and the type checker on all scripts, and the first two on the
-// style sheets of static. It also looks for features that old browsers lack, and for code that stripping or
-// bundling would change. It needs no browser.
+// style sheets of static. It also looks for features that old browsers lack. It needs no browser.
 func TestScripts(t *testing.T) {
 	t.Run("features", checkFeatures)
-	t.Run("bundling", checkBundling)
 	if err := checkScripts(t, copyScripts(t)); err != nil {
 		t.Error(err)
 	}
@@ -113,6 +111,9 @@ func copyScripts(t *testing.T) string {
 			t.Fatal(err)
 		}
 	}
+	if err := os.RemoveAll(filepath.Join(folder, "static", "bundles")); err != nil {
+		t.Fatal(err)
+	}
 	for _, name := range uncheckedScripts {
 		path := filepath.Join(folder, name)
 		source, err := os.ReadFile(path)
@@ -144,8 +145,8 @@ func checkScripts(t *testing.T, folder string) error {
 	}
 	var faults []error
 	for _, args := range [][]string{
-		slices.Concat([]string{npmPath(t, biomeScript), "lint", "--error-on-warnings", "--colors=off", "bundling.mjs"}, scripts, sheets),
-		slices.Concat([]string{npmPath(t, biomeScript), "format", "--colors=off", "bundling.mjs"}, scripts, sheets),
+		slices.Concat([]string{npmPath(t, biomeScript), "lint", "--error-on-warnings", "--colors=off"}, scripts, sheets),
+		slices.Concat([]string{npmPath(t, biomeScript), "format", "--colors=off"}, scripts, sheets),
 		{npmPath(t, tscScript), "--project", "."},
 	} {
 		cmd := exec.CommandContext(t.Context(), "node", args...)

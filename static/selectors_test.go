@@ -1,7 +1,6 @@
 package static
 
 import (
-	"io/fs"
 	"regexp"
 	"slices"
 	"strings"
@@ -52,14 +51,9 @@ func repeatsAClass(selector string) bool {
 
 // eachSelector calls check for every selector of every style sheet that pages load.
 func eachSelector(t *testing.T, check func(sheet, selector string)) {
-	names, err := fs.Glob(files, "*.css")
-	if err != nil || len(names) == 0 {
-		t.Fatalf("found %d style sheets, %v; want at least one", len(names), err)
-	}
-	comment := regexp.MustCompile(`(?s)/\*.*?\*/`)
 	head := regexp.MustCompile(`([^{};]*)\{`)
-	for _, name := range names {
-		for _, m := range head.FindAllStringSubmatch(comment.ReplaceAllString(Content(name), ""), -1) {
+	for name, sheet := range bundledSheets(t) {
+		for _, m := range head.FindAllStringSubmatch(sheet, -1) {
 			for _, selector := range selectors(strings.TrimSpace(m[1])) {
 				if !strings.HasPrefix(selector, "@") {
 					check(name, selector)

@@ -1,103 +1,98 @@
 package static
 
 import (
-	"cmp"
 	"io/fs"
+	"os"
+	"path"
 	"regexp"
 	"strings"
 	"testing"
 	"testing/fstest"
 )
 
+// sources has the files from which the bundles are made.
+var sources = os.DirFS(".")
+
+// bundledSheets returns the style sheets that pages load, by name.
+func bundledSheets(t *testing.T) map[string]string {
+	t.Helper()
+	sheets := map[string]string{}
+	for address, content := range Load().All() {
+		if path.Ext(address) == ".css" {
+			sheets[path.Base(address)] = string(content)
+		}
+	}
+	if len(sheets) < 4 {
+		t.Fatalf("found %d style sheets, want at least 4", len(sheets))
+	}
+	return sheets
+}
+
 // TestImportsAreServed fails for an import that a browser could not load.
 func TestImportsAreServed(t *testing.T) {
-	imports := regexp.MustCompile(`\b(?:from|import)[ (]*["']\./([^"']+)`)
+	imports := regexp.MustCompile(`\b(?:from|import)[ (]*["']\.\.?/([^"']+)`)
 	a := Load()
 	for name, file := range a.files {
 		for _, match := range imports.FindAllSubmatch(file.content, -1) {
 			if _, ok := a.files[string(match[1])]; !ok {
-				t.Errorf("%s imports %s, which is missing, closes a cycle, or is not in double quotes", name, match[1])
+				t.Errorf("%s imports %s, which is not served", name, match[1])
 			}
 		}
 	}
 }
 
-// editedFolder returns a copy of the embedded files, with a text put before each named file. A file may be new.
-func editedFolder(t *testing.T, additions map[string]string) fstest.MapFS {
-	t.Helper()
-	folder := fstest.MapFS{}
-	err := fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() {
-			folder[name] = &fstest.MapFile{}
-			folder[name].Data, err = files.ReadFile(name)
+// A saved page has no server, and is pure ASCII.
+func TestSavedFilesAreWhole(t *testing.T) {
+	for _, name := range []string{"offline.js", "notes.js"} {
+		if found := regexp.MustCompile(`\bimport[(.]`).FindString(Saved(name)); found != "" {
+			t.Errorf("%s has %q, which a saved page cannot run", name, found)
 		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
 	}
-	scripts, _ := newScriptFolder(files)
-	for name, text := range additions {
-		name = cmp.Or(scripts.paths[name], name)
-		old, _ := files.ReadFile(name)
-		folder[name] = &fstest.MapFile{Data: append([]byte(text+"\n"), old...)}
+	sheets := bundledSheets(t)
+	sheets["offline.css"] = Saved("offline.css")
+	for name, sheet := range sheets {
+		if found := regexp.MustCompile(`[^[:ascii:]]`).FindString(sheet); found != "" {
+			t.Errorf("%s has %q, want only ASCII", name, found)
+		}
+	}
+}
+
+func bundlesOf(contents map[string]string) fstest.MapFS {
+	folder := fstest.MapFS{}
+	for name, content := range contents {
+		folder[name] = &fstest.MapFile{Data: []byte(content)}
 	}
 	return folder
 }
 
-// TestFrom checks that an edit renames the scripts that import the edited one, that a new file is served and
-// bundled, and that a missing file is an error.
-func TestFrom(t *testing.T) {
-	folder := editedFolder(t, map[string]string{
-		"votes.js":      "import {\n  added as other,\n} from \"./page.extra.js\";\nconst route = \"./help\";",
-		"page.extra.js": "export const added = 1;",
-	})
-	before := Load()
-	after, err := From(folder)
+// An edit renames the edited file and those that refer to it.
+func TestFromRenamesOnlyWhatChanges(t *testing.T) {
+	contents := map[string]string{"a.js": `import("./run/b.js")`, "b.js": "f()", "c.js": "g()"}
+	before, err := From(bundlesOf(contents))
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, want := range map[string]bool{"votes.js": true, "room.js": true, "app.js": true, "page.js": false} {
+	contents["b.js"] = "h()"
+	after, err := From(bundlesOf(contents))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]bool{"a.js": true, "b.js": true, "c.js": false} {
 		if got := after.Path(name) != before.Path(name); got != want {
 			t.Errorf("%s has a new name: %v, want %v", name, got, want)
 		}
 	}
-	for _, name := range []string{"page.extra.js", "app.js"} {
-		if !regexp.MustCompile(`const added ?= ?1;`).Match(after.All()[after.Path(name)]) {
-			t.Errorf("%s lacks the code of the new file", name)
-		}
-	}
-	delete(folder, "js/teach/votes.js")
-	if _, err := From(folder); err == nil {
-		t.Error("a folder without votes.js is accepted")
-	}
 }
 
-func TestFromReportsBrokenImports(t *testing.T) {
-	for _, c := range []struct{ name, file, line, culprit string }{
-		{name: "missing module", file: "votes.js", line: `import "./unknown.js";`, culprit: "unknown.js"},
-		{name: "missing lazy module", file: "theme.js", line: `import("./unknown.js");`, culprit: "unknown.js"},
-		{name: "module outside the folder", file: "votes.js", line: `import "../other/unknown.js";`, culprit: "unknown.js"},
-		{name: "missing name in a bundle", file: "app.js", line: `import { unknown as root } from "./page.js";`, culprit: "unknown"},
-		{name: "missing name elsewhere", file: "demo.js", line: `import { root, unknown } from "./page.js";`, culprit: "unknown"},
-		{name: "second constant", file: "votes.js", line: `import { narrow, wide } from "./widths.js";`, culprit: "wide"},
-		{name: "cycle", file: "votes.js", line: `import "./app.js";`, culprit: "cycle"},
-		{name: "missing picture", file: "site.css", line: `a { background: url("./unknown.svg") }`, culprit: "unknown.svg"},
+func TestFromReportsBrokenReferences(t *testing.T) {
+	for _, c := range []struct{ name, file, content, culprit string }{
+		{name: "missing lazy module", file: "a.js", content: `import("./unknown.js")`, culprit: "unknown.js"},
+		{name: "cycle", file: "a.js", content: `import("./a.js")`, culprit: "cycle"},
+		{name: "missing typeface", file: "a.css", content: `a{src:url(./unknown.woff2)}`, culprit: "unknown.woff2"},
 	} {
-		_, err := From(editedFolder(t, map[string]string{c.file: c.line, "widths.js": "export const narrow = 700, wide = 1100;"}))
+		_, err := From(bundlesOf(map[string]string{c.file: c.content}))
 		if err == nil || !strings.Contains(err.Error(), c.file) || !strings.Contains(err.Error(), c.culprit) {
 			t.Errorf("%s: got %v, want an error that names %s and %s", c.name, err, c.file, c.culprit)
-		}
-	}
-}
-
-func TestAddCSSFallbacks(t *testing.T) {
-	for sheet, want := range map[string]string{
-		`a::after{content:"✕" / ""}`:     `a::after{content:"✕";content:"✕" / ""}`,
-		`a{color:light-dark(#fff,#000)}`: `a{color:var(--light,#fff) var(--dark,#000)}`,
-	} {
-		if got := addCSSFallbacks(sheet); got != want {
-			t.Errorf("%s is\n%s, not\n%s", sheet, got, want)
 		}
 	}
 }
@@ -105,17 +100,7 @@ func TestAddCSSFallbacks(t *testing.T) {
 // The style sheets use only rules that a browser of early 2023 can read, or can skip without losing other
 // rules.
 func TestSheets(t *testing.T) {
-	names, err := fs.Glob(files, "*.css")
-	if err != nil {
-		t.Fatalf("listing the style sheets: %v", err)
-	}
-	if len(names) < 4 {
-		t.Fatalf("found the style sheets %q, want at least 4", names)
-	}
-	served := Load()
-	for _, name := range names {
-		text := served.All()[served.Path(name)]
-		sheet := regexp.MustCompile(`(?s)/\*.*?\*/`).ReplaceAllString(string(text), "")
+	for name, sheet := range bundledSheets(t) {
 		if strings.Contains(sheet, "@import") {
 			t.Errorf("%s has an import that is not inlined", name)
 		}
@@ -128,7 +113,7 @@ func TestSheets(t *testing.T) {
 // TestSheetsKeepToTheDesignSystem looks for text sizes and colours that are no tokens, and for window
 // widths other than the three that all pages share. The stage scales its text and has its own colours.
 func TestSheetsKeepToTheDesignSystem(t *testing.T) {
-	names, err := fs.Glob(files, "css/*/*.css")
+	names, err := fs.Glob(sources, "css/*/*.css")
 	if err != nil || len(names) == 0 {
 		t.Fatalf("found %d style sheets, %v; want at least one", len(names), err)
 	}
@@ -139,7 +124,7 @@ func TestSheetsKeepToTheDesignSystem(t *testing.T) {
 		if strings.HasPrefix(name, "css/stage/") {
 			continue
 		}
-		sheet, _ := files.ReadFile(name) // Glob has found it
+		sheet, _ := fs.ReadFile(sources, name) // Glob has found it
 		if found := literal.Find(sheet); found != nil {
 			t.Errorf("%s has %q in place of a token", name, found)
 		}
@@ -212,13 +197,5 @@ func TestAssetsAreLoadedOnce(t *testing.T) {
 	clear(Load().All()[Load().Path("icon.svg")])
 	if !strings.Contains(Content("icon.svg"), "<svg") {
 		t.Error("a caller of All has changed the file for everybody")
-	}
-}
-
-func TestStripScript(t *testing.T) {
-	const script = "// About.\n/**\n * @param {string} a\n */\nfunction f(a) {\n  /** @type {URL} */ (a).href = \"//host\"; // goes\n  a += \" // stays\";\n  a += ` // stays`;\n}\n"
-	const want = "\n\n\n\nfunction f(a) {\n/** @type {URL} */ (a).href = \"//host\";\na += \" // stays\";\na += ` // stays`;\n}\n"
-	if got := stripScript(script); got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }

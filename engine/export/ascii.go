@@ -25,10 +25,6 @@ func asciiHTML(markup string) string {
 	return escapeBeyondASCII(markup, func(b *strings.Builder, r rune) { fmt.Fprintf(b, "&#%d;", r) })
 }
 
-func asciiCSS(sheet string) string {
-	return escapeBeyondASCII(sheet, func(b *strings.Builder, r rune) { fmt.Fprintf(b, `\%x `, r) })
-}
-
 // asciiScript escapes the non-ASCII characters of JavaScript or JSON.
 func asciiScript(script string) string {
 	return escapeBeyondASCII(script, func(b *strings.Builder, r rune) {

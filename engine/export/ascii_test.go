@@ -9,7 +9,6 @@ func TestEscapesEndWhereTheCharacterDoes(t *testing.T) {
 		text, want string
 	}{
 		// Without the space, CSS would read the letters as more hexadecimal digits.
-		{name: "CSS", escape: asciiCSS, text: "✓face", want: `\2713 face`},
 		{name: "HTML", escape: asciiHTML, text: "✓1", want: "&#10003;1"},
 		{name: "script", escape: asciiScript, text: "é𝄞a", want: `\u00e9\ud834\udd1ea`},
 	} {

@@ -360,8 +360,9 @@ func testOfflineIsSmall(t *testing.T, cases []*engine.Scenario) {
 		if !strings.Contains(page, "img-src data:") {
 			t.Errorf("%s: the page's policy lacks img-src data:, which the signs of faults need", s.ID)
 		}
+		withoutDataURLs := strings.NewReplacer(`url("data:`, "", "url(data:", "").Replace(page)
 		for _, elsewhere := range []string{"<link", "<img", "src=", "url(", "@import", "fetch("} {
-			if strings.Contains(strings.ReplaceAll(page, `url("data:`, ""), elsewhere) {
+			if strings.Contains(withoutDataURLs, elsewhere) {
 				t.Errorf("%s: the page contains %q, want nothing that loads another file", s.ID, elsewhere)
 			}
 		}

@@ -1,15 +1,10 @@
 package export
 
 import (
-	_ "embed"
-
 	"github.com/a-h/templ"
 
 	"interleave/engine/stage"
 )
-
-//go:embed notes.js
-var notesScript string
 
 // Limits of the steps that a saved walkthrough plays: before one note, and before all of them.
 const (
@@ -28,7 +23,7 @@ type notesPage struct {
 
 func (w walkthrough) formatHTML() string {
 	s := w.source.At.Scenario
-	p := notesPage{shell: newShell(s, w.title(), notesScript), identity: w.identity, link: w.link}
+	p := notesPage{shell: newShell(s, w.title(), "notes.js"), identity: w.identity, link: w.link}
 	texts := textTable{&p.data, map[shownText]int{}}
 	left := maxPageSteps
 	var signs stage.Signs

@@ -2,7 +2,6 @@ package export
 
 import (
 	"cmp"
-	_ "embed"
 	"slices"
 	"strings"
 
@@ -44,15 +43,12 @@ const (
 	otherKey     = "other"
 )
 
-//go:embed offline.js
-var offlineScript string
-
 func formatHTML(r *replayedRun) string { return renderPage(offlinePage(newOfflinePageData(r))) }
 
 func newOfflinePageData(r *replayedRun) offlinePageData {
 	s := r.buildSheet()
 	title := sentences.Escape(r.title())
-	p := offlinePageData{shell: newShell(r.at.Scenario, title, offlineScript), At: r.at.Step + r.tail}
+	p := offlinePageData{shell: newShell(r.at.Scenario, title, "offline.js"), At: r.at.Step + r.tail}
 	p.findings = findings.OfRun(r.at)
 	p.notices = r.notices
 	p.StartName = cmp.Or(r.at.Scenario.StartName, "the start")

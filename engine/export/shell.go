@@ -2,7 +2,6 @@ package export
 
 import (
 	"crypto/sha256"
-	_ "embed"
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
@@ -17,9 +16,6 @@ import (
 	"interleave/static"
 )
 
-//go:embed offline.css
-var offlineStyle string
-
 // A shell is what a saved run and saved notes have around their content.
 type shell struct {
 	title         string
@@ -30,19 +26,18 @@ type shell struct {
 	data          scriptData
 }
 
-// newShell returns the shell of a page about a scenario. script is the page's own script, which may import others.
+// newShell returns the shell of a page about a scenario. script names the bundle of the page's script.
 func newShell(s *engine.Scenario, title, script string) shell {
-	style := static.Tokens() + static.Content("stage.css") + static.Content("saved.css") + offlineStyle
+	style := static.Content("tokens.css") + static.Content("stage.css") + static.Content("saved.css") + static.Saved("offline.css")
 	if s.FromFile() {
 		style += static.Content("tree.css")
 	}
-	script = static.Bundle(script, readModule)
 	return shell{
 		title:    title,
 		credit:   findings.CreditOf(s),
 		findings: findings.Of(s),
-		style:    asciiCSS(compactStyle(style)),
-		script:   asciiScript(script),
+		style:    style,
+		script:   asciiScript(static.Saved(script)), // esbuild leaves regular expressions as they are
 	}
 }
 
@@ -93,33 +88,6 @@ func withoutUnusedNumbers(style, markup string) string {
 // renderPage returns a whole saved page.
 func renderPage(page templ.Component) string {
 	return asciiHTML(sentences.EscapeDocument(renderString(page)))
-}
-
-var (
-	declaration = regexp.MustCompile(`^([\w-]+): `)
-	spacedComma = regexp.MustCompile(`("[^"\n]*")|(,) `) // a text in quotes keeps its spaces
-)
-
-// compactStyle returns style sheets without comments and indentation, and with one rule a line. It goes
-// line by line, because a pattern takes several times as long to search all of the text.
-func compactStyle(sheets string) string {
-	var compact strings.Builder
-	isComment := false
-	for line := range strings.Lines(sheets) {
-		line = strings.TrimLeft(line, " ")
-		if isComment || strings.HasPrefix(line, "/*") {
-			isComment = !strings.HasSuffix(line, "*/\n")
-			continue
-		}
-		if strings.Contains(line, ": ") {
-			line = declaration.ReplaceAllString(line, "$1:")
-		}
-		if strings.Contains(line, ", ") {
-			line = spacedComma.ReplaceAllString(line, "$1$2")
-		}
-		compact.WriteString(line)
-	}
-	return strings.NewReplacer(" {\n", "{", ";\n}", "}", ";\n", ";", ",\n", ",", " > ", ">").Replace(compact.String())
 }
 
 // contentHash returns the hash by which a Content-Security-Policy allows a style or a script.

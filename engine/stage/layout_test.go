@@ -15,7 +15,7 @@ import (
 // sheetSize returns the first number in the value that stage.css first gives to a property under a selector.
 func sheetSize(t *testing.T, selector, property string) Em {
 	t.Helper()
-	served := strings.NewReplacer(", ", ",", " > ", ">").Replace(selector)
+	served := strings.NewReplacer(", ", ",", " > ", ">", `"`, "").Replace(selector)
 	pattern := `[{},]` + regexp.QuoteMeta(served) + `\{(?:[^}]*;)?` + property + `:[^;\d]*([\d.]+)`
 	m := regexp.MustCompile(pattern).FindStringSubmatch(static.Content("stage.css"))
 	if m == nil {

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/static"
 	"interleave/web/internal/page"
 )
 
@@ -45,7 +44,11 @@ func isKeyInHelp(key string) bool {
 
 func TestShortcutsAreInAllThreePlaces(t *testing.T) {
 	controls := keysOfControls(t)
-	script := static.Content("keys.js")
+	source, err := os.ReadFile("../../static/js/input/keys.js")
+	if err != nil {
+		t.Fatal(err)
+	}
+	script := string(source)
 	pageKeys := regexp.MustCompile(firstCapture(script, `const pageKeys = /(.*)/;`))
 	localKeys := firstCapture(script, `const localKeys = (.*);`)
 	for character := '!'; character <= '~'; character++ {

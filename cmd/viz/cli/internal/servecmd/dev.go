@@ -39,9 +39,13 @@ type devServer struct {
 	config web.Config
 	site   atomic.Pointer[web.Site]
 
-	mu        sync.Mutex
-	filesHash string // result of hashFiles at the last reload
-	closed    bool
+	sourcesHash string // of the scripts and style sheets at the last call of rebundle
+
+	mu         sync.Mutex
+	assets     *static.Assets // the last ones that were bundled; nil: the embedded ones
+	assetsHash string         // of their sources
+	filesHash  string         // of the texts and the assets at the last reload
+	closed     bool
 }
 
 func newDevServer(root string, config web.Config, site *web.Site) *devServer {
@@ -65,8 +69,15 @@ func (d *devServer) Shutdown(ctx context.Context) error {
 	return d.site.Load().Shutdown(ctx)
 }
 
-// watch polls the files until ctx is cancelled.
+// watch polls the files until ctx is cancelled. Texts do not wait for the bundler, which Go may first have to build.
 func (d *devServer) watch(ctx context.Context) {
+	var wg sync.WaitGroup
+	wg.Go(func() { poll(ctx, func() { d.rebundle(ctx) }) })
+	poll(ctx, func() { d.reload() })
+	wg.Wait()
+}
+
+func poll(ctx context.Context, check func()) {
 	tick := time.NewTicker(300 * time.Millisecond)
 	defer tick.Stop()
 	for {
@@ -74,7 +85,7 @@ func (d *devServer) watch(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-tick.C:
-			d.reload()
+			check()
 		}
 	}
 }
@@ -93,18 +104,16 @@ func (d *devServer) reload() bool {
 func (d *devServer) replaceSite() []*engine.Scenario {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	hash := d.hashFiles()
+	hash := d.hashFiles(textPatterns) + d.assetsHash
 	if d.closed || hash == d.filesHash {
 		return nil
 	}
 	d.filesHash = hash
 	c := d.config
+	c.Files = d.assets
 	c.Build += hash
 	var err error
-	if c.Files, err = d.loadAssets(); err == nil {
-		c.Scenarios, err = d.loadScenarios()
-	}
-	if err != nil {
+	if c.Scenarios, err = d.loadScenarios(); err != nil {
 		c.Log.Warn("the pages stay as they were", "err", err)
 		return nil
 	}
@@ -116,18 +125,11 @@ func (d *devServer) replaceSite() []*engine.Scenario {
 	return c.Scenarios
 }
 
-// loadAssets reads the styles and scripts of a clone of Interleave. For any other module it returns
-// nil, which selects the embedded ones.
-func (d *devServer) loadAssets() (*static.Assets, error) {
-	if m, ok := app.ReadModule(d.root); ok && !m.IsClone() {
-		return nil, nil
-	}
-	files, err := static.From(os.DirFS(filepath.Join(d.root, "static")))
-	return &files, err
-}
+// textPatterns match the stories, claims and answers, below the root.
+var textPatterns = []string{"scenarios/*/stories/*.txt", "scenarios/*/claims.txt", "scenarios/*/answer.txt"}
 
-// hashFiles returns a hash of the names, sizes and modification times of the watched files.
-func (d *devServer) hashFiles() string {
+// hashFiles returns a hash of the names, sizes and modification times of the files in or below those that match.
+func (d *devServer) hashFiles(patterns []string) string {
 	sum := sha256.New()
 	add := func(file string, _ fs.DirEntry, _ error) error {
 		if info, err := os.Stat(file); err == nil && !info.IsDir() { // a file may be gone already
@@ -135,7 +137,7 @@ func (d *devServer) hashFiles() string {
 		}
 		return nil
 	}
-	for _, pattern := range []string{"scenarios/*/stories/*.txt", "scenarios/*/claims.txt", "scenarios/*/answer.txt", "static/*"} {
+	for _, pattern := range patterns {
 		matches, _ := filepath.Glob(filepath.Join(d.root, pattern)) // the patterns are valid
 		for _, match := range matches {
 			_ = filepath.WalkDir(match, add) // add returns no error

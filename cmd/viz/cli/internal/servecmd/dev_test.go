@@ -16,28 +16,40 @@ import (
 	"interleave/web"
 )
 
-// TestDevServerReloads checks that saved files reach the pages, and that a changed style sheet
-// gets a new URL. An invalid file is logged once and changes nothing.
-func TestDevServerReloads(t *testing.T) {
-	root := t.TempDir()
-	for _, dir := range []string{"static", "scenarios/hdds13086"} {
-		if err := os.CopyFS(filepath.Join(root, dir), os.DirFS(filepath.Join("../../../../..", dir))); err != nil {
+const cloneRoot = "../../../../.."
+
+// copyFromClone copies folders of this clone into root.
+func copyFromClone(t *testing.T, root string, folders ...string) {
+	t.Helper()
+	for _, dir := range folders {
+		if err := os.CopyFS(filepath.Join(root, dir), os.DirFS(filepath.Join(cloneRoot, dir))); err != nil {
 			t.Fatal(err)
 		}
 	}
+}
+
+// editFile replaces the first occurrence of a text in a file.
+func editFile(t *testing.T, file, from, to string) {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err == nil && !strings.Contains(string(text), from) {
+		t.Fatalf("%s has no %q", file, from)
+	}
+	if err == nil {
+		err = os.WriteFile(file, []byte(strings.Replace(string(text), from, to, 1)), 0o644)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// TestDevServerReloads checks that saved texts reach the pages. An invalid file is logged once and changes nothing.
+func TestDevServerReloads(t *testing.T) {
+	root := t.TempDir()
+	copyFromClone(t, root, "scenarios/hdds13086")
 	edit := func(file, from, to string) {
 		t.Helper()
-		file = filepath.Join(root, file)
-		text, err := os.ReadFile(file)
-		if err == nil && !strings.Contains(string(text), from) {
-			t.Fatalf("%s has no %q", file, from)
-		}
-		if err == nil {
-			err = os.WriteFile(file, []byte(strings.Replace(string(text), from, to, 1)), 0o644)
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		editFile(t, filepath.Join(root, file), from, to)
 	}
 	var log bytes.Buffer
 	c := web.Config{
@@ -61,7 +73,7 @@ func TestDevServerReloads(t *testing.T) {
 		t.Error("nothing was saved, and the pages are made anew")
 	}
 	about := "/s/hdds-13086/about"
-	before := page(about)
+	page(about)
 	var metrics strings.Builder
 	w.WriteMetrics(&metrics)
 	if !strings.Contains(metrics.String(), "/s/{id}/about") {
@@ -76,21 +88,6 @@ func TestDevServerReloads(t *testing.T) {
 		if !w.reload() || !strings.Contains(page(c.path), c.shows) {
 			t.Errorf("%s was saved, and %s does not show %q", c.file, c.path, c.shows)
 		}
-	}
-	sheet := func(page string) string {
-		_, rest, _ := strings.Cut(page, "/static/pages.")
-		return rest[:8]
-	}
-	edit("static/css/pages/report.css", "{", "{color:red;")
-	if !w.reload() {
-		t.Error("reload() = false after a style sheet was saved, want true")
-	}
-	hash := sheet(page(about))
-	if hash == sheet(before) {
-		t.Errorf("a style sheet was saved, and the pages still load pages.%s.css, want a new name", hash)
-	}
-	if !strings.Contains(page("/static/pages."+hash+".css"), "{color:red;") {
-		t.Errorf("pages.%s.css lacks the saved edit, want {color:red; in it", hash)
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "{{claims 13086-04}}", "{{claims 13086-77}}")
 	const mistake = `: hdds-13086 has no claim`
@@ -122,17 +119,17 @@ func TestDevServerReloads(t *testing.T) {
 
 func TestDevServerWatchesSubfolders(t *testing.T) {
 	d := &devServer{root: t.TempDir()}
-	for _, name := range []string{"static/stage/nodes.css", "static/pages/step/rows/head.css"} {
+	for _, name := range []string{"static/stage.css", "static/css/step/rows/head.css"} {
 		file := filepath.Join(d.root, name)
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 			t.Fatal(err)
 		}
 		for _, text := range []string{"a{}", "a{color:red}"} {
-			before := d.hashFiles()
+			before := d.hashFiles(assetPatterns)
 			if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 				t.Fatal(err)
 			}
-			if d.hashFiles() == before {
+			if d.hashFiles(assetPatterns) == before {
 				t.Errorf("%s was saved with %q, and nothing is reloaded", name, text)
 			}
 		}

@@ -5,10 +5,13 @@ import (
 	"crypto/sha256"
 	"flag"
 	"fmt"
+	"go/parser"
+	"go/token"
 	"io/fs"
 	"os"
 	"os/exec"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -154,8 +157,42 @@ func TestWordFilesHaveNoRules(t *testing.T) {
 	}
 }
 
+// An edit of scenario.go keeps the stored results, so no rule may depend on what it declares.
+func TestRulesUseNothingOfScenarioFile(t *testing.T) {
+	for _, s := range reportsWithResults(t) {
+		declared := map[string]bool{}
+		users := map[string]string{}                             // a rule file for each name that is declared in another file
+		names, _ := filepath.Glob("../" + folderOf(s) + "/*.go") // the pattern is sound
+		for _, name := range names {
+			text, err := os.ReadFile(name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			file, err := parser.ParseFile(token.NewFileSet(), name, text, 0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if hasRules(filepath.ToSlash(name), text) {
+				for _, used := range file.Unresolved {
+					users[used.Name] = name
+				}
+			} else if filepath.Base(name) == "scenario.go" {
+				for own := range file.Scope.Objects {
+					declared[own] = true
+				}
+			}
+		}
+		for own := range declared {
+			if users[own] != "" {
+				t.Errorf("%s uses %s of scenario.go, which the fingerprint ignores: move it to a file of rules", users[own], own)
+			}
+		}
+	}
+}
+
 func TestOnlyEditedRulesLoseStoredResults(t *testing.T) {
 	const words, rule = "package edited", "package edited; var a = action{Do: flush}"
+	const builder = "package edited; var s = Scenario{Build: func(u engine.Setup) engine.Machine { return buildMachine(patched(u)) }}"
 	report := func(id string) *engine.Scenario {
 		s := hdds13086.Scenario()
 		s.ID = id
@@ -173,6 +210,8 @@ func TestOnlyEditedRulesLoseStoredResults(t *testing.T) {
 		{"scenarios/a1/lesson.go", words, []string{"a-1", "b-2"}},
 		{"engine/ozone/raft/wording.go", words, []string{"a-1", "b-2"}},
 		{"scenarios/a1/lesson.go", rule, []string{"b-2"}},
+		{"scenarios/a1/scenario.go", words, []string{"a-1", "b-2"}},
+		{"scenarios/a1/scenario.go", builder, []string{"b-2"}},
 		{"scenarios/a1/rules.go", words, []string{"b-2"}},
 		{"scenarios/b2/new.go", words, []string{"a-1"}},
 		{"engine/ozone/raft/log.go", words, []string{"b-2"}},

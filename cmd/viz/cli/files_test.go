@@ -201,3 +201,11 @@ func TestMatchTimeoutCoversReading(t *testing.T) {
 		t.Errorf("exit code %d and stderr %q, want %d and %q", code, stderr.String(), exitUnknown, "stopped while reading")
 	}
 }
+
+// The last state shows the spaces at the end of a text, as the list of changes does.
+func TestStateQuotesOddSpaces(t *testing.T) {
+	out := mustRun(t, exitOK, "step", writeTempFile(t, `{"vars":["name"],"#meta":{"status":"ok"},"states":[{"name":"ann"},{"name":"ann "}]}`))
+	if want := `shared/name = "ann "`; !strings.Contains(out, want) {
+		t.Errorf("viz step prints\n%s\nwant %s in it", out, want)
+	}
+}

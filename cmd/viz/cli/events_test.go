@@ -41,7 +41,7 @@ func TestEventFileEncodings(t *testing.T) {
 	wantUsageErrors(t, map[string]string{
 		"step hdds-17458 -f " + writeTempFile(t, "a\x001\x00"): "it is no text in UTF-8: save it as UTF-8",
 		"step hdds-17458 -f " + writeTempFile(t, "a1\xff"):     "it is no text in UTF-8: save it as UTF-8",
-		"step hdds-17458 -f " + writeTempFile(t, "\xff\xfea"):  "UTF-16 that is cut within a character",
+		"step hdds-17458 -f " + writeTempFile(t, "\xff\xfea"):  "\ufffd", // half a character is an unknown event,
 		"step " + strings.Repeat("/s/hdds-17458?e=", 130_000):  "this has 2080000 characters, and a link has at most 12000",
 	})
 }

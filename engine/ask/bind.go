@@ -4,8 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/agnivade/levenshtein"
+
 	"interleave/engine"
-	"interleave/engine/spelling"
 )
 
 // Bind finds the cells of a question in a view of the setup. The error is a *Fault. For an unknown
@@ -155,7 +156,7 @@ func similarNames(wrong string, known []string) []string {
 		if len(wrong) > 2 && strings.Contains(name, wrong) {
 			return 0
 		}
-		return spelling.Distance(wrong, name)
+		return levenshtein.ComputeDistance(wrong, name)
 	}
 	most := min(max(2, len(wrong)/3), len(wrong)/2) // stricter for a short name, which would resemble everything
 	var all []string

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/spelling"
+	"github.com/agnivade/levenshtein"
 )
 
 // OpenFile opens a file that the user named. Its errors are ready to be shown to the user.
@@ -57,7 +57,7 @@ func SimilarNames(input string, known []string) []string {
 	return slices.DeleteFunc(slices.Clone(known), func(name string) bool {
 		name = strings.ToLower(name)
 		maxEdits := min(2, max(len(input), len(name))/2)
-		return !strings.HasPrefix(name, input) && spelling.Distance(input, name) > maxEdits
+		return !strings.HasPrefix(name, input) && levenshtein.ComputeDistance(input, name) > maxEdits
 	})
 }
 

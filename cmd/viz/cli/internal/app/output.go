@@ -9,6 +9,7 @@ import (
 	"text/tabwriter"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/term"
 
 	"interleave/engine"
 	"interleave/engine/runjson"
@@ -34,17 +35,7 @@ func (o *OutputWriter) Write(b []byte) (int, error) {
 // IsTerminal reports whether w is a terminal that interprets escape sequences.
 func IsTerminal(w io.Writer) bool {
 	file, ok := w.(*os.File)
-	if !ok {
-		return false
-	}
-	info, err := file.Stat()
-	if err != nil || info.Mode()&os.ModeCharDevice == 0 {
-		return false
-	}
-	if null, err := os.Stat(os.DevNull); err == nil && os.SameFile(info, null) {
-		return false // the null device is a character device, but no terminal
-	}
-	return enableEscapes(file)
+	return ok && term.IsTerminal(int(file.Fd())) && enableEscapes(file)
 }
 
 // Print prints text, or with --json prints value as one line of JSON.

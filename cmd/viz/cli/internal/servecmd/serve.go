@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io"
 	"log/slog"
 	"net"
@@ -18,6 +17,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/cespare/xxhash/v2"
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/viz/cli/internal/app"
@@ -241,12 +241,11 @@ var buildFingerprint = sync.OnceValue(func() string {
 		return app.ReadBuildInfo().String()
 	}
 	defer file.Close()
-	first := crc32.NewIEEE()
-	second := crc32.New(crc32.MakeTable(crc32.Castagnoli)) // a single CRC has too few digits
-	if _, err := io.Copy(io.MultiWriter(first, second), file); err != nil {
+	sum := xxhash.New()
+	if _, err := io.Copy(sum, file); err != nil {
 		return app.ReadBuildInfo().String()
 	}
-	return fmt.Sprintf("%08x%08x", first.Sum32(), second.Sum32())[:digits]
+	return fmt.Sprintf("%016x", sum.Sum64())[:digits]
 })
 
 // openBrowser opens an address in the user's browser. A failure is only logged:

@@ -43,6 +43,8 @@ const (
 	UploadsOff = httpx.UploadsOff
 	// UploadsLocalOnly takes and shows files only if a request names a loopback host, and was not forwarded.
 	UploadsLocalOnly = httpx.UploadsLocalOnly
+	// UploadsDirect takes and shows files under any host name, but not through a proxy or at the host of Config.Base.
+	UploadsDirect = httpx.UploadsDirect
 	// UploadsOn takes files from every visitor, and shows each to whoever has its link.
 	UploadsOn = httpx.UploadsOn
 )

@@ -61,9 +61,9 @@ func TestOpenServes(t *testing.T) {
 	}
 }
 
-// A server that viz open starts with --base names the public link on standard error, and only there.
+// A server that viz open starts with --base and --files on names the public link on standard error, and only there.
 func TestOpenNamesThePublicLink(t *testing.T) {
-	s := startServer(t, "open", "--no-browser", "--addr", "127.0.0.1:0", "--base", "https://example.org/lab/",
+	s := startServer(t, "open", "--no-browser", "--addr", "127.0.0.1:0", "--files", "on", "--base", "https://example.org/lab/",
 		tracesDir+"commit-shipped.out")
 	s.cancel()
 	<-s.done
@@ -84,7 +84,7 @@ func TestOpenOnAnotherPortNamesNoPublicLink(t *testing.T) {
 	other := httptest.NewServer(http.NotFoundHandler())
 	defer other.Close()
 	taken := strings.TrimPrefix(other.URL, "http://")
-	s := startServer(t, "open", "--no-browser", "--addr", taken, "--base", "https://example.org/lab/",
+	s := startServer(t, "open", "--no-browser", "--addr", taken, "--files", "on", "--base", "https://example.org/lab/",
 		tracesDir+"commit-shipped.out")
 	s.cancel()
 	<-s.done

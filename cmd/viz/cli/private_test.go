@@ -151,12 +151,25 @@ func TestOpenWithFilesOnPassesOverPrivateServer(t *testing.T) {
 	}
 }
 
-func TestPublicLinkOfOpenWorksBehindProxy(t *testing.T) {
-	s := startServer(t, "open", "--no-browser", "--addr", "127.0.0.1:0", "--base", "https://viz.example/lab/", tracesDir+"commit-shipped.out")
-	defer s.cancel()
-	for host, want := range map[string]int{"viz.example": http.StatusOK, "other.example": http.StatusForbidden} {
-		if status, _ := s.request(t, route{host: host, forwardedFor: "192.0.2.7"}, pathOf(t, s.address)); status != want {
-			t.Errorf("the file at %s answers %d, want %d", host, status, want)
+// viz open would otherwise let everybody behind the proxy upload, and read each stored file.
+func TestOpenNeedsFilesOnBehindProxy(t *testing.T) {
+	for flags, want := range map[string]int{
+		"--base https://viz.example/lab/":            http.StatusForbidden,
+		"--base https://viz.example/lab/ --files on": http.StatusOK,
+	} {
+		args := []string{"open", "--no-browser", "--addr", "127.0.0.1:0", tracesDir + "commit-shipped.out"}
+		s := startServer(t, append(args, strings.Fields(flags)...)...)
+		file := pathOf(t, s.address)
+		if status, _ := s.request(t, route{}, file); status != http.StatusOK {
+			t.Errorf("with %s, the file answers %d on this machine, want 200", flags, status)
+		}
+		if status, _ := s.request(t, route{host: "viz.example", forwardedFor: "192.0.2.7"}, file); status != want {
+			t.Errorf("with %s, the file answers %d behind the proxy, want %d", flags, status, want)
+		}
+		s.cancel()
+		<-s.done
+		if got := strings.Contains(s.stderr.String(), "https://viz.example/lab/s/"); got != (want == http.StatusOK) {
+			t.Errorf("with %s, standard error is %q, want the public link only if it works", flags, s.stderr.String())
 		}
 	}
 }

@@ -105,7 +105,7 @@ func (h *Handler) importPage(f page.Frame, form importForm) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-			} else if h.Uploads == httpx.UploadsLocalOnly {
+			} else if h.Uploads != httpx.UploadsOff {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<p class=\"lead\">A run that you saved here. ")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

@@ -203,9 +203,14 @@ func runOpen(p *app.Program, cmd *cobra.Command, o serveOptions) error {
 	}
 	return serve(ctx, p, o, log, func(address string) {
 		printServerURL(p, address)
-		if p.Base.URL != nil && status == portFree { // the proxy leads only to the port of --addr
-			cmd.PrintErrln("viz: The public link is " + publicLink(p.Base, address))
+		if p.Base.URL == nil || status != portFree { // the proxy leads only to the port of --addr
+			return
 		}
+		if o.uploads != "on" && o.traces != nil {
+			cmd.PrintErrln("viz: The file is private. For a public link at --base, add --files on.")
+			return
+		}
+		cmd.PrintErrln("viz: The public link is " + publicLink(p.Base, address))
 	})
 }
 

@@ -8,18 +8,19 @@ import (
 )
 
 // uploadPolicy returns who may upload to a server. Uploads fill the disk and may be private, so other machines need
-// --files on. The exception is viz open with a public address, whose purpose is to show a file there.
+// --files on. The exception is viz open on a network address, whose purpose is to show a file there.
 func (o serveOptions) uploadPolicy(listening net.Addr, base app.BaseURL) web.Uploads {
-	isPublic := !isLoopback(listening) || base.URL != nil || len(o.proxies) > 0
+	isBehindProxy := base.URL != nil || len(o.proxies) > 0
+	isOpenCommand := o.traces != nil
 	switch {
 	case o.uploads == "on":
 		return web.UploadsOn
 	case o.uploads == "off":
 		return web.UploadsOff
-	case !isPublic:
+	case isLoopback(listening) && (isOpenCommand || !isBehindProxy):
 		return web.UploadsLocalOnly
-	case o.traces != nil:
-		return web.UploadsOn
+	case isOpenCommand:
+		return web.UploadsDirect
 	}
 	return web.UploadsOff
 }

@@ -29,7 +29,8 @@ func TestPrivacyOfServer(t *testing.T) {
 	}{
 		"default":         {addr: loopback, uploads: web.UploadsLocalOnly, checksHost: true},
 		"viz open":        {options: open, addr: loopback, uploads: web.UploadsLocalOnly, checksHost: true},
-		"viz open --base": {options: open, addr: loopback, base: public, uploads: web.UploadsOn, checksHost: true},
+		"viz open --base": {options: open, addr: loopback, base: public, uploads: web.UploadsLocalOnly, checksHost: true},
+		"viz open --addr": {options: open, addr: everywhere, uploads: web.UploadsDirect},
 		"--files on":      {options: serveOptions{uploads: "on"}, addr: loopback, uploads: web.UploadsOn},
 		"--files off":     {options: serveOptions{uploads: "off"}, addr: loopback, uploads: web.UploadsOff, checksHost: true},
 		"all interfaces":  {addr: everywhere, uploads: web.UploadsOff},

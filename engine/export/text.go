@@ -3,7 +3,7 @@ package export
 import (
 	"fmt"
 	"strings"
-	"unicode/utf8"
+	"text/tabwriter"
 )
 
 // formatText writes a run as numbered lines, which Read reads again:
@@ -53,19 +53,15 @@ func joinLines(lines []string) (text string) {
 	return text
 }
 
-// writeColumns writes rows with their cells aligned in columns.
+// writeColumns writes rows with their cells aligned in columns. No cell may have a tab or a line break.
 func writeColumns(b *strings.Builder, rows [][]string) {
-	wide := make([]int, len(rows[0]))
+	var aligned strings.Builder
+	w := tabwriter.NewWriter(&aligned, 0, 0, 2, ' ', 0)
 	for _, row := range rows {
-		for i, c := range row {
-			wide[i] = max(wide[i], utf8.RuneCountInString(c))
-		}
+		fmt.Fprintln(w, "  "+strings.Join(row, "\t"))
 	}
-	for _, row := range rows {
-		line := ""
-		for i, c := range row {
-			line += "  " + c + strings.Repeat(" ", wide[i]-utf8.RuneCountInString(c))
-		}
-		b.WriteString(strings.TrimRight(line, " ") + "\n")
+	_ = w.Flush() // into memory
+	for line := range strings.Lines(aligned.String()) {
+		b.WriteString(strings.TrimRight(line, " \n") + "\n")
 	}
 }

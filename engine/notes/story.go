@@ -23,7 +23,7 @@ func Story(s *engine.Scenario, stops []Stop) (string, error) {
 		if cells := stop.Cells(drawn.Scene); cells != nil {
 			blocks = append(blocks, engine.Block{Command: "show", Args: strings.Join(cells, " ")})
 		}
-		header := fmt.Sprintf("## %s\n{{chapter note-%d unchecked}}", stop.PlainTitle(), i+1)
+		header := fmt.Sprintf("## %s\n{{chapter note-%d unchecked}}", titleSigns.ReplaceAllString(stop.PlainTitle(), `\$0`), i+1)
 		blocks[0].Text = strings.TrimSpace(header + "\n\n" + escapeForStory(stop.Text))
 		story.Blocks = append(story.Blocks, blocks...)
 	}
@@ -59,6 +59,9 @@ var (
 	storySigns = regexp.MustCompile("[\\\\`*_\\[\\]{}&#~!|]")
 	lineStart  = regexp.MustCompile(`^(\d*)([-+=?.)])`)
 )
+
+// titleSigns are escaped in the title of a chapter.
+var titleSigns = regexp.MustCompile(storySigns.String() + "|[<>]")
 
 // storyCode matches text that has a special meaning in a story even inside Markdown code.
 var storyCode = regexp.MustCompile(`(?m)[<>]|\{\{|\[\[|^[-?!~#]|\n\n\n`)

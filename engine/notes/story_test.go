@@ -74,3 +74,28 @@ func TestDraftScenarioAcceptsStory(t *testing.T) {
 		}
 	}
 }
+
+func TestTitleOfNoteIsNoMarkup(t *testing.T) {
+	const title = `{{experiment x}} [[a]] *b* <i> \*`
+	s := hdds17458.Scenario()
+	text, err := notes.Story(s, notes.Draft{Notes: []notes.Note{{Title: title, Text: "x", At: "e=a1"}}}.Stops(s))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Draft = true
+	s.Stories = fstest.MapFS{"walk.txt": {Data: []byte(text)}}
+	contents, err := walk.Open(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if contents.Questions != 0 {
+		t.Errorf("the walkthrough has %d questions, want none:\n%s", contents.Questions, text)
+	}
+	w, err := walk.Read(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := w.Chapters[0].Title; got != title {
+		t.Errorf("the chapter has the title %q, want %q", got, title)
+	}
+}

@@ -3,6 +3,7 @@ package walk
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -20,10 +21,14 @@ type reader struct {
 
 const heading = "## "
 
+// escapedSign is a sign after a backslash, as in Markdown.
+var escapedSign = regexp.MustCompile(`\\([[:punct:]])`)
+
 // cutChapterTitle returns the title of the chapter that a block begins, or false if it begins none.
 func cutChapterTitle(b engine.Block) (title string, begins bool) {
 	line, _, _ := strings.Cut(b.Text, "\n")
-	return strings.CutPrefix(line, heading)
+	title, begins = strings.CutPrefix(line, heading)
+	return escapedSign.ReplaceAllString(title, "$1"), begins
 }
 
 // nextChapterStart returns the index of the first block after from that begins a chapter, or the

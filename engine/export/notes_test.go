@@ -132,6 +132,21 @@ func TestNotesStayText(t *testing.T) {
 	}
 }
 
+// On GitHub, such a line would turn the line above it into the head of a table.
+func TestLineOfNoteIsNoRuleOfTable(t *testing.T) {
+	github := goldmark.New(goldmark.WithExtensions(extension.GFM))
+	for _, line := range []string{":-:", ":-", "-:", ":---:"} {
+		d := notes.Draft{Notes: []notes.Note{{Title: "x", Text: "above\n" + line, At: "e=a1"}}}
+		var page bytes.Buffer
+		if err := github.Convert([]byte(writeNotes(t, "markdown", d)), &page); err != nil {
+			t.Fatal(err)
+		}
+		if want := "above<br>\n" + line; !strings.Contains(page.String(), want) {
+			t.Errorf("%q is missing in\n%s", want, &page)
+		}
+	}
+}
+
 func TestNotesKeepTheirCode(t *testing.T) {
 	d := notes.Draft{Notes: []notes.Note{{Title: "`a`#12", Text: "one\n\n  two\n```\nif x {\n\n\ty\n```", At: "e=a1"}}}
 	var page bytes.Buffer

@@ -22,8 +22,8 @@ type noteMarkup struct {
 }
 
 var (
-	// blockStart begins a list, a quote or the underline of a heading in Markdown.
-	blockStart = regexp.MustCompile(`^(\d*)([-+=>.)])`)
+	// blockStart begins a list, a quote, or the underline of a heading or of a table's head in Markdown.
+	blockStart = regexp.MustCompile(`^(\d*)([-+=>.):])`)
 	// jiraStart does so in Jira.
 	jiraStart = regexp.MustCompile(`^(h\d|bq)\.`)
 	// jiraEnd would end a block of code in Jira, or the quote around it.

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -47,6 +48,7 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 	if t.Len() == 0 {
 		b.WriteString(`start {"start":1} step 0 the start` + status + "\n")
 	}
+	hosts := newHostNames(s, t)
 	c := hostClocks{}
 	needs := make([][]int, t.Len()+1)
 	sent := sendingClocks{}
@@ -57,7 +59,7 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 	after := make([]vectorClock, t.Len()+1) // for each step, the clock of its component after it
 	happened := []int{0}                    // maps the step numbers of an opened log to those of this run
 	for n := 1; n <= t.Len(); n++ {
-		at := shivizHost(s, t.Event(n).Component)
+		at := hosts.of(t.Event(n).Component)
 		var ownClock bool
 		if s.Causes != nil && t.Steps[n].Happened() {
 			var causes []int
@@ -74,7 +76,7 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 		if ownClock { // the log's own clock is certain, while matching a receive to its send is a guess
 			paired = sendingClocks{}
 		}
-		lines := c.eventsOfStep(s, t, n, paired)
+		lines := c.eventsOfStep(s, hosts, t, n, paired)
 		if ownClock {
 			maps.Copy(sent, paired)
 		}
@@ -89,10 +91,27 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 	}
 }
 
-// shivizHost returns the title of a component as one word, which ShiViz needs.
-func shivizHost(s *engine.Scenario, component string) string {
-	return strings.Join(strings.Fields(sentences.Escape(s.TitleOf(component))), "-")
+// hostNames maps each component of a run to its title as one word, which ShiViz needs.
+type hostNames map[string]string
+
+func newHostNames(s *engine.Scenario, t engine.Trace) hostNames {
+	components := involvedComponents(s, t)
+	titles := make([]string, len(components))
+	for i, c := range components {
+		titles[i] = s.TitleOf(c)
+	}
+	oneWord := func(title string) string {
+		return cmp.Or(strings.Join(strings.Fields(sentences.Escape(title)), "-"), "-")
+	}
+	hosts := hostNames{}
+	for i, name := range distinctNames(titles, oneWord) {
+		hosts[components[i]] = name
+	}
+	return hosts
 }
+
+// of returns the host of a component. The unknown end of a message, such as "anyone", stays as it is.
+func (h hostNames) of(component string) string { return cmp.Or(h[component], component) }
 
 // hostClocks holds the vector clock of each host.
 type hostClocks map[string]vectorClock
@@ -135,10 +154,10 @@ type sending struct {
 
 // eventsOfStep returns the ShiViz lines of step n. The event's own line sends the event's messages, and receives
 // the messages that arrive before it sends any. Every other send or receive gets a line of its own.
-func (c hostClocks) eventsOfStep(s *engine.Scenario, t engine.Trace, n int, sent sendingClocks) []shivizEvent {
-	at := shivizHost(s, t.Event(n).Component)
+func (c hostClocks) eventsOfStep(s *engine.Scenario, hosts hostNames, t engine.Trace, n int, sent sendingClocks) []shivizEvent {
+	at := hosts.of(t.Event(n).Component)
 	passages := t.Passages(n)
-	lines, clauses := c.followTransits(s, at, passages, sent)
+	lines, clauses := c.followTransits(s, hosts, at, passages, sent)
 	told := false
 	tell := func() {
 		if !told {
@@ -155,7 +174,7 @@ func (c hostClocks) eventsOfStep(s *engine.Scenario, t engine.Trace, n int, sent
 		}
 	}
 	for _, m := range joinDeliveredMessages(passages) {
-		from, to := shivizHost(s, m.From), shivizHost(s, m.To)
+		from, to := hosts.of(m.From), hosts.of(m.To)
 		if from == at {
 			tell()
 		} else {
@@ -173,13 +192,13 @@ func (c hostClocks) eventsOfStep(s *engine.Scenario, t engine.Trace, n int, sent
 // followTransits follows the messages of a step that spend time in a network. It returns the lines
 // of other hosts, and what the line of the acting host has to say of them.
 func (c hostClocks) followTransits(
-	s *engine.Scenario, at string, passages []engine.Passage, sent sendingClocks,
+	s *engine.Scenario, hosts hostNames, at string, passages []engine.Passage, sent sendingClocks,
 ) (lines []shivizEvent, clauses []string) {
 	for _, p := range passages {
 		if p.Phase == engine.Delivered {
 			continue
 		}
-		from, to := shivizHost(s, p.Named().From), shivizHost(s, p.Named().To)
+		from, to := hosts.of(p.Named().From), hosts.of(p.Named().To)
 		switch {
 		case p.Phase == engine.Received:
 			c.mergeClock(to, sent[sending{p.Start, from}])

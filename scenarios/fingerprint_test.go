@@ -151,7 +151,7 @@ func TestWordFilesHaveNoRules(t *testing.T) {
 		names, _ := fs.Glob(module, folder+"/*.go") // the pattern is sound
 		for _, name := range names {
 			if text, _ := fs.ReadFile(module, name); wordFile.MatchString(path.Base(name)) && hasRules(name, text) {
-				t.Errorf("%s has %q: move it to a file of rules, such as actions.go or machine.go", name, findRuleCode(text))
+				t.Errorf("%s has %q: move it to a file of rules, such as actions.go or machine.go", name, findRuleCode(name, text))
 			}
 		}
 	}
@@ -209,6 +209,11 @@ func TestOnlyEditedRulesLoseStoredResults(t *testing.T) {
 		{"scenarios/a1/drawing_cells.go", words, []string{"a-1", "b-2"}},
 		{"scenarios/a1/lesson.go", words, []string{"a-1", "b-2"}},
 		{"engine/ozone/raft/wording.go", words, []string{"a-1", "b-2"}},
+		{"scenarios/a1/scenario.go", `var s = engine.Scenario{Title: "Edited", Build:   buildMachine, Ending: nil}`, []string{"a-1", "b-2"}},
+		{"scenarios/a1/scenario.go", `var s = engine.Scenario{Build: buildOtherMachine}`, []string{"b-2"}},
+		{"scenarios/a1/scenario.go", `var s = engine.Scenario{Build: func(u engine.Setup) engine.Machine { return buildMachine(edit(u)) }}`, []string{"b-2"}},
+		{"scenarios/a1/presets.go", `func edit(s *engine.Scenario) { s.Build = buildOtherMachine }`, []string{"b-2"}},
+		{"scenarios/a1/scenario.go", `func init() { versionsByChoice["patched"] = version{} }`, []string{"b-2"}},
 		{"scenarios/a1/lesson.go", rule, []string{"b-2"}},
 		{"scenarios/a1/scenario.go", words, []string{"a-1", "b-2"}},
 		{"scenarios/a1/scenario.go", builder, []string{"b-2"}},

@@ -39,6 +39,7 @@ func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 	const foldedRank = 8 // after all marks
 	var all []ranked
 	for _, n := range drawing.Nodes {
+		hasRow := slices.ContainsFunc(n.Places, isInRow)
 		for _, p := range n.Places {
 			rank := 3
 			switch {
@@ -49,7 +50,7 @@ func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 			case p.Shape == scene.Value:
 				rank = 2
 			}
-			if !isInRow(p) && slices.ContainsFunc(n.Places, isInRow) {
+			if hasRow && !isInRow(p) {
 				rank += foldedRank
 			}
 			for i, item := range p.Items {

@@ -146,6 +146,12 @@ func (t Trace) Details(n int) []Change {
 	return diffMembers(t.viewsAroundStep(n))
 }
 
+// ChangedView is like [Trace.View] for a step n ≥ 1, but may omit the cells that the step did not change.
+func (t Trace) ChangedView(n int) View {
+	_, after := t.viewsAroundStep(n)
+	return after
+}
+
 // A viewReducer is a machine that gives access to [Model.Changed].
 type viewReducer interface {
 	viewsOfChangedCells(before, after State) (was, is View, ok bool)

@@ -23,6 +23,7 @@ type drawing struct {
 	reads            []string // the variables that the violated property reads
 	ranking          ranking  // of the changes of the step
 	before, after    []Var    // with wrappers unpacked
+	excerpt          *excerpt // the part of a log's state that before and after have; nil: all of it
 	step             int
 	actor            string // the key of the process that takes the step, if it is known
 	log              changeLog
@@ -47,13 +48,9 @@ func (d *drawing) drawScene() scene.Scene {
 	if len(d.names) == 0 {
 		d.sharedNode.Title = "variables"
 	}
-	if len(d.names) > maxNodes {
-		if changed := d.changedProcesses(changes); len(changed) > 0 {
-			d.first = d.positions[changed[0]] / maxNodes * maxNodes
-		}
-		d.sharedNode.Role = fmt.Sprintf("processes %d to %d of %d are drawn", d.first+1, min(d.first+maxNodes, len(d.names)), len(d.names))
-	}
-	for _, name := range d.names[d.first:min(d.first+maxNodes, len(d.names))] {
+	d.first = d.firstDrawnProcess(changes)
+	d.sharedNode.Role = d.describeDrawnPart()
+	for _, name := range d.names[min(d.first, len(d.names)):min(d.first+maxNodes, len(d.names))] {
 		d.nodes = append(d.nodes, scene.Node{Key: d.processKey(name), Title: name})
 	}
 	for _, i := range d.variableOrder() {
@@ -67,6 +64,9 @@ func (d *drawing) drawScene() scene.Scene {
 	if len(d.sharedNode.Places) > 0 || len(d.nodes) == 0 || d.sharedNode.Role != "" {
 		d.nodes = append(d.nodes, d.sharedNode)
 	}
+	if d.excerpt != nil { // the outline and the comparison need all processes
+		return scene.Scene{Nodes: d.nodes, Edits: d.listEdits(changes)}
+	}
 	outline := d.outlineNodes()
 	return scene.Scene{
 		Nodes:      d.nodes,
@@ -75,6 +75,20 @@ func (d *drawing) drawScene() scene.Scene {
 		Aligned:    d.alignColumns(),
 		Outline:    outline,
 	}
+}
+
+// firstDrawnProcess returns the position at which the block of the acting process begins.
+func (d *drawing) firstDrawnProcess(changes []change) int {
+	if d.excerpt != nil {
+		return d.excerpt.first
+	}
+	if len(d.names) <= maxNodes {
+		return 0
+	}
+	if changed := d.changedProcesses(changes); len(changed) > 0 {
+		return d.positions[changed[0]] / maxNodes * maxNodes
+	}
+	return 0
 }
 
 // expandIntervals returns the variables with a set in the place of each interval.
@@ -154,13 +168,13 @@ func (d *drawing) addVariable(before, after Var) {
 		d.addPlace(&d.sharedNode, trackedValue{variable: name}, tree)
 		return
 	}
-	was := d.splitByProcess(before.Value)
-	is := d.splitByProcess(after.Value)
+	was := d.splitByNode(before.Value)
+	is := d.splitByNode(after.Value)
 	for i := range d.nodes {
 		node := &d.nodes[i]
 		at := d.first + i
 		s := trackedValue{variable: name, process: node.Title}
-		m := memberPair{before: d.spell(name, was[at]), after: d.spell(name, is[at])}
+		m := memberPair{before: d.spell(name, was[i]), after: d.spell(name, is[i])}
 		if !d.hasValueForProcess(name, node.Title) {
 			continue
 		}

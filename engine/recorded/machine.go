@@ -102,6 +102,8 @@ type traceMachine struct {
 	namingField *nameSource                           // names the steps if source is nil, but does not say who acts
 	log         func() changeLog                      // of the recorded run; computed when the first state is drawn
 	columns     func() ([]*columnPlan, []frontLosses) // likewise
+
+	drawsExcerpts bool // see [engine.Scenario.Excerpts]
 }
 
 // compile returns the engine's machine for the trace in this setup.
@@ -212,12 +214,16 @@ func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 		processLayout: r.layout,
 		hidden:        r.hidden,
 		reads:         r.reads.variables,
-		before:        t.varsAt(from),
-		after:         t.varsAt(int(s.At)),
 		step:          c.Step,
 		log:           r.log(),
 	}
 	d.state = int(s.At)
+	if r.drawsExcerpts {
+		d.excerpt = new(t.journal.excerptOfLine(d.state))
+		d.before, d.after = t.journal.varsOfExcerpt(*d.excerpt, from), t.journal.varsOfExcerpt(*d.excerpt, d.state)
+	} else {
+		d.before, d.after = t.varsAt(from), t.varsAt(d.state)
+	}
 	d.isLast = int(s.At) == len(t.States)-1
 	if from != d.state {
 		actor, transits := r.interpretStep(from)

@@ -60,6 +60,7 @@ func readITF(document value.Value) (*Trace, error) {
 		Module:      moduleNameOfPath(nestedField(meta, "source").Text),
 		Finding:     finding,
 		lacksStatus: !hasStatus,
+		varTypes:    readITFTypes(meta),
 	}
 	states := nestedField(document, "states").Items
 	if len(states) == 0 {
@@ -94,6 +95,19 @@ func readITF(document value.Value) (*Trace, error) {
 	}
 	t.findApalacheLoop()
 	return t, nil
+}
+
+// readITFTypes returns the types that a trace's #meta gives to its variables, or nil.
+func readITFTypes(meta value.Value) map[string]string {
+	listed := nestedField(meta, "varTypes")
+	if len(listed.Keys) == 0 {
+		return nil
+	}
+	types := map[string]string{}
+	for i, name := range listed.Keys {
+		types[name.Text] = listed.Items[i].Name()
+	}
+	return types
 }
 
 // warnOfMissingIndexes warns if the states' own indexes show that some are missing.

@@ -109,12 +109,17 @@ func (j *journal) readField(slot journalSlot, state int) value.Value {
 
 // variableAt returns a field in a state, with the values of all processes.
 func (j *journal) variableAt(field, state int) value.Value {
+	return j.variableOfProcesses(field, state, 0, len(j.processes))
+}
+
+// variableOfProcesses is like variableAt, with the processes from first up to, but not including, end.
+func (j *journal) variableOfProcesses(field, state, first, end int) value.Value {
 	if len(j.processes) == 0 {
 		return j.readField(journalSlot{field: field}, state)
 	}
-	all := value.Value{Kind: value.Record, Keys: j.processes, Items: make([]value.Value, len(j.processes))}
-	for process := range all.Items {
-		all.Items[process] = j.readField(journalSlot{field, process}, state)
+	all := value.Value{Kind: value.Record, Keys: j.processes[first:end], Items: make([]value.Value, end-first)}
+	for i := range all.Items {
+		all.Items[i] = j.readField(journalSlot{field, first + i}, state)
 	}
 	return all
 }

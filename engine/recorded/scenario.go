@@ -24,7 +24,7 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	}
 	sources := guess.findNameSources()
 	namingField := guess.findNamingField()
-	build := cacheMachines(func(u engine.Setup) engine.Machine {
+	newMachine := func(u engine.Setup) *traceMachine {
 		chosen, hidden := t.displayChoices(u)
 		r := &traceMachine{
 			traceEvents: events,
@@ -37,8 +37,9 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 		if hasDeclined := len(sources) > 0 && u.Is(NamesSetting, "none"); r.source == nil && !hasDeclined {
 			r.namingField = namingField
 		}
-		return r.compile()
-	})
+		return r
+	}
+	build := cacheMachines(func(u engine.Setup) engine.Machine { return newMachine(u).compile() })
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
 	s := engine.Scenario{
 		ID:         Prefix + hash,
@@ -66,6 +67,13 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	}
 	if t.journal != nil {
 		s.Causes = t.journal.newCauseFinder()
+	}
+	if t.journal != nil && t.journal.needsExcerpts() {
+		s.Excerpts = func(u engine.Setup) engine.Machine {
+			r := newMachine(u)
+			r.drawsExcerpts = true
+			return r.compile()
+		}
 	}
 	for i := range t.stepCount() + 1 {
 		if i == len(t.States) { // back in the state that repeats

@@ -52,12 +52,24 @@ type Trace struct {
 	unsortedReading string     // the value that reading had in release 0.5, which did not sort logs
 
 	fullNames map[string]string // the names of variables with their module prefix, by short name
+	varTypes  map[string]string // the types that a file in ITF gives, by full name
 	toolVars  [][]Var           // by state: Quint's own variables, which were turned into the state's Action
 }
 
 // hasViolation reports whether the file presents the run as a counterexample.
 func (t *Trace) hasViolation() bool {
 	return !t.Log && t.Finding.Kind != Passed && t.Finding.Kind != Unjudged
+}
+
+// loopStep returns [engine.Scenario.Loop].
+func (t *Trace) loopStep() *int {
+	switch t.Ends {
+	case Looping:
+		return new(t.ahead + t.Loop)
+	case Stuttering:
+		return new(t.ahead + t.stepCount())
+	}
+	return nil
 }
 
 // State is one state of a run, with what led to it.

@@ -15,13 +15,13 @@ const maxReplayedSteps = 20_000
 // findDependencies returns, for each step, the steps that it depends on: at most one for each other component, the
 // latest. A step depends on an earlier step if leaving that step out changes its effect. In a long run, steps that
 // are far apart are not compared.
-func findDependencies(t engine.Trace) [][]int {
+func findDependencies(out *output, t engine.Trace) [][]int {
 	needs := make([][]int, t.Len()+1)
 	as := make([]string, t.Len()+1)
-	for n := 1; n <= t.Len(); n++ {
+	for n := range out.steps(1, t.Len()) {
 		as[n] = describeStepEffect(t, n)
 	}
-	for left := t.Len() - 1; left >= 1; left-- { // backwards, so that a step's latest dependency is found first
+	for left := t.Len() - 1; left >= 1 && !out.hasStopped(); left-- { // backwards, so that a step's latest dependency is found first
 		last := min(t.Len(), left+maxReplayedSteps/t.Len())
 		var more engine.Schedule
 		for n := left + 1; n <= last; n++ {

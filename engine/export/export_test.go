@@ -49,7 +49,17 @@ func file(t testing.TB, format string, a address.Address) export.File {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return f.Write(export.Source{At: a, Base: "https://viz.example.org/class", Made: made})
+	return write(t, f, export.Source{At: a, Base: "https://viz.example.org/class", Made: made})
+}
+
+func write(t testing.TB, f export.Format, source export.Source) export.File {
+	t.Helper()
+	var content strings.Builder
+	name, err := f.Write(t.Context(), &content, source)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return export.File{Name: name, Content: content.String()}
 }
 
 // eachReport tests the preset "report" of every scenario, with its replay.

@@ -28,7 +28,7 @@ func formatMermaid(r *replayedRun) string {
 	for _, l := range lanes {
 		line("  participant %s as %s", ids[l], escapeMermaid(r.at.Scenario.TitleOf(l)))
 	}
-	for n := 1; n <= r.Trace.Len(); n++ {
+	for n := range r.out.steps(1, r.Trace.Len()) {
 		if b.Len() > maxMermaidBytes {
 			line("  Note over %s: wrap: the %d steps from here on are left out, for Mermaid draws no longer diagram", ids[lanes[0]], r.Trace.Len()-n+1)
 			break

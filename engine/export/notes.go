@@ -1,6 +1,7 @@
 package export
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,8 +28,15 @@ func NoteFormats(s *engine.Scenario) []Format {
 	return all
 }
 
-// WriteNotes writes a reader's walkthrough of the source's scenario in one of its [NoteFormats].
-func WriteNotes(format string, draft notes.Draft, source Source) (Format, File, error) {
+// File is a walkthrough, ready to be saved.
+type File struct {
+	Name    string
+	Content string
+}
+
+// WriteNotes writes a reader's walkthrough of the source's scenario in one of its [NoteFormats]. It stops as
+// [Format.Write] does.
+func WriteNotes(ctx context.Context, format string, draft notes.Draft, source Source) (Format, File, error) {
 	s := source.At.Scenario
 	all := NoteFormats(s)
 	i := slices.IndexFunc(all, func(f Format) bool { return f.Name == format })
@@ -39,7 +47,8 @@ func WriteNotes(format string, draft notes.Draft, source Source) (Format, File, 
 	if err != nil {
 		return all[i], File{}, err
 	}
-	w := walkthrough{source: source, stops: draft.Stops(s), identity: identityOf(s.ID, packed)}
+	var content strings.Builder
+	w := walkthrough{source: source, out: newOutput(ctx, &content, source), stops: draft.Stops(s), identity: identityOf(s.ID, packed)}
 	firstNote := address.Chapter{Scenario: s, Name: address.NoteName(1), Text: packed}
 	if link := source.Base + firstNote.String(); source.Base != "" && len(link) < notes.MaxLink {
 		w.link = link
@@ -47,22 +56,27 @@ func WriteNotes(format string, draft notes.Draft, source Source) (Format, File, 
 	file := File{Name: s.ID + "-notes" + all[i].Ext}
 	switch format {
 	case "html":
-		file.Content = w.formatHTML()
+		w.out.print(w.formatHTML())
 	case "markdown":
-		file.Content = w.formatWiki(markdownMarkup(), markdownNoteMarkup())
+		w.out.print(w.formatWiki(markdownMarkup(), markdownNoteMarkup()))
 	case "jira":
-		file.Content = w.formatWiki(jiraMarkup(), jiraNoteMarkup())
+		w.out.print(w.formatWiki(jiraMarkup(), jiraNoteMarkup()))
 	default:
 		file.Name = "walk.txt"
-		file.Content, err = notes.Story(s, w.stops)
+		story, err := notes.Story(s, w.stops)
+		if err != nil {
+			return all[i], File{}, err
+		}
+		w.out.print(story)
 	}
-	file.Content = sentences.EscapeDocument(file.Content)
-	return all[i], file, err
+	file.Content = content.String()
+	return all[i], file, w.out.err
 }
 
 // walkthrough is a reader's notes, ready to be written.
 type walkthrough struct {
 	source Source
+	out    *output
 	stops  []notes.Stop
 	link   string // empty: it would be too long, or have no host
 
@@ -114,7 +128,7 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 	var before judgedNote
 	runs := 0
 	for i, stop := range w.stops {
-		if i > 0 && isAbandoned(w.source.Searches) {
+		if i > 0 && w.out.hasStopped() {
 			return
 		}
 		at := stop.State

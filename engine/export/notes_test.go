@@ -31,7 +31,7 @@ var noteSteps = []string{"k=10&p=report", "k=15&p=report", "v=om1.wait.om2.wait&
 func writeNotes(t *testing.T, format string, d notes.Draft) string {
 	t.Helper()
 	s := notedReport()
-	_, file, err := export.WriteNotes(format, d, export.Source{At: address.Of(s, s.Default(), nil)})
+	_, file, err := export.WriteNotes(t.Context(), format, d, export.Source{At: address.Of(s, s.Default(), nil)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -230,7 +230,7 @@ func TestNotesFitIntoAComment(t *testing.T) {
 		for range count {
 			d.Notes = append(d.Notes, notes.Note{At: noteSteps[0], Text: strings.Repeat("one more word ", 100)})
 		}
-		_, file, err := export.WriteNotes("jira", d, export.Source{At: address.Of(s, s.Default(), nil), Base: "https://viz.example.org"})
+		_, file, err := export.WriteNotes(t.Context(), "jira", d, export.Source{At: address.Of(s, s.Default(), nil), Base: "https://viz.example.org"})
 		if err != nil {
 			t.Fatal(err)
 		}

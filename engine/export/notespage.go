@@ -24,7 +24,7 @@ type notesPage struct {
 func (w walkthrough) formatHTML() string {
 	s := w.source.At.Scenario
 	p := notesPage{shell: newShell(s, w.title(), "notes.js"), identity: w.identity, link: w.link}
-	texts := textTable{&p.data, map[shownText]int{}}
+	texts := newTextTable(&p.data, w.out)
 	left := maxPageSteps
 	var signs stage.Signs
 	for i, n := range w.judgedNotes {
@@ -47,11 +47,11 @@ func (w walkthrough) formatHTML() string {
 
 // drawStepsBeforeNote draws the steps that lead to a note, beginning at from. The note's own step is left out. It
 // also returns the signs that the steps use.
-func drawStepsBeforeNote(t textTable, n judgedNote, from int) (way encodedRun, signs stage.Signs) {
+func drawStepsBeforeNote(t *textTable, n judgedNote, from int) (way encodedRun, signs stage.Signs) {
 	way = encodedRun{Steps: []encodedStep{}}
 	spliceHeadline := t.newSplicer(markupPieces)
 	spliceStage := t.newSplicer(markupPieces)
-	for step := from; step < n.State.Step; step++ {
+	for step := range t.out.steps(from, n.State.Step-1) {
 		f := n.drawFrame(n.id, step)
 		way.Steps = append(way.Steps, encodedStep{
 			Headline: spliceHeadline(f.renderBanner(n.id + "verdict")),

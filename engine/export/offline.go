@@ -43,7 +43,12 @@ const (
 	otherKey     = "other"
 )
 
-func formatHTML(r *replayedRun) string { return renderPage(offlinePage(newOfflinePageData(r))) }
+func writeHTML(r *replayedRun) {
+	p := newOfflinePageData(r)
+	if !r.out.hasStopped() {
+		r.out.print(renderPage(offlinePage(p)))
+	}
+}
 
 func newOfflinePageData(r *replayedRun) offlinePageData {
 	s := r.buildSheet()
@@ -83,7 +88,7 @@ func (p *offlinePageData) tryTo(add func()) (ok bool) {
 
 // addStories adds the run of a model with its tail, in each version. Two compared runs have no others.
 func (p *offlinePageData) addStories(r *replayedRun) {
-	texts := textTable{&p.data, map[shownText]int{}}
+	texts := newTextTable(&p.data, r.out)
 	own := analysis.Analyze(r.searches, r.at.InTail(0))
 	unpatched, _ := compare.WithRole(r.at.Setup, engine.SetupShipped)
 	patched, hasPatch := compare.WithRole(r.at.Setup, engine.SetupPatched)
@@ -96,7 +101,7 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 		}
 		p.tryTo(func() {
 			account, numbers := carryOver(r.searches, own, setup)
-			l := newStoryLane(texts, account, laneOptions{shown: -1, patched: withPatch, searches: r.searches})
+			l := newStoryLane(texts, account, laneOptions{shown: -1, patched: withPatch})
 			p.Versions = append(p.Versions, version{Key: key, Lanes: []lane{l}, Numbers: numbers})
 			added = account.Extended
 		})
@@ -107,7 +112,7 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 		addOther(unpatchedKey, unpatched)
 	}
 	for i, account := range comparedAccounts(own) {
-		options := laneOptions{pair: r.pair(), index: i, shown: p.At, patched: withPatch, searches: r.searches}
+		options := laneOptions{pair: r.pair(), index: i, shown: p.At, patched: withPatch}
 		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, options))
 	}
 	p.Versions = append(p.Versions, saved)
@@ -133,10 +138,10 @@ func (p *offlinePageData) stateOutcomes(own *analysis.Result) {
 func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
 	p.data = scriptData{}
 	p.At = r.at.Step
-	texts := textTable{&p.data, map[shownText]int{}}
+	texts := newTextTable(&p.data, r.out)
 	saved := version{Key: otherKey, IsSaved: true}
 	for i, account := range comparedAccounts(r.account) {
-		options := laneOptions{pair: r.pair(), index: i, shown: p.At, searches: r.searches}
+		options := laneOptions{pair: r.pair(), index: i, shown: p.At}
 		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, options))
 	}
 	saved.Lanes[0].Steps = steps

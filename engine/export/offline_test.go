@@ -29,7 +29,7 @@ func (s countingSource) LookAhead(l analysis.OutlookQuery) *analysis.OutlookResu
 func TestSavingSearchesForEachVersionNotEachStep(t *testing.T) {
 	format, _ := export.Find("html")
 	source := countingSource{analysis.Searching(t.Context()), new(int)}
-	format.Write(export.Source{At: at(t, "hdds-17458", "p=report"), Searches: source})
+	write(t, format, export.Source{At: at(t, "hdds-17458", "p=report"), Searches: source})
 	if *source.searches > 6 {
 		t.Errorf("saving asks for %d searches, want at most 6", *source.searches)
 	}
@@ -44,7 +44,7 @@ func TestUnknownEndingIsNotSavedAsGood(t *testing.T) {
 		}
 		a = address.Of(a.Scenario, a.Setup, a.Schedule[:len(a.Schedule)-1])
 	}
-	_, box, ok := strings.Cut(format.Write(export.Source{At: a, Searches: analysis.Replaying()}).Content, `value="unpatched"`)
+	_, box, ok := strings.Cut(write(t, format, export.Source{At: a, Searches: analysis.Replaying()}).Content, `value="unpatched"`)
 	box, _, _ = strings.Cut(box, "</button>")
 	if !ok || strings.Contains(box, string(analysis.Good)) {
 		t.Errorf("the outcome box is %q (found: %v), want a box without a tick", box, ok)
@@ -80,18 +80,5 @@ func BenchmarkSaveLongestRun(b *testing.B) {
 				b.ReportMetric(float64(len(file(b, "html", a).Content)), "bytes")
 			}
 		})
-	}
-}
-
-// abandonedSource is the source of a request whose visitors have left.
-type abandonedSource struct{ analysis.Source }
-
-func (abandonedSource) IsAbandoned() bool { return true }
-
-func TestAbandonedPageIsNotDrawn(t *testing.T) {
-	format, _ := export.Find("html")
-	file := format.Write(export.Source{At: at(t, "hdds-17458", "e=a1"), Searches: abandonedSource{analysis.Replaying()}})
-	if strings.Contains(file.Content, `<div class="node`) {
-		t.Error("the page has a diagram")
 	}
 }

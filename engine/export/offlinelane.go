@@ -40,24 +40,25 @@ type laneStep struct {
 }
 
 type laneOptions struct {
-	pair     *address.Address      // of both runs, if two are compared
-	index    int                   // 1 for the second of two compared runs
-	shown    int                   // the step that is in the markup, or -1
-	patched  *analysis.ExtendedRun // the page's patched run, or nil
-	searches analysis.Source
+	pair    *address.Address      // of both runs, if two are compared
+	index   int                   // 1 for the second of two compared runs
+	shown   int                   // the step that is in the markup, or -1
+	patched *analysis.ExtendedRun // the page's patched run, or nil
 }
 
 func (o laneOptions) stageID() string    { return fmt.Sprint("run", o.index, "-") }
 func (o laneOptions) bannerName() string { return []string{"verdict", "second-verdict"}[o.index] }
 
 // stepLink returns the address of step n of a lane, whose state has the given view. That of two compared runs has
-// no digest, which would take a replay for each step.
+// no digest, which would take a replay for each step. Nor has that of an excerpt, which would take the whole state.
 func (o laneOptions) stepLink(account *analysis.Result, n int, view engine.View) address.Address {
 	switch own := len(account.At.Schedule); {
 	case o.pair != nil && n > own:
 		return o.pair.InTail(n - own)
 	case o.pair != nil:
 		return o.pair.InTail(0).At(n)
+	case account.At.Scenario.Excerpts != nil:
+		return account.At.At(n)
 	case n > own:
 		return account.Extended.StepInto(account.At, n).Stamped(view.Digest())
 	}
@@ -65,7 +66,7 @@ func (o laneOptions) stepLink(account *analysis.Result, n int, view engine.View)
 }
 
 // newStoryLane returns the run of a model with its tail.
-func newStoryLane(t textTable, account *analysis.Result, o laneOptions) lane {
+func newStoryLane(t *textTable, account *analysis.Result, o laneOptions) lane {
 	told := narrative.NewSaved(account)
 	story := ""
 	f := account.Extended
@@ -110,12 +111,15 @@ func newStoryLane(t textTable, account *analysis.Result, o laneOptions) lane {
 }
 
 // newPlainLane returns a run without a story or a tail, such as that of an opened file.
-func newPlainLane(t textTable, account *analysis.Result, o laneOptions) lane {
+func newPlainLane(t *textTable, account *analysis.Result, o laneOptions) lane {
 	r := account.Run()
 	s := account.At.Scenario
 	told := narrative.NewPlain(account)
 	l := lane{Setup: r.Setup.Words(), Last: r.Trace.Len(), Timeline: told.Timeline}
 	frames := frameDrawer{told, r.Trace, stage.NewAnnotator(account)}
+	if s.Excerpts != nil {
+		frames.trace.Machine = s.Excerpts(r.Setup)
+	}
 	l.encodeSteps(t, account, r.Trace, o, func(n int) laneStep {
 		drawn := frames.drawFrame(o.stageID(), n)
 		return laneStep{
@@ -133,19 +137,22 @@ func newPlainLane(t textTable, account *analysis.Result, o laneOptions) lane {
 
 // encodeSteps adds each step to the script's data, and keeps the shown one. A model's view has the same
 // cells at every step.
-func (l *lane) encodeSteps(t textTable, account *analysis.Result, trace engine.Trace, o laneOptions, draw func(step int) laneStep) {
+func (l *lane) encodeSteps(t *textTable, account *analysis.Result, trace engine.Trace, o laneOptions, draw func(step int) laneStep) {
 	var run encodedRun
-	var cells []int
+	cells := cellEncoder{texts: t}
+	viewAt := func(n int) engine.View {
+		if n > 0 && account.At.Scenario.Excerpts != nil {
+			return trace.ChangedView(n)
+		}
+		return trace.View(n)
+	}
 	shown := min(o.shown, l.Last)
 	signs := l.Timeline.Band(l.Last).Signs()
 	spliceHeadline := t.newSplicer(markupPieces)
 	spliceStage := t.newSplicer(markupPieces)
 	spliceStory := t.newSplicer(markupPieces)
 	spliceQuery := t.newSplicer(func(query string) []string { return strings.SplitAfter(query, "&") })
-	for n := range l.Last + 1 {
-		if isAbandoned(o.searches) {
-			break
-		}
+	for n := range t.out.steps(0, l.Last) {
 		drawn := draw(n)
 		signs |= drawn.signs
 		if n == shown {
@@ -158,18 +165,12 @@ func (l *lane) encodeSteps(t textTable, account *analysis.Result, trace engine.T
 			Wrong:    t.internAll(drawn.Wrong),
 			Log:      t.internAll(messageAndLogLines(account.At.Scenario, trace, n)),
 		}
-		view := trace.View(n)
+		view := viewAt(n)
 		step.Query = spliceQuery(o.stepLink(account, n, view).Query())
-		for i, w := range cellTexts(view) {
-			text := t.intern(w)
-			switch {
-			case n == 0:
-				cells = append(cells, text)
-				run.Start = append(run.Start, text)
-			case i < len(cells) && cells[i] != text:
-				cells[i] = text
-				step.Cells = append(step.Cells, i, text)
-			}
+		if n == 0 {
+			run.Start = cells.start(view)
+		} else {
+			step.Cells = cells.update(view)
 		}
 		run.Steps = append(run.Steps, step)
 	}

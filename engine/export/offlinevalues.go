@@ -1,6 +1,8 @@
 package export
 
 import (
+	"slices"
+
 	"interleave/engine"
 	"interleave/engine/sentences"
 )
@@ -23,13 +25,33 @@ type valueCell struct {
 	Word shownText
 }
 
-// cellTexts returns the values of a view in the order of its cells.
-func cellTexts(v engine.View) []shownText {
-	var all []shownText
+// A cellEncoder follows the cells of a run from step to step. They are numbered in the order of the first view.
+type cellEncoder struct {
+	texts   *textTable
+	numbers map[string]int // by key
+	now     []int          // the text of each cell
+}
+
+// start returns the text of each cell of the first view.
+func (e *cellEncoder) start(v engine.View) []int {
+	e.numbers = map[string]int{}
 	for c := range v.Cells() {
-		all = append(all, cellText(*c.Cell))
+		e.numbers[c.Full()] = len(e.now)
+		e.now = append(e.now, e.texts.intern(cellText(*c.Cell)))
 	}
-	return all
+	return slices.Clone(e.now)
+}
+
+// update returns each cell that has another text in v, followed by that text. v need not have the other cells.
+func (e *cellEncoder) update(v engine.View) (changes []int) {
+	for c := range v.Cells() {
+		text := e.texts.intern(cellText(*c.Cell))
+		if i, isKnown := e.numbers[c.Full()]; isKnown && e.now[i] != text {
+			e.now[i] = text
+			changes = append(changes, i, text)
+		}
+	}
+	return changes
 }
 
 func cellText(c engine.Cell) shownText {

@@ -9,7 +9,10 @@ import (
 
 // formatSVG writes the space-time diagram of the whole run. Of two runs it draws the first.
 func formatSVG(r *replayedRun) string {
-	d := spacetime.Of(r.at.Scenario.Components, r.Trace, r.at.Step, 1, r.Trace.Len(), nil)
+	d := spacetime.OfWholeRun(r.at.Scenario.Components, r.Trace, r.at.Step, r.out.hasStopped)
+	if r.out.hasStopped() {
+		return ""
+	}
 	lines := append(r.statusLines(), r.orderWarningLines()...)
 	if late := r.describeLateFailure(); late != "" {
 		lines = append(lines, late)

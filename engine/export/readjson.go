@@ -20,7 +20,7 @@ type savedJSON struct {
 		Code     string
 		Happened *bool
 	}
-	Meta   *savedHead                   `json:"#meta"`
+	Meta   *savedMeta                   `json:"#meta"`
 	Vars   []string                     // of an ITF trace
 	States []map[string]json.RawMessage // and its states
 }
@@ -33,6 +33,41 @@ type savedHead struct {
 	OriginalVariables bool // the states of the ITF trace are those of an opened file, and not cells
 }
 
+// savedMeta is the head of an ITF trace. Up to release 0.21 it was a [savedHead], and now each value is a string.
+type savedMeta struct {
+	Scenario, Digest  string
+	Revision          quotedJSON[int]
+	Setup, Beside     quotedJSON[map[string]string]
+	Schedule          quotedJSON[[]string]
+	OriginalVariables quotedJSON[bool]
+}
+
+func (m savedMeta) head() savedHead {
+	return savedHead{
+		Scenario:          m.Scenario,
+		Digest:            m.Digest,
+		Revision:          m.Revision.value,
+		Setup:             m.Setup.value,
+		Beside:            m.Beside.value,
+		Schedule:          m.Schedule.value,
+		OriginalVariables: m.OriginalVariables.value,
+	}
+}
+
+// quotedJSON is a value that may be written inside a string.
+type quotedJSON[T any] struct{ value T }
+
+func (q *quotedJSON[T]) UnmarshalJSON(data []byte) error {
+	var quoted string
+	if json.Unmarshal(data, &quoted) == nil && quoted != "" {
+		data = []byte(quoted)
+	}
+	if json.Unmarshal(data, &q.value) != nil {
+		return fmt.Errorf("#meta has the value %s, which no export has", engine.Quote(string(data)))
+	}
+	return nil
+}
+
 // readJSON reads a document or an ITF trace.
 func readJSON(text string) (importedRun, error) {
 	var w savedJSON
@@ -41,7 +76,7 @@ func readJSON(text string) (importedRun, error) {
 	}
 	head := w.savedHead
 	if w.Meta != nil {
-		head = *w.Meta
+		head = w.Meta.head()
 	}
 	place := func(name string) string {
 		before, _, there := strings.Cut(text, `"`+name+`"`)

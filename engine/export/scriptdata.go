@@ -36,14 +36,22 @@ type encodedStep struct {
 type textTable struct {
 	data    *scriptData
 	numbers map[shownText]int
+	size    int     // of all texts, in bytes
+	out     *output // stops if they alone exceed its limit
 }
 
-func (t textTable) intern(w shownText) int {
+func newTextTable(data *scriptData, out *output) *textTable {
+	return &textTable{data: data, numbers: map[shownText]int{}, out: out}
+}
+
+func (t *textTable) intern(w shownText) int {
 	n, there := t.numbers[w]
 	if !there {
 		n = len(t.data.Texts)
 		t.numbers[w] = n
 		t.data.Texts = append(t.data.Texts, w.Text)
+		t.size += len(w.Text)
+		t.out.expect(t.size)
 		if w.Bare {
 			t.data.Bare = append(t.data.Bare, n)
 		}
@@ -51,7 +59,7 @@ func (t textTable) intern(w shownText) int {
 	return n
 }
 
-func (t textTable) internAll(lines []string) []int {
+func (t *textTable) internAll(lines []string) []int {
 	var all []int
 	for _, l := range lines {
 		all = append(all, t.intern(shownText{Text: l}))
@@ -60,7 +68,7 @@ func (t textTable) internAll(lines []string) []int {
 }
 
 // newSplicer returns a function that encodes each markup as edits of the one before. split cuts it into pieces.
-func (t textTable) newSplicer(split func(string) []string) func(markup string) [][]int {
+func (t *textTable) newSplicer(split func(string) []string) func(markup string) [][]int {
 	var before string
 	var pieces []int
 	return func(markup string) [][]int {

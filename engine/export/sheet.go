@@ -82,7 +82,7 @@ func (r *replayedRun) buildSheet() sheet {
 		)
 	}
 	s.facts = append(s.facts, fact{keyLink, r.link}, fact{keyDigest, r.digest}, fact{"made", r.made})
-	for n := 1; n <= r.Trace.Len(); n++ {
+	for n := range r.out.steps(1, r.Trace.Len()) {
 		s.steps = append(s.steps, r.newSheetStep(n))
 	}
 	s.state = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len())

@@ -2,7 +2,6 @@ package export
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -20,33 +19,31 @@ const (
 	shivizBreak = `=== (?<trace>.*) ===`
 )
 
-// formatShiViz writes a run as a log with vector clocks. The clocks link the step that sends a message to the step
+// writeShiViz writes a run as a log with vector clocks. The clocks link the step that sends a message to the step
 // that receives it. In a run without a network, they also link steps that depend on each other. If a line of an
 // opened log has its own vector clock, only that clock counts. Two compared runs become two executions.
-func formatShiViz(r *replayedRun) string {
-	var b strings.Builder
-	b.WriteString(shivizLine + "\n")
+func writeShiViz(r *replayedRun) {
+	r.out.print(shivizLine + "\n")
 	if r.Second == nil {
-		b.WriteString("\n")
+		r.out.print("\n")
 	} else {
-		b.WriteString(shivizBreak + "\n=== " + r.at.Setup.Words() + " ===\n")
+		r.out.print(shivizBreak + "\n=== " + r.at.Setup.Words() + " ===\n")
 	}
-	writeExecution(&b, r.Run, append(r.statusLines(), r.orderWarningLines()...))
+	writeExecution(r.out, r.Run, append(r.statusLines(), r.orderWarningLines()...))
 	if r.Second != nil {
-		b.WriteString("=== " + r.at.Second.Words() + " ===\n")
-		writeExecution(&b, r.Second, []string{statusLine(r.Second)})
+		r.out.print("=== " + r.at.Second.Words() + " ===\n")
+		writeExecution(r.out, r.Second, []string{statusLine(r.Second)})
 	}
-	return b.String()
 }
 
 // writeExecution writes the events of one run. The format has no comments, so the last event
 // carries the status.
-func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
+func writeExecution(out *output, r *analysis.Run, statusLines []string) {
 	s := r.Setup.Scenario()
 	t := r.Trace
 	status := " [" + sentences.Escape(strings.Join(statusLines, "] [")) + "]"
 	if t.Len() == 0 {
-		b.WriteString(`start {"start":1} step 0 the start` + status + "\n")
+		out.print(`start {"start":1} step 0 the start` + status + "\n")
 	}
 	hosts := newHostNames(s, t)
 	c := hostClocks{}
@@ -54,11 +51,11 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 	sent := sendingClocks{}
 	if s.Origin != engine.OriginLog && !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
 		// Only without a network: with one, a step that loses a message would seem to depend on its sender.
-		needs = findDependencies(t)
+		needs = findDependencies(out, t)
 	}
 	after := make([]vectorClock, t.Len()+1) // for each step, the clock of its component after it
 	happened := []int{0}                    // maps the step numbers of an opened log to those of this run
-	for n := 1; n <= t.Len(); n++ {
+	for n := range out.steps(1, t.Len()) {
 		at := hosts.of(t.Event(n).Component)
 		var ownClock bool
 		if s.Causes != nil && t.Steps[n].Happened() {
@@ -83,10 +80,9 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 		if n == t.Len() {
 			lines[len(lines)-1].says += status
 		}
-		after[n] = maps.Clone(c[at])
+		after[n] = c[at]
 		for _, l := range lines {
-			now, _ := json.Marshal(l.clock) // strings and numbers
-			fmt.Fprintf(b, "%s %s step %d %s\n", l.host, now, n, sentences.Escape(l.says))
+			out.print(fmt.Sprintf("%s %s step %d %s\n", l.host, l.clock, n, sentences.Escape(l.says)))
 		}
 	}
 }
@@ -116,8 +112,6 @@ func (h hostNames) of(component string) string { return cmp.Or(h[component], com
 // hostClocks holds the vector clock of each host.
 type hostClocks map[string]vectorClock
 
-type vectorClock map[string]int
-
 // shivizEvent is a line of the log.
 type shivizEvent struct {
 	host  string
@@ -127,21 +121,13 @@ type shivizEvent struct {
 
 // tick advances the clock of a host, and returns the event at that time.
 func (c hostClocks) tick(host, says string) shivizEvent {
-	if c[host] == nil {
-		c[host] = vectorClock{}
-	}
-	c[host][host]++
-	return shivizEvent{host, maps.Clone(c[host]), says}
+	c[host] = c[host].advance(host)
+	return shivizEvent{host, c[host], says}
 }
 
 // mergeClock merges the clock of a sender into that of a host.
 func (c hostClocks) mergeClock(host string, sent vectorClock) {
-	if c[host] == nil {
-		c[host] = vectorClock{}
-	}
-	for h, n := range sent {
-		c[host][h] = max(c[host][h], n)
-	}
+	c[host] = c[host].merge(sent)
 }
 
 // sendingClocks holds the clock of each sender at the step in which it sent.

@@ -32,7 +32,11 @@ func exported(t *testing.T, format string, s *engine.Scenario) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return f.Write(export.Source{At: address.Of(s, s.Default(), s.Run)}).Content
+	var content strings.Builder
+	if _, err := f.Write(t.Context(), &content, export.Source{At: address.Of(s, s.Default(), s.Run)}); err != nil {
+		t.Fatal(err)
+	}
+	return content.String()
 }
 
 func TestFatesOfMessages(t *testing.T) {

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/export"
 )
 
@@ -106,7 +105,7 @@ func TestPagesNameNamelessSteps(t *testing.T) {
 func TestExportsNameStepsAsPagesDo(t *testing.T) {
 	s := opened(t, "misread/nameless-steps.out")
 	for _, f := range export.Formats() {
-		content := f.Write(export.Source{At: address.Of(s, s.Default(), s.Run)}).Content
+		content := exported(t, f.Name, s)
 		got := strings.Contains(content, "s2: role")
 		if want := f.Name != "itf" && f.Name != "repro"; got != want { // other tools and tests need the file's names
 			t.Errorf("%s has the made-up name: %t, want %t", f.Name, got, want)

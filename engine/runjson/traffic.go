@@ -28,7 +28,8 @@ func messagesOfStep(trace engine.Trace, n int) (sent []engine.Message, traffic [
 	return Some(sent), traffic
 }
 
-func messagesInFlight(trace engine.Trace, n int) []Passage {
+// MessagesInFlight returns the messages that are in the network after step n.
+func MessagesInFlight(trace engine.Trace, n int) []Passage {
 	var all []Passage
 	for _, f := range trace.InFlight(n) {
 		all = append(all, newPassage(f.Transit, f.Start))

@@ -57,8 +57,20 @@ type Span struct {
 // Of returns the diagram of the steps of a trace between from and to, both included, with at as the
 // step that is shown. forks counts the branches that leave after each step.
 func Of(components []engine.Component, t engine.Trace, at, from, to int, forks map[int]int) Diagram {
+	return newDiagram(components, t, at, from, to, forks, func() bool { return false })
+}
+
+// OfWholeRun is like [Of] for all steps of a trace. The diagram is incomplete if hasStopped ever returns true.
+func OfWholeRun(components []engine.Component, t engine.Trace, at int, hasStopped func() bool) Diagram {
+	return newDiagram(components, t, at, 1, t.Len(), nil, hasStopped)
+}
+
+func newDiagram(components []engine.Component, t engine.Trace, at, from, to int, forks map[int]int, hasStopped func() bool) Diagram {
 	d := Diagram{Lanes: laneComponents(components, t), At: at, Loop: findLoopStart(t), Last: t.Len()}
 	for n := max(1, from); n <= to; n++ {
+		if hasStopped() {
+			return d
+		}
 		e := t.Event(n)
 		s := t.Steps[n]
 		step := Step{

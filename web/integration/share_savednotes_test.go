@@ -64,7 +64,7 @@ func saveNotes(t *testing.T, format, base, text string) (notes.Draft, string) {
 		{Title: "Größe & `code`", Text: text, At: "k=2&p=report"},
 		{Text: "The end.", At: "k=15&p=report"},
 	}}
-	_, file, err := export.WriteNotes(format, draft, export.Source{At: address.Of(s, s.Default(), nil), Base: base})
+	_, file, err := export.WriteNotes(t.Context(), format, draft, export.Source{At: address.Of(s, s.Default(), nil), Base: base})
 	if err != nil {
 		t.Fatal(err)
 	}

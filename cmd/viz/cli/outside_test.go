@@ -89,8 +89,11 @@ func TestNothingOfOzoneInAnOpenedFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, f := range export.Formats() {
-		file := f.Write(export.Source{At: address.Of(s, s.Default(), s.Run)})
-		if found := ofOzone.FindString(f.TitleFor(s) + file.Content); found != "" {
+		var content strings.Builder
+		if _, err := f.Write(t.Context(), &content, export.Source{At: address.Of(s, s.Default(), s.Run)}); err != nil {
+			t.Fatal(err)
+		}
+		if found := ofOzone.FindString(f.TitleFor(s) + content.String()); found != "" {
 			t.Errorf("format %s says %q, want no mention of Ozone", f.Name, found)
 		}
 	}

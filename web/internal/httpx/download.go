@@ -6,10 +6,20 @@ import (
 	"sync"
 
 	"interleave/engine"
+	"interleave/engine/sentences"
 )
 
 // maxUnsentBytes limits the memory of the files that are built, and that their visitors have not read yet.
 const maxUnsentBytes = 128 << 20
+
+// MaxFileBytes is the size of the largest export that a server builds.
+const MaxFileBytes = 64 << 20
+
+// ExportRefusal returns the page for an export that is too large for a server, as cause says.
+func (e *Env) ExportRefusal(cause error) *Error {
+	advice := " Choose another format, or save it with “" + e.Executable + " export”, whose limits are higher."
+	return NewError(http.StatusRequestEntityTooLarge, "This run cannot be saved here", sentences.Sentence(cause.Error())+advice)
+}
 
 // File is a response that equal requests share.
 type File struct {

@@ -30,9 +30,6 @@ func (r *Cache) Searching(ctx context.Context, mode searches.Mode) *Source {
 // Err returns the first error that [searches.Do] has returned. After an error, the source starts no more searches.
 func (s *Source) Err() error { return s.err }
 
-// IsAbandoned reports whether the context of the source has ended. An export then stops drawing.
-func (s *Source) IsAbandoned() bool { return s.ctx != nil && s.ctx.Err() != nil }
-
 func (s *Source) maySearch() bool { return s.ctx != nil && s.err == nil }
 
 // Replay implements [analysis.Source].

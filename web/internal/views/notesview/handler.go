@@ -104,12 +104,19 @@ func (h *Handler) writeExport(r *http.Request, run address.Address, draft notes.
 		Searches: searching,
 		Base:     h.BaseForOthers(r, run.Scenario),
 		Made:     time.Now().Format(time.RFC3339),
+		MaxBytes: httpx.MaxFileBytes,
 	}
-	format, file, err := export.WriteNotes(r.Form.Get("format"), draft, source)
+	format, file, err := export.WriteNotes(r.Context(), r.Form.Get("format"), draft, source)
+	if errors.Is(err, export.ErrTooLarge) {
+		return nil, h.ExportRefusal(err)
+	}
+	if err := cmp.Or(searching.Err(), r.Context().Err()); err != nil {
+		return nil, err
+	}
 	if err != nil {
 		return nil, Refusal(err)
 	}
-	return &httpx.File{Name: file.Name, Type: format.Type, Content: []byte(file.Content)}, cmp.Or(searching.Err(), r.Context().Err())
+	return &httpx.File{Name: file.Name, Type: format.Type, Content: []byte(file.Content)}, nil
 }
 
 // parseForm reads a draft as JSON from the field "draft", or else packed from "text".

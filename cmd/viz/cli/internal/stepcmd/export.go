@@ -1,8 +1,13 @@
 package stepcmd
 
 import (
+	"bufio"
+	"bytes"
+	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -52,12 +57,11 @@ func Export(p *app.Program) *cobra.Command {
 				return err
 			}
 			source := export.Source{At: at, Base: p.Base.String(), Made: time.Now().Format(time.RFC3339), Searches: p.Searches}
-			file, err := exportRun(p, f, args, source)
-			if err != nil {
-				return err
+			err = printExport(cmd.Context(), p, f, args, source)
+			if errors.Is(err, export.ErrTooLarge) {
+				return fmt.Errorf("%w: choose another format, or a shorter run", err)
 			}
-			p.Print(json.RawMessage(file.Content), file.Content)
-			return nil
+			return err
 		},
 	}
 	runarg.AddFlags(p, cmd, &o)
@@ -66,22 +70,46 @@ func Export(p *app.Program) *cobra.Command {
 	return cmd
 }
 
-// exportRun renders the source's run in format f. If args is a single link with a reader's notes on that same
+// exportBuffer is how much of an export is held back. If a smaller export fails, nothing of it is printed.
+const exportBuffer = 1 << 20
+
+// printExport prints an export while it is written. With --json, it prints the document on one line.
+func printExport(ctx context.Context, p *app.Program, f export.Format, args []string, source export.Source) error {
+	if p.JSON {
+		var document bytes.Buffer
+		if err := exportRun(ctx, &document, p, f, args, source); err != nil {
+			return err
+		}
+		p.Print(json.RawMessage(document.Bytes()), "")
+		return nil
+	}
+	w := bufio.NewWriterSize(&p.Out, exportBuffer)
+	if err := exportRun(ctx, w, p, f, args, source); err != nil {
+		return err
+	}
+	return w.Flush()
+}
+
+// exportRun writes the source's run in format f. If args is a single link with a reader's notes on that same
 // run, the file includes the notes, provided that f supports notes. A saved page without notes also says
 // whether the link is outdated.
-func exportRun(p *app.Program, f export.Format, args []string, source export.Source) (export.File, error) {
+func exportRun(ctx context.Context, w io.Writer, p *app.Program, f export.Format, args []string, source export.Source) error {
 	hasRoom := slices.ContainsFunc(export.NoteFormats(source.At.Scenario), func(other export.Format) bool { return other.Name == f.Name })
 	if hasRoom && len(args) == 1 {
 		start, err := runarg.ParseLink(p, args[0])
 		isSameRun := err == nil && start.At.Setup == source.At.Setup && slices.Equal(start.At.Schedule, source.At.Schedule)
 		if isSameRun {
 			if start.Notes != nil {
-				_, file, err := export.WriteNotes(f.Name, start.Notes.Draft, source)
-				return file, err
+				_, file, err := export.WriteNotes(ctx, f.Name, start.Notes.Draft, source)
+				if err == nil {
+					_, err = io.WriteString(w, file.Content)
+				}
+				return err
 			}
 			at := start.At
 			source.Notices = at.Staleness(engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step))
 		}
 	}
-	return f.Write(source), nil
+	_, err := f.Write(ctx, w, source)
+	return err
 }

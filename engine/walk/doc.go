@@ -4,7 +4,8 @@
 // # Chapters
 //
 // The file begins with a line "# Title". A chapter shows the state after its last command, and the
-// diagram animates the steps between chapters. Each must play a step or let the reader act.
+// diagram animates the steps between chapters. Each must play a step or let the reader act. A chapter's title is
+// plain text, in which a backslash escapes the sign after it.
 //
 //	## A commit stores data and index
 //	{{chapter commit short}}

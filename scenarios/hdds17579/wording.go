@@ -163,7 +163,9 @@ func writeIndexes(n *raft.Node, after, through int8) string {
 func (m *model) staleReadFinding(s *state) engine.Reason {
 	const prefix = "Stale read: {0:om} returns KEY_NOT_FOUND for "
 	r := &s.client.read
-	missed := m.answeredWrites(s, r, r.foundThrough, r.owedThrough)
+	asNewestLog := *r // a deposed leader's own log may lack the write
+	asNewestLog.om = s.omWithNewestLog()
+	missed := m.answeredWrites(s, &asNewestLog, r.foundThrough, r.owedThrough)
 	text := prefix + "the acknowledged writes w{2} to w{3}" + highlightMissedAnswers
 	switch {
 	case missed.len() <= 1:
@@ -175,4 +177,15 @@ func (m *model) staleReadFinding(s *state) engine.Reason {
 	}
 	first, last := missed.bounds()
 	return engine.Because(text, int(r.om), answerCellsIndex(r, missed), first, last)
+}
+
+// omWithNewestLog returns an OM whose log has every acknowledged write.
+func (s *state) omWithNewestLog() (newest int8) {
+	for x := range int8(oms) {
+		log, best := &s.ring[x], &s.ring[newest]
+		if cmp.Or(cmp.Compare(log.At(log.Last).Term, best.At(best.Last).Term), cmp.Compare(log.Last, best.Last)) > 0 {
+			newest = x
+		}
+	}
+	return newest
 }

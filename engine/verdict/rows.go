@@ -55,12 +55,32 @@ func (t *storedTable) judgeRowOf(setup engine.Setup) storedRow {
 	_ = engine.Contain(func() { // the Check page reports a panic
 		if row, hasRow := findRow(t.check.Plan, setup); hasRow {
 			judged = t.judgeRow(row)
+			if judged.objection.Kind == AnotherRunFails {
+				judged = t.judgeRow(withOwnSwitches(row, setup))
+			}
 		} else if !IsPartialUpgrade(setup) && t.passesDeclaredSetup(setup) {
 			judged = storedRow{}
 		}
 	})
 	t.judged.Store(key, judged)
 	return judged
+}
+
+// withOwnSwitches returns a row whose setups also have the switches of a setup that are no versions. Such a switch may
+// prevent the row's counterexample, as writing the Merkle tree first does in HDDS-16810.
+func withOwnSwitches(row rollout.Row, setup engine.Setup) rollout.Row {
+	row.Setups = slices.Clone(row.Setups)
+	for _, sw := range setup.Scenario().Switches {
+		if sw.Version || setup.Is(sw.Key, sw.Choices[0].Key) {
+			continue
+		}
+		for i, other := range row.Setups {
+			if changed, err := other.With(engine.Assignment{Key: sw.Key, Choice: setup.Get(sw.Key)}); err == nil {
+				row.Setups[i] = changed
+			}
+		}
+	}
+	return row
 }
 
 // versionsKey names the version of each node that a setup has.

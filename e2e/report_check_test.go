@@ -11,12 +11,14 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"interleave/engine"
 	"interleave/scenarios"
 	"interleave/web"
 )
 
-// TestCheck follows a stored counterexample from the matrix to its start, and steps it to the
+// TestCheck follows a stored counterexample from the table of properties to its start, and steps it to the
 // violation: with a script and without.
 func TestCheck(t *testing.T) {
 	t.Parallel()
@@ -27,14 +29,14 @@ func TestCheck(t *testing.T) {
 		tb.click(`.sections a[href*="/check?back="]`)
 		tb.wait("#rollout")
 		tb.click("#details summary")
-		says(t, tb, "#answer", "The model reproduces the bug. A counterexample of 15 steps violates “The replicas agree”.")
+		says(t, tb, "#answer", "This case: patched")
 		tb.click("#versions summary")
-		says(t, tb, `.patch tr:nth-child(2)`, "Patched", "holds in 7,396 states", "can happen in 12 steps")
+		says(t, tb, `.patch tr.here`, "Patched", "holds in 7,396 states", "can happen in 12 steps")
 		tb.screenshot("check-" + map[scripting]string{scriptOn: "on", scriptOff: "off"}[s])
 		if s == scriptOn {
 			axe(t, tb)
 		}
-		tb.click(".patch tr.here td.x a")
+		tb.click(".answers td.x a") // the unpatched version, beside the patch
 		tb.wait(`#view[data-step="0"]`)
 		for n := 1; n <= 15; n++ {
 			tb.click(`#go-forward`)
@@ -44,6 +46,28 @@ func TestCheck(t *testing.T) {
 		tb.open(base + "/s/hdds-17458/check")
 		tb.click("#rollout tr:nth-child(3) td:last-child a")
 		tb.wait(`#view[data-step="14"] .verdict.bad`)
+	})
+}
+
+// A card leads to the grid, where a ✓ lists its searches and a ✕ plays its counterexample. A laptop has a table, and a
+// phone a list.
+func TestGrid(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := newTab(t, s)
+		for form, width := range map[string]int{"#grid-table": 1280, "#grid-list": 390} {
+			tb.size(width, 844)
+			tb.open(common(t) + "/")
+			tb.click("#hdds-16810 .to-check a")
+			tb.click(form + " button")
+			says(t, tb, "#grid .menu:popover-open", "The patch", "Default settings", "1,351 states")
+			if s == scriptOn {
+				axe(t, tb)
+			}
+			tb.press(kb.Escape)
+			tb.click(form + " :is(.filled.x, .x > .filled) a")
+			tb.wait(".verdict.bad")
+		}
 	})
 }
 
@@ -107,7 +131,7 @@ func TestCancel(t *testing.T) {
 	}
 	open()
 	tb.open(site + declared + "#answer")
-	awaitText(tb, "#answer", "The model reproduces the bug.")
+	awaitText(tb, "#answer", "All 7,396 states were checked.")
 	tb.open(site + own)
 	awaitText(tb, "#answer", "There is no answer yet. The search was stopped")
 }

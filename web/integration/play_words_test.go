@@ -179,7 +179,7 @@ func TestLimitOffersItsFollowUp(t *testing.T) {
 	if !strings.Contains(href, "om2.term-check-laf-reject") || from != "10" || to != "19" {
 		t.Errorf("the button plays %q from step %s to %s, want om2.term-check-laf-reject from 10 to 19", href, from, to)
 	}
-	for _, link := range []string{"/s/hdds-17579?k=12&p=limit", "/s/hdds-17579?p=limit-lease", "/s/hdds-17579?p=linearizable-laf"} {
+	for _, link := range []string{"/s/hdds-17579?k=12&p=limit", "/s/hdds-17579?p=limit-no-hint", "/s/hdds-17579?p=linearizable-laf"} {
 		if href := hrefOf(read(t, link), "follow-up"); href != "" {
 			t.Errorf("%s leads to %s, want no link to a follow-up", link, href)
 		}

@@ -18,7 +18,7 @@ func TestCheckOffersToSearchAgain(t *testing.T) {
 	page := body(t, get(h, at))
 	wantText(t, "the answer before the search", section(page, "answer"), stored, "Search again")
 	wantNoText(t, "the page before the search", page, "data-again")
-	post(h, at, url.Values{"do": {"search"}})
+	post(h, at, url.Values{"do": {"search"}, "v": {"d1.container-key"}}) // the form is about the patch
 	if own := section(await(t, h, at, "has repeated 1 of"), "answer"); strings.Contains(own, stored) {
 		t.Errorf("after the search the answer is %q, want it without %q", own, stored)
 	}

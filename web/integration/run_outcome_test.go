@@ -18,7 +18,7 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 	}{
 		{"/", `>(?:Watch it fail|<code translate="no">HDDS-\d+</code>)`},
 		{"/s/hdds-16832/about", "See run: (?i:patched or not, a 3|an unpatched original)"},
-		{"/s/hdds-16810/about", "See run: (?i:a false BCSID from|complete replicas|all healthy replicas|even patched|with HDDS)"},
+		{"/s/hdds-16810/about", "See run: (?i:a false BCSID from|complete replicas|all healthy replicas|even patched|with HDDS-16011 as the model&#39;s authors read it, the)"},
 	} {
 		links := regexp.MustCompile(`<a [^>]*href="(/s/[^"#]*)[^"]*"[^>]*`+c.label).FindAllStringSubmatch(read(t, c.page), -1)
 		if len(links) < 2 {

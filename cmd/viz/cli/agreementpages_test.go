@@ -124,7 +124,9 @@ func compareMenu(t *testing.T, server pageServer, s *engine.Scenario) {
 
 var (
 	answersOnPage = regexp.MustCompile(`(?s)<table class="answers">.*?</table>`)
-	answerOnPage  = regexp.MustCompile(`<td><b [^>]*>(.*?)</b><span[^>]*>(.*?)</span>`)
+	answerOnPage  = regexp.MustCompile(`<th scope="row">(.*?)<small>.*?<td><b [^>]*>(.*?)</b>`)
+	// unpatchedOnPage matches the last column, which the table has beside the results of the patch.
+	unpatchedOnPage = regexp.MustCompile(`<th scope="row">(.*?)<small>.*?<td class=.*?<b [^>]*>(.*?)</b>`)
 )
 
 // compareCheck checks that viz check gives each property of a setup the sign that the page Check gives it, and exits
@@ -133,9 +135,18 @@ func compareCheck(t *testing.T, server pageServer, setup engine.Setup) {
 	t.Helper()
 	link := address.Of(setup.Scenario(), setup, nil).String()
 	table := answersOnPage.FindString(server.get(t, subpage(link, "check"), "text/html"))
+	row := answerOnPage
+	if setup == setup.Scenario().Default() && strings.Contains(table, ">unpatched</th>") {
+		row = unpatchedOnPage
+	}
+	signsByTitle := map[string]string{} // the page has the violations first
+	for _, m := range row.FindAllStringSubmatch(table, -1) {
+		signsByTitle[html.UnescapeString(m[1])] = m[2]
+	}
 	var onPage []string
-	for _, m := range answerOnPage.FindAllStringSubmatch(table, -1) {
-		onPage = append(onPage, m[1])
+	machine := setup.Machine()
+	for _, property := range machine.Check(machine.Start()) {
+		onPage = append(onPage, signsByTitle[property.Title])
 	}
 
 	r := runViz("check", link, "--json")

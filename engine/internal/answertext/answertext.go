@@ -37,3 +37,13 @@ func (s Statement) Value(key string) string {
 	}
 	return ""
 }
+
+// Values returns what follows a key in each line that has it.
+func (s Statement) Values(key string) (all []string) {
+	for _, line := range s.Lines {
+		if value, ok := strings.CutPrefix(line, key+" "); ok {
+			all = append(all, value)
+		}
+	}
+	return all
+}

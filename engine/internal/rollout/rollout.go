@@ -1,6 +1,6 @@
 // Package rollout lists the setups that Check's table compares. The table has a row for each set of patched nodes,
 // and for each other version. Each row is searched in several cases: the default settings, and the settings that the
-// report's answer.txt adds.
+// report's answer.txt adds. The package also lists the searches of Check's grid: see [Grid].
 package rollout
 
 import (
@@ -27,7 +27,8 @@ type Plan struct {
 	// Candidates has the other fixes for which answer.txt asks for a verdict. [Plan.Rows] omits their rows.
 	Candidates []Upgrade
 
-	AsideTitle string
+	Grid Grid
+
 	Remark     string   // the author's sentences on which nodes need the patch
 	Mistakes   []string // in the statements of answer.txt
 	IsDeclared bool     // answer.txt has such a statement, so the report stores the results
@@ -35,6 +36,7 @@ type Plan struct {
 	bases    []engine.Setup        // the unpatched setup of each case
 	settings [][]engine.Assignment // the settings that answer.txt gives for each case
 	evidence []engine.Setup        // the setups whose searches decide the verdicts on the candidates
+	setups   []engine.Setup        // the result of Setups
 }
 
 // A Row is one choice of versions.
@@ -42,8 +44,6 @@ type Row struct {
 	Setups    []engine.Setup // one for each case
 	IsPatched []bool         // for a row of Plan.Sets: whether each node has the patch
 	Title     string         // for a row about a version: its title
-	Note      string         // the author's note on that version
-	Preset    string         // shows what Note says
 
 	key      string // of the version
 	versions []engine.Assignment
@@ -71,7 +71,8 @@ func New(s *engine.Scenario) (p Plan) {
 	}
 	base, _ := compare.WithRole(s.Default(), engine.SetupShipped)
 	p.addCase(base, nil, "", "")
-	statements := slices.DeleteFunc(answertext.Parse(s.Answer), func(s answertext.Statement) bool { return s.Topic != Topic })
+	answer := answertext.Parse(s.Answer)
+	statements := slices.DeleteFunc(slices.Clone(answer), func(s answertext.Statement) bool { return s.Topic != Topic })
 	p.IsDeclared = len(statements) > 0
 	p.declareEach(statements, p.declareCase)
 	patch := p.newUpgrade(patched)
@@ -80,6 +81,12 @@ func New(s *engine.Scenario) (p Plan) {
 	p.addVersions()
 	p.declareEach(statements, p.declareWords)
 	p.addCandidates(s)
+	if p.Sets != nil {
+		p.addColumns(patched, answer)
+		p.addFailures(s, answer)
+		p.Grid.searches = p.Grid.listSearches()
+	}
+	p.setups = p.listSetups()
 	return p
 }
 
@@ -155,9 +162,19 @@ func (p Plan) RowOf(setup engine.Setup) (r Row, ok bool) {
 	return r, false
 }
 
-// Setups returns each setup that the Check page searches, for the rows and for the candidates.
-func (p Plan) Setups() []engine.Setup {
+// Setups returns each setup that the Check page searches: for the rows, the grid and the candidates.
+func (p Plan) Setups() []engine.Setup { return slices.Clone(p.setups) }
+
+func (p Plan) listSetups() []engine.Setup {
 	all := p.RowSetups()
+	for _, search := range p.Grid.Searches() {
+		all = appendNew(all, []engine.Setup{search.Setup})
+	}
+	return appendNew(all, p.CandidateSetups())
+}
+
+// CandidateSetups returns the setups whose searches decide the verdicts on the candidates.
+func (p Plan) CandidateSetups() (all []engine.Setup) {
 	for _, candidate := range p.Candidates {
 		for _, row := range candidate.Sets {
 			all = appendNew(all, row.Setups)

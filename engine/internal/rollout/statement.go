@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/compare"
 	"interleave/engine/internal/answertext"
 )
 
@@ -32,36 +33,46 @@ func (p *Plan) declareCase(s answertext.Statement) error {
 }
 
 // declareWords applies a statement that is not about settings. It can set versions aside, omit them, add a note to
-// them, or give the table's remark.
+// the grid, or give the table's remark.
 func (p *Plan) declareWords(s answertext.Statement) error {
-	if s.Value("settings") != "" || s.Value("tag") != "" {
-		return nil // declareCase and the step page apply these
+	if s.Value("settings") != "" || s.Value("rule") != "" || s.Value("tag") != "" {
+		return nil // declareCase, addFailures and the step page apply these
 	}
 	switch {
 	case s.Value("replaces") != "":
 		return fmt.Errorf("delete this statement, and write its words in place of %q in the model's source", s.Value("replaces"))
 	case s.Value("aside") != "":
-		p.AsideTitle = s.Says
 		return p.eachVersion(s.Value("aside"), func(i int) {
 			p.Aside = append(p.Aside, p.Versions[i])
 			p.Versions = slices.Delete(p.Versions, i, i+1)
 		})
 	case s.Value("omit") != "":
 		return p.eachVersion(s.Value("omit"), func(i int) { p.Versions = slices.Delete(p.Versions, i, i+1) })
-	case s.Value("version") != "":
-		preset := s.Value("preset")
-		if _, _, err := p.bases[0].Scenario().Preset(preset); preset != "" && err != nil {
-			return err
-		}
-		return p.eachVersion(s.Value("version"), func(i int) {
-			p.Versions[i].Note = s.Says
-			p.Versions[i].Preset = preset
-		})
+	case s.Value("version") != "" || s.Value("preset") != "":
+		return p.declareNote(s)
 	case len(s.Lines) > 0:
-		return fmt.Errorf("%q is none of settings, version, aside, omit and tag with its value; a remark has no indented line", s.Lines[0])
+		return fmt.Errorf("%q is none of settings, version, preset, rule, aside, omit and tag with its value; a remark has no indented line", s.Lines[0])
 	default:
 		p.Remark = s.Says
 	}
+	return nil
+}
+
+func (p *Plan) declareNote(s answertext.Statement) error {
+	scenario := p.bases[0].Scenario()
+	note := Note{Says: s.Says, Presets: s.Values("preset")}
+	for _, preset := range note.Presets {
+		if _, _, err := scenario.Preset(preset); err != nil {
+			return err
+		}
+	}
+	for key := range strings.FieldsSeq(s.Value("version")) {
+		if !slices.ContainsFunc(compare.Every(p.bases[0]), func(v compare.Version) bool { return v.Key == key }) {
+			return fmt.Errorf("no version is called %s", engine.Quote(key))
+		}
+		note.Versions = append(note.Versions, key)
+	}
+	p.Grid.Notes = append(p.Grid.Notes, note)
 	return nil
 }
 

@@ -52,8 +52,8 @@ func (f *FollowUp) replay(s *engine.Scenario, lines []string) error {
 	values := map[string]string{}
 	for _, line := range lines {
 		key, value, _ := strings.Cut(line, " ")
-		if !slices.Contains([]string{"preset", "set", "then"}, key) {
-			return fmt.Errorf("%q is none of preset, set and then with its value", line)
+		if !slices.Contains([]string{"preset", "set", "then", "headline"}, key) {
+			return fmt.Errorf("%q is none of preset, set, then and headline with its value", line)
 		}
 		values[key] = value
 	}

@@ -6,6 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
+	"interleave/engine/grid"
 	"interleave/engine/verdicts"
 )
 
@@ -129,6 +130,11 @@ func (s *Snapshot) IsSearching() bool {
 
 // Table returns the table of the report's Check page.
 func (s *Snapshot) Table() *fix.Table { return s.results.tables.Get(s.scenario, fix.NewTable) }
+
+// Grid returns the plan of the grid on the report's Check page.
+func (s *Snapshot) Grid() *grid.Plan {
+	return s.results.grids.Get(s.scenario, func(*engine.Scenario) *grid.Plan { return grid.New(s.Table()) })
+}
 
 // JudgePatch says whether the patch of the report fixes it, given the results that found returns. If
 // the model fails, the judgement is empty.

@@ -24,11 +24,11 @@ func SearchRows(ctx context.Context, s *engine.Scenario, maxStates int) (r Resul
 	if f := engine.Contain(func() {
 		for _, setup := range unsearchedRows(s) {
 			result := earlier.search(ctx, setup.Machine(), limits)
-			if result.Ended != explore.Exhausted {
+			if result.Ended != explore.Exhausted && !decidesCells(setup, result) {
 				warnings = append(warnings, fmt.Sprintf("the row %q of Check is published as not searched: %s", setup.Words(), result.Summary()))
 				continue
 			}
-			r.Report += printRow(setup, result)
+			r.Report += "\n" + verdicts.PrintInTable(setup, result) // a heading follows an empty line, even in an empty text
 		}
 	}); f != nil {
 		warnings = append(warnings, "rows of Check are missing, because "+f.Error())
@@ -49,12 +49,18 @@ func unsearchedRows(s *engine.Scenario) []engine.Setup {
 	})
 }
 
-// printRow returns the result of a complete search as text in which [verdicts.FindInTable] finds it.
-func printRow(setup engine.Setup, result explore.Result) string {
-	row := *setup.Scenario() // Print takes the heading from Setups
-	row.Setups = []engine.NamedSetup{{Name: "table " + setup.Words()}}
-	text, _ := verdicts.Print(&row, []explore.Result{result}) // it fails only for an incomplete search
-	return "\n" + text
+// decidesCells reports whether an unfinished search is only for the grid, and has a counterexample for each of its cells.
+func decidesCells(setup engine.Setup, r explore.Result) bool {
+	table := fix.NewTable(setup.Scenario())
+	if slices.Contains(table.RowSetups(), setup) {
+		return false
+	}
+	for _, cell := range table.Grid.Searches() {
+		if cell.Setup == setup {
+			return r.Ended == explore.Bounded && !cell.IsLeftOpen(r.Answers)
+		}
+	}
+	return false
 }
 
 // A searchCache lets rows share a search if their versions make no difference to it.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/fix"
 	"interleave/engine/systems"
 	"interleave/web/internal/places"
 )
@@ -22,6 +23,7 @@ type reportCard struct {
 	outcomes []outcome
 	boxes    []engine.Held // see pictureBoxes
 	action   string        // what a click on the card does
+	patch    fix.Sign      // what Check says of the patch; empty without one
 	failed   string        // why the model cannot show any of this
 }
 
@@ -45,6 +47,19 @@ func (h *Handler) newReportCard(sc *engine.Scenario) (reportCard, *shownRun) {
 		return reportCard{Scenario: sc, action: "Open", failed: failed}, nil
 	}
 	return c, run
+}
+
+// withPatchLine adds the only part of a card that can change, since the searches of a draft end later.
+func (h *Handler) withPatchLine(c reportCard) reportCard {
+	if c.failed != "" {
+		return c
+	}
+	h.Failures.Contain(c.Scenario, func() {
+		if line, ok := h.patchLine(c.Scenario); ok {
+			c.patch = line
+		}
+	})
+	return c
 }
 
 // section has the cards of one system, and the reports that are listed after them.
@@ -73,7 +88,7 @@ func (h *Handler) sections() []section {
 	for _, g := range systems.Groups(withCard) {
 		s := section{System: g.System}
 		for _, sc := range g.Reports {
-			s.cards = append(s.cards, h.content().cards[sc.ID])
+			s.cards = append(s.cards, h.withPatchLine(h.content().cards[sc.ID]))
 		}
 		if systems.IsOzone(g.Reports[0]) {
 			s.listed = listed

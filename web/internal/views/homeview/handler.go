@@ -6,6 +6,8 @@ import (
 	"net/http"
 	"sync"
 
+	"interleave/engine"
+	"interleave/engine/fix"
 	"interleave/engine/walk"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/places"
@@ -14,13 +16,18 @@ import (
 // Handler serves the start page and the list of walkthroughs.
 type Handler struct {
 	*httpx.Env
-	content func() startContent
-	course  []walk.Lesson
+	patchLine PatchLine
+	content   func() startContent
+	course    []walk.Lesson
 }
 
+// A PatchLine returns what the searches say about a report's patch by now. ok is false without a patch. It may panic
+// if the model does.
+type PatchLine func(*engine.Scenario) (line fix.Sign, ok bool)
+
 // NewHandler returns a Handler that replays the reports when the start page is first requested.
-func NewHandler(env *httpx.Env) *Handler {
-	h := &Handler{Env: env, course: places.Course(env.Places)}
+func NewHandler(env *httpx.Env, patchLine PatchLine) *Handler {
+	h := &Handler{Env: env, patchLine: patchLine, course: places.Course(env.Places)}
 	h.content = sync.OnceValue(h.newStartContent)
 	return h
 }

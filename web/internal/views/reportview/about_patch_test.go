@@ -13,7 +13,7 @@ func TestOnlyThePatchStandsUnderItsHeading(t *testing.T) {
 	type contents struct{ PatchDiffs, OtherDiffs, OtherRuns int }
 	for id, want := range map[string]contents{
 		"hdds-17458": {PatchDiffs: 1, OtherDiffs: 2},
-		"hdds-17579": {PatchDiffs: 1, OtherDiffs: 1, OtherRuns: 1},
+		"hdds-17579": {PatchDiffs: 1, OtherDiffs: 1, OtherRuns: 4},
 		"hdds-13086": {PatchDiffs: 1},
 	} {
 		s := engine.Find(reports(), id)

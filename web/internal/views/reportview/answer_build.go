@@ -178,10 +178,12 @@ func (j judge) addReportSetupResult(a *reportAnswer) {
 	case seen.method == byAbstraction:
 		proof, _ := abstraction.Find(a.Searched)
 		a.OwnSetup = "the patch removes the bug, according to " + proof.Evidence()
+		a.ownSetupInBrief = "the patch removes the bug, according to a search of an abstraction"
 	case seen.method == byRandomRuns:
 		a.OwnSetup = "none of " + explore.RandomRuns(r.Simulation.Runs) + " with the patch has the bug, which is not a proof"
 	case seen.method == bySearch:
 		a.OwnSetup = "none of the " + explore.States(r.States) + " with the patch has the bug"
+		a.ownSetupInBrief = "no order with the patch has the bug"
 		if r.States > verdicts.MaxStates {
 			a.OwnSetup += " (a stored result)"
 		}

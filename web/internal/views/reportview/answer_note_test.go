@@ -10,7 +10,7 @@ import (
 	"interleave/scenarios/hdds17579"
 )
 
-// The stale leader-only read of HDDS-17579 needs a stalled thread, so it does not count against the patch. The read
+// The stale leader-only read of HDDS-17579 needs a stalled thread, so only the grid shows it, as not reproduced. The read
 // without a hint is the control: it is a gap, and every summary has it.
 func TestStalledReadIsOnlyANote(t *testing.T) {
 	const stalledRun = "p=limit-terms"
@@ -42,8 +42,13 @@ func TestStalledReadIsOnlyANote(t *testing.T) {
 			t.Errorf("exports list the finding %q, want it omitted", f.Sentence)
 		}
 	}
+	rows := checkOf(t, s.ID).gridView.rows
+	if !slices.ContainsFunc(rows, func(r gridRow) bool {
+		return strings.Contains(r.href, stalledRun) && strings.Contains(r.name, "not reproduced")
+	}) {
+		t.Errorf("the grid has no row that links to %s and says \"not reproduced\"", stalledRun)
+	}
 	summaries := map[string]string{
-		"Check":    renderCheckAt(t, "/s/hdds-17579/check"),
 		"Jira":     answer.Text(jiraMarkup(), ""),
 		"Markdown": answer.Text(markdownMarkup(), ""),
 	}

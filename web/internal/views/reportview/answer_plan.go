@@ -43,8 +43,9 @@ type replayedEntry struct {
 	breaksUnpatched bool            // the same events do so without the patch
 	isCost          bool            // the patch changes the cell at the step
 	real            realRun
-	isOtherFix      bool // the entry is about another version than the patch, which setup and run then have
-	isSafeUnpatched bool // the recorded events violate nothing without the patch, as a control shows
+	isOtherFix      bool     // the entry is about another version than the patch, which setup and run then have
+	isSafeUnpatched bool     // the recorded events violate nothing without the patch, as a control shows
+	sharedBy        []string // for a regression with a partial upgrade: the titles of the other fixes that have it too
 }
 
 // newPlan replays the presets of the entries. It panics if the model does.
@@ -81,6 +82,7 @@ func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *fix.T
 			r.parseError = cmp.Or(r.parseError, err.Error())
 		} else if r.run.Scenario != nil {
 			r.run = r.openingStep()
+			r.sharedBy = r.fixesThatFailToo(table)
 		}
 		pl.entries = append(pl.entries, r)
 	}

@@ -15,13 +15,15 @@ type ticketMarkup struct {
 	code                    string // encloses a command
 	escape                  func(text string) string
 	link                    func(escaped, url string) string
+	tableHead               func(escaped []string) string
 }
 
 // jiraMarkup returns the markup of Jira.
 func jiraMarkup() ticketMarkup {
 	return ticketMarkup{
 		heading: "h3. ", bullet: "* ", strong: "*", code: "{noformat}", escape: wiki.EscapeJira,
-		link: func(text, url string) string { return "[" + text + "|" + url + "]" },
+		link:      func(text, url string) string { return "[" + text + "|" + url + "]" },
+		tableHead: func(titles []string) string { return tableLine("||", titles) },
 	}
 }
 
@@ -30,12 +32,15 @@ func markdownMarkup() ticketMarkup {
 	return ticketMarkup{
 		heading: "### ", bullet: "- ", strong: "**", code: "`", escape: wiki.EscapeMarkdown,
 		link: func(text, url string) string { return "[" + text + "](" + url + ")" },
+		tableHead: func(titles []string) string {
+			return tableLine("|", titles) + strings.Repeat("|---", len(titles)) + "|\n"
+		},
 	}
 }
 
 // Text returns the answer as a short comment for a tracker: the verdict, what is new to the ticket,
-// what was confirmed, and how. If url is not empty, it links to the Report there. Otherwise each
-// new finding has a command that replays it.
+// what was confirmed, and how. If url is not empty, it links to the page there. Otherwise each
+// new finding has a command that replays it. The text of Check also has its grid.
 func (a reportAnswer) Text(m ticketMarkup, url string) string {
 	build := a.mainBuild()
 	var news, known strings.Builder
@@ -65,14 +70,23 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 			known.WriteString(m.bullet + m.formatLabel(label) + " " + m.escape(strings.Join(clauses[line], "; ")) + ".\n" + commands[line])
 		}
 	}
-	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+withoutOur(a.Verdict.Says)) + "\n"}
+	title := a.Scenario.Issue + ": " + withoutOur(a.Verdict.Says)
+	var onCheck checkFindings
+	if a.onCheck != nil {
+		onCheck = *a.onCheck
+		title = a.Scenario.Issue + ", in a model: " + onCheck.headline
+	}
+	parts := []string{m.heading + m.escape(title) + "\n"}
+	if table := onCheck.grid.text(m); table != "" {
+		parts = append(parts, table)
+	}
 	if a.Verdict.Tone == fix.Good && a.bounds != "" {
 		parts = append(parts, m.formatLabel("Bounds of the main search")+" "+m.escape(a.bounds+"."+a.describeExclusions())+"\n")
 	} else if a.OwnSetup != "" {
 		parts = append(parts, m.escape("In "+a.SetupName+", "+a.OwnSetup+".")+"\n")
 	}
-	if a.upgradeAdvice != "" {
-		parts = append(parts, m.formatLabel(upgradeLabel)+" "+m.escape(a.upgradeAdvice)+"\n")
+	if onCheck.upgradeAdvice != "" {
+		parts = append(parts, m.formatLabel(upgradeLabel)+" "+m.escape(onCheck.upgradeAdvice)+"\n")
 	}
 	if news.Len() > 0 {
 		parts = append(parts, m.formatLabel("Not in the ticket")+"\n"+news.String())
@@ -80,6 +94,9 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 	parts = append(parts, m.formatLabel("Checked")+"\n"+known.String(), m.escape(a.describeMethod(build))+"\n")
 	if url != "" {
 		parts = append(parts, "Step through each run in "+m.link("Interleave", url)+".\n")
+	} else if a.onCheck != nil {
+		parts = append(parts, "These results come from Interleave, which replays bugs on models. "+
+			"To see a run, start its program with “viz serve”, open Check of "+m.escape(a.Scenario.Issue)+", and select a ✕.\n")
 	}
 	return strings.Join(parts, "\n")
 }

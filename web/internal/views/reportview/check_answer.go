@@ -2,63 +2,39 @@ package reportview
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/explore"
 	"interleave/engine/fix"
+	"interleave/engine/grid"
 	"interleave/engine/sentences"
+	"interleave/engine/systems"
 	"interleave/web/internal/setupwords"
 )
 
-// patchAnswer returns the sentence that stands above the table.
+// patchAnswer returns the sentences that stand above the grid.
 func (v checkView) patchAnswer() (answer fix.Sign) {
-	answer = fix.Sign{Tone: fix.Neutral, Says: "The model fails."}
+	if v.Summary.Standing == grid.NoPatch { // the page has a patch, so the model has panicked
+		return fix.Sign{Tone: fix.Neutral, Says: "The model fails."}
+	}
+	answer = headlineOf(v.Setup.Scenario(), v.Summary)
+	if answer.Tone != fix.Good {
+		return answer
+	}
+	isOtherBug := func(p answerPoint) bool {
+		return p.Kind == fix.OtherBug && p.reservationLabel() != "" && p.HasRun() && p.Run.Setup == withPatch(p.Run.Setup)
+	}
+	if v.Summary.Standing == grid.Fixed && slices.ContainsFunc(v.Answer.Points(), isOtherBug) {
+		answer.Says += " Another bug remains."
+	}
+	// The grid has no row for a latent defect, or for a liveness property whose search is inconclusive.
 	v.containFailure(func() {
-		cell := v.Table.Judge(v.Table.Patched(), v.searchResultOf)
-		j := v.Judgement
-		switch {
-		case j.Fixed == fix.No || j.Fixed == fix.Yes && j.Bug == fix.No:
-			answer = firstSentence(v.Answer.Verdict)
-		case cell.Failures != nil && j.Fixed == fix.Yes:
-			says := "The patch removes the reported bug, but " + v.describeFailure(cell.Failures[0]) + "."
-			answer = fix.Sign{Mark: "▲", Tone: fix.Warning, Says: says}
-		case cell.IsUnsearched || cell.IsUnfinished || j.Fixed != fix.Yes || j.Bug != fix.Yes:
-			answer.Says = "There is no answer yet: not all orders were searched."
-		case cell.Doubt != nil:
-			answer.Says = "The patch removes the reported bug. Beyond that: " + v.describeFinding(*cell.Doubt) + "."
-		default:
-			answer = v.passingAnswer()
+		if doubt := v.Table.Judge(v.Table.Patched(), v.searchResultOf).Doubt; doubt != nil {
+			answer = fix.Sign{Tone: fix.Neutral, Says: answer.Says + " Beyond that: " + v.describeFinding(*doubt) + "."}
 		}
 	})
 	return answer
-}
-
-// passingAnswer returns the answer for a patch that passes the table's searches. It is not green if the patch
-// fails in other settings.
-func (v checkView) passingAnswer() fix.Sign {
-	nodes := v.sufficientNodes()
-	says := "With the model’s default settings, " + v.passingWords() + " if the patch is on " + sentences.JoinWithAnd(nodes) + "."
-	if v.failsInOtherSettings() {
-		return fix.Sign{Mark: "▲", Tone: fix.Warning, Says: says + " With other settings, some do."}
-	}
-	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: says}
-}
-
-// sufficientNodes returns the nodes on which the patch passes, whichever version the others have. Those are all
-// nodes, unless the searches show that fewer are enough.
-func (v checkView) sufficientNodes() []string {
-	patch := v.Table.Patch()
-	if !hasAllCombinations(patch) {
-		return patch.Nodes
-	}
-	needed, isKnown := v.Table.Needed(v.searchResultOf)
-	if !isKnown || !v.isEnough(patch, needed) {
-		return patch.Nodes
-	}
-	return needed
 }
 
 // failsInOtherSettings reports whether some run fails although all nodes have the patch. Failures that another bug
@@ -96,35 +72,23 @@ func (v checkView) describeBounds() string {
 	var cases []string
 	v.containFailure(func() {
 		shared := v.Table.Shared(v.searchResultOf)
-		cases = slices.DeleteFunc(slices.Clone(v.Table.Cases[1:]), func(words string) bool {
-			return slices.ContainsFunc(shared, func(f fix.TableFinding) bool { return f.Settings == words })
-		})
+		for i, words := range v.Table.Cases {
+			isShared := slices.ContainsFunc(shared, func(f fix.TableFinding) bool { return f.Settings == words })
+			if i > 0 && !isShared && v.Table.Assumptions[i] == "" {
+				cases = append(cases, words)
+			}
+		}
 	})
 	if len(cases) > 0 {
 		says += " Each row was also searched with " + strings.Join(cases, ", and with ") + "."
 	}
 	if a := v.Answer; a.OwnSetup != "" && a.Searched != v.Table.Patched().Setups[0] {
-		says += " In " + a.SetupName + ", " + a.OwnSetup + "."
+		says += " In " + a.SetupName + ", " + cmp.Or(a.ownSetupInBrief, a.OwnSetup) + "."
 	}
 	return says + v.Answer.describeExclusions()
 }
 
-// describeCounts returns a sentence on the number of states in the patch's row, if that number is not the one for
-// the default settings, which the Report and the terminal may give. Otherwise it returns "".
-func (v checkView) describeCounts() (says string) {
-	v.containFailure(func() {
-		row := v.Table.Patched()
-		if !v.searchedResults(row)[0].IsQuiet { // the row shows no number
-			return
-		}
-		largest := v.largestSearch(row)
-		if largest == 0 {
-			return
-		}
-		most := explore.States(v.Search(row.Setups[largest]).Result.States)
-		byDefault := explore.Number(v.Search(row.Setups[0]).Result.States)
-		says = fmt.Sprintf("A row shows its largest search: the patch has %s with %s, and %s by default.",
-			most, v.Table.Cases[largest], byDefault)
-	})
-	return says
+// canTryOwnPatch reports whether the drivers of real Ozone have recorded this report, and so can run a reader's patch.
+func (v checkView) canTryOwnPatch() bool {
+	return systems.IsOzone(v.Setup.Scenario()) && slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool { return p.Real.Citation != "" })
 }

@@ -4,18 +4,37 @@ import (
 	"errors"
 	"net/url"
 	"strconv"
-	"strings"
 
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/web/internal/settingspanel"
 )
+
+// settingsPanel returns the fields of the settings form, as Run has them.
+func (v checkView) settingsPanel() settingspanel.Panel {
+	sc := v.Setup.Scenario()
+	faults := func() (keys []string) {
+		v.containFailure(func() { keys = v.FaultToggles(sc) })
+		return keys
+	}
+	return settingspanel.Panel{
+		Form: "settings", Switches: sc.Settings, Setup: v.Setup, Start: sc.Default(), Faults: faults, Capitalize: sentences.Capitalize,
+	}
+}
 
 // chooseSetup returns the setup that the settings form asks for. If the form names no row of the table, the result
 // keeps the versions of the setup from.
 func chooseSetup(from engine.Setup, table *fix.Table, form url.Values) (engine.Setup, error) {
 	sc := from.Scenario()
-	base, err := sc.Setup(strings.Join(form["set"], " "))
+	var chosen []engine.Assignment
+	for _, sw := range sc.Settings {
+		if field := settingspanel.FieldPrefix + sw.Key; form.Has(field) {
+			chosen = append(chosen, engine.Assignment{Key: sw.Key, Choice: form.Get(field)})
+		}
+	}
+	base, err := sc.Default().With(chosen...)
 	if err != nil {
 		return from, err
 	}

@@ -28,9 +28,6 @@ func TestCheckSpeaksOnlyForItsRows(t *testing.T) {
 		t.Fatalf("%s has a row, want none", clustertest.FailingMix)
 	}
 
-	if got, want := v.patchAnswer().Says, "on c1, c2, r1, r2 and r3."; !strings.HasSuffix(got, want) {
-		t.Errorf("the answer is %q, want it to end with %q", got, want)
-	}
 	if got := wordsOf(t, v.Fragment(), "rollout-combinations"); !strings.Contains(got, twelveOf32) {
 		t.Errorf("the note on the table is %q, want %q in it", got, twelveOf32)
 	}

@@ -2,8 +2,10 @@ package reportview
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/engine/fix"
+	"interleave/engine/grid"
 	"interleave/engine/sentences"
 )
 
@@ -13,6 +15,8 @@ type limitsPanel struct {
 	title  string
 	urgent []reservation
 	others []reservation
+
+	isTitleHidden bool // only screen readers get it
 }
 
 func newLimitsPanel(id, title string, all []reservation) limitsPanel {
@@ -23,7 +27,9 @@ func newLimitsPanel(id, title string, all []reservation) limitsPanel {
 func (l limitsPanel) isEmpty() bool { return len(l.urgent)+len(l.others) == 0 }
 
 func (v checkView) patchLimits() limitsPanel {
-	return newLimitsPanel("patch-limits", "Limits of the patch", v.reservations())
+	panel := newLimitsPanel("patch-limits", "Upgrades, costs and other bugs", v.reservations())
+	panel.isTitleHidden = true
+	return panel
 }
 
 // candidateLimits returns the panel of another fix than the patch. id is that of the fix's section.
@@ -34,20 +40,31 @@ func (v checkView) candidateLimits(id string, candidate fix.TableUpgrade) limits
 
 const sharedLabel = "With the patch too"
 
-// reservations returns the limits of the patch: the advice on upgrading, and the reservations of the report's answer.
+// reservations returns the advice on upgrading, and the reservations of the report's answer that are no row of the grid.
 // It adds the failures that the table's rows share with the patch, unless a point already mentions them.
 func (v checkView) reservations() []reservation {
 	all := v.upgradeReservations()
-	all = append(all, v.Answer.reservations(v.Places, func(p answerPoint) bool { return !p.isMixedRegression() })...)
+	all = append(all, v.Answer.reservations(v.Places, func(p answerPoint) bool { return !p.isMixedRegression() && !v.isInGrid(p) })...)
 	v.containFailure(func() {
 		for _, f := range v.Table.Shared(v.searchResultOf) {
-			if !slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool { return v.tellsOf(p, f) }) {
+			isTold := slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool { return v.tellsOf(p, f) })
+			if !isTold && !(f.IsFailure() && v.Grid.HasRowFor(f.Run.Setup, f.Rule)) {
 				r := v.resultOfFinding(f)
 				all = addReservation(all, reservation{label: sharedLabel}, reservationClause{says: sentences.Sentence(r.Says), href: r.Href})
 			}
 		}
 	})
 	return all
+}
+
+// isInGrid reports whether a row of the grid shows that the patch has the failure of a point.
+func (v checkView) isInGrid(p answerPoint) bool {
+	for _, row := range v.Grid.Rows {
+		if slices.Contains(row.Points, p.Says) {
+			return row.Cells[grid.Patch].Sign.IsFailure()
+		}
+	}
+	return p.Kind != fix.OtherBug && p.Kind != fix.StatedCost && v.Grid.HasRowFor(p.setup, p.rule)
 }
 
 // upgradeReservations returns what the page says about upgrading one node at a time. If the report has a regression
@@ -59,11 +76,11 @@ func (v checkView) upgradeReservations() []reservation {
 		return v.patchAdvice().toReservations(id)
 	}
 	for i, r := range all {
-		all[i].label = upgradeLabel + ": " + sentences.Uncapitalize(r.label)
+		all[i].label = upgradeLabel + ": " + strings.Replace(sentences.Uncapitalize(r.label), ", not in the ticket", " that the ticket does not mention", 1)
 	}
 	last := &all[len(all)-1]
 	last.id = id
-	last.clauses = append(last.clauses, reservationClause{says: noRollingUpgrade + ".", remark: v.Table.Remark})
+	last.clauses = append(last.clauses, reservationClause{says: noRollingUpgrade + ".", remark: v.mixedRemark()})
 	return all
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/fix"
+	"interleave/engine/grid"
 )
 
 // The tests in this file read the pages of the built-in reports as a committer would, beside the ticket.
@@ -43,19 +44,16 @@ func TestCellsOf16810NameTheRegression(t *testing.T) {
 			t.Errorf("%s has %+v, want no good tone, and ✕ or an exception", row.name, got)
 		}
 	}
-	if got := wordsOf(t, v.Fragment(), "other-versions"); !strings.Contains(got, "Keep the BCSID if the peer sends none rejected in the ticket the BCSID stays low") {
-		t.Errorf("the rejected version lacks its name, its verdict or its note: %s", got)
-	}
 }
 
 func TestFailureWithoutAnAssumptionIsNoCross(t *testing.T) {
 	v := checkOf(t, "hdds-17458")
-	row := rowNamed(t, v, "Trust the marker, IDs from RocksDB")
-	if got := row.searched; len(got) != 1 || got[0].Tone != fix.Good || !strings.Contains(got[0].Says, "batch of its own") {
-		t.Errorf("the ticket's alternative has %+v, want one good result that says \"batch of its own\"", got)
+	cell := cellNamed(t, v, "OM termination", "Trust the marker, IDs from RocksDB")
+	if got := strings.Join(cell.reliesOn, " "); cell.Sign != grid.Passes || !strings.Contains(got, "batch of its own") {
+		t.Errorf("the ticket's alternative %s and relies on %q, want it to pass and to rely on a \"batch of its own\"", cell.Sign, got)
 	}
-	if failures := v.Table.Judge(row.TableRow, v.searchResultOf).Failures; failures != nil {
-		t.Errorf("the story of a run would warn of %+v, want no failure", failures)
+	if got := cellNamed(t, v, "OM termination", "The patch").reliesOn; got != nil {
+		t.Errorf("the patch relies on %q in the grid, want nothing", got)
 	}
 	if got := rowNamed(t, v, "both").searched[0]; strings.Contains(got.Says, "batch") {
 		t.Errorf("the patch needs no assumption, but has %+v", got)
@@ -66,32 +64,12 @@ func TestFailureWithoutAnAssumptionIsNoCross(t *testing.T) {
 	}
 }
 
-func TestNoRowOf17579RepeatsThePatch(t *testing.T) {
-	v := checkOf(t, "hdds-17579")
-	_, _, aside := v.tableRows()
-	for _, row := range aside {
-		if row.searched[0].Mark == "✓" {
-			t.Errorf("%s is green, but no search has the reads that it changes", row.name)
-		}
+func TestFailureThatUnpatchedHasTooIsNotWorse(t *testing.T) {
+	if got := cellNamed(t, checkOf(t, "hdds-16832"), "An OM that never catches up", "Null check").Sign; got != grid.Fails {
+		t.Errorf("the null check has the sign %q, want %q", got, grid.Fails)
 	}
-	if got := rowNamed(t, v, "Ratis waits").searched[0]; got.Mark != "✓" {
-		t.Errorf("a property that is not required gives %+v", got)
-	}
-}
-
-func TestFailureThatUnpatchedHasTooSaysSo(t *testing.T) {
-	for _, c := range []struct {
-		id, row string
-		want    bool
-	}{
-		{id: "hdds-16832", row: "Null check", want: true},
-		{id: "hdds-16832", row: "only om2", want: false}, // the row of no node has the same words
-		{id: "hdds-17458", row: "Trust the delete marker", want: false},
-	} {
-		says := rowNamed(t, checkOf(t, c.id), c.row).searched[0].Says
-		if got := strings.Contains(says, "unpatched too"); got != c.want {
-			t.Errorf("%s, row %s: %q says that the unpatched code fails too: %v, want %v", c.id, c.row, says, got, c.want)
-		}
+	if got := cellNamed(t, checkOf(t, "hdds-17458"), "OM termination", "Trust the delete marker").Sign; got != grid.Worse {
+		t.Errorf("trusting the delete marker has the sign %q, want %q", got, grid.Worse)
 	}
 }
 

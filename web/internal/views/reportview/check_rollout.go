@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/fix"
+	"interleave/engine/grid"
 	"interleave/engine/sentences"
 	"interleave/web/internal/places"
 )
@@ -44,11 +45,30 @@ const (
 // patchAdvice returns the advice on the patch.
 func (v checkView) patchAdvice() upgradeAdvice {
 	advice := upgradeAdvice{says: noRollingUpgrade + ": mixed versions add a failure.", isWarning: true}
-	if !v.hasMixedRegression() { // such a regression has its own words and link
-		advice = v.advise(v.Table.Patch(), "the patch")
+	if v.hasMixedRegression() { // such a regression has its own words and link
+		advice.remark = v.mixedRemark()
+		return advice
 	}
+	advice = v.advise(v.Table.Patch(), "the patch")
 	advice.remark = v.Table.Remark
 	return advice
+}
+
+// mixedRemark returns the author's remark on upgrades, and names the other fixes with which a partial upgrade adds the
+// same failure. Without that, they would look safer than the patch.
+func (v checkView) mixedRemark() string {
+	i := slices.IndexFunc(v.Answer.Points(), answerPoint.isMixedRegression)
+	sharers := v.Answer.Points()[i].sharedBy
+	says := ""
+	switch {
+	case len(sharers) == 1:
+		says = "The fix " + fix.QuoteRules(sharers) + " shares this problem."
+	case len(sharers) > 1 && len(sharers) == len(v.Table.Grid.Columns[grid.Patch+1:]):
+		says = "The other fixes share this problem."
+	case len(sharers) > 1:
+		says = "The fixes " + fix.QuoteRules(sharers) + " share this problem."
+	}
+	return strings.TrimSpace(v.Table.Remark + " " + says)
 }
 
 // hasMixedRegression reports whether a point of the report shows a failure that comes with a partial upgrade.
@@ -143,11 +163,4 @@ func (v checkView) candidateVerdicts(candidate fix.TableUpgrade) (all []reservat
 		all = addReservation(all, verdict, clause)
 	}
 	return all
-}
-
-// withoutCandidates leaves out the versions that have a table of their own.
-func (v checkView) withoutCandidates(versions []tableRow) []tableRow {
-	return slices.DeleteFunc(slices.Clone(versions), func(row tableRow) bool {
-		return slices.ContainsFunc(v.Table.Candidates, func(u fix.TableUpgrade) bool { return slices.Equal(u.Complete().Setups, row.Setups) })
-	})
 }

@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/fix"
+	"interleave/engine/grid"
 	"interleave/scenarios/hdds16832"
 )
 
@@ -19,32 +20,28 @@ func TestNodeIsSparedOnlyWithinNamedBounds(t *testing.T) {
 		name, answer string
 		edit         func(*engine.Scenario)
 		wantAdvice   string
-		wantNodes    string // in the answer above the table
 	}{
 		{
 			name: "no search has more elections", edit: withoutSecondElection,
-			wantAdvice: "Only om2 and om3 need the patch, within these bounds: leader changes: 1.", wantNodes: "on om2 and om3.",
+			wantAdvice: "Only om2 and om3 need the patch, within these bounds: leader changes: 1.",
 		},
 		{
 			name: "the table has", edit: withoutSecondElection,
 			answer:     "table: two leader changes; settings elections=2\ntable: om1 may need it too.",
-			wantAdvice: "At least om2 and om3 need the patch. om1 may need it too.", wantNodes: "on om1, om2 and om3.",
+			wantAdvice: "At least om2 and om3 need the patch. om1 may need it too.",
 		},
 		{
 			name: "a declared setup of the row has", edit: declarePartial,
-			wantAdvice: "At least om2 and om3 need the patch.", wantNodes: "on om1, om2 and om3.",
+			wantAdvice: "At least om2 and om3 need the patch.",
 		},
 		{
 			name: "a declared setup of the patch has", edit: func(*engine.Scenario) {},
-			wantAdvice: "At least om2 and om3 need the patch.", wantNodes: "on om1, om2 and om3.",
+			wantAdvice: "At least om2 and om3 need the patch.",
 		},
 	} {
 		v := searchedView(t, purgeModel(c.answer, c.edit))
 		if got := wordsOf(t, v.Fragment(), "needed"); got != c.wantAdvice {
 			t.Errorf("%s: the advice is %q, want %q", c.name, got, c.wantAdvice)
-		}
-		if got := v.patchAnswer().Says; !strings.Contains(got, c.wantNodes) {
-			t.Errorf("%s: the answer %q lacks %q", c.name, got, c.wantNodes)
 		}
 	}
 }
@@ -62,10 +59,13 @@ func TestAnotherBugDoesNotHideWhichNodeIsEnough(t *testing.T) {
 
 func TestFailureSharedWithThePatchIsNotGreen(t *testing.T) {
 	v := searchedView(t, purgeModel("table: two leader changes; settings elections=2", withoutSecondElection))
-	for name, want := range map[string]fix.Tone{"only om2 and om3": fix.Warning, "all": fix.Warning, "Idempotent purge": fix.Good} {
+	for name, want := range map[string]fix.Tone{"only om2 and om3": fix.Warning, "all": fix.Warning} {
 		if got := rowNamed(t, v, name).searched[0]; got.Tone != want {
 			t.Errorf("%s has %+v, want the tone %q", name, got, want)
 		}
+	}
+	if got := v.gridView.rows[0].cells[grid.Patch+1]; got.column.title != "Idempotent purge" || got.Sign != grid.Passes {
+		t.Errorf("%q %s, want the idempotent purge to pass", got.column.title, got.Sign)
 	}
 	if answer := v.patchAnswer(); answer.Tone != fix.Warning {
 		t.Errorf("the answer is %v, want the tone %v", answer, fix.Warning)

@@ -34,7 +34,7 @@ func TestPresetWithoutTitleHasWords(t *testing.T) {
 
 func TestCommentDoesNotSpeakOfTheModelAuthorsModel(t *testing.T) {
 	comment := searchedView(t, clustertest.Scenario(clustertest.Options{})).Share.Jira
-	if want := "h3. LOGS-1: A model of the patch fixes"; !strings.HasPrefix(comment, want) {
+	if want := "h3. LOGS-1, in a model: "; !strings.HasPrefix(comment, want) {
 		t.Errorf("the comment is\n%s\nwant it to begin with %q", comment, want)
 	}
 }
@@ -46,7 +46,7 @@ func TestCheckWithoutBounds(t *testing.T) {
 	if want := "The search The search is complete."; !strings.HasPrefix(details, want) {
 		t.Errorf("the details are %q, want them to begin with %q", details, want)
 	}
-	if want := "states were checked)"; !strings.HasSuffix(details, want) {
-		t.Errorf("the details are %q, want them to end with %q", details, want)
+	if want := "states were checked)"; !strings.Contains(details, want) {
+		t.Errorf("the details are %q, want them to contain %q", details, want)
 	}
 }

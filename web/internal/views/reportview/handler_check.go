@@ -28,7 +28,7 @@ type CheckHandler struct {
 	Answers  *Answers
 	Replays  *replays.Cache
 
-	columns         searches.ReportCache[[]string]
+	columns         propertyTitles
 	replayedTickets searches.ReportCache[ticketRuns]
 	searchedTickets sync.Map // from a scenario to its ticket runs, once none is pending
 }
@@ -51,33 +51,42 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	sc := setup.Scenario()
 	snap := h.Snapshot(sc)
 	report := h.Answers.Of(sc, snap)
-	for _, n := range slices.Backward(sc.Setups) { // the last one is searched first
-		u, _ := sc.Named(n.Name)
-		snap.Watch(u)
-	}
 	table := snap.Table()
-	for _, u := range slices.Backward(table.Setups()) {
-		snap.Watch(u)
-	}
-	snap.Watch(setup)
 	judged := snap.JudgePatch(func(u engine.Setup) (explore.Result, bool) {
 		status := snap.Watch(u)
 		return status.Result, status.HasResult
 	})
 	v := checkView{
 		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
-		Places: h.Places, Setup: setup, Search: snap.Search, Judgement: judged, Answer: report,
+		Places: h.Places, Addressed: setup, Setup: setup, Search: snap.Search, Judgement: judged, Answer: report,
 		Table: table, Simulation: snap.WatchSimulation(setup),
-		Columns:  h.columns.Get(sc, func(sc *engine.Scenario) []string { return tableColumns(sc, h.Failures.Record) }),
-		OnPanic:  h.Failures.Record,
-		MayStall: sync.OnceValue(func() bool { return h.mayStall(r.Context(), setup) }),
+		FaultToggles: h.Replays.FaultToggles,
+		OnPanic:      h.Failures.Record,
 	}
-	if hasPatch := len(table.Sets) > 0; hasPatch {
-		v.containFailure(func() { report.upgradeAdvice = v.patchAdvice().String() })
+	snap.Watch(setup)
+	if detailed := v.detailedSetup(); detailed != setup {
+		v.Setup = detailed
+		v.Simulation = snap.WatchSimulation(detailed)
 	}
-	v.Share = report.Share(h.Env, r, sc, h.Check(setup))
+	v.needed = v.neededSetups()
+	for _, u := range slices.Backward(v.needed) { // the last one is searched first
+		snap.Watch(u)
+	}
+	snap.Watch(v.Setup)
+	v.Columns = h.columns.columnsOf(v)
+	v.MayStall = sync.OnceValue(func() bool { return h.mayStall(r.Context(), v.Setup) })
 	v.containFailure(func() { v.TicketRuns = h.ticketRuns(r.Context(), sc, table) })
 	v.Back = page.ReturnFrom(r.Context())
+	v.containFailure(func() {
+		v.Grid = snap.Grid().Judge(v.searchResultOf)
+		v.Summary = snap.Grid().Summarize(v.searchResultOf)
+		v.gridView = v.newGridView()
+	})
+	if v.hasTable() {
+		report.onCheck = &checkFindings{headline: v.patchAnswer().Says, grid: v.gridView}
+		v.containFailure(func() { report.onCheck.upgradeAdvice = v.patchAdvice().String() })
+	}
+	v.Share = report.Share(h.Env, r, sc, h.Check(setup))
 	v.Here = h.PrintedURL(r, h.Check(setup))
 	return v
 }
@@ -164,8 +173,7 @@ func (h *CheckHandler) HandleSearchForm(w http.ResponseWriter, r *http.Request) 
 			h.Pool.Cancel(searches.FullKey(setup))
 		}
 	case "all":
-		for _, n := range a.Scenario.Setups {
-			setup, _ := a.Scenario.Named(n.Name)
+		for _, setup := range (checkView{Setup: a.Setup, Table: h.Snapshot(a.Scenario).Table()}).listedCases() {
 			taken = h.Pool.Start(searches.FullKey(setup)) && taken
 		}
 	}

@@ -17,7 +17,11 @@ func (a reportAnswer) Share(e *httpx.Env, r *http.Request, s *engine.Scenario, h
 	}
 	url := ""
 	if share.Alone == "" || e.PublicSite != nil {
-		url = e.LinkForOthers(r, e.FullURL(r, e.About(a.Scenario)))
+		linked := e.About(a.Scenario)
+		if a.onCheck != nil {
+			linked = e.Check(a.Scenario.Default())
+		}
+		url = e.LinkForOthers(r, e.FullURL(r, linked))
 	} else if report, ok := e.ReportRun(a.Scenario); ok {
 		share.SavedPage = e.Beside(report, "export") + "&format=html"
 	}

@@ -40,7 +40,7 @@ func TestListOffersTheRunOfAnImpact(t *testing.T) {
 // The link "Watch" follows a sentence that names a property, so it must play that property's counterexample.
 func TestCheckPlaysTheCounterexampleThatItNames(t *testing.T) {
 	for _, s := range reports() {
-		v := checkOf(t, s.ID)
+		v := unpatchedCaseOf(t, s)
 		_, because := v.headlineAndReason()
 		played, ok := v.counterexample()
 		if !ok {

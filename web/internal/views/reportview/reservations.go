@@ -11,8 +11,9 @@ import (
 // A reservation is a line of objections to the patch that share a label, such as "Known gap" or "Regression".
 type reservation struct {
 	label    string
-	id       string // of its text on the page, or ""
-	isUrgent bool   // it is a regression, or the ticket lacks it
+	id       string      // of its text on the page, or ""
+	line     answerTopic // under which the Report lists its first point
+	isUrgent bool        // it is a regression, or the ticket lacks it
 	clauses  []reservationClause
 }
 
@@ -36,9 +37,17 @@ func (a reportAnswer) reservations(p *places.Places, isShown func(answerPoint) b
 		if point.HasRun() {
 			clause.href = p.Href(point.Run) + places.WatchFragment
 		}
-		all = addReservation(all, reservation{label: label, isUrgent: point.isUrgent()}, clause)
+		all = addReservation(all, reservation{label: label, line: point.line(), isUrgent: point.isUrgent()}, clause)
 	}
 	return slices.Concat(splitByUrgency(all))
+}
+
+// tag returns the label for a place without the clauses, where "Not fixed" would seem to mean the ticket's bug.
+func (r reservation) tag() string {
+	if r.label == topicLeaves.Label() {
+		return "Another failure remains"
+	}
+	return r.label
 }
 
 func splitByUrgency(all []reservation) (urgent, others []reservation) {

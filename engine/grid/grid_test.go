@@ -94,7 +94,7 @@ func TestSummariesOfTheReports(t *testing.T) {
 		"hdds-17458":    {Standing: grid.NeedsAllNodes},
 		"hdds-16804":    {Standing: grid.FixedWithLimits, Limits: 1},
 		"hdds-16832":    {Standing: grid.Fixed},
-		"hdds-13086":    {Standing: grid.HasSideEffect, Failure: "a new peer that is never asked", Limits: 1},
+		"hdds-13086":    {Standing: grid.HasSideEffect, Failure: "a new peer that is not asked", Limits: 1},
 		"hdds-16092":    {Standing: grid.Fixed},
 		"etcd-13766":    {Standing: grid.FixedWithLimits, Limits: 1},
 		"kafka-kip-101": {Standing: grid.FixedWithLimits, Limits: 2},

@@ -65,7 +65,7 @@ func TestFailureWithoutAnAssumptionIsNoCross(t *testing.T) {
 }
 
 func TestFailureThatUnpatchedHasTooIsNotWorse(t *testing.T) {
-	if got := cellNamed(t, checkOf(t, "hdds-16832"), "An OM that never catches up", "Null check").Sign; got != grid.Fails {
+	if got := cellNamed(t, checkOf(t, "hdds-16832"), "An OM that cannot catch up", "Null check").Sign; got != grid.Fails {
 		t.Errorf("the null check has the sign %q, want %q", got, grid.Fails)
 	}
 	if got := cellNamed(t, checkOf(t, "hdds-17458"), "OM termination", "Trust the delete marker").Sign; got != grid.Worse {

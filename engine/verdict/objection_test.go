@@ -164,5 +164,3 @@ func TestWithoutOutlooksSearchesNone(t *testing.T) {
 		t.Error("no box needs an outlook either, so the test shows nothing")
 	}
 }
-
-

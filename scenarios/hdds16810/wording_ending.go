@@ -152,7 +152,6 @@ func (n narrator) keepsBCSIDUntilBound(at engine.Moment) bool {
 	return end.nodes[i].replica.BCSID == stateAt(at, at.Acts-1).nodes[i].replica.BCSID
 }
 
-
 // patchEffect returns how a step's effect on a container BCSID differs from the unpatched run, or "".
 func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 	before := stateAt(at, at.Step-1)

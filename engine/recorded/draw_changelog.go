@@ -3,6 +3,7 @@ package recorded
 import (
 	"slices"
 	"sort"
+	"strings"
 
 	"interleave/engine/scene"
 	"interleave/engine/value"
@@ -15,12 +16,20 @@ type trackedValue struct{ variable, process, field string }
 // changeLog has the steps that change each value, in ascending order.
 type changeLog map[trackedValue][]int
 
-// addStep records the changes of a step. Steps must be added in ascending order.
-func (log changeLog) addStep(c *processLayout, step int, changes []change) {
-	note := func(s trackedValue) {
+// addStep records the values that a step changes. Steps must be added in ascending order.
+func (log changeLog) addStep(step int, changed []trackedValue) {
+	for _, s := range changed {
 		if steps := log[s]; len(steps) == 0 || steps[len(steps)-1] != step {
 			log[s] = append(steps, step)
 		}
+	}
+}
+
+// changedValues returns the values that the changes of a step affect. It may list a value twice.
+func (c *processLayout) changedValues(changes []change) (all []trackedValue) {
+	note := func(s trackedValue) {
+		// The names are copied, or whoever keeps them would keep the whole text that they were parsed from.
+		all = append(all, trackedValue{s.variable, strings.Clone(s.process), strings.Clone(s.field)})
 	}
 	noteFields := func(s trackedValue, part change) {
 		note(s)
@@ -49,6 +58,7 @@ func (log changeLog) addStep(c *processLayout, step int, changes []change) {
 			noteFields(trackedValue{variable: change.name}, change)
 		}
 	}
+	return all
 }
 
 // lastChange returns the last step up to a given one that changed a value, or 0.
@@ -65,10 +75,10 @@ func (log changeLog) lastChange(s trackedValue, upTo int) int {
 const maxLookBack = 200
 
 // recentChangeLog returns the recent changes of the run that has led to the state that is drawn.
-func recentChangeLog(c *processLayout, context scene.Context, changes func(from, to int) []change) changeLog {
+func recentChangeLog(context scene.Context, changed func(from, to int) []trackedValue) changeLog {
 	log := changeLog{}
 	for step := max(1, context.Step-maxLookBack); step <= context.Step; step++ {
-		log.addStep(c, step, changes(stateIndexAt(context, step-1), stateIndexAt(context, step)))
+		log.addStep(step, changed(stateIndexAt(context, step-1), stateIndexAt(context, step)))
 	}
 	return log
 }

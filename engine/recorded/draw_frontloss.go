@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"interleave/engine/value"
 )
@@ -17,32 +18,55 @@ type frontLosses struct {
 	possible map[string]int // by process: the first step that shortens it, which may also be a truncation
 }
 
-// findFrontLosses returns the losses of each column in a run. changesOf returns those of a step.
-func (c *processLayout) findFrontLosses(columns []*columnPlan, steps int, changesOf func(step int) []change) []frontLosses {
+// frontLoss says that a step removes entries from the front of a process's sequence, or may have done so.
+type frontLoss struct {
+	column    int
+	process   string
+	isCertain bool
+}
+
+// findFrontLosses returns the losses of each column in a run. lossesOf returns those of a step.
+func findFrontLosses(columns []*columnPlan, steps int, lossesOf func(step int) []frontLoss) []frontLosses {
 	all := make([]frontLosses, len(columns))
 	for i := range all {
 		all[i].possible = map[string]int{}
 	}
-	for step := 1; step <= steps && slices.ContainsFunc(columns, (*columnPlan).isSequence); step++ {
-		changes := changesOf(step)
-		for i, column := range columns {
-			at := slices.IndexFunc(changes, func(c change) bool { return c.name == column.variable })
-			if at < 0 || !column.isSequence() || all[i].certain > 0 {
+	if !slices.ContainsFunc(columns, (*columnPlan).isSequence) {
+		return all
+	}
+	for step := 1; step <= steps; step++ {
+		for _, loss := range lossesOf(step) {
+			first := &all[loss.column]
+			if first.certain > 0 && first.certain < step {
 				continue
 			}
-			for _, part := range changedParts(changes[at].before, changes[at].after) {
-				before := column.valueIn(part.before)
-				after := column.valueIn(part.after)
-				was, is := trimVacant(before.Items), trimVacant(after.Items)
-				if before.Kind != value.Sequence || after.Kind != value.Sequence {
-					continue // numbered slots keep their positions
-				}
-				switch {
-				case hasMovedForward(was, is), mayHaveLostFront(was, is) && c.advancesCompaction(changes, part.name):
-					all[i].certain = step
-				case len(is) < len(was) && all[i].possible[part.name] == 0:
-					all[i].possible[part.name] = step
-				}
+			if loss.isCertain {
+				first.certain = step
+			} else if first.possible[loss.process] == 0 {
+				first.possible[loss.process] = step
+			}
+		}
+	}
+	return all
+}
+
+// lossesOfStep returns the losses among the changes of one step.
+func (c *processLayout) lossesOfStep(columns []*columnPlan, changes []change) (all []frontLoss) {
+	for i, column := range columns {
+		at := slices.IndexFunc(changes, func(c change) bool { return c.name == column.variable })
+		if at < 0 || !column.isSequence() {
+			continue
+		}
+		for _, part := range changedParts(changes[at].before, changes[at].after) {
+			before := column.valueIn(part.before)
+			after := column.valueIn(part.after)
+			was, is := trimVacant(before.Items), trimVacant(after.Items)
+			if before.Kind != value.Sequence || after.Kind != value.Sequence {
+				continue // numbered slots keep their positions
+			}
+			isCertain := hasMovedForward(was, is) || mayHaveLostFront(was, is) && c.advancesCompaction(changes, part.name)
+			if isCertain || len(is) < len(was) {
+				all = append(all, frontLoss{i, strings.Clone(part.name), isCertain})
 			}
 		}
 	}

@@ -54,7 +54,7 @@ func (s *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {
 		reads:         s.reads.variables,
 		after:         s.varsWithoutWrappers(int(p.At)),
 		step:          c.Step,
-		log:           recentChangeLog(s.layout, c, s.changesBetween),
+		log:           recentChangeLog(c, s.changedValues),
 	}
 	d.before = d.after
 	if from := previousStateIndex(p, c); from >= 0 && from != int(p.At) {
@@ -64,8 +64,8 @@ func (s *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {
 	}
 	d.columns = s.columns()
 	d.lossStep = c.Step
-	d.losses = s.layout.findFrontLosses(d.columns, c.Step, func(step int) []change {
-		return s.changesBetween(stateIndexAt(c, step-1), stateIndexAt(c, step))
+	d.losses = findFrontLosses(d.columns, c.Step, func(step int) []frontLoss {
+		return s.losses(stateIndexAt(c, step-1), stateIndexAt(c, step))
 	})
 	return d.drawScene()
 }

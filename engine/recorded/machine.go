@@ -114,15 +114,15 @@ func (r *traceMachine) compile() engine.Machine {
 		log := changeLog{}
 		for from := range t.stepCount() {
 			to, _, _ := t.successor(from)
-			log.addStep(c, from+1, c.trace.changesBetween(from, to))
+			log.addStep(from+1, c.changedValues(c.trace.changesBetween(from, to)))
 		}
 		return log
 	})
 	r.columns = sync.OnceValues(func() ([]*columnPlan, []frontLosses) {
 		columns := c.planColumns(r.reads.variables, r.hidden)
-		return columns, c.findFrontLosses(columns, t.stepCount(), func(step int) []change {
+		return columns, findFrontLosses(columns, t.stepCount(), func(step int) []frontLoss {
 			to, _, _ := t.successor(step - 1)
-			return c.trace.changesBetween(step-1, to)
+			return c.lossesOfStep(columns, c.trace.changesBetween(step-1, to))
 		})
 	})
 	initial := sync.OnceValue(func() []engine.Transit { return c.messagesInFlight(c.trace.States[0].Vars) })
@@ -240,7 +240,7 @@ func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 	}
 	isRecorded := c.Step == 0 || from == c.Step-1 && from != int(s.At)
 	if !isRecorded { // the link's events are not the recorded run
-		d.log = recentChangeLog(r.layout, c, t.changesBetween)
+		d.log = recentChangeLog(c, func(from, to int) []trackedValue { return r.layout.changedValues(t.changesBetween(from, to)) })
 	}
 	return d.drawScene()
 }

@@ -14,7 +14,10 @@ import (
 
 // Run holds the comparison for each step of a run. A step's comparison depends only on the states up to that step,
 // and on the steps at which the system has recovered. A Run is immutable.
-type Run struct{ steps []*Step }
+type Run struct {
+	steps       []*Step
+	settledFrom int
+}
 
 // Step is the comparison of one state. The zero Step compares nothing.
 type Step struct {
@@ -31,6 +34,7 @@ func OfTrace(s *engine.Scenario, t engine.Trace, recovered ...int) *Run {
 	if drawer, ok := t.Machine.(engine.Drawer); ok && t.ComparesReplicas() {
 		_ = engine.Contain(func() { r.steps = compareSteps(s, drawer, t.Steps, recovered) }) // the page that draws that step reports it
 	}
+	r.settledFrom = r.findSettledStep()
 	return r
 }
 
@@ -93,7 +97,9 @@ func (r *Run) At(step int) *Step {
 
 // SettledFrom returns the step from which all replicas are up and agree until the end, after they have
 // differed. It returns -1 if there is none.
-func (r *Run) SettledFrom() int {
+func (r *Run) SettledFrom() int { return r.settledFrom }
+
+func (r *Run) findSettledStep() int {
 	n := len(r.steps)
 	for n > 0 && r.steps[n-1].isSettled() {
 		n--

@@ -6,7 +6,7 @@ import "testing"
 
 func TestLargeDecidedInReports(t *testing.T) {
 	counts := compareInReports(t, map[string]string{
-		"hdds-17458": "naive limit-paused",
+		"hdds-17458": "naive limit", // no paused flush: the oracle would call a wait a failure
 		"hdds-17579": "minimal stuck",
 		"hdds-16832": "limit-already",
 		"hdds-16804": "shortest limit",

@@ -241,10 +241,14 @@ func TestPhonePointsToTheEventsOfACard(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	tb.size(390, 844)
 	openLive(tb, base+"/s/hdds-16804/vote?e=s1-2-r")
+	wantInSight(t, tb, "[data-node=d1] .event-slot > .event") // a vote has no timeline, so they fit
+	tb.size(390, 664)                                         // with the bars of the browser
+	openLive(tb, base+"/s/hdds-16804/vote?e=s1-2-r")
 	awaitText(tb, "#offscreen", "The events of d1")
 	tb.click("#offscreen")
 	wantInSight(t, tb, "[data-node=d1] .event-slot > .event")
 
+	tb.size(390, 844)
 	openLive(tb, base+"/s/hdds-16804?k=3&p=lesson")
 	want(t, "whether a button points to events that are not shown", tb.exists("#offscreen"), false)
 	tb.click("#show-events")

@@ -88,7 +88,8 @@ func lookUp(planned rollout.Search, column Column, found Found) (s Search, appli
 	}
 	r, hasResult := found(setup)
 	a, hasAnswer := r.Answer(planned.Property)
-	if !hasAnswer && hasResult && r.Panic == nil || a.Inapplicable != "" {
+	lacksProperty := hasResult && r.Panic == nil && !hasAnswer
+	if lacksProperty || a.Inapplicable != "" {
 		return s, false
 	}
 	if !hasAnswer {

@@ -17,7 +17,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/enginetest"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios"
 )
 
@@ -128,7 +128,7 @@ func testChaptersFit(t *testing.T, p portion) {
 	}
 	var paths []string
 	for _, s := range scenarios.All() {
-		w, err := walk.Read(s)
+		w, err := walkthrough.Read(s)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"interleave/engine/export"
-	"interleave/engine/notes"
+	"interleave/engine/teach/notes"
 	"interleave/scenarios"
 )
 

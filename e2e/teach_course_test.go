@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"interleave/engine"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios"
 )
 
@@ -311,7 +311,7 @@ func (c *class) goOnToOwnNotes(base string) {
 // on Next, until the summary.
 func eachScreen(t *testing.T, tb *tab, id string, check func()) {
 	t.Helper()
-	course := walk.Course([]*engine.Scenario{engine.Find(scenarios.All(), id)}) // a primer comes first
+	course := walkthrough.Course([]*engine.Scenario{engine.Find(scenarios.All(), id)}) // a primer comes first
 	openLive(tb, common(t)+course[len(course)-1].First.String())
 	for !tb.exists(".sums-up") {
 		check()

@@ -5,7 +5,7 @@ package e2e_test
 import (
 	"testing"
 
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios"
 )
 
@@ -104,10 +104,10 @@ func wantTextOrPointer(t *testing.T, tb *tab, text, label string) {
 func experimentLinks(t *testing.T) (links []string) {
 	t.Helper()
 	for _, s := range scenarios.All() {
-		if !walk.Has(s) {
+		if !walkthrough.Has(s) {
 			continue
 		}
-		whole, err := walk.Read(s)
+		whole, err := walkthrough.Read(s)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -15,7 +15,7 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
-	"interleave/engine/notes"
+	"interleave/engine/teach/notes"
 )
 
 func openEditor(tb *tab) {

@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"interleave/engine"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios"
 )
 
@@ -26,23 +26,23 @@ func testReadings(t *testing.T, p portion) {
 		if !p.takes(slices.Contains(tickets, s.ID)) {
 			continue
 		}
-		if walk.Has(s) {
+		if walkthrough.Has(s) {
 			t.Run(s.ID, func(t *testing.T) {
 				t.Parallel()
-				read(t, base, s, walk.Read)
+				read(t, base, s, walkthrough.Read)
 			})
 		}
-		if walk.HasPrimer(s) {
+		if walkthrough.HasPrimer(s) {
 			t.Run("primer", func(t *testing.T) {
 				t.Parallel()
-				read(t, base, s, walk.ReadPrimer)
+				read(t, base, s, walkthrough.ReadPrimer)
 			})
 		}
 	}
 }
 
 // read reads one walkthrough.
-func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scenario) (*walk.Walk, error)) {
+func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scenario) (*walkthrough.Walk, error)) {
 	w, err := open(s)
 	if err != nil {
 		t.Fatal(err)

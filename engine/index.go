@@ -3,7 +3,7 @@ package engine
 import (
 	"sync/atomic"
 
-	"interleave/engine/pages"
+	"interleave/engine/internal/memory"
 )
 
 // An index maps hashes to state numbers, by open addressing with linear probing. A slot holds the
@@ -21,10 +21,10 @@ const (
 	largeIndexBits = 20 // a smaller index (under 8 MiB) grows fourfold, others double
 )
 
-func newIndex(bits uint) index { return index{pages.Make[uint64](1 << bits), 64 - bits} }
+func newIndex(bits uint) index { return index{memory.Make[uint64](1 << bits), 64 - bits} }
 
 func (x *index) free() {
-	pages.Free(x.slots)
+	memory.Free(x.slots)
 	*x = index{}
 }
 

@@ -3,7 +3,7 @@ package engine
 import (
 	"unsafe"
 
-	"interleave/engine/pages"
+	"interleave/engine/internal/memory"
 )
 
 // Blocks of a list have 1<<blockBits elements. The first one begins small and doubles, since most
@@ -83,7 +83,7 @@ func (l *blockList[T]) sizeToAllocate(count int) int {
 }
 
 func (l *blockList[T]) grow(count int) {
-	block := pages.Make[T](l.sizeToAllocate(count))
+	block := memory.Make[T](l.sizeToAllocate(count))
 	if l.n>>blockBits < len(l.blocks) {
 		copy(block, l.blocks[0])
 		l.blocks = [][]T{block} // copies of the list keep the old block
@@ -98,7 +98,7 @@ func (l *blockList[T]) grow(count int) {
 // free releases the blocks for reuse.
 func (l *blockList[T]) free() {
 	for _, block := range l.blocks {
-		pages.Free(block)
+		memory.Free(block)
 	}
 	*l = blockList[T]{}
 }

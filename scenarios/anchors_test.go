@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/anchor"
 	"interleave/engine/enginetest"
 	"interleave/engine/ozone/terms"
+	"interleave/engine/report/anchor"
 	"interleave/engine/systems"
 	"interleave/scenarios"
 )

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/anchor"
+	"interleave/engine/report/anchor"
 )
 
 // mention is a place of Ozone's or Ratis' source that the code of a package

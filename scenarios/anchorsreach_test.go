@@ -14,8 +14,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/engine/anchor"
 	"interleave/engine/enginetest"
+	"interleave/engine/report/anchor"
 	"interleave/scenarios"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/anchor"
+	"interleave/engine/report/anchor"
 )
 
 // updateAnchors writes the data files anew: places that the code names come in

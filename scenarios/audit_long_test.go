@@ -10,7 +10,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 	"interleave/scenarios"
 )
 
@@ -127,7 +127,7 @@ func patchedBreaches(t *testing.T, s *engine.Scenario, faults []string) (all []b
 		}
 		add(setup)
 	}
-	stored := verdicts.Read(s)
+	stored := results.Read(s)
 	for _, setup := range setups {
 		r, ok := stored[setup]
 		if !ok {

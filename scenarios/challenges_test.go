@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/challenge"
 	"interleave/engine/compare"
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
+	"interleave/engine/teach/challenge"
 )
 
 // TestChallenges holds what each challenge takes for its answer against searches: of all
@@ -17,7 +17,7 @@ import (
 // where a schedule is to be made harmless.
 func TestChallenges(t *testing.T) {
 	for _, s := range listed() {
-		known := verdicts.Read(s)
+		known := results.Read(s)
 		kinds := map[string]int{}
 		for _, c := range s.Challenges {
 			p, ok := s.Challenge(c.Name)

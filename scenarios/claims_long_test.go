@@ -5,9 +5,9 @@ package scenarios_test
 import (
 	"testing"
 
-	"interleave/engine/ledger"
+	"interleave/engine/report/claims"
 )
 
 func TestLargeClaims(t *testing.T) {
-	claims(t, func(by ledger.Shown) bool { return by == ledger.BySearch })
+	executeClaims(t, func(by claims.Shown) bool { return by == claims.BySearch })
 }

@@ -13,8 +13,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/enginetest"
 	"interleave/engine/explore"
-	"interleave/engine/ledger"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
+	"interleave/engine/report/claims"
 )
 
 // TestClaims executes every claim of every report, and its counter: a claim
@@ -22,17 +22,17 @@ import (
 // in the counter. A row that cannot fail says nothing. Those that search a
 // setup are in TestLargeClaims.
 func TestClaims(t *testing.T) {
-	claims(t, func(by ledger.Shown) bool { return by != ledger.BySearch })
+	executeClaims(t, func(by claims.Shown) bool { return by != claims.BySearch })
 }
 
-// claims executes those that are shown in some of the ways.
-func claims(t *testing.T, in func(ledger.Shown) bool) {
+// executeClaims executes those that are shown in some of the ways.
+func executeClaims(t *testing.T, in func(claims.Shown) bool) {
 	for _, s := range listed() {
 		search := storedOrSearched(s)
 		for _, c := range s.Claims {
 			t.Run(c.ID, func(t *testing.T) {
 				lintClaim(t, s, c)
-				if in(ledger.Of(c)) {
+				if in(claims.Of(c)) {
 					enginetest.Claim(t, s, c, search)
 				}
 			})
@@ -41,9 +41,9 @@ func claims(t *testing.T, in func(ledger.Shown) bool) {
 }
 
 // storedOrSearched returns a searcher that repeats none of the searches that TestLargeMatrix confirms.
-func storedOrSearched(s *engine.Scenario) ledger.Searcher {
-	stored := verdicts.Read(s)
-	search := ledger.Once()
+func storedOrSearched(s *engine.Scenario) claims.Searcher {
+	stored := results.Read(s)
+	search := claims.Once()
 	return func(ctx context.Context, setup engine.Setup) (explore.Result, error) {
 		if r, ok := stored[setup]; ok && r.Ended == explore.Exhausted {
 			return r, nil
@@ -122,7 +122,7 @@ var universal = regexp.MustCompile(`(?i)\b(cannot|every|always|at most|exactly w
 // unsearched is the universal word of a claim that runs show and that says
 // nothing of why they are enough; empty: there is none.
 func unsearched(c engine.Claim) string {
-	if ledger.Of(c) != ledger.ByPreset || c.Why != "" || strings.Contains(c.How, "by construction") {
+	if claims.Of(c) != claims.ByPreset || c.Why != "" || strings.Contains(c.How, "by construction") {
 		return ""
 	}
 	return universal.FindString(c.Text)
@@ -176,7 +176,7 @@ func TestPresetsPromise(t *testing.T) {
 // "shipped | agreement broken".
 func hasSearch(t *testing.T, s *engine.Scenario, held string) bool {
 	t.Helper()
-	known := verdicts.Read(s)
+	known := results.Read(s)
 	name, said, _ := strings.Cut(held, " | ")
 	property, verdict, _ := strings.Cut(said, " ")
 	setup, _ := s.Named(name)

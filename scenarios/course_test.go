@@ -9,11 +9,11 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/scene"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 )
 
 func TestCourseOrder(t *testing.T) {
-	course := walk.Course(listed())
+	course := walkthrough.Course(listed())
 	if !course[0].IsPrimer || course[1].First.Scenario.ID != "hdds-17458" {
 		t.Errorf("the course begins with %q and %q, want the primer and the lesson on hdds-17458", course[0].Title, course[1].Title)
 	}
@@ -29,8 +29,8 @@ var summaryForm = regexp.MustCompile(`^\*\*Failure:\*\* .+\n\n\*\*Cause:\*\* .+\
 // TestLessons checks what each lesson of the course has: a choice of order or an experiment, a patch that is flipped
 // at a step which it changes, no skipped step, and a summary of four lines.
 func TestLessons(t *testing.T) {
-	eachLesson(t, func(s *engine.Scenario, main []walk.Chapter) {
-		if !slices.ContainsFunc(main, func(c walk.Chapter) bool { return c.Move.Rival() != nil || c.Experiment != nil }) {
+	eachLesson(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
+		if !slices.ContainsFunc(main, func(c walkthrough.Chapter) bool { return c.Move.Rival() != nil || c.Experiment != nil }) {
 			t.Errorf("%s has neither a rival nor an experiment", s.ID)
 		}
 		if text := main[len(main)-1].Shown.Text; !summaryForm.MatchString(text) {
@@ -40,7 +40,7 @@ func TestLessons(t *testing.T) {
 			if slices.ContainsFunc(c.Shown.Trace().Steps[1:], func(step engine.Step) bool { return !step.Happened() }) {
 				t.Errorf("%s skips a step in %s", s.ID, c.Name)
 			}
-			if c.Move != nil && c.Move.IsFlip() && slices.Equal(c.Before.Values(), walk.NewPart(c.Move.At, "").Values()) {
+			if c.Move != nil && c.Move.IsFlip() && slices.Equal(c.Before.Values(), walkthrough.NewPart(c.Move.At, "").Values()) {
 				t.Errorf("%s flips its patch in %s, where it changes nothing", s.ID, c.Name)
 			}
 		}
@@ -50,7 +50,7 @@ func TestLessons(t *testing.T) {
 // TestOrdersLookDifferent checks that two orders differ where they stop, in the role of a node or in a
 // place that their texts bring forward.
 func TestOrdersLookDifferent(t *testing.T) {
-	eachLesson(t, func(s *engine.Scenario, main []walk.Chapter) {
+	eachLesson(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
 		for _, c := range main {
 			rival := c.Move.Rival()
 			if rival == nil {
@@ -67,7 +67,7 @@ func TestOrdersLookDifferent(t *testing.T) {
 }
 
 // foreground returns the roles on a part's stage, and the contents of the places that show one of the cells.
-func foreground(p walk.Part, cells []string) (words []string) {
+func foreground(p walkthrough.Part, cells []string) (words []string) {
 	drawing, _ := p.Trace().Scene(p.At.Step)
 	for _, n := range drawing.Nodes {
 		words = append(words, n.Role)
@@ -90,13 +90,13 @@ func foreground(p walk.Part, cells []string) (words []string) {
 // TestSomethingHappens checks that after the harm each chapter plays a step or waits for the reader,
 // and that the first lesson asks something early.
 func TestSomethingHappens(t *testing.T) {
-	eachLesson(t, func(s *engine.Scenario, main []walk.Chapter) {
+	eachLesson(t, func(s *engine.Scenario, main []walkthrough.Chapter) {
 		for i, c := range main[1 : len(main)-1] {
 			if at := c.Shown.At; !c.Waits() && (at.Step == 0 || at.String() == main[i].Shown.At.String()) {
 				t.Errorf("%s: nothing happens in %s", s.ID, c.Name)
 			}
 		}
-		if s.ID == "hdds-17458" && !slices.ContainsFunc(main[:3], walk.Chapter.Asks) {
+		if s.ID == "hdds-17458" && !slices.ContainsFunc(main[:3], walkthrough.Chapter.Asks) {
 			t.Error("the first three chapters of the first lesson ask nothing")
 		}
 	})
@@ -104,7 +104,7 @@ func TestSomethingHappens(t *testing.T) {
 
 // TestAppliedComesInTurns checks that HDDS-17579's lesson contrasts two meanings of "applied" before it draws the third.
 func TestAppliedComesInTurns(t *testing.T) {
-	w, err := walk.Read(engine.Find(listed(), "hdds-17579"))
+	w, err := walkthrough.Read(engine.Find(listed(), "hdds-17579"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -122,13 +122,13 @@ func TestAppliedComesInTurns(t *testing.T) {
 }
 
 // eachLesson calls check with the main part of each lesson of the course.
-func eachLesson(t *testing.T, check func(s *engine.Scenario, main []walk.Chapter)) {
+func eachLesson(t *testing.T, check func(s *engine.Scenario, main []walkthrough.Chapter)) {
 	t.Helper()
-	for _, l := range walk.Course(listed()) {
+	for _, l := range walkthrough.Course(listed()) {
 		if l.Place == 0 {
 			continue
 		}
-		w, err := walk.Read(l.First.Scenario)
+		w, err := walkthrough.Read(l.First.Scenario)
 		if err != nil {
 			t.Fatal(err)
 		}

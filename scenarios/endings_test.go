@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/challenge"
 	"interleave/engine/enginetest"
+	"interleave/engine/teach/challenge"
 )
 
 // TestEndingsOfRandomRuns leaves presets at random steps, with any version and one other setting.

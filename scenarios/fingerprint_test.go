@@ -19,7 +19,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 	"interleave/scenarios/hdds13086"
 )
 
@@ -94,8 +94,8 @@ func TestFingerprints(t *testing.T) {
 // setupWithoutResult names a setup of a finished report for which a page would say "not searched", or
 // returns "".
 func setupWithoutResult(s *engine.Scenario) string {
-	searched := verdicts.Read(s)
-	simulated := verdicts.ReadSimulations(s)
+	searched := results.Read(s)
+	simulated := results.ReadSimulations(s)
 	for _, setup := range storedSetups(s) {
 		_, isSearched := searched[setup]
 		_, isSimulated := simulated[setup]

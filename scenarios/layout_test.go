@@ -22,7 +22,7 @@ var (
 
 // What a rule file leaves to drawing.go and wording.go.
 var (
-	drawingImports = []string{`"interleave/engine/scene"`, `"interleave/engine/stage"`}
+	drawingImports = []string{`"interleave/engine/scene"`, `"interleave/engine/render/diagram"`}
 	wordingFields  = []string{"Label", "Brief", "Says"}
 )
 

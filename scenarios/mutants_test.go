@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/mutants"
+	"interleave/engine/report/mutants"
 	"interleave/scenarios"
 )
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/notes"
 	"interleave/engine/scene"
+	"interleave/engine/teach/notes"
 )
 
 // startScenes returns the first scene of each declared setup and preset.

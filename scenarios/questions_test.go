@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/ask"
 	"interleave/engine/explore"
+	"interleave/engine/explore/ask"
 )
 
 // answers are those to the questions on each report's page, in their order, and to two more.

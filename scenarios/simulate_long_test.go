@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 	"interleave/scenarios"
 )
 
@@ -16,7 +16,7 @@ import (
 // The first runs of a simulation do not depend on their number, so it tries a tenth first.
 func TestLargeSimulationFindsHarm(t *testing.T) {
 	for id, rule := range harms {
-		setup := verdicts.ReportSetups(engine.Find(scenarios.All(), id))[0]
+		setup := results.ReportSetups(engine.Find(scenarios.All(), id))[0]
 		if slices.ContainsFunc(setup.Scenario().Ending(setup).Rules, func(r engine.RuleEnding) bool { return r.Name == rule && r.IsCause }) {
 			t.Errorf("%s: %s describes a cause, want a property that describes a failure", id, rule)
 		}
@@ -27,7 +27,7 @@ func TestLargeSimulationFindsHarm(t *testing.T) {
 				t.Logf("%s, seed %d: %d of %d runs", id, seed, a.Runs, runs)
 				return a.Verdict == engine.Broken
 			}
-			if !finds(verdicts.Runs/10) && !finds(verdicts.Runs) {
+			if !finds(results.Runs/10) && !finds(results.Runs) {
 				t.Errorf("%s: with seed %d no run breaks %s", id, seed, rule)
 			}
 		}
@@ -37,9 +37,9 @@ func TestLargeSimulationFindsHarm(t *testing.T) {
 // TestLargeSimulationAgreesWithSearches simulates each setup that has a stored search.
 func TestLargeSimulationAgreesWithSearches(t *testing.T) {
 	for _, s := range scenarios.All() {
-		for setup, searched := range verdicts.Read(s) {
+		for setup, searched := range results.Read(s) {
 			m := setup.Machine()
-			r := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: 200, Seed: verdicts.Seed})
+			r := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: 200, Seed: results.Seed})
 			if r.Panic != nil {
 				t.Fatalf("%s, %s: the model fails in a random run: %v", s.ID, setup.Words(), r.Panic)
 			}

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 )
 
 // harms has for each Jira report a rule about the harm of its bug, and not about its cause.
@@ -21,8 +21,8 @@ var harms = map[string]string{
 // unpatched, and only then.
 func TestResultsOfReportSetups(t *testing.T) {
 	for _, s := range listed() {
-		simulated := verdicts.ReadSimulations(s)
-		for i, setup := range verdicts.ReportSetups(s) {
+		simulated := results.ReadSimulations(s)
+		for i, setup := range results.ReportSetups(s) {
 			r, isSimulated := simulated[setup]
 			if isShipped := i == 0; isSimulated && r.Failed() != isShipped {
 				t.Errorf("%s, %s: random runs violate a property: %v, want %v. With the patch, that is a known limit or a model bug",
@@ -40,10 +40,10 @@ func BenchmarkSimulate(b *testing.B) {
 			continue
 		}
 		b.Run(s.ID, func(b *testing.B) {
-			m := verdicts.ReportSetups(s)[0].Machine()
+			m := results.ReportSetups(s)[0].Machine()
 			var search, one, two rate
 			simulate := func(threads int) int {
-				options := explore.SimulationOptions{Runs: verdicts.Runs, Seed: verdicts.Seed, Threads: threads}
+				options := explore.SimulationOptions{Runs: results.Runs, Seed: results.Seed, Threads: threads}
 				return explore.Simulate(b.Context(), m, options).Simulation.Steps
 			}
 			for b.Loop() {

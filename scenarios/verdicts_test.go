@@ -6,7 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 )
 
 // TestSharedSearchesAgree compares the results of setups that share a search in viz check --all.
@@ -14,7 +14,7 @@ import (
 func TestSharedSearchesAgree(t *testing.T) {
 	shared := 0
 	for _, s := range listed() {
-		known := verdicts.Read(s)
+		known := results.Read(s)
 		machines := map[engine.Setup]engine.Machine{}
 		for setup, result := range known {
 			m := setup.Machine()

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 )
 
 // releasedChapters are the names of chapters to which people have links.
@@ -23,12 +23,12 @@ var releasedChapters = map[string]string{
 
 func TestReleasedChaptersOpen(t *testing.T) {
 	for id, names := range releasedChapters {
-		contents, err := walk.Open(engine.Find(listed(), id))
+		contents, err := walkthrough.Open(engine.Find(listed(), id))
 		if err != nil {
 			t.Fatal(err)
 		}
 		for name := range strings.FieldsSeq(names) {
-			if _, ok := walk.Find(contents.Abouts, address.Chapter{Name: name}); !ok {
+			if _, ok := walkthrough.Find(contents.Abouts, address.Chapter{Name: name}); !ok {
 				t.Errorf("%s has no chapter %s any more: write \"was %s\" at the one that replaces it", id, name, name)
 			}
 		}
@@ -40,21 +40,21 @@ func TestReleasedChaptersOpen(t *testing.T) {
 func TestReaderMovesAndPatches(t *testing.T) {
 	for id := range releasedChapters {
 		s := engine.Find(listed(), id)
-		w, err := walk.Read(s)
+		w, err := walkthrough.Read(s)
 		if err != nil {
 			t.Fatal(err)
 		}
 		patched, _ := s.Named("patched")
 		main := w.Chapters[:w.Main()]
-		pressed := slices.IndexFunc(main, func(c walk.Chapter) bool { return c.Move != nil && !c.Move.IsFlip() })
+		pressed := slices.IndexFunc(main, func(c walkthrough.Chapter) bool { return c.Move != nil && !c.Move.IsFlip() })
 		hasPatch := func(u engine.Setup) bool {
 			return slices.ContainsFunc(s.Switches, func(sw engine.Switch) bool {
 				return sw.Version && u.Is(sw.Key, patched.Get(sw.Key)) && !s.Default().Is(sw.Key, patched.Get(sw.Key))
 			})
 		}
-		patches := func(c walk.Chapter) bool {
+		patches := func(c walkthrough.Chapter) bool {
 			if c.Experiment != nil {
-				return slices.ContainsFunc(c.Experiment.Trials, func(trial walk.Trial) bool { return hasPatch(trial.At.Setup) })
+				return slices.ContainsFunc(c.Experiment.Trials, func(trial walkthrough.Trial) bool { return hasPatch(trial.At.Setup) })
 			}
 			return c.Move != nil && c.Move.IsFlip() && hasPatch(c.Move.At.Setup)
 		}

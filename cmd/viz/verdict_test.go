@@ -15,7 +15,7 @@ var mayJudge = map[string]string{
 	"web/internal/replays/replays.go Extend":                 "it calls the function of package faults, which judges nothing",
 	"engine/enginetest/ending.go Why":                        "the lint calls each function of a scenario",
 	"web/internal/views/reportview/answer_plan.go Continue":  "it only builds links to where a run comes to rest",
-	"engine/fix/run.go Continue":                             "its exported function gets a trace without a setup",
+	"engine/report/fix/run.go Continue":                      "its exported function gets a trace without a setup",
 	"engine/reorder/reorder.go Extend":                       "it tests another order, and a result would also start a search",
 	"engine/reorder/matters.go Extend":                       "it only decides whether to offer a link, and prints no verdict",
 	"engine/reorder/strips.go Extend":                        "it is the source of the results of a strip",

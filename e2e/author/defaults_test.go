@@ -9,8 +9,8 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
 	"interleave/engine/scene"
+	"interleave/engine/teach/walkthrough"
 	"interleave/engine/verdict"
-	"interleave/engine/walk"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/kit/cluster"
 )
@@ -157,7 +157,7 @@ func TestWalkthroughNeedsNoCeremony(t *testing.T) {
 		model := finishedModel()
 		model.Stories = editedWalkthrough(c.from, c.to)
 		s := kit.Ready(model)
-		w, err := walk.Read(s)
+		w, err := walkthrough.Read(s)
 		if err != nil {
 			t.Errorf("%s: reading the walkthrough: %v", name, err)
 			continue

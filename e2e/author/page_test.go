@@ -12,11 +12,11 @@ import (
 )
 
 //go:embed testdata/walk.txt
-var walkthrough string
+var firstWalkthrough string
 
 // editedWalkthrough returns the stories after replacing pairs of texts.
 func editedWalkthrough(pairs ...string) fstest.MapFS {
-	return fstest.MapFS{"walk.txt": {Data: []byte(strings.NewReplacer(pairs...).Replace(walkthrough))}}
+	return fstest.MapFS{"walk.txt": {Data: []byte(strings.NewReplacer(pairs...).Replace(firstWalkthrough))}}
 }
 
 // finishedModel is firstModel with signs, a race, endings and a walkthrough.

@@ -10,7 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 )
 
 // TestChapterNumbers checks that a link with the number of a chapter opens the chapter that has
@@ -47,7 +47,7 @@ func testChapterNumbers(t *testing.T, most int) {
 // has. If no chapter declares an old number, numbers are positions.
 func chapterForNumber(t *testing.T, id, number string) (name string, exact bool) {
 	t.Helper()
-	contents, err := walk.Open(engine.Find(testScenarios(), id))
+	contents, err := walkthrough.Open(engine.Find(testScenarios(), id))
 	n, parseErr := strconv.Atoi(number)
 	if err != nil || parseErr != nil {
 		t.Fatal(err, parseErr)

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 )
 
 // numberedChapterLink matches a link to a chapter by number, or to a step that leads back to one.
@@ -21,11 +21,11 @@ func chapterForName(t *testing.T, link, name string) string {
 	t.Helper()
 	id, _, _ := strings.Cut(strings.TrimPrefix(link, "/s/"), "/")
 	if s := engine.Find(testScenarios(), id); s != nil {
-		contents, err := walk.Open(s)
+		contents, err := walkthrough.Open(s)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if i := slices.IndexFunc(contents.Abouts, func(a walk.About) bool { return slices.Contains(a.WasNamed, name) }); i >= 0 {
+		if i := slices.IndexFunc(contents.Abouts, func(a walkthrough.About) bool { return slices.Contains(a.WasNamed, name) }); i >= 0 {
 			return contents.Abouts[i].Name
 		}
 	}

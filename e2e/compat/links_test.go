@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
 	"interleave/web"
 )
 

@@ -8,10 +8,10 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/notes"
 	"interleave/engine/recorded"
+	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
-	"interleave/engine/stage"
+	"interleave/engine/teach/notes"
 	"interleave/store"
 	"interleave/web"
 )
@@ -30,7 +30,7 @@ func (r placesRecord) drawing(t *testing.T, s *engine.Scenario) scene.Scene {
 	t.Helper()
 	at, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, r.At)
 	must(t, err)
-	return stage.New(s, engine.Replay(at.Setup.Machine(), at.Schedule), at.Step, at.Step).Scene
+	return diagram.New(s, engine.Replay(at.Setup.Machine(), at.Schedule), at.Step, at.Step).Scene
 }
 
 // missingPlaces returns the places for which a page of the step has no element.

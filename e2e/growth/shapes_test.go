@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"interleave/engine/notes"
 	"interleave/engine/recorded"
+	"interleave/engine/teach/notes"
 )
 
 // An input is a file of another tool, or else a link into the report [reportID], with or without notes.

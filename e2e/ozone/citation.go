@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/compared"
+	"interleave/engine/report/compared"
 )
 
 // citableRuns holds the runs in which Ozone agreed with the model to the end, by names such as

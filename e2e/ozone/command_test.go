@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/engine/compared"
+	"interleave/engine/report/compared"
 )
 
 func TestOptions(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/engine/compared"
+	"interleave/engine/report/compared"
 )
 
 // formatRuns returns the lines of compared.txt that list the runs. Runs with the same label, such as

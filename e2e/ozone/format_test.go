@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/engine/compared"
+	"interleave/engine/report/compared"
 )
 
 func TestRunsAreReadAsWritten(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/compared"
+	"interleave/engine/report/compared"
 	"interleave/engine/sentences"
 )
 

@@ -5,9 +5,8 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/abstraction"
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 )
 
 // Bounds of the search behind an outlook. They count states and runs, not time, so a link always gets the same answer.
@@ -71,7 +70,7 @@ func (f *ExtendedRun) outlookQueryAt(step int, hasCounterexample bool) OutlookQu
 // version, a larger search comes last. An event prevents a failure if neither a failing nor an unexpanded
 // state can be reached after it.
 func (l OutlookQuery) Search(ctx context.Context) (*OutlookResult, error) {
-	stored, _ := verdicts.Find(l.setup)
+	stored, _ := results.Find(l.setup)
 	return l.searchGiven(ctx, stored, true)
 }
 
@@ -173,7 +172,7 @@ func (f *ExtendedRun) isSetupProvenSafe(stored explore.Result) bool {
 // isAbstractionSafe reports whether the stored search of the setup's abstraction proves each property
 // whose violation is a failure.
 func (f *ExtendedRun) isAbstractionSafe() bool {
-	proof, ok := abstraction.Find(f.Setup)
+	proof, ok := results.FindProof(f.Setup)
 	for i, v := range f.Trace.Steps[0].Verdicts {
 		ok = ok && (f.roles[i] < harmful || proof.Proves(v.Property))
 	}

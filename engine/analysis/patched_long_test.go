@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 )
 
 // TestLargePatchedOutlookIsKnown makes random runs in each Jira report's own setup, and replays them patched.
@@ -16,7 +16,7 @@ func TestLargePatchedOutlookIsKnown(t *testing.T) {
 	for id, needsAbstraction := range map[string]bool{
 		"hdds-17458": false, "hdds-17579": false, "hdds-16810": false, "hdds-16804": true, "hdds-16832": true,
 	} {
-		setups := verdicts.ReportSetups(engine.Find(reports(), id))
+		setups := results.ReportSetups(engine.Find(reports(), id))
 		random := rand.New(rand.NewPCG(1, 2))
 		isAbstract := false
 		for range 40 {

@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 )
 
 // Rechecking is like [Searching], but distrusts the stored proofs of a scenario without
@@ -44,7 +44,7 @@ func (s recheckingSource) LookAhead(l OutlookQuery) *OutlookResult {
 // supersedesStored reports whether a new search of setup is complete, or has found something that the
 // stored one did not.
 func supersedesStored(setup engine.Setup, r explore.Result) bool {
-	stored, _ := verdicts.Find(setup)
+	stored, _ := results.Find(setup)
 	isNewViolation := func(a explore.Answer) bool {
 		was, _ := stored.Answer(a.Name)
 		return a.Verdict == engine.Broken && was.Verdict != engine.Broken

@@ -1,5 +1,7 @@
 // Package compare puts two runs of one schedule side by side: the same events under two
-// setups, and where they differ.
+// setups, and where they differ. It also lists the versions in which a run can be replayed.
+//
+// Its functions panic with an [engine.Panic] if the model does. See [engine.Contain].
 package compare
 
 import (

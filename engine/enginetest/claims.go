@@ -6,31 +6,31 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/ledger"
+	"interleave/engine/report/claims"
 )
 
 // Claims checks each claim of a scenario with [Claim]. With -update it instead writes the answers
 // of the model into file, which is the scenario's claims.txt.
 func Claims(t *testing.T, s *engine.Scenario, file string) {
 	t.Helper()
-	claims := slices.Clone(s.Claims)
-	search := ledger.Once()
-	for i, c := range claims {
+	updated := slices.Clone(s.Claims)
+	search := claims.Once()
+	for i, c := range updated {
 		if !*update {
 			t.Run(c.ID, func(t *testing.T) { Claim(t, s, c, search) })
 		} else if !c.Context() {
-			claims[i].Expected = executeClaim(t, s, c, search).Seen.Got
+			updated[i].Expected = executeClaim(t, s, c, search).Seen.Got
 		}
 	}
-	if *update && len(claims) > 0 {
-		if err := os.WriteFile(file, []byte(engine.PrintClaims(claims)), 0o644); err != nil {
+	if *update && len(updated) > 0 {
+		if err := os.WriteFile(file, []byte(engine.PrintClaims(updated)), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
 }
 
 // Claim checks that a claim gets the answer that it expects, and that its counter gets another one.
-func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search ledger.Searcher) {
+func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search claims.Searcher) {
 	t.Helper()
 	r := executeClaim(t, s, c, search)
 	if c.Context() {
@@ -44,9 +44,9 @@ func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search ledger.Searc
 	}
 }
 
-func executeClaim(t *testing.T, s *engine.Scenario, c engine.Claim, search ledger.Searcher) ledger.Row {
+func executeClaim(t *testing.T, s *engine.Scenario, c engine.Claim, search claims.Searcher) claims.Row {
 	t.Helper()
-	r, err := ledger.Execute(t.Context(), s, c, search)
+	r, err := claims.Execute(t.Context(), s, c, search)
 	if err != nil {
 		t.Fatal(err)
 	}

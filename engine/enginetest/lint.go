@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/internal/rollout"
+	"interleave/engine/explore/rollout"
 	"interleave/engine/systems"
 )
 

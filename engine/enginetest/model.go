@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 )
 
 // ModelFaults lists what a model lacks before its verdicts mean something, each with a remedy. A
@@ -182,7 +182,7 @@ func mayShowProgress(a explore.Answer) bool {
 // which the large test compares with new searches. For a setup that the file lacks, it runs a short search.
 func declaredSetupResults(s *engine.Scenario) []explore.Result {
 	const most = 20_000
-	kept := verdicts.Read(s)
+	kept := results.Read(s)
 	var found []explore.Result
 	for _, n := range s.Setups {
 		u, _ := s.Named(n.Name)

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
-	"interleave/engine/mutants"
+	"interleave/engine/report/mutants"
 )
 
 // mutantFile holds the results of `viz mutants`. Each line is about one mutant, rule or claim.

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/systems"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 )
 
 var (
@@ -59,7 +59,7 @@ func stripTermBrackets(text string) string {
 func quoteOnOneLine(text string) string { return engine.Quote(strings.Join(strings.Fields(text), " ")) }
 
 // checkNarration reports terms that do not exist, HTML, and values that are not shown.
-func (l *linter) checkNarration(p walk.Part, on stageVocabulary) {
+func (l *linter) checkNarration(p walkthrough.Part, on stageVocabulary) {
 	for _, m := range termForm.FindAllStringSubmatch(p.Text, -1) {
 		if _, ok := systems.Of(p.At.Scenario).Term(m[1]); !ok {
 			l.addFault(m[0], "the glossary has no [[%s]]: add it to the Glossary of the scenario's System, or write it without brackets", m[1])
@@ -121,7 +121,7 @@ type stageVocabulary struct {
 	all   []engine.Value
 }
 
-func newStageVocabulary(p walk.Part) stageVocabulary {
+func newStageVocabulary(p walkthrough.Part) stageVocabulary {
 	on := stageVocabulary{shown: map[string]bool{}, names: map[string]bool{}, all: p.Values()}
 	cells, _ := p.Told()
 	for _, key := range cells {
@@ -153,7 +153,7 @@ func newStageVocabulary(p walk.Part) stageVocabulary {
 }
 
 // stageText returns all words on the stage of a part. Without a declared scene, it shows every cell.
-func stageText(p walk.Part) string {
+func stageText(p walkthrough.Part) string {
 	run := p.Trace()
 	var texts []string
 	if run.Len() > 0 {

@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/whatif"
+	"interleave/engine/compare"
 )
 
 // RandomRun returns a run such as a reader might make. It leaves a preset at some step, with any
@@ -19,7 +19,7 @@ func RandomRun(s *engine.Scenario, random *rand.Rand) address.Address {
 		setup, schedule, _ = s.Preset(s.Presets[random.IntN(len(s.Presets))].Name)
 	}
 	var changes []engine.Assignment
-	if versions := whatif.Versions(setup); len(versions) > 0 && random.IntN(2) == 0 {
+	if versions := compare.VersionSetups(setup); len(versions) > 0 && random.IntN(2) == 0 {
 		changes = slices.Clone(versions[random.IntN(len(versions))].Set)
 	}
 	otherChoices := random.IntN(3)

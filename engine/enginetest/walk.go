@@ -9,24 +9,24 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/sentences"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 )
 
 // Walkthrough checks the walkthrough of a scenario with WalkFaults. A draft may have
 // none. Stories checks what its commands print.
 func Walkthrough(t *testing.T, s *engine.Scenario) {
 	t.Helper()
-	if !walk.Has(s) {
+	if !walkthrough.Has(s) {
 		reportUnfinished(t, s, "it has no walkthrough: write stories/walk.txt")
 		return
 	}
-	checkWalk(t, s, walk.Read)
-	if walk.HasPrimer(s) {
-		checkWalk(t, s, walk.ReadPrimer)
+	checkWalk(t, s, walkthrough.Read)
+	if walkthrough.HasPrimer(s) {
+		checkWalk(t, s, walkthrough.ReadPrimer)
 	}
 }
 
-func checkWalk(t *testing.T, s *engine.Scenario, read func(*engine.Scenario) (*walk.Walk, error)) {
+func checkWalk(t *testing.T, s *engine.Scenario, read func(*engine.Scenario) (*walkthrough.Walk, error)) {
 	t.Helper()
 	w, err := read(s)
 	if err != nil {
@@ -60,7 +60,7 @@ const (
 // WalkFaults lists what is wrong with the text of a walkthrough, each with its line in
 // walk.txt. Its numbers and values must be on the stage. A draft may have few chapters and
 // questions.
-func WalkFaults(s *engine.Scenario, w *walk.Walk) []string {
+func WalkFaults(s *engine.Scenario, w *walkthrough.Walk) []string {
 	l := newLinter(s, w)
 	if !s.Draft {
 		l.checkCompleteness(w)
@@ -86,7 +86,7 @@ type linter struct {
 	faults  []string
 }
 
-func newLinter(s *engine.Scenario, w *walk.Walk) *linter {
+func newLinter(s *engine.Scenario, w *walkthrough.Walk) *linter {
 	name := "walk.txt"
 	if w.IsPrimer {
 		name = "primer.txt"
@@ -119,7 +119,7 @@ func (l *linter) addFault(words, format string, args ...any) {
 
 // checkCompleteness reports a walkthrough with too few chapters or questions, with claims in only
 // some chapters, or with most right answers at one position.
-func (l *linter) checkCompleteness(w *walk.Walk) {
+func (l *linter) checkCompleteness(w *walkthrough.Walk) {
 	asks := 0
 	claims := 0
 	positions := map[int]int{} // of right answers
@@ -131,7 +131,7 @@ func (l *linter) checkCompleteness(w *walk.Walk) {
 			asks++
 		}
 		if c.Ask != nil {
-			positions[slices.IndexFunc(c.Ask.Choices, func(o walk.Choice) bool { return o.Right })]++
+			positions[slices.IndexFunc(c.Ask.Choices, func(o walkthrough.Choice) bool { return o.Right })]++
 		}
 	}
 	if n := w.Main(); n < fewestChapters {
@@ -154,7 +154,7 @@ func (l *linter) checkCompleteness(w *walk.Walk) {
 // checkChapterOrder reports chapters that are out of order. Only the last chapter of the main part may be a
 // summary. It must be a summary if chapters for maintainers follow, since it tells other readers that they can
 // stop.
-func (l *linter) checkChapterOrder(w *walk.Walk) {
+func (l *linter) checkChapterOrder(w *walkthrough.Walk) {
 	last := w.Main() - 1
 	for i, c := range w.Chapters {
 		l.chapter = c.N
@@ -171,7 +171,7 @@ func (l *linter) checkChapterOrder(w *walk.Walk) {
 }
 
 // checkChapter reports the faults of a chapter.
-func (l *linter) checkChapter(c walk.Chapter) {
+func (l *linter) checkChapter(c walkthrough.Chapter) {
 	first := c.First()
 	l.checkValuesAreShown("the title", c.Title, newStageVocabulary(first))
 	if !c.Waits() {
@@ -216,7 +216,7 @@ func (l *linter) checkChapter(c walk.Chapter) {
 }
 
 // resultVocabulary returns the words of the one or two stages with which a chapter ends.
-func resultVocabulary(c walk.Chapter) stageVocabulary {
+func resultVocabulary(c walkthrough.Chapter) stageVocabulary {
 	if c.Versus == nil {
 		return newStageVocabulary(c.Shown)
 	}
@@ -225,7 +225,7 @@ func resultVocabulary(c walk.Chapter) stageVocabulary {
 
 // checkPart reports the faults of a state and its text. missing is the advice to give if the text is empty. If
 // missing is "", the text is optional.
-func (l *linter) checkPart(p walk.Part, on stageVocabulary, missing string) {
+func (l *linter) checkPart(p walkthrough.Part, on stageVocabulary, missing string) {
 	if missing != "" && strings.TrimSpace(p.Text) == "" {
 		l.addFault("", "a text is missing: %s", missing)
 		return
@@ -237,10 +237,10 @@ func (l *linter) checkPart(p walk.Part, on stageVocabulary, missing string) {
 }
 
 // checkAnswers reports the faults of the answers to a question, and of their explanations.
-func (l *linter) checkAnswers(c walk.Chapter, on stageVocabulary) {
+func (l *linter) checkAnswers(c walkthrough.Chapter, on stageVocabulary) {
 	keys := map[string]bool{}
 	for _, o := range c.Ask.Choices {
-		for _, mark := range walk.Marks(o.Text) {
+		for _, mark := range walkthrough.Marks(o.Text) {
 			if m, err := c.Shown.Fill(mark); err != nil || m.Component == "" {
 				l.addFault(o.Text, "the answer %s has the mark {{%s}}: only components may stand there", quoteOnOneLine(o.Text), mark)
 			}

@@ -6,7 +6,7 @@ import (
 	"testing/fstest"
 
 	"interleave/engine/enginetest"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios/hdds17458"
 )
 
@@ -138,7 +138,7 @@ func faults(t *testing.T, draft bool, chapters ...string) []string {
 	s := *hdds17458.Scenario()
 	s.Draft = draft
 	s.Stories = fstest.MapFS{"walk.txt": {Data: []byte("# Walkthrough\n\n" + strings.Join(chapters, ""))}}
-	w, err := walk.Read(&s)
+	w, err := walkthrough.Read(&s)
 	if err != nil {
 		return strings.Split(err.Error(), "\n")
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/mutants"
+	"interleave/engine/report/mutants"
 )
 
 // lintWarnings describes what has no effect in a report and its folder.

@@ -5,8 +5,8 @@ import (
 	"math/bits"
 	"slices"
 
+	"interleave/engine/internal/memory"
 	"interleave/engine/internal/yield"
-	"interleave/engine/pages"
 )
 
 // sccFinder finds strongly connected components by Pearce's variant of Tarjan's algorithm ("A
@@ -80,7 +80,7 @@ func (g *subgraph) forEachCycle(ctx context.Context, before *uint32, each func(c
 				return true
 			}
 			if s == nil {
-				s = &sccFinder{subgraph: g, rank: pages.Make[uint32](len(g.order)), lowest: noPosition}
+				s = &sccFinder{subgraph: g, rank: memory.Make[uint32](len(g.order)), lowest: noPosition}
 			}
 			if s.rank[root] == 0 && !s.searchFrom(ctx, root, each) {
 				return false

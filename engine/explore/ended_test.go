@@ -54,9 +54,9 @@ func happening(m engine.Machine, events []engine.EventInfo) engine.Schedule {
 
 // isCounterexample tries every way in which a run can be over.
 func isCounterexample(m engine.Machine, run engine.Schedule, property int) bool {
-	ways := []Answer{{Finish: DeadEnd, Loop: -1}, {Finish: Standstill, Loop: -1}}
+	ways := []Answer{{Finish: engine.DeadEnd, Loop: -1}, {Finish: engine.Standstill, Loop: -1}}
 	for n := range run {
-		ways = append(ways, Answer{Finish: Loop, Loop: n})
+		ways = append(ways, Answer{Finish: engine.Loop, Loop: n})
 	}
 	return slices.ContainsFunc(ways, func(a Answer) bool {
 		a.Kind = engine.KindEventually

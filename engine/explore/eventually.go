@@ -61,7 +61,7 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 		a.Verdict = engine.Broken
 		a.Schedule = s.toSchedule(append(way, loop...))
 		a.Reason = s.violationReasonAt(int(cycle.entry), property)
-		a.Finish = Loop
+		a.Finish = engine.Loop
 		a.Loop = len(way)
 	}
 }

@@ -75,15 +75,15 @@ func (a Answer) textIfRecurring(text string) string {
 func (a Answer) describeViolationPoint(from int) string {
 	n := len(a.Schedule)
 	switch a.Finish {
-	case Loop:
+	case engine.Loop:
 		round := fmt.Sprintf("steps %d to %d", from+a.Loop+1, from+n)
 		if a.Loop+1 == n {
 			round = fmt.Sprintf("step %d", from+n)
 		}
 		return round + " can repeat forever, and it never happens" + a.textIfRecurring(" again")
-	case DeadEnd:
+	case engine.DeadEnd:
 		return "nothing more can happen " + describeStepCount(n)
-	case Standstill:
+	case engine.Standstill:
 		return "nothing more has to happen " + describeStepCount(n)
 	}
 	return describeStepCount(n)

@@ -49,17 +49,17 @@ func TestSentences(t *testing.T) {
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: explore.DeadEnd},
+			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: engine.DeadEnd},
 			want:   "nothing more can happen after 3 steps: why",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: explore.Standstill},
+			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: engine.Standstill},
 			want:   "nothing more has to happen after 3 steps: why",
 		},
 		{
 			result: all,
-			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: explore.Loop, Loop: 1},
+			answer: explore.Answer{Kind: engine.KindEventually, Verdict: engine.Broken, Reason: "why", Schedule: way, Finish: engine.Loop, Loop: 1},
 			want:   "steps 2 to 3 can repeat forever, and it never happens: why",
 		},
 		{
@@ -70,7 +70,7 @@ func TestSentences(t *testing.T) {
 				Verdict:  engine.Broken,
 				Reason:   "why",
 				Schedule: way,
-				Finish:   explore.Loop,
+				Finish:   engine.Loop,
 				Loop:     2,
 			},
 			want: "step 13 can repeat forever, and it never happens again: why",

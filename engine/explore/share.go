@@ -49,7 +49,7 @@ func (r Result) simulationSentence(a Answer) string {
 	switch {
 	case a.Verdict == engine.Reached:
 		return share + ", for example " + describeStepCount(len(a.Schedule))
-	case a.Verdict == engine.Broken && a.Finish != NoFinish:
+	case a.Verdict == engine.Broken && a.Finish != engine.NoFinish:
 		return share + "; for example, " + a.describeViolationPoint(r.Step) + ": " + a.Reason
 	case a.Verdict == engine.Broken:
 		return share + ", for example " + a.describeViolationPoint(r.Step) + ": " + a.Reason

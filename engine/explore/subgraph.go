@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/internal/memory"
 	"interleave/engine/internal/yield"
-	"interleave/engine/pages"
 )
 
 // contextCheckInterval is how many states are processed between two checks of a context.
@@ -48,9 +48,9 @@ func subgraphOfUnmetProperty(s *search, property int) *subgraph {
 // no fair event is enabled, or -1. ok is false if ctx ends first.
 func (g *subgraph) collectStates(ctx context.Context) (stop int, ok bool) {
 	size := g.space.Len()
-	g.position = pages.Make[uint32](size)
-	g.order = pages.Make[uint32](size)[:0]
-	g.from = pages.Make[uint32](size)[:0]
+	g.position = memory.Make[uint32](size)
+	g.order = memory.Make[uint32](size)[:0]
+	g.from = memory.Make[uint32](size)[:0]
 	for n := range g.position {
 		g.position[n] = noPosition
 	}
@@ -104,11 +104,11 @@ func (g *subgraph) visit(n, from uint32) {
 func (g *subgraph) isExpanded(n int) bool { return n < g.space.Expanded() }
 
 // stopKindAt returns DeadEnd if no event at all is enabled in state n, and Standstill otherwise.
-func (g *subgraph) stopKindAt(n int) Finish {
+func (g *subgraph) stopKindAt(n int) engine.Finish {
 	if len(g.space.Targets(n)) == 0 {
-		return DeadEnd
+		return engine.DeadEnd
 	}
-	return Standstill
+	return engine.Standstill
 }
 
 // pathTo returns a shortest list of events that leads to state n. It stays in the subgraph, unless

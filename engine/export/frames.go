@@ -9,10 +9,10 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/internal/narrative"
-	"interleave/engine/notes"
+	"interleave/engine/render/commentary"
+	"interleave/engine/render/diagram"
 	"interleave/engine/sentences"
-	"interleave/engine/stage"
+	"interleave/engine/teach/notes"
 )
 
 // pieceStarts are the tags before which the markup of a stage is cut. Pieces repeat from step to
@@ -48,8 +48,8 @@ var pieceStarts = []string{
 // frame is the diagram and the headline of one step.
 type frame struct {
 	Stage  templ.Component
-	banner narrative.Banner
-	signs  stage.Signs
+	banner commentary.Banner
+	signs  diagram.Signs
 
 	// evidence is the link at the end of the banner's note "In other runs". It is nil if the page shows no findings.
 	evidence templ.Component
@@ -57,13 +57,13 @@ type frame struct {
 
 // frameDrawer draws the steps of one run.
 type frameDrawer struct {
-	told      narrative.Narrative
+	told      commentary.Narrative
 	trace     engine.Trace
-	annotator *stage.Annotator
+	annotator *diagram.Annotator
 }
 
 // narrativeAt returns the run's narrative at a step.
-func (fr frameDrawer) narrativeAt(step int) narrative.Narrative {
+func (fr frameDrawer) narrativeAt(step int) commentary.Narrative {
 	fr.told.Step = step
 	return fr.told
 }
@@ -71,9 +71,9 @@ func (fr frameDrawer) narrativeAt(step int) narrative.Narrative {
 // drawFrame returns the frame of a step. It outlines the places that a note points at.
 func (fr frameDrawer) drawFrame(id string, step int, pointedAt ...notes.Place) frame {
 	at := fr.told.Account.At
-	drawn := stage.New(at.Scenario, fr.trace, step, max(0, step-1))
+	drawn := diagram.New(at.Scenario, fr.trace, step, max(0, step-1))
 	fr.annotator.Annotate(drawn, step)
-	o := stage.Options{ID: id, Label: strings.TrimSuffix("the system: "+at.Setup.Words(), ": ")}
+	o := diagram.Options{ID: id, Label: strings.TrimSuffix("the system: "+at.Setup.Words(), ": ")}
 	if len(pointedAt) > 0 {
 		cells := notes.Note{Places: pointedAt}.Cells(drawn.Scene)
 		o.Focus = func(key string) bool { return slices.Contains(cells, key) }

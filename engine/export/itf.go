@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
 )
 
 const itfDescription = "https://apalache-mc.org/docs/adr/015adr-trace.html"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
 )
 
 // A longList is a member of a JSON document that has an object for each step from first to last.

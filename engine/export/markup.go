@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"interleave/engine/export/wiki"
 	"interleave/engine/sentences"
-	"interleave/engine/wiki"
 )
 
 // markup holds the syntax of one wiki language.

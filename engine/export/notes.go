@@ -9,10 +9,10 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/internal/narrative"
-	"interleave/engine/notes"
+	"interleave/engine/render/commentary"
+	"interleave/engine/render/diagram"
 	"interleave/engine/sentences"
-	"interleave/engine/stage"
+	"interleave/engine/teach/notes"
 )
 
 // NoteFormats returns the formats in which a reader's walkthrough of a scenario can be saved.
@@ -139,11 +139,11 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 				source = analysis.Replaying()
 			}
 			account := analysis.Analyze(source, at)
-			tell := narrative.NewSaved
+			tell := commentary.NewSaved
 			if account.Extended == nil {
-				tell = narrative.NewPlain
+				tell = commentary.NewPlain
 			}
-			frames = frameDrawer{tell(account), account.Run().Trace, stage.NewAnnotator(account)}
+			frames = frameDrawer{tell(account), account.Run().Trace, diagram.NewAnnotator(account)}
 		}
 		where := strings.TrimSuffix(fmt.Sprintf("Step %d, %s", at.Step, describeVersion(stop)), ", ")
 		if revision, state := at.Stale(frames.trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {

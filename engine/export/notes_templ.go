@@ -12,7 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"fmt"
 
-	"interleave/engine/notes"
+	"interleave/engine/teach/notes"
 )
 
 // notesDocument has each note beside the drawing of its step. Its script shows them one at a time.

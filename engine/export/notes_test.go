@@ -17,11 +17,11 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/export"
-	"interleave/engine/internal/narrative"
-	"interleave/engine/internal/notestest"
-	"interleave/engine/notes"
-	"interleave/engine/stage"
-	"interleave/engine/wiki"
+	"interleave/engine/export/wiki"
+	"interleave/engine/render/commentary"
+	"interleave/engine/render/diagram"
+	"interleave/engine/teach/notes"
+	"interleave/engine/teach/notestest"
 	"interleave/scenarios/hdds17458"
 )
 
@@ -202,10 +202,10 @@ func TestNotesHaveTheWordsOfTheStory(t *testing.T) {
 	for _, step := range []string{"k=14&p=report", "k=15&p=report", noteSteps[2], "v=crash.on&e=cx2"} {
 		d := notes.Draft{Notes: []notes.Note{{Title: "Here", At: step}}}
 		at := d.Stops(s)[0].State
-		told := narrative.NewSaved(analysis.Analyze(nil, at))
+		told := commentary.NewSaved(analysis.Analyze(nil, at))
 		told.Step = at.Step
 		trace := told.Account.Extended.Trace
-		h := told.Headline(stage.New(s, trace, at.Step, at.Step-1).Scene)
+		h := told.Headline(diagram.New(s, trace, at.Step, at.Step-1).Scene)
 		for format, escape := range map[string]func(string) string{"html": shownText, "markdown": wiki.EscapeMarkdown, "jira": wiki.EscapeJira} {
 			file := writeNotes(t, format, d)
 			if format == "html" {

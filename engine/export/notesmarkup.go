@@ -7,10 +7,10 @@ import (
 	"unicode/utf8"
 
 	"interleave/engine/address"
-	"interleave/engine/internal/findings"
-	"interleave/engine/notes"
+	"interleave/engine/export/wiki"
+	"interleave/engine/report/findings"
 	"interleave/engine/sentences"
-	"interleave/engine/wiki"
+	"interleave/engine/teach/notes"
 )
 
 // noteMarkup holds the syntax with which a wiki language quotes the words of a reader.

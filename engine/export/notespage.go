@@ -3,7 +3,7 @@ package export
 import (
 	"github.com/a-h/templ"
 
-	"interleave/engine/stage"
+	"interleave/engine/render/diagram"
 )
 
 // Limits of the steps that a saved walkthrough plays: before one note, and before all of them.
@@ -26,7 +26,7 @@ func (w walkthrough) formatHTML() string {
 	p := notesPage{shell: newShell(s, w.title(), "notes.js"), identity: w.identity, link: w.link}
 	texts := newTextTable(&p.data, w.out)
 	left := maxPageSteps
-	var signs stage.Signs
+	var signs diagram.Signs
 	for i, n := range w.judgedNotes {
 		from := n.State.Step
 		if i > 0 {
@@ -40,14 +40,14 @@ func (w walkthrough) formatHTML() string {
 	}
 	p.legend = signs.Legend()
 	if s.FromFile() {
-		p.legend = stage.TreeLegend(false)
+		p.legend = diagram.TreeLegend(false)
 	}
 	return renderPage(notesDocument(p))
 }
 
 // drawStepsBeforeNote draws the steps that lead to a note, beginning at from. The note's own step is left out. It
 // also returns the signs that the steps use.
-func drawStepsBeforeNote(t *textTable, n judgedNote, from int) (way encodedRun, signs stage.Signs) {
+func drawStepsBeforeNote(t *textTable, n judgedNote, from int) (way encodedRun, signs diagram.Signs) {
 	way = encodedRun{Steps: []encodedStep{}}
 	spliceHeadline := t.newSplicer(markupPieces)
 	spliceStage := t.newSplicer(markupPieces)

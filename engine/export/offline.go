@@ -11,10 +11,10 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/engine/internal/findings"
-	"interleave/engine/internal/narrative"
+	"interleave/engine/render/commentary"
+	"interleave/engine/render/timeline"
+	"interleave/engine/report/findings"
 	"interleave/engine/sentences"
-	"interleave/engine/timeline"
 )
 
 // offlinePageData holds a run for one page that steps without a server. The saved step of the saved
@@ -126,7 +126,7 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 
 // stateOutcomes gives each version the words that its box has on the step page.
 func (p *offlinePageData) stateOutcomes(own *analysis.Result) {
-	outcomes := narrative.SavedOutcomes(own)
+	outcomes := commentary.SavedOutcomes(own)
 	for _, v := range p.Versions {
 		if v.Numbers.Inserted == nil { // the step page's outcome is for the run without inserted events
 			v.Lanes[0].Outcome = cmp.Or(outcomes[v.Lanes[0].setup], v.Lanes[0].Outcome)

@@ -9,18 +9,18 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/internal/narrative"
+	"interleave/engine/render/commentary"
+	"interleave/engine/render/diagram"
+	"interleave/engine/render/timeline"
 	"interleave/engine/sentences"
-	"interleave/engine/stage"
-	"interleave/engine/timeline"
 )
 
 // lane is one run of a saved page.
 type lane struct {
 	Setup    string
-	Number   int               // among the runs of the script's data
-	Last     int               // its last step
-	Outcome  narrative.Outcome // the zero value without a story
+	Number   int                // among the runs of the script's data
+	Last     int                // its last step
+	Outcome  commentary.Outcome // the zero value without a story
 	Timeline *timeline.Run
 	Steps    []sheetStep
 	Legend   templ.Component
@@ -36,7 +36,7 @@ func (l lane) hasStory() bool { return l.Outcome.Title != "" }
 type laneStep struct {
 	Headline, Stage, Story string // HTML
 	Wrong                  []string
-	signs                  stage.Signs
+	signs                  diagram.Signs
 }
 
 type laneOptions struct {
@@ -67,7 +67,7 @@ func (o laneOptions) stepLink(account *analysis.Result, n int, view engine.View)
 
 // newStoryLane returns the run of a model with its tail.
 func newStoryLane(t *textTable, account *analysis.Result, o laneOptions) lane {
-	told := narrative.NewSaved(account)
+	told := commentary.NewSaved(account)
 	story := ""
 	f := account.Extended
 	l := lane{
@@ -78,7 +78,7 @@ func newStoryLane(t *textTable, account *analysis.Result, o laneOptions) lane {
 		setup:    f.Setup,
 		isOwn:    told.IsOwn,
 	}
-	frames := frameDrawer{told, f.Trace, stage.NewAnnotator(account)}
+	frames := frameDrawer{told, f.Trace, diagram.NewAnnotator(account)}
 	l.encodeSteps(t, account, f.Trace, o, func(n int) laneStep {
 		told.Step = n
 		drawn := frames.drawFrame(o.stageID(), n)
@@ -87,11 +87,11 @@ func newStoryLane(t *textTable, account *analysis.Result, o laneOptions) lane {
 			drawn.banner.Links = whyLink()
 		}
 		if _, _, ok := told.PatchedSteps(); ok && o.patched != nil {
-			first, last := narrative.StepsOfPatch(o.patched)
+			first, last := commentary.StepsOfPatch(o.patched)
 			drawn.banner.Sequel = withPatchButton(first, last, told.PatchOpening(first))
 		}
 		if !told.KeepsStory() {
-			story = renderString(told.Render(NarrativeControls{Step: stepAnchor}))
+			story = renderString(told.Render(commentary.Controls{Step: stepAnchor}))
 		}
 		return laneStep{
 			Headline: drawn.renderBanner(o.bannerName()),
@@ -114,9 +114,9 @@ func newStoryLane(t *textTable, account *analysis.Result, o laneOptions) lane {
 func newPlainLane(t *textTable, account *analysis.Result, o laneOptions) lane {
 	r := account.Run()
 	s := account.At.Scenario
-	told := narrative.NewPlain(account)
+	told := commentary.NewPlain(account)
 	l := lane{Setup: r.Setup.Words(), Last: r.Trace.Len(), Timeline: told.Timeline}
-	frames := frameDrawer{told, r.Trace, stage.NewAnnotator(account)}
+	frames := frameDrawer{told, r.Trace, diagram.NewAnnotator(account)}
 	if s.Excerpts != nil {
 		frames.trace.Machine = s.Excerpts(r.Setup)
 	}
@@ -130,7 +130,7 @@ func newPlainLane(t *textTable, account *analysis.Result, o laneOptions) lane {
 		}
 	})
 	if s.FromFile() {
-		l.Legend = stage.TreeLegend(false)
+		l.Legend = diagram.TreeLegend(false)
 	}
 	return l
 }

@@ -3,8 +3,8 @@ package export
 import (
 	"strings"
 
+	"interleave/engine/render/spacetime"
 	"interleave/engine/sentences"
-	"interleave/engine/spacetime"
 )
 
 // formatSVG writes the space-time diagram of the whole run. Of two runs it draws the first.

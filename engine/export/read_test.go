@@ -13,7 +13,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/export"
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
 )
 
 // readable are the formats that come back.

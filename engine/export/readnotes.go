@@ -8,7 +8,7 @@ import (
 	"unicode"
 
 	"interleave/engine/address"
-	"interleave/engine/notes"
+	"interleave/engine/teach/notes"
 )
 
 // identityOf returns the token that a file of saved notes carries. It has all that is needed to reopen the notes:

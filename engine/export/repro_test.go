@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/anchor"
+	"interleave/engine/report/anchor"
 )
 
 // place is a class and method in a plan of a test.

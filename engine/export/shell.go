@@ -11,7 +11,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/internal/findings"
+	"interleave/engine/report/findings"
 	"interleave/engine/sentences"
 	"interleave/static"
 )

@@ -9,7 +9,7 @@ package export
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-import "interleave/engine/internal/findings"
+import "interleave/engine/report/findings"
 
 // render draws a saved page around its content. class is that of the root, and attributes are those of the body.
 //

@@ -8,10 +8,10 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/export"
-	"interleave/engine/fix"
-	"interleave/engine/notes"
 	"interleave/engine/recorded"
+	"interleave/engine/report/findings"
+	"interleave/engine/report/fix"
+	"interleave/engine/teach/notes"
 )
 
 // The reader of an export has no server, so each export must say by itself what it shows.
@@ -42,7 +42,7 @@ func checkStandsAlone(t *testing.T, s *engine.Scenario, format, content string) 
 			want = append(want, statement.Says)
 		}
 	}
-	for _, f := range export.PatchFindings(s) {
+	for _, f := range findings.Of(s) {
 		want = append(want, f.Sentence+" Evidence: "+f.Evidence())
 	}
 	for _, text := range want {

@@ -15,7 +15,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/recorded"
-	"interleave/engine/stage"
+	"interleave/engine/render/diagram"
 )
 
 // A happening is what a step of a generated run does with a message. start is the step that sent it.
@@ -158,7 +158,7 @@ func TestOutputsAgreeOnMessages(t *testing.T) {
 func (r netRun) checkPages(t *testing.T, s *engine.Scenario, trace engine.Trace) {
 	for _, h := range r.steps {
 		var html bytes.Buffer
-		if err := stage.New(s, trace, h.step, h.step-1).Render(stage.Options{}).Render(t.Context(), &html); err != nil {
+		if err := diagram.New(s, trace, h.step, h.step-1).Render(diagram.Options{}).Render(t.Context(), &html); err != nil {
 			t.Fatal(err)
 		}
 		want := fmt.Sprintf("%s → %s: %s %s", h.from, h.to, h.name, h.phase)

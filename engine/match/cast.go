@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
 	"interleave/engine/symptom"
 )
 

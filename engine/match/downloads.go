@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
 )
 
 // downloadNumber is what a browser adds to the name of a file or a folder that is there already.

@@ -4,7 +4,7 @@ import (
 	"hash/maphash"
 	"slices"
 
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
 )
 
 // A log may be given twice, or beside an excerpt of it. As two nodes, the two would seem to agree: one OM's refusal

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
 )
 
 // Fit is a schedule that fits the logs. It also says what is true of all schedules that fit equally well.

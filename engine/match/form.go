@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/anchor"
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
+	"interleave/engine/report/anchor"
 )
 
 // lineForm describes one kind of log line, and the values in it that matter.

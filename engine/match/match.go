@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"interleave/engine"
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
 	"interleave/engine/symptom"
 )
 

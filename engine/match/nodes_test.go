@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/logs"
 	"interleave/engine/match"
+	"interleave/engine/match/logs"
 	"interleave/engine/symptom"
 )
 

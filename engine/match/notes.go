@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/anchor"
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
+	"interleave/engine/report/anchor"
 )
 
 // Choices returns the choices that were made between several subjects of the logs.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
 	"interleave/engine/symptom"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
 	"interleave/engine/sentences"
 	"interleave/engine/symptom"
 )

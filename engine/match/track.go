@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
 	"interleave/engine/symptom"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"interleave/engine/internal/input"
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
 )
 
 // failedFile is a file from which no log was read.

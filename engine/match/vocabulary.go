@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/anchor"
-	"interleave/engine/logs"
+	"interleave/engine/match/logs"
+	"interleave/engine/report/anchor"
 	"interleave/engine/symptom"
 )
 

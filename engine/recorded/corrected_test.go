@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/notes"
 	"interleave/engine/scene"
+	"interleave/engine/teach/notes"
 )
 
 func TestTableWithTwoKeysHoldsNoMessages(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded"
-	"interleave/engine/timeline"
+	"interleave/engine/render/timeline"
 )
 
 // withSpecs opens a trace with modules, each given as its name and its body.

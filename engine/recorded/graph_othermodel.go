@@ -3,7 +3,7 @@ package recorded
 import (
 	"slices"
 
-	"interleave/engine/stategraph"
+	"interleave/engine/recorded/stategraph"
 )
 
 // A trace is located in a graph by the variables that both have. If there are none, any way of the right length fits.

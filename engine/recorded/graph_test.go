@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/ask"
 	"interleave/engine/compare"
 	"interleave/engine/explore"
+	"interleave/engine/explore/ask"
 	"interleave/engine/recorded"
 )
 

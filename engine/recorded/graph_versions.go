@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/engine/stategraph"
+	"interleave/engine/recorded/stategraph"
 )
 
 // checkOneModel refuses graphs that are no versions of one model. Beside a trace, the refusal points out the graphs of

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/notes"
+	"interleave/engine/teach/notes"
 )
 
 func TestArchiveIsNoNetwork(t *testing.T) {

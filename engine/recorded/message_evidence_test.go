@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/notes"
 	"interleave/engine/recorded"
+	"interleave/engine/teach/notes"
 )
 
 func actors(run engine.Trace) string {

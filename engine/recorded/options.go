@@ -1,6 +1,6 @@
 package recorded
 
-import "interleave/engine/stategraph"
+import "interleave/engine/recorded/stategraph"
 
 // Options holds what [OpenWith] needs beside the files. The zero value opens them as new ones.
 type Options struct {

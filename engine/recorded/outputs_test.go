@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/ask"
+	"interleave/engine/explore/ask"
+	"interleave/engine/export/runjson"
 	"interleave/engine/recorded"
-	"interleave/engine/runjson"
 	"interleave/engine/scene"
 )
 

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/notes"
 	"interleave/engine/recorded"
+	"interleave/engine/teach/notes"
 )
 
 // offeredProcesses returns the titles of the other choices of processes that a page offers in sight.

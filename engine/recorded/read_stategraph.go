@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"interleave/engine/internal/input"
+	"interleave/engine/recorded/stategraph"
 	"interleave/engine/sentences"
-	"interleave/engine/stategraph"
 )
 
 // stateGraph recognizes the graphs that TLC writes with -dump dot. They are no runs: Open makes

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"interleave/engine/internal/input"
-	"interleave/engine/stategraph"
+	"interleave/engine/recorded/stategraph"
 )
 
 // A model's folder has more than traces and modules: a README, TLC's .cfg, the checker's own log. These are its side

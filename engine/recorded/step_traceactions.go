@@ -3,7 +3,7 @@ package recorded
 import (
 	"slices"
 
-	"interleave/engine/stategraph"
+	"interleave/engine/recorded/stategraph"
 	"interleave/engine/value"
 )
 

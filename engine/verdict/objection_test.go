@@ -8,8 +8,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/compare"
 	"interleave/engine/verdict"
-	"interleave/engine/whatif"
 	"interleave/scenarios"
 )
 
@@ -150,7 +150,7 @@ func (s *countingSource) LookAhead(l analysis.OutlookQuery) *analysis.OutlookRes
 func TestWithoutOutlooksSearchesNone(t *testing.T) {
 	source := &countingSource{Source: analysis.Searching(context.Background())}
 	run := analysis.Analyze(source, parse(t, scenarios.All(), "hdds-17579?p=limit-no-hint"))
-	versions := whatif.Versions(run.At.Setup)
+	versions := compare.VersionSetups(run.At.Setup)
 	for _, version := range versions {
 		verdict.OfEnding(run.Under(version.Setup).WithoutOutlooks())
 	}

@@ -8,9 +8,9 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
-	"interleave/engine/internal/checktable"
-	"interleave/engine/internal/rollout"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/report/checktable"
 )
 
 // A storedRow is what the stored results of Check's table say about one choice of versions.
@@ -176,7 +176,7 @@ func (t *storedTable) findResult(setup engine.Setup) (explore.Result, bool) {
 	if known, ok := t.results.Load(setup); ok {
 		return known.(explore.Result), true
 	}
-	result, isStored := verdicts.FindInTable(setup)
+	result, isStored := results.FindInTable(setup)
 	if isStored {
 		t.results.Store(setup, result)
 	}

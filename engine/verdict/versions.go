@@ -5,7 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/whatif"
+	"interleave/engine/compare"
 )
 
 // EndingUnder returns how the run ends with the versions of a setup, for a list of many versions. A list cannot wait for
@@ -158,11 +158,11 @@ func (t *storedTable) searchRow(run *analysis.Result, row storedRow) Objection {
 // IsPartialUpgrade reports whether some nodes have a fix, while others are unpatched or have another fix. The caller
 // must have ruled out the wholly unpatched setup and the wholly patched one.
 func IsPartialUpgrade(setup engine.Setup) bool {
-	isUnpatched := func(p whatif.Patch) bool {
+	isUnpatched := func(p compare.Patch) bool {
 		unpatched := p.Switch.Choices[0]
 		return setup.Is(p.Switch.Key, unpatched.Key)
 	}
-	return HasSeveralFixes(setup) || slices.ContainsFunc(whatif.Patches(setup), isUnpatched)
+	return HasSeveralFixes(setup) || slices.ContainsFunc(compare.Patches(setup), isUnpatched)
 }
 
 // HasSeveralFixes reports whether a setup uses at least two different versions, not counting the unpatched version.

@@ -7,8 +7,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/enginetest"
+	"interleave/engine/explore/results"
 	"interleave/engine/scene"
-	"interleave/engine/verdicts"
 	"interleave/scenarios/etcd13766"
 )
 
@@ -23,7 +23,7 @@ func TestWalkthrough(t *testing.T) { enginetest.Walkthrough(t, etcd13766.Scenari
 // violation, or 0.
 func TestAgainstDraft(t *testing.T) {
 	s := etcd13766.Scenario()
-	known := verdicts.Read(s)
+	known := results.Read(s)
 	for name, want := range map[string][]int{
 		"shipped":         {462, 8, 0, 4, 13},
 		"patched":         {270, 0, 0, 0, 0},

@@ -12,7 +12,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/enginetest"
 	"interleave/engine/scene"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios/hdds16804"
 )
 
@@ -113,11 +113,11 @@ func TestPresetsDrawWhatTheyDrop(t *testing.T) {
 }
 
 func TestChaptersDrawWhatTheyDrop(t *testing.T) {
-	w, err := walk.Read(hdds16804.Scenario())
+	w, err := walkthrough.Read(hdds16804.Scenario())
 	if err != nil {
 		t.Fatal(err)
 	}
-	var parts []walk.Part
+	var parts []walkthrough.Part
 	for _, c := range w.Chapters {
 		parts = append(parts, c.First(), c.Shown)
 		if c.Versus != nil {

@@ -8,8 +8,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/enginetest"
+	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
-	"interleave/engine/stage"
 	"interleave/scenarios/hdds16810"
 )
 
@@ -137,7 +137,7 @@ func TestBadgesFollowTheStory(t *testing.T) {
 		"limit":       {"d2 Container BCSID", "d3 Container BCSID"},
 	} {
 		run := replay(t, preset)
-		replicas, columns := stage.New(hdds16810.Scenario(), run, run.Len(), run.Len()-1).Table()
+		replicas, columns := diagram.New(hdds16810.Scenario(), run, run.Len(), run.Len()-1).Table()
 		var badged []string
 		for _, c := range columns {
 			for row, place := range c.Places {

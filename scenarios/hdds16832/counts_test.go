@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"interleave/engine/enginetest"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 	"interleave/scenarios/hdds16832"
 )
 
@@ -12,7 +12,7 @@ import (
 // starts with its peers.
 func TestPatchChangesNothing(t *testing.T) {
 	s := hdds16832.Scenario()
-	known := verdicts.Read(s)
+	known := results.Read(s)
 	shipped, _ := s.Named("shipped-peers")
 	patched, _ := s.Named("add-always-peers")
 	got := enginetest.Found(known[patched])

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 	"interleave/scenarios/hdds17458"
 )
 
@@ -45,7 +45,7 @@ func reach(m engine.Machine, may func(engine.EventInfo) bool) (states int, short
 // states of one.
 func TestCounts(t *testing.T) {
 	s := hdds17458.Scenario()
-	known := verdicts.Read(s)
+	known := results.Read(s)
 	for name, want := range map[string]int{"shipped": 74, "patched": 86} {
 		setup, _ := s.Named(name)
 		one, _ := reach(setup.Machine(), func(e engine.EventInfo) bool { return e.Component == "om1" })

@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios/hdds17458"
 )
 
@@ -49,11 +49,11 @@ func TestSecondDeleteBucketRepairs(t *testing.T) {
 
 // The two rejected fixes are easily confused: one trusts the marker over RocksDB, one skips it.
 func TestChaptersNameTheirRejectedFix(t *testing.T) {
-	w, err := walk.Read(hdds17458.Scenario())
+	w, err := walkthrough.Read(hdds17458.Scenario())
 	if err != nil {
 		t.Fatal(err)
 	}
-	chapters := map[string]walk.Part{}
+	chapters := map[string]walkthrough.Part{}
 	for _, c := range w.Chapters {
 		chapters[c.Name] = c.First()
 	}

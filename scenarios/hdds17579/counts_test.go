@@ -10,7 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 	"interleave/scenarios/hdds17579"
 )
 
@@ -58,7 +58,7 @@ func (s *searched) cell(t *testing.T, words, property string) string {
 
 // TestLargeTable compares single results with those of another search of the same rules.
 func TestLargeTable(t *testing.T) {
-	s := &searched{hdds17579.Scenario(), verdicts.Read(hdds17579.Scenario())}
+	s := &searched{hdds17579.Scenario(), results.Read(hdds17579.Scenario())}
 	s.table(t)
 	s.settings(t)
 	s.beyond(t)

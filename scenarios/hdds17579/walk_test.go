@@ -4,7 +4,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios/hdds17579"
 )
 
@@ -12,7 +12,7 @@ import (
 func TestMoveKeepsTheAnswer(t *testing.T) {
 	s := *hdds17579.Scenario()
 	s.Stories = fstest.MapFS{"walk.txt": {Data: []byte("# A read\n\n## It fails\n\n> preset report at 22\n\n! Read.\n\n? What is w2?\n- KEY_NOT_FOUND\n- FOUND | It is queued. | -\n\n> run rd2-d\n\n> show client/answer/w2\n")}}
-	w, err := walk.Read(&s)
+	w, err := walkthrough.Read(&s)
 	if err != nil {
 		t.Fatal(err)
 	}

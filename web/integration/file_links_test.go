@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/notes"
+	"interleave/engine/teach/notes"
 	"interleave/web"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/anchor"
+	"interleave/engine/report/anchor"
 	"interleave/scenarios"
 )
 

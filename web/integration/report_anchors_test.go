@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/anchor"
+	"interleave/engine/report/anchor"
 	"interleave/engine/systems"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/ledger"
+	"interleave/engine/report/claims"
 	"interleave/web"
 )
 
@@ -22,10 +22,10 @@ type claimLink struct {
 func claimLinks(t *testing.T, s *engine.Scenario, report string) (all []claimLink) {
 	t.Helper()
 	for _, c := range s.Claims {
-		if ledger.Of(c) == ledger.BySearch || c.Run == "" {
+		if claims.Of(c) == claims.BySearch || c.Run == "" {
 			continue
 		}
-		row, err := ledger.Execute(t.Context(), s, c, nil)
+		row, err := claims.Execute(t.Context(), s, c, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -10,7 +10,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 )
 
 // startsOfApply returns runs of a report from which a reader may press Apply, by their kind.

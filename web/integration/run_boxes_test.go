@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/whatif"
+	"interleave/engine/compare"
 )
 
 // TestBoxesKeepTheirQuestion flips each combination of patch switches at the failure of a report's
@@ -49,7 +49,7 @@ func boxesOf(t *testing.T, link string) string {
 func patchCombinations(t *testing.T, unpatched engine.Setup) []engine.Setup {
 	t.Helper()
 	all := []engine.Setup{unpatched}
-	for _, p := range whatif.Patches(unpatched) {
+	for _, p := range compare.Patches(unpatched) {
 		for _, setup := range all {
 			with, err := setup.With(engine.Assignment{Key: p.Switch.Key, Choice: p.Choice})
 			if err != nil {

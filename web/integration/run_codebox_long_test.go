@@ -10,8 +10,9 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
-	"interleave/engine/fix"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/report/checktable"
 )
 
 // The box, Code and Check never disagree about a ✓, for any version that Code offers on a preset.
@@ -84,9 +85,9 @@ func failsOnCheck(t *testing.T, link string) bool {
 	if patched, _ := compare.WithRole(at.Setup, engine.SetupPatched); patched == at.Setup {
 		return false
 	}
-	table := fix.NewTable(at.Scenario)
-	fails := func(row fix.TableRow) bool {
-		return row.Has(at.Setup) && table.Judge(row, verdicts.FindInTable).Failures != nil
+	table := checktable.New(at.Scenario)
+	fails := func(row rollout.Row) bool {
+		return row.Has(at.Setup) && table.Judge(row, results.FindInTable).Failures != nil
 	}
 	return slices.ContainsFunc(table.Rows(), fails)
 }

@@ -12,7 +12,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
-	"interleave/engine/stage"
+	"interleave/engine/render/diagram"
 	"interleave/scenarios"
 	"interleave/web"
 	"interleave/web/internal/page"
@@ -105,7 +105,7 @@ func otherVersionNames(s *engine.Scenario, preset string) (names []string) {
 	setup, events, _ := s.Preset(preset)
 	trace := engine.Replay(setup.Machine(), events)
 	for _, c := range s.Components {
-		label, _ := stage.NodeVersion(setup, trace, trace.Len(), c.Key)
+		label, _ := diagram.NodeVersion(setup, trace, trace.Len(), c.Key)
 		name, _, _ := strings.Cut(strings.ToLower(label), " since step")
 		if name != "" && !strings.HasPrefix(name, "upgraded at") && !slices.Contains(names, name) {
 			names = append(names, name)

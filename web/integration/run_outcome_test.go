@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine/analysis"
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
 )
 
 // TestLinksLeadToTheirOutcome asks each link for its JSON, which waits for the search.

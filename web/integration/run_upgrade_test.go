@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"interleave/engine/notes"
+	"interleave/engine/teach/notes"
 )
 
 // TestUpgradedNodeHasALabel takes a step at which d1 and d2 have been upgraded, and d3 and d4 have not.

@@ -10,7 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/export"
-	"interleave/engine/notes"
+	"interleave/engine/teach/notes"
 	"interleave/scenarios/hdds17458"
 	"interleave/store"
 	"interleave/web"

@@ -18,7 +18,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/export"
-	"interleave/engine/notes"
+	"interleave/engine/teach/notes"
 )
 
 func notesInput(t *testing.T, name string) string {

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/web"
 )
 
@@ -64,7 +64,7 @@ func TestVerdictIsAboutTheAnswer(t *testing.T) {
 // TestTasksNeedNoMenu solves the task of each lesson with the buttons on the nodes. Then it presses
 // the same ones with the patch, where possible, and expects to be told that the patch has acted.
 func TestTasksNeedNoMenu(t *testing.T) {
-	for _, l := range walk.Course(listed()) {
+	for _, l := range walkthrough.Course(listed()) {
 		s := l.First.Scenario
 		if l.Place == 0 {
 			continue
@@ -119,7 +119,7 @@ var (
 // the same order, and that no lesson begins with its cause.
 func TestCoursePages(t *testing.T) {
 	h := reading()
-	course := walk.Course(listed())
+	course := walkthrough.Course(listed())
 	_, kept, _ := keeping(t, "")
 	teach := body(t, get(start(t, web.Config{Scenarios: listed(), Store: kept}), "/teach"))
 	for i, l := range course {
@@ -171,7 +171,7 @@ func solveTasks(t *testing.T, s *engine.Scenario, page string) string {
 // lessons are pinned on both maps, and that each lesson leads to the list of all.
 func TestMapOfTheCourse(t *testing.T) {
 	var pinned []string
-	for i, l := range walk.Course(listed())[1:] {
+	for i, l := range walkthrough.Course(listed())[1:] {
 		sc := l.First.Scenario
 		back := "/lessons"
 		if sc.ID != listed()[i].ID {

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/notes"
+	"interleave/engine/teach/notes"
 )
 
 const draftPath = "/s/hdds-17458/draft"

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/scenarios/hdds17458"
 	"interleave/web"
 )
@@ -37,7 +37,7 @@ func solveClosingTask(t *testing.T, site *web.Site, s *engine.Scenario) string {
 }
 
 func TestSolvedTaskLeadsToTheNextWalkthrough(t *testing.T) {
-	course := walk.Course(listed())
+	course := walkthrough.Course(listed())
 	for i, lesson := range course {
 		if lesson.IsPrimer {
 			continue

@@ -10,7 +10,7 @@ import (
 	"testing/fstest"
 
 	"interleave/engine"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/web"
 )
 
@@ -103,10 +103,10 @@ func testChapters(t *testing.T, p portion) {
 	t.Parallel()
 	h := serve(t, "")
 	for _, s := range casesOf(p, listed()) {
-		if !walk.Has(s) {
+		if !walkthrough.Has(s) {
 			continue
 		}
-		w, err := walk.Read(s)
+		w, err := walkthrough.Read(s)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -11,8 +11,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/enginetest"
-	"interleave/engine/verdicts"
-	"interleave/engine/whatif"
+	"interleave/engine/explore/results"
 )
 
 // These runs stall, wait or leave work undone, and are too slow for the quick tests.
@@ -58,7 +57,7 @@ func TestLargeOutputsAgreeOnDisputedRuns(t *testing.T) {
 func TestLargeCheckAgreesWithPage(t *testing.T) {
 	const maxStates = 30_000
 	eachReport(t, func(t *testing.T, server pageServer, s *engine.Scenario) {
-		stored := verdicts.Read(s)
+		stored := results.Read(s)
 		for _, declared := range s.Setups {
 			setup, _ := s.Named(declared.Name)
 			if r := stored[setup]; r.Complete && r.States <= maxStates {
@@ -92,7 +91,7 @@ func presetRuns(t *testing.T, s *engine.Scenario) (links []string) {
 				setups = append(setups, setup)
 			}
 		}
-		versions := whatif.Versions(at.Setup)
+		versions := compare.VersionSetups(at.Setup)
 		if setup, err := at.Setup.With(versions[i%len(versions)].Set...); err == nil {
 			setups = append(setups, setup)
 		}

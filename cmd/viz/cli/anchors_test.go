@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/anchor"
 	"interleave/engine/ozone/terms"
+	"interleave/engine/report/anchor"
 	"interleave/scenarios"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 )
 
 // writeUTF16File writes a text as shells on Windows do.
@@ -56,7 +56,7 @@ func TestMessagesAndWalkthroughs(t *testing.T) {
 	}
 	walks := 0
 	for _, s := range testScenarios() {
-		if walk.Has(s) {
+		if walkthrough.Has(s) {
 			walks++
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"interleave/cmd/viz/cli/internal/stepcmd"
-	"interleave/engine/notes"
+	"interleave/engine/teach/notes"
 )
 
 func TestLinkWithNotes(t *testing.T) {

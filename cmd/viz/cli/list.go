@@ -11,10 +11,10 @@ import (
 	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 )
 
 func listCommand(p *app.Program) *cobra.Command {
@@ -98,10 +98,10 @@ type walkJSON struct {
 // walkthroughJSON returns the link, title and chapters of a scenario's walkthrough, or nil if it
 // has none.
 func walkthroughJSON(s *engine.Scenario) (*walkJSON, error) {
-	if !walk.Has(s) {
+	if !walkthrough.Has(s) {
 		return nil, nil
 	}
-	w, err := walk.Open(s)
+	w, err := walkthrough.Open(s)
 	if err != nil {
 		return nil, err
 	}

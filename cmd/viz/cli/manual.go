@@ -18,7 +18,7 @@ import (
 	"interleave/cmd/viz/cli/internal/servecmd"
 	"interleave/cmd/viz/cli/internal/stepcmd"
 	"interleave/engine/export"
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
 	"interleave/web"
 )
 

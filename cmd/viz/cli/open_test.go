@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/notes"
 	"interleave/engine/recorded"
+	"interleave/engine/teach/notes"
 )
 
 const tracesDir = "../../../engine/recorded/testdata/"

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/export"
+	"interleave/engine/report/findings"
 )
 
 // lastLine returns the last line of a command's output, which scripts match.
@@ -49,7 +49,7 @@ func TestCheckListsFailuresOfCheckTable(t *testing.T) {
 }
 
 func TestCheckNamesFindingsOfPatch(t *testing.T) {
-	regression := export.PatchFindings(engine.Find(testScenarios(), "hdds-17458"))[0].Sentence
+	regression := findings.Of(engine.Find(testScenarios(), "hdds-17458"))[0].Sentence
 	for _, c := range []struct {
 		args, last string
 		want       bool

@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
 	"interleave/scenarios"
 	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/hdds16804"

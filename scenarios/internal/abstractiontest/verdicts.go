@@ -47,7 +47,7 @@ func Verdicts(t *testing.T, s *engine.Scenario, abstract func(engine.Setup) engi
 	}
 }
 
-// formatProof formats the search result of a setup's abstraction as the block that abstraction.Find reads. It fails
+// formatProof formats the search result of a setup's abstraction as the block that abstraction.FindProof reads. It fails
 // unless every invariant and liveness property holds, because some of these properties express the assumptions of
 // the abstraction.
 func formatProof(setup engine.Setup, r explore.Result) (string, error) {

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/abstraction"
 	"interleave/engine/explore"
+	"interleave/engine/explore/results"
 	"interleave/scenarios/hdds16804"
 )
 
@@ -22,7 +22,7 @@ func TestOnlyHoldsIsStored(t *testing.T) {
 		t.Errorf("an incomplete search is stored as %s, want an error", text)
 	}
 	s.AbstractVerdicts, _ = format(patched, 0)
-	proof, ok := abstraction.Find(patched)
+	proof, ok := results.FindProof(patched)
 	if !ok {
 		t.Fatalf("Find sees no proof for the patched setup in %q, want one", s.AbstractVerdicts)
 	}
@@ -34,7 +34,7 @@ func TestOnlyHoldsIsStored(t *testing.T) {
 			t.Errorf("Proves(%q) = %v, want %v for the proof %q", property, got, want, s.AbstractVerdicts)
 		}
 	}
-	if p, ok := abstraction.Find(s.Default()); ok {
+	if p, ok := results.FindProof(s.Default()); ok {
 		t.Errorf("another setup has the proof %+v, want none", p)
 	}
 }

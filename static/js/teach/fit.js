@@ -13,7 +13,7 @@ const namesWidth = 7; // em, left of a column in a later band
  */
 const findAll = (box, selector) => [...box.querySelectorAll(selector)];
 
-/** @param {Element} part a table or a column, whose width in em engine/stage has planned */
+/** @param {Element} part a table or a column, whose width in em engine/render/diagram has planned */
 function plannedWidth(part) {
   return Number(part.getAttribute("data-width"));
 }

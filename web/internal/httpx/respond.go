@@ -9,7 +9,7 @@ import (
 
 	"github.com/a-h/templ"
 
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
 	"interleave/web/internal/catalog"
 	"interleave/web/internal/page"
 )

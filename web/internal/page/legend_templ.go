@@ -9,7 +9,7 @@ package page
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-import "interleave/engine/stage"
+import "interleave/engine/render/diagram"
 
 // stageLegend explains the marks of the stage and the timeline. No mark depends on its colour alone.
 func stageLegend() templ.Component {
@@ -33,7 +33,7 @@ func stageLegend() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = stage.LegendTerms().Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = diagram.LegendTerms().Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -9,7 +9,7 @@ package page
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-import "interleave/engine/fix"
+import "interleave/engine/report/fix"
 
 // A Result is a line in a cell of a table with the class "outcomes": how a run ends, or what a search has found.
 type Result struct {

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/page"
 )
 
@@ -48,7 +48,7 @@ func ClosingChallenge(p *Places, s *engine.Scenario) (c engine.Posed, ok bool) {
 // LinkAfterLesson returns the link to the lesson that follows the lesson about s. After the last lesson, it leads to
 // the list of all. It is the zero link if s has no lesson, or if the course has no other.
 func LinkAfterLesson(p *Places, s *engine.Scenario) page.NavLink {
-	i := slices.IndexFunc(p.course, func(l walk.Lesson) bool { return l.First.Scenario == s && !l.IsPrimer })
+	i := slices.IndexFunc(p.course, func(l walkthrough.Lesson) bool { return l.First.Scenario == s && !l.IsPrimer })
 	if i < 0 || len(p.course) == 1 {
 		return page.NavLink{}
 	}
@@ -83,7 +83,7 @@ var pinnedParts = map[string]string{
 }
 
 // Course returns the [walk.Course] of the reports. Callers must not modify it.
-func Course(p *Places) []walk.Lesson { return p.course }
+func Course(p *Places) []walkthrough.Lesson { return p.course }
 
 // MapPins returns the lessons of the course that are on the map of Ozone, in their order.
 func MapPins(p *Places) (pins []page.MapPin) {
@@ -99,7 +99,7 @@ func MapPins(p *Places) (pins []page.MapPin) {
 
 // LessonsLink returns the link from a lesson to the list of all lessons. If the lesson has a pin on the map
 // of Ozone, the link marks that pin.
-func LessonsLink(p *Places, l walk.Lesson) page.NavLink {
+func LessonsLink(p *Places, l walkthrough.Lesson) page.NavLink {
 	if id := l.First.Scenario.ID; pinnedParts[id] != "" && !l.IsPrimer {
 		return page.NavLink{Label: "Map of Ozone and all walkthroughs", Href: p.Path(LessonsPath) + "#" + id}
 	}

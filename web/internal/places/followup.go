@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 )
 
 // FollowUpTopic begins the statements of answer.txt that declare a [FollowUp].

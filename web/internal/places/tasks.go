@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/challenge"
+	"interleave/engine/teach/challenge"
 )
 
 // A report has up to three tasks, which all open on the page "Try it yourself". The first task repeats the

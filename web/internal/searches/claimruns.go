@@ -6,17 +6,17 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/ledger"
+	"interleave/engine/report/claims"
 )
 
 // ReplayClaims returns the results of a report's claims that need no search. A run that a claim lacks, or that has a
 // mistake, is the zero address.
-func ReplayClaims(s *engine.Scenario) (all []ledger.Row) {
+func ReplayClaims(s *engine.Scenario) (all []claims.Row) {
 	for _, c := range s.Claims {
-		if ledger.Of(c) == ledger.BySearch {
+		if claims.Of(c) == claims.BySearch {
 			continue
 		}
-		row, _ := ledger.Execute(context.Background(), s, c, nil) // the Report shows the error
+		row, _ := claims.Execute(context.Background(), s, c, nil) // the Report shows the error
 		all = append(all, row)
 	}
 	return all

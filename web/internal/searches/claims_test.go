@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"interleave/engine"
-	"interleave/engine/ledger"
+	"interleave/engine/report/claims"
 	"interleave/scenarios/hdds17458"
 )
 
@@ -27,7 +27,7 @@ func TestClaimsAreTriedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := hdds17458.Scenario()
 		for _, claim := range s.Claims {
-			if ledger.Of(claim) == ledger.BySearch {
+			if claims.Of(claim) == claims.BySearch {
 				s.Claims = []engine.Claim{claim}
 				break
 			}
@@ -39,17 +39,17 @@ func TestClaimsAreTriedAgain(t *testing.T) {
 		defer p.Close()
 		for _, c := range []struct {
 			wait time.Duration
-			want ledger.Score
+			want claims.Score
 		}{
-			{wait: 0, want: ledger.Score{}},
-			{wait: 3 * claimTimeout, want: ledger.Score{Open: 1}},
-			{wait: claimRetryDelay, want: ledger.Score{Open: 1}},
-			{wait: time.Second, want: ledger.Score{Met: 1}},
+			{wait: 0, want: claims.Score{}},
+			{wait: 3 * claimTimeout, want: claims.Score{Open: 1}},
+			{wait: claimRetryDelay, want: claims.Score{Open: 1}},
+			{wait: time.Second, want: claims.Score{Met: 1}},
 		} {
 			time.Sleep(c.wait)
 			synctest.Wait()
 			rows, more := p.Claims(s)
-			if got := ledger.Count(rows); got != c.want {
+			if got := claims.Count(rows); got != c.want {
 				t.Errorf("after another %v the score is %+v, want %+v", c.wait, got, c.want)
 			}
 			if want := len(rows) == 0; more != want {

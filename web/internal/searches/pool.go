@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/ledger"
+	"interleave/engine/report/claims"
 	"interleave/web/internal/idlememory"
 )
 
@@ -51,7 +51,7 @@ func (j JobState) isFinal() bool { return j.Result.Complete || j.Result.Panic !=
 type job struct {
 	JobState
 	key        Key
-	claim      ledger.Row // the result of a Claim
+	claim      claims.Row // the result of a Claim
 	lastUsed   time.Time  // when it was asked for or done
 	leaseTimer *time.Timer
 	ctx        context.Context
@@ -72,7 +72,7 @@ type Pool struct {
 	memory    *idlememory.Releaser
 
 	onPanic       func(*engine.Panic) // is called when a model panics, once for each search
-	claimSearcher ledger.Searcher     // searches each setup once
+	claimSearcher claims.Searcher     // searches each setup once
 
 	mu      sync.Mutex
 	jobs    map[Key]*job
@@ -88,7 +88,7 @@ type Pool struct {
 
 // newPool returns a pool that searches nothing yet.
 func newPool(failed func(*engine.Panic)) *Pool {
-	p := &Pool{onPanic: failed, claimSearcher: ledger.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}}
+	p := &Pool{onPanic: failed, claimSearcher: claims.Once(), jobs: map[Key]*job{}, running: map[Kind]*job{}}
 	p.confirmed = func(engine.Setup) (explore.Result, bool) { return explore.Result{}, false }
 	p.freed = sync.NewCond(&p.mu)
 	p.ctx, p.cancel = context.WithCancel(context.Background())

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"interleave/engine"
-	"interleave/engine/ask"
 	"interleave/engine/explore"
+	"interleave/engine/explore/ask"
 	"interleave/scenarios/hdds17458"
 )
 

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"interleave/engine"
-	"interleave/engine/ask"
 	"interleave/engine/explore"
-	"interleave/engine/ledger"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/ask"
+	"interleave/engine/explore/results"
+	"interleave/engine/report/claims"
 )
 
 // Kind says what a search is for.
@@ -35,9 +35,9 @@ func (k Kind) searchOptions() explore.Options {
 	case Query:
 		return explore.Options{MaxStates: 2_000_000, Timeout: 2 * time.Minute, MaxMemory: 512 << 20}
 	case Background: // it pauses, so it has no limit on time
-		return explore.Options{MaxStates: verdicts.MaxStates, MaxMemory: verdicts.MaxMemory, Threads: explore.Half()}
+		return explore.Options{MaxStates: results.MaxStates, MaxMemory: results.MaxMemory, Threads: explore.Half()}
 	}
-	return explore.Options{MaxStates: verdicts.MaxStates, Timeout: time.Minute, MaxMemory: verdicts.MaxMemory}
+	return explore.Options{MaxStates: results.MaxStates, Timeout: time.Minute, MaxMemory: results.MaxMemory}
 }
 
 // capMemory applies the pool's own bound on memory.
@@ -70,7 +70,7 @@ func (p *Pool) runJob(j *job) {
 	defer p.memory.Busy()()
 	kind := j.key.Kind
 	var result explore.Result
-	var claim ledger.Row
+	var claim claims.Row
 	if kind == Claim {
 		claim = p.checkClaim(j.ctx, j.key)
 	} else {
@@ -160,7 +160,7 @@ const (
 
 // Claims returns the results of a scenario's claims in their order, up to the first claim that is not tested yet. It
 // queues the untested claims to run next. more reports whether any results are missing.
-func (p *Pool) Claims(s *engine.Scenario) (rows []ledger.Row, more bool) {
+func (p *Pool) Claims(s *engine.Scenario) (rows []claims.Row, more bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	key := func(c engine.Claim) Key { return Key{Setup: s.Default(), Kind: Claim, Subject: c.ID} }
@@ -193,12 +193,12 @@ func (p *Pool) AwaitClaims(ctx context.Context, s *engine.Scenario) {
 }
 
 // checkClaim runs the test of a claim. The addresses of its result are those for the Report's links.
-func (p *Pool) checkClaim(ctx context.Context, k Key) ledger.Row {
+func (p *Pool) checkClaim(ctx context.Context, k Key) claims.Row {
 	s := k.Setup.Scenario()
 	claim := s.Claims[slices.IndexFunc(s.Claims, func(c engine.Claim) bool { return c.ID == k.Subject })]
 	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
 	defer cancel()
-	row, err := ledger.Execute(ctx, s, claim, p.searchForClaim)
+	row, err := claims.Execute(ctx, s, claim, p.searchForClaim)
 	if err != nil && ctx.Err() != nil {
 		err = fmt.Errorf("it takes longer than %v: viz claims %s has the time", claimTimeout, s.ID)
 	}

@@ -3,7 +3,7 @@ package searches
 import (
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 )
 
 // randomRuns is the Subject of a full or background search that makes random runs instead.
@@ -20,8 +20,8 @@ func (k Key) isSimulation() bool {
 // simulationOptions returns the options of the runs that are stored with reports, within the limits of a search.
 func simulationOptions(setup engine.Setup, o explore.Options) explore.SimulationOptions {
 	return explore.SimulationOptions{
-		Runs:     verdicts.Runs,
-		Seed:     verdicts.Seed,
+		Runs:     results.Runs,
+		Seed:     results.Seed,
 		Timeout:  o.Timeout,
 		Threads:  o.Threads,
 		Progress: o.Progress,
@@ -35,7 +35,7 @@ func (s *Snapshot) WatchSimulation(setup engine.Setup) Status {
 	s.results.Poll(SimulationKey(setup))
 	status := s.jobs[SimulationKey(setup)].status()
 	again := Key{Setup: setup, Kind: Background, Subject: randomRuns}
-	stored, isStored := s.results.simulations.Get(setup.Scenario(), verdicts.ReadSimulations)[setup]
+	stored, isStored := s.results.simulations.Get(setup.Scenario(), results.ReadSimulations)[setup]
 	switch {
 	case s.jobs[again].Stage == Done:
 		status.Result = s.jobs[again].Result

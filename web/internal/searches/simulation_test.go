@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 	"interleave/scenarios/hdds13086"
 	"interleave/web/internal/failures"
 )
@@ -25,7 +25,7 @@ func TestStoredSimulationIsRepeated(t *testing.T) {
 		isStored bool
 		runs     int
 	}{
-		"server":      {prepare: func(*Results) {}, isStored: false, runs: verdicts.Runs},
+		"server":      {prepare: func(*Results) {}, isStored: false, runs: results.Runs},
 		"release":     {prepare: (*Results).TrustStored, isStored: false, runs: 9},
 		"static site": {prepare: (*Results).KeepStored, isStored: true, runs: 9},
 	} {
@@ -58,8 +58,8 @@ func TestSimulationIsNoSearch(t *testing.T) {
 	if diff := cmp.Diff(r, rs.Snapshot(setup.Scenario()).WatchSimulation(setup).Result); diff != "" {
 		t.Errorf("result mismatch (-Wait +WatchSimulation):\n%s", diff)
 	}
-	if r.Simulation.Runs != verdicts.Runs {
-		t.Errorf("the simulation has %d runs, want %d", r.Simulation.Runs, verdicts.Runs)
+	if r.Simulation.Runs != results.Runs {
+		t.Errorf("the simulation has %d runs, want %d", r.Simulation.Runs, results.Runs)
 	}
 	if searched := rs.Snapshot(setup.Scenario()).Watch(setup).Result; !searched.Complete {
 		t.Errorf("after the simulation the setup's search is %q, want it complete", searched.Summary())

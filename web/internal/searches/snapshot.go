@@ -5,9 +5,10 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
-	"interleave/engine/grid"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
+	"interleave/engine/report/checktable"
+	"interleave/engine/report/fix"
+	"interleave/engine/verdict/grid"
 )
 
 // Snapshot holds the searches of one scenario at one moment. A page reads a single snapshot, so it stays consistent
@@ -89,7 +90,7 @@ func (s *Snapshot) useStored(status *Status, stored explore.Result) {
 		return
 	}
 	status.IsStored = true
-	status.IsTooLarge = stored.States > verdicts.MaxStates
+	status.IsTooLarge = stored.States > results.MaxStates
 	status.IsCurrent = s.scenario.VerdictsAreCurrent
 }
 
@@ -129,7 +130,7 @@ func (s *Snapshot) IsSearching() bool {
 }
 
 // Table returns the table of the report's Check page.
-func (s *Snapshot) Table() *fix.Table { return s.results.tables.Get(s.scenario, fix.NewTable) }
+func (s *Snapshot) Table() *checktable.Table { return s.results.tables.Get(s.scenario, checktable.New) }
 
 // Grid returns the plan of the grid on the report's Check page.
 func (s *Snapshot) Grid() *grid.Plan {

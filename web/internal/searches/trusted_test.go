@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 	"interleave/scenarios/hdds17458"
 	"interleave/scenarios/hdds17579"
 	"interleave/web/internal/failures"
@@ -79,7 +79,7 @@ func TestCurrentResultsAreSearchedOnlyOnRequest(t *testing.T) {
 func TestTooLargeSearchIsNotRepeated(t *testing.T) {
 	rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
 	defer rs.Close()
-	patched := verdicts.ReportSetups(hdds17579.Scenario())[1]
+	patched := results.ReportSetups(hdds17579.Scenario())[1]
 	got := rs.Snapshot(patched.Scenario()).Watch(patched)
 	if !got.IsStored {
 		t.Error("Watch gives IsStored = false, want the stored result")

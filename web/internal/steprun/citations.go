@@ -6,7 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 	"interleave/web/internal/places"
 	"interleave/web/internal/searches"
 )

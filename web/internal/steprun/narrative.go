@@ -2,15 +2,15 @@ package steprun
 
 import (
 	"interleave/engine/analysis"
-	"interleave/engine/export"
+	"interleave/engine/render/commentary"
 	"interleave/engine/verdict"
 )
 
 // Narrative returns the story of r, which must have an account.
-func (r *Run) Narrative() export.Narrative {
+func (r *Run) Narrative() commentary.Narrative {
 	n := &r.cachedNarrative
 	if n.Account == nil {
-		*n = export.NewNarrative(verdict.OfEnding(r.account))
+		*n = commentary.New(verdict.OfEnding(r.account))
 	}
 	if n.Timeline == nil {
 		n.Timeline = r.OwnTimeline()
@@ -22,12 +22,12 @@ func (r *Run) Narrative() export.Narrative {
 
 // BareNarrative returns the narrative of r without a verdict, so that it starts no search and does not
 // say how the run can end. An opened file has no other narrative.
-func (r *Run) BareNarrative() export.Narrative {
+func (r *Run) BareNarrative() commentary.Narrative {
 	account := r.account
 	if account == nil {
 		account = analysis.Analyze(r.source, r.addr.Alone(r.isSecond))
 	}
-	return export.Narrative{Account: account, Timeline: r.Timeline(), Step: r.addr.Step}
+	return commentary.Narrative{Account: account, Timeline: r.Timeline(), Step: r.addr.Step}
 }
 
 // Capitalize begins a clause with a capital letter, unless it begins with a name such as "om2".

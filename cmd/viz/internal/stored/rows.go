@@ -7,8 +7,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
+	"interleave/engine/report/checktable"
 )
 
 // rowFactor multiplies the limits of a search for a row of Check, as [verdicts.CheckReport] does.
@@ -19,7 +19,7 @@ const rowFactor = 2
 // and returns a warning for each. The only error that it returns is ctx.Err().
 func SearchRows(ctx context.Context, s *engine.Scenario, maxStates int) (r Results, warnings []string, err error) {
 	r = Results{Declared: s.Verdicts, Report: s.ReportVerdicts, Abstract: s.AbstractVerdicts}
-	limits := explore.Options{MaxStates: rowFactor * maxStates, MaxMemory: rowFactor * verdicts.MaxMemory}
+	limits := explore.Options{MaxStates: rowFactor * maxStates, MaxMemory: rowFactor * results.MaxMemory}
 	var earlier searchCache
 	if f := engine.Contain(func() {
 		for _, setup := range unsearchedRows(s) {
@@ -28,7 +28,7 @@ func SearchRows(ctx context.Context, s *engine.Scenario, maxStates int) (r Resul
 				warnings = append(warnings, fmt.Sprintf("the row %q of Check is published as not searched: %s", setup.Words(), result.Summary()))
 				continue
 			}
-			r.Report += "\n" + verdicts.PrintInTable(setup, result) // a heading follows an empty line, even in an empty text
+			r.Report += "\n" + results.PrintInTable(setup, result) // a heading follows an empty line, even in an empty text
 		}
 	}); f != nil {
 		warnings = append(warnings, "rows of Check are missing, because "+f.Error())
@@ -40,18 +40,18 @@ func SearchRows(ctx context.Context, s *engine.Scenario, maxStates int) (r Resul
 // unsearchedRows returns the setups of Check's tables that have no stored result. It leaves out the declared setups
 // and those of the report's run, whose results are stored under other headings.
 func unsearchedRows(s *engine.Scenario) []engine.Setup {
-	return slices.DeleteFunc(fix.NewTable(s).Setups(), func(setup engine.Setup) bool {
-		if setup.Name() != "" || slices.Contains(verdicts.ReportSetups(s), setup) {
+	return slices.DeleteFunc(checktable.New(s).Setups(), func(setup engine.Setup) bool {
+		if setup.Name() != "" || slices.Contains(results.ReportSetups(s), setup) {
 			return true
 		}
-		_, isStored := verdicts.FindInTable(setup)
+		_, isStored := results.FindInTable(setup)
 		return isStored
 	})
 }
 
 // decidesCells reports whether an unfinished search is only for the grid, and has a counterexample for each of its cells.
 func decidesCells(setup engine.Setup, r explore.Result) bool {
-	table := fix.NewTable(setup.Scenario())
+	table := checktable.New(setup.Scenario())
 	if slices.Contains(table.RowSetups(), setup) {
 		return false
 	}

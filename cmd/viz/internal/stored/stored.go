@@ -11,14 +11,14 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 )
 
 // TrustBuiltIn sets VerdictsAreCurrent in each built-in report that matches its fingerprint. Only a
 // program that imports package scenarios has the fingerprints.
 func TrustBuiltIn(all []*engine.Scenario) {
 	for _, s := range all {
-		if isUntrusted(s) && isBuiltIn(s) && verdicts.MatchesFingerprint(s) {
+		if isUntrusted(s) && isBuiltIn(s) && results.MatchesFingerprint(s) {
 			s.VerdictsAreCurrent = true
 		}
 	}
@@ -80,15 +80,15 @@ func Search(ctx context.Context, s *engine.Scenario, maxStates int) (r Results, 
 		r.Declared, warnings = searchDeclared(ctx, s, maxStates)
 		withoutTable := *s // CheckReport gives up at the first row that is too large
 		withoutTable.Answer = ""
-		if r.Report, err = verdicts.CheckReport(ctx, &withoutTable); err != nil {
+		if r.Report, err = results.CheckReport(ctx, &withoutTable); err != nil {
 			warnings = append(warnings, fmt.Sprintf("the setup of the report's run is published as not checked: %v", err))
 		}
 	}); f != nil {
 		warnings = append(warnings, "searches are missing, because "+f.Error())
 	}
 	r.Apply(s)
-	for _, setup := range verdicts.ReportSetups(s) {
-		if _, isTooLarge := verdicts.ReadSimulations(s)[setup]; isTooLarge {
+	for _, setup := range results.ReportSetups(s) {
+		if _, isTooLarge := results.ReadSimulations(s)[setup]; isTooLarge {
 			warnings = append(warnings, fmt.Sprintf("the setup %q of the report's run is too large to search, and is published with random runs only", setup.Words()))
 		}
 	}
@@ -99,22 +99,22 @@ func Search(ctx context.Context, s *engine.Scenario, maxStates int) (r Results, 
 func searchDeclared(ctx context.Context, s *engine.Scenario, maxStates int) (text string, warnings []string) {
 	complete := *s // Print takes the names of the results from Setups
 	complete.Setups = nil
-	var results []explore.Result
+	var searched []explore.Result
 	found := map[engine.Setup]explore.Result{} // two names may have one setup
 	for _, n := range s.Setups {
 		setup, _ := s.Named(n.Name)
 		r, ok := found[setup]
 		if !ok {
-			r = explore.Search(ctx, setup.Machine(), explore.Options{MaxStates: maxStates, MaxMemory: verdicts.MaxMemory})
+			r = explore.Search(ctx, setup.Machine(), explore.Options{MaxStates: maxStates, MaxMemory: results.MaxMemory})
 			found[setup] = r
 		}
 		if r.Ended == explore.Exhausted {
 			complete.Setups = append(complete.Setups, n)
-			results = append(results, r)
+			searched = append(searched, r)
 		} else {
 			warnings = append(warnings, fmt.Sprintf("the setup %s is published as not checked: %s", n.Name, r.Summary()))
 		}
 	}
-	text, _ = verdicts.Print(&complete, results) // it fails only for an incomplete search
+	text, _ = results.Print(&complete, searched) // it fails only for an incomplete search
 	return text, warnings
 }

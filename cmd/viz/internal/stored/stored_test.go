@@ -7,7 +7,7 @@ import (
 
 	"interleave/cmd/viz/internal/stored"
 	"interleave/engine"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/testdata/clustertest"
 )
@@ -27,7 +27,7 @@ func TestDropUntrusted(t *testing.T) {
 func TestSearchFindsWhatIsStored(t *testing.T) {
 	s := hdds13086.Scenario()
 	want := s.Verdicts
-	if r, warnings, err := stored.Search(t.Context(), s, verdicts.MaxStates); r.Declared != want || warnings != nil || err != nil {
+	if r, warnings, err := stored.Search(t.Context(), s, results.MaxStates); r.Declared != want || warnings != nil || err != nil {
 		t.Errorf("Search gives the warnings %q and the error %v, want neither. Its results are\n%s\nwant\n%s",
 			warnings, err, r.Declared, want)
 	}
@@ -39,10 +39,10 @@ func TestSearchReplacesAnOldProof(t *testing.T) {
 	build := s.Build
 	s.Build = func(u engine.Setup) engine.Machine { return engine.Mutate(build(u), guard, new(atomic.Bool)) }
 	turns, _ := s.Named("turns")
-	if verdicts.Read(s)[turns].Failed() {
+	if results.Read(s)[turns].Failed() {
 		t.Fatal("the stored result is no proof")
 	}
-	if _, _, err := stored.Search(t.Context(), s, verdicts.MaxStates); err != nil || !verdicts.Read(s)[turns].Failed() {
+	if _, _, err := stored.Search(t.Context(), s, results.MaxStates); err != nil || !results.Read(s)[turns].Failed() {
 		t.Errorf("the old proof is kept: %v", err)
 	}
 }
@@ -54,7 +54,7 @@ func TestTooLargeSetupIsLeftOutWithAWarning(t *testing.T) {
 	if err != nil {
 		t.Fatalf("Search with at most %d states: %v", states, err)
 	}
-	known := verdicts.Read(s)
+	known := results.Read(s)
 	patched, _ := s.Patched()
 	if _, isKnown := known[s.Default()]; isKnown {
 		t.Errorf("the unpatched setup has a result, want none within %d states", states)
@@ -76,7 +76,7 @@ func TestTooLargeRowIsLeftOutWithAWarning(t *testing.T) {
 	}
 	for versions, isTooLarge := range map[string]bool{"c1=patched": true, "c2=patched": false} {
 		setup, _ := s.Setup(versions)
-		if _, isKnown := verdicts.FindInTable(setup); isKnown == isTooLarge {
+		if _, isKnown := results.FindInTable(setup); isKnown == isTooLarge {
 			t.Errorf("%s has a result: %v, want %v", versions, isKnown, !isTooLarge)
 		}
 		if hasWarning := strings.Contains(strings.Join(warnings, "\n"), `"`+versions+`"`); hasWarning != isTooLarge {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 	"interleave/engine/systems"
 	"interleave/web/internal/places"
 )

@@ -6,14 +6,14 @@ import (
 
 	"interleave/engine/address"
 	"interleave/engine/sentences"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
 
 // firstLesson returns the first primer of the course, or its first lesson about a bug.
-func (h *Handler) firstLesson(isPrimer bool) (first walk.Lesson, ok bool) {
-	i := slices.IndexFunc(h.course, func(l walk.Lesson) bool { return l.IsPrimer == isPrimer })
+func (h *Handler) firstLesson(isPrimer bool) (first walkthrough.Lesson, ok bool) {
+	i := slices.IndexFunc(h.course, func(l walkthrough.Lesson) bool { return l.IsPrimer == isPrimer })
 	if i < 0 {
 		return first, false
 	}
@@ -52,7 +52,7 @@ func (h *Handler) teachableLessons() []classOption {
 		all = append(all, t)
 	}
 	for _, sc := range h.Catalog.Reports {
-		if !slices.ContainsFunc(h.course, func(l walk.Lesson) bool { return l.First.Scenario == sc && !l.IsPrimer }) {
+		if !slices.ContainsFunc(h.course, func(l walkthrough.Lesson) bool { return l.First.Scenario == sc && !l.IsPrimer }) {
 			all = append(all, classOption{sc.Title, sc.Issue + " · no walkthrough", address.Of(sc, sc.Default(), nil).String()})
 		}
 	}
@@ -60,7 +60,7 @@ func (h *Handler) teachableLessons() []classOption {
 }
 
 // describeLength returns words such as "8 chapters, 21 minutes". The chapters for maintainers do not count.
-func describeLength(l walk.Lesson) string {
+func describeLength(l walkthrough.Lesson) string {
 	chapters := 0
 	minutes := 0
 	for i, about := range l.Abouts {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/engine/stage"
+	"interleave/engine/render/diagram"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/testdata/clustertest"
 	"interleave/web/internal/places"
@@ -166,7 +166,7 @@ func TestDemoDrawsOnlyWhatItNeeds(t *testing.T) {
 
 	lanes, _ := newLanes(run)
 	patched := lanes[1].stillStage(lanes[1].end)
-	usual := markupOf(t, frame{drawing: patched.Render(stage.Options{Compact: true, Room: demoRoom, OnlyPreset: run.at.Preset})})
+	usual := markupOf(t, frame{drawing: patched.Render(diagram.Options{Compact: true, Room: demoRoom, OnlyPreset: run.at.Preset})})
 	for _, part := range []string{`class="sign`, `class="quote`} {
 		if !strings.Contains(usual, part) {
 			t.Errorf("a usual compact stage lacks %s, so this test checks nothing", part)

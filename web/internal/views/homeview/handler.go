@@ -7,8 +7,8 @@ import (
 	"sync"
 
 	"interleave/engine"
-	"interleave/engine/fix"
-	"interleave/engine/walk"
+	"interleave/engine/report/fix"
+	"interleave/engine/teach/walkthrough"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/places"
 )
@@ -18,7 +18,7 @@ type Handler struct {
 	*httpx.Env
 	patchLine PatchLine
 	content   func() startContent
-	course    []walk.Lesson
+	course    []walkthrough.Lesson
 }
 
 // A PatchLine returns what the searches say about a report's patch by now. ok is false without a patch. It may panic

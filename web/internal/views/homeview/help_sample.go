@@ -1,8 +1,8 @@
 package homeview
 
 import (
+	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
-	"interleave/engine/stage"
 )
 
 // part names and explains a part of the sample stage. help.css numbers the parts in the order in which they are drawn.
@@ -18,8 +18,8 @@ var sampleParts = []part{
 }
 
 // sampleStage returns a small drawing with each part that the reports use.
-func sampleStage() *stage.Stage {
-	return stage.Sample(sampleScene(false), sampleScene(true), "b")
+func sampleStage() *diagram.Stage {
+	return diagram.Sample(sampleScene(false), sampleScene(true), "b")
 }
 
 // sampleScene draws two replicas before and after the second one has applied its last entry.
@@ -76,7 +76,7 @@ func sampleScene(isAfter bool) scene.Scene {
 }
 
 // faultsStage draws three replicas with one fault each, and a message that the partition has lost.
-func faultsStage() *stage.Stage {
+func faultsStage() *diagram.Stage {
 	log := []scene.Place{{
 		Title:   "Log",
 		Compare: scene.CompareNever,
@@ -90,5 +90,5 @@ func faultsStage() *stage.Stage {
 		},
 		Arrows: []scene.Arrow{{From: "a", To: "b", Text: "heartbeat lost", Lost: true}},
 	}
-	return stage.Sample(drawing, drawing, "a")
+	return diagram.Sample(drawing, drawing, "a")
 }

@@ -10,7 +10,7 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
-	"interleave/engine/stage"
+	"interleave/engine/render/diagram"
 	"interleave/engine/systems"
 	"interleave/web/internal/page"
 )
@@ -118,7 +118,7 @@ func labelledStage() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = sample.Render(stage.Options{Label: "a sample diagram"}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = sample.Render(diagram.Options{Label: "a sample diagram"}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -190,7 +190,7 @@ func faultsSection() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		sample, options := faultsStage(), stage.Options{ID: "faults-", Label: "a sample diagram with faults"}
+		sample, options := faultsStage(), diagram.Options{ID: "faults-", Label: "a sample diagram with faults"}
 		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<section aria-labelledby=\"faults\"><h2 id=\"faults\">Faults</h2><p>A node that is down is grey, and keeps what is on its disk. A partitioned node runs behind a dashed line. A tag names what is paused, and a cross marks a lost message.</p><div class=\"fault-sample\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err

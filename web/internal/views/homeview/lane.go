@@ -3,17 +3,17 @@ package homeview
 import (
 	"sort"
 
-	"interleave/engine/export"
-	"interleave/engine/stage"
-	"interleave/engine/timeline"
+	"interleave/engine/render/commentary"
+	"interleave/engine/render/diagram"
+	"interleave/engine/render/timeline"
 )
 
 // A lane is one version of the run in the demo.
 type lane struct {
 	version
 	end       int // the step that shows its outcome
-	told      export.Narrative
-	annotator *stage.Annotator
+	told      commentary.Narrative
+	annotator *diagram.Annotator
 }
 
 // newLanes returns the lanes of a run, and the one among them in which the run's page opens. Another version gets
@@ -34,8 +34,8 @@ func newLane(v version) *lane {
 	account := v.box.Of
 	l := &lane{
 		version:   v,
-		told:      export.Narrative{Account: account, Timeline: timeline.OfForecast(account.Extended)},
-		annotator: stage.NewAnnotator(account),
+		told:      commentary.Narrative{Account: account, Timeline: timeline.OfForecast(account.Extended)},
+		annotator: diagram.NewAnnotator(account),
 	}
 	l.end = l.findEnd()
 	return l
@@ -60,7 +60,7 @@ func (l *lane) caption(step int) string {
 }
 
 // stageOfEvent returns the stage of a step, which shows what that step has changed. After its end, the lane rests.
-func (l *lane) stageOfEvent(step int) *stage.Stage {
+func (l *lane) stageOfEvent(step int) *diagram.Stage {
 	if step > l.end {
 		return l.stillStage(l.end)
 	}
@@ -68,10 +68,10 @@ func (l *lane) stageOfEvent(step int) *stage.Stage {
 }
 
 // stillStage returns the stage of a step, without arrows or outlines for its event.
-func (l *lane) stillStage(step int) *stage.Stage { return l.stage(step, step) }
+func (l *lane) stillStage(step int) *diagram.Stage { return l.stage(step, step) }
 
-func (l *lane) stage(step, since int) *stage.Stage {
-	s := stage.New(l.box.Setup.Scenario(), l.trace(), step, since)
+func (l *lane) stage(step, since int) *diagram.Stage {
+	s := diagram.New(l.box.Setup.Scenario(), l.trace(), step, since)
 	l.annotator.Annotate(s, step)
 	return s
 }

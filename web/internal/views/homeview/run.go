@@ -6,8 +6,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/export"
-	"interleave/engine/fix"
+	"interleave/engine/render/commentary"
+	"interleave/engine/report/fix"
 	"interleave/engine/verdict"
 )
 
@@ -32,7 +32,7 @@ type outcome struct {
 
 // newShownRun replays a run and judges it as its page does, but starts no search. It panics if the model does.
 func newShownRun(at address.Address) *shownRun {
-	told := export.NewNarrative(verdict.Of(analysis.Analyze(analysis.Replaying(), at)))
+	told := commentary.New(verdict.Of(analysis.Analyze(analysis.Replaying(), at)))
 	run := &shownRun{at: at}
 	for i, o := range told.Outcomes() {
 		v := version{outcome: outcome{title: o.Title}, box: told.Verdict.Boxes[i]}

@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/export"
+	"interleave/engine/render/commentary"
 	"interleave/engine/verdict"
 	"interleave/scenarios"
 	"interleave/web/internal/places"
@@ -42,7 +42,7 @@ func compareWithSearch(t *testing.T, sc *engine.Scenario) (stated, omitted int) 
 	site := placesOf(t, sc)
 	for _, preset := range sc.Presets {
 		at, _ := site.Preset(sc, preset.Name)
-		searched := export.NewNarrative(verdict.Of(analysis.Analyze(analysis.Searching(t.Context()), at))).Outcomes()
+		searched := commentary.New(verdict.Of(analysis.Analyze(analysis.Searching(t.Context()), at))).Outcomes()
 		for i, v := range newShownRun(at).versions {
 			if v.sentence == "" {
 				omitted++

@@ -16,7 +16,7 @@ import (
 	"interleave/web/internal/page"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/steprun"
-	"interleave/web/internal/views/walkview"
+	"interleave/web/internal/views/walkthroughview"
 )
 
 // MaxShareFormBytes limits the forms that create links and classes.
@@ -25,7 +25,7 @@ const MaxShareFormBytes = 16 << 10
 // LinkHandler serves short links.
 type LinkHandler struct {
 	*httpx.Env
-	Stories *walkview.Handler
+	Stories *walkthroughview.Handler
 	Replays *replays.Cache
 }
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
-	"interleave/engine/stage"
 )
 
 const quoteOpening = "without the patch:"
@@ -19,7 +19,7 @@ type cure struct {
 	failure string // what the item says without the patch
 }
 
-func findCure(drawn *stage.Stage) cure {
+func findCure(drawn *diagram.Stage) cure {
 	var c cure
 	c.node, c.place, c.item, c.failure = drawn.Cure()
 	return c
@@ -49,7 +49,7 @@ func (c cure) markNodes(nodes []scene.Node) {
 }
 
 // markColumns applies markPlace to all places of a table.
-func (c cure) markColumns(replicas []scene.Node, columns []stage.Column) {
+func (c cure) markColumns(replicas []scene.Node, columns []diagram.Column) {
 	for _, column := range columns {
 		for row, n := range replicas {
 			column.Places[row] = c.markPlace(n.Key, column.Places[row])

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
-	"interleave/engine/stage"
 )
 
 // The measures of places.
@@ -118,7 +118,7 @@ func (p *pen) drawPlaces(y int, s subject) int {
 	s.cure.markColumns(replicas, columns)
 	isMinor := func(n scene.Node) bool { return columns != nil || n.Size == scene.Outside || n.Size == scene.Narrow }
 	hasHarm := func(place scene.Place) bool { return place.HasFlag(scene.Harm) }
-	isHarmDrawn := slices.ContainsFunc(columns, func(c stage.Column) bool { return slices.ContainsFunc(c.Places, hasHarm) })
+	isHarmDrawn := slices.ContainsFunc(columns, func(c diagram.Column) bool { return slices.ContainsFunc(c.Places, hasHarm) })
 	needsBadge := func(place scene.Place) bool {
 		if place.HasFlag(scene.Cause) || place.HasFlag(cured) {
 			return true

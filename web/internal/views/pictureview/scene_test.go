@@ -9,8 +9,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/recorded"
+	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
-	"interleave/engine/stage"
 )
 
 // lastStepOf returns the subject of the last step of a trace.
@@ -21,7 +21,7 @@ func lastStepOf(t *testing.T, trace []byte) subject {
 		t.Fatal(err)
 	}
 	run := engine.Replay(s.Default().Machine(), s.Run)
-	drawn := subject{scenario: s, stage: stage.New(s, run, run.Len(), max(0, run.Len()-1))}
+	drawn := subject{scenario: s, stage: diagram.New(s, run, run.Len(), max(0, run.Len()-1))}
 	if run.Len() > 0 {
 		drawn.actor = recorded.Actor(run, run.Len())
 	}

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
-	"interleave/engine/stage"
 )
 
 // sectionRoom is the width of a section of columns, in em of the smallest type.
-const sectionRoom stage.Em = placesRoom / smallest
+const sectionRoom diagram.Em = placesRoom / smallest
 
 // signColour returns the colour of a caption's sign.
 func signColour(sign string) color.RGBA {
@@ -30,10 +30,10 @@ func signColour(sign string) color.RGBA {
 // failure or its cause are always drawn, however many sections they need. Other columns are added only while everything
 // fits in one section: first diverged columns, then answers that the step has changed, then the columns of the page's
 // first section.
-func chooseSections(columns []stage.Column, room stage.Em) (sections [][]stage.Column) {
+func chooseSections(columns []diagram.Column, room diagram.Em) (sections [][]diagram.Column) {
 	isChosen := map[string]bool{}
-	used := stage.Em(0)
-	take := func(room stage.Em, matters func(stage.Column) bool) {
+	used := diagram.Em(0)
+	take := func(room diagram.Em, matters func(diagram.Column) bool) {
 		for _, c := range columns {
 			fits := used == 0 || used+c.Width <= room // the first column is taken however wide it is
 			if matters(c) && !isChosen[c.Key] && fits {
@@ -43,10 +43,10 @@ func chooseSections(columns []stage.Column, room stage.Em) (sections [][]stage.C
 		}
 	}
 	unlimited := 1000 * room
-	take(unlimited, func(c stage.Column) bool { return slices.ContainsFunc(c.Places, isFlagged) })
-	take(room, func(c stage.Column) bool { return signColour(c.Sign) == red })
-	take(room, func(c stage.Column) bool { return c.Changes != nil && c.Sign != "" && !c.IsLog })
-	take(room, func(c stage.Column) bool { return c.IsFirst })
+	take(unlimited, func(c diagram.Column) bool { return slices.ContainsFunc(c.Places, isFlagged) })
+	take(room, func(c diagram.Column) bool { return signColour(c.Sign) == red })
+	take(room, func(c diagram.Column) bool { return c.Changes != nil && c.Sign != "" && !c.IsLog })
+	take(room, func(c diagram.Column) bool { return c.IsFirst })
 	for _, c := range columns {
 		if !isChosen[c.Key] {
 			continue
@@ -59,7 +59,7 @@ func chooseSections(columns []stage.Column, room stage.Em) (sections [][]stage.C
 	return sections
 }
 
-func widthOf(columns []stage.Column) (sum stage.Em) {
+func widthOf(columns []diagram.Column) (sum diagram.Em) {
 	for _, c := range columns {
 		sum += c.Width
 	}
@@ -68,7 +68,7 @@ func widthOf(columns []stage.Column) (sum stage.Em) {
 
 // fitColumn adapts a column to a still picture. A log loses the room that it reserves for later entries. A single
 // value shows its hint. Each slot becomes wide enough to show its head and its text in two lines.
-func (p *pen) fitColumn(c stage.Column) stage.Column {
+func (p *pen) fitColumn(c diagram.Column) diagram.Column {
 	if c.IsLog {
 		c = withoutUnusedEntries(c)
 	}
@@ -83,10 +83,10 @@ func (p *pen) fitColumn(c stage.Column) stage.Column {
 		for i := range place.Items {
 			slot = max(slot, p.slotWidth(c, place.Items, i))
 		}
-		c.Width = max(c.Width, min(sectionRoom, stage.Em(len(place.Items)*slot+2*gap)/smallest))
+		c.Width = max(c.Width, min(sectionRoom, diagram.Em(len(place.Items)*slot+2*gap)/smallest))
 		if quote := quoteOf(place); quote != "" {
 			need := p.twoLineWidth(style{regular, smallest, red}, quote) + 7*gap
-			c.Width = max(c.Width, min(sectionRoom, stage.Em(need)/smallest))
+			c.Width = max(c.Width, min(sectionRoom, diagram.Em(need)/smallest))
 		}
 	}
 	return c
@@ -94,7 +94,7 @@ func (p *pen) fitColumn(c stage.Column) stage.Column {
 
 // slotWidth returns the least width of the slot of item i. In a log, equal neighbours are drawn as one box, so they
 // divide the width of their text between them.
-func (p *pen) slotWidth(c stage.Column, items []scene.Item, i int) int {
+func (p *pen) slotWidth(c diagram.Column, items []scene.Item, i int) int {
 	text := items[i].Text
 	letters := style{regular, smallest, ink}
 	if hasBadge(items[i]) {
@@ -127,7 +127,7 @@ func stretchAround(entries []scene.Item, i int) (first, end int) {
 	return first, end
 }
 
-func withoutUnusedEntries(log stage.Column) stage.Column {
+func withoutUnusedEntries(log diagram.Column) diagram.Column {
 	used := 1
 	for _, place := range log.Places {
 		used = max(used, place.Cover.Through)
@@ -146,14 +146,14 @@ func withoutUnusedEntries(log stage.Column) stage.Column {
 	for i, place := range log.Places {
 		log.Places[i].Items = place.Items[:min(used, len(place.Items))]
 	}
-	const leastWidth stage.Em = 18 // for its title and its sign
-	log.Width = max(leastWidth, log.Width*stage.Em(used)/stage.Em(len(log.Heads)))
+	const leastWidth diagram.Em = 18 // for its title and its sign
+	log.Width = max(leastWidth, log.Width*diagram.Em(used)/diagram.Em(len(log.Heads)))
 	log.Heads = log.Heads[:used]
 	return log
 }
 
 // markInvolved flags the items of a column that are part of the failure or its cause, but lack the badge.
-func markInvolved(c stage.Column) {
+func markInvolved(c diagram.Column) {
 	for row, flags := range c.Involved {
 		for i, flag := range flags {
 			switch flag {
@@ -167,7 +167,7 @@ func markInvolved(c stage.Column) {
 }
 
 // drawTable draws replicas as rows, and returns the y below them.
-func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage.Column) int {
+func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []diagram.Column) int {
 	_, omitted := s.chooseNodes(replicas)
 	for i, c := range columns {
 		markInvolved(c)
@@ -182,7 +182,7 @@ func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage
 		}
 		y = p.drawCaptions(y, edges, section)
 		for row, n := range replicas {
-			if hasNode(omitted, n.Key) || !slices.ContainsFunc(section, func(c stage.Column) bool { return c.Places[row].Title != "" }) {
+			if hasNode(omitted, n.Key) || !slices.ContainsFunc(section, func(c diagram.Column) bool { return c.Places[row].Title != "" }) {
 				continue
 			}
 			top := y
@@ -199,7 +199,7 @@ func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage
 
 // drawCaptions draws the titles, signs and heads of a section's columns, which begin at edges. It returns the y below them.
 // All heads stand on one line, which the sign of a column without heads may share.
-func (p *pen) drawCaptions(y int, edges []int, section []stage.Column) int {
+func (p *pen) drawCaptions(y int, edges []int, section []diagram.Column) int {
 	roomOf := func(i int) int { return edges[i+1] - edges[i] - 2*gap }
 	headsTop := y + titleHeight
 	bottom := y
@@ -219,7 +219,7 @@ func (p *pen) drawCaptions(y int, edges []int, section []stage.Column) int {
 }
 
 // drawTitleAndSign draws the title of a column, with its sign beside it or else below it. It returns the y below them.
-func (p *pen) drawTitleAndSign(x, y, room int, c stage.Column) int {
+func (p *pen) drawTitleAndSign(x, y, room int, c diagram.Column) int {
 	colour := signColour(c.Sign)
 	if p.drawTitle(x, y, room, c.Title, c.Sign, colour) {
 		return y + titleHeight
@@ -227,12 +227,12 @@ func (p *pen) drawTitleAndSign(x, y, room int, c stage.Column) int {
 	return p.drawParagraph(x, y+titleHeight-4, room, 2, style{regular, smallest, colour}, c.Sign) + 4
 }
 
-func hasHeads(c stage.Column) bool {
+func hasHeads(c diagram.Column) bool {
 	return slices.ContainsFunc(c.Heads, func(head string) bool { return head != "" })
 }
 
 // drawHeads draws the names of a column's slots, and returns the y below them.
-func (p *pen) drawHeads(x, y, room int, c stage.Column) int {
+func (p *pen) drawHeads(x, y, room int, c diagram.Column) int {
 	small := style{regular, smallest, dim}
 	each := room / len(c.Heads)
 	isCrowded := slices.ContainsFunc(c.Heads, func(head string) bool { return p.measure(small, head) > each-gap })

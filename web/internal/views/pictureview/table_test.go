@@ -6,11 +6,11 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
-	"interleave/engine/stage"
 )
 
-func keysOf(sections [][]stage.Column) (keys []string) {
+func keysOf(sections [][]diagram.Column) (keys []string) {
 	for _, section := range sections {
 		for _, c := range section {
 			keys = append(keys, c.Key)
@@ -21,7 +21,7 @@ func keysOf(sections [][]stage.Column) (keys []string) {
 }
 
 func TestDivergedColumnGetsTheRoom(t *testing.T) {
-	got := keysOf(chooseSections([]stage.Column{
+	got := keysOf(chooseSections([]diagram.Column{
 		{Key: "log", Sign: "= same", Width: 20, IsFirst: true},
 		{Key: "reply", Sign: "✕ diverged", Width: 10, IsFirst: true},
 	}, 25))
@@ -32,7 +32,7 @@ func TestDivergedColumnGetsTheRoom(t *testing.T) {
 
 func TestFailureAndCauseGetTheirSections(t *testing.T) {
 	flagged := func(flag scene.Flag) []scene.Place { return []scene.Place{{Items: []scene.Item{{Flag: flag}}}} }
-	got := keysOf(chooseSections([]stage.Column{
+	got := keysOf(chooseSections([]diagram.Column{
 		{Key: "log", Width: 5, IsFirst: true},
 		{Key: "cache", Width: 20, Places: flagged(scene.Cause)},
 		{Key: "reply", Width: 20, Places: flagged(scene.Harm)},
@@ -45,7 +45,7 @@ func TestFailureAndCauseGetTheirSections(t *testing.T) {
 func TestColumnHoldsItsLongestWord(t *testing.T) {
 	const word = "NullPointerException"
 	p := newPen()
-	c := p.fitColumn(stage.Column{Width: 8, Places: []scene.Place{{Items: []scene.Item{{Text: word, Flag: scene.Harm}}}}})
+	c := p.fitColumn(diagram.Column{Width: 8, Places: []scene.Place{{Items: []scene.Item{{Text: word, Flag: scene.Harm}}}}})
 	room := int(c.Width*smallest) - 3*gap
 	need := p.measure(style{bold, smallest, ink}, "✕ "+word)
 	if room < need {
@@ -56,7 +56,7 @@ func TestColumnHoldsItsLongestWord(t *testing.T) {
 func TestLogEndsAtItsLastEntry(t *testing.T) {
 	entry := scene.Item{Text: "stored"}
 	free := scene.Item{Look: scene.Absent}
-	log := newPen().fitColumn(stage.Column{IsLog: true, Heads: []string{"1", "2", "3"}, Places: []scene.Place{
+	log := newPen().fitColumn(diagram.Column{IsLog: true, Heads: []string{"1", "2", "3"}, Places: []scene.Place{
 		{Items: []scene.Item{entry, entry, free}}, {Items: []scene.Item{entry, free, free}},
 	}})
 	if len(log.Heads) != 2 || len(log.Places[0].Items) != 2 || len(log.Places[1].Items) != 2 {
@@ -68,19 +68,19 @@ func TestNarrowColumnCutsNoWord(t *testing.T) {
 	p := newPen()
 	small := style{regular, smallest, ink}
 	for _, c := range []struct {
-		column  stage.Column
+		column  diagram.Column
 		longest string // the line that each slot must hold
 	}{
 		{
-			column:  stage.Column{Heads: []string{"snapshot of b"}, Places: []scene.Place{{Items: []scene.Item{{Text: "no"}}}}},
+			column:  diagram.Column{Heads: []string{"snapshot of b"}, Places: []scene.Place{{Items: []scene.Item{{Text: "no"}}}}},
 			longest: "snapshot",
 		},
 		{
-			column:  stage.Column{Places: []scene.Place{{Items: []scene.Item{{Text: "exists (until flush)"}}}}},
+			column:  diagram.Column{Places: []scene.Place{{Items: []scene.Item{{Text: "exists (until flush)"}}}}},
 			longest: "exists (until",
 		},
 		{
-			column:  stage.Column{IsLog: true, Heads: []string{"1"}, Places: []scene.Place{{Items: []scene.Item{{Text: "committed"}}}}},
+			column:  diagram.Column{IsLog: true, Heads: []string{"1"}, Places: []scene.Place{{Items: []scene.Item{{Text: "committed"}}}}},
 			longest: "committed",
 		},
 	} {
@@ -96,7 +96,7 @@ func TestNarrowColumnKeepsItsSign(t *testing.T) {
 	const room, height = 160, 100
 	p := newPen()
 	p.img = image.NewRGBA(box{0, 0, room, height}.pixels())
-	p.drawCaptions(0, []int{0, room}, []stage.Column{{Title: "Table cache", Sign: "✕ diverged"}})
+	p.drawCaptions(0, []int{0, room}, []diagram.Column{{Title: "Table cache", Sign: "✕ diverged"}})
 	if !bytes.Contains(p.img.Pix, []byte{red.R, red.G, red.B, red.A}) {
 		t.Error("the caption has nothing red")
 	}

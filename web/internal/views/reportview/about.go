@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/anchor"
-	"interleave/engine/fix"
-	"interleave/engine/ledger"
+	"interleave/engine/report/anchor"
+	"interleave/engine/report/claims"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
@@ -20,7 +20,7 @@ type aboutView struct {
 	Places   *places.Places
 	Scenario *engine.Scenario
 	Answer   reportAnswer
-	Rows     []ledger.Row // the results of the report's claims, in order, as far as they are tested
+	Rows     []claims.Row // the results of the report's claims, in order, as far as they are tested
 	More     bool         // more claims are still being tested
 	Share    page.ReportShare
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/ledger"
+	"interleave/engine/report/claims"
 	"interleave/engine/sentences"
 )
 
@@ -35,7 +35,7 @@ func (v aboutView) claimsSummary() string {
 	if v.More { // some claims are still being tested
 		return says
 	}
-	tested := ledger.Count(v.Rows)
+	tested := claims.Count(v.Rows)
 	background := tested.Context
 	tested.Context = 0 // so that String leaves these claims out: they get their own words below
 	limited := v.countLimitedClaims()
@@ -67,11 +67,11 @@ func claimNumber(c engine.Claim) string {
 }
 
 // claimRow returns the result of a claim, which is empty until the claim is tested.
-func (v aboutView) claimRow(i int) ledger.Row {
+func (v aboutView) claimRow(i int) claims.Row {
 	if i < len(v.Rows) {
 		return v.Rows[i]
 	}
-	return ledger.Row{}
+	return claims.Row{}
 }
 
 // claimResult holds the symbol, the CSS class and the word for the result of a claim.
@@ -80,7 +80,7 @@ type claimResult struct{ mark, tone, word string }
 var limitedClaim = claimResult{"▲", "w", "confirmed, but not in every setup"}
 
 // claimResult returns how the table shows the result of a claim.
-func (v aboutView) claimResult(c engine.Claim, r ledger.Row) claimResult {
+func (v aboutView) claimResult(c engine.Claim, r claims.Row) claimResult {
 	switch {
 	case c.Context():
 		return claimResult{"–", "q", "not in the model"}
@@ -97,7 +97,7 @@ func (v aboutView) claimResult(c engine.Claim, r ledger.Row) claimResult {
 }
 
 // describeMethod says how a claim is tested, or why it has no result.
-func describeMethod(c engine.Claim, r ledger.Row) string {
+func describeMethod(c engine.Claim, r claims.Row) string {
 	switch {
 	case r.Err != nil && !c.Context():
 		return r.Err.Error()
@@ -108,18 +108,18 @@ func describeMethod(c engine.Claim, r ledger.Row) string {
 }
 
 // evidenceLinkLabel returns the label of the link to the run or search behind a claim's result.
-func evidenceLinkLabel(r ledger.Row) string {
+func evidenceLinkLabel(r claims.Row) string {
 	switch {
-	case r.Shown == ledger.BySearch && r.Seen.Every:
+	case r.Shown == claims.BySearch && r.Seen.Every:
 		return "search"
-	case r.Shown == ledger.ByContext:
+	case r.Shown == claims.ByContext:
 		return "see"
 	}
 	return "open"
 }
 
 // evidenceURL returns the URL of the run or search behind one of a row's two results, or "".
-func (v aboutView) evidenceURL(r ledger.Row, seen ledger.Sight) string {
+func (v aboutView) evidenceURL(r claims.Row, seen claims.Sight) string {
 	switch {
 	case !seen.Is():
 		return ""

@@ -10,10 +10,10 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/export"
+	"interleave/engine/render/commentary"
+	"interleave/engine/render/diagram"
+	"interleave/engine/render/timeline"
 	"interleave/engine/scene"
-	"interleave/engine/stage"
-	"interleave/engine/timeline"
 	"interleave/engine/verdict"
 	"interleave/web/internal/failures"
 	"interleave/web/internal/page"
@@ -31,7 +31,7 @@ type failurePicture struct {
 }
 
 // pictureRoom is the width that the columns of the picture have.
-const pictureRoom stage.Em = 56
+const pictureRoom diagram.Em = 56
 
 func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failurePicture) {
 	at, ok := places.PictureRun(p, sc)
@@ -47,9 +47,9 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 		if v, ok := run.ViolationAt(at.Step); ok && v.Reason != "" {
 			caption = strings.TrimSuffix(v.Reason, ".") + ". " + caption
 		}
-		drawing := stage.New(sc, run.Trace, at.Step, at.Step).Cut(withFlaggedPlaces)
+		drawing := diagram.New(sc, run.Trace, at.Step, at.Step).Cut(withFlaggedPlaces)
 		line, story := drawStory(p, at)
-		options := stage.Options{ID: "failure", Label: "the system when it fails", Compact: true, Room: pictureRoom, OnlyPreset: at.Preset}
+		options := diagram.Options{ID: "failure", Label: "the system when it fails", Compact: true, Room: pictureRoom, OnlyPreset: at.Preset}
 		f = failurePicture{
 			stage:    page.Prerender(drawing.Render(options)),
 			caption:  caption,
@@ -67,7 +67,7 @@ func drawStory(p *places.Places, at address.Address) (line, story templ.Componen
 	link := func(step int, class string, attributes templ.Attributes) templ.Component {
 		return page.Control(page.Link{Href: p.Href(at.At(step))}, class, attributes)
 	}
-	told := export.NewNarrative(verdict.OfEnding(account)).WithTimeline(run)
+	told := commentary.New(verdict.OfEnding(account)).WithTimeline(run)
 	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: at.Step, Control: link}.Render(), told.RenderEvents(link)
 }
 

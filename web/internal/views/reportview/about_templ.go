@@ -12,8 +12,8 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"strings"
 
-	"interleave/engine/compared"
-	"interleave/engine/export"
+	"interleave/engine/render/pseudocode"
+	"interleave/engine/report/compared"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
 	"interleave/web/internal/page"
@@ -85,7 +85,7 @@ func (v aboutView) Fragment() templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		sc := v.Scenario
-		patch, otherFixes := export.Diffs(sc)
+		patch, otherFixes := pseudocode.Diffs(sc)
 		templ_7745c5c3_Var4 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)

@@ -6,11 +6,10 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/abstraction"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
+	"interleave/engine/explore/results"
+	"interleave/engine/report/fix"
 	"interleave/engine/systems"
-	"interleave/engine/verdicts"
 	"interleave/web/internal/failures"
 	"interleave/web/internal/places"
 	"interleave/web/internal/searches"
@@ -176,7 +175,7 @@ func (j judge) addReportSetupResult(a *reportAnswer) {
 	case seen.fails():
 		a.OwnSetup = "the bug still shows with the patch"
 	case seen.method == byAbstraction:
-		proof, _ := abstraction.Find(a.Searched)
+		proof, _ := results.FindProof(a.Searched)
 		a.OwnSetup = "the patch removes the bug, according to " + proof.Evidence()
 		a.ownSetupInBrief = "the patch removes the bug, according to a search of an abstraction"
 	case seen.method == byRandomRuns:
@@ -184,7 +183,7 @@ func (j judge) addReportSetupResult(a *reportAnswer) {
 	case seen.method == bySearch:
 		a.OwnSetup = "none of the " + explore.States(r.States) + " with the patch has the bug"
 		a.ownSetupInBrief = "no order with the patch has the bug"
-		if r.States > verdicts.MaxStates {
+		if r.States > results.MaxStates {
 			a.OwnSetup += " (a stored result)"
 		}
 	}

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/export"
-	"interleave/engine/fix"
+	"interleave/engine/report/findings"
+	"interleave/engine/report/fix"
 	"interleave/scenarios/hdds17579"
 )
 
@@ -37,7 +37,7 @@ func TestStalledReadIsOnlyANote(t *testing.T) {
 	if strings.Contains(answer.Verdict.Says, "leader-only") {
 		t.Errorf("the verdict is %q, want no leader-only read in it", answer.Verdict.Says)
 	}
-	for _, f := range export.PatchFindings(s) {
+	for _, f := range findings.Of(s) {
 		if strings.Contains(f.Sentence, "stall") {
 			t.Errorf("exports list the finding %q, want it omitted", f.Sentence)
 		}

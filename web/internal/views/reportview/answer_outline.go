@@ -6,8 +6,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/compared"
-	"interleave/engine/fix"
+	"interleave/engine/report/compared"
+	"interleave/engine/report/fix"
 	"interleave/web/internal/places"
 )
 

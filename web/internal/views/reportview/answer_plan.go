@@ -10,9 +10,10 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/engine/compared"
-	"interleave/engine/fix"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
+	"interleave/engine/report/checktable"
+	"interleave/engine/report/compared"
+	"interleave/engine/report/fix"
 	"interleave/web/internal/places"
 )
 
@@ -26,7 +27,7 @@ type plan struct {
 	caveat, setupName string                     // as the author has written them
 	compared          compared.Comparison
 	patched           []engine.Setup // the declared setups in which all components have the patch
-	table             *fix.Table
+	table             *checktable.Table
 	reportSetups      []engine.Setup // the setup of the report's run, without and with the patch
 	severity          severity
 	followUps         []places.FollowUp
@@ -49,12 +50,12 @@ type replayedEntry struct {
 }
 
 // newPlan replays the presets of the entries. It panics if the model does.
-func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *fix.Table) *plan {
+func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *checktable.Table) *plan {
 	pl := &plan{
 		scenario:     s,
 		table:        table,
 		compared:     compared.Parse(s.Compared),
-		reportSetups: verdicts.ReportSetups(s),
+		reportSetups: results.ReportSetups(s),
 		limits:       map[string]address.Address{},
 	}
 	pl.severity = newSeverity(s)

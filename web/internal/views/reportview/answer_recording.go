@@ -7,8 +7,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/compared"
-	"interleave/engine/fix"
+	"interleave/engine/report/compared"
+	"interleave/engine/report/fix"
 )
 
 // realRun describes how a point's run was repeated on a real build of the system. The zero value means that it was

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 	"interleave/scenarios/hdds13086"
 )
 

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"strings"
 
-	"interleave/engine/fix"
+	"interleave/engine/export/wiki"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
-	"interleave/engine/wiki"
 )
 
 // ticketMarkup is the language of a tracker's comments.

@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 	"interleave/scenarios/hdds16804"
 	"interleave/scenarios/hdds16832"
 	"interleave/scenarios/hdds17579"

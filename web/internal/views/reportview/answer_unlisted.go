@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/places"
 	"interleave/web/internal/setupwords"

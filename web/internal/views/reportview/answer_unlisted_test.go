@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 )
 
 const saysNothingKnown = "nothing that we know of"

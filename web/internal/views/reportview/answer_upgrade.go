@@ -4,14 +4,14 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/fix"
-	"interleave/engine/grid"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/report/checktable"
 )
 
 // fixesThatFailToo is for a regression with a partial upgrade, and returns nil for any other entry. It replays the
 // entry's run with each other fix on the upgraded nodes, and returns the titles of those that violate its property.
 // A search could not tell: while some node is unpatched, it finds the ticket's bug with any fix.
-func (r *replayedEntry) fixesThatFailToo(table *fix.Table) (titles []string) {
+func (r *replayedEntry) fixesThatFailToo(table *checktable.Table) (titles []string) {
 	mixed := r.run.Setup
 	unpatched := withoutPatch(mixed)
 	if r.topic != topicWorsens || mixed == unpatched || mixed == withPatch(mixed) || table.Grid.Columns == nil {
@@ -21,7 +21,7 @@ func (r *replayedEntry) fixesThatFailToo(table *fix.Table) (titles []string) {
 	for _, a := range mixed.Against(unpatched) {
 		upgraded = append(upgraded, componentOf(mixed.Scenario(), a))
 	}
-	for _, column := range table.Grid.Columns[grid.Patch+1:] {
+	for _, column := range table.Grid.Columns[rollout.PatchColumn+1:] {
 		everywhere, isAllowed := column.In(unpatched)
 		if !isAllowed {
 			continue

@@ -4,24 +4,24 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/abstraction"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
+	"interleave/engine/explore/results"
+	"interleave/engine/report/fix"
 )
 
 // abstractProof returns the proof on a setup's abstraction. It returns false if the model itself has
 // a complete search, or has contradicted the proof.
-func (v checkView) abstractProof(setup engine.Setup) (abstraction.Proof, bool) {
+func (v checkView) abstractProof(setup engine.Setup) (results.Proof, bool) {
 	if v.Search(setup).Progress.Broken != "" {
-		return abstraction.Proof{}, false
+		return results.Proof{}, false
 	}
 	isBroken := func(a explore.Answer) bool { return a.Verdict == engine.Broken }
 	for _, r := range []explore.Result{v.Search(setup).Result, v.simulationOf(setup).Result} {
 		if r.Complete || r.Panic != nil || slices.ContainsFunc(r.Answers, isBroken) {
-			return abstraction.Proof{}, false
+			return results.Proof{}, false
 		}
 	}
-	return abstraction.Find(setup)
+	return results.FindProof(setup)
 }
 
 // abstractAnswer returns the headline of a setup that is proved on an abstraction.

@@ -10,12 +10,12 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
-	"interleave/engine/abstraction"
+	"interleave/engine/explore/results"
 	"interleave/engine/sentences"
 )
 
 // abstractionTable renders what is known of each property in a setup that is proved on an abstraction.
-func (v checkView) abstractionTable(proof abstraction.Proof) templ.Component {
+func (v checkView) abstractionTable(proof results.Proof) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

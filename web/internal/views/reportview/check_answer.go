@@ -6,10 +6,11 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/fix"
-	"interleave/engine/grid"
+	"interleave/engine/report/checktable"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
+	"interleave/engine/verdict/grid"
 	"interleave/web/internal/setupwords"
 )
 
@@ -73,7 +74,7 @@ func (v checkView) describeBounds() string {
 	v.containFailure(func() {
 		shared := v.Table.Shared(v.searchResultOf)
 		for i, words := range v.Table.Cases {
-			isShared := slices.ContainsFunc(shared, func(f fix.TableFinding) bool { return f.Settings == words })
+			isShared := slices.ContainsFunc(shared, func(f checktable.Finding) bool { return f.Settings == words })
 			if i > 0 && !isShared && v.Table.Assumptions[i] == "" {
 				cases = append(cases, words)
 			}

@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
+	"interleave/engine/explore/rollout"
 )
 
 // This file chooses the setups whose results the Check page reads. Reading one builds a machine and replays its
@@ -92,7 +92,7 @@ func (v checkView) neededSetups() (all []engine.Setup) {
 	upgrades := append(slices.Clone(v.Table.Candidates), v.Table.Patch())
 	for _, setup := range v.declaredSetups() {
 		for _, upgrade := range upgrades {
-			if slices.ContainsFunc(upgrade.Partial(), func(row fix.TableRow) bool { return row.Has(setup) }) {
+			if slices.ContainsFunc(upgrade.Partial(), func(row rollout.Row) bool { return row.Has(setup) }) {
 				all = append(all, setup)
 			}
 		}

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
-	"interleave/engine/fix"
+	"interleave/engine/report/checktable"
 	"interleave/engine/sentences"
 	"interleave/web/internal/settingspanel"
 )
@@ -26,7 +26,7 @@ func (v checkView) settingsPanel() settingspanel.Panel {
 
 // chooseSetup returns the setup that the settings form asks for. If the form names no row of the table, the result
 // keeps the versions of the setup from.
-func chooseSetup(from engine.Setup, table *fix.Table, form url.Values) (engine.Setup, error) {
+func chooseSetup(from engine.Setup, table *checktable.Table, form url.Values) (engine.Setup, error) {
 	sc := from.Scenario()
 	var chosen []engine.Assignment
 	for _, sw := range sc.Settings {

@@ -4,7 +4,8 @@ import (
 	"cmp"
 
 	"interleave/engine/address"
-	"interleave/engine/fix"
+	"interleave/engine/report/checktable"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 )
 
@@ -19,7 +20,7 @@ type objection struct {
 // prefers the failure that their row of the table shows. A run that only waits does not count, nor does one in
 // settings that the real system cannot have.
 func (v checkView) objectionElsewhere() (o objection, ok bool) {
-	var inRow []fix.TableFinding
+	var inRow []checktable.Finding
 	v.containFailure(func() { inRow = v.Table.OtherFailures(v.Setup, v.searchResultOf) })
 	if len(inRow) > 0 {
 		f := inRow[0]

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/testdata/clustertest"
 )

@@ -5,7 +5,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
+	"interleave/engine/report/checktable"
+	"interleave/engine/report/fix"
 	"interleave/engine/verdict"
 )
 
@@ -15,7 +16,7 @@ func violatesLiveness(a explore.Answer) bool {
 
 // excuseOf returns why the counterexample of a liveness property may not be a real failure: the run has only hit a
 // bound of the model, or it only waits, for example for the end of a fault.
-func (v checkView) excuseOf(setup engine.Setup, a explore.Answer) (f fix.TableFinding) {
+func (v checkView) excuseOf(setup engine.Setup, a explore.Answer) (f checktable.Finding) {
 	if violatesLiveness(a) {
 		v.containFailure(func() { f.Excuse = v.Table.Excuse(setup, a) })
 	}

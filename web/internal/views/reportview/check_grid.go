@@ -8,8 +8,9 @@ import (
 	"strings"
 
 	"interleave/engine/explore"
-	"interleave/engine/grid"
+	"interleave/engine/explore/rollout"
 	"interleave/engine/sentences"
+	"interleave/engine/verdict/grid"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/setupwords"
@@ -104,7 +105,7 @@ func (v checkView) newGridView() (view gridView) {
 		view.notes = append(view.notes, n)
 	}
 	if best, closed := v.Grid.BestFollowUp(); closed > 0 {
-		left := v.Grid.Count(grid.Patch, func(c grid.Cell) bool { return c.Sign.IsFailure() })
+		left := v.Grid.Count(rollout.PatchColumn, func(c grid.Cell) bool { return c.Sign.IsFailure() })
 		view.advice = fmt.Sprintf("The patch has %d of these failures. The follow-up “%s” closes %d, and adds none.",
 			left, view.columns[best].title, closed)
 	}
@@ -127,11 +128,11 @@ func (v checkView) capitalize(text string) string {
 	return sentences.Capitalize(sentences.Spell(v.Setup.Scenario(), text))
 }
 
-func (v checkView) groupTitle(group grid.Group) string {
+func (v checkView) groupTitle(group rollout.Group) string {
 	switch group {
-	case grid.OutsideScope:
+	case rollout.OutsideScope:
 		return "Outside the patch’s scope"
-	case grid.SideEffects:
+	case rollout.SideEffects:
 		return "Side effects"
 	}
 	return nameBug(v.Setup.Scenario())
@@ -146,10 +147,10 @@ func (v checkView) newGridColumn(index int) gridColumn {
 		c.href = v.Places.Href(run.at) + places.WatchFragment
 	}
 	switch {
-	case index == grid.Unpatched:
+	case index == rollout.UnpatchedColumn:
 		c.title = "Unpatched"
 		c.remark = versionRemark(column.Title)
-	case index == grid.Patch:
+	case index == rollout.PatchColumn:
 		c.title = "The patch"
 		c.remark = versionRemark(column.Title)
 	case column.IsFollowUp:
@@ -205,7 +206,7 @@ func (v checkView) listSearches(cell grid.Cell) (all []listedSearch) {
 }
 
 // describeAssumptions returns a sentence for each guarantee of the real system that keeps a column from the failure of a row.
-func (v checkView) describeAssumptions(row grid.Row, column grid.Column) (all []string) {
+func (v checkView) describeAssumptions(row grid.Row, column rollout.Column) (all []string) {
 	for i, assumption := range v.Table.Assumptions {
 		setup, isAllowed := column.In(v.Table.Sets[0].Setups[i])
 		isRowsFailure := func(a explore.Answer) bool { return a.Failed() && row.HasProperty(a.Name) }

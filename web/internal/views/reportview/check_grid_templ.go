@@ -13,8 +13,8 @@ import (
 	"slices"
 	"strconv"
 
-	"interleave/engine/grid"
 	"interleave/engine/sentences"
+	"interleave/engine/verdict/grid"
 )
 
 // render renders the grid twice: as a table, and as a list for a narrow window. The style sheet shows one.

@@ -10,8 +10,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/fix"
-	"interleave/engine/grid"
+	"interleave/engine/report/fix"
+	"interleave/engine/verdict/grid"
 	"interleave/scenarios/testdata/clustertest"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 )
 
 // This file tells a latent defect from a failure, as the step page does.

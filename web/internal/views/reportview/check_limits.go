@@ -4,8 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/fix"
-	"interleave/engine/grid"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/report/checktable"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 )
 
@@ -33,7 +34,7 @@ func (v checkView) patchLimits() limitsPanel {
 }
 
 // candidateLimits returns the panel of another fix than the patch. id is that of the fix's section.
-func (v checkView) candidateLimits(id string, candidate fix.TableUpgrade) limitsPanel {
+func (v checkView) candidateLimits(id string, candidate rollout.Upgrade) limitsPanel {
 	advice := v.advise(candidate, "this fix").toReservations(id + "-needed")
 	return newLimitsPanel(id+"-verdict", "Verdict on this fix", append(v.candidateVerdicts(candidate), advice...))
 }
@@ -61,7 +62,7 @@ func (v checkView) reservations() []reservation {
 func (v checkView) isInGrid(p answerPoint) bool {
 	for _, row := range v.Grid.Rows {
 		if slices.Contains(row.Points, p.Says) {
-			return row.Cells[grid.Patch].Sign.IsFailure()
+			return row.Cells[rollout.PatchColumn].Sign.IsFailure()
 		}
 	}
 	return p.Kind != fix.OtherBug && p.Kind != fix.StatedCost && v.Grid.HasRowFor(p.setup, p.rule)
@@ -87,7 +88,7 @@ func (v checkView) upgradeReservations() []reservation {
 // tellsOf reports whether point p already warns of the settings in which finding f occurs. The point's setup may
 // change more settings than the finding's setup does, provided that the point's property is violated in the
 // finding's setup too.
-func (v checkView) tellsOf(p answerPoint, f fix.TableFinding) bool {
+func (v checkView) tellsOf(p answerPoint, f checktable.Finding) bool {
 	if p.reservationLabel() == "" || !p.HasRun() || f.Run.Scenario == nil {
 		return false
 	}

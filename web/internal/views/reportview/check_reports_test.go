@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/fix"
-	"interleave/engine/grid"
+	"interleave/engine/report/fix"
+	"interleave/engine/verdict/grid"
 )
 
 // The tests in this file read the pages of the built-in reports as a committer would, beside the ticket.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/fix"
-	"interleave/engine/grid"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/places"
 )
@@ -63,7 +63,7 @@ func (v checkView) mixedRemark() string {
 	switch {
 	case len(sharers) == 1:
 		says = "The fix " + fix.QuoteRules(sharers) + " shares this problem."
-	case len(sharers) > 1 && len(sharers) == len(v.Table.Grid.Columns[grid.Patch+1:]):
+	case len(sharers) > 1 && len(sharers) == len(v.Table.Grid.Columns[rollout.PatchColumn+1:]):
 		says = "The other fixes share this problem."
 	case len(sharers) > 1:
 		says = "The fixes " + fix.QuoteRules(sharers) + " share this problem."
@@ -77,7 +77,7 @@ func (v checkView) hasMixedRegression() bool {
 }
 
 // advise returns what the table shows about an upgrade. name is what its sentences call the fix.
-func (v checkView) advise(u fix.TableUpgrade, name string) (advice upgradeAdvice) {
+func (v checkView) advise(u rollout.Upgrade, name string) (advice upgradeAdvice) {
 	v.containFailure(func() {
 		if f, ok := v.Table.MixedFailure(u, v.searchResultOf); ok {
 			advice = upgradeAdvice{says: noRollingUpgrade + ": only with mixed versions, " + v.describeFinding(f) + ".", isWarning: true}
@@ -96,7 +96,7 @@ func (v checkView) advise(u fix.TableUpgrade, name string) (advice upgradeAdvice
 // describeNeededNodes returns a sentence on the nodes that need a fix, or "". When it says that only some nodes need
 // the fix, it also names the bounds of the search. So an author's remark about other settings cannot contradict it.
 // If the table lacks some combinations of nodes, the sentence speaks only for those that it has.
-func (v checkView) describeNeededNodes(u fix.TableUpgrade, name string) string {
+func (v checkView) describeNeededNodes(u rollout.Upgrade, name string) string {
 	if len(u.Nodes) == 1 {
 		return "The table varies only " + u.Nodes[0] + ", so it says nothing about mixed versions."
 	}
@@ -127,15 +127,15 @@ func (v checkView) describeNeededNodes(u fix.TableUpgrade, name string) string {
 
 // hasAllCombinations reports whether an upgrade has a row for each set of nodes. With many nodes it does not, and a
 // combination without a row may fail although all similar rows pass.
-func hasAllCombinations(u fix.TableUpgrade) bool { return len(u.Sets) == 1<<len(u.Nodes) }
+func hasAllCombinations(u rollout.Upgrade) bool { return len(u.Sets) == 1<<len(u.Nodes) }
 
 // countCombinations says how many sets of nodes have a row: "12 of 32 combinations".
-func countCombinations(u fix.TableUpgrade) string {
+func countCombinations(u rollout.Upgrade) string {
 	return fmt.Sprintf("%d of %d combinations", len(u.Sets), 1<<len(u.Nodes))
 }
 
 // isEnough reports whether the page knows of no failure, in any settings, once some nodes have a fix.
-func (v checkView) isEnough(u fix.TableUpgrade, nodes []string) bool {
+func (v checkView) isEnough(u rollout.Upgrade, nodes []string) bool {
 	if u.Complete().Has(PatchedSetup(v.Setup.Scenario())) && v.failsInOtherSettings() {
 		return false
 	}
@@ -147,7 +147,7 @@ func (v checkView) isEnough(u fix.TableUpgrade, nodes []string) bool {
 }
 
 // candidateVerdicts returns what the report says that another fix removes, and whether the evidence agrees.
-func (v checkView) candidateVerdicts(candidate fix.TableUpgrade) (all []reservation) {
+func (v checkView) candidateVerdicts(candidate rollout.Upgrade) (all []reservation) {
 	for _, p := range v.Answer.Points() {
 		if p.Topic != topicOtherFixes || p.setup == (engine.Setup{}) || !candidate.Complete().Has(p.setup) {
 			continue

@@ -5,8 +5,9 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/fix"
-	"interleave/engine/grid"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/report/fix"
+	"interleave/engine/verdict/grid"
 	"interleave/scenarios/hdds16832"
 )
 
@@ -64,7 +65,7 @@ func TestFailureSharedWithThePatchIsNotGreen(t *testing.T) {
 			t.Errorf("%s has %+v, want the tone %q", name, got, want)
 		}
 	}
-	if got := v.gridView.rows[0].cells[grid.Patch+1]; got.column.title != "Idempotent purge" || got.Sign != grid.Passes {
+	if got := v.gridView.rows[0].cells[rollout.PatchColumn+1]; got.column.title != "Idempotent purge" || got.Sign != grid.Passes {
 		t.Errorf("%q %s, want the idempotent purge to pass", got.column.title, got.Sign)
 	}
 	if answer := v.patchAnswer(); answer.Tone != fix.Warning {

@@ -12,7 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"strings"
 
-	"interleave/engine/fix"
+	"interleave/engine/explore/rollout"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 )
@@ -286,7 +286,7 @@ func (v checkView) boundsNote() templ.Component {
 // candidateSection renders the table of another fix than the patch, and the verdict on that fix.
 //
 //go:noinline
-func (v checkView) candidateSection(id string, candidate fix.TableUpgrade, table framedTable) templ.Component {
+func (v checkView) candidateSection(id string, candidate rollout.Upgrade, table framedTable) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -730,7 +730,7 @@ func (v checkView) tableBody(rows []tableRow) templ.Component {
 // settingsForm renders a choice of versions and settings, which leads to the answer for them.
 //
 //go:noinline
-func (v checkView) settingsForm(rows []fix.TableRow) templ.Component {
+func (v checkView) settingsForm(rows []rollout.Row) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -12,7 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"

@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/engine/export"
+	"interleave/engine/report/findings"
 )
 
 // TestExportedFindingsAgreeWithCheck guards the findings that exports take from answer.txt without a search: Check
@@ -14,7 +14,7 @@ import (
 func TestExportedFindingsAgreeWithCheck(t *testing.T) {
 	for _, s := range reports() {
 		var exported, checked []string
-		for _, f := range export.PatchFindings(s) {
+		for _, f := range findings.Of(s) {
 			exported = append(exported, f.Label+" | "+f.Headline+" | "+f.Build)
 		}
 		for _, p := range answerOf(t, s).Points() {

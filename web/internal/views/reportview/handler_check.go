@@ -12,7 +12,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
+	"interleave/engine/report/checktable"
 	"interleave/engine/sentences"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
@@ -96,7 +96,7 @@ type ticketSearch struct{ scenario *engine.Scenario }
 
 // ticketRuns returns the report's run with the versions of each row. Concurrent first requests share one
 // computation. If the server is too busy to search, some runs stay pending.
-func (h *CheckHandler) ticketRuns(ctx context.Context, sc *engine.Scenario, table *fix.Table) ticketRuns {
+func (h *CheckHandler) ticketRuns(ctx context.Context, sc *engine.Scenario, table *checktable.Table) ticketRuns {
 	replayed := h.replayedTickets.Get(sc, func(sc *engine.Scenario) ticketRuns { return replayTicket(h.Places, sc, table) })
 	if !replayed.isPending() {
 		return replayed

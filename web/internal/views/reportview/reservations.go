@@ -3,7 +3,7 @@ package reportview
 import (
 	"slices"
 
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/places"
 )

@@ -3,9 +3,9 @@ package reportview
 import (
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
-	"interleave/engine/grid"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
+	"interleave/engine/verdict/grid"
 	"interleave/web/internal/searches"
 )
 

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/enginetest"
 	"interleave/engine/scene"
-	"interleave/web/internal/views/stepview/diagram"
+	"interleave/web/internal/views/stepview/board"
 )
 
 // In the two diagrams of a comparison, a cell is marked exactly if its value, its second line or its look differs.
@@ -53,7 +53,7 @@ func (c *markCheck) wantBothKinds() {
 func (c *markCheck) checkPage(at address.Address) *Page {
 	p := c.reader.pageAt(at)
 	var markup strings.Builder
-	if err := diagram.View(p.Stage).Render(c.Context(), &markup); err != nil {
+	if err := board.View(p.Stage).Render(c.Context(), &markup); err != nil {
 		c.Fatal(err)
 	}
 	pair := parseElement(c.T, markup.String())

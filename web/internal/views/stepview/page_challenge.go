@@ -5,8 +5,8 @@ import (
 
 	"interleave/engine/sentences"
 	"interleave/web/internal/steprun"
+	"interleave/web/internal/views/stepview/board"
 	"interleave/web/internal/views/stepview/challenges"
-	"interleave/web/internal/views/stepview/diagram"
 	"interleave/web/internal/views/stepview/headline"
 	"interleave/web/internal/views/stepview/sidepanel"
 )
@@ -18,7 +18,7 @@ func (p *Page) buildChallenge() {
 	p.position = steprun.NewPosition(r)
 	p.Title = fmt.Sprintf("%s, %s · Interleave", r.Addr().Scenario.Issue, sentences.Uncapitalize(p.Challenge.BarTitle()))
 	p.Headline = headline.New(p.Runs, p.position, p.Challenge.Facts())
-	p.Next = diagram.PossibleEvents(p.Runs)
-	p.Stage = diagram.OfChallenge(r, p.position, p.Next)
+	p.Next = board.PossibleEvents(p.Runs)
+	p.Stage = board.OfChallenge(r, p.position, p.Next)
 	p.Tabs = sidepanel.ChallengeTabs(r, p.position)
 }

@@ -15,8 +15,8 @@ import (
 	"interleave/web/internal/page"
 	"interleave/web/internal/steprun"
 	"interleave/web/internal/views/notesview"
+	"interleave/web/internal/views/stepview/board"
 	"interleave/web/internal/views/stepview/challenges"
-	"interleave/web/internal/views/stepview/diagram"
 	"interleave/web/internal/views/stepview/headline"
 	"interleave/web/internal/views/stepview/openedfile"
 	"interleave/web/internal/views/stepview/question"
@@ -465,7 +465,7 @@ func stagePane(p *Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = diagram.NewFollowedName(p.Run).Render().Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = board.NewFollowedName(p.Run).Render().Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -482,7 +482,7 @@ func stagePane(p *Page) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = diagram.View(p.Stage).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = board.View(p.Stage).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -493,7 +493,7 @@ func stagePane(p *Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = diagram.View(p.Stage).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = board.View(p.Stage).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -520,7 +520,7 @@ func stagePane(p *Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = diagram.DigitKeysView(p.Next).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = board.DigitKeysView(p.Next).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

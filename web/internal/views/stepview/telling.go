@@ -2,19 +2,20 @@ package stepview
 
 import (
 	"interleave/engine"
-	"interleave/engine/export"
-	"interleave/engine/fix"
+	"interleave/engine/render/commentary"
+	"interleave/engine/report/findings"
+	"interleave/engine/report/fix"
 	"interleave/web/internal/setupwords"
 )
 
 // A Telling holds the texts of a step page that its shared picture shows.
 type Telling struct {
-	Banner   export.NarrativeBanner
+	Banner   commentary.Banner
 	Step     int
-	Story    *export.Narrative // nil for an opened file
-	Actor    string            // the key of the node that takes the step, or ""
-	Credit   string            // what the run is: a model or a recording, of what, and with whose patch
-	Settings string            // the settings that differ from the default; "" if they are the ticket's
+	Story    *commentary.Narrative // nil for an opened file
+	Actor    string                // the key of the node that takes the step, or ""
+	Credit   string                // what the run is: a model or a recording, of what, and with whose patch
+	Settings string                // the settings that differ from the default; "" if they are the ticket's
 
 	MayExplain bool // the reader has not come from a chapter, which might ask them for the cause
 }
@@ -23,7 +24,7 @@ type Telling struct {
 func (p *Page) Telling() Telling {
 	r := p.Run
 	t := Telling{Banner: p.Headline.Banner(), Step: r.Addr().Step, MayExplain: !r.Addr().Left.Is()}
-	t.Credit = export.RunCredit(r.Addr().Alone(r.IsSecond()))
+	t.Credit = findings.CreditOfRun(r.Addr().Alone(r.IsSecond())).String()
 	if r.Addr().Step > 0 {
 		t.Actor = r.Trace().Event(r.Addr().Step).Component
 	}

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/term"
 
 	"interleave/engine"
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
 	"interleave/engine/sentences"
 )
 

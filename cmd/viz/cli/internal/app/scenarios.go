@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/engine"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 )
 
 // FindScenario returns the scenario that id names, in full ("hdds-17458") or by number ("17458"). An
@@ -78,11 +78,11 @@ func DescribeModelPanic(f *engine.Panic) string {
 
 // DraftWalkthroughErrors returns what keeps the walkthrough of a draft from opening.
 func DraftWalkthroughErrors(s *engine.Scenario) (all []string) {
-	if !s.Draft || !walk.Has(s) {
+	if !s.Draft || !walkthrough.Has(s) {
 		return nil
 	}
 	var err error
-	if f := engine.Contain(func() { _, err = walk.Read(s) }); f != nil {
+	if f := engine.Contain(func() { _, err = walkthrough.Read(s) }); f != nil {
 		err = f
 	}
 	if err != nil {

@@ -17,8 +17,8 @@ import (
 
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/engine"
-	"interleave/engine/anchor"
 	"interleave/engine/ozone/terms"
+	"interleave/engine/report/anchor"
 )
 
 const anchorsLong = `List the places in the Ozone and Ratis source that the models are based on. Without a

@@ -8,8 +8,7 @@ import (
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
-	"interleave/engine/ledger"
-	"interleave/engine/shorthand"
+	"interleave/engine/report/claims"
 )
 
 const claimsLong = `Test every claim of a report against the model.
@@ -36,17 +35,17 @@ func Claims(p *app.Program) *cobra.Command {
 			unmet := false
 			for _, s := range selected {
 				p.PrintText(s.ID + " · " + s.Title + "\n\n")
-				var rows []ledger.Row
-				search := ledger.Once()
+				var rows []claims.Row
+				search := claims.Once()
 				for _, c := range s.Claims {
-					r, err := ledger.Execute(cmd.Context(), s, c, search)
+					r, err := claims.Execute(cmd.Context(), s, c, search)
 					if err != nil {
 						return err
 					}
 					rows = append(rows, r)
 					p.PrintResult(claimResult{r, s, p.Base.String()})
 				}
-				score := ledger.Count(rows)
+				score := claims.Count(rows)
 				p.PrintText(score.String() + "\n")
 				unmet = unmet || score.Unmet > 0
 			}
@@ -57,7 +56,7 @@ func Claims(p *app.Program) *cobra.Command {
 
 // claimResult is the result of testing one claim.
 type claimResult struct {
-	ledger.Row
+	claims.Row
 	scenario *engine.Scenario
 	base     string // prefix of links
 }
@@ -69,7 +68,7 @@ type ClaimJSON struct {
 	Text      string       `json:"text" says:"the claim, in a sentence"`
 	Label     engine.Label `json:"label" says:"the report's evidence: run, read, argued or context; or model for a finding that is in no report"`
 	LabelNote string       `json:"labelNote" says:"the rest of the report's label"`
-	Shown     ledger.Shown `json:"shown" says:"how the model shows the claim: preset, search or context"`
+	Shown     claims.Shown `json:"shown" says:"how the model shows the claim: preset, search or context"`
 	Link      *string      `json:"link" says:"path and query of the page; null when there is none"`
 	Expected  string       `json:"expected" says:"expected result of the claim's test; empty for context"`
 	Got       string       `json:"got" says:"actual result"`
@@ -88,7 +87,7 @@ func (r claimResult) JSON() any {
 		Expected:  c.Expected,
 		Got:       r.Seen.Got,
 	}
-	if r.Shown != ledger.ByContext {
+	if r.Shown != claims.ByContext {
 		j.Met = &r.Met
 	}
 	if r.Seen.Is() {
@@ -106,12 +105,12 @@ func (r claimResult) Text() string {
 	var out app.TextBuilder
 	c := r.Claim
 	with := func(run string) string { return "with " + strings.ReplaceAll(run, "; ", ", then ") }
-	if r.Shown == ledger.ByContext {
+	if r.Shown == claims.ByContext {
 		out.WriteLine("· ", c.ID, "  ", string(c.Label), "\n    ", c.Text, "\n    not in the model\n")
 		return out.String()
 	}
 	label := string(c.Label)
-	if note := shorthand.Note(c); note != "" {
+	if note := claims.SpellNote(c); note != "" {
 		label += ", " + note
 	}
 	out.WriteLine(map[bool]string{true: "✓ ", false: "✕ "}[r.Met], c.ID, "  ", label, "\n    ", c.Text)

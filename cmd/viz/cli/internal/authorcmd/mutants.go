@@ -9,8 +9,8 @@ import (
 
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/engine"
-	"interleave/engine/mutants"
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
+	"interleave/engine/report/mutants"
 )
 
 const mutantsLong = `Mutate a model in one place at a time, and print which claims and properties detect each mutant.

@@ -18,8 +18,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/ask"
 	"interleave/engine/explore"
+	"interleave/engine/explore/ask"
 	"interleave/engine/verdict"
 )
 

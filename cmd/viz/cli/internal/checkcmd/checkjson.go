@@ -7,9 +7,9 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/explore"
-	"interleave/engine/export"
-	"interleave/engine/fix"
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
+	"interleave/engine/report/findings"
+	"interleave/engine/report/fix"
 )
 
 // CheckJSON is the JSON output of viz check for one setup.
@@ -94,7 +94,7 @@ func (c checkResult) addKnownResults(j *CheckJSON) {
 		j.Earlier = earlierFailures(c.at.Setup)
 	}
 	if hasPatchedNode(c.at.Setup) {
-		for _, f := range export.PatchFindings(c.at.Scenario) {
+		for _, f := range findings.Of(c.at.Scenario) {
 			j.Findings = append(j.Findings, findingJSON{Label: f.Label, Evidence: f.Evidence(), Text: f.Sentence})
 		}
 	}
@@ -102,7 +102,7 @@ func (c checkResult) addKnownResults(j *CheckJSON) {
 
 func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 	j := answerJSON{Name: a.Name, Kind: a.Kind, Verdict: a.Verdict, Promised: !a.Unpromised, Reason: a.Reason, Schedule: []string{}}
-	if a.Verdict == engine.Unknown || a.Verdict == engine.NotReached || a.Finish != explore.NoFinish || a.Inapplicable != "" {
+	if a.Verdict == engine.Unknown || a.Verdict == engine.NotReached || a.Finish != engine.NoFinish || a.Inapplicable != "" {
 		j.Reason = c.result.Sentence(a)
 	}
 	if a.Verdict == engine.NotReached && c.at.Scenario.Origin == engine.OriginGraph {

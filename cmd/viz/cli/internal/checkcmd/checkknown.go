@@ -8,10 +8,11 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/explore"
-	"interleave/engine/export"
-	"interleave/engine/fix"
+	"interleave/engine/explore/results"
+	"interleave/engine/report/checktable"
+	"interleave/engine/report/findings"
+	"interleave/engine/report/fix"
 	"interleave/engine/verdict"
-	"interleave/engine/verdicts"
 )
 
 // A search covers only one setup. This file adds the stored results of other setups, as the Check page does.
@@ -24,7 +25,7 @@ type earlierFailure struct {
 }
 
 func earlierFailures(setup engine.Setup) (rows []earlierFailure) {
-	stored := verdicts.Read(setup.Scenario())
+	stored := results.Read(setup.Scenario())
 	declared := fix.FailuresElsewhere(setup, func(other engine.Setup) (explore.Result, bool) {
 		r, ok := stored[other]
 		return r, ok
@@ -38,7 +39,7 @@ func earlierFailures(setup engine.Setup) (rows []earlierFailure) {
 	// The table of the Check page also has setups that the report does not declare. If the model panics in such a
 	// setup, that must not change the exit status of this check. The user sees the panic when checking that setup.
 	_ = engine.Contain(func() {
-		for _, f := range fix.NewTable(setup.Scenario()).OtherFailures(setup, verdicts.FindInTable) {
+		for _, f := range checktable.New(setup.Scenario()).OtherFailures(setup, results.FindInTable) {
 			if other := f.Run.Setup; !slices.ContainsFunc(declared, func(d fix.Failure) bool { return d.Setup == other }) {
 				rows = append(rows, earlierFailure{setupFlag(other), f.Rule, fix.Settings(other, setup)})
 			}
@@ -64,13 +65,13 @@ func hasPatchedNode(setup engine.Setup) bool {
 
 // describeFindings returns a paragraph with the known findings on a report's patch, or "" if there are none.
 func describeFindings(s *engine.Scenario) string {
-	findings := export.PatchFindings(s)
-	if len(findings) == 0 {
+	known := findings.Of(s)
+	if len(known) == 0 {
 		return ""
 	}
 	var out app.TextBuilder
 	out.WriteLine("\nknown findings on the patch, as the model's authors report them:")
-	for _, f := range findings {
+	for _, f := range known {
 		out.WriteEscaped("  ", f.Label, " (", f.Evidence(), "): ", f.Sentence)
 	}
 	return out.String()

@@ -12,7 +12,7 @@ import (
 	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 )
 
 // simulateOptions holds the flags of check that ask for random runs.
@@ -23,7 +23,7 @@ type simulateOptions struct {
 
 func addSimulateFlags(cmd *cobra.Command, o *simulateOptions) {
 	cmd.Flags().IntVar(&o.runs, "simulate", 0, "try `N` random runs instead of every interleaving. Passing runs prove nothing")
-	cmd.Flags().Uint64Var(&o.seed, "seed", verdicts.Seed, "random seed for --simulate. The same `N` gives the same runs")
+	cmd.Flags().Uint64Var(&o.seed, "seed", results.Seed, "random seed for --simulate. The same `N` gives the same runs")
 }
 
 // validateSimulation rejects values that are out of range, --seed without --simulate, and flags that
@@ -83,5 +83,5 @@ func (c checkResult) simulateCommandLine() string {
 			source += " --set " + strings.ReplaceAll(setup.Words(), " ", ",")
 		}
 	}
-	return fmt.Sprintf("viz check %s --simulate %d", source, verdicts.Runs)
+	return fmt.Sprintf("viz check %s --simulate %d", source, results.Runs)
 }

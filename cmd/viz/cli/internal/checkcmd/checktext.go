@@ -8,12 +8,12 @@ import (
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/cmd/viz/cli/internal/runarg"
 	"interleave/engine"
-	"interleave/engine/abstraction"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/ask"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
+	"interleave/engine/explore/ask"
+	"interleave/engine/explore/results"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/engine/verdict"
 )
@@ -137,7 +137,7 @@ func (c checkResult) passes() bool {
 // writeAbstractProof names the properties that this check leaves unknown and an abstraction proves.
 // It writes nothing if the check has found a violation.
 func (c checkResult) writeAbstractProof(out *app.TextBuilder) {
-	proof, _ := abstraction.Find(c.at.Setup)
+	proof, _ := results.FindProof(c.at.Setup)
 	var proved []string
 	for _, a := range c.result.Answers {
 		if a.Verdict == engine.Broken {
@@ -208,11 +208,11 @@ func (c checkResult) writeSteps(out *app.TextBuilder, a explore.Answer, decided 
 	}
 	indent := strings.Repeat(" ", width+4)
 	switch a.Finish {
-	case explore.Loop:
+	case engine.Loop:
 		out.WriteLine(indent, fmt.Sprintf("and back to step %d, forever", first-1+a.Loop))
-	case explore.DeadEnd:
+	case engine.DeadEnd:
 		out.WriteLine(indent, "nothing more can happen")
-	case explore.Standstill:
+	case engine.Standstill:
 		var codes []string
 		can, _ := trace.Next(trace.Len())
 		for _, c := range can {

@@ -16,7 +16,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/explore"
-	"interleave/engine/runjson"
+	"interleave/engine/export/runjson"
 )
 
 const diffModelLong = `Compare the models in two builds of this program: verdicts, state counts, presets and links.

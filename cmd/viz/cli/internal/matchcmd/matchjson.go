@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/export/runjson"
 	"interleave/engine/match"
-	"interleave/engine/runjson"
 	"interleave/engine/symptom"
 )
 

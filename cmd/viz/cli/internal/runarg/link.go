@@ -11,10 +11,10 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/notes"
 	"interleave/engine/resolve"
 	"interleave/engine/sentences"
-	"interleave/engine/walk"
+	"interleave/engine/teach/notes"
+	"interleave/engine/teach/walkthrough"
 	"interleave/store"
 )
 
@@ -136,18 +136,18 @@ func parseChapterLink(p *app.Program, l address.Pasted) (at address.Address, err
 	if err != nil {
 		return at, err
 	}
-	if !walk.Has(c.Scenario) {
+	if !walkthrough.Has(c.Scenario) {
 		return at, fmt.Errorf("%s has no walkthrough", c.Scenario.ID)
 	}
-	read := walk.Read
-	if walk.InPrimer(c) {
-		read = walk.ReadPrimer
+	read := walkthrough.Read
+	if walkthrough.InPrimer(c) {
+		read = walkthrough.ReadPrimer
 	}
 	whole, err := read(c.Scenario)
 	if err != nil {
 		return at, err
 	}
-	i, exact := walk.Find(whole.Abouts(), c)
+	i, exact := walkthrough.Find(whole.Abouts(), c)
 	if i < 0 {
 		id := c.Scenario.ID
 		return at, fmt.Errorf("the walkthrough of %s has no chapter %s: viz list %s prints them", id, engine.Quote(c.Name), id)

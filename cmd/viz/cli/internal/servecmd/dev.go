@@ -17,7 +17,7 @@ import (
 
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/engine"
-	"interleave/engine/walk"
+	"interleave/engine/teach/walkthrough"
 	"interleave/static"
 	"interleave/web"
 )
@@ -183,10 +183,10 @@ func (d *devServer) loadScenarios() ([]*engine.Scenario, error) {
 // logWalkthroughErrors logs the errors in each walkthrough. The pages show them too.
 func (d *devServer) logWalkthroughErrors(all []*engine.Scenario) {
 	for _, s := range all {
-		if !walk.Has(s) {
+		if !walkthrough.Has(s) {
 			continue
 		}
-		if _, err := walk.Read(s); err != nil {
+		if _, err := walkthrough.Read(s); err != nil {
 			for line := range strings.SplitSeq(err.Error(), "\n") {
 				d.config.Log.Warn("a walkthrough has a mistake", "at", filepath.Join(d.scenarioDir(s), "stories", line))
 			}

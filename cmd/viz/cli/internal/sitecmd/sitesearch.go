@@ -8,7 +8,7 @@ import (
 
 	"interleave/cmd/viz/cli/internal/app"
 	"interleave/cmd/viz/internal/stored"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
 )
 
 // searchForSite repeats the searches of each scenario that has no current results, so that a site
@@ -25,7 +25,7 @@ func (p *publisher) searchForSite(ctx context.Context, w io.Writer) error {
 			fmt.Fprintln(w, "Searching the setups of "+s.ID)
 			search = stored.Search
 		}
-		results, warnings, err := search(ctx, s, verdicts.MaxStates)
+		results, warnings, err := search(ctx, s, results.MaxStates)
 		if err != nil {
 			return errors.New("site was interrupted, and has written nothing")
 		}

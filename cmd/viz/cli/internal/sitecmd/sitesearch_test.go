@@ -8,8 +8,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
-	"interleave/engine/verdicts"
+	"interleave/engine/explore/results"
+	"interleave/engine/report/checktable"
 	"interleave/scenarios/skeleton"
 	"interleave/scenarios/testdata/clustertest"
 )
@@ -42,7 +42,7 @@ func TestSiteSearchesEveryRowOfCheck(t *testing.T) {
 		setup, _ := current.Named(named.Name)
 		declared = append(declared, explore.Search(t.Context(), setup.Machine(), explore.Options{}))
 	}
-	text, err := verdicts.Print(current, declared)
+	text, err := results.Print(current, declared)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,8 +60,8 @@ func TestSiteSearchesEveryRowOfCheck(t *testing.T) {
 			}
 			inBrowser := clustertest.Scenario(clustertest.Options{})
 			p.searched[s.ID].Apply(inBrowser)
-			for _, setup := range fix.NewTable(inBrowser).Setups() {
-				result, ok := verdicts.FindInTable(setup)
+			for _, setup := range checktable.New(inBrowser).Setups() {
+				result, ok := results.FindInTable(setup)
 				if !ok {
 					t.Errorf("the engine gets no result for %s", setup.Words())
 					continue

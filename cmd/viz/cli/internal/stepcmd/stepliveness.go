@@ -6,8 +6,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/explore/results"
 	"interleave/engine/sentences"
-	"interleave/engine/verdicts"
 )
 
 // maxStepStates limits each search of a whole setup by viz step. A time limit would make the output
@@ -39,7 +39,7 @@ func findLivenessResult(setup engine.Setup, search func(engine.Setup) explore.Re
 	if !slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
 		return livenessResult{}
 	}
-	stored, ok := verdicts.Read(setup.Scenario())[setup]
+	stored, ok := results.Read(setup.Scenario())[setup]
 	if ok && setup.Scenario().VerdictsAreCurrent {
 		return livenessResult{Result: stored, isStored: true}
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"interleave/engine/export"
+	"interleave/engine/render/commentary"
 	"interleave/engine/sentences"
 	"interleave/web/internal/places"
 )
@@ -111,7 +111,7 @@ func (c *Challenge) bestScoreMessage() string {
 
 // textLengthClass returns the CSS class that fits a text into the box of a headline.
 func textLengthClass(text string) string {
-	var b export.NarrativeBanner
+	var b commentary.Banner
 	b.Text = text
 	return b.LengthClass()
 }

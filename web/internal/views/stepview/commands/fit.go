@@ -6,7 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/steprun"
 )

@@ -2,5 +2,5 @@
 // as "Now with the patch". Package narrative supplies most of the words.
 //
 // Begin with [New], which chooses a headline by the kind of page. run.go has the usual case. Its sentence, which tells
-// either the event or the outcome, is chosen by Narrative.Headline in engine/internal/narrative/headline.go.
+// either the event or the outcome, is chosen by Narrative.Headline in engine/render/commentary/headline.go.
 package headline

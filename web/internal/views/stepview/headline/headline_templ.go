@@ -10,12 +10,12 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
-	"interleave/engine/export"
+	"interleave/engine/render/commentary"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
 )
 
-func bannerWithEvidence(b export.NarrativeBanner, evidence controls.Button) templ.Component {
+func bannerWithEvidence(b commentary.Banner, evidence controls.Button) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

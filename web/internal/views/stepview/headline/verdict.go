@@ -3,8 +3,8 @@ package headline
 import (
 	"github.com/a-h/templ"
 
-	"interleave/engine/export"
-	"interleave/engine/fix"
+	"interleave/engine/render/commentary"
+	"interleave/engine/report/fix"
 	"interleave/web/internal/controls"
 )
 
@@ -26,7 +26,7 @@ func NewVerdict(tone fix.Tone, key string) Verdict {
 }
 
 // bannerVerdict returns the line under a banner's headline as a Verdict.
-func bannerVerdict(b export.NarrativeBanner) Verdict {
+func bannerVerdict(b commentary.Banner) Verdict {
 	return Verdict{Tone: b.Tone, Mark: b.Mark, Key: b.Line, More: b.Remark, Step: b.RemarkStep}
 }
 

@@ -13,7 +13,7 @@ import (
 	"fmt"
 
 	"interleave/engine/address"
-	"interleave/engine/stage"
+	"interleave/engine/render/diagram"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
 )
@@ -38,7 +38,7 @@ func ChangesView(f *File) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = stage.Property(f.property).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = diagram.Property(f.property).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -10,8 +10,8 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"interleave/engine/render/diagram"
 	"interleave/engine/sentences"
-	"interleave/engine/stage"
 	"interleave/web/internal/steprun"
 )
 
@@ -69,7 +69,7 @@ func (c *codeTab) render(runs []*steprun.Run, at steprun.Position) templ.Compone
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = stage.Prose(" "+c.defect, nil).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = diagram.Prose(" "+c.defect, nil).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -83,7 +83,7 @@ func (c *codeTab) render(runs []*steprun.Run, at steprun.Position) templ.Compone
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = stage.Prose(" "+c.patch, nil).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = diagram.Prose(" "+c.patch, nil).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

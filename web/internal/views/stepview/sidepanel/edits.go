@@ -5,7 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
-	"interleave/engine/fix"
+	"interleave/engine/report/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/steprun"

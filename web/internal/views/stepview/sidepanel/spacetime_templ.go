@@ -21,7 +21,7 @@ import (
 // above names the step shown. A column that is hovered or focused covers it with its details.
 //
 //go:noinline
-func diagramView(d *diagram) templ.Component {
+func diagramView(d *spaceTime) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -289,7 +289,7 @@ func columnDescription(c column) templ.Component {
 // runOverview renders a small drawing of the whole run, with a link to each part.
 //
 //go:noinline
-func runOverview(d *diagram) templ.Component {
+func runOverview(d *spaceTime) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -12,7 +12,7 @@ import templruntime "github.com/a-h/templ/runtime"
 import (
 	"fmt"
 
-	"interleave/engine/stage"
+	"interleave/engine/render/diagram"
 	"interleave/web/internal/page"
 	"interleave/web/internal/views/stepview/related"
 )
@@ -326,7 +326,7 @@ func allSteps(rows []column) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = stage.Prose(row.sentence, nil).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = diagram.Prose(row.sentence, nil).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

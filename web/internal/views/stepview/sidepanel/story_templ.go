@@ -10,8 +10,8 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"interleave/engine/render/diagram"
 	"interleave/engine/sentences"
-	"interleave/engine/stage"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/steprun"
 )
@@ -203,7 +203,7 @@ func voteStory(events []earlierEvent) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = stage.Prose(e.text, nil).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = diagram.Prose(e.text, nil).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -6,7 +6,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/timeline"
+	"interleave/engine/render/timeline"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
 	"interleave/web/internal/steprun"

@@ -5,7 +5,7 @@ import (
 
 	"github.com/a-h/templ"
 
-	"interleave/engine/timeline"
+	"interleave/engine/render/timeline"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/steprun"
 )

@@ -8,9 +8,9 @@ import (
 
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/fix"
+	"interleave/engine/render/timeline"
 	"interleave/engine/reorder"
-	"interleave/engine/timeline"
+	"interleave/engine/report/fix"
 	"interleave/web/internal/page"
 	"interleave/web/internal/steprun"
 )

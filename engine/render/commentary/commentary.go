@@ -1,0 +1,80 @@
+// Package commentary tells the story of a model's run at one step: the headline, the outcome in each version,
+// the key events, and at a failure its cause and the patch. The step page, the saved page and the terminal
+// print it. Package verdict decides what each box says.
+package commentary
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/render/timeline"
+	"interleave/engine/report/fix"
+	"interleave/engine/sentences"
+	"interleave/engine/verdict"
+)
+
+// Narrative is the story of a run at one step. Its wording may change in any release.
+type Narrative struct {
+	Account  *analysis.Result // from [analysis.Analyze], with a forecast
+	Verdict  *verdict.Verdict // of that run; nil if the narrative must not say how the run can end
+	Timeline *timeline.Run    // of its forecast
+	Step     int              // it may lie in the tail
+	// IsOwn marks a run that a reader is building. Its story ends at its last event, without the tail.
+	IsOwn bool
+
+	saved      *savedRun // see NewSaved
+	recentFrom int       // the story also lists the routine steps from this one on; 0 if it lists none
+}
+
+// New returns the narrative of a judged run, at the step that its address shows. It has no timeline.
+func New(v *verdict.Verdict) Narrative {
+	run := v.Run()
+	step := min(run.At.Step+run.At.Tail, run.Extended.Trace.Len())
+	return Narrative{Account: run, Verdict: v, Step: step, IsOwn: v.IsOwnRun}
+}
+
+// WithTimeline returns a copy of n with the timeline of its run, which the story needs.
+func (n Narrative) WithTimeline(run *timeline.Run) Narrative {
+	n.Timeline = run
+	return n
+}
+
+func (n Narrative) forecast() *analysis.ExtendedRun { return n.Account.Extended }
+func (n Narrative) scenario() *engine.Scenario      { return n.Account.At.Scenario }
+
+// lastStep returns the step at which the story ends.
+func (n Narrative) lastStep() int {
+	if n.IsOwn && n.saved == nil {
+		return n.forecast().Own
+	}
+	return min(n.forecast().Trace.Len(), address.MaxEvents)
+}
+
+// ownBox returns the box of the run's own versions.
+func (n Narrative) ownBox() verdict.Box { return n.Verdict.Own() }
+
+// premise splits the scenario's premise into what the nodes are for, and its last sentence, which says what must hold.
+func (n Narrative) premise() (purpose, guarantee string) { return splitPremise(n.scenario().Premise) }
+
+func splitPremise(text string) (purpose, guarantee string) {
+	if end := strings.LastIndex(text, ". "); end >= 0 {
+		return text[:end+1], text[end+2:]
+	}
+	return "", text
+}
+
+// capitalize prepares a clause for a page with [sentences.Spell]. It capitalizes the first letter, unless the clause
+// begins with the title of a component, such as "om2".
+func (n Narrative) capitalize(clause string) string {
+	s := n.scenario()
+	clause = sentences.Spell(s, clause)
+	if slices.ContainsFunc(s.Components, func(c engine.Component) bool { return strings.HasPrefix(clause, s.TitleOf(c.Key)) }) {
+		return clause
+	}
+	return sentences.Capitalize(clause)
+}
+
+var tones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}

@@ -1,0 +1,91 @@
+package commentary
+
+import (
+	"interleave/engine/analysis"
+	"interleave/engine/sentences"
+)
+
+// The boxes already say how the run ends in each version. The story adds only what they cannot show: a failure that
+// the patch causes, and the nodes that still need the patch.
+
+// maxVariantEvents is the longest run that is replayed with the patch on each node.
+const maxVariantEvents = 150
+
+// contrastVersions classifies what the patch has to do with a failure of the run. It also returns a sentence on that,
+// or "". isEverywhere means that the unpatched and the patched run both have the failure.
+func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Result) (scope, string) {
+	if added, text := n.describeAddedFailure(patched); text != "" && !n.Verdict.IsMixed() {
+		return added, text
+	}
+	ending := patched.RunEnding()
+	switch {
+	case isEverywhere:
+		return bothVersions, ""
+	case patched == n.Account || ending.Conclusion.Kind == analysis.RunFails || ending.Conclusion.Kind == analysis.TailFails:
+		return failsAnyway, ""
+	}
+	if missing := n.describeMissingPatches(); missing != "" {
+		return lacksPatch, missing
+	}
+	return fixedByPatch, ""
+}
+
+// describeAddedFailure returns a sentence on a property that the patched run violates and the unpatched run does not,
+// or "". If both violate it on different nodes, it says nothing: a model may name only the first node that does.
+//
+// Such a failure is a regression, unless the model calls it another problem. These events may reach that problem only
+// with the patch, but the patch is not its cause.
+func (n Narrative) describeAddedFailure(patched *analysis.Result) (scope, string) {
+	added := patched.Contrast().Added
+	if added == nil || added.IsPartial {
+		return "", ""
+	}
+	if isOtherProblem(patched, added.Property, added.Step) {
+		return failsAnyway, "The patched run’s failure is not this bug: " + n.spell(added.Failure) + "."
+	}
+	if patched == n.Account && added.Step == n.FailureStep() && patched.Contrast().Shared == nil {
+		// The story's row has named the failure.
+		return onlyPatched, "This happens only with the patch."
+	}
+	return onlyPatched, "Only with the patch: " + n.spell(added.Failure) + "."
+}
+
+// isOtherProblem reports whether the violation of a property at a step has nothing to do with the report's bug.
+func isOtherProblem(run *analysis.Result, rule string, step int) bool {
+	if s := run.Summarize(step); s.Step >= 0 && s.Property == rule {
+		return s.IsOtherProblem
+	}
+	// The summary is about another property. An ending names another problem only if all failures of the run are such.
+	return run.RunEnding().Conclusion.IsOtherProblem
+}
+
+// describeMissingPatches says which nodes of a partial upgrade still need the patch for this run to pass, or returns "".
+func (n Narrative) describeMissingPatches() string {
+	if n.forecast().Own > maxVariantEvents || n.hasOtherVersion() {
+		// With another fix on some node, the patch may not be what is missing.
+		return ""
+	}
+	missing := n.Account.MissingPatches()
+	if missing == nil {
+		return ""
+	}
+	verb := " need"
+	end := " the patch too."
+	if len(missing) == 1 {
+		verb = " needs"
+	}
+	if n.forecast().MayUpgrade() { // an upgrade during the run may have come too late
+		end = " the patch too, from the start."
+	}
+	return n.joinTitles(missing) + verb + end
+}
+
+func (n Narrative) joinTitles(components []string) string {
+	titles := make([]string, len(components))
+	for i, key := range components {
+		titles[i] = n.scenario().TitleOf(key)
+	}
+	return sentences.JoinWithAnd(titles)
+}
+
+func (n Narrative) spell(clause string) string { return sentences.Spell(n.scenario(), clause) }

@@ -1,0 +1,316 @@
+package commentary
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/internal/carry"
+	"interleave/engine/report/fix"
+	"interleave/engine/scene"
+	"interleave/engine/sentences"
+	"interleave/engine/verdict"
+)
+
+const (
+	convergedText = "The replicas have converged"
+	inOtherRuns   = "In other runs"
+	// limitSign begins the part of a headline's line that a page draws as an amber note.
+	limitSign = string(analysis.Warning) + " "
+	// noViolationText is what [stage.Band.Agreement] says if nothing is compared. A model's page omits it, because its
+	// boxes say more.
+	noViolationText = "No property is violated at this step."
+)
+
+// maxLargeHeadline is the number of bytes that fit one line on a laptop's screen in the larger font.
+const maxLargeHeadline = 80
+
+// Headline is the largest text of a page, and the line below it.
+type Headline struct {
+	Text, Line string
+	// IsOutcome means that Text states the run's outcome, and Tone and Mark apply to Text. Otherwise Text describes the
+	// event, and Tone and Mark apply to Line.
+	IsOutcome bool
+	Tone      fix.Tone
+	Mark      string
+	IsDense   bool // the text of the run's failure needs a smaller font, so all steps of the run use that font
+	IsWin     bool // a reader has caused the ticket's failure. The step page ignores it: only a task has a goal
+	IsFinale  bool // the run ends here, and a patch has prevented its failure
+
+	NamesFinding bool   // Line ends with a warning of a gap or a regression that other runs show
+	GapPreset    string // the preset that shows that finding, if it belongs to the run's own settings
+}
+
+// Headline returns the headline of the step. drawn is the step's scene, whose Outlook may become the line below it.
+func (n Narrative) Headline(drawn scene.Scene) Headline {
+	f := n.forecast()
+	step := n.Step
+	h := n.describeState(drawn.Outlook)
+	h.Text = n.caption(step)
+	h.Line = sentences.Spell(n.scenario(), h.Line)
+	h.IsDense = !n.IsOwn && f.Marks.Failure >= 0 && len(f.Now(f.Marks.Failure)) > maxLargeHeadline
+	leadWith := func(outcome, below string) {
+		h.Text = strings.TrimSuffix(outcome, ".")
+		h.Line = below
+		h.IsOutcome = true
+	}
+
+	switch box := n.ownBox(); {
+	case step == f.Trace.Len() && n.describeFailingOrder() != "":
+		h.Tone = fix.Warning
+		h.Mark = string(analysis.Warning)
+		leadWith(otherRunText, n.describeFailingOrder())
+	case n.isFinale():
+		h.Tone = tones[box.Sign]
+		h.Mark = string(box.Sign)
+		h.IsFinale = true
+		if f.HasConverged(step) {
+			h.Line = convergedText + "."
+		}
+		leadWith(n.describeAchievement(), h.Line)
+	case n.failsAt(step):
+		h.IsWin = n.IsOwn && n.saved == nil && n.reproduction() != ""
+		leadWith(h.Line, cmp.Or(n.reproduction(), n.Account.Summarize(step).Impact, h.Text+"."))
+	case f.At(step) == analysis.Failed && n.showsConsequence():
+		leadWith(n.consequence().Title, h.Line)
+	case f.At(step) == analysis.Failed && n.isAtEnd():
+		leadWith(h.Line, h.Text+".")
+	case n.announcesConvergence():
+		h.Tone = fix.Good
+		h.Mark = string(analysis.Good)
+		leadWith(convergedText, h.Text+".")
+	case n.IsOwn && n.isAtEnd() && f.HasConverged(step):
+		leadWith(convergedText, h.Text+".")
+	case n.IsOwn && n.isAtEnd() && f.Now(step) != "": // it has recovered, keeps a defect, or is stopped by a halt or a bound
+		leadWith(h.Line, h.Text+".")
+	case n.isUncaptionedEffect(step):
+		h.Line = n.capitalize(cmp.Or(f.Trace.Steps[step].Reason, f.Headline(step))) + "."
+	}
+	h.addLimitNote(n.limitNote())
+	return h
+}
+
+// isFinale reports whether the run ends at the step, and its versions have prevented its failure.
+func (n Narrative) isFinale() bool {
+	if n.Step != n.forecast().Trace.Len() || !n.showsFix() {
+		return false
+	}
+	box := n.ownBox()
+	return box.Kind != verdict.Lucky && box.Objection.Kind != verdict.SearchPending
+}
+
+// announcesConvergence reports whether the headline says that the replicas have converged. It does so where they
+// converge, and again at the end.
+func (n Narrative) announcesConvergence() bool {
+	f := n.forecast()
+	if !n.Verdict.GivesEndings {
+		return false // the boxes say that the run can still go either way
+	}
+	if f.Trace.KeyEvent(n.Step).Name != "" {
+		return false // a key event keeps its own caption
+	}
+	return f.HasConverged(n.Step) && (n.Step == f.Convergence() || n.isAtEnd())
+}
+
+// showsFix reports whether the run's versions have taken effect, and have prevented the failure of the unpatched run.
+func (n Narrative) showsFix() bool {
+	c := n.ownBox().Conclusion
+	return n.forecast().Marks.Acts >= 0 && (c.Kind == analysis.RunAvoidsBug || c.Achieved != "")
+}
+
+// describeAchievement returns the headline of a run for which [Narrative.showsFix] is true. If the run's last event
+// has a caption and is the event that fails unpatched, such as a read, it returns that caption. Otherwise it returns
+// the conclusion of the run's box.
+func (n Narrative) describeAchievement() string {
+	f := n.forecast()
+	last := n.forecast().Trace.Len()
+	if other := n.Account.UnderRole(engine.SetupShipped); other != nil && f.Trace.KeyEvent(last).Caption != "" {
+		if failure := other.Extended.Marks.Failure; failure > 0 && other.Extended.Schedule[failure-1] == f.Schedule[last-1] {
+			return n.caption(last)
+		}
+	}
+	return n.capitalize(n.ownBox().Conclusion.String())
+}
+
+// hasUnprovenFault reports whether a reader has caused a fault, and the run's own box has no ✓.
+func (n Narrative) hasUnprovenFault() bool {
+	return n.IsOwn && n.hasFault() && n.ownBox().Sign != analysis.Good
+}
+
+// hasFault reports whether a fault has happened by the step.
+func (n Narrative) hasFault() bool {
+	t := n.forecast().Trace
+	for step := 1; step <= n.Step; step++ {
+		if t.Steps[step].Happened() && t.Event(step).Sign == engine.Fault {
+			return true
+		}
+	}
+	return false
+}
+
+// failsAt reports whether a failure begins at a step.
+func (n Narrative) failsAt(step int) bool {
+	f := n.forecast()
+	return f.At(step) == analysis.Failed && (n.hasFlag(analysis.FlagFailure, step) || f.At(step-1) != analysis.Failed)
+}
+
+// isAtEnd reports whether the step is the last step of the run's preset, where the preset's plain link opens, or the
+// last step of the tail. For a reader's own run, see endsOwnRun.
+func (n Narrative) isAtEnd() bool {
+	if n.IsOwn {
+		return n.endsOwnRun()
+	}
+	return n.Step == n.forecast().Trace.Len() || n.Step == n.presetEnd()
+}
+
+// endsOwnRun reports whether nothing follows the step in a reader's own run: no tail, no counterexample, and no end of
+// a fault. The step's event must be fair: after a fault or a request, the reader wants to see what that event has done.
+func (n Narrative) endsOwnRun() bool {
+	t := n.forecast().Trace
+	if n.Step == 0 || n.Step < t.Len() || !t.Event(n.Step).Fair {
+		return false
+	}
+	awaitsOutlook := !n.Verdict.GivesEndings && n.ownBox().IsPending
+	if n.Verdict.Counterexample != nil || awaitsOutlook {
+		return false
+	}
+	possible, _ := t.Next(n.Step)
+	return !slices.ContainsFunc(possible, func(c engine.Choice) bool { return analysis.IsRemedy(c.Event) })
+}
+
+// presetEnd returns the last step of the run's preset. If the run has no preset, it returns the last step of the tail.
+func (n Narrative) presetEnd() int {
+	if preset, lastStep := n.Account.Preset(); preset != "" {
+		return lastStep
+	}
+	return n.forecast().Trace.Len()
+}
+
+// caption describes the event of a step. It prefers the model's caption for a key event to the event's usual sentence.
+func (n Narrative) caption(step int) string {
+	f := n.forecast()
+	switch {
+	case step == 0:
+		return n.describeStart(f.Own)
+	case n.isUncaptionedEffect(step):
+		return n.capitalize(f.ActsLine())
+	}
+	caption := cmp.Or(f.Trace.KeyEvent(step).Caption, f.Headline(step))
+	if n.isRetry(step) {
+		caption = "on the retry, " + caption
+	}
+	return n.capitalize(caption)
+}
+
+// isRetry reports whether a request succeeds at a step, after it was refused the last time.
+func (n Narrative) isRetry(step int) bool {
+	t := n.forecast().Trace
+	if !t.Steps[step].Happened() || !carry.IsRequest(t.Event(step)) {
+		return false
+	}
+	for _, earlier := range slices.Backward(t.Steps[1:step]) {
+		if earlier.Event == t.Steps[step].Event {
+			return !earlier.Happened()
+		}
+	}
+	return false
+}
+
+// isUncaptionedEffect reports whether the version takes effect at a step whose usual caption would not say so. That
+// is an [analysis.Well] step with a routine event, rather than a key event, before the end of the tail.
+func (n Narrative) isUncaptionedEffect(step int) bool {
+	f := n.forecast()
+	if step != f.Marks.Acts || f.At(step) != analysis.Well {
+		return false
+	}
+	isRoutine := n.Timeline.HasRoutine && f.Trace.KeyEvent(step).Name == ""
+	return isRoutine && step < f.Trace.Len() // the last step tells how the run ends
+}
+
+// describeRespite returns the line for a step between a recovery and a second failure that ends the run, or "". It
+// tells both. The recovery alone would look like a cure of that failure, and the coming failure alone would hide that
+// a remedy has worked.
+func (n Narrative) describeRespite() string {
+	f := n.forecast()
+	last := f.Trace.Len()
+	hasRecovered := 0 <= f.Marks.Healed && f.Marks.Healed <= n.Step && f.At(n.Step) != analysis.Failed
+	if !hasRecovered || f.At(last) != analysis.Failed {
+		return ""
+	}
+	var recovery, failure string
+	for _, flag := range f.Flags() {
+		if flag.Kind == analysis.FlagHealed && flag.Step <= n.Step {
+			recovery = flag.Note
+		} else if flag.Kind == analysis.FlagFailure && flag.Step == last {
+			failure = flag.Note
+		}
+	}
+	if recovery == "" || failure == "" {
+		return ""
+	}
+	return fmt.Sprintf("%s A second failure comes at step %d: %s", recovery, last, sentences.Uncapitalize(failure))
+}
+
+// describeState returns a headline without Text. Its Line says what is true at the step, or else how the replicas
+// compare.
+func (n Narrative) describeState(outlook string) Headline {
+	f := n.forecast()
+	step := n.Step
+	sign := f.Sign(step)
+	now := f.At(step)
+	if line := n.describeRespite(); line != "" {
+		return Headline{Line: line, Tone: fix.Warning, Mark: "↺"}
+	}
+	h := Headline{Line: f.Now(step), Tone: tones[sign], Mark: string(sign)}
+	switch {
+	case sign == analysis.Good && !n.Verdict.GivesEndings, now == analysis.Decided && h.Line == "": // the boxes say what follows
+		h.Tone = ""
+		h.Mark = ""
+	case now == analysis.Decided && f.Marks.Failure < 0: // a later event from outside averts the failure
+		h.Tone = fix.Warning
+		h.Mark = string(analysis.Warning)
+	case now == analysis.Healed: // the line says that the system has recovered, which a ✕ would contradict
+		h.Tone = fix.Warning
+		h.Mark = "↺"
+	case sign == analysis.Bad && now != analysis.Failed: // red is only for a step at which the run is failing
+		h.Tone = fix.Warning
+	}
+	if h.Line != "" {
+		return h
+	}
+	if now == analysis.Decided && !f.Trace.ComparesReplicas() { // "no property is violated" would hide the coming failure
+		return Headline{Line: f.Line(step)}
+	}
+	band := n.band()
+	var differ bool
+	h.Line, differ = band.Agreement(step, outlook)
+	h.Line = strings.TrimSpace(strings.TrimPrefix(h.Line, noViolationText))
+	switch {
+	case h.Line == "": // show no sign without a text
+		h.Tone = ""
+		h.Mark = ""
+	case differ:
+		h.Tone = ""
+		h.Mark = band.DifferenceMark(step)
+	case f.HasConverged(step) && n.Verdict.GivesEndings:
+		h.Tone = fix.Good
+		h.Mark = string(analysis.Good)
+	case sign == analysis.Good && n.hasUnprovenFault(): // the line may say that a node is down
+		h.Tone = ""
+		h.Mark = ""
+	case outlook != "" && !f.HasConverged(step):
+		// The model's outlook says more than the comparison, but may not say what a ✓ is for.
+		comparesReplicas := f.Trace.ComparesReplicas()
+		prefersOutlook := h.Tone == fix.Good
+		if comparesReplicas {
+			prefersOutlook = h.Mark == ""
+		}
+		if prefersOutlook {
+			h.Line = outlook
+		}
+	}
+	return h
+}

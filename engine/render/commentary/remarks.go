@@ -1,0 +1,82 @@
+package commentary
+
+import (
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/report/findings"
+	"interleave/engine/report/fix"
+	"interleave/engine/sentences"
+)
+
+// A Remark is a paragraph that can be read without the rest of the story. Its title begins with a sign: "▲ The cause".
+type Remark struct {
+	Title, Text string
+	Tone        fix.Tone
+}
+
+// Remarks returns the cause, the patch, and how the run ends with all nodes patched. It returns nil until the run has
+// failed, or a patch has brought it to a good end.
+func (n Narrative) Remarks() []Remark {
+	e := n.explain()
+	if e == nil {
+		return nil
+	}
+	all := n.explanationRemarks(e)
+	patched, hasPatch := compare.WithRole(n.forecast().Setup, engine.SetupPatched)
+	title := " This run, with all nodes patched"
+	if n.forecast().MayUpgrade() { // nodes that were upgraded during the run may all be patched by now, and still fail
+		title += " from the start"
+	}
+	for _, box := range n.Verdict.Boxes {
+		if hasPatch && box.Setup == patched && len(n.Verdict.Boxes) > 1 {
+			o := outcomeOf(box, "here")
+			all = n.appendRemark(all, string(o.Sign)+title, strings.TrimSuffix(o.Sentence, "…")+".", o.Tone)
+		}
+	}
+	return all
+}
+
+func (n Narrative) explanationRemarks(e *explanation) []Remark {
+	all := n.appendRemark(nil, "▲ The cause", e.why, fix.Warning)
+	switch {
+	case e.isPatchOfHelp():
+		return n.appendRemark(all, "+ "+e.patchTitle, e.patch+" "+e.scopeText, fix.Good)
+	case e.patch != "":
+		return n.appendRemark(all, "+ "+e.patchTitle, e.patch+" "+e.scopeText, "")
+	}
+	return n.appendRemark(all, "This failure and the patch", e.scopeText, "")
+}
+
+// appendRemark appends a remark, unless it has no text.
+func (n Narrative) appendRemark(all []Remark, title, text string, tone fix.Tone) []Remark {
+	text = strings.TrimSpace(text)
+	if text == "" {
+		return all
+	}
+	return append(all, Remark{strings.TrimSpace(title), n.capitalize(text), tone})
+}
+
+// Warnings returns what a picture of this one run would hide. The first warning says that the run's versions fail in
+// another order. The second is the first finding against the patch; its title says if only other runs show it.
+//
+// The finding is omitted while neither the run nor its [Narrative.Remarks] involve a patch. It is also omitted if the
+// patched run fails for another reason, because a reader would take the finding's evidence to be about that failure.
+func (n Narrative) Warnings() []Remark {
+	all := n.appendRemark(nil, "▲ "+otherRunText, n.describeFailingOrder(), fix.Warning)
+	setup := n.forecast().Setup
+	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	if setup == unpatched && n.explain() == nil {
+		return all
+	}
+	patched := n.Account.UnderRole(engine.SetupPatched)
+	if patched != nil && patched.Extended.Marks.Failure >= 0 && !findings.IsShownBy(n.Account.At) {
+		return all
+	}
+	title := findings.Heading
+	if !findings.IsShownBy(n.Account.At) {
+		title = inOtherRuns + ": " + sentences.Uncapitalize(title)
+	}
+	return n.appendRemark(all, "▲ "+title, findings.DescribeFirst(n.Account.At), fix.Warning)
+}

@@ -1,0 +1,196 @@
+package commentary
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine/analysis"
+)
+
+// maxRowsEachSide limits the ordinary rows that a long run shows before the step, and after it.
+const maxRowsEachSide = 25
+
+// minRecentSteps is the least number of a reader's last steps that the story lists, whether they are routine or not.
+const minRecentSteps = 4
+
+// A row is an event of the story.
+type row struct {
+	step  int
+	text  string
+	look  string // see [timeline.Event.Look]
+	count int    // how many consecutive events with the same text it stands for
+
+	isCurrent bool // it is the last row at or before the step shown
+	isRoutine bool // it is listed only because it is recent, so the timeline has no numbered dot for it
+}
+
+var signs = map[string]string{"failure": "✕ ", "recovered": "↺ ", "converged": "✓ "}
+
+// causeTag is the tag of a row that is the cause of a failure. A page shows only its sign, because the heading "The
+// cause" already has the word.
+const causeTag = "▲ cause"
+
+// tag returns the timeline's mark for a row, followed by a word, such as "+ patch". It returns "" if the row has no
+// tag.
+func (n Narrative) tag(r row) string {
+	switch {
+	case r.look == "effect" && n.hasOtherVersion():
+		return "+ this version"
+	case r.look == "effect":
+		return "+ patch"
+	case r.look != "cause":
+		return ""
+	case n.forecast().Marks.Failure < 0:
+		return "▲ defect"
+	}
+	return causeTag
+}
+
+// pageTag is like tag, but calls another version by its name. Scripts may read the tags of the terminal and the text
+// exports, so those stay.
+func (n Narrative) pageTag(r row) string {
+	if r.look != "effect" || !n.hasOtherVersion() {
+		return n.tag(r)
+	}
+	for _, flag := range n.forecast().Flags() {
+		if flag.Kind == analysis.FlagActs {
+			return "+ " + strings.TrimSuffix(flag.Label, " takes effect")
+		}
+	}
+	return n.tag(r)
+}
+
+// colourOf returns the CSS class of a row's number. A version that does not prevent the failure is not green.
+func (n Narrative) colourOf(r row) string {
+	if r.isRoutine {
+		return "routine"
+	}
+	if r.look == "effect" && n.forecast().Marks.Failure >= 0 {
+		return ""
+	}
+	return r.look
+}
+
+func (r row) String() string {
+	if r.count > 1 {
+		return fmt.Sprintf("%s%s (×%d)", signs[r.look], r.text, r.count)
+	}
+	return signs[r.look] + r.text
+}
+
+// rows returns the rows to show: the key events near the step, and all rows with a look, such as a failure, however
+// far away they are. Consecutive rows with the same text are merged.
+func (n Narrative) rows() (all []row) {
+	events := n.keyEvents()
+	next, _ := slices.BinarySearchFunc(events, n.Step+1, func(r row, step int) int { return r.step - step })
+	for i, r := range events {
+		if r.look == "" && (i < next-maxRowsEachSide || i >= next+maxRowsEachSide) {
+			continue
+		}
+		r.count = 1
+		if r.text == "" {
+			r.text = n.describeRow(r)
+		}
+		// A step with a second row, such as its failure, keeps its own number.
+		hasSecondRow := i+1 < len(events) && events[i+1].step == r.step
+		isPlain := r.look == "" && !hasSecondRow
+		if last := len(all) - 1; last >= 0 && isPlain && all[last].text == r.text {
+			all[last].count++
+		} else {
+			all = append(all, r)
+		}
+	}
+	for i, r := range slices.Backward(all) {
+		if r.step <= n.Step {
+			all[i].isCurrent = true
+			break
+		}
+	}
+	return all
+}
+
+// keyEvents returns all rows of the story. Their texts are empty unless the run is saved.
+func (n Narrative) keyEvents() (all []row) {
+	if n.saved != nil && n.saved.rows != nil {
+		return n.saved.rows
+	}
+	t := n.forecast().Trace
+	last := n.lastStep()
+	isListed := map[int]bool{}
+	for _, e := range n.Timeline.Events {
+		steps := e.Steps()
+		look := e.Look()
+		if look == "failure" {
+			steps = steps[:1] // the failure may repeat forever, so list only its first step
+		}
+		for _, step := range steps {
+			r := row{step: step, look: look}
+			isAboutAll := look == "converged" || look == "recovered"
+			isBareFailure := look == "failure" && step > 0 && !n.Account.Summarize(step).TellsEvent
+			omitsEvent := isAboutAll || isBareFailure // the event then gets a row of its own
+			if omitsEvent && (t.KeyEvent(step).Name != "" || n.listsAnyEvent(step) || n.isRecent(step)) {
+				all = append(all, row{step: step})
+			}
+			all = append(all, r)
+			isListed[step] = true
+			look = ""
+		}
+	}
+	for step := 1; step <= last; step++ {
+		if isListed[step] {
+			continue
+		}
+		if n.listsAnyEvent(step) {
+			all = append(all, row{step: step})
+		} else if n.isRecent(step) {
+			all = append(all, row{step: step, isRoutine: true})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b row) int { return a.step - b.step })
+	return slices.DeleteFunc(all, func(r row) bool { return r.step > last })
+}
+
+// listsAnyEvent reports whether a step gets a row even if its event is routine. The last step of a reader's own run
+// does. If the model names no key events, so does every step that happened.
+func (n Narrative) listsAnyEvent(step int) bool {
+	if n.IsOwn && step == n.forecast().Own {
+		return true
+	}
+	return !n.Timeline.HasRoutine && n.forecast().Trace.Steps[step].Happened()
+}
+
+// isRecent reports whether a step has happened, and is among the last few that the story lists.
+func (n Narrative) isRecent(step int) bool {
+	return n.recentFrom > 0 && step >= n.recentFrom && n.forecast().Trace.Steps[step].Happened()
+}
+
+// firstRecentStep returns the first of the last few steps that a reader has added to a preset, or to the empty run.
+//
+// Old steps leave the list in groups, so that most clicks only add a row at its end and move no other row: a run of 7
+// steps lists 1 to 7, and a run of 8 to 11 steps begins with step 5. The step shown plays no part, so Back changes no
+// row.
+func (n Narrative) firstRecentStep() int {
+	given := 0
+	if preset, lastStep := n.Account.Preset(); preset != "" {
+		given = lastStep
+	}
+	added := n.forecast().Own - given
+	omittedGroups := max(0, added/minRecentSteps-1)
+	return given + omittedGroups*minRecentSteps + 1
+}
+
+func (n Narrative) describeRow(r row) string {
+	switch r.look {
+	case "failure":
+		return n.capitalize(n.Account.Summarize(r.step).Failure)
+	case "converged":
+		return convergedText
+	case "recovered":
+		if !n.Account.Summarize(r.step).ChecksRecovery {
+			return "The property holds again"
+		}
+		return "The system has recovered"
+	}
+	return n.caption(r.step)
+}

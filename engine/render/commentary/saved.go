@@ -1,0 +1,81 @@
+package commentary
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/render/diagram"
+	"interleave/engine/render/timeline"
+	"interleave/engine/verdict"
+)
+
+// maxRetoldSteps is the greatest length of a saved run that gets a new story at every step. See
+// [Narrative.KeepsStory].
+const maxRetoldSteps = 150
+
+// savedRun caches what all steps of a saved run share, because computing each part takes a pass over the whole run.
+type savedRun struct {
+	rows  []row
+	band  *diagram.Band
+	flags []analysis.Flag
+}
+
+// NewSaved returns the narrative of a run to which the reader cannot add events. It includes the tail. Its boxes give
+// endings, which are the same at every step, so changing Step starts no search.
+func NewSaved(account *analysis.Result) Narrative {
+	n := New(verdict.OfEnding(account))
+	f := account.Extended
+	n.Step = 0
+	n.Timeline = timeline.OfForecast(f)
+	n.saved = &savedRun{band: diagram.NewOutcomeBand(f, f.Trace.Len()), flags: f.Flags()}
+	n.saved.rows = n.keyEvents()
+	for i, r := range n.saved.rows {
+		n.saved.rows[i].text = n.describeRow(r)
+	}
+	return n
+}
+
+// SavedOutcomes returns what the boxes of the step page say at the account's step, keyed by setup. A saved file shows
+// them at other steps too, so an outlook says "from step 7" rather than "from here". It returns nil if a search is
+// pending.
+func SavedOutcomes(account *analysis.Result) map[engine.Setup]Outcome {
+	n := New(verdict.Of(account))
+	if account.IsPending() {
+		return nil
+	}
+	all := map[engine.Setup]Outcome{}
+	for i, o := range n.outcomesFrom(fmt.Sprint("step ", n.Step)) {
+		all[n.Verdict.Boxes[i].Setup] = o
+	}
+	return all
+}
+
+// KeepsStory reports whether the step can reuse the story of the previous step. That is so for a routine step of a
+// long run.
+func (n Narrative) KeepsStory() bool {
+	f := n.forecast()
+	step := n.Step
+	isAtEdge := slices.Contains([]int{0, n.presetEnd(), n.presetEnd() + 1, n.lastStep()}, step)
+	if n.lastStep() <= maxRetoldSteps || isAtEdge {
+		return false
+	}
+	hasRow := slices.ContainsFunc(n.keyEvents(), func(r row) bool { return r.step == step })
+	return !hasRow && f.At(step) == f.At(step-1)
+}
+
+func (n Narrative) band() *diagram.Band {
+	if n.saved != nil {
+		return n.saved.band
+	}
+	return diagram.NewOutcomeBand(n.forecast(), n.Step)
+}
+
+func (n Narrative) hasFlag(kind analysis.FlagKind, step int) bool {
+	matches := func(flag analysis.Flag) bool { return flag.Kind == kind && flag.Step == step }
+	if n.saved != nil {
+		return slices.ContainsFunc(n.saved.flags, matches)
+	}
+	return slices.ContainsFunc(n.forecast().Flags(), matches)
+}

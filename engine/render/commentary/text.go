@@ -1,0 +1,64 @@
+package commentary
+
+import (
+	"fmt"
+	"strings"
+	"unicode/utf8"
+
+	"interleave/engine/analysis"
+	"interleave/engine/sentences"
+)
+
+const lineWidth = 100 // characters
+
+// Text returns the story up to the step as plain lines, with the outcome in each version.
+func (n Narrative) Text() string {
+	var b strings.Builder
+	writeParagraph(&b, "", n.scenario().Premise)
+	b.WriteString("\n")
+	for _, r := range n.rows() {
+		if text := r.String(); r.step <= max(n.Step, n.FailureStep()) {
+			if tag := n.tag(r); tag != "" {
+				text += " (" + tag + ")"
+			}
+			writeParagraph(&b, fmt.Sprintf("%4d  ", r.step), text)
+		}
+	}
+	b.WriteString("\n")
+	if e := n.explain(); e != nil {
+		writeParagraph(&b, "Why? ", e.why)
+		writeParagraph(&b, e.patchTitle+": ", e.patch)
+		repeatsScope := e.scope == otherProblem && e.limit == notInTicket
+		if e.scope != fixedByPatch && e.limit != "" && !repeatsScope {
+			e.scopeText += " (" + e.limit + ")"
+		}
+		writeParagraph(&b, "", e.scopeText)
+	}
+	writeParagraph(&b, otherRunText+". ", n.describeFailingOrder())
+	writeParagraph(&b, "", n.origin())
+	if f := n.forecast(); f.Marks.Unfit >= 0 {
+		writeParagraph(&b, "", fmt.Sprintf("This run is infeasible at step %d: %s.", f.Marks.Unfit, f.Trace.Steps[f.Marks.Unfit].Reason))
+	}
+	for i, o := range n.Outcomes() {
+		if box := n.Verdict.Boxes[i]; box.Outcome == analysis.Unfit { // a page shows the skipped steps, but a text must say so
+			if skipped := box.Of.RunEnding().Conclusion.String(); skipped != o.Sentence {
+				o.Sentence += ". " + skipped
+			}
+		}
+		writeParagraph(&b, o.Title+": ", string(o.Sign)+" "+o.Sentence+".")
+	}
+	return strings.ReplaceAll(b.String(), "\n\n\n", "\n\n")
+}
+
+// writeParagraph wraps a text, and indents its later lines by the width of the label. It skips an empty text.
+func writeParagraph(b *strings.Builder, label, text string) {
+	words := strings.Fields(text)
+	for len(words) > 0 {
+		line := label + words[0]
+		for words = words[1:]; len(words) > 0 && utf8.RuneCountInString(line+words[0]) < lineWidth; words = words[1:] {
+			line += " " + words[0]
+		}
+		b.WriteString(sentences.Escape(line) + "\n")
+		label = strings.Repeat(" ", utf8.RuneCountInString(label))
+	}
+}

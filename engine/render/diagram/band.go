@@ -1,0 +1,344 @@
+package diagram
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/internal/replicas"
+)
+
+// TimelineWidth is the width of a band in SVG units. The browser stretches it to fit.
+const TimelineWidth = 1000
+
+// A mood is the state that the band shows for a step, such as "the replicas agree". It is also a CSS class.
+type mood string
+
+const (
+	moodUnknown   mood = ""
+	moodAgree     mood = "agree"
+	moodDiffer    mood = "differ"
+	moodLag       mood = "lag"
+	moodDamage    mood = "damage"
+	moodDiverged  mood = "diverged"
+	moodConverged mood = "converged"
+	moodEndsWell  mood = "ends-well"
+	moodRecovered mood = "recovered"
+	moodBroken    mood = "broken"
+)
+
+// A bandLook is one of the ways in which the band draws a step.
+type bandLook struct {
+	mood       mood
+	legendSign Signs
+	sign, word string
+	means      string // for a screen reader, after "From step 4"
+}
+
+// bandLooks lists the looks. Later ones are drawn over earlier ones.
+var bandLooks = []bandLook{
+	{moodAgree, signInSync, "", "agree", "the replicas agree"},
+	{moodLag, signLag, "", "lag", "a replica lags"},
+	{moodDamage, signDamage, "", "damage", "a replica is damaged"},
+	{moodDiverged, signDiverged, "✕", "diverged", "the replicas have diverged"},
+	{moodDiffer, signDiffer, "≠", "differ", "the replicas differ"},
+	{moodConverged, signConverged, "✓", "converged", "the replicas have converged"},
+	{moodEndsWell, signEndsWell, "✓", "no failure", "the run has ended without a failure"},
+	{moodRecovered, signRecovered, "↺", "recovered", "the system has recovered"},
+	{moodBroken, signBroken, "✕", "failure", "the run has failed"},
+}
+
+func lookOf(m mood) bandLook {
+	if i := slices.IndexFunc(bandLooks, func(l bandLook) bool { return l.mood == m }); i >= 0 {
+		return bandLooks[i]
+	}
+	return bandLook{}
+}
+
+// A stretch is a range of consecutive steps with the same mood and label.
+type stretch struct {
+	mood        mood
+	first, last int
+	label       string // the name of the failure, or who lags; if empty, the mood's own word is shown
+}
+
+// Band is the last lane of a timeline. It says for each step how the replicas compare,
+// and where the run fails, recovers or converges.
+type Band struct {
+	trace     engine.Trace
+	replicas  *replicas.Run
+	stretches []stretch
+	lastStep  int  // the step at the right end
+	isChecked bool // the scenario has properties that the run could violate
+
+	startOf func(step int) int // see Along; nil: the steps are evenly spaced
+}
+
+// NewBand returns the band of t, without a tail. It shows for each step whether a property is violated
+// and, if not, whether the replicas differ. Without replicas to compare, the other steps stay blank.
+func NewBand(s *engine.Scenario, t engine.Trace) *Band {
+	b := &Band{trace: t, replicas: replicas.OfTrace(s, t), lastStep: t.Len(), isChecked: analysis.IsChecked(s, t)}
+	for n := range t.Steps {
+		if t.Steps[n].HasDefect() && !s.MayLackViolation() {
+			b.addStep(n, moodBroken, "")
+		} else {
+			b.addComparedStep(n)
+		}
+	}
+	return b
+}
+
+// NewOutcomeBand returns the band that shows the outcome of each step of f, up to the step last. If
+// that lies beyond the tail, the last stretch extends to it.
+func NewOutcomeBand(f *analysis.ExtendedRun, last int) *Band {
+	b := &Band{trace: f.Trace, replicas: f.Replicas(), lastStep: last, isChecked: true}
+	failures := b.nameFailures(f)
+	convergence := f.Convergence()
+	// If the model compares no replicas, they cannot converge. A run that a fix has saved then ends with "no failure".
+	showsGoodEnd := !f.Trace.ComparesReplicas() && f.Marks.Acts >= 0 && endsWell(f)
+	for n := range min(last, f.Trace.Len()) + 1 {
+		switch outcome := f.At(n); {
+		case outcome == analysis.Failed:
+			b.addStep(n, moodBroken, failures[n])
+		case outcome == analysis.Healed:
+			b.addStep(n, moodRecovered, "")
+		case convergence >= 0 && n >= convergence:
+			b.addStep(n, moodConverged, "")
+		case n == f.Trace.Len() && showsGoodEnd:
+			b.addStep(n, moodEndsWell, "")
+		default:
+			b.addComparedStep(n)
+		}
+	}
+	b.stretches[len(b.stretches)-1].last = last // after its tail a run stays as it is
+	return b
+}
+
+// nameFailures returns the label of the failure at each step. A label that mentions divergence is dropped at steps
+// where no column has diverged. If the replicas diverge only after the failure began, ", diverged" is appended.
+func (b *Band) nameFailures(f *analysis.ExtendedRun) []string {
+	declared := f.FailureLabels()
+	if !b.replicas.HasData() {
+		return declared
+	}
+	labels := slices.Clone(declared)
+	beganDiverged := false
+	for n, label := range declared {
+		hasDiverged := b.relation(n) == replicas.Diverged
+		if n == 0 || label != declared[n-1] {
+			beganDiverged = hasDiverged
+		}
+		divergesLater := hasDiverged && !beganDiverged
+		switch saysDiverged := strings.Contains(label, "diverg"); {
+		case saysDiverged && !hasDiverged:
+			labels[n] = ""
+		case label != "" && !saysDiverged && divergesLater:
+			labels[n] += ", diverged"
+		}
+	}
+	return labels
+}
+
+var relationMoods = [...]mood{
+	replicas.Same: moodAgree, replicas.SameData: moodAgree, replicas.Differs: moodDiffer, replicas.Lags: moodLag,
+	replicas.Damaged: moodDamage, replicas.Conflict: moodDiffer, replicas.Diverged: moodDiverged,
+}
+
+// relation returns how the replicas compare at a step. If the model declares no [scene.Data], the result comes from
+// the model's Differs.
+func (b *Band) relation(step int) replicas.Relation {
+	switch {
+	case b.replicas.HasData():
+		return b.replicas.At(step).Relation()
+	case !b.trace.ComparesReplicas():
+		return replicas.Uncompared
+	case b.trace.ReplicasDiffer(step):
+		return replicas.Differs
+	}
+	return replicas.Same
+}
+
+func (b *Band) addComparedStep(step int) {
+	b.addStep(step, relationMoods[b.relation(step)], b.replicas.At(step).Label())
+}
+
+// Blind returns a copy of the band that does not give away how the run will end. For example, it says "agree" in
+// place of "converged". The player of a challenge should find out the ending unaided.
+func (b *Band) Blind() *Band {
+	blind := *b
+	blind.stretches = slices.Clone(b.stretches)
+	for i, s := range blind.stretches {
+		switch s.mood {
+		case moodConverged:
+			blind.stretches[i].mood = moodAgree
+		case moodEndsWell:
+			blind.stretches[i].mood = moodUnknown
+		}
+	}
+	return &blind
+}
+
+// WithoutNames returns a copy of the band that says only "lag" where it would name one of these replicas.
+func (b *Band) WithoutNames(names []string) *Band {
+	plain := *b
+	plain.stretches = nil
+	for _, s := range b.stretches {
+		if s.mood == moodLag && slices.ContainsFunc(names, func(name string) bool { return strings.Contains(s.label, name) }) {
+			s.label = ""
+		}
+		plain.addStep(s.first, s.mood, s.label)
+		plain.addStep(s.last, s.mood, s.label)
+	}
+	return &plain
+}
+
+// Along returns a copy of the band for a timeline whose steps are not evenly spaced. startOf returns the position at
+// which a step begins, from 0 to [TimelineWidth]. The step ends where the next step begins.
+func (b *Band) Along(startOf func(step int) int) *Band {
+	along := *b
+	along.startOf = startOf
+	return &along
+}
+
+func (b *Band) addStep(step int, m mood, label string) {
+	if end := len(b.stretches) - 1; end >= 0 && b.stretches[end].mood == m && b.stretches[end].label == label {
+		b.stretches[end].last = step
+	} else {
+		b.stretches = append(b.stretches, stretch{m, step, step, label})
+	}
+}
+
+// Label returns the caption of the band: "replicas" if the run compares replicas, and otherwise
+// "status". It returns "" for a run without rules and replicas.
+func (b *Band) Label() string {
+	if b.trace.ComparesReplicas() {
+		return "replicas"
+	}
+	return textIf(b.isChecked || slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodUnknown }), "status")
+}
+
+// Signs returns the legend entries that the band needs: one for each look in it.
+func (b *Band) Signs() (signs Signs) {
+	for _, s := range b.stretches {
+		signs |= lookOf(s.mood).legendSign
+	}
+	return signs
+}
+
+// X returns the horizontal position of a step, from 0 to [TimelineWidth].
+func (b *Band) X(step int) int { return b.halfStepX(2 * step) }
+
+// halfStepX returns the horizontal position of step halves/2, from 0 to [TimelineWidth]. It counts
+// half steps because the colour changes midway between two steps.
+func (b *Band) halfStepX(halves int) int {
+	return min(max(0, halves*TimelineWidth/max(1, 2*b.lastStep)), TimelineWidth)
+}
+
+// edges returns where a stretch begins and ends, from 0 to [TimelineWidth].
+func (b *Band) edges(s stretch) (left, right int) {
+	left, right = b.halfStepX(2*s.first-1), b.halfStepX(2*s.last+1)
+	if b.startOf != nil {
+		left, right = b.startOf(s.first), b.startOf(s.last+1)
+	}
+	if s.mood == moodBroken {
+		left = min(left, right-2) // one step of a long run must stay visible
+	}
+	return left, right
+}
+
+// svgPath returns the SVG path data, such as "M0 5H250M750 5H1000", for all steps that have a
+// mood, or "" if none has. One path for each mood keeps a long run small.
+func (b *Band) svgPath(m mood) string {
+	var path []byte
+	for i, s := range b.stretches {
+		left, right := b.edges(s)
+		if i > 0 && b.stretches[i-1].mood == m && right-left > TimelineWidth/20 {
+			left++ // a gap shows where the label changes
+		}
+		if s.mood == m && right > left {
+			path = fmt.Appendf(path, "M%d 5H%d", left, right)
+		}
+	}
+	return string(path)
+}
+
+// A bandWord is a label on the band, such as "✓ converged". It is drawn at the left end of its stretch.
+type bandWord struct {
+	text, class string
+	x           float64 // in percent
+}
+
+// word returns what the band says of a stretch, such as "✓ converged".
+func (s stretch) word() string {
+	look := lookOf(s.mood)
+	return strings.TrimSpace(look.sign + " " + cmp.Or(s.label, look.word))
+}
+
+// Outcome returns the first step and the word of the band's last stretch, if the run has failed,
+// recovered or converged there. Otherwise the word is "".
+func (b *Band) Outcome() (step int, word string) {
+	if len(b.stretches) == 0 {
+		return 0, ""
+	}
+	last := b.stretches[len(b.stretches)-1]
+	isOutcome := slices.Contains([]mood{moodBroken, moodRecovered, moodConverged, moodEndsWell}, last.mood)
+	return last.first, textIf(isOutcome, last.word())
+}
+
+// words returns the labels to draw on the band. A stretch shows its word if the band is wide enough, and otherwise
+// only its sign, if that fits. If several stretches have the same word, only the widest is labelled. "agree" is
+// written only on a stretch that reaches the last step.
+func (b *Band) words() (all []bandWord) {
+	width := func(s stretch) int {
+		left, right := b.edges(s)
+		return right - left
+	}
+	worded := map[string]stretch{}
+	for _, s := range b.stretches {
+		if s.mood == moodAgree && s.last != b.lastStep {
+			continue
+		}
+		if other, ok := worded[s.word()]; !ok || width(s) > width(other) {
+			worded[s.word()] = s
+		}
+	}
+	for _, s := range b.stretches {
+		if worded[s.word()] != s {
+			continue
+		}
+		left, right := b.edges(s)
+		longer := widest + 1 // the band's width from which the word replaces the sign
+		for _, text := range []string{s.word(), lookOf(s.mood).sign} {
+			need := (TextWidth(text) + 0.4) * TimelineWidth / Em(max(1, right-left))
+			if text != "" && need <= widest {
+				class := joinClasses(string(s.mood), need.From(), textIf(longer <= widest, longer.Below()))
+				all = append(all, bandWord{text, class, float64(left) * 100 / TimelineWidth})
+				longer = need
+			}
+		}
+	}
+	return all
+}
+
+// screenReaderText returns the first few stretches of the band as sentences, such as "From step
+// 0 the replicas agree. From step 4 the run has failed.".
+func (b *Band) screenReaderText() string {
+	const maxStretches = 8
+	var sentences []string
+	for _, s := range slices.CompactFunc(slices.Clone(b.stretches), func(a, b stretch) bool { return a.mood == b.mood }) {
+		if len(sentences) == maxStretches {
+			sentences = append(sentences, "And so on.")
+			break
+		}
+		if s.mood != moodUnknown {
+			sentences = append(sentences, fmt.Sprintf("From step %d %s.", s.first, lookOf(s.mood).means))
+		}
+	}
+	if sentences == nil {
+		return cmp.Or(textIf(b.isChecked, "No step shows a failure."), "Nothing is checked.")
+	}
+	return strings.Join(sentences, " ")
+}

@@ -1,0 +1,135 @@
+package diagram
+
+import (
+	"slices"
+	"sort"
+	"strconv"
+	"strings"
+	"unicode"
+)
+
+// The server does not know the size of the window. It estimates the width of each part and encodes
+// it in a CSS class, which the container queries of stage.css compare with the available width.
+
+// Em is a width in units of the stage's font size.
+type Em float64
+
+// longName is the length beyond which a value may wrap inside an identifier, such as the name of an
+// exception.
+const longName = 8
+
+// maxRowSlots is the number of slots beyond which a row without marks may wrap.
+const maxRowSlots = 4
+
+// widest is the largest width for which stage.css has a container query.
+const widest Em = 108
+
+// TextWidth estimates the width of a line in the stage's font, erring on the wide side.
+func TextWidth(text string) Em {
+	var width Em
+	for _, r := range text {
+		width += runeWidth(r)
+	}
+	return width
+}
+
+func runeWidth(r rune) Em {
+	const narrow, usual, capital, wide Em = 0.33, 0.6, 0.72, 0.9
+	switch r {
+	case ' ', 'i', 'j', 'l', 'f', 't', 'r', 'I', '.', ',', ':', ';', '\'', '·', '(', ')':
+		return narrow
+	case 'm', 'w', 'M', 'W':
+		return wide
+	}
+	if r > unicode.MaxLatin1 {
+		return wide
+	}
+	if unicode.IsUpper(r) {
+		return capital
+	}
+	return usual
+}
+
+// roundUpToBreakpoint rounds w up to a width for which stage.css has a container query. The result is at most
+// widest.
+func (w Em) roundUpToBreakpoint() Em {
+	step := 1
+	if w > 64 {
+		step = 4
+	} else if w > 12 {
+		step = 2
+	}
+	return min(widest, max(5, Em(ceilDiv(int(w+0.99), step)*step)))
+}
+
+func (w Em) breakpointClass(prefix string) string {
+	return prefix + strconv.Itoa(int(w.roundUpToBreakpoint()))
+}
+
+// From returns the CSS class that shows an element only if its container is at least w wide.
+func (w Em) From() string { return w.breakpointClass("from") }
+
+// Below returns the CSS class that shows an element only if its container is narrower than w.
+func (w Em) Below() string { return w.breakpointClass("below") }
+
+// wrappedWidth returns the smallest width at which the texts together take at most the given number of lines. Each
+// text begins on a new line.
+func wrappedWidth(lines int, texts ...string) Em {
+	var paragraphs [][]Em
+	var width Em
+	for _, text := range texts {
+		if words := wordWidths(text); words != nil {
+			paragraphs = append(paragraphs, words)
+			width = max(width, slices.Max(words))
+		}
+	}
+	const step = 0.25
+	mostSteps := int(TextWidth(strings.Join(texts, " "))/step) + 1
+	fits := func(n int) bool { return countLines(paragraphs, width+Em(n)*step) <= max(lines, len(paragraphs)) }
+	steps := sort.Search(mostSteps, fits)
+	return width + Em(steps)*step
+}
+
+// wordWidths returns the widths of the parts of a text that no line break can divide.
+func wordWidths(text string) (widths []Em) {
+	for _, piece := range splitIdentifiers(text) {
+		for word := range strings.SplitAfterSeq(piece, " ") {
+			if word != "" {
+				widths = append(widths, TextWidth(word))
+			}
+		}
+	}
+	return widths
+}
+
+func countLines(paragraphs [][]Em, width Em) (lines int) {
+	for _, words := range paragraphs {
+		var free Em
+		for _, word := range words {
+			if word > free {
+				lines++
+				free = width
+			}
+			free -= word
+		}
+	}
+	return lines
+}
+
+// splitIdentifiers splits text where a line may break inside an identifier: after an underscore,
+// and between a lower-case and an upper-case letter.
+func splitIdentifiers(text string) []string {
+	var pieces []string
+	from := 0
+	last := rune(0)
+	for i, r := range text {
+		followsUnderscore := last == '_' && r != '_'
+		beginsWord := unicode.IsUpper(r) && unicode.IsLower(last)
+		if i > from && (followsUnderscore || beginsWord) {
+			pieces = append(pieces, text[from:i])
+			from = i
+		}
+		last = r
+	}
+	return append(pieces, text[from:])
+}

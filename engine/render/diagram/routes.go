@@ -1,0 +1,115 @@
+package diagram
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// A deliveryState says how far the messages of an arrow get in a step.
+type deliveryState int8
+
+const (
+	arrived deliveryState = iota
+	pending
+	vanished
+	unsent // the sender could not even send it
+)
+
+var deliveryClasses = [...]string{pending: "pending", vanished: "pending lost", unsent: "pending unsent"}
+
+// A route holds all messages of one step from one node to another. It is drawn as an arrow.
+type route struct {
+	from, to string
+	texts    []string
+	delivery deliveryState // the state of the message that gets the farthest
+	fails    bool
+}
+
+func (r *renderer) routeClass(route route) string {
+	return joinClasses(deliveryClasses[route.delivery], textIf(r.isHarmfulRoute(route), "fails"))
+}
+
+func groupMessagesByRoute(passages []engine.Passage) []route {
+	var routes []route
+	for _, p := range passages {
+		ends := p.Named()
+		text := p.Label
+		delivery := pending
+		if p.Phase != engine.Delivered {
+			text += " " + p.Phase.String()
+		}
+		switch {
+		case p.Phase.Arrives():
+			delivery = arrived
+		case p.Phase.Vanishes():
+			delivery = vanished
+		}
+		i := slices.IndexFunc(routes, func(r route) bool { return r.from == ends.From && r.to == ends.To })
+		if i < 0 {
+			i = len(routes)
+			routes = append(routes, route{from: ends.From, to: ends.To, delivery: delivery})
+		}
+		routes[i].delivery = min(routes[i].delivery, delivery)
+		if !slices.Contains(routes[i].texts, text) {
+			routes[i].texts = append(routes[i].texts, text)
+		}
+	}
+	return routes
+}
+
+// addSceneArrows adds each arrow between two nodes of the scene to s.routes, as a message that has not arrived. If a
+// route with the same sender and receiver exists, it adds nothing, but marks that route as failing
+// if the arrow fails.
+func (s *Stage) addSceneArrows() {
+	for _, a := range s.Scene.Arrows {
+		if s.arrowStartsAtItem(a) {
+			continue
+		}
+		if a.Lost {
+			s.addLostArrow(a)
+		} else if i := s.routeIndex(a); i >= 0 {
+			s.routes[i].fails = s.routes[i].fails || a.Fails
+		} else {
+			delivery := pending
+			if a.Fails && a.From == s.actor {
+				delivery = unsent
+			}
+			s.routes = append(s.routes, route{from: a.From, to: a.To, texts: []string{a.Text}, delivery: delivery, fails: a.Fails})
+		}
+	}
+}
+
+// addLostArrow adds a lost arrow to s.routes. Like a message, it is drawn only if the stage shows the step's event.
+// If messages take the same way, their arrow gets its words and its cross, or else they would hide the fault.
+func (s *Stage) addLostArrow(a scene.Arrow) {
+	if s.actor == "" {
+		return
+	}
+	i := s.routeIndex(a)
+	if i < 0 {
+		i = len(s.routes)
+		s.routes = append(s.routes, route{from: a.From, to: a.To})
+	}
+	lost := &s.routes[i]
+	lost.texts = append(lost.texts, a.Text)
+	lost.delivery = vanished
+	lost.fails = lost.fails || a.Fails
+}
+
+// routeIndex returns the position in s.routes of the route that has the ends of a, or -1.
+func (s *Stage) routeIndex(a scene.Arrow) int {
+	return slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To })
+}
+
+// isHarmfulRoute reports whether the arrow r is drawn as a failure. That is so if it is marked as failing, or if its
+// message arrives at a node where a value has just changed and is flagged as the failure.
+func (s *Stage) isHarmfulRoute(r route) bool {
+	getsWrongValue := func(p scene.Place) bool {
+		old, _ := placeAt(s.before, placeKey{r.to, p.ID()})
+		isWrongValue := isValuePlace(p) && len(p.Items) > 0 && p.Items[0].Flag == scene.Harm
+		return isWrongValue && !holdsSameItem(old, 0, p.Items[0])
+	}
+	return r.fails || r.delivery == arrived && slices.ContainsFunc(s.Scene.Node(r.to).Places, getsWrongValue)
+}

@@ -1,0 +1,71 @@
+package diagram
+
+import "interleave/engine/scene"
+
+// Signs is a set of the looks and symbols that a legend explains.
+type Signs uint32
+
+// The low bits of Signs stand for the looks, as 1<<look. The other signs follow.
+const (
+	SignHarm     Signs = 1 << (len(looks) + iota) // the failure
+	SignCause                                     // its cause
+	SignApart                                     // a value that differs in a second run
+	SignBreaking                                  // an event that violates a property
+	signChanged
+	signInvolved
+	signPatch
+	signAgrees
+
+	// The looks of a [Band]:
+	signInSync
+	signConverged
+	signDiffer
+	signLag
+	signEndsWell
+	signDamage
+	signDiverged
+	signRecovered
+	signBroken
+
+	signUncommitted
+	signCompared // the signs in the captions of a table
+	signDamaged  // the sign of a column in which a fault has damaged a replica
+	signCure
+	signNodeFault // a node that is down, cut off or paused
+	signLostMessage
+)
+
+// onlyIf returns s if the condition holds, and otherwise the empty set.
+func (s Signs) onlyIf(condition bool) Signs {
+	if condition {
+		return s
+	}
+	return 0
+}
+
+// allSigns holds the signs of the general legend: all looks, and the highlights of a single run.
+const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvolved |
+	signCure | signPatch | signAgrees | signUncommitted | signCompared | signDamaged | signNodeFault | signLostMessage
+
+// itemLegendSign returns the legend entry for item.Look, such as "on disk". It returns the empty set
+// for a plain or absent item if p shows a single value, since that is drawn as bare text.
+func itemLegendSign(p scene.Place, item scene.Item) Signs {
+	return Signs(1 << item.Look).onlyIf(!isValuePlace(p) || item.Look != scene.Plain && item.Look != scene.Absent)
+}
+
+func sceneLegendSigns(drawing scene.Scene) (signs Signs) {
+	for _, node := range drawing.Nodes {
+		for _, place := range node.Places {
+			for _, item := range place.Items {
+				signs |= itemLegendSign(place, item)
+			}
+		}
+	}
+	if drawing.HasFlag(scene.Harm) {
+		signs |= SignHarm
+	}
+	if drawing.HasFlag(scene.Cause) {
+		signs |= SignCause
+	}
+	return signs
+}

@@ -1,0 +1,158 @@
+package checktable
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/explore/rollout"
+	"interleave/engine/internal/replicas"
+)
+
+// Needed returns the nodes that need the patch. Every row that patches all of these nodes passes, and every other row
+// fails. ok is false if the table shows no such set of nodes. The result does not prove that the other nodes can stay
+// unpatched: see [Table.IsEnough].
+func (t *Table) Needed(found Found) (nodes []string, ok bool) { return t.NeededFor(t.Patch(), found) }
+
+// NeededFor is [Table.Needed] for any fix.
+func (t *Table) NeededFor(u rollout.Upgrade, found Found) (nodes []string, ok bool) {
+	isNeeded := slices.Repeat([]bool{true}, len(u.Nodes))
+	cells := make([]Cell, len(u.Sets))
+	for i, row := range u.Sets {
+		cells[i] = t.Judge(row, found)
+		if cells[i].Passes() {
+			for n := range isNeeded {
+				isNeeded[n] = isNeeded[n] && row.IsPatched[n]
+			}
+		}
+	}
+	for n, title := range u.Nodes {
+		if isNeeded[n] {
+			nodes = append(nodes, title)
+		}
+	}
+	for i, row := range u.Sets {
+		isAsExpected := cells[i].Failures != nil // a row that lacks a needed node must fail
+		if hasNodes(u, row, nodes) {
+			isAsExpected = cells[i].Passes()
+		}
+		if !isAsExpected {
+			return nil, false
+		}
+	}
+	return nodes, nodes != nil
+}
+
+// hasNodes reports whether a row gives the fix to all the named nodes.
+func hasNodes(u rollout.Upgrade, row rollout.Row, nodes []string) bool {
+	for n, title := range u.Nodes {
+		if !row.IsPatched[n] && slices.Contains(nodes, title) {
+			return false
+		}
+	}
+	return true
+}
+
+// IsEnough reports whether it is enough to give the fix to the named nodes. It checks each row in which they all have
+// the fix, in the table's settings and in the matching setups of others. It is false if any of those searches has
+// found a violation, or has no result yet.
+//
+// In the row where all nodes have the fix, only a failure counts, because another bug says nothing about which nodes
+// need this fix. A failure there does count, because the partial upgrade may not have been searched in the same
+// settings.
+func (t *Table) IsEnough(u rollout.Upgrade, nodes []string, others []engine.Setup, found Found) bool {
+	for _, row := range u.Sets {
+		if !hasNodes(u, row, nodes) {
+			continue
+		}
+		isPartial := slices.Contains(row.IsPatched, false)
+		for _, setup := range slices.Concat(row.Setups, others) {
+			if !row.Has(setup) {
+				continue
+			}
+			r, isSearched := found(setup)
+			if !isSearched || slices.ContainsFunc(t.findings(setup, "", r), func(f Finding) bool { return isPartial || f.IsFailure() }) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// MixedFailure returns a failure that only a partial upgrade has: in the same settings, complete searches show that
+// its property holds before the upgrade and after it.
+func (t *Table) MixedFailure(u rollout.Upgrade, found Found) (Finding, bool) {
+	holds := func(setup engine.Setup, rule string) bool {
+		r, isSearched := found(setup)
+		a, _ := r.Answer(rule)
+		return isSearched && r.Complete && !a.Failed()
+	}
+	for _, row := range u.Partial() {
+		for i, setup := range row.Setups {
+			if t.Assumptions[i] != "" {
+				continue
+			}
+			r, _ := found(setup)
+			for _, f := range t.findings(setup, t.Cases[i], r) {
+				if f.IsFailure() && holds(u.Sets[0].Setups[i], f.Rule) && holds(u.Complete().Setups[i], f.Rule) {
+					return f, true
+				}
+			}
+		}
+	}
+	return Finding{}, false
+}
+
+// Divergence looks for a partial upgrade with which the report's run ends with diverged replicas, and returns the
+// address of that end. ok is false if there is no such upgrade, or if the replicas also diverge with no node or all
+// nodes upgraded. The model needs no property about divergence for this.
+func (t *Table) Divergence(u rollout.Upgrade) (end address.Address, ok bool) {
+	key := u.Complete().Setups[0]
+	known, isKnown := t.divergences.Load(key)
+	if !isKnown {
+		known, _ = t.divergences.LoadOrStore(key, findDivergence(u))
+	}
+	end = known.(address.Address)
+	return end, end.Scenario != nil
+}
+
+func findDivergence(u rollout.Upgrade) (none address.Address) {
+	setup, events, err := u.Complete().Setups[0].Scenario().Preset(engine.ReportPresetName)
+	if err != nil {
+		return none
+	}
+	base, _ := compare.WithRole(setup, engine.SetupShipped)
+	for _, row := range []rollout.Row{u.Sets[0], u.Complete()} {
+		if end, hasDiverged := runToRest(row, base, events); hasDiverged || end.Scenario == nil {
+			return none
+		}
+	}
+	for _, row := range u.Partial() {
+		if end, hasDiverged := runToRest(row, base, events); hasDiverged {
+			return end
+		}
+	}
+	return none
+}
+
+// runToRest replays events with the versions of a row, and returns the step at which the run comes to rest. That
+// address has no scenario if the run does not exist or does not end.
+func runToRest(row rollout.Row, base engine.Setup, events engine.Schedule) (end address.Address, hasDiverged bool) {
+	setup, ok := row.In(base)
+	if !ok {
+		return end, false
+	}
+	at := address.Of(setup.Scenario(), setup, events)
+	run := analysis.Analyze(analysis.Replaying(), at).Extended
+	if run.Stop != analysis.AtRest && run.Stop != analysis.InLoop {
+		return end, false
+	}
+	last := run.Trace.Len()
+	at.Tail = last - run.Own
+	if run.Replicas().HasData() {
+		return at, run.Replicas().At(last).Relation() == replicas.Diverged
+	}
+	return at, run.Stop == analysis.AtRest && run.Trace.ReplicasDiffer(last) // in a loop, a replica may only lag
+}

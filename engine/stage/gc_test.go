@@ -1,8 +1,0 @@
-//go:build !long
-
-package stage_test
-
-import "runtime/debug"
-
-// These tests make much garbage and keep little, so fewer collections save time. Long tests keep more.
-func init() { debug.SetGCPercent(400) }

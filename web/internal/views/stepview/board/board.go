@@ -1,0 +1,193 @@
+package board
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/render/diagram"
+	"interleave/engine/report/fix"
+	"interleave/engine/scene"
+	"interleave/web/internal/controls"
+	"interleave/web/internal/places"
+	"interleave/web/internal/steprun"
+	"interleave/web/internal/views/stepview/question"
+)
+
+// Diagram is the drawing of one run, or of two side by side.
+type Diagram struct {
+	sides  []stageSide
+	legend templ.Component
+
+	// Only for two runs:
+	isFromFile    bool
+	hasTables     bool // they have replicas, and not only cards
+	hasDifference bool // a cell is marked, so the equal cells are pale
+}
+
+// stageSide is the drawing of one run. In a comparison it also has a title.
+type stageSide struct {
+	drawing templ.Component
+	signs   diagram.Signs
+	caption controls.Button // leads to this run alone
+	outcome runOutcome      // the zero value in a vote and for an opened file
+	event   string          // of the step, in the words of the story
+	status  string
+	tone    fix.Tone // of the status
+}
+
+// nameClass returns the CSS class that gives a long name, as of mixed versions, smaller type.
+func (s stageSide) nameClass() string {
+	const longestInLargeType = 22
+	if len(s.caption.Label) > longestInLargeType {
+		return "long-name"
+	}
+	return ""
+}
+
+// A runOutcome says how the whole of a compared run ends.
+type runOutcome struct {
+	label    string // a few words, after the sign
+	sentence string
+	tone     fix.Tone
+}
+
+// singleStage returns the stage of a run that is shown alone.
+func singleStage(drawing, legend templ.Component) Diagram {
+	return Diagram{sides: []stageSide{{drawing: drawing}}, legend: legend}
+}
+
+// stageCopyAndOptions returns a copy of the stage that the caller may change, and render options
+// that add the version controls to its nodes.
+func stageCopyAndOptions(r *steprun.Run) (diagram.Stage, diagram.Options) {
+	o := diagram.Options{ID: strings.ReplaceAll(r.FormCommandPrefix(), ".", "-")}
+	o.Head = func(n scene.Node) templ.Component { return nodeControls(newVersionControls(r, n.Key), nil) }
+	o.Attrs = func(item scene.Item) templ.Attributes { return itemConditionAttributes(r, item) }
+	if r.Addr().Look.Key != "" {
+		o.Focus = func(key string) bool {
+			cell, _ := r.CellAfter(key)
+			return r.IsCellFollowed(cell)
+		}
+	}
+	if !r.Offers(steprun.WithFuture) {
+		o.Hide = func(key string) bool {
+			cell, _ := r.CellAfter(key)
+			return r.IsSpoiler(cell)
+		}
+	}
+	return *r.Stage(), o
+}
+
+// itemConditionAttributes returns the attributes that let a reader add the value of an item to a
+// question.
+func itemConditionAttributes(r *steprun.Run, item scene.Item) templ.Attributes {
+	if len(item.Cells) == 0 {
+		return nil
+	}
+	cell, ok := r.CellAfter(item.Cells[0])
+	if !ok {
+		return nil
+	}
+	return question.ConditionAttributes(question.EqualsCondition(r, item.Cells[0], cell))
+}
+
+// newLegend returns the page's legend. It explains the given symbols, which the stage uses, and also
+// the colours of the timeline and the labels on the next events.
+func newLegend(runs []*steprun.Run, at steprun.Position, events []Event, drawn diagram.Signs) templ.Component {
+	signs := drawn
+	for _, r := range runs {
+		band := r.Timeline().Band(at.LastDrawn())
+		if !r.Offers(steprun.WithFuture) {
+			band = band.Blind()
+		}
+		signs |= band.Signs()
+	}
+	var used []labelStyle
+	for _, next := range events {
+		for _, e := range []*Event{&next, next.Second} {
+			if e == nil {
+				continue
+			}
+			if style, ok := e.labelStyle(runs[0].Offers(steprun.WithVariables)); ok && !slices.Contains(used, style) {
+				used = append(used, style)
+			}
+		}
+	}
+	if len(used) == 0 {
+		return signs.Legend()
+	}
+	return templ.Join(signs.Legend(), labelLegend(used))
+}
+
+// shelfTitles returns the titles of the queues that a scene puts on shelves.
+func shelfTitles(drawing scene.Scene) (titles []string) {
+	for _, n := range drawing.Nodes {
+		for _, p := range n.Places {
+			if p.Shelf != nil && !slices.Contains(titles, p.Title) {
+				titles = append(titles, p.Title)
+			}
+		}
+	}
+	return titles
+}
+
+// renderWithLegend renders the diagram of one run of a model.
+func renderWithLegend(r *steprun.Run, at steprun.Position, next []Event, drawn *diagram.Stage, o diagram.Options) Diagram {
+	legend := newLegend([]*steprun.Run{r}, at, next, drawn.UsedSigns(o))
+	return singleStage(drawn.Render(o), templ.Join(legend, shelfLegend(shelfTitles(drawn.Scene))))
+}
+
+// OfModel draws one run of a model.
+func OfModel(r *steprun.Run, at steprun.Position, next []Event) Diagram {
+	drawn, o := stageCopyAndOptions(r)
+	addEventButtons(r, next, &drawn, &o)
+	return renderWithLegend(r, at, next, &drawn, o)
+}
+
+// OfChallenge draws the run of a player, who chooses either events or versions.
+func OfChallenge(r *steprun.Run, at steprun.Position, next []Event) Diagram {
+	drawn, o := stageCopyAndOptions(r)
+	if !r.Challenge().Mends() {
+		o.Head = nil
+		addEventButtons(r, next, &drawn, &o)
+	}
+	if places.IsTask(r.Challenge()) {
+		head := o.Head
+		o.Head = func(n scene.Node) templ.Component { return templ.Join(patchedTag(isPatched(r, n.Key)), head(n)) }
+	}
+	return renderWithLegend(r, at, next, &drawn, o)
+}
+
+// OfFile draws one run of an opened file.
+func OfFile(r *steprun.Run, next []Event, filter VariableFilter) Diagram {
+	drawn, o := stageCopyAndOptions(r)
+	o.OmitsEdits = true
+	o.Since = func(n int) templ.Component { return lastChangeLink(r.Addr().Step, n) }
+	if r.Addr().Scenario.Origin == engine.OriginGraph {
+		addEventButtons(r, next, &drawn, &o)
+	}
+	o.Tools = filter(r, &drawn)
+	return singleStage(drawn.Render(o), diagram.TreeLegend(true))
+}
+
+// isPatched reports whether a component runs another version than in the task to cause the bug.
+func isPatched(r *steprun.Run, component string) bool {
+	bug, ok := places.BugChallenge(r.Addr().Scenario)
+	return ok && slices.ContainsFunc(r.Addr().Scenario.Switches, func(sw engine.Switch) bool {
+		return sw.Component == component && !bug.Setup.Is(sw.Key, r.Setup().Get(sw.Key))
+	})
+}
+
+// lastChangeClass returns the CSS classes of the link to step n, which last changed a value:
+// "last", or from step 1000 on "last distant", which has more room.
+func lastChangeClass(n int) string {
+	if n >= 1000 {
+		return "last distant"
+	}
+	return "last"
+}
+
+// Legend explains the signs that the page uses.
+func (s Diagram) Legend() templ.Component { return s.legend }

@@ -1,0 +1,128 @@
+package board
+
+import (
+	"slices"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/render/diagram"
+	"interleave/engine/scene"
+	"interleave/engine/sentences"
+	"interleave/web/internal/controls"
+	"interleave/web/internal/steprun"
+)
+
+// A VariableFilter leaves out of a drawing the variables of an opened file that the reader has not asked for.
+type VariableFilter func(*steprun.Run, *diagram.Stage) (tools func(scene.Place) templ.Component)
+
+// OfPair draws two runs side by side.
+func OfPair(runs []*steprun.Run, at steprun.Position, next []Event, parting Parting, filter VariableFilter) Diagram {
+	a := runs[0]
+	pair := steprun.Pair{A: a, B: runs[1]}
+	s := Diagram{isFromFile: a.Offers(steprun.WithVariables), legend: diagram.TreeLegend(false)}
+	for i := range runs {
+		s.sides = append(s.sides, newStageSide(pair, i, next, parting, filter))
+	}
+	rows, _ := a.Stage().Table()
+	s.hasTables = len(rows) > 0
+	if a.Offers(steprun.WithAccount) {
+		signs := s.sides[0].signs | s.sides[1].signs
+		s.legend = newLegend(runs, at, next, signs)
+		s.hasDifference = signs&diagram.SignApart != 0
+	}
+	return s
+}
+
+// HidesDifference reports whether the diagram has two runs of a model, and outlines nothing in them.
+func (s Diagram) HidesDifference() bool { return !s.isFromFile && !s.hasDifference }
+
+// SetEvents gives each of two runs the words for its step.
+func (s *Diagram) SetEvents(events [2]string) {
+	for i := range s.sides {
+		s.sides[i].event = events[i]
+	}
+}
+
+// newStageSide returns the stage of run i (0 or 1), with its differences from the other run marked,
+// and controls for its next events.
+func newStageSide(rp steprun.Pair, i int, next []Event, parting Parting, filter VariableFilter) stageSide {
+	runs := []*steprun.Run{rp.A, rp.B}
+	r := runs[i]
+	drawn, o := stageCopyAndOptions(r)
+	o.First = parting.node
+	o.Spare = parting.places
+	o.Twin = runs[1-i].Stage().Scene
+	apart := compare.Cells(rp.A.After(), rp.B.After())
+	o.Label = "the system, " + r.Caption()
+	o.Apart = func(key string) bool { return slices.Contains(apart, key) }
+	if r.Addr().Scenario.Origin.CanBranch() {
+		addEventButtons(r, next, &drawn, &o)
+	}
+	if r.Offers(steprun.WithVariables) {
+		filter(r, &drawn)
+	}
+	side := stageSide{
+		drawing: drawn.Render(o),
+		signs:   drawn.UsedSigns(o),
+		caption: controls.Button{Label: sentences.Capitalize(r.Caption()), Link: r.OtherPairViewLink(singleRunLooks[i])},
+	}
+	if !r.Offers(steprun.WithFuture) { // a vote is open
+		return side
+	}
+	if r.Offers(steprun.WithAccount) {
+		ending := r.Narrative().End()
+		side.outcome = runOutcome{label: r.OutcomeLabel(), sentence: ending.Sentence, tone: ending.Tone}
+	}
+	if tone, status := r.BareNarrative().Status(); tone == "" || tone != side.outcome.tone { // it would repeat the outcome
+		side.tone = tone
+		side.status = status
+	}
+	return side
+}
+
+// nextEvents returns the events that can happen in at least one of the runs.
+func nextEvents(rp steprun.Pair) []Event {
+	inA, _ := rp.A.Trace().Next(rp.A.Addr().Step)
+	inB, _ := rp.B.Trace().Next(rp.B.Addr().Step)
+	if !slices.Equal(rp.A.Addr().Schedule, rp.B.Addr().Schedule) { // each is in its own tail
+		return slices.Concat(eventsOfOneRun(rp.A, inA, 0), eventsOfOneRun(rp.B, inB, len(inA)))
+	}
+	among := func(all []engine.Choice) func(engine.Choice) bool {
+		return func(c engine.Choice) bool {
+			return slices.ContainsFunc(all, func(o engine.Choice) bool { return o.Event.Code == c.Event.Code })
+		}
+	}
+	next := newEvents(rp.A, slices.Concat(inA, slices.DeleteFunc(slices.Clone(inB), among(inA))), fillEventEffects)
+	for i, e := range next {
+		at := slices.IndexFunc(inB, among([]engine.Choice{e.Choice}))
+		if at < 0 {
+			next[i].Only = rp.A
+			continue
+		}
+		second := newEvent(rp.B, e.Number, inB[at], fillEventEffects)
+		second.Link = e.Link
+		if among(inA)(e.Choice) {
+			next[i].Second = &second
+		} else {
+			second.Only = rp.B
+			next[i] = second
+		}
+	}
+	return next
+}
+
+// eventsOfOneRun returns an Event for each given choice, numbered from offset+1, and marked as
+// possible only in r, one of two compared runs.
+func eventsOfOneRun(r *steprun.Run, enabled []engine.Choice, offset int) []Event {
+	all := newEvents(r, enabled, fillEventEffects)
+	for i := range all {
+		all[i].Only = r
+		all[i].Number += offset
+	}
+	return all
+}
+
+// singleRunLooks are the values of address.Look.Run that show only the first or the second run.
+var singleRunLooks = [2]string{"a", "b"}

@@ -1,0 +1,49 @@
+package board
+
+import (
+	"github.com/a-h/templ"
+
+	"interleave/engine/compare"
+	"interleave/engine/render/diagram"
+	"interleave/web/internal/setupwords"
+	"interleave/web/internal/steprun"
+)
+
+// patchSwitch is the switch "patch" of a component. It is on for any version that contains the patch. Switching it off
+// leads to the unpatched version, and switching it on to the patch alone.
+type patchSwitch struct {
+	isOn    bool
+	command string // the value of the form's button that flips it; "" if an upgrade has switched it on
+}
+
+// newPatchSwitch returns the on/off switch "patch" for a component's node. It returns false if
+// the patch does not change that component.
+func newPatchSwitch(r *steprun.Run, component string) (patchSwitch, bool) {
+	for _, p := range compare.Patches(r.Setup()) {
+		if p.Switch.Component != component {
+			continue
+		}
+		if p.IsOn || setupwords.Chosen(r.Setup(), p.Switch).HasPatch {
+			unpatched := p.Switch.Choices[0].Key
+			return patchSwitch{isOn: true, command: r.SwitchCommand(p.Switch.Key, unpatched)}, true
+		}
+		if _, isUpgraded := diagram.NodeVersion(r.Setup(), r.Trace(), r.Addr().Step, component); isUpgraded {
+			return patchSwitch{isOn: true}, true
+		}
+		return patchSwitch{command: r.SwitchCommand(p.Switch.Key, p.Choice)}, true
+	}
+	return patchSwitch{}, false
+}
+
+// attributes returns what makes the switch act. It chooses the version with which a node starts, so it is disabled
+// after an upgrade.
+func (s patchSwitch) attributes() templ.OrderedAttributes {
+	if s.command == "" {
+		return templ.OrderedAttributes{
+			{Key: "type", Value: "button"},
+			{Key: "aria-disabled", Value: "true"},
+			{Key: "title", Value: "An upgrade has patched this node. To change the version with which it starts, go back before that step."},
+		}
+	}
+	return templ.OrderedAttributes{{Key: "form", Value: "run"}, {Key: "name", Value: "to"}, {Key: "value", Value: s.command}}
+}

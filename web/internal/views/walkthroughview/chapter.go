@@ -1,0 +1,186 @@
+// Package walkthroughview serves the pages of a walkthrough: its chapters, a worksheet to print, and a speaker's notes.
+//
+// A chapter is a text above the stage, which is the diagram of the system. Most chapters wait for the reader's
+// turn, which is one of these:
+//
+//   - A question, with a choice of answers.
+//   - A move: the reader takes an event, or flips patch switches. Another choice than the intended one is a
+//     detour. If the move is one of two orders of events, the order that does not fail is its rival.
+//   - An experiment: a grid of runs to try. Each cell of the grid is a trial.
+//
+// A chapter can have both a question and a move. The reader's choice is then a guess until the move is made.
+// The address of a chapter holds all that the reader has done in it. Begin with [View.Chapter].
+package walkthroughview
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"sync"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/render/diagram"
+	"interleave/engine/teach/walkthrough"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+	"interleave/web/internal/replays"
+	"interleave/web/internal/steprun"
+	"interleave/web/internal/views/stepview"
+)
+
+// View holds the dependencies that all pages of a walkthrough share.
+type View struct {
+	Places   *places.Places
+	Replays  *replays.Cache
+	Course   []walkthrough.Lesson // the lessons in their order
+	OnPanic  func(*engine.Panic)  // is called if the model fails in a part of a page
+	pictures *sync.Map            // caches each chapter's picture, by pictureKey
+}
+
+// Page is the page of a chapter: before the reader's turn, after it, or while the steps that lead
+// to either one play.
+type Page struct {
+	page.Chapter
+	lesson lessonChapter
+	stage  *diagram.Stage
+}
+
+// Chapter builds the page for an address that Resolve has returned. link turns a path into a full
+// URL.
+func (v View) Chapter(whole *walkthrough.Walk, at address.Chapter, link func(string) string, short page.ShortForm) Page {
+	l := v.newLessonChapter(whole, at)
+	state := l.shownState()
+	state.Left = l.returnAddress()
+	run := steprun.Replay(v.Places, v.Replays, state)
+	shared := withoutProgress(at) // whoever opens the shared link makes their own predictions
+	if !l.isReaderNote() {        // each note has a digest of its own
+		shared.Digest = l.digest()
+	}
+	p := Page{Chapter: stepview.Chapter(run, link(l.addressURL(shared)), short), lesson: l, stage: l.newStage()}
+	p.lesson.names = l.drawnNames(p.stage.Scene)
+	p.Stepping = v.Places.Href(state)
+	p.Report = places.Report(v.Places, state.Setup, page.SectionWalk, map[page.Section]string{page.SectionStep: p.Stepping})
+	alone := run.Stamped()
+	alone.Left = address.Chapter{}
+	alone = alone.Stamped(alone.Digest) // stamp it again, because a stamp records the link's length, which has changed
+	p.Share.What = "This chapter"
+	p.Share.State = link(v.Places.Href(alone))
+	p.Summary = l.plainNarration() // for link previews
+	if whole.IsPrimer {
+		p.Issue = primerLabel
+		p.Heading = whole.Title
+		p.Report = page.Report{Issue: primerLabel, Title: whole.Title}
+	}
+	p.Title = fmt.Sprintf("%s · %s · Interleave", l.Title, p.Issue)
+	p.Say = l.screenReaderText()
+	return p
+}
+
+// watchPrompt is the text that a chapter shows while the reader's choice plays.
+const watchPrompt = "Watch what happens."
+
+// plainNarration returns the text above the stage without markup.
+func (l lessonChapter) plainNarration() string {
+	narration := cmp.Or(l.narrationHTML(), l.premiseHTML())
+	return strings.Join(strings.Fields(stripTags(narration)), " ")
+}
+
+// screenReaderText returns the text that a screen reader announces when the page changes. It stays
+// the same while steps play.
+func (l lessonChapter) screenReaderText() string {
+	switch {
+	case l.isPlayingChoice():
+		return watchPrompt
+	case l.shownTrial() != nil:
+		return withFullStop(l.shownTrial().Headline) + " " + l.plainNarration()
+	case l.votedTrial() != nil:
+		return l.trialName(l.votedTrial()) + ": does this fail?"
+	case l.showsOrderResult():
+		v := l.orderVerdict()
+		return strings.TrimSpace(v.says + " " + v.more)
+	case l.chosenDetour() != nil:
+		_, says, _ := l.detourVerdict()
+		return strings.TrimSpace(says + " " + l.describeDetour())
+	case l.isTurnDone() && l.Ask != nil:
+		return l.answerAnnouncement()
+	case l.isTurnDone():
+		return l.plainNarration()
+	case l.at.Guess != "" && l.Move.Rival() != nil:
+		return "Now choose the order."
+	case l.at.Guess != "":
+		return "Now find out: " + stripTags(l.renderInline(l.Move.Text, l.Before))
+	}
+	return page.Announcement(l.chapterNumberLabel() + ": " + withFullStop(l.Title))
+}
+
+// scriptAttributes returns the data attributes that tell the page's scripts and style sheets which chapter it shows.
+func (p Page) scriptAttributes() templ.Attributes {
+	l := p.lesson
+	a := templ.Attributes{
+		"data-run":        p.Stepping,
+		"data-chapter":    l.Name,
+		"data-way":        l.at.Way,
+		"data-experiment": l.Experiment != nil,
+		"data-trial":      l.shownTrial() != nil || l.votedTrial() != nil,
+		"data-narrated":   !l.isReaderNote() && !l.Overview,
+	}
+	if i := l.courseIndex(); i >= 0 && !l.Maintainers { // the script remembers where the reader has stopped
+		n, _ := l.chapterNumber()
+		a["data-lesson"] = l.addressURL(l.Course[i].First)
+		a["data-chapter-link"] = l.chapterURL(l.Chapter)
+		a["data-chapter-number"] = n
+	}
+	return a
+}
+
+// stepSentence returns the event of a step in words.
+func (l lessonChapter) stepSentence(step int) string {
+	if step == 0 {
+		return "The start"
+	}
+	run := l.shownPart().Trace()
+	if reason := run.Steps[step].Reason; reason != "" {
+		return "Skipped: " + run.Words(step).Sentence + ". " + reason
+	}
+	return run.Words(step).Sentence
+}
+
+// stepURL returns the address of a step of the chapter's run on the step page.
+func (l lessonChapter) stepURL(step int) string {
+	at := l.shownPart().At.At(step)
+	at.Left = l.returnAddress()
+	return l.Places.Href(at)
+}
+
+// answerLeadIn returns the words before the correct answer, which say whether the reader was right.
+func (l lessonChapter) answerLeadIn() string {
+	switch l.at.Answer {
+	case l.Ask.Answer().Key:
+		return "Right. The answer is:"
+	case address.Revealed:
+		return "The answer is:"
+	}
+	return "No. The answer is:"
+}
+
+// wrongChoice returns the wrong answer that the reader has given. ok is false for a right one, or
+// none.
+func (l lessonChapter) wrongChoice() (said walkthrough.Choice, ok bool) {
+	said, ok = l.Ask.Choose(l.at.Answer)
+	return said, ok && !said.Right
+}
+
+// answerAnnouncement returns the result of a question for a screen reader.
+func (l lessonChapter) answerAnnouncement() string {
+	says := []string{l.answerLeadIn() + " " + stripTags(l.renderInline(l.Ask.Answer().Text, l.Shown))}
+	if said, ok := l.wrongChoice(); ok {
+		says = append(says, "You said: "+stripTags(l.renderInline(said.Text, l.Before)), stripTags(l.renderInline(said.Why, l.Shown)))
+	}
+	for i, s := range says {
+		says[i] = withFullStop(s)
+	}
+	return strings.Join(says, " ")
+}

@@ -1,0 +1,138 @@
+package walkthroughview
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/systems"
+	"interleave/engine/teach/walkthrough"
+	"interleave/web/internal/page"
+)
+
+// Handout is a walkthrough to print: a worksheet, or a speaker's notes. It leaves out the chapters
+// for maintainers.
+type Handout struct {
+	page.Frame
+	View
+	Scenario *engine.Scenario
+	Whole    *walkthrough.Walk
+	minutes  []int // by chapter
+}
+
+// issueLabel returns the issue key of the report, or "Primer".
+func (h Handout) issueLabel() string {
+	if h.Whole.IsPrimer {
+		return primerLabel
+	}
+	return h.Scenario.Issue
+}
+
+// worksheetTitle returns the title of the report, which names only the failure. The title of a walkthrough may
+// name the cause, which the worksheet asks for.
+func (h Handout) worksheetTitle() string {
+	if h.Whole.IsPrimer {
+		return h.Whole.Title
+	}
+	return h.Scenario.Title
+}
+
+// worksheetAndNotesLinks returns the links to the worksheet and to the speaker's notes.
+func (h Handout) worksheetAndNotesLinks() (worksheet, notes page.NavLink) {
+	worksheet.Href, notes.Href = h.handoutURLs(address.Chapter{Scenario: h.Scenario}, h.Whole)
+	worksheet.Label = "Worksheet"
+	notes.Label = "Speaker’s notes"
+	return worksheet, notes
+}
+
+// printedChapters returns the main chapters, each before the reader's turn.
+func (h Handout) printedChapters() (all []lessonChapter) {
+	for _, c := range h.Whole.Chapters[:h.Whole.Main()] {
+		l := h.newLessonChapter(h.Whole, address.Chapter{Scenario: h.Scenario, Name: c.Name})
+		l.isPrinted = true
+		all = append(all, l)
+	}
+	return all
+}
+
+// worksheetChapters returns the main chapters that ask a question, or all if none does.
+func (h Handout) worksheetChapters() []lessonChapter {
+	all := h.printedChapters()
+	if !slices.ContainsFunc(all, lessonChapter.Asks) {
+		return all
+	}
+	return slices.DeleteFunc(all, func(l lessonChapter) bool { return !l.Asks() })
+}
+
+// afterTurn returns the chapter as it is after the reader's turn.
+func (l lessonChapter) afterTurn() lessonChapter {
+	l.at = l.addressAfterMove()
+	return l
+}
+
+func (h Handout) totalMinutes() (sum int) {
+	for _, minutes := range h.minutes[:h.Whole.Main()] {
+		sum += minutes
+	}
+	return sum
+}
+
+// gridChapters returns the chapters with an experiment. It returns nil unless the author has written the rules by
+// which a student can work out the grid on paper. With those rules, the worksheet prints only the first chapter
+// and the grids.
+func (h Handout) gridChapters() []lessonChapter {
+	grids := slices.DeleteFunc(h.printedChapters(), func(l lessonChapter) bool { return l.Experiment == nil })
+	if len(grids) == 0 || grids[0].Experiment.Rules == nil {
+		return nil
+	}
+	return grids
+}
+
+// withoutGiveaway returns the chapter as a worksheet prints its grid. A grid that tries fixes only on the one case
+// that failed in an earlier grid must not name that case, because a student sees both grids at once.
+func (l lessonChapter) withoutGiveaway() lessonChapter {
+	hasEarlierResult := slices.ContainsFunc(l.Experiment.Trials, func(t walkthrough.Trial) bool { return t.IsKnown })
+	if len(l.Experiment.Columns) > 1 || !hasEarlierResult {
+		return l
+	}
+	grid := *l.Experiment // other requests share the walkthrough
+	grid.Columns = []string{"the case that failed without a fix"}
+	l.Experiment = &grid
+	return l
+}
+
+// questionChapters returns the chapters that the answer key covers.
+func (h Handout) questionChapters() []lessonChapter {
+	if grids := h.gridChapters(); grids != nil {
+		return grids
+	}
+	return slices.DeleteFunc(h.printedChapters(), func(l lessonChapter) bool { return !l.Asks() })
+}
+
+// glossaryTerms returns the words of the glossary that the worksheet uses, each once.
+func (h Handout) glossaryTerms() []engine.Term {
+	var text strings.Builder
+	if grids := h.gridChapters(); grids != nil {
+		text.WriteString(h.printedChapters()[0].glossaryText())
+		for _, l := range grids {
+			text.WriteString(l.Before.Text + strings.Join(l.Experiment.Rules, " "))
+		}
+	} else {
+		for _, l := range h.worksheetChapters() {
+			text.WriteString(l.glossaryText())
+		}
+	}
+	return termsIn(h.Scenario, text.String())
+}
+
+// termsIn returns the words of the glossary that a text marks, each once.
+func termsIn(s *engine.Scenario, text string) (all []engine.Term) {
+	for _, mark := range placeholderPattern.FindAllStringSubmatch(text, -1) {
+		name, _, _ := strings.Cut(mark[2], "|")
+		if t, ok := systems.Of(s).Term(name); ok && !slices.Contains(all, t) {
+			all = append(all, t)
+		}
+	}
+	return all
+}

@@ -1,0 +1,97 @@
+package walkthroughview
+
+import (
+	"maps"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/teach/walkthrough"
+)
+
+// Before trying the cells of an experiment, a reader may mark those that they expect to fail. The marks are part of
+// the address. In a class they are the reader's vote instead: see static/js/teach/marks.js.
+
+// maxMarkedInClass is the number of cells whose marks fit into one vote, which has a bit for each cell. If a grid
+// has more open cells, a class votes on each cell separately.
+const maxMarkedInClass = 6
+
+// noFailure is the value of an address's Marks when the reader expects no cell to fail. It cannot be mistaken for
+// the key of a cell, which is longer.
+const noFailure = "none"
+
+// offersMarks reports whether the reader can mark cells. They cannot if the address has a guess, because the page
+// then asks about that one cell.
+func (l lessonChapter) offersMarks() bool { return l.at.Guess == "" }
+
+func (l lessonChapter) votesOnEachCell() bool {
+	return !l.offersMarks() || len(l.openTrials()) > maxMarkedInClass
+}
+
+// awaitsMarks reports whether the chapter asks the reader which cells of its experiment fail.
+func (l lessonChapter) awaitsMarks() bool {
+	return l.Experiment != nil && l.votedTrial() == nil && l.isUntouched()
+}
+
+func (l lessonChapter) isMarked(key string) bool { return lists(l.at.Marks, key) }
+
+// isJudged reports whether the grid says if the reader was right about a cell. It does if the result is shown, and
+// the reader had made a prediction before they saw it.
+func (l lessonChapter) isJudged(t *walkthrough.Trial) bool {
+	if !l.showsResultOf(t) || lists(l.at.Seen, t.Key) {
+		return false
+	}
+	return l.at.Marks != "" || lists(l.at.Tried, t.Key)
+}
+
+// judgement returns what the grid says of a prediction, beside the result of its cell.
+func judgement(t *walkthrough.Trial, isMarked bool) (words string, isRight bool) {
+	switch {
+	case isMarked == fails(t):
+		return "As you expected", true
+	case isMarked:
+		return "You expected it to fail", false
+	}
+	return "You expected it to pass", false
+}
+
+// markAttrs returns the attributes of the link that sets or clears the mark of a cell. It leads nowhere once the
+// cell is being tried.
+func (l lessonChapter) markAttrs(t *walkthrough.Trial) templ.Attributes {
+	a := templ.Attributes{
+		"data-marked": l.isMarked(t.Key),
+		"data-name":   l.trialName(t),
+		"data-tried":  l.showsResultOf(t),
+		"data-judged": l.isJudged(t),
+	}
+	if l.showsResultOf(t) || t == l.shownTrial() {
+		return a
+	}
+	if l.shownTrial() == nil {
+		// Marking skips the steps that lead up to the experiment. It does not skip the steps of a cell that is
+		// playing.
+		l.at = l.addressAfterPlayback()
+	}
+	at := l.withProgress() // records the cell shown as tried, so that the new mark is no prediction for it
+	at.Marks = l.listCells(func(key string) bool { return l.isMarked(key) != (key == t.Key) })
+	a["href"] = l.addressURL(at)
+	l.at = at
+	if at.Way {
+		maps.Copy(a, l.playbackAttrs(at.Step)) // the cell that is playing continues after the click
+	}
+	return a
+}
+
+// noFailureAttrs returns the attributes of the link "None of them", which can be chosen until a cell is tried.
+func (l lessonChapter) noFailureAttrs() templ.Attributes {
+	a := templ.Attributes{"data-marked": l.at.Marks == noFailure, "data-name": "None of them"}
+	if !l.isUntouched() {
+		return a
+	}
+	at := l.addressAfterPlayback()
+	at.Marks = noFailure
+	if l.at.Marks == noFailure {
+		at.Marks = ""
+	}
+	a["href"] = l.addressURL(at)
+	return a
+}

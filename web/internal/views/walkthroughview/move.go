@@ -1,0 +1,174 @@
+package walkthroughview
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/render/diagram"
+	"interleave/engine/scene"
+	"interleave/web/internal/controls"
+	"interleave/web/internal/setupwords"
+)
+
+// patchedLabel is the label of the patch, and the name of its setup.
+const patchedLabel = "patched"
+
+// versionLabel names the code that a component runs. It is empty for the shipped code.
+func versionLabel(setup engine.Setup, component string) string {
+	s := setup.Scenario()
+	shipped, ok := s.Shipped()
+	if !ok {
+		shipped = s.Default()
+	}
+	patched, isPatched := s.Named(patchedLabel)
+	var titles []string
+	for _, sw := range s.Switches {
+		if sw.Component != component {
+			continue
+		}
+		choice := setup.Get(sw.Key)
+		if isPatched && !patched.Is(sw.Key, choice) {
+			// A version that the patch gives to another component also counts, unless it is the default.
+			isPatched = sw.Version && choice != sw.Choices[0].Key && anyComponentRuns(patched, choice)
+		}
+		if !shipped.Is(sw.Key, choice) {
+			i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == choice })
+			titles = append(titles, sw.Choices[i].Title)
+		}
+	}
+	if isPatched && len(titles) > 0 {
+		return patchedLabel
+	}
+	return strings.Join(titles, ", ")
+}
+
+// anyComponentRuns reports whether some component of a setup runs a version. A setup may lack
+// components that another has.
+func anyComponentRuns(setup engine.Setup, version string) bool {
+	return slices.ContainsFunc(setup.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && setup.Is(sw.Key, version) })
+}
+
+// nodeHeaderControls returns the patch switch of a node, or else the label of its version and the
+// button of the reader's move. The node's header has room for them, so they cover and move nothing.
+func (l lessonChapter) nodeHeaderControls(n scene.Node) templ.Component {
+	if !l.isPrinted && l.Move != nil && l.Move.IsFlip() && slices.Contains(l.Move.Components(), n.Key) {
+		return l.patchSwitch(n.Key)
+	}
+	var all []templ.Component
+	setup := l.shownPart().At.Setup
+	if label := versionLabel(setup, n.Key); setupwords.MayUpgrade(setup, n.Key) {
+		at := l.shownState()
+		running, _ := diagram.NodeVersion(setup, l.Replays.Replay(setup, at.Schedule), at.Step, n.Key)
+		all = append(all, changingVersionTag(cmp.Or(running, label)))
+	} else if label != "" {
+		all = append(all, versionTag(cmp.Or(l.trialFixName(), label)))
+	}
+	if n.Size != scene.Outside && l.hasMoveButtonOn(n) {
+		all = append(all, l.moveButton())
+	}
+	if all == nil && n.Role == "" && !l.isReaderNote() && l.picture().labelled[n.Key] {
+		return labelPlaceholder()
+	}
+	return templ.Join(all...)
+}
+
+// nodeFooterButton returns the button of the reader's move for a node that is drawn as a flat bar, such as a
+// client. It returns nil for other nodes, which have the button in their header.
+func (l lessonChapter) nodeFooterButton(n scene.Node) templ.Component {
+	if n.Size != scene.Outside || !l.hasMoveButtonOn(n) {
+		return nil
+	}
+	return l.moveButton()
+}
+
+// hasMoveButtonOn reports whether the button of the reader's move is on node n. A choice between
+// two orders is beside the text instead.
+func (l lessonChapter) hasMoveButtonOn(n scene.Node) bool {
+	if l.isPrinted || l.Move == nil {
+		return false
+	}
+	choosesOrder := l.Move.IsFlip() || l.Move.Rival() != nil
+	return !choosesOrder && l.Move.Event.Component == n.Key
+}
+
+// moveButtonText returns the text on the button of the move.
+func (l lessonChapter) moveButtonText() string {
+	return controls.StepCommand(l.Shown.Trace(), l.Move.At.Step)
+}
+
+// controlsWithoutNode returns the controls of the move whose component the scene does not draw.
+func (l lessonChapter) controlsWithoutNode(drawing scene.Scene) []templ.Component {
+	if l.Move == nil || l.Move.Rival() != nil {
+		return nil
+	}
+	var all []templ.Component
+	for _, key := range l.Move.Components() {
+		switch isDrawn := key != "" && drawing.Node(key).Key == key; {
+		case l.Move.IsFlip() && !isDrawn:
+			all = append(all, l.patchSwitch(key))
+		case !l.Move.IsFlip() && !isDrawn:
+			all = append(all, l.moveButton())
+		}
+	}
+	return all
+}
+
+// switchState returns the label of a component's switch, whether it is on, and whether the reader
+// has yet to flip it.
+func (l lessonChapter) switchState(component string) (label string, isOn, isDue bool) {
+	isFlipped := slices.Contains(l.flippedComponents(), component)
+	isDue = !isFlipped && !l.at.Way
+	if label := versionLabel(l.Move.At.Setup, component); label == patchedLabel {
+		return "patch", isFlipped, isDue
+	} else if label != "" {
+		return label, isFlipped, isDue
+	}
+	return versionLabel(l.Before.At.Setup, component), !isFlipped, isDue
+}
+
+// addressAfterMove returns the address after the move, with the reader's guess as the answer.
+func (l lessonChapter) addressAfterMove() address.Chapter {
+	at := l.at.Plain()
+	at.Answer = cmp.Or(l.addressBeforeTurn().Guess, address.Revealed)
+	return at
+}
+
+// turnButtonAttrs returns the attributes of a button of the chapter's form that leads to another
+// address of the chapter.
+func (l lessonChapter) turnButtonAttrs(to address.Chapter) templ.Attributes {
+	a := templ.Attributes{"name": "answer", "value": to.Answer}
+	maps.Copy(a, l.playbackAttrsFor(to))
+	return a
+}
+
+// describeMove returns the chapter's move in words.
+func (l lessonChapter) describeMove() string {
+	if l.Move.IsFlip() {
+		return l.describeFlippedVersions(l.Move.Components())
+	}
+	return l.Move.Sentence + "."
+}
+
+// describeFlippedVersions returns a sentence for each component on the version that it runs after
+// its switch is flipped.
+func (l lessonChapter) describeFlippedVersions(components []string) string {
+	var all []string
+	for _, key := range components {
+		title := l.at.Scenario.TitleOf(key)
+		switch label := versionLabel(l.Move.At.Setup, key); label {
+		case "":
+			all = append(all, title+" is unpatched.")
+		case patchedLabel:
+			all = append(all, title+" is patched.")
+		default:
+			all = append(all, title+" runs “"+label+"”.")
+		}
+	}
+	return strings.Join(all, " ")
+}

@@ -1,0 +1,264 @@
+package walkthroughview
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"unicode"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/render/diagram"
+	"interleave/engine/scene"
+	"interleave/engine/teach/walkthrough"
+)
+
+// A picture says which parts of the stage a group of chapters draws. A place is a labelled area in a node, such as
+// its log or its cache. The chapters of a group share one layout, so nothing moves between them. Each leaves blank
+// the places that the lesson has not introduced yet.
+type picture struct {
+	places map[string]bool // the IDs of the places to draw; the same place has the same ID on all replicas
+	actors map[string]bool // the nodes on which the reader makes a move; they are drawn even without places
+	slots  map[string]int  // for a mostly empty log, by its ID: how many slots to draw
+
+	labelled map[string]bool // the nodes whose box has more than a name in some state of the chapter
+
+	isCauseKnown bool // an earlier chapter has marked the cause, so a question need not hide it
+}
+
+// A pictureKey names a chapter in the long or the short version of a lesson.
+type pictureKey struct {
+	whole   *walkthrough.Walk
+	name    string
+	isShort bool
+}
+
+// picture returns the chapter's picture. It is cached, because computing it draws the scenes of the whole lesson.
+func (l lessonChapter) picture() picture {
+	key := pictureKey{l.whole, l.Name, l.at.Short}
+	find, _ := l.pictures.LoadOrStore(key, sync.OnceValue(func() picture {
+		found := l.findPicture()
+		found.labelled = labelledNodes(l.Chapter)
+		found.isCauseKnown = l.index > 1 && slices.ContainsFunc(l.version.Chapters[1:l.index], l.marksCause)
+		return found
+	}))
+	return find.(func() picture)()
+}
+
+// marksCause reports whether the stage marks the cause of the bug in the last state of a chapter.
+func (l lessonChapter) marksCause(c walkthrough.Chapter) bool {
+	at := c.Shown.At
+	st := diagram.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, at.Step)
+	if f := analysis.Analyze(l.Replays.Known(), at).Extended; f != nil {
+		st.Judge(f.At(at.Step))
+	}
+	return st.Scene.HasFlag(scene.Cause)
+}
+
+// findPicture returns the chapter's picture. If the author has arranged a picture, it returns that. Otherwise:
+//
+//   - The opening failure has a picture of its own.
+//   - Main chapters with the same number of servers share a picture.
+//   - Maintainers' chapters with the same setup share a picture. They use the picture of the main part instead if
+//     that part has their setup and all their places.
+func (l lessonChapter) findPicture() picture {
+	if l.First().IsArranged() {
+		return arrangementOf(l.Chapter)
+	}
+	if l.isOpeningHarm() {
+		return pictureOf(l.Chapter)
+	}
+	main := l.whole.Chapters[:l.whole.Main()]
+	rest := l.whole.Chapters[l.whole.Main():]
+	if l.beginsWithHarm() {
+		main = main[1:]
+	}
+	if !l.Maintainers {
+		servers := countServers(l.Chapter)
+		return pictureOf(slices.DeleteFunc(slices.Clone(main), func(c walkthrough.Chapter) bool { return countServers(c) != servers })...)
+	}
+	shared := pictureOf(main...)
+	own := pictureOf(slices.DeleteFunc(slices.Clone(rest), func(c walkthrough.Chapter) bool { return !l.sharesSetupWith(c) })...)
+	if slices.ContainsFunc(main, l.sharesSetupWith) && shared.includes(own) {
+		return shared
+	}
+	return own
+}
+
+// arrangementOf returns the picture of a chapter whose author has chosen what to draw. It has every place that the
+// author has not omitted, in any of the runs that the chapter shows.
+func arrangementOf(c walkthrough.Chapter) picture {
+	pic := pictureOf(c)
+	for _, part := range intendedParts(c) {
+		for _, n := range finalScene(part).Nodes {
+			for _, p := range n.Places {
+				pic.places[p.ID()] = !part.Omits(p)
+			}
+		}
+	}
+	pic.slots = shortenedLogs(allParts(c))
+	return pic
+}
+
+// intendedParts returns the parts of a chapter before and after the reader's turn, and those of its experiment.
+func intendedParts(c walkthrough.Chapter) []walkthrough.Part {
+	parts := []walkthrough.Part{c.First(), c.Shown}
+	for i := 0; c.Experiment != nil && i < len(c.Experiment.Trials); i++ {
+		parts = append(parts, c.Experiment.Trials[i].Part)
+	}
+	return parts
+}
+
+// allParts returns the intended parts of a chapter and its detours.
+func allParts(c walkthrough.Chapter) []walkthrough.Part {
+	parts := intendedParts(c)
+	for i := 0; c.Move != nil && i < len(c.Move.Detours); i++ {
+		parts = append(parts, c.Move.Detours[i].Part)
+	}
+	return parts
+}
+
+// sharesSetupWith reports whether both chapters show one setup, before or after the reader's turn.
+func (l lessonChapter) sharesSetupWith(c walkthrough.Chapter) bool {
+	own := []engine.Setup{l.First().At.Setup, l.Shown.At.Setup}
+	return slices.Contains(own, c.First().At.Setup) || slices.Contains(own, c.Shown.At.Setup)
+}
+
+// countServers returns how many nodes the stage draws when a chapter begins, without clients and other nodes
+// outside the system.
+func countServers(c walkthrough.Chapter) (count int) {
+	for _, n := range finalScene(c.First()).Nodes {
+		if n.Size != scene.Outside && !c.First().OmitsNode(n) {
+			count++
+		}
+	}
+	return count
+}
+
+// pictureOf returns a picture with the places that the chapters discuss, and those for which isLandmark holds.
+func pictureOf(chapters ...walkthrough.Chapter) picture {
+	pic := picture{places: map[string]bool{}, actors: map[string]bool{}}
+	for _, c := range chapters {
+		maps.Copy(pic.places, discussedPlaces(c))
+		for _, n := range finalScene(c.Shown).Nodes {
+			for _, p := range n.Places {
+				if isLandmark(n, p) && isDrawn(c.Shown, n, p) {
+					pic.places[p.ID()] = true
+				}
+			}
+		}
+		if c.Move != nil && !c.Move.IsFlip() {
+			pic.actors[c.Move.Event.Component] = true
+		}
+	}
+	return pic
+}
+
+// isLandmark reports whether p is a place that helps readers find their way in the diagram. That is a server's first
+// place, and any place that differs from it only in its number, as "Term 2" does from "Term 1".
+func isLandmark(n scene.Node, p scene.Place) bool {
+	stem := func(p scene.Place) string { return strings.TrimRightFunc(p.ID(), unicode.IsDigit) }
+	return n.Size != scene.Outside && stem(p) == stem(n.Places[0])
+}
+
+// discussedPlaces returns the keys of the places that a chapter introduces or mentions, before or after the reader's
+// turn. It adds the places that are flagged with the failure or its cause. If the chapter introduces and mentions no
+// place, it returns all places that the chapter may draw.
+func discussedPlaces(c walkthrough.Chapter) map[string]bool {
+	parts := []walkthrough.Part{c.First(), c.Shown}
+	var told []string
+	if c.Ask != nil {
+		told = slices.Clone(c.Ask.Cells)
+	}
+	if c.Move != nil {
+		for _, d := range c.Move.Detours {
+			parts = append(parts, d.Part)
+		}
+	}
+	for _, part := range parts {
+		cells, _ := part.Told()
+		told = append(told, cells...)
+	}
+	isTold := func(key string) bool { return slices.Contains(told, key) }
+	keys := map[string]bool{}
+	for _, part := range parts {
+		addPlaces(keys, part, func(p scene.Place) bool { return part.Introduces(p) || slices.ContainsFunc(p.AllCells(), isTold) })
+	}
+	namesNone := len(keys) == 0
+	addPlaces(keys, c.Shown, func(p scene.Place) bool { return namesNone || p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause) })
+	return keys
+}
+
+// namesTitleOf reports whether the chapter's text has the title of a place, even without one of its values.
+func (l lessonChapter) namesTitleOf(p scene.Place) bool {
+	return strings.Contains(spacedWords(l.Before.Text+" "+l.Shown.Text), spacedWords(p.Title))
+}
+
+// spacedWords returns the words of a text in lower case, each between spaces.
+func spacedWords(text string) string {
+	isGap := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	return " " + strings.Join(strings.FieldsFunc(strings.ToLower(text), isGap), " ") + " "
+}
+
+// addPlaces adds to keys the selected places that a part may draw.
+func addPlaces(keys map[string]bool, part walkthrough.Part, selects func(scene.Place) bool) {
+	for _, n := range finalScene(part).Nodes {
+		for _, p := range n.Places {
+			if isDrawn(part, n, p) && selects(p) {
+				keys[p.ID()] = true
+			}
+		}
+	}
+}
+
+// finalScene returns the scene of a part once its steps have played.
+func finalScene(part walkthrough.Part) scene.Scene {
+	if drawing, ok := part.Trace().Scene(part.At.Step); ok {
+		return drawing
+	}
+	return diagram.New(part.At.Scenario, part.Trace(), part.At.Step, part.At.Step).Scene
+}
+
+func isDrawn(part walkthrough.Part, n scene.Node, p scene.Place) bool {
+	return !part.IsBlank(n, p) && !part.Omits(p) && !part.OmitsNode(n)
+}
+
+func (pic picture) includes(other picture) bool {
+	for key := range other.places {
+		if !pic.places[key] {
+			return false
+		}
+	}
+	return true
+}
+
+// cut returns the scene with only the picture's places, and without the nodes that this leaves empty.
+func (pic picture) cut(drawing scene.Scene) scene.Scene {
+	var nodes []scene.Node
+	for _, node := range drawing.Nodes {
+		all := node.Places
+		node.Places = nil
+		for i, p := range all {
+			if !pic.places[p.ID()] {
+				continue
+			}
+			p.Essential = true
+			p.Flows = p.Flows && i+1 < len(all) && pic.places[all[i+1].ID()]
+			if slots, ok := pic.slots[p.ID()]; ok {
+				p.Items = p.Items[:min(slots, len(p.Items))]
+			}
+			node.Places = append(node.Places, p)
+		}
+		if len(node.Places) < len(all) {
+			for i := range node.Places {
+				node.Places[i].Descends = false
+			}
+		}
+		if len(node.Places) > 0 || len(all) == 0 || pic.actors[node.Key] {
+			nodes = append(nodes, node)
+		}
+	}
+	drawing.Nodes = nodes
+	return drawing
+}

@@ -1,0 +1,185 @@
+package walkthroughview
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/enginetest"
+	"interleave/engine/teach/walkthrough"
+	"interleave/scenarios"
+	"interleave/web/internal/places"
+	"interleave/web/internal/replays"
+)
+
+var reports = enginetest.ReuseMachines(scenarios.All())
+
+// The tests share lessons and their pictures, as the requests to a server do.
+var knownLessons, knownPictures sync.Map
+
+// readLesson is [walk.Read], but plays each lesson only once.
+func readLesson(s *engine.Scenario) (*walkthrough.Walk, error) {
+	read, _ := knownLessons.LoadOrStore(s, sync.OnceValues(func() (*walkthrough.Walk, error) { return walkthrough.Read(s) }))
+	return read.(func() (*walkthrough.Walk, error))()
+}
+
+// chaptersOf returns the chapters of a walkthrough that have a stage, before and after the reader's turn.
+func chaptersOf(t *testing.T, s *engine.Scenario, whole *walkthrough.Walk) (all []lessonChapter) {
+	fail := func(f *engine.Panic) { t.Error(f) }
+	view := View{Places: places.New("", []*engine.Scenario{s}, fail), Replays: replays.New(), OnPanic: fail, pictures: &knownPictures}
+	for _, c := range whole.Chapters {
+		if c.Overview {
+			continue
+		}
+		answers := []string{""}
+		if c.Waits() {
+			answers = append(answers, address.Revealed)
+		}
+		if c.Experiment != nil {
+			answers = answers[:1]
+			for _, trial := range c.Experiment.Trials {
+				answers = append(answers, trial.Key)
+			}
+		}
+		if c.Move.Rival() != nil {
+			answers = append(answers, walkthrough.RivalKey)
+		}
+		for _, answer := range answers {
+			all = append(all, view.newLessonChapter(whole, address.Chapter{Scenario: s, Name: c.Name, Answer: answer}))
+		}
+	}
+	return all
+}
+
+// placePattern matches the classes and the key of a rendered place, or the start of a later section.
+var placePattern = regexp.MustCompile(`class="(place [^"]*)" data-place="([^"]*)"|class="rows later`)
+
+// renderedPlaces returns the keys of all places in their order, with "" between sections, and of the visible ones.
+func renderedPlaces(t *testing.T, l lessonChapter) (all, visible []string) {
+	t.Helper()
+	var html strings.Builder
+	if err := l.renderStage(l.newStage(), "").Render(t.Context(), &html); err != nil {
+		t.Fatal(err)
+	}
+	for _, m := range placePattern.FindAllStringSubmatch(html.String(), -1) {
+		all = append(all, m[2])
+		if !slices.Contains(strings.Fields(m[1]), "unseen") {
+			visible = append(visible, m[2])
+		}
+	}
+	if visible == nil {
+		t.Errorf("%s draws nothing", l.at)
+	}
+	return all, visible
+}
+
+// checkOnePicture checks that the chapters of one setup, or the states of an arranged chapter, have the same places
+// in the same order, and that each shows what it mentions and nothing that a later part introduces.
+func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenario) (*walkthrough.Walk, error)) {
+	whole, err := read(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	layouts := map[any][]string{}
+	for _, l := range chaptersOf(t, s, whole) {
+		all, visible := renderedPlaces(t, l)
+		part := l.shownPart()
+		drawing, _ := part.Trace().Scene(part.At.Step)
+		for _, n := range drawing.Nodes {
+			for _, p := range n.Places {
+				if part.IsBlank(n, p) && slices.Contains(visible, p.ID()) {
+					t.Errorf("%s shows %s of %s too early", l.at, p.ID(), n.Key)
+				}
+			}
+		}
+		got := l.undrawnValues(l.newStage().Scene)
+		want := l.undrawnValues(drawing)
+		if !slices.Equal(got, want) {
+			t.Errorf("%s leaves the values %v undrawn, want %v as in the whole diagram", l.at, got, want)
+		}
+		if l.isOpeningHarm() || l.showsVersus() {
+			continue
+		}
+		var group any = part.At.Setup
+		if part.IsArranged() {
+			group = l.Name + " " + part.At.Setup.Words()
+		}
+		if earlier, ok := layouts[group]; ok && !slices.Equal(all, earlier) {
+			t.Errorf("%s has the places\n%q, after\n%q\nwant the same places",
+				l.at, slices.Compact(slices.Clone(all)), slices.Compact(earlier))
+		}
+		layouts[group] = all
+	}
+}
+
+func TestOnePicture(t *testing.T) {
+	for _, s := range reports {
+		t.Run(s.ID, func(t *testing.T) {
+			t.Parallel()
+			if walkthrough.Has(s) {
+				checkOnePicture(t, s, readLesson)
+			}
+			if walkthrough.HasPrimer(s) {
+				checkOnePicture(t, s, walkthrough.ReadPrimer)
+			}
+		})
+	}
+}
+
+func TestOpeningShowsItsFailure(t *testing.T) {
+	for _, s := range reports {
+		if !walkthrough.Has(s) {
+			continue
+		}
+		whole, err := readLesson(s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		l := chaptersOf(t, s, whole)[0]
+		var html strings.Builder
+		if err := l.renderStage(l.newStage(), "").Render(t.Context(), &html); err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(html.String(), "harm badged") {
+			t.Errorf("%s hides the failure", l.at)
+		}
+	}
+}
+
+func TestChapterDrawsOnlyUsedLogSlots(t *testing.T) {
+	want := map[string]int{"hdds-16832/stranded": 5, "hdds-17579/queued": 3} // a log that is mostly used stays whole
+	got := map[string]int{}
+	eachChapter(t, func(l lessonChapter) {
+		name := l.at.Scenario.ID + "/" + l.Name
+		for _, n := range l.newStage().Scene.Nodes {
+			if want[name] > 0 {
+				got[name] = max(got[name], len(n.Place("Raft log").Items))
+			}
+		}
+	})
+	if !maps.Equal(got, want) {
+		t.Errorf("the logs have %v slots, want %v", got, want)
+	}
+}
+
+func TestChangesFlowThroughTheDoubleBuffer(t *testing.T) {
+	s := engine.Find(reports, "hdds-17458")
+	whole, err := readLesson(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	chapters := chaptersOf(t, s, whole)
+	flushes := chapters[slices.IndexFunc(chapters, func(l lessonChapter) bool { return l.Name == "om1-flushes" })]
+	var got string
+	for _, p := range flushes.newStage().Scene.Node("om1").Places {
+		got += p.Title + map[bool]string{true: " → ", false: ". "}[p.Flows]
+	}
+	if want := "Table cache → Double buffer → RocksDB. DeleteBucket returns. "; got != want {
+		t.Errorf("the chapter draws %q, want %q", got, want)
+	}
+}

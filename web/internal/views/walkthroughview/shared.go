@@ -1,0 +1,117 @@
+package walkthroughview
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/address"
+	"interleave/engine/export"
+	"interleave/engine/render/diagram"
+	"interleave/engine/scene"
+	"interleave/engine/teach/notes"
+	"interleave/engine/teach/walkthrough"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+	"interleave/web/internal/setupwords"
+	"interleave/web/internal/steprun"
+	"interleave/web/internal/views/notesview"
+	"interleave/web/internal/views/stepview"
+	"interleave/web/internal/views/stepview/headline"
+)
+
+// maxPlaybackSteps limits the steps that play before a reader's note. A recorded run can have
+// thousands between two notes.
+const maxPlaybackSteps = 100
+
+// isReaderNote reports whether the chapter is one of a reader's notes, which the link carries.
+func (l lessonChapter) isReaderNote() bool { return l.at.Text != "" }
+
+// isNoted reports whether a reader's note points at a place of a node.
+func (l lessonChapter) isNoted(n scene.Node, p scene.Place) bool {
+	return slices.ContainsFunc(l.notedPlaces, func(noted notes.Place) bool { return noted.Node == n.Key && noted.Key == p.ID() })
+}
+
+// notePlayback returns the steps that play before a reader's note: from the previous note, or from
+// where the runs of the two diverge.
+func (l lessonChapter) notePlayback() playback {
+	to := l.Shown.At
+	w := playback{from: max(0, to.Step-maxPlaybackSteps), to: to.Step, isOptional: l.index == 0}
+	if l.index > 0 {
+		before := l.version.Chapters[l.index-1].Shown.At
+		w.from = max(w.from, notes.SharedSteps(before, to))
+		w.showsStart = before.Setup != to.Setup || before.Step != w.from
+	}
+	return w
+}
+
+// attrIfNotEmpty returns an attribute, unless its value is empty.
+func attrIfNotEmpty(name, value string) templ.Attributes {
+	if value == "" {
+		return nil
+	}
+	return templ.Attributes{name: value}
+}
+
+// notePage is the page of a reader's note. The packed text of all notes is long, so the page has it once, in its
+// form, instead of in each link.
+type notePage struct {
+	Page
+	stop    notes.Stop
+	verdict headline.Verdict
+	jump    string // says how the note's run differs from that of the previous note
+
+}
+
+func (v View) buildNotePage(c resolvedChapter, link func(string) string, short page.ShortForm) notePage {
+	i, _ := walkthrough.Find(c.whole.Abouts(), c.at)
+	stop := c.stops[i]
+	drawn := diagram.New(c.at.Scenario, v.Replays.Replay(stop.State.Setup, stop.State.Schedule), stop.State.Step, stop.State.Step)
+	c.whole.Chapters[i].Shown = walkthrough.NewPart(stop.State, "", stop.Cells(drawn.Scene)...)
+
+	p := notePage{Page: v.Chapter(c.whole, c.at, link, short), stop: stop}
+	p.lesson.notedPlaces = stop.PlacesIn(drawn.Scene)
+	step := stepview.NewPage(steprun.New(v.Places, v.Replays, p.lesson.shownState(), v.OnPanic), "", short)
+	p.verdict = step.Headline.State()
+	p.Notices = step.Notices
+	p.Sheets = step.Sheets
+	p.Heading = step.Heading
+	// The section is empty, because a reader's notes are not the report's walkthrough.
+	p.Report = places.Report(v.Places, stop.State.Setup, "", map[page.Section]string{page.SectionStep: p.Stepping})
+	if stop.Problem != "" {
+		p.Notices = append(p.Notices, page.Notice{Text: stop.Problem})
+	}
+	if i > 0 {
+		p.jump = stop.Jump(c.stops[i-1], setupwords.Whole)
+		p.Say = strings.TrimSpace(p.Say + " " + p.jump)
+	}
+	p.Share.What = fmt.Sprintf("All notes, beginning at number %d", i+1)
+	p.Share.OfNotes = true
+	p.Share.Save = v.Places.Path(notesview.DraftPath(c.at.Scenario) + "/export")
+	p.Share.Formats = nil
+	for _, f := range export.NoteFormats(c.at.Scenario) {
+		p.Share.Formats = append(p.Share.Formats, page.Option{Value: f.Name, Label: f.Title})
+	}
+	p.Title = fmt.Sprintf("%s · a reader’s note on %s · Interleave", stop.PlainTitle(), p.Issue)
+	p.Summary = notes.Credit + " " + strings.Join(strings.Fields(stop.PlainTitle()+": "+stop.Text), " ")
+	return p
+}
+
+// stageLegend returns the legend of the marks on the stage.
+func (p notePage) stageLegend() templ.Component {
+	if p.lesson.at.Scenario.FromFile() {
+		return diagram.TreeLegend(false)
+	}
+	return p.stage.UsedLegend(p.lesson.stageOptions(p.stage, ""))
+}
+
+// returnAddress returns the chapter to which a step page leads back. It is empty for a reader's
+// note: links have no room for notes, so static/js/teach/walks.js remembers that address.
+func (l lessonChapter) returnAddress() address.Chapter {
+	if l.isReaderNote() {
+		return address.Chapter{}
+	}
+	return l.at.Plain()
+}

@@ -1,0 +1,103 @@
+package walkthroughview
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine/analysis"
+	"interleave/engine/render/timeline"
+	"interleave/engine/scene"
+	"interleave/engine/teach/walkthrough"
+)
+
+// timelines returns the timeline of the chapter's run so far, or the timelines of both orders once the reader has
+// seen one of them. The opening failure and the good run have no timeline, since it would name what later chapters
+// explain. A chapter with two stages has no room for a timeline.
+func (l lessonChapter) timelines() []timeline.Drawing {
+	if l.Overview || l.isOpeningHarm() || l.isGoodRun() || l.showsVersus() {
+		return nil
+	}
+	if l.Move.Rival() != nil && !l.hasOpenQuestion() {
+		return l.orderTimelines()
+	}
+	d, ok := l.timelineOf(l.shownPart())
+	if !ok || d.Last == 0 {
+		return nil
+	}
+	if l.Move.Rival() == nil && !hasEventBy(d, l.First().At.Step) {
+		return nil // still none after the reader's move, or the page would shift
+	}
+	d.Step = l.shownState().Step
+	d.Conceals = l.hasOpenQuestion()
+	return []timeline.Drawing{d}
+}
+
+// hasEventBy reports whether a drawing has a key event at or before a step.
+func hasEventBy(d timeline.Drawing, step int) bool {
+	return slices.ContainsFunc(d.Tracks[0].Run.Events, func(e timeline.Event) bool { return e.Step <= step })
+}
+
+// timelineOf draws the run of a part up to its step. ok is false if the run has no forecast, or the
+// chapter looks at one node alone.
+func (l lessonChapter) timelineOf(p walkthrough.Part) (d timeline.Drawing, ok bool) {
+	f := analysis.Analyze(l.Replays.Known(), p.At).Extended
+	if f == nil {
+		return d, false
+	}
+	run := timeline.OfForecast(f)
+	drawn := len(p.At.Scenario.Components)
+	for _, c := range p.At.Scenario.Components {
+		if p.OmitsNode(scene.Node{Key: c.Key}) {
+			run = run.WithoutNode(c.Key)
+			drawn--
+		}
+	}
+	if drawn == 1 && p.IsArranged() {
+		return d, false
+	}
+	if l.whole.IsExplicit && !l.hasNamedWindow() {
+		run = run.WithoutWindow()
+	}
+	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: p.At.Step}, true
+}
+
+// hasNamedWindow reports whether the lesson has spoken of the race window by now.
+func (l lessonChapter) hasNamedWindow() bool {
+	texts := []string{l.Before.Text, l.shownPart().Text}
+	for _, c := range l.version.Chapters[:l.index] {
+		texts = append(texts, c.Before.Text, c.Shown.Text)
+	}
+	return strings.Contains(spacedWords(strings.Join(texts, " ")), " race window ")
+}
+
+// orderTimelines draws the two orders in the sequence of their buttons. They keep only the lanes that
+// have a key event after the reader's choice.
+func (l lessonChapter) orderTimelines() []timeline.Drawing {
+	rival := l.Move.Rival()
+	failing, ok := l.timelineOf(l.Shown)
+	other, hasOther := l.timelineOf(rival.Part)
+	if !ok || !hasOther {
+		return nil
+	}
+	failing.Tools = orderTitle(stripTags(l.renderInline(l.Move.Text, l.Before)), true, !l.showsHarmlessOrder())
+	other.Tools = orderTitle(stripTags(l.renderInline(rival.Label, l.Before)), false, l.showsHarmlessOrder())
+	both := []timeline.Drawing{failing, other}
+	var lanes []string
+	for _, d := range both {
+		for _, e := range d.Tracks[0].Run.Events {
+			if rival.From < e.Step && e.Step <= d.Last {
+				lanes = append(lanes, e.Node)
+			}
+		}
+	}
+	for _, d := range both {
+		if len(lanes) > 0 {
+			d.Tracks[0].Run = d.Tracks[0].Run.WithLanes(lanes)
+		}
+	}
+	timeline.ShareAxis(both)
+	if rival.Leads {
+		slices.Reverse(both)
+	}
+	return both
+}

@@ -1,0 +1,89 @@
+package walkthroughview
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/render/diagram"
+	"interleave/engine/scene"
+)
+
+// showsVersus reports whether the page draws two runs, one above the other.
+func (l lessonChapter) showsVersus() bool { return l.Versus != nil && (!l.Waits() || l.isTurnDone()) }
+
+// newOtherStage draws the lower run. During playback it is at the same step as the upper one.
+func (l lessonChapter) newOtherStage() *diagram.Stage {
+	at := l.Versus.Other.At
+	since := at.Step
+	if l.at.Way && l.at.Step <= at.Step {
+		at = at.At(l.at.Step)
+		since = max(l.playbackRange().from, l.at.Step-1)
+	}
+	st := diagram.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, since)
+	diagram.NewAnnotator(analysis.Analyze(l.Replays.Known(), at)).Annotate(st, at.Step)
+	return st.Cut(l.onlyComparedPlaces)
+}
+
+// onlyComparedPlaces returns the scene with the nodes and places whose cells the chapter shows in the end.
+func (l lessonChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
+	told, _ := l.Shown.Told()
+	isTold := func(key string) bool { return slices.Contains(told, key) }
+	nodes := map[string]bool{}
+	pic := picture{places: map[string]bool{}}
+	for _, n := range slices.Concat(finalScene(l.Shown).Nodes, finalScene(l.Versus.Other).Nodes) {
+		for _, p := range n.Places {
+			if isDrawn(l.Shown, n, p) && slices.ContainsFunc(p.AllCells(), isTold) {
+				nodes[n.Key] = true
+				pic.places[p.ID()] = true
+			}
+		}
+	}
+	drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return !nodes[n.Key] })
+	return pic.cut(drawing)
+}
+
+// versusOptions returns the options for one of the two stages. Its label names the version, so it has no switches.
+// upper is the stage of the chapter's own run.
+func (l lessonChapter) versusOptions(st, upper *diagram.Stage, id, label string) diagram.Options {
+	o := l.stageOptions(st, id)
+	o.Label = label
+	o.Head = nil
+	o.Foot = nil
+	if st != upper && l.showsCure() {
+		o.Failed = upper.Scene
+	}
+	return o
+}
+
+// showsCure reports whether the lower run may have the green cell. That is so at the end of a summary whose upper run
+// fails unpatched, and whose lower run has the patch on some node and does not fail.
+func (l lessonChapter) showsCure() bool {
+	if !l.Summary || l.at.Way {
+		return false
+	}
+	upper := l.Shown.At
+	lower := l.Versus.Other.At
+	unpatched, ok := compare.WithRole(upper.Setup, engine.SetupShipped)
+	if !ok || upper.Setup != unpatched || !hasPatchedNode(lower.Setup) {
+		return false
+	}
+	return l.failsWhenLeftAlone(upper) && !l.failsWhenLeftAlone(lower)
+}
+
+// hasPatchedNode reports whether some component of a setup runs the report's patch.
+func hasPatchedNode(setup engine.Setup) bool {
+	patched, ok := compare.WithRole(setup, engine.SetupPatched)
+	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	return ok && slices.ContainsFunc(setup.Scenario().Switches, func(sw engine.Switch) bool {
+		version := setup.Get(sw.Key)
+		return sw.Version && version == patched.Get(sw.Key) && version != unpatched.Get(sw.Key)
+	})
+}
+
+// failsWhenLeftAlone reports whether a run fails in its own steps or in its tail.
+func (l lessonChapter) failsWhenLeftAlone(at address.Address) bool {
+	return analysis.Analyze(l.Replays.Known(), at).Extended.Marks.Failure >= 0
+}

@@ -82,7 +82,7 @@ type auditor[S comparable] struct {
 // if an event or a rule now has another result there, and otherwise nil.
 func (a *auditor[S]) checkState(seen []observation) *Panic {
 	n := seen[0].state
-	a.state = *a.space.found.states.at(n)
+	a.state = *a.space.found.At(n)
 	for _, o := range seen {
 		if o.step != rulesStep {
 			if how := a.repeatEvent(o); how != "" {
@@ -124,7 +124,7 @@ func (a *auditor[S]) repeatEvent(o observation) string {
 		}
 		a.next = a.state
 		step.do(&a.next, step.at, nil)
-		if a.space.hash.hashState(&a.next) != o.result {
+		if a.space.hash.Hash(&a.next) != o.result {
 			return a.describeUnstableField(step)
 		}
 	}
@@ -211,7 +211,7 @@ func (s *space[S]) stateWritePanic(n int) *Panic {
 // stateAt returns state n. It is safe to call while workers are running.
 func (s *space[S]) stateAt(n int) *S {
 	set := s.snapshot()
-	return set.states.at(n)
+	return set.At(n)
 }
 
 // newPanic returns a failure in state n. The string "what" names the model's part at fault, such
@@ -258,7 +258,7 @@ func (s *space[S]) audit() *Panic {
 	f := s.recheckAuditSample()
 	if f != nil {
 		lasting := *f
-		if f.Number >= 0 && *s.found.states.at(0) == s.machine.model.Init {
+		if f.Number >= 0 && *s.found.At(0) == s.machine.model.Init {
 			lasting.Codes = s.eventCodesTo(f.Number)
 			lasting.Known = true
 		}

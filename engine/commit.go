@@ -1,5 +1,7 @@
 package engine
 
+import "interleave/engine/internal/stateset"
+
 // Commit adds the states that the last Expand has buffered, and ends the worker's turn. It returns
 // the totals of the expanded states, and false if the space is full. See [Worker].
 func (w *worker[S]) Commit() (Totals, bool) {
@@ -11,7 +13,7 @@ func (w *worker[S]) Commit() (Totals, bool) {
 	if !w.allStatesFitLimits() {
 		w.recountTotals()
 	}
-	w.totals.Found = s.found.states.n
+	w.totals.Found = s.found.Len()
 	w.totals.Expanded = w.fitEnd
 	w.totals.Bytes = s.Bytes()
 	s.publishSnapshot()
@@ -33,19 +35,19 @@ func (w *worker[S]) addDeferredStates() {
 }
 
 // addSuccessor looks state up, starting at the index slot at, and adds it to the space if it is new. If the
-// space is full, it sets w.fitEnd to info.parent: the expansion of that parent stays unfinished.
-func (w *worker[S]) addSuccessor(state *S, info *successorInfo, at int) {
+// space is full, it sets w.fitEnd to info.Parent: the expansion of that parent stays unfinished.
+func (w *worker[S]) addSuccessor(state *S, info *stateset.Successor, at int) {
 	s := w.space
-	n, known := s.found.find(state, info.hash, at)
+	n, known := s.found.Find(state, info.Hash, at)
 	if !known {
-		n, known = s.addState(state, info.hash, info.parent, n)
+		n, known = s.addState(state, info.Hash, info.Parent, n)
 		if !known {
-			w.fitEnd = int(info.parent)
+			w.fitEnd = int(info.Parent)
 			return
 		}
 	}
 	if s.limits.Edges {
-		w.targets[info.edge] = uint32(n)
+		w.targets[info.Edge] = uint32(n)
 	}
 }
 
@@ -67,12 +69,12 @@ func (w *worker[S]) commitEdges(end int) int {
 	targets := w.targets
 	for n := w.first; n < end; n++ {
 		summary := w.summaries[n-w.first]
-		s.edges.reserveContiguous(summary.eventCount() + 1)
+		s.edges.ReserveContiguous(summary.eventCount() + 1)
 		if !s.hasRoomForEdges(summary.eventCount() + 1) {
 			return n
 		}
-		*s.edgeStarts.addOne() = uint32(s.edges.n)
-		edges := s.edges.add(summary.eventCount() + 1)
+		*s.edgeStarts.AddOne() = uint32(s.edges.Len())
+		edges := s.edges.Add(summary.eventCount() + 1)
 		edges[0] = uint32(summary)
 		copy(edges[1:], targets)
 		targets = targets[summary.eventCount():]
@@ -86,21 +88,13 @@ func (s *space[S]) addState(state *S, hash uint64, parent uint32, at int) (n int
 	if !s.hasRoomForState() {
 		return 0, false
 	}
-	n = s.found.states.n
-	if s.found.index.needsGrowth(n) {
-		s.found.index = s.found.index.grow(s.limits.Together)
-		at = s.found.index.firstSlot(hash)
-	}
-	*s.found.states.addOne() = *state
-	*s.parents.addOne() = parent
-	s.found.index.put(at, hash, n)
-	return n, true
+	*s.parents.AddOne() = parent
+	return s.found.Add(state, hash, at, s.limits.Together), true
 }
 
-// hasRoomForState reports whether one more state is within the limits. It counts both the old and
-// the new index if the index has to grow.
+// hasRoomForState reports whether one more state is within the limits.
 func (s *space[S]) hasRoomForState() bool {
-	n := s.found.states.n
+	n := s.found.Len()
 	if n == maxSpaceStates || s.limits.States > 0 && n >= s.limits.States {
 		s.full = FullOfStates
 		return false
@@ -108,22 +102,15 @@ func (s *space[S]) hasRoomForState() bool {
 	if s.limits.Bytes == 0 {
 		return true
 	}
-	more := s.found.states.bytesForElements(s.found.states.sizeToAllocate(1))
-	more += s.parents.bytesForElements(s.parents.sizeToAllocate(1))
-	if s.found.index.needsGrowth(n) {
-		more += 8 << s.found.index.nextSizeBits()
-	}
-	return s.hasRoomForBytes(more)
+	return s.hasRoomForBytes(s.found.BytesToAdd() + s.parents.BytesToAdd(1))
 }
 
 func (s *space[S]) hasRoomForEdges(count int) bool {
-	if s.edges.n+count > maxEdgeSlots {
+	if s.edges.Len()+count > maxEdgeSlots {
 		s.full = FullOfMemory
 		return false
 	}
-	edges := s.edges.bytesForElements(s.edges.sizeToAllocate(count))
-	starts := s.edgeStarts.bytesForElements(s.edgeStarts.sizeToAllocate(1))
-	return s.hasRoomForBytes(edges + starts)
+	return s.hasRoomForBytes(s.edges.BytesToAdd(count) + s.edgeStarts.BytesToAdd(1))
 }
 
 // hasRoomForBytes reports whether the space stays within its memory limit if it grows by the given

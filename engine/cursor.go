@@ -42,7 +42,7 @@ type cursor[S comparable] struct {
 
 func (s *space[S]) cursor() Cursor {
 	c := &cursor[S]{
-		state:      *s.found.states.at(0),
+		state:      *s.found.At(0),
 		space:      s,
 		steps:      make([]spaceStep[S], len(s.machine.steps)),
 		properties: s.machine.model.Properties,

@@ -1,6 +1,10 @@
 package engine
 
-import "slices"
+import (
+	"slices"
+
+	"interleave/engine/internal/stateset"
+)
 
 // batchSize is how many successors are looked up together, so that their cache misses overlap.
 const batchSize = 256
@@ -10,20 +14,20 @@ const batchSize = 256
 // the states independent of the threads. Before its turn, a worker buffers the new states that it finds.
 type worker[S comparable] struct {
 	space    *space[S]
-	snapshot stateSet[S] // a snapshot of the space, for lookups outside the worker's turn
+	snapshot stateset.Set[S] // a snapshot of the space, for lookups outside the worker's turn
 
 	first, rangeEnd int            // the worker expands the states from first to rangeEnd-1
 	fitEnd          int            // rangeEnd, or the first state whose results exceed the limits
 	hasTurn         bool           // all earlier states are committed, so the worker may add states
 	summaries       []stateSummary // one for each state of the range
-	targets         []uint32       // with Limits.Edges, the target of each transition
+	targets         []uint32       // with Limits.Edges, the target of each transition, by its Edge
 	totals          Totals
 
 	current     int // the number of the state being checked or expanded
 	parent      S   // a copy of the state being expanded, to detect a guard that writes
 	waiting     int // how many entries of states and infos await their lookup
 	states      [batchSize]S
-	infos       [batchSize]successorInfo
+	infos       [batchSize]stateset.Successor
 	slots       [batchSize]uint32 // for each successor, the first slot that is empty or matches its hash
 	numbers     [batchSize]uint32 // the state number in that slot, plus one
 	unmatched   [batchSize]uint16 // positions of the successors that need a full lookup
@@ -32,15 +36,8 @@ type worker[S comparable] struct {
 	candidates []uint16 // a buffer for candidateEvents
 	observed   []bool   // for each event, whether the audit has an observation of it
 
-	deferred      []S             // successors that were not found, kept until the worker's turn
-	deferredInfos []successorInfo // one for each deferred state
-}
-
-// A successorInfo holds the hash of a successor state, and the transition that led to it.
-type successorInfo struct {
-	hash   uint64
-	parent uint32
-	edge   uint32 // the transition's index in worker.targets
+	deferred      []S                  // successors that were not found, kept until the worker's turn
+	deferredInfos []stateset.Successor // one for each deferred state
 }
 
 func (s *space[S]) Worker() Worker {
@@ -51,10 +48,10 @@ func (s *space[S]) Worker() Worker {
 
 func (w *worker[S]) Judge(first, end int) Totals {
 	w.resetTotals()
-	defer w.repanicAsFailure()
+	defer w.repanicWithCulprit()
 	for n := first; n < end; n++ {
 		w.current = n
-		w.parent = *w.space.found.states.at(n)
+		w.parent = *w.space.found.At(n)
 		w.checkProperties(n, &w.parent)
 	}
 	return w.totals
@@ -103,7 +100,7 @@ func (w *worker[S]) Expand(first, end int) {
 	w.waiting = 0
 	w.resetTotals()
 	w.refreshSnapshot()
-	defer w.repanicAsFailure()
+	defer w.repanicWithCulprit()
 	for n := first; n < w.fitEnd; n++ {
 		w.current = n
 		w.expandState(n)
@@ -117,7 +114,7 @@ func (w *worker[S]) Expand(first, end int) {
 // guards read too many different values for a cache of their results to help.
 func (w *worker[S]) expandState(n int) {
 	parent := &w.parent
-	stored := w.snapshot.states.at(n)
+	stored := w.snapshot.At(n)
 	sampled := isInAuditSample(n)
 	*parent = *stored
 	summary := w.checkProperties(n, parent)
@@ -130,10 +127,10 @@ func (w *worker[S]) expandState(n int) {
 		*next = *parent
 		step.do(next, step.at, nil)
 		if sampled || !w.observed[i] {
-			w.space.recordForAudit(observation{state: n, step: int(i), result: w.space.hash.hashState(next), isFirst: !w.observed[i]})
+			w.space.recordForAudit(observation{state: n, step: int(i), result: w.space.hash.Hash(next), isFirst: !w.observed[i]})
 			w.observed[i] = true
 		}
-		w.infos[w.waiting] = successorInfo{parent: uint32(n), edge: uint32(w.totals.Transitions)}
+		w.infos[w.waiting] = stateset.Successor{Parent: uint32(n), Edge: uint32(w.totals.Transitions)}
 		w.totals.Transitions++
 		summary = (summary + 2) | step.fair // count the event; the count begins at bit 1
 		w.waiting++
@@ -178,7 +175,7 @@ func (w *worker[S]) flushBatch() {
 		w.targets = slices.Grow(w.targets, w.waiting)[:len(w.targets)+w.waiting]
 	}
 	for i := range w.waiting {
-		w.infos[i].hash = w.space.hash.hashState(&w.states[i])
+		w.infos[i].Hash = w.space.hash.Hash(&w.states[i])
 	}
 	w.lookUpBatch(set, w.states[:w.waiting], w.infos[:w.waiting])
 	if w.hasTurn {
@@ -190,13 +187,13 @@ func (w *worker[S]) flushBatch() {
 // lookUpBatch looks up the given states, at most batchSize, in the set. infos has their hashes. It
 // adds the new ones to the space if it is this worker's turn to add states, and otherwise buffers
 // them.
-func (w *worker[S]) lookUpBatch(set *stateSet[S], states []S, infos []successorInfo) {
-	w.prefetch(set, infos)
-	size := len(set.index.slots)
+func (w *worker[S]) lookUpBatch(set *stateset.Set[S], states []S, infos []stateset.Successor) {
+	w.prefetchSum += set.Prefetch(infos, w.slots[:], w.numbers[:])
+	size := set.Slots()
 	for _, i := range w.unmatched[:w.skipKnownSuccessors(set, states, infos)] {
 		at := int(w.slots[i])
-		if len(set.index.slots) != size { // the index has grown, so the slot is stale
-			at = set.index.firstSlot(infos[i].hash)
+		if set.Slots() != size { // the index has grown, so the slot is stale
+			at = set.FirstSlot(infos[i].Hash)
 		}
 		if w.hasTurn && w.allStatesFitLimits() {
 			w.addSuccessor(&states[i], &infos[i], at)
@@ -206,28 +203,15 @@ func (w *worker[S]) lookUpBatch(set *stateSet[S], states []S, infos []successorI
 	}
 }
 
-// prefetch finds for each hash in infos the first slot of set's index that is empty or matches, and
-// notes it in w.slots and w.numbers. It also loads the states of those slots into the processor's
-// cache. The loads are independent and the loops short, so the processor overlaps them.
-func (w *worker[S]) prefetch(set *stateSet[S], infos []successorInfo) {
-	w.prefetchSum += set.index.prefetch(infos)
-	for i := range infos {
-		at, slot := set.index.findCandidate(set.index.firstSlot(infos[i].hash), infos[i].hash)
-		w.slots[i] = uint32(at)
-		w.numbers[i] = uint32(slot)
-	}
-	w.prefetchSum += set.states.prefetch(w.numbers[:len(infos)])
-}
-
-// skipKnownSuccessors compares each given state with the stored state that w.prefetch has found for
+// skipKnownSuccessors compares each given state with the stored state that Prefetch has found for
 // it. It writes the positions of those that are not equal, and so need a full lookup, to
 // w.unmatched, and returns how many they are.
-func (w *worker[S]) skipKnownSuccessors(set *stateSet[S], states []S, infos []successorInfo) (count int) {
+func (w *worker[S]) skipKnownSuccessors(set *stateset.Set[S], states []S, infos []stateset.Successor) (count int) {
 	for i := range infos {
 		n := int(w.numbers[i]) - 1
-		known := uint(n) < uint(set.states.n) && *set.states.at(n) == states[i]
+		known := uint(n) < uint(set.Len()) && *set.At(n) == states[i]
 		if known && w.space.limits.Edges {
-			w.targets[infos[i].edge] = uint32(n)
+			w.targets[infos[i].Edge] = uint32(n)
 		}
 		w.unmatched[count] = uint16(i)
 		more := 1 // 0 lets the next position overwrite this one, which needs no branch
@@ -241,19 +225,19 @@ func (w *worker[S]) skipKnownSuccessors(set *stateSet[S], states []S, infos []su
 
 // deferSuccessor buffers state until it is this worker's turn to add states, unless a lookup in the
 // worker's snapshot, from the given index slot, finds it.
-func (w *worker[S]) deferSuccessor(state *S, info *successorInfo, at int) {
-	n, known := w.snapshot.find(state, info.hash, at)
+func (w *worker[S]) deferSuccessor(state *S, info *stateset.Successor, at int) {
+	n, known := w.snapshot.Find(state, info.Hash, at)
 	if !known {
 		w.deferred = append(w.deferred, *state)
 		w.deferredInfos = append(w.deferredInfos, *info)
 	} else if w.space.limits.Edges {
-		w.targets[info.edge] = uint32(n)
+		w.targets[info.Edge] = uint32(n)
 	}
 }
 
-// repanicAsFailure must be deferred around calls of the model's functions. It turns a panic into a
+// repanicWithCulprit must be deferred around calls of the model's functions. It turns a panic into a
 // [Panic] that names the function at fault.
-func (w *worker[S]) repanicAsFailure() {
+func (w *worker[S]) repanicWithCulprit() {
 	cause := recover()
 	if cause == nil {
 		return

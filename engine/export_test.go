@@ -3,6 +3,8 @@ package engine
 import (
 	"slices"
 	"unsafe"
+
+	"interleave/engine/internal/stateset"
 )
 
 // What a search pays for beside its own work, for benchmarks.
@@ -22,7 +24,7 @@ func (s *space[S]) rulesAlone(edges Space) (transitions int) {
 	w := s.Worker().(*worker[S])
 	w.resetTotals()
 	for n := range s.Len() {
-		w.parent = *s.found.states.at(n)
+		w.parent = *s.found.At(n)
 		w.checkProperties(n, &w.parent)
 		if edges != nil {
 			copy(w.numbers[w.waiting:], edges.Targets(n))
@@ -48,13 +50,13 @@ func (s *space[S]) rulesAlone(edges Space) (transitions int) {
 
 // meet compares the successors that wait with the states that they are.
 func (w *worker[S]) meet() {
-	states := &w.space.found.states
+	states := &w.space.found
 	for i := range w.waiting {
-		w.infos[i].hash = w.space.hash.hashState(&w.states[i])
-		w.prefetchSum += *(*byte)(unsafe.Pointer(states.at(int(w.numbers[i]))))
+		w.infos[i].Hash = w.space.hash.Hash(&w.states[i])
+		w.prefetchSum += *(*byte)(unsafe.Pointer(states.At(int(w.numbers[i]))))
 	}
 	for i := range w.waiting {
-		if *states.at(int(w.numbers[i])) != w.states[i] {
+		if *states.At(int(w.numbers[i])) != w.states[i] {
 			panic("an event leads to another state than before")
 		}
 	}
@@ -102,11 +104,12 @@ type weak[S comparable] struct{ *compiled[S] }
 
 func (m weak[S]) Space(start State, limits Limits) Space {
 	s := m.compiled.Space(start, limits).(*space[S])
-	s.hash = hasher[S]{ranges: []byteRange{{0, 1}}}
-	s.found.index = newIndex(firstIndexBits)
+	type firstByte struct{ value, _ uint8 }
+	s.hash = stateset.Hasher[S](stateset.NewHasher[firstByte]())
+	s.found = stateset.New[S]()
 	first := start.(S)
-	hash := s.hash.hashState(&first)
-	s.found.index.put(s.found.index.firstSlot(hash), hash, 0)
+	hash := s.hash.Hash(&first)
+	s.found.Add(&first, hash, s.found.FirstSlot(hash), nil)
 	s.publishSnapshot()
 	return s
 }

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"sync"
 	"sync/atomic"
+
+	"interleave/engine/internal/stateset"
 )
 
 // Space is the set of states that a search has found, numbered from 0. It compares states with ==,
@@ -111,7 +113,7 @@ const (
 // It does not store which event leads to a state. findParent tries the parent's events to find it.
 type space[S comparable] struct {
 	machine *compiled[S]
-	hash    hasher[S]
+	hash    stateset.Hasher[S]
 	limits  Limits
 	steps   []spaceStep[S]     // the events that exist in this setup
 	checks  []propertyCheck[S] // the properties; eventually-properties only with Limits.Edges
@@ -119,16 +121,16 @@ type space[S comparable] struct {
 	needs    []Facts  // the facts that each step needs
 	allSteps []uint16 // 0 to len(steps)-1, the candidates if there is no filter
 
-	found      stateSet[S]       // only the worker whose turn it is may use it
-	parents    blockList[uint32] // the parent of each state but the first
-	edgeStarts blockList[uint32] // where the edges of an expanded state begin
-	edges      blockList[uint32] // for each expanded state: its summary, then its targets
+	found      stateset.Set[S]       // only the worker whose turn it is may use it
+	parents    stateset.List[uint32] // the parent of each state but the first
+	edgeStarts stateset.List[uint32] // where the edges of an expanded state begin
+	edges      stateset.List[uint32] // for each expanded state: its summary, then its targets
 	expanded   atomic.Int64
 	full       Fullness
 	scratch    sync.Pool // of *scratch[S], since queries may run concurrently
 
 	mu     sync.Mutex
-	shared stateSet[S] // the snapshot that Expand may read; only its index slots still change
+	shared stateset.Set[S] // the snapshot that Expand may read; only its index slots still change
 
 	observations []observation // for the audit; workers add to them under mu
 }
@@ -137,12 +139,6 @@ type space[S comparable] struct {
 type scratch[S comparable] struct {
 	state      S
 	candidates []uint16
-}
-
-// A stateSet holds the states found so far, with their index.
-type stateSet[S comparable] struct {
-	states blockList[S]
-	index  index
 }
 
 // A spaceStep holds the guard, the effect and the arguments of one event, for a search.
@@ -181,7 +177,7 @@ type propertyCheck[S comparable] struct {
 }
 
 func (c *compiled[S]) Space(start State, limits Limits) Space {
-	s := &space[S]{machine: c, hash: newHasher[S]()}
+	s := &space[S]{machine: c, hash: stateset.NewHasher[S]()}
 	s.scratch.New = func() any { return &scratch[S]{candidates: make([]uint16, len(s.steps))} }
 	for i, step := range c.steps {
 		if c.events[i].Absent == "" {
@@ -210,9 +206,9 @@ func (c *compiled[S]) Space(start State, limits Limits) Space {
 		}
 	}
 	first := start.(S)
-	s.found.index = newIndex(firstIndexBits)
-	hash := s.hash.hashState(&first)
-	s.addState(&first, hash, 0, s.found.index.firstSlot(hash))
+	s.found = stateset.New[S]()
+	hash := s.hash.Hash(&first)
+	s.addState(&first, hash, 0, s.found.FirstSlot(hash))
 	s.limits = limits // set last, so that the first state always fits
 	s.publishSnapshot()
 	return s
@@ -226,28 +222,26 @@ func (s *space[S]) publishSnapshot() {
 	s.mu.Unlock()
 }
 
-func (s *space[S]) snapshot() stateSet[S] {
+func (s *space[S]) snapshot() stateset.Set[S] {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.shared
 }
 
-func (s *space[S]) Len() int       { return s.found.states.n }
+func (s *space[S]) Len() int       { return s.found.Len() }
 func (s *space[S]) Expanded() int  { return int(s.expanded.Load()) }
 func (s *space[S]) Full() Fullness { return s.full }
 
 func (s *space[S]) Bytes() int64 {
-	states := s.found.states.sizeInBytes() + s.parents.sizeInBytes()
-	edges := s.edgeStarts.sizeInBytes() + s.edges.sizeInBytes()
-	return states + edges + s.found.index.sizeInBytes()
+	return s.found.Bytes() + s.parents.Bytes() + s.edgeStarts.Bytes() + s.edges.Bytes()
 }
 
-func (s *space[S]) State(n int) State { return *s.found.states.at(n) }
+func (s *space[S]) State(n int) State { return *s.found.At(n) }
 
 func (s *space[S]) Find(state State) (int, bool) {
 	v := state.(S)
-	hash := s.hash.hashState(&v)
-	n, known := s.found.find(&v, hash, s.found.index.firstSlot(hash))
+	hash := s.hash.Hash(&v)
+	n, known := s.found.Find(&v, hash, s.found.FirstSlot(hash))
 	return n, known
 }
 
@@ -263,9 +257,9 @@ func (s *space[S]) Parent(n int) (parent, event int) {
 // findParent returns the parent of state n, and the first event that leads from there to n. ok is
 // false if no event does, which means that the model is impure.
 func (s *space[S]) findParent(n int) (parent, event int, ok bool) {
-	parent = int(*s.parents.at(n))
-	from := s.found.states.at(parent)
-	to := s.found.states.at(n)
+	parent = int(*s.parents.At(n))
+	from := s.found.At(parent)
+	to := s.found.At(n)
 	buffers := s.scratch.Get().(*scratch[S])
 	defer s.scratch.Put(buffers)
 	next := &buffers.state
@@ -283,20 +277,20 @@ func (s *space[S]) findParent(n int) (parent, event int, ok bool) {
 }
 
 func (s *space[S]) Fails(n, property int) bool {
-	if n < s.edgeStarts.n { // with Limits.Edges, s.checks has every property
+	if n < s.edgeStarts.Len() { // with Limits.Edges, s.checks has every property
 		if check := &s.checks[property]; check.mark != 0 {
 			return (s.stateSummaryAt(n)&check.mark != 0) == check.usuallyHolds
 		}
 	}
 	defer s.repanicInState(n, func() string { return s.machine.propertyName(property) })
-	return !s.machine.model.Properties[property].Fails(s.found.states.at(n)).Well()
+	return !s.machine.model.Properties[property].Fails(s.found.At(n)).Well()
 }
 
 func (s *space[S]) Enabled(n int, events []int) []int {
 	buffers := s.scratch.Get().(*scratch[S])
 	defer s.scratch.Put(buffers)
 	state := &buffers.state
-	*state = *s.found.states.at(n)
+	*state = *s.found.At(n)
 	for _, i := range s.candidateEvents(state, buffers.candidates) {
 		if step := &s.steps[i]; step.unless(state, step.at).Well() {
 			events = append(events, step.event)
@@ -319,23 +313,22 @@ func (s *space[S]) repanicInState(n int, what func() string) {
 }
 
 func (s *space[S]) Targets(n int) []uint32 {
-	at := int(*s.edgeStarts.at(n))
-	return s.edges.slice(at, 1+stateSummary(*s.edges.at(at)).eventCount())[1:]
+	at := int(*s.edgeStarts.At(n))
+	return s.edges.Slice(at, 1+stateSummary(*s.edges.At(at)).eventCount())[1:]
 }
 
 func (s *space[S]) Idle(n int) bool { return !s.stateSummaryAt(n).hasFairEvent() }
 
 func (s *space[S]) Free() {
-	s.found.states.free()
-	s.found.index.free()
-	s.parents.free()
-	s.edgeStarts.free()
-	s.edges.free()
-	s.shared = stateSet[S]{}
+	s.found.Free()
+	s.parents.Free()
+	s.edgeStarts.Free()
+	s.edges.Free()
+	s.shared = stateset.Set[S]{}
 }
 
 // stateSummaryAt returns the packed facts about state n: how many events can happen, whether one is
 // fair, and the results of the properties. The state must be expanded, and Limits.Edges set.
 func (s *space[S]) stateSummaryAt(n int) stateSummary {
-	return stateSummary(*s.edges.at(int(*s.edgeStarts.at(n))))
+	return stateSummary(*s.edges.At(int(*s.edgeStarts.At(n))))
 }

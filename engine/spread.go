@@ -24,15 +24,15 @@ func Widest(space Space) Spread {
 
 func (s *space[S]) mostVariedField() (widest Spread) {
 	const maxSample, nearlyAll = 2048, 240
-	states := s.snapshot().states
-	size := min(states.n, maxSample)
+	states := s.snapshot()
+	size := min(states.Len(), maxSample)
 	values := map[uint64]bool{}
 	for _, l := range appendLeafFields(reflect.TypeFor[S](), "", 0, nil, nil) {
 		clear(values)
 		var last uint64
 		for i := range size {
 			var word [8]byte // only the first word of a string or an interface, which is good enough
-			copy(word[:], stateBytes(states.at(int(int64(i) * int64(states.n) / int64(size))))[l.from:l.to])
+			copy(word[:], stateBytes(states.At(int(int64(i) * int64(states.Len()) / int64(size))))[l.from:l.to])
 			if v := binary.LittleEndian.Uint64(word[:]); i == 0 || v != last {
 				values[v] = true
 				last = v

@@ -1,6 +1,6 @@
 //go:build race || !amd64
 
-package engine
+package stateset
 
 import "sync/atomic"
 

@@ -1,6 +1,6 @@
 //go:build !race
 
-package engine
+package stateset
 
 // storeSlot writes a slot of an index while other goroutines read it. A plain store is enough on
 // amd64: a reader never sees half a word, and does not read the state that a slot points to before

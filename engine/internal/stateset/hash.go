@@ -1,4 +1,4 @@
-package engine
+package stateset
 
 import (
 	"encoding/binary"
@@ -8,9 +8,9 @@ import (
 	"unsafe"
 )
 
-// A hasher hashes states. It hashes a state of integers and booleans as raw memory, without the
+// A Hasher hashes states. It hashes a state of integers and booleans as raw memory, without the
 // padding. For any other state it falls back to the slower package maphash.
-type hasher[S comparable] struct {
+type Hasher[S comparable] struct {
 	ranges []byteRange // the bytes that == compares; nil means to use maphash with seed
 	seed   maphash.Seed
 	packed bool // the state has no padding
@@ -19,13 +19,14 @@ type hasher[S comparable] struct {
 // A byteRange is a part of a state's memory.
 type byteRange struct{ from, to uintptr }
 
-func newHasher[S comparable]() hasher[S] {
+// NewHasher returns the hasher for states of type S.
+func NewHasher[S comparable]() Hasher[S] {
 	t := reflect.TypeFor[S]()
 	ranges, ok := appendByteRanges(t, 0, nil)
 	if !ok {
-		return hasher[S]{seed: maphash.MakeSeed()}
+		return Hasher[S]{seed: maphash.MakeSeed()}
 	}
-	return hasher[S]{ranges: ranges, packed: len(ranges) == 1 && ranges[0] == byteRange{0, t.Size()}}
+	return Hasher[S]{ranges: ranges, packed: len(ranges) == 1 && ranges[0] == byteRange{0, t.Size()}}
 }
 
 // appendByteRanges appends to ranges the bytes that == compares in a value of type t, which begins
@@ -60,7 +61,8 @@ func appendByteRanges(t reflect.Type, at uintptr, ranges []byteRange) (_ []byteR
 	return nil, false
 }
 
-func (h *hasher[S]) hashState(s *S) uint64 {
+// Hash returns the hash of a state. Equal states have equal hashes.
+func (h *Hasher[S]) Hash(s *S) uint64 {
 	if h.ranges == nil {
 		return maphash.Comparable(h.seed, *s)
 	}

@@ -1,4 +1,4 @@
-package engine
+package stateset
 
 import (
 	"sync/atomic"
@@ -38,15 +38,15 @@ func (x *index) nextSlot(i int) int { return (i + 1) & (len(x.slots) - 1) }
 
 func (x *index) loadSlot(i int) uint64 { return atomic.LoadUint64(&x.slots[i]) }
 
-// prefetch reads the slot at which the lookup of each hash in infos will begin, to bring it into the
+// prefetch reads the slot at which the lookup of each hash in batch will begin, to bring it into the
 // processor's cache. sum has no meaning: the caller stores it to keep the reads from being optimized
 // away.
-func (x *index) prefetch(infos []successorInfo) (sum byte) {
+func (x *index) prefetch(batch []Successor) (sum byte) {
 	// Local copies can stay in registers during the loop.
 	slots := x.slots
 	shift := x.shift & 63
-	for i := range infos {
-		sum += byte(atomic.LoadUint64(&slots[infos[i].hash>>shift]))
+	for i := range batch {
+		sum += byte(atomic.LoadUint64(&slots[batch[i].Hash>>shift]))
 	}
 	return sum
 }
@@ -89,7 +89,7 @@ func (x *index) nextSizeBits() uint {
 
 // grow returns a larger index with the same entries. It copies parts of the index in parallel if
 // the function together is not nil. The parts end at empty slots, so their entries cannot collide.
-func (x *index) grow(together Together) index {
+func (x *index) grow(together func(work func(i, n int))) index {
 	y := newIndex(x.nextSizeBits())
 	move := func(i, n int) {
 		y.copySlots(x, x.nextEmptySlot(i*len(x.slots)/n), x.nextEmptySlot((i+1)*len(x.slots)/n))
@@ -132,22 +132,6 @@ func (x *index) copySlots(smaller *index, from, to int) {
 				i = x.nextSlot(i)
 			}
 			x.slots[i] = slot
-		}
-	}
-}
-
-// find looks for a state, probing from slot i. It returns the state's number and true, or the empty
-// slot that ended the lookup and false.
-func (set *stateSet[S]) find(s *S, hash uint64, i int) (n int, known bool) {
-	for ; ; i = set.index.nextSlot(i) {
-		slot := set.index.loadSlot(i)
-		if slot == 0 {
-			return i, false
-		}
-		// A snapshot shares its index with the space, so a slot may name a state that is newer than the
-		// snapshot. Such a slot counts as no match. The worker repeats the lookup when it adds its states.
-		if n, same := decodeSlot(slot, hash); same && n < set.states.n && *set.states.at(n) == *s {
-			return n, true
 		}
 	}
 }

@@ -365,3 +365,6 @@ func (f *ExtendedRun) Failure() (address.Address, bool) {
 	}
 	return address.Of(f.Setup.Scenario(), f.Setup, slices.Clip(f.Schedule[:max(step, f.Own)])).At(step), true
 }
+
+// EndsWell reports whether a replay has shown that the run ends without a failure.
+func (f *ExtendedRun) EndsWell() bool { return f.End == Well && f.Sign(f.Trace.Len()) == Good }

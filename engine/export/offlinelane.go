@@ -147,7 +147,7 @@ func (l *lane) encodeSteps(t *textTable, account *analysis.Result, trace engine.
 		return trace.View(n)
 	}
 	shown := min(o.shown, l.Last)
-	signs := l.Timeline.Band(l.Last).Signs()
+	signs := diagram.BandSigns(l.Timeline.Band(l.Last))
 	spliceHeadline := t.newSplicer(markupPieces)
 	spliceStage := t.newSplicer(markupPieces)
 	spliceStory := t.newSplicer(markupPieces)

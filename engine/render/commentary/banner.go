@@ -10,6 +10,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/internal/cssnumber"
 	"interleave/engine/render/diagram"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/sentences"
 )
 
@@ -119,7 +120,7 @@ func (h Headline) textWidth() string {
 	if h.IsOutcome {
 		text = h.Mark + " " + text
 	}
-	return cssnumber.Format(tightSetting * diagram.TextWidth(text))
+	return cssnumber.Format(tightSetting * textwidth.Of(text))
 }
 
 func (b Banner) lineClass() string {

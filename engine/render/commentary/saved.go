@@ -6,7 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/band"
 	"interleave/engine/render/timeline"
 	"interleave/engine/verdict"
 )
@@ -18,7 +18,7 @@ const maxRetoldSteps = 150
 // savedRun caches what all steps of a saved run share, because computing each part takes a pass over the whole run.
 type savedRun struct {
 	rows  []row
-	band  *diagram.Band
+	band  *band.Band
 	flags []analysis.Flag
 }
 
@@ -29,7 +29,7 @@ func NewSaved(account *analysis.Result) Narrative {
 	f := account.Extended
 	n.Step = 0
 	n.Timeline = timeline.OfForecast(f)
-	n.saved = &savedRun{band: diagram.NewOutcomeBand(f, f.Trace.Len()), flags: f.Flags()}
+	n.saved = &savedRun{band: band.OfOutcomes(f, f.Trace.Len()), flags: f.Flags()}
 	n.saved.rows = n.keyEvents()
 	for i, r := range n.saved.rows {
 		n.saved.rows[i].text = n.describeRow(r)
@@ -65,11 +65,11 @@ func (n Narrative) KeepsStory() bool {
 	return !hasRow && f.At(step) == f.At(step-1)
 }
 
-func (n Narrative) band() *diagram.Band {
+func (n Narrative) band() *band.Band {
 	if n.saved != nil {
 		return n.saved.band
 	}
-	return diagram.NewOutcomeBand(n.forecast(), n.Step)
+	return band.OfOutcomes(n.forecast(), n.Step)
 }
 
 func (n Narrative) hasFlag(kind analysis.FlagKind, step int) bool {

@@ -5,16 +5,17 @@ import (
 	"slices"
 
 	"interleave/engine/internal/replicas"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
 // Estimated widths in the rows of an opened trace.
 const (
-	alignedLetter   Em = 0.52
-	alignedPadding  Em = 1.6
-	alignedSignRoom Em = 20
-	alignedRoom     Em = 60 // of one column
-	phoneRoom       Em = 26
+	alignedLetter   textwidth.Em = 0.52
+	alignedPadding  textwidth.Em = 1.6
+	alignedSignRoom textwidth.Em = 20
+	alignedRoom     textwidth.Em = 60 // of one column
+	phoneRoom       textwidth.Em = 26
 )
 
 // newAlignedTable returns the table that lines up the processes of an opened trace, or nil if the stage shows none.
@@ -24,8 +25,8 @@ func (r *renderer) newAlignedTable() *shownTable {
 		return nil
 	}
 	t := &shownTable{table: &table{replicas: r.Scene.Nodes}}
-	widths := []Em{}
-	need := Em(0)
+	widths := []textwidth.Em{}
+	need := textwidth.Em(0)
 	for _, aligned := range r.Scene.Aligned {
 		if !slices.ContainsFunc(t.replicas, func(n scene.Node) bool { return n.Place(aligned.Variable).Tree != nil }) {
 			continue // the reader has filtered it out
@@ -73,13 +74,13 @@ func (r *renderer) showsComparison() bool {
 
 func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {
 	c := shownColumn{column: &column{Place: scene.Place{Title: a.Path, Key: a.Path}}, sign: r.alignedSign(a)}
-	caption := max(1.2*TextWidth(a.Path), signWidth) // with a margin, because a tablet narrows the column
+	caption := max(1.2*textwidth.Of(a.Path), signWidth) // with a margin, because a tablet narrows the column
 	if a.IsSequence {
-		caption = TextWidth(a.Path) + alignedSignRoom
+		caption = textwidth.Of(a.Path) + alignedSignRoom
 		c.heads, c.comparison.Slots = alignedHeads(a)
 	}
-	slots := Em(len(a.Slots)) * (Em(a.Width)*alignedLetter + alignedPadding)
-	c.width = Em(math.Ceil(float64(min(max(caption, slots)+columnGap, alignedRoom))))
+	slots := textwidth.Em(len(a.Slots)) * (textwidth.Em(a.Width)*alignedLetter + alignedPadding)
+	c.width = textwidth.Em(math.Ceil(float64(min(max(caption, slots)+columnGap, alignedRoom))))
 	for _, n := range r.Scene.Nodes {
 		cell := shownCell{node: n}
 		var place *scene.Place

@@ -74,7 +74,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	if a.forecast.At(step) == analysis.Failed && len(a.forecast.Trace.Breaks(step)) > 0 {
 		s.subject = spot{} // the failure's badge is the only strong highlight of this step
 	}
-	if !endsWell(a.forecast) {
+	if !a.forecast.EndsWell() {
 		return
 	}
 	if a.shipped != nil {
@@ -201,4 +201,17 @@ func changeFlags(drawing scene.Scene, change func(scene.Flag) scene.Flag) {
 			}
 		}
 	}
+}
+
+// tickedPlaces returns the places that get a ✓ when the run ends well: those that have [scene.Place.Ticked] set and
+// hold the same as most other replicas.
+func tickedPlaces(drawing scene.Scene) (ticked []placeKey) {
+	for _, n := range drawing.Nodes {
+		for _, p := range n.Places {
+			if p.Ticked && n.Condition != scene.NotStarted && replicas.IsLikeMost(drawing, p) {
+				ticked = append(ticked, placeKeyOf(n, p))
+			}
+		}
+	}
+	return ticked
 }

@@ -1,9 +1,12 @@
 package diagram
 
-import "interleave/engine/scene"
+import (
+	"interleave/engine/render/textwidth"
+	"interleave/engine/scene"
+)
 
 // causeTagWidth is the width of "▲ cause:", with the gap after it.
-const causeTagWidth Em = 4.6
+const causeTagWidth textwidth.Em = 4.6
 
 // A causeTag has the CSS classes of the sign in the cell of the cause, and of the word after that sign.
 type causeTag struct{ class, wordClass string }
@@ -16,9 +19,9 @@ func (r *renderer) causeTags(item shownItem, shape scene.Shape) []causeTag {
 	if !item.isTheCause() || !r.isCompared() || shape == scene.Queue || shape == scene.BigValue {
 		return item.causeTags(shape)
 	}
-	need := causeTagWidth + TextWidth(item.Text)
+	need := causeTagWidth + textwidth.Of(item.Text)
 	if item.Sub == "" { // the text may take the second line
-		need = max(causeTagWidth, TextWidth(item.Text))
+		need = max(causeTagWidth, textwidth.Of(item.Text))
 	}
 	return []causeTag{{"cause-tag " + need.From(), ""}, {"cause-tag or-on-edge " + need.Below(), ""}}
 }
@@ -26,15 +29,15 @@ func (r *renderer) causeTags(item shownItem, shape scene.Shape) []causeTag {
 // causeTags returns the variants of the "▲ cause:" tag for an item in a place of the given shape. The browser shows
 // the variant that fits. It returns nil unless the item is the cause.
 func (item shownItem) causeTags(shape scene.Shape) []causeTag {
-	const shortText Em = 2.5
-	text := TextWidth(item.Text)
+	const shortText textwidth.Em = 2.5
+	text := textwidth.Of(item.Text)
 	switch {
 	case !item.isTheCause():
 		return nil
 	case shape == scene.Queue:
 		return []causeTag{{"cause-tag", (causeTagWidth + text + restWidth).From()}}
 	case shape == scene.BigValue:
-		return []causeTag{{"cause-tag", (causeTagWidth + shortText + wrappedWidth(laterSectionLines, item.Sub) + 2*cellPadding).From()}}
+		return []causeTag{{"cause-tag", (causeTagWidth + shortText + textwidth.Wrapped(laterSectionLines, item.Sub) + 2*cellPadding).From()}}
 	case item.Sub == "" && item.hasRoomAbove:
 		return []causeTag{{"cause-tag above", ""}, {"cause-tag in-low-cell", causeTagWidth.From()}}
 	case item.Sub == "": // the text may take the second line
@@ -44,6 +47,6 @@ func (item shownItem) causeTags(shape scene.Shape) []causeTag {
 	if text <= shortText {
 		return []causeTag{{"cause-tag", word}}
 	}
-	stacked := 0.9 * max(text, TextWidth(item.Sub))
+	stacked := 0.9 * max(text, textwidth.Of(item.Sub))
 	return []causeTag{{"cause-tag above " + stacked.From(), ""}, {"cause-tag " + stacked.Below(), word}}
 }

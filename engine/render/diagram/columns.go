@@ -3,17 +3,18 @@ package diagram
 import (
 	"slices"
 
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
 // A Column is one place on all replicas, as a stage shows it. It serves renderers other than HTML.
 type Column struct {
 	Key, Title string
-	Sign       string   // how the replicas compare here, such as "om2 lags"; empty: they are not compared
-	Heads      []string // the names of its slots, if they have any
-	Width      Em       // the least width that the column needs
-	IsLog      bool     // neighbours with the same look and text form one stretch of a bar
-	IsFirst    bool     // it is in each replica's row, and not in the fold below
+	Sign       string       // how the replicas compare here, such as "om2 lags"; empty: they are not compared
+	Heads      []string     // the names of its slots, if they have any
+	Width      textwidth.Em // the least width that the column needs
+	IsLog      bool         // neighbours with the same look and text form one stretch of a bar
+	IsFirst    bool         // it is in each replica's row, and not in the fold below
 
 	// Changes says what the step has changed here, in a sentence for each replica. It is empty if another
 	// column shows the same cells.

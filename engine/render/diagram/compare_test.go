@@ -8,6 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/render/band"
 	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
 	"interleave/scenarios/kit"
@@ -90,7 +91,7 @@ func TestModelWithoutData(t *testing.T) {
 func TestOutlookStandsAloneWhereEachReplicaLags(t *testing.T) {
 	// om1 has applied more than om2, and flushed less.
 	_, f := annotated(t, "hdds-16092?e=a1.a1.a1.a2.a2", "", 0)
-	if got, differ := diagram.NewOutcomeBand(f, 5).Agreement(5, "Outlook."); got != "Outlook." || !differ {
+	if got, differ := band.OfOutcomes(f, 5).Agreement(5, "Outlook."); got != "Outlook." || !differ {
 		t.Errorf("Agreement = %q, %t; want %q, true", got, differ, "Outlook.")
 	}
 }

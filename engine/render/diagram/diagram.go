@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/internal/replicas"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 	"interleave/engine/systems"
 )
@@ -53,7 +54,7 @@ type Options struct {
 	Compact bool   // only the essential places, without messages, as for a small picture
 	// Room is the width that a compact stage has for its columns. If it is set, the stage shows the row of
 	// the Run page, without the least important columns that do not fit.
-	Room Em
+	Room textwidth.Em
 	// OmitsSigns leaves out the signs that compare the replicas, such as "om2 lags". Two compact stages can then share
 	// one line of column titles.
 	OmitsSigns bool

@@ -9,6 +9,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/render/band"
 	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
 )
@@ -171,17 +172,17 @@ func TestOnlyTheStepsOwnMessageHasAnArrow(t *testing.T) {
 }
 
 func TestAgreement(t *testing.T) {
-	band := diagram.NewBand(&engine.Scenario{}, replay(relayModel(), "send:a", "write:b"))
+	b := band.OfTrace(&engine.Scenario{}, replay(relayModel(), "send:a", "write:b"))
 	for step, want := range []string{"The replicas agree.", "The replicas differ: b lacks the entry.", "The replicas agree."} {
-		if got, differ := band.Agreement(step, ""); got != want || differ != (step == 1) {
+		if got, differ := b.Agreement(step, ""); got != want || differ != (step == 1) {
 			t.Errorf("step %d: %q, %v; want %q", step, got, differ, want)
 		}
 	}
 	atRest := relayModel()
 	atRest.Properties = nil
-	band = diagram.NewBand(&engine.Scenario{}, replay(atRest, "send:a", "lose:b"))
+	b = band.OfTrace(&engine.Scenario{}, replay(atRest, "send:a", "lose:b"))
 	const want = "The replicas differ. Nobody resends it."
-	if got, _ := band.Agreement(2, "Nobody resends it."); got != want {
+	if got, _ := b.Agreement(2, "Nobody resends it."); got != want {
 		t.Errorf("with the model's own sentence, Agreement = %q, want %q", got, want)
 	}
 }
@@ -195,12 +196,12 @@ func TestBand(t *testing.T) {
 		"replicas: agree M0 5H250, differ M250 5H750, broken M750 5H1000": relayModel(),
 		": ": unchecked,
 	} {
-		band := diagram.NewBand(&engine.Scenario{}, replay(m, "send:a", "lose:b"))
+		b := band.OfTrace(&engine.Scenario{}, replay(m, "send:a", "lose:b"))
 		var paths []string
-		for _, match := range path.FindAllStringSubmatch(render(t, band.Render()), -1) {
+		for _, match := range path.FindAllStringSubmatch(render(t, b.Render()), -1) {
 			paths = append(paths, match[1]+" "+match[2])
 		}
-		if got := band.Label() + ": " + strings.Join(paths, ", "); got != want {
+		if got := b.Label() + ": " + strings.Join(paths, ", "); got != want {
 			t.Errorf("the band is %q, want %q", got, want)
 		}
 	}

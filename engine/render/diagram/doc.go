@@ -2,8 +2,7 @@
 //
 // Begin with [New], which takes the [scene.Scene] that a model declares for one step of a run, and
 // [Stage.Render], which turns it into markup. Replicas become the rows of a table, and all other nodes
-// cards. An [Annotator] adds the highlights that need the whole run, and a [Band] is the last lane of
-// a timeline.
+// cards. An [Annotator] adds the highlights that need the whole run.
 //
 // The markup goes with stage.css of package static, which joins the sheets in static/css/stage. It has no inline
 // styles and needs no script.

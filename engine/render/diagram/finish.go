@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"interleave/engine/render/textwidth"
 )
 
 // finishRow uses spare room to make a row easier to read: it adds tiles, shortens heads, and gives signs a
@@ -31,13 +33,13 @@ func (r *renderer) finishRow(t *shownTable) {
 
 // widenConstants widens the columns of a chapter's row until their longest words, such as LEADER_AND_NOT_READY, fit
 // on one line, as far as the row has room. It returns the width that it has added.
-func (r *renderer) widenConstants(row []*column) (added Em) {
+func (r *renderer) widenConstants(row []*column) (added textwidth.Em) {
 	if !r.isNarrated() {
 		return 0
 	}
 	spare := r.layout.room - widthOf(row)
 	for _, c := range slices.Backward(row) {
-		more := Em(math.Ceil(float64(c.extent.longestWord+cellPadding+columnGap))) - c.width
+		more := textwidth.Em(math.Ceil(float64(c.extent.longestWord+cellPadding+columnGap))) - c.width
 		if c.isSingleValue() && 0 < more && more <= spare-added {
 			c.width += more
 			added += more

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
@@ -24,7 +25,7 @@ type fold struct {
 }
 
 // newFold returns the fold of a table. closedHeight is the height of the stage without it.
-func (r *renderer) newFold(t *table, closedHeight Em) (f fold) {
+func (r *renderer) newFold(t *table, closedHeight textwidth.Em) (f fold) {
 	for _, c := range slices.Concat(t.first, t.later) {
 		if r.isFolded(t, c) && !slices.Contains(f.titles, c.Title) {
 			f.titles = append(f.titles, c.Title)
@@ -46,7 +47,7 @@ func (r *renderer) newFold(t *table, closedHeight Em) (f fold) {
 		f.marked = titles
 	} else {
 		f.hasChips = true
-		f.chip = joinFitting(changes, foldLineRoom-TextWidth(f.joinTitles()))
+		f.chip = joinFitting(changes, foldLineRoom-textwidth.Of(f.joinTitles()))
 	}
 	return f
 }
@@ -76,7 +77,7 @@ func (r *renderer) isFolded(t *table, c *column) bool {
 //
 // If the model declares no row, the folded places may matter as much as the others. So the fold opens if there is
 // room, or if it has a compared column or a column that a failure flags.
-func (r *renderer) startsOpen(t *table, closedHeight Em) bool {
+func (r *renderer) startsOpen(t *table, closedHeight textwidth.Em) bool {
 	hasRoom := closedHeight+foldLineHeight+t.wrappedHeight(t.later) <= usualHeight
 	if t.isDeclared {
 		helpsOwnRun := r.preset == nil && r.mayLeadToFailure(t.later)
@@ -155,8 +156,8 @@ func (r *renderer) foldedChanges(t *table) (titles, changes []string) {
 }
 
 // joinFitting joins as many texts as fit a room, and at least one.
-func joinFitting(texts []string, room Em) string {
-	for len(texts) > 1 && TextWidth(strings.Join(texts, "; ")) > room {
+func joinFitting(texts []string, room textwidth.Em) string {
+	for len(texts) > 1 && textwidth.Of(strings.Join(texts, "; ")) > room {
 		texts = texts[:len(texts)-1]
 	}
 	return strings.Join(texts, "; ")

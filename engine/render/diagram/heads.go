@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
@@ -166,15 +167,15 @@ func findHintedSlot(p scene.Place) int {
 // nameInTwoLines divides the name of a head so that the longer line is as short as it can be. A single word stays whole.
 func (h head) nameInTwoLines() []string {
 	var pieces []string
-	for _, piece := range splitIdentifiers(h.name) {
+	for _, piece := range textwidth.SplitIdentifiers(h.name) {
 		pieces = slices.AppendSeq(pieces, strings.SplitAfterSeq(piece, " "))
 	}
 	lines := []string{h.name}
-	longest := TextWidth(h.name)
+	longest := textwidth.Of(h.name)
 	for i := 1; i < len(pieces); i++ {
 		first := strings.Join(pieces[:i], "")
 		second := strings.Join(pieces[i:], "")
-		if width := max(TextWidth(first), TextWidth(second)); width < longest {
+		if width := max(textwidth.Of(first), textwidth.Of(second)); width < longest {
 			lines = []string{first, second}
 			longest = width
 		}

@@ -4,44 +4,45 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
 // The least heights of the parts of a stage. The height of a replica's row is in [layout]. If a window is taller than
 // their sum, the style sheet spreads the extra room.
 const (
-	stripHeight    Em = 3.8
-	captionHeight  Em = 1.9
-	headsHeight    Em = 1.5
-	lowRowHeight   Em = 4.2 // of a node of which little is shown
-	foldLineHeight Em = 1.8
-	sentenceHeight Em = 1.2
-	laterRowHeight Em = 2.55
-	lineHeight     Em = 1.1
-	cardHeight     Em = 8.2 // without its places
-	slotsHeight    Em = 2.5
-	largeHeight    Em = 3.6
+	stripHeight    textwidth.Em = 3.8
+	captionHeight  textwidth.Em = 1.9
+	headsHeight    textwidth.Em = 1.5
+	lowRowHeight   textwidth.Em = 4.2 // of a node of which little is shown
+	foldLineHeight textwidth.Em = 1.8
+	sentenceHeight textwidth.Em = 1.2
+	laterRowHeight textwidth.Em = 2.55
+	lineHeight     textwidth.Em = 1.1
+	cardHeight     textwidth.Em = 8.2 // without its places
+	slotsHeight    textwidth.Em = 2.5
+	largeHeight    textwidth.Em = 3.6
 
-	narratedCardHeight Em = 5 // it has no buttons
+	narratedCardHeight textwidth.Em = 5 // it has no buttons
 
-	usualHeight     Em = 41.9 // what a window of 720 to 780 pixels leaves for a stage
-	shortHeight     Em = 38.2 // the same for 720 pixels, with a timeline of the full width
-	lowWindowHeight Em = 36   // the same for 650 pixels
+	usualHeight     textwidth.Em = 41.9 // what a window of 720 to 780 pixels leaves for a stage
+	shortHeight     textwidth.Em = 38.2 // the same for 720 pixels, with a timeline of the full width
+	lowWindowHeight textwidth.Em = 36   // the same for 650 pixels
 )
 
 // slotsInLine is the number of slots beyond which a laptop wraps those of a card.
 const slotsInLine = 8
 
 // height returns the least height of the stage without its fold. t may be nil.
-func (r *renderer) height(t *shownTable) Em {
+func (r *renderer) height(t *shownTable) textwidth.Em {
 	l := newCardGrid(r.cards())
-	sum := stripHeight * Em(len(l.strip))
+	sum := stripHeight * textwidth.Em(len(l.strip))
 	card := cardHeight
 	if r.layout.is(narratedLayout) {
 		card = narratedCardHeight
 	}
 	for _, tier := range l.tiers {
-		var tallest Em
+		var tallest textwidth.Em
 		for _, n := range tier.nodes {
 			tallest = max(tallest, card+placesHeight(n.Places))
 		}
@@ -58,7 +59,7 @@ func (r *renderer) height(t *shownTable) Em {
 }
 
 // heightWithFold returns the least height of the stage as a page first shows it. t may be nil.
-func (r *renderer) heightWithFold(t *shownTable) Em {
+func (r *renderer) heightWithFold(t *shownTable) textwidth.Em {
 	sum := r.height(t)
 	if t == nil {
 		return sum
@@ -73,7 +74,7 @@ func (r *renderer) heightWithFold(t *shownTable) Em {
 }
 
 // heightWithOpenFold returns the least height of the stage after the reader has opened its fold. t may be nil.
-func (r *renderer) heightWithOpenFold(t *shownTable) Em {
+func (r *renderer) heightWithOpenFold(t *shownTable) textwidth.Em {
 	if t == nil || t.fold.showsColumns() {
 		return r.heightWithFold(t)
 	}
@@ -91,12 +92,12 @@ func (r *renderer) isShort(t *shownTable) bool {
 }
 
 // headHeight returns the height of the captions and heads above the first row.
-func (r *renderer) headHeight(t *shownTable) Em {
+func (r *renderer) headHeight(t *shownTable) textwidth.Em {
 	most := 0
 	for _, c := range t.first {
 		most = max(most, c.extraHeadLines(r.layout.isFramed))
 	}
-	return captionHeight + lineHeight*Em(1+most)
+	return captionHeight + lineHeight*textwidth.Em(1+most)
 }
 
 // extraHeadLines returns the lines that a column has besides its title and one line of heads.
@@ -113,7 +114,7 @@ func (c *column) extraHeadLines(countsGroups bool) (lines int) {
 }
 
 // rowHeight returns the least height of a replica's row: that of the layout, and the lines that this run adds.
-func (r *renderer) rowHeight(t *shownTable, row int) Em {
+func (r *renderer) rowHeight(t *shownTable, row int) textwidth.Em {
 	height := r.layout.rowHeight
 	switch {
 	case r.layout.is(narratedLayout):
@@ -129,7 +130,7 @@ func (r *renderer) rowHeight(t *shownTable, row int) Em {
 	}
 	for _, c := range t.first {
 		if c.hasSentences && c.places[row] != nil {
-			height += sentenceHeight * Em(c.sentencesOf(*c.places[row]))
+			height += sentenceHeight * textwidth.Em(c.sentencesOf(*c.places[row]))
 		}
 	}
 	if t.hasShelves() {
@@ -139,7 +140,7 @@ func (r *renderer) rowHeight(t *shownTable, row int) Em {
 }
 
 // heightOfTiles returns what tiles add to the row of a chapter, which is planned for a bar.
-func (r *renderer) heightOfTiles(row []*column) (most Em) {
+func (r *renderer) heightOfTiles(row []*column) (most textwidth.Em) {
 	for _, c := range row {
 		if !c.hasTiles {
 			continue
@@ -148,13 +149,13 @@ func (r *renderer) heightOfTiles(row []*column) (most Em) {
 		if r.hasGauges(c) {
 			lines = gaugedMarks
 		}
-		most = max(most, lineHeight*Em(lines))
+		most = max(most, lineHeight*textwidth.Em(lines))
 	}
 	return most
 }
 
 // wrappedHeight returns the height of the later section on a laptop, where its columns wrap into lines.
-func (t *table) wrappedHeight(columns []*column) (sum Em) {
+func (t *table) wrappedHeight(columns []*column) (sum textwidth.Em) {
 	head := captionHeight
 	if slices.ContainsFunc(columns, (*column).hasSecondHeadLine) {
 		head += headsHeight
@@ -164,7 +165,7 @@ func (t *table) wrappedHeight(columns []*column) (sum Em) {
 		for count < len(columns) && widthOf(columns[:count+1]) <= laterSectionRoom {
 			count++
 		}
-		sum += head + laterRowHeight*Em(len(t.rowsIn(columns[:count])))
+		sum += head + laterRowHeight*textwidth.Em(len(t.rowsIn(columns[:count])))
 		columns = columns[count:]
 	}
 	return sum
@@ -173,8 +174,8 @@ func (t *table) wrappedHeight(columns []*column) (sum Em) {
 func (c *column) hasSecondHeadLine() bool { return c.hasHeads() || c.hasSignBelow }
 
 // placesHeight returns the height of places that fill the rows of a card in their order.
-func placesHeight(places []scene.Place) Em {
-	var above, row Em
+func placesHeight(places []scene.Place) textwidth.Em {
+	var above, row textwidth.Em
 	used := 0
 	for _, p := range places {
 		span := cmp.Or(p.Span, scene.Columns)
@@ -194,7 +195,7 @@ func placesHeight(places []scene.Place) Em {
 			if p.Shape == scene.Slots && p.Marks == nil {
 				lines = max(lines, ceilDiv(len(p.Items), slotsInLine))
 			}
-			row = max(row, captionHeight+slotsHeight*Em(lines)+headsHeight*Em(len(p.Marks)))
+			row = max(row, captionHeight+slotsHeight*textwidth.Em(lines)+headsHeight*textwidth.Em(len(p.Marks)))
 		}
 	}
 	return above + row

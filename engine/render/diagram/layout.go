@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/a-h/templ"
+
+	"interleave/engine/render/textwidth"
 )
 
 // A layout is one way to draw a stage. Go uses its sizes to plan which columns fit a row, and how large the type may
@@ -11,11 +13,11 @@ import (
 // TestSheetsHaveThePlannedSizes compares the two.
 type layout struct {
 	class     string
-	variant   string // a second class, which changes some sizes
-	boxWidth  Em     // of the box with a replica's name and buttons
-	room      Em     // for the columns beside that box
-	rowHeight Em     // an estimate for one replica, with the gap above it; --row-height in layouts.css sets the real one
-	lines     int    // of text in a cell of the row
+	variant   string       // a second class, which changes some sizes
+	boxWidth  textwidth.Em // of the box with a replica's name and buttons
+	room      textwidth.Em // for the columns beside that box
+	rowHeight textwidth.Em // an estimate for one replica, with the gap above it; --row-height in layouts.css sets the real one
+	lines     int          // of text in a cell of the row
 
 	isFramed   bool // a node is one frame, from its name to its last cell
 	hasButtons bool // the reader chooses the next event in the boxes
@@ -81,7 +83,7 @@ const (
 	maxSlimReplicas   = 3
 	maxPairedReplicas = 2
 
-	largeRoom Em = 47 // for type of 16 pixels on a projector of 1280
+	largeRoom textwidth.Em = 47 // for type of 16 pixels on a projector of 1280
 )
 
 // chooseLayout returns the layout for a table, which may have no replicas. It does not depend on the step.
@@ -140,7 +142,7 @@ func isGrid(foot templ.Component) bool {
 	return ok
 }
 
-func (l layout) withRoom(room Em) layout {
+func (l layout) withRoom(room textwidth.Em) layout {
 	l.room = room
 	return l
 }

@@ -9,11 +9,12 @@ import (
 	"testing"
 
 	"interleave/engine/internal/cssnumber"
+	"interleave/engine/render/textwidth"
 	"interleave/static"
 )
 
 // sheetSize returns the first number in the value that stage.css first gives to a property under a selector.
-func sheetSize(t *testing.T, selector, property string) Em {
+func sheetSize(t *testing.T, selector, property string) textwidth.Em {
 	t.Helper()
 	served := strings.NewReplacer(", ", ",", " > ", ">", `"`, "").Replace(selector)
 	pattern := `[{},]` + regexp.QuoteMeta(served) + `\{(?:[^}]*;)?` + property + `:[^;\d]*([\d.]+)`
@@ -25,19 +26,19 @@ func sheetSize(t *testing.T, selector, property string) Em {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Em(size)
+	return textwidth.Em(size)
 }
 
 // TestSheetsHaveThePlannedSizes compares each size that Go plans with the one that the browser draws.
 func TestSheetsHaveThePlannedSizes(t *testing.T) {
-	compare := func(name string, planned, drawn Em) {
+	compare := func(name string, planned, drawn textwidth.Em) {
 		if math.Abs(float64(planned-drawn)) > 0.001 {
 			t.Errorf("%s is planned with %.2f, and drawn with %.2f; want the same size", name, planned, drawn)
 		}
 	}
 	for _, c := range []struct {
 		layout layout
-		spare  Em // planned beyond what is drawn, for the labels under a row and the captions of two runs
+		spare  textwidth.Em // planned beyond what is drawn, for the labels under a row and the captions of two runs
 	}{
 		{layout: slimLayout},
 		{layout: broadLayout},
@@ -57,7 +58,7 @@ func TestSheetsHaveThePlannedSizes(t *testing.T) {
 	compare("a low row", lowRowHeight-0.1, sheetSize(t, slim, "--gap-above-row")+sheetSize(t, slim, "--low-row-height"))
 	compare("a row of the fold", laterRowHeight, sheetSize(t, fold, "--unboxed-gap")+sheetSize(t, fold, "--unboxed-height"))
 	for _, c := range []struct {
-		planned            Em
+		planned            textwidth.Em
 		selector, property string
 	}{
 		{foldLineHeight, ".stage .more-places", "height"},
@@ -77,7 +78,7 @@ func TestSheetsHaveThePlannedSizes(t *testing.T) {
 func TestSheetHasEveryNumber(t *testing.T) {
 	sheet := static.Content("stage.css")
 	for name, largest := range map[string]int{"width": 1000, "height": 1000, "count": 1000, "percent": 100} {
-		for _, n := range []string{cssnumber.Format(0), cssnumber.Format(Em(16.2)), cssnumber.Format(largest)} {
+		for _, n := range []string{cssnumber.Format(0), cssnumber.Format(textwidth.Em(16.2)), cssnumber.Format(largest)} {
 			if rule := fmt.Sprintf(`[data-%s="%s"]{--%[1]s:%[2]s}`, name, n); !strings.Contains(sheet, rule) {
 				t.Errorf("stage.css lacks %s", rule)
 			}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine/internal/replicas"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
@@ -186,7 +187,7 @@ type barWord struct {
 // CSS class hides it if the bar is too narrow. The word of a single entry has smaller type.
 func (c *column) newBarWord(text string, first, entries int) barWord {
 	const smallType = 0.86
-	need := TextWidth(text)
+	need := textwidth.Of(text)
 	if entries == 1 && !c.hasTiles { // below tiles, an entry has no width to spare
 		need *= smallType
 	}

@@ -3,6 +3,7 @@ package diagram
 import (
 	"slices"
 
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
@@ -30,10 +31,10 @@ func (c *column) isSpare(slot int) bool { return slot >= len(c.Items)-c.spareSlo
 
 // spanOf returns the combined width of the first n slots of the column, where n is slots. A normal slot counts as 1,
 // and a spare slot as spareShare.
-func (c *column) spanOf(slots int) Em {
+func (c *column) spanOf(slots int) textwidth.Em {
 	slots = min(slots, len(c.Items))
 	spare := max(0, slots-(len(c.Items)-c.spareSlots))
-	return Em(slots-spare) + spareShare*Em(spare)
+	return textwidth.Em(slots-spare) + spareShare*textwidth.Em(spare)
 }
 
 // percentThrough returns the share of the column's width that its first slots take.
@@ -49,7 +50,7 @@ func (c *column) hasRoomForName(slot int, h head) bool {
 	if c.hasWrappedHeads() {
 		h.number = "" // it has a line of its own
 	}
-	return !c.isSpare(slot) || TextWidth(h.String()) <= spareShare*c.slotPitch()+cellPadding
+	return !c.isSpare(slot) || textwidth.Of(h.String()) <= spareShare*c.slotPitch()+cellPadding
 }
 
 // nameClass returns the CSS class that hides the name of an entry of a long log where it would touch its neighbours.
@@ -58,5 +59,5 @@ func (c *column) nameClass(h head) string {
 	if !c.isLog || !c.isLengthy() || !c.hasWrappedHeads() {
 		return ""
 	}
-	return ((tightSetting*wrappedWidth(2, h.name) + gap) * c.spanOf(len(c.Items))).From()
+	return ((tightSetting*textwidth.Wrapped(2, h.name) + gap) * c.spanOf(len(c.Items))).From()
 }

@@ -1,6 +1,9 @@
 package diagram
 
-import "interleave/engine/scene"
+import (
+	"interleave/engine/render/textwidth"
+	"interleave/engine/scene"
+)
 
 // The CSS classes of places that a chapter does not discuss, and of places that the walkthrough has not introduced yet.
 const (
@@ -41,7 +44,7 @@ func (r *renderer) columnNarrationClass(t *table, c *column) string {
 }
 
 // maxNarrowRow is the planned width up to which a row would become a few wide slabs if it filled a chapter's pane.
-const maxNarrowRow Em = 22
+const maxNarrowRow textwidth.Em = 22
 
 // narratedShapeClass returns the CSS classes by which narrated.css places a chapter's table. t may be nil.
 func (r *renderer) narratedShapeClass(t *shownTable) string {

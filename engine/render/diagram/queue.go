@@ -5,16 +5,17 @@ import (
 	"slices"
 	"strconv"
 
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
 // The widths of the items of a queue.
 const (
-	leastQueued    Em = 1.4
-	queuedChrome   Em = 0.35 // the border of an item, and the gap beside it
-	senderEdge     Em = 0.3
-	twoLinePadding Em = 0.3
-	restWidth      Em = 2.4 // of "+10"
+	leastQueued    textwidth.Em = 1.4
+	queuedChrome   textwidth.Em = 0.35 // the border of an item, and the gap beside it
+	senderEdge     textwidth.Em = 0.3
+	twoLinePadding textwidth.Em = 0.3
+	restWidth      textwidth.Em = 2.4 // of "+10"
 )
 
 // fitQueue returns the items of a queue with the given number of rows, with CSS classes that hide
@@ -26,17 +27,17 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 	}
 	order := orderByImportance(items)
 	needs := queueItemBreakpoints(items, order, rows)
-	from := make([]Em, len(items)) // by position; 0: always shown
+	from := make([]textwidth.Em, len(items)) // by position; 0: always shown
 	for rank, i := range order {
 		from[i] = needs[rank]
 	}
 	counts := map[int][]shownItem{} // by the position of the first item that each stands for
-	for shown := 1; shown < len(items) && needs[shown-1] <= widest; shown++ {
+	for shown := 1; shown < len(items) && needs[shown-1] <= textwidth.Widest; shown++ {
 		if least, most := needs[shown-1], needs[shown]; least < most {
 			at := slices.Min(order[shown:])
 			count := strconv.Itoa(len(items) - shown)
 			rest := shownItem{Item: scene.Item{Text: nameRest(items[at].Item, count)}}
-			rest.class = joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below()))
+			rest.class = joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= textwidth.Widest, most.Below()))
 			rest.isApart = slices.ContainsFunc(order[shown:], func(i int) bool { return items[i].isApart })
 			counts[at] = append(counts[at], rest)
 		}
@@ -44,7 +45,7 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 	var all []shownItem
 	for i, item := range items {
 		all = append(all, counts[i]...)
-		if from[i] <= widest {
+		if from[i] <= textwidth.Widest {
 			item.class = joinClasses(item.class, textIf(from[i] > 0, from[i].From()))
 			all = append(all, item)
 		}
@@ -91,9 +92,9 @@ func orderByImportance(items []shownItem) []int {
 // queueItemBreakpoints returns the widths at which the items of a queue appear. order lists the indexes of the
 // items, the most important first. Element k of the result is the width that the queue needs, in the given number of
 // rows, to show the items order[0] to order[k]. Element 0 is 0, as that item is always shown.
-func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
-	needs := make([]Em, len(order))
-	var sum, longest Em
+func queueItemBreakpoints(items []shownItem, order []int, rows int) []textwidth.Em {
+	needs := make([]textwidth.Em, len(order))
+	var sum, longest textwidth.Em
 	for rank, i := range order {
 		width := queuedWidth(items[i].Item)
 		if items[i].isTheCause() && items[i].Sub != "" {
@@ -106,11 +107,11 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 			need += restWidth
 		}
 		if rows > 1 { // each row but the last may end with a gap
-			need = max(longest, (need+longest*Em(rows-1))/Em(rows))
+			need = max(longest, (need+longest*textwidth.Em(rows-1))/textwidth.Em(rows))
 		}
 		needs[rank] = need
-		if need <= widest {
-			needs[rank] = need.roundUpToBreakpoint()
+		if need <= textwidth.Widest {
+			needs[rank] = need.RoundUp()
 		}
 	}
 	for rank := len(needs) - 2; rank > 0; rank-- { // showing the last item may take less room than showing "+1"
@@ -121,8 +122,8 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 }
 
 // queuedWidth returns the width of an item in a queue, with the gap beside it.
-func queuedWidth(item scene.Item) Em {
-	width := max(leastQueued, TextWidth(textIf(item.Flag == scene.Harm, "✕ ")+item.Text)+0.3, TextWidth(item.Sub)+0.3) + queuedChrome
+func queuedWidth(item scene.Item) textwidth.Em {
+	width := max(leastQueued, textwidth.Of(textIf(item.Flag == scene.Harm, "✕ ")+item.Text)+0.3, textwidth.Of(item.Sub)+0.3) + queuedChrome
 	if item.Sub != "" {
 		width += twoLinePadding
 	}

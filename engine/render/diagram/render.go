@@ -8,6 +8,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
@@ -149,7 +150,7 @@ func isEssential(n scene.Node, p scene.Place) bool {
 type shownPlace struct {
 	scene.Place
 	class string
-	width Em // in a strip, that of its longest line; otherwise 0
+	width textwidth.Em // in a strip, that of its longest line; otherwise 0
 	rows  [][]shownItem
 	marks []shownMark
 	signs Signs // of the place as a whole
@@ -312,7 +313,7 @@ func (r *renderer) routeText(route route) string {
 
 // withBreakPoints renders text with <wbr> tags, so that it can wrap inside identifiers.
 func withBreakPoints(text string) templ.Component {
-	pieces := splitIdentifiers(text)
+	pieces := textwidth.SplitIdentifiers(text)
 	for i, piece := range pieces {
 		pieces[i] = templ.EscapeString(piece)
 	}
@@ -324,3 +325,10 @@ func mayBeTruncated(text string) bool {
 	const surelyFits = 12
 	return len(text) > surelyFits
 }
+
+// longName is the length beyond which a value may wrap inside an identifier, such as the name of an
+// exception.
+const longName = 8
+
+// maxRowSlots is the number of slots beyond which a row without marks may wrap.
+const maxRowSlots = 4

@@ -8,6 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/render/band"
 	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
 )
@@ -53,7 +54,7 @@ func TestNoEntryIsMissingAfterAConflict(t *testing.T) {
 func TestLaneClaimsOnlyThatNothingFailed(t *testing.T) {
 	const link = "hdds-16804?v=d1.peers-in-key.threads.2.sends.2.kinds.peers.time.on&e=s1-1-r.s1-1-r4.dp1.dp1.fo2.hb1.p1.p1.cl1-1-r-1.cl1-1-r4-1"
 	_, f := annotated(t, link, "", end)
-	if _, got := diagram.NewOutcomeBand(f, f.Trace.Len()).Outcome(); !strings.Contains(got, "no failure") {
+	if _, got := band.OfOutcomes(f, f.Trace.Len()).Outcome(); !strings.Contains(got, "no failure") {
 		t.Errorf("the lane says %q of a run that drops all its commands, want %q in it", got, "no failure")
 	}
 }

@@ -3,6 +3,7 @@ package diagram
 import (
 	"slices"
 
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
@@ -51,10 +52,10 @@ func (r *renderer) chooseRow(t *table, columns []*column) {
 }
 
 // widenValues gives the room that a row has left to its single values, so that a long word needs no break.
-func widenValues(row []*column, spare Em) {
+func widenValues(row []*column, spare textwidth.Em) {
 	for _, c := range slices.Backward(row) {
 		if c.isSingleValue() && c.density > roomy {
-			more := max(0, min(spare, Em(int(c.extent.slot[1]))-c.width))
+			more := max(0, min(spare, textwidth.Em(int(c.extent.slot[1]))-c.width))
 			c.width += more
 			spare -= more
 		}

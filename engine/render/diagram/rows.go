@@ -8,6 +8,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/internal/replicas"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
@@ -18,8 +19,8 @@ type shownTable struct {
 	sections []shownSection
 	fold     fold
 
-	width        Em // of the widest section, which decides the size of the type
-	queriedWidth Em // decides in which windows the columns are squeezed or stacked
+	width        textwidth.Em // of the widest section, which decides the size of the type
+	queriedWidth textwidth.Em // decides in which windows the columns are squeezed or stacked
 }
 
 type shownSection struct {
@@ -28,7 +29,7 @@ type shownSection struct {
 	wraps    bool
 	rows     []int // a later section has only the replicas with a place in it
 	columns  []shownColumn
-	spare    Em // the width that stays blank, since a few narrow columns should not fill a section
+	spare    textwidth.Em // the width that stays blank, since a few narrow columns should not fill a section
 }
 
 type shownColumn struct {
@@ -68,7 +69,7 @@ func (r *renderer) newShownTable() *shownTable {
 	r.finishRow(t)
 	r.chooseShelves(t)
 	rowWidth = max(rowWidth, min(widthOf(t.first), r.layout.room))
-	line := Em(0) // the width of one line of the fold
+	line := textwidth.Em(0) // the width of one line of the fold
 	if t.fold.showsColumns() {
 		line = min(widthOf(t.later), laterSectionRoom)
 	}
@@ -89,7 +90,7 @@ func (r *renderer) newShownTable() *shownTable {
 // stackingFactor returns how much wider than planned a table counts when the style sheet decides whether to stack its
 // columns. Columns that are already narrowed cannot be squeezed further, so they stack sooner. That does not apply
 // to slim boxes, which can move out of the way.
-func (r *renderer) stackingFactor(t *table) Em {
+func (r *renderer) stackingFactor(t *table) textwidth.Em {
 	if !r.layout.is(slimLayout) && slices.ContainsFunc(t.first, func(c *column) bool { return c.density > roomy }) {
 		return 1.1
 	}
@@ -341,7 +342,7 @@ func (c *column) noteClass(item shownItem) string {
 	case c.isLog, c.Shape == scene.Queue, c.Shape == scene.BigValue, item.Sub != "" && c.lines < firstSectionLines:
 		return "sr"
 	}
-	return (0.95 * wrappedWidth(c.lines, item.Text, item.Sub, item.shippedNote)).From()
+	return (0.95 * textwidth.Wrapped(c.lines, item.Text, item.Sub, item.shippedNote)).From()
 }
 
 // signForms returns the sign of a column, and a short form for a window in which it has no room.
@@ -353,10 +354,10 @@ func (c shownColumn) signForms() []sign {
 	if short == "" || short == c.sign.text {
 		return []sign{{"sign", c.sign.text}}
 	}
-	need := 0.95 * TextWidth(c.sign.text)
+	need := 0.95 * textwidth.Of(c.sign.text)
 	switch {
 	case c.hasSignLine:
-		need += TextWidth(c.hint)
+		need += textwidth.Of(c.hint)
 	case !c.hasSignBelow:
 		need += c.titleWidth()
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
@@ -15,7 +16,7 @@ import (
 const mostShelvedRows = 2
 
 // shelvedRowHeight is the least height of a row with shelves, with the gap above it.
-const shelvedRowHeight Em = 10
+const shelvedRowHeight textwidth.Em = 10
 
 // A shownShelf is one shelf of one replica.
 type shownShelf struct {

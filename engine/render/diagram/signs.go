@@ -1,6 +1,9 @@
 package diagram
 
-import "interleave/engine/scene"
+import (
+	"interleave/engine/render/band"
+	"interleave/engine/scene"
+)
 
 // Signs is a set of the looks and symbols that a legend explains.
 type Signs uint32
@@ -15,25 +18,20 @@ const (
 	signInvolved
 	signPatch
 	signAgrees
-
-	// The looks of a [Band]:
-	signInSync
-	signConverged
-	signDiffer
-	signLag
-	signEndsWell
-	signDamage
-	signDiverged
-	signRecovered
-	signBroken
-
 	signUncommitted
 	signCompared // the signs in the captions of a table
 	signDamaged  // the sign of a column in which a fault has damaged a replica
 	signCure
 	signNodeFault // a node that is down, cut off or paused
 	signLostMessage
+
+	firstBandSign // the looks of a band take the bits from here on
 )
+
+// BandSigns returns the legend entries that a band needs.
+func BandSigns(b *band.Band) Signs { return Signs(b.Looks()) * firstBandSign }
+
+func (s Signs) bandLooks() band.Looks { return band.Looks(s / firstBandSign) }
 
 // onlyIf returns s if the condition holds, and otherwise the empty set.
 func (s Signs) onlyIf(condition bool) Signs {

@@ -1,9 +1,13 @@
 package diagram
 
-import "slices"
+import (
+	"slices"
+
+	"interleave/engine/render/textwidth"
+)
 
 // laptopPairWidth is what a window of 1280 pixels has for the box and the columns of a compared run.
-const laptopPairWidth Em = 80
+const laptopPairWidth textwidth.Em = 80
 
 // FittingSpare returns the IDs in o.Spare whose places are in the row, if the stage is rendered with o.
 func (s *Stage) FittingSpare(o Options) (ids []string) {

@@ -11,17 +11,18 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
 // A survey records what the presets of a report draw, over all their steps. A stage plans its sizes from the survey,
 // not from the current step or run, so nothing moves when those change. A survey is immutable.
 type survey struct {
-	extents map[string]extent   // by column.surveyKey
-	strips  map[placeKey]Em     // the longest line of each place of an outside node, by stripKey
-	failing map[string]string   // the place that shows the failure, by shapeKey; the key "" has the first one found
-	flagged map[string][]string // the places of the failures and their causes, by shapeKey
-	harmed  map[string][]string // the places that show the failure at any step, by shapeKey
+	extents map[string]extent         // by column.surveyKey
+	strips  map[placeKey]textwidth.Em // the longest line of each place of an outside node, by stripKey
+	failing map[string]string         // the place that shows the failure, by shapeKey; the key "" has the first one found
+	flagged map[string][]string       // the places of the failures and their causes, by shapeKey
+	harmed  map[string][]string       // the places that show the failure at any step, by shapeKey
 
 	changedUntilFailure map[string]map[string]bool // the places that change up to a first failure, by rowShapeKey
 
@@ -61,7 +62,7 @@ func dropUnusedScopes(cache *sync.Map) {
 
 func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 	v := &survey{
-		extents: map[string]extent{}, strips: map[placeKey]Em{}, failing: map[string]string{},
+		extents: map[string]extent{}, strips: map[placeKey]textwidth.Em{}, failing: map[string]string{},
 		flagged: map[string][]string{}, harmed: map[string][]string{}, usedSlots: map[string]int{},
 		changedUntilFailure: map[string]map[string]bool{},
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/internal/replicas"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
@@ -47,7 +48,7 @@ type column struct {
 	isShelved     bool // see shelves.go
 	density       density
 	lines         int // of text in a cell
-	width         Em
+	width         textwidth.Em
 }
 
 // replicaKeys returns the keys of the nodes that are rows. A scene with trees has none.
@@ -202,7 +203,7 @@ func (r *renderer) chooseDefaultRow(t *table, columns []*column) {
 }
 
 // wrapHeadsOfLog narrows the columns if the names of a log's entries alone would push a compared column out of the row.
-func wrapHeadsOfLog(columns []*column, room Em) {
+func wrapHeadsOfLog(columns []*column, room textwidth.Em) {
 	compared := slices.DeleteFunc(slices.Clone(columns), func(c *column) bool { return !c.isCompared })
 	hasLog := slices.ContainsFunc(compared, func(c *column) bool { return c.isLog })
 	if !hasLog || widthOf(compared) <= room {
@@ -239,13 +240,13 @@ func groupPipelines(columns []*column) (groups [][]*column) {
 // chooseFirstSection divides the groups of columns between the row and the fold. If all fit the room, all go into the
 // row. Otherwise the row gets the first group, and the group with the failing place even if that is a little too
 // wide. While there is room, it then gets groups with a compared place, and then groups with an essential place.
-func chooseFirstSection(groups [][]*column, failing string, room Em) (first, later []*column) {
+func chooseFirstSection(groups [][]*column, failing string, room textwidth.Em) (first, later []*column) {
 	all := slices.Concat(groups...)
 	if widthOf(all) <= room {
 		return all, nil
 	}
 	var chosen []*column
-	take := func(room Em, matters func(*column) bool) {
+	take := func(room textwidth.Em, matters func(*column) bool) {
 		for _, group := range groups {
 			fits := chosen == nil || widthOf(chosen)+widthOf(group) <= room
 			if fits && !slices.Contains(chosen, group[0]) && slices.ContainsFunc(group, matters) {
@@ -271,7 +272,7 @@ func chooseFirstSection(groups [][]*column, failing string, room Em) (first, lat
 // choosePairedSection returns the columns of a compared run, which has no fold. The first column, the failure and its
 // cause are always included. While there is room, it adds the other places that failures flag, then the compared
 // places, and then the essential places.
-func (r *renderer) choosePairedSection(columns []*column, failing string, room Em) []*column {
+func (r *renderer) choosePairedSection(columns []*column, failing string, room textwidth.Em) []*column {
 	needed := []string{failing}
 	if r.pairedPlaces != nil {
 		needed = append(needed, r.pairedPlaces()...)
@@ -300,7 +301,7 @@ func (r *renderer) choosePairedSection(columns []*column, failing string, room E
 	return slices.DeleteFunc(slices.Clone(columns), func(c *column) bool { return !slices.Contains(chosen, c) })
 }
 
-func widthOf(columns []*column) (sum Em) {
+func widthOf(columns []*column) (sum textwidth.Em) {
 	for _, c := range columns {
 		sum += c.width
 	}

@@ -14,6 +14,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
 	"interleave/engine/internal/replicas"
+	"interleave/engine/render/band"
 	"interleave/engine/render/diagram"
 	"interleave/engine/scene"
 )
@@ -155,8 +156,8 @@ var bandPath = regexp.MustCompile(`<path class="([\w-]+)" d="([^"]*)"`)
 // renderLaneAt returns a lane in which only one step has a width.
 func renderLaneAt(t *testing.T, f *analysis.ExtendedRun, step int) string {
 	t.Helper()
-	band := diagram.NewOutcomeBand(f, f.Trace.Len()).Along(func(n int) int { return diagram.TimelineWidth * min(max(n-step, 0), 1) })
-	return render(t, band.Render())
+	b := band.OfOutcomes(f, f.Trace.Len()).Along(func(n int) int { return band.Width * min(max(n-step, 0), 1) })
+	return render(t, b.Render())
 }
 
 // laneAt returns the CSS class of the lane at a step.
@@ -273,7 +274,7 @@ func TestUnlikeSlotsAreMarked(t *testing.T) {
 
 func TestLaneNamesEachFailure(t *testing.T) {
 	_, f := annotated(t, "hdds-16810?v=d1-start.4.d2-start.b1-only&e=st3-2-1.f3-2.rp3-2-1.ra3", "", 0)
-	if step, word := diagram.NewOutcomeBand(f, f.Trace.Len()).Outcome(); step != 20 || word != "✕ stays behind" {
+	if step, word := band.OfOutcomes(f, f.Trace.Len()).Outcome(); step != 20 || word != "✕ stays behind" {
 		t.Errorf("the lane ends with %q from step %d, want %q from step 20", word, step, "✕ stays behind")
 	}
 }

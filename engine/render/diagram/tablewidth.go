@@ -6,24 +6,25 @@ import (
 	"strconv"
 	"strings"
 
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
 // The widths with which every layout plans a table.
 const (
-	maxColumnWidth   Em = 48
-	laterSectionRoom Em = 71
-	foldLineRoom     Em = 50 // for the titles of the fold and its changes
+	maxColumnWidth   textwidth.Em = 48
+	laterSectionRoom textwidth.Em = 71
+	foldLineRoom     textwidth.Em = 50 // for the titles of the fold and its changes
 
-	tablePadding    Em = 3
-	namesWidth      Em = 3.5
-	leastBoxedWidth Em = 38 // so that a phone stacks even one column, which the boxes would squeeze
-	columnGap       Em = 1
-	cellPadding     Em = 0.6
-	signWidth       Em = 6 // of "✕ diverged"; a longer sign has a short form
+	tablePadding    textwidth.Em = 3
+	namesWidth      textwidth.Em = 3.5
+	leastBoxedWidth textwidth.Em = 38 // so that a phone stacks even one column, which the boxes would squeeze
+	columnGap       textwidth.Em = 1
+	cellPadding     textwidth.Em = 0.6
+	signWidth       textwidth.Em = 6 // of "✕ diverged"; a longer sign has a short form
 )
 
-// tightSetting scales the estimated width of a head, which takes less room than [TextWidth] allows for.
+// tightSetting scales the estimated width of a head, which takes less room than [textwidth.Of] allows for.
 const tightSetting = 0.93
 
 // maxRoomyEntries is the number of entries up to which a phone has room for a name beside each number.
@@ -37,12 +38,12 @@ const (
 
 // An extent is the room that the contents of a column need.
 type extent struct {
-	slot    [firstSectionLines + 1]Em // the width of one slot, or of a whole queue, indexed by its number of lines
-	head    [numbered + 1]Em          // the width of the head of one slot, indexed by density
-	ownHint Em                        // the longest hint that stands under the slots of one replica
+	slot    [firstSectionLines + 1]textwidth.Em // the width of one slot, or of a whole queue, indexed by its number of lines
+	head    [numbered + 1]textwidth.Em          // the width of the head of one slot, indexed by density
+	ownHint textwidth.Em                        // the longest hint that stands under the slots of one replica
 
-	longestName Em // of an entry of a log
-	longestWord Em // of an item's text, with the sign of a failure
+	longestName textwidth.Em // of an entry of a log
+	longestWord textwidth.Em // of an item's text, with the sign of a failure
 }
 
 // holding returns e, enlarged so that the given places fit. They are the places of column c in one state.
@@ -50,10 +51,10 @@ type extent struct {
 func (e extent) holding(c *column, places []scene.Place) extent {
 	for _, p := range places {
 		if p.Hint != c.fixedHint() && c.Shape == scene.Slots && !c.isSingleValue() && findHintedSlot(p) < 0 {
-			e.ownHint = max(e.ownHint, TextWidth(p.Hint))
+			e.ownHint = max(e.ownHint, textwidth.Of(p.Hint))
 		}
 		for i, item := range p.Items {
-			e.longestName = max(e.longestName, tightSetting*TextWidth(item.Sub))
+			e.longestName = max(e.longestName, tightSetting*textwidth.Of(item.Sub))
 			e.longestWord = max(e.longestWord, longestWordWidth(item))
 			for d := range e.head {
 				e.head[d] = max(e.head[d], c.headWidth(p, i, density(d)))
@@ -72,19 +73,19 @@ func (e extent) holding(c *column, places []scene.Place) extent {
 	return e
 }
 
-func longestWordWidth(item scene.Item) (most Em) {
+func longestWordWidth(item scene.Item) (most textwidth.Em) {
 	for word := range strings.FieldsSeq(item.Text) {
-		most = max(most, TextWidth(textIf(item.Flag == scene.Harm, "✕ ")+word))
+		most = max(most, textwidth.Of(textIf(item.Flag == scene.Harm, "✕ ")+word))
 	}
 	return most
 }
 
 // headWidth returns the least width of the head above item i of p.
-func (c *column) headWidth(p scene.Place, i int, d density) Em {
+func (c *column) headWidth(p scene.Place, i int, d density) textwidth.Em {
 	var text string
 	switch {
 	case c.isLog && d == numbered && c.isLengthy():
-		return TextWidth("00")
+		return textwidth.Of("00")
 	case c.isLog && d > roomy: // the number has a line of its own
 		text = p.Items[i].Sub
 	case c.isLog:
@@ -96,16 +97,16 @@ func (c *column) headWidth(p scene.Place, i int, d density) Em {
 	case text == "":
 		return 0
 	case d > roomy:
-		return tightSetting * wrappedWidth(2, text)
+		return tightSetting * textwidth.Wrapped(2, text)
 	case c.isLog:
-		return tightSetting * TextWidth(text)
+		return tightSetting * textwidth.Of(text)
 	}
-	return TextWidth(text) + cellPadding
+	return textwidth.Of(text) + cellPadding
 }
 
 // slotWidth returns the smallest width at which item i of p fits into the given number of lines.
-func (c *column) slotWidth(p scene.Place, i, lines int) Em {
-	const leastSlot, bigNumber Em = 3.6, 3.6
+func (c *column) slotWidth(p scene.Place, i, lines int) textwidth.Em {
+	const leastSlot, bigNumber textwidth.Em = 3.6, 3.6
 	item := p.Items[i]
 	switch {
 	case c.isLog:
@@ -119,15 +120,15 @@ func (c *column) slotWidth(p scene.Place, i, lines int) Em {
 		item.Sub = p.Hint
 	}
 	if c.Shape == scene.BigValue {
-		return bigNumber + wrappedWidth(lines, item.Sub) + cellPadding
+		return bigNumber + textwidth.Wrapped(lines, item.Sub) + cellPadding
 	}
-	return max(leastSlot, wrappedWidth(lines, textIf(item.Flag == scene.Harm, "✕ ")+item.Text, item.Sub)+cellPadding)
+	return max(leastSlot, textwidth.Wrapped(lines, textIf(item.Flag == scene.Harm, "✕ ")+item.Text, item.Sub)+cellPadding)
 }
 
 // leastEntryWidth returns the width of an entry of a log, apart from its head. In a declared row, a single entry
 // has room for its word.
-func (c *column) leastEntryWidth() Em {
-	const forNumber, forName, forApplied, forCommitted Em = 1.7, 3.1, 4.2, 4.9
+func (c *column) leastEntryWidth() textwidth.Em {
+	const forNumber, forName, forApplied, forCommitted textwidth.Em = 1.7, 3.1, 4.2, 4.9
 	switch {
 	case c.isLengthy() && c.density > roomy:
 		return forNumber
@@ -141,7 +142,7 @@ func (c *column) leastEntryWidth() Em {
 
 // tightened returns an estimated width unchanged if the column is roomy. For a narrowed column, it removes the
 // safety margin that estimates include.
-func (c *column) tightened(width Em) Em {
+func (c *column) tightened(width textwidth.Em) textwidth.Em {
 	const exact = 0.9
 	if c.density == roomy {
 		return width
@@ -153,8 +154,8 @@ func (c *column) isLengthy() bool { return len(c.Items) > maxRoomyEntries }
 
 // hintedQueueWidth returns the width of a queue with its own hint, which stands below it in a declared row, and
 // otherwise at its end.
-func (c *column) hintedQueueWidth(p scene.Place, places []scene.Place, lines int) Em {
-	hint := TextWidth(textIf(p.Hint != commonHint(places) || p.Hint != c.fixedHint(), p.Hint))
+func (c *column) hintedQueueWidth(p scene.Place, places []scene.Place, lines int) textwidth.Em {
+	hint := textwidth.Of(textIf(p.Hint != commonHint(places) || p.Hint != c.fixedHint(), p.Hint))
 	if isInRow(p) && lines == firstSectionLines {
 		return max(queueWidth(p), hint)
 	}
@@ -162,9 +163,9 @@ func (c *column) hintedQueueWidth(p scene.Place, places []scene.Place, lines int
 }
 
 // queueWidth returns the width for a short queue, or for one item and the count of the rest.
-func queueWidth(p scene.Place) Em {
-	const short, count Em = 5, 2
-	var all, widest Em
+func queueWidth(p scene.Place) textwidth.Em {
+	const short, count textwidth.Em = 5, 2
+	var all, widest textwidth.Em
 	for _, item := range p.Items {
 		all += queuedWidth(item)
 		widest = max(widest, queuedWidth(item))
@@ -173,11 +174,11 @@ func queueWidth(p scene.Place) Em {
 }
 
 // stripWidth returns the width of a place in a strip, where its title, its hint and its value form one line.
-func stripWidth(p scene.Place) Em {
-	const padding, badge Em = 1.2, 1.2
-	width := 0.9*TextWidth(p.Title+" "+p.Hint) + padding
+func stripWidth(p scene.Place) textwidth.Em {
+	const padding, badge textwidth.Em = 1.2, 1.2
+	width := 0.9*textwidth.Of(p.Title+" "+p.Hint) + padding
 	for _, item := range p.Items {
-		width += TextWidth(item.Text + item.Sub)
+		width += textwidth.Of(item.Text + item.Sub)
 		if item.Flag == scene.Harm {
 			width += badge
 		}
@@ -210,7 +211,7 @@ func (c *column) lacksRoomForSign() bool {
 }
 
 // slotPitch returns the planned width of one slot.
-func (c *column) slotPitch() Em {
+func (c *column) slotPitch() textwidth.Em {
 	pitch := max(c.tightened(c.extent.slot[c.lines]), c.extent.head[c.density])
 	if c.isLog {
 		return max(pitch, c.leastEntryWidth())
@@ -230,7 +231,7 @@ func (c *column) hasWrappedHeads() bool {
 }
 
 func (c *column) isWiderThanSlot(name string) bool {
-	return tightSetting*TextWidth(name) > c.slotPitch()
+	return tightSetting*textwidth.Of(name) > c.slotPitch()
 }
 
 // hasTallHeads reports whether the names of a log's entries take two lines, below their numbers.
@@ -251,22 +252,22 @@ func (c *column) linesOf(h head) []string {
 
 func (c *column) hasOnlyNumbers() bool { return c.isLog && c.density == numbered && c.isLengthy() }
 
-func (c *column) itemsWidth() Em {
+func (c *column) itemsWidth() textwidth.Em {
 	switch {
 	case c.Shape == scene.Queue:
 		return c.tightened(c.extent.slot[c.lines])
 	case c.isLog:
 		return c.slotPitch() * c.spanOf(len(c.Items))
 	}
-	return c.slotPitch() * Em(ceilDiv(len(c.Items), max(1, c.Rows)))
+	return c.slotPitch() * textwidth.Em(ceilDiv(len(c.Items), max(1, c.Rows)))
 }
 
 // plannedWidth returns the width of a column, with the gap before it.
-func (c *column) plannedWidth() Em {
+func (c *column) plannedWidth() textwidth.Em {
 	caption := c.titleWidth()
 	switch {
 	case c.hasSignLine:
-		caption = max(caption, TextWidth(c.fixedHint())+signWidth)
+		caption = max(caption, textwidth.Of(c.fixedHint())+signWidth)
 	case c.hasSign && !c.hasSignBelow:
 		caption += signWidth
 	case c.hasSign:
@@ -276,15 +277,15 @@ func (c *column) plannedWidth() Em {
 		caption += cellPadding
 	}
 	content := max(c.itemsWidth(), c.tightened(max(caption, c.labelsWidth())), tightSetting*c.titleWidth())
-	return Em(math.Ceil(float64(min(content+columnGap, maxColumnWidth))))
+	return textwidth.Em(math.Ceil(float64(min(content+columnGap, maxColumnWidth))))
 }
 
 // titleWidth returns the width of a caption without its sign.
-func (c *column) titleWidth() Em {
+func (c *column) titleWidth() textwidth.Em {
 	if hint := c.fixedHint(); hint != "" && !c.hasHintBelow && !c.hasSignLine {
-		return TextWidth(c.Title + " " + hint)
+		return textwidth.Of(c.Title + " " + hint)
 	}
-	return max(1.05*TextWidth(c.Title), TextWidth(c.fixedHint()))
+	return max(1.05*textwidth.Of(c.Title), textwidth.Of(c.fixedHint()))
 }
 
 // fixedHint returns the hint that all replicas have at step 0, which the caption shows. It is "" for a single value.
@@ -338,10 +339,10 @@ func (c *column) labelLines() int {
 	return lines
 }
 
-func (c *column) labelsWidth() (sum Em) {
-	const tag, most Em = 3.5, 30
+func (c *column) labelsWidth() (sum textwidth.Em) {
+	const tag, most textwidth.Em = 3.5, 30
 	for _, m := range c.labelledMarks() {
-		sum = max(sum, tag) + TextWidth(m.Label)
+		sum = max(sum, tag) + textwidth.Of(m.Label)
 	}
 	return min(max(sum, sum-tag+c.extent.ownHint), most)
 }

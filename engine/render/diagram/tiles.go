@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine/internal/replicas"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
@@ -15,10 +16,10 @@ import (
 // Whether a log gets tiles depends on the survey, and never on the step.
 
 const (
-	tileForState     Em = 4.5 // the width of a tile that says "applied"
-	tileForCommitted Em = 5.5
-	tileSqueeze      Em = 2 // the extra room of a row if the stage has no cards, since its gutter is then narrower
-	maxTileLines        = 4 // including the lines of labels under the row
+	tileForState     textwidth.Em = 4.5 // the width of a tile that says "applied"
+	tileForCommitted textwidth.Em = 5.5
+	tileSqueeze      textwidth.Em = 2 // the extra room of a row if the stage has no cards, since its gutter is then narrower
+	maxTileLines                  = 4 // including the lines of labels under the row
 )
 
 // A tile is the text of one entry.
@@ -52,7 +53,7 @@ func (r *renderer) chooseTiles(row []*column) {
 			continue // only a chapter with few places has the height for both
 		}
 		lines := 2 + c.tileNameLines() // with the number and the state
-		width := max(c.width, Em(math.Ceil(float64(c.tilePitch()*c.spanOf(len(c.Items))+columnGap))))
+		width := max(c.width, textwidth.Em(math.Ceil(float64(c.tilePitch()*c.spanOf(len(c.Items))+columnGap))))
 		if lines+labelLines <= maxTileLines && widthOf(row)-c.width+width <= room {
 			c.hasTiles = true
 			c.width = width
@@ -61,7 +62,7 @@ func (r *renderer) chooseTiles(row []*column) {
 }
 
 // tilePitch returns the width that a tile needs. It may leave out "committed" if a pointer under the log says that.
-func (c *column) tilePitch() Em {
+func (c *column) tilePitch() textwidth.Em {
 	state := tileForCommitted
 	if c.hasCommitPointer() {
 		state = tileForState
@@ -107,7 +108,7 @@ func (c shownColumn) newTile(i int, entry scene.Item, isCommitted bool) tile {
 		return t
 	}
 	t.name[0] = own.name
-	if tightSetting*TextWidth(own.name)+cellPadding > c.tilePitch() {
+	if tightSetting*textwidth.Of(own.name)+cellPadding > c.tilePitch() {
 		t.name = own.nameInTwoLines()
 	}
 	for len(t.name) < c.tileNameLines() {
@@ -117,7 +118,7 @@ func (c shownColumn) newTile(i int, entry scene.Item, isCommitted bool) tile {
 	switch {
 	case t.state == replicas.CommittedWord && c.hasCommitPointer():
 		t.stateClass = tileForCommitted.From() // the pointer says it too, so the word shows only with all its padding
-	case TextWidth(t.state) >= tileForState:
+	case textwidth.Of(t.state) >= tileForState:
 		t.stateClass = (tileForCommitted - cellPadding).From()
 	}
 	return t

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/band"
 )
 
 // Lengths are in em of the timeline's type.
@@ -176,7 +176,7 @@ func (a axis) x(step int) float64 {
 }
 
 // units returns the position of a step in the units of an SVG path.
-func (a axis) units(step int) int { return int(a.x(step)*diagram.TimelineWidth + 0.5) }
+func (a axis) units(step int) int { return int(a.x(step)*band.Width + 0.5) }
 
 // String returns the knots for the page's script: "0:0.0000 3:0.1250".
 func (a axis) String() string {

@@ -9,7 +9,8 @@ import (
 
 	"github.com/a-h/templ"
 
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/band"
+	"interleave/engine/render/textwidth"
 )
 
 // maxLanes is the number of nodes that can have a lane each. More nodes share a single lane.
@@ -56,7 +57,7 @@ type Track struct {
 // A row is a lane, a band or a strip.
 type row struct {
 	title string
-	band  *diagram.Band
+	band  *band.Band
 	strip *Strip
 
 	run      *Run
@@ -121,11 +122,11 @@ func (d Drawing) layOut() *layout {
 		} else {
 			l.addLanes(t.Run, i > 0)
 		}
-		band := t.Run.Band(d.lastVisible())
+		strip := t.Run.Band(d.lastVisible())
 		if d.Conceals {
-			band = band.Blind()
+			strip = strip.Blind()
 		}
-		l.rows = append(l.rows, &row{title: cmp.Or(t.Caption, band.Label()), band: band})
+		l.rows = append(l.rows, &row{title: cmp.Or(t.Caption, strip.Label()), band: strip})
 		l.rows[first].beginsSecondRun = i > 0
 	}
 	if d.Strips != nil {
@@ -184,13 +185,13 @@ func (d Drawing) layOut() *layout {
 
 // outcomeSlots returns the room for the word with which a band ends, if it has one. Without that, a
 // run that converges in its last step would show only a sign.
-func outcomeSlots(band *diagram.Band, lane int) []slot {
+func outcomeSlots(b *band.Band, lane int) []slot {
 	const padding = 1.5 // also for the steps in which the band's container queries go
-	step, word := band.Outcome()
+	step, word := b.Outcome()
 	if word == "" {
 		return nil
 	}
-	return []slot{{step: step, lane: lane, right: float64(diagram.TextWidth(word)) + padding, isOnBand: true}}
+	return []slot{{step: step, lane: lane, right: float64(textwidth.Of(word)) + padding, isOnBand: true}}
 }
 
 // lastVisible returns the last step whose event the drawing may reveal.
@@ -222,7 +223,7 @@ func (l *layout) caption() (kind, fact string) {
 func (l *layout) spanPath(r *row) string {
 	var path []byte
 	drawn := -1
-	rightmost := diagram.TimelineWidth
+	rightmost := band.Width
 	if l.history == nil {
 		rightmost -= 12 // for the round end
 	}

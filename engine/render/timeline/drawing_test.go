@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/textwidth"
 	"interleave/static"
 )
 
@@ -29,7 +29,7 @@ func namesOf(l *layout) (all []*name) {
 // phoneWidth is that of the lanes in a window of 390 pixels.
 const phoneWidth = 24
 
-func hasLabel(n *name, width diagram.Em) bool {
+func hasLabel(n *name, width textwidth.Em) bool {
 	tier := slices.Index(widthTiers, width)
 	return slices.ContainsFunc(n.labels, func(l label) bool { return l.first <= tier && tier <= l.last })
 }
@@ -62,7 +62,7 @@ func TestMainRunsNameEveryKeyEvent(t *testing.T) {
 		for _, preset := range []string{"report", "patched"} {
 			r := runAt(t, s.ID+"?p="+preset)
 			for _, n := range namesOf(drawingOf(max(r.forecast.Marks.Failure, r.forecast.Marks.Acts), r).layOut()) {
-				for _, width := range []diagram.Em{besidePanel, designWidth} {
+				for _, width := range []textwidth.Em{besidePanel, designWidth} {
 					if n.text != "" && !hasLabel(n, width) {
 						t.Errorf("%s, %s: %q has no text in lanes of %v em", s.ID, preset, n.text, width)
 					}
@@ -110,7 +110,7 @@ func TestOutcomeHasRoomForItsWord(t *testing.T) {
 			if word == "" && preset == "report" {
 				t.Errorf("%s: the run of the report has no outcome", s.ID)
 			}
-			if room := (1 - l.axis.x(step)) * designWidth; room < float64(diagram.TextWidth(word)) {
+			if room := (1 - l.axis.x(step)) * designWidth; room < float64(textwidth.Of(word)) {
 				t.Errorf("%s, %s: %q has only %.1f em", s.ID, preset, word, room)
 			}
 		}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/a-h/templ"
 
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/band"
 )
 
 // omitsRoutine reports whether the drawing shows only the key events of a run, as it does for a preset.
@@ -189,7 +189,7 @@ func (l *layout) hasDotAtCursor() bool {
 // solidEnd returns where the line of a lane turns from solid to dashed, in the units of its picture.
 func (l *layout) solidEnd(r *row) int {
 	if l.Step < 0 {
-		return diagram.TimelineWidth
+		return band.Width
 	}
 	return l.axis.units(max(r.from, l.lastPassed()))
 }

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/textwidth"
 )
 
 // A name is an event as it is drawn: a dot with the number of its step, and a text above the dot.
@@ -43,9 +43,9 @@ func newName(e Event, lane, shelf int) *name {
 func (n *name) widthOf(text string) float64 {
 	const padding, regularType = 0.6, 0.95 // stage.TextWidth allows for bold type
 	if n.look == plain {
-		return regularType*float64(diagram.TextWidth(text)) + padding
+		return regularType*float64(textwidth.Of(text)) + padding
 	}
-	return float64(diagram.TextWidth(text)) + padding
+	return float64(textwidth.Of(text)) + padding
 }
 
 // briefText returns the result that the text ends with, as in "…found" for "Read: found", or else its first word,

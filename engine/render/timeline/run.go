@@ -12,7 +12,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/internal/carry"
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/band"
 )
 
 // Run is what a timeline knows of one run. It must not be modified.
@@ -29,7 +29,7 @@ type Run struct {
 	scenario *engine.Scenario
 	trace    engine.Trace
 	forecast *analysis.ExtendedRun // nil for an opened file
-	fileBand *diagram.Band
+	fileBand *band.Band
 	missed   map[int]Event // see findMissed
 
 	nodes   []string // for each step, the component on whose lane it stands
@@ -70,7 +70,7 @@ func OfForecast(f *analysis.ExtendedRun) *Run {
 
 // OfTrace returns the timeline of a run of an opened file.
 func OfTrace(s *engine.Scenario, t engine.Trace) *Run {
-	r := &Run{scenario: s, trace: t, fileBand: diagram.NewBand(s, t)}
+	r := &Run{scenario: s, trace: t, fileBand: band.OfTrace(s, t)}
 	r.loop = findLoop(s, t)
 	r.scanSteps()
 	r.markLoop()
@@ -78,11 +78,11 @@ func OfTrace(s *engine.Scenario, t engine.Trace) *Run {
 }
 
 // Band returns the outcome of each step up to the given step. For an opened file, the band always has all steps.
-func (r *Run) Band(last int) *diagram.Band {
+func (r *Run) Band(last int) *band.Band {
 	if r.forecast == nil {
 		return r.fileBand
 	}
-	return diagram.NewOutcomeBand(r.forecast, last).WithoutNames(r.omitted)
+	return band.OfOutcomes(r.forecast, last).WithoutNames(r.omitted)
 }
 
 // WithLanes returns a copy of r that has only the lanes and key events of the given components.

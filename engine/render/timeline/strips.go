@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/textwidth"
 )
 
 // Strip is a bar that shows how the run would end if the event of [Drawing.Step] were moved to each other moment.
@@ -133,7 +133,7 @@ func (s Stretch) shownWords(width float64) [][2]string {
 	if short == "" && s.Links != nil && width >= twoLetters {
 		short = "ok"
 	}
-	need := 0.92 * diagram.TextWidth(s.words()) / diagram.Em(width)
+	need := 0.92 * textwidth.Of(s.words()) / textwidth.Em(width)
 	if need > widestLanes {
 		return [][2]string{{"", short}}
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/textwidth"
 )
 
 // maxVisibleWaves is the number of lanes of a history that fit the bar. More of them scroll.
@@ -39,7 +39,7 @@ func (l *layout) scrolls() bool {
 // slot returns the room for a value, which stands to the right of the step that sets it.
 func (s segment) slot(lane int) slot {
 	const padding, widest = 1.2, 16
-	return slot{step: s.first, lane: lane, right: min(float64(diagram.TextWidth(s.text))+padding, widest)}
+	return slot{step: s.first, lane: lane, right: min(float64(textwidth.Of(s.text))+padding, widest)}
 }
 
 // A block is a segment as it is drawn, or several that are too narrow to tell apart.

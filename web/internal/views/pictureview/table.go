@@ -7,11 +7,12 @@ import (
 	"strings"
 
 	"interleave/engine/render/diagram"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 )
 
 // sectionRoom is the width of a section of columns, in em of the smallest type.
-const sectionRoom diagram.Em = placesRoom / smallest
+const sectionRoom textwidth.Em = placesRoom / smallest
 
 // signColour returns the colour of a caption's sign.
 func signColour(sign string) color.RGBA {
@@ -30,10 +31,10 @@ func signColour(sign string) color.RGBA {
 // failure or its cause are always drawn, however many sections they need. Other columns are added only while everything
 // fits in one section: first diverged columns, then answers that the step has changed, then the columns of the page's
 // first section.
-func chooseSections(columns []diagram.Column, room diagram.Em) (sections [][]diagram.Column) {
+func chooseSections(columns []diagram.Column, room textwidth.Em) (sections [][]diagram.Column) {
 	isChosen := map[string]bool{}
-	used := diagram.Em(0)
-	take := func(room diagram.Em, matters func(diagram.Column) bool) {
+	used := textwidth.Em(0)
+	take := func(room textwidth.Em, matters func(diagram.Column) bool) {
 		for _, c := range columns {
 			fits := used == 0 || used+c.Width <= room // the first column is taken however wide it is
 			if matters(c) && !isChosen[c.Key] && fits {
@@ -59,7 +60,7 @@ func chooseSections(columns []diagram.Column, room diagram.Em) (sections [][]dia
 	return sections
 }
 
-func widthOf(columns []diagram.Column) (sum diagram.Em) {
+func widthOf(columns []diagram.Column) (sum textwidth.Em) {
 	for _, c := range columns {
 		sum += c.Width
 	}
@@ -83,10 +84,10 @@ func (p *pen) fitColumn(c diagram.Column) diagram.Column {
 		for i := range place.Items {
 			slot = max(slot, p.slotWidth(c, place.Items, i))
 		}
-		c.Width = max(c.Width, min(sectionRoom, diagram.Em(len(place.Items)*slot+2*gap)/smallest))
+		c.Width = max(c.Width, min(sectionRoom, textwidth.Em(len(place.Items)*slot+2*gap)/smallest))
 		if quote := quoteOf(place); quote != "" {
 			need := p.twoLineWidth(style{regular, smallest, red}, quote) + 7*gap
-			c.Width = max(c.Width, min(sectionRoom, diagram.Em(need)/smallest))
+			c.Width = max(c.Width, min(sectionRoom, textwidth.Em(need)/smallest))
 		}
 	}
 	return c
@@ -146,8 +147,8 @@ func withoutUnusedEntries(log diagram.Column) diagram.Column {
 	for i, place := range log.Places {
 		log.Places[i].Items = place.Items[:min(used, len(place.Items))]
 	}
-	const leastWidth diagram.Em = 18 // for its title and its sign
-	log.Width = max(leastWidth, log.Width*diagram.Em(used)/diagram.Em(len(log.Heads)))
+	const leastWidth textwidth.Em = 18 // for its title and its sign
+	log.Width = max(leastWidth, log.Width*textwidth.Em(used)/textwidth.Em(len(log.Heads)))
 	log.Heads = log.Heads[:used]
 	return log
 }

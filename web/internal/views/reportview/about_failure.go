@@ -12,6 +12,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/render/commentary"
 	"interleave/engine/render/diagram"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/render/timeline"
 	"interleave/engine/scene"
 	"interleave/engine/verdict"
@@ -31,7 +32,7 @@ type failurePicture struct {
 }
 
 // pictureRoom is the width that the columns of the picture have.
-const pictureRoom diagram.Em = 56
+const pictureRoom textwidth.Em = 56
 
 func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failurePicture) {
 	at, ok := places.PictureRun(p, sc)

@@ -102,7 +102,7 @@ func newLegend(runs []*steprun.Run, at steprun.Position, events []Event, drawn d
 		if !r.Offers(steprun.WithFuture) {
 			band = band.Blind()
 		}
-		signs |= band.Signs()
+		signs |= diagram.BandSigns(band)
 	}
 	var used []labelStyle
 	for _, next := range events {

@@ -9,7 +9,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/textwidth"
 	"interleave/engine/scene"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/steprun"
@@ -272,9 +272,9 @@ func (p slotPart) peer(s *engine.Scenario) string {
 
 // neededWidth returns the width that the part's text needs, including the mark that precedes the event that Next
 // takes.
-func (p slotPart) neededWidth() diagram.Em {
+func (p slotPart) neededWidth() textwidth.Em {
 	const sign = 0.3 // less than the mark's width, because TextWidth overestimates
-	return diagram.TextWidth(p.text) + sign
+	return textwidth.Of(p.text) + sign
 }
 
 func (p slotPart) aimAttributes() templ.Attributes {

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/textwidth"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/steprun"
 )
@@ -83,8 +83,8 @@ func (s *plannedSlot) takeIn(other plannedSlot) {
 // beginsWide reports whether the first slot may split, for which it needs half a line.
 func (p slotPlan) beginsWide() bool { return len(p) > 0 && p[0].kind.Splits }
 
-func (p slotPlan) isWiderThan(room diagram.Em) bool {
-	return slices.ContainsFunc(p, func(slot plannedSlot) bool { return diagram.TextWidth(slot.widest) > room })
+func (p slotPlan) isWiderThan(room textwidth.Em) bool {
+	return slices.ContainsFunc(p, func(slot plannedSlot) bool { return textwidth.Of(slot.widest) > room })
 }
 
 // withoutFaults returns p without its faults, which are then only in the menu. Events that shared a slot with a
@@ -204,7 +204,7 @@ func extractEvents(all *[]engine.EventInfo, matches func(engine.EventInfo) bool)
 
 // widerText returns the text that needs more room.
 func widerText(a, b string) string {
-	if diagram.TextWidth(b) > diagram.TextWidth(a) {
+	if textwidth.Of(b) > textwidth.Of(a) {
 		return b
 	}
 	return a

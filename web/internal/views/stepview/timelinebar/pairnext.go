@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/render/diagram"
+	"interleave/engine/render/textwidth"
 	"interleave/web/internal/controls"
 	"interleave/web/internal/page"
 	"interleave/web/internal/steprun"
@@ -13,11 +13,11 @@ import (
 // nextEventOfPair returns the words for the event that Next takes to reach a step of two runs. names has a word for
 // each run. It takes the fullest wording that fits one line of a phone.
 func nextEventOfPair(runs []*steprun.Run, names [2]string, step int) string {
-	const room diagram.Em = 28
+	const room textwidth.Em = 28
 	asSentence := func(t engine.Trace) string { return t.Words(step).Sentence }
 	asLabel := func(t engine.Trace) string { return t.Event(step).Label } // it does not depend on the state
 	for _, describe := range []func(engine.Trace) string{asSentence, asLabel} {
-		if text := describeStepOfPair(runs, names, step, describe); diagram.TextWidth(text) <= room {
+		if text := describeStepOfPair(runs, names, step, describe); textwidth.Of(text) <= room {
 			return text
 		}
 	}

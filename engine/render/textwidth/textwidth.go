@@ -1,4 +1,8 @@
-package diagram
+// Package textwidth estimates how wide a text is drawn.
+//
+// The server does not know the size of the window. It estimates the width of each part and encodes it in a CSS
+// class, which the container queries of static/css/stage/widths.css compare with the available width.
+package textwidth
 
 import (
 	"slices"
@@ -8,24 +12,14 @@ import (
 	"unicode"
 )
 
-// The server does not know the size of the window. It estimates the width of each part and encodes
-// it in a CSS class, which the container queries of stage.css compare with the available width.
-
 // Em is a width in units of the stage's font size.
 type Em float64
 
-// longName is the length beyond which a value may wrap inside an identifier, such as the name of an
-// exception.
-const longName = 8
+// Widest is the largest width for which stage.css has a container query.
+const Widest Em = 108
 
-// maxRowSlots is the number of slots beyond which a row without marks may wrap.
-const maxRowSlots = 4
-
-// widest is the largest width for which stage.css has a container query.
-const widest Em = 108
-
-// TextWidth estimates the width of a line in the stage's font, erring on the wide side.
-func TextWidth(text string) Em {
+// Of estimates the width of a line in the stage's font, erring on the wide side.
+func Of(text string) Em {
 	var width Em
 	for _, r := range text {
 		width += runeWidth(r)
@@ -50,20 +44,21 @@ func runeWidth(r rune) Em {
 	return usual
 }
 
-// roundUpToBreakpoint rounds w up to a width for which stage.css has a container query. The result is at most
-// widest.
-func (w Em) roundUpToBreakpoint() Em {
+// RoundUp rounds w up to a width for which stage.css has a container query. The result is at most
+// Widest.
+func (w Em) RoundUp() Em {
 	step := 1
 	if w > 64 {
 		step = 4
 	} else if w > 12 {
 		step = 2
 	}
-	return min(widest, max(5, Em(ceilDiv(int(w+0.99), step)*step)))
+	steps := (int(w+0.99) + step - 1) / step
+	return min(Widest, max(5, Em(steps*step)))
 }
 
 func (w Em) breakpointClass(prefix string) string {
-	return prefix + strconv.Itoa(int(w.roundUpToBreakpoint()))
+	return prefix + strconv.Itoa(int(w.RoundUp()))
 }
 
 // From returns the CSS class that shows an element only if its container is at least w wide.
@@ -72,9 +67,9 @@ func (w Em) From() string { return w.breakpointClass("from") }
 // Below returns the CSS class that shows an element only if its container is narrower than w.
 func (w Em) Below() string { return w.breakpointClass("below") }
 
-// wrappedWidth returns the smallest width at which the texts together take at most the given number of lines. Each
+// Wrapped returns the smallest width at which the texts together take at most the given number of lines. Each
 // text begins on a new line.
-func wrappedWidth(lines int, texts ...string) Em {
+func Wrapped(lines int, texts ...string) Em {
 	var paragraphs [][]Em
 	var width Em
 	for _, text := range texts {
@@ -84,7 +79,7 @@ func wrappedWidth(lines int, texts ...string) Em {
 		}
 	}
 	const step = 0.25
-	mostSteps := int(TextWidth(strings.Join(texts, " "))/step) + 1
+	mostSteps := int(Of(strings.Join(texts, " "))/step) + 1
 	fits := func(n int) bool { return countLines(paragraphs, width+Em(n)*step) <= max(lines, len(paragraphs)) }
 	steps := sort.Search(mostSteps, fits)
 	return width + Em(steps)*step
@@ -92,10 +87,10 @@ func wrappedWidth(lines int, texts ...string) Em {
 
 // wordWidths returns the widths of the parts of a text that no line break can divide.
 func wordWidths(text string) (widths []Em) {
-	for _, piece := range splitIdentifiers(text) {
+	for _, piece := range SplitIdentifiers(text) {
 		for word := range strings.SplitAfterSeq(piece, " ") {
 			if word != "" {
-				widths = append(widths, TextWidth(word))
+				widths = append(widths, Of(word))
 			}
 		}
 	}
@@ -116,9 +111,9 @@ func countLines(paragraphs [][]Em, width Em) (lines int) {
 	return lines
 }
 
-// splitIdentifiers splits text where a line may break inside an identifier: after an underscore,
+// SplitIdentifiers splits text where a line may break inside an identifier: after an underscore,
 // and between a lower-case and an upper-case letter.
-func splitIdentifiers(text string) []string {
+func SplitIdentifiers(text string) []string {
 	var pieces []string
 	from := 0
 	last := rune(0)

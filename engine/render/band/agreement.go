@@ -1,30 +1,10 @@
-package diagram
+package band
 
 import (
 	"strings"
 
-	"interleave/engine/analysis"
 	"interleave/engine/internal/replicas"
-	"interleave/engine/scene"
 )
-
-// endsWell reports whether a replay has shown that the run ends without a failure.
-func endsWell(f *analysis.ExtendedRun) bool {
-	return f.End == analysis.Well && f.Sign(f.Trace.Len()) == analysis.Good
-}
-
-// tickedPlaces returns the places that get a ✓ when the run ends well: those that have [scene.Place.Ticked] set and
-// hold the same as most other replicas.
-func tickedPlaces(drawing scene.Scene) (ticked []placeKey) {
-	for _, n := range drawing.Nodes {
-		for _, p := range n.Places {
-			if p.Ticked && n.Condition != scene.NotStarted && replicas.IsLikeMost(drawing, p) {
-				ticked = append(ticked, placeKeyOf(n, p))
-			}
-		}
-	}
-	return ticked
-}
 
 // Agreement returns a text such as "The replicas agree." for a step that violates no property. It also reports
 // whether the replicas differ at that step, which includes lag. The text ends with outlook, the model's own sentence

@@ -1,8 +1,9 @@
-package diagram
+// Package band draws the last lane of a timeline. It says for each step how the replicas compare, and where the
+// run fails, recovers or converges.
+package band
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -11,8 +12,8 @@ import (
 	"interleave/engine/internal/replicas"
 )
 
-// TimelineWidth is the width of a band in SVG units. The browser stretches it to fit.
-const TimelineWidth = 1000
+// Width is the width of a band in SVG units. The browser stretches it to fit.
+const Width = 1000
 
 // A mood is the state that the band shows for a step, such as "the replicas agree". It is also a CSS class.
 type mood string
@@ -33,22 +34,21 @@ const (
 // A bandLook is one of the ways in which the band draws a step.
 type bandLook struct {
 	mood       mood
-	legendSign Signs
 	sign, word string
 	means      string // for a screen reader, after "From step 4"
 }
 
 // bandLooks lists the looks. Later ones are drawn over earlier ones.
 var bandLooks = []bandLook{
-	{moodAgree, signInSync, "", "agree", "the replicas agree"},
-	{moodLag, signLag, "", "lag", "a replica lags"},
-	{moodDamage, signDamage, "", "damage", "a replica is damaged"},
-	{moodDiverged, signDiverged, "✕", "diverged", "the replicas have diverged"},
-	{moodDiffer, signDiffer, "≠", "differ", "the replicas differ"},
-	{moodConverged, signConverged, "✓", "converged", "the replicas have converged"},
-	{moodEndsWell, signEndsWell, "✓", "no failure", "the run has ended without a failure"},
-	{moodRecovered, signRecovered, "↺", "recovered", "the system has recovered"},
-	{moodBroken, signBroken, "✕", "failure", "the run has failed"},
+	{moodAgree, "", "agree", "the replicas agree"},
+	{moodLag, "", "lag", "a replica lags"},
+	{moodDamage, "", "damage", "a replica is damaged"},
+	{moodDiverged, "✕", "diverged", "the replicas have diverged"},
+	{moodDiffer, "≠", "differ", "the replicas differ"},
+	{moodConverged, "✓", "converged", "the replicas have converged"},
+	{moodEndsWell, "✓", "no failure", "the run has ended without a failure"},
+	{moodRecovered, "↺", "recovered", "the system has recovered"},
+	{moodBroken, "✕", "failure", "the run has failed"},
 }
 
 func lookOf(m mood) bandLook {
@@ -65,8 +65,7 @@ type stretch struct {
 	label       string // the name of the failure, or who lags; if empty, the mood's own word is shown
 }
 
-// Band is the last lane of a timeline. It says for each step how the replicas compare,
-// and where the run fails, recovers or converges.
+// Band is the lane of one run.
 type Band struct {
 	trace     engine.Trace
 	replicas  *replicas.Run
@@ -77,9 +76,9 @@ type Band struct {
 	startOf func(step int) int // see Along; nil: the steps are evenly spaced
 }
 
-// NewBand returns the band of t, without a tail. It shows for each step whether a property is violated
+// OfTrace returns the band of t, without a tail. It shows for each step whether a property is violated
 // and, if not, whether the replicas differ. Without replicas to compare, the other steps stay blank.
-func NewBand(s *engine.Scenario, t engine.Trace) *Band {
+func OfTrace(s *engine.Scenario, t engine.Trace) *Band {
 	b := &Band{trace: t, replicas: replicas.OfTrace(s, t), lastStep: t.Len(), isChecked: analysis.IsChecked(s, t)}
 	for n := range t.Steps {
 		if t.Steps[n].HasDefect() && !s.MayLackViolation() {
@@ -91,14 +90,14 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 	return b
 }
 
-// NewOutcomeBand returns the band that shows the outcome of each step of f, up to the step last. If
+// OfOutcomes returns the band that shows the outcome of each step of f, up to the step last. If
 // that lies beyond the tail, the last stretch extends to it.
-func NewOutcomeBand(f *analysis.ExtendedRun, last int) *Band {
+func OfOutcomes(f *analysis.ExtendedRun, last int) *Band {
 	b := &Band{trace: f.Trace, replicas: f.Replicas(), lastStep: last, isChecked: true}
 	failures := b.nameFailures(f)
 	convergence := f.Convergence()
 	// If the model compares no replicas, they cannot converge. A run that a fix has saved then ends with "no failure".
-	showsGoodEnd := !f.Trace.ComparesReplicas() && f.Marks.Acts >= 0 && endsWell(f)
+	showsGoodEnd := !f.Trace.ComparesReplicas() && f.Marks.Acts >= 0 && f.EndsWell()
 	for n := range min(last, f.Trace.Len()) + 1 {
 		switch outcome := f.At(n); {
 		case outcome == analysis.Failed:
@@ -196,7 +195,7 @@ func (b *Band) WithoutNames(names []string) *Band {
 }
 
 // Along returns a copy of the band for a timeline whose steps are not evenly spaced. startOf returns the position at
-// which a step begins, from 0 to [TimelineWidth]. The step ends where the next step begins.
+// which a step begins, from 0 to [Width]. The step ends where the next step begins.
 func (b *Band) Along(startOf func(step int) int) *Band {
 	along := *b
 	along.startOf = startOf
@@ -217,58 +216,23 @@ func (b *Band) Label() string {
 	if b.trace.ComparesReplicas() {
 		return "replicas"
 	}
-	return textIf(b.isChecked || slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodUnknown }), "status")
-}
-
-// Signs returns the legend entries that the band needs: one for each look in it.
-func (b *Band) Signs() (signs Signs) {
-	for _, s := range b.stretches {
-		signs |= lookOf(s.mood).legendSign
+	if b.isChecked || slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodUnknown }) {
+		return "status"
 	}
-	return signs
+	return ""
 }
 
-// X returns the horizontal position of a step, from 0 to [TimelineWidth].
-func (b *Band) X(step int) int { return b.halfStepX(2 * step) }
+// Looks is a set of the ways in which a band draws a step.
+type Looks uint16
 
-// halfStepX returns the horizontal position of step halves/2, from 0 to [TimelineWidth]. It counts
-// half steps because the colour changes midway between two steps.
-func (b *Band) halfStepX(halves int) int {
-	return min(max(0, halves*TimelineWidth/max(1, 2*b.lastStep)), TimelineWidth)
-}
-
-// edges returns where a stretch begins and ends, from 0 to [TimelineWidth].
-func (b *Band) edges(s stretch) (left, right int) {
-	left, right = b.halfStepX(2*s.first-1), b.halfStepX(2*s.last+1)
-	if b.startOf != nil {
-		left, right = b.startOf(s.first), b.startOf(s.last+1)
-	}
-	if s.mood == moodBroken {
-		left = min(left, right-2) // one step of a long run must stay visible
-	}
-	return left, right
-}
-
-// svgPath returns the SVG path data, such as "M0 5H250M750 5H1000", for all steps that have a
-// mood, or "" if none has. One path for each mood keeps a long run small.
-func (b *Band) svgPath(m mood) string {
-	var path []byte
-	for i, s := range b.stretches {
-		left, right := b.edges(s)
-		if i > 0 && b.stretches[i-1].mood == m && right-left > TimelineWidth/20 {
-			left++ // a gap shows where the label changes
-		}
-		if s.mood == m && right > left {
-			path = fmt.Appendf(path, "M%d 5H%d", left, right)
+// Looks returns the looks that the band uses, for a legend.
+func (b *Band) Looks() (used Looks) {
+	for i, look := range bandLooks {
+		if slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood == look.mood }) {
+			used |= 1 << i
 		}
 	}
-	return string(path)
-}
-
-// A bandWord is a label on the band, such as "✓ converged". It is drawn at the left end of its stretch.
-type bandWord struct {
-	text, class string
-	x           float64 // in percent
+	return used
 }
 
 // word returns what the band says of a stretch, such as "✓ converged".
@@ -284,61 +248,8 @@ func (b *Band) Outcome() (step int, word string) {
 		return 0, ""
 	}
 	last := b.stretches[len(b.stretches)-1]
-	isOutcome := slices.Contains([]mood{moodBroken, moodRecovered, moodConverged, moodEndsWell}, last.mood)
-	return last.first, textIf(isOutcome, last.word())
-}
-
-// words returns the labels to draw on the band. A stretch shows its word if the band is wide enough, and otherwise
-// only its sign, if that fits. If several stretches have the same word, only the widest is labelled. "agree" is
-// written only on a stretch that reaches the last step.
-func (b *Band) words() (all []bandWord) {
-	width := func(s stretch) int {
-		left, right := b.edges(s)
-		return right - left
+	if !slices.Contains([]mood{moodBroken, moodRecovered, moodConverged, moodEndsWell}, last.mood) {
+		return last.first, ""
 	}
-	worded := map[string]stretch{}
-	for _, s := range b.stretches {
-		if s.mood == moodAgree && s.last != b.lastStep {
-			continue
-		}
-		if other, ok := worded[s.word()]; !ok || width(s) > width(other) {
-			worded[s.word()] = s
-		}
-	}
-	for _, s := range b.stretches {
-		if worded[s.word()] != s {
-			continue
-		}
-		left, right := b.edges(s)
-		longer := widest + 1 // the band's width from which the word replaces the sign
-		for _, text := range []string{s.word(), lookOf(s.mood).sign} {
-			need := (TextWidth(text) + 0.4) * TimelineWidth / Em(max(1, right-left))
-			if text != "" && need <= widest {
-				class := joinClasses(string(s.mood), need.From(), textIf(longer <= widest, longer.Below()))
-				all = append(all, bandWord{text, class, float64(left) * 100 / TimelineWidth})
-				longer = need
-			}
-		}
-	}
-	return all
-}
-
-// screenReaderText returns the first few stretches of the band as sentences, such as "From step
-// 0 the replicas agree. From step 4 the run has failed.".
-func (b *Band) screenReaderText() string {
-	const maxStretches = 8
-	var sentences []string
-	for _, s := range slices.CompactFunc(slices.Clone(b.stretches), func(a, b stretch) bool { return a.mood == b.mood }) {
-		if len(sentences) == maxStretches {
-			sentences = append(sentences, "And so on.")
-			break
-		}
-		if s.mood != moodUnknown {
-			sentences = append(sentences, fmt.Sprintf("From step %d %s.", s.first, lookOf(s.mood).means))
-		}
-	}
-	if sentences == nil {
-		return cmp.Or(textIf(b.isChecked, "No step shows a failure."), "Nothing is checked.")
-	}
-	return strings.Join(sentences, " ")
+	return last.first, last.word()
 }

@@ -36,6 +36,8 @@ func OfProperty(setup engine.Setup, a explore.Answer) Property {
 		return Property{Safe, "✓", "can happen"}
 	case a.Unpromised:
 		return Property{Passes, "○", "not required"}
+	case a.Verdict == engine.NotReached && setup.Scenario().Origin == engine.OriginGraph: // it may lack states of its model
+		return Property{Fails, "✕", "not in this file"}
 	case a.Verdict == engine.NotReached:
 		return Property{Fails, "✕", "cannot happen"}
 	}

@@ -36,6 +36,7 @@ func TestFileVerdicts(t *testing.T) {
 		{"check @stopped.dot @stopped.out --ask shared/heat=3 --json", exitUnknown, `"verdict":"unknown"`, "not-reached"},
 		{"check @stopped.dot @stopped.out --ask shared/heat=2", exitOK, "Yes, in 2 steps.", "Not in"},
 		{"check @whole.dot @continue.out --ask shared/heat=4", exitBroken, "TLC finished its search", "Never"},
+		{"check @whole.dot @continue.out --ask shared/heat=4 --json", exitBroken, `"label":"not in this file"`, "cannot happen"},
 		{"check @constraint.dot", exitOK, "No successor in this file: 1 state, after 1 step", "Nothing more"},
 		{"check @stopped.out @stopped.dot", exitBroken, "status: violated at step 2: Mild", "No successor"},
 		{"check @till-test.itf.json", exitOK, "The test passed", "nothing is broken"},

@@ -3,6 +3,7 @@ package enginetest
 import (
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -33,6 +34,37 @@ func TestUnfinishedDraftPasses(t *testing.T) {
 	s := kit.Ready(draft)
 	Lint(t, s)
 	Walkthrough(t, s)
+}
+
+// A draft of one file has no folder of stories.
+func TestDraftWithoutStoriesPasses(t *testing.T) {
+	draft := clustertest.Tombstone()
+	draft.Stories = nil
+	Stories(t, kit.Ready(draft), "stories")
+}
+
+// Stories that are on the disk but not embedded would never be played, so even a draft fails.
+func TestDraftWithUnembeddedStoriesFails(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.Mkdir(filepath.Join(dir, "stories"), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "stories", "walk.txt"), []byte(shortWalk), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	program, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.CommandContext(t.Context(), program, "-test.run=^TestDraftWithoutStoriesPasses$")
+	cmd.Dir = dir
+	output, err := cmd.CombinedOutput()
+	if err == nil {
+		t.Error("the draft's test passes, want it to fail")
+	}
+	if !strings.Contains(string(output), "//go:embed") {
+		t.Errorf("the draft's test prints\n%s\nwant it to name //go:embed", output)
+	}
 }
 
 // One run of a draft's tests lists all that would fail without Draft.

@@ -1,18 +1,17 @@
-package skeleton_test
+package skeleton
 
 import (
 	"testing"
 
 	"interleave/engine/enginetest"
-	"interleave/scenarios/skeleton"
 )
 
-func TestLint(t *testing.T) { enginetest.Lint(t, skeleton.Scenario()) }
+func TestLint(t *testing.T) { enginetest.Lint(t, Scenario()) }
 
-func TestScenes(t *testing.T) { enginetest.Scenes(t, skeleton.Scenario(), nil) }
+func TestScenes(t *testing.T) { enginetest.Scenes(t, Scenario(), nil) }
 
-func TestStories(t *testing.T) { enginetest.Stories(t, skeleton.Scenario(), "stories") }
+func TestStories(t *testing.T) { enginetest.Stories(t, Scenario(), "stories") }
 
-func TestWalkthrough(t *testing.T) { enginetest.Walkthrough(t, skeleton.Scenario()) }
+func TestWalkthrough(t *testing.T) { enginetest.Walkthrough(t, Scenario()) }
 
-func TestClaims(t *testing.T) { enginetest.Claims(t, skeleton.Scenario(), "claims.txt") }
+func TestClaims(t *testing.T) { enginetest.Claims(t, Scenario(), "claims.txt") }

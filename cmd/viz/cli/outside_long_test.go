@@ -35,6 +35,7 @@ func TestLargeOutsideModule(t *testing.T) {
 		return string(out)
 	}
 	mustRun(t, exitOK, "new", "--one-file", "HDDS-8")
+	copySkeletonTests(t, clone.Root, "hdds8")
 	mustRun(t, exitOK, "new", "HDDS-7")             // a second report joins the module
 	run(0, "go", "list", "-deps", "-test", "./...") // fails if go.mod or go.sum lacks anything
 	deps := run(0, "go", "list", "-deps")
@@ -49,6 +50,8 @@ func TestLargeOutsideModule(t *testing.T) {
 	}
 	run(0, "go", "work", "init", module, clone.Root)
 	run(0, "go", "test", "-vet=off", "-ldflags=-s -w", "./...")
+	lacks := run(0, "go", "test", "-vet=off", "-ldflags=-s -w", "-v", "./scenarios/hdds8")
+	wantParts(t, "the output of the copied tests", lacks, "to finish the draft: it has no stories")
 	binary := filepath.Join(t.TempDir(), "mine.exe")
 	run(0, "go", "build", "-ldflags=-s -w", "-o", binary)
 	wantLines(t, run(exitBroken, binary, "check", "two-phase-commit"), "failed: durable")
@@ -59,4 +62,16 @@ func TestLargeOutsideModule(t *testing.T) {
 	if out := run(exitUsage, binary, "step", "two-phase-commit", "-p", "none"); !strings.Contains(out, "mine.exe list two-phase-commit") {
 		t.Errorf("the error is %q, want it to suggest mine.exe list two-phase-commit", out)
 	}
+}
+
+// copySkeletonTests gives a one-file draft its tests as the manual says: it copies the skeleton's test file, and
+// changes only the package name.
+func copySkeletonTests(t *testing.T, clone, draft string) {
+	t.Helper()
+	tests, err := os.ReadFile(filepath.Join(clone, "scenarios/skeleton/skeleton_test.go"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	renamed := strings.Replace(string(tests), "package skeleton", "package "+draft, 1)
+	writeFiles(t, filepath.Join("scenarios", draft), map[string]string{draft + "_test.go": renamed})
 }

@@ -194,7 +194,7 @@ func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error)
 		return nil, fmt.Errorf("cannot list %s in %s: %w", d.folder, scenarioListFile, err)
 	}
 	var files []newFile
-	words := d.skeletonReplacer(modulePath)
+	words := d.skeletonReplacer()
 	var template fs.FS = skeleton.Template
 	if d.isOneFile {
 		template, _ = fs.Sub(oneFileDraft, "internal/onefile") // the name is valid
@@ -214,10 +214,10 @@ func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error)
 	return append(files, newFile{scenarioListFile, list}), err
 }
 
-// skeletonReplacer returns a replacer that adapts the template scenarios/skeleton to the report d in the
-// module modulePath: it replaces the template's names and import path. The project of an issue key, such as
-// "etcd", becomes the system's name. Ozone's projects get systems.Ozone() instead.
-func (d draftNames) skeletonReplacer(modulePath string) *strings.Replacer {
+// skeletonReplacer returns a replacer that adapts the template scenarios/skeleton to the report d: it replaces
+// the template's names. The project of an issue key, such as "etcd", becomes the system's name. Ozone's projects get
+// systems.Ozone() instead.
+func (d draftNames) skeletonReplacer() *strings.Replacer {
 	s := skeleton.Scenario()
 	system := d.issue
 	if issuePattern.MatchString(d.issue) {
@@ -232,7 +232,6 @@ func (d draftNames) skeletonReplacer(modulePath string) *strings.Replacer {
 		pairs = []string{fmt.Sprintf("engine.System{Name: %q}", s.System.Name), "systems.Ozone()", next, "\"interleave/engine/systems\"\n" + next}
 	}
 	return strings.NewReplacer(append(pairs,
-		"interleave/scenarios/skeleton", modulePath+"/scenarios/"+d.folder,
 		"skeleton", d.folder, "onefile", d.folder, s.ID, d.id, s.Issue, d.issue, s.System.Name, system)...)
 }
 

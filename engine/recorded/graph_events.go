@@ -205,26 +205,3 @@ func (s State) agreesWith(other State) bool {
 	}
 	return true
 }
-
-// equalAsJSON reports whether two values would be the same in JSON, where sets are arrays and names are strings.
-func equalAsJSON(a, b value.Value) bool {
-	if len(a.Items) != len(b.Items) || a.Text != b.Text {
-		return false
-	}
-	for i, item := range a.Items {
-		same := false
-		switch {
-		case len(a.Keys) > 0:
-			other, ok := b.Part(a.Keys[i].Name())
-			same = ok && equalAsJSON(item, other)
-		case a.Kind == value.Set || b.Kind == value.Set:
-			same = slices.ContainsFunc(b.Items, func(other value.Value) bool { return equalAsJSON(item, other) })
-		default:
-			same = equalAsJSON(item, b.Items[i])
-		}
-		if !same {
-			return false
-		}
-	}
-	return true
-}

@@ -43,7 +43,9 @@ func parseConfig(file, text string) config {
 		c.names[name] = true
 	}
 	for _, m := range configAssignment.FindAllStringSubmatchIndex(code, -1) {
-		name, sign, right := text[m[2]:m[3]], text[m[4]:m[5]], text[m[8]:m[9]]
+		name := text[m[2]:m[3]]
+		sign := text[m[4]:m[5]]
+		right := text[m[8]:m[9]]
 		var r replacement
 		if m[6] >= 0 {
 			r.module = text[m[6]:m[7]]

@@ -13,6 +13,9 @@ import (
 // field of either.
 type trackedValue struct{ variable, process, field string }
 
+// size returns about how many bytes the value takes in a cache.
+func (v trackedValue) size() int { return 64 + len(v.process) + len(v.field) }
+
 // changeLog has the steps that change each value, in ascending order.
 type changeLog map[trackedValue][]int
 

@@ -25,6 +25,9 @@ type frontLoss struct {
 	isCertain bool
 }
 
+// size returns about how many bytes the loss takes in a cache.
+func (l frontLoss) size() int { return 48 + len(l.process) }
+
 // findFrontLosses returns the losses of each column in a run. lossesOf returns those of a step.
 func findFrontLosses(columns []*columnPlan, steps int, lossesOf func(step int) []frontLoss) []frontLosses {
 	all := make([]frontLosses, len(columns))

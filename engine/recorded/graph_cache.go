@@ -1,28 +1,78 @@
 package recorded
 
-import "sync"
+import (
+	"slices"
+	"sync"
 
-// cacheByEdge remembers what compute returns for a step between two states of a graph. Callers must not change a
-// result. A graph may have millions of edges, so the cache is emptied when it has maxCachedItems.
-func cacheByEdge[T any](compute func(from, to int) []T) func(from, to int) []T {
-	type edge struct{ from, to int }
-	var lock sync.Mutex
-	known := map[edge][]T{}
-	items := 0
+	"interleave/engine/stategraph"
+)
+
+// edgeCache remembers what steps between two states of a graph change. All machines of a file share one, so that
+// [EstimateMemory] can count it. A graph may have millions of edges, so the cache is emptied when it is full.
+type edgeCache struct {
+	lock    sync.Mutex
+	results map[edgeQuestion]any
+	bytes   int
+	limit   int
+}
+
+// edgeQuestion is the key of a result.
+type edgeQuestion struct {
+	asker    *byte // identifies the function that has computed the result, without keeping its machine alive
+	from, to int
+}
+
+// cachedEdgeBytes is what an entry of an edgeCache takes without its items.
+const cachedEdgeBytes = 128
+
+// newEdgeCache returns a cache whose limit follows the number of edges of the graphs.
+func newEdgeCache(graphs []GraphFile) *edgeCache {
+	c := &edgeCache{results: map[edgeQuestion]any{}}
+	var edges []stategraph.Edge
+	for _, g := range graphs {
+		for state := 0; state < g.Graph.Bound() && c.limit < maxCacheBytes; state++ {
+			edges = g.Graph.Edges(state, edges[:0])
+			c.limit = min(maxCacheBytes, c.limit+len(edges)*cacheBytesPerEdge)
+		}
+	}
+	return c
+}
+
+func (c *edgeCache) get(q edgeQuestion) (result any, ok bool) {
+	c.lock.Lock()
+	defer c.lock.Unlock()
+	result, ok = c.results[q]
+	return result, ok
+}
+
+func (c *edgeCache) put(q edgeQuestion, result any, bytes int) {
+	if bytes > c.limit {
+		return
+	}
+	c.lock.Lock()
+	defer c.lock.Unlock()
+	if c.bytes+bytes > c.limit {
+		clear(c.results)
+		c.bytes = 0
+	}
+	c.results[q] = result
+	c.bytes += bytes
+}
+
+// cacheByEdge returns compute with its results in a cache. Callers must not change a result.
+func cacheByEdge[T interface{ size() int }](cache *edgeCache, compute func(from, to int) []T) func(from, to int) []T {
+	asker := new(byte)
 	return func(from, to int) []T {
-		lock.Lock()
-		defer lock.Unlock()
-		result, isKnown := known[edge{from, to}]
-		if isKnown {
-			return result
+		q := edgeQuestion{asker, from, to}
+		if known, ok := cache.get(q); ok {
+			return known.([]T)
 		}
-		if items >= maxCachedItems {
-			clear(known)
-			items = 0
+		result := slices.Clone(compute(from, to)) // without spare capacity
+		bytes := cachedEdgeBytes
+		for _, item := range result {
+			bytes += item.size()
 		}
-		result = compute(from, to)
-		known[edge{from, to}] = result
-		items += 1 + len(result)
+		cache.put(q, result, bytes)
 		return result
 	}
 }

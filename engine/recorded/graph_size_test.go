@@ -3,10 +3,13 @@ package recorded_test
 import (
 	"fmt"
 	"math"
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"interleave/engine"
 	"interleave/engine/recorded"
 )
 
@@ -49,4 +52,41 @@ func TestTraceWithLargeSetIsFoundQuickly(t *testing.T) {
 	if together := fastestOpen(t, graph, trace); together > 20*apart {
 		t.Errorf("the files open in %v together, want at most 20 times the %v that they take apart", together, apart)
 	}
+}
+
+// Drawing a run fills a cache for each setup. The estimate covers all of them.
+func TestEstimateCoversDrawnGraph(t *testing.T) {
+	const steps, fields, variables = 400, 100, 8
+	others := repeat(variables, "\n", func(i int) string { return fmt.Sprintf(`/\ y%d = 0`, i) })
+	states := make([]string, steps+1)
+	for n := range states {
+		record := repeat(fields, ", ", func(i int) string { return fmt.Sprintf("f%d |-> %d", i, n%2) })
+		states[n] = fmt.Sprintf("/\\ n = %d\n/\\ x = [%s]\n%s", n, record, others)
+	}
+	graph := chain(states...)
+	want := estimate(t, graph.Content).Kept
+
+	before := liveHeap()
+	sc, err := recorded.Open([]recorded.File{graph})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, setting := range sc.Settings {
+		if !strings.HasPrefix(setting.Key, "hide") {
+			continue
+		}
+		setup, err := sc.Default().With(engine.Assignment{Key: setting.Key, Choice: "on"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		machine := setup.Machine()
+		run := engine.Replay(machine, slices.Repeat(engine.Schedule{machine.Events()[0].Event}, steps))
+		run.Scene(steps / 2)
+		run.Scene(steps)
+	}
+	if kept := liveHeap() - before; kept > want {
+		t.Errorf("the drawn graph takes %d KiB, want at most the estimate of %d KiB", kept>>10, want>>10)
+	}
+	runtime.KeepAlive(sc)
+	runtime.KeepAlive(graph)
 }

@@ -15,7 +15,8 @@ const (
 	maxEvents         = math.MaxInt16     // that a machine can have
 	maxChoices        = math.MaxUint8 + 1 // that a setting can have
 	maxCachedMachines = 8                 // of one file
-	maxCachedItems    = 50_000            // edges and their results, in one cache of a graph's machine
+	maxCacheBytes     = 8 << 20           // of the edgeCache of a file's graphs
+	cacheBytesPerEdge = 4 << 10           // what each edge adds to the limit of that cache
 )
 
 // checkSize returns an error if a trace is too large to have every variable in every state.

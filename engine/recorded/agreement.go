@@ -91,7 +91,7 @@ func (t *Trace) describeValueDifference(ctx context.Context, other *Trace) strin
 }
 
 // varsChangedByLine returns the variables that line n of a log changes, with their new values.
-func (t *Trace) varsChangedByLine(n int) (vars []Var) {
+func (t *stateTrace) varsChangedByLine(n int) (vars []Var) {
 	if t.Log && n > 0 {
 		for _, c := range t.changesBetween(n-1, n) {
 			vars = append(vars, Var{c.name, c.after})

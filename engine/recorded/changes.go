@@ -10,7 +10,7 @@ type change struct {
 }
 
 // varsAt returns the variables of a state.
-func (t *Trace) varsAt(state int) []Var {
+func (t *stateTrace) varsAt(state int) []Var {
 	if t.journal != nil {
 		return t.journal.varsAt(state)
 	}
@@ -19,7 +19,7 @@ func (t *Trace) varsAt(state int) []Var {
 
 // changesBetween returns the variables that differ between a state and the one after it. For a log,
 // their values have only the process that acts.
-func (t *Trace) changesBetween(from, to int) []change {
+func (t *stateTrace) changesBetween(from, to int) []change {
 	switch {
 	case from == to:
 		return nil
@@ -70,7 +70,7 @@ func changedParts(before, after value.Value) []change {
 
 // eachValue calls visit with the values that a variable takes in the run, once for each change.
 // For a log with processes it passes the first value, and then one process at a time.
-func (t *Trace) eachValue(variable int, visit func(value.Value)) {
+func (t *stateTrace) eachValue(variable int, visit func(value.Value)) {
 	visit(t.States[0].Vars[variable].Value)
 	j := t.journal
 	if j == nil {
@@ -92,4 +92,4 @@ func (t *Trace) eachValue(variable int, visit func(value.Value)) {
 }
 
 // namesProcesses reports whether the trace is a log with a field for the process.
-func (t *Trace) namesProcesses() bool { return t.journal != nil && len(t.journal.processes) > 0 }
+func (t *stateTrace) namesProcesses() bool { return t.journal != nil && len(t.journal.processes) > 0 }

@@ -1,10 +1,14 @@
 package recorded
 
-import "slices"
+import (
+	"slices"
+
+	"interleave/engine/value"
+)
 
 // legacyProcessSet returns the processes that the keys of cells had in revisions 1 and 2. They are the result of
 // [stableProcessSet], unless that mistakes slot or round numbers for processes.
-func (c *processLayout) legacyProcessSet(t *Trace, chosen string) processSet {
+func (c *processLayout) legacyProcessSet(t *stateTrace, chosen string) processSet {
 	l := stableProcessSet(t, chosen)
 	switch {
 	case chosen != "" || !c.indexes[l.keyVariable]:
@@ -38,8 +42,9 @@ func (c *processLayout) wasSharedField(field Var) bool {
 	return c.wasSharedInRevision3(field) || c.wasShared(field.Name)
 }
 
-// cellRevision returns the revision of the cells of a trace.
-func (c *processLayout) cellRevision(t *Trace) int {
+// cellRevision returns the revision of the cells of the trace.
+func (c *processLayout) cellRevision() int {
+	t := c.original
 	hasMoved := func(v Var) bool {
 		return c.needsLegacyCellAlias(v) || c.legacyProcesses.isPerProcess[v.Name] && !c.isPerProcess[v.Name]
 	}
@@ -60,4 +65,32 @@ func (c *processLayout) cellRevision(t *Trace) int {
 		return 2
 	}
 	return 1
+}
+
+// eachFormerCell calls add with each cell of a variable that an earlier revision had and this one lacks. These are
+// whole variables that are split now, and the parts of variables that are shared now. v is as the file has it.
+func (c *processLayout) eachFormerCell(v Var, add func(process, variable string, v value.Value)) {
+	if c.needsLegacyCellAlias(v) || c.wasShared(v.Name) {
+		add(noProcess, v.Name, v.Value)
+	}
+	for _, field := range c.wrappers.unpack([]Var{v}) {
+		if isField := field.Name != v.Name; isField && c.wasSharedField(field) {
+			add(noProcess, field.Name, field.Value)
+		}
+		if c.wasSplit(field.Name) {
+			for i, process := range field.Value.Parts() {
+				add(process, field.Name, field.Value.Items[i])
+			}
+		}
+	}
+}
+
+// formerOwners returns the processes to which earlier guesses gave a part of a variable.
+func (c *processLayout) formerOwners(variable string) (names []string) {
+	for _, former := range c.formerGuesses {
+		if former.isPerProcess[variable] {
+			names = append(names, former.names...)
+		}
+	}
+	return names
 }

@@ -74,6 +74,11 @@ func (t *Trace) formulaAsDefinition() *engine.Definition {
 	return &engine.Definition{Text: shortenText(strings.TrimSpace(t.formula), maxShown), Variables: t.formulaVariables()}
 }
 
+// wholeFormula returns the formula that violates the invariant, however long it is. Its text is empty if the file has none.
+func (t *Trace) wholeFormula() *engine.Definition {
+	return &engine.Definition{Text: t.formula, Variables: t.formulaVariables()}
+}
+
 // formulaVariables returns the variables in the formula that violates the invariant, in their order.
 func (t *Trace) formulaVariables() []string {
 	isVariable := map[string]bool{}

@@ -1,11 +1,9 @@
 package recorded
 
 import (
-	"slices"
 	"sort"
 	"strings"
 
-	"interleave/engine/scene"
 	"interleave/engine/value"
 )
 
@@ -29,7 +27,7 @@ func (log changeLog) addStep(step int, changed []trackedValue) {
 }
 
 // changedValues returns the values that the changes of a step affect. It may list a value twice.
-func (c *processLayout) changedValues(changes []change) (all []trackedValue) {
+func (c *drawer) changedValues(changes []change) (all []trackedValue) {
 	note := func(s trackedValue) {
 		// The names are copied, or whoever keeps them would keep the whole text that they were parsed from.
 		all = append(all, trackedValue{s.variable, strings.Clone(s.process), strings.Clone(s.field)})
@@ -49,9 +47,8 @@ func (c *processLayout) changedValues(changes []change) (all []trackedValue) {
 		}
 		switch ch := c.channels[change.name]; {
 		case ch != nil:
-			came, went := c.addedAndRemovedMessages(ch, change)
-			for _, l := range slices.Concat(came, went, c.newlyLostMessages(ch, change)) {
-				note(trackedValue{variable: change.name, process: ch.holdingProcess(l)})
+			for _, holder := range c.changedHolders(ch, change) {
+				note(trackedValue{variable: change.name, process: holder})
 			}
 		case c.isPerProcess[change.name]:
 			for _, part := range changedParts(change.before, change.after) {
@@ -78,22 +75,10 @@ func (log changeLog) lastChange(s trackedValue, upTo int) int {
 const maxLookBack = 200
 
 // recentChangeLog returns the recent changes of the run that has led to the state that is drawn.
-func recentChangeLog(context scene.Context, changed func(from, to int) []trackedValue) changeLog {
+func recentChangeLog(at runPosition, changed func(from, to int) []trackedValue) changeLog {
 	log := changeLog{}
-	for step := max(1, context.Step-maxLookBack); step <= context.Step; step++ {
-		log.addStep(step, changed(stateIndexAt(context, step-1), stateIndexAt(context, step)))
+	for step := max(1, at.step-maxLookBack); step <= at.step; step++ {
+		log.addStep(step, changed(at.stateAt(step-1), at.stateAt(step)))
 	}
 	return log
-}
-
-func stateIndexAt(context scene.Context, step int) int {
-	return int(context.StateAt(step).(position).At)
-}
-
-// previousStateIndex returns the state of the step before, or the same state at the start.
-func previousStateIndex(p *position, context scene.Context) int {
-	if context.Step == 0 {
-		return int(p.At)
-	}
-	return stateIndexAt(context, context.Step-1)
 }

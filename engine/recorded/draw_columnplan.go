@@ -112,12 +112,14 @@ func (p *columnPlan) addPositions(variable value.Value) bool {
 
 // planColumns returns the columns of a trace, in this order: the sequences that the violated property reads, the
 // other variables that it reads, and further sequences. Sequences that differ in the last state come first.
-func (c *processLayout) planColumns(reads []string, hidden map[string]bool) []*columnPlan {
+func (c *drawer) planColumns() []*columnPlan {
 	if c.trace.Log || len(c.owners) < 2 {
 		return nil
 	}
 	var read, values, unread []*columnPlan
-	readAt := func(variable string) int { return slices.Index(reads, c.wrappers.originalVariable(variable)) }
+	readAt := func(variable string) int {
+		return slices.Index(c.reads.variables, c.wrappers.originalVariable(variable))
+	}
 	for i, v := range c.trace.States[0].Vars {
 		base := columnPlan{variable: v.Name, index: i}
 		f := c.forms()[v.Name]
@@ -125,7 +127,7 @@ func (c *processLayout) planColumns(reads []string, hidden map[string]bool) []*c
 			base.processes = c.trace.keys[i]
 		}
 		isTooLarge := len(base.processes) > maxRowProcesses || f.leaves > maxColumnLeaves || len(c.names) > maxNodes
-		if isTooLarge || hidden[c.wrappers.originalVariable(v.Name)] || isPicture(v.Value) {
+		if isTooLarge || c.hidden[c.wrappers.originalVariable(v.Name)] || isPicture(v.Value) {
 			continue
 		}
 		if c.isCallStack(base) {
@@ -156,7 +158,7 @@ func (c *processLayout) planColumns(reads []string, hidden map[string]bool) []*c
 
 // isCallStack reports whether the variable of p is the stack that PlusCal adds for procedures. Each process makes its
 // own calls, so a difference between two stacks means nothing.
-func (c *processLayout) isCallStack(p columnPlan) (isStack bool) {
+func (c *drawer) isCallStack(p columnPlan) (isStack bool) {
 	if c.wrappers.originalVariable(p.variable) != "stack" {
 		return false
 	}
@@ -174,7 +176,7 @@ func (c *processLayout) isCallStack(p columnPlan) (isStack bool) {
 }
 
 // planSequences returns a column for the value of p if that is a sequence, or else for those in its fields.
-func (c *processLayout) planSequences(p columnPlan, f *form) (all []*columnPlan) {
+func (c *drawer) planSequences(p columnPlan, f *form) (all []*columnPlan) {
 	if f.depth == 0 {
 		return nil
 	}
@@ -195,7 +197,7 @@ func (c *processLayout) planSequences(p columnPlan, f *form) (all []*columnPlan)
 // planSequence completes p as the column of a sequence, or returns nil if the value is not a sequence. A value of
 // fixed length counts as a tuple instead, unless it has vacant slots, begins before position 1, or consists of
 // several records.
-func (c *processLayout) planSequence(p columnPlan) *columnPlan {
+func (c *drawer) planSequence(p columnPlan) *columnPlan {
 	fits := true
 	hasOnlyRecords := true
 	lengths := map[int]bool{}
@@ -249,7 +251,7 @@ func (p *columnPlan) hasSlotPerProcess() bool {
 
 // planValue completes p as the column for the rest of its variable: the part that the given sequences do not show.
 // It returns nil if nothing is left.
-func (c *processLayout) planValue(p columnPlan, sequences []*columnPlan) *columnPlan {
+func (c *drawer) planValue(p columnPlan, sequences []*columnPlan) *columnPlan {
 	for _, sequence := range sequences {
 		switch len(sequence.fields) {
 		case 0:

@@ -20,7 +20,7 @@ const (
 )
 
 // mayOverflowWindow reports whether the nodes may be higher than a window in some step.
-func (c *processLayout) mayOverflowWindow() bool {
+func (c *drawer) mayOverflowWindow() bool {
 	own := 0
 	shared := 0
 	for name, f := range c.forms() {
@@ -123,7 +123,7 @@ func (d *drawing) belongsInComparison(variable string) bool {
 // that have values.
 func (d *drawing) comparedProcesses(outline []scene.Node) (columns []int, omitted []string) {
 	candidates := slices.DeleteFunc(slices.Clone(outline[:len(d.names)]), func(n scene.Node) bool { return d.isSilentProcess(n.Title) })
-	shown, rest := scene.ChooseNodes(candidates, d.actor, d.reads, maxCompared)
+	shown, rest := scene.ChooseNodes(candidates, d.actor, d.reads.variables, maxCompared)
 	for _, n := range shown {
 		columns = append(columns, d.positions[n.Title])
 	}

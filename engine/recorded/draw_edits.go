@@ -56,8 +56,7 @@ func (d *drawing) messageEdits(c change) (all []rankedEdit) {
 	if ch == nil {
 		return nil
 	}
-	came, went := withoutRepeatedEntries(d.addedAndRemovedEntries(ch, c))
-	present, _ := d.entriesInChannel(ch, c.after)
+	came, went, present := d.changedEntries(ch, c)
 	captions := captionsApart(slices.Concat(went, came, present), maxEditText/2)
 	rank := d.ranking.inVariable(c).rank(smallestChange{})
 	for i, l := range slices.Concat(went, came) {

@@ -14,11 +14,15 @@ const (
 	maxExcerptFields = 24      // with more fields, an excerpt has only those of its line
 )
 
-// needsExcerpts reports whether drawing all states of a log would cost far more than its size suggests. A line sets a
-// few values, but its state has every field of every process.
-func (j *journal) needsExcerpts() bool {
+// needsExcerpts reports whether t is a log whose whole states would cost far more to draw than its size suggests. A
+// line sets a few values, but its state has every field of every process.
+func needsExcerpts(t *stateTrace) bool {
+	j := t.journal
+	if j == nil {
+		return false
+	}
 	isWide := len(j.processes) > maxNodes || len(j.fields) > maxExcerptFields
-	return isWide && len(j.lines)*len(j.fields)*max(1, len(j.processes)) > maxWholeValues
+	return isWide && len(t.States)*len(j.fields)*max(1, len(j.processes)) > maxWholeValues
 }
 
 // An excerpt is the part of a log's state that is drawn for one line: the block of processes that has the line's
@@ -29,8 +33,8 @@ type excerpt struct {
 }
 
 func (j *journal) excerptOfLine(state int) excerpt {
-	line := j.lines[state]
-	e := excerpt{first: line.process / maxNodes * maxNodes}
+	process, written := j.lineAt(state)
+	e := excerpt{first: process / maxNodes * maxNodes}
 	e.end = min(e.first+maxNodes, len(j.processes))
 	if len(j.fields) <= maxExcerptFields || state == 0 {
 		for field := range min(len(j.fields), maxExcerptFields) {
@@ -38,7 +42,7 @@ func (j *journal) excerptOfLine(state int) excerpt {
 		}
 		return e
 	}
-	for _, field := range line.written {
+	for _, field := range written {
 		e.fields = append(e.fields, int(field))
 	}
 	slices.Sort(e.fields)

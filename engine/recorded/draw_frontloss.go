@@ -54,7 +54,7 @@ func findFrontLosses(columns []*columnPlan, steps int, lossesOf func(step int) [
 }
 
 // lossesOfStep returns the losses among the changes of one step.
-func (c *processLayout) lossesOfStep(columns []*columnPlan, changes []change) (all []frontLoss) {
+func (c *drawer) lossesOfStep(columns []*columnPlan, changes []change) (all []frontLoss) {
 	for i, column := range columns {
 		at := slices.IndexFunc(changes, func(c change) bool { return c.name == column.variable })
 		if at < 0 || !column.isSequence() {
@@ -106,7 +106,7 @@ func mayHaveLostFront(before, after []value.Value) bool {
 }
 
 // advancesCompaction reports whether a step adds to a value of a process that is named like a snapshot.
-func (c *processLayout) advancesCompaction(changes []change, process string) bool {
+func (c *drawer) advancesCompaction(changes []change, process string) bool {
 	for _, change := range changes {
 		if !c.isPerProcess[change.name] || c.channels[change.name] != nil {
 			continue

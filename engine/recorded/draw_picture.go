@@ -15,10 +15,9 @@ import (
 const svgNamespace = ` xmlns="http://www.w3.org/2000/svg"`
 
 var (
-	fragmentStart = regexp.MustCompile(`^<(?:g|circle|ellipse|rect|line|polyline|polygon|path|text|defs|image)[\s>]`)
-	svgTag        = regexp.MustCompile(`<(/?)\w+([^<>]*)>([^<]*)`)
-	svgAttribute  = regexp.MustCompile(`([\w-]+)=["']([^"']*)["']`)
-	translation   = regexp.MustCompile(`translate\(\s*(-?[\d.]+)[\s,]*(-?[\d.]*)`)
+	svgTag       = regexp.MustCompile(`<(/?)\w+([^<>]*)>([^<]*)`)
+	svgAttribute = regexp.MustCompile(`([\w-]+)=["']([^"']*)["']`)
+	translation  = regexp.MustCompile(`translate\(\s*(-?[\d.]+)[\s,]*(-?[\d.]*)`)
 )
 
 // isPicture reports whether a value is a drawing, as the community's SVG module makes it.
@@ -34,7 +33,7 @@ func isSVGFragment(v value.Value) bool {
 }
 
 // svgPicture returns the drawing of a state, or "".
-func (c *processLayout) svgPicture(vars []Var) string {
+func (c *drawer) svgPicture(vars []Var) string {
 	i := slices.IndexFunc(vars, func(v Var) bool { return isPicture(v.Value) })
 	if i < 0 {
 		return ""
@@ -51,7 +50,7 @@ func (c *processLayout) svgPicture(vars []Var) string {
 
 // measureSVGFrame returns the attributes of a document that has room for the fragments of all
 // states, so that the picture stands still.
-func (t *Trace) measureSVGFrame() string {
+func (t *stateTrace) measureSVGFrame() string {
 	const margin, maxMeasured = 20, 4 << 20 // pixels, and bytes
 	var b bounds
 	measured := 0
@@ -126,3 +125,5 @@ func parsePixels(text string) float64 {
 	}
 	return 0
 }
+
+var fragmentStart = regexp.MustCompile(`^<(?:g|circle|ellipse|rect|line|polyline|polygon|path|text|defs|image)[\s>]`)

@@ -18,9 +18,7 @@ const (
 
 // drawing is a step of an opened file that is being drawn.
 type drawing struct {
-	*processLayout
-	hidden           map[string]bool
-	reads            []string // the variables that the violated property reads
+	*drawer
 	ranking          ranking  // of the changes of the step
 	before, after    []Var    // with wrappers unpacked
 	excerpt          *excerpt // the part of a log's state that before and after have; nil: all of it
@@ -115,7 +113,7 @@ func (d *drawing) variableOrder() []int {
 		case !d.isDrawn(v):
 			continue
 		case d.isRead(v.Name):
-			ranks[i] = slices.Index(d.reads, d.wrappers.originalVariable(v.Name)) - len(d.reads)
+			ranks[i] = slices.Index(d.reads.variables, d.wrappers.originalVariable(v.Name)) - len(d.reads.variables)
 		case d.channels[v.Name] != nil:
 			ranks[i] = 3
 		case f.isConstant:
@@ -139,7 +137,7 @@ func (d *drawing) variableOrder() []int {
 
 // isRead reports whether the violated property reads a variable.
 func (d *drawing) isRead(variable string) bool {
-	return slices.Contains(d.reads, d.wrappers.originalVariable(variable))
+	return slices.Contains(d.reads.variables, d.wrappers.originalVariable(variable))
 }
 
 func isRoleVariable(variable string) bool { return variable == "role" || variable == "state" }
@@ -149,22 +147,14 @@ func (d *drawing) addVariable(before, after Var) {
 	name := after.Name
 	f := d.forms()[after.Name]
 	if ch := d.channels[name]; ch != nil {
-		was, wasChannel := d.messagesInChannel(ch, before.Value)
-		is, isChannel := d.messagesInChannel(ch, after.Value)
-		if wasChannel && isChannel {
-			lost := d.newlyLostMessages(ch, change{before: before.Value, after: after.Value})
-			was = subtractMessages(was, lost)
-			for _, l := range lost {
-				l.mark = lostMark
-				was = append(was, l)
-			}
-			d.addChannel(name, ch.groupByHolder(was), ch.groupByHolder(is))
+		if was, is, ok := d.messagesAroundStep(ch, before.Value, after.Value); ok {
+			d.addChannel(name, was, is)
 			return
 		}
 	}
 	if !d.isPerProcess[name] {
 		whole := memberPair{before: before.Value, after: after.Value}
-		tree := (&treeBuilder{processLayout: d.processLayout}).buildTree(whole, f, 0)
+		tree := (&treeBuilder{drawer: d.drawer}).buildTree(whole, f, 0)
 		d.addPlace(&d.sharedNode, trackedValue{variable: name}, tree)
 		return
 	}
@@ -178,7 +168,7 @@ func (d *drawing) addVariable(before, after Var) {
 		if !d.hasValueForProcess(name, node.Title) {
 			continue
 		}
-		tree := (&treeBuilder{processLayout: d.processLayout}).buildTree(m, f, 0)
+		tree := (&treeBuilder{drawer: d.drawer}).buildTree(m, f, 0)
 		tree.Stale = d.trace.namesProcesses() && m.after.Kind != value.None && d.trace.journal.isStale(name, at, d.state)
 		d.addPlace(node, s, tree)
 		if role := m.after; isRoleVariable(name) && (role.Kind == value.Word || role.Kind == value.Text) {
@@ -190,10 +180,10 @@ func (d *drawing) addVariable(before, after Var) {
 
 // hasValueForProcess reports whether a variable has a value for a process at some time.
 func (d *drawing) hasValueForProcess(variable, process string) bool {
-	if j := d.trace.journal; d.trace.namesProcesses() {
-		return len(j.history[journalSlot{j.fieldAt[variable], d.positions[process]}]) > 0
+	if d.trace.namesProcesses() {
+		return d.trace.journal.isEverWritten(variable, d.positions[process])
 	}
-	return d.parts[trackedValue{variable: variable, process: process}]
+	return d.hasCell(variable, process)
 }
 
 // addChannel shows each message at its receiver, or in the buffer of its sender, and those
@@ -201,11 +191,11 @@ func (d *drawing) hasValueForProcess(variable, process string) bool {
 func (d *drawing) addChannel(name string, before, after map[string][]channelMessage) {
 	ch := d.channels[name]
 	add := func(node *scene.Node, receiver, hint string) {
-		tree := (&treeBuilder{processLayout: d.processLayout}).buildMessageTree(before[receiver], after[receiver], d.forms()[name])
+		tree := (&treeBuilder{drawer: d.drawer}).buildMessageTree(before[receiver], after[receiver], d.forms()[name])
 		d.addPlace(node, trackedValue{variable: name, process: receiver}, tree)
 		place := &node.Places[len(node.Places)-1]
 		place.Hint = hint
-		if ch.keys == 2 || ch.reversed && ch.role != inBuffer { // cells have the messages by their sender
+		if ch.isKeyedBySender() {
 			place.Cells = d.cellKeys(name, "")
 		}
 	}
@@ -216,7 +206,7 @@ func (d *drawing) addChannel(name string, before, after map[string][]channelMess
 	for i := range d.nodes {
 		node := &d.nodes[i]
 		mayReceive := isAddressed && len(node.Places) > 0
-		isPeer := mayReceive && (ch.keys == 0 || d.hasValueForProcess(name, node.Title))
+		isPeer := mayReceive && (ch.isShared() || d.hasValueForProcess(name, node.Title))
 		if isPeer || ch.holders[node.Title] || len(after[node.Title]) > 0 {
 			add(node, node.Title, hint)
 			holders = append(holders, node)
@@ -265,11 +255,8 @@ func (d *drawing) formerPlaces(s trackedValue) (was []string) {
 	if ch := d.channels[s.variable]; s.process != "" && (ch == nil || !ch.holders[""]) {
 		was = append(was, shared+key)
 	}
-	for _, former := range d.formerGuesses {
-		if s.process != "" || !former.isPerProcess[s.variable] {
-			continue
-		}
-		for _, name := range former.names {
+	if s.process == "" {
+		for _, name := range d.formerOwners(s.variable) {
 			was = append(was, d.processKey(name)+key)
 		}
 	}

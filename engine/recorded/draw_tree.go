@@ -17,7 +17,7 @@ const (
 
 // treeBuilder lays out one value in a node of the picture, such as the log of s1.
 type treeBuilder struct {
-	*processLayout
+	*drawer
 	nodes int
 }
 

@@ -25,7 +25,7 @@ type form struct {
 
 // measureForms returns the form of each variable. For a per-process variable, the form describes one process's
 // part. For a channel, it describes the list of messages at one node.
-func (c *processLayout) measureForms() map[string]*form {
+func (c *drawer) measureForms() map[string]*form {
 	forms := map[string]*form{}
 	for i, v := range c.trace.States[0].Vars {
 		f := &form{}
@@ -38,8 +38,7 @@ func (c *processLayout) measureForms() map[string]*form {
 			f.isConstant = values == 1
 			switch {
 			case ch != nil:
-				letters, _ := c.messagesInChannel(ch, now)
-				for _, own := range ch.groupByHolder(letters) {
+				for _, own := range c.messagesByHolder(ch, now) {
 					bodies := value.Value{Kind: value.Set}
 					for _, l := range own {
 						bodies.Items = append(bodies.Items, l.body)
@@ -59,7 +58,7 @@ func (c *processLayout) measureForms() map[string]*form {
 }
 
 // widenForm widens a form so that it covers a value, and returns the measures of that value.
-func (c *processLayout) widenForm(f *form, v value.Value) (depth, leaves, width int) {
+func (c *drawer) widenForm(f *form, v value.Value) (depth, leaves, width int) {
 	kind := v.Kind
 	if c.isKeyedByProcesses(v) {
 		kind = value.Map

@@ -3,12 +3,10 @@ package recorded
 import (
 	"slices"
 	"sync"
-
-	"interleave/engine/stategraph"
 )
 
 // edgeCache remembers what steps between two states of a graph change. All machines of a file share one, so that
-// [EstimateMemory] can count it. A graph may have millions of edges, so the cache is emptied when it is full.
+// its memory can be estimated. A graph may have millions of edges, so the cache is emptied when it is full.
 type edgeCache struct {
 	lock    sync.Mutex
 	results map[edgeQuestion]any
@@ -25,17 +23,9 @@ type edgeQuestion struct {
 // cachedEdgeBytes is what an entry of an edgeCache takes without its items.
 const cachedEdgeBytes = 128
 
-// newEdgeCache returns a cache whose limit follows the number of edges of the graphs.
-func newEdgeCache(graphs []GraphFile) *edgeCache {
-	c := &edgeCache{results: map[edgeQuestion]any{}}
-	var edges []stategraph.Edge
-	for _, g := range graphs {
-		for state := 0; state < g.Graph.Bound() && c.limit < maxCacheBytes; state++ {
-			edges = g.Graph.Edges(state, edges[:0])
-			c.limit = min(maxCacheBytes, c.limit+len(edges)*cacheBytesPerEdge)
-		}
-	}
-	return c
+// newEdgeCache returns a cache that takes at most about limit bytes.
+func newEdgeCache(limit int) *edgeCache {
+	return &edgeCache{results: map[edgeQuestion]any{}, limit: limit}
 }
 
 func (c *edgeCache) get(q edgeQuestion) (result any, ok bool) {

@@ -31,7 +31,7 @@ func (s *graphMachine) changesBetween(from, to int) []change {
 
 // interpretStep returns who takes a step from a state, and what happens to messages in it.
 func (s *graphMachine) interpretStep(action Action, from int, changes []change) (actor string, transits []engine.Transit) {
-	return s.layout.interpretStep(stateStep{action, changes, func() []Var { return s.varsWithoutWrappers(from) }})
+	return s.layout.interpretStep(action, changes, func() []Var { return s.varsWithoutWrappers(from) })
 }
 
 // failsAt reports whether a state is the one in which the checker has found a violation.
@@ -48,24 +48,8 @@ func (s *graphMachine) processOfEvent(h *graphEvent) string {
 }
 
 func (s *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {
-	d := drawing{
-		processLayout: s.layout,
-		hidden:        s.hidden,
-		reads:         s.reads.variables,
-		after:         s.varsWithoutWrappers(int(p.At)),
-		step:          c.Step,
-		log:           recentChangeLog(c, s.changedValues),
-	}
-	d.before = d.after
-	if from := previousStateIndex(p, c); from >= 0 && from != int(p.At) {
-		d.before = s.varsWithoutWrappers(from)
+	return s.drawer.scene(p.inRun(c), func(from int) stepFacts {
 		_, transits := s.interpretStep(Action{}, from, s.changesBetween(from, int(p.At))) // a scene does not know its event
-		d.ranking = s.layout.newRanking(s.reads, s.failsAt(int(p.At)), transits)
-	}
-	d.columns = s.columns()
-	d.lossStep = c.Step
-	d.losses = findFrontLosses(d.columns, c.Step, func(step int) []frontLoss {
-		return s.losses(stateIndexAt(c, step-1), stateIndexAt(c, step))
+		return stepFacts{transits: transits, isFailure: s.failsAt(int(p.At))}
 	})
-	return d.drawScene()
 }

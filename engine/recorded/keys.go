@@ -19,9 +19,9 @@ type naming struct {
 	processes, variables map[string]string  // keys by name, where they are not what [sanitizeKey] returns
 }
 
-func newNaming(t *Trace, guess *processLayout) *naming {
+func newNaming(t *stateTrace, guess *processLayout) *naming {
 	n := &naming{processes: map[string]string{noProcess: shared}, variables: map[string]string{}}
-	processes := distinctNames{uses: map[string]int{shared: 1}}
+	processes := newDistinctNames(shared)
 	variables := distinctNames{}
 	cells := stableProcessSet(t, "")
 	listed := map[string]bool{}
@@ -90,6 +90,12 @@ type distinctNames struct {
 	uses  map[string]int // by key
 }
 
+// newDistinctNames returns names that avoid a key which is already taken.
+func newDistinctNames(taken string) distinctNames {
+	return distinctNames{uses: map[string]int{taken: 1}}
+}
+
+// uniqueName returns name, with a number if another name has its key. A name always gets the same result.
 func (d *distinctNames) uniqueName(name string) string {
 	if d.shown == nil {
 		d.shown = map[string]string{}

@@ -10,11 +10,11 @@ import (
 // writes before the violating step, because that step is named after the failure.
 func (r *traceMachine) timeline() engine.Timeline[position] {
 	failure := r.trace.failureName()
-	if len(r.reads.variables) == 0 && failure == "" {
+	if len(r.propertyVariables) == 0 && failure == "" {
 		return engine.Timeline[position]{}
 	}
 	written := map[int32][]string{} // by the state before the step
-	for _, name := range r.reads.variables {
+	for _, name := range r.propertyVariables {
 		if step := r.trace.lastWrite(name); step > 0 && !r.hidden[name] {
 			written[int32(step-1)] = append(written[int32(step-1)], name)
 		}

@@ -2,7 +2,6 @@ package recorded
 
 import (
 	"fmt"
-	"math"
 )
 
 // Limits on what is built from a file. docs/security.md lists the limits for which a file is refused.
@@ -11,12 +10,6 @@ const (
 	maxLogCells     = 100_000    // processes times fields: every state of a log shows them all
 	maxVariables    = 10_000     // of a trace, or fields of a log
 	maxTraceValues  = 10_000_000 // states times variables, where every state has all variables
-
-	maxEvents         = math.MaxInt16     // that a machine can have
-	maxChoices        = math.MaxUint8 + 1 // that a setting can have
-	maxCachedMachines = 8                 // of one file
-	maxCacheBytes     = 8 << 20           // of the edgeCache of a file's graphs
-	cacheBytesPerEdge = 4 << 10           // what each edge adds to the limit of that cache
 )
 
 // checkSize returns an error if a trace is too large to have every variable in every state.

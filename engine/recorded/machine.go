@@ -2,6 +2,7 @@ package recorded
 
 import (
 	"fmt"
+	"math"
 	"strings"
 	"sync"
 
@@ -9,8 +10,17 @@ import (
 	"interleave/engine/scene"
 )
 
+// maxEvents is the number of events that a machine can have.
+const maxEvents = math.MaxInt16
+
 // position is a state of the machine: a place in the run.
 type position struct{ At int32 }
+
+// inRun returns the state together with the run that has led to it.
+func (p *position) inRun(c scene.Context) runPosition {
+	stateAt := func(step int) int { return int(c.StateAt(step).(position).At) }
+	return runPosition{state: int(p.At), step: c.Step, stateAt: stateAt}
+}
 
 // traceEvents holds the events of a trace, which are the same in every setup.
 type traceEvents struct {
@@ -44,7 +54,7 @@ func newTraceEvents(t *Trace, texts specSources) *traceEvents {
 // single event.
 func (t *Trace) numberEvents(limit int) *traceEvents {
 	s := &traceEvents{next: make([]int, len(t.States))}
-	processes := stableProcessSet(t, "")
+	processes := stableProcessSet(&t.stateTrace, "")
 	numbers := map[string]int{}
 	taken := map[string]bool{}
 	for i := range t.States {
@@ -94,14 +104,13 @@ func (s *traceEvents) schedule(m engine.Machine) engine.Schedule {
 // traceMachine presents a trace as a machine. In each state, only the recorded event can happen.
 type traceMachine struct {
 	*traceEvents
-	trace       *Trace
-	hidden      map[string]bool
-	layout      *processLayout
-	reads       propertyReads
-	source      *nameSource                           // the variable that names the steps, or nil
-	namingField *nameSource                           // names the steps if source is nil, but does not say who acts
-	log         func() changeLog                      // of the recorded run; computed when the first state is drawn
-	columns     func() ([]*columnPlan, []frontLosses) // likewise
+	trace             *Trace
+	hidden            map[string]bool
+	layout            *processLayout
+	drawer            *traceDrawer
+	propertyVariables []string    // those that the violated property reads
+	source            *nameSource // the variable that names the steps, or nil
+	namingField       *nameSource // names the steps if source is nil, but does not say who acts
 
 	drawsExcerpts bool // see [engine.Scenario.Excerpts]
 }
@@ -110,21 +119,6 @@ type traceMachine struct {
 func (r *traceMachine) compile() engine.Machine {
 	t := r.trace
 	c := r.layout
-	r.log = sync.OnceValue(func() changeLog {
-		log := changeLog{}
-		for from := range t.stepCount() {
-			to, _, _ := t.successor(from)
-			log.addStep(from+1, c.changedValues(c.trace.changesBetween(from, to)))
-		}
-		return log
-	})
-	r.columns = sync.OnceValues(func() ([]*columnPlan, []frontLosses) {
-		columns := c.planColumns(r.reads.variables, r.hidden)
-		return columns, findFrontLosses(columns, t.stepCount(), func(step int) []frontLoss {
-			to, _, _ := t.successor(step - 1)
-			return c.lossesOfStep(columns, c.trace.changesBetween(step-1, to))
-		})
-	})
 	initial := sync.OnceValue(func() []engine.Transit { return c.messagesInFlight(c.trace.States[0].Vars) })
 	return engine.Compile(engine.Model[position]{
 		Actions:    r.actionsOfEvents(),
@@ -140,7 +134,7 @@ func (r *traceMachine) compile() engine.Machine {
 
 // successor returns the state that follows state i and the action that leads there, or false at the
 // end of the run.
-func (t *Trace) successor(i int) (to int, a Action, more bool) {
+func (t *stateTrace) successor(i int) (to int, a Action, more bool) {
 	switch {
 	case i+1 < len(t.States):
 		return i + 1, t.States[i+1].Action, true
@@ -198,51 +192,20 @@ func (r *traceMachine) interpretStep(from int) (actor string, transits []engine.
 	t := r.layout.trace
 	to, action, _ := t.successor(from)
 	if t.namesProcesses() {
-		return r.layout.actingProcess(nil, action), r.layout.loggedTransits(t.journal.lines[to].messages)
+		return r.layout.actingProcess(nil, action), r.layout.knownTransits(r.trace.loggedTransits(to))
 	}
-	return r.layout.interpretStep(stateStep{
-		action:  r.namedAction(from).withActorFirst(),
-		changes: t.changesBetween(from, to),
-		before:  func() []Var { return t.varsAt(from) },
-	})
+	before := func() []Var { return t.varsAt(from) }
+	return r.layout.interpretStep(r.namedAction(from).withActorFirst(), t.changesBetween(from, to), before)
+}
+
+func (r *traceMachine) stepFacts(from, to int) stepFacts {
+	actor, transits := r.interpretStep(from)
+	return stepFacts{actor: actor, transits: transits, isFailure: r.trace.failsAt(to)}
 }
 
 func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
-	t := r.layout.trace
-	from := previousStateIndex(s, c)
-	d := drawing{
-		processLayout: r.layout,
-		hidden:        r.hidden,
-		reads:         r.reads.variables,
-		step:          c.Step,
-		log:           r.log(),
-	}
-	d.state = int(s.At)
-	if r.drawsExcerpts {
-		d.excerpt = new(t.journal.excerptOfLine(d.state))
-		d.before, d.after = t.journal.varsOfExcerpt(*d.excerpt, from), t.journal.varsOfExcerpt(*d.excerpt, d.state)
-	} else {
-		d.before, d.after = t.varsAt(from), t.varsAt(d.state)
-	}
-	d.isLast = int(s.At) == len(t.States)-1
-	if from != d.state {
-		actor, transits := r.interpretStep(from)
-		d.actor = r.layout.processKey(actor)
-		d.ranking = r.layout.newRanking(r.reads, r.trace.failsAt(d.state), transits)
-	}
-	d.columns, d.losses = r.columns()
-	d.lossStep = d.state
-	if t.Ends == Looping { // the run may have gone round the loop, so the state's index is not enough
-		d.lossStep = c.Step
-	}
-	if r.source != nil {
-		d.stepNameVariable = r.source.variableName()
-	}
-	isRecorded := c.Step == 0 || from == c.Step-1 && from != int(s.At)
-	if !isRecorded { // the link's events are not the recorded run
-		d.log = recentChangeLog(c, func(from, to int) []trackedValue { return r.layout.changedValues(t.changesBetween(from, to)) })
-	}
-	return d.drawScene()
+	interpret := func(from int) stepFacts { return r.stepFacts(from, int(s.At)) }
+	return r.drawer.scene(s.inRun(c), interpret, r.source, r.drawsExcerpts)
 }
 
 // properties returns the property that the checker found violated. It is violated where the run ends. The result is
@@ -287,28 +250,9 @@ func (t *Trace) Rule() string {
 }
 
 func (r *traceMachine) view(s *position, _ engine.Tallies) engine.View {
-	return r.layout.buildView(r.trace.varsAt(int(s.At)), r.hidden)
+	return r.drawer.buildView(r.trace.varsAt(int(s.At)))
 }
 
 func (r *traceMachine) changedViews(before, after *position) (was, is engine.View) {
-	from, to := int(before.At), int(after.At)
-	changes := r.layout.trace.changesBetween(from, to)
-	for i, c := range changes {
-		if j := r.trace.journal; j != nil && !r.layout.isPerProcess[c.name] { // one cell shows the values of all processes
-			changes[i].before = j.variableAt(j.fieldAt[c.name], from)
-			changes[i].after = j.variableAt(j.fieldAt[c.name], to)
-		}
-	}
-	was, is = r.layout.changedViews(changes, r.hidden)
-	if len(r.layout.wrappers) > 0 {
-		changes = r.trace.changesBetween(from, to)
-	}
-	var old, now []Var
-	for _, c := range changes {
-		old = append(old, Var{c.name, c.before})
-		now = append(now, Var{c.name, c.after})
-	}
-	was.Aliases = r.layout.aliasPanels(old, r.hidden)
-	is.Aliases = r.layout.aliasPanels(now, r.hidden)
-	return was, is
+	return r.drawer.viewsOfStep(int(before.At), int(after.At))
 }

@@ -95,7 +95,7 @@ func findMessageField(message value.Value, names []string) (value.Value, bool) {
 }
 
 // senderAndReceiverNames returns the names that occur as the sender or the receiver of a message.
-func (t *Trace) senderAndReceiverNames() map[string]bool {
+func (t *stateTrace) senderAndReceiverNames() map[string]bool {
 	ends := map[string]bool{}
 	names := t.endFields()
 	for i, v := range t.States[0].Vars {
@@ -221,7 +221,7 @@ func (c *processLayout) surveyChannel(ch *channel, variable int) (fits, isLikely
 // arePeers reports whether two processes have a variable in common, so that they are of one kind.
 func (c *processLayout) arePeers(a, b string) bool {
 	return slices.ContainsFunc(c.trace.States[0].Vars, func(v Var) bool {
-		return c.parts[trackedValue{variable: v.Name, process: a}] && c.parts[trackedValue{variable: v.Name, process: b}]
+		return c.parts[processVariable{variable: v.Name, process: a}] && c.parts[processVariable{variable: v.Name, process: b}]
 	})
 }
 

@@ -18,7 +18,8 @@ type endFieldNames struct {
 
 // endFields returns the names that are given, or else the usual ones.
 func (f Fields) endFields() endFieldNames {
-	e := endFieldNames{senderFields, receiverFields, f.Sender != "" || f.Receiver != ""}
+	e := usualEndFields()
+	e.isNamed = f.Sender != "" || f.Receiver != ""
 	if f.Sender != "" {
 		e.senders = []string{lastPathElement(f.Sender)}
 	}
@@ -71,11 +72,11 @@ func (t *Trace) setEndFields(f Fields) error {
 }
 
 // endFields returns the ends that the user has named, or else the usual ones.
-func (t *Trace) endFields() endFieldNames {
+func (t *stateTrace) endFields() endFieldNames {
 	if t.ends.isNamed {
 		return t.ends
 	}
-	return Fields{}.endFields()
+	return usualEndFields()
 }
 
 // fieldPair is two fields of one record.
@@ -140,6 +141,9 @@ func comparePairs(a, b fieldPair) int {
 	return cmp.Or(cmp.Compare(a.first, b.first), cmp.Compare(a.second, b.second))
 }
 
+// maxFieldPairs is the number of pairs of fields of a log that are considered as the ends of messages.
+const maxFieldPairs = 256
+
 // pairEvidence counts how the lines of a log use two fields that name processes.
 type pairEvidence struct {
 	lines, foreign int                // lines written by one of the two processes, and by a third process
@@ -192,7 +196,7 @@ func (r *messageFinder) guessEndFields(lines []logLine) (best fieldPair, isDirec
 		}
 		for _, record := range records {
 			for _, pair := range fieldPairsNamingProcesses(record, func(name string) bool { return r.processes[name] }) {
-				if all[pair] == nil && len(all) < maxCandidates {
+				if all[pair] == nil && len(all) < maxFieldPairs {
 					all[pair] = &pairEvidence{events: [2]map[string]bool{{}, {}}, routes: map[fieldPair]bool{}}
 				}
 				if e := all[pair]; e != nil {
@@ -310,4 +314,9 @@ func (c *processLayout) voteOnSender(variable string, pair fieldPair) int {
 		}
 	}
 	return voteForOrAgainst(adds[0], adds[1])
+}
+
+// usualEndFields returns the names that count unless the user gives others.
+func usualEndFields() endFieldNames {
+	return endFieldNames{senders: senderFields, receivers: receiverFields}
 }

@@ -149,3 +149,13 @@ func (l channelMessage) routeText() string {
 	}
 	return ""
 }
+
+var (
+	// payloadFields hold the content of a message, if the line has the sender and the receiver in other fields.
+	payloadFields = []string{"packet", "msg", "message", "payload", "body", "request", "response"}
+	// stampFields differ between the line of a sender and that of a receiver.
+	stampFields = []string{
+		"ts", "h_ts", "time", "timestamp", "@timestamp", "clock", "level", "dir", "direction", "vc", "vclock",
+		"vector_clock", "vectorclock", "lamport",
+	}
+)

@@ -199,3 +199,12 @@ func (c *processLayout) findForwardedAndTaken() (forwards, takes map[*channel]bo
 	}
 	return forwards, takes
 }
+
+// isBuffer reports whether the channel holds messages that are not sent yet.
+func (ch *channel) isBuffer() bool { return ch.role == inBuffer }
+
+// isShared reports whether the channel is one collection, and not one for each process or pair.
+func (ch *channel) isShared() bool { return ch.keys == 0 }
+
+// isKeyedBySender reports whether the cells may have a message at its sender, although it is shown at its receiver.
+func (ch *channel) isKeyedBySender() bool { return ch.keys == 2 || ch.reversed && ch.role != inBuffer }

@@ -104,8 +104,9 @@ func (c *processLayout) newlyLostMessages(ch *channel, change change) []channelM
 }
 
 // interpretStep returns the process that takes a step, or noProcess, and what happens to messages
-// in it.
-func (c *processLayout) interpretStep(m stateStep) (actor string, transits []engine.Transit) {
+// in it. changes and the variables before the step must be unpacked.
+func (c *processLayout) interpretStep(action Action, changes []change, before func() []Var) (actor string, transits []engine.Transit) {
+	m := stateStep{action, changes, before}
 	t := c.collectChannelTraffic(m.changes, m.before)
 	m.action.Name = cmp.Or(c.faultFromCounter(m.changes), m.action.Name)
 	wasSent := func(channelMessage) (channelMessage, bool) { return channelMessage{}, false }
@@ -234,15 +235,12 @@ func (c *processLayout) newNetworkLookup(vars []Var) func(channelMessage) (chann
 	}
 }
 
-// loggedTransits returns the messages of a line of a log.
-func (c *processLayout) loggedTransits(messages []loggedMessage) []engine.Transit {
-	phases := [...]engine.Phase{logsSending: engine.Sent, logsReceipt: engine.Received, logsLoss: engine.Lost, logsDelivery: engine.Delivered}
-	var all []engine.Transit
-	for _, m := range messages {
-		if c.has(m.from) && c.has(m.to) {
-			ends := engine.Message{From: m.from, To: m.to, Text: m.text()}
-			all = append(all, engine.Transit{Message: ends, Phase: phases[m.role], Label: cmp.Or(m.sending, &m).label, ID: m.pairID()})
+// knownTransits returns the transits whose sender and receiver are both processes.
+func (c *processLayout) knownTransits(transits []engine.Transit) (known []engine.Transit) {
+	for _, t := range transits {
+		if c.has(t.From) && c.has(t.To) {
+			known = append(known, t)
 		}
 	}
-	return all
+	return known
 }

@@ -24,7 +24,7 @@ func (s smallestChange) pathFrom(variable string) string {
 
 // selectionIn returns a selection of a member of a value, without its key. It may look at all keys of the value,
 // so call it once for all members.
-func (c *processLayout) selectionIn(parent value.Value) selection {
+func (c *drawer) selectionIn(parent value.Value) selection {
 	hasFields := parent.Kind == value.Record && !c.isKeyedByProcesses(parent)
 	return selection{parent: &parent, isField: hasFields}
 }

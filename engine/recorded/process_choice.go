@@ -2,6 +2,7 @@ package recorded
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -11,6 +12,9 @@ import (
 
 // ProcessSetting is the key of the setting with which a reader chooses the processes of an opened file.
 const ProcessSetting = "lanes"
+
+// maxChoices is the number of choices that a setting can have.
+const maxChoices = math.MaxUint8 + 1
 
 const keysTitlePrefix = "the keys of "
 
@@ -23,9 +27,9 @@ type keyedVariable struct {
 
 // keyedVariables returns the variables of a trace that have several keys, and then such fields of its wrappers.
 // Those with stable keys come first, so that the limit on choices never drops one that a link may name.
-func (c *processLayout) keyedVariables(t *Trace) (all []keyedVariable) {
+func (c *processLayout) keyedVariables(t *stateTrace) (all []keyedVariable) {
 	listed := map[string]bool{}
-	add := func(from *Trace, firstNumber int) {
+	add := func(from *stateTrace, firstNumber int) {
 		for i, v := range from.States[0].Vars {
 			if len(from.keys[i]) > 1 && !listed[v.Name] {
 				listed[v.Name] = true
@@ -43,8 +47,8 @@ func (c *processLayout) keyedVariables(t *Trace) (all []keyedVariable) {
 
 // processSetting returns the setting with which a reader chooses the processes. c must be the guessed layout. The
 // first choice is the guess. Each other choice has a Note only if it is plausible.
-func (c *processLayout) processSetting(t *Trace) engine.Switch {
-	variables := c.keyedVariables(t)
+func (c *processLayout) processSetting() engine.Switch {
+	variables := c.keyedVariables(c.original)
 	guess := engine.Option{Key: "auto", Title: "found in the file", Note: c.describeGuess(variables), Members: listFirstKeys(c.names)}
 	none := engine.Option{Key: "none", Title: "no processes"}
 	if c.mayHaveNoProcesses {
@@ -84,7 +88,7 @@ func (c *processLayout) describeGuess(variables []keyedVariable) string {
 
 // isPlausible reports whether the keys of a variable might be the processes instead of those that were guessed.
 func (c *processLayout) isPlausible(v keyedVariable) bool {
-	if len(v.keys) > maxRowProcesses {
+	if len(v.keys) > maxClusterSize {
 		return false
 	}
 	if slices.ContainsFunc(v.keys, c.has) { // they overlap the guess, and may be a part of it, such as servers without clients

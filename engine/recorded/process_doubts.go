@@ -22,6 +22,9 @@ var (
 	}
 )
 
+// maxClusterSize is the most keys that are taken for processes on weak evidence, or offered as processes.
+const maxClusterSize = 12
+
 // guessRules decide the cases that the shape of a variable leaves open.
 type guessRules struct {
 	areFields    func(*processCandidate) bool // its keys are the fields of records
@@ -31,7 +34,7 @@ type guessRules struct {
 
 // currentRules returns today's rules. Each rule applies only if the trace has evidence for it. Otherwise the
 // simpler reading is used, and the page offers the other one.
-func (t *Trace) currentRules(e nameEvidence) guessRules {
+func (t *stateTrace) currentRules(e nameEvidence) guessRules {
 	return guessRules{
 		areFields:    func(c *processCandidate) bool { return c.mayBeFields(e) && slices.ContainsFunc(c.names, isUsualField) },
 		areStoreKeys: func(c *processCandidate) bool { return c.mayBeStoreKeys(e) && c.looksLikeStore() },
@@ -64,10 +67,10 @@ func (c *processCandidate) mayBeFields(e nameEvidence) bool {
 
 // findNumberedReplicas returns the position of a sequence of fixed length whose members are records with a log
 // of their own, or -1.
-func (t *Trace) findNumberedReplicas(rules guessRules) int {
+func (t *stateTrace) findNumberedReplicas(rules guessRules) int {
 	for i, v := range t.States[0].Vars {
 		count := len(t.keys[i])
-		if v.Value.Kind != value.Sequence || count < 2 || count > maxRowProcesses {
+		if v.Value.Kind != value.Sequence || count < 2 || count > maxClusterSize {
 			continue
 		}
 		if members := (processCandidate{variables: []Var{v}}); members.hasRecords() && rules.areReplicas(i) {
@@ -78,7 +81,7 @@ func (t *Trace) findNumberedReplicas(rules guessRules) int {
 }
 
 // hasGrowingField reports whether some member of a variable has a sequence that becomes longer than at the start.
-func (t *Trace) hasGrowingField(variable int) (grows bool) {
+func (t *stateTrace) hasGrowingField(variable int) (grows bool) {
 	start := t.States[0].Vars[variable].Value
 	t.eachValue(variable, func(now value.Value) {
 		for i, member := range now.Items[:min(len(now.Items), len(start.Items))] {
@@ -94,7 +97,7 @@ func (t *Trace) hasGrowingField(variable int) (grows bool) {
 
 // hasCopiedEntry reports whether two members of a variable ever have sequences that begin with the same entry.
 // The logs of replicas do, but the segments of one log do not.
-func (t *Trace) hasCopiedEntry(variable int) (isCopied bool) {
+func (t *stateTrace) hasCopiedEntry(variable int) (isCopied bool) {
 	t.eachValue(variable, func(now value.Value) {
 		firstEntries := map[string][]value.Value{} // by field
 		for _, member := range now.Items {

@@ -6,7 +6,7 @@ import "slices"
 // guesses, so this file repeats them. Its results must not change.
 
 // compareWithFormerGuesses sets c.formerGuesses and c.guessRevision. t is the trace with only its stable keys.
-func (c *processLayout) compareWithFormerGuesses(t *Trace, candidates []*processCandidate, e nameEvidence) {
+func (c *processLayout) compareWithFormerGuesses(t *stateTrace, candidates []*processCandidate, e nameEvidence) {
 	for i, rules := range []guessRules{rulesOfRevision6(), t.rulesOfRevision7(candidates, e)} {
 		former := t.guessByRules(candidates, e, rules).processSet
 		if !slices.Equal(former.names, c.names) || former.keyVariable == "" && c.keyVariable != "" {
@@ -23,7 +23,7 @@ func rulesOfRevision6() guessRules {
 }
 
 // rulesOfRevision7 needed less evidence than today's rules. For example, any map outranked several functions on strings.
-func (t *Trace) rulesOfRevision7(candidates []*processCandidate, e nameEvidence) guessRules {
+func (t *stateTrace) rulesOfRevision7(candidates []*processCandidate, e nameEvidence) guessRules {
 	better := map[string]bool{}
 	for _, c := range candidates {
 		if c.mayBeFields(e) || isNumber(c.names[0]) {

@@ -12,10 +12,12 @@ import (
 
 // Limits on processes for which there is little evidence.
 const (
-	maxGuessedProcesses = 64  // keys of a single map
-	maxSilentProcesses  = 8   // that have no variables, and only occur in messages
-	maxCandidates       = 256 // sets of keys
+	maxGuessedProcesses = 64 // keys of a single map
+	maxSilentProcesses  = 8  // that have no variables, and only occur in messages
 )
+
+// maxCandidates is the number of sets of keys that are considered as the processes.
+const maxCandidates = 256
 
 // processCandidate is a set of keys that may be processes.
 type processCandidate struct {
@@ -32,7 +34,7 @@ type nameEvidence struct {
 	ends                      map[string]bool // senders and receivers of messages
 }
 
-func (t *Trace) collectNameEvidence() nameEvidence {
+func (t *stateTrace) collectNameEvidence() nameEvidence {
 	e := nameEvidence{
 		arguments:      t.actionArguments(),
 		firstArguments: map[string]bool{},
@@ -73,7 +75,7 @@ type processGuess struct {
 	isWeak            bool            // the trace may as well have no processes
 }
 
-func (t *Trace) guessByRules(candidates []*processCandidate, e nameEvidence, rules guessRules) processGuess {
+func (t *stateTrace) guessByRules(candidates []*processCandidate, e nameEvidence, rules guessRules) processGuess {
 	g := processGuess{indexes: map[string]bool{}, promoted: map[string]bool{}}
 	candidates = slices.DeleteFunc(slices.Clone(candidates), rules.areFields)
 	names, pick := g.chooseProcesses(candidates, e, rules)
@@ -159,7 +161,7 @@ func (c *processCandidate) hasRecords() bool {
 }
 
 // processCandidates returns the sets of keys that look like processes, the likeliest first.
-func (t *Trace) processCandidates(e nameEvidence) []*processCandidate {
+func (t *stateTrace) processCandidates(e nameEvidence) []*processCandidate {
 	var all []*processCandidate
 	sets, _ := t.keySets()
 	bySet := map[string]*processCandidate{}
@@ -210,7 +212,7 @@ func (c *processCandidate) computeScore(e nameEvidence) {
 }
 
 // assignVariablesToProcesses returns the processes with the variables whose keys are all processes.
-func (t *Trace) assignVariablesToProcesses(names []string, pick string) processSet {
+func (t *stateTrace) assignVariablesToProcesses(names []string, pick string) processSet {
 	l := newProcessSet(names, pick)
 	numbers := 0
 	for _, name := range names {
@@ -231,7 +233,7 @@ func (t *Trace) assignVariablesToProcesses(names []string, pick string) processS
 
 // changesOnlyWithPC reports whether a variable changes, and only at keys at which pc changes in
 // that step.
-func (t *Trace) changesOnlyWithPC(variable, pc int) bool {
+func (t *stateTrace) changesOnlyWithPC(variable, pc int) bool {
 	if t.journal != nil {
 		return false
 	}

@@ -2,7 +2,8 @@ package recorded
 
 import (
 	"slices"
-	"sync"
+
+	"interleave/engine"
 )
 
 // A processLayout is the best guess at the processes of a file and at the variables that carry
@@ -10,19 +11,18 @@ import (
 type processLayout struct {
 	processSet
 	*naming
-	trace           *Trace // with wrappers unpacked
+	original        *stateTrace // as the file has it
+	trace           *stateTrace // with wrappers unpacked
 	wrappers        wrappers
 	ends            endFieldNames
-	legacyProcesses processSet              // the processes of the cells in revisions 1 and 2
-	svgFrame        func() string           // see measureSVGFrame
-	parts           map[trackedValue]bool   // the variables that each process has; empty for a log with processes
-	owners          map[string]bool         // the processes that have any variable
-	indexes         map[string]bool         // the variables whose keys are slots or rounds
-	promoted        map[string]bool         // the processes of a second kind, which up to revision 3 were keys of shared cells
-	channels        map[string]*channel     // by variable
-	candidates      map[string]bool         // the variables that have the shape of a channel
-	reordered       map[string]bool         // see findReorderedVariables
-	forms           func() map[string]*form // by variable; computed when the first state is drawn
+	legacyProcesses processSet               // the processes of the cells in revisions 1 and 2
+	parts           map[processVariable]bool // the variables that each process has; empty for a log with processes
+	owners          map[string]bool          // the processes that have any variable
+	indexes         map[string]bool          // the variables whose keys are slots or rounds
+	promoted        map[string]bool          // the processes of a second kind, which up to revision 3 were keys of shared cells
+	channels        map[string]*channel      // by variable
+	candidates      map[string]bool          // the variables that have the shape of a channel
+	reordered       map[string]bool          // see findReorderedVariables
 
 	// These describe the guess, and are not set if the reader has chosen the processes.
 	mayHaveNoProcesses bool            // the evidence for any process is weak
@@ -31,10 +31,38 @@ type processLayout struct {
 	guessRevision      int             // the revision that last changed the guess, or 0 if none has since revision 6
 }
 
+// processVariable is a variable of one process.
+type processVariable struct{ variable, process string }
+
+// guessLayout guesses the processes and the messages of a trace.
+func guessLayout(t *stateTrace) *processLayout {
+	guess := newProcessLayout(t, layoutChoice{})
+	guess.naming = newNaming(t, guess)
+	return guess
+}
+
+// corrected returns the layout with the corrections that a setup chooses. c must be a guess. It is returned itself if
+// the setup corrects nothing.
+func (c *processLayout) corrected(u engine.Setup) *processLayout {
+	choice := layoutChoice{processes: chosenProcesses(u), messages: chosenMessages(u)}
+	if choice.processes == "" && len(choice.messages) == 0 {
+		return c
+	}
+	chosen := newProcessLayout(c.original, choice)
+	chosen.naming = c.naming
+	return chosen
+}
+
 // newProcessLayout finds the processes and the messages of a trace.
-func newProcessLayout(t *Trace, choice layoutChoice) *processLayout {
+func newProcessLayout(t *stateTrace, choice layoutChoice) *processLayout {
 	chosen := choice.processes
-	c := &processLayout{wrappers: findWrappers(t, chosen), ends: t.endFields(), channels: map[string]*channel{}, candidates: map[string]bool{}}
+	c := &processLayout{
+		original:   t,
+		wrappers:   findWrappers(t, chosen),
+		ends:       t.endFields(),
+		channels:   map[string]*channel{},
+		candidates: map[string]bool{},
+	}
 	c.trace = c.wrappers.unpackTrace(t)
 	switch {
 	case chosen == "none" || t.namesProcesses():
@@ -56,8 +84,6 @@ func newProcessLayout(t *Trace, choice layoutChoice) *processLayout {
 	}
 	c.reordered = c.findReorderedVariables()
 	c.legacyProcesses = c.legacyProcessSet(t, chosen)
-	c.forms = sync.OnceValue(c.measureForms)
-	c.svgFrame = sync.OnceValue(c.trace.measureSVGFrame)
 	return c
 }
 
@@ -79,30 +105,15 @@ func (c *processLayout) isSilentProcess(name string) bool {
 
 // findProcessVariables records which variables each process has a part of.
 func (c *processLayout) findProcessVariables() {
-	c.parts = map[trackedValue]bool{}
+	c.parts = map[processVariable]bool{}
 	c.owners = map[string]bool{}
 	for i, v := range c.trace.States[0].Vars {
 		if !c.isPerProcess[v.Name] {
 			continue
 		}
 		for _, process := range c.trace.keys[i] {
-			c.parts[trackedValue{variable: v.Name, process: process}] = true
+			c.parts[processVariable{variable: v.Name, process: process}] = true
 			c.owners[process] = true
 		}
-	}
-}
-
-// newProcessLayoutFinder returns a function that finds the process layout for a choice of the
-// reader. It remembers the guess.
-func newProcessLayoutFinder(t *Trace) func(layoutChoice) *processLayout {
-	guess := newProcessLayout(t, layoutChoice{})
-	guess.naming = newNaming(t, guess)
-	return func(choice layoutChoice) *processLayout {
-		if choice.processes == "" && len(choice.messages) == 0 {
-			return guess
-		}
-		c := newProcessLayout(t, choice)
-		c.naming = guess.naming
-		return c
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 // withChangingKeys returns a copy of the trace in which a variable whose keys change has all the keys that it ever
 // has. The events must not be numbered by this copy, because their codes are in links.
-func (t *Trace) withChangingKeys() *Trace {
+func (t *stateTrace) withChangingKeys() *stateTrace {
 	widened := *t
 	widened.keys = slices.Clone(t.keys)
 	for i, keys := range t.changingKeys {
@@ -23,7 +23,7 @@ func (t *Trace) withChangingKeys() *Trace {
 }
 
 // collectKeys returns all keys of a variable in the order in which they appear, or nil if they cannot be processes.
-func (t *Trace) collectKeys(variable int) (keys []string) {
+func (t *stateTrace) collectKeys(variable int) (keys []string) {
 	fits := true
 	hasNames := false
 	isEverEmpty := false
@@ -61,7 +61,7 @@ func mayHaveProcessKeys(v value.Value) bool {
 }
 
 // changingCandidates returns the sets of names that look like processes, although some of them come or go.
-func (t *Trace) changingCandidates(e nameEvidence) []*processCandidate {
+func (t *stateTrace) changingCandidates(e nameEvidence) []*processCandidate {
 	changing := *t
 	changing.keys = t.changingKeys
 	return slices.DeleteFunc(changing.processCandidates(e), func(c *processCandidate) bool {

@@ -34,7 +34,7 @@ func (l processSet) has(name string) bool {
 // stableProcessSet returns the processes by which events are told apart. They are the keys of the variable that the
 // reader has chosen, or else the keys of PlusCal's pc, or else the keys that most variables share. The codes in
 // links depend on the result, so it must not change.
-func stableProcessSet(t *Trace, chosen string) processSet {
+func stableProcessSet(t *stateTrace, chosen string) processSet {
 	if chosen == "none" {
 		return newProcessSet(nil, "")
 	}
@@ -73,7 +73,7 @@ func stableProcessSet(t *Trace, chosen string) processSet {
 }
 
 // actionArguments returns the values that actions were given or have chosen.
-func (t *Trace) actionArguments() map[string]bool {
+func (t *stateTrace) actionArguments() map[string]bool {
 	args := map[string]bool{}
 	for _, s := range t.States {
 		for _, arg := range s.Action.argumentsAndPicks() {
@@ -85,7 +85,7 @@ func (t *Trace) actionArguments() map[string]bool {
 
 // keySets returns for each variable a text that identifies its keys in any order, and how many
 // variables have each text.
-func (t *Trace) keySets() (sets []string, sharing map[string]int) {
+func (t *stateTrace) keySets() (sets []string, sharing map[string]int) {
 	sharing = map[string]int{}
 	for _, names := range t.keys {
 		set := ""
@@ -100,7 +100,7 @@ func (t *Trace) keySets() (sets []string, sharing map[string]int) {
 
 // findStableKeys sets t.keys to the keys of each variable, or to nil for a variable whose keys
 // change during the run. It sets t.changingKeys for those.
-func (t *Trace) findStableKeys() {
+func (t *stateTrace) findStableKeys() {
 	t.keys = make([][]string, len(t.States[0].Vars))
 	t.changingKeys = make([][]string, len(t.States[0].Vars))
 	for i, first := range t.States[0].Vars {

@@ -11,7 +11,7 @@ import (
 // fields. The drawing treats a field as a variable, such as "system.nodes".
 type wrappers map[string][]string
 
-func findWrappers(t *Trace, chosen string) wrappers {
+func findWrappers(t *stateTrace, chosen string) wrappers {
 	w := wrappers{}
 	if t.journal != nil {
 		return w
@@ -52,7 +52,7 @@ func (w wrappers) unpack(vars []Var) []Var {
 }
 
 // unpackTrace returns a trace whose states have the fields in place of the wrappers.
-func (w wrappers) unpackTrace(t *Trace) *Trace {
+func (w wrappers) unpackTrace(t *stateTrace) *stateTrace {
 	if len(w) == 0 {
 		return t
 	}

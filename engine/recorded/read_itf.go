@@ -55,8 +55,8 @@ func readITF(document value.Value) (*Trace, error) {
 		finding.Kind = Unjudged
 	}
 	t := &Trace{
+		stateTrace:  stateTrace{Loop: -1},
 		Tool:        itfWriter(meta),
-		Loop:        -1,
 		Module:      moduleNameOfPath(nestedField(meta, "source").Text),
 		Finding:     finding,
 		lacksStatus: !hasStatus,
@@ -112,7 +112,7 @@ func readITFTypes(meta value.Value) map[string]string {
 
 // warnOfMissingIndexes warns if the states' own indexes show that some are missing.
 func (t *Trace) warnOfMissingIndexes(states []value.Value) {
-	indexed := Trace{States: make([]State, len(states))}
+	indexed := Trace{stateTrace: stateTrace{States: make([]State, len(states))}}
 	for i, s := range states {
 		n, err := strconv.Atoi(nestedField(s, "#meta", "index").Text)
 		if err != nil {

@@ -21,7 +21,7 @@ const (
 func readLogs(ctx context.Context, files []logFile, o readOptions) (*Trace, error) {
 	r := &logReader{
 		readOptions:        o,
-		trace:              &Trace{Tool: "your program", Loop: -1, Log: true},
+		trace:              &Trace{stateTrace: stateTrace{Loop: -1, Log: true}, Tool: "your program"},
 		positions:          map[string]int{},
 		paths:              map[string]string{},
 		transientVariables: map[int][]string{},
@@ -44,6 +44,7 @@ func readLogs(ctx context.Context, files []logFile, o readOptions) (*Trace, erro
 	}
 	r.trace.journal = newJournal(r.names)
 	r.trace.States = []State{{}}
+	r.trace.messages = make([][]loggedMessage, 1, 1+len(lines))
 	for _, l := range lines {
 		if err := ctx.Err(); err != nil {
 			return nil, err
@@ -233,7 +234,8 @@ func (r *logReader) addLineState(l logLine) {
 	if fields.Process != "" {
 		action.Args = []string{l.process}
 	}
-	j.addLine(r.positions[l.process], l.messages)
+	j.addLine(r.positions[l.process])
+	r.trace.messages = append(r.trace.messages, l.messages)
 	for _, m := range l.messages {
 		for _, end := range []string{m.from, m.to} {
 			if _, ok := r.positions[end]; !ok && !slices.Contains(j.silent, end) {

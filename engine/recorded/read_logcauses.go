@@ -45,10 +45,10 @@ func parseLineClock(name string, v value.Value) lineClock {
 // clockOfLine returns the vector clock of the process that wrote a line, or nil. A clock inside a message belongs
 // to the sender, and does not count.
 func (j *journal) clockOfLine(state int) (found lineClock) {
-	line := j.lines[state]
-	for _, field := range line.written {
+	_, fields := j.lineAt(state)
+	for _, field := range fields {
 		name := j.fields[field]
-		v := j.readField(journalSlot{int(field), line.process}, state)
+		v := j.lineValue(int(field), state)
 		if c := parseLineClock(name, v); c != nil {
 			return c
 		}
@@ -60,32 +60,38 @@ func (j *journal) clockOfLine(state int) (found lineClock) {
 	return found
 }
 
-// newCauseFinder returns the function for [engine.Scenario.Causes].
-func (j *journal) newCauseFinder() func(step int) ([]int, bool) {
+// newCauseFinder returns the function for [engine.Scenario.Causes], or nil if the run is not a log.
+func (t *Trace) newCauseFinder() func(step int) ([]int, bool) {
+	j := t.journal
+	if j == nil {
+		return nil
+	}
 	type stampedLine struct {
 		state int
 		clock lineClock
 	}
 	byProcess := sync.OnceValue(func() [][]stampedLine {
 		all := make([][]stampedLine, max(1, len(j.processes)))
-		for state := 1; state < len(j.lines); state++ {
+		for state := 1; state < len(t.States); state++ {
 			if c := j.clockOfLine(state); c != nil {
-				all[j.lines[state].process] = append(all[j.lines[state].process], stampedLine{state, c})
+				process, _ := j.lineAt(state)
+				all[process] = append(all[process], stampedLine{state, c})
 			}
 		}
 		return all
 	})
 	return func(step int) (causes []int, ok bool) {
-		if step < 1 || step >= len(j.lines) {
+		if step < 1 || step >= len(t.States) {
 			return nil, false
 		}
 		clock := j.clockOfLine(step)
 		if clock == nil {
 			return nil, false
 		}
+		own, _ := j.lineAt(step)
 		for process, lines := range byProcess() {
 			n := sort.Search(len(lines), func(i int) bool { return lines[i].state >= step || !lines[i].clock.precedes(clock) })
-			if n > 0 && process != j.lines[step].process {
+			if n > 0 && process != own {
 				causes = append(causes, lines[n-1].state)
 			}
 		}

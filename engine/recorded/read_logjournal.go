@@ -23,10 +23,9 @@ type journal struct {
 }
 
 type journalLine struct {
-	process  int
-	fields   []int   // the fields whose value it changes
-	written  []int32 // the fields that it has
-	messages []loggedMessage
+	process int
+	fields  []int   // the fields whose value it changes
+	written []int32 // the fields that it has
 }
 
 type journalSlot struct{ field, process int }
@@ -46,10 +45,10 @@ func newJournal(processes []value.Value) *journal {
 	}
 }
 
-// addLine begins the next state.
-func (j *journal) addLine(process int, messages []loggedMessage) {
+// addLine begins the next state, with a line of the process at a position.
+func (j *journal) addLine(process int) {
 	j.statesOf[process] = append(j.statesOf[process], len(j.lines))
-	j.lines = append(j.lines, journalLine{process: process, messages: messages})
+	j.lines = append(j.lines, journalLine{process: process})
 }
 
 // writeField sets a field of the process of the last line.
@@ -84,6 +83,26 @@ func (j *journal) clearUnwritten(name string) bool {
 	}
 	j.writeField(name, value.Value{})
 	return true
+}
+
+// lineAt returns the positions of the process and of the fields of the line that leads to a state.
+func (j *journal) lineAt(state int) (process int, fields []int32) {
+	return j.lines[state].process, j.lines[state].written
+}
+
+// isEverWritten reports whether a field has a value for a process at some time.
+func (j *journal) isEverWritten(name string, process int) bool {
+	return len(j.history[journalSlot{j.fieldAt[name], process}]) > 0
+}
+
+// lineValue returns a field in a state, as the process of that state's line has it.
+func (j *journal) lineValue(field, state int) value.Value {
+	return j.readField(journalSlot{field, j.lines[state].process}, state)
+}
+
+// wholeVariable returns the field of a name in a state, with the values of all processes.
+func (j *journal) wholeVariable(name string, state int) value.Value {
+	return j.variableAt(j.fieldAt[name], state)
 }
 
 // isStale reports whether the last line of a process, up to a state, lacks a field.
@@ -161,7 +180,7 @@ func (t *Trace) finishLog(o readOptions) (*Trace, error) {
 		return nil, fmt.Errorf("this log has %d fields for each of %d processes, and at most %d values can be shown at once: leave out fields, or choose another field with --process",
 			len(j.fields), len(j.processes), maxLogCells)
 	}
-	t.States[0].Vars = j.varsAt(0)
+	t.States[0].Vars = t.varsAt(0)
 	t.findStableKeys()
 	return t, nil
 }
@@ -175,6 +194,13 @@ func (t *Trace) expandLogStates(o readOptions) (*Trace, error) {
 	if err := o.checkSize(len(t.States), len(j.fields)); err != nil {
 		return nil, err
 	}
+	t.fillLogStates()
+	return t, nil
+}
+
+// fillLogStates gives every state of a log its variables. It takes memory for each field in each state.
+func (t *stateTrace) fillLogStates() {
+	j := t.journal
 	for i := 1; i < len(t.States); i++ {
 		vars := append([]Var(nil), t.States[i-1].Vars...)
 		for _, field := range j.lines[i].fields {
@@ -182,5 +208,4 @@ func (t *Trace) expandLogStates(o readOptions) (*Trace, error) {
 		}
 		t.States[i].Vars = vars
 	}
-	return t, nil
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine"
 	"interleave/engine/value"
 )
 
@@ -22,12 +23,13 @@ const (
 
 // loggedMessage is a message in a line of a log.
 type loggedMessage struct {
-	channelMessage
-	role    messageRole
-	label   string
-	isLoose bool           // its body is made of the line's own fields, which need not be the message's
-	sending *loggedMessage // for a receipt or a loss: the matching message of an earlier line, or nil
-	line    int            // its position among the lines, while they are paired
+	from, to string
+	body     value.Value
+	role     messageRole
+	label    string
+	isLoose  bool           // its body is made of the line's own fields, which need not be the message's
+	sending  *loggedMessage // for a receipt or a loss: the matching message of an earlier line, or nil
+	line     int            // its position among the lines, while they are paired
 }
 
 func (m *loggedMessage) text() string {
@@ -46,14 +48,18 @@ func (m *loggedMessage) pairID() string {
 	return m.from + "\n" + m.to + "\n" + m.text()
 }
 
-var (
-	// payloadFields hold the content of a message, if the line has the sender and the receiver in other fields.
-	payloadFields = []string{"packet", "msg", "message", "payload", "body", "request", "response"}
-	// stampFields differ between the line of a sender and that of a receiver.
-	stampFields = []string{
-		"ts", "h_ts", "time", "timestamp", "@timestamp", "clock", "level", "dir", "direction", "vc", "vclock",
-		"vector_clock", "vectorclock", "lamport",
+// loggedTransits returns the messages in the line of a log that leads to a state.
+func (t *Trace) loggedTransits(state int) []engine.Transit {
+	phases := [...]engine.Phase{logsSending: engine.Sent, logsReceipt: engine.Received, logsLoss: engine.Lost, logsDelivery: engine.Delivered}
+	var all []engine.Transit
+	for _, m := range t.messages[state] {
+		ends := engine.Message{From: m.from, To: m.to, Text: m.text()}
+		all = append(all, engine.Transit{Message: ends, Phase: phases[m.role], Label: cmp.Or(m.sending, &m).label, ID: m.pairID()})
 	}
+	return all
+}
+
+var (
 	// identityFields are equal in the line of a sender and the line of the receiver.
 	identityFields = []string{"msg_id", "msgid", "message_id", "messageid", "mid"}
 
@@ -104,7 +110,8 @@ func findMessages(lines []logLine, layout logLayout) *messageFinder {
 func (r *messageFinder) fillMessages(lines []logLine) (hasMessages bool) {
 	r.isState = map[string]bool{}
 	for _, l := range lines {
-		if rest := r.layout.fieldsForLine(l).otherFields(l.object); !slices.ContainsFunc(rest, r.ends.isEndField) {
+		rest := r.layout.fieldsForLine(l).otherFields(l.object)
+		if !slices.ContainsFunc(rest, func(f field) bool { return r.ends.isEndField(f) }) {
 			for _, f := range rest {
 				r.isState[f.path] = true
 			}
@@ -133,11 +140,11 @@ func (r *messageFinder) messagesOfLine(l logLine, process, event string, rest []
 			if body.Kind != value.Record {
 				continue
 			}
-			m := loggedMessage{channelMessage: channelMessage{
+			m := loggedMessage{
 				from: senderOrReceiverIn(body, r.ends.senders),
 				to:   senderOrReceiverIn(body, r.ends.receivers),
 				body: body,
-			}}
+			}
 			if r.classifyMessage(&m, process, event) {
 				m.label = messageLabel(r.ends.removeEndFields(body))
 				all = append(all, m)

@@ -112,7 +112,7 @@ func cutQuintRecord(text string) (record value.Value, rest string, err error) {
 }
 
 func newQuintTrace(records []value.Value, numbers []int) *Trace {
-	t := &Trace{Tool: "Quint", Loop: -1}
+	t := newRun("Quint")
 	t.addRecordedStates(records, nil)
 	for i, number := range numbers {
 		t.States[i].Number = number

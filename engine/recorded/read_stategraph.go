@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 
 	"interleave/engine/internal/input"
@@ -99,4 +100,13 @@ func (c *fileCollection) warnOfRefusedSteps(g GraphFile) {
 		warning += " Such steps are left out."
 	}
 	c.warnings = append(c.warnings, warning)
+}
+
+// skippedLinesWarning returns a warning about the lines of a graph's file that were not understood, or nil.
+func skippedLinesWarning(g *stategraph.Graph, file string) []string {
+	skipped := faultList{count: g.Skipped}
+	for _, line := range g.SkippedLines[:min(len(g.SkippedLines), maxListed)] {
+		skipped.first = append(skipped.first, strconv.Itoa(line))
+	}
+	return skipped.leftOutWarning("neither a state nor a step of " + file)
 }

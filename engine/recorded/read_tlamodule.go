@@ -245,7 +245,8 @@ func addDefinition(traces []*Trace, d definition) ([]*Trace, error) {
 	startsOver := len(traces) == 0 || s.Number <= traces[len(traces)-1].lastStateNumber()
 	followsEnd := !startsOver && (d.followsEnd || traces[len(traces)-1].formula != "")
 	if startsOver || followsEnd {
-		t := &Trace{Tool: "Apalache", Loop: -1, wasMisread: followsEnd}
+		t := newRun("Apalache")
+		t.wasMisread = followsEnd
 		if name[1] == "STATE_" {
 			t.Tool = "TLC"
 			t.Finding.Kind = Unjudged

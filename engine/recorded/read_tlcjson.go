@@ -77,7 +77,7 @@ func asInJSON(v value.Value) value.Value {
 // readCounterexample reads the record of -dumpTrace, which has a set of numbered states and a set
 // of actions between them.
 func readCounterexample(record value.Value) (*Trace, error) {
-	t := &Trace{Tool: "TLC", Loop: -1}
+	t := newRun("TLC")
 	for _, pair := range nestedField(record, "state").Items {
 		n, vars, ok := parseNumberedState(pair)
 		if !ok {

@@ -56,7 +56,7 @@ func (r *tlcReader) beginRun(b *assignmentBlock) {
 		r.orphans = r.orphans[:n-1]
 	}
 	r.adoptTrailingBlocks()
-	run := &tlcRun{Trace: Trace{Tool: "TLC", Loop: -1}, printed: map[string]string{}}
+	run := &tlcRun{Trace: *newRun("TLC"), printed: map[string]string{}}
 	run.Finding, run.temporal = r.messages.takeFinding()
 	run.isOfAction = run.Finding.Kind == Property && !run.temporal
 	r.runs = append(r.runs, run)

@@ -38,7 +38,8 @@ func readToolboxCopy(ctx context.Context, in source) ([]*Trace, error) {
 	var traces []*Trace
 	for start := toolboxStartOffset(text); start >= 0; start = toolboxStartOffset(text) {
 		messages := readRemarks(text[:start])
-		t := &Trace{Tool: "TLC", Loop: -1, Finding: messages.next}
+		t := newRun("TLC")
+		t.Finding = messages.next
 		t.isOfAction = t.Finding.Kind == Property && !messages.temporal
 		var err error
 		if text, err = t.readRecords(ctx, text[start:]); err != nil && len(traces) > 0 {

@@ -28,7 +28,8 @@ func readTraceSpec(ctx context.Context, in source) ([]*Trace, error) {
 	if m == nil {
 		return nil, errors.New("this module of TLC has its run in another file, or is cut before it: open what TLC has printed")
 	}
-	t := &Trace{Tool: "TLC", Module: in.text[m[2]:m[3]], Loop: -1}
+	t := newRun("TLC")
+	t.Module = in.text[m[2]:m[3]]
 	rest := in.text[m[1]:]
 	for strings.HasPrefix(strings.TrimLeft(rest, "( "), "[") && ctx.Err() == nil {
 		var err error

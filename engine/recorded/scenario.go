@@ -15,25 +15,22 @@ import (
 func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Scenario, error) {
 	last := t.States[len(t.States)-1]
 	events := newTraceEvents(t, texts)
-	layoutFor := newProcessLayoutFinder(t)
-	guess := layoutFor(layoutChoice{})
+	guess := guessLayout(&t.stateTrace)
+	guessDrawer := newDrawer(guess)
 	definition := texts.definitionOfProperty(t)
-	reads := newPropertyReads(t.formulaVariables(), t.formula)
-	if definition != nil {
-		reads = readsOfDefinition(definition)
-	}
+	property := cmp.Or(definition, t.wholeFormula())
 	sources := guess.findNameSources()
 	namingField := guess.findNamingField()
 	newMachine := func(u engine.Setup) *traceMachine {
-		chosen, hidden := t.displayChoices(u)
 		r := &traceMachine{
-			traceEvents: events,
-			trace:       t,
-			hidden:      hidden,
-			reads:       reads,
-			layout:      layoutFor(chosen),
-			source:      sources.chosenSource(u),
+			traceEvents:       events,
+			trace:             t,
+			hidden:            t.hiddenVariables(u),
+			propertyVariables: property.Variables,
+			layout:            guess.corrected(u),
+			source:            sources.chosenSource(u),
 		}
+		r.drawer = guessDrawer.forSetup(r.layout, r.hidden, property).forTrace()
 		if hasDeclined := len(sources) > 0 && u.Is(NamesSetting, "none"); r.source == nil && !hasDeclined {
 			r.namingField = namingField
 		}
@@ -44,7 +41,7 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	s := engine.Scenario{
 		ID:         Prefix + hash,
 		Issue:      title,
-		Revision:   guess.cellRevision(t),
+		Revision:   guess.cellRevision(),
 		Title:      t.Sentence(),
 		Area:       t.Tool,
 		Recorded:   t.Tool,
@@ -65,10 +62,8 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	if t.Log {
 		s.Origin = engine.OriginLog
 	}
-	if t.journal != nil {
-		s.Causes = t.journal.newCauseFinder()
-	}
-	if t.journal != nil && t.journal.needsExcerpts() {
+	s.Causes = t.newCauseFinder()
+	if needsExcerpts(&t.stateTrace) {
 		s.Excerpts = func(u engine.Setup) engine.Machine {
 			r := newMachine(u)
 			r.drawsExcerpts = true
@@ -93,13 +88,8 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	return ready, nil
 }
 
-// numberOnPages returns the number by which a reader finds state i in the file.
-func (t *Trace) numberOnPages(i int) int {
-	if t.itfIndexes != nil {
-		return t.itfIndexes[i]
-	}
-	return t.States[i].Number
-}
+// maxCachedMachines is the number of machines that one file keeps.
+const maxCachedMachines = 8
 
 // cacheMachines remembers the machines of the setups that were used last. A file has a setup for
 // every set of hidden variables, so it cannot keep them all.
@@ -128,11 +118,9 @@ func cacheMachines(build func(engine.Setup) engine.Machine) func(engine.Setup) e
 	}
 }
 
-// displayChoices returns what a setup chooses: the processes, the messages, and the variables that
-// are hidden.
-func (t *Trace) displayChoices(u engine.Setup) (choice layoutChoice, hidden map[string]bool) {
-	choice = layoutChoice{processes: chosenProcesses(u), messages: chosenMessages(u)}
-	hidden = map[string]bool{}
+// hiddenVariables returns the variables that a setup hides.
+func (t *Trace) hiddenVariables(u engine.Setup) map[string]bool {
+	hidden := map[string]bool{}
 	choices := map[string]string{}
 	for _, a := range u.All() {
 		choices[a.Key] = a.Choice
@@ -142,12 +130,12 @@ func (t *Trace) displayChoices(u engine.Setup) (choice layoutChoice, hidden map[
 			hidden[v.Name] = true
 		}
 	}
-	return choice, hidden
+	return hidden
 }
 
 // displaySettings returns the settings with which a reader chooses the processes and hides variables.
 func (t *Trace) displaySettings(guess *processLayout) []engine.Switch {
-	all := []engine.Switch{guess.processSetting(t)}
+	all := []engine.Switch{guess.processSetting()}
 	for i, v := range t.States[0].Vars {
 		choices := []engine.Option{{Key: "off", Title: "off"}, {Key: "on", Title: "on"}}
 		if t.helpers[v.Name] {

@@ -9,6 +9,20 @@ type calledAction struct {
 	fields []string // the names of Args, or nil
 }
 
+// renamedBy returns the action with the name and the arguments that a source has for the step that leads on from a
+// state. It returns the action as it is if source is nil, or has no name for that step.
+func (a calledAction) renamedBy(source *nameSource, from int) calledAction {
+	if source == nil {
+		return a
+	}
+	if better, ok := source.actionAfter(from); ok {
+		a.Name = better.Name
+		a.Args = better.Args
+		a.fields = better.fields
+	}
+	return a
+}
+
 // describe returns the action with the names of its arguments: "Move(receiver: b, sender: a)".
 func (a calledAction) describe() string {
 	a.Args = slices.Clone(a.Args)

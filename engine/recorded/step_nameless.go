@@ -14,23 +14,25 @@ import (
 // A namelessStep is a step that its file only calls "Next" or "step", or names after a group of actions. Pages name
 // it by what it does.
 type namelessStep struct {
-	*processLayout
-	actor    string
-	transits []engine.Transit
-	changes  []change
-	hidden   map[string]bool
-	ranking  ranking
-	source   *nameSource // the variable that names other steps, or nil
+	*drawer
+	stepFacts
+	changes []change
+	ranking ranking
 }
 
-// describe returns a name such as "s2 receives Vote from s1" or "s2: role → leader". It returns "" if the step only
-// changes hidden variables.
-func (s namelessStep) describe() string {
+// nameStep returns a name for a step from its unpacked changes, such as "s2 receives Vote from s1" or
+// "s2: role → leader". It returns "" if the step only changes hidden variables, or source, which is the variable
+// that names other steps. source may be nil.
+func (c *drawer) nameStep(changes []change, step stepFacts, source *nameSource) string {
+	return namelessStep{drawer: c, stepFacts: step, changes: changes, ranking: c.newRanking(step)}.describe(source)
+}
+
+func (s namelessStep) describe(source *nameSource) string {
 	if len(s.changes) == 0 {
 		return "nothing changes"
 	}
 	s.changes = slices.DeleteFunc(slices.Clone(s.changes), func(c change) bool {
-		isSource := s.source != nil && c.name == s.source.variableName()
+		isSource := source != nil && c.name == source.variableName()
 		return isSource || s.hidden[s.wrappers.originalVariable(c.name)] || isPicture(c.after)
 	})
 	if len(s.changes) == 0 {
@@ -270,23 +272,6 @@ func (c *changesAtPath) describe(path string) string {
 	}
 	_, text := c.first.summarizeBothSides(maxSummary)
 	return path + " → " + text
-}
-
-// describeChannelChange names a message that is added to a channel or removed from it, such as one that waits in its
-// sender's buffer. It returns "" for any other change.
-func (s namelessStep) describeChannelChange(c change) string {
-	ch := s.channels[c.name]
-	if ch == nil {
-		return ""
-	}
-	came, went := s.addedAndRemovedMessages(ch, c)
-	switch {
-	case len(came) > 0:
-		return describeWithEnds(came[0]) + " added to " + c.name
-	case len(went) > 0:
-		return describeWithEnds(went[0]) + " removed from " + c.name
-	}
-	return ""
 }
 
 // describeWithEnds returns words such as "Vote from s1 to s2".

@@ -14,8 +14,6 @@ import (
 const NamesSetting = "names"
 
 var (
-	// genericAction matches what a checker calls a step if it knows no better.
-	genericAction = regexp.MustCompile(`(?i)^(?:\w+::)*(?:step|_?(?:mc_?)?next|action|unknown|transition \d+|)$`)
 	// actionVariable and historyVariable match the names of variables that hold the last action, or all.
 	actionVariable = regexp.MustCompile(`(?i)(?:^|[._])(?:(?:last|prev|previous|cur|curr|current|ghost|dbg|debug)_?(?:act|action|op|operation|event|step|transition|cmd|command)|` +
 		`act|action|op|operation|event|transition|recorder)_?(?:taken|name|type|kind|label)?$|(?:^|[._])(?:step|rule|move)_?(?:taken|name|type|kind|label)$`)
@@ -30,7 +28,7 @@ var (
 
 // nameSource is a variable from which the steps of a trace can be named.
 type nameSource struct {
-	trace     *Trace
+	trace     *stateTrace
 	variable  int
 	isHistory bool // each step adds its action to it
 	isLikely  bool
@@ -57,6 +55,19 @@ func (s *nameSource) actionAfter(from int) (calledAction, bool) {
 		v = nestedField(v, s.field)
 	}
 	return actionFromValue(v, 3)
+}
+
+// actionIn returns the last action of a state, as the variable has it. vars must be unpacked.
+func (s *nameSource) actionIn(vars []Var) (calledAction, bool) {
+	for _, v := range vars {
+		if v.Name != s.variableName() {
+			continue
+		}
+		if a, ok := actionFromValue(v.Value, 3); ok {
+			return a, true
+		}
+	}
+	return calledAction{}, false
 }
 
 // appendedMember returns the one member that a sequence or a map has gained at its end, or no
@@ -151,7 +162,7 @@ func (c *processLayout) findNameSources() nameSources {
 	return append(likely, others...)
 }
 
-func (t *Trace) hasOwnStepNames() bool {
+func (t *stateTrace) hasOwnStepNames() bool {
 	return t.Log || slices.ContainsFunc(t.States[1:], func(s State) bool { return !genericAction.MatchString(s.Action.Name) })
 }
 
@@ -236,16 +247,9 @@ func (all nameSources) describeGuess() string {
 func (r *traceMachine) namedAction(from int) calledAction { return r.actionNamedBy(r.source, from) }
 
 // actionNamedBy is like namedAction for any source, which may be nil.
-func (r *traceMachine) actionNamedBy(source *nameSource, from int) (a calledAction) {
-	_, a.Action, _ = r.trace.successor(from)
-	if source != nil {
-		if better, ok := source.actionAfter(from); ok {
-			a.Name = better.Name
-			a.Args = better.Args
-			a.fields = better.fields
-		}
-	}
-	return a
+func (r *traceMachine) actionNamedBy(source *nameSource, from int) calledAction {
+	_, action, _ := r.trace.successor(from)
+	return calledAction{Action: action}.renamedBy(source, from)
 }
 
 // findNameSources returns the variables that could name the steps, or nil if the edges have names
@@ -254,7 +258,7 @@ func (a *graphSet) findNameSources() nameSources {
 	if a.hasOwnStepNames() {
 		return nil
 	}
-	return a.layoutFor(layoutChoice{}).findNameSources()
+	return a.guess.findNameSources()
 }
 
 func (a *graphSet) hasOwnStepNames() bool {
@@ -273,13 +277,11 @@ func (s *graphMachine) namedAction(h *graphEvent, to int) (_ calledAction, isNam
 	if s.source == nil {
 		return calledAction{Action: h.action}, false
 	}
-	for _, v := range s.varsWithoutWrappers(to) {
-		if v.Name != s.source.variableName() {
-			continue
-		}
-		if a, ok := actionFromValue(v.Value, 3); ok {
-			return a, true
-		}
+	if a, ok := s.source.actionIn(s.varsWithoutWrappers(to)); ok {
+		return a, true
 	}
 	return calledAction{Action: h.action}, false
 }
+
+// genericAction matches what a checker calls a step if it knows no better.
+var genericAction = regexp.MustCompile(`(?i)^(?:\w+::)*(?:step|_?(?:mc_?)?next|action|unknown|transition \d+|)$`)

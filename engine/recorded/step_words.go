@@ -27,15 +27,7 @@ func (r *traceMachine) describeStep(from int, hasOwnNames bool) engine.Words {
 		return words
 	}
 	to, _, _ := r.trace.successor(from)
-	step := namelessStep{
-		processLayout: r.layout,
-		changes:       r.layout.trace.changesBetween(from, to),
-		hidden:        r.hidden,
-		source:        source,
-	}
-	step.actor, step.transits = r.interpretStep(from)
-	step.ranking = r.layout.newRanking(r.reads, r.trace.failsAt(to), step.transits)
-	name := step.describe()
+	name := r.drawer.nameStep(r.layout.trace.changesBetween(from, to), r.stepFacts(from, to), source)
 	if name == "" {
 		return words
 	}
@@ -57,16 +49,15 @@ func (s *graphMachine) describeNamelessEvent(p *position, h *graphEvent) engine.
 	from := int(p.At)
 	to, ok := s.successor(p, h)
 	if action, isNamed := s.traceActions()[edgeEnds{from, to}]; ok && isNamed {
-		return engine.Words{Sentence: action.describeWithPicks(), Brief: action.Name}
+		return engine.Words{Sentence: calledAction{Action: action}.describe(), Brief: action.Name}
 	}
 	isDescribed := isNameless(words.Brief, false) || modelGroup.MatchString(words.Brief)
 	if !ok || from < 0 || !isDescribed {
 		return words
 	}
-	step := namelessStep{processLayout: s.layout, changes: s.changesBetween(from, to), hidden: s.hidden, source: s.source}
-	step.actor, step.transits = s.interpretStep(h.action, from, step.changes)
-	step.ranking = s.layout.newRanking(s.reads, s.failsAt(to), step.transits)
-	name := step.describe()
+	changes := s.changesBetween(from, to)
+	actor, transits := s.interpretStep(h.action, from, changes)
+	name := s.drawer.nameStep(changes, stepFacts{actor: actor, transits: transits, isFailure: s.failsAt(to)}, s.source)
 	if name == "" {
 		return words
 	}

@@ -7,53 +7,27 @@ import (
 	"interleave/engine/value"
 )
 
-// Trace is a recorded run.
-type Trace struct {
-	Tool    string // the program that wrote the file, such as "TLC"
-	Module  string // name of the specification; empty: the file does not say
-	Finding Finding
+// stateTrace holds the states of a recorded run and the steps between them. Every state has the same variables.
+type stateTrace struct {
 	States  []State
 	Loop    int    // position of the state that follows the last one; -1: none does
 	Back    Action // the action that leads from the last state to the state at Loop
 	Ends    End
-	keys    [][]string // by variable: its keys if they are the same in all states, or else nil
-	journal *journal   // has the values of a log, whose states after the first have no Vars
-	sampled bool       // its states are a sample of a graph, and do not follow each other
-	ahead   int        // steps of the scenario that come before the first state
-	Log     bool       // it is the log of a program, which no checker has judged
-	Note    string     // what was taken for processes and events in a log, as sentences
-	More    int        // further runs in the same file, which are left out
+	Log     bool     // it is the log of a program, which no checker has judged
+	journal *journal // has the values of a log, whose states after the first have no Vars
 
-	// Warnings say what the reader has skipped or found missing, in a sentence each.
-	Warnings []string
+	// These are by variable. findStableKeys sets them.
+	keys         [][]string // its keys if they are the same in all states, or else nil
+	changingKeys [][]string // if its keys change: all keys that it ever has, if they could be processes
 
-	helpers map[string]bool // variables that the tool has added, which are hidden at first
-	formula string          // that violates the invariant, uncut; Finding.Text has its beginning
-	cut     bool            // states may be missing at the end
-	search  *tlcSearch      // what TLC says of the search that found the run, or nil
+	sampled   bool          // its states are a sample of a graph, and do not follow each other
+	lacksSets bool          // it is TLC's JSON, which writes sets as sequences
+	ends      endFieldNames // the sender and receiver fields that the user has named
 
-	isOfAction bool // the violated property is an action property, whose Finding.Kind is Property
-
-	lacksBeginning bool  // states are missing before the first one
-	itfIndexes     []int // by state: the index that ITF gives it, if lacksBeginning; State.Number is its position
-
-	lacksStatus bool          // it is in ITF, and has no status that gives a verdict
-	mayViolate  bool          // it has no verdict, but may be a counterexample of Apalache under another name
-	reading     string        // how the file was read, if that is part of its ID; see [fileCollection.marker]
-	wasMisread  bool          // release 0.21 may have given it other steps
-	isRevised   bool          // its cells or events differ from those in revision 1
-	isCorrected bool          // its values differ from those in revision 4
-	lacksSets   bool          // it is TLC's JSON, which writes sets as sequences
-	hasThreads  bool          // it is a log with tid and start, which unthreadedEdition reads differently
-	ends        endFieldNames // the sender and receiver fields that the user has named
-
-	changingKeys    [][]string // by variable whose keys change: all keys that it ever has, if they could be processes
-	skipsConstants  bool       // the file has a state of constants before the first state
-	unsortedReading string     // the value that reading had in release 0.5, which did not sort logs
-
-	fullNames map[string]string // the names of variables with their module prefix, by short name
-	varTypes  map[string]string // the types that a file in ITF gives, by full name
-	toolVars  [][]Var           // by state: Quint's own variables, which were turned into the state's Action
+	// These say how earlier releases read the file, which decides the revision of its cells.
+	isRevised      bool // its cells or events differ from those in revision 1
+	isCorrected    bool // its values differ from those in revision 4
+	skipsConstants bool // the file has a state of constants before the first state
 }
 
 // hasViolation reports whether the file presents the run as a counterexample.

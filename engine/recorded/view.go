@@ -11,10 +11,10 @@ import (
 
 // buildView returns a panel for each process that has values, and one for what they share. vars are
 // the variables as the file has them.
-func (c *processLayout) buildView(vars []Var, hidden map[string]bool) engine.View {
-	isHidden := func(v Var) bool { return hidden[c.wrappers.originalVariable(v.Name)] }
+func (c *drawer) buildView(vars []Var) engine.View {
+	isHidden := func(v Var) bool { return c.hidden[c.wrappers.originalVariable(v.Name)] }
 	unpacked := slices.DeleteFunc(slices.Clone(c.wrappers.unpack(vars)), isHidden)
-	view := engine.View{Picture: c.svgPicture(unpacked), Aliases: c.aliasPanels(vars, hidden)}
+	view := engine.View{Picture: c.svgPicture(unpacked), Aliases: c.aliasPanels(vars)}
 	for _, name := range c.names {
 		view.Panels = append(view.Panels, c.newPanel(name))
 	}
@@ -46,7 +46,7 @@ func (c *processLayout) hasCell(variable, process string) bool {
 	if c.trace.namesProcesses() {
 		return !c.isSilentProcess(process)
 	}
-	return c.parts[trackedValue{variable: variable, process: process}]
+	return c.parts[processVariable{variable: variable, process: process}]
 }
 
 // assignPanelKinds gives two panels different kinds if their processes have different variables. The panels of one
@@ -67,9 +67,8 @@ func assignPanelKinds(panels []engine.Panel) {
 	}
 }
 
-// aliasPanels returns the cells that an earlier revision had and this one lacks, or nil if there are none. These are
-// whole variables that are split now, and the parts of variables that are shared now.
-func (c *processLayout) aliasPanels(vars []Var, hidden map[string]bool) (panels []engine.Panel) {
+// aliasPanels returns the cells that an earlier revision had and this one lacks, or nil if there are none.
+func (c *drawer) aliasPanels(vars []Var) (panels []engine.Panel) {
 	add := func(process, variable string, v value.Value) {
 		i := slices.IndexFunc(panels, func(p engine.Panel) bool { return p.Key == c.processKey(process) })
 		if i < 0 {
@@ -79,29 +78,17 @@ func (c *processLayout) aliasPanels(vars []Var, hidden map[string]bool) (panels 
 		c.addCell(panels[i], variable, v)
 	}
 	for _, v := range vars {
-		if hidden[v.Name] {
+		if c.hidden[v.Name] {
 			continue
 		}
-		if c.needsLegacyCellAlias(v) || c.wasShared(v.Name) {
-			add(noProcess, v.Name, v.Value)
-		}
-		for _, field := range c.wrappers.unpack([]Var{v}) {
-			if isField := field.Name != v.Name; isField && c.wasSharedField(field) {
-				add(noProcess, field.Name, field.Value)
-			}
-			if c.wasSplit(field.Name) {
-				for i, process := range field.Value.Parts() {
-					add(process, field.Name, field.Value.Items[i])
-				}
-			}
-		}
+		c.eachFormerCell(v, add)
 	}
 	return panels
 }
 
 // changedViews returns the views before and after a step, with only the cells that the changes affect. The wrappers
 // in changes must already be unpacked.
-func (c *processLayout) changedViews(changes []change, hidden map[string]bool) (before, after engine.View) {
+func (c *drawer) changedViews(changes []change) (before, after engine.View) {
 	panels := map[int][2]engine.Panel{}
 	pair := func(at int, name string) [2]engine.Panel {
 		if _, ok := panels[at]; !ok {
@@ -110,7 +97,7 @@ func (c *processLayout) changedViews(changes []change, hidden map[string]bool) (
 		return panels[at]
 	}
 	for _, change := range changes {
-		if hidden[c.wrappers.originalVariable(change.name)] {
+		if c.hidden[c.wrappers.originalVariable(change.name)] {
 			continue
 		}
 		if c.isPerProcess[change.name] {
@@ -134,15 +121,15 @@ func (c *processLayout) changedViews(changes []change, hidden map[string]bool) (
 	return before, after
 }
 
-func (c *processLayout) newPanel(process string) engine.Panel {
+func (c *drawer) newPanel(process string) engine.Panel {
 	if process == noProcess {
 		return engine.Panel{Key: shared, Kind: shared, Title: c.sharedTitle(), Tables: []engine.Table{{}}}
 	}
 	return engine.Panel{Key: c.processKey(process), Kind: "process", Title: process, Tables: []engine.Table{{}}}
 }
 
-func (n *naming) addCell(p engine.Panel, name string, v value.Value) {
-	c := engine.Cell{Key: n.variableKey(name), Label: name, Value: v.String(), Data: &v}
+func (d *drawer) addCell(p engine.Panel, name string, v value.Value) {
+	c := engine.Cell{Key: d.variableKey(name), Label: name, Value: v.String(), Data: &v}
 	switch {
 	case v.Kind == value.Text && v.Text != "" && !engine.Bare(v.Text):
 		c.Value = v.Text

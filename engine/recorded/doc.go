@@ -1,30 +1,21 @@
 // Package recorded opens what other tools have written: traces of TLC, Apalache and Quint, state
 // graphs of TLC, and logs of programs. A reader never drops a part of a file without a warning.
 //
-// The package has three parts. Readers turn the text of each format into a [Trace], and use neither
-// package engine nor scene. A processLayout finds its processes and messages, for the cells and the
-// drawing alike, so that all outputs agree. Only a log has its messages found earlier, because they
-// decide the order of its lines. Machines make a trace or a graph steppable.
+// This package makes scenarios, whose machines step through a trace or a graph. Begin with open.go. Four packages
+// below internal do the rest:
 //
-// The name of a file begins with its part:
-//
-//   - read_: the readers, such as read_tlctext.go, read_itf.go and read_log.go
-//   - process_: which keys of a trace are processes
-//   - message_: which values are messages, and what becomes of each
-//   - draw_: the diagram
-//   - graph_: stepping through a state graph
-//   - step_: the names of steps
-//   - compat_: how earlier releases read a file, which their links rely on
-//
-// The other files make a scenario of a trace. Begin with open.go.
+//   - trace holds the states and steps of a run. The other three import it.
+//   - read turns files into runs and graphs.
+//   - infer guesses the processes and messages of a trace. It does not import read, nor does read import it.
+//   - draw makes the diagram and the cells from a trace and that guess.
 //
 // # Names of steps
 //
-// A step has the name of its action, or else a name that step_names.go takes from a variable. All outputs
+// A step has the name of its action, or else a name that is taken from a variable. All outputs
 // show that name. Some names say nothing: "Next", "step", and the name of a group of actions. A name is a
 // group's if it begins with MCNext, or if it begins with Next and TLC reports it at several places in the
-// source. On pages only, step_pagewords.go replaces such a name, and step_nameless.go describes the change
-// that ranking.go puts first. The box of the step's changes has the same order:
+// source. Such a name is replaced by a description of the change that ranks first.
+// The box of the step's changes has the same order:
 //
 //  1. at the failure only: what the violated property reads, if its specification was opened
 //  2. a message that is sent, received, lost or duplicated

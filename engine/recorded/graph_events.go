@@ -7,7 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine/value"
+	"interleave/engine/recorded/internal/infer"
+	"interleave/engine/recorded/internal/trace"
 )
 
 // Limits of the events of a state graph.
@@ -125,7 +126,7 @@ func (a *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
 	parts := func(variable int, id uint32) []uint64 {
 		k := known{variable, id}
 		if sums[k] == nil {
-			for _, part := range a.lanes.splitByProcess(parseOrOpaque(v.Graph.Text(variable, id))) {
+			for _, part := range a.lanes.SplitByProcess(trace.ParseOrOpaque(v.Graph.Text(variable, id))) {
 				sums[k] = append(sums[k], maphash.String(seed, part.String()))
 			}
 		}
@@ -134,7 +135,7 @@ func (a *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
 	return func(from, to int) string {
 		owner := -1
 		for i, at := range v.variablePositions {
-			if at < 0 || !a.lanes.isPerProcess[a.sample.States[0].Vars[i].Name] {
+			if at < 0 || !a.lanes.IsPerProcess[a.sample.States[0].Vars[i].Name] {
 				continue
 			}
 			x, y := v.Graph.ID(from, at), v.Graph.ID(to, at)
@@ -154,14 +155,14 @@ func (a *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
 		if owner < 0 {
 			return ""
 		}
-		return a.lanes.names[owner]
+		return a.lanes.Names[owner]
 	}
 }
 
 // newEvent returns the event for the nth edge of a class.
 func (a *graphSet) newEvent(number uint32, c edgeClass, n int) graphEvent {
 	name := cmp.Or(c.name, "unnamed action")
-	h := graphEvent{class: number, n: n, action: parseActionCall(name), name: name, lane: c.lane}
+	h := graphEvent{class: number, n: n, action: trace.ParseActionCall(name), name: name, lane: c.lane}
 	if c.lane != "" && !slices.Contains(h.action.Args, c.lane) {
 		h.name += " at " + c.lane
 	}
@@ -169,12 +170,12 @@ func (a *graphSet) newEvent(number uint32, c edgeClass, n int) graphEvent {
 		h.name += fmt.Sprintf(" (%d)", n+1)
 	}
 	for _, arg := range h.action.Args {
-		if h.lane == "" && a.lanes.has(arg) {
+		if h.lane == "" && a.lanes.Has(arg) {
 			h.lane = arg
 		}
 	}
 	if h.lane == "" {
-		h.lane = noProcess
+		h.lane = infer.NoProcess
 	}
 	return h
 }
@@ -194,14 +195,4 @@ func (h *graphEvent) argumentText() string {
 		return text
 	}
 	return "1"
-}
-
-// agreesWith reports whether two states agree in the values that both have. One may be from JSON.
-func (s State) agreesWith(other State) bool {
-	for i, v := range s.Vars {
-		if w := other.Vars[i].Value; v.Value.Kind != value.None && w.Kind != value.None && !equalAsJSON(v.Value, w) {
-			return false
-		}
-	}
-	return true
 }

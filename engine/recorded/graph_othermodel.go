@@ -3,6 +3,8 @@ package recorded
 import (
 	"slices"
 
+	"interleave/engine/recorded/internal/read"
+	"interleave/engine/recorded/internal/trace"
 	"interleave/engine/stategraph"
 )
 
@@ -14,32 +16,32 @@ import (
 const maxComparedEdges = 2_000_000
 
 // sharesVariable reports whether the graph has a variable of a trace.
-func (v *version) sharesVariable(t *Trace) bool {
-	return slices.ContainsFunc(t.States[0].Vars, func(x Var) bool { return slices.Contains(v.Graph.Vars, x.Name) })
+func (v *version) sharesVariable(t *read.Run) bool {
+	return slices.ContainsFunc(t.States[0].Vars, func(x trace.Var) bool { return slices.Contains(v.Graph.Vars, x.Name) })
 }
 
 // isOfOtherModel reports whether the graph has neither a variable of a trace nor its sequence of actions.
-func (v *version) isOfOtherModel(t *Trace) bool {
+func (v *version) isOfOtherModel(t *read.Run) bool {
 	return !v.sharesVariable(t) && v.contradictsActions(t)
 }
 
 // contradictsActions reports whether no way from a first state has the names of a trace's actions. A name such as Next
 // fits any other name. Arguments do not count, because older versions of TLC omit them. It returns false if it cannot
 // tell within [maxComparedEdges].
-func (v *version) contradictsActions(t *Trace) bool {
+func (v *version) contradictsActions(t *read.Run) bool {
 	if v.Graph.Unlabelled {
 		return false
 	}
 	names := make([]string, len(v.Graph.Labels))
 	for i, label := range v.Graph.Labels {
-		names[i] = ownName(parseActionCall(label))
+		names[i] = trace.OwnName(trace.ParseActionCall(label))
 	}
 	reached := v.Graph.First
 	compared := 0
 	var edges []stategraph.Edge
-	for from := range t.stepCount() {
-		_, action, _ := t.successor(from)
-		name := ownName(action)
+	for from := range t.StepCount() {
+		_, action, _ := t.Successor(from)
+		name := trace.OwnName(action)
 		var next []int
 		for _, state := range reached {
 			edges = v.Graph.Edges(state, edges[:0])
@@ -62,17 +64,9 @@ func (v *version) contradictsActions(t *Trace) bool {
 	return false
 }
 
-// ownName returns the name of an action, or "" if that is a name such as Next.
-func ownName(a Action) string {
-	if genericAction.MatchString(a.Name) {
-		return ""
-	}
-	return a.Name
-}
-
 // findOtherModel returns a version of another model, if a trace can be followed only in such versions. Otherwise it
 // returns nil. A trace that can be followed in no version is left to [graphSet.locateTrace], which refuses it.
-func (a *graphSet) findOtherModel(t *Trace) *version {
+func (a *graphSet) findOtherModel(t *read.Run) *version {
 	var other *version
 	for i := range a.versions {
 		v := &a.versions[i]
@@ -91,7 +85,7 @@ func (a *graphSet) findOtherModel(t *Trace) *version {
 }
 
 // describeDoubt returns a notice if the states of a trace in the graph are only a guess, and otherwise nil.
-func (v *version) describeDoubt(t *Trace) []string {
+func (v *version) describeDoubt(t *read.Run) []string {
 	if v.sharesVariable(t) {
 		return nil
 	}

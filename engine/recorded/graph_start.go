@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"interleave/engine/recorded/internal/infer"
+	"interleave/engine/recorded/internal/trace"
 	"interleave/engine/value"
 )
 
@@ -30,11 +32,11 @@ func (a *graphSet) addStartEvents() {
 			v.firstStates[what] = n + 1
 			v.firstStateTitles[what] = "Start with " + what
 			if strings.Contains(what, "…") && len(differences[k]) > 0 {
-				v.firstStateTitles[what] = "Start with " + abbreviate(strings.Join(differences[k], ", "), 400)
+				v.firstStateTitles[what] = "Start with " + trace.Abbreviate(strings.Join(differences[k], ", "), 400)
 			}
 			if !known[what] {
 				known[what] = true
-				a.events = append(a.events, graphEvent{name: v.firstStateTitles[what], first: what, lane: noProcess})
+				a.events = append(a.events, graphEvent{name: v.firstStateTitles[what], first: what, lane: infer.NoProcess})
 			}
 		}
 	}
@@ -58,7 +60,7 @@ func (v *version) describeFirstState(n int, special []int) string {
 	const longest = 80 // letters
 	var all []string
 	for _, i := range special {
-		all = append(all, v.Graph.Vars[i]+" = "+parseOrOpaque(v.Graph.Value(n, i)).String())
+		all = append(all, v.Graph.Vars[i]+" = "+trace.ParseOrOpaque(v.Graph.Value(n, i)).String())
 	}
 	text := strings.Join(all, ", ")
 	if r := []rune(text); len(r) > longest {
@@ -77,7 +79,7 @@ func (v *version) firstStateDifferences(special []int) [][]string {
 	for _, variable := range special {
 		values := make([]value.Value, len(found))
 		for k, n := range v.Graph.First {
-			values[k] = parseOrOpaque(v.Graph.Value(n, variable))
+			values[k] = trace.ParseOrOpaque(v.Graph.Value(n, variable))
 		}
 		appendDifferingParts(found, v.Graph.Vars[variable], values)
 	}

@@ -4,23 +4,24 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/recorded/internal/read"
 )
 
 // timeline labels the steps that last wrote the variables which the violated property reads. It looks for these
 // writes before the violating step, because that step is named after the failure.
 func (r *traceMachine) timeline() engine.Timeline[position] {
-	failure := r.trace.failureName()
+	failure := failureName(r.trace)
 	if len(r.propertyVariables) == 0 && failure == "" {
 		return engine.Timeline[position]{}
 	}
 	written := map[int32][]string{} // by the state before the step
 	for _, name := range r.propertyVariables {
-		if step := r.trace.lastWrite(name); step > 0 && !r.hidden[name] {
+		if step := lastWrite(r.trace, name); step > 0 && !r.hidden[name] {
 			written[int32(step-1)] = append(written[int32(step-1)], name)
 		}
 	}
 	return engine.Timeline[position]{KeyEvent: func(t engine.Transition[position]) engine.KeyEvent {
-		if failure != "" && int(t.Before.At) == r.trace.stepCount()-1 {
+		if failure != "" && int(t.Before.At) == r.trace.StepCount()-1 {
 			return engine.KeyEvent{Name: failure, NamesFailure: true}
 		}
 		if names := written[t.Before.At]; names != nil {
@@ -31,26 +32,26 @@ func (r *traceMachine) timeline() engine.Timeline[position] {
 }
 
 // failureName returns the label of a failure for which the file names no property, or else "".
-func (t *Trace) failureName() string {
+func failureName(t *read.Run) string {
 	switch kind := t.Finding.Kind; {
-	case kind == Deadlock:
+	case kind == read.Deadlock:
 		return "Deadlock"
-	case kind == Error:
+	case kind == read.Error:
 		return t.Tool + " stopped"
-	case t.Finding.Rule != "" || !t.hasViolation():
+	case t.Finding.Rule != "" || !t.HasViolation():
 		return ""
-	case kind == Invariant:
+	case kind == read.Invariant:
 		return "Invariant violated"
-	case kind == Property:
+	case kind == read.Property:
 		return "Property violated"
 	}
 	return "End of trace"
 }
 
 // lastWrite returns the last step before the end of a trace that changes a variable, or 0.
-func (t *Trace) lastWrite(variable string) int {
+func lastWrite(t *read.Run, variable string) int {
 	for i, v := range t.States[0].Vars {
-		for step := t.stepCount() - 1; step > 0 && v.Name == variable; step-- {
+		for step := t.StepCount() - 1; step > 0 && v.Name == variable; step-- {
 			if !t.States[step].Vars[i].Value.Equal(t.States[step-1].Vars[i].Value) {
 				return step
 			}

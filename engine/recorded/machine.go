@@ -7,6 +7,10 @@ import (
 	"sync"
 
 	"interleave/engine"
+	"interleave/engine/recorded/internal/draw"
+	"interleave/engine/recorded/internal/infer"
+	"interleave/engine/recorded/internal/read"
+	"interleave/engine/recorded/internal/trace"
 	"interleave/engine/scene"
 )
 
@@ -17,15 +21,15 @@ const maxEvents = math.MaxInt16
 type position struct{ At int32 }
 
 // inRun returns the state together with the run that has led to it.
-func (p *position) inRun(c scene.Context) runPosition {
+func (p *position) inRun(c scene.Context) draw.Position {
 	stateAt := func(step int) int { return int(c.StateAt(step).(position).At) }
-	return runPosition{state: int(p.At), step: c.Step, stateAt: stateAt}
+	return draw.Position{State: int(p.At), Step: c.Step, StateAt: stateAt}
 }
 
 // traceEvents holds the events of a trace, which are the same in every setup.
 type traceEvents struct {
 	next    []int // for each state, the event that leaves it, or -1
-	actions []Action
+	actions []trace.Action
 	names   []string
 	sources []string        // the actions as the specification has them
 	groups  map[string]bool // the names that stand for groups of actions
@@ -33,17 +37,17 @@ type traceEvents struct {
 
 // newTraceEvents makes an event of each action with its arguments and its process. If that would
 // give more events than a machine can have, the later steps share one event.
-func newTraceEvents(t *Trace, texts specSources) *traceEvents {
-	s := t.numberEvents(len(t.States))
+func newTraceEvents(t *read.Run, texts read.Specs) *traceEvents {
+	s := numberEvents(t, len(t.States))
 	if len(s.actions) > maxEvents {
-		s = t.numberEvents(maxEvents - 1)
+		s = numberEvents(t, maxEvents-1)
 	}
-	s.groups = t.findActionGroups()
+	s.groups = findActionGroups(t)
 	known := map[string]string{}
 	for _, a := range s.actions {
 		id := fmt.Sprint(a.Name, a.Place)
 		if _, ok := known[id]; !ok {
-			known[id] = texts.actionSource(a)
+			known[id] = texts.ActionSource(a)
 		}
 		s.sources = append(s.sources, known[id])
 	}
@@ -52,27 +56,27 @@ func newTraceEvents(t *Trace, texts specSources) *traceEvents {
 
 // numberEvents numbers the events in the order in which they first occur. All events beyond the limit become a
 // single event.
-func (t *Trace) numberEvents(limit int) *traceEvents {
+func numberEvents(t *read.Run, limit int) *traceEvents {
 	s := &traceEvents{next: make([]int, len(t.States))}
-	processes := stableProcessSet(&t.stateTrace, "")
+	processes := infer.StableProcessSet(&t.Trace, "")
 	numbers := map[string]int{}
 	taken := map[string]bool{}
 	for i := range t.States {
-		to, action, more := t.successor(i)
+		to, action, more := t.Successor(i)
 		if !more {
 			s.next[i] = -1
 			continue
 		}
 		name := action.String()
-		process := processes.actingProcess(t.changesBetween(i, to), action)
-		if process == noProcess {
-			process = shared
+		process := processes.ActingProcess(t.ChangesBetween(i, to), action)
+		if process == infer.NoProcess {
+			process = trace.SharedKey
 		}
 		label := process + "\n" + name
 		if _, known := numbers[label]; !known && len(s.actions) >= limit {
 			label = ""
 			name = "a later step"
-			action = Action{}
+			action = trace.Action{}
 		}
 		n, known := numbers[label]
 		if !known {
@@ -104,13 +108,13 @@ func (s *traceEvents) schedule(m engine.Machine) engine.Schedule {
 // traceMachine presents a trace as a machine. In each state, only the recorded event can happen.
 type traceMachine struct {
 	*traceEvents
-	trace             *Trace
+	trace             *read.Run
 	hidden            map[string]bool
-	layout            *processLayout
-	drawer            *traceDrawer
-	propertyVariables []string    // those that the violated property reads
-	source            *nameSource // the variable that names the steps, or nil
-	namingField       *nameSource // names the steps if source is nil, but does not say who acts
+	layout            *infer.Layout
+	drawer            *draw.TraceDrawer
+	propertyVariables []string          // those that the violated property reads
+	source            *infer.NameSource // the variable that names the steps, or nil
+	namingField       *infer.NameSource // names the steps if source is nil, but does not say who acts
 
 	drawsExcerpts bool // see [engine.Scenario.Excerpts]
 }
@@ -119,10 +123,10 @@ type traceMachine struct {
 func (r *traceMachine) compile() engine.Machine {
 	t := r.trace
 	c := r.layout
-	initial := sync.OnceValue(func() []engine.Transit { return c.messagesInFlight(c.trace.States[0].Vars) })
+	initial := sync.OnceValue(func() []engine.Transit { return c.MessagesInFlight(c.Trace.States[0].Vars) })
 	return engine.Compile(engine.Model[position]{
 		Actions:    r.actionsOfEvents(),
-		Properties: t.properties(),
+		Properties: violatedProperties(t),
 		View:       r.view,
 		Changed:    r.changedViews,
 		Scene:      r.drawScene,
@@ -130,18 +134,6 @@ func (r *traceMachine) compile() engine.Machine {
 		InFlight:   func(*position) []engine.Transit { return initial() },
 		Names:      engine.Names{"finding": {strings.TrimSuffix(t.Sentence(), "."), t.Sentence()}},
 	})
-}
-
-// successor returns the state that follows state i and the action that leads there, or false at the
-// end of the run.
-func (t *stateTrace) successor(i int) (to int, a Action, more bool) {
-	switch {
-	case i+1 < len(t.States):
-		return i + 1, t.States[i+1].Action, true
-	case t.Ends == Looping:
-		return t.Loop, t.Back, true
-	}
-	return 0, Action{}, false
 }
 
 func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
@@ -152,7 +144,7 @@ func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 		}
 	}
 	all := make([]engine.Action[position], len(r.actions))
-	hasOwnNames := r.trace.hasOwnStepNames()
+	hasOwnNames := infer.HasOwnStepNames(&r.trace.Trace)
 	for n := range r.actions {
 		all[n] = engine.Action[position]{
 			Name:      "step",
@@ -160,7 +152,7 @@ func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 			Group:     engine.GroupLog,
 			Fair:      true,
 			Label:     "{0}",
-			Component: r.layout.processKey(at[n]),
+			Component: r.layout.ProcessKey(at[n]),
 			Each:      [][]engine.Arg{{{Name: r.names[n], Short: fmt.Sprint(n + 1)}}},
 			Source:    r.sources[n],
 			Unless: func(s *position, _ engine.At) engine.Reason {
@@ -178,46 +170,46 @@ func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 
 func (r *traceMachine) applyEvent(s *position, _ engine.At, record *engine.Recorder) {
 	from := s.At
-	to, _, _ := r.trace.successor(int(from))
+	to, _, _ := r.trace.Successor(int(from))
 	s.At = int32(to)
 	if record != nil {
 		actor, transits := r.interpretStep(int(from))
-		r.layout.recordStep(actor, transits, record)
+		r.layout.RecordStep(actor, transits, record)
 	}
 }
 
 // interpretStep returns who takes the step that leads on from a state, and what happens to messages
 // in it.
 func (r *traceMachine) interpretStep(from int) (actor string, transits []engine.Transit) {
-	t := r.layout.trace
-	to, action, _ := t.successor(from)
-	if t.namesProcesses() {
-		return r.layout.actingProcess(nil, action), r.layout.knownTransits(r.trace.loggedTransits(to))
+	t := r.layout.Trace
+	to, action, _ := t.Successor(from)
+	if t.NamesProcesses() {
+		return r.layout.ActingProcess(nil, action), r.layout.KnownTransits(r.trace.LoggedTransits(to))
 	}
-	before := func() []Var { return t.varsAt(from) }
-	return r.layout.interpretStep(r.namedAction(from).withActorFirst(), t.changesBetween(from, to), before)
+	before := func() []trace.Var { return t.VarsAt(from) }
+	return r.layout.InterpretStep(r.namedAction(from).WithActorFirst(), t.ChangesBetween(from, to), before)
 }
 
-func (r *traceMachine) stepFacts(from, to int) stepFacts {
+func (r *traceMachine) stepFacts(from, to int) draw.Step {
 	actor, transits := r.interpretStep(from)
-	return stepFacts{actor: actor, transits: transits, isFailure: r.trace.failsAt(to)}
+	return draw.Step{Actor: actor, Transits: transits, IsFailure: r.trace.FailsAt(to)}
 }
 
 func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
-	interpret := func(from int) stepFacts { return r.stepFacts(from, int(s.At)) }
-	return r.drawer.scene(s.inRun(c), interpret, r.source, r.drawsExcerpts)
+	interpret := func(from int) draw.Step { return r.stepFacts(from, int(s.At)) }
+	return r.drawer.Scene(s.inRun(c), interpret, r.source, r.drawsExcerpts)
 }
 
-// properties returns the property that the checker found violated. It is violated where the run ends. The result is
+// violatedProperties returns the property that the checker found violated. It is violated where the run ends. The result is
 // nil for a run without a violation.
-func (t *Trace) properties() []engine.Property[position] {
-	if !t.hasViolation() {
+func violatedProperties(t *read.Run) []engine.Property[position] {
+	if !t.HasViolation() {
 		return nil
 	}
 	last := int32(len(t.States) - 1)
 	reason := engine.Because("{0:finding}", 0)
-	rule := t.Rule()
-	if t.Ends == Looping || t.Ends == Stuttering || t.Finding.Kind == Property {
+	rule := t.PropertyTitle()
+	if t.Ends == trace.Looping || t.Ends == trace.Stuttering || t.Finding.Kind == read.Property {
 		reason = engine.Because("{0:finding}", 1)
 		return []engine.Property[position]{engine.Eventually("rule", rule, func(*position) engine.Reason { return reason })}
 	}
@@ -229,30 +221,10 @@ func (t *Trace) properties() []engine.Property[position] {
 	})}
 }
 
-// failsAt reports whether a state is the one that violates the property. A loop has no such state, and a file that is
-// cut may lack it.
-func (t *Trace) failsAt(state int) bool {
-	endsAtViolation := t.hasViolation() && t.Ends != Looping && !t.cut
-	return endsAtViolation && state == len(t.States)-1
-}
-
-// Rule returns the name of the violated property, or a description if the file does not name it.
-func (t *Trace) Rule() string {
-	switch {
-	case t.Finding.Rule != "":
-		return t.Finding.Rule
-	case t.Finding.Kind == Deadlock:
-		return "Something can always happen"
-	case t.Finding.Kind == Error:
-		return "Every state can be evaluated"
-	}
-	return "The property that was checked"
-}
-
 func (r *traceMachine) view(s *position, _ engine.Tallies) engine.View {
-	return r.drawer.buildView(r.trace.varsAt(int(s.At)))
+	return r.drawer.View(r.trace.VarsAt(int(s.At)))
 }
 
 func (r *traceMachine) changedViews(before, after *position) (was, is engine.View) {
-	return r.drawer.viewsOfStep(int(before.At), int(after.At))
+	return r.drawer.ViewsOfStep(int(before.At), int(after.At))
 }

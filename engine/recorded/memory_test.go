@@ -37,7 +37,7 @@ func liveHeap() int64 {
 }
 
 // TestEstimateMemory opens the shapes that take the most memory for their size. If it fails, a reader has
-// come to keep more: make it leaner, or raise the numbers in memory.go.
+// come to keep more: make it leaner, or raise the numbers in internal/read/memory.go.
 func TestEstimateMemory(t *testing.T) {
 	zeros, ones := joinNumbered(20_000, "0", ","), joinNumbered(20_000, "1", ",")
 	constantNames := joinNumbered(300, `"v%[1]d"`, ",")

@@ -3,6 +3,8 @@ package recorded
 import (
 	"slices"
 
+	"interleave/engine/recorded/internal/read"
+	"interleave/engine/recorded/internal/trace"
 	"interleave/engine/stategraph"
 	"interleave/engine/value"
 )
@@ -15,16 +17,16 @@ type edgeEnds struct{ from, to int }
 
 // findTraceActions returns the action of each step of a trace that has a name. way is the trace, located in v. It
 // returns nil if the graph has labels.
-func (a *graphSet) findTraceActions(v *version, t *Trace, way []graphStep) map[edgeEnds]Action {
+func (a *graphSet) findTraceActions(v *version, t *read.Run, way []graphStep) map[edgeEnds]trace.Action {
 	if !v.Graph.Unlabelled || !v.sharesVariable(t) {
 		return nil
 	}
-	groups := t.findActionGroups()
-	actions := map[edgeEnds]Action{}
-	for i := range t.stepCount() {
-		next, action, _ := t.successor(i)
+	groups := findActionGroups(t)
+	actions := map[edgeEnds]trace.Action{}
+	for i := range t.StepCount() {
+		next, action, _ := t.Successor(i)
 		edge := edgeEnds{way[i].to, way[i+1].to}
-		if ownName(action) != "" && !groups[action.Name] && !a.isGuess(v, edge, t.varsAt(next)) {
+		if trace.OwnName(action) != "" && !groups[action.Name] && !a.isGuess(v, edge, t.VarsAt(next)) {
 			actions[edge] = action
 		}
 	}
@@ -33,18 +35,18 @@ func (a *graphSet) findTraceActions(v *version, t *Trace, way []graphStep) map[e
 
 // isGuess reports whether the start of an edge also leads to another state with the given values. That can happen if
 // an ALIAS leaves variables out of the trace.
-func (a *graphSet) isGuess(v *version, edge edgeEnds, values []Var) bool {
-	want := a.withGraphVariables(State{Vars: values})
-	if !slices.ContainsFunc(want.Vars, func(x Var) bool { return x.Value.Kind == value.None }) {
+func (a *graphSet) isGuess(v *version, edge edgeEnds, values []trace.Var) bool {
+	want := a.withGraphVariables(trace.State{Vars: values})
+	if !slices.ContainsFunc(want.Vars, func(x trace.Var) bool { return x.Value.Kind == value.None }) {
 		return false
 	}
 	return slices.ContainsFunc(v.Graph.Edges(edge.from, nil), func(e stategraph.Edge) bool {
-		return int(e.To) != edge.to && a.stateOf(v, int(e.To)).agreesWith(want)
+		return int(e.To) != edge.to && a.stateOf(v, int(e.To)).AgreesWith(want)
 	})
 }
 
 // traceActions returns the names that the trace has for edges, unless a variable names the steps.
-func (s *graphMachine) traceActions() map[edgeEnds]Action {
+func (s *graphMachine) traceActions() map[edgeEnds]trace.Action {
 	if s.source != nil {
 		return nil
 	}

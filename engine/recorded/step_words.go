@@ -1,9 +1,13 @@
 package recorded
 
 import (
+	"slices"
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/recorded/internal/draw"
+	"interleave/engine/recorded/internal/infer"
+	"interleave/engine/recorded/internal/trace"
 )
 
 // isNameless reports whether the name of a step says nothing about it. If other steps have real names, "Step" is
@@ -12,7 +16,7 @@ func isNameless(name string, othersHaveNames bool) bool {
 	if othersHaveNames && !strings.HasSuffix(strings.ToLower(name), "next") {
 		return false
 	}
-	return genericAction.MatchString(name)
+	return trace.GenericAction.MatchString(name)
 }
 
 // describeStep returns the words of the step that leads on from a state, and makes up a sentence if it has no name.
@@ -22,12 +26,12 @@ func (r *traceMachine) describeStep(from int, hasOwnNames bool) engine.Words {
 		source = r.namingField
 	}
 	action := r.actionNamedBy(source, from)
-	words := engine.Words{Sentence: action.describe(), Brief: action.Name}
+	words := engine.Words{Sentence: action.Describe(), Brief: action.Name}
 	if r.trace.Log || !r.groups[words.Brief] && !isNameless(words.Brief, hasOwnNames) {
 		return words
 	}
-	to, _, _ := r.trace.successor(from)
-	name := r.drawer.nameStep(r.layout.trace.changesBetween(from, to), r.stepFacts(from, to), source)
+	to, _, _ := r.trace.Successor(from)
+	name := r.drawer.NameStep(r.layout.Trace.ChangesBetween(from, to), r.stepFacts(from, to), source)
 	if name == "" {
 		return words
 	}
@@ -49,7 +53,7 @@ func (s *graphMachine) describeNamelessEvent(p *position, h *graphEvent) engine.
 	from := int(p.At)
 	to, ok := s.successor(p, h)
 	if action, isNamed := s.traceActions()[edgeEnds{from, to}]; ok && isNamed {
-		return engine.Words{Sentence: calledAction{Action: action}.describe(), Brief: action.Name}
+		return engine.Words{Sentence: infer.CalledAction{Action: action}.Describe(), Brief: action.Name}
 	}
 	isDescribed := isNameless(words.Brief, false) || modelGroup.MatchString(words.Brief)
 	if !ok || from < 0 || !isDescribed {
@@ -57,7 +61,7 @@ func (s *graphMachine) describeNamelessEvent(p *position, h *graphEvent) engine.
 	}
 	changes := s.changesBetween(from, to)
 	actor, transits := s.interpretStep(h.action, from, changes)
-	name := s.drawer.nameStep(changes, stepFacts{actor: actor, transits: transits, isFailure: s.failsAt(to)}, s.source)
+	name := s.drawer.NameStep(changes, draw.Step{Actor: actor, Transits: transits, IsFailure: s.failsAt(to)}, s.source)
 	if name == "" {
 		return words
 	}
@@ -65,4 +69,46 @@ func (s *graphMachine) describeNamelessEvent(p *position, h *graphEvent) engine.
 		name += " · " + words.Sentence
 	}
 	return withMadeUpName(words, name)
+}
+
+// namedAction returns the action that leads on from a state, with the name that the setup gives it.
+func (r *traceMachine) namedAction(from int) infer.CalledAction {
+	return r.actionNamedBy(r.source, from)
+}
+
+// actionNamedBy is like namedAction for any source, which may be nil.
+func (r *traceMachine) actionNamedBy(source *infer.NameSource, from int) infer.CalledAction {
+	_, action, _ := r.trace.Successor(from)
+	return infer.CalledAction{Action: action}.RenamedBy(source, from)
+}
+
+// findNameSources returns the variables that could name the steps, or nil if the edges have names
+// of their own.
+func (a *graphSet) findNameSources() infer.NameSources {
+	if a.hasOwnStepNames() {
+		return nil
+	}
+	return a.guess.FindNameSources()
+}
+
+func (a *graphSet) hasOwnStepNames() bool {
+	hasOwnName := func(label string) bool { return !trace.GenericAction.MatchString(trace.ParseActionCall(label).Name) }
+	for _, v := range a.versions {
+		if !v.Graph.Unlabelled && slices.ContainsFunc(v.Graph.Labels, hasOwnName) {
+			return true
+		}
+	}
+	return false
+}
+
+// namedAction returns the action of an event that leads to a state, with the name that the setup
+// gives it.
+func (s *graphMachine) namedAction(h *graphEvent, to int) (_ infer.CalledAction, isNamed bool) {
+	if s.source == nil {
+		return infer.CalledAction{Action: h.action}, false
+	}
+	if a, ok := s.source.ActionIn(s.varsWithoutWrappers(to)); ok {
+		return a, true
+	}
+	return infer.CalledAction{Action: h.action}, false
 }

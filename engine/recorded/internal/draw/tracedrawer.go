@@ -1,0 +1,98 @@
+package draw
+
+import (
+	"sync"
+
+	"interleave/engine"
+	"interleave/engine/recorded/internal/infer"
+	"interleave/engine/recorded/internal/trace"
+	"interleave/engine/scene"
+)
+
+// A TraceDrawer draws the states of a trace or a log.
+type TraceDrawer struct {
+	*Drawer
+
+	// These describe the recorded run, and are computed when the first state is drawn.
+	log     func() changeLog
+	columns func() ([]*columnPlan, []frontLosses)
+}
+
+// ForTrace returns a drawer for the states of the layout's own trace.
+func (c *Drawer) ForTrace() *TraceDrawer {
+	t := c.Trace
+	r := &TraceDrawer{Drawer: c}
+	r.log = sync.OnceValue(func() changeLog {
+		log := changeLog{}
+		for from := range t.StepCount() {
+			to, _, _ := t.Successor(from)
+			log.addStep(from+1, c.changedValues(t.ChangesBetween(from, to)))
+		}
+		return log
+	})
+	r.columns = sync.OnceValues(func() ([]*columnPlan, []frontLosses) {
+		columns := c.planColumns()
+		return columns, findFrontLosses(columns, t.StepCount(), func(step int) []frontLoss {
+			to, _, _ := t.Successor(step - 1)
+			return c.lossesOfStep(columns, t.ChangesBetween(step-1, to))
+		})
+	})
+	return r
+}
+
+// Scene draws a state. It calls interpret about the step to that state, unless the state has stayed the same. source
+// is the variable that names the steps, or nil. With isExcerpt, it draws only the part of a log's state that concerns
+// the line; see [NeedsExcerpts].
+func (r *TraceDrawer) Scene(at Position, interpret func(from int) Step, source *infer.NameSource, isExcerpt bool) scene.Scene {
+	t := r.Trace
+	from := at.previousState()
+	d := drawing{Drawer: r.Drawer, step: at.Step, state: at.State, log: r.log()}
+	if isExcerpt {
+		d.excerpt = new(excerptOfLine(t.Journal, d.state))
+		d.before, d.after = varsOfExcerpt(t.Journal, *d.excerpt, from), varsOfExcerpt(t.Journal, *d.excerpt, d.state)
+	} else {
+		d.before, d.after = t.VarsAt(from), t.VarsAt(d.state)
+	}
+	d.isLast = d.state == len(t.States)-1
+	if from != d.state {
+		step := interpret(from)
+		d.actor = r.ProcessKey(step.Actor)
+		d.ranking = r.newRanking(step)
+	}
+	d.columns, d.losses = r.columns()
+	d.lossStep = d.state
+	if t.Ends == trace.Looping { // the run may have gone round the loop, so the state's index is not enough
+		d.lossStep = at.Step
+	}
+	if source != nil {
+		d.stepNameVariable = source.VariableName()
+	}
+	isRecorded := at.Step == 0 || from == at.Step-1 && from != d.state
+	if !isRecorded { // the link's events are not the recorded run
+		d.log = recentChangeLog(at, func(from, to int) []trackedValue { return r.changedValues(t.ChangesBetween(from, to)) })
+	}
+	return d.drawScene()
+}
+
+// ViewsOfStep returns the views before and after a step, with only the cells that it changes.
+func (r *TraceDrawer) ViewsOfStep(from, to int) (was, is engine.View) {
+	changes := r.Trace.ChangesBetween(from, to)
+	for i, c := range changes {
+		if j := r.Trace.Journal; j != nil && !r.IsPerProcess[c.Name] { // one cell shows the values of all processes
+			changes[i].Before = j.WholeVariable(c.Name, from)
+			changes[i].After = j.WholeVariable(c.Name, to)
+		}
+	}
+	was, is = r.changedViews(changes)
+	if len(r.Wrappers) > 0 {
+		changes = r.Original.ChangesBetween(from, to)
+	}
+	var old, now []trace.Var
+	for _, c := range changes {
+		old = append(old, trace.Var{Name: c.Name, Value: c.Before})
+		now = append(now, trace.Var{Name: c.Name, Value: c.After})
+	}
+	was.Aliases = r.aliasPanels(old)
+	is.Aliases = r.aliasPanels(now)
+	return was, is
+}

@@ -1,0 +1,142 @@
+package infer
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/recorded/internal/trace"
+	"interleave/engine/value"
+)
+
+// ProcessSetting is the key of the setting with which a reader chooses the processes of an opened file.
+const ProcessSetting = "lanes"
+
+// maxChoices is the number of choices that a setting can have.
+const maxChoices = math.MaxUint8 + 1
+
+const keysTitlePrefix = "the keys of "
+
+// keyedVariable is a variable whose keys a reader can choose as the processes.
+type keyedVariable struct {
+	trace.Var
+	choice string // the key of that choice
+	keys   []string
+}
+
+// keyedVariables returns the variables of a trace that have several keys, and then such fields of its wrappers.
+// Those with stable keys come first, so that the limit on choices never drops one that a link may name.
+func (c *Layout) keyedVariables(t *trace.Trace) (all []keyedVariable) {
+	listed := map[string]bool{}
+	add := func(from *trace.Trace, firstNumber int) {
+		for i, v := range from.States[0].Vars {
+			if len(from.Keys[i]) > 1 && !listed[v.Name] {
+				listed[v.Name] = true
+				all = append(all, keyedVariable{v, fmt.Sprintf("by%d%s", firstNumber+i, KeySuffixFromName(v.Name)), from.Keys[i]})
+			}
+		}
+	}
+	add(t, 1)
+	add(withChangingKeys(t), 1)
+	if len(c.Wrappers) > 0 {
+		add(withChangingKeys(c.Trace), 1+len(t.Keys))
+	}
+	return all
+}
+
+// ProcessSetting returns the setting with which a reader chooses the processes. c must be the guessed layout. The
+// first choice is the guess. Each other choice has a Note only if it is plausible.
+func (c *Layout) ProcessSetting() engine.Switch {
+	variables := c.keyedVariables(c.Original)
+	guess := engine.Option{Key: "auto", Title: "found in the file", Note: c.describeGuess(variables), Members: listFirstKeys(c.Names)}
+	none := engine.Option{Key: "none", Title: "no processes"}
+	if c.mayHaveNoProcesses {
+		none.Note = "if " + listFirstKeys(c.Names) + " are only data"
+	}
+	choices := []engine.Option{guess, none}
+	for _, v := range variables[:min(len(variables), maxChoices-len(choices))] {
+		choice := engine.Option{Key: v.choice, Title: keysTitlePrefix + v.Name, Members: listFirstKeys(v.keys)}
+		if c.isPlausible(v) {
+			choice.Note = choice.Members
+		}
+		choices = append(choices, choice)
+	}
+	return engine.Switch{Key: ProcessSetting, Title: "processes", Choices: choices}
+}
+
+// describeGuess says where the guessed processes come from. It names those that are not keys of their variable,
+// because the choice of that variable lacks them.
+func (c *Layout) describeGuess(variables []keyedVariable) string {
+	switch {
+	case c.keyVariable == "" && len(c.Names) == 0:
+		return "the file names no process"
+	case c.keyVariable == "":
+		return "the senders and receivers of messages"
+	}
+	source := keysTitlePrefix + c.keyVariable
+	i := slices.IndexFunc(variables, func(v keyedVariable) bool { return v.Name == c.keyVariable })
+	if i < 0 {
+		return source
+	}
+	others := slices.DeleteFunc(slices.Clone(c.Names), func(name string) bool { return slices.Contains(variables[i].keys, name) })
+	if len(others) == 0 {
+		return source
+	}
+	return source + ", and also " + listFirstKeys(others)
+}
+
+// isPlausible reports whether the keys of a variable might be the processes instead of those that were guessed.
+func (c *Layout) isPlausible(v keyedVariable) bool {
+	if len(v.keys) > maxClusterSize {
+		return false
+	}
+	if slices.ContainsFunc(v.keys, c.Has) { // they overlap the guess, and may be a part of it, such as servers without clients
+		return len(v.keys) < len(c.Names) && slices.ContainsFunc(c.formerGuesses, func(former ProcessSet) bool {
+			return former.keyVariable == v.Name && len(former.Names) < len(c.Names)
+		})
+	}
+	if trace.IsNumber(v.keys[0]) && len(c.Names) > 0 { // beside named processes, numbers count slots or rounds
+		return false
+	}
+	return c.mayJoin[v.Name] || c.wasSplit(v.Name) || v.isFunctionOfRecords()
+}
+
+// isFunctionOfRecords reports whether a variable has a record for each of its keys from the start.
+func (v keyedVariable) isFunctionOfRecords() bool {
+	members := processCandidate{variables: []trace.Var{v.Var}}
+	return v.Value.Kind != value.Record && len(v.Value.Items) == len(v.keys) && members.hasRecords()
+}
+
+// listFirstKeys returns a text such as "x, y" or "a, b, c, …".
+func listFirstKeys(keys []string) string {
+	const mostNamed = 4
+	if len(keys) > mostNamed {
+		keys = append(slices.Clip(keys[:mostNamed-1]), "…")
+	}
+	return strings.Join(keys, ", ")
+}
+
+// ProcessChoices returns the choices of [ProcessSetting], or nil if the scenario is not that of a file.
+func ProcessChoices(s *engine.Scenario) []engine.Option {
+	i := slices.IndexFunc(s.Settings, func(setting engine.Switch) bool { return setting.Key == ProcessSetting })
+	if i < 0 || !s.FromFile() {
+		return nil
+	}
+	return s.Settings[i].Choices
+}
+
+// chosenProcesses returns the variable whose keys a setup takes for the processes, or "none", or "" for the guess.
+func chosenProcesses(u engine.Setup) string {
+	key := u.Get(ProcessSetting)
+	for _, choice := range ProcessChoices(u.Scenario()) {
+		if variable, ok := strings.CutPrefix(choice.Title, keysTitlePrefix); ok && choice.Key == key {
+			return variable
+		}
+	}
+	if key == "none" {
+		return key
+	}
+	return ""
+}

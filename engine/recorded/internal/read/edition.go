@@ -1,0 +1,105 @@
+package read
+
+import (
+	"context"
+	"slices"
+	"strings"
+)
+
+// The ID of files is a hash of their bytes and of a marker, which says how they were read. If a reader is corrected
+// and gives them other steps or another verdict, they get another marker, and so a new ID.
+//
+// Stored files keep their ID, and are read like new ones. An ID with an earlier marker shows that its links may be
+// older than the correction, so its pages say that the reading has changed.
+
+// An edition is a version of the rules for reading files. An earlier one reads only stored files that the later ones
+// refuse.
+type edition int8
+
+// The editions, the newest first.
+const (
+	currentEdition    edition = iota
+	allEdgesEdition           // the edges of a graph that TLC has refused are steps
+	unthreadedEdition         // tid and start are not the process and the time of a log
+	unmergedEdition           // each log is a run of its own, and two traces need not agree in their values
+)
+
+// marker returns the marker of new files. It is empty for most.
+func (c *fileCollection) marker() string {
+	marker := ""
+	if len(c.traces) > 0 {
+		marker = c.traces[0].reading
+	}
+	if c.wasMisread() {
+		marker += ", corrected"
+	}
+	return marker
+}
+
+// wasMisread reports whether release 0.21 may have given the files other steps.
+func (c *fileCollection) wasMisread() bool {
+	dropsEdges := c.edition < allEdgesEdition && slices.ContainsFunc(c.graphs, func(g GraphFile) bool { return g.Graph.Refused > 0 })
+	return dropsEdges || slices.ContainsFunc(c.traces, func(t *Run) bool { return t.wasMisread })
+}
+
+// earlierMarkers returns the other markers that a release may have given the files.
+func (c *fileCollection) earlierMarkers(ctx context.Context, files []File) []string {
+	all := []string{""}
+	if len(c.traces) > 0 {
+		t := c.traces[0]
+		all = append(all, t.unsortedReading, t.reading)
+		if c.hasExampleName() && slices.ContainsFunc(c.traces, (*Run).lacksVerdict) {
+			all = append(all, exampleMarker)
+		}
+		if t.Log && t.wasMisread {
+			all = append(all, markersOfOtherOrders(t.reading)...)
+		}
+		if t.hasThreads {
+			options := c.readOptions
+			options.edition = unthreadedEdition
+			if earlier, err := readCollection(ctx, files, nil, options); err == nil {
+				all = append(all, earlier.marker())
+				all = append(all, earlier.earlierMarkers(ctx, files)...)
+			}
+		}
+	}
+	slices.Sort(all)
+	own := c.marker()
+	return slices.DeleteFunc(slices.Compact(all), func(marker string) bool { return marker == own })
+}
+
+// The ends of a log's marker, which say how its lines were put in order.
+const (
+	sortedMarker  = "sorted lines"
+	mergedMarker  = "merged logs"
+	byStartMarker = " by start" // follows mergedMarker
+)
+
+// markersOfOtherOrders returns the markers that a log may have had while its times were misread.
+func markersOfOtherOrders(marker string) []string {
+	if merged := strings.TrimSuffix(marker, byStartMarker); strings.HasSuffix(merged, mergedMarker) {
+		return []string{merged, merged + byStartMarker}
+	}
+	unsorted := strings.TrimSuffix(marker, sortedMarker)
+	return []string{unsorted, unsorted + sortedMarker}
+}
+
+// hashWithMarker returns the hash of files that are read as a marker says.
+func (c *fileCollection) hashWithMarker(files []File, marker string) string {
+	if marker != "" {
+		files = append(slices.Clip(files), File{Content: []byte("read as " + marker)})
+	}
+	return hashWithLargeGraphs(c.largeGraphs, files)
+}
+
+// noteEarlierHashes calls note, unless it is nil, with each other hash that a release may have given the files.
+func (c *fileCollection) noteEarlierHashes(ctx context.Context, files []File, note func(hash string)) {
+	if note == nil {
+		return
+	}
+	for _, marker := range c.earlierMarkers(ctx, files) {
+		if hash := c.hashWithMarker(files, marker); hash != c.hash {
+			note(hash)
+		}
+	}
+}

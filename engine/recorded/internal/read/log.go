@@ -1,0 +1,305 @@
+package read
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"interleave/engine/recorded/internal/trace"
+	"interleave/engine/value"
+)
+
+// Limits of a log.
+const (
+	maxLogLines   = 200_000
+	maxFieldDepth = 4 // objects in objects, in which names of fields are looked for
+)
+
+// readLogs reads logs as one run. It guesses the fields that are not given.
+func readLogs(ctx context.Context, files []logFile, o readOptions) (*Run, error) {
+	r := &logReader{
+		readOptions:        o,
+		trace:              &Run{Trace: trace.Trace{Loop: -1, Log: true}, Tool: "your program"},
+		positions:          map[string]int{},
+		paths:              map[string]string{},
+		transientVariables: map[int][]string{},
+	}
+	lines, err := r.readEvents(ctx, files)
+	if err != nil {
+		return nil, err
+	}
+	finder := findMessages(lines, r.layout)
+	if n := len(finder.processes); n > maxLogProcesses && !o.isLenient {
+		return nil, tooManyProcessesError(r.layout.Process, n)
+	}
+	r.trace.Note = r.layout.describe(o.fields.Process == "" || o.fields.Event == "") + finder.note
+	if lines, err = r.orderLines(ctx, lines); err != nil {
+		return nil, err
+	}
+	r.trace.warn(pairMessages(lines)...)
+	for _, l := range lines {
+		r.learnNames(l)
+	}
+	r.trace.Journal = trace.NewJournal(r.names)
+	r.trace.States = []trace.State{{}}
+	r.trace.messages = make([][]loggedMessage, 1, 1+len(lines))
+	for _, l := range lines {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		r.addLineState(l)
+	}
+	return r.trace, nil
+}
+
+// logReader makes a run of a log.
+type logReader struct {
+	readOptions
+	layout    logLayout
+	trace     *Run
+	names     []value.Value     // the names of the processes
+	positions map[string]int    // the position of each name in names
+	paths     map[string]string // of variables, by name; empty: several fields have the name
+
+	fieldNames         trace.DistinctNames // must stay stable: links contain the numbered names, in the settings that hide variables
+	transientVariables map[int][]string    // by process: the fields that its next line clears; see writeLineFields
+}
+
+// readEvents returns the lines of the files that are events, each with its process.
+func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine, error) {
+	all, err := r.scanFiles(ctx, files)
+	if err != nil {
+		return nil, err
+	}
+	best, first, err := r.fields.findLayouts(all)
+	if err == nil && r.edition < unthreadedEdition && hasThreads(all, best) {
+		if best.Process == "" {
+			fields := r.fields
+			fields.Process = threadField
+			r.trace.reading = "threads, "
+			best, first, err = fields.findLayouts(all)
+		}
+		best.hasThreads = true
+		r.trace.hasThreads = true
+	}
+	lacksProcess := err == nil && best.Process == ""
+	asksForFile := err != nil && r.fields.Process == fileField
+	if len(files) > 1 && (lacksProcess || asksForFile) {
+		r.trace.reading = nameProcessesByFile(all)
+		fields := r.fields
+		fields.Process = fileField
+		best, first, err = fields.findLayouts(all)
+	}
+	if err != nil {
+		return nil, err
+	}
+	lines, warnings := r.chooseLayout(all, best, first)
+	if len(lines) == 0 {
+		return nil, fmt.Errorf("no line of this log has both %s and %s: choose other fields with --process and --event", r.layout.Process, r.layout.Event)
+	}
+	r.trace.warn(warnings...)
+	for i, l := range lines {
+		process, _ := lookupPath(l.object, r.layout.fieldsForLine(l).Process)
+		lines[i].process = process.Name()
+	}
+	return lines, nil
+}
+
+// scanFiles returns the JSON objects of all files. It sorts the files by their content, because the ID does not
+// depend on the order in which they were given.
+func (r *logReader) scanFiles(ctx context.Context, files []logFile) (all []logLine, err error) {
+	files = slices.SortedFunc(slices.Values(files), func(a, b logFile) int { return strings.Compare(a.decoded, b.decoded) })
+	for i, f := range files {
+		scan := scanLog(ctx, f.text, maxLogLines+1-len(all))
+		warnings := scan.warnings()
+		switch {
+		case ctx.Err() != nil:
+			return nil, ctx.Err()
+		case len(all)+len(scan.lines) > maxLogLines:
+			return nil, fmt.Errorf("this log has more than %d events: open a part of it", maxLogLines)
+		case scan.tooDeep:
+			err = fmt.Errorf("this JSON cannot be read: %w", errTooDeep)
+		case len(scan.lines) == 0:
+			err = errors.New("this log has no JSON objects: write one object a line")
+		}
+		if len(files) > 1 {
+			if f.name == "" {
+				files[i].name = fmt.Sprint("log ", i+1)
+			}
+			if err != nil {
+				err = fmt.Errorf("%s: %w", files[i].name, err)
+			}
+			warnings = slices.Concat(warnings, f.warnings)
+			for n := range warnings {
+				warnings[n] = files[i].name + ": " + warnings[n]
+			}
+		}
+		if err != nil {
+			return nil, err
+		}
+		for n := range scan.lines {
+			scan.lines[n].file = &files[i]
+		}
+		all = append(all, scan.lines...)
+		r.trace.warn(warnings...)
+	}
+	return all, nil
+}
+
+// The fields of a log that has a line for each operation of a thread.
+const (
+	threadField     = "tid"
+	threadTimeField = "start"
+)
+
+// hasThreads reports whether most lines have both tid and start, and no other field names their process. A tid
+// without start could also be the ID of a transaction.
+func hasThreads(lines []logLine, y logLayout) bool {
+	isCommon := func(path string) bool { return 2*countLinesWithField(lines, path) > len(lines) }
+	if !isCommon(threadField) || !isCommon(threadTimeField) {
+		return false
+	}
+	return y.Process == threadField || y.Process == "" && !looksLikeRequestID(lines, threadField)
+}
+
+// fileField is the field that lines get if only the name of their file tells their process.
+const fileField = "file"
+
+// nameProcessesByFile adds [fileField] to each line, with a process name taken from the name of the line's file. It
+// returns a text with these names, which becomes part of the ID.
+func nameProcessesByFile(lines []logLine) string {
+	var files []*logFile
+	var stems []string
+	for _, l := range lines {
+		if !slices.Contains(files, l.file) {
+			stem, _, _ := strings.Cut(l.file.name, ".")
+			files = append(files, l.file)
+			stems = append(stems, stem)
+		}
+	}
+	_, names := cutCommonPrefix(stems)
+	for i, l := range lines {
+		name := value.Of(value.Text, names[slices.Index(files, l.file)])
+		lines[i].object.Keys = slices.Concat([]value.Value{value.Of(value.Text, fileField)}, l.object.Keys)
+		lines[i].object.Items = slices.Concat([]value.Value{name}, l.object.Items)
+	}
+	return fmt.Sprintf("the processes %q, ", names)
+}
+
+// chooseLayout sets r.layout to best. It returns the lines that are events, and warnings about the other lines.
+// first is the layout of the first releases. The marker of the log says whether that has kept other lines.
+func (r *logReader) chooseLayout(all []logLine, best, first logLayout) (lines []logLine, warnings []string) {
+	r.layout = best
+	lines, warnings = best.keepEventLines(all)
+	if best.Fields == first.Fields {
+		return lines, warnings
+	}
+	firstLines, _ := first.keepEventLines(all)
+	if slices.EqualFunc(lines, firstLines, func(a, b logLine) bool { return &a.object.Items[0] == &b.object.Items[0] }) {
+		r.trace.IsRevised = true
+	} else {
+		r.trace.unsortedReading = "the lines with " + best.Process + " and " + best.Event
+		r.trace.reading += r.trace.unsortedReading
+	}
+	return lines, warnings
+}
+
+// learnNames records the process and the field names of a line. They are collected in advance, so that every state
+// has the same processes.
+func (r *logReader) learnNames(l logLine) {
+	if _, known := r.positions[l.process]; !known && r.layout.Process != "" {
+		r.positions[l.process] = len(r.names)
+		r.names = append(r.names, value.Of(value.Text, l.process))
+	}
+	for _, f := range r.layout.fieldsForLine(l).otherFields(l.object) {
+		if path, known := r.paths[f.Name]; !known {
+			r.paths[f.Name] = f.path
+		} else if path != f.path {
+			r.paths[f.Name] = ""
+		}
+	}
+}
+
+// addLineState appends the state after a line to the trace.
+func (r *logReader) addLineState(l logLine) {
+	fields := r.layout.fieldsForLine(l)
+	j := r.trace.Journal
+	event, ok := lookupPath(l.object, fields.Event)
+	action := trace.Action{Name: event.Name()}
+	if !ok {
+		action.Name = "line"
+	}
+	if fields.Process != "" {
+		action.Args = []string{l.process}
+	}
+	j.AddLine(r.positions[l.process])
+	r.trace.messages = append(r.trace.messages, l.messages)
+	for _, m := range l.messages {
+		for _, end := range []string{m.from, m.to} {
+			if _, ok := r.positions[end]; !ok && !slices.Contains(j.Silent, end) {
+				j.Silent = append(j.Silent, end)
+			}
+		}
+	}
+	r.trace.States = append(r.trace.States, trace.State{Number: l.number, Action: action})
+	r.writeLineFields(r.positions[l.process], fields.otherFields(l.object), r.layout.isMessage(l))
+}
+
+// outcomeField matches the fields that describe the outcome of one event, not the state of a process.
+var outcomeField = regexp.MustCompile(`(?i)^(?:err|error|exception|failure|reason|cause|result|warning|stack|stacktrace)(?:_?(?:msg|message|code|text))?$`)
+
+// writeLineFields writes the fields of a line to the journal. Most fields keep their value when later lines omit
+// them. Fields about a single event, such as its outcome or its message, are cleared by the process's next line.
+func (r *logReader) writeLineFields(process int, rest []field, isMessage bool) {
+	j := r.trace.Journal
+	ends := r.fields.endFields()
+	var passing []string
+	for _, f := range rest {
+		isPassing := isMessage || isEndField(ends, f) || outcomeField.MatchString(f.Name)
+		if r.paths[f.Name] == "" {
+			f.Name = f.path
+		}
+		name := r.fieldNames.Unique(f.Name)
+		j.Write(name, f.Value)
+		if isPassing && (len(r.names) > 0 || !f.Value.HasMembers()) {
+			passing = append(passing, name)
+		}
+	}
+	for _, name := range r.transientVariables[process] {
+		if j.ClearUnwritten(name) {
+			r.trace.IsRevised = true
+		}
+	}
+	r.transientVariables[process] = passing
+}
+
+// finishLog checks the size of a log that has been read, and fills in its first state.
+func (t *Run) finishLog(o readOptions) (*Run, error) {
+	j := t.Journal
+	if err := o.checkSize(1, len(j.Fields)); err != nil {
+		return nil, err
+	}
+	if len(j.Fields)*len(j.Processes) > maxLogCells && !o.isLenient {
+		return nil, fmt.Errorf("this log has %d fields for each of %d processes, and at most %d values can be shown at once: leave out fields, or choose another field with --process",
+			len(j.Fields), len(j.Processes), maxLogCells)
+	}
+	t.States[0].Vars = t.VarsAt(0)
+	t.FindStableKeys()
+	return t, nil
+}
+
+// expandLogStates gives every state of a log its variables, as the callers of [FirstRun] expect.
+func (t *Run) expandLogStates(o readOptions) (*Run, error) {
+	j := t.Journal
+	if j == nil {
+		return t, nil
+	}
+	if err := o.checkSize(len(t.States), len(j.Fields)); err != nil {
+		return nil, err
+	}
+	t.FillLogStates()
+	return t, nil
+}

@@ -1,0 +1,255 @@
+package read
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/recorded/internal/trace"
+	"interleave/engine/value"
+)
+
+// messageRole is the fate of a message that a line of a log reports.
+type messageRole int8
+
+const (
+	logsSending messageRole = iota
+	logsReceipt
+	logsLoss
+	logsDelivery // the line is the message, and the log has no receipts
+)
+
+// loggedMessage is a message in a line of a log.
+type loggedMessage struct {
+	from, to string
+	body     value.Value
+	role     messageRole
+	label    string
+	isLoose  bool           // its body is made of the line's own fields, which need not be the message's
+	sending  *loggedMessage // for a receipt or a loss: the matching message of an earlier line, or nil
+	line     int            // its position among the lines, while they are paired
+}
+
+func (m *loggedMessage) text() string {
+	switch _, hasType := trace.FindTypeField(m.body); {
+	case len(m.body.Items) == 0:
+		return m.label
+	case m.isLoose && !hasType:
+		return m.label + " " + m.body.String()
+	}
+	return m.body.String()
+}
+
+// pairID returns a text that is the same for the sending and the receipt of a message.
+func (m *loggedMessage) pairID() string {
+	m = cmp.Or(m.sending, m)
+	return m.from + "\n" + m.to + "\n" + m.text()
+}
+
+// LoggedTransits returns the messages in the line of a log that leads to a state.
+func (t *Run) LoggedTransits(state int) []engine.Transit {
+	phases := [...]engine.Phase{logsSending: engine.Sent, logsReceipt: engine.Received, logsLoss: engine.Lost, logsDelivery: engine.Delivered}
+	var all []engine.Transit
+	for _, m := range t.messages[state] {
+		ends := engine.Message{From: m.from, To: m.to, Text: m.text()}
+		all = append(all, engine.Transit{Message: ends, Phase: phases[m.role], Label: cmp.Or(m.sending, &m).label, ID: m.pairID()})
+	}
+	return all
+}
+
+var (
+	// identityFields are equal in the line of a sender and the line of the receiver.
+	identityFields = []string{"msg_id", "msgid", "message_id", "messageid", "mid"}
+
+	// directionWord matches a word such as "send" or "received" at the start or the end of an event's name.
+	directionWord = regexp.MustCompile(`(?i)^(?:send|sent|recv|received?|handled?|deliver(?:ed)?|drop(?:ped)?)[_ .-]?|[_ .-]?(?:send|sent|recv|received?|delivered|dropped)$`)
+	droppingEvent = regexp.MustCompile(`(?i:drop|lost|loss)|\blose|_lose|Lose`)
+)
+
+// messageFinder finds what the lines of a log say of messages. Their order does not matter to it.
+type messageFinder struct {
+	layout    logLayout
+	ends      trace.EndFields
+	processes map[string]bool
+	silent    []string        // processes that have no line
+	isState   map[string]bool // the paths of the fields of lines that name no sender or receiver
+	note      string          // about ends that were guessed
+}
+
+// findMessages gives each line its messages. If the usual names of ends give none, it looks for
+// fields whose values are processes.
+func findMessages(lines []logLine, layout logLayout) *messageFinder {
+	r := &messageFinder{layout: layout, ends: layout.endFields(), processes: map[string]bool{}}
+	if layout.Process == "" {
+		return r
+	}
+	for _, l := range lines {
+		r.processes[l.process] = true
+	}
+	if r.fillMessages(lines) || layout.Sender != "" || layout.Receiver != "" {
+		return r
+	}
+	switch pair, isDirected := r.guessEndFields(lines); {
+	case isDirected:
+		r.ends = Fields{Sender: pair.First, Receiver: pair.Second}.endFields()
+		r.fillMessages(lines)
+		r.note = fmt.Sprintf(" Messages seem to go from %s to %s: choose other fields with --sender and --receiver.", pair.First, pair.Second)
+	case pair.First != "":
+		r.note = fmt.Sprintf(" If %s and %s are the ends of messages, say which is which with --sender and --receiver.", pair.First, pair.Second)
+	}
+	return r
+}
+
+// fillMessages sets the messages of all lines, and reports whether there are any.
+func (r *messageFinder) fillMessages(lines []logLine) (hasMessages bool) {
+	r.isState = map[string]bool{}
+	for _, l := range lines {
+		rest := r.layout.fieldsForLine(l).otherFields(l.object)
+		if !slices.ContainsFunc(rest, func(f field) bool { return isEndField(r.ends, f) }) {
+			for _, f := range rest {
+				r.isState[f.path] = true
+			}
+		}
+	}
+	for i, l := range lines {
+		fields := r.layout.fieldsForLine(l)
+		event, _ := lookupPath(l.object, fields.Event)
+		lines[i].messages = r.messagesOfLine(l, l.process, event.Name(), fields.otherFields(l.object))
+		hasMessages = hasMessages || len(lines[i].messages) > 0
+	}
+	return hasMessages
+}
+
+// messagesOfLine returns the messages of a log line. These are the records in it that name a sender and a receiver.
+// If there are none, the line itself may be a message.
+func (r *messageFinder) messagesOfLine(l logLine, process, event string, rest []field) []loggedMessage {
+	var all []loggedMessage
+	own, hasOwn := r.messageInOwnFields(l, process, event, rest)
+	for _, f := range rest {
+		records := []value.Value{f.Value}
+		if f.Value.Kind == value.Sequence {
+			records = f.Value.Items
+		}
+		for _, body := range records {
+			if body.Kind != value.Record {
+				continue
+			}
+			m := loggedMessage{
+				from: senderOrReceiverIn(body, r.ends.Senders),
+				to:   senderOrReceiverIn(body, r.ends.Receivers),
+				body: body,
+			}
+			if r.classifyMessage(&m, process, event) {
+				m.label = trace.MessageLabel(removeEndFields(r.ends, body))
+				all = append(all, m)
+			}
+		}
+	}
+	if hasOwn && (len(all) == 0 || r.layout.isMessage(l)) {
+		return []loggedMessage{own}
+	}
+	return all
+}
+
+// messageInOwnFields returns the message whose ends stand among the fields of a line. One end is
+// enough if it is another process.
+func (r *messageFinder) messageInOwnFields(l logLine, process, event string, rest []field) (m loggedMessage, ok bool) {
+	m.from, m.to = r.senderAndReceiverOfLine(l, event, rest)
+	if m.from == "" && m.to == "" {
+		return m, false
+	}
+	m.body = value.Value{Kind: value.Record}
+	m.isLoose = true
+	for _, f := range rest {
+		if f.Value.Kind == value.Record && trace.ContainsFold(trace.PayloadFields, f.Name) {
+			m.body = f.Value
+			m.isLoose = false
+			break
+		}
+		if !isEndField(r.ends, f) && !trace.ContainsFold(trace.StampFields, f.Name) && !r.isState[f.path] {
+			m.body.Keys = append(m.body.Keys, value.Of(value.Text, f.Name))
+			m.body.Items = append(m.body.Items, f.Value)
+		}
+	}
+	m.label = cmp.Or(directionWord.ReplaceAllString(event, ""), trace.MessageLabel(m.body))
+	if r.layout.isMessage(l) && !r.layout.hasReceipts {
+		m.label = event
+	}
+	if kind, ok := trace.FindTypeField(m.body); ok {
+		m.label = trace.SummarizeValue(m.body.Items[kind], trace.MaxSummary)
+	}
+	if r.layout.isMessage(l) && !r.layout.hasReceipts && !droppingEvent.MatchString(event) {
+		m.role = logsDelivery
+		return m, r.admitProcess(m.to)
+	}
+	if m.from == "" || m.to == "" {
+		isPeer := r.processes[m.from+m.to]
+		isTold := !m.isLoose || r.ends.IsNamed || directionWord.MatchString(event)
+		m.from, m.to = cmp.Or(m.from, process), cmp.Or(m.to, process)
+		if !isPeer || !isTold {
+			return m, false
+		}
+	}
+	if r.layout.isMessage(l) && receivingEvent.MatchString(event) {
+		process = m.to
+	}
+	return m, r.classifyMessage(&m, process, event)
+}
+
+// senderAndReceiverOfLine returns the sender and the receiver that a line names in its own fields,
+// or "".
+func (r *messageFinder) senderAndReceiverOfLine(l logLine, event string, rest []field) (from, to string) {
+	if r.layout.isMessage(l) {
+		return fieldText(l, r.layout.Process), fieldText(l, r.layout.receiver)
+	}
+	for _, f := range rest {
+		if !isEndField(r.ends, f) {
+			continue
+		}
+		if matchesEndName(f.Name, r.ends.Senders) && (!matchesEndName(f.Name, r.ends.Receivers) || receivingEvent.MatchString(event)) {
+			from = cmp.Or(from, f.Value.Text)
+		} else {
+			to = cmp.Or(to, f.Value.Text)
+		}
+	}
+	return from, to
+}
+
+// classifyMessage marks a message in the line of a process as sent, received or lost. It returns
+// false if it is none of these, or if an end is no process.
+func (r *messageFinder) classifyMessage(m *loggedMessage, process, event string) bool {
+	switch {
+	case m.from == m.to:
+		return false
+	case droppingEvent.MatchString(event):
+		m.role = logsLoss
+	case process == m.from:
+		m.role = logsSending
+	case process == m.to:
+		m.role = logsReceipt
+	default:
+		return false
+	}
+	return r.admitProcess(m.from) && r.admitProcess(m.to)
+}
+
+// admitProcess reports whether a name belongs to a process. Up to a limit, it also accepts and remembers a new name
+// that has no line of its own, such as a client.
+func (r *messageFinder) admitProcess(name string) bool {
+	if r.processes[name] || slices.Contains(r.silent, name) {
+		return true
+	}
+	limit := trace.MaxSilentProcesses
+	if r.layout.receiver != "" {
+		limit = trace.MaxGuessedProcesses
+	} else if trace.IsNumber(name) { // a number is not a new process: etcd, for example, writes 0 for nobody
+		return false
+	}
+	if trace.IsPlaceholderName(name) || len(r.silent) >= limit {
+		return false
+	}
+	r.silent = append(r.silent, name)
+	return true
+}

@@ -1,0 +1,164 @@
+package read
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"interleave/engine/recorded/internal/trace"
+	"interleave/engine/value"
+)
+
+// quintConsole is the format of the console output of quint run and quint verify.
+var quintConsole = &format{is: quintState.occursIn, read: readQuintConsole}
+
+var quintState = newLineMarker("[State ", `\[State \d{1,9}\]\s*(?:$|\{)`)
+
+// quintRunSeparator matches a line that Quint prints only before or after a whole trace.
+var quintRunSeparator = regexp.MustCompile(`(?m)^[ \t]*(?:\[(?:ok|violation|failure)\]|error:|An example execution)`)
+
+func readQuintConsole(ctx context.Context, in source) ([]*Run, error) {
+	text := in.text
+	var traces []*Run
+	for rest := text; quintState.occursIn(rest) && ctx.Err() == nil; {
+		rest = rest[quintState.index(rest):]
+		t, after, err := cutQuintTrace(ctx, rest)
+		if err != nil && traces == nil {
+			return nil, fmt.Errorf("the first state of this output of Quint is cut or cannot be read: %w", err)
+		}
+		if err != nil {
+			traces[0].warn(fmt.Sprintf("The text from line %d on is left out: %v.", lineNumberAt(text, len(text)-len(rest)), err))
+			break
+		}
+		traces = append(traces, t)
+		rest = after
+	}
+	return traces, ctx.Err()
+}
+
+// cutQuintTrace reads the states with which text begins and the verdict after them. It returns the
+// text from the next trace on.
+func cutQuintTrace(ctx context.Context, text string) (t *Run, rest string, err error) {
+	var records []value.Value
+	var numbers []int
+	var headless faultList
+	isSplit := false
+	number, text := cutQuintHeading(text)
+	for ctx.Err() == nil {
+		var record value.Value
+		if record, text, err = cutQuintRecord(text); err != nil {
+			break
+		}
+		records = append(records, record)
+		numbers = append(numbers, number)
+		if strings.HasPrefix(strings.TrimLeft(text, " \t\n"), "{") {
+			number++
+			headless.addNumber(number)
+			continue
+		}
+		next := quintState.index(text)
+		if next < 0 {
+			break
+		}
+		following, after := cutQuintHeading(text[next:])
+		if following <= number {
+			break
+		}
+		if quintRunSeparator.MatchString(text[:next]) {
+			isSplit = true
+			break
+		}
+		number = following
+		text = after
+	}
+	if records == nil {
+		return nil, "", cmp.Or(err, ctx.Err())
+	}
+	closing := text
+	if next := quintState.index(text); next >= 0 {
+		closing = text[:next]
+		rest = text[next:]
+	}
+	t = newQuintTrace(records, numbers)
+	t.wasMisread = isSplit
+	t.warn(headless.formatWarning("State %s has no heading.", "States %s have no heading.")...)
+	if err != nil {
+		t.markCut(fmt.Sprintf("state %d cannot be read (%v)", number, err))
+	}
+	t.readQuintVerdict(closing)
+	t.findApalacheLoop()
+	return t, rest, nil
+}
+
+func cutQuintHeading(text string) (number int, rest string) {
+	_, text, _ = strings.Cut(text, "[State ")
+	digits, rest, _ := strings.Cut(text, "]")
+	number, _ = strconv.Atoi(digits) // quintState has matched
+	return number, rest
+}
+
+// cutQuintRecord reads the record with which text begins. After an error rest is text.
+func cutQuintRecord(text string) (record value.Value, rest string, err error) {
+	p := quintParser{rest: text}
+	if !p.consume("{") {
+		return record, text, p.expectedError("a record")
+	}
+	if record, err = p.parseMembers(value.Record, "}", 0); err != nil {
+		return record, text, err
+	}
+	return record, p.rest, nil
+}
+
+func newQuintTrace(records []value.Value, numbers []int) *Run {
+	t := newRun("Quint")
+	t.addRecordedStates(records, nil)
+	for i, number := range numbers {
+		t.States[i].Number = number
+	}
+	t.warnOfMissingStates(0)
+	t.warnOfMissingVariables()
+	return t
+}
+
+// readQuintVerdict reads the text after the states.
+func (t *Run) readQuintVerdict(closing string) {
+	var rules []string
+	var message string
+	for line := range strings.Lines(closing) {
+		line = strings.TrimSpace(line)
+		if rule, ok := strings.CutPrefix(line, "❌"); ok {
+			rules = append(rules, strings.TrimSpace(rule))
+		} else if text, ok := cutErrorLabel(line); ok && message == "" {
+			message = trace.Abbreviate(text, 400)
+		}
+	}
+	isUnexplainedViolation := message == "" && strings.Contains(closing, "[violation]")
+	switch {
+	case strings.Contains(message, "deadlock"):
+		t.Finding.Kind = Deadlock
+		if !t.IsCut {
+			t.Ends = trace.Deadlocked
+		}
+	case rules != nil || strings.Contains(message, "Invariant violated") || isUnexplainedViolation:
+		t.Finding = Finding{Kind: Invariant, Rule: trace.Abbreviate(strings.Join(rules, " and "), 400)}
+	case strings.Contains(message, "found a counterexample"):
+		return // Quint does not say whether an invariant or a temporal property is violated.
+	case strings.Contains(closing, "[ok] No violation"):
+		t.Finding = Finding{Kind: Passed, Text: noViolation}
+	case message != "":
+		t.Finding = Finding{Kind: Error, Text: message}
+	default:
+		t.Finding.Kind = Unjudged
+		t.markCut("Quint's verdict is missing")
+	}
+}
+
+func cutErrorLabel(line string) (text string, ok bool) {
+	if text, ok = strings.CutPrefix(line, "error:"); ok {
+		return text, true
+	}
+	return strings.CutPrefix(line, "Error ")
+}

@@ -1,0 +1,141 @@
+package read
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"interleave/engine/recorded/internal/trace"
+	"interleave/engine/value"
+)
+
+// toolboxCopy is the format in which the TLA+ Toolbox copies its error trace: a sequence of
+// records, whose field _TEAction describes the action.
+var toolboxCopy = &format{is: func(text string) bool { return toolboxStartOffset(text) >= 0 }, read: readToolboxCopy}
+
+const actionField = "_TEAction"
+
+var (
+	actionFieldLine = newLineMarker(actionField, `(?:<<\s*)?\[?\s*_TEAction \|->`)
+	recordSequence  = regexp.MustCompile(`^\s*<<\s*\[\s*\w+ \|->`)
+)
+
+// toolboxStartOffset returns the offset of the first record, or -1. The Toolbox can leave _TEAction
+// out.
+func toolboxStartOffset(text string) int {
+	if line := actionFieldLine.index(text); line >= 0 {
+		return strings.LastIndexByte(text[:line+strings.Index(text[line:], actionField)], '[')
+	}
+	if recordSequence.MatchString(trace.TruncateLineForMatching(text)) {
+		return strings.IndexByte(text, '[')
+	}
+	return -1
+}
+
+func readToolboxCopy(ctx context.Context, in source) ([]*Run, error) {
+	text := in.text
+	var traces []*Run
+	for start := toolboxStartOffset(text); start >= 0; start = toolboxStartOffset(text) {
+		messages := readRemarks(text[:start])
+		t := newRun("TLC")
+		t.Finding = messages.next
+		t.isOfAction = t.Finding.Kind == Property && !messages.temporal
+		var err error
+		if text, err = t.readRecords(ctx, text[start:]); err != nil && len(traces) > 0 {
+			traces[0].warn(fmt.Sprintf("Trace %d of the file and those after it are left out: %v.", len(traces)+1, err))
+			break
+		}
+		if err != nil {
+			return nil, err
+		}
+		traces = append(traces, t)
+	}
+	return traces, nil
+}
+
+// readRemarks reads the text before a record.
+func readRemarks(text string) (messages tlcMessages) {
+	for line := range strings.Lines(text) {
+		messages.readRemark(strings.TrimSpace(trace.TruncateLineForMatching(line)))
+	}
+	return messages
+}
+
+// readRecords reads the records with which text begins, and returns the text after them.
+func (t *Run) readRecords(ctx context.Context, text string) (rest string, err error) {
+	var comments faultList
+	for strings.HasPrefix(text, "[") && ctx.Err() == nil {
+		if text, err = t.cutRecord(text); err != nil {
+			return "", err
+		}
+		text = strings.TrimLeft(text, ", \t\n")
+		// Somebody may have written between two records.
+		if !hasAnyPrefix(text, []string{"[", ">>"}) {
+			if next := toolboxStartOffset(text); next > 0 && !strings.Contains(text[:next], "<<") {
+				if readRemarks(text[:next]).separatesRuns {
+					t.wasMisread = true
+					break
+				}
+				comments.addNumber(t.lastStateNumber())
+				text = text[next:]
+			}
+		}
+	}
+	if err := ctx.Err(); err != nil {
+		return "", err
+	}
+	t.warn(comments.formatWarning(
+		"The text after state %s is no record, and is left out.",
+		"The texts after states %s are no records, and are left out.",
+	)...)
+	t.warnOfMissingStates(1)
+	t.warnOfMissingVariables()
+	if !strings.HasPrefix(text, ">>") {
+		t.markCut("the closing >> is missing")
+	}
+	if t.Finding.Kind == Deadlock && !t.IsCut {
+		t.Ends = trace.Deadlocked
+	}
+	t.Module = t.mostCommonModule()
+	return text, nil
+}
+
+// cutRecord adds the record with which text begins as a state, and returns the text after it.
+func (t *Run) cutRecord(text string) (rest string, err error) {
+	length := bracketedLength(text)
+	if length < 0 {
+		length = len(text)
+	}
+	record, err := value.Parse(text[:length])
+	if err != nil || record.Kind != value.Record {
+		return "", fmt.Errorf("record %d of this trace of the Toolbox is cut or cannot be read: copy the trace again", len(t.States)+1)
+	}
+	t.addRecord(record)
+	return text[length:], nil
+}
+
+func (t *Run) addRecord(record value.Value) {
+	s := trace.State{Number: 1, Action: trace.Action{Name: "Next"}}
+	if len(t.States) > 0 {
+		s.Number = t.lastStateNumber() + 1
+	}
+	for i, key := range record.Keys {
+		field := record.Items[i]
+		if key.Text != actionField {
+			s.Vars = append(s.Vars, trace.Var{Name: key.Text, Value: field})
+			continue
+		}
+		if n, err := strconv.Atoi(trace.NestedField(field, "position").Text); err == nil {
+			s.Number = n
+		}
+		name := trace.NestedField(field, "name").Text
+		if heading := "<" + name + " " + trace.NestedField(field, "location").Text + ">"; locatedAction.MatchString(heading) {
+			s.Action = parseHeadingAction(heading)
+		} else if name != "" {
+			s.Action = trace.ParseActionCall(name)
+		}
+	}
+	t.States = append(t.States, s)
+}

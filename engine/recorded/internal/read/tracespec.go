@@ -1,0 +1,66 @@
+package read
+
+import (
+	"context"
+	"errors"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"interleave/engine/recorded/internal/trace"
+)
+
+// traceSpec is the module NAME_TTrace_TIME.tla that TLC writes beside a counterexample. An inner
+// module has the states, without their actions.
+var traceSpec = &format{
+	is:   func(text string) bool { return strings.Contains(text, "_TETrace") && traceModule.occursIn(text) },
+	read: readTraceSpec,
+}
+
+var (
+	traceModule = newLineMarker("_TETrace", `(?:\\\*\s*)?-{4,}\s*MODULE\s+\S+_TETrace\b`)
+
+	traceSequence = regexp.MustCompile(`(?m)^\s*-{4,}\s*MODULE\s+(\S+)_TETrace\b[^=]*\btrace\s*==\s*<<\s*`)
+	lassoStart    = regexp.MustCompile(`(?m)^\s*_TTraceLassoStart\s*=\s*(\d+)`)
+	temporalRule  = newLineMarker("_prop", `_prop\s*==`)
+)
+
+func readTraceSpec(ctx context.Context, in source) ([]*Run, error) {
+	m := traceSequence.FindStringSubmatchIndex(in.text)
+	if m == nil {
+		return nil, errors.New("this module of TLC has its run in another file, or is cut before it: open what TLC has printed")
+	}
+	t := newRun("TLC")
+	t.Module = in.text[m[2]:m[3]]
+	rest := in.text[m[1]:]
+	for strings.HasPrefix(strings.TrimLeft(rest, "( "), "[") && ctx.Err() == nil {
+		var err error
+		if rest, err = t.cutRecord(strings.TrimLeft(rest, "( ")); err != nil {
+			break // the run so far opens, as a cut one
+		}
+		rest = strings.TrimLeft(rest, "), \t\n")
+	}
+	if len(t.States) == 0 {
+		return nil, errors.New("the first state of this module of TLC is cut or cannot be read: copy the file again")
+	}
+	t.warnOfMissingVariables()
+	start := 0
+	if m := lassoStart.FindStringSubmatch(rest); m != nil {
+		start, _ = strconv.Atoi(m[1])
+	}
+	switch {
+	case !strings.HasPrefix(rest, ">>"):
+		t.markCut("the next state cannot be read")
+	case start >= 1 && start <= len(t.States):
+		t.Ends = trace.Looping
+		t.Loop = start - 1
+		t.Back = trace.Action{Name: "Next"}
+		t.Finding.Kind = Property
+	case strings.Contains(in.text, "_TTraceLassoStart"):
+		t.markCut("it does not say where its loop begins")
+	case temporalRule.occursIn(in.text):
+		t.Ends = trace.Stuttering
+		t.Finding.Kind = Property
+	}
+	return []*Run{t}, nil
+}

@@ -6,35 +6,35 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"unicode"
 
 	"interleave/engine"
+	"interleave/engine/recorded/internal/draw"
+	"interleave/engine/recorded/internal/infer"
+	"interleave/engine/recorded/internal/read"
+	"interleave/engine/recorded/internal/trace"
 )
 
-// buildScenario returns a scenario whose run is the trace.
-func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Scenario, error) {
+// newTraceScenario returns a scenario whose run is the trace.
+func newTraceScenario(t *read.Run, hash, file string, texts read.Specs) (*engine.Scenario, error) {
 	last := t.States[len(t.States)-1]
 	events := newTraceEvents(t, texts)
-	layoutFor := newProcessLayoutFinder(t)
-	guess := layoutFor(layoutChoice{})
-	definition := texts.definitionOfProperty(t)
-	reads := newPropertyReads(t.formulaVariables(), t.formula)
-	if definition != nil {
-		reads = readsOfDefinition(definition)
-	}
-	sources := guess.findNameSources()
-	namingField := guess.findNamingField()
+	guess := infer.Guess(&t.Trace)
+	guessDrawer := draw.New(guess)
+	definition := texts.DefinitionOfProperty(t)
+	property := cmp.Or(definition, t.WholeFormula())
+	sources := guess.FindNameSources()
+	namingField := guess.FindNamingField()
 	newMachine := func(u engine.Setup) *traceMachine {
-		chosen, hidden := t.displayChoices(u)
 		r := &traceMachine{
-			traceEvents: events,
-			trace:       t,
-			hidden:      hidden,
-			reads:       reads,
-			layout:      layoutFor(chosen),
-			source:      sources.chosenSource(u),
+			traceEvents:       events,
+			trace:             t,
+			hidden:            hiddenVariables(t, u),
+			propertyVariables: property.Variables,
+			layout:            guess.Corrected(u),
+			source:            sources.Chosen(u),
 		}
-		if hasDeclined := len(sources) > 0 && u.Is(NamesSetting, "none"); r.source == nil && !hasDeclined {
+		r.drawer = guessDrawer.ForSetup(r.layout, r.hidden, property).ForTrace()
+		if hasDeclined := len(sources) > 0 && u.Is(infer.NamesSetting, "none"); r.source == nil && !hasDeclined {
 			r.namingField = namingField
 		}
 		return r
@@ -44,47 +44,45 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	s := engine.Scenario{
 		ID:         Prefix + hash,
 		Issue:      title,
-		Revision:   guess.cellRevision(t),
+		Revision:   guess.CellRevision(),
 		Title:      t.Sentence(),
 		Area:       t.Tool,
 		Recorded:   t.Tool,
-		Ends:       t.Ends == Deadlocked,
+		Ends:       t.Ends == trace.Deadlocked,
 		Impact:     fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
 		Origin:     engine.OriginTrace,
-		Mechanic:   strings.TrimSpace(t.Note + " " + sources.describeGuess()),
-		Settings:   slices.Concat(t.displaySettings(guess), sources.settings(), guess.messageSettings()),
-		Definition: cmp.Or(definition, t.formulaAsDefinition()),
+		Mechanic:   strings.TrimSpace(t.Note + " " + sources.DescribeGuess()),
+		Settings:   slices.Concat(displaySettings(t, guess), sources.Settings(), guess.MessageSettings()),
+		Definition: cmp.Or(definition, t.FormulaAsDefinition()),
 		Build:      build,
 		Bounds:     func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
 	}
-	s.ViolatesAction = t.violatesAction()
-	s.TabName = t.propertyName()
+	s.ViolatesAction = t.ViolatesAction()
+	s.TabName = t.PropertyName()
 	if s.TabName == "" && t.Module != "" { // without a module, the title already is the file's name
 		s.TabName = file
 	}
 	if t.Log {
 		s.Origin = engine.OriginLog
 	}
-	if t.journal != nil {
-		s.Causes = t.journal.newCauseFinder()
-	}
-	if t.journal != nil && t.journal.needsExcerpts() {
+	s.Causes = t.CauseFinder()
+	if draw.NeedsExcerpts(&t.Trace) {
 		s.Excerpts = func(u engine.Setup) engine.Machine {
 			r := newMachine(u)
 			r.drawsExcerpts = true
 			return r.compile()
 		}
 	}
-	for i := range t.stepCount() + 1 {
+	for i := range t.StepCount() + 1 {
 		if i == len(t.States) { // back in the state that repeats
 			i = t.Loop
 		}
-		s.Numbers = append(s.Numbers, t.numberOnPages(i))
+		s.Numbers = append(s.Numbers, t.NumberOnPages(i))
 	}
-	if t.lacksBeginning {
-		s.StartName = fmt.Sprintf("state %d", t.numberOnPages(0))
+	if t.LacksBeginning {
+		s.StartName = fmt.Sprintf("state %d", t.NumberOnPages(0))
 	}
-	s.Components = guess.components
+	s.Components = guess.Components
 	ready, err := s.Ready()
 	if err != nil {
 		return nil, err
@@ -93,13 +91,8 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	return ready, nil
 }
 
-// numberOnPages returns the number by which a reader finds state i in the file.
-func (t *Trace) numberOnPages(i int) int {
-	if t.itfIndexes != nil {
-		return t.itfIndexes[i]
-	}
-	return t.States[i].Number
-}
+// maxCachedMachines is the number of machines that one file keeps.
+const maxCachedMachines = 8
 
 // cacheMachines remembers the machines of the setups that were used last. A file has a setup for
 // every set of hidden variables, so it cannot keep them all.
@@ -128,76 +121,9 @@ func cacheMachines(build func(engine.Setup) engine.Machine) func(engine.Setup) e
 	}
 }
 
-// displayChoices returns what a setup chooses: the processes, the messages, and the variables that
-// are hidden.
-func (t *Trace) displayChoices(u engine.Setup) (choice layoutChoice, hidden map[string]bool) {
-	choice = layoutChoice{processes: chosenProcesses(u), messages: chosenMessages(u)}
-	hidden = map[string]bool{}
-	choices := map[string]string{}
-	for _, a := range u.All() {
-		choices[a.Key] = a.Choice
-	}
-	for i, v := range t.States[0].Vars {
-		if choices[hideSettingKey(i, v.Name)] == "on" {
-			hidden[v.Name] = true
-		}
-	}
-	return choice, hidden
-}
-
-// displaySettings returns the settings with which a reader chooses the processes and hides variables.
-func (t *Trace) displaySettings(guess *processLayout) []engine.Switch {
-	all := []engine.Switch{guess.processSetting(t)}
-	for i, v := range t.States[0].Vars {
-		choices := []engine.Option{{Key: "off", Title: "off"}, {Key: "on", Title: "on"}}
-		if t.helpers[v.Name] {
-			slices.Reverse(choices) // the first choice is the default
-		}
-		all = append(all, engine.Switch{Key: hideSettingKey(i, v.Name), Title: "hide " + v.Name, Hides: v.Name, Choices: choices})
-	}
-	return all
-}
-
-// Variable is a variable of an opened file.
-type Variable struct {
-	Name    string
-	HideKey string // the setting that hides it when it is "on"
-}
-
-// Variables lists the variables of a scenario that was opened from a file, in the order of the file.
-func Variables(s *engine.Scenario) []Variable {
-	var all []Variable
-	for _, setting := range s.Settings {
-		if setting.Hides != "" {
-			all = append(all, Variable{setting.Hides, setting.Key})
-		}
-	}
-	return all
-}
-
-func hideSettingKey(i int, name string) string {
-	return fmt.Sprintf("hide%d%s", i+1, keySuffixFromName(name))
-}
-
-// keySuffixFromName returns a hyphen and the first 20 ASCII letters and digits of a name in lower
-// case, or "" if it has none.
-func keySuffixFromName(name string) string {
-	var b strings.Builder
-	for _, r := range name {
-		isAlphanumeric := unicode.IsLetter(r) || unicode.IsDigit(r)
-		if r < unicode.MaxASCII && isAlphanumeric && b.Len() < 20 {
-			b.WriteRune(unicode.ToLower(r))
-		}
-	}
-	if b.Len() == 0 {
-		return ""
-	}
-	return "-" + b.String()
-}
-
 // Actor returns the process that takes step n of an opened file, or "" if the step belongs to none.
 func Actor(t engine.Trace, n int) string {
-	if actor := t.Event(n).Component; actor != shared {
+	if actor := t.Event(n).Component; actor != trace.SharedKey {
 		return actor
 	}
 	return ""

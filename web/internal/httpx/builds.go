@@ -44,8 +44,12 @@ type buildKey struct {
 // build may outlive r, and must use only the request that it is given. That request has no headers and no route.
 // Its context ends when the last visitor has left.
 func Build[V any](e *Env, w http.ResponseWriter, r *http.Request, sc *engine.Scenario, build func(*http.Request) (V, error)) (V, error) {
+	return buildOnce(e, w, r, buildKey{sc, e.FullURL(r, r.URL.RequestURI()), r.PostForm.Encode()}, build)
+}
+
+// buildOnce is [Build] for all requests that are under way with an equal key.
+func buildOnce[K comparable, V any](e *Env, w http.ResponseWriter, r *http.Request, key K, build func(*http.Request) (V, error)) (V, error) {
 	setWriteTimeout(w, e.ScaleTimeout(3*responseTimeout)) // to wait, to build and to send
-	key := buildKey{sc, e.FullURL(r, r.URL.RequestURI()), r.PostForm.Encode()}
 	shared := &http.Request{URL: r.URL, Host: r.Host, TLS: r.TLS, Form: r.Form}
 	built, err := searches.Do(r.Context(), e.Builds, searches.Wait, key, func(ctx context.Context) (built V, err error) {
 		leave, err := e.Catalog.AwaitPageTurn(ctx, shared.URL.Path)

@@ -1,8 +1,12 @@
 package httpx
 
 import (
+	"cmp"
+	"context"
+	"io"
 	"net/http"
 	"slices"
+	"strconv"
 	"sync"
 
 	"interleave/engine"
@@ -21,12 +25,26 @@ func (e *Env) ExportRefusal(cause error) *Error {
 	return NewError(http.StatusRequestEntityTooLarge, "This run cannot be saved here", sentences.Sentence(cause.Error())+advice)
 }
 
-// File is a response that equal requests share.
+// File is a response that is built outside a page.
 type File struct {
 	Name         string // under which a browser saves it; empty: the browser shows it
 	Type         string
 	CacheControl string // empty: the same as for a page
 	Content      []byte
+
+	// A file for [Env.SendStream] has these in place of its content.
+	StreamSize int
+	Stream     func(context.Context, io.Writer) error
+}
+
+func (f *File) size() int { return len(f.Content) + f.StreamSize }
+
+func (f *File) write(ctx context.Context, w io.Writer) error {
+	if f.Stream != nil {
+		return f.Stream(ctx, w)
+	}
+	_, err := w.Write(f.Content)
+	return err
 }
 
 // SendBuilt responds with the file that build returns. It calls build as [Build] does.
@@ -35,15 +53,41 @@ func (e *Env) SendBuilt(w http.ResponseWriter, r *http.Request, sc *engine.Scena
 	if err != nil {
 		return err
 	}
-	if file.Name != "" {
-		w.Header().Set("Content-Disposition", `attachment; filename="`+file.Name+`"`)
+	e.sendFile(w, r, file)
+	return nil
+}
+
+// SendStream is like [Env.SendBuilt] for a file that is written while it is sent. measure finds the file's size, and
+// any reason to refuse it. Only measure takes a slot of the queue, so a slow reader holds none.
+//
+// Equal requests share nothing. Each costs as much to send as to measure, so the queue must pace each of them.
+func (e *Env) SendStream(w http.ResponseWriter, r *http.Request, measure func(*http.Request) (*File, error)) error {
+	file, err := buildOnce(e, w, r, r, measure)
+	if err != nil {
+		return err
 	}
-	w.Header().Set("Cache-Control", file.CacheControl)
+	e.sendFile(w, r, file)
+	return nil
+}
+
+// sendFile responds with a file. If that fails halfway, it breaks the connection, so that no client takes the
+// beginning for the whole file.
+func (e *Env) sendFile(w http.ResponseWriter, r *http.Request, file *File) {
+	header := w.Header()
+	if file.Name != "" {
+		header.Set("Content-Disposition", `attachment; filename="`+file.Name+`"`)
+	}
+	header.Set("Cache-Control", cmp.Or(file.CacheControl, "no-cache"))
+	header.Set("Content-Type", file.Type)
+	header.Set("Content-Length", strconv.Itoa(file.size())) // in HTTP/1.0, only this tells of a broken connection
 	d := &download{file: file, abort: func() { setWriteTimeout(w, 0) }}
 	e.downloads.add(d, maxUnsentBytes)
 	defer e.downloads.remove(d)
-	e.Send(w, r, http.StatusOK, file.Type, file.Content)
-	return nil
+	w.WriteHeader(http.StatusOK)
+	if err := file.write(r.Context(), w); err != nil {
+		e.Log.Debug("the reader is gone", "at", LogTarget(r), "err", err)
+		d.abort()
+	}
 }
 
 // A download is a file on its way to one visitor.
@@ -53,7 +97,8 @@ type download struct {
 }
 
 // downloadList keeps slow readers from filling the memory. It drops them, since waiting for them would delay
-// everybody else. The zero value is ready to use.
+// everybody else. A stream counts with its whole size, which stands for the run that it holds. The zero value is
+// ready to use.
 type downloadList struct {
 	mu     sync.Mutex
 	active []*download // the newest is last
@@ -64,17 +109,17 @@ func (l *downloadList) add(d *download, limit int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	fits := map[*File]bool{d.file: true}
-	size := len(d.file.Content)
+	size := d.file.size()
 	for _, older := range slices.Backward(l.active) {
 		if fits[older.file] {
 			continue
 		}
-		if size+len(older.file.Content) > limit {
+		if size+older.file.size() > limit {
 			older.abort()
 			continue
 		}
 		fits[older.file] = true
-		size += len(older.file.Content)
+		size += older.file.size()
 	}
 	l.active = append(l.active, d)
 }

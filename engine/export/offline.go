@@ -139,6 +139,9 @@ func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
 	p.data = scriptData{}
 	p.At = r.at.Step
 	texts := newTextTable(&p.data, r.out)
+	for _, step := range steps {
+		texts.count(len(`<li id="s1"><a href="#s1"><span>1</span> </a></li>`) + step.size()) // in the list of all steps
+	}
 	saved := version{Key: otherKey, IsSaved: true}
 	for i, account := range comparedAccounts(r.account) {
 		options := laneOptions{pair: r.pair(), index: i, shown: p.At}

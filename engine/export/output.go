@@ -66,20 +66,3 @@ func (o *output) steps(first, last int) iter.Seq[int] {
 		}
 	}
 }
-
-// estimateTotal returns a low estimate of the sum of size(n) for n from first to last, from a few of them. It
-// takes the smaller one of each two neighbours, so that a single large step does not count for all around it.
-func (o *output) estimateTotal(first, last int, size func(n int) int) (total int) {
-	const samples = 16
-	gap := (last - first) / samples
-	if gap < 2 {
-		return 0 // the steps themselves are as quick
-	}
-	before := size(first)
-	for i := range o.steps(1, samples) {
-		now := size(first + i*gap)
-		total += min(before, now) * gap
-		before = now
-	}
-	return total
-}

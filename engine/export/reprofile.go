@@ -12,6 +12,7 @@ import (
 func writeOpenedFileTestPlan(r *replayedRun) {
 	line := func(format string, args ...any) { r.out.print(sentences.Escape(fmt.Sprintf(format, args...)) + "\n") }
 	end := r.assertionStep()
+	r.out.expectRepeats(r.Trace, end, func(n int) int { return leastPlanSize(r.Trace, n) })
 	line("%s", r.title())
 	line("A test of this run: %s, one after the other.", sentences.Count(end, "event", "events"))
 	if end < r.Trace.Len() {
@@ -39,6 +40,21 @@ func writeOpenedFileTestPlan(r *replayedRun) {
 	if len(broken) == 0 {
 		line("assert: write your own assertion, since no property has checked this order")
 	}
+}
+
+// leastPlanSize returns the bytes that step n has at least in a test plan.
+func leastPlanSize(t engine.Trace, n int) int {
+	size := len(recordedSentence(t, n))
+	for _, c := range t.Details(n) {
+		size += len(c.Key)
+		if c.Mark() != engine.Added {
+			size += len(c.Before)
+		}
+		if c.Mark() != engine.Removed {
+			size += len(c.After)
+		}
+	}
+	return size
 }
 
 // recordedSentence is like stepSentence, but prefers the file's name for the step, which a test needs.

@@ -36,12 +36,18 @@ type encodedStep struct {
 type textTable struct {
 	data    *scriptData
 	numbers map[shownText]int
-	size    int     // of all texts, in bytes
-	out     *output // stops if they alone exceed its limit
+	size    int     // the bytes that the page has at least
+	out     *output // stops if they exceed its limit
 }
 
 func newTextTable(data *scriptData, out *output) *textTable {
 	return &textTable{data: data, numbers: map[shownText]int{}, out: out}
+}
+
+// count adds bytes that the page is sure to have.
+func (t *textTable) count(size int) {
+	t.size += size
+	t.out.expect(t.size)
 }
 
 func (t *textTable) intern(w shownText) int {
@@ -50,8 +56,7 @@ func (t *textTable) intern(w shownText) int {
 		n = len(t.data.Texts)
 		t.numbers[w] = n
 		t.data.Texts = append(t.data.Texts, w.Text)
-		t.size += len(w.Text)
-		t.out.expect(t.size)
+		t.count(len(w.Text))
 		if w.Bare {
 			t.data.Bare = append(t.data.Bare, n)
 		}

@@ -37,6 +37,15 @@ type sheetStep struct {
 	remarks []string // what it broke, or why it did not happen
 }
 
+// size returns the bytes of the step's words.
+func (s sheetStep) size() int {
+	size := len(s.says)
+	for _, remark := range s.remarks {
+		size += len(remark)
+	}
+	return size
+}
+
 // The keys of the facts that [Read] parses when a saved run is opened.
 const (
 	keyScenario = "scenario"
@@ -82,13 +91,36 @@ func (r *replayedRun) buildSheet() sheet {
 		)
 	}
 	s.facts = append(s.facts, fact{keyLink, r.link}, fact{keyDigest, r.digest}, fact{"made", r.made})
-	for n := range r.out.steps(1, r.Trace.Len()) {
-		s.steps = append(s.steps, r.newSheetStep(n))
-	}
+	s.steps = r.sheetSteps()
 	s.state = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len())
 	s.differ, s.labels = r.differenceTable()
 	s.escapeTexts()
 	return s
+}
+
+// sheetSteps returns the row of each step, or nil if the output stops. Only the rows of an opened file can be long, and
+// only they are sure to be written, so only they count against the limit.
+func (r *replayedRun) sheetSteps() (steps []sheetStep) {
+	isFile := r.at.Scenario.FromFile()
+	if isFile {
+		r.out.expectRepeats(r.Trace, r.Trace.Len(), func(n int) int {
+			words := r.Trace.Words(n)
+			return len(words.Sentence) + len(words.Original) + len(r.changesInBrief(n))
+		})
+	}
+	size := 0
+	for n := range r.out.steps(1, r.Trace.Len()) {
+		step := r.newSheetStep(n)
+		steps = append(steps, step)
+		if isFile {
+			size += step.size()
+			r.out.expect(size)
+		}
+	}
+	if r.out.hasStopped() {
+		return nil
+	}
+	return steps
 }
 
 // newSheetStep returns the row of step n. If the step's name is made up, the file's own name is its first remark.

@@ -45,7 +45,9 @@ func writeExecution(out *output, r *analysis.Run, statusLines []string) {
 	if t.Len() == 0 {
 		out.print(`start {"start":1} step 0 the start` + status + "\n")
 	}
+	out.expectRepeats(t, t.Len(), func(n int) int { return len(t.Words(n).Sentence) })
 	hosts := newHostNames(s, t)
+	forecast := newClockForecast(t, hosts)
 	c := hostClocks{}
 	needs := make([][]int, t.Len()+1)
 	sent := sendingClocks{}
@@ -81,9 +83,16 @@ func writeExecution(out *output, r *analysis.Run, statusLines []string) {
 			lines[len(lines)-1].says += status
 		}
 		after[n] = c[at]
+		clockSize := 0
 		for _, l := range lines {
-			out.print(fmt.Sprintf("%s %s step %d %s\n", l.host, l.clock, n, sentences.Escape(l.says)))
+			clock := l.clock.String()
+			out.print(fmt.Sprintf("%s %s step %d %s\n", l.host, clock, n, sentences.Escape(l.says)))
+			if l.host == at {
+				clockSize = len(clock)
+			}
 		}
+		forecast.takeStep(at, clockSize)
+		out.expect(forecast.total)
 	}
 }
 

@@ -11,13 +11,17 @@ import (
 // pure ASCII, so that a shell which recodes it changes neither its words nor the hashes in its policy.
 func escapeBeyondASCII(text string, escape func(b *strings.Builder, r rune)) string {
 	var b strings.Builder
-	for _, r := range text {
-		if r < utf8.RuneSelf {
-			b.WriteRune(r)
-		} else {
+	b.Grow(len(text) + len(text)/32) // with room for the escapes
+	from := 0
+	for i, r := range text {
+		if r >= utf8.RuneSelf {
+			_, size := utf8.DecodeRuneInString(text[i:])
+			b.WriteString(text[from:i])
 			escape(&b, r)
+			from = i + size
 		}
 	}
+	b.WriteString(text[from:])
 	return b.String()
 }
 

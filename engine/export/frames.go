@@ -104,13 +104,23 @@ func (f frame) renderBanner(name string) string {
 func markupPieces(markup string) []string {
 	var all []string
 	start := 0
-	for i := range len(markup) {
-		if markup[i] == '<' && slices.ContainsFunc(pieceStarts, func(tag string) bool { return strings.HasPrefix(markup[i:], tag) }) {
+	for i := range len(markup) - 1 {
+		if markup[i] == '<' && beginsPiece(markup[i:]) {
 			all = append(all, markup[start:i])
 			start = i
 		}
 	}
 	return append(all, markup[start:])
+}
+
+// beginsPiece reports whether markup begins with one of [pieceStarts]. The first letter of a tag rules out most.
+func beginsPiece(markup string) bool {
+	for _, tag := range pieceStarts {
+		if tag[1] == markup[1] && strings.HasPrefix(markup, tag) {
+			return true
+		}
+	}
+	return false
 }
 
 func renderString(c templ.Component) string {

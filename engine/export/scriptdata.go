@@ -1,5 +1,7 @@
 package export
 
+import "strings"
+
 // shownText is a text that the page shows. Bare marks a placeholder that stands for a missing value.
 type shownText struct {
 	Text string
@@ -53,6 +55,7 @@ func (t *textTable) count(size int) {
 func (t *textTable) intern(w shownText) int {
 	n, there := t.numbers[w]
 	if !there {
+		w.Text = strings.Clone(w.Text) // a piece would keep the whole markup of its step in memory
 		n = len(t.data.Texts)
 		t.numbers[w] = n
 		t.data.Texts = append(t.data.Texts, w.Text)

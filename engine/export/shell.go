@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -49,8 +50,25 @@ func (s shell) policy() string {
 
 // dataElement returns the data of the script, with its tags.
 func (s shell) dataElement() string {
-	data, _ := json.Marshal(s.data) // it has only texts and numbers
-	return `<script id="data" type="application/json">` + asciiScript(withFewerEscapes(string(data))) + "</script>"
+	// The texts are most of a large page. Encoding them all at once would copy them five times.
+	const batch = 1000
+	texts := s.data.Texts
+	s.data.Texts = texts[:0]
+	opening := `"texts":[`
+	head, rest, _ := strings.Cut(scriptJSON(s.data), opening) // without texts, head is all of it
+	parts := []string{`<script id="data" type="application/json">`, head}
+	for some := range slices.Chunk(texts, batch) {
+		list := scriptJSON(some)
+		parts = append(parts, opening, list[1:len(list)-1])
+		opening = ","
+	}
+	return strings.Join(append(parts, rest, "</script>"), "")
+}
+
+// scriptJSON returns a value as JSON for a script element.
+func scriptJSON(value any) string {
+	data, _ := json.Marshal(value) // it has only texts and numbers
+	return asciiScript(withFewerEscapes(string(data)))
 }
 
 // frequentTags begin the names of most elements of a diagram. None of them begins "script".

@@ -59,6 +59,8 @@ type Address struct {
 	Foreign  []string        // the query keys that other programs have added
 	Newer    []string        // the query keys that a newer version may have added
 	Notes    []string        // a sentence for each part of the link that had to be left out
+
+	codes *eventCodes // see [Address.WithCachedCodes]
 }
 
 // Of returns the address of the last step of a schedule.

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -49,20 +50,25 @@ type laneOptions struct {
 func (o laneOptions) stageID() string    { return fmt.Sprint("run", o.index, "-") }
 func (o laneOptions) bannerName() string { return []string{"verdict", "second-verdict"}[o.index] }
 
-// stepLink returns the address of step n of a lane, whose state has the given view. That of two compared runs has
-// no digest, which would take a replay for each step. Nor has that of an excerpt, which would take the whole state.
-func (o laneOptions) stepLink(account *analysis.Result, n int, view engine.View) address.Address {
-	switch own := len(account.At.Schedule); {
-	case o.pair != nil && n > own:
-		return o.pair.InTail(n - own)
-	case o.pair != nil:
-		return o.pair.InTail(0).At(n)
-	case account.At.Scenario.Excerpts != nil:
-		return account.At.At(n)
-	case n > own:
-		return account.Extended.StepInto(account.At, n).Stamped(view.Digest())
+// stepLinks returns a function that gives the address of step n of a lane, whose state has the given view. That of two
+// compared runs has no digest, which would take a replay for each step. Nor has that of an excerpt, which would take the
+// whole state.
+func (o laneOptions) stepLinks(account *analysis.Result) func(n int, view engine.View) address.Address {
+	own := len(account.At.Schedule)
+	at := cmp.Or(o.pair, &account.At).WithCachedCodes()
+	return func(n int, view engine.View) address.Address {
+		switch {
+		case o.pair != nil && n > own:
+			return at.InTail(n - own)
+		case o.pair != nil:
+			return at.InTail(0).At(n)
+		case at.Scenario.Excerpts != nil:
+			return at.At(n)
+		case n > own:
+			return account.Extended.StepInto(at, n).Stamped(view.Digest())
+		}
+		return at.InTail(0).At(n).Stamped(view.Digest())
 	}
-	return account.At.InTail(0).At(n).Stamped(view.Digest())
 }
 
 // newStoryLane returns the run of a model with its tail.
@@ -146,6 +152,7 @@ func (l *lane) encodeSteps(t *textTable, account *analysis.Result, trace engine.
 		}
 		return trace.View(n)
 	}
+	stepLink := o.stepLinks(account)
 	shown := min(o.shown, l.Last)
 	signs := l.Timeline.Band(l.Last).Signs()
 	spliceHeadline := t.newSplicer(markupPieces)
@@ -166,7 +173,7 @@ func (l *lane) encodeSteps(t *textTable, account *analysis.Result, trace engine.
 			Log:      t.internAll(messageAndLogLines(account.At.Scenario, trace, n)),
 		}
 		view := viewAt(n)
-		step.Query = spliceQuery(o.stepLink(account, n, view).Query())
+		step.Query = spliceQuery(stepLink(n, view).Query())
 		if n == 0 {
 			run.Start = cells.start(view)
 		} else {

@@ -70,3 +70,12 @@ func differenceRows(t *testing.T, a address.Address) (rows []string) {
 	}
 	return rows
 }
+
+func TestOpenedFileHasNoEmptySetupAndNoReplicas(t *testing.T) {
+	text := file(t, "jira", openedRun(t, fleetLog(2, 3))).Content
+	for _, unwanted := range []string{"setup  ·", "replicas"} {
+		if strings.Contains(text, unwanted) {
+			t.Errorf("the Jira text has %q:\n%s", unwanted, text)
+		}
+	}
+}

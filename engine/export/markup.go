@@ -41,7 +41,9 @@ func (m markup) formatRun(r *replayedRun) string {
 	}
 	var facts []string
 	for _, f := range s.facts {
-		facts = append(facts, m.formatFact(f))
+		if f.key != keySetup || f.value != "" { // an opened file may have no setup
+			facts = append(facts, m.formatFact(f))
+		}
 	}
 	b.WriteString(strings.Join(facts, " · ") + "\n\n")
 	before := b.Len()

@@ -93,6 +93,9 @@ func (r *replayedRun) buildSheet() sheet {
 	s.facts = append(s.facts, fact{keyLink, r.link}, fact{keyDigest, r.digest}, fact{"made", r.made})
 	s.steps = r.sheetSteps()
 	s.state = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len())
+	if r.at.Scenario.FromFile() { // its processes may be anything, such as accounts
+		s.state = fmt.Sprintf("After step %d of %d these values differ", r.at.Step, r.Trace.Len())
+	}
 	s.differ, s.labels = r.differenceTable()
 	s.escapeTexts()
 	return s

@@ -7,7 +7,9 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 )
 
 // streamedITF opens a log whose ITF export has about 8 MB. It returns the site and the link of that export.
@@ -60,9 +62,8 @@ func TestServerStreamsITF(t *testing.T) {
 func TestStalledReadersDelayNoExport(t *testing.T) {
 	site, link := streamedITF(t)
 	ctx, leave := context.WithCancel(t.Context())
-	ended := make(chan struct{})
-	const readers = 3
-	for range readers {
+	var running sync.WaitGroup
+	for i := range 3 {
 		stalled := make(chan struct{}, 1)
 		w := watchedResponse{httptest.NewRecorder(), func(int) {
 			if ctx.Err() == nil {
@@ -70,16 +71,15 @@ func TestStalledReadersDelayNoExport(t *testing.T) {
 			}
 			<-ctx.Done()
 		}}
-		go func() {
-			site.ServeHTTP(w, httptest.NewRequestWithContext(ctx, http.MethodGet, link, nil))
-			ended <- struct{}{}
-		}()
-		<-stalled
+		running.Go(func() { site.ServeHTTP(w, httptest.NewRequestWithContext(ctx, http.MethodGet, link, nil)) })
+		select {
+		case <-stalled:
+		case <-time.After(time.Minute):
+			t.Errorf("the export of reader %d has not begun", i+1)
+		}
 	}
 	leave()
-	for range readers {
-		<-ended
-	}
+	running.Wait()
 }
 
 // A compressed response has no Content-Length, so only a broken connection tells the client that it is incomplete.

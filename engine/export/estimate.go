@@ -54,16 +54,16 @@ func (o *output) expectRepeats(t engine.Trace, last int, size func(n int) int) {
 	}
 }
 
-// A clockForecast is a lower bound on the bytes of the vector clocks that a ShiViz log has yet to write. Each step has
+// A clockBound is a lower bound on the bytes of the vector clocks that a ShiViz log has yet to write. Each step has
 // a line with the clock of its host, and a clock never gets shorter.
-type clockForecast struct {
+type clockBound struct {
 	stepsLeft map[string]int // by host
 	size      map[string]int // of each host's latest clock
 	total     int
 }
 
-func newClockForecast(t engine.Trace, hosts hostNames) *clockForecast {
-	f := &clockForecast{stepsLeft: map[string]int{}, size: map[string]int{}}
+func newClockBound(t engine.Trace, hosts hostNames) *clockBound {
+	f := &clockBound{stepsLeft: map[string]int{}, size: map[string]int{}}
 	for n := 1; n <= t.Len(); n++ {
 		f.stepsLeft[hosts.of(t.Event(n).Component)]++
 	}
@@ -71,7 +71,7 @@ func newClockForecast(t engine.Trace, hosts hostNames) *clockForecast {
 }
 
 // takeStep records that a host has taken a step, after which its clock has the given size.
-func (f *clockForecast) takeStep(host string, size int) {
+func (f *clockBound) takeStep(host string, size int) {
 	f.total -= f.stepsLeft[host] * f.size[host]
 	f.stepsLeft[host]--
 	f.size[host] = size

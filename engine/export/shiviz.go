@@ -47,7 +47,7 @@ func writeExecution(out *output, r *analysis.Run, statusLines []string) {
 	}
 	out.expectRepeats(t, t.Len(), func(n int) int { return len(t.Words(n).Sentence) })
 	hosts := newHostNames(s, t)
-	forecast := newClockForecast(t, hosts)
+	clocksLeft := newClockBound(t, hosts)
 	c := hostClocks{}
 	needs := make([][]int, t.Len()+1)
 	sent := sendingClocks{}
@@ -91,8 +91,8 @@ func writeExecution(out *output, r *analysis.Run, statusLines []string) {
 				clockSize = len(clock)
 			}
 		}
-		forecast.takeStep(at, clockSize)
-		out.expect(forecast.total)
+		clocksLeft.takeStep(at, clockSize)
+		out.expect(clocksLeft.total)
 	}
 }
 

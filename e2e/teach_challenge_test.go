@@ -228,3 +228,37 @@ func TestTeacherLeadsOnFromTheTask(t *testing.T) {
 	student.wait(`#view[data-chapter="not-found"]`)
 	says(t, student, "#along", "You are following the class")
 }
+
+// The address holds the hints, so an earlier address has none. The best score must count them all the same.
+func TestBestScoreCountsHintsUntilSolved(t *testing.T) {
+	t.Parallel()
+	list := common(t) + "/s/hdds-17458/challenge"
+	tb := newTab(t, scriptOn)
+	solve := func() {
+		for _, event := range strings.Fields("e1 e1 e1 a1 a2 a2 a2 a2") {
+			tb.click("#on-" + event)
+		}
+		tb.wait(".win")
+	}
+	best := func() string {
+		const kept = `[data-kept="hdds-17458/lesson"]`
+		tb.open(list)
+		awaitText(tb, kept, "solved")
+		return tb.text(kept)
+	}
+
+	openLive(tb, list+"/lesson")
+	tb.click("#hint")
+	tb.wait(".hints")
+	openLive(tb, list+"/lesson")
+	solve()
+	solved := tb.location()
+	want(t, "the best score after a hint", best(), "✓ solved, your best is 10")
+
+	openLive(tb, solved)
+	want(t, "the best score after another look at that solution", best(), "✓ solved, your best is 10")
+
+	openLive(tb, list+"/lesson")
+	solve()
+	want(t, "the best score after a new attempt", best(), "✓ solved, your best is 8")
+}

@@ -85,3 +85,43 @@ func TestPhoneShowsTheLogsToChooseBy(t *testing.T) {
 	wantInSight(t, phone, ".hints")
 	want(t, "whether a task shows the logs after a hint", eval[bool](phone, areInSight), true)
 }
+
+// With the bars of its browser, a phone has 664 pixels.
+func TestLowPhoneShowsBothOMs(t *testing.T) {
+	t.Parallel()
+	phone := newTab(t, scriptOn)
+	phone.size(390, 664)
+	phone.touch()
+	wantAboveDock := func(column string) {
+		t.Helper()
+		const hidden = `((column) => {
+			const top = document.querySelector(".verdict").getBoundingClientRect().bottom;
+			const bottom = document.querySelector(".boxes > .dock").getBoundingClientRect().top;
+			return ["om1", "om2"].filter((om) => {
+				const cell = document.querySelector(column + " [data-node=" + om + "] .thing").getBoundingClientRect();
+				return cell.top < top || cell.bottom > bottom;
+			}).join();
+		})`
+		want(t, "the OMs that are hidden in "+column, eval[string](phone, hidden+"("+quote(column)+")"), "")
+	}
+	const status = "[data-column=leader-status]"
+	const log = "[data-column=raft-log]"
+
+	teacher, room := startClass(t, common(t)+"/s/hdds-17579?k=22&p=report")
+	openLive(phone, room)
+	teacher.click("#vote")
+	awaitText(phone, "#verdict", "Vote:")
+	wantAboveDock(status)
+	wantAboveDock(log)
+	wantInSight(t, phone, ".stage .event-slot > .event")
+	phone.click("#on-l1")
+	awaitText(teacher, "#present-now", "1 of 1")
+
+	openLive(phone, common(t)+"/s/hdds-17579/challenge/lesson")
+	phone.click("#hint")
+	phone.wait(".hints")
+	wantInSight(t, phone, ".hints", ".stage .event-slot > .event")
+	wantAboveDock(status)
+	eval[bool](phone, `(document.querySelector(".boxes > .corner").scrollIntoView(), true)`)
+	wantAboveDock(log)
+}

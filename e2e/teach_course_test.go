@@ -257,6 +257,7 @@ func TestClassVotesOnOrder(t *testing.T) {
 		teacher.click("#move")
 		awaitText(follower, "#outcome", "Your vote was wrong.")
 		awaitText(phone, "#outcome", "Your vote was right.")
+		want(t, "how often the result names the order", strings.Count(follower.text("#outcome"), "m2 commits first"), 1)
 		votes("#tally", "1 of 2, 1 of 2")
 		says(t, teacher, "#tally li", names[0])
 	})

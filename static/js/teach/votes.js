@@ -80,7 +80,8 @@ function judgeOrder(order) {
   if (!result) return;
   const names = result.dataset.orders.split("\n");
   for (const old of result.querySelectorAll(".why")) old.remove();
-  result.prepend(line(`You see: ${names[result.dataset.order - 1]}.`));
+  const played = names[result.dataset.order - 1];
+  if (!result.textContent.includes(played)) result.prepend(line(`You see: ${played}.`));
   if (!order) return;
   const isRight = (order === +result.dataset.order) === ("harms" in result.dataset);
   result.append(line(`You said that “${names[order - 1]}” fails. Your vote was ${isRight ? "right" : "wrong"}.`));

@@ -8,27 +8,27 @@ import (
 )
 
 // handleHealth responds with "ok" as long as the process can serve requests.
-func (s *site) handleHealth(w http.ResponseWriter, r *http.Request) {
+func (s *Site) handleHealth(w http.ResponseWriter, r *http.Request) {
 	s.sendPlainTextLine(w, r, http.StatusOK, "ok")
 }
 
 // handleReady responds with whether the server should get visitors. A fault of the store gives
 // "degraded" with status 200, because stepping and long links still work. Its cause is logged once.
-func (s *site) handleReady(w http.ResponseWriter, r *http.Request) {
+func (s *Site) handleReady(w http.ResponseWriter, r *http.Request) {
 	if s.shuttingDown.Load() {
 		s.sendPlainTextLine(w, r, http.StatusServiceUnavailable, "ending")
 		return
 	}
-	if s.Store == nil || s.Store.Err() != nil {
+	if s.config.Store == nil || s.config.Store.Err() != nil {
 		s.sendPlainTextLine(w, r, http.StatusOK, "degraded: short links and rooms are off; the log says why")
 		return
 	}
-	err := s.Store.Trouble()
+	err := s.config.Store.Trouble()
 	line := describeReadiness(err)
 	before := s.readiness.Swap(line)
 	isNewTrouble := err != nil && before != line
 	if isNewTrouble && !errors.Is(err, store.ErrNoSpace) { // the store logs ErrNoSpace itself
-		s.Log.Error("nothing can be stored", "err", err)
+		s.config.Log.Error("nothing can be stored", "err", err)
 	}
 	s.sendPlainTextLine(w, r, http.StatusOK, line)
 }
@@ -50,7 +50,7 @@ func describeReadiness(err error) string {
 	return "degraded: short links and rooms are not stored; the log says why"
 }
 
-func (s *site) sendPlainTextLine(w http.ResponseWriter, r *http.Request, status int, line string) {
+func (s *Site) sendPlainTextLine(w http.ResponseWriter, r *http.Request, status int, line string) {
 	w.Header().Set("Cache-Control", "no-store")
 	s.env.Send(w, r, status, "text/plain; charset=utf-8", []byte(line+"\n"))
 }

@@ -56,7 +56,7 @@ func (s *Site) WriteMetrics(w io.Writer) {
 
 // logAndTimeRequests logs each response and records its duration, whether a page or a socket has asked for it. It
 // logs the route and not the URL, because a URL may be long, and a room's URL is secret.
-func (s *site) logAndTimeRequests(next http.Handler) http.Handler {
+func (s *Site) logAndTimeRequests(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Upgrade") != "" { // a socket; each of its responses is recorded by itself
 			next.ServeHTTP(w, r)
@@ -69,6 +69,6 @@ func (s *site) logAndTimeRequests(next http.Handler) http.Handler {
 		status := max(seen.Status(), http.StatusOK)
 		name := fmt.Sprintf("viz_request_duration_seconds{route=%q,status=\"%d\"}", httpx.RoutePattern(r), status)
 		s.metrics.GetOrCreatePrometheusHistogramExt(name, durationBuckets).Update(took.Seconds())
-		s.Log.Debug("answered", "method", r.Method, "route", httpx.RoutePattern(r), "status", status, "took", took, "from", r.RemoteAddr)
+		s.config.Log.Debug("answered", "method", r.Method, "route", httpx.RoutePattern(r), "status", status, "took", took, "from", r.RemoteAddr)
 	})
 }

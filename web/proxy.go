@@ -7,7 +7,7 @@ import (
 
 // stripBasePath serves each path both with and without the base path, because a proxy may keep or
 // remove it.
-func (s *site) stripBasePath(h http.Handler) http.Handler {
+func (s *Site) stripBasePath(h http.Handler) http.Handler {
 	if s.prefix == "" {
 		return h
 	}

@@ -16,9 +16,9 @@ type metricSet struct{}
 
 func newMetricSet() *metricSet { return nil }
 
-func (s *site) serverMiddleware() chi.Middlewares { return nil }
+func (s *Site) serverMiddleware() chi.Middlewares { return nil }
 
-func (s *site) addServerRoutes(r chi.Router) {
+func (s *Site) addServerRoutes(r chi.Router) {
 	for _, path := range []string{"/l", "/l/*", "/room", "/room/*"} {
 		r.Handle(path, s.env.Handle(func(http.ResponseWriter, *http.Request) error {
 			return s.env.NoStoreError("There are no classes or short links here")
@@ -26,9 +26,9 @@ func (s *site) addServerRoutes(r chi.Router) {
 	}
 }
 
-func (s *site) addPicture(context.Context, *StaticFiles, *engine.Scenario) error { return nil }
+func (s *Site) addPicture(context.Context, *StaticFiles, *engine.Scenario) error { return nil }
 
-func (s *site) wrapForNetwork(h http.Handler) http.Handler { return h }
+func (s *Site) wrapForNetwork(h http.Handler) http.Handler { return h }
 
 // WriteMetrics writes nothing in a browser.
 func (s *Site) WriteMetrics(io.Writer) {}

@@ -54,7 +54,6 @@ type Config struct {
 	Scenarios []*engine.Scenario
 	Base      *url.URL       // address at which visitors reach the server; nil: the one that it listens on
 	Proxies   []netip.Prefix // proxies whose X-Forwarded-For counts
-	Version   string
 	Build     string         // identifies this build, so that open pages reload after an update; empty: they never do
 	Log       *slog.Logger   // nil: the default logger
 	Store     *store.Store   // short links and classes; nil: there are none
@@ -91,15 +90,13 @@ const (
 	guessInterval = time.Second
 )
 
-// site is the state of a server. The exported fields and methods of Config and Places are part of the API of Site.
-type site struct {
-	Config
-	*places.Places
+// Site serves all pages and their sockets. It is an [http.Handler].
+type Site struct {
 	handlers
 
-	// Files repeats Config.Files. Without it, Site.Files would be ambiguous with Places.Files.
-	Files *static.Assets
-
+	config       Config
+	root         http.Handler // the router, inside the middleware for the base path and the network
+	places       *places.Places
 	prefix       string // the path of Base without its last slash
 	env          *httpx.Env
 	results      *searches.Results
@@ -111,11 +108,8 @@ type site struct {
 	readiness    atomic.Value // the last line that /readyz has sent
 }
 
-// Site serves all pages and their sockets.
-type Site struct {
-	*site
-	http.Handler
-}
+// ServeHTTP answers a request for a page, a file or a socket.
+func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.root.ServeHTTP(w, r) }
 
 // Shutdown tells live pages to reconnect later, closes their sockets, and ends all searches and
 // tests of claims. http.Server.Shutdown does not close sockets.
@@ -133,12 +127,12 @@ func (s *Site) Shutdown(ctx context.Context) error {
 }
 
 // Open saves the files of another tool as an upload does, and returns the path of their run.
-func (s *site) Open(files []recorded.File) (path string, err error) { return s.imports.Open(files) }
+func (s *Site) Open(files []recorded.File) (path string, err error) { return s.imports.Open(files) }
 
 // Hold serves a scenario whose files are too large to be saved, and returns its path.
-func (s *site) Hold(run *engine.Scenario) (path string) {
+func (s *Site) Hold(run *engine.Scenario) (path string) {
 	s.env.Catalog.Pin(run)
-	return s.Path("/s/" + run.ID)
+	return s.places.Path("/s/" + run.ID)
 }
 
 // New returns a site that is ready to serve. Call Shutdown to end its searches and sockets.
@@ -152,7 +146,7 @@ func New(c Config) *Site {
 func newSite(c Config, hosting page.Hosting) *Site {
 	c.Log = cmp.Or(c.Log, slog.Default())
 	failureLog := failures.New(c.Log)
-	s := &site{Config: c, Files: c.Files, results: searches.NewResults(failureLog), metrics: newMetricSet()}
+	s := &Site{config: c, results: searches.NewResults(failureLog), metrics: newMetricSet()}
 	s.memory = idlememory.New()
 	s.results.ReleaseWith(s.memory)
 	if c.TrustVerdicts {
@@ -170,16 +164,16 @@ func newSite(c Config, hosting page.Hosting) *Site {
 		s.prefix = strings.TrimRight(c.Base.Path, "/")
 		origins = append(origins, strings.ReplaceAll(c.Base.Host, "[", "[[]")) // an origin is a glob, and IPv6 hosts have brackets
 	}
-	s.Places = places.New(s.prefix, c.Scenarios, failureLog.Record)
-	s.Places.Build = c.Build
-	s.Places.Hosting = hosting
-	s.Places.Executable = cmp.Or(c.Program, s.Places.Executable)
+	s.places = places.New(s.prefix, c.Scenarios, failureLog.Record)
+	s.places.Build = c.Build
+	s.places.Hosting = hosting
+	s.places.Executable = cmp.Or(c.Program, s.places.Executable)
 	if c.Files != nil {
-		s.Places.Files = *c.Files
+		s.places.Files = *c.Files
 	}
 	uploads := catalog.Config{Store: c.Store, Log: c.Log, Budget: c.FileMemory, Memory: s.memory, InBrowser: c.InBrowser}
 	s.env = &httpx.Env{
-		Places:         s.Places,
+		Places:         s.places,
 		Catalog:        catalog.New(c.Scenarios, uploads),
 		Failures:       failureLog,
 		Log:            c.Log,
@@ -199,5 +193,6 @@ func newSite(c Config, hosting page.Hosting) *Site {
 	s.sockets = live.New(s.env.AnswerSocket, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)
 	s.handlers = s.newHandlers()
 	s.env.Router = s.newRouter()
-	return &Site{s, s.wrapForNetwork(s.stripBasePath(s.env.Router))}
+	s.root = s.wrapForNetwork(s.stripBasePath(s.env.Router))
+	return s
 }

@@ -136,28 +136,28 @@ func TestOldLinkLasts(t *testing.T) {
 		}
 	}
 	link := "/s/" + log.ID + "?k=2"
-	for name, open := range map[string]func(*testing.T, *web.Site){
-		"by the page of the missing file": func(t *testing.T, site *web.Site) {
+	for name, open := range map[string]func(*testing.T, *web.Site, *store.Store){
+		"by the page of the missing file": func(t *testing.T, site *web.Site, _ *store.Store) {
 			if to := log.post(t, site, "/import?then="+url.QueryEscape(link), 1).Header().Get("Location"); to != link {
 				t.Errorf("the form leads to %q, want %q", to, link)
 			}
 		},
-		"by a visit": func(t *testing.T, site *web.Site) {
+		"by a visit": func(t *testing.T, site *web.Site, db *store.Store) {
 			log.post(t, site, "/files", 1)
-			if kept, err := site.Store.KeptFiles(); err != nil || len(kept) != 1 {
+			if kept, err := db.KeptFiles(); err != nil || len(kept) != 1 {
 				t.Errorf("before a link asks for it, the store has %v, %v; want one kept file", kept, err)
 			}
 			fetch(t, site, link, "text/html")
 		},
-		"by a short link": func(t *testing.T, site *web.Site) {
-			_, err := site.Store.PutLink(t.Context(), store.Link{Address: link})
+		"by a short link": func(t *testing.T, site *web.Site, db *store.Store) {
+			_, err := db.PutLink(t.Context(), store.Link{Address: link})
 			must(t, err)
 			log.post(t, site, "/files", 1)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			db := openStore(t, t.TempDir())
-			open(t, startSite(t, web.Config{Uploads: web.UploadsOn, Store: db}))
+			open(t, startSite(t, web.Config{Uploads: web.UploadsOn, Store: db}), db)
 			log.wantOwnSteps(t, newSite(t, db))
 		})
 	}

@@ -33,18 +33,19 @@ func TestStore(t *testing.T) {
 		data := copyData(t, dir)
 		got, err := store.Check(data) // before Open sets damaged records aside
 		must(t, err)
-		site := newSite(t, openStore(t, data))
+		db := openStore(t, data)
+		site := newSite(t, db)
 		var want store.Report
 		for _, s := range readRecords[storeRecord](t, dir, "stored.jsonl") {
 			switch {
 			case s.Room != "":
-				s.checkRoom(t, site)
+				s.checkRoom(t, site, db)
 			case s.Upload != "":
 				want.Files++
-				s.checkUpload(t, site)
+				s.checkUpload(t, site, db)
 			default:
 				want.Whole++
-				s.checkShortLink(t, site)
+				s.checkShortLink(t, site, db)
 			}
 		}
 		if got != want {
@@ -53,8 +54,8 @@ func TestStore(t *testing.T) {
 	})
 }
 
-func (s storeRecord) checkRoom(t *testing.T, site *web.Site) {
-	r, err := site.Store.Room(s.Room)
+func (s storeRecord) checkRoom(t *testing.T, site *web.Site, db *store.Store) {
+	r, err := db.Room(s.Room)
 	if err != nil {
 		t.Errorf("reading room %s: %v", s.Room, err)
 		return
@@ -75,8 +76,8 @@ func (s storeRecord) checkRoom(t *testing.T, site *web.Site) {
 
 // checkUpload also opens the files again: that must give the old link, or another server
 // could not show it.
-func (s storeRecord) checkUpload(t *testing.T, site *web.Site) {
-	files, err := site.Store.Files(t.Context(), s.Upload)
+func (s storeRecord) checkUpload(t *testing.T, site *web.Site, db *store.Store) {
+	files, err := db.Files(t.Context(), s.Upload)
 	var names []string
 	var again []recorded.File
 	for _, f := range files {
@@ -126,8 +127,8 @@ func (s storeRecord) checkLinkOnOtherServer(t *testing.T, files []recorded.File)
 	}
 }
 
-func (s storeRecord) checkShortLink(t *testing.T, site *web.Site) {
-	l, err := site.Store.Link(s.Code)
+func (s storeRecord) checkShortLink(t *testing.T, site *web.Site, db *store.Store) {
+	l, err := db.Link(s.Code)
 	if err != nil {
 		t.Errorf("reading link %s: %v", s.Code, err)
 		return

@@ -13,6 +13,7 @@ import (
 	"interleave/web"
 	"interleave/web/internal/inside"
 	"interleave/web/internal/live"
+	"interleave/web/internal/places"
 	"interleave/web/internal/searches"
 )
 
@@ -20,6 +21,9 @@ import (
 func socketAnswer(s *web.Site, from *http.Request, target string) live.Response {
 	return inside.Of(s).Env.FetchFragment(context.Background(), from, target)
 }
+
+// placesOf returns what builds the URLs and menus of a site.
+func placesOf(s *web.Site) *places.Places { return inside.Of(s).Env.Places }
 
 // withoutClaims executes no claims and searches only what is asked for: nothing runs
 // in the background beside a test.

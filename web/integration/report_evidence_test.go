@@ -54,7 +54,7 @@ func stepOf(t *testing.T, site *web.Site, link string) (page string, at address.
 		t.Fatalf("%s has the status %d, want 200", link, answer.Status)
 	}
 	path, query, _ := strings.Cut(answer.URL, "?")
-	at, err := address.Parse(site.Scenarios, path, query)
+	at, err := address.Parse(listed(), path, query)
 	if err != nil {
 		t.Fatal(err)
 	}

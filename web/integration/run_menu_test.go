@@ -33,7 +33,7 @@ var menus = sync.OnceValue(func() *web.Site {
 })
 
 func menuEntries(s *engine.Scenario) (all []menuEntry) {
-	for _, group := range menus().Runs(engine.Find(verified(), s.ID)) {
+	for _, group := range placesOf(menus()).Runs(engine.Find(verified(), s.ID)) {
 		for _, item := range group.Items {
 			all = append(all, menuEntry{item, group.Title})
 		}
@@ -243,7 +243,7 @@ func TestUnsearchedFixIsNotGreen(t *testing.T) {
 	s.Verdicts = ""
 	s.ReportVerdicts = ""
 	results := map[string]string{}
-	for _, group := range start(t, configOf(s)).Runs(s) {
+	for _, group := range placesOf(start(t, configOf(s))).Runs(s) {
 		for _, item := range group.Items {
 			results[item.Label] = item.Result.Class
 		}

@@ -193,11 +193,10 @@ func serve(ctx context.Context, p *app.Program, o serveOptions, log *slog.Logger
 	return serveUntilCancelled(ctx, listener, site, log)
 }
 
-// WithCommonServerConfig returns c with this program's scenarios, version, base URL and other
+// WithCommonServerConfig returns c with this program's scenarios, build, base URL and other
 // settings that all its servers share.
 func WithCommonServerConfig(p *app.Program, c web.Config) web.Config {
 	c.Build = buildFingerprint()
-	c.Version = app.ReadBuildInfo().String()
 	c.Scenarios = p.Scenarios
 	c.Base = p.Base.URL
 	c.Program = p.Name

@@ -13,20 +13,21 @@ func TestGroupOfActionsStaysWithinReach(t *testing.T) {
 	if got := text(headlineOf(page)); !strings.HasSuffix(got, described) {
 		t.Errorf("the headline is %q, want it to end in %q", got, described)
 	}
-	if got := text(htmlBetween(page, `aria-label="changes"`, "</h2>")); !strings.Contains(got, group) {
+	if got := find(page, ".changes h2").text(); !strings.Contains(got, group) {
 		t.Errorf("the changes have the heading %q, want %s in it", got, group)
 	}
-	found := htmlBetween(read(path+"/go?k=0&filter=unreliable&to=filter"), `id="found-steps"`, "</p>")
-	if got := strings.Join(captures(found, `data-step="(\d+)"`), " "); got != "3" {
+	found := find(read(path+"/go?k=0&filter=unreliable&to=filter"), "#found-steps [data-step]")
+	if got := strings.Join(found.attrs("data-step"), " "); got != "3" {
 		t.Errorf("the filter finds MCNextUnreliable in the steps %q, want 3", got)
 	}
-	saved := htmlBetween(read(path+"/export?format=html"), `<li id="s6">`, "</li>")
-	link, below, _ := strings.Cut(saved, "</a>")
+	saved := read(path + "/export?format=html")
+	link := find(saved, "#s6 > a").text()
+	below := strings.Join(find(saved, "#s6 > small").texts(), " ")
 	if !strings.HasSuffix(link, described) {
-		t.Errorf("a saved page lists the step as %q, want %q", text(link), described)
+		t.Errorf("a saved page lists the step as %q, want %q", link, described)
 	}
 	if !strings.Contains(below, group) {
-		t.Errorf("a saved page has %q below the step, want %s", text(below), group)
+		t.Errorf("a saved page has %q below the step, want %s", below, group)
 	}
 }
 
@@ -56,7 +57,7 @@ func TestTabNamesThePropertyOrTheFile(t *testing.T) {
 	deadlock := strings.Replace(violation, "Invariant CopiesAgree is violated", "Deadlock reached", 1)
 	for content, want := range map[string]string{violation: "CopiesAgree · MC, step 2", deadlock: "run.txt · MC, step 2"} {
 		path, _, _ := strings.Cut(give(t, h, "/import", "", "", content).Header.Get("Location"), "?")
-		if got := htmlBetween(body(t, get(h, path+"?k=2")), "<title>", "</title>"); !strings.HasPrefix(got, want) {
+		if got := find(body(t, get(h, path+"?k=2")), "title").text(); !strings.HasPrefix(got, want) {
 			t.Errorf("the title is %q, want it to begin with %q", got, want)
 		}
 	}

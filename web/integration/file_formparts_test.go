@@ -284,12 +284,12 @@ func TestRefusalKeepsTheText(t *testing.T) {
 			r := c.form.send(t, taking(t, nil), "/import")
 			wantStatus(t, "the form", r.StatusCode, http.StatusBadRequest)
 			page := body(t, r)
-			refusal := text(htmlBetween(page, `role="alert">`, "</p>"))
+			refusal := find(page, "[role=alert]").exactText()
 			if !strings.HasPrefix(refusal, c.says) {
 				t.Errorf("the refusal is %q, want it to begin with %q", refusal, c.says)
 			}
-			wantText(t, "the refusal", html.UnescapeString(refusal), c.leftOut)
-			if got := html.UnescapeString(htmlBetween(page, `autocomplete="off">`, "</textarea>")); got != c.form.text {
+			wantText(t, "the refusal", refusal, c.leftOut)
+			if got := mustFind(t, page, "textarea[name=text]").exactText(); got != c.form.text {
 				t.Errorf("the text field has %.60q, want %.60q", got, c.form.text)
 			}
 		})

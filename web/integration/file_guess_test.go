@@ -20,8 +20,7 @@ func misreadFile(t *testing.T, name string) (path string, read func(link string)
 
 func TestFilterFindsAStep(t *testing.T) {
 	path, read := misreadFile(t, "one-crash.out")
-	found := htmlBetween(read(path+"/go?k=0&filter=crash&to=filter"), `id="found-steps"`, "</p>")
-	steps := captures(found, `data-step="(\d+)"`)
+	steps := find(read(path+"/go?k=0&filter=crash&to=filter"), "#found-steps [data-step]").attrs("data-step")
 	if len(steps) != 1 || !strings.Contains(headlineOf(read(path+"?k="+steps[0])), "Crash") {
 		t.Errorf("the filter finds the steps %q, want one step, with Crash in its headline", steps)
 	}
@@ -29,7 +28,7 @@ func TestFilterFindsAStep(t *testing.T) {
 
 func TestPlausibleProcessesAreOffered(t *testing.T) {
 	path, read := misreadFile(t, "keys-as-processes.out")
-	command := firstCapture(htmlBetween(read(path), `id="other-processes"`, "</p>"), `value="([^"]*)"`)
+	command := find(read(path), "#other-processes button").attr("value")
 	other := read(path + "/go?to=" + command)
 	if !strings.Contains(other, `data-node="x"`) || strings.Contains(other, `id="other-processes"`) {
 		t.Errorf("the command %q does not make x a process, or the page still offers it", command)
@@ -38,10 +37,10 @@ func TestPlausibleProcessesAreOffered(t *testing.T) {
 
 func TestEachChoiceOfProcessesNamesThem(t *testing.T) {
 	path, read := misreadFile(t, "keys-as-processes.out")
-	for _, entry := range strings.Split(htmlBetween(read(path), `id="processes"`, "</ul>"), "<li>")[1:] {
+	for _, entry := range mustFind(t, read(path), "#processes li").texts() {
 		namesThem := strings.Contains(entry, "s1, s2") || strings.Contains(entry, "x, y")
 		if !namesThem && !strings.Contains(entry, "no processes") {
-			t.Errorf("the entry %q names no process", text(entry))
+			t.Errorf("the entry %q names no process", entry)
 		}
 	}
 }
@@ -56,6 +55,6 @@ func TestLinkToTheEarlierGuessSaysSo(t *testing.T) {
 func TestLongFormulaIsNoHeadline(t *testing.T) {
 	path, read := misreadFile(t, "long-formula.tla")
 	page := read(path + "?k=1")
-	wantNoText(t, "the headline", text(htmlBetween(page, `<section class="verdict`, "</section>")), "Skolem")
-	wantText(t, "the section of the violated property", htmlBetween(page, `id="property"`, "</section>"), "Skolem")
+	wantNoText(t, "the headline", mustFind(t, page, "section.verdict").text(), "Skolem")
+	wantText(t, "the section of the violated property", find(page, "#property").text(), "Skolem")
 }

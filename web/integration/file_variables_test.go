@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,14 +13,12 @@ import (
 	"interleave/web"
 )
 
-var stagePlace = regexp.MustCompile(`data-variable="(\w+)"`)
-
 // variablesOnStage lists the variables that a page draws, each once, in their order.
 func variablesOnStage(page string) string {
 	var names []string
-	for _, match := range stagePlace.FindAllStringSubmatch(page, -1) {
-		if !slices.Contains(names, match[1]) {
-			names = append(names, match[1])
+	for _, name := range find(page, "[data-variable]").attrs("data-variable") {
+		if !slices.Contains(names, name) {
+			names = append(names, name)
 		}
 	}
 	return strings.Join(names, " ")

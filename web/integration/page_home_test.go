@@ -26,8 +26,8 @@ func TestStartPageCardsAndList(t *testing.T) {
 		{[]*engine.Scenario{etcd13766.Scenario(), skeleton.Scenario()}, "etcd-13766 draft-0", ""},
 	} {
 		page := body(t, get(start(t, web.Config{Scenarios: c.reports}), "/"))
-		cards := strings.Join(captures(page, `<article [^>]*id="([^"]+)"`), " ")
-		list := strings.Join(captures(page, `<li id="([^"]+)"><a `), " ")
+		cards := strings.Join(find(page, "article").attrs("id"), " ")
+		list := strings.Join(find(page, "li:haschild(a)").attrs("id"), " ")
 		if cards != c.cards || list != c.list {
 			t.Errorf("the cards are %q and the list %q, want %q and %q", cards, list, c.cards, c.list)
 		}
@@ -37,31 +37,29 @@ func TestStartPageCardsAndList(t *testing.T) {
 // A statedOutcome is what a card or a box says about one version.
 type statedOutcome struct{ Title, Sign, Sentence string }
 
-// cardOf returns the markup of a report's card on the start page.
-func cardOf(t *testing.T, h http.Handler, id string) string {
+// cardOf returns a report's card on the start page.
+func cardOf(t *testing.T, h http.Handler, id string) selection {
 	t.Helper()
-	card := firstCapture(body(t, get(h, "/")), `(?s)<article [^>]*id="`+id+`">(.*?)</article>`)
-	if card == "" {
-		t.Fatalf("the start page has no card for %s", id)
-	}
-	return card
+	return mustFind(t, body(t, get(h, "/")), "article"+byID(id))
 }
 
-func outcomesOfCard(card string) (all []statedOutcome) {
+func outcomesOfCard(card selection) (all []statedOutcome) {
 	signs := map[string]string{"bad": "✕", "warn": "▲", "ok": "✓"} // as the style sheet draws them
-	for _, m := range regexp.MustCompile(`<dt>([^<]*)</dt><dd class="mark ?(\w*)">([^<]*)</dd>`).FindAllStringSubmatch(card, -1) {
-		all = append(all, statedOutcome{Title: m[1], Sign: signs[m[2]], Sentence: m[3]})
+	for _, cell := range card.find(".outcome-cell").each() {
+		says := cell.find("dd.mark")
+		tone := strings.TrimPrefix(says.attr("class"), "mark ")
+		all = append(all, statedOutcome{Title: cell.find("dt").text(), Sign: signs[tone], Sentence: says.text()})
 	}
 	return all
 }
 
 // outcomesOfBoxes returns what the boxes say on the page that a card opens.
-func outcomesOfBoxes(t *testing.T, h http.Handler, card string) (all []statedOutcome) {
+func outcomesOfBoxes(t *testing.T, h http.Handler, card selection) (all []statedOutcome) {
 	t.Helper()
-	link := firstCapture(card, `<a href="([^"#]*)`)
-	boxes := firstCapture(body(t, get(h, link)), `(?s)<nav class="endings"(.*?)</nav>`)
-	for _, m := range regexp.MustCompile(`title="([^":]*): ([^"]*)"><i>([^<]*)</i>`).FindAllStringSubmatch(boxes, -1) {
-		all = append(all, statedOutcome{Title: m[1], Sign: m[3], Sentence: m[2]})
+	link, _, _ := strings.Cut(card.find("a").attr("href"), "#")
+	for _, line := range find(body(t, get(h, link)), ".endings small").each() {
+		title, sentence, _ := strings.Cut(line.attr("title"), ": ")
+		all = append(all, statedOutcome{Title: title, Sign: line.find("i").text(), Sentence: sentence})
 	}
 	return all
 }
@@ -83,9 +81,9 @@ func testCardsAgreeWithTheirPages(t *testing.T, p portion) {
 		if diff := cmp.Diff(want, outcomesOfCard(card)); diff != "" {
 			t.Errorf("the card of %s differs from its page (-page +card):\n%s", report.ID, diff)
 		}
-		speaksOfBoth := strings.Contains(card, "with the same events")
+		speaksOfBoth := strings.Contains(card.text(), "with the same events")
 		if speaksOfBoth != (len(want) == 2) {
-			t.Errorf("the card of %s has %d outcomes, but says: %s", report.ID, len(want), text(card))
+			t.Errorf("the card of %s has %d outcomes, but says: %s", report.ID, len(want), card.text())
 		}
 	}
 }
@@ -113,8 +111,8 @@ func TestStartPageWithoutPatch(t *testing.T) {
 	if diff := cmp.Diff(outcomesOfBoxes(t, h, card), got); diff != "" {
 		t.Errorf("the card differs from its page (-page +card):\n%s", diff)
 	}
-	shown := firstCapture(body(t, get(h, "/")), `(?s)<div id="demo-frame">(.*?)<template>`)
-	if diff := cmp.Diff([]string{"bad"}, captures(shown, `class="demo-run ([^"]*)"`)); diff != "" {
+	shown := find(body(t, get(h, "/")), "#demo-frame .demo-run:not(template *)")
+	if diff := cmp.Diff([]string{"demo-run bad"}, shown.attrs("class")); diff != "" {
 		t.Errorf("the versions of the demo (-want +got):\n%s", diff)
 	}
 }
@@ -141,7 +139,7 @@ func TestCardsWithoutScene(t *testing.T) {
 		{name: "a picture and a scene", report: drawn, picture: `^$`},
 	} {
 		card := cardOf(t, serveAlone(t, c.report), c.report.ID)
-		boxes := firstCapture(card, `(?s)<dl class="who">(.*?)</dl>`)
+		boxes := card.find("dl.who").markup()
 		got := strings.Join(strings.Fields(text(strings.ReplaceAll(boxes, "<", " <"))), " ")
 		if !regexp.MustCompile(c.picture).MatchString(got) {
 			t.Errorf("with %s, the card's picture is %q, want %q", c.name, got, c.picture)

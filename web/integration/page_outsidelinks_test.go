@@ -1,10 +1,8 @@
 package integration
 
 import (
-	"html"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"interleave/engine"
@@ -23,7 +21,7 @@ func isTicketOrSource(link string) bool {
 func TestRunLinksToItsTicket(t *testing.T) {
 	for _, s := range listed() {
 		page := read(t, "/s/"+s.ID+"?p=report")
-		if got := html.UnescapeString(firstCapture(htmlBetween(page, `class="ttl"`, "</p>"), `href="([^"]*)"`)); got != s.URL {
+		if got := find(page, ".ttl a").attr("href"); got != s.URL {
 			t.Errorf("the number of %s links to %q, want %q", s.ID, got, s.URL)
 		}
 	}
@@ -35,8 +33,8 @@ func linksOfFunctions(t *testing.T, s *engine.Scenario) map[string]string {
 	t.Helper()
 	page := body(t, get(start(t, configOf(s)), "/s/"+s.ID+"?k=0&p=report"))
 	links := map[string]string{}
-	for _, head := range captures(page, `<p>(<b translate="no".*?</b>)`) {
-		links[strings.TrimSpace(text(head))] = firstCapture(head, `href="([^"]*)"`)
+	for _, head := range find(page, "p > b[translate=no]:first-child").each() {
+		links[head.text()] = head.find("a").attr("href")
 	}
 	return links
 }

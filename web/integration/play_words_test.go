@@ -3,7 +3,6 @@ package integration
 import (
 	"cmp"
 	"fmt"
-	"html"
 	"math"
 	"net/http"
 	"net/http/httptest"
@@ -21,15 +20,13 @@ import (
 // placesWith returns "node/place" for each part of a page's diagram that has a CSS class.
 func placesWith(page, class string) (marks []string) {
 	var node, place string
-	for _, tag := range captures(page, `<(?:div|li|span) (class="[^>]*)>`) {
-		if _, rest, ok := strings.Cut(tag, ` data-node="`); ok {
-			node = rest[:strings.IndexByte(rest, '"')]
+	for _, part := range find(page, "div[class], li[class], span[class]").each() {
+		if name := part.attr("data-node"); name != "" {
+			node = name
 			place = ""
 		}
-		if _, rest, ok := strings.Cut(tag, ` data-place="`); ok {
-			place = rest[:strings.IndexByte(rest, '"')]
-		}
-		if slices.Contains(strings.Fields(strings.Split(tag, `"`)[1]), class) {
+		place = cmp.Or(part.attr("data-place"), place)
+		if slices.Contains(strings.Fields(part.attr("class")), class) {
 			marks = append(marks, node+"/"+place)
 		}
 	}
@@ -53,9 +50,9 @@ func describeTrip(page string) string {
 func nextKeyEvent(page string) string {
 	link := hrefOf(page, "go-forward")
 	nearest := math.MaxInt
-	for _, tag := range captures(page, `<a ([^>]*key-event[^>]*is-ahead[^>]*)>`) {
-		if step, _ := strconv.Atoi(captures(tag, `data-step="(\d+)"`)[0]); step < nearest {
-			link = html.UnescapeString(captures(tag, `href="([^"]*)"`)[0])
+	for _, name := range find(page, "a.key-event.is-ahead").each() {
+		if step, _ := strconv.Atoi(name.attr("data-step")); step < nearest {
+			link = name.attr("href")
 			nearest = step
 		}
 	}
@@ -64,7 +61,7 @@ func nextKeyEvent(page string) string {
 
 // isKeyEvent reports whether the timeline names a step.
 func isKeyEvent(page, step string) bool {
-	return slices.Contains(captures(page, `<a [^>]*key-event[^>]*data-step="(\d+)"`), step)
+	return slices.Contains(find(page, "a.key-event").attrs("data-step"), step)
 }
 
 // transcribePlay follows a run up to a step, writes what Play says and marks on the way, and returns the last page.
@@ -77,7 +74,7 @@ func transcribePlay(t *testing.T, open func(link string) string, out *strings.Bu
 			fmt.Fprintf(out, "%3s %s %v%s\n", step, headlineOf(page), placesWith(page, "subject"), describeTrip(page))
 		}
 	}
-	fmt.Fprintf(out, "stops: %s\n", html.UnescapeString(attributeOf(page, "view", "data-say")))
+	fmt.Fprintf(out, "stops: %s\n", attributeOf(page, "view", "data-say"))
 	return page
 }
 
@@ -100,7 +97,7 @@ func testWhatPlaySays(t *testing.T, bugs int) {
 		failed := transcribePlay(t, open, &out, start, failure)
 		ended := transcribePlay(t, open, &out, open(hrefOf(failed, "with-patch")), attributeOf(failed, "with-patch", "data-plays-to"))
 		if converging := hrefOf(ended, "converging-run"); converging != "" { // it is the only way on from there
-			if hrefOf(ended, "try-it") != "" || hrefOf(ended, "next-bug") != "" {
+			if has(ended, "#try-it, #next-bug") {
 				t.Errorf("at the patched end of %s, other ways on compete with the run that converges", link)
 			}
 			ended = open(converging)
@@ -149,7 +146,7 @@ func TestPatchedPlayStopsAtAFailureThatRemains(t *testing.T) {
 func TestCaptionsAreAtKeyEvents(t *testing.T) {
 	for step, isKey := range map[int]bool{0: false, 2: false, 3: true, 4: false, 14: true} {
 		page := read(t, fmt.Sprintf("/s/hdds-17458?k=%d&p=report", step))
-		row := between(panelOf(page, "why"), fmt.Sprintf(`data-step="%d"`, step), "</li>")
+		row := find(page, fmt.Sprintf(`#why-panel [data-step="%d"]`, step)).text()
 		if (row != "") != isKey || strings.HasPrefix(row, fmt.Sprint(step, " ", headlineOf(page))) != isKey {
 			t.Errorf("step %d has the row %q and the headline %q; want a row that begins with the headline: %t",
 				step, row, headlineOf(page), isKey)
@@ -165,8 +162,8 @@ func TestOneClickShowsTheBucketComingBack(t *testing.T) {
 	}
 	wantText(t, "the headline after the click", headlineOf(back), "the deleted bucket is back")
 	for _, link := range []string{"/s/hdds-17458?k=14&p=report", "/s/hdds-17458?p=naive", "/s/hdds-16810?k=12&p=report"} {
-		if href := hrefOf(read(t, link), "consequence"); href != "" {
-			t.Errorf("%s leads to %s, want no link to a consequence", link, href)
+		if has(read(t, link), "#consequence") {
+			t.Errorf("%s has a link to a consequence, want none", link)
 		}
 	}
 }
@@ -180,8 +177,8 @@ func TestLimitOffersItsFollowUp(t *testing.T) {
 		t.Errorf("the button plays %q from step %s to %s, want om2.term-check-laf-reject from 10 to 19", href, from, to)
 	}
 	for _, link := range []string{"/s/hdds-17579?k=12&p=limit", "/s/hdds-17579?p=limit-no-hint", "/s/hdds-17579?p=linearizable-laf"} {
-		if href := hrefOf(read(t, link), "follow-up"); href != "" {
-			t.Errorf("%s leads to %s, want no link to a follow-up", link, href)
+		if has(read(t, link), "#follow-up") {
+			t.Errorf("%s has a link to a follow-up, want none", link)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package integration
 
 import (
 	"cmp"
+	"html"
 	"maps"
 	"net/http"
 	"regexp"
@@ -18,15 +19,10 @@ import (
 
 const aboutPath = "/s/hdds-17458/about"
 
-// row is the ledger's row of a claim.
-func row(t *testing.T, page, id string) string {
+// row returns the row of a claim on the Report page.
+func row(t *testing.T, page, id string) selection {
 	t.Helper()
-	_, rest, found := strings.Cut(page, `<li id="`+id+`"`)
-	if !found {
-		t.Fatalf("there is no row of %s", id)
-	}
-	row, _, _ := strings.Cut(rest, "</li>")
-	return row
+	return mustFind(t, page, "li"+byID(id))
 }
 
 // claiming starts a server that tests some claims of the first report.
@@ -45,23 +41,24 @@ func claimed(ids ...string) []engine.Claim {
 // TestAboutPage checks the claims before and after they were tested. Each keeps the label of the
 // report, and has its result and its links.
 func TestAboutPage(t *testing.T) {
+	const confirmed = `.rs:matchesOwn(^\s*confirmed$)`
 	want := map[string][]string{
 		"17458-10": {
-			`<span class="lbl run">run</span>`,
-			`</b> confirmed</span>`,
-			`href="/s/hdds-17458?k=15&p=report" aria-label="open what shows claim 10">open</a>`,
-			"<code translate=\"no\">answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT</code>",
-			`href="/s/hdds-17458?p=control-together">preset control-together</a>`,
-			"<code translate=\"no\">no difference</code>",
+			`.lbl.run:matches(^run$)`,
+			confirmed,
+			`a[href="/s/hdds-17458?k=15&p=report"][aria-label="open what shows claim 10"]:matches(^open$)`,
+			`code[translate=no]:matches(^answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT$)`,
+			`a[href="/s/hdds-17458?p=control-together"]:matches(^preset control-together$)`,
+			`code[translate=no]:matches(^no difference$)`,
 		},
-		"17458-29": {`<span class="lbl run">run</span> on r2`},
+		"17458-29": {`.lb:haschild(.lbl.run):matches(run\s+on r2)`},
 		"17458-30": {
-			`<span class="lbl argued">argued</span>`,
-			`</b> confirmed</span>`,
-			`href="/s/hdds-17458/check" aria-label="search what shows claim 30">search</a>`,
+			`.lbl.argued:matches(^argued$)`,
+			confirmed,
+			`a[href="/s/hdds-17458/check"][aria-label="search what shows claim 30"]:matches(^search$)`,
 		},
-		"17458-14": {`href="/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0&x=found"`},
-		"17458-26": {`<span class="lbl context">context</span>`, "not in the model"},
+		"17458-14": {`a[href="/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0&x=found"]`},
+		"17458-26": {`.lbl.context:matches(^context$)`, `:matches(not in the model)`},
 	}
 	h := claiming(t, "", claimed(slices.Collect(maps.Keys(want))...))
 	if first := text(body(t, get(h, aboutPath))); !strings.Contains(first, "A deleted bucket comes back") {
@@ -70,8 +67,8 @@ func TestAboutPage(t *testing.T) {
 	page := await(t, h, aboutPath, "4 confirmed")
 	for id, parts := range want {
 		for _, part := range parts {
-			if r := row(t, page, id); !strings.Contains(regexp.MustCompile(`>\s+<`).ReplaceAllString(r, "> <"), part) {
-				t.Errorf("the row of %s has no %s:\n%s", id, part, r)
+			if r := row(t, page, id); !r.has(part) {
+				t.Errorf("the row of %s has no %s:\n%s", id, part, r.markup())
 			}
 		}
 	}
@@ -169,9 +166,13 @@ func TestAboutAddresses(t *testing.T) {
 		}
 	}
 	page := await(t, claiming(t, "https://example.org/class/viz/", claimed("17458-10")), "/class/viz"+aboutPath, "1 confirmed")
-	for _, m := range regexp.MustCompile(`(?:href|action)="(/[^"]*)"`).FindAllStringSubmatch(page, -1) {
-		if !strings.HasPrefix(m[1], "/class/viz/") {
-			t.Errorf("the page links to %s, want a link under /class/viz/", m[1])
+	var links []string
+	for _, name := range []string{"href", "action", "formaction"} {
+		links = append(links, find(page, "["+name+`^="/"]`).attrs(name)...)
+	}
+	for _, link := range links {
+		if !strings.HasPrefix(link, "/class/viz/") {
+			t.Errorf("the page links to %s, want a link under /class/viz/", link)
 		}
 	}
 }
@@ -184,12 +185,12 @@ func TestUnmetClaim(t *testing.T) {
 	claims[1].Ask = "show om9/state"
 	page := await(t, claiming(t, "", claims), aboutPath, "0 confirmed")
 	for id, want := range map[string][]string{
-		"17458-01": {"read from code", "not confirmed", " open>", "<dt>expected</dt>", "om1/check/db = -", "om1/check/db = row"},
+		"17458-01": {"read from code", "not confirmed", ` open=""`, "<dt>expected</dt>", "om1/check/db = -", "om1/check/db = row"},
 		"17458-02": {"read from code", "no answer", `hdds-17458 has no cell "om9/state" in this setup`},
 	} {
 		for _, part := range want {
-			if r := row(t, page, id); !strings.Contains(r, part) {
-				t.Errorf("the row of %s has no %s:\n%s", id, part, r)
+			if r := row(t, page, id); !strings.Contains(html.UnescapeString(r.markup()), part) {
+				t.Errorf("the row of %s has no %s:\n%s", id, part, r.markup())
 			}
 		}
 	}
@@ -219,7 +220,7 @@ func testClaimsInBackground(t *testing.T) {
 	s.Claims = claimed("17458-10", "17458-30")
 	h := searching(t, web.Config{Scenarios: []*engine.Scenario{s}})
 	page := await(t, h, aboutPath, "✓ confirmed")
-	if r := row(t, page, "17458-30"); !strings.Contains(r, "not checked yet") || !strings.Contains(r, "argued") {
+	if r := row(t, page, "17458-30").text(); !strings.Contains(r, "not checked yet") || !strings.Contains(r, "argued") {
 		t.Errorf("the row of a claim that is not computed is %s", r)
 	}
 	if !strings.Contains(page, "data-again") || strings.Contains(text(page), "2 confirmed") {
@@ -265,7 +266,7 @@ func TestClaimNamesItsLimit(t *testing.T) {
 	})
 	page := body(t, get(start(t, web.Config{Scenarios: []*engine.Scenario{&s}}), "/s/hdds-17579/about"))
 	for claim, want := range map[string]bool{"17579-01": false, "17579-47": true, "17579-49": false} {
-		markup := row(t, page, claim)
+		markup := row(t, page, claim).markup()
 		if got := strings.Contains(markup, "reads.no-hint") || strings.Contains(markup, "p=limit"); got != want {
 			t.Errorf("claim %s links to a limit: %t, want %t: %s", claim, got, want, markup)
 		}
@@ -282,7 +283,7 @@ func TestClaimsSummaryCountsLimitedClaimsApart(t *testing.T) {
 		}
 	}
 	page := await(t, searching(t, configOf(s)), "/s/hdds-17579/about", "0 confirmed, 1 not in every setup")
-	if got := text(row(t, page, limited)); !strings.Contains(got, "▲") {
+	if got := row(t, page, limited).text(); !strings.Contains(got, "▲") {
 		t.Errorf("the row of %s says %q, want a ▲", limited, got)
 	}
 }

@@ -6,7 +6,7 @@ import "testing"
 
 func TestLargePointOfNoReturn(t *testing.T) {
 	for target, step := range map[string]string{"16810?k=12&p=report": "8", "16804?p=report": "55"} {
-		if got := captures(read(t, "/s/hdds-"+target), `id="no-return"[^>]*>[^<]*step (\d+)`); len(got) != 1 || got[0] != step {
+		if got := captures(find(read(t, "/s/hdds-"+target), "#no-return").text(), `step (\d+)`); len(got) != 1 || got[0] != step {
 			t.Errorf("%s is decided at %q, want step %s", target, got, step)
 		}
 	}

@@ -29,11 +29,11 @@ func claimLinks(t *testing.T, s *engine.Scenario, report string) (all []claimLin
 		if err != nil {
 			t.Fatal(err)
 		}
-		item := htmlBetween(report, `<li id="`+c.ID+`"`, "</li>")
-		number, says, _ := strings.Cut(text(firstCapture(item, `<p>(.*?)</p>`)), " ")
-		own := firstCapture(item, `<a href="([^"]*)" aria-label="\w+ what shows`)
+		item := mustFind(t, report, "li"+byID(c.ID))
+		number, says, _ := strings.Cut(item.find("p").text(), " ")
+		own := item.find(`a[aria-label*="what shows"]`).attr("href")
 		all = append(all, claimLink{own, "Claim " + number + ": " + says, row.Seen.At})
-		if control := firstCapture(item, `another result: +<a href="([^"]*)"`); control != "" {
+		if control := item.find("dt:matchesOwn(another result:) > a").attr("href"); control != "" {
 			all = append(all, claimLink{control, "Control for claim " + number + ": " + says, row.Counter.At})
 		}
 	}
@@ -74,11 +74,8 @@ func testClaimLinksOpenOnWhatTheyShow(t *testing.T, site *web.Site, s *engine.Sc
 }
 
 // claimSentencesOn returns the first paragraph of each claim from the Report's list that stands above a story.
-func claimSentencesOn(page string) (all []string) {
-	for _, claim := range captures(page, `<div class="narrative cited" data-claim><p>(.*?)</p>`) {
-		all = append(all, text(claim))
-	}
-	return all
+func claimSentencesOn(page string) []string {
+	return find(page, ".cited[data-claim] > p:first-child").texts()
 }
 
 func TestClaimStaysOnTheOtherStepsOfItsRun(t *testing.T) {

@@ -1,9 +1,7 @@
 package integration
 
 import (
-	"html"
 	"net/http"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -18,11 +16,13 @@ const seenOnRealSystem = "Also seen on real "
 // A reportPoint is a point of the Report that links to a run.
 type reportPoint struct{ says, evidence, link string }
 
-var pointPattern = regexp.MustCompile(`<dd><p>([^<]*)</p><p class="evidence[^>]*><b[^>]*>[^<]*</b>([^<]*)</p><a href="([^"]*)"`)
-
 func reportPoints(report string) (all []reportPoint) {
-	for _, m := range pointPattern.FindAllStringSubmatch(report, -1) {
-		all = append(all, reportPoint{says: m[1], evidence: m[2], link: m[3]})
+	for _, point := range find(report, "dd:haschild(p.evidence):haschild(a)").each() {
+		all = append(all, reportPoint{
+			says:     point.find("p").text(),
+			evidence: strings.TrimPrefix(point.find(".evidence").text(), "Evidence: "),
+			link:     point.find("a").attr("href"),
+		})
 	}
 	return all
 }
@@ -39,11 +39,8 @@ func pointAbout(t *testing.T, id, words string) reportPoint {
 }
 
 // claimsOn returns the text of each claim above the story of a step page.
-func claimsOn(page string) (all []string) {
-	for _, claim := range captures(page, `<div class="narrative cited">(.*?)</div>`) {
-		all = append(all, text(claim))
-	}
-	return all
+func claimsOn(page string) []string {
+	return find(page, ".narrative.cited:not([data-claim])").texts()
 }
 
 // stepOf returns a step as a script gets it, which waits for no search, and its canonical address.
@@ -58,7 +55,7 @@ func stepOf(t *testing.T, site *web.Site, link string) (page string, at address.
 	if err != nil {
 		t.Fatal(err)
 	}
-	return html.UnescapeString(string(answer.HTML)), at
+	return readable(string(answer.HTML)), at
 }
 
 func TestLinksSayWhatTheyShow(t *testing.T) {
@@ -113,7 +110,7 @@ func testLinksSayWhatTheyShow(t *testing.T, site *web.Site, s *engine.Scenario) 
 }
 
 func opensAtSkippedStep(page string) bool {
-	return strings.Contains(text(firstCapture(page, `(?s)<h1(.*?)</h1>`)), "Skipped: ")
+	return strings.Contains(find(page, "h1").text(), "Skipped: ")
 }
 
 func TestSkippedStepKeepsItsLink(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"html"
 	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
@@ -162,7 +163,7 @@ func TestMatch(t *testing.T) {
 		{texts: shipped("text-om1", strings.Repeat(created, 12_000)), status: 413, says: "These logs are more than 1 MiB"},
 	} {
 		r := giveLogs(t, h, "/class/s/hdds-17458/match", c.texts, c.files)
-		page := strings.ToLower(body(t, r))
+		page := strings.ToLower(html.UnescapeString(body(t, r)))
 		for says := range strings.SplitSeq(c.says, "\n") {
 			if r.StatusCode != c.status || !strings.Contains(page, strings.ToLower(says)) {
 				t.Errorf("status %d, want %d and %q:\n%.2000s", r.StatusCode, c.status, says, page)

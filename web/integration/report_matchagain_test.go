@@ -3,7 +3,6 @@ package integration
 import (
 	"maps"
 	"net/url"
-	"regexp"
 	"strings"
 	"testing"
 )
@@ -12,14 +11,14 @@ import (
 func searchAgain(t *testing.T, page string, changed url.Values, files map[string]string) string {
 	t.Helper()
 	form := url.Values{"skew": {"1"}, "setup": {"shipped"}}
-	for _, field := range []string{
-		`<input type="hidden" name="([^"]*)" value="([^"]*)"`,
-		`<textarea name="([^"]*)"[^>]*>([^<]*)`,
-		`<select name="(about)">.*?<option value="([^"]*)" selected`,
-	} {
-		for _, m := range regexp.MustCompile(field).FindAllStringSubmatch(page, -1) {
-			form.Add(m[1], strings.ReplaceAll(m[2], "\n", "\r\n"))
-		}
+	for _, field := range find(page, "input[type=hidden]").each() {
+		form.Add(field.attr("name"), strings.ReplaceAll(field.attr("value"), "\n", "\r\n"))
+	}
+	for _, field := range find(page, "textarea[name]").each() {
+		form.Add(field.attr("name"), strings.ReplaceAll(field.exactText(), "\n", "\r\n"))
+	}
+	for _, choice := range find(page, "select[name=about] [selected]").attrs("value") {
+		form.Add("about", choice)
 	}
 	maps.Copy(form, changed)
 	return body(t, giveLogs(t, reading(), "/s/hdds-17458/match?"+form.Encode(), nil, files))
@@ -58,7 +57,7 @@ func TestSearchAgain(t *testing.T) {
 			want: "bug",
 		},
 	} {
-		if got := firstCapture(c.page, `data-answer="([^"]*)"`); got != c.want {
+		if got := find(c.page, "[data-answer]").attr("data-answer"); got != c.want {
 			t.Errorf("%s: the answer is %q, want %q", c.name, got, c.want)
 		}
 	}

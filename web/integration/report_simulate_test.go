@@ -12,14 +12,7 @@ import (
 )
 
 // section returns the text of the section with an id, or "".
-func section(page, id string) string {
-	_, rest, ok := strings.Cut(page, `<section id="`+id+`"`)
-	if !ok {
-		return ""
-	}
-	inner, _, _ := strings.Cut(rest, "</section>")
-	return text("<section" + inner)
-}
+func section(page, id string) string { return find(page, "section"+byID(id)).text() }
 
 func TestReportSetupInTheAnswer(t *testing.T) {
 	h := serve(t, "")

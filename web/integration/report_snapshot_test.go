@@ -2,8 +2,6 @@ package integration
 
 import (
 	"net/url"
-	"regexp"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -30,8 +28,8 @@ func (m heldSearch) Space(s engine.State, l engine.Limits) engine.Space {
 	return m.Machine.Space(s, l)
 }
 
-// verdictParts matches the headings, the answer, the limits and the cells of a check page.
-var verdictParts = regexp.MustCompile(`<h[12] class.*?</h[12]>|<summary>.*?</summary>|<td .*?</td>|<p id="(?:patch-answer|bounds)".*?</p>|<dl .*?</dl>`)
+// verdictParts selects the headings, the answer, the limits and the cells of a check page.
+const verdictParts = "h1[class], h2[class], summary, td, #patch-answer, #bounds, dl"
 
 func TestSearchTakesNoVerdictFromOthers(t *testing.T) {
 	testSearchTakesNoVerdictFromOthers(t, firstCase)
@@ -59,10 +57,10 @@ func testSearchTakesNoVerdictFromOthers(t *testing.T, p portion) {
 				s.VerdictsAreCurrent = true
 				h := start(t, web.Config{Scenarios: []*engine.Scenario{s}})
 				at := "/s/" + s.ID + "/check"
-				before := verdictParts.FindAllString(body(t, get(h, at+"?v="+c.setup)), -1)
+				before := mustFind(t, body(t, get(h, at+"?v="+c.setup)), verdictParts).markup()
 				report := func() string {
 					page := body(t, get(h, "/s/"+s.ID+"/about"))
-					return htmlBetween(page, `<header class="opening"`, "</header>") + section(page, "answer") + section(page, "evidence")
+					return find(page, "header.opening").markup() + section(page, "answer") + section(page, "evidence")
 				}
 				reported := report()
 				isHeld.Store(true) // the first page has waited for the verdicts on the ticket's run
@@ -72,9 +70,8 @@ func testSearchTakesNoVerdictFromOthers(t *testing.T, p portion) {
 					t.Errorf("before the search Report has %.300s\nand during it %.300s\nwant the same text, not empty", reported, during)
 				}
 				page := body(t, get(h, at+"?v="+c.setup))
-				if during := verdictParts.FindAllString(page, -1); len(before) == 0 || !slices.Equal(before, during) {
-					t.Errorf("before the search the page has %.300s\nand during it %.300s\nwant the same verdicts, and at least one",
-						strings.Join(before, ""), strings.Join(during, ""))
+				if during := find(page, verdictParts).markup(); during != before {
+					t.Errorf("before the search the page has %.300s\nand during it %.300s\nwant the same verdicts", before, during)
 				}
 				if !strings.Contains(page, `id="progress"`) || !strings.Contains(page, "data-again") {
 					t.Errorf("the page does not follow the search: %s", section(page, "answer"))

@@ -1,7 +1,6 @@
 package integration
 
 import (
-	"html"
 	"net/http"
 	"strings"
 	"testing"
@@ -10,8 +9,8 @@ import (
 // summariesOf returns the texts that Share copies on a Report: in Jira's markup, and in Markdown.
 func summariesOf(t *testing.T, id string) (all []string) {
 	t.Helper()
-	for _, text := range captures(shareMenu(read(t, "/s/"+id+"/about")), `(?s)<textarea class="copy" rows="2" readonly>(.*?)</textarea>`) {
-		all = append(all, html.UnescapeString(text))
+	for _, field := range shareMenu(read(t, "/s/"+id+"/about")).find("textarea.copy").each() {
+		all = append(all, field.exactText())
 	}
 	if len(all) != 2 {
 		t.Fatalf("the Report of %s has %d summaries, want 2", id, len(all))

@@ -91,7 +91,7 @@ func checkFeasible(t *testing.T, from address.Address, link, choice string) {
 			break
 		}
 	}
-	if boxes := between(read(t, link), `class="endings"`, "</nav>"); strings.Contains(boxes, infeasible) {
+	if boxes := boxesOf(t, link); strings.Contains(boxes, infeasible) {
 		t.Errorf("from %s, Apply leads to %s, whose boxes say %q", from, link, boxes)
 	}
 }
@@ -102,7 +102,7 @@ const infeasible = "cannot happen at that point"
 // A link with another setting replays the events. It is the control case for the word that the sweep looks for.
 func TestSetCanLeadToInfeasibleRun(t *testing.T) {
 	page := read(t, "/s/hdds-17579?v=reads.leader-only&p=control")
-	if boxes := between(page, `class="endings"`, "</nav>"); !strings.Contains(boxes, infeasible) {
+	if boxes := find(page, ".endings").text(); !strings.Contains(boxes, infeasible) {
 		t.Errorf("the boxes say %q, want %q", boxes, infeasible)
 	}
 }
@@ -146,7 +146,7 @@ func TestNoteNamesGapOfTheSettings(t *testing.T) {
 		if got := firstCapture(hrefOf(page, "gap-preset"), `p=([\w-]+)`); got != c.preset {
 			t.Errorf("%s links to the gap %q, want %q", link, got, c.preset)
 		}
-		if note := between(page, `class="patch-limit"`, "</div>"); !strings.Contains(note, c.further) {
+		if note := find(page, ".patch-limit").text(); !strings.Contains(note, c.further) {
 			t.Errorf("%s has the note %q, want %q in it", link, note, c.further)
 		}
 	}

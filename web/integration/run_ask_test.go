@@ -91,7 +91,7 @@ func TestAskRecorded(t *testing.T) {
 // in a run that is shorter or has left it.
 func TestCheckboxesOfferTheValuesOfTheTicketsRun(t *testing.T) {
 	offered := func(query string) []string {
-		return captures(read(t, "/s/hdds-17458?"+query), `name="also" value="([^"]*)"`)
+		return find(read(t, "/s/hdds-17458?"+query), "[name=also]").attrs("value")
 	}
 	want := offered("p=report")
 	if !slices.Contains(want, "om2/answer/4=CONTAINS_SNAPSHOT") {

@@ -1,14 +1,13 @@
 package integration
 
 import (
-	"html"
 	"strings"
 	"testing"
 )
 
 // linkOfEvent returns the link of an event's button ("on") or of its entry in the menu ("in"), or "".
 func linkOfEvent(page, place, code string) string {
-	return html.UnescapeString(firstCapture(page, `<a[^>]* href="([^"]*)"[^>]* id="[\w-]*`+place+`-`+code+`"`))
+	return find(page, `a[id$="`+place+"-"+code+`"]`).attr("href")
 }
 
 func TestReaderCanAskAgain(t *testing.T) {
@@ -77,7 +76,7 @@ func TestNoticeOfAnAllowedEvent(t *testing.T) {
 		"p=lesson&allowed=sends.4":                    "",
 		"p=lesson&allowed=nothing.4":                  "",
 	} {
-		if got := strings.TrimSpace(text(htmlBetween(read(t, "/s/hdds-16804?"+link), `aria-label="about this address">`, "</section>"))); got != want {
+		if got := find(read(t, "/s/hdds-16804?"+link), "section.notices").text(); got != want {
 			t.Errorf("%s has the notice %q, want %q", link, got, want)
 		}
 	}

@@ -28,21 +28,21 @@ func testBoxesKeepTheirQuestion(t *testing.T, p portion) {
 			}
 			for _, flipped := range setups {
 				link := failure.Under(flipped).String()
-				if boxes := htmlBetween(read(t, link), `class="endings"`, "</nav>"); !givesEndings(boxes) || !strings.Contains(boxes, "Unpatched") {
-					t.Errorf("%s lacks an ending: %s", link, boxes)
+				if boxes := find(read(t, link), ".endings"); !givesEndings(boxes) || !strings.Contains(boxes.text(), "Unpatched") {
+					t.Errorf("%s lacks an ending: %s", link, boxes.markup())
 				}
 			}
 		}
 	}
 }
 
-func givesEndings(boxes string) bool {
-	return strings.Count(boxes, "data-outcome=") >= 2 && captures(boxes, `(data-outlook|data-outcome="unfit"| pending")`) == nil
+func givesEndings(boxes selection) bool {
+	return len(boxes.find("[data-outcome]")) >= 2 && !boxes.has("[data-outlook], [data-outcome=unfit], .pending")
 }
 
 func boxesOf(t *testing.T, link string) string {
 	t.Helper()
-	return between(read(t, link), `class="endings"`, "</nav>")
+	return mustFind(t, read(t, link), ".endings").text()
 }
 
 // patchCombinations returns an unpatched setup with each subset of its components patched.

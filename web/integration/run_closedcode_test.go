@@ -34,7 +34,7 @@ func TestCodeSearchesOnlyWhileOpen(t *testing.T) {
 	h := serve(t, "")
 	isPending := func(page string) bool { return strings.Contains(page, " data-pending") }
 	versions := func(page string) []string {
-		return captures(htmlBetween(page, `id="other-versions"`, "</ul>"), `(?s)<li>(.*?)</li>`)
+		return find(page, "#other-versions li").texts()
 	}
 
 	askAsScript(t, h, ending, codePanel)
@@ -50,7 +50,7 @@ func TestCodeSearchesOnlyWhileOpen(t *testing.T) {
 		}
 		searching++
 		if strings.Contains(row, "✓") {
-			t.Errorf("a version has a tick before its result: %s", text(row))
+			t.Errorf("a version has a tick before its result: %s", row)
 		}
 	}
 	if !isPending(opened) || searching == 0 {

@@ -20,15 +20,13 @@ func listedVersions(page string) (all []listedVersion) {
 	return all
 }
 
-func versionRows(page string) []string {
-	return strings.Split(htmlBetween(page, `<ul class="alts">`, "</ul>"), "<li>")[1:]
-}
+func versionRows(page string) []selection { return find(page, ".alts > li").each() }
 
-func parseVersionRow(row string) listedVersion {
+func parseVersionRow(row selection) listedVersion {
 	return listedVersion{
-		title:           strings.TrimSpace(firstCapture(row, `<span class="alt"><[^>]*>([^<]*)`)),
-		hasTick:         strings.Contains(row, ">✓<"),
-		showsFailingRun: strings.Contains(row, "Show that run"),
+		title:           row.find(".alt > :first-child").text(),
+		hasTick:         row.has("b:matches(^✓$)"),
+		showsFailingRun: row.has("a:matches(Show that run)"),
 	}
 }
 

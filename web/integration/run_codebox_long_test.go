@@ -38,7 +38,7 @@ func checkVersionsOfPreset(t *testing.T, s *engine.Scenario, preset string) (tic
 		offered := parseVersionRow(row)
 		versionLink := linkOfVersionRow(t, link, row)
 		page := readSettled(t, versionLink)
-		if strings.Contains(htmlBetween(page, `class="endings"`, "</nav>"), "data-outlook") {
+		if has(page, ".endings [data-outlook]") {
 			continue // the preset has only settings, and no events
 		}
 		hasTick := selectedBoxSign(page) == "✓"
@@ -59,13 +59,12 @@ func checkVersionsOfPreset(t *testing.T, s *engine.Scenario, preset string) (tic
 }
 
 // linkOfVersionRow returns where the title of a row in Code leads from the page of a link.
-func linkOfVersionRow(t *testing.T, link, row string) string {
+func linkOfVersionRow(t *testing.T, link string, row selection) string {
 	t.Helper()
-	title := htmlBetween(row, `<span class="alt">`, "</span>")
-	if href := firstCapture(title, `href="([^"]*)"`); href != "" {
+	if href := row.find(".alt a").attr("href"); href != "" {
 		return href
 	}
-	command := firstCapture(title, `name="to" value="([^"]*)"`)
+	command := row.find(".alt [name=to]").attr("value")
 	if command == "" { // the version is selected
 		return link
 	}

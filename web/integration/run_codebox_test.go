@@ -48,14 +48,14 @@ func TestCodeBesideAnOutlookHasTheSignOfTheEnding(t *testing.T) {
 
 // selectedBoxSign returns the sign in the box of a page's own versions.
 func selectedBoxSign(page string) string {
-	return firstCapture(htmlBetween(page, `class="ending selected`, "</div>"), `<i>(.*?)</i>`)
+	return find(page, ".ending.selected i").text()
 }
 
 // selectedVersion returns the row of Code that has a page's own versions.
 func selectedVersion(t *testing.T, page string) listedVersion {
 	t.Helper()
 	rows := versionRows(page)
-	i := slices.IndexFunc(rows, func(row string) bool { return strings.Contains(row, ">selected<") })
+	i := slices.IndexFunc(rows, func(row selection) bool { return row.has("small:matches(^selected$)") })
 	if i < 0 {
 		t.Fatalf("Code lists %+v, want one of them selected", listedVersions(page))
 	}
@@ -66,8 +66,7 @@ func TestStallLinksToItsRun(t *testing.T) {
 	t.Parallel()
 	const link = "/s/hdds-16832?v=a.add-always.b.add-always.c.add-always&e=" + ringOfThree
 	page := readSettled(t, link)
-	ending := htmlBetween(page, `data-topic="ending"`, "</p>")
-	stall := firstCapture(ending, `href="([^"]*)"`)
+	stall := find(page, "[data-topic=ending] a").attr("href")
 	if !strings.Contains(stall, "p=limit-waiting") {
 		t.Errorf("with the boxes %q, the story ends with a link to %q, want the preset limit-waiting", boxLabels(page), stall)
 	}
@@ -113,11 +112,11 @@ func TestBoxSaysRejectedOnce(t *testing.T) {
 		"another run fails with a mix": {versions: "om1.cache-over-db.om2.wait", want: 0},
 	} {
 		link := "/s/hdds-17458?v=" + c.versions + "&k=15&p=report"
-		box := htmlBetween(readSettled(t, link), `id="ending-third"`, "</div>")
-		visible := firstCapture(box, `(<b.*?</b>)`) + firstCapture(box, `aria-hidden="true">(.*?)<`)
+		box := mustFind(t, readSettled(t, link), "#ending-third")
+		visible := box.find("b").text() + " " + box.find("[aria-hidden]").text()
 		if count := strings.Count(visible, "rejected"); count != c.want {
-			t.Errorf("%s: the third box of %s shows %q, want “rejected” %d times", name, link, text(visible), c.want)
+			t.Errorf("%s: the third box of %s shows %q, want “rejected” %d times", name, link, visible, c.want)
 		}
-		wantText(t, "the sentence of the third box of "+link, text(box), "reject")
+		wantText(t, "the sentence of the third box of "+link, box.text(), "reject")
 	}
 }

@@ -26,12 +26,12 @@ func TestPairTitles(t *testing.T) {
 		{at: "17458?w=patched-om1&p=report", signs: "✕ ✕"},
 	} {
 		page := read(t, "/s/hdds-"+c.at)
-		labels := captures(htmlBetween(page, `class="endings"`, "</nav>"), `aria-hidden="true">([^<]+)`)
+		labels := find(page, ".endings [aria-hidden]").texts()
 		var want []string
 		for i, sign := range strings.Fields(c.signs) {
 			want = append(want, sign+" "+labels[i])
 		}
-		if got := captures(page, `class="run-outcome".*?<b[^>]*>([^<]*)`); !slices.Equal(got, want) {
+		if got := find(page, ".run-outcome b").texts(); !slices.Equal(got, want) {
 			t.Errorf("%s has the outcomes %q in its titles, want %q", c.at, got, want)
 		}
 		headline := headlineOf(page)
@@ -56,7 +56,7 @@ func TestByTheEndBeginsWithTheRunsOwnEnd(t *testing.T) {
 		"17458?k=15&w=patched-om2&p=report":               {"✕ OMs diverge", "▲ " + verdict.LuckyLabel},
 		"17579?w=patched&p=lesson":                        {"✕ stale read", "✓ the client retries"},
 	} {
-		got := captures(read(t, "/s/hdds-"+link), `class="run-outcome".*?<b[^>]*>([^<]*)`)
+		got := find(read(t, "/s/hdds-"+link), ".run-outcome b").texts()
 		if !slices.Equal(got, want) {
 			t.Errorf("%s ends with %q, want %q", link, got, want)
 		}
@@ -82,10 +82,10 @@ func TestPairNamesItsRuns(t *testing.T) {
 		},
 	} {
 		page := read(t, "/s/hdds-"+c.link)
-		if got := captures(page, `<h2><a [^>]*>([^<]*)`); !slices.Equal(got, c.titles) {
+		if got := find(page, "h2 > a:first-child").texts(); !slices.Equal(got, c.titles) {
 			t.Errorf("%s: the titles are %q, want %q", c.name, got, c.titles)
 		}
-		if got := captures(page, `names-run">([^<]*)`); !slices.Equal(got, c.lanes) {
+		if got := find(page, "#schedule .names-run").texts(); !slices.Equal(got, c.lanes) {
 			t.Errorf("%s: the timeline calls the runs %q, want %q", c.name, got, c.lanes)
 		}
 	}
@@ -106,7 +106,7 @@ func TestPairNamesTheNextEvent(t *testing.T) {
 		"a=2&w=patched&p=report":  "(patched)",
 		"k=22&w=patched&p=report": "(unpatched)",
 	} {
-		got := firstCapture(read(t, "/s/hdds-17458?"+at), `id="upcoming"[^>]*>([^<]*)`)
+		got := find(read(t, "/s/hdds-17458?"+at), "#upcoming").text()
 		if !strings.HasSuffix(got, want) {
 			t.Errorf("%s announces %q, want it to end with %q", at, got, want)
 		}
@@ -118,18 +118,18 @@ func TestPairNamesTheNextEvent(t *testing.T) {
 func TestPairListsItsEventsInOneRow(t *testing.T) {
 	for _, link := range []string{"17458?k=20&w=patched&p=report", "17458/vote?k=20&w=patched&p=report", "16810?a=1&w=patched&p=report"} {
 		page := read(t, "/s/hdds-"+link)
-		want := captures(page, `data-event="([^"]+)"[^>]* data-number=`)
+		want := find(page, "[data-number]").attrs("data-event")
 		slices.Sort(want)
 		want = slices.Compact(want)
 		if len(want) == 0 {
 			t.Fatalf("%s offers no event", link)
 		}
-		got := captures(htmlBetween(page, `class="event-row`, `class="timeline`), `data-event="([^"]+)"`)
+		got := find(page, ".event-row [data-event]").attrs("data-event")
 		slices.Sort(got)
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("the row of %s has other events (-want +got):\n%s", link, diff)
 		}
-		if buttons := captures(page, `id="(?:w-)?on-([^"]+)"`); len(buttons) != len(got) {
+		if buttons := find(page, "[id^=on-], [id^=w-on-]").attrs("id"); len(buttons) != len(got) {
 			t.Errorf("%s has the buttons %q, want only those of the row", link, buttons)
 		}
 	}
@@ -159,8 +159,8 @@ func TestPairShowsASharedFailureInBoth(t *testing.T) {
 		"&w=d1.cap.d2.cap.d3.cap.layout.suite&x=found"
 	for link, want := range map[string][]int{suite: {2, 1}, "16810?k=12&w=patched&p=report": {1, 0}} {
 		var got []int
-		for _, run := range strings.Split(htmlBetween(read(t, "/s/hdds-"+link), `class="pair`, `id="legend"`), "<div data-tone=")[1:] {
-			got = append(got, strings.Count(run, "harm badged"))
+		for _, run := range find(read(t, "/s/hdds-"+link), ".pair > [data-tone]").each() {
+			got = append(got, len(run.find(".harm.badged")))
 		}
 		if !slices.Equal(got, want) {
 			t.Errorf("the runs of %s have %v solid red values, want %v", link, got, want)

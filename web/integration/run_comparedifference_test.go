@@ -19,12 +19,12 @@ func TestPairShowsWhereRunsFirstDiffer(t *testing.T) {
 	want := []string{"key", "tombstone"}
 	for _, step := range []string{"k=0", "k=3", "k=4", "a=1"} {
 		page := body(t, get(site, "/s/tombstone?"+step+"&w=patched&p=report"))
-		tables := strings.Split(page, `class="stage `)[1:]
+		tables := find(page, ".stage").each()
 		if len(tables) != 2 {
 			t.Fatalf("%s has %d diagrams, want 2", step, len(tables))
 		}
 		for i, table := range tables {
-			got := captures(table, `data-place="([^"]*)"`)
+			got := table.find("[data-place]").attrs("data-place")
 			slices.Sort(got)
 			if diff := cmp.Diff(want, slices.Compact(got)); diff != "" {
 				t.Errorf("%s, the columns of run %d (-want +got):\n%s", step, i+1, diff)
@@ -44,7 +44,7 @@ func TestFirstDifferenceIsOutlinedOrNamed(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			page := read(t, "/s/"+c.link)
-			remark := firstCapture(page, `class="aside">(The runs first differ here[^<]*)`)
+			remark := find(page, ".aside:matches(^The runs first differ here)").text()
 			if remark == "" {
 				t.Fatal("the page does not say that the runs first differ here")
 			}

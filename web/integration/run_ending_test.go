@@ -1,7 +1,6 @@
 package integration
 
 import (
-	"html"
 	"net/http"
 	"net/http/httptest"
 	"regexp"
@@ -10,22 +9,12 @@ import (
 	"testing"
 )
 
-// captures returns the first group of each match.
-func captures(page, pattern string) (all []string) {
-	for _, m := range regexp.MustCompile(pattern).FindAllStringSubmatch(page, -1) {
-		all = append(all, html.UnescapeString(m[1]))
-	}
-	return all
-}
-
-// hrefOf returns where the link with an ID leads, or "".
-func hrefOf(page, id string) string {
-	return strings.Join(captures(page, `href="([^"]*)"[^>]* id="`+id+`"`), " ")
-}
+// outcomesOf returns the outcome of each version's box.
+func outcomesOf(page string) []string { return find(page, "[data-outcome]").attrs("data-outcome") }
 
 // boxSigns returns each ✓ and ✕ of the versions' boxes.
 func boxSigns(page string) []string {
-	return captures(htmlBetween(page, `class="endings"`, "</nav>"), `<i>([✓✕])</i>`)
+	return find(page, ".endings i:matches(^[✓✕]$)").texts()
 }
 
 // TestEndingsOnPage checks the tone of a step, both endings and the landmarks.
@@ -45,10 +34,10 @@ func TestEndingsOnPage(t *testing.T) {
 	} {
 		page := read(t, "/s/hdds-"+c.at)
 		got := []string{
-			strings.TrimSpace(captures(page, `<section class="verdict([a-z ]*?)(?:is-outcome)?"`)[0]),
-			strings.Join(captures(page, `data-outcome="(\w+)"`), " "),
+			firstCapture(mustFind(t, page, "section.verdict").attr("class"), `^verdict ?(\w*?) ?(?:is-outcome)?$`),
+			strings.Join(outcomesOf(page), " "),
 			strings.Join(boxSigns(page), " "),
-			strings.Join(captures(page, `id="mark-(\w+)"`), " "),
+			strings.Join(find(page, "[id^=mark-]").idsAfter("mark-"), " "),
 		}
 		want := []string{c.tone, c.endings, c.signs, c.landmarks}
 		if !slices.Equal(got, want) {
@@ -87,7 +76,7 @@ func TestWaysThroughEndings(t *testing.T) {
 		t.Errorf("from %s the fork leads to %q, want step 3 of the ticket's run with a branch", left, back)
 	}
 	escape := read(t, hrefOf(read(t, "/s/hdds-16804?k=55&p=report"), "other-order"))
-	if ends := captures(escape, `data-outcome="(\w+)"`); ends[0] != "well" {
+	if ends := outcomesOf(escape); ends[0] != "well" {
 		t.Errorf("the order that avoids the failure has the outcome %s, want well", ends[0])
 	}
 }
@@ -148,8 +137,8 @@ func TestOutlookStandsInOnePlace(t *testing.T) {
 	} {
 		page := read(t, "/s/hdds-"+c.at)
 		var places []string
-		for _, tag := range captures(page, `(<[^>]* data-outlook=[^>]*>)`) {
-			places = append(places, captures(tag, ` id="([^"]*)"`)[0]+" "+captures(tag, `data-outlook="(\w+)"`)[0])
+		for _, place := range find(page, "[data-outlook]").each() {
+			places = append(places, place.attr("id")+" "+place.attr("data-outlook"))
 		}
 		if got := strings.Join(places, ", "); got != c.places {
 			t.Errorf("%s has outlooks in %q, want %q", c.at, got, c.places)
@@ -166,11 +155,11 @@ func TestNextKeepsToTheWay(t *testing.T) { testNextKeepsToTheWay(t, firstCase) }
 func testNextKeepsToTheWay(t *testing.T, p portion) {
 	for _, at := range casesOf(p, []string{"17458", "17579?v=stall.on", "16832?v=cut.on", "16804", "16810"}) {
 		page := read(t, "/s/hdds-"+at)
-		harm := captures(page, `data-plays-to="(\d+)"[^>]* id="show-me"`)
+		harm := find(page, "#show-me").attrs("data-plays-to")
 		if len(harm) != 1 {
 			t.Fatalf("%s announces no way to harm", at)
 		}
-		planned := captures(page, `class="event planned[^>]* data-event="([^"]*)"`)
+		planned := find(page, ".event.planned").attrs("data-event")
 		next := hrefOf(page, "go-forward")
 		if len(planned) == 0 || !regexp.MustCompile(`\be=`+planned[0]+`\b`).MatchString(next) {
 			t.Errorf("%s: the event %q is marked, but Next leads to %s", at, planned, next)
@@ -178,7 +167,7 @@ func testNextKeepsToTheWay(t *testing.T, p portion) {
 		for !strings.Contains(page, `class="verdict bad`) {
 			page = read(t, hrefOf(page, "go-forward"))
 		}
-		if step := captures(page, `id="view"[^>]* data-step="(\d+)"`); !slices.Equal(step, harm) {
+		if step := find(page, "#view").attrs("data-step"); !slices.Equal(step, harm) {
 			t.Errorf("%s announces harm at step %s, but Next reaches it at %s", at, harm, step)
 		}
 	}
@@ -189,7 +178,7 @@ func TestTimelineHasNoSecondForecast(t *testing.T) {
 	const own = "/s/hdds-17458?e=a2.a2.a2.a2"
 	shown := hrefOf(read(t, own), "show-me")
 	for at, want := range map[string][]string{own + "&k=2": nil, own: nil, shown: {"15"}} {
-		if got := captures(read(t, at), `data-step="(\d+)" id="mark-failure"`); !slices.Equal(got, want) {
+		if got := find(read(t, at), "#mark-failure").attrs("data-step"); !slices.Equal(got, want) {
 			t.Errorf("%s flags harm at step %s, want %s", at, got, want)
 		}
 	}

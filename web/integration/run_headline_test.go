@@ -2,7 +2,6 @@ package integration
 
 import (
 	"fmt"
-	"html"
 	"strings"
 	"testing"
 
@@ -11,8 +10,9 @@ import (
 
 // bannerOf returns the tone of the first headline in some markup, and its text with the line below.
 func bannerOf(markup string) (tone, says string) {
-	tone = strings.TrimSpace(firstCapture(markup, `<section class="verdict([^"]*)"`))
-	says = text(firstCapture(markup, `(?s)(<section class="verdict.*?)</div>`))
+	banner := find(markup, "section.verdict")
+	tone = strings.TrimSpace(strings.TrimPrefix(banner.attr("class"), "verdict"))
+	says = banner.find("div").text()
 	return tone, says
 }
 
@@ -44,8 +44,7 @@ func TestSavedFileHasTheHeadlinesOfItsPage(t *testing.T) {
 
 func TestPreviewHasTheHeadlineOfItsPage(t *testing.T) {
 	public := serve(t, "https://viz.example.org/class/")
-	const line, caption = `(<strong id="verdict">.*?</strong>)`, `(<span class="happens">.*?</span>)`
-	const outcome = `class="run-outcome".*?(<b.*?</b>)`
+	const line, caption, outcome = "#verdict", ".happens", ".run-outcome b"
 	secondLines := map[string]string{
 		"k=14&p=report":           line,
 		"k=15&p=report":           line,
@@ -54,9 +53,9 @@ func TestPreviewHasTheHeadlineOfItsPage(t *testing.T) {
 	}
 	for query, below := range secondLines {
 		page := body(t, get(public, "/class/s/hdds-17458?"+query))
-		says := html.UnescapeString(firstCapture(page, `"og:description" content="([^"]*)"`))
-		for _, part := range []string{`<section class="verdict.*?(<h1.*?</h1>)`, below} {
-			want := strings.Replace(text(firstCapture(page, part)), "violated: ", "", 1) // that is for screen readers
+		says := find(page, `[property="og:description"]`).attr("content")
+		for _, part := range []string{"section.verdict h1", below} {
+			want := strings.Replace(find(page, part).text(), "violated: ", "", 1) // that is for screen readers
 			if want == "" || !strings.Contains(strings.ReplaceAll(says, " ", ""), strings.ReplaceAll(want, " ", "")) {
 				t.Errorf("the preview of %s says %q, without %q", query, says, want)
 			}

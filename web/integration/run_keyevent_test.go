@@ -12,7 +12,7 @@ func TestNextKeyEventReachesTheFailure(t *testing.T) {
 	const maxClicks = 10
 	for _, id := range []string{"hdds-17458", "hdds-17579", "hdds-16804", "hdds-16810", "hdds-16832"} {
 		page := read(t, "/s/"+id+"?k=0&p=report")
-		stops := strings.Fields(firstCapture(page, ` data-stops="([^"]*)"`))
+		stops := strings.Fields(find(page, "[data-stops]").attr("data-stops"))
 		failure := attributeOf(page, "mark-failure", "data-step")
 		want := stops[:slices.Index(stops, failure)+1]
 		var got []string

@@ -4,7 +4,6 @@ package integration
 
 import (
 	"fmt"
-	"html"
 	"os"
 	"strings"
 	"testing"
@@ -36,7 +35,7 @@ func TestMenuAgreesWithItsPages(t *testing.T) {
 			}
 			fmt.Fprintf(&got, "%s [%s]: %s\n", entry.Kind, entry.Label, entry.Result.Words)
 			fmt.Fprintf(&got, "  %s\n", entry.Note)
-			fmt.Fprintf(&got, "  step %s: %s\n\n", firstCapture(page, `id="view"[^>]* data-step="(\d+)"`), headlineOf(page))
+			fmt.Fprintf(&got, "  step %s: %s\n\n", attributeOf(page, "view", "data-step"), headlineOf(page))
 		}
 	}
 
@@ -57,6 +56,6 @@ func TestMenuAgreesWithItsPages(t *testing.T) {
 
 // ownBox returns the sign and the label of the box of the versions that a page shows.
 func ownBox(page string) (sign, label string) {
-	box := firstCapture(htmlBetween(page, `class="endings"`, "</nav>"), `(?s)aria-current="true"(.*?</small>)`)
-	return firstCapture(box, `<i>(.*?)</i>`), html.UnescapeString(firstCapture(box, `aria-hidden="true">(.*?)<`))
+	box := find(page, ".endings [aria-current=true]")
+	return box.find("i").text(), box.find("[aria-hidden]").text()
 }

@@ -49,12 +49,12 @@ func TestMenuListsEachPresetOnce(t *testing.T) {
 		if len(entries) != len(s.Presets) {
 			t.Errorf("%s has %d entries, want %d", s.ID, len(entries), len(s.Presets))
 		}
-		menu := htmlBetween(read(t, "/s/"+s.ID), `id="presets"`, "</section>")
+		menu := find(read(t, "/s/"+s.ID), "#presets")
 		for _, entry := range entries {
-			if !strings.Contains(text(menu), entry.Note[1:]) {
+			if !strings.Contains(menu.text(), entry.Note[1:]) {
 				t.Errorf("%s: the menu lacks the sentence of %s", s.ID, entry.Label)
 			}
-			if !strings.Contains(menu, `href="`+entry.Href+`"`) {
+			if !slices.Contains(menu.find("a").attrs("href"), entry.Href) {
 				t.Errorf("%s: the menu lacks the link %s of %s", s.ID, entry.Href, entry.Label)
 			}
 			path, query, _ := strings.Cut(entry.Href, "?")
@@ -172,7 +172,7 @@ func TestLinkWithoutAStepIgnoresTheMenu(t *testing.T) {
 		"/s/hdds-17579?p=patched-linearizable":      "20",
 		"/s/hdds-17579?p=control-unflushed-patched": "15",
 	} {
-		if got := firstCapture(read(t, link), `id="view"[^>]* data-step="(\d+)"`); got != want {
+		if got := attributeOf(read(t, link), "view", "data-step"); got != want {
 			t.Errorf("%s opens at step %s, want %s", link, got, want)
 		}
 	}
@@ -256,7 +256,7 @@ func TestUnsearchedFixIsNotGreen(t *testing.T) {
 	}
 }
 
-func runNameOf(page string) string { return between(page, `id="run-name"`, "</span>") }
+func runNameOf(page string) string { return find(page, "#run-name > span").text() }
 
 func TestBarNamesTheRun(t *testing.T) {
 	for link, want := range map[string]string{
@@ -287,8 +287,8 @@ func TestOfferedSettingIsNotCountedAsChanged(t *testing.T) {
 		"/s/hdds-17579?v=reads.leader-only&p=linearizable": false,
 		"/s/hdds-17579?v=reads.any&p=linearizable":         true,
 	} {
-		settings := htmlBetween(read(t, link), `popovertarget="setup"`, "</button>")
-		if got := strings.Contains(settings, `<b aria-hidden="true">1</b>`); got != want {
+		settings := mustFind(t, read(t, link), "#settings")
+		if got := settings.find("b[aria-hidden]").text() == "1"; got != want {
 			t.Errorf("%s counts a changed setting: %v, want %v", link, got, want)
 		}
 	}

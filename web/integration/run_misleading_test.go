@@ -28,7 +28,7 @@ func TestPatchedRunNeedsItsWorkDone(t *testing.T) {
 
 // The ticket knows that local-lease reads stay stale. Only the reads without a hint are the model's finding.
 func TestNewGapDiffersFromTheTicketsOwn(t *testing.T) {
-	note := text(htmlBetween(readSettled(t, "/s/hdds-17579?e=l1.cf1&p=patched"), `class="patch-limit"`, "</p>"))
+	note := find(readSettled(t, "/s/hdds-17579?e=l1.cf1&p=patched"), ".patch-limit p").text()
 	if !strings.Contains(note, "without a hint") {
 		t.Errorf("the note says %q, want the reads without a hint", note)
 	}
@@ -37,7 +37,7 @@ func TestNewGapDiffersFromTheTicketsOwn(t *testing.T) {
 // "Read om1: leader" would call a follower the leader.
 func TestReadButtonNamesItsMode(t *testing.T) {
 	page := readSettled(t, "/s/hdds-17579?p=linearizable-laf")
-	button := firstCapture(page, `id="on-rd1-l"><span class="command">(.*?)</span>`)
+	button := find(page, "#on-rd1-l .command").text()
 	if !strings.Contains(button, "leader-only") {
 		t.Errorf("the button says %q, want leader-only", button)
 	}
@@ -56,8 +56,8 @@ func TestPauseTagWaitsForTheFlush(t *testing.T) {
 		if got := strings.Contains(page, `class="pause-tag`); got != want.hasTag {
 			t.Errorf("after %s om1 has a tag: %v, want %v", events, got, want.hasTag)
 		}
-		if got := firstCapture(htmlBetween(page, `data-place="flush-thread"`, "</ul>"), `<b>(.*?)</b>`); text(got) != want.thread {
-			t.Errorf("after %s the flush thread says %q, want %q", events, text(got), want.thread)
+		if got := find(page, "[data-place=flush-thread] b").text(); got != want.thread {
+			t.Errorf("after %s the flush thread says %q, want %q", events, got, want.thread)
 		}
 	}
 }
@@ -65,7 +65,7 @@ func TestPauseTagWaitsForTheFlush(t *testing.T) {
 // These runs fail twice, and their titles name the worse failure, which is over by the end.
 func TestTitlesOfCompareAreAboutTheWholeRun(t *testing.T) {
 	page := read(t, "/s/hdds-16810?v=d2.shipped&a=12&w=cap-race&p=limit-tree-race")
-	if got, want := strings.TrimSpace(between(page, `class="run-outcome"`, "</span>")), "Whole run: ✕ false BCSID"; got != want {
+	if got, want := find(page, ".run-outcome").text(), "Whole run: ✕ false BCSID"; got != want {
 		t.Errorf("the first title says %q, want %q", got, want)
 	}
 }
@@ -83,7 +83,7 @@ func TestCheckSaysWhereAPassEnds(t *testing.T) {
 
 // The chapter starts before d2 has written its tree, so that column would contradict d2's chunks.
 func TestOldPeersShowsNoMerkleTree(t *testing.T) {
-	columns := captures(read(t, "/s/hdds-16810/walk/old-peers"), `data-column="([^"]*)"`)
+	columns := find(read(t, "/s/hdds-16810/walk/old-peers"), "[data-column]").attrs("data-column")
 	if diff := cmp.Diff([]string{"chunks-on-disk", "container-bcsid"}, columns); diff != "" {
 		t.Errorf("the chapter's columns differ (-want +got):\n%s", diff)
 	}

@@ -89,7 +89,7 @@ func TestEachBoxJudgesItsOwnVersion(t *testing.T) {
 			if got := boxLabels(page); !slices.Equal(got, c.boxes) {
 				t.Errorf("%s has the boxes %q, want %q", c.link, got, c.boxes)
 			}
-			if got := strings.Join(captures(page, `data-scope="(.*?)"`), " "); got != c.scope {
+			if got := strings.Join(find(page, "[data-scope]").attrs("data-scope"), " "); got != c.scope {
 				t.Errorf("%s has the paragraphs %q, want %q", c.link, got, c.scope)
 			}
 		})

@@ -4,9 +4,7 @@ package integration
 
 import (
 	"math/rand/v2"
-	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"interleave/engine"
@@ -15,18 +13,13 @@ import (
 	"interleave/engine/enginetest"
 )
 
-var (
-	stretchMarkup = regexp.MustCompile(`<g data-tone="(\w*)">(.*?)</g>`)
-	shownBox      = regexp.MustCompile(`<div class="ending selected.*?data-outcome="(\w*)"(.*?)</div>`)
-)
-
 // toneOfRun returns the tone that a strip owes to the run of a page.
 func toneOfRun(page string) string {
-	box := shownBox.FindStringSubmatch(page)
-	switch outcome := analysis.Outcome(box[1]); {
+	box := find(page, ".ending.selected")
+	switch outcome := analysis.Outcome(box.find("[data-outcome]").attr("data-outcome")); {
 	case outcome == analysis.Failed || outcome == analysis.Healed:
 		return "bad"
-	case strings.Contains(box[2], ">✓<") && !strings.Contains(box[2], "data-outlook"): // that is a search's verdict on other runs
+	case selectedBoxSign(page) == "✓" && !box.has("[data-outlook]"): // that is a search's verdict on other runs
 		return "ok"
 	}
 	return ""
@@ -46,12 +39,13 @@ func TestMomentsEndAsTheirPages(t *testing.T) {
 			}
 			tried++
 			strips := read(t, at.Moved(address.Move{To: at.Step}).String())
-			for _, stretch := range stretchMarkup.FindAllStringSubmatch(strips, -1) {
-				for _, link := range slices.Compact(captures(stretch[2], `href="([^"]*)" data-moment`)) {
-					tones[stretch[1]]++
+			for _, stretch := range find(strips, "g[data-tone]").each() {
+				tone := stretch.attr("data-tone")
+				for _, link := range slices.Compact(stretch.find("[data-moment]").attrs("href")) {
+					tones[tone]++
 					page := read(t, attributeOf(read(t, link), "keep-move", "href"))
-					if got := toneOfRun(page); got != stretch[1] {
-						t.Errorf("%s: the strip has the tone %q, and the page %q; want the same", link, stretch[1], got)
+					if got := toneOfRun(page); got != tone {
+						t.Errorf("%s: the strip has the tone %q, and the page %q; want the same", link, tone, got)
 					}
 				}
 			}

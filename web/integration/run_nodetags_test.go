@@ -18,7 +18,7 @@ func TestNodeTagsStandAlone(t *testing.T) {
 		"16810?v=d1-serve.tree-first": "reads its tree before its BCSID",
 		"16810?v=d1-raise.tree-first": "write the tree, then raise the BCSID", // it needs no other words
 	} {
-		diagram := htmlBetween(read(t, "/s/hdds-"+link), `class="stage`, `id="schedule"`)
+		diagram := find(read(t, "/s/hdds-"+link), ".stage").markup()
 		wantText(t, "the diagram of "+link, diagram, ">"+want+"<")
 	}
 }

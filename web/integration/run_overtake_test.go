@@ -1,22 +1,20 @@
 package integration
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 )
 
-var blockedMarkup = regexp.MustCompile(`<a href="([^"]*)" data-blocked="(\d+) (\d+)"`)
-
 // dropsAt returns the queries to which the strips of a page lead at a moment that the event cannot take by itself.
 func dropsAt(page string, moment int) (queries []string) {
-	for _, m := range blockedMarkup.FindAllStringSubmatch(page, -1) {
-		first, _ := strconv.Atoi(m[2])
-		last, _ := strconv.Atoi(m[3])
-		if _, query, _ := strings.Cut(m[1], "?"); first <= moment && moment <= last {
-			queries = append(queries, strings.ReplaceAll(query, "&amp;", "&"))
+	for _, link := range find(page, "a[data-blocked]").each() {
+		from, to, _ := strings.Cut(link.attr("data-blocked"), " ")
+		first, _ := strconv.Atoi(from)
+		last, _ := strconv.Atoi(to)
+		if _, query, _ := strings.Cut(link.attr("href"), "?"); first <= moment && moment <= last {
+			queries = append(queries, query)
 		}
 	}
 	return queries
@@ -62,7 +60,7 @@ func TestImpossibleMoveSaysWhy(t *testing.T) {
 		"17458?k=22&p=report&i=26": "Step 26 needs this event first",
 	} {
 		page := read(t, "/s/hdds-"+link)
-		if notice := between(page, `class="notices"`, "</section>"); !strings.Contains(notice, says) {
+		if notice := find(page, "section.notices").text(); !strings.Contains(notice, says) {
 			t.Errorf("%s says %q, want %q", link, notice, says)
 		}
 		unmoved := read(t, "/s/hdds-"+strings.Split(link, "&i=")[0])

@@ -23,7 +23,7 @@ func apply(t *testing.T, link string, choices ...string) string {
 
 func applyOnPage(t *testing.T, page string, choices ...string) string {
 	t.Helper()
-	target := firstCapture(page, `<form id="run"[^>]* action="([^"]*)"`) + formQuery(page) + "&to=" + applyCommand(page)
+	target := attributeOf(page, "run", "action") + formQuery(page) + "&to=" + applyCommand(page)
 	for _, choice := range choices {
 		target += "&set." + choice
 	}
@@ -34,13 +34,13 @@ func applyOnPage(t *testing.T, page string, choices ...string) string {
 	return answer.Header.Get("Location")
 }
 
-func applyCommand(page string) string { return firstCapture(page, `id="apply"[^>]* value="(\w+)"`) }
+func applyCommand(page string) string { return attributeOf(page, "apply", "value") }
 
 // otherChoices returns each choice in the menu "Settings" that is not selected.
 func otherChoices(page string) (all []string) {
-	for _, menu := range captures(page, `(name="set\..*?)</select>`) {
-		key := firstCapture(menu, `name="set\.([^"]*)"`)
-		for _, choice := range captures(menu, `<option value="([^"]*)">`) {
+	for _, menu := range find(page, `select[name^="set."]`).each() {
+		key := strings.TrimPrefix(menu.attr("name"), "set.")
+		for _, choice := range menu.find("option:not([selected])").attrs("value") {
 			all = append(all, key+"="+choice)
 		}
 	}
@@ -132,7 +132,7 @@ func searchSetup(t *testing.T, setup engine.Setup) explore.Result {
 }
 
 func checkNoneFound(t *testing.T, to address.Address, page, property string) string {
-	banner := htmlBetween(page, `<section class="verdict`, "</section>")
+	banner := mustFind(t, page, "section.verdict").text()
 	claimsAll := strings.Contains(banner, "The search was complete")
 	if !claimsAll && !strings.Contains(banner, "The search was not complete") {
 		t.Fatalf("%s has the headline %q, and does not say whether the search was complete", to, headlineOf(page))
@@ -173,7 +173,7 @@ func landingAt(t *testing.T, link string) landing {
 		t.Errorf("%s has a notice of changed events: %t", link, hasNotice)
 	}
 	return landing{
-		Name:     firstCapture(page, `id="run-name"[^>]* title="([^"]*)"`),
+		Name:     attributeOf(page, "run-name", "title"),
 		Step:     at.Step,
 		Boxes:    strings.Join(boxSigns(page), ""),
 		Changed:  at.Refitted,
@@ -307,7 +307,7 @@ func TestApplyDropsLongRun(t *testing.T) {
 	if got := landingAt(t, link); got.Name != "EC reconstruction" {
 		t.Errorf("Apply leads to %+v, want the run “EC reconstruction”", got)
 	}
-	notice := between(read(t, link), `<div class="passing"`, "</div>")
+	notice := find(read(t, link), ".passing").text()
 	for _, want := range []string{"The branch that ended at step 67 was dropped", "Back returns to it"} {
 		if !strings.Contains(notice, want) {
 			t.Errorf("%s has the notice %q, want %q in it", link, notice, want)
@@ -356,7 +356,7 @@ func TestNoneFoundHeadline(t *testing.T) {
 		if got := headlineOf(page); !strings.Contains(got, c.headline) {
 			t.Errorf("%s: the headline is %q, want %q", c.name, got, c.headline)
 		}
-		if got := between(page, `<p class="lead`, "</p>"); !strings.Contains(got, c.line) {
+		if got := find(page, "p.lead").text(); !strings.Contains(got, c.line) {
 			t.Errorf("%s: the line is %q, want %q", c.name, got, c.line)
 		}
 		if got := linkedPreset(page); got != c.preset {

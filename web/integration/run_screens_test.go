@@ -8,21 +8,13 @@ import (
 	"testing"
 )
 
-// between returns the text of a page from the end of the tag that has one marker to another marker.
-func between(page, from, to string) string {
-	_, rest, _ := strings.Cut(page, from)
-	_, rest, _ = strings.Cut(rest, ">")
-	rest, _, _ = strings.Cut(rest, to)
-	return html.UnescapeString(text(rest))
-}
-
 func TestUpgradedNodeLooksPatched(t *testing.T) {
 	for link, want := range map[string]string{
-		"v=upgrade.cap&e=up1&k=0": `aria-checked="false" form="run"`,
-		"v=upgrade.cap&e=up1":     `aria-checked="true" type="button" aria-disabled="true"`,
+		"v=upgrade.cap&e=up1&k=0": "[aria-checked=false][form=run]",
+		"v=upgrade.cap&e=up1":     "[aria-checked=true][type=button][aria-disabled=true]",
 	} {
-		if got := htmlBetween(read(t, "/s/hdds-16810?"+link), `id="patch-d1"`, ">"); !strings.Contains(got, want) {
-			t.Errorf("at %s, the switch of d1 has %s, want %s", link, got, want)
+		if got := find(read(t, "/s/hdds-16810?"+link), "#patch-d1"); !got.is(want) {
+			t.Errorf("at %s, the switch of d1 is %s, want %s", link, got.markup(), want)
 		}
 	}
 }
@@ -34,7 +26,7 @@ func TestSettingsKeepTheirName(t *testing.T) {
 		"/s/hdds-17579?v=stall.on&e=w1":  "Settings · locks",
 		"/s/hdds-17458?v=oms.3&p=report": "Settings · replicas: three 1",
 	} {
-		if got := strings.Join(strings.Fields(between(read(t, target), `id="settings"`, "</button>")), " "); got != want {
+		if got := find(read(t, target), "#settings").text(); got != want {
 			t.Errorf("the button of %s says %q, want %q", target, got, want)
 		}
 	}
@@ -57,7 +49,7 @@ func TestLegendOfAStep(t *testing.T) {
 		{"/s/hdds-16810?k=12&p=report", "differs in the other run", false},
 		{"/s/hdds-16810?k=12&w=patched&p=report", "differs in the other run", true},
 	} {
-		if legend := between(read(t, c.target), `class="legend"`, "</ul>"); strings.Contains(legend, c.sign) != c.want {
+		if legend := find(read(t, c.target), ".legend").text(); strings.Contains(legend, c.sign) != c.want {
 			t.Errorf("the legend of %s is %q; want %q in it: %v", c.target, legend, c.sign, c.want)
 		}
 	}

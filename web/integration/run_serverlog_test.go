@@ -1,23 +1,22 @@
 package integration
 
 import (
-	"html"
 	"strings"
 	"testing"
 
 	"interleave/engine/analysis"
 )
 
-func serverLogOf(t *testing.T, link string) string {
+func serverLogOf(t *testing.T, link string) selection {
 	t.Helper()
-	return htmlBetween(read(t, link), `id="log-panel"`, "</details>")
+	return mustFind(t, read(t, link), "#log-panel")
 }
 
 func TestServerLogSaysWhatItLeavesOut(t *testing.T) {
 	t.Parallel()
 	const oldLine = "Skipping chunk"
 	for link, isCut := range map[string]bool{"/s/hdds-16810?k=3&p=report": false, "/s/hdds-16810?p=report": true} {
-		log := serverLogOf(t, link)
+		log := serverLogOf(t, link).text()
 		if hasLine := strings.Contains(log, oldLine); hasLine == isCut {
 			t.Errorf("%s has the line %q: %t, want %t", link, oldLine, hasLine, !isCut)
 		}
@@ -38,8 +37,8 @@ func TestServerLogLeadsToOlderLines(t *testing.T) {
 	got := 0
 	for next := link; next != "" && got <= want; {
 		log := serverLogOf(t, next)
-		got += strings.Count(log, "<li")
-		next = html.UnescapeString(firstCapture(log, `href="([^"]*)"`))
+		got += len(log.find("li"))
+		next = log.find("a").attr("href")
 	}
 	if got != want {
 		t.Errorf("the logs that %s leads to have %d lines, want the run's %d", link, got, want)

@@ -1,7 +1,6 @@
 package integration
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -10,13 +9,13 @@ import (
 
 // settingsMenuOf returns the keys of the main settings, and then a line for each fold.
 func settingsMenuOf(page string) (lines []string) {
-	menu := htmlBetween(page, "<h2>Settings</h2>", `class="replay"`)
-	for i, part := range strings.Split(menu, "<details") {
-		line := strings.Join(captures(part, `name="set\.([^"]*)"`), " ")
-		if i > 0 {
-			line = firstCapture(part, `<summary>(.*?)</summary>`) + ": " + line
-		}
-		if firstCapture(part, `^[^>]* (open)>`) != "" {
+	keysOf := func(fields selection) string {
+		return strings.ReplaceAll(strings.Join(fields.attrs("name"), " "), "set.", "")
+	}
+	lines = []string{keysOf(find(page, "#setup select:not(details *)"))}
+	for _, fold := range find(page, "#setup details").each() {
+		line := fold.find("summary").text() + ": " + keysOf(fold.find("select"))
+		if fold.is("[open]") {
 			line = "open " + line
 		}
 		lines = append(lines, line)
@@ -57,7 +56,7 @@ func TestSettingsMenuBeginsWithWhatMatters(t *testing.T) {
 
 func TestSettingsMenuHidesWhatDoesNotApply(t *testing.T) {
 	for link, want := range map[string]bool{"/s/hdds-17458": false, "/s/hdds-17458?v=oms.3": true} {
-		if got := slices.Contains(captures(read(t, link), `id="set-([^"]*)"`), "om3-ids"); got != want {
+		if got := has(read(t, link), "#set-om3-ids"); got != want {
 			t.Errorf("%s has the setting of om3: %t, want %t", link, got, want)
 		}
 	}

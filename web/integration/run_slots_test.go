@@ -1,7 +1,6 @@
 package integration
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -10,25 +9,17 @@ import (
 	"interleave/engine/address"
 )
 
-var (
-	// eventSlot matches the place of a button, which has two links if the button is split.
-	eventSlot = regexp.MustCompile(`(?s)class="event-slot.*?</div>`)
-	// markedMenu matches the menu of a node whose button has a sign.
-	markedMenu = regexp.MustCompile(`(?s)class="node-menu[^>]*><b class="(?:event-label|menu-mark">▶).*?</section>`)
-	// eventLink matches an event in either of them: its classes, its target and its content.
-	eventLink = regexp.MustCompile(`(?s)<a class="(event[^"]*)" href="([^"]*)"(.*?)</a>`)
-)
-
 // advisedPress returns where the event leads that a reader would press to cause the harm.
 func advisedPress(page string) string {
-	var buttons [][]string
-	for _, part := range slices.Concat(eventSlot.FindAllString(page, -1), markedMenu.FindAllString(page, -1)) {
-		buttons = append(buttons, eventLink.FindAllStringSubmatch(part, -1)...)
-	}
-	for _, sign := range []string{"event-label harms", "event-label towards", "event-label example", "planned"} {
-		for _, b := range buttons {
-			if strings.Contains(b[1]+b[3], sign) {
-				return b[2]
+	buttons := slices.Concat(
+		find(page, ".event-slot a.event"),
+		find(page, ".node-menu:has(.event-label, .menu-mark:matches(▶)) ~ .menu a.event"), // the menus with a sign
+	)
+	signs := []string{":has(.event-label.harms)", ":has(.event-label.towards)", ":has(.event-label.example)", ".planned, :has(.planned)"}
+	for _, sign := range signs {
+		for _, button := range buttons.each() {
+			if button.is(sign) {
+				return button.attr("href")
 			}
 		}
 	}

@@ -22,11 +22,11 @@ func TestAllSteps(t *testing.T) {
 		for n := range last {
 			want = append(want, fmt.Sprint(n+1))
 		}
-		panel := panelOf(read(t, story+"&x=diagram"), "why")
-		if got := captures(htmlBetween(panel, `aria-label="all steps"`, "</ol>"), `<b>(\d+)</b>`); !slices.Equal(got, want) {
+		panel := find(read(t, story+"&x=diagram"), "#why-panel")
+		if got := panel.find("ol.all-steps > li > * > b").texts(); !slices.Equal(got, want) {
 			t.Errorf("%s lists the steps %s, want 1 to %d", story, got, last)
 		}
-		if back := hrefOf(panel, "all-steps"); back != story {
+		if back := panel.find("#all-steps").attr("href"); back != story {
 			t.Errorf("%s has its key events at %q, want %q", story, back, story)
 		}
 	}
@@ -39,7 +39,7 @@ func TestComparedRunsLeadToAllTheirSteps(t *testing.T) {
 		if link == "" {
 			t.Fatalf("there is no link %s", id)
 		}
-		if got := strings.Count(htmlBetween(read(t, link), `aria-label="all steps"`, "</ol>"), "<li"); got != want {
+		if got := len(find(read(t, link), "ol.all-steps > li")); got != want {
 			t.Errorf("%s lists %d steps, want %d", link, got, want)
 		}
 	}
@@ -47,7 +47,7 @@ func TestComparedRunsLeadToAllTheirSteps(t *testing.T) {
 
 func TestStoryTellsAFailureBeyondItsLastRow(t *testing.T) {
 	page := read(t, "/s/hdds-17458?v=om1.wait&e=a2.a2.a2.a2.s2&k=4")
-	if ending := htmlBetween(page, `data-topic="ending"`, "</p>"); !strings.Contains(ending, "✕") {
+	if ending := find(page, "[data-topic=ending]").text(); !strings.Contains(ending, "✕") {
 		t.Errorf("the story ends with %q, want a failure marked ✕", ending)
 	}
 }
@@ -103,7 +103,7 @@ func TestChallengesAndVotesTellNoOutcome(t *testing.T) {
 		if told != nil || headline == "" || strings.ContainsAny(headline, "✓✕") {
 			t.Errorf("%s is headed %q, and has %q; want a headline without ✓ or ✕, and no outcome", link, headline, told)
 		}
-		if got := strings.Count(htmlBetween(page, `aria-label="all steps"`, "</ol>"), "<li"); got != steps {
+		if got := len(find(page, "ol.all-steps > li")); got != steps {
 			t.Errorf("%s lists %d steps, want %d", link, got, steps)
 		}
 	}

@@ -21,7 +21,7 @@ func clickAll(t *testing.T, link string, controls ...string) address.Address {
 		submit := func(command string) string {
 			return get(reading(), path+"/go?"+query+"&to="+command).Header.Get("Location")
 		}
-		switch commands := captures(page, `id="`+id+`"[^>]* value="([^"]*)"`); {
+		switch commands := find(page, byID(id)).attrs("value"); {
 		case id == "End":
 			link = linkToEnd(t, link)
 		case commands != nil:
@@ -145,7 +145,7 @@ func TestImpactsShowWhatThePatchDoes(t *testing.T) {
 		{report: "hdds-16804", words: "again after its timeout", says: "d1 keeps the command, and replicates c1"},
 		{report: "hdds-17579", words: "leader-only", says: "Patched ✓"},
 	} {
-		link := captures(read(t, "/s/"+c.report+"/about"), `<a href="([^"]*)"[^>]*>`+c.words+`</a>`)[0]
+		link := mustFind(t, read(t, "/s/"+c.report+"/about"), "a:matches(^"+c.words+"$)").attr("href")
 		at := clickAll(t, link, patchedBox, unpatchedBox, patchedBox, "End")
 		if !strings.Contains(text(read(t, at.String())), c.says) {
 			t.Errorf("%s does not say %q", at, c.says)

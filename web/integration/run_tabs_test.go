@@ -1,22 +1,13 @@
 package integration
 
 import (
-	"html"
 	"net/url"
 	"slices"
 	"strings"
 	"testing"
 
-	"interleave/engine/address"
 	"interleave/engine/analysis"
 )
-
-// htmlBetween returns the HTML of a page between two texts.
-func htmlBetween(page, from, to string) string {
-	_, rest, _ := strings.Cut(page, from)
-	rest, _, _ = strings.Cut(rest, to)
-	return rest
-}
 
 // TestTabs checks which tabs each kind of page has, and that an address opens the one it is about.
 func TestTabs(t *testing.T) {
@@ -31,11 +22,11 @@ func TestTabs(t *testing.T) {
 		{"17458/challenge/two-answers", "rules still steps log", "log"},
 	} {
 		page := read(t, "/s/hdds-"+c.at)
-		tabs := slices.DeleteFunc(captures(page, `<details class="tab" id="([\w-]+)"`), func(id string) bool { return id == "my-notes" })
+		tabs := find(page, "details.tab:not(#my-notes)").attrs("id")
 		if got := strings.Join(tabs, " "); got != c.tabs {
 			t.Errorf("%s has the tabs %q, want %q", c.at, got, c.tabs)
 		}
-		if got := strings.Join(captures(page, `<details class="(?:tab|fold)" id="([\w-]+)"[^>]* open`), " "); got != c.open {
+		if got := strings.Join(find(page, "details.tab[open], details.fold[open]").attrs("id"), " "); got != c.open {
 			t.Errorf("%s opens %q, want %q", c.at, got, c.open)
 		}
 	}
@@ -44,17 +35,13 @@ func TestTabs(t *testing.T) {
 // TestRunsMenu checks that the menu is short, and still leads to each preset once.
 func TestRunsMenu(t *testing.T) {
 	for _, s := range listed() {
-		menu := htmlBetween(read(t, "/s/"+s.ID), `<section id="presets"`, "</section>")
-		first, _, _ := strings.Cut(menu, "<details")
-		if shown := captures(first, `p=([\w-]+)"`); len(shown) > 5 || shown[0] != "report" {
+		menu := find(read(t, "/s/"+s.ID), "#presets")
+		if shown := presetsOf(menu.find(".presets a:not(details *)")); len(shown) > 5 || shown[0] != "report" {
 			t.Errorf("%s shows the runs %q, want at most 5, beginning with report", s.ID, shown)
 		}
 		var all []string
-		for _, query := range captures(menu, `href="/s/`+s.ID+`\?([^"]*)"`) {
-			at, err := address.Parse(listed(), "/s/"+s.ID, html.UnescapeString(query))
-			if err != nil {
-				t.Fatal(err)
-			}
+		for _, link := range menu.find(`a[href^="/s/` + s.ID + `?"]`).attrs("href") {
+			at := parseLink(t, link)
 			// A link may spell out the events of its preset, if it has inserted some.
 			if preset, _ := analysis.Analyze(analysis.Replaying(), at).Preset(); preset != "" {
 				all = append(all, preset)
@@ -78,7 +65,7 @@ func TestVersionsAreChosenInOnePlace(t *testing.T) {
 			`value="adapt.switch.om2.skip-marker"`,
 		}
 		for _, want := range wants {
-			if !strings.Contains(panelOf(page, "code"), want) || strings.Contains(page, `class="node-versions"`) {
+			if !strings.Contains(find(page, "#code-panel").markup(), want) || strings.Contains(page, `class="node-versions"`) {
 				t.Errorf("%q: the tab Code lacks %s, or a node has versions too", query, want)
 			}
 		}
@@ -87,7 +74,7 @@ func TestVersionsAreChosenInOnePlace(t *testing.T) {
 
 func TestCodeOffersEveryVersion(t *testing.T) {
 	for _, s := range listed() {
-		code := panelOf(read(t, "/s/"+s.ID), "code")
+		code := find(read(t, "/s/"+s.ID), "#code-panel").markup()
 		for _, sw := range s.Switches {
 			if !sw.Version || sw.Absent != nil && sw.Absent(s.Default()) != "" {
 				continue
@@ -103,8 +90,8 @@ func TestCodeOffersEveryVersion(t *testing.T) {
 
 func TestRunMenuMarksTheCurrentRun(t *testing.T) {
 	for query, want := range map[string]string{"k=3&p=report": "report", "p=reverse": "reverse", "e=a2": ""} {
-		menu := htmlBetween(read(t, "/s/hdds-17458?"+query), `<section id="presets"`, "</section>")
-		if got := strings.Join(captures(menu, `p=([\w-]+)" aria-current`), " "); got != want {
+		menu := mustFind(t, read(t, "/s/hdds-17458?"+query), "#presets")
+		if got := strings.Join(presetsOf(menu.find("[aria-current]")), " "); got != want {
 			t.Errorf("%s marks %q, want %q", query, got, want)
 		}
 	}
@@ -132,15 +119,20 @@ func TestGoalIsMissedOrReached(t *testing.T) {
 	}
 }
 
+// presetsOf returns the presets to which some links lead.
+func presetsOf(links selection) []string {
+	return captures(strings.Join(links.attrs("href"), " "), `[?&]p=([\w-]+)`)
+}
+
 // headlineOf returns the largest text of a step page.
 func headlineOf(page string) string {
-	return between(htmlBetween(page, `<section class="verdict`, "</section>"), "<h1", "</h1>")
+	return find(page, "section.verdict h1").text()
 }
 
 // TestWayBackToTheReport leaves the report's run, also where its rest has no room in the link.
 func TestWayBackToTheReport(t *testing.T) {
 	for _, at := range []string{"/s/hdds-16832?k=1&p=report", "/s/hdds-17579?k=0&p=report"} {
-		others := captures(read(t, at), `class="ev" href="([^"]*)" data-event=`) // the run's next event has data-ahead
+		others := find(read(t, at), "a.ev[data-event]:not([data-ahead])").attrs("href") // the run's next event has data-ahead
 		if len(others) == 0 {
 			t.Errorf("%s offers no other event", at)
 		}
@@ -155,11 +147,11 @@ func TestWayBackToTheReport(t *testing.T) {
 // TestWalkthroughLeadsBack checks that a look at the walkthrough loses no run.
 func TestWalkthroughLeadsBack(t *testing.T) {
 	const run = "v=om2.wait&e=a2.a2"
-	walk := captures(read(t, "/s/hdds-17458?"+run), `href="([^"]*)">Walkthrough<`)[0]
+	walk := find(read(t, "/s/hdds-17458?"+run), "a:matches(^Walkthrough$)").attr("href")
 	if !strings.HasSuffix(walk, url.QueryEscape(run)) {
 		t.Fatalf("the walkthrough is at %s, want it to end with %s", walk, url.QueryEscape(run))
 	}
-	if back := captures(read(t, walk), `href="([^"]*)">Run<`)[0]; back != "/s/hdds-17458?"+run {
+	if back := find(read(t, walk), "a:matches(^Run$)").attr("href"); back != "/s/hdds-17458?"+run {
 		t.Errorf("Run leads to %s, want /s/hdds-17458?%s", back, run)
 	}
 }
@@ -168,9 +160,9 @@ func TestWalkthroughLeadsBack(t *testing.T) {
 func TestChoicesInWords(t *testing.T) {
 	page := read(t, "/s/hdds-16804?v=kinds.ec&p=report")
 	parts := []string{
-		between(page, `<section class="verdict`, "</section>"),
-		between(page, `id="setup"`, "</section>"),
-		between(page, `id="events-d1"`, "</section>"),
+		find(page, "section.verdict").text(),
+		find(page, "#setup").text(),
+		find(page, "#events-d1").text(),
 	}
 	for _, part := range parts {
 		if part == "" || strings.Contains(part, "kinds=ec") || strings.Contains(part, "datanodes=1") {

@@ -12,8 +12,8 @@ const stallInReport = "16832?v=a.add-always.b.add-always.c.add-always.cut.on.cra
 
 // boxLabels returns the sign and the label of each version's box, on a page or in a saved one.
 func boxLabels(page string) (all []string) {
-	for _, box := range captures(htmlBetween(page, `class="endings"`, "</nav>"), `(<i>.*?</small>)`) {
-		all = append(all, strings.TrimSpace(firstCapture(box, `<i>(.*?)</i>`)+" "+firstCapture(box, `aria-hidden="true">(.*?)<`)))
+	for _, box := range find(page, ".endings small").each() {
+		all = append(all, strings.TrimSpace(box.find("i").text()+" "+box.find("[aria-hidden]").text()))
 	}
 	return all
 }
@@ -42,7 +42,7 @@ func TestBoxesAnswerOneQuestion(t *testing.T) {
 		"17458?v=om1.wait&e=" + splitsUpgrade: {"▲ no failure, but a defect", deletes, diverge},
 	} {
 		page := readSettled(t, "/s/hdds-"+link)
-		if got := boxLabels(page); !slices.Equal(got, want) || strings.Contains(text(panelOf(page, "why")), "safe") {
+		if got := boxLabels(page); !slices.Equal(got, want) || strings.Contains(mustFind(t, page, "#why-panel").text(), "safe") {
 			t.Errorf("%s has the boxes %q, want %q", link, got, want)
 		}
 	}
@@ -71,9 +71,9 @@ func TestStoryAddsOnlyWhatTheBoxesLack(t *testing.T) {
 		{link: "17579?p=linearizable"},
 	} {
 		page := readSettled(t, "/s/hdds-"+c.link)
-		paragraph := htmlBetween(page, `data-scope=`, "</p>")
-		if firstCapture(page, `data-scope="(.*?)"`) != c.scope || !strings.Contains(text("<"+paragraph), c.says) {
-			t.Errorf("%s has %q, want the scope %q and %q", c.link, paragraph, c.scope, c.says)
+		paragraph := find(page, "[data-scope]")
+		if paragraph.attr("data-scope") != c.scope || !strings.Contains(paragraph.text(), c.says) {
+			t.Errorf("%s has %q, want the scope %q and %q", c.link, paragraph.markup(), c.scope, c.says)
 		}
 	}
 }
@@ -89,8 +89,8 @@ func TestMixedVersionsLeadToTheirFailure(t *testing.T) {
 		} else if !strings.Contains(read(t, failure), `class="verdict bad`) {
 			t.Errorf("%s leads to %s, which shows no failure", link, failure)
 		}
-		if next := hrefOf(page, "next-bug"); next != "" {
-			t.Errorf("%s leads to the next bug at %q, want no such link", link, next)
+		if has(page, "#next-bug") {
+			t.Errorf("%s leads to the next bug, want no such link", link)
 		}
 	}
 }
@@ -101,7 +101,7 @@ func TestArrangedRunKeepsItsQuestion(t *testing.T) {
 	whatIf := readSettled(t, hrefOf(read(t, "/s/hdds-16832?k=52&p=report"), "other-order"))
 	moved := readSettled(t, "/s/hdds-17458?k=15&p=report&i=26")
 	for _, page := range []string{whatIf, readSettled(t, hrefOf(whatIf, "go-back")), readSettled(t, hrefOf(moved, "go-back"))} {
-		if boxes := htmlBetween(page, `class="endings"`, "</nav>"); !givesEndings(boxes) || !strings.Contains(boxes, "No failure in this run") {
+		if boxes := find(page, ".endings"); !givesEndings(boxes) || !strings.Contains(boxes.text(), "No failure in this run") {
 			t.Errorf("%s has the boxes %q, want endings that include “No failure in this run”", formQuery(page), boxLabels(page))
 		}
 	}
@@ -151,7 +151,7 @@ func TestOnlyWhatThePatchAvoidsReproducesTheTicket(t *testing.T) {
 func TestFutilePatchIsNotGreen(t *testing.T) {
 	t.Parallel()
 	for link, want := range map[string]int{"16832?p=null-check": 0, "16832?p=patched": 2} {
-		if got := captures(read(t, "/s/hdds-"+link), `(class="num effect)`); len(got) != want {
+		if got := find(read(t, "/s/hdds-"+link), ".num.effect"); len(got) != want {
 			t.Errorf("%s has %d green dots in its story and timeline, want %d", link, len(got), want)
 		}
 	}
@@ -202,19 +202,19 @@ func TestCheckKeepsTheScopeOfItsSearch(t *testing.T) {
 func TestBoundDoesNotDenyADefect(t *testing.T) {
 	const link = "/s/hdds-16832?v=ratis.master&e=st1.w1.bs2.l2.r1-2.l2.cf2.r1-2.c1.a1.r1-2.c1.l2.cf1.a2.cf2.w1.w1.w1.sn1.r1-2.c1.l2.r1-2"
 	if page := readSettled(t, link); !strings.Contains(page, "no failure within") || strings.Contains(page, "cannot happen within") {
-		t.Errorf("the provider of om1 lacks om2, but the page says %q", text(htmlBetween(page, `class="endings"`, "</nav>")))
+		t.Errorf("the provider of om1 lacks om2, but the page says %q", find(page, ".endings").text())
 	}
 }
 
 // The story gives the reason only for the selected box, so the other box must carry its own.
 func TestInconclusiveBoxGivesItsReason(t *testing.T) {
 	const reason = "Inconclusive. Step 1 cannot happen at that point"
-	box := htmlBetween(read(t, "/s/hdds-17458?e=f1"), `id="ending-second"`, "</a>")
-	if name := firstCapture(box, `class="sr">(.*?)<`); name != reason {
+	box := find(read(t, "/s/hdds-17458?e=f1"), "#ending-second")
+	if name := box.find(".sr").text(); name != reason {
 		t.Errorf("a screen reader says %q, want %q", name, reason)
 	}
 	for _, line := range []string{"b", "small"} {
-		if tooltip := firstCapture(box, "<"+line+` [^>]*title="(.*?)"`); tooltip != "Patched: "+reason {
+		if tooltip := box.find(line).attr("title"); tooltip != "Patched: "+reason {
 			t.Errorf("the line <%s> has the tooltip %q, want %q", line, tooltip, "Patched: "+reason)
 		}
 	}

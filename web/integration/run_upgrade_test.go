@@ -25,7 +25,7 @@ func TestUpgradedNodeHasALabel(t *testing.T) {
 		{name: "a walkthrough", link: "/s/hdds-16810/walk/shared-notes?text=" + packed, labels: halfway},
 		{name: "another fix", link: "/s/hdds-17579?v=om2.term-check-laf-reject&p=lesson", labels: []string{"patch, refuse allow-follower reads"}},
 	} {
-		if got := captures(read(t, c.link), `class="ver[ "][^>]*>([^<]*)`); !slices.Equal(got, c.labels) {
+		if got := find(read(t, c.link), ".ver").texts(); !slices.Equal(got, c.labels) {
 			t.Errorf("%s has the labels %q, want %q", c.name, got, c.labels)
 		}
 	}

@@ -29,7 +29,7 @@ func TestEachWhatIfIsAnsweredTruly(t *testing.T) {
 					s.ID, preset.Name, answer, f.Marks.Failure)
 			}
 			strips := hrefOf(page, "other-moments")
-			if strips != "" && !strings.Contains(htmlBetween(read(t, strips), `id="move-result"`, "</p>"), "No failure") {
+			if strips != "" && !strings.Contains(find(read(t, strips), "#move-result").text(), "No failure") {
 				t.Errorf("%s %s: %s does not avoid the failure", s.ID, preset.Name, strips)
 			}
 		}

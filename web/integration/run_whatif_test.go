@@ -15,7 +15,7 @@ import (
 const genericAnswer = "this failure does not happen"
 
 // lineOf returns the text under the headline.
-func lineOf(page string) string { return between(page, `<strong id="verdict"`, "</strong>") }
+func lineOf(page string) string { return find(page, "#verdict").text() }
 
 func TestWhatIfAnswersItsQuestion(t *testing.T) {
 	// Not parallel: a page skips its searches while another test's search runs.

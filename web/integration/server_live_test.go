@@ -130,7 +130,7 @@ func TestAnnouncements(t *testing.T) {
 		if says == "" {
 			t.Errorf("%s announces nothing", target)
 		}
-		if target == "/s/hdds-17458?k=15&p=report" && says != "Step 15 of 27. The replicas have diverged: om1 deleted the bucket, om2 refused. "+between(page, `id="verdict"`, "</strong>") {
+		if target == "/s/hdds-17458?k=15&p=report" && says != "Step 15 of 27. The replicas have diverged: om1 deleted the bucket, om2 refused. "+lineOf(page) {
 			t.Errorf("%s announces %q, want the step, the headline and the line below it", target, says)
 		}
 	}

@@ -90,7 +90,7 @@ func TestBehindTLS(t *testing.T) {
 			}
 
 			_, room, page := v.opens("/class/viz/room", url.Values{"link": {shownFirst}})
-			picture, err := png.Decode(base64.NewDecoder(base64.StdEncoding, strings.NewReader(qrOf.FindStringSubmatch(page)[1])))
+			picture, err := png.Decode(base64.NewDecoder(base64.StdEncoding, strings.NewReader(qrOf(page))))
 			if err != nil {
 				t.Fatal(err)
 			}

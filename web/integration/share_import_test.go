@@ -2,6 +2,7 @@ package integration
 
 import (
 	"bytes"
+	"html"
 	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
@@ -59,10 +60,10 @@ func TestImport(t *testing.T) {
 		if r.StatusCode == http.StatusSeeOther {
 			page = r.Header.Get("Location")
 		}
-		if r.StatusCode != c.status || !strings.Contains(page, c.says) || strings.Contains(page, `id="view"`) {
+		if r.StatusCode != c.status || !strings.Contains(html.UnescapeString(page), c.says) || has(page, "#view") {
 			t.Errorf("%.40q, %.40q: %d, %.300s; want %d, %s", c.text, c.file, r.StatusCode, page, c.status, c.says)
 		}
-		if c.status == 400 && !strings.Contains(page, ">"+c.text+"</textarea>") {
+		if c.status == 400 && mustFind(t, page, "textarea[name=text]").exactText() != c.text {
 			t.Errorf("the refused text %q is no longer in the form", c.text)
 		}
 	}

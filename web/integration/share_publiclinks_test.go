@@ -60,14 +60,16 @@ func TestSavedFilesLinkToPublicSite(t *testing.T) {
 	wantText(t, "the Jira export of an opened file", file, privateServer+opened)
 	wantNoText(t, "the Jira export of an opened file", file, publicSite)
 	menu := shareMenu(body(t, get(h, privateServer+report+"/walk/timing")))
-	state := firstCapture(menu, `without the chapter</span>\s*<input[^>]* value="([^"]*)"`)
+	state := menu.find("label:matches(without the chapter) input").attr("value")
 	if !strings.HasPrefix(state, publicSite+report) {
 		t.Errorf("a chapter offers its state as %q, want a link under %s", state, publicSite+report)
 	}
 }
 
-// reachOf returns the kinds of people who can open a link, according to a page.
-func reachOf(page string) string { return strings.Join(captures(page, `data-reach="([^"]*)"`), " ") }
+// reachOf returns the kinds of people who can open a link, according to a part of a page.
+func reachOf(part selection) string {
+	return strings.Join(part.find("[data-reach]").attrs("data-reach"), " ")
+}
 
 func TestShareSaysWhoCanOpenTheLink(t *testing.T) {
 	unchanged := hdds17458.Scenario()
@@ -122,7 +124,7 @@ func TestShortLinkOfPrivateServerSaysSo(t *testing.T) {
 				t.Errorf("%s%s warns of the short link: %t, want %t", server, target, warns, isPrivate)
 			}
 		}
-		links := captures(body(t, get(h, server+short+"/made")), `readonly value="([^"]*)"`)
+		links := find(body(t, get(h, server+short+"/made")), "[readonly]").attrs("value")
 		if len(links) != 2 || links[0] != server+short || !strings.HasPrefix(links[1], publicSite+"/s/hdds-17458?") {
 			t.Errorf("at %s, the short and the long link are %q; want %s and a link under %s", server, links, server+short, publicSite)
 		}

@@ -3,7 +3,6 @@ package integration
 import (
 	"bytes"
 	"encoding/json"
-	"html"
 	"mime/multipart"
 	"net/http"
 	"net/http/httptest"
@@ -44,8 +43,8 @@ func reopen(t *testing.T, file string) (status int, link, page string) {
 	r.Header.Set("Content-Type", form.FormDataContentType())
 	reading().ServeHTTP(w, r)
 	link = w.Header().Get("Location")
-	if offered := captures(w.Body.String(), `id="open-notes"[^>]* href="([^"]*)"`); offered != nil {
-		link = html.UnescapeString(offered[0])
+	if offered := hrefOf(w.Body.String(), "open-notes"); offered != "" {
+		link = offered
 	}
 	link, _ = url.QueryUnescape(link)
 	return w.Code, link, w.Body.String()
@@ -151,7 +150,7 @@ func TestEmbedSaysWhatItsLinkLacks(t *testing.T) {
 		"m=3&d=0000&k=15&p=report": "made for another state",
 		"m=3&d=34e9&k=15&p=report": "",
 	} {
-		got := strings.Join(captures(read(t, "/s/hdds-17458/embed?"+query), `<p class="warning">([^<]*)`), " ")
+		got := strings.Join(find(read(t, "/s/hdds-17458/embed?"+query), "p.warning:not(#cannot-play)").texts(), " ")
 		if !strings.Contains(got, notice) || (got == "") != (notice == "") {
 			t.Errorf("%s has the notices %q, want %q", query, got, notice)
 		}
@@ -168,11 +167,10 @@ func TestSavedPageIsKnownBeforeAnyGuess(t *testing.T) {
 // TestChallengeSavesItsOwnRun submits the form of "Save as a page". A challenge's address lacks its first events.
 func TestChallengeSavesItsOwnRun(t *testing.T) {
 	page := read(t, "/s/hdds-16832/challenge/lesson")
-	form := htmlBetween(page, `<form id="`+attributeOf(page, "save-page", "form")+`"`, "</form>")
-	query := strings.ReplaceAll(strings.Join(captures(form, `name="(\w+" value="[^"]*)"`), "&"), `" value="`, "=")
-	const checksum = `Checksum of this state: <code[^>]*>(\w+)`
-	got := captures(read(t, "/s/hdds-16832?"+query), checksum)
-	if want := captures(page, checksum); want == nil || !cmp.Equal(got, want) {
+	query := queryOf(find(page, byID(attributeOf(page, "save-page", "form"))))
+	const checksum = "p:matches(^Checksum of this state) code"
+	got := find(read(t, "/s/hdds-16832"+query), checksum).texts()
+	if want := find(page, checksum).texts(); want == nil || !cmp.Equal(got, want) {
 		t.Errorf("%q has the state %v, want %v", query, got, want)
 	}
 }

@@ -3,9 +3,7 @@ package integration
 import (
 	"encoding/json"
 	"errors"
-	"html"
 	"net/http"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -27,8 +25,8 @@ func savedSteps(t *testing.T, file, version string) (all []savedStep) {
 		Texts []string
 		Runs  []struct{ Steps []struct{ H, N [][]int } }
 	}
-	_, script, _ := strings.Cut(file, `type="application/json">`)
-	run, err := strconv.Atoi(firstCapture(file, `(?s)data-version="`+version+`".*?data-run="(\d+)"`))
+	script := find(file, `script[type="application/json"]`).exactText()
+	run, err := strconv.Atoi(find(file, "[data-version="+version+"] [data-run]").attr("data-run"))
 	if err = errors.Join(err, json.NewDecoder(strings.NewReader(script)).Decode(&data)); err != nil {
 		t.Fatalf("reading the saved version %q: %v", version, err)
 	}
@@ -49,12 +47,12 @@ func savedSteps(t *testing.T, file, version string) (all []savedStep) {
 	return all
 }
 
-// toldParts match what a saved page and the step page must have in common.
-var toldParts = map[string]*regexp.Regexp{
-	"headline": regexp.MustCompile(`<section class="verdict([^"]*)"[^>]*><div>(<h1.*?</h1>)`),
-	"line":     regexp.MustCompile(`<strong id="verdict">(.*?)</strong>`),
-	"patch":    regexp.MustCompile(`<p data-topic="patch">(.*?)</p>`),
-	"outcome":  regexp.MustCompile(`<div class="ending selected">.*?(<b .*?</small>)`),
+// toldParts select what a saved page and the step page must have in common.
+var toldParts = map[string]string{
+	"headline": "section.verdict h1",
+	"line":     "strong#verdict",
+	"patch":    "p[data-topic=patch]",
+	"outcome":  ".ending.selected b, .ending.selected small",
 }
 
 // compareSavedPage checks each step of each version of a link's embed against the server.
@@ -62,7 +60,7 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 	t.Helper()
 	file := read(t, path+"/embed?"+query)
 	shown := parseLink(t, path+formQuery(read(t, path+"?"+query)))
-	if got := captures(file, `data-version="(\w+)"`); !slices.Equal(got, versions) || len(file) >= 1_000_000 {
+	if got := find(file, "[data-version]").attrs("data-version"); !slices.Equal(got, versions) || len(file) >= 1_000_000 {
 		t.Fatalf("%s?%s has %d bytes and the versions %v, want %v", path, query, len(file), got, versions)
 	}
 	base := analysis.Analyze(analysis.Replaying(), shown).WithoutTail()
@@ -78,20 +76,21 @@ func compareSavedPage(t *testing.T, path, query string, versions ...string) {
 		if len(steps) != len(f.Trace.Steps) {
 			t.Fatalf("%s: the file has %d states, want %d", at, len(steps), len(f.Trace.Steps))
 		}
-		_, box, _ := strings.Cut(file, `value="`+version+`"`)
-		box, _, _ = strings.Cut(box, "</button>")
+		box := `<div class="ending selected">` + find(file, ".ending [value="+version+"]").markup() + "</div>"
 		for n, step := range steps {
 			link := f.StepInto(at, n).String()
-			page := html.UnescapeString(read(t, link))
-			saved := html.UnescapeString(step.headline + step.story + `<div class="ending selected">` + box)
+			page := read(t, link)
+			saved := readable(step.headline+step.story) + box
+			gotTone, _ := bannerOf(saved)
+			if wantTone, _ := bannerOf(page); gotTone != wantTone {
+				t.Errorf("%s, %s, step %d: the tone is %q, on the server %q", path, version, n, gotTone, wantTone)
+			}
 			for name, part := range toldParts {
-				got := part.FindStringSubmatch(saved)
-				want := part.FindStringSubmatch(page)
-				if name == "patch" && got == nil && want == nil {
-					continue
-				}
-				if got == nil || want == nil || !slices.Equal(got[1:], want[1:]) {
-					t.Errorf("%s, %s, step %d: the %s is %q, on the server %q", path, version, n, name, got[min(1, len(got)):], want[min(1, len(want)):])
+				got := find(saved, part).markup()
+				want := find(page, part).markup()
+				isMissing := want == "" && name != "patch"
+				if isMissing || got != want {
+					t.Errorf("%s, %s, step %d: the %s is %q, on the server %q", path, version, n, name, got, want)
 				}
 			}
 			for _, end := range []string{"data-plays-from", "data-plays-to"} {
@@ -125,10 +124,9 @@ func TestSavedPageOpensWhereItWasSaved(t *testing.T) {
 	} {
 		for _, route := range []string{"/embed?", "/export?format=html&"} {
 			file := read(t, "/s/hdds-17458"+route+c.query)
-			shown := regexp.MustCompile(`(?s)<template>.*?</template>`).ReplaceAllString(file, "")
-			step := firstCapture(shown, `data-at="(\d+)"`)
-			version := firstCapture(shown, `data-version="(\w+)"`)
-			runs := strings.Count(file, ` data-run="`)
+			step := find(file, "[data-at]:not(template *)").attr("data-at")
+			version := find(file, "[data-version]:not(template *)").attr("data-version")
+			runs := len(find(file, "[data-run]"))
 			if step != c.step || version != c.version || runs != c.runs {
 				t.Errorf("%s opens %s at step %s and has %d runs, want %+v", route, version, step, runs, c)
 			}

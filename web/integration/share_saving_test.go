@@ -32,7 +32,7 @@ func TestExport(t *testing.T) {
 		"/s/hdds-17458/export?format=word":         `There is no format "word": it is one of text, jira,`,
 		"/s/hdds-17458/export?format=text&e=a1.q9": `has no event "q9"`,
 	} {
-		if r := get(h, target); r.StatusCode != http.StatusBadRequest || !strings.Contains(body(t, r), says) {
+		if r := get(h, target); r.StatusCode != http.StatusBadRequest || !strings.Contains(text(body(t, r)), says) {
 			t.Errorf("%s answers %d, without %s", target, r.StatusCode, says)
 		}
 	}

@@ -47,8 +47,7 @@ func made(t *testing.T, h http.Handler, form url.Values) string {
 // shared is the link that a page has to share.
 func shared(t *testing.T, h http.Handler, target string) string {
 	t.Helper()
-	_, after, _ := strings.Cut(body(t, get(h, target)), `readonly value="`)
-	link, _, _ := strings.Cut(after, `"`)
+	link := find(body(t, get(h, target)), "[readonly][value]").attr("value")
 	if !strings.Contains(link, "/s/") {
 		t.Fatalf("%s has no link to share", target)
 	}
@@ -139,12 +138,12 @@ func TestShortLinkCountsAsItsPage(t *testing.T) {
 		page := body(t, get(h, "/s/hdds-"+link))
 		short := body(t, get(h, made(t, h, url.Values{"link": {"/s/hdds-" + link}})+"/made"))
 		for place, says := range map[string]string{
-			"the timeline":   htmlBetween(page, `class="pos"`, "</section>"),
+			"the timeline":   find(page, "#schedule .pos").text(),
 			"the title":      attributeOf(page, "view", "data-title"),
-			"the short link": htmlBetween(short, "It leads to", "</p>"),
+			"the short link": find(short, "p:matches(It leads to)").text(),
 		} {
-			if !strings.Contains(text(says), "tep "+count) {
-				t.Errorf("%s: %s says %q, want step %s", link, place, text(says), count)
+			if !strings.Contains(says, "tep "+count) {
+				t.Errorf("%s: %s says %q, want step %s", link, place, says, count)
 			}
 		}
 	}

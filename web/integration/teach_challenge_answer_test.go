@@ -49,7 +49,7 @@ func TestAnswerSaysThatNobodyCan(t *testing.T) {
 	for _, name := range []string{"two-waits", "lesson-patched"} {
 		page := read(t, "/s/hdds-17458/challenge/"+name+"?h=3")
 		opened := attributeOf(page, "look-ahead", "popovertarget")
-		if opened == "" || !strings.Contains(htmlBetween(page, ` id="`+opened+`"`, "</div>"), "nobody can") {
+		if opened == "" || !strings.Contains(find(page, byID(opened)).text(), "nobody can") {
 			t.Errorf("%s does not tell its answer", name)
 		}
 		if strings.Contains(page, "data-result=") {

@@ -1,7 +1,6 @@
 package integration
 
 import (
-	"html"
 	"strings"
 	"testing"
 )
@@ -19,7 +18,7 @@ func TestChallengeAnnouncesTheResultOfAMove(t *testing.T) {
 		{name: "a routine step", query: "?e=e1", says: "om1 evicts entry 1"},
 		{name: "the last move", query: "?e=e1.e1.e1.a1.a2.a2.a2.a2", says: "keeps the bucket. Solved"},
 	} {
-		said := html.UnescapeString(attributeOf(read(t, "/s/hdds-17458/challenge/lesson"+c.query), "view", "data-say"))
+		said := attributeOf(read(t, "/s/hdds-17458/challenge/lesson"+c.query), "view", "data-say")
 		if !strings.Contains(said, c.says) {
 			t.Errorf("%s is announced as %q, want %q in it", c.name, said, c.says)
 		}
@@ -36,7 +35,7 @@ func TestTaskNamesTheLockThatBlocksARead(t *testing.T) {
 	if said := attributeOf(read(t, task+"?e=el2.r2-1.c2.h2.cf2.rd2-d"), "view", "data-say"); !strings.Contains(said, "lock") {
 		t.Errorf("the early read is announced as %q, want it to be blocked by the lock", said)
 	}
-	premise := text(htmlBetween(read(t, task), `<section class="task"`, "</section>"))
+	premise := find(read(t, task), "section.task").text()
 	if !strings.Contains(premise, "lock blocks reads") {
 		t.Errorf("the task says %q, want it to say that the lock blocks reads", premise)
 	}

@@ -1,10 +1,8 @@
 package integration
 
 import (
-	"html"
 	"net/http"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -44,7 +42,6 @@ func TestDetourPages(t *testing.T) {
 // TestVerdictIsAboutTheAnswer checks that a reader who chooses an order is told whether that was
 // right, without the signs for harm, and that one who only looks at it is not judged.
 func TestVerdictIsAboutTheAnswer(t *testing.T) {
-	verdict := regexp.MustCompile(`id="outcome" class="panel sunk outcome ?([a-z]*)"[^>]*><p><b>([^<]*)`)
 	for query, want := range map[string][2]string{
 		"guess=own&answer=shown": {"o", "Right."},
 		"guess=own&answer=rival": {"wrong", "No."},
@@ -52,10 +49,12 @@ func TestVerdictIsAboutTheAnswer(t *testing.T) {
 		"answer=rival":           {"", "This order does not fail."},
 	} {
 		page := read(t, "/s/etcd-13766/walk/ahead?"+query)
-		if got := verdict.FindStringSubmatch(page); got == nil || [2]string(got[1:]) != want {
+		verdict := mustFind(t, page, "#outcome")
+		tone := strings.TrimSpace(strings.TrimPrefix(verdict.attr("class"), "panel sunk outcome"))
+		if got := [2]string{tone, verdict.find("p > b").text()}; got != want {
 			t.Errorf("%s says %q, want %q", query, got, want)
 		}
-		if links := captures(page, `id="(?:other-order|undo-turn|turn-next)"[^>]* href="([^"]*guess[^"]*)"`); links != nil {
+		if links := find(page, "#other-order[href*=guess], #undo-turn[href*=guess], #turn-next[href*=guess]").attrs("href"); links != nil {
 			t.Errorf("%s passes the choice on to %q, want no link with the guess", query, links)
 		}
 	}
@@ -73,9 +72,9 @@ func TestTasksNeedNoMenu(t *testing.T) {
 		play := func(name string) (page string, missing []string) {
 			page = read(t, "/s/"+s.ID+"/challenge/"+name)
 			for code := range strings.SplitSeq(task.Solution, ".") {
-				buttons := nodeButton.FindAllStringSubmatch(page, -1)
-				if i := slices.IndexFunc(buttons, func(b []string) bool { return task.Button(b[1]) == task.Button(code) }); i >= 0 {
-					page = read(t, html.UnescapeString(captures(buttons[i][0], `href="([^"]*)"`)[0]))
+				buttons := find(page, "a[id^=on-]")
+				if i := slices.IndexFunc(buttons.idsAfter("on-"), func(b string) bool { return task.Button(b) == task.Button(code) }); i >= 0 {
+					page = read(t, buttons.each()[i].attr("href"))
 				} else {
 					missing = append(missing, code)
 				}
@@ -108,13 +107,6 @@ func TestVerdictComesLast(t *testing.T) {
 	}
 }
 
-var (
-	nodeButton = regexp.MustCompile(`<a [^>]*id="on-([^"]*)"[^>]*>`)
-	patchLink  = regexp.MustCompile(`id="next-task"[^>]* href="([^"]*)"`)
-	onwardLink = regexp.MustCompile(`id="onward"[^>]* href="([^"]*)"`)
-	causeMark  = regexp.MustCompile(`class="(thing|index)[^"]* cause`)
-)
-
 // TestCoursePages checks that each summary leads through its tasks to the next lesson, that the page for teachers has
 // the same order, and that no lesson begins with its cause.
 func TestCoursePages(t *testing.T) {
@@ -123,7 +115,7 @@ func TestCoursePages(t *testing.T) {
 	_, kept, _ := keeping(t, "")
 	teach := body(t, get(start(t, web.Config{Scenarios: listed(), Store: kept}), "/teach"))
 	for i, l := range course {
-		if first, _, _ := strings.Cut(body(t, get(h, l.First.String())), "</main>"); causeMark.MatchString(first) {
+		if first := mustFind(t, body(t, get(h, l.First.String())), "main"); first.has(".thing.cause, .index.cause") {
 			t.Errorf("%s marks the cause", l.First)
 		}
 		var found bool
@@ -141,7 +133,7 @@ func TestCoursePages(t *testing.T) {
 		if !l.IsPrimer {
 			page = solveTasks(t, l.First.Scenario, page)
 		}
-		if link := onwardLink.FindStringSubmatch(page); i+1 < len(course) && (link == nil || link[1] != course[i+1].First.String()) {
+		if link := hrefOf(page, "onward"); i+1 < len(course) && link != course[i+1].First.String() {
 			t.Errorf("%s leads on to %v, want %s", summary, link, course[i+1].First)
 		}
 	}
@@ -150,17 +142,17 @@ func TestCoursePages(t *testing.T) {
 // solveTasks follows a summary: it causes the bug, and says that nobody can with the patch. It returns the last page.
 func solveTasks(t *testing.T, s *engine.Scenario, page string) string {
 	t.Helper()
-	follow := func(link *regexp.Regexp) (string, engine.Posed) {
-		m := link.FindStringSubmatch(page)
-		if m == nil {
-			t.Fatalf("%s has no link %s", s.ID, link)
+	follow := func(id string) (string, engine.Posed) {
+		link := hrefOf(page, id)
+		if link == "" {
+			t.Fatalf("%s has no link %s", s.ID, id)
 		}
-		posed, _ := s.Challenge(path.Base(m[1]))
-		return m[1], posed
+		posed, _ := s.Challenge(path.Base(link))
+		return link, posed
 	}
-	at, bug := follow(onwardLink)
+	at, bug := follow("onward")
 	page = body(t, get(reading(), at+"?e="+bug.Solution))
-	at, patch := follow(patchLink)
+	at, patch := follow("next-task")
 	if !bug.IsTask() || !patch.IsTask() || patch.Setup == bug.Setup {
 		t.Errorf("%s tries the patch in %s; want two tasks with different setups", s.ID, patch.Setup.Words())
 	}
@@ -188,11 +180,10 @@ func TestMapOfTheCourse(t *testing.T) {
 			t.Errorf("the list lacks %s", l.First)
 		}
 	}
-	pin := regexp.MustCompile(`id="([^"]*)" class="map-pin" href="([^"]*)"`)
 	for _, target := range []string{"/lessons", "/s/hdds-16832/walk/primer-parts"} {
 		var got []string
-		for _, m := range pin.FindAllStringSubmatch(read(t, target), -1) {
-			got = append(got, m[1]+" "+m[2])
+		for _, pin := range find(read(t, target), ".map-pin").each() {
+			got = append(got, pin.attr("id")+" "+pin.attr("href"))
 		}
 		if !slices.Equal(got, pinned) {
 			t.Errorf("%s pins %q, want %q", target, got, pinned)
@@ -228,7 +219,6 @@ func TestPrimerPages(t *testing.T) {
 // can reach it.
 func TestChallengeDeadEnd(t *testing.T) {
 	const at = "/s/hdds-17458/challenge/"
-	wayBack := regexp.MustCompile(`id="way-back" href="[^"]*k=(\d+)`)
 	for target, want := range map[string]string{
 		"two-answers?e=a1.a1.a1.a1.a2.a2.a2.a2": "7",
 		"two-answers?e=a1.a1.a1.a1.a2.a2.a2":    "",
@@ -237,10 +227,7 @@ func TestChallengeDeadEnd(t *testing.T) {
 		"lesson?e=a1.a2.a2.a2":                  "",
 	} {
 		r := get(reading(), at+target)
-		got := ""
-		if m := wayBack.FindStringSubmatch(body(t, r)); m != nil {
-			got = m[1]
-		}
+		got := firstCapture(hrefOf(body(t, r), "way-back"), `\bk=(\d+)`)
 		if r.StatusCode != http.StatusOK || got != want {
 			t.Errorf("%s answers %d, and leads back to step %q, want %q", target, r.StatusCode, got, want)
 		}

@@ -8,7 +8,7 @@ import (
 
 // hasGoal reports whether a page sets its reader a goal, or judges a run by one.
 func hasGoal(page string) bool {
-	panes := strings.ToLower(text(htmlBetween(page, `class="panes"`, "</aside>")))
+	panes := strings.ToLower(find(page, ".panes").text())
 	return strings.Contains(page, `class="verdict posed"`) || strings.Contains(panes, "goal")
 }
 
@@ -25,7 +25,7 @@ func TestOnlyATaskHasAGoal(t *testing.T) {
 		"an injected crash":      "/s/etcd-13766/go?k=5&p=report&to=e.x1",
 	}
 	for _, chapter := range []string{"17579/walk/takeover", "16804/walk/twice", "16810/walk/healthy"} {
-		links[chapter] = firstCapture(read(t, "/s/hdds-"+chapter+"?answer=shown"), `href="([^"]*)"[^>]*>Open in Run`)
+		links[chapter] = find(read(t, "/s/hdds-"+chapter+"?answer=shown"), "a:matches(^Open in Run)").attr("href")
 	}
 	for name, link := range links {
 		if page := readFollowing(t, link); hasGoal(page) {
@@ -53,7 +53,7 @@ func TestOwnRunLeadsToTheFailure(t *testing.T) {
 		"16810?p=report": 0,
 	}
 	for run, prelude := range preludes {
-		start := firstCapture(read(t, "/s/hdds-"+run), `class="item own" href="([^"]*)"`)
+		start := find(read(t, "/s/hdds-"+run), ".item.own").attr("href")
 		if got := len(parseLink(t, start).Schedule); got != prelude {
 			t.Errorf("%s begins after %d steps, want %d", start, got, prelude)
 		}
@@ -70,7 +70,7 @@ func TestOwnRunLeadsToTheFailure(t *testing.T) {
 }
 
 func TestOwnRunKeepsItsOutlookAfterAFault(t *testing.T) {
-	start := firstCapture(read(t, "/s/hdds-16832?p=report"), `class="item own" href="([^"]*)"`)
+	start := find(read(t, "/s/hdds-16832?p=report"), ".item.own").attr("href")
 	page := read(t, start+".el2.ct1.w2.r2-3.r2-3.c2.cf2.a2.sn2")
 	way := parseLink(t, attributeOf(page, "show-me", "href"))
 	if got := way.Scenario.Codes(way.Schedule[way.Step-3:]); got != "hl1.n2-1.in1" || !strings.Contains(page, "can fail in 3 steps") {

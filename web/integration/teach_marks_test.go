@@ -7,7 +7,7 @@ import (
 )
 
 func markedCells(page string) []string {
-	return captures(page, `id="mark-(\w+)" class="predict[^>]* data-marked`)
+	return find(page, ".predict[data-marked]").idsAfter("mark-")
 }
 
 func TestMarksStayBesideTheirOutcomes(t *testing.T) {
@@ -70,7 +70,7 @@ func TestOnlyPredictionsAreJudged(t *testing.T) {
 			if got := markedCells(page); !slices.Equal(got, c.marked) {
 				t.Errorf("the marked cells are %q, want %q", got, c.marked)
 			}
-			if got := captures(page, `id="mark-(\w+)" class="predict" data-judged`); !slices.Equal(got, c.judged) {
+			if got := find(page, ".predict[data-judged]").idsAfter("mark-"); !slices.Equal(got, c.judged) {
 				t.Errorf("the judged cells are %q, want %q", got, c.judged)
 			}
 		})
@@ -102,10 +102,10 @@ func TestWorksheetStandsAlone(t *testing.T) {
 func TestWorksheetGivesNoAnswerAway(t *testing.T) {
 	for _, s := range listed() {
 		sheet, _, _ := strings.Cut(read(t, "/s/"+s.ID+"/walk"), `<details id="solutions"`)
-		if got := text(htmlBetween(sheet, "<h1", "</h1>")); !strings.HasSuffix(got, s.Title) {
+		if got := find(sheet, "h1").text(); !strings.HasSuffix(got, s.Title) {
 			t.Errorf("the worksheet of %s has the title %q, want the report's, which names no cause", s.ID, got)
 		}
-		if strings.Contains(sheet, "grid-task") && strings.Contains(text(htmlBetween(sheet, "grid-task", `id="words"`)), "diagram") {
+		if has(sheet, ".grid-task:matches(diagram)") {
 			t.Errorf("a grid of %s refers to a diagram, which is not printed", s.ID)
 		}
 	}
@@ -121,7 +121,7 @@ func TestWorksheetGivesNoAnswerAway(t *testing.T) {
 }
 
 func TestListOfWalkthroughsHasTopicsAndMinutes(t *testing.T) {
-	list := text(htmlBetween(read(t, "/lessons"), `id="lessons"`, "</form>"))
+	list := find(read(t, "/lessons"), "#lessons").text()
 	minutes := firstCapture(text(read(t, "/s/hdds-17579/notes")), `about (\d+ minutes)`)
 	if got := firstCapture(list, `Linearizability · HDDS-17579 · \d+ chapters, (\d+ minutes)`); got == "" || got != minutes {
 		t.Errorf("the list has %q, and the speaker's notes have %q; want the same number of minutes", got, minutes)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -76,7 +75,7 @@ func TestSharedNotes(t *testing.T) {
 				t.Errorf("%s lacks %q", shape(at), want)
 			}
 		}
-		if regexp.MustCompile(`<a [^>]*href="[^"]*` + r.Text).MatchString(page) {
+		if has(page, `a[href*="`+r.Text+`"]`) {
 			t.Errorf("%s repeats the notes in a link", shape(at))
 		}
 	}

@@ -24,7 +24,7 @@ func TestMistypedCodeCanBeCorrected(t *testing.T) {
 		}
 		page := body(t, r)
 		wantText(t, c.name, page, c.says)
-		if got := captures(page, `action="/open".*?<input name="link"[^>]* value="([^"]*)"`); !slices.Equal(got, []string{c.typed}) {
+		if got := find(page, `[action="/open"] [name=link]`).attrs("value"); !slices.Equal(got, []string{c.typed}) {
 			t.Errorf("%s: the page has fields with %q, want one with %q", c.name, got, c.typed)
 		}
 	}

@@ -31,7 +31,7 @@ func TestRoomBehindProxy(t *testing.T) {
 				t.Errorf("the page leads out of its path, to %s", part)
 			}
 		}
-		socket = socketOf.FindStringSubmatch(page)[1]
+		socket = socketOf(page)
 		if want := room + "/ws?seen=1"; socket != want {
 			t.Errorf("the socket of %s is at %s, not %s", room, socket, want)
 		}

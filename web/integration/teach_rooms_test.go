@@ -57,7 +57,7 @@ func (v *visitor) opens(path string, form url.Values) (status int, at, page stri
 	return r.StatusCode, r.Request.URL.Path, string(b)
 }
 
-var socketOf = regexp.MustCompile(`data-socket="([^"]+)"`)
+func socketOf(page string) string { return find(page, "html").attr("data-socket") }
 
 // enters opens a room and its socket.
 func (v *visitor) enters(room string) *websocket.Conn {
@@ -66,7 +66,7 @@ func (v *visitor) enters(room string) *websocket.Conn {
 	if status != http.StatusOK {
 		v.t.Fatalf("%s answers %d, want 200", room, status)
 	}
-	c, _, err := websocket.Dial(v.t.Context(), v.base+socketOf.FindStringSubmatch(page)[1], &websocket.DialOptions{HTTPClient: &v.http})
+	c, _, err := websocket.Dial(v.t.Context(), v.base+socketOf(page), &websocket.DialOptions{HTTPClient: &v.http})
 	if err != nil {
 		v.t.Fatal(err)
 	}
@@ -251,7 +251,11 @@ func TestRoomCookies(t *testing.T) {
 	}
 }
 
-var qrOf = regexp.MustCompile(`src="data:image/png;base64,([^"]+)"`)
+// qrOf returns the QR code of a page as a PNG in base64, or "".
+func qrOf(page string) string {
+	const prefix = "data:image/png;base64,"
+	return strings.TrimPrefix(find(page, `[src^="`+prefix+`"]`).attr("src"), prefix)
+}
 
 // On an address that others cannot reach, the page shows no QR code. It explains how to start a server
 // that they can reach.
@@ -266,7 +270,7 @@ func TestRoomInvites(t *testing.T) {
 	if !strings.Contains(strings.ReplaceAll(page, "<wbr>", ""), `<p class="join">`+link+`<`) {
 		t.Errorf("the page does not have %s", link)
 	}
-	if qrOf.MatchString(page) {
+	if qrOf(page) != "" {
 		t.Error("the page has a QR code for an address that no phone can open")
 	}
 }

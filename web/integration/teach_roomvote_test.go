@@ -3,15 +3,11 @@ package integration
 import (
 	"net/http"
 	"net/http/httptest"
-	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"interleave/engine/address"
 )
-
-var offeredOf = regexp.MustCompile(`id="ev-([^"]+)"`)
 
 // A vote names an event by its position in the list. So a follower's page, whose run ends at the
 // current step, must list the same events in the same order as the presenter's page, which has the
@@ -19,12 +15,8 @@ var offeredOf = regexp.MustCompile(`id="ev-([^"]+)"`)
 func TestRoomOffersAlike(t *testing.T) {
 	h := reading()
 	from := httptest.NewRequest(http.MethodGet, "/ws", nil)
-	offered := func(a address.Address) (events []string) {
-		_, next, _ := strings.Cut(string(socketAnswer(h, from, a.String()).HTML), `id="numbered"`)
-		for _, found := range offeredOf.FindAllStringSubmatch(next, -1) {
-			events = append(events, found[1])
-		}
-		return events
+	offered := func(a address.Address) []string {
+		return find(string(socketAnswer(h, from, a.String()).HTML), "#numbered [id^=ev-]").attrs("id")
 	}
 	s := listed()[0]
 	setup, schedule, err := s.Preset("report")

@@ -13,10 +13,10 @@ const winBadge = `class="win"`
 // watchedRuns returns the runs that the start page plays.
 func watchedRuns(t *testing.T) (runs []address.Address) {
 	t.Helper()
-	links := captures(read(t, "/"), `href="(/s/[^"]*)#watch"`)
+	links := find(read(t, "/"), `a[href^="/s/"][href$="#watch"]`).attrs("href")
 	slices.Sort(links)
 	for _, link := range slices.Compact(links) {
-		run := parseLink(t, link)
+		run := parseLink(t, strings.TrimSuffix(link, "#watch"))
 		runs = append(runs, run.At(len(run.Schedule)))
 	}
 	if len(runs) != len(listed()) {
@@ -60,14 +60,14 @@ func TestRepeatingTheStoryWins(t *testing.T) {
 			if !strings.Contains(page, winBadge) {
 				t.Fatalf("%s is no win", link)
 			}
-			if rows := captures(panelOf(page, "why"), `<li data-look="(\w*)"`); !slices.Contains(rows, "failure") || len(rows) < 3 {
+			if rows := find(page, "#why-panel li").attrs("data-look"); !slices.Contains(rows, "failure") || len(rows) < 3 {
 				t.Errorf("the story of %s has the rows %q, want at least 3, including the failure", link, rows)
 			}
 
 			won := parseLink(t, link)
 			patchOffer := page
 			if won.Play.Name == "lesson" { // this task also ends the walkthrough, so its button leads to the next one
-				patchOffer = read(t, firstCapture(page, `href="([^"]*)"[^>]*>Open in Run`))
+				patchOffer = read(t, find(page, "a:matches(^Open in Run)").attr("href"))
 			}
 			patched := parseLink(t, attributeOf(patchOffer, "with-patch", "href"))
 			if !slices.Equal(patched.Schedule, won.Schedule) || patched.Setup == won.Setup || patched.Play.Name != "" {
@@ -108,7 +108,7 @@ func TestOtherRunsOfferATaskThatTheyWin(t *testing.T) {
 	} {
 		page := readAtEnd(t, "/s/hdds-"+c.run)
 		got := attributeOf(page, "try-it", "href")
-		label := between(page, `id="try-it"`, "</a>")
+		label := find(page, "#try-it").text()
 		if got != "/s/hdds-"+c.want || label != c.label {
 			t.Errorf("%s: %q leads to %q, want %q and %s", c.name, label, got, c.label, c.want)
 		}
@@ -118,7 +118,7 @@ func TestOtherRunsOfferATaskThatTheyWin(t *testing.T) {
 func TestTaskLeadsToTheWalkthrough(t *testing.T) {
 	for _, at := range []string{"try-it-yourself", "lesson", "lesson?e=e1.e1.e1.a1.a2.a2.a2.a2", "lesson-patched"} {
 		page := body(t, get(reading(), "/s/hdds-17458/challenge/"+at))
-		if !strings.Contains(htmlBetween(page, `<header class="bar`, "</header>"), `href="/s/hdds-17458/walk/`) {
+		if !has(page, `header.bar a[href^="/s/hdds-17458/walk/"]`) {
 			t.Errorf("the bar of %s has no link to the walkthrough", at)
 		}
 	}

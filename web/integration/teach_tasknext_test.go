@@ -14,10 +14,9 @@ import (
 
 // mainButtons returns the label and the link of each primary button in the headline and the task's panel.
 func mainButtons(page string) (buttons []string) {
-	parts := htmlBetween(page, `class="verdict posed"`, "</section>") + htmlBetween(page, `class="task"`, "</section>")
-	for _, link := range captures(parts, `(<a [^>]*class="btn primary[^>]*>[^<]*)`) {
-		_, label, _ := strings.Cut(link, ">")
-		buttons = append(buttons, strings.TrimSpace(label)+": "+firstCapture(link, `href="([^"?]*)`))
+	for _, link := range find(page, ".verdict.posed, .task").find("a.btn.primary").each() {
+		path, _, _ := strings.Cut(link.attr("href"), "?")
+		buttons = append(buttons, link.text()+": "+path)
 	}
 	return buttons
 }

@@ -19,7 +19,7 @@ func TestVotePageHasNoHint(t *testing.T) { testVotePageHasNoHint(t, listed()[:1]
 func testVotePageHasNoHint(t *testing.T, cases []*engine.Scenario) {
 	t.Parallel()
 	const hints = `(data-outlook|data-outcome|class="run-outcome"|class="run-now"|data-tone="[a-z]|data-tail|data-way-ahead|id="upcoming"|data-pending|data-ahead|data-answer|data-has-answer|data-effect|data-plays-to|data-preview="\[[^\]]|data-look=|data-topic=|id="mark-|class="(?:btn )?event[^"]* (?:planned|harms|towards|example|prevents))`
-	const events = `data-event="([^"]+)"[^>]* data-number=`
+	const events = "[data-event][data-number]"
 	h := serve(t, "")
 	for _, s := range cases {
 		for _, query := range []string{"?k=0&p=report", "?k=6&p=report", "?k=6&w=patched&p=report", "?a=1&w=patched&p=report"} {
@@ -32,18 +32,18 @@ func testVotePageHasNoHint(t *testing.T, cases []*engine.Scenario) {
 			if told := captures(vote, hints); answer.StatusCode != http.StatusOK || told != nil {
 				t.Errorf("%s%s answers %d, and has %q; want 200 and no hints", s.ID, query, answer.StatusCode, told)
 			}
-			shown, _ := strconv.Atoi(firstCapture(vote, `id="view"[^>]* data-step="(\d+)"`))
+			shown, _ := strconv.Atoi(attributeOf(vote, "view", "data-step"))
 			if steps := stepsOfStory(vote); len(steps) > 0 && slices.Max(steps) >= shown {
 				t.Errorf("the story of the vote on %s%s has the steps %v, want only steps before %d", s.ID, query, steps, shown)
 			}
-			for _, tag := range captures(vote, `(<a [^>]*data-event=[^>]*>)`) {
-				if !strings.Contains(tag, "/vote?") && !strings.HasPrefix(query, "?a=") { // two tails have no common next step
-					t.Errorf("%s%s: an event leaves the vote: %s", s.ID, query, tag)
+			for _, link := range find(vote, "a[data-event]").each() {
+				if !strings.Contains(link.attr("href"), "/vote?") && !strings.HasPrefix(query, "?a=") { // two tails have no common next step
+					t.Errorf("%s%s: an event leaves the vote: %s", s.ID, query, link.markup())
 				}
 			}
 			page := body(t, step)
-			got := captures(vote, events)
-			if want := captures(page, events); !slices.Equal(got, want) {
+			got := find(vote, events).attrs("data-event")
+			if want := find(page, events).attrs("data-event"); !slices.Equal(got, want) {
 				t.Errorf("the vote on %s%s offers %q, want the events of its step, %q", s.ID, query, got, want)
 			}
 			if captures(page, hints) == nil {
@@ -58,7 +58,7 @@ func testVotePageHasNoHint(t *testing.T, cases []*engine.Scenario) {
 
 // stepsOfStory returns the step of each row in the tab Story.
 func stepsOfStory(page string) (steps []int) {
-	for _, number := range captures(panelOf(page, "why"), `<b class="num[^"]*">(\d+)<`) {
+	for _, number := range find(page, "#why-panel b.num").texts() {
 		step, _ := strconv.Atoi(number)
 		steps = append(steps, step)
 	}
@@ -76,8 +76,8 @@ func TestStoryOfAVoteHasOnlyEarlierSteps(t *testing.T) {
 		if diff := cmp.Diff(want, stepsOfStory(page)); diff != "" {
 			t.Errorf("the steps in the story of %s differ (-want +got):\n%s", query, diff)
 		}
-		if story := panelOf(page, "why"); strings.Contains(story, "<a ") || strings.ContainsAny(story, "▲✕✓↺") {
-			t.Errorf("the story of %s has a link or a mark: %s", query, story)
+		if story := mustFind(t, page, "#why-panel"); story.has("a") || strings.ContainsAny(story.markup(), "▲✕✓↺") {
+			t.Errorf("the story of %s has a link or a mark: %s", query, story.markup())
 		}
 	}
 }
@@ -90,7 +90,7 @@ func TestStoryOfAVoteTellsNoFailure(t *testing.T) {
 		"/s/hdds-17458?k=14&p=report":      true,
 		"/s/hdds-17458/vote?k=16&p=report": false,
 	} {
-		story := text(panelOf(read(t, link), "why"))
+		story := mustFind(t, read(t, link), "#why-panel").text()
 		if got := strings.Contains(story, caption); got != want {
 			t.Errorf("the story of %s is %q; has the caption of the failure: %v, want %v", link, story, got, want)
 		}

@@ -1,7 +1,6 @@
 package integration
 
 import (
-	"html"
 	"maps"
 	"net/http"
 	"net/http/httptest"
@@ -19,23 +18,14 @@ import (
 
 // questionOf returns what the page of an open vote asks.
 func questionOf(vote string) string {
-	return text(htmlBetween(vote, `<strong id="verdict">`, "</strong>"))
-}
-
-// votedEvents returns the start tag of each event on which a class can vote, by the event's code.
-func votedEvents(page string) map[string]string {
-	tags := map[string]string{}
-	for _, tag := range captures(htmlBetween(page, `id="numbered"`, "</div>"), `<(?:a|button)( [^>]*)>`) {
-		tags[firstCapture(tag, ` data-event="([^"]+)"`)] = tag
-	}
-	return tags
+	return lineOf(vote)
 }
 
 // answersOf returns the sorted codes of the events that a revealed vote calls right.
 func answersOf(page string) []string {
-	tags := votedEvents(page)
-	maps.DeleteFunc(tags, func(_, tag string) bool { return !strings.Contains(tag, " data-answer") })
-	return slices.Sorted(maps.Keys(tags))
+	codes := find(page, "#numbered [data-answer]").attrs("data-event")
+	slices.Sort(codes)
+	return slices.Compact(codes)
 }
 
 func TestVoteAsksWhatHasAnAnswer(t *testing.T) {
@@ -136,8 +126,8 @@ func TestOpenVoteNamesNoResult(t *testing.T) {
 // At step 22 of HDDS-17579, the vote is about the read. The write is a wrong answer, but it is not harmless.
 func TestWrongAnswerNamesItsViolation(t *testing.T) {
 	const want = "violates “A new write sees all writes of earlier terms”"
-	write := votedEvents(read(t, "/s/hdds-17579?k=22&p=report"))["w2"]
-	if does := html.UnescapeString(firstCapture(write, ` data-effect="([^"]*)"`)); !strings.Contains(does, want) {
+	write := find(read(t, "/s/hdds-17579?k=22&p=report"), "#numbered [data-event=w2]")
+	if does := write.attr("data-effect"); !strings.Contains(does, want) {
 		t.Errorf("a revealed vote says %q of the write, want %q in it", does, want)
 	}
 }

@@ -121,14 +121,14 @@ func testChapters(t *testing.T, p portion) {
 			if !hasTitle {
 				t.Errorf("%s lacks its title %q", target, c.Title)
 			}
-			highlighted := regexp.MustCompile(`class="place [^"]*(front|in-focus)|class="undrawn"`)
-			if cells, _ := c.First().Told(); len(cells) > 0 && !highlighted.MatchString(page) {
+			const highlighted = ".place.front, .place.in-focus, .undrawn"
+			if cells, _ := c.First().Told(); len(cells) > 0 && !has(page, highlighted) {
 				t.Errorf("%s shows none of %v", target, cells)
 			}
 			if hasControl := strings.Contains(page, `your-move`); hasControl != (c.Move != nil) {
 				t.Errorf("%s has a control on its stage: %v, want %v", target, hasControl, c.Move != nil)
 			}
-			for _, vote := range captures(page, `data-vote="([^"]+)"`) {
+			for _, vote := range find(page, `[data-vote]:not([data-vote=""])`).attrs("data-vote") {
 				if r := get(h, vote); r.StatusCode != 200 {
 					t.Errorf("%s answers %d, want 200", vote, r.StatusCode)
 				}
@@ -188,7 +188,7 @@ func TestNothingAhead(t *testing.T) {
 		}
 	}
 	answered := body(t, get(h, "/s/hdds-17458/walk/decides?answer=5653"))
-	if link := firstCapture(answered, `href="([^"]*)"[^>]*>See a run`); !strings.Contains(link, "skip-marker") {
+	if link := find(answered, "a:matches(^See a run)").attr("href"); !strings.Contains(link, "skip-marker") {
 		t.Errorf("the wrong answer leads to %q, want the version in which it is right", link)
 	}
 	for _, tells := range []string{"claim 10", "you said this"} {
